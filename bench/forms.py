@@ -20,7 +20,7 @@ from typing import TYPE_CHECKING, Any
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
 if TYPE_CHECKING:
-    from daibiao.exchange.verdicts import Verdict
+    from daibiao.exchange.examining.verdicts import Verdict
     from daibiao.places.models import Township
 
 

@@ -21,9 +21,9 @@ sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 from bench.house import FOLDER
 from bench.laid_out import LAYOUTS, Plain, plain
 from daibiao.catalogue import BY_CODE
-from daibiao.exchange.finding import first_headers
-from daibiao.exchange.matching import match
-from daibiao.exchange.pages import pages
+from daibiao.exchange.columns.matching import match
+from daibiao.exchange.sheets.pages import pages
+from daibiao.exchange.tables.finding import first_headers
 from daibiao.lib.sheets import Sheet, Workbook, read
 from daibiao.lib.tidy import is_ditto
 from daibiao.reading.lines import Book, Line, Page

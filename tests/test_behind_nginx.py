@@ -25,7 +25,7 @@ from cryptography.hazmat.primitives.asymmetric import ec
 from pytest_django import Settings
 from pytest_django.live_server_helper import LiveServer
 
-from daibiao.exchange.jobs import LARGEST_UPLOAD
+from daibiao.exchange.background.jobs import LARGEST_UPLOAD
 from daibiao.people.models import FailedLogin
 
 HOUSE = Path(__file__).parent.parent

@@ -16,7 +16,7 @@ from daibiao.catalogue import BY_SLUG, REGISTERS
 from daibiao.entries.actions import SentForm, load, register_row
 from daibiao.entries.known import Known
 from daibiao.entries.showing import texts_of
-from daibiao.exchange.verdicts import RowState, Verdict
+from daibiao.exchange.examining.verdicts import RowState, Verdict
 from daibiao.exports.rows import rows_of
 from daibiao.exports.sheet import SheetPart, export, part_of
 from daibiao.figures.count import count

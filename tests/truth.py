@@ -12,7 +12,7 @@ from typing import Any
 
 import pytest
 
-from daibiao.exchange.piles import Pile
+from daibiao.exchange.drafting.piles import Pile
 from daibiao.homes.kinds.standards import Evidence, HomeStandard, StandardItem
 from daibiao.lib.dates import Day
 from daibiao.lib.when import Month, Span

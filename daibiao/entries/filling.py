@@ -12,7 +12,7 @@ from daibiao.entries.book_row import BookRow
 from daibiao.entries.known import Known
 from daibiao.entries.second_book import event_kind
 from daibiao.events.models import Event, EventKind
-from daibiao.exchange.belongings import keep_more
+from daibiao.exchange.storing.belongings import keep_more
 from daibiao.lib.when import Month
 from daibiao.matters.numbering import next_number
 from daibiao.people.models import HandlingUnit

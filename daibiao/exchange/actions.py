@@ -10,18 +10,18 @@ from django.core.exceptions import ValidationError
 from django.db import IntegrityError, transaction
 
 from daibiao.audit.queries import newest_entry
-from daibiao.exchange.before_roster import brings_roster, take_back
-from daibiao.exchange.judging import Judged, Wish, judge, look
-from daibiao.exchange.overtaking import Overtaken, demand_first
-from daibiao.exchange.pieces import (
+from daibiao.exchange.examining.verdicts import Verdict
+from daibiao.exchange.importing.before_roster import brings_roster, take_back
+from daibiao.exchange.importing.judging import Judged, Wish, judge, look
+from daibiao.exchange.importing.pieces import (
     MOST_AT_ONCE,
     Also,
     wait_for_others,
     write_at_once,
     write_in_pieces,
 )
-from daibiao.exchange.undoing import undo
-from daibiao.exchange.verdicts import Verdict
+from daibiao.exchange.importing.undoing import undo
+from daibiao.exchange.storing.overtaking import Overtaken, demand_first
 from daibiao.lib.calm import calm_collector
 from daibiao.registers.author import Author
 

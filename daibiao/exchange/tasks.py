@@ -8,15 +8,15 @@ from pathlib import Path
 
 from django_tasks import task
 
-from daibiao.exchange import jobfiles
 from daibiao.exchange.actions import Wish, confirm, preview
-from daibiao.exchange.jobfiles import Interrupted, Reporter, Stopped
+from daibiao.exchange.asking.recording import Recorder
+from daibiao.exchange.examining.piece import Piece
+from daibiao.exchange.examining.verdicts import Verdict
+from daibiao.exchange.importing import jobfiles
+from daibiao.exchange.importing.jobfiles import Interrupted, Reporter, Stopped
+from daibiao.exchange.importing.opening import spoken_of, year_named
+from daibiao.exchange.importing.pieces import told_of
 from daibiao.exchange.kinds.jobs import ImportJob, JobQuestion, JobRow, JobSheet, JobState
-from daibiao.exchange.opening import spoken_of, year_named
-from daibiao.exchange.piece import Piece
-from daibiao.exchange.pieces import told_of
-from daibiao.exchange.recording import Recorder
-from daibiao.exchange.verdicts import Verdict
 from daibiao.lib.refusal import Refused
 from daibiao.people.models import User
 from daibiao.people.queries import author_of

@@ -14,7 +14,7 @@ from multiprocessing.synchronize import Event
 
 import django
 
-from daibiao.exchange.jobfiles import stop_is_overdue
+from daibiao.exchange.importing.jobfiles import stop_is_overdue
 
 GRACE_SECONDS = 10  # of a worker that has been told to end; then it is cut, and resumed next time
 STOP_SECONDS = 2  # a job that does not hear the wish to stop, deep in a large file, is cut

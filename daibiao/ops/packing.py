@@ -17,8 +17,8 @@ from django.utils import timezone
 from django_tasks import task
 
 from daibiao.catalogue import REGISTERS
-from daibiao.exchange import jobfiles
-from daibiao.exchange.jobfiles import Interrupted, Progress, Reporter, Stopped
+from daibiao.exchange.importing import jobfiles
+from daibiao.exchange.importing.jobfiles import Interrupted, Progress, Reporter, Stopped
 from daibiao.files.models import Attachment
 from daibiao.lib.whole_file import in_the_making, write_whole
 from daibiao.ops.archive import write_archive

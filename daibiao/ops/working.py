@@ -12,8 +12,8 @@ from django.conf import settings
 from django.db import DatabaseError, close_old_connections
 from django_tasks_db.management.commands.db_worker import Worker
 
-from daibiao.exchange.jobfiles import Ending
-from daibiao.exchange.recovering import resume, sweep
+from daibiao.exchange.background.recovering import resume, sweep
+from daibiao.exchange.importing.jobfiles import Ending
 from daibiao.ops.nights import keep_the_nights
 from daibiao.ops.orphans import end_with_parent
 from daibiao.ops.posting import post_now_and_then

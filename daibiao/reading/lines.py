@@ -144,6 +144,7 @@ class Book:
 
 
 SAID_OVER = "said_over"  # of a line: the fields that a line above it fills
+AMONG_NAMES = "among_names"  # of a line: the fields whose columns hold nothing but names
 NTH = "nth"  # of a line: which of those that its cell tells
 
 

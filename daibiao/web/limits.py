@@ -8,7 +8,7 @@ from django.conf import settings
 
 from daibiao.documents.reading import LARGEST_FILE as LARGEST_REPORT
 from daibiao.documents.reading import LONGEST_TEXT
-from daibiao.exchange.jobs import LARGEST_FILE, LARGEST_UPLOAD, MOST_FILES
+from daibiao.exchange.background.jobs import LARGEST_FILE, LARGEST_UPLOAD, MOST_FILES
 from daibiao.files.pictures import MOST_BY_A_CAMERA, MOST_PIXELS
 from daibiao.files.rules import LARGEST, MOST_IN_A_ROW
 from daibiao.lib.markdown import table

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from daibiao.exchange.running import walk
+from daibiao.exchange.importing.running import walk
 from tests import towns, truth
 from tests.clerks.hand import Hand
 from tests.clerks.hands import HANDS

@@ -12,8 +12,8 @@ from daibiao.catalogue import BY_SLUG, REGISTERS
 from daibiao.exchange.builders import attendance, groups, households, places, plain, roster
 from daibiao.exchange.builders.common import Said
 from daibiao.exchange.builders.happening import activities, happenings
-from daibiao.exchange.context import ImportContext
-from daibiao.exchange.drafts import Draft
+from daibiao.exchange.drafting.context import ImportContext
+from daibiao.exchange.drafting.drafts import Draft
 
 Builder = Callable[[Said], list[Draft]]
 

@@ -6,9 +6,9 @@ from typing import Any
 
 from django.db.models import Model
 
-from daibiao.exchange.context import ImportContext
-from daibiao.exchange.drafts import Draft
-from daibiao.exchange.keys import part_of_key
+from daibiao.exchange.drafting.context import ImportContext
+from daibiao.exchange.drafting.drafts import Draft
+from daibiao.exchange.drafting.keys import part_of_key
 from daibiao.people.kinds.mandates import Level
 from daibiao.people.models import Mandate, MandateChange
 

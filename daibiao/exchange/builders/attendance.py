@@ -8,8 +8,8 @@ from daibiao.events.models import Attendance, Presence
 from daibiao.exchange.builders.common import Said, fields
 from daibiao.exchange.builders.happening import has_no_day, noted_event
 from daibiao.exchange.builders.roll_calls import NUMBERS, called, note, own_rows
-from daibiao.exchange.context import ImportContext, LeaveList
-from daibiao.exchange.drafts import Draft
+from daibiao.exchange.drafting.context import ImportContext, LeaveList
+from daibiao.exchange.drafting.drafts import Draft
 from daibiao.people.models import Person
 from daibiao.registers.standing import Standing
 

@@ -13,9 +13,9 @@ from django.db.models import ForeignKey, Model
 from django.db.models.base import ModelState
 
 from daibiao.catalogue import BY_SLUG
-from daibiao.exchange.context import ImportContext
-from daibiao.exchange.drafts import Draft, Source
-from daibiao.exchange.keys import key_of
+from daibiao.exchange.drafting.context import ImportContext
+from daibiao.exchange.drafting.drafts import Draft, Source
+from daibiao.exchange.drafting.keys import key_of
 from daibiao.lib.surnames import sounds_like_a_name
 from daibiao.lib.when import Month
 from daibiao.reading.values import Convert, as_text, converter, first_of, same

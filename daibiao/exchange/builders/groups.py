@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from typing import Any
 
 from daibiao.exchange.builders.common import Said, fields
-from daibiao.exchange.drafts import Draft
+from daibiao.exchange.drafting.drafts import Draft
 from daibiao.people.kinds.groups import GroupPart
 from daibiao.people.models import Group, GroupRole, Person
 from daibiao.reading.values import first_of

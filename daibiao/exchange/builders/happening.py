@@ -13,7 +13,7 @@ from daibiao.events.models import Event, EventKind
 from daibiao.events.standing import is_the_same, standing_on
 from daibiao.exchange.builders.common import OTHERS, Said, fields, hung, new_row
 from daibiao.exchange.builders.roll_calls import from_a_roll, is_untold, told_before
-from daibiao.exchange.drafts import Draft
+from daibiao.exchange.drafting.drafts import Draft
 from daibiao.people.models import Person
 from daibiao.reading.known.happenings import Happenings, alike, is_congress, session_number
 from daibiao.reading.known.spelling import plain

@@ -7,7 +7,7 @@ from dataclasses import replace
 from typing import Any, cast
 
 from daibiao.exchange.builders.common import Said, connected, fields, hung, new_row, plain_row
-from daibiao.exchange.drafts import Draft
+from daibiao.exchange.drafting.drafts import Draft
 from daibiao.exchange.layouts.signs import SIGNS
 from daibiao.households.kinds.assistance_plans import AssistancePlan
 from daibiao.households.kinds.households import Household, IncomeSurvey

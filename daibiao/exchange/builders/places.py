@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from daibiao.exchange.builders.common import Said, fields, plain_row
-from daibiao.exchange.drafts import Draft
+from daibiao.exchange.drafting.drafts import Draft
 from daibiao.places.models import District, Home
 
 

@@ -10,7 +10,7 @@ from functools import lru_cache
 from daibiao.catalogue import BY_SLUG
 from daibiao.exchange.builders.common import Said, connected, hung, plain_row
 from daibiao.exchange.builders.stages import begin, begun, told_again
-from daibiao.exchange.drafts import Draft
+from daibiao.exchange.drafting.drafts import Draft
 from daibiao.exchange.layouts.each_item import EACH, NUMBERS
 from daibiao.matters.models import Opinion
 from daibiao.money.models import FundEntry, Subsidy

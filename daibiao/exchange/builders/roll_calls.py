@@ -16,8 +16,8 @@ from daibiao.catalogue.planned import book_of
 from daibiao.congress.models import Session
 from daibiao.events.models import Attendance, Event, EventKind, Presence
 from daibiao.exchange.builders.common import Said
-from daibiao.exchange.context import ImportContext, lines_of
-from daibiao.exchange.drafts import Draft
+from daibiao.exchange.drafting.context import ImportContext, lines_of
+from daibiao.exchange.drafting.drafts import Draft
 from daibiao.exchange.layouts.matrix import HEADED
 from daibiao.exchange.models import ImportedRow
 from daibiao.reading.choosing import choose

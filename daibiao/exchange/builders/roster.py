@@ -7,7 +7,7 @@ from collections.abc import Iterable
 from typing import Any
 
 from daibiao.exchange.builders.common import Said, connected, fields
-from daibiao.exchange.drafts import Draft
+from daibiao.exchange.drafting.drafts import Draft
 from daibiao.lib.when import Month
 from daibiao.people.kinds.mandates import Level, Sex
 from daibiao.people.models import Mandate, MandateChange, Person

@@ -8,8 +8,8 @@ from dataclasses import replace
 
 from daibiao.catalogue import BY_SLUG
 from daibiao.exchange.builders.common import Said
-from daibiao.exchange.context import ImportContext
-from daibiao.exchange.drafts import Draft
+from daibiao.exchange.drafting.context import ImportContext
+from daibiao.exchange.drafting.drafts import Draft
 from daibiao.exchange.layouts.table import Table
 from daibiao.reading.known.spelling import plain
 from daibiao.reading.lines import Page

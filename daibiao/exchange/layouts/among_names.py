@@ -5,13 +5,12 @@ from __future__ import annotations
 import re
 from itertools import islice
 
-from daibiao.exchange.claims import Match
+from daibiao.exchange.columns.claims import Match
 from daibiao.exchange.layouts.body import Body
 from daibiao.lib.names import read_names
 from daibiao.lib.surnames import may_be_a_name
 from daibiao.registers.columns import Kind
 
-AMONG_NAMES = "among_names"  # of a line: the fields of such columns
 _SEEN, _FEWEST = 200, 3
 _MOSTLY, _SOME = 0.95, 0.25
 _A_SURNAME = "王"

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from daibiao.exchange.claims import Match
-from daibiao.exchange.said_over import IN_SESSION
+from daibiao.exchange.columns.claims import Match
+from daibiao.exchange.tables.said_over import IN_SESSION
 from daibiao.reading.lines import Line
 from daibiao.reading.paper_numbers import handed_in_at
 

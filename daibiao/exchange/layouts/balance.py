@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any
 
-from daibiao.exchange.claims import Match
+from daibiao.exchange.columns.adds_up import MONEY
+from daibiao.exchange.columns.claims import Match
 from daibiao.exchange.layouts.body import Body
-from daibiao.exchange.layouts.ledger import MONEY
 from daibiao.lib import amounts
 from daibiao.reading.lines import Line
 

@@ -10,8 +10,8 @@ from dataclasses import dataclass, field
 from operator import itemgetter
 from typing import Any
 
-from daibiao.exchange.headers import Header
-from daibiao.exchange.rowkinds import Classifier, numbers_columns
+from daibiao.exchange.tables.headers import Header
+from daibiao.exchange.tables.rowkinds import Classifier, numbers_columns
 from daibiao.lib import dates
 from daibiao.lib.sheets import Sheet
 from daibiao.lib.tidy import is_ditto

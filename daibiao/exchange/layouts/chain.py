@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 from typing import Any
 
-from daibiao.exchange.sections import split_day
+from daibiao.exchange.tables.sections import split_day
 from daibiao.lib.chain import Link, Says, read_chain
 from daibiao.lib.sheets import Sheet
 from daibiao.reading.years import when

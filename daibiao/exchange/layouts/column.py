@@ -9,7 +9,7 @@ from functools import partial
 from typing import Any
 
 from daibiao.catalogue import BY_CODE
-from daibiao.exchange.claims import Match
+from daibiao.exchange.columns.claims import Match
 from daibiao.exchange.layouts.body import Body
 from daibiao.exchange.layouts.in_company import in_company
 from daibiao.exchange.layouts.legend import Legend

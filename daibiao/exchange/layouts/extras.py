@@ -10,7 +10,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from daibiao.events.models import ON_LEAVE
-from daibiao.exchange.claims import Match, is_signed
+from daibiao.exchange.columns.claims import Match, is_signed
 from daibiao.exchange.layouts.body import Body
 from daibiao.exchange.layouts.one_event import OneEvent
 from daibiao.exchange.layouts.parts import Parts

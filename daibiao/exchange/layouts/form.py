@@ -8,8 +8,8 @@ from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
-from daibiao.exchange.headers import is_known
-from daibiao.exchange.rowkinds import is_fill_in, margin, ordinal
+from daibiao.exchange.tables.headers import is_known
+from daibiao.exchange.tables.rowkinds import is_fill_in, margin, ordinal
 from daibiao.lib.sheets import Sheet
 from daibiao.lib.tidy import squeezed
 from daibiao.reading.cells import as_text

@@ -6,9 +6,9 @@ import re
 from collections import Counter, defaultdict
 
 from daibiao.catalogue import BY_CODE
-from daibiao.exchange import deeds
-from daibiao.exchange.claims import Match
+from daibiao.exchange.columns.claims import Match
 from daibiao.exchange.layouts.body import Body
+from daibiao.exchange.tables import deeds
 from daibiao.lib import dates
 from daibiao.lib.tidy import squeezed
 from daibiao.reading.choosing import choose, is_on_the_way, said_as

@@ -6,13 +6,13 @@ import re
 from collections.abc import Sequence
 from typing import Any
 
-from daibiao.exchange.claims import Match
+from daibiao.exchange.columns.adds_up import MONEY
+from daibiao.exchange.columns.claims import Match
 from daibiao.exchange.layouts.body import Body
 from daibiao.lib import amounts
 from daibiao.money.kinds.funds import is_carried_over
 from daibiao.reading.lines import Line, Standing
 
-MONEY = ("income", "expense")
 _OPENING = re.compile(r"(?:[上去]年|年初)[^\d，。；]{0,6}(\d[\d,.]*万?元)")  # 去年结余1860元
 _DIGITS = re.compile(r"\d+")
 

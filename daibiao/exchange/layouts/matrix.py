@@ -13,8 +13,8 @@ from typing import Any
 from daibiao.catalogue import BY_CODE
 from daibiao.exchange.layouts.renewed import first_day, renewed
 from daibiao.exchange.layouts.table import Table
-from daibiao.exchange.sections import split_day
-from daibiao.exchange.things_noted import state_noted
+from daibiao.exchange.layouts.things_noted import state_noted
+from daibiao.exchange.tables.sections import split_day
 from daibiao.lib import amounts, dates
 from daibiao.lib.names import read_name
 from daibiao.lib.tidy import is_nothing

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 
 from daibiao.catalogue import BY_CODE
-from daibiao.exchange.claims import Match
+from daibiao.exchange.columns.claims import Match
 from daibiao.exchange.layouts.body import Body
 from daibiao.reading.choosing import yes_no
 from daibiao.reading.lines import RowKind

@@ -7,11 +7,11 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from daibiao.catalogue import BY_CODE
-from daibiao.exchange.claims import Match
-from daibiao.exchange.days_over import day_in
+from daibiao.exchange.columns.claims import Match
+from daibiao.exchange.columns.surroundings import before_labels, labelled, village_in
 from daibiao.exchange.layouts.body import Body
-from daibiao.exchange.sections import read_section
-from daibiao.exchange.surroundings import before_labels, labelled, village_in
+from daibiao.exchange.tables.days_over import day_in
+from daibiao.exchange.tables.sections import read_section
 from daibiao.lib.dates import Day
 from daibiao.lib.surnames import may_be_a_name
 from daibiao.lib.tidy import squeezed

@@ -7,8 +7,8 @@ from collections.abc import Sequence
 from typing import Any
 
 from daibiao.catalogue import BY_CODE
-from daibiao.exchange import deeds
-from daibiao.exchange.claims import Match
+from daibiao.exchange.columns.claims import Match
+from daibiao.exchange.tables import deeds
 from daibiao.lib.tidy import is_nothing, squeezed
 from daibiao.reading.books import choice_words
 from daibiao.reading.choosing import choose

@@ -9,8 +9,7 @@ from functools import partial
 from typing import Any
 
 from daibiao.catalogue import BY_CODE
-from daibiao.exchange.claims import Match
-from daibiao.exchange.headers import Header
+from daibiao.exchange.columns.claims import Match
 from daibiao.exchange.layouts.again import Again
 from daibiao.exchange.layouts.balance import Balance
 from daibiao.exchange.layouts.beside import Beside, not_counted
@@ -36,6 +35,7 @@ from daibiao.exchange.layouts.tally import Tally, tallies
 from daibiao.exchange.layouts.told import OWN_WORDS
 from daibiao.exchange.layouts.whole import Whole
 from daibiao.exchange.layouts.witnesses import Witnesses
+from daibiao.exchange.tables.headers import Header
 from daibiao.lib.sheets import ERRORS, Sheet
 from daibiao.reading import cells, terms
 from daibiao.reading.days import Days

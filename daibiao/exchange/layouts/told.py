@@ -7,9 +7,9 @@ from collections.abc import Sequence
 from typing import Any
 
 from daibiao.catalogue import BY_CODE
-from daibiao.exchange import deeds
-from daibiao.exchange.claims import Match
+from daibiao.exchange.columns.claims import Match
 from daibiao.exchange.layouts.body import Body
+from daibiao.exchange.tables import deeds
 from daibiao.lib import amounts, items
 from daibiao.lib.names import read_names
 from daibiao.lib.surnames import is_named_like_them

@@ -9,8 +9,8 @@ from operator import attrgetter
 from typing import Any, Protocol
 
 from daibiao.catalogue import BY_CODE, HAPPENINGS, REGISTERS
-from daibiao.exchange.claims import Match
-from daibiao.exchange.layouts.among_names import AMONG_NAMES, columns_of_names
+from daibiao.exchange.columns.claims import Match
+from daibiao.exchange.layouts.among_names import columns_of_names
 from daibiao.exchange.layouts.at_session import AtSession
 from daibiao.exchange.layouts.beside_days import BesideDays
 from daibiao.exchange.layouts.body import Body
@@ -35,7 +35,7 @@ from daibiao.reading.books import UNSURE, Field, unsure_words
 from daibiao.reading.days import GOES_ON, TICKED, Days, keeps_its_year
 from daibiao.reading.judging import Flaw
 from daibiao.reading.likeness import is_due
-from daibiao.reading.lines import Line, Standing
+from daibiao.reading.lines import AMONG_NAMES, Line, Standing
 from daibiao.reading.remarks import Remark
 from daibiao.reading.values import first_of
 from daibiao.reading.words import plain_cell

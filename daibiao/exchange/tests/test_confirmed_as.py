@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from pytest_django import Settings
 
-from daibiao.exchange import jobs
+from daibiao.exchange.background import jobs
 from daibiao.exchange.models import JobState
 from daibiao.exchange.tests.test_jobs import GOOD, UNCLEAR, book, started
 from daibiao.matters.kinds.opinions import Opinion

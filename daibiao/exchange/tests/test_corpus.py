@@ -13,8 +13,8 @@ from typing import Any
 
 import pytest
 
-from daibiao.exchange.logbook import LOG
-from daibiao.exchange.pages import sheet_pages
+from daibiao.exchange.sheets.pages import sheet_pages
+from daibiao.exchange.splitting.logbook import LOG
 from daibiao.exchange.tests.samples import NAMES, TOWNS, town
 from daibiao.lib.sheets import read
 from daibiao.lib.when import Month, Span

@@ -5,10 +5,10 @@ from __future__ import annotations
 import pytest
 
 from daibiao.exchange.builders.common import _each_elected
-from daibiao.exchange.days_over import day_in
-from daibiao.exchange.finding import stacked
 from daibiao.exchange.layouts.ended import is_void, said_of_its_end, was_returned
 from daibiao.exchange.layouts.form import records
+from daibiao.exchange.tables.days_over import day_in
+from daibiao.exchange.tables.finding import stacked
 from daibiao.lib import dates
 from daibiao.lib.dates import Day
 from daibiao.reading.choosing import choose

@@ -9,8 +9,8 @@ from pathlib import Path
 import pytest
 
 from daibiao.exchange.actions import confirm, undo
+from daibiao.exchange.importing.undoing import LaterEdits, NoSuchBatch
 from daibiao.exchange.models import Did, ImportBatch, ImportedRow
-from daibiao.exchange.undoing import LaterEdits, NoSuchBatch
 from daibiao.lib.sheets import UnreadableFile
 from daibiao.matters.kinds.opinions import Opinion
 from daibiao.people.models import Group

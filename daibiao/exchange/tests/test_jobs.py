@@ -4,17 +4,16 @@ from __future__ import annotations
 
 import stat
 from collections.abc import Sequence
-from datetime import timedelta
 from pathlib import Path
 
 import pytest
-from django.utils import timezone
 from pytest_django import Settings
 
-from daibiao.exchange import jobfiles, jobs, recovering, tasks
-from daibiao.exchange.answering import NotUnderstood, answer
-from daibiao.exchange.jobfiles import Ending, Interrupted
-from daibiao.exchange.jobs import NotNow, NotUploaded, Upload
+from daibiao.exchange import tasks
+from daibiao.exchange.background import jobs
+from daibiao.exchange.background.answering import NotUnderstood, answer
+from daibiao.exchange.background.jobs import NotNow, NotUploaded, Upload
+from daibiao.exchange.importing import jobfiles
 from daibiao.exchange.models import ImportBatch, ImportJob, JobRow, JobState
 from daibiao.matters.kinds.opinions import Opinion
 from daibiao.matters.kinds.suggestions import Suggestion
@@ -254,47 +253,3 @@ def test_writing_stops_when_asked_to_and_leaves_nothing(
     tasks.write.call(job.pk)
     assert (fresh(job).state, Opinion.objects.count()) == (JobState.READY, 0)
     assert jobs.write(job=fresh(job), by=clerk).state == JobState.DONE
-
-
-def test_a_job_that_was_cut_off_is_taken_up_again(
-    town: Township, clerk: Author, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    job = started(town, clerk, book(tmp_path, GOOD))
-    ImportJob.objects.filter(pk=job.pk).update(state=JobState.WRITING, confirmed_by=clerk.user)
-    monkeypatch.setattr(Ending, "now", True)
-    with pytest.raises(Interrupted):
-        tasks.write.call(job.pk)
-    assert (fresh(job).state, Opinion.objects.count()) == (JobState.WRITING, 0)
-    monkeypatch.setattr(Ending, "now", False)
-    assert recovering.resume("machine") == 1
-    assert (fresh(job).state, Opinion.objects.count()) == (JobState.DONE, 1)
-
-
-def test_what_was_cut_because_it_did_not_hear_is_not_taken_up(
-    town: Township, clerk: Author, tmp_path: Path
-) -> None:
-    job = started(town, clerk, book(tmp_path, GOOD))
-    ImportJob.objects.filter(pk=job.pk).update(state=JobState.WRITING, confirmed_by=clerk.user or 0)
-    jobs.stop(job=fresh(job), by=clerk)
-    assert jobfiles.stop_is_overdue(0, -1)
-    assert recovering.resume("machine") == 0
-    assert (fresh(job).state, Opinion.objects.count()) == (JobState.READY, 0)
-
-
-def test_what_is_cut_off_always_is_given_up(town: Township, clerk: Author, tmp_path: Path) -> None:
-    job = started(town, clerk, book(tmp_path, GOOD))
-    ImportJob.objects.filter(pk=job.pk).update(state=JobState.READING, tries=recovering.MOST_TRIES)
-    assert recovering.resume("machine") == 0
-    assert fresh(job).state == JobState.FAILED
-
-
-def test_what_nobody_wrote_for_two_weeks_is_removed(
-    town: Township, clerk: Author, tmp_path: Path, uploads: Path
-) -> None:
-    job = started(town, clerk, book(tmp_path, GOOD))
-    assert recovering.sweep() == 0
-    old = timezone.now() - timedelta(days=recovering.KEPT_DAYS + 1)
-    ImportJob.objects.filter(pk=job.pk).update(made_at=old, changed_at=old)
-    assert recovering.sweep() == 1
-    assert fresh(job).state == JobState.CANCELLED
-    assert not list((uploads / "imports").iterdir())

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from daibiao.exchange.loading import load
 from daibiao.exchange.models import Did, ImportedRow
+from daibiao.exchange.storing.loading import load
 from daibiao.registers.author import Author
 from tests import towns, truth
 

@@ -7,11 +7,11 @@ from pathlib import Path
 
 import pytest
 
-from daibiao.exchange.claims import Match
-from daibiao.exchange.finding import first_headers
-from daibiao.exchange.headers import Header
-from daibiao.exchange.matching import match
-from daibiao.exchange.pages import sheet_pages
+from daibiao.exchange.columns.claims import Match
+from daibiao.exchange.columns.matching import match
+from daibiao.exchange.sheets.pages import sheet_pages
+from daibiao.exchange.tables.finding import first_headers
+from daibiao.exchange.tables.headers import Header
 from daibiao.exchange.tests.samples import TOWNS, town
 from daibiao.lib.sheets import Sheet, read
 from daibiao.reading.books import Field

@@ -9,8 +9,8 @@ from django.db.models import Model
 
 from daibiao.catalogue import REGISTERS
 from daibiao.exchange.builders.common import new_row
-from daibiao.exchange.drafts import Draft, Source
-from daibiao.exchange.packing import pack
+from daibiao.exchange.drafting.drafts import Draft, Source
+from daibiao.exchange.storing.packing import pack
 from daibiao.matters.kinds.opinions import Opinion
 from daibiao.people.models import Person
 from daibiao.places.models import Township

@@ -12,11 +12,12 @@ import pytest
 from django.db import close_old_connections, connection
 from django.utils import timezone
 
-from daibiao.exchange import actions, pieces, running
+from daibiao.exchange import actions
 from daibiao.exchange.actions import confirm, undo
-from daibiao.exchange.jobfiles import Interrupted, Stopped
+from daibiao.exchange.importing import pieces, running
+from daibiao.exchange.importing.jobfiles import Interrupted, Stopped
+from daibiao.exchange.importing.undoing import LaterEdits
 from daibiao.exchange.models import ImportBatch
-from daibiao.exchange.undoing import LaterEdits
 from daibiao.matters.models import Opinion
 from daibiao.places.models import Township
 from daibiao.registers.actions import save

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import datetime as dt
 
-from daibiao.exchange.corners import with_corner
-from daibiao.exchange.own_words import explained_in, in_plain_words
-from daibiao.exchange.pages import pages
+from daibiao.exchange.explained.corners import with_corner
+from daibiao.exchange.explained.own_words import explained_in, in_plain_words
+from daibiao.exchange.sheets.pages import pages
 from daibiao.exchange.tests.test_own_ways import BOOK, read
 from daibiao.lib.sheets import Sheet, Workbook
 from daibiao.reading.lines import Line

@@ -12,9 +12,9 @@ from bench import ledger, more_books
 from bench.ledger import VILLAGES, YEAR
 from daibiao.catalogue import BY_SLUG
 from daibiao.exchange.actions import Wish, preview
-from daibiao.exchange.drafts import Draft, Source
-from daibiao.exchange.examining import Examined, Examiner
-from daibiao.exchange.plain_lines import PlainLines
+from daibiao.exchange.drafting.drafts import Draft, Source
+from daibiao.exchange.examining.line import Examined, Examiner
+from daibiao.exchange.examining.plain_lines import PlainLines
 from daibiao.places.models import Township, Village
 from daibiao.reading.lines import Line
 from tests import towns, truth

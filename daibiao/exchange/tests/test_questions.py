@@ -8,10 +8,10 @@ from pathlib import Path
 import pytest
 
 from daibiao.exchange.actions import confirm
-from daibiao.exchange.asking import HEADING, NotOurQuestions, read_answers, write_questions
-from daibiao.exchange.deciding import everywhere, understood
-from daibiao.exchange.grouping import questions_in
-from daibiao.exchange.verdicts import Asked
+from daibiao.exchange.asking.grouping import questions_in
+from daibiao.exchange.asking.workbook import HEADING, NotOurQuestions, read_answers, write_questions
+from daibiao.exchange.examining.deciding import everywhere, understood
+from daibiao.exchange.examining.verdicts import Asked
 from daibiao.lib.sheets import read
 from daibiao.matters.kinds.opinions import Opinion
 from daibiao.matters.kinds.suggestions import Suggestion

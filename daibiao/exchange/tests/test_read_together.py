@@ -6,8 +6,8 @@ import datetime as dt
 
 import pytest
 
-from daibiao.exchange import deeds
-from daibiao.exchange.pages import sheet_pages
+from daibiao.exchange.sheets.pages import sheet_pages
+from daibiao.exchange.tables import deeds
 from daibiao.exchange.tests.samples import BOOK, page
 from daibiao.exchange.tests.test_other_offices import read, values
 from daibiao.lib.sheets import Sheet

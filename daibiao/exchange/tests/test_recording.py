@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from daibiao.exchange.recording import as_kept
+from daibiao.exchange.asking.recording import as_kept
 from daibiao.reading.lines import Problem, Severity
 
 MESSAGE = "“日期”写的是“{}”，说不清。"

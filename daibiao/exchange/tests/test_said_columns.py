@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import pytest
 
-from daibiao.exchange.columns_asked import columns_asked
+from daibiao.exchange.asking.columns_asked import columns_asked
+from daibiao.exchange.columns.matching import choose, match_as
+from daibiao.exchange.importing.learning import hints_of, learn
 from daibiao.exchange.kinds.jobs import JobSheet
-from daibiao.exchange.learning import hints_of, learn
-from daibiao.exchange.matching import choose, match_as
 from daibiao.reading.books import by_code
 from daibiao.reading.headings import Heading
 from daibiao.reading.hints import Hints, words_of

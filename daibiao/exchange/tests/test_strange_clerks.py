@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from daibiao.exchange import deeds
+from daibiao.exchange.tables import deeds
 from daibiao.exchange.tests.test_own_ways import read
 from daibiao.lib import amounts
 from daibiao.places.models import Home, HomeState

@@ -8,9 +8,9 @@ from pathlib import Path
 import pytest
 
 from daibiao.exchange.actions import confirm, undo
+from daibiao.exchange.examining.verdicts import RowState
+from daibiao.exchange.importing.undoing import LaterEdits
 from daibiao.exchange.models import BookBytes, KeptBook
-from daibiao.exchange.undoing import LaterEdits
-from daibiao.exchange.verdicts import RowState
 from daibiao.matters.kinds.opinions import Opinion
 from daibiao.matters.kinds.suggestions import Suggestion
 from daibiao.people.models import Person

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from daibiao.exchange.contradiction import contradicted
-from daibiao.exchange.fitting import samples
-from daibiao.exchange.matching import match_as
+from daibiao.exchange.columns.contradiction import contradicted
+from daibiao.exchange.columns.matching import match_as
+from daibiao.exchange.tables.fitting import samples
 from daibiao.exchange.tests.test_other_offices import values
 from daibiao.exchange.tests.test_own_ways import read
 from daibiao.reading.books import by_code

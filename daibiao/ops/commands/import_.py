@@ -8,10 +8,10 @@ from collections.abc import Callable
 from pathlib import Path
 
 from daibiao.exchange.actions import Wish, confirm, preview
-from daibiao.exchange.asking import read_answers, write_questions
-from daibiao.exchange.grouping import GroupedQuestion, GroupedQuestions, questions_in
-from daibiao.exchange.running import walk
-from daibiao.exchange.verdicts import SheetVerdict, Verdict
+from daibiao.exchange.asking.grouping import GroupedQuestion, GroupedQuestions, questions_in
+from daibiao.exchange.asking.workbook import read_answers, write_questions
+from daibiao.exchange.examining.verdicts import SheetVerdict, Verdict
+from daibiao.exchange.importing.running import walk
 from daibiao.lib.refusal import Refused
 from daibiao.ops.output import answer, progress, say
 from daibiao.ops.town import town_of, year

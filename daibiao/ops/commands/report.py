@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Any
 
 from daibiao.documents.paper import Paper
-from daibiao.exchange.left_over import left_in
+from daibiao.exchange.importing.left_over import left_in
 from daibiao.figures.narrowing import only_of
 from daibiao.ops.output import answer, progress, say
 from daibiao.ops.town import add_town_year, period, town_of

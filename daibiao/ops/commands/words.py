@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import argparse
 
-from daibiao.exchange.shared_words import hand_down, meanings
+from daibiao.exchange.examining.shared_words import hand_down, meanings
 from daibiao.lib.refusal import Refused
 from daibiao.ops.output import answer, say
 from daibiao.ops.town import town_of

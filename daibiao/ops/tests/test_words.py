@@ -11,7 +11,7 @@ from django.test import Client
 
 from daibiao.demo.builders import an_account
 from daibiao.exchange.actions import confirm
-from daibiao.exchange.alike import question_of
+from daibiao.exchange.examining.alike import question_of
 from daibiao.exchange.models import CountyWord
 from daibiao.lib.refusal import Refused
 from daibiao.ops.commands import words

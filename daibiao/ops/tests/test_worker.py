@@ -20,7 +20,7 @@ ROWS = 2000
 BUILD = f"""
 import django; django.setup()
 from pathlib import Path
-from daibiao.exchange.jobs import Upload, start
+from daibiao.exchange.background.jobs import Upload, start
 from daibiao.people.models import Identity, Role, User
 from daibiao.people.queries import author_of
 from tests import desk
@@ -38,13 +38,13 @@ ASK = """SELECT state, (SELECT COUNT(*) FROM matters_opinion), tries, folder
     FROM exchange_importjob"""
 KILL_WHILE_WRITING = """
 import django; django.setup()
-from daibiao.exchange.jobs import write
+from daibiao.exchange.background.jobs import write
 from daibiao.exchange.models import ImportJob
 from daibiao.people.models import User
 from daibiao.people.queries import author_of
 import os, signal, time
 from django.conf import settings
-from daibiao.exchange.jobfiles import progress_of
+from daibiao.exchange.importing.jobfiles import progress_of
 job = ImportJob.objects.get()
 before = progress_of(job.folder).words
 job = write(job=job, by=author_of(User.objects.get()))

@@ -17,7 +17,7 @@ from daibiao.demo.an_election import a_first_round, an_election
 from daibiao.demo.builders import OPERATOR, a_township, an_account
 from daibiao.election_papers.candidate_lists import blank
 from daibiao.elections.models import Candidate, Election, Tally
-from daibiao.exchange.jobfiles import keep, new_name
+from daibiao.exchange.importing.jobfiles import keep, new_name
 from daibiao.exchange.models import ImportJob, JobState
 from daibiao.files.models import Attachment
 from daibiao.files.tests.samples import a_photo

@@ -13,7 +13,7 @@ from django.test import Client
 from pytest_django import Settings
 
 from daibiao.demo.builders import a_township, an_account
-from daibiao.exchange import jobs
+from daibiao.exchange.background import jobs
 from daibiao.exchange.models import ImportJob, JobState
 from daibiao.matters.kinds.opinions import Opinion
 from daibiao.people.models import Role

@@ -16,7 +16,7 @@ from pytest_django import Settings
 
 from daibiao.demo.builders import a_report, a_township, an_account
 from daibiao.exchange import tasks
-from daibiao.exchange.left_over import left_in
+from daibiao.exchange.importing.left_over import left_in
 from daibiao.exchange.models import ImportBatch, ImportJob, JobRow, JobState
 from daibiao.matters.kinds.opinions import Opinion
 from daibiao.people.models import Role

@@ -7,7 +7,13 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.views.decorators.http import require_http_methods
 
-from daibiao.exchange.shared_words import WordMeaning, hand_down, handed_down, said_in, take_back
+from daibiao.exchange.examining.shared_words import (
+    WordMeaning,
+    hand_down,
+    handed_down,
+    said_in,
+    take_back,
+)
 from daibiao.web.county.access import county_of
 
 

@@ -18,7 +18,7 @@ from django.views.decorators.http import require_http_methods
 from daibiao.election_papers import candidate_lists, count_lists, district_lists
 from daibiao.election_papers.questions import Found, found_in, is_skipped, unanswered
 from daibiao.elections.models import Election
-from daibiao.exchange.jobfiles import folder
+from daibiao.exchange.importing.jobfiles import folder
 from daibiao.files.rules import MEDIA, FileKind
 from daibiao.lib.refusal import Refused
 from daibiao.lib.sheets.table import SheetTable, write

@@ -10,10 +10,10 @@ from django.http import HttpRequest, HttpResponse, QueryDict
 from django.shortcuts import redirect
 from django.views.decorators.http import require_POST
 
-from daibiao.exchange import jobs
-from daibiao.exchange.columns_asked import SheetAsked, columns_asked
-from daibiao.exchange.headtable import guessed_header, suggested
-from daibiao.exchange.learning import hints_of
+from daibiao.exchange.asking.columns_asked import SheetAsked, columns_asked
+from daibiao.exchange.asking.headtable import guessed_header, suggested
+from daibiao.exchange.background import jobs
+from daibiao.exchange.importing.learning import hints_of
 from daibiao.exchange.models import ImportJob, JobSheet
 from daibiao.lib.refusal import Refused
 from daibiao.web.desk.imports.access import job_of

@@ -11,11 +11,11 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
 from daibiao.catalogue import BY_CODE, REGISTERS
-from daibiao.exchange import jobs
-from daibiao.exchange.finding import blocks
-from daibiao.exchange.headers import Header
-from daibiao.exchange.headtable import choices_of, guessed_header, header_at, suggested
+from daibiao.exchange.asking.headtable import choices_of, guessed_header, header_at, suggested
+from daibiao.exchange.background import jobs
 from daibiao.exchange.models import ImportJob, JobSheet
+from daibiao.exchange.tables.finding import blocks
+from daibiao.exchange.tables.headers import Header
 from daibiao.lib.refusal import Refused
 from daibiao.reading.headings import Heading
 from daibiao.registers.register import Register

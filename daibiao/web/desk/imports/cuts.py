@@ -8,7 +8,7 @@ from django.http import Http404, HttpRequest, HttpResponse
 from django.urls import reverse
 from django.views.decorators.http import require_safe
 
-from daibiao.exchange.jobfiles import folder
+from daibiao.exchange.importing.jobfiles import folder
 from daibiao.exchange.models import ImportJob, JobSheet
 from daibiao.files.pictures import kept
 from daibiao.web.desk.imports.access import job_of

@@ -13,8 +13,9 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
 from daibiao.elections.queries import elections_of
-from daibiao.exchange import jobs
-from daibiao.exchange.answering import (
+from daibiao.exchange.asking.workbook import read_answers
+from daibiao.exchange.background import jobs
+from daibiao.exchange.background.answering import (
     SKIPPED,
     answer,
     answer_everywhere,
@@ -22,13 +23,19 @@ from daibiao.exchange.answering import (
     take_suggestions,
     workbook_of,
 )
-from daibiao.exchange.asking import read_answers
-from daibiao.exchange.deciding import WHOLE_ROW
-from daibiao.exchange.jobfiles import folder, keep, new_name, progress_of, remove, silent_for
+from daibiao.exchange.examining.deciding import WHOLE_ROW
+from daibiao.exchange.explained.own_codes import EXPLAINED
+from daibiao.exchange.importing.jobfiles import (
+    folder,
+    keep,
+    new_name,
+    progress_of,
+    remove,
+    silent_for,
+)
 from daibiao.exchange.models import ImportBatch, ImportJob, JobRow, JobSheet, JobState
-from daibiao.exchange.of_elections import what_of
-from daibiao.exchange.own_codes import EXPLAINED
-from daibiao.exchange.pages import EMPTY
+from daibiao.exchange.sheets.pages import EMPTY
+from daibiao.exchange.tables.of_elections import what_of
 from daibiao.lib.refusal import Refused
 from daibiao.web.desk.imports.access import job_of
 from daibiao.web.desk.imports.asked import asked_of

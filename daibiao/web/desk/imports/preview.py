@@ -12,8 +12,8 @@ from django.db.models import QuerySet
 from django.http import HttpRequest
 
 from daibiao.catalogue import BY_CODE
-from daibiao.exchange.answering import said_of
-from daibiao.exchange.deciding import WHOLE_ROW, everywhere
+from daibiao.exchange.background.answering import said_of
+from daibiao.exchange.examining.deciding import WHOLE_ROW, everywhere
 from daibiao.exchange.models import ImportJob, JobRow, JobSheet
 from daibiao.web.desk.imports.cuts import Cut, cut_of
 from daibiao.web.paging import Page

@@ -13,9 +13,9 @@ from django.utils import timezone
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST
 
-from daibiao.exchange import jobs
-from daibiao.exchange.jobs import NotUploaded, Upload
-from daibiao.exchange.left_over import close, files_of, left_by_year, left_in
+from daibiao.exchange.background import jobs
+from daibiao.exchange.background.jobs import NotUploaded, Upload
+from daibiao.exchange.importing.left_over import close, files_of, left_by_year, left_in
 from daibiao.exchange.models import ImportBatch
 from daibiao.lib.refusal import Refused
 from daibiao.web.desk.access import desk_of

@@ -1,0 +1,276 @@
+"""Keeps what a look at the files found, so that its pages need no second reading."""
+
+from __future__ import annotations
+
+import calendar
+import datetime as dt
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import asdict
+from functools import cache
+from typing import Any
+
+from django.core.exceptions import FieldDoesNotExist
+from django.db.models import ForeignKey, Model
+
+from daibiao.catalogue import BY_CODE
+from daibiao.exchange.asking.grouping import GroupedQuestion, GroupedQuestions
+from daibiao.exchange.drafting.drafts import Draft
+from daibiao.exchange.examining.alike import question_of, written_in
+from daibiao.exchange.examining.deciding import NO_VALUE
+from daibiao.exchange.examining.line import Examined
+from daibiao.exchange.examining.piece import Piece
+from daibiao.exchange.examining.verdicts import Asked, RowState, SheetVerdict, Verdict
+from daibiao.exchange.importing.jobfiles import Reporter
+from daibiao.exchange.models import Did, ImportJob, JobQuestion, JobRow, JobSheet
+from daibiao.lib import dates
+from daibiao.reading.lines import Problem, Severity
+from daibiao.reading.wording import in_words, labels_of
+from daibiao.reading.years import made
+from daibiao.registers.columns import Kind
+
+RANKS = {
+    RowState.WRONG: 0,
+    RowState.DOUBTFUL: 1,
+    RowState.CHANGED: 2,
+    RowState.NEW: 3,
+    RowState.SAME: 4,
+    RowState.IGNORED: 5,
+}
+NUMBERS = (Kind.NUMBER, Kind.MONEY)
+_DAY = re.compile(r"(\d{4})\D+(\d{1,2})\D+\d{1,2}")
+LAST_MONTH = 12
+
+
+class Recorder:
+    """A listener of a run; ``finish`` makes its round the one that is shown."""
+
+    def __init__(self, job: ImportJob, reporter: Reporter) -> None:
+        self.job, self.reporter = job, reporter
+        self.round = job.round + 1
+        self._sheets: dict[int, JobSheet] = {}
+        # an earlier look that was cut off left rows of the same round behind
+        JobSheet.objects.filter(job=job, round__gt=job.round).delete()
+        JobQuestion.objects.filter(job=job, round__gt=job.round).delete()
+        self._questions = GroupedQuestions()
+
+    def __call__(self, piece: Piece, done: Sequence[Examined], states: Sequence[RowState]) -> None:
+        self.reporter.done += len(done)
+        self.reporter.say(f"核对 {piece.file} {piece.page.sheet}")
+        if piece.book is not None:
+            return
+        self._ask(piece, done)
+        sheet = self._sheet(piece.file, piece.verdict, dict(piece.page.headings))
+        rows = [
+            self._row(sheet, examined, state)
+            for examined, state in zip(done, states, strict=True)
+            if examined.problems or examined.line.kind == "data"
+        ]
+        JobRow.objects.bulk_create(rows, batch_size=500)
+
+    def _ask(self, piece: Piece, done: Sequence[Examined]) -> None:
+        for examined in done:
+            for problem, answered in examined.problems:
+                heading = piece.page.headings.get(problem.field, "")
+                asked = Asked(examined.line.row, heading, problem, answered, examined.line.register)
+                self._questions.add(piece.file, piece.page.sheet, asked)
+
+    def finish(self, verdict: Verdict) -> None:
+        """Also notes the questions, and the sheets of which no line was read, and why."""
+        JobQuestion.objects.bulk_create(
+            (self._question(question) for question in self._questions if question.is_open),
+            batch_size=500,
+        )
+        place = 0
+        for file in verdict.files:
+            for sheet_verdict in file.sheets:
+                sheet = self._sheet(file.path, sheet_verdict, {})
+                sheet.place, sheet.counts = place, sheet_verdict.counts
+                sheet.uncounted = (
+                    sheet_verdict.uncounted.as_json() if sheet_verdict.uncounted else {}
+                )
+                sheet.save(update_fields=["place", "counts", "uncounted"])
+                place += 1
+
+    def _question(self, question: GroupedQuestion) -> JobQuestion:
+        first = question.first
+        kept = as_kept(first.register, first.problem, answered=False)
+        kept["evidence"] = question.evidence
+        if not kept["no_value"]:
+            kept["suggestion"] = question.suggestion or ""
+        kept["own"] = len(question.suggested) > 1
+        return JobQuestion(
+            job=self.job,
+            round=self.round,
+            mark=question.mark,
+            register=first.register,
+            heading=first.column[:200],
+            told=kept,
+            rows=question.rows,
+            backed=question.backed,
+            file=question.file,
+            sheet=question.sheet[:255],
+            line=first.row,
+        )
+
+    def _sheet(self, file: str, verdict: SheetVerdict, headings: dict[str, str]) -> JobSheet:
+        if id(verdict) not in self._sheets:
+            page = verdict.page
+            self._sheets[id(verdict)] = JobSheet.objects.create(
+                job=self.job,
+                round=self.round,
+                place=len(self._sheets),
+                file=file,
+                sheet=verdict.sheet[:255],
+                register=verdict.code or "",
+                why=verdict.why,
+                header=page.header,
+                places=page.places,
+                unread=verdict.unread,
+                top=[list(row) for row in page.top],
+                layout=page.layout,
+                nearest=list(page.nearest),
+                columns=columns_of(verdict.code or "", headings),
+                cuts=asdict(verdict.cuts) if verdict.cuts else {},
+                unsure=verdict.is_unknown or (verdict.left_out and verdict.register is None),
+            )
+        return self._sheets[id(verdict)]
+
+    def _row(self, sheet: JobSheet, examined: Examined, state: RowState) -> JobRow:
+        line = examined.line
+        before, more = changes(examined.drafts, {name for name, *_ in sheet.columns})
+        cells = [
+            [shown_value(line.register, name, line.values.get(name)), before.get(name)]
+            for name, *_ in sheet.columns
+        ]
+        problems = [
+            as_kept(line.register, p, answered=answered) for p, answered in examined.problems
+        ]
+        row = JobRow(
+            job=self.job,
+            sheet=sheet,
+            round=self.round,
+            line=line.row,
+            state=state.value,
+            rank=RANKS[state],
+            cells=cells,
+            more=more if state is RowState.CHANGED else [],
+            problems=problems,
+        )
+        row.alike = next((p["question"] for p in open_problems(row)), "")
+        return row
+
+
+def shown_value(register: str, name: str, value: Any) -> str:
+    if value is None or value == "":
+        return ""
+    if type(value) in (tuple, list):  # a name is a tuple too, and says itself
+        return "、".join(in_words(register, name, part) for part in value)
+    return in_words(register, name, value)
+
+
+def columns_of(code: str, headings: dict[str, str]) -> list[list[Any]]:
+    """The register's columns that the sheet has, in the register's order."""
+    if code not in BY_CODE:
+        return []
+    return [
+        [column.field, column.heading, column.kind in NUMBERS]
+        for column in BY_CODE[code].columns
+        if column.field in headings
+    ]
+
+
+def as_kept(register: str, problem: Problem, *, answered: bool) -> dict[str, Any]:
+    labels = labels_of(register, problem.field)
+    suggested = problem.suggestion is not None and problem.code not in NO_VALUE
+    words = in_words(register, problem.field, problem.suggestion) if suggested else ""
+    as_written = written_in(problem)
+    choices = [*problem.choices, *(str(label) for label in labels.values())]
+    if problem.code == "impossible_date":
+        choices += near_days(as_written)
+    if problem.code == "day_or_month":
+        choices += both_days(as_written)
+    return {
+        "field": problem.field,
+        "cell": problem.cell,
+        "kind": problem.kind.value,
+        "code": problem.code,
+        "message": problem.message,
+        "suggestion": words,
+        "evidence": problem.evidence or "",
+        "choices": [choice for choice in choices if choice != words],
+        "written": as_written,
+        "no_value": problem.code in NO_VALUE,
+        "must": problem.code == "missing_value" and not _may_stay_empty(register, problem.field),
+        "answered": answered,
+        "question": question_of(register, problem),
+    }
+
+
+@cache
+def _may_stay_empty(register: str, name: str) -> bool:
+    """Whether a row can be written without it; then 照原样 is an answer."""
+    table: Any = BY_CODE[register].model
+    *path, last = name.split("__")
+    try:
+        for part in path:
+            table = table._meta.get_field(part).related_model
+        return bool(table._meta.get_field(last).blank)
+    except FieldDoesNotExist:
+        return True
+
+
+def both_days(written: str) -> list[str]:
+    """Both days that a date may mean: 1/8/2021 is 8 January or 1 August."""
+    read = dates.read(written)
+    days = [made(reading.days[0], 0) for reading in (read, dates.day_first(read))]
+    return [in_words("", "", day) for day in days]
+
+
+def near_days(written: str) -> list[str]:
+    """Instead of 9月31日: the last day of that month, and the day after."""
+    match = _DAY.search(written)
+    year, month = (int(match[1]), int(match[2])) if match else (0, 0)
+    if not 1 <= month <= LAST_MONTH or year < dt.MINYEAR:
+        return []
+    last = dt.date(year, month, calendar.monthrange(year, month)[1])
+    return [in_words("", "", day) for day in (last, last + dt.timedelta(days=1))]
+
+
+def open_problems(row: JobRow) -> Iterator[dict[str, Any]]:
+    """Questions and errors that nobody had answered when the files were looked at."""
+    for problem in row.problems:
+        if problem["kind"] != Severity.REPAIRED and not problem["answered"]:
+            yield problem
+
+
+def changes(
+    drafts: Sequence[Draft], shown: set[str]
+) -> tuple[dict[str, str], list[tuple[str, str, str]]]:
+    """What the drafts change: by shown column what stood there; beside them all that is left."""
+    before: dict[str, str] = {}
+    more = []
+    for draft in drafts:
+        if draft.did is not Did.CHANGED or draft.known is None:
+            continue
+        for attname, old in draft.before.items():
+            field = next(f for f in draft.known._meta.concrete_fields if f.attname == attname)
+            name = next((n for n in shown if n.rpartition("__")[2] == field.name), None)
+            was = value_in_words(field, old)
+            if name is not None:
+                before[name] = was
+            else:
+                new = value_in_words(field, field.value_from_object(draft.known))
+                more.append((str(field.verbose_name), was, new))
+    return before, more
+
+
+def value_in_words(field: Any, value: Any) -> str:
+    if value is None or value == "":
+        return "—"
+    if isinstance(field, ForeignKey):
+        table: Any = field.related_model
+        row: Model | None = table._default_manager.filter(pk=value).first()
+        return str(row) if row is not None else "—"
+    labels = dict(field.flatchoices)
+    return str(labels[value]) if value in labels else in_words("", "", value)

@@ -1,0 +1,114 @@
+"""The questions of an import as a workbook to be filled in, and that workbook read back.
+
+Its first sheet has one line for each question: an answer there holds for every row that asks it.
+The second has every row, for whoever wants to answer one of them differently.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from pathlib import Path
+
+from daibiao.exchange.asking.grouping import GroupedQuestion, questions_in
+from daibiao.exchange.examining.deciding import Place, everywhere
+from daibiao.exchange.examining.verdicts import Asked, Verdict
+from daibiao.lib.refusal import Refused
+from daibiao.lib.sheets import read
+from daibiao.lib.sheets.table import SheetColumn, SheetRow, SheetTable, write
+from daibiao.lib.whole_file import write_whole
+from daibiao.reading.lines import Severity
+
+FILE, SHEET, ROW, COLUMN, CELL = "文件", "工作表", "行", "栏目", "单元格"
+KIND, MESSAGE, SUGGESTION, EVIDENCE, ANSWER = "类别", "疑问", "建议", "依据", "答复"
+MANY, MARK = "几行这样问", "疑问编号"
+EVERY_ROW = (FILE, SHEET, ROW, COLUMN, CELL, KIND, MESSAGE, SUGGESTION, EVIDENCE, ANSWER)
+HEADING = (*EVERY_ROW, MANY, MARK)
+WIDTHS = {FILE: 24, SHEET: 16, MESSAGE: 48, SUGGESTION: 18, EVIDENCE: 30, ANSWER: 18, MARK: 20}
+TOP_LINES = 10
+KINDS = {Severity.DOUBTFUL: "存疑", Severity.WRONG: "有错", Severity.REPAIRED: "已更正"}
+NEEDED = (FILE, SHEET, ROW, CELL, ANSWER)
+Row = Sequence[str]
+
+
+class NotOurQuestions(Refused):
+    """The file is not a sheet of questions that this program wrote."""
+
+
+def write_questions(verdict: Verdict, path: Path) -> None:
+    every = (
+        line_of(file.path, sheet.sheet, asked)
+        for file in (*verdict.files, *verdict.along)
+        for sheet in file.sheets
+        for asked in sheet.problems
+    )
+    write_whole(path, workbook(map(question_line, questions_in(verdict)), every))
+
+
+def workbook(questions: Iterable[Row], every: Iterable[Row]) -> bytes:
+    return write(
+        _table("疑问", "导入疑问（一种问题答一次，几行都算）", HEADING, questions),
+        _table("逐行", "逐行（只有个别行要另外答时才填）", EVERY_ROW, every),
+    )
+
+
+def _table(tab: str, title: str, heading: Sequence[str], lines: Iterable[Row]) -> SheetTable:
+    columns = tuple(SheetColumn(heading=text, width=WIDTHS.get(text, 12)) for text in heading)
+    return SheetTable(
+        tab=tab, title=title, columns=columns, rows=(SheetRow(cells=cells) for cells in lines)
+    )
+
+
+def line_of(file: str, sheet: str, asked: Asked, reply: str = "") -> Row:
+    """The cells of one row's question, in the order of ``EVERY_ROW``."""
+    problem = asked.problem
+    what = (KINDS[problem.kind], problem.message, asked.suggestion or "", problem.evidence or "")
+    return (file, sheet, str(asked.row), asked.column, problem.cell, *what, reply)
+
+
+def question_line(question: GroupedQuestion) -> Row:
+    """The cells of a question of many rows, in the order of ``HEADING``, with the first row."""
+    line = list(line_of(question.file, question.sheet, question.first))
+    line[HEADING.index(SUGGESTION)] = question.suggestion or ""
+    line[HEADING.index(EVIDENCE)] = question.evidence
+    return (*line, str(question.rows), question.mark)
+
+
+def read_answers(path: Path) -> dict[Place, str]:
+    """Answers by file, sheet, row and cell, or for all rows with a question; no empty ones.
+
+    Raises NotOurQuestions.
+    """
+    answers: dict[Place, str] = {}
+    is_ours = False
+    for sheet in read(path):
+        for top, row in enumerate(sheet.rows[:TOP_LINES]):
+            heading = [str(value).strip() for value in row]
+            if all(name in heading for name in NEEDED):
+                at = {name: heading.index(name) for name in (*NEEDED, MARK) if name in heading}
+                answers |= _answers(sheet.rows[top + 1 :], at)
+                is_ours = True
+                break
+    if not is_ours:
+        raise NotOurQuestions(
+            f"{path.name} 不是疑问表：表头要有“{'、'.join(NEEDED)}”。"
+            "请用 --problems 生成后填写“答复”一栏。"
+        )
+    return answers
+
+
+def _answers(rows: list[list[object]], at: dict[str, int]) -> Iterator[tuple[Place, str]]:
+    for row in rows:
+        padded = [*row, *[""] * len(HEADING)]
+        values = {name: _text(padded[column]) for name, column in at.items()}
+        if not values[ANSWER] or not values[ROW].isdigit():
+            continue
+        if mark := values.get(MARK):
+            yield everywhere(mark), values[ANSWER]
+        else:
+            yield (values[FILE], values[SHEET], int(values[ROW]), values[CELL]), values[ANSWER]
+
+
+def _text(value: object) -> str:
+    if isinstance(value, float) and value.is_integer():
+        return str(int(value))
+    return str(value).strip() if value is not None else ""

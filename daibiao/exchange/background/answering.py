@@ -1,0 +1,184 @@
+"""Answers to the questions of an import: for every row that asks the same, or for one row."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from typing import Any
+
+from django.db import transaction
+
+from daibiao.catalogue import BY_CODE
+from daibiao.exchange.asking.workbook import KINDS, workbook
+from daibiao.exchange.background.jobs import keep_answers
+from daibiao.exchange.examining.deciding import WHOLE_ROW, Way, everywhere, read_value, understood
+from daibiao.exchange.kinds.jobs import ImportJob, JobQuestion, JobRow
+from daibiao.lib import dates
+from daibiao.lib.refusal import Refused
+from daibiao.reading.lines import Line, Problem, Severity
+from daibiao.registers.author import Author
+
+SKIPPED, AS_SUGGESTED = "不登记", "按建议"
+LONGEST = 200
+CHUNK = 500
+Values = dict[str, Any]
+
+
+class NotUnderstood(Refused):
+    """The answer cannot be used for that cell."""
+
+
+class NotAsked(Refused):
+    """Nobody asks that any more: the files have been looked at again meanwhile."""
+
+
+@transaction.atomic
+def answer_everywhere(*, job: ImportJob, question: str, reply: str, by: Author) -> int:
+    """Answer a question for all rows that ask it; how many. Raises NotUnderstood, NotAsked."""
+    by.must_write(job.township_id)
+    asked = _questions(job).filter(mark=question).first()
+    if asked is None:
+        raise NotAsked("这个疑问刚才重新核对时已经没有了，不用再答。")
+    reply = reply.strip()[:LONGEST]
+    if reply != SKIPPED:
+        day = BY_CODE[asked.register].day
+        demand_usable(asked.register, asked.told, reply, {day: _Day(job.year)})
+    keep_answers(job=job, answers=[(*everywhere(question), reply)], by=by)
+    _questions(job).filter(mark=question).update(said=reply)
+    return int(asked.rows)
+
+
+@transaction.atomic
+def take_suggestions(*, job: ImportJob, by: Author) -> tuple[int, int]:
+    """Take every suggestion that has evidence; how many questions, how many rows."""
+    by.must_write(job.township_id)
+    backed = [question for question in open_questions(job) if question.is_backed]
+    answers = [(*everywhere(question.mark), AS_SUGGESTED) for question in backed]
+    keep_answers(job=job, answers=answers, by=by)
+    _questions(job).filter(pk__in=[question.pk for question in backed]).update(said=AS_SUGGESTED)
+    return len(backed), sum(question.rows for question in backed)
+
+
+def open_questions(job: ImportJob) -> list[JobQuestion]:
+    """What nobody has answered yet; what holds back most rows comes first."""
+    return list(_questions(job).filter(said=""))
+
+
+def _questions(job: ImportJob) -> Any:
+    return JobQuestion.objects.filter(job=job, round=job.round)
+
+
+@transaction.atomic
+def answer(*, row: JobRow, cell: str, reply: str, alike: bool, by: Author) -> int:
+    """Answer a row, or with `alike` all that ask the same; how many. Raises what it refuses."""
+    by.must_write(row.job.township_id)
+    reply = reply.strip()[:LONGEST]
+    if cell == WHOLE_ROW:
+        keep_answers(job=row.job, answers=[(*_place(row), WHOLE_ROW, reply)], by=by)
+        return 1
+    problem = next((p for p in row.problems if p["cell"] == cell), None)
+    if problem is None:
+        raise NotAsked("这一格已经没有疑问了，不用再答。")
+    if alike:
+        return answer_everywhere(job=row.job, question=problem["question"], reply=reply, by=by)
+    demand_usable(row.sheet.register, problem, reply, _days(row))
+    keep_answers(job=row.job, answers=[(*_place(row), cell, reply)], by=by)
+    return 1
+
+
+def _place(row: JobRow) -> tuple[str, str, int]:
+    return row.sheet.file, row.sheet.sheet, row.line
+
+
+def demand_usable(register: str, problem: dict[str, Any], reply: str, values: Values) -> None:
+    """Refuse what the import would not understand either."""
+    line, asked = Line(register, 0, values, {}), _as_problem(problem)
+    if not reply:
+        raise NotUnderstood("还没有写答复。请点一个建议，或者写上正确的内容。")
+    if problem["kind"] == Severity.WRONG:
+        usable = problem["field"] and read_value(reply, line, asked) is not None
+    else:
+        usable = understood(reply, line, asked).way is not Way.WAIT
+    if not usable:
+        raise NotUnderstood(f"“{reply}”放不进这一格。{_hint(problem)}")
+
+
+def _hint(problem: dict[str, Any]) -> str:
+    if problem["choices"]:
+        return f"可以写：{'、'.join(problem['choices'][:8])}。"
+    if not problem["field"]:
+        return "这一行要么改原表，要么不登记。"
+    return "日期写成 2025年9月30日，数只写数字。"
+
+
+def _days(row: JobRow) -> Values:
+    """As much of the line as an answer is understood by: its own day gives the year."""
+    values = {}
+    for (name, *_), (words, _) in zip(row.sheet.columns, row.cells, strict=False):
+        days = dates.read_text(words).days if words else ()
+        if days and days[0].year and days[0].month and days[0].day:
+            values[name] = _Day(days[0].year)
+    return values
+
+
+class _Day:
+    """Only the year of a day."""
+
+    def __init__(self, year: int) -> None:
+        self.year = year
+
+
+def _as_problem(kept: dict[str, Any]) -> Problem:
+    return Problem(
+        Severity(kept["kind"]),
+        kept["code"],
+        kept["message"],
+        kept["field"],
+        kept["cell"],
+        kept["suggestion"] or None,
+    )
+
+
+def said_of(job: ImportJob) -> dict[tuple[Any, ...], str]:
+    """What people have answered in this job, by place."""
+    return {tuple(answer[:4]): answer[4] for answer in job.answers}
+
+
+def workbook_of(job: ImportJob) -> bytes:
+    """The questions of the job, to be filled in and taken back."""
+    return workbook(map(_question_line, _questions(job)), _every_row(job))
+
+
+def _question_line(question: JobQuestion) -> Sequence[str]:
+    line = _line(
+        (question.file, question.sheet, str(question.line)),
+        question.heading,
+        question.told,
+        question.said,
+    )
+    return (*line, str(question.rows), question.mark)
+
+
+def _every_row(job: ImportJob) -> Iterator[Sequence[str]]:
+    asked = JobRow.objects.filter(job=job, round=job.round).exclude(problems=[])
+    answers = said_of(job)
+    for row in asked.select_related("sheet").iterator(chunk_size=CHUNK):
+        headings = {name: heading for name, heading, _ in row.sheet.columns}
+        for problem in row.problems:
+            file, sheet, line = _place(row)
+            answered = answers.get((file, sheet, line, problem["cell"]), "")
+            heading = headings.get(problem["field"], "")
+            yield _line((file, sheet, str(line)), heading, problem, answered)
+
+
+def _line(where: Sequence[str], heading: str, problem: dict[str, Any], reply: str) -> Sequence[str]:
+    """The cells of one row's question, in the order of ``asking.EVERY_ROW``."""
+    return (
+        *where,
+        heading,
+        problem["cell"],
+        KINDS[Severity(problem["kind"])],
+        problem["message"],
+        problem["suggestion"],
+        problem["evidence"],
+        reply,
+    )

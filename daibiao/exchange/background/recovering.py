@@ -1,0 +1,70 @@
+"""After a worker died, and after a time: what was cut off goes on, what nobody wants is removed."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+from django.utils import timezone
+from django_tasks import TaskResultStatus
+from django_tasks_db.models import DBTaskResult
+
+from daibiao.exchange import tasks
+from daibiao.exchange.background.jobs import enqueue
+from daibiao.exchange.importing.jobfiles import wants_to_stop
+from daibiao.exchange.importing.pieces import UNFINISHED, is_dead, take_back
+from daibiao.exchange.kinds.jobs import OPEN, RUNNING, ImportJob, JobState
+from daibiao.exchange.models import ImportBatch
+from daibiao.registers.author import Author
+
+KEPT_DAYS = 14
+MOST_TRIES = 3
+GIVEN_UP = f"后台核对时中断了 {MOST_TRIES} 次，没有做成，什么也没有写入。请把文件拆小再导入。"
+TOO_OLD = f"放了 {KEPT_DAYS} 天没有写入，上传的文件已经删除。还要导入的话请重新选文件。"
+
+
+def resume(worker: str) -> int:
+    """Take up again what a dead worker of that name left; returns how many jobs."""
+    lost = [
+        task
+        for task in DBTaskResult.objects.filter(status=TaskResultStatus.RUNNING)
+        if not task.worker_ids or task.worker_ids[-1] == worker
+    ]
+    for task in lost:
+        task.delete()
+    waiting = DBTaskResult.objects.filter(
+        status__in=(TaskResultStatus.READY, TaskResultStatus.RUNNING)
+    )
+    alive = {str(pk) for pk in waiting.values_list("pk", flat=True)}
+    jobs = [job for job in ImportJob.objects.filter(state__in=RUNNING) if job.task not in alive]
+    return sum(_take_up(job) for job in jobs)
+
+
+def _take_up(job: ImportJob) -> bool:
+    if wants_to_stop(job.folder):
+        tasks.stopped(job)
+        return False
+    tries = job.tries + 1
+    if tries > MOST_TRIES:
+        ImportJob.objects.filter(pk=job.pk).update(state=JobState.FAILED, words=GIVEN_UP)
+        tasks.clear(job)
+        return False
+    ImportJob.objects.filter(pk=job.pk).update(
+        tries=tries, words="后台中断过，正在从头再做；中断时没有写入半截。"
+    )
+    enqueue(job, tasks.write if job.state == JobState.WRITING else tasks.look)
+    return True
+
+
+def sweep() -> int:
+    """Give up what has waited too long; returns how many jobs."""
+    before = timezone.now() - timedelta(days=KEPT_DAYS)
+    old = ImportJob.objects.filter(state__in=OPEN, changed_at__lt=before, made_at__lt=before)
+    for job in old:
+        ImportJob.objects.filter(pk=job.pk).update(state=JobState.CANCELLED, words=TOO_OLD)
+        tasks.clear(job)
+    for batch in ImportBatch.objects.filter(**UNFINISHED):
+        if is_dead(batch):
+            take_back(batch, Author.operator())
+    done = DBTaskResult.objects.filter(finished_at__lt=before)
+    done.delete()
+    return len(old)

@@ -1,0 +1,280 @@
+"""Which column is which field of one register: by its heading, checked against its cells."""
+
+from __future__ import annotations
+
+import dataclasses
+import re
+from collections.abc import Sequence
+from dataclasses import dataclass
+from functools import cache, lru_cache
+
+from daibiao.exchange.tables.fitting import Samples
+from daibiao.exchange.tables.hours import are_hours
+from daibiao.reading.books import NEEDLESS, REMARK, SEQ, BookKind, Field, by_code, spread
+from daibiao.reading.choosing import choose, yes_no
+from daibiao.reading.headings import Heading
+from daibiao.reading.hints import LEFT_OUT, Hints
+from daibiao.reading.likeness import NEAR, bones, fields_like, is_due
+from daibiao.reading.spelling import plain
+from daibiao.registers.columns import Kind
+
+_SAID = 6.0  # what a person has said of a heading comes before any likeness
+_RARE = 3.0  # the weight of a heading that no other register knows
+_LEAST = 0.25
+_FOUND = 0.4
+_SURELY = 0.95
+_TICKED, _TO_BE = 0.8, 0.3
+_OF_PEOPLE = re.compile(r"(?:人数|人次|户数|件数|次数|天数)$")
+_SHARE = re.compile(r"(?:占比|比例|百分比|比率|[^效功]率)(?:[（(][%％][)）])?$")
+_NEVER_TICKED = frozenset({Kind.PERSON, Kind.PERSONS, Kind.NAMES, Kind.VILLAGE, Kind.HOME})
+_SIGNED = re.compile(r"签名|签到|签字|签章|签收|盖章")
+
+
+@dataclass
+class Match:
+    """A register and its columns; ``rest`` are the columns that nobody claimed.
+
+    ``guessed`` are fields whose column was found by its cells, ``said`` those that a person named.
+    Of a matrix ``rest`` are the columns that are entries themselves, ``beside`` the others.
+    ``speaking`` columns are not read, and yet a row that says something there is a line.
+    """
+
+    kind: BookKind
+    columns: dict[str, int] = dataclasses.field(default_factory=dict)
+    headings: dict[str, Heading] = dataclasses.field(default_factory=dict)
+    rest: list[Heading] = dataclasses.field(default_factory=list)
+    beside: list[Heading] = dataclasses.field(default_factory=list)
+    guessed: list[str] = dataclasses.field(default_factory=list)
+    said: dict[str, Heading] = dataclasses.field(default_factory=dict)
+    score: float = 0.0
+    contradicted: float = 0.0
+    matrix: str = ""
+    speaking: set[int] = dataclasses.field(default_factory=set)
+
+    def give(self, field: Field, heading: Heading, weight: float) -> None:
+        self.columns[field.name] = heading.column
+        self.headings[field.name] = heading
+        self.score += weight
+
+    def find(self, field: Field, heading: Heading) -> None:
+        """Give a field a column that nobody claimed, by what its cells say."""
+        self.give(field, heading, _FOUND)
+        self.rest.remove(heading)
+        self.guessed.append(field.name)
+
+    def free(self, name: str) -> Heading:
+        """Take a field's column from it."""
+        del self.columns[name]
+        heading = self.headings.pop(name)
+        self.rest.append(heading)
+        return heading
+
+    @property
+    def open(self) -> list[Field]:
+        """The fields without a column."""
+        return [field for field in self.kind.fields if field.name not in self.columns]
+
+    @property
+    def strangers(self) -> list[Heading]:
+        """Headings of which this register knows nothing."""
+        needless = NEEDLESS | REMARK | SEQ | self.kind.noted
+        return [heading for heading in self.rest if heading.spellings[-1] not in needless]
+
+
+@dataclass(frozen=True, slots=True)
+class _Claim:
+    """``known``: the heading is a word of the field, whatever its cells say; they are asked.
+
+    ``rank`` is its weight among the claims of one table.
+    """
+
+    weight: float
+    heading: Heading
+    field: Field
+    known: bool = True
+    rank: float = _SAID
+
+    def order(self) -> tuple[bool, float, int]:
+        """Who chooses first; 处理结果 beside 是否化解 says more."""
+        whether = self.field.kind is Kind.CHOICE and self.heading.text.startswith("是否")
+        # 应发金额 beside 实发金额 is not what was paid
+        word, own = self.heading.spellings[-1], self.field.heading
+        to_be = (is_due(word) or word.startswith("应")) and not (is_due(own) or own[0] == "应")
+        return whether, _TO_BE * to_be - self.rank, self.heading.column
+
+
+def claimed(
+    kind: BookKind, headings: Sequence[Heading], cells: dict[int, Samples], hints: Hints
+) -> Match:
+    """The columns of a table as this register would have them."""
+    told = {h.column: hints.field(kind.code, h) for h in headings} if hints.fields else {}
+    names = {column: name for column, name in told.items() if name is not None}
+    left_out = {column for column, name in names.items() if name == LEFT_OUT}
+    share = len(names) / len(headings) if names else 0.0
+    claims = [
+        claim
+        for heading in headings
+        if heading.column not in left_out
+        for claim in _claims(kind, heading, cells, names.get(heading.column), share)
+    ]
+    result = Match(kind)
+    for heading in headings:
+        if name := names.get(heading.column):
+            result.said.setdefault(name, heading)
+    taken: set[int] = set()
+    for claim in sorted(claims, key=_Claim.order):
+        if claim.heading.column in taken or claim.field.name in result.columns:
+            continue
+        if claim.weight <= _LEAST and not claim.known:
+            continue
+        taken.add(claim.heading.column)
+        result.give(claim.field, claim.heading, claim.weight)
+    taken |= left_out
+    result.rest = [h for h in headings if h.column not in taken and plain(h.text) not in SEQ]
+    return result
+
+
+def is_signed(heading: Heading) -> bool:
+    """Whether the heading asks for a signature (签名, 签到): who filled it in was there."""
+    return bool(_SIGNED.search(heading.spellings[-1]))
+
+
+def free_answers(result: Match, cells: dict[int, Samples]) -> None:
+    """Take ticked columns from fields of text: 书面协议 beside 口头协议 is one of several."""
+    _free_first_answer(result, cells)
+    ticked = [
+        (name, heading)
+        for name, heading in result.headings.items()
+        if (own := result.kind.field(name)) and own.kind is Kind.TEXT
+        if _are_ticks(cells[heading.column].cells)
+    ]
+    for field in result.kind.fields if ticked else ():
+        if field.kind is Kind.CHOICE and field.name not in result.columns:
+            words = [h.spellings[-1] for h in (*result.rest, *(h for _, h in ticked))]
+            if len({code for word in words for code in choose(field.choices, word)}) > 1:
+                for name, heading in ticked:
+                    if choose(field.choices, heading.spellings[-1]):
+                        del result.columns[name], result.headings[name]
+                        result.rest.append(heading)
+                return
+
+
+def _free_first_answer(result: Match, cells: dict[int, Samples]) -> None:
+    """Take the first of several ticked columns from its choice: 满意 beside 基本满意."""
+    beside = [h for h in result.rest if _are_ticks(cells[h.column].cells)]
+    for field in result.kind.fields if beside else ():
+        holder = result.headings.get(field.name)
+        if holder is None or field.kind is not Kind.CHOICE:
+            continue
+        answers = [choose(field.choices, h.spellings[-1]) for h in (holder, *beside)]
+        if answers[0] and len(set(answers) - {()}) > 1 and _are_ticks(cells[holder.column].cells):
+            result.free(field.name)
+
+
+def _are_ticks(cells: Sequence[object]) -> bool:
+    """Whether nearly all cells are a single character; a total may stand below them."""
+    return bool(cells) and sum(len(str(cell)) == 1 for cell in cells) >= _TICKED * len(cells)
+
+
+def prefer_full_days(result: Match, cells: dict[int, Samples]) -> None:
+    """Give the day to the column that is always filled: 活动日期, not 签到时间 of who came."""
+    day = result.kind.field(result.kind.day)
+    holder = result.headings.get(result.kind.day)
+    if day is None or holder is None:
+        return
+    samples = cells[holder.column]
+    if are_hours(samples.cells):
+        result.free(day.name)  # 时间 over 8:30 of a day that stands over the table
+        return
+    if samples.cells and samples.fit(day) < _LEAST:
+        if any(cells[other.column].fit(day) >= _SURELY for other in result.rest):
+            result.free(day.name)  # 会期 over 2天 says how long
+        return
+    if not samples.silent:
+        return
+    for other in result.rest:
+        own = cells[other.column]
+        if other.spellings[-1] in day.words and not own.silent and own.fit(day) >= _SURELY:
+            result.rest[result.rest.index(other)] = holder
+            result.give(day, other, 0.0)
+            return
+
+
+def _claims(
+    kind: BookKind, heading: Heading, cells: dict[int, Samples], hinted: str | None, share: float
+) -> list[_Claim]:
+    """``share`` of the headings of this table were said to be columns of this register."""
+    claims = []
+    below, spoken_for = cells[heading.column], _spoken_for(kind.code, heading.spellings)
+    if hinted is not None and (meant := kind.field(hinted)) is not None:
+        # 村庄 and 备考 were said in one book and stand in many: few of them tell no register
+        alike = max((weight for field, weight, _ in spoken_for if field is meant), default=0.0)
+        return [_Claim(max(alike, _RARE * share**2), heading, meant)]
+    chosen = max((weight for f, weight, _ in spoken_for if f.kind is Kind.CHOICE), default=0.0)
+    # √ under 组长 is no name: who is ticked is one
+    ticked = _are_ticks(below.cells) and all(yes_no(str(cell)) for cell in below.cells)
+    for field, weight, least in spoken_for:
+        if (ticked and field.kind in _NEVER_TICKED) or _asks_another(heading, field, weight, least):
+            continue
+        # a remark may say anything, dates and numbers too
+        anything = field.name.endswith("remark")
+        if field.kind is Kind.TEXT and weight <= chosen and below.says_the_same:
+            continue  # 调解成功 and 调解中 tell how it stands, not what it is about
+        fitting = 1.0 if anything else below.fit(field)
+        if fitting >= least and (anything or below.may_be_asked(field)):
+            fitted = 0.15 + 0.85 * fitting
+            # 户籍地址 is rarer than 所在村, and yet that is what the field is called
+            rank = max(weight, _RARE) if heading.spellings[-1] in field.called else weight
+            claim = _Claim(weight * fitted, heading, field, known=not least, rank=rank * fitted)
+            claims.append(claim)
+    return claims
+
+
+def _asks_another(heading: Heading, field: Field, weight: float, least: float) -> bool:
+    """Whether a heading like a field's words asks for something else all the same."""
+    word = heading.spellings[-1]
+    if least and field.kind is Kind.PERSON and _SIGNED.search(word):
+        return True  # who signs stands under a heading of his own
+    if field.kind is Kind.MONEY and _OF_PEOPLE.search(word):
+        return True  # 涉及人数 is no sum, however like 涉及金额
+    # 满意票占比 over 90% is no number of votes
+    return field.kind is Kind.NUMBER and weight < 1 and bool(_SHARE.search(word))
+
+
+@lru_cache(maxsize=65536)
+def _spoken_for(code: str, spellings: tuple[str, ...]) -> tuple[tuple[Field, float, float], ...]:
+    """Each field of a register that a heading speaks for: how much, and how well cells must fit."""
+    # what is the very word of one field is not also like another's: 责任人 and 验收责任人
+    known = spellings[-1] in own_words(code)
+    fields = []
+    for field in by_code()[code].fields:
+        if weight := _likeness(field, spellings):
+            fields.append((field, weight, 0.0))
+        elif not known and (weight := _resemblance(code, field, spellings)):
+            fields.append((field, weight, 0.6))
+    return tuple(fields)
+
+
+@cache
+def own_words(code: str) -> frozenset[str]:
+    """Headings that this register knows."""
+    return NEEDLESS | SEQ | frozenset().union(*(field.words for field in by_code()[code].fields))
+
+
+def _resemblance(code: str, field: Field, spellings: tuple[str, ...]) -> float:
+    """How much a heading speaks for a field by being like one of its words."""
+    if field.name.endswith("remark"):
+        return 0.3 if bones(spellings[-1]).endswith(("备注", "说明")) else 0.0
+    best = max(fields_like(word, code).get(field.name, 0.0) for word in spellings)
+    return 0.3 + 1.5 * (best - NEAR) if best >= NEAR else 0.0
+
+
+def _likeness(field: Field, spellings: tuple[str, ...]) -> float:
+    """How much the heading speaks for the field: rare words more than 时间 or 备注."""
+    for rank, word in enumerate(spellings):
+        if word in field.words:
+            if word in REMARK or word in SEQ:
+                return 0.3
+            weight = 0.6 + 2.4 / spread()[word] - 0.2 * rank
+            return weight + (0.05 if word == plain(field.heading) else 0)
+    return 0.0

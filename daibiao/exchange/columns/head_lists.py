@@ -1,0 +1,244 @@
+"""Books of who came that give numbers for each happening, or name only who stayed away."""
+
+from __future__ import annotations
+
+import itertools
+import re
+from collections import Counter
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass, replace
+from typing import Any
+
+from daibiao.catalogue import BY_SLUG, HAPPENINGS
+from daibiao.events.models import Presence
+from daibiao.exchange.columns.claims import Match
+from daibiao.lib import amounts
+from daibiao.lib.items import numbered
+from daibiao.lib.names import read_names
+from daibiao.lib.surnames import is_named_like_them, may_be_names
+from daibiao.lib.tidy import is_nothing, squeezed
+from daibiao.reading.headings import Heading
+from daibiao.reading.lines import AMONG_NAMES, Line, Page, RowKind, Standing
+
+BOOK = BY_SLUG["attendance"]
+DUE, PRESENT, LEAVE, ABSENT = "due", "present", "leave", "absent"
+_ABOUT = re.compile(
+    r"出席|考勤|出勤|[些个位]人?没来|点名|缺席|请假|到会|参会|签到|参加[^，。]{0,6}(?:会议|活动)"
+)
+_WHO_STAYED_AWAY = re.compile(r"(?:哪[些个位]|谁)人?没[来到]")
+# 没请假没来的 is no leave, and 实到 no absence
+_SAYS = (
+    (ABSENT, re.compile(r"缺[席勤]|无故|旷|[没未]请假|[没未]请?假?也?[没未]?[来到]|不到会")),
+    (LEAVE, re.compile(r"假")),
+    (
+        DUE,
+        re.compile(
+            r"(?:应|该)(?:到|来|签到|出席|参加|参会|出勤)|(?<![到席会场勤加])代表总?数|通知人数"
+            r"|(?:在[任职册]|现[任有]|实有|全体|全部|本级)[^，。]{0,4}代表"
+        ),
+    ),
+    (PRESENT, re.compile(r"实到|实际|已签到|到会|到场|出席|参会|出勤|参加人|[到来]了的")),
+)
+_A_NAME = re.compile(r"[一-鿿㐀-䶿]{2,4}")
+_MOSTLY = 0.8
+_A_GROUP = re.compile(r"(?:[团组村片]|社区|选区|单位)$|^(?:[小合总共]计|计)")
+_PRESENCE = {LEAVE: Presence.LEAVE, ABSENT: Presence.ABSENT}
+_LABELLED = re.compile(r"[假席勤到][:：]")
+_PARTS = re.compile(r"[；;。\n]+|[\s，,、]+(?=[^\s，,、:：]{1,6}[:：])")
+_EVENT = ("event__title", "event__held_on")
+
+
+@dataclass(frozen=True)
+class HeadList:
+    """For each happening its numbers, and a line for everybody who is named as away."""
+
+    lines: Iterable[Line]
+    rows: Sequence[Sequence[Any]]
+    columns: dict[str, list[int]]
+
+    def __iter__(self) -> Iterator[Line]:
+        for line in self.lines:
+            event = {name: line.values[name] for name in _EVENT if name in line.values}
+            if line.standing is not Standing.CONFIRMED or len(event) < len(_EVENT):
+                continue
+            cells = self._cells(self.rows[line.row - 1])
+            numbers = _numbers(cells)
+            if DUE not in numbers:
+                continue
+            yield Line(BOOK.code, line.row, event | numbers, line.columns, kind=RowKind.NUMBERS)
+            yield from self._named(line, event)
+
+    def _named(self, line: Line, event: dict[str, Any]) -> Iterator[Line]:
+        row = self.rows[line.row - 1]
+        for name, presence in _PRESENCE.items():
+            for column in self.columns[name]:
+                places = line.columns | dict.fromkeys(("person", "presence"), column)
+                for person, how in _away(row[column] if column < len(row) else "", presence):
+                    values = event | {"person": person, "presence": how}
+                    facts = {AMONG_NAMES: frozenset({"person"})}
+                    yield Line(BOOK.code, line.row, values, places, facts=facts)
+
+    def _cells(self, row: Sequence[Any]) -> dict[str, list[Any]]:
+        return {
+            name: [row[column] for column in columns if column < len(row)]
+            for name, columns in self.columns.items()
+        }
+
+
+@dataclass(frozen=True)
+class GroupCounts(HeadList):
+    """The same where each line counts one group, below a line that names the happening."""
+
+    counts: dict[str, list[int]]
+
+    def __iter__(self) -> Iterator[Line]:
+        held = (line for line in self.lines if line.standing is Standing.CONFIRMED)
+        lines = [line for line in held if all(name in line.values for name in _EVENT)]
+        for told, of_one in itertools.groupby(lines, lambda line: [line.values[n] for n in _EVENT]):
+            event, group = dict(zip(_EVENT, told, strict=True)), [*of_one]
+            total = Counter[str]()
+            for line in group:
+                row = self.rows[line.row - 1]
+                cells = {n: [row[c] for c in own if c < len(row)] for n, own in self.counts.items()}
+                total.update(_numbers(cells))
+            first = group[0]
+            yield Line(BOOK.code, first.row, event | total, first.columns, kind=RowKind.NUMBERS)
+            for line in group:
+                yield from self._named(line, event)
+
+
+def asks_who_stayed_away(title: str) -> bool:
+    """Whether a table only lists who stayed away: what took place stands in books of its own."""
+    return bool(_WHO_STAYED_AWAY.search(squeezed(title)))
+
+
+def head_list(page: Page, match: Match, rows: Sequence[Sequence[Any]], title: str) -> Page | None:
+    """The page of such a book beside that of its happenings; None for any other table."""
+    if match.kind.slug == BOOK.slug and not match.matrix:
+        return _of_groups(page, match, rows)
+    if match.kind.slug not in HAPPENINGS or match.matrix or not _ABOUT.search(title):
+        return None
+    columns: dict[str, list[int]] = {name: [] for name, _ in _SAYS}
+    for heading in (*match.headings.values(), *match.rest):
+        if name := _said_over(heading):
+            columns[name].append(heading.column)
+    lists = sum(bool(columns[name]) for name in (PRESENT, LEAVE, ABSENT))
+    told = columns[DUE] or (columns[PRESENT] and columns[ABSENT])  # the rest is who was due
+    if not told or len(columns[DUE]) > 1 or not lists or len(columns[PRESENT]) > 1:
+        return None
+    source = HeadList(page.source, rows, columns)
+    if _tells_groups_apart([*page.lines], rows):
+        source = GroupCounts(page.source, rows, columns, columns)
+    why = f"按表名认定为“{BOOK.name}”"
+    return replace(page, register=BOOK.code, source=source, unread=[], kinds={}, why=why)
+
+
+def _tells_groups_apart(lines: Sequence[Line], rows: Sequence[Sequence[Any]]) -> bool:
+    """Whether several lines tell of one happening, each with a group of its own."""
+    told = Counter(str([line.values.get(name) for name in _EVENT]) for line in lines)
+    if len(told) * 2 > len(lines):
+        return False
+    body = [rows[line.row - 1] for line in lines]
+    columns = range(min(map(len, body), default=0))
+    named = (sum(bool(_A_GROUP.search(str(row[c]).strip())) for row in body) for c in columns)
+    return any(groups > _MOSTLY * len(body) for groups in named)
+
+
+def counts_groups(headings: Sequence[Heading], rows: Sequence[Sequence[Any]]) -> bool:
+    """Whether each line says of a group, how many were due and how many came."""
+    said = {_said_over(heading) for heading in headings}
+    first = min(heading.column for heading in headings)
+    names = [str(row[first]) for row in rows if len([v for v in row if v not in ("", None)]) > 1]
+    groups = sum(bool(_A_GROUP.search(name.strip())) for name in names)
+    return {DUE, PRESENT} <= said and groups > _MOSTLY * len(names) - 1 > 0
+
+
+def of_groups(match: Match) -> Match:
+    """The columns of such a roll: what counts or names who came is no title of a happening."""
+    title = match.headings.get("event__title")
+    if title is not None and _said_over(title):
+        match.free("event__title")
+        match.guessed = [name for name in match.guessed if name in match.headings]
+    return match
+
+
+def _of_groups(page: Page, match: Match, rows: Sequence[Sequence[Any]]) -> Page | None:
+    """The page of a roll that has numbers for each group in place of a line for each deputy."""
+    columns: dict[str, list[int]] = {name: [] for name, _ in _SAYS}
+    counts: dict[str, list[int]] = {name: [] for name, _ in _SAYS}
+    read = {line.row - 1 for line in page.lines}
+    for heading in (*match.headings.values(), *match.rest):
+        if name := _said_over(heading):
+            column = heading.column
+            cells = [row[column] for at, row in enumerate(rows) if at in read and column < len(row)]
+            cells = [cell for cell in cells if cell not in ("", None)]
+            numbers = sum(_number(cell) is not None for cell in cells)
+            is_count = numbers > _MOSTLY * len(cells) and not any(map(_people, cells))
+            (counts if is_count else columns)[name].append(column)
+    if len(counts[DUE]) != 1 or len(counts[PRESENT]) != 1:
+        return None
+    source = GroupCounts(page.source, rows, columns, counts)
+    why = f"每行是一个组的人数，按会议、活动合计登记到“{BOOK.name}”"
+    return replace(page, source=source, unread=[], why=why)
+
+
+def _said_over(heading: Heading) -> str:
+    if squeezed(heading.text).endswith("率"):
+        return ""
+    for words in (heading.text, heading.parent or ""):
+        for name, says in _SAYS:
+            if says.search(squeezed(words)):
+                return name
+    return ""
+
+
+def _numbers(cells: dict[str, list[Any]]) -> dict[str, int]:
+    """What is not written follows from the rest: of 53 due and 4 on leave 49 came."""
+    numbers = {name: number for name, raw in cells.items() if (number := _sum(raw)) is not None}
+    due, present = numbers.get(DUE), numbers.get(PRESENT)
+    if due is None and present is not None and (LEAVE in numbers or ABSENT in numbers):
+        due = numbers[DUE] = present + numbers.get(LEAVE, 0) + numbers.get(ABSENT, 0)
+    if due is None:
+        return {}
+    away = numbers.get(LEAVE, 0) + numbers.get(ABSENT, 0)
+    if present is None:
+        numbers[PRESENT] = due - away
+    elif ABSENT in numbers and present + numbers[ABSENT] == due:
+        numbers[ABSENT] -= numbers.get(LEAVE, 0)  # 缺席 held those on leave, too
+    return numbers if numbers[PRESENT] >= 0 and numbers.get(ABSENT, 0) >= 0 else {}
+
+
+def _number(raw: Any) -> Any:
+    """What a cell counts; 1.张志军 2.宋宝芬 is a list of people."""
+    return None if isinstance(raw, str) and numbered(raw) else amounts.read(raw).value
+
+
+def _sum(cells: Sequence[Any]) -> int | None:
+    """The sum of the cells (病假 and 事假); where none has a number, how many people they name."""
+    numbers = [_number(raw) for raw in cells if raw not in ("", None)]
+    written = [int(number) for number in numbers if number is not None]
+    named = sum(len(_people(raw)) for raw in cells)
+    if not written and not named:
+        return 0 if numbers else None
+    return sum(written) if any(written) else named
+
+
+def _away(raw: Any, usual: Presence) -> Iterator[tuple[Any, Presence]]:
+    """Who was away, and how: 病假：莫汉明；缺席：蒙丽萍."""
+    if not isinstance(raw, str) or not _LABELLED.search(raw):
+        yield from ((person, usual) for person in _people(raw))
+        return
+    for part in _PARTS.split(raw):
+        label, _, names = part.replace(":", "：").partition("：")
+        how = next((name for name, says in _SAYS if says.search(label)), "")
+        yield from ((person, _PRESENCE.get(how, usual)) for person in _people(names, how=how))
+
+
+def _people(raw: Any, how: str = "") -> tuple[Any, ...]:
+    """The people of a cell; behind a label that says how they were away, names are nothing else."""
+    if not isinstance(raw, str) or is_nothing(raw) or _number(raw) is not None:
+        return ()
+    names = read_names(raw)
+    texts = [name.text for name in names]
+    surely = bool(how) and all(map(_A_NAME.fullmatch, texts))
+    return names if surely or may_be_names(texts) or all(map(is_named_like_them, texts)) else ()

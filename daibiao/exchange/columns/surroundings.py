@@ -1,0 +1,257 @@
+"""What the lines above a table and its name say of every row: its day, event, village, person."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from typing import Any
+
+from daibiao.catalogue import BY_CODE
+from daibiao.exchange.columns.claims import Match
+from daibiao.exchange.tables.days_over import day_in, month_of, month_of_all, when_told
+from daibiao.exchange.tables.fitting import is_date
+from daibiao.exchange.tables.place import Place
+from daibiao.exchange.tables.rowkinds import is_fill_in
+from daibiao.exchange.tables.said_of_all import said_of_all
+from daibiao.exchange.tables.said_over import answers_over, attributes_over, kind_over, sort_over
+from daibiao.exchange.tables.same_headings import lines_elsewhere
+from daibiao.exchange.tables.sections import split_day
+from daibiao.exchange.tables.titles import context
+from daibiao.lib.names import read_name
+from daibiao.lib.surnames import may_be_a_name
+from daibiao.lib.tidy import squeezed
+from daibiao.reading import cells
+from daibiao.reading.books import Field
+from daibiao.reading.clauses import clauses_of
+from daibiao.reading.colloquial import answered
+from daibiao.reading.likeness import is_due
+from daibiao.reading.lines import Book
+from daibiao.reading.spelling import plain
+from daibiao.reading.terms import within
+from daibiao.registers.columns import Kind
+
+_SECTION = re.compile(r"[（(]?[一二三四五六七八九十]+[、)）.．]")
+_LABEL = re.compile(r"(?:^|(?<=[\s；;，,）)]))([㐀-鿿（）()]{2,12}?)\s*[:：]\s*")
+# of the paper, not of its rows
+_OF_THE_PAPER = re.compile(
+    r"填|制表|制单|造[册表]|建[册表档]|整理|汇总|归档|存档|更新|印[制发]|报送|上报|统计|截止|编制|打印|审核|说明|注意|备注|^单位$|^注$"
+)
+_A_HOME, _FIRST_LINES = re.compile(r"(?:人大)?(?:代表)?(?:之家|联络站|家站|工作站|活动室)"), 6
+_ASIDE = re.compile(r"[（(][^）)]*[）)]")
+_BARE, _OF_THE_DAY = frozenset(["时间", "日期"]), re.compile("(?:日[期子]?|时间)$")
+_EXPLAINS = re.compile(r"^(填表说明|填写说明|说明|注)")
+_SHEET = re.compile(r"(的|人员|情况|代表)*(签到|请假|考勤|出席|缺席|点名|到会|参会|登记)+.*$")
+_NAMES_A_SHEET = re.compile(r"[㐀-鿿](?:签到|考勤|点名|出席|请假)[册表簿单本]$")  # 视察：水库签到册
+A_ROLL_OF = re.compile(r"([^：:]*(?:签到|点名|考勤)[册表簿单本]?)[：:]([㐀-鿿].{3,})")
+_LEAD = re.compile(r"^(20\d{2})年(度)?")
+_NUMBERED = re.compile(r"^(?:[一二三四五六七八九十]+[、.．]|[（(][一二三四五六七八九十]+[)）])")
+_GROUP = re.compile(r"第[一二三四五六七八九十\d]+(代表)?小?组")
+_PRESENCE = (("leave", "请假"), ("absent", "缺席"))
+_WHOSE = re.compile(r"(?<=^.{2})代表.*|(?<=^.{3})代表.*")  # 陈刚代表民情走访本
+_OF_WHOM = re.compile(
+    r"(?:[镇乡县市]?人大)?代表(?!全|联系|走访)([㐀-鿿]{2,3}?)(?:同志)?(?=20\d\d年|走访|联系|入户|民情|履职|接待|的|$)"
+)
+_VILLAGE = re.compile(r"(?:村|社区)$")
+_EACH = re.compile(r"^(?:每[人名位个天日次场]+)+|(?<=元)\s*[/／每].*$")
+_DATES = (Kind.DATE, Kind.MONTH)
+
+
+def known_of(place: Place, match: Match, book: Book) -> dict[str, Any]:
+    """What the surroundings of a table say for every row of it."""
+    above = place.sheet.rows[place.above : place.header.row]
+    values = context(match.kind, place.title, place.tab, book)
+    if home := home_of_sheet(match, place):
+        values |= home
+    if _SECTION.match(place.right_over):  # 一、票决通过（7项） over a header of its own
+        answers = answers_over(match.kind, place.right_over)
+        values |= {name: value for name, value in answers.items() if name not in match.columns}
+    traits = attributes_over(match.kind, place.title)
+    values |= {name: value for name, value in traits.items() if name not in match.columns}
+    values = said_of_all(match.kind, place.title, {*match.columns, *values}) | values
+    book = replace(book, year=values.get("_year", book.year))  # 1月征集 under 2024年民生实事
+    values = around(match, above, place.tab or place.sheet.name, book) | values
+    if lines_elsewhere(place.header, book):  # 水利供水 beside 电力网络: each part is of one kind
+        parts = sort_over(match.kind, squeezed(place.sheet.name))
+        values = {n: code for n, code in parts.items() if n not in match.columns} | values
+    return values
+
+
+def home_of_sheet(match: Match, place: Place) -> dict[str, str]:
+    """The home that the tab and the first lines of a sheet name, for all its rows."""
+    fields = [field.name for field in _open(match) if field.kind is Kind.HOME]
+    values = [cell for row in place.sheet.rows[:_FIRST_LINES] for cell in row if cell]
+    named = {
+        cell
+        for cell in values
+        if place.tab and isinstance(cell, str) and _A_HOME.fullmatch(cell.removeprefix(place.tab))
+    }
+    return dict.fromkeys(fields, min(named)) if len(fields) == len(named) == 1 else {}
+
+
+def around(match: Match, above: Sequence[Sequence[Any]], tab: str, book: Book) -> dict[str, Any]:
+    """Field → value, for fields that have no column; ``_month`` where the name says a month."""
+    values = dict(labelled(match, above, book))
+    title = _title(above)
+    day = match.kind.day
+    if day and day not in match.columns and day not in values:
+        if (when := day_in(title, book.year)) or (when := month_of(tab, book.year)):
+            values[day] = when
+    elif day in match.columns and (month := month_of_all(squeezed(tab), title, book.year)):
+        values["_month"] = month
+    values |= {name: value for name, value in deeds_over(match, above, book) if name not in values}
+    values = dict(_terms(match, above)) | values
+    values |= village_in(match, f"{title} {tab}", book)
+    whose = _person(match, squeezed(tab)) or _person(match, _WHOSE.sub("", title))
+    values |= whose or _person(match, _named_in(title, book))
+    register = BY_CODE[match.kind.code]
+    if register.is_roll:
+        values = _attended(title, book.town) | values
+    if register.is_named_above and (group := _GROUP.search(title)):
+        values[register.title] = group[0]
+    bare = title.split(" ", maxsplit=1)[0].removeprefix(book.town)
+    for text in (f"{title} {tab}", tab, bare):
+        values = kind_over(match.kind, text, {*match.columns, *values}) | values
+    last = next((str(value) for row in reversed(above) for value in row if value), "")
+    if _NUMBERED.match(squeezed(last)):  # 二、群众实用技术培训 over a table of its own
+        values = sort_over(match.kind, _NUMBERED.sub("", squeezed(last))) | values
+    return {name: value for name, value in values.items() if name not in match.columns}
+
+
+def _terms(match: Match, above: Sequence[Sequence[Any]]) -> Iterator[tuple[str, Any]]:
+    texts = [squeezed(cell) for row in above for cell in row if isinstance(cell, str)]
+    term = next(filter(None, map(within, texts)), None)
+    due = [f.name for f in _open(match) if f.kind is Kind.DATE and is_due(f.heading)]
+    if term and len(due) == 1:
+        yield due[0], term
+
+
+def deeds_over(
+    match: Match, above: Sequence[Sequence[Any]], book: Book
+) -> Iterator[tuple[str, Any]]:
+    """Days of deeds that words over a table tell for every row: 1月22日统一交办."""
+    texts = [cell for row in above for cell in row if isinstance(cell, str)]
+    days = [field for field in _open(match) if field.kind is Kind.DATE]
+    for clause in (part for text in texts for part in clauses_of(_ASIDE.sub("", text))):
+        for question, answer in clause.answers:
+            asked = {plain(question), answered(plain(question))}
+            field = next((field for field in days if asked & field.words), None)
+            if field is not None and (day := when_told(answer, book.year)) is not None:
+                yield field.name, day
+
+
+def labelled(match: Match, above: Sequence[Sequence[Any]], book: Book) -> Iterator[tuple[str, Any]]:
+    """Values that labels over a table give every row: 发放时间：2025年1月10日, not 填报时间."""
+    days = []  # 开会日期 over who was paid for it
+    for row in above:
+        pairs = list(_pairs(row))
+        signed = any(plain(label) == "单位" for label, _ in pairs)
+        for label, text in pairs:
+            word = plain(label)
+            if _OF_THE_PAPER.search(word) or (signed and word in _BARE):
+                continue
+            field = next((f for f in _open(match) if word in f.words), None)
+            if field is not None and (value := _read(field, label, text, book.year)) is not None:
+                yield field.name, value
+            elif field is None and _OF_THE_DAY.search(word) and not is_due(word):
+                days += [day] if (day := when_told(text, book.year)) is not None else []
+    own = next((f for f in _open(match) if f.name == match.kind.day), None)
+    if own is not None and len(days) == 1:
+        yield own.name, days[0]
+
+
+def before_labels(text: str) -> str:
+    """What a line says before it gives its first label and value."""
+    first = _LABEL.search(text)
+    return text[: first.start()].strip() if first else text
+
+
+def _pairs(row: Sequence[Any]) -> Iterator[tuple[str, Any]]:
+    """Label and value, in one cell or in two beside each other."""
+    filled = [value for value in row if value not in ("", None)]
+    for at, value in enumerate(filled):
+        if not isinstance(value, str) or _EXPLAINS.match(value.strip()):
+            continue
+        labels = list(_LABEL.finditer(value))
+        for i, label in enumerate(labels):
+            end = labels[i + 1].start() if i + 1 < len(labels) else len(value)
+            text: Any = value[label.end() : end].strip(" \u3000；;，,")
+            if not text and i + 1 == len(labels) and at + 1 < len(filled):
+                text = filled[at + 1]
+            if text not in ("", None):
+                yield label[1], text
+
+
+def _open(match: Match) -> Iterator[Field]:
+    return (field for field in match.kind.fields if field.name not in match.columns)
+
+
+def _read(field: Field, label: str, text: Any, year: int) -> Any:
+    if field.kind in _DATES:
+        return when_told(text, year)
+    if field.kind is Kind.MONEY and isinstance(text, str):
+        text = _EACH.sub("", text)  # 标准：每人每天80元
+    reading = cells.reader(field, label)(text)
+    return None if reading.flaw else reading.value
+
+
+def _title(above: Sequence[Sequence[Any]]) -> str:
+    """The words over a table without what was filled in and explained."""
+    texts = [text for row in above for text in _own_words(row)]
+    words = [t for t in texts if not is_fill_in(t) and not _EXPLAINS.match(t.strip())]
+    named = (_NAMES_A_SHEET.search, A_ROLL_OF.match)
+    titles = (t for t in words if not _LABEL.search(t) or any(is_one(t) for is_one in named))
+    return " ".join(map(squeezed, titles))
+
+
+def _own_words(row: Sequence[Any]) -> Iterator[str]:
+    """Its texts without the day on which the paper was sent: 报送日期 | 2025 年 11 月 18 日."""
+    label = ""
+    for value in row:
+        if not isinstance(value, str) or not value.strip():
+            continue
+        if not (_OF_THE_PAPER.search(label) and _OF_THE_DAY.search(label) and is_date(value)):
+            yield value
+        label = plain(value)
+
+
+def village_in(match: Match, text: str, book: Book) -> dict[str, Any]:
+    """The village whose sheet it is, where the rows have no column for it."""
+    fields = [field.name for field in _open(match) if field.kind is Kind.VILLAGE]
+    words = text.split()
+    named = [one for one in book.villages if one in text or _VILLAGE.sub("", one) in words]
+    return {fields[0]: named[0]} if len(fields) == 1 and len(named) == 1 else {}
+
+
+def _person(match: Match, tab: str) -> dict[str, Any]:
+    """The deputy after whom a sheet is named, where its rows have no column for one."""
+    fields = [field.name for field in _open(match) if field.kind is Kind.PERSON]
+    name = read_name(tab) if fields else None
+    return {fields[0]: name} if name and len(fields) == 1 and may_be_a_name(name.text) else {}
+
+
+def _named_in(title: str, book: Book) -> str:
+    """石盘村代表罗秀兰2025年走访记录 is the book of one of them."""
+    bare = squeezed(title).removeprefix(book.town)
+    village = next((name for name in book.villages if bare.startswith(name)), "")
+    bare = bare.removeprefix(village)
+    named = _OF_WHOM.match(bare)
+    return named[1] if named else _WHOSE.sub("", bare) * bool(village)
+
+
+def _attended(title: str, town: str) -> dict[str, Any]:
+    """The event of a list and how all on it were present, by its title: 第五次会议代表请假登记."""
+    bare = title.split(" ", maxsplit=1)[0]
+    if roll := A_ROLL_OF.match(bare):  # 代表签到册：三夏农机服务视察
+        return {"event__title": roll[2], "_signed": True}
+    bare = _LEAD.sub("", bare.removeprefix(town) if town else bare)
+    event, _ = split_day(re.sub(r"[（(][^）)]*[)）]", "", _SHEET.sub("", bare)))
+    values: dict[str, Any] = {}
+    if len(event) > 3 and _SHEET.search(bare):
+        values["event__title"] = event
+    presence = [code for code, word in _PRESENCE if word in bare]
+    if len(presence) == 1:
+        values["presence"] = presence[0]
+    elif "签到" in bare:
+        values["_signed"] = True
+    return values

@@ -1,0 +1,82 @@
+"""Columns whose heading says less, or something else, than their cells."""
+
+from __future__ import annotations
+
+from daibiao.catalogue import BY_CODE
+from daibiao.exchange.columns.claims import Match
+from daibiao.exchange.tables.fitting import Samples
+from daibiao.reading.books import Field
+from daibiao.reading.choosing import choose
+from daibiao.reading.headings import Heading
+from daibiao.registers.columns import Kind
+
+_FEW, _SURE, _MOSTLY = 4, 0.95, 0.6
+
+
+def says_more(result: Match, cells: dict[int, Samples]) -> None:
+    """Give a choice the column that tells more of its kinds than the one that has its name.
+
+    会议性质 knows 党委会 and 党政联席会议, 涉及人大事项 also what was studied and heard there.
+    """
+    texts = {f.name for f in result.kind.fields if f.kind is Kind.TEXT}
+    for field in [field for field in result.kind.fields if field.kind is Kind.CHOICE]:
+        holder = result.headings.get(field.name)
+        told = _codes(cells[holder.column], field) if holder else set()
+        free = [h for name, h in result.headings.items() if name in texts]
+        for heading in [*result.rest, *free] if len(told) > 1 else ():
+            own = cells[heading.column].texts
+            if len(own.cells) < _FEW or own.fit(field) < _SURE or not told < _codes(own, field):
+                continue
+            for name in [name for name, h in result.headings.items() if h in (heading, holder)]:
+                result.free(name)
+            result.find(field, heading)
+            break
+
+
+def tells_the_matter(result: Match, cells: dict[int, Samples]) -> None:
+    """Give what a line is about the column that says it in every line, in words of its own.
+
+    群众意见 over 满意 is no opinion where 诉求内容 stands beside it.
+    """
+    title = result.kind.field(BY_CODE[result.kind.code].title)
+    holder = result.headings.get(title.name) if title else None
+    if title is None or holder is None or title.kind not in (Kind.TEXT, Kind.ITEMS):
+        return
+    own = cells[holder.column]
+    if not (own.chooses or own.silent > len(own.cells)):
+        return
+    for heading in result.rest:
+        other = cells[heading.column]
+        full = len(other.cells) >= _FEW and other.silent * _FEW <= len(other.cells)
+        if heading.spellings[-1] in title.words and full and not other.chooses:
+            result.free(title.name)
+            result.find(title, heading)
+            return
+
+
+def _codes(own: Samples, field: Field) -> set[str]:
+    """The kinds that the cells of a column name."""
+    return {code for cell in {*own.texts.cells} for code in choose(field.choices, cell)}
+
+
+def misnamed(result: Match, cells: dict[int, Samples]) -> list[Heading]:
+    """Columns whose heading names a field that their cells do not fit.
+
+    代表身份 beside 界别构成 may say of which congress somebody is a deputy, and 群众意见 beside
+    诉求内容 how satisfied people are.
+    """
+
+    def is_strange(heading: Heading, field: Field) -> bool:
+        own = cells[heading.column]
+        if field.kind in (Kind.TEXT, Kind.ITEMS):
+            return field.name in result.columns and own.chooses
+        return own.fit(field) < _MOSTLY
+
+    return [
+        heading
+        for heading in result.rest
+        if any(
+            heading.spellings[-1] in field.words and is_strange(heading, field)
+            for field in result.kind.fields
+        )
+    ]

@@ -1,0 +1,1 @@
+"""One line judged: its names looked up, its doubts asked, what people have decided applied."""

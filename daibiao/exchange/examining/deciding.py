@@ -1,0 +1,254 @@
+"""What a person has decided about a doubtful line, and how a decision changes the line."""
+
+from __future__ import annotations
+
+import hashlib
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from enum import StrEnum
+from typing import Any
+
+from daibiao.catalogue import REGISTERS
+from daibiao.exchange.drafting.drafts import Source
+from daibiao.exchange.examining.alike import question_of
+from daibiao.exchange.examining.shared_words import mark_of_word
+from daibiao.lib import dates
+from daibiao.lib.tidy import squeezed
+from daibiao.reading import cells
+from daibiao.reading.books import by_code
+from daibiao.reading.lines import Line, Name, Problem, Severity, Standing
+from daibiao.reading.neighbours import SUBJECTS
+from daibiao.reading.wording import labels_of
+from daibiao.reading.years import made, when
+from daibiao.registers.columns import Kind
+from daibiao.registers.rules import Level
+
+TAKE = frozenset(
+    ["同意", "采纳", "按建议", "建议", "是", "对", "对的", "√", "✓", "好", "可以", "y", "yes", "ok"]
+)
+KEEP = frozenset(["照原样", "原样", "保留", "不改", "照写", "按原文", "照登", "照登记", "不变"])
+SKIP = frozenset(["不登记", "不导入", "跳过", "删除", "忽略", "不要", "作罢"])
+STANDINGS = {"作废": Standing.VOID, "取消": Standing.CANCELLED, "有效": Standing.CONFIRMED}
+# these ask whether to go on as written; there is no value to put in
+NO_VALUE = frozenset(
+    [
+        "several_sessions_on_one_line",
+        "several_items_in_one_cell",
+        "counted_otherwise",
+        "not_signed_for",
+        *(
+            rule.code
+            for register in REGISTERS
+            for rule in register.rules
+            if rule.level is Level.ASK
+        ),
+    ]
+)
+
+
+BY_ITS_NAME = frozenset({"deputy_unknown"})
+
+
+class Way(StrEnum):
+    WAIT = "wait"
+    TAKE = "take"
+    KEEP = "keep"
+    SKIP = "skip"
+    SET = "set"
+
+
+@dataclass(frozen=True, slots=True)
+class Decision:
+    way: Way
+    value: Any = None
+
+
+_SEVERAL = 2
+WAIT = Decision(Way.WAIT)
+Place = tuple[str, str, int, str]
+WHOLE_ROW = ""  # the cell of an answer that is about the row
+
+
+def everywhere(question: str) -> Place:
+    """The place of an answer that holds for every row with that question."""
+    return "", "", 0, question
+
+
+ROW_MARK, EDIT_MARK = "row", "edit"
+
+
+@dataclass(slots=True)
+class Decisions:
+    """``answers`` are by file, sheet, row and cell, or for every row with the same question.
+
+    ``remembered`` are by the mark of a whole line.
+    """
+
+    accept: bool = False
+    answers: Mapping[Place, str] = field(default_factory=dict)
+    remembered: dict[str, str] = field(default_factory=dict)
+    fresh: dict[str, str] = field(default_factory=dict)
+    _rows: dict[tuple[str, str, int], dict[str, str]] = field(init=False, default_factory=dict)
+    _general: dict[str, str] = field(init=False, default_factory=dict)
+    _recalls: bool = field(init=False, default=False)
+    is_silent: bool = field(init=False, default=False)
+
+    def __post_init__(self) -> None:
+        for (file, sheet, row, cell), answer in self.answers.items():
+            if not row:
+                self._general[cell] = answer.strip()
+                continue
+            self._rows.setdefault((file, sheet, row), {})[cell] = answer.strip()
+        # of most towns nobody has ever mended a line: then no mark need be made of any
+        self._recalls = any(m.split(":")[1] in (ROW_MARK, EDIT_MARK) for m in self.remembered)
+        self.is_silent = not (self._recalls or self.answers)
+
+    def for_all(self, line: Line, problem: Problem) -> str:
+        """What was said of every row that asks the same."""
+        return self._general.get(question_of(line.register, problem), "") if self._general else ""
+
+    def _of_wrong(self, line: Line) -> dict[str, str]:
+        """Answers for all rows to what is wrong in this line, by field."""
+        wrong = [p for p in line.problems if p.kind is Severity.WRONG] if self._general else []
+        return {
+            problem.field: answer for problem in wrong if (answer := self.for_all(line, problem))
+        }
+
+    def skips(self, line: Line, source: Source) -> bool:
+        """Whether a person has said that this line is not to be registered."""
+        if self.is_silent:
+            return False
+        answer = self._rows.get((source.file, source.sheet, source.line), {}).get(WHOLE_ROW, "")
+        answer = answer or next((s for s in self._of_wrong(line).values() if s in SKIP), "")
+        if not answer and not self._recalls:
+            return False
+        mark = f"{mark_of(line)}:{ROW_MARK}:"
+        answer = answer or self.remembered.get(mark, "")
+        if answer not in SKIP:
+            return False
+        self.fresh[mark] = answer
+        return True
+
+    def edits(self, line: Line, source: Source) -> dict[str, Any]:
+        """What a person has put into cells that hold no question: field → value."""
+        if self.is_silent:
+            return {}
+        given = self._rows.get((source.file, source.sheet, source.line), {})
+        general = self._of_wrong(line)
+        if not given and not general and not self._recalls:
+            return {}
+        asked = {p.field for p in line.problems if p.kind is Severity.DOUBTFUL}
+        mark, edits = mark_of(line), {}
+        for name in {*line.columns, *line.values, *general}.difference(asked):
+            key = f"{mark}:{EDIT_MARK}:{name}"
+            answer = given.get(line.cell(name), "") if name in line.columns else ""
+            answer = answer or general.get(name, "") or self.remembered.get(key, "")
+            value = (
+                read_value(answer, line, Problem(Severity.WRONG, "", "", name)) if answer else None
+            )
+            if value is not None:
+                edits[name], self.fresh[key] = value, answer
+        return edits
+
+    def on(self, line: Line, problem: Problem, source: Source) -> Decision:
+        """The decision on one question; it waits when there is none."""
+        place = (source.file, source.sheet, source.line, problem.cell)
+        answer = self.answers.get(place, "").strip() or self.for_all(line, problem)
+        mark = f"{mark_of(line)}:{problem.code}:{problem.field}"
+        word = mark_of_word(line.register, problem)
+        answer = answer or self.remembered.get(mark, "") or self.remembered.get(word, "")
+        if not answer and self.accept and word and (line.register, problem.field) in SUBJECTS:
+            answer = self.fresh.get(word, "")  # a town's own kind is the same in every line
+        if not answer and self.accept and problem.suggestion is not None and problem.evidence:
+            answer = "按建议"
+        decision = understood(answer, line, problem)
+        if decision.way is not Way.WAIT:
+            self.fresh[mark] = answer
+            if word and isinstance(decision.value, str):
+                self.fresh[word] = decision.value  # it means the same in every book to come
+        return decision
+
+
+def mark_of(line: Line) -> str:
+    """What tells a line with questions from any other: its values and its questions."""
+    values = sorted((name, str(value)) for name, value in line.values.items())
+    codes = sorted((p.code, p.field, p.message) for p in line.problems)
+    text = repr((line.register, values, codes))
+    return hashlib.blake2b(text.encode(), digest_size=8).hexdigest()
+
+
+def understood(reply: str, line: Line, problem: Problem) -> Decision:
+    """An answer as a person writes it into the sheet of questions."""
+    word = squeezed(reply).rstrip("。.").lower()
+    if not word:
+        return WAIT
+    if word in SKIP:
+        return Decision(Way.SKIP)
+    if word in KEEP:
+        return Decision(Way.KEEP)
+    if word in TAKE or word == squeezed(str(problem.suggestion)).lower():
+        taken = problem.suggestion is not None or problem.code in NO_VALUE
+        return Decision(Way.TAKE, problem.suggestion) if taken else WAIT
+    if word in STANDINGS:
+        return Decision(Way.SET, STANDINGS[word])
+    value = read_value(reply, line, problem)
+    return WAIT if value is None else Decision(Way.SET, value)
+
+
+_ALL_WHO_CAME = "attended"
+
+
+def read_value(reply: str, line: Line, problem: Problem) -> Any:
+    """The value that an answer names, read like a cell of its column; None if it cannot be."""
+    kind = by_code()[line.register]
+    column = kind.field(problem.field)
+    if column is None:
+        return None
+    if column.kind in (Kind.DATE, Kind.MONTH):
+        days = dates.read_text(reply).days
+        first = line.values.get(kind.day)
+        year = getattr(first, "year", None)
+        if not days or (days[0].year or year) is None:
+            return None
+        return when(days[0], days[0].year or int(year or 0)) or made(days[0], 0)
+    if reply in labels_of(line.register, column.name):
+        return reply
+    read = cells.reader(column)(reply)
+    return None if read.flaw else read.value
+
+
+def _among(before: Any, decided: Any) -> Any:
+    """The value with the name that was decided; the other names of the cell stay."""
+    if not isinstance(decided, Name) or type(before) is not tuple or len(before) < _SEVERAL:
+        return decided
+    alike = [name for name in before if isinstance(name, Name) and _are_near(name, decided)]
+    return tuple(decided if name is alike[0] else name for name in before) if alike else decided
+
+
+def _are_near(name: Name, other: Name) -> bool:
+    return name.text == other.text or (
+        len(name.text) == len(other.text)
+        and sum(a != b for a, b in zip(name.text, other.text, strict=True)) == 1
+    )
+
+
+def apply(line: Line, problem: Problem, decision: Decision) -> None:
+    """Put what was decided into the line."""
+    if decision.way in (Way.WAIT, Way.KEEP, Way.SKIP) or problem.code in NO_VALUE:
+        return
+    if problem.code in BY_ITS_NAME and decision.way is Way.TAKE:
+        return  # the name stays what is written
+    if isinstance(decision.value, Standing):
+        line.standing = decision.value
+    elif problem.field and problem.kind is Severity.DOUBTFUL:
+        before = line.values.get(problem.field)
+        line.values[problem.field] = _among(before, decision.value)
+        if problem.field == _ALL_WHO_CAME:
+            _share_out(line, before, decision.value)
+
+
+def _share_out(line: Line, before: Any, total: Any) -> None:
+    """Residents were reckoned from the number that has just been put right."""
+    deputies, residents = (line.values.get(name) for name in ("deputies", "residents"))
+    if residents is not None and residents + (deputies or 0) == before and isinstance(total, int):
+        line.values["residents"] = total - (deputies or 0)

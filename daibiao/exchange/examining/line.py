@@ -1,0 +1,114 @@
+"""One line: looked up, questioned, decided, and made into drafts if it may be written."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+
+from daibiao.exchange.builders import build
+from daibiao.exchange.builders.common import Said
+from daibiao.exchange.drafting.context import ImportContext
+from daibiao.exchange.drafting.drafts import Draft, Source
+from daibiao.exchange.examining.deciding import Decision, Decisions, Way, apply
+from daibiao.exchange.examining.details import is_a_detail, left_empty
+from daibiao.exchange.examining.naming import BY_NAME
+from daibiao.exchange.examining.plain_lines import PlainLines
+from daibiao.exchange.examining.questions import Questions
+from daibiao.exchange.examining.resolving import resolve
+from daibiao.exchange.examining.verdicts import RowState
+from daibiao.exchange.layouts.each_item import EACH
+from daibiao.reading.lines import Line, Problem, Severity
+
+_OF_LAST_YEAR = ("missing_date", "year_typo")
+
+
+@dataclass(slots=True)
+class Examined:
+    """``state`` is None until the drafts have been compared with what is stored.
+
+    ``lost``: somebody or something that the line names is not known.
+    """
+
+    line: Line
+    source: Source
+    state: RowState | None = None
+    drafts: list[Draft] = field(default_factory=list)
+    problems: list[tuple[Problem, bool]] = field(default_factory=list)
+    lost: bool = False
+
+
+@dataclass(slots=True)
+class Examiner:
+    context: ImportContext
+    questions: Questions
+    decisions: Decisions
+    plain: PlainLines = field(init=False)
+
+    def __post_init__(self) -> None:
+        self.plain = PlainLines(self.context)
+
+    def examine(self, line: Line, source: Source) -> Examined:
+        if self.decisions.is_silent and (draft := self.plain.draft(line, source)):
+            return Examined(line, source, None, [draft])
+        read = list(line.problems)
+        resolved = self._look_up(line, source)
+        if self.decisions.skips(line, source):
+            return Examined(line, source, RowState.IGNORED)
+        if edits := self.decisions.edits(line, source):
+            line.values |= edits
+            line.problems = [problem for problem in read if problem.field not in edits]
+            resolved = self._look_up(line, source)
+        if not line.problems:
+            return Examined(line, source, None, build(resolved), lost=resolved.lost)
+        decided = self._decide(line, source)
+        examined = Examined(line, source, _blocked(line, decided))
+        examined.problems = [(p, d.way is not Way.WAIT) for p, d in decided]
+        if examined.state is None:
+            for problem, decision in decided:
+                apply(line, problem, decision)
+            by_name = any(p.suggestion == BY_NAME and d.way is Way.TAKE for p, d in decided)
+            resolved, _ = resolve(self.context, line, source, by_name=by_name)
+            examined.drafts = build(resolved)
+            examined.lost = resolved.lost
+        return examined
+
+    def _look_up(self, line: Line, source: Source) -> Said:
+        """Who and what is meant; adds the questions that this raises."""
+        resolved, asked = resolve(self.context, line, source)
+        if line.facts.get("carried_over"):
+            # a project taken over from last year was collected then: its day is neither missing
+            # nor mistyped
+            line.problems = [p for p in line.problems if p.code not in _OF_LAST_YEAR]
+        if line.problems:
+            line.problems = [p for p in line.problems if p.field not in _settled(asked)]
+        if EACH in line.facts:
+            # what became of each is written by number too: nothing is doubtful about how many
+            line.problems = [p for p in line.problems if p.code != "several_items_in_one_cell"]
+        line.problems += asked
+        line.problems += self.questions.ask(line, resolved)
+        return resolved
+
+    def _decide(self, line: Line, source: Source) -> list[tuple[Problem, Decision]]:
+        decided = []
+        for problem in line.problems:
+            doubtful = problem.kind is Severity.DOUBTFUL
+            decision = self.decisions.on(line, problem, source) if doubtful else Decision(Way.WAIT)
+            if decision.way is Way.WAIT and self.decisions.accept and is_a_detail(line, problem):
+                decided.append((left_empty(line, problem), Decision(Way.KEEP)))
+            else:
+                decided.append((problem, decision))
+        return decided
+
+
+def _settled(asked: list[Problem]) -> set[str]:
+    """Fields about which the look-up knows better than the cell alone."""
+    return {problem.field for problem in asked if problem.kind is Severity.REPAIRED}
+
+
+def _blocked(line: Line, decided: list[tuple[Problem, Decision]]) -> RowState | None:
+    """Why the line cannot be written now, if it cannot."""
+    if any(problem.kind is Severity.WRONG for problem in line.problems):
+        return RowState.WRONG
+    ways = [d.way for p, d in decided if p.kind is Severity.DOUBTFUL]
+    if Way.SKIP in ways:
+        return RowState.IGNORED
+    return RowState.DOUBTFUL if Way.WAIT in ways else None

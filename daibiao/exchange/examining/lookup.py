@@ -1,0 +1,37 @@
+"""The work on one line whose names are looked up."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+from typing import Any
+
+from daibiao.exchange.drafting.context import ImportContext
+from daibiao.exchange.drafting.drafts import Source
+from daibiao.reading.lines import Line, Problem, Severity
+from daibiao.reading.values import as_text
+
+REMARKS = ("remark", "event__remark")
+
+
+@dataclass(slots=True)
+class Lookup:
+    """The work on one line: what was found, what has to be asked."""
+
+    context: ImportContext
+    line: Line
+    source: Source
+    slug: str
+    values: dict[str, Any] = field(default_factory=dict)
+    facts: dict[str, Any] = field(default_factory=dict)
+    problems: list[Problem] = field(default_factory=list)
+    by_name: bool = False
+    lost: list[str] = field(default_factory=list)
+    kept: list[str] = field(default_factory=list)
+
+    @property
+    def remark(self) -> str:
+        return " ".join(as_text(self.line.values.get(name)) for name in REMARKS)
+
+    def say(self, severity: Severity, code: str, message: str, name: str, **more: Any) -> None:
+        cell = self.line.cell(name)
+        self.problems.append(Problem(severity, code, message, name, cell, **more))

@@ -1,0 +1,199 @@
+"""Questions that only the whole import can raise, or answer from another book."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass, field
+from functools import cache
+from typing import Any
+
+from daibiao.catalogue import BY_CODE, BY_SLUG
+from daibiao.exchange.builders.common import Said, plain_row
+from daibiao.exchange.drafting.context import ImportContext, lines_of
+from daibiao.exchange.drafting.drafts import Source
+from daibiao.exchange.examining.headcounts import CAME, HeadCounts
+from daibiao.reading.known.spelling import plain
+from daibiao.reading.lines import Line, Problem, RowKind, Severity
+from daibiao.reading.values import as_text
+from daibiao.reading.wording import in_words
+from daibiao.registers.columns import Kind
+from daibiao.registers.register import Register
+from daibiao.registers.right import value_at
+from daibiao.registers.rules import Among, Check, Once, Rule
+from daibiao.registers.standing import Standing
+
+ROUGHLY = "没有更准的记录，先按写的数登记"
+ROUGH = ("approximate_number", "not_a_number")
+NOTHING = (None, "", ())
+# a missing day has a question of its own, and an empty list says that there was nothing
+ASKED_ELSEWHERE = frozenset({Kind.DATE, Kind.ITEMS})
+# by what only one may have: the facts that have it, each with the lines that tell it
+STORED = Source("", "", 0)
+Told = dict[tuple[Any, ...], dict[str, set[Source]]]
+
+
+@dataclass(slots=True)
+class Questions:
+    """Keeps what was seen so far in this import."""
+
+    heads: HeadCounts
+    known_facts: dict[str, Told] = field(default_factory=dict)
+
+    def ask(self, line: Line, resolved: Said) -> list[Problem]:
+        """Further questions about a line; evidence from other books is put into those it has."""
+        self._answer_rough(line, resolved)
+        missing = _missing(line, resolved)
+        if missing:
+            return missing
+        return (
+            list(self._doubted(line, resolved)) if resolved.standing == Standing.CONFIRMED else []
+        )
+
+    def _answer_rough(self, line: Line, resolved: Said) -> None:
+        for problem in line.problems:
+            if problem.code in ROUGH and problem.suggestion is None:
+                answer = self._other_book(line, resolved, problem) or _own_total(line, problem)
+                if answer is None and problem.code == "approximate_number":
+                    answer = _as_written(line, problem)
+                if answer:
+                    problem.suggestion, problem.evidence = answer
+                    asked = problem.message.rstrip("。")
+                    problem.message = f"{asked}，建议改为{problem.suggestion}。"
+
+    def _other_book(self, line: Line, resolved: Said, problem: Problem) -> tuple[int, str] | None:
+        if CAME.get(resolved.register) != problem.field:
+            return None
+        head = self.heads.other_book(resolved.register, line)
+        if head is None or head.came is None:
+            return None
+        return head.came, f"{BY_SLUG[head.slug].also[0]}：{head.title}实到{head.came}人"
+
+    def _doubted(self, line: Line, resolved: Said) -> Iterator[Problem]:
+        """What the register itself refuses or asks; sums have been seen to by the reader."""
+        register = BY_SLUG[resolved.register]
+        rules = for_the_import(resolved.register)
+        if not rules:
+            return
+        row = resolved.made = plain_row(resolved, register.model)
+        doubted = {p.field for p in line.problems if p.kind is Severity.DOUBTFUL}
+        for rule in rules:
+            if isinstance(rule, Check) and rule.holds(row):
+                continue
+            if doubted.isdisjoint(rule.fields) and self._is_broken(register, rule, resolved, row):
+                yield _asked(rule, row, line)
+
+    def _is_broken(self, register: Register, rule: Rule, resolved: Said, row: Any) -> bool:
+        if isinstance(rule, Once):
+            return self._is_twice(register, rule, resolved, row)
+        if isinstance(rule, Among):
+            return not rule.holds(row, len(resolved.get(rule.listed) or ()))
+        return isinstance(rule, Check) and not rule.holds(row)
+
+    def _is_twice(self, register: Register, rule: Once, resolved: Said, row: Any) -> bool:
+        """Whether another fact, of this import or stored, has what only one may have."""
+        key = tuple(value_at(row, path) for path in rule.same)
+        if not key[0]:
+            return False
+        own, line = plain(as_text(value_at(row, rule.unlike))), resolved.source
+        lines_by_text = self._told_of(register, rule, resolved.context).setdefault(key, {})
+        is_known = any(source != line for source in lines_by_text.get(own, ()))
+        others = [
+            text
+            for text, lines in lines_by_text.items()
+            if text != own and line not in lines and _counted_together(line, lines)
+        ]
+        lines_by_text.setdefault(own, set()).add(line)
+        return bool(others) and not is_known
+
+    def _told_of(self, register: Register, rule: Once, context: ImportContext) -> Told:
+        """What earlier imports and the desk have written, with the lines it was read from."""
+        if rule.code not in self.known_facts:
+            table = register.model
+            rows = table._default_manager.filter(
+                **{register.township: context.township, register.standing: Standing.CONFIRMED}
+            )
+            lines = lines_of(table, context.township)
+            facts: Told = {}
+            for pk, unlike, *key in rows.values_list("pk", rule.unlike, *rule.same):
+                sources = facts.setdefault(tuple(key), {}).setdefault(plain(as_text(unlike)), set())
+                sources |= {STORED, *lines.get(pk, ())}
+            self.known_facts[rule.code] = facts
+        return self.known_facts[rule.code]
+
+
+def _counted_together(line: Source, lines: set[Source]) -> bool:
+    """Every table begins its numbers anew: two of them say nothing of each other."""
+    read = lines - {STORED}
+    return not read or any(
+        (source.file, source.sheet) == (line.file, line.sheet) for source in read
+    )
+
+
+@cache
+def for_the_import(slug: str) -> tuple[Rule, ...]:
+    """The same fact told twice is no question here: it is written once."""
+    return tuple(
+        rule
+        for rule in BY_SLUG[slug].rules
+        if isinstance(rule, Among | Check) or (isinstance(rule, Once) and rule.unlike)
+    )
+
+
+def _asked(rule: Rule, row: Any, line: Line) -> Problem:
+    name = rule.fields[0]
+    advice = (rule.advice or None, rule.evidence.format(row=row) or None)
+    return Problem(Severity.DOUBTFUL, rule.code, rule.words(row), name, line.cell(name), *advice)
+
+
+@cache
+def must_of(slug: str) -> tuple[str, ...]:
+    """The columns without which a line of the book names no fact."""
+    register = BY_SLUG[slug]
+    needed = [column for column in register.columns if column.required]
+    return tuple(
+        c.field
+        for c in needed
+        if c.kind not in ASKED_ELSEWHERE or (c.kind is Kind.ITEMS and c.field == register.title)
+    )
+
+
+def _missing(line: Line, resolved: Said) -> list[Problem]:
+    """Problems for the columns without which the line names no fact."""
+    if line.kind in (RowKind.SECTION, RowKind.NUMBERS) or resolved.get("heads"):
+        return []
+    lacking = [name for name in must_of(resolved.register) if resolved.values.get(name) in NOTHING]
+    if not lacking:
+        return []
+    asked = {problem.field for problem in line.problems}
+    return [_lacks(line, resolved.register, name) for name in lacking if name not in asked]
+
+
+def _lacks(line: Line, register: str, name: str) -> Problem:
+    suggestion, why = BY_SLUG[register].column(name).suggested
+    words = f"没有写{_heading(line, name)}"
+    if BY_SLUG[register].is_roll and (day := line.values.get("event__held_on")):
+        words += f"（{in_words(register, name, day)}）"  # each day had an event of its own
+    return Problem(
+        Severity.DOUBTFUL, "missing_value", words, name, line.cell(name), suggestion, why
+    )
+
+
+def _heading(line: Line, name: str) -> str:
+    return BY_CODE[line.register].column(name).heading
+
+
+def _as_written(line: Line, problem: Problem) -> tuple[Any, str] | None:
+    """The number itself, where it is only rough: 四十左右 is 40 until somebody knows better."""
+    number = line.values.get(problem.field)
+    return (number, ROUGHLY) if number is not None else None
+
+
+def _own_total(line: Line, problem: Problem) -> tuple[int, str] | None:
+    """The part that is only roughly known, from the total and the other part of the same line."""
+    parts = {"deputies": "residents", "residents": "deputies"}
+    total, other = line.values.get("attended"), line.values.get(parts.get(problem.field, ""))
+    doubted = {doubt.field for doubt in line.problems}
+    if not isinstance(total, int) or not isinstance(other, int) or parts[problem.field] in doubted:
+        return None
+    rest = total - other
+    return (rest, f"本行合计{total}人，减去另一栏{other}人") if rest >= 0 else None

@@ -1,0 +1,35 @@
+"""Rows that an import writes and no figure counts: how many, and what would mend it."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable
+
+from daibiao.catalogue import BY_SLUG
+from daibiao.exchange.drafting.drafts import Draft
+from daibiao.exchange.examining.verdicts import Uncounted
+from daibiao.registers.gaps import lacking
+
+
+def lacked(slug: str, drafts: Iterable[Draft]) -> str:
+    """The headings that keep the rows of one line out of every figure; empty where one counts."""
+    register = BY_SLUG[slug]
+    told: tuple[str, ...] = ()
+    for draft in drafts:
+        if type(draft.row) is register.model:
+            if not (lacks := lacking(register, draft.target)):
+                return ""  # as nearly every line
+            told = told or lacks
+    return "、".join(f"“{heading}”" for heading in told)
+
+
+def summed(reasons: Counter[str]) -> Uncounted | None:
+    """One sentence for a whole sheet."""
+    if not reasons:
+        return None
+    if len(reasons) == 1:
+        why = f"没有{next(iter(reasons))}，补上后即计入"
+    else:
+        parts = (f"{rows}行没有{headings}" for headings, rows in reasons.most_common())
+        why = f"{'，'.join(parts)}，补上后即计入"
+    return Uncounted(reasons.total(), why)

@@ -1,0 +1,224 @@
+"""What an import says of every sheet and row, as people and programs read it."""
+
+from __future__ import annotations
+
+from collections import Counter
+from dataclasses import dataclass, field
+from enum import StrEnum
+from typing import Any
+
+from daibiao.exchange.examining.alike import question_of
+from daibiao.exchange.sheets.pages import UNWANTED
+from daibiao.lib.sheets.model import Cuts
+from daibiao.reading.flaws import DIFFERS, EMPTIED
+from daibiao.reading.lines import Problem, Severity, Shown
+from daibiao.reading.wording import in_words
+
+
+class RowState(StrEnum):
+    """From the mildest to the gravest: a row of several facts is what its gravest one is."""
+
+    SAME = "same"
+    NEW = "new"
+    CHANGED = "changed"
+    DOUBTFUL = "doubtful"
+    WRONG = "wrong"
+    IGNORED = "ignored"
+
+
+GRAVER = {state: rank for rank, state in enumerate(RowState)}
+
+
+@dataclass(slots=True)
+class Asked:
+    """One problem of one row; ``answered`` when somebody has already decided it."""
+
+    row: int
+    column: str
+    problem: Problem
+    answered: bool = False
+    register: str = ""
+
+    @property
+    def suggestion(self) -> str | None:
+        """What is suggested, in words."""
+        value = self.problem.suggestion
+        return None if value is None else in_words(self.register, self.problem.field, value)
+
+    @property
+    def question(self) -> str:
+        """The mark of what is asked: the same for every row that asks the same."""
+        return question_of(self.register, self.problem)
+
+    def as_json(self) -> dict[str, Any]:
+        return {
+            "row": self.row,
+            "column": self.column,
+            "cell": self.problem.cell,
+            "kind": str(self.problem.kind),
+            "code": self.problem.code,
+            "message": self.problem.message,
+            "suggestion": self.suggestion,
+            "evidence": self.problem.evidence,
+            "question": self.question,
+        }
+
+
+@dataclass(frozen=True, slots=True)
+class Uncounted:
+    """Rows that are written and stand in no figure, and what would mend it."""
+
+    rows: int
+    why: str
+
+    def as_json(self) -> dict[str, Any]:
+        return {"rows": self.rows, "why": self.why}
+
+
+@dataclass(slots=True)
+class SheetVerdict:
+    """``left_out``: a person has said that this sheet is not imported this time.
+
+    ``cuts``: where its cells lie on the photograph from which it was read.
+    """
+
+    sheet: str
+    register: str | None
+    code: str | None
+    why: str
+    states: dict[int, RowState] = field(default_factory=dict)
+    ignored: int = 0
+    problems: list[Asked] = field(default_factory=list)
+    page: Shown = field(default_factory=Shown)
+    lacking: Counter[str] = field(default_factory=Counter)
+    uncounted: Uncounted | None = None
+    left_out: bool = False
+    cuts: Cuts | None = None
+
+    @property
+    def is_unknown(self) -> bool:
+        """The sheet holds something that nobody has read, and nobody has said to leave it."""
+        unread = self.register is None and bool(self.page.top)
+        return unread and self.why != UNWANTED and not self.left_out
+
+    @property
+    def unread(self) -> list[tuple[str, int]]:
+        """Columns that went into no field, and how many cells they hold."""
+        return [(column.heading, column.cells) for column in self.page.unread]
+
+    @property
+    def emptied(self) -> list[Asked]:
+        """Cells that could not be read and were left empty, though their rows are written."""
+        repaired = [asked for asked in self.problems if asked.problem.kind is Severity.REPAIRED]
+        return [asked for asked in repaired if asked.problem.code in EMPTIED - {"says_nothing"}]
+
+    @property
+    def differing(self) -> list[Asked]:
+        """Totals of the table itself that are not the sum of what was read."""
+        return [asked for asked in self.problems if asked.problem.code == DIFFERS]
+
+    def state(self, row: int, state: RowState) -> None:
+        before = self.states.get(row)
+        if before is None or GRAVER[state] > GRAVER[before]:
+            self.states[row] = state
+
+    @property
+    def counts(self) -> dict[str, int]:
+        counted = Counter(self.states.values())
+        counts = {state.value: counted.get(state, 0) for state in RowState}
+        counts["ignored"] += self.ignored
+        return counts
+
+    def as_json(self) -> dict[str, Any]:
+        return {
+            "sheet": self.sheet,
+            "register": self.register,
+            "code": self.code,
+            "why": self.why,
+            "rows": self.counts,
+            "unread": [{"column": heading, "cells": cells} for heading, cells in self.unread],
+            "uncounted": self.uncounted.as_json() if self.uncounted else None,
+            "problems": [asked.as_json() for asked in self.problems],
+        }
+
+
+@dataclass(slots=True)
+class FileVerdict:
+    """``why``: the file could not be read at all."""
+
+    path: str
+    sheets: list[SheetVerdict] = field(default_factory=list)
+    why: str = ""
+
+    @property
+    def left(self) -> list[tuple[str, str, int]]:
+        """Rows that were not written and that nobody has turned away: sheet, register, row."""
+        return [
+            (sheet.sheet, sheet.register or "", row)
+            for sheet in self.sheets
+            for row, state in sheet.states.items()
+            if state in (RowState.DOUBTFUL, RowState.WRONG)
+        ]
+
+    @property
+    def unknown(self) -> list[str]:
+        """Sheets with rows of which nobody knows what they are."""
+        return [sheet.sheet for sheet in self.sheets if sheet.is_unknown]
+
+    @property
+    def is_left(self) -> bool:
+        return bool(self.left or self.unknown)
+
+    def as_json(self) -> dict[str, Any]:
+        return {"path": self.path, "sheets": [sheet.as_json() for sheet in self.sheets]}
+
+
+@dataclass(slots=True)
+class Verdict:
+    """The whole import; ``along`` are books of earlier imports of which lines still waited.
+
+    ``years`` says how many of the days of its rows lie in each.
+    """
+
+    files: list[FileVerdict] = field(default_factory=list)
+    along: list[FileVerdict] = field(default_factory=list)
+    committed: bool = False
+    batch: int | None = None
+    years: Counter[int] = field(default_factory=Counter)
+
+    def as_json(self) -> dict[str, Any]:
+        return {
+            "files": [file.as_json() for file in self.files],
+            "read_along": [file.as_json() for file in self.along],
+            "committed": self.committed,
+            "batch": self.batch,
+        }
+
+    @property
+    def counts(self) -> Counter[str]:
+        total: Counter[str] = Counter()
+        for file in self.files:
+            for sheet in file.sheets:
+                total.update(sheet.counts)
+        return total
+
+    @property
+    def wrote_along(self) -> set[int]:
+        """Which of the books read along gave rows to this import, by place."""
+        written = (RowState.NEW.value, RowState.CHANGED.value)
+        return {
+            place
+            for place, file in enumerate(self.along)
+            if any(sheet.counts[state] for sheet in file.sheets for state in written)
+        }
+
+    @property
+    def to_look_at(self) -> bool:
+        """Whether anything that was read is not written, or not read, or counts nowhere."""
+        sheets = [sheet for file in self.files for sheet in file.sheets]
+        if self.counts["doubtful"] or self.counts["wrong"] or any(f.why for f in self.files):
+            return True
+        return any(
+            sheet.is_unknown or sheet.unread or sheet.uncounted or sheet.emptied or sheet.differing
+            for sheet in sheets
+        )

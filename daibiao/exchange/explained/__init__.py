@@ -1,0 +1,1 @@
+"""What a workbook explains itself, written out: its short names, codes, words, signs, colours."""

@@ -1,0 +1,162 @@
+"""Signs explained in lines of their own: 怎么处置, and below it 甲 beside 当场就答复清楚了."""
+
+from __future__ import annotations
+
+import itertools
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from typing import Any, NamedTuple
+
+from daibiao.exchange.tables.headers import is_known
+from daibiao.lib.sheets import Sheet
+from daibiao.lib.tidy import squeezed
+from daibiao.reading.choosing import yes_no
+from daibiao.reading.spelling import plain
+
+_LONGEST_SIGN, _LONGEST_HEADING, _MOST_ROWS = 4, 16, 120
+_FEWEST, _MOSTLY, _FEWEST_HEADINGS, _TOP, _SEEN = 2, 0.9, 3, 8, 300
+_PROSE = re.compile(r"[。；;，,]")
+_EMPTY = frozenset({"空着", "空", "空白", "不填", "不写"})
+_ASIDE = re.compile(r"[，,；;（(](?:不算|另|也算).*$")  # 打电话，不算走访 is how it is counted here
+_A_DAY = re.compile(r"\d")  # the columns of a roll are read by its own signs
+_OF = re.compile(r"(.+?)(?:的|[：:])(.{1,8})")
+
+
+class Legend(NamedTuple):
+    """What the signs under a heading mean; the heading may be worded otherwise in the tables."""
+
+    heading: str
+    words: dict[str, str]
+
+
+class Explained(NamedTuple):
+    """The lines of a table, and of its columns the words that a legend explains."""
+
+    first: int
+    end: int
+    columns: dict[int, dict[str, str]]
+
+
+def legends_in(sheet: Sheet) -> list[Legend]:
+    """The legends of a sheet that holds nothing else; none where it holds a table."""
+    rows = [_filled(row) for row in sheet.rows[:_MOST_ROWS]]
+    if len(sheet.rows) > _MOST_ROWS or max(map(len, rows), default=0) > _FEWEST + 1:
+        return []
+    if any(sum(is_known(text) for _, text in cells) >= _FEWEST for cells in rows[:_TOP]):
+        return []  # the headings of a narrow table
+    found: dict[str, dict[str, str]] = {}
+    heading = ""
+    for cells in rows:
+        if len(cells) == 1:
+            text = cells[0][1]
+            is_heading = len(text) <= _LONGEST_HEADING and not _PROSE.search(text)
+            heading = text if is_heading else heading
+            continue
+        *before, sign, means = cells or [(0, ""), (0, "")]
+        heading = before[0][1] if before else heading
+        if heading and 0 < len(sign[1]) <= _LONGEST_SIGN and means[0] == sign[0] + 1:
+            found.setdefault(heading, {})[sign[1]] = means[1]
+    return [Legend(heading, words) for heading, words in found.items() if _explains(words)]
+
+
+def _explains(words: dict[str, str]) -> bool:
+    """A sign is shorter than what it means; 张三 beside 李四 explains nothing."""
+    is_each_its_own = len({*words.values()}) == len(words) >= _FEWEST
+    if sum(map(is_known, words)) * 2 > len(words):
+        return False  # 时间, 地点 and 应到 beside what was filled in
+    return is_each_its_own and all(len(sign) < len(means) for sign, means in words.items())
+
+
+def tables_of(sheet: Sheet, legends: Sequence[Legend]) -> Iterator[Explained]:
+    """Each table of the sheet that has signs which a legend explains."""
+    heads = [at for at, row in enumerate(sheet.rows) if _are_headings(row, is_first=at < _TOP)]
+    heads = heads[:1] + [at for at in heads[1:] if _are_headings(sheet.rows[at])]
+    for at, end in itertools.pairwise([*heads, len(sheet.rows)]):
+        body = sheet.rows[at + 1 : min(end, at + 1 + _SEEN)]
+        columns = {}
+        for column, text in _filled(sheet.rows[at]):
+            cells = {_text(row[column]) for row in body if column < len(row)} - {""}
+            over = f"{sheet.name} {_line(sheet.rows[at - 1])}" if at else sheet.name
+            fits = [legend for legend in legends if _fits(legend, text, cells, over)]
+            if fits:
+                called = [legend for legend in fits if _is_called(legend, text, over)]
+                columns[column] = _telling((called or fits)[0].words)
+        if columns:
+            yield Explained(at + 1, end, columns)
+
+
+def _line(row: Sequence[Any]) -> str:
+    return " ".join(text for _, text in _filled(row))
+
+
+def _fits(legend: Legend, heading: str, cells: set[str], tab: str) -> bool:
+    """Whether the legend speaks of the column: by its name, or by all that stands in it."""
+    known = sum(cell in legend.words for cell in cells)
+    if not cells or known < _MOSTLY * len(cells):
+        return False
+    if _is_called(legend, heading, tab):
+        return True
+    is_telling = not any(cell.isdigit() for cell in cells) and not _A_DAY.search(heading)
+    return known >= _FEWEST and is_telling
+
+
+def _is_called(legend: Legend, heading: str, tab: str) -> bool:
+    """Whether it stands under that heading, or speaks of it: 活动的类 is 类 in the table 活动."""
+    if plain(legend.heading) == plain(heading):
+        return True
+    of = _OF.fullmatch(squeezed(legend.heading))
+    if of is None or plain(of[2]) != plain(heading):
+        return False
+    return of[1] in tab or tab in of[1]
+
+
+def _telling(words: dict[str, str]) -> dict[str, str]:
+    """Without those that say the same to every reader: 有 for 有固定工资."""
+    return {
+        sign: _ASIDE.sub("", means)
+        for sign, means in words.items()
+        if sign not in _EMPTY and (yes_no(sign) is None or yes_no(sign) != yes_no(means))
+    }
+
+
+def _are_headings(row: Sequence[Any], *, is_first: bool = False) -> bool:
+    """The first headings of a sheet may all be strange; 张三, 李四 and 脱贫户 are none."""
+    texts = [text for _, text in _filled(row)]
+    if len({*texts}) < _FEWEST_HEADINGS or any(text[0].isdigit() for text in texts):
+        return False
+    return is_first or sum(map(is_known, texts)) * 2 >= len(texts)
+
+
+def _filled(row: Sequence[Any]) -> list[tuple[int, str]]:
+    return [(column, text) for column, cell in enumerate(row) if (text := _text(cell))]
+
+
+def _text(raw: Any) -> str:
+    return squeezed(str(raw)).removesuffix(".0") if raw not in ("", None) else ""
+
+
+def is_legend(sheet: Sheet) -> bool:
+    """Whether the sheet only explains others."""
+    return bool(legends_in(sheet))
+
+
+def in_words(sheets: Sequence[Sheet]) -> Iterator[Sheet]:
+    """The sheets with the meaning where a legend of the same workbook explains a sign."""
+    by_sheet = [legends_in(sheet) for sheet in sheets]
+    every = [legend for legends in by_sheet for legend in legends]
+    for sheet, own in zip(sheets, by_sheet, strict=True):
+        tables = [*tables_of(sheet, every)] if every and not own else []
+        yield _written_out(sheet, tables) if tables else sheet
+
+
+def _written_out(sheet: Sheet, tables: Sequence[Explained]) -> Sheet:
+    rows = list(sheet.rows)
+    for table in tables:
+        for at in range(table.first, table.end):
+            row = list(rows[at])
+            for column, words in table.columns.items():
+                if column < len(row):
+                    row[column] = words.get(_text(row[column]), row[column])
+            rows[at] = row
+    return replace(sheet, rows=rows)

@@ -1,0 +1,1 @@
+"""One import as a whole: judged without a lock, written in pieces, kept, taken back."""

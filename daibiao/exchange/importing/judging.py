@@ -1,0 +1,107 @@
+"""What is to be imported, read and judged without a lock: the database is only asked."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Iterable
+from dataclasses import dataclass, field
+from pathlib import Path
+
+from daibiao.audit.queries import newest_entry
+from daibiao.exchange.drafting.context import ImportContext
+from daibiao.exchange.examining.deciding import Decisions, Place
+from daibiao.exchange.examining.shared_words import remembered
+from daibiao.exchange.examining.verdicts import Verdict
+from daibiao.exchange.examining.waiting import WaitingLine
+from daibiao.exchange.importing.kept_books import Kept, PackedFile, awaited, digest_of, pack
+from daibiao.exchange.importing.running import Listener, Run
+from daibiao.exchange.storing.prepared import Prepared
+from daibiao.places.models import Township
+
+
+@dataclass(frozen=True, kw_only=True)
+class Wish:
+    """What is to be imported, and how doubtful lines are to be decided.
+
+    ``left_out`` are sheets, by file and name, that a person does not want this time; ``recalled``
+    what was answered in imports that this one takes the place of.
+    """
+
+    township: Township
+    year: int
+    files: Iterable[tuple[str, Path]]
+    accept: bool = False
+    answers: dict[Place, str] = field(default_factory=dict)
+    progress: Callable[[str], None] = lambda _: None
+    listener: Listener = lambda *_: None
+    lenient: bool = False
+    left_out: Collection[tuple[str, str]] = ()
+    expect: Callable[[int], None] = lambda _: None
+    recalled: dict[str, str] = field(default_factory=dict)
+
+
+@dataclass(frozen=True, kw_only=True)
+class Judged:
+    """All that an import needs to write; ``since`` is the newest entry of the log before it."""
+
+    context: ImportContext
+    decisions: Decisions
+    prepared: Prepared
+    verdict: Verdict
+    along: list[Kept]
+    waiting: list[WaitingLine]
+    books: dict[str, PackedFile]
+    since: int
+
+
+def look(wish: Wish) -> Verdict:
+    """What an import would do. Raises UnreadableFile."""
+    files = list(wish.files)
+    run = _run(wish, _decisions(wish), _along(wish, files), None)
+    return run.run(files)
+
+
+def judge(wish: Wish, files: list[tuple[str, Path]]) -> Judged:
+    """Raises UnreadableFile."""
+    since, prepared = newest_entry(), Prepared()
+    decisions, along = _decisions(wish), _along(wish, files)
+    run = _run(wish, decisions, along, prepared)
+    verdict = run.run(files)
+    waiting = run.waiting.at_the_end(run.context)
+    waited = {line.source.file for line in waiting if line.book is None}
+    left = {file.path for file in verdict.files if file.is_left}
+    if not run.context.has_roster:
+        left |= {name for name, _ in files}
+    return Judged(
+        context=run.context,
+        decisions=decisions,
+        prepared=prepared,
+        verdict=verdict,
+        along=along,
+        waiting=waiting,
+        books={n: pack(path, always=n in waited, wanted=n in left) for n, path in files},
+        since=since,
+    )
+
+
+def _run(wish: Wish, decisions: Decisions, along: list[Kept], prepared: Prepared | None) -> Run:
+    return Run(
+        ImportContext(wish.township, wish.year, takes_names=wish.accept),
+        decisions,
+        prepared,
+        progress=wish.progress,
+        along=along,
+        listener=wish.listener,
+        lenient=wish.lenient,
+        left_out=wish.left_out,
+        expect=wish.expect,
+    )
+
+
+def _along(wish: Wish, files: list[tuple[str, Path]]) -> list[Kept]:
+    """Kept books, but not those that are given again."""
+    given = {digest_of(path) for _, path in files if path.is_file()}
+    return awaited(wish.township, wish.year, given)
+
+
+def _decisions(wish: Wish) -> Decisions:
+    return Decisions(wish.accept, wish.answers, remembered(wish.township) | wish.recalled)

@@ -1,0 +1,163 @@
+"""What imports have left unwritten: noted with each batch, shown until there is none."""
+
+from __future__ import annotations
+
+import zlib
+from collections.abc import Collection, Iterable, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from django.db import transaction
+from django.utils import timezone
+
+from daibiao.audit.actions import Note, note
+from daibiao.exchange.examining.verdicts import FileVerdict, RowState, Verdict
+from daibiao.exchange.importing.kept_books import Kept, PackedFile, store, sweep
+from daibiao.exchange.kinds.left import OPEN, LeftBook
+from daibiao.exchange.models import BookBytes, ImportBatch
+from daibiao.lib.refusal import Refused
+from daibiao.places.models import Township
+from daibiao.registers.author import Author
+
+
+class NotKept(Refused):
+    """A book was too large to be kept, or an import of it was taken back."""
+
+
+TOLD = (RowState.NEW, RowState.CHANGED, RowState.SAME)
+
+
+@dataclass(frozen=True)
+class Left:
+    """All that is still open in the books of one township and year."""
+
+    year: int
+    books: Sequence[LeftBook]
+
+    def __bool__(self) -> bool:
+        return bool(self.books)
+
+    @property
+    def rows(self) -> int:
+        return sum(len(book.lines) for book in self.books)
+
+    @property
+    def sheets(self) -> int:
+        return sum(len(book.sheets) for book in self.books)
+
+    @property
+    def words(self) -> str:
+        """How much is missing, to be put before 没有写入."""
+        parts = [f"{self.rows} 行"] if self.rows else []
+        parts += [f"{self.sheets} 张表"] if self.sheets else []
+        return " 和 ".join(parts) + " "
+
+    def as_json(self) -> dict[str, Any]:
+        files = [book.file for book in self.books]
+        return {"rows": self.rows, "sheets": self.sheets, "files": files}
+
+    @property
+    def files(self) -> str:
+        names = [f"《{book.file}》" for book in self.books]
+        return "、".join(names[:3]) + (f" 等 {len(names)} 个文件" if names[3:] else "")
+
+
+def left_in(township: Township, year: int) -> Left:
+    mine = LeftBook.objects.filter(batch__township=township, batch__year=year, **OPEN)
+    return Left(year, list(mine.select_related("batch")))
+
+
+def left_by_year(township: Township) -> list[Left]:
+    """What is open of each year, the newest first."""
+    by_year: dict[int, list[LeftBook]] = {}
+    mine = LeftBook.objects.filter(batch__township=township, **OPEN).select_related("batch")
+    for book in mine.order_by("-batch__year", "pk"):
+        by_year.setdefault(book.batch.year, []).append(book)
+    return [Left(year, books) for year, books in by_year.items()]
+
+
+def note_left(
+    batch: ImportBatch, verdict: Verdict, books: dict[str, PackedFile], along: Sequence[Kept]
+) -> None:
+    """What this batch leaves takes the place of what earlier ones left of the same books."""
+    before = left_in(batch.township, batch.year).books
+    for file in verdict.files:
+        book = books[file.path]
+        _replace([earlier for earlier in before if _is_same(earlier, file, book)], batch)
+        if file.is_left:
+            store(book)
+            _keep(batch, file.path, book.digest, file.left, file.unknown)
+    for kept, file in zip(along, verdict.along, strict=True):
+        lines_read = _lines_read(file)
+        for earlier in before:
+            rest = [line for line in earlier.lines if tuple(line) not in lines_read]
+            if earlier.digest == kept.digest and len(rest) < len(earlier.lines):
+                _replace([earlier], batch)
+                if rest or earlier.sheets:
+                    _keep(batch, earlier.file, earlier.digest, rest, earlier.sheets)
+    sweep()
+
+
+def _is_same(before: LeftBook, file: FileVerdict, book: PackedFile) -> bool:
+    """The same bytes, or a newer copy of the book: it repeats rows that are written already."""
+    repeats = any(sheet.counts["same"] for sheet in file.sheets)
+    return before.digest == book.digest or (before.file == file.path and repeats)
+
+
+def _lines_read(file: FileVerdict) -> set[tuple[str, str, int]]:
+    return {
+        (sheet.sheet, sheet.register or "", row)
+        for sheet in file.sheets
+        for row, state in sheet.states.items()
+        if state in TOLD
+    }
+
+
+def _replace(books: Iterable[LeftBook], batch: ImportBatch) -> None:
+    LeftBook.objects.filter(pk__in=[book.pk for book in books]).update(replaced_by=batch)
+
+
+def _keep(
+    batch: ImportBatch,
+    file: str,
+    digest: str,
+    lines: Collection[Sequence[object]],
+    sheets: Collection[str],
+) -> None:
+    LeftBook.objects.create(
+        batch=batch, file=file, digest=digest, lines=list(map(list, lines)), sheets=list(sheets)
+    )
+
+
+def files_of(left: Left) -> list[tuple[str, bytes]]:
+    """The books themselves. Raises NotKept."""
+    digests = [book.digest for book in left.books]
+    kept = {
+        stored.digest: stored.content for stored in BookBytes.objects.filter(digest__in=digests)
+    }
+    if gone := [book.file for book in left.books if book.digest not in kept]:
+        raise NotKept(f"{'、'.join(gone)} 没有留存，请在这里重新选这些文件。")
+    return [(book.file, zlib.decompress(kept[book.digest])) for book in left.books]
+
+
+@transaction.atomic
+def close(*, township: Township, year: int, by: Author) -> int:
+    """A person says that the rest is not to be registered; how many rows. Raises NotAllowed."""
+    by.must_write(township.pk)
+    left = left_in(township, year)
+    notes = [
+        Note(
+            verb="leave",
+            table=LeftBook._meta.label,
+            row=book.pk,
+            township=township.pk,
+            change={"file": book.file, "lines": len(book.lines), "sheets": book.sheets},
+        )
+        for book in left.books
+    ]
+    LeftBook.objects.filter(pk__in=[book.pk for book in left.books]).update(
+        closed_at=timezone.now(), closed_by=by.name
+    )
+    note(actor=by.user, actor_name=by.name, notes=notes)
+    sweep()
+    return left.rows

@@ -1,0 +1,1 @@
+"""Tables laid out in a way of their own, made plain: a line a record, a column a fact."""

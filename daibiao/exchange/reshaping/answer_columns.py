@@ -1,0 +1,176 @@
+"""Columns that answer one question in turn: 还没动, 正在弄 and 弄好了 over √, a day or a reason."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from functools import cache
+from typing import Any
+
+from daibiao.catalogue import REGISTERS
+from daibiao.exchange.tables import deeds
+from daibiao.exchange.tables.fitting import is_date
+from daibiao.exchange.tables.headers import Header
+from daibiao.lib.sheets import Sheet
+from daibiao.lib.tidy import is_nothing
+from daibiao.reading.books import REMARK
+from daibiao.reading.cells import as_text
+from daibiao.reading.choosing import choose, yes_no
+from daibiao.reading.colloquial import answered
+from daibiao.reading.headings import Heading
+from daibiao.reading.spelling import plain
+from daibiao.registers.columns import Kind
+
+_WHEN, _WHY = "办结时间", "备注"
+_OWN_WORDS = "原话"  # beside a remark of its own
+_FEWEST_COLUMNS, _FEWEST_ROWS = 3, 4
+_MOSTLY, _HARDLY = 0.6, 0.03
+_SEEN = 200
+_DAY_AFTER = re.compile(r"(?<=\w)\s*[\d./年月-]+日?$")
+
+
+def join_answers(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
+    """Join columns that answer one question into one that says which of them is filled in.
+
+    What else stands there, the day of the end or any other words, goes into columns of its own,
+    right of all others (``Header.moved``).
+    """
+    start = header.row + header.height
+    seen = sheet.rows[start : min(end, start + _SEEN)]
+    ticked = any(_is_a_tick(cell) for row in seen for cell in row)
+    for run, choices in _runs(header.headings) if ticked else ():
+        columns = [heading.column for heading in run]
+        if not _take_turns(seen, columns):
+            continue
+        if choices not in _states() and not _only_ticks(seen, columns):
+            continue
+        rows = list(sheet.rows)
+        width = max((len(row) for row in rows[start:end]), default=0)
+        width = max(width, *(h.column + 1 for h in header.headings))
+        for at in range(start, min(end, len(rows))):
+            rows[at] = _joined(rows[at], run, width)
+        remarked = any(plain(h.text) in REMARK for h in header.headings)
+        new = (Heading(width, _WHEN), Heading(width + 1, _OWN_WORDS if remarked else _WHY))
+        first = Heading(columns[0], _asked_as(choices))
+        kept = (first if h is run[0] else h for h in header.headings if h is run[0] or h not in run)
+        moved = (*header.moved, *((h.column, columns[0]) for h in new))
+        sheet = replace(sheet, rows=rows)
+        header = replace(header, headings=(*kept, *new), moved=moved)
+    return sheet, header
+
+
+def state_called(words: Sequence[str]) -> str:
+    """The heading over such words where they are states of one matter, or nothing."""
+    headings = [Heading(0, word) for word in words]
+    fitting = (
+        (len({_means(c, h) for h in headings}), c)
+        for c in _states()
+        if all(_means(c, h) for h in headings)
+    )
+    most, choices = max(fitting, default=(0, ""))
+    return _asked_as(choices) if most > 1 else ""
+
+
+def says_states(rows: Sequence[Sequence[Any]], headings: Sequence[Heading]) -> bool:
+    """Whether one of the columns says how matters stand: 好了 1/17, 还在办, 办不成."""
+    for heading in headings:
+        cells = [row[heading.column] for row in rows[:_SEEN] if heading.column < len(row)]
+        words = [_DAY_AFTER.sub("", cell) for cell in cells if isinstance(cell, str) and cell]
+        answers = [word for word in words if not is_nothing(word)]
+        enough = max(_FEWEST_ROWS, _MOSTLY * len(answers))
+        for choices in _states():
+            codes = [code for word in answers if (code := _state(choices, word))]
+            if len({*codes}) > 1 and len(codes) >= enough:
+                return True
+    return False
+
+
+def _runs(headings: Sequence[Heading]) -> Iterator[tuple[list[Heading], str]]:
+    """Neighbours whose words are states of one matter, and the choice that tells most apart."""
+    runs: list[tuple[int, list[Heading], str]] = []
+    for choices in _choices():
+        run: list[Heading] = []
+        for heading in (*headings, None):
+            if heading is not None and _means(choices, heading):
+                run.append(heading)
+                continue
+            codes = {_means(choices, other) for other in run}
+            distinct = 1 if choices in _states() else len(run) - 1
+            if len(run) >= _FEWEST_COLUMNS and len(codes) > distinct:
+                runs.append((len(codes), run, choices))
+            run = []
+    if runs:
+        _, run, choices = max(runs, key=lambda candidate: (len(candidate[1]), candidate[0]))
+        yield run, choices
+
+
+def _states() -> list[str]:
+    fields = (register.column(register.state).choices for register in REGISTERS if register.state)
+    names = dict.fromkeys(choices.__name__ for choices in fields if choices)
+    return [name for name in names if name in deeds.tells_states()]
+
+
+@cache
+def _choices() -> tuple[str, ...]:
+    """States first, then every other choice of a register: what sort of meeting it was."""
+    columns = (column for register in REGISTERS for column in register.columns)
+    others = (c.choices.__name__ for c in columns if c.choices and c.kind is Kind.CHOICE)
+    return tuple(dict.fromkeys([*_states(), *others]))
+
+
+def _asked_as(choices: str) -> str:
+    """What the first register with such answers calls their column, one of states before others."""
+    states = (register.column(register.state) for register in REGISTERS if register.state)
+    columns = (*states, *(column for register in REGISTERS for column in register.columns))
+    return next(c.heading for c in columns if c.choices and c.choices.__name__ == choices)
+
+
+def _means(choices: str, heading: Heading) -> str:
+    word = plain(heading.text)
+    if answered(word) != word:  # 讲了什么 asks
+        return ""
+    return _state(choices, word)
+
+
+def _state(choices: str, word: str) -> str:
+    codes = choose(choices, word)
+    return codes[0] if len(codes) == 1 else deeds.told(choices, word) or ""
+
+
+def _take_turns(rows: Sequence[Sequence[Any]], columns: Sequence[int]) -> bool:
+    """Whether nearly every line fills in one of them and none several, some with a tick."""
+    filled_cells = [
+        [row[c] for c in columns if c < len(row) and row[c] not in ("", None)] for row in rows
+    ]
+    lines = [cells for cells in filled_cells if cells]
+    filled = sum(any(value not in ("", None) for value in row) for row in rows)
+    several = sum(len(cells) > 1 for cells in lines)
+    ticks = sum(_is_a_tick(cell) for cells in lines for cell in cells)
+    numbers = any(isinstance(cell, int | float) for cells in lines for cell in cells)
+    enough = len(lines) >= max(_FEWEST_ROWS, _MOSTLY * filled)
+    return enough and several <= _HARDLY * len(lines) and ticks > 0 and not numbers
+
+
+def _only_ticks(rows: Sequence[Sequence[Any]], columns: Sequence[int]) -> bool:
+    cells = [row[c] for row in rows for c in columns if c < len(row) and row[c] not in ("", None)]
+    return all(map(_is_a_tick, cells))
+
+
+def _is_a_tick(cell: Any) -> bool:
+    return isinstance(cell, str) and len(cell.strip()) == 1 and yes_no(cell) is True
+
+
+def _joined(row: Sequence[Any], run: Sequence[Heading], width: int) -> list[Any]:
+    filled = [h for h in run if h.column < len(row) and row[h.column] not in ("", None)]
+    if len(filled) != 1:
+        return [*row]
+    answer = filled[0]
+    cell = row[answer.column]
+    together = [*row, *[""] * (width - len(row)), "", ""]
+    for heading in run:
+        together[heading.column] = ""
+    together[run[0].column] = plain(answer.text)
+    if not _is_a_tick(cell):
+        together[width if is_date(cell) else width + 1] = cell if is_date(cell) else as_text(cell)
+    return together

@@ -1,0 +1,69 @@
+"""第2次主席团会议（3月14日）: the only day of a line may stand with the meeting at which it was."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from dataclasses import replace
+from typing import Any
+
+from daibiao.exchange.tables.fitting import is_date
+from daibiao.exchange.tables.headers import Header
+from daibiao.exchange.tables.sections import split_day
+from daibiao.lib.sheets import Sheet
+from daibiao.lib.tidy import is_ditto
+from daibiao.reading.headings import Heading
+
+_HEADING = "日期"
+_OF_TIME = re.compile(r"(?:时间|日期|日子|哪天|何时|什么时候)")
+_LATER = re.compile(r"期限|时限|截止|计划|答复|反馈|办结|落实|整改|交办|转交|完成|解决|回复|报告")
+_A_MEETING = re.compile(r"会议?(?:上|期间)?$|大会|例会|会议|活动$|培训班?$|视察$|调研$|评议$")
+_FEWEST, _MOSTLY, _SEEN = 2, 0.8, 200
+
+
+def find_day(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
+    """Give the day a column of its own, right of all others, where no other column has it."""
+    start = header.row + header.height
+    body = sheet.rows[start : min(end, start + _SEEN)]
+    if any(_is_own_day(body, heading) for heading in header.headings):
+        return sheet, header
+    told = [heading for heading in header.headings if _tells_days(body, heading)]
+    if len(told) != 1:
+        return sheet, header
+    column, rows = told[0].column, list(sheet.rows)
+    width = max([h.column + 1 for h in header.headings] + [len(row) for row in rows[start:end]])
+    for at in range(start, min(end, len(rows))):
+        if day := _day_in(rows[at], column):
+            rows[at] = [*rows[at], *[""] * (width - len(rows[at])), day]
+        elif column < len(rows[at]) and is_ditto(str(rows[at][column])):
+            rows[at] = [*rows[at], *[""] * (width - len(rows[at])), rows[at][column]]
+    headings = (*header.headings, Heading(width, _HEADING))
+    moved = (*header.moved, (width, column))
+    return replace(sheet, rows=rows), replace(header, headings=headings, moved=moved)
+
+
+def _is_own_day(body: Sequence[Sequence[Any]], heading: Heading) -> bool:
+    """Whether the column may be the day of the line itself, not that of a later deed."""
+    if _LATER.search(heading.text):
+        return False
+    cells = [row[heading.column] for row in body if heading.column < len(row)]
+    return bool(_OF_TIME.search(heading.text)) or any(map(is_date, cells))
+
+
+def _tells_days(body: Sequence[Sequence[Any]], heading: Heading) -> bool:
+    cells = [row[heading.column] for row in body if heading.column < len(row)]
+    filled = [cell for cell in cells if cell not in ("", None) and not is_ditto(str(cell))]
+    days = sum(bool(_day_in([cell], 0)) for cell in filled)
+    return days >= max(_FEWEST, _MOSTLY * len(filled)) and not _LATER.search(heading.text)
+
+
+def _day_in(row: Sequence[Any], column: int) -> str:
+    """The day as it is written beside the words for a meeting; nothing where none stands there."""
+    text = row[column] if column < len(row) else ""
+    if not isinstance(text, str):
+        return ""
+    words, days = split_day(text)
+    if not days or not words or not _A_MEETING.search(words) or not (days[0].month and days[0].day):
+        return ""
+    year = f"{days[0].year}年" if days[0].year else ""
+    return f"{year}{days[0].month}月{days[0].day}日"

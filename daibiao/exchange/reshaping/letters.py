@@ -1,0 +1,107 @@
+"""Letters that a table explains itself: 类型：A一般户；B脱贫户；C监测户."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from typing import Any
+
+from daibiao.exchange.tables.headers import Header
+from daibiao.lib.sheets import Sheet
+from daibiao.lib.tidy import squeezed
+from daibiao.reading.headings import Heading
+
+_EXPLAINED = re.compile(
+    r"(?<![A-Za-z\d])([A-Za-z甲乙丙丁戊①②③④⑤⑥]|\d(?![\d.年月日]))"
+    r"(?:表示|代表|类?[为是指]|[:：=＝、.\-—])?([^\s，,。；;、：:（(A-Za-z\d①-⑥]{2,12})"
+)
+_LABEL = re.compile(r"(?:说明|注)?[:：]?([一-鿿]{1,8})[:：]")
+_ABOVE, _BELOW = 8, 12  # lines around a table in which they may be explained
+_FEWEST, _FEWEST_CELLS = 2, 3
+_ALMOST_ALONE = 2
+
+
+def spell_out(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
+    """Each letter as the word for it, in columns that hold nothing else.
+
+    A heading may explain those of its own column: 调处结果（①签订协议书②口头协议）.
+    """
+    start = header.row + header.height
+    body = sheet.rows[start:end]
+    around = [
+        *sheet.rows[max(0, header.row - _ABOVE) : header.row],
+        *sheet.rows[end - _BELOW : end],
+    ]
+    legend, words = next(
+        (
+            (text, meanings)
+            for text in _texts(around)
+            if len(meanings := _legend_in(text)) >= _FEWEST
+        ),
+        ("", {}),
+    )
+    own = {
+        h.column: meanings
+        for h in header.headings
+        if len(meanings := _legend_in(h.text)) >= _FEWEST
+    }
+    meant = {h.column: own.get(h.column, words) for h in header.headings}
+    meant = {
+        c: meanings
+        for c, meanings in meant.items()
+        if meanings and _holds_letters(body, c, meanings)
+    }
+    strange = [h for h in header.headings if h.column in meant and h.column not in own]
+    if all(sign.isdigit() for sign in words) and not _speaks_of(legend, strange):
+        meant = {c: meanings for c, meanings in meant.items() if c in own}  # 4 may be how many came
+    if not meant:
+        return sheet, header
+    rows = list(sheet.rows)
+    for at in range(start, min(end, len(rows))):
+        row = [*rows[at]]
+        for column, meanings in meant.items():
+            if column < len(row):
+                row[column] = meanings.get(_letter(row[column]), row[column])
+        rows[at] = row
+    headings = (replace(h, text=_bare(h.text)) if h.column in own else h for h in header.headings)
+    return replace(sheet, rows=rows), replace(header, headings=tuple(headings))
+
+
+def _speaks_of(legend: str, headings: Sequence[Heading]) -> bool:
+    """Whether a legend of numbers names the one column that has them: 类型：1一般户."""
+    label = _LABEL.match(squeezed(legend))
+    return len(headings) == 1 and (
+        label is None
+        or label[1] in squeezed(headings[0].text)
+        or squeezed(headings[0].text) in label[1]
+    )
+
+
+def _bare(heading: str) -> str:
+    """What stands before the explanation."""
+    return _EXPLAINED.split(squeezed(heading))[0].rstrip("（(：:") or heading
+
+
+def _texts(rows: Sequence[Sequence[Any]]) -> Iterator[str]:
+    """What stands almost alone in its line: 1、听报告 2、审预算 in a full one explains nothing."""
+    for row in rows:
+        cells = [cell for cell in row if cell not in ("", None)]
+        if len(cells) <= _ALMOST_ALONE:
+            yield from (cell for cell in cells if isinstance(cell, str) and len(cell) > 5)
+
+
+def _legend_in(text: str) -> dict[str, str]:
+    return dict(_EXPLAINED.findall(squeezed(text)))
+
+
+def _letter(raw: Any) -> str:
+    return str(raw).strip().removesuffix(".0")
+
+
+def _holds_letters(rows: Sequence[Sequence[Any]], column: int, words: dict[str, str]) -> bool:
+    """Letters, and below them perhaps the line that explains them."""
+    letters = [_letter(row[column]) for row in rows if column < len(row)]
+    letters = [text for text in letters if text]
+    known = [text for text in letters if text in words]
+    return len(known) >= _FEWEST_CELLS and len(set(known)) > 1 and len(letters) - len(known) <= 1

@@ -1,0 +1,96 @@
+"""A column for each month with signs for what is planned and what is done: ○ in May, ● in June."""
+
+from __future__ import annotations
+
+import datetime as dt
+import re
+from collections.abc import Sequence
+from dataclasses import replace
+from typing import Any, NamedTuple
+
+from daibiao.exchange.layouts.body import Body
+from daibiao.exchange.layouts.legend import Legend
+from daibiao.exchange.tables.headers import Header
+from daibiao.exchange.tables.times import is_month
+from daibiao.lib import dates
+from daibiao.lib.sheets import Sheet
+from daibiao.reading.headings import Heading
+
+_TO_DO = re.compile(r"工作|任务|事项|内容|活动|项目|计划|要点|安排|[做干办]什么|什么事")
+_NOT_YET = re.compile(r"[未没]|尚|还在|正在|推[迟后]|延期")
+_INTENDED = re.compile(r"打算|计划|预计|准备|安排|拟|要[做办干]|应[做办]|待")
+_DONE = re.compile(r"完成|[做办搞开干]完|办结|办好|做好|落实|开展|结束|已|了$")
+_OPEN_SIGNS, _FULL_SIGNS = frozenset("○◯〇oO△☆□◇"), frozenset("●√✓✔▲★■◆")
+_TELLS = re.compile(r"(?:状态|进度|进展|完成情况|落实情况|完成(?:时间|日期))$")
+_ASKS = re.compile(r"(?:是否|有没有|有无).{0,2}(?:完成|落实|开展|办结)")
+_NAMES = ("计划时间", "完成情况", "完成时间")
+_FEWEST, _MOSTLY = 3, 0.7
+
+
+class _Mark(NamedTuple):
+    when: str  # the month, or the day that stands there
+    done: bool
+    strange: str = ""
+
+
+def tell_months(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
+    """Join months with marks into when it was planned, whether it is done, and when."""
+    months = [h for h in header.headings if is_month(h.text)]
+    others = [h for h in header.headings if h not in months]
+    if len(months) < _FEWEST or not any(_TO_DO.search(h.text) for h in others):
+        return sheet, header
+    body = Body(sheet, header, end)
+    legend = Legend(body)
+    marks_at: dict[int, list[_Mark]] = {}
+    for at, row in body.data():
+        cells = [(h, row[h.column]) for h in months if h.column < len(row)]
+        marks_at[at] = [
+            _mark(h.text.strip(), raw, legend) for h, raw in cells if raw not in ("", None)
+        ]
+    known = [not mark.strange for marks in marks_at.values() for mark in marks]
+    if sum(known) < max(_MOSTLY * len(known), 1):
+        return sheet, header  # these columns say something else
+    rows = list(sheet.rows)
+    columns = [heading.column for heading in months]
+    # beside 是否完成 a tick only says when it was planned
+    answered = any(_ASKS.search(h.text) or _TELLS.search(h.text) for h in others)
+    names = _NAMES[:1] if answered else _NAMES
+    for at, marks in marks_at.items():
+        rows[at] = [*rows[at], *[""] * (max(columns) + 1 - len(rows[at]))]
+        for column in columns:
+            rows[at][column] = ""
+        for column, value, _ in zip(columns, _three_columns(marks), names, strict=False):
+            rows[at][column] = value
+    new = [Heading(column, name) for column, name in zip(columns, names, strict=False)]
+    headings = sorted([*others, *new], key=lambda heading: heading.column)
+    return replace(sheet, rows=rows), replace(header, headings=tuple(headings))
+
+
+def _mark(month: str, raw: Any, legend: Legend) -> _Mark:
+    """``strange`` is what says neither: a number, a name."""
+    if isinstance(raw, dt.date):
+        return _Mark(f"{raw.year}年{raw.month}月{raw.day}日", done=True)
+    text = str(legend.word_for(raw)).strip()
+    if text in _OPEN_SIGNS or _NOT_YET.search(text):
+        return _Mark(month, done=False)
+    if _INTENDED.search(text) and "已" not in text:
+        return _Mark(month, done=False)
+    if text in _FULL_SIGNS or _DONE.search(text):
+        day = next(iter(dates.read_text(text).days), None)
+        whole = day is not None and day.month and day.day
+        return _Mark(f"{day.month}月{day.day}日" if day and whole else month, done=True)
+    return _Mark(month, done=False, strange=text)
+
+
+def _three_columns(marks: Sequence[_Mark]) -> tuple[str, str, str]:
+    """What is planned again after it was done is not done yet.
+
+    Done in the very month that was planned needs no day of its own.
+    """
+    if not marks:
+        return "", "", ""
+    planned = [mark.when for mark in marks if not mark.done] or [marks[0].when]
+    if not marks[-1].done:
+        return planned[-1], marks[-1].strange or "未完成", ""
+    done = marks[-1].when
+    return planned[0], "已完成", "" if done == planned[0] or "季" in done else done

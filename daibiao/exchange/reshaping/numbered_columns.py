@@ -1,0 +1,137 @@
+"""Columns that go on counting hold one list: 议题一, 议题二 and 议题三 are the topics of a line."""
+
+from __future__ import annotations
+
+import itertools
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from typing import Any
+
+from daibiao.exchange.tables.headers import Header
+from daibiao.exchange.tables.rowkinds import ordinal
+from daibiao.lib.sheets import Sheet
+from daibiao.lib.surnames import may_be_a_name
+from daibiao.lib.tidy import is_nothing
+from daibiao.reading.cells import as_text
+from daibiao.reading.choosing import yes_no
+from daibiao.reading.headings import Heading
+from daibiao.reading.spelling import plain
+
+_NTH = re.compile(r"第([一二三四五六七八九十]{1,2}|\d{1,2})[个项条件位名](\D+)")
+_COUNTED = re.compile(r"(.*?)[（(]?([一二三四五六七八九十]{1,2}|\d{1,2})[)）]?")
+_SIDES = re.compile(r"(\D{2,})[（(]?([甲乙丙丁])[）)]?方?")
+_MARK = re.compile(r"[^一-鿿㐀-䶿·]+$")
+_SEEN = 200
+_A_WORD = 3
+_A_SENTENCE, _DIFFERENT = 4, 3
+_MOSTLY = 0.8
+_FEWEST = 2
+
+
+def join_numbered(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
+    """Join numbered columns (措施一, 措施二) into one with everything that stands in them."""
+    start = header.row + header.height
+    spread = _spread(sheet, header)
+    for stem, run in [*spread, *_runs(header.headings)]:
+        columns = [heading.column for heading in run]
+        texts = [
+            text
+            for row in sheet.rows[start : min(end, start + _SEEN)]
+            for text in _texts(row, columns)
+        ]
+        names = sum(map(_is_a_name, texts)) >= _MOSTLY * len(texts)
+        again = run[0].text == run[1].text and (stem, run) not in spread
+        listed = _are_things(texts) or _go_on(sheet.rows[start:end], columns)
+        if not (names and texts if again else listed):
+            continue
+        rows = list(sheet.rows)
+        for at in range(start, min(end, len(rows))):
+            if any(c < len(rows[at]) and rows[at][c] not in ("", None) for c in columns[1:]):
+                rows[at] = _joined(rows[at], columns, names=names)
+        sheet = replace(sheet, rows=rows)
+        first = replace(run[0], text=stem, parent="" if stem == run[0].parent else run[0].parent)
+        kept = (first if h is run[0] else h for h in header.headings if h is run[0] or h not in run)
+        header = replace(header, headings=tuple(kept))
+    return sheet, header
+
+
+def _spread(sheet: Sheet, header: Header) -> list[tuple[str, list[Heading]]]:
+    """Headings that are merged over columns without headings of their own: 议题 over three."""
+    taken = {heading.column: heading for heading in header.headings}
+    runs = []
+    for top, left, _, right in sheet.merged if header.height == 1 else ():
+        more = range(left + 1, right + 1)
+        if top == header.row and left in taken and more and taken.keys().isdisjoint(more):
+            run = [taken[left], *(replace(taken[left], column=column) for column in more)]
+            runs.append((taken[left].text, run))
+    return runs
+
+
+def _runs(headings: Sequence[Heading]) -> Iterator[tuple[str, list[Heading]]]:
+    """Neighbours that say the same word, with 1, 2, 3 … behind it or without."""
+    for key, same in itertools.groupby(headings, lambda heading: (heading.parent, heading.text)):
+        if len(again := list(same)) >= _FEWEST:
+            yield key[1].strip(), again
+    run: list[Heading] = []
+    stem = ""
+    for heading in headings:
+        word, number = stem_and_number(heading)
+        if run and word == stem and number == len(run) + 1:
+            run.append(heading)
+            continue
+        if len(run) >= _FEWEST:
+            yield stem, run
+        run, stem = ([heading], word) if word and number == 1 else ([], "")
+    if len(run) >= _FEWEST:
+        yield stem, run
+
+
+def stem_and_number(heading: Heading) -> tuple[str, int | None]:
+    """The word and the number of a heading: 措施二 is 措施 and 2."""
+    if nth := _NTH.fullmatch(plain(heading.text)):  # 第二个议题
+        return nth[2], ordinal(nth[1])
+    if sides := _SIDES.fullmatch(plain(heading.text)):  # 当事人甲
+        return sides[1], "甲乙丙丁".index(sides[2]) + 1
+    match = _COUNTED.fullmatch(plain(heading.text))
+    return (match[1] or plain(heading.parent), ordinal(match[2])) if match else ("", None)
+
+
+def _texts(row: Sequence[Any], columns: Sequence[int]) -> list[str]:
+    cells = (as_text(row[c]).strip() for c in columns if c < len(row) and row[c] not in ("", None))
+    return [text for text in cells if text and not is_nothing(text)]
+
+
+def _are_things(texts: Sequence[str]) -> bool:
+    """Names or sentences, most of them said once: no ticks, numbers or grades."""
+    words = [t for t in texts if not t[0].isdigit() and (len(t) >= _A_WORD or yes_no(t) is None)]
+    return bool(texts) and len(words) == len(texts) and len(set(texts)) * 2 > len(texts)
+
+
+def _go_on(rows: Sequence[Sequence[Any]], columns: Sequence[int]) -> bool:
+    """Sentences that may come again, each line filled from the left as far as it has any.
+
+    Grades fill every column, and there are few of them.
+    """
+    lines = [[bool(_texts(row, [c])) for c in columns] for row in rows]
+    texts = [text for row in rows for text in _texts(row, columns)]
+    in_order = all(line == sorted(line, reverse=True) for line in lines)
+    fewer = sum(line[0] and not line[-1] for line in lines) * 2 >= sum(map(any, lines))
+    telling = all(len(text) >= _A_SENTENCE and not text[0].isdigit() for text in texts)
+    return in_order and fewer and telling and len(set(texts)) >= _DIFFERENT
+
+
+def _is_a_name(text: str) -> bool:
+    """Whether the text is a person's name, with or without a mark behind it."""
+    return may_be_a_name(_MARK.sub("", text))
+
+
+def _joined(row: Sequence[Any], columns: Sequence[int], *, names: bool) -> list[Any]:
+    texts = _texts(row, columns)
+    together = [*row]
+    for column in columns:
+        if column < len(together):
+            together[column] = ""
+    listed = (f"{place}、{text}" for place, text in enumerate(texts, 1))
+    together[columns[0]] = "、".join(texts) if names or len(texts) == 1 else "\n".join(listed)
+    return together

@@ -1,0 +1,1 @@
+"""A workbook as pages: one for each register of each sheet, whatever shape it has there."""

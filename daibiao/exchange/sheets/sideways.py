@@ -1,0 +1,165 @@
+"""Tables that lie on their side: headings down the first column, a record in each column."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+
+from daibiao.exchange.columns.strange_columns import NAMED_BELOW
+from daibiao.exchange.layouts.among_names import is_shaped_like_one
+from daibiao.exchange.layouts.form import FEWEST_LABELS
+from daibiao.exchange.tables.finding import first_headers, stacked
+from daibiao.exchange.tables.fitting import is_date
+from daibiao.exchange.tables.headers import Header, is_known, read_header
+from daibiao.exchange.tables.rowkinds import are_signatures
+from daibiao.lib.names import read_names
+from daibiao.lib.sheets import Sheet
+from daibiao.lib.surnames import may_be_a_name
+from daibiao.lib.tidy import squeezed
+from daibiao.reading.books import EQUIPMENT
+from daibiao.reading.hints import Hints
+from daibiao.reading.lines import Line, cell_name
+from daibiao.reading.spelling import plain
+
+_WIDTH = 2
+_FEWEST_KNOWN, _MOSTLY, _HALF = 4, 0.7, 0.5
+# these name the labels below them, not the things beside them
+_CORNERS = frozenset(
+    ["项目", "指标", "内容", "事项", "类别", "栏目", "栏次", "科目", "情况", "分类"]
+)
+_A_MEETING = re.compile(r"次(?:会议?|人代会|代表大会)$")
+_NAMES, _GROUP = "名称", "小组名称"
+_MOST_ROWS = 400
+
+
+def upright(sheet: Sheet) -> Iterator[tuple[Sheet, list[int], int]]:
+    """The tables that lie on their side, set up; with their lines of titles and how many there are.
+
+    Several lie one under another, also where one was too wide for the paper.
+    """
+    rows = [[] if are_signatures(row) else row for row in sheet.rows]
+    sheet = replace(sheet, rows=_names_joined(rows))
+    for start, end in stacked(sheet.rows):
+        rows = [row if start <= at < end else [] for at, row in enumerate(sheet.rows)]
+        if _lies(rows):
+            yield _turned(replace(sheet, rows=rows))
+
+
+def heads_each_line(rows: Sequence[Sequence[object]]) -> bool:
+    """Whether headings stand down the first column: what looks like a header is one of them.
+
+    Some may be strange where the lines beside them are each of one kind, days or numbers.
+    """
+    firsts = {row[0] for row in rows if row and type(row[0]) is str}
+    if sum(map(is_known, firsts)) <= 1:
+        return False  # as of most sheets
+    wide = [row for row in rows if sum(value not in ("", None) for value in row) > _WIDTH]
+    labelled = [row for row in wide if row[0] not in ("", None) and not are_signatures(row)]
+    known = {plain(str(row[0])) for row in labelled if is_known(row[0])} - EQUIPMENT
+    typed = _are_of_one_kind(labelled)
+    if typed and all(_A_MEETING.search(str(value)) for value in labelled[0][1:] if value):
+        return len(known) > 1  # 六次会议 and 七次会议 side by side head nothing else
+    if len(known) < _FEWEST_KNOWN:
+        return False
+    return len(known) >= (_HALF if typed else _MOSTLY) * len(labelled)
+
+
+def headers_of(lying: Sheet, over: int, sheet: Sheet, hints: Hints) -> list[Header]:
+    """The headers of a table that was set up; strange ones, too, where they headed each line."""
+    found = first_headers(lying.rows, hints)
+    return found or ([read_header(lying.rows, over)] if heads_each_line(sheet.rows) else [])
+
+
+def _are_of_one_kind(rows: Sequence[Sequence[object]]) -> bool:
+    """Whether one line holds nothing but days, and another nothing but numbers."""
+    told = [[value for value in row[1:] if value not in ("", None)] for row in rows]
+    return any(all(map(is_date, values)) for values in told) and any(
+        all(isinstance(value, int | float) for value in values) for values in told
+    )
+
+
+def _names_joined(rows: list[list[object]]) -> list[list[object]]:
+    """Join names that stand one below another into the line of their label: 组员 and ten names."""
+    joined, label = [*rows], -1
+    for at, row in enumerate(rows):
+        filled = [c for c, value in enumerate(row) if value not in ("", None)]
+        again = filled[:1] == [0] and label >= 0 and row[0] == joined[label][0]
+        if again and _are_names([str(row[c]) for c in filled[1:]]):
+            filled = filled[1:]  # 副组长 in two lines: both are
+        if filled and filled[0] == 0:
+            label = at if len(filled) > 1 else -1
+        elif filled and label >= 0 and _are_names([str(row[c]) for c in filled]):
+            above = [*joined[label], *[""] * (len(row) - len(joined[label]))]
+            for c in filled:
+                above[c] = f"{above[c]}、{row[c]}" if above[c] not in ("", None) else row[c]
+            joined[label], joined[at] = above, []
+    return joined
+
+
+def _are_names(texts: list[str]) -> bool:
+    """Whether the texts are names, some of them plain ones: 鄢 and 别 are rare surnames."""
+    names = [name.text for text in texts for name in read_names(text)]  # 查  军, 陶志刚（已辞职）
+    return any(map(may_be_a_name, names)) and all(map(is_shaped_like_one, names))
+
+
+def _lies(every: list[list[object]]) -> bool:
+    rows = [row for row in every if sum(value not in ("", None) for value in row) > 1]
+    wide = sum(sum(value not in ("", None) for value in row) > _WIDTH for row in rows)
+    if not FEWEST_LABELS <= len(rows) <= _MOST_ROWS or wide * 2 < len(rows):
+        return False
+    return not any(_are_labels(rows, c) for c in range(1, max(map(len, rows))))
+
+
+def _are_labels(rows: list[list[object]], column: int) -> bool:
+    """Whether labels stand there, as in a form with two in a line; 文化 may also be an answer."""
+    filled = [row for row in rows if column < len(row) and row[column] not in ("", None)]
+    known = sum(is_known(row[column]) and row.count(row[column]) == 1 for row in filled)
+    return known > 1 and known >= _HALF * len(filled)
+
+
+def _with_its_day(rows: list[list[object]]) -> list[list[object]]:
+    """评议日 with one day beside it, over units side by side, is the day of them all."""
+    widest = max(rows, key=lambda row: sum(value not in ("", None) for value in row))
+    things = [c for c, value in enumerate(widest) if c and value not in ("", None)]
+    spread = []
+    for row in rows:
+        filled = [c for c, value in enumerate(row) if value not in ("", None)]
+        if filled == [0, *things[:1]] and len(things) > 1 and is_date(row[things[0]]):
+            day = row[things[0]]
+            spread.append([day if c in things else value for c, value in enumerate(row)])
+        else:
+            spread.append(row)
+    return spread
+
+
+def _turned(sheet: Sheet) -> tuple[Sheet, list[int], int]:
+    """What stands over such a table stands over it again, in as many lines."""
+    sheet = replace(sheet, rows=_with_its_day(sheet.rows))
+    width = max(map(len, sheet.rows))
+    turned = [[row[c] if c < len(row) else "" for row in sheet.rows] for c in range(width)]
+    titles = [at for at, row in enumerate(sheet.rows) if sum(v not in ("", None) for v in row) == 1]
+    for column in turned:
+        for at in titles:
+            column[at] = ""
+    first = next((at for at, text in enumerate(turned[0]) if text not in ("", None)), 0)
+    named = [column[first - 1] for column in turned[1:] if first]
+    if len([name for name in named if name not in ("", None)]) > 1:
+        turned[0][first - 1] = _NAMES  # 第一组 and 第二组 over nothing but their members
+    if squeezed(str(turned[0][first])) in _CORNERS:
+        things = [str(column[first]) for column in turned[1:] if column[first] not in ("", None)]
+        turned[0][first] = _GROUP if all(t.endswith("组") for t in things) else NAMED_BELOW
+    over = [sheet.rows[at] for at in titles if at < first]
+    lying = Sheet(sheet.name, [*over, *turned])
+    lying.comments = {(c + len(over), r): text for (r, c), text in sheet.comments.items()}
+    lying.struck = {(c + len(over), r) for r, c in sheet.struck}
+    return lying, titles, len(over)
+
+
+def put_back(line: Line, over: int) -> Line:
+    """Name the cells of a line as they stand in the sheet; ``over`` lines stood over its table."""
+    line.row -= over
+    line.cells = {name: cell_name(at + 1, line.row - 1) for name, at in line.columns.items()}
+    for problem in line.problems:
+        problem.cell = line.cells.get(problem.field, problem.cell)
+    return line

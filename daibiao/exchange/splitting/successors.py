@@ -1,0 +1,68 @@
+"""A book of changes with a line for who left and one for who was elected: 终止资格, then 补选."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from daibiao.exchange.columns.claims import Match
+from daibiao.exchange.layouts.table import Table
+from daibiao.lib.names import Name
+from daibiao.reading.lines import Line, Page, Standing
+
+CHANGES = "G03"
+_ELECTED = re.compile(r"补选|递补|新当选|补\S{2,4}(?:的|名下的?)?(?:缺|空额)")
+
+
+@dataclass(frozen=True)
+class Successors:
+    """The lines of those who left, each with who came after."""
+
+    table: Table
+
+    def __iter__(self) -> Iterator[Line]:
+        lines = [*self.table]
+        elected = [line for line in lines if _ELECTED.search(self._row_text(line))]
+        left = [line for line in lines if line not in elected]
+        for line in elected:
+            before = self._before(line, left)
+            if before is None:
+                line.standing = Standing.VOID
+                words = "写的是补选，没有写补谁的缺额；什么时候当选，请写在代表名册里"
+                line.repair("by_election", words, field="deputy")
+                left.append(line)
+                continue
+            before.values["successor"] = line.values.get("deputy")
+            before.values["elected_on"] = line.values.get("happened_on")
+        yield from sorted(left, key=lambda line: line.row)
+
+    def _row_text(self, line: Line) -> str:
+        return _all_of(self.table.sheet.rows[line.row - 1])
+
+    def _before(self, line: Line, left: list[Line]) -> Line | None:
+        """The line of who had the seat, if named (补朱广宏缺额); else the first still free."""
+        free = [other for other in left if "successor" not in other.values]
+        words = self._row_text(line)
+        named = [other for other in free if _name(other) and _name(other) in words]
+        return next(iter(named or free), None)
+
+
+def with_successors(page: Page, match: Match) -> Page:
+    """The page with such lines put together, where its table has them."""
+    table = page.source
+    if match.kind.code != CHANGES or not isinstance(table, Table) or "successor" in match.columns:
+        return page
+    if any(_ELECTED.search(_all_of(row)) for _, row in table.body.data()):
+        page.source = Successors(table)
+    return page
+
+
+def _all_of(row: Sequence[Any]) -> str:
+    return " ".join(str(cell) for cell in row)
+
+
+def _name(line: Line) -> str:
+    deputy = line.values.get("deputy")
+    return deputy.text if isinstance(deputy, Name) else ""

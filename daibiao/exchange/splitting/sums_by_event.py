@@ -1,0 +1,158 @@
+"""What each deputy got for each event of a year, one column for each: every sum is a payment."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+from typing import Any
+
+from daibiao.exchange.columns.claims import Match
+from daibiao.exchange.layouts.table import Table
+from daibiao.exchange.tables.times import is_month
+from daibiao.lib import amounts, dates
+from daibiao.lib.tidy import squeezed
+from daibiao.reading.days import as_value
+from daibiao.reading.headings import Heading
+from daibiao.reading.lines import Line, Page, Standing
+
+_PAID = ("amount", "paid_on", "occasion")
+_FEWEST, _SEVERAL, _NEARLY_ALL = 2, 4, 0.9
+_DAY = re.compile(
+    r"(?<![\d.])(?:20\d\d[年./-])?(?:\d{1,2}|元)[月./-]\d{1,2}日?(?:[-—~～至](?:\d{1,2}[月./-])?\d{1,2}日?)?(?:[，,]?\d天)?"
+)
+_TAKEN_BACK = "returned"
+_RETURNED = re.compile(r"退回|退还|未领|没领|不领|放弃")
+_IN_BRACKETS = re.compile(r"[（(][^）)]*[）)]")
+
+
+@dataclass(frozen=True)
+class EachSum:
+    """The lines of a table, one for each sum that its columns of events hold."""
+
+    table: Table
+    events: list[Heading]
+    by_days: bool = False  # the columns count days, and each day is paid the same
+
+    def __iter__(self) -> Iterator[Line]:
+        for line in self.table:
+            yield from self._paid(line)
+
+    def _paid(self, line: Line) -> Iterator[Line]:
+        """Each sum of a line as a payment; the line itself where only its total is sure."""
+        read = tuple(f"{' '.join(heading.text.split())}：" for heading in self.events)
+        row = self.table.sheet.rows[line.row - 1]
+        paid = [
+            (heading, number) for heading in self.events if (number := _number(row, heading.column))
+        ]
+        if self.by_days and (rate := _rate(line)):
+            paid = [(heading, number * rate) for heading, number in paid]
+        total, kept = line.values.get("amount"), _without_returned(paid, line)
+        if not kept or total not in (_sum(paid), _sum(kept)):
+            yield line  # only the total is sure
+            return
+        if len(kept) < len(paid):  # the others were paid all the same
+            facts = {name: value for name, value in line.facts.items() if name != _TAKEN_BACK}
+            line, paid = replace(line, standing=Standing.CONFIRMED, facts=facts), kept
+        for at, (heading, number) in enumerate(paid):
+            text = squeezed(heading.text)
+            written = _DAY.search(text)
+            when = dates.read_text(written[0].split("，")[0] if written else text)
+            day = as_value(when, self.table.days.guide.year)
+            values = {"amount": number, "paid_on": day, "occasion": _occasion(text)}
+            columns = {**line.columns, "amount": heading.column}
+            yield replace(
+                line,
+                values=line.values | values,
+                columns=columns,
+                beside=tuple(cell for cell in line.beside if not cell.startswith(read)),
+                problems=[] if at else [p for p in line.problems if p.field != "paid_on"],
+            )
+
+
+def each_sum(page: Page, match: Match) -> Page:
+    """The page with a line for each payment, where its columns add up to what a deputy got."""
+    table = page.source
+    days = "paid_on" in match.columns or "amount" not in match.columns
+    if not all(map(match.kind.field, _PAID)) or days or not isinstance(table, Table):
+        return page
+    if _in_months(table, match):
+        months = [heading for heading in match.rest if is_month(heading.text)]
+        table.beside.read_elsewhere(months)
+        page.unread, page.source = table.beside.unread, EachSum(table, months, by_days=True)
+        return page
+    events = [h for h in match.rest if _DAY.search(squeezed(h.text))]
+    told_over = [] if events else _told_over(table, match)
+    events = events or told_over
+    rows = [row for _, row in table.body.data()]
+    whole = [_number(row, match.columns["amount"]) for row in rows]
+    sums = [sum(_number(row, h.column) or 0 for h in events) for row in rows]
+    agree = sum(paid == (total or 0) for paid, total in zip(sums, whole, strict=True))
+    by_days = "days" in match.columns and (bool(told_over) or sums == _days(rows, match))
+    if len(events) >= _FEWEST and any(sums) and (by_days or agree >= _NEARLY_ALL * len(rows)):
+        table.beside.read_elsewhere(events)
+        page.unread = table.beside.unread
+        page.source = EachSum(table, events, by_days=by_days)
+    return page
+
+
+def _told_over(table: Table, match: Match) -> list[Heading]:
+    """The columns of days whose events a line over the table dates: 第六次会议2025-1-15至1-16."""
+    counted = match.headings.get("days")
+    if counted is None or not counted.parent:
+        return []
+    over = " ".join(
+        squeezed(str(cell)) for row in table.sheet.rows[: table.header.row] for cell in row
+    )
+    dated = []
+    for heading in (counted, *(h for h in match.rest if h.parent == counted.parent)):
+        name = re.escape(squeezed(heading.text))
+        day = re.search(rf"{name}[^\d，。；]{{0,6}}({_DAY.pattern})", over)
+        day = day or re.search(rf"({_DAY.pattern})[^\d，。；]{{0,6}}{name}", over)
+        if day is None:
+            return []
+        dated.append(replace(heading, text=f"{heading.text}（{day[1]}）"))
+    return dated
+
+
+def _days(rows: Sequence[Sequence[Any]], match: Match) -> list[Any]:
+    return [_number(row, match.columns["days"]) or 0 for row in rows]
+
+
+def _without_returned(paid: list[tuple[Heading, Any]], line: Line) -> list[tuple[Heading, Any]]:
+    """The payments without the one that a remark says was returned: 7月人代会补助本人退回."""
+    remark = squeezed(str(line.values.get("remark") or ""))
+    if not _RETURNED.search(remark):
+        return paid
+    returned = [payment for payment in paid if _occasion(squeezed(payment[0].text)) in remark]
+    return [payment for payment in paid if payment not in returned] if len(returned) == 1 else paid
+
+
+def _sum(paid: list[tuple[Heading, Any]]) -> Any:
+    return sum(number for _, number in paid)
+
+
+def _in_months(table: Table, match: Match) -> bool:
+    """Whether columns of months hold the paid days: 2 under 1月 and 1 under 3月 are three."""
+    months = [heading for heading in match.rest if is_month(heading.text)]
+    if len(months) < _SEVERAL or "days" not in match.columns:
+        return False
+    rows = [row for _, row in table.body.data()]
+    sums = [sum(_number(row, heading.column) or 0 for heading in months) for row in rows]
+    return any(sums) and sums == _days(rows, match)
+
+
+def _rate(line: Line) -> Any:
+    """What a day is paid, where the sum comes out even."""
+    amount, days = line.values.get("amount"), line.values.get("days")
+    return amount // days if amount and days and amount % days == 0 else None
+
+
+def _occasion(text: str) -> str:
+    """The heading without its day: 七次会议 of 七次会议（2天，2月27日发）."""
+    without = _IN_BRACKETS.sub(lambda match: "" if _DAY.search(match[0]) else match[0], text)
+    return _DAY.sub("", without)
+
+
+def _number(row: Sequence[Any], column: int) -> Any:
+    return amounts.read(row[column]).value if column < len(row) else None

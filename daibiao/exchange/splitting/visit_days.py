@@ -1,0 +1,211 @@
+"""A list of households that says in columns of its own when each was visited: visits, too."""
+
+from __future__ import annotations
+
+import datetime as dt
+import re
+from collections import Counter
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from daibiao.exchange.columns.claims import Match
+from daibiao.exchange.columns.strange_columns import RECURS
+from daibiao.exchange.layouts.table import Table
+from daibiao.exchange.splitting.logbook import LOG
+from daibiao.exchange.splitting.set_out import as_table
+from daibiao.lib.tidy import is_nothing
+from daibiao.reading.cells import as_text
+from daibiao.reading.choosing import choose, said_as, yes_no
+from daibiao.reading.headings import Heading
+from daibiao.reading.lines import NTH, Book, Line, Page, cell_name
+
+HOUSEHOLDS, VISITS = "G24", "G23"
+_VISITED = re.compile(r"走访|入户|上门|看望|联系(?:记录|时间|日期|情况)")
+_DAY = re.compile(
+    r"\s*((?:20\d\d\s*[年./-]\s*)?\d{1,2}\s*[月./-]\s*\d{1,2}\s*[日号]?)[\s，,（(]*(.*?)[)）]?\s*"
+)
+_HOW_FIRST = re.compile(r"^(电话?|微信|视频|上门|入户|面)[:：]?(.*\d.*)$")  # 电6月9日
+_DAY_ALONE = re.compile(r"(\d{1,2})[日号]\s*[（(]?(.*?)[)）]?")
+_NUMBER_ALONE = re.compile(r"([^\d月.日号]{0,2})(\d{1,2})(?:\.0)?([^\d月.日号]{0,2})")
+_MANY_TIMES, _LAST_DAY = 12, 31  # nobody goes to a household more often in a month
+_MONTH = re.compile(r"(?:\d{1,2}|[一二三四五六七八九十]{1,2})月")
+_BETWEEN = re.compile(r"\s*[、,，;；\n]\s*")
+_FEW, _MOSTLY = 3, 0.8
+_MOST_VISITS, _A_MARK = 100, 4  # in a month; signs
+_TIMES = "户次"
+_NAMES = {"visited_on": "走访时间", "form": "联系方式", "head": "走访户主", "village": "村组"}
+_NAMES["deputy"] = "走访代表"
+
+
+def with_visits(page: Page, match: Match, book: Book) -> Iterator[Page]:
+    """The page, and the visits that its columns tell besides."""
+    table = page.source
+    visits = visits_beside(table, match, book) if isinstance(table, Table) else None
+    if visits and isinstance(table, Table):
+        page.unread = visits.unread = table.beside.unread
+    if not visits or visits.register != page.register:
+        yield page
+    if visits:
+        yield visits
+
+
+def visits_beside(households: Table, matched: Match, book: Book) -> Page | None:
+    """The visits that such columns tell; None where the list has none.
+
+    A book of visits without a day of its own may be such a list, too.
+    """
+    alone = matched.kind.code == VISITS and matched.kind.day not in matched.columns
+    if matched.matrix or not (alone or matched.kind.code == HOUSEHOLDS):
+        return None
+    times = [h for h in matched.rest if _is_a_time(h.spellings[-1])]
+    fewest = 1 if len(times) > _FEW else _FEW
+    meaning = _reader(households, times)
+    days = [heading for heading in times if _are_days(households, heading, fewest, meaning)]
+    if days:  # what is done every month was done in the last one too
+        days = [heading for heading in times if _are_days(households, heading, 1, meaning)]
+    if not days:
+        return None
+    households.beside.read_elsewhere(days)
+    spots, rows = _told_in(households, days, meaning)
+    year = {name: value for name, value in households.context.items() if name == "_year"}
+    table = as_table(VISITS, [*_NAMES.values()], rows, households.sheet.name, book, year)
+    match = table.match
+    headings = "、".join(heading.text.strip() for heading in days)
+    return Page(
+        households.sheet.name,
+        VISITS,
+        f"“{headings}”写的是走访日期，逐次登记到“{match.kind.name}”",
+        layout="matrix" if alone else LOG,
+        headings={name: heading.text for name, heading in match.headings.items()},
+        source=Crossings(table, spots),
+    )
+
+
+def _reader(households: Table, times: Sequence[Heading]) -> Callable[[Any], Any]:
+    """What a cell says: 24 and 16电 under months are the 24th and, by telephone, the 16th."""
+    months = [heading for heading in times if _MONTH.match(heading.text.strip())]
+    cells = [str(raw) for h in months for _, raw in households.body.cells(h.column) if raw]
+    cells = [part for raw in cells for part in _BETWEEN.split(raw.strip())]  # 3、8
+    numbers = [int(match[2]) for part in cells if (match := _NUMBER_ALONE.fullmatch(part))]
+    late = max(numbers, default=0) > _MANY_TIMES and max(numbers) <= _LAST_DAY
+    legend = households.legend
+    if not late or len(numbers) < _MOSTLY * len(cells):
+        return legend.word_for
+
+    def day_said(raw: Any) -> Any:
+        parts = [_NUMBER_ALONE.fullmatch(part) for part in _BETWEEN.split(str(raw).strip())]
+        days = [f"{match[2]}日{match[1] or match[3]}" for match in parts if match]
+        return "、".join(days) if days and all(parts) else legend.word_for(raw)
+
+    return day_said
+
+
+def _told_in(
+    households: Table, days: Sequence[Heading], meaning: Callable[[Any], Any]
+) -> tuple[list[tuple[int, int]], list[list[Any]]]:
+    """The cell of each visit, and the row that the table tells of it."""
+    spots: list[tuple[int, int]] = []
+    rows: list[list[Any]] = []
+    for line in households:
+        row = households.sheet.rows[line.row - 1]
+        for heading in days:
+            raw = row[heading.column] if heading.column < len(row) else ""
+            if raw in ("", None) or is_nothing(str(raw)):
+                continue
+            for day, form, number in _visits(meaning(raw), heading):
+                head, *others = (_value_text(line, name) for name in [*_NAMES][2:])
+                # 2 in a month: the same household twice, or as many that nobody names
+                times = int(number.removesuffix(_TIMES)) if head and number else 1
+                spots += [(line.row, heading.column)] * times
+                rows += [[day, form, head or number, *others] for _ in range(times)]
+    return spots, rows
+
+
+def _is_a_time(word: str) -> bool:
+    return bool(RECURS.search(word) or _VISITED.search(word))
+
+
+def _are_days(table: Table, heading: Heading, fewest: int, meaning: Callable[[Any], Any]) -> bool:
+    cells = [raw for _, raw in table.body.cells(heading.column) if raw not in ("", None)]
+    values = [raw for raw in map(meaning, cells) if raw not in ("", None)]
+    in_a_month = _MONTH.match(heading.text.strip()) is not None
+    days = sum(
+        (in_a_month and _mark(raw) is not None)
+        or isinstance(raw, dt.date | float)
+        or _is_day(raw, heading)
+        for raw in values
+    )
+    return len(values) >= fewest and days >= _MOSTLY * len(values)
+
+
+def _is_day(raw: Any, heading: Heading) -> bool:
+    return all(_DAY.fullmatch(str(visit[0])) for visit in _visits(raw, heading))
+
+
+def _mark(raw: Any) -> tuple[str, int] | None:
+    """How and how often: √ is one visit, 电 one by telephone, 3 are three; None for a day."""
+    if isinstance(raw, int | float):
+        return ("", int(raw)) if raw == int(raw) and 0 <= raw < _MOST_VISITS else None
+    text = str(raw).strip()
+    if len(text) > _A_MARK or text[:1].isdigit():
+        return None
+    forms = choose("VisitForm", text) or (choose("VisitForm", f"{text}话") if text == "电" else ())
+    if len(forms) == 1:
+        return said_as("VisitForm", forms[0]), 1
+    return ("", 1) if yes_no(text) else None
+
+
+def _visits(raw: Any, heading: Heading) -> Iterator[tuple[Any, str, str]]:
+    """When, how, and how many households where nobody is named.
+
+    2.3电话 is a day and how they spoke; 8日、20日 under 3月 are two days, √ is one in that month.
+    """
+    month = _MONTH.match(heading.text.strip())
+    if month and (mark := _mark(raw)) is not None:
+        if mark[1]:
+            yield month[0], mark[0], f"{mark[1]}{_TIMES}"
+        return
+    parts = _BETWEEN.split(raw.strip()) if isinstance(raw, str) else []
+    alone = [_DAY_ALONE.fullmatch(part) for part in parts] if month else []
+    if month and alone and all(alone):
+        yield from ((f"{month[0]}{match[1]}日", match[2], "") for match in alone if match)
+        return
+    days = [_DAY.fullmatch(_HOW_FIRST.sub(r"\2\1", part)) for part in parts]
+    if days and all(days):
+        yield from ((match[1], match[2], "") for match in days if match)
+        return
+    yield raw, "", ""
+
+
+def _value_text(line: Line, name: str) -> str:
+    value = line.values.get(name)
+    several = value if isinstance(value, tuple) and not hasattr(value, "text") else (value,)
+    return "、".join(_in_full(part) for part in several if part)
+
+
+def _in_full(value: Any) -> str:
+    """The name with what tells it from the other one of that name: 陈国华（上坂村）."""
+    note = getattr(value, "note", "")
+    return f"{value.text}（{note}）" if note else getattr(value, "text", as_text(value))
+
+
+@dataclass
+class Crossings:
+    """The visits, each put back to the cell that tells it."""
+
+    table: Table
+    spots: list[tuple[int, int]]
+
+    def __iter__(self) -> Iterator[Line]:
+        times = Counter[tuple[int, int]]()
+        for line in self.table:
+            spot = line.row, column = self.spots[line.row - 1]
+            times[spot] += 1
+            line.facts[NTH] = times[spot]
+            line.cells = dict.fromkeys(_NAMES, cell_name(line.row, column))
+            # a column for each month holds all of it
+            line.problems = [p for p in line.problems if p.code != "month_only_at_cutoff"]
+            for problem in line.problems:
+                problem.cell = cell_name(line.row, column)
+            yield line

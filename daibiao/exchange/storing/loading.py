@@ -1,0 +1,46 @@
+"""Loads clean lines at once: no questions are asked, a line that cannot be written is left out."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from itertools import islice
+
+from django.db import transaction
+
+from daibiao.exchange.builders import AFTER, ORDER, build
+from daibiao.exchange.drafting.context import ImportContext
+from daibiao.exchange.drafting.drafts import Draft
+from daibiao.exchange.drafting.piles import Pile
+from daibiao.exchange.examining.resolving import resolve
+from daibiao.exchange.models import ImportBatch
+from daibiao.exchange.storing.store import Store
+from daibiao.exchange.storing.writing import Writer
+from daibiao.places.models import Township
+from daibiao.reading.lines import Severity
+from daibiao.registers.author import Author
+
+CHUNK = 2000
+
+
+@transaction.atomic
+def load(*, township: Township, year: int, piles: Iterable[Pile], by: Author) -> ImportBatch:
+    """Write every line that is not wrong. Raises NotAllowed."""
+    by.must_write(township.pk)
+    batch = ImportBatch.objects.create(township=township, year=year, made_by=by.name)
+    context = ImportContext(township, year)
+    store, writer = Store(context), Writer(context, batch, by)
+    for pile in sorted(piles, key=lambda pile: ORDER[pile.register]):
+        drafts = _drafts(context, pile)
+        while chunk := list(islice(drafts, CHUNK)):
+            store.settle(chunk)
+            writer.write([draft for draft in chunk if not draft.wrong])
+    return batch
+
+
+def _drafts(context: ImportContext, pile: Pile) -> Iterator[Draft]:
+    for line in pile.lines:
+        resolved, problems = resolve(context, line, pile.source(line))
+        if not any(problem.kind is Severity.WRONG for problem in problems):
+            yield from build(resolved)
+    if pile.register in AFTER:
+        yield from AFTER[pile.register](context)

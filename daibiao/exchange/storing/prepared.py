@@ -1,0 +1,79 @@
+"""What an import has judged and is about to write, in the order in which it must be written.
+
+Reading and judging take long and need no lock; only what writes stands in a transaction.
+"""
+
+from __future__ import annotations
+
+from collections import deque
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import dataclass, field
+
+from django.db.models import Model
+
+from daibiao.exchange.builders.afterwards import AT_THE_END
+from daibiao.exchange.drafting.context import ImportContext
+from daibiao.exchange.drafting.drafts import Draft
+from daibiao.exchange.models import Did
+from daibiao.exchange.storing.packing import Packed, pack
+from daibiao.exchange.storing.store import Store
+from daibiao.exchange.storing.writing import Writer
+
+
+@dataclass(slots=True)
+class Prepared:
+    """Settled drafts, group by group as they were judged."""
+
+    groups: deque[list[Draft] | Packed] = field(default_factory=deque)
+
+    @property
+    def rows(self) -> int:
+        """How many are still to be written."""
+        return sum(map(len, self.groups))
+
+    def add(self, drafts: Sequence[Draft]) -> None:
+        remaining, packed = pack(drafts)
+        self.groups += [remaining, *packed] if remaining else packed
+
+    def write_next(self, writer: Writer) -> bool:
+        """Write the next group; False when there is none. Must stand in a transaction."""
+        if not self.groups:
+            return False
+        group = self.groups.popleft()
+        if isinstance(group, Packed):
+            writer.write_new(group)
+        else:
+            writer.write(group)
+        return True
+
+    def settle(self, writer: Writer, context: ImportContext) -> None:
+        """After all groups: what two books say together. Must stand in a transaction."""
+        for settle in AT_THE_END:
+            last = settle(context)
+            Store(context).settle(last)  # a new one: it sees the rows just written
+            writer.write(last)
+
+    def changes(self, table: type[Model], rows: Collection[int]) -> bool:
+        """Whether one of these stored rows is to be written anew."""
+        return any(
+            draft.did is Did.CHANGED and type(draft.row) is table and draft.target.pk in rows
+            for draft in self._drafts()
+        )
+
+    def added(self, table: type[Model]) -> list[Model]:
+        """New rows of a table that other rows point at."""
+        return [
+            draft.row
+            for draft in self._drafts()
+            if draft.did is Did.ADDED and type(draft.row) is table
+        ]
+
+    def marks(self, table: type[Model]) -> set[int]:
+        """Of the keys of new rows."""
+        packed = [group for group in self.groups if isinstance(group, Packed)]
+        marks = {mark for group in packed if group.new.table is table for mark in group.marks}
+        drafts = (draft for draft in self._drafts() if draft.did is Did.ADDED)
+        return marks | {hash(draft.key) for draft in drafts if type(draft.row) is table}
+
+    def _drafts(self) -> Iterator[Draft]:
+        return (draft for group in self.groups if isinstance(group, list) for draft in group)

@@ -1,0 +1,126 @@
+"""Writes settled drafts through the registers' own actions, and notes what came from which line."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Sequence
+from typing import Any
+
+from django.core.serializers.json import DjangoJSONEncoder
+from django.db.models import Model
+
+from daibiao.exchange.drafting.context import ImportContext
+from daibiao.exchange.drafting.drafts import Draft, Source
+from daibiao.exchange.drafting.keys import LOOKED_UP
+from daibiao.exchange.models import Did, ImportBatch, ImportedRow
+from daibiao.exchange.storing.belongings import differences
+from daibiao.exchange.storing.packing import Packed
+from daibiao.registers.actions import delete, save, save_columns, save_new, values_of
+from daibiao.registers.author import Author
+from daibiao.registers.inserting import append, store
+from daibiao.registers.newrows import NewRows
+
+ADDED = str(Did.ADDED)
+SAID = ("batch_id", "table", "row", "did", "before", "file", "sheet", "line")
+
+
+class Writer:
+    """Writes for one batch; everything stands in the transaction of whoever calls."""
+
+    def __init__(self, context: ImportContext, batch: ImportBatch, by: Author) -> None:
+        self._context = context
+        self._batch = batch
+        self._by = by.asked_already()  # of every line, before it was written
+        self._here = context.township.pk
+        self._said: list[tuple[Any, ...]] = []
+
+    def write(self, drafts: Sequence[Draft]) -> None:
+        """Who and what lines only name, then what others point at, then the rest, in order."""
+        if not drafts:
+            return
+        self._named(drafts[0].source)
+        tables: dict[type[Model], list[Draft]] = {table: [] for table in LOOKED_UP}
+        for draft in drafts:
+            tables.setdefault(type(draft.row), []).append(draft)
+        for table, group in tables.items():
+            self._rows(group)
+            self._belongings(table, group)
+        self._say()
+
+    def write_new(self, packed: Packed) -> None:
+        """New rows of one table and what they list: what most lines of a long book are."""
+        self._named(packed.sources[0])
+        keys = self._add_columns(packed.linked(), packed.sources)
+        for joined, sources in packed.listed(keys):
+            self._add_columns(joined, sources)
+        self._say()
+
+    def _say(self) -> None:
+        append(ImportedRow, SAID, self._said)
+        self._said = []
+
+    def _named(self, source: Source) -> None:
+        named = self._context
+        for rows in (named.new_units(), named.new_by_name(), named.new_homes()):
+            self._add(rows, [source] * len(rows))
+
+    def _rows(self, group: list[Draft]) -> None:
+        added = [draft for draft in group if draft.did is Did.ADDED]
+        self._add([draft.row for draft in added], [draft.source for draft in added])
+        for draft in group:
+            if draft.did is Did.CHANGED and draft.before:
+                save(row=draft.target, township=self._here, by=self._by)
+                self._note(draft.target, draft.source, Did.CHANGED, draft.before)
+            elif draft.did is not Did.ADDED and draft.known is not None and draft.known.pk:
+                self._note(draft.known, draft.source, Did.SAME)
+
+    def _add(self, rows: Sequence[Model], sources: Sequence[Source]) -> None:
+        if not rows:
+            return
+        save_new(rows=rows, township=self._here, by=self._by)
+        self._note_new(type(rows[0]), [row.pk for row in rows], sources)
+
+    def _add_columns(self, new: NewRows, sources: Sequence[Source]) -> Sequence[int]:
+        keys = save_columns(new=new, township=self._here, by=self._by)
+        self._say()  # what was noted before comes before
+        same: tuple[Any, ...] = (self._batch.pk, new.table._meta.label, ADDED, {})
+        batch, label, did, before = ([said] * len(keys) for said in same)
+        store(ImportedRow, SAID, [batch, label, keys, did, before, *zip(*sources, strict=True)])
+        return keys
+
+    def _note_new(self, table: type[Model], keys: Sequence[int], sources: Sequence[Source]) -> None:
+        batch, label = self._batch.pk, table._meta.label
+        self._said += [
+            (batch, label, key, ADDED, {}, *source)
+            for key, source in zip(keys, sources, strict=True)
+        ]
+
+    def _note(
+        self, row: Model, source: Source, did: Did, before: dict[str, Any] | None = None
+    ) -> None:
+        what = (self._batch.pk, row._meta.label, row.pk, did, as_json(before) if before else {})
+        self._said.append((*what, *source))
+
+    def _belongings(self, table: type[Model], group: list[Draft]) -> None:
+        new: list[Model] = []
+        sources: list[Source] = []
+        for difference in differences(table, group):
+            if difference.gone:
+                self._remove(difference.gone, difference.draft.source)
+            new += difference.new
+            sources += [difference.draft.source] * len(difference.new)
+        kinds = {type(row) for row in new}
+        for kind in sorted(kinds, key=lambda one: one.__name__):
+            pairs = [(r, s) for r, s in zip(new, sources, strict=True) if type(r) is kind]
+            self._add([row for row, _ in pairs], [source for _, source in pairs])
+
+    def _remove(self, gone: Sequence[Model], source: Source) -> None:
+        for row in gone:
+            self._note(row, source, Did.CHANGED, values_of(row))
+        delete(rows=gone, township=self._here, by=self._by)
+
+
+def as_json(values: dict[str, Any]) -> dict[str, Any]:
+    """Dates and amounts as text, so that they can be stored and put back."""
+    stored: dict[str, Any] = json.loads(json.dumps(values, cls=DjangoJSONEncoder))
+    return stored

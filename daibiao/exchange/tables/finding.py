@@ -1,0 +1,276 @@
+"""Where the tables of a sheet begin and end, one under another or side by side."""
+
+from __future__ import annotations
+
+import itertools
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from typing import Any
+
+from daibiao.exchange.tables.fitting import is_date
+from daibiao.exchange.tables.headers import Header, is_header, is_known, read_header
+from daibiao.exchange.tables.in_a_form import is_inside_form
+from daibiao.exchange.tables.rowkinds import Classifier
+from daibiao.exchange.tables.second_line import text_of
+from daibiao.reading.headings import Heading
+from daibiao.reading.hints import NOTHING, TOP, Hints
+from daibiao.reading.spelling import plain
+
+_MOST_BLOCKS = 4
+_LONGEST_HEADING = 14
+_FEWEST, _MOSTLY = 3, 0.8
+_LOOK_BACK, _TWICE = 40, 2
+_FIGURE = re.compile(r"\d")
+_A_YEAR = re.compile(r"(?:20\d\d|二[〇○零][一二三四五六七八九〇○零]{2})\s*年度?")
+_OF_A_DAY = ["月", "日"]  # a year stands over both
+_DIRECTIONS = {
+    "支出": re.compile(r"支出|报账|报销|开支|花销|付款"),
+    "收入": re.compile(r"收入|来款|进账|拨款|到账"),
+}
+_SUMS = frozenset({"金额", "数额", "额度", "合计金额"})
+
+
+def first_headers(rows: Sequence[Sequence[Any]], hints: Hints = NOTHING) -> list[Header]:
+    """Every header that begins a table: repeated ones belong to the table above."""
+    headers: list[Header] = []
+    skip = -1
+    for at, row in enumerate(rows):
+        if at <= skip or not (is_header(row) or (hints and hints.begins(row, at))):
+            continue
+        if headers and Classifier(headers[-1]).repeats(row):
+            skip = at + headers[-1].height - 1
+            continue
+        if headers and (_is_first_line(headers[-1], row, at) or _goes_on(headers[-1], rows, at)):
+            continue
+        header = read_header(rows, at - 1 if _has_groups_over(rows, at) else at)
+        header = _with_days_over(header, rows)
+        if is_inside_form(rows, header):
+            continue
+        headers.append(header)
+        skip = at + header.height - 1
+    return headers
+
+
+def _with_days_over(header: Header, rows: Sequence[Sequence[Any]]) -> Header:
+    """A line of days right above the names of what took place: each is the day of its column."""
+    over = rows[header.row - 1] if header.row else ()
+    days = {c: value for c, value in enumerate(over) if value not in ("", None) and is_date(value)}
+    words = [value for c, value in enumerate(over) if value not in ("", None) and c not in days]
+    if len(days) < _FEWEST or len(words) > 1:
+        return header
+    headings = (
+        replace(h, parent=text_of(days[h.column])) if h.column in days and not h.parent else h
+        for h in header.headings
+    )
+    return replace(header, headings=tuple(headings))
+
+
+def _has_groups_over(rows: Sequence[Sequence[Any]], at: int) -> bool:
+    """A line right above that heads the very columns which this one leaves without a heading."""
+    over, row = (rows[at - 1], rows[at]) if at else ((), rows[at])
+    above = {c for c, value in enumerate(over) if value not in ("", None)}
+    below = {c for c, value in enumerate(row) if value not in ("", None)}
+    if len(above) < _TWICE or not above - below or not above & below:
+        return False
+    heads = [over[c] for c in above if c not in below or not is_date(over[c])]  # rounds by days
+    return _are_words(heads) and max(above - below) <= max(below) + 1
+
+
+def _is_first_line(above: Header, row: Sequence[Any], at: int) -> bool:
+    """Whether known words are data: 组长 and 社区 right under a header that is known as a whole."""
+    words = [heading.text for heading in above.headings]
+    cells = [value for value in row if value not in ("", None)]
+    is_below = at == above.row + above.height and _TWICE < len(words) >= len(cells)
+    return is_below and all(map(is_known, words)) and not all(map(is_known, cells))
+
+
+def _goes_on(above: Header, rows: Sequence[Sequence[Any]], at: int) -> bool:
+    """Known words in a row of data: 办结 and 满意 stand in the same columns of the rows above."""
+    body = rows[max(above.row + above.height, at - _LOOK_BACK) : at]
+    filled = [(c, value) for c, value in enumerate(rows[at]) if value not in ("", None)]
+    again = sum(any(c < len(row) and row[c] == value for row in body) for c, value in filled)
+    return again >= _TWICE
+
+
+def end_of(rows: Sequence[Sequence[Any]], headers: list[Header], i: int) -> int:
+    """A table ends where the next begins: with the title lines right over the next header."""
+    if i + 1 == len(headers):
+        return len(rows)
+    end = headers[i + 1].row
+    while end > headers[i].row + headers[i].height:
+        filled = [value for value in rows[end - 1] if value not in ("", None)]
+        is_title = all(
+            isinstance(value, str) for value in filled
+        )  # 接待制度 and its day are a line
+        if len(filled) > _TWICE or not is_title:
+            break
+        end -= 1
+    return end
+
+
+def blocks(header: Header, rows: Sequence[Sequence[Any]] = ()) -> list[Header]:
+    """The headers of tables side by side: 序号 姓名 签名 | 序号 姓名 签名.
+
+    What stands over each of them, 收入 over one and 支出 over the other, belongs to its headings.
+    """
+    words = [plain(heading.text) for heading in header.headings]
+    for times in range(_MOST_BLOCKS, 1, -1):
+        width, rest = divmod(len(words), times)
+        if not rest and width > 1 and words == words[:width] * times:
+            parts = [header.headings[i * width : (i + 1) * width] for i in range(times)]
+            return _each_named(header, parts, rows)
+    if sides := _two_sides(header, rows):
+        return sides
+    begins = [at for at, word in enumerate(words) if word == words[0]]
+    parts = [header.headings[a:b] for a, b in itertools.pairwise([*begins, len(words)])]
+    named = _each_named(header, parts, rows)  # 日期 来源 金额 | 日期 用途 金额 凭证
+    is_parted = len(parts) > 1 and all(len(part) >= _FEWEST for part in parts)
+    return named if is_parted and all(part.headings[0].parent for part in named) else [header]
+
+
+def _two_sides(header: Header, rows: Sequence[Sequence[Any]]) -> list[Header]:
+    """What came in beside what went out, each side with headings of its own: 收入方 and 支出方."""
+    at = header.row if any(h.parent for h in header.headings) else header.row - 1
+    over = {c: str(v) for c, v in enumerate(rows[at] if 0 <= at < len(rows) else ()) if v}
+    ways = [way for text in over.values() for way in _directions(text)]
+    first, second = [*over, 0, 0][:2]
+    if sorted(ways) != sorted(_DIRECTIONS) or len(over) != _TWICE:
+        return []
+    parts = [[h for h in header.headings if (h.column >= second) is late] for late in (False, True)]
+    if first != header.headings[0].column or any(len(part) < _FEWEST for part in parts):
+        return []
+    return [
+        replace(header, headings=tuple(replace(h, parent=way) for h in part))
+        for way, part in zip(ways, parts, strict=True)
+    ]
+
+
+def _each_named(
+    header: Header, parts: Sequence[tuple[Heading, ...]], rows: Sequence[Sequence[Any]]
+) -> list[Header]:
+    over = _names_over(rows, header.row, [part[0].column for part in parts])
+    return [
+        replace(header, headings=tuple(replace(h, parent=name or h.parent) for h in part))
+        for part, name in zip(parts, over, strict=True)
+    ]
+
+
+def stacked(rows: Sequence[Sequence[Any]]) -> list[tuple[int, int]]:
+    """The parts of a sheet whose first column says the same labels again: from row, to row."""
+    labels = {
+        at: plain(str(row[0]))
+        for at, row in enumerate(rows)
+        if row and row[0] not in ("", None) and sum(v not in ("", None) for v in row) > 1
+    }
+    first = next(iter(labels.values()), "")
+    begins = [at for at, label in labels.items() if label == first]
+    blocks = [[label for at, label in labels.items() if at >= begin] for begin in begins]
+    height = len(labels) // len(begins) if begins else 0
+    if (
+        len(begins) < _TWICE
+        or height < _FEWEST
+        or any(block[:height] != blocks[0][:height] for block in blocks)
+    ):
+        return [(0, len(rows))]
+    starts = [_with_its_title(rows, at) for at in begins]
+    return list(zip(starts, [*starts[1:], len(rows)], strict=True))
+
+
+def _with_its_title(rows: Sequence[Sequence[Any]], at: int) -> int:
+    """Where a part begins, with the lines of one cell right over it: 上半年（2025年6月20日）."""
+    while at > 0 and sum(value not in ("", None) for value in rows[at - 1]) == 1:
+        at -= 1
+    return at
+
+
+def under_title(header: Header, title: str, over: str = "") -> Header:
+    """Call bare sums income or expense as the title says: 金额 in a list of 支出明细 was spent.
+
+    What stands right ``over`` the table says it before the title does.
+    """
+    named = _directions(over) or ([] if "收支" in title else _directions(title))
+    if len(named) != 1:
+        return header
+    headings = (
+        replace(h, parent=named[0]) if plain(h.text) in _SUMS and not h.parent else h
+        for h in header.headings
+    )
+    return replace(header, headings=tuple(headings))
+
+
+def _directions(text: str) -> list[str]:
+    return [word for word, sign in _DIRECTIONS.items() if sign.search(text)]
+
+
+def _names_over(rows: Sequence[Sequence[Any]], below: int, columns: list[int]) -> list[str]:
+    """The words right over tables side by side, where each has one of its own."""
+    row = rows[below - 1] if 0 < below <= len(rows) else ()
+    names = {column: str(value) for column, value in enumerate(row) if value not in ("", None)}
+    return [names[column] for column in columns] if [*names] == columns else [""] * len(columns)
+
+
+def likely_header(rows: Sequence[Sequence[Any]]) -> Header | None:
+    """A row of different short words, the widest so far, over a row that says something else.
+
+    So begin the tables of other systems, whose headings may all be strange.
+    """
+    widest = 0
+    for at, row in enumerate(rows[:TOP]):
+        filled = [value for value in row if value not in ("", None)]
+        words = filled[1:] if filled and _A_YEAR.fullmatch(str(filled[0]).strip()) else filled
+        if len(filled) > max(widest, _FEWEST - 1) and _are_words(words):
+            # a month or a village may stand between, in a line of its own
+            under = (cells for cells in _filled(rows, at + 1) if len(cells) > 1)
+            below = next((cells for cells in under if cells != _OF_A_DAY), [])
+            if len(below) * 2 >= len(filled) and not _are_words(below):
+                return read_header(rows, at)
+        widest = max(widest, len(filled))
+    return None
+
+
+def diary_header(rows: Sequence[Sequence[Any]]) -> Header | None:
+    """The header of a table of two columns: days, and what was done on them (时间, 什么事)."""
+    for at, row in enumerate(rows[:TOP]):
+        filled = [value for value in row if value not in ("", None)]
+        if len(filled) != _TWICE or not _are_words(filled) or not all(map(is_known, filled)):
+            continue
+        below = list(_filled(rows, at + 1))
+        dated = [len(cells) == _TWICE and is_date(cells[0]) for cells in below]
+        if sum(dated) >= _FEWEST and sum(dated) >= _MOSTLY * len(below):
+            return read_header(rows, at)
+    return None
+
+
+def list_header(rows: Sequence[Sequence[Any]]) -> Header | None:
+    """The header of a list of different names, of which most headings are known: 名称, 建设情况."""
+    for at, row in enumerate(rows[:TOP]):
+        filled = [value for value in row if value not in ("", None)]
+        if len(filled) < _TWICE:
+            continue
+        known = sum(map(is_known, filled))
+        if (
+            row[0] in ("", None)
+            or not _are_words(filled)
+            or not is_known(filled[0])
+            or known < _TWICE
+        ):
+            return None
+        names = [str(cells[0]).strip() for cells in _filled(rows, at + 1)]
+        is_list = len(names) >= _FEWEST - 1 and len({*names}) == len(names)
+        return read_header(rows, at) if is_list and not any(map(is_known, names)) else None
+    return None
+
+
+def _filled(rows: Sequence[Sequence[Any]], start: int) -> Iterator[list[Any]]:
+    for row in rows[start:]:
+        if cells := [value for value in row if value not in ("", None)]:
+            yield cells
+
+
+def _are_words(cells: list[Any]) -> bool:
+    if not all(isinstance(cell, str) for cell in cells):
+        return False
+    words = {plain(cell) for cell in cells}
+    short = all(len(word) <= _LONGEST_HEADING and not _FIGURE.search(word) for word in words)
+    return short and len(words) == len(cells)

@@ -1,0 +1,266 @@
+"""How well the cells of a column fit a kind of column: 1 all of them, 0 none."""
+
+from __future__ import annotations
+
+import datetime as dt
+import re
+from collections.abc import Callable, Iterable, Sequence
+from functools import cached_property
+from typing import Any
+
+from daibiao.exchange.tables import deeds
+from daibiao.lib import amounts, dates
+from daibiao.lib.names import read_name, read_names
+from daibiao.lib.sheets import ERRORS
+from daibiao.lib.surnames import may_be_a_name
+from daibiao.lib.tidy import is_ditto, is_nothing, squeezed
+from daibiao.reading.books import NO_CHOICE, Field, unsure_words
+from daibiao.reading.cells import are_people, as_text, reader, reads_words
+from daibiao.reading.choosing import choose, levels, yes_no
+from daibiao.reading.words import plain_cell
+from daibiao.reading.yes_or_no import WAGE, is_payer
+from daibiao.registers.columns import Kind
+
+_NAME = re.compile(r"[一-鿿㐀-䶿·]{2,4}")
+# a post is nobody's name: 副主席, 文书
+_POST = re.compile(
+    r".{0,2}(?:主席|书记|[镇乡村组所站队]长|主任|委员|文书|秘书|干事|干部|专干|会计|助理|人大办|各代表)"
+)
+_PLACE = re.compile(r"(村|社区|居委会|村委会|组|社|庄|镇政府|乡政府|机关)$|选区")
+_HOME = re.compile(r"之家|站|机关|家$|村|社区|室|合作社")
+_UNIT = re.compile(r"(所|办|中心|站|局|院|校|政府|委|会|公司|学|厂|部|组|队|科|室)$")
+_SEASON = re.compile(
+    r"(20\d{2}年)?(第?[一二三四1-4]季度|[上下]半年|全年|[春夏秋冬]季|年[初中底末])"
+)
+# 市代表1人、区代表3人、镇代表8人 and 王一等12名代表
+_A_GROUP = re.compile(
+    r"(?:[^\d、，,；;]{1,8}\d+(?:人次|[人名位])[、，,；;和及]?)+|[^\d]{0,16}?\d+[名人位](?:代表|群众|村民|选民)"
+)
+_NONE_OF_IT = re.compile(r"(?:本次|暂)?(?:没有?|无)([一-鿿]{2,6})")
+_NTH = re.compile(r"\s*第")  # 第三次 is no number of people
+SAMPLES, _MANY = 60, 8
+_AN_AMOUNT, _GROUPS = 20, 60  # signs
+_HALF, _MOSTLY, _PEOPLE = 0.5, 0.8, 0.9
+_SHORT, _BOX = 5, "□"
+_A_LINE = 12  # signs
+_SENTENCE = 10  # signs: longer cells describe, they do not choose
+
+
+class Samples:
+    """Some cells of a column; how many of them a kind of field could hold is reckoned once."""
+
+    def __init__(self, cells: Iterable[Any], denied: int = 0, silent: int = 0) -> None:
+        self.cells = tuple(cells)
+        self.denied = denied  # cells that say 无, × or a stroke
+        self.silent = silent  # empty ones among them
+        self._fits: dict[tuple[Kind, str, bool, bool], float] = {}
+
+    def fit(self, field: Field) -> float:
+        """The share of cells that this field could hold; 0.7 when there is nothing to see."""
+        if field.name in WAGE and self.cells and all(map(is_payer, self.cells)):
+            return 1.0  # under 工资关系 stands who pays
+        kind = field.kind, field.choices, field.of_people, reads_words(field)
+        if kind not in self._fits:
+            self._fits[kind] = _fit(field, self.cells)
+        return self._fits[kind]
+
+    def may_mean(self, choice: Field) -> float:
+        """As ``fit``, with words of that choice about which a person is asked: 调解成功."""
+        asked = unsure_words(choice.choices)
+        known = [c for c in self.cells if asked.get(plain_cell(str(c)), NO_CHOICE) == NO_CHOICE]
+        others = Samples(known).fit(choice) if known else 1.0
+        return 1 - (1 - others) * len(known) / max(len(self.cells), 1)
+
+    def may_be_asked(self, field: Field) -> bool:
+        """Whether strange cells are words for this field: no names for a number, no sentences."""
+        if field.kind in (Kind.NUMBER, Kind.MONEY):
+            return self.fit(field) > 0 or reads_words(field)
+        if field.kind in (Kind.PHONE, Kind.ID_NUMBER):
+            return self.fit(field) > 0  # 上门 under 怎么联系的 is no telephone
+        if field.kind is Kind.YES_NO:
+            return self.fit(field) >= _HALF
+        if field.kind in (Kind.CHOICE, Kind.CHOICES):
+            signs = sum(len(str(cell)) for cell in self.cells if _BOX not in str(cell))
+            short = signs <= _SENTENCE * len(self.cells)  # ☑满意 □基本满意 is a choice
+            return short or self.fit(field) >= _MOSTLY
+        return True
+
+    @cached_property
+    def says_words(self) -> bool:
+        """What a line is about is said in Chinese: 9920 and checked name nothing."""
+        return any("\u4e00" <= sign <= "\u9fff" for cell in self.cells for sign in str(cell))
+
+    @cached_property
+    def says_the_same(self) -> bool:
+        """Whether a few words come again and again."""
+        return len(self.cells) >= _MANY and len(set(self.cells)) * 4 <= len(self.cells)
+
+    @cached_property
+    def names_people(self) -> bool:
+        """Whether most cells hold nothing but names."""
+        return sum(map(are_people, self.cells)) * 2 >= len(self.cells) > 0
+
+    @cached_property
+    def chooses(self) -> bool:
+        """Whether a few words that name nobody come again and again."""
+        return self.says_the_same and not self.names_people
+
+    @cached_property
+    def texts(self) -> Samples:
+        """The cells that are words."""
+        return Samples(cell for cell in self.cells if isinstance(cell, str))
+
+
+def samples(rows: Sequence[Sequence[Any]], column: int, heading: str = "") -> Samples:
+    """Some cells of a column that say something; its heading may stand there again."""
+    cells: list[Any] = []
+    denied = silent = 0
+    for row in rows:
+        value = row[column] if column < len(row) else ""
+        if value in ("", None):
+            silent += 1
+            continue
+        if isinstance(value, str):
+            if value.strip() == heading or is_ditto(value) or _stands_alone(value, row):
+                continue
+            if value in ERRORS:  # #DIV/0! among numbers says nothing of the column
+                continue
+            if is_nothing(value) or _denies(value, heading):
+                denied += 1
+                continue
+        cells.append(value)
+        if len(cells) == SAMPLES:
+            break
+    return Samples(cells, denied, silent)
+
+
+def _denies(value: str, heading: str) -> bool:
+    """Whether the cell says that there is none of what it is asked for: 没有选举."""
+    denied = _NONE_OF_IT.fullmatch(value.strip())
+    return denied is not None and set(denied[1]) <= set(heading)
+
+
+def _stands_alone(value: str, row: Sequence[Any]) -> bool:
+    """Whether the cell is a note below the table (填表人：…), no cell of its first column."""
+    return len(value) > _A_LINE and sum(cell not in ("", None) for cell in row) == 1
+
+
+def _fit(field: Field, cells: Sequence[Any]) -> float:
+    if not cells:
+        return 0.7
+    special = _special_fit(field, cells)
+    if special is not None:
+        return special
+    test = _TESTS.get(field.kind)
+    return _share(cells, test) if test else _text_fit(cells)
+
+
+_AWAY = frozenset({"leave", "absent"})
+
+
+def _special_fit(field: Field, cells: Sequence[Any]) -> float | None:
+    """The share of cells that fit, for kinds that are judged by all cells; None for other kinds."""
+    if field.kind is Kind.CHOICE:
+        return _share(cells, lambda cell: _is_chosen(field.choices, as_text(cell)))
+    if reads_words(field) and any(isinstance(cell, str) for cell in cells):
+        read = reader(field)
+        return _share(cells, lambda cell: read(cell).value is not None)
+    fewest = 1 if field.name in _AWAY else 2  # 没请假没来的: 何金水
+    if field.of_people and any(
+        are_people(cell) and len(read_names(cell)) >= fewest for cell in cells
+    ):
+        return _share(cells, lambda cell: _is_amount(cell) or are_people(cell))
+    if field.kind is Kind.HOME and not any(_HOME.search(str(cell)) for cell in cells):
+        people = _share(cells, lambda cell: may_be_a_name(str(cell))) >= _HALF
+        return 0.0 if people else min(_HALF, _share(cells, _TESTS[Kind.HOME]))
+    counted = field.of_people and any(isinstance(c, str) and _NTH.match(c) for c in cells)
+    return 0.0 if counted else None
+
+
+def _is_chosen(choices: str, text: str) -> bool:
+    return bool(choose(choices, text)) or deeds.told(choices, text) is not None
+
+
+def _share(cells: Sequence[Any], test: Callable[[Any], bool]) -> float:
+    return sum(map(test, cells)) / len(cells)
+
+
+def _text_fit(cells: Sequence[Any]) -> float:
+    return 1 - 0.5 * _share(cells, lambda cell: is_date(cell) or not isinstance(cell, str))
+
+
+def is_date(cell: Any) -> bool:
+    """A date, or a text or serial number that says one."""
+    if isinstance(cell, dt.date):
+        return True
+    if isinstance(cell, str) and (len(cell) > 40 or cell.rstrip()[-1:] in "%％"):
+        return False
+    written = dates.read(cell)
+    return bool(written.days) and written.days[0].month is not None and len(written.rest) < 6
+
+
+def _is_season(cell: Any) -> bool:
+    """Whether the cell names a season (第一季度), which may stand where days stand."""
+    return isinstance(cell, str) and bool(_SEASON.fullmatch(squeezed(cell)))
+
+
+def _is_amount(cell: Any) -> bool:
+    if isinstance(cell, int | float):
+        return True
+    if not isinstance(cell, str) or len(cell) > _GROUPS:
+        return False
+    if _A_GROUP.fullmatch(squeezed(cell)):
+        return True
+    if len(cell) > _AN_AMOUNT:
+        return False
+    return amounts.read_text(cell).value is not None or bool(
+        re.search(r"几|未统计|若干|不详", cell)
+    )
+
+
+def _is_name(cell: Any) -> bool:
+    name = read_name(str(cell)) if isinstance(cell, str) else None
+    plain = name and _NAME.fullmatch(name.text) and not _POST.fullmatch(name.text)
+    return bool(name and plain and not _UNIT.search(name.text))
+
+
+def _are_names(cell: Any) -> bool:
+    names = read_names(cell) if isinstance(cell, str) else ()
+    return bool(names) and all(
+        _NAME.fullmatch(name.text) and not _POST.fullmatch(name.text) for name in names
+    )
+
+
+def _is_short(cell: Any) -> bool:
+    return isinstance(cell, str) and len(squeezed(cell)) <= 12
+
+
+def _may_be_home(text: str) -> bool:
+    return bool(_HOME.search(text)) or (1 < len(text) < _SHORT and not text.isdigit())
+
+
+def _is_village(cell: Any) -> bool:
+    return _is_short(cell) and bool(_PLACE.search(squeezed(cell)) or len(squeezed(cell)) <= 3)
+
+
+def _is_phone(cell: Any) -> bool:
+    return len(re.sub(r"\D", "", str(cell).removesuffix(".0"))) in range(7, 14)
+
+
+_TESTS: dict[Kind, Callable[[Any], bool]] = {
+    Kind.DATE: lambda cell: is_date(cell) or _is_season(cell),
+    Kind.MONTH: lambda cell: is_date(cell) or bool(re.search(r"月|季|年", str(cell))),
+    Kind.NUMBER: _is_amount,
+    Kind.MONEY: _is_amount,
+    Kind.PERSON: _is_name,
+    Kind.PERSONS: _are_names,
+    Kind.NAMES: _are_names,
+    Kind.VILLAGE: _is_village,
+    Kind.VILLAGES: lambda cell: isinstance(cell, str) and len(cell) < 120,
+    Kind.HOME: lambda cell: isinstance(cell, str) and _may_be_home(cell),
+    Kind.UNIT: lambda cell: isinstance(cell, str) and bool(_UNIT.search(squeezed(cell))),
+    Kind.PHONE: _is_phone,
+    Kind.ID_NUMBER: lambda cell: len(squeezed(str(cell))) in range(15, 20),
+    Kind.YES_NO: lambda cell: yes_no(str(cell).removesuffix(".0")) is not None,
+    Kind.CHOICES: lambda cell: bool(levels(str(cell))),
+}

@@ -1,0 +1,47 @@
+"""Sheets with the very same headings are one table in parts: a village each, or a month.
+
+What a column is, a sheet with few lines cannot tell alone: 情况 over two words may be anything.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from typing import Any
+
+from daibiao.exchange.tables.finding import first_headers
+from daibiao.exchange.tables.headers import Header
+from daibiao.lib.sheets import Sheet
+from daibiao.reading.hints import TOP
+from daibiao.reading.lines import Book
+
+Rows = list[list[Any]]
+
+_KEPT = 60  # lines of each
+
+
+def lines_elsewhere(header: Header, book: Book) -> Rows:
+    """What stands under the same headings in other sheets."""
+    return book.others.get(headings_of(header), [])
+
+
+def headings_of(header: Header) -> tuple[str, ...]:
+    return tuple(f"{h.column} {h.parent} {h.text}" for h in header.headings)
+
+
+def parts_of_one(sheets: Sequence[Sheet], book: Book) -> dict[str, dict[tuple[str, ...], Rows]]:
+    """Sheet → headings → some lines that other sheets have under the same ones."""
+    shown = [sheet for sheet in sheets if not sheet.hidden]
+    tables = [
+        (sheet.name, headings_of(header), sheet.rows[below : below + _KEPT])
+        for sheet in (shown if len(shown) > 1 else ())
+        for header in first_headers(sheet.rows[:TOP], book.hints)[:1]
+        for below in [header.row + header.height]
+    ]
+    return {
+        name: {own: _joined(rows for n, headings, rows in tables if n != name and headings == own)}
+        for name, own, _ in tables
+    }
+
+
+def _joined(parts: Iterable[Rows]) -> Rows:
+    return [row for rows in parts for row in rows]

@@ -1,0 +1,66 @@
+"""Imports that were cut off go on; those that nobody wants are removed."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+from pathlib import Path
+
+import pytest
+from django.utils import timezone
+
+from daibiao.exchange import tasks
+from daibiao.exchange.background import jobs, recovering
+from daibiao.exchange.importing import jobfiles
+from daibiao.exchange.importing.jobfiles import Ending, Interrupted
+from daibiao.exchange.models import ImportJob, JobState
+from daibiao.exchange.tests.test_jobs import GOOD, book, clerk, fresh, started, town, uploads
+from daibiao.matters.kinds.opinions import Opinion
+from daibiao.places.models import Township
+from daibiao.registers.author import Author
+
+__all__ = ["clerk", "town", "uploads"]  # fixtures
+pytestmark = pytest.mark.django_db
+
+
+def test_a_job_that_was_cut_off_is_taken_up_again(
+    town: Township, clerk: Author, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    job = started(town, clerk, book(tmp_path, GOOD))
+    ImportJob.objects.filter(pk=job.pk).update(state=JobState.WRITING, confirmed_by=clerk.user)
+    monkeypatch.setattr(Ending, "now", True)
+    with pytest.raises(Interrupted):
+        tasks.write.call(job.pk)
+    assert (fresh(job).state, Opinion.objects.count()) == (JobState.WRITING, 0)
+    monkeypatch.setattr(Ending, "now", False)
+    assert recovering.resume("machine") == 1
+    assert (fresh(job).state, Opinion.objects.count()) == (JobState.DONE, 1)
+
+
+def test_what_was_cut_because_it_did_not_hear_is_not_taken_up(
+    town: Township, clerk: Author, tmp_path: Path
+) -> None:
+    job = started(town, clerk, book(tmp_path, GOOD))
+    ImportJob.objects.filter(pk=job.pk).update(state=JobState.WRITING, confirmed_by=clerk.user or 0)
+    jobs.stop(job=fresh(job), by=clerk)
+    assert jobfiles.stop_is_overdue(0, -1)
+    assert recovering.resume("machine") == 0
+    assert (fresh(job).state, Opinion.objects.count()) == (JobState.READY, 0)
+
+
+def test_what_is_cut_off_always_is_given_up(town: Township, clerk: Author, tmp_path: Path) -> None:
+    job = started(town, clerk, book(tmp_path, GOOD))
+    ImportJob.objects.filter(pk=job.pk).update(state=JobState.READING, tries=recovering.MOST_TRIES)
+    assert recovering.resume("machine") == 0
+    assert fresh(job).state == JobState.FAILED
+
+
+def test_what_nobody_wrote_for_two_weeks_is_removed(
+    town: Township, clerk: Author, tmp_path: Path, uploads: Path
+) -> None:
+    job = started(town, clerk, book(tmp_path, GOOD))
+    assert recovering.sweep() == 0
+    old = timezone.now() - timedelta(days=recovering.KEPT_DAYS + 1)
+    ImportJob.objects.filter(pk=job.pk).update(made_at=old, changed_at=old)
+    assert recovering.sweep() == 1
+    assert fresh(job).state == JobState.CANCELLED
+    assert not list((uploads / "imports").iterdir())
