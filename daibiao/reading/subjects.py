@@ -13,7 +13,8 @@ from daibiao.reading.words import table
 
 # 填报：镇人大主席团, 经手：张干事 say who keeps the book; 会议名称：主席团会议 says what it holds
 _SENDER = re.compile(
-    r"(?<![一-鿿])(?![一-鿿]*(?:名称|主题|内容|会议|活动|类[别型])[:：])[一-鿿]{2,8}[:：]\S*"
+    r"(?<![一-鿿])(?![一-鿿]*(?:名称|主题|内容|会议|活动|类[别型])[:：])[一-鿿]{2,8}"
+    r"(?:[（(][一-鿿]{1,4}[）)])?[:：]\S*"
 )
 _ANY = "活动"  # whatever takes place is called so
 _OFTEN = 2  # one heading that begins with 活动 says little, two say what the table is about

@@ -14,6 +14,7 @@ from daibiao.reading.books import NEEDLESS, REMARK, SEQ, BookKind, Field, by_cod
 from daibiao.reading.choosing import choose, yes_no
 from daibiao.reading.headings import Heading
 from daibiao.reading.hints import LEFT_OUT, Hints
+from daibiao.reading.housekeeping import is_needless
 from daibiao.reading.likeness import NEAR, bones, fields_like, is_due
 from daibiao.reading.spelling import plain
 from daibiao.registers.columns import Kind
@@ -77,8 +78,9 @@ class Match:
     @property
     def strangers(self) -> list[Heading]:
         """Headings of which this register knows nothing."""
-        needless = NEEDLESS | REMARK | SEQ | self.kind.noted
-        return [heading for heading in self.rest if heading.spellings[-1] not in needless]
+        words = ((heading, heading.spellings[-1]) for heading in self.rest)
+        usual = REMARK | SEQ | self.kind.noted
+        return [heading for heading, word in words if word not in usual and not is_needless(word)]
 
 
 @dataclass(frozen=True, slots=True)
@@ -245,7 +247,7 @@ def _asks_another(heading: Heading, field: Field, weight: float, least: float) -
 def _spoken_for(code: str, spellings: tuple[str, ...]) -> tuple[tuple[Field, float, float], ...]:
     """Each field of a register that a heading speaks for: how much, and how well cells must fit."""
     # what is the very word of one field is not also like another's: 责任人 and 验收责任人
-    known = spellings[-1] in own_words(code)
+    known = spellings[-1] in own_words(code) or is_needless(spellings[-1])
     fields = []
     for field in by_code()[code].fields:
         if weight := _likeness(field, spellings):

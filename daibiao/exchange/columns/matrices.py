@@ -10,9 +10,10 @@ from daibiao.catalogue import BY_CODE
 from daibiao.exchange.columns.claims import Match
 from daibiao.exchange.tables.fitting import Samples
 from daibiao.exchange.tables.times import is_month
-from daibiao.reading.books import EQUIPMENT, NEEDLESS, Field, choice_words, known
+from daibiao.reading.books import EQUIPMENT, Field, choice_words, known
 from daibiao.reading.cells import are_people
 from daibiao.reading.headings import Heading
+from daibiao.reading.housekeeping import is_needless
 from daibiao.reading.spelling import plain
 from daibiao.registers.columns import Kind
 
@@ -31,7 +32,7 @@ def matrix_of(result: Match, cells: dict[int, Samples]) -> str:
     wide = [
         h
         for h in result.rest
-        if h.spellings[-1] not in NEEDLESS
+        if not is_needless(h.spellings[-1])
         and not _SUM.match(h.spellings[-1])
         and not _SUM.match(plain(h.parent))
     ]
@@ -43,9 +44,24 @@ def matrix_of(result: Match, cells: dict[int, Samples]) -> str:
         result.free(register.crossed)  # 缺席 at the end of a roll says how often
     if register.crossed in result.columns:
         return ""
+    wide = sorted([*wide, *_freed(result, wide, cells)], key=lambda heading: heading.column)
     of_days = register.column(register.crossed).kind is Kind.DATE
     read = _of_a_roll if register.is_roll else _of_boards if of_days else _of_things
     return read(result, wide, cells)
+
+
+def _freed(result: Match, wide: list[Heading], cells: dict[int, Samples]) -> list[Heading]:
+    """Take a column of marks from a field of text: 七次会议 over 出席 is no name of a meeting."""
+    crossed = result.kind.field(BY_CODE[result.kind.code].crossed)
+    if crossed is None or crossed.kind is not Kind.CHOICE or not _holding(crossed, wide, cells):
+        return []
+    texts = {field.name for field in result.kind.fields if field.kind is Kind.TEXT}
+    return [
+        result.free(name)
+        for name, heading in [*result.headings.items()]
+        if name in texts and heading.spellings[-1] not in known()
+        if _holding(crossed, [heading], cells)
+    ]
 
 
 def _of_a_roll(result: Match, wide: list[Heading], cells: dict[int, Samples]) -> str:
@@ -71,6 +87,7 @@ def _of_things(result: Match, wide: list[Heading], cells: dict[int, Samples]) ->
     # nothing is called 3月 or 赞成
     wide = [h for h in wide if not is_month(h.text) and h.spellings[-1] not in _VOTES]
     side = bool({"home", "item"} & (result.columns.keys() - {*result.guessed}))
+    side |= "home" in result.columns and _names_homes(cells[result.columns["home"]].cells)
     named = sum(names_home_or_thing(h) for h in wide) >= 2
     furnished = sum(h.spellings[-1] in EQUIPMENT for h in wide) >= 2
     named_here = cells[result.columns["item"]].cells if "item" in result.columns else ()
@@ -89,6 +106,7 @@ def _of_things(result: Match, wide: list[Heading], cells: dict[int, Samples]) ->
         return ""  # things beside the name of a home tell how it is furnished
     things = [h for h in wide if h.spellings[-1] not in known()]  # 称职 heads no thing
     counted = wide if named else [h for h in things if _holds_things(result, cells[h.column])]
+    counted = [h for h in counted if names_home_or_thing(h) or not cells[h.column].names_people]
     return _counted(result, counted, len(wide), at_least=(2 if named else 3) if side else 99)
 
 

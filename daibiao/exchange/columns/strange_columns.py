@@ -27,9 +27,10 @@ from daibiao.exchange.columns.telling_more import misnamed
 from daibiao.exchange.columns.texts_left import find_texts
 from daibiao.exchange.columns.wordiest import most_telling, names_nothing, says_ever_new, wordiest
 from daibiao.exchange.tables.fitting import Samples
-from daibiao.reading.books import NEEDLESS, REMARK, SEQ, Field, days_named, fields_named, known
+from daibiao.reading.books import REMARK, SEQ, Field, days_named, fields_named, known
 from daibiao.reading.choosing import yes_no
 from daibiao.reading.headings import Heading, is_furniture
+from daibiao.reading.housekeeping import is_needless
 from daibiao.reading.likeness import is_due, kinship
 from daibiao.registers.columns import Kind
 
@@ -126,6 +127,17 @@ def _by_ticks(result: Match, cells: Cells) -> None:
     ticked = [h for h in _nameless(result) if _answers(cells[h.column])]
     if len(questions) == len(ticked) == 1 and _shares_a_sign(ticked[0], questions[0]):
         result.find(questions[0], ticked[0])
+        return
+    told = [(f, h) for f in questions for h in ticked if _repeats_the_question(cells[h.column], f)]
+    if len(told) == 1:
+        result.find(*told[0])
+
+
+def _repeats_the_question(own: Samples, field: Field) -> bool:
+    """Whether the answers say themselves what was asked: 闭会建议 under 建议来源."""
+    pairs = {word[at : at + 2] for word in field.words for at in range(len(word) - 1)}
+    pairs = {pair for pair in pairs if _ASKING.isdisjoint(pair)}
+    return any(pair in str(cell) for cell in own.cells for pair in pairs)
 
 
 def _shares_a_sign(heading: Heading, field: Field) -> bool:
@@ -245,7 +257,7 @@ def _by_subject(result: Match, cells: Cells) -> None:
 def _names_things(heading: Heading, own: Samples) -> bool:
     """Words, most of them said once, that are neither people, villages nor a remark."""
     word = heading.spellings[-1]
-    if word in REMARK | SEQ | NEEDLESS or is_furniture(word) or not own.says_words:
+    if word in REMARK | SEQ or is_needless(word) or is_furniture(word) or not own.says_words:
         return False
     different = len(set(own.cells)) * 3 >= len(own.cells) * 2
     villages = sum(bool(PLACES[Kind.VILLAGE].fullmatch(str(cell).strip())) for cell in own.cells)
@@ -296,4 +308,4 @@ def _is_free(result: Match, heading: Heading, field: Field) -> bool:
     own_day = field.name == result.kind.day and field.required and not _OF_THE_PAPER.search(word)
     if field.required and field.kind is not Kind.DATE:
         own_day = fields_named(word) & {other.name for other in result.open} == {field.name}
-    return word not in known() or own_day or days_named(word) == {field.name}
+    return not (word in known() or is_needless(word)) or own_day or days_named(word) == {field.name}

@@ -11,9 +11,9 @@ from typing import Any
 from daibiao.exchange.layouts.body import Body
 from daibiao.lib.tidy import is_nothing
 from daibiao.reading import cells, remarks
-from daibiao.reading.books import NEEDLESS
 from daibiao.reading.choosing import yes_no
 from daibiao.reading.headings import Heading, is_furniture
+from daibiao.reading.housekeeping import is_needless
 from daibiao.reading.judging import Flaw
 from daibiao.reading.lines import Standing, UnreadColumn, cell_name
 from daibiao.reading.remarks import Remark
@@ -73,7 +73,7 @@ class Beside:
                 # 是否通过 and 时间 say of what only with 县级验收 over them
                 over = heading.parent if heading and _OF_ITS_GROUP.fullmatch(word) else ""
                 self.columns.append((index, f"{''.join(over.split())}{said}"))
-                if word not in NEEDLESS and word not in noted:
+                if not is_needless(word) and word not in noted:
                     self.unread.append(UnreadColumn(text, filled))
 
     def read_elsewhere(self, headings: Iterable[Heading]) -> None:

@@ -77,10 +77,10 @@ class Matrix(Table):
         """An event from its heading and the line under or over it; either may be the day."""
         title, days = split_day(heading.text)
         for other in (heading.parent, heading.below):
-            if days or other in ("", None):
+            if other in ("", None):
                 continue
             if other_days := dates.read(other).days:
-                days = other_days
+                days = days or other_days
             elif isinstance(other, str) and not title:
                 title = other
         if not title and heading.parent:

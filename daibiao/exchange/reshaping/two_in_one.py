@@ -16,7 +16,7 @@ from daibiao.reading.headings import Heading, headings_in
 from daibiao.reading.spelling import plain
 
 _BETWEEN = ("\n", "，", ",", "；", ";", "/", "／", " ", "、", "＋", "+")
-_ORDINAL = re.compile(r"(?:\d{1,2}|[一二三四五六七八九十])[.．、)）](?!\d)|[①-⑳]")
+_ORDINAL = re.compile(r"[（(]?(?:\d{1,2}|[一二三四五六七八九十])[.．、)）](?!\d)|[①-⑳]")
 _OF_ALL = re.compile(
     r"([^/／]*(?:落实|完成|办结|做)[^/／]*)[/／](?:总数|总|全部|应.{1,4}|计划.{0,2})"
 )

@@ -288,4 +288,12 @@ def _is_second_line(top: Row, low: Row) -> bool:
     if under_gap and all(isinstance(low[i], str) for i in filled):
         gaps = sum(i >= len(top) or top[i] in ("", None) for i in filled)
         return gaps * 3 >= len(filled) and all(len(low[i]) < 25 for i in filled)
-    return are_days([low[i] for i in filled])
+    return are_days([low[i] for i in filled]) or _names_days(top, low, filled)
+
+
+def _names_days(top: Row, low: Row, filled: list[int]) -> bool:
+    """Whether different words stand under days alone: what took place on each."""
+    words = [low[i] for i in filled]
+    named = all(isinstance(word, str) and len(word) > _SEVERAL for word in words)
+    days = [top[i] if i < len(top) else "" for i in filled]
+    return named and len({*words}) > 1 and are_days(days)

@@ -1,0 +1,28 @@
+"""Columns about the record, not about its matter: who typed it, where it is filed, its photographs.
+
+They hold names, days, numbers and ticks like any other, so their cells would pass for a field's.
+"""
+
+from __future__ import annotations
+
+import re
+from functools import lru_cache
+
+from daibiao.reading.books import EQUIPMENT, NEEDLESS, spread
+
+_WHO = "(?:人员?|员|者|同志|账号)"
+_OF_THE_RECORD = re.compile(
+    rf"(?:录入|编辑|修改|更新|上传|导入|导出|誊[写抄]|制表|校对|复核|核[对查]|盘点|清点|归档){_WHO}$"
+    r"|(?:录入|上传|同步|推送|导入)(?:到|至)?(?:平台|系统|网上)"
+    r"|^(?:最后|最近|末次)(?:一次)?(?:修改|编辑|更新|操作|登录)"
+    r"|(?:上传|同步|归档|存档|入档|建档|装订|立卷)(?:情况|状态|时间|日期|与否|否)?$"
+    r"|(?:资料|材料|档案|台账|凭证|附件)(?:是否)?(?:齐全|完整|存放|保管|页数)"
+    r"|佐证|附件|照片|影像|档案[盒袋柜]|卷宗|^数据来源$"
+)
+
+
+@lru_cache(maxsize=8192)
+def is_needless(word: str) -> bool:
+    """Whether a heading is on the list of such words, or is like them and no register's own."""
+    is_strange = word not in spread() and word not in EQUIPMENT
+    return word in NEEDLESS or (is_strange and bool(_OF_THE_RECORD.search(word)))
