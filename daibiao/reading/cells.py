@@ -42,6 +42,7 @@ _WITH_ITS_WAY = re.compile(
     r"(?:[交报转请由]{0,2}(?:[镇乡村县市组]|社区)(?:上|里|级|委)?(?:办理|办|处理|解决)?)[（(](.{3,})[）)]"
 )
 _OF_A_YEAR = re.compile(r"[〔\[(（]?20\d\d[〕\])）]?年?[-—–/.]?第?(\d{1,2})[次号期]?")
+_YEAR_BEFORE = re.compile(r"^\D{0,12}20\d\d\s*年度?(?=\D{0,8}第)")
 _TERM = re.compile(r"^.*届(?=.*次)")
 _DONE = re.compile(
     r"(?<!未)(?:完工|竣工|完成|交付|建成|验收|投用|投入使用|办结|到位|通[车水电气]|亮灯|点火|开园|启用|[装修建铺做弄干盖搞整][好完成])"
@@ -113,6 +114,8 @@ def _counted(raw: Any) -> Said:
 def _number(raw: Any) -> Said:
     if isinstance(raw, str) and "届" in raw:
         raw = _TERM.sub("", raw)  # 第十八届主席团第七次会议 is the seventh
+    if isinstance(raw, str) and "第" in raw:
+        raw = _YEAR_BEFORE.sub("", raw)  # 2024年第3次主席团会议
     if isinstance(raw, str) and (match := _OF_A_YEAR.fullmatch(squeezed(raw))):
         raw = match[1]  # 2025-3 is the third of that year
     amount = amounts.read(raw)

@@ -19,6 +19,7 @@ _FURNITURE = re.compile(
 )
 _CORNER = re.compile(r"[\\／/|]")
 _EXPORTED, _SHORTEST = re.compile(r"(?:名称|描述)$"), 3
+_OF_A_GROUP = re.compile(r"(?<=..)(?:情况|信息|过程|记录)$")
 _TWO_WORDS = 4
 _FEW = 2  # registers; a word that stands in more of them explains nothing
 _OF_A_PERSON = frozenset(["姓名", "性别", "民族", "学历", "党派", "年龄", "籍贯"])
@@ -65,7 +66,8 @@ def _spellings(text: str, parent: str) -> tuple[str, ...]:
         return own, asked  # 咋帮 may head a column here and be a question there
     if not over or over == own:
         return (own, *corner)
-    return (over + own, own)
+    joined = _OF_A_GROUP.sub("", over) + own  # 时间 under 当选情况 is 当选时间
+    return (joined if over + own not in known() and joined in known() else over + own, own)
 
 
 def asked_for(bare: str) -> str:

@@ -11,10 +11,11 @@ from functools import cache, lru_cache
 
 from rapidfuzz import fuzz, process
 
-from daibiao.reading.books import by_code, declared, known
+from daibiao.reading.books import Field, by_code, declared, known
 from daibiao.reading.colloquial import answered, asks
 from daibiao.reading.opened import opened
 from daibiao.reading.spelling import plain
+from daibiao.registers.columns import Kind
 
 NEAR = 0.72
 _TO_BE = re.compile(
@@ -89,14 +90,20 @@ def _homes(code: str) -> tuple[dict[str, list[str]], dict[str, list[str]]]:
     """The fields by the bones of their headings, of what was and of what is due."""
     # a remark may be about anything: nothing is like its headings
     fields = [field for field in by_code()[code].fields if not field.name.endswith("remark")]
-    over = [(word, field.name) for field in fields for word in field.words]
+    over = [(word, field) for field in fields for word in field.words]
     was: dict[str, list[str]] = {}
     to_be: dict[str, list[str]] = {}
     every = known_bones()
     # 拟销号时间 is due, though its bones are 销号时间
-    for bare, name, due in dict.fromkeys((every[word], name, is_due(word)) for word, name in over):
+    told = ((every[word], field.name, is_due(word) or _is_a_limit(field)) for word, field in over)
+    for bare, name, due in dict.fromkeys(told):
         (to_be if due else was).setdefault(bare, []).append(name)
     return was, to_be
+
+
+def _is_a_limit(field: Field) -> bool:
+    """Whether all headings of the field say by when, however they put it: 定的回音日子."""
+    return field.kind is Kind.DATE and is_due(field.heading)
 
 
 @lru_cache(maxsize=65536)

@@ -27,18 +27,19 @@ def find_first_day(result: Match, rows: Sequence[Row]) -> None:
     day = next((f for f in result.open if f.name == own), None)
     if day is None or day.kind is not Kind.DATE or keeps_its_year(day.name):
         return
-    strange = [h for h in result.strangers if _may_be(h) and _is_full(h.column, rows)]
+    strange = [h for h in result.strangers if is_of_a_deed(h) and _is_full(h.column, rows)]
     if not strange:
         return
     first = min(strange, key=lambda heading: heading.column)
-    others = [h.column for h in result.rest if h is not first and _may_be(h)]
+    others = [h.column for h in result.rest if h is not first and is_of_a_deed(h)]
     others += [result.columns[f.name] for f in result.kind.fields if _is_a_deed(result, f)]
     later = [column for column in others if _fills(column, rows)]
-    if all(_comes_first(first.column, column, rows) for column in later):
+    if all(comes_first(first.column, column, rows) for column in later):
         result.find(day, first)
 
 
-def _may_be(heading: Heading) -> bool:
+def is_of_a_deed(heading: Heading) -> bool:
+    """Whether days under it may be those on which something was done in the matter."""
     word = heading.spellings[-1]
     return not (is_due(word) or is_furniture(word) or _OF_THE_FILE.search(word))
 
@@ -65,7 +66,7 @@ def _fills(column: int, rows: Sequence[Row]) -> bool:
     return len(held) > 1 and sum(map(is_date, held)) >= _NEARLY_ALL * len(held)
 
 
-def _comes_first(column: int, other: int, rows: Sequence[Row]) -> bool:
+def comes_first(column: int, other: int, rows: Sequence[Row]) -> bool:
     """Whether the days of one column lie before those of the other; a new year begins again."""
     pairs = [
         (first, then)

@@ -19,6 +19,7 @@ from daibiao.exchange.columns.done_of_listed import find_done
 from daibiao.exchange.columns.first_day import find_first_day
 from daibiao.exchange.columns.head_lists import counts_groups, of_groups
 from daibiao.exchange.columns.how_often import meets_often
+from daibiao.exchange.columns.left_columns import find_left
 from daibiao.exchange.columns.likeliest import (
     Choice,
     best_of,
@@ -214,6 +215,7 @@ def _settle(result: Match, cells: dict[int, Samples], rows: Sequence[Sequence[An
     find_done(result, rows)
     guess_columns(result, cells)
     give_lists_to_items(result, cells)
+    find_left(result, cells, rows)
     keep_said(result)
     result.matrix = matrix_of(result, cells)
     result.contradicted = contradicted(result, cells)

@@ -106,7 +106,9 @@ def _of_things(result: Match, wide: list[Heading], cells: dict[int, Samples]) ->
         return ""  # things beside the name of a home tell how it is furnished
     things = [h for h in wide if h.spellings[-1] not in known()]  # 称职 heads no thing
     counted = wide if named else [h for h in things if _holds_things(result, cells[h.column])]
-    counted = [h for h in counted if names_home_or_thing(h) or not cells[h.column].names_people]
+    counted = [
+        h for h in counted if names_home_or_thing(h) or not _are_words(result, cells[h.column])
+    ]
     return _counted(result, counted, len(wide), at_least=(2 if named else 3) if side else 99)
 
 
@@ -149,6 +151,12 @@ def _holds_things(result: Match, cells: Samples) -> bool:
     """Numbers, ticks or states of things, as under the name of a home or of a thing."""
     fields = [field for field in result.kind.fields if field.name in ("quantity", "condition")]
     return not cells.cells or any(cells.fit(field) > 0.7 for field in fields)
+
+
+def _are_words(result: Match, cells: Samples) -> bool:
+    """Whether no cell is a number, a tick or a state: who checked the list is no thing in it."""
+    things = (_holds_things(result, Samples([cell])) for cell in cells.cells)
+    return bool(cells.cells) and (cells.names_people or not any(things))
 
 
 def _counted(result: Match, marked: list[Heading], wide: int, *, at_least: int) -> str:

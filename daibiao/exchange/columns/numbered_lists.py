@@ -21,13 +21,13 @@ def give_lists_to_items(result: Match, cells: Cells) -> None:
         name
         for name, heading in result.headings.items()
         if (own := result.kind.field(name)) and own.kind is Kind.TEXT
-        if _are_lists(cells, heading.column)
+        if are_lists(cells, heading.column)
     ]
     items = [
         name
         for name in result.guessed
         if (own := result.kind.field(name)) and own.kind is Kind.ITEMS and name in result.columns
-        if not _are_lists(cells, result.columns[name])
+        if not are_lists(cells, result.columns[name])
     ]
     if len(lists) != 1 or len(items) != 1:
         return
@@ -44,7 +44,8 @@ def holds_items(cells: Iterable[object]) -> bool:
     return any(_COUNTED.match(str(cell)) for cell in cells)
 
 
-def _are_lists(cells: Cells, column: int) -> bool:
+def are_lists(cells: Cells, column: int) -> bool:
+    """Whether half of the cells count what they say, 1 and 2."""
     texts = [str(cell) for cell in cells[column].cells]
     lists = sum(bool(_FIRST.match(text) and _SECOND.search(text)) for text in texts)
     return len(texts) >= _FEW and lists >= _MOSTLY * len(texts)

@@ -31,17 +31,20 @@ def planned_and_done(result: Match, cells: dict[int, Samples]) -> None:
         if len(days) == 1:  # 实施日期 beside 预定月份
             result.find(done, days[0])
         return
-    months = [h for h in result.rest if _MONTH.fullmatch(h.text.strip())]
+    months = [h for h in result.rest if _tells_months(h, cells[h.column])]
     day = result.headings[DUE]
     if len(months) != 1 or cells[day.column].fit(done) < _MOSTLY:
         return
-    texts = [str(cell).strip() for cell in cells[months[0].column].cells]
-    if texts and all(map(_A_MONTH.fullmatch, texts)):
-        due = result.kind.field(DUE)
-        result.give(done, result.free(DUE), 0.0)
-        result.rest = [h for h in result.rest if h not in (day, months[0])]
-        if due is not None:
-            result.give(due, months[0], 0.0)
+    result.give(done, result.free(DUE), 0.0)
+    result.rest = [h for h in result.rest if h not in (day, months[0])]
+    if (due := result.kind.field(DUE)) is not None:
+        result.give(due, months[0], 0.0)
+
+
+def _tells_months(heading: Heading, own: Samples) -> bool:
+    """Whether the cells are months: in words under any heading, as numbers under 月份."""
+    numbers = bool(own.cells) and all(_A_MONTH.fullmatch(str(cell).strip()) for cell in own.cells)
+    return _in_months(own) or (numbers and bool(_MONTH.fullmatch(heading.text.strip())))
 
 
 def find_months(result: Match, cells: dict[int, Samples], strange: Sequence[Heading]) -> None:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 
 from daibiao.catalogue import BY_CODE
+from daibiao.exchange.columns.answers import find_answers, shares_a_sign
 from daibiao.exchange.columns.claims import Match
 from daibiao.exchange.columns.counted_by_group import find_composition
 from daibiao.exchange.columns.days_told import find_days, names_days, when_submitted
@@ -54,7 +55,6 @@ RECURS = re.compile(
 _COUNTS_OTHERS = re.compile(r"序号|顺序|^[合总小共]计$")
 _OF_A_DAY = re.compile(r"\d{1,2}[月./-]\d{1,2}")
 NAMED_BELOW = "表头一行"
-_ASKING = frozenset("是否有无不已的代表人员几数多少次个")
 
 
 def guess_columns(result: Match, cells: Cells) -> None:
@@ -71,13 +71,13 @@ def guess_columns(result: Match, cells: Cells) -> None:
     _by_kinship(result, cells)
     _by_order(result, cells)
     find_sums(result, cells)
-    _by_ticks(result, cells)
+    find_answers(result, cells, _nameless(result))
     _by_money(result, cells)
     _by_subject(result, cells)
     other_question(result, cells)
     find_people(result, cells, _nameless(result))
     find_months(result, cells, _nameless(result))
-    find_end(result, cells, _nameless(result))
+    find_end(result, cells, [*_nameless(result), *misnamed(result, cells)])
     _needed(result, cells)
     due_before_done(result, cells)
     find_texts(result, cells, _nameless(result))
@@ -119,37 +119,6 @@ def _speaks_of(field: Field, heading: Heading) -> bool:
 def _of_one_time(field: Field, heading: Heading) -> bool:
     """Whether both are days on which something is due, or both days on which it was done."""
     return is_due(heading.spellings[-1]) is any(map(is_due, field.words))
-
-
-def _by_ticks(result: Match, cells: Cells) -> None:
-    """The one strange column that answers yes and no, for the one open question of a register."""
-    questions = [field for field in result.open if field.kind is Kind.YES_NO]
-    ticked = [h for h in _nameless(result) if _answers(cells[h.column])]
-    if len(questions) == len(ticked) == 1 and _shares_a_sign(ticked[0], questions[0]):
-        result.find(questions[0], ticked[0])
-        return
-    told = [(f, h) for f in questions for h in ticked if _repeats_the_question(cells[h.column], f)]
-    if len(told) == 1:
-        result.find(*told[0])
-
-
-def _repeats_the_question(own: Samples, field: Field) -> bool:
-    """Whether the answers say themselves what was asked: 闭会建议 under 建议来源."""
-    pairs = {word[at : at + 2] for word in field.words for at in range(len(word) - 1)}
-    pairs = {pair for pair in pairs if _ASKING.isdisjoint(pair)}
-    return any(pair in str(cell) for cell in own.cells for pair in pairs)
-
-
-def _shares_a_sign(heading: Heading, field: Field) -> bool:
-    """Whether heading and field have a sign in common that says what is asked."""
-    signs = set(heading.spellings[-1]) - _ASKING
-    return any(signs & set(word) for word in field.words)
-
-
-def _answers(own: Samples) -> bool:
-    answers = {yes_no(str(cell).removesuffix(".0")) for cell in own.cells}
-    both = answers == {True, False} or (answers == {True} and own.denied > 0)
-    return both and len(own.cells) + own.denied >= _FEW
 
 
 def _of_days(own: Samples, days: list[Field]) -> bool:
@@ -201,7 +170,7 @@ def _by_kinship(result: Match, cells: Cells) -> None:
         for heading in _nameless(result)
         for field in result.open
         if not _counts_others(heading, field)
-        if field.kind not in (Kind.YES_NO, Kind.NUMBER) or _shares_a_sign(heading, field)
+        if field.kind not in (Kind.YES_NO, Kind.NUMBER) or shares_a_sign(heading, field)
         if field.kind in _TELLING and cells[heading.column].cells
         if fits_so_far(cells[heading.column], field)
     ]

@@ -18,11 +18,12 @@ def says_more(result: Match, cells: dict[int, Samples]) -> None:
 
     会议性质 knows 党委会 and 党政联席会议, 涉及人大事项 also what was studied and heard there.
     """
-    texts = {f.name for f in result.kind.fields if f.kind is Kind.TEXT}
+    texts = {f.name: f.called for f in result.kind.fields if f.kind is Kind.TEXT}
     for field in [field for field in result.kind.fields if field.kind is Kind.CHOICE]:
         holder = result.headings.get(field.name)
         told = _codes(cells[holder.column], field) if holder else set()
-        free = [h for name, h in result.headings.items() if name in texts]
+        held = ((h, texts[name]) for name, h in result.headings.items() if name in texts)
+        free = [h for h, called in held if h.spellings[-1] not in called]
         for heading in [*result.rest, *free] if len(told) > 1 else ():
             own = cells[heading.column].texts
             if len(own.cells) < _FEW or own.fit(field) < _SURE or not told < _codes(own, field):

@@ -15,7 +15,7 @@ from daibiao.reading.departed import DIED
 _WHEN = re.compile(r"(?:终止|离任|卸任|免职|退出|结束|离职|截止|届满|止)(?:时间|日期|年月|日)?$")
 _WHY = re.compile(r"(?:终止|离任|卸任|免职|退出|变动|离职|出缺)(?:原因|事由|情形|说明)$")
 _BARELY_WHY = ("原因", "事由")  # right of the day on which it ended
-_HOW = re.compile(r"(?:产生|当选|选举|当选代表|任职)(?:方式|途径|类型|形式)$")
+_HOW = re.compile(r"(?:^|产生|当选|选举|当选代表|任职)(?:方式|途径|类型|形式)$")
 _GONE = re.compile(
     r"(?:(?:20\d\d\s*[年./-])?\s*(?:\d{1,2}\s*[月./-]?)?\s*(?:\d{1,2}\s*[日号]?)?)?[，,\s]*"
     r"(?:已经?|因[^，,。；;]{1,6}[，,]?|本人|主动|申请|被|于)*"
@@ -44,16 +44,20 @@ def said_of_its_end(beside: Iterable[str], year: int) -> str:
     """
     day = why = how = ""
     for heading, _, text in (note.partition("：") for note in beside):
-        if _WHEN.search(heading) and (days := dates.read_text(text).days):
-            if (days[0].year or year) > year:
-                continue
-            day = text
-        elif _WHY.search(heading) or (day and heading in _BARELY_WHY):
+        # the day right behind the reason is that of the end, whatever stands over it
+        if (_WHEN.search(heading) or (why and not day)) and (days := dates.read_text(text).days):
+            day = day if (days[0].year or year) > year else text
+        elif _WHY.search(heading) or (day and heading in _BARELY_WHY) or _is_over(heading, text):
             why = text if "ended" in remarks.read(text).facts else f"终止（{text}）"
         elif _HOW.search(heading) and "补选" in text:
             how = "补选"
     ended = f"{day}{why or '终止'}" if day or why else ""
     return "；".join(filter(None, (ended, how)))
+
+
+def _is_over(heading: str, text: str) -> bool:
+    """Whether a column of states names an end: 已减少（辞职） under 当前状态."""
+    return heading.endswith("状态") and "ended" in remarks.read(text).facts
 
 
 def is_gone(raw: Any) -> bool:

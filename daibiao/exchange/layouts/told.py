@@ -14,6 +14,7 @@ from daibiao.lib import amounts, items
 from daibiao.lib.names import read_names
 from daibiao.lib.surnames import is_named_like_them
 from daibiao.lib.tidy import squeezed
+from daibiao.reading.books import Field
 from daibiao.reading.cells import are_people, counts_items
 from daibiao.reading.choosing import said_as
 from daibiao.reading.judging import Flaw
@@ -86,7 +87,7 @@ class Told:
             is_over = field is self.state and flaw.note in self.over
             text = "已办结" if is_over else flaw.note
             code = deeds.told(field.choices, text) if field else None
-            if field is None or code is None:
+            if field is None or code is None or self._says_otherwise(line, field, code, flaw.note):
                 continue
             why = f"写的是做了什么：{flaw.note}"
             if len(flaw.note) < _A_SENTENCE and not is_over:
@@ -101,6 +102,15 @@ class Told:
             means = f"“{field.heading}”写的是“{flaw.note}”，读作{said_as(field.choices, code)}"
             details = {"suggestion": code, "evidence": why, "written": flaw.note}
             line.repair("read_as", means, field=field.name, **details)
+
+    def _says_otherwise(self, line: Line, field: Field, code: str, text: str) -> bool:
+        """Whether the day of its end belies the words: 已调减 has none, 调成，没写字据 has one."""
+        end = BY_CODE[self.match.kind.code].column(field.name).proof.ended_on
+        if end not in self.match.columns:
+            return False
+        if deeds.is_open(code):
+            return end in line.values
+        return end not in line.values and deeds.is_only_a_verb(text)
 
     def _written_out(self, line: Line, row: Sequence[Any]) -> None:
         """Count items, not the numeral with which a text begins: 三级沉淀池布局不合理 is one."""

@@ -21,6 +21,11 @@ from daibiao.reading.spelling import plain
 _NTH = re.compile(r"第([一二三四五六七八九十]{1,2}|\d{1,2})[个项条件位名](\D+)")
 _COUNTED = re.compile(r"(.*?)[（(]?([一二三四五六七八九十]{1,2}|\d{1,2})[)）]?")
 _SIDES = re.compile(r"(\D{2,})[（(]?([甲乙丙丁])[）)]?方?")
+_OPPONENTS = re.compile(
+    r"(?:甲方|申请[人方]|一方)(?:当事人)?(?:姓名)? "
+    r"(?:乙方|被申请[人方]|另一方|对方)(?:当事人)?(?:姓名)?"
+)
+_PARTIES = "当事人"
 _MARK = re.compile(r"[^一-鿿㐀-䶿·]+$")
 _SEEN = 200
 _A_WORD = 3
@@ -33,7 +38,7 @@ def join_numbered(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header
     """Join numbered columns (措施一, 措施二) into one with everything that stands in them."""
     start = header.row + header.height
     spread = _spread(sheet, header)
-    for stem, run in [*spread, *_runs(header.headings)]:
+    for stem, run in [*spread, *_runs(header.headings), *_opponents(header.headings)]:
         columns = [heading.column for heading in run]
         texts = [
             text
@@ -85,6 +90,13 @@ def _runs(headings: Sequence[Heading]) -> Iterator[tuple[str, list[Heading]]]:
         run, stem = ([heading], word) if word and number == 1 else ([], "")
     if len(run) >= _FEWEST:
         yield stem, run
+
+
+def _opponents(headings: Sequence[Heading]) -> Iterator[tuple[str, list[Heading]]]:
+    """The two sides of a dispute, a column each: 甲方 beside 乙方."""
+    for one, other in itertools.pairwise(headings):
+        if _OPPONENTS.fullmatch(f"{plain(one.text)} {plain(other.text)}"):
+            yield _PARTIES, [one, other]
 
 
 def stem_and_number(heading: Heading) -> tuple[str, int | None]:

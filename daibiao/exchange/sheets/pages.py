@@ -9,6 +9,7 @@ from daibiao.exchange.columns.claims import Match
 from daibiao.exchange.columns.each_time import is_dated, said_of, ways_to_part
 from daibiao.exchange.columns.head_lists import BOOK as ATTENDANCE_BOOK
 from daibiao.exchange.columns.head_lists import asks_who_stayed_away, head_list
+from daibiao.exchange.columns.left_columns import find_villages
 from daibiao.exchange.columns.matching import match_as
 from daibiao.exchange.columns.surroundings import A_ROLL_OF, known_of
 from daibiao.exchange.columns.told_tables import choice_of
@@ -151,6 +152,7 @@ def _tables(sheet: Sheet, book: Book, tab: str, headers: list[Header]) -> Iterat
                 yield unread_page(place, choice)
                 above = end
             continue
+        find_villages(choice.match, place.body, book.villages)
         yield from _table_pages(place, choice.match, [first, *more], name, book)
         above = end
 

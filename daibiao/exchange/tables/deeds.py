@@ -20,7 +20,7 @@ _FAILED = re.compile(
     r"[没未]能?[整谈说调讲唠商扯聊劝摆][^，。；]?[成拢好通妥]|谈崩|不成$|^[还]?没成$"
 )
 _NOT = re.compile(
-    r"[办落解做弄搞管][实决到好成]?不了|(?:指标|名额)[^，。；]{0,3}(?:用完|没有?了|满了|不够)|不(?:能|予|可)?(?:符合?|属于|允许|具备|归)|无法|没法|办不到|不批|超出|没有?政策|政策没|[解讲说][释清明][^，。；]{0,2}[楚白释清]"
+    r"[办落解做弄搞管][实决到好成]?不[了成]|(?:指标|名额)[^，。；]{0,3}(?:用完|没有?了|满了|不够)|不(?:能|予|可)?(?:符合?|属于|允许|具备|归)|无法|没法|办不到|不批|超出|没有?政策|政策没|[解讲说][释清明][^，。；]{0,2}[楚白释清]"
 )
 _AHEAD = re.compile(
     r"(?:还|仍|尚|暂)[没未在要差等需]|没有?(?!问题|事了|人再)|[未待]|正在|等(?!.{0,6}[了好])|继续|扯皮|排队|催|"
@@ -44,6 +44,7 @@ _CALLED = {
     "open": ("正在办理", "办理中", "正在整改", "正在进行", "正在调解"),
     "done": ("已办结", "已完成", "已整改", "已化解"),
 }
+_A_VERB = re.compile(r"已经?[^好完成妥毕通]{2}")
 _OPEN = "open"
 _LONGEST = 60
 _SHARE, _ALL = re.compile(r"(?:已?完成)?(\d{1,3}(?:\.\d+)?)[%％]"), 100
@@ -64,6 +65,15 @@ def told(choices: str, text: str) -> str | None:
     end = _end(squeezed(text))
     codes = (choose(choices, word) for word in _CALLED.get(end, ()))
     return next((code[0] for code in codes if len(code) == 1), None)
+
+
+def is_open(code: str) -> bool:
+    return code == _OPEN
+
+
+def is_only_a_verb(text: str) -> bool:
+    """Whether nothing but 已 speaks for an end: 已调减 may be any."""
+    return bool(_A_VERB.fullmatch(squeezed(text)))
 
 
 def is_refused(choices: str, text: str, read_as: str) -> bool:

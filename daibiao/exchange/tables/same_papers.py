@@ -39,7 +39,7 @@ def papers_of(sheets: Sequence[Sheet]) -> dict[str, frozenset[Place]]:
     papers = [name for name, texts in alike.items() if said <= texts.items()]
     enough = len(papers) >= _FEWEST_SHEETS and len(labels) >= _FEWEST_LABELS
     # 村级站 may be filled in nearly everywhere: a heading stands in all of them
-    headings = {place for place, text in printed if times[place, text] == len(alike)}
+    headings = {cell[0] for cell in printed if all(cell in alike[name].items() for name in papers)}
     is_paper = enough and _are_spread(labels) and not _has_table(headings)
     return dict.fromkeys(papers, labels) if is_paper else {}
 

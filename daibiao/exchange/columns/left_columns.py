@@ -1,0 +1,87 @@
+"""Columns still left when headings have said all they can: what only their cells can tell.
+
+Each is given only where one open field, and no other column, fits it.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+from typing import Any
+
+from daibiao.catalogue import BY_CODE
+from daibiao.exchange.columns.claims import Match
+from daibiao.exchange.columns.first_day import comes_first, is_of_a_deed
+from daibiao.exchange.columns.misplaced import Cells
+from daibiao.exchange.columns.numbered_lists import are_lists
+from daibiao.exchange.tables.fitting import samples
+from daibiao.reading.books import Field
+from daibiao.reading.headings import Heading
+from daibiao.reading.likeness import is_due
+from daibiao.reading.village_names import village
+from daibiao.registers.columns import Kind
+
+Rows = Sequence[Sequence[Any]]
+_FEW, _NEARLY_ALL = 3, 0.9
+
+
+def find_left(result: Match, cells: Cells, rows: Rows) -> None:
+    """By the unit in a heading, by numbered lists, and by the order of days."""
+    for field in result.open:
+        if field.kind is Kind.NUMBER:
+            _by_unit(result, cells, field)
+    listed = [field for field in result.open if field.kind is Kind.ITEMS]
+    _give(result, listed, [h for h in result.strangers if are_lists(cells, h.column)])
+    _last_day(result, cells, rows)
+
+
+def find_villages(result: Match, rows: Rows, villages: Collection[str]) -> None:
+    """A column that holds the town's own villages, also without 村: 上滩 under 村屯."""
+    known = {name for full in villages for name in (full, _short(full))}
+
+    def holds_them(heading: Heading) -> bool:
+        own = samples(rows, heading.column, heading.text.strip()).cells
+        named = sum(village(str(cell)) in known for cell in own)
+        return named >= max(_FEW, _NEARLY_ALL * len(own))
+
+    wanted = [field for field in result.open if field.kind is Kind.VILLAGE]
+    if wanted and known and not result.matrix:
+        _give(result, wanted, [*filter(holds_them, result.strangers)])
+
+
+def _short(name: str) -> str:
+    return name.removesuffix("村").removesuffix("社区")
+
+
+def _give(result: Match, fields: Sequence[Field], headings: Sequence[Heading]) -> None:
+    if len(fields) == len(headings) == 1:
+        result.find(fields[0], headings[0])
+
+
+def _by_unit(result: Match, cells: Cells, field: Field) -> None:
+    """发放读本（份） is counted in what one field of its register alone is counted in."""
+    columns = BY_CODE[result.kind.code].columns
+    unit = BY_CODE[result.kind.code].column(field.name).unit
+    if field.of_people or not unit or sum(column.unit == unit for column in columns) > 1:
+        return
+    counted = [h for h in result.strangers if h.unit == unit and cells[h.column].cells]
+    _give(result, [field], [h for h in counted if cells[h.column].fit(field) >= _NEARLY_ALL])
+
+
+def _last_day(result: Match, cells: Cells, rows: Rows) -> None:
+    """The one day that is left comes after all others, in its line and in time: 回报 after 转交.
+
+    It is told of some lines only; by when something is due stands in all of them.
+    """
+    deeds = [f for f in result.kind.fields if f.kind is Kind.DATE and not is_due(f.heading)]
+    if len(deeds) <= 1 or [field for field in deeds if field in result.open] != deeds[-1:]:
+        return
+    before = [result.columns[field.name] for field in deeds[:-1]]
+    later = [
+        heading
+        for heading in result.strangers
+        if heading.column > max(before) and is_of_a_deed(heading)
+        if len((own := cells[heading.column]).cells) >= _FEW and own.fit(deeds[-1]) >= _NEARLY_ALL
+        if len(own.cells) < len(cells[before[0]].cells)
+        if all(comes_first(column, heading.column, rows) for column in before)
+    ]
+    _give(result, deeds[-1:], later)

@@ -1,0 +1,144 @@
+"""What any office may do to a table: a group over its headings, a column more, its own word."""
+
+from __future__ import annotations
+
+import datetime as dt
+from typing import Any
+
+import pytest
+
+from daibiao.exchange.sheets.pages import pages
+from daibiao.exchange.tests.samples import BOOK, lines, page
+from daibiao.lib.sheets import Sheet, Workbook
+from daibiao.reading.lines import Severity
+
+NAMES = ("王春生", "李二梅", "赵有田", "孙桂兰", "周大明", "陈立新")
+VILLAGES = ("松坪", "槐崖", "上滩", "下滩", "松坪", "槐崖")
+MARKS = [[n, name, "出席", "请假" if n == 2 else "出席"] for n, name in enumerate(NAMES, 1)]
+
+
+def values(rows: list[list[Any]], name: str, tab: str = "Sheet1") -> list[Any]:
+    return [line.values.get(name) for line in lines(rows, tab)]
+
+
+@pytest.mark.parametrize(
+    "header",
+    [
+        [
+            ["序号", "代表姓名", "会议或活动的名称及日期", ""],
+            ["", "", "镇人大七次会议（2023年1月9日）", "育苗技术培训（2023年3月20日）"],
+        ],
+        [
+            ["序号", "代表姓名", "2023年1月9日", "2023年3月20日"],
+            ["", "", "镇人大七次会议", "育苗技术培训"],
+        ],
+    ],
+)
+def test_events_in_a_second_line_head_a_roll(header: list[list[Any]]) -> None:
+    read = lines([["代表出勤情况表"], *header, *MARKS])
+    events = {(line.values["event__title"], line.values["event__held_on"]) for line in read}
+    assert events == {
+        ("镇人大七次会议", dt.date(2023, 1, 9)),
+        ("育苗技术培训", dt.date(2023, 3, 20)),
+    }
+    assert len(read) == 12
+
+
+def test_things_stand_beside_homes_under_any_heading_and_who_checked_is_none() -> None:
+    homes = [[n, f"{name}村代表之家", 1, 8, 2, "小邓"] for n, name in enumerate(VILLAGES[:4], 1)]
+    rows = [["设施情况表"], ["序号", "平台名称", "电脑", "桌椅", "书柜", "核查人"], *homes]
+    assert set(values(rows, "item")) == {"电脑", "桌椅", "书柜"}
+
+
+@pytest.mark.parametrize("heading", ["最后编辑人", "复核同志"])
+def test_who_keeps_the_record_did_not_come_along(heading: str) -> None:
+    visits = [
+        [f"2023.3.{n}", name, "松坪村", f"张{name[1:]}", "郭晓燕"]
+        for n, name in enumerate(NAMES, 1)
+    ]
+    read = lines([["走访记录"], ["走访日期", "走访代表", "村", "户主", heading], *visits])
+    assert all("companions" not in line.values for line in read)
+    assert read[0].beside == (f"{heading}：郭晓燕",)
+
+
+def test_who_sends_the_form_does_not_say_what_it_holds() -> None:
+    rows = [
+        ["镇人民代表大会会议召开情况"],
+        ["填报单位（盖章）：青山镇人大主席团"],
+        ["会议名称", "召开时间", "应到", "实到"],
+        ["第七次会议", "2023.1.9", 42, 40],
+        ["第八次会议", "2023.8.11", 42, 37],
+    ]
+    assert page(rows).register == "G08"
+
+
+def test_answers_say_themselves_what_was_asked() -> None:
+    words = ("大会建议", "闭会建议", "会中提出", "平时提出", "大会建议", "闭会建议")
+    papers = [
+        [n, f"关于第{n}件事的建议", name, "2023.3.1", words[n - 1]]
+        for n, name in enumerate(NAMES, 1)
+    ]
+    rows = [["建议号", "案由", "领衔代表", "提交日期", "建议来源"], *papers]
+    assert values(rows, "in_session") == [True, False] * 3
+
+
+def test_the_towns_villages_are_known_under_any_heading() -> None:
+    roster = [[name, place, "男", "2021.1.8"] for name, place in zip(NAMES, VILLAGES, strict=True)]
+    rows = [["镇人大代表名册"], ["姓名", "片片", "性别", "当选时间"], *roster]
+    assert page(rows).headings["person__village"] == "片片"
+
+
+def test_the_last_day_is_known_by_its_order_and_a_day_due_is_not() -> None:
+    def headings(last: list[str]) -> dict[str, str]:
+        heard = [
+            [f"2023.{n}.2", "财政所", f"第{n}项工作", f"2023.{n}.9", last[n - 1]]
+            for n in range(1, 6)
+        ]
+        return page(
+            [["听取专项工作报告登记"], ["听取", "单位", "专题", "转交", "回音"], *heard]
+        ).headings
+
+    days = [f"2023.{n}.20" for n in range(3, 8)]
+    assert headings([*days[:4], ""])["followed_up_on"] == "回音"
+    assert "followed_up_on" not in headings(days)
+
+
+def test_both_sides_of_a_dispute_are_its_parties() -> None:
+    rows = [
+        ["矛盾纠纷登记"],
+        ["排查时间", "甲方", "乙方", "纠纷事由", "调处结果"],
+        ["2023.3.1", "王春生", "李二梅", "地界不清", "正在调解"],
+        ["2023.3.5", "赵有田", "孙桂兰", "排水不畅", "正在调解"],
+    ]
+    assert [name.text for name in values(rows, "parties")[0]] == ["王春生", "李二梅"]
+
+
+def test_a_strange_verb_without_a_day_is_not_done() -> None:
+    done = [[f"第{n}项活动", f"{n}月", f"2023.{n}.9", "已完成"] for n in range(1, 5)]
+    rows = [["年度工作计划"], ["工作内容", "计划时间", "完成时间", "完成情况"], *done]
+    last = lines([*rows, ["外出考察", "5月", "", "已剥离"]])[-1]
+    assert "state" not in last.values
+    assert [problem.kind for problem in last.problems] == [Severity.DOUBTFUL]
+
+
+def test_the_year_before_the_number_of_a_meeting_is_no_second_number() -> None:
+    held = [[f"2023年第{n}次主席团会议", f"2023.{n}.9", "研究工作"] for n in range(1, 4)]
+    assert values([["会议次序", "召开时间", "议题"], *held], "number", "主席团") == [1, 2, 3]
+
+
+def test_small_tables_of_villages_are_no_forms() -> None:
+    def sheet(village: str, many: int) -> Sheet:
+        header = [["序号", "户主姓名", "家庭人口", "家庭年收入", "", "结对代表"]]
+        header += [["", "", "", "工资性收入", "转移性收入", ""]]
+        homes = [
+            [n, f"{village[0]}{NAMES[n - 1][1:]}", n, 900 * n, 70 * n, "田竹生"]
+            for n in range(1, many + 1)
+        ]
+        return Sheet(village, [[f"联系户摸底表（{village}）"], *header, *homes])
+
+    sheets = [
+        sheet(village, 4 + n % 3)
+        for n, village in enumerate(("柳村", "麻村", "葛村", "沙村", "杜村"))
+    ]
+    read = list(pages(Workbook(sheets, "xlsx"), BOOK))
+    assert [(one.register, one.layout) for one in read] == [("G24", "table")] * 5

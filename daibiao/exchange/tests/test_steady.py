@@ -1,0 +1,20 @@
+"""A change that changes nothing of what a table says changes nothing of what is read."""
+
+from __future__ import annotations
+
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+BENCH = Path(__file__).parents[3] / "bench" / "steady.py"
+
+
+@pytest.mark.nightly
+@pytest.mark.parametrize("town", ["qingsui", "wanglong", "yannao"])
+def test_a_column_more_and_a_group_over_headings(town: str) -> None:
+    changes = ["--change", "column more", "--change", "group"]
+    line = [sys.executable, str(BENCH), town, *changes, "--show"]
+    said = subprocess.run(line, capture_output=True, text=True, check=True).stdout  # noqa: S603
+    assert said.count("100.0%") == 2, said
