@@ -28,9 +28,14 @@ class Counting:
     def empty(self) -> Q:
         asked = Q()
         for name in self.fields:
-            missing = Q(**{f"{name}__isnull": True})
-            asked &= missing | Q(**{name: ""}) if _is_text(self.register.model, name) else missing
+            asked &= is_empty(self.register.model, name)
         return asked
+
+
+def is_empty(model: type[Model], path: str) -> Q:
+    """The rows in which nothing stands there."""
+    missing = Q(**{f"{path}__isnull": True})
+    return missing | Q(**{path: ""}) if _is_text(model, path) else missing
 
 
 def lacking(register: Register, row: Any) -> tuple[str, ...]:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from decimal import Decimal
 
 from django.db.models import F, Max, Q, QuerySet
@@ -12,6 +12,7 @@ from daibiao.figures.against import AGAINST, OF_TWO_YEARS
 from daibiao.figures.catalogue import BY_CODE, FIGURES
 from daibiao.figures.count import Counted as Figure
 from daibiao.figures.narrowing import figure_of
+from daibiao.figures.unfilled import unfilled
 from daibiao.lib.periods import Period
 from daibiao.people.models import Person
 from daibiao.people.new_term import terms_until
@@ -57,6 +58,7 @@ def wanted(
     known_ones = _known(asked, towns, year)
     parts = [figure for code in known_ones if code not in BY_CODE and (figure := figure_of(code))]
     figures = counts_of(place, period, [*FIGURES, *parts])
+    spoken_of = [figures[code] for code in asked if code in figures]
     homes = figures[HOMES_FIGURE].value
     known = KnownNames(
         town=place.name,
@@ -67,7 +69,7 @@ def wanted(
         known=known,
         year=year,
         cut_off=period.last,
-        values=values_of(figures),
+        values=values_of(figures, unfilled(spoken_of, towns, period)),
         last_year=_last_year(place, year),
         lists={f.code: listed(figures[f.code]) for f in parts if f.read},
         meant=meant,
@@ -112,14 +114,17 @@ def _last_year(place: Township | County, year: int) -> str:
     return from_stored(stored).text if stored else ""
 
 
-def values_of(figures: dict[str, Figure]) -> Values:
-    return {code: _value(figure) for code, figure in figures.items()}
+def values_of(figures: dict[str, Figure], empty: Mapping[str, str] | None = None) -> Values:
+    """`empty` tells of some figures which unfilled column makes them 0."""
+    return {code: _value(figure, (empty or {}).get(code, "")) for code, figure in figures.items()}
 
 
-def _value(counted: Figure) -> FigureValue:
+def _value(counted: Figure, why: str) -> FigureValue:
     number = counted.value if isinstance(counted.value, int | Decimal) else None
     figure = counted.figure
-    return FigureValue(code=figure.code, name=figure.name, unit=figure.unit, value=number)
+    return FigureValue(
+        code=figure.code, name=figure.name, unit=figure.unit, value=number, unfilled=why
+    )
 
 
 def newest_template(township: Township) -> Template | None:

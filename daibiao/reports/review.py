@@ -27,7 +27,7 @@ from daibiao.reports.remarks import Remark, remark_of
 from daibiao.reports.rough_shares import ROUGH, ROUGHLY
 from daibiao.reports.said import said_now
 from daibiao.reports.told_once import told_once
-from daibiao.reports.values import MULTIPLES
+from daibiao.reports.values import MULTIPLES, Values, of_an_empty_book
 from daibiao.reports.word_tables import cell_bindings
 from daibiao.reports.years import other_years
 
@@ -112,7 +112,8 @@ def review(
     bindings = bind(heard, slots, wanted.names)
     chips = tuple(_shown(draft, wanted, slots))
     free = _free(draft, slots)
-    opens, loose = _places(draft, bindings, free, wanted.meant, _in_cells(draft, wanted.names))
+    held = [_with_its_doubt(binding, wanted.values) for binding in bindings]
+    opens, loose = _places(draft, held, free, wanted.meant, _in_cells(draft, wanted.names))
     facts = Facts(
         numbers=tuple(_numbers(chips, bindings, free, wanted)),
         counted=wanted.counted,
@@ -133,6 +134,12 @@ def review(
         for finding in sorted(told_once(findings, opens, loose))
     )
     return Review(draft, chips, opens, loose, tuple(remarks))
+
+
+def _with_its_doubt(binding: Binding, values: Values) -> Binding:
+    """The binding with the reason for which its 0 was not filled in."""
+    why = of_an_empty_book(values.get(binding.figure or ""), values)
+    return replace(binding, why=why) if why else binding
 
 
 def _shown(draft: Draft, wanted: Wanted, slots: Sequence[Slot]) -> Iterator[ShownChip]:

@@ -16,12 +16,16 @@ _ABOUT = "余多"
 
 @dataclass(frozen=True, kw_only=True)
 class FigureValue:
-    """One figure of the report: its value is None where the base of a rate is 0."""
+    """One figure of the report: its value is None where the base of a rate is 0.
+
+    `unfilled` tells which empty column makes it 0.
+    """
 
     code: str
     name: str
     unit: str
     value: Number | None
+    unfilled: str = ""
 
 
 Values = Mapping[str, FigureValue]
@@ -57,9 +61,11 @@ def as_json(value: Number | None) -> int | float | None:
 
 
 def of_an_empty_book(counted: FigureValue | None, values: Mapping[str, FigureValue]) -> str:
-    """Why a 0 is not filled in: nobody has entered anything into its book."""
+    """Why a 0 is not filled in: nobody has entered anything into its book, or its column."""
     if counted is None or counted.value:
         return ""
+    if counted.unfilled:
+        return f"{counted.unfilled}，请先补登或导入这一栏；确实没有的，写上0"
     book = counted.code.partition(".")[0]
     kept = any(count.value for code, count in values.items() if code.partition(".")[0] == book)
     return "" if kept else "这一本台账今年还没有登记，请先录入或导入；确实没有的，写上0"

@@ -15,6 +15,7 @@ from daibiao.api.models import Scope
 from daibiao.figures.catalogue import BY_CODE, FIGURES
 from daibiao.figures.count import count
 from daibiao.figures.rows import rows_behind
+from daibiao.figures.unfilled import unfilled
 from daibiao.lib.periods import Period
 from daibiao.ops.commands.figures import as_json, document
 from daibiao.ops.commands.rows import weight
@@ -35,6 +36,7 @@ class FigureOut(Schema):
     denominator: int | float | None
     rows: int
     rule: str
+    unfilled: str | None
 
 
 class FiguresOut(Schema):
@@ -75,11 +77,15 @@ class FigureRows(Schema):
     summary="All figures of a year",
 )
 def figures(request: HttpRequest, year: Year, as_of: date | None = None) -> dict[str, Any]:
-    """每个指标的代码、名称、单位、数值和口径。率带分子分母；基数为 0 时 value 为 null。"""
+    """每个指标的代码、名称、单位、数值和口径。率带分子分母；基数为 0 时 value 为 null。
+
+    台账里某一栏全空着而得 0 的，unfilled 说明是哪一栏。
+    """
     town = token_of(request, Scope.READ).township
     period = _period(town, year, as_of)
-    counts = count(Township.objects.filter(pk=town.pk), period, FIGURES)
-    return document(town, year, period, counts.values())
+    alone = Township.objects.filter(pk=town.pk)
+    counts = count(alone, period, FIGURES).values()
+    return document(town, year, period, counts, unfilled(counts, alone, period))
 
 
 @router.get(

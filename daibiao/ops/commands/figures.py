@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 import argparse
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from decimal import Decimal
 from typing import Any
 
 from daibiao.figures.catalogue import BY_CODE, FIGURES
 from daibiao.figures.count import Counted, Value, count
 from daibiao.figures.figure import Figure, Kind
+from daibiao.figures.unfilled import unfilled
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
 from daibiao.ops.aligned import aligned
@@ -38,11 +39,13 @@ def run(args: argparse.Namespace) -> int:
     wanted = [figure_of(code) for code in args.code] or list(FIGURES)
     town = town_of(args.town)
     days = period(town, args)
-    counts = count(Township.objects.filter(pk=town.pk), days, wanted)
+    here = Township.objects.filter(pk=town.pk)
+    counts = count(here, days, wanted).values()
+    empty = unfilled(counts, here, days)
     if args.json:
-        answer(document(town, args.year, days, counts.values()))
+        answer(document(town, args.year, days, counts, empty))
     else:
-        tell(town, days, counts.values())
+        tell(town, days, counts, empty)
     return 0
 
 
@@ -55,14 +58,16 @@ def figure_of(code: str) -> Figure:
     raise UnknownFigure(f"没有代码为“{code}”的指标。{hint}。")
 
 
-def document(town: Township, year: int, days: Period, counts: Iterable[Counted]) -> dict[str, Any]:
+def document(
+    town: Township, year: int, days: Period, counts: Iterable[Counted], empty: Mapping[str, str]
+) -> dict[str, Any]:
     return {
         "town": town.code,
         "name": town.name,
         "year": year,
         "from": days.first.isoformat(),
         "as_of": days.last.isoformat(),
-        "figures": [_entry(counted) for counted in counts],
+        "figures": [_entry(c) | {"unfilled": empty.get(c.figure.code)} for c in counts],
     }
 
 
@@ -81,15 +86,15 @@ def _entry(counted: Counted) -> dict[str, Any]:
     }
 
 
-def tell(town: Township, days: Period, counts: Iterable[Counted]) -> None:
+def tell(town: Township, days: Period, counts: Iterable[Counted], empty: Mapping[str, str]) -> None:
     say(f"{town.name}  {days.first} 至 {days.last}")
-    rows = [(c.figure.code, c.figure.name, *_cells(c), _rule(c)) for c in counts]
+    rows = [(c.figure.code, c.figure.name, *_cells(c), _rule(c, empty)) for c in counts]
     for line in aligned([HEADINGS, *rows], right=RIGHT):
         say(line)
 
 
-def _rule(counted: Counted) -> str:
-    why = counted.why_none
+def _rule(counted: Counted, empty: Mapping[str, str]) -> str:
+    why = counted.why_none or empty.get(counted.figure.code)
     return f"{why}；{counted.figure.counts}" if why else counted.figure.counts
 
 

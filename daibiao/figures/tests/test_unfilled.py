@@ -1,0 +1,81 @@
+from __future__ import annotations
+
+import pytest
+from django.test import Client
+
+from daibiao.demo.builders import OPERATOR, a_township, an_account, some_opinions
+from daibiao.figures.catalogue import BY_CODE, FIGURES
+from daibiao.figures.count import count
+from daibiao.figures.narrowing import the_figure
+from daibiao.figures.unfilled import SAYS_NONE, rests_on, unfilled
+from daibiao.lib.periods import Period
+from daibiao.matters.models import Opinion
+from daibiao.people.models import Role
+from daibiao.places.actions import set_report_year
+from daibiao.places.models import ReportYear, Township
+from daibiao.reports.compose import compose
+from daibiao.reports.queries import wanted
+
+pytestmark = pytest.mark.django_db
+
+YEAR = Period.year(2025)
+EMPTY = "群众意见登记簿的“意见类别”每一行都空着"
+
+
+def doubts(town: Township, *codes: str) -> dict[str, str]:
+    alone = Township.objects.filter(pk=town.pk)
+    return unfilled(count(alone, YEAR, [*map(the_figure, codes)]).values(), alone, YEAR)
+
+
+@pytest.fixture
+def town() -> Township:
+    """Five opinions, of which none says what it is about."""
+    here = a_township()
+    some_opinions(here, 5)
+    Opinion.objects.update(topic="")
+    return here
+
+
+def test_the_columns_of_a_figure_are_read_from_its_definition() -> None:
+    assert [column.field for column in rests_on(BY_CODE["reception.visitors"])] == ["visitors"]
+    assert [column.field for column in rests_on(BY_CODE["suggestions.in_session"])] == [
+        "in_session"
+    ]
+    assert rests_on(BY_CODE["suggestions.received"]) == ()
+
+
+def test_a_zero_out_of_an_empty_column_is_doubted_in_a_part_too(town: Township) -> None:
+    codes = ("opinions.category.roads", "opinions.received@topic=water")
+    assert doubts(town, "opinions.received", *codes) == dict.fromkeys(codes, EMPTY)
+
+
+def test_one_filled_cell_makes_it_a_true_zero(town: Township) -> None:
+    Opinion.objects.filter(pk=Opinion.objects.earliest("pk").pk).update(topic="water")
+    assert doubts(town, "opinions.category.roads") == {}
+
+
+def test_two_rows_prove_nothing() -> None:
+    here = a_township()
+    some_opinions(here, 2)
+    Opinion.objects.update(topic="")
+    assert doubts(here, "opinions.category.roads") == {}
+
+
+def test_what_may_stay_empty_is_a_column_of_some_book() -> None:
+    books = [figure.source.register for figure in FIGURES if figure.source.register]
+    assert {column.field for book in books for column in book.columns} >= SAYS_NONE
+
+
+def test_a_report_keeps_that_blank_open(town: Township) -> None:
+    text = "2024年工作报告\n全年收集群众意见30条，其中道路交通方面12条。"
+    report = compose(text, wanted(town, 2025, YEAR, text=text))
+    assert "收集群众意见5条" in report.edited.text
+    assert [blank.why.partition("，")[0] for blank in report.open] == [EMPTY]
+
+
+def test_the_page_of_the_figure_says_so(town: Township, client: Client) -> None:
+    year = ReportYear(township=town, year=2025, first=YEAR.first, cut_off=YEAR.last)
+    set_report_year(report_year=year, by=OPERATOR)
+    client.force_login(an_account(Role.CLERK, town))
+    page = client.get("/figures/opinions.category.roads/")
+    assert EMPTY in page.content.decode()

@@ -1,0 +1,103 @@
+"""Figures that rest on a column which nobody has filled in: their 0 says nothing of the year.
+
+Fourteen suggestions of which none says whether it came at a session are not 会议期间提出0件.
+Which columns a figure rests on is read from its own definition.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from functools import lru_cache
+
+from django.db.models import Count, F, Q, QuerySet
+
+from daibiao.figures.count import Counted
+from daibiao.figures.figure import Figure, Kind
+from daibiao.figures.narrowing import MOST_KNOWN, the_figure
+from daibiao.figures.source import Source
+from daibiao.lib.periods import Period
+from daibiao.places.models import Township
+from daibiao.registers.columns import Column
+from daibiao.registers.gaps import is_empty
+
+FEWEST = 3  # rows: in fewer a column is empty by chance
+# what clerks write only where there is any: empty, these say that there is none
+SAYS_NONE = frozenset(
+    {
+        *("fate", "ended_on", "dissolved_on", "taken_down_on", "started_on", "founded_on"),
+        *("leave", "absent", "void_ballots", "basically", "dissatisfied", "quantity"),
+        *("days", "rate", "due_on"),
+    }
+)
+_ANY_YEAR = Period.year(2000)
+
+
+def unfilled(
+    counts: Iterable[Counted], townships: QuerySet[Township], period: Period
+) -> dict[str, str]:
+    """Why each such 0 cannot be told, by its figure's code; one query for each book with any."""
+    zeros = {c.figure.code: _counted_in(c.figure) for c in counts if _is_zero(c)}
+    asked: dict[Source, set[Column]] = {}
+    for part in filter(rests_on, zeros.values()):
+        asked.setdefault(part.source, set()).update(rests_on(part))
+    empty = {book: _empty(book, columns, townships, period) for book, columns in asked.items()}
+    lacking = {
+        code: [column for column in rests_on(part) if column in empty[part.source]]
+        for code, part in zeros.items()
+    }
+    return {code: _why(zeros[code], columns) for code, columns in lacking.items() if columns}
+
+
+def _is_zero(counted: Counted) -> bool:
+    return (counted.numerator if counted.figure.kind is Kind.RATE else counted.value) == 0
+
+
+def _counted_in(figure: Figure) -> Figure:
+    """The figure itself; of a rate what stands above the line."""
+    return the_figure(figure.numerator) if figure.kind is Kind.RATE else figure
+
+
+@lru_cache(MOST_KNOWN)
+def rests_on(figure: Figure) -> tuple[Column, ...]:
+    """The columns of its book that decide whether a row counts, or how much."""
+    register = figure.source.register
+    if register is None or figure.source.name != register.slug:
+        return ()
+    paths = {f"{path}__" for path in _paths(figure.where(_ANY_YEAR) & Q(pk=figure.measure.of))}
+    return tuple(
+        column
+        for column in register.columns
+        if any(path.startswith(f"{column.field}__") for path in paths)
+        and column.field not in SAYS_NONE
+    )
+
+
+def _paths(part: object) -> Iterator[str]:
+    """The fields that a condition or an expression names."""
+    if isinstance(part, F):
+        yield part.name
+    elif isinstance(part, tuple):
+        yield from part[:1] if isinstance(part[0], str) else ()
+        yield from _paths(part[-1])
+    elif isinstance(part, Q):
+        yield from (path for child in part.children for path in _paths(child))
+    elif inner := getattr(part, "get_source_expressions", None):
+        yield from (path for child in inner() for path in _paths(child))
+
+
+def _empty(
+    source: Source, columns: set[Column], townships: QuerySet[Township], period: Period
+) -> set[Column]:
+    rows = source.rows(townships, period).order_by()
+    by_name = {f"empty{n}": column for n, column in enumerate(columns)}
+    numbers = rows.aggregate(
+        every=Count("pk"),
+        **{name: Count("pk", filter=is_empty(rows.model, c.field)) for name, c in by_name.items()},
+    )
+    return {c for name, c in by_name.items() if numbers[name] == numbers["every"] >= FEWEST}
+
+
+def _why(figure: Figure, columns: list[Column]) -> str:
+    book = figure.source.register.name if figure.source.register else figure.source.about
+    headings = "、".join(f"“{column.heading}”" for column in columns)
+    return f"{book}的{headings}每一行都空着"
