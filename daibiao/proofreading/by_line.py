@@ -11,6 +11,7 @@ from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
 from functools import lru_cache
+from itertools import filterfalse
 
 from daibiao.proofreading.holding import Lines, lines_of
 from daibiao.proofreading.page import Page
@@ -42,18 +43,23 @@ def by_line(check: Check, *patterns: Sought) -> Check:
     Where `patterns` are told, a line in which none of them can match has nothing for the check.
     """
     read = reader(check, *patterns)
-    known: dict[str, tuple[Hit, ...]] = {}
+    # the lines that were read, and what is wrong in the few that have anything
+    known: tuple[set[str], dict[str, list[Hit]]] = set(), {}
 
     def checked(page: Page) -> Iterator[Hit]:
         nonlocal known
-        if len(known) > _LINES:
-            known = {}
-        told, lines = known, page.text.split("\n")
-        if new := [line for line in dict.fromkeys(lines) if line not in told]:
-            told.update(_found(read, new, page.text if len(new) == len(lines) else None))
+        if len(known[0]) > _LINES:
+            known = set(), {}
+        (seen, wrong), lines = known, _split(page.text)
+        if not seen.issuperset(lines):
+            new = lines_of("\n".join(dict.fromkeys(filterfalse(seen.__contains__, lines))))
+            wrong.update(_found(read, new))
+            seen.update(lines)
+        if wrong.keys().isdisjoint(lines):
+            return
         begin = 0
         for line in lines:
-            for hit in told[line]:
+            for hit in wrong.get(line, ()):
                 yield hit.moved(begin)
             begin += len(line) + 1
 
@@ -74,13 +80,17 @@ def reader(check: Check, *patterns: Sought) -> Callable[[Lines], Iterator[LineHi
     return read
 
 
-def _found(
-    read: Callable[[Lines], Iterator[LineHit]], new: list[str], text: str | None
-) -> dict[str, tuple[Hit, ...]]:
-    hits: dict[int, list[Hit]] = defaultdict(list)
-    for number, hit in read(lines_of("\n".join(new) if text is None else text)):
-        hits[number].append(hit)
-    return {line: tuple(hits.get(number, ())) for number, line in enumerate(new)}
+def _found(read: Callable[[Lines], Iterator[LineHit]], new: Lines) -> dict[str, list[Hit]]:
+    hits: dict[str, list[Hit]] = defaultdict(list)
+    for number, hit in read(new):
+        hits[new[number]].append(hit)
+    return hits
+
+
+@lru_cache(4)
+def _split(text: str) -> tuple[str, ...]:
+    """All checks ask about the same text, one after the other."""
+    return tuple(text.split("\n"))
 
 
 @lru_cache(_LINES)

@@ -24,7 +24,8 @@ class Lines:
         # the lines by what they hold: a bit for each
         signs: dict[str, int] = defaultdict(int)
         begin, bit = 0, 1
-        for line in text.split("\n"):
+        self._lines = text.split("\n")
+        for line in self._lines:
             self.begins.append(begin)
             begin += len(line) + 1
             for told in {*line, *map(add, line, line[1:])}:
@@ -35,8 +36,7 @@ class Lines:
         self.signs: Mapping[str, int] = dict(signs)
 
     def __getitem__(self, number: int) -> str:
-        begin, end = self.span(number)
-        return self.text[begin:end]
+        return self._lines[number]
 
     def number_at(self, at: int) -> int:
         """The line in which a place of the text lies."""
@@ -56,7 +56,8 @@ class Lines:
         bits = 0
         for part in needs:
             bits |= reduce(and_, map(self._any, part))
-        yield from _numbers(bits)
+        if bits:
+            yield from _numbers(bits)
 
     def _any(self, held: Iterable[str]) -> int:
         bits, signs = 0, self.signs
@@ -83,8 +84,7 @@ class Lines:
         """A line with the break before it, and one character more than the break behind it: its
         end is not the end of the text.
         """
-        begin, end = self.span(number)
-        return max(0, begin - 1), end + 2
+        return self.begins[number] - 1 if number else 0, self.begins[number + 1] + 1
 
 
 def _numbers(bits: int) -> Iterator[int]:
