@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterator, Mapping
 from functools import cache, lru_cache
+from itertools import compress, count, repeat
 from operator import add, ne
 
 from daibiao.proofreading.holding import Lines
@@ -61,11 +62,9 @@ def _near(text: str, indexes: tuple[Index, Index, Index]) -> Iterator[tuple[int,
     pairs = [*map(add, text, text[1:])]
     threes = (map(add, pairs, text[2:]), map(add, pairs, text[3:]), map(add, text, pairs[2:]))
     for index, told in zip(indexes, threes, strict=True):
-        keys = [*told]
-        if index.keys().isdisjoint(keys):
-            continue
-        for at, key in [(at, key) for at, key in enumerate(keys) if key in index]:
-            for ahead, phrase in index[key]:
+        found = [*map(index.get, told, repeat(()))]
+        for at in compress(count(), found):
+            for ahead, phrase in found[at]:
                 if not text.startswith(phrase, at - ahead):
                     yield at - ahead, phrase
 

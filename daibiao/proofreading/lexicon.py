@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterator, Mapping
 from functools import cache, lru_cache
+from itertools import repeat
 
 from daibiao.proofreading.words import by_first, lines
 
@@ -57,7 +58,10 @@ def mixed_up() -> Mapping[str, str]:
 def rarity() -> Mapping[str, float]:
     """Every word with -ln of its share of all words."""
     rows = (line.split(" ") for line in lines("lexicon"))
-    return {word: float(weight) for weight, *words in rows for word in words}
+    known: dict[str, float] = {}
+    for weight, *words in rows:
+        known.update(zip(words, repeat(float(weight))))
+    return known
 
 
 @cache

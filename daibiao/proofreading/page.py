@@ -100,7 +100,9 @@ class Page:
     def quantities_in(self, start: int, end: int) -> tuple[Quantity, ...]:
         first = bisect_left(self._quantity_starts, start)
         last = bisect_left(self._quantity_starts, end)
-        return tuple(q for q in self.quantities[first:last] if q.end <= end)
+        inside = self.quantities[first:last]
+        # they do not overlap, so only the last can reach beyond
+        return inside[:-1] if inside and inside[-1].end > end else inside
 
     @cached_property
     def _quantity_starts(self) -> list[int]:

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from decimal import Decimal
 
 from daibiao.proofreading.quantities import Quantity, one_kind
-from daibiao.proofreading.when_used import when_used
+from daibiao.proofreading.when_used import compiled, when_used
 
 _EACH = when_used(
     r"(?P<mean>平均)?每(?:个|一)?(?P<of>季度|月|[名位个户村人家次期场组周站所天件处条亩镇乡校社])"
@@ -130,9 +130,9 @@ def _how_many(others: Sequence[Quantity], of: str, text: str, before: int) -> De
 
 def _is_called(text: str, end: int, of: str) -> bool:
     """12个村, 4个代表小组."""
-    return bool(
-        re.match(rf"[\u4e00-\u9fff]{{0,4}}?{of}(?![\u4e00-\u9fff]?[级民长])", text[end : end + 8])
-    )
+    behind = text[end : end + 8]
+    called = rf"[\u4e00-\u9fff]{{0,4}}?{of}(?![\u4e00-\u9fff]?[级民长])"
+    return of in behind and bool(compiled(called).match(behind))
 
 
 def _is_of_all(text: str, end: int, of: str) -> bool:

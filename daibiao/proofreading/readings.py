@@ -34,7 +34,11 @@ def _step(before: str, word: str) -> float:
 
 def _cheapest(ahead: Costs, word: str) -> float:
     """The least that it costs up to the end of `word`."""
-    return min([spent + _step(before, word) for before, spent in ahead.items()], default=math.inf)
+    least = math.inf
+    for before, spent in ahead.items():
+        if (cost := spent + _step(before, word)) < least:
+            least = cost
+    return least
 
 
 def _left(word: str, behind: Costs) -> float:

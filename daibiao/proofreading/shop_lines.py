@@ -10,7 +10,8 @@ import re
 from collections.abc import Iterator, Sequence
 from functools import lru_cache
 
-from daibiao.proofreading.when_used import when_used
+from daibiao.proofreading.holding import lines_of
+from daibiao.proofreading.when_used import lines_matching, when_used
 
 # a shop is called by what it sells and by where it sells it: 文稿驿站, 秘书帮手网
 _SHOP = (
@@ -48,7 +49,6 @@ _ANY = when_used(
 _SELLER = when_used(
     f"{_SELLS}|(?:{_PAYS})[^\\n]{{0,20}}(?:{_READS})|(?:{_READS})[^\\n]{{0,20}}(?:{_PAYS})"
 )
-_LINE = when_used(r"[^\n]+")
 _LONGEST, _FEWEST, _SHARE = 40, 2, 0.75
 _PLAIN = 4  # characters of a word that says enough: 立即购买
 _INSIDE = 8  # characters that such words must fill within a sentence
@@ -58,12 +58,11 @@ _Told = Sequence[re.Match[str]]
 
 def shop_lines(text: str) -> Iterator[tuple[int, int]]:
     """Where they stand, without the blanks at their ends; or what of them is in a sentence."""
-    if not _SELLER.search(text):
-        return
-    for match in _LINE.finditer(text):
-        line = match[0].strip()
-        if line and _SELLER.search(line):
-            start = match.start() + match[0].index(line)
+    lines = lines_of(text)
+    for number in lines_matching(_SELLER, lines):
+        line = lines[number].strip()
+        if _SELLER.search(line):
+            start = text.index(line, lines.begins[number])
             if _sells(line):
                 yield start, start + len(line)
             else:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterator, Mapping
 from functools import cache
+from itertools import compress, count
 from operator import add
 
 from daibiao.lib.numerals import NUMERAL
@@ -56,10 +57,9 @@ def _is_inside(text: str, start: int, told: str, names: Mapping[str, str]) -> bo
 
 def _near(text: str, ends: Mapping[str, list[tuple[str, bool]]]) -> Iterator[tuple[int, str, bool]]:
     """Where a phrase begins, or ends, as it should."""
-    if ends.keys().isdisjoint(map(add, map(add, text, text[1:]), text[2:])):
-        return
-    for at in range(len(text) - _ANCHOR + 1):
-        for phrase, is_reversed in ends.get(text[at : at + _ANCHOR], ()):
+    threes = map(add, map(add, text, text[1:]), text[2:])
+    for at in compress(count(), map(ends.__contains__, threes)):
+        for phrase, is_reversed in ends[text[at : at + _ANCHOR]]:
             if is_reversed:
                 if not text.endswith(phrase, 0, at + _ANCHOR):
                     yield at + _ANCHOR, phrase, True

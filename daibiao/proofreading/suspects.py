@@ -128,7 +128,8 @@ def _may_be_exchanged(whole: str, at: int) -> bool:
     if one in _KEPT or other in LEFT_ALONE or one == other:
         return False
     right, known = other + one, rarity()
+    if known.keys().isdisjoint((right, whole[at - 1] + right, right + whole[at + 2 : at + 3])):
+        return False
     if whole[at - 1 : at + 1] in known and whole[at + 1 : at + 1 + PAIR] in known:
         return False  # 工人农民
-    words = (right, whole[at - 1] + right, right + whole[at + 2 : at + 3])
-    return any(word in known for word in words) and standing(whole, at) < -STRANGE
+    return standing(whole, at) < -STRANGE

@@ -72,6 +72,8 @@ def _read_in_the_wrong_code(text: str) -> Iterator[Hit]:
     if len(rare) < FEWEST:
         return
     for run in _HAN.finditer(text):
+        if rare.isdisjoint(run[0]):
+            continue
         where = [run.start() + at for at, char in enumerate(run[0]) if char in rare]
         if len(where) >= FEWEST:
             start, end = max(run.start(), where[0] - 1), min(run.end(), where[-1] + 2)

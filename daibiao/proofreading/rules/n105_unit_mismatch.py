@@ -31,6 +31,7 @@ _ONE_AFTER_THE_OTHER = (
         rf"{_NUMBER}(?P<unit>[件条])"
     ),
 )
+_A_MEASURED = when_used(rf"{_NUMBER}[{''.join(units for _, units in _THINGS)}]")
 _ATTENDANCE = when_used(
     rf"(?:应到|实到|请假|缺席)(?:会)?[\u4e00-\u9fff]{{0,4}}?{_NUMBER}(?P<unit>[名人位])(?!次)"
 )
@@ -44,6 +45,8 @@ _COUNTED = tuple(
 
 def check(page: Page) -> Iterator[Hit]:
     for sentence in page.sentences:
+        if len(_A_MEASURED.findall(sentence.text)) <= 1:
+            continue
         findings = chain(
             *(
                 _mixed(hits)

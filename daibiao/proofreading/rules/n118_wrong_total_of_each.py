@@ -30,7 +30,7 @@ def check(page: Page) -> Iterator[Hit]:
 
 
 def _seats(page: Page) -> Iterator[Hit]:
-    for sentence in page.sentences:
+    for sentence in page.sentences_with(_SEATS):
         parts = [*_SEATS.finditer(sentence.text)]
         said = _ALL_SEATS.search(sentence.text, parts[-1].end()) if len(parts) > 1 else None
         right = sum(int(part["each"]) * int(part["many"]) for part in parts)

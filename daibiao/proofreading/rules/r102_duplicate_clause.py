@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator
 from itertools import chain
 
@@ -15,6 +14,7 @@ from daibiao.proofreading.spans import Span
 from daibiao.proofreading.when_used import when_used
 
 _CLAUSE = when_used(r"[^，。；：！？\n、]+")
+_LEADS = when_used("^(?:其中|另有|共|并|和|及)")
 _LONG_SENTENCE = 12
 _LONG_CLAUSE = 9
 _SHORT_COUNT = 4
@@ -100,14 +100,17 @@ def _clauses(line: Span) -> Iterator[Hit]:
     """Inside one line a clause of 12 characters, or one that states a number, stands once."""
     seen: set[str] = set()
     for match in _CLAUSE.finditer(line.text):
-        clause = re.sub(r"^(?:其中|另有|共|并|和|及)", "", match[0].strip())
-        weighty = len(clause) >= _LONG_CLAUSE or (
-            len(clause) > _SHORT_COUNT and _COUNT.search(clause)
-        )
-        may_return = clause.startswith(("占", "比")) or _MAY_RETURN.match(clause)
-        if weighty and clause in seen and not may_return:
+        clause = _LEADS.sub("", match[0].strip())
+        if clause in seen and _stands_once(clause):
             yield _hit(line, match.start(), match.end(), clause)
         seen.add(clause)
+
+
+def _stands_once(clause: str) -> bool:
+    if clause.startswith(("占", "比")) or _MAY_RETURN.match(clause):
+        return False
+    is_a_count = len(clause) > _SHORT_COUNT and bool(_COUNT.search(clause))
+    return is_a_count or len(clause) >= _LONG_CLAUSE
 
 
 def _sentences(page: Page) -> Iterator[Hit]:

@@ -19,9 +19,11 @@ def check(page: Page) -> Iterator[Hit]:
     seen: set[tuple[str, ...]] = set()
     for line in page.lines:
         cells = tuple(cell for cell in _CELLS.split(line.text.strip("| \t")) if cell)
+        if len(cells) < FEWEST_CELLS:
+            continue
         # rows of blanks to be filled in are alike on purpose
         told = [c for c in cells if re.search(r"[\u4e00-\u9fff]{2}", c)]
-        if len(cells) < FEWEST_CELLS or len(told) <= 1 or _RULE_LINE.match(line.text):
+        if len(told) <= 1 or _RULE_LINE.match(line.text):
             continue
         if cells in seen:
             yield Hit(line.start, line.end, {"quote": line.text[:20]})

@@ -79,7 +79,7 @@ RULE = Rule(
     message="“{quote}”{where}像是漏了字：“{half}”只是半个词",
     why="删改一句话的开头和末尾时，最容易多删一个字。",
     authority="《现代汉语词典》：不成词语素",
-    check=by_line(check),
+    check=by_line(check, _LAST, _NO_VERB, _FIRST),
     bad=(
         "会后，代表对答复情况进行满意度测。",
         "镇里每季度组织代表培，效果很好。",

@@ -23,11 +23,11 @@ def lines(name: str, ending: str = "txt") -> Iterator[str]:
 
 def by_first(name: str) -> dict[str, str]:
     """A long list with two words in each line: the second by the first."""
-    text, begin = (_HERE / f"{name}.txt").read_text(encoding="utf-8"), 0
-    while text.startswith("#", begin):
-        begin = text.index("\n", begin) + 1
-    told = text[begin:].split()
-    return dict(zip(told[::2], told[1::2], strict=True))
+    with (_HERE / f"{name}.txt").open("rb") as file:
+        while file.peek(1).startswith(b"#"):
+            file.readline()
+        told = iter(file.read().decode().split())
+    return dict(zip(told, told, strict=True))
 
 
 @cache
