@@ -16,12 +16,12 @@ from daibiao.proofreading.changes import is_of_another
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.quantities import Quantity, one_kind
 from daibiao.proofreading.spans import clause_around
-from daibiao.proofreading.when_used import when_used
+from daibiao.proofreading.when_used import much_used, when_used
 
 _N = "一二两三四五六七八九十"
 _LESS = "不到|不足|不满|低于|少于|不及"
 _MORE = "超过|超出|多于|高于|突破|大于|过|超"
-_SAID = when_used(
+_SAID = much_used(
     rf"(?P<how>{_LESS}|{_MORE}|接近|将近|近|约|大约)?(?:总[数量]的)?"
     rf"(?:(?P<percent>\d{{1,3}}(?:\.\d{{1,2}})?)[ ]?[%％]|百分之(?P<hundredths>[{_N}百零点]{{1,6}})"
     rf"|(?P<tenths>[{_N}])成(?P<half>[半{_N}])?(?![立为员功效本长交])|(?P<below>[{_N}]{{1,2}})分之(?P<above>[{_N}]{{1,2}})"

@@ -9,14 +9,14 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from daibiao.proofreading.when_used import when_used
+from daibiao.proofreading.when_used import much_used, when_used
 
 _SHORT = "人名位件条起户个家处项次份票所张批期篇部块台辆亩米吨斤场天间座盏株棵口头只箱套本册根村"
 _MEASURE = rf"(?:[万亿余多]{{0,2}}(?:人次|户次|场次|公里|平方米|公斤|小时|分钟|个|元|[{_SHORT}]))"
 _PAUSE = r"(?=[，。；、）]|\s*(?:\n|$))"
 _BLANK = " \t\u3000\xa0"
 # 登记蜂箱N箱, 下辖M个村; A户 and B户 are parties
-_LETTER = when_used(
+_LETTER = much_used(
     rf"(?<=[\u4e00-\u9fff])(?<![Ａ-Ｚａ-ｚ])(?P<sign>[NMXYZKnmxyzkＮＭＸＹＺＫ])(?={_MEASURE})(?![Kk]歌|[Xx]光)"
     rf"|(?<=[\u4e00-\u9fff])(?<![Ａ-Ｚａ-ｚ])(?P<other>[E-Ze-z])(?={_MEASURE}{_PAUSE})"
     r"|(?<![\dA-Za-z])(?:19|20)(?!XX)[A-Za-z]{1,2}年"

@@ -5,11 +5,13 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 from functools import cache
-from itertools import product
+from itertools import chain, product
 
 # from here on it pays to look only at lines that may hold a match
 LONG = 20_000
 _SET = re.compile(r"\[\^?\]?(?:[^\]\\]|\\.)*\]")
+# brackets and bars, and what may hold one that is none
+_OF_THE_FRAME = re.compile(rf"[()|]|\\.|{_SET.pattern}", re.DOTALL)
 _SIGNS = re.compile(r"\\.|[^\\]", re.DOTALL)
 _BREAKS = re.compile(r"\\[nrsZ]|\n")
 # what stands before a match, the end of its line, and sets: they lead to no other line
@@ -17,7 +19,7 @@ _BESIDE = re.compile(
     r"\(\?<[=!](?:\[[^\]]*\]|[^()\[])*\)|\(\?:\\n\|\$\)|\(\?:\^\|\[\\n。\]\)|\[[^\]]*\]"
 )
 _PLAIN = re.compile(r"[^\\\[\](){}.^$*+?|]+")
-_PIECES = re.compile(
+PIECES = re.compile(
     r"(?P<plain>[^\\\[\](){}.^$*+?|]+(?![?*+{])|[^\\\[\](){}.^$*+?|])"
     r"|(?P<times>(?:[?*+]|\{[\d,]*\})[?+]?)"
     rf"|(?P<set>{_SET.pattern})"
@@ -58,14 +60,13 @@ def _cases(held: Texts) -> Iterator[str]:
         yield from {*map("".join, product(*((s.lower(), s.upper()) for s in literal[:2])))}
 
 
-def literals(pattern: str) -> Texts:
+def best_of(parts: Needs) -> Texts:
     """One of these stands in every match, or beside it; empty where that cannot be told."""
-    return _best_of(needs_of(pattern))
-
-
-def _best_of(parts: Needs) -> Texts:
-    told = dict.fromkeys(held for part in parts for held in max(part, key=_tells, default=()))
-    return tuple(told) if all(parts) and len(told) <= _MOST else ()
+    if not all(parts):
+        return ()
+    best = [max(part, key=_tells) if len(part) > 1 else part[0] for part in parts]
+    told = dict.fromkeys(chain.from_iterable(best))
+    return tuple(told) if len(told) <= _MOST else ()
 
 
 def _tells(held: Texts) -> tuple[bool, int, int]:
@@ -146,7 +147,7 @@ def _joined(row: Texts, texts: Texts) -> Texts:
 
 class _Reader:
     def __init__(self, pattern: str) -> None:
-        self._pieces = [(match.lastgroup, match[0]) for match in _PIECES.finditer(pattern)]
+        self._pieces = [(match.lastgroup, match[0]) for match in PIECES.finditer(pattern)]
         self._pieces.append(("end", ""))
         self._at = 0
 
@@ -172,7 +173,7 @@ class _Reader:
             if told[-1] in "=!":
                 _look(part, told, inner)
             else:
-                held = _best_of(tuple(tuple(p.needs) for p in inner))
+                held = best_of(tuple(tuple(p.needs) for p in inner))
                 self._repeated(part, _all(inner), held, _all(inner, "begins"))
         elif kind != "mark" or told == ".":
             texts = _told(kind, told)
@@ -202,7 +203,7 @@ def _look(part: _Part, how: str, inner: list[_Part]) -> None:
         return
     if "<" not in how:
         part.beside(texts or _all(inner, "begins"))
-    if not texts and (held := _best_of(tuple(tuple(p.needs) for p in inner))):
+    if not texts and (held := best_of(tuple(tuple(p.needs) for p in inner))):
         part.needs.append(held)
 
 
@@ -247,17 +248,13 @@ def _listed(inner: str) -> Texts:
 
 def alternatives(pattern: str) -> tuple[str, ...]:
     """The parts between the `|` that stand in no bracket."""
-    parts, depth, begin, at = [], 0, 0, 0
-    while at < len(pattern):
-        sign = pattern[at]
-        if sign == "[" and (match := _SET.match(pattern, at)):
-            at = match.end()
-            continue
+    parts, depth, begin = [], 0, 0
+    for match in _OF_THE_FRAME.finditer(pattern):
+        sign = match[0]
         depth += (sign == "(") - (sign == ")")
         if sign == "|" and not depth:
-            parts.append(pattern[begin:at])
-            begin = at + 1
-        at += 2 if sign == "\\" else 1
+            parts.append(pattern[begin : match.start()])
+            begin = match.end()
     return (*parts, pattern[begin:])
 
 

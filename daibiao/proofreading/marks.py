@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 
 from daibiao.lib.numerals import to_number
-from daibiao.proofreading.when_used import when_used
+from daibiao.proofreading.when_used import much_used
 
 _N = "[一二三四五六七八九十百]+"
 _BEGIN = r"(?:^|(?<=\n))[ \t\u3000\xa0]*"
@@ -25,7 +25,7 @@ _STYLES = {
     "first_is": rf"{_PAUSE}(?P<first_is>{_N})是(?!否|非)",
     "first_must": rf"{_PAUSE}(?P<first_must>{_N})要",
 }
-MARK = when_used("|".join(_STYLES.values()))
+MARK = much_used("|".join(_STYLES.values()))
 
 
 @dataclass(frozen=True)

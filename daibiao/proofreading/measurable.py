@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from functools import cache, lru_cache
 
 from daibiao.proofreading.topics import is_a_topic
-from daibiao.proofreading.when_used import when_used
+from daibiao.proofreading.when_used import much_used, when_used
 from daibiao.proofreading.words import rows
 
 _UNITS = {
@@ -98,4 +98,4 @@ def _may_have(kinds: str) -> frozenset[str]:
 
 @cache
 def _kinds() -> re.Pattern[str]:
-    return when_used("(?:" + "|".join(f"({thing})" for thing, *_ in rows("kinds")) + ")$")
+    return much_used("(?:" + "|".join(f"({thing})" for thing, *_ in rows("kinds")) + ")$")

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from decimal import Decimal
 
 from daibiao.lib.numerals import to_number
-from daibiao.proofreading.when_used import when_used
+from daibiao.proofreading.when_used import much_used, when_used
 
 _UNITS = """
 人次 户次 件次 场次 批次 台次 平方公里 平方米 公里 个百分点 元 名 人
@@ -18,7 +18,7 @@ _UNITS = """
 """
 _UNIT = "|".join(sorted(_UNITS.split(), key=len, reverse=True))
 _CJK = "\u4e00-\u9fff"
-QUANTITY = when_used(
+QUANTITY = much_used(
     rf"(?P<about>约|近|超过|超|逾|不少于|不低于|不超过|至少|达到)?"
     rf"(?P<number>\d{{1,18}}(?:,\d{{3}})*(?:\.\d{{1,9}})?"
     rf"|(?<![第十百千万]){'[一二两三四五六七八九十百千零〇]{1,16}'})"

@@ -11,7 +11,7 @@ from collections.abc import Iterator
 from functools import cache
 
 from daibiao.lib.numerals import to_number
-from daibiao.proofreading.when_used import when_used
+from daibiao.proofreading.when_used import much_used, when_used
 from daibiao.proofreading.words import column
 
 _HAN = "\u4e00-\u9fff"
@@ -68,7 +68,7 @@ def _fellows() -> tuple[re.Pattern[str], dict[str, frozenset[int]]]:
 @cache
 def _names() -> re.Pattern[str]:
     name = rf"(?:{'|'.join(sorted(column('surnames'), key=len, reverse=True))})[{_HAN}]{{1,2}}"
-    return when_used(
+    return much_used(
         rf"(?<=[：、，，是有由])(?:{name}、{name}(?P<at>，){name}(?=[、，。\n]|等|$)|{name}(?P<too>，){name}、{name}(?=[、，。\n]|等|$))"
     )
 

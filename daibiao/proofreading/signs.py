@@ -8,7 +8,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from daibiao.proofreading.when_used import when_used
+from daibiao.proofreading.when_used import much_used, when_used
 
 _HAN = "\u4e00-\u9fff"
 # the head of what a form asks for; a finished text names the thing itself
@@ -36,7 +36,7 @@ _PAIRS = when_used(
     r"[«‹❮⟨⟦⟪〖〘〚｛{≪][^\n»›❯⟩⟧⟫〗〙〛｝}≫]{0,24}[»›❯⟩⟧⟫〗〙〛｝}≫]+"
     r"|[<＜]{1,2}(?![\d\s=＝/!])[^\n，。；<>＜＞]{1,20}[>＞]{1,2}"
 )
-_SIGNS = when_used(
+_SIGNS = much_used(
     rf"[$＄]+(?=[{_HAN}A-Za-z_])[\w.]{{1,16}}[$＄]?|(?<![\d.])[%％](?:\d\$)?[sdfi](?![a-z])"
     rf"|(?<![\d.％%])[%％][{_HAN}A-Za-z_]{{1,12}}[%％]|[@＠]{{2,}}|[@＠](?=[镇乡村县])"
     rf"|#[{_HAN}A-Za-z_]{{1,12}}#(?![楼号栋渠泵])"
@@ -76,7 +76,7 @@ _EMPTY_FIELD = when_used(
     r"|$)"
     r"|[（(［\[【][^（()）【】\[\]［］\n]{0,8}(?:此处|本栏|该数|此数|手写|插入(?:图|照)|照片(?:后补|略|待))[^（()）【】\[\]［］\n]{0,20}[）)］\]】]"
 )
-_LETTERS = when_used(
+_LETTERS = much_used(
     r"(?<![A-Za-z\d])(?P<letter>[A-Za-z])(?P=letter)+(?=[镇乡村县市](?!场)|同志|代表|主席|书记)"
     r"|(?<![A-Za-z\d])(?:ABC|abc)(?=[镇乡村县市])|(?<![A-Za-zＡ-Ｚａ-ｚ\d+＋.．])(?!PPP|QQ|AA制)(?P<many>[A-Za-zＡ-Ｚａ-ｚ#＃])(?:[.．,，]?(?P=many))+"
     rf"(?=多?[万亿]?(?:{_COUNT}|[%％‰年月日])(?!目))"

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from daibiao.proofreading.lexicon import LONGEST, rarity
-from daibiao.proofreading.when_used import when_used
+from daibiao.proofreading.when_used import much_used, when_used
 from daibiao.proofreading.word_pairs import rarity_of_words
 
 _HAN = "\u4e00-\u9fff"
@@ -17,7 +17,7 @@ _PHRASE = 12
 _COMPOUND = "户件场批台人车班斤元条亩"  # 8户次, 18件套
 _PEOPLE = "代表|选民|党员|村民|群众|干部|委员|同志|老人|学生|队员|成员|人员"
 _END = r"(?=[，。；、;）)]|\s*(?:\n|$))"
-_AT_THE_END = when_used(
+_AT_THE_END = much_used(
     rf"(?<=[{_HAN}”])(?<![{_NUMERAL}的了频类连])(?<!有不满意)(?<!多少|若干)(?<![\d{_NUMERAL}][{_COMPOUND}])(?P<measure>平方米|立方米|厘米|平方公里|公里|公斤|公顷|分钟|万元|亿元|万人|张|吨|斤|亩|份|幅|株|棵|盏|辆"
     rf"|套|篇|件|条|次|个){_END}"
 )
@@ -29,7 +29,7 @@ _NO_MEASURE = when_used(
     r"|[光胶布木铁皮纸面粉荆柳柠藤油薯压绶彩横卡标拉链枝]条$|[件文手纸布麻编塑料米物]袋$"
 )
 # 万元 may be a word before 户; what stands in a clause like this is always counted
-_INSIDE = when_used(
+_INSIDE = much_used(
     rf"(?<=[{_HAN}])(?<![{_NUMERAL}])(?:个百分点|万元(?=用于|资金|以内|左右|的(?!户))|(?<![在达过超])万元(?=以上)|百分之(?![{_NUMERAL}点\d]))"
     r"|(?<![门及次等府落科])第(?:届|次(?!第)|期|批(?!评|准)|章(?!程)|条(?!件)|款(?!项)|轮|季度|号|选区|代表小组|村民小组)"
     r"|\d{4}年月|(?<!\d)1?\d月日(?![均常照夜报])|每月日(?![均常])|每年月(?=[，。至到份])"
@@ -48,7 +48,7 @@ _INSIDE = when_used(
     r"|(?:现年|年满|年近|年仅)岁|(?:会期|工期|为期|历时|耗时|用时)(?:天|个月|小时|年)|，口人(?=[，。；])|(?:总?长|宽|深|高|厚|占地|总?面积|海拔|水位)约?(?:米|公里|亩|平方米?|厘米)(?![粒饭糠粉价])"
 )
 # 铺设管道米, 安装路灯盏, 调解成功起
-_DONE = when_used(
+_DONE = much_used(
     r"(?:[新修改扩续]建|建[成起设]|安装|铺设|架设|硬化|栽[种植]|种植|补栽|添置|采购|购[置买]|发[放出]|维修|修[复缮补]|改造|更换|疏通|清[运理淤]"
     r"|聘[请任]|调[解处]|化解|移交|排查|拆除|捐[赠助]|募集|送[去上]|悬挂|张贴|编印|印制|订阅|收[回到]|开挖|加固|增设|设置|配[备齐置]|养殖|出栏|销售|表彰|慰问)了?"
     rf"[{_HAN}“”]{{0,8}}?(?<![{_NUMERAL}的了])(?P<measure>米|座|根|盏|只|册|名|起|眼|袋|箱|床|颗|匹|艘|棵|株|处|台|块|桶|张|幅|厘米){_END}"

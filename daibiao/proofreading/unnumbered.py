@@ -12,7 +12,7 @@ from math import log
 
 from daibiao.proofreading.lexicon import rarity
 from daibiao.proofreading.neighbours import A_NUMBER, BEGIN, END, as_numbers, share
-from daibiao.proofreading.when_used import when_used
+from daibiao.proofreading.when_used import much_used, when_used
 
 _HAN = "\u4e00-\u9fff"
 _NUMERAL = (
@@ -25,7 +25,7 @@ _LONG = (
     "人次|户次|场次|万元|亿元|万人|万亩|平方米|立方米|立方|平方公里|公里|公斤|公顷"
     "|分钟|小时|个月|厘米|毫升|个百分点|周岁"
 )
-_MEASURE = when_used(
+_MEASURE = much_used(
     rf"(?<=[{_HAN}”》])(?<![{_NUMERAL}])(?P<at>(?<![达近过超])[万亿]元|(?![万亿]元)(?:{_LONG})|(?<![天状公多欧日美港])元|天|年(?=[，。；了]|当选|被评|获得|未|没|坚持|无|为村|担任)"
     rf"|(?<![{_MAY_BE_ONE}])(?:(?:(?<=走访)|(?<=慰问)|(?<=帮扶)|(?<=惠及)|(?<=新增)|(?<=带动)|(?<=整治)|(?<=改造)|(?<=涉及))户|(?<![村地姓署点批为])名(?![、优特])|(?<![人户件场批台班])次|(?:个(?!位数)|(?<![到的])家|[件条处项份张篇台辆亩米吨斤场株盏棵箱册座根届]|[期本部盘桶](?=[，。；]))))"
     rf"(?P<after>[{_HAN}]?)"

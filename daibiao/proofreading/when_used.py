@@ -9,6 +9,7 @@ from collections.abc import Callable, Iterable, Iterator
 from functools import cache, cached_property
 from typing import Any, cast
 
+from daibiao.proofreading.first_signs import with_first_signs
 from daibiao.proofreading.holding import Lines, lines_of, may_hold
 from daibiao.proofreading.literals import (
     LONG,
@@ -34,12 +35,17 @@ def compiled(pattern: str, flags: int = 0) -> re.Pattern[str]:
 
 
 class _Pattern:
-    def __init__(self, pattern: str, flags: int) -> None:
+    everywhere: Callable[..., Iterator[re.Match[str]]]
+
+    def __init__(self, pattern: str, flags: int, *, is_much_used: bool = False) -> None:
+        self._is_much_used = is_much_used
         self._told = pattern, flags
-        self._spared = 0
+        self._to_spare = _OFTEN
 
     def __getattr__(self, name: str) -> Any:
-        pattern = compiled(*self._told)
+        told, flags = self._told
+        pattern = compiled(with_first_signs(told) if self._is_much_used else told, flags)
+        self._to_spare = 0
         self.__dict__.update((asked, getattr(pattern, asked)) for asked in _ASKED)
         self.__dict__["everywhere"] = pattern.finditer
         return pattern.finditer if name == "everywhere" else getattr(pattern, name)
@@ -52,7 +58,10 @@ class _Pattern:
     @cached_property
     def _parts(self) -> tuple[_Pattern, ...]:
         """A long pattern is never compiled as a whole where no part of it matches."""
-        parts = tuple(_Pattern(part, self._told[1]) for part in alternatives(self._told[0]))
+        told, flags = self._told
+        parts = tuple(
+            _Pattern(part, flags, is_much_used=self._is_much_used) for part in alternatives(told)
+        )
         # two that may match anywhere are looked for more quickly together
         return parts if len(parts) > 1 and sum(not part.needs for part in parts) <= 1 else ()
 
@@ -62,18 +71,18 @@ class _Pattern:
 
     def finditer(self, text: str, *span: int) -> Iterator[re.Match[str]]:
         if span:
-            return cast("Iterator[re.Match[str]]", self.everywhere(text, *span))
+            return self.everywhere(text, *span)
         if len(text) > LONG and self._is_of_a_line:
             return self._in_lines(lines_of(text))
-        if self._spared < _OFTEN and "everywhere" not in self.__dict__:
-            self._spared += 1
+        if self._to_spare:
+            self._to_spare -= 1
             if not self.may_match(text):
                 return iter(())
-        return cast("Iterator[re.Match[str]]", self.everywhere(text))
+        return self.everywhere(text)
 
     def may_match(self, text: str) -> bool:
         if self._parts:
-            return any(part.may_match(text) and part.search(text) for part in self._parts)
+            return any(any(part.finditer(text)) for part in self._parts)
         return not self.needs or may_hold(text, self.needs)
 
     def _in_lines(self, lines: Lines) -> Iterator[re.Match[str]]:
@@ -109,6 +118,11 @@ class _Pattern:
 def when_used(pattern: str, flags: int = 0) -> re.Pattern[str]:
     """As `re.compile`, but later; not to be handed to the functions of `re`."""
     return cast("re.Pattern[str]", _Pattern(pattern, flags))
+
+
+def much_used(pattern: str) -> re.Pattern[str]:
+    """The same for one that goes through most lines and is slow to fail: see `first_signs.py`."""
+    return cast("re.Pattern[str]", _Pattern(pattern, 0, is_much_used=True))
 
 
 A_DIGIT = when_used(r"\d")

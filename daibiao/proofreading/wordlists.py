@@ -4,14 +4,15 @@ from __future__ import annotations
 
 import re
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
-from functools import cache, lru_cache
+from functools import cache
+from itertools import chain
 from operator import add
 
 from daibiao.proofreading.by_line import LineHit, Searching, reader
 from daibiao.proofreading.holding import Lines, may_hold
-from daibiao.proofreading.literals import Needs, literals, needs_of
+from daibiao.proofreading.literals import LONG, Needs, best_of, needs_of
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Check, Hit, Level
 from daibiao.proofreading.when_used import when_used
@@ -27,7 +28,6 @@ class Entry:
     reason: str
     level: Level | None
     needs: Needs
-    holds: tuple[str, ...]
 
     @staticmethod
     def group(match: re.Match[str]) -> str | int:
@@ -46,51 +46,36 @@ def entries(name: str) -> tuple[Entry, ...]:
             reason,
             Level(level[0]) if level else None,
             needs_of(wrong),
-            literals(wrong),
         )
         for wrong, right, reason, *level in rows(name)
     )
 
 
-_NAMES: dict[str, None] = {}  # of all lists that checks ask for
-Place = tuple[str, int]
-
-
 @cache
-def _by_begin() -> tuple[tuple[Place, ...], frozenset[str], Mapping[str, tuple[Place, ...]]]:
-    """The entries that any text may meet, and those by how what they hold begins."""
-    begins: dict[str, list[Place]] = defaultdict(list)
-    for name in _NAMES:
-        for number, entry in enumerate(entries(name)):
-            for begin in dict.fromkeys(held[:2] for held in entry.holds or ("",)):
-                begins[begin].append((name, number))
-    always = tuple(begins.pop("", ()))
-    return always, frozenset(begins), {begin: tuple(told) for begin, told in begins.items()}
+def _by_begin(name: str) -> Mapping[str, list[int]]:
+    """The numbers of the entries by how what they hold begins; any text may meet those of ""."""
+    begins: dict[str, list[int]] = defaultdict(list)
+    for number, entry in enumerate(entries(name)):
+        for begin in {held[:2] for held in best_of(entry.needs) or ("",)}:
+            begins[begin].append(number)
+    return dict(begins)
 
 
-@lru_cache(5_000)  # every list is asked about every line
-def _met(text: str) -> Mapping[str, list[Entry]]:
-    """The entries of each list that `text` may hold, in their order."""
-    always, known, begins = _by_begin()
-    held = known.intersection({*text, *map(add, text, text[1:])})
-    places = {*always, *(place for begin in held for place in begins[begin])}
-    met: dict[str, list[Entry]] = defaultdict(list)
-    for name, number in sorted(places):
-        entry = entries(name)[number]
-        if may_hold(text, entry.needs):
-            met[name].append(entry)
-    return met
+def _met(name: str, text: str) -> list[Entry]:
+    """The entries that `text` may hold, in their order."""
+    met: Sequence[Entry] = entries(name)
+    if len(text) <= LONG:
+        begins = _by_begin(name)
+        held = filter(begins.__contains__, chain(("",), text, map(add, text, text[1:])))
+        met = [met[number] for number in sorted({n for begin in held for n in begins[begin]})]
+    return [entry for entry in met if may_hold(text, entry.needs)]
 
 
 def listed(name: str) -> Searching:
     """A check that reports every wrong form of `words/<name>.tsv`, each stretch once."""
 
-    _NAMES[name] = None
-    _by_begin.cache_clear()
-    _met.cache_clear()
-
     def check(page: Page) -> Iterator[Hit]:
-        return _hits(page.text, _met(page.text).get(name, ()))
+        return _hits(page.text, _met(name, page.text))
 
     def read(lines: Lines) -> Iterator[LineHit]:
         met: dict[int, list[Entry]] = defaultdict(list)

@@ -8,10 +8,10 @@ from collections.abc import Iterator
 from daibiao.proofreading.lexicon import rarity
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.when_used import when_used
+from daibiao.proofreading.when_used import much_used, when_used
 from daibiao.proofreading.words import column
 
-_PRINTED = when_used(
+_PRINTED = much_used(
     r"第[ 　]*\d+[ 　]*页[ 　，,/]*(?:[（(]?共[ 　]*\d+[ 　]*页[）)]?)?"
     r"|共[ 　]*\d+[ 　]*页[ 　]*第[ 　]*\d+[ 　]*页"
     r"|(?<![\d\u4e00-\u9fff])[—－–─-]{1,2}[ 　]*\d{1,3}[ 　]*[—－–─-]{1,2}(?!\d)"

@@ -12,7 +12,7 @@ from daibiao.proofreading.page import Page
 from daibiao.proofreading.quantities import QUANTITY
 from daibiao.proofreading.rule import Hit, Level, Rule
 from daibiao.proofreading.topics import is_a_topic
-from daibiao.proofreading.when_used import when_used
+from daibiao.proofreading.when_used import much_used, when_used
 from daibiao.proofreading.words import rows
 
 _NUMBER = (
@@ -76,7 +76,7 @@ def _measure_of(words: str) -> tuple[frozenset[str], str, str] | None:
 
 @cache
 def _things() -> re.Pattern[str]:
-    return when_used("(?:" + "|".join(f"({thing})" for thing, *_ in rows("counted_by")) + ")$")
+    return much_used("(?:" + "|".join(f"({thing})" for thing, *_ in rows("counted_by")) + ")$")
 
 
 def _by_name(page: Page) -> Iterator[Hit]:
@@ -101,7 +101,7 @@ def _sought() -> Iterator[re.Pattern[str]]:
 def _classifiers() -> re.Pattern[str]:
     """一条石拱桥, 一副山水画: the thing follows its measure word, or nearly."""
     things = "|".join(f"({thing})" for thing, _ in rows("classifiers"))
-    return when_used(
+    return much_used(
         rf"(?<![第\d一二两三四五六七八九十百千万.])(?:\d{{1,5}}|[一二两三四五六七八九十百千几这那每某]{{1,5}})"
         rf"(?P<at>[{_MEASURES}])(?:新修的?|崭新的|[旧老新大小长宽])?(?:{things}){_BEHIND_A_THING}"
     )

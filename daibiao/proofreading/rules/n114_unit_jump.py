@@ -10,7 +10,7 @@ from daibiao.proofreading.by_line import by_line
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
 from daibiao.proofreading.topics import is_a_topic
-from daibiao.proofreading.when_used import when_used
+from daibiao.proofreading.when_used import much_used, when_used
 from daibiao.proofreading.words import rows
 
 _UNITS = (
@@ -107,7 +107,7 @@ def _things() -> tuple[re.Pattern[str], re.Pattern[str], list[list[str]]]:
     things = "|".join(f"(?P<_{n}>{thing})" for n, (thing, _) in enumerate(rows("measured")))
     return (
         when_used(rf"(?:长的?|的)?(?:{things})(?![户人员线站道司])"),
-        when_used(rf"(?:{things})(?:共|约|达到?|近|总长|全长|面积|有|为)*$"),
+        much_used(rf"(?:{things})(?:共|约|达到?|近|总长|全长|面积|有|为)*$"),
         [units.split() for _, units in rows("measured")],
     )
 

@@ -9,7 +9,7 @@ from functools import cache
 from daibiao.proofreading.by_line import by_line
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.when_used import when_used
+from daibiao.proofreading.when_used import much_used, when_used
 from daibiao.proofreading.words import rows
 
 # what stands before a verb that governs the clause: nothing, or how it is done
@@ -35,7 +35,7 @@ def _pattern() -> re.Pattern[str]:
         rf"(?:{nouns.replace(' ', '|')})"
         for number, (verb, nouns, _) in enumerate(rows("objects"))
     )
-    return when_used(
+    return much_used(
         rf"(?:(?<=[，。；：！？\n])|^|(?<=\n)|(?:{_HOW}))(?P<at>{'|'.join(told)})(?=[，。；！]|$)"
     )
 

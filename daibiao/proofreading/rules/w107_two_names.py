@@ -11,7 +11,7 @@ from daibiao.proofreading.one_person import told_again
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
 from daibiao.proofreading.spans import Span
-from daibiao.proofreading.when_used import when_used
+from daibiao.proofreading.when_used import much_used, when_used
 from daibiao.proofreading.words import column
 
 _TITLE = (
@@ -25,7 +25,7 @@ _NO_NAME = frozenset(
 LENGTH = 3
 _ONLY_ONE = "[镇乡县]?人大主席|[镇乡县]长|[镇乡县]?党委书记|[县市区]人大常委会主任|[县市区]委书记"
 # surnames that are words, too: only where another name stands beside them
-_RARER = when_used(
+_RARER = much_used(
     rf"(?:{_TITLE}|成员)(?P<name>[金常白雷齐安连于向成关时车路水][\u4e00-\u9fff]{{2}})(?!长|理|[\u4e00-\u9fff]?[村镇乡县组])"
 )
 _PLACE = when_used(r"(?P<name>[\u4e00-\u9fff]{2})(?=村(?![里组级干务规支头口集]))")
@@ -78,7 +78,10 @@ def _places(text: str) -> Iterator[Hit]:
         told.setdefault(match["name"], match.start("name"))
     for name, start in told.items():
         for other, before in told.items():
-            if before < start and _is_alike(name, other) and not _is_listed(text, name, other):
+            if before >= start:
+                break
+            shares_one = name[0] == other[0] or name[1] == other[1]
+            if shares_one and _is_alike(name, other) and not _is_listed(text, name, other):
                 yield Hit(start, start + len(name), {"quote": name, "other": other})
                 break
 
@@ -123,7 +126,7 @@ def _like(name: str) -> re.Pattern[str]:
 def _names() -> re.Pattern[str]:
     """Behind a title, or before one."""
     surname = "|".join(sorted(column("surnames"), key=len, reverse=True))
-    return when_used(
+    return much_used(
         rf"(?:(?:{_TITLE})|(?:^|(?<=[，。；、]))(?=[\u4e00-\u9fff]{{3}}(?:{_TITLE})))"
         rf"(?P<name>(?:{surname})(?!农[村民业户]|村民|代表|群众)[\u4e00-\u9fff]{{2}})(?!长|理|[\u4e00-\u9fff]?[村镇乡县组])"
     )

@@ -12,7 +12,7 @@ from daibiao.proofreading.page import Page
 from daibiao.proofreading.readings import reading
 from daibiao.proofreading.rule import Hit, Level, Rule
 from daibiao.proofreading.stretches import gain_inside
-from daibiao.proofreading.when_used import when_used
+from daibiao.proofreading.when_used import much_used, when_used
 from daibiao.proofreading.words import column
 
 _HOW = when_used(
@@ -30,11 +30,11 @@ _DONE = (
     "做|办|干|抓|讲|说|走|学|写|听|看|谈|开|搞|管|修|建|种|养|过"
     "|完成|落实|执行|解决|处理|表现|发挥|进展|开展|贯彻|准备|配合|衔接|保持"
 )
-_BEHIND_A_VERB = when_used(
+_BEHIND_A_VERB = much_used(
     rf"(?:{_DONE})(?P<at>[的地])(?=(?:很|非常|十分|更|更加|越来越|比较|特别|不够|不太|相当)[\u4e00-\u9fff]{{1,3}}(?:[，。；、！]|$))"
     rf"|(?<![\u4e00-\u9fff]要)(?:办|干|抓|讲|修|走|学|做|管)(?P<plain>[的地])(?=(?:好|快|稳|实|透|细|牢|深)(?:不[好快稳实透细牢深]|[，。；！]|$))"
 )
-_BEFORE_A_NOUN = when_used(
+_BEFORE_A_NOUN = much_used(
     r"(?:重要|主要|宝贵|良好|美好|丰富|突出|新|广大|全部|具体)(?P<at>[地得])"
     r"(?=(?:作用|意见|任务|工作|保障|成绩|成效|环境|经验|问题|措施|贡献|基础|条件|氛围|建议|支持|阶段|内容|群众|代表|贡献))"
     r"|(?:热烈|强烈|深刻|浓厚|坚实|严重|巨大|显著|明显|优异|优秀|密切|艰巨|宝贵|真诚|诚挚|深厚|扎实|积极|广泛|良好|美好|丰硕|可喜|崇高|光荣|神圣|强大|有力|有效|切实|可靠|便捷|优质|高效|温馨|和谐|稳定|繁重|突出|鲜明)"
@@ -62,7 +62,7 @@ _FELT = when_used(
 _SO = "|".join(
     "跑笑睡吃起来住坐站飞唱跳玩活忙累变长走说答讲做办干写问落下铺刮算晒摆排擦扫洗堆记滑开修听抓管乐急看热冷气冻挤"
 )
-_HOW_WELL = when_used(
+_HOW_WELL = much_used(
     rf"(?<![所要新])(?:{_SO})(?P<at>的)(?=(?:也|都|还|并)?(?:很|非常|十分|真|太|特别|比较|更|挺|格外)[\u4e00-\u9fff]{{1,2}}[，。；！]"
     r"|不[长短快慢高低好错够][，。；！]|厉害|不得了|要命|又[\u4e00-\u9fff]{1,2}又[\u4e00-\u9fff]"
     r"|连[\u4e00-\u9fff]{1,8}[都也]|团团转|合不拢嘴|满头大汗|直[\u4e00-\u9fff]{1,2}[，。！])"

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from daibiao.proofreading.literals import literals
+from daibiao.proofreading.literals import best_of, needs_of
 
 
 @pytest.mark.parametrize(
@@ -45,4 +45,4 @@ from daibiao.proofreading.literals import literals
     ],
 )
 def test_each_match_holds_one_of_them(pattern: str, held: tuple[str, ...]) -> None:
-    assert literals(pattern) == held
+    assert best_of(needs_of(pattern)) == held
