@@ -147,7 +147,8 @@ def _built_alike(sentence: str, begin: int) -> Iterator[tuple[int, int]]:
             continue
         signs = [sentence[one.end()] for one in row[:-1]]
         if len(row) >= _FEWEST and len(set(signs)) > 1:
-            rare = min(set(signs), key=signs.count)
+            # where there are as many of each, a row has no use for the comma
+            rare = min(signs, key=lambda sign: (signs.count(sign), sign != "，"))
             at = begin + row[signs.index(rare)].end()
             yield at - 1, at + 2
         row, shape = ([segment], told) if segment and told else ([], "")
