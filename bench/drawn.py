@@ -18,7 +18,7 @@ from PIL import Image, ImageDraw, ImageFilter, ImageFont
 HOUSE = Path(__file__).resolve().parent.parent
 sys.path.insert(0, str(HOUSE))
 
-from daibiao.proofreading.lexicon import rarity  # noqa: E402
+from daibiao.proofreading.language.lexicon import rarity  # noqa: E402
 from daibiao.proofreading.words import lines  # noqa: E402
 
 SIZE, SEEN, OUT_OF_FOCUS = 64, 24, 2.7

@@ -28,7 +28,7 @@ sys.path.insert(0, str(HOUSE))
 
 from bench import web_words  # noqa: E402
 from bench.lexicon import HEADER, SAMPLES, WORDS, stories, texts  # noqa: E402
-from daibiao.proofreading.neighbours import POWERS, TOTALS, as_numbers  # noqa: E402
+from daibiao.proofreading.language.neighbours import POWERS, TOTALS, as_numbers  # noqa: E402
 
 OWN_TEXTS, LAWS, WORDS_OF_THE_WEB = 15, 0.6, 12_000_000
 FEWEST = (0, 0, 0.3, 4)  # of one, two, three characters

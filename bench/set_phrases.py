@@ -21,8 +21,8 @@ sys.path.insert(0, str(HOUSE))
 
 from bench.lexicon import HEADER, WORDS, stories, texts  # noqa: E402
 from bench.neighbours import laws, newspaper  # noqa: E402
-from daibiao.proofreading.neighbours import as_numbers  # noqa: E402
-from daibiao.proofreading.often_right import LEFT_ALONE  # noqa: E402
+from daibiao.proofreading.language.neighbours import as_numbers  # noqa: E402
+from daibiao.proofreading.typos.often_right import LEFT_ALONE  # noqa: E402
 
 OWN_TEXTS = 8
 SIZE, OFTEN, TIMES_MORE = 4, 15, 15

@@ -3,13 +3,13 @@
     pip install numpy
     python bench/slips.py [--words FOLDER] [--all] [--show]
 
-Slips of five kinds are put into the sentences of `tests/samples/prose`; `proofreading/likelier.py`
-says what speaks for mending each, and for every change that it would make to the clean sentences.
-Half of the sentences teach, the other half measures: how many slips are found where one change in
-8,000 characters is wrong. `--all` learns from all of them and prints `proofreading/weights.py`.
-`--words` takes the word lists of another folder: a copy of `proofreading/words` with the lists
-that `neighbours.py --unseen` and `word_pairs.py --unseen` make without these sentences, since
-lists that were made from them find them far too clean.
+Slips of five kinds are put into the sentences of `tests/samples/prose`;
+`proofreading/typos/likelier.py` says what speaks for mending each, and for every change that it
+would make to the clean sentences. Half of the sentences teach, the other half measures: how many
+slips are found where one change in 8,000 characters is wrong. `--all` learns from all of them and
+prints `proofreading/typos/weights.py`. `--words` takes the word lists of another folder: a copy of
+`proofreading/words` with the lists that `neighbours.py --unseen` and `word_pairs.py --unseen` make
+without these sentences, since lists that were made from them find them far too clean.
 """
 
 from __future__ import annotations
@@ -29,14 +29,14 @@ HOUSE = Path(__file__).resolve().parent.parent
 sys.path.insert(0, str(HOUSE))
 
 import daibiao.proofreading.words as word_lists  # noqa: E402
-from daibiao.proofreading.homophones import homophones  # noqa: E402
-from daibiao.proofreading.lexicon import mixed_up, rarity  # noqa: E402
-from daibiao.proofreading.likelier import suspected, weighed  # noqa: E402
-from daibiao.proofreading.names import may_be_a_name  # noqa: E402
-from daibiao.proofreading.neighbours import BEGIN, END, as_numbers  # noqa: E402
-from daibiao.proofreading.odd_places import odd_places  # noqa: E402
-from daibiao.proofreading.often_right import LEFT_ALONE  # noqa: E402
-from daibiao.proofreading.weights import Kind  # noqa: E402
+from daibiao.proofreading.language.homophones import homophones  # noqa: E402
+from daibiao.proofreading.language.lexicon import mixed_up, rarity  # noqa: E402
+from daibiao.proofreading.language.names import may_be_a_name  # noqa: E402
+from daibiao.proofreading.language.neighbours import BEGIN, END, as_numbers  # noqa: E402
+from daibiao.proofreading.typos.likelier import suspected, weighed  # noqa: E402
+from daibiao.proofreading.typos.odd_places import odd_places  # noqa: E402
+from daibiao.proofreading.typos.often_right import LEFT_ALONE  # noqa: E402
+from daibiao.proofreading.typos.weights import Kind  # noqa: E402
 from daibiao.proofreading.words import lines  # noqa: E402
 
 PROSE = HOUSE / "tests" / "samples" / "prose"

@@ -30,9 +30,9 @@ sys.path.insert(0, str(HOUSE))
 from bench import web_words  # noqa: E402
 from bench.lexicon import HEADER, SAMPLES, WORDS, stories, texts  # noqa: E402
 from bench.neighbours import HAN, LIBRARY, package  # noqa: E402
-from daibiao.proofreading.lexicon import rarity  # noqa: E402
-from daibiao.proofreading.neighbours import as_numbers  # noqa: E402
-from daibiao.proofreading.word_pairs import (  # noqa: E402
+from daibiao.proofreading.language.lexicon import rarity  # noqa: E402
+from daibiao.proofreading.language.neighbours import as_numbers  # noqa: E402
+from daibiao.proofreading.language.word_pairs import (  # noqa: E402
     BEGIN,
     END,
     LEAST_SHIFT,

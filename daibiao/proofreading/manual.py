@@ -8,7 +8,7 @@ from daibiao.lib.markdown import code, table
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Level, Rule
 from daibiao.proofreading.rules import RULES
-from daibiao.proofreading.when_used import when_used
+from daibiao.proofreading.searching.when_used import when_used
 
 LEVELS = {Level.ERROR: "错误", Level.WARNING: "警告", Level.HINT: "提示"}
 GROUPS = {

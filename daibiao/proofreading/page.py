@@ -10,11 +10,11 @@ from functools import cached_property, lru_cache
 from typing import TypeVar
 
 from daibiao.proofreading.facts import NO_FACTS, Facts
-from daibiao.proofreading.holding import lines_of
-from daibiao.proofreading.marks import MARK, Mark, find_marks
-from daibiao.proofreading.quantities import QUANTITY, Quantity, find_quantities
-from daibiao.proofreading.spans import Span
-from daibiao.proofreading.when_used import needs_of_all, when_used
+from daibiao.proofreading.parts.marks import MARK, Mark, find_marks
+from daibiao.proofreading.parts.quantities import QUANTITY, Quantity, find_quantities
+from daibiao.proofreading.parts.spans import Span
+from daibiao.proofreading.searching.holding import lines_of
+from daibiao.proofreading.searching.when_used import needs_of_all, when_used
 from daibiao.prose.slots import Slot, find_slots
 
 _SENTENCE = when_used(r"[^。！？\n]+")

@@ -12,8 +12,8 @@ from dataclasses import dataclass, replace
 from functools import cache
 from importlib.resources import files
 
+from daibiao.proofreading.names.towns import other_towns, town_of_title
 from daibiao.proofreading.rule import Finding
-from daibiao.proofreading.towns import other_towns, town_of_title
 from daibiao.proofreading.words import column
 from daibiao.prose.vocabulary import NO_NAMES, Names
 from daibiao.reports.edits import Edit

@@ -16,7 +16,7 @@ from daibiao.lib.periods import Period
 from daibiao.people.kinds.units import HandlingUnit
 from daibiao.people.models import Group, Person
 from daibiao.places.models import Home, Township, Village
-from daibiao.proofreading.lexicon import rarity
+from daibiao.proofreading.language.lexicon import rarity
 from daibiao.prose.vocabulary import TOWN, Named
 from daibiao.registers.columns import Column
 from daibiao.registers.standing import Standing

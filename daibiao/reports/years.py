@@ -8,7 +8,7 @@ from dataclasses import dataclass
 
 from daibiao.lib.numerals import in_chinese, to_number
 from daibiao.proofreading.page import Page
-from daibiao.proofreading.years import report_year
+from daibiao.proofreading.times.years import report_year
 from daibiao.prose.blanks import NameBlank
 from daibiao.prose.times import SESSION, year_of
 from daibiao.reports.edits import Edit

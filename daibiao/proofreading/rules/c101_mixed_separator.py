@@ -5,12 +5,12 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from daibiao.proofreading.by_line import by_line
+from daibiao.proofreading.checks.by_line import by_line
+from daibiao.proofreading.checks.patterns import places
+from daibiao.proofreading.lists.separators import changed_separators, is_in_a_name
 from daibiao.proofreading.page import Page
-from daibiao.proofreading.patterns import places
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.separators import changed_separators, is_in_a_name
-from daibiao.proofreading.when_used import when_used
+from daibiao.proofreading.searching.when_used import when_used
 
 _H = "\u4e00-\u9fffxX×）》”"
 _SLASH = when_used(rf"[{_H}]{{1,6}}[＼\\][{_H}“《（]{{1,6}}")

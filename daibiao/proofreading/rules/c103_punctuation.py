@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
+from daibiao.proofreading.checks.wordlists import listed
 from daibiao.proofreading.rule import Level, Rule
-from daibiao.proofreading.wordlists import listed
 
 RULE = Rule(
     code="C103",

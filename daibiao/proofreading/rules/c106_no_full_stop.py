@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from daibiao.proofreading.odd_lines import CLOSES_A_LETTER
+from daibiao.proofreading.debris.odd_lines import CLOSES_A_LETTER
 from daibiao.proofreading.page import Page
+from daibiao.proofreading.parts.spans import Span
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.spans import Span
-from daibiao.proofreading.when_used import when_used
+from daibiao.proofreading.searching.when_used import when_used
 
 # 一、加强学习，提高能力 is a heading and ends without a mark; an article does not
 _SENTENCE = when_used(r"^第[一二三四五六七八九十\d]{1,4}条|。|(?:[^，；]{4,120}[，；]){3}")

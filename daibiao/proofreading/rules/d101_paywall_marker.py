@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from daibiao.proofreading.by_line import by_line
+from daibiao.proofreading.checks.by_line import by_line
+from daibiao.proofreading.checks.patterns import every, places
+from daibiao.proofreading.debris.shop_lines import shop_lines
 from daibiao.proofreading.page import Page
-from daibiao.proofreading.patterns import every, places
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.shop_lines import shop_lines
 
 _URL = (
     r"(?:https?[:：]/*)?(?:www\.)?[a-zA-Z0-9-]+(?:\.[a-zA-Z0-9-]+)*\.(?:com|cn|net|org|top"

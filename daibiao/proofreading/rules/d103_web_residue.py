@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import re
 
-from daibiao.proofreading.by_line import by_line
-from daibiao.proofreading.patterns import every
+from daibiao.proofreading.checks.by_line import by_line
+from daibiao.proofreading.checks.patterns import every
 from daibiao.proofreading.rule import Level, Rule
 from daibiao.proofreading.words import column
 

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from daibiao.proofreading.by_line import LineHit, Searching, by_line
-from daibiao.proofreading.holding import Lines
+from daibiao.proofreading.checks.by_line import LineHit, Searching, by_line
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.when_used import when_used
+from daibiao.proofreading.searching.holding import Lines
+from daibiao.proofreading.searching.when_used import when_used
 
 _ENTITY = (
     r"&(?:nbsp|ldquo|rdquo|lsquo|rsquo|mdash|ndash|hellip|middot|times|lt|gt|amp|quot"

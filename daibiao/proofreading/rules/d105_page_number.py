@@ -5,10 +5,10 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from daibiao.proofreading.lexicon import rarity
+from daibiao.proofreading.language.lexicon import rarity
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.when_used import much_used, when_used
+from daibiao.proofreading.searching.when_used import much_used, when_used
 from daibiao.proofreading.words import column
 
 _PRINTED = much_used(

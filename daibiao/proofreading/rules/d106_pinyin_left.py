@@ -7,7 +7,7 @@ from functools import cache
 
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.when_used import when_used
+from daibiao.proofreading.searching.when_used import when_used
 from daibiao.proofreading.words import lines
 
 _LETTERS = when_used(r"(?<=[\u4e00-\u9fff，。；、])[a-z]{2,18}(?=[\u4e00-\u9fff，。；、])")

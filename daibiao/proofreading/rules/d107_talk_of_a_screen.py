@@ -6,13 +6,13 @@ import re
 from collections.abc import Iterator, Sequence
 from functools import lru_cache
 
-from daibiao.proofreading.by_line import by_line
-from daibiao.proofreading.odd_lines import lines_of_nothing
+from daibiao.proofreading.checks.by_line import by_line
+from daibiao.proofreading.checks.patterns import places
+from daibiao.proofreading.debris.odd_lines import lines_of_nothing
 from daibiao.proofreading.page import Page
-from daibiao.proofreading.patterns import places
+from daibiao.proofreading.parts.spans import Span
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.spans import Span
-from daibiao.proofreading.when_used import when_used
+from daibiao.proofreading.searching.when_used import when_used
 
 # what only a page or a program says
 _ONLY_THERE = (

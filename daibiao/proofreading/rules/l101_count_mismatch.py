@@ -7,11 +7,11 @@ from collections.abc import Iterator, Sequence
 from itertools import pairwise
 
 from daibiao.lib.numerals import to_number
-from daibiao.proofreading.enumerated import ill_numbered
-from daibiao.proofreading.marks import Mark
+from daibiao.proofreading.lists.enumerated import ill_numbered
 from daibiao.proofreading.page import Page
+from daibiao.proofreading.parts.marks import Mark
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.when_used import when_used
+from daibiao.proofreading.searching.when_used import when_used
 
 _ANNOUNCED = when_used(
     r"(?P<lead>[\u4e00-\u9fff]{0,6})(?<![第\d一二三四五六七八九十年月])(?P<number>[二两三四五六七八九十]{1,2}|\d{1,2})"

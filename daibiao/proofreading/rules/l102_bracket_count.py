@@ -6,10 +6,10 @@ import re
 from collections.abc import Iterator
 
 from daibiao.lib.numerals import to_number
-from daibiao.proofreading.enumerated import ill_named, is_first_of_several
+from daibiao.proofreading.lists.enumerated import ill_named, is_first_of_several
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.when_used import when_used
+from daibiao.proofreading.searching.when_used import when_used
 from daibiao.proofreading.words import column
 
 _BRACKET = when_used(

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from daibiao.proofreading.numbering import odd_steps
+from daibiao.proofreading.lists.numbering import odd_steps
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.when_used import when_used
+from daibiao.proofreading.searching.when_used import when_used
 
 _AHEAD = 8
 # 首先，代表宣读；首先，单位说明；最后

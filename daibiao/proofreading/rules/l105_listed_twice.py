@@ -7,7 +7,7 @@ from collections.abc import Iterator
 
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.when_used import when_used
+from daibiao.proofreading.searching.when_used import when_used
 
 _LIST = when_used(r"[\u4e00-\u9fff“”]{2,20}(?:(?:、|以及|和|及|与)[\u4e00-\u9fff“”]{2,20}){2,60}")
 _PARTS = when_used("、|以及|(?<=[^不平温])和(?!平|谐|睦|解)|及(?!时|格)|与(?!会)")

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from daibiao.lib.numerals import to_number
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.when_used import when_used
+from daibiao.proofreading.searching.when_used import when_used
 
 _NUMBER = r"\d{1,2}|[一二三四五六七八九十]{1,2}"
 _CITED = when_used(rf"(?:见|按|附|参照|填写|依照)(?P<at>附件(?P<number>{_NUMBER}))(?!\d)")

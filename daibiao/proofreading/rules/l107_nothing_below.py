@@ -6,9 +6,9 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
 from daibiao.proofreading.page import Page
+from daibiao.proofreading.parts.spans import Span
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.spans import Span
-from daibiao.proofreading.when_used import when_used
+from daibiao.proofreading.searching.when_used import when_used
 
 _N = "[一二三四五六七八九十]{1,2}"
 _HEADING = when_used(

@@ -6,10 +6,10 @@ from collections.abc import Iterator
 from decimal import Decimal
 
 from daibiao.proofreading.facts import BoundNumber, Facts
+from daibiao.proofreading.numbers.stated import Stated, stated
 from daibiao.proofreading.page import Page
-from daibiao.proofreading.quantities import plain
+from daibiao.proofreading.parts.quantities import plain
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.stated import Stated, stated
 from daibiao.proofreading.words import rows
 
 

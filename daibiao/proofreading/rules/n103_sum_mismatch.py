@@ -6,11 +6,8 @@ import re
 from collections.abc import Iterator, Sequence
 from decimal import Decimal
 
-from daibiao.proofreading.left_over import ill_closed
-from daibiao.proofreading.page import Page
-from daibiao.proofreading.quantities import Quantity, one_kind, plain
-from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.totals import (
+from daibiao.proofreading.numbers.left_over import ill_closed
+from daibiao.proofreading.numbers.totals import (
     FEW,
     OUTCOME,
     added,
@@ -19,8 +16,11 @@ from daibiao.proofreading.totals import (
     parts_after,
     parts_before,
 )
-from daibiao.proofreading.when_used import A_DIGIT, when_used
-from daibiao.proofreading.worked_out import ill_divided
+from daibiao.proofreading.numbers.worked_out import ill_divided
+from daibiao.proofreading.page import Page
+from daibiao.proofreading.parts.quantities import Quantity, one_kind, plain
+from daibiao.proofreading.rule import Hit, Level, Rule
+from daibiao.proofreading.searching.when_used import A_DIGIT, when_used
 
 _TOTAL_BEHIND = when_used(
     r"(?:合计|共计|总计|一共|总共|加起来|合起来|加在一起|相加"

@@ -5,16 +5,16 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator
 from decimal import Decimal
 
-from daibiao.proofreading.any_share import wrong_shares
 from daibiao.proofreading.facts import BoundNumber, Facts
-from daibiao.proofreading.named_shares import ill_shared
+from daibiao.proofreading.numbers.any_share import wrong_shares
+from daibiao.proofreading.numbers.named_shares import ill_shared
+from daibiao.proofreading.numbers.shares import ALL, Share, find_shares
+from daibiao.proofreading.numbers.stated import stated
 from daibiao.proofreading.page import Page
-from daibiao.proofreading.quantities import plain
+from daibiao.proofreading.parts.quantities import plain
+from daibiao.proofreading.parts.spans import clause_around
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.shares import ALL, Share, find_shares
-from daibiao.proofreading.spans import clause_around
-from daibiao.proofreading.stated import stated
-from daibiao.proofreading.when_used import when_used
+from daibiao.proofreading.searching.when_used import when_used
 
 # worked out from what was due, not from all that is named beside them
 _OWN_BASE = frozenset({"答复", "化解"})

@@ -6,10 +6,10 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import chain, islice
 
-from daibiao.proofreading.by_line import by_line
+from daibiao.proofreading.checks.by_line import by_line
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.when_used import when_used
+from daibiao.proofreading.searching.when_used import when_used
 
 _X = "xX\u00d7"
 _THINGS = (

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.when_used import when_used
+from daibiao.proofreading.searching.when_used import when_used
 
 # unit behind the digits -> greatest value, greatest step, what stands before
 _UNITS = {

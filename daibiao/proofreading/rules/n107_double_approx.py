@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from daibiao.proofreading.by_line import by_line
-from daibiao.proofreading.patterns import every
+from daibiao.proofreading.checks.by_line import by_line
+from daibiao.proofreading.checks.patterns import every
 from daibiao.proofreading.rule import Level, Rule
 
 _N = r"(?:\d+(?:\.\d+)?|[一二两三四五六七八九十百千]+)"

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.when_used import when_used
+from daibiao.proofreading.searching.when_used import when_used
 
 _PEOPLE = r"(?:会)?[\u4e00-\u9fff]{0,6}?(\d+)[名人位]"
 _DUE = when_used(rf"(?:应到|全体(?:代表|委员|成员|组成人员)){_PEOPLE}")

@@ -6,9 +6,9 @@ from collections.abc import Iterator
 from decimal import Decimal
 
 from daibiao.proofreading.page import Page
-from daibiao.proofreading.quantities import plain
+from daibiao.proofreading.parts.quantities import plain
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.when_used import when_used
+from daibiao.proofreading.searching.when_used import when_used
 
 _PRODUCT = when_used(
     r"(?<![\d×xX*＊])(\d+(?:\.\d+)?)[\u4e00-\u9fff]{0,3}[×xX*＊](\d+(?:\.\d+)?)"

@@ -7,10 +7,10 @@ from collections.abc import Iterator
 from itertools import pairwise
 
 from daibiao.proofreading.facts import BoundNumber, Facts
+from daibiao.proofreading.numbers.stated import stated
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.stated import stated
-from daibiao.proofreading.when_used import when_used
+from daibiao.proofreading.searching.when_used import when_used
 from daibiao.proofreading.words import rows
 
 # 12个村中有14个村

@@ -7,12 +7,12 @@ from collections.abc import Iterator, Sequence
 from functools import cache
 from itertools import pairwise
 
-from daibiao.proofreading.by_line import by_line
+from daibiao.proofreading.checks.by_line import by_line
+from daibiao.proofreading.numbers.totals import added, parts_after
 from daibiao.proofreading.page import Page
-from daibiao.proofreading.quantities import Quantity, one_kind, plain
+from daibiao.proofreading.parts.quantities import Quantity, one_kind, plain
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.totals import added, parts_after
-from daibiao.proofreading.when_used import A_DIGIT, compiled, when_used
+from daibiao.proofreading.searching.when_used import A_DIGIT, compiled, when_used
 from daibiao.proofreading.words import lines
 
 _CAME_IN = when_used(

@@ -6,13 +6,13 @@ import re
 from collections.abc import Iterator
 from functools import cache, lru_cache
 
-from daibiao.proofreading.by_line import by_line
-from daibiao.proofreading.measurable import ill_measured
+from daibiao.proofreading.checks.by_line import by_line
+from daibiao.proofreading.numbers.measurable import ill_measured
+from daibiao.proofreading.numbers.topics import is_a_topic
 from daibiao.proofreading.page import Page
-from daibiao.proofreading.quantities import QUANTITY
+from daibiao.proofreading.parts.quantities import QUANTITY
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.topics import is_a_topic
-from daibiao.proofreading.when_used import much_used, when_used
+from daibiao.proofreading.searching.when_used import much_used, when_used
 from daibiao.proofreading.words import rows
 
 _NUMBER = (

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from daibiao.proofreading.by_line import by_line
+from daibiao.proofreading.checks.by_line import by_line
+from daibiao.proofreading.checks.wordlists import listed
 from daibiao.proofreading.rule import Level, Rule
-from daibiao.proofreading.wordlists import listed
 
 RULE = Rule(
     code="N113",

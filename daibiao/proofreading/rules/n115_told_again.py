@@ -7,12 +7,12 @@ from decimal import Decimal
 from itertools import combinations
 
 from daibiao.lib.numerals import to_number
+from daibiao.proofreading.numbers.totals import added
 from daibiao.proofreading.page import Page
-from daibiao.proofreading.quantities import Quantity, one_kind, plain
+from daibiao.proofreading.parts.quantities import Quantity, one_kind, plain
+from daibiao.proofreading.parts.spans import Span
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.spans import Span
-from daibiao.proofreading.totals import added
-from daibiao.proofreading.when_used import A_DIGIT, when_used
+from daibiao.proofreading.searching.when_used import A_DIGIT, when_used
 
 _AGAIN = when_used(
     r"(?:(?<![\u4e00-\u9fff])这|上述|以上|前述|该|(?<=[，。；的对在])这)(?P<number>\d{1,6}|[一二两三四五六七八九十百]{1,5})(?P<unit>[次件条名位个起项户处场期份所家座口间栋张本块台辆])"

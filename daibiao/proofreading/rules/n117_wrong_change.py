@@ -6,13 +6,13 @@ from collections.abc import Iterator
 from decimal import Decimal
 
 from daibiao.lib.numerals import to_number
-from daibiao.proofreading.by_line import by_line
-from daibiao.proofreading.changes import ill_told, is_of_another
-from daibiao.proofreading.grown import ill_grown
+from daibiao.proofreading.checks.by_line import by_line
+from daibiao.proofreading.numbers.changes import ill_told, is_of_another
+from daibiao.proofreading.numbers.grown import ill_grown
 from daibiao.proofreading.page import Page
-from daibiao.proofreading.quantities import plain
+from daibiao.proofreading.parts.quantities import plain
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.when_used import A_DIGIT, when_used
+from daibiao.proofreading.searching.when_used import A_DIGIT, when_used
 
 # 由150人次增加到300人次，增长了两倍: it is twice as many, but once more
 _TIMES_MORE = when_used(

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from daibiao.proofreading.numbers.products import ill_multiplied
 from daibiao.proofreading.page import Page
-from daibiao.proofreading.products import ill_multiplied
-from daibiao.proofreading.quantities import plain
+from daibiao.proofreading.parts.quantities import plain
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.when_used import when_used
+from daibiao.proofreading.searching.when_used import when_used
 
 # 应选3名代表的9个，应选2名的8个，共应选代表49名
 _SEATS = when_used(

@@ -7,13 +7,13 @@ from collections.abc import Iterator
 from fractions import Fraction
 
 from daibiao.lib.numerals import to_number
-from daibiao.proofreading.any_share import WrongShare, wrong_shares
+from daibiao.proofreading.numbers.any_share import WrongShare, wrong_shares
+from daibiao.proofreading.numbers.rough_shares import RoughShare, wrong_rough_shares
 from daibiao.proofreading.page import Page
-from daibiao.proofreading.quantities import Quantity, one_kind, plain
-from daibiao.proofreading.rough_shares import RoughShare, wrong_rough_shares
+from daibiao.proofreading.parts.quantities import Quantity, one_kind, plain
+from daibiao.proofreading.parts.spans import Span
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.spans import Span
-from daibiao.proofreading.when_used import when_used
+from daibiao.proofreading.searching.when_used import when_used
 
 _PART = when_used(
     r"(?P<before>不足|不到|超过|达到|多于|占|过|近|约|的)(?P<of>[^，。；\d]{0,8}?)"

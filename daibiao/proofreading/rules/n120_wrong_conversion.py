@@ -8,9 +8,9 @@ from decimal import Decimal
 
 from daibiao.lib.numerals import to_number
 from daibiao.proofreading.page import Page
-from daibiao.proofreading.quantities import plain
+from daibiao.proofreading.parts.quantities import plain
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.when_used import when_used
+from daibiao.proofreading.searching.when_used import when_used
 
 # how many of the smallest unit of its kind each is
 _UNITS = {

@@ -6,11 +6,11 @@ import re
 from collections.abc import Iterator, Sequence
 from decimal import Decimal
 
-from daibiao.proofreading.by_line import by_line
+from daibiao.proofreading.checks.by_line import by_line
 from daibiao.proofreading.page import Page
-from daibiao.proofreading.quantities import Quantity, plain
+from daibiao.proofreading.parts.quantities import Quantity, plain
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.when_used import when_used
+from daibiao.proofreading.searching.when_used import when_used
 
 _MONEY = "元"
 _IN = when_used(

@@ -6,9 +6,9 @@ from collections.abc import Iterator
 from decimal import Decimal
 
 from daibiao.proofreading.page import Page
-from daibiao.proofreading.quantities import one_kind, plain
+from daibiao.proofreading.parts.quantities import one_kind, plain
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.when_used import when_used
+from daibiao.proofreading.searching.when_used import when_used
 
 _TOTAL = when_used("^(?:合计|共计|总计|小计|总数|总共|共)[：:，]?")
 _LONGEST, _FEWEST = 30, 2

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterator
 from decimal import Decimal
 
-from daibiao.proofreading.by_line import by_line
+from daibiao.proofreading.checks.by_line import by_line
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.when_used import when_used
+from daibiao.proofreading.searching.when_used import when_used
 
 _HALVES = (("男", "女"), ("党员", "非党员"), ("满意", "不满意"), ("赞成", "不赞成"))
 _SHARE = r"[^，。；、率\d]{0,8}?(?:占|为|是)?(?:总数的|全部的)?(?P<%s>\d{1,2}(?:\.\d{1,2})?)[%%％]"

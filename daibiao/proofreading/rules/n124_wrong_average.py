@@ -6,12 +6,12 @@ import re
 from collections.abc import Iterator, Sequence
 from decimal import Decimal
 
-from daibiao.proofreading.by_line import by_line
+from daibiao.proofreading.checks.by_line import by_line
+from daibiao.proofreading.numbers.totals import added
 from daibiao.proofreading.page import Page
-from daibiao.proofreading.quantities import Quantity, one_kind, plain
+from daibiao.proofreading.parts.quantities import Quantity, one_kind, plain
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.totals import added
-from daibiao.proofreading.when_used import when_used
+from daibiao.proofreading.searching.when_used import when_used
 
 _MEAN = when_used(r"^平均(?!每)[\u4e00-\u9fff]{0,6}$")
 _NEXT = when_used(r"^[，、；和][^，、；。\d]{1,10}$")

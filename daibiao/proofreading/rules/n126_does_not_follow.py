@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from daibiao.proofreading.by_line import by_line
+from daibiao.proofreading.checks.by_line import by_line
+from daibiao.proofreading.numbers.totals import make_what_was_told
+from daibiao.proofreading.numbers.worked_out import ill_worked_out
 from daibiao.proofreading.page import Page
-from daibiao.proofreading.quantities import plain
+from daibiao.proofreading.parts.quantities import plain
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.totals import make_what_was_told
-from daibiao.proofreading.when_used import A_DIGIT
-from daibiao.proofreading.worked_out import ill_worked_out
+from daibiao.proofreading.searching.when_used import A_DIGIT
 
 
 def check(page: Page) -> Iterator[Hit]:

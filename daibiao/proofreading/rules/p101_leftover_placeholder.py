@@ -6,13 +6,13 @@ import re
 from bisect import bisect
 from collections.abc import Iterator, Sequence
 
-from daibiao.proofreading.by_line import by_line
-from daibiao.proofreading.in_its_place import held_places
+from daibiao.proofreading.checks.by_line import by_line
+from daibiao.proofreading.checks.patterns import places
+from daibiao.proofreading.debris.in_its_place import held_places
+from daibiao.proofreading.debris.signs import strange_signs
 from daibiao.proofreading.page import Page
-from daibiao.proofreading.patterns import places
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.signs import strange_signs
-from daibiao.proofreading.when_used import when_used
+from daibiao.proofreading.searching.when_used import when_used
 from daibiao.proofreading.words import column
 from daibiao.prose.blanks import find_name_blanks
 

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from daibiao.proofreading.by_line import by_line
-from daibiao.proofreading.led_to import led_to
+from daibiao.proofreading.checks.by_line import by_line
+from daibiao.proofreading.checks.patterns import every, places
+from daibiao.proofreading.debris.led_to import led_to
+from daibiao.proofreading.debris.uncounted import uncounted
+from daibiao.proofreading.debris.unnumbered import unnumbered
 from daibiao.proofreading.page import Page
-from daibiao.proofreading.patterns import every, places
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.uncounted import uncounted
-from daibiao.proofreading.unnumbered import unnumbered
 from daibiao.proofreading.words import column
 
 _HAN = "\u4e00-\u9fff"

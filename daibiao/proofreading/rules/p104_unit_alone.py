@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from daibiao.proofreading.by_line import by_line
-from daibiao.proofreading.patterns import every
+from daibiao.proofreading.checks.by_line import by_line
+from daibiao.proofreading.checks.patterns import every
 from daibiao.proofreading.rule import Level, Rule
 
 _UNIT = "(?:厘米|毫米|公里|千米|公斤|千克|平方米|立方米|平方公里|万元|公顷|毫升)"

@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Iterator
 from itertools import chain
 
-from daibiao.proofreading.holding import lines_of
-from daibiao.proofreading.lexicon import rarity
+from daibiao.proofreading.language.lexicon import rarity
 from daibiao.proofreading.page import Page
-from daibiao.proofreading.repeats import lines_saying_twice
+from daibiao.proofreading.parts.spans import Span
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.spans import Span
-from daibiao.proofreading.when_used import when_used
+from daibiao.proofreading.searching.holding import lines_of
+from daibiao.proofreading.searching.repeats import lines_saying_twice
+from daibiao.proofreading.searching.when_used import when_used
 
 _CLAUSE = when_used(r"[^，。；：！？\n、]+")
 _LEADS = when_used("^(?:其中|另有|共|并|和|及)")

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from daibiao.proofreading.facts import Facts
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.when_used import when_used
+from daibiao.proofreading.searching.when_used import when_used
 
 _DAY = when_used(r"(?<!\d)\d{1,2}月\d{1,2}日")
 # the same every year: 宪法日, 环境日, 妇女节, 劳动节, 国庆节, 植树节, 党的生日, 禁毒日

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from daibiao.proofreading.patterns import every
+from daibiao.proofreading.checks.patterns import every
 from daibiao.proofreading.rule import Level, Rule
 
 _MAKES = r"，(?:终于|从而|进而|就|才|也)?(?P<at>使得?|让)(?![用命者馆])"

@@ -7,11 +7,11 @@ from collections.abc import Iterator
 from functools import cache
 from itertools import pairwise
 
-from daibiao.proofreading.lexicon import rarity
+from daibiao.proofreading.language.lexicon import rarity
 from daibiao.proofreading.page import Page
+from daibiao.proofreading.parts.spans import Span
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.spans import Span
-from daibiao.proofreading.when_used import when_used
+from daibiao.proofreading.searching.when_used import when_used
 from daibiao.proofreading.words import rows
 
 _N = r"(?:\d+|[一二两三四五六七八九十百]+)"

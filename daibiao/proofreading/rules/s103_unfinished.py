@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.when_used import when_used
+from daibiao.proofreading.searching.when_used import when_used
 
 _ABOUT = when_used(
     r"(?:提出|反映|办理|审议|听取|收到|通过|讨论|研究|交办|督办|答复|撰写|形成|印发)了?[^，。；\n]{0,10}?"

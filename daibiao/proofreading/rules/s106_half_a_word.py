@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from daibiao.proofreading.by_line import by_line
-from daibiao.proofreading.lexicon import rarity
-from daibiao.proofreading.names import may_be_a_name
+from daibiao.proofreading.checks.by_line import by_line
+from daibiao.proofreading.language.lexicon import rarity
+from daibiao.proofreading.language.names import may_be_a_name
+from daibiao.proofreading.language.word_pairs import rarity_of_words
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.when_used import when_used
-from daibiao.proofreading.word_pairs import rarity_of_words
+from daibiao.proofreading.searching.when_used import when_used
 
 # in two million characters of a newspaper none of them ends a clause but as the end of a word,
 # and none of the others begins one but as the beginning of a word

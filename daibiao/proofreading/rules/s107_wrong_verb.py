@@ -6,10 +6,10 @@ import re
 from collections.abc import Iterator
 from functools import cache
 
-from daibiao.proofreading.by_line import by_line
+from daibiao.proofreading.checks.by_line import by_line
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.when_used import much_used, when_used
+from daibiao.proofreading.searching.when_used import much_used, when_used
 from daibiao.proofreading.words import rows
 
 # what stands before a verb that governs the clause: nothing, or how it is done

@@ -6,8 +6,8 @@ import re
 from collections.abc import Iterable, Iterator
 
 from daibiao.proofreading.page import LONGEST_TITLE, Page
+from daibiao.proofreading.parts.spans import Span
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.spans import Span
 from daibiao.proofreading.words import column
 
 _GENRE = (

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 
 from daibiao.proofreading.page import LONGEST_TITLE, Page
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.when_used import when_used
+from daibiao.proofreading.searching.when_used import when_used
 
 _FILE = when_used(
     r"\.(?:docx?|wps|pdf|txt|xlsx?|et|rtf|pptx?|ofd)(?![a-zA-Z])|[（(_—-]?(?:最终版|最终稿"

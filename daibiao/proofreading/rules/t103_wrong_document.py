@@ -5,10 +5,10 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from daibiao.proofreading.other_worlds import of_other_worlds
+from daibiao.proofreading.debris.other_worlds import of_other_worlds
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.when_used import when_used
+from daibiao.proofreading.searching.when_used import when_used
 
 _GENRE = (
     r"(?:报告|总结|汇报|方案|通知|函|计划|意见|讲话|细则|制度|规定|办法|请示|批复|公告"

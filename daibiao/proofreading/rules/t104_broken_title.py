@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.when_used import when_used
+from daibiao.proofreading.searching.when_used import when_used
 
 _DASH = "-—－–―─"
 _KIND = "报告|总结|意见|方案|通知|决定|决议|办法|汇报|讲话|计划|要点|建议|议案|说明"

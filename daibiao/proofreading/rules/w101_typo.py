@@ -7,16 +7,16 @@ from collections.abc import Iterator
 from functools import cache
 
 from daibiao.lib.surnames import RARE, SURNAMES
-from daibiao.proofreading.alike import lines_with_one_alike, one_alike
-from daibiao.proofreading.by_line import LineHit, Searching, by_line
-from daibiao.proofreading.heard import heard, lines_with_slips
-from daibiao.proofreading.holding import Lines
-from daibiao.proofreading.lexicon import rarity
-from daibiao.proofreading.likelier import is_likelier
-from daibiao.proofreading.misspelt import lines_with_misspelt, misspelt
+from daibiao.proofreading.checks.by_line import LineHit, Searching, by_line
+from daibiao.proofreading.checks.wordlists import both, listed
+from daibiao.proofreading.language.lexicon import rarity
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.wordlists import both, listed
+from daibiao.proofreading.searching.holding import Lines
+from daibiao.proofreading.typos.alike import lines_with_one_alike, one_alike
+from daibiao.proofreading.typos.heard import heard, lines_with_slips
+from daibiao.proofreading.typos.likelier import is_likelier
+from daibiao.proofreading.typos.misspelt import lines_with_misspelt, misspelt
 from daibiao.proofreading.words import column
 
 _IN_LISTS = both(listed("typos"), listed("unfinished"))

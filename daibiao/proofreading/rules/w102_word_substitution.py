@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from daibiao.proofreading.by_line import by_line
+from daibiao.proofreading.checks.by_line import by_line
+from daibiao.proofreading.checks.wordlists import listed
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.swapped import pattern, swapped
-from daibiao.proofreading.wordlists import listed
+from daibiao.proofreading.typos.swapped import pattern, swapped
 
 _listed = by_line(listed("substitutions"))
 _swapped = by_line(swapped, lambda: (pattern(),))

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from daibiao.proofreading.by_line import by_line
+from daibiao.proofreading.checks.by_line import by_line
+from daibiao.proofreading.checks.wordlists import both, listed
 from daibiao.proofreading.rule import Level, Rule
-from daibiao.proofreading.slips import one_slip
-from daibiao.proofreading.wordlists import both, listed
+from daibiao.proofreading.typos.slips import one_slip
 
 RULE = Rule(
     code="W103",

@@ -5,11 +5,11 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from daibiao.proofreading.offices import almost_offices
+from daibiao.proofreading.checks.wordlists import entries
+from daibiao.proofreading.names.offices import almost_offices
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.when_used import when_used
-from daibiao.proofreading.wordlists import entries
+from daibiao.proofreading.searching.when_used import when_used
 
 _SUBJECT = when_used(r"人大|人民代表大会|代表建议|议案")
 _CPPCC = when_used(r"政协|委员提案|提案委")

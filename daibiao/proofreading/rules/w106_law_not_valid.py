@@ -10,9 +10,9 @@ from daibiao.lib.numerals import to_number
 from daibiao.proofreading.facts import Facts
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.when_used import when_used
+from daibiao.proofreading.searching.when_used import when_used
+from daibiao.proofreading.times.years import year_near
 from daibiao.proofreading.words import rows
-from daibiao.proofreading.years import year_near
 
 _CITED = when_used(
     r"《(?:中华人民共和国)?(?P<law>[^《》\n]{2,40})》(?:第(?P<article>[一二三四五六七八九十百千零]{1,9}|\d{1,4})条)?"

@@ -6,12 +6,12 @@ import re
 from collections.abc import Iterator
 from functools import cache
 
-from daibiao.proofreading.lexicon import taken_for
-from daibiao.proofreading.one_person import told_again
+from daibiao.proofreading.language.lexicon import taken_for
+from daibiao.proofreading.names.one_person import told_again
 from daibiao.proofreading.page import Page
+from daibiao.proofreading.parts.spans import Span
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.spans import Span
-from daibiao.proofreading.when_used import much_used, when_used
+from daibiao.proofreading.searching.when_used import much_used, when_used
 from daibiao.proofreading.words import column
 
 _TITLE = (

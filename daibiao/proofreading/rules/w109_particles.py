@@ -5,14 +5,14 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from daibiao.proofreading.by_line import by_line
-from daibiao.proofreading.lexicon import rarity
-from daibiao.proofreading.neighbours import BEGIN, END
+from daibiao.proofreading.checks.by_line import by_line
+from daibiao.proofreading.language.lexicon import rarity
+from daibiao.proofreading.language.neighbours import BEGIN, END
+from daibiao.proofreading.language.readings import reading
+from daibiao.proofreading.language.stretches import gain_inside
 from daibiao.proofreading.page import Page
-from daibiao.proofreading.readings import reading
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.stretches import gain_inside
-from daibiao.proofreading.when_used import much_used, when_used
+from daibiao.proofreading.searching.when_used import much_used, when_used
 from daibiao.proofreading.words import column
 
 _HOW = when_used(

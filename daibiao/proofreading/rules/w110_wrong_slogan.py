@@ -6,10 +6,10 @@ from collections.abc import Iterator
 from functools import cache
 from itertools import combinations
 
-from daibiao.proofreading.lexicon import taken_for
+from daibiao.proofreading.language.lexicon import taken_for
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.when_used import when_used
+from daibiao.proofreading.searching.when_used import when_used
 from daibiao.proofreading.words import column, lines
 
 _QUOTED = when_used("“(?P<said>[^“”\\n]{3,14})”")

@@ -9,7 +9,7 @@ from itertools import pairwise
 
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.when_used import when_used
+from daibiao.proofreading.searching.when_used import when_used
 from daibiao.proofreading.words import rows
 
 FEW = 3

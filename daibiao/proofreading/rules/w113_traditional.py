@@ -8,7 +8,7 @@ from functools import cache
 
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.when_used import when_used
+from daibiao.proofreading.searching.when_used import when_used
 from daibiao.proofreading.words import lines
 
 _HAN = when_used("[\u4e00-\u9fff]")

@@ -8,9 +8,9 @@ from functools import cache
 
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.when_used import when_used
+from daibiao.proofreading.searching.when_used import when_used
+from daibiao.proofreading.times.years import year_near
 from daibiao.proofreading.words import rows
-from daibiao.proofreading.years import year_near
 
 _BACK_THEN = when_used(r"(?:原|时任|老|曾任|曾在|当时的?)[省市县区镇乡]?$")
 

@@ -8,9 +8,9 @@ from collections.abc import Iterator
 from daibiao.lib.numerals import in_chinese, to_number
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.when_used import when_used
+from daibiao.proofreading.searching.when_used import when_used
+from daibiao.proofreading.times.years import year_near
 from daibiao.proofreading.words import rows
-from daibiao.proofreading.years import year_near
 
 _CITED = when_used(
     r"《(?:中华人民共和国)?(?:全国人民代表大会和地方各级人民代表大会)?(?P<law>[^《》\n]{2,30})》"

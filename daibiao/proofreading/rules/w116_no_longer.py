@@ -7,7 +7,7 @@ from collections.abc import Iterator
 
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.when_used import when_used
+from daibiao.proofreading.searching.when_used import when_used
 
 _MERGED = when_used(
     r"(?:^|(?<=[，。；、\n将原]))(?P<old>[\u4e00-\u9fff]{2,3}[乡镇村])(?:已?整体|已经?|正式)?(?:并入|划入|撤销|撤并|改为|更名为)"

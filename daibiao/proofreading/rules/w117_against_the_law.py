@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from daibiao.proofreading.by_line import by_line
+from daibiao.proofreading.checks.by_line import by_line
+from daibiao.proofreading.checks.patterns import at_once
+from daibiao.proofreading.checks.wordlists import listed
+from daibiao.proofreading.names.powers import beyond_their_powers
 from daibiao.proofreading.page import Page
-from daibiao.proofreading.patterns import at_once
-from daibiao.proofreading.powers import beyond_their_powers
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.wordlists import listed
 
 _listed = by_line(listed("legal"))
 

@@ -8,10 +8,10 @@ from collections.abc import Iterator
 from daibiao.proofreading.facts import Facts
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.stray_years import stray_years
-from daibiao.proofreading.when_used import when_used
-from daibiao.proofreading.years import DELIVERED, YEAR, ReportYear, report_year
-from daibiao.proofreading.years_ahead import years_ahead
+from daibiao.proofreading.searching.when_used import when_used
+from daibiao.proofreading.times.stray_years import stray_years
+from daibiao.proofreading.times.years import DELIVERED, YEAR, ReportYear, report_year
+from daibiao.proofreading.times.years_ahead import years_ahead
 from daibiao.prose.above import is_plan
 
 _PLAN = when_used(

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from daibiao.lib.numerals import to_number
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.when_used import when_used
+from daibiao.proofreading.searching.when_used import when_used
 
 _SESSION = when_used(
     r"第(?P<term>[一二三四五六七八九十]+"

@@ -10,8 +10,8 @@ from datetime import date
 from daibiao.proofreading.facts import Facts
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.when_used import compiled, when_used
-from daibiao.proofreading.years import report_year
+from daibiao.proofreading.searching.when_used import compiled, when_used
+from daibiao.proofreading.times.years import report_year
 
 _DAY = when_used(
     r"(?:(?P<year>20\d\d)年)?(?<![\d—－–~～-])(?P<month>\d{1,2})月"

@@ -9,8 +9,8 @@ from datetime import date
 from daibiao.lib.numerals import to_number
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.when_used import when_used
-from daibiao.proofreading.years import YEAR, report_year, year_near
+from daibiao.proofreading.searching.when_used import when_used
+from daibiao.proofreading.times.years import YEAR, report_year, year_near
 
 _DAY = when_used(
     r"(?:(?P<year>(?:19|20)\d\d)年)?(?<![\d—－–~～-])(?P<month>1[0-2]|0?[1-9])月(?P<day>\d{1,2})日"

@@ -7,9 +7,9 @@ from collections.abc import Iterator
 
 from daibiao.lib.numerals import to_number
 from daibiao.proofreading.page import Page
+from daibiao.proofreading.parts.spans import Span
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.spans import Span
-from daibiao.proofreading.when_used import when_used
+from daibiao.proofreading.searching.when_used import when_used
 
 _MONTH, _DAY = r"(?:1[0-2]|0?[1-9])", r"\d{1,2}"
 _FROM_TO = when_used(

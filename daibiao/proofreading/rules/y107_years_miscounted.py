@@ -6,10 +6,10 @@ import re
 from collections.abc import Iterator
 
 from daibiao.lib.numerals import to_number
-from daibiao.proofreading.lasted import AGES, ill_between, ill_lasted
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.when_used import when_used
+from daibiao.proofreading.searching.when_used import when_used
+from daibiao.proofreading.times.lasted import AGES, ill_between, ill_lasted
 from daibiao.proofreading.words import rows
 
 _YEAR = r"(?:19|20)\d\d"

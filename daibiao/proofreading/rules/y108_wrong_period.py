@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from daibiao.lib.numerals import to_number
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.when_used import compiled, when_used
+from daibiao.proofreading.searching.when_used import compiled, when_used
 
 _PLAN = when_used(
     r"(?P<year>20\d\d)年度?(?:，?是|，?作为|，?正值|，?处于)(?P<between>[^。；，\d\n]{0,6}?)"

@@ -7,9 +7,9 @@ from collections.abc import Iterator
 
 from daibiao.lib.numerals import to_number
 from daibiao.proofreading.page import Page
+from daibiao.proofreading.parts.spans import Span
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.spans import Span
-from daibiao.proofreading.when_used import when_used
+from daibiao.proofreading.searching.when_used import when_used
 
 _NUMBER = r"[一二三四五六七八九十]{1,3}|\d{1,2}"
 _HELD = when_used(

@@ -8,8 +8,8 @@ from collections.abc import Iterator
 from daibiao.lib.numerals import in_chinese, to_number
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.when_used import when_used
-from daibiao.proofreading.years import year_near
+from daibiao.proofreading.searching.when_used import when_used
+from daibiao.proofreading.times.years import year_near
 
 _CONGRESS = when_used(
     r"(?:学习|宣传|贯彻|落实|宣讲|传达|领会)[^，。；\n]{0,8}?(?:党的)?(?P<at>(?P<number>十[七八九]|二十[一二]?)大)(?:报告|会议)?精神"

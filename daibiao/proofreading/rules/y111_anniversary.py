@@ -9,9 +9,9 @@ from functools import cache
 from daibiao.lib.numerals import to_number
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.when_used import when_used
+from daibiao.proofreading.searching.when_used import when_used
+from daibiao.proofreading.times.years import year_near
 from daibiao.proofreading.words import rows
-from daibiao.proofreading.years import year_near
 
 _NUMBER = r"(?P<at>(?P<number>\d{1,3}|[一二三四五六七八九十百]{1,5})(?=周年))"
 _ON_THE_DAY = r"(?P<year>20[01]\d|202\d)年(?:\d{1,2}月)?(?:\d{1,2}日)?，?[^。；，\n\d]{0,10}?"

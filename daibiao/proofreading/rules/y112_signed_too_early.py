@@ -7,8 +7,8 @@ from collections.abc import Iterator
 
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.when_used import when_used
-from daibiao.proofreading.years import report_year
+from daibiao.proofreading.searching.when_used import when_used
+from daibiao.proofreading.times.years import report_year
 
 _SIGNED = when_used(r"^(?P<year>20\d\d)年\d{1,2}月(?:\d{1,2}日)?$")
 _QUARTER = when_used(r"(?P<quarter>[一二三四]季度)[^。\n]{0,8}(?:简报|总结|小结|报告|情况)$")

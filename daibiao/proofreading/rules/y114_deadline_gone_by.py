@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.when_used import when_used
+from daibiao.proofreading.searching.when_used import when_used
 
 _Y = r"20\d\d"
 # 2024年5月14日，镇人大主席团组织: what a paper tells first was just done

@@ -9,7 +9,7 @@ import re
 from dataclasses import dataclass
 from typing import Any
 
-from daibiao.proofreading.names import may_be_a_name
+from daibiao.proofreading.language.names import may_be_a_name
 from daibiao.proofreading.second_look.meant import lacking, may_be_meant
 from daibiao.proofreading.second_look.pieces import Pieces
 from daibiao.proofreading.words import column

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from functools import lru_cache
 
-from daibiao.proofreading.homophones import ALIKE_IN_MEANING, sound_the_same
-from daibiao.proofreading.lexicon import mixed_up, taken_for
+from daibiao.proofreading.language.homophones import ALIKE_IN_MEANING, sound_the_same
+from daibiao.proofreading.language.lexicon import mixed_up, taken_for
 
 _MOST_WRONG = 2  # characters of one word
 # one may stand for the other, or another rule speaks of them

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from daibiao.proofreading.by_line import by_line
+from daibiao.proofreading.checks.by_line import by_line
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit
 

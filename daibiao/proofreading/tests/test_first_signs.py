@@ -6,7 +6,7 @@ import re
 
 import pytest
 
-from daibiao.proofreading.first_signs import with_first_signs
+from daibiao.proofreading.searching.first_signs import with_first_signs
 
 _TEXT = "约30%的代表，不到三成；-5- a|b ^x\n\u3000第2页 共(3)页"
 

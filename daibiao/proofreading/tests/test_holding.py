@@ -6,10 +6,10 @@ import re
 
 import pytest
 
-from daibiao.proofreading.holding import Lines, lines_of, may_hold
-from daibiao.proofreading.literals import LONG, needs_of
-from daibiao.proofreading.repeats import lines_saying_twice
-from daibiao.proofreading.when_used import lines_matching, when_used
+from daibiao.proofreading.searching.holding import Lines, lines_of, may_hold
+from daibiao.proofreading.searching.literals import LONG, needs_of
+from daibiao.proofreading.searching.repeats import lines_saying_twice
+from daibiao.proofreading.searching.when_used import lines_matching, when_used
 
 _LINES = (
     "全年收到建议12件。",

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from daibiao.proofreading.literals import best_of, needs_of
+from daibiao.proofreading.searching.literals import best_of, needs_of
 
 
 @pytest.mark.parametrize(

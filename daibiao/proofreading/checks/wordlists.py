@@ -1,0 +1,112 @@
+"""Checks over a word list: wrong form (a pattern), right form, reason, and now and then a level."""
+
+from __future__ import annotations
+
+import re
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from functools import cache
+from itertools import chain
+from operator import add
+
+from daibiao.proofreading.checks.by_line import LineHit, Searching, reader
+from daibiao.proofreading.page import Page
+from daibiao.proofreading.rule import Check, Hit, Level
+from daibiao.proofreading.searching.holding import Lines, may_hold
+from daibiao.proofreading.searching.literals import LONG, Needs, best_of, needs_of
+from daibiao.proofreading.searching.when_used import when_used
+from daibiao.proofreading.words import rows
+
+
+@dataclass(frozen=True)
+class Entry:
+    """`wrong` is compiled only for a text that may hold it."""
+
+    wrong: re.Pattern[str]
+    right: str
+    reason: str
+    level: Level | None
+    needs: Needs
+
+    @staticmethod
+    def group(match: re.Match[str]) -> str | int:
+        """What of the match is wrong: its group `at` or `too`, where it has one."""
+        told = match.groupdict()
+        return next((name for name in ("at", "too") if told.get(name)), 0)
+
+
+@cache
+def entries(name: str) -> tuple[Entry, ...]:
+    """One pattern an entry: a literal beginning is found many times faster than an alternation."""
+    return tuple(
+        Entry(
+            when_used(wrong),
+            right,
+            reason,
+            Level(level[0]) if level else None,
+            needs_of(wrong),
+        )
+        for wrong, right, reason, *level in rows(name)
+    )
+
+
+@cache
+def _by_begin(name: str) -> Mapping[str, list[int]]:
+    """The numbers of the entries by how what they hold begins; any text may meet those of ""."""
+    begins: dict[str, list[int]] = defaultdict(list)
+    for number, entry in enumerate(entries(name)):
+        for begin in {held[:2] for held in best_of(entry.needs) or ("",)}:
+            begins[begin].append(number)
+    return dict(begins)
+
+
+def _met(name: str, text: str) -> list[Entry]:
+    """The entries that `text` may hold, in their order."""
+    met: Sequence[Entry] = entries(name)
+    if len(text) <= LONG:
+        begins = _by_begin(name)
+        held = filter(begins.__contains__, chain(("",), text, map(add, text, text[1:])))
+        met = [met[number] for number in sorted({n for begin in held for n in begins[begin]})]
+    return [entry for entry in met if may_hold(text, entry.needs)]
+
+
+def listed(name: str) -> Searching:
+    """A check that reports every wrong form of `words/<name>.tsv`, each stretch once."""
+
+    def check(page: Page) -> Iterator[Hit]:
+        return _hits(page.text, _met(name, page.text))
+
+    def read(lines: Lines) -> Iterator[LineHit]:
+        met: dict[int, list[Entry]] = defaultdict(list)
+        for entry in entries(name):
+            for number in lines.holding(entry.needs):
+                met[number].append(entry)
+        for number, found in met.items():
+            for hit in _hits(lines[number], found):
+                yield number, hit
+
+    return Searching(check, read)
+
+
+def _hits(text: str, met: Iterable[Entry]) -> Iterator[Hit]:
+    taken: set[int] = set()
+    for entry in met:
+        for match in entry.wrong.finditer(text):
+            group = entry.group(match)
+            span = match.span(group)
+            if taken.isdisjoint(range(*span)):
+                taken.update(range(*span))
+                quote = match[group]
+                right = match.expand(entry.right)
+                says = {"quote": quote, "right": right, "reason": entry.reason}
+                yield Hit(*span, says, suggestion=right, level=entry.level)
+
+
+def both(*checks: Check) -> Searching:
+    """What any of `checks` finds."""
+    readers = [reader(check) for check in checks]
+    return Searching(
+        lambda page: (hit for check in checks for hit in check(page)),
+        lambda lines: (hit for read in readers for hit in read(lines)),
+    )

@@ -1,0 +1,63 @@
+"""What holds the place of a number, a name or a paragraph, told by where it stands.
+
+People invent signs for what they will fill in later: 蜂箱N箱, 登记00000人, 20XY年. No list has
+them all, but between a thing and its measure word nothing can stand but a number.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+
+from daibiao.proofreading.searching.when_used import much_used, when_used
+
+_SHORT = "人名位件条起户个家处项次份票所张批期篇部块台辆亩米吨斤场天间座盏株棵口头只箱套本册根村"
+_MEASURE = rf"(?:[万亿余多]{{0,2}}(?:人次|户次|场次|公里|平方米|公斤|小时|分钟|个|元|[{_SHORT}]))"
+_PAUSE = r"(?=[，。；、）]|\s*(?:\n|$))"
+_BLANK = " \t\u3000\xa0"
+# 登记蜂箱N箱, 下辖M个村; A户 and B户 are parties
+_LETTER = much_used(
+    rf"(?<=[\u4e00-\u9fff])(?<![Ａ-Ｚａ-ｚ])(?P<sign>[NMXYZKnmxyzkＮＭＸＹＺＫ])(?={_MEASURE})(?![Kk]歌|[Xx]光)"
+    rf"|(?<=[\u4e00-\u9fff])(?<![Ａ-Ｚａ-ｚ])(?P<other>[E-Ze-z])(?={_MEASURE}{_PAUSE})"
+    r"|(?<![\dA-Za-z])(?:19|20)(?!XX)[A-Za-z]{1,2}年"
+)
+_ZEROS = when_used(rf"(?<![\d０-９.．,:：，A-Za-z-])[0０]{{2,}}(?:\.[0０]+)?(?={_MEASURE}|[%％])")
+# 建成共育室 间，
+_GAP = when_used(
+    rf"(?<=[\u4e00-\u9fff]{{2}})[{_BLANK}]+(?:[万亿](?:人|元|亩|吨|公里|户|斤)|公里|平方米|公斤|[亩吨间座盏株棵箱套眼台辆处所米]){_PAUSE}"
+    rf"|(?<=[人员长任席记委为由])[{_BLANK}]{{2,}}同志(?!们)"
+)
+# （上升/下降）: one of them is to be struck out
+_WAY = (
+    "增加|减少|增长|下降|上升|提高|降低|多|少|升|降|高|低|扩大|缩小|盈余|亏损|结余|超支|同意|不同意"
+)
+_EITHER = when_used(
+    rf"[（(【\[](?:{_WAY})了?[/／|｜](?:{_WAY})了?[）)】\]]|[（(【\[](?:镇|乡|街道)[/／](?:镇|乡|街道)[）)】\]]"
+)
+# （结合本镇实际写两到三条，200字左右）: whoever writes is told what
+_BRACKET = when_used(r"[（(【\[［〔](?P<inside>[^（()）【】\[\]［］〔〕\n]{4,50})[）)】\]］〕]")
+_DO = re.compile(
+    "[换改]成|改为|替换|[改重填续补编]?写(?!作|字楼|生|真|信)|填(?!埋|方|平|报)|补充|补上|删(?!除线)|插入|举[一二两\\d]|列[出举]|概括|简述|简要|展开|照抄|套用"
+)
+_WHAT = re.compile(
+    "本[镇乡村人县]|实际|姓名|名字|名称|数字|数据|日期|落款|例子|事例|案例|内容|标题|字(?:左右|以内|以上|上下)|[一二两三四五\\d][到至—-]?[二三四五六\\d]?(?:条|点|段|句)|这里|此处|一段|几句|全称|全名"
+)
+# who does it in the paper itself: 每人写200字心得
+_SOMEBODY = re.compile("每|由|各|代表们?|村民|学生|群众|职工|已|了|并|共|曾|要求|指|谁|如果")
+
+
+def held_places(text: str) -> Iterator[tuple[int, int]]:
+    for match in _LETTER.finditer(text):
+        sign = match["sign"] or match["other"]
+        if not sign or not re.search(rf"[+＋]{sign}", text):
+            yield match.span()
+    for pattern in (_ZEROS, _GAP, _EITHER):
+        for match in pattern.finditer(text):
+            yield match.span()
+    for match in _BRACKET.finditer(text):
+        if is_for_the_writer(match["inside"]):
+            yield match.span()
+
+
+def is_for_the_writer(told: str) -> bool:
+    return bool(_DO.search(told) and _WHAT.search(told) and not _SOMEBODY.search(told))

@@ -1,0 +1,55 @@
+"""Sentences of another paper, which speak of nothing that a people's congress has to do with.
+
+Told by three things at once: two words of one other world (本品、服用), none of our own
+(代表、村、主席团), and a text that speaks of that world nowhere else.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from functools import cache
+
+from daibiao.proofreading.page import Page
+from daibiao.proofreading.parts.spans import Span
+from daibiao.proofreading.searching.when_used import when_used
+from daibiao.proofreading.words import rows
+
+_OURS = when_used(
+    "代表(?!大会的主要任务)|人大|主席团|选民|选举|选区|村[民委里干组的口]|[本全我各]村|[本全我各][镇乡县]|乡亲|[镇乡]政府|政府|群众|视察|调研|(?<=[表出办的])建议|建议[0-9]|审议|议案|民生|走访|监督|接待|联络站|履职|卫生院|派出所|供电所|开展|举办|组织|发放|秩序|整治|镇里|村里|集体|上门|惠农|惠民"
+)
+_OF_US = when_used("人大|主席团|选民|代表|[全本我][镇乡]")
+_FEWEST, _SPREAD, _LONGEST = 2, 3, 90
+
+
+@cache
+def _worlds() -> tuple[re.Pattern[str], dict[str, frozenset[int]]]:
+    worlds: dict[str, set[int]] = {}
+    for number, (words, _) in enumerate(rows("worlds")):
+        for word in words.split():
+            worlds.setdefault(word, set()).add(number)
+    pattern = when_used("|".join(sorted(worlds, key=len, reverse=True)))
+    return pattern, {word: frozenset(found) for word, found in worlds.items()}
+
+
+def of_other_worlds(page: Page) -> Iterator[tuple[Span, str]]:
+    """Such sentences, and the paper that each may come from."""
+    pattern, worlds = _worlds()
+    told: dict[int, dict[int, set[str]]] = {}
+    for sentence in page.sentences_with(pattern):
+        for match in pattern.finditer(sentence.text):
+            for world in worlds[match[0]]:
+                told.setdefault(world, {}).setdefault(sentence.start, set()).add(match[0])
+    strange = {
+        start: world
+        for world, places in told.items()
+        if len(places) == 1
+        for start, words in places.items()
+        if len(words) >= _FEWEST
+    }
+    if not strange or len(page.lines) < _SPREAD:
+        return
+    for sentence in page.sentences:
+        is_short = sentence.start in strange and len(sentence.text) <= _LONGEST
+        if is_short and not _OURS.search(sentence.text) and _OF_US.search(page.text):
+            yield sentence, rows("worlds")[strange[sentence.start]][1]

@@ -1,0 +1,42 @@
+"""Names of towns in a text, told from words such as 全镇 and 乡镇."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from daibiao.proofreading.searching.when_used import when_used
+
+_TOWN = when_used(
+    r"(?=(?P<name>[\u4e00-\u9fff]{2,3}[镇乡])(?:人大|党委|政府|人民|主席团|机关"
+    r"|第[一二三四五六七八九十]+届|\d{4}年|位于|全体|代表))"
+)
+_NO_NAME = when_used(
+    r"[领全我各本该县乡城集村市级和与及在向受为对省区的、两个]$|[县市区州]"
+    r"|[一二三四五六七八九十]级|乡$"
+)
+_BEFORE_A_NAME = "在受向对为由全"
+# 红川镇, but not 支持镇: what the last character of a town's own name is, as a rule
+OF_THE_LAND = frozenset(
+    "川山水河石桥湾口沟坪岭庄堡城集营店塘湖江海泉林峪崖塬滩关阳源溪坝坡寨屯渡港州潭岩峰岗岛洲浦洞井庙寺"
+    "台塔亭铺埠墩圩坑冲田园垭垣原梁峡畔岔头沙柳杨梅兰荷龙凤马羊"
+)
+_OF_TITLE = when_used(
+    r"(?:在|关于)?(?P<name>[\u4e00-\u9fff]{2,3}[镇乡])(?:人大|人民|第|\d{4}年|党委)"
+)
+
+
+def named_towns(text: str, start: int = 0) -> Iterator[tuple[int, str]]:
+    """Where a town's name stands before what it has or does."""
+    for match in _TOWN.finditer(text, start):
+        if not _NO_NAME.search(match["name"][:-1]) and match["name"][0] not in _BEFORE_A_NAME:
+            yield match.start(), match["name"]
+
+
+def other_towns(text: str) -> Iterator[str]:
+    """Only names that cannot be a verb and 镇 side by side."""
+    return (name for _, name in named_towns(text) if name[-2] in OF_THE_LAND)
+
+
+def town_of_title(title: str) -> str | None:
+    match = _OF_TITLE.match(title)
+    return match["name"] if match and not _NO_NAME.search(match["name"][:-1]) else None

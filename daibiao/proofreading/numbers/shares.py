@@ -1,0 +1,300 @@
+"""Percentages of a text with the numbers they may have been worked out from."""
+
+from __future__ import annotations
+
+import re
+from bisect import bisect
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+from decimal import ROUND_HALF_UP, Decimal
+from itertools import chain
+
+from daibiao.proofreading.numbers.changes import is_of_another
+from daibiao.proofreading.page import Page
+from daibiao.proofreading.parts.quantities import UNCHECKED, Quantity, is_none, one_kind, plain
+from daibiao.proofreading.searching.when_used import when_used
+
+_LOOSE = r"(?<![近约超过于到])"
+_SHARE = when_used(
+    r"(?:占比?|比例|比重)[\u4e00-\u9fff]{0,8}?[为达]?(?P<said>\d+(?:\.\d+)?)[ ]?[%％](?!以上"
+    r"|以下|左右)"
+)
+_TOLD = when_used(
+    r"\d{1,9}(?:\.\d{1,3})?[\u4e00-\u9fff]{1,10}[，、（]?(?:占|[为是](?=[^，。\d]{0,4}(?:预算|计划|任务|目标)))"
+    r"[\u4e00-\u9fff]{0,8}?"
+    r"\d{1,9}(?:\.\d{1,3})?[\u4e00-\u9fff]{1,12}的(?P<said>\d{1,3}(?:\.\d{1,3})?)[%％](?!以上|以下|左右)"
+)
+_RATE = when_used(
+    r"(?P<stem>[\u4e00-\u9fff]{2})(?:(?:成功|完成)?率|(?<=满意)度)(?P<verb>达到?|为"
+    r"|是)?(?P<said>\d+(?:\.\d+)?)[ ]?[%％](?!以上|以下|左右)"
+)
+_GROWTH = when_used(
+    r"(?<!年均)(?<!平均)(?<!每年)(?P<verb>增长|上升|增加|提高|下降|减少|降低"
+    r"|递增)(?:了)?(?P<said>\d+(?:\.\d+)?)[ ]?[%％](?!以上|左右)"
+)
+_MORE = when_used(r"比[^，。；]{0,16}?(?:增加|多|增长|上升|减少|少|下降)(?:了)?$")
+_TOTAL = when_used(
+    r"共|总|收到|受理|交办|立案|现有|选出|全[市县区镇乡]|合计|发[放出]|登记|应到|收回|承办|问了|询问|抽[查取样]|随机|调查了|走访了"
+)
+_THEN_AND_NOW = when_used(r"(?:去年|上年).*\|.*(?:今年|本年)")
+_FROM = when_used(r"[由从](?:(?:19|20)\d\d年|[^，。；\d]){0,12}$")
+_AMONG = when_used(r"[\u4e00-\u9fff]{0,5}中")
+_THEREOF = when_used("[\u4e00-\u9fff]{0,6}[，；（]其中")
+_LAST_YEAR = when_used(r"去年|上年|上届|上次|同期")
+# a rate is worked out from people who did it: 参加投票11400人，参选率95%
+_ALSO = {
+    "回收": "收回|回收",
+    "到课": "到课|实到",
+    "出勤": "出勤|实到|到岗",
+    "签到": "签到|实到",
+    "办复": "办复|答复",
+    "参选": "参选|投票",
+    "投票": "投票",
+    "到会": "到会|实到",
+    "出席": "出席|实到",
+    "参训": "参训|参加",
+    "调解": "达成协议|调解成功|握手言和",
+    "覆盖": "覆盖|建成|建有|建起|建立|设立|已有",
+}
+_SATISFIED = when_used("(?P<how>基本|不)?满意(?!率|度)")
+REACH = 260
+# how far back the total of a share may stand
+FAR = 1500
+NEAR = 16
+NEAR_RATE = 30
+_LEAD = 22
+ALL = 100
+
+
+@dataclass(frozen=True)
+class Share:
+    """`bases` are (part, whole) pairs, the most likely first; `rate` is 办结 in 办结率."""
+
+    start: int
+    end: int
+    said: Decimal
+    bases: tuple[tuple[Decimal, Decimal], ...]
+    candidates: tuple[tuple[Decimal, Decimal], ...] = ()
+    rate: str = ""
+
+    @property
+    def places(self) -> int:
+        exponent = self.said.as_tuple().exponent
+        return max(0, -exponent) if isinstance(exponent, int) else 0
+
+    def rounded(self, base: tuple[Decimal, Decimal]) -> Decimal:
+        part, whole = base
+        unit = Decimal(1).scaleb(-self.places)
+        return (part * 100 / whole).quantize(unit, rounding=ROUND_HALF_UP)
+
+    def roundings(self) -> set[Decimal]:
+        return {self.rounded(base) for base in self.candidates or self.bases}
+
+    def how(self) -> str:
+        part, whole = self.bases[0]
+        return f"{plain(part)}÷{plain(whole)}"
+
+
+def find_shares(page: Page) -> Iterator[Share]:
+    """Nothing is a share of 0, and what nobody has filled yet is asked for anyway."""
+    for share in chain(_told(page), _shares(page), _rates(page), _growths(page)):
+        if page.text.startswith(UNCHECKED, share.end):
+            continue
+        bases = tuple(base for base in share.bases if base[1])
+        if bases:
+            others = tuple(base for base in share.candidates if base[1])
+            yield replace(share, bases=bases, candidates=others)
+
+
+def _told(page: Page) -> Iterator[Share]:
+    """38件，占总数40件的90%: the whole stands in the same breath."""
+    for match in _TOLD.finditer(page.text):
+        both = page.quantities_in(match.start(), match.end())
+        if len(both) <= 1 or not one_kind(both[0].unit, both[1].unit):
+            continue  # 销售1200万元，占23户合作社总收入的60%
+        if both[0].is_exact and both[1].is_exact and both[1].value:
+            pair = (both[0].value, both[1].value)
+            yield Share(match.start(), match.end(), Decimal(match["said"]), (pair,), (pair,))
+
+
+def _earlier(page: Page, end: int, unit: str, reach: int = REACH) -> list[Quantity]:
+    """Counts of the same kind before `end`, the nearest first."""
+    near = page.quantities_in(max(0, end - reach), end)
+    return [q for q in reversed(near) if one_kind(q.unit, unit) and q.is_exact and q.value]
+
+
+def _shares(page: Page) -> Iterator[Share]:
+    parts = []
+    for match in _SHARE.finditer(page.text):
+        part = _part_before(page, match.start())
+        if part:
+            parts.append((part, match))
+    wholes = [_wholes(page, part) for part, _ in parts]
+    starts = [part.start for part, _ in parts]
+    for (part, match), candidates in zip(parts, wholes, strict=True):
+        near = parts[bisect(starts, part.start - REACH) : bisect(starts, part.start + REACH)]
+        whole = _agreed_whole(page, near, candidates, part)
+        if whole:
+            values = {c.value for c in candidates} | _sum_of_neighbours(page, near, part)
+            pairs = tuple((part.value, value) for value in values)
+            start = part.start - min(len(part.noun), 6)
+            percent = Decimal(match["said"])
+            yield Share(start, match.end(), percent, ((part.value, whole.value),), pairs)
+
+
+def _part_before(page: Page, end: int) -> Quantity | None:
+    """35 岁以下15名，占…: the number in the clause right before."""
+    near = page.quantities_in(max(0, end - 28), end)
+    near = tuple(q for q in near if end - 14 <= q.end)
+    if not near or not near[-1].is_exact or is_none(near[-1]):
+        return None
+    gap = page.text[near[-1].end : end]
+    return (
+        near[-1]
+        if re.fullmatch(r"[\u4e00-\u9fff]{0,6}[，、（(,]?[\u4e00-\u9fff]{0,5}", gap)
+        else None
+    )
+
+
+def _wholes(page: Page, part: Quantity) -> list[Quantity]:
+    earlier = _earlier(page, part.start, part.unit, reach=FAR)
+    return [q for q in earlier if q.value >= part.value]
+
+
+def _agreed_whole(
+    page: Page,
+    found: Sequence[tuple[Quantity, re.Match[str]]],
+    candidates: Sequence[Quantity],
+    part: Quantity,
+) -> Quantity | None:
+    """The total that the neighbours' shares come from, or the only one announced as a total."""
+    votes = {q.start: _votes(found, q, part) for q in candidates}
+    best = max(candidates, key=lambda q: votes[q.start], default=None)
+    announced = [q for q in candidates if _is_total(page.text, q) and part.start - q.end <= REACH]
+    near = [q for q in announced if part.start - q.end <= NEAR]
+    if best and votes[best.start] > (1 if near else 0):
+        return best
+    return (near or announced)[0] if near or len({q.value for q in announced}) == 1 else None
+
+
+def _is_total(text: str, quantity: Quantity) -> bool:
+    """共收到60件, 60名代表中, and 收集意见60条，其中."""
+    is_told = _TOTAL.search(quantity.noun) or _AMONG.match(quantity.thing)
+    return bool(is_told or _THEREOF.match(text, quantity.end))
+
+
+def _sum_of_neighbours(
+    page: Page, found: Sequence[tuple[Quantity, re.Match[str]]], part: Quantity
+) -> set[Decimal]:
+    """The whole may stand nowhere and be the parts of this sentence together."""
+    begin = max(page.text.rfind(mark, 0, part.start) for mark in "。\n")
+    stops = [page.text.find(mark, part.start) for mark in "。\n"]
+    end = min((stop for stop in stops if stop >= 0), default=len(page.text))
+    together = [q for q, _ in found if begin < q.start < end and one_kind(q.unit, part.unit)]
+    return {sum((q.value for q in together), Decimal(0))} if len(together) > 1 else set()
+
+
+def _votes(found: Sequence[tuple[Quantity, re.Match[str]]], whole: Quantity, part: Quantity) -> int:
+    votes = 0
+    for other, match in found:
+        if (
+            other != part
+            and one_kind(other.unit, whole.unit)
+            and abs(other.start - part.start) < REACH
+        ):
+            exact = other.value * 100 / whole.value
+            places = len(match["said"].partition(".")[2])
+            # one place or more may be cut off instead of rounded
+            slack = Decimal(1).scaleb(-places) if places else Decimal("0.5")
+            votes += abs(exact - Decimal(match["said"])) <= slack
+    return votes
+
+
+def _rates(page: Page) -> Iterator[Share]:
+    for match in _RATE.finditer(page.text):
+        percent = Decimal(match["said"])
+        begin = max(page.text.rfind(mark, 0, match.start()) for mark in "。\n")
+        parts = [
+            q
+            for q in page.quantities_in(max(begin, match.start() - REACH), match.start())
+            if re.search(_ALSO.get(match["stem"], _own(match["stem"])), q.noun + q.thing)
+        ]
+        part = parts[-1] if parts and parts[-1].is_exact and parts[-1].unit != "个百分点" else None
+        if match["stem"] == "满意":
+            yield from _satisfied(page, match, begin)
+            continue
+        if part is None or match.start() - part.end > NEAR_RATE:
+            continue
+        wholes = [q for q in _earlier(page, part.start, part.unit) if q.value >= part.value]
+        if wholes and not (percent == ALL and len(wholes) == 1 and wholes[0].value != part.value):
+            pairs = tuple((part.value, whole.value) for whole in wholes)
+            start = part.start - min(len(part.noun), len(match["stem"]))
+            yield Share(start, match.end(), percent, pairs[:1], pairs, match["stem"])
+
+
+def _satisfied(page: Page, match: re.Match[str], begin: int) -> Iterator[Share]:
+    """满意10张，基本满意4张，不满意1张: those who answered so, of all who answered."""
+    near = page.quantities_in(max(begin, match.start() - REACH), match.start())
+    told = [(_SATISFIED.search(q.noun + q.thing), q) for q in near if q.is_exact]
+    answers = [(found["how"] or "", q) for found, q in told if found]
+    with_those = page.text.startswith(("和基本", "与基本", "及基本", "、基本"), match.start() - 3)
+    happy = [q.value for how, q in answers if not how or (with_those and how != "不")]
+    if not happy or match.start() - answers[-1][1].end > NEAR_RATE:
+        return
+    first, part = answers[0][1], sum(happy, Decimal(0))
+    every = sum((q.value for _, q in answers), Decimal(0))
+    wholes = [q.value for q in _earlier(page, first.start, first.unit) if q.value >= part]
+    if wholes or len(answers) > 1:
+        pairs = tuple((part, whole) for whole in dict.fromkeys((*wholes, every)) if whole)
+        yield Share(first.start, match.end(), Decimal(match["said"]), pairs[:1], pairs, "满意")
+
+
+def _own(stem: str) -> str:
+    """满意率 is worked out from 满意48张, not from 不满意2张."""
+    return rf"(?<![不未])(?<!基本){stem}"
+
+
+def _growths(page: Page) -> Iterator[Share]:
+    for match in _GROWTH.finditer(page.text):
+        begin = max(page.text.rfind(mark, 0, match.start()) for mark in "。\n；") + 1
+        inside = [q for q in page.quantities_in(begin, match.start()) if q.is_exact]
+        pairs = _growth_pairs(page, inside)
+        if pairs and not is_of_another(page.text, begin, match.start()):
+            yield Share(inside[0].start, match.end(), Decimal(match["said"]), pairs[:1], pairs)
+
+
+def _growth_pairs(page: Page, inside: Sequence[Quantity]) -> tuple[tuple[Decimal, Decimal], ...]:
+    if not inside:
+        return ()
+    last = inside[-1]
+    if _MORE.search(page.text[max(0, last.start - _LEAD) : last.start]):
+        fell = re.search(r"少|下降", page.text[max(0, last.start - 3) : last.start])
+        totals = [q for q in inside[:-1] if one_kind(q.unit, last.unit) and q.value > last.value]
+        olds = [q.value + last.value if fell else q.value - last.value for q in totals]
+        return tuple((last.value, old) for old in olds if old > 0)
+    # 同比下降1.2% tells no base
+    # and neither does 收入1860万元，其中税收1200万元，比上年增长6.3%
+    context = page.text[max(0, inside[0].start - 12) : last.end].replace("同比", "")
+    if "相比" in page.text[last.end : last.end + 6]:
+        context += "相比"
+    if len(inside) == 1 and "相比" in context and _LAST_YEAR.search(last.noun):
+        news = _earlier(page, last.start, last.unit)
+        return tuple((abs(q.value - last.value), last.value) for q in news)
+    # 由去年的42人次增加到63人次 compares, too
+    is_compared = re.search("[比较由从]", context) or _THEN_AND_NOW.search(
+        inside[0].noun + "|" + last.noun
+    )
+    if (
+        len(inside) <= 1
+        or not one_kind(inside[-2].unit, last.unit)
+        or not is_compared
+        or inside[-2].value == last.value
+    ):
+        return ()
+    first, second = inside[-2].value, last.value
+    grew = abs(second - first)
+    before = page.text[max(0, inside[-2].start - _LEAD) : inside[-2].start]
+    if _FROM.search(before) or _LAST_YEAR.search(inside[-2].noun):
+        return ((grew, first),)
+    # 今年46件，比去年的40件增长15%: the old number may stand behind the new one
+    return ((grew, second),) if _LAST_YEAR.search(last.noun) else ((grew, first), (grew, second))

@@ -1,0 +1,6 @@
+"""Searching a text quickly: a pattern is compiled late, and tried only where it may match.
+
+All patterns go through `when_used.py`. `literals.py` tells which characters one needs,
+`holding.py` which lines hold them, and `first_signs.py` with which a match can begin.
+`repeats.py` finds the lines that say something twice in a row.
+"""

@@ -1,0 +1,76 @@
+"""Years that a paper on one year has no use for: digits exchanged, a decade off, last year's."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from daibiao.proofreading.page import Page
+from daibiao.proofreading.searching.when_used import when_used
+from daibiao.proofreading.times.years import ReportYear
+
+_YEAR = when_used(r"(?<![\d—－–~～.-])(?P<year>[12]\d{3})年(?:度)?")
+_TARGET = when_used(r"(?:到|(?<!截)至|前|底前|计划|规划|目标|力争|有效期|任期|届满|《[^》]*)$")
+_AHEAD = when_used(r"前|建成|实现|目标|远景|规划|届满|到期|基本")
+# what was done in the year of the paper, not what a place looks back on
+_OF_THE_TIME = when_used(
+    r"(?:[1-9]|1[0-2])月|上半年|下半年|年?[初末底]|，|(?:新建|完成|财政|实施|工作|全[镇乡年]|主要|[镇乡]人大|人大|主席团|共)|(?:\d{1,2}|一)[至—-]"
+)
+_FROM = when_used(r"(?:自|早在|始建于|建于|生于|出生|成立于|回顾|《[^》]*|比|较|与|同|以来)$")
+_PLANNED = when_used(
+    r"(?:^|\n)\s*(?:[（(]?[一二三四五六七八九十\d]{1,2}[）)、.．]|第[一二三四五六七八九十]+[期次批季][^\n\d]{0,4})$"
+    r"|(?:计划|拟|定|将)于$"
+)
+# 做好2022年度经费预算, in the plan for 2023
+_TO_MAKE = when_used("(?:做好|编制|编好|制定|安排好?|拟定)$")
+_BUDGET = when_used("[^，。；]{0,10}(?:预算|计划|方案)(?!执行|外|收支|完成|落实|的)")
+_WISHES = when_used(r"(?:展望|迎接|迈入|踏入|站在)$")
+_WE_SHALL = when_used(
+    r"，(?:我们|[镇乡]人大|主席团|人大主席团)?(?:将|要|决心|争取|力争|有信心)(?:继续|再接再厉|从|以|进一步|着力|重点|努力|按照|围绕|紧紧)"
+)
+_HALF = when_used(r"(?:上半年|1(?:月)?[至—-]\d月)")
+_PLAN_SAYS = when_used(r"，[\u4e00-\u9fff]{0,8}(?:总体要求|工作思路|总体思路|指导思想|主要任务)是?")
+_SUMMARY = when_used(r"^(?!.*(?:半年|季度|月|计划|打算|要点)).*总结")
+_A_DECADE, _LONG = 8, 12
+
+
+def stray_years(page: Page, about: ReportYear) -> Iterator[tuple[int, int, int]]:
+    """Where each stands, and the year that was meant."""
+    text, work = page.text, about.work
+    title = page.title.text if page.title else ""
+    for match in _YEAR.finditer(text, page.title.end if page.title else 0):
+        year = int(match["year"])
+        before = text[max(0, match.start() - _LONG) : match.start()]
+        after = text[match.end() : match.end() + _LONG]
+        if year > work + 1:
+            is_stray = not _TARGET.search(before) and not _AHEAD.search(after[:6])
+        elif year <= work - _A_DECADE:
+            is_stray = _is_misspelt(year, work) and bool(_OF_THE_TIME.match(after))
+            is_stray = is_stray and not _FROM.search(before)
+        elif year == work - 1:
+            is_to_make = _TO_MAKE.search(before) and _BUDGET.match(after)
+            plan = about.is_plan and (
+                _PLANNED.search(before) or _PLAN_SAYS.match(after) or is_to_make
+            )
+            half = _HALF.search(title) and _HALF.match(after) and not _FROM.search(before)
+            is_stray = bool(plan or half)
+        elif year == work:
+            wishes = _WE_SHALL.match(after) and _SUMMARY.search(title)
+            if _WISHES.search(before) or (wishes and not about.delivered):
+                yield (*match.span(), work + 1)
+            continue
+        else:
+            is_stray = bool(about.is_plan and _PLANNED.search(before) and year == work + 1)
+        if is_stray:
+            yield (*match.span(), work)
+
+
+def _is_misspelt(year: int, work: int) -> bool:
+    """One digit off, or two exchanged."""
+    for meant in (work, work - 1):
+        told, right = str(year), str(meant)
+        if (
+            sorted(told) == sorted(right)
+            or sum(a != b for a, b in zip(told, right, strict=True)) == 1
+        ):
+            return True
+    return False

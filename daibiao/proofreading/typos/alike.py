@@ -1,0 +1,141 @@
+"""Fixed phrases with one character that sounds or looks like the right one: 急难仇盼."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator, Mapping
+from functools import cache, lru_cache
+from itertools import compress, count, repeat
+from operator import add, ne
+
+from daibiao.proofreading.language.lexicon import rarity, taken_for, unlikelihood
+from daibiao.proofreading.page import Page
+from daibiao.proofreading.rule import Hit
+from daibiao.proofreading.searching.holding import Lines
+from daibiao.proofreading.words import column
+
+COLLOCATIONS, IDIOMS = "collocations", "idioms"
+_HALF, SHORTEST = 2, 4
+_PARTICLES = frozenset("的地得")
+_BEFORE_A_WORD, _NUMBERS = (
+    frozenset("向要由在对给把被让和与到从请还都就"),
+    frozenset("一二两三四五六七八九十几"),
+)
+
+
+# phrases by three of their characters, each with how far into the phrase these begin
+Index = Mapping[str, list[tuple[int, str]]]
+
+
+def one_alike(page: Page) -> Iterator[Hit]:
+    """The collocations and the idioms that have one such character wrong."""
+    for line in page.lines:
+        for start, told, phrase, wrong in _in_line(line.text):
+            begin = line.start + start
+            says = {"quote": told, "right": phrase, "reason": wrong}
+            yield Hit(begin, begin + len(told), says, suggestion=phrase)
+
+
+def lines_with_one_alike(lines: Lines) -> set[int]:
+    """Where `one_alike` may find something."""
+    return {lines.number_at(start) for start, *_ in _found(lines.text)}
+
+
+@lru_cache(5_000)
+def _in_line(text: str) -> tuple[tuple[int, str, str, str], ...]:
+    """A draft is read again after every change: the lines that stayed are known."""
+    return tuple(_found(text))
+
+
+def _found(text: str) -> Iterator[tuple[int, str, str, str]]:
+    for start, phrase in _near(text, _by_three()):
+        end = start + len(phrase)
+        if start >= 0 and end <= len(text):
+            told = text[start:end]
+            after, *_ = text[end : end + _HALF].split("\n")
+            if wrong := _wrong(told, phrase, after):
+                yield start, told, phrase, wrong
+
+
+def _near(text: str, indexes: tuple[Index, Index, Index]) -> Iterator[tuple[int, str]]:
+    """Where a phrase may stand with one character wrong."""
+    pairs = [*map(add, text, text[1:])]
+    threes = (map(add, pairs, text[2:]), map(add, pairs, text[3:]), map(add, text, pairs[2:]))
+    for index, told in zip(indexes, threes, strict=True):
+        found = [*map(index.get, told, repeat(()))]
+        for at in compress(count(), found):
+            for ahead, phrase in found[at]:
+                if not text.startswith(phrase, at - ahead):
+                    yield at - ahead, phrase
+
+
+@cache
+def _idioms() -> frozenset[str]:
+    return frozenset(column(IDIOMS))
+
+
+@cache
+def _known() -> frozenset[str]:
+    return frozenset(column(COLLOCATIONS)) | _idioms()
+
+
+@cache
+def fixed() -> frozenset[str]:
+    """Those of four characters."""
+    return frozenset(phrase for phrase in _known() if len(phrase) == SHORTEST)
+
+
+@cache
+def without_one() -> Mapping[str, tuple[tuple[int, str], ...]]:
+    """高重视 lacks 度 behind its first character; 听民意 is as good as 倾听民意."""
+    lacking: dict[str, list[tuple[int, str]]] = defaultdict(list)
+    for phrase in sorted(fixed()):
+        for at, sign in enumerate(phrase[1:], 1):
+            lacking[phrase[:at] + phrase[at + 1 :]].append((at, sign))
+    return {told: tuple(missing) for told, missing in lacking.items()}
+
+
+@cache
+def _by_three() -> tuple[Index, Index, Index]:
+    """Three of the four characters at its beginning or at its end are right: ABC, AB·D or A·CD."""
+    whole: dict[str, list[tuple[int, str]]] = defaultdict(list)
+    third: dict[str, list[tuple[int, str]]] = defaultdict(list)
+    second: dict[str, list[tuple[int, str]]] = defaultdict(list)
+    for phrase in sorted(_known()):
+        last = len(phrase) - SHORTEST
+        if last >= 0:
+            whole[phrase[:3]].append((0, phrase))
+            whole[phrase[-3:]].append((last + 1, phrase))
+            third[phrase[:2] + phrase[3]].append((0, phrase))
+            second[phrase[last] + phrase[-2:]].append((last, phrase))
+    return dict(whole), dict(third), dict(second)
+
+
+@lru_cache(100_000)
+def _wrong(told: str, phrase: str, after: str) -> str:
+    """What is wrong; empty for 其中视察, which is not 集中视察: it must be the rarer words."""
+    if told in _known() or sum(map(ne, told, phrase)) != 1:
+        return ""  # 实地查看 and 实地察看 are both right
+    wrong, right = next((a, b) for a, b in zip(told, phrase, strict=True) if a != b)
+    if {wrong, right} <= _PARTICLES:  # they have a rule of their own
+        return ""
+    if told[0] == wrong and wrong in _BEFORE_A_WORD and len(phrase) >= SHORTEST:
+        return ""  # 向镇人大 is no 乡镇人大
+    if told[-1] == wrong and wrong in _NUMBERS:
+        return ""  # 给代表建一本账
+    if wrong not in taken_for().get(right, ()) or not _is_meant(told, phrase, after):
+        return ""
+    return f"“{wrong}”应为“{right}”"
+
+
+def _is_meant(told: str, phrase: str, after: str) -> bool:
+    """An idiom is meant even where its own characters are rarer: 各书己见.
+
+    研究人代会 is no 研究人大 with a slip: the words may end further on.
+    """
+    if phrase in _idioms():
+        return told not in rarity()
+    return all(
+        unlikelihood(told + more, longest) > unlikelihood(phrase + more, longest)
+        for more, longest in (("", _HALF), (after, _HALF + 1))
+    )

@@ -1,0 +1,105 @@
+"""Words that fit nowhere near, where another that is typed alike would: 第四次回忆 for 会议.
+
+Most words stand beside one they are often seen with, and are not looked at any further. A word
+that reports hardly ever use, where they often use one that sounds the same, needs less to be
+called wrong: 受礼群众来信 for 受理.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from math import log1p
+
+from daibiao.proofreading.language.homophones import KNOWN, PAIR, of_reports, typed_alike
+from daibiao.proofreading.language.neighbours import BEGIN, END
+from daibiao.proofreading.language.readings import reading
+from daibiao.proofreading.language.stretches import all_likely
+from daibiao.proofreading.language.word_pairs import rarity_of_words, seen_beside
+
+# how much likelier the words and the characters must become together
+SURELY, WITH_ANOTHER_SOUND = 10.5, 13.0
+_LEAST_AS_WORDS = 2.0
+_SIZES = (2, 1, 3)
+_LEAST_LIKELIER = 3.0
+# learnt from slips in texts that nobody had seen: for the gain as words, its root, the gain as
+# characters, how often reports use the word and the other one, how much rarer it is
+_WEIGHTS, _LEAST = (0.23, 0.80, 0.26, -1.93, 1.45, -1.66), 4.0
+
+
+def other_words(run: str, joints: Sequence[int]) -> Iterator[tuple[float, int, str]]:
+    """How sure it is, where the word begins, and which was meant."""
+    known = rarity_of_words()
+    for at in {joint - 1 for joint in joints} | {joint - 1 - PAIR for joint in joints}:
+        if at < 0 or known.get(run[at : at + PAIR], KNOWN) >= KNOWN:
+            continue
+        meant = typed_alike(run[at : at + PAIR])
+        if not meant:
+            continue
+        for right, is_near in _fitting(run, at, meant):
+            least = WITH_ANOTHER_SOUND if is_near else SURELY
+            score = _gain(run, at, right, least) - least
+            if score > 0:
+                yield score, at, right
+        yield from _of_reports(run, at, meant)
+
+
+def _fitting(run: str, at: int, meant: tuple[tuple[str, bool], ...]) -> Iterator[tuple[str, bool]]:
+    """Those that are seen beside what stands there; none where the word itself is."""
+    beside, end = seen_beside(), at + PAIR
+    told = run[at:end]
+    ahead = [beside.get(run[at - size : at], "") for size in _SIZES if size <= at]
+    behind = [run[end : end + size] for size in _SIZES] if end < len(run) else [END]
+    own = beside.get(told, "")
+    # behind a single character stands everything
+    if any(told in row for row in ahead[::2]) or (
+        behind != [END] and any(word in own for word in behind[::2])
+    ):
+        return
+    ahead = ahead or [beside[BEGIN]]
+    for right, is_near in meant:
+        row = beside.get(right, "")
+        if any(right in told for told in ahead) or any(word in row for word in behind):
+            yield right, is_near
+
+
+def _of_reports(
+    run: str, at: int, meant: tuple[tuple[str, bool], ...]
+) -> Iterator[tuple[float, int, str]]:
+    """Those that sound the same, that reports use more often, and that fit far better."""
+    used, known, told = of_reports(), rarity_of_words(), run[at : at + PAIR]
+    end, whole = at + PAIR, f"{BEGIN}{run}{END}"
+    head, tail = whole[max(0, at - 1) : at + 1], whole[end + 1 : end + 3]
+    now = 0.0
+    for right, is_near in meant:
+        if is_near or right not in used:
+            continue
+        now = now or all_likely(head + told + tail, len(head))
+        likelier = all_likely(head + right + tail, len(head)) - now
+        if likelier < _LEAST_LIKELIER:
+            continue
+        as_words = reading(run).gain(at, end, right, _LEAST_AS_WORDS)
+        if as_words >= _LEAST_AS_WORDS:
+            witnesses = (
+                as_words,
+                as_words**0.5,
+                likelier,
+                log1p(used.get(told, 0)),
+                log1p(used.get(right, 0)),
+                known[told] - known[right],
+            )
+            score = sum(map(float.__mul__, _WEIGHTS, witnesses)) - _LEAST
+            if score > 0:
+                yield score, at, right
+
+
+def _gain(run: str, at: int, right: str, least: float) -> float:
+    """How much likelier the run becomes with the other word, as words and half as characters; less
+    than `least` where it is not worth telling.
+    """
+    end, whole = at + PAIR, f"{BEGIN}{run}{END}"
+    head, tail = whole[max(0, at - 1) : at + 1], whole[end + 1 : end + 3]
+    now, then = (all_likely(head + word + tail, len(head)) for word in (run[at:end], right))
+    as_characters = (then - now) / 2
+    least = max(_LEAST_AS_WORDS, least - as_characters)
+    as_words = reading(run).gain(at, end, right, least)
+    return as_words + as_characters if as_words >= least else 0.0

@@ -1,0 +1,111 @@
+"""Names and fixed phrases with one slip: a character wrong, missing, too much, or two exchanged."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator, Mapping
+from functools import cache
+from itertools import compress, count
+from operator import add
+
+from daibiao.lib.numerals import NUMERAL
+from daibiao.proofreading.language.lexicon import rarity, taken_for
+from daibiao.proofreading.page import Page
+from daibiao.proofreading.rule import Check, Hit
+from daibiao.proofreading.words import column, rows
+
+_ANCHOR = 3
+# 第二十一次 is another number, 中国特色的 another phrase, and a mark may stand in quotes
+_MAY_STAND = frozenset(NUMERAL) | frozenset(
+    "的、，。”“《》（）\n 和与及从在对向由把将共均都已还再也各能所"
+)
+
+
+def one_slip(name: str) -> Check:
+    """A check for the phrases of `words/<name>.tsv` with exactly one slip."""
+
+    def check(page: Page) -> Iterator[Hit]:
+        text, backwards = page.text, page.text[::-1]
+        sources = _sources(name)
+        taken: set[int] = set()
+        for at, phrase, is_reversed in _near(text, _by_ends(name)):
+            whole, begin = (backwards, len(text) - at) if is_reversed else (text, at)
+            size = _length_told(whole, begin, phrase[::-1] if is_reversed else phrase)
+            start = at - size if is_reversed else at
+            told = text[start : start + size]
+            # 人大常委会副主任 is a name, too
+            is_new = told not in sources and taken.isdisjoint(range(start, start + size))
+            if told and is_new and not _is_inside(text, start, told, sources):
+                taken.update(range(start, start + size))
+                says = {"quote": told, "right": phrase, "reason": sources[phrase]}
+                yield Hit(start, start + size, says, suggestion=phrase)
+
+    return check
+
+
+@cache
+def _sources(name: str) -> Mapping[str, str]:
+    return {row[0]: row[1] for row in rows(name)}
+
+
+def _is_inside(text: str, start: int, told: str, names: Mapping[str, str]) -> bool:
+    """农村综合服务中心 stands rightly at the end of 农业农村综合服务中心."""
+    return any(
+        text.startswith(name, start - name.index(told)) for name in names if told in name != told
+    )
+
+
+def _near(text: str, ends: Mapping[str, list[tuple[str, bool]]]) -> Iterator[tuple[int, str, bool]]:
+    """Where a phrase begins, or ends, as it should."""
+    threes = map(add, map(add, text, text[1:]), text[2:])
+    for at in compress(count(), map(ends.__contains__, threes)):
+        for phrase, is_reversed in ends[text[at : at + _ANCHOR]]:
+            if is_reversed:
+                if not text.endswith(phrase, 0, at + _ANCHOR):
+                    yield at + _ANCHOR, phrase, True
+            elif not text.startswith(phrase, at):
+                yield at, phrase, False
+
+
+@cache
+def _by_ends(name: str) -> Mapping[str, list[tuple[str, bool]]]:
+    """The phrases by their first and by their last characters, the longest first."""
+    index: dict[str, list[tuple[str, bool]]] = defaultdict(list)
+    for phrase in sorted(column(name), key=len, reverse=True):
+        index[phrase[:_ANCHOR]].append((phrase, False))
+        index[phrase[-_ANCHOR:]].append((phrase, True))
+    return dict(index)
+
+
+def _length_told(text: str, at: int, phrase: str) -> int:
+    """How long the phrase with its slip is in the text; 0 where it is no slip.
+
+    由人民代表大会表决 lacks nothing: 表 begins another word.
+    """
+    same = 0
+    while same < len(phrase) and text.startswith(phrase[same], at + same):
+        same += 1
+    rest, told = phrase[same:], at + same
+    is_titled = len(rest) == 1 and text[told + 1 : told + 2] in {"》", "《"}
+    if is_titled and text[told] in taken_for().get(rest, ()):
+        return len(phrase)
+    if len(rest) <= 1 or text[told : told + 1] in _MAY_STAND or rest[0] in _MAY_STAND:
+        return 0
+    slips = ((1, rest[1:]), (0, rest[1:]), (1, rest), (2, rest[2:]))
+    for number, (skipped, follows) in enumerate(slips):
+        is_swap = number == len(slips) - 1
+        if is_swap and text[told : told + 2] != rest[1::-1]:
+            continue
+        if not number and _is_another_word(text, told, rest[0]):
+            continue
+        begins_another = len(follows) == 1 and text[told : told + 2] in rarity()
+        if follows and text.startswith(follows, told + skipped) and not begins_another:
+            return same + skipped + len(follows)
+    return 0
+
+
+def _is_another_word(text: str, at: int, right: str) -> bool:
+    """代表建议整理情况 is no slip for 办理情况; the text may run backwards."""
+    words = {text[at : at + 2], text[at - 1 : at + 1][::-1]}
+    is_alike = text[at : at + 1] in taken_for().get(right, ())
+    return not is_alike and not rarity().keys().isdisjoint(words)

@@ -1,0 +1,55 @@
+"""Real words that a program put in the place of others: 听取群众主见, 旅游业健康开展.
+
+Whoever copies from a library gets texts in which words were exchanged for others of their
+dictionary entry. Such a word is told where the text becomes far likelier with the usual one.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from functools import cache
+
+from daibiao.proofreading.language.neighbours import as_numbers
+from daibiao.proofreading.language.readings import reading
+from daibiao.proofreading.language.stretches import gain
+from daibiao.proofreading.page import Page
+from daibiao.proofreading.rule import Hit
+from daibiao.proofreading.searching.when_used import when_used
+from daibiao.proofreading.words import rows
+
+_BEFORE = re.compile("[\u4e00-\u9fff\\d.]*$")
+_BEHIND = re.compile("[\u4e00-\u9fff\\d.]*")
+_REACH = 30
+_AS_WORDS = 1.0  # the least that must come from the words, whatever the characters say
+
+
+@cache
+def pattern() -> re.Pattern[str]:
+    return when_used("|".join(told for told, *_ in rows("swapped")))
+
+
+@cache
+def _meant() -> dict[str, tuple[tuple[str, ...], float]]:
+    return {told: (tuple(meant.split()), float(least)) for told, meant, least in rows("swapped")}
+
+
+def swapped(page: Page) -> Iterator[Hit]:
+    text = page.text
+    for match in pattern().finditer(text):
+        before = _BEFORE.search(text[max(0, match.start() - _REACH) : match.start()])
+        behind = _BEHIND.match(text[match.end() : match.end() + _REACH])
+        head, tail = (as_numbers(told[0]) if told else "" for told in (before, behind))
+        if not head and not tail:
+            continue
+        meant, least = _meant()[match[0]]
+        score, right = max((_likelier(head, match[0], tail, word), word) for word in meant)
+        if score >= least:
+            reason = f"“{right}”被换成“{match[0]}”"
+            yield Hit(*match.span(), {"quote": match[0], "right": right, "reason": reason}, right)
+
+
+def _likelier(head: str, told: str, tail: str, right: str) -> float:
+    run, start, end = head + told + tail, len(head), len(head) + len(told)
+    as_words = reading(run).gain(start, end, right)
+    return as_words + gain(run, start, end, right) / 2 if as_words >= _AS_WORDS else 0.0
