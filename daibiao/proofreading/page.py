@@ -10,11 +10,11 @@ from functools import cached_property, lru_cache
 from typing import TypeVar
 
 from daibiao.proofreading.facts import NO_FACTS, Facts
-from daibiao.proofreading.holding import lines_of
-from daibiao.proofreading.marks import MARK, Mark, find_marks
-from daibiao.proofreading.quantities import QUANTITY, Quantity, find_quantities
-from daibiao.proofreading.spans import Span
-from daibiao.proofreading.when_used import needs_of_all, when_used
+from daibiao.proofreading.parts.marks import MARK, Mark, find_marks
+from daibiao.proofreading.parts.quantities import QUANTITY, Quantity, find_quantities
+from daibiao.proofreading.parts.spans import Span
+from daibiao.proofreading.searching.holding import lines_of
+from daibiao.proofreading.searching.when_used import needs_of_all, when_used
 from daibiao.prose.slots import Slot, find_slots
 
 _SENTENCE = when_used(r"[^。！？\n]+")
@@ -100,7 +100,9 @@ class Page:
     def quantities_in(self, start: int, end: int) -> tuple[Quantity, ...]:
         first = bisect_left(self._quantity_starts, start)
         last = bisect_left(self._quantity_starts, end)
-        return tuple(q for q in self.quantities[first:last] if q.end <= end)
+        inside = self.quantities[first:last]
+        # they do not overlap, so only the last can reach beyond
+        return inside[:-1] if inside and inside[-1].end > end else inside
 
     @cached_property
     def _quantity_starts(self) -> list[int]:

@@ -6,10 +6,10 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import chain, islice
 
-from daibiao.proofreading.by_line import by_line
+from daibiao.proofreading.checks.by_line import by_line
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.when_used import when_used
+from daibiao.proofreading.searching.when_used import when_used
 
 _X = "xX\u00d7"
 _THINGS = (
@@ -31,6 +31,7 @@ _ONE_AFTER_THE_OTHER = (
         rf"{_NUMBER}(?P<unit>[件条])"
     ),
 )
+_A_MEASURED = when_used(rf"{_NUMBER}[{''.join(units for _, units in _THINGS)}]")
 _ATTENDANCE = when_used(
     rf"(?:应到|实到|请假|缺席)(?:会)?[\u4e00-\u9fff]{{0,4}}?{_NUMBER}(?P<unit>[名人位])(?!次)"
 )
@@ -44,6 +45,8 @@ _COUNTED = tuple(
 
 def check(page: Page) -> Iterator[Hit]:
     for sentence in page.sentences:
+        if len(_A_MEASURED.findall(sentence.text)) <= 1:
+            continue
         findings = chain(
             *(
                 _mixed(hits)
