@@ -16,6 +16,7 @@ _LISTED = re.compile(r"\s*[、/|┋＋+和及与兼]\s*")
 _DONE_THEN = re.compile(r"\d{1,2}月\d{1,2}日?[一-鿿]{1,4}了")  # 11月19日催过了
 # C类-所提问题列入计划解决
 _ITS_LETTER = re.compile(r"([A-Da-d甲乙丙丁][类等级件])\s*[-—－:：、（(]")
+_A_LETTER = re.compile(r"(?<![A-Za-z\d])[A-D](?![A-Za-z\d])")
 _HEAD = re.compile(r"^[^未没不无]{3,}的(?=[^的]{2,}$)")  # 在工厂做工的工人
 _BY_SOMEBODY = re.compile(r"^由(?:代表)?[一-鿿]{2,3}(?=[写提])")  # 由张三写成建议交来
 _BRACKETS = re.compile(r"[（）()\[\]【】“”\"]")
@@ -118,12 +119,18 @@ def _chosen(name: str, text: str) -> tuple[str, ...]:
     whole = _BRACKETS.sub("", squeezed(text))
     if whole in words:
         return (words[whole],)
-    code = _by_clause(name, text) or words.get(_HEAD.sub("", bare))
+    code = _by_clause(name, text) or words.get(_HEAD.sub("", bare)) or _lettered(name, text)
     if code is not None:
         return (code,)
     named = _each_named(name, text)
     inside = found_in(name, whole) or found_in(name, bare) or _sent_to(name, whole)
     return named or ((inside,) if inside else ())
+
+
+def _lettered(name: str, text: str) -> str | None:
+    """The choice that is called by the one letter among other words: 列了计划（C）."""
+    letters = _A_LETTER.findall(text)
+    return choice_words(name).get(f"{letters[0]}类") if len(letters) == 1 else None
 
 
 def _each_named(name: str, text: str) -> tuple[str, ...]:
@@ -244,7 +251,8 @@ def yes_no(text: str) -> bool | None:
     inside = max((w for w in yes | no if len(w) > 1 and w in bare), key=len, default="")
     if inside and len(inside) * 2 >= len(bare):
         denied = not bare.startswith(inside) and _DENIED.match(bare)  # 未列候选
-        return inside in yes and not denied
+        is_half = inside in yes and _DENIED.search(bare.partition(inside)[2])  # 列入候选未入选
+        return None if is_half else inside in yes and not denied
     if _DENIED.match(bare):
         return False
     if re.match(r"[已是有√✓]", bare):

@@ -25,16 +25,17 @@ from daibiao.reading.flaws import (
 )
 from daibiao.reading.lines import Book, Line, Standing
 from daibiao.reading.neighbours import Neighbours
-from daibiao.reading.only_number import WHY, only_number
 from daibiao.reading.remarks import Remark
 from daibiao.reading.several_on_one import several_on_one
+from daibiao.reading.sums import check_sums
+from daibiao.reading.unclear_remarks import ask_about
 from daibiao.reading.usual import Habits
 from daibiao.reading.witness import SILENCE, Evidence
 from daibiao.reading.wording import labels_of, spoken
 from daibiao.reading.year_corrected import correct_year
 from daibiao.reading.years import later, when
 from daibiao.registers.columns import Kind
-from daibiao.registers.rules import Proposed, Sum
+from daibiao.registers.rules import Sum
 
 OF_PEOPLE = (Kind.PERSON, Kind.PERSONS, Kind.NAMES)
 _ENDS_AS = {"returned": Standing.RETURNED, "met_nobody": Standing.CANCELLED}
@@ -89,7 +90,7 @@ class Judge:
             correct_year(line, self.kind.day, self._called, evidence.remark)
             self._check_dates(line, evidence)
             if self.sums:
-                self._check_sums(line, evidence)
+                check_sums(line, self.sums, evidence)
             several_on_one(line, self.kind.day, self.register, evidence.remark.text)
             if self.register.product or self.register.in_order:
                 contradictions(self.register, line, self.names)
@@ -123,6 +124,8 @@ class Judge:
             line.standing, moved = Standing.CONFIRMED, remark  # 改到3月26日, and three came
         if moved and line.standing is Standing.CONFIRMED:
             self._moved(line, moved)
+        elif line.standing is Standing.CONFIRMED:
+            ask_about(line, remark, self.register)
 
     def _standing(self, line: Line, standing: Standing | None) -> Standing:
         """`standing` is what the words beside the line say of it."""
@@ -276,24 +279,3 @@ class Judge:
             )
         else:
             line.repair("month_only", text + "，按当月登记。", field=name, suggestion=exact)
-
-    def _check_sums(self, line: Line, evidence: Evidence) -> None:
-        doubted = {problem.field for problem in line.problems}
-        row = Proposed(line.values)
-        for rule in self.sums:
-            if doubted.isdisjoint(rule.fields) and not rule.holds(row):
-                answer, source = self._corrected(line, rule, evidence)
-                line.doubt(
-                    rule.code,
-                    rule.words(row),
-                    field=rule.fields[0],
-                    suggestion=answer,
-                    evidence=source or None,
-                )
-
-    def _corrected(self, line: Line, rule: Sum, evidence: Evidence) -> tuple[Any, str]:
-        for words, where in evidence.on(rule.fields[0]):
-            if words.number is not None:
-                return words.number, f"{where}：{words.text}"
-        only = only_number(rule, line.values, self.sums)
-        return (only, WHY) if only is not None else (None, "")

@@ -21,6 +21,7 @@ _MOST_BLOCKS = 4
 _LONGEST_HEADING = 14
 _FEWEST, _MOSTLY = 3, 0.8
 _LOOK_BACK, _TWICE = 40, 2
+_A_LABEL = re.compile(r"[:：]\s*\S")
 _FIGURE = re.compile(r"\d")
 _A_YEAR = re.compile(r"(?:20\d\d|二[〇○零][一二三四五六七八九〇○零]{2})\s*年度?")
 _OF_A_DAY = ["月", "日"]  # a year stands over both
@@ -74,6 +75,8 @@ def _has_groups_over(rows: Sequence[Sequence[Any]], at: int) -> bool:
     if len(above) < _TWICE or not above - below or not above & below:
         return False
     heads = [over[c] for c in above if c not in below or not is_date(over[c])]  # rounds by days
+    if any(isinstance(head, str) and _A_LABEL.search(head) for head in heads):
+        return False  # 填报单位：… and 记录：… stand over the table, not over its columns
     return _are_words(heads) and max(above - below) <= max(below) + 1
 
 

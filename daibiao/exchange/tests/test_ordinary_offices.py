@@ -142,3 +142,40 @@ def test_small_tables_of_villages_are_no_forms() -> None:
     ]
     read = list(pages(Workbook(sheets, "xlsx"), BOOK))
     assert [(one.register, one.layout) for one in read] == [("G24", "table")] * 5
+
+
+VISITS = [["走访记录"], ["走访日期", "走访代表", "村", "户主", "备注"]]
+
+
+@pytest.mark.parametrize("remark", ["经核实予以注销", "与上次重复，已合并", "手误", "因故未果"])
+def test_a_remark_that_may_take_its_line_back_is_asked_about(remark: str) -> None:
+    (line,) = lines([*VISITS, ["2023.3.1", "王春生", "松坪村", "张三", remark]])
+    assert [(p.code, p.evidence) for p in line.problems if p.kind is Severity.DOUBTFUL] == [
+        ("remark_unclear", None)
+    ]
+
+
+@pytest.mark.parametrize("remark", ["苹果滞销", "询问医保报销", "反映误工费", "不是重复走访"])
+def test_other_remarks_with_those_signs_are_not(remark: str) -> None:
+    (line,) = lines([*VISITS, ["2023.3.1", "王春生", "松坪村", "张三", remark]])
+    assert line.standing == "confirmed"
+    assert all(problem.kind is not Severity.DOUBTFUL for problem in line.problems)
+
+
+def test_what_was_not_held_in_time_was_not_held() -> None:
+    rows = [
+        ["会议次序", "召开时间", "议题", "备注"],
+        [1, "2023.7.1", "研究工作", "未如期举行，顺延至7月7日"],
+    ]
+    assert [line.standing for line in lines(rows, "主席团会议")] == ["postponed"]
+
+
+def test_one_column_tells_how_far_a_project_came() -> None:
+    stages = ("票决入选", "列入候选未入选", "初审未列入候选") * 2
+    listed = [[f"第{n}项工程", "2023.1.6", stage, 30] for n, stage in enumerate(stages)]
+    rows = [["民生实事项目票决情况"], ["项目名称", "征集时间", "结果", "投资（万元）"], *listed]
+    told = [
+        (bool(line.values.get("candidate")), bool(line.values.get("chosen")))
+        for line in lines(rows)
+    ]
+    assert told[:3] == [(True, True), (True, False), (False, False)]

@@ -1,0 +1,38 @@
+"""A remark that nobody has understood and that sounds as if its line should not count.
+
+No list holds every way to take a line back. What is only like one is asked about.
+"""
+
+from __future__ import annotations
+
+import re
+
+from daibiao.reading.lines import Line, Standing
+from daibiao.reading.remarks import Remark
+from daibiao.registers.register import Register
+
+_TAKES_BACK = re.compile(
+    r"(?<![报核推供经购促营产滞展热包])销(?![号售路量往])|(?<![旧])废(?![品旧水气弃料票物渣])|删"
+    r"|(?<![耽延贻失])误(?![工餐会解伤差区])|重复|(?:[并合归][并入到][^，。；]{0,8}[条件号行])"
+)
+_DENIED = re.compile(r"[不未没无非][^，。；]{0,3}(?:重复|误|销|删|废)|不[相同一]")
+_NOT_THEN = re.compile(r"^(?:因|由于)[^，。；]{1,8}，?[未没][^，。；到来发带]{1,4}$")  # 因故未果
+_LONGEST = 30
+_ITS_OWN_STORY = ("fate", "returned", "see_suggestion")
+
+
+def ask_about(line: Line, remark: Remark, register: Register) -> None:
+    """Of a book kept by date; in lists of people and things such words tell of ends."""
+    text = remark.text
+    if not register.day or register.keeps_state or not 0 < len(text) <= _LONGEST:
+        return
+    if remark.day or remark.year or remark.number or any(map(remark.facts.get, _ITS_OWN_STORY)):
+        return  # it corrects a cell, or tells what became of the matter
+    takes_back = _TAKES_BACK.search(text) and not _DENIED.search(text)
+    if takes_back or (not register.state and _NOT_THEN.match(text)):
+        line.doubt(
+            "remark_unclear",
+            f"备注写“{text}”，看不出这一行还算不算数。不算的请选“作废”，要统计的请选“照原样”。",
+            suggestion=Standing.VOID,
+            written=text,
+        )
