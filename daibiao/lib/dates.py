@@ -102,6 +102,12 @@ _ENGLISH = re.compile(
 _ENGLISH_MONTHS = "janfebmaraprmayjunjulaugsepoctnovdec"
 
 
+# 2025.3.4, 2025-03-04, 2025年3月4日, 3月4日: nearly every day of a long book
+_USUAL = re.compile(
+    r"(?:(20[0-4][0-9])[年./-]|(?=[0-9]+月))(0?[1-9]|1[0-2])[月./-](0?[1-9]|[12][0-9]|3[01])日?"
+)
+
+
 def read(value: Any) -> Written:
     """Any cell: a date, a serial number, a text."""
     if isinstance(value, dt.date):
@@ -116,6 +122,13 @@ def read(value: Any) -> Written:
 @lru_cache(maxsize=16384)
 def read_text(text: str) -> Written:
     """A text: every form of date, several dates, a range, a month, a serial number."""
+    if usual := _USUAL.fullmatch(text):
+        year, month, day = (int(part) if part else None for part in usual.groups())
+        return Written((Day(year, month, day),))
+    return _read_any(text)
+
+
+def _read_any(text: str) -> Written:
     plain = _plain(text)
     if not plain or is_nothing(plain):
         return NOTHING

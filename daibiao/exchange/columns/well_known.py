@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from daibiao.exchange.columns.claims import Match, claimed, own_words
+from daibiao.exchange.columns.claims import Match, claimed
 from daibiao.exchange.tables.fitting import Samples
-from daibiao.reading.books import REMARK, BookKind, kinds
+from daibiao.reading.books import NEEDLESS, REMARK, SEQ, BookKind, kinds
 from daibiao.reading.headings import Heading, is_furniture
 from daibiao.reading.hints import Hints
 from daibiao.reading.subjects import named_by
@@ -42,5 +42,6 @@ def well_known(
 def _knows_all(headings: Sequence[Heading]) -> BookKind | None:
     words = {heading.spellings[-1] for heading in headings}
     words = {word for word in words if not is_furniture(word)} - REMARK
-    knowing = [kind for kind in kinds() if words <= own_words(kind.code)]
+    words -= NEEDLESS | SEQ
+    knowing = [k for k in kinds() if all(any(w in f.words for f in k.fields) for w in words)]
     return knowing[0] if len(knowing) == 1 else None

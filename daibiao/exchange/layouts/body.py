@@ -64,9 +64,10 @@ class Body:
                 rows += self.rows[begun:at]
                 begun = at + 1
         rows += self.rows[begun : self.end]
-        if index < min(map(len, rows), default=0):
+        try:
             return [*map(itemgetter(index), rows)]
-        return [row[index] if index < len(row) else "" for row in rows]
+        except IndexError:
+            return [row[index] if index < len(row) else "" for row in rows]
 
     def empty(self, index: int) -> int:
         """How many cells of a column nobody has filled."""

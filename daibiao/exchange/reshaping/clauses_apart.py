@@ -30,7 +30,7 @@ _SOME = re.compile(r"(?:好?多|好?几|若干|数十?|许多|不少)[一-鿿]")
 _HOW_MANY = "几"
 _ASKS = frozenset("几哪")
 _OF_A_SESSION = frozenset({"通过决议", "通过的决议", "决议", "选举结果"})
-_FEWEST, _SEVERAL, _OFTEN, _MOSTLY, _SEEN = 3, 2, 0.15, 0.6, 400
+_FEWEST, _SEVERAL, _OFTEN, _MOSTLY, _SEEN = 3, 2, 0.15, 0.6, 150
 _WHETHER, _ASKS_WHETHER = "是否", re.compile(r"没有?$|[吗否]$|是不是")
 _QUITE_A_FEW, _WHEN = 0.3, "哪天"  # cells that say when something came of it, among 还在办
 

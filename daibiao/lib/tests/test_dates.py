@@ -126,3 +126,8 @@ def test_rarer_ways_to_write_a_day() -> None:
     for text in ("农历正月初八", "五月初六", "腊月廿三", "去年12月6日", "第二季度"):
         assert dates.read(text).days == (), text
         assert dates.read(text).rest, text
+
+
+@pytest.mark.parametrize("text", ["2025.3.4", "2025-03-04", "2025年12月31日", "3月4日", "2025/1/9"])
+def test_the_usual_forms_are_read_as_the_long_way_reads_them(text: str) -> None:
+    assert dates.read_text(text) == dates._read_any(text)
