@@ -66,6 +66,7 @@ class Match:
     def free(self, name: str) -> Heading:
         """Take a field's column from it."""
         del self.columns[name]
+        self.guessed[:] = [other for other in self.guessed if other != name]
         heading = self.headings.pop(name)
         self.rest.append(heading)
         return heading
@@ -156,8 +157,7 @@ def free_answers(result: Match, cells: dict[int, Samples]) -> None:
             if len({code for word in words for code in choose(field.choices, word)}) > 1:
                 for name, heading in ticked:
                     if choose(field.choices, heading.spellings[-1]):
-                        del result.columns[name], result.headings[name]
-                        result.rest.append(heading)
+                        result.free(name)
                 return
 
 

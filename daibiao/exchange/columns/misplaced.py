@@ -217,8 +217,6 @@ def other_question(result: Match, cells: Cells) -> None:
         asked = [question for question in free if any(_names(question, cell) for cell in texts)]
         if len(asked) == 1 and not any(_names(field, cell) for cell in texts):
             result.free(field.name)
-            if field.name in result.guessed:
-                result.guessed.remove(field.name)
             result.find(asked[0], holder)
 
 

@@ -34,7 +34,6 @@ def give_lists_to_items(result: Match, cells: Cells) -> None:
     text, listed = result.kind.field(lists[0]), result.kind.field(items[0])
     if text and listed:
         told, other = result.free(lists[0]), result.free(items[0])
-        result.guessed.remove(items[0])
         result.find(listed, told)
         result.find(text, other)
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from dataclasses import dataclass, field
 from enum import StrEnum
+from pathlib import PurePath
 from typing import Any
 
 from daibiao.exchange.examining.alike import question_of
@@ -149,6 +150,11 @@ class FileVerdict:
     path: str
     sheets: list[SheetVerdict] = field(default_factory=list)
     why: str = ""
+
+    def leave(self, why: str) -> None:
+        """Nothing of it is read."""
+        self.why = why
+        self.sheets = [SheetVerdict(PurePath(self.path).stem, None, None, why)]
 
     @property
     def left(self) -> list[tuple[str, str, int]]:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import logging
 from collections import Counter
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
@@ -43,6 +44,10 @@ from daibiao.homes.queries import furniture_of
 from daibiao.lib.sheets import NotAWorkbook, UnreadableFile, Workbook, read
 from daibiao.reading.lines import Book, RowKind
 from daibiao.reading.usual import last_day
+
+log = logging.getLogger(__name__)
+NOT_READ = "程序读这个文件时出了错，整个文件没有读入。请把各张表分开另存后再导入，并告诉管理员。"
+_OUR_FAULTS = (LookupError, ValueError, TypeError, AttributeError, ArithmeticError)
 
 CHUNK = 4000
 Progress = Callable[[str], None]
@@ -113,8 +118,10 @@ class Run:
                 if not (harmless or self.lenient):
                     raise UnreadableFile(f"{name}：{error}") from error
                 # a letter or a photo lies among the books: it is named and left alone
-                file_verdict.why = str(error)
-                file_verdict.sheets.append(SheetVerdict(Path(name).stem, None, None, str(error)))
+                file_verdict.leave(str(error))
+            except _OUR_FAULTS:
+                log.exception("a book could not be read")
+                file_verdict.leave(NOT_READ)  # the other books of the year need not wait for it
         return pieces
 
     def _pages(self, said: FileVerdict, workbook: Workbook, book: Book) -> list[Piece]:

@@ -69,7 +69,6 @@ def _without_guesses(match: Match, outer: Match) -> Match:
     taken = {*outer.columns.values()}
     for name in [name for name in match.guessed if match.columns.get(name) in taken]:
         match.free(name)
-        match.guessed.remove(name)
     return match
 
 

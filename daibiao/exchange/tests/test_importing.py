@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from dataclasses import replace
 from datetime import date
 from pathlib import Path
@@ -9,11 +10,14 @@ from pathlib import Path
 import pytest
 
 from daibiao.exchange.actions import confirm, undo
+from daibiao.exchange.importing import running
 from daibiao.exchange.importing.undoing import LaterEdits, NoSuchBatch
 from daibiao.exchange.models import Did, ImportBatch, ImportedRow
-from daibiao.lib.sheets import UnreadableFile
+from daibiao.exchange.sheets.pages import pages
+from daibiao.lib.sheets import UnreadableFile, Workbook
 from daibiao.matters.kinds.opinions import Opinion
 from daibiao.people.models import Group
+from daibiao.reading.lines import Book, Page
 from daibiao.registers.actions import save
 from daibiao.registers.author import Author, NotAllowed
 from tests import desk
@@ -241,3 +245,19 @@ def test_days_of_which_nobody_says_the_year_speak_for_none(tmp_path: Path) -> No
     verdict = desk.imported(here, desk.opinions(tmp_path / "意见.xlsx", ("3月4日", *FIRST[1:])))
     assert Opinion.objects.get().received_on == date(2025, 3, 4)
     assert not verdict.years
+
+
+def test_a_fault_in_one_book_leaves_the_others(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def faulty(workbook: Workbook, book: Book) -> Iterator[Page]:
+        yield from pages(workbook, book)
+        if book.called == "a":
+            raise KeyError(book.called)
+
+    monkeypatch.setattr(running, "pages", faulty)
+    books = (desk.opinions(tmp_path / "a.xlsx", FIRST), desk.opinions(tmp_path / "b.xlsx", SECOND))
+    verdict = desk.imported(desk.office(), *books)
+    assert [file.why for file in verdict.files] == [running.NOT_READ, ""]
+    assert verdict.to_look_at
+    assert [opinion.speaker for opinion in Opinion.objects.all()] == ["孙二"]
