@@ -11,6 +11,7 @@ from daibiao.reading.lines import Line, Standing
 from daibiao.reading.remarks import Remark
 from daibiao.registers.register import Register
 
+UNCLEAR = "remark_unclear"
 _TAKES_BACK = re.compile(
     r"(?<![报核推供经购促营产滞展热包])销(?![号售路量往])|(?<![旧])废(?![品旧水气弃料票物渣])|删"
     r"|(?<![耽延贻失])误(?![工餐会解伤差区])|重复|(?:[并合归][并入到][^，。；]{0,8}[条件号行])"
@@ -30,9 +31,11 @@ def ask_about(line: Line, remark: Remark, register: Register) -> None:
         return  # it corrects a cell, or tells what became of the matter
     takes_back = _TAKES_BACK.search(text) and not _DENIED.search(text)
     if takes_back or (not register.state and _NOT_THEN.match(text)):
-        line.doubt(
-            "remark_unclear",
-            f"备注写“{text}”，看不出这一行还算不算数。不算的请选“作废”，要统计的请选“照原样”。",
-            suggestion=Standing.VOID,
-            written=text,
-        )
+        ask_whether_it_counts(line, text, Standing.VOID)
+
+
+def ask_whether_it_counts(line: Line, remark: str, otherwise: Standing) -> None:
+    """Once for all lines with these words, and without evidence: only a person can say."""
+    if all(problem.code != UNCLEAR for problem in line.problems):
+        words = f"备注写“{remark}”，看不出这一行还算不算数；要统计的，请照原样登记。"
+        line.doubt(UNCLEAR, words, suggestion=otherwise, written=remark)

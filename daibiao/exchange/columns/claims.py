@@ -28,6 +28,7 @@ _TICKED, _TO_BE = 0.8, 0.3
 _OF_PEOPLE = re.compile(r"(?:人数|人次|户数|件数|次数|天数)$")
 _SHARE = re.compile(r"(?:占比|比例|百分比|比率|[^效功]率)(?:[（(][%％][)）])?$")
 _NEVER_TICKED = frozenset({Kind.PERSON, Kind.PERSONS, Kind.NAMES, Kind.VILLAGE, Kind.HOME})
+_ends = re.compile(r"终止|离任|卸任|免职|离职|退出|减少").search
 _SIGNED = re.compile(r"签名|签到|签字|签章|签收|盖章")
 
 
@@ -137,6 +138,11 @@ def claimed(
     return result
 
 
+def is_its_contrary(word: str, field: Field) -> bool:
+    """Whether a heading asks for an end where the field knows none: 终止日期 is no 任职日期."""
+    return field.kind is Kind.DATE and bool(_ends(word)) and not any(map(_ends, field.words))
+
+
 def is_signed(heading: Heading) -> bool:
     """Whether the heading asks for a signature (签名, 签到): who filled it in was there."""
     return bool(_SIGNED.search(heading.spellings[-1]))
@@ -237,6 +243,8 @@ def _asks_another(heading: Heading, field: Field, weight: float, least: float) -
     word = heading.spellings[-1]
     if least and field.kind is Kind.PERSON and _SIGNED.search(word):
         return True  # who signs stands under a heading of his own
+    if least and is_its_contrary(word, field):
+        return True
     if field.kind is Kind.MONEY and _OF_PEOPLE.search(word):
         return True  # 涉及人数 is no sum, however like 涉及金额
     # 满意票占比 over 90% is no number of votes

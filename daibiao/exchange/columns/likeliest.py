@@ -72,7 +72,13 @@ def _level(near: list[Match], first: Match) -> list[Match]:
     level = [m for m in near if abs(m.score - first.score) < _EVEN]
     level = [m for m in level if not missing(m)] or level  # of two the one that lacks nothing
     # a line with its own day tells what happened then, not who is on a list
-    return [m for m in level if m.kind.day in m.columns] or level
+    level = [m for m in level if m.kind.day in m.columns] or level
+    return [m for m in level if _is_spoken_of(m)] or level
+
+
+def _is_spoken_of(matched: Match) -> bool:
+    """Whether a heading names the book: 走访对象 stands in one of visits."""
+    return any(matched.kind.slug in mentioned_in(h.text) for h in matched.headings.values())
 
 
 def _speaks_for_itself(ranked: list[Match]) -> bool:

@@ -6,7 +6,7 @@ import re
 
 from daibiao.catalogue import BY_CODE
 from daibiao.exchange.columns.answers import find_answers, shares_a_sign
-from daibiao.exchange.columns.claims import Match
+from daibiao.exchange.columns.claims import Match, is_its_contrary
 from daibiao.exchange.columns.counted_by_group import find_composition
 from daibiao.exchange.columns.days_told import find_days, names_days, when_submitted
 from daibiao.exchange.columns.misplaced import (
@@ -23,13 +23,14 @@ from daibiao.exchange.columns.places_named import PLACES, find_places
 from daibiao.exchange.columns.planned import due_before_done, find_end, find_months
 from daibiao.exchange.columns.remarks_found import find_remark
 from daibiao.exchange.columns.sessions_named import find_sessions
+from daibiao.exchange.columns.subject import find_subject
 from daibiao.exchange.columns.sums_of_a_group import find_sums
 from daibiao.exchange.columns.telling_more import misnamed
 from daibiao.exchange.columns.texts_left import find_texts
 from daibiao.exchange.columns.wordiest import most_telling, names_nothing, says_ever_new, wordiest
 from daibiao.exchange.tables.fitting import Samples
 from daibiao.reading.books import REMARK, SEQ, Field, days_named, fields_named, known
-from daibiao.reading.choosing import yes_no
+from daibiao.reading.choosing import choose, yes_no
 from daibiao.reading.headings import Heading, is_furniture
 from daibiao.reading.housekeeping import is_needless
 from daibiao.reading.likeness import is_due, kinship
@@ -60,6 +61,7 @@ NAMED_BELOW = "表头一行"
 def guess_columns(result: Match, cells: Cells) -> None:
     """Give open fields the unknown columns that speak for them alone."""
     put_right(result, cells)
+    find_subject(result, cells)
     when_submitted(result, cells)
     noted = [h for h in result.rest if h.spellings[-1] in result.kind.noted]
     strange = list(dict.fromkeys([*_nameless(result), *misnamed(result, cells), *noted]))
@@ -131,7 +133,9 @@ def _by_choices(result: Match, cells: Cells) -> None:
     Where several columns hold them they are the columns of a matrix, not the field.
     """
     units = [field for field in result.open if field.kind is Kind.UNIT]
-    for heading in [*_nameless(result), *second_units(result), *misnamed(result, cells)]:
+    # 属何情况 tells four kinds, 会别 two of them: the one that tells more chooses first
+    strange = sorted(_nameless(result), key=lambda h: -_kinds_told(result, cells[h.column]))
+    for heading in [*strange, *second_units(result), *misnamed(result, cells)]:
         own = cells[heading.column]
         texts = own.texts
         if len(units) == 1 and len(texts.cells) >= _FEW and own.fit(units[0]) >= _SURE:
@@ -151,8 +155,18 @@ def _by_choices(result: Match, cells: Cells) -> None:
         others = [cells[h.column] for h in result.rest if h is not heading]
         # 果农 and 驾驶员 under 做什么的 are kinds of deputies, too, but nobody chose among so many
         others = [o for o in others if o.cells and len({*o.cells}) <= _AS_FEW * len({*own.cells})]
+        others = [
+            o for o in others if not 0 < _kinds_told(result, o) * 2 <= _kinds_told(result, own)
+        ]
         if len(fitting) == 1 and not any(o.fit(fitting[0]) > 0.7 for o in others):
             result.find(fitting[0], heading)
+
+
+def _kinds_told(result: Match, own: Samples) -> int:
+    """Of how many values of one open choice a column of few words speaks."""
+    words = {*own.texts.cells} if own.chooses else ()
+    choices = (field.choices for field in result.open if field.kind is Kind.CHOICE)
+    return max((len({choose(name, word) for word in words} - {()}) for name in choices), default=0)
 
 
 def _only_answer(texts: Samples) -> bool:
@@ -169,7 +183,7 @@ def _by_kinship(result: Match, cells: Cells) -> None:
         (kinship(heading.spellings[-1], field.words), heading, field)
         for heading in _nameless(result)
         for field in result.open
-        if not _counts_others(heading, field)
+        if not (_counts_others(heading, field) or is_its_contrary(heading.spellings[-1], field))
         if field.kind not in (Kind.YES_NO, Kind.NUMBER) or shares_a_sign(heading, field)
         if field.kind in _TELLING and cells[heading.column].cells
         if fits_so_far(cells[heading.column], field)

@@ -14,6 +14,7 @@ from daibiao.reading.departed import DIED
 
 _WHEN = re.compile(r"(?:终止|离任|卸任|免职|退出|结束|离职|截止|届满|止)(?:时间|日期|年月|日)?$")
 _WHY = re.compile(r"(?:终止|离任|卸任|免职|退出|变动|离职|出缺)(?:原因|事由|情形|说明)$")
+_CHANGED = re.compile(r"(?:变[动更化]|调整|减少|^)(?:时间|日期|年月)$")  # left of the reason
 _BARELY_WHY = ("原因", "事由")  # right of the day on which it ended
 _HOW = re.compile(r"(?:^|产生|当选|选举|当选代表|任职)(?:方式|途径|类型|形式)$")
 _GONE = re.compile(
@@ -42,15 +43,17 @@ def said_of_its_end(beside: Iterable[str], year: int) -> str:
     It is told in cells such as 任职终止日期：2025-03-27 and 终止原因：去世. An end after ``year``
     is none yet.
     """
-    day = why = how = ""
+    day = why = how = before = ""
     for heading, _, text in (note.partition("：") for note in beside):
         # the day right behind the reason is that of the end, whatever stands over it
         if (_WHEN.search(heading) or (why and not day)) and (days := dates.read_text(text).days):
             day = day if (days[0].year or year) > year else text
         elif _WHY.search(heading) or (day and heading in _BARELY_WHY) or _is_over(heading, text):
             why = text if "ended" in remarks.read(text).facts else f"终止（{text}）"
+            day = day or before
         elif _HOW.search(heading) and "补选" in text:
             how = "补选"
+        before = text if _CHANGED.search(heading) and dates.read_text(text).days else ""
     ended = f"{day}{why or '终止'}" if day or why else ""
     return "；".join(filter(None, (ended, how)))
 

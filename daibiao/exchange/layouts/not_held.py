@@ -15,14 +15,15 @@ from daibiao.lib.tidy import is_nothing, squeezed
 from daibiao.lib.when import Month
 from daibiao.reading.lines import Line, Standing
 from daibiao.reading.remarks import Remark, read
+from daibiao.reading.unclear_remarks import ask_whether_it_counts
 from daibiao.registers.columns import Kind
 
 _FEWEST, _MOST_STATES, _MOSTLY = 8, 6, 0.8
 _BESIDE, _OFTEN = 2, 0.5  # so many columns of people are filled in most lines
-_DIGIT = re.compile(r"\d")
+# 效果很好 is said of what was held, 未统计人数 only tells why there is no number
+_TOOK_PLACE = re.compile(r"\d|统计|清点|计数|记录|登记|签到|效果|反响|顺利|圆满|热烈|[很较良]好")
 _SAYS_WHY = re.compile(
-    r"^(?!.*(?:统计|清点|计数|记录|登记|签到))"
-    r".*(?:停|[未没不]|取消|推迟|延期|改[到至在于期]|冲突|撤|暴?[雨雪]|台风|疫情|防汛|抗旱|封路|断路)"
+    r"停|[未没不]|取消|推迟|延期|改[到至在于期]|冲突|撤|暴?[雨雪]|台风|疫情|防汛|抗旱|封路|断路"
 )
 _PEOPLE = (Kind.NUMBER, Kind.PERSONS, Kind.NAMES)
 _WHERE = (Kind.HOME, Kind.VILLAGE)
@@ -115,9 +116,12 @@ def called_off(line: Line, day: str) -> list[Remark]:
         return [Remark(standing=Standing.PLANNED)]
     said = next((str(line.values[name]) for name in line.values if name.endswith("remark")), "")
     remark = read(said)
-    if not _SAYS_WHY.search(said) or _DIGIT.search(said):
-        return []  # 效果很好 tells nothing of it, 未统计人数 only why there is no number
+    if not said or _TOOK_PLACE.search(said) or remark.heads:
+        return []
     if remark.standing or remark.held_after_all or "not_done" in remark.facts:
+        return []
+    if not _SAYS_WHY.search(said):
+        ask_whether_it_counts(line, said, Standing.CANCELLED)
         return []
     line.repair("not_held", f"没有写人数，备注写“{said}”，按没有举行登记", field=day)
     return [Remark(standing=Standing.CANCELLED)]

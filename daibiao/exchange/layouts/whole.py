@@ -192,6 +192,7 @@ class Whole:
         if self.match.kind.slug not in HAPPENINGS or self.day not in columns:
             return []
         names = [f.name for f in fields if f.kind is Kind.NUMBER and f.name in columns]
+        names = [name for name in names if name != "number"]  # 第4次 is given beforehand
         for name in names:
             filled = [raw not in ("", None) for _, raw in body.cells(columns[name])]
             if sum(filled) >= _NEARLY * len(filled):

@@ -17,7 +17,7 @@ from daibiao.exchange.columns.matching import choose, match_as
 from daibiao.exchange.splitting.inside import kept_inside
 from daibiao.exchange.tables.headers import Header, is_known
 from daibiao.lib.sheets import Sheet
-from daibiao.reading.books import REMARK, BookKind
+from daibiao.reading.books import REMARK, BookKind, fields_named
 from daibiao.reading.clauses import LED_BY, Answer, AnsweringClause, are_names, clauses_of
 from daibiao.reading.colloquial import asks
 from daibiao.reading.headings import Heading
@@ -55,7 +55,7 @@ def part_clauses(sheet: Sheet, header: Header, end: int, title: str, hints: Hint
     asked = {
         heading.column: questions
         for heading in header.headings
-        if (questions := [q for q in _questions(body, heading) if plain(q) not in own])
+        if (questions := [q for q in _questions(body, heading) if not _has(own, heading, q)])
     }
     if not asked:
         return Apart(sheet, header)
@@ -81,6 +81,14 @@ def part_clauses(sheet: Sheet, header: Header, end: int, title: str, hints: Hint
         return Apart(sheet, header)
     apart, wide = _parted(sheet, header, end, wanted)
     return Apart(apart, _with_remarks(wide, matched, wanted, apart.rows[start:end]), matched.kind)
+
+
+def _has(headings: set[str], asking: Heading, question: str) -> bool:
+    """Whether the table has a column for it; 是否候选 may be asked in other words there."""
+    if plain(question) in headings:
+        return True
+    others = headings - {plain(asking.text)} if question.startswith(_WHETHER) else ()
+    return any(fields_named(other) & fields_named(question) for other in others)
 
 
 def _with_remarks(

@@ -23,6 +23,7 @@ from daibiao.reading.spelling import plain
 HOMES, FURNISHED = "G04", "G05"
 HEADINGS = ("代表之家", "物品名称", "数量", "完好情况")
 _BETWEEN = re.compile(r"[、；;。\n]|(?<=[台套个块张把组架部件只条面幅盏）)])[，,]")
+_LOOSELY = re.compile(r"(?<=[\s，,])(?![^（(]*[）)])")
 _COUNTED = re.compile(
     r"(.{1,10}?)[（(]?(\d+|[一二两三四五六七八九十]+)[台套个块张把组架部件只条面幅盏][)）]?(.*)"
 )
@@ -125,7 +126,7 @@ def _by_standard(raw: Any, wanted: Sequence[str]) -> list[str] | None:
 
 def things_in(raw: Any) -> Iterator[tuple[str, str, str]]:
     """What stands there, how many, and how it is: 电脑坏了，还没修 is one that is broken."""
-    for part in _BETWEEN.split(str(raw)):
+    for part in (one for some in _BETWEEN.split(str(raw)) for one in _each_thing(some)):
         text = squeezed(part)
         counted = _COUNTED.fullmatch(text)
         name = counted[1] if counted else _known_in(text)
@@ -136,6 +137,17 @@ def things_in(raw: Any) -> Iterator[tuple[str, str, str]]:
         condition = re.split(r"[，,]", state.strip("，, （）()"))[0]
         # what nobody understands is passed on as it is written, and asked about
         yield name, number, condition or said_as("Condition", "good")
+
+
+def _each_thing(text: str) -> list[str]:
+    """Spaces and commas part things where a known one follows: 桌椅 书柜，电脑坏了，还没修."""
+    things: list[str] = []
+    for piece in _LOOSELY.split(text):
+        if things and not _known_in(piece):
+            things[-1] += piece
+        else:
+            things.append(piece)
+    return [thing.strip("，, ") for thing in things]
 
 
 def _known_in(text: str) -> str:

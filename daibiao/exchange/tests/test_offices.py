@@ -9,19 +9,20 @@ import pytest
 from bench.forms import imported, town, tried
 from tests.shared_samples import SAMPLES
 
-OFFICES = SAMPLES / "offices"
 
-
-@pytest.mark.nightly
+@pytest.mark.parametrize(
+    "name", ["registers/forms", pytest.param("offices", marks=pytest.mark.nightly)]
+)
 @pytest.mark.django_db
-def test_no_small_book_is_misread_without_a_word() -> None:
-    bare, known = town(OFFICES, "bare"), town(OFFICES, "known")
-    imported(known, OFFICES / "00-roster-first.xlsx")
+def test_no_small_book_is_misread_without_a_word(name: str) -> None:
+    folder = SAMPLES / name
+    bare, known = town(folder, "bare"), town(folder, "known")
+    imported(known, folder / "00-roster-first.xlsx")
     off = {}
-    for line in (OFFICES / "expected.jsonl").read_text("utf-8").splitlines():
+    for line in (folder / "expected.jsonl").read_text("utf-8").splitlines():
         case = json.loads(line)
         here = bare if case.get("without_roster") else known
-        outcome, why = tried(here, OFFICES / case["file"], case, show=False)
+        outcome, why = tried(here, folder / case["file"], case, show=False)
         if outcome != "right":
             off[case["file"]] = (outcome, why)
     assert off == {}

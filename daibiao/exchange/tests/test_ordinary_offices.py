@@ -179,3 +179,35 @@ def test_one_column_tells_how_far_a_project_came() -> None:
         for line in lines(rows)
     ]
     assert told[:3] == [(True, True), (True, False), (False, False)]
+
+
+def test_what_a_line_is_about_is_not_where_a_few_words_come_again() -> None:
+    kinds = ("上户慰问", "视察调研", "学习培训") * 3
+    held = [[f"2023.{n}.7", kind, f"到{n}组看望困难群众", 9] for n, kind in enumerate(kinds, 1)]
+    rows = [["代表活动流水"], ["日期", "名目", "摘要", "实到人数"], *held]
+    assert (page(rows).headings["event__title"], page(rows).headings["kind"]) == ("摘要", "名目")
+
+
+def test_the_end_of_a_mandate_is_not_its_beginning() -> None:
+    header = [["姓名", "性别", "任职情况", "", "电话"], ["", "", "履新日子", "资格终止日期", ""]]
+    roster = [[name, "男", "2020-01-08", "2023-03-07" * (name == NAMES[0]), ""] for name in NAMES]
+    assert page([["镇人大代表名册"], *header, *roster]).headings["started_on"] == "履新日子"
+
+
+def test_things_may_be_parted_by_spaces_and_commas() -> None:
+    said = ("桌椅 书柜 电脑", "桌椅，书柜，电脑坏了，还没修", "桌椅、书柜、电脑")
+    homes = [
+        [len(name), f"{name}村代表之家", things]
+        for name, things in zip(VILLAGES, said, strict=False)
+    ]
+    assert (
+        values([["设施摸底表"], ["序号", "代表之家", "现有设施"], *homes], "item")
+        == ["桌椅", "书柜", "电脑"] * 3
+    )
+
+
+def test_a_meeting_without_numbers_is_asked_about_where_its_remark_is_strange() -> None:
+    held = [[n, f"2023.{n}.9", 9, 8, "研究工作", ""] for n in range(1, 10)]
+    rows = [["会议次序", "召开时间", "应到", "实到", "议题", "备注"], *held]
+    last = lines([*rows, [10, "2023.10.9", "", "", "研究工作", "搁一搁"]], "主席团会议")[-1]
+    assert [p.code for p in last.problems if p.kind is Severity.DOUBTFUL] == ["remark_unclear"]
