@@ -75,7 +75,7 @@ def rests_on(figure: Figure) -> tuple[Column, ...]:
 def _paths(part: object) -> Iterator[str]:
     """The fields that a condition or an expression names."""
     if isinstance(part, F):
-        yield part.name
+        yield vars(part)["name"]
     elif isinstance(part, tuple):
         yield from part[:1] if isinstance(part[0], str) else ()
         yield from _paths(part[-1])

@@ -100,7 +100,8 @@ def _chosen(name: str, text: str) -> tuple[str, ...]:
     text = _BY_SOMEBODY.sub("", undated(_TOLD_BACK.sub("", _ADVICE.sub("", text))))
     text = letter[1] if (letter := _ITS_LETTER.match(text)) else text
     bare = plain_cell(text)
-    code = words.get(bare) or words.get(_NOT_YET.sub("未", bare)) or _in_the_end(name, text)
+    code = _in_the_end(name, _BRACKETS.sub("，", text)) if "（" in text or "(" in text else None
+    code = code or words.get(bare) or words.get(_NOT_YET.sub("未", bare)) or _in_the_end(name, text)
     done = _DONE.sub("", bare)  # 脱了贫的 is 脱贫
     code = (
         code

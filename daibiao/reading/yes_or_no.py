@@ -23,12 +23,12 @@ _PAYER = re.compile(
     r"财政.{0,2}|企业|公司|国企|(?:事业)?单位|机关|事业|学校|医院|[村镇县]里|无|没有"
 )
 WAGE = frozenset({"person__has_fixed_wage"})  # the columns that ask for one, whatever their heading
-_DENIES = re.compile(r"(是否|有否)?无固定")
+_DENIES = re.compile(r"(?<![有/／])(?:无|没有|非)(?:固定|稳定|工资)")  # not 有无固定工资
 
 
 def yes_or_no(heading: str, name: str = "") -> Reader:
     """The reader of such a column; ``name`` is that of its field."""
-    if _DENIES.match(squeezed(heading)):
+    if _DENIES.search(squeezed(heading).replace("有没有", "有无")):
         return _negated
     if _PAID_BY.search(squeezed(heading)):
         return _who_pays(_yes_no)

@@ -53,7 +53,8 @@ def _roles(resolved: Said) -> Iterator[dict[str, Any]]:
         yield role | ({"until": until, "left": True} if until else {})
         return
     named: set[int] = set()
-    for column, part in COLUMNS:
+    for column, usual in COLUMNS:
+        part = (column == "members" and resolved.get("part")) or usual  # 组长 beside one name
         for person in _persons(resolved.get(column)):
             # who leads is a member too: one role each, the higher one
             if part is GroupPart.MEMBER and id(person) in named:

@@ -13,6 +13,7 @@ from daibiao.registers.columns import Kind
 _PEOPLE = frozenset({Kind.PERSON, Kind.PERSONS, Kind.NAMES})
 _ASKS_WHO = re.compile(r"谁|哪[位个些]|何人|[^\W的]的$|[人者]$")
 _OF_THE_PAPER = re.compile(r"经办|承办|登记|记录|抄|填|录入|审[核批]|[签批]|电话|联系")
+_DEPUTY = "代表"
 _FEW = 4  # cells; fewer prove nothing
 
 
@@ -30,6 +31,8 @@ def find_people(result: Match, cells: dict[int, Samples], strange: list[Heading]
     fields = [field for field in result.open if field.kind in _PEOPLE]
     if BY_CODE[result.kind.code].is_named_above and len(named) == 1:
         fields = [field for field in fields if field.name == "members"]
+    elif len(named) == 1 and _DEPUTY in named[0].text:  # 驻站代表参与
+        fields = [field for field in fields if _DEPUTY in field.heading]
     elif len(named) == 1 and not _ASKS_WHO.search(named[0].text):
         return
     if len(fields) == len(named):

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections import Counter
 from collections.abc import Sequence
 from typing import Any
 
@@ -17,7 +18,7 @@ from daibiao.reading.lines import Line
 from daibiao.reading.spelling import plain
 from daibiao.registers.columns import Kind
 
-_WHOLE = re.compile(r"^(?:小计|合计|共计|总计|总数|计)$")
+_WHOLE = re.compile(r"^(?:.{0,4}[小合共总]计|总.{1,2}|计)$")
 _INCOME, _FEWEST = "income__", 2
 
 
@@ -45,7 +46,9 @@ class Parts:
                 self.wholes[field.name] = wholes[0]
             if others and all(_counts(body, h.column) for h in others):
                 self.parts[field.name] = [holder.column, *(h.column for h in others)]
-
+        # what is like several numbers of a line is a part of none: 全年 beside four kinds of income
+        wanted = Counter(column for parts in self.parts.values() for column in parts)
+        self.parts = {n: p for n, p in self.parts.items() if all(wanted[c] == 1 for c in p)}
         self.kinds = _kinds_of_one_sum(match)
 
     @property

@@ -211,3 +211,30 @@ def test_a_meeting_without_numbers_is_asked_about_where_its_remark_is_strange() 
     rows = [["会议次序", "召开时间", "应到", "实到", "议题", "备注"], *held]
     last = lines([*rows, [10, "2023.10.9", "", "", "研究工作", "搁一搁"]], "主席团会议")[-1]
     assert [p.code for p in last.problems if p.kind is Severity.DOUBTFUL] == ["remark_unclear"]
+
+
+@pytest.mark.parametrize(
+    ("heading", "is_paid"),
+    [("是否属无固定工资收入代表", False), ("有无固定工资", True), ("有没有固定工资", True)],
+)
+def test_a_heading_may_ask_for_the_contrary(heading: str, *, is_paid: bool) -> None:
+    rows = [["镇人大代表名册"], ["姓名", "性别", "民族", heading], ["王春生", "男", "汉", "是"]]
+    assert values(rows, "person__has_fixed_wage") == [is_paid]
+
+
+@pytest.mark.parametrize("total", ["总收入", "全年收入"])
+def test_a_sum_beside_kinds_of_income_is_added_to_none(total: str) -> None:
+    header = [["户主", "对接代表", "全年收入/元", "", ""], ["", "", "工资性", "经营性", total]]
+    homes = [[name, "田竹生", 900, 70, 970] for name in NAMES]
+    assert set(values([["联系户收入摸底"], *header, *homes], "income__wage")) == {900}
+
+
+def test_how_far_a_home_has_come_may_stand_in_brackets() -> None:
+    homes = [
+        ["松坪村代表之家", "运行中（已验收）", "2020.6.1"],
+        ["槐崖村代表之家", "运行中（未验收）", "2020.6.1"],
+    ]
+    assert values([["代表之家名称", "当前状态", "挂牌日期"], *homes], "state") == [
+        "accepted",
+        "built",
+    ]
