@@ -43,12 +43,22 @@ _SIDE = re.compile("[东西南北中上下左右前后内外][片部路线区组
 _FACTOR = ("×", "*", "x", "=", "＝", "/")
 # 其中当场答复56条、转交办理72条，均已登记: the parts are all there are
 _ALL_OF_THEM = when_used("，(?:现|目前)?已?(?:均|全部|都)")
+_ONE_CLAUSE = when_used("[^，；、]{0,12}[，；、][^，；、]*")
+_CLAUSE_END = re.compile("[，；、。\n]")
+# how far things have come: each of them is in one of these states
+_STATES = (
+    when_used("不能|无法|难以|暂不|暂缓|不具备|所限|限制|留作|参考|解释|说明|未能|不予|撤回"),
+    when_used("列入|纳入|转入|结转|转交|上报|移交|未(?:开工|启动|实施)"),
+    when_used("正在|在办|在建|[办理进施]中|尚在|仍在|逐步|部分"),
+    when_used("已|办结|办成|完[成工]|建成|解决|采纳|落实"),
+)
 CLOSE = Decimal("0.1")
 A_DIGIT = Decimal("0.2")
 _A_SENTENCE_AGO = 160
 FEW, MANY = 3, 5
 LONGEST = 60  # a longer row of counts is no list of parts, and would be read anew from each of them
 FIRST_GAP, NEXT_GAP, GAP_BEHIND = 26, 14, 30
+A_CLAUSE = 32  # a part may be told at length, as long as nothing else is told between
 
 
 def added(parts: Iterable[Quantity]) -> Decimal:
@@ -90,8 +100,10 @@ def parts_after(text: str, total: Quantity, after: Sequence[Quantity]) -> list[Q
     for quantity in after:
         gap = text[last : quantity.start]
         widest = NEXT_GAP if parts else FIRST_GAP
+        if _ONE_CLAUSE.fullmatch(gap):
+            widest = A_CLAUSE
         fits = one_kind(quantity.unit, total.unit) and len(gap) <= widest
-        if not fits or _ENDS_A_LIST.search(gap) or _turns_to_the_outcome(text, parts, gap):
+        if not fits or _ENDS_A_LIST.search(gap) or _turns_to_the_outcome(parts, gap):
             break
         # 其中村级8个；设施配齐的9个，验收合格的3个: another list
         if parts and gap.startswith("；") and text[quantity.end : quantity.end + 1] in {"，", "、"}:
@@ -104,12 +116,11 @@ def parts_after(text: str, total: Quantity, after: Sequence[Quantity]) -> list[Q
     return parts
 
 
-def _turns_to_the_outcome(text: str, parts: Sequence[Quantity], gap: str) -> bool:
+def _turns_to_the_outcome(parts: Sequence[Quantity], gap: str) -> bool:
     """A list that began with kinds ends where the sentence tells what became of them."""
     if not parts or not _WHAT_BECAME.search(gap):
         return False
-    before = text[max(0, parts[0].start - len(parts[0].noun) - 1) : parts[0].start]
-    return not _WHAT_BECAME.search(f"，{before}")
+    return not OUTCOME.search(parts[0].noun)
 
 
 def must_add_up(text: str, total: Quantity, parts: Sequence[Quantity]) -> bool:
@@ -121,7 +132,7 @@ def must_add_up(text: str, total: Quantity, parts: Sequence[Quantity]) -> bool:
     # 当场答复32条、交村办理41条、交镇办理24条: each of them went one way
     is_too_much = added(parts) > total.value and all(map(_ONE_WAY.search, nouns))
     is_whole = _are_numbered(total.noun, nouns) or [_SEX.findall(n) for n in nouns] in _BOTH_SEXES
-    if is_too_much or is_whole:
+    if is_too_much or is_whole or _are_states(text, total, parts):
         return True
     if _announces(text, total, parts) and _ALL_OF_THEM.match(text, parts[-1].end):
         return _off(total, parts) <= CLOSE
@@ -134,6 +145,14 @@ def must_add_up(text: str, total: Quantity, parts: Sequence[Quantity]) -> bool:
         return True
     is_announced = _announces(text, total, parts)
     return _is_whole(total, parts, has_rest=has_rest, is_announced=is_announced)
+
+
+def _are_states(text: str, total: Quantity, parts: Sequence[Quantity]) -> bool:
+    """已经解决的39件，正在解决的17件，难以解决的6件: done, being done and not done are all."""
+    told = [part.noun + _CLAUSE_END.split(text[part.end : part.end + A_CLAUSE])[0] for part in parts]
+    states = [next((n for n, s in enumerate(_STATES) if s.search(t)), None) for t in told]
+    is_each_once = None not in states and len(set(states)) == len(parts) >= FEW
+    return is_each_once and _off(total, parts) <= A_DIGIT
 
 
 def _are_numbered(whole: str, nouns: Sequence[str]) -> bool:

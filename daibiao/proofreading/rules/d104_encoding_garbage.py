@@ -15,7 +15,7 @@ _ENTITY = (
     r"|ensp|emsp|bull);?"
 )
 _GARBAGE = when_used(
-    rf"(?:{_ENTITY}|&#[xX]?[0-9a-fA-F]+;)+"
+    rf"(?:&(?:amp;)+(?:#[xX]?[0-9a-fA-F]+|[a-z]{{2,6}});|{_ENTITY}|&#[xX]?[0-9a-fA-F]+;)+"
     r"|(?:\\u[0-9a-fA-F]{4}|\\x[0-9a-fA-F]{2})+|_x[0-9a-fA-F]{4}_|(?:%[0-9A-F]{2}){3,}"
     r"|\\[rnt](?![a-z])"
     "|\ufffd+|[\ue000-\uf8ff]+|[\x00-\x08\x0b\x0e-\x1f\x7f-\x9f]+"

@@ -4,10 +4,11 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
-from itertools import chain, islice
+from itertools import chain, islice, pairwise
 
 from daibiao.proofreading.checks.by_line import by_line
 from daibiao.proofreading.page import Page
+from daibiao.proofreading.parts.quantities import Quantity, one_kind
 from daibiao.proofreading.rule import Hit, Level, Rule
 from daibiao.proofreading.searching.when_used import when_used
 
@@ -27,10 +28,21 @@ _ONE_AFTER_THE_OTHER = (
         r"\d(?P<first>[名位])(?!次)[^，。；、\d]{0,8}、[^，。；、\d]{1,12}\d+(?P<unit>[名位])(?!次)"
     ),
     when_used(
-        rf"(?:意见|建议|诉求){_NUMBER}(?P<first>[件条])，其中[^，。；\d]{{0,6}}(?:意见|建议|诉求)"
+        rf"(?:意见|建议|诉求){_NUMBER}(?P<first>[件条])，其中(?![转列形确作])[^，。；\d]{{0,6}}(?:意见|建议|诉求)"
         rf"{_NUMBER}(?P<unit>[件条])"
     ),
 )
+_DONE = "已经?|均已|办结|办复|答复|解决|化解|采纳|调处成功"
+_OF_THEM = when_used(
+    rf"[^，。；、\d]{{0,6}}(?:[，；（(]其中[，：]?|中，|：|，(?:现|目前)?(?:{_DONE}))[^，。；、\d]{{0,12}}"
+)
+_NEXT_PART = when_used(r"[、，][^，。；、\d]{2,10}")
+# 名 and 人 change with who is counted; a thing that is named may have its own measure word
+_A_THING = when_used(
+    "意见|建议|议案|诉求|问题|实事|事项|纠纷|矛盾|案件|信访|来信|线索|隐患|道路|[路渠河沟道线]$|措施|制度|信息"
+    "|群众|村民|居民|选民|人员|干部|职工|学生|老人|儿童|人口|劳动力|就业|受益|惠及|涉及"
+)
+_TWO_COUNTS = when_used(r"\d[件条起名人位][^。\n]*\d[件条起名人位]")
 _A_MEASURED = when_used(rf"{_NUMBER}[{''.join(units for _, units in _THINGS)}]")
 _ATTENDANCE = when_used(
     rf"(?:应到|实到|请假|缺席)(?:会)?[\u4e00-\u9fff]{{0,4}}?{_NUMBER}(?P<unit>[名人位])(?!次)"
@@ -54,6 +66,7 @@ def check(page: Page) -> Iterator[Hit]:
                 for hits in _by_noun(pattern.finditer(page.text, sentence.start, sentence.end))
             ),
             _neighbours(page.text, sentence.start, sentence.end),
+            _parts(page.text, page.quantities_in(sentence.start, sentence.end)),
         )
         # 应到代表 and 实到代表 are both attendance and deputies: one finding is enough
         yield from islice(findings, 1)
@@ -80,6 +93,24 @@ def _neighbours(text: str, start: int, end: int) -> Iterator[Hit]:
                 yield _hit(*match.span(), (match["first"], match["unit"]))
 
 
+def _parts(text: str, inside: Sequence[Quantity]) -> Iterator[Hit]:
+    """建议37件，其中会议期间29条: a part that names no thing of its own is counted like the whole."""
+    for whole, part in pairwise(inside):
+        if whole.unit == part.unit or not one_kind(whole.unit, part.unit):
+            continue
+        gap = text[whole.end : part.start]
+        is_part = _OF_THEM.fullmatch(gap) and part.value <= whole.value
+        is_next = _NEXT_PART.fullmatch(gap) and _is_of_a_list(text, whole)
+        is_clause = part.noun == "其中" and part.thing  # 58名，其中5人同时担任
+        if (is_part or is_next) and not (is_clause or _A_THING.search(part.noun + part.thing[:2])):
+            yield _hit(whole.start, part.end, (whole.unit, part.unit))
+
+
+def _is_of_a_list(text: str, part: Quantity) -> bool:
+    begin = max(text.rfind(stop, 0, part.start) for stop in "。；\n") + 1
+    return part.noun.endswith("类") or "其中" in text[begin : part.start]
+
+
 def _hit(start: int, end: int, units: Iterable[str]) -> Hit:
     return Hit(start, end, {"units": "、".join(f"“{unit}”" for unit in units)})
 
@@ -92,7 +123,7 @@ RULE = Rule(
     message="同一类数用了{units}，应当统一",
     why="同一句里一会儿“人”一会儿“名”，读者会当成两种统计口径。",
     authority="约定 C3：量词属于指标定义；公开报告 241 页中 6 页",
-    check=by_line(check, _ATTENDANCE, *_ONE_AFTER_THE_OTHER, *_COUNTED),
+    check=by_line(check, _TWO_COUNTS, _ATTENDANCE, *_ONE_AFTER_THE_OTHER, *_COUNTED),
     bad=(
         "现有县代表xx人、镇代表xx名。",
         "大会应到代表68名，请假6名，实到62人。",

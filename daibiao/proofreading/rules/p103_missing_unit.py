@@ -16,6 +16,14 @@ _NOUNS = "|".join((*column("counted"), "代表", "党员", "村民", "干部", "
 _VERBS = "|".join(column("counting_verbs"))
 _MONEY = "资金|经费|投资|投入|筹资|捐款|补贴|补助|费用?|收入|支出|开支|金额|预算|款项"
 _TOTAL = "合计|共计|总计|小计"
+_SPENT = "拨付|安排|整合|花费|耗资|硬化|修建|新建|改造|安装|清理|种植|流转"
+# words that no measure word begins like
+_SURELY_ON = "用于|均已|全部|已经?[\u4e00-\u9fff]|并[\u4e00-\u9fff]|予以|得到|正在|其中|左右[，。；]"
+_GOES_ON = (
+    f"{_SURELY_ON}|完[成善]|进行|开展|实施|[修新改扩兴]建|建[设成]|改[造善]|[维整抢]修|修[复缮通]|硬化|购[置买]"
+    "|安装|解决|整治|治理|帮助|支持|补助|参[加与]|提出|形成|涉及|覆盖|惠及|打造|推[进动]|[为将向][\u4e00-\u9fff]{2}"
+)
+_CALLED = r"(?:1[12]0|119|12\d{3}|(?:19|20)\d\d)(?![\d.])"  # telephones and years
 
 # what has a number of its own, and no unit
 _NUMBERED = "第年月日号图表类期版件栋楼组队站室班机线路道章节条款项页单元"
@@ -49,6 +57,11 @@ _MISSING = when_used(
     rf"|(?<={_UNIT}[，；、])(?:{_SIBLING}){_STOP}"
     r"|(?<=[\u4e00-\u9fff])(?<![第年月类版])\d{1,3}(?:余|多)?"
     r"(?:代表|选民|群众|农户|建议|议案|村民|党员)(?![团之])"
+    # 投入46.8完成修复, 收到建议32均已答复: the sentence goes on where the unit should stand
+    rf"|(?:{_NOUNS}|{_VERBS}|{_SPENT})了?(?:共|约|近|达)?(?!{_CALLED}){_NUMBER}[余多]?(?={_GOES_ON})"
+    rf"|(?:{_MONEY})了?(?:共|约|近|达)?{_NUMBER}[余多]?[万亿]?(?={_GOES_ON}|[对把][\u4e00-\u9fff]{{2}})"
+    rf"|(?<=[\u4e00-\u9fff])(?:(?<![{_NAMED_BY_A_NUMBER}])|(?<=道路|公路|管道|渠道))"
+    rf"{_NOT_AFTER}(?!{_CALLED}){_NUMBER}(?={_SURELY_ON})"
     # 给予5000的建设补助
     rf"|(?<![年第\d.]){_NUMBER}的[\u4e00-\u9fff]{{0,4}}(?:补助|补贴|奖金|奖励|经费|资金|报酬|慰问金|费用)"
     rf"|[\u4e00-\u9fff]{{2,4}}率(?:达到?|为)?{_NUMBER}{_STOP}"

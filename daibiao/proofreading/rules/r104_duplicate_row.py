@@ -2,32 +2,31 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator
 
 from daibiao.proofreading.page import Page
+from daibiao.proofreading.parts.rows import as_row
 from daibiao.proofreading.rule import Hit, Level, Rule
 from daibiao.proofreading.searching.when_used import when_used
 
-_CELLS = when_used(r"\t+|\s*\|\s*|[ \u3000]{2,}")
-_RULE_LINE = when_used(r"^[\s|:+-]*$")
-
-FEWEST_CELLS = 3
+_NUMBERED = when_used(r"^\d{1,3}[、.．](?!\d)")
+_COUNT = when_used(r"[\u4e00-\u9fff：]\d+(?:\.\d+)?[^\d年月日时:：.—-]")
+_TOLD = when_used(r"\d|[\u4e00-\u9fff]{2}")
 
 
 def check(page: Page) -> Iterator[Hit]:
-    seen: set[tuple[str, ...]] = set()
+    """Rows with cells or several counts stand once in a text, other entries not right below themselves."""
+    in_tables: set[tuple[str, ...]] = set()
+    above: tuple[str, ...] = ()
     for line in page.lines:
-        cells = tuple(cell for cell in _CELLS.split(line.text.strip("| \t")) if cell)
-        if len(cells) < FEWEST_CELLS:
-            continue
+        row = as_row(_NUMBERED.sub("", line.text))
         # rows of blanks to be filled in are alike on purpose
-        told = [c for c in cells if re.search(r"[\u4e00-\u9fff]{2}", c)]
-        if len(told) <= 1 or _RULE_LINE.match(line.text):
-            continue
-        if cells in seen:
+        is_filled = sum(bool(_TOLD.search(cell)) for cell in row) > 1
+        if row in in_tables or (len(row) == 1 and row == above):
             yield Hit(line.start, line.end, {"quote": line.text[:20]})
-        seen.add(cells)
+        if is_filled or (len(row) == 1 and len(_COUNT.findall(row[0])) > 1):
+            in_tables.add(row)
+        above = row
 
 
 RULE = Rule(

@@ -32,6 +32,11 @@ _OTHER_FIELD = when_used(
     r"|(?:^|(?<=\n))(?P<too>(?![一二三四五六七八九十\d（(])[\u4e00-\u9fff]{4,20}(?:服务|采购|施工|供货|购销|配送|买卖|聘用|承揽|保险)合同)(?=书?\s*(?:\n|$))"
 )
 
+_OTHERS = (
+    "幼儿园|学期|年级|班主任|教研|教学|保教|少先队|[大中小]班|语文|数学|护理|护士|科室|[内外儿]科|门诊|公司|车间|销售|营销"
+    "|酒店|餐厅|超市|物业|银行|支行|员工|实习|军训|社团|学生会"
+)
+_NOT_OURS = r"(?:(?!人大|代表|主席团|视察|调研|检查|评议|关于|审议|听取)[^，。；：\n])"
 
 # a report speaks to deputies and to those who live there; a letter to parents has its own paper
 _ADDRESSED = when_used(
@@ -39,7 +44,13 @@ _ADDRESSED = when_used(
     r"[\u4e00-\u9fff]{2,10}[：:，,！!])[^\n]*"
 )
 _FIRST_LINES = 3
-_SHOWN = 16
+_SHOWN, _HEAD = 16, 40
+# a title of what no congress runs, in a line of its own or glued to ours
+_OF_OTHERS = when_used(
+    r"(?:^|(?<=\n))(?![一二三四五六七八九十\d]{1,2}[、.．是]|[（(]|附)"
+    rf"(?P<at>{_NOT_OURS}{{0,14}}?(?:{_OTHERS}){_NOT_OURS}{{0,16}}(?:{_GENRE}|教案|心得|体会|须知|守则|预案|合同|协议书?))"
+    r"(?=[ \u3000]*(?:\n|$)|[^，。；：\n]{0,10}(?:人大|主席团)[^，。；：\n]{2,24}(?:\n|$))"
+)
 # …工作总结关于召开会议的通知: a second title without a pause
 _TOWN = when_used(r"^(?P<place>[\u4e00-\u9fff]{2,3}[镇乡])(?=人大|人民|主席团|第|\d{4}年)")
 _NOT_NAMES = frozenset(["全县乡", "各乡", "全市乡", "各县乡", "县乡", "市县乡", "城乡", "我们"])
@@ -77,6 +88,7 @@ def check(page: Page) -> Iterator[Hit]:
             start = title.start + match.start("at")
             yield Hit(start, start + len(match["at"]), {"quote": match["at"]})
         yield from _foreign_titles(page)
+        yield from _of_others(page)
         yield from _foreign_subjects(page)
         yield from _foreign_closings(page, title.text)
     for match in _FOR_ANOTHER.finditer(page.text):
@@ -93,6 +105,15 @@ def check(page: Page) -> Iterator[Hit]:
     for match in _OTHER_FIELD.finditer(page.text):
         group = match.lastgroup or 0
         yield Hit(*match.span(group), {"quote": match[group]}, level=Level.WARNING)
+
+
+def _of_others(page: Page) -> Iterator[Hit]:
+    """Where the paper is ours, and its title does not speak of that place."""
+    for match in _OF_OTHERS.finditer(page.text):
+        rest = page.text[: match.start()] + page.text[match.end() :]
+        is_told = any(word in rest[:_HEAD] for word in re.findall(_OTHERS, match["at"]))
+        if "人大" in rest and not (is_told and match.start()):
+            yield Hit(*match.span("at"), {"quote": match["at"]})
 
 
 def _foreign_closings(page: Page, title: str) -> Iterator[Hit]:

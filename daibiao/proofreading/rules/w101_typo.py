@@ -17,9 +17,10 @@ from daibiao.proofreading.typos.alike import lines_with_one_alike, one_alike
 from daibiao.proofreading.typos.heard import heard, lines_with_slips
 from daibiao.proofreading.typos.likelier import is_likelier
 from daibiao.proofreading.typos.misspelt import lines_with_misspelt, misspelt
+from daibiao.proofreading.typos.slips import one_slip
 from daibiao.proofreading.words import column
 
-_IN_LISTS = both(listed("typos"), listed("unfinished"))
+_IN_LISTS = both(listed("typos"), listed("unfinished"), one_slip("phrases", of_names=False))
 _LISTED = both(_IN_LISTS, misspelt)
 _GUESSED = one_alike
 _GUESS = "疑为错字或漏字"

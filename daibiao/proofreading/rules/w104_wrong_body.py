@@ -12,11 +12,12 @@ from daibiao.proofreading.rule import Hit, Level, Rule
 from daibiao.proofreading.searching.when_used import when_used
 
 _SUBJECT = when_used(r"人大|人民代表大会|代表建议|议案")
-_CPPCC = when_used(r"政协|委员提案|提案委")
+_CPPCC = when_used(r"政协(?!委员们)|提案委员会|提案委(?!员)")
 _CPPCC_WORDS = when_used(
-    r"[\u4e00-\u9fff]{0,3}提案(?:人|者|委员|单位|办理|工作|\d+件)|各位委员|(?:政协)?委员们"
+    r"[\u4e00-\u9fff]{0,3}提案(?:人|者|委员|单位|办理|工作|\d+件)|委员提案|(?<=\d件)提案|各位委员|(?:政协)?委员们"
     r"|全体委员|参政议政|政治协商|委员视察"
 )
+_MEMBERS = frozenset(["各位委员", "全体委员"])
 _TOWN_BODY = when_used(
     r"(?<![县区市、和及乡])[镇乡](?:人大常委会|人大常务委员会|人民代表大会常务委员会|人大(?:副)?主任(?!会议)"
     r"|人大主任会议|政协(?!联络|委员|工作|活动|联系))"
@@ -49,7 +50,7 @@ def check(page: Page) -> Iterator[Hit]:
     for match in _CPPCC_WORDS.finditer(page.text):
         # so does the law call those who put a motion forward
         is_mover = is_a_motion and match[0].endswith("提案人")
-        if not (is_mover or (match[0].endswith("委员") and _has_committee(page.text))):
+        if not (is_mover or (match[0] in _MEMBERS and _has_committee(page.text))):
             yield Hit(
                 match.start(),
                 match.end(),

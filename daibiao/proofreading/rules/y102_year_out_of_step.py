@@ -43,8 +43,10 @@ _OF_ONE_YEAR = when_used(
     r"|(?:政府|主要|目标)工作任务|目标任务|代表(?:活动|培训)计划|监督计划))"
 )
 _WHOLE_YEAR = when_used(r"^(?!.*(?:上半年|季度|\d月|计划|打算|要点)).*年度?.{0,12}(?:总结|报告)")
+_YEAR_GONE = when_used("过去的?一年|新的一年")
+_PART_OF_A_YEAR = when_used("[上下]半年")
 _PLAN_HEADING = when_used(
-    rf"^[^，。；\d]{{0,6}}{YEAR}度?[\u4e00-\u9fff]{{0,6}}(?:打算|计划|思路|安排)$"
+    rf"^[^，。；\d]{{0,6}}{YEAR}度?[\u4e00-\u9fff]{{0,6}}(?:打算|计划|思路|安排|要点|任务|设想|重点|建议)$"
 )
 _DAY = when_used(rf"{YEAR}\d{{1,2}}月(?:\d{{1,2}}日)?")
 _AHEAD = when_used(r"[到至前底]|计划|拟|将|预计|完成|届满|任期|起施行|起实施|建成|实现")
@@ -121,13 +123,15 @@ def _each(page: Page, pattern: re.Pattern[str], right: tuple[int, ...], why: str
 
 
 def _same_year(page: Page, year: ReportYear) -> Iterator[Hit]:
-    """二、2023年工作打算 in a summary of the whole of 2023."""
+    """二、2023年工作打算 in a summary of the whole of 2023, or in a report that is heard in 2024."""
     title = page.title.text if page.title else ""
-    if year.is_plan or not _WHOLE_YEAR.search(title) or page.facts.year:
+    is_over = _WHOLE_YEAR.search(title) or (year.delivered or 0) > year.work
+    is_over = is_over or (_YEAR_GONE.search(page.text) and not _PART_OF_A_YEAR.search(page.text))
+    if year.is_plan or not is_over or page.facts.year:
         return
     for line in page.lines[1:]:
         match = _PLAN_HEADING.search(line.text)
-        if match and int(match["year"]) == year.work:
+        if match and int(match["year"]) == year.work and "下半年" not in line.text:
             says = {"quote": match["year"], "why": f"打算应写{year.work + 1}年"}
             start = line.start + match.start("year")
             yield Hit(start, line.end, says, suggestion=f"{year.work + 1}年")

@@ -12,23 +12,24 @@ from daibiao.lib.numerals import NUMERAL
 from daibiao.proofreading.language.lexicon import rarity, taken_for
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Check, Hit
-from daibiao.proofreading.words import column, rows
+from daibiao.proofreading.words import rows
 
 _ANCHOR = 3
+_SAID = "公文固定提法"  # the source of what is no name: a slip in it is a wrong character like any
 # 第二十一次 is another number, 中国特色的 another phrase, and a mark may stand in quotes
 _MAY_STAND = frozenset(NUMERAL) | frozenset(
     "的、，。”“《》（）\n 和与及从在对向由把将共均都已还再也各能所"
 )
 
 
-def one_slip(name: str) -> Check:
-    """A check for the phrases of `words/<name>.tsv` with exactly one slip."""
+def one_slip(name: str, *, of_names: bool) -> Check:
+    """A check for the names of `words/<name>.tsv`, or for its other phrases, with one slip."""
 
     def check(page: Page) -> Iterator[Hit]:
         text, backwards = page.text, page.text[::-1]
         sources = _sources(name)
         taken: set[int] = set()
-        for at, phrase, is_reversed in _near(text, _by_ends(name)):
+        for at, phrase, is_reversed in _near(text, _by_ends(name, of_names=of_names)):
             whole, begin = (backwards, len(text) - at) if is_reversed else (text, at)
             size = _length_told(whole, begin, phrase[::-1] if is_reversed else phrase)
             start = at - size if is_reversed else at
@@ -68,10 +69,11 @@ def _near(text: str, ends: Mapping[str, list[tuple[str, bool]]]) -> Iterator[tup
 
 
 @cache
-def _by_ends(name: str) -> Mapping[str, list[tuple[str, bool]]]:
+def _by_ends(name: str, *, of_names: bool) -> Mapping[str, list[tuple[str, bool]]]:
     """The phrases by their first and by their last characters, the longest first."""
     index: dict[str, list[tuple[str, bool]]] = defaultdict(list)
-    for phrase in sorted(column(name), key=len, reverse=True):
+    phrases = [phrase for phrase, source in _sources(name).items() if (source != _SAID) == of_names]
+    for phrase in sorted(phrases, key=len, reverse=True):
         index[phrase[:_ANCHOR]].append((phrase, False))
         index[phrase[-_ANCHOR:]].append((phrase, True))
     return dict(index)

@@ -1,0 +1,22 @@
+"""Lines that are rows of a table or a register, with or without cells."""
+
+from __future__ import annotations
+
+from daibiao.proofreading.searching.when_used import when_used
+
+_CELLS = when_used(r"\t+|\s*[|｜]\s*|[ \u3000]+")
+_HEADED = when_used(r"[一二三四五六七八九十]+、|[（(][一二三四五六七八九十]+[）)]|[一二三四五六]是")
+_ENTRY = when_used(r"[^，。；：:]{2,16}[：:][^。]+。?|[^。！？]*\d[^。！？]*")
+_WORD = when_used(r"[\u4e00-\u9fff]{2}")
+FEWEST_CELLS, LONGEST = 3, 60
+
+
+def as_row(line: str) -> tuple[str, ...]:
+    """Its cells; one cell for 第二小组：活动5次，走访选民118户; none for a sentence or a heading."""
+    cells = tuple(cell for cell in _CELLS.split(line.strip("|｜ \t")) if cell)
+    if not _WORD.search(line):
+        return ()
+    if len(cells) >= FEWEST_CELLS and "。" not in line[:-1]:
+        return cells
+    is_entry = len(line) <= LONGEST and _ENTRY.fullmatch(line) and not _HEADED.match(line)
+    return (line.rstrip("。；;"),) if is_entry else ()
