@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from bisect import bisect_left
+from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
@@ -10,11 +11,27 @@ from daibiao.proofreading.rule import Finding
 
 # what is cut out as a whole, the more telling kind first
 DEBRIS = ("paywall_marker", "injected_ad", "web_residue", "page_number", "encoding_garbage")
-_REPEATED = frozenset(
-    ["duplicate_row", "duplicate_paragraph", "duplicate_heading", "duplicate_clause"]
-)
 # what a word or a number seems to suffer from where debris has cut it in two
 _OF_A_CUT_WORD = frozenset(["typo", "missing_word", "missing_unit", "punctuation"])
+# of two kinds in one place the first is the fault, and the others follow from it
+_BRINGS = {
+    "word_substitution": {"typo", "missing_word", "redundant", "wrong_name"},
+    "typo": {"missing_word", "missing_number", "wrong_name"},
+    "missing_number": {"missing_word"},
+    "double_approx": {"redundant"},
+    "mixed_separator": {"punctuation"},
+    "unbalanced_bracket": {"punctuation"},
+    "range_separator_lost": {"wrong_year", "missing_unit", "number_form"},
+    "wrong_body": {"law_not_valid", "wrong_name"},
+    "name_in_title": {"filename_in_title", "leftover_placeholder"},
+    "filename_in_title": {"leftover_placeholder", "punctuation"},
+    "duplicate_heading": {"numbering_duplicate"},
+    "duplicate_row": {"numbering_duplicate", "listed_twice"},
+    "duplicate_paragraph": {"numbering_duplicate"},
+    "duplicate_clause": {"listed_twice"},
+}
+_LOOSE = 12  # characters between the pieces of a line that has no sentence
+_PAUSES, _A_CLAUSE = frozenset("，。；、\n"), 12
 
 
 def told_once(text: str, found: Iterable[Finding]) -> list[Finding]:
@@ -22,14 +39,15 @@ def told_once(text: str, found: Iterable[Finding]) -> list[Finding]:
     findings = sorted(set(found))
     debris = [*_joined(text, (f for f in findings if f.kind in DEBRIS))]
     others = (f for f in findings if f.kind not in DEBRIS and not _is_of_debris(f, debris))
-    return sorted((*debris, *_repeated_once(_mended_once(others))))
+    faults = [*_seen_once(text, _mended_once(others))]
+    return sorted((*debris, *_without_what_follows(faults)))
 
 
 def _joined(text: str, pieces: Iterable[Finding]) -> Iterator[Finding]:
-    """Debris that overlaps is one piece; so is debris of one kind with nothing between."""
+    """Each piece under the most telling of its kinds."""
     last = None
     for piece in pieces:
-        if last and piece.start < last.end + (piece.kind == last.kind):
+        if last and _is_one_piece(text, last, piece):
             start, end = last.start, max(last.end, piece.end)
             told = min(last, piece, key=_rank)
             message = told.message.replace(told.quote, text[start:end], 1)
@@ -43,6 +61,25 @@ def _joined(text: str, pieces: Iterable[Finding]) -> Iterator[Finding]:
         last = piece
     if last:
         yield last
+
+
+def _is_one_piece(text: str, last: Finding, piece: Finding) -> bool:
+    """What overlaps; and what is of one kind, in a row or in a line that says nothing else."""
+    if piece.kind != last.kind or piece.start <= last.end:
+        return piece.start < last.end + (piece.kind == last.kind)
+    between = text[last.end : piece.start]
+    begins_a_line = text[last.start - 1 : last.start] in {"", "\n"}
+    is_loose = len(between) <= _LOOSE and between[0].isspace() and _PAUSES.isdisjoint(between)
+    return begins_a_line and is_loose
+
+
+def _without_what_follows(faults: Sequence[Finding]) -> Iterator[Finding]:
+    """再接再励 is misspelt, and lacks no half of 励."""
+    causes: dict[str, set[int]] = defaultdict(set)
+    for fault in faults:
+        for kind in _BRINGS.get(fault.kind, ()):
+            causes[kind].update(range(fault.start, fault.end))
+    return (f for f in faults if causes[f.kind].isdisjoint(range(f.start, f.end)))
 
 
 def _rank(piece: Finding) -> tuple[int, int]:
@@ -73,15 +110,29 @@ def _mended_once(findings: Iterable[Finding]) -> Iterable[Finding]:
     return by_change.values()
 
 
-def _repeated_once(findings: Iterable[Finding]) -> Iterator[Finding]:
-    """What stands twice is cut out as a whole: a row is no paragraph, too, nor its sentences."""
-    reached = 0
+def _seen_once(text: str, findings: Iterable[Finding]) -> Iterator[Finding]:
+    """Two rules that see one kind of fault in one place speak once.
+
+    What stands twice is cut out as a whole: a row is no paragraph, too, nor are its sentences.
+    """
+    last: dict[str, Finding] = {}
     for finding in sorted(findings, key=lambda f: (f.start, -f.end, f.kind != "duplicate_row")):
-        if finding.kind in _REPEATED and finding.end <= reached:
-            continue
-        if finding.kind in _REPEATED:
-            reached = finding.end
-        yield finding
+        kind = "duplicate" if finding.kind.startswith("duplicate_") else finding.kind
+        before = last.get(kind)
+        if before is None or not _is_the_same(text, before, finding):
+            last[kind] = finding
+            yield finding
+
+
+def _is_the_same(text: str, before: Finding, finding: Finding) -> bool:
+    if finding.kind == "leftover_placeholder":
+        return False
+    if before.code == finding.code:
+        return finding.kind == "count_mismatch" and finding.start < before.end
+    if finding.kind == "wrong_year" and finding.start - before.end < _A_CLAUSE:
+        # 2022年是“十四五”开局之年: the year, or what is said of it
+        return _PAUSES.isdisjoint(text[before.end : finding.start])
+    return finding.start < before.end
 
 
 def _change(finding: Finding) -> tuple[int, str, str]:

@@ -1,7 +1,7 @@
 """Sentences of another paper, which speak of nothing that a people's congress has to do with.
 
 Told by three things at once: two words of one other world (本品、服用), none of our own
-(代表、村、主席团), and a text that speaks of that world nowhere else.
+(代表、村、主席团), and a text that speaks of that world in no other paragraph.
 """
 
 from __future__ import annotations
@@ -43,13 +43,17 @@ def of_other_worlds(page: Page) -> Iterator[tuple[Span, str]]:
     strange = {
         start: world
         for world, places in told.items()
-        if len(places) == 1
+        if "\n" not in page.text[min(places) : max(places)]
         for start, words in places.items()
         if len(words) >= _FEWEST
     }
     if not strange or len(page.lines) < _SPREAD:
         return
+    last = -1
     for sentence in page.sentences:
         is_short = sentence.start in strange and len(sentence.text) <= _LONGEST
         if is_short and not _OURS.search(sentence.text) and _OF_US.search(page.text):
+            if last == strange[sentence.start]:
+                continue  # one paragraph is told once
+            last = strange[sentence.start]
             yield sentence, rows("worlds")[strange[sentence.start]][1]

@@ -36,7 +36,8 @@ def odd_steps(page: Page) -> Iterator[Step]:
             yield Step(before, mark)
             if mark.number == before + 2:
                 jumped[mark.style] = mark.number
-            elif mark.number == before:  # 1、2、2、4: the second 2 stands for 3
+            elif mark.number == before:  # 1、2、2、4: the second 2 stands for 3; or 1、2、2、3
+                jumped[mark.style] = before + 1
                 _forget_below(last, ranks, mark.style)
                 last[mark.style] = before + 1
                 continue

@@ -33,6 +33,9 @@ _GREW = when_used("增(?!收，占)|减|升|降|提高|扩大|缩短|涨|跌|多
 _ANOTHER = when_used(
     r"满意|优秀|称职|良好|(?<!占)[比较](?![例重])|同比|环比|上年|去年|快了|慢了|便宜|折|利[率润]|首付|(?:补贴|报销).{0,3}$|含水|浓度|坡度|百分点|目标(?:[为是到]|达)|力争|不低于|合起来|加起来|以上的?[村户]"
 )
+_GRADES = when_used("基本满意|较满意|不满意|一般|其余")
+_ASKED = when_used("满意|赞成|同意")
+_ONE_EACH = frozenset("人名位票份张")  # who is asked has one ballot
 _ABSENT = when_used("请假|缺席|列席")  # 到会58名，请假4名，超过三分之二
 _FROM = when_used("[由从]")
 _WHOLE = when_used("应|计划|总|任务|目标|登记|存栏|共(?!完成|办|整)|发|全[镇乡村体部]|代表")
@@ -70,13 +73,21 @@ def wrong_shares(page: Page) -> Iterator[WrongShare]:
                 bases = [q.value for q in (before[-2:-1] if _FROM.search(between) else last)]
                 grew = pair[1].value - pair[0].value
                 yield from _compared(match, pair, [grew / base for base in bases], "")
-        elif not _ANOTHER.search(lead) and _PART.search(lead):
+        elif not _ANOTHER.search(_unless_alone(page, lead, begin, before)) and _PART.search(lead):
             # 有46名参加过活动，占93.9% sets no bound
             own = lead[: lead.rfind(match[0])].rpartition("，")[2]
             bound = _BOUND.findall(own + match[0])
             line = page.text.rfind("\n", 0, begin) + 1
             near = page.quantities_in(max(line, begin - _PARAGRAPH), inside[-1].end)
             yield from _compared(match, pair, [*_shares(near, pair, bound)], "".join(bound[-1:]))
+
+
+def _unless_alone(page: Page, lead: str, begin: int, before: Sequence[Quantity]) -> str:
+    """满意率 may count those who are half content, too; not where nothing is said of any."""
+    content = before[-1].noun + page.text[before[-1].end : before[-1].end + _LEAD].partition("，")[0]
+    is_counted = len(before) == len(("whole", "part")) and re.search("满意(?!率|度)", content)
+    is_alone = is_counted and not _GRADES.search(page.text, begin, begin + _PARAGRAPH)
+    return lead.replace("满意", "") if is_alone else lead
 
 
 def _compared(
@@ -91,7 +102,8 @@ def _compared(
 def _its_numbers(before: Sequence[Quantity], at: int) -> tuple[Quantity, Quantity] | None:
     """The two numbers right before it, of one kind, and no third that it might be a share of."""
     *_, one, other = before
-    if not (one.is_exact and other.is_exact and one_kind(one.unit, other.unit)):
+    is_asked = {one.unit, other.unit} <= _ONE_EACH and _ASKED.search(other.noun + other.thing)
+    if not (one.is_exact and other.is_exact and (is_asked or one_kind(one.unit, other.unit))):
         return None
     if at - other.end > _REACH or one.value == other.value or _ABSENT.search(other.noun):
         return None

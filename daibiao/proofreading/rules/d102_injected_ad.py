@@ -4,6 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from daibiao.proofreading.checks.by_line import by_line
+from daibiao.proofreading.checks.patterns import places
+from daibiao.proofreading.debris.offers import offers
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
 from daibiao.proofreading.searching.when_used import when_used
@@ -19,7 +22,19 @@ _FOUGHT = when_used(
 )
 
 
+_offers = by_line(places(offers))
+
+
 def check(page: Page) -> Iterator[Hit]:
+    """A sentence that sells is told as a whole."""
+    found = [*_offers(page)]
+    yield from found
+    for hit in _listed(page):
+        if not any(hit.start < other.end and other.start < hit.end for other in found):
+            yield hit
+
+
+def _listed(page: Page) -> Iterator[Hit]:
     """The words first, then the clause around them: looking from every clause is slow."""
     text, last = page.text, 0
     for match in _WORDS.finditer(text):

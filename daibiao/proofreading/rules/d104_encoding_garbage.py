@@ -12,15 +12,20 @@ from daibiao.proofreading.searching.when_used import when_used
 
 _ENTITY = (
     r"&(?:nbsp|ldquo|rdquo|lsquo|rsquo|mdash|ndash|hellip|middot|times|lt|gt|amp|quot"
-    r"|ensp|emsp|bull);?"
+    r"|ensp|emsp|bull);?|&[a-zA-Z]{2,7};|(?<![a-z])(?:nbsp|[lr]dquo|quot);"
 )
+_A_BLANK_FOR = "[年月日名人位个件条次户项万亩元镇乡县市区村省届等]|同志|代表|社区|街道|公司|主席|[小中]学|[\u4e00-\u9fff]{1,2}[局所站厂]"
 _GARBAGE = when_used(
-    rf"(?:&(?:amp;)+(?:#[xX]?[0-9a-fA-F]+|[a-z]{{2,6}});|{_ENTITY}|&#[xX]?[0-9a-fA-F]+;)+"
-    r"|(?:\\u[0-9a-fA-F]{4}|\\x[0-9a-fA-F]{2})+|_x[0-9a-fA-F]{4}_|(?:%[0-9A-F]{2}){3,}"
+    rf"(?:&(?:amp;)+(?:#[xX]?[0-9a-fA-F]+|[a-z]{{2,6}});|{_ENTITY}|&#[xX]?[0-9a-fA-F]+;?)+"
+    r"|(?:\\u[0-9a-fA-F]{4}|\\x[0-9a-fA-F]{2})+|_x[0-9a-fA-F]{4}_|(?:%[0-9A-F]{2}){2,}|(?:\^[plt])+(?![a-z])"
     r"|\\[rnt](?![a-z])"
     "|\ufffd+|[\ue000-\uf8ff]+|[\x00-\x08\x0b\x0e-\x1f\x7f-\x9f]+"
     "|(?!^)[\u200b-\u200f\u202a-\u202e\u2060-\u2064\ufeff\u00ad]+"
-    r"|锟斤拷(?:锟斤拷|锟|斤拷)*|(?:烫烫|屯屯|锘匡)[烫屯匡]*"
+    # punctuation and blanks of UTF-8 read as GBK; their last byte is often lost
+    r"|(?:[鈥銆鈻鈼鈽][?€\u4e00-\u9fff]?|[锘锛][?€]|锘匡|(?<=[\u4e00-\u9fff])€(?!\s?\d))+|[ÂÃ][ \xa0]?(?![A-Za-z])"
+    # boxes for characters that a font lacks: the sentence is whole without them
+    rf"|(?<=[，。；])[□■]{{2,}}(?!{_A_BLANK_FOR})(?=[\u4e00-\u9fff])"
+    r"|锟斤拷(?:锟斤拷|锟|斤拷)*|锟[絋-絿?]|(?<=[，。；、])？{2,}|(?:烫烫|屯屯|锘匡)[烫屯匡]*"
     "|[\u00c0-\u00d6\u00d8-\u00f6\u00f8-\u00ff](?:[\u0080-\u00ff\u0152-\u0178\u02c6\u02dc\u2013-\u203a\u20ac\u2122]+)"
     "|[\u00a1-\u00af\u00b2-\u00b6\u00b8-\u00bf]{2,}"
     "|[\u3041-\u30fa\u30fd-\u30ff]+|[\uac00-\ud7af\u1100-\u11ff]+|[\u0400-\u04ff]{2,}|[\u0e00-\u0e7f]+"
@@ -31,7 +36,7 @@ _GARBAGE = when_used(
 )
 # whatever is garbage has one of them
 _ODD = when_used(
-    "[&%\\\\?@#$^~`|=_锟斤拷烫屯锘匡\x00-\x08\x0b\x0e-\x1f\x7f-\u04ff\u0590-\u06ff\u0e00-\u0e7f"
+    "[&%\\\\?@#$^~`|=_锟斤拷烫屯锘匡鈥銆鈻鈼鈽锛€？□■;\x00-\x08\x0b\x0e-\x1f\x7f-\u04ff\u0590-\u06ff\u0e00-\u0e7f"
     "\u1100-\u11ff\u200b-\u200f\u202a-\u202e\u2060-\u2064\u2502-\u259f\u2e80-\u2fdf\u3041-\u30ff"
     "\uac00-\ud7af\ue000-\ufaff\ufeff\ufffd]"
 )
@@ -39,6 +44,7 @@ _ASKING = when_used(r"[吗呢么吧何谁哪]\?$|(?:如何|怎样|怎么|什么|
 _HAN = when_used(r"[^\x00-\x7f，。；：、\n]{4,}")
 
 FEWEST = 2
+_COMMONEST = frozenset("的了是在和一不有为人大代表会议工作我们这个中年镇乡村民政府要对与及以，。、；：“”")
 
 
 def _signs(page: Page) -> Iterator[Hit]:
@@ -69,16 +75,25 @@ def check(page: Page) -> Iterator[Hit]:
 def _read_in_the_wrong_code(text: str) -> Iterator[Hit]:
     """UTF-8 read as GBK: 鐨勯晣 for 的镇."""
     rare = {char for char in set(text) if "\u4e00" <= char <= "\u9fff" and not _is_common(char)}
-    if len(rare) < FEWEST:
+    if not rare:
         return
     for run in _HAN.finditer(text):
         if rare.isdisjoint(run[0]):
             continue
         where = [run.start() + at for at, char in enumerate(run[0]) if char in rare]
-        if len(where) >= FEWEST:
-            start, end = max(run.start(), where[0] - 1), min(run.end(), where[-1] + 2)
-            if right := _repaired(text[start:end]) or _repaired(text[start + 1 : end]):
-                yield Hit(start, end, {"quote": text[start:end]}, suggestion=right)
+        start, end = max(run.start(), where[0] - 1), min(run.end(), where[-1] + 2)
+        right = _repaired(text[start:end]) or _repaired(text[start + 1 : end])
+        if len(where) >= FEWEST and right:
+            yield Hit(start, end, {"quote": text[start:end]}, suggestion=right)
+        elif at := next((at for at in where if _is_a_crumb(text[at : at + 2])), None):
+            yield Hit(at, at + 2, {"quote": text[at : at + 2]})
+
+
+def _is_a_crumb(two: str) -> bool:
+    """鐨勬 is 的 and a third of the next character; a rare name is no such thing."""
+    told = two.encode("gb18030")
+    right = told[:3].decode("utf-8", errors="ignore")
+    return right in _COMMONEST and told[3:4] >= b"\xe2"
 
 
 def _is_common(char: str) -> bool:

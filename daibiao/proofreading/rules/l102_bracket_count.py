@@ -58,6 +58,10 @@ _AND_MORE = when_used(
     r"(?P<items>[\u4e00-\u9fff]{2,6}(?:、[\u4e00-\u9fff]{2,4}){2,9})等(?P<number>\d{1,2}|[两三四五六七八九十])"
     r"(?:[名位人]|个?(?:村|社区?|乡镇|方面|单位|部门|站所|项目|问题|领域|环节|产业|片区)|[处家项类件所条](?![\u4e00-\u9fff]{0,3}[、]))"
 )
+# 甲、乙、丙等四个方面: nobody writes 等 to spare a single one
+_BUT_ONE = when_used(
+    r"(?<![、\u4e00-\u9fff])(?P<items>[\u4e00-\u9fff]{2,24}(?:、[\u4e00-\u9fff]{2,12}){2,6})等(?P<number>[四五六七八])个?(?:方面|环节)"
+)
 # 两名代表张明、李华、王芳作了发言
 _BY_NAME = when_used(
     r"(?<![第\d、])(?P<number>\d{1,2}|[两三四五六七八九])[名位](?:代表|党员|选民|委员|同志|干部)(?P<items>[\u4e00-\u9fff]{2,3}(?:、[\u4e00-\u9fff]{2,3}){1,9})"
@@ -133,6 +137,10 @@ def _and_more(text: str) -> Iterator[Hit]:
         listed = match["items"].count("、") + 1
         people = match["items"].split("、")[:-1]
         if all(map(_is_person, people)) and listed > int(to_number(match["number"]) or listed):
+            yield Hit(match.start(), match.end(), {"said": match["number"], "listed": listed})
+    for match in _BUT_ONE.finditer(text):
+        listed = match["items"].count("、") + 1
+        if listed + 1 == to_number(match["number"]) and not _MIX.search(match["items"]):
             yield Hit(match.start(), match.end(), {"said": match["number"], "listed": listed})
     for match in _AND_MORE.finditer(text):
         listed = match["items"].count("、") + 1

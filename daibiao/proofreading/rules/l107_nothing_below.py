@@ -41,6 +41,8 @@ def _headings(page: Page) -> Iterator[_Heading]:
     for line in page.lines:
         match = _HEADING.match(line.text)
         if match and len(line.text) <= _LONGEST and not _is_whole(line.text):
+            if above and above.line.text == line.text and not above.is_told:
+                continue  # typed twice, which R103 tells
             heading = _Heading(line, _ORDER.index(match.lastgroup or ""), _is_first(match[0]))
             if above:
                 above.is_told = above.is_told or heading.level > above.level

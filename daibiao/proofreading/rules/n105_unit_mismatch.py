@@ -22,7 +22,23 @@ _THINGS = (
     (r"纠纷|矛盾|案件", "起件"),
 )
 _NUMBER = rf"(?:\d+|[{_X}]+|[_＿*]+|[一二两三四五六七八九十百]+)(?:余|多)?"
+_SOMEBODY = "代表|[成委党人]员|干部|主席|组长|职工|专家|教师|医生"
 _ONE_AFTER_THE_OTHER = (
+    # 主席团成员4人、镇人大代表9名; 相关部门5人 names nobody, and could not say 名
+    when_used(
+        rf"(?:{_SOMEBODY}){_NUMBER}(?P<first>[名人位])(?=(?:[、和及与]|以及)[^，。；、\d]{{0,8}}(?:{_SOMEBODY})"
+        rf"{_NUMBER}(?P<unit>[名人位])(?!次))"
+    ),
+    when_used(
+        rf"\d(?P<first>[名位])[^，。；、\d]{{0,8}}(?:{_SOMEBODY})(?=[和及与]\d+(?P<unit>[名位]))"
+    ),
+    when_used(r"[男女](?:性|代表)?\d+(?P<first>[名人位])[，、][男女](?:性|代表)?\d+(?P<unit>[名人位])"),
+    when_used(r"\d(?P<first>公里|千米)[^。\n]{0,30}?\d(?!(?P=first))(?P<unit>公里|千米)"),
+    when_used(r"\d(?P<first>公斤|千克)[^。\n]{0,30}?\d(?!(?P=first))(?P<unit>公斤|千克)"),
+    when_used(r"\d(?P<first>[户家])，其中[^，。；\d]{0,6}户\d+(?P<unit>[户家])"),
+    when_used(
+        r"(?P<thing>[\u4e00-\u9fff]{2})\d+(?P<first>[个处座所家])，其中[^，。；\d]{0,6}(?P=thing)\d+(?P<unit>[个处座所家])"
+    ),
     # 县代表3名、特邀嘉宾2位: one list, whoever it names
     when_used(
         r"\d(?P<first>[名位])(?!次)[^，。；、\d]{0,8}、[^，。；、\d]{1,12}\d+(?P<unit>[名位])(?!次)"
@@ -36,6 +52,7 @@ _DONE = "已经?|均已|办结|办复|答复|解决|化解|采纳|调处成功"
 _OF_THEM = when_used(
     rf"[^，。；、\d]{{0,6}}(?:[，；（(]其中[，：]?|中，|：|，(?:现|目前)?(?:{_DONE}))[^，。；、\d]{{0,12}}"
 )
+_SORTED = when_used(r"其中|按.{1,6}分|分别|分为|涉及|：|\d[件条]、[^，。；、]{2,10}$")
 _NEXT_PART = when_used(r"[、，][^，。；、\d]{2,10}")
 # 名 and 人 change with who is counted; a thing that is named may have its own measure word
 _A_THING = when_used(
@@ -43,7 +60,7 @@ _A_THING = when_used(
     "|群众|村民|居民|选民|人员|干部|职工|学生|老人|儿童|人口|劳动力|就业|受益|惠及|涉及"
 )
 _TWO_COUNTS = when_used(r"\d[件条起名人位][^。\n]*\d[件条起名人位]")
-_A_MEASURED = when_used(rf"{_NUMBER}[{''.join(units for _, units in _THINGS)}]")
+_A_MEASURED = when_used(rf"{_NUMBER}[名人位件条起公千户家个处座所]")
 _ATTENDANCE = when_used(
     rf"(?:应到|实到|请假|缺席)(?:会)?[\u4e00-\u9fff]{{0,4}}?{_NUMBER}(?P<unit>[名人位])(?!次)"
 )
@@ -90,7 +107,7 @@ def _neighbours(text: str, start: int, end: int) -> Iterator[Hit]:
     for pattern in _ONE_AFTER_THE_OTHER:
         for match in pattern.finditer(text, start, end):
             if match["first"] != match["unit"]:
-                yield _hit(*match.span(), (match["first"], match["unit"]))
+                yield _hit(match.start(), match.end("unit"), (match["first"], match["unit"]))
 
 
 def _parts(text: str, inside: Sequence[Quantity]) -> Iterator[Hit]:
@@ -101,6 +118,8 @@ def _parts(text: str, inside: Sequence[Quantity]) -> Iterator[Hit]:
         gap = text[whole.end : part.start]
         is_part = _OF_THEM.fullmatch(gap) and part.value <= whole.value
         is_next = _NEXT_PART.fullmatch(gap) and _is_of_a_list(text, whole)
+        if is_next and (whole.unit in "名人位" or _A_THING.search(whole.noun[-2:])):
+            continue
         is_clause = part.noun == "其中" and part.thing  # 58名，其中5人同时担任
         if (is_part or is_next) and not (is_clause or _A_THING.search(part.noun + part.thing[:2])):
             yield _hit(whole.start, part.end, (whole.unit, part.unit))
@@ -108,7 +127,7 @@ def _parts(text: str, inside: Sequence[Quantity]) -> Iterator[Hit]:
 
 def _is_of_a_list(text: str, part: Quantity) -> bool:
     begin = max(text.rfind(stop, 0, part.start) for stop in "。；\n") + 1
-    return part.noun.endswith("类") or "其中" in text[begin : part.start]
+    return part.noun.endswith(("类", "方面", "的")) or bool(_SORTED.search(text, begin, part.start))
 
 
 def _hit(start: int, end: int, units: Iterable[str]) -> Hit:

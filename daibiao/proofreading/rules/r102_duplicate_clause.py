@@ -25,7 +25,7 @@ _WORD_TWICE = when_used(
     r"|镇政府|委员|纠纷|矛盾|视察|调研|议案|报告|培训|满意|办理|办结|答复|组织|开展|召开|进行|提出|收到|收集"
     r"|接待|走访|加强|提高|推动|推进|落实|坚持|以及|并且|通过|对于|关于|根据|按照|为了|进一步|人民|监督|制度|问题|情况"
     r"|项目|农村|乡村|发展|经济|社会|建设|服务|我们|他们|共同|积极|认真|等等(?=等)|年度|乡镇|履职"
-    r"|之家|联络站|(?<=\d)(?:件|名|次|条|户|起|项|份|场))(?P=once)(?!会|件|有|落)"
+    r"|之家|联络站|(?<=\d)(?:件|名|次|条|户|起|项|份|场))(?P=once)(?!会|件|有|落|(?<=户)[主籍])"
     # 代表代表全镇人民发言 is right
     r"|(?P<deputies>代表)代表(?=们(?!发言|讲话|表态|感谢|向)|就[座坐]|入座|围绕|审议|对|到|赴|开展|视察|参加|进行|在|深入|走访|提出|听取|学习|[，。；、\d])"
 )
@@ -56,18 +56,24 @@ _MAY_RETURN = when_used(
     r"|(?:中共|[县镇乡市省村区]|第|全国|原|现任?)[^\d]*(?:代表|委员|常委|书记|主任|主席|[组站局镇乡所校]长)$"
     r"|[^，]*\d[年月日][底初末]?$"
 )
+_BETWEEN = frozenset("，、；。")
 _SIZES = range(2, 16)
 _MEASURED_TWICE = ((tuple(2 * sign for sign in "件名次条户起项份场"),),)
 _COUNT = when_used(r"[\u4e00-\u9fff]{2,}.*\d+(?:\.\d+)?[\u4e00-\u9fff%]")
 
 
 def check(page: Page) -> Iterator[Hit]:
-    reached = -1
+    """A repeated sentence speaks for its clauses, and clauses in a row are told together."""
+    told: list[Hit] = []
     for hit in sorted(_repeats(page), key=lambda hit: (hit.start, -hit.end)):
-        # a repeated sentence speaks for its clauses
-        if hit.end > reached:
-            reached = hit.end
-            yield hit
+        if told and hit.end <= told[-1].end:
+            continue
+        if told and page.text[told[-1].end : hit.start] in _BETWEEN:
+            start = told.pop().start
+            told.append(Hit(start, hit.end, {"quote": page.text[start : hit.end]}, hit.suggestion))
+        else:
+            told.append(hit)
+    yield from told
 
 
 def _repeats(page: Page) -> Iterator[Hit]:

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from daibiao.proofreading.checks.by_line import by_line
+from daibiao.proofreading.checks.wordlists import listed
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
 from daibiao.proofreading.searching.when_used import when_used
@@ -18,10 +20,15 @@ _KINDS = when_used(
 _LAST = 2
 
 
+_listed = by_line(listed("unfinished"))
+
+
 def check(page: Page) -> Iterator[Hit]:
+    yield from _listed(page)
     for match in _ABOUT.finditer(page.text):
         if not _KINDS.search(match["what"]):
-            yield Hit(match.start("end") - _LAST, match.end(), {"what": match["what"][:10]})
+            says = {"quote": f"关于{match['what'][:10]}……", "reason": "没有说是建议还是报告"}
+            yield Hit(match.start("end") - _LAST, match.end(), says)
 
 
 RULE = Rule(
@@ -29,7 +36,7 @@ RULE = Rule(
     kind="missing_word",
     name="话没有说完",
     level=Level.WARNING,
-    message="“关于{what}……”后面没有说是什么（建议、报告……），像是漏了字",
+    message="“{quote}”像是没有写完：{reason}",
     why="删改时最容易把句子末尾的中心词一起删掉。",
     authority="《现代汉语》语法：“关于”短语修饰的中心词不能缺",
     check=check,

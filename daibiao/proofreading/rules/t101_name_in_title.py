@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator
 
+from daibiao.proofreading.language.lexicon import rarity
 from daibiao.proofreading.page import LONGEST_TITLE, Page
 from daibiao.proofreading.parts.spans import Span
 from daibiao.proofreading.rule import Hit, Level, Rule
@@ -12,19 +13,24 @@ from daibiao.proofreading.words import column
 
 _GENRE = (
     r"(?:报告|总结|汇报|方案|材料|讲话|发言|心得|建议|议案|登记表|手册|档案|台账|汇编|稿"
-    r"|记录|名单|计划|体会)"
+    r"|记录|名单|计划|体会|要点|通报|通知|简报|纪要|决议|主持词|[开闭]幕词|致辞|安排|意见|情况)"
 )
+
+_BY = "上传|整理|修改|供稿|撰写|起草|执笔|编辑|提供|分享|原创|定稿|[改版稿写的]"
+_AUTHOR = "(?:作者|上传者?|撰稿人?|执笔人?|整理人?|来自|by)[：: ]?"
 
 
 def check(page: Page) -> Iterator[Hit]:
     if page.title is None:
         return
     surname = "(?:" + "|".join(column("surnames")) + ")"
-    name = rf"(?P<at>{surname}[\u4e00-\u9fff]{{1,2}})"
+    name = rf"(?P<at>{surname}[\u4e00-\u9fff]{{1,2}}?|[小老]{surname})"
+    signed = rf"(?:{_AUTHOR})?{name}(?:同志|主席|主任)?(?:{_BY}){{0,2}}"
     # at the end after the kind of paper, in brackets, or before it: …总结（王建国）, 张伟述职报告
     patterns = (
-        rf"{_GENRE}[ 　]*[（(—－_-]+[ 　]*{name}[ 　]*(?:[）)]|$)",
-        rf"{_GENRE}[ 　]+{name}$",
+        rf"{_GENRE}[ 　（(【\[—－_·-]+{signed}[ 　]*(?:[）)】\]]|\d*(?:\.[a-z]+)?$)",
+        rf"{_GENRE}(?=[\u4e00-\u9fff]{{3}})(?![和及与方]){signed}$",
+        rf"^[（(【\[]{signed}[）)】\]].*{_GENRE}$",
         rf"^{name}[：:].*{_GENRE}$",
         rf"(?:^|[ 　_—－-]){name}(?:同志)?(?:述职(?:报告)?|(?:工作|履职)总结|的?发言|心得体会)",
     )
@@ -42,7 +48,9 @@ def check(page: Page) -> Iterator[Hit]:
 
 
 def _first(line: Span, patterns: Iterable[str]) -> Iterator[Hit]:
-    match = next((m for p in patterns if (m := re.search(p, line.text))), None)
+    found = (m for p in patterns if (m := re.search(p, line.text)))
+    # （全文）, （高清版）: a word is no name, though it begins like one
+    match = next((m for m in found if m["at"] not in rarity()), None)
     if match:
         start = line.start + match.start("at")
         yield Hit(start, start + len(match["at"]), {"quote": match["at"]})

@@ -16,11 +16,11 @@ from daibiao.proofreading.searching.holding import Lines
 from daibiao.proofreading.typos.alike import lines_with_one_alike, one_alike
 from daibiao.proofreading.typos.heard import heard, lines_with_slips
 from daibiao.proofreading.typos.likelier import is_likelier
-from daibiao.proofreading.typos.misspelt import lines_with_misspelt, misspelt
+from daibiao.proofreading.typos.misspelt import is_one_word, lines_with_misspelt, misspelt
 from daibiao.proofreading.typos.slips import one_slip
 from daibiao.proofreading.words import column
 
-_IN_LISTS = both(listed("typos"), listed("unfinished"), one_slip("phrases", of_names=False))
+_IN_LISTS = both(listed("typos"), one_slip("phrases", of_names=False))
 _LISTED = both(_IN_LISTS, misspelt)
 _GUESSED = one_alike
 _GUESS = "疑为错字或漏字"
@@ -43,6 +43,8 @@ def check(page: Page) -> Iterator[Hit]:
             if _ends_one_word_and_begins_another(page.text, hit) or _is_somebody(
                 page.text, hit.start
             ):
+                continue
+            if _is_of_two_words(page.text, hit):
                 continue
             line = page.text[page.text.rfind("\n", 0, hit.start) + 1 : hit.start]
             if not is_sure and _is_titled(page.text, hit.start, line):
@@ -115,6 +117,15 @@ def _is_titled(text: str, at: int, line: str) -> bool:
     name = text[at : at + 2]
     is_behind = _TITLE.search(line) and name[0] in SURNAMES | RARE and name != name[0] * 2
     return bool(is_behind) and name not in rarity()
+
+
+def _is_of_two_words(text: str, hit: Hit) -> bool:
+    """建起示范棚 holds no 启示: each half belongs to the word beside it."""
+    start, end, right = hit.start, hit.end, hit.suggestion or ""
+    if not end - start == len(right) == len("起示"):
+        return False
+    is_taken = text[start - 1 : start + 1] in rarity() and text[end - 1 : end + 1] in rarity()
+    return is_taken and not is_one_word(text, start, end, right)
 
 
 def _ends_one_word_and_begins_another(text: str, hit: Hit) -> bool:

@@ -10,6 +10,7 @@ from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
 from daibiao.proofreading.typos.swapped import pattern, swapped
 
+_A_PAPER = 800  # characters
 _listed = by_line(listed("substitutions"))
 _swapped = by_line(swapped, lambda: (pattern(),))
 
@@ -18,7 +19,12 @@ def check(page: Page) -> Iterator[Hit]:
     """What the list knows in its place, then what its neighbours betray."""
     found = [*_listed(page)]
     yield from found
-    for hit in _swapped(page):
+    guessed = [*_swapped(page)]
+    sure = [hit.start for hit in (*found, *guessed) if hit.level != Level.HINT]
+    for hit in guessed:
+        # such a program never exchanges one word alone
+        if hit.level == Level.HINT and not any(abs(at - hit.start) < _A_PAPER for at in sure):
+            continue
         if not any(hit.start < other.end and other.start < hit.end for other in found):
             yield hit
 

@@ -9,7 +9,7 @@ from daibiao.proofreading.facts import Facts
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
 from daibiao.proofreading.searching.when_used import when_used
-from daibiao.proofreading.times.stray_years import stray_years
+from daibiao.proofreading.times.stray_years import exchanged_years, stray_years
 from daibiao.proofreading.times.years import DELIVERED, YEAR, ReportYear, report_year
 from daibiao.proofreading.times.years_ahead import years_ahead
 from daibiao.prose.above import is_plan
@@ -59,7 +59,7 @@ def check(page: Page) -> Iterator[Hit]:
     found = [*_usual(page)]
     yield from found
     year = report_year(page)
-    strays = [*stray_years(page, year)] if year else []
+    strays = [*stray_years(page, year)] if year else [*exchanged_years(page)]
     for start, end, right in (*strays, *years_ahead(page)):
         if not any(hit.start < end and start < hit.end for hit in found):
             says = {"quote": page.text[start : start + 4], "why": f"应为{right}年"}

@@ -10,32 +10,69 @@ from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
 from daibiao.proofreading.searching.when_used import when_used
 
+_NUMBER = r"[一二三四五六七八九十]+|\d+"
 _SESSION = when_used(
-    r"第(?P<term>[一二三四五六七八九十]+"
-    r"|\d+)届(?:人民代表大会|人大)第(?P<session>[一二三四五六七八九十]+"
-    r"|\d+)次会议(?P<after>[\u4e00-\u9fff]{0,6})"
+    rf"(?P<level>[镇乡县市区省]|全国)?(?:人大|人民代表大会)?(?P<at>第?(?P<term>{_NUMBER})届"
+    rf"(?P<of>[镇乡县市区]|全国)?(?:人民代表大会|人大|人代会)?第?(?P<session>{_NUMBER})次(?:人代会|会议))"
 )
 _NOW = when_used(
-    r"现在(?:召开|举行|开幕)|隆重(?:召开|开幕)|主持词|开幕$|正式开幕|上$|胜利闭幕|^应到|^实到|^期间"
+    r"[，,]?(?:现在|今天|到此|至此|即将|就要|隆重|正式|胜利闭幕|应到|应出席|实到|开幕$|主持词|的?各项议程)"
+    r"|，[^。\n]{0,40}(?:今天|现在|即将|就要)[^，。\n]{0,6}(?:开幕|闭幕|召开)"
 )
-_HEAD = 120
+_TO_THIS = when_used(r"(?:向|提请|现将|宣布|本次)[^，。；\n]{0,8}$")
+_OF_SUGGESTIONS = when_used(r"[^，。；\n]{0,8}(?:建议|议案)")
+_OF_THE_SESSION = when_used(r"[^，。；\n]{0,20}(?:召开|举行|开幕|闭幕|决议|通知|公告|议程|主持)")
+_LOOKS_BACK = when_used(r"以来|期间|闭会|[以之]?后|上?(?:所|代表)?(?:票决|确定|提出|交办|通过|选举|建议|议案|的)")
+_BROUGHT = when_used(r"(?:期间|上|以来)?，?[^。；\n]{0,16}(?:收到|提出|交办|建议|议案)")
+_EARLIER = when_used(r"(?:比|较|结转|遗留|上次|上一?届)[^，。；\n]{0,8}$")
+_PASSED = when_used(r"通过|修[正订]|批准")
+_HEAD, _LEAD = 120, 16
+_SECOND = 2  # until then a term looks back on the one before
 
 
 def check(page: Page) -> Iterator[Hit]:
     """The head names the session; only a place that speaks of this very session is compared."""
-    first: tuple[object, object] | None = None
-    for match in _SESSION.finditer(page.text):
-        named = (to_number(match["term"]), to_number(match["session"]))
-        speaks_of_now = match.start() < _HEAD or _NOW.search(match["after"])
-        if not speaks_of_now or re.search(r"通过|修[正订]|批准|以来", match["after"]):
-            continue
-        if first and named != first and (match.start() < _HEAD or _NOW.search(match["after"])):
-            yield Hit(
-                match.start(),
-                match.end("session") + 3,
-                {"quote": match[0].removesuffix(match["after"])},
-            )
-        first = first or named
+    text = page.text
+    named = [m for m in _SESSION.finditer(text) if not _PASSED.match(text, m.end())]
+    if not named or named[0].start() > _HEAD or text.startswith("以来", named[0].end()):
+        return
+    head, *others = (match for match in named if _level(match) in {"", _level(named[0])})
+    is_titled = page.title is not None and head.start() < page.title.end
+    # a report on the suggestions of a session begins by telling how many that session brought
+    is_its_subject = is_titled and _OF_SUGGESTIONS.match(text, head.end())
+    # so does a notice, a resolution or a piece of news begin with the session of its title
+    is_of_the_session = is_titled and _OF_THE_SESSION.match(text, head.end())
+    for match in others:
+        lead = text[max(0, match.start() - _LEAD) : match.start()]
+        if _named(match) == _named(head):
+            is_its_subject = None
+        elif is_of_the_session and match is others[0] and not _LOOKS_BACK.match(text, match.end()):
+            yield Hit(*match.span("at"), {"quote": match["at"]})
+        elif is_its_subject:
+            if _BROUGHT.match(text, match.end()) and not _EARLIER.search(lead):
+                yield Hit(*match.span("at"), {"quote": match["at"]})
+        elif not _OF_SUGGESTIONS.match(text, head.end()) and _is_another(text, head, match, lead):
+            yield Hit(*match.span("at"), {"quote": match["at"]})
+
+
+def _is_another(text: str, head: re.Match[str], match: re.Match[str], lead: str) -> bool:
+    """Where the session that sits is meant; or one that is over, and has not begun."""
+    is_over = text.startswith(("以来", "期间", "闭会", "闭幕以", "闭幕后"), match.end())
+    if is_over and text.startswith("上", head.end()):
+        return _named(match) > _named(head) or (
+            _named(match)[0] < _named(head)[0] and _named(head)[1] > _SECOND
+        )
+    is_asked = _TO_THIS.search(lead) and text.startswith(("报告", "作", "审议"), match.end())
+    is_below_the_title = match.start() < _HEAD and text.startswith("上\n", match.end())
+    return bool(_NOW.match(text, match.end()) or is_asked or is_below_the_title)
+
+
+def _level(match: re.Match[str]) -> str:
+    return match["level"] or match["of"] or ""
+
+
+def _named(match: re.Match[str]) -> tuple[int, int]:
+    return int(to_number(match["term"]) or 0), int(to_number(match["session"]) or 0)
 
 
 RULE = Rule(

@@ -20,6 +20,7 @@ _CALLS = when_used("(?:通知|函|公告|邀请函?|预备通知)$")
 _IS_HELD = when_used(
     r"(?:定于|拟于|将于|时间[：:])(?P<year>20\d\d)年(?P<month>\d{1,2})月(?P<day>\d{1,2})日"
 )
+_WAS_DONE = when_used(r"(?<=[\n。])(?P<year>20\d\d)年\d{1,2}月[^。将拟计前\n]{2,60}了")
 _ITS_DAY = when_used(r"^(?P<year>20\d\d)年(?P<month>\d{1,2})月(?P<day>\d{1,2})日$")
 
 
@@ -31,6 +32,7 @@ def check(page: Page) -> Iterator[Hit]:
             says = {"quote": line.text, "why": f"报告的是{year.work}年"}
             yield Hit(line.start, line.end, says)
     yield from _after_the_day(page)
+    yield from _before_the_day(page)
     led = _LED.search(page.lines[1].text) if year and len(page.lines) > 1 else None
     if year and led and int(led["year"]) == year.work - 1 and not year.is_plan:
         start = page.lines[1].start
@@ -54,6 +56,15 @@ def _after_the_day(page: Page) -> Iterator[Hit]:
         if signed and _day(signed) > _day(held):
             says = {"quote": line.text, "why": "晚于通知里说的开会日期"}
             yield Hit(line.start, line.end, says)
+
+
+def _before_the_day(page: Page) -> Iterator[Hit]:
+    """Who tells what was done on a day signs after it."""
+    signed = _ITS_DAY.search(page.lines[-1].text) if page.lines else None
+    done = _WAS_DONE.search(page.text) if signed else None
+    if signed and done and done["year"] > signed["year"]:
+        last = page.lines[-1]
+        yield Hit(last.start, last.end, {"quote": last.text, "why": f"文中说的是{done['year']}年的事"})
 
 
 def _day(match: re.Match[str]) -> tuple[int, ...]:

@@ -9,6 +9,7 @@ from daibiao.proofreading.searching.when_used import when_used
 from daibiao.proofreading.times.years import ReportYear
 
 _YEAR = when_used(r"(?<![\d—－–~～.-])(?P<year>[12]\d{3})年(?:度)?")
+_DATED = when_used(r"(?<!\d)(20\d\d)年\d{1,2}月")
 _TARGET = when_used(r"(?:到|(?<!截)至|前|底前|计划|规划|目标|力争|有效期|任期|届满|《[^》]*)$")
 _AHEAD = when_used(r"前|建成|实现|目标|远景|规划|届满|到期|基本")
 # what was done in the year of the paper, not what a place looks back on
@@ -62,6 +63,22 @@ def stray_years(page: Page, about: ReportYear) -> Iterator[tuple[int, int, int]]
             is_stray = bool(about.is_plan and _PLANNED.search(before) and year == work + 1)
         if is_stray:
             yield (*match.span(), work)
+
+
+def exchanged_years(page: Page) -> Iterator[tuple[int, int, int]]:
+    """2032年财政决算 in a paper that names no year as its own, but tells of days in 2023."""
+    years = [int(year) for year in _YEAR.findall(page.text)]
+    dated = [int(year) for year in _DATED.findall(page.text)]
+    if page.is_regulation or len(years) <= 1:
+        return
+    told_most = dated if len(set(dated)) == 1 else years
+    work = max(told_most, key=lambda one: sum(abs(one - year) <= 1 for year in told_most))
+    for start, end, right in stray_years(page, ReportYear(work)):
+        told = int(page.text[start : start + 4])
+        is_alone = sum(abs(told - year) < _A_DECADE for year in years) == 1
+        is_exchanged = sorted(str(told)) in [sorted(str(work + off)) for off in (-1, 0, 1)]
+        if is_alone and is_exchanged:
+            yield start, end, right
 
 
 def _is_misspelt(year: int, work: int) -> bool:

@@ -25,7 +25,7 @@ def misspelt(page: Page) -> Iterator[Hit]:
     for at in range(len(text) - 1):
         for wrong, right in known.get(text[at : at + 2], ()):
             end = at + len(wrong)
-            if text.startswith(wrong, at) and _is_one_word(text, at, end, right):
+            if text.startswith(wrong, at) and is_one_word(text, at, end, right):
                 reason = "，".join(
                     f"“{a}”应为“{b}”" for a, b in zip(wrong, right, strict=False) if a != b
                 )
@@ -43,7 +43,7 @@ def lines_with_misspelt(lines: Lines) -> set[int]:
     }
 
 
-def _is_one_word(text: str, start: int, end: int, right: str) -> bool:
+def is_one_word(text: str, start: int, end: int, right: str) -> bool:
     """相关建议 and 村里记要点 hold no 关键 and no 纪要."""
     if end - start >= _IDIOM:
         return True

@@ -58,6 +58,8 @@ def is_a_childs_word(whole: str, at: int) -> bool:
 def is_of_two_words(whole: str, at: int) -> bool:
     """乡亲说说话, 工作作了安排, 增进了了解: one word ends with it and the next begins with it."""
     told, behind = whole[at], whole[at + 1 : at + 3]
+    if whole[at - 1] == A_NUMBER and told in _COUNTS | {"分", "人"} and behind in rarity():
+        return True  # 2时30分分组审议, 12户户主
     if told in _DONE_A_LITTLE:  # 活动动日, but 去看看, 问问题
         return whole[at - 1 : at + 1] not in rarity()
     if told in _LINKS and told != "以" and behind in rarity():

@@ -14,13 +14,14 @@ from daibiao.proofreading.language.neighbours import as_numbers
 from daibiao.proofreading.language.readings import reading
 from daibiao.proofreading.language.stretches import gain
 from daibiao.proofreading.page import Page
-from daibiao.proofreading.rule import Hit
+from daibiao.proofreading.rule import Hit, Level
 from daibiao.proofreading.searching.when_used import when_used
 from daibiao.proofreading.words import rows
 
 _BEFORE = re.compile("[\u4e00-\u9fff\\d.]*$")
 _BEHIND = re.compile("[\u4e00-\u9fff\\d.]*")
 _REACH = 30
+_AMONG_OTHERS = 6.0  # so much less is enough in a text that such a program has been through
 _AS_WORDS = 1.0  # the least that must come from the words, whatever the characters say
 
 
@@ -35,6 +36,7 @@ def _meant() -> dict[str, tuple[tuple[str, ...], float]]:
 
 
 def swapped(page: Page) -> Iterator[Hit]:
+    """A hint is what would not be worth a word by itself."""
     text = page.text
     for match in pattern().finditer(text):
         before = _BEFORE.search(text[max(0, match.start() - _REACH) : match.start()])
@@ -44,9 +46,11 @@ def swapped(page: Page) -> Iterator[Hit]:
             continue
         meant, least = _meant()[match[0]]
         score, right = max((_likelier(head, match[0], tail, word), word) for word in meant)
-        if score >= least:
+        if score >= least - _AMONG_OTHERS:
+            level = None if score >= least else Level.HINT
             reason = f"“{right}”被换成“{match[0]}”"
-            yield Hit(*match.span(), {"quote": match[0], "right": right, "reason": reason}, right)
+            says = {"quote": match[0], "right": right, "reason": reason}
+            yield Hit(*match.span(), says, right, level)
 
 
 def _likelier(head: str, told: str, tail: str, right: str) -> float:

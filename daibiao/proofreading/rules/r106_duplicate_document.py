@@ -1,0 +1,38 @@
+"""R106 全文重复：题目连同正文又出现了一遍。"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from daibiao.proofreading.page import Page
+from daibiao.proofreading.rule import Hit, Level, Rule
+
+_FEWEST = 2
+
+
+def check(page: Page) -> Iterator[Hit]:
+    """The second copy may break off; a title over another text is a running head."""
+    lines = [line.text for line in page.lines]
+    if page.title is None or lines[0] not in lines[_FEWEST:]:
+        return
+    again = lines.index(lines[0], _FEWEST)
+    same = 0
+    while same < again and lines[again + same : again + same + 1] == [lines[same]]:
+        same += 1
+    if same >= _FEWEST and same * 2 > min(again, len(lines) - again):
+        start, end = page.lines[again].start, page.lines[again + same - 1].end
+        yield Hit(start, end, {"quote": lines[0]}, suggestion="删去重复的一遍")
+
+
+RULE = Rule(
+    code="R106",
+    kind="duplicate_document",
+    name="全文重复",
+    level=Level.ERROR,
+    message="“{quote}”从题目起又重复了一遍，应删去",
+    why="粘贴时多按一次，整篇就有了两遍。",
+    authority="公开报告中的实例：241 页中 3 页",
+    check=check,
+    bad=("代表视察春耕\n代表察看了育秧工厂。\n代表视察春耕\n代表察看了育秧工厂。",),
+    good=("代表活动简报\n代表察看了育秧工厂。\n代表活动简报\n代表走访了养殖户。",),
+)
