@@ -10,7 +10,8 @@ from dataclasses import replace
 from daibiao.proofreading.rule import Finding
 
 # what is cut out as a whole, the more telling kind first
-DEBRIS = ("paywall_marker", "injected_ad", "web_residue", "page_number", "encoding_garbage")
+_TALK = ("paywall_marker", "injected_ad", "web_residue")
+DEBRIS = (*_TALK, "page_number", "encoding_garbage")
 # what a word or a number seems to suffer from where debris has cut it in two
 _OF_A_CUT_WORD = frozenset(["typo", "missing_word", "missing_unit", "punctuation"])
 # of two kinds in one place the first is the fault, and the others follow from it
@@ -19,7 +20,7 @@ _BRINGS = {
     "typo": {"missing_word", "missing_number", "wrong_name"},
     "missing_number": {"missing_word"},
     "double_approx": {"redundant"},
-    "mixed_separator": {"punctuation"},
+    "mixed_separator": {"punctuation", "missing_unit"},
     "unbalanced_bracket": {"punctuation"},
     "range_separator_lost": {"wrong_year", "missing_unit", "number_form"},
     "wrong_body": {"law_not_valid", "wrong_name"},
@@ -64,10 +65,13 @@ def _joined(text: str, pieces: Iterable[Finding]) -> Iterator[Finding]:
 
 
 def _is_one_piece(text: str, last: Finding, piece: Finding) -> bool:
-    """What overlaps; and what is of one kind, in a row or in a line that says nothing else."""
-    if piece.kind != last.kind or piece.start <= last.end:
-        return piece.start < last.end + (piece.kind == last.kind)
+    """What overlaps; and what is alike, in a row or in a line that says nothing else."""
     between = text[last.end : piece.start]
+    is_talk = {last.kind, piece.kind} <= {*_TALK}
+    if piece.start < last.end or not (is_talk or piece.kind == last.kind):
+        return piece.start < last.end
+    if between in {"", "，", "？", "！", "：", "；"}:
+        return is_talk or not between
     begins_a_line = text[last.start - 1 : last.start] in {"", "\n"}
     is_loose = len(between) <= _LOOSE and between[0].isspace() and _PAUSES.isdisjoint(between)
     return begins_a_line and is_loose

@@ -7,7 +7,6 @@ from collections.abc import Iterator, Mapping
 from functools import cache, lru_cache
 from itertools import permutations, product
 
-from daibiao.proofreading.language.lexicon import southern
 from daibiao.proofreading.language.word_pairs import pairs, rarity_of_words
 from daibiao.proofreading.words import lines
 
@@ -42,9 +41,7 @@ def sound_the_same(one: str, other: str) -> bool:
 
 def homophones(word: str) -> Iterator[str]:
     """The common words that an input method offers beside it, another in both characters."""
-    for other, is_near in typed_alike(word):
-        if not is_near and other[0] != word[0] and other[1] != word[1]:
-            yield other
+    return (other for other in typed_alike(word) if other[0] != word[0] and other[1] != word[1])
 
 
 @cache
@@ -55,36 +52,26 @@ def of_reports() -> Mapping[str, int]:
 
 
 @lru_cache(20_000)
-def typed_alike(word: str) -> tuple[tuple[str, bool], ...]:
-    """Those common words, and whether they only sound alike in the south."""
+def typed_alike(word: str) -> tuple[str, ...]:
+    """Those common words; what sounds alike only in the south (寄宿, 技术) is mostly no slip."""
     known = rarity_of_words()
     if len(word) != PAIR or known.get(word, KNOWN) >= KNOWN or not _LEFT_ALONE.isdisjoint(word):
         return ()
     index = _common_by_sound()
-    others = {
-        other
-        for one in _southern_sounds(word[0])
-        for behind in _southern_sounds(word[1])
-        for other in index.get((one, behind), ())
-    }
-    return tuple(
-        (other, not (sound_the_same(word[0], other[0]) and sound_the_same(word[1], other[1])))
-        for other in sorted(others)
-        if other != word and (word, other) not in ALIKE_IN_MEANING
-    )
+    others = {other for sounds in _typed(word) for other in index.get(sounds, ())}
+    return tuple(o for o in sorted(others) if o != word and (word, o) not in ALIKE_IN_MEANING)
 
 
-@cache
-def _southern_sounds(character: str) -> frozenset[str]:
-    return frozenset(map(southern, _sounds().get(character, _SILENT)))
+def _typed(word: str) -> Iterator[tuple[str, str]]:
+    return product(_sounds().get(word[0], _SILENT), _sounds().get(word[1], _SILENT))
 
 
 @cache
 def _common_by_sound() -> Mapping[tuple[str, str], list[str]]:
-    """The common words by how both characters are typed, be it in the south."""
+    """The common words by how both characters are typed."""
     told: dict[tuple[str, str], list[str]] = defaultdict(list)
     for word, _ in pairs():
         if _LEFT_ALONE.isdisjoint(word):
-            for one, behind in product(_southern_sounds(word[0]), _southern_sounds(word[1])):
-                told[one, behind].append(word)
+            for sounds in _typed(word):
+                told[sounds].append(word)
     return dict(told)

@@ -35,6 +35,7 @@ _ONE_AFTER_THE_OTHER = (
     when_used(r"[男女](?:性|代表)?\d+(?P<first>[名人位])[，、][男女](?:性|代表)?\d+(?P<unit>[名人位])"),
     when_used(r"\d(?P<first>公里|千米)[^。\n]{0,30}?\d(?!(?P=first))(?P<unit>公里|千米)"),
     when_used(r"\d(?P<first>公斤|千克)[^。\n]{0,30}?\d(?!(?P=first))(?P<unit>公斤|千克)"),
+    when_used(r"(?:站所|单位|部门|企业)\d+(?P<first>[个家])，其中\d+(?P<unit>[个家])"),
     when_used(r"\d(?P<first>[户家])，其中[^，。；\d]{0,6}户\d+(?P<unit>[户家])"),
     when_used(
         r"(?P<thing>[\u4e00-\u9fff]{2})\d+(?P<first>[个处座所家])，其中[^，。；\d]{0,6}(?P=thing)\d+(?P<unit>[个处座所家])"

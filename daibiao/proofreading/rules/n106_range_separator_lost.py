@@ -18,6 +18,7 @@ _UNITS = {
     "岁": (110, 60, r"(?<![\d第.])"),
     "周岁": (110, 60, r"(?<![\d第.])"),
     "%": (100, 60, r"(?<![\d.])"),
+    "个工作日": (90, 10, r"(?<![\d第.])"),
     "时": (24, 12, r"(?<![\d第:：小])"),
 }
 _DIGITS = when_used(
@@ -35,6 +36,12 @@ _QUOTA = when_used(
 _EACH = when_used(
     r"每(?:名|位|个|人|组|站|村)[^，。；\d]{0,14}(?P<digits>\d{3,4})(?P<unit>[户人件条次名])(?!次)"
 )
+# 加35分，最高不超过5分
+_BEYOND = when_used(
+    r"(?<![\d.])(?P<digits>\d{2,3})(?P<unit>[分天次名人件条户])[，（(][^，。；\d]{0,8}(?:不超过|最[高多长]|上限|封顶)"
+    r"[^，。；\d]{0,4}(?P<most>\d{1,2})(?P=unit)"
+)
+_HOURS = when_used(r"(?<!\d)(\d{1,2}[:：][0-5]\d)(\d{1,2}[:：][0-5]\d)")
 _CLOSE, _LEAST = 10, 3
 TWO_AND_TWO = 4
 
@@ -48,6 +55,13 @@ def check(page: Page) -> Iterator[Hit]:
         pair = _pair(match[0], unit)
         if pair:
             yield _hit(match, pair, unit)
+    for match in _BEYOND.finditer(page.text):
+        low, high = match["digits"][0], match["digits"][1:]
+        if int(low) < int(high) <= int(match["most"]) < int(match["digits"]):
+            says = {"quote": match["digits"] + match["unit"]}
+            yield Hit(match.start(), match.end("unit"), says, f"{low}—{high}{match['unit']}")
+    for match in _HOURS.finditer(page.text):
+        yield _hit(match, (match[1], match[2]), "")
     quotas = [(match, tuple(match["digits"])) for match in _QUOTA.finditer(page.text)]
     quotas += [(m, pair) for m in _EACH.finditer(page.text) if (pair := _ends(m["digits"]))]
     for match, (low, high) in quotas:

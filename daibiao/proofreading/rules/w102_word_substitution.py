@@ -25,7 +25,9 @@ def check(page: Page) -> Iterator[Hit]:
         # such a program never exchanges one word alone
         if hit.level == Level.HINT and not any(abs(at - hit.start) < _A_PAPER for at in sure):
             continue
-        if not any(hit.start < other.end and other.start < hit.end for other in found):
+        # 珍贵看法: whoever mends the one reads the word beside it
+        if not any(hit.start <= other.end and other.start <= hit.end for other in found):
+            found.append(hit)
             yield hit
 
 

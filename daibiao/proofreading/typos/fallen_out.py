@@ -1,5 +1,5 @@
 """What may have fallen out between two characters: half a word that hardly ever stands alone, or
-one character of a long word or of a fixed phrase.
+one character of a fixed phrase.
 """
 
 from __future__ import annotations
@@ -19,11 +19,10 @@ from daibiao.proofreading.typos.often_right import LEFT_ALONE
 
 STRANGE, HARDLY_ALONE, A_COMMON_WORD = 10.0, 8.0, 10.5
 A_RARE_WORD = 10.7  # 发作 and 民政 may be halves of two
-_NOT_RARE, _A_GAP, _LONGEST = 11.5, 11.5, 4
+_NOT_RARE, _LONGEST = 11.5, 4
 _SELDOM, _OFTEN = 3, 13  # of the powers of two that `times_seen` tells
 _OFTEN_ALONE = 15  # times that reports have a character as a word
 _DONE = frozenset("了过着")
-_LOST = "_"
 # 或 is 或者, 因 is 因为: nothing is lacking
 _SHORT_FORMS = frozenset("或但如因虽已可能应需曾并仍若常均皆与及于以为由从向对让给同各该此其所")
 Half = tuple[str, str, bool]
@@ -56,7 +55,6 @@ def _in_a_gap(whole: str, at: int) -> Iterator[str]:
     if (halves := _other_halves()[0].get(behind)) and _is_rare(whole[at : at + PAIR]):
         fitting = [half for half in halves if _fits(before, half[0], behind)]
         yield from _other_half(whole, at, fitting)
-    yield from _of_a_long_word(whole, at)
 
 
 def _is_rare(two: str) -> bool:
@@ -96,35 +94,6 @@ def _of_a_phrase(whole: str, rests: Sequence[int]) -> Iterator[tuple[int, str]]:
             is_whole = before == behind or before in _SHORT_FORMS
             if not is_whole and _fits(before, right, behind):
                 yield at + ahead, right
-
-
-def _of_a_long_word(whole: str, at: int) -> Iterator[str]:
-    """What a long word lacks inside or at its end: 人民政[府], 座[谈]会."""
-    known, long_words = rarity(), _long_words_without_one()
-    if whole[at - 1 : at + 1] in known:
-        return
-    if whole[at - PAIR : at] in known and whole[at : at + PAIR] in known:
-        return
-    if standing(whole, at) > -_A_GAP:
-        return
-    for size in (PAIR, PAIR + 1):
-        for begin in range(max(1, at - size), min(at + 1, len(whole) - size)):
-            lacking_here = long_words.get(f"{whole[begin:at]}{_LOST}{whole[at : begin + size]}")
-            for sign in lacking_here or ():
-                if sign not in LEFT_ALONE and _fits(whole[at - 1], sign, whole[at]):
-                    yield sign
-
-
-@cache
-def _long_words_without_one() -> Mapping[str, str]:
-    """座_会 lacks 谈: what may stand in the gap of a word, each a character."""
-    told: dict[str, str] = {}
-    for word in rarity():
-        if PAIR < len(word) <= _LONGEST:
-            for at, sign in enumerate(word):
-                lacking_it = word[:at] + _LOST + word[at + 1 :]
-                told[lacking_it] = told.get(lacking_it, "") + sign
-    return told
 
 
 @cache

@@ -17,13 +17,13 @@ from daibiao.proofreading.language.stretches import all_likely
 from daibiao.proofreading.language.word_pairs import rarity_of_words, seen_beside
 
 # how much likelier the words and the characters must become together
-SURELY, WITH_ANOTHER_SOUND = 10.5, 13.0
+SURELY = 12.5
 _LEAST_AS_WORDS = 2.0
 _SIZES = (2, 1, 3)
 _LEAST_LIKELIER = 3.0
 # learnt from slips in texts that nobody had seen: for the gain as words, its root, the gain as
 # characters, how often reports use the word and the other one, how much rarer it is
-_WEIGHTS, _LEAST = (0.23, 0.80, 0.26, -1.93, 1.45, -1.66), 4.0
+_WEIGHTS, _LEAST = (0.23, 0.80, 0.26, -1.93, 1.45, -1.66), 6.0
 
 
 def other_words(run: str, joints: Sequence[int]) -> Iterator[tuple[float, int, str]]:
@@ -35,15 +35,14 @@ def other_words(run: str, joints: Sequence[int]) -> Iterator[tuple[float, int, s
         meant = typed_alike(run[at : at + PAIR])
         if not meant:
             continue
-        for right, is_near in _fitting(run, at, meant):
-            least = WITH_ANOTHER_SOUND if is_near else SURELY
-            score = _gain(run, at, right, least) - least
+        for right in _fitting(run, at, meant):
+            score = _gain(run, at, right) - SURELY
             if score > 0:
                 yield score, at, right
         yield from _of_reports(run, at, meant)
 
 
-def _fitting(run: str, at: int, meant: tuple[tuple[str, bool], ...]) -> Iterator[tuple[str, bool]]:
+def _fitting(run: str, at: int, meant: Sequence[str]) -> Iterator[str]:
     """Those that are seen beside what stands there; none where the word itself is."""
     beside, end = seen_beside(), at + PAIR
     told = run[at:end]
@@ -56,22 +55,20 @@ def _fitting(run: str, at: int, meant: tuple[tuple[str, bool], ...]) -> Iterator
     ):
         return
     ahead = ahead or [beside[BEGIN]]
-    for right, is_near in meant:
+    for right in meant:
         row = beside.get(right, "")
         if any(right in told for told in ahead) or any(word in row for word in behind):
-            yield right, is_near
+            yield right
 
 
-def _of_reports(
-    run: str, at: int, meant: tuple[tuple[str, bool], ...]
-) -> Iterator[tuple[float, int, str]]:
+def _of_reports(run: str, at: int, meant: Sequence[str]) -> Iterator[tuple[float, int, str]]:
     """Those that sound the same, that reports use more often, and that fit far better."""
     used, known, told = of_reports(), rarity_of_words(), run[at : at + PAIR]
     end, whole = at + PAIR, f"{BEGIN}{run}{END}"
     head, tail = whole[max(0, at - 1) : at + 1], whole[end + 1 : end + 3]
     now = 0.0
-    for right, is_near in meant:
-        if is_near or right not in used:
+    for right in meant:
+        if right not in used:
             continue
         now = now or all_likely(head + told + tail, len(head))
         likelier = all_likely(head + right + tail, len(head)) - now
@@ -92,14 +89,14 @@ def _of_reports(
                 yield score, at, right
 
 
-def _gain(run: str, at: int, right: str, least: float) -> float:
+def _gain(run: str, at: int, right: str) -> float:
     """How much likelier the run becomes with the other word, as words and half as characters; less
-    than `least` where it is not worth telling.
+    than `SURELY` where it is not worth telling.
     """
     end, whole = at + PAIR, f"{BEGIN}{run}{END}"
     head, tail = whole[max(0, at - 1) : at + 1], whole[end + 1 : end + 3]
     now, then = (all_likely(head + word + tail, len(head)) for word in (run[at:end], right))
     as_characters = (then - now) / 2
-    least = max(_LEAST_AS_WORDS, least - as_characters)
+    least = max(_LEAST_AS_WORDS, SURELY - as_characters)
     as_words = reading(run).gain(at, end, right, least)
     return as_words + as_characters if as_words >= least else 0.0

@@ -4,15 +4,17 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
+from daibiao.proofreading.language.lexicon import rarity
 from daibiao.proofreading.language.neighbours import A_NUMBER
 from daibiao.proofreading.language.readings import reading
-from daibiao.proofreading.language.stretches import all_likely
+from daibiao.proofreading.language.stretches import PAIR, all_likely
+from daibiao.proofreading.typos.odd_places import is_common
 from daibiao.proofreading.typos.often_right import may_be_right
 from daibiao.proofreading.typos.weights import Kind
 from daibiao.proofreading.words import set_phrases
 
 # how much likelier it must become as words, and half as much as characters
-SURELY = 9.0
+SURELY = 10.3
 # 镇党委 and 党委, 公益性岗位 and 公益岗位 are both said
 _MAY_LACK = frozenset("性镇乡县市省区村副小大新老全我本各该已都也均")
 
@@ -30,6 +32,8 @@ def lost(whole: str, rests: Sequence[int]) -> Iterator[tuple[float, int, str]]:
         before, behind = whole[at - 1 : at], whole[at : at + 1]
         if may_be_right(whole, Kind.FALLEN_OUT, at):  # 代表提的建议
             continue
+        if at > PAIR and is_common(whole[at - PAIR : at]) and whole[at : at + PAIR] in rarity():
+            continue  # 个体商户: two whole words lack nothing between them
         if before and behind and sign not in _MAY_LACK and not {before, behind} & {A_NUMBER, sign}:
             score = _gain(whole, at, sign) - SURELY
             if score > 0:
