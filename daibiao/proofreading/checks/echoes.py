@@ -14,13 +14,20 @@ _TALK = ("paywall_marker", "injected_ad", "web_residue")
 DEBRIS = (*_TALK, "page_number", "encoding_garbage")
 # what a word or a number seems to suffer from where debris has cut it in two
 _OF_A_CUT_WORD = frozenset(["typo", "missing_word", "missing_unit", "punctuation"])
+# one rule may come upon these from both of their ends
+_OF_A_ROW = frozenset(
+    ["count_mismatch", "sum_mismatch", "unbalanced_bracket", "mixed_separator", "wrong_body"]
+)
+_LOST = "lost_character"
 # of two kinds in one place the first is the fault, and the others follow from it
 _BRINGS = {
-    "word_substitution": {"typo", "missing_word", "redundant", "wrong_name"},
+    "word_substitution": {"typo", _LOST, "missing_word", "redundant", "wrong_name"},
     "typo": {"missing_word", "missing_number", "wrong_name"},
-    "missing_number": {"missing_word"},
+    "missing_word": {_LOST},
+    "wrong_name": {_LOST},
+    "missing_number": {"missing_word", _LOST},
     "double_approx": {"redundant"},
-    "mixed_separator": {"punctuation", "missing_unit"},
+    "mixed_separator": {"punctuation", "missing_unit", "number_form"},
     "unbalanced_bracket": {"punctuation"},
     "range_separator_lost": {"wrong_year", "missing_unit", "number_form"},
     "wrong_body": {"law_not_valid", "wrong_name"},
@@ -31,6 +38,7 @@ _BRINGS = {
     "duplicate_paragraph": {"numbering_duplicate"},
     "duplicate_clause": {"listed_twice"},
 }
+_CRUMBS = 2  # what is left of the bytes between two that could not be read
 _LOOSE = 12  # characters between the pieces of a line that has no sentence
 _PAUSES, _A_CLAUSE = frozenset("，。；、\n"), 12
 
@@ -70,6 +78,8 @@ def _is_one_piece(text: str, last: Finding, piece: Finding) -> bool:
     is_talk = {last.kind, piece.kind} <= {*_TALK}
     if piece.start < last.end or not (is_talk or piece.kind == last.kind):
         return piece.start < last.end
+    if piece.kind == "encoding_garbage" and between.isascii() and len(between) <= _CRUMBS:
+        return "\n" not in between
     if between in {"", "，", "？", "！", "：", "；"}:
         return is_talk or not between
     begins_a_line = text[last.start - 1 : last.start] in {"", "\n"}
@@ -81,9 +91,16 @@ def _without_what_follows(faults: Sequence[Finding]) -> Iterator[Finding]:
     """再接再励 is misspelt, and lacks no half of 励."""
     causes: dict[str, set[int]] = defaultdict(set)
     for fault in faults:
-        for kind in _BRINGS.get(fault.kind, ()):
+        for kind in _BRINGS.get(_kind(fault), ()):
             causes[kind].update(range(fault.start, fault.end))
-    return (f for f in faults if causes[f.kind].isdisjoint(range(f.start, f.end)))
+    return (f for f in faults if causes[_kind(f)].isdisjoint(range(f.start, f.end)))
+
+
+def _kind(finding: Finding) -> str:
+    """A character lost or added says less than the word or the name that is not whole."""
+    right = finding.suggestion or finding.quote
+    is_lost = finding.kind == "typo" and len(right) != len(finding.quote)
+    return _LOST if is_lost else finding.kind
 
 
 def _rank(piece: Finding) -> tuple[int, int]:
@@ -132,7 +149,7 @@ def _is_the_same(text: str, before: Finding, finding: Finding) -> bool:
     if finding.kind == "leftover_placeholder":
         return False
     if before.code == finding.code:
-        return finding.kind == "count_mismatch" and finding.start < before.end
+        return finding.kind in _OF_A_ROW and finding.start < before.end
     if finding.kind == "wrong_year" and finding.start - before.end < _A_CLAUSE:
         # 2022年是“十四五”开局之年: the year, or what is said of it
         return _PAUSES.isdisjoint(text[before.end : finding.start])
@@ -149,6 +166,6 @@ def _change(finding: Finding) -> tuple[int, str, str]:
     return start, told, right
 
 
-def _plainness(finding: Finding) -> tuple[bool, str]:
+def _plainness(finding: Finding) -> tuple[bool, bool, str]:
     """A word used for another says why; a mere slip stands before the name that it spoils."""
-    return finding.kind != "word_substitution", finding.code
+    return finding.kind != "word_substitution", _kind(finding) == _LOST, finding.code

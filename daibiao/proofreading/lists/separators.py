@@ -34,6 +34,7 @@ _PRESENT = when_used(
     rf"(?:出席|列席|参加|参会人员|成员|缺席|请假)[{_HAN}]{{0,4}}：(?=[^\n]*、)(?:[{_HAN}]{{2,10}}、)*[{_HAN}]{{2,10}}"
     rf"(?P<at>，)(?=(?:[{_HAN}]{{2,10}}、)*[{_HAN}]{{2,10}}(?:\n|$))"
 )
+_AND_SO_ON = when_used(rf"(?:、[{_HAN}]{{2,5}})+等(?:方面|领域|问题|[^，。；]{{0,4}}[，。；])")
 _SENTENCE = when_used(r"[^。！？；\n]+")
 _SEGMENT = re.compile(r"[^、，]+")
 _DID = re.compile(rf"(?:[{_HAN}]{{2,4}})?[{_HAN}]了[{_HAN}\d].*")
@@ -59,7 +60,7 @@ def _fellows() -> tuple[re.Pattern[str], dict[str, frozenset[int]]]:
             kinds.setdefault(word, set()).add(number)
     words = "|".join(sorted(kinds, key=len, reverse=True))
     pattern = when_used(
-        rf"(?P<one>{words})(?P<at>[，；/／])(?P<other>{words})"
+        rf"(?P<one>{words})(?P<at>[，；/／ ])(?P<other>{words})"
         rf"(?=(?P<next>[、和及与]|等|(?:{_N})[个名项]|[。；\n都均也]|$))"
     )
     return pattern, {word: frozenset(found) for word, found in kinds.items()}
@@ -117,7 +118,8 @@ def _of_one_kind(text: str) -> Iterator[tuple[int, int]]:
     for match in pattern.finditer(text):
         # 主席、副主席，乡长、副乡长 are two rows
         row = text[max(0, match.start() - 1) : match.start()] == "、"
-        is_listed = row != (match["next"] == "、")
+        is_open = _AND_SO_ON.match(text, match.end())  # 交通、水利，教育、卫生等方面
+        is_listed = row != (match["next"] == "、") or (row and bool(is_open))
         is_listed = is_listed and not (match["one"].startswith("副") and match["next"] == "、")
         if is_listed and kinds[match["one"]] & kinds[match["other"]]:
             yield match.start("at") - 1, match.end("at") + 1

@@ -38,7 +38,8 @@ _ASKED = when_used("满意|赞成|同意")
 _ONE_EACH = frozenset("人名位票份张")  # who is asked has one ballot
 _ABSENT = when_used("请假|缺席|列席")  # 到会58名，请假4名，超过三分之二
 _FROM = when_used("[由从]")
-_WHOLE = when_used("应|计划|总|任务|目标|登记|存栏|共(?!完成|办|整)|发|全[镇乡村体部]|代表")
+_OF_ALL = "应|计划|总|任务|目标|登记|存栏|共(?!完成|办|整)|发|全[镇乡村体部]"
+_ALL, _WHOLE = when_used(_OF_ALL), when_used(f"{_OF_ALL}|代表")
 _COMPARED = when_used("[比较由从]|去年|上年|原来|原先")
 _LEAD, _REACH, _PARAGRAPH = 14, 34, 150
 _NEAR = Decimal("0.21")
@@ -84,7 +85,9 @@ def wrong_shares(page: Page) -> Iterator[WrongShare]:
 
 def _unless_alone(page: Page, lead: str, begin: int, before: Sequence[Quantity]) -> str:
     """满意率 may count those who are half content, too; not where nothing is said of any."""
-    content = before[-1].noun + page.text[before[-1].end : before[-1].end + _LEAD].partition("，")[0]
+    content = (
+        before[-1].noun + page.text[before[-1].end : before[-1].end + _LEAD].partition("，")[0]
+    )
     is_counted = len(before) == len(("whole", "part")) and re.search("满意(?!率|度)", content)
     is_alone = is_counted and not _GRADES.search(page.text, begin, begin + _PARAGRAPH)
     return lead.replace("满意", "") if is_alone else lead
@@ -109,6 +112,8 @@ def _its_numbers(before: Sequence[Quantity], at: int) -> tuple[Quantity, Quantit
         return None
     if other.value > one.value and not _WHOLE.search(other.noun + other.thing):
         return None
+    if other.value > one.value and one.noun[-2:] == other.noun[-2:] and not _ALL.search(other.noun):
+        return None  # 连任代表29名，新当选代表51名: two parts
     part, whole = sorted((one, other), key=lambda q: q.value)
     return (part, whole) if part.value > 0 else None
 

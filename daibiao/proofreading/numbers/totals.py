@@ -23,6 +23,7 @@ _TOTAL_WORD = when_used(
     r"共|总|收到|受理|交办|立案|现有|登记|办结|合计|全[镇乡县市]|排查|调解|提出"
 )
 _SEX = when_used(r"[男女](?=代表|性|职工|选民|委员|同志|$)")
+_AND_NOT = re.compile(r"(?:其中)?(?:中共)?(\w{2,4})、非(?:中共)?\1")
 _BOTH_SEXES = ([["男"], ["女"]], [["女"], ["男"]])
 # 县代表9名、镇代表65名（5人兼任）: who holds two offices stands in two parts
 _COUNTED_TWICE = when_used(r"兼任|兼具|双重|交叉|重复|重叠|同时(?:是|担任|为)|身兼")
@@ -31,7 +32,7 @@ _ANNOUNCES = when_used(
     r"其中|分[为成]?[二两三四五六七八九]类|按[\u4e00-\u9fff]{2,6}(?:来?分|划分|归类)|归(?:纳|并)?为|^[^，。；]{0,10}中，|分别[为是]|包括|^[：:]"
 )
 # 建成9个，其中村级6个，为7个配齐桌椅: what is done for some is no part
-_ENDS_A_LIST = when_used(r"共|合计|比|增加|减少|^；当[年期月]|[，；][并还]?[为对给向]$")
+_ENDS_A_LIST = when_used(r"共|合计|比|，实际|增加|减少|^；当[年期月]|[，；][并还]?[为对给向]$")
 # 道路9件、其他15件，已答复17件: what became of the whole is no part of it
 _OUTCOMES = "办结|答复|办复|回复|反馈|化解|调解成功|整改|解决|落实|采纳|销号|满意|完成"
 OUTCOME = when_used(_OUTCOMES)
@@ -132,6 +133,7 @@ def must_add_up(text: str, total: Quantity, parts: Sequence[Quantity]) -> bool:
     # 当场答复32条、交村办理41条、交镇办理24条: each of them went one way
     is_too_much = added(parts) > total.value and all(map(_ONE_WAY.search, nouns))
     is_whole = _are_numbered(total.noun, nouns) or [_SEX.findall(n) for n in nouns] in _BOTH_SEXES
+    is_whole = is_whole or bool(_AND_NOT.fullmatch("、".join(nouns)))  # 党员 and 非党员
     if is_too_much or is_whole or _are_states(text, total, parts):
         return True
     if _announces(text, total, parts) and _ALL_OF_THEM.match(text, parts[-1].end):
@@ -149,7 +151,9 @@ def must_add_up(text: str, total: Quantity, parts: Sequence[Quantity]) -> bool:
 
 def _are_states(text: str, total: Quantity, parts: Sequence[Quantity]) -> bool:
     """已经解决的39件，正在解决的17件，难以解决的6件: done, being done and not done are all."""
-    told = [part.noun + _CLAUSE_END.split(text[part.end : part.end + A_CLAUSE])[0] for part in parts]
+    told = [
+        part.noun + _CLAUSE_END.split(text[part.end : part.end + A_CLAUSE])[0] for part in parts
+    ]
     states = [next((n for n, s in enumerate(_STATES) if s.search(t)), None) for t in told]
     is_each_once = None not in states and len(set(states)) == len(parts) >= FEW
     return is_each_once and _off(total, parts) <= A_DIGIT

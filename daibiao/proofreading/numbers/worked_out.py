@@ -42,13 +42,14 @@ _GONE = when_used(
 _TO_ANOTHER = when_used(r"[比较]|同比|环比")
 _EACH = when_used("每|各")
 _BY_ITSELF = when_used(r"平均|分别|至少|不少于|其中|或者?|倍|[%％×=＝*]|人均")
+_OF_PEOPLE = when_used("妇女|党员|少数民族|学历|岁|连任|一线")
 _PAUSE = re.compile(r"[，。；：、（]")
 _MOST, _REACH, _LONGEST = 4, 16, 12
 _NEAR, _VERY_NEAR, _LARGE = Decimal("0.34"), Decimal("0.08"), 12
 
 
 _PARTS_OVERLAP = when_used(
-    r"妇女|党员|少数民族|大专|学历|一线|基层|以上|以下|重点|连任|新当选|兼|参加|发言|办结|答复|满意|解决|整改了|完成|化解|成功|落实|通过|采纳|齐全|年末|[市县][^，。；]{0,6}代表"
+    r"妇女|党员|少数民族|大专|学历|一线|基层|以上|以下|重点|连任|新当选|兼|参加|发言|办结|答复|满意|解决|整改了|完成|化解|成功|落实|通过|采纳|齐全|年末|实际|[市县][^，。；]{0,6}代表"
 )
 
 
@@ -135,6 +136,8 @@ def _closes(text: str, told: Quantity) -> bool:
 
 def _plainly(told: Quantity, before: Sequence[Quantity]) -> Decimal | None:
     """320名，45名，285名: so near what the others make that it must have been meant."""
+    if all(_OF_PEOPLE.search(q.noun) for q in (before[-1], told)):
+        return None  # 党员38名，妇女15名，大专以上学历22名: one may be all three
     first, rest, total = before[0].value, _sum(before[1:]), _sum(before)
     for right in (first - rest, total):
         is_led = first > max(q.value for q in before[1:]) if right != total else True

@@ -12,7 +12,7 @@ FEWEST_CELLS, LONGEST = 3, 60
 
 
 def as_row(line: str) -> tuple[str, ...]:
-    """Its cells; one cell for 第二小组：活动5次，走访选民118户; none for a sentence or a heading."""
+    """Its cells; a single one for 第二小组：活动5次; none for a sentence or a heading."""
     cells = tuple(cell for cell in _CELLS.split(line.strip("|｜ \t")) if cell)
     if not _WORD.search(line):
         return ()

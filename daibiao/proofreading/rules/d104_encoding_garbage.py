@@ -14,7 +14,8 @@ _ENTITY = (
     r"&(?:nbsp|ldquo|rdquo|lsquo|rsquo|mdash|ndash|hellip|middot|times|lt|gt|amp|quot"
     r"|ensp|emsp|bull);?|&[a-zA-Z]{2,7};|(?<![a-z])(?:nbsp|[lr]dquo|quot);"
 )
-_A_BLANK_FOR = "[年月日名人位个件条次户项万亩元镇乡县市区村省届等]|同志|代表|社区|街道|公司|主席|[小中]学|[\u4e00-\u9fff]{1,2}[局所站厂]"
+_A_BLANK_FOR = "[年月日名人位个件条次户项万亩元镇乡县市区村省届等]|同志|代表|社区|街道|公司|主席"
+_A_BLANK_FOR += "|[小中]学|[\u4e00-\u9fff]{1,2}[局所站厂]"
 _GARBAGE = when_used(
     rf"(?:&(?:amp;)+(?:#[xX]?[0-9a-fA-F]+|[a-z]{{2,6}});|{_ENTITY}|&#[xX]?[0-9a-fA-F]+;?)+"
     r"|(?:\\u[0-9a-fA-F]{4}|\\x[0-9a-fA-F]{2})+|_x[0-9a-fA-F]{4}_|(?:%[0-9A-F]{2}){2,}|(?:\^[plt])+(?![a-z])"
@@ -22,7 +23,8 @@ _GARBAGE = when_used(
     "|\ufffd+|[\ue000-\uf8ff]+|[\x00-\x08\x0b\x0e-\x1f\x7f-\x9f]+"
     "|(?!^)[\u200b-\u200f\u202a-\u202e\u2060-\u2064\ufeff\u00ad]+"
     # punctuation and blanks of UTF-8 read as GBK; their last byte is often lost
-    r"|(?:[鈥銆鈻鈼鈽][?€\u4e00-\u9fff]?|[锘锛][?€]|锘匡|(?<=[\u4e00-\u9fff])€(?!\s?\d))+|[ÂÃ][ \xa0]?(?![A-Za-z])"
+    r"|(?:[鈥銆鈻鈼鈽][?€\u4e00-\u9fff]?|[锘锛][?€]|锘匡"
+    r"|(?<=[\u4e00-\u9fff])€(?!\s?\d))+|[ÂÃ][ \xa0]?(?![A-Za-z])"
     # boxes for characters that a font lacks: the sentence is whole without them
     rf"|(?<=[，。；])[□■]{{2,}}(?!{_A_BLANK_FOR})(?=[\u4e00-\u9fff])"
     r"|锟斤拷(?:锟斤拷|锟|斤拷)*|锟[絋-絿?]|(?<=[，。；、])？{2,}|(?:烫烫|屯屯|锘匡)[烫屯匡]*"
@@ -44,7 +46,9 @@ _ASKING = when_used(r"[吗呢么吧何谁哪]\?$|(?:如何|怎样|怎么|什么|
 _HAN = when_used(r"[^\x00-\x7f，。；：、\n]{4,}")
 
 FEWEST = 2
-_COMMONEST = frozenset("的了是在和一不有为人大代表会议工作我们这个中年镇乡村民政府要对与及以，。、；：“”")
+_COMMONEST = frozenset(
+    "的了是在和一不有为人大代表会议工作我们这个中年镇乡村民政府要对与及以，。、；：“”"
+)
 
 
 def _signs(page: Page) -> Iterator[Hit]:

@@ -31,6 +31,10 @@ _ANSWERS = when_used(
     rf"(?<![本不])满意{_P}[，、；]基本满意{_P}[，、；](?:不满意|不够满意|较?不满意){_P}"
     rf"|赞成{_P}[，、；]反对{_P}[，、；]弃权{_P}|A类{_P}[，、；]B类{_P}[，、；]C类{_P}(?![，、；]D类)"
 )
+_WITH_THE_REST = when_used(
+    rf"(?:^|(?<=[。：\n])|(?<=中，))(?:[^，、；。\d\n]{{2,14}}占{_P}[，、；]){{2,8}}其[他它余]{_P}(?=。)"
+)
+_PERCENT = when_used(r"([\d.]+)[%％]")
 # 预算6万元，实际支出4.5万元，执行率为75%
 _SPENT = when_used(
     r"预算(?:资金|安排)?(?:为|共)?(?P<all>\d{1,9}(?:\.\d{1,3})?)(?P<unit>万?元)，[^。\d]{0,8}?(?:支出|使用|执行|拨付)"
@@ -48,7 +52,7 @@ _TURNOUT = when_used(
     r"(?P<at>(?P<said>\d{1,3}(?:\.\d{1,2})?)[%％])"
 )
 _IN_A_ROW = when_used(r"[、和]\d")
-_ROUNDED = Decimal("0.2")
+_ROUNDED, _MANY_ROUNDED = Decimal("0.2"), Decimal(1)
 
 
 def check(page: Page) -> Iterator[Hit]:
@@ -68,9 +72,9 @@ def check(page: Page) -> Iterator[Hit]:
             yield Hit(*match.span(), says)
     yield from _spent(page.text)
     yield from _beside_their_numbers(page, shares)
-    for match in _ANSWERS.finditer(page.text):
-        total = sum((Decimal(told) for told in match.groups() if told), Decimal(0))
-        if abs(total - ALL) > _ROUNDED:
+    for match in (*_ANSWERS.finditer(page.text), *_WITH_THE_REST.finditer(page.text)):
+        total = sum(map(Decimal, _PERCENT.findall(match[0])), Decimal(0))
+        if abs(total - ALL) > (_ROUNDED if "其" not in match[0] else _MANY_ROUNDED):
             says = {"why": "几项加起来应为100%", "said": plain(total)}
             yield Hit(*match.span(), says)
 

@@ -30,9 +30,11 @@ _ONE_AFTER_THE_OTHER = (
         rf"{_NUMBER}(?P<unit>[名人位])(?!次))"
     ),
     when_used(
-        rf"\d(?P<first>[名位])[^，。；、\d]{{0,8}}(?:{_SOMEBODY})(?=[和及与]\d+(?P<unit>[名位]))"
+        rf"\d(?P<first>[名位])[^，。；、\d]{{0,8}}(?:{_SOMEBODY})(?=[、和及与]\d+(?P<unit>[名位]))"
     ),
-    when_used(r"[男女](?:性|代表)?\d+(?P<first>[名人位])[，、][男女](?:性|代表)?\d+(?P<unit>[名人位])"),
+    when_used(
+        r"[男女](?:性|代表)?\d+(?P<first>[名人位])[，、][男女](?:性|代表)?\d+(?P<unit>[名人位])"
+    ),
     when_used(r"\d(?P<first>公里|千米)[^。\n]{0,30}?\d(?!(?P=first))(?P<unit>公里|千米)"),
     when_used(r"\d(?P<first>公斤|千克)[^。\n]{0,30}?\d(?!(?P=first))(?P<unit>公斤|千克)"),
     when_used(r"(?:站所|单位|部门|企业)\d+(?P<first>[个家])，其中\d+(?P<unit>[个家])"),
@@ -49,7 +51,7 @@ _ONE_AFTER_THE_OTHER = (
         rf"{_NUMBER}(?P<unit>[件条])"
     ),
 )
-_DONE = "已经?|均已|办结|办复|答复|解决|化解|采纳|调处成功"
+_DONE = "已经?|均已|被|[今去]年(?:收到|提出)|办结|办复|答复|解决|化解|采纳|调处成功"
 _OF_THEM = when_used(
     rf"[^，。；、\d]{{0,6}}(?:[，；（(]其中[，：]?|中，|：|，(?:现|目前)?(?:{_DONE}))[^，。；、\d]{{0,12}}"
 )
@@ -112,7 +114,7 @@ def _neighbours(text: str, start: int, end: int) -> Iterator[Hit]:
 
 
 def _parts(text: str, inside: Sequence[Quantity]) -> Iterator[Hit]:
-    """建议37件，其中会议期间29条: a part that names no thing of its own is counted like the whole."""
+    """建议37件，其中会上29条: a part that names no thing of its own is counted like the whole."""
     for whole, part in pairwise(inside):
         if whole.unit == part.unit or not one_kind(whole.unit, part.unit):
             continue
@@ -121,7 +123,9 @@ def _parts(text: str, inside: Sequence[Quantity]) -> Iterator[Hit]:
         is_next = _NEXT_PART.fullmatch(gap) and _is_of_a_list(text, whole)
         if is_next and (whole.unit in "名人位" or _A_THING.search(whole.noun[-2:])):
             continue
-        is_clause = part.noun == "其中" and part.thing  # 58名，其中5人同时担任
+        is_clause = (
+            part.noun == "其中" and part.thing and part.unit == "人"
+        )  # 58名，其中5人同时担任
         if (is_part or is_next) and not (is_clause or _A_THING.search(part.noun + part.thing[:2])):
             yield _hit(whole.start, part.end, (whole.unit, part.unit))
 

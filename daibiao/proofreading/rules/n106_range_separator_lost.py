@@ -38,9 +38,16 @@ _EACH = when_used(
 )
 # 加35分，最高不超过5分
 _BEYOND = when_used(
-    r"(?<![\d.])(?P<digits>\d{2,3})(?P<unit>[分天次名人件条户])[，（(][^，。；\d]{0,8}(?:不超过|最[高多长]|上限|封顶)"
+    r"(?<![\d.])(?P<digits>\d{2,3})(?P<unit>[分天次名人件条户])[，（(][^。；\d]{0,10}(?:不超过|最[高多长]|上限|封顶|满分)"
     r"[^，。；\d]{0,4}(?P<most>\d{1,2})(?P=unit)"
 )
+# 每户补助300500元, 一般需要1520天: two round numbers, where one would be far too much
+_ROUND = when_used(
+    r"(?:每[人户亩名位月天次]|亩产|[人户亩]均|一般|为期|控制在)[^，。；\d]{0,8}(?P<at>"
+    r"(?P<low>[1-9]\d?00(?=[1-9]\d?00)|[1-9][05](?=[1-9][05](?:天|分钟|日)))(?P<high>[1-9]\d{0,2}[05])"
+    r"(?P<unit>公斤|分钟|[元斤天日]))"
+)
+_A_DATE = when_used(r"13月(?:\d|，(?![^。]*(?:共|累计|先后)))")  # rather one month too many
 _HOURS = when_used(r"(?<!\d)(\d{1,2}[:：][0-5]\d)(\d{1,2}[:：][0-5]\d)")
 _CLOSE, _LEAST = 10, 3
 TWO_AND_TWO = 4
@@ -53,15 +60,9 @@ def check(page: Page) -> Iterator[Hit]:
     for match in _DIGITS.finditer(page.text):
         unit = next(u for u in _UNITS if page.text.startswith(u, match.end()))
         pair = _pair(match[0], unit)
-        if pair:
+        if pair and not _A_DATE.match(page.text, match.start()):
             yield _hit(match, pair, unit)
-    for match in _BEYOND.finditer(page.text):
-        low, high = match["digits"][0], match["digits"][1:]
-        if int(low) < int(high) <= int(match["most"]) < int(match["digits"]):
-            says = {"quote": match["digits"] + match["unit"]}
-            yield Hit(match.start(), match.end("unit"), says, f"{low}—{high}{match['unit']}")
-    for match in _HOURS.finditer(page.text):
-        yield _hit(match, (match[1], match[2]), "")
+    yield from _betrayed(page)
     quotas = [(match, tuple(match["digits"])) for match in _QUOTA.finditer(page.text)]
     quotas += [(m, pair) for m in _EACH.finditer(page.text) if (pair := _ends(m["digits"]))]
     for match, (low, high) in quotas:
@@ -72,6 +73,21 @@ def check(page: Page) -> Iterator[Hit]:
             suggestion=f"{low}—{high}{match['unit']}",
             level=Level.HINT,
         )
+
+
+def _betrayed(page: Page) -> Iterator[Hit]:
+    """Numbers that could be one, but for what stands beside them."""
+    for match in _BEYOND.finditer(page.text):
+        low, high = match["digits"][0], match["digits"][1:]
+        if int(low) < int(high) <= int(match["most"]) < int(match["digits"]):
+            says = {"quote": match["digits"] + match["unit"]}
+            yield Hit(match.start(), match.end("unit"), says, f"{low}—{high}{match['unit']}")
+    for match in _ROUND.finditer(page.text):
+        if int(match["low"]) < int(match["high"]) <= int(match["low"]) * _LEAST:
+            says = {"quote": match["at"]}
+            yield Hit(*match.span("at"), says, f"{match['low']}—{match['high']}{match['unit']}")
+    for match in _HOURS.finditer(page.text):
+        yield _hit(match, (match[1], match[2]), "")
 
 
 def _ends(digits: str) -> tuple[str, str] | None:

@@ -15,7 +15,7 @@ _TOLD = when_used(r"\d|[\u4e00-\u9fff]{2}")
 
 
 def check(page: Page) -> Iterator[Hit]:
-    """Rows with cells or several counts stand once in a text, other entries not right below themselves."""
+    """Rows with cells or several counts stand once; other entries not right below themselves."""
     in_tables: set[tuple[str, ...]] = set()
     above: tuple[str, ...] = ()
     for line in page.lines:
@@ -38,6 +38,9 @@ RULE = Rule(
     why="名单和台账贴重一行，人数就多一个。",
     authority="文档中的表格；公开样本中的实例",
     check=check,
-    bad=("张某\t东河村\t党员\n李某\t西河村\t群众\n张某\t东河村\t党员",),
+    bad=(
+        "张某\t东河村\t党员\n李某\t西河村\t群众\n张某\t东河村\t党员",
+        "西河村：接待选民28人次\n西河村：接待选民28人次",
+    ),
     good=("张某\t东河村\t党员\n李某\t西河村\t群众", "姓名\t村\t备注\n\t\t\n\t\t"),
 )

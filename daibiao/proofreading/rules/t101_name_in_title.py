@@ -47,10 +47,14 @@ def check(page: Page) -> Iterator[Hit]:
             )
 
 
+def _is_a_word(told: str) -> bool:
+    """（全文）, （高清版）: they only begin like a name."""
+    return len(told) == len("全文") and told in rarity()
+
+
 def _first(line: Span, patterns: Iterable[str]) -> Iterator[Hit]:
     found = (m for p in patterns if (m := re.search(p, line.text)))
-    # （全文）, （高清版）: a word is no name, though it begins like one
-    match = next((m for m in found if m["at"] not in rarity()), None)
+    match = next((m for m in found if not _is_a_word(m["at"])), None)
     if match:
         start = line.start + match.start("at")
         yield Hit(start, start + len(match["at"]), {"quote": match["at"]})

@@ -9,6 +9,7 @@ from functools import cache
 from daibiao.lib.surnames import RARE, SURNAMES
 from daibiao.proofreading.checks.by_line import LineHit, Searching, by_line
 from daibiao.proofreading.checks.wordlists import both, listed
+from daibiao.proofreading.language.homophones import sound_the_same
 from daibiao.proofreading.language.lexicon import rarity
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
@@ -40,19 +41,13 @@ def check(page: Page) -> Iterator[Hit]:
     taken: set[int] = set()
     for is_sure, hits in ((True, _LISTED(page)), (False, _GUESSED(page))):
         for hit in hits:
-            if _ends_one_word_and_begins_another(page.text, hit) or _is_somebody(
-                page.text, hit.start
-            ):
-                continue
-            if _is_of_two_words(page.text, hit):
+            if _is_right_after_all(page.text, hit):
                 continue
             line = page.text[page.text.rfind("\n", 0, hit.start) + 1 : hit.start]
             if not is_sure and _is_titled(page.text, hit.start, line):
                 continue
             is_new = taken.isdisjoint(range(hit.start, hit.end))
-            if is_sure or (
-                is_new and is_likelier(page.text, hit.start, hit.end, hit.suggestion or "")
-            ):
+            if is_sure or (is_new and _is_meant(page.text, hit)):
                 taken.update(range(hit.start, hit.end))
                 yield hit
     for start, end, right in heard(page.text):
@@ -117,6 +112,22 @@ def _is_titled(text: str, at: int, line: str) -> bool:
     name = text[at : at + 2]
     is_behind = _TITLE.search(line) and name[0] in SURNAMES | RARE and name != name[0] * 2
     return bool(is_behind) and name not in rarity()
+
+
+def _is_right_after_all(text: str, hit: Hit) -> bool:
+    is_parted = _ends_one_word_and_begins_another(text, hit) or _is_of_two_words(text, hit)
+    return is_parted or _is_somebody(text, hit.start)
+
+
+def _is_meant(text: str, hit: Hit) -> bool:
+    """兜劳民生: a character that is of no word there needs nothing more than its sound."""
+    right = hit.suggestion or ""
+    at = next(n for n in range(hit.start, hit.end) if text[n] != right[n - hit.start])
+    is_inside = hit.start < at < hit.end - 1
+    is_astray = is_inside and rarity().keys().isdisjoint((text[at - 1 : at + 1], text[at : at + 2]))
+    if is_astray and sound_the_same(text[at], right[at - hit.start]):
+        return True
+    return is_likelier(text, hit.start, hit.end, right)
 
 
 def _is_of_two_words(text: str, hit: Hit) -> bool:

@@ -123,11 +123,11 @@ def _each(page: Page, pattern: re.Pattern[str], right: tuple[int, ...], why: str
 
 
 def _same_year(page: Page, year: ReportYear) -> Iterator[Hit]:
-    """二、2023年工作打算 in a summary of the whole of 2023, or in a report that is heard in 2024."""
+    """二、2023年工作打算 in a summary of the whole of 2023, or in a report heard in 2024."""
     title = page.title.text if page.title else ""
     is_over = _WHOLE_YEAR.search(title) or (year.delivered or 0) > year.work
-    is_over = is_over or (_YEAR_GONE.search(page.text) and not _PART_OF_A_YEAR.search(page.text))
-    if year.is_plan or not is_over or page.facts.year:
+    is_gone = _YEAR_GONE.search(page.text) and not _PART_OF_A_YEAR.search(page.text)
+    if year.is_plan or not (is_over or is_gone) or page.facts.year:
         return
     for line in page.lines[1:]:
         match = _PLAN_HEADING.search(line.text)

@@ -22,6 +22,10 @@ _PLENUM = when_used(
 _SESSION = when_used(
     rf"{_ON_THE_DAY}(?P<at>(?:第)?(?P<term>十[一二三四五])届全国人(?:大|民代表大会)第?(?P<number>[一二三四五])次会议){_WHAT}"
 )
+_BEGAN = when_used(
+    r"(?P<at>19\d\d年)(?:\d{1,2}月)?(?:\d{1,2}日)?，?(?:(?P<in1954>第?一届全国人(?:大|民代表大会)第?一次会议)"
+    r"|(?P<in1949>(?:新中国|中华人民共和国)成立)|(?P<in1921>中国共产党成立))(?![\d一二三四五六七八九十]|以?[前后]|初)"
+)
 # 十八届一中全会 to 七中全会, and so on
 _PLENA = {
     17: (2007, 2008, 2008, 2009, 2010, 2011, 2012),
@@ -34,14 +38,7 @@ _FIRST_OF_ELEVENTH, _TERM = 2008, 5
 
 
 def check(page: Page) -> Iterator[Hit]:
-    if "周年" in page.text:
-        for match in _anniversary().finditer(page.text):
-            year = year_near(page, match.start())
-            began = int(rows("anniversaries")[_which(match)][1])
-            is_ahead = _AHEAD.search(page.text, max(0, match.start() - _LEAD), match.start("at"))
-            years = {year - began, year - began + bool(is_ahead)} if year else set()
-            if year and to_number(match["number"]) not in years:
-                yield _hit(match, f"{year}年是{year - began}周年")
+    yield from _beginnings(page)
     for match in _PLENUM.finditer(page.text):
         held = _PLENA.get(int(to_number(match["term"]) or 0), ())
         number = int(to_number(match["number"]) or 0)
@@ -52,6 +49,23 @@ def check(page: Page) -> Iterator[Hit]:
         right = first + int(to_number(match["number"]) or 0) - 1
         if right != int(match["year"]):
             yield _hit(match, f"这次会议是{right}年召开的")
+
+
+def _beginnings(page: Page) -> Iterator[Hit]:
+    if "周年" in page.text:
+        for match in _anniversary().finditer(page.text):
+            year = year_near(page, match.start())
+            began = int(rows("anniversaries")[_which(match)][1])
+            is_ahead = _AHEAD.search(page.text, max(0, match.start() - _LEAD), match.start("at"))
+            years = {year - began, year - began + bool(is_ahead)} if year else set()
+            if year and to_number(match["number"]) not in years:
+                yield _hit(match, f"{year}年是{year - began}周年")
+    for match in _BEGAN.finditer(page.text):
+        began = next(
+            int(name[2:]) for name, told in match.groupdict().items() if told and name != "at"
+        )
+        if int(match["at"][:4]) != began:
+            yield _hit(match, f"这是{began}年的事")
 
 
 def _which(match: re.Match[str]) -> int:

@@ -20,7 +20,9 @@ _CALLS = when_used("(?:通知|函|公告|邀请函?|预备通知)$")
 _IS_HELD = when_used(
     r"(?:定于|拟于|将于|时间[：:])(?P<year>20\d\d)年(?P<month>\d{1,2})月(?P<day>\d{1,2})日"
 )
-_WAS_DONE = when_used(r"(?<=[\n。])(?P<year>20\d\d)年\d{1,2}月[^。将拟计前\n]{2,60}了")
+_WAS_DONE = when_used(
+    r"(?<=[\n。])(?P<year>20\d\d)年\d{1,2}月[^。将拟计前\n]{0,60}(?:了|组织|召开|开展)"
+)
 _ITS_DAY = when_used(r"^(?P<year>20\d\d)年(?P<month>\d{1,2})月(?P<day>\d{1,2})日$")
 
 
@@ -64,7 +66,9 @@ def _before_the_day(page: Page) -> Iterator[Hit]:
     done = _WAS_DONE.search(page.text) if signed else None
     if signed and done and done["year"] > signed["year"]:
         last = page.lines[-1]
-        yield Hit(last.start, last.end, {"quote": last.text, "why": f"文中说的是{done['year']}年的事"})
+        yield Hit(
+            last.start, last.end, {"quote": last.text, "why": f"文中说的是{done['year']}年的事"}
+        )
 
 
 def _day(match: re.Match[str]) -> tuple[int, ...]:

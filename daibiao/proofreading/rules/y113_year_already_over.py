@@ -30,8 +30,11 @@ _TERM = when_used(
 _FROM_TO = when_used(
     rf"任期[^。；\d\n]{{0,6}}(?P<year>{_Y})年[^。；\d\n]{{0,8}}[至到—](?P<at>(?P<then>{_Y})年)"
 )
+_BACKWARDS = when_used(rf"(?P<year>{_Y})年?[至到—－–~～-](?P<at>(?P<then>{_Y})年)")
 # 2021年11月当选。现将2012年当选以来
-_SINCE = when_used(rf"(?P<at>(?P<then>{_Y})年)(?:\d{{1,2}}月)?(?P<what>当选|换届|任职|建站|成立)以来")
+_SINCE = when_used(
+    rf"(?P<at>(?P<then>{_Y})年)(?:\d{{1,2}}月)?(?P<what>当选|换届|任职|建站|成立)以来"
+)
 # 2025年已经结束，2025年我们将
 _OVER = when_used(
     rf"(?P<year>{_Y})年(?:已经?|即将|就要)?(?:结束|过去|收官)[^。\d\n]{{0,8}}[，。](?:展望)?(?P<at>(?P=year)年)"
@@ -41,10 +44,7 @@ _OVER = when_used(
 
 def check(page: Page) -> Iterator[Hit]:
     yield from _due(page)
-    for since in _SINCE.finditer(page.text):
-        years = re.findall(rf"({_Y})年(?:\d{{1,2}}月)?，?(?:我|本人)?被?{since['what']}(?!以来)", page.text)
-        if years and since["then"] not in years:
-            yield _hit(since.span("at"), since["at"], f"文中说{since['what']}是在{years[0]}年")
+    yield from _stretches(page)
     for match in _IN_BRACKETS.finditer(page.text):
         if match["then"] != match["year"]:
             yield _hit(match.span("at"), match["at"], f"前面说的是{match['year']}年")
@@ -57,6 +57,19 @@ def check(page: Page) -> Iterator[Hit]:
             yield _hit(match.span("at"), match["at"], "比任期开始的那年还早")
     for match in _OVER.finditer(page.text):
         yield _hit(match.span("at"), match["at"], "前面说这一年已经过去")
+
+
+def _stretches(page: Page) -> Iterator[Hit]:
+    """What is counted from a year begins in that year, and ends in no earlier one."""
+    for since in _SINCE.finditer(page.text):
+        years = re.findall(
+            rf"({_Y})年(?:\d{{1,2}}月)?，?(?:我|本人)?被?{since['what']}(?!以来)", page.text
+        )
+        if years and since["then"] not in years:
+            yield _hit(since.span("at"), since["at"], f"文中说{since['what']}是在{years[0]}年")
+    for match in _BACKWARDS.finditer(page.text):
+        if match["then"] < match["year"]:
+            yield _hit(match.span("at"), match["at"], "比开始的那年还早")
 
 
 def _due(page: Page) -> Iterator[Hit]:

@@ -15,12 +15,23 @@ DEFECTS = [
     for line in (HERE / "defects.tsv").read_text(encoding="utf-8").splitlines()
     if not line.startswith("#")
 ]
+WORDINGS = [
+    tuple(line.split("\t"))
+    for line in (HERE / "wordings.tsv").read_text(encoding="utf-8").splitlines()
+    if not line.startswith("#")
+]
 CLEAN = sorted((HERE / "clean").glob("*.txt"))
 
 
 @pytest.mark.parametrize(("kind", "said"), DEFECTS)
 def test_a_defect_is_found_wherever_it_stands(kind: str, said: str) -> None:
     assert kind in {finding.kind for finding in proofread(said.replace("\\n", "\n"))}
+
+
+@pytest.mark.parametrize(("kind", "said"), WORDINGS)
+def test_a_fault_is_told_once_and_its_look_alike_never(kind: str, said: str) -> None:
+    kinds = [finding.kind for finding in proofread(said.replace("\\n", "\n"))]
+    assert kinds == ([] if kind == "-" else [kind])
 
 
 def test_every_kind_has_several_examples() -> None:

@@ -8,7 +8,8 @@ from functools import cache, lru_cache
 from itertools import compress, count, repeat
 from operator import add, ne
 
-from daibiao.proofreading.language.lexicon import rarity, taken_for, unlikelihood
+from daibiao.proofreading.language.homophones import sound_the_same
+from daibiao.proofreading.language.lexicon import is_often_mixed_up, rarity, taken_for, unlikelihood
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit
 from daibiao.proofreading.searching.holding import Lines
@@ -125,7 +126,13 @@ def _wrong(told: str, phrase: str, after: str) -> str:
         return ""  # 给代表建一本账
     if wrong not in taken_for().get(right, ()) or not _is_meant(told, phrase, after):
         return ""
-    return f"“{wrong}”应为“{right}”"
+    return "" if _is_another_word(told, wrong, right) else f"“{wrong}”应为“{right}”"
+
+
+def _is_another_word(told: str, wrong: str, right: str) -> bool:
+    """代表活力 is made of words, and nobody types it for 代表活动."""
+    is_a_word = any(wrong in word and word in rarity() for word in (told[:_HALF], told[-_HALF:]))
+    return is_a_word and not (sound_the_same(wrong, right) or is_often_mixed_up(wrong, right))
 
 
 def _is_meant(told: str, phrase: str, after: str) -> bool:

@@ -33,11 +33,11 @@ from daibiao.proofreading.typos.weights import WEIGHTS, Kind
 SURELY, LONGEST_WORD = 3.0, 4
 # what it must bring to the characters before the words are asked
 LEAST_GAIN = {
-    Kind.ANOTHER: 4.5,
+    Kind.ANOTHER: 3.5,
     Kind.EXCHANGED: 6.0,
     Kind.WORD: 5.0,
     Kind.TWICE: -9.0,
-    Kind.FALLEN_OUT: 3.0,
+    Kind.FALLEN_OUT: 1.0,
 }
 LEAST_AS_WORDS = 2.0
 SURELY_LACKING = 8.0

@@ -31,7 +31,7 @@ from daibiao.proofreading.typos.often_right import (
 )
 from daibiao.proofreading.typos.weights import Kind
 
-STRANGE, _NOT_TOO_RARE = 14.0, 14.6
+STRANGE, _NOT_TOO_RARE = 13.0, 14.6
 _NOBODY = frozenset[str]()
 _LINKS = frozenset("向和与把从")
 _EACH = frozenset("一0的")
