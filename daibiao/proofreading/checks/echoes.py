@@ -57,8 +57,12 @@ def _joined(text: str, pieces: Iterable[Finding]) -> Iterator[Finding]:
     last = None
     for piece in pieces:
         if last and _is_one_piece(text, last, piece):
-            start, end = last.start, max(last.end, piece.end)
             told = min(last, piece, key=_rank)
+            # a marker is cut out unasked, and an advertisement is told with the words around it
+            is_wider = {last.kind, piece.kind} != {"paywall_marker", "injected_ad"}
+            start, end = (
+                (last.start, max(last.end, piece.end)) if is_wider else (told.start, told.end)
+            )
             message = told.message.replace(told.quote, text[start:end], 1)
             right = told.suggestion if (told.start, told.end) == (start, end) else None
             last = replace(
