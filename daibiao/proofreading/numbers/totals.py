@@ -23,6 +23,7 @@ _TOTAL_WORD = when_used(
     r"共|总|收到|受理|交办|立案|现有|登记|办结|合计|全[镇乡县市]|排查|调解|提出"
 )
 _SEX = when_used(r"[男女](?=代表|性|职工|选民|委员|同志|$)")
+_AND_NOT = re.compile(r"(?:其中)?(?:中共)?(\w{2,4})、非(?:中共)?\1")
 _BOTH_SEXES = ([["男"], ["女"]], [["女"], ["男"]])
 # 县代表9名、镇代表65名（5人兼任）: who holds two offices stands in two parts
 _COUNTED_TWICE = when_used(r"兼任|兼具|双重|交叉|重复|重叠|同时(?:是|担任|为)|身兼")
@@ -31,7 +32,7 @@ _ANNOUNCES = when_used(
     r"其中|分[为成]?[二两三四五六七八九]类|按[\u4e00-\u9fff]{2,6}(?:来?分|划分|归类)|归(?:纳|并)?为|^[^，。；]{0,10}中，|分别[为是]|包括|^[：:]"
 )
 # 建成9个，其中村级6个，为7个配齐桌椅: what is done for some is no part
-_ENDS_A_LIST = when_used(r"共|合计|比|增加|减少|^；当[年期月]|[，；][并还]?[为对给向]$")
+_ENDS_A_LIST = when_used(r"共|合计|比|，实际|增加|减少|^；当[年期月]|[，；][并还]?[为对给向]$")
 # 道路9件、其他15件，已答复17件: what became of the whole is no part of it
 _OUTCOMES = "办结|答复|办复|回复|反馈|化解|调解成功|整改|解决|落实|采纳|销号|满意|完成"
 OUTCOME = when_used(_OUTCOMES)
@@ -43,12 +44,22 @@ _SIDE = re.compile("[东西南北中上下左右前后内外][片部路线区组
 _FACTOR = ("×", "*", "x", "=", "＝", "/")
 # 其中当场答复56条、转交办理72条，均已登记: the parts are all there are
 _ALL_OF_THEM = when_used("，(?:现|目前)?已?(?:均|全部|都)")
+_ONE_CLAUSE = when_used("[^，；、]{0,12}[，；、][^，；、]*")
+_CLAUSE_END = re.compile("[，；、。\n]")
+# how far things have come: each of them is in one of these states
+_STATES = (
+    when_used("不能|无法|难以|暂不|暂缓|不具备|所限|限制|留作|参考|解释|说明|未能|不予|撤回"),
+    when_used("列入|纳入|转入|结转|转交|上报|移交|未(?:开工|启动|实施)"),
+    when_used("正在|在办|在建|[办理进施]中|尚在|仍在|逐步|部分"),
+    when_used("已|办结|办成|完[成工]|建成|解决|采纳|落实"),
+)
 CLOSE = Decimal("0.1")
 A_DIGIT = Decimal("0.2")
 _A_SENTENCE_AGO = 160
 FEW, MANY = 3, 5
 LONGEST = 60  # a longer row of counts is no list of parts, and would be read anew from each of them
 FIRST_GAP, NEXT_GAP, GAP_BEHIND = 26, 14, 30
+A_CLAUSE = 32  # a part may be told at length, as long as nothing else is told between
 
 
 def added(parts: Iterable[Quantity]) -> Decimal:
@@ -90,8 +101,10 @@ def parts_after(text: str, total: Quantity, after: Sequence[Quantity]) -> list[Q
     for quantity in after:
         gap = text[last : quantity.start]
         widest = NEXT_GAP if parts else FIRST_GAP
+        if _ONE_CLAUSE.fullmatch(gap):
+            widest = A_CLAUSE
         fits = one_kind(quantity.unit, total.unit) and len(gap) <= widest
-        if not fits or _ENDS_A_LIST.search(gap) or _turns_to_the_outcome(text, parts, gap):
+        if not fits or _ENDS_A_LIST.search(gap) or _turns_to_the_outcome(parts, gap):
             break
         # 其中村级8个；设施配齐的9个，验收合格的3个: another list
         if parts and gap.startswith("；") and text[quantity.end : quantity.end + 1] in {"，", "、"}:
@@ -104,12 +117,11 @@ def parts_after(text: str, total: Quantity, after: Sequence[Quantity]) -> list[Q
     return parts
 
 
-def _turns_to_the_outcome(text: str, parts: Sequence[Quantity], gap: str) -> bool:
+def _turns_to_the_outcome(parts: Sequence[Quantity], gap: str) -> bool:
     """A list that began with kinds ends where the sentence tells what became of them."""
     if not parts or not _WHAT_BECAME.search(gap):
         return False
-    before = text[max(0, parts[0].start - len(parts[0].noun) - 1) : parts[0].start]
-    return not _WHAT_BECAME.search(f"，{before}")
+    return not OUTCOME.search(parts[0].noun)
 
 
 def must_add_up(text: str, total: Quantity, parts: Sequence[Quantity]) -> bool:
@@ -121,7 +133,8 @@ def must_add_up(text: str, total: Quantity, parts: Sequence[Quantity]) -> bool:
     # 当场答复32条、交村办理41条、交镇办理24条: each of them went one way
     is_too_much = added(parts) > total.value and all(map(_ONE_WAY.search, nouns))
     is_whole = _are_numbered(total.noun, nouns) or [_SEX.findall(n) for n in nouns] in _BOTH_SEXES
-    if is_too_much or is_whole:
+    is_whole = is_whole or bool(_AND_NOT.fullmatch("、".join(nouns)))  # 党员 and 非党员
+    if is_too_much or is_whole or _are_states(text, total, parts):
         return True
     if _announces(text, total, parts) and _ALL_OF_THEM.match(text, parts[-1].end):
         return _off(total, parts) <= CLOSE
@@ -134,6 +147,16 @@ def must_add_up(text: str, total: Quantity, parts: Sequence[Quantity]) -> bool:
         return True
     is_announced = _announces(text, total, parts)
     return _is_whole(total, parts, has_rest=has_rest, is_announced=is_announced)
+
+
+def _are_states(text: str, total: Quantity, parts: Sequence[Quantity]) -> bool:
+    """已经解决的39件，正在解决的17件，难以解决的6件: done, being done and not done are all."""
+    told = [
+        part.noun + _CLAUSE_END.split(text[part.end : part.end + A_CLAUSE])[0] for part in parts
+    ]
+    states = [next((n for n, s in enumerate(_STATES) if s.search(t)), None) for t in told]
+    is_each_once = None not in states and len(set(states)) == len(parts) >= FEW
+    return is_each_once and _off(total, parts) <= A_DIGIT
 
 
 def _are_numbered(whole: str, nouns: Sequence[str]) -> bool:

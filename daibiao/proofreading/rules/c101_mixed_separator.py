@@ -14,13 +14,16 @@ from daibiao.proofreading.searching.when_used import when_used
 
 _H = "\u4e00-\u9fffxX×）》”"
 _SLASH = when_used(rf"[{_H}]{{1,6}}[＼\\][{_H}“《（]{{1,6}}")
-_COMMA = when_used(r"(?<![\d，、,])\d{1,3}[，,]\d(?=[万亿]元|[%％]|公里|万亩)")
+_COMMA = when_used(
+    r"(?<![\d，、,])\d{1,3}[，,]\d(?=[万亿]?元|[%％]|公里|万[亩人]|[亩吨倍]|个百分点)"
+)
 # 新栽花椒1、2万亩
 _LISTED_POINT = when_used(
     r"(?<=[\u4e00-\u9fff])(?<![第月号年约])[1-9]\d?、\d(?=万[亩元吨斤株]|亿元|公里(?!处)|[%％])"
 )
 _SMALL = when_used(r"[\u4e00-\u9fff\d]{1,6}[﹑､︑﹐][\u4e00-\u9fff\d]{1,6}")
 _STROKE = when_used(r"[\u4e00-\u9fff]{2,6}[/／|｜·•][\u4e00-\u9fff]{2,6}")
+_TITLES = when_used(r"[》”][/／|｜][《“]")
 _BARS = when_used(r"[\u4e00-\u9fff]{2,6}(?:[｜|][\u4e00-\u9fff]{2,6}){2,}(?=等|[，。；])")
 _POINT = when_used(r"\d+[·・。][\d]+(?=[万亿]?(?:元|%|％|人|亩|公里|平方|个百分点|吨|斤|倍|米))")
 _HALF = when_used(
@@ -31,12 +34,13 @@ _MIXED_LIST = when_used(
     r"[\u4e00-\u9fff]{2,6}(?:、[\u4e00-\u9fff]{2,6})+[;；.．·•][\u4e00-\u9fff]{2,6}(?:、[\u4e00-\u9fff]{2,6})*(?=等)"
     # 包括姓名、住址；联系电话和反映事项
     r"|[\u4e00-\u9fff]{2}、[\u4e00-\u9fff]{2,5}[；;][\u4e00-\u9fff]{2,5}(?:、[\u4e00-\u9fff]{2,5})*(?:[和及与][\u4e00-\u9fff]{2,5})?(?=[。等])"
+    r"|[\u4e00-\u9fff]{2}、[\u4e00-\u9fff]{2,4}[；;][\u4e00-\u9fff]{2,4}[和及、][\u4e00-\u9fff]{2,5}(?<!的)(?=，)"
     r"|[\u4e00-\u9fff]{2,6}[,;.．·•][\u4e00-\u9fff]{2,6}(?:、[\u4e00-\u9fff]{2,6})+(?=等)"
 )
 
 
 _REACH = 60
-_SIGNS = (_SLASH, _BARS, _POINT, _COMMA, _LISTED_POINT, _SMALL, _MIXED_LIST)
+_SIGNS = (_TITLES, _SLASH, _BARS, _POINT, _COMMA, _LISTED_POINT, _SMALL, _MIXED_LIST)
 
 
 def _signs(page: Page) -> Iterator[Hit]:

@@ -1,9 +1,11 @@
-"""S103 话没有说完：办理了关于修路、通水。——关于什么的建议？"""
+"""S103 话没有说完：作出了积极的。办理了关于修路、通水。——后面是什么？"""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 
+from daibiao.proofreading.checks.by_line import by_line
+from daibiao.proofreading.checks.wordlists import listed
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
 from daibiao.proofreading.searching.when_used import when_used
@@ -18,10 +20,15 @@ _KINDS = when_used(
 _LAST = 2
 
 
+_listed = by_line(listed("unfinished"))
+
+
 def check(page: Page) -> Iterator[Hit]:
+    yield from _listed(page)
     for match in _ABOUT.finditer(page.text):
         if not _KINDS.search(match["what"]):
-            yield Hit(match.start("end") - _LAST, match.end(), {"what": match["what"][:10]})
+            says = {"quote": f"关于{match['what'][:10]}……", "reason": "没有说是建议还是报告"}
+            yield Hit(match.start("end") - _LAST, match.end(), says)
 
 
 RULE = Rule(
@@ -29,11 +36,14 @@ RULE = Rule(
     kind="missing_word",
     name="话没有说完",
     level=Level.WARNING,
-    message="“关于{what}……”后面没有说是什么（建议、报告……），像是漏了字",
+    message="“{quote}”像是没有写完：{reason}",
     why="删改时最容易把句子末尾的中心词一起删掉。",
     authority="《现代汉语》语法：“关于”短语修饰的中心词不能缺",
     check=check,
-    bad=("镇水利站办理了代表提出的关于加固河堤、疏通水渠、增设警示标志。",),
+    bad=(
+        "镇水利站办理了代表提出的关于加固河堤、疏通水渠、增设警示标志。",
+        "为全镇发展作出了积极的。",
+    ),
     good=(
         "镇水利站办理了代表提出的关于加固河堤的建议。",
         "会议听取了关于环境保护工作情况。",

@@ -9,6 +9,7 @@ from functools import cache
 from daibiao.lib.surnames import RARE, SURNAMES
 from daibiao.proofreading.checks.by_line import LineHit, Searching, by_line
 from daibiao.proofreading.checks.wordlists import both, listed
+from daibiao.proofreading.language.homophones import sound_the_same
 from daibiao.proofreading.language.lexicon import rarity
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
@@ -16,10 +17,11 @@ from daibiao.proofreading.searching.holding import Lines
 from daibiao.proofreading.typos.alike import lines_with_one_alike, one_alike
 from daibiao.proofreading.typos.heard import heard, lines_with_slips
 from daibiao.proofreading.typos.likelier import is_likelier
-from daibiao.proofreading.typos.misspelt import lines_with_misspelt, misspelt
+from daibiao.proofreading.typos.misspelt import is_one_word, lines_with_misspelt, misspelt
+from daibiao.proofreading.typos.slips import one_slip
 from daibiao.proofreading.words import column
 
-_IN_LISTS = both(listed("typos"), listed("unfinished"))
+_IN_LISTS = both(listed("typos"), one_slip("phrases", of_names=False))
 _LISTED = both(_IN_LISTS, misspelt)
 _GUESSED = one_alike
 _GUESS = "疑为错字或漏字"
@@ -39,17 +41,13 @@ def check(page: Page) -> Iterator[Hit]:
     taken: set[int] = set()
     for is_sure, hits in ((True, _LISTED(page)), (False, _GUESSED(page))):
         for hit in hits:
-            if _ends_one_word_and_begins_another(page.text, hit) or _is_somebody(
-                page.text, hit.start
-            ):
+            if _is_right_after_all(page.text, hit):
                 continue
             line = page.text[page.text.rfind("\n", 0, hit.start) + 1 : hit.start]
             if not is_sure and _is_titled(page.text, hit.start, line):
                 continue
             is_new = taken.isdisjoint(range(hit.start, hit.end))
-            if is_sure or (
-                is_new and is_likelier(page.text, hit.start, hit.end, hit.suggestion or "")
-            ):
+            if is_sure or (is_new and _is_meant(page.text, hit)):
                 taken.update(range(hit.start, hit.end))
                 yield hit
     for start, end, right in heard(page.text):
@@ -114,6 +112,31 @@ def _is_titled(text: str, at: int, line: str) -> bool:
     name = text[at : at + 2]
     is_behind = _TITLE.search(line) and name[0] in SURNAMES | RARE and name != name[0] * 2
     return bool(is_behind) and name not in rarity()
+
+
+def _is_right_after_all(text: str, hit: Hit) -> bool:
+    is_parted = _ends_one_word_and_begins_another(text, hit) or _is_of_two_words(text, hit)
+    return is_parted or _is_somebody(text, hit.start)
+
+
+def _is_meant(text: str, hit: Hit) -> bool:
+    """兜劳民生: a character that is of no word there needs nothing more than its sound."""
+    right = hit.suggestion or ""
+    at = next(n for n in range(hit.start, hit.end) if text[n] != right[n - hit.start])
+    is_inside = hit.start < at < hit.end - 1
+    is_astray = is_inside and rarity().keys().isdisjoint((text[at - 1 : at + 1], text[at : at + 2]))
+    if is_astray and sound_the_same(text[at], right[at - hit.start]):
+        return True
+    return is_likelier(text, hit.start, hit.end, right)
+
+
+def _is_of_two_words(text: str, hit: Hit) -> bool:
+    """建起示范棚 holds no 启示: each half belongs to the word beside it."""
+    start, end, right = hit.start, hit.end, hit.suggestion or ""
+    if not end - start == len(right) == len("起示"):
+        return False
+    is_taken = text[start - 1 : start + 1] in rarity() and text[end - 1 : end + 1] in rarity()
+    return is_taken and not is_one_word(text, start, end, right)
 
 
 def _ends_one_word_and_begins_another(text: str, hit: Hit) -> bool:
