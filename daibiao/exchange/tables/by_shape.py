@@ -1,0 +1,43 @@
+"""A table known by its shape alone: lines that are filled alike, and words right above them."""
+
+from __future__ import annotations
+
+import itertools
+from collections.abc import Sequence
+from typing import Any
+
+from daibiao.exchange.tables.headers import Header, is_known, read_header
+from daibiao.reading.hints import TOP
+
+Row = Sequence[Any]
+_LINES, _CELLS = 4, 4
+
+
+def header_by_shape(rows: Sequence[Row]) -> Header | None:
+    """The one or two lines of words over the first such lines; no form has any."""
+    at = 0
+    for shape, alike in itertools.groupby(rows[:TOP], _shape):
+        lines = [*alike]
+        is_table = len(lines) >= _LINES and len(shape) >= _CELLS and not _are_words(lines[0])
+        if is_table and not any(is_known(line[shape[0][0]]) for line in lines):
+            return _over(rows, at)
+        at += len(lines)
+    return None
+
+
+def _over(rows: Sequence[Row], first: int) -> Header | None:
+    for top in range(max(first - 2, 0), first):
+        if len(_shape(rows[top])) > 1 and all(map(_are_words, rows[top:first])):
+            header = read_header(rows, top)
+            if header.row + header.height == first and len(header.headings) >= _CELLS:
+                return header
+    return None
+
+
+def _shape(row: Row) -> list[tuple[int, bool]]:
+    """Which cells are filled, and which of them with words."""
+    return [(at, isinstance(cell, str)) for at, cell in enumerate(row) if cell not in ("", None)]
+
+
+def _are_words(row: Row) -> bool:
+    return all(is_text for _, is_text in _shape(row))
