@@ -29,6 +29,7 @@ class Amount:
 
 EMPTY = Amount(None)
 ZERO = Amount(0)
+_HALF_A_DAY = ("半天", "半日", "半个工")
 _COMMAS = re.compile(r"(?<=\d)[,，](?=\d{3}(?!\d))")
 _PREFIX = re.compile(
     r"^(合计|总计|共计|共有|共|计|总|人民币|RMB|[￥¥$]|第|完成|已完成|已落实|落实|实到|应到|其中)+[:：]?"
@@ -86,7 +87,7 @@ def read_text(text: str) -> Amount:
     bare = _ABOUT_BEFORE.sub("", bare)
     match = _ARABIC.match(bare) or _CHINESE.match(bare)
     if match is None:
-        return Amount(None, rest=bare)
+        return Amount(Decimal("0.5"), "天") if bare in _HALF_A_DAY else Amount(None, rest=bare)
     number = _number(match[0])
     if number is None:
         return Amount(None, rest=bare)

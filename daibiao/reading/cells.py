@@ -60,6 +60,7 @@ _A_DAY = re.compile(r"\d{1,2}月|\d{4}[.年/-]\d|\d{1,2}[./]\d{1,2}日")
 _A_CROWD = re.compile(
     r"(?:来了?|有)?[一几数]?[大小]?(?:批|群|伙|拨|帮|车|桌|屋子?|院子|堆)(?:人|群众|选民)?"
 )
+_RUNS_ON = re.compile(r"[，,：:、！!]\s*\n|[\n；;]\s*(?:请|希望|望|恳请|已经|谢谢)")
 _SHORTEST_WORD = 3  # 是, 否, √; 已化解 says it itself
 _A_SENTENCE = 5
 _ONLY_A_NUMBER = re.compile(r"([1-9]|[1-4]\d)\s*[项件个条名人位]?")
@@ -77,7 +78,7 @@ def reader(field: Field, heading: str = "", unit: str = "") -> Reader:
         case Kind.YES_NO:
             return yes_or_no(heading, field.name)
     says_what = field.kind is Kind.ITEMS and field.required  # an opinion is no mere number
-    own = _items if says_what else _READERS.get(field.kind, _text)
+    own = _matters if says_what else _READERS.get(field.kind, _text)
     if field.kind is Kind.NUMBER and field.name != "quantity":
         return _number_of_people if field.of_people else _counted
     return own
@@ -223,6 +224,15 @@ def _items_or_their_number(raw: Any) -> Said:
 def _items(raw: Any) -> Said:
     parts = items.split(raw if isinstance(raw, str) else as_text(raw))
     return Said(parts) if parts and parts != ("0",) else NOTHING
+
+
+def _matters(raw: Any) -> Said:
+    """Items, where each is a matter: a message that runs over two lines is one."""
+    said = _items(raw)
+    if said.value is None or len(said.value) == 1 or items.numbered(str(raw)):
+        return said
+    runs_on = _RUNS_ON.search(str(raw)) or min(map(len, said.value)) < _A_SENTENCE
+    return Said((" ".join(str(raw).split()),)) if runs_on else said
 
 
 def _elected(raw: Any) -> Said:

@@ -26,7 +26,7 @@ def several_on_one(line: Line, day: str, register: Register, remark: str) -> Non
             f"一格里写了{len(content)}条意见，应分别统计。",
             field="content",
             suggestion=len(content),
-            evidence="内容栏里编了号",
+            evidence="内容栏里分条写的",
         )
 
 

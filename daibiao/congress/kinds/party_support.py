@@ -56,8 +56,15 @@ def _by_its_words(line: LineTold) -> str | None:
     kind = kind or line.speaks_of(SupportKind, "topic")
     words = line.words("topic") + line.words("body")
     if kind == SupportKind.SPECIAL and not _OF_THE_CONGRESS.search(words):
-        return line.names(SupportKind, "decision")  # 研究防汛，人大主席列席
+        # 研究防汛，人大主席列席
+        return line.names(SupportKind, "decision") or _sat_in(line)
     return kind
+
+
+def _sat_in(line: LineTold) -> str | None:
+    """The meeting, where a column names who sat in on it."""
+    is_named = any(note.startswith("列席") for note in line.beside)
+    return line.names(SupportKind, "body") if is_named else None
 
 
 def _joint(line: LineTold) -> str | None:

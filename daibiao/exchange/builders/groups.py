@@ -47,7 +47,7 @@ def _group(resolved: Said) -> tuple[Group, Draft]:
 def _roles(resolved: Said) -> Iterator[dict[str, Any]]:
     if (member := resolved.get("member")) is not None:
         gone = resolved.standing != Standing.CONFIRMED or bool(resolved.facts.get("ended"))
-        role = {"person": member, "part": resolved.get("part") or GroupPart.MEMBER, "left": gone}
+        role = {"person": member, "part": _part_of(resolved, member), "left": gone}
         since, until = (first_of(resolved.get(f"member_{name}")) for name in ("since", "until"))
         role |= {"since": since} if since else {}
         yield role | ({"until": until, "left": True} if until else {})
@@ -61,6 +61,14 @@ def _roles(resolved: Said) -> Iterator[dict[str, Any]]:
                 continue
             named.add(id(person))
             yield {"person": person, "part": part, "left": _left(resolved, column, person)}
+
+
+def _part_of(resolved: Said, member: Person) -> Any:
+    """As the line says, or as the line over it does: 第一小组（组长：赵有田）."""
+    over = (
+        part for name, part in COLUMNS[:2] if any(p is member for p in _persons(resolved.get(name)))
+    )
+    return next(over, None) or resolved.get("part") or GroupPart.MEMBER
 
 
 def _persons(value: Any) -> list[Person]:

@@ -29,6 +29,7 @@ def find_left(result: Match, cells: Cells, rows: Rows) -> None:
     for field in result.open:
         if field.kind is Kind.NUMBER:
             _by_unit(result, cells, field)
+    _two_for_one(result, cells)
     listed = [field for field in result.open if field.kind is Kind.ITEMS]
     _give(result, listed, [h for h in result.strangers if are_lists(cells, h.column)])
     _last_day(result, cells, rows)
@@ -55,6 +56,21 @@ def _short(name: str) -> str:
 def _give(result: Match, fields: Sequence[Field], headings: Sequence[Heading]) -> None:
     if len(fields) == len(headings) == 1:
         result.find(fields[0], headings[0])
+
+
+def _two_for_one(result: Match, cells: Cells) -> None:
+    """Of two columns for one text, that of few words is an open choice: 从业情况 beside 职务."""
+    for text in [field for field in result.kind.fields if field.kind is Kind.TEXT]:
+        holder = result.headings.get(text.name)
+        second = [h for h in result.rest if h.spellings[-1] in text.words]
+        if holder is None or len(second) != 1 or not cells[holder.column].chooses:
+            continue
+        own, other = cells[holder.column], cells[second[0].column]
+        choices = [f for f in result.open if f.kind is Kind.CHOICE and own.fit(f) >= _NEARLY_ALL]
+        if len(choices) == 1 and len({*own.cells}) < len({*other.cells}):
+            result.free(text.name)
+            result.find(text, second[0])
+            result.find(choices[0], holder)
 
 
 def _by_unit(result: Match, cells: Cells, field: Field) -> None:

@@ -32,7 +32,9 @@ from daibiao.reading.terms import within
 from daibiao.registers.columns import Kind
 
 _SECTION = re.compile(r"[（(]?[一二三四五六七八九十]+[、)）.．]")
-_LABEL = re.compile(r"(?:^|(?<=[\s；;，,）)]))([㐀-鿿（）()]{2,12}?)\s*[:：]\s*")
+_LABEL = re.compile(
+    r"(?:^|(?<=[\s；;，,）)（(]))((?:[㐀-鿿]|(?<=[㐀-鿿])[/／](?=[㐀-鿿])|[（(][㐀-鿿]{1,6}[）)]){2,12}?)\s*[:：]\s*"
+)
 # of the paper, not of its rows
 _OF_THE_PAPER = re.compile(
     r"填|制表|制单|造[册表]|建[册表档]|整理|汇总|归档|存档|更新|印[制发]|报送|上报|统计|截止|编制|打印|审核|说明|注意|备注|^单位$|^注$"
@@ -54,6 +56,8 @@ _OF_WHOM = re.compile(
 )
 _VILLAGE = re.compile(r"(?:村|社区)$")
 _EACH = re.compile(r"^(?:每[人名位个天日次场]+)+|(?<=元)\s*[/／每].*$")
+_BY_ELECTED = re.compile(r"(?<![含及和、/／（(或])[补增]选(?![后及和、/／或])")
+_OPENS = frozenset("（(")
 _DATES = (Kind.DATE, Kind.MONTH)
 
 
@@ -66,6 +70,8 @@ def known_of(place: Place, match: Match, book: Book) -> dict[str, Any]:
     if _SECTION.match(place.right_over):  # 一、票决通过（7项） over a header of its own
         answers = answers_over(match.kind, place.right_over)
         values |= {name: value for name, value in answers.items() if name not in match.columns}
+    if _are_by_elected(match, f"{place.title} {place.tab}"):
+        values["_facts"] = {"by_election": True}
     traits = attributes_over(match.kind, place.title)
     values |= {name: value for name, value in traits.items() if name not in match.columns}
     values = said_of_all(match.kind, place.title, {*match.columns, *values}) | values
@@ -75,6 +81,13 @@ def known_of(place: Place, match: Match, book: Book) -> dict[str, Any]:
         parts = sort_over(match.kind, squeezed(place.sheet.name))
         values = {n: code for n, code in parts.items() if n not in match.columns} | values
     return values
+
+
+def _are_by_elected(match: Match, title: str) -> bool:
+    """Whether a roster is that of those who came later: by its title, or by 补选时间."""
+    began = match.headings.get("started_on")
+    texts = (title, began.text if began else "")
+    return match.kind.field("started_on") is not None and any(map(_BY_ELECTED.search, texts))
 
 
 def home_of_sheet(match: Match, place: Place) -> dict[str, str]:
@@ -101,7 +114,7 @@ def around(match: Match, above: Sequence[Sequence[Any]], tab: str, book: Book) -
         values["_month"] = month
     values |= {name: value for name, value in deeds_over(match, above, book) if name not in values}
     values = dict(_terms(match, above)) | values
-    values |= village_in(match, f"{title} {tab}", book)
+    values |= village_in(match, f"{title} {tab}", book) or village_in(match, book.called, book)
     whose = _person(match, squeezed(tab)) or _person(match, _WHOSE.sub("", title))
     values |= whose or _person(match, _named_in(title, book))
     register = BY_CODE[match.kind.code]
@@ -163,7 +176,7 @@ def labelled(match: Match, above: Sequence[Sequence[Any]], book: Book) -> Iterat
 def before_labels(text: str) -> str:
     """What a line says before it gives its first label and value."""
     first = _LABEL.search(text)
-    return text[: first.start()].strip() if first else text
+    return text[: first.start()].strip().rstrip("（(") if first else text
 
 
 def _pairs(row: Sequence[Any]) -> Iterator[tuple[str, Any]]:
@@ -176,6 +189,7 @@ def _pairs(row: Sequence[Any]) -> Iterator[tuple[str, Any]]:
         for i, label in enumerate(labels):
             end = labels[i + 1].start() if i + 1 < len(labels) else len(value)
             text: Any = value[label.end() : end].strip(" \u3000；;，,")
+            text = text.rstrip("）)") if _OPENS.isdisjoint(text) else text  # （组长：赵有田）
             if not text and i + 1 == len(labels) and at + 1 < len(filled):
                 text = filled[at + 1]
             if text not in ("", None):

@@ -12,7 +12,7 @@ from daibiao.exchange.examining.facts import DEFINES_PERSONS
 from daibiao.exchange.examining.lookup import Lookup
 from daibiao.exchange.layouts.among_names import is_shaped_like_one
 from daibiao.lib.names import read_name
-from daibiao.lib.surnames import sounds_like_a_name
+from daibiao.lib.surnames import SURNAMES, sounds_like_a_name
 from daibiao.people.models import Person
 from daibiao.places.models import Village
 from daibiao.reading.choosing import choose
@@ -45,6 +45,7 @@ _NO_DEPUTY = re.compile(
     r"|(?:不具[有备]?|没有?|无)(?:人大)?代表(?:身份|资格)"
 )
 _LONGEST_NAME = 3
+_SOMEBODY_ELSE = re.compile(r"[代替原非和与及之的]$|[村区]$")  # a village tells namesakes apart
 _FORMER = re.compile(r"^(原|前任?|曾任)")
 
 
@@ -142,11 +143,21 @@ def _is_gone(note: str) -> bool:
 def _meant(work: Lookup, column: Column, name: Name) -> FoundPerson:
     people = work.context.people
     exactly = people.only(name.text) or _with_their_village(work, name.text)
-    match = exactly or people.find(name.text, _hints(work, name))
+    match = exactly or people.find(_without_post(work, name.text), _hints(work, name))
     # 邓成友 has left, and 邓成贵 sits there still
     # whom the remark calls no deputy is none, however near the name comes to that of one
     is_other = column.may_have_left or bool(_NO_DEPUTY.search(work.remark))
     return NOBODY if match.repaired and is_other else match
+
+
+def _without_post(work: Lookup, text: str) -> str:
+    """The name on the roster with which a longer text ends: 镇中心小学教师孙桂兰."""
+    for length in (_LONGEST_NAME, _LONGEST_NAME - 1):
+        post, name = text[:-length], text[-length:]
+        is_post = len(post) > 1 and post[-1] not in SURNAMES and not _SOMEBODY_ELSE.search(post)
+        if is_post and work.context.people.is_known(name):
+            return name
+    return text
 
 
 def _with_their_village(work: Lookup, text: str) -> FoundPerson | None:
@@ -258,4 +269,6 @@ def _not_found(work: Lookup, column: Column, name: Name) -> None:
         message = f"{named}不在代表名册中，请核对姓名，或先登记名册"
         work.say(Severity.DOUBTFUL, "deputy_unknown", message, column.field)
     else:
+        message = f"{named}不在代表名册中，不算作代表，姓名留在备注里"
+        work.say(Severity.REPAIRED, "not_on_the_roster", message, column.field)
         work.lost.append(f"{column.heading}：{as_text(name)}（名册中没有）")

@@ -64,6 +64,7 @@ class Table:
     def __post_init__(self) -> None:
         self.kind = self.match.kind
         self.code = self.kind.code
+        self.facts: dict[str, Any] = self.context.get("_facts", {})
         self.body = Body(self.sheet, self.header, self.end)
         self.body.kinds |= none_there(self.match, self.body) | no_people(self.match, self.body)
         self.legend = Legend(self.body)
@@ -173,6 +174,8 @@ class Table:
 
     def _line(self, at: int, section: dict[str, Any], stretch: Stretch) -> Line:
         line = Line(self.code, at + 1, {}, self.places, hidden=at in self.sheet.hidden_rows)
+        if self.facts:
+            line.facts |= self.facts
         if self.below:
             line.cells = self._cells_below(line.row)
         flaws: list[Flaw] = []

@@ -48,6 +48,8 @@ class EachBoard:
 
 def _boards_in(text: str, counted: Any) -> Sequence[str]:
     """The boards of a list: as many as are counted, or each called as boards are."""
+    if len(named := _NAMED.findall(text)) > 1 and counted in (None, len(named)):
+        return named
     for names in (items.split(text), [part.strip() for part in _BETWEEN.split(text)]):
         if counted == len(names) or (counted is None and all(map(_A_BOARD.search, names))):
             return names
@@ -75,6 +77,6 @@ def each_board(page: Page, match: Match) -> Page:
     if match.kind.slug != BOARDS or "board" not in match.columns or not isinstance(table, Table):
         return page
     cells = [str(raw) for _, raw in table.body.cells(match.columns["board"]) if raw]
-    if any(_BETWEEN.search(text) for text in cells):
+    if any(_BETWEEN.search(text) or len(_boards_in(text, None)) > 1 for text in cells):
         page.source = EachBoard(table)
     return page

@@ -33,6 +33,8 @@ _ANOTHER_YEAR = re.compile(
 _PLACE = re.compile(
     r"^(?:.*?[镇乡])?(.{1,12}?(?:村|社区|机关|合作社|之家|联络站|园区|公司|片区|站|产业园|基地|居委会))(?:20\d{2}年?度?|人大|代表|选民|群众|收集|意见|社情|接待|登记|$)"
 )
+_NUMBERED = re.compile(r"^(?:附?[件表])?[\d\W_]+")
+_A_HOME = re.compile(r"(?:人大)?(?:代表)?(?:之家|联络站)")
 _IS_A_HOME = re.compile(r"(?:人大)?代表(?:之家|家)?$")
 _PERIOD = re.compile(
     r"[一二三四\d]+季度|[上下]半年|全年|\d{1,2}月|[一二三四五六七八九十]+月|旧表|汇总|总表|明细|台账|登记|名册|名单|名额|统计|意见|计划"
@@ -78,9 +80,19 @@ def context(kind: BookKind, title: str, tab: str, book: Book) -> dict[str, Any]:
         named := level_named(tab) or level_named(title) or level_named(book.called)
     ):
         values["level"] = named
-    if place := _place(kind, title, tab, book):
+    called = _NUMBERED.sub("", book.called)
+    if place := _place(kind, title, tab, book) or _home_of_a_file(kind, called, book):
         values[next(field.name for field in kind.fields if field.kind is Kind.HOME)] = place
     return values
+
+
+def _home_of_a_file(kind: BookKind, called: str, book: Book) -> str:
+    """柳沟村人大代表之家制度上墙登记 is the file of one home."""
+    bare = called.removeprefix(book.town)
+    if not bare.startswith(book.villages) or not (place := _place(kind, bare, "", book)):
+        return ""
+    whole = _A_HOME.match(bare, len(place))
+    return place + (whole[0] if whole else "")
 
 
 def level_of_all(kind: BookKind) -> bool:

@@ -18,6 +18,11 @@ _OF_THE_TOWN = re.compile(r"[镇乡](?:人大)?(?:代表)?(?:中心|之家|联�
 _OF_A_VILLAGE = re.compile(r"(?:村|社区|嘎查|居委会|居民区)(?:人大)?(?:代表)?(?:之家|联络站)")
 
 
+def _by_its_village(line: LineTold) -> str | None:
+    village = "" if line.has("name") else line.words("village")
+    return f"{village}代表之家" if village else None
+
+
 def _by_its_name(line: LineTold) -> str | None:
     """沙松箐村代表之家 is that of a village, and so is one that stands in one."""
     name = line.words("name")
@@ -55,6 +60,7 @@ REGISTER = Register(
     stage=Stage.WHO,
     needs=("opened_on", "state"),
     usual=(
+        Usual("name", _by_its_village, "没有写名称的，按所属村叫作某某村代表之家"),
         Usual("level", _by_its_name, "没有写类型的，按名称和地址认定"),
         Usual("state", _in_use, "没有写建设情况的，按挂牌时间和备注认定"),
         Usual("state", _accepted, "验收一栏写明通过的，按验收合格登记", instead=HomeState.BUILT),

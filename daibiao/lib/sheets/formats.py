@@ -18,6 +18,7 @@ ERRORS = frozenset(
 _BUILT_IN = {1: "0", 2: "0.00", 3: "#,##0", 4: "#,##0.00", 16: "d-mmm"}
 _SPOKEN = re.compile(r'"[^"]*"|\\.|\[[^\]]*\]')
 _DECIMALS = re.compile(r"[#0?](?:\.(0+))?(?=[^#0?.,]*$)")
+_SCALED = re.compile(r'[!\\]\.|"\."|[0#],+(?![0#])|[0#][\\"]?万"?[0#]')
 _MONTHS = 10
 _ERROR = re.compile(
     rb'<c r="([A-Z]+)(\d+)"[^>]*\bt="e"[^>]*>(?:<f[^>]*>[^<]*</f>|<f[^>]*/>)?<v>([^<]*)'
@@ -30,24 +31,29 @@ class Looks:
 
     without_year: frozenset[int] = frozenset()
     decimals: dict[int, int] = field(default_factory=dict)
+    in_myriads: frozenset[int] = frozenset()
 
     @classmethod
     def of(cls, codes: Iterable[tuple[int, int, str]]) -> Looks:
         """From (style, number of its format, code of its format)."""
-        hidden, decimals = set(), {}
+        hidden, decimals, myriads = set(), {}, set()
         for style, number, written in codes:
             code = written or _BUILT_IN.get(number, "")
             if hides_year(code):
                 hidden.add(style)
+            elif says_myriads(code):
+                myriads.add(style)
             elif (places := places_of(code)) is not None:
                 decimals[style] = places
-        return cls(frozenset(hidden), decimals)
+        return cls(frozenset(hidden), decimals, frozenset(myriads))
 
     def patterns(self) -> list[re.Pattern[bytes]]:
         """Find the cells whose look matters: place, style, value."""
         patterns = []
         if self.without_year:
             patterns.append(_cells_of(self.without_year, rb"\d+(?:\.\d+)?"))
+        if self.in_myriads:
+            patterns.append(_cells_of(self.in_myriads, rb"-?\d+(?:\.\d+)?"))
         if self.decimals:
             # more decimals than money has, or a year with its tenth month
             patterns.append(_cells_of(self.decimals, rb"-?\d+\.\d{3,}(?:E-?\d+)?|(?:19|20)\d\d\.1"))
@@ -76,6 +82,12 @@ def hides_year(code: str) -> bool:
     return "d" in bare and "m" in bare and not {"y", "e", "g"} & set(bare.replace("general", ""))
 
 
+def says_myriads(code: str) -> bool:
+    """Does the format write 万 behind the number as it is? 0!.0,"万" shows 25000 as 2.5万."""
+    first = code.split(";", maxsplit=1)[0]
+    return "万" in first and not _SCALED.search(first)
+
+
 def places_of(code: str) -> int | None:
     """How many decimals a plain number is shown with; None of any other format."""
     bare = _SPOKEN.sub("", code.split(";", maxsplit=1)[0])
@@ -93,6 +105,8 @@ def dress(sheet: Sheet, spot: Spot, looks: Looks, style: int) -> None:
     value: Any = sheet.rows[row][column]
     if style in looks.without_year and isinstance(value, dt.date):
         sheet.shown[spot] = f"{value.month}月{value.day}日"
+    elif style in looks.in_myriads and isinstance(value, int | float):
+        sheet.rows[row][column] = f"{value:.10g}万"
     elif isinstance(value, float) and (places := looks.decimals.get(style)) is not None:
         if places == 2 and round(value % 1 * 100) == _MONTHS:
             sheet.shown[spot] = f"{value:.2f}"

@@ -85,7 +85,7 @@ def _add_shown(sheet: Sheet, book: xlrd.Book, marks: xlrd.sheet.Sheet) -> None:
     """Days without their year, sums rounded, formulas that broke."""
     formats = ((i, style.format_key) for i, style in enumerate(book.xf_list))
     looks = Looks.of((i, key, _code_of(book, key)) for i, key in formats)
-    dressed = looks.without_year | looks.decimals.keys()
+    dressed = looks.without_year | looks.in_myriads | looks.decimals.keys()
     for row in range(marks.nrows):
         broken = xlrd.XL_CELL_ERROR in marks.row_types(row)
         for column in range(marks.row_len(row)) if dressed or broken else ():

@@ -23,6 +23,7 @@ ENDLESS = (
 )
 LONGEST_LINE = 1_000_000  # signs
 _ENCODINGS = ("utf-8-sig", "gb18030")
+_AS_TEXT = re.compile(r'^="([^"]*)"$')
 _MARKUP = re.compile(rb"^\s*(<\?xml|<!doctype|<html|<table|<head|<meta|<workbook)", re.IGNORECASE)
 Merge = tuple[int, int, int, int]
 _STYLE = "{urn:schemas-microsoft-com:office:spreadsheet}"
@@ -38,6 +39,8 @@ def read(data: bytes, name: str) -> Workbook:
         rows = list(csv.reader(io.StringIO(text, newline=""), delimiter=delimiter(text)))
     except csv.Error as error:
         raise UnreadableFile(ENDLESS) from error
+    if '="' in text:  # systems write ="0012" so that Excel keeps it as text
+        rows = [[_AS_TEXT.sub(r"\1", cell) for cell in row] for row in rows]
     return Workbook([Sheet(name, cleared(rows))], "csv", named=False)
 
 

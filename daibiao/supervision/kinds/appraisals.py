@@ -55,9 +55,9 @@ class Appraisal(Row):
 
 def _valid(line: LineTold) -> int | None:
     returned, void = line.value("returned"), line.value("void_ballots")
-    if returned is None:
-        return None
     votes = sum(line.value(grade) or 0 for grade in _GRADES)
+    if returned is None:
+        return (votes or None) if line.has("satisfied") and line.has("dissatisfied") else None
     if void is None:
         return int(returned) if votes == returned else None
     return int(returned - void) if returned - void >= votes else None
@@ -74,7 +74,11 @@ REGISTER = Register(
     title="unit",
     by_name=True,
     identity=("held_on", "unit"),
-    usual=(Usual("valid", _valid, "没有写有效票的，按收回票减去无效票登记"),),
+    usual=(
+        Usual(
+            "valid", _valid, "没有写有效票的，按收回票减去无效票登记，也没有收回票的按各项票数之和"
+        ),
+    ),
     rules=(
         Sum(
             total="returned",
