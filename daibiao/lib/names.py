@@ -31,17 +31,23 @@ _AND = re.compile(
 _BRACKET = re.compile(r"[（(\[【〔]([^）)\]】〕]*)[）)\]】〕]?")
 _TITLE = re.compile(
     r"(?<=.{2})(?<!人大)(?<!常务)(?<!主席团)(?<!副)"  # 人大主席 is an office, not 人大 by name
-    r"(人大代表|代表|同志|先生|女士|老师|主任|书记|主席|副主席|组长|副组长|村长|支书|医生|(?<!\d)户)$"
+    r"(人大代表|代表|同志|先生|女士|老师|主任|书记|主席|副主席|组长|副组长|村长|支书|医生"
+    r"|(?<!\d)户|(?<=.{3})一?家[中里]?)$"
 )
 # 镇人大代表赵有田: an office, then a name of two or three signs
 _OFFICE = re.compile(
-    r"^.{0,14}?(人大代表|代表|书记|主任|主席|委员|镇长|乡长|村长|组长|队长|会计|同志)[:：]?"
+    r"^.{0,14}?(人大代表|代表|书记|主任|主席|委员|镇长|乡长|村长|组长|队长|会计|同志"
+    r"|(?:脱贫|贫困|监测|低保|五保|困难|一般|联系|农|大)户|村民|群众|选民|居民)[:：]?"
     r"(?=[一-鿿]{2,3}$)(?!.*(组|团|会|家|站|户|人|长|任|席)$)"
 )
 # 县、镇人大代表陈立新 is one person, and so is 代表 吴小燕
 _SEATS = re.compile(
     r"(?:[省市州县区镇乡]级?[、，,和/]\s*)+(?=[省市州县区镇乡]级?人大代表)"
     r"|(?:^|(?<=[、，,;；/\n]))\s*(?:人大)?代表[\s:：]+(?=[一-鿿]{2,4}(?:$|[、，,;；/\s]))"
+)
+# 柳沟村妇联主席 李平 is one person
+_AFTER_A_POST = re.compile(
+    r"(?<=[一-鿿]{2}(?:主席|书记|主任|[镇乡村]长)) +(?=[一-鿿]{2,3}(?:$|[、，,;；]))"
 )
 _AND_OTHERS = re.compile(
     r"等\s*(?:[\d一二两三四五六七八九十]+\s*(?:人|名|户|位))?(?:人大)?(?:代表)?(?:联名)?$"
@@ -98,6 +104,7 @@ def read_names(text: str) -> tuple[Name, ...]:
     if _PLAIN.fullmatch(text) and text not in NOTHING and not _NOBODY.fullmatch(text):
         return (Name(text),)
     text = half_width(text).replace("@", " ")
+    text = _AFTER_A_POST.sub("", text) if " " in text else text
     text = _SEATS.sub("", text) if "代表" in text else text
     if not text.strip() or is_nothing(text) or _NOBODY.fullmatch(text.strip()):
         return ()

@@ -121,7 +121,7 @@ def known() -> frozenset[str]:
 
 def _field(column: Column, words: frozenset[str]) -> Field:
     choices = column.choices.__name__ if column.choices else ""
-    heads = column.kind is Kind.NUMBER and column.unit == "人"
+    heads = column.kind is Kind.NUMBER and column.unit in ("人", "人次")
     name, heading, kind = column.field, column.heading, column.kind
     return Field(name, heading, kind, words, choices, column.required, heads, _called(column))
 

@@ -46,6 +46,7 @@ _ONLY_ADDS = re.compile(
 )
 _ONLY_ENDS = frozenset({"了结", "结案", "已结案", "已了结"})  # 办不了，说明了原因，了结
 _DENIED = re.compile(r"[未不没无非]")
+_TAKEN_BACK = re.compile(r"[未不没无非]|^[以之]?[外后]")
 _A_WORD = 6
 _CALLED_OFF = "cancelled"
 # of a matter's states those that come before its end
@@ -253,7 +254,8 @@ def yes_no(text: str) -> bool | None:
     inside = max((w for w in yes | no if len(w) > 1 and w in bare), key=len, default="")
     if inside and len(inside) * 2 >= len(bare):
         denied = not bare.startswith(inside) and _DENIED.match(bare)  # 未列候选
-        is_half = inside in yes and _DENIED.search(bare.partition(inside)[2])  # 列入候选未入选
+        # 列入候选未入选 and 会期外 take it back
+        is_half = inside in yes and _TAKEN_BACK.search(bare.partition(inside)[2])
         return None if is_half else inside in yes and not denied
     if _DENIED.match(bare):
         return False

@@ -164,7 +164,7 @@ def _counts_in(clause: str) -> list[str]:
     """The counts of a clause that holds several: 其中有效票44张、废票1张; else the clause."""
     if _CAME_OR_NOT.match(clause):
         return clause.split("、")
-    if not clause.startswith("其中"):
+    if not clause.startswith("其中") and not clause.endswith("票"):
         return [clause]  # 代表24人、群众16人 is how a column of its own is filled
     parts = clause.removeprefix("其中").split("、")
     return parts if len(parts) > 1 and all(map(_SO_MANY.fullmatch, parts)) else [clause]

@@ -29,6 +29,7 @@ _OF_PEOPLE = re.compile(r"(?:人数|人次|户数|件数|次数|天数)$")
 _SHARE = re.compile(r"(?:占比|比例|百分比|比率|[^效功]率)(?:[（(][%％][)）])?$")
 _NEVER_TICKED = frozenset({Kind.PERSON, Kind.PERSONS, Kind.NAMES, Kind.VILLAGE, Kind.HOME})
 _ends = re.compile(r"终止|离任|卸任|免职|离职|退出|减少").search
+_DONE = re.compile(r"落实|完成|兑现|到位|已|[办做执][到成好行]")
 _SIGNED = re.compile(r"签名|签到|签字|签章|签收|盖章")
 
 
@@ -245,6 +246,13 @@ def _asks_another(heading: Heading, field: Field, weight: float, least: float) -
         return True  # who signs stands under a heading of his own
     if least and is_its_contrary(word, field):
         return True
+    if (
+        least
+        and field.kind is Kind.NUMBER
+        and _DONE.search(field.heading)
+        and not _DONE.search(word)
+    ):
+        return True  # 措施数 is how many there are, not how many were carried out
     if field.kind is Kind.MONEY and _OF_PEOPLE.search(word):
         return True  # 涉及人数 is no sum, however like 涉及金额
     # 满意票占比 over 90% is no number of votes

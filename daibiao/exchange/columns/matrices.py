@@ -12,6 +12,7 @@ from daibiao.exchange.tables.fitting import Samples
 from daibiao.exchange.tables.times import is_month
 from daibiao.reading.books import EQUIPMENT, Field, choice_words, known
 from daibiao.reading.cells import are_people
+from daibiao.reading.choosing import yes_no
 from daibiao.reading.headings import Heading
 from daibiao.reading.housekeeping import is_needless
 from daibiao.reading.spelling import plain
@@ -39,6 +40,7 @@ def matrix_of(result: Match, cells: dict[int, Samples]) -> str:
     register = BY_CODE[result.kind.code]
     if not register.crossed:
         return ""
+    wide += _free_boards(result, register.crossed)
     holder = result.headings.get(register.crossed)
     if holder and wide and _SUM.match(holder.spellings[-1]) and _adds_up(cells[holder.column]):
         result.free(register.crossed)  # 缺席 at the end of a roll says how often
@@ -48,6 +50,13 @@ def matrix_of(result: Match, cells: dict[int, Samples]) -> str:
     of_days = register.column(register.crossed).kind is Kind.DATE
     read = _of_a_roll if register.is_roll else _of_boards if of_days else _of_things
     return read(result, wide, cells)
+
+
+def _free_boards(result: Match, crossed: str) -> list[Heading]:
+    """Take the names of boards from the days that their cells alone spoke for."""
+    days = {field.name for field in result.kind.fields if field.kind is Kind.DATE}
+    guessed = [name for name in result.guessed if name in days] if crossed in days else []
+    return [result.free(name) for name in guessed if _A_BOARD.search(result.headings[name].text)]
 
 
 def _freed(result: Match, wide: list[Heading], cells: dict[int, Samples]) -> list[Heading]:
@@ -119,11 +128,17 @@ def _names_homes(cells: Sequence[Any]) -> bool:
 
 def _of_boards(result: Match, wide: list[Heading], cells: dict[int, Samples]) -> str:
     """The kind of matrix whose cells are the days on which boards were put up."""
-    hung = _holding(result.kind.field(BY_CODE[result.kind.code].crossed), wide, cells)
+    day = result.kind.field(BY_CODE[result.kind.code].crossed)
+    hung = [h for h in wide if day and cells[h.column].cells and _are_days(cells[h.column], day)]
     title = BY_CODE[result.kind.code].title
     of = _A_HOME if title in result.columns else _A_BOARD
     named = sum(bool(of.search(plain(heading.text))) for heading in hung)
     return _counted(result, hung, len(wide), at_least=3 if named * 2 > len(hung) else 99)
+
+
+def _are_days(own: Samples, day: Field) -> bool:
+    """Whether the cells are days, or say that there is none: 未上墙."""
+    return Samples(cell for cell in own.cells if yes_no(str(cell)) is not False).fit(day) > 0.7
 
 
 def _adds_up(own: Samples) -> bool:

@@ -43,7 +43,9 @@ _A_HOME, _FIRST_LINES = re.compile(r"(?:人大)?(?:代表)?(?:之家|联络站|�
 _ASIDE = re.compile(r"[（(][^）)]*[）)]")
 _BARE, _OF_THE_DAY = frozenset(["时间", "日期"]), re.compile("(?:日[期子]?|时间)$")
 _EXPLAINS = re.compile(r"^(填表说明|填写说明|说明|注)")
-_SHEET = re.compile(r"(的|人员|情况|代表)*(签到|请假|考勤|出席|缺席|点名|到会|参会|登记)+.*$")
+_SHEET = re.compile(
+    r"(的|人员|情况|代表)*(签到|请假|考勤|出勤|到课|出席|缺席|点名|到会|参会|登记)+.*$"
+)
 _NAMES_A_SHEET = re.compile(r"[㐀-鿿](?:签到|考勤|点名|出席|请假)[册表簿单本]$")  # 视察：水库签到册
 A_ROLL_OF = re.compile(r"([^：:]*(?:签到|点名|考勤)[册表簿单本]?)[：:]([㐀-鿿].{3,})")
 _LEAD = re.compile(r"^(20\d{2})年(度)?")
@@ -58,6 +60,8 @@ _VILLAGE = re.compile(r"(?:村|社区)$")
 _EACH = re.compile(r"^(?:每[人名位个天日次场]+)+|(?<=元)\s*[/／每].*$")
 _BY_ELECTED = re.compile(r"(?<![含及和、/／（(或])[补增]选(?![后及和、/／或])")
 _OPENS = frozenset("（(")
+_LAST_LINES = 3
+_HELD = re.compile(r"次会议|人代会|培训|视察|调研|执法检查")
 _DATES = (Kind.DATE, Kind.MONTH)
 
 
@@ -77,10 +81,21 @@ def known_of(place: Place, match: Match, book: Book) -> dict[str, Any]:
     values = said_of_all(match.kind, place.title, {*match.columns, *values}) | values
     book = replace(book, year=values.get("_year", book.year))  # 1月征集 under 2024年民生实事
     values = around(match, above, place.tab or place.sheet.name, book) | values
+    if (day := match.kind.day) and day not in {*match.columns, *values}:
+        below = [
+            row for row in place.sheet.rows[place.end - _LAST_LINES : place.end] if _signs(row)
+        ]
+        values |= {name: value for name, value in labelled(match, below, book) if name == day}
     if lines_elsewhere(place.header, book):  # 水利供水 beside 电力网络: each part is of one kind
         parts = sort_over(match.kind, squeezed(place.sheet.name))
         values = {n: code for n, code in parts.items() if n not in match.columns} | values
     return values
+
+
+def _signs(row: Sequence[Any]) -> bool:
+    """Whether it is the line under a table in which people sign: 审批人：… 发放日期：…."""
+    first = next((cell for cell in row if cell not in ("", None)), "")
+    return isinstance(first, str) and bool(_LABEL.match(first.strip()))
 
 
 def _are_by_elected(match: Match, title: str) -> bool:
@@ -164,6 +179,7 @@ def labelled(match: Match, above: Sequence[Sequence[Any]], book: Book) -> Iterat
             if _OF_THE_PAPER.search(word) or (signed and word in _BARE):
                 continue
             field = next((f for f in _open(match) if word in f.words), None)
+            field = field or _event_of_a_roll(match, text)
             if field is not None and (value := _read(field, label, text, book.year)) is not None:
                 yield field.name, value
             elif field is None and _OF_THE_DAY.search(word) and not is_due(word):
@@ -171,6 +187,12 @@ def labelled(match: Match, above: Sequence[Sequence[Any]], book: Book) -> Iterat
     own = next((f for f in _open(match) if f.name == match.kind.day), None)
     if own is not None and len(days) == 1:
         yield own.name, days[0]
+
+
+def _event_of_a_roll(match: Match, text: Any) -> Field | None:
+    """The field of the event, where any label over a roll names one: 事由：七次会议."""
+    is_event = BY_CODE[match.kind.code].is_roll and isinstance(text, str) and _HELD.search(text)
+    return next((f for f in _open(match) if f.name == "event__title"), None) if is_event else None
 
 
 def before_labels(text: str) -> str:

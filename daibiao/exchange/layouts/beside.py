@@ -43,6 +43,7 @@ _OF_ITS_GROUP = re.compile(
 )
 _OF_A_SYSTEM = re.compile(r"(?:名称|描述)?(?:[（(][A-Za-z]+[)）])?$")  # 活动状态名称(stateName)
 _WHETHER = re.compile(r"是否(?:已)?(?:为|属于?)?(.{2,6})：(.{1,5})")
+_A_DEED = re.compile(r"(?:实际|如期)?(?:述职|开展|召开|举行|举办|走访|接待|听取|评议|发放|领取)")
 _STATE = re.compile(
     r".{0,6}(?:状态|流程节点|情况|现状|标记|变动|(?:交易|发放|付款|转账|支付|打款|代发|处理)结果|[是与在职任]否)：(.{1,12})"
     r"|.{0,4}(?:状态|现状|状况)：(.{1,40})"
@@ -103,7 +104,8 @@ def said_of_its_state(note: str, *, only_asked: bool, has_state: bool = True) ->
         failed = not has_state and _FAILED.search(state)
         return "取消" if failed or _STAYED_AWAY.search(state) else state
     if asked := _WHETHER.fullmatch(note):
-        return asked[1] if yes_no(asked[2]) else ""
+        is_undone = not has_state and yes_no(asked[2]) is False and _A_DEED.fullmatch(asked[1])
+        return asked[1] if yes_no(asked[2]) else "没有举行" if is_undone else ""
     return _ticked(note)
 
 

@@ -25,6 +25,7 @@ _EQUAL = 0.005
 _CARRIED = ("承前", "承上")
 _SUMMED = (RowKind.TOTAL, RowKind.SUBTOTAL)
 _WRITTEN = re.compile(r"-?\d[\d,]*(?:\.\d+)?")
+_A_CHAPTER = re.compile(r"[（(]?[一二三四五六七八九十]{1,2}[)）、.．]?")
 _AT_ONCE = 1000  # rows that are searched together
 
 
@@ -97,6 +98,7 @@ class Body:
         for some, told in self._stretches():
             classifier.hear(told)
             self._tell_apart(classifier, some, covered)
+        self._find_chapters()
         self._begin_with_balance()
         self._find_sum()
         self._end_with_sums()
@@ -117,6 +119,17 @@ class Body:
                 classifier.learn(row)
             elif kind is not RowKind.SECTION or at not in covered:
                 self.kinds[at] = kind
+
+    def _find_chapters(self) -> None:
+        """一 beside a few words and nothing else heads the lines below it, which count 1.1, 1.2."""
+        seq = self.header.seq
+        numbers = {str(raw) for raw in self.column(seq)[:_AT_ONCE]} if seq is not None else set()
+        chapters = {*filter(_A_CHAPTER.fullmatch, numbers)}
+        if seq is None or not chapters or len(chapters) >= len(numbers - chapters - {""}):
+            return
+        for at, row in [*self.data()]:
+            if len(_filled(row)) == _WORDS and str(row[seq]) in chapters:
+                self.kinds[at] = RowKind.SECTION
 
     def _begin_with_balance(self) -> None:
         """承前页 with nothing but a balance, on a first line, is what there was before."""

@@ -15,6 +15,7 @@ from daibiao.reading.departed import DIED
 _WHEN = re.compile(r"(?:终止|离任|卸任|免职|退出|结束|离职|截止|届满|止)(?:时间|日期|年月|日)?$")
 _WHY = re.compile(r"(?:终止|离任|卸任|免职|退出|变动|离职|出缺)(?:原因|事由|情形|说明)$")
 _CHANGED = re.compile(r"(?:变[动更化]|调整|减少|^)(?:时间|日期|年月)$")  # left of the reason
+_BY_ELECTION = re.compile(r"(?:届[中内]|中途|依法)?补选(?:产生|当选)?")  # under any heading
 _BARELY_WHY = ("原因", "事由")  # right of the day on which it ended
 _HOW = re.compile(r"(?:^|产生|当选|选举|当选代表|任职)(?:方式|途径|类型|形式)$")
 _GONE = re.compile(
@@ -51,7 +52,7 @@ def said_of_its_end(beside: Iterable[str], year: int) -> str:
         elif _WHY.search(heading) or (day and heading in _BARELY_WHY) or _is_over(heading, text):
             why = text if "ended" in remarks.read(text).facts else f"终止（{text}）"
             day = day or before
-        elif _HOW.search(heading) and "补选" in text:
+        elif _BY_ELECTION.fullmatch(text) or (_HOW.search(heading) and "补选" in text):
             how = "补选"
         before = text if _CHANGED.search(heading) and dates.read_text(text).days else ""
     ended = f"{day}{why or '终止'}" if day or why else ""

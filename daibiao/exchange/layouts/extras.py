@@ -31,7 +31,7 @@ class Extras:
 
     def __init__(self, match: Match, context: dict[str, Any], body: Body, year: int) -> None:
         self.ticked = Ticked(match, body)
-        self.parts = Parts(match, body)
+        self.parts = Parts(match, body, context.get("_unit", ""))
         whole = (self.ticked, self.parts, OneEvent(match, body, year))
         every = (Starred(match, body), *whole, Signs(match, body))
         self.speaking = [extra for extra in every if extra.speaks]
@@ -94,6 +94,10 @@ def _more_leave(match: Match) -> tuple[int, ...]:
 def ask_signature(line: Line) -> None:
     """Ask whether somebody came who has not signed a list that everybody signs."""
     if "presence" not in line.values:
+        codes = choose("Presence", cells.as_text(line.values.get("remark") or ""))
+        if len(codes) == 1:
+            line.values["presence"] = codes[0]  # 请假 in the remark says why there is none
+            return
         line.doubt(
             "not_signed",
             "签到表上没有签名，看不出是否到会。",

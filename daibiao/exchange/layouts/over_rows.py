@@ -11,6 +11,7 @@ from daibiao.exchange.columns.claims import Match
 from daibiao.exchange.columns.surroundings import before_labels, labelled, village_in
 from daibiao.exchange.layouts.body import Body
 from daibiao.exchange.tables.days_over import day_in
+from daibiao.exchange.tables.rowkinds import ordinal
 from daibiao.exchange.tables.sections import read_section
 from daibiao.lib.dates import Day
 from daibiao.lib.surnames import may_be_a_name
@@ -66,7 +67,9 @@ class OverRows:
         return [Flaw(self.state, "unknown_word", words)] if words else []
 
     def _text(self, at: int) -> str:
-        return next(str(value) for value in self.body.rows[at] if value not in ("", None))
+        first, *more = (str(value) for value in self.body.rows[at] if value not in ("", None))
+        is_numbered = len(more) == 1 and ordinal(first) is not None  # 一 | 依法开好会议
+        return f"{first.strip('（()）、.．')}、{more[0]}" if is_numbered else first
 
     def _stages(self) -> dict[int, str]:
         """一、书面达成和解 and 二、口头和好: numbered, and most of them say nothing else."""

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Sequence
+from decimal import Decimal
 from typing import Any
 
 from daibiao.exchange.columns.claims import Match
@@ -19,13 +20,19 @@ from daibiao.reading.spelling import plain
 from daibiao.registers.columns import Kind
 
 _WHOLE = re.compile(r"^(?:.{0,4}[小合共总]计|总.{1,2}|计)$")
-_INCOME, _FEWEST = "income__", 2
+_INCOME, _FEWEST, _MYRIAD = "income__", 2, 10_000
 
 
 class Parts:
     """Numbers whose column is only the first part of what a heading spans over."""
 
-    def __init__(self, match: Match, body: Body) -> None:
+    def __init__(self, match: Match, body: Body, unit: str = "") -> None:
+        self.myriads = {
+            field.name
+            for field in match.kind.fields
+            if field.kind is Kind.MONEY and field.name in match.headings
+            if "万" in (match.headings[field.name].unit or unit)
+        }
         self.parts: dict[str, list[int]] = {}
         self.wholes: dict[str, int] = {}
         kinds = (Kind.NUMBER, Kind.MONEY)
@@ -33,6 +40,8 @@ class Parts:
             holder = match.headings.get(field.name)
             if holder is None or field.kind not in kinds or not _is_a_part(match, field, holder):
                 continue
+            if _WHOLE.match(plain(holder.text)):
+                continue  # it is read from 合计 itself
             group = [h for h in match.rest if h.parent == holder.parent]
             alone = not any(
                 h.parent == holder.parent for n, h in match.headings.items() if n != field.name
@@ -63,9 +72,10 @@ class Parts:
     def add(self, line: Line, row: Sequence[Any]) -> None:
         """The whole as it is written, or else the sum; both where they differ, as a question."""
         for name in {*self.parts, *self.wholes}:
-            numbers = [_number(row, column) for column in self.parts.get(name, ())]
+            scale = _MYRIAD if name in self.myriads else 1
+            numbers = [_number(row, column, scale) for column in self.parts.get(name, ())]
             parts = [number for number in numbers if number is not None]
-            whole = _number(row, self.wholes[name]) if name in self.wholes else None
+            whole = _number(row, self.wholes[name], scale) if name in self.wholes else None
             if whole is None and not parts:
                 continue
             line.values[name] = sum(parts) if whole is None else whole
@@ -126,5 +136,7 @@ def _counts(body: Body, column: int) -> bool:
     return bool(cells) and all(amounts.read(raw).value is not None for raw in cells)
 
 
-def _number(row: Sequence[Any], column: int) -> Any:
-    return amounts.read(row[column]).value if column < len(row) else None
+def _number(row: Sequence[Any], column: int, scale: int = 1) -> Any:
+    amount = amounts.read(row[column] if column < len(row) else "")
+    is_bare = amount.value is not None and not (amount.myriad or amount.unit)
+    return amounts.plain(Decimal(amount.value or 0) * scale) if is_bare else amount.value

@@ -14,6 +14,7 @@ from daibiao.exchange.layouts.again import Again
 from daibiao.exchange.layouts.balance import Balance
 from daibiao.exchange.layouts.beside import Beside, not_counted
 from daibiao.exchange.layouts.body import Body
+from daibiao.exchange.layouts.brought_forward import brought_forward
 from daibiao.exchange.layouts.clauses import ELSEWHERE
 from daibiao.exchange.layouts.column import Column, cells_by_row, cells_of, columns_of, find_carried
 from daibiao.exchange.layouts.extras import Extras, ask_signature
@@ -149,6 +150,8 @@ class Table:
         section: dict[str, Any] = {"_month": month} if month else {}
         over_months: dict[str, Any] = {}  # a line with a year alone, and lines of months below it
         stretch = Stretch(self.body, self.columns, self.match.headings, self.filled, self.days)
+        unit = self.context.get("_unit", "")
+        yield from brought_forward(self.match, self.body, self.days.guide.year, unit)
         for at in range(self.body.start, self.end):
             if self.lets_go and at % _STEP == 0 and at > self.body.start + _KEPT:
                 gone = slice(max(self.body.start + _KEPT, at - _STEP), at)

@@ -210,11 +210,15 @@ def _others_for(
     told = [{q for clause in clauses_of(text) for q, _ in clause.answers} for text in texts]
     others = {}
     for other in {q for questions in told for q in questions if _HOW_MANY in q} - {*asked}:
-        unit = other.partition(_HOW_MANY)[2]
-        same = [q for q in asked if _HOW_MANY in q and q.partition(_HOW_MANY)[2] == unit]
+        same = [q for q in asked if _HOW_MANY in q and _unit_of(q) == _unit_of(other)]
         if len(same) == 1 and not any({other, *same} <= questions for questions in told):
             others[other] = same[0]
     return others
+
+
+def _unit_of(question: str) -> str:
+    unit = question.partition(_HOW_MANY)[2]
+    return "人" if unit in ("人次", "名", "位", "个人") else unit
 
 
 def _spread(row: list[Any], column: int, places: dict[tuple[int, str], int]) -> None:

@@ -31,6 +31,7 @@ from daibiao.exchange.reshaping.things_by_state import spread_things
 from daibiao.exchange.reshaping.ticked_group import join_ticked
 from daibiao.exchange.reshaping.two_in_one import part_columns
 from daibiao.exchange.reshaping.who_came import name_who_came
+from daibiao.exchange.reshaping.year_beside import add_years
 from daibiao.exchange.tables.headers import Header
 from daibiao.exchange.tables.rowkinds import Classifier
 from daibiao.lib.sheets import Sheet
@@ -42,6 +43,7 @@ _WAYS = (
     join_further,
     spell_days,
     join_days,
+    add_years,
     join_months,
     join_done,
     join_numbered,

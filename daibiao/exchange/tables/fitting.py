@@ -29,6 +29,7 @@ _POST = re.compile(
 _PLACE = re.compile(r"(村|社区|居委会|村委会|组|社|庄|镇政府|乡政府|机关)$|选区")
 _HOME = re.compile(r"之家|站|机关|家$|村|社区|室|合作社")
 _UNIT = re.compile(r"(所|办|中心|站|局|院|校|政府|委|会|公司|学|厂|部|组|队|科|室)$")
+_A_TOWN = re.compile(r"[^镇乡县市区级、本]{2,6}[镇乡县]")  # 雁垴乡 says where, not at which level
 _SEASON = re.compile(
     r"(20\d{2}年)?(第?[一二三四1-4]季度|[上下]半年|全年|[春夏秋冬]季|年[初中底末])"
 )
@@ -262,5 +263,5 @@ _TESTS: dict[Kind, Callable[[Any], bool]] = {
     Kind.PHONE: _is_phone,
     Kind.ID_NUMBER: lambda cell: len(squeezed(str(cell))) in range(15, 20),
     Kind.YES_NO: lambda cell: yes_no(str(cell).removesuffix(".0")) is not None,
-    Kind.CHOICES: lambda cell: bool(levels(str(cell))),
+    Kind.CHOICES: lambda cell: bool(levels(str(cell))) and not _A_TOWN.fullmatch(str(cell)),
 }

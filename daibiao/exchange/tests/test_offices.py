@@ -11,7 +11,7 @@ from tests.shared_samples import SAMPLES
 
 
 @pytest.mark.parametrize(
-    "name", ["registers/forms", pytest.param("offices", marks=pytest.mark.nightly)]
+    "name", ["registers/forms", "everyday", pytest.param("offices", marks=pytest.mark.nightly)]
 )
 @pytest.mark.django_db
 def test_no_small_book_is_misread_without_a_word(name: str) -> None:
