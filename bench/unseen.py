@@ -53,7 +53,9 @@ def measure(town: str, *, known: bool, show: bool) -> None:
     off = towns.untrue(here, town)
     figures = truth.read(town, "truth.json")["figures"]
     waits = set(_waiting(verdict))
-    wanted = {place for e in towns.of_list(town, "ask") for place in towns.places(e)}
+    told = truth.read(town, "truth.json")
+    listed = told.get("lists", told).get("ask", ())
+    wanted = {place for entry in listed if "at" in entry for place in towns.places(entry)}
     states = towns.states(verdict)
     asked = {place for place in towns.said(verdict, towns.Severity.DOUBTFUL) if place not in wanted}
     questions = _questions(verdict)
@@ -101,6 +103,8 @@ def _is_waited_for(town: str, code: str, waits: set[tuple[str, str, int | None]]
     """Whether a row or a sheet behind the figure waits."""
     from tests import truth  # noqa: PLC0415
 
+    if not (truth.folder(town) / "rows.json").exists():
+        return False  # its truth does not say which rows those are
     ids = {
         str(source).split("/")[0].split("#")[0] for source in truth.figure(town, code)["sources"]
     }

@@ -7,10 +7,11 @@ Which columns a figure rests on is read from its own definition.
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from functools import lru_cache
+from functools import cache, lru_cache
 
 from django.db.models import Count, F, Q, QuerySet
 
+from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.count import Counted
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.narrowing import MOST_KNOWN, the_figure
@@ -46,6 +47,17 @@ def unfilled(
         for code, part in zeros.items()
     }
     return {code: _why(zeros[code], columns) for code, columns in lacking.items() if columns}
+
+
+@cache
+def counted_by_figures() -> frozenset[tuple[str, str]]:
+    """Every column on which a figure rests: the code of its register, and its field."""
+    return frozenset(
+        (figure.source.register.code, column.field)
+        for figure in FIGURES
+        if figure.source.register
+        for column in rests_on(figure)
+    )
 
 
 def _is_zero(counted: Counted) -> bool:

@@ -19,6 +19,7 @@ from daibiao.reading.headings import Heading
 from daibiao.reading.hints import LEFT_OUT, NOTHING, Hints, words_of
 from daibiao.registers.columns import Kind
 
+Counted = frozenset[tuple[str, str]]  # register code and field
 _COUNTED = frozenset({Kind.CHOICE, Kind.NUMBER, Kind.MONEY, Kind.ITEMS})
 _NUMBERS = frozenset({Kind.NUMBER, Kind.MONEY})
 _FITS, _HALF, _MOST_WORDS, _SAMPLES, _OTHERS = 0.8, 0.5, 12, 3, 3
@@ -52,8 +53,13 @@ class SheetAsked:
     others: list[tuple[str, str]]
 
 
-def columns_asked(sheets: Iterable[JobSheet], hints: Hints) -> list[SheetAsked]:
-    """Sheet by sheet; a column with the same words in another sheet of the book is asked once."""
+def columns_asked(
+    sheets: Iterable[JobSheet], hints: Hints, counted: Counted = frozenset()
+) -> list[SheetAsked]:
+    """Sheet by sheet; a column with the same words in another sheet of the book is asked once.
+
+    ``counted`` are the fields on which figures rest.
+    """
     asked: list[SheetAsked] = []
     known: dict[tuple[str, str], ColumnAsked] = {}
     for sheet in sheets:
@@ -62,7 +68,7 @@ def columns_asked(sheets: Iterable[JobSheet], hints: Hints) -> list[SheetAsked]:
         columns = []
         match, left = _left_aside(sheet, hints)
         others = _others(sheet, match, left)
-        for one in () if others else _asked(sheet, match, left):
+        for one in () if others else _asked(sheet, match, left, counted):
             mark = sheet.register, words_of(one.heading)
             if mark not in known:
                 known[mark] = one
@@ -86,17 +92,24 @@ def _left_aside(sheet: JobSheet, hints: Hints) -> tuple[Match, dict[Heading, int
     }
 
 
-def _asked(sheet: JobSheet, match: Match, left: Mapping[Heading, int]) -> Iterator[ColumnAsked]:
+def _asked(
+    sheet: JobSheet, match: Match, left: Mapping[Heading, int], counted: Counted
+) -> Iterator[ColumnAsked]:
     header = guessed_header(sheet.top, sheet.header)
     body = sheet.top[header.row + header.height :]
-    open_ones = [f for f in match.kind.fields if _is_open(f, sheet, match) and _counts(f, match)]
+    open_ones = [
+        f
+        for f in match.kind.fields
+        if _is_open(f, sheet, match)
+        if _counts(f, match) or ((match.kind.code, f.name) in counted and not _says_anything(f))
+    ]
     for heading, cells in left.items():
         own = samples(body, heading.column, heading.text.strip())
         may_be = sorted((f for f in open_ones if _may_be(own, f)), key=_says_anything)
         if may_be:
             examples = list(dict.fromkeys(map(str, own.cells)))[:_SAMPLES]
             sure = sum(not _says_anything(f) for f in may_be) == 1 or len(may_be) == 1
-            sure = sure and _speaks_for(own, may_be[0])
+            sure = sure and _counts(may_be[0], match) and _speaks_for(own, may_be[0])
             others = [f for f in match.kind.fields if _is_open(f, sheet, match) and f not in may_be]
             yield ColumnAsked(
                 heading,
@@ -138,7 +151,7 @@ def _may_be(own: Samples, wanted: Field) -> bool:
     if not own.cells or _is_running(own):
         return False
     dated = sum(map(is_date, own.cells)) >= _HALF * len(own.cells)
-    if wanted.kind is Kind.CHOICE:
+    if wanted.kind in (Kind.CHOICE, Kind.YES_NO):
         few = len({*own.cells}) <= min(_MOST_WORDS, max(len(own.cells) // 2, 2))
         return few and own.says_words and not own.names_people and not dated
     if wanted.kind in _NUMBERS:

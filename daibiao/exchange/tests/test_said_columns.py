@@ -8,6 +8,7 @@ from daibiao.exchange.asking.columns_asked import columns_asked
 from daibiao.exchange.columns.matching import choose, match_as
 from daibiao.exchange.importing.learning import hints_of, learn
 from daibiao.exchange.kinds.jobs import JobSheet
+from daibiao.figures.unfilled import counted_by_figures
 from daibiao.reading.books import by_code
 from daibiao.reading.headings import Heading
 from daibiao.reading.hints import Hints, words_of
@@ -67,3 +68,21 @@ def test_a_column_left_aside_is_asked_about() -> None:
     )
     (asked,) = columns_asked([sheet], Hints())
     assert [column.likely for column in asked.columns] == ["opinions"]
+
+
+def test_a_day_on_which_a_figure_rests_is_asked_for_and_not_chosen() -> None:
+    top = [["案由", "领衔代表", "提出时间", "了账"]]
+    top += [[f"关于第{n}件事的建议", "王春生", f"2025.1.{n}", f"2025.6.{n}"] for n in range(1, 5)]
+    sheet = JobSheet(
+        register="G12",
+        layout="table",
+        header=0,
+        top=top,
+        places={"title": 0, "lead": 1, "received_on": 2},
+        unread=[["了账", 4]],
+        counts={"new": 4},
+    )
+    assert columns_asked([sheet], Hints()) == []
+    (asked,) = columns_asked([sheet], Hints(), counted_by_figures())
+    assert "concluded_on" in dict(asked.columns[0].fields)
+    assert asked.columns[0].likely == ""

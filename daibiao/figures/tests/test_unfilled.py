@@ -15,6 +15,7 @@ from daibiao.places.actions import set_report_year
 from daibiao.places.models import ReportYear, Township
 from daibiao.reports.compose import compose
 from daibiao.reports.queries import wanted
+from daibiao.web.desk.imports.uncountable import uncountable
 
 pytestmark = pytest.mark.django_db
 
@@ -79,3 +80,9 @@ def test_the_page_of_the_figure_says_so(town: Township, client: Client) -> None:
     client.force_login(an_account(Role.CLERK, town))
     page = client.get("/figures/opinions.category.roads/")
     assert EMPTY in page.content.decode()
+
+
+def test_after_an_import_each_empty_column_is_told_once(town: Township) -> None:
+    told = dict(uncountable(town, 2025, {"opinions"}))
+    assert "opinions.category.roads" in [figure.code for figure in told[EMPTY]]
+    assert uncountable(town, 2025, {"visits"}) == []

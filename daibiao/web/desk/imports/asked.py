@@ -15,6 +15,7 @@ from daibiao.exchange.asking.headtable import guessed_header, suggested
 from daibiao.exchange.background import jobs
 from daibiao.exchange.importing.learning import hints_of
 from daibiao.exchange.models import ImportJob, JobSheet
+from daibiao.figures.unfilled import counted_by_figures
 from daibiao.lib.refusal import Refused
 from daibiao.web.desk.imports.access import job_of
 
@@ -29,7 +30,8 @@ def asked_of(job: ImportJob, sheets: Iterable[JobSheet]) -> list[SheetAsked]:
 def _asked(folder: str, number: int) -> list[SheetAsked]:
     """The same as long as the files are not looked at again; every answer asks for the page."""
     job = ImportJob.objects.select_related("township").get(folder=folder)
-    return columns_asked(job.sheets.filter(round=number), hints_of(job.township))
+    sheets = job.sheets.filter(round=number)
+    return columns_asked(sheets, hints_of(job.township), counted_by_figures())
 
 
 @require_POST

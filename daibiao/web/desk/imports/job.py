@@ -42,6 +42,7 @@ from daibiao.web.desk.imports.asked import asked_of
 from daibiao.web.desk.imports.cuts import cut_of
 from daibiao.web.desk.imports.listing import written
 from daibiao.web.desk.imports.preview import StateTally, asked_rows, tables, tally
+from daibiao.web.desk.imports.uncountable import uncountable
 from daibiao.web.desk.imports.views import STEPS
 from daibiao.web.desk.imports.wording import add_words
 
@@ -64,7 +65,10 @@ def job(request: HttpRequest, pk: int) -> HttpResponse:
     if job.state == JobState.READY:
         return render(request, "desk/imports/preview.html", context | _preview(request, job))
     batch = ImportBatch.objects.filter(pk=job.batch or 0).first()
-    context["done"] = written(batch) if batch else None
+    context["done"] = done = written(batch) if batch else None
+    if done is not None:
+        slugs = {slug for slug, *_ in done.registers}
+        context["uncountable"] = uncountable(job.township, job.year, slugs)
     _show_its_year(request, batch)
     return render(request, "desk/imports/ended.html", context)
 
