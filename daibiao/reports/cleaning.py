@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator, Sequence
 
-from daibiao.proofreading.rule import Finding
+from daibiao.proofreading.rule import NOTHING_LOST, Finding
 from daibiao.reports.edits import Edit
 
 CUT_OUT = frozenset({"paywall_marker", "web_residue"})
@@ -15,7 +15,7 @@ _WRONG_SEPARATOR = re.compile(r"[＼\\]")
 
 def is_cleaned(finding: Finding) -> bool:
     """Whether composing mends what the finding tells of."""
-    return finding.kind in CUT_OUT or (
+    return _is_cut_out(finding) or (
         finding.kind == SEPARATORS and bool(_WRONG_SEPARATOR.search(finding.quote))
     )
 
@@ -23,10 +23,15 @@ def is_cleaned(finding: Finding) -> bool:
 def cleaning_edits(findings: Iterable[Finding], made: Sequence[Edit]) -> Iterator[Edit]:
     """Markers cut out, ＼ between names set to 、 — not where another edit writes already."""
     for finding in findings:
-        if finding.kind in CUT_OUT:
+        if _is_cut_out(finding):
             yield Edit(start=finding.start, end=finding.end, text="")
         elif is_cleaned(finding):
             yield from _separators(finding, made)
+
+
+def _is_cut_out(finding: Finding) -> bool:
+    """An advertisement may be told with words of the report around it; then it stays."""
+    return finding.kind in CUT_OUT or finding.suggestion == NOTHING_LOST
 
 
 def _separators(finding: Finding, made: Sequence[Edit]) -> Iterator[Edit]:

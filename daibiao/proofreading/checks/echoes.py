@@ -7,7 +7,8 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
-from daibiao.proofreading.rule import Finding
+from daibiao.proofreading.parts.spans import stands_apart
+from daibiao.proofreading.rule import NOTHING_LOST, Finding
 
 # what is cut out as a whole, the more telling kind first
 _TALK = ("paywall_marker", "injected_ad", "web_residue")
@@ -30,6 +31,7 @@ _BRINGS = {
     "mixed_separator": {"punctuation", "missing_unit", "number_form"},
     "unbalanced_bracket": {"punctuation"},
     "range_separator_lost": {"wrong_year", "missing_unit", "number_form"},
+    "wrong_year": {"number_form"},
     "wrong_body": {"law_not_valid", "wrong_name"},
     "name_in_title": {"filename_in_title", "leftover_placeholder"},
     "filename_in_title": {"leftover_placeholder", "punctuation"},
@@ -65,6 +67,8 @@ def _joined(text: str, pieces: Iterable[Finding]) -> Iterator[Finding]:
             )
             message = told.message.replace(told.quote, text[start:end], 1)
             right = told.suggestion if (told.start, told.end) == (start, end) else None
+            if told.kind == "injected_ad" and _is_all_of_a_screen(text, start, end, (last, piece)):
+                right = NOTHING_LOST
             last = replace(
                 told, start=start, end=end, quote=text[start:end], message=message, suggestion=right
             )
@@ -76,6 +80,12 @@ def _joined(text: str, pieces: Iterable[Finding]) -> Iterator[Finding]:
         yield last
 
 
+def _is_all_of_a_screen(text: str, start: int, end: int, pieces: Iterable[Finding]) -> bool:
+    """It stands apart, and would be cut out as a whole if it did not sell as well."""
+    is_whole = any((p.kind, p.start, p.end) == ("web_residue", start, end) for p in pieces)
+    return is_whole and stands_apart(text, start, end)
+
+
 def _is_one_piece(text: str, last: Finding, piece: Finding) -> bool:
     """What overlaps; and what is alike, in a row or in a line that says nothing else."""
     between = text[last.end : piece.start]
@@ -84,11 +94,20 @@ def _is_one_piece(text: str, last: Finding, piece: Finding) -> bool:
         return piece.start < last.end
     if piece.kind == "encoding_garbage" and between.isascii() and len(between) <= _CRUMBS:
         return "\n" not in between
+    if piece.kind == last.kind == "web_residue" and _is_a_bar(text, last, piece):
+        return True
     if between in {"", "，", "？", "！", "：", "；"}:
         return is_talk or not between
     begins_a_line = text[last.start - 1 : last.start] in {"", "\n"}
     is_loose = len(between) <= _LOOSE and between[0].isspace() and _PAUSES.isdisjoint(between)
     return begins_a_line and is_loose
+
+
+def _is_a_bar(text: str, last: Finding, piece: Finding) -> bool:
+    """分享到：微信 微博 打印本页: what the one leads to stands before the other."""
+    between = text[last.end : piece.start]
+    is_short = len(between) <= _LOOSE and _PAUSES.isdisjoint(between)
+    return is_short and last.quote.endswith(("：", ":")) and between.endswith(tuple(" \u3000|"))
 
 
 def _without_what_follows(faults: Sequence[Finding]) -> Iterator[Finding]:

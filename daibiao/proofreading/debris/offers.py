@@ -6,6 +6,7 @@ have none of the words by which a report tells of such a trade.
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 
 from daibiao.proofreading.searching.when_used import when_used
@@ -14,37 +15,66 @@ _LURES = (
     r"立减|直降|立省|立享|优惠(?!政策)|特价|特惠|低至|[\d一二三五六七八九]折|半价|包邮|[仅只][需要售]\d|\d元起|免费(?:试|送|领|咨询|上门|量|设计|体验|测)"
     "|[即就]送|赠送?好礼|好礼|返现|红包|限时|限量|秒杀|清仓|促销|大酬宾|货到付款|[无零0]首付|首付|免息|低息|月入|日赚|日结|名额有限|先到先得|价格(?:实惠|公道|从优)|量大从优"
     "|送货上门|批发|[九八]成新|最高\\d|手续简[单便]|随叫随到|随到随学"
+    r"|有礼|领现金|满\d+减|[即可]享|低价|不贵|价格优惠|名额不多|满意后付款|任你选|\d元一[平斤件套]|新人|到账|领取"
 )
 _URGES = (
     r"详询|详情|垂询|咨询(?:热线|电话)?|热线|客服|致电|来电|私信|[加搜]微信|扫码|点击|下单|抢购|订购|选购|预订|团购|速来|快来|赶快|赶紧|认准|就[上找选来到用]|请[上找选到]"
     r"|欢迎(?:光临|惠顾|品尝|加盟|来|到店)|到店|进店|下载|立即|马上|报名|招商|加盟|诚[招聘邀]|招代理|1[3-9]\d[\dxX*-]{8,}|400-?\d|[qQ]{2}"
     "|有意者|请联系|联系[\u4e00-\u9fff]?(?:先生|女士|老师|经理)|电话|关注|搜索|招生|承接|出售|转让|推广|广告"
+    r"|私聊|戳|等你来|试试|速速|预约|订[房餐票]|尽在|访问|地址[：:]|招聘|www\.|https?:|加[Vv微]|小程序|视频号|见主页"
 )
 _BOASTS = (
     "祖传|秘方|专治|根治|[包保]过|包[教会治退]|退款|见效|不反弹|正品|正宗|厂家直[销供发]|厂家批|直销|首选|名师|一对一|原创|当天|极速|秒[批到]|轻松|不用愁|[无免]抵押"
     "|品质|一站式|高薪|稳赚|躺赚|热[销卖]|爆款|新品|开业|开盘|全场|新老|哪家[强好]|火热|包您|靠谱|海量|每[天日]更新|各类|优质"
+    "|不求人|一键|一站购|直[发供]|专业|包成活|品种齐全|在家可做|拿证|精[品彩]|更多|百万|最快|急用钱"
 )
 _TRADES = (
     "网校|学员|课程|题库|考证|考研|学历提升|代[写办开理]|论文|贷款|借款|放款|额度|理财|炒股|楼盘|户型|现房|旺铺|装修|家具|二手车|驾校|旅行社|[一二三五七]日游"
     "|白酒|茶叶|保健|减肥|瘦身|植发|商城|旗舰店|本店|门店|APP|app|手游|兼职|刷单|会员|模板|PPT|范文|培训班|写作|工作室|搬家|笔杆"
+    "|文库|训练营|代做|二手|定制|学区房|[四六八]日游|农家乐|苗木|家电|横幅|锦旗|写材料|遴选|资料|直播"
+)
+# a paper says these, too
+_PLAIN = when_used(
+    "详情|咨询.*|热线|电话|报名|招商|立即|马上|关注|搜索|招生|承接|推广|广告|下载|转让|各类|优质|品质|当天|全场|批发|优惠|限时|最高.|原创|轻松|开业"
+    "|学员|课程|贷款|借款|额度|茶叶|保健|兼职|会员|培训班|写作|工作室|家具|装修|农家乐|苗木|家电|小程序|视频号|直播|专业|预约|地址.|访问|招聘|资料|领取|更多|直销|门店|APP"
 )
 _SELLING = when_used(
     f"(?P<lures>{_LURES})|(?P<urges>{_URGES})|(?P<boasts>{_BOASTS})|(?P<trades>{_TRADES})"
 )
 _SELLS = when_used(f"{_LURES}|{_BOASTS}|{_TRADES}")
-_PIECE = when_used(r"[【\[（(][^【】\[\]（）()\n]{8,60}[】\]）)]|[^。！？!\n【\[（(]{8,70}[。！!]?")
-_TELLS = when_used(
-    "代表|人大|主席|选民|群众|[镇乡村县]|政府|社区|街道|居民|农[户民]|老人|部门|建议|反映|组织|开展|举办|宣传|查处|整治|落实|政策|帮助|引导|[了他她]|我[^们]|合作社|设立|开通[^会]|安排|签订|提供|服务站|办公室"
+_PIECE = when_used(
+    r"[【\[（(][^【】\[\]（）()\n]{8,60}[】\]）)]"
+    r"|(?:【[^】\n]{2,4}】|[^。！？!\n【\[（(，]{3,12}？)?[^。！？!\n【\[（(]{8,70}[。！!]?"
 )
-_ENOUGH = 3
+_TELLS = when_used(
+    "代表|人大|主席|选民|群众|[镇乡村]|[全我本]县|政府|社区|街道|居民|农[户民]|部门|建议|反映|组织|开展|举办|宣传|查处|整治|落实|政策|帮助|引导|[他她]|我[^们]|合作社|设立|开通[^会]|安排|签订|服务站|办公室"
+)
+_MAY_TELL = when_used("[了县]|老人|提供")
+_HEADED = re.compile(r"[（(]?[一二三四五六七八九十\d]{1,3}[）)、.．是]")
+_A_PAGE_NUMBER = re.compile(r"[—-] ?\d{1,3} ?[—-]")
+_CALLS_OUT = re.compile("[！!？你]")
+_ENOUGH, _A_WORD = 3, 4
 
 
 def offers(text: str) -> Iterator[tuple[int, int]]:
     """Where they stand."""
     for piece in _PIECE.finditer(text) if _SELLS.search(text) else ():
-        if _TELLS.search(piece[0]):
-            continue
-        found = {match[0]: match.lastgroup for match in _SELLING.finditer(piece[0])}
-        ways = len(set(found.values()))
-        if ways > 1 and len(found) + piece[0].endswith(("！", "!")) >= _ENOUGH:
-            yield piece.span()
+        if not _TELLS.search(piece[0]) and _weight(piece[0]) >= _ENOUGH:
+            page_number = _A_PAGE_NUMBER.match(piece[0])
+            yield piece.start() + (page_number.end() if page_number else 0), piece.end()
+
+
+def _weight(piece: str) -> float:
+    """Two words that only a seller says are enough, or one and two plain ones."""
+    found = {match[0]: match.lastgroup for match in _SELLING.finditer(piece)}
+    if len(set(found.values())) <= 1:
+        return 0
+    told = sum(0.75 if _PLAIN.fullmatch(word) else 1.5 for word in found)
+    return told + 0.75 * bool(_CALLS_OUT.search(piece)) - 1.5 * bool(_MAY_TELL.search(piece))
+
+
+def only_sells(piece: str) -> bool:
+    """Whether it sells beyond doubt, and none of its clauses may be one of the paper."""
+    clauses = [clause for clause in re.split("[，,；;。！!？?]", piece) if len(clause) > _A_WORD]
+    is_ours = _TELLS.search(piece) or _MAY_TELL.search(piece) or _HEADED.match(piece)
+    return not is_ours and all(map(_SELLING.search, clauses)) and _weight(piece) >= _ENOUGH

@@ -94,6 +94,9 @@ _ONE_WAY = re.compile(
 )
 
 
+_FROM_OR_FOR = re.compile("^(?:其中)?(?:来自|用于)|(?:补助|配套|自筹|捐[资助款]|拨款|出资)$")
+
+
 def parts_after(text: str, total: Quantity, after: Sequence[Quantity]) -> list[Quantity]:
     """The counts of the total's kind that follow it closely."""
     parts: list[Quantity] = []
@@ -134,6 +137,9 @@ def must_add_up(text: str, total: Quantity, parts: Sequence[Quantity]) -> bool:
     is_too_much = added(parts) > total.value and all(map(_ONE_WAY.search, nouns))
     is_whole = _are_numbered(total.noun, nouns) or [_SEX.findall(n) for n in nouns] in _BOTH_SEXES
     is_whole = is_whole or bool(_AND_NOT.fullmatch("、".join(nouns)))  # 党员 and 非党员
+    # 上述90条，现场答复38条，转交44条，上报5条; 用于培训2万元，用于视察1万元
+    is_divided = all(map(_ONE_WAY.search, nouns)) or all(map(_FROM_OR_FOR.search, nouns))
+    is_whole = is_whole or (is_divided and len(parts) >= FEW and _off(total, parts) <= CLOSE)
     if is_too_much or is_whole or _are_states(text, total, parts):
         return True
     if _announces(text, total, parts) and _ALL_OF_THEM.match(text, parts[-1].end):

@@ -22,6 +22,7 @@ _STYLES = {
     rf"|(?<=[；;：:。]))[（(](?P<digit_bracketed>\d{{1,2}})[）)](?=[^，。；\d]|\d{{1,4}}[\u4e00-\u9fff])",
     "circled": r"(?P<circled>[①-⑳⑴-⒇])",
     "ordinal": rf"{_PAUSE}第(?P<ordinal>{_N})[，,、](?!第)",
+    "item": rf"{_BEGIN}第(?P<item>{_N})[项点](?:议程)?[，,：:]",
     "first_is": rf"{_PAUSE}(?P<first_is>{_N})是(?!否|非)",
     "first_must": rf"{_PAUSE}(?P<first_must>{_N})要",
 }

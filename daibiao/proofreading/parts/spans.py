@@ -22,3 +22,15 @@ def clause_around(text: str, start: int, end: int) -> tuple[int, int]:
         found = text.find(mark, end, stop)
         stop = stop if found < 0 else found
     return begin, stop
+
+
+_BRACKETS = frozenset(["（）", "()", "【】", "[]", "［］", "〔〕"])
+
+
+def stands_apart(text: str, start: int, end: int) -> bool:
+    """Whether the stretch is all of its line, or a pair of brackets with what they hold."""
+    before = text[text.rfind("\n", 0, start) + 1 : start]
+    behind = text[end:].partition("\n")[0]
+    is_bracketed = text[start] + text[end - 1] in _BRACKETS
+    is_one_pair = is_bracketed and text[end - 1] not in text[start : end - 1]
+    return is_one_pair or not (before + behind).strip()

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import replace
 
 from daibiao.proofreading.checks.by_line import by_line
 from daibiao.proofreading.checks.patterns import places
-from daibiao.proofreading.debris.offers import offers
+from daibiao.proofreading.debris.offers import offers, only_sells
 from daibiao.proofreading.page import Page
-from daibiao.proofreading.rule import Hit, Level, Rule
+from daibiao.proofreading.parts.spans import stands_apart
+from daibiao.proofreading.rule import NOTHING_LOST, Hit, Level, Rule
 from daibiao.proofreading.searching.when_used import when_used
 from daibiao.proofreading.words import column
 
@@ -26,6 +28,13 @@ _offers = by_line(places(offers))
 
 
 def check(page: Page) -> Iterator[Hit]:
+    for hit in _found(page):
+        is_apart = stands_apart(page.text, hit.start, hit.end)
+        is_sure = is_apart and only_sells(page.text[hit.start : hit.end])
+        yield replace(hit, suggestion=NOTHING_LOST) if is_sure else hit
+
+
+def _found(page: Page) -> Iterator[Hit]:
     """A sentence that sells is told as a whole."""
     found = [*_offers(page)]
     yield from found

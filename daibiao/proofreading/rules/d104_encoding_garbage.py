@@ -27,6 +27,9 @@ _GARBAGE = when_used(
     r"|(?<=[\u4e00-\u9fff])€(?!\s?\d))+|[ÂÃ][ \xa0]?(?![A-Za-z])"
     # boxes for characters that a font lacks: the sentence is whole without them
     rf"|(?<=[，。；])[□■]{{2,}}(?!{_A_BLANK_FOR})(?=[\u4e00-\u9fff])"
+    r"|(?<=[。！？])(?:[□■☐]{2,}(?=\s*(?:\n|$))|\?+(?![\w?]))|[\ufffc▯]+"
+    # a blank that must not break, read as GBK
+    r"|聽(?: ?聽)+|(?<![\u4e00-\u9fff])聽(?![取證说說见見了到])|锛[屼屽屾岀岃岄]"
     r"|锟斤拷(?:锟斤拷|锟|斤拷)*|锟[絋-絿?]|(?<=[，。；、])？{2,}|(?:烫烫|屯屯|锘匡)[烫屯匡]*"
     "|[\u00c0-\u00d6\u00d8-\u00f6\u00f8-\u00ff](?:[\u0080-\u00ff\u0152-\u0178\u02c6\u02dc\u2013-\u203a\u20ac\u2122]+)"
     "|[\u00a1-\u00af\u00b2-\u00b6\u00b8-\u00bf]{2,}"
@@ -38,7 +41,7 @@ _GARBAGE = when_used(
 )
 # whatever is garbage has one of them
 _ODD = when_used(
-    "[&%\\\\?@#$^~`|=_锟斤拷烫屯锘匡鈥銆鈻鈼鈽锛€？□■;\x00-\x08\x0b\x0e-\x1f\x7f-\u04ff\u0590-\u06ff\u0e00-\u0e7f"
+    "[&%\\\\?@#$^~`|=_锟斤拷烫屯锘匡鈥銆鈻鈼鈽锛聽€？□■☐▯\ufffc;\x00-\x08\x0b\x0e-\x1f\x7f-\u04ff\u0590-\u06ff\u0e00-\u0e7f"
     "\u1100-\u11ff\u200b-\u200f\u202a-\u202e\u2060-\u2064\u2502-\u259f\u2e80-\u2fdf\u3041-\u30ff"
     "\uac00-\ud7af\ue000-\ufaff\ufeff\ufffd]"
 )

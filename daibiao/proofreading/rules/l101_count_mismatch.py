@@ -47,7 +47,7 @@ _IN_A_ROW = when_used(
 )
 GREATEST = 15
 _PAUSES = "。：:；！？\n"
-_NESTED = frozenset({"first_is", "first_must", "circled", "ordinal"})
+_NESTED = frozenset({"first_is", "first_must", "circled", "ordinal", "item"})
 
 
 def check(page: Page) -> Iterator[Hit]:

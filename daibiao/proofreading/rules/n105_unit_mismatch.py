@@ -23,6 +23,9 @@ _THINGS = (
 )
 _NUMBER = rf"(?:\d+|[{_X}]+|[_＿*]+|[一二两三四五六七八九十百]+)(?:余|多)?"
 _SOMEBODY = "代表|[成委党人]员|干部|主席|组长|职工|专家|教师|医生"
+_OF_THINGS = "[个处座所家项件条份期场]"
+_IS_SAID = "[已能正未尚还仍在是为属被由因有没不均都可需]|存在|完[成工]|达[到标]|通过|建[成在]"
+_IS_SAID += "|位于|实现|获[得评]|列[入为]|配[备齐]|开[通工展]"
 _ONE_AFTER_THE_OTHER = (
     # 主席团成员4人、镇人大代表9名; 相关部门5人 names nobody, and could not say 名
     when_used(
@@ -37,7 +40,21 @@ _ONE_AFTER_THE_OTHER = (
     ),
     when_used(r"\d(?P<first>公里|千米)[^。\n]{0,30}?\d(?!(?P=first))(?P<unit>公里|千米)"),
     when_used(r"\d(?P<first>公斤|千克)[^。\n]{0,30}?\d(?!(?P=first))(?P<unit>公斤|千克)"),
-    when_used(r"(?:站所|单位|部门|企业)\d+(?P<first>[个家])，其中\d+(?P<unit>[个家])"),
+    # 卫生室6所，其中4个已经开通: the part names no thing of its own
+    when_used(
+        rf"\d(?P<first>{_OF_THINGS})(?:[\u4e00-\u9fff]{{0,6}}中，|[\u4e00-\u9fff]{{0,6}}，其中)(?:已?有|仅有?)?\d+"
+        rf"(?P<unit>{_OF_THINGS})(?={_IS_SAID}|[，；]|。?$)"
+    ),
+    when_used(
+        rf"(?:隐患|问题|实事|项目|工程|任务|问卷|[选评]票|纠纷|案件)\d+(?P<first>{_OF_THINGS}|[起张])，(?:其中|目前|现)?已?经?"
+        rf"(?:整改|完成|完工|建成|开工|解决|收回|(?:调解|调处)?成功|化解)\d+(?P<unit>{_OF_THINGS}|[起张])(?=[，；]|。?$)"
+    ),
+    when_used(
+        r"(?<![第\d])\d+(?P<first>[名位件条])(?P<thing>代表|选民|委员|建议|意见)[^。；\n]{0,30}?[^第\d]\d+(?P<unit>[名位件条])(?P=thing)"
+    ),
+    when_used(
+        r"(?P<verb>收到|提出|办结|交办)(?:代表)?(?:建议|意见)\d+(?P<first>[件条])，[^，。；\d]{0,6}(?P=verb)\d+(?P<unit>[件条])(?=[，；]|。?$)"
+    ),
     when_used(r"\d(?P<first>[户家])，其中[^，。；\d]{0,6}户\d+(?P<unit>[户家])"),
     when_used(
         r"(?P<thing>[\u4e00-\u9fff]{2})\d+(?P<first>[个处座所家])，其中[^，。；\d]{0,6}(?P=thing)\d+(?P<unit>[个处座所家])"
@@ -63,7 +80,7 @@ _A_THING = when_used(
     "|群众|村民|居民|选民|人员|干部|职工|学生|老人|儿童|人口|劳动力|就业|受益|惠及|涉及"
 )
 _TWO_COUNTS = when_used(r"\d[件条起名人位][^。\n]*\d[件条起名人位]")
-_A_MEASURED = when_used(rf"{_NUMBER}[名人位件条起公千户家个处座所]")
+_A_MEASURED = when_used(rf"{_NUMBER}[名人位件条起公千户家个处座所项份期场张]")
 _ATTENDANCE = when_used(
     rf"(?:应到|实到|请假|缺席)(?:会)?[\u4e00-\u9fff]{{0,4}}?{_NUMBER}(?P<unit>[名人位])(?!次)"
 )

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from itertools import groupby
 
 from daibiao.proofreading.checks.by_line import by_line
 from daibiao.proofreading.page import Page
@@ -44,13 +45,18 @@ _NEEDS_NONE = when_used(
     r"(?:人口|[人户次字][数次]|会员数|架次|数量|总数|(?:访问|阅读|浏览|点击|播放|下载|客流|发行|总|销售?)量)[^，。；]{0,12}$"
 )
 _LEAD = 20
+_ROW = when_used(
+    rf"(?![^\d]*(?:电话|邮编|编号|序号|年[份度]))[\u4e00-\u9fff、（）]{{2,14}}[ \u3000：:]+"
+    rf"{_NUMBER}(?P<unit>万?元|{_UNIT}|人次|公里|[米亩])?[；。]?"
+)
+_A_COLUMN, _TWO = 3, 2
 _PRICE = when_used(r"\d[元块]")
 _MISSING = when_used(
     rf"(?:(?:{_TOTAL})(?:为|[：:][ ]?)|(?<=[，；。、])(?:{_TOTAL})){_NUMBER}{_STOP}"
     rf"|(?:{_MONEY})(?:约|近|共|为|达到?)?{_NUMBER}(?:余|多)?{_STOP}|(?:{_MONEY})(?:约|近|共"
     rf"|为|达)?{_NUMBER}[万亿](?:余|多)?{_STOP}"
     rf"|(?:{_NOUNS}|{_VERBS})(?:共|约|近|达)?{_NUMBER}(?:余|多)?{_STOP}"
-    rf"|(?:面积|产值|单价|人均|每人|每天|每户|标准)(?:约|近|达|为)?{_NUMBER}{_STOP}"
+    rf"|(?:会期|为期|历时|任期|工期|面积|产值|单价|人均|每人|每天|每户|标准)(?:约|近|达|为)?{_NUMBER}{_STOP}"
     rf"|(?<![年月日第万亿千百\d.]){_NUMBER}(?:余|多)(?=[，。；、])"
     rf"|(?<=[，；、：])(?:{_SIBLING})(?=[，。；、](?:[\u4e00-\u9fff]{{2,8}}{_NUMBER}{_UNIT}))"
     rf"|(?<=[了有着])(?:{_SIBLING})(?=、(?:[\u4e00-\u9fff]{{2,8}}{_NUMBER}{_UNIT}))"
@@ -85,6 +91,24 @@ def _is_spoken_price(text: str, at: int) -> bool:
 
 
 def check(page: Page) -> Iterator[Hit]:
+    found = [*_by_line(page)]
+    yield from found
+    for hit in _in_a_column(page):
+        if not any(hit.start < other.end and other.start < hit.end for other in found):
+            yield hit
+
+
+def _in_a_column(page: Page) -> Iterator[Hit]:
+    """误工补贴 9000, among rows that all end with 元."""
+    rows = ((line, _ROW.fullmatch(line.text)) for line in page.lines)
+    for _, run in groupby(rows, key=lambda row: row[1] is not None):
+        told = [(line, match["unit"]) for line, match in run if match]
+        bare = [line for line, unit in told if not unit]
+        if len(bare) == 1 and len(told) >= _A_COLUMN and len({unit for _, unit in told}) == _TWO:
+            yield Hit(bare[0].start, bare[0].end, {"quote": bare[0].text})
+
+
+def _in_a_line(page: Page) -> Iterator[Hit]:
     for match in _MISSING.finditer(page.text):
         lead = page.text[max(0, match.start() - _LEAD) : match.start()]
         is_large = match[0][-1] in "万亿"
@@ -92,6 +116,8 @@ def check(page: Page) -> Iterator[Hit]:
         if not is_known and not _is_spoken_price(page.text, match.start()):
             yield Hit(*match.span(), {"quote": match[0]})
 
+
+_by_line = by_line(_in_a_line, _MISSING)
 
 RULE = Rule(
     code="P103",
@@ -101,7 +127,7 @@ RULE = Rule(
     message="“{quote}”后面缺少量词或单位",
     why="没有单位的数读者不知是元还是万元、是件还是条。",
     authority="GB/T 15835—2011 用数须明确计量对象；公开报告中的实例",
-    check=by_line(check, _MISSING),
+    check=check,
     bad=(
         "该院有病床40，医护人员26名。",
         "资料印制150元；不可预见200元。合计：2110",

@@ -34,7 +34,7 @@ _OTHER_FIELD = when_used(
 
 _OTHERS = (
     "幼儿园|学期|年级|班主任|教研|教学|保教|少先队|[大中小]班|语文|数学|护理|护士|科室|[内外儿]科|门诊|公司|车间|销售|营销"
-    "|酒店|餐厅|超市|物业|银行|支行|员工|实习|军训|社团|学生会"
+    "|酒店|餐厅|超市|物业|银行|支行|员工|实习|军训|社团|学生会|仓库|柜员|前台|班级|店长"
 )
 _NOT_OURS = r"(?:(?!人大|代表|主席团|视察|调研|检查|评议|关于|审议|听取)[^，。；：\n])"
 
@@ -51,6 +51,16 @@ _OF_OTHERS = when_used(
     rf"(?P<at>{_NOT_OURS}{{0,14}}?(?:{_OTHERS}){_NOT_OURS}{{0,16}}(?:{_GENRE}|教案|心得|体会|须知|守则|预案|合同|协议书?))"
     r"(?=[ \u3000]*(?:\n|$)|：|[^，。；：\n]{0,10}(?:人大|主席团)[^，。；：\n]{2,24}(?:\n|$))"
 )
+# 婚礼答谢词：感谢各位……: another paper that came with its title
+_PRIVATE = (
+    "(?:答谢|祝酒|祝寿|证婚|导游|解说|悼|颁奖|广告)词|祝福语|加油稿|[读观]后感|(?:辞职|求职|自荐|道歉|情)[信书]|检讨书|[借欠]条|请假条|作文|[日周游]记|教案|说课稿"
+    "|教学(?:反思|设计|计划)|使用说明书?|入[党团]申请书|[菜食]谱|攻略|影评|简历|自我介绍|实习报告|开题报告|(?:招聘|寻物|招租)启事"
+)
+_WITH_ITS_TITLE = when_used(
+    rf"(?:^|(?<=[\n。]))(?![一二三四五六七八九十\d]{{1,2}}[、.．是]|[（(]|附)(?P<at>{_NOT_OURS}{{0,14}}?"
+    rf"(?:{_PRIVATE}|(?:{_OTHERS}){_NOT_OURS}{{0,10}}(?:述职|主持词|发言稿|演讲稿|分析|小结|致辞))[）)]?)：[^\n]{{8,}}"
+)
+_OF_OURS = when_used("代表|人大|主席|选民|群众|[镇乡村]|政府|社区|街道")
 # …工作总结关于召开会议的通知: a second title without a pause
 _TOWN = when_used(r"^(?P<place>[\u4e00-\u9fff]{2,3}[镇乡])(?=人大|人民|主席团|第|\d{4}年)")
 _NOT_NAMES = frozenset(["全县乡", "各乡", "全市乡", "各县乡", "县乡", "市县乡", "城乡", "我们"])
@@ -88,23 +98,33 @@ def check(page: Page) -> Iterator[Hit]:
             start = title.start + match.start("at")
             yield Hit(start, start + len(match["at"]), {"quote": match["at"]})
         yield from _foreign_titles(page)
-        yield from _of_others(page)
         yield from _foreign_subjects(page)
         yield from _foreign_closings(page, title.text)
     for match in _FOR_ANOTHER.finditer(page.text):
         name = "at" if match["at"] else "too"
         yield Hit(*match.span(name), {"quote": match[name]})
     opening = page.lines[_FIRST_LINES - 1].end if len(page.lines) > _FIRST_LINES else len(page.text)
-    addressed: list[tuple[int, int]] = []
-    for match in _ADDRESSED.finditer(page.text, opening):
-        addressed.append(match.span())
-        yield Hit(*match.span(), {"quote": match["at"]})
-    for sentence, _ in of_other_worlds(page):
-        if not any(start <= sentence.start < end for start, end in addressed):
-            yield Hit(sentence.start, sentence.end, {"quote": sentence.text[:_SHOWN]})
+    told: list[Hit] = []
+    for hit in _paragraphs(page, opening):
+        if not any(hit.start < other.end and other.start < hit.end for other in told):
+            told.append(hit)
+            yield hit
     for match in _OTHER_FIELD.finditer(page.text):
         group = match.lastgroup or 0
         yield Hit(*match.span(group), {"quote": match[group]}, level=Level.WARNING)
+
+
+def _paragraphs(page: Page, opening: int) -> Iterator[Hit]:
+    """By whom they address, by their titles and by their words; one may be told by all."""
+    for match in _ADDRESSED.finditer(page.text, opening):
+        yield Hit(*match.span(), {"quote": match["at"]})
+    for match in _WITH_ITS_TITLE.finditer(page.text, page.lines[0].end) if page.lines else ():
+        if not _OF_OURS.search(match[0]):
+            yield Hit(*match.span(), {"quote": match["at"]})
+    for sentence, _ in of_other_worlds(page):
+        yield Hit(sentence.start, sentence.end, {"quote": sentence.text[:_SHOWN]})
+    if page.title:
+        yield from _of_others(page)
 
 
 def _of_others(page: Page) -> Iterator[Hit]:

@@ -17,7 +17,10 @@ _swapped = by_line(swapped, lambda: (pattern(),))
 
 def check(page: Page) -> Iterator[Hit]:
     """What the list knows in its place, then what its neighbours betray."""
-    found = [*_listed(page)]
+    found: list[Hit] = []
+    for hit in sorted(_listed(page), key=lambda hit: hit.start):
+        if not found or found[-1].end < hit.start:
+            found.append(hit)
     yield from found
     guessed = [*_swapped(page)]
     sure = [hit.start for hit in (*found, *guessed) if hit.level != Level.HINT]

@@ -12,9 +12,12 @@ from daibiao.proofreading.rule import Hit, Level, Rule
 from daibiao.proofreading.searching.when_used import when_used
 
 _SUBJECT = when_used(r"人大|人民代表大会|代表建议|议案")
-_CPPCC = when_used(r"政协(?!委员们)|提案委员会|提案委(?!员)")
+# 政协提案 stands rightly beside 代表建议; alone it has taken their place
+_CPPCC = when_used(
+    r"政协(?!委员们|提案办理)|(?:建议|议案)[^。\n]{0,8}政协提案|政协提案[^。\n]{0,8}(?:建议|议案)|提案委员会|提案委(?!员)"
+)
 _CPPCC_WORDS = when_used(
-    r"[\u4e00-\u9fff]{0,3}提案(?:人|者|委员|单位|办理|工作|\d+件)|委员提案|(?<=\d件)提案|各位委员|(?:政协)?委员们"
+    r"[\u4e00-\u9fff]{0,3}提案(?:人|者|委员|单位|办理|工作|\d+件)|委员提案|(?<=[\d一]件)提案|各位委员|(?:政协)?委员们"
     r"|(?<=[与同向请访])委员(?![会长])|委员(?=反映|提出|满意|建议|见面)|全体委员|参政议政|政治协商|委员视察"
 )
 _MEMBERS = frozenset(["各位委员", "全体委员", "委员"])

@@ -17,9 +17,14 @@ _FROM_TO = when_used(
     rf"(?:持续到|延续到|进行到|[到至])(?P<last>(?:(?P<to>{_MONTH})月)?(?P<end>{_DAY})日)(?!前)"
 )
 _DUE = when_used(
-    r"(?P<year>20\d\d)年(?P<month>\d{1,2})月(?:\d{1,2}日)?[^。；\d]{0,8}(?:交办|转交|下发|印发|收到|召开|提出|开工|动工|启动|部署)"
+    r"(?P<year>20\d\d)年(?P<month>\d{1,2})月(?:\d{1,2}日)?[^。；\d]{0,8}(?:交办|转交|下发|印发|收到|召开|提出|开工|动工|启动|部署|立项)"
     r"(?:(?!\d年|[比较])[^。；\n]){0,40}(?P<at>(?P<then>20\d\d)年(?P<until>\d{1,2})月(?:\d{1,2}日|底)?"
-    r"(?:[之以]?前(?!的)|(?=[^，。；\d的]{0,6}(?:答复|办结|完工|竣工|建成|验收|闭幕|结束|投入使用)(?!的))))"
+    r"(?:[之以]?前(?!的)|(?=[^，。；\d的]{0,6}(?:答复|办结|完[工成]|竣工|建成|验收|闭幕|结束|投入使用|通[车水]|交付)(?!的))))"
+)
+# 2021年当选，2019年连任
+_IN_YEARS = when_used(
+    r"(?P<year>20\d\d)年(?:\d{1,2}月)?(?:起|[^，。；\d]{0,4}(?:当选|立项|开工|动工|启动)[^，。；\d]{0,6})，[到至于]?"
+    r"(?P<at>(?P<then>20\d\d)年)(?:\d{1,2}月|底)?(?:连任|届满|开工|完[工成]|竣工|建成|结束|止)(?!的)"
 )
 _LASTS = when_used(
     rf"(?:会期|为期|历时|前后)(?P<long>\d{{1,3}}|[一二两三四五六七八九十]{{1,3}})天(?!半)，[^，。；\d]{{0,6}}"
@@ -117,6 +122,9 @@ def _ends(text: str) -> Iterator[Hit]:
 
 
 def _months(text: str) -> Iterator[Hit]:
+    for match in _IN_YEARS.finditer(text):
+        if match["then"] < match["year"] and not _DUE.match(text, match.start()):
+            yield Hit(*match.span("at"), {"quote": match["at"], "why": "比前面说的那一年还早"})
     for match in _SAME_YEAR.finditer(text):
         if int(match["end"]) < int(match["month"]):
             yield Hit(*match.span("at"), {"quote": match["at"], "why": "比前面说的那个月还早"})

@@ -10,10 +10,12 @@ from daibiao.proofreading.searching.when_used import when_used
 
 _Y = r"20\d\d"
 # 2024年5月14日，镇人大主席团组织: what a paper tells first was just done
-_JUST_DONE = when_used(rf"(?P<year>{_Y})年\d{{1,2}}月(?:\d{{1,2}}日)?(?:[至—]\d{{1,2}}日)?[，,]")
+_JUST_DONE = when_used(
+    rf"(?P<year>{_Y})(?:年\d{{1,2}}月(?:\d{{1,2}}日)?(?:[至—]\d{{1,2}}日)?[，,]|-\d\d-\d\d)"
+)
 _DUE = when_used(
     rf"(?:(?P<will>(?<!原)(?:将|拟|定|计划|预计|力争|争取|确保)[于在到]?)|(?:请|须|要求|务必|应当?|建议)[^。\n]{{0,30}}?)"
-    rf"(?P<at>(?P<due>{_Y})年)(?:\d{{1,2}}月(?:\d{{1,2}}日|底|末)?|年?底|年末)(?(will)(?!的|以来)|[之以]?前)"
+    rf"(?P<at>(?P<due>{_Y})年)(?:\d{{1,2}}月(?:\d{{1,2}}日|底|末)?|年?底|年末|年内)(?(will)(?!的|以来)|[之以]?前)"
 )
 _ACCOUNT = when_used(rf"^(?P<year>{_Y})年(?:度)?[^，。；\n]{{0,20}}(?:述职|总结|报告|汇报)")
 _INTENDS = when_used(

@@ -1,0 +1,45 @@
+"""What composing cuts out of a copied text unasked, and what it only tells of."""
+
+from __future__ import annotations
+
+import pytest
+
+from daibiao.reports.tests.test_compose import written
+
+BEFORE, BEHIND = "代表们认真履职。", "主席团将继续努力。"
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "【推荐】公务员面试保过班火热招生中，点击咨询>>",
+        "祖传秘方专治腰腿痛，货到付款，详询在线客服。",
+        "加微信领取全套资料",
+        "点击进入 免费注册",
+    ],
+)
+def test_a_line_that_only_sells_is_cut_out_and_listed(line: str) -> None:
+    composed = written(f"{BEFORE}\n{line}\n{BEHIND}")
+    assert composed.text.split() == [BEFORE, BEHIND]
+    assert "injected_ad" in {finding.kind for finding in composed.findings}
+
+
+def test_an_advertisement_in_brackets_is_cut_out_of_its_sentence() -> None:
+    composed = written("代表们认真履职（专业代写各类讲话稿，QQ：80012345），群众满意。")
+    assert composed.text == "代表们认真履职，群众满意。"
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "代表们认真履职加微信abc123",
+        "道路已经修通，专业代写公文加微信abc123，路灯也亮起来。",
+        "大家都很满意，苗木批发量大包邮，详询客服。",
+        "三、儿童减肥",
+        "走访企业（含装修公司）。",
+    ],
+)
+def test_what_may_hold_words_of_the_report_stays(line: str) -> None:
+    composed = written(f"{BEFORE}\n{line}\n{BEHIND}")
+    assert line in composed.text
+    assert "injected_ad" in {finding.kind for finding in composed.findings}
