@@ -30,7 +30,7 @@ def cleaning_edits(findings: Iterable[Finding], made: Sequence[Edit]) -> Iterato
 
 
 def _is_cut_out(finding: Finding) -> bool:
-    """An advertisement may be told with words of the report around it; then it stays."""
+    """Of other debris only what the rule is sure of: it may be told with the words around it."""
     return finding.kind in CUT_OUT or finding.suggestion == NOTHING_LOST
 
 

@@ -28,14 +28,14 @@ _BRINGS = {
     "wrong_name": {_LOST},
     "missing_number": {"missing_word", _LOST},
     "double_approx": {"redundant"},
-    "mixed_separator": {"punctuation", "missing_unit", "number_form"},
+    "mixed_separator": {"count_mismatch", "punctuation", "missing_unit", "number_form"},
     "unbalanced_bracket": {"punctuation"},
     "range_separator_lost": {"wrong_year", "missing_unit", "number_form"},
     "wrong_year": {"number_form"},
     "wrong_body": {"law_not_valid", "wrong_name"},
     "name_in_title": {"filename_in_title", "leftover_placeholder"},
     "filename_in_title": {"leftover_placeholder", "punctuation"},
-    "duplicate_heading": {"numbering_duplicate"},
+    "duplicate_heading": {"numbering_duplicate", "missing_word"},
     "duplicate_row": {"numbering_duplicate", "listed_twice"},
     "duplicate_paragraph": {"numbering_duplicate"},
     "duplicate_clause": {"listed_twice"},
@@ -59,7 +59,7 @@ def _joined(text: str, pieces: Iterable[Finding]) -> Iterator[Finding]:
     last = None
     for piece in pieces:
         if last and _is_one_piece(text, last, piece):
-            told = min(last, piece, key=_rank)
+            told = _more_telling(last, piece)
             # a marker is cut out unasked, and an advertisement is told with the words around it
             is_wider = {last.kind, piece.kind} != {"paywall_marker", "injected_ad"}
             start, end = (
@@ -93,7 +93,8 @@ def _is_one_piece(text: str, last: Finding, piece: Finding) -> bool:
     if piece.start < last.end or not (is_talk or piece.kind == last.kind):
         return piece.start < last.end
     if piece.kind == "encoding_garbage" and between.isascii() and len(between) <= _CRUMBS:
-        return "\n" not in between
+        # a tag is cut out unasked, and the garbage beside it is not
+        return "\n" not in between and NOTHING_LOST not in {last.suggestion, piece.suggestion}
     if piece.kind == last.kind == "web_residue" and _is_a_bar(text, last, piece):
         return True
     if between in {"", "，", "？", "！", "：", "；"}:
@@ -124,6 +125,14 @@ def _kind(finding: Finding) -> str:
     right = finding.suggestion or finding.quote
     is_lost = finding.kind == "typo" and len(right) != len(finding.quote)
     return _LOST if is_lost else finding.kind
+
+
+def _more_telling(one: Finding, other: Finding) -> Finding:
+    """A line that is nothing but a page number is no talk of a screen."""
+    is_same = (one.start, one.end) == (other.start, other.end)
+    if is_same and {one.kind, other.kind} == {"page_number", "web_residue"}:
+        return one if one.kind == "page_number" else other
+    return min(one, other, key=_rank)
 
 
 def _rank(piece: Finding) -> tuple[int, int]:

@@ -16,9 +16,12 @@ from daibiao.proofreading.searching.when_used import when_used
 from daibiao.proofreading.words import rows
 
 _OURS = when_used(
-    "代表(?!大会的主要任务)|人大|主席团|选民|选举|选区|村[民委里干组的口]|[本全我各]村|[本全我各][镇乡县]|乡亲|[镇乡]政府|政府|群众|视察|调研|(?<=[表出办的])建议|建议[0-9]|审议|议案|民生|走访|监督|接待|联络站|履职|卫生院|派出所|供电所|开展|举办|组织|发放|秩序|整治|镇里|村里|集体|上门|惠农|惠民"
+    "代表(?!大会的主要任务)|人大|主席团|选民|选举|选区|村[民委里干组的口]|[本全我各]村|[本全我各][镇乡县]|乡亲|[镇乡]政府|政府|群众|视察|调研|(?<=[表出办的])建议|建议[0-9]|审议|议案|民生|走访|监督|接待|联络站|履职|卫生院|派出所|供电所|开展|举办|组织|发放|秩序|整治|镇里|村里|集体|上门|惠农|惠民|第.小组|议事|协商|加装|居民|社区|街道"
 )
 _OF_US = when_used("人大|主席团|选民|代表|[全本我][镇乡]")
+_WE_ACT = when_used(
+    "[^。]{0,8}(?:主席团|代表|人大)[^。]{0,12}(?:查看|协调|督促|得知|了解|建议|反映)"
+)
 _FEWEST, _SPREAD, _LONGEST = 2, 3, 90
 
 
@@ -45,7 +48,7 @@ def of_other_worlds(page: Page) -> Iterator[tuple[Span, str]]:
         for world, places in told.items()
         if "\n" not in page.text[min(places) : max(places)]
         for start, words in places.items()
-        if len(words) >= _FEWEST
+        if len(words) >= _FEWEST + _is_taken_up(page.text, start)
     }
     if not strange or len(page.lines) < _SPREAD:
         return
@@ -57,3 +60,9 @@ def of_other_worlds(page: Page) -> Iterator[tuple[Span, str]]:
                 continue  # one paragraph is told once
             last = strange[sentence.start]
             yield sentence, rows("worlds")[strange[sentence.start]][1]
+
+
+def _is_taken_up(text: str, start: int) -> bool:
+    """学生洗不上热水澡，家长有意见。主席团到校查看: the paragraph goes on with what we did."""
+    _, _, behind = text[start:].partition("\n")[0].partition("。")
+    return bool(_WE_ACT.match(behind))

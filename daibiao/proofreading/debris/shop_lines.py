@@ -10,7 +10,7 @@ import re
 from collections.abc import Iterator, Sequence
 from functools import lru_cache
 
-from daibiao.proofreading.searching.holding import Lines, lines_of
+from daibiao.proofreading.searching.holding import lines_of
 from daibiao.proofreading.searching.when_used import lines_matching, when_used
 
 # a shop is called by what it sells and by where it sells it: 文稿驿站, 秘书帮手网
@@ -49,22 +49,6 @@ _ANY = when_used(
 _SELLER = when_used(
     f"{_SELLS}|(?:{_PAYS})[^\\n]{{0,20}}(?:{_READS})|(?:{_READS})[^\\n]{{0,20}}(?:{_PAYS})"
 )
-# a text that speaks of itself, and of what bars the way to it
-_ITSELF = (
-    r"(?:以下|下面|余下|剩余|后续|后面|部分|完整|隐藏|收费|付费|\d[%％])[的为]?(?:内容|段落|章节|部分)|全文|本文(?!件)|本篇|文档|后文|此处(?:省略|隐藏)"
-    "|全站|本站|下载额度|阅读权限|免费(?:阅读|次数)|试[看读]版|体验期|付费可见"
-)
-_BARS = (
-    "付费|VIP|vip|会员|订阅|充值|金币|解锁|续费|(?<![此处晰])可见|购买|支付|隐藏|水印|预览|年卡|赞助|加密|畅[享读]"
-    "|需要?\\d*个?积分|(?:注册|登[录陆]|关注|分享|评论)后"
-)
-_ITS_OWN, _BARRED = when_used(_ITSELF), when_used(_BARS)
-_PIECE = when_used(
-    r"[（(【\[{<][^（()）【】\[\]\n]{4,40}[）)】\]}>]|(?:^|(?<=[。！？]))[^。！？（(【\[\n]{6,44}[。！]?"
-)
-_OURS = when_used(
-    "代表|人大|主席|选民|群众|[镇乡村县]|政府|社区|街道|[居农]民|农户|部门|单位|建议|会议|审议|报告|办法|条例|合作社|工会|协会|书屋|档案|经费|采购|[了他她我]"
-)
 _LONGEST, _FEWEST, _SHARE = 40, 2, 0.75
 _PLAIN = 4  # characters of a word that says enough: 立即购买
 _INSIDE = 8  # characters that such words must fill within a sentence
@@ -75,24 +59,6 @@ _Told = Sequence[re.Match[str]]
 def shop_lines(text: str) -> Iterator[tuple[int, int]]:
     """Where they stand, without the blanks at their ends; or what of them is in a sentence."""
     lines = lines_of(text)
-    barred = [
-        (lines.begins[number] + piece.start(), lines.begins[number] + piece.end())
-        for number in lines_matching(_ITS_OWN, lines)
-        for piece in _PIECE.finditer(lines[number])
-        if _is_barred(piece[0])
-    ]
-    yield from barred
-    for start, end in _by_their_words(text, lines):
-        if not any(start < stop and begin < end for begin, stop in barred):
-            yield start, end
-
-
-def _is_barred(piece: str) -> bool:
-    """以下内容仅对付费用户开放, whatever its other words."""
-    return bool(_ITS_OWN.search(piece) and _BARRED.search(piece) and not _OURS.search(piece))
-
-
-def _by_their_words(text: str, lines: Lines) -> Iterator[tuple[int, int]]:
     for number in lines_matching(_SELLER, lines):
         line = lines[number].strip()
         if _SELLER.search(line):

@@ -10,7 +10,7 @@ from daibiao.proofreading.parts.marks import Mark
 
 # 第三条 goes on through all chapters
 _THROUGHOUT = frozenset({"article", "chapter"})
-_INLINE = frozenset({"first_is", "first_must", "circled", "ordinal"})
+_INLINE = frozenset({"first_is", "first_must", "circled", "ordinal", "step", "of_them"})
 
 
 @dataclass(frozen=True)
@@ -29,7 +29,7 @@ def odd_steps(page: Page) -> Iterator[Step]:
             ranks.append(mark.style)
         before = last.get(mark.style, 0)
         # 首先，…第二，: an ordinal may follow a word
-        is_first = mark.style == "ordinal" and not before
+        is_first = mark.style in {"ordinal", "item", "step", "of_them"} and not before
         # 一、三、三、: the first 三 should have been 二, the second is right
         is_right_after_all = jumped.pop(mark.style, 0) == mark.number
         if mark.number not in {1, before + 1} and not is_first and not is_right_after_all:

@@ -22,6 +22,12 @@ _BESIDE = when_used(
     rf"、[{_HAN}]{{1,8}}(?P<at>[，。…](?=[{_HAN}]{{2,5}}等(?:[，。；]|[{_HAN}]{{2,4}}[，。；])))|、[{_HAN}]{{1,8}}(?P<at_>{_ODD})(?=[{_HAN}]{{1,8}}(?:[、，。；等]|[和及与][{_HAN}]{{1,8}}[，。；等]|$))(?![{_HAN}]{{1,8}}：)"
     rf"|(?<=[{_HAN}])(?P<too>{_ODD})(?=[{_HAN}]{{1,6}}、[{_HAN}]{{1,8}}(?:[、，。；等]|$))"
 )
+# 较多的是充电难、楼道堆物，绿地失管、井盖破损等问题: one row from its lead to its 等
+_LED_ROW = when_used(
+    rf"(?:的是|主要[有是]|包括|涉及|集中在)(?:[{_HAN}]{{2,9}}、)+[{_HAN}]{{2,6}}(?P<at>[，；])"
+    rf"(?![以还也并又而其对在为把从向与有是要需]|[{_HAN}]{{0,3}}(?:涉及|围绕|解决|推动|提出|反映|包括|针对|存在|[了有是]))"
+    rf"(?:[{_HAN}]{{2,5}}、)+[{_HAN}]{{2,6}}等(?:问题|方面|领域|内容|事项)"
+)
 # 张伟、李强，王芳三名代表: the number counts what stands behind the comma, too
 _COUNTED = when_used(
     rf"(?P<items>[{_HAN}]{{1,16}}(?:[、，,;][{_HAN}]{{1,5}}?){{1,8}})(?<![一二两三四五六七八九十\d])(?P<n>{_N})(?=[个名位项件条种处所]|方面)"
@@ -75,7 +81,7 @@ def _names() -> re.Pattern[str]:
 
 
 def changed_separators(text: str) -> Iterator[tuple[int, int]]:
-    for pattern in (_BESIDE, _names()):
+    for pattern in (_BESIDE, _LED_ROW, _names()):
         for match in pattern.finditer(text):
             group = next(name for name, told in match.groupdict().items() if told)
             if not is_in_a_name(text, match.start(group)):

@@ -13,6 +13,7 @@ from daibiao.proofreading.numbers.changes import is_of_another
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.parts.quantities import UNCHECKED, Quantity, is_none, one_kind, plain
 from daibiao.proofreading.searching.when_used import when_used
+from daibiao.proofreading.words import rows
 
 _LOOSE = r"(?<![近约超过于到])"
 _SHARE = when_used(
@@ -39,23 +40,10 @@ _TOTAL = when_used(
 _THEN_AND_NOW = when_used(r"(?:去年|上年).*\|.*(?:今年|本年)")
 _FROM = when_used(r"[由从](?:(?:19|20)\d\d年|[^，。；\d]){0,12}$")
 _AMONG = when_used(r"[\u4e00-\u9fff]{0,5}中")
+_AMONG_THEM = when_used("(?:问卷|答卷|受访[\u4e00-\u9fff]{1,3}|选票|测评[票表])中，")
 _THEREOF = when_used("[\u4e00-\u9fff]{0,6}[，；（]其中")
 _LAST_YEAR = when_used(r"去年|上年|上届|上次|同期")
-# a rate is worked out from people who did it: 参加投票11400人，参选率95%
-_ALSO = {
-    "回收": "收回|回收",
-    "到课": "到课|实到",
-    "出勤": "出勤|实到|到岗",
-    "签到": "签到|实到",
-    "办复": "办复|答复",
-    "参选": "参选|投票",
-    "投票": "投票",
-    "到会": "到会|实到",
-    "出席": "出席|实到",
-    "参训": "参训|参加",
-    "调解": "达成协议|调解成功|握手言和",
-    "覆盖": "覆盖|建成|建有|建起|建立|设立|已有",
-}
+_ALSO = {row[0]: row[1] for row in rows("rates")}
 _SATISFIED = when_used("(?P<how>基本|不)?满意(?!率|度)")
 REACH = 260
 # how far back the total of a share may stand
@@ -174,7 +162,10 @@ def _agreed_whole(
     near = [q for q in announced if part.start - q.end <= NEAR]
     if best and votes[best.start] > (1 if near else 0):
         return best
-    return (near or announced)[0] if near or len({q.value for q in announced}) == 1 else None
+    is_one = len({q.value for q in announced}) == 1
+    # 发放250份，收回240份。在收回的问卷中
+    is_among = announced and _AMONG_THEM.search(page.text, announced[0].end, part.start)
+    return (near or announced)[0] if near or is_one or is_among else None
 
 
 def _is_total(text: str, quantity: Quantity) -> bool:
@@ -228,6 +219,8 @@ def _rates(page: Page) -> Iterator[Share]:
         wholes = [q for q in _earlier(page, part.start, part.unit) if q.value >= part.value]
         if wholes and not (percent == ALL and len(wholes) == 1 and wholes[0].value != part.value):
             pairs = tuple((part.value, whole.value) for whole in wholes)
+            # 床位120张，入住78人: the whole may have a measure of its own
+            pairs += tuple((part.value, q.value) for q in page.quantities_in(begin, part.start))
             start = part.start - min(len(part.noun), len(match["stem"]))
             yield Share(start, match.end(), percent, pairs[:1], pairs, match["stem"])
 
@@ -243,7 +236,8 @@ def _satisfied(page: Page, match: re.Match[str], begin: int) -> Iterator[Share]:
         return
     first, part = answers[0][1], sum(happy, Decimal(0))
     every = sum((q.value for _, q in answers), Decimal(0))
-    wholes = [q.value for q in _earlier(page, first.start, first.unit) if q.value >= part]
+    asked = (q for q in _earlier(page, first.start, first.unit) if "满意" not in q.noun[-3:])
+    wholes = [q.value for q in asked if q.value >= part]
     if wholes or len(answers) > 1:
         pairs = tuple((part, whole) for whole in dict.fromkeys((*wholes, every)) if whole)
         yield Share(first.start, match.end(), Decimal(match["said"]), pairs[:1], pairs, "满意")

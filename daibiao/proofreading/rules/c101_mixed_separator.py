@@ -23,7 +23,7 @@ _LISTED_POINT = when_used(
 )
 _SMALL = when_used(r"[\u4e00-\u9fff\d]{1,6}[﹑､︑﹐][\u4e00-\u9fff\d]{1,6}")
 _STROKE = when_used(r"[\u4e00-\u9fff]{2,6}[/／|｜·•][\u4e00-\u9fff]{2,6}")
-_TITLES = when_used(r"[》”][/／|｜][《“]")
+_TITLES = when_used(r"[》”][/／|｜．.][《“]")
 _BARS = when_used(r"[\u4e00-\u9fff]{2,6}(?:[｜|][\u4e00-\u9fff]{2,6}){2,}(?=等|[，。；])")
 _POINT = when_used(r"\d+[·・。][\d]+(?=[万亿]?(?:元|%|％|人|亩|公里|平方|个百分点|吨|斤|倍|米))")
 _HALF = when_used(

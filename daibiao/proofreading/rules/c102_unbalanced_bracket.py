@@ -13,7 +13,8 @@ _PAIRS = {
     "（": "）", "(": ")", "【": "】", "《": "》", "〈": "〉", "“": "”", "‘": "’", "「": "」",
     "『": "』", "〔": "〕", "［": "］", "[": "]", "〝": "〞", "{": "}",
 }  # fmt: skip
-_ANY = when_used("[" + re.escape("".join(_PAIRS) + "".join(_PAIRS.values())) + "]")
+# not the last byte of a sign that was read in the wrong code: â€”
+_ANY = when_used("(?<![âã]€)[" + re.escape("".join(_PAIRS) + "".join(_PAIRS.values())) + "]")
 # a list mark such as 1） or a) has no opening half
 _LIST_MARK = when_used(r"(?:^|[\n。；：，\s])[0-9a-zA-Z一二三四五六七八九十]{1,3}$")
 _WIDTHS = {"（": ")", "(": "）", "[": "］", "［": "]"}

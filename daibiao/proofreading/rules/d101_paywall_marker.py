@@ -6,9 +6,11 @@ from collections.abc import Iterator
 
 from daibiao.proofreading.checks.by_line import by_line
 from daibiao.proofreading.checks.patterns import every, places
+from daibiao.proofreading.debris.barred import barred
 from daibiao.proofreading.debris.shop_lines import shop_lines
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
+from daibiao.proofreading.searching.when_used import when_used
 
 _URL = (
     r"(?:https?[:：]/*)?(?:www\.)?[a-zA-Z0-9-]+(?:\.[a-zA-Z0-9-]+)*\.(?:com|cn|net|org|top"
@@ -66,16 +68,26 @@ _usual = by_line(
         rf"|由会员分享|下面是小编)[^\n。！]{{0,30}}"
     )
 )
+_LURES = when_used(
+    r"[^。！\n]{0,20}?(?:(?:更多|海量)[^，。\n]{0,8}尽在|找(?:范文|材料|公文|模板)，?就[上到来])"
+)
+_barred = by_line(places(barred))
 _lines = by_line(places(shop_lines))
 
 
 def check(page: Page) -> Iterator[Hit]:
     """A line that sells is told as a whole, unless a part of it was."""
     found = [*_usual(page)]
-    yield from found
     for hit in _lines(page):
         if not any(hit.start < other.end and other.start < hit.end for other in found):
-            yield hit
+            found.append(hit)
+    yield from (hit for hit in (*found, *_barred(page)) if not _only_lures(page.text, hit))
+
+
+def _only_lures(text: str, hit: Hit) -> bool:
+    """更多范文尽在某某网 bars nothing: it is an advertisement."""
+    begin = max(text.rfind(mark, 0, hit.start) for mark in "。！\n") + 1
+    return bool(_LURES.match(text, begin))
 
 
 RULE = Rule(

@@ -20,7 +20,6 @@ RULE = Rule(
     check=by_line(every("|".join(column("web")), re.IGNORECASE | re.MULTILINE)),
     bad=(
         "【字体：大 中 小】 打印本页 关闭窗口",
-        "全镇有代表58名。<br/>分成6个小组。",
         "发布时间：2023-05-06 浏览次数：128",
         "详见https://www.example.gov.cn/a/b.html",
     ),

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 
 from daibiao.proofreading.checks.by_line import LineHit, Searching, by_line
 from daibiao.proofreading.page import Page
-from daibiao.proofreading.rule import Hit, Level, Rule
+from daibiao.proofreading.rule import NOTHING_LOST, Hit, Level, Rule
 from daibiao.proofreading.searching.holding import Lines
 from daibiao.proofreading.searching.when_used import when_used
 
@@ -39,9 +40,15 @@ _GARBAGE = when_used(
     r"|(?<=[\u4e00-\u9fff])(?:(?!#+[个名件条次户人项起])[@#$^~`|=]{2,}|[¤§¨¬¦]"
     r"|[$^~`][a-zA-Z0-9]{0,3}[$^~`@#%]+)(?=[\u4e00-\u9fff，。])"
 )
+# left as it was written, like an entity
+_TAGS = when_used(
+    r"(?:</?(?:p|br|div|span|a|b|strong|font|table|tr|td|img|script|style|ul|li|h\d|o:p|em|center"
+    r"|meta|link)(?:\s[^>\n]*)?/?>)+",
+    re.IGNORECASE,
+)
 # whatever is garbage has one of them
 _ODD = when_used(
-    "[&%\\\\?@#$^~`|=_锟斤拷烫屯锘匡鈥銆鈻鈼鈽锛聽€？□■☐▯\ufffc;\x00-\x08\x0b\x0e-\x1f\x7f-\u04ff\u0590-\u06ff\u0e00-\u0e7f"
+    "[<&%\\\\?@#$^~`|=_锟斤拷烫屯锘匡鈥銆鈻鈼鈽锛聽€？□■☐▯\ufffc;\x00-\x08\x0b\x0e-\x1f\x7f-\u04ff\u0590-\u06ff\u0e00-\u0e7f"
     "\u1100-\u11ff\u200b-\u200f\u202a-\u202e\u2060-\u2064\u2502-\u259f\u2e80-\u2fdf\u3041-\u30ff"
     "\uac00-\ud7af\ue000-\ufaff\ufeff\ufffd]"
 )
@@ -55,6 +62,8 @@ _COMMONEST = frozenset(
 
 
 def _signs(page: Page) -> Iterator[Hit]:
+    for match in _TAGS.finditer(page.text):
+        yield Hit(*match.span(), {"quote": match[0]}, suggestion=NOTHING_LOST)
     for match in _GARBAGE.finditer(page.text):
         asks = "?" in match[0] and _ASKING.search(
             page.text[max(0, match.start() - 20) : match.end()]
@@ -128,6 +137,7 @@ RULE = Rule(
     check=check,
     bad=(
         "全镇人大代表\ufffd\ufffd58名。",
+        "全镇有代表58名。<br/>分成6个小组。",
         "镇人大&nbsp;&nbsp;主席团",
         "开展&ldquo;代表行动&rdquo;活动。",
         "锟斤拷锟斤拷人大代表",

@@ -49,6 +49,11 @@ _FRAMED = re.compile(
     r"|[一二三四五六七八九十]{1,3})[\W_]*[^\w\s.,，、：:/]"
 )
 _A_LIST_MARK = re.compile(r"[(（][一二三四五六七八九十\d]{1,3}[)）]")
+_MEASURES = (
+    "年月日时分点个名人位件条次户起项元份万亿亩公平米吨斤座所家处场期间盏台辆张只头多余岁周天"
+    "届倍套本册村镇乡县号楼路组票批级类层道轮部篇章节段口眼株棵支队班站线步种成折角块片根把包"
+    "袋箱桶车船门课讲页行排列栋幢室区方度秒克里尺寸千百遍趟回对双副面幅首封宗例笔款套代大星"
+)
 # 八个片区都 6 开展了活动: no measure, no thing that could be counted
 _SET_APART = when_used(
     r"(?<=[\u4e00-\u9fff，])(?:\x20(?P<a>\d{1,3})\x20(?=[\u4e00-\u9fff])|[-—–](?P<b>\d{1,3})[-—–](?=[\u4e00-\u9fff，]))"
@@ -71,6 +76,12 @@ _BROKEN = when_used(
     r"(?:\d{1,3}[ ]?[/／][ ]?(?!(?:[2-5]|10)(?!\d))\d{1,3}|(?:[Pp](?:age|\.)?|页)[ ]?\d{1,3}"
     r"|(?P<sign>[-—–·~～=|_])[ ]?\d{1,3}[ ]?(?P=sign))[ ]?)"
     r"(?P<tail>(?![区座栋号口位层])[\u4e00-\u9fff])"
+)
+# 认2/5识, 护4栏: it might be a count, but neither half of the word stands without the other
+_HALVED = when_used(
+    r"(?P<head>(?![第共近比至到或和及在于分满加减各计长宽高深])[\u4e00-\u9fff])"
+    r"(?: ?\d ?[/／] ?(?:[2-5]|10) ?"
+    rf"|\d{{1,2}}(?![{_MEASURES}]))(?P<tail>[\u4e00-\u9fff])"
 )
 _A_SHARE_OF = frozenset("有近占约达超过为是仅只每余的剩另前后")
 _BEFORE_A_VERB = when_used(
@@ -123,11 +134,19 @@ def _inside_a_word(text: str) -> Iterator[Hit]:
         if match[1] + match[3] in words:
             says = {"quote": match[0]}
             yield Hit(match.start(), match.end(), says, suggestion=match[1] + match[3])
-    for match in _BROKEN.finditer(text):
+    halved = (match for match in _HALVED.finditer(text) if _has_loose_ends(text, match))
+    for match in (*_BROKEN.finditer(text), *halved):
         whole = match["head"] + match["tail"]
-        is_told = whole in words and match["at"].strip()[0].isdigit()
+        is_told = whole in words and match[0][1:].strip()[0].isdigit()
         if match["head"] not in _A_SHARE_OF and whole in rarity() and not is_told:
             yield Hit(*match.span(), {"quote": match[0]}, suggestion=whole)
+
+
+def _has_loose_ends(text: str, match: re.Match[str]) -> bool:
+    start, end = match.span()
+    return (
+        rarity().keys().isdisjoint((text[max(0, start - 1) : start + 1], text[end - 1 : end + 1]))
+    )
 
 
 RULE = Rule(

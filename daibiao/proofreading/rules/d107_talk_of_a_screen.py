@@ -58,6 +58,8 @@ _ONE_PERSON = re.compile(
 _SPEAKER, _FEWEST_SPEAKERS = re.compile(r"[\u4e00-\u9fff]{2,8}：(?=[^\n]*[。！？]$)"), 4
 _ADDRESSED = re.compile("[^，。；\\n]{2,40}[：:]$")
 
+_SENTENCE, _OF_THE_PAPER = re.compile("[^。]+。"), re.compile("代表|主席团|人大|选民|群众")
+
 _SURNAMED = r"[\u4e00-\u9fff]{2,4}"
 _CHAT = when_used(
     r"(?:^|(?<=[。！？\n ]))[@＠][\u4e00-\u9fffA-Za-z][^\n]{0,40}|[@＠](?:所有人"
@@ -139,7 +141,17 @@ def _spoken_to_one(lines: Sequence[Span]) -> Iterator[Span]:
         and personal[0] not in (*lines[:2], lines[-1])
         and not any(_ADDRESSED.match(line.text) for line in lines[:4])
     ):
-        yield personal[0]
+        yield from _its_sentences(personal[0])
+
+
+def _its_sentences(line: Span) -> Iterator[Span]:
+    """It is cut out unasked: the sentences of the paper before it stay."""
+    start = 0
+    for sentence in _SENTENCE.finditer(line.text):
+        if _is_personal(sentence[0]) or not _OF_THE_PAPER.search(sentence[0]):
+            break
+        start = sentence.end()
+    yield Span(line.start + start, line.end, line.text[start:])
 
 
 def _is_of_a_page(piece: str) -> bool:

@@ -23,6 +23,7 @@ _THINGS = (
     r"|希望|措施|打算|体会|问题|情况|方面|看法|做法|点|议程)"
 )
 _PROMISE = when_used(
+    r"[在从就][二两三四五六七八九十\d]个方面.{0,8}$|"
     rf"(?:以下|如下|下列|下面).{{0,12}}$|(?:抓好?|做好|办好|讲|谈|提出?|突出|着力|从|分|做到"
     rf"|主要[有是]|共有|我有|(?:做法|经验|体会|问题|特点|原因|亮点|不足|建议)(?:主要)?有|围绕|强调|存在|布置|开展|完成|做|干|办)了?"
     rf"(?:以下|这|好|的是)?[二两三四五六七八九十\d]{{1,2}}{_THINGS}?.{{0,4}}$"
@@ -47,7 +48,7 @@ _IN_A_ROW = when_used(
 )
 GREATEST = 15
 _PAUSES = "。：:；！？\n"
-_NESTED = frozenset({"first_is", "first_must", "circled", "ordinal", "item"})
+_NESTED = frozenset({"first_is", "first_must", "circled", "ordinal", "item", "step", "of_them"})
 
 
 def check(page: Page) -> Iterator[Hit]:

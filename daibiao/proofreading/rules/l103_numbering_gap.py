@@ -7,19 +7,12 @@ from collections.abc import Iterator
 from daibiao.proofreading.lists.numbering import odd_steps
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.searching.when_used import when_used
 
 _AHEAD = 8
 # 其一，…；其二，…；其四
-_GAP_IN_A_SENTENCE = when_used(
-    r"其二[，是][^。\n三]{1,40}(?P<at>其四)(?=[，是])|其一[，是][^。\n二]{1,40}(?P<too>其三)(?=[，是])"
-)
 
 
 def check(page: Page) -> Iterator[Hit]:
-    for match in _GAP_IN_A_SENTENCE.finditer(page.text):
-        group = "at" if match["at"] else "too"
-        yield Hit(*match.span(group), {"missing": "3" if match["at"] else "2"})
     for step in odd_steps(page):
         mark = step.mark
         if mark.number > step.before + 1 and not _opens_an_excerpt(page, step.before, mark.start):

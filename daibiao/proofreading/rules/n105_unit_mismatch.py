@@ -24,7 +24,7 @@ _THINGS = (
 _NUMBER = rf"(?:\d+|[{_X}]+|[_＿*]+|[一二两三四五六七八九十百]+)(?:余|多)?"
 _SOMEBODY = "代表|[成委党人]员|干部|主席|组长|职工|专家|教师|医生"
 _OF_THINGS = "[个处座所家项件条份期场]"
-_IS_SAID = "[已能正未尚还仍在是为属被由因有没不均都可需]|存在|完[成工]|达[到标]|通过|建[成在]"
+_IS_SAID = "[已能正未尚还仍在为属被由因有没不均都可需]|存在|完[成工]|达[到标]|通过|建[成在]"
 _IS_SAID += "|位于|实现|获[得评]|列[入为]|配[备齐]|开[通工展]"
 _ONE_AFTER_THE_OTHER = (
     # 主席团成员4人、镇人大代表9名; 相关部门5人 names nobody, and could not say 名
@@ -143,7 +143,9 @@ def _parts(text: str, inside: Sequence[Quantity]) -> Iterator[Hit]:
         is_clause = (
             part.noun == "其中" and part.thing and part.unit == "人"
         )  # 58名，其中5人同时担任
-        if (is_part or is_next) and not (is_clause or _A_THING.search(part.noun + part.thing[:2])):
+        # 其中涉及道路的15件 names what they are about
+        named = ("" if part.noun.endswith("的") else part.noun) + part.thing[:2]
+        if (is_part or is_next) and not (is_clause or _A_THING.search(named)):
             yield _hit(whole.start, part.end, (whole.unit, part.unit))
 
 

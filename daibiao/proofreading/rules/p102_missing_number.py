@@ -11,6 +11,7 @@ from daibiao.proofreading.debris.uncounted import uncounted
 from daibiao.proofreading.debris.unnumbered import unnumbered
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
+from daibiao.proofreading.searching.when_used import when_used
 from daibiao.proofreading.words import column
 
 _HAN = "\u4e00-\u9fff"
@@ -60,14 +61,21 @@ _usual = by_line(
 )
 
 
+_COLUMNS = when_used(r"(?:[^\d，。｜|\t]{1,12}[｜|\t \u3000]){2,12}[^\d，。｜|\t]{1,12}")
 _others = by_line(places(uncounted))
 _led_to = by_line(places(led_to))
 _unnumbered = by_line(places(unnumbered))
 
 
+def _heads_a_column(text: str, hit: Hit) -> bool:
+    """小组｜应参加人次｜实际参加人次."""
+    line = text[text.rfind("\n", 0, hit.start) + 1 : hit.end]
+    return bool(_COLUMNS.fullmatch(line))
+
+
 def check(page: Page) -> Iterator[Hit]:
     """What both have seen is told once."""
-    found = [*_usual(page)]
+    found = [hit for hit in _usual(page) if not _heads_a_column(page.text, hit)]
     yield from found
     for hit in (*_others(page), *_led_to(page), *_unnumbered(page)):
         if not any(hit.start < other.end and other.start < hit.end for other in found):

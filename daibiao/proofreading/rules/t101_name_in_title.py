@@ -6,6 +6,7 @@ import re
 from collections.abc import Iterable, Iterator
 
 from daibiao.proofreading.language.lexicon import rarity
+from daibiao.proofreading.language.word_pairs import rarity_of_words
 from daibiao.proofreading.page import LONGEST_TITLE, Page
 from daibiao.proofreading.parts.spans import Span
 from daibiao.proofreading.rule import Hit, Level, Rule
@@ -18,6 +19,11 @@ _GENRE = (
 
 _BY = "上传|整理|修改|供稿|撰写|起草|执笔|编辑|提供|分享|原创|定稿|[改版稿写的]"
 _AUTHOR = "(?:作者|上传者?|撰稿人?|执笔人?|整理人?|来自|by)[：: ]?"
+_BEFORE_THE_TOWN = re.compile(
+    r"(?P<at>(?:(?![省市县区州旗族在于])[\u4e00-\u9fff]){3})[ \u3000]?"
+    r"(?P<town>[\u4e00-\u9fff]{2})(?<![族城])"
+    r"(?:镇|乡|街道)(?=人大|人民|第|\d{4}年)"
+)
 
 
 def check(page: Page) -> Iterator[Hit]:
@@ -31,10 +37,13 @@ def check(page: Page) -> Iterator[Hit]:
         rf"{_GENRE}[ 　（(【\[—－_·-]+{signed}[ 　]*(?:[）)】\]]|\d*(?:\.[a-z]+)?$)",
         rf"{_GENRE}(?=[\u4e00-\u9fff]{{3}})(?![和及与方]){signed}$",
         rf"^[（(【\[]{signed}[）)】\]].*{_GENRE}$",
-        rf"^{name}[：:].*{_GENRE}$",
+        rf"^{name}(?<![镇乡村县区市])(?:同志)?[：: \u3000_—－·-]+.*{_GENRE}",
+        rf"^(?=...[的\d]){name}(?<![镇乡村县区市道])(?:的|\d{{4}}年度?)[镇乡]?人大.*{_GENRE}",
+        rf"{_GENRE}by ?{name}$",
         rf"(?:^|[ 　_—－-]){name}(?:同志)?(?:述职(?:报告)?|(?:工作|履职)总结|的?发言|心得体会)",
     )
     yield from _first(page.title, patterns)
+    yield from _before_the_town(page.title)
     paper = r"关于[^，。；\t]{2,36}的(?:建议|议案|意见|提案|报告|调研报告)(?:\.docx?)?"
     for line in page.lines[1:]:
         if len(line.text) <= LONGEST_TITLE and "关于" in line.text:
@@ -45,6 +54,15 @@ def check(page: Page) -> Iterator[Hit]:
                     rf"^[\d、. ]*{name}[：: 　_—-]*{paper}",
                 ),
             )
+
+
+def _before_the_town(title: Span) -> Iterator[Hit]:
+    """周德厚桃源镇人大工作总结: what stands before the town is no word and no county."""
+    match = _BEFORE_THE_TOWN.match(title.text)
+    if match and match["at"][0] in column("surnames") and match["town"] in rarity_of_words():
+        name = match["at"]
+        if rarity().keys().isdisjoint((name, name[:2], name[2] + match["town"][0])):
+            yield Hit(title.start, title.start + len(name), {"quote": name})
 
 
 def _is_a_word(told: str) -> bool:

@@ -12,13 +12,13 @@ from daibiao.proofreading.searching.when_used import when_used
 
 _GENRE = (
     r"(?:报告|总结|汇报|方案|通知|函|计划|意见|讲话|细则|制度|规定|办法|请示|批复|公告"
-    r"|简报|纪要|决议)"
+    r"|简报|纪要|决议|小结|主持词|发言稿|演讲稿|致辞|教案|心得体会)"
 )
 _PLACE = r"[\u4e00-\u9fff]{2,3}(?:镇|乡|县|街道)"
 _ABOUT = when_used(
     rf"(?P<at>[\u4e00-\u9fff]{{0,14}}(?:关于"
     rf"|的)?[\u4e00-\u9fff]{{2,16}}?{_GENRE})(?={_PLACE}(?:人大|人民|党委|政府"
-    rf"|第)[\u4e00-\u9fff]{{2,}}{_GENRE})"
+    rf"|第|\d{{4}}年)[\u4e00-\u9fff\d]{{2,}}{_GENRE})"
 )
 _FOREIGN = when_used(
     rf"^(?P<place>{_PLACE})(?:人大|党委|人民政府|人民代表大会|学校"
@@ -48,6 +48,7 @@ _SHOWN, _HEAD = 16, 40
 # a title of what no congress runs, in a line of its own or glued to ours
 _OF_OTHERS = when_used(
     r"(?:^|(?<=\n))(?![一二三四五六七八九十\d]{1,2}[、.．是]|[（(]|附)"
+    r"(?:【?(?:范文|第)?篇?[一二三四五六七八九十\d]篇?[】：:]{1,2})?"
     rf"(?P<at>{_NOT_OURS}{{0,14}}?(?:{_OTHERS}){_NOT_OURS}{{0,16}}(?:{_GENRE}|教案|心得|体会|须知|守则|预案|合同|协议书?))"
     r"(?=[ \u3000]*(?:\n|$)|：|[^，。；：\n]{0,10}(?:人大|主席团)[^，。；：\n]{2,24}(?:\n|$))"
 )

@@ -32,6 +32,7 @@ _LISTED_BEFORE = re.compile(r"([\u4e00-\u9fff]{3})、$")
 _BOTH = re.compile(r"既[^。；\n]{2,30}(?:又|也|还)")  # 既将矛盾化解在村里，又省去了奔波
 _TITLE = re.compile(r"(?:主席|书记|[镇乡村组队所站校]长|主任|代表|委员|同志)$")
 _A_TOWN = re.compile(r"[\u4e00-\u9fff]{1,2}[镇乡](?:人大|人民|党委|政府|主席团)")  # 桃坞镇人大
+_TERSE = re.compile("[察访听知解纾聚汇惠][实民真][情意忧困智生]")  # 察实情、出实招
 _BETWEEN_WORDS = frozenset("了的到在和把是与对向从给及为将由于")
 _TITLES = "主[席任]|书记|[镇乡县市组所站院局]长"
 
@@ -82,7 +83,7 @@ def _is_a_name(text: str, at: int) -> bool:
     line = text[text.rfind("\n", 0, at) + 1 : at]
     if _is_somebody(text, at) or _IN_A_LAW.search(line) or _BOTH.match(text, at):
         return True
-    if _is_titled(text, at, line) or _A_TOWN.match(text, at):
+    if _is_titled(text, at, line) or _A_TOWN.match(text, at) or _TERSE.match(text, at):
         return True
     if not (named := _LISTED_BEFORE.search(line)) or text[at] not in column("surnames"):
         return False

@@ -21,7 +21,7 @@ _IS_HELD = when_used(
     r"(?:定于|拟于|将于|时间[：:])(?P<year>20\d\d)年(?P<month>\d{1,2})月(?P<day>\d{1,2})日"
 )
 _WAS_DONE = when_used(
-    r"(?<=[\n。])(?P<year>20\d\d)年\d{1,2}月[^。将拟计前\n]{0,60}(?:了|组织|召开|开展)"
+    r"(?<=[\n。])(?P<year>20\d\d)年\d{1,2}月[^。将拟计前\n]{0,60}(?:了|组织|召开|开展|到会|听取|举行|参加)"
 )
 _ITS_DAY = when_used(r"^(?P<year>20\d\d)年(?P<month>\d{1,2})月(?P<day>\d{1,2})日$")
 
@@ -63,12 +63,17 @@ def _after_the_day(page: Page) -> Iterator[Hit]:
 def _before_the_day(page: Page) -> Iterator[Hit]:
     """Who tells what was done on a day signs after it."""
     signed = _ITS_DAY.search(page.lines[-1].text) if page.lines else None
-    done = _WAS_DONE.search(page.text) if signed else None
-    if signed and done and done["year"] > signed["year"]:
-        last = page.lines[-1]
-        yield Hit(
-            last.start, last.end, {"quote": last.text, "why": f"文中说的是{done['year']}年的事"}
-        )
+    if signed is None:
+        return
+    done = [*_WAS_DONE.finditer(page.text)]
+    later = next((match for match in done if match["year"] > signed["year"]), None)
+    last = page.lines[-1]
+    if later and any(match["year"] == signed["year"] for match in done):
+        says = {"quote": f"{later['year']}年", "why": f"落款是{signed['year']}年"}
+        yield Hit(later.start(), later.end("year") + 1, says)
+    elif later:
+        says = {"quote": last.text, "why": f"文中说的是{later['year']}年的事"}
+        yield Hit(last.start, last.end, says)
 
 
 def _day(match: re.Match[str]) -> tuple[int, ...]:

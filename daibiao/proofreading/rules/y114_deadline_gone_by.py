@@ -21,21 +21,41 @@ _ACCOUNT = when_used(rf"^(?P<year>{_Y})年(?:度)?[^，。；\n]{{0,20}}(?:述�
 _INTENDS = when_used(
     rf"(?:^|(?<=[。；\n]))(?P<at>(?P<due>{_Y})年)，?(?:我们?|镇人大|乡人大|主席团|本人)(?:打算|计划|准备|将(?!近))"
 )
+# what is still promised, in a paper that names its year or tells of a later month
+_PROMISED = when_used(
+    rf"(?:^|(?<=[。\n]))(?![^。\n]*(?:[原曾未却但]|去年|已经?(?:建成|完[成工])|推迟|逾期|当时|[如按]期))[^。\n]*?(?:力争|争取|确保|承诺|务必|将)[于在到]?"
+    rf"(?P<at>(?P<due>{_Y})年)(?:\d{{1,2}}月(?:\d{{1,2}}日|底|末)?|年?底|年末)[之以]?前(?!的)"
+)
+_ITS_TIME = when_used(rf"(?P<year>{_Y})年(?:\d{{1,2}}月|度?[^，。；\n]{{0,20}}(?:总结|报告|汇报))")
+_GONE = when_used(rf"(?:过去的|回顾|回首|告别)(?P<year>{_Y})年")
+_TO_COME = when_used(
+    rf"(?:^|(?<=[。\n，]))(?:做好|展望|迈入|新的)(?P<at>(?P<due>{_Y})年)的?(?:各项)?(?:工作)?，"
+)
 _FIRST_LINES = 4
 
 
 def check(page: Page) -> Iterator[Hit]:
+    yield from {hit.start: hit for hit in _gone_by(page)}.values()
+
+
+def _gone_by(page: Page) -> Iterator[Hit]:
     opening = "\n".join(line.text for line in page.lines[:_FIRST_LINES])
     done = _JUST_DONE.search(opening)
     told = _ACCOUNT.search(page.title.text) if page.title else None
     for began, pattern, why in (
         (done, _DUE, "正文说的是{}年的事"),
+        (_ITS_TIME.search(opening), _PROMISED, "正文说的是{}年的事"),
         (told, _INTENDS, "报告的是{}年，打算的是以后的事"),
     ):
         for match in pattern.finditer(page.text) if began else ():
             if began and match["due"] < began["year"]:
                 says = {"quote": match["at"], "why": why.format(began["year"])}
                 yield Hit(*match.span("at"), says)
+    gone = _GONE.search(page.text)
+    for match in _TO_COME.finditer(page.text, gone.end()) if gone else ():
+        if gone and match["due"] <= gone["year"]:
+            says = {"quote": match["at"], "why": f"前面已经回顾了{gone['year']}年"}
+            yield Hit(*match.span("at"), says)
 
 
 RULE = Rule(

@@ -42,6 +42,9 @@ def stray_years(page: Page, about: ReportYear) -> Iterator[tuple[int, int, int]]
         year = int(match["year"])
         before = text[max(0, match.start() - _LONG) : match.start()]
         after = text[match.end() : match.end() + _LONG]
+        if year < work and _WISHES.search(before) and not about.is_plan:
+            yield (*match.span(), work + 1)
+            continue
         if year > work + 1:
             is_stray = not _TARGET.search(before) and not _AHEAD.search(after[:6])
         elif year <= work - _A_DECADE:

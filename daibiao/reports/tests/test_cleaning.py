@@ -43,3 +43,18 @@ def test_what_may_hold_words_of_the_report_stays(line: str) -> None:
     composed = written(f"{BEFORE}\n{line}\n{BEHIND}")
     assert line in composed.text
     assert "injected_ad" in {finding.kind for finding in composed.findings}
+
+
+def test_tags_are_cut_out_and_the_garbage_beside_them_stays() -> None:
+    assert written("<p>代表们认真履职。&nbsp;</p>").text == "代表们认真履职。&nbsp;"
+
+
+@pytest.mark.parametrize(
+    ("told", "left"),
+    [
+        ("大家都很满意，余下内容订阅后可见。", "大家都很满意，。"),
+        ("大家提出以下内容付费可见许多问题。", "大家提出许多问题。"),
+    ],
+)
+def test_a_marker_takes_no_word_of_its_sentence_with_it(told: str, left: str) -> None:
+    assert written(told).text == left
