@@ -9,7 +9,6 @@ from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
 
 _AHEAD = 8
-# 其一，…；其二，…；其四
 
 
 def check(page: Page) -> Iterator[Hit]:

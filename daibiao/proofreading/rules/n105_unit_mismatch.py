@@ -42,7 +42,8 @@ _ONE_AFTER_THE_OTHER = (
     when_used(r"\d(?P<first>公斤|千克)[^。\n]{0,30}?\d(?!(?P=first))(?P<unit>公斤|千克)"),
     # 卫生室6所，其中4个已经开通: the part names no thing of its own
     when_used(
-        rf"\d(?P<first>{_OF_THINGS})(?:[\u4e00-\u9fff]{{0,6}}中，|[\u4e00-\u9fff]{{0,6}}，其中)(?:已?有|仅有?)?\d+"
+        rf"\d(?P<first>{_OF_THINGS})(?:[\u4e00-\u9fff]{{0,6}}中，|[\u4e00-\u9fff]{{0,6}}，(?:其中|目前(?=已有)))"
+        r"(?:已?有|仅有?|已经?(?:完[工成]|建成|办结))?\d+"
         rf"(?P<unit>{_OF_THINGS})(?={_IS_SAID}|[，；]|。?$)"
     ),
     when_used(
@@ -51,6 +52,12 @@ _ONE_AFTER_THE_OTHER = (
     ),
     when_used(
         r"(?<![第\d])\d+(?P<first>[名位件条])(?P<thing>代表|选民|委员|建议|意见)[^。；\n]{0,30}?[^第\d]\d+(?P<unit>[名位件条])(?P=thing)"
+    ),
+    when_used(
+        r"\d(?P<first>[件条])，[比较][去上][年届次](?:同期)?(?:多|少|增加|减少)了?\d+(?P<unit>[件条])"
+    ),
+    when_used(
+        r"(?P<thing>议案|建议|意见|实事)\d+(?P<first>[件条项])，(?:这|上述)\d+(?P<unit>[件条项])(?P=thing)"
     ),
     when_used(
         r"(?P<verb>收到|提出|办结|交办)(?:代表)?(?:建议|意见)\d+(?P<first>[件条])，[^，。；\d]{0,6}(?P=verb)\d+(?P<unit>[件条])(?=[，；]|。?$)"

@@ -62,25 +62,29 @@ _usual = by_line(
 
 
 _COLUMNS = when_used(r"(?:[^\d，。｜|\t]{1,12}[｜|\t \u3000]){2,12}[^\d，。｜|\t]{1,12}")
+# 对不满意件, 便民服务处, 工具箱
+_CALLED_SO = when_used(
+    r"(?:(?:^|[，。；])(?:对|区分)[^，。；\d]{0,8}(?:不满意|[主协督]办|度办理)件|(?:服务|停车|办事|接待|登记|报到|售票)处|工具箱|的(?:满意|扣分|加分)项)$"
+)
+_A_CLAUSE = 16
 _others = by_line(places(uncounted))
 _led_to = by_line(places(led_to))
 _unnumbered = by_line(places(unnumbered))
 
 
-def _heads_a_column(text: str, hit: Hit) -> bool:
-    """小组｜应参加人次｜实际参加人次."""
-    line = text[text.rfind("\n", 0, hit.start) + 1 : hit.end]
-    return bool(_COLUMNS.fullmatch(line))
-
-
 def check(page: Page) -> Iterator[Hit]:
     """What both have seen is told once."""
-    found = [hit for hit in _usual(page) if not _heads_a_column(page.text, hit)]
-    yield from found
+    found = [*_usual(page)]
     for hit in (*_others(page), *_led_to(page), *_unnumbered(page)):
         if not any(hit.start < other.end and other.start < hit.end for other in found):
             found.append(hit)
-            yield hit
+    yield from (hit for hit in found if not _counts_nothing(page.text, hit))
+
+
+def _counts_nothing(text: str, hit: Hit) -> bool:
+    """The head of a column, or what a thing is called."""
+    line = text[text.rfind("\n", 0, hit.start) + 1 : hit.end]
+    return bool(_COLUMNS.fullmatch(line) or _CALLED_SO.search(line[-_A_CLAUSE:]))
 
 
 RULE = Rule(

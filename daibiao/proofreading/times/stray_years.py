@@ -14,7 +14,7 @@ _TARGET = when_used(r"(?:到|(?<!截)至|前|底前|计划|规划|目标|力争|
 _AHEAD = when_used(r"前|建成|实现|目标|远景|规划|届满|到期|基本")
 # what was done in the year of the paper, not what a place looks back on
 _OF_THE_TIME = when_used(
-    r"(?:[1-9]|1[0-2])月|上半年|下半年|年?[初末底]|，|(?:新建|完成|财政|实施|工作|全[镇乡年]|主要|[镇乡]人大|人大|主席团|共)|(?:\d{1,2}|一)[至—-]"
+    r"(?:[1-9]|1[0-2])月|是[^，。]{0,9}(?:收官|开局|关键|攻坚)|上半年|下半年|年?[初末底]|，|(?:新建|完成|财政|实施|工作|全[镇乡年]|主要|[镇乡]人大|人大|主席团|共)|(?:\d{1,2}|一)[至—-]"
 )
 _FROM = when_used(r"(?:自|早在|始建于|建于|生于|出生|成立于|回顾|《[^》]*|比|较|与|同|以来)$")
 _PLANNED = when_used(
@@ -42,7 +42,7 @@ def stray_years(page: Page, about: ReportYear) -> Iterator[tuple[int, int, int]]
         year = int(match["year"])
         before = text[max(0, match.start() - _LONG) : match.start()]
         after = text[match.end() : match.end() + _LONG]
-        if year < work and _WISHES.search(before) and not about.is_plan:
+        if year <= work and _is_to_come(before, after, title, about, year):
             yield (*match.span(), work + 1)
             continue
         if year > work + 1:
@@ -57,15 +57,18 @@ def stray_years(page: Page, about: ReportYear) -> Iterator[tuple[int, int, int]]
             )
             half = _HALF.search(title) and _HALF.match(after) and not _FROM.search(before)
             is_stray = bool(plan or half)
-        elif year == work:
-            wishes = _WE_SHALL.match(after) and _SUMMARY.search(title)
-            if _WISHES.search(before) or (wishes and not about.delivered):
-                yield (*match.span(), work + 1)
-            continue
         else:
             is_stray = bool(about.is_plan and _PLANNED.search(before) and year == work + 1)
         if is_stray:
             yield (*match.span(), work)
+
+
+def _is_to_come(before: str, after: str, title: str, about: ReportYear, year: int) -> bool:
+    """展望2023年, or 2023年，我们将继续, in the account of that year."""
+    if _WISHES.search(before):
+        return year == about.work or not about.is_plan
+    wishes = _WE_SHALL.match(after) and _SUMMARY.search(title)
+    return bool(wishes) and year == about.work and not about.delivered
 
 
 def exchanged_years(page: Page) -> Iterator[tuple[int, int, int]]:
