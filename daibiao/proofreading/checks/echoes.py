@@ -7,7 +7,8 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
-from daibiao.proofreading.rule import Finding
+from daibiao.proofreading.parts.spans import stands_apart
+from daibiao.proofreading.rule import NOTHING_LOST, Finding
 
 # what is cut out as a whole, the more telling kind first
 _TALK = ("paywall_marker", "injected_ad", "web_residue")
@@ -27,13 +28,14 @@ _BRINGS = {
     "wrong_name": {_LOST},
     "missing_number": {"missing_word", _LOST},
     "double_approx": {"redundant"},
-    "mixed_separator": {"punctuation", "missing_unit", "number_form"},
+    "mixed_separator": {"count_mismatch", "punctuation", "missing_unit", "number_form"},
     "unbalanced_bracket": {"punctuation"},
     "range_separator_lost": {"wrong_year", "missing_unit", "number_form"},
+    "wrong_year": {"number_form"},
     "wrong_body": {"law_not_valid", "wrong_name"},
     "name_in_title": {"filename_in_title", "leftover_placeholder"},
     "filename_in_title": {"leftover_placeholder", "punctuation"},
-    "duplicate_heading": {"numbering_duplicate"},
+    "duplicate_heading": {"numbering_duplicate", "missing_word"},
     "duplicate_row": {"numbering_duplicate", "listed_twice"},
     "duplicate_paragraph": {"numbering_duplicate"},
     "duplicate_clause": {"listed_twice"},
@@ -57,7 +59,7 @@ def _joined(text: str, pieces: Iterable[Finding]) -> Iterator[Finding]:
     last = None
     for piece in pieces:
         if last and _is_one_piece(text, last, piece):
-            told = min(last, piece, key=_rank)
+            told = _more_telling(last, piece)
             # a marker is cut out unasked, and an advertisement is told with the words around it
             is_wider = {last.kind, piece.kind} != {"paywall_marker", "injected_ad"}
             start, end = (
@@ -65,6 +67,8 @@ def _joined(text: str, pieces: Iterable[Finding]) -> Iterator[Finding]:
             )
             message = told.message.replace(told.quote, text[start:end], 1)
             right = told.suggestion if (told.start, told.end) == (start, end) else None
+            if told.kind == "injected_ad" and _is_all_of_a_screen(text, start, end, (last, piece)):
+                right = NOTHING_LOST
             last = replace(
                 told, start=start, end=end, quote=text[start:end], message=message, suggestion=right
             )
@@ -76,6 +80,12 @@ def _joined(text: str, pieces: Iterable[Finding]) -> Iterator[Finding]:
         yield last
 
 
+def _is_all_of_a_screen(text: str, start: int, end: int, pieces: Iterable[Finding]) -> bool:
+    """It stands apart, and would be cut out as a whole if it did not sell as well."""
+    is_whole = any((p.kind, p.start, p.end) == ("web_residue", start, end) for p in pieces)
+    return is_whole and stands_apart(text, start, end)
+
+
 def _is_one_piece(text: str, last: Finding, piece: Finding) -> bool:
     """What overlaps; and what is alike, in a row or in a line that says nothing else."""
     between = text[last.end : piece.start]
@@ -83,12 +93,22 @@ def _is_one_piece(text: str, last: Finding, piece: Finding) -> bool:
     if piece.start < last.end or not (is_talk or piece.kind == last.kind):
         return piece.start < last.end
     if piece.kind == "encoding_garbage" and between.isascii() and len(between) <= _CRUMBS:
-        return "\n" not in between
+        # a tag is cut out unasked, and the garbage beside it is not
+        return "\n" not in between and NOTHING_LOST not in {last.suggestion, piece.suggestion}
+    if piece.kind == last.kind == "web_residue" and _is_a_bar(text, last, piece):
+        return True
     if between in {"", "，", "？", "！", "：", "；"}:
         return is_talk or not between
     begins_a_line = text[last.start - 1 : last.start] in {"", "\n"}
     is_loose = len(between) <= _LOOSE and between[0].isspace() and _PAUSES.isdisjoint(between)
     return begins_a_line and is_loose
+
+
+def _is_a_bar(text: str, last: Finding, piece: Finding) -> bool:
+    """分享到：微信 微博 打印本页: what the one leads to stands before the other."""
+    between = text[last.end : piece.start]
+    is_short = len(between) <= _LOOSE and _PAUSES.isdisjoint(between)
+    return is_short and last.quote.endswith(("：", ":")) and between.endswith(tuple(" \u3000|"))
 
 
 def _without_what_follows(faults: Sequence[Finding]) -> Iterator[Finding]:
@@ -105,6 +125,14 @@ def _kind(finding: Finding) -> str:
     right = finding.suggestion or finding.quote
     is_lost = finding.kind == "typo" and len(right) != len(finding.quote)
     return _LOST if is_lost else finding.kind
+
+
+def _more_telling(one: Finding, other: Finding) -> Finding:
+    """A line that is nothing but a page number is no talk of a screen."""
+    is_same = (one.start, one.end) == (other.start, other.end)
+    if is_same and {one.kind, other.kind} == {"page_number", "web_residue"}:
+        return one if one.kind == "page_number" else other
+    return min(one, other, key=_rank)
 
 
 def _rank(piece: Finding) -> tuple[int, int]:
