@@ -37,6 +37,7 @@ _PREFIX = re.compile(
 _ABOUT_BEFORE = re.compile(
     r"^(大约|约|近|将近|接近|超过|超|不足|不到|不下|不少于|不低于|至少|至多|最少|最多|差不多|大概|估计|逾)"
 )
+_WITH_EXPONENT = re.compile(r"[0-9](?:\.[0-9]+)?[Ee][+-]?[0-9]{1,2}")  # 4.5E+01 in a .csv
 _ARABIC = re.compile(r"[+-]?\d+(?:\.\d+)?")
 _CHINESE = re.compile(r"[零〇一二两三四五六七八九十百千壹贰叁肆伍陆柒捌玖拾佰仟]+")
 _ABOUT_AFTER = re.compile(r"余|多|来|几|左右|上下|以上|许|出头|开外|挂零")
@@ -81,6 +82,7 @@ def read_text(text: str) -> Amount:
         return EMPTY
     if is_nothing(bare):
         return ZERO
+    bare = format(Decimal(bare), "f") if _WITH_EXPONENT.fullmatch(bare) else bare
     bare = _counted(_PREFIX.sub("", bare))
     bare = _ONE_OR_THE_NEXT.sub(r"约\1\2\3", bare)
     about = bool(_ABOUT_BEFORE.match(bare))

@@ -23,6 +23,8 @@ def _product(line: Line, names: dict[str, str], total: str, many: str, each: str
     amount, number, rate = (line.values.get(name) for name in (total, many, each))
     if amount is None or number is None or rate is None:
         return
+    if amount and not (number and rate):
+        return  # 无 or a stroke for the days does not undo what was paid
     if not amount:  # 本人自愿不领
         line.facts["returned"] = True
         return

@@ -187,6 +187,7 @@ class Judge:
             suggestion=suggestion,
             evidence=source or None,
             written=written,
+            text=flaw.note,
         )
 
     def _read_as(self, line: Line, flaw: Flaw, value: Any, why: str) -> None:

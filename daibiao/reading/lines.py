@@ -103,6 +103,7 @@ class Problem:
 
     ``written`` is the word as it stands, where one answer holds for all rows that say it: problems
     with the same ``question`` are asked once. Without it the line has a question of its own.
+    ``text`` is what stands in the cell, either way.
     """
 
     kind: Severity
@@ -114,6 +115,7 @@ class Problem:
     evidence: str | None = None
     choices: tuple[str, ...] = ()
     written: str = ""
+    text: str = ""
 
     @property
     def question(self) -> tuple[str, str, str] | None:

@@ -35,7 +35,8 @@ def is_a_detail(line: Line, problem: Problem) -> bool:
 def left_empty(line: Line, problem: Problem) -> Problem:
     """The same as something that was seen to, with the word kept in the remark."""
     heading = BY_CODE[line.register].column(problem.field).heading
-    line.beside += (f"{heading}：{problem.written}",)
+    text = problem.text or problem.written
+    line.beside += (f"{heading}：{text}",)
     why = "不是数字" if problem.code == "not_a_number" else "认不出是哪一种"
-    message = f"“{heading}”写的是“{problem.written}”，{why}，这一栏先空着，原文留在备注里。"
+    message = f"“{heading}”写的是“{text}”，{why}，这一栏先空着，原文留在备注里。"
     return replace(problem, kind=Severity.REPAIRED, message=message)

@@ -111,7 +111,8 @@ class SheetVerdict:
     def emptied(self) -> list[Asked]:
         """Cells that could not be read and were left empty, though their rows are written."""
         repaired = [asked for asked in self.problems if asked.problem.kind is Severity.REPAIRED]
-        return [asked for asked in repaired if asked.problem.code in EMPTIED - {"says_nothing"}]
+        lost = EMPTIED - {"says_nothing"} | {"not_a_number"}
+        return [asked for asked in repaired if asked.problem.code in lost]
 
     @property
     def differing(self) -> list[Asked]:

@@ -20,7 +20,7 @@ from daibiao.people.models import Group
 from daibiao.reading.lines import Book, Page
 from daibiao.registers.actions import save
 from daibiao.registers.author import Author, NotAllowed
-from tests import desk
+from tests import desk, towns
 
 pytestmark = pytest.mark.django_db
 
@@ -261,3 +261,12 @@ def test_a_fault_in_one_book_leaves_the_others(
     assert [file.why for file in verdict.files] == [running.NOT_READ, ""]
     assert verdict.to_look_at
     assert [opinion.speaker for opinion in Opinion.objects.all()] == ["孙二"]
+
+
+def test_a_number_that_was_left_empty_is_to_be_looked_at(tmp_path: Path) -> None:
+    book = tmp_path / "培训.csv"
+    book.write_text("培训时间,培训内容,参加人数\n2025.5.8,代表法,about 45\n", encoding="utf-8")
+    verdict = towns.imported(desk.office(), "jiyuan", [(book.name, book)])
+    (emptied,) = verdict.files[0].sheets[0].emptied
+    assert "“about 45”" in emptied.problem.message
+    assert verdict.to_look_at

@@ -238,3 +238,19 @@ def test_how_far_a_home_has_come_may_stand_in_brackets() -> None:
         "accepted",
         "built",
     ]
+
+
+@pytest.mark.parametrize("line", ["导出时间：2023-09-21", "# Exported: 2023-09-21"])
+def test_the_day_of_an_export_is_not_that_of_its_rows(line: str) -> None:
+    rows = [
+        ["第五次会议代表请假登记"],
+        [line],
+        ["代表姓名", "请假事由", "批准人"],
+        ["王春生", "住院", "王主席"],
+    ]
+    assert values(rows, "event__held_on") == [None]
+
+
+def test_a_number_may_have_an_exponent() -> None:
+    rows = [["培训时间", "培训内容", "参加人数"], ["2023.5.8", "代表法", "4.5E+01"]]
+    assert values(rows, "attended") == [45]
