@@ -265,7 +265,8 @@ def test_a_fault_in_one_book_leaves_the_others(
 
 def test_a_number_that_was_left_empty_is_to_be_looked_at(tmp_path: Path) -> None:
     book = tmp_path / "培训.csv"
-    book.write_text("培训时间,培训内容,参加人数\n2025.5.8,代表法,about 45\n", encoding="utf-8")
+    rows = ("培训时间,培训内容,参加人数", "2025.5.8,代表法,about 45", "2025.8.12,苹果修剪,60")
+    book.write_text("\n".join(rows), encoding="utf-8")
     verdict = towns.imported(desk.office(), "jiyuan", [(book.name, book)])
     (emptied,) = verdict.files[0].sheets[0].emptied
     assert "“about 45”" in emptied.problem.message
