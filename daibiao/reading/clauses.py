@@ -103,6 +103,7 @@ _STATED = (
         _CHOSEN,
     ),
 )
+_ON_THE_BALLOT = re.compile(r"(?:是|正式)?候选(?:项目)?")
 _LOST = re.compile(
     r"(?:[列作]?[入为]?候选(?:项目)?)?[，,]?(?:但|票决|投票|表决)?"
     r"(?:落选|未?[中入]选失败|未(?:获|被)?(?:票决)?(?:通过|选中|选上|中选|[当入]选(?<=候选未.选))|没(?:有)?(?:通过|中选|选中))了?"
@@ -253,6 +254,8 @@ def _stated(clause: str) -> tuple[Answer, ...]:
     """The yes or no of a clause that says it in words: 没选上; 落选 was on the ballot."""
     if _LOST.fullmatch(clause):
         return (_CANDIDATE, "是"), (_CHOSEN, "否")
+    if _ON_THE_BALLOT.fullmatch(clause):
+        return ((_CANDIDATE, "是"),)
     for pattern, question in _STATED:
         if match := pattern.fullmatch(clause):
             if question == _CHOSEN and not match[1]:

@@ -30,6 +30,7 @@ _SHARE = re.compile(r"(?:占比|比例|百分比|比率|[^效功]率)(?:[（(][%
 _NEVER_TICKED = frozenset({Kind.PERSON, Kind.PERSONS, Kind.NAMES, Kind.VILLAGE, Kind.HOME})
 _ends = re.compile(r"终止|离任|卸任|免职|离职|退出|减少").search
 _DONE = re.compile(r"落实|完成|兑现|到位|已|[办做执][到成好行]")
+_CAME = re.compile(r"到[场会]|出席|参[加与会]")
 _SIGNED = re.compile(r"签名|签到|签字|签章|签收|盖章")
 
 
@@ -246,13 +247,11 @@ def _asks_another(heading: Heading, field: Field, weight: float, least: float) -
         return True  # who signs stands under a heading of his own
     if least and is_its_contrary(word, field):
         return True
-    if (
-        least
-        and field.kind is Kind.NUMBER
-        and _DONE.search(field.heading)
-        and not _DONE.search(word)
-    ):
+    counts = bool(least) and field.kind is Kind.NUMBER
+    if counts and _DONE.search(field.heading) and not _DONE.search(word):
         return True  # 措施数 is how many there are, not how many were carried out
+    if counts and is_due(field.heading) and not is_due(word) and _CAME.search(word):
+        return True  # 代表到场 is who came, however like 代表总数
     if field.kind is Kind.MONEY and _OF_PEOPLE.search(word):
         return True  # 涉及人数 is no sum, however like 涉及金额
     # 满意票占比 over 90% is no number of votes
@@ -264,6 +263,7 @@ def _spoken_for(code: str, spellings: tuple[str, ...]) -> tuple[tuple[Field, flo
     """Each field of a register that a heading speaks for: how much, and how well cells must fit."""
     # what is the very word of one field is not also like another's: 责任人 and 验收责任人
     known = spellings[-1] in own_words(code) or is_needless(spellings[-1])
+    known &= len(spellings) == 1 or spellings[-1] != "日期"  # under 回访农户 it is that day
     fields = []
     for field in by_code()[code].fields:
         if weight := _likeness(field, spellings):

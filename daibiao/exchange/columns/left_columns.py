@@ -44,8 +44,16 @@ def find_villages(result: Match, rows: Rows, villages: Collection[str]) -> None:
         named = sum(village(str(cell)) in known for cell in own)
         return named >= max(_FEW, _NEARLY_ALL * len(own))
 
-    wanted = [field for field in result.open if field.kind is Kind.VILLAGE]
-    if wanted and known and not result.matrix:
+    places = [field for field in result.kind.fields if field.kind is Kind.VILLAGE]
+    if not places or not known or result.matrix:
+        return
+    for field in places:  # 村小组 beside 村委会 is a part of the village
+        holder = result.headings.get(field.name)
+        rivals = [h for h in result.rest if h.spellings[-1] in field.words and holds_them(h)]
+        if holder and len(rivals) == 1 and not holds_them(holder):
+            result.free(field.name)
+            result.find(field, rivals[0])
+    if wanted := [field for field in places if field in result.open]:
         _give(result, wanted, [*filter(holds_them, result.strangers)])
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 
 from daibiao.exchange.columns.claims import Match
-from daibiao.exchange.columns.telling_more import says_more, tells_the_matter
+from daibiao.exchange.columns.telling_more import says_more, tells_kinds, tells_the_matter
 from daibiao.exchange.tables.fitting import Samples
 from daibiao.lib.names import read_names
 from daibiao.reading.books import EQUIPMENT, Field, choice_words
@@ -190,6 +190,8 @@ def _kinds_for_names(result: Match, cells: Cells) -> None:
             continue
         choices = [choice for choice in result.open if choice.kind is Kind.CHOICE]
         meant = [choice for choice in choices if words <= choice_words(choice.choices).keys()]
+        if not meant and holder.spellings[-1] not in field.words:  # cells before mere likeness
+            meant = [choice for choice in choices if tells_kinds(own, choice)]
         if any(
             _says_better(cells[h.column].texts, choice)
             for h in result.strangers

@@ -10,7 +10,7 @@ from daibiao.reading.choosing import choose
 from daibiao.reading.headings import Heading
 from daibiao.registers.columns import Kind
 
-_FEW, _SURE, _MOSTLY = 4, 0.95, 0.6
+_SEVERAL, _FEW, _SURE, _MOSTLY = 3, 4, 0.95, 0.6
 
 
 def says_more(result: Match, cells: dict[int, Samples]) -> None:
@@ -55,6 +55,11 @@ def tells_the_matter(result: Match, cells: dict[int, Samples]) -> None:
             return
 
 
+def tells_kinds(own: Samples, field: Field) -> bool:
+    """Whether nearly all cells are words of the choice, and name several of its kinds."""
+    return own.texts.fit(field) >= _SURE and len(_codes(own, field)) >= _SEVERAL
+
+
 def _codes(own: Samples, field: Field) -> set[str]:
     """The kinds that the cells of a column name."""
     return {code for cell in {*own.texts.cells} for code in choose(field.choices, cell)}
@@ -71,7 +76,8 @@ def misnamed(result: Match, cells: dict[int, Samples]) -> list[Heading]:
         own = cells[heading.column]
         if field.kind in (Kind.TEXT, Kind.ITEMS):
             return field.name in result.columns and own.chooses
-        return own.fit(field) < _MOSTLY
+        # 调解成功 beside 协议形式 is asked about, and yet it is how a dispute ended
+        return (own.may_mean(field) if field.kind is Kind.CHOICE else own.fit(field)) < _MOSTLY
 
     return [
         heading

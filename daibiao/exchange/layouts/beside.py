@@ -36,6 +36,7 @@ _SPOKEN = (
     (re.compile(r"[推拖挪](?=[到至])"), "推迟"),
 )
 _OUT, _HELD = re.compile(r"已(移出|移除|退出|取消|作废|删除|撤销)"), re.compile(r"[开办搞做]成")
+_EXAMINED = re.compile(r"审[查核议]|立案|受理")
 _SHORT, _NAME_AND_WHY = 8, 2
 _LEFT = frozenset({"移出", "移除", "退出"})
 _OF_ITS_GROUP = re.compile(
@@ -112,7 +113,7 @@ def said_of_its_state(note: str, *, only_asked: bool, has_state: bool = True) ->
 def _ticked(note: str) -> str:
     """已移出名单：True and 开成了吗：False, which an online sheet asks with boxes to tick."""
     heading, _, tick = note.partition("：")
-    if len(tick) <= _SHORT and "fate" in remarks.read(tick).facts:
+    if (len(tick) <= _SHORT or _EXAMINED.search(heading)) and "fate" in remarks.read(tick).facts:
         return tick  # 流程节点：代表撤回
     if tick == "True" and (out := _OUT.search(heading)):
         return "已退出" if out[1] in _LEFT else out[0]

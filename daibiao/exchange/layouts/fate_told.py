@@ -63,7 +63,10 @@ class FateTold:
     def _mend(self, line: Line, flaws: list[Flaw]) -> None:
         strange = (_NO_DAY, _UNKNOWN) if self.has_fate else ()
         for flaw in [flaw for flaw in flaws if flaw.code in strange]:
-            if fate := remarks.read(flaw.note).facts.get(FATE):
+            if _BY_NO_DEPUTY.search(flaw.note):  # 退回：提交人不是人大代表
+                line.facts[ELSEWHERE] = flaw.note
+                flaws.remove(flaw)
+            elif fate := remarks.read(flaw.note).facts.get(FATE):
                 line.values.setdefault(FATE, fate)
                 flaws.remove(flaw)
         for flaw in [flaw for flaw in flaws if flaw.code == _OTHER_YEAR]:

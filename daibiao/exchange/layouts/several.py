@@ -80,7 +80,7 @@ class Several:
         return place is None or (place < len(row) and row[place] not in ("", None))
 
     def _add(self, held: Line, line: Line) -> None:
-        self._list(held, line, self.items)
+        self._list(held, line, [name for name in self.items if self._is_written(line, name)])
         for name in self.sums:
             if self._is_written(line, name) and name in line.values:
                 held.values[name] = held.values.get(name, 0) + line.values[name]

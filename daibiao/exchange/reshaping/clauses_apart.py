@@ -60,7 +60,8 @@ def part_clauses(sheet: Sheet, header: Header, end: int, title: str, hints: Hint
     if not asked:
         return Apart(sheet, header)
     told = [h for h in header.headings if h.column in asked and _tells_a_story(body, h)]
-    told = [] if own & REMARK else told
+    # one remark is read: 张全喜领头，李改转签名 leaves nothing over
+    told = [] if own & REMARK else sorted(told, key=lambda h: -_left_over(body, h))[:1]
     # 办得怎么样 over whole stories is none of their answers: what they leave over is a remark
     headings = (replace(h, text=_REMARK) if h in told else h for h in header.headings)
     header = replace(header, headings=tuple(headings))
@@ -121,6 +122,13 @@ def _tells_a_story(rows: Sequence[Sequence[Any]], heading: Heading) -> bool:
     texts = [text for text in texts if text.strip()]
     told = sum(len({q for c in clauses_of(text) for q, _ in c.answers}) > 1 for text in texts)
     return asks(plain(heading.text)) and told * 2 >= len(texts) > 0
+
+
+def _left_over(rows: Sequence[Sequence[Any]], heading: Heading) -> int:
+    """How many signs of a column answer no question."""
+    cells = (row[heading.column] for row in rows if heading.column < len(row))
+    told = (clause for cell in cells if isinstance(cell, str) for clause in clauses_of(cell))
+    return sum(len(clause.text) for clause in told if not clause.answers)
 
 
 def _answered(rows: Sequence[Sequence[Any]], column: int) -> list[str]:

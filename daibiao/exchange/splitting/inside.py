@@ -21,7 +21,7 @@ from daibiao.reading.lines import Line
 from daibiao.registers.columns import Kind
 
 ROSTER, GROUPS = "G01", "G06"
-_KIND = "kind"
+_KIND, _DISSOLVED = "kind", "dissolved_on"
 
 
 @dataclass(frozen=True)
@@ -46,6 +46,8 @@ def kept_inside(
         return
     if outer.kind.code == ROSTER and "group" in outer.columns:
         groups = _without_guesses(match_as(by_code()[GROUPS], headings, rows), outer)
+        if _DISSOLVED in groups.columns and "组" not in groups.headings[_DISSOLVED].text:
+            groups.free(_DISSOLVED)  # 终止日 in a roster ends a mandate, not the whole group
         if groups.columns.get("part", -1) not in {-1, *outer.columns.values()}:
             yield groups, frozenset()
     field = outer.kind.field(_KIND)
