@@ -23,6 +23,8 @@ _BRACKETS = re.compile(r"[（）()\[\]【】“”\"]")
 _NOT_YET = re.compile(r"^(?:[还尚暂仍]?没有?|[还尚暂仍]未)(?=..)")  # 还没验收 is 未验收
 _DONE = re.compile(r"(?<=[^\W不])了(?=[^\W了])|了$")  # 挂了牌 is 挂牌
 _WITH_ITS_DAY = re.compile(r"(?<=.{2})\s*20\d{2}[./年-]\d{1,2}[./月-]\d{1,2}日?$")  # 书面 2026/1/6
+# 书面 10/21; behind 完成 the same may be a share
+_WITH_A_SHORT_DAY = re.compile(r"(?<=[一-鿿]{2})\s*\d{1,2}[./月-]\d{1,2}日?$")
 _AFTER_ITS_DAY = re.compile(
     r"^(?:(?:20\d{2}[./年-])?\d{1,2}[./月-]\d{1,2}日?|20\d{2}年(?:\d{1,2}月)?)\s*(?=[^\d\s])"
 )
@@ -100,6 +102,7 @@ def _chosen(name: str, text: str) -> tuple[str, ...]:
     text = _NUMBERED.sub("", ticked(text) if "□" in text or "☐" in text else text)
     text = _BY_SOMEBODY.sub("", undated(_TOLD_BACK.sub("", _ADVICE.sub("", text))))
     text = letter[1] if (letter := _ITS_LETTER.match(text)) else text
+    text = _WITH_A_SHORT_DAY.sub("", text) if name == "Outcome" else text
     bare = plain_cell(text)
     code = _in_the_end(name, _BRACKETS.sub("，", text)) if "（" in text or "(" in text else None
     code = code or words.get(bare) or words.get(_NOT_YET.sub("未", bare)) or _in_the_end(name, text)

@@ -20,6 +20,7 @@ _FURNITURE = re.compile(
 _CORNER = re.compile(r"[\\／/|]")
 _EXPORTED, _SHORTEST = re.compile(r"(?:名称|描述)$"), 3
 _OF_A_GROUP = re.compile(r"(?<=..)(?:情况|信息|过程|记录)$")
+_SHARE = re.compile(r"(?:占比|比例|百分比|比率|[^效功]率)(?:[（(][%％][)）])?$")
 _TWO_WORDS = 4
 _FEW = 2  # registers; a word that stands in more of them explains nothing
 _OF_A_PERSON = frozenset(["姓名", "性别", "民族", "学历", "党派", "年龄", "籍贯"])
@@ -87,6 +88,16 @@ def is_furniture(word: str) -> bool:
     return word in SEQ or bool(_FURNITURE.search(word))
 
 
+def is_share(heading: Heading) -> bool:
+    """Whether the heading asks for a share (占比, 满意率), which counts nothing."""
+    return bool(_SHARE.search(heading.spellings[-1]))
+
+
+def is_day_of_a_group(spellings: tuple[str, ...]) -> bool:
+    """Whether only the words over it say which day is meant: 日期 under 回访农户."""
+    return len(spellings) > 1 and spellings[-1] in ("日期", "时间")
+
+
 def headings_in(text: str) -> list[str]:
     """The headings that are joined in one (时间、地点); none where it is one known word."""
     words = [word.strip() for word in _AND.split(text) if word.strip()]
@@ -104,6 +115,8 @@ def _is_known(word: str) -> bool:
 
 def _halves(word: str) -> list[str]:
     """Two headings written as one word: 性别 and 民族 of 性别民族."""
+    if word in ("时间地点", "日期地点"):
+        return [word[:2], word[2:]]
     if len(word) != _TWO_WORDS or word[:2] not in _OF_A_PERSON or word[2:] not in _OF_A_PERSON:
         return []
     return [word[:2], word[2:]]

@@ -12,7 +12,7 @@ from daibiao.exchange.tables.fitting import Samples
 from daibiao.exchange.tables.hours import are_hours
 from daibiao.reading.books import NEEDLESS, REMARK, SEQ, BookKind, Field, by_code, spread
 from daibiao.reading.choosing import choose, yes_no
-from daibiao.reading.headings import Heading
+from daibiao.reading.headings import Heading, is_day_of_a_group, is_share
 from daibiao.reading.hints import LEFT_OUT, Hints
 from daibiao.reading.housekeeping import is_needless
 from daibiao.reading.likeness import NEAR, bones, fields_like, is_due
@@ -26,7 +26,6 @@ _FOUND = 0.4
 _SURELY = 0.95
 _TICKED, _TO_BE = 0.8, 0.3
 _OF_PEOPLE = re.compile(r"(?:人数|人次|户数|件数|次数|天数)$")
-_SHARE = re.compile(r"(?:占比|比例|百分比|比率|[^效功]率)(?:[（(][%％][)）])?$")
 _NEVER_TICKED = frozenset({Kind.PERSON, Kind.PERSONS, Kind.NAMES, Kind.VILLAGE, Kind.HOME})
 _ends = re.compile(r"终止|离任|卸任|免职|离职|退出|减少").search
 _DONE = re.compile(r"落实|完成|兑现|到位|已|[办做执][到成好行]")
@@ -234,7 +233,8 @@ def _claims(
         if fitting >= least and (anything or below.may_be_asked(field)):
             fitted = 0.15 + 0.85 * fitting
             # 户籍地址 is rarer than 所在村, and yet that is what the field is called
-            rank = max(weight, _RARE) if heading.spellings[-1] in field.called else weight
+            own = heading.spellings[-1] in field.called and not is_day_of_a_group(heading.spellings)
+            rank = max(weight, _RARE) if own else weight
             claim = _Claim(weight * fitted, heading, field, known=not least, rank=rank * fitted)
             claims.append(claim)
     return claims
@@ -255,7 +255,7 @@ def _asks_another(heading: Heading, field: Field, weight: float, least: float) -
     if field.kind is Kind.MONEY and _OF_PEOPLE.search(word):
         return True  # 涉及人数 is no sum, however like 涉及金额
     # 满意票占比 over 90% is no number of votes
-    return field.kind is Kind.NUMBER and weight < 1 and bool(_SHARE.search(word))
+    return field.kind is Kind.NUMBER and weight < 1 and is_share(heading)
 
 
 @lru_cache(maxsize=65536)
@@ -263,7 +263,7 @@ def _spoken_for(code: str, spellings: tuple[str, ...]) -> tuple[tuple[Field, flo
     """Each field of a register that a heading speaks for: how much, and how well cells must fit."""
     # what is the very word of one field is not also like another's: 责任人 and 验收责任人
     known = spellings[-1] in own_words(code) or is_needless(spellings[-1])
-    known &= len(spellings) == 1 or spellings[-1] != "日期"  # under 回访农户 it is that day
+    known = known and not is_day_of_a_group(spellings)
     fields = []
     for field in by_code()[code].fields:
         if weight := _likeness(field, spellings):

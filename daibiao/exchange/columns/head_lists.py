@@ -5,7 +5,7 @@ from __future__ import annotations
 import itertools
 import re
 from collections import Counter
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
@@ -68,9 +68,11 @@ class HeadList:
             yield Line(BOOK.code, line.row, event | numbers, line.columns, kind=RowKind.NUMBERS)
             yield from self._named(line, event)
 
-    def _named(self, line: Line, event: dict[str, Any]) -> Iterator[Line]:
+    def _named(
+        self, line: Line, event: dict[str, Any], presences: Mapping[str, Presence] = _PRESENCE
+    ) -> Iterator[Line]:
         row = self.rows[line.row - 1]
-        for name, presence in _PRESENCE.items():
+        for name, presence in presences.items():
             for column in self.columns[name]:
                 places = line.columns | dict.fromkeys(("person", "presence"), column)
                 for person, how in _away(row[column] if column < len(row) else "", presence):
@@ -107,6 +109,38 @@ class GroupCounts(HeadList):
                 yield from self._named(line, event)
 
 
+@dataclass(frozen=True)
+class AllNamed(HeadList):
+    """A line for each happening that names everybody: who came, who had leave, who stayed away."""
+
+    def __iter__(self) -> Iterator[Line]:
+        for line in self.lines:
+            event = {name: line.values[name] for name in _EVENT if name in line.values}
+            for named in self._named(line, event, {PRESENT: Presence.PRESENT} | _PRESENCE):
+                named.standing = line.standing
+                named.problems = [problem for problem in line.problems if problem.field in _EVENT]
+                yield named
+
+
+def _all_named(page: Page, match: Match, rows: Sequence[Sequence[Any]]) -> Page | None:
+    """The page of such a roll, if nothing but names stands in these columns."""
+    headings = (*match.headings.values(), *match.rest)
+    columns = {name: [h.column for h in headings if _said_over(h) == name] for name, _ in _SAYS}
+    own = [*columns[PRESENT], *columns[LEAVE], *columns[ABSENT]]
+    if (
+        len(columns[PRESENT]) != 1
+        or len(own) == 1
+        or match.columns.get("person", own[0]) not in own
+    ):
+        return None
+    body = [rows[line.row - 1] for line in page.lines]
+    cells = (row[c] for row in body for c in own if c < len(row) and row[c])
+    if not all(_people(cell) or is_nothing(str(cell)) for cell in cells):
+        return None
+    unread = [column for column in page.unread if not _said_over(Heading(0, column.heading))]
+    return replace(page, source=AllNamed(page.source, rows, columns), unread=unread)
+
+
 def asks_who_stayed_away(title: str) -> bool:
     """Whether a table only lists who stayed away: what took place stands in books of its own."""
     return bool(_WHO_STAYED_AWAY.search(squeezed(title)))
@@ -115,7 +149,7 @@ def asks_who_stayed_away(title: str) -> bool:
 def head_list(page: Page, match: Match, rows: Sequence[Sequence[Any]], title: str) -> Page | None:
     """The page of such a book beside that of its happenings; None for any other table."""
     if match.kind.slug == BOOK.slug and not match.matrix:
-        return _of_groups(page, match, rows)
+        return _of_groups(page, match, rows) or _all_named(page, match, rows)
     if match.kind.slug not in HAPPENINGS or match.matrix or not _ABOUT.search(title):
         return None
     columns: dict[str, list[int]] = {name: [] for name, _ in _SAYS}

@@ -50,6 +50,9 @@ def best_of(ranked: list[Match], title: str, meant: str) -> Choice:
     ):  # 走访记录 of somebody who also wrote down what was said, and what came of it
         far = [m for m in able if m.kind.slug in named_by(title) and not missing(m)]
         near += [m for m in far if m not in near and m.score > able[0].score - _NAMED_ALONE]
+    if len(able[0].guessed) * 2 >= len(able[0].columns):  # half of its lead is only guessed
+        sure = [m for m in able if m.kind.slug in slugs and not (m.guessed or missing(m))]
+        near += [m for m in sure if m not in near]
     if named := [m for m in near if m.kind.slug in slugs]:
         return Choice(named[0], nearest)
     aside = [m for m in near if slugs and m.kind.slug in mentioned_in(title)]

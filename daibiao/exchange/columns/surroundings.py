@@ -9,8 +9,9 @@ from typing import Any
 
 from daibiao.catalogue import BY_CODE
 from daibiao.exchange.columns.claims import Match
-from daibiao.exchange.tables.days_over import day_in, month_of, month_of_all, when_told
+from daibiao.exchange.tables.days_over import day_in, month_of_all, of_a_tab, when_told
 from daibiao.exchange.tables.fitting import is_date
+from daibiao.exchange.tables.named_so import only_name, state_on
 from daibiao.exchange.tables.place import Place
 from daibiao.exchange.tables.rowkinds import is_fill_in
 from daibiao.exchange.tables.said_of_all import said_of_all
@@ -123,7 +124,7 @@ def around(match: Match, above: Sequence[Sequence[Any]], tab: str, book: Book) -
     title = _title(above)
     day = match.kind.day
     if day and day not in match.columns and day not in values:
-        if (when := day_in(title, book.year)) or (when := month_of(tab, book.year)):
+        if when := day_in(title, book.year) or of_a_tab(tab, book.year):
             values[day] = when
     elif day in match.columns and (month := month_of_all(squeezed(tab), title, book.year)):
         values["_month"] = month
@@ -138,8 +139,9 @@ def around(match: Match, above: Sequence[Sequence[Any]], tab: str, book: Book) -
     if register.is_named_above and (group := _GROUP.search(title)):
         values[register.title] = group[0]
     bare = title.split(" ", maxsplit=1)[0].removeprefix(book.town)
-    for text in (f"{title} {tab}", tab, bare):
+    for text in (f"{title} {tab}", tab, bare, only_name(title, tab, book.called)):
         values = kind_over(match.kind, text, {*match.columns, *values}) | values
+    values = state_on(match.kind, tab) | values
     last = next((str(value) for row in reversed(above) for value in row if value), "")
     if _NUMBERED.match(squeezed(last)):  # 二、群众实用技术培训 over a table of its own
         values = sort_over(match.kind, _NUMBERED.sub("", squeezed(last))) | values

@@ -25,6 +25,8 @@ _TOOK_PLACE = re.compile(r"\d|统计|清点|计数|记录|登记|签到|效果|�
 _SAYS_WHY = re.compile(
     r"停|[未没不]|取消|推迟|延期|改[到至在于期]|冲突|撤|暴?[雨雪]|台风|疫情|防汛|抗旱|封路|断路"
 )
+_RECEPTIONS = "G14"
+_NOBODY_CAME = re.compile(r"(?:当天|今天)?(?:没有?|无)(?:人|群众|选民)(?:来访?|上门|到访)。?")
 _PEOPLE = (Kind.NUMBER, Kind.PERSONS, Kind.NAMES)
 _WHERE = (Kind.HOME, Kind.VILLAGE)
 _CALLED_UP = frozenset({"on_duty", "due"})  # whose turn it was says nothing of who came
@@ -118,6 +120,8 @@ def called_off(line: Line, day: str) -> list[Remark]:
     remark = read(said)
     if not said or _TOOK_PLACE.search(said) or remark.heads:
         return []
+    if line.register == _RECEPTIONS and _NOBODY_CAME.fullmatch(said):
+        return []  # the door was open all the same
     if remark.standing or remark.held_after_all or "not_done" in remark.facts:
         return []
     if not _SAYS_WHY.search(said):

@@ -13,7 +13,7 @@ from daibiao.exchange.layouts.body import Body
 from daibiao.lib import amounts
 from daibiao.reading.books import Field
 from daibiao.reading.choosing import choose
-from daibiao.reading.headings import Heading
+from daibiao.reading.headings import Heading, is_share
 from daibiao.reading.likeness import NEAR, fields_like
 from daibiao.reading.lines import Line
 from daibiao.reading.spelling import plain
@@ -42,7 +42,7 @@ class Parts:
                 continue
             if _WHOLE.match(plain(holder.text)):
                 continue  # it is read from 合计 itself
-            group = [h for h in match.rest if h.parent == holder.parent]
+            group = [h for h in match.rest if h.parent == holder.parent and not is_share(h)]
             alone = not any(
                 h.parent == holder.parent for n, h in match.headings.items() if n != field.name
             )
@@ -51,6 +51,9 @@ class Parts:
             if not alone or not _is_over(match, field, holder.parent):
                 # 补贴 beside 种 and 养 is income of another kind, 村干部 beside 镇代表 no deputy
                 wholes, others = [], [h for h in others if _is_alike(match, field, h)]
+            if len(twins := _written_twice([holder, *others])) == _FEWEST:
+                self.parts[field.name], self.wholes[field.name] = twins[:1], twins[1]
+                continue
             if len(wholes) == 1:
                 self.wholes[field.name] = wholes[0]
             if others and all(_counts(body, h.column) for h in others):
@@ -97,6 +100,11 @@ class Parts:
         parts: list[Any] = [line.values.get(name) for name in own]
         if whole is not None and None not in parts and sum(parts) == whole:
             line.values |= dict.fromkeys(others, 0)
+
+
+def _written_twice(headings: Sequence[Heading]) -> list[int]:
+    """The columns of one sum in words and in figures: 大写 and 小写 must agree, not add up."""
+    return [h.column for way in ("大写", "小写") for h in headings if way in h.text]
 
 
 def _kinds_of_one_sum(match: Match) -> tuple[int, list[str], list[str]] | None:

@@ -12,6 +12,7 @@ from collections.abc import Collection, Iterable, Sequence
 from dataclasses import replace
 from typing import Any, NamedTuple
 
+from daibiao.catalogue import BY_CODE
 from daibiao.exchange.columns.claims import Match
 from daibiao.exchange.columns.matching import choose, match_as
 from daibiao.exchange.splitting.inside import kept_inside
@@ -59,29 +60,36 @@ def part_clauses(sheet: Sheet, header: Header, end: int, title: str, hints: Hint
     }
     if not asked:
         return Apart(sheet, header)
-    told = [h for h in header.headings if h.column in asked and _tells_a_story(body, h)]
-    # one remark is read: 张全喜领头，李改转签名 leaves nothing over
-    told = [] if own & REMARK else sorted(told, key=lambda h: -_left_over(body, h))[:1]
+    told = None if own & REMARK else _story(body, [h for h in header.headings if h.column in asked])
     # 办得怎么样 over whole stories is none of their answers: what they leave over is a remark
-    headings = (replace(h, text=_REMARK) if h in told else h for h in header.headings)
+    headings = (replace(h, text=_REMARK) if h is told else h for h in header.headings)
     header = replace(header, headings=tuple(headings))
     apart, wide = _parted(sheet, header, end, asked)
     rows = apart.rows[start : min(end, start + _SEEN)]
     # what a table is about does not change because its cells say more
     matched = choose(header.headings, body, title, hints).match
-    if matched is None:
-        matched = choose(wide.headings, rows, title, hints).match
+    matched = matched or choose(wide.headings, rows, title, hints).match
     if matched is None:
         return Apart(sheet, header)
     matched = match_as(matched.kind, wide.headings, rows, hints)
+    if told and _lacks_its_end(matched):  # 当场就给讲清了 is left over, and is how it ended
+        asked[told.column].append(_ITS_END)
+        apart, wide = _parted(sheet, header, end, asked)
+        rows = apart.rows[start : min(end, start + _SEEN)]
+        matched = match_as(matched.kind, wide.headings, rows, hints)
     books = [matched, *(match for match, _ in kept_inside(matched, wide.headings, rows))]
     taken = {heading.text for book in books for heading in book.headings.values()}
-    wanted = {column: [q for q in questions if q in taken] for column, questions in asked.items()}
-    wanted = {column: questions for column, questions in wanted.items() if questions}
+    wanted = {c: kept for c, qs in asked.items() if (kept := [q for q in qs if q in taken])}
     if not wanted:
         return Apart(sheet, header)
     apart, wide = _parted(sheet, header, end, wanted)
     return Apart(apart, _with_remarks(wide, matched, wanted, apart.rows[start:end]), matched.kind)
+
+
+def _lacks_its_end(match: Match) -> bool:
+    """Whether no column says how the matters of such a table ended."""
+    state = BY_CODE[match.kind.code].state
+    return any(field.name == state and _ITS_END in field.words for field in match.open)
 
 
 def _has(headings: set[str], asking: Heading, question: str) -> bool:
@@ -122,6 +130,12 @@ def _tells_a_story(rows: Sequence[Sequence[Any]], heading: Heading) -> bool:
     texts = [text for text in texts if text.strip()]
     told = sum(len({q for c in clauses_of(text) for q, _ in c.answers}) > 1 for text in texts)
     return asks(plain(heading.text)) and told * 2 >= len(texts) > 0
+
+
+def _story(rows: Sequence[Sequence[Any]], headings: Sequence[Heading]) -> Heading | None:
+    """The one column of stories that leaves most over: 张全喜领头，李改转签名 leaves nothing."""
+    told = [heading for heading in headings if _tells_a_story(rows, heading)]
+    return max(told, key=lambda heading: _left_over(rows, heading), default=None)
 
 
 def _left_over(rows: Sequence[Sequence[Any]], heading: Heading) -> int:

@@ -17,11 +17,11 @@ from daibiao.reading.headings import Heading
 from daibiao.reading.spelling import plain
 
 FUNDS = "G32"
-_INCOME, _EXPENSE = "收入金额", "支出金额"
+INCOME, EXPENSE = "收入金额", "支出金额"
 _DIRECTION = re.compile(
     r"^(收支|收/支|收入/支出|借贷|进出)(类型|类别|方向|性质|标志|情况)?$|^资金流向$"
 )
-_SUM = re.compile(r"^(收支|发生|交易)?(金额|数额|金额数|额)$")
+SUM = re.compile(r"^(收支|发生|交易)?(金额|数额|金额数|额)$")
 _OUT = re.compile(r"支|出|付|贷|报销|^-$")
 _WAYS = re.compile(
     r"[收入进借支出付贷+\-]|[现本]?(?:收入|收款|收到|拨入|拨款|下拨|转入|转出|进账|入账|出账|支出|支付|支取|付出|付款|开支|列支|报销)"
@@ -40,7 +40,7 @@ def part_sums(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
     if way is None or len(sums) != 1:
         return sheet, header
     column, rows = sums[0].column, list(sheet.rows)
-    about = next((h.column for h in header.headings if _names("text", h)), _wordiest(body, way))
+    about = next((h.column for h in header.headings if names("text", h)), _wordiest(body, way))
     width = max([h.column + 1 for h in header.headings] + [len(row) for row in rows[start:end]])
     for at in range(start, min(end, len(rows))):
         row = [*rows[at], *[""] * (width + 2 - len(rows[at]))]
@@ -53,7 +53,7 @@ def part_sums(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
         row[way.column] = ""
         rows[at] = row
     unit = f"（{sums[0].unit}）" if sums[0].unit else ""
-    new = (Heading(width, _INCOME + unit), Heading(width + 1, _EXPENSE + unit))
+    new = (Heading(width, INCOME + unit), Heading(width + 1, EXPENSE + unit))
     kept = (h for h in header.headings if h not in (way, sums[0]))
     moved = (*header.moved, (width, column), (width + 1, column))
     return replace(sheet, rows=rows), replace(header, headings=(*kept, *new), moved=moved)
@@ -89,9 +89,7 @@ def _wordiest(rows: Sequence[Sequence[Any]], way: Heading) -> int:
 
 def _is_sum(heading: Heading, way: int, rows: Sequence[Sequence[Any]]) -> bool:
     """Whether a sum stands there wherever the way is told; what is left after it is none."""
-    if not (_SUM.match(heading.spellings[-1]) or "元" in heading.unit) or _names(
-        "balance", heading
-    ):
+    if not (SUM.match(heading.spellings[-1]) or "元" in heading.unit) or names("balance", heading):
         return False
     told = [row for row in rows if way < len(row) and row[way] not in ("", None)]
     cells = [row[heading.column] for row in told if heading.column < len(row)]
@@ -99,6 +97,7 @@ def _is_sum(heading: Heading, way: int, rows: Sequence[Sequence[Any]]) -> bool:
     return bool(told) and sums >= _MOSTLY * len(told)
 
 
-def _names(name: str, heading: Heading) -> bool:
+def names(name: str, heading: Heading) -> bool:
+    """Whether the heading is a word for this field of an account book."""
     field: Field | None = by_code()[FUNDS].field(name)
     return field is not None and heading.spellings[-1] in field.words

@@ -6,6 +6,7 @@ from dataclasses import replace
 from typing import Any
 
 from daibiao.exchange.reshaping.answer_columns import join_answers
+from daibiao.exchange.reshaping.came_or_excused import join_presence
 from daibiao.exchange.reshaping.day_of_meeting import find_day
 from daibiao.exchange.reshaping.days_in_figures import spell_days
 from daibiao.exchange.reshaping.days_shown import join_days
@@ -25,6 +26,7 @@ from daibiao.exchange.reshaping.month_by_month import join_months
 from daibiao.exchange.reshaping.numbered_columns import join_numbered
 from daibiao.exchange.reshaping.on_two_lines import join_lines
 from daibiao.exchange.reshaping.payments_added import add_up
+from daibiao.exchange.reshaping.signed_sums import part_signed
 from daibiao.exchange.reshaping.sums_named import name_sums
 from daibiao.exchange.reshaping.there_and_good import keep_good
 from daibiao.exchange.reshaping.things_by_state import spread_things
@@ -48,6 +50,7 @@ _WAYS = (
     join_done,
     join_numbered,
     spread_items,
+    join_presence,
     join_ticked,
     keep_good,
     part_columns,
@@ -58,6 +61,7 @@ _WAYS = (
     find_day,
     name_sums,
     part_sums,
+    part_signed,
     add_up,
     spread_things,
 )

@@ -45,9 +45,7 @@ def kept_inside(
     if outer.matrix:
         return
     if outer.kind.code == ROSTER and "group" in outer.columns:
-        groups = _without_guesses(match_as(by_code()[GROUPS], headings, rows), outer)
-        if _DISSOLVED in groups.columns and "组" not in groups.headings[_DISSOLVED].text:
-            groups.free(_DISSOLVED)  # 终止日 in a roster ends a mandate, not the whole group
+        groups = _of_a_roster(_without_guesses(match_as(by_code()[GROUPS], headings, rows), outer))
         if groups.columns.get("part", -1) not in {-1, *outer.columns.values()}:
             yield groups, frozenset()
     field = outer.kind.field(_KIND)
@@ -72,6 +70,13 @@ def _without_guesses(match: Match, outer: Match) -> Match:
     for name in [name for name in match.guessed if match.columns.get(name) in taken]:
         match.free(name)
     return match
+
+
+def _of_a_roster(groups: Match) -> Match:
+    """The match without 终止日, which in a roster ends a mandate and not the whole group."""
+    if _DISSOLVED in groups.columns and "组" not in groups.headings[_DISSOLVED].text:
+        groups.free(_DISSOLVED)
+    return groups
 
 
 def _tells_more(match: Match, outer: Match) -> bool:

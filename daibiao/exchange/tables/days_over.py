@@ -18,6 +18,7 @@ _MONTH_OF_ALL = re.compile(
 _BY_COMMAS = re.compile(r"(20\d\d)、(\d{1,2})、(\d{1,2})(?!\d)")
 _HALF = re.compile(r"[上下]半年|第?[一二三四1-4]季度")
 _MONTH_TAB = re.compile(r"^(?:(20\d{2})年)?(1[0-2]|[1-9])月份?")
+_DAY_TAB = re.compile(r"20\d\d[年.-]\d{1,2}[月.-]\d{1,2}日?|\d{1,2}月\d{1,2}日")
 _OF_LAST_YEAR = re.compile(r"^(?:去年|上一?年度?)(?=\d)")
 _NUMBERED = re.compile(
     r"(?:附?[表件册卷]\s*|^|(?<=\s))\d{1,2}-\d{1,2}(?=\s|[一-鿿])(?![日号])"
@@ -43,8 +44,9 @@ def month_of_all(tab: str, title: str, year: int) -> Day | None:
     return Day(int(month[1]) if month[1] else None, int(month[2])) if month else None
 
 
-def month_of(tab: str, year: int) -> Any:
-    match = _MONTH_TAB.match(squeezed(tab))
+def of_a_tab(tab: str, year: int) -> Any:
+    """The day that a tab is called by, or the month with which its name begins."""
+    match = _DAY_TAB.fullmatch(squeezed(tab)) or _MONTH_TAB.match(squeezed(tab))
     return when_told(match[0], year) if match else None
 
 

@@ -15,7 +15,8 @@ from daibiao.reading.words import plain_cell
 from daibiao.registers.columns import Kind
 
 _NUMBER = re.compile(
-    r"^(?:[一二三四五六七八九十]+[、.．]|[（(][一二三四五六七八九十\d]+[)）]|\d+[、.．])"
+    r"^(?:[一二三四五六七八九十]+[、.．]|[（(][一二三四五六七八九十\d]+[)）]|\d+[、.．_-]"
+    r"|附?表[一二三四五六七八九十][、.．:：]?)"
 )
 _COUNT = re.compile(r"[（(][^（(）)]*[)）]$|[：:]$")
 _YEAR = re.compile(r"(?:20\d{2}年?度?|本年度?|今年)")
@@ -40,7 +41,7 @@ _FAR = 1.5
 def kind_over(kind: BookKind, text: str, has: Container[str]) -> dict[str, Any]:
     """The one choice that words over the rows make for them: 视察 on a tab, 三、邻里纠纷类.
 
-    How far a matter has come is never said so: 已办结 over a table may be what somebody filtered.
+    How far a matter has come is not said so: 已办结 in a title may be what somebody filtered.
     """
     if kind.field(IN_SESSION) and IN_SESSION not in has and (when := when_raised(text)) is not None:
         return {IN_SESSION: when}
