@@ -11,7 +11,7 @@ LATER = pytest.mark.nightly
 # figures that are not right yet
 OFF = {
     "choumutang": "",
-    "duanliang": "training.practical training.seed_sentence training.practical_attendances",
+    "duanliang": "",
     "lingwang": "",
     "mayingqing": "",
     "qinggangya": "",
@@ -29,7 +29,7 @@ OFF = {
         "attendance.due attendance.leave attendance.absent attendance.present attendance.rate "
         "opinions.on_spot opinions.cannot_do opinions.open opinions.concluded "
         "opinions.conclusion_rate opinions.told_back opinions.resulted opinions.feedback_rate "
-        "reception.days visits.deputies party.special_meetings party.attended_committee"
+        "visits.deputies"
     ),
     "dingao": "",
     "huapidian": "subsidies.payments subsidies.amount",
@@ -58,18 +58,14 @@ OFF = {
         "opinions.feedback_rate opinions.received opinions.resulted opinions.to_township "
         "opinions.told_back"
     ),
-    "zhaopu": (
-        "activities.attendances activities.held activities.own activities.own_attendances "
-        "activities.policy_talk attendance.absent attendance.leave deputy_reports.voters "
-        "special_reports.heard visits.deputies"
-    ),
+    "zhaopu": "attendance.absent attendance.leave deputy_reports.voters special_reports.heard",
 }
+# the facts of the first six towns in the books of other clerks
+AGAIN = ("jiyuan2", "jiyuan3", "qingsui2", "wanglong2", "wanglong3", "weihe2", "weihe3", "yannao2")
 
 
-@pytest.mark.parametrize(
-    "town", ["chunxi", *(pytest.param(town, marks=LATER) for town in OFF if town != "chunxi")]
-)
+@pytest.mark.parametrize("town", [*OFF, *(pytest.param(town, marks=LATER) for town in AGAIN)])
 def test_the_figures_of_a_whole_office_are_right(town: str) -> None:
     here = truth.made(town)
     towns.imported(here, town, towns.files_of(town))
-    assert set(towns.untrue(here, town)) - set(OFF[town].split()) == set()
+    assert set(towns.untrue(here, town)) - set(OFF.get(town, "").split()) == set()
