@@ -50,9 +50,7 @@ def best_of(ranked: list[Match], title: str, meant: str) -> Choice:
     ):  # 走访记录 of somebody who also wrote down what was said, and what came of it
         far = [m for m in able if m.kind.slug in named_by(title) and not missing(m)]
         near += [m for m in far if m not in near and m.score > able[0].score - _NAMED_ALONE]
-    if len(able[0].guessed) * 2 >= len(able[0].columns):  # half of its lead is only guessed
-        sure = [m for m in able if m.kind.slug in slugs and not (m.guessed or missing(m))]
-        near += [m for m in sure if m not in near]
+    near += [m for m in _named_and_sure(able, slugs) if m not in near]
     if named := [m for m in near if m.kind.slug in slugs]:
         return Choice(named[0], nearest)
     aside = [m for m in near if slugs and m.kind.slug in mentioned_in(title)]
@@ -66,6 +64,13 @@ def best_of(ranked: list[Match], title: str, meant: str) -> Choice:
         even = tuple(m.kind for m in level)
         return Choice(None, tuple(dict.fromkeys(even + nearest))[:NEAREST], even=True)
     return Choice(level[0], nearest)
+
+
+def _named_and_sure(able: list[Match], slugs: frozenset[str]) -> list[Match]:
+    """Named registers that need no guess, where half of the columns of the first are guessed."""
+    if len(able[0].guessed) * 2 < len(able[0].columns):
+        return []
+    return [m for m in able if m.kind.slug in slugs and not (m.guessed or missing(m))]
 
 
 def _level(near: list[Match], first: Match) -> list[Match]:
