@@ -185,10 +185,10 @@ def _is_a_name(work: Lookup, column: Column, name: Name) -> bool:
 
 def _note_part(work: Lookup, name: Name) -> None:
     """Take the part in a group from behind the name: 龚芳（组长）."""
-    listed = work.line.values.get("members")
-    if isinstance(listed, tuple) and len(listed) > 1:
-        return  # said of one among several, it is not the part of all
     if work.slug == "groups" and name.note and "part" not in work.values:
+        listed = work.line.values.get("members")
+        if isinstance(listed, tuple) and len(listed) > 1:
+            return  # said of one among several, it is not the part of all
         codes = choose("GroupPart", name.note)
         if len(codes) == 1:
             work.values["part"] = codes[0]

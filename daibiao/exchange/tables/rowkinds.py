@@ -31,8 +31,9 @@ _SUBTOTAL = re.compile(
 )
 _COUNTS = re.compile(
     r"^(应到|实到|请假|缺席|出席|未到|出席率|到会|病假|事假|领取|领款|发放|参加)(人数|合计|数|小计)?[:：]?$"
+    r"|^(?:总体?|全[镇乡])?(?:平均(?:值|数|分|得票)?|均值)[:：]?$"
 )
-_MEAN = re.compile(r"(?:总体?|全[镇乡])?(?:平均(?:值|数|分|得票)?|均值)[:：]?")
+_MEAN = "均"
 _SIGNATURE = re.compile(
     r"^(填表人?|制表人?|填报人|审核人?|审批人?|经办|制单|负责人|单位负责人|主要负责人|分管领导|经办人|记录人|登记人|统计人|"
     r"复核人?|会计|出纳|联系人|单位领导|签字|制单人?|校对|报送人|填写人|领导签字|填表日期|制表日期|填报时间|联系电话)(（[^）]*）)?[:：]"
@@ -138,9 +139,7 @@ class Classifier:
         if kind := total_kind(text):
             return kind
         if _COUNTS.match(text) and all(map(_counts, filled[1:])):
-            return RowKind.TOTAL
-        if _MEAN.fullmatch(text) and all(map(_counts, filled[1:])):
-            return RowKind.NOTE  # no total: the lines above do not add up to it
+            return RowKind.NOTE if _MEAN in text else RowKind.TOTAL  # nothing adds up to a mean
         if are_signatures(filled):
             return RowKind.SIGNATURE
         return margin(text) if len(filled) <= 4 or _SIGNATURE.match(text) else None
