@@ -36,7 +36,6 @@ class FigureOut(Schema):
     denominator: int | float | None
     rows: int
     rule: str
-    unfilled: str | None
 
 
 class FiguresOut(Schema):
@@ -45,6 +44,7 @@ class FiguresOut(Schema):
     year: int
     as_of: date
     figures: list[FigureOut]
+    unfilled: dict[str, str]
 
 
 class SourceOut(Schema):
@@ -79,7 +79,7 @@ class FigureRows(Schema):
 def figures(request: HttpRequest, year: Year, as_of: date | None = None) -> dict[str, Any]:
     """每个指标的代码、名称、单位、数值和口径。率带分子分母；基数为 0 时 value 为 null。
 
-    台账里某一栏全空着而得 0 的，unfilled 说明是哪一栏。
+    台账里某一栏全空着而得 0 的，unfilled 按指标代码说明是哪一栏。
     """
     town = token_of(request, Scope.READ).township
     period = _period(town, year, as_of)

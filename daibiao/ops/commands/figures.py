@@ -67,7 +67,8 @@ def document(
         "year": year,
         "from": days.first.isoformat(),
         "as_of": days.last.isoformat(),
-        "figures": [_entry(c) | {"unfilled": empty.get(c.figure.code)} for c in counts],
+        "figures": [_entry(counted) for counted in counts],
+        "unfilled": dict(empty),
     }
 
 

@@ -58,6 +58,13 @@ def test_every_figure_comes_with_the_promised_keys(office: Office, capsys: Says)
     assert [set(figure) for figure in document["figures"]] == [PROMISED] * len(FIGURES)
 
 
+def test_a_0_from_an_empty_column_is_named(office: Office, capsys: Says) -> None:
+    run(figures, *TOWN, "--json")
+    unfilled = printed_json(capsys)["unfilled"]
+    assert unfilled["opinions.closed"] == "群众意见登记簿的“办结时间”每一行都空着"
+    assert "opinions.received" not in unfilled
+
+
 def test_a_rate_keeps_its_two_parts(office: Office, capsys: Says) -> None:
     run(figures, *TOWN, "--code", "opinions.conclusion_rate", "--json")
     (rate,) = printed_json(capsys)["figures"]
