@@ -13,7 +13,8 @@ _CONTRARY = re.compile(
     r"(?:[未不没无非难拒]|[未没][能曾予经有]|不[能予宜再够]|无[法力从]|难以)"
     r"(?:全部|全面|完全|彻底|及时|按时|按期|如期|立即|马上|真正|[来去]|[列纳评定][入为成]?|属于?|[是算])?$"
 )
-_IN_VAIN = re.compile(r"不[了成到动下]|了?(?:一半|部分|一点)")  # 办了一半 is not 办了
+# 办了一半 is not 办了, nor 办理未毕 办理
+_IN_VAIN = re.compile(r"不[了成到动下]|了?(?:一半|部分|一点)|[尚还]?[未没]有?[毕完果成好结妥竣]")
 _OF_KINDS = ("Kind", "Category")
 _OF_PLACES = {"HomeState": "accepted"}  # 待县里验收
 _OPEN, _LONGEST = "open", 24

@@ -8,12 +8,12 @@ from __future__ import annotations
 import re
 
 from daibiao.reading.lines import Line, Standing
-from daibiao.reading.remarks import Remark
+from daibiao.reading.remarks import Remark, read
 from daibiao.registers.register import Register
 
 UNCLEAR = "remark_unclear"
 _TAKES_BACK = re.compile(
-    r"(?<![报核推供经购促营产滞展热包])销(?![号售路量往])|(?<![旧])废(?![品旧水气弃料票物渣])|删"
+    r"(?<![报核推供经购促营产滞展热包])销(?![号售路量往])|(?<![旧])废(?![品旧水气弃料票物渣])|删|剔除"
     r"|(?<![耽延贻失])误(?![工餐会解伤差区])|重复|(?:[并合归][并入到][^，。；]{0,8}[条件号行])"
 )
 _DENIED = re.compile(r"[不未没无非][^，。；]{0,3}(?:重复|误|销|删|废)|不[相同一]")
@@ -29,9 +29,17 @@ def ask_about(line: Line, remark: Remark, register: Register) -> None:
         return
     if remark.day or remark.year or remark.number or any(map(remark.facts.get, _ITS_OWN_STORY)):
         return  # it corrects a cell, or tells what became of the matter
-    takes_back = _TAKES_BACK.search(text) and not _DENIED.search(text)
-    if takes_back or (not register.state and _NOT_THEN.match(text)):
+    if _takes_back(text) or (not register.state and _NOT_THEN.match(text)):
         ask_whether_it_counts(line, text, Standing.VOID)
+
+
+def strikes_out(text: str) -> bool:
+    """Whether the words say, or may say, that their line does not count."""
+    return read(text).standing is not None or _takes_back(text) or bool(_NOT_THEN.match(text))
+
+
+def _takes_back(text: str) -> bool:
+    return bool(_TAKES_BACK.search(text)) and not _DENIED.search(text)
 
 
 def ask_whether_it_counts(line: Line, remark: str, otherwise: Standing) -> None:

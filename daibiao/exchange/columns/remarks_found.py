@@ -8,15 +8,19 @@ from daibiao.exchange.columns.claims import Match
 from daibiao.exchange.columns.matrices import names_home_or_thing
 from daibiao.exchange.tables.fitting import Samples, is_date
 from daibiao.lib import dates
+from daibiao.reading.books import Field
 from daibiao.reading.headings import Heading, is_furniture
+from daibiao.reading.unclear_remarks import strikes_out
+from daibiao.registers.columns import Kind
 
 _A_REMARK = 4  # signs on average
+_FREE = frozenset({Kind.YES_NO, Kind.TEXT})
 
 
 def find_remark(result: Match, cells: dict[int, Samples], strange: Sequence[Heading]) -> None:
     """Give an open remark the one strange column that holds such words: 届内变化."""
     field = next((f for f in result.open if f.name.endswith("remark")), None)
-    if field is None or not strange:
+    if field is None or not result.headings:
         return
     middle = max(h.column for h in (*result.headings.values(), *result.rest)) / 2
     remarks = [
@@ -28,6 +32,23 @@ def find_remark(result: Match, cells: dict[int, Samples], strange: Sequence[Head
     ]
     if len(remarks) == 1:
         result.find(field, remarks[0])
+    else:
+        _take_back(result, cells, field)
+
+
+def _take_back(result: Match, cells: dict[int, Samples], remark: Field) -> None:
+    """Give it a last column that strikes lines out, from a field that its heading is only like."""
+    last = max(h.column for h in (*result.headings.values(), *result.rest))
+    for field in result.kind.fields:
+        heading = result.headings.get(field.name)
+        if heading is None or heading.column != last or field.kind not in _FREE:
+            continue
+        if heading.spellings[-1] in field.words or field.name in result.said:
+            continue
+        own = cells[last]
+        if _remarks(own) and all(map(strikes_out, own.texts.cells)):
+            result.find(remark, result.free(field.name))
+            return
 
 
 def _remarks(own: Samples) -> bool:

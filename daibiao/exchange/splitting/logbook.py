@@ -43,7 +43,7 @@ def both_of(
     opinions = match_as(by_code()[OPINIONS], headings, rows, hints)
     days = match_as(by_code()[RECEPTIONS], headings, rows, hints)
     spoken = opinions.columns.keys() >= _SPOKEN and _DAY in days.columns
-    if not spoken or not _are_told(rows, opinions.columns["content"]):
+    if not spoken or not _are_told(rows, opinions.columns["content"]) or not _speak(rows, opinions):
         return None
     of_open_days = (
         match.kind.code == RECEPTIONS
@@ -81,6 +81,14 @@ def _is_told_by_days(rows: Sequence[Sequence[Any]], days: Match) -> bool:
 def _are_told(rows: Sequence[Sequence[Any]], column: int) -> bool:
     """Whether the column tells what was said: neither numbers (提了几条) nor names."""
     return _are_named(rows, column) and not samples(rows, column).names_people
+
+
+def _speak(rows: Sequence[Sequence[Any]], opinions: Match) -> bool:
+    """Whether words stand beside those who spoke: a few remarks on days are no log."""
+    speaker, content = opinions.columns["speaker"], opinions.columns["content"]
+    named = [row for row in rows if speaker < len(row) and row[speaker] not in ("", None)]
+    told = sum(content < len(row) and row[content] not in ("", None) for row in named)
+    return told >= _OFTEN * len(named)
 
 
 def _are_named(rows: Sequence[Sequence[Any]], column: int) -> bool:

@@ -10,6 +10,7 @@ import pytest
 from daibiao.exchange.sheets.pages import pages
 from daibiao.exchange.tests.samples import BOOK, lines, page
 from daibiao.lib.sheets import Sheet, Workbook
+from daibiao.reading.choosing import choose
 from daibiao.reading.lines import Severity
 
 NAMES = ("王春生", "李二梅", "赵有田", "孙桂兰", "周大明", "陈立新")
@@ -147,7 +148,10 @@ def test_small_tables_of_villages_are_no_forms() -> None:
 VISITS = [["走访记录"], ["走访日期", "走访代表", "村", "户主", "备注"]]
 
 
-@pytest.mark.parametrize("remark", ["经核实予以注销", "与上次重复，已合并", "手误", "因故未果"])
+@pytest.mark.parametrize(
+    "remark",
+    ["经核实予以注销", "与上次重复，已合并", "手误", "因故未果", "错报，剔除"],
+)
 def test_a_remark_that_may_take_its_line_back_is_asked_about(remark: str) -> None:
     (line,) = lines([*VISITS, ["2023.3.1", "王春生", "松坪村", "张三", remark]])
     assert [(p.code, p.evidence) for p in line.problems if p.kind is Severity.DOUBTFUL] == [
@@ -254,3 +258,27 @@ def test_the_day_of_an_export_is_not_that_of_its_rows(line: str) -> None:
 def test_a_number_may_have_an_exponent() -> None:
     rows = [["培训时间", "培训内容", "参加人数"], ["2023.5.8", "代表法", "4.5E+01"]]
     assert values(rows, "attended") == [45]
+
+
+def test_a_few_remarks_make_no_log_of_open_days() -> None:
+    header = ["时间", "哪个家", "排的代表", "实际来的代表", "来了几个群众", "收了几条", "情况"]
+    held = [
+        [f"2023.{n}.15", "松坪村之家", name, name, n + 2, n, ""] for n, name in enumerate(NAMES, 1)
+    ]
+    off = [[f"2023.{n}.15", "松坪村之家", "王春生", "", "", "", "没有搞成"] for n in (7, 8)]
+    assert values([["代表接待日"], header, *held, *off], "visitors")[:3] == [3, 4, 5]
+
+
+def test_a_last_column_that_strikes_lines_out_is_the_remark() -> None:
+    header = ["时间", "反映人", "反映内容", "办理结果", "情况"]
+    said = [
+        [f"2023.{n}.9", name, f"{n}组的路灯坏了", "已办结", "记错了，不算" * (n == 2)]
+        for n, name in enumerate(NAMES, 1)
+    ]
+    read = lines([["群众意见登记簿"], header, *said])
+    assert [line.standing for line in read[:3]] == ["confirmed", "void", "confirmed"]
+
+
+@pytest.mark.parametrize("word", ["办理未毕", "处理未果", "落实尚未完"])
+def test_what_was_begun_and_not_ended_is_not_closed(word: str) -> None:
+    assert "closed" not in choose("Result", word)
