@@ -27,6 +27,7 @@ _ABOUT = re.compile(
 )
 _WHO_STAYED_AWAY = re.compile(r"(?:哪[些个位]|谁)人?没[来到]")
 # 没请假没来的 is no leave, and 实到 no absence
+_WHY = re.compile(r"原因|事由|理由")
 _SAYS = (
     (ABSENT, re.compile(r"缺[席勤]|无故|旷|[没未]请假|[没未]请?假?也?[没未]?[来到]|不到会")),
     (LEAVE, re.compile(r"假")),
@@ -127,11 +128,12 @@ def _all_named(page: Page, match: Match, rows: Sequence[Sequence[Any]]) -> Page 
     headings = (*match.headings.values(), *match.rest)
     columns = {name: [h.column for h in headings if _said_over(h) == name] for name, _ in _SAYS}
     own = [*columns[PRESENT], *columns[LEAVE], *columns[ABSENT]]
-    if (
-        len(columns[PRESENT]) != 1
-        or len(own) == 1
-        or match.columns.get("person", own[0]) not in own
-    ):
+    if len(columns[PRESENT]) != 1 or len(own) == 1:
+        return None
+    # beside 签到情况 or 未到原因, 参会代表 are those who were due
+    if any(match.columns.get(name, own[0]) not in own for name in ("person", "presence")):
+        return None
+    if any(_WHY.search(h.text) for h in headings if h.column in own):
         return None
     body = [rows[line.row - 1] for line in page.lines]
     cells = (row[c] for row in body for c in own if c < len(row) and row[c])

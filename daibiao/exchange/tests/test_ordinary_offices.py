@@ -282,3 +282,13 @@ def test_a_last_column_that_strikes_lines_out_is_the_remark() -> None:
 @pytest.mark.parametrize("word", ["办理未毕", "处理未果", "落实尚未完"])
 def test_what_was_begun_and_not_ended_is_not_closed(word: str) -> None:
     assert "closed" not in choose("Result", word)
+
+
+def test_a_roll_that_says_who_came_is_no_list_of_those_present() -> None:
+    header = ["参会代表", "会议名称", "召开日期", "签到情况", "未到原因"]
+    said = ("已到", "已请假", "无故未到")
+    roll = [
+        [name, "镇人大七次会议", "2023.1.11", how, ""]
+        for name, how in zip(NAMES, said, strict=False)
+    ]
+    assert values([["代表考勤表"], header, *roll], "presence") == ["present", "leave", "absent"]
