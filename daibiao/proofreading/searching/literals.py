@@ -27,6 +27,8 @@ PIECES = re.compile(
     r"|(?P<escaped>\\.)|(?P<mark>[$^.|)])",
     re.DOTALL,
 )
+# conditions, flags and atomic groups: their signs would be taken for text
+_NOT_READ = re.compile(r"\(\?(?![:=!]|<[=!]|P[<=])")
 _MAY_BE_MISSING = ("*", "{0", "{,")
 # more of them would cost what they save
 _MOST = 60
@@ -42,6 +44,8 @@ def needs_of(pattern: str) -> Needs:
     """What stands in every match, or beside it; nothing where that cannot be told."""
     if _PLAIN.fullmatch(pattern):
         return (((pattern,),),)
+    if _NOT_READ.search(pattern):
+        return ()
     parts = _Reader(pattern).parts()
     needs = tuple(tuple(dict.fromkeys(part.needs)) for part in parts)
     return needs if all(needs) else ()

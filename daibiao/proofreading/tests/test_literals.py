@@ -46,3 +46,8 @@ from daibiao.proofreading.searching.literals import best_of, needs_of
 )
 def test_each_match_holds_one_of_them(pattern: str, held: tuple[str, ...]) -> None:
     assert best_of(needs_of(pattern)) == held
+
+
+@pytest.mark.parametrize("pattern", [r"(?P<will>将)?办(?(will)|前)", r"(?i:ok)了", r"(?>办)结"])
+def test_a_bracket_that_is_not_read_needs_nothing(pattern: str) -> None:
+    assert needs_of(pattern) == ()
