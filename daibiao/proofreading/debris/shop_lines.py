@@ -52,6 +52,7 @@ _SELLER = when_used(
 _LONGEST, _FEWEST, _SHARE = 40, 2, 0.75
 _PLAIN = 4  # characters of a word that says enough: 立即购买
 _INSIDE = 8  # characters that such words must fill within a sentence
+_MARKS = "，。；、：“”"
 _HAN = re.compile("[\u4e00-\u9fff]")
 _Told = Sequence[re.Match[str]]
 
@@ -94,10 +95,17 @@ def _within(line: str) -> tuple[tuple[int, int], ...]:
     """Words of a shop that follow one another without any other: 提出点击继续阅读剩余内容意见."""
     runs: list[list[re.Match[str]]] = [[]]
     for match in _ANY.finditer(line):
-        if runs[-1] and (match.start() > runs[-1][-1].end() or match[0] in "，。；、：“”"):
+        if runs[-1] and (match.start() > runs[-1][-1].end() or match[0] in _MARKS):
             runs.append([])
         runs[-1].append(match)
-    return tuple(_span(run) for run in runs if _is_within(run))
+    return tuple(_span(run) for run in runs if _is_within(run) and not _ends_a_sentence(line, run))
+
+
+def _ends_a_sentence(line: str, run: _Told) -> bool:
+    """Whether it is the last clause of one, in words that others say too: 会员可以免费查看资料。"""
+    is_whole = run[0].start() == 0 or run[0][0] in _MARKS
+    sells = any(match.lastgroup == "sells" for match in run)
+    return is_whole and line.startswith("。", run[-1].end()) and not sells
 
 
 def _is_within(run: _Told) -> bool:
