@@ -65,6 +65,8 @@ def _who_pays(otherwise: Reader) -> Reader:
 def _yes_no(raw: Any) -> Said:
     text = as_text(raw)
     answer = yes_no(text)
+    if answer is None and is_nothing(text):
+        return NOTHING  # a dash beside 是 and 否: the question does not arise
     return Said(answer) if answer is not None else Said(None, "unknown_word", text)
 
 

@@ -164,7 +164,7 @@ def _by_choices(result: Match, cells: Cells) -> None:
 
 def _kinds_told(result: Match, own: Samples) -> int:
     """Of how many values of one open choice a column of few words speaks."""
-    words = {*own.texts.cells} if own.chooses else ()
+    words = {*own.texts.cells} if own.repeats and not own.names_people else ()
     choices = (field.choices for field in result.open if field.kind is Kind.CHOICE)
     return max((len({choose(name, word) for word in words} - {()}) for name in choices), default=0)
 

@@ -13,7 +13,7 @@ from daibiao.reading import remarks
 from daibiao.reading.departed import DIED
 
 _WHEN = re.compile(r"(?:终止|离任|卸任|免职|退出|结束|离职|截止|届满|止)(?:时间|日期|年月|日)?$")
-_WHY = re.compile(r"(?:终止|离任|卸任|免职|退出|变动|离职|出缺)(?:原因|事由|情形|说明)$")
+_WHY = re.compile(r"(?:终止|离任|卸任|免职|退出|变动|离职|出缺|减少)(?:原因|事由|情形|说明)$")
 _CHANGED = re.compile(r"(?:变[动更化]|调整|减少|^)(?:时间|日期|年月)$")  # left of the reason
 _BY_ELECTION = re.compile(r"(?:届[中内]|中途|依法)?补选(?:产生|当选)?")  # under any heading
 _BARELY_WHY = ("原因", "事由")  # right of the day on which it ended
@@ -57,6 +57,11 @@ def said_of_its_end(beside: Iterable[str], year: int) -> str:
         before = text if _CHANGED.search(heading) and dates.read_text(text).days else ""
     ended = f"{day}{why or '终止'}" if day or why else ""
     return "；".join(filter(None, (ended, how)))
+
+
+def tells_its_end(heading: str) -> bool:
+    """Whether `said_of_its_end` reads what stands under this heading."""
+    return any(sign.search(heading) for sign in (_WHEN, _WHY, _HOW))
 
 
 def _is_over(heading: str, text: str) -> bool:

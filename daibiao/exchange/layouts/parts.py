@@ -14,12 +14,14 @@ from daibiao.lib import amounts
 from daibiao.reading.books import Field
 from daibiao.reading.choosing import choose
 from daibiao.reading.headings import Heading, is_share
-from daibiao.reading.likeness import NEAR, fields_like
+from daibiao.reading.likeness import NEAR, fields_like, is_due
 from daibiao.reading.lines import Line
 from daibiao.reading.spelling import plain
 from daibiao.registers.columns import Kind
 
 _WHOLE = re.compile(r"^(?:.{0,4}[小合共总]计|总.{1,2}|计)$")
+_SUMS = (Kind.NUMBER, Kind.MONEY)
+_NOT_DONE = ("未", "没", "待", "尚未")
 _INCOME, _FEWEST, _MYRIAD = "income__", 2, 10_000
 
 
@@ -35,10 +37,9 @@ class Parts:
         }
         self.parts: dict[str, list[int]] = {}
         self.wholes: dict[str, int] = {}
-        kinds = (Kind.NUMBER, Kind.MONEY)
         for field in [] if match.matrix else match.kind.fields:
             holder = match.headings.get(field.name)
-            if holder is None or field.kind not in kinds or not _is_a_part(match, field, holder):
+            if holder is None or field.kind not in _SUMS or not _is_a_part(match, field, holder):
                 continue
             if _WHOLE.match(plain(holder.text)):
                 continue  # it is read from 合计 itself
@@ -47,7 +48,8 @@ class Parts:
                 h.parent == holder.parent for n, h in match.headings.items() if n != field.name
             )
             wholes = [h.column for h in group if _WHOLE.match(plain(h.text))]
-            others = [h for h in group if h.column not in wholes and _is_a_part(match, field, h)]
+            alike = [h for h in group if h.column not in wholes and _stage(h) == _stage(holder)]
+            others = [h for h in alike if _is_a_part(match, field, h)]
             if not alone or not _is_over(match, field, holder.parent):
                 # 补贴 beside 种 and 养 is income of another kind, 村干部 beside 镇代表 no deputy
                 wholes, others = [], [h for h in others if _is_alike(match, field, h)]
@@ -100,6 +102,12 @@ class Parts:
         parts: list[Any] = [line.values.get(name) for name in own]
         if whole is not None and None not in parts and sum(parts) == whole:
             line.values |= dict.fromkeys(others, 0)
+
+
+def _stage(heading: Heading) -> tuple[bool, bool]:
+    """Whether it is to be, and whether it is not done: 计划, 已落实 and 未落实 have no sum."""
+    word = plain(heading.text)
+    return is_due(word) or word.startswith("应"), word.startswith(_NOT_DONE)
 
 
 def _written_twice(headings: Sequence[Heading]) -> list[int]:

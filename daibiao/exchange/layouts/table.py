@@ -17,6 +17,7 @@ from daibiao.exchange.layouts.body import Body
 from daibiao.exchange.layouts.brought_forward import brought_forward
 from daibiao.exchange.layouts.clauses import ELSEWHERE
 from daibiao.exchange.layouts.column import Column, cells_by_row, cells_of, columns_of, find_carried
+from daibiao.exchange.layouts.ended import tells_its_end
 from daibiao.exchange.layouts.extras import Extras, ask_signature
 from daibiao.exchange.layouts.gaps import Gaps
 from daibiao.exchange.layouts.ledger import Ledger
@@ -139,6 +140,8 @@ class Table:
         summed = [c for c in self.columns if c.field.name not in self.extras.summed]
         self.total = OwnTotal(self.body, [] if self.match.matrix else summed)
         self.beside.read_elsewhere((*self.whole.second.read_from, *self.whole.clauses.headings))
+        if self.witnesses.may_end:
+            self.beside.read_elsewhere(h for h in unclaimed if tells_its_end(h.text))
         outside = (self.has_extras, self.beside.columns, self.around, self.odd, self.is_marked)
         self.looks_outside = any(outside) or bool(self.sheet.struck)
 

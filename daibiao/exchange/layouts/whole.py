@@ -15,6 +15,7 @@ from daibiao.exchange.layouts.at_session import AtSession
 from daibiao.exchange.layouts.beside_days import BesideDays
 from daibiao.exchange.layouts.body import Body
 from daibiao.exchange.layouts.clauses import ELSEWHERE, Clauses
+from daibiao.exchange.layouts.deputies_told import DeputiesTold
 from daibiao.exchange.layouts.each_item import DoneItem, EachItem, EachNumber
 from daibiao.exchange.layouts.ended import tells_days
 from daibiao.exchange.layouts.fate_told import FateTold
@@ -89,6 +90,7 @@ class Whole:
             self.clauses,
             PlaceTold(match),
             RolesTold(match),
+            DeputiesTold(match),
             AtSession(match),
         )
         self.parts = [part for part in parts if part.speaks]

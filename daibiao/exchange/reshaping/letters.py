@@ -9,7 +9,9 @@ from typing import Any
 
 from daibiao.exchange.tables.headers import Header
 from daibiao.lib.sheets import Sheet
-from daibiao.lib.tidy import squeezed
+from daibiao.lib.tidy import is_nothing, squeezed
+from daibiao.reading.books import SEQ
+from daibiao.reading.choosing import choose
 from daibiao.reading.headings import Heading
 
 _EXPLAINED = re.compile(
@@ -17,6 +19,9 @@ _EXPLAINED = re.compile(
     r"(?:表示|代表|类?[为是指]|[:：=＝、.\-—])?([^\s，,。；;、：:（(A-Za-z\d①-⑥]{2,12})"
 )
 _LABEL = re.compile(r"(?:说明|注)?[:：]?([一-鿿]{1,8})[:：]")
+_COUNTS = re.compile(r"(?:[数计组区号]|组别|^(?:出席|到会|请假|缺席|应到|实到))$")
+_DOTTED, _A_MARK = re.compile(r"(?<=\d)[.．](?!\d)"), 5
+_APART = re.compile(r"(?<=[一-鿿]{2})\s+")
 _ABOVE, _BELOW = 8, 12  # lines around a table in which they may be explained
 _FEWEST, _FEWEST_CELLS = 2, 3
 _ALMOST_ALONE = 2
@@ -53,7 +58,9 @@ def spell_out(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
         if meanings and _holds_letters(body, c, meanings)
     }
     strange = [h for h in header.headings if h.column in meant and h.column not in own]
-    if all(sign.isdigit() for sign in words) and not _speaks_of(legend, strange):
+    if len(strange) != 1 and (marks := _marks_of_a_roll(around)):
+        meant = _of_a_roll(body, header.headings, marks) | {c: meant[c] for c in meant if c in own}
+    elif all(sign.isdigit() for sign in words) and not _speaks_of(legend, strange):
         meant = {c: meanings for c, meanings in meant.items() if c in own}  # 4 may be how many came
     if not meant:
         return sheet, header
@@ -76,6 +83,31 @@ def _speaks_of(legend: str, headings: Sequence[Heading]) -> bool:
         or label[1] in squeezed(headings[0].text)
         or squeezed(headings[0].text) in label[1]
     )
+
+
+def _marks_of_a_roll(around: Sequence[Sequence[Any]]) -> dict[str, str]:
+    """A legend whose words say who came: 1.出席 2.请假, numbered like any other notes."""
+    for text in _texts(around):
+        words = _legend_in(_APART.sub("；", _DOTTED.sub("=", text)))
+        said = sum(len(w) <= _A_MARK and bool(choose("Presence", w)) for w in words.values())
+        if said >= max(_FEWEST, len(words) - 1):
+            return words
+    return {}
+
+
+def _of_a_roll(
+    rows: Sequence[Sequence[Any]], headings: Sequence[Heading], words: dict[str, str]
+) -> dict[int, dict[str, str]]:
+    """The columns of its events: all may have come to one, and nobody counts there."""
+    marked = {}
+    for heading in headings:
+        if heading.spellings[-1] in SEQ or _COUNTS.search(heading.spellings[-1]):
+            continue
+        cells = [_letter(row[heading.column]) for row in rows if heading.column < len(row)]
+        others = [text for text in cells if text and text not in words and not is_nothing(text)]
+        if sum(text in words for text in cells) >= _FEWEST_CELLS and len(others) <= 1:
+            marked[heading.column] = words
+    return marked
 
 
 def _bare(heading: str) -> str:

@@ -39,7 +39,7 @@ _A_GROUP = re.compile(
 )
 _NONE_OF_IT = re.compile(r"(?:本次|暂)?(?:没有?|无)([一-鿿]{2,6})")
 _NTH = re.compile(r"\s*第")  # 第三次 is no number of people
-SAMPLES, _MANY = 60, 8
+SAMPLES, _MANY, _FEW = 60, 8, 6
 _AN_AMOUNT, _GROUPS = 20, 60  # signs
 _HALF, _MOSTLY, _PEOPLE = 0.5, 0.8, 0.9
 _SHORT, _BOX = 5, "□"
@@ -95,6 +95,11 @@ class Samples:
     def says_the_same(self) -> bool:
         """Whether a few words come again and again."""
         return len(self.cells) >= _MANY and len(set(self.cells)) * 4 <= len(self.cells)
+
+    @cached_property
+    def repeats(self) -> bool:
+        """Whether its words come twice on average: a short book has no room for more."""
+        return len(self.cells) >= _FEW and len(set(self.cells)) * 2 <= len(self.cells)
 
     @cached_property
     def names_people(self) -> bool:

@@ -155,7 +155,7 @@ REGISTER = Register(
             kind=Kind.YES_NO,
             empty_is_no=True,
             also=("是否候选",),
-            implied_by="chosen",
+            implied_by=("chosen", "votes"),
         ),
         Column(field="votes", heading="得票数", kind=Kind.NUMBER, also=("票数",), unit="票"),
         Column(
