@@ -58,6 +58,11 @@ _SCALE = {"万": 10_000, "亿": 100_000_000, "千": 1000, "百": 100}
 _LABELLED = re.compile(
     r"([^\d、,，;；+/\s]*?)[:：]?\s*(\d+|[一二两三四五六七八九十百]+)\s*(?:人次|人|名|位|个)?"
 )
+_ITS_LABEL = re.compile(
+    r"(\d+|[一二两三四五六七八九十百]+(?=[名位个]))(?:余|多)?(?:人次|[名位个])?"
+    r"([^\d、,，;；+/和及与人名位个余多][^\d、,，;；+/和及与]*?|人大代表)(?:[、,，;；+/和及与。]|以及|$|(?=\d))"
+)
+_NUMBER_FIRST = re.compile(rf"(?:共有?|有|约)?(?:{_ITS_LABEL.pattern})+")
 
 
 def read(value: Any) -> Amount:
@@ -159,8 +164,12 @@ def plain(number: int | Decimal) -> int | Decimal:
 
 def labelled(text: str) -> list[tuple[str, int]]:
     """The numbers of a text with their words: 代表18人、群众65人 → [("代表", 18), ("群众", 65)]."""
-    pairs = []
-    for label, digits in _LABELLED.findall(squeezed(text)):
+    pairs, bare = [], squeezed(text)
+    if _NUMBER_FIRST.fullmatch(bare):  # 15名代表和26名群众
+        found = [(label, digits) for digits, label in _ITS_LABEL.findall(bare)]
+    else:
+        found = _LABELLED.findall(bare)
+    for label, digits in found:
         number = int(digits) if digits.isdigit() else to_chinese(digits)
         if number is not None:
             pairs.append((label, number))

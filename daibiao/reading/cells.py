@@ -134,7 +134,7 @@ def _judged(amount: amounts.Amount, value: Any, raw: Any) -> Said:
         return Said(value, "approximate_number", as_text(raw))
     if amount.several:
         return Said(value, "several_numbers", as_text(raw))
-    return Said(None) if isinstance(raw, str) and raw.strip() in STROKES else Said(value)
+    return Said(None) if isinstance(raw, str) and squeezed(raw) in STROKES else Said(value)
 
 
 def _money(scale: int) -> Reader:

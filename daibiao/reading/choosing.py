@@ -29,6 +29,7 @@ _AFTER_ITS_DAY = re.compile(
     r"^(?:(?:20\d{2}[./年-])?\d{1,2}[./月-]\d{1,2}日?|20\d{2}年(?:\d{1,2}月)?)\s*(?=[^\d\s])"
 )
 _SORT = re.compile(r"(?<=[一-鿿]{2})[-－—·:：][一-鿿]{2,8}$")  # 培训-惠民政策
+_SORT_OF = re.compile(r"(?<=..)[性式型](?=..)|(?<=.)本(?=级)")  # 专题性调研, 村本级
 _TICKED = re.compile(r"[☑☒■√✓✔]\s*([^□☐☑☒■√✓✔\s]+)")
 _NUMBERED = re.compile(r"^\d{2}(?=[一-鿿]{2})")  # 06教育
 _DENIES = re.compile(r"(?:[还尚暂仍]?(?:没有?|未)|不|无)(.{2,})$")
@@ -106,13 +107,9 @@ def _chosen(name: str, text: str) -> tuple[str, ...]:
     bare = plain_cell(text)
     code = _in_the_end(name, _BRACKETS.sub("，", text)) if "（" in text or "(" in text else None
     code = code or words.get(bare) or words.get(_NOT_YET.sub("未", bare)) or _in_the_end(name, text)
+    code = code or words.get(_SORT_OF.sub("", bare))
     done = _DONE.sub("", bare)  # 脱了贫的 is 脱贫
-    code = (
-        code
-        or words.get(done)
-        or words.get(done.removesuffix("的"))
-        or words.get(plain_cell(_SORT.sub("", text)))
-    )
+    code = code or words.get(done) or words.get(done.removesuffix("的")) or _of_a_sort(name, text)
     if code is None and name == "PlanState" and _DONE_THEN.fullmatch(said):
         code = "done"
     if code is not None:
@@ -131,6 +128,15 @@ def _chosen(name: str, text: str) -> tuple[str, ...]:
     named = _each_named(name, text)
     inside = found_in(name, whole) or found_in(name, bare) or _sent_to(name, whole)
     return named or ((inside,) if inside else ())
+
+
+def _of_a_sort(name: str, text: str) -> str | None:
+    """The choice before a dash, unless what follows makes it another: 列席-党政联席会."""
+    words = choice_words(name)
+    general = words.get(plain_cell(_SORT.sub("", text)))
+    if general is None or not (sort := _SORT.search(text)):
+        return general
+    return words.get(plain_cell(text[: sort.start()] + sort[0][1:]), general)
 
 
 def _lettered(name: str, text: str) -> str | None:

@@ -45,12 +45,21 @@ def found_in(name: str, bare: str) -> str | None:
     if len(codes) > 1:
         return signs if signs in codes else None
     code = codes.pop()
+    if name.endswith(_OF_KINDS) and (head := _head_of(bare, within)) and words[head] != code:
+        return signs if signs == words[head] else None  # 专题类调研 is no 专题视察
     if longest * 2 < len(bare):
         # most of the text says something else; but 小分队视察 is a 视察, as its last word says
         is_named = signs is None and name.endswith(_OF_KINDS) and bare[-longest:] in within
         return code if signs == code or is_named else None
     short = longest == 2 and len(bare) > 3
     return None if short and signs not in (None, code) else code
+
+
+def _head_of(bare: str, within: list[str]) -> str:
+    """The known word that ends the text, behind all that are longer: it says what a thing is."""
+    last = max((word for word in within if bare.endswith(word)), key=len, default="")
+    before = bare[: len(bare) - len(last)]
+    return last if all(word in before for word in within if len(word) > len(last)) else ""
 
 
 @cache

@@ -22,7 +22,7 @@ def spelled(words: str) -> frozenset[str]:
 
 def names_a_column(word: str) -> bool:
     """Above a column a single sign names nothing, but for these few."""
-    return len(word) > 1 or word in "序族价数村号收支余借贷类种养"
+    return len(word) > 1 or word in "注序族价数村号收支余借贷类种养"
 
 
 def _spell(word: str) -> Iterable[str]:

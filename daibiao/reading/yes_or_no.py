@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Collection
 from typing import Any
 
 from daibiao.lib.tidy import is_nothing, squeezed
 from daibiao.reading.choosing import yes_no
 from daibiao.reading.marks import NOTHING, Reader, Said, as_text
 
+_NOT = re.compile(r"^(?:[未不非]|没有?)")
 _VERB_TWICE = re.compile(r"(.)[不没]\1")
 _PAID_BY = re.compile(
     r"(?:工资|工薪|薪[酬金资水]|报酬|待遇|收入)(?:关系|来源|渠道|由谁发|性质|情况|形式|类[型别])"
@@ -34,6 +36,13 @@ def yes_or_no(heading: str, name: str = "") -> Reader:
         return _who_pays(_yes_no)
     other = _repeated(heading) or _said_again(heading)
     return _who_pays(other) if name in WAGE and not _VERB_TWICE.search(heading) else other
+
+
+def are_opposites(words: Collection[Any]) -> bool:
+    """Whether they are one word and its denial: 纳入 and 未纳入."""
+    denied = [_NOT.sub("", word) for word in map(str, words) if _NOT.match(word)]
+    said = [word.removeprefix("已") for word in map(str, words) if not _NOT.match(word)]
+    return len(said) == 1 and said == denied
 
 
 def is_payer(raw: Any) -> bool:

@@ -5,7 +5,12 @@ from __future__ import annotations
 import re
 
 from daibiao.exchange.columns.claims import Match
-from daibiao.exchange.columns.telling_more import says_more, tells_kinds, tells_the_matter
+from daibiao.exchange.columns.telling_more import (
+    find_levels,
+    says_more,
+    tells_kinds,
+    tells_the_matter,
+)
 from daibiao.exchange.tables.fitting import Samples
 from daibiao.lib.names import read_names
 from daibiao.reading.books import EQUIPMENT, Field, choice_words
@@ -39,6 +44,7 @@ def put_right(result: Match, cells: Cells) -> None:
     _words_for_days(result, cells)
     _kinds_for_names(result, cells)
     _names_for_choices(result, cells)
+    find_levels(result, cells)
     _several_for_one(result, cells)
     other_question(result, cells)
     _came_of_the_due(result)

@@ -2,14 +2,20 @@
 
 from __future__ import annotations
 
+import re
+
 from daibiao.catalogue import BY_CODE
 from daibiao.exchange.columns.claims import Match
 from daibiao.exchange.tables.fitting import Samples
 from daibiao.reading.books import Field
 from daibiao.reading.choosing import choose
 from daibiao.reading.headings import Heading
+from daibiao.reading.likeness import fields_like
 from daibiao.registers.columns import Kind
 
+_SEATS = re.compile(
+    r"(?:[省市州县区镇乡]级?(?:人大代表|代表)?[、，,；;/兼和及\s]*)+(?:[两三]级)?(?:人大)?代表"
+)
 _SEVERAL, _FEW, _SURE, _MOSTLY = 3, 4, 0.95, 0.6
 
 
@@ -28,6 +34,8 @@ def says_more(result: Match, cells: dict[int, Samples]) -> None:
             own = cells[heading.column].texts
             if len(own.cells) < _FEW or own.fit(field) < _SURE or not told < _codes(own, field):
                 continue
+            if holder and len({*cells[holder.column].cells}) >= len(_codes(own, field)):
+                continue  # it tells as many kinds, some of them in strange words
             for name in [name for name, h in result.headings.items() if h in (heading, holder)]:
                 result.free(name)
             result.find(field, heading)
@@ -53,6 +61,22 @@ def tells_the_matter(result: Match, cells: dict[int, Samples]) -> None:
             result.free(title.name)
             result.find(title, heading)
             return
+
+
+def find_levels(result: Match, cells: dict[int, Samples]) -> None:
+    """Take 镇人大代表 and 县人大代表 from a field of text: under 代表职务 they are no posts."""
+    level = next((field for field in result.open if field.kind is Kind.CHOICES), None)
+    for text in [field for field in result.kind.fields if field.kind is Kind.TEXT]:
+        holder = result.headings.get(text.name)
+        own = cells[holder.column].cells if holder else ()
+        seats = sum(bool(_SEATS.fullmatch(str(cell))) for cell in own)
+        if level is None or seats < max(_FEW, _SURE * len(own)):
+            continue
+        result.find(level, result.free(text.name))
+        others = [h for h in result.rest if fields_like(h.text, result.kind.code).get(text.name)]
+        if len(others) == 1:
+            result.find(text, others[0])
+        return
 
 
 def tells_kinds(own: Samples, field: Field) -> bool:

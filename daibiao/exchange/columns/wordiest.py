@@ -46,6 +46,8 @@ def wordiest(headings: list[Heading], cells: Cells) -> list[Heading]:
 
 def most_telling(headings: list[Heading], cells: Cells) -> list[Heading]:
     """The one whose words are the longest, or stand in nearly every line: 打印装订, 误餐."""
+    most = max((len(cells[h.column].cells) for h in headings), default=0)
+    headings = [h for h in headings if len(cells[h.column].cells) * _SAID_AGAIN > most]
     longest = wordiest([h for h in headings if tells_lines_apart(cells[h.column])], cells)
     return longest if len(longest) == 1 else [h for h in headings if _is_full(cells[h.column])]
 

@@ -170,7 +170,9 @@ class Told:
             if label:
                 line.values.setdefault("deputies" if "代表" in label else "residents", number)
         if parts and "deputies" in line.values:
-            line.values.setdefault("residents", 0)
+            (label, everybody), deputies = parts[0], line.values["deputies"]
+            is_whole = not label and isinstance(deputies, int) and everybody > deputies
+            line.values.setdefault("residents", everybody - deputies if is_whole else 0)
         for part in filter(None, _BETWEEN_GROUPS.split(text)):
             if amounts.read_text(_A_LABEL.sub("", part)).about:
                 name = "deputies" if "代表" in part else "residents"

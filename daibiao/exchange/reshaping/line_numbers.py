@@ -8,15 +8,19 @@ from itertools import pairwise
 
 from daibiao.exchange.tables.headers import Header, is_known
 from daibiao.lib.sheets import Sheet
+from daibiao.reading.spelling import plain
 
 _OF_TIME = re.compile(r"[年月日季周]")  # 月 over 1, 2, 3 beside 日
+_AN_ORDER = re.compile(r"次序")  # some books of meetings number them so, most only their lines
 _NUMBER, _FEWEST, _SEEN, _MOSTLY = "序号", 4, 60, 0.8
 
 
 def name_numbers(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
     """Call such a column what it is; 会次 over 1, 2, 3 is known to say more."""
     first = min(header.headings, key=lambda heading: heading.column, default=None)
-    if first is None or is_known(first.text) or _OF_TIME.search(first.text):
+    if first is None or _OF_TIME.search(first.text):
+        return sheet, header
+    if is_known(first.text) and not _AN_ORDER.fullmatch(plain(first.text)):
         return sheet, header
     body = sheet.rows[header.row + header.height : min(end, header.row + _SEEN)]
     cells = [row[first.column] for row in body if first.column < len(row)]

@@ -6,11 +6,12 @@ import itertools
 from collections.abc import Sequence
 from typing import Any
 
-from daibiao.exchange.tables.headers import Header, is_known, read_header
+from daibiao.exchange.tables.headers import Header, is_known, read_header, sounds_known
 from daibiao.reading.hints import TOP
+from daibiao.reading.spelling import plain
 
 Row = Sequence[Any]
-_LINES, _CELLS = 4, 4
+_LINES, _CELLS, _KNOWN = 4, 4, 2
 
 
 def header_by_shape(rows: Sequence[Row]) -> Header | None:
@@ -23,6 +24,19 @@ def header_by_shape(rows: Sequence[Row]) -> Header | None:
             return _over(rows, at)
         at += len(lines)
     return None
+
+
+def heads_numbered_lines(rows: Sequence[Row], at: int) -> bool:
+    """Whether different words, some of them known, stand over lines that begin with 1, 2 and 3."""
+    if at >= TOP or len(_shape(rows[at])) < _CELLS or not _are_words(rows[at]):
+        return False
+    words = [rows[at][column] for column, _ in _shape(rows[at])]
+    if len({*words}) < len(words) or sum(map(sounds_known, map(plain, words))) < _KNOWN:
+        return False
+    first = _shape(rows[at])[0][0]
+    below = [str(row[first]) if first < len(row) else "" for row in rows[at + 1 : at + 5]]
+    numbers = [text.removesuffix(".0") for text in below[below[:1] in ([""], ["None"]) :]]
+    return numbers[:3] == ["1", "2", "3"]
 
 
 def _over(rows: Sequence[Row], first: int) -> Header | None:

@@ -8,6 +8,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import Any
 
+from daibiao.exchange.tables.by_shape import heads_numbered_lines
 from daibiao.exchange.tables.fitting import is_date
 from daibiao.exchange.tables.headers import Header, is_header, is_known, read_header
 from daibiao.exchange.tables.in_a_form import is_inside_form
@@ -37,7 +38,10 @@ def first_headers(rows: Sequence[Sequence[Any]], hints: Hints = NOTHING) -> list
     headers: list[Header] = []
     skip = -1
     for at, row in enumerate(rows):
-        if at <= skip or not (is_header(row) or (hints and hints.begins(row, at))):
+        if at <= skip:
+            continue
+        is_said = hints and hints.begins(row, at)
+        if not (is_header(row) or is_said or (not headers and heads_numbered_lines(rows, at))):
             continue
         if headers and Classifier(headers[-1]).repeats(row):
             skip = at + headers[-1].height - 1

@@ -18,7 +18,7 @@ from daibiao.reading.books import NO_CHOICE, Field, unsure_words
 from daibiao.reading.cells import are_people, as_text, reader, reads_words
 from daibiao.reading.choosing import choose, levels, yes_no
 from daibiao.reading.words import plain_cell
-from daibiao.reading.yes_or_no import WAGE, is_payer
+from daibiao.reading.yes_or_no import WAGE, are_opposites, is_payer
 from daibiao.registers.columns import Kind
 
 _NAME = re.compile(r"[一-鿿㐀-䶿·]{2,4}")
@@ -60,6 +60,8 @@ class Samples:
         """The share of cells that this field could hold; 0.7 when there is nothing to see."""
         if field.name in WAGE and self.cells and all(map(is_payer, self.cells)):
             return 1.0  # under 工资关系 stands who pays
+        if field.kind is Kind.YES_NO and are_opposites({*self.cells}):
+            return 1.0
         kind = field.kind, field.choices, field.of_people, reads_words(field)
         if kind not in self._fits:
             self._fits[kind] = _fit(field, self.cells)

@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+import datetime as dt
 from typing import Any
 
 import pytest
 
 from daibiao.exchange.tests.samples import lines, page
 from daibiao.lib.names import Name
+from daibiao.money.kinds.funds import FundEntry
+from daibiao.reading.choosing import choose
 from daibiao.registers.columns import imply
 from daibiao.supervision.kinds.livelihood_projects import REGISTER as LIVELIHOOD_PROJECTS
 
@@ -81,3 +84,76 @@ def test_columns_that_end_a_mandate_are_not_called_unread() -> None:
     rows = [[name, "男", "松坪村", "换届", "", "", "下棋"] for name in NAMES]
     rows[0][4:6] = "2023.3.1", "去世"
     assert [column.heading for column in page([["代表名册"], header, *rows]).unread] == ["爱好"]
+
+
+@pytest.mark.parametrize(
+    ("heard", "expected"),
+    [
+        ("15名代表和26名群众", (15, 26)),
+        ("15名人大代表、26位村民", (15, 26)),
+        ("代表15名和群众26名", (15, 26)),
+        ("41人（代表15人）", (15, 26)),
+    ],
+)
+def test_a_number_may_stand_before_whom_it_counts(heard: str, expected: tuple[int, int]) -> None:
+    header = ["培训时间", "培训主题", "授课人", "听课的人"]
+    (line,) = lines([["培训登记簿"], header, ["2023.5.6", "果树修剪", "王春生", heard]])
+    assert (line.values["deputies"], line.values["residents"]) == expected
+
+
+@pytest.mark.parametrize("day", ["22年11月8日", "22.11.8", "22-11-08"])
+def test_a_short_year_between_the_rows_is_their_year(day: str) -> None:
+    header = ["被评议部门", "发出票", "收回票", "满意票", "基本满意票", "不满意票"]
+    rows = [[unit, 54, 54, 39, 11, 4] for unit in ("镇供电所", "镇林业站")]
+    book = [["工作评议登记簿"], header, [day], *rows, ["23年5月6日"], *rows]
+    assert values(book, "held_on") == [dt.date(2022, 11, 8)] * 2 + [dt.date(2023, 5, 6)] * 2
+
+
+def test_a_short_year_over_an_event_is_not_its_name() -> None:
+    header = [["姓名", "23年1月18日", "23年3月20日"], ["", "第五次会议", "育苗技术培训"]]
+    book = [["代表出勤登记簿"], *header, *([name, "√", "√"] for name in NAMES)]
+    assert {*values(book, "event__title")} == {"第五次会议", "育苗技术培训"}
+
+
+def test_strange_words_over_numbered_lines_are_a_header() -> None:
+    header = ["次别", "举行时间", "坐首席的", "审议内容", "当日所定", "成员到场情形"]
+    rows = [[n, f"2023.{n}.2", "李二梅", "研究接待日安排", "同意", 7] for n in range(1, 5)]
+    assert len(values([["主席团例会登记"], header, *rows], "topics")) == len(rows)
+
+
+@pytest.mark.parametrize(
+    ("word", "kind"),
+    [("专题性调研", ("study",)), ("专题性视察", ("special",)), ("专题类调研", ("study",))],
+)
+def test_the_last_word_says_what_kind_it_is(word: str, kind: tuple[str, ...]) -> None:
+    assert choose("InspectionKind", word) == kind
+
+
+def test_what_follows_a_dash_may_make_it_another_kind() -> None:
+    assert choose("SupportKind", "列席-党政联席会") == ("joint",)
+
+
+def test_a_word_and_its_denial_answer_their_heading() -> None:
+    header = ["项目名称", "征集时间", "纳入候选", "得票数"]
+    rows = [[f"修路{n}", "2023.1.5", word, ""] for n, word in enumerate(["纳入", "未纳入"] * 2)]
+    assert values([["民生实事项目表"], header, *rows], "candidate") == [True, False] * 2
+
+
+def test_seats_under_the_heading_of_posts_are_levels() -> None:
+    seats = ["镇人大代表"] * 4 + ["县人大代表", "镇、县人大代表"]
+    rows = [[name, seat, "男", "村民"] for name, seat in zip(NAMES, seats, strict=True)]
+    book = [["各级人大代表一览"], ["代表姓名", "代表职务", "性别", "现工作单位和职务"], *rows]
+    assert values(book, "level")[-2:] == [("county",), ("township", "county")]
+    assert {*values(book, "person__post")} == {"村民"}
+
+
+@pytest.mark.parametrize(
+    ("written", "kept"),
+    [((85000, 0), (85000, None)), ((0, 630), (None, 630)), ((0, 0), (None, 0)), ((5, 6), (5, 6))],
+)
+def test_a_zero_on_the_unused_side_of_a_ledger_says_nothing(
+    written: tuple[int, int], kept: tuple[int | None, int | None]
+) -> None:
+    entry = FundEntry(text="打印复印", income=written[0], expense=written[1])
+    entry.settle()
+    assert (entry.income, entry.expense) == kept

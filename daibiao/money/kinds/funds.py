@@ -59,7 +59,12 @@ class FundEntry(Row):
     def __str__(self) -> str:
         return f"{self.entered_on} {self.text}"
 
-    def see_carry_over(self) -> None:
+    def settle(self) -> None:
+        """What follows from its words; 0 on the side that a line does not use says nothing."""
+        if self.income == 0 and self.expense is not None:
+            self.income = None
+        if self.expense == 0 and (self.income is not None or is_carried_over(self.text)):
+            self.expense = None
         self.opening = is_carried_over(self.text)
 
 
@@ -89,7 +94,7 @@ REGISTER = Register(
     day="entered_on",
     title="text",
     identity=("entered_on", "text", "income", "expense", "home", "voucher", "standing"),
-    derive=FundEntry.see_carry_over,
+    derive=FundEntry.settle,
     columns=(
         Column(field="entered_on", heading="日期", kind=Kind.DATE, also=("时间",), required=True),
         Column(
