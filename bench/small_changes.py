@@ -9,6 +9,7 @@ from typing import Any
 
 from daibiao.exchange.tables.headers import Header
 from daibiao.lib.tidy import is_ditto
+from daibiao.registers.columns import Kind
 
 Rows = list[list[Any]]
 GROUPS = ("基本情况", "有关情况", "登记内容", "具体情况", "主要信息", "台账内容", "其他情况")
@@ -37,11 +38,15 @@ EXTRAS: dict[str, tuple[Any, ...]] = {
 
 @dataclass(frozen=True)
 class Table:
-    """The rows of a sheet, all of one width; ``data`` are the places of those that are records."""
+    """The rows of a sheet, all of one width; ``data`` are the places of those that are records.
+
+    ``kinds`` say what each column that is read holds.
+    """
 
     rows: Rows
     header: Header
     data: tuple[int, ...]
+    kinds: dict[int, Kind]
 
     @property
     def columns(self) -> list[int]:

@@ -87,7 +87,7 @@ _DAY = re.compile(r"(\d{1,2})(?!\d|\s*[人名位户条个件份次元])(?:\s*[�
 _YEAR = re.compile(r"((?:19|20)\d{2})\s*年?度?$")
 _BETWEEN = re.compile(r"\s*(--|[-—–―~～－至到])+\s*|\s*[、,，;；和及与&\s/+]\s*|(?<=[日号])(?=\d)")
 _RANGE = re.compile(r"[-—–―~～－至到]")
-_THIS_YEAR = re.compile(r"^(?:今年|本年度?|当年|公元|'(?=\d{2}\D))")
+_THIS_YEAR = re.compile(r"^(?:今年|本年度?|当年|公元|['’‘](?=\d))")
 _LUNAR = re.compile(r"农历|阴历|旧历|[正腊冬]月|闰.月|月初[一二三四五六七八九十]")
 _NUMERALS = re.compile(r"[〇零一二三四五六七八九十廿]+")
 _ALL_NUMERALS = re.compile(

@@ -191,6 +191,7 @@ def _village(raw: Any) -> Said:
 
 def _villages(raw: Any) -> Said:
     parts = [part for part in re.split(r"[、,，;；/\s]+", as_text(raw)) if part]
+    parts = [part for part in parts if part not in STROKES and not is_nothing(part)]
     return Said(tuple(village(part) for part in parts)) if parts else NOTHING
 
 

@@ -9,6 +9,7 @@ from daibiao.lib.tidy import squeezed
 from daibiao.reading.books import choice_words, unsure_words
 from daibiao.reading.filler import leaner
 from daibiao.reading.found_in import denied_in, found_in
+from daibiao.reading.spelling import undressed
 from daibiao.reading.words import plain_cell, words_of
 
 _SEVERAL = re.compile(r"[、,，;；/|┋＋+\s和及与兼]+")
@@ -92,6 +93,7 @@ _LEVELS = {"township": "镇乡", "county": "县区", "city": "市州"}
 @lru_cache(maxsize=8192)
 def choose(name: str, text: str) -> tuple[str, ...]:
     """The codes a cell names: none when unknown, two or more when it names several."""
+    text = undressed(text)
     if (codes := _chosen(name, text)) or plain_cell(text) in unsure_words(name):
         return codes
     lean = leaner(name, text)
@@ -256,6 +258,7 @@ def levels(text: str) -> tuple[str, ...]:
 @lru_cache(maxsize=4096)
 def yes_no(text: str) -> bool | None:
     """Whether the text says yes (√ 是 有) or no (× 否 无); None when it says neither."""
+    text = undressed(text)
     bare = plain_cell(ticked(text) if "□" in text or "☐" in text else text)
     yes, no = words_of("values/YesNo", "yes"), words_of("values/YesNo", "no")
     if bare in yes or bare in no:

@@ -9,16 +9,17 @@ from daibiao.lib.tidy import is_nothing
 from daibiao.reading.books import NO_CHOICE, choice_words, unsure_words
 from daibiao.reading.choosing import choose, undated, yes_no
 from daibiao.reading.marks import NOTHING, Reader, Said, as_text
-from daibiao.reading.spelling import plain
+from daibiao.reading.spelling import plain, undressed
 from daibiao.reading.words import plain_cell
 
 _WHETHER = re.compile(r"(?:是否|有无|有没有)已?(.{2,6})$")
 _SHORTEST_WORD = 3  # 是, 否, √; 已化解 says it itself
+_NONE = "无"
 _SINCE, _MEMBER = re.compile(r"(?:19|20)\d\d(?:[年./-].{0,8})?"), "cpc"
 
 
 def choice(name: str, raw: Any) -> Said:
-    text = as_text(raw)
+    text = undressed(as_text(raw))
     codes = choose(name, text)
     text = undated(text) or text
     if len(codes) == 1:
@@ -46,7 +47,9 @@ def asked(name: str, heading: str) -> Reader | None:
         return None
 
     def read(raw: Any) -> Said:
-        text = as_text(raw)
+        text = undressed(as_text(raw))
+        if text == _NONE and "是否" in question:
+            return NOTHING  # 无 under 是否满意: nobody has said
         answer = yes_no(text) if len(text) < _SHORTEST_WORD else None
         tried = (choice(name, word) for word in (words[answer] if answer is not None else ()))
         if answer is False and not words[False]:

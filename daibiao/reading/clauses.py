@@ -14,6 +14,7 @@ from daibiao.lib.names import read_names
 from daibiao.lib.surnames import may_be_names
 from daibiao.reading.books import known
 from daibiao.reading.choosing import choose
+from daibiao.reading.spelling import undressed
 
 Answer = tuple[str, str]  # a question, and what is said to it
 
@@ -135,7 +136,7 @@ class AnsweringClause:
 @lru_cache(maxsize=8192)
 def clauses_of(text: str) -> tuple[AnsweringClause, ...]:
     """The clauses of a cell in their order."""
-    return () if _lists_things(text) else tuple(_clauses(text))
+    return () if _lists_things(text) else tuple(_clauses(undressed(text)))
 
 
 def _lists_things(text: str) -> bool:

@@ -12,6 +12,7 @@ from daibiao.lib.tidy import squeezed
 _PART = re.compile(r"\{([^{}]*)\}")
 _UNIT = re.compile(r"[（(\[【]([^）)\]】]*)[）)\]】]")
 _AFTER_A_STROKE = re.compile(r"(?<=.{2})[/／](万?元|亩|㎡|平方米|公里)$")  # 金额/元
+_DRESSED = re.compile(r"[√✓✔☑]?\s*[（(\[【“\"「]?([一-鿿][一-鿿，,、]+)[）)\]】”\"」]?[。；;.]?")
 _EDGE = re.compile(r"^(?:\d+[.、．]\s*|[*＊※★])+|[*＊:：。\s]+$")
 
 
@@ -46,6 +47,12 @@ def plain(word: str) -> str:
     elif bare[0] in "[【":  # 【后台】承办
         bare = _UNIT.sub("", bare, count=1) or bare
     return _EDGE.sub("", bare).replace("：", "").replace(":", "")
+
+
+def undressed(text: str) -> str:
+    """A word without the signs around it: 未列候选 of 【未列候选】, √未列候选 and 未列候选。."""
+    dressed = _DRESSED.fullmatch(text.strip())
+    return dressed[1] if dressed else text
 
 
 @lru_cache(maxsize=4096)

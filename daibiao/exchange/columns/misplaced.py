@@ -91,11 +91,11 @@ def _make_room(result: Match, cells: Cells) -> None:
     会议类别 may be the kind or the body of a meeting: beside a strange column of kinds it is the
     body.
     """
-    for heading in result.strangers:
+    for heading in [h for h in result.strangers if cells[h.column].has_enough]:
         own = cells[heading.column]
         for field in [field for field in result.kind.fields if field.kind is Kind.CHOICE]:
             holder = result.headings.get(field.name)
-            if holder is None or len(own.texts.cells) < _FEW or own.texts.fit(field) < _SURE:
+            if holder is None or not own.texts.cells or own.texts.fit(field) < _SURE:
                 continue
             other = next((f for f in result.open if holder.spellings[-1] in f.words), None)
             if other is not None and cells[holder.column].fit(other) >= _SURE:

@@ -54,7 +54,7 @@ def _take_back(result: Match, cells: dict[int, Samples], remark: Field) -> None:
 def _remarks(own: Samples) -> bool:
     """Whether few lines say something there, each in words of its own."""
     texts = own.texts.cells
-    few = 0 < len(texts) == len(own.cells) < own.silent
+    few = 0 < len(texts) == len(own.cells) < own.silent + own.denied
     if not few or own.names_people or any(map(_is_a_day, texts)):
         return False
     return sum(map(len, texts)) >= _A_REMARK * len(texts)

@@ -25,7 +25,7 @@ from daibiao.exchange.columns.remarks_found import find_remark
 from daibiao.exchange.columns.sessions_named import find_sessions
 from daibiao.exchange.columns.subject import find_subject
 from daibiao.exchange.columns.sums_of_a_group import find_sums
-from daibiao.exchange.columns.telling_more import misnamed
+from daibiao.exchange.columns.telling_more import are_plain, misnamed
 from daibiao.exchange.columns.texts_left import find_texts
 from daibiao.exchange.columns.wordiest import most_telling, names_nothing, says_ever_new, wordiest
 from daibiao.exchange.tables.fitting import Samples
@@ -141,7 +141,7 @@ def _by_choices(result: Match, cells: Cells) -> None:
         if len(units) == 1 and len(texts.cells) >= _FEW and own.fit(units[0]) >= _SURE:
             result.find(units.pop(), heading)  # 归谁管 names who, not by which way
             continue
-        few = len(texts.cells) < max(_FEW, 0.9 * len(own.cells))
+        few = len(texts.cells) < max(_FEW, 0.9 * len(own.cells)) and not are_plain(result, own)
         if heading.text == NAMED_BELOW:  # over columns that lay on their side stand their names
             continue
         if few or says_ever_new(texts) or _only_answer(texts):

@@ -7,10 +7,11 @@ import re
 from daibiao.catalogue import BY_CODE
 from daibiao.exchange.columns.claims import Match
 from daibiao.exchange.tables.fitting import Samples
-from daibiao.reading.books import Field
+from daibiao.reading.books import Field, choice_words
 from daibiao.reading.choosing import choose
 from daibiao.reading.headings import Heading
 from daibiao.reading.likeness import fields_like
+from daibiao.reading.words import plain_cell
 from daibiao.registers.columns import Kind
 
 _SEATS = re.compile(
@@ -70,13 +71,20 @@ def find_levels(result: Match, cells: dict[int, Samples]) -> None:
         holder = result.headings.get(text.name)
         own = cells[holder.column].cells if holder else ()
         seats = sum(bool(_SEATS.fullmatch(str(cell))) for cell in own)
-        if level is None or seats < max(_FEW, _SURE * len(own)):
+        if level is None or not own or seats < _SURE * len(own):
             continue
         result.find(level, result.free(text.name))
         others = [h for h in result.rest if fields_like(h.text, result.kind.code).get(text.name)]
         if len(others) == 1:
             result.find(text, others[0])
         return
+
+
+def are_plain(result: Match, own: Samples) -> bool:
+    """Whether every line of a short book has there the very word of an open choice: 电话联系."""
+    words = {plain_cell(cell) for cell in own.texts.cells}
+    choices = (field.choices for field in result.open if field.kind is Kind.CHOICE)
+    return own.has_enough and any(words <= choice_words(name).keys() for name in choices)
 
 
 def tells_kinds(own: Samples, field: Field) -> bool:

@@ -39,7 +39,7 @@ _A_GROUP = re.compile(
 )
 _NONE_OF_IT = re.compile(r"(?:本次|暂)?(?:没有?|无)([一-鿿]{2,6})")
 _NTH = re.compile(r"\s*第")  # 第三次 is no number of people
-SAMPLES, _MANY, _FEW = 60, 8, 6
+SAMPLES, _MANY, _FEW, _SEVERAL = 60, 8, 6, 4
 _AN_AMOUNT, _GROUPS = 20, 60  # signs
 _HALF, _MOSTLY, _PEOPLE = 0.5, 0.8, 0.9
 _SHORT, _BOX = 5, "□"
@@ -97,6 +97,12 @@ class Samples:
     def says_the_same(self) -> bool:
         """Whether a few words come again and again."""
         return len(self.cells) >= _MANY and len(set(self.cells)) * 4 <= len(self.cells)
+
+    @cached_property
+    def has_enough(self) -> bool:
+        """Whether its words prove anything: several, or in a short book one in every line."""
+        words = len(self.texts.cells)
+        return words >= _SEVERAL or words == len(self.cells) + self.silent + self.denied > 0
 
     @cached_property
     def repeats(self) -> bool:

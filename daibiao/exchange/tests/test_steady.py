@@ -18,3 +18,12 @@ def test_a_column_more_and_a_group_over_headings(town: str) -> None:
     line = [sys.executable, str(BENCH), town, *changes, "--show"]
     said = subprocess.run(line, capture_output=True, text=True, check=True).stdout  # noqa: S603
     assert said.count("100.0%") == 2, said
+
+
+@pytest.mark.nightly
+@pytest.mark.parametrize("town", ["qingsui", "weihe", "jiyuan"])
+def test_days_and_numbers_in_another_hand(town: str) -> None:
+    changes = ["--change", "days", "--change", "numbers", "--change", "sums"]
+    line = [sys.executable, str(BENCH), town, *changes, "--show"]
+    said = subprocess.run(line, capture_output=True, text=True, check=True).stdout  # noqa: S603
+    assert said.count("100.0%") == 3, said

@@ -1,0 +1,45 @@
+"""The same facts in another hand: signs around words, strokes in empty cells, only two lines."""
+
+from __future__ import annotations
+
+import datetime as dt
+from typing import Any
+
+import pytest
+
+from daibiao.exchange.tests.samples import lines
+
+
+def values(rows: list[list[Any]], name: str) -> list[Any]:
+    return [line.values.get(name) for line in lines(rows)]
+
+
+@pytest.mark.parametrize("dress", ["【{}】", "√{}", "☑{}", "“{}”", "{}。", "({})"])
+def test_signs_around_a_word_do_not_turn_it(dress: str) -> None:
+    words = [dress.format(word) for word in ("列入候选", "未列候选")]
+    rows = [[f"修路{n}", "2023.1.5", word] for n, word in enumerate(words)]
+    book = [["民生实事项目表"], ["项目名称", "征集时间", "是否候选"], *rows]
+    assert values(book, "candidate") == [True, False]
+
+
+def test_an_apostrophe_only_keeps_a_cell_as_text() -> None:
+    header = ["接待日期", "代表之家", "接待人次"]
+    (line,) = lines([["接待日登记"], header, ["'2023-5-6", "松坪村代表之家", "'12"]])
+    assert (line.values["event__held_on"], line.values["visitors"]) == (dt.date(2023, 5, 6), 12)
+
+
+def test_nothing_under_the_question_of_satisfaction_is_no_complaint() -> None:
+    rows = [["2023.5.6", f"路灯坏了{n}盏", said] for n, said in enumerate(("是", "否", "无"))]
+    book = [["群众意见登记簿"], ["反映时间", "反映内容", "是否满意"], *rows]
+    assert values(book, "satisfaction") == ["satisfied", "dissatisfied", None]
+
+
+def test_a_stroke_is_no_village() -> None:
+    book = [["代表小组"], ["小组名称", "组长", "所辖村"], ["第一组", "王春生", "－"]]
+    assert values(book, "area") == [None]
+
+
+def test_two_lines_are_enough_to_know_a_column_by_its_words() -> None:
+    header = ["走访时间", "代表", "户主", "门路"]
+    rows = [["2023.5.6", "王春生", "张三", "电话联系"], ["2023.5.7", "王春生", "李四", "入户走访"]]
+    assert values([["走访记录"], header, *rows], "form") == ["phone", "home"]
