@@ -38,8 +38,8 @@ _FIRST = re.compile(
     r"①|（(?:0?[1１]|一)[)）]|\((?:0?[1１]|一)[)）]|0[1１]\s*[、．.)）]|1\s*[、．.)）]|１\s*[、．.)）]"
     r"|一[、是]|[第其]一[，,、：:]|议题[一1]|议程[一1]|事项[一1]"
 )
-_LINES = re.compile(r"[\n\r；;]+")
-_SEVERAL = re.compile(rf"{_FIRST.pattern}|\n|\r|；|;")
+_LINES = re.compile(r"[\n\r；;|｜]+")
+_SEVERAL = re.compile(rf"{_FIRST.pattern}|\n|\r|[；;|｜]")
 _EDGES = " \u3000\n\t；;。，,、"
 
 

@@ -10,6 +10,7 @@ from daibiao.reading.books import choice_words, unsure_words
 from daibiao.reading.filler import leaner
 from daibiao.reading.found_in import denied_in, found_in
 from daibiao.reading.spelling import undressed
+from daibiao.reading.synonyms import known_as
 from daibiao.reading.words import plain_cell, words_of
 
 _SEVERAL = re.compile(r"[、,，;；/|┋＋+\s和及与兼]+")
@@ -109,7 +110,7 @@ def _chosen(name: str, text: str) -> tuple[str, ...]:
     bare = plain_cell(text)
     code = _in_the_end(name, _BRACKETS.sub("，", text)) if "（" in text or "(" in text else None
     code = code or words.get(bare) or words.get(_NOT_YET.sub("未", bare)) or _in_the_end(name, text)
-    code = code or words.get(_SORT_OF.sub("", bare))
+    code = code or words.get(_SORT_OF.sub("", bare)) or _said_otherwise(name, bare)
     done = _DONE.sub("", bare)  # 脱了贫的 is 脱贫
     code = code or words.get(done) or words.get(done.removesuffix("的")) or _of_a_sort(name, text)
     if code is None and name == "PlanState" and _DONE_THEN.fullmatch(said):
@@ -130,6 +131,12 @@ def _chosen(name: str, text: str) -> tuple[str, ...]:
     named = _each_named(name, text)
     inside = found_in(name, whole) or found_in(name, bare) or _sent_to(name, whole)
     return named or ((inside,) if inside else ())
+
+
+def _said_otherwise(name: str, bare: str) -> str | None:
+    """How a matter stands, with another word for what is done: 调处未成."""
+    is_a_state = name in _ON_THE_WAY and bare not in unsure_words(name)
+    return choice_words(name).get(known_as(bare, choice_words(name))) if is_a_state else None
 
 
 def _of_a_sort(name: str, text: str) -> str | None:

@@ -18,13 +18,14 @@ _POSTS = re.compile(rf"(?:选举产生|选举|选出|补选|当选)了?({_ONE_PO
 _POST_FIRST = re.compile(r"([^、，]{0,10}?(?:长|主席|主任|书记|委员|代表))([㐀-鿿·]{2,4})")
 _BECOMES, _BETWEEN = "当选", re.compile(r"[、，,](?=[^、，,]{2,12}当选)")
 _THE_NEXT = re.compile(r"(?<=[长席任员表])[、，,](?=[^，,为]{2,12}(?:为|担任))")
+_AFTER_A_POST = re.compile(r"(?<=[）)])[\s、，,/]+(?=[㐀-鿿·]{2,6}[（(])")
 _NAME = re.compile(r"[㐀-鿿·]{2,6}")
 _NOBODY = re.compile(r"(?:没有?|无|未)(?:选举|补选|人事|任免)?.{0,4}")
 
 
 def elected_in(text: str) -> tuple[str, ...]:
     """Each as 姓名（职务）; what is worded otherwise stays as it is written."""
-    parts = items.split(text)
+    parts = items.split(_AFTER_A_POST.sub("；", text))
     if any(part.count(_BECOMES) > 1 for part in parts):  # 农燕玲当选乡长、覃志勇当选副乡长
         parts = tuple(one for part in parts for one in _BETWEEN.split(part))
     parts = tuple(one for part in parts for one in _as_sentences(part))

@@ -17,6 +17,7 @@ _CONTRARY = re.compile(
 _IN_VAIN = re.compile(r"不[了成到动下]|了?(?:一半|部分|一点)|[尚还]?[未没]有?[毕完果成好结妥竣]")
 _OF_KINDS = ("Kind", "Category")
 _OF_PLACES = {"HomeState": "accepted"}  # 待县里验收
+_ASKED_FOR = frozenset({"withdrawn"})  # 当事人要求撤回: to ask for it is to do it
 _OPEN, _LONGEST = "open", 24
 
 
@@ -32,7 +33,7 @@ def found_in(name: str, bare: str) -> str | None:
     denied = [
         word
         for word in known_words
-        if not _says(bare, word) or (words[word] in ends and is_ahead(bare, word))
+        if not _says(bare, word) or (words[word] in ends - _ASKED_FOR and is_ahead(bare, word))
     ]
     # 没写协议 denies 写协议, and with it the 协议 in that
     within = [word for word in known_words if not any(word in longer for longer in denied)]

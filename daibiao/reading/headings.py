@@ -11,6 +11,7 @@ from daibiao.reading.books import SEQ, known, spread
 from daibiao.reading.colloquial import answered, asks
 from daibiao.reading.likeness import is_due
 from daibiao.reading.spelling import plain, unit_of
+from daibiao.reading.synonyms import known_as
 
 # what only numbers, signs or adds up the other columns
 _FURNITURE = re.compile(
@@ -54,12 +55,24 @@ class Heading:
 
 @lru_cache(maxsize=8192)
 def _spellings(text: str, parent: str) -> tuple[str, ...]:
+    """A strange word stays the last of them: its synonym may be at home in another book only."""
+    *longer, own = _as_written(text, parent)
+    return (*longer, *filter(None, [said_alike(own)]), own)
+
+
+def said_alike(word: str) -> str:
+    """The known heading that a strange one stands for: 走访日期 for 探访日期."""
+    if word in known():
+        return ""
+    whether = f"是否{word}"
+    return whether if len(word) >= _TWO_WORDS and whether in known() else known_as(word, known())
+
+
+def _as_written(text: str, parent: str) -> tuple[str, ...]:
     bare, over = plain(text), plain(parent)
     own = bare if bare in known() else asked_for(bare)
     if "的" in own and own not in known() and (short := own.replace("的", "")) in known():
         own = short  # 接待的代表
-    if own not in known() and f"是否{own}" in known():
-        own = f"是否{own}"  # 纳入候选
     if own not in known() and (said := plain(unit_of(text))) and 0 < spread()[said] <= _FEW:
         own = said  # 协助人（副组长）
     corner = tuple(part for part in corner_words(text) if part not in (own, unit_of(text)))

@@ -145,6 +145,7 @@ class Book:
     papers: dict[str, frozenset[tuple[int, int]]] = field(default_factory=dict, compare=False)
 
 
+MAY_BE_TOLD = "may_be_told"  # a fact: these fields may stand in cells that were not understood
 SAID_OVER = "said_over"  # of a line: the fields that a line above it fills
 AMONG_NAMES = "among_names"  # of a line: the fields whose columns hold nothing but names
 NTH = "nth"  # of a line: which of those that its cell tells

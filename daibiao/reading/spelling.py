@@ -13,7 +13,8 @@ _PART = re.compile(r"\{([^{}]*)\}")
 _UNIT = re.compile(r"[（(\[【]([^）)\]】]*)[）)\]】]")
 _AFTER_A_STROKE = re.compile(r"(?<=.{2})[/／](万?元|亩|㎡|平方米|公里)$")  # 金额/元
 _DRESSED = re.compile(r"[√✓✔☑]?\s*[（(\[【“\"「]?([一-鿿][一-鿿，,、]+)[）)\]】”\"」]?[。；;.]?")
-_EDGE = re.compile(r"^(?:\d+[.、．]\s*|[*＊※★])+|[*＊:：。\s]+$")
+# 1.姓名 has its number before it, 2024.8.1 is a day
+_EDGE = re.compile(r"^(?![\d.、．]+[日号]?$)(?:\d+[.、．]\s*|[*＊※★])+|[*＊:：。\s]+$")
 
 
 def spelled(words: str) -> frozenset[str]:

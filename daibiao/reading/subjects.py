@@ -9,6 +9,7 @@ from functools import cache, lru_cache
 
 from daibiao.catalogue import HAPPENINGS
 from daibiao.reading.spelling import plain
+from daibiao.reading.synonyms import in_usual_words
 from daibiao.reading.words import table
 
 # 填报：镇人大主席团, 经手：张干事 say who keeps the book; 会议名称：主席团会议 says what it holds
@@ -27,6 +28,7 @@ def named_by(title: str) -> frozenset[str]:
     代表活动计划 is a plan, 活动经费 money; 视察活动 is a book of inspections.
     """
     bare = plain(_SENDER.sub("", title)) if title else ""
+    bare = _as_named(bare)
     ends = {(bare.rfind(word) + len(word), slug) for word, slug in _subjects() if word in bare}
     last = max((end for end, _ in ends), default=0)
     if bare.startswith(_ANY, last - len(_ANY)):
@@ -48,9 +50,15 @@ def mentioned_in(title: str) -> frozenset[str]:
 def spoken_of(headings: Iterable[str]) -> Counter[str]:
     """How many headings begin with the subject of each register: 活动时间, 活动地点 …."""
     counts: Counter[str] = Counter()
-    for heading in headings:
+    for heading in map(_as_named, headings):
         counts.update({slug for word, slug in _subjects() if heading.startswith(word)})
     return Counter({slug: times for slug, times in counts.items() if times >= _OFTEN})
+
+
+@lru_cache(maxsize=4096)
+def _as_named(words: str) -> str:
+    """The words themselves where they name a register, else in their usual synonyms."""
+    return words if not words or mentioned_in(words) else in_usual_words(words)
 
 
 @cache

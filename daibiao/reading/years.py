@@ -109,12 +109,19 @@ class YearGuide:
             return None
         above, below = self.around(row)
         if above is None or below is None:
-            return self._typo_at_the_edge(date, above, below)
+            likely = self._typo_at_the_edge(date, above, below)
+            return None if likely and self._only_in_order_so(date, likely, row) else likely
         if above.year != below.year or above.year == date.year or above <= date <= below:
             return None
         likely = made(Day(above.year, date.month, date.day), above.year)
         fits = likely and above - _SLACK <= likely <= below + _SLACK
         return likely if fits else None
+
+    def _only_in_order_so(self, date: dt.date, likely: dt.date, row: int) -> bool:
+        """Whether the next line, which has no year, follows the day only as it is written."""
+        at = bisect_left(self.every, row + 1, key=itemgetter(0))
+        following = self.every[at][1] if at < len(self.every) else None
+        return following is not None and date <= following < likely - _SLACK
 
     def _typo_at_the_edge(
         self, date: dt.date, above: dt.date | None, below: dt.date | None

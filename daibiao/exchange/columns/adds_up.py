@@ -53,6 +53,20 @@ def _put_right(result: Match, rows: Sequence[Row]) -> None:
         headings |= {MONEY[0]: headings[MONEY[1]], MONEY[1]: headings[MONEY[0]]}
 
 
+def rate_and_sum(result: Match, rows: Sequence[Row]) -> None:
+    """Exchange what is paid for a day and what is paid in all, where the days say so."""
+    names = BY_CODE[result.kind.code].product
+    if not names or not all(name in result.columns for name in names):
+        return
+    total, _, rate = names
+    lines = [line for line in _lines(rows, [result.columns[n] for n in names]) if line[1] != 1]
+    turned = sum(abs(whole * days - each) < _EQUAL for whole, days, each in lines if whole)
+    if lines and turned >= _MOSTLY * len(lines):
+        columns, headings = result.columns, result.headings
+        columns |= {total: columns[rate], rate: columns[total]}
+        headings |= {total: headings[rate], rate: headings[total]}
+
+
 def _by_balance(result: Match, numbers: list[Heading], rows: Sequence[Row]) -> None:
     """Income, expense and what is left, in whatever order."""
     names = (*MONEY, "balance")

@@ -35,7 +35,7 @@ def shares_a_sign(heading: Heading, field: Field) -> bool:
 
 def _answers(own: Samples) -> bool:
     answers = {yes_no(str(cell).removesuffix(".0")) for cell in own.cells}
-    both = answers == {True, False} or (answers == {True} and own.denied > 0)
+    both = own.are_opposites or answers == {True, False} or (answers == {True} and own.denied > 0)
     return both and len(own.cells) + own.denied >= _FEW
 
 

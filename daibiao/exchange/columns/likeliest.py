@@ -79,6 +79,8 @@ def _level(near: list[Match], first: Match) -> list[Match]:
     first = whole[0] if missing(first) and whole else first
     level = [m for m in near if abs(m.score - first.score) < _EVEN]
     level = [m for m in level if not missing(m)] or level  # of two the one that lacks nothing
+    fewest = min(len(m.guessed) for m in level)
+    level = [m for m in level if len(m.guessed) <= fewest + 1]
     # a line with its own day tells what happened then, not who is on a list
     level = [m for m in level if m.kind.day in m.columns] or level
     return [m for m in level if _is_spoken_of(m)] or level

@@ -11,7 +11,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from daibiao.catalogue import BY_CODE, BY_SLUG
-from daibiao.exchange.columns.adds_up import by_arithmetic
+from daibiao.exchange.columns.adds_up import by_arithmetic, rate_and_sum
 from daibiao.exchange.columns.as_said import keep_said
 from daibiao.exchange.columns.claims import Match, claimed, free_answers, prefer_full_days
 from daibiao.exchange.columns.contradiction import contradicted
@@ -214,6 +214,7 @@ def _settle(result: Match, cells: dict[int, Samples], rows: Sequence[Sequence[An
     find_first_day(result, rows)
     find_done(result, rows)
     guess_columns(result, cells)
+    rate_and_sum(result, rows)
     give_lists_to_items(result, cells)
     find_left(result, cells, rows)
     keep_said(result)

@@ -70,10 +70,10 @@ def _free_counts(result: Match, cells: Cells) -> None:
 
 
 def _free_things(result: Match, cells: Cells) -> None:
-    """Take 公示栏 beside 桌椅 from texts: over 1 and 有 it is one more thing that is there."""
+    """Take 公示栏 beside 桌椅 from fields: over 1 and 有 it is one more thing that is there."""
     if not any(heading.spellings[-1] in EQUIPMENT for heading in result.rest):
         return
-    for field in [field for field in result.kind.fields if field.kind is Kind.TEXT]:
+    for field in [field for field in result.kind.fields if field.kind in (Kind.TEXT, Kind.NUMBER)]:
         holder = result.headings.get(field.name)
         if holder is not None and holder.spellings[-1] in EQUIPMENT:
             own = cells[holder.column].cells

@@ -29,6 +29,9 @@ def give_lists_to_items(result: Match, cells: Cells) -> None:
         if (own := result.kind.field(name)) and own.kind is Kind.ITEMS and name in result.columns
         if not are_lists(cells, result.columns[name])
     ]
+    wanted = [field for field in result.open if field.kind is Kind.ITEMS]
+    if len(lists) == len(wanted) == 1 and not items and not _is_its_word(result, lists[0]):
+        result.find(wanted[0], result.free(lists[0]))
     if len(lists) != 1 or len(items) != 1:
         return
     text, listed = result.kind.field(lists[0]), result.kind.field(items[0])
@@ -36,6 +39,13 @@ def give_lists_to_items(result: Match, cells: Cells) -> None:
         told, other = result.free(lists[0]), result.free(items[0])
         result.find(listed, told)
         result.find(text, other)
+
+
+def _is_its_word(result: Match, name: str) -> bool:
+    """Whether the field is called so, or holds any words: a remark may be numbered, too."""
+    field = result.kind.field(name)
+    called = field is not None and result.headings[name].spellings[-1] in field.called
+    return called or name.endswith("remark") or (field is not None and field.required)
 
 
 def holds_items(cells: Iterable[object]) -> bool:

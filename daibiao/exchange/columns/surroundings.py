@@ -29,6 +29,8 @@ from daibiao.reading.colloquial import answered
 from daibiao.reading.likeness import is_due
 from daibiao.reading.lines import Book
 from daibiao.reading.spelling import plain
+from daibiao.reading.subjects import mentioned_in
+from daibiao.reading.synonyms import in_usual_words
 from daibiao.reading.terms import within
 from daibiao.registers.columns import Kind
 
@@ -52,6 +54,7 @@ A_ROLL_OF = re.compile(r"([^：:]*(?:签到|点名|考勤)[册表簿单本]?)[�
 _LEAD = re.compile(r"^(20\d{2})年(度)?")
 _NUMBERED = re.compile(r"^(?:[一二三四五六七八九十]+[、.．]|[（(][一二三四五六七八九十]+[)）])")
 _GROUP = re.compile(r"第[一二三四五六七八九十\d]+(代表)?小?组")
+_PAPER = re.compile(r"[表册单簿账]$|情况|记录|统计")
 _PRESENCE = (("leave", "请假"), ("absent", "缺席"))
 _WHOSE = re.compile(r"(?<=^.{2})代表.*|(?<=^.{3})代表.*")  # 陈刚代表民情走访本
 _OF_WHOM = re.compile(
@@ -264,7 +267,7 @@ def village_in(match: Match, text: str, book: Book) -> dict[str, Any]:
 def _person(match: Match, tab: str) -> dict[str, Any]:
     """The deputy after whom a sheet is named, where its rows have no column for one."""
     fields = [field.name for field in _open(match) if field.kind is Kind.PERSON]
-    name = read_name(tab) if fields else None
+    name = read_name(tab) if fields and not mentioned_in(in_usual_words(tab)) else None
     return {fields[0]: name} if name and len(fields) == 1 and may_be_a_name(name.text) else {}
 
 
@@ -283,9 +286,9 @@ def _attended(title: str, town: str) -> dict[str, Any]:
     if roll := A_ROLL_OF.match(bare):  # 代表签到册：三夏农机服务视察
         return {"event__title": roll[2], "_signed": True}
     bare = _LEAD.sub("", bare.removeprefix(town) if town else bare)
-    event, _ = split_day(re.sub(r"[（(][^）)]*[)）]", "", _SHEET.sub("", bare)))
+    event, days = split_day(re.sub(r"[（(][^）)]*[)）]", "", _SHEET.sub("", bare)))
     values: dict[str, Any] = {}
-    if len(event) > 3 and _SHEET.search(bare):
+    if len(event) > 3 and (_SHEET.search(bare) or (days and not _PAPER.search(event))):
         values["event__title"] = event
     presence = [code for code, word in _PRESENCE if word in bare]
     if len(presence) == 1:

@@ -50,6 +50,8 @@ def tells_the_matter(result: Match, cells: dict[int, Samples]) -> None:
     """
     title = result.kind.field(BY_CODE[result.kind.code].title)
     holder = result.headings.get(title.name) if title else None
+    if title is not None and holder is None and title.required and title.kind is Kind.TEXT:
+        _from_the_remark(result, cells, title)
     if title is None or holder is None or title.kind not in (Kind.TEXT, Kind.ITEMS):
         return
     own = cells[holder.column]
@@ -64,20 +66,41 @@ def tells_the_matter(result: Match, cells: dict[int, Samples]) -> None:
             return
 
 
+def _from_the_remark(result: Match, cells: dict[int, Samples], title: Field) -> None:
+    """Of two columns of remarks the one that is always filled tells the matter: 事项说明."""
+    remark = next((f for f in result.kind.fields if f.name.endswith("remark")), None)
+    holder = result.headings.get(remark.name) if remark else None
+    if remark is None or holder is None:
+        return
+    both = [holder, *(h for h in result.rest if h.spellings[-1] in remark.words)]
+    full = [h for h in both if len(cells[h.column].cells) > _FEW * cells[h.column].silent]
+    if len(both) > len(full) == 1 and cells[full[0].column].says_words:
+        result.free(remark.name)
+        result.find(title, full[0])
+        result.find(remark, next(heading for heading in both if heading is not full[0]))
+
+
 def find_levels(result: Match, cells: dict[int, Samples]) -> None:
-    """Take 镇人大代表 and 县人大代表 from a field of text: under 代表职务 they are no posts."""
+    """Read 镇人大代表 and 县人大代表 as levels, under any heading: also under 代表职务."""
     level = next((field for field in result.open if field.kind is Kind.CHOICES), None)
+    left = [heading for heading in result.rest if _are_seats(cells[heading.column])]
+    if level is not None and len(left) == 1:
+        result.find(level, left[0])
+        return
     for text in [field for field in result.kind.fields if field.kind is Kind.TEXT]:
         holder = result.headings.get(text.name)
-        own = cells[holder.column].cells if holder else ()
-        seats = sum(bool(_SEATS.fullmatch(str(cell))) for cell in own)
-        if level is None or not own or seats < _SURE * len(own):
+        if level is None or holder is None or not _are_seats(cells[holder.column]):
             continue
         result.find(level, result.free(text.name))
         others = [h for h in result.rest if fields_like(h.text, result.kind.code).get(text.name)]
         if len(others) == 1:
             result.find(text, others[0])
         return
+
+
+def _are_seats(own: Samples) -> bool:
+    seats = sum(bool(_SEATS.fullmatch(str(cell))) for cell in own.cells)
+    return seats >= _SURE * len(own.cells) > 0
 
 
 def are_plain(result: Match, own: Samples) -> bool:

@@ -13,7 +13,7 @@ from daibiao.exchange.drafting.context import ImportContext, lines_of
 from daibiao.exchange.drafting.drafts import Source
 from daibiao.exchange.examining.headcounts import CAME, HeadCounts
 from daibiao.reading.known.spelling import plain
-from daibiao.reading.lines import Line, Problem, RowKind, Severity
+from daibiao.reading.lines import MAY_BE_TOLD, Line, Problem, RowKind, Severity
 from daibiao.reading.values import as_text
 from daibiao.reading.wording import in_words
 from daibiao.registers.columns import Kind
@@ -170,6 +170,7 @@ def _missing(line: Line, resolved: Said) -> list[Problem]:
 
 def _lacks(line: Line, register: str, name: str) -> Problem:
     suggestion, why = BY_SLUG[register].column(name).suggested
+    why = "" if name in line.facts.get(MAY_BE_TOLD, ()) else why
     words = f"没有写{_heading(line, name)}"
     if BY_SLUG[register].is_roll and (day := line.values.get("event__held_on")):
         words += f"（{in_words(register, name, day)}）"  # each day had an event of its own

@@ -24,6 +24,7 @@ from daibiao.registers.columns import Kind
 _MOST_WORDS = 10_000
 Told = tuple[tuple[str, Any], ...]
 _AS_LEFT = frozenset({"同左", "同左栏", "同前栏", "同前一栏", "同左边"})
+_PLACE, _HOMES = "event__place", ("之家", "站")
 _CARRIED = frozenset({Kind.VILLAGE, Kind.HOME, Kind.PERSON})
 
 
@@ -114,12 +115,20 @@ def find_carried(code: str, columns: Iterable[Column], body: Body) -> None:
         carried = column.field.kind in _CARRIED and column.field.name != register.title
         if column.index in merged:
             continue
+        carried = carried or (column.field.name == _PLACE and _homes_once(body, column.index))
         if carried or column.field.name in over_rows:
             column.carry = body.leaves_blanks(column.index)
         elif column.field.name == register.day:
             column.carry = body.leaves_days_blank(column.index)
         if column.is_date and column.field.name in {register.day, register.crossed}:
             column.carry = column.carry or goes_with_groups(body, column.index, groups)
+
+
+def _homes_once(body: Body, index: int) -> bool:
+    """Whether each place, mostly a home, stands there once, over all that was held in it."""
+    named = [str(raw) for raw in body.column(index) if raw not in ("", None)]
+    is_each_once = len({*named}) == len(named) <= body.empty(index)
+    return is_each_once and sum(name.endswith(_HOMES) for name in named) * 2 > len(named)
 
 
 # no methods of a table: these would hold it, and all its rows, until Python looks for circles

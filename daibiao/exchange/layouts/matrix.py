@@ -30,6 +30,7 @@ from daibiao.registers.register import Register
 
 _NO_DEPUTY = re.compile(r"(?:不是|非|未当选|还不是|不在任|未任|没当)[^，。]{0,4}代表|不在任|未在任")
 _NUMBER = re.compile(r"^\s*\d+(?:\.\d+)?\s*[台套个块张把组架部件只条]?")
+_WORDS = re.compile(r"[^\W\d年月日号]")
 _HARDLY = 0.05
 _BROKEN, _IS_BROKEN = "broken", re.compile(r"坏|故障|损|不能用|用不了")
 HEADED = "headed"  # of a line: the table names its happenings one by one, each with its day
@@ -75,7 +76,9 @@ class Matrix(Table):
 
     def _event(self, heading: Heading) -> dict[str, Any]:
         """An event from its heading and the line under or over it; either may be the day."""
-        title, days = split_day(heading.text)
+        only = dates.read_text(heading.text)  # in any notation: 2024、1、18
+        is_a_day = only.days and only.days[0].day and not _WORDS.search(heading.text)
+        title, days = ("", only.days) if is_a_day else split_day(heading.text)
         for other in (heading.parent, heading.below):
             if other in ("", None):
                 continue

@@ -10,6 +10,7 @@ from daibiao.catalogue import BY_CODE
 from daibiao.exchange.columns.claims import Match
 from daibiao.exchange.columns.surroundings import before_labels, labelled, village_in
 from daibiao.exchange.layouts.body import Body
+from daibiao.exchange.layouts.parted import are_alike, field_of
 from daibiao.exchange.tables.days_over import day_in
 from daibiao.exchange.tables.rowkinds import ordinal
 from daibiao.exchange.tables.sections import read_section
@@ -26,12 +27,15 @@ _NUMBER = re.compile(r"^[一二三四五六七八九十]+[、.．]")
 _COUNT = re.compile(r"[（(][^（(）)]*\d+[^（(）)]*[）)]$|[：:]$")
 _PLACES = frozenset({Kind.VILLAGE, Kind.HOME})
 _FEWEST = 3
-STRANGE = "_stage"  # of a section: how far its matters have come, in words that no list has
+BETWEEN = "夹在各行中间的小标题"
+STRANGE = "_stage"  # of a section: what it says of its rows, in words that no list has
 
 
 @dataclass
 class OverRows:
-    """``stages`` are the lines that part a table by how far its matters have come."""
+    """``stages`` are the lines that part a table by ``state``: how far its matters have come, or
+    whatever else no column says.
+    """
 
     match: Match
     body: Body
@@ -42,6 +46,23 @@ class OverRows:
     def __post_init__(self) -> None:
         self.state = BY_CODE[self.match.kind.code].state
         self.stages = self._stages() if self.state not in {"", *self.match.columns} else {}
+        self.unread = 0
+        if not self.stages and not self.match.matrix:
+            self._find_field()
+
+    def _find_field(self) -> None:
+        """Take the lines together, and each of them as a cell of the field that they speak of."""
+        kinds = self.body.kinds
+        alone = [at for at in kinds if kinds[at] is RowKind.SECTION and at + 1 not in kinds]
+        texts = {at: self._text(at) for at in alone if at + 1 < self.body.end}
+        parts = {at: _COUNT.sub("", _NUMBER.sub("", squeezed(t))) for at, t in texts.items()}
+        words = [*parts.values()]
+        if own := field_of(self.match, words, self.book.villages):
+            if own.name in self.match.columns:
+                self.match.free(own.name)
+            self.state, self.stages = own.name, parts
+        elif are_alike(words, self.book.villages):
+            self.unread = sum(self._is_strange(texts[at], parts[at]) for at in parts)
 
     def at(self, at: int) -> dict[str, Any]:
         """Field → value for the rows below."""

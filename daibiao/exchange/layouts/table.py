@@ -26,7 +26,7 @@ from daibiao.exchange.layouts.marked import marked
 from daibiao.exchange.layouts.no_people import no_people
 from daibiao.exchange.layouts.none_there import none_there
 from daibiao.exchange.layouts.only_ticked import OnlyTicked
-from daibiao.exchange.layouts.over_rows import OverRows
+from daibiao.exchange.layouts.over_rows import BETWEEN, OverRows
 from daibiao.exchange.layouts.own_total import OwnTotal
 from daibiao.exchange.layouts.receipts import Receipt, receipts
 from daibiao.exchange.layouts.same_rate import SameRate
@@ -35,6 +35,7 @@ from daibiao.exchange.layouts.stretch import Stretch
 from daibiao.exchange.layouts.suspects import odd_amounts
 from daibiao.exchange.layouts.tally import Tally, tallies
 from daibiao.exchange.layouts.told import OWN_WORDS
+from daibiao.exchange.layouts.told_unread import told_unread
 from daibiao.exchange.layouts.whole import Whole
 from daibiao.exchange.layouts.witnesses import Witnesses
 from daibiao.exchange.tables.headers import Header
@@ -42,7 +43,7 @@ from daibiao.lib.sheets import ERRORS, Sheet
 from daibiao.reading import cells, terms
 from daibiao.reading.days import Days
 from daibiao.reading.judging import Flaw, Judge
-from daibiao.reading.lines import SAID_OVER, Book, Line, RowKind, Standing, cell_name
+from daibiao.reading.lines import SAID_OVER, Book, Line, RowKind, Standing, UnreadColumn, cell_name
 from daibiao.reading.neighbours import Neighbours
 from daibiao.reading.spelling import plain
 from daibiao.registers.columns import Kind
@@ -66,22 +67,22 @@ class Table:
     def __post_init__(self) -> None:
         self.kind = self.match.kind
         self.code = self.kind.code
-        self.facts: dict[str, Any] = self.context.get("_facts", {})
         self.body = Body(self.sheet, self.header, self.end)
         self.body.kinds |= none_there(self.match, self.body) | no_people(self.match, self.body)
+        year = self.context.get("_year") or self.book.year
+        guide = self.body.guide(self.match.columns.get(self.kind.day), year)
+        self.over = OverRows(self.match, self.body, self.book, guide)  # it may free a column
+        self.facts = self.context.get("_facts", {}) | told_unread(self.match, self.body)
         self.legend = Legend(self.body)
         self.columns = columns_of(self.match, self.body, self.legend, self.context.get("_unit", ""))
         self.by_index = {column.index: column.field.name for column in self.columns}
         self.speaking = (*self.by_index, *self.match.speaking)
         find_carried(self.code, self.columns, self.body)
-        year = self.context.get("_year") or self.book.year
-        guide = self.body.guide(self.match.columns.get(self.kind.day), year)
         self.days = Days(self.kind.day, guide, partial(cells_of, self.match, self.body))
         named = "_year" in self.context or str(self.book.year) in self.book.called
         self.whole = Whole(self.match, self.days, self.body, names_year=named)
         self.filled = self.body.filled_down(set(self.by_index))
         self.dated = [column.field.name for column in self.columns if column.is_date]
-        self.over = OverRows(self.match, self.body, self.book, self.days.guide)
         self.ticked = OnlyTicked(self.code, self.columns, self.body)
         marking = (Again(self.code), Ledger(self.match, self.body), self.ticked)
         self.told_before = [one for one in marking if one.speaks]
@@ -140,6 +141,7 @@ class Table:
         summed = [c for c in self.columns if c.field.name not in self.extras.summed]
         self.total = OwnTotal(self.body, [] if self.match.matrix else summed)
         self.beside.read_elsewhere((*self.whole.second.read_from, *self.whole.clauses.headings))
+        self.beside.unread += [UnreadColumn(BETWEEN, self.over.unread)] * bool(self.over.unread)
         if self.witnesses.may_end:
             self.beside.read_elsewhere(h for h in unclaimed if tells_its_end(h.text))
         outside = (self.has_extras, self.beside.columns, self.around, self.odd, self.is_marked)

@@ -19,8 +19,11 @@ from daibiao.reading.lines import Line
 from daibiao.reading.years import when
 from daibiao.registers.columns import Kind
 
-_LEVEL = re.compile(r"(?:镇|乡|乡镇|县|区|市|州)(?:级)?(?:人大)?(?:代表)?")
+_LEVEL = re.compile(
+    r"(?:是否(?:[是为]|担任|兼任?)?)?(?:乡镇|[镇乡县区市州])(?:[一本]?级)?(?:人大)?(?:代表)?"
+)
 _ONES, _FEWEST = (1, "1"), 4
+_DOTS = frozenset("●★▲■◆")  # filled signs tick; empty ones may say no
 _OWN = "township"
 Answer = tuple[int, str]  # column, value
 
@@ -122,14 +125,18 @@ def _holds_marks(body: Body, column: int) -> bool:
 
 
 def _is_a_tick(text: str) -> bool:
-    return len(text.strip()) == 1 and (yes_no(text) is not None or is_nothing(text))
+    return len(text.strip()) == 1 and (
+        yes_no(text) is not None or is_nothing(text) or text.strip() in _DOTS
+    )
 
 
 def _is_marked(value: Any) -> bool:
     """A day under the name of a level is as good as a tick."""
     if value in ("", None):
         return False
-    return value in _ONES or yes_no(cells.as_text(value)) is True or _is_a_day(value)
+    return (
+        value in _ONES or value in _DOTS or yes_no(cells.as_text(value)) is True or _is_a_day(value)
+    )
 
 
 def _is_a_day(value: Any) -> bool:

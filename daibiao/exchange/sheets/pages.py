@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 from dataclasses import replace
 
@@ -47,11 +48,14 @@ from daibiao.exchange.tables.titles import title_text
 from daibiao.exchange.tables.top import top_of
 from daibiao.lib.sheets import Sheet, Workbook
 from daibiao.reading.lines import Book, Page, RowKind
-from daibiao.reading.subjects import named_by
+from daibiao.reading.subjects import mentioned_in, named_by
 
 EMPTY = "空表，没有内容"
 HIDDEN = "隐藏的工作表，按旧表处理，没有读入"
 UNWANTED = "您说过这种表不导入，没有读入"
+_SEVERAL = re.compile(
+    r"[一-鿿]{2}[和及、][一-鿿]{2}"
+)  # 全年任务和整改 names each sheet only by half
 
 
 def pages(workbook: Workbook, book: Book) -> Iterator[Page]:
@@ -154,7 +158,8 @@ def _named(title: str, book: Book) -> str:
     """What a table is called; where that names no register its file's name may."""
     if roll := A_ROLL_OF.match(title):
         return roll[1]  # 签到册：农机培训 is no book of trainings
-    return title if named_by(title) else f"{book.called} {title}"
+    is_of_several = _SEVERAL.search(book.called) and len(mentioned_in(book.called)) == 1
+    return title if named_by(title) or is_of_several else f"{book.called} {title}"
 
 
 def _sideways(sheet: Sheet, book: Book, tab: str) -> Iterator[Page]:

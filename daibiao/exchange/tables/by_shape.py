@@ -8,7 +8,6 @@ from typing import Any
 
 from daibiao.exchange.tables.headers import Header, is_known, read_header, sounds_known
 from daibiao.reading.hints import TOP
-from daibiao.reading.spelling import plain
 
 Row = Sequence[Any]
 _LINES, _CELLS, _KNOWN = 4, 4, 2
@@ -28,15 +27,17 @@ def header_by_shape(rows: Sequence[Row]) -> Header | None:
 
 def heads_numbered_lines(rows: Sequence[Row], at: int) -> bool:
     """Whether different words, some of them known, stand over lines that begin with 1, 2 and 3."""
-    if at >= TOP or len(_shape(rows[at])) < _CELLS or not _are_words(rows[at]):
-        return False
-    words = [rows[at][column] for column, _ in _shape(rows[at])]
-    if len({*words}) < len(words) or sum(map(sounds_known, map(plain, words))) < _KNOWN:
+    if at >= TOP or len(_shape(rows[at])) <= _KNOWN or not _are_words(rows[at]):
         return False
     first = _shape(rows[at])[0][0]
-    below = [str(row[first]) if first < len(row) else "" for row in rows[at + 1 : at + 5]]
-    numbers = [text.removesuffix(".0") for text in below[below[:1] in ([""], ["None"]) :]]
-    return numbers[:3] == ["1", "2", "3"]
+    below = [str(row[first] or "") if first < len(row) else "" for row in rows[at + 1 : at + 5]]
+    height = 2 if below[:1] == [""] else 1
+    words = [
+        cell for row in rows[at : at + height] for cell in row if isinstance(cell, str) and cell
+    ]
+    if len({*words}) < max(len(words), _CELLS) or sum(map(sounds_known, words)) < _KNOWN:
+        return False
+    return [text.removesuffix(".0") for text in below[height - 1 :]][:3] == ["1", "2", "3"]
 
 
 def _over(rows: Sequence[Row], first: int) -> Header | None:

@@ -50,9 +50,10 @@ _SENTENCE = 10  # signs: longer cells describe, they do not choose
 class Samples:
     """Some cells of a column; how many of them a kind of field could hold is reckoned once."""
 
-    def __init__(self, cells: Iterable[Any], denied: int = 0, silent: int = 0) -> None:
+    def __init__(self, cells: Iterable[Any], denials: Sequence[str] = (), silent: int = 0) -> None:
         self.cells = tuple(cells)
-        self.denied = denied  # cells that say 无, × or a stroke
+        self.denied = len(denials)  # cells that say 无, × or a stroke
+        self.denials = [word for word in denials if not is_nothing(word)]
         self.silent = silent  # empty ones among them
         self._fits: dict[tuple[Kind, str, bool, bool], float] = {}
 
@@ -60,7 +61,7 @@ class Samples:
         """The share of cells that this field could hold; 0.7 when there is nothing to see."""
         if field.name in WAGE and self.cells and all(map(is_payer, self.cells)):
             return 1.0  # under 工资关系 stands who pays
-        if field.kind is Kind.YES_NO and are_opposites({*self.cells}):
+        if field.kind is Kind.YES_NO and self.are_opposites:
             return 1.0
         kind = field.kind, field.choices, field.of_people, reads_words(field)
         if kind not in self._fits:
@@ -99,6 +100,11 @@ class Samples:
         return len(self.cells) >= _MANY and len(set(self.cells)) * 4 <= len(self.cells)
 
     @cached_property
+    def are_opposites(self) -> bool:
+        """Whether one word stands there, and its denial: 定上 and 没定上."""
+        return are_opposites({*self.cells, *self.denials})
+
+    @cached_property
     def has_enough(self) -> bool:
         """Whether its words prove anything: several, or in a short book one in every line."""
         words = len(self.texts.cells)
@@ -128,7 +134,8 @@ class Samples:
 def samples(rows: Sequence[Sequence[Any]], column: int, heading: str = "") -> Samples:
     """Some cells of a column that say something; its heading may stand there again."""
     cells: list[Any] = []
-    denied = silent = 0
+    denials: list[str] = []
+    silent = 0
     for row in rows:
         value = row[column] if column < len(row) else ""
         if value in ("", None):
@@ -140,12 +147,12 @@ def samples(rows: Sequence[Sequence[Any]], column: int, heading: str = "") -> Sa
             if value in ERRORS:  # #DIV/0! among numbers says nothing of the column
                 continue
             if is_nothing(value) or _denies(value, heading):
-                denied += 1
+                denials.append(value)
                 continue
         cells.append(value)
         if len(cells) == SAMPLES:
             break
-    return Samples(cells, denied, silent)
+    return Samples(cells, denials, silent)
 
 
 def _denies(value: str, heading: str) -> bool:

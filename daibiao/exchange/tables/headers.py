@@ -20,7 +20,7 @@ from daibiao.exchange.tables.second_line import (
 from daibiao.exchange.tables.times import beside_times, is_month
 from daibiao.reading.books import EQUIPMENT, SEQ, known
 from daibiao.reading.colloquial import answered
-from daibiao.reading.headings import Heading, asked_for, corner_words, headings_in
+from daibiao.reading.headings import Heading, asked_for, corner_words, headings_in, said_alike
 from daibiao.reading.likeness import bones, known_bones
 from daibiao.reading.spelling import plain
 
@@ -78,6 +78,7 @@ def is_known(value: Any) -> bool:
             or asked_for(bare).replace("的", "") in known()
             or (len(corner) > 1 and all(w in known() for w in corner))
             or len(headings_in(value)) > 1
+            or bool(said_alike(bare))
         )
         if len(_SEEN) < 100_000:
             _SEEN[value] = hit

@@ -30,9 +30,7 @@ def is_inside_form(rows: Sequence[Sequence[Any]], header: Header) -> bool:
             return False
         around += rows[max(0, header.row - _LINES) : header.row]
     filled = [row for row in around if any(value not in ("", None) for value in row)]
-    if has_day := any(
-        is_date(row[c]) for row in rows[header.row : header.row + 1] for c in columns
-    ):
+    if has_day := any(is_date(cell) for c, cell in enumerate(rows[header.row]) if c in columns):
         filled = [row for row in filled if sum(value not in ("", None) for value in row) > 1]
     labels = sum(
         (is_known(row[0]) or (has_day and _is_equipment(row[0])))

@@ -20,7 +20,7 @@ from daibiao.reading.spelling import plain
 from daibiao.reading.words import plain_cell
 
 _TOTAL = re.compile(
-    r"^((?:全[年镇乡县村]|年度|本年)?(?:合计|总计|共计|累计|总数)|共|[一总拢统合]共|全部|总数|通共|合在一起|[Tt]otal|TOTAL|总合计|汇总|合计数|总和|"
+    r"^((?:全[年镇乡县村]|年度|本年)?(?:合计|总计|共计|累计|总数)|共|[一总拢统合]共|全部|总数|通共|合在一起|计$|[Tt]otal|TOTAL|总合计|汇总|合计数|总和|"
     r"(?:[年月期季][底末]|本[年月期季]|现有?|账面)(?:余额|结余|结存)|(?:结转|转入?)(?:下|次)[年期月页]度?|过次页|承前页|承上页)"
     r"([:：（(共]|$|\d)"
 )
@@ -56,9 +56,11 @@ _FAKE = re.compile(
 )
 _COUNT = re.compile(r"[￥¥]?[\d,.]+(%|元|万元|人次|人|条|次|件|户|块|张)?")
 _SIDES, _DAY = frozenset("借贷平"), re.compile(r"(?:\d{4}[年./-])?\d{1,2}[月./-]\d{1,2}日?")
+_ADDS_UP = re.compile(r"(?:[以上全年镇乡本]{0,3})[合总共累计和汇加算数额]{2,4}")  # 总合, 共计数
 _HINT = re.compile(r"[例样勿×xX＊*某○示张写]")  # a character of all that follows, for a quick look
 _SHORT = 30
-_FIRST_MARKS = frozenset({"甲", 1, "1", "（1）", "(1)"})
+_CALLED_MARKS = ("栏次", "栏号", "列次", "列号", "栏目", "栏序", "序列")
+_FIRST_MARKS = frozenset({"甲", 1, "1", "（1）", "(1)", *_CALLED_MARKS})
 _STEMS = "甲乙丙丁戊己庚辛壬癸"
 _FEWEST_COUNTED = 4
 _IN_ORDER = re.compile(r"^[（(][一二三四五六七八九十]+[)）]")
@@ -157,6 +159,8 @@ class Classifier:
                 if only:
                     return None  # asked of every row: a line of data has two words soon
                 only = value
+        if self.seq is not None and only == filled[0] and _ADDS_UP.fullmatch(squeezed(only)):
+            return total_kind(squeezed(only)) or RowKind.TOTAL  # where lines have their number
         return total_kind(squeezed(only)) if only else None
 
     def _alone(self, text: str, value: Any) -> RowKind:
@@ -234,6 +238,7 @@ def is_fill_in(text: str) -> bool:
 def numbers_columns(row: Sequence[Any]) -> bool:
     """A line under a header that only counts its columns: 1 2 3 4, or 甲 1 2 3."""
     filled = [squeezed(str(value)).removesuffix(".0") for value in row if value not in ("", None)]
+    filled = filled[1:] if filled[:1] and filled[0] in _CALLED_MARKS else filled
     stems = [text for text in filled if text in _STEMS]
     counted = [text.strip("（）()") for text in filled if text not in _STEMS]
     in_order = stems == [*_STEMS[: len(stems)]]

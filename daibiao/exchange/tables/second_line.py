@@ -55,7 +55,7 @@ def _short_day(text: str) -> bool:
     return (
         len(text) < 14
         and any(c.isdigit() or c in "月日" for c in text)
-        and ("月" in text or "." in text or "-" in text or "/" in text)
+        and any(sign in text for sign in "月.-/．－／、")
     )
 
 

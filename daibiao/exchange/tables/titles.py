@@ -106,7 +106,7 @@ def level_named(text: str) -> tuple[str, ...]:
     if re.search(r"三级|各级|两级|市县镇|镇县市", text):
         return ()
     names = [a or b for a, b in _LEVEL.findall(text.replace("苏木", "乡"))]
-    if not names and (short := re.match(r"^(镇|乡|县|区|市|州)级?$", text)):
+    if not names and (short := re.match(r"^(镇|乡|县|区|市|州)(?:[一本]?级)?$", text)):
         names = [short[1]]
     return levels(names[-1]) if names else ()
 

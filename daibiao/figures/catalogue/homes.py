@@ -30,6 +30,7 @@ def _was(*states: HomeState) -> When:
 
 BUILT = _was(HomeState.BUILT, HomeState.ACCEPTED) & by_cut_off("opened_on")
 IN_VILLAGE = has(level=HomeLevel.VILLAGE)
+QUOTES = str.maketrans("", "", '“”"「」')
 ENDINGS = (
     "人大代表之家",
     "人大代表中心联络站",
@@ -96,9 +97,10 @@ def _of_the_town(home: Home) -> str:
 
 def short_name(name: str) -> str:
     """What stands before 代表之家 in a list of homes."""
-    if name in ENDINGS:
+    bare = name.translate(QUOTES)  # 镇机关“人大代表之家”
+    if bare in ENDINGS:
         return name
-    return next((name.removesuffix(end) for end in ENDINGS if name.endswith(end)), name)
+    return next((bare.removesuffix(end) for end in ENDINGS if bare.endswith(end)), name)
 
 
 homes = partial(
