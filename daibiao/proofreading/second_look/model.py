@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 import json
-import os
 from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 from zipfile import BadZipFile
+
+import numpy as np
 
 from daibiao.lib.refusal import Refused
 from daibiao.proofreading.second_look.making import SCALE
@@ -16,8 +17,6 @@ from daibiao.proofreading.second_look.network import Network
 from daibiao.proofreading.second_look.pieces import Pieces
 
 DAMAGED = "{path} 不是转换好的语言模型，或者没有复制完整。请重新安装。"
-# with two it was slower on a busy machine, and the other is for the pages
-_ONE_CORE = ("OPENBLAS_NUM_THREADS", "1")
 _AT_ONCE = 1500  # pieces that are read in one go, so that memory stays small
 _NEARLY = 1.25  # rows of nearly one length are read together
 
@@ -39,9 +38,6 @@ class Model:
 
 def opened(path: Path) -> Model:
     """Raises Refused where the file is no model."""
-    os.environ.setdefault(*_ONE_CORE)
-    import numpy as np  # noqa: PLC0415 - only offices with the model have it
-
     try:
         with path.open("rb") as stream, np.load(stream, allow_pickle=False) as stored:
             words, likelihoods = json.loads(stored["words"].tobytes())
@@ -54,8 +50,6 @@ def opened(path: Path) -> Model:
 
 
 def _exact(stored: Any, name: str) -> Any:
-    import numpy as np  # noqa: PLC0415
-
     numbers = stored[name].astype(np.float32)
     if f"{name}{SCALE}" in stored.files:
         numbers *= stored[f"{name}{SCALE}"]
