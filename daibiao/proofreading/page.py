@@ -7,6 +7,7 @@ from bisect import bisect_left
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from functools import cached_property, lru_cache
+from operator import attrgetter
 from typing import TypeVar
 
 from daibiao.proofreading.facts import NO_FACTS, Facts
@@ -14,7 +15,7 @@ from daibiao.proofreading.parts.marks import MARK, Mark, find_marks
 from daibiao.proofreading.parts.quantities import QUANTITY, Quantity, find_quantities
 from daibiao.proofreading.parts.spans import Span
 from daibiao.proofreading.searching.holding import lines_of
-from daibiao.proofreading.searching.when_used import needs_of_all, when_used
+from daibiao.proofreading.searching.when_used import lines_with, when_used
 from daibiao.prose.slots import Slot, find_slots
 
 _SENTENCE = when_used(r"[^。！？\n]+")
@@ -27,6 +28,7 @@ _SIGN_OF_A_BLANK = when_used(
 _STRETCH = when_used(r"[^。\n\r]+")
 LONGEST_TITLE = 60
 _Found = TypeVar("_Found", Quantity, Mark)
+_START = attrgetter("start")
 _LINES = 5_000  # of a draft that is read again
 FEWEST_ARTICLES = 3
 
@@ -94,8 +96,11 @@ class Page:
         if "\n" not in self.text:
             return spans
         lines = lines_of(self.text)
-        numbers = frozenset(lines.holding(needs_of_all(*patterns)))
-        return [span for span in spans if lines.number_at(span.start) in numbers]
+        found: list[Span] = []
+        for number in lines_with(lines, *patterns):
+            first, last = (bisect_left(spans, at, key=_START) for at in lines.span(number))
+            found += spans[first:last]
+        return found
 
     def quantities_in(self, start: int, end: int) -> tuple[Quantity, ...]:
         first = bisect_left(self._quantity_starts, start)
@@ -134,7 +139,7 @@ def _shifted(
         yield from read(text)
         return
     lines = lines_of(text)
-    for number in lines.holding(needs_of_all(pattern)):
+    for number in lines_with(lines, pattern):
         begin, end = lines.span(number)
         for found in read(text[begin:end]):
             yield found.moved(begin) if begin else found

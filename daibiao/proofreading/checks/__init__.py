@@ -3,4 +3,5 @@
 A draft is read again after every change, so `by_line.py` asks once for each different line. A check
 that goes from line to line names its patterns, and is spared the lines in which none can match:
 `by_line(check, _PATTERN)`, `page.lines_with(_PATTERN)`, `page.sentences_with(_PATTERN)`.
+Every finding needs a match of one of them in its line: other lines are not read.
 """

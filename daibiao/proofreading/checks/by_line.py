@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import re
 from collections import defaultdict
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from functools import lru_cache
 from itertools import filterfalse
@@ -16,7 +16,7 @@ from itertools import filterfalse
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Check, Hit
 from daibiao.proofreading.searching.holding import Lines, lines_of
-from daibiao.proofreading.searching.when_used import needs_of_all
+from daibiao.proofreading.searching.when_used import lines_with, needs_of_all
 
 _LINES = 5_000
 # the number of a line, and what is wrong in it, counted from its beginning
@@ -44,26 +44,53 @@ def by_line(check: Check, *patterns: Sought) -> Check:
     """
     read = reader(check, *patterns)
     # the lines that were read, and what is wrong in the few that have anything
-    known: tuple[set[str], dict[str, list[Hit]]] = set(), {}
+    known: tuple[frozenset[str], dict[str, list[Hit]]] = frozenset(), {}
 
     def checked(page: Page) -> Iterator[Hit]:
         nonlocal known
-        if len(known[0]) > _LINES:
-            known = set(), {}
-        (seen, wrong), lines = known, _split(page.text)
-        if not seen.issuperset(lines):
-            new = lines_of("\n".join(dict.fromkeys(filterfalse(seen.__contains__, lines))))
-            wrong.update(_found(read, new))
-            seen.update(lines)
-        if wrong.keys().isdisjoint(lines):
-            return
-        begin = 0
-        for line in lines:
-            for hit in wrong.get(line, ()):
+        seen, wrong = known if len(known[0]) <= _LINES else (frozenset(), {})
+        new, seen = _new_lines(page.text, seen)
+        if new is not None:
+            wrong = wrong | _found(read, new)
+        known, begins = (seen, wrong), _begins(page.text)
+        here = [(begin, line) for line in wrong.keys() & begins.keys() for begin in begins[line]]
+        for begin, line in sorted(here):
+            for hit in wrong[line]:
                 yield hit.moved(begin)
-            begin += len(line) + 1
 
     return checked
+
+
+def only_with(check: Check, *patterns: Sought) -> Searching:
+    """The same check, which is asked only about lines in which one of the patterns may match.
+
+    It must search whole lines for them: their `^` and `$` are taken at their word.
+    """
+
+    def read(lines: Lines) -> Iterator[LineHit]:
+        return _asked(check, lines, lines_with(lines, *_all(patterns), of_whole_lines=True))
+
+    return Searching(check, read)
+
+
+def where_found(check: Check, *parts: Callable[[Lines], Iterator[LineHit]]) -> Searching:
+    """The same check, which is asked only about lines in which one of its parts finds something."""
+
+    def read(lines: Lines) -> Iterator[LineHit]:
+        return _asked(check, lines, sorted({number for part in parts for number, _ in part(lines)}))
+
+    return Searching(check, read)
+
+
+def if_held(check: Searching, *patterns: Sought) -> Searching:
+    """What the check finds in lines that hold the words of one of the patterns, in any order."""
+
+    def read(lines: Lines) -> Iterator[LineHit]:
+        found = [*check.read(lines)]
+        held = {*lines.holding(needs_of_all(*_all(patterns)))} if found else ()
+        return ((number, hit) for number, hit in found if number in held)
+
+    return Searching(check, read)
 
 
 def reader(check: Check, *patterns: Sought) -> Callable[[Lines], Iterator[LineHit]]:
@@ -71,13 +98,17 @@ def reader(check: Check, *patterns: Sought) -> Callable[[Lines], Iterator[LineHi
     if isinstance(check, Searching):
         return check.read
 
-    def read(lines: Lines) -> Iterator[LineHit]:
-        sought = [p for told in patterns for p in (told() if callable(told) else (told,))]
-        for number in lines.holding(needs_of_all(*sought)):
-            for hit in check(_page(lines[number])):
-                yield number, hit
+    return lambda lines: _asked(check, lines, lines_with(lines, *_all(patterns)))
 
-    return read
+
+def _asked(check: Check, lines: Lines, numbers: Iterable[int]) -> Iterator[LineHit]:
+    for number in numbers:
+        for hit in check(_page(lines[number])):
+            yield number, hit
+
+
+def _all(patterns: Iterable[Sought]) -> list[re.Pattern[str]]:
+    return [sought for told in patterns for sought in (told() if callable(told) else (told,))]
 
 
 def _found(read: Callable[[Lines], Iterator[LineHit]], new: Lines) -> dict[str, list[Hit]]:
@@ -88,9 +119,21 @@ def _found(read: Callable[[Lines], Iterator[LineHit]], new: Lines) -> dict[str, 
 
 
 @lru_cache(4)
-def _split(text: str) -> tuple[str, ...]:
-    """All checks ask about the same text, one after the other."""
-    return tuple(text.split("\n"))
+def _new_lines(text: str, seen: frozenset[str]) -> tuple[Lines | None, frozenset[str]]:
+    """Those that were not seen, and all together; most checks have seen the same, and share it."""
+    new = [*filterfalse(seen.__contains__, _begins(text))]
+    return (lines_of("\n".join(new)), seen.union(new)) if new else (None, seen)
+
+
+@lru_cache(4)
+def _begins(text: str) -> Mapping[str, list[int]]:
+    """Where each different line begins; all checks ask about the same text, one after the other."""
+    begins: dict[str, list[int]] = {}
+    begin = 0
+    for line in text.split("\n"):
+        begins.setdefault(line, []).append(begin)
+        begin += len(line) + 1
+    return begins
 
 
 @lru_cache(_LINES)

@@ -15,7 +15,7 @@ from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Check, Hit, Level
 from daibiao.proofreading.searching.holding import Lines, may_hold
 from daibiao.proofreading.searching.literals import LONG, Needs, best_of, needs_of
-from daibiao.proofreading.searching.when_used import when_used
+from daibiao.proofreading.searching.when_used import lines_begun, when_used
 from daibiao.proofreading.words import rows
 
 
@@ -80,7 +80,7 @@ def listed(name: str) -> Searching:
     def read(lines: Lines) -> Iterator[LineHit]:
         met: dict[int, list[Entry]] = defaultdict(list)
         for entry in entries(name):
-            for number in lines.holding(entry.needs):
+            for number in lines_begun(entry.wrong, lines):
                 met[number].append(entry)
         for number, found in met.items():
             for hit in _hits(lines[number], found):

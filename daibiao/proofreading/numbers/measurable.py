@@ -48,7 +48,7 @@ _ALL = sorted(
     key=len,
     reverse=True,
 )
-_QUANTITY = when_used(
+MEASURED = when_used(
     rf"(?P<number>(?=[\d二两三四五六七八九十百])(?<=[\u4e00-\u9fff]{{2}})(?!(?:19|20)\d\d年)(?:\d{{1,9}}(?:\.\d{{1,3}})?(?:余|多)?[万亿]?|[二两三四五六七八九十百]{{1,4}}))"
     rf"(?P<unit>{'|'.join(map(re.escape, _ALL))})(?=[，。；、）！]|\s*(?:\n|$)"
     rf"|(?:左右|以上|以内|上下)?[，。；、]"
@@ -69,7 +69,7 @@ class IllMeasured:
 
 
 def ill_measured(text: str) -> Iterator[IllMeasured]:
-    for match in _QUANTITY.finditer(text):
+    for match in MEASURED.finditer(text):
         told = _NOUN.search(text[max(0, match.start() - _LONGEST) : match.start()])
         noun = _ABOUT.sub("", told[0] if told else "")
         kinds = _of(noun)

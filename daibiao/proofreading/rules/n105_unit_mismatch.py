@@ -6,11 +6,12 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import chain, islice, pairwise
 
-from daibiao.proofreading.checks.by_line import by_line
-from daibiao.proofreading.page import Page
+from daibiao.proofreading.checks.by_line import LineHit, Searching, by_line, if_held
+from daibiao.proofreading.page import Page, quantities_of
 from daibiao.proofreading.parts.quantities import Quantity, one_kind
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.searching.when_used import when_used
+from daibiao.proofreading.searching.holding import Lines
+from daibiao.proofreading.searching.when_used import lines_with, when_used
 
 _X = "xX\u00d7"
 _THINGS = (
@@ -87,7 +88,8 @@ _A_THING = when_used(
     "|群众|村民|居民|选民|人员|干部|职工|学生|老人|儿童|人口|劳动力|就业|受益|惠及|涉及"
 )
 _TWO_COUNTS = when_used(r"\d[件条起名人位][^。\n]*\d[件条起名人位]")
-_A_MEASURED = when_used(rf"{_NUMBER}[名人位件条起公千户家个处座所项份期场张]")
+_MEASURED = rf"{_NUMBER}[名人位件条起公千户家个处座所项份期场张]"
+_A_MEASURED, _TWO_MEASURED = when_used(_MEASURED), when_used(rf"{_MEASURED}[^。\n]*{_MEASURED}")
 _ATTENDANCE = when_used(
     rf"(?:应到|实到|请假|缺席)(?:会)?[\u4e00-\u9fff]{{0,4}}?{_NUMBER}(?P<unit>[名人位])(?!次)"
 )
@@ -104,16 +106,28 @@ def check(page: Page) -> Iterator[Hit]:
         if len(_A_MEASURED.findall(sentence.text)) <= 1:
             continue
         findings = chain(
-            *(
-                _mixed(hits)
-                for pattern in (_ATTENDANCE, *_COUNTED)
-                for hits in _by_noun(pattern.finditer(page.text, sentence.start, sentence.end))
-            ),
+            _of_one_noun(page.text, sentence.start, sentence.end),
             _neighbours(page.text, sentence.start, sentence.end),
             _parts(page.text, page.quantities_in(sentence.start, sentence.end)),
         )
         # 应到代表 and 实到代表 are both attendance and deputies: one finding is enough
         yield from islice(findings, 1)
+
+
+def _read(lines: Lines) -> Iterator[LineHit]:
+    """Most lines with two numbers have nothing that two measure words could count."""
+    measured = {*lines_with(lines, _TWO_MEASURED)}
+    numbers = measured.intersection(
+        lines_with(lines, _ATTENDANCE, *_COUNTED, *_ONE_AFTER_THE_OTHER)
+    )
+    numbers.update(n for n in measured if any(_parts(lines[n], quantities_of(lines[n]))))
+    return ((number, hit) for number in numbers for hit in check(Page(lines[number])))
+
+
+def _of_one_noun(text: str, start: int, end: int) -> Iterator[Hit]:
+    for pattern in (_ATTENDANCE, *_COUNTED):
+        for hits in _by_noun(pattern.finditer(text, start, end)):
+            yield from _mixed(hits)
 
 
 def _by_noun(found: Iterable[re.Match[str]]) -> Iterable[list[re.Match[str]]]:
@@ -173,7 +187,15 @@ RULE = Rule(
     message="同一类数用了{units}，应当统一",
     why="同一句里一会儿“人”一会儿“名”，读者会当成两种统计口径。",
     authority="约定 C3：量词属于指标定义；公开报告 241 页中 6 页",
-    check=by_line(check, _TWO_COUNTS, _ATTENDANCE, *_ONE_AFTER_THE_OTHER, *_COUNTED),
+    check=by_line(
+        if_held(
+            Searching(check, _read),
+            _TWO_COUNTS,
+            _ATTENDANCE,
+            *_ONE_AFTER_THE_OTHER,
+            *_COUNTED,
+        )
+    ),
     bad=(
         "现有县代表xx人、镇代表xx名。",
         "大会应到代表68名，请假6名，实到62人。",

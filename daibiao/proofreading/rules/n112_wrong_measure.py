@@ -6,8 +6,8 @@ import re
 from collections.abc import Iterator
 from functools import cache, lru_cache
 
-from daibiao.proofreading.checks.by_line import by_line
-from daibiao.proofreading.numbers.measurable import ill_measured
+from daibiao.proofreading.checks.by_line import by_line, if_held, reader, where_found
+from daibiao.proofreading.numbers.measurable import MEASURED, ill_measured
 from daibiao.proofreading.numbers.topics import is_a_topic
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.parts.quantities import QUANTITY
@@ -45,10 +45,13 @@ def check(page: Page) -> Iterator[Hit]:
     others = [hit for hit in _by_name(page) if hit.start not in taken]
     yield from others
     taken |= {hit.end for hit in (*found, *others)}
+    yield from (hit for hit in _by_unit(page) if hit.end not in taken)
+
+
+def _by_unit(page: Page) -> Iterator[Hit]:
     for wrong in ill_measured(page.text):
-        if wrong.end not in taken:
-            why = "这类事物用别的单位来量"
-            yield Hit(wrong.start, wrong.end, {"right": wrong.right, "reason": why})
+        why = "这类事物用别的单位来量"
+        yield Hit(wrong.start, wrong.end, {"right": wrong.right, "reason": why})
 
 
 def _by_kind(page: Page) -> Iterator[Hit]:
@@ -91,9 +94,8 @@ def _by_name(page: Page) -> Iterator[Hit]:
             yield Hit(*match.span("at"), {"right": right, "reason": f"{thing}论{right}"})
 
 
-def _sought() -> Iterator[re.Pattern[str]]:
-    """One of these matches wherever something is found."""
-    yield from (QUANTITY, _classifiers())
+def _of_names() -> Iterator[re.Pattern[str]]:
+    yield _classifiers()
     yield from (pattern for pattern, *_ in _patterns())
 
 
@@ -115,6 +117,8 @@ def _patterns() -> tuple[tuple[re.Pattern[str], str, str], ...]:
     )
 
 
+_PARTS = (reader(_by_kind, QUANTITY), reader(_by_name, _of_names), reader(_by_unit, MEASURED))
+
 RULE = Rule(
     code="N112",
     kind="unit_mismatch",
@@ -123,7 +127,7 @@ RULE = Rule(
     message="量词应为“{right}”：{reason}",
     why="量词错了，多半是数字抄错了格。",
     authority="约定 C3：量词属于指标定义",
-    check=by_line(check, _sought),
+    check=by_line(if_held(where_found(check, *_PARTS), QUANTITY, _of_names)),
     bad=(
         "全年调处矛盾纠纷36名。",
         "组织代表56件参加了视察。",

@@ -6,7 +6,8 @@ import re
 from collections.abc import Iterator
 from functools import cache
 
-from daibiao.proofreading.checks.by_line import by_line
+from daibiao.proofreading.checks.by_line import by_line, only_with
+from daibiao.proofreading.checks.wordlists import both
 from daibiao.proofreading.numbers.topics import is_a_topic
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
@@ -53,7 +54,7 @@ _HOUSE = when_used(
 )
 
 
-def check(page: Page) -> Iterator[Hit]:
+def _changed(page: Page) -> Iterator[Hit]:
     for match in _CHANGED.finditer(page.text):
         if not _is_one_kind(match["one"], match["at"]):
             says = {"quote": match["at"], "right": match["one"]}
@@ -61,6 +62,9 @@ def check(page: Page) -> Iterator[Hit]:
     for match in _HOUSE.finditer(page.text):
         yield Hit(*match.span("at"), {"quote": match["at"], "right": "平方米"})
     yield from _measured(page)
+
+
+def _counted(page: Page) -> Iterator[Hit]:
     behind, ahead, units = _things()
     for match in _COUNTED.finditer(page.text):
         unit = match["unit"]
@@ -97,7 +101,7 @@ def _dimensions() -> list[tuple[re.Pattern[str], str]]:
 
 def _sought() -> Iterator[re.Pattern[str]]:
     """One of these matches wherever something is found."""
-    yield from (_CHANGED, _HOUSE, _COUNTED)
+    yield from (_CHANGED, _HOUSE)
     yield from (pattern for pattern, _ in _dimensions())
 
 
@@ -124,7 +128,7 @@ RULE = Rule(
     message="单位“{quote}”用在这里不对，应为“{right}”一类",
     why="面积写成了重量，长度写成了面积，数就没有意义。",
     authority="《中华人民共和国法定计量单位》",
-    check=by_line(check, _sought),
+    check=by_line(both(only_with(_changed, _sought), only_with(_counted, _COUNTED))),
     bad=(
         "自家菜地从12亩扩大到30吨。",
         "通往村里的3.2平方米砂石路铺上了水泥。",

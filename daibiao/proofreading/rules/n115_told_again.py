@@ -12,7 +12,7 @@ from daibiao.proofreading.page import Page
 from daibiao.proofreading.parts.quantities import Quantity, one_kind, plain
 from daibiao.proofreading.parts.spans import Span
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.searching.when_used import A_DIGIT, when_used
+from daibiao.proofreading.searching.when_used import when_used
 
 _AGAIN = when_used(
     r"(?:(?<![\u4e00-\u9fff])这|上述|以上|前述|该|(?<=[，。；的对在])这)(?P<number>\d{1,6}|[一二两三四五六七八九十百]{1,5})(?P<unit>[次件条名位个起项户处场期份所家座口间栋张本块台辆])"
@@ -23,6 +23,7 @@ _ALL_OF_THEM = when_used(
     r"(?:^|(?<=[，。；]))(?P<number>\d{1,6}|[二两三四五六七八九十百]{1,5})(?P<unit>[次件条名位个起项户处场期份])"
     r"(?P<thing>[\u4e00-\u9fff]{2})[\u4e00-\u9fff]{0,4}?(?P<all>全部|都|均|共)"
 )
+_A_FRACTION = when_used(r"\d\.\d")
 _COMPARED = when_used("[比较增减升降由]|去年|上年|其中")
 _PERSONS = frozenset("名位个人")
 _GROUPS = frozenset({"选区", "小组", "片区", "单位", "部门", "站所"})
@@ -30,7 +31,7 @@ _ANYBODY = frozenset({"同志", "人员", "成员", "同事"})
 
 
 def check(page: Page) -> Iterator[Hit]:
-    for line in page.lines_with(A_DIGIT, _AGAIN, _ALL_OF_THEM):
+    for line in page.lines_with(_A_FRACTION, _AGAIN, _ALL_OF_THEM):
         yield from _all_told(page, line)
         yield from _turned_round(page, line)
         for match in _AGAIN.finditer(line.text):

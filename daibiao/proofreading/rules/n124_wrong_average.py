@@ -15,6 +15,7 @@ from daibiao.proofreading.searching.when_used import when_used
 
 _MEAN = when_used(r"^平均(?!每)[\u4e00-\u9fff]{0,6}$")
 _NEXT = when_used(r"^[，、；和][^，、；。\d]{1,10}$")
+_SPEAKS_OF_IT = when_used(r"平均|各\d")
 _MANY, _FEW = 3, 2
 # 共评选10名，其中第一、第二小组各3名，第三、第四小组各2名
 _ONE = r"[\u4e00-\u9fff]{2,8}"
@@ -79,7 +80,7 @@ RULE = Rule(
     message="“{quote}”算得不对：{why}",
     why="打分和分名额时，各份就写在旁边，看的人一加就知道。",
     authority="算术",
-    check=by_line(check),
+    check=by_line(check, _SPEAKS_OF_IT),
     bad=(
         "验收结果是：柳树村96分，上桥村92分，下桥村88分，平均90分。",
         "共推荐12名，其中第一、第二小组各4名，第三、第四小组各3名。",

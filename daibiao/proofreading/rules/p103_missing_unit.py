@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from itertools import groupby
 
-from daibiao.proofreading.checks.by_line import by_line
+from daibiao.proofreading.checks.by_line import by_line, only_with
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
 from daibiao.proofreading.searching.when_used import when_used
@@ -117,7 +117,7 @@ def _in_a_line(page: Page) -> Iterator[Hit]:
             yield Hit(*match.span(), {"quote": match[0]})
 
 
-_by_line = by_line(_in_a_line, _MISSING)
+_by_line = by_line(only_with(_in_a_line, _MISSING))
 
 RULE = Rule(
     code="P103",

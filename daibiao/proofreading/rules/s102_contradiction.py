@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 import re
+from bisect import bisect_left
 from collections.abc import Iterator
 from functools import cache
 from itertools import pairwise
+from operator import attrgetter
 
 from daibiao.proofreading.language.lexicon import rarity
 from daibiao.proofreading.page import Page
@@ -48,8 +50,12 @@ _THE_REST = when_used("其他|其余|另|二期|剩余|今年|本年|个别|部�
 
 
 def check(page: Page) -> Iterator[Hit]:
-    for number, sentence in enumerate(page.sentences):
+    # what is claimed is contradicted in the same line
+    for sentence in page.sentences_with(
+        _BUT, _SOME, _GOES_ON, _NEVER, *(but for _, but in _pairs())
+    ):
         if _CLAIMS.search(sentence.text) or _listed_claim().search(sentence.text):
+            number = bisect_left(page.sentences, sentence.start, key=attrgetter("start"))
             stop = page.text.find("\n", sentence.start)
             near = page.sentences[number : number + 1 + NEAR]
             following = [later for later in near if stop < 0 or later.start < stop]

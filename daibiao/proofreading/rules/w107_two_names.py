@@ -41,7 +41,7 @@ def check(page: Page) -> Iterator[Hit]:
     if called and signed and called["name"] != signed["name"]:
         yield Hit(*signed.span("name"), {"quote": signed["name"], "other": called["name"]})
     named: dict[str, int] = {called["name"]: called.start("name")} if called else {}
-    for line in page.lines:
+    for line in page.lines_with(_names(), _RARER):
         if re.search(_TITLE, line.text):
             yield from _in_line(line)
             for match in (*_names().finditer(line.text), *_RARER.finditer(line.text)):

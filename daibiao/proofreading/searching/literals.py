@@ -28,7 +28,7 @@ PIECES = re.compile(
     re.DOTALL,
 )
 # conditions, flags and atomic groups: their signs would be taken for text
-_NOT_READ = re.compile(r"\(\?(?![:=!]|<[=!]|P[<=])")
+NOT_READ = re.compile(r"\(\?(?![:=!]|<[=!]|P[<=])")
 _MAY_BE_MISSING = ("*", "{0", "{,")
 # more of them would cost what they save
 _MOST = 60
@@ -44,7 +44,7 @@ def needs_of(pattern: str) -> Needs:
     """What stands in every match, or beside it; nothing where that cannot be told."""
     if _PLAIN.fullmatch(pattern):
         return (((pattern,),),)
-    if _NOT_READ.search(pattern):
+    if NOT_READ.search(pattern):
         return ()
     parts = _Reader(pattern).parts()
     needs = tuple(tuple(dict.fromkeys(part.needs)) for part in parts)

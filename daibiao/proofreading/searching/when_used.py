@@ -5,7 +5,7 @@ searched for only where a text holds what they need.
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import cache, cached_property
 from typing import Any, cast
 
@@ -19,7 +19,13 @@ from daibiao.proofreading.searching.literals import (
     needs_of,
     stays_in_its_line,
 )
+from daibiao.proofreading.searching.outlines import Outline
+from daibiao.proofreading.searching.outlining import outline_of
 
+# following an outline costs as much as to search so many lines, and one more for so many signs
+_MANY, _SIGNS = 10, 12
+# trying a pattern at one place costs as much as to let it run over so many
+_SELDOM = 15
 # a pattern that is asked more often than this is better compiled, whatever the texts hold
 _OFTEN = 40
 _ASKED = ("search", "match", "fullmatch", "findall", "sub", "split", "pattern")
@@ -70,15 +76,60 @@ class _Pattern:
         return bool(self.needs or self._parts) and stays_in_its_line(self._told[0])
 
     def finditer(self, text: str, *span: int) -> Iterator[re.Match[str]]:
+        if len(text) > LONG and len(span) <= 1:
+            return self._in_a_long_text(lines_of(text), *span)
         if span:
             return self.everywhere(text, *span)
-        if len(text) > LONG and self._is_of_a_line:
-            return self._in_lines(lines_of(text))
+        return self._anywhere(text) if self._to_spare else self.everywhere(text)
+
+    def _anywhere(self, text: str) -> Iterator[re.Match[str]]:
         if self._to_spare:
             self._to_spare -= 1
             if not self.may_match(text):
                 return iter(())
         return self.everywhere(text)
+
+    def _in_a_long_text(self, lines: Lines, *begin: int) -> Iterator[re.Match[str]]:
+        if self._is_of_a_line and not begin:
+            return self._in_lines(lines)
+        outline = self._outline(of_whole_lines=True)
+        if outline and outline.least:
+            starts = outline.before(lines.bits, lines.bits.everywhere)
+            if starts.bit_count() * _SELDOM < len(lines.text):
+                return self._at(lines.text, lines.bits.places(starts), *begin)
+        return self.everywhere(lines.text, *begin) if begin else self._anywhere(lines.text)
+
+    def _at(self, text: str, starts: Iterable[int], end: int = 0) -> Iterator[re.Match[str]]:
+        """Those that begin at one of the places, from `end` on."""
+        for start in starts:
+            if start >= end and (match := self.match(text, start)):
+                end = match.end()
+                yield match
+
+    def _outline(self, *, of_whole_lines: bool) -> Outline | None:
+        told, flags = self._told
+        if flags not in {0, re.MULTILINE}:
+            return None
+        return outline_of(_HAN.sub(_LETTER, told), of_whole_lines=of_whole_lines)
+
+    def holding(self, lines: Lines, *, of_whole_lines: bool) -> Sequence[int]:
+        """The lines that hold what it needs; where they are many, only if it may begin there."""
+        numbers = lines.holding(self.needs)
+        # compiling costs more than any outline
+        spares_much = self._to_spare and len(lines.text) > LONG
+        is_worth_it = len(numbers) > (0 if spares_much else _MANY + len(self._told[0]) // _SIGNS)
+        outline = self._outline(of_whole_lines=of_whole_lines) if is_worth_it else None
+        if not outline:
+            return numbers
+        starts = outline.before(lines.bits, lines.bits.everywhere)
+        # what begins at a break may be of the next line
+        begun = lines.numbers_at(starts | (starts & lines.bits.line_ends) >> 1)
+        return sorted(begun.intersection(numbers))
+
+    def by_parts(self, lines: Lines, *, of_whole_lines: bool) -> Iterator[int]:
+        """The same, told by each part for itself; some lines come twice."""
+        for part in self._parts or (self,):
+            yield from part.holding(lines, of_whole_lines=of_whole_lines)
 
     def may_match(self, text: str) -> bool:
         if self._parts:
@@ -102,10 +153,10 @@ class _Pattern:
         self, lines: Lines, around: Callable[[int], tuple[int, int]] | None
     ) -> Iterable[int]:
         if not self._parts:
-            return lines.holding(self.needs)
+            return self.holding(lines, of_whole_lines=True)
         found: set[int] = set()
         for part in self._parts:
-            for number in lines.holding(part.needs):
+            for number in part.holding(lines, of_whole_lines=True):
                 if number not in found and (
                     part.search(lines.text, *around(number))
                     if around
@@ -132,6 +183,25 @@ def needs_of_all(*patterns: re.Pattern[str]) -> Needs:
     """What one of them needs; nothing where that cannot be told of each."""
     needs = [getattr(sought, "needs", ()) for sought in patterns]
     return tuple(part for told in needs for part in told) if all(needs) else ()
+
+
+def lines_with(
+    lines: Lines, *patterns: re.Pattern[str], of_whole_lines: bool = False
+) -> Sequence[int]:
+    """The lines in which one of them may match; all where none is told.
+
+    Unless they are asked about whole lines only, their `^` and `$` may be anywhere.
+    """
+    sought: Sequence[object] = patterns
+    late = [told for told in sought if isinstance(told, _Pattern)]
+    if not late or len(late) < len(sought):
+        return range(lines.number)
+    return sorted({n for told in late for n in told.by_parts(lines, of_whole_lines=of_whole_lines)})
+
+
+def lines_begun(sought: re.Pattern[str], lines: Lines) -> Iterable[int]:
+    """As `lines_matching`, and some more: for who searches each of them anyway."""
+    return cast("_Pattern", sought).holding(lines, of_whole_lines=True)
 
 
 def lines_matching(sought: re.Pattern[str], lines: Lines) -> Iterable[int]:
