@@ -26,8 +26,8 @@ _UNSEEN = 0.1
 OFTEN = 6
 _WITH_MANY = re.compile(f"(.)[{POWERS[OFTEN - 1]}-z]")
 _NEVER = ord(POWERS[0]) - 1
-_TIMES = {sign: _MIDDLE * 2**power if power else _RARELY for power, sign in enumerate(POWERS)}
-_TOTAL = {sign: 2 ** (half / 2) for half, sign in enumerate(TOTALS)}
+TIMES = {sign: _MIDDLE * 2**power if power else _RARELY for power, sign in enumerate(POWERS)}
+TOTAL = {sign: 2 ** (half / 2) for half, sign in enumerate(TOTALS)}
 
 
 @cache
@@ -76,35 +76,35 @@ def share(before: str, character: str) -> float:
     if told is None:
         return _next_to(before[-1:], character)
     at = told.find(character, 1)
-    seen = _TIMES[told[at + 1]] if at > 0 else 0.0
+    seen = TIMES[told[at + 1]] if at > 0 else 0.0
     kinds = len(told) >> 1
-    return (seen + kinds * _next_to(before[-1], character)) / (_TOTAL[told[0]] + kinds)
+    return (seen + kinds * _next_to(before[-1], character)) / (TOTAL[told[0]] + kinds)
 
 
 @lru_cache(200_000)
 def _next_to(before: str, character: str) -> float:
     """From the character before alone, or from how common it is."""
-    alone = _alone().get(character, _never_seen())
+    common = alone().get(character, never_seen())
     told = _next_to_one().get(before)
     if told is None:
-        return alone
+        return common
     at = told.find(character, 1)
-    seen = _TIMES[told[at + 1]] if at > 0 else 0.0
+    seen = TIMES[told[at + 1]] if at > 0 else 0.0
     kinds = len(told) >> 1
-    return (seen + kinds * alone) / (_TOTAL[told[0]] + kinds)
+    return (seen + kinds * common) / (TOTAL[told[0]] + kinds)
 
 
 @cache
-def _alone() -> Mapping[str, float]:
+def alone() -> Mapping[str, float]:
     """How common each character is."""
     every = side_by_side()[ALL]
-    total = _TOTAL[every[0]]
+    total = TOTAL[every[0]]
     return {
-        sign: (_TIMES[power] + _UNSEEN) / total
+        sign: (TIMES[power] + _UNSEEN) / total
         for sign, power in zip(every[1::2], every[2::2], strict=True)
     }
 
 
 @cache
-def _never_seen() -> float:
-    return _UNSEEN / _TOTAL[side_by_side()[ALL][0]]
+def never_seen() -> float:
+    return _UNSEEN / TOTAL[side_by_side()[ALL][0]]

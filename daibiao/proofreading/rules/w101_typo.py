@@ -37,7 +37,7 @@ _BETWEEN_WORDS = frozenset("了的到在和把是与对向从给及为将由于"
 _TITLES = "主[席任]|书记|[镇乡县市组所站院局]长"
 
 
-def check(page: Page) -> Iterator[Hit]:
+def check(page: Page, *, may_have_slips: bool = True) -> Iterator[Hit]:
     """What sounds right is told only where nothing else was found."""
     taken: set[int] = set()
     for is_sure, hits in ((True, _LISTED(page)), (False, _GUESSED(page))):
@@ -51,7 +51,7 @@ def check(page: Page) -> Iterator[Hit]:
             if is_sure or (is_new and _is_meant(page.text, hit)):
                 taken.update(range(hit.start, hit.end))
                 yield hit
-    for start, end, right in heard(page.text):
+    for start, end, right in heard(page.text) if may_have_slips else ():
         if taken.isdisjoint(range(start, end)) and not _is_a_name(page.text, start):
             says = {"quote": page.text[start:end], "right": right, "reason": _GUESS}
             yield Hit(start, end, says, suggestion=right)
@@ -60,9 +60,10 @@ def check(page: Page) -> Iterator[Hit]:
 def _read(lines: Lines) -> Iterator[LineHit]:
     """Most lines have nothing that anybody could wonder at."""
     numbers = {number for number, _ in _IN_LISTS.read(lines)}
-    numbers |= lines_with_misspelt(lines) | lines_with_one_alike(lines) | lines_with_slips(lines)
+    with_slips = lines_with_slips(lines)
+    numbers |= lines_with_misspelt(lines) | lines_with_one_alike(lines) | with_slips
     for number in numbers:
-        for hit in check(Page(lines[number])):
+        for hit in check(Page(lines[number]), may_have_slips=number in with_slips):
             yield number, hit
 
 

@@ -4,15 +4,15 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from daibiao.proofreading.checks.by_line import by_line
+from daibiao.proofreading.checks.by_line import Searching, by_line
 from daibiao.proofreading.checks.wordlists import listed
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.typos.swapped import pattern, swapped
+from daibiao.proofreading.typos.swapped import read_swapped, swapped
 
 _A_PAPER = 800  # characters
 _listed = by_line(listed("substitutions"))
-_swapped = by_line(swapped, lambda: (pattern(),))
+_swapped = by_line(Searching(swapped, read_swapped))
 
 
 def check(page: Page) -> Iterator[Hit]:

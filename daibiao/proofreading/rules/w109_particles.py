@@ -5,14 +5,18 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from daibiao.proofreading.checks.by_line import by_line
+from daibiao.proofreading.checks.by_line import LineHit, Searching, by_line, only_with
+from daibiao.proofreading.checks.wordlists import both
 from daibiao.proofreading.language.lexicon import rarity
 from daibiao.proofreading.language.neighbours import BEGIN, END
 from daibiao.proofreading.language.readings import reading
 from daibiao.proofreading.language.stretches import gain_inside
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.searching.when_used import much_used, when_used
+from daibiao.proofreading.searching.holding import Lines
+from daibiao.proofreading.searching.literals import LONG
+from daibiao.proofreading.searching.when_used import lines_with, much_used, when_used
+from daibiao.proofreading.typos.laid_out import LaidOut, sifted_by
 from daibiao.proofreading.words import column
 
 _HOW = when_used(
@@ -73,6 +77,14 @@ _HOW_WELL = much_used(
 _IN_FOUR_WORDS = when_used(
     "(?:讲|说|办|做|干|听|看|写|谈|问|管|修|建|抓|走|忙|算|摆|排|擦|扫|洗|晒|铺|记|分|安排|布置|收拾|打扫|整理|解释)(?P<at>的)(?P<four>[\u4e00-\u9fff]{4})(?=[，。；])"
 )
+_LISTED = (
+    _BEFORE_A_VERB,
+    _BEHIND_A_VERB,
+    _IN_FOUR_WORDS,
+    _HOW_IT_IS_DONE,
+    _HOW_WELL,
+    _BEFORE_A_NOUN,
+)
 _WORDS = 4
 _RUN = when_used("[\u4e00-\u9fff]{3,}")
 _PARTICLE = when_used("(?<=.)[的地得](?=.)")
@@ -90,7 +102,7 @@ _SURELY = {"的地": 8.0, "的得": 6.0, "地的": 11.0, "地得": 10.0, "得的
 _CHARACTERS, _AS_WORDS = -1.0, 2.5
 
 
-def check(page: Page) -> Iterator[Hit]:
+def _listed(page: Page) -> Iterator[Hit]:
     for match in _BEFORE_A_VERB.finditer(page.text):
         how = match["how"]
         if match["at"] == "得" and _FELT.search(how[-2:]):
@@ -105,12 +117,11 @@ def check(page: Page) -> Iterator[Hit]:
     yield from _how(page.text)
     for match in _BEFORE_A_NOUN.finditer(page.text):
         yield _hit(match, "at" if match["at"] else "too", "的", "名词前面用“的”")
-    yield from _heard(page.text)
 
 
-def _heard(text: str) -> Iterator[Hit]:
+def _heard(page: Page) -> Iterator[Hit]:
     """会开的很热闹, 选民得意见: the words around it ask for another one."""
-    for run in _RUN.finditer(text):
+    for run in _RUN.finditer(page.text):
         whole = f"{BEGIN}{run[0]}{END}"
         for match in _PARTICLE.finditer(run[0]):
             at = match.start()
@@ -128,15 +139,41 @@ def _heard(text: str) -> Iterator[Hit]:
                 yield Hit(start, start + 1, says, right)
 
 
+def _read(lines: Lines) -> Iterator[LineHit]:
+    """In a long text all particles are weighed at once, and few lines are read one by one."""
+    numbers = lines_with(lines, _PARTICLE)
+    if len(lines.text) > LONG:
+        runs = [(n, f"{BEGIN}{run}{END}") for n in numbers for run in _RUN.findall(lines[n])]
+        doubted = sifted_by(_doubted, [whole for _, whole in runs if _PARTICLE.search(whole)])
+        numbers = sorted({number for number, whole in runs if whole in doubted})
+    return ((number, hit) for number in numbers for hit in _heard(Page(lines[number])))
+
+
+def _doubted(laid: LaidOut) -> Iterator[str]:
+    """The stretches in which `_surer` may tell more than 0."""
+    others = [
+        (at, at + 1, right)
+        for told, right in map(tuple, _SURELY)
+        for at in (laid.signs == ord(told)).nonzero()[0].tolist()
+    ]
+    for whole, (at, _, right), gains in laid.weighed(laid.likelier(others, _CHARACTERS)):
+        if gains[0] > _least(whole[at] + right, gains[1]) - 1:
+            yield whole
+
+
+def _least(pair: str, as_signs: float) -> float:
+    return max(_AS_WORDS, _SURELY[pair] - as_signs / 2)
+
+
 def _surer(run: str, whole: str, at: int) -> Iterator[tuple[str, float]]:
     """The other particles, and by how much each is likelier than it must be."""
     is_doubled = run[at - 2 : at - 1] == run[at - 1]  # 紧紧地握住
-    for pair, surely in _SURELY.items():
+    for pair in _SURELY:
         if pair[0] != run[at]:
             continue
         as_signs = gain_inside(whole, at + 1, at + 2, pair[1])
         if as_signs > _CHARACTERS:
-            least = max(_AS_WORDS, surely - as_signs / 2) - is_doubled
+            least = _least(pair, as_signs) - is_doubled
             yield pair[1], reading(run).gain(at, at + 1, pair[1], least) - least
 
 
@@ -182,7 +219,7 @@ RULE = Rule(
     message="“{quote}”处应为“{right}”：{reason}",
     why="三个字读音一样，输入时最容易选错。",
     authority="《现代汉语》语法：定语用“的”，状语用“地”，补语用“得”",
-    check=by_line(check, _PARTICLE),
+    check=by_line(both(only_with(_listed, *_LISTED), Searching(_heard, _read))),
     bad=(
         "新修地水渠一直通到村头，孩子们高兴的跑了一圈又一圈。",
         "两家人心平气和的坐到一起。",

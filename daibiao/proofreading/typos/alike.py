@@ -5,18 +5,22 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterator, Mapping
 from functools import cache, lru_cache
-from itertools import compress, count, repeat
-from operator import add, ne
+from operator import ne
+
+import numpy as np
 
 from daibiao.proofreading.language.homophones import sound_the_same
 from daibiao.proofreading.language.lexicon import is_often_mixed_up, rarity, taken_for, unlikelihood
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit
 from daibiao.proofreading.searching.holding import Lines
+from daibiao.proofreading.searching.tables import Table, places_of, table_of
 from daibiao.proofreading.words import column
 
 COLLOCATIONS, IDIOMS = "collocations", "idioms"
 _HALF, SHORTEST = 2, 4
+# from the first of three characters to the other two, in the order of `_by_three`
+_STEPS = ((1, 2), (1, 3), (2, 3))
 _PARTICLES = frozenset("的地得")
 _BEFORE_A_WORD, _NUMBERS = (
     frozenset("向要由在对给把被让和与到从请还都就"),
@@ -53,21 +57,23 @@ def _found(text: str) -> Iterator[tuple[int, str, str, str]]:
         end = start + len(phrase)
         if start >= 0 and end <= len(text):
             told = text[start:end]
-            after, *_ = text[end : end + _HALF].split("\n")
+            after = text[end : end + _HALF].partition("\n")[0]
             if wrong := _wrong(told, phrase, after):
                 yield start, told, phrase, wrong
 
 
 def _near(text: str, indexes: tuple[Index, Index, Index]) -> Iterator[tuple[int, str]]:
     """Where a phrase may stand with one character wrong."""
-    pairs = [*map(add, text, text[1:])]
-    threes = (map(add, pairs, text[2:]), map(add, pairs, text[3:]), map(add, text, pairs[2:]))
-    for index, told in zip(indexes, threes, strict=True):
-        found = [*map(index.get, told, repeat(()))]
-        for at in compress(count(), found):
-            for ahead, phrase in found[at]:
+    for index, table, (second, third) in zip(indexes, _tables(), _STEPS, strict=True):
+        for at in places_of(table, text, 0, second, third):
+            for ahead, phrase in index.get(text[at] + text[at + second] + text[at + third], ()):
                 if not text.startswith(phrase, at - ahead):
                     yield at - ahead, phrase
+
+
+@cache
+def _tables() -> tuple[Table[np.bool_], ...]:
+    return tuple(map(table_of, _by_three()))
 
 
 @cache

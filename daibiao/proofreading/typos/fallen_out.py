@@ -20,11 +20,11 @@ from daibiao.proofreading.typos.often_right import LEFT_ALONE
 STRANGE, HARDLY_ALONE, A_COMMON_WORD = 10.0, 8.0, 10.5
 A_RARE_WORD = 10.7  # 发作 and 民政 may be halves of two
 _NOT_RARE, _LONGEST = 11.5, 4
-_SELDOM, _OFTEN = 3, 13  # of the powers of two that `times_seen` tells
+SELDOM, OFTEN = 3, 13  # of the powers of two that `times_seen` tells
 _OFTEN_ALONE = 15  # times that reports have a character as a word
 _DONE = frozenset("了过着")
 # 或 is 或者, 因 is 因为: nothing is lacking
-_SHORT_FORMS = frozenset("或但如因虽已可能应需曾并仍若常均皆与及于以为由从向对让给同各该此其所")
+SHORT_FORMS = frozenset("或但如因虽已可能应需曾并仍若常均皆与及于以为由从向对让给同各该此其所")
 Half = tuple[str, str, bool]
 
 
@@ -38,21 +38,21 @@ def lacking(whole: str, gaps: Sequence[int], rests: Sequence[int]) -> Iterator[t
 def _fits(before: str, right: str, behind: str) -> bool:
     """Whether the character is often seen beside both."""
     seen = times_seen(before, right)
-    if seen < _SELDOM:
+    if seen < SELDOM:
         return False
     then = times_seen(right, behind)
-    return then >= _SELDOM and seen + then >= _OFTEN
+    return then >= SELDOM and seen + then >= OFTEN
 
 
 def _in_a_gap(whole: str, at: int) -> Iterator[str]:
     before, behind = whole[at - 1], whole[at]
     # 通组路路面 lacks nothing
-    if before == behind or before in _SHORT_FORMS or not _is_rare(before + behind):
+    if before == behind or before in SHORT_FORMS or not _is_rare(before + behind):
         return
-    if at > 1 and (halves := _other_halves()[1].get(before)) and _is_rare(whole[at - PAIR : at]):
+    if at > 1 and (halves := other_halves()[1].get(before)) and _is_rare(whole[at - PAIR : at]):
         fitting = [half for half in halves if _fits(before, half[0], behind)]
         yield from _other_half(whole, at - 1, fitting)
-    if (halves := _other_halves()[0].get(behind)) and _is_rare(whole[at : at + PAIR]):
+    if (halves := other_halves()[0].get(behind)) and _is_rare(whole[at : at + PAIR]):
         fitting = [half for half in halves if _fits(before, half[0], behind)]
         yield from _other_half(whole, at, fitting)
 
@@ -65,17 +65,20 @@ def _other_half(whole: str, at: int, halves: Sequence[Half]) -> Iterator[str]:
     """服务[态]给予: half a common word that hardly ever stands alone, and what it lacks."""
     if not halves:
         return
-    beside, is_strange = seen_beside(), standing(whole, at) < -STRANGE
+    is_strange = standing(whole, at) < -STRANGE
+    yield from (half[0] for half in halves if is_lacking(whole, at, half, is_strange=is_strange))
+
+
+def is_lacking(whole: str, at: int, half: Half, *, is_strange: bool) -> bool:
+    """Whether the word is among the commonest and its half strange here, or is seen here."""
+    _, word, is_common = half
+    if is_strange and is_common:
+        return True
+    beside, after = seen_beside(), whole[at + 1 : at + 1 + PAIR]
+    if at > PAIR and word in beside.get(whole[at - PAIR : at], ""):
+        return True
     # 经费纳预算: 纳入 is seen before 预算
-    ahead = beside.get(whole[at - PAIR : at], "") if at > PAIR else ""
-    after = whole[at + 1 : at + 1 + PAIR]
-    for right, word, is_common in halves:
-        if (
-            (is_strange and is_common)
-            or word in ahead
-            or (len(after) == PAIR and after in beside.get(word, ""))
-        ):
-            yield right
+    return len(after) == PAIR and after in beside.get(word, "")
 
 
 def _of_a_phrase(whole: str, rests: Sequence[int]) -> Iterator[tuple[int, str]]:
@@ -91,13 +94,13 @@ def _of_a_phrase(whole: str, rests: Sequence[int]) -> Iterator[tuple[int, str]]:
             if not is_inside or right in LEFT_ALONE or told in rarity():
                 continue
             before, behind = whole[at + ahead - 1], whole[at + ahead]
-            is_whole = before == behind or before in _SHORT_FORMS
+            is_whole = before == behind or before in SHORT_FORMS
             if not is_whole and _fits(before, right, behind):
                 yield at + ahead, right
 
 
 @cache
-def _other_halves() -> tuple[Mapping[str, tuple[Half, ...]], Mapping[str, tuple[Half, ...]]]:
+def other_halves() -> tuple[Mapping[str, tuple[Half, ...]], Mapping[str, tuple[Half, ...]]]:
     """Of each character the common words that end with it, then those that begin with it: the
     other half, the word, and whether it is among the commonest.
     """
@@ -109,7 +112,7 @@ def _other_halves() -> tuple[Mapping[str, tuple[Half, ...]], Mapping[str, tuple[
             for at, sign in enumerate(word):
                 other = word[1 - at]
                 is_alone = known[sign] <= HARDLY_ALONE and sign in used
-                is_half = not is_alone and sign not in _SHORT_FORMS
+                is_half = not is_alone and sign not in SHORT_FORMS
                 is_whole = other == "一" and is_common_word  # 统一, 一致
                 # 镇 is no half of 乡镇, nor 项 of 项目
                 is_word = sign in LEFT_ALONE or used.get(sign, 0) > _OFTEN_ALONE

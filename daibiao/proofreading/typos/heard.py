@@ -11,9 +11,11 @@ from daibiao.proofreading.language.lexicon import rarity
 from daibiao.proofreading.language.names import may_be_a_name
 from daibiao.proofreading.language.neighbours import BEGIN, END, as_numbers
 from daibiao.proofreading.searching.holding import Lines
+from daibiao.proofreading.searching.literals import LONG
 from daibiao.proofreading.searching.when_used import when_used
 from daibiao.proofreading.typos.likelier import Change, changes
 from daibiao.proofreading.typos.odd_places import all_odd_places, odd_places
+from daibiao.proofreading.typos.sieve import sifted
 
 _STRETCH = when_used(r"[\u4e00-\u9fff\d.,]{3,}")
 _RUN = when_used("[\u4e00-\u9fff0]{3,}")
@@ -45,6 +47,8 @@ def lines_with_slips(lines: Lines) -> set[int]:
     for number, line in enumerate(as_numbers(_LIST_MARK.sub(_blank, lines.text)).split("\n")):
         for run in _RUN.findall(line):
             numbers[f"{BEGIN}{run}{END}"].append(number)
+    if len(lines.text) > LONG:
+        return {number for whole in sifted([*numbers]) for number in numbers[whole]}
     odd = all_odd_places(numbers)
     return {number for whole, here in odd if changes(whole, here) for number in numbers[whole]}
 

@@ -51,6 +51,8 @@ LEAST_SCORE = {
     Kind.FALLEN_OUT: 2.7,
 }
 LEAST_BY_SOUND, LEAST_ALONE, HALF_ALIKE = 4.8, 9.0, 0.5
+# what a change brings as words, and as characters
+Gains = tuple[float, float]
 
 
 @dataclass(frozen=True, order=True)
@@ -67,11 +69,7 @@ def changes(whole: str, odd: Odd) -> list[Change]:
     """The likeliest first; `whole` is a stretch from `^` to `$`, with every number as 0."""
     found = []
     for kind, start, end, right in suspected(whole, odd):
-        if kind == Kind.TWICE and is_a_childs_word(whole, start):
-            continue
-        score = _score(whole, kind, (start, end, right))
-        least = _least(whole[start], right) if kind == Kind.ANOTHER else LEAST_SCORE[kind]
-        if score > max(least, SURE if may_be_right(whole, kind, start) else 0):
+        if score := sure_score(whole, kind, (start, end, right)):
             found.append(Change(score, start - 1, end - 1, right))
     if odd.joints:
         others, missing = other_words(whole[1:-1], odd.joints), lost(whole, odd.rests)
@@ -86,6 +84,20 @@ def changes(whole: str, odd: Odd) -> list[Change]:
             if score > LEAST_SCORE[Kind.FALLEN_OUT]
         ]
     return sorted(found, reverse=True)
+
+
+def sure_score(
+    whole: str, kind: Kind, change: tuple[int, int, str], gains: Gains | None = None
+) -> float:
+    """How sure a change is; 0 where that is not enough. `gains` are told where they are known."""
+    start, _, right = change
+    if kind == Kind.TWICE and is_a_childs_word(whole, start):
+        return 0.0
+    score = _score(whole, kind, change, gains)
+    if score <= 0:
+        return 0.0
+    least = _least(whole[start], right) if kind == Kind.ANOTHER else LEAST_SCORE[kind]
+    return score if score > max(least, SURE if may_be_right(whole, kind, start) else 0) else 0.0
 
 
 def _least(told: str, right: str) -> float:
@@ -107,7 +119,7 @@ def suspected(whole: str, odd: Odd) -> Iterator[tuple[Kind, int, int, str]]:
             yield kind, start, end, right
 
 
-def _score(whole: str, kind: Kind, change: tuple[int, int, str]) -> float:
+def _score(whole: str, kind: Kind, change: tuple[int, int, str], gains: Gains | None) -> float:
     start, end, right = change
     if kind == Kind.TWICE and is_never_doubled(whole, start):
         return SURE + 1
@@ -118,7 +130,7 @@ def _score(whole: str, kind: Kind, change: tuple[int, int, str]) -> float:
             return 0.0
     if len(right) == end - start and _is_fixed(whole, start):
         return 0.0  # 明厨亮灶 is right as it stands
-    features = weighed(whole, start, end, right)
+    features = weighed(whole, start, end, right, gains)
     if features is None:
         return 0.0
     *weights, least = WEIGHTS[kind]
@@ -127,15 +139,19 @@ def _score(whole: str, kind: Kind, change: tuple[int, int, str]) -> float:
     return max(score, SURE) + 1 if is_lacking else score
 
 
-def weighed(whole: str, start: int, end: int, right: str) -> tuple[float, ...] | None:
+def weighed(
+    whole: str, start: int, end: int, right: str, gains: Gains | None = None
+) -> tuple[float, ...] | None:
     """What speaks for a change, in the order of the weights; None where no word asks for it."""
-    as_words = reading(whole[1:-1]).gain(start - 1, end - 1, right, LEAST_AS_WORDS)
+    as_words = (
+        gains[0] if gains else reading(whole[1:-1]).gain(start - 1, end - 1, right, LEAST_AS_WORDS)
+    )
     if as_words < LEAST_AS_WORDS:
         return None
     meant = whole[:start] + right + whole[end:]
     is_another = len(right) == end - start == 1
     is_usual = is_another and right in mixed_up().get(whole[start], "")
-    likelier = gain_inside(whole, start, end, right)
+    likelier = gains[1] if gains else gain_inside(whole, start, end, right)
     return (
         as_words,
         as_words**0.5,

@@ -17,10 +17,10 @@ from daibiao.proofreading.language.word_pairs import STRANGE, rarity_of_words
 from daibiao.proofreading.typos.alike import without_one
 from daibiao.proofreading.words import set_phrases
 
-_COMMON, _SELDOM = 12.0, 3
-_OFTEN = 8  # of the powers of two that `times_seen` tells: a pair that nobody wonders at
+COMMON, SELDOM = 12.0, 3
+USUAL = 8  # of the powers of two that `times_seen` tells: a pair that nobody wonders at
 _NEITHER, _ONE = b"\0\0", b"\1"
-_UNITS = f"{A_NUMBER}公"
+UNITS = f"{A_NUMBER}公"
 
 
 class Odd(NamedTuple):
@@ -52,7 +52,7 @@ def all_odd_places(wholes: Iterable[str]) -> Iterator[tuple[str, Odd]]:
     pairs = [*map(add, text, text[1:])]
     rows = map(side_by_side().get, pairs, repeat(""))
     heard = b"\0%b\0" % bytes(map(contains, rows, text[2:]))
-    twice = {*_all(bytes(map(eq, text, text[1:])), _ONE, 0), *_all(text, _UNITS, 1)}
+    twice = {*_all(bytes(map(eq, text, text[1:])), _ONE, 0), *_all(text, UNITS, 1)}
     threes = [*map(add, pairs, text[2:])]
     left = (bytes(map(known.__contains__, threes)) for known in (without_one(), set_phrases()))
     rests = {at for found in left for at in _all(found, _ONE, 0)}
@@ -60,7 +60,7 @@ def all_odd_places(wholes: Iterable[str]) -> Iterator[tuple[str, Odd]]:
     joints = [at for at in _all(heard, _NEITHER, 1) if text[at] != BEGIN]
     found = [_by_whole(begins, places) for places in (joints, twice, rests)]
     for number in sorted({*found[0], *found[1], *found[2]}):
-        yield wholes[number], _odd(wholes[number], *(here.get(number, []) for here in found))
+        yield wholes[number], odd_of(wholes[number], *(here.get(number, []) for here in found))
 
 
 def _by_whole(begins: Sequence[int], places: Iterable[int]) -> Mapping[int, list[int]]:
@@ -79,9 +79,9 @@ def _all(text: AnyStr, sought: AnyStr, ahead: int) -> Iterator[int]:
         at = text.find(sought, at + 1)
 
 
-def _odd(whole: str, joints: Sequence[int], twice: Sequence[int], rests: Sequence[int]) -> Odd:
+def odd_of(whole: str, joints: Sequence[int], twice: Sequence[int], rests: Sequence[int]) -> Odd:
     last = len(whole) - 1
-    gaps = [at for at in joints if at == last or times_seen(whole[at - 1], whole[at]) < _OFTEN]
+    gaps = [at for at in joints if at == last or times_seen(whole[at - 1], whole[at]) < USUAL]
     doubled = {at for place in twice for at in (place, place + 1) if 0 < at < last}
     places = [
         at
@@ -94,7 +94,7 @@ def _odd(whole: str, joints: Sequence[int], twice: Sequence[int], rests: Sequenc
 def is_odd(whole: str, at: int) -> bool:
     """Whether it is hardly ever seen beside one of its neighbours."""
     told = whole[at]
-    return times_seen(whole[at - 1], told) <= _SELDOM or times_seen(told, whole[at + 1]) <= _SELDOM
+    return times_seen(whole[at - 1], told) <= SELDOM or times_seen(told, whole[at + 1]) <= SELDOM
 
 
 def is_of_a_word(whole: str, at: int) -> bool:
@@ -120,4 +120,4 @@ def is_of_a_word(whole: str, at: int) -> bool:
 
 def is_common(word: str) -> bool:
     """Of two characters and more."""
-    return rarity_of_words().get(word, STRANGE) < _COMMON
+    return rarity_of_words().get(word, STRANGE) < COMMON

@@ -20,7 +20,7 @@ from daibiao.proofreading.language.word_pairs import rarity_of_words, seen_besid
 SURELY = 12.5
 _LEAST_AS_WORDS = 2.0
 _SIZES = (2, 1, 3)
-_LEAST_LIKELIER = 3.0
+LEAST_LIKELIER = 3.0
 # learnt from slips in texts that nobody had seen: for the gain as words, its root, the gain as
 # characters, how often reports use the word and the other one, how much rarer it is
 _WEIGHTS, _LEAST = (0.23, 0.80, 0.26, -1.93, 1.45, -1.66), 6.0
@@ -35,14 +35,14 @@ def other_words(run: str, joints: Sequence[int]) -> Iterator[tuple[float, int, s
         meant = typed_alike(run[at : at + PAIR])
         if not meant:
             continue
-        for right in _fitting(run, at, meant):
+        for right in fitting(run, at, meant):
             score = _gain(run, at, right) - SURELY
             if score > 0:
                 yield score, at, right
         yield from _of_reports(run, at, meant)
 
 
-def _fitting(run: str, at: int, meant: Sequence[str]) -> Iterator[str]:
+def fitting(run: str, at: int, meant: Sequence[str]) -> Iterator[str]:
     """Those that are seen beside what stands there; none where the word itself is."""
     beside, end = seen_beside(), at + PAIR
     told = run[at:end]
@@ -63,7 +63,7 @@ def _fitting(run: str, at: int, meant: Sequence[str]) -> Iterator[str]:
 
 def _of_reports(run: str, at: int, meant: Sequence[str]) -> Iterator[tuple[float, int, str]]:
     """Those that sound the same, that reports use more often, and that fit far better."""
-    used, known, told = of_reports(), rarity_of_words(), run[at : at + PAIR]
+    used, told = of_reports(), run[at : at + PAIR]
     end, whole = at + PAIR, f"{BEGIN}{run}{END}"
     head, tail = whole[max(0, at - 1) : at + 1], whole[end + 1 : end + 3]
     now = 0.0
@@ -72,21 +72,28 @@ def _of_reports(run: str, at: int, meant: Sequence[str]) -> Iterator[tuple[float
             continue
         now = now or all_likely(head + told + tail, len(head))
         likelier = all_likely(head + right + tail, len(head)) - now
-        if likelier < _LEAST_LIKELIER:
+        if likelier < LEAST_LIKELIER:
             continue
         as_words = reading(run).gain(at, end, right, _LEAST_AS_WORDS)
-        if as_words >= _LEAST_AS_WORDS:
-            witnesses = (
-                as_words,
-                as_words**0.5,
-                likelier,
-                log1p(used.get(told, 0)),
-                log1p(used.get(right, 0)),
-                known[told] - known[right],
-            )
-            score = sum(map(float.__mul__, _WEIGHTS, witnesses)) - _LEAST
-            if score > 0:
-                yield score, at, right
+        score = score_in_reports(told, right, as_words, likelier)
+        if score > 0:
+            yield score, at, right
+
+
+def score_in_reports(told: str, right: str, as_words: float, likelier: float) -> float:
+    """How sure it is that a word of reports was meant, which brings so much."""
+    if as_words < _LEAST_AS_WORDS:
+        return 0.0
+    used, known = of_reports(), rarity_of_words()
+    witnesses = (
+        as_words,
+        as_words**0.5,
+        likelier,
+        log1p(used.get(told, 0)),
+        log1p(used.get(right, 0)),
+        known[told] - known[right],
+    )
+    return sum(map(float.__mul__, _WEIGHTS, witnesses)) - _LEAST
 
 
 def _gain(run: str, at: int, right: str) -> float:

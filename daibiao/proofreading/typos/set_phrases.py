@@ -21,6 +21,14 @@ _MAY_LACK = frozenset("性镇乡县市省区村副小大新老全我本各该已
 
 def lost(whole: str, rests: Sequence[int]) -> Iterator[tuple[float, int, str]]:
     """How sure it is, where, and what; `rests` are where such three characters begin."""
+    for at, sign in may_have_lost(whole, rests):
+        score = _gain(whole, at, sign) - SURELY
+        if score > 0:
+            yield score, at, sign
+
+
+def may_have_lost(whole: str, rests: Sequence[int]) -> Iterator[tuple[int, str]]:
+    """Where, and what."""
     phrases = set_phrases()
     found = {
         (begin + int(told[at]), told[at + 1])
@@ -35,9 +43,7 @@ def lost(whole: str, rests: Sequence[int]) -> Iterator[tuple[float, int, str]]:
         if at > PAIR and is_common(whole[at - PAIR : at]) and whole[at : at + PAIR] in rarity():
             continue  # 个体商户: two whole words lack nothing between them
         if before and behind and sign not in _MAY_LACK and not {before, behind} & {A_NUMBER, sign}:
-            score = _gain(whole, at, sign) - SURELY
-            if score > 0:
-                yield score, at, sign
+            yield at, sign
 
 
 def _gain(whole: str, at: int, sign: str) -> float:

@@ -3,18 +3,25 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping
-from functools import cache
+from collections.abc import Iterable, Iterator, Mapping
+from functools import cache, partial
 from itertools import compress, count
 from operator import add
 
+import numpy as np
+
 from daibiao.lib.numerals import NUMERAL
+from daibiao.proofreading.checks.by_line import LineHit, Searching
 from daibiao.proofreading.language.lexicon import rarity, taken_for
 from daibiao.proofreading.page import Page
-from daibiao.proofreading.rule import Check, Hit
+from daibiao.proofreading.rule import Hit
+from daibiao.proofreading.searching.holding import Lines
+from daibiao.proofreading.searching.tables import Table, places_of, table_of
 from daibiao.proofreading.words import rows
 
 _ANCHOR = 3
+# phrases by three characters, and whether those are their last
+Ends = Mapping[str, list[tuple[str, bool]]]
 _SAID = "公文固定提法"  # the source of what is no name: a slip in it is a wrong character like any
 # 第二十一次 is another number, 中国特色的 another phrase, and a mark may stand in quotes
 _MAY_STAND = frozenset(NUMERAL) | frozenset(
@@ -22,26 +29,42 @@ _MAY_STAND = frozenset(NUMERAL) | frozenset(
 )
 
 
-def one_slip(name: str, *, of_names: bool) -> Check:
+def one_slip(name: str, *, of_names: bool) -> Searching:
     """A check for the names of `words/<name>.tsv`, or for its other phrases, with one slip."""
 
+    ends = partial(_by_ends, name, of_names=of_names)
+
     def check(page: Page) -> Iterator[Hit]:
-        text, backwards = page.text, page.text[::-1]
-        sources = _sources(name)
+        text, sources = page.text, _sources(name)
         taken: set[int] = set()
-        for at, phrase, is_reversed in _near(text, _by_ends(name, of_names=of_names)):
-            whole, begin = (backwards, len(text) - at) if is_reversed else (text, at)
-            size = _length_told(whole, begin, phrase[::-1] if is_reversed else phrase)
-            start = at - size if is_reversed else at
+        threes = map(add, map(add, text, text[1:]), text[2:])
+        for start, size, phrase in _slips(
+            text, compress(count(), map(ends().__contains__, threes)), ends()
+        ):
             told = text[start : start + size]
             # 人大常委会副主任 is a name, too
             is_new = told not in sources and taken.isdisjoint(range(start, start + size))
-            if told and is_new and not _is_inside(text, start, told, sources):
+            if is_new and not _is_inside(text, start, told, sources):
                 taken.update(range(start, start + size))
                 says = {"quote": told, "right": phrase, "reason": sources[phrase]}
                 yield Hit(start, start + size, says, suggestion=phrase)
 
-    return check
+    def read(lines: Lines) -> Iterator[LineHit]:
+        places = places_of(_table(name, of_names=of_names), lines.text, *range(_ANCHOR))
+        found = _slips(lines.text, places, ends())
+        # a slip that is read across a break may begin in the line before its own
+        for number in {
+            lines.number_at(at + step) for at, size, _ in found for step in (0, size - 1)
+        }:
+            for hit in check(Page(lines[number])):
+                yield number, hit
+
+    return Searching(check, read)
+
+
+@cache
+def _table(name: str, *, of_names: bool) -> Table[np.bool_]:
+    return table_of(_by_ends(name, of_names=of_names))
 
 
 @cache
@@ -56,10 +79,18 @@ def _is_inside(text: str, start: int, told: str, names: Mapping[str, str]) -> bo
     )
 
 
-def _near(text: str, ends: Mapping[str, list[tuple[str, bool]]]) -> Iterator[tuple[int, str, bool]]:
+def _slips(text: str, places: Iterable[int], ends: Ends) -> Iterator[tuple[int, int, str]]:
+    """Start, size and phrase; `places` are where one of the ends stands."""
+    backwards = text[::-1]
+    for at, phrase, is_reversed in _near(text, places, ends):
+        whole, begin = (backwards, len(text) - at) if is_reversed else (text, at)
+        if size := _length_told(whole, begin, phrase[::-1] if is_reversed else phrase):
+            yield at - size if is_reversed else at, size, phrase
+
+
+def _near(text: str, places: Iterable[int], ends: Ends) -> Iterator[tuple[int, str, bool]]:
     """Where a phrase begins, or ends, as it should."""
-    threes = map(add, map(add, text, text[1:]), text[2:])
-    for at in compress(count(), map(ends.__contains__, threes)):
+    for at in places:
         for phrase, is_reversed in ends[text[at : at + _ANCHOR]]:
             if is_reversed:
                 if not text.endswith(phrase, 0, at + _ANCHOR):
@@ -69,7 +100,7 @@ def _near(text: str, ends: Mapping[str, list[tuple[str, bool]]]) -> Iterator[tup
 
 
 @cache
-def _by_ends(name: str, *, of_names: bool) -> Mapping[str, list[tuple[str, bool]]]:
+def _by_ends(name: str, *, of_names: bool) -> Ends:
     """The phrases by their first and by their last characters, the longest first."""
     index: dict[str, list[tuple[str, bool]]] = defaultdict(list)
     phrases = [phrase for phrase, source in _sources(name).items() if (source != _SAID) == of_names]

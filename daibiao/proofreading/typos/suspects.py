@@ -31,16 +31,16 @@ from daibiao.proofreading.typos.often_right import (
 )
 from daibiao.proofreading.typos.weights import Kind
 
-STRANGE, _NOT_TOO_RARE = 13.0, 14.6
+STRANGE, NOT_TOO_RARE = 13.0, 14.6
 _NOBODY = frozenset[str]()
 _LINKS = frozenset("向和与把从")
 _EACH = frozenset("一0的")
 _NUMERALS = frozenset(f"{A_NUMBER}二两三四五六七八九十百千万几")
-_COUNTED = frozenset(f"{A_NUMBER}万亿")
+COUNTED = frozenset(f"{A_NUMBER}万亿")
 # 柳林村村民
 OF_A_PLACE = frozenset("镇乡村县区市组路桥")
 # 白杨村 is a name: what says so is hardly ever wrong
-_KEPT = LEFT_ALONE | _LINKS | frozenset("村镇乡县")
+KEPT = LEFT_ALONE | _LINKS | frozenset("村镇乡县")
 _NEVER_MEANT = LEFT_ALONE - {"过"}
 
 
@@ -49,12 +49,12 @@ def candidates(whole: str, odd: Odd) -> Iterator[tuple[Kind, int, int, str]]:
     for at in (*odd.twice, *odd.places):
         if whole[at] == whole[at + 1] and not _is_of_a_place(whole, at):
             yield from _twice(whole, at)
-        elif whole[at] not in _KEPT and standing(whole, at) < -STRANGE:
+        elif whole[at] not in KEPT and standing(whole, at) < -STRANGE:
             is_known = is_of_a_word(whole, at)
             if not is_known or at in odd.twice or is_odd(whole, at):
                 yield from _instead(whole, at, is_known=is_known)
     for at in odd.joints:
-        if _may_be_exchanged(whole, at - 1):
+        if may_be_exchanged(whole, at - 1):
             yield Kind.EXCHANGED, at - 1, at + 1, whole[at] + whole[at - 1]
     for at, right in lacking(whole, odd.gaps, odd.rests):
         yield Kind.FALLEN_OUT, at, at, right
@@ -100,14 +100,14 @@ def _others(whole: str, at: int) -> set[str]:
     those that hands mix up with it, where they are seen beside these.
     """
     told, before, behind = whole[at], whole[at - 1], whole[at + 1]
-    others = _may_be_meant(told)
+    others = may_be_meant(told)
     often = others & often_behind(before) | others & often_before().get(behind, _NOBODY)
     if not often:
         return set()
     alike, usual = taken_in_print(told), mixed_up().get(told, "")
     known = rarity_of_words()
     now = min(known.get(before + told, STRANGE_WORD), known.get(told + behind, STRANGE_WORD))
-    least = min(now, _NOT_TOO_RARE)
+    least = min(now, NOT_TOO_RARE)
     better = {right for right in usual if right in often and right != told}
     often &= alike
     better |= {right for right in often if known.get(before + right, least) < least}
@@ -118,20 +118,20 @@ def _others(whole: str, at: int) -> set[str]:
             better |= {right for right in often if first + right in known}
         if len(last) == PAIR:
             better |= {right for right in often if right + last in known}
-    if before in _COUNTED or (before == BEGIN and now == STRANGE_WORD):  # 1200母, 祯供电所
+    if before in COUNTED or (before == BEGIN and now == STRANGE_WORD):  # 1200母, 祯供电所
         better |= {right for right in often if times_seen(before, right) >= OFTEN_SEEN}
     return better
 
 
 @cache
-def _may_be_meant(told: str) -> frozenset[str]:
+def may_be_meant(told: str) -> frozenset[str]:
     return taken_in_print(told).union(mixed_up().get(told, "")) - _NEVER_MEANT
 
 
-def _may_be_exchanged(whole: str, at: int) -> bool:
+def may_be_exchanged(whole: str, at: int) -> bool:
     """师教 for 教师, 记无名 for 无记名."""
     one, other = whole[at], whole[at + 1]
-    if one in _KEPT or other in LEFT_ALONE or one == other:
+    if one in KEPT or other in LEFT_ALONE or one == other:
         return False
     right, known = other + one, rarity()
     if known.keys().isdisjoint((right, whole[at - 1] + right, right + whole[at + 2 : at + 3])):

@@ -7,15 +7,20 @@ dictionary entry. Such a word is told where the text becomes far likelier with t
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from functools import cache
 
-from daibiao.proofreading.language.neighbours import as_numbers
+from daibiao.proofreading.checks.by_line import LineHit
+from daibiao.proofreading.language.in_bulk import costs
+from daibiao.proofreading.language.neighbours import BEGIN, END, as_numbers
 from daibiao.proofreading.language.readings import reading
 from daibiao.proofreading.language.stretches import gain
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level
-from daibiao.proofreading.searching.when_used import when_used
+from daibiao.proofreading.searching.holding import Lines
+from daibiao.proofreading.searching.literals import LONG
+from daibiao.proofreading.searching.when_used import lines_with, when_used
+from daibiao.proofreading.typos.laid_out import ROUNDING
 from daibiao.proofreading.words import rows
 
 _BEFORE = re.compile("[\u4e00-\u9fff\\d.]*$")
@@ -37,13 +42,7 @@ def _meant() -> dict[str, tuple[tuple[str, ...], float]]:
 
 def swapped(page: Page) -> Iterator[Hit]:
     """A hint is what would not be worth a word by itself."""
-    text = page.text
-    for match in pattern().finditer(text):
-        before = _BEFORE.search(text[max(0, match.start() - _REACH) : match.start()])
-        behind = _BEHIND.match(text[match.end() : match.end() + _REACH])
-        head, tail = (as_numbers(told[0]) if told else "" for told in (before, behind))
-        if not head and not tail:
-            continue
+    for match, head, tail in _places(page.text):
         meant, least = _meant()[match[0]]
         score, right = max((_likelier(head, match[0], tail, word), word) for word in meant)
         if score >= least - _AMONG_OTHERS:
@@ -53,7 +52,45 @@ def swapped(page: Page) -> Iterator[Hit]:
             yield Hit(*match.span(), says, right, level)
 
 
+def read_swapped(lines: Lines) -> Iterator[LineHit]:
+    """The same in many lines: in a long text all such words are weighed at once first."""
+    numbers = lines_with(lines, pattern())
+    if len(lines.text) > LONG:
+        numbers = sorted({*_doubted(lines, numbers)})
+    return ((number, hit) for number in numbers for hit in swapped(Page(lines[number])))
+
+
+def _doubted(lines: Lines, numbers: Sequence[int]) -> Iterator[int]:
+    """The lines in which `swapped` may find something."""
+    tried = [
+        (number, head, match[0], tail, right)
+        for number in numbers
+        for match, head, tail in _places(lines[number])
+        for right in _meant()[match[0]][0]
+    ]
+    now = costs([f"{BEGIN}{head}{told}{tail}{END}" for _, head, told, tail, _ in tried])
+    then = costs([f"{BEGIN}{head}{right}{tail}{END}" for _, head, _, tail, right in tried])
+    for (number, *change), as_words in zip(tried, (now - then + ROUNDING).tolist(), strict=True):
+        head, told, tail, right = change
+        if _score(head, told, tail, right, as_words) >= _meant()[told][1] - _AMONG_OTHERS:
+            yield number
+
+
+def _places(text: str) -> Iterator[tuple[re.Match[str], str, str]]:
+    """Such words that do not stand alone, each with what stands before it and behind it."""
+    for match in pattern().finditer(text):
+        before = _BEFORE.search(text[max(0, match.start() - _REACH) : match.start()])
+        behind = _BEHIND.match(text[match.end() : match.end() + _REACH])
+        head, tail = (as_numbers(told[0]) if told else "" for told in (before, behind))
+        if head or tail:
+            yield match, head, tail
+
+
 def _likelier(head: str, told: str, tail: str, right: str) -> float:
+    as_words = reading(head + told + tail).gain(len(head), len(head + told), right)
+    return _score(head, told, tail, right, as_words)
+
+
+def _score(head: str, told: str, tail: str, right: str, as_words: float) -> float:
     run, start, end = head + told + tail, len(head), len(head) + len(told)
-    as_words = reading(run).gain(start, end, right)
     return as_words + gain(run, start, end, right) / 2 if as_words >= _AS_WORDS else 0.0
