@@ -6,6 +6,7 @@ import re
 from bisect import bisect, bisect_left
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
+from itertools import repeat
 
 from daibiao.prose.notation import CROSSES, MARK, MARK_BEGINS
 from daibiao.prose.slots import Slot, find_slots
@@ -27,6 +28,8 @@ _HOMES = re.compile(
     r"(?=(?:等[^，。；\n]{0,8}?)?[“\"]?(?:人大)?代表(?:之家|联络站|工作站|联络室))"
 )
 _NAME = re.compile(rf"{_LONG}")
+# the first sign of all these: the text is walked through once for them
+_MAY_BEGIN = re.compile(f"[某oO]|{MARK_BEGINS}.")
 _TOWN = re.compile(r"\s?(?:镇|乡|街道|人大|党委|政府|党工委)")
 _VILLAGE = re.compile(r"\s?(?:村|社区|居委)")
 _OTHER_PLACE = re.compile(r"\s?[县区市省]")
@@ -62,12 +65,22 @@ def find_name_blanks(text: str, slots: Iterable[Slot] | None = None) -> tuple[Na
 
 
 def _candidates(text: str) -> Iterator[NameBlank]:
+    starts = [match.start() for match in _MAY_BEGIN.finditer(text)]
     for pattern, kind in ((_HOMES, "home_names"), (_YEAR, "year"), (_DAY, "date"), (_TERM, "term")):
-        for match in pattern.finditer(text):
+        for match in _matches(pattern, text, starts):
             yield _blank(match, kind)
-    for match in _NAME.finditer(text):
+    for match in _matches(_NAME, text, starts):
         if _stands_for_a_name(text, match):
             yield _blank(match, _kind(text, match))
+
+
+def _matches(pattern: re.Pattern[str], text: str, starts: list[int]) -> Iterator[re.Match[str]]:
+    """As `finditer`, where a match can begin at `starts` alone."""
+    end = 0
+    for match in filter(None, map(pattern.match, repeat(text), starts)):
+        if match.start() >= end:
+            end = match.end()
+            yield match
 
 
 def _stands_for_a_name(text: str, match: re.Match[str]) -> bool:

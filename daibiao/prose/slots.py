@@ -66,7 +66,8 @@ def _findings(text: str, whole: str | None = None) -> Iterator[Slot | NoQuantity
     lines = [(m.start(), m.end()) for m in re.finditer(r"[^\n]+", text)]
     in_rule = articles((whole or text)[start:end] for start, end in lines)
     for (start, end), ruled in zip(lines, in_rule, strict=True):
-        if not ruled:
+        # a line that was blanked out is all full stops
+        if not ruled and text.count("。", start, end) < end - start:
             yield from _in_paragraph(text, start, end)
 
 
