@@ -2,14 +2,34 @@
 
 from __future__ import annotations
 
+import gc
+from collections.abc import Iterator
+from contextlib import contextmanager, nullcontext
+
 from daibiao.proofreading.checks.echoes import told_once
 from daibiao.proofreading.facts import NO_FACTS, Facts
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Finding
 from daibiao.proofreading.rules import RULES
+from daibiao.proofreading.searching.literals import LONG
 
 
 def proofread(text: str, facts: Facts | None = None) -> tuple[Finding, ...]:
     """What is wrong with `text`; offsets count characters of `text` as given."""
     page = Page(text, facts or NO_FACTS)
-    return tuple(told_once(text, (found for rule in RULES for found in rule.findings(page))))
+    with _without_collecting() if len(text) > LONG else nullcontext():
+        return tuple(told_once(text, (found for rule in RULES for found in rule.findings(page))))
+
+
+@contextmanager
+def _without_collecting() -> Iterator[None]:
+    """A long text makes many objects and hardly any garbage; each collection would walk through
+    all word lists.
+    """
+    was_enabled = gc.isenabled()
+    gc.disable()
+    try:
+        yield
+    finally:
+        if was_enabled:
+            gc.enable()
