@@ -9,7 +9,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from daibiao.proofreading.searching.when_used import when_used
+from daibiao.proofreading.searching.when_used import much_used, when_used
 
 _LURES = (
     r"立减|直降|立省|立享|优惠(?!政策)|特价|特惠|低至|[\d一二三五六七八九]折|半价|包邮|[仅只][需要售]\d|\d元起|免费(?:试|送|领|咨询|上门|量|设计|体验|测)"
@@ -38,7 +38,7 @@ _PLAIN = when_used(
     "详情|咨询.*|热线|电话|报名|招商|立即|马上|关注|搜索|招生|承接|推广|广告|下载|转让|各类|优质|品质|当天|全场|批发|优惠|限时|最高.|原创|轻松|开业"
     "|学员|课程|贷款|借款|额度|茶叶|保健|兼职|会员|培训班|写作|工作室|家具|装修|农家乐|苗木|家电|小程序|视频号|直播|专业|预约|地址.|访问|招聘|资料|领取|更多|直销|门店|APP|火热|辅导|发愁|本站|免费|质保"
 )
-_SELLING = when_used(
+_SELLING = much_used(
     f"(?P<lures>{_LURES})|(?P<urges>{_URGES})|(?P<boasts>{_BOASTS})|(?P<trades>{_TRADES})"
 )
 _SELLS = when_used(f"{_LURES}|{_BOASTS}|{_TRADES}")

@@ -40,7 +40,7 @@ class Closed:
 def ill_closed(text: str, inside: Sequence[Quantity]) -> Iterator[Closed]:
     """Lists that name what is left, and do not come out."""
     for index, left in enumerate(inside):
-        if not _is_left(text, left):
+        if index < FEWEST or not _is_left(text, left):
             continue
         row = [q for q in inside[: index + 1] if one_kind(q.unit, left.unit)]
         follows = inside[index + 1] if index + 1 < len(inside) else None

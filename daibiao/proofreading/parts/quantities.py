@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator
-from dataclasses import dataclass
 from decimal import Decimal
+from functools import lru_cache
+from itertools import permutations
+from typing import NamedTuple
 
 from daibiao.lib.numerals import to_number
 from daibiao.proofreading.searching.when_used import much_used, when_used
@@ -25,8 +26,10 @@ QUANTITY = much_used(
     rf"(?P<more>余|多|来|几)?(?P<big>万|亿)?(?P<over>余|多)?(?P<unit>{_UNIT})(?P<after>以上"
     rf"|左右|以内)?"
 )
-_NOUN = when_used(rf"[{_CJK}“”（）()《》A-Za-z]*$")
+# read backwards: a search for what ends at a place begins anew at every character
+_NOUN = when_used(rf"[{_CJK}“”（）()《》A-Za-z]*")
 _THING = when_used(rf"[{_CJK}]{{0,6}}")
+_BELONGS = when_used(r"[第\d.]$")
 _BIG = {"万": Decimal(10_000), "亿": Decimal(100_000_000)}
 
 
@@ -34,8 +37,7 @@ _WHICH = frozenset("一二三四五六七八九十")
 UNCHECKED = "【待核】"  # last year's number, which nobody has filled yet
 
 
-@dataclass(frozen=True)
-class Quantity:
+class Quantity(NamedTuple):
     """`noun` is what stands before the number in its clause, `thing` what stands behind it."""
 
     start: int
@@ -53,26 +55,33 @@ class Quantity:
 
 def find_quantities(text: str) -> Iterator[Quantity]:
     for match in QUANTITY.finditer(text):
-        number = to_number(match["number"])
-        before = text[max(0, match.start() - 24) : match.start()]
-        is_kind = match["unit"] == "次" and text.startswith("性", match.end())  # 一次性补助
-        if number is None or is_kind or re.search(r"[第\d.]$", before):
+        start, end = match.span()
+        value, before = _value(match["number"], match["big"]), text[max(0, start - 24) : start]
+        is_kind = match["unit"] == "次" and text.startswith("性", end)  # 一次性补助
+        if value is None or is_kind or _BELONGS.search(before[-2:]):
             continue
-        noun = _NOUN.search(before)
-        is_which = match["number"] in _WHICH and text[match.end() : match.end() + 1].isdigit()
-        if is_which and not (noun and noun[0]):
+        backwards = _NOUN.match(before.removesuffix("\n")[::-1])
+        noun = backwards[0][::-1] if backwards else ""
+        is_which = match["number"] in _WHICH and text[end : end + 1].isdigit()
+        if is_which and not noun:
             continue  # 首期18万元，二期22万元
-        thing = _THING.match(text, match.end())
+        thing = _THING.match(text, end)
         yield Quantity(
             start=match.start("number"),
-            end=match.end(),
-            value=Decimal(str(number)) * _BIG.get(match["big"] or "", Decimal(1)),
+            end=end,
+            value=value,
             unit=match["unit"],
-            noun=noun[0] if noun else "",
+            noun=noun,
             thing=thing[0] if thing else "",
-            is_exact=not any(match[g] for g in ("about", "more", "over", "after"))
-            and not text.startswith(UNCHECKED, match.end()),
+            is_exact=not any(match.group("about", "more", "over", "after"))
+            and not text.startswith(UNCHECKED, end),
         )
+
+
+@lru_cache(5_000)
+def _value(told: str, big: str | None) -> Decimal | None:
+    number = to_number(told)
+    return None if number is None else Decimal(str(number)) * _BIG.get(big or "", Decimal(1))
 
 
 _NOT_ONE = when_used("[没未无不][\u4e00-\u9fff]{0,4}(?<!的)$")
@@ -86,11 +95,14 @@ def is_none(quantity: Quantity) -> bool:
 _PERSONS = frozenset("人名位")
 _PAPERS = frozenset("件条只")
 _CASES = frozenset("起件宗")
+_OF_ONE_KIND = frozenset(
+    pair for kind in (_PERSONS, _PAPERS, _CASES) for pair in permutations(kind, 2)
+)
 
 
 def one_kind(left: str, right: str) -> bool:
     """Whether two measure words may count the same things."""
-    return left == right or any({left, right} <= group for group in (_PERSONS, _PAPERS, _CASES))
+    return left == right or (left, right) in _OF_ONE_KIND
 
 
 def plain(number: Decimal) -> str:

@@ -173,7 +173,7 @@ def _compared(
 
 def _totals_ahead(text: str, inside: Sequence[Quantity]) -> Iterator[Hit]:
     """收到48件，立案45件，不予立案4件; 71名，其中市代表2名、县代表12名、镇代表57名."""
-    for index, total in enumerate(inside):
+    for index, total in enumerate(inside[:-2]):
         parts = parts_after(text, total, inside[index + 1 :])
         is_exact = all(quantity.is_exact for quantity in (total, *parts))
         if len(parts) <= 1 or not is_exact or max(p.value for p in parts) > total.value:
@@ -212,6 +212,8 @@ def _divided(text: str, inside: Sequence[Quantity]) -> Iterator[Hit]:
 
 def _total_a_sentence_ago(page: Page, inside: Sequence[Quantity]) -> Iterator[Hit]:
     """收到36件。经归并：道路13件，环境9件，…，其他3件."""
+    if len(inside) < FEW:
+        return
     rest = [i for i, q in enumerate(inside) if re.search("其[他它]", q.noun)]
     if not rest:
         return

@@ -64,17 +64,16 @@ def check(page: Page) -> Iterator[Hit]:
 def _told_as_parts(page: Page) -> Iterator[Hit]:
     """代表49名，其中中共党员52名."""
     for whole, part in pairwise(page.quantities):
+        if whole.unit != part.unit or part.value <= whole.value:
+            continue
         between = page.text[whole.end : part.start]
-        is_part = _OF_THEM.match(between) and whole.unit == part.unit != "元"
+        is_part = _OF_THEM.match(between) and whole.unit != "元"
         is_part = is_part or (
-            _CAME.match(between)
-            and _ALL.search(whole.noun)
-            and whole.unit == part.unit
-            and whole.noun[-2:] == part.noun[-2:]
+            _CAME.match(between) and _ALL.search(whole.noun) and whole.noun[-2:] == part.noun[-2:]
         )
         # 比上年多2次，其中视察5次: these are parts of what was told before
         is_part = is_part and not _MORE_BY.search(whole.noun)
-        if is_part and whole.is_exact and part.value > whole.value:
+        if is_part and whole.is_exact:
             told = [page.text[q.start : q.end] for q in (part, whole)]
             says = {"part": told[0], "whole": told[1], "why": "部分不会多于全部"}
             yield Hit(part.start, part.end, says)

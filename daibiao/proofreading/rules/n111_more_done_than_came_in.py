@@ -58,8 +58,8 @@ _OF_THESE = when_used(r"^[，（。；]其中|^[^，。；]{0,8}中，")
 
 def check(page: Page) -> Iterator[Hit]:
     for sentence in page.sentences:
-        if not _OTHERWISE.search(_NOTHING_LEFT.sub("", sentence.text)):
-            inside = page.quantities_in(sentence.start, sentence.end)
+        inside = page.quantities_in(sentence.start, sentence.end)
+        if len(inside) > 1 and not _OTHERWISE.search(_NOTHING_LEFT.sub("", sentence.text)):
             hits = [*_more_done(page.text, inside, sentence.start)]
             yield from hits or _part_over_whole(page.text, inside)
             yield from _picked_out(page.text, inside)
@@ -69,12 +69,14 @@ def _picked_out(text: str, inside: Sequence[Quantity]) -> Iterator[Hit]:
     """征集28条，从中选出32项: whatever they are counted by."""
     for before, picked in pairwise(inside):
         between = text[before.end : picked.start]
-        if re.search(r"，从中[^，。；]{0,12}$", between) and picked.value > before.value:
+        if picked.value > before.value and re.search(r"，从中[^，。；]{0,12}$", between):
             yield Hit(picked.start, picked.end, {"done": plain(picked.value)})
 
 
 def _part_over_whole(text: str, inside: Sequence[Quantity]) -> Iterator[Hit]:
     """全镇代表60名，其中女代表21名、党员代表65名."""
+    if "中" not in text[inside[0].end : inside[-1].start]:
+        return
     for index, total in enumerate(inside):
         parts = parts_after(text, total, inside[index + 1 :])
         if _FOR_EACH.search(total.noun):
@@ -90,6 +92,8 @@ def _part_over_whole(text: str, inside: Sequence[Quantity]) -> Iterator[Hit]:
 
 def _more_done(text: str, inside: Sequence[Quantity], begin: int) -> Iterator[Hit]:
     """An outcome without a noun of its own speaks of what came in before it."""
+    if not _CAME_IN.search(text, begin, inside[-1].start):
+        return
     came: list[Quantity] = []
     has_come_in = False
     for quantity in inside:

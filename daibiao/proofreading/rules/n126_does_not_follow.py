@@ -16,7 +16,7 @@ from daibiao.proofreading.searching.when_used import A_DIGIT
 def check(page: Page) -> Iterator[Hit]:
     for sentence in page.sentences:
         inside = page.quantities_in(sentence.start, sentence.end)
-        if inside and make_what_was_told(page, inside):
+        if len(inside) <= len("ab") or make_what_was_told(page, inside):
             continue
         for wrong in ill_worked_out(page.text, inside):
             told = wrong.told

@@ -104,6 +104,9 @@ def _saying_twice(page: Page) -> Iterator[Span]:
 
 def _clauses(line: Span) -> Iterator[Hit]:
     """Inside one line a clause of 12 characters, or one that states a number, stands once."""
+    ends = [clause.rstrip()[-_SHORT_COUNT:] for clause in _CLAUSE.findall(line.text)]
+    if len(ends) == len(set(ends)):
+        return
     seen: set[str] = set()
     for match in _CLAUSE.finditer(line.text):
         clause = _LEADS.sub("", match[0].strip())

@@ -78,7 +78,9 @@ def exchanged_years(page: Page) -> Iterator[tuple[int, int, int]]:
     if page.is_regulation or len(years) <= 1:
         return
     told_most = dated if len(set(dated)) == 1 else years
-    work = max(told_most, key=lambda one: sum(abs(one - year) <= 1 for year in told_most))
+    work = max(
+        dict.fromkeys(told_most), key=lambda one: sum(abs(one - year) <= 1 for year in told_most)
+    )
     for start, end, right in stray_years(page, ReportYear(work)):
         told = int(page.text[start : start + 4])
         is_alone = sum(abs(told - year) < _A_DECADE for year in years) == 1
