@@ -9,7 +9,8 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from daibiao.proofreading.searching.when_used import much_used, when_used
+from daibiao.proofreading.searching.holding import lines_of
+from daibiao.proofreading.searching.when_used import lines_begun, much_used, when_used
 
 _LURES = (
     r"立减|直降|立省|立享|优惠(?!政策)|特价|特惠|低至|[\d一二三五六七八九]折|半价|包邮|[仅只][需要售]\d|\d元起|免费(?:试|送|领|咨询|上门|量|设计|体验|测)"
@@ -58,7 +59,9 @@ _ENOUGH, _A_WORD = 3, 4
 
 def offers(text: str) -> Iterator[tuple[int, int]]:
     """Where they stand."""
-    for piece in _PIECE.finditer(text) if _SELLS.search(text) else ():
+    lines = lines_of(text)
+    selling = lines_begun(_SELLS, lines)
+    for piece in (piece for n in selling for piece in _PIECE.finditer(text, *lines.span(n))):
         if not _TELLS.search(piece[0]) and _weight(piece[0]) >= _ENOUGH:
             page_number = _A_PAGE_NUMBER.match(piece[0])
             yield piece.start() + (page_number.end() if page_number else 0), piece.end()

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from daibiao.proofreading.checks.by_line import LineHit, Searching, by_line
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import NOTHING_LOST, Hit, Level, Rule
-from daibiao.proofreading.searching.holding import Lines
+from daibiao.proofreading.searching.holding import Lines, lines_of
 from daibiao.proofreading.searching.when_used import when_used
 
 _ENTITY = (
@@ -93,7 +93,9 @@ def _read_in_the_wrong_code(text: str) -> Iterator[Hit]:
     rare = {char for char in set(text) if "\u4e00" <= char <= "\u9fff" and not _is_common(char)}
     if not rare:
         return
-    for run in _HAN.finditer(text):
+    lines = lines_of(text)
+    numbers = lines.holding(((tuple(rare),),))
+    for run in (run for number in numbers for run in _HAN.finditer(text, *lines.span(number))):
         if rare.isdisjoint(run[0]):
             continue
         where = [run.start() + at for at, char in enumerate(run[0]) if char in rare]

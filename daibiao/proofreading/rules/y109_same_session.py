@@ -65,7 +65,7 @@ def check(page: Page) -> Iterator[Hit]:
         for match in _WRONG_WORD.finditer(line.text):
             yield _hit(match, line.start, "会议论次，换届才论届")
     yield from _out_of_order(page.text)
-    since = _SINCE.search(page.text)
+    since = next(_SINCE.finditer(page.text), None)
     asked = (*_ASKED.finditer(page.text), *_REPORTED.finditer(page.text)) if since else ()
     for match in asked:
         if since and to_number(match["number"]) == to_number(since["number"]):

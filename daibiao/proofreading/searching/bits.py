@@ -9,7 +9,6 @@ from __future__ import annotations
 import re
 from collections.abc import Container
 from functools import cached_property
-from operator import add
 
 import numpy as np
 
@@ -48,9 +47,9 @@ class Bits:
 
     def words(self, words: tuple[str, ...], ends: int) -> int:
         """Where one of them begins that ends at one of the places."""
-        found, last = 0, ends << 1
+        found, last, held = 0, ends << 1, self._held
         for word in words:
-            if all(map(self._held.__contains__, map(add, word, word[1:]))):
+            if word[-2:] in held and word[:2] in held:
                 bits = last & self._sign(word[-1])
                 for sign in word[-2::-1]:
                     bits = bits and bits << 1 & self._sign(sign)

@@ -73,7 +73,7 @@ def _is_to_come(before: str, after: str, title: str, about: ReportYear, year: in
 
 def exchanged_years(page: Page) -> Iterator[tuple[int, int, int]]:
     """2032年财政决算 in a paper that names no year as its own, but tells of days in 2023."""
-    years = [int(year) for year in _YEAR.findall(page.text)]
+    years = [int(match["year"]) for match in _YEAR.finditer(page.text)]
     dated = [int(year) for year in _DATED.findall(page.text)]
     if page.is_regulation or len(years) <= 1:
         return
