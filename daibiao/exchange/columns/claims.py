@@ -21,11 +21,10 @@ from daibiao.registers.columns import Kind
 
 _SAID = 6.0  # what a person has said of a heading comes before any likeness
 _RARE = 3.0  # the weight of a heading that no other register knows
-_LEAST = 0.25
-_FOUND = 0.4
-_SURELY = 0.95
+_LEAST, _FOUND, _SURELY = 0.25, 0.4, 0.95
 _TICKED, _TO_BE = 0.8, 0.3
 _OF_PEOPLE = re.compile(r"(?:人数|人次|户数|件数|次数|天数)$")
+_VILLAGERS = ("群众", "村民", "选民", "居民", "农民", "农户")
 _NEVER_TICKED = frozenset({Kind.PERSON, Kind.PERSONS, Kind.NAMES, Kind.VILLAGE, Kind.HOME})
 _ends = re.compile(r"终止|离任|卸任|免职|离职|退出|减少").search
 _DONE = re.compile(r"落实|完成|兑现|到位|已|[办做执][到成好行]")
@@ -252,8 +251,9 @@ def _asks_another(heading: Heading, field: Field, weight: float, least: float) -
         return True  # 措施数 is how many there are, not how many were carried out
     if counts and is_due(field.heading) and not is_due(word) and _CAME.search(word):
         return True  # 代表到场 is who came, however like 代表总数
-    if field.kind is Kind.MONEY and _OF_PEOPLE.search(word):
-        return True  # 涉及人数 is no sum, however like 涉及金额
+    of_all = counts and field.name in ("attended", "deputies") and word.startswith(_VILLAGERS)
+    if of_all or (field.kind is Kind.MONEY and _OF_PEOPLE.search(word)):
+        return True  # 群众参学人数 are not all who came, and 涉及人数 is no sum
     # 满意票占比 over 90% is no number of votes
     return field.kind is Kind.NUMBER and weight < 1 and is_share(heading)
 

@@ -19,6 +19,7 @@ from daibiao.lib.surnames import is_named_like_them, may_be_names
 from daibiao.lib.tidy import is_nothing, squeezed
 from daibiao.reading.headings import Heading
 from daibiao.reading.lines import AMONG_NAMES, Line, Page, RowKind, Standing
+from daibiao.reading.subjects import named_by
 
 BOOK = BY_SLUG["attendance"]
 DUE, PRESENT, LEAVE, ABSENT = "due", "present", "leave", "absent"
@@ -152,7 +153,8 @@ def head_list(page: Page, match: Match, rows: Sequence[Sequence[Any]], title: st
     """The page of such a book beside that of its happenings; None for any other table."""
     if match.kind.slug == BOOK.slug and not match.matrix:
         return _of_groups(page, match, rows) or _all_named(page, match, rows)
-    if match.kind.slug not in HAPPENINGS or match.matrix or not _ABOUT.search(title):
+    is_about = _ABOUT.search(title) or BOOK.slug in named_by(title)
+    if match.kind.slug not in HAPPENINGS or match.matrix or not is_about:
         return None
     columns: dict[str, list[int]] = {name: [] for name, _ in _SAYS}
     for heading in (*match.headings.values(), *match.rest):

@@ -97,7 +97,7 @@ def choose(
     ranked = sorted(candidates, key=lambda m: -m.score)
     best = best_of(ranked, name, _spoken(PRESIDIUM, cells) or _who_met(ranked, name, cells))
     meant = None if best.match or best.even else _as_titled(title, headings, rows)
-    if meant is None and best.match is None:
+    if meant is None and (best.match is None or _only_counts(best.match, headings, rows)):
         meant = _counted_roll(title, headings, rows)
     if meant is not None:
         return Choice(meant, best.nearest)
@@ -124,6 +124,14 @@ def _as_titled(
     lacks = missing(matched) > (_dated_columns(matched) > 1)
     enough = says_enough(matched) and not lacks and not is_guesswork(matched)
     return matched if enough and not matched.matrix else None
+
+
+def _only_counts(roll: Match, headings: Sequence[Heading], rows: Sequence[Sequence[Any]]) -> bool:
+    """Whether a roll has a line for each happening with its numbers, and none for each deputy."""
+    is_roll = BY_CODE[roll.kind.code].is_roll and not roll.matrix
+    lacks = is_roll and "presence" not in roll.columns and not counts_groups(headings, rows)
+    held = match_as(by_code()[ALL_HELD], headings, rows).columns if lacks else {}
+    return "due" in held and "present" in held
 
 
 def _counted_roll(

@@ -13,7 +13,7 @@ from daibiao.exchange.tables.times import is_month
 from daibiao.reading.books import EQUIPMENT, Field, choice_words, known
 from daibiao.reading.cells import are_people
 from daibiao.reading.choosing import yes_no
-from daibiao.reading.headings import Heading
+from daibiao.reading.headings import A_LEVEL, Heading
 from daibiao.reading.housekeeping import is_needless
 from daibiao.reading.spelling import plain
 from daibiao.registers.columns import Kind
@@ -79,6 +79,7 @@ def _of_a_roll(result: Match, wide: list[Heading], cells: dict[int, Samples]) ->
     answers = choice_words(crossed.choices) if crossed and crossed.choices else {}
     # 书柜 is there or not; 事假 and 病假 over ticks are no events
     events = [h for h in wide if h.spellings[-1] not in EQUIPMENT | answers.keys()]
+    events = [h for h in events if not A_LEVEL.fullmatch(h.spellings[-1])]
     marked = _holding(crossed, events, cells)
     if _are_counted(marked, cells):
         return ""

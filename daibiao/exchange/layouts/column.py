@@ -25,6 +25,8 @@ _MOST_WORDS = 10_000
 Told = tuple[tuple[str, Any], ...]
 _AS_LEFT = frozenset({"同左", "同左栏", "同前栏", "同前一栏", "同左边"})
 _PLACE, _HOMES = "event__place", ("之家", "站")
+# choices by which a book is sorted; of how a matter ended an empty cell says that it has not
+_SORTS = ("Kind", "Category", "Level", "Topic", "Channel", "Form", "Status", "Source")
 _CARRIED = frozenset({Kind.VILLAGE, Kind.HOME, Kind.PERSON})
 
 
@@ -115,7 +117,7 @@ def find_carried(code: str, columns: Iterable[Column], body: Body) -> None:
         carried = column.field.kind in _CARRIED and column.field.name != register.title
         if column.index in merged:
             continue
-        carried = carried or (column.field.name == _PLACE and _homes_once(body, column.index))
+        carried = carried or _heads_groups(column.field, body, column.index)
         if carried or column.field.name in over_rows:
             column.carry = body.leaves_blanks(column.index)
         elif column.field.name == register.day:
@@ -124,11 +126,14 @@ def find_carried(code: str, columns: Iterable[Column], body: Body) -> None:
             column.carry = column.carry or goes_with_groups(body, column.index, groups)
 
 
-def _homes_once(body: Body, index: int) -> bool:
-    """Whether each place, mostly a home, stands there once, over all that was held in it."""
+def _heads_groups(field: Field, body: Body, index: int) -> bool:
+    """Whether each kind, or each home, stands there once: beside the first line of its group."""
+    sorts = field.choices.endswith(_SORTS)
+    if not sorts and field.name != _PLACE:
+        return False
     named = [str(raw) for raw in body.column(index) if raw not in ("", None)]
-    is_each_once = len({*named}) == len(named) <= body.empty(index)
-    return is_each_once and sum(name.endswith(_HOMES) for name in named) * 2 > len(named)
+    is_each_once = 1 < len({*named}) == len(named) <= body.empty(index)
+    return is_each_once and (sorts or sum(n.endswith(_HOMES) for n in named) * 2 > len(named))
 
 
 # no methods of a table: these would hold it, and all its rows, until Python looks for circles

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Sequence
 from typing import Any
 
@@ -14,14 +13,11 @@ from daibiao.reading import cells
 from daibiao.reading.books import Field
 from daibiao.reading.choosing import choose, levels, yes_no
 from daibiao.reading.endings import ENDS
-from daibiao.reading.headings import Heading
+from daibiao.reading.headings import A_LEVEL, Heading
 from daibiao.reading.lines import Line
 from daibiao.reading.years import when
 from daibiao.registers.columns import Kind
 
-_LEVEL = re.compile(
-    r"(?:是否(?:[是为]|担任|兼任?)?)?(?:乡镇|[镇乡县区市州])(?:[一本]?级)?(?:人大)?(?:代表)?"
-)
 _ONES, _FEWEST = (1, "1"), 4
 _DOTS = frozenset("●★▲■◆")  # filled signs tick; empty ones may say no
 _OWN = "township"
@@ -104,7 +100,7 @@ class Ticked:
 def _means(field: Field, heading: Heading) -> str:
     word = heading.spellings[-1]
     if field.kind is Kind.CHOICES:
-        codes = levels(word) if _LEVEL.fullmatch(word) else ()
+        codes = levels(word) if A_LEVEL.fullmatch(word) else ()
     else:
         codes = choose(field.choices, word)
     return codes[0] if len(codes) == 1 else ""

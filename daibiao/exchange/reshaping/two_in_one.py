@@ -25,6 +25,7 @@ _WHY = frozenset({"事由", "原因", "理由"})
 _STROKE, _NUMBERS = re.compile(r"[/／]"), re.compile(r"\d+(?:\s*[/／]\s*\d+)+")
 _PARTS_OF_IT = re.compile(r".*(人数|人次)[（(]([一-鿿]{2,4}(?:[+＋/／、][一-鿿]{2,4})+)[)）]")
 _BETWEEN_PARTS = re.compile(r"[+＋/／、]")
+_BY_GROUP = re.compile(r"[一-鿿]{2,6}\d+[人名位](?:[、，,；;\s][一-鿿]{2,6}\d+[人名位])+")
 _FEW, _MOST_PARTS = 3, 4
 _SEEN = 200
 _MOSTLY = 0.8
@@ -105,6 +106,8 @@ def _between(texts: Sequence[str], parts: int) -> str:
     """
     if sum(_ORDINAL.match(text) is not None for text in texts) * 2 > len(texts):
         return ""
+    if sum(map(bool, map(_BY_GROUP.fullmatch, texts))) * 2 > len(texts):
+        return ""  # 代表22人、村民48人 under 参训对象及人数
     if sum(map(_are_several_people, texts)) * 2 > len(texts):
         return ""  # 周国相病假、李勇事假 under 请假人员及事由
     for sign in _BETWEEN:

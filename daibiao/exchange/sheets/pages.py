@@ -20,6 +20,7 @@ from daibiao.exchange.explained.own_words import in_plain_words
 from daibiao.exchange.reshaping.clauses_apart import part_clauses
 from daibiao.exchange.reshaping.ways import reshaped
 from daibiao.exchange.sheets.by_the_month import by_the_month
+from daibiao.exchange.sheets.contents import CONTENTS, lists_the_others
 from daibiao.exchange.sheets.group_cards import group_cards
 from daibiao.exchange.sheets.one_table import pages_of
 from daibiao.exchange.sheets.only_totals import TOTALS, only_adds_up, only_counts
@@ -53,9 +54,7 @@ from daibiao.reading.subjects import mentioned_in, named_by
 EMPTY = "空表，没有内容"
 HIDDEN = "隐藏的工作表，按旧表处理，没有读入"
 UNWANTED = "您说过这种表不导入，没有读入"
-_SEVERAL = re.compile(
-    r"[一-鿿]{2}[和及、][一-鿿]{2}"
-)  # 全年任务和整改 names each sheet only by half
+_SEVERAL = re.compile(r"[一-鿿]{2}[和及、][一-鿿]{2}")  # 全年任务和整改: two books in a file
 
 
 def pages(workbook: Workbook, book: Book) -> Iterator[Page]:
@@ -66,6 +65,9 @@ def pages(workbook: Workbook, book: Book) -> Iterator[Page]:
     down = {sheet.name: labels for sheet in sheets if (labels := paper_down(sheet))}
     book = replace(book, papers=papers_of(sheets) | down)
     for sheet in sheets:
+        if lists_the_others(sheet, sheets):
+            yield Page(sheet.name, None, CONTENTS)
+            continue
         own = replace(book, others=others.get(sheet.name, {}))
         yield from sheet_pages(sheet, own, named=workbook.named)
 
@@ -134,7 +136,8 @@ def _tables(sheet: Sheet, book: Book, tab: str, headers: list[Header]) -> Iterat
         end = end_of(sheet.rows, headers, i)
         joined, own = reshaped(sheet, header, end)
         title = Place(joined, own, above, end, tab).title
-        name = _named(f"{title} {tab or sheet.name}", book)
+        is_its_own = i > 0 and named_by(title)  # the tab is called after the first table
+        name = _named(title if is_its_own else f"{title} {tab or sheet.name}", book)
         joined, own, kind = part_clauses(joined, own, end, name, book.hints)
         place = Place(joined, own, above, end, tab)
         alike = lines_elsewhere(header, book) if own.headings == header.headings else []

@@ -56,7 +56,7 @@ _FAKE = re.compile(
 )
 _COUNT = re.compile(r"[￥¥]?[\d,.]+(%|元|万元|人次|人|条|次|件|户|块|张)?")
 _SIDES, _DAY = frozenset("借贷平"), re.compile(r"(?:\d{4}[年./-])?\d{1,2}[月./-]\d{1,2}日?")
-_ADDS_UP = re.compile(r"(?:[以上全年镇乡本]{0,3})[合总共累计和汇加算数额]{2,4}")  # 总合, 共计数
+_ADDS_UP = re.compile(r"[以上全年镇乡本]{0,3}[合总共累计和汇加算]{2,3}[数额值量项栏行]?")  # 总合
 _HINT = re.compile(r"[例样勿×xX＊*某○示张写]")  # a character of all that follows, for a quick look
 _SHORT = 30
 _CALLED_MARKS = ("栏次", "栏号", "列次", "列号", "栏目", "栏序", "序列")
@@ -238,12 +238,13 @@ def is_fill_in(text: str) -> bool:
 def numbers_columns(row: Sequence[Any]) -> bool:
     """A line under a header that only counts its columns: 1 2 3 4, or 甲 1 2 3."""
     filled = [squeezed(str(value)).removesuffix(".0") for value in row if value not in ("", None)]
-    filled = filled[1:] if filled[:1] and filled[0] in _CALLED_MARKS else filled
+    is_called = bool(filled) and filled[0] in _CALLED_MARKS
+    filled = filled[is_called:]
     stems = [text for text in filled if text in _STEMS]
     counted = [text.strip("（）()") for text in filled if text not in _STEMS]
     in_order = stems == [*_STEMS[: len(stems)]]
     numbers = [str(i + 1) for i in range(len(counted))]
-    return len(filled) >= _FEWEST_COUNTED and in_order and counted == numbers
+    return len(filled) >= (1 if is_called else _FEWEST_COUNTED) and in_order and counted == numbers
 
 
 def without_column_marks(sheet: Sheet) -> Sheet:

@@ -34,6 +34,7 @@ from daibiao.exchange.importing.jobfiles import (
     silent_for,
 )
 from daibiao.exchange.models import ImportBatch, ImportJob, JobRow, JobSheet, JobState
+from daibiao.exchange.sheets.contents import CONTENTS
 from daibiao.exchange.sheets.pages import EMPTY
 from daibiao.exchange.tables.of_elections import what_of
 from daibiao.lib.refusal import Refused
@@ -112,7 +113,7 @@ def _preview(request: HttpRequest, job: ImportJob) -> dict[str, object]:
         "unread": [
             (sheet, _elsewhere(job, sheet))
             for sheet in sheets.values()
-            if not sheet.register and sheet.why not in (EMPTY, EXPLAINED)
+            if not sheet.register and sheet.why not in (EMPTY, EXPLAINED, CONTENTS)
         ],
         "unsure": asked_of(job, read),
         "asked": asked[:QUESTIONS_SHOWN],

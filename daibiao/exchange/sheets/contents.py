@@ -1,0 +1,23 @@
+"""A sheet that only lists the other sheets of its workbook."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from daibiao.lib.sheets import Sheet
+from daibiao.lib.tidy import squeezed
+
+CONTENTS = "目录页，只列了各表的名称，不用导入"
+_FEWEST, _MOST_ROWS, _AROUND = 2, 80, 4  # a title, a header and a signature stand around them
+
+
+def lists_the_others(sheet: Sheet, sheets: Sequence[Sheet]) -> bool:
+    """Whether nearly every line names one of them, and each of them once."""
+    if len(sheet.rows) > _MOST_ROWS:
+        return False
+    others = {squeezed(other.name) for other in sheets if other is not sheet}
+    lines = [{squeezed(str(cell)) for cell in row} for row in sheet.rows if any(row)]
+    named = [name for line in lines for name in line & others]
+    is_each_once = _FEWEST <= len(named) == len({*named}) == len(others)
+    called = any(word in f"{sheet.name}{sheet.rows[:1]}" for word in ("目录", "索引"))
+    return called and is_each_once and len(lines) <= len(named) + _AROUND
