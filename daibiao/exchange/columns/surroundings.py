@@ -9,6 +9,7 @@ from typing import Any
 
 from daibiao.catalogue import BY_CODE
 from daibiao.exchange.columns.claims import Match
+from daibiao.exchange.columns.list_titles import A_ROLL_OF, with_its_title
 from daibiao.exchange.tables.days_over import day_in, month_of_all, of_a_tab, when_told
 from daibiao.exchange.tables.fitting import is_date
 from daibiao.exchange.tables.named_so import only_name, state_on
@@ -17,7 +18,6 @@ from daibiao.exchange.tables.rowkinds import is_fill_in
 from daibiao.exchange.tables.said_of_all import said_of_all
 from daibiao.exchange.tables.said_over import answers_over, attributes_over, kind_over, sort_over
 from daibiao.exchange.tables.same_headings import lines_elsewhere
-from daibiao.exchange.tables.sections import split_day
 from daibiao.exchange.tables.titles import context
 from daibiao.lib.names import read_name
 from daibiao.lib.surnames import may_be_a_name
@@ -46,16 +46,8 @@ _A_HOME, _FIRST_LINES = re.compile(r"(?:人大)?(?:代表)?(?:之家|联络站|�
 _ASIDE = re.compile(r"[（(][^）)]*[）)]")
 _BARE, _OF_THE_DAY = frozenset(["时间", "日期"]), re.compile("(?:日[期子]?|时间)$")
 _EXPLAINS = re.compile(r"^(填表说明|填写说明|说明|注|#)")
-_SHEET = re.compile(
-    r"(的|人员|情况|代表)*(签到|请假|考勤|出勤|到课|出席|缺席|点名|到会|参会|登记)+.*$"
-)
 _NAMES_A_SHEET = re.compile(r"[㐀-鿿](?:签到|考勤|点名|出席|请假)[册表簿单本]$")  # 视察：水库签到册
-A_ROLL_OF = re.compile(r"([^：:]*(?:签到|点名|考勤)[册表簿单本]?)[：:]([㐀-鿿].{3,})")
-_LEAD = re.compile(r"^(20\d{2})年(度)?")
 _NUMBERED = re.compile(r"^(?:[一二三四五六七八九十]+[、.．]|[（(][一二三四五六七八九十]+[)）])")
-_GROUP = re.compile(r"第[一二三四五六七八九十\d]+(代表)?小?组")
-_PAPER = re.compile(r"[表册单簿账]$|情况|记录|统计")
-_PRESENCE = (("leave", "请假"), ("absent", "缺席"))
 _WHOSE = re.compile(r"(?<=^.{2})代表.*|(?<=^.{3})代表.*")  # 陈刚代表民情走访本
 _OF_WHOM = re.compile(
     r"(?:[镇乡县市]?人大)?代表(?!全|联系|走访)([㐀-鿿]{2,3}?)(?:同志)?(?=20\d\d年|走访|联系|入户|民情|履职|接待|的|$)"
@@ -136,11 +128,7 @@ def around(match: Match, above: Sequence[Sequence[Any]], tab: str, book: Book) -
     values |= village_in(match, f"{title} {tab}", book) or village_in(match, book.called, book)
     whose = _person(match, squeezed(tab)) or _person(match, _WHOSE.sub("", title))
     values |= whose or _person(match, _named_in(title, book))
-    register = BY_CODE[match.kind.code]
-    if register.is_roll:
-        values = _attended(title, book.town) | values
-    if register.is_named_above and (group := _GROUP.search(title)):
-        values[register.title] = group[0]
+    values = with_its_title(values, match, title, book.town)
     bare = title.split(" ", maxsplit=1)[0].removeprefix(book.town)
     for text in (f"{title} {tab}", tab, bare, only_name(title, tab, book.called)):
         values = kind_over(match.kind, text, {*match.columns, *values}) | values
@@ -278,21 +266,3 @@ def _named_in(title: str, book: Book) -> str:
     bare = bare.removeprefix(village)
     named = _OF_WHOM.match(bare)
     return named[1] if named else _WHOSE.sub("", bare) * bool(village)
-
-
-def _attended(title: str, town: str) -> dict[str, Any]:
-    """The event of a list and how all on it were present, by its title: 第五次会议代表请假登记."""
-    bare = title.split(" ", maxsplit=1)[0]
-    if roll := A_ROLL_OF.match(bare):  # 代表签到册：三夏农机服务视察
-        return {"event__title": roll[2], "_signed": True}
-    bare = _LEAD.sub("", bare.removeprefix(town) if town else bare)
-    event, days = split_day(re.sub(r"[（(][^）)]*[)）]", "", _SHEET.sub("", bare)))
-    values: dict[str, Any] = {}
-    if len(event) > 3 and (_SHEET.search(bare) or (days and not _PAPER.search(event))):
-        values["event__title"] = event
-    presence = [code for code, word in _PRESENCE if word in bare]
-    if len(presence) == 1:
-        values["presence"] = presence[0]
-    elif "签到" in bare:
-        values["_signed"] = True
-    return values

@@ -142,6 +142,8 @@ class Table:
         self.total = OwnTotal(self.body, [] if self.match.matrix else summed)
         self.beside.read_elsewhere((*self.whole.second.read_from, *self.whole.clauses.headings))
         self.beside.unread += [UnreadColumn(BETWEEN, self.over.unread)] * bool(self.over.unread)
+        parted = {source for _, source in self.header.moved}  # their answers are columns now
+        self.beside.read_elsewhere(h for h in unclaimed if h.column in parted and "是否" in h.text)
         if self.witnesses.may_end:
             self.beside.read_elsewhere(h for h in unclaimed if tells_its_end(h.text))
         outside = (self.has_extras, self.beside.columns, self.around, self.odd, self.is_marked)

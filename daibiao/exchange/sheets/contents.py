@@ -12,12 +12,12 @@ _FEWEST, _MOST_ROWS, _AROUND = 2, 80, 4  # a title, a header and a signature sta
 
 
 def lists_the_others(sheet: Sheet, sheets: Sequence[Sheet]) -> bool:
-    """Whether nearly every line names one of them, and each of them once."""
+    """Whether nearly every line names one of them, and nearly all of them are named."""
     if len(sheet.rows) > _MOST_ROWS:
         return False
     others = {squeezed(other.name) for other in sheets if other is not sheet}
     lines = [{squeezed(str(cell)) for cell in row} for row in sheet.rows if any(row)]
-    named = [name for line in lines for name in line & others]
-    is_each_once = _FEWEST <= len(named) == len({*named}) == len(others)
+    named = [name for line in lines for name in others if any(name in cell for cell in line)]
+    names_all = _FEWEST <= len({*named}) >= len(others) - 1
     called = any(word in f"{sheet.name}{sheet.rows[:1]}" for word in ("目录", "索引"))
-    return called and is_each_once and len(lines) <= len(named) + _AROUND
+    return called and names_all and len(lines) <= len(named) + _AROUND

@@ -8,7 +8,7 @@ from dataclasses import replace
 
 from daibiao.exchange.columns.each_time import is_dated, ways_to_part
 from daibiao.exchange.columns.left_columns import find_villages
-from daibiao.exchange.columns.surroundings import A_ROLL_OF
+from daibiao.exchange.columns.list_titles import A_ROLL_OF
 from daibiao.exchange.columns.told_tables import choice_of
 from daibiao.exchange.explained.bilingual import in_chinese
 from daibiao.exchange.explained.colour_keys import told_over_tables

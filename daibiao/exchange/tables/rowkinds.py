@@ -57,6 +57,7 @@ _FAKE = re.compile(
 _COUNT = re.compile(r"[￥¥]?[\d,.]+(%|元|万元|人次|人|条|次|件|户|块|张)?")
 _SIDES, _DAY = frozenset("借贷平"), re.compile(r"(?:\d{4}[年./-])?\d{1,2}[月./-]\d{1,2}日?")
 _ADDS_UP = re.compile(r"[以上全年镇乡本]{0,3}[合总共累计和汇加算]{2,3}[数额值量项栏行]?")  # 总合
+_SUMS = ("合计", "总计", "共计")
 _HINT = re.compile(r"[例样勿×xX＊*某○示张写]")  # a character of all that follows, for a quick look
 _SHORT = 30
 _CALLED_MARKS = ("栏次", "栏号", "列次", "列号", "栏目", "栏序", "序列")
@@ -159,7 +160,8 @@ class Classifier:
                 if only:
                     return None  # asked of every row: a line of data has two words soon
                 only = value
-        if self.seq is not None and only == filled[0] and _ADDS_UP.fullmatch(squeezed(only)):
+        is_first = only == filled[0] and (self.seq is not None or only.startswith(_SUMS))
+        if is_first and _ADDS_UP.fullmatch(squeezed(only)):
             return total_kind(squeezed(only)) or RowKind.TOTAL  # where lines have their number
         return total_kind(squeezed(only)) if only else None
 

@@ -100,3 +100,13 @@ def test_villagers_are_counted_beside_the_deputies(header: list[str], row: list[
     rows = [[f"2023.5.{n}", "果树修剪", "李二梅", *row] for n in range(1, 5)]
     book = [["培训登记簿"], ["培训时间", "培训主题", "授课人", *header], *rows]
     assert (values(book, "deputies"), values(book, "residents")) == ([22] * 4, [48] * 4)
+
+
+def test_who_answers_for_a_list_leads_none_of_its_groups() -> None:
+    rows = [
+        ["果品小组", "王春生", "组长"],
+        ["果品小组", "李二梅", "组员"],
+        ["畜牧小组", "赵有田", "组长"],
+    ]
+    book = [["代表小组名册"], ["责任人：周大明"], ["小组名称", "组员姓名", "组内身份"], *rows]
+    assert values(book, "leader") == [None] * len(rows)
