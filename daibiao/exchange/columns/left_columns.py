@@ -21,6 +21,7 @@ from daibiao.reading.village_names import village
 from daibiao.registers.columns import Kind
 
 Rows = Sequence[Sequence[Any]]
+_BODY = "body"
 _FEW, _NEARLY_ALL = 3, 0.9
 
 
@@ -30,6 +31,9 @@ def find_left(result: Match, cells: Cells, rows: Rows) -> None:
         if field.kind is Kind.NUMBER:
             _by_unit(result, cells, field)
     _two_for_one(result, cells)
+    for field in [f for f in result.open if f.kind is Kind.TEXT and f.name == _BODY]:
+        # 会议性质 lost the kind to a column that tells more, and still says which meeting it was
+        _give(result, [field], [h for h in result.rest if h.spellings[-1] in field.words])
     listed = [field for field in result.open if field.kind is Kind.ITEMS]
     _give(result, listed, [h for h in result.strangers if are_lists(cells, h.column)])
     _last_day(result, cells, rows)
