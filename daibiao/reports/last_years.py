@@ -25,6 +25,7 @@ KIND = "last_years_matter"
 MARK = "【去年的事，请核】"
 CUT = "删去"
 OLD_PICTURE = "图片是以前的报告里的，请保留、换一张或者删除"
+GOES_ON = "接着上一句说的"
 MOST_NAMED = 3
 _EDGES = " \u3000\xa0"
 _SENTENCE = re.compile(r"[^。！？\n]+[。！？]?[”’」]?")
@@ -73,6 +74,10 @@ _OUTLOOK = re.compile(
 _SIGNED = re.compile(
     r"(?:^|在)\s*([\u4e00-\u9fff]{2,3}[镇乡](?:第?[一二三四五六七八九十\d]{1,3}届)?(?:人大|人民代表大会))"
 )
+_LOOKS_BACK = re.compile(
+    r"^[^。；]{0,12}?(?:当[天晚]|次日|第二天|随[后即]|对此|[事会]后|此[次事举后]|这[份次件]|该(?:项目|工程|建议|村)"
+    r"|(?<!其)[他她](?!们|人))|当[面场](?:提出|指出|表态|承诺)|[这那]?几位"
+)
 _HEAD, _FOOT = 4, 2
 _LEADERS = re.compile(r"习近平|毛泽东|邓小平|江泽民|胡锦涛")
 
@@ -120,6 +125,7 @@ def last_years(
     ahead = outlook.start() if outlook else len(text)
     there = NamedThere(names, edits)
     counted = sorted(edit.start for edit in edits if edit.figure not in {None, TOWN_FIGURE})
+    last = -1  # where the last marked sentence ends
     for match in _SENTENCE.finditer(text):
         sentence = match[0].strip()
         if sentence and _TOLD.search(sentence) and not _NOT_TOLD.search(match[0]):
@@ -127,8 +133,10 @@ def last_years(
             matter = _matter(
                 start, sentence, year + (start > ahead), own, there.in_sentence(start, sentence)
             )
+            matter = matter or (_going_on(start, sentence) if match.start() == last else None)
             is_counted = bisect(counted, start) < bisect(counted, start + len(sentence))
             if matter and (matter.is_sure or not is_counted):
+                last = match.end()
                 yield matter
     for start, row, named in there.works_in_tables(text):
         yield DatedSentence(start, start + len(row), row, (named,), is_sure=True)
@@ -162,6 +170,13 @@ def _matter(
     return DatedSentence(
         start, start + len(sentence), sentence, names[:MOST_NAMED], any(named.values())
     )
+
+
+def _going_on(start: int, sentence: str) -> DatedSentence | None:
+    """A sentence that says nothing without the marked one before it: 群众对此有意见."""
+    if not _LOOKS_BACK.search(sentence):
+        return None
+    return DatedSentence(start, start + len(sentence), sentence, (GOES_ON,), is_sure=False)
 
 
 def marks(matters: Iterable[DatedSentence]) -> Iterator[Edit]:
@@ -198,6 +213,7 @@ def marked(text: str, year: int, town: str, names: Names = NO_NAMES) -> Iterator
             matter = matter or _matter(
                 start, unmarked, year, {town}, there.in_sentence(start, unmarked)
             )
+            matter = matter or _going_on(start, unmarked)
             named = f"（{'、'.join(matter.named)}）" if matter else ""
             yield replace(
                 _finding(start, match.end(), sentence, named), level="error", suggestion=CUT

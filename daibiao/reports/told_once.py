@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator
 from typing import Protocol
 
 from daibiao.proofreading.rule import Finding
-from daibiao.reports.last_years import KIND
+from daibiao.reports.last_years import KIND, MARK
 
 _UNCOUNTED = "no_evidence"
 _OF_A_YEAR = frozenset({"R001", "Y110"})
@@ -39,6 +39,8 @@ def told_once(
             matter.start <= finding.start and finding.end <= matter.end for matter in matters
         ):
             continue
+        if finding.quote == MARK and finding.kind != KIND:
+            continue  # the mark is no blank: its sentence is asked about
         if finding.kind == _UNCOUNTED and (finding.start, finding.end) in by_hand:
             continue
         last = bisect_left(places, (finding.end, 0)) - 1

@@ -9,6 +9,7 @@ from datetime import date
 
 from daibiao.proofreading.facts import Facts
 from daibiao.proofreading.page import Page
+from daibiao.proofreading.parts.spans import Span
 from daibiao.proofreading.rule import Hit, Level, Rule
 from daibiao.proofreading.searching.when_used import compiled, when_used
 from daibiao.proofreading.times.years import report_year
@@ -23,6 +24,10 @@ _MONTH = when_used(
 )
 _AHEAD = when_used(
     r"计划|拟|将(?!前|今|上|本|第|一)|预计|准备|打算|安排在|起施行|起实施|之?前(?![三两半])|以前|届时|截止|去年|上年|力争|争取|[到至]$"
+)
+_AS_OF = when_used(
+    r"(?:截至|截止到|到)(?:今年)?(?:(?P<month>\d{1,2})月(?:(?P<day>\d{1,2})日|[底末])|年[底末])"
+    r"(?=，?[^。；，]{0,10}(?:已|共|累计))"
 )
 _NEXT = "下一步|下步|下一?阶段|接下来|今后"
 _PLANS = when_used(rf"^[^。；]{{0,16}}(?:打算|{_NEXT}|工作安排|工作计划|明年)[^。；]{{0,12}}$")
@@ -57,7 +62,9 @@ def check(page: Page) -> Iterator[Hit]:
         if _ALONE.match(line.text):
             continue
         ahead = _TURNS_AHEAD.search(line.text) or (is_half and _TURNS_TO_THE_REST.search(line.text))
-        for match in _DAY.finditer(line.text, 0, ahead.start() if ahead else len(line.text)):
+        until = ahead.start() if ahead else len(line.text)
+        yield from _as_of(line, cut_off, until) if page.facts.cut_off else ()
+        for match in _DAY.finditer(line.text, 0, until):
             if match["year"] and int(match["year"]) < cut_off.year:
                 continue
             told = _date(int(match["year"] or cut_off.year), match)
@@ -67,6 +74,16 @@ def check(page: Page) -> Iterator[Hit]:
                 start = line.start + match.start()
                 says = {"quote": match[0], "cut_off": f"{cut_off.month}月{cut_off.day}日"}
                 yield Hit(start, start + len(match[0]), says)
+
+
+def _as_of(line: Span, cut_off: date, until: int) -> Iterator[Hit]:
+    """截至12月底，已答复15件 claims more days than were counted."""
+    for match in _AS_OF.finditer(line.text, 0, until):
+        month = int(match["month"] or MONTHS)
+        told = _end_of(cut_off.year, month, int(match["day"] or 0))
+        if told and told > cut_off:
+            says = {"quote": match[0], "cut_off": f"{cut_off.month}月{cut_off.day}日"}
+            yield Hit(line.start + match.start(), line.start + match.end(), says)
 
 
 def _in_sentences(page: Page) -> Iterator[Hit]:
@@ -165,6 +182,8 @@ RULE = Rule(
     authority="约定 C1：报告写明起止日，期外的事不计",
     check=check,
     bad=(
+        _page("工作汇报\n截至12月底，已答复15件。"),
+        _page("工作汇报\n票决项目6项，到年底已经完工5项。"),
         _page("工作汇报\n12月8日，组织代表视察。"),
         _page("工作汇报\n2023年11月21日开会1次。"),
         "2023年第三季度，第一小组7月6日视察蓄水池，第三小组11月2日座谈。",
@@ -175,6 +194,7 @@ RULE = Rule(
         "现将今年上半年人大工作汇报如下。召开会议3次；8月12日，组织代表视察。",
     ),
     good=(
+        _page("工作汇报\n截至10月底，已答复15件，其余力争到年底办完。"),
         _page("工作汇报\n11月20日，组织代表视察。"),
         _page("工作汇报\n计划12月8日组织代表视察。"),
         _page("工作汇报\n五、下一步工作打算\n12月8日，组织代表视察。"),

@@ -143,3 +143,11 @@ def test_a_rough_share_and_a_caption_are_asked_about() -> None:
     new = compose(TITLE + sentences, wanted()).text
     assert "占三成【待核】，接近全县的二十分之一【待核】" in new
     assert new.endswith("法定的三分之二。\n图1【待核】 代表接待选民")
+
+
+def test_a_sentence_that_goes_on_with_a_marked_one_is_marked_and_each_is_told_once() -> None:
+    told = "8月9日，代表察看了堤防。镇政府当天研究了意见。代表们认真履职。\n群众对此很满意。\n"
+    report = compose(TITLE + told, wanted())
+    assert [MARK in sentence for sentence in report.text.split("。")] == [True] * 2 + [False] * 3
+    remarks = review(draft_of(report), wanted()).remarks
+    assert [remark.finding.kind for remark in remarks] == [KIND] * 2
