@@ -32,6 +32,10 @@ _AFTER_ITS_DAY = re.compile(
 )
 _SORT = re.compile(r"(?<=[一-鿿]{2})[-－—·:：][一-鿿]{2,8}$")  # 培训-惠民政策
 _SORT_OF = re.compile(r"(?<=..)[性式型](?=..)|(?<=.)本(?=级)")  # 专题性调研, 村本级
+# 事假未出席 is leave, whatever follows from it; 未请假缺席 is none
+_AWAY_FOR = re.compile(
+    r"([^未没不无]{0,4}假)[，,、]?(?:(?:未能?|没有?|不能?)(?:出席|到[会场]?|来|参[加会])|缺[席会勤])"
+)
 _TICKED = re.compile(r"[☑☒■√✓✔]\s*([^□☐☑☒■√✓✔\s]+)")
 _NUMBERED = re.compile(r"^\d{2}(?=[一-鿿]{2})")  # 06教育
 _DENIES = re.compile(r"(?:[还尚暂仍]?(?:没有?|未)|不|无)(.{2,})$")
@@ -95,6 +99,8 @@ _LEVELS = {"township": "镇乡", "county": "县区", "city": "市州"}
 def choose(name: str, text: str) -> tuple[str, ...]:
     """The codes a cell names: none when unknown, two or more when it names several."""
     text = undressed(text)
+    if name == "Presence" and (why := _AWAY_FOR.fullmatch(text)):
+        return _chosen(name, why[1]) or ("leave",)
     if (codes := _chosen(name, text)) or plain_cell(text) in unsure_words(name):
         return codes
     lean = leaner(name, text)

@@ -23,6 +23,7 @@ _SAID = 6.0  # what a person has said of a heading comes before any likeness
 _RARE = 3.0  # the weight of a heading that no other register knows
 _LEAST, _FOUND, _SURELY = 0.25, 0.4, 0.95
 _TICKED, _TO_BE = 0.8, 0.3
+_REMARKS = re.compile(r"(?:备注|说明)$|(?:备注|[说注]明|附注)(?:内容|情况)$")
 _OF_PEOPLE = re.compile(r"(?:人数|人次|户数|件数|次数|天数)$")
 _VILLAGERS = ("群众", "村民", "选民", "居民", "农民", "农户")
 _NEVER_TICKED = frozenset({Kind.PERSON, Kind.PERSONS, Kind.NAMES, Kind.VILLAGE, Kind.HOME})
@@ -282,7 +283,7 @@ def own_words(code: str) -> frozenset[str]:
 def _resemblance(code: str, field: Field, spellings: tuple[str, ...]) -> float:
     """How much a heading speaks for a field by being like one of its words."""
     if field.name.endswith("remark"):
-        return 0.3 if bones(spellings[-1]).endswith(("备注", "说明")) else 0.0
+        return 0.3 if _REMARKS.search(bones(spellings[-1])) else 0.0
     best = max(fields_like(word, code).get(field.name, 0.0) for word in spellings)
     return 0.3 + 1.5 * (best - NEAR) if best >= NEAR else 0.0
 

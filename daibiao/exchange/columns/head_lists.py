@@ -157,8 +157,9 @@ def head_list(page: Page, match: Match, rows: Sequence[Sequence[Any]], title: st
     if match.kind.slug not in HAPPENINGS or match.matrix or not is_about:
         return None
     columns: dict[str, list[int]] = {name: [] for name, _ in _SAYS}
+    read_as = {heading: name for name, heading in match.headings.items() if name in columns}
     for heading in (*match.headings.values(), *match.rest):
-        if name := _said_over(heading):
+        if name := _said_over(heading) or read_as.get(heading):
             columns[name].append(heading.column)
     lists = sum(bool(columns[name]) for name in (PRESENT, LEAVE, ABSENT))
     told = columns[DUE] or (columns[PRESENT] and columns[ABSENT])  # the rest is who was due

@@ -5,6 +5,7 @@ Each is given only where one open field, and no other column, fits it.
 
 from __future__ import annotations
 
+import re
 from collections.abc import Collection, Sequence
 from typing import Any
 
@@ -21,7 +22,8 @@ from daibiao.reading.village_names import village
 from daibiao.registers.columns import Kind
 
 Rows = Sequence[Sequence[Any]]
-_BODY = "body"
+_BODY, _EVENT = "body", "event__title"
+_AN_EVENT = re.compile(r"..(?:会议|人代会|大会|培训班?)$|^(?:视察|调研|检查)..")
 _FEW, _NEARLY_ALL = 3, 0.9
 
 
@@ -37,6 +39,14 @@ def find_left(result: Match, cells: Cells, rows: Rows) -> None:
     listed = [field for field in result.open if field.kind is Kind.ITEMS]
     _give(result, listed, [h for h in result.strangers if are_lists(cells, h.column)])
     _last_day(result, cells, rows)
+    if BY_CODE[result.kind.code].is_roll:
+        events = [h for h in result.strangers if _names_events(cells[h.column].cells)]
+        _give(result, [field for field in result.open if field.name == _EVENT], events)
+
+
+def _names_events(cells: Sequence[Any]) -> bool:
+    named = sum(bool(_AN_EVENT.search(str(cell))) for cell in cells)
+    return named >= max(_FEW, _NEARLY_ALL * len(cells))
 
 
 def find_villages(result: Match, rows: Rows, villages: Collection[str]) -> None:

@@ -229,8 +229,16 @@ def _settle(result: Match, cells: dict[int, Samples], rows: Sequence[Sequence[An
     result.matrix = matrix_of(result, cells)
     result.contradicted = contradicted(result, cells)
     result.score -= _penalty(result) + _WRONG_WORDS * result.contradicted
-    if is_signed_roll(result):
+    if is_signed_roll(result) or _is_called_roll(result, cells):
         result.score += _SIGNED
+
+
+def _is_called_roll(result: Match, cells: dict[int, Samples]) -> bool:
+    """Whether nothing but names and who came stands there: its title tells the event."""
+    presence = result.kind.field("presence")
+    if presence is None or result.strangers or result.columns.keys() != {"person", "presence"}:
+        return False
+    return cells[result.columns[presence.name]].fit(presence) == 1
 
 
 def _penalty(result: Match) -> float:

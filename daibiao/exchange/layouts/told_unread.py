@@ -10,7 +10,7 @@ from daibiao.exchange.layouts.body import Body
 from daibiao.reading.lines import MAY_BE_TOLD, RowKind
 
 _LEVEL = "level"
-_ANOTHER_LEVEL = re.compile(r"^[^县市区州]{0,4}[县市区州].{0,3}(?:级|代表|人大)|^[县市区州]$")
+_ANOTHER_LEVEL = re.compile(r"^[^县市区州]{0,4}[县市区州].{0,3}(?:级|代表|人大)|^.?[县市区州]$")
 _SEEN = 500
 
 

@@ -7,7 +7,9 @@ from collections.abc import Sequence
 from typing import Any
 
 from daibiao.exchange.tables.headers import Header, is_known, read_header, sounds_known
+from daibiao.reading.books import SEQ
 from daibiao.reading.hints import TOP
+from daibiao.reading.spelling import plain
 
 Row = Sequence[Any]
 _LINES, _CELLS, _KNOWN = 4, 4, 2
@@ -35,7 +37,8 @@ def heads_numbered_lines(rows: Sequence[Row], at: int) -> bool:
     words = [
         cell for row in rows[at : at + height] for cell in row if isinstance(cell, str) and cell
     ]
-    if len({*words}) < max(len(words), _CELLS) or sum(map(sounds_known, words)) < _KNOWN:
+    fewest = _CELLS - (plain(words[0]) in SEQ)
+    if len({*words}) < max(len(words), fewest) or sum(map(sounds_known, words)) < _KNOWN:
         return False
     return [text.removesuffix(".0") for text in below[height - 1 :]][:3] == ["1", "2", "3"]
 

@@ -160,8 +160,8 @@ class Classifier:
                 if only:
                     return None  # asked of every row: a line of data has two words soon
                 only = value
-        is_first = only == filled[0] and (self.seq is not None or only.startswith(_SUMS))
-        if is_first and _ADDS_UP.fullmatch(squeezed(only)):
+        adds_up = self.seq is not None and _ADDS_UP.fullmatch(squeezed(only))
+        if only == filled[0] and (adds_up or only.startswith(_SUMS)):
             return total_kind(squeezed(only)) or RowKind.TOTAL  # where lines have their number
         return total_kind(squeezed(only)) if only else None
 

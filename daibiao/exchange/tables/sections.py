@@ -71,7 +71,7 @@ def read_section(text: str, kind: BookKind, year: int) -> dict[str, Any]:
     if register.is_roll and (_EVENT.search(bare) or _says_what_that_day(bare)):
         return event(bare)
     bare = _NOT_OF.sub("", _COUNT.sub("", bare))
-    if level_of_all(kind) and (level := level_named(_ASIDE.sub("", bare))):
+    if level_of_all(kind) and (level := level_named(_ASIDE.sub("", bare)) or level_named(bare)):
         return {"level": level}
     if register.is_named_above and register.name[-1] in bare:  # 第二组：
         return {register.title: re.split(r"[（(：:，,]", bare)[0]}

@@ -20,6 +20,8 @@ _LEVEL = re.compile(
     r"(镇|乡|县|区|市|州)(?:级)?(?:第?[一二三四五六七八九十\d]+届)?(?:人大|人民代表大会)代表"
     r"|(镇|乡|县|区|市|州)(?:级)?代表(?!之家)"
 )
+# all of a tab or a line, or in brackets behind a title that names the town's own congress
+_LEVEL_ALONE = re.compile(r"(?:^|[（(])本?([镇乡县区市州])(?:[一本]?级)?(?:人大)?(?:$|[）)])")
 _PLAIN_TAB = re.compile(r"^(sheet|工作表|表|table)?\s*[\d一二三四五六七八九十]*$", re.IGNORECASE)
 _TAB_YEAR = re.compile(r"^(20\d{2})年?(度|全年)?$")
 # 各村意见2025; not 2021-2026届
@@ -106,7 +108,7 @@ def level_named(text: str) -> tuple[str, ...]:
     if re.search(r"三级|各级|两级|市县镇|镇县市", text):
         return ()
     names = [a or b for a, b in _LEVEL.findall(text.replace("苏木", "乡"))]
-    if not names and (short := re.match(r"^(镇|乡|县|区|市|州)(?:[一本]?级)?$", text)):
+    if short := _LEVEL_ALONE.search(text):
         names = [short[1]]
     return levels(names[-1]) if names else ()
 

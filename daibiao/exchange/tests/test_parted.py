@@ -133,3 +133,30 @@ def test_the_first_session_may_be_one_of_last_year() -> None:
     rows = [[f"第{number}次会议", day, 97, 89] for number, day in days.items()]
     first = lines([["人代会情况表"], ["会议名称", "会议时间", "应到", "实到"], *rows])[0]
     assert [problem.code for problem in first.problems if problem.code == "year_typo"] == []
+
+
+@pytest.mark.parametrize(
+    ("word", "code"),
+    [
+        ("事假未出席", "private"),
+        ("请假没来", "leave"),
+        ("未请假缺席", "absent"),
+        ("未出席", "absent"),
+    ],
+)
+def test_leave_is_leave_though_somebody_stayed_away(word: str, code: str) -> None:
+    assert choose("Presence", word) == (code,)
+
+
+@pytest.mark.parametrize(
+    ("text", "standing"),
+    [("取消，不再补办", Standing.CANCELLED), ("延期，还没补办", Standing.POSTPONED)],
+)
+def test_what_is_not_made_up_for_was_not_held(text: str, standing: Standing) -> None:
+    assert remarks.read(text).standing is standing
+
+
+@pytest.mark.parametrize(("title", "tab"), [("（县级人大）", "Sheet1"), ("", "本县")])
+def test_a_level_alone_says_more_than_the_name_of_the_town(title: str, tab: str) -> None:
+    book = [[f"青山镇人大代表名册{title}"], ["姓名", "性别", "所在村"], ["王春生", "男", "松坪村"]]
+    assert values(book, "level", tab) == [("county",)]

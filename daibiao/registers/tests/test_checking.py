@@ -6,6 +6,7 @@ from datetime import date
 from decimal import Decimal
 
 import pytest
+from django.apps import apps
 from django.core.exceptions import ValidationError
 
 from daibiao.audit.models import Entry
@@ -91,3 +92,9 @@ def test_nobody_writes_many_rows_for_another_township() -> None:
     here = Township.objects.create(code="here", name="青山镇")
     with pytest.raises(NotAllowed):
         save_new(rows=[Village(township=here, name="东坡村")], township=here.pk, by=Author())
+
+
+def test_every_constraint_can_say_what_is_wrong() -> None:
+    """Django fills a message in with %: 100% in it ended an import instead of refusing a row."""
+    constraints = [one for table in apps.get_models() for one in table._meta.constraints]
+    assert all(constraint.get_violation_error_message() for constraint in constraints)

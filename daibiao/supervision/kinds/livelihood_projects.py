@@ -43,7 +43,7 @@ class LivelihoodProject(Row):
             models.CheckConstraint(
                 condition=Q(progress__isnull=True) | Q(progress__lte=100),
                 name="project_progress_is_a_percentage",
-                violation_error_message="进度不能超过100%",
+                violation_error_message="进度不能超过百分之百",
             )
         ]
 
