@@ -22,10 +22,13 @@ _N = "[0-9〇○零一二三四五六七八九十]"
 _DELIVERED = re.compile(
     rf"^\s*[—－–（(-]{{1,2}}\s*{_N}{{4}}年{_N}{{1,3}}月{_N}{{1,3}}日", re.MULTILINE
 )
+_DATED = re.compile(rf"年{_N}{{1,3}}月")
 _OPENING, _DEPUTY = 400, "代表"
 _PLANS = re.compile(
     r"打算|下一?步|明年|来年|下(?:一|半)?年度?(?:工作)?(?:安排|计划|打算|思路)|今后|工作(?:安排|计划|思路|要点|目标|设想)"
     r"|年的?(?:主席团|人大)?工作(?:意见|建议)|努力方向|主要任务|目标任务|重点任务|年的?重点工作|总体要求|年计划|活动计划|学习计划"
+    r"|新的?一年|下一?阶段|未来|展望|谋划|设想|拟[办开做]|(?:重点|主要|初步|总体|年度?的?)(?:安排|思路|目标|任务|考虑)"
+    r"|(?:预期|奋斗)目标|(?:改进|整改|前进|主攻)方向|要[做办抓干]好?的"
 )
 _DONE = re.compile(r"总结|回顾|汇报|报告|完成情况|落实情况|进展")
 _ONE_DEPUTY = re.compile(
@@ -68,7 +71,7 @@ def year_of_text(text: str) -> int | None:
 
 def lines_of(text: str, names: Names = NO_NAMES) -> Iterator[RunningLine]:
     """Every line that is no heading, under what stands over it."""
-    whole = _whole(text)
+    whole, year = _whole(text), year_of_text(text)
     over: list[tuple[str, ClaimScope, tuple[Word, ...]]] = []
     announced: tuple[ClaimScope, tuple[Word, ...]] | None = None
     label: tuple[Word, ...] = ()
@@ -82,9 +85,7 @@ def lines_of(text: str, names: Names = NO_NAMES) -> Iterator[RunningLine]:
             over = over[: inside.index(style)] if style in inside else over * (style != "")
             above = over[-1][1] if over else whole
             words = tuple(words_of(text, line.start(), line.start() + end, names))
-            over.append(
-                (style, _under(above, text[line.start() : line.start() + end], words, names), words)
-            )
+            over.append((style, _under(above, line[0][:end], words, names, year), words))
         if end < len(line[0]):
             above, heading = (over[-1][1], over[-1][2]) if over else (whole, ())
             above, heading = announced or (above, heading)
@@ -98,7 +99,7 @@ def lines_of(text: str, names: Names = NO_NAMES) -> Iterator[RunningLine]:
             yield RunningLine(line.start() + end, line.end(), above, heading)
             if _announces(line[0]):
                 words = tuple(words_of(text, line.start(), line.end(), names))
-                announced = _under(above, line[0], words, names), words
+                announced = _under(above, line[0], words, names, year), words
 
 
 def _in_lists(text: str) -> Iterator[int]:
@@ -116,6 +117,13 @@ def _announces(line: str) -> bool:
 def is_plan(heading: str) -> bool:
     """Whether what stands below it is intended, not done."""
     return bool(_PLANS.search(heading)) and not _DONE.search(heading)
+
+
+def _is_ahead(heading: str, year: int | None) -> bool:
+    """Whether it names only years behind that of the text; the day of a speech is no heading."""
+    years = [year_of(named) for named in _YEAR.findall(heading)]
+    is_later = year is not None and bool(years) and min(years) > year
+    return is_later and not _DONE.search(heading) and not _DATED.search(heading)
 
 
 def _heading(line: str) -> tuple[str, int]:
@@ -141,7 +149,9 @@ def _whole(text: str) -> ClaimScope:
     return ClaimScope(mood=mood, body=other, owner=(MYSELF,) if _ONE_DEPUTY.search(text) else ())
 
 
-def _under(above: ClaimScope, heading: str, words: tuple[Word, ...], names: Names) -> ClaimScope:
+def _under(
+    above: ClaimScope, heading: str, words: tuple[Word, ...], names: Names, year: int | None
+) -> ClaimScope:
     """A heading says time, plan and whose; its other words are no more than a heading.
 
     青山镇人大主席 苏文海 under the title says who speaks, not whose numbers follow.
@@ -163,5 +173,5 @@ def _under(above: ClaimScope, heading: str, words: tuple[Word, ...], names: Name
             name for name in owners if name not in persons_in(owners, names) or _DEPUTY in name
         ]
     owner = tuple((persons_in(owners, names) or owners)[:1])
-    mood = Mood.PLAN if is_plan(heading) else scope.mood
+    mood = Mood.PLAN if is_plan(heading) or _is_ahead(heading, year) else scope.mood
     return replace(scope, mood=mood, owner=owner or scope.owner, is_said=True)

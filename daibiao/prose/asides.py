@@ -44,15 +44,34 @@ _HOW = frozenset(
     }
 )
 _CAUSES = frozenset({"引发", "引起", "造成", "产生", "导致", "发生", "形成"})  # a kind of its own
+_DENIED = re.compile("[未没][^，]?$")  # 因故未参加
 _COURSES = frozenset({"培训", "活动"})
 KINDS_OF_COURSE = frozenset({"实用技术", "法律法规", "惠农政策", "代表之家制度", "党建"})
 # 走访慰问、座谈等活动46次 are all there were
 _KINDS = frozenset({"代表", "走访慰问", "座谈", "志愿服务", "政策宣传", "纠纷排查", "学习"})
+_KINDS |= {"小组", "镇代表", "培训", "视察", "调研"}
 # 对政府工作的监督由程序性向实质性转变
 _TOLD = re.compile(
     "的[^，。；]+(?:转[变化型向]|延伸|拓展|提高|提升|增强|加强|深化|[更越]来?越?[^，。；的]{1,3})$"
 )
 _EXAMPLES = frozenset({"等", "等重点"})
+_UNSETTLED = frozenset(
+    {
+        "正在办理",
+        "正在整改",
+        "正在调解",
+        "调解不成",
+        "不满意",
+        "逾期",
+        "不予立案",
+        "未交办",
+        "不属受理",
+    }
+    | {"缺席", "请假", "未编组", "上报县级", "转介", "列入计划", "正在解决"}
+)
+_GOES_ON = (*"已均都也正将", "继续", "全部", "一律", "逐", "予以", "及时", "分别", "依法")
+# 政府工作报告等决议6项: whatever stands before 等 is one of them
+_SUMMING_UP = frozenset({"决议", "学习资料", "议题", "专项工作报告", "民生实事", "帮扶措施"})
 _PLACES = frozenset({"政府", "行政村", "专业技术人员"})
 
 
@@ -71,9 +90,20 @@ def without_manner(text: str, words: list[Word]) -> list[Word]:
             is_manner = not any(text[w.start : w.end] in _CAUSES for w in words[number:])
         elif word.role not in {Role.UNKNOWN, Role.IDLE}:
             is_manner = False
-        if not (is_manner and word.role is Role.UNKNOWN):
+        if not (is_manner and word.role is Role.UNKNOWN) or _DENIED.search(word.means):
             kept.append(word)
     return kept
+
+
+def without_sequel(text: str, before: Sequence[Word], after: list[Word]) -> list[Word]:
+    """The words behind a number less what is done with all of them: 未办完的46条继续挂账督办."""
+    acts = [word.means for word in before if word.role is Role.ACT]
+    if not (
+        acts and acts[-1] in _UNSETTLED and text[before[-1].start : before[-1].end][-1] == "的"
+    ):
+        return after
+    head = next((n for n, word in enumerate(after) if word.role is not Role.THING), len(after))
+    return after[:head] if after[head:] and text.startswith(_GOES_ON, after[head].start) else after
 
 
 def without_purpose(text: str, words: list[Word], *, keeps_names: bool = False) -> list[Word]:
@@ -121,6 +151,8 @@ def without_examples(text: str, words: list[Word]) -> list[Word]:
     following = next((w.means for w in words[max(at, 0) :] if w.role is not Role.IDLE), "")
     if following == "活动" and {w.means for w in words[:at] if w.role is Role.THING} <= _KINDS:
         return [w for w in words[:at] if w.role in {Role.NAME, Role.WHEN}] + words[at:]
+    if at > 0 and following in _SUMMING_UP:
+        return [*_before_examples(first), *words[at:]]
     kept = [word for word in first if not _is_example(word)]
     kept += [word for item in others if not any(map(_is_example, item)) for word in item]
     return kept + words[max(at, 0) :]
@@ -128,3 +160,13 @@ def without_examples(text: str, words: list[Word]) -> list[Word]:
 
 def _is_example(word: Word) -> bool:
     return word.role in {Role.UNKNOWN, Role.BODY, Role.NAME, Role.WHEN} or word.means in _PLACES
+
+
+def _before_examples(words: Sequence[Word]) -> list[Word]:
+    """The words up to the last verb, and those behind it that name nothing: 大会通过了政府报告."""
+    verb = max((n for n, word in enumerate(words) if word.role is Role.ACT), default=len(words))
+    return [
+        word
+        for n, word in enumerate(words)
+        if not _is_example(word) and (n <= verb or word.role is not Role.THING)
+    ]

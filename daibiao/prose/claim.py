@@ -20,7 +20,8 @@ class Claim:
     text has them; `near` are those further on in the clause; `earlier` what was spoken of before,
     the nearest first (of a part its whole); `hints` words that change nothing but may tell (有,
     累计, 全镇); `names` whose number it is; `picked` are acts that only some of what is counted
-    did (有3个代表之家接待群众); `is_part` (其中) of the number before.
+    did (有3个代表之家接待群众); `is_part` (其中) of the number before; `passed` are words that
+    change nothing beside an act, but may be the act where no other is told (回应, 签收).
     """
 
     slot: Slot
@@ -34,6 +35,7 @@ class Claim:
     content: str = ""
     picked: frozenset[str] = frozenset()
     is_part: bool = False
+    passed: tuple[str, ...] = ()
 
     @property
     def is_of_the_town_and_year(self) -> bool:

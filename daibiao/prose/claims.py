@@ -25,7 +25,8 @@ def read_claims(
     year = year_of_text(text)
     names = names if isinstance(names, NameBook) else NameBook(names)
     claims: dict[int, Claim] = {}
-    at = 0
+    told: list[frozenset[str]] = []
+    at = reached = 0
     for line in lines_of(text, names):
         inside = []
         while at < len(quantity_slots) and quantity_slots[at].start < line.end:
@@ -38,5 +39,12 @@ def read_claims(
             words = [*of_whom(text, words, line.above.owner, names)]
             words = one_of_two(at_their_home(text, words, line.above.owner, names))
             reader = LineReader(text, line.above, year, names, line.heading)
+            reader.memory[:0] = told if _is_next_row(text, reached, line.end) else []
             claims |= {claim.slot.start: claim for claim in reader.read(words, inside)}
+            told, reached = reader.memory[:1], line.start
     return tuple(claims.get(slot.start) or unread(slot) for slot in quantity_slots)
+
+
+def _is_next_row(text: str, start: int, end: int) -> bool:
+    """Whether two lines are rows of one table, so that 办结｜150条 are of the row above."""
+    return text.count("\n", start, end) == 1 and text.find("。", start, end) < 0

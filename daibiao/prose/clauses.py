@@ -8,11 +8,11 @@ from dataclasses import dataclass, field, replace
 from itertools import accumulate, groupby
 
 from daibiao.prose.asides import (
-    DOING,
     is_statement,
     without_examples,
     without_manner,
     without_purpose,
+    without_sequel,
 )
 from daibiao.prose.slots import Slot
 from daibiao.prose.vocabulary import Names, Role, Word
@@ -25,11 +25,13 @@ _LEADS = frozenset(
 )
 _BY = frozenset({"按", "按照", "依照", "依据", "遵照", "对照", "参照"})  # 按照县人大标准
 _FRAMES = frozenset({"在", "对", "就", "针对"})
-_ALL_DID = frozenset({"参加", "实到"})  # 有19人次代表参加
-_SOME = frozenset({"有", "已有", "还有", "只有", "仅有", "共有"})
 _FRAME_ENDS = frozenset({"时", "中", "期间", "过程中", "之后", "后", "之际", "里", "当中", "之中"})
 _HEADS = frozenset({Role.THING, Role.NAME, Role.AGAINST})
-_HOME = "代表之家"
+# 7项民生实事共投入资金160万元: all there are
+_WHOLES = frozenset(
+    {"代表之家", "小组", "民生实事", "主席团会议", "人代会", "接待日", "培训", "活动"}
+)
+_HOME, _AMONG = "代表之家", frozenset({"中", "当中", "之中", "里"})
 RESPECTIVELY, _IN_TURN = "分别", frozenset({"依次", "各为", "各是", "顺次"})
 
 
@@ -173,7 +175,7 @@ class _Clauses:
     def _in_turn(self, words: Sequence[Word], slots: Sequence[Slot]) -> str:
         """The word that gives one number to each of a list; 依次推进6项 has no list."""
         texts = [self.text_of(word) for word in words]
-        if any(word.startswith(RESPECTIVELY) for word in texts):
+        if any(word.startswith(RESPECTIVELY) for word in (*texts, *(w.means for w in words))):
             return RESPECTIVELY
         return next((word for word in texts if word in _IN_TURN and len(slots) > 1), "")
 
@@ -199,6 +201,7 @@ class _Clauses:
             is_part = is_part or any(self.text_of(word).startswith("其中") for word in before)
             following_slot = slots[number + 1] if number + 1 < len(slots) else None
             after, near, following = self._divided(between, slot, following_slot)
+            after = without_sequel(self.text, before, after)
             is_former = following_slot is not None and slot.unit == following_slot.unit
             is_former = is_former and any(w.means == "now" for w in following)
             own = tuple(self._plain(before))
@@ -229,10 +232,15 @@ class _Clauses:
             return between[:parted], [], between[parted + 1 :]
         if following is None:
             return between, [], []
+        among = next((n for n, word in enumerate(between) if self.text_of(word) in _AMONG), 0)
+        if among:  # 从14条线索中筛出候选项目7项
+            return between[:among], [], between[among + 1 :]
         things = (n for n, w in enumerate(between) if w.role not in _HEADS)
         end = next(things, len(between))
         # 6项实事已完成4项: what is said behind the whole belongs to its part
-        near = [] if slot.unit == following.unit else between[end:]
+        is_whole = end and between[end:] and between[end].means in {"累计", "先后", "投入"}
+        is_whole = is_whole and between[end - 1].means in _WHOLES
+        near = [] if slot.unit == following.unit or is_whole else between[end:]
         return between[:end], near, between
 
     def _parted(self, words: list[Word], *, is_between: bool) -> int | None:
@@ -277,22 +285,3 @@ def _in_common(listed: Sequence[Sequence[Word]]) -> list[tuple[Word, ...]]:
     lead, trail = first[: content[0][-1]], last[content[-1][0] + 1 :]
     own = [first[content[0][-1] :], *listed[1:-1], last[: content[-1][0] + 1]]
     return [(*lead, *words, *trail) for words in own]
-
-
-def held_in(text: str, words: Sequence[Word]) -> Sequence[Word]:
-    """The words from the verb on: 在3个代表之家举办各类培训 counts courses, not homes."""
-    doing = (n for n, word in enumerate(words) if text[word.start : word.end] in DOING)
-    return words[next(doing, len(words)) :]
-
-
-def picked_by(text: str, part: ClausePart) -> frozenset[str]:
-    """Acts by which the number counts only some: 有3个代表之家接待群众20人次以上."""
-    is_some = part.before and text[part.before[-1].start : part.slot.start] in _SOME
-    words = (*part.after, *part.near)
-    if words and text.startswith("是", words[0].start):
-        return frozenset()  # 有27件是会上提的
-    # 有2条查摆问题: all of them were
-    first = next((n for n, word in enumerate(words) if word.role is Role.THING), 0)
-    return frozenset(
-        w.means for w in words[first:] if is_some and w.role is Role.ACT and w.means not in _ALL_DID
-    )

@@ -2,11 +2,17 @@
 
 from __future__ import annotations
 
+import re
+from collections.abc import Sequence
+
 from daibiao.prose.scope import ClaimScope, Time
 from daibiao.prose.slots import Slot
+from daibiao.prose.telling import says_of
+from daibiao.prose.vocabulary import Word
 
 Words = frozenset[str]
 OFTEN = 3
+_WAYS = re.compile("等(?:多种)?(?:渠道|方式|形式|途径)")
 _TIMES = frozenset({"次", "场", "场次", "期", "回"})
 # what a sentence begins to speak of anew
 _TOPICS = frozenset({"评议", "测评票", "民生实事", "述职", "执法检查", "调研", "视察", "培训"})
@@ -41,3 +47,9 @@ def occasion(words: Words) -> Words:
     """The one occasion among the words; none where there are several (通过走访、座谈)."""
     occasions = words & _OCCASIONS
     return occasions if len(occasions) == 1 else frozenset()
+
+
+def occasion_of(text: str, words: Sequence[Word]) -> Words:
+    """The occasion of a clause; none where it is one way of many: 通过走访等渠道."""
+    is_example = bool(words) and _WAYS.search(text, words[0].start, words[-1].end)
+    return frozenset() if is_example else occasion(says_of(words))

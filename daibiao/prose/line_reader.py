@@ -8,10 +8,11 @@ from dataclasses import replace
 from daibiao.prose.above import is_plan
 from daibiao.prose.again import listed_again, same_again
 from daibiao.prose.claim import UNCLEAR, Claim
-from daibiao.prose.clauses import Clause, ClausePart, clauses_of, held_in, picked_by
-from daibiao.prose.event import is_another_matter, is_too_often, occasion
+from daibiao.prose.clauses import Clause, ClausePart, clauses_of
+from daibiao.prose.event import is_another_matter, is_too_often, occasion_of
 from daibiao.prose.labels import begins_an_item, label_above, label_of
 from daibiao.prose.measured import at_a_number, behind_a_norm, is_of_the_top
+from daibiao.prose.picking import held_in, picked_by
 from daibiao.prose.pointing import is_of_several, pointed_at, strangers
 from daibiao.prose.scope import Against, ClaimScope, Mood, heard, with_whom
 from daibiao.prose.slots import Slot
@@ -28,6 +29,7 @@ from daibiao.prose.telling import (
     narrowing,
     offices,
     owned_by,
+    passed_over,
     says_of,
     sorted_by,
 )
@@ -49,7 +51,7 @@ _WITHOUT = frozenset({"不含", "不包括", "不包含", "不计"})
 # 连同合作社的，共建成11个
 _COUNTED_IN = frozenset({"连同", "加上", "算上", "连", "合并", "再加上", "包括"})
 _WE = ("我们", "我镇", "我乡", "咱", "自己")
-_PARALLEL = frozenset({Role.WHEN, Role.NAME, Role.TOWN})
+_BESIDE = frozenset({Role.WHEN, Role.NAME, Role.TOWN, Role.IDLE, Role.AGAINST, Role.UNKNOWN})
 _SAYS_NOTHING = frozenset({Role.IDLE, Role.WHEN, Role.TOWN, Role.NAME, Role.LIST})
 _OWN = frozenset({"代表", "镇代表", "主席团", "主席", "党委", "政府"})
 
@@ -185,15 +187,11 @@ class LineReader:
         if says_of(words) or left_over(words) or clause.begins_sentence:
             self.topic = words  # 群众的意见，一条条记在账上，共312条
         self.is_heard = True
-        self.is_beside = {word.role for word in words} <= _PARALLEL | {
-            Role.IDLE,
-            Role.AGAINST,
-            Role.UNKNOWN,
-        }
+        self.is_beside = {word.role for word in words} <= _BESIDE
         if clause.is_frame:
             self.frame = left_over(words)
         if clause.is_frame or (words and self.text[words[0].start : words[0].end] in _BY):
-            self.during = occasion(says_of(words))
+            self.during = occasion_of(self.text, words)
         if any(label := label_of(self.text, clause)):
             self.during, self.frame = label
 
@@ -222,7 +220,7 @@ class LineReader:
         if own_names and not scope.is_owner_clear:
             scope = replace(scope, is_owner_clear=True)
         # 全镇现有代表之家6个、代表小组8个: 全镇 and 有 are said of the whole list
-        self.listed |= frozenset([*hints_of(part), *_LABEL * self.is_labelled])
+        self.listed |= frozenset([*hints_of(self.text, part), *_LABEL * self.is_labelled])
         telling = self._telling(part)
         says = self._says(part, telling)
         hints, content = self.listed | self._named(names), content_of(self.text, telling)
@@ -248,6 +246,7 @@ class LineReader:
             content=content,
             picked=picked_by(self.text, part),
             is_part=part.is_part,
+            passed=passed_over(self.text, part.own),
         )
         self._go_on(claim, part)
         return claim

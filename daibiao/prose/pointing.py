@@ -19,6 +19,11 @@ _HOME, _HOMES = "代表之家", ("代表之家", "人大代表之家")
 _THE_VILLAGE = frozenset({"村", "本村", "村里", "村上", "村里的"})
 _VILLAGE, _OURS = "村", re.compile("(?:[我咱俺]们?|本|全)(?:村|社区)里?$")
 _VILLAGES_DEPUTIES = re.compile(r"(?<![^，。；：\n])村[里上](?:的|几位|各位)?(?:人大)?代表(?!之家)")
+# 青年代表发挥特长, 调解员队伍: what follows is theirs, not the town's
+_SOME_PEOPLE = re.compile(
+    "(?:青年|年轻|年长|老|新|连任|退休|优秀|骨干|教师|医生|医卫|律师|驻村|驻站|在外|外出|.{1,3}界别?的?)(?:人大)?代表(?![之建小活联])"
+    "|(?:镇|村|各村)?(?:人民)?(?:调解|联络|信息|宣讲|监督|志愿|义务|巡逻|服务|工作|先锋|突击)(?:员|者|队|团)"
+)
 _OF_TWO = ("前者", "后者")
 _TITLES = frozenset({"代表", "镇代表", "县代表", "市代表", "党员代表", "女代表"})
 # 按居住地编入小组, 围绕“双减”政策落实开展调研
@@ -116,6 +121,8 @@ def strangers(text: str, clause: Clause, owner: Sequence[str]) -> tuple[str, ...
     words, is_counted = clause.words, bool(clause.parts)
     if any(word.role is Role.NAME for word in words):
         return ()
+    if words and (some := _SOME_PEOPLE.match(text, words[0].start, clause.end)):
+        return (some[0],)
     ours = [text[w.start : w.end] for w in words if w.means == THAT]
     if ours and not owner and ours[0].startswith(_OUR):
         return (ours[0],)  # 我们这个小组有9名代表，全年活动5次

@@ -17,7 +17,17 @@ _HINTS = frozenset({"有", "累计", "合计", "安排", "金额", "和", "达�
 # a name says what it is the name of: 代表周明远 says 代表
 _SIGNS = {Role.TOWN: "全镇", Role.LIST: "和"}
 _OFFICES = re.compile(r"[^，。；、\d]{0,4}(?:单位|部门)")
+# 11个代表之家中, 47人里: all there are
+_AMONG = re.compile(
+    "(?:[镇乡]?(?:人大)?代表(?:之家)?|行政村|村)?[当之]?[中里](?=[，,有已共])"
+    # 8个代表之家共接待群众196人次
+    "|(?:人大)?(?:代表之家|代表小组)(?:全年|一年来?|今年)?(?:共|累计|一共|总共)|[各三]级(?:人大)?代表(?:活跃|履职|认真|积极)"
+)
 _ALL = ("全部", "均已", "都已")
+# lines of `idle.txt`
+_MAY_TELL = frozenset(
+    {"弄", "过关", "干活", "工作调动", "请求", "做工作", "受益", "班子", "不错", "推动"}
+)
 _OF_ALL = {(Role.WHEN, "year"), (Role.IDLE, "合计"), (Role.IDLE, "累计")}
 
 KIND_WORDS = {
@@ -65,12 +75,14 @@ def sorted_by(names: Iterable[str], book: Names) -> frozenset[str]:
     return frozenset(thing for kind, thing in SORTED.items() if kind in kinds)
 
 
-def hints_of(part: ClausePart) -> Iterator[str]:
+def hints_of(text: str, part: ClausePart) -> Iterator[str]:
     """Words and signs before the number that may tell whose and of when it is."""
     yield from (_SIGNS[word.role] for word in part.before if word.role in _SIGNS)
     yield from (w.means for w in part.own if w.role is Role.IDLE and w.means in _HINTS)
     if any(word.role is Role.WHEN and word.means == "year" for word in part.before):
         yield "今年"
+    if _AMONG.match(text, part.slot.end):
+        yield from ("有", "中")
 
 
 def owned_by(scope: ClaimScope, words: Sequence[Word], only: int | None = None) -> ClaimScope:
@@ -92,10 +104,16 @@ def left_over(words: Sequence[Word]) -> tuple[str, ...]:
     return tuple(word.means for word in words if word.role is Role.UNKNOWN)
 
 
+def passed_over(text: str, words: Sequence[Word]) -> tuple[str, ...]:
+    """Idle words that may tell what became of a thing, or which ones are meant."""
+    idle = (word for word in words if word.role is Role.IDLE and word.means in _MAY_TELL)
+    return tuple(text[word.start : word.end] for word in idle)
+
+
 def all_of(text: str, part: ClausePart) -> Iterator[str]:
     """Words behind the number that speak of all of them: 6件实事已全部完工."""
     words = [text[word.start : word.end] for word in part.after]
-    is_done = any(word.role is Role.ACT for word in part.after)
+    is_done = any(word.role is Role.ACT and word.means != "编入" for word in part.after)
     yield from (word[:2] for word in words if is_done and word.startswith(_ALL))
 
 

@@ -14,6 +14,7 @@ from daibiao.lib.numerals import to_number
 _N = "[0-9〇一二三四五六七八九十两]"
 _YEAR = r"(?:20\d\d|二[〇○零][〇一二三四五六七八九]{2})年"
 _MONTH = rf"({_N}{{1,3}})月"
+_QUARTER = "第?([一二三四1-4])季(?:度|(?!比))"
 _SPANS = {
     "上半年": "1-6",
     "下半年": "7-12",
@@ -21,6 +22,7 @@ _SPANS = {
     "前两季度": "1-6",
     "前半年": "1-6",
     "后半年": "7-12",
+    "头半年": "1-6",
 }
 SESSION = (
     rf"(?:镇|乡)?第?(?P<term>{_N}{{1,3}})届(?:镇|乡)?(?:人民代表大会|人大)"
@@ -32,6 +34,23 @@ _LATE = 10  # 截至11月20日 is the day of the report, not a part of the year
 
 def _until(match: re.Match[str]) -> str:
     return f"1-{_number(match[1])}" if _number(match[1]) < _YEAR_ENDS else "year"
+
+
+def _until_quarter(match: re.Match[str]) -> str:
+    months = 3 * _number(match[match.lastindex or 1])
+    return f"1-{months}" if months < _YEAR_ENDS else "year"
+
+
+def _quarters(match: re.Match[str]) -> str:
+    """一至三季度 and 一、二季度 are one stretch; 一、三季度 is none."""
+    first, last = _number(match[1]), _number(match[2])
+    is_one = last == first + 1 or (last > first and re.search("[-—–~～至到]", match[0]))
+    months = f"{3 * first - 2}-{3 * last}" if is_one else "unclear"
+    return "year" if months == f"1-{_YEAR_ENDS}" else months
+
+
+def _last_months(months: int) -> str:
+    return f"{_YEAR_ENDS + 1 - months}-{_YEAR_ENDS}" if months > 1 else str(_YEAR_ENDS)
 
 
 def _cut_off(match: re.Match[str]) -> str:
@@ -95,7 +114,20 @@ _KINDS: tuple[tuple[re.Pattern[str], Meaning], ...] = tuple(
         ),
         (rf"{_MONTH}份?(?:以来|以后|之后|过后|开始|起(?!草|步))", lambda m: f"{_number(m[1])}-12"),
         (rf"{_MONTH}份?", lambda m: str(_number(m[1]))),
-        (r"第?([一二三四1-4])季度", lambda m: _QUARTERS[_number(m[1])]),
+        (r"(?<![\d万])元月份?", _as("1")),
+        (rf"(?:截[至止]到?|到|至){_QUARTER}(?:[末底]|结束)|截[至止]到?{_QUARTER}", _until_quarter),
+        (
+            r"第?([一二三1-3])(?:(?:季度)?[-—–~～至到]|[、和])?第?([二三四2-4])两?个?季度(?!分别|依次)",
+            _quarters,
+        ),
+        ("[头前]([两二三2-3])个?季度?", _until_quarter),
+        ("最?后([两二三2-3])个?季度", lambda m: _last_months(3 * _number(m[1]))),
+        (rf"最?后({_N})个月", lambda m: _last_months(_number(m[1]))),
+        ("(?:开年|年初)?的?(?:[头首]一?个?季度?|第一个季度)", _as(_QUARTERS[1])),
+        ("(?:最后一?个?|末|收官)季度", _as(_QUARTERS[4])),
+        ("(?:开年|年初)的?(?:[头首]一?个?|第一个)月", _as("1")),
+        ("第([二三四])个季度", lambda m: _QUARTERS[_number(m[1])]),
+        (_QUARTER, lambda m: _QUARTERS[_number(m[1])]),
         (
             rf"(?:{'|'.join(_SPANS)})(?!(?:国民经济|经济|财政|预算|计划)[^，。；、\d]{{0,14}}情况)",
             lambda m: _SPANS[m[0]],
@@ -115,9 +147,18 @@ _KINDS: tuple[tuple[re.Pattern[str], Meaning], ...] = tuple(
         (rf"{SESSION}(?:【待核】)?以来", _as("year")),
         (r"(?<![一二三四五六七八九十])[一二三四五六七八九十]{1,3}次会议(?:闭幕)?以来", _as("year")),
         (SESSION, _as("会上")),
+        (rf"(?<![〇○零\d]){_SEVERAL}(?![级度]|行动|规划|计划)", _as("years")),  # 建站三年
+        # any other stretch that is shorter than a year
+        (
+            (
+                r"(?:[正腊冬]|上个?|某个?|那个)月|(?:上个?|某个?|那个)季度|大?半年(?!工作|总结)|[半两三四五六七八九几]个多?(?:月|季度)"
+                r"|[一两三四几]个?(?:周|星期)(?![年岁])|[春夏秋冬]天"
+            ),
+            _as("season"),
+        ),
     )
 )
-_MAY_HOLD_ONE = re.compile(r"[年月季届]|\d日|会议")
+_MAY_HOLD_ONE = re.compile(r"[年月季届周天]|星期|\d日|会议")
 
 
 def time_words(text: str, start: int, end: int) -> Iterator[tuple[int, int, str]]:

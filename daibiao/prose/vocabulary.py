@@ -14,6 +14,7 @@ from itertools import zip_longest
 
 from daibiao.prose.comments import comments
 from daibiao.prose.endings import shared_endings
+from daibiao.prose.there import meant_there
 from daibiao.prose.times import time_words
 from daibiao.prose.words import families, grown
 
@@ -65,41 +66,8 @@ _AGAINST_IT = (
     "约占",
     "领先",
 )
-_MORE = re.compile("[比较](?:上年度?|去年|上一年|前年|计划)(?:同期)?([多少])(?=[\u4e00-\u9fff]{2})")
 _TITLE = re.compile("《([^《》\n]{4,40})》")
 _CLASS = re.compile("[A-D](?=(?:[、和及][A-D])+类)")
-_THAN_IN = re.compile(r"[比较]20\d\d年度?(?:同期)?")
-# what stands there means something else than elsewhere
-_THERE: tuple[tuple[re.Pattern[str], Role, str], ...] = (
-    # 各组活动1次到7次不等，合计41次: no more of each
-    (re.compile(r"(?:每[个名组村家]|不等)[^。；\n]{0,30}，(合计|共计|总计)"), Role.AGAINST, "sum"),
-    # 年初定了22项工作
-    (re.compile(r"\d项(工作|任务)(?=[，。；、,;\n]|$)"), Role.THING, "重点工作"),
-    # 全镇8个村，建有代表之家的有3个
-    (
-        re.compile(r"[建有]代表之家(的)(?:只|仅|一共|共)?有?\d+个(?=[，。；,;])"),
-        Role.THING,
-        "行政村",
-    ),
-    # 还剩4条没改完 is no money left
-    (
-        re.compile(
-            r"((?:还|只|仅|就|尚)?剩下?)(?=[\d两二三四五六七八九十]+[余多]?[件条起项户个名])"
-        ),
-        Role.AGAINST,
-        "rest",
-    ),
-    # 另办法律法规培训3场 is of no 办法
-    (re.compile("(办)(?=法(?:律|规|治|制))"), Role.IDLE, ""),
-    # 六家站所 are no 家站
-    (re.compile("[0-9两二三四五六七八九十](家)(?=站所)"), Role.IDLE, ""),
-    # 代表参与纠纷调处38起，化解29起
-    (
-        re.compile(r"纠纷(调处|调解)\d+起，[^，。；\d]{0,4}(?:化解|调解成功|调处成功)"),
-        Role.IDLE,
-        "",
-    ),
-)
 _FILES = (
     Role.IDLE,
     Role.MOOD,
@@ -179,12 +147,11 @@ def words_of(text: str, start: int, end: int, names: Names = NO_NAMES) -> list[W
     whole |= {word.start: word for word in _remarks(text, start, end)}
     whole |= {word.start: word for word in _in_full(text, start, end, names)}
     whole |= {word.start: word for word in _times(text, start, end)}
-    whole |= {word.start: word for word in _more(text, start, end)}
     whole |= {word.start: word for word in _there(text, start, end)}
     words: list[Word] = []
     at = start
     while at < end:
-        word = whole.get(at) or _word_at(text, at, end, names, lengths)
+        word = whole.get(at) or _best_at(text, at, end, names, lengths)
         if word is None:
             word = Word(at, at + 1, Role.UNKNOWN, text[at])
         at = word.end
@@ -242,23 +209,28 @@ def _times(text: str, start: int, end: int) -> Iterator[Word]:
         yield Word(first, last, *_meant(means))
 
 
-def _more(text: str, start: int, end: int) -> Iterator[Word]:
-    """Words that say how much more or fewer there were: 比去年多办结建议6件."""
-    for match in _THAN_IN.finditer(text, start, end):
-        yield Word(match.start(), match.end(), Role.AGAINST, "change")
-    for match in _MORE.finditer(text, start, end):
-        yield Word(match.start(1), match.end(1), Role.AGAINST, "change")
-
-
 def _there(text: str, start: int, end: int) -> Iterator[Word]:
-    for pattern, role, means in _THERE:
-        for match in pattern.finditer(text, start, end):
-            yield Word(*match.span(1), role, means)
+    for first, last, role, means in meant_there(text, start, end):
+        yield Word(first, last, Role(role), means)
 
 
 def _meant(means: str) -> tuple[Role, str]:
     """A numbered session is no time but the place where something was said."""
     return (Role.THING, means) if means == "会上" else (Role.WHEN, means)
+
+
+def _best_at(text: str, at: int, end: int, names: Names, of_names: Lengths) -> Word | None:
+    """The longest word, unless it cuts the next one in two: 已收集 is 已 and 收集, not 已收."""
+    word = _word_at(text, at, end, names, of_names)
+    if word is None or word.role is Role.NAME or word.end == end:
+        return word
+    if _word_at(text, word.end, end, names, of_names):
+        return word
+    for cut in range(word.end - 1, at, -1):
+        following = _word_at(text, cut, end, names, of_names)
+        if following and following.end > word.end and text[at:cut] in KNOWN:
+            return Word(at, cut, *KNOWN[text[at:cut]])
+    return word
 
 
 def _word_at(text: str, at: int, end: int, names: Names, of_names: Lengths) -> Word | None:

@@ -8,7 +8,7 @@ from dataclasses import replace
 from daibiao.prose.claim import UNCLEAR, Claim
 from daibiao.prose.vocabulary import THINGS
 from daibiao.reports.binding import Binding
-from daibiao.reports.figure_words import ALIKE, TOTALS, WORDINGS
+from daibiao.reports.figure_words import ALIKE, MILD, TOTALS, WORDINGS
 from daibiao.reports.fitting import (
     AT_THE_NUMBER,
     LATELY,
@@ -35,6 +35,17 @@ _CLASSES = frozenset({"A类", "B类", "C类", "D类"})
 
 def candidates(claim: Claim, before: Binding | None) -> list[Fit]:
     """The best first; of several books that of the number before."""
+    return _candidates(claim, before) or _without_mild(claim, before)
+
+
+def _without_mild(claim: Claim, before: Binding | None) -> list[Fit]:
+    """What fits by an act beside which other words only tell the way to it: 研究确定后交办21件."""
+    plain = replace(claim, says=claim.says - MILD, near=claim.near - MILD)
+    is_told = plain != claim and plain.says - THINGS and UNCLEAR not in claim.says
+    return _candidates(plain, before) if is_told else []
+
+
+def _candidates(claim: Claim, before: Binding | None) -> list[Fit]:
     fits = _whole(claim) or _sum(claim) or of_a_kind(claim, _whole) or _near(claim, before)
     if before is None or before.figure is None:
         if fits:

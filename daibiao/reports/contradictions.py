@@ -73,12 +73,16 @@ def _is_greater_part(binding: Binding, whole: Binding) -> bool:
     return is_part and AGAINST not in code and was > all_told
 
 
-def parts_of_their_whole(bindings: Iterable[Binding]) -> Iterator[Binding]:
+def parts_of_their_whole(text: str, bindings: Iterable[Binding]) -> Iterator[Binding]:
     """Open a part (其中培训8次) that is not counted in the book of its whole (活动32次)."""
     whole: Binding | None = None
     first_values: dict[str, object] = {}
+    reached = 0
     for binding in bindings:
         claim = binding.claim
+        if "\n" in text[reached : binding.slot.start]:
+            first_values = {}
+        reached = binding.slot.end
         was = (
             first_values.setdefault(binding.figure, binding.slot.value) if binding.figure else None
         )

@@ -132,6 +132,8 @@ WORDINGS = tuple(_wordings())
 BESIDE = {code: tuple(others) for code, *others in _lines_under("beside")}
 KINDS = frozenset(word for words in _lines_under("kinds") for word in words)
 LEFT_OVER = frozenset(word for words in _lines_under("left") for word in words)
+APART = frozenset(word for words in _lines_under("apart") for word in words)
+MILD = frozenset(word for words in _lines_under("mild") for word in words)
 # a word, and what it may stand for
 ALIKE = (
     *(pair for words in _lines_under("alike") for pair in permutations(words, 2)),

@@ -17,7 +17,7 @@ from daibiao.prose.claim import UNCLEAR, Claim
 from daibiao.prose.scope import Against
 from daibiao.prose.vocabulary import KNOWN, THINGS, Names, Role
 from daibiao.reports.binding import Binding
-from daibiao.reports.figure_words import SORTS, TOTALS
+from daibiao.reports.figure_words import APART, SORTS, TOTALS
 from daibiao.reports.fitting import LATELY, Fit
 
 Words = frozenset[str]
@@ -48,7 +48,8 @@ def kinds_of(claim: Claim) -> Words:
 def is_of_another_kind(claim: Claim) -> bool:
     """Whether it names a kind of which nothing was told before: 另举办法律法规培训3场."""
     told = Words().union(*claim.earlier[:LATELY])
-    return bool(claim.says & _SORTING) and not claim.says & _SORTING & told
+    kinds = claim.says & (_SORTING | APART)
+    return bool(kinds) and not kinds & told
 
 
 def in_short(text: str, claim: Claim, before: Binding | None) -> Claim:

@@ -6,7 +6,7 @@ import re
 
 from daibiao.figures.against import AGAINST
 from daibiao.prose.slots import Slot
-from daibiao.prose.vocabulary import KNOWN
+from daibiao.prose.vocabulary import KNOWN, THINGS
 from daibiao.reports.binding import Binding
 
 APPRAISALS, DEPUTIES = "appraisals.", "deputies."
@@ -52,6 +52,11 @@ SETTLED = "disputes.settled"
 _BY_DEPUTIES = re.compile(
     r"代表们?[^，。；\d]{0,6}(?:化解|调解|调处|调成|劝开|劝和|说和|平息|谈成)[^，。；\d]*$"
 )
+_WHOLES = (
+    *("opinions.received", "opinions.category.", "suggestions.received", "disputes.found"),
+    *("homes.built", "deputies.persons", "deputies.township", "households.linked", "plan.items"),
+    *("livelihood.chosen", "assistance.measures", "assistance.plans", "boards.up", "groups.count"),
+)
 _MEASURED = ("元", "%", "‰", "百分点")
 
 
@@ -84,9 +89,17 @@ def why_of_one(binding: Binding, before: str, rest: str) -> str:
         and _has_its_own_name(before),
         "说的是前面那几位，不是全镇的": _THEY.search(before) and "@" not in figure,
         "前面说的是去年的，这个数可能只是那一部分的": _is_of_last_years(slot, before),
+        f"“{'”“'.join(passed := _passed(binding))}”没有读懂": passed,
         "是平均数，不是合计数": _is_for_each(slot) and AGAINST not in figure,
     }
     return next((why for why, holds in reasons.items() if holds), "")
+
+
+def _passed(binding: Binding) -> tuple[str, ...]:
+    """Idle words that are all that is told of a whole: 回应群众意见30条 are not all received."""
+    claim, base = binding.claim, (binding.figure or "").partition("@")[0]
+    is_bare = claim is not None and claim.says <= THINGS and base.startswith(_WHOLES)
+    return claim.passed if claim and is_bare else ()
 
 
 def _has_its_own_name(before: str) -> bool:

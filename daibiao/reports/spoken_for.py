@@ -15,7 +15,8 @@ from daibiao.reports.counted_otherwise import decided, handed_over, proposals
 from daibiao.reports.figure_words import SORTS, WORDINGS
 from daibiao.reports.of_a_kind import of_kinds
 from daibiao.reports.of_a_reception import at_a_reception
-from daibiao.reports.of_an_occasion import at_another_meeting, raised_there
+from daibiao.reports.of_a_sitting import between_sittings, of_a_sitting
+from daibiao.reports.of_an_occasion import at_another_meeting, raised_there, told_of_an_occasion
 from daibiao.reports.of_one import why_of_one
 from daibiao.reports.placed import NumberInPlace
 
@@ -27,10 +28,9 @@ OPINIONS, AT_RECEPTION, RECEIVERS = (
     "opinions.at_reception",
     "reception.deputies",
 )
-DAYS, REPORTS = "reception.days", "special_reports.heard"
 VISITORS, WITH_DEPUTIES = "reception.visitors", "_deputies"
 SETTLEMENT_RATE = "disputes.settlement_rate"
-_ON_REPORTS, AT_INSPECTIONS = {REPORTS, "special_reports.opinions"}, "inspections.opinions"
+AT_INSPECTIONS = "inspections.opinions"
 TOWNSHIP, _AMONG = "镇代表", re.compile("[镇乡]级?(?:人大)?代表[当之]?[中里]")
 # of the township's deputies, and of all those who live there
 OF_TOWNSHIP = {
@@ -43,10 +43,6 @@ LEADERS = frozenset({"党委", "某个职务", "国家机关人员", "政府", "
 PARTS = frozenset(
     {IN_SESSION, "suggestions.intersession"}
     | {f"activities.{kind}" for kind in ("visit", "forum", "service", "policy_talk", "mediation")}
-)
-# 人代会期间，代表们畅所欲言，提出建议10件: of the sitting, until the sentence turns to the year
-_SITTING = re.compile(
-    "(?:(?:大会|人代会|会议|人大会|代表大会)(?:召开|举行)?期间|(?:大会|人代会|人大会)上)(?![^。！？\n]*(?:全年|今年|一年|闭会|平时|会后|会下|截至))"
 )
 # 镇财政拨来4万元，县人大补助1.5万元
 GIVEN = "funds.appropriated"
@@ -92,18 +88,6 @@ def given_to_others(text: str, bindings: Iterable[Binding]) -> Iterator[Binding]
         yield next((changed for changed in other if changed), binding)
 
 
-def _of_a_sitting(place: NumberInPlace) -> Binding | None:
-    binding, before = place.binding, place.previous
-    is_behind = before is not None and (before.figure or "").startswith("sessions.")
-    is_its_report = is_behind and binding.figure in _ON_REPORTS
-    is_there = binding.figure in {RECEIVED, *_ON_REPORTS} and _SITTING.search(place.lead)
-    if not (is_there or is_its_report):
-        return None
-    if binding.figure == RECEIVED:
-        return replace(binding, figure=IN_SESSION, beside=(RECEIVED,))
-    return _open(binding, "人代会上的报告，不是主席团听取的专项工作报告")
-
-
 def _of_whose_deputies(place: NumberInPlace) -> Binding | None:
     figure = place.binding.figure or ""
     if figure not in OF_TOWNSHIP or _AMONG.search(place.lead) or _is_township_counted(place):
@@ -135,6 +119,7 @@ def _of_some(place: NumberInPlace) -> Binding | None:
     is_theirs = before is not None and (before.figure or "").endswith(WITH_DEPUTIES)
     if is_theirs and _base(binding) == SETTLED and not _is_of_all(binding):
         return _open(binding, "前面说的是代表参与的，这个数可能只是那一部分的")
+    is_theirs &= not (binding.claim and "全镇" in binding.claim.hints)
     why = "前面说的是代表参与的，这个率可能只是那一部分的"
     return _open(binding, why) if is_theirs and _base(binding) == SETTLEMENT_RATE else None
 
@@ -239,7 +224,9 @@ def _is_said(kind: str, words: str) -> bool:
 _RULES: tuple[Callable[[NumberInPlace], Binding | None], ...] = (
     at_another_meeting,
     raised_there,
-    _of_a_sitting,
+    told_of_an_occasion,
+    of_a_sitting,
+    between_sittings,
     decided,
     proposals,
     handed_over,

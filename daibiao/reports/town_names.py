@@ -83,7 +83,9 @@ def _sessions(township: Township, period: Period) -> Iterator[tuple[str, Named]]
         here = [month for month in months if month in part]
         if len(here) == 1 and months[here[0]] == 1:
             ways_to_say = (
-                when + of + session for of in ("", "的", "召开的") for session in _SESSIONS
+                when + of + session
+                for of in ("", "的", "召开的", "那次", "的那次", "举行的")
+                for session in _SESSIONS
             )
             yield from ((name, Named(SESSION, str(here[0]))) for name in ways_to_say)
 

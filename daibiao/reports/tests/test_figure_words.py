@@ -17,7 +17,7 @@ WITHOUT_WORDS = {
     "disputes": "base",
 }
 OF_NAMES = {"代表", "小组", "代表之家", "单位", "某事"}
-OF_TIMES, OF_LABELS = {"今年"}, {"："}
+OF_TIMES, OF_LABELS = {"今年"}, {"：", "中"}
 
 
 def test_every_figure_has_words_or_stands_in_the_list_of_those_without() -> None:
