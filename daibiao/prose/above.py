@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
 from daibiao.prose.headings import heading_of
+from daibiao.prose.narrowed import narrowed_by
 from daibiao.prose.origins import persons_in
 from daibiao.prose.scope import ClaimScope, Mood, Time
 from daibiao.prose.telling import SORTED
@@ -27,8 +28,9 @@ _OPENING, _DEPUTY = 400, "代表"
 _PLANS = re.compile(
     r"打算|下一?步|明年|来年|下(?:一|半)?年度?(?:工作)?(?:安排|计划|打算|思路)|今后|工作(?:安排|计划|思路|要点|目标|设想)"
     r"|年的?(?:主席团|人大)?工作(?:意见|建议)|努力方向|主要任务|目标任务|重点任务|年的?重点工作|总体要求|年计划|活动计划|学习计划"
-    r"|新的?一年|下一?阶段|未来|展望|谋划|设想|拟[办开做]|(?:重点|主要|初步|总体|年度?的?)(?:安排|思路|目标|任务|考虑)"
-    r"|(?:预期|奋斗)目标|(?:改进|整改|前进|主攻)方向|要[做办抓干]好?的"
+    r"|新的?一年|下一?阶段|拟[办开做]|要[做办抓干]好?的"
+    r"|^[^，]*(?:未来|展望|谋划|设想|(?:重点|主要|初步|总体|年度?的?)(?:安排|思路|目标|任务|考虑)"
+    r"|(?:预期|奋斗)目标|(?:改进|整改|前进|主攻)方向)[：:]?\s*$"
 )
 _DONE = re.compile(r"总结|回顾|汇报|报告|完成情况|落实情况|进展")
 _ONE_DEPUTY = re.compile(
@@ -38,7 +40,8 @@ _OWN_TOWN = re.compile("镇|乡|街道|主席团")
 _OTHER = re.compile("[省市县区](?=人大|人民代表大会|代表|政府)")
 _STYLE_OF_LISTS = frozenset({"一是", "——", "①"})
 # numbers, running text, and the head of a table drawn with spaces (项目　　数量)
-_ROW = re.compile(r"\d(?![\dxX×*_○〇＿]*年)|[，。\t]|^\S+　{2,}\S+$")
+_COUNT = r"\d(?![\dxX×*_○〇＿]*年|\d?(?:月?[-—–~～至到]+\d{1,2})?(?:月(?!\d)|季度))"
+_ROW = re.compile(rf"{_COUNT}|[，。\t]|^\S+　{{2,}}\S+$")
 _RUNNING = re.compile("[。；，]")
 _EMPTY = re.compile(r"\n[ \t\r]*\n")
 _SPEAKER = re.compile("主席|书记|[镇乡]长|主任|报告人|作者|执笔|（")
@@ -131,9 +134,7 @@ def _heading(line: str) -> tuple[str, int]:
     heading = heading_of(line)
     if heading and heading.style not in _STYLE_OF_LISTS:
         end = line.find(heading.text) + len(heading.text)
-        if len(heading.text) <= LONGEST_HEADING and not re.search(
-            r"\d(?![\dxX×*_○〇＿]*年)", heading.text
-        ):
+        if len(heading.text) <= LONGEST_HEADING and not re.search(_COUNT, heading.text):
             return heading.style, end
         return "", 0
     is_short = len(line.strip()) <= LONGEST_HEADING and not line.rstrip().endswith(_ENDS)
@@ -162,6 +163,7 @@ def _under(
             scope = replace(scope.after(word, year_of_text(heading)), mood=scope.mood)
     if scope.time is Time.PAST:
         scope = above
+    scope = narrowed_by(heading, scope)
     owners = [word.means for word in words if word.role is Role.NAME]
     # 人大主席 in the column of teachers is nobody's name
     owners = [

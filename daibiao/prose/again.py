@@ -9,6 +9,7 @@ from daibiao.prose.clauses import ClausePart
 from daibiao.prose.vocabulary import Names, Role
 
 _PARALLEL = frozenset({Role.WHEN, Role.NAME, Role.TOWN})
+_HALVES, _ADDED = frozenset({"会上", "闭会"}), frozenset({"合计", "累计"})
 
 
 def same_again(
@@ -28,6 +29,8 @@ def same_again(
     is_parallel = is_parallel or any(word.role in _PARALLEL for word in part.own)
     if not is_parallel or "matter" in kinds:
         return None
+    if last and last.says & _HALVES and any(word.means in _ADDED for word in part.before):
+        return None  # 会上11件，闭会期间7件，全年合计18件
     if last is not None and last.slot.unit == part.slot.unit:
         return last
     return wholes.get(part.slot.unit) if part.is_part and kinds else None

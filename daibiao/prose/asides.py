@@ -45,7 +45,7 @@ _HOW = frozenset(
 )
 _CAUSES = frozenset({"引发", "引起", "造成", "产生", "导致", "发生", "形成"})  # a kind of its own
 _DENIED = re.compile("[未没][^，]?$")  # 因故未参加
-_COURSES = frozenset({"培训", "活动"})
+_HELD = frozenset({"培训", "活动", "视察", "调研", "执法检查", "查摆", "走访", "座谈", "征求"})
 KINDS_OF_COURSE = frozenset({"实用技术", "法律法规", "惠农政策", "代表之家制度", "党建"})
 # 走访慰问、座谈等活动46次 are all there were
 _KINDS = frozenset({"代表", "走访慰问", "座谈", "志愿服务", "政策宣传", "纠纷排查", "学习"})
@@ -72,6 +72,7 @@ _UNSETTLED = frozenset(
 _GOES_ON = (*"已均都也正将", "继续", "全部", "一律", "逐", "予以", "及时", "分别", "依法")
 # 政府工作报告等决议6项: whatever stands before 等 is one of them
 _SUMMING_UP = frozenset({"决议", "学习资料", "议题", "专项工作报告", "民生实事", "帮扶措施"})
+_SUMMING_UP |= {"志愿服务", "政策宣传"}
 _PLACES = frozenset({"政府", "行政村", "专业技术人员"})
 
 
@@ -113,7 +114,7 @@ def without_purpose(text: str, words: list[Word], *, keeps_names: bool = False) 
     doing = (
         n
         for n, w in enumerate(words)
-        if n > begins and (text[w.start : w.end] in DOING or w.means in _COURSES)
+        if n > begins and (text[w.start : w.end] in DOING or w.means in _HELD)
     )
     ends = next(doing, len(words))
     about = words[begins:ends]

@@ -9,12 +9,17 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from daibiao.prose.above import lines_of, year_of_text
-from daibiao.prose.claim import Claim, unread
+from daibiao.prose.claim import UNCLEAR, Claim, unread
 from daibiao.prose.line_reader import LineReader
 from daibiao.prose.origins import of_whom
 from daibiao.prose.pointing import at_their_home, one_of_two, told_by
 from daibiao.prose.slots import Slot, find_slots
 from daibiao.prose.vocabulary import NO_NAMES, NameBook, Names, words_of
+
+# 接待日收集意见｜110条: the next row may be of these alone
+_NARROWING = frozenset({"接待日", "走访", "座谈", "视察", "调研", "执法检查", "评议", "述职"})
+_NARROWING |= {"结转", "会上", "闭会"}
+_COUNTED = frozenset({"意见", "建议", "代表建议", "问题", "纠纷"})
 
 
 def read_claims(
@@ -39,12 +44,20 @@ def read_claims(
             words = [*of_whom(text, words, line.above.owner, names)]
             words = one_of_two(at_their_home(text, words, line.above.owner, names))
             reader = LineReader(text, line.above, year, names, line.heading)
-            reader.memory[:0] = told if _is_next_row(text, reached, line.end) else []
-            claims |= {claim.slot.start: claim for claim in reader.read(words, inside)}
-            told, reached = reader.memory[:1], line.start
+            if _is_next_row(text, reached, line.end):
+                reader.memory[:0] = told
+            read = list(reader.read(words, inside))
+            claims |= {claim.slot.start: claim for claim in read}
+            told, reached = [_told_by(claim) for claim in read[-1:]], line.start
     return tuple(claims.get(slot.start) or unread(slot) for slot in quantity_slots)
 
 
 def _is_next_row(text: str, start: int, end: int) -> bool:
     """Whether two lines are rows of one table, so that 办结｜150条 are of the row above."""
     return text.count("\n", start, end) == 1 and text.find("。", start, end) < 0
+
+
+def _told_by(row: Claim) -> frozenset[str]:
+    """What a row tells the next one, with a mark where it counts only some."""
+    is_some = row.says & _NARROWING and row.says & _COUNTED
+    return row.says if row.is_of_the_town_and_year and not is_some else row.says | {UNCLEAR}

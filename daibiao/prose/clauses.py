@@ -29,8 +29,9 @@ _FRAME_ENDS = frozenset({"时", "中", "期间", "过程中", "之后", "后", "
 _HEADS = frozenset({Role.THING, Role.NAME, Role.AGAINST})
 # 7项民生实事共投入资金160万元: all there are
 _WHOLES = frozenset(
-    {"代表之家", "小组", "民生实事", "主席团会议", "人代会", "接待日", "培训", "活动"}
+    {"代表之家", "小组", "民生实事", "主席团会议", "人代会", "接待日", "培训", "活动", "联系户"}
 )
+_DONE_TO = frozenset({"评议", "测评", "述职"})
 _HOME, _AMONG = "代表之家", frozenset({"中", "当中", "之中", "里"})
 RESPECTIVELY, _IN_TURN = "分别", frozenset({"依次", "各为", "各是", "顺次"})
 
@@ -136,12 +137,14 @@ class _Clauses:
         clause = Clause(words, begins_sentence, self._subject(words), self._is_frame(words))
         stretches = self._stretches(items)
         slots = [item for item in items if isinstance(item, Slot)]
-        if slots and (in_turn := self._in_turn(words, slots)):
+        is_behind = len(slots) == 1 and not self._in_turn(stretches[0], slots)  # 21件分别交办
+        if slots and not is_behind and (in_turn := self._in_turn(words, slots)):
             clause.parts = self._respective(slots, stretches)
             # 反映较多的是道路、饮水问题，分别为24条、20条: the list stands before the comma
             if not clause.parts and before:
                 listed = [word for word in before if word.role is not Role.AGAINST]
                 clause.parts = self._respective(slots, [[*listed, *stretches[0]]])
+            clause.parts = [replace(part, after=tuple(stretches[-1])) for part in clause.parts]
             clause.left = () if clause.parts else (in_turn,)
             owners = tuple(w.means for p in clause.parts for w in p.own if w.role is Role.NAME)
             clause.in_turn = owners if len(owners) == len(slots) else ()
@@ -202,6 +205,8 @@ class _Clauses:
             following_slot = slots[number + 1] if number + 1 < len(slots) else None
             after, near, following = self._divided(between, slot, following_slot)
             after = without_sequel(self.text, before, after)
+            if following_slot and _is_how_often(slot, [*before, *after]):
+                after = [word for word in stretches[number + 2] if word.means in _DONE_TO]
             is_former = following_slot is not None and slot.unit == following_slot.unit
             is_former = is_former and any(w.means == "now" for w in following)
             own = tuple(self._plain(before))
@@ -237,8 +242,10 @@ class _Clauses:
             return between[:among], [], between[among + 1 :]
         things = (n for n, w in enumerate(between) if w.role not in _HEADS)
         end = next(things, len(between))
+        if end > 1 and between[0].means in _WHOLES and between[1].means == "投资":
+            return between[:1], [], between
         # 6项实事已完成4项: what is said behind the whole belongs to its part
-        is_whole = end and between[end:] and between[end].means in {"累计", "先后", "投入"}
+        is_whole = end and between[end:] and between[end].means in {"累计", "先后", "投入", "有"}
         is_whole = is_whole and between[end - 1].means in _WHOLES
         near = [] if slot.unit == following.unit or is_whole else between[end:]
         return between[:end], near, between
@@ -274,6 +281,11 @@ class _Clauses:
             ClausePart(slot, tuple(own), (), (), before)
             for slot, own, before in zip(slots, listed, shared, strict=True)
         ]
+
+
+def _is_how_often(slot: Slot, words: Sequence[Word]) -> bool:
+    """Whether the number stands before all that it counts: 分3次对9个单位进行评议."""
+    return slot.unit in {"次", "场"} and not any(word.role in CONTENT for word in words)
 
 
 def _in_common(listed: Sequence[Sequence[Word]]) -> list[tuple[Word, ...]]:

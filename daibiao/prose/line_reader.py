@@ -246,7 +246,7 @@ class LineReader:
             content=content,
             picked=picked_by(self.text, part),
             is_part=part.is_part,
-            passed=passed_over(self.text, part.own),
+            passed=passed_over(self.text, part),
         )
         self._go_on(claim, part)
         return claim

@@ -9,6 +9,7 @@ from itertools import pairwise
 
 from daibiao.prose.claim import Claim
 from daibiao.prose.clauses import CONTENT, Clause, ClausePart
+from daibiao.prose.picking import SOME
 from daibiao.prose.scope import ClaimScope
 from daibiao.prose.slots import Slot
 from daibiao.prose.vocabulary import Names, Role, Word
@@ -19,7 +20,9 @@ _SIGNS = {Role.TOWN: "全镇", Role.LIST: "和"}
 _OFFICES = re.compile(r"[^，。；、\d]{0,4}(?:单位|部门)")
 # 11个代表之家中, 47人里: all there are
 _AMONG = re.compile(
-    "(?:[镇乡]?(?:人大)?代表(?:之家)?|行政村|村)?[当之]?[中里](?=[，,有已共])"
+    "(?:(?:人大)?代表之家|行政村)?[当之]?[中里](?=[，,有已共])"
+    "|村[当之]?[中里](?=[^。；]{0,14}代表之家)"
+    "|(?:人大)?代表[当之]?[中里][，,]?有?(?:女|妇女|党员|中共|基层|一线|[镇乡县市])"
     # 8个代表之家共接待群众196人次
     "|(?:人大)?(?:代表之家|代表小组)(?:全年|一年来?|今年)?(?:共|累计|一共|总共)|[各三]级(?:人大)?代表(?:活跃|履职|认真|积极)"
 )
@@ -78,7 +81,8 @@ def sorted_by(names: Iterable[str], book: Names) -> frozenset[str]:
 def hints_of(text: str, part: ClausePart) -> Iterator[str]:
     """Words and signs before the number that may tell whose and of when it is."""
     yield from (_SIGNS[word.role] for word in part.before if word.role in _SIGNS)
-    yield from (w.means for w in part.own if w.role is Role.IDLE and w.means in _HINTS)
+    hinting = (*part.before, *(word for word in part.after if word.means != "达到"))
+    yield from (w.means for w in hinting if w.role is Role.IDLE and w.means in _HINTS)
     if any(word.role is Role.WHEN and word.means == "year" for word in part.before):
         yield "今年"
     if _AMONG.match(text, part.slot.end):
@@ -104,9 +108,21 @@ def left_over(words: Sequence[Word]) -> tuple[str, ...]:
     return tuple(word.means for word in words if word.role is Role.UNKNOWN)
 
 
-def passed_over(text: str, words: Sequence[Word]) -> tuple[str, ...]:
-    """Idle words that may tell what became of a thing, or which ones are meant."""
-    idle = (word for word in words if word.role is Role.IDLE and word.means in _MAY_TELL)
+def passed_over(text: str, part: ClausePart) -> tuple[str, ...]:
+    """Idle words that may tell what became of a thing, or which ones are meant.
+
+    All may that are said of some: 有3个代表之家比较偏远.
+    """
+    is_some = bool(part.before) and text[part.before[-1].start : part.slot.start] in SOME
+    idle = [
+        word
+        for word in part.own
+        if word.role is Role.IDLE
+        and (
+            word.means in _MAY_TELL
+            or (is_some and word.start >= part.slot.end and word.end > word.start + 1)
+        )
+    ]
     return tuple(text[word.start : word.end] for word in idle)
 
 

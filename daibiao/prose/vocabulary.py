@@ -68,6 +68,8 @@ _AGAINST_IT = (
 )
 _TITLE = re.compile("《([^《》\n]{4,40})》")
 _CLASS = re.compile("[A-D](?=(?:[、和及][A-D])+类)")
+_OBJECTS = frozenset({Role.THING, Role.NAME, Role.TOWN, Role.CLAUSE})  # 多方争取，… plans nothing
+_SORTS = "常规"  # a line of `idle.txt`
 _FILES = (
     Role.IDLE,
     Role.MOOD,
@@ -159,7 +161,9 @@ def words_of(text: str, start: int, end: int, names: Names = NO_NAMES) -> list[W
     known = [word for word in words if word.role is not Role.UNKNOWN or word.means]
     known = [_held_against(text, word) for word in known]
     # a line may hold nothing but a space
-    return [_by_the_next(word, after) for word, after in zip_longest(known, known[1:]) if word]
+    return [
+        _by_the_next(text, word, after) for word, after in zip_longest(known, known[1:]) if word
+    ]
 
 
 def _held_against(text: str, word: Word) -> Word:
@@ -168,11 +172,17 @@ def _held_against(text: str, word: Word) -> Word:
     return replace(word, role=Role.IDLE, means="") if is_measure else word
 
 
-def _by_the_next(word: Word, following: Word | None) -> Word:
-    """将 as an object's sign (将代表编为六个小组), or as a plan (将组织培训), by what follows."""
+def _by_the_next(text: str, word: Word, following: Word | None) -> Word:
+    """将 as an object's sign (将代表编为六个小组), or as a plan (将组织培训), by what follows.
+
+    常规 says nothing by itself, but 常规视察 are some of them.
+    """
+    is_next = following is not None and following.start == word.end
+    if word.means == _SORTS and is_next and following and following.role is Role.THING:
+        return replace(word, role=Role.UNKNOWN, means=text[word.start : word.end])
     if word.means != "will":
         return word
-    is_object = following is not None and following.role in {Role.THING, Role.NAME, Role.TOWN}
+    is_object = following is not None and following.role in _OBJECTS
     return replace(word, role=Role.IDLE if is_object else Role.MOOD, means="plan")
 
 

@@ -56,6 +56,7 @@ def _candidates(claim: Claim, before: Binding | None) -> list[Fit]:
             word in claim.says and like in spoken_of for word, like in ALIKE
         )
         alike = _alike(claim, lambda like: _whole(like) or nearly(like), is_near=False)
+        is_clear &= not (alike and alike[0].code.startswith("sessions.")) or _is_at_a_session(claim)
         return (alike if is_clear else []) or total_of(claim)
     book = before.figure.partition(".")[0] + "."
     if fits:
@@ -69,6 +70,10 @@ def _candidates(claim: Claim, before: Binding | None) -> list[Fit]:
 
     fits_in_book = _beside(claim, before) or of_a_kind(claim, there) or _alike(claim, there)
     return fits_in_book or total_of(claim)
+
+
+def _is_at_a_session(claim: Claim) -> bool:
+    return bool(claim.says.union(claim.hints, *claim.earlier[:LATELY]) & {"人代会", "会上"})
 
 
 def _near(claim: Claim, before: Binding | None) -> list[Fit]:

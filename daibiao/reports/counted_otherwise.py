@@ -15,6 +15,14 @@ COLLECTED, _ASKED_FOR = "livelihood.collected", frozenset({"征求", "收集"})
 _IS_CHOSEN = re.compile("候选|票决|比选|筛选出")
 _PROJECTS = frozenset({"民生实事", "候选项目"})
 CANDIDATES, CHOSEN = "livelihood.candidates", "livelihood.chosen"
+_LEFT = frozenset(
+    {"findings.open", "findings.overdue", "opinions.open", "opinions.dissatisfied", "disputes.open"}
+    | {"suggestions.dissatisfied", "suggestions.overdue", "suggestions.pending"}
+)
+_DONE = frozenset(
+    {"findings.closed", "opinions.concluded", "opinions.satisfied", "disputes.settled"}
+    | {f"suggestions.{step}" for step in ("satisfied", "replied", "concluded", "assigned")}
+)
 _DECIDED = re.compile(
     "(?<!初步)(?<!筛选)确定了?(?![^，。；]*(?:候选|备选|初选|建议))[^，。；]*民生实事[^，。；]*$"
 )
@@ -36,6 +44,19 @@ def proposals(place: NumberInPlace) -> Binding | None:
     if not (spoken_of & _PROJECTS or _IS_CHOSEN.search(place.rest)):
         return None
     return replace(place.binding, figure=COLLECTED, beside=(OPINIONS,))
+
+
+def of_those_left(place: NumberInPlace) -> Binding | None:
+    """Open what became of those that were left: 正在整改的3条已完成2条."""
+    binding, before = place.binding, place.previous
+    if before is None or before.figure not in _LEFT or binding.figure not in _DONE:
+        return None
+    now, left = binding.slot.value, before.slot.value
+    is_less = isinstance(now, int) and isinstance(left, int) and now <= left
+    if not (is_less and place.text.endswith("的", 0, before.slot.start)):
+        return None
+    why = "前面说的是其中一部分，这个数可能只是那一部分的"
+    return replace(binding, figure=None, sure=0.0, why=why, beside=(binding.figure or "",))
 
 
 def handed_over(place: NumberInPlace) -> Binding | None:

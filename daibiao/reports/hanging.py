@@ -56,6 +56,7 @@ def hangs_on(text: str, claim: Claim, last: Binding, code: str) -> bool:
     is_some = last.claim is not None and last.claim.scope.against is Against.SHARE
     is_some = is_some or text.endswith("的", 0, last.slot.start)
     is_some = is_some or bool(last.claim and last.claim.is_part)  # 其中3个代表之家接待150人次
+    is_some = is_some or text.endswith("有", 0, last.slot.start)  # 有5个村化解纠纷20起
     if is_some and last.slot.unit in _ACTORS:
         return not code.startswith(_NOT_THEIRS)  # 评为“五星级”的3个，接待群众152人次
     if claim.names or not last.why.startswith((NO_FIGURE, OF_THAT)):

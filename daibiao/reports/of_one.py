@@ -52,8 +52,10 @@ SETTLED = "disputes.settled"
 _BY_DEPUTIES = re.compile(
     r"代表们?[^，。；\d]{0,6}(?:化解|调解|调处|调成|劝开|劝和|说和|平息|谈成)[^，。；\d]*$"
 )
+# 代表建议中有3件很管用
+_SOME_OF, _TOPICS = re.compile("[中里]，?[就还已仅只也]?有$"), "opinions.category."
 _WHOLES = (
-    *("opinions.received", "opinions.category.", "suggestions.received", "disputes.found"),
+    *("opinions.received", "suggestions.received", "disputes.found"),
     *("homes.built", "deputies.persons", "deputies.township", "households.linked", "plan.items"),
     *("livelihood.chosen", "assistance.measures", "assistance.plans", "boards.up", "groups.count"),
 )
@@ -89,17 +91,25 @@ def why_of_one(binding: Binding, before: str, rest: str) -> str:
         and _has_its_own_name(before),
         "说的是前面那几位，不是全镇的": _THEY.search(before) and "@" not in figure,
         "前面说的是去年的，这个数可能只是那一部分的": _is_of_last_years(slot, before),
+        "只是一部分，没有说清是哪一部分": figure in _WHOLES
+        and _is_bare(binding)
+        and _SOME_OF.search(before),
         f"“{'”“'.join(passed := _passed(binding))}”没有读懂": passed,
         "是平均数，不是合计数": _is_for_each(slot) and AGAINST not in figure,
     }
     return next((why for why, holds in reasons.items() if holds), "")
 
 
+def _is_bare(binding: Binding) -> bool:
+    """Whether it is taken for a whole only because no act is told."""
+    claim, base = binding.claim, (binding.figure or "").partition("@")[0]
+    is_whole = base in _WHOLES or base.startswith(_TOPICS)
+    return claim is not None and claim.says <= THINGS and is_whole
+
+
 def _passed(binding: Binding) -> tuple[str, ...]:
     """Idle words that are all that is told of a whole: 回应群众意见30条 are not all received."""
-    claim, base = binding.claim, (binding.figure or "").partition("@")[0]
-    is_bare = claim is not None and claim.says <= THINGS and base.startswith(_WHOLES)
-    return claim.passed if claim and is_bare else ()
+    return binding.claim.passed if binding.claim and _is_bare(binding) else ()
 
 
 def _has_its_own_name(before: str) -> bool:

@@ -11,7 +11,7 @@ from daibiao.prose.claim import Claim
 from daibiao.prose.slots import Slot
 from daibiao.prose.vocabulary import KNOWN
 from daibiao.reports.binding import Binding
-from daibiao.reports.counted_otherwise import decided, handed_over, proposals
+from daibiao.reports.counted_otherwise import decided, handed_over, of_those_left, proposals
 from daibiao.reports.figure_words import SORTS, WORDINGS
 from daibiao.reports.of_a_kind import of_kinds
 from daibiao.reports.of_a_reception import at_a_reception
@@ -37,6 +37,8 @@ OF_TOWNSHIP = {
     "deputies.township_party_members": "deputies.party_members",
     "deputies.township@person__sex=female": "deputies.women",
 }
+_ALL_DEPUTIES = frozenset({"deputies.persons", "deputies.township"})
+_AMONG_THEM = re.compile(r"[^，。；、\d]{0,6}代表[当之]?[中里]")
 # whoever leads counts for himself
 LEADERS = frozenset({"党委", "某个职务", "国家机关人员", "政府", "主席", "组长"})
 # what is told behind them may be of them alone
@@ -160,15 +162,26 @@ def _of_these_deputies(place: NumberInPlace) -> Binding | None:
     """Open what only the deputies before it may have done: 女代表16名，全年接待选民62人次."""
     before, claim = place.previous, place.binding.claim
     figure = (before.figure or "") if before else ""
-    is_some = figure.startswith(("deputies.", "leaders.deputies", NEW_HOMES)) and figure not in {
-        "deputies.persons",
-        "deputies.township",
-    }
+    is_some = (
+        figure.startswith(("deputies.", "leaders.deputies", NEW_HOMES))
+        and figure not in _ALL_DEPUTIES
+    )
     if not is_some or claim is None or "全镇" in claim.hints or claim.names:
         return None
     if (place.binding.figure or "").partition(".")[0] not in _DONE_BY_DEPUTIES:
         return None
     return _open(place.binding, "前面说的是其中一部分，这个数可能只是那一部分的")
+
+
+def _among_those(place: NumberInPlace) -> Binding | None:
+    """Open a trait of some deputies only: 述职的21名代表中，党员14名."""
+    before = place.previous
+    if before is None or not _base(place.binding).startswith("deputies."):
+        return None
+    is_of_all = _base(before) in _ALL_DEPUTIES and "@" not in (before.figure or "")
+    is_among = _AMONG_THEM.match(place.text, before.slot.end) and not is_of_all
+    why = "前面说的是其中一部分，这个数可能只是那一部分的"
+    return _open(place.binding, why) if is_among else None
 
 
 def _of_the_part_before(place: NumberInPlace) -> Binding | None:
@@ -230,6 +243,7 @@ _RULES: tuple[Callable[[NumberInPlace], Binding | None], ...] = (
     decided,
     proposals,
     handed_over,
+    of_those_left,
     _of_whose_deputies,
     at_a_reception,
     _of_several_givers,
@@ -240,6 +254,7 @@ _RULES: tuple[Callable[[NumberInPlace], Binding | None], ...] = (
     _of_one,
     _of_deputies_or_people,
     _of_these_deputies,
+    _among_those,
     _of_the_part_before,
     _of_the_topic,
 )

@@ -44,6 +44,7 @@ _AREAS = ("片区", "片", "片组", "组团")
 _SHORTEST_MATTER = 4
 _NOT_SPENT = re.compile("经费|拨付|结转|补助")
 _LAW = re.compile("《([^《》]{4,})》")  # 《农产品质量安全法》贯彻实施
+_SAID_WITH = ("费", "工程")  # 代表活动误餐费, 河堤加固工程
 _ENDS = ("项目", "工程", "情况", "工作")
 
 
@@ -167,4 +168,5 @@ def _short(matter: str) -> Iterator[str]:
         yield matter
         yield matter.removeprefix("代表").removeprefix("培训")
         yield from (matter.removesuffix(end) for end in _ENDS if len(matter) >= len(end) + 5)
+        yield from (matter + end for end in _SAID_WITH if not matter.endswith(end))
         yield from _LAW.findall(matter)

@@ -14,6 +14,16 @@ from daibiao.prose.vocabulary import Named, Names
 from daibiao.reports.town_names import SESSION
 
 ADDED = frozenset({"累计", "合计"})
+# what happens in the month of a session; a suggestion made there is answered later
+_OF_A_SESSION = (
+    "sessions.",
+    "attendance.",
+    "subsidies.",
+    "suggestions.received",
+    "suggestions.in_",
+)
+# 年初人代会票决7项，已完成6项: one session chooses the projects of the year
+_DECIDED_THERE = "livelihood."
 
 
 def part_of(code: str, claim: Claim, names: Names) -> tuple[str, str]:
@@ -68,6 +78,8 @@ def _part_of(code: str, claim: Claim, names: Names) -> tuple[str, str]:
         options = names.get(name, ())
         if len(options) != len(set(options)):
             return "", f"有同名的“{name}”，请选定"
+        if code.startswith(_DECIDED_THERE) and {named.kind for named in options} == {SESSION}:
+            continue
         fields = [*_said_by(figure, options)]
         if not fields:
             return "", f"只说“{name}”的数，这个指标分不出来"
@@ -81,7 +93,7 @@ def _said_by(figure: Figure, options: Iterable[Named]) -> Iterator[tuple[str, st
     """The columns in which such a name stands, and what they say; a sitting is its month."""
     columns = narrows_by(figure)
     for option in options:
-        if option.kind == SESSION and TIME in columns:
+        if option.kind == SESSION and TIME in columns and figure.code.startswith(_OF_A_SESSION):
             yield TIME.field, option.value
         yield from (
             (column.field, option.value)
