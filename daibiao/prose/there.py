@@ -134,8 +134,8 @@ _THERE = (
         "acts",
         "列入计划",
     ),
-    # 建议办理中，…: while they were handled, not those still open
-    ("(?:^|(?<=[\n，。；在]))(?:代表|群众)?(?:建议|意见)(办理中)(?=，)", "acts", "办理"),
+    # 共配组长7名; 配合 is what is done with others
+    ("(配)(?=[正副]?组长)", "idle", ""),
     # 经费收入6万元 is no income of a household
     ("经费(?:共|总)?(收入)", "acts", "拨付"),
     # 代表投出满意票
