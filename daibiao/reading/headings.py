@@ -26,6 +26,7 @@ _EXPORTED, _SHORTEST = re.compile(r"(?:名称|描述)$"), 3
 _OF_A_GROUP = re.compile(r"(?<=..)(?:情况|信息|过程|记录)$")
 _SHARE = re.compile(r"(?:占比|比例|百分比|比率|[^效功]率)(?:[（(][%％][)）])?$")
 _TWO_WORDS = 4
+_OF_PEOPLE = ("人", "人次", "名")  # 当天来访（人） counts them
 _FEW = 2  # registers; a word that stands in more of them explains nothing
 _OF_A_PERSON = frozenset(["姓名", "性别", "民族", "学历", "党派", "年龄", "籍贯"])
 _AND = re.compile(r"[、，,；;/／及和与＋+\n]")
@@ -52,6 +53,11 @@ class Heading:
         return _spellings(self.text, self.parent)
 
     @property
+    def counts(self) -> bool:
+        """Whether its brackets say that people are counted there: 编组（人）."""
+        return unit_of(self.text) in _OF_PEOPLE
+
+    @property
     def unit(self) -> str:
         return unit_of(self.text) or unit_of(self.parent)
 
@@ -60,7 +66,8 @@ class Heading:
 def _spellings(text: str, parent: str) -> tuple[str, ...]:
     """A strange word stays the last of them: its synonym may be at home in another book only."""
     *longer, own = _as_written(text, parent)
-    return (*longer, *filter(None, [said_alike(own)]), own)
+    people = f"{own}人数" if unit_of(text) in _OF_PEOPLE and own not in known() else ""
+    return (*longer, *filter(None, [said_alike(own), people]), own)
 
 
 def said_alike(word: str) -> str:

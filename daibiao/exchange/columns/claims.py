@@ -245,7 +245,7 @@ def _asks_another(heading: Heading, field: Field, weight: float, least: float) -
     word = heading.spellings[-1]
     if least and field.kind is Kind.PERSON and _SIGNED.search(word):
         return True  # who signs stands under a heading of his own
-    if least and is_its_contrary(word, field):
+    if (least and is_its_contrary(word, field)) or (field.kind is Kind.DATE and heading.counts):
         return True
     counts = bool(least) and field.kind is Kind.NUMBER
     if counts and _DONE.search(field.heading) and not _DONE.search(word):
