@@ -16,7 +16,7 @@ from itertools import filterfalse
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Check, Hit
 from daibiao.proofreading.searching.holding import Lines, lines_of
-from daibiao.proofreading.searching.when_used import lines_with, needs_of_all
+from daibiao.proofreading.searching.when_used import lines_with
 
 _LINES = 5_000
 # the number of a line, and what is wrong in it, counted from its beginning
@@ -78,17 +78,6 @@ def where_found(check: Check, *parts: Callable[[Lines], Iterator[LineHit]]) -> S
 
     def read(lines: Lines) -> Iterator[LineHit]:
         return _asked(check, lines, sorted({number for part in parts for number, _ in part(lines)}))
-
-    return Searching(check, read)
-
-
-def if_held(check: Searching, *patterns: Sought) -> Searching:
-    """What the check finds in lines that hold the words of one of the patterns, in any order."""
-
-    def read(lines: Lines) -> Iterator[LineHit]:
-        found = [*check.read(lines)]
-        held = {*lines.holding(needs_of_all(*_all(patterns)))} if found else ()
-        return ((number, hit) for number, hit in found if number in held)
 
     return Searching(check, read)
 

@@ -181,7 +181,8 @@ def _is_the_same(text: str, before: Finding, finding: Finding) -> bool:
     if finding.kind == "leftover_placeholder":
         return False
     if before.code == finding.code:
-        return finding.kind in _OF_A_ROW and finding.start < before.end
+        is_one_year = finding.kind == "wrong_year" and finding.start == before.start
+        return is_one_year or (finding.kind in _OF_A_ROW and finding.start < before.end)
     if finding.kind == "wrong_year" and finding.start - before.end < _A_CLAUSE:
         # 2022年是“十四五”开局之年: the year, or what is said of it
         return _PAUSES.isdisjoint(text[before.end : finding.start])

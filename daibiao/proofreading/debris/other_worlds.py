@@ -22,6 +22,7 @@ _OF_US = when_used("人大|主席团|选民|代表|[全本我][镇乡]")
 _WE_ACT = when_used(
     "[^。]{0,8}(?:主席团|代表|人大)[^。]{0,12}(?:查看|协调|督促|得知|了解|建议|反映)"
 )
+_WE_SAY = when_used("[^，。\n]{0,8}(?:代表们?|[研察查议]组|为此)(?:建议|提出|认为|反映)[，：]")
 _FEWEST, _SPREAD, _LONGEST = 2, 3, 90
 
 
@@ -49,6 +50,7 @@ def of_other_worlds(page: Page) -> Iterator[tuple[Span, str]]:
         if "\n" not in page.text[min(places) : max(places)]
         for start, words in places.items()
         if len(words) >= _FEWEST + _is_taken_up(page.text, start)
+        and not _is_proposed(page.text, start)
     }
     if not strange or len(page.lines) < _SPREAD:
         return
@@ -66,3 +68,8 @@ def _is_taken_up(text: str, start: int) -> bool:
     """学生洗不上热水澡，家长有意见。主席团到校查看: the paragraph goes on with what we did."""
     _, _, behind = text[start:].partition("\n")[0].partition("。")
     return bool(_WE_ACT.match(behind))
+
+
+def _is_proposed(text: str, start: int) -> bool:
+    """代表们建议，……: the rest of such a paragraph may speak of anything."""
+    return bool(_WE_SAY.match(text, text.rfind("\n", 0, start) + 1))

@@ -53,6 +53,7 @@ _LONGEST, _FEWEST, _SHARE = 40, 2, 0.75
 _PLAIN = 4  # characters of a word that says enough: 立即购买
 _INSIDE = 8  # characters that such words must fill within a sentence
 _MARKS = "，。；、：“”"
+_OF_THE_SENTENCE = frozenset("，。；、：？！,;?!")
 _HAN = re.compile("[\u4e00-\u9fff]")
 _Told = Sequence[re.Match[str]]
 
@@ -115,5 +116,6 @@ def _is_within(run: _Told) -> bool:
 
 
 def _span(run: _Told) -> tuple[int, int]:
-    told = [match for match in run if match.lastgroup != "between"]
+    """Without the marks at its ends: they belong to the sentence around it."""
+    told = [m for m in run if m.lastgroup != "between" and m[0] not in _OF_THE_SENTENCE]
     return told[0].start(), told[-1].end()

@@ -73,7 +73,7 @@ _MAY_LACK_ONE = when_used(
     r"(?<![以之])[上下]$|[这那哪某有是另各每逐][\u4e00-\u9fff]?$|单位[为是]?$|[（(]$|分$"
 )
 _BEFORE_PEOPLE = when_used(
-    rf"(?<=[{_HAN}])(?<![{_NUMERAL}等])(?P<measure>名)(?={_PEOPLE})|(?<=[{_HAN}])(?<![{_NUMERAL}])(?P<more>余)(?:名|人(?=参[加与]|报名|到)|[人户件条次元亩份吨斤棵株米]{_END})"
+    rf"(?<=[{_HAN}])(?<![{_NUMERAL}等])(?P<measure>名)(?={_PEOPLE})|(?<=[{_HAN}])(?<![{_NUMERAL}])(?P<more>余)(?:名|人(?=参[加与]|报名|到)|[人户件条次元亩份吨斤棵株米张盏台辆篇场册]{_END})"
 )
 
 

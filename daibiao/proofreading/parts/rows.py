@@ -7,7 +7,9 @@ from daibiao.proofreading.searching.when_used import when_used
 _CELLS = when_used(r"\t+|\s*[|｜]\s*|[ \u3000]+")
 _PARTS = when_used(r"[\t|｜ \u3000]")
 _HEADED = when_used(r"[一二三四五六七八九十]+、|[（(][一二三四五六七八九十]+[）)]|[一二三四五六]是")
-_ENTRY = when_used(r"[^，。；：:]{2,16}[：:][^。]+。?|[^。！？]*\d[^。！？]*")
+_ENTRY = when_used(
+    r"[^，。；：:]{2,16}[：:][^。]+。?|[^。！？]*\d[^。！？]*|[^，。\s]{2,8}\s+[^，。\s]{2,8}"
+)
 _WORD = when_used(r"[\u4e00-\u9fff]{2}")
 FEWEST_CELLS, LONGEST = 3, 60
 

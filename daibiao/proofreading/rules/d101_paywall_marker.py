@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from daibiao.proofreading.checks.by_line import by_line
 from daibiao.proofreading.checks.patterns import every, places
 from daibiao.proofreading.debris.barred import barred
+from daibiao.proofreading.debris.offers import offers, only_sells
 from daibiao.proofreading.debris.shop_lines import shop_lines
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
@@ -79,9 +80,23 @@ def check(page: Page) -> Iterator[Hit]:
     """A line that sells is told as a whole, unless a part of it was."""
     found = [*_usual(page)]
     for hit in _lines(page):
+        if _is_of_an_offer(page.text, hit):
+            continue
         if not any(hit.start < other.end and other.start < hit.end for other in found):
             found.append(hit)
     yield from (hit for hit in (*found, *_barred(page)) if not _only_lures(page.text, hit))
+
+
+def _is_of_an_offer(text: str, hit: Hit) -> bool:
+    """想要同款讲话稿？扫码进群免费领取一千套模板！ is one advertisement, and told as a whole."""
+    begin = text.rfind("\n", 0, hit.start) + 1
+    line = text[begin:].partition("\n")[0]
+    start, end = hit.start - begin, hit.end - begin
+    return any(
+        first <= start and end <= last and only_sells(line[first:last])
+        for first, last in offers(line)
+        if last - first > end - start + 1
+    )
 
 
 def _only_lures(text: str, hit: Hit) -> bool:

@@ -21,6 +21,10 @@ _GARBAGE = when_used(
     rf"(?:&(?:amp;)+(?:#[xX]?[0-9a-fA-F]+|[a-z]{{2,6}});|{_ENTITY}|&#[xX]?[0-9a-fA-F]+;?)+"
     r"|(?:\\u[0-9a-fA-F]{4}|\\x[0-9a-fA-F]{2})+|_x[0-9a-fA-F]{4}_|(?:%[0-9A-F]{2}){2,}|(?:\^[plt])+(?![a-z])"
     r"|\\[rnt](?![a-z])"
+    # a tag that lost its beginning, and what a site's program puts between its pages
+    r"|\?/?(?:br|p|div|span) ?/?>|[\[<]!--[^\n]{0,40}?--[\]>]"
+    # pictures of UTF-8 read as GBK
+    r"|(?:馃[\u4e00-\u9fff?])+"
     "|\ufffd+|[\ue000-\uf8ff]+|[\x00-\x08\x0b\x0e-\x1f\x7f-\x9f]+"
     "|(?!^)[\u200b-\u200f\u202a-\u202e\u2060-\u2064\ufeff\u00ad]+"
     # punctuation and blanks of UTF-8 read as GBK; their last byte is often lost
@@ -48,12 +52,12 @@ _TAGS = when_used(
 )
 # whatever is garbage has one of them
 _ODD = when_used(
-    "[<&%\\\\?@#$^~`|=_锟斤拷烫屯锘匡鈥銆鈻鈼鈽锛聽€？□■☐▯\ufffc;\x00-\x08\x0b\x0e-\x1f\x7f-\u04ff\u0590-\u06ff\u0e00-\u0e7f"
+    "[<&%\\\\?@#$^~`|=_锟斤拷烫屯锘匡鈥銆鈻鈼鈽锛聽馃!€？□■☐▯\ufffc;\x00-\x08\x0b\x0e-\x1f\x7f-\u04ff\u0590-\u06ff\u0e00-\u0e7f"
     "\u1100-\u11ff\u200b-\u200f\u202a-\u202e\u2060-\u2064\u2502-\u259f\u2e80-\u2fdf\u3041-\u30ff"
     "\uac00-\ud7af\ue000-\ufaff\ufeff\ufffd]"
 )
 _ASKING = when_used(r"[吗呢么吧何谁哪]\?$|(?:如何|怎样|怎么|什么|为什么|是否|多少|几)[^。？\n]*\?$")
-_HAN = when_used(r"[^\x00-\x7f，。；：、\n]{4,}")
+_HAN = when_used(r"[^\x00-\x7f，。；：、\n]{3,}")
 
 FEWEST = 2
 _COMMONEST = frozenset(
@@ -103,8 +107,19 @@ def _read_in_the_wrong_code(text: str) -> Iterator[Hit]:
         right = _repaired(text[start:end]) or _repaired(text[start + 1 : end])
         if len(where) >= FEWEST and right:
             yield Hit(start, end, {"quote": text[start:end]}, suggestion=right)
+        elif _is_all_strange(run[0], len(where)):
+            yield Hit(*run.span(), {"quote": run[0]})
         elif at := next((at for at in where if _is_a_crumb(text[at : at + 2])), None):
             yield Hit(at, at + 2, {"quote": text[at : at + 2]})
+
+
+def _is_all_strange(run: str, rare: int) -> bool:
+    """闂佸憡 was read wrongly twice and cannot be repaired; a name has a common surname."""
+    try:
+        run.encode("gb18030")[: len(run) * 2 // 3 * 3].decode("utf-8")
+    except UnicodeDecodeError:
+        return False
+    return rare == len(run)
 
 
 def _is_a_crumb(two: str) -> bool:

@@ -12,6 +12,7 @@ from daibiao.proofreading.searching.when_used import much_used, when_used
 from daibiao.proofreading.words import column
 
 _PRINTED = much_used(
+    r"[\[【]第[ 　]*\d+[ 　]*页[\]】]|"
     r"第[ 　]*\d+[ 　]*页[ 　，,/]*(?:[（(]?共[ 　]*\d+[ 　]*页[）)]?)?"
     r"|共[ 　]*\d+[ 　]*页[ 　]*第[ 　]*\d+[ 　]*页"
     r"|(?<![\d\u4e00-\u9fff])[—－–─-]{1,2}[ 　]*\d{1,3}[ 　]*[—－–─-]{1,2}(?!\d)"

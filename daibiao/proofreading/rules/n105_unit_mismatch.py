@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import chain, islice, pairwise
 
-from daibiao.proofreading.checks.by_line import LineHit, Searching, by_line, if_held
+from daibiao.proofreading.checks.by_line import LineHit, Searching, by_line
 from daibiao.proofreading.page import Page, quantities_of
 from daibiao.proofreading.parts.quantities import Quantity, one_kind
 from daibiao.proofreading.rule import Hit, Level, Rule
@@ -23,7 +23,7 @@ _THINGS = (
     (r"纠纷|矛盾|案件", "起件"),
 )
 _NUMBER = rf"(?:\d+|[{_X}]+|[_＿*]+|[一二两三四五六七八九十百]+)(?:余|多)?"
-_SOMEBODY = "代表|[成委党人]员|干部|主席|组长|职工|专家|教师|医生"
+_SOMEBODY = "代表|[成委党人络]员|干部|主席|组长|职工|专家|教师|医生"
 _OF_THINGS = "[个处座所家项件条份期场]"
 _IS_SAID = "[已能正未尚还仍在为属被由因有没不均都可需]|存在|完[成工]|达[到标]|通过|建[成在]"
 _IS_SAID += "|位于|实现|获[得评]|列[入为]|配[备齐]|开[通工展]"
@@ -87,7 +87,6 @@ _A_THING = when_used(
     "意见|建议|议案|诉求|问题|实事|事项|纠纷|矛盾|案件|信访|来信|线索|隐患|道路|[路渠河沟道线]$|措施|制度|信息"
     "|群众|村民|居民|选民|人员|干部|职工|学生|老人|儿童|人口|劳动力|就业|受益|惠及|涉及"
 )
-_TWO_COUNTS = when_used(r"\d[件条起名人位][^。\n]*\d[件条起名人位]")
 _MEASURED = rf"{_NUMBER}[名人位件条起公千户家个处座所项份期场张]"
 _A_MEASURED, _TWO_MEASURED = when_used(_MEASURED), when_used(rf"{_MEASURED}[^。\n]*{_MEASURED}")
 _ATTENDANCE = when_used(
@@ -187,15 +186,7 @@ RULE = Rule(
     message="同一类数用了{units}，应当统一",
     why="同一句里一会儿“人”一会儿“名”，读者会当成两种统计口径。",
     authority="约定 C3：量词属于指标定义；公开报告 241 页中 6 页",
-    check=by_line(
-        if_held(
-            Searching(check, _read),
-            _TWO_COUNTS,
-            _ATTENDANCE,
-            *_ONE_AFTER_THE_OTHER,
-            *_COUNTED,
-        )
-    ),
+    check=by_line(Searching(check, _read)),
     bad=(
         "现有县代表xx人、镇代表xx名。",
         "大会应到代表68名，请假6名，实到62人。",

@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterator
 from functools import cache, lru_cache
 
-from daibiao.proofreading.checks.by_line import by_line, if_held, reader, where_found
+from daibiao.proofreading.checks.by_line import by_line, reader, where_found
 from daibiao.proofreading.numbers.measurable import MEASURED, ill_measured
 from daibiao.proofreading.numbers.topics import is_a_topic
 from daibiao.proofreading.page import Page
@@ -127,7 +127,7 @@ RULE = Rule(
     message="量词应为“{right}”：{reason}",
     why="量词错了，多半是数字抄错了格。",
     authority="约定 C3：量词属于指标定义",
-    check=by_line(if_held(where_found(check, *_PARTS), QUANTITY, _of_names)),
+    check=by_line(where_found(check, *_PARTS)),
     bad=(
         "全年调处矛盾纠纷36名。",
         "组织代表56件参加了视察。",

@@ -18,11 +18,16 @@ _NOISE = when_used(r"[\s，。；：、！？,.;:（）()“”\"]")
 
 def check(page: Page) -> Iterator[Hit]:
     seen: dict[str, int] = {}
+    said = {sentence.text: sentence.start for sentence in reversed(page.sentences)}
     level = Level.WARNING if page.is_regulation else None
     for number, line in enumerate(page.lines, start=1):
         bare = _NOISE.sub("", _MARK.sub("", line.text))
         if len(bare) < SHORTEST or "\t" in line.text or "|" in line.text:
             continue
+        # a whole sentence of an earlier paragraph, once more as a paragraph
+        at = said.get(line.text.removesuffix("。"), line.start)
+        if at < line.start and line.text.endswith("。") and not page.is_regulation:
+            seen.setdefault(bare, sum(other.start <= at for other in page.lines))
         if bare in seen:
             yield Hit(
                 line.start,

@@ -52,6 +52,10 @@ _OF_OTHERS = when_used(
     rf"(?P<at>{_NOT_OURS}{{0,14}}?(?:{_OTHERS}){_NOT_OURS}{{0,16}}(?:{_GENRE}|教案|心得|体会|须知|守则|预案|合同|协议书?))"
     r"(?=[ \u3000]*(?:\n|$)|：|[^，。；：\n]{0,10}(?:人大|主席团)[^，。；：\n]{2,24}(?:\n|$))"
 )
+_BEFORE_OUR_TITLE = when_used(
+    rf"(?!附)(?P<at>(?:(?!选|建议|议案|政府|履职|会议|述职){_NOT_OURS}){{6,24}}(?:方案|细则|制度|办法|须知|守则|预案|[查记核]表))\s*"
+    rf"{_PLACE}(?:人大|主席团)[^，。；：\n]{{0,20}}(?:总结|报告|汇报|简报|情况|要点|计划|纪要)(?=\n)"
+)
 # 婚礼答谢词：感谢各位……: another paper that came with its title
 _PRIVATE = (
     "(?:答谢|祝酒|祝寿|证婚|导游|解说|悼|颁奖|广告)词|祝福语|加油稿|[读观]后感|(?:辞职|求职|自荐|道歉|情)[信书]|检讨书|[借欠]条|请假条|作文|[日周游]记|教案|说课稿"
@@ -98,6 +102,7 @@ def check(page: Page) -> Iterator[Hit]:
         for match in (*_ABOUT.finditer(title.text), *_SECOND.finditer(title.text)):
             start = title.start + match.start("at")
             yield Hit(start, start + len(match["at"]), {"quote": match["at"]})
+        yield from _above_ours(page)
         yield from _foreign_titles(page)
         yield from _foreign_subjects(page)
         yield from _foreign_closings(page, title.text)
@@ -135,6 +140,13 @@ def _of_others(page: Page) -> Iterator[Hit]:
         is_told = any(word in rest[:_HEAD] for word in re.findall(_OTHERS, match["at"]))
         if "人大" in rest and not (is_told and match.start()):
             yield Hit(*match.span("at"), {"quote": match["at"]})
+
+
+def _above_ours(page: Page) -> Iterator[Hit]:
+    """A whole title of another paper before our own."""
+    match = _BEFORE_OUR_TITLE.match(page.text, page.lines[0].start)
+    if match and not re.search(_OTHERS, match["at"]) and not _ABOUT.search(page.lines[0].text):
+        yield Hit(*match.span("at"), {"quote": match["at"]})
 
 
 def _foreign_closings(page: Page, title: str) -> Iterator[Hit]:

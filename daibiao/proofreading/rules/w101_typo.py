@@ -17,7 +17,12 @@ from daibiao.proofreading.searching.holding import Lines
 from daibiao.proofreading.typos.alike import lines_with_one_alike, one_alike
 from daibiao.proofreading.typos.heard import heard, lines_with_slips
 from daibiao.proofreading.typos.likelier import is_likelier
-from daibiao.proofreading.typos.misspelt import is_one_word, lines_with_misspelt, misspelt
+from daibiao.proofreading.typos.misspelt import (
+    is_one_word,
+    lines_with_misspelt,
+    misspelt,
+    reads_better,
+)
 from daibiao.proofreading.typos.slips import one_slip
 from daibiao.proofreading.words import column
 
@@ -32,8 +37,12 @@ _LISTED_BEFORE = re.compile(r"([\u4e00-\u9fff]{3})、$")
 _BOTH = re.compile(r"既[^。；\n]{2,30}(?:又|也|还)")  # 既将矛盾化解在村里，又省去了奔波
 _TITLE = re.compile(r"(?:主席|书记|[镇乡村组队所站校]长|主任|代表|委员|同志)$")
 _A_TOWN = re.compile(r"[\u4e00-\u9fff]{1,2}[镇乡](?:人大|人民|党委|政府|主席团)")  # 桃坞镇人大
-_TERSE = re.compile("[察访听知解纾聚汇惠][实民真][情意忧困智生]")  # 察实情、出实招
+# 察实情、出实招; 闻汛而动 and 应改未改 take any word
+_TERSE = re.compile(
+    r"[察访听知解纾聚汇惠][实民真][情意忧困智生]|闻.[而即][动行]|应(.)[未尽]\1|解疑释惑"
+)
 _BETWEEN_WORDS = frozenset("了的到在和把是与对向从给及为将由于")
+_BEFORE_A_WORD, _BY_ITSELF = frozenset("对按以自起向从在与和将"), frozenset("建问与所在向到")
 _TITLES = "主[席任]|书记|[镇乡县市组所站院局]长"
 
 
@@ -84,12 +93,16 @@ def _is_a_name(text: str, at: int) -> bool:
     line = text[text.rfind("\n", 0, at) + 1 : at]
     if _is_somebody(text, at) or _IN_A_LAW.search(line) or _BOTH.match(text, at):
         return True
-    if _is_titled(text, at, line) or _A_TOWN.match(text, at) or _TERSE.match(text, at):
+    if _is_titled(text, at, line) or _A_TOWN.match(text, at) or _is_terse(text, at):
         return True
     if not (named := _LISTED_BEFORE.search(line)) or text[at] not in column("surnames"):
         return False
     before = (named[1][-size:] for size in (2, 3))
     return any(name[0] in column("surnames") and name not in rarity() for name in before)
+
+
+def _is_terse(text: str, at: int) -> bool:
+    return any(_TERSE.match(text, begin) for begin in (at, max(0, at - 1)))
 
 
 def _is_in_a_place(text: str, start: int, end: int) -> bool:
@@ -137,8 +150,12 @@ def _is_of_two_words(text: str, hit: Hit) -> bool:
     start, end, right = hit.start, hit.end, hit.suggestion or ""
     if not end - start == len(right) == len("起示"):
         return False
-    is_taken = text[start - 1 : start + 1] in rarity() and text[end - 1 : end + 1] in rarity()
-    return is_taken and not is_one_word(text, start, end, right)
+    first, last = (text[at - 1 : at + 1] in rarity() for at in (start, end))
+    if first and last and not is_one_word(text, start, end, right):
+        return True
+    # 对带有, 按排名, 同意建: the half that is left is a word by itself
+    is_parted = (last and text[start] in _BEFORE_A_WORD) or (first and text[end - 1] in _BY_ITSELF)
+    return is_parted and not reads_better(text, start, end, right)
 
 
 def _ends_one_word_and_begins_another(text: str, hit: Hit) -> bool:

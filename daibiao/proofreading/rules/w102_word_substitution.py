@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
+from dataclasses import replace
 
 from daibiao.proofreading.checks.by_line import Searching, by_line
 from daibiao.proofreading.checks.wordlists import listed
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.typos.swapped import read_swapped, swapped
+from daibiao.proofreading.typos.swapped import is_also_said, read_swapped, swapped
 
 _A_PAPER = 800  # characters
 _listed = by_line(listed("substitutions"))
@@ -17,21 +18,34 @@ _swapped = by_line(Searching(swapped, read_swapped))
 
 def check(page: Page) -> Iterator[Hit]:
     """What the list knows in its place, then what its neighbours betray."""
-    found: list[Hit] = []
-    for hit in sorted(_listed(page), key=lambda hit: hit.start):
-        if not found or found[-1].end < hit.start:
-            found.append(hit)
-    yield from found
-    guessed = [*_swapped(page)]
-    sure = [hit.start for hit in (*found, *guessed) if hit.level != Level.HINT]
+    found = [*_apart(_listed(page))]
+    guessed = [hit for hit in _swapped(page) if not is_also_said(page.text, hit)]
+    right = [hit for hit in found if is_also_said(page.text, hit)]
+    wrong = [hit for hit in found if hit not in right]
+    sure = [hit.start for hit in (*wrong, *guessed) if hit.level != Level.HINT]
+    yield from wrong
+    yield from (replace(hit, level=Level.HINT) for hit in right if _is_among(hit, sure))
     for hit in guessed:
-        # such a program never exchanges one word alone
-        if hit.level == Level.HINT and not any(abs(at - hit.start) < _A_PAPER for at in sure):
+        if hit.level == Level.HINT and not _is_among(hit, sure):
             continue
         # 珍贵看法: whoever mends the one reads the word beside it
         if not any(hit.start <= other.end and other.start <= hit.end for other in found):
             found.append(hit)
             yield hit
+
+
+def _apart(hits: Iterable[Hit]) -> Iterator[Hit]:
+    """Of those that touch one another the first."""
+    end = -1
+    for hit in sorted(hits, key=lambda hit: (hit.start, -hit.end)):
+        if end < hit.start:
+            end = hit.end
+            yield hit
+
+
+def _is_among(hit: Hit, sure: Iterable[int]) -> bool:
+    """Such a program never exchanges one word alone."""
+    return any(abs(at - hit.start) < _A_PAPER for at in sure)
 
 
 RULE = Rule(

@@ -25,7 +25,7 @@ _HOW = when_used(
     "|静静|高兴|愉快|迅速|快速|大力|如实|客观|公正|平稳|稳步|有序|有力|科学|合理|诚恳|虚心|坚定|坚决|更好|更多|很好|真正|有计划|有组织|有针对性)$"
 )
 _DOES = (
-    r"(?:[\u4e00-\u9fff]{1,2}(?:下|出|起|完|好)?了(?!解)|(?:坐|走|说|讲|做|学|干|抓|办|听|看|推|解|完|投|提|找|谈|问|写|读|记|站|跑|守|帮|忙|笑|告诉|参加|解决|完成|开展|落实|反映|推动|回答)"
+    r"(?:[\u4e00-\u9fff]{1,2}(?:下|出|起|完|好)?了(?!解)(?<!的[多少事]了)|(?:坐|走|说|讲|做|学|干|抓|办|听|看|推|解|完|投|提|找|谈|问|写|读|记|站|跑|守|帮|忙|笑|告诉|参加|解决|完成|开展|落实|反映|推动|回答)"
     r"(?:到|了|着|起|在|完|成|出|下来|起来|下去)|把|将(?!来|军)|向(?!导)|跟(?![踪宗进班])"
     "|为(?=代表|群众|选民|村民|大家|百姓|老百姓|人民|企业|农民|全)|按照|依照|依法|组织(?=选民|代表|群众|村民|干部))"
 )
@@ -86,9 +86,14 @@ _LISTED = (
     _BEFORE_A_NOUN,
 )
 _WORDS = 4
+_OF_THOSE = when_used(
+    "(?:态度|表现|工作|整改|办理|程序|理由|情况|要求)不?(?:积极|认真|扎实|及时|充分|合理)的$|不(?:积极|认真|扎实|及时|主动)的$"
+)
+_DEALT_WITH = when_used("依法|将|(?:按照|依照)[^，。；]{0,8}(?:问责|处[理罚置分]|追[究责])")
 _RUN = when_used("[\u4e00-\u9fff]{3,}")
 _PARTICLE = when_used("(?<=.)[的地得](?=.)")
-_OF_A_NOUN = when_used("的[^的]{1,4}的[\u4e00-\u9fff]")  # 办的很好的一件事
+# 办的很好的一件事; 听的多、说的少 is written both ways
+_OF_A_NOUN = when_used("的[^的]{1,4}的[\u4e00-\u9fff]|的[多少]了?$")
 _OF_PEOPLE = when_used("[全本各]?[省市县区镇乡村](?:人大|代表|干部|领导|委员|里|民)|人大|代表|选民")
 _WHAT_WAS, _GAVE = (
     when_used("所[\u4e00-\u9fff]{1,2}$"),
@@ -107,7 +112,8 @@ def _listed(page: Page) -> Iterator[Hit]:
         how = match["how"]
         if match["at"] == "得" and _FELT.search(how[-2:]):
             continue  # 高兴得跳了起来
-        if _HOW.search(how) or (len(how) == _WORDS and (how in rarity() or _is_doubled(how))):
+        is_how = _HOW.search(how) or (len(how) == _WORDS and (how in rarity() or _is_doubled(how)))
+        if is_how and not _names_those(page.text, match):
             yield _hit(match, "at", "地", "动词前面用“地”")
     for match in _BEHIND_A_VERB.finditer(page.text):
         yield _hit(match, "at" if match["at"] else "plain", "得", "动词后面说怎么样，用“得”")
@@ -117,6 +123,15 @@ def _listed(page: Page) -> Iterator[Hit]:
     yield from _how(page.text)
     for match in _BEFORE_A_NOUN.finditer(page.text):
         yield _hit(match, "at" if match["at"] else "too", "的", "名词前面用“的”")
+
+
+def _names_those(text: str, match: re.Match[str]) -> bool:
+    """对屡教不改的依法处理: 的 makes a noun of them, and no manner."""
+    if match["at"] != "的":
+        return False
+    if _HOW.search(match["how"]):
+        return bool(_OF_THOSE.search(text, 0, match.end()))
+    return bool(_DEALT_WITH.match(text, match.end()))
 
 
 def _heard(page: Page) -> Iterator[Hit]:

@@ -179,12 +179,6 @@ def much_used(pattern: str) -> re.Pattern[str]:
 A_DIGIT = when_used(r"\d")
 
 
-def needs_of_all(*patterns: re.Pattern[str]) -> Needs:
-    """What one of them needs; nothing where that cannot be told of each."""
-    needs = [getattr(sought, "needs", ()) for sought in patterns]
-    return tuple(part for told in needs for part in told) if all(needs) else ()
-
-
 def lines_with(
     lines: Lines, *patterns: re.Pattern[str], of_whole_lines: bool = False
 ) -> Sequence[int]:

@@ -110,3 +110,16 @@ def _seconds(text: str) -> float:
         proofread(text)
         took.append(time.process_time() - begun)
     return min(took)
+
+
+@pytest.mark.parametrize("mark", "，。？！")
+def test_a_marker_inside_a_line_leaves_the_marks_of_the_sentence(mark: str) -> None:
+    text = f"代表走访了选民{mark}开通专栏打包下载完整版{mark}代表们提出了意见。"
+    markers = [found.quote for found in proofread(text) if found.kind == "paywall_marker"]
+    assert markers == ["开通专栏打包下载完整版"]
+
+
+def test_a_sentence_that_sells_is_told_as_a_whole() -> None:
+    offer = "想要同款讲话稿？扫码进群免费领取一千套模板！"
+    found = proofread(f"评议工作到此结束。\n{offer}")
+    assert [(one.kind, one.quote) for one in found] == [("injected_ad", offer)]

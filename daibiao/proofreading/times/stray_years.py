@@ -31,6 +31,10 @@ _WE_SHALL = when_used(
 _HALF = when_used(r"(?:上半年|1(?:月)?[至—-]\d月)")
 _PLAN_SAYS = when_used(r"，[\u4e00-\u9fff]{0,8}(?:总体要求|工作思路|总体思路|指导思想|主要任务)是?")
 _SUMMARY = when_used(r"^(?!.*(?:半年|季度|月|计划|打算|要点)).*总结")
+_DONE_ON_A_DAY = when_used(
+    r"\d{4}年[1-9]月(?:\d{1,2}日)?，(?:[镇乡]人大|主席团)*(?:组织|召开|开展|听取)(?P<rest>.*)"
+)
+_SINCE_THEN = when_used(r"今年|本年|此后|以来|至今|\d{4}年")
 _A_DECADE, _LONG = 8, 12
 
 
@@ -56,11 +60,20 @@ def stray_years(page: Page, about: ReportYear) -> Iterator[tuple[int, int, int]]
                 _PLANNED.search(before) or _PLAN_SAYS.match(after) or is_to_make
             )
             half = _HALF.search(title) and _HALF.match(after) and not _FROM.search(before)
-            is_stray = bool(plan or half)
+            is_stray = bool(plan or half) or _is_told_as_done(page, match.start(), about)
         else:
             is_stray = bool(about.is_plan and _PLANNED.search(before) and year == work + 1)
         if is_stray:
             yield (*match.span(), work)
+
+
+def _is_told_as_done(page: Page, at: int, about: ReportYear) -> bool:
+    """2021年5月20日，组织代表检查: a paragraph of the account of 2022 that never comes to it."""
+    title = page.title.text if page.title else ""
+    if about.is_plan or about.delivered or f"{about.work}年度" not in title:
+        return False
+    done = _DONE_ON_A_DAY.match(page.text, at) if page.text[at - 1] == "\n" else None
+    return done is not None and not _SINCE_THEN.search(done["rest"])
 
 
 def _is_to_come(before: str, after: str, title: str, about: ReportYear, year: int) -> bool:

@@ -1,7 +1,8 @@
 """Wrong characters and wrong words.
 
 Known ones come from lists: usual misspellings (`misspelt.py`), fixed phrases and idioms
-(`alike.py`), official names (`slips.py`), words that rewriting programs exchange (`swapped.py`).
+(`alike.py`), official names (`slips.py`), words that rewriting programs exchange (`swapped.py`);
+what right texts say, too (`words/also_said.tsv`), is a hint only among other exchanged words.
 
 Any other is found by asking which small change would make a stretch far likelier (`likelier.py`).
 `odd_places.py` finds where nobody has seen the characters together; `suspects.py`, `fallen_out.py`,

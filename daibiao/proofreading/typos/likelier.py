@@ -23,6 +23,7 @@ from daibiao.proofreading.typos.often_right import (
     is_misheard_measure,
     is_never_doubled,
     is_synonym,
+    lacks_nothing,
     may_be_right,
 )
 from daibiao.proofreading.typos.other_words import other_words
@@ -92,6 +93,8 @@ def sure_score(
     """How sure a change is; 0 where that is not enough. `gains` are told where they are known."""
     start, _, right = change
     if kind == Kind.TWICE and is_a_childs_word(whole, start):
+        return 0.0
+    if kind == Kind.FALLEN_OUT and lacks_nothing(whole, start):
         return 0.0
     score = _score(whole, kind, change, gains)
     if score <= 0:

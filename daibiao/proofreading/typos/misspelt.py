@@ -8,13 +8,16 @@ from functools import cache
 from operator import add
 
 from daibiao.proofreading.language.lexicon import unlikelihood
+from daibiao.proofreading.language.readings import reading
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit
 from daibiao.proofreading.searching.holding import Lines
+from daibiao.proofreading.searching.when_used import when_used
 from daibiao.proofreading.words import lines
 
 _AROUND, _IDIOM = 4, 4
-_SURELY = 1.0
+_SURELY, _FAR_BETTER = 1.0, 6.0
+_NO_WORD = when_used("[^\u4e00-\u9fff]")
 
 
 def misspelt(page: Page) -> Iterator[Hit]:
@@ -50,6 +53,14 @@ def is_one_word(text: str, start: int, end: int, right: str) -> bool:
     head, tail = text[max(0, start - _AROUND) : start], text[end : end + _AROUND]
     told = unlikelihood(head + text[start:end] + tail)
     return told - unlikelihood(head + right + tail) > _SURELY
+
+
+def reads_better(text: str, start: int, end: int, right: str) -> bool:
+    """Whether the words around it follow one another far better with `right`."""
+    head = _NO_WORD.split(text[max(0, start - _AROUND) : start])[-1]
+    tail = _NO_WORD.split(text[end : end + _AROUND])[0]
+    run, at = head + text[start:end] + tail, len(head)
+    return reading(run).gain(at, at + end - start, right) > _FAR_BETTER
 
 
 @cache

@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
+from functools import cache
+
 from daibiao.proofreading.language.lexicon import rarity
 from daibiao.proofreading.language.neighbours import A_NUMBER, BEGIN, END, times_seen
 from daibiao.proofreading.language.word_pairs import rarity_of_words
 from daibiao.proofreading.typos.weights import Kind
+from daibiao.proofreading.words import lines
 
 # 的、地、得 have a rule of their own; numerals say what they say
 LEFT_ALONE = frozenset(f"的地得了着过第一二三四五六七八九十百千万两几0{BEGIN}{END}")
@@ -29,6 +32,10 @@ _BOTH_RIGHT = frozenset(["查看", "察看", "作好", "做好"])
 _MOVES = frozenset("督抓讲坐站走跑住蹲爬躺搬送")
 _SIZES = frozenset("大小多少高低长短远近")
 _PAPERS = frozenset("簿册表卡栏")
+_HOMES, _ONE_AFTER_ANOTHER = frozenset("家户"), frozenset("趟遍顿排串片批筐袋车座群双道")
+_HOW_MUCH = ("不够", "不太", "很", "较", "更", "偏", "过于")
+_QUALITIES = frozenset("紧严实细深透准牢稳硬活广宽浓清明勤足强全齐快新优精顺畅密松软弱慢浅粗")
+_UNDONE = frozenset("复答办改结报批交缴纳建修补调果决到动")
 _PLACES = frozenset("上下里中内外")
 _RESULTS, _OBJECT = frozenset("实细准深透活牢稳"), 10
 _APART = 6
@@ -60,13 +67,32 @@ def is_of_two_words(whole: str, at: int) -> bool:
     told, behind = whole[at], whole[at + 1 : at + 3]
     if whole[at - 1] == A_NUMBER and told in _COUNTS | {"分", "人"} and behind in rarity():
         return True  # 2时30分分组审议, 12户户主
+    if whole[at + 1 : at + 3] in _with_its_object() or (at == 1 and told in _HOMES):
+        return True  # 补补课; 家家住楼房
+    if whole[at - 1] == "一" and told in _ONE_AFTER_ANOTHER:
+        return True  # 一趟趟
     if told in _DONE_A_LITTLE:  # 活动动日, but 去看看, 问问题
         return whole[at - 1 : at + 1] not in rarity()
     if told in _LINKS and told != "以" and behind in rarity():
         return True  # 就就业问题
-    begins = behind in rarity() or (behind[1:] in {"了", "得"} and told in _VERBS)
+    begins = behind in rarity() or (behind[1:] in {"了", "得", "过"} and told in _VERBS)
     ends = (whole[at - more : at + 1] for more in (1, 2, 3) if at > more)
     return begins and (told in {"了", "地"} or any(_is_a_word(word) for word in ends))
+
+
+@cache
+def _with_its_object() -> frozenset[str]:
+    return frozenset(word for line in lines("done_a_little") for word in line.split())
+
+
+def lacks_nothing(whole: str, at: int) -> bool:
+    """不够紧, 逾期未复: behind such words one character is a word; `at` is before or behind it."""
+    return any(
+        (whole[:place].endswith(_HOW_MUCH) and whole[place] in _QUALITIES and behind == END)
+        or (whole[place - 1] == "未" and whole[place] in _UNDONE and behind in {END, "的"})
+        for place in (at - 1, at)
+        if place > 0 and (behind := whole[place + 1 : place + 2])
+    )
 
 
 def _is_a_word(told: str) -> bool:

@@ -42,18 +42,29 @@ def other_words(run: str, joints: Sequence[int]) -> Iterator[tuple[float, int, s
         yield from _of_reports(run, at, meant)
 
 
+def is_seen_there(run: str, at: int) -> bool:
+    """Whether the word of two characters is often seen beside one of its neighbours."""
+    told = run[at : at + PAIR]
+    ahead, behind = _neighbours(run, at)
+    own = seen_beside().get(told, "")
+    # behind a single character stands everything
+    return any(told in row for row in ahead[::2]) or (
+        behind != [END] and any(word in own for word in behind[::2])
+    )
+
+
+def _neighbours(run: str, at: int) -> tuple[list[str], list[str]]:
+    """What is seen behind the words that may end before it, and the words that may follow."""
+    beside, end = seen_beside(), at + PAIR
+    ahead = [beside.get(run[at - size : at], "") for size in _SIZES if size <= at]
+    return ahead, [run[end : end + size] for size in _SIZES] if end < len(run) else [END]
+
+
 def fitting(run: str, at: int, meant: Sequence[str]) -> Iterator[str]:
     """Those that are seen beside what stands there; none where the word itself is."""
-    beside, end = seen_beside(), at + PAIR
-    told = run[at:end]
-    ahead = [beside.get(run[at - size : at], "") for size in _SIZES if size <= at]
-    behind = [run[end : end + size] for size in _SIZES] if end < len(run) else [END]
-    own = beside.get(told, "")
-    # behind a single character stands everything
-    if any(told in row for row in ahead[::2]) or (
-        behind != [END] and any(word in own for word in behind[::2])
-    ):
+    if is_seen_there(run, at):
         return
+    beside, (ahead, behind) = seen_beside(), _neighbours(run, at)
     ahead = ahead or [beside[BEGIN]]
     for right in meant:
         row = beside.get(right, "")

@@ -9,7 +9,7 @@ from daibiao.proofreading.language.neighbours import A_NUMBER
 from daibiao.proofreading.language.readings import reading
 from daibiao.proofreading.language.stretches import PAIR, all_likely
 from daibiao.proofreading.typos.odd_places import is_common
-from daibiao.proofreading.typos.often_right import may_be_right
+from daibiao.proofreading.typos.often_right import lacks_nothing, may_be_right
 from daibiao.proofreading.typos.weights import Kind
 from daibiao.proofreading.words import set_phrases
 
@@ -38,7 +38,7 @@ def may_have_lost(whole: str, rests: Sequence[int]) -> Iterator[tuple[int, str]]
     }
     for at, sign in found:
         before, behind = whole[at - 1 : at], whole[at : at + 1]
-        if may_be_right(whole, Kind.FALLEN_OUT, at):  # 代表提的建议
+        if may_be_right(whole, Kind.FALLEN_OUT, at) or lacks_nothing(whole, at):  # 代表提的建议
             continue
         if at > PAIR and is_common(whole[at - PAIR : at]) and whole[at : at + PAIR] in rarity():
             continue  # 个体商户: two whole words lack nothing between them

@@ -20,12 +20,13 @@ from daibiao.proofreading.searching.tables import Table, places_of, table_of
 from daibiao.proofreading.words import rows
 
 _ANCHOR = 3
+_VERBS = frozenset("作做")
 # phrases by three characters, and whether those are their last
 Ends = Mapping[str, list[tuple[str, bool]]]
 _SAID = "公文固定提法"  # the source of what is no name: a slip in it is a wrong character like any
 # 第二十一次 is another number, 中国特色的 another phrase, and a mark may stand in quotes
 _MAY_STAND = frozenset(NUMERAL) | frozenset(
-    "的、，。”“《》（）\n 和与及从在对向由把将共均都已还再也各能所"
+    "的、，。”“』『《》（）\n 和与及从在对向由把将共均都已还再也各能所"
 )
 
 
@@ -129,7 +130,8 @@ def _length_told(text: str, at: int, phrase: str) -> int:
         is_swap = number == len(slips) - 1
         if is_swap and text[told : told + 2] != rest[1::-1]:
             continue
-        if not number and _is_another_word(text, told, rest[0]):
+        is_a_verb = follows == rest and text[told : told + 1] in _VERBS  # 政府作工作报告
+        if is_a_verb or (not number and _is_another_word(text, told, rest[0])):
             continue
         begins_another = len(follows) == 1 and text[told : told + 2] in rarity()
         if follows and text.startswith(follows, told + skipped) and not begins_another:

@@ -21,7 +21,8 @@ from daibiao.proofreading.searching.holding import Lines
 from daibiao.proofreading.searching.literals import LONG
 from daibiao.proofreading.searching.when_used import lines_with, when_used
 from daibiao.proofreading.typos.laid_out import ROUNDING
-from daibiao.proofreading.words import rows
+from daibiao.proofreading.typos.other_words import is_seen_there
+from daibiao.proofreading.words import column, rows
 
 _BEFORE = re.compile("[\u4e00-\u9fff\\d.]*$")
 _BEHIND = re.compile("[\u4e00-\u9fff\\d.]*")
@@ -45,11 +46,26 @@ def swapped(page: Page) -> Iterator[Hit]:
     for match, head, tail in _places(page.text):
         meant, least = _meant()[match[0]]
         score, right = max((_likelier(head, match[0], tail, word), word) for word in meant)
-        if score >= least - _AMONG_OTHERS:
+        # weak evidence is none where the word is often seen beside these very neighbours
+        is_weak = least - _AMONG_OTHERS <= score < least
+        if score >= least or (is_weak and not is_seen_there(head + match[0] + tail, len(head))):
             level = None if score >= least else Level.HINT
             reason = f"“{right}”被换成“{match[0]}”"
             says = {"quote": match[0], "right": right, "reason": reason}
             yield Hit(*match.span(), says, right, level)
+
+
+def is_also_said(text: str, hit: Hit) -> bool:
+    """Whether right texts say the same: 用心做好, 群众反响强烈."""
+    around = text[max(0, hit.start - _REACH) : hit.end + _REACH]
+    start = min(hit.start, _REACH)
+    end = start + hit.end - hit.start
+    return any(said.start() < end and start < said.end() for said in _also_said().finditer(around))
+
+
+@cache
+def _also_said() -> re.Pattern[str]:
+    return when_used("|".join(column("also_said")))
 
 
 def read_swapped(lines: Lines) -> Iterator[LineHit]:
