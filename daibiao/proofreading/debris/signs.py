@@ -8,6 +8,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
+from daibiao.proofreading.parts.rows import as_row
 from daibiao.proofreading.searching.when_used import much_used, when_used
 
 _HAN = "\u4e00-\u9fff"
@@ -61,6 +62,7 @@ _COUNT = f"人次|户次|场次|万元|亿元|公里|平方米|[{_SHORT}]"
 # 意见——条, 群众N/A人: a sign holds the place of the number
 _FOR_A_NUMBER = when_used(
     rf"(?<=[{_HAN}])(?<![元角斤吨克米亩人户天年月次第])(?![.．](?:[万亿元亩]|公里))(?:[!！/／\-—–_~～=·.．*＊^#＃@＠$＄&＆|｜\\⋯…]{{1,6}}|N/A|n/a|NA|nan)(?=(?:{_COUNT})(?:[，。；、）]|\n|$))"
+    r"|(?<=[于在至到])[ \u3000]+月[ \u3000]+日"
     r"|[﹍﹎﹏▁ˍ‗]+|[二〇○零一三四五六七八九]{4}年[ \u3000]+月(?:[ \u3000]*日)?"
     r"|(?<=[\u4e00-\u9fff]：)(?:待补充?|待填写?|待核实?|暂缺|[Nn]|[-—/]+)(?=\n|$|[，。；])|(?:(?<=联系人：)|(?<=负责人：)|(?<=电话：)|(?<=姓名：))待定"
     r"|(?:代表|村民|选民|群众|同志|书记|主席)[A-Z](?![A-Za-z类级组片区座栋])|(?:李四|王五|赵六)(?=代表|同志|等|提出|反映|担任|（|、)"
@@ -142,6 +144,13 @@ def _is_a_field(_text: str, match: re.Match[str]) -> bool:
     return bool(_A_FIELD.fullmatch(match["inside"]))
 
 
+def _is_no_column(text: str, match: re.Match[str]) -> bool:
+    """序号｜项目名称｜投资｜进度 is the head of a table."""
+    line = text[text.rfind("\n", 0, match.start()) + 1 :].partition("\n")[0]
+    is_a_head = match["sign"] in "|｜" and as_row(line) and not re.search("[，。；]", line)
+    return not is_a_head and _is_a_field(text, match)
+
+
 def _is_in_the_way(text: str, match: re.Match[str]) -> bool:
     """A heading may stand in such brackets, the name of a field nowhere."""
     inside = match["inside"].strip()
@@ -161,6 +170,6 @@ _AT_TIMES = (
     (_PAIRS, _is_no_title),
     (_SQUARE, _is_in_the_way),
     (_ROUND, _is_for_a_word),
-    (_BETWEEN, _is_a_field),
+    (_BETWEEN, _is_no_column),
     (_ANGLED, _is_a_field),
 )

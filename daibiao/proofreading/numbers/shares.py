@@ -41,6 +41,7 @@ _THEN_AND_NOW = when_used(r"(?:去年|上年).*\|.*(?:今年|本年)")
 _FROM = when_used(r"[由从](?:(?:19|20)\d\d年|[^，。；\d]){0,12}$")
 _AMONG = when_used(r"[\u4e00-\u9fff]{0,5}中")
 _AMONG_THEM = when_used("(?:问卷|答卷|受访[\u4e00-\u9fff]{1,3}|选票|测评[票表])中，")
+_CAME_BACK = when_used("(?:收回的|有效)(?:问卷|答卷|选票|测评[票表])中，[^。]*$")
 _THEREOF = when_used("[\u4e00-\u9fff]{0,6}[，；（]其中")
 _LAST_YEAR = when_used(r"去年|上年|上届|上次|同期")
 _ALSO = {row[0]: row[1] for row in rows("rates")}
@@ -146,6 +147,8 @@ def _part_before(page: Page, end: int) -> Quantity | None:
 
 def _wholes(page: Page, part: Quantity) -> list[Quantity]:
     earlier = _earlier(page, part.start, part.unit, reach=FAR)
+    if _CAME_BACK.search(page.text, max(0, part.start - REACH), part.start):
+        earlier = [q for q in earlier if not q.noun.endswith(("发放", "发出", "放问卷", "出问卷"))]
     return [q for q in earlier if q.value >= part.value]
 
 

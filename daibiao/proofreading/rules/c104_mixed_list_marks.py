@@ -13,12 +13,17 @@ _AHEAD = 6
 
 def check(page: Page) -> Iterator[Hit]:
     last: dict[str, tuple[int, str]] = {}
+    first: dict[str, str] = {}
     for mark in page.marks:
         if mark.style not in _STYLES:
             continue
         shape = page.text[mark.end - 1]
         number, before = last.get(mark.style, (0, shape))
-        if mark.number == number + 1 and number and shape != before:
+        goes_on = number and mark.number == number + 1
+        if not goes_on:
+            first[mark.style] = shape
+        # after one odd mark the list may return to its own
+        elif shape not in {before, first[mark.style]}:
             stop = page.text.find("\n", mark.start)
             end = min(mark.end + _AHEAD, stop if stop >= 0 else len(page.text))
             yield Hit(mark.start, end, {"mark": page.text[mark.start : mark.end], "before": before})

@@ -14,7 +14,7 @@ from daibiao.proofreading.words import column
 
 _BRACKET = when_used(
     r"(?<![第\d一二三四五六七八九十年月])(?P<number>[二两三四五六七八九十]|\d{1,2})"
-    r"(?P<what>(?:[个大项本种类条件册簿级门块支套点步]|方面)[\u4e00-\u9fff]{0,8}|有)[”]?"
+    r"(?P<what>(?:[个大项本种类条件册簿级门块支套点步]|方面)[\u4e00-\u9fff]{0,8}|有)(?:”[\u4e00-\u9fff]{0,4})?"
     r"[（(](?P<items>[^（）()\n]{3,120})[）)]"
 )
 _COLON = when_used(

@@ -13,9 +13,23 @@ _DUE = when_used(rf"(?:应到|全体(?:代表|委员|成员|组成人员)){_PEOP
 _PRESENT = when_used(rf"实到{_PEOPLE}")
 _MAY_SIT = when_used("符合法定人数|达到法定人数|可以(?:举行|开会|召开)")
 _AWAY = when_used(rf"(?:请假|缺席|未到|缺勤){_PEOPLE}")
+# 共有代表14名，当天参加12名，请假3名: more than there are
+_OF_A_GROUP = when_used(
+    r"[共现]有(?:代表|成员|委员)(\d+)[名人位]，[^，。\d]{0,4}(?:参加|出席|到会|到场)(?:活动|会议)?的?(\d+)[名人位]，"
+    r"[^，。\d]{0,4}(?:请假|缺席)(\d+)[名人位]"
+)
 
 
 def check(page: Page) -> Iterator[Hit]:
+    for match in _OF_A_GROUP.finditer(page.text):
+        every, came, absent = map(int, match.groups())
+        if came + absent > every:
+            why = f"应到{every}减未到{absent}得{every - absent}"
+            yield Hit(*match.span(), {"why": why, "said": came})
+    yield from _of_a_session(page)
+
+
+def _of_a_session(page: Page) -> Iterator[Hit]:
     for sentence in page.sentences:
         due, present = _DUE.search(sentence.text), _PRESENT.search(sentence.text)
         if due is None or present is None or due.start() > present.start():

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
+from itertools import pairwise
 
 from daibiao.lib.numerals import to_number
 from daibiao.proofreading.page import Page
@@ -30,11 +31,27 @@ _LOOKS_BACK = when_used(
 _BROUGHT = when_used(r"(?:期间|上|以来)?，?[^。；\n]{0,16}(?:收到|提出|交办|建议|议案)")
 _EARLIER = when_used(r"(?:比|较|结转|遗留|上次|上一?届)[^，。；\n]{0,8}$")
 _PASSED = when_used(r"通过|修[正订]|批准")
+_BELOW_THE_TITLE = when_used(r"通过[）)]\s*\n\s*[\u4e00-\u9fff]{0,10}")
+_HEARD = when_used("，?(?:认真)?(?:听取|审议|审查)")
 _HEAD, _LEAD = 120, 16
 _SECOND = 2  # until then a term looks back on the one before
 
 
 def check(page: Page) -> Iterator[Hit]:
+    yield from _of_a_resolution(page.text)
+    yield from _of_its_head(page)
+
+
+def _of_a_resolution(text: str) -> Iterator[Hit]:
+    """The session that passed it is the one of which its first sentence says that it heard."""
+    named = [*_SESSION.finditer(text, 0, 2 * _HEAD)]
+    for passed, heard in pairwise(named):
+        is_one = _BELOW_THE_TITLE.fullmatch(text, passed.end(), heard.start())
+        if is_one and _HEARD.match(text, heard.end()) and _named(passed) != _named(heard):
+            yield Hit(*heard.span("at"), {"quote": heard["at"]})
+
+
+def _of_its_head(page: Page) -> Iterator[Hit]:
     """The head names the session; only a place that speaks of this very session is compared."""
     text = page.text
     named = [m for m in _SESSION.finditer(text) if not _PASSED.match(text, m.end())]

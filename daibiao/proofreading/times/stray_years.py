@@ -11,6 +11,7 @@ from daibiao.proofreading.times.years import ReportYear
 _YEAR = when_used(r"(?<![\d—－–~～.-])(?P<year>[12]\d{3})年(?:度)?")
 _DATED = when_used(r"(?<!\d)(20\d\d)年\d{1,2}月")
 _TARGET = when_used(r"(?:到|(?<!截)至|前|底前|计划|规划|目标|力争|有效期|任期|届满|《[^》]*)$")
+_URGED = when_used("(?:确保|力争|务必|争取|保证|须)[在于]?$")
 _AHEAD = when_used(r"前|建成|实现|目标|远景|规划|届满|到期|基本")
 # what was done in the year of the paper, not what a place looks back on
 _OF_THE_TIME = when_used(
@@ -51,6 +52,8 @@ def stray_years(page: Page, about: ReportYear) -> Iterator[tuple[int, int, int]]
             continue
         if year > work + 1:
             is_stray = not _TARGET.search(before) and not _AHEAD.search(after[:6])
+            # 确保2032年年底前建成, in a paper on 2023
+            is_stray |= sorted(str(year)) == sorted(str(work)) and bool(_URGED.search(before))
         elif year <= work - _A_DECADE:
             is_stray = _is_misspelt(year, work) and bool(_OF_THE_TIME.match(after))
             is_stray = is_stray and not _FROM.search(before)
@@ -94,12 +97,12 @@ def exchanged_years(page: Page) -> Iterator[tuple[int, int, int]]:
     work = max(
         dict.fromkeys(told_most), key=lambda one: sum(abs(one - year) <= 1 for year in told_most)
     )
-    for start, end, right in stray_years(page, ReportYear(work)):
+    for start, end, _ in stray_years(page, ReportYear(work)):
         told = int(page.text[start : start + 4])
         is_alone = sum(abs(told - year) < _A_DECADE for year in years) == 1
-        is_exchanged = sorted(str(told)) in [sorted(str(work + off)) for off in (-1, 0, 1)]
-        if is_alone and is_exchanged:
-            yield start, end, right
+        meant = [one for one in (work, work + 1, work - 1) if sorted(str(one)) == sorted(str(told))]
+        if is_alone and meant:
+            yield start, end, meant[0]
 
 
 def _is_misspelt(year: int, work: int) -> bool:

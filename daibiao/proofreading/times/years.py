@@ -18,6 +18,7 @@ _BOTH = when_used(
     rf"{YEAR}度?的?(?:主要)?工作(?:情况)?[和及与、](?P<next>20\d\d)年度?的?(?:工作)?(?:安排|打算|计划|任务)"
 )
 DELIVERED = when_used(r"^[—－–-]{1,2}\s*(?P<year>(?:19|20)\d\d)年\d{1,2}月")
+_A_SECTION = when_used("[二三四五六七八九十]、")
 _HEAD_LINES = 6
 
 
@@ -43,6 +44,8 @@ def report_year(page: Page) -> ReportYear | None:
         about = _ABOUT.search(line.text)
         if about:
             is_plan = bool(re.search(r"计划|打算|要点|安排|预案|方案", about[0]))
+            if is_plan and _A_SECTION.match(line.text):
+                continue  # 四、2024年工作打算 is one part of an account
             return ReportYear(int(about["year"]), delivered, is_plan)
     return None
 

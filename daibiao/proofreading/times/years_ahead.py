@@ -20,14 +20,17 @@ _WE_SHALL = when_used(
 _BEGINNING = when_used(
     rf"{_BEGINS}是(?:新一届|换届之年|换届年|本届[^，。；\n]{{0,8}}(?:开局|第一|最后))[^。\n]{{0,24}}"
 )
+_TO_DO = when_used(
+    r"(?:做好|抓好|完成|谋划)(?P<at>(?P<year>20\d\d)年)度?的?(?:各项|全年)?(?:工作|目标|任务)"
+)
 _NO_PAST = when_used(r"\d{4}年|[到至]|前|《[^》]*$|(?:规划|目标|力争)")
-_A_DECADE = 8
+_A_DECADE, _TEN = 8, 10
 
 
 def years_ahead(page: Page) -> Iterator[tuple[int, int, int]]:
     """Where each stands, and the year that was meant."""
     found = [(match, False) for match in _WE_SHALL.finditer(page.text)]
-    found += [(match, True) for match in _BEGINNING.finditer(page.text)]
+    found += [(match, True) for told in (_BEGINNING, _TO_DO) for match in told.finditer(page.text)]
     for match, is_told_of in found:
         year, start = int(match["year"]), match.start("at")
         now = _now(page, start)
@@ -35,7 +38,9 @@ def years_ahead(page: Page) -> Iterator[tuple[int, int, int]]:
             continue
         # what a year was may be told of any: then only a slip of a digit is wrong
         is_slip = _one_digit_off(year, now + 1) and abs(now - year) >= _A_DECADE
-        if is_slip or (not is_told_of and not now <= year <= now + _A_DECADE):
+        if is_told_of and now - year == _TEN and not page.text.startswith("是", match.end("at")):
+            yield *match.span("at"), now
+        elif is_slip or (not is_told_of and not now <= year <= now + _A_DECADE):
             yield *match.span("at"), now + 1
 
 

@@ -49,7 +49,7 @@ def swapped(page: Page) -> Iterator[Hit]:
         # weak evidence is none where the word is often seen beside these very neighbours
         is_weak = least - _AMONG_OTHERS <= score < least
         if score >= least or (is_weak and not is_seen_there(head + match[0] + tail, len(head))):
-            level = None if score >= least else Level.HINT
+            level = Level.HINT if is_weak else None
             reason = f"“{right}”被换成“{match[0]}”"
             says = {"quote": match[0], "right": right, "reason": reason}
             yield Hit(*match.span(), says, right, level)
