@@ -13,7 +13,7 @@ from django_tasks import task
 from daibiao.lib.refusal import Refused
 from daibiao.lib.whole_file import write_whole
 from daibiao.ops.language_model import COMING, fetch
-from daibiao.proofreading.second_look.seen import FILE, SecondLook, can_calculate
+from daibiao.proofreading.second_look.seen import FILE, SecondLook
 
 FAILED = "proofreading.failed"  # in the data folder: why the last time was not done
 SILENT = 900  # seconds without a new byte: the worker was ended
@@ -23,7 +23,6 @@ log = logging.getLogger(__name__)
 @dataclass(frozen=True)
 class State:
     is_ready: bool
-    lacks_parts: bool
     is_coming: bool
     failed: str
     size: int
@@ -36,7 +35,6 @@ def state() -> State:
     file = data / FILE
     return State(
         is_ready=SecondLook(data).is_ready,
-        lacks_parts=not can_calculate(),
         is_coming=not failed and _is_growing(data / COMING),
         failed=failed,
         size=file.stat().st_size if file.is_file() else 0,

@@ -10,13 +10,12 @@ from daibiao.lib.refusal import Refused
 from daibiao.lib.whole_file import copy_whole
 from daibiao.proofreading.second_look.making import NEEDED, make
 from daibiao.proofreading.second_look.model import opened
-from daibiao.proofreading.second_look.seen import FILE, SecondLook, can_calculate
+from daibiao.proofreading.second_look.seen import FILE, SecondLook
 
 NAME = "FacebookAI/xlm-roberta-base"
 COMING = "proofreading.coming"  # the published files; a download that broke off goes on from here
 SIZE, DOWNLOAD = "105 MB", "1.1 GB"
-PARTS = "pip install numpy huggingface-hub"
-NO_PARTS = f"这台电脑还没有装计算组件。请先运行 {PARTS}，再安装语言模型。"
+PARTS = "pip install huggingface-hub"
 NO_HUB = f"这台电脑还没有装下载组件。请先运行 {PARTS}，或者用别的电脑带来的模型文件安装。"
 NOT_FETCHED = (
     "语言模型没有下载完，请再试一次，会接着下载。连不上 huggingface.co 的，"
@@ -27,7 +26,6 @@ Told = Callable[[str], None]
 
 def take(path: Path, data: Path) -> None:
     """A folder with the published files, or the file that another office made. Raises Refused."""
-    _demand_parts()
     if path.is_dir() and (path / FILE).is_file():
         path /= FILE
     if not path.exists():
@@ -44,7 +42,6 @@ def take(path: Path, data: Path) -> None:
 
 def fetch(data: Path, told: Told) -> None:
     """From the hub by its name; the published files go when ours is made. Raises Refused."""
-    _demand_parts()
     try:
         from huggingface_hub import hf_hub_download  # noqa: PLC0415 - few offices have it
     except ImportError as error:
@@ -66,8 +63,3 @@ def remove(data: Path) -> None:
     (data / FILE).unlink(missing_ok=True)
     SecondLook(data).memory.path.unlink(missing_ok=True)
     shutil.rmtree(data / COMING, ignore_errors=True)
-
-
-def _demand_parts() -> None:
-    if not can_calculate():
-        raise Refused(NO_PARTS)

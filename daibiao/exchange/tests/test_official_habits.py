@@ -113,10 +113,7 @@ def test_who_answers_for_a_list_leads_none_of_its_groups() -> None:
 
 
 def test_people_in_brackets_are_counted_and_no_day() -> None:
-    days = [
-        ["接待日登记"],
-        ["接待日期", "代表之家", "当天来访（人）"],
-        ["2023.5.6", "松坪村代表之家", 8],
-    ]
+    row = ["2023.5.6", "松坪村代表之家", "王春生", 8]
+    days = [["接待日登记"], ["接待日期", "代表之家", "值班代表", "当天来访（人）"], row]
     groups = [["代表小组"], ["小组名称", "组长", "编组（人）"], ["第一组", "王春生", 13]]
     assert (values(days, "visitors"), values(groups, "founded_on")) == ([8], [None])

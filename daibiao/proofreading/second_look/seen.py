@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from functools import cached_property
-from importlib.util import find_spec
 from pathlib import Path
 
 from daibiao.proofreading.rule import Finding, Level
@@ -20,18 +19,13 @@ MESSAGE = "“{quote}”疑为“{right}”，请结合上下文核对"
 _TOGETHER = 8  # paragraphs that are read before somebody hears of them
 
 
-def can_calculate() -> bool:
-    """Whether this machine has what the model calculates with."""
-    return find_spec("numpy") is not None
-
-
 @dataclass(frozen=True)
 class SecondLook:
     data: Path
 
     @property
     def is_ready(self) -> bool:
-        return (self.data / FILE).is_file() and can_calculate()
+        return (self.data / FILE).is_file()
 
     @cached_property
     def memory(self) -> Memory:

@@ -27,10 +27,8 @@ LINE = "会议听取了镇财政所的回报。"
 
 @pytest.fixture
 def data(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Path]:
-    """A data folder of its own, on a machine that can calculate."""
+    """A data folder of its own."""
     monkeypatch.setattr(settings, "CONFIGURATION", replace(settings.CONFIGURATION, data=tmp_path))
-    monkeypatch.setattr(seen, "can_calculate", lambda: True)
-    monkeypatch.setattr("daibiao.ops.fetching.can_calculate", lambda: True)
     return tmp_path
 
 

@@ -36,7 +36,6 @@ def second_look(request: HttpRequest) -> HttpResponse:
     context = {
         "desk": desk,
         "now": fetching.state(),
-        "parts": language_model.PARTS,
         "download": language_model.DOWNLOAD,
         "size": language_model.SIZE,
     }
