@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
+from collections.abc import Mapping
 from dataclasses import dataclass
 from functools import cache, cached_property
 from itertools import chain
@@ -95,9 +96,9 @@ def by_code() -> dict[str, BookKind]:
 
 
 @cache
-def spread() -> Counter[str]:
+def spread() -> Mapping[str, int]:
     """In how many registers each heading is at home: a rare one tells more."""
-    return Counter(_headings()[1])
+    return _headings()[1]
 
 
 @cache
@@ -116,13 +117,14 @@ def fields_named(word: str) -> frozenset[str]:
 @cache
 def known() -> frozenset[str]:
     """Every heading that the reader knows, wanted or needless."""
-    return frozenset(chain(spread(), SEQ, REMARK, NEEDLESS))
+    return frozenset(spread()).union(SEQ, REMARK, NEEDLESS)
 
 
 def _field(column: Column, words: frozenset[str]) -> Field:
     choices = column.choices.__name__ if column.choices else ""
     heads = column.kind is Kind.NUMBER and column.unit in ("人", "人次")
     name, heading, kind = column.field, column.heading, column.kind
+    words = words | REMARK if name.endswith("remark") else words  # kept once, not with each book
     return Field(name, heading, kind, words, choices, column.required, heads, _called(column))
 
 
@@ -139,7 +141,7 @@ def _headings() -> tuple[dict[str, Above], dict[str, int]]:
 def _made_of_words() -> tuple[dict[str, Above], dict[str, int]]:
     every = {register.code: _above(register) for register in REGISTERS}
     at_home = [
-        frozenset[str]().union(*(words for name, words in above.items() if name != NOTED))
+        REMARK.union(*(words for name, words in above.items() if name != NOTED))
         for above in every.values()
     ]
     return every, dict(Counter(chain.from_iterable(at_home)))
@@ -163,7 +165,7 @@ def _words_above(table_name: str, column: Column) -> frozenset[str]:
     words -= {word.text for word in away(table_name) if word.means == column.field}
     words |= _called(column)
     words |= {word.removesuffix("期") for word in words if word.endswith("日期")}  # 办结日
-    return frozenset(words | REMARK if column.field.endswith("remark") else words)
+    return frozenset(words)
 
 
 @cache

@@ -50,7 +50,8 @@ def asked(name: str, heading: str) -> Reader | None:
         text = undressed(as_text(raw))
         if text == _NONE and "是否" in question:
             return NOTHING  # 无 under 是否满意: nobody has said
-        answer = yes_no(text) if len(text) < _SHORTEST_WORD else None
+        is_its_word = text[:1] == "已" and text in choice_words(name)  # 已坏 under 是否完好
+        answer = yes_no(text) if len(text) < _SHORTEST_WORD and not is_its_word else None
         tried = (choice(name, word) for word in (words[answer] if answer is not None else ()))
         if answer is False and not words[False]:
             said = choice(name, text)  # × under 到会 is a word of its own, under 党员 it is none

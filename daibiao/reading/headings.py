@@ -83,7 +83,7 @@ def _as_written(text: str, parent: str) -> tuple[str, ...]:
     own = bare if bare in known() else asked_for(bare)
     if "的" in own and own not in known() and (short := own.replace("的", "")) in known():
         own = short  # 接待的代表
-    if own not in known() and (said := plain(unit_of(text))) and 0 < spread()[said] <= _FEW:
+    if own not in known() and (said := plain(unit_of(text))) and 0 < spread().get(said, 0) <= _FEW:
         own = said  # 协助人（副组长）
     corner = tuple(part for part in corner_words(text) if part not in (own, unit_of(text)))
     asked = asked_for(bare) if own == bare and asks(bare) else own

@@ -61,7 +61,7 @@ def _pair(text: str) -> tuple[str, str]:
     """A word and the choice that it means: 列入打算 and C类 of 列入打算为C类; empty for others."""
     for sign in _IS.finditer(text):
         word, means = text[: sign.start()].strip('“"'), text[sign.end() :].strip('“”"')
-        if 1 < len(word) <= _A_WORD and _is_choice(plain_cell(means)):
+        if 1 < len(word) <= _A_WORD >= len(means) and _is_choice(plain_cell(means)):
             return word, means
     return "", ""
 
@@ -97,6 +97,8 @@ def _notes(sheet: Sheet) -> Iterator[str]:
 
 
 def _explains(text: str) -> bool:
+    if len(_IS.findall(text)) < _FEWEST:  # 填报单位：青穗镇人大 is no reason to open all words
+        return bool(_COLUMN.search(text))
     return bool(_COLUMN.search(text) or _pair(_PARTS.split(squeezed(text))[0])[0])
 
 

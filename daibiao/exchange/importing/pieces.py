@@ -34,10 +34,10 @@ from daibiao.registers.author import Author
 
 Also = Callable[[Verdict], None]
 T = TypeVar("T")
-MOST_AT_ONCE = 5000  # rows: others wait for them about a second
-PIECE = 4000
+MOST_AT_ONCE = 12_000  # rows: others wait for them about half a second
+PIECE = 10_000
 PATIENCE = 900  # seconds
-PAUSE = 0.25  # seconds, or as long as a piece took: who waits for SQLite's lock asks now and then
+PAUSE = 0.15  # seconds: who waits for SQLite's lock asks ten times a second
 SILENT = timedelta(seconds=60)  # after that the writer of an unfinished batch is taken for dead
 
 
@@ -63,7 +63,7 @@ def write_in_pieces(judged: Judged, wish: Wish, by: Author, also: Also) -> Verdi
             patiently(pieces.write_next)
             wish.progress(f"写入，还有{judged.prepared.rows}行")
             if judged.prepared.rows:  # behind the last piece comes only the batch's small end
-                time.sleep(max(PAUSE, time.monotonic() - begun))
+                _give_way(pieces.since, time.monotonic() - begun)
         return patiently(lambda: _finish(judged, pieces.begin(), by, also))
     except Interrupted:
         raise  # there is no time: whoever goes on takes it back
@@ -71,6 +71,13 @@ def write_in_pieces(judged: Judged, wish: Wish, by: Author, also: Also) -> Verdi
         if pieces.batch is not None:
             take_back(pieces.batch, by)
         raise
+
+
+def _give_way(since: int, took: float) -> None:
+    """Leave the lock to others; where somebody uses it, for as long as the last piece took."""
+    time.sleep(PAUSE)
+    if newest_entry() > since:
+        time.sleep(max(took - PAUSE, 0))
 
 
 @dataclass(slots=True)

@@ -22,6 +22,7 @@ def told_unread(match: Match, body: Body) -> dict[str, tuple[str, ...]]:
 
 
 def _unread(match: Match, body: Body) -> Iterator[str]:
+    yield body.sheet.name
     for heading in match.rest:
         yield heading.text.strip()
         yield from (str(raw).strip() for raw in {*body.column(heading.column)[:_SEEN]})

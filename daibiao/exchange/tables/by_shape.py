@@ -32,7 +32,7 @@ def heads_numbered_lines(rows: Sequence[Row], at: int) -> bool:
     if at >= TOP or len(_shape(rows[at])) <= _KNOWN or not _are_words(rows[at]):
         return False
     first = _shape(rows[at])[0][0]
-    filled = [row for row in rows[at + 1 : at + 7] if _shape(row)]
+    filled = [row for row in rows[at + 1 : at + 7] if len(_shape(row)) > 1]
     below = [str(row[first] or "") if first < len(row) else "" for row in filled[:4]]
     height = 2 if below[:1] == [""] else 1
     words = [

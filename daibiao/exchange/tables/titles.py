@@ -21,7 +21,9 @@ _LEVEL = re.compile(
     r"|(镇|乡|县|区|市|州)(?:级)?代表(?!之家)"
 )
 # all of a tab or a line, or in brackets behind a title that names the town's own congress
-_LEVEL_ALONE = re.compile(r"(?:^|[（(])本?([镇乡县区市州])(?:[一本]?级)?(?:人大)?(?:$|[）)])")
+_LEVEL_ALONE = re.compile(
+    r"(?:^|[（(])本?([镇乡县区市州])(?:[一本]?级)?(?:人大)?(?:$|[）)]|[（(].级[）)]$)"
+)
 _PLAIN_TAB = re.compile(r"^(sheet|工作表|表|table)?\s*[\d一二三四五六七八九十]*$", re.IGNORECASE)
 _TAB_YEAR = re.compile(r"^(20\d{2})年?(度|全年)?$")
 # 各村意见2025; not 2021-2026届

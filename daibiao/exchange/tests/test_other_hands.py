@@ -43,3 +43,11 @@ def test_two_lines_are_enough_to_know_a_column_by_its_words() -> None:
     header = ["走访时间", "代表", "户主", "门路"]
     rows = [["2023.5.6", "王春生", "张三", "电话联系"], ["2023.5.7", "王春生", "李四", "入户走访"]]
     assert values([["走访记录"], header, *rows], "form") == ["phone", "home"]
+
+
+def test_a_word_of_the_choice_is_no_yes() -> None:
+    rows = [
+        ["松坪村代表之家", thing, 1, said] for thing, said in (("电脑", "是"), ("书柜", "已坏"))
+    ]
+    book = [["设施配备"], ["代表之家", "物品名称", "数量", "是否完好"], *rows]
+    assert values(book, "condition") == ["good", "broken"]

@@ -156,7 +156,9 @@ def test_what_is_not_made_up_for_was_not_held(text: str, standing: Standing) -> 
     assert remarks.read(text).standing is standing
 
 
-@pytest.mark.parametrize(("title", "tab"), [("（县级人大）", "Sheet1"), ("", "本县")])
+@pytest.mark.parametrize(
+    ("title", "tab"), [("（县级人大）", "Sheet1"), ("", "本县"), ("", "县（上级）")]
+)
 def test_a_level_alone_says_more_than_the_name_of_the_town(title: str, tab: str) -> None:
     book = [[f"青山镇人大代表名册{title}"], ["姓名", "性别", "所在村"], ["王春生", "男", "松坪村"]]
     assert values(book, "level", tab) == [("county",)]
