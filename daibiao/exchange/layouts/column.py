@@ -13,6 +13,7 @@ from daibiao.exchange.columns.claims import Match
 from daibiao.exchange.layouts.body import Body
 from daibiao.exchange.layouts.in_company import in_company
 from daibiao.exchange.layouts.legend import Legend
+from daibiao.exchange.layouts.said_once import SaidOnce
 from daibiao.exchange.layouts.within_groups import goes_with_groups
 from daibiao.lib.sheets import ERRORS
 from daibiao.reading.books import Field
@@ -27,6 +28,8 @@ _AS_LEFT = frozenset({"同左", "同左栏", "同前栏", "同前一栏", "同�
 _PLACE, _HOMES = "event__place", ("之家", "站")
 # choices by which a book is sorted; of how a matter ended an empty cell says that it has not
 _SORTS = ("Kind", "Category", "Level", "Topic", "Channel", "Form", "Status", "Source")
+_BELOW_EACH = 2  # empty cells to a filled one; fewer are cells that somebody did not fill
+_AS_ABOVE = "“{}”只写在每组的第一行，下面空着的按同一组登记"
 _CARRIED = frozenset({Kind.VILLAGE, Kind.HOME, Kind.PERSON})
 
 
@@ -105,8 +108,12 @@ def said_beside(raw: str, row: Sequence[Any], headings: Mapping[str, Heading], a
     return row[named[0].column]
 
 
-def find_carried(code: str, columns: Iterable[Column], body: Body) -> None:
-    """Note in which columns an empty cell means what stands above it."""
+def find_carried(code: str, columns: Iterable[Column], body: Body) -> SaidOnce:
+    """Note in which columns an empty cell means what stands above it.
+
+    A kind may just as well have been left out, so the clerk is told where one was carried.
+    """
+    words = {}
     register = BY_CODE[code]
     merged = body.merged_down()
     over_rows = {column.field for column in register.columns if column.over_rows}
@@ -117,13 +124,16 @@ def find_carried(code: str, columns: Iterable[Column], body: Body) -> None:
         carried = column.field.kind in _CARRIED and column.field.name != register.title
         if column.index in merged:
             continue
-        carried = carried or _heads_groups(column.field, body, column.index)
         if carried or column.field.name in over_rows:
             column.carry = body.leaves_blanks(column.index)
+        elif _heads_groups(column.field, body, column.index):
+            column.carry = True
+            words[column.field.name] = _AS_ABOVE.format(column.field.heading)
         elif column.field.name == register.day:
             column.carry = body.leaves_days_blank(column.index)
         if column.is_date and column.field.name in {register.day, register.crossed}:
             column.carry = column.carry or goes_with_groups(body, column.index, groups)
+    return SaidOnce(words)
 
 
 def _heads_groups(field: Field, body: Body, index: int) -> bool:
@@ -132,8 +142,9 @@ def _heads_groups(field: Field, body: Body, index: int) -> bool:
     if not sorts and field.name != _PLACE:
         return False
     named = [str(raw) for raw in body.column(index) if raw not in ("", None)]
-    is_each_once = 1 < len({*named}) == len(named) <= body.empty(index)
-    return is_each_once and (sorts or sum(n.endswith(_HOMES) for n in named) * 2 > len(named))
+    is_each_once = 1 < len({*named}) == len(named) <= body.empty(index) / _BELOW_EACH
+    is_a_group = sorts or sum(n.endswith(_HOMES) for n in named) * 2 > len(named)
+    return is_each_once and is_a_group and body.leaves_blanks(index)
 
 
 # no methods of a table: these would hold it, and all its rows, until Python looks for circles

@@ -7,14 +7,14 @@ from collections.abc import Iterable
 from daibiao.catalogue import BY_CODE
 from daibiao.exchange.layouts.body import Body
 from daibiao.exchange.layouts.column import Column
-from daibiao.reading.lines import Line
+from daibiao.exchange.layouts.said_once import SaidOnce
 from daibiao.registers.columns import Kind
 
 _ANSWERS = ("否", "是")
 _FEWEST, _TICKS = 3, frozenset("√✓✔☑")
 
 
-class OnlyTicked:
+class OnlyTicked(SaidOnce):
     """``usual`` is what an empty cell says there; not where the book itself says it."""
 
     def __init__(self, code: str, columns: Iterable[Column], body: Body) -> None:
@@ -22,21 +22,13 @@ class OnlyTicked:
         ticked = [c for c in columns if c.field.name not in known and _is_only_ticked(c, body)]
         # √ under 无固定收入 denies that there is one
         self.usual = {c.field.name: c.said("√").value is False for c in ticked}
-        self.words = "；".join(
-            f"“{c.field.heading}”只打了勾，空着的按“{_ANSWERS[self.usual[c.field.name]]}”登记"
-            for c in ticked
+        headings = {c.field.name: c.field.heading for c in ticked}
+        super().__init__(
+            {
+                name: f"“{headings[name]}”只打了勾，空着的按“{_ANSWERS[usual]}”登记"
+                for name, usual in self.usual.items()
+            }
         )
-        self.told_at = 0
-
-    @property
-    def speaks(self) -> bool:
-        return bool(self.usual)
-
-    def mark(self, line: Line) -> None:
-        """The first line says it for all of them, however often the table is walked."""
-        if self.usual and self.told_at in (0, line.row):
-            self.told_at = line.row
-            line.repair("usual", f"{self.words}。", field=next(iter(self.usual)))
 
 
 def _is_only_ticked(column: Column, body: Body) -> bool:

@@ -77,14 +77,14 @@ class Table:
         self.columns = columns_of(self.match, self.body, self.legend, self.context.get("_unit", ""))
         self.by_index = {column.index: column.field.name for column in self.columns}
         self.speaking = (*self.by_index, *self.match.speaking)
-        find_carried(self.code, self.columns, self.body)
+        carried = find_carried(self.code, self.columns, self.body)
         self.days = Days(self.kind.day, guide, partial(cells_of, self.match, self.body))
         named = "_year" in self.context or str(self.book.year) in self.book.called
         self.whole = Whole(self.match, self.days, self.body, names_year=named)
         self.filled = self.body.filled_down(set(self.by_index))
         self.dated = [column.field.name for column in self.columns if column.is_date]
         self.ticked = OnlyTicked(self.code, self.columns, self.body)
-        marking = (Again(self.code), Ledger(self.match, self.body), self.ticked)
+        marking = (Again(self.code), Ledger(self.match, self.body), self.ticked, carried)
         self.told_before = [one for one in marking if one.speaks]
         self._look_around()
         self._look_beside()

@@ -80,6 +80,15 @@ def test_a_kind_beside_the_first_line_of_its_group_holds_for_all() -> None:
     rows = [[n, kind, f"第{n}次", f"2023.5.{n}"] for n, kind in enumerate(kinds, 1)]
     book = [["代表活动登记簿"], ["序号", "活动类型", "活动主题", "活动时间"], *rows]
     assert values(book, "kind") == ["training"] * 3 + ["service"] * 3
+    told = [p.message for line in lines(book) for p in line.problems if "每组" in p.message]
+    assert len(told) == 1
+
+
+def test_a_topic_left_out_here_and_there_is_not_that_of_the_line_above() -> None:
+    said = [("用电", "变压器老跳闸"), ("", "低保没批"), ("饮水", "水管冻裂"), ("", "校车太挤")]
+    rows = [[f"2023.5.{n}", "松坪村", *one] for n, one in enumerate(said, 1)]
+    book = [["群众意见登记簿"], ["反映时间", "所在村", "类别", "反映内容"], *rows]
+    assert values(book, "topic") == ["power", None, "water", None]
 
 
 @pytest.mark.parametrize("remark", ["此行写错，不计", "此条废止，勿统计", "这条另有说法"])
