@@ -100,7 +100,7 @@ def choose(name: str, text: str) -> tuple[str, ...]:
     """The codes a cell names: none when unknown, two or more when it names several."""
     text = undressed(text)
     if name == "Presence" and (why := _AWAY_FOR.fullmatch(text)):
-        return _chosen(name, why[1]) or ("leave",)
+        return _chosen(name, why[1])
     if (codes := _chosen(name, text)) or plain_cell(text) in unsure_words(name):
         return codes
     lean = leaner(name, text)

@@ -148,6 +148,11 @@ def test_leave_is_leave_though_somebody_stayed_away(word: str, code: str) -> Non
     assert choose("Presence", word) == (code,)
 
 
+@pytest.mark.parametrize("word", ["放假未到", "虚假缺席"])
+def test_what_only_looks_like_leave_is_not_known(word: str) -> None:
+    assert choose("Presence", word) == ()
+
+
 @pytest.mark.parametrize(
     ("text", "standing"),
     [("取消，不再补办", Standing.CANCELLED), ("延期，还没补办", Standing.POSTPONED)],
