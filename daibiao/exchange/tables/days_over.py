@@ -28,7 +28,7 @@ _NUMBERED = re.compile(
 )  # 表3-2 决议
 
 
-def in_full(text: str) -> str:
+def with_whole_years(text: str) -> str:
     """The text with whole years: 2024年3月 of 24年3月, 2024.3.5 of 24.3.5."""
     return _SHORT_YEAR.sub(r"20\g<0>", text)
 
@@ -36,7 +36,7 @@ def in_full(text: str) -> str:
 def day_in(title: str, year: int) -> Any:
     """The day that a title names: 2025年5月8日代表培训签到表; a span of months is none."""
     title = _BY_COMMAS.sub(r"\1.\2.\3", title.replace("元月", "1月"))
-    title = _NUMBERED.sub("", in_full(title))
+    title = _NUMBERED.sub("", with_whole_years(title))
     match = re.search(r"(?:\d{4}[年./-])?\d{1,2}[月./-](?:\d{1,2}[日号]?)?", title)
     if match and match[0][-1] in "日号":  # 上半年（2025年6月20日）
         title = _HALF.sub("", title)
@@ -47,14 +47,14 @@ def day_in(title: str, year: int) -> Any:
 
 def month_of_all(tab: str, title: str, year: int) -> Day | None:
     """The month that holds for days without one: 12月, 去年12月, 民情记录（2023年12月）."""
-    tab = _OF_LAST_YEAR.sub(f"{year - 1}年", in_full(tab))
-    month = _MONTH_TAB.match(tab) or _MONTH_OF_ALL.search(in_full(title))
+    tab = _OF_LAST_YEAR.sub(f"{year - 1}年", with_whole_years(tab))
+    month = _MONTH_TAB.match(tab) or _MONTH_OF_ALL.search(with_whole_years(title))
     return Day(int(month[1]) if month[1] else None, int(month[2])) if month else None
 
 
 def of_a_tab(tab: str, year: int) -> Any:
     """The day that a tab is called by, or the month with which its name begins."""
-    bare = in_full(squeezed(tab))
+    bare = with_whole_years(squeezed(tab))
     match = _DAY_TAB.fullmatch(bare) or _MONTH_TAB.match(bare)
     return when_told(match[0], year) if match else None
 

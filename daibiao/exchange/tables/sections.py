@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from daibiao.catalogue import BY_CODE
-from daibiao.exchange.tables.days_over import in_full
+from daibiao.exchange.tables.days_over import with_whole_years
 from daibiao.exchange.tables.said_over import answers_over, kind_over, sort_over
 from daibiao.exchange.tables.titles import level_named, level_of_all
 from daibiao.lib import amounts, dates
@@ -61,7 +61,7 @@ _FIGURES = {
 def read_section(text: str, kind: BookKind, year: int) -> dict[str, Any]:
     """What holds for the rows below: field → value; ``_month`` for a month."""
     bare = _LAST_YEAR.sub(f"{year - 1}年", _NUMBER.sub("", squeezed(text)))
-    bare = _CHINESE_YEAR.sub(_in_digits, in_full(bare))
+    bare = _CHINESE_YEAR.sub(_in_digits, with_whole_years(bare))
     if match := _MONTH.match(bare):
         return {"_month": _month(match)}
     bare = _FROM_A_YEAR.sub(r"\1年", bare)
@@ -180,7 +180,7 @@ def event(text: str) -> dict[str, Any]:
 
 def split_day(text: str) -> tuple[str, tuple[Day, ...]]:
     """The words and the days of a text such as 七次会议（1月12日）, 1月12日 七次会议."""
-    text = in_full(text.replace("元月", "1月"))
+    text = with_whole_years(text.replace("元月", "1月"))
     match = _DAY.search(text)
     if not match:
         return text.strip("：:，,（）() "), ()

@@ -116,6 +116,11 @@ def lines(rows: Sequence[Sequence[Any]], tab: str = "Sheet1", **marks: Any) -> l
     ]
 
 
+def values(rows: Sequence[Sequence[Any]], name: str, tab: str = "Sheet1") -> list[Any]:
+    """What each of these lines says of one field."""
+    return [line.values.get(name) for line in lines(rows, tab)]
+
+
 def town(folder: Path) -> tuple[Book, Any]:
     """A sample town's book and its manifest."""
     facts = json.loads((folder / "town.json").read_text("utf-8"))

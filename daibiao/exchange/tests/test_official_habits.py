@@ -8,7 +8,7 @@ import pytest
 
 from daibiao.exchange.sheets.contents import CONTENTS
 from daibiao.exchange.sheets.pages import pages
-from daibiao.exchange.tests.samples import BOOK, lines, page
+from daibiao.exchange.tests.samples import BOOK, lines, page, values
 from daibiao.lib.dates import Day
 from daibiao.lib.sheets import Sheet, Workbook
 from daibiao.reading import remarks
@@ -16,10 +16,6 @@ from daibiao.reading.elected import elected_in
 from daibiao.reading.lines import MAY_BE_TOLD, Standing
 
 ROSTER = [["代表底册"], ["姓名", "性别", "所在村"], ["王春生", "男", "松坪村"]]
-
-
-def values(rows: list[list[Any]], name: str) -> list[Any]:
-    return [line.values.get(name) for line in lines(rows)]
 
 
 def test_the_line_that_numbers_the_columns_is_no_record() -> None:

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from daibiao.exchange.sheets.pages import pages
-from daibiao.exchange.tests.samples import BOOK, lines, page
+from daibiao.exchange.tests.samples import BOOK, lines, page, values
 from daibiao.lib.sheets import Sheet, Workbook
 from daibiao.reading.choosing import choose
 from daibiao.reading.lines import Severity
@@ -16,10 +16,6 @@ from daibiao.reading.lines import Severity
 NAMES = ("王春生", "李二梅", "赵有田", "孙桂兰", "周大明", "陈立新")
 VILLAGES = ("松坪", "槐崖", "上滩", "下滩", "松坪", "槐崖")
 MARKS = [[n, name, "出席", "请假" if n == 2 else "出席"] for n, name in enumerate(NAMES, 1)]
-
-
-def values(rows: list[list[Any]], name: str, tab: str = "Sheet1") -> list[Any]:
-    return [line.values.get(name) for line in lines(rows, tab)]
 
 
 @pytest.mark.parametrize(

@@ -3,15 +3,10 @@
 from __future__ import annotations
 
 import datetime as dt
-from typing import Any
 
 import pytest
 
-from daibiao.exchange.tests.samples import lines
-
-
-def values(rows: list[list[Any]], name: str) -> list[Any]:
-    return [line.values.get(name) for line in lines(rows)]
+from daibiao.exchange.tests.samples import lines, values
 
 
 @pytest.mark.parametrize("dress", ["【{}】", "√{}", "☑{}", "“{}”", "{}。", "({})"])

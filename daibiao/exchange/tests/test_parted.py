@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from daibiao.exchange.layouts.over_rows import BETWEEN
-from daibiao.exchange.tests.samples import lines, page
+from daibiao.exchange.tests.samples import lines, page, values
 from daibiao.lib.names import Name
 from daibiao.reading import remarks
 from daibiao.reading.choosing import choose
@@ -16,10 +16,6 @@ from daibiao.reading.synonyms import known_as
 
 NAMES = ("王春生", "李二梅", "赵有田", "孙桂兰")
 HOUSEHOLDS = ["序号", "户主", "所在村", "家庭人口"]
-
-
-def values(rows: list[list[Any]], name: str, tab: str = "Sheet1") -> list[Any]:
-    return [line.values.get(name) for line in lines(rows, tab)]
 
 
 def parted(title: str, header: list[str], over: list[str], row: list[Any]) -> list[list[Any]]:

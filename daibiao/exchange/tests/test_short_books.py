@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from daibiao.exchange.tests.samples import lines, page
+from daibiao.exchange.tests.samples import lines, page, values
 from daibiao.lib.names import Name
 from daibiao.money.kinds.funds import FundEntry
 from daibiao.reading.choosing import choose
@@ -15,10 +15,6 @@ from daibiao.registers.columns import imply
 from daibiao.supervision.kinds.livelihood_projects import REGISTER as LIVELIHOOD_PROJECTS
 
 NAMES = ("王春生", "李二梅", "赵有田", "孙桂兰", "周大明", "陈立新")
-
-
-def values(rows: list[list[Any]], name: str) -> list[Any]:
-    return [line.values.get(name) for line in lines(rows)]
 
 
 def test_of_two_strange_columns_the_one_that_tells_more_kinds_is_the_kind() -> None:
