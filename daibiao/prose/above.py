@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 
 from daibiao.prose.headings import heading_of
 from daibiao.prose.narrowed import narrowed_by
 from daibiao.prose.origins import persons_in
 from daibiao.prose.scope import ClaimScope, Mood, Time
+from daibiao.prose.subjects import subjects_in
 from daibiao.prose.telling import SORTED
 from daibiao.prose.times import year_of
 from daibiao.prose.vocabulary import NO_NAMES, Names, Role, Word, words_of
@@ -88,7 +89,8 @@ def lines_of(text: str, names: Names = NO_NAMES) -> Iterator[RunningLine]:
             over = over[: inside.index(style)] if style in inside else over * (style != "")
             above = over[-1][1] if over else whole
             words = tuple(words_of(text, line.start(), line.start() + end, names))
-            over.append((style, _under(above, line[0][:end], words, names, year), words))
+            under = _under(above, line[0][:end], words, names, year)
+            over.append((style, _about(under, text, words), words))
         if end < len(line[0]):
             above, heading = (over[-1][1], over[-1][2]) if over else (whole, ())
             above, heading = announced or (above, heading)
@@ -102,7 +104,7 @@ def lines_of(text: str, names: Names = NO_NAMES) -> Iterator[RunningLine]:
             yield RunningLine(line.start() + end, line.end(), above, heading)
             if _announces(line[0]):
                 words = tuple(words_of(text, line.start(), line.end(), names))
-                announced = _under(above, line[0], words, names, year), words
+                announced = _about(_under(above, line[0], words, names, year), text, words), words
 
 
 def _in_lists(text: str) -> Iterator[int]:
@@ -148,6 +150,13 @@ def _whole(text: str) -> ClaimScope:
     mood = Mood.PLAN if is_plan(title) and len(title) <= 2 * LONGEST_HEADING else Mood.DONE
     other = "" if _OWN_TOWN.search(title) else "".join(_OTHER.findall(title)[:1])
     return ClaimScope(mood=mood, body=other, owner=(MYSELF,) if _ONE_DEPUTY.search(text) else ())
+
+
+def _about(above: ClaimScope, text: str, words: Sequence[Word]) -> ClaimScope:
+    """The scope under a heading that names something particular: 三、关爱留守儿童."""
+    start = text.rfind("\n", 0, words[0].start) + 1 if words else 0
+    named = subjects_in(text, start, words[-1].end, words) if words else ()
+    return replace(above, subject=named[0]) if named else above
 
 
 def _under(

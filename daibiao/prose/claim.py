@@ -6,6 +6,7 @@ from dataclasses import dataclass
 
 from daibiao.prose.scope import Against, ClaimScope, Mood, Time
 from daibiao.prose.slots import Slot
+from daibiao.prose.subjects import Subject
 from daibiao.prose.times import stretch_in_words
 
 WHOLE = ClaimScope()
@@ -21,7 +22,8 @@ class Claim:
     the nearest first (of a part its whole); `hints` words that change nothing but may tell (有,
     累计, 全镇); `names` whose number it is; `picked` are acts that only some of what is counted
     did (有3个代表之家接待群众); `is_part` (其中) of the number before; `passed` are words that
-    change nothing beside an act, but may be the act where no other is told (回应, 签收).
+    change nothing beside an act, but may be the act where no other is told (回应, 签收); `subject`
+    is what led in to the number and may be all that it is of (秸秆禁烧).
     """
 
     slot: Slot
@@ -36,6 +38,7 @@ class Claim:
     picked: frozenset[str] = frozenset()
     is_part: bool = False
     passed: tuple[str, ...] = ()
+    subject: Subject | None = None
 
     @property
     def is_of_the_town_and_year(self) -> bool:

@@ -10,6 +10,7 @@ from collections.abc import Sequence
 
 from daibiao.prose.above import lines_of, year_of_text
 from daibiao.prose.claim import UNCLEAR, Claim, unread
+from daibiao.prose.led_in import with_subjects
 from daibiao.prose.line_reader import LineReader
 from daibiao.prose.origins import of_whom
 from daibiao.prose.pointing import at_their_home, one_of_two, told_by
@@ -47,6 +48,7 @@ def read_claims(
             if _is_next_row(text, reached, line.end):
                 reader.memory[:0] = told
             read = list(reader.read(words, inside))
+            read = list(with_subjects(text, line, words, read))
             claims |= {claim.slot.start: claim for claim in read}
             told, reached = [_told_by(claim) for claim in read[-1:]], line.start
     return tuple(claims.get(slot.start) or unread(slot) for slot in quantity_slots)

@@ -11,6 +11,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from enum import StrEnum
 
+from daibiao.prose.subjects import Subject
 from daibiao.prose.vocabulary import Role, Word
 
 
@@ -77,7 +78,8 @@ _YEAR = re.compile(r"(20\d\d)(-?)")
 class ClaimScope:
     """`months` says which part of the year (`1-6`); `owner` are the names last spoken of, `body`
     another office that acts. `is_said` is false where the time was said in an earlier sentence,
-    `is_owner_clear` where the owner was, and gave its own numbers there.
+    `is_owner_clear` where the owner was, and gave its own numbers there; `subject` is what a
+    heading is about, where that is something particular.
     """
 
     time: Time = Time.YEAR
@@ -88,6 +90,7 @@ class ClaimScope:
     body: str = ""
     is_said: bool = True
     is_owner_clear: bool = True
+    subject: Subject | None = None
 
     def after(self, word: Word, year: int | None) -> ClaimScope:
         """`year` is the year that the text speaks of, where that is known."""

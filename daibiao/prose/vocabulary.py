@@ -121,7 +121,7 @@ THINGS = frozenset(means for role, means in KNOWN.values() if role is Role.THING
 Lengths = Mapping[str, tuple[int, ...]]
 
 
-def _lengths(words: Iterable[str]) -> Lengths:
+def lengths_of(words: Iterable[str]) -> Lengths:
     """How long the words are that begin with two signs, the longest first."""
     lengths: dict[str, set[int]] = {}
     for word in words:
@@ -130,7 +130,7 @@ def _lengths(words: Iterable[str]) -> Lengths:
     return {signs: tuple(sorted(sizes, reverse=True)) for signs, sizes in lengths.items()}
 
 
-_LENGTHS = _lengths(KNOWN)
+_LENGTHS = lengths_of(KNOWN)
 _SHORTENED = frozenset({"市人大代表", "县人大代表", "镇人大代表", "乡人大代表"})
 
 
@@ -139,7 +139,7 @@ class NameBook(dict[str, tuple[Named, ...]]):
 
     @cached_property
     def lengths(self) -> Lengths:
-        return _lengths(name for name in self if len(name) > 1)
+        return lengths_of(name for name in self if len(name) > 1)
 
 
 def words_of(text: str, start: int, end: int, names: Names = NO_NAMES) -> list[Word]:

@@ -1,0 +1,82 @@
+"""What leads in to a number and may be all that it is of: a heading, a sentence, a clause."""
+
+from __future__ import annotations
+
+import re
+from bisect import bisect_left
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import replace
+from typing import TypeVar
+
+from daibiao.prose.above import RunningLine
+from daibiao.prose.claim import Claim
+from daibiao.prose.subjects import BODIES, MATTERS, SOME, TIMES, Subject, subjects_in
+from daibiao.prose.vocabulary import Role, Word
+
+T = TypeVar("T")
+_FARTHEST = 2  # sentences without a number
+_SENTENCE = re.compile("[^。！？；;]+")
+_CLAUSE_ENDS = "，,：:"
+_NEW_ITEM = re.compile(r"\s*(?:[一二三四五六七八九十]是|同时|此外|另外|与此同时|另一方面)")
+# words that point at something said before, or set it apart from the rest
+_POINTING = re.compile(
+    "就此|这方面|这[项件场些支类批]|这一[^年]|[这此该]种方式|(?<![\u4e00-\u9fff])本人|单独|另[办设开]|专门(?:召开|组织|安排|举办|听取)"
+    "|其间|趁机|(?<![不\u4e00-\u9fff])仅(?![有用剩0-9])|个人层面|此类|该[站所局办队]|除[^，]*以?外，[^，]*又"
+)
+_OF_ALL = re.compile("全[镇乡]|各渠道|各类|各级")
+_OURS = re.compile("[镇乡]人大|主席团|代表")
+_TAKING_OVER = re.compile(
+    "，[^，]{0,4}(?:[镇乡]人大|主席团|代表)|(?:支持|配合|协助|邀请)[^，]*(?:人大|代表)"
+)
+_GOVERNING = re.compile(r"(?:[镇乡](?:人民)?政府)(?![^，。]*(?:代表|人大))")
+
+
+def with_subjects(
+    text: str, line: RunningLine, words: Sequence[Word], claims: Sequence[Claim]
+) -> Iterator[Claim]:
+    """The claims of a line, each with the subject that led in to it."""
+    carried: Subject | None = None
+    since = 0
+    for sentence in _SENTENCE.finditer(text, line.start, line.end):
+        begin, end = sentence.span()
+        inside = _between(claims, begin, end, lambda claim: claim.slot.start)
+        its = _between(words, begin, end, lambda word: word.start)
+        if _NEW_ITEM.match(sentence[0]) or since > _FARTHEST:
+            carried = None
+        if not inside:
+            named = _subject(text, begin, end, its)
+            carried, since = (named, 1) if named else (carried, since + 1)
+            continue
+        first = inside[0].slot.start
+        own = max(begin, *(text.rfind(sign, begin, first) + 1 for sign in _CLAUSE_ENDS))
+        named = _subject(text, begin, own, its) or _time_of(text, own, first, its)
+        named = named or carried or line.above.subject
+        if pointing := _POINTING.search(text, begin, first):
+            named = replace(named or Subject(pointing[0], SOME, pointing.start()), kind=SOME)
+        for claim in inside:
+            is_of_all = named is None or _OF_ALL.search(text, own, claim.slot.start)
+            yield claim if is_of_all else replace(claim, subject=named)
+        carried = None
+
+
+def _between(items: Sequence[T], start: int, end: int, place: Callable[[T], int]) -> Sequence[T]:
+    return items[bisect_left(items, start, key=place) : bisect_left(items, end, key=place)]
+
+
+def _subject(text: str, start: int, end: int, words: Sequence[Word]) -> Subject | None:
+    if (match := _GOVERNING.match(text, start, end)) and not _OURS.search(text, start, end):
+        return Subject(match[0], MATTERS, start)
+    named = subjects_in(text, start, end, words)
+    return next((subject for subject in named if _still_acts(text, subject, end)), None)
+
+
+def _still_acts(text: str, subject: Subject, end: int) -> bool:
+    """An office no longer does where the congress has taken over."""
+    return subject.kind != BODIES or not _TAKING_OVER.search(text, subject.end, end)
+
+
+def _time_of(text: str, start: int, end: int, words: Sequence[Word]) -> Subject | None:
+    """夜间接待选民45人次: beside the number a time of day is no ornament."""
+    idle = {word.start for word in words if word.role is Role.IDLE}
+    named = subjects_in(text, start, end, words)
+    return next((s for s in named if s.kind == TIMES and s.start in idle), None)

@@ -1,0 +1,68 @@
+"""What leads in to a number: `led_in.tsv` has passages whose numbers are all, or only some."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+
+from daibiao.prose.slots import find_slots
+from daibiao.reports.bind import bind
+from daibiao.reports.binding import Binding
+
+LEAST_FILLED, MOST_ASTRAY = 0.9, 0.03
+
+
+def bound(passage: str) -> tuple[Binding, ...]:
+    text = "青山镇2024年人大工作汇报\n\n" + passage.replace("\\n", "\n")
+    return bind(text, find_slots(text))
+
+
+def labelled(label: str) -> list[str]:
+    lines = (Path(__file__).parent / "led_in.tsv").read_text("utf-8").splitlines()
+    return [line.partition("\t")[2] for line in lines if line.startswith(f"{label}\t")]
+
+
+@pytest.mark.parametrize(
+    ("passage", "words"),
+    [
+        ("三、关爱留守儿童\n（一）主要做法\n走访群众72户次。", "留守"),
+        ("开通微信小程序，收集意见20条。", "微信"),
+        ("开展“板凳夜话”活动。大家都爱来。收集意见20条。", "夜话"),
+        ("夜间接待选民45人次。", "夜间"),
+        ("镇商会建起了调解室。全年排查矛盾纠纷16起。", "商会"),
+        ("居住在外岛的代表不畏风浪，全年走访群众41户次。", "居住在外岛的代表"),
+        ("主席团深入调查，就此召开主席团会议2次。", "就此"),
+    ],
+)
+def test_the_subject_is_shown_and_the_whole_figure_offered(passage: str, words: str) -> None:
+    (binding,) = bound(passage)
+    assert binding.figure is None
+    assert f"“{words}”" in binding.why
+    assert binding.beside
+
+
+@pytest.mark.parametrize(
+    "passage",
+    [
+        "（一）俯下身子听民声\n接待选民112人次。",
+        "通过意见箱、微信群等渠道倾听民声，收集意见120条。",
+        "三、关爱留守儿童\n代表常去看望。\n四、联系群众\n走访群众72户次。",
+        "一是关爱留守儿童。二是畅通渠道，接待选民45人次。",
+        "三、服务园区企业\n现有人大代表58名。",
+        "开通了热线。全镇共收集意见120条。",
+    ],
+)
+def test_rhetoric_examples_and_what_has_ended_narrow_nothing(passage: str) -> None:
+    assert all(binding.figure for binding in bound(passage))
+
+
+def test_the_number_of_some_hardly_ever_gets_the_figure_of_all() -> None:
+    some = labelled("some")
+    astray = [p for p in some if any(b.figure and "@" not in b.figure for b in bound(p))]
+    assert len(astray) <= MOST_ASTRAY * len(some), astray
+
+
+def test_the_numbers_of_all_are_filled() -> None:
+    bindings = [binding for passage in labelled("all") for binding in bound(passage)]
+    assert sum(bool(binding.figure) for binding in bindings) >= LEAST_FILLED * len(bindings)
