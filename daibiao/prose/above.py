@@ -51,6 +51,7 @@ _ENDS = tuple("。；：:;，,、")
 # 位置：村委会东侧 over 站长：曹粟 are a list of labels, no headings
 _LABEL = r"[ \t　]*[\u4e00-\u9fff]{2,8}[：:][ \t　]*\S[^\n]*"
 _LABELS = re.compile(rf"(?:^|(?<=\n)){_LABEL}(?:\r?\n{_LABEL})+")
+_Over = tuple[str, ClaimScope, tuple[Word, ...]]  # a heading: its style, what it says, its words
 
 
 @dataclass(frozen=True)
@@ -76,7 +77,7 @@ def year_of_text(text: str) -> int | None:
 def lines_of(text: str, names: Names = NO_NAMES) -> Iterator[RunningLine]:
     """Every line that is no heading, under what stands over it."""
     whole, year = _whole(text), year_of_text(text)
-    over: list[tuple[str, ClaimScope, tuple[Word, ...]]] = []
+    over: list[_Over] = []
     announced: tuple[ClaimScope, tuple[Word, ...]] | None = None
     label: tuple[Word, ...] = ()
     listed = frozenset(_in_lists(text))
@@ -85,12 +86,11 @@ def lines_of(text: str, names: Names = NO_NAMES) -> Iterator[RunningLine]:
         if end or _EMPTY.search(text, max(0, line.start() - 4), line.start()):
             announced = None
         if end:
-            inside = [heading[0] for heading in over]
-            over = over[: inside.index(style)] if style in inside else over * (style != "")
+            over = _still_over(over, style)
             above = over[-1][1] if over else whole
             words = tuple(words_of(text, line.start(), line.start() + end, names))
-            under = _under(above, line[0][:end], words, names, year)
-            over.append((style, _about(under, text, words), words))
+            above = _about(_under(above, line[0][:end], words, names, year), text, words)
+            over.append((style, above, words))
         if end < len(line[0]):
             above, heading = (over[-1][1], over[-1][2]) if over else (whole, ())
             above, heading = announced or (above, heading)
@@ -105,6 +105,12 @@ def lines_of(text: str, names: Names = NO_NAMES) -> Iterator[RunningLine]:
             if _announces(line[0]):
                 words = tuple(words_of(text, line.start(), line.end(), names))
                 announced = _about(_under(above, line[0], words, names, year), text, words), words
+
+
+def _still_over(over: list[_Over], style: str) -> list[_Over]:
+    """The headings that a new one of this style does not end."""
+    inside = [heading[0] for heading in over]
+    return over[: inside.index(style)] if style in inside else over * (style != "")
 
 
 def _in_lists(text: str) -> Iterator[int]:
