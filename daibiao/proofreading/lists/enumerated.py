@@ -182,8 +182,13 @@ def _unless_right(match: re.Match[str], items: list[str], *, is_open: bool) -> I
     if len(items) + joined < len("ab") or said in counts or said < len("ab"):
         return
     listed = max(counts) if joined and len(items) == 1 else len(items)
-    if abs(said - listed) <= max(2, listed // 2) and not (is_open and said > listed):
+    if abs(said - listed) <= max(2, listed // 2) and not (is_open and _leaves_some(said, listed)):
         yield Enumerated(*match.span("at"), said, listed)
+
+
+def _leaves_some(said: int, listed: int) -> bool:
+    """Behind 等 the number counts those not named, too; but nobody names all save one."""
+    return said > listed and not (said == listed + 1 and listed > _LONG)
 
 
 def _names_them(match: re.Match[str]) -> bool:

@@ -224,8 +224,18 @@ def _rates(page: Page) -> Iterator[Share]:
             pairs = tuple((part.value, whole.value) for whole in wholes)
             # 床位120张，入住78人: the whole may have a measure of its own
             pairs += tuple((part.value, q.value) for q in page.quantities_in(begin, part.start))
+            pairs += _together(parts, page.quantities_in(begin, match.start()), wholes)
             start = part.start - min(len(part.noun), len(match["stem"]))
             yield Share(start, match.end(), percent, pairs[:1], pairs, match["stem"])
+
+
+def _together(
+    parts: Sequence[Quantity], sentence: Sequence[Quantity], wholes: Sequence[Quantity]
+) -> tuple[tuple[Decimal, Decimal], ...]:
+    """街道办结62条，区里办结10条; 已解决96件，正在解决18件: each by itself, or all that were done."""
+    values = {*(part.value for part in parts), sum((part.value for part in parts), Decimal(0))}
+    all_told = {q.value for q in (*sentence, *wholes)} if len(parts) > 1 else ()
+    return tuple((value, whole) for value in values for whole in all_told if value < whole)
 
 
 def _satisfied(page: Page, match: re.Match[str], begin: int) -> Iterator[Share]:

@@ -29,7 +29,7 @@ _BOTH_SEXES = ([["男"], ["女"]], [["女"], ["男"]])
 _COUNTED_TWICE = when_used(r"兼任|兼具|双重|交叉|重复|重叠|同时(?:是|担任|为)|身兼")
 _AFTER_THE_LIST = 24
 _ANNOUNCES = when_used(
-    r"其中|分[为成]?[二两三四五六七八九]类|按[\u4e00-\u9fff]{2,6}(?:来?分|划分|归类)|归(?:纳|并)?为|^[^，。；]{0,10}中，|分别[为是]|包括|^[：:]"
+    r"其中|分[为成]?[二两三四五六七八九]类|按[\u4e00-\u9fff]{2,6}(?:来?分|划分|归类)|归(?:纳|并)?为|^[^，。；]{0,10}中，|分别[为是]|包括|^，由|^[：:]"
 )
 # 建成9个，其中村级6个，为7个配齐桌椅: what is done for some is no part
 _ENDS_A_LIST = when_used(r"共|合计|比|，实际|增加|减少|^；当[年期月]|[，；][并还]?[为对给向]$")
@@ -53,6 +53,8 @@ _STATES = (
     when_used("正在|在办|在建|[办理进施]中|尚在|仍在|逐步|部分"),
     when_used("已|办结|办成|完[成工]|建成|解决|采纳|落实"),
 )
+_MADE_OF = when_used("[^，。；]{0,4}[组构]成")
+_ONE_DIGIT = frozenset({10, 20, *(10**power for power in range(2, 9))})
 CLOSE = Decimal("0.1")
 A_DIGIT = Decimal("0.2")
 _A_SENTENCE_AGO = 160
@@ -140,6 +142,7 @@ def must_add_up(text: str, total: Quantity, parts: Sequence[Quantity]) -> bool:
     # 上述90条，现场答复38条，转交44条，上报5条; 用于培训2万元，用于视察1万元
     is_divided = all(map(_ONE_WAY.search, nouns)) or all(map(_FROM_OR_FOR.search, nouns))
     is_whole = is_whole or (is_divided and len(parts) >= FEW and _off(total, parts) <= CLOSE)
+    is_whole = is_whole or bool(_MADE_OF.match(text, parts[-1].end))  # 由甲、乙、丙组成
     if is_too_much or is_whole or _are_states(text, total, parts):
         return True
     if _announces(text, total, parts) and _ALL_OF_THEM.match(text, parts[-1].end):
@@ -211,7 +214,7 @@ def _is_near(total: Quantity, parts: Sequence[Quantity]) -> bool:
     off = _off(total, parts)
     limit = Decimal("0.34") if len(parts) >= MANY else Decimal("0.1")
     # one wrong digit: what a list leaves out is hardly ever a round number
-    is_round = abs(added(parts) - total.value) in {10, 20, 100} and off <= A_DIGIT
+    is_round = abs(added(parts) - total.value) in _ONE_DIGIT and off <= A_DIGIT
     return len(parts) >= FEW and (off <= limit or is_round)
 
 

@@ -17,11 +17,12 @@ _STYLES = {
     "article": rf"{_BEGIN}第(?P<article>{_N}|\d+)条(?=[\s\u3000：:])",
     "headline": rf"{_BEGIN}(?P<headline>{_N})[、．.](?![是要])",
     "bracketed": rf"(?:{_BEGIN}|(?<=[；;：:。]))[（(](?P<bracketed>{_N})[）)](?![、款]|项(?!目))",
-    "digit": rf"(?:{_BEGIN}|(?<=[；;：:。]))(?P<digit>\d{{1,2}})(?:、|[.．](?!\d))(?!\d)",
+    "digit": rf"(?:{_BEGIN}|(?<=[；;：:。]))(?P<digit>\d{{1,2}})"
+    r"(?:[、.．](?!\d)|[.．](?=\d{1,2}(?:[—－~-]?\d{1,2})?月))",
     "digit_bracketed": rf"(?:{_BEGIN}"
     rf"|(?<=[；;：:。]))[（(](?P<digit_bracketed>\d{{1,2}})[）)](?=[^，。；\d]|\d{{1,4}}[\u4e00-\u9fff])",
     "circled": r"(?P<circled>[①-⑳⑴-⒇])",
-    "ordinal": rf"{_PAUSE}第(?P<ordinal>{_N})[，,、](?!第)",
+    "ordinal": rf"{_PAUSE}第(?P<ordinal>{_N})[，,、](?!第|{_N}[^，。；]{{0,2}}[组条批季次项])",
     "item": rf"{_BEGIN}(?:(?:现在|下面)?进行(?:会议|大会)?)?"
     rf"第(?P<item>{_N})[项点](?:议程)?[，,：:]",
     "step": rf"(?:{_BEGIN}|(?<=[。；：]))第(?P<step>{_N})(?:步|阶段)[，,：:（]",

@@ -17,9 +17,13 @@ _SLASH = when_used(rf"[{_H}]{{1,6}}[＼\\][{_H}“《（]{{1,6}}")
 _COMMA = when_used(
     r"(?<![\d，、,])\d{1,3}[，,]\d(?=[万亿]?元|[%％]|公里|万[亩人]|[亩吨倍]|个百分点)"
 )
+# 危房1，260平方米
+_THOUSANDS = when_used(
+    r"(?<=[\u4e00-\u9fff])(?<![第月号年])\d{1,3}[，、]\d{3}(?=[万亿]?元|平方|公[里斤顷]|人次|[亩米吨斤人户名件])"
+)
 # 新栽花椒1、2万亩
 _LISTED_POINT = when_used(
-    r"(?<=[\u4e00-\u9fff])(?<![第月号年约])[1-9]\d?、\d(?=万[亩元吨斤株]|亿元|公里(?!处)|[%％])"
+    r"(?<=[\u4e00-\u9fff])(?<![第月号年约])[1-9]\d?、\d{1,2}(?=万[亩元吨斤株]|亿元|公里(?!处)|[%％])"
 )
 _SMALL = when_used(r"[\u4e00-\u9fff\d]{1,6}[﹑､︑﹐][\u4e00-\u9fff\d]{1,6}")
 _STROKE = when_used(r"[\u4e00-\u9fff]{2,6}[/／|｜·•][\u4e00-\u9fff]{2,6}")
@@ -33,14 +37,14 @@ _COLON = when_used(r"(?<=[\u4e00-\u9fff]{2}):(?=[\u4e00-\u9fff“《])")
 _MIXED_LIST = when_used(
     r"[\u4e00-\u9fff]{2,6}(?:、[\u4e00-\u9fff]{2,6})+[;；.．·•][\u4e00-\u9fff]{2,6}(?:、[\u4e00-\u9fff]{2,6})*(?=等)"
     # 包括姓名、住址；联系电话和反映事项
-    r"|[\u4e00-\u9fff]{2}、[\u4e00-\u9fff]{2,5}[；;][\u4e00-\u9fff]{2,5}(?:、[\u4e00-\u9fff]{2,5})*(?:[和及与][\u4e00-\u9fff]{2,5})?(?=[。等])"
+    r"|[\u4e00-\u9fff]{2}、[\u4e00-\u9fff]{2,5}[；;][\u4e00-\u9fff]{2,5}(?:、[\u4e00-\u9fff]{2,5})*(?:[和及与][\u4e00-\u9fff]{2,5})?(?=[。等]|[三四五六][类项种个])"
     r"|[\u4e00-\u9fff]{2}、[\u4e00-\u9fff]{2,4}[；;][\u4e00-\u9fff]{2,4}[和及、][\u4e00-\u9fff]{2,5}(?<!的)(?=，)"
     r"|[\u4e00-\u9fff]{2,6}[,;.．·•][\u4e00-\u9fff]{2,6}(?:、[\u4e00-\u9fff]{2,6})+(?=等)"
 )
 
 
 _REACH = 60
-_SIGNS = (_TITLES, _SLASH, _BARS, _POINT, _COMMA, _LISTED_POINT, _SMALL, _MIXED_LIST)
+_SIGNS = (_TITLES, _SLASH, _BARS, _POINT, _COMMA, _THOUSANDS, _LISTED_POINT, _SMALL, _MIXED_LIST)
 
 
 def _signs(page: Page) -> Iterator[Hit]:
@@ -90,6 +94,8 @@ def _usual(page: Page) -> Iterator[Hit]:
 
 
 def _right(quote: str) -> str:
+    if re.fullmatch(r"\d+[，、]\d{3}", quote):
+        return re.sub("[，、]", "", quote)
     if quote[:1].isdigit():
         return re.sub("[·・。，、]", ".", quote)
     return re.sub(r"[＼\\;；.．·•/／|｜﹑､︑﹐]", "、", quote)

@@ -12,6 +12,7 @@ from daibiao.proofreading.searching.when_used import when_used
 from daibiao.proofreading.words import column
 
 _GAP = when_used(r"(?<=[\u4e00-\u9fff])[ \u3000](?=[\u4e00-\u9fff])")
+_ARTICLE = when_used(r"第[一二三四五六七八九十百\d]+[条章节]")
 _RUNNING = when_used("[，。；]")
 _MEASURES = frozenset("名人位件条次个户年月日")  # 应到代表 名: P102 asks for the number
 _LONGEST, _MOST = 4, 3
@@ -25,6 +26,8 @@ def check(page: Page) -> Iterator[Hit]:
         if len(gaps) > _MOST or not (end == "。" or _RUNNING.search(sentence.text)):
             continue
         for gap in gaps:
+            if _ARTICLE.fullmatch(sentence.text, 0, gap.start()):
+                continue
             if word := _torn(sentence.text, gap.start()):
                 at = sentence.start + gap.start()
                 yield Hit(at - 1, at + 2, {"quote": page.text[at - 1 : at + 2], "right": word})

@@ -20,7 +20,7 @@ _A_BLANK_FOR += "|[小中]学|[\u4e00-\u9fff]{1,2}[局所站厂]"
 _GARBAGE = when_used(
     rf"(?:&(?:amp;)+(?:#[xX]?[0-9a-fA-F]+|[a-z]{{2,6}});|{_ENTITY}|&#[xX]?[0-9a-fA-F]+;?)+"
     r"|(?:\\u[0-9a-fA-F]{4}|\\x[0-9a-fA-F]{2})+|_x[0-9a-fA-F]{4}_|(?:%[0-9A-F]{2}){2,}|(?:\^[plt])+(?![a-z])"
-    r"|\\[rnt](?![a-z])"
+    r"|\\[rnt](?![a-z])|\\['\"]|(?<=[\u4e00-\u9fff])`(?=[\u4e00-\u9fff])|(?:^|(?<=\n))\?{2,}(?=[\u4e00-\u9fff])"
     # a tag that lost its beginning, and what a site's program puts between its pages
     r"|\?/?(?:br|p|div|span) ?/?>|[\[<]!--[^\n]{0,40}?--[\]>]"
     # pictures of UTF-8 read as GBK
@@ -31,7 +31,7 @@ _GARBAGE = when_used(
     r"|(?:[鈥銆鈻鈼鈽][?€\u4e00-\u9fff]?|[锘锛][?€]|锘匡"
     r"|(?<=[\u4e00-\u9fff])€(?!\s?\d))+|[ÂÃ][ \xa0]?(?![A-Za-z])"
     # boxes for characters that a font lacks: the sentence is whole without them
-    rf"|(?<=[，。；])[□■]{{2,}}(?!{_A_BLANK_FOR})(?=[\u4e00-\u9fff])"
+    rf"|(?<![^，。；\n])[□■]{{2,}}(?!{_A_BLANK_FOR})(?=[\u4e00-\u9fff])"
     r"|(?<=[。！？])(?:[□■☐]{2,}(?=\s*(?:\n|$))|\?+(?![\w?]))|[\ufffc▯]+"
     # a blank that must not break, read as GBK
     r"|聽(?: ?聽)+|(?<![\u4e00-\u9fff])聽(?![取證说說见見了到])|锛[屼屽屾岀岃岄]"

@@ -17,6 +17,7 @@ _PRINTED = much_used(
     r"|共[ 　]*\d+[ 　]*页[ 　]*第[ 　]*\d+[ 　]*页"
     r"|(?<![\d\u4e00-\u9fff])[—－–─-]{1,2}[ 　]*\d{1,3}[ 　]*[—－–─-]{1,2}(?!\d)"
     r"|(?<=[\u4e00-\u9fff])[—－–][ 　]*\d{1,3}[ 　]*[—－–](?=[\u4e00-\u9fff\n])"
+    r"|(?<=[\u4e00-\u9fff])[—－–-][ ]\d{1,3}[ ][—－–-](?=\d)|(?<=，)\d{1,2}/\d(?=经|对|在|由|并|已)"
     r"|(?<=[\u4e00-\u9fff])[ ]?-[ ]\d{1,3}[ ]-[ ]?(?=[\u4e00-\u9fff\n])"
     r"|(?<=[\u4e00-\u9fff，。；、])\s?\d{1,3}\s?/\s?\d{2,3}(?=\s?[\u4e00-\u9fff，。；、])"
     r"|第?[ 　]*(?<![A-Za-z])(?:NUM)?PAGE(?:S|REF)?(?![A-Za-z])"
@@ -83,9 +84,13 @@ _BROKEN = when_used(
 _HALVED = when_used(
     r"(?P<head>(?![第共近比至到或和及在于分满加减各计长宽高深])[\u4e00-\u9fff])"
     r"(?: ?\d ?[/／] ?(?:[2-5]|10) ?"
-    rf"|\d{{1,2}}(?![{_MEASURES}]))(?P<tail>[\u4e00-\u9fff])"
+    rf"|\d{{1,2}}(?![{_MEASURES}至到]))(?P<tail>[\u4e00-\u9fff])"
 )
 _A_SHARE_OF = frozenset("有近占约达超过为是仅只每余的剩另前后")
+# 1高坪镇人大2012年工作总结
+_BEFORE_THE_TITLE = when_used(
+    rf"\A\s*(?P<at>[1-9])(?=(?![{_MEASURES}])[\u4e00-\u9fff]{{1,3}}(?:[镇乡县区]|街道)(?:人大|人民|第|20\d\d年))"
+)
 _BEFORE_A_VERB = when_used(
     r"(?:(?<=[，。；、：\n])|^)[ 　]?(?P<at>\d{1,3})[ ]?(?=(?:" + "|".join(column("openers")) + "))"
 )
@@ -94,7 +99,8 @@ _BEFORE_A_VERB = when_used(
 # 镇人大5认真履职: nothing can be counted in these
 _BEFORE_AN_ADVERB = when_used(
     r"(?<=[\u4e00-\u9fff])(?<![第前A-Z])(?P<at>\d{1,3})[ ]?"
-    r"(?=认真|积极|进一步|切实|不断|充分发挥|全面|深入|扎实|坚持|加强|先后|始终|依法|围绕|按照|根据)"
+    r"(?=认真|积极|进一步|切实|不断|充分发挥|全面|深入|扎实|坚持|加强|先后|始终|依法|围绕|按照|根据"
+    r"|高度重视|也[不没])"
 )
 
 
@@ -106,7 +112,8 @@ def check(page: Page) -> Iterator[Hit]:
     for match in (*_SET_APART.finditer(page.text), *_FUNCTION.finditer(page.text)):
         inner = match[0].strip()
         yield Hit(*match.span(), {"quote": inner}, suggestion="删去")
-    for match in (*_BEFORE_A_VERB.finditer(page.text), *_BEFORE_AN_ADVERB.finditer(page.text)):
+    loose = (_BEFORE_THE_TITLE, _BEFORE_A_VERB, _BEFORE_AN_ADVERB)
+    for match in (match for pattern in loose for match in pattern.finditer(page.text)):
         yield Hit(match.start("at"), match.end(), {"quote": match["at"]}, suggestion="删去数字")
 
 
@@ -133,7 +140,7 @@ def _ornamented(text: str, taken: set[int]) -> Iterator[Hit]:
 def _inside_a_word(text: str) -> Iterator[Hit]:
     words = frozenset(column("bigrams"))
     for match in _INSIDE.finditer(text):
-        if match[1] + match[3] in words:
+        if match[1] + match[3] in words and match[3] != "至":  # 以2至3个议题为宜
             says = {"quote": match[0]}
             yield Hit(match.start(), match.end(), says, suggestion=match[1] + match[3])
     halved = (match for match in _HALVED.finditer(text) if _has_loose_ends(text, match))

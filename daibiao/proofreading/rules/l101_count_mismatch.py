@@ -38,7 +38,7 @@ _NAMED_BY_THEIR_END = when_used(
 )
 # 通过了两项决议，分别是《…》《…》《…》
 _BY_THEIR_TITLES = when_used(
-    r"(?<![第\d一二三四五六七八九十])(?P<at>(?P<number>[二两三四五六七八九十]|\d{1,2})[项个部份件])[\u4e00-\u9fff]{1,8}[，：](?:分别)?(?:是|为)?"
+    r"(?<![第\d一二三四五六七八九十])(?P<at>(?P<number>[二两三四五六七八九十]|\d{1,2})[项个部份件门本篇堂])[\u4e00-\u9fff]{1,8}[，：](?:分别)?(?:是|为)?"
     r"(?P<list>(?:《[^》\n]+》[、，和及]?){2,12})(?![等以])"
 )
 # 报告两方面工作：一、过去一年；二、存在问题；三、明年打算
@@ -46,6 +46,7 @@ _IN_A_ROW = when_used(
     r"(?<![第\d一二三四五六七八九十])(?P<at>(?P<number>[二两三四五六七八九十]|\d{1,2})(?:个|大|项|点|条|件)?(?:方面|部分|问题|工作|任务|意见|建议|事项|议程|内容|项|点|件|条)"
     r"[^。；：\n\d]{0,8})：(?P<list>一、[^\n。]*)"
 )
+_SAID_OF = ("方面", "工作", "任务", "问题", "意见", "建议", "事", "措施", "特点")
 GREATEST = 15
 _PAUSES = "。：:；！？\n"
 _NESTED = frozenset({"first_is", "first_must", "circled", "ordinal", "item", "step", "of_them"})
@@ -138,7 +139,8 @@ def _last_announcement(text: str, stop: int) -> re.Match[str] | None:
         return None
     # 作了九项决议。一、建章立制: a full stop needs a word that promises a list
     promises = text[stop : stop + 1] in "：:，," or _PROMISE.search(text, sentence, stop)
-    return match if promises else None
+    is_another = re.match("[^，]*，", match["tail"]) and not match["tail"].startswith(_SAID_OF)
+    return match if promises and not (is_another and match["lead"].endswith("了")) else None
 
 
 def _is_numbered_twice(marks: Sequence[Mark]) -> bool:

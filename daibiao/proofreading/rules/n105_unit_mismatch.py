@@ -21,6 +21,7 @@ _THINGS = (
     (r"(?<!建议)意见(?:建议)?|诉求", "件条"),
     (r"选民|党员|委员|主席|组长|候选人", "名人位"),
     (r"纠纷|矛盾|案件", "起件"),
+    (r"(?<=[意成对权效])票", "张份"),
 )
 _NUMBER = rf"(?:\d+|[{_X}]+|[_＿*]+|[一二两三四五六七八九十百]+)(?:余|多)?"
 _SOMEBODY = "代表|[成委党人络]员|干部|主席|组长|职工|专家|教师|医生"
@@ -90,11 +91,11 @@ _A_THING = when_used(
 _MEASURED = rf"{_NUMBER}[名人位件条起公千户家个处座所项份期场张]"
 _A_MEASURED, _TWO_MEASURED = when_used(_MEASURED), when_used(rf"{_MEASURED}[^。\n]*{_MEASURED}")
 _ATTENDANCE = when_used(
-    rf"(?:应到|实到|请假|缺席)(?:会)?[\u4e00-\u9fff]{{0,4}}?{_NUMBER}(?P<unit>[名人位])(?!次)"
+    rf"(?:应到|实到|请假|缺席|(?:应|实际)(?:参[训会加]|出席))(?:会)?[\u4e00-\u9fff]{{0,4}}?{_NUMBER}(?P<unit>[名人位])(?!次)"
 )
 _COUNTED = tuple(
     when_used(
-        rf"[\u4e00-\u9fff]{{0,2}}(?P<noun>{noun})(?:共|约|近)?{_NUMBER}(?P<unit>[{units}])(?!次|大|以上)"
+        rf"[\u4e00-\u9fff]{{0,2}}(?P<noun>{noun})(?:共?有|共|约|近)?{_NUMBER}(?P<unit>[{units}])(?!次|大|以上)"
     )
     for noun, units in _THINGS
 )

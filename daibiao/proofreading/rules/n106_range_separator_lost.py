@@ -32,6 +32,11 @@ _QUOTA = when_used(
     r"(?:每(?:名|位|个|人|组|站|家|季度?|月|周)[^，。；\d]{0,14}|会期[为约]?)"
     r"(?P<digits>12|23|34|45)(?P<unit>[件条次篇天])"
 )
+# 每次扣3—5分 gives 35分, 公示5—7个工作日 57: nobody sets such a number
+_ODD_TERM = when_used(
+    r"(?:(?:每[次件条项人天篇][^，。；\d]{0,2}|酌情|视[^，。；\d]{1,8})(?:[扣加减]|奖励|扣除)(?=\d\d分)"
+    r"|(?<![\d第])(?=\d\d个工作日))(?P<digits>13|23|24|35|46|57|58|68)(?P<unit>分|个工作日)"
+)
 # 每名代表联系选民5—10户 gives 510户
 _EACH = when_used(
     r"每(?:名|位|个|人|组|站|村|季度|月|周|次)[^，。；\d]{0,14}(?P<digits>\d{3,4})(?P<unit>[户人件条次名])(?!次)"
@@ -43,9 +48,9 @@ _BEYOND = when_used(
 )
 # 每户补助300500元, 一般需要1520天: two round numbers, where one would be far too much
 _ROUND = when_used(
-    r"(?:每[人户亩名位月天次]|亩产|[人户亩]均|一般|为期|控制在)[^，。；\d]{0,8}(?P<at>"
-    r"(?P<low>[1-9]\d?00(?=[1-9]\d?00)|[1-9][05](?=[1-9][05](?:天|分钟|日)))(?P<high>[1-9]\d{0,2}[05])"
-    r"(?P<unit>公斤|分钟|[元斤天日]))"
+    r"(?:每[人户亩名位月天次]|亩产|[人户亩]均|一般|为期|名额|控制在)[^，。；\d]{0,8}(?P<at>"
+    r"(?P<low>[1-9]\d?00(?=[1-9]\d?00)|[1-9][05](?=[1-9][05](?:天|分钟|[日名])))(?P<high>[1-9]\d{0,2}[05])"
+    r"(?P<unit>公斤|分钟|[元斤天日名]))"
 )
 _A_DATE = when_used(r"13月(?:\d|，(?![^。]*(?:共|累计|先后)))")  # rather one month too many
 _HOURS = when_used(r"(?<!\d)(\d{1,2}[:：][0-5]\d)(\d{1,2}[:：][0-5]\d)")
@@ -64,6 +69,7 @@ def check(page: Page) -> Iterator[Hit]:
             yield _hit(match, pair, unit)
     yield from _betrayed(page)
     quotas = [(match, tuple(match["digits"])) for match in _QUOTA.finditer(page.text)]
+    quotas += [(match, tuple(match["digits"])) for match in _ODD_TERM.finditer(page.text)]
     quotas += [(m, pair) for m in _EACH.finditer(page.text) if (pair := _ends(m["digits"]))]
     for match, (low, high) in quotas:
         yield Hit(

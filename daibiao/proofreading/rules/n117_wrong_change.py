@@ -7,7 +7,7 @@ from decimal import Decimal
 
 from daibiao.lib.numerals import to_number
 from daibiao.proofreading.checks.by_line import by_line
-from daibiao.proofreading.numbers.changes import ill_told, is_of_another
+from daibiao.proofreading.numbers.changes import Change, ill_told, is_of_another
 from daibiao.proofreading.numbers.grown import ill_grown
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.parts.quantities import plain
@@ -23,7 +23,8 @@ _TIMES_MORE = when_used(
 _DOUBLED = when_used(
     r"(?P<at>翻了?(?P<by>[一两二三1-3])番)[^。；\d]{0,8}?(?:由|从)[^，。；\d]{0,12}(?P<then>\d{1,9}(?:\.\d+)?)(?P<unit>[\u4e00-\u9fff]{1,3})"
     r"[^，。；\d]{0,10}?(?:到|至)(?P<now>\d{1,9}(?:\.\d+)?)(?P=unit)"
-    r"|(?:由|从)[^，。；\d]{0,12}(?P<old>\d{1,9}(?:\.\d+)?)(?P<same>[\u4e00-\u9fff]{1,3})[^，。；\d]{0,10}?(?:到|至)(?P<new>\d{1,9}(?:\.\d+)?)(?P=same)"
+    r"|(?:由|从)(?:20\d\d年)?[^，。；\d]{0,12}(?P<old>\d{1,9}(?:\.\d+)?)(?P<same>[\u4e00-\u9fff]{1,3})"
+    r"[^，。；\d]{0,10}?(?:到|至)(?:20\d\d年的?)?(?P<new>\d{1,9}(?:\.\d+)?)(?P=same)"
     r"，[^，。；\d]{0,6}?(?P<too>翻了?(?P<times>[一两二三1-3])番)"
 )
 # 由8万元增加到12万元，增长50%
@@ -38,6 +39,7 @@ _TIMES_LAST_YEAR = when_used(
     r"(?P<now>\d{1,9}(?:\.\d+)?)(?P<unit>[\u4e00-\u9fff]{1,3})，[^，。；\d]{0,4}?(?:是|为|相当于)(?:去年|上年|上届|同期)[^，。；\d]{0,4}"
     r"(?P<then>\d{1,9}(?:\.\d+)?)(?P=unit)的(?P<at>(?P<by>\d{1,3}(?:\.\d+)?|[两二三四五六七八九十])倍)"
 )
+_BIG = {"万": 10_000, "亿": 100_000_000}
 _ROUGHLY = Decimal("0.08")
 
 
@@ -55,7 +57,7 @@ def check(page: Page) -> Iterator[Hit]:
 def _told(page: Page) -> Iterator[Hit]:
     for sentence in page.sentences:
         for change in ill_told(page, sentence):
-            right = None if change.right is None else f"{plain(change.right)}{change.unit}"
+            right = None if change.right is None else _as_told(change.right, change)
             why = f"按前后两个数算，应为“{right}”" if right else "前后两个数说的是相反的方向"
             yield Hit(change.start, change.end, {"quote": change.told, "why": why}, right)
     for match in _TIMES_MORE.finditer(page.text):
@@ -79,6 +81,12 @@ def _told(page: Page) -> Iterator[Hit]:
             right = f"{plain(round(grown, 1))}{unit}"
             says = {"quote": match["at"], "why": f"按前后两个数算，应为“{right}”"}
             yield Hit(*match.span("at"), says)
+
+
+def _as_told(right: Decimal, change: Change) -> str:
+    """400万元 where the text counts in 万元."""
+    big = next((sign for sign in _BIG if sign in change.told), "")
+    return f"{plain(right / _BIG.get(big, 1))}{big}{change.unit}"
 
 
 def _times_last_year(text: str) -> Iterator[Hit]:

@@ -2,38 +2,73 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from decimal import Decimal
+import re
+from collections.abc import Iterator, Sequence
 
+from daibiao.proofreading.numbers.totals import added
 from daibiao.proofreading.page import Page
-from daibiao.proofreading.parts.quantities import one_kind, plain
+from daibiao.proofreading.parts.quantities import Quantity, one_kind, plain
+from daibiao.proofreading.parts.spans import Span
 from daibiao.proofreading.rule import Hit, Level, Rule
 from daibiao.proofreading.searching.when_used import when_used
 
-_TOTAL = when_used("^(?:合计|共计|总计|小计|总数|总共|共)[：:，]?")
-_LONGEST, _FEWEST = 30, 2
+_TOTAL = when_used(
+    "^(?:以上(?:[二两三四五六七八九十各]项)?(?:费用|支出)?)?(?:合计|共计|总计|小计|总数|总共|共)[：:，]?"
+)
+# 住宿费：25人×120元=3000元; 电脑2台，单价4200元，金额8400元
+_WORKED_OUT = when_used("(?:[=＝]|金额|小计|[共计])[：: ]?$")
+# 二、监督工作（30分）
+_POINTS = when_used(
+    r"(?:^|(?<=\n))(?:(?P<han>[一二三四五六七八九十]、)|(?P<digit>\d{1,2}[、.．])|[（(][一二三四五六七八九十][）)])"
+    r"[^，。；（(\n]{2,14}[（(](?P<points>\d{1,3})分[）)]"
+)
+_ALL_POINTS = when_used(r"(?:满分|总分|合计|共计)为?(?P<at>(?P<points>100)分)")
+_LONGEST, _FEWEST, _NEAR = 36, 2, 20
 
 
 def check(page: Page) -> Iterator[Hit]:
+    yield from _of_lines(page)
+    yield from _of_points(page.text)
+
+
+def _of_lines(page: Page) -> Iterator[Hit]:
     """一组：6起 / 二组：9起 / 合计：15起, each on a line of its own."""
-    parts: list[Decimal] = []
-    unit = ""
+    parts: list[Quantity] = []
     for line in page.lines:
-        inside = page.quantities_in(line.start, line.end) if len(line.text) <= _LONGEST else ()
-        one = inside[0] if len(inside) == 1 else None
-        if one is None or line.text[one.end - line.start :].strip("。；，、") or not one.is_exact:
-            parts = []
-            continue
-        if unit and not one_kind(one.unit, unit):
-            parts = []
         if _TOTAL.match(line.text):
-            if len(parts) >= _FEWEST and sum(parts) != one.value:
-                says = {"total": plain(sum(parts, Decimal(0))), "said": plain(one.value)}
-                yield Hit(one.start, one.end, says)
-            parts = []
-        else:
-            parts.append(one.value)
-            unit = one.unit
+            yield from _compared(parts, page.quantities_in(line.start, line.end))
+        one = None if _TOTAL.match(line.text) else _amount(page, line)
+        goes_on = one and parts and one_kind(one.unit, parts[-1].unit)
+        parts = [*parts, one] if one and goes_on else [one] if one else []
+
+
+def _amount(page: Page, line: Span) -> Quantity | None:
+    """What a line comes to: its only number, or the last one where that is worked out."""
+    inside = page.quantities_in(line.start, line.end) if len(line.text) <= _LONGEST else ()
+    if not inside or page.text[inside[-1].end : line.end].strip("。；，、"):
+        return None
+    is_its_own = len(inside) == 1 or _WORKED_OUT.search(page.text, line.start, inside[-1].start)
+    return inside[-1] if is_its_own and inside[-1].is_exact else None
+
+
+def _compared(parts: Sequence[Quantity], told: Sequence[Quantity]) -> Iterator[Hit]:
+    if len(parts) < _FEWEST or not told or not one_kind(told[0].unit, parts[0].unit):
+        return
+    if told[0].is_exact and added(parts) != told[0].value:
+        says = {"total": plain(added(parts)), "said": plain(told[0].value)}
+        yield Hit(told[0].start, told[0].end, says)
+
+
+def _of_points(text: str) -> Iterator[Hit]:
+    """The parts of a table of marks make its hundred; far fewer are an excerpt."""
+    whole, headings = _ALL_POINTS.search(text), [*_POINTS.finditer(text)]
+    if whole is None or len(headings) <= _FEWEST:
+        return
+    kinds = [(bool(heading["han"]), bool(heading["digit"])) for heading in headings]
+    parts = (h for h, kind in zip(headings, kinds, strict=True) if kind == kinds[0])
+    points = [int(part["points"]) for part in parts if not re.search("[加扣减]分", part[0])]
+    if 0 < abs(sum(points) - int(whole["points"])) <= _NEAR:
+        yield Hit(*whole.span("at"), {"total": sum(points), "said": whole["points"]})
 
 
 RULE = Rule(
@@ -41,7 +76,7 @@ RULE = Rule(
     kind="sum_mismatch",
     name="分行列出的各项与合计不符",
     level=Level.WARNING,
-    message="上面各行相加得{total}，这里是{said}",
+    message="各行相加得{total}，这里是{said}",
     why="分行列出的数，谁都会顺手加一遍。",
     authority="公开报告中的实例：分项相加与合计差一",
     check=check,

@@ -77,6 +77,9 @@ _MISSING = when_used(
     rf"|(?<=历时|耗时|用时|为期){_NUMBER}(?={_GOES_ON}|的)"
     # 给予5000的建设补助
     rf"|(?<![年第\d.]){_NUMBER}的[\u4e00-\u9fff]{{0,4}}(?:补助|补贴|奖金|奖励|经费|资金|报酬|慰问金|费用)"
+    rf"|(?:余额|总额|金额|面积|长度|里程|收入|支出|资金|经费)(?:为|是|达到?){_NUMBER}{_STOP}"
+    rf"|(?:[村管渠河巷]道|道路|公路|线路)(?!{_CALLED})(?:\d{{1,3}}\.\d|\d{{4,5}}){_STOP}"
+    rf"|(?<![话机])(?:费|补贴|补助)[：:]{_NUMBER}(?=[；。])|(?<=[\u4e00-\u9fff])[扣得加计]\d{{1,2}}(?=，最[高多]|。)"
     rf"|[\u4e00-\u9fff]{{2,4}}率(?:达到?|为)?{_NUMBER}{_STOP}"
     rf"|(?<=[\u4e00-\u9fff]{{2}})(?<![{_NAMED_BY_A_NUMBER}]){_NOT_AFTER}"
     r"(?!(?:19|20)\d\d\D)\d{1,6}(?:\.\d{1,3})?(?=[，。；])(?![，、][\u4e00-\u9fff]{0,4}\d{1,3}[，。；、])"
@@ -113,6 +116,7 @@ def _in_a_line(page: Page) -> Iterator[Hit]:
         lead = page.text[max(0, match.start() - _LEAD) : match.start()]
         is_large = match[0][-1] in "万亿"
         is_known = is_large and _NEEDS_NONE.search(lead)
+        is_known = is_known or match[0].endswith(("为0", "是0"))
         if not is_known and not _is_spoken_price(page.text, match.start()):
             yield Hit(*match.span(), {"quote": match[0]})
 

@@ -13,7 +13,7 @@ _MARK = when_used(
     r"^(?:第?[一二三四五六七八九十\d]+[、.．条]|[（(][一二三四五六七八九十\d]+[）)]"
     r"|[一二三四五六七八九十]是)\s*"
 )
-_NOISE = when_used(r"[\s，。；：、！？,.;:（）()“”\"]")
+_NOISE = when_used(r"銆€|&nbsp;|[\s\ufffd□?，。；：、！？,.;:（）()“”\"]")
 
 
 def check(page: Page) -> Iterator[Hit]:

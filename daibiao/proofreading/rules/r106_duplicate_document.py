@@ -8,11 +8,12 @@ from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
 
 _FEWEST = 2
+_CRUMBS = "?？\ufffd□"  # what a wrong encoding leaves before a line
 
 
 def check(page: Page) -> Iterator[Hit]:
     """The second copy may break off; a title over another text is a running head."""
-    lines = [line.text for line in page.lines]
+    lines = [line.text.lstrip(_CRUMBS) for line in page.lines]
     if page.title is None or lines[0] not in lines[_FEWEST:]:
         return
     again = lines.index(lines[0], _FEWEST)

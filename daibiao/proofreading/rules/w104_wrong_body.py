@@ -11,13 +11,18 @@ from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
 from daibiao.proofreading.searching.when_used import when_used
 
-_SUBJECT = when_used(r"人大|人民代表大会|代表建议|议案")
+_SUBJECT = when_used(r"人大|人民代表大会|人代会|代表建议|议案")
+# whoever is addressed as a deputy, or was chosen by voters, is of no consultative conference
+_AS_OF_THE_CPPCC = when_used(
+    r"(?:^|\n)[^\n]{0,8}代表[：:]\n(?:[^政]|政(?!协))*感谢您?对(?P<at>政协工作)"
+    r"|(?P<too>政协委员)们?是[^，。；]{0,4}(?:选民|人民)[^，。；]{0,6}选"
+)
 # 政协提案 stands rightly beside 代表建议; alone it has taken their place
 _CPPCC = when_used(
     r"政协(?!委员们|提案办理)|(?:建议|议案)[^。\n]{0,14}政协提案|政协提案[^。\n]{0,14}(?:建议|议案)|提案委员会|提案委(?!员)"
 )
 _CPPCC_WORDS = when_used(
-    r"[\u4e00-\u9fff]{0,3}提案(?:人|者|委员|单位|办理|工作|\d+件)|委员提案|(?<=[件份该此的])提案(?!权)|各位委员|(?:政协)?委员们"
+    r"[\u4e00-\u9fff]{0,3}提案(?:人|者|委员|单位|办理|工作|\d+件)|委员提案|(?<=[件份该此的在])提案(?!权)|各位委员|(?:政协)?委员们"
     r"|(?<=[与同向请访])委员(?![会长])|委员(?=反映|提出|满意|建议|见面)|全体委员|参政议政|政治协商|委员视察"
 )
 _MEMBERS = frozenset(["各位委员", "全体委员", "委员"])
@@ -36,6 +41,11 @@ def check(page: Page) -> Iterator[Hit]:
     for start, end, meant in almost_offices(page.text):
         says = {"quote": page.text[start:end], "why": f"没有这个机关，应为“{meant}”"}
         yield Hit(start, end, says, suggestion=meant)
+    for match in _AS_OF_THE_CPPCC.finditer(page.text):
+        at = match.lastgroup or 0
+        yield Hit(
+            *match.span(at), {"quote": match[at], "why": "这是政协的用语，这里说的是人大代表"}
+        )
     for match in _TOWN_BODY.finditer(page.text):
         yield Hit(
             match.start(),
@@ -67,7 +77,7 @@ def _said(match: re.Match[str], right: str) -> str:
 
 def _has_committee(text: str) -> bool:
     """A standing committee has members of its own (委员)."""
-    return bool(re.search(r"常委会|常务委员会|委员会", text))
+    return bool(re.search(r"常委会|常务委员会|委员会|副主任[、，]", text))
 
 
 RULE = Rule(

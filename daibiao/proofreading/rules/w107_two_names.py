@@ -28,7 +28,7 @@ _ONLY_ONE = "[镇乡县]?人大主席|[镇乡县]长|[镇乡县]?党委书记|[�
 _RARER = much_used(
     rf"(?:{_TITLE}|成员)(?P<name>[金常白雷齐安连于向成关时车路水][\u4e00-\u9fff]{{2}})(?!长|理|[\u4e00-\u9fff]?[村镇乡县组])"
 )
-_PLACE = when_used(r"(?P<name>[\u4e00-\u9fff]{2})(?=村(?![里组级干务规支头口集]))")
+_PLACE = when_used(r"(?P<name>[\u4e00-\u9fff]{2})(?<![农乡])(?=村(?![里组级干务规支头口集]))")
 # 我叫马建国 … 述职人：马建军
 _I_AM = when_used(r"我(?:叫|是代表)(?P<name>[\u4e00-\u9fff]{2,3})[，。]")
 _SIGNED = when_used(

@@ -22,7 +22,7 @@ _PLAN = when_used(
 )
 _REVIEW = when_used(
     rf"(?:^|(?<=[、\n）回顾过去的将]))(?:回顾|总结)?{YEAR}(?:度)?(?P<what>(?:主要|人大"
-    rf"|全年)?工作(?:回顾|总结|情况|(?:报告|汇报|总结)如下|开展情况|完成情况|成效)|以来[，,]|，(?:一年来|全年"
+    rf"|全年)?工作(?:回顾|总结|情况|(?:报告|汇报|总结)如下|开展情况|完成情况|成效|(?=\n))|以来[，,]|，(?:一年来|全年"
     rf"|[镇乡]?人大(?:主席团)?|主席团|在[\u4e00-\u9fff]{{2,10}}领导下))"
 )
 _BOTH = when_used(
@@ -42,6 +42,8 @@ _OF_ONE_YEAR = when_used(
     rf"{YEAR}度?(?=[镇乡]?(?:民生实事|为民办?实事|[十\d]+件实事|十大民生|(?:财政|部门)?预算|工作要点|工作计划|重点工作"
     r"|(?:政府|主要|目标)工作任务|目标任务|代表(?:活动|培训)计划|监督计划))"
 )
+_JUST_GONE = when_used(rf"(?:刚刚)?过去的{YEAR}")
+_JUST_BEGUN = when_used(rf"{YEAR}是新的一年")
 _WHOLE_YEAR = when_used(r"^(?!.*(?:上半年|季度|\d月|计划|打算|要点)).*年度?.{0,12}(?:总结|报告)")
 _YEAR_GONE = when_used("过去的?一年|新的一年")
 _PART_OF_A_YEAR = when_used("[上下]半年")
@@ -82,6 +84,9 @@ def _usual(page: Page) -> Iterator[Hit]:
         if hit.says["quote"] != str(year.work + 1) or not _looks_ahead(page, hit.start):
             yield hit
     yield from _each(page, _OF_ONE_YEAR, _years_around(year), "报告的是{right}年的工作")
+    if year.delivered:
+        yield from _each(page, _JUST_GONE, (year.work,), "报告的是{right}年的工作")
+        yield from _each(page, _JUST_BEGUN, (year.work + 1,), "新的一年是{right}年")
     yield from _same_year(page, year)
     yield from _delivered(page, year)
     yield from _later_days(page, year)

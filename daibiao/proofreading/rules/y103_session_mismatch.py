@@ -14,17 +14,18 @@ from daibiao.proofreading.searching.when_used import when_used
 _NUMBER = r"[一二三四五六七八九十]+|\d+"
 _SESSION = when_used(
     rf"(?P<level>[镇乡县市区省]|全国)?(?:人大|人民代表大会)?(?P<at>第?(?P<term>{_NUMBER})届"
-    rf"(?P<of>[镇乡县市区]|全国)?(?:人民代表大会|人大|人代会)?第?(?P<session>{_NUMBER})次(?:人代会|会议))"
+    rf"(?P<of>[镇乡县市区]|全国)?(?:人民代表大会|人大|人代会)?(?P<standing>常委会|常务委员会)?第?(?P<session>{_NUMBER})次(?:人代会|会议))"
 )
 _NOW = when_used(
-    r"[，,]?(?:现在|今天|到此|至此|即将|就要|隆重|正式|胜利闭幕|应到|应出席|实到|开幕$|主持词|的?各项议程)"
+    r"[，,]?(?:现在|今天|到此|至此|即将|就要|隆重|正式|(?:胜利|在[^，。\n]{2,12})闭幕|应到|应出席|实到|开幕$|主持词|的?各项议程)"
     r"|，[^。\n]{0,40}(?:今天|现在|即将|就要)[^，。\n]{0,6}(?:开幕|闭幕|召开)"
 )
 _TO_THIS = when_used(r"(?:向|提请|现将|宣布|本次)[^，。；\n]{0,8}$")
 _OF_SUGGESTIONS = when_used(r"[^，。；\n]{0,8}(?:建议|议案)")
 _OF_THE_SESSION = when_used(
-    r"[^，。；\n]{0,20}(?:召开|举行|开幕|闭幕|决议|通知|公告|议程|主持|简报|纪要|记录|侧记|综述|日程|须知|选举办法|筹备)"
+    r"[^，。；\n]{0,20}(?:召开|举行|开幕|闭幕|决议|通知|公告|议程|主持|简报|简讯|纪要|记录|侧记|综述|日程|须知|选举办法|筹备)"
 )
+_HELD = when_used(r"(?:召开|举行)[^，。\n]{0,6}$")
 _LOOKS_BACK = when_used(
     r"以来|期间|闭会|[以之]?后|上?(?:所|代表)?(?:票决|确定|提出|交办|通过|选举|建议|议案|的)"
 )
@@ -39,7 +40,25 @@ _SECOND = 2  # until then a term looks back on the one before
 
 def check(page: Page) -> Iterator[Hit]:
     yield from _of_a_resolution(page.text)
-    yield from _of_its_head(page)
+    found = [*_of_its_head(page)]
+    yield from found
+    yield from (hit for hit in _of_another_term(page) if hit not in found)
+
+
+def _of_another_term(page: Page) -> Iterator[Hit]:
+    """第十六届…第二十次会议 in the title, 第十五届…第二十次会议 right below it."""
+    named = [*_SESSION.finditer(page.text, 0, 2 * _HEAD)]
+    if page.title is None or not named or named[0].start() > page.title.end:
+        return
+    (term, session), level = _named(named[0]), _level(named[0])
+    for match in named[1:2]:
+        is_its_own = _level(match) in {"", level} and _named(match)[1] == session
+        if (
+            is_its_own
+            and _named(match)[0] != term
+            and not _LOOKS_BACK.match(page.text, match.end())
+        ):
+            yield Hit(*match.span("at"), {"quote": match["at"]})
 
 
 def _of_a_resolution(text: str) -> Iterator[Hit]:
@@ -62,7 +81,8 @@ def _of_its_head(page: Page) -> Iterator[Hit]:
     # a report on the suggestions of a session begins by telling how many that session brought
     is_its_subject = is_titled and _OF_SUGGESTIONS.match(text, head.end())
     # so does a notice, a resolution or a piece of news begin with the session of its title
-    is_of_the_session = is_titled and _OF_THE_SESSION.match(text, head.end())
+    is_held = bool(_HELD.search(text, 0, head.start("at")))
+    is_of_the_session = is_titled and (is_held or _OF_THE_SESSION.match(text, head.end()))
     for match in others:
         lead = text[max(0, match.start() - _LEAD) : match.start()]
         if _named(match) == _named(head):
@@ -83,13 +103,15 @@ def _is_another(text: str, head: re.Match[str], match: re.Match[str], lead: str)
         return _named(match) > _named(head) or (
             _named(match)[0] < _named(head)[0] and _named(head)[1] > _SECOND
         )
+    if text.startswith(("精神", "的精神"), match.end()):
+        return _named(match) > _named(head)
     is_asked = _TO_THIS.search(lead) and text.startswith(("报告", "作", "审议"), match.end())
     is_below_the_title = match.start() < _HEAD and text.startswith("上\n", match.end())
     return bool(_NOW.match(text, match.end()) or is_asked or is_below_the_title)
 
 
 def _level(match: re.Match[str]) -> str:
-    return match["level"] or match["of"] or ""
+    return (match["level"] or match["of"] or "") + "常" * bool(match["standing"])
 
 
 def _named(match: re.Match[str]) -> tuple[int, int]:

@@ -16,6 +16,7 @@ _BEGINS = when_used(r"^(?P<quarter>[一二三四]季度)(?:以来|，|里|中)")
 # 2024年总结, and 2023年，在镇党委的领导下
 _LED = when_used(r"^(?P<year>20\d\d)年(?:以来)?，[^。\n]{0,8}在[^。\n]{2,40}(?:领导|指导|支持)下")
 
+_FARTHEST = 9  # months between a notice and its meeting
 _CALLS = when_used("(?:通知|函|公告|邀请函?|预备通知)$")
 _IS_HELD = when_used(
     r"(?:定于|拟于|将于|时间[：:])(?P<year>20\d\d)年(?P<month>\d{1,2})月(?P<day>\d{1,2})日"
@@ -58,6 +59,13 @@ def _after_the_day(page: Page) -> Iterator[Hit]:
         if signed and _day(signed) > _day(held):
             says = {"quote": line.text, "why": "晚于通知里说的开会日期"}
             yield Hit(line.start, line.end, says)
+        elif signed and _months(held) - _months(signed) > _FARTHEST:
+            says = {"quote": line.text, "why": "比通知里说的开会日期早了将近一年"}
+            yield Hit(line.start, line.end, says)
+
+
+def _months(match: re.Match[str]) -> int:
+    return int(match["year"]) * 12 + int(match["month"])
 
 
 def _before_the_day(page: Page) -> Iterator[Hit]:

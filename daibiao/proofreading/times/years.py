@@ -17,9 +17,11 @@ _ABOUT = when_used(
 _BOTH = when_used(
     rf"{YEAR}度?的?(?:主要)?工作(?:情况)?[和及与、](?P<next>20\d\d)年度?的?(?:工作)?(?:安排|打算|计划|任务)"
 )
-DELIVERED = when_used(r"^[—－–-]{1,2}\s*(?P<year>(?:19|20)\d\d)年\d{1,2}月")
+DELIVERED = when_used(r"^[—－–-]{1,2}\s*(?P<year>(?:19|20)\d\d)年(?P<month>\d{1,2})月")
 _A_SECTION = when_used("[二三四五六七八九十]、")
-_HEAD_LINES = 6
+_SCHEME = when_used(rf"{YEAR}度?[\u4e00-\u9fff]{{2,14}}方案$")
+_YEARLY = when_used("(?:常委会|主席团|政府|人大)工作报告")
+_HEAD_LINES, _SPRING = 6, 4
 
 
 @dataclass(frozen=True)
@@ -47,6 +49,13 @@ def report_year(page: Page) -> ReportYear | None:
             if is_plan and _A_SECTION.match(line.text):
                 continue  # 四、2024年工作打算 is one part of an account
             return ReportYear(int(about["year"]), delivered, is_plan)
+    scheme = _SCHEME.search(page.title.text) if page.title else None
+    if scheme:
+        return ReportYear(int(scheme["year"]), delivered, is_plan=True)
+    # a yearly report that is heard in spring tells of the year before
+    is_yearly = page.title and _YEARLY.search(page.title.text)
+    if delivered and is_yearly and int(dates[0]["month"]) <= _SPRING:
+        return ReportYear(delivered - 1, delivered)
     return None
 
 
