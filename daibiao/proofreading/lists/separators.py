@@ -33,7 +33,7 @@ _COUNTED = when_used(
     rf"(?P<items>[{_HAN}]{{1,16}}(?:[、，,;][{_HAN}]{{1,5}}?){{1,8}})(?<![一二两三四五六七八九十\d])(?P<n>{_N})(?=[个名位项件条种处所]|方面)"
 )
 _NEW_CLAUSE = when_used(
-    rf"(?<=[{_HAN}\d）”]{{2}})、(?=并(?!列|购|轨|网|重|存|肩|排|行)[{_HAN}]{{2}}|但|而且|(?:全长|总投资|占地|历时)(?![^，。；、\n]{{0,20}}的)|预计|受益(?=农|群|面积)|惠及|从而|以便|然后|同时|因此|所以|其中|把[\u4e00-\u9fff]{{3}}|(?:上午|下午|晚上|随后|接着|最后|\d{{1,2}}月(?![和及与、]))[^、，。\n]{{4}}"
+    rf"(?<=[{_HAN}\d）”]{{2}})、(?=并(?!列|购|轨|网|重|存|肩|排|行)[{_HAN}]{{2}}|但(?!求)|而且|(?:全长|总投资|占地|历时)(?![^，。；、\n]{{0,20}}的)|预计|受益(?=农|群|面积)|惠及|从而|以便|然后|同时|因此|所以|其中|把[\u4e00-\u9fff]{{3}}|(?:上午|下午|晚上|随后|接着|最后|\d{{1,2}}月(?![和及与、]))[^、，。\n]{{4}}"
     r"|(?:时间|地点|人数|主题|方式|对象|费用)(?:初?定[在于为]|设[在为]|为|安排在))"
 )
 _PRESENT = when_used(
@@ -187,7 +187,7 @@ def _alike_by_a_character(sentence: str, begin: int) -> Iterator[tuple[int, int]
         last = three[0][:size]
         same_begin = tail[:1] == two[0][0] == last[0]
         same_end = size < _SHORT and tail[-1:] == two[0][-1] == last[-1]
-        if last in (tail, two[0]):
+        if last in (tail, two[0]) or tail.endswith("”"):
             continue
         if len(tail) == size and (same_begin or same_end) and _HANS.fullmatch(two[0] + three[0]):
             at = begin + (one.end() if signs[0] == "，" else two.end())

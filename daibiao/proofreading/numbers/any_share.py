@@ -123,6 +123,7 @@ def _shares(
 ) -> Iterator[Decimal]:
     """Of any two numbers of the sentence, and what is left of the larger one."""
     yield pair[0].value / pair[1].value
+    yield pair[1].value / pair[0].value  # 完成预算的105%
     if bound:
         return
     alike = [q for q in inside if one_kind(q.unit, pair[0].unit)]

@@ -304,4 +304,7 @@ def _growth_pairs(page: Page, inside: Sequence[Quantity]) -> tuple[tuple[Decimal
     if _FROM.search(before) or _LAST_YEAR.search(inside[-2].noun):
         return ((grew, first),)
     # 今年46件，比去年的40件增长15%: the old number may stand behind the new one
-    return ((grew, second),) if _LAST_YEAR.search(last.noun) else ((grew, first), (grew, second))
+    pairs = ((grew, second),) if _LAST_YEAR.search(last.noun) else ((grew, first), (grew, second))
+    # …，完成预算4400万元的105%，比…: the new number is not the nearest
+    farther = (q for q in inside[:-2] if one_kind(q.unit, last.unit))
+    return (*pairs, *((abs(q.value - second), second) for q in farther))

@@ -41,7 +41,7 @@ _GONE = when_used(
 )
 _TO_ANOTHER = when_used(r"[比较]|同比|环比")
 _EACH = when_used("每|各")
-_BY_ITSELF = when_used(r"平均|分别|至少|不少于|其中|或者?|倍|[%％×=＝*]|人均")
+_BY_ITSELF = when_used(r"平均|分别|最[高多低少]|至少|不少于|其中|或者?|倍|[%％×=＝*]|人均")
 _OF_PEOPLE = when_used("妇女|党员|少数民族|学历|岁|连任|一线")
 _PAUSE = re.compile(r"[，。；：、（]")
 _MOST, _REACH, _LONGEST = 4, 16, 12

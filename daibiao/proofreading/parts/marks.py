@@ -15,7 +15,7 @@ _STYLES = {
     "chapter": rf"{_BEGIN}第(?P<chapter>{_N})章",
     "section": rf"{_BEGIN}第(?P<section>{_N})节",
     "article": rf"{_BEGIN}第(?P<article>{_N}|\d+)条(?=[\s\u3000：:])",
-    "headline": rf"{_BEGIN}(?P<headline>{_N})[、．.](?![是要])",
+    "headline": rf"{_BEGIN}(?P<headline>{_N})[、．.](?!是)",
     "bracketed": rf"(?:{_BEGIN}|(?<=[；;：:。]))[（(](?P<bracketed>{_N})[）)](?![、款]|项(?!目))",
     "digit": rf"(?:{_BEGIN}|(?<=[；;：:。]))(?P<digit>\d{{1,2}})"
     r"(?:[、.．](?!\d)|[.．](?=\d{1,2}(?:[—－~-]?\d{1,2})?月))",

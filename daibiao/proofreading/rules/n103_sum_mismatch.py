@@ -7,6 +7,7 @@ from collections.abc import Iterator, Sequence
 from decimal import Decimal
 
 from daibiao.proofreading.numbers.left_over import ill_closed
+from daibiao.proofreading.numbers.told_before import whole_that_differs
 from daibiao.proofreading.numbers.totals import (
     FEW,
     OUTCOME,
@@ -75,7 +76,11 @@ def check(page: Page) -> Iterator[Hit]:
         found = ahead or [*_left_over(page.text, inside)] or [*_divided(page.text, inside)]
         if found and not make_what_was_told(page, inside):
             yield from found
-        yield from _total_a_sentence_ago(page, inside)
+        if not found and (whole := whole_that_differs(page, sentence, inside)):
+            says = {"total": plain(added(inside)), "said": plain(whole.value)}
+            yield Hit(sentence.start, inside[-1].end, says)
+        else:
+            yield from _total_a_sentence_ago(page, inside)
 
 
 def _votes(text: str) -> Iterator[Hit]:
@@ -134,11 +139,18 @@ def _totals_behind(text: str, inside: Sequence[Quantity]) -> Iterator[Hit]:
             has_a_price = any(_FOR_EACH.search(q.noun) for q in parts)
             # 2023年5项，完工4项，剩下的一项: what became of them is no part
             first = [q for q in parts if not (OUTCOME.search(q.noun) or _DONE.search(q.noun))]
-            if added(first) == total.value:
+            if added(first) == total.value or _is_added_to(parts, inside[:index], total):
                 continue
             if not has_a_price and not _counts_another_thing(lead[0], parts, total):
                 where = (lead.start(), total.end)
                 yield from _compared(text, parts, total.value, where)
+
+
+def _is_added_to(parts: Sequence[Quantity], before: Sequence[Quantity], total: Quantity) -> bool:
+    """收入4620万元，…。加上补助1380万元，总计6000万元: to any number told before."""
+    if not parts or "加上" not in parts[-1].noun:
+        return False
+    return total.value - parts[-1].value in {quantity.value for quantity in before}
 
 
 def _counts_another_thing(lead: str, parts: Sequence[Quantity], total: Quantity) -> bool:

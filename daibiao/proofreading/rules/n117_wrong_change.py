@@ -33,6 +33,12 @@ _GROWN = when_used(
     r"|减少|下降|降低|压缩)[到至]了?(?:今年的?|现在的?|目前的?)?(?P<now>\d{1,9}(?:\.\d+)?)(?P=unit)，[^，。；\d]{0,6}"
     r"(?P<at>(?:增长|增加|增幅|提高|上升|提升|减少|下降|降幅|降低)(?:了|达到?|为)?(?P<by>\d{1,4}(?:\.(?P<places>\d{1,2}))?)(?:[%％]|(?P<times>倍)(?![多以左])))"
 )
+# 420件次，比上年的480件次增长12.5%
+_THAN_LAST_YEAR = when_used(
+    r"(?<![\d.])(?P<now>\d{1,9}(?:\.\d+)?)(?P<unit>[\u4e00-\u9fff]{1,3})，[比较](?:去年|上年|上届|20\d\d年)(?:同期)?的?"
+    r"(?!(?P=now)\D)(?P<then>\d{1,9}(?:\.\d+)?)(?P=unit)"
+    r"(?P<at>(?:(?P<up>增长|增加|上升|提高)|下降|减少|降低)了?\d{1,3}(?:\.\d+)?[%％])"
+)
 _EACH_YEAR = when_used("年均|平均|每年")
 # 今年18次，是去年9次的3倍
 _TIMES_LAST_YEAR = when_used(
@@ -67,6 +73,10 @@ def _told(page: Page) -> Iterator[Hit]:
             says = {"quote": match["at"], "why": f"{match['then']}到{match['now']}是增长{right}倍"}
             yield Hit(*match.span("at"), says)
     yield from _doubled(page.text)
+    for match in _THAN_LAST_YEAR.finditer(page.text):
+        if (Decimal(match["now"]) > Decimal(match["then"])) != bool(match["up"]):
+            says = {"quote": match["at"], "why": "前后两个数说的是相反的方向"}
+            yield Hit(*match.span("at"), says)
     yield from _times_last_year(page.text)
     for match in _GROWN.finditer(page.text):
         then, now, told = (Decimal(match[name]) for name in ("then", "now", "by"))

@@ -47,7 +47,7 @@ _MARKS = when_used(
     r"|(?<=主任|主席|书记|[镇乡县市]长|部长|局长)[ \t\u3000\xa0]+(?=同志|到我|来我)"
     r"|(?<=\d)年[ \t\u3000\xa0]+月(?:[ \t\u3000\xa0]+日)?|(?<=月)[ \t\u3000\xa0]{2,}日"
     rf"|(?<=[{_HAN}，；])[Nn](?=[个名件次条项户起场])|某某[镇乡村县市区]|某某某(?:同志)?"
-    rf"|(?<![\u4e00-\u9fff])某某(?:同志)?"
+    rf"|(?<![\u4e00-\u9fff])某某(?:同志)?|某某(?:同志|代表)"
     rf"|某(?:[镇乡县])(?=人大|党委|政府|人民|第)"
     r"|[（(【\[][^）)】\]\n]{0,10}(?:待(?:填|定|补充?|核实?|统计|完善|更新|确认)|请(?:填写|输入|补充"
     r"|替换)|此处(?:填|插|写|补)|(?:填|插)入?(?:数字|姓名|镇名|具体))[^）)】\]\n]{0,10}[）)】\]]"
@@ -91,6 +91,8 @@ _ASKS = when_used(
     "(?:什么|谁|吗|呢|多[\u4e00-\u9fff]|怎|哪|几|何|是否|到底|难道|有没有|(?P<verb>[\u4e00-\u9fff])不(?P=verb))[^。？?！\\n]{0,20}$"
 )
 _A_QUESTION = 24  # characters of it that stand before its sign
+# 赞成的画“○”，反对的画“×”
+_TO_BE_DRAWN = when_used("(?:[画划打]|符号[为是]?)(?:一个|上)?“$")
 _COUNTED = when_used(rf"第□|[{_HAN}]□{_UNIT}(?![{_HAN}]{{0,4}}□(?!{_UNIT}))")
 _TIMES = when_used(r"[\d元人个名天次件米套台斤%）)]\s*$")
 _NOT_A_BLANK = when_used(r"[xXｘＸ](?=光|射线|线|轴|染色体)")
@@ -123,7 +125,8 @@ def check(page: Page) -> Iterator[Hit]:
             others.append((hit.start, hit.end))
             told.append((hit.start, hit.end))
     for start, end in (*marks, *others):
-        yield Hit(start, end, {"quote": page.text[start:end]})
+        if not _TO_BE_DRAWN.search(page.text, max(0, start - _A_QUESTION), start):
+            yield Hit(start, end, {"quote": page.text[start:end]})
 
 
 def _is_a_party(text: str, match: re.Match[str]) -> bool:

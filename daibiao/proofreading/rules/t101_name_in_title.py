@@ -31,7 +31,7 @@ def check(page: Page) -> Iterator[Hit]:
         return
     surname = "(?:" + "|".join(column("surnames")) + ")"
     name = rf"(?P<at>{surname}[\u4e00-\u9fff]{{1,2}}?|[小老]{surname})"
-    signed = rf"(?:{_AUTHOR})?{name}(?:同志|主席|主任)?(?:{_BY}){{0,2}}"
+    signed = rf"(?:{_AUTHOR})?{name}(?:同志|主席|主任)? ?(?:{_BY}){{0,2}}"
     # at the end after the kind of paper, in brackets, or before it: …总结（王建国）, 张伟述职报告
     patterns = (
         rf"{_GENRE}[ 　（(【\[—－_·-]+{signed}[ 　]*(?:[）)】\]]|\d*(?:\.[a-z]+)?$)",

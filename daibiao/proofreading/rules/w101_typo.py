@@ -39,7 +39,7 @@ _TITLE = re.compile(r"(?:主席|书记|[镇乡村组队所站校]长|主任|代�
 _A_TOWN = re.compile(r"[\u4e00-\u9fff]{1,2}[镇乡](?:人大|人民|党委|政府|主席团)")  # 桃坞镇人大
 # 察实情、出实招; 闻汛而动 and 应改未改 take any word
 _TERSE = re.compile(
-    r"[察访听知解纾聚汇惠][实民真][情意忧困智生]|闻.[而即][动行]|应(.)[未尽]\1|解疑释惑"
+    r"[察访听知解纾聚汇惠][实民真][情意忧困智生]|闻.[而即][动行]|应(.)[未尽]\1|解疑释惑|以.代.|[起予]试行|\d+室|有事[到找]"
 )
 _BETWEEN_WORDS = frozenset("了的到在和把是与对向从给及为将由于")
 _BEFORE_A_WORD, _BY_ITSELF = frozenset("对按以自起向从在与和将"), frozenset("建问与所在向到")
@@ -102,7 +102,7 @@ def _is_a_name(text: str, at: int) -> bool:
 
 
 def _is_terse(text: str, at: int) -> bool:
-    return any(_TERSE.match(text, begin) for begin in (at, max(0, at - 1)))
+    return any(_TERSE.match(text, begin) for begin in range(max(0, at - 2), at + 1))
 
 
 def _is_in_a_place(text: str, start: int, end: int) -> bool:

@@ -52,12 +52,10 @@ def _of_another_term(page: Page) -> Iterator[Hit]:
         return
     (term, session), level = _named(named[0]), _level(named[0])
     for match in named[1:2]:
+        is_passed = _PASSED.match(page.text, match.end())
+        is_earlier = _LOOKS_BACK.match(page.text, match.end()) and not is_passed
         is_its_own = _level(match) in {"", level} and _named(match)[1] == session
-        if (
-            is_its_own
-            and _named(match)[0] != term
-            and not _LOOKS_BACK.match(page.text, match.end())
-        ):
+        if is_its_own and _named(match)[0] != term and not is_earlier:
             yield Hit(*match.span("at"), {"quote": match["at"]})
 
 
@@ -76,7 +74,8 @@ def _of_its_head(page: Page) -> Iterator[Hit]:
     named = [m for m in _SESSION.finditer(text) if not _PASSED.match(text, m.end())]
     if not named or named[0].start() > _HEAD or text.startswith("以来", named[0].end()):
         return
-    head, *others = (match for match in named if _level(match) in {"", _level(named[0])})
+    level = _level(named[0]) or _town_before(text, named[0])
+    head, *others = (match for match in named if _level(match) in {"", level})
     is_titled = page.title is not None and head.start() < page.title.end
     # a report on the suggestions of a session begins by telling how many that session brought
     is_its_subject = is_titled and _OF_SUGGESTIONS.match(text, head.end())
@@ -112,6 +111,12 @@ def _is_another(text: str, head: re.Match[str], match: re.Match[str], lead: str)
 
 def _level(match: re.Match[str]) -> str:
     return (match["level"] or match["of"] or "") + "常" * bool(match["standing"])
+
+
+def _town_before(text: str, match: re.Match[str]) -> str:
+    """The 镇 of 龙潭镇召开第十八届…会议."""
+    held = _HELD.search(text, 0, match.start())
+    return text[held.start() - 1 : held.start()] if held else ""
 
 
 def _named(match: re.Match[str]) -> tuple[int, int]:
