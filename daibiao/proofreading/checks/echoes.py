@@ -132,6 +132,8 @@ def _more_telling(one: Finding, other: Finding) -> Finding:
     is_same = (one.start, one.end) == (other.start, other.end)
     if is_same and {one.kind, other.kind} == {"page_number", "web_residue"}:
         return one if one.kind == "page_number" else other
+    if one.kind == "encoding_garbage" and one.quote.startswith("<") and other.end <= one.end:
+        return one  # a style inside its tag
     return min(one, other, key=_rank)
 
 

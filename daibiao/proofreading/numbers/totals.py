@@ -143,6 +143,8 @@ def must_add_up(text: str, total: Quantity, parts: Sequence[Quantity]) -> bool:
     is_divided = all(map(_ONE_WAY.search, nouns)) or all(map(_FROM_OR_FOR.search, nouns))
     is_whole = is_whole or (is_divided and len(parts) >= FEW and _off(total, parts) <= CLOSE)
     is_whole = is_whole or bool(_MADE_OF.match(text, parts[-1].end))  # 由甲、乙、丙组成
+    is_in_brackets = text[total.end] in "（(" and text[parts[-1].end :][:1] in {"）", ")"}
+    is_whole = is_whole or (is_in_brackets and all(map(_PARTITION.search, nouns)))
     if is_too_much or is_whole or _are_states(text, total, parts):
         return True
     if _announces(text, total, parts) and _ALL_OF_THEM.match(text, parts[-1].end):

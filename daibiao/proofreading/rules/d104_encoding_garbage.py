@@ -6,6 +6,7 @@ import re
 from collections.abc import Iterator
 
 from daibiao.proofreading.checks.by_line import LineHit, Searching, by_line
+from daibiao.proofreading.language.lexicon import rarity
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import NOTHING_LOST, Hit, Level, Rule
 from daibiao.proofreading.searching.holding import Lines, lines_of
@@ -60,6 +61,7 @@ _ASKING = when_used(r"[吗呢么吧何谁哪]\?$|(?:如何|怎样|怎么|什么|
 _HAN = when_used(r"[^\x00-\x7f，。；：、\n]{3,}")
 
 FEWEST = 2
+_FIRST_OF_THREE = range(0xE4, 0xEA)  # bytes with which UTF-8 begins a Chinese character
 _COMMONEST = frozenset(
     "的了是在和一不有为人大代表会议工作我们这个中年镇乡村民政府要对与及以，。、；：“”"
 )
@@ -109,8 +111,23 @@ def _read_in_the_wrong_code(text: str) -> Iterator[Hit]:
             yield Hit(start, end, {"quote": text[start:end]}, suggestion=right)
         elif _is_all_strange(run[0], len(where)):
             yield Hit(*run.span(), {"quote": run[0]})
+        elif torn := next(filter(None, (_a_word_at(text, at) for at in where)), None):
+            yield torn
         elif at := next((at for at in where if _is_a_crumb(text[at : at + 2])), None):
             yield Hit(at, at + 2, {"quote": text[at : at + 2]})
+
+
+def _a_word_at(text: str, at: int) -> Hit | None:
+    """浜垮厓 is 亿元 byte for byte; 鍏紑 was 公开 and has lost its middle."""
+    for start in range(max(0, at - FEWEST), at + 1):
+        told = text[start : start + FEWEST + 1]
+        right = told.encode("gb18030").decode("utf-8", errors="replace")
+        if len(right) == FEWEST and right in rarity():
+            return Hit(start, start + len(told), {"quote": told}, suggestion=right)
+    two = text[at : at + FEWEST]
+    is_strange = len(two) == FEWEST and not any(map(_is_common, two)) and two not in rarity()
+    is_cut = is_strange and two.encode("gb18030")[0] in _FIRST_OF_THREE
+    return Hit(at, at + FEWEST, {"quote": two}) if is_cut else None
 
 
 def _is_all_strange(run: str, rare: int) -> bool:

@@ -165,7 +165,7 @@ def _parts(text: str, inside: Sequence[Quantity]) -> Iterator[Hit]:
             part.noun == "其中" and part.thing and part.unit == "人"
         )  # 58名，其中5人同时担任
         # 其中涉及道路的15件 names what they are about
-        named = ("" if part.noun.endswith("的") else part.noun) + part.thing[:2]
+        named = ("" if part.noun.endswith(("的", "的有", "的就有")) else part.noun) + part.thing[:2]
         if (is_part or is_next) and not (is_clause or _A_THING.search(named)):
             yield _hit(whole.start, part.end, (whole.unit, part.unit))
 

@@ -18,12 +18,22 @@ _OF_A_GROUP = when_used(
     r"[共现]有(?:代表|成员|委员)(\d+)[名人位]，[^，。\d]{0,4}(?:参加|出席|到会|到场)(?:活动|会议)?的?(\d+)[名人位]，"
     r"[^，。\d]{0,4}(?:请假|缺席)(\d+)[名人位]"
 )
+# 80名代表中，74名出席，4名请假
+_AMONG_ALL = when_used(
+    r"(?<!\d)(\d+)[名位](?:[镇乡县]?人大)?代表中，有?(\d+)[名人位](?:出席|到会)(?:了?会议)?，"
+    r"(\d+)[名人位](?:因[事病故])*(?:请假|缺席)(?![^。]*\d+[名人位])"
+)
 
 
 def check(page: Page) -> Iterator[Hit]:
     for match in _OF_A_GROUP.finditer(page.text):
         every, came, absent = map(int, match.groups())
         if came + absent > every:
+            why = f"应到{every}减未到{absent}得{every - absent}"
+            yield Hit(*match.span(), {"why": why, "said": came})
+    for match in _AMONG_ALL.finditer(page.text):
+        every, came, absent = map(int, match.groups())
+        if came + absent != every:
             why = f"应到{every}减未到{absent}得{every - absent}"
             yield Hit(*match.span(), {"why": why, "said": came})
     yield from _of_a_session(page)
