@@ -28,6 +28,7 @@ _BRINGS = {
     "wrong_name": {_LOST},
     "missing_number": {"missing_word", _LOST},
     "double_approx": {"redundant"},
+    "sum_mismatch": {"difference_mismatch"},
     "mixed_separator": {"count_mismatch", "punctuation", "missing_unit", "number_form"},
     "unbalanced_bracket": {"punctuation"},
     "range_separator_lost": {"wrong_year", "missing_unit", "number_form"},
@@ -92,7 +93,11 @@ def _is_one_piece(text: str, last: Finding, piece: Finding) -> bool:
     is_talk = {last.kind, piece.kind} <= {*_TALK}
     if piece.start < last.end or not (is_talk or piece.kind == last.kind):
         return piece.start < last.end
-    if piece.kind == "encoding_garbage" and between.isascii() and len(between) <= _CRUMBS:
+    if (
+        piece.kind == "encoding_garbage"
+        and max(between, default="") <= "ÿ"
+        and len(between) <= _CRUMBS
+    ):
         # a tag is cut out unasked, and the garbage beside it is not
         return "\n" not in between and NOTHING_LOST not in {last.suggestion, piece.suggestion}
     if piece.kind == last.kind == "web_residue" and _is_a_bar(text, last, piece):

@@ -41,6 +41,7 @@ _PRESENT = when_used(
     rf"(?P<at>，)(?=(?:[{_HAN}]{{2,10}}、)*[{_HAN}]{{2,10}}(?:\n|$))"
 )
 _AND_SO_ON = when_used(rf"(?:、[{_HAN}]{{2,5}})+等(?:方面|领域|问题|[^，。；]{{0,4}}[，。；])")
+_OF_ALL_THESE = when_used(rf"(?:、[{_HAN}]{{2}})+的")
 _SENTENCE = when_used(r"[^。！？；\n]+")
 _SEGMENT = re.compile(r"[^、，]+")
 _DID = re.compile(rf"(?:[{_HAN}]{{2,4}})?[{_HAN}]了[{_HAN}\d].*")
@@ -124,7 +125,9 @@ def _of_one_kind(text: str) -> Iterator[tuple[int, int]]:
     for match in pattern.finditer(text):
         # 主席、副主席，乡长、副乡长 are two rows
         row = text[max(0, match.start() - 1) : match.start()] == "、"
-        is_open = _AND_SO_ON.match(text, match.end())  # 交通、水利，教育、卫生等方面
+        is_open = _AND_SO_ON.match(text, match.end()) or _OF_ALL_THESE.match(
+            text, match.end()
+        )  # 交通、水利，教育、卫生等方面
         is_listed = row != (match["next"] == "、") or (row and bool(is_open))
         is_listed = is_listed and not (match["one"].startswith("副") and match["next"] == "、")
         if is_listed and kinds[match["one"]] & kinds[match["other"]]:

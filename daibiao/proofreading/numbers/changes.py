@@ -28,6 +28,7 @@ _POINTS = "个百分点"
 _LOOSE = when_used(r"其中|分别|累计|平均|每")
 
 
+_GONE = when_used("迁出|死亡|调离|调出|去世|退出|辞职|注销|拆除|核减")  # two changes: N126
 _TO_WHAT = when_used(
     r"同比|环比|相比|[比较与][^，。；\d]{0,8}|年均|平均|[共又再约也均则还已]|实际|总体|整体|分别|合计|净|大幅|明显|略有|总[数量]|数量|增幅|降幅"
     rf"|{_UP}|{_DOWN}|增产|减产|节[约省]|压|减|[了出达为到近约超过整竟也就]"
@@ -122,7 +123,7 @@ def _compared(text: str, begin: int, by: _By, values: Sequence[Quantity]) -> Ite
     alike = [q for q in values if one_kind(q.unit, unit)]
     olds = [q for q in alike if _is_then(text, begin, q)]
     news = [q for q in alike if q not in olds]
-    if len(olds) != 1 or not news:
+    if len(olds) != 1 or not news or any(_GONE.search(q.noun) for q in news):
         return
     then, told = olds[0], by.quantity
     by_how_much = [q.value - then.value for q in news]

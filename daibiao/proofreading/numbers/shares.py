@@ -10,6 +10,7 @@ from decimal import ROUND_HALF_UP, Decimal
 from itertools import chain
 
 from daibiao.proofreading.numbers.changes import is_of_another
+from daibiao.proofreading.numbers.growth_bases import growth_pairs
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.parts.quantities import UNCHECKED, Quantity, is_none, one_kind, plain
 from daibiao.proofreading.searching.when_used import when_used
@@ -31,19 +32,15 @@ _RATE = when_used(
 )
 _GROWTH = when_used(
     r"(?<!年均)(?<!平均)(?<!每年)(?P<verb>增长|上升|增加|提高|下降|减少|降低"
-    r"|递增)(?:了)?(?P<said>\d+(?:\.\d+)?)[ ]?[%％](?!以上|左右)"
+    r"|递增|[增降]幅为?)(?:了)?(?P<said>\d+(?:\.\d+)?)[ ]?[%％](?!以上|左右)"
 )
-_MORE = when_used(r"比[^，。；]{0,16}?(?:增加|多|增长|上升|减少|少|下降)(?:了)?$")
 _TOTAL = when_used(
     r"共|总|收到|受理|交办|立案|现有|选出|全[市县区镇乡]|合计|发[放出]|登记|应到|收回|承办|问了|询问|抽[查取样]|随机|调查了|走访了"
 )
-_THEN_AND_NOW = when_used(r"(?:去年|上年).*\|.*(?:今年|本年)")
-_FROM = when_used(r"[由从](?:(?:19|20)\d\d年|[^，。；\d]){0,12}$")
 _AMONG = when_used(r"[\u4e00-\u9fff]{0,5}中")
 _AMONG_THEM = when_used("(?:问卷|答卷|受访[\u4e00-\u9fff]{1,3}|选票|测评[票表])中，")
 _CAME_BACK = when_used("(?:收回的|有效)(?:问卷|答卷|选票|测评[票表])中，[^。]*$")
 _THEREOF = when_used("[\u4e00-\u9fff]{0,6}[，；（]其中")
-_LAST_YEAR = when_used(r"去年|上年|上届|上次|同期")
 _ALSO = {row[0]: row[1] for row in rows("rates")}
 _SATISFIED = when_used("(?P<how>基本|不)?满意(?!率|度)")
 REACH = 260
@@ -51,7 +48,6 @@ REACH = 260
 FAR = 1500
 NEAR = 16
 NEAR_RATE = 30
-_LEAD = 22
 ALL = 100
 
 
@@ -232,7 +228,7 @@ def _rates(page: Page) -> Iterator[Share]:
 def _together(
     parts: Sequence[Quantity], sentence: Sequence[Quantity], wholes: Sequence[Quantity]
 ) -> tuple[tuple[Decimal, Decimal], ...]:
-    """街道办结62条，区里办结10条; 已解决96件，正在解决18件: each by itself, or all that were done."""
+    """街道办结62条，区里办结10条: each by itself, or all that were done."""
     values = {*(part.value for part in parts), sum((part.value for part in parts), Decimal(0))}
     all_told = {q.value for q in (*sentence, *wholes)} if len(parts) > 1 else ()
     return tuple((value, whole) for value in values for whole in all_told if value < whole)
@@ -265,46 +261,7 @@ def _growths(page: Page) -> Iterator[Share]:
     for match in _GROWTH.finditer(page.text):
         begin = max(page.text.rfind(mark, 0, match.start()) for mark in "。\n；") + 1
         inside = [q for q in page.quantities_in(begin, match.start()) if q.is_exact]
-        pairs = _growth_pairs(page, inside)
+        earlier = _earlier(page, inside[-1].start, inside[-1].unit) if inside else ()
+        pairs = growth_pairs(page.text, inside, earlier)
         if pairs and not is_of_another(page.text, begin, match.start()):
             yield Share(inside[0].start, match.end(), Decimal(match["said"]), pairs[:1], pairs)
-
-
-def _growth_pairs(page: Page, inside: Sequence[Quantity]) -> tuple[tuple[Decimal, Decimal], ...]:
-    if not inside:
-        return ()
-    last = inside[-1]
-    if _MORE.search(page.text[max(0, last.start - _LEAD) : last.start]):
-        fell = re.search(r"少|下降", page.text[max(0, last.start - 3) : last.start])
-        totals = [q for q in inside[:-1] if one_kind(q.unit, last.unit) and q.value > last.value]
-        olds = [q.value + last.value if fell else q.value - last.value for q in totals]
-        return tuple((last.value, old) for old in olds if old > 0)
-    # 同比下降1.2% tells no base
-    # and neither does 收入1860万元，其中税收1200万元，比上年增长6.3%
-    context = page.text[max(0, inside[0].start - 12) : last.end].replace("同比", "")
-    if "相比" in page.text[last.end : last.end + 6]:
-        context += "相比"
-    if len(inside) == 1 and "相比" in context and _LAST_YEAR.search(last.noun):
-        news = _earlier(page, last.start, last.unit)
-        return tuple((abs(q.value - last.value), last.value) for q in news)
-    # 由去年的42人次增加到63人次 compares, too
-    is_compared = re.search("[比较由从]", context) or _THEN_AND_NOW.search(
-        inside[0].noun + "|" + last.noun
-    )
-    if (
-        len(inside) <= 1
-        or not one_kind(inside[-2].unit, last.unit)
-        or not is_compared
-        or inside[-2].value == last.value
-    ):
-        return ()
-    first, second = inside[-2].value, last.value
-    grew = abs(second - first)
-    before = page.text[max(0, inside[-2].start - _LEAD) : inside[-2].start]
-    if _FROM.search(before) or _LAST_YEAR.search(inside[-2].noun):
-        return ((grew, first),)
-    # 今年46件，比去年的40件增长15%: the old number may stand behind the new one
-    pairs = ((grew, second),) if _LAST_YEAR.search(last.noun) else ((grew, first), (grew, second))
-    # …，完成预算4400万元的105%，比…: the new number is not the nearest
-    farther = (q for q in inside[:-2] if one_kind(q.unit, last.unit))
-    return (*pairs, *((abs(q.value - second), second) for q in farther))

@@ -24,6 +24,11 @@ _TOTAL_WORD = when_used(
 )
 _SEX = when_used(r"[男女](?=代表|性|职工|选民|委员|同志|$)")
 _AND_NOT = re.compile(r"(?:其中)?(?:中共)?(\w{2,4})、非(?:中共)?\1")
+# two kinds of which everything is one
+_EITHER_OR = re.compile(
+    r"\w*任命\w*、\w*免[职去]\w*|\w*有效票\w*、\w*(?:废|无效)票\w*|\w*来信\w*、\w*来访\w*"
+    r"|\w*公办\w*、\w*民办\w*|\w*主办\w*、\w*[会协]办\w*|\w*连任\w*、\w*新当选\w*"
+)
 _BOTH_SEXES = ([["男"], ["女"]], [["女"], ["男"]])
 # 县代表9名、镇代表65名（5人兼任）: who holds two offices stands in two parts
 _COUNTED_TWICE = when_used(r"兼任|兼具|双重|交叉|重复|重叠|同时(?:是|担任|为)|身兼")
@@ -143,6 +148,7 @@ def must_add_up(text: str, total: Quantity, parts: Sequence[Quantity]) -> bool:
     is_divided = all(map(_ONE_WAY.search, nouns)) or all(map(_FROM_OR_FOR.search, nouns))
     is_whole = is_whole or (is_divided and len(parts) >= FEW and _off(total, parts) <= CLOSE)
     is_whole = is_whole or bool(_MADE_OF.match(text, parts[-1].end))  # 由甲、乙、丙组成
+    is_whole = is_whole or bool(_EITHER_OR.fullmatch("、".join(nouns)))
     is_in_brackets = text[total.end] in "（(" and text[parts[-1].end :][:1] in {"）", ")"}
     is_whole = is_whole or (is_in_brackets and all(map(_PARTITION.search, nouns)))
     if is_too_much or is_whole or _are_states(text, total, parts):

@@ -43,6 +43,7 @@ _TO_ANOTHER = when_used(r"[比较]|同比|环比")
 _EACH = when_used("每|各")
 _BY_ITSELF = when_used(r"平均|分别|最[高多低少]|至少|不少于|其中|或者?|倍|[%％×=＝*]|人均")
 _OF_PEOPLE = when_used("妇女|党员|少数民族|学历|岁|连任|一线")
+_ITS_OWN_ACT = when_used("召[集开]|组织|开展|举办|听取|举行")
 _PAUSE = re.compile(r"[，。；：、（]")
 _MOST, _REACH, _LONGEST = 4, 16, 12
 _NEAR, _VERY_NEAR, _LARGE = Decimal("0.34"), Decimal("0.08"), 12
@@ -136,6 +137,8 @@ def _closes(text: str, told: Quantity) -> bool:
 
 def _plainly(told: Quantity, before: Sequence[Quantity]) -> Decimal | None:
     """320名，45名，285名: so near what the others make that it must have been meant."""
+    if all(_ITS_OWN_ACT.search(q.noun) for q in (*before, told)):
+        return None  # 召集人代会9次，召开主席团会议27次，组织视察34次
     if all(_OF_PEOPLE.search(q.noun) for q in (before[-1], told)):
         return None  # 党员38名，妇女15名，大专以上学历22名: one may be all three
     first, rest, total = before[0].value, _sum(before[1:]), _sum(before)

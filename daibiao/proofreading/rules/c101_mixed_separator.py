@@ -15,17 +15,18 @@ from daibiao.proofreading.searching.when_used import when_used
 _H = "\u4e00-\u9fffxX×）》”"
 _SLASH = when_used(rf"[{_H}]{{1,6}}[＼\\][{_H}“《（]{{1,6}}")
 _COMMA = when_used(
-    r"(?<![\d，、,])\d{1,3}[，,]\d(?=[万亿]?元|[%％]|公里|万[亩人]|[亩吨倍]|个百分点)"
+    r"(?<![\d，、,])\d{1,3}[，,](?:\d(?=[万亿]?元|[%％]|公里|万[亩人]|[亩吨倍]|个百分点)"
+    r"|(?<=[\u4e00-\u9fff]\d，)\d\d(?=万[亩人元]|亿元))"
 )
 # 危房1，260平方米
 _THOUSANDS = when_used(
-    r"(?<=[\u4e00-\u9fff])(?<![第月号年])\d{1,3}[，、]\d{3}(?=[万亿]?元|平方|公[里斤顷]|人次|[亩米吨斤人户名件])"
+    r"(?<=[\u4e00-\u9fff])(?<![第月号年])\d{1,3}[，、]\d{3}(?=[多余]?[万亿]?元|[多余]|平方|公[里斤顷]|人次|[亩米吨斤人户名件])"
 )
 # 新栽花椒1、2万亩
 _LISTED_POINT = when_used(
     r"(?<=[\u4e00-\u9fff])(?<![第月号年约])[1-9]\d?、\d{1,2}(?=万[亩元吨斤株]|亿元|公里(?!处)|[%％])"
 )
-_SMALL = when_used(r"[\u4e00-\u9fff\d]{1,6}[﹑､︑﹐][\u4e00-\u9fff\d]{1,6}")
+_SMALL = when_used(r"[\u4e00-\u9fff\d]{1,6}[﹑､︑﹐﹨][\u4e00-\u9fff\d]{1,6}")
 _STROKE = when_used(r"[\u4e00-\u9fff]{2,6}[/／|｜·•][\u4e00-\u9fff]{2,6}")
 _TITLES = when_used(r"[》”][/／|｜．.][《“]")
 _BARS = when_used(r"[\u4e00-\u9fff]{2,6}(?:[｜|][\u4e00-\u9fff]{2,6}){2,}(?=等|[，。；])")
@@ -36,6 +37,8 @@ _HALF = when_used(
 _COLON = when_used(r"(?<=[\u4e00-\u9fff]{2}):(?=[\u4e00-\u9fff“《])")
 _MIXED_LIST = when_used(
     r"[\u4e00-\u9fff]{2,6}(?:、[\u4e00-\u9fff]{2,6})+[;；.．·•][\u4e00-\u9fff]{2,6}(?:、[\u4e00-\u9fff]{2,6})*(?=等)"
+    # 其中漂浮物41个、排污17个；侵占河岸22个。
+    r"|\d(?P<unit>[个件条名])、[\u4e00-\u9fff]{2,6}\d+(?P=unit)[；;](?![已均共其未])[\u4e00-\u9fff]{2,5}\d+(?P=unit)(?=。)"
     # 包括姓名、住址；联系电话和反映事项
     r"|[\u4e00-\u9fff]{2}、[\u4e00-\u9fff]{2,5}[；;][\u4e00-\u9fff]{2,5}(?:、[\u4e00-\u9fff]{2,5})*(?:[和及与][\u4e00-\u9fff]{2,5})?(?=[。等]|[三四五六][类项种个])"
     r"|[\u4e00-\u9fff]{2}、[\u4e00-\u9fff]{2,4}[；;][\u4e00-\u9fff]{2,4}[和及、][\u4e00-\u9fff]{2,5}(?<!的)(?=，)"
@@ -98,7 +101,7 @@ def _right(quote: str) -> str:
         return re.sub("[，、]", "", quote)
     if quote[:1].isdigit():
         return re.sub("[·・。，、]", ".", quote)
-    return re.sub(r"[＼\\;；.．·•/／|｜﹑､︑﹐]", "、", quote)
+    return re.sub(r"[＼\\;；.．·•/／|｜﹑､︑﹐﹨]", "、", quote)
 
 
 def _strokes(page: Page, start: int, end: int) -> Iterator[Hit]:

@@ -21,6 +21,7 @@ _A_BLANK_FOR += "|[小中]学|[\u4e00-\u9fff]{1,2}[局所站厂]"
 _GARBAGE = when_used(
     rf"(?:&(?:amp;)+(?:#[xX]?[0-9a-fA-F]+|[a-z]{{2,6}});|{_ENTITY}|&#[xX]?[0-9a-fA-F]+;?)+"
     r"|(?:\\u[0-9a-fA-F]{4}|\\x[0-9a-fA-F]{2})+|_x[0-9a-fA-F]{4}_|(?:%[0-9A-F]{2}){2,}|(?:\^[plt])+(?![a-z])"
+    r"|(?<![a-z])(?:u[ef][0-9a-f]{3})+(?![0-9a-z])|\**(?<![<a-z/])(?:strong|span|font)>|脗{2,}"
     r"|\\[rnt](?![a-z])|\\['\"]|(?<=[\u4e00-\u9fff])`(?=[\u4e00-\u9fff])|(?:^|(?<=\n))\?{2,}(?=[\u4e00-\u9fff])"
     # a tag that lost its beginning, and what a site's program puts between its pages
     r"|\?/?(?:br|p|div|span) ?/?>|[\[<]!--[^\n]{0,40}?--[\]>]"
@@ -30,7 +31,7 @@ _GARBAGE = when_used(
     "|(?!^)[\u200b-\u200f\u202a-\u202e\u2060-\u2064\ufeff\u00ad]+"
     # punctuation and blanks of UTF-8 read as GBK; their last byte is often lost
     r"|(?:[鈥銆鈻鈼鈽][?€\u4e00-\u9fff]?|[锘锛][?€]|锘匡"
-    r"|(?<=[\u4e00-\u9fff])€(?!\s?\d))+|[ÂÃ][ \xa0]?(?![A-Za-z])"
+    r"|(?<=[\u4e00-\u9fff])€(?!\s?\d))+|[ÂÃ][ \xa0]?(?![A-Za-z\xa1-\xbf])"
     # boxes for characters that a font lacks: the sentence is whole without them
     rf"|(?<![^，。；\n])[□■]{{2,}}(?!{_A_BLANK_FOR})(?=[\u4e00-\u9fff])"
     r"|(?<=[。！？])(?:[□■☐]{2,}(?=\s*(?:\n|$))|\?+(?![\w?]))|[\ufffc▯]+"
@@ -53,7 +54,7 @@ _TAGS = when_used(
 )
 # whatever is garbage has one of them
 _ODD = when_used(
-    "[<&%\\\\?@#$^~`|=_锟斤拷烫屯锘匡鈥銆鈻鈼鈽锛聽馃!€？□■☐▯\ufffc;\x00-\x08\x0b\x0e-\x1f\x7f-\u04ff\u0590-\u06ff\u0e00-\u0e7f"
+    "[<>u脗&%\\\\?@#$^~`|=_锟斤拷烫屯锘匡鈥銆鈻鈼鈽锛聽馃!€？□■☐▯\ufffc;\x00-\x08\x0b\x0e-\x1f\x7f-\u04ff\u0590-\u06ff\u0e00-\u0e7f"
     "\u1100-\u11ff\u200b-\u200f\u202a-\u202e\u2060-\u2064\u2502-\u259f\u2e80-\u2fdf\u3041-\u30ff"
     "\uac00-\ud7af\ue000-\ufaff\ufeff\ufffd]"
 )

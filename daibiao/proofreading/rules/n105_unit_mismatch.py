@@ -19,7 +19,7 @@ _THINGS = (
     # 群众意见 goes by 条, 代表建议 by 件: only the same word twice, or a part of it, is compared
     (r"(?<!意见)建议", "件条"),
     (r"(?<!建议)意见(?:建议)?|诉求", "件条"),
-    (r"选民|党员|委员|主席|组长|候选人", "名人位"),
+    (r"选民|党员|委员|主席|组长|候选人|[监计唱]票人", "名人位"),
     (r"纠纷|矛盾|案件", "起件"),
     (r"(?<=[意成对权效])票", "张份"),
 )
@@ -68,6 +68,7 @@ _ONE_AFTER_THE_OTHER = (
     when_used(
         r"(?P<thing>[\u4e00-\u9fff]{2})\d+(?P<first>[个处座所家])，其中[^，。；\d]{0,6}(?P=thing)\d+(?P<unit>[个处座所家])"
     ),
+    when_used(r"以上\d+(?P<first>[名人位])[，、][^，。；、\d]{1,6}以下\d+(?P<unit>[名人位])"),
     # 县代表3名、特邀嘉宾2位: one list, whoever it names
     when_used(
         r"\d(?P<first>[名位])(?!次)[^，。；、\d]{0,8}、[^，。；、\d]{1,12}\d+(?P<unit>[名位])(?!次)"
@@ -134,7 +135,8 @@ def _by_noun(found: Iterable[re.Match[str]]) -> Iterable[list[re.Match[str]]]:
     """选民18650人 and 党员39名 may stand side by side."""
     kinds: dict[str, list[re.Match[str]]] = {}
     for match in found:
-        kinds.setdefault((match.groupdict().get("noun") or "")[:2], []).append(match)
+        noun = match.groupdict().get("noun") or ""
+        kinds.setdefault("票人" if noun.endswith("票人") else noun[:2], []).append(match)
     return kinds.values()
 
 

@@ -73,10 +73,7 @@ def _told(page: Page) -> Iterator[Hit]:
             says = {"quote": match["at"], "why": f"{match['then']}到{match['now']}是增长{right}倍"}
             yield Hit(*match.span("at"), says)
     yield from _doubled(page.text)
-    for match in _THAN_LAST_YEAR.finditer(page.text):
-        if (Decimal(match["now"]) > Decimal(match["then"])) != bool(match["up"]):
-            says = {"quote": match["at"], "why": "前后两个数说的是相反的方向"}
-            yield Hit(*match.span("at"), says)
+    yield from _wrong_way(page.text)
     yield from _times_last_year(page.text)
     for match in _GROWN.finditer(page.text):
         then, now, told = (Decimal(match[name]) for name in ("then", "now", "by"))
@@ -90,6 +87,13 @@ def _told(page: Page) -> Iterator[Hit]:
         ) > Decimal(1).scaleb(-len(match["places"] or "")):
             right = f"{plain(round(grown, 1))}{unit}"
             says = {"quote": match["at"], "why": f"按前后两个数算，应为“{right}”"}
+            yield Hit(*match.span("at"), says)
+
+
+def _wrong_way(text: str) -> Iterator[Hit]:
+    for match in _THAN_LAST_YEAR.finditer(text):
+        if (Decimal(match["now"]) > Decimal(match["then"])) != bool(match["up"]):
+            says = {"quote": match["at"], "why": "前后两个数说的是相反的方向"}
             yield Hit(*match.span("at"), says)
 
 

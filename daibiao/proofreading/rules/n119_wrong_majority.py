@@ -44,6 +44,8 @@ def check(page: Page) -> Iterator[Hit]:
     others = [share for share in wrong_shares(page) if share.said[-1] not in "%％"]
     shares: list[RoughShare | WrongShare] = [*wrong_rough_shares(page), *others]
     for share in shares:
+        if page.text.endswith(("分别占", "各占"), 0, share.start):
+            continue  # 104件、52件，分别占三分之二和三分之一
         if not any(hit.start < share.end and share.start < hit.end for hit in found):
             part, whole = plain(share.part.value), plain(share.whole.value)
             found.append(

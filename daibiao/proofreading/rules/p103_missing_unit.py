@@ -115,8 +115,7 @@ def _in_a_line(page: Page) -> Iterator[Hit]:
     for match in _MISSING.finditer(page.text):
         lead = page.text[max(0, match.start() - _LEAD) : match.start()]
         is_large = match[0][-1] in "万亿"
-        is_known = is_large and _NEEDS_NONE.search(lead)
-        is_known = is_known or match[0].endswith(("为0", "是0"))
+        is_known = (is_large and _NEEDS_NONE.search(lead)) or match[0].endswith(("为0", "是0"))
         if not is_known and not _is_spoken_price(page.text, match.start()):
             yield Hit(*match.span(), {"quote": match[0]})
 

@@ -52,6 +52,10 @@ def check(page: Page) -> Iterator[Hit]:
             match.end(),
             {"quote": match[0], "why": "乡镇人大设主席、主席团，不设常委会、主任"},
         )
+    yield from _of_the_cppcc(page)
+
+
+def _of_the_cppcc(page: Page) -> Iterator[Hit]:
     if (
         page.is_regulation
         or not _SUBJECT.search(page.text)

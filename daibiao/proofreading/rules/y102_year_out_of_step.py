@@ -43,6 +43,9 @@ _OF_ONE_YEAR = when_used(
     r"|(?:政府|主要|目标)工作任务|目标任务|代表(?:活动|培训)计划|监督计划))"
 )
 _JUST_GONE = when_used(rf"(?:刚刚)?过去的{YEAR}")
+_REPORTED = when_used(
+    rf"(?:报告|现将[^，。\d]{{0,6}}){YEAR}度?的?(?:主要)?工作(?=[，。]|情况|报告如下)"
+)
 _JUST_BEGUN = when_used(rf"{YEAR}是新的一年")
 _WHOLE_YEAR = when_used(r"^(?!.*(?:上半年|季度|\d月|计划|打算|要点)).*年度?.{0,12}(?:总结|报告)")
 _YEAR_GONE = when_used("过去的?一年|新的一年")
@@ -84,14 +87,21 @@ def _usual(page: Page) -> Iterator[Hit]:
         if hit.says["quote"] != str(year.work + 1) or not _looks_ahead(page, hit.start):
             yield hit
     yield from _each(page, _OF_ONE_YEAR, _years_around(year), "报告的是{right}年的工作")
-    if year.delivered:
-        yield from _each(page, _JUST_GONE, (year.work,), "报告的是{right}年的工作")
-        yield from _each(page, _JUST_BEGUN, (year.work + 1,), "新的一年是{right}年")
+    yield from _said_outright(page, year)
     yield from _same_year(page, year)
     yield from _delivered(page, year)
     yield from _later_days(page, year)
     if page.facts.year and page.title:
         yield from _title(page, page.facts.year)
+
+
+def _said_outright(page: Page, year: ReportYear) -> Iterator[Hit]:
+    """报告2020年的工作, 刚刚过去的2011年: the text itself says which year it means."""
+    if not year.is_plan and not page.facts.year:
+        yield from _each(page, _REPORTED, _review_years(year), "报告的是{right}年的工作")
+    if year.delivered:
+        yield from _each(page, _JUST_GONE, (year.work,), "报告的是{right}年的工作")
+        yield from _each(page, _JUST_BEGUN, (year.work + 1,), "新的一年是{right}年")
 
 
 def _looks_ahead(page: Page, start: int) -> bool:

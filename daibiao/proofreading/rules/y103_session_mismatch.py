@@ -16,6 +16,9 @@ _SESSION = when_used(
     rf"(?P<level>[镇乡县市区省]|全国)?(?:人大|人民代表大会)?(?P<at>第?(?P<term>{_NUMBER})届"
     rf"(?P<of>[镇乡县市区]|全国)?(?:人民代表大会|人大|人代会)?(?P<standing>常委会|常务委员会)?第?(?P<session>{_NUMBER})次(?:人代会|会议))"
 )
+_FOR_THE_PRESIDIUM = when_used(
+    rf"(?:受|代表)[^，。\n]{{0,6}}?(?P<at>第(?P<term>{_NUMBER})届)(?:人大|人民代表大会)(?:主席团|常委会|常务委员会)"
+)
 _NOW = when_used(
     r"[，,]?(?:现在|今天|到此|至此|即将|就要|隆重|正式|(?:胜利|在[^，。\n]{2,12})闭幕|应到|应出席|实到|开幕$|主持词|的?各项议程)"
     r"|，[^。\n]{0,40}(?:今天|现在|即将|就要)[^，。\n]{0,6}(?:开幕|闭幕|召开)"
@@ -40,9 +43,18 @@ _SECOND = 2  # until then a term looks back on the one before
 
 def check(page: Page) -> Iterator[Hit]:
     yield from _of_a_resolution(page.text)
+    for match in _FOR_THE_PRESIDIUM.finditer(page.text, 0, 2 * _HEAD):
+        head = _SESSION.search(page.text, 0, match.start())
+        if head and not _may_report(int(to_number(match["term"]) or 0), *_named(head)):
+            yield Hit(*match.span("at"), {"quote": match["at"]})
     found = [*_of_its_head(page)]
     yield from found
     yield from (hit for hit in _of_another_term(page) if hit not in found)
+
+
+def _may_report(whose: int, term: int, session: int) -> bool:
+    """The first session of a term hears the presidium of the term before."""
+    return whose == term or (whose, session) == (term - 1, 1)
 
 
 def _of_another_term(page: Page) -> Iterator[Hit]:

@@ -29,6 +29,7 @@ _WISHES = when_used(r"(?:展望|迎接|迈入|踏入|站在)$")
 _WE_SHALL = when_used(
     r"，(?:我们|[镇乡]人大|主席团|人大主席团)?(?:将|要|决心|争取|力争|有信心)(?:继续|再接再厉|从|以|进一步|着力|重点|努力|按照|围绕|紧紧)"
 )
+_NEXT_YEAR = when_used("(?:明年|来年)[^，。]{0,6}[。：\n]$")
 _HALF = when_used(r"(?:上半年|1(?:月)?[至—-]\d月)")
 _PLAN_SAYS = when_used(r"，[\u4e00-\u9fff]{0,8}(?:总体要求|工作思路|总体思路|指导思想|主要任务)是?")
 _SUMMARY = when_used(r"^(?!.*(?:半年|季度|月|计划|打算|要点)).*总结")
@@ -83,6 +84,8 @@ def _is_to_come(before: str, after: str, title: str, about: ReportYear, year: in
     """展望2023年, or 2023年，我们将继续, in the account of that year."""
     if _WISHES.search(before):
         return year == about.work or not about.is_plan
+    if _NEXT_YEAR.search(before) and after.startswith("，"):
+        return year == about.work  # 四、明年工作思路。2015年，乡人大将…
     wishes = _WE_SHALL.match(after) and _SUMMARY.search(title)
     return bool(wishes) and year == about.work and not about.delivered
 
