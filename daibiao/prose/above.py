@@ -10,7 +10,7 @@ from daibiao.prose.headings import heading_of
 from daibiao.prose.narrowed import narrowed_by
 from daibiao.prose.origins import persons_in
 from daibiao.prose.scope import ClaimScope, Mood, Time
-from daibiao.prose.subjects import subjects_in
+from daibiao.prose.subjects import BODIES, subjects_in
 from daibiao.prose.telling import SORTED
 from daibiao.prose.times import year_of
 from daibiao.prose.vocabulary import NO_NAMES, Names, Role, Word, words_of
@@ -47,6 +47,7 @@ _RUNNING = re.compile("[。；，]")
 _EMPTY = re.compile(r"\n[ \t\r]*\n")
 _SPEAKER = re.compile("主席|书记|[镇乡]长|主任|报告人|作者|执笔|（")
 _LABELLED = re.compile(r"\s*(其中)?[^，。；：:\d]{2,16}(?=[：:]\s*\d[\d.]*\D{0,4}$)")
+_ADDRESSED = re.compile(r"\s*[^\W\d]{2,12}(?:会|委|办|室|府)[：:]\s*(?:\n|$)")  # 县人大常委会：
 _ENDS = tuple("。；：:;，,、")
 # 位置：村委会东侧 over 站长：曹粟 are a list of labels, no headings
 _LABEL = r"[ \t　]*[\u4e00-\u9fff]{2,8}[：:][ \t　]*\S[^\n]*"
@@ -162,7 +163,8 @@ def _about(above: ClaimScope, text: str, words: Sequence[Word]) -> ClaimScope:
     """The scope under a heading that names something particular: 三、关爱留守儿童."""
     start = text.rfind("\n", 0, words[0].start) + 1 if words else 0
     named = subjects_in(text, start, words[-1].end, words) if words else ()
-    return replace(above, subject=named[0]) if named else above
+    is_addressed = named and named[0].kind == BODIES and _ADDRESSED.match(text, start)
+    return replace(above, subject=named[0]) if named and not is_addressed else above
 
 
 def _under(

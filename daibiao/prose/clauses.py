@@ -292,7 +292,7 @@ def _in_common(listed: Sequence[Sequence[Word]]) -> list[tuple[Word, ...]]:
     """Each item with the words that all share: 群众反映道路、饮水方面的意见."""
     first, last = listed[0], listed[-1]
     content = [[n for n, word in enumerate(words) if word.role in CONTENT] for words in listed]
-    if not all(content) or any(len(places) > 1 for places in content[1:-1]):
+    if len(listed) == 1 or not all(content) or any(len(places) > 1 for places in content[1:-1]):
         return []
     lead, trail = first[: content[0][-1]], last[content[-1][0] + 1 :]
     own = [first[content[0][-1] :], *listed[1:-1], last[: content[-1][0] + 1]]

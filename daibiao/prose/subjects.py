@@ -45,9 +45,11 @@ _A_PLACE = re.compile(
 _SOME_DEPUTIES = re.compile(
     rf"{_MARK}(?P<who>(?:有的|部分|[几两三]位)代表(?!之家|小组|建议)"
     r"|(?:住|居住|驻|我[镇乡]选出|来自|担任|参加|参与|从事|有|因|当过)[^\W的]{0,14}的\w{0,3}代表(?!之家|小组|建议|活动|履职)"
-    r"|[^\W各全每个的人大]{2,4}代表小组(?=工作|活动|的))"
+    r"|[^\W各全每个的人大]{2,4}代表小组(?=工作情况|活动情况|的))"
 )
 _OWN_OFFICE = "人大办"
+_CALLED_SO = ("镇", "乡人", "乡第", "乡2", "街道")
+_AND = re.compile("、[^、]+[和及与]")
 _A_LIST = 2  # signs between three things
 _CLAUSE = re.compile("[^，,。；;：:！？\n]+")
 _BEFORE_A_BODY = re.compile(rf"{_MARK}[我本]?[镇乡县区市村各]?[镇乡村]?")
@@ -118,7 +120,7 @@ def _is_a_word(subject: Subject, words: Sequence[Word]) -> bool:
     """Whether it is no part of a name or a time, and not the ends of two other words."""
     met = [word for word in words if word.start < subject.end and subject.start < word.end]
     known = [word for word in met if word.role is not Role.UNKNOWN]
-    if any(word.role in {Role.NAME, Role.WHEN} for word in known):
+    if any(word.role in {Role.NAME, Role.TOWN, Role.WHEN} for word in known):
         return False
     is_inside = len(met) == 1 and met[0].role is not Role.IDLE
     return is_inside or all(subject.start <= w.start and w.end <= subject.end for w in known)
@@ -128,4 +130,7 @@ def _is_by_itself(text: str, subject: Subject, start: int, end: int) -> bool:
     """An office counts where it acts; anything else where it is no item of a list."""
     if subject.kind == BODIES:
         return bool(_BEFORE_A_BODY.fullmatch(text, start, subject.start))
-    return text.count("、", start + len("十一、"), end) < _A_LIST
+    if text.startswith(_CALLED_SO, subject.end):
+        return False  # 茶园镇
+    commas = text.count("、", start + len("十一、"), end)
+    return commas + bool(commas and _AND.search(text, start, end)) < _A_LIST
