@@ -13,7 +13,7 @@ from dataclasses import dataclass
 from daibiao.prose.vocabulary import Role, Word, lengths_of
 from daibiao.prose.words import families
 
-BODIES, MATTERS, PLACES, TIMES = "bodies", "matters", "places", "times"
+BODIES, CHANNELS, MATTERS, PLACES, TIMES = "bodies", "channels", "matters", "places", "times"
 SOME = "some"  # said to be a part, whatever is counted
 _KINDS = {word: kind for word, kind in families("subjects").items() if word != kind}
 _LENGTHS = lengths_of(_KINDS)
@@ -33,7 +33,7 @@ _SWEEPING = re.compile(
 )
 # a clause that names things only as examples or as likenesses
 _AS_AN_EXAMPLE = re.compile(
-    "等(?![待候])|像[^，]*[一那]样|以[^，]*为(?:抓手|载体|平台|契机|依托|牵引|突破口|切入点)|[例比]如|其中|不间断|不空岗|[^，]*多[^，]*、[^，]*少|的目标|不再|不只|不仅|不光"
+    "等(?![待候])|像[^，]*[一那]样|以[^，]*为(?:抓手|载体|平台|契机|依托|牵引|突破口|切入点)|[例比]如|会同|其中|不间断|不空岗|[^，]*多[^，]*、[^，]*少|的目标|不再|不只|不仅|不光"
 )
 _MARK = r"[\W\d]*(?:[一二三四五六七八九十]{1,2}[是\W]+)?"
 # 南坪选区; a town only where it is told apart: 隔河相望的白杨乡

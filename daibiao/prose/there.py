@@ -134,6 +134,8 @@ _THERE = (
         "acts",
         "列入计划",
     ),
+    # 将98名代表编入小组 plans nothing
+    (r"(将)(?=\d+[名位个件条项][^，。；\d]{0,8}(?:编|分|列|纳|交|划))", "idle", ""),
     # 共配组长7名; 配合 is what is done with others
     ("(配)(?=[正副]?组长)", "idle", ""),
     # 经费收入6万元 is no income of a household

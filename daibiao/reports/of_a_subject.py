@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from daibiao.prose.claim import Claim
 from daibiao.prose.scope import Time
-from daibiao.prose.subjects import BODIES, MATTERS, PLACES, SOME, TIMES, Subject
+from daibiao.prose.subjects import BODIES, CHANNELS, MATTERS, PLACES, SOME, TIMES, Subject
 from daibiao.reports.figure_words import SORTS
 
 # what a town has, or does once for all: it is the same whatever the paragraph is about
@@ -12,6 +12,8 @@ _OF_THE_WHOLE = frozenset(
     {"deputies", "groups", "villages", "town", "homes", "boards", "sessions", "attendance"}
     | {"elections", "party", "plan", "livelihood", "appraisals"}
 )
+# no way of reaching people leads to these
+_HANDED_IN = frozenset({"suggestions", "presidium", "special_reports", "funds"})
 _KINDS = frozenset(
     word for field in ("topic", "kind", "category") for word in SORTS[field].values()
 )
@@ -24,10 +26,17 @@ def why_only_of(claim: Claim, code: str) -> str:
         return ""
     if subject.kind == BODIES and not claim.names:
         return f"前面说的是“{subject.words}”，这个数可能不是全镇人大工作的"
-    is_whole = code.partition(".")[0] in _OF_THE_WHOLE and subject.kind != SOME
-    if is_whole or _is_said_otherwise(claim, subject):
+    if not _may_narrow(subject, code.partition(".")[0]) or _is_said_otherwise(
+        claim, subject
+    ):
         return ""
     return f"前面有“{subject.words}”，没有说清是只数这一项，还是全部的"
+
+
+def _may_narrow(subject: Subject, book: str) -> bool:
+    if subject.kind == SOME:
+        return True
+    return book not in _OF_THE_WHOLE and (subject.kind != CHANNELS or book not in _HANDED_IN)
 
 
 def _is_said_otherwise(claim: Claim, subject: Subject) -> bool:
