@@ -24,6 +24,7 @@ _POINTING = re.compile(
     "|其间|趁机|(?<![不\u4e00-\u9fff])仅(?![有用剩0-9])|个人层面|此类|[前后这]一类|该片|该[站所局办队]|除[^，]*以?外，[^，]*又"
 )
 _OF_ALL = re.compile("全[镇乡]|各渠道|各类|各级|线上线下|、[^，]*等(?![待候])")
+_ALL_YEAR = re.compile("全年|一年来|今年|本年度")
 _OURS = re.compile("[镇乡]人大|主席团|代表")
 _TAKING_OVER = re.compile(
     "，[^，]{0,4}(?:[镇乡]人大|主席团|代表)|(?:支持|配合|协助|邀请)[^，]*(?:人大|代表)"
@@ -50,13 +51,22 @@ def with_subjects(
         first = inside[0].slot.start
         own = max(begin, *(text.rfind(sign, begin, first) + 1 for sign in _CLAUSE_ENDS))
         named = _subject(text, begin, own, its) or _time_of(text, own, first, its)
-        named = named or carried or line.above.subject
+        named = named or carried or _above(text, line, own, first)
         if pointing := _POINTING.search(text, begin, first):
             named = replace(named or Subject(pointing[0], SOME, pointing.start()), kind=SOME)
         for claim in inside:
             is_of_all = named is None or _OF_ALL.search(text, own, claim.slot.start)
             yield claim if is_of_all else replace(claim, subject=named)
         carried = None
+
+
+def _above(text: str, line: RunningLine, start: int, end: int) -> Subject | None:
+    """A heading of two halves is a motto, and 全年 ends it: 护好黑土地，当好守望人."""
+    subject = line.above.subject
+    if subject is None or subject.kind in {BODIES, SOME} or not _ALL_YEAR.search(text, start, end):
+        return subject
+    heading = text[text.rfind("\n", 0, subject.start) + 1 : text.find("\n", subject.start)]
+    return None if "，" in heading.partition("。")[0] else subject
 
 
 def _between(items: Sequence[T], start: int, end: int, place: Callable[[T], int]) -> Sequence[T]:

@@ -136,6 +136,10 @@ _THERE = (
     ),
     # 将98名代表编入小组 plans nothing
     (r"(将)(?=\d+[名位个件条项][^，。；\d]{0,8}(?:编|分|列|纳|交|划))", "idle", ""),
+    # 28名代表述职并接受评议: the one belongs to the other
+    ("述职(并接受(?:选民|群众)?的?(?:评议|测评|监督))", "idle", ""),
+    # 年初票决的5件实事 are those of the year
+    (r"(年初)(?=票决(?:确定|产生)?的\d)", "idle", ""),
     # 共配组长7名; 配合 is what is done with others
     ("(配)(?=[正副]?组长)", "idle", ""),
     # 经费收入6万元 is no income of a household

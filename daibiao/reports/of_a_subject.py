@@ -26,9 +26,7 @@ def why_only_of(claim: Claim, code: str) -> str:
         return ""
     if subject.kind == BODIES and not claim.names:
         return f"前面说的是“{subject.words}”，这个数可能不是全镇人大工作的"
-    if not _may_narrow(subject, code.partition(".")[0]) or _is_said_otherwise(
-        claim, subject
-    ):
+    if not _may_narrow(subject, code.partition(".")[0]) or _is_said_otherwise(claim, subject):
         return ""
     return f"前面有“{subject.words}”，没有说清是只数这一项，还是全部的"
 
