@@ -44,6 +44,8 @@ def idiom(spot: Spot) -> bool:
     """Whether the numeral belongs to an idiom: 一件件, 一事一议, 千家万户."""
     if not spot.is_numeral:
         return False
+    if spot.measure == "字" and spot.before.endswith("”"):
+        return True  # 突出“规范”二字
     if spot.after.startswith(("一", "百分之")) or spot.after.startswith(spot.measure):
         return True
     parallel = re.match("[一两三五千万百]([\u4e00-\u9fff])", spot.after)

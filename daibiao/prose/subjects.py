@@ -10,7 +10,7 @@ import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
-from daibiao.prose.vocabulary import Role, Word, lengths_of
+from daibiao.prose.vocabulary import Role, Word, lengths_of, words_of
 from daibiao.prose.words import families
 
 BODIES, CHANNELS, MATTERS, PLACES, TIMES = "bodies", "channels", "matters", "places", "times"
@@ -81,6 +81,13 @@ def subjects_in(text: str, start: int, end: int, words: Sequence[Word]) -> list[
         found += _campaigns(text, *clause.span())
         found += _others(text, words, *clause.span())
     return found
+
+
+def mentioned(sentence: str) -> list[Subject]:
+    """All that the list knows, examples too."""
+    named = [*_named(sentence, 0, len(sentence))]
+    words = words_of(sentence, 0, len(sentence)) if named else ()
+    return [subject for subject in named if _is_a_word(subject, words)]
 
 
 def _named(text: str, start: int, end: int) -> Iterator[Subject]:

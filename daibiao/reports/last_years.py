@@ -16,6 +16,7 @@ from daibiao.proofreading.names.towns import other_towns, town_of_title
 from daibiao.proofreading.rule import Finding
 from daibiao.proofreading.words import column
 from daibiao.prose.vocabulary import NO_NAMES, Names
+from daibiao.reports.cases import case_in, end_of_account
 from daibiao.reports.edits import Edit
 from daibiao.reports.named_there import NamedThere
 from daibiao.reports.names import TOWN_FIGURE
@@ -123,7 +124,7 @@ def last_years(
     own = {town, writer_of(text)}
     outlook = _OUTLOOK.search(text, text.find("\n") + 1)
     ahead = outlook.start() if outlook else len(text)
-    there = NamedThere(names, edits)
+    there, account = NamedThere(names, edits), end_of_account(text, ahead)
     counted = sorted(edit.start for edit in edits if edit.figure not in {None, TOWN_FIGURE})
     last = -1  # where the last marked sentence ends
     for match in _SENTENCE.finditer(text):
@@ -134,6 +135,7 @@ def last_years(
                 start, sentence, year + (start > ahead), own, there.in_sentence(start, sentence)
             )
             matter = matter or (_going_on(start, sentence) if match.start() == last else None)
+            matter = matter or (_a_case(start, sentence) if start < account else None)
             is_counted = bisect(counted, start) < bisect(counted, start + len(sentence))
             if matter and (matter.is_sure or not is_counted):
                 last = match.end()
@@ -179,6 +181,12 @@ def _going_on(start: int, sentence: str) -> DatedSentence | None:
     return DatedSentence(start, start + len(sentence), sentence, (GOES_ON,), is_sure=False)
 
 
+def _a_case(start: int, sentence: str) -> DatedSentence | None:
+    named = case_in(sentence)
+    end = start + len(sentence)
+    return DatedSentence(start, end, sentence, (named,), is_sure=False) if named else None
+
+
 def marks(matters: Iterable[DatedSentence]) -> Iterator[Edit]:
     """The mark before the full stop: behind it the next sentence may begin with an edit."""
     for matter in matters:
@@ -213,7 +221,7 @@ def marked(text: str, year: int, town: str, names: Names = NO_NAMES) -> Iterator
             matter = matter or _matter(
                 start, unmarked, year, {town}, there.in_sentence(start, unmarked)
             )
-            matter = matter or _going_on(start, unmarked)
+            matter = matter or _going_on(start, unmarked) or _a_case(start, unmarked)
             named = f"（{'、'.join(matter.named)}）" if matter else ""
             yield replace(
                 _finding(start, match.end(), sentence, named), level="error", suggestion=CUT

@@ -34,10 +34,15 @@ ONLY_LAST_YEAR = """\
 围绕高标准农田建设，组织代表开展视察。
 代表集体学习新修订的《监督法》。
 意见主要集中在用水方面。
+通往镇卫生院的翻浆路段也已修复，救护车进出不再绕行。
+伏旱期间，梁峁村高处住户水压不足，反映强烈。
+入冬后，我们又回访了管水员，督促做好管道包扎防冻。
 """
 EVERY_YEAR = """\
 全年召开主席团会议。
 每月15日为代表接待日。
+坚持定期走访敬老院，及时了解并反映老人的困难。
+（一）突出“规范”二字，把会议开出质量
 12月4日开展宪法宣传。
 青山镇党委高度重视、全力支持镇人大工作。
 积极协调，建成镇政府机关代表之家，组织镇代表学习。
@@ -151,3 +156,9 @@ def test_a_sentence_that_goes_on_with_a_marked_one_is_marked_and_each_is_told_on
     assert [MARK in sentence for sentence in report.text.split("。")] == [True] * 2 + [False] * 3
     remarks = review(draft_of(report), wanted()).remarks
     assert [remark.finding.kind for remark in remarks] == [KIND] * 2
+
+
+def test_a_case_is_marked_in_the_account_and_not_among_the_shortcomings() -> None:
+    case = "垃圾清运不及时，群众反映比较强烈，已经督促整改。"
+    report = compose(f"{TITLE}{case}\n三、存在的问题\n{case}\n", wanted())
+    assert [MARK in line for line in report.text.splitlines()] == [False, True, False, False]
