@@ -188,7 +188,7 @@ def _unless_right(match: re.Match[str], items: list[str], *, is_open: bool) -> I
 
 def _leaves_some(said: int, listed: int) -> bool:
     """Behind 等 the number counts those not named, too; but nobody names all save one."""
-    return said > listed and not (said == listed + 1 and listed > _LONG)
+    return said > listed and not (said == listed + 1 and listed >= _LONG)
 
 
 def _names_them(match: re.Match[str]) -> bool:

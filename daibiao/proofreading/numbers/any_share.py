@@ -64,6 +64,8 @@ def wrong_shares(page: Page) -> Iterator[WrongShare]:
         pair = _its_numbers(before, match.start()) if len(before) > 1 else None
         if pair is None or "%" in page.text[before[-1].end : match.start()]:
             continue
+        if match["percent"] == "100" and _is_of_another_step(lead, pair[0]):
+            continue
         if _GREW.search(lead):
             if is_of_another(page.text, begin, match.start()):
                 continue
@@ -81,6 +83,12 @@ def wrong_shares(page: Page) -> Iterator[WrongShare]:
             line = page.text.rfind("\n", 0, begin) + 1
             near = page.quantities_in(max(line, begin - _PARAGRAPH), inside[-1].end)
             yield from _compared(match, pair, [*_shares(near, pair, bound)], "".join(bound[-1:]))
+
+
+def _is_of_another_step(lead: str, part: Quantity) -> bool:
+    """办结39件，答复率100%: all may be answered, though not all are done."""
+    rate = re.search(r"([\u4e00-\u9fff]{2})率[^，]*$", lead.rstrip("，。；、"))
+    return rate is not None and rate[1] not in part.noun + part.thing
 
 
 def _unless_alone(page: Page, lead: str, begin: int, before: Sequence[Quantity]) -> str:

@@ -28,6 +28,8 @@ _AND_NOT = re.compile(r"(?:其中)?(?:中共)?(\w{2,4})、非(?:中共)?\1")
 _EITHER_OR = re.compile(
     r"\w*任命\w*、\w*免[职去]\w*|\w*有效票\w*、\w*(?:废|无效)票\w*|\w*来信\w*、\w*来访\w*"
     r"|\w*公办\w*、\w*民办\w*|\w*主办\w*、\w*[会协]办\w*|\w*连任\w*、\w*新当选\w*"
+    r"|\w*税收\w*、\w*非税\w*|\w*水田\w*、\w*旱地\w*|\w*行政村\w*、\w*社区\w*|\w*党员\w*、\w*非党\w*"
+    r"|\w*正式代表\w*、\w*列席\w*|其中议案\w*、\w*建议\w*|\w*(?<!基本)满意\w*、\w*基本满意\w*、\w*不满意\w*"
 )
 _BOTH_SEXES = ([["男"], ["女"]], [["女"], ["男"]])
 # 县代表9名、镇代表65名（5人兼任）: who holds two offices stands in two parts
@@ -148,7 +150,7 @@ def must_add_up(text: str, total: Quantity, parts: Sequence[Quantity]) -> bool:
     is_divided = all(map(_ONE_WAY.search, nouns)) or all(map(_FROM_OR_FOR.search, nouns))
     is_whole = is_whole or (is_divided and len(parts) >= FEW and _off(total, parts) <= CLOSE)
     is_whole = is_whole or bool(_MADE_OF.match(text, parts[-1].end))  # 由甲、乙、丙组成
-    is_whole = is_whole or bool(_EITHER_OR.fullmatch("、".join(nouns)))
+    is_whole = is_whole or _are_either_or(total, parts, nouns)
     is_in_brackets = text[total.end] in "（(" and text[parts[-1].end :][:1] in {"）", ")"}
     is_whole = is_whole or (is_in_brackets and all(map(_PARTITION.search, nouns)))
     if is_too_much or is_whole or _are_states(text, total, parts):
@@ -164,6 +166,11 @@ def must_add_up(text: str, total: Quantity, parts: Sequence[Quantity]) -> bool:
         return True
     is_announced = _announces(text, total, parts)
     return _is_whole(total, parts, has_rest=has_rest, is_announced=is_announced)
+
+
+def _are_either_or(total: Quantity, parts: Sequence[Quantity], nouns: Sequence[str]) -> bool:
+    """Far off, the number before them is no total of theirs."""
+    return bool(_EITHER_OR.fullmatch("、".join(nouns))) and _off(total, parts) <= A_DIGIT
 
 
 def _are_states(text: str, total: Quantity, parts: Sequence[Quantity]) -> bool:

@@ -44,6 +44,7 @@ _EACH = when_used("每|各")
 _BY_ITSELF = when_used(r"平均|分别|最[高多低少]|至少|不少于|其中|或者?|倍|[%％×=＝*]|人均")
 _OF_PEOPLE = when_used("妇女|党员|少数民族|学历|岁|连任|一线")
 _ITS_OWN_ACT = when_used("召[集开]|组织|开展|举办|听取|举行")
+_TIMES = frozenset({"次", "场", "场次", "期"})
 _PAUSE = re.compile(r"[，。；：、（]")
 _MOST, _REACH, _LONGEST = 4, 16, 12
 _NEAR, _VERY_NEAR, _LARGE = Decimal("0.34"), Decimal("0.08"), 12
@@ -91,6 +92,8 @@ def ill_divided(text: str, inside: Sequence[Quantity]) -> Iterator[Wrong]:
         return
     if _NOW.search(parts[-1].noun) or _IS_LEFT.search(parts[-1].noun) or "每" in told:
         return
+    if whole.unit in _TIMES and "其中" not in text[whole.end : parts[0].start]:
+        return  # 视察4次、调研3次、执法检查2次: each was held for itself
     if _is_one_of_them(whole, parts) or "；" in text[whole.end : parts[-1].start]:
         return
     total = _sum(parts)

@@ -26,6 +26,10 @@ _THOUSANDS = when_used(
 _LISTED_POINT = when_used(
     r"(?<=[\u4e00-\u9fff])(?<![第月号年约])[1-9]\d?、\d{1,2}(?=万[亩元吨斤株]|亿元|公里(?!处)|[%％])"
 )
+# 2024.3-15, 2023年6.18日, 11；30
+_IN_A_DATE = when_used(
+    r"20\d\d\.\d{1,2}[-/]\d{1,2}(?![\d.月])|20\d\d年\d{1,2}\.\d{1,2}日|(?<=:[0-5]0[至—-])\d{1,2}[；;][0-5]0(?!\d)"
+)
 _SMALL = when_used(r"[\u4e00-\u9fff\d]{1,6}[﹑､︑﹐﹨][\u4e00-\u9fff\d]{1,6}")
 _STROKE = when_used(r"[\u4e00-\u9fff]{2,6}[/／|｜·•][\u4e00-\u9fff]{2,6}")
 _TITLES = when_used(r"[》”][/／|｜．.][《“]")
@@ -51,6 +55,8 @@ _SIGNS = (_TITLES, _SLASH, _BARS, _POINT, _COMMA, _THOUSANDS, _LISTED_POINT, _SM
 
 
 def _signs(page: Page) -> Iterator[Hit]:
+    for match in _IN_A_DATE.finditer(page.text):
+        yield Hit(*match.span(), {"quote": match[0]})
     for pattern in _SIGNS:
         for match in pattern.finditer(page.text):
             if pattern is not _MIXED_LIST or not _has_two_levels(page.text, match):
@@ -68,7 +74,7 @@ def _has_two_levels(text: str, match: re.Match[str]) -> bool:
     return sentence.count(text[at]) > 1 or text.startswith("第", at + 1)
 
 
-_signs_by_line = by_line(_signs, *_SIGNS)
+_signs_by_line = by_line(_signs, _IN_A_DATE, *_SIGNS)
 
 
 _changed = by_line(places(changed_separators))

@@ -92,6 +92,11 @@ _A_SHARE_OF = frozenset("有近占约达超过为是仅只每余的剩另前后"
 _BEFORE_THE_TITLE = when_used(
     rf"\A\s*(?P<at>[1-9])(?=(?![{_MEASURES}])[\u4e00-\u9fff]{{1,3}}(?:[镇乡县区]|街道)(?:人大|人民|第|20\d\d年))"
 )
+# 。7同时，; 知情权和12参与权
+_BETWEEN_WORDS = when_used(
+    r"(?P<at>(?<=。)\d{1,2}(?=同时，|此外，|另外，|回到|今后，)|(?<=权[和、])\d{1,2}(?=[\u4e00-\u9fff]{2}权)"
+    r"|(?<=，)第[一二三四五六七八九十]页(?![的中上第]))"
+)
 _BEFORE_A_VERB = when_used(
     r"(?:(?<=[，。；、：\n])|^)[ 　]?(?P<at>\d{1,3})[ ]?(?=(?:" + "|".join(column("openers")) + "))"
 )
@@ -113,7 +118,7 @@ def check(page: Page) -> Iterator[Hit]:
     for match in (*_SET_APART.finditer(page.text), *_FUNCTION.finditer(page.text)):
         inner = match[0].strip()
         yield Hit(*match.span(), {"quote": inner}, suggestion="删去")
-    loose = (_BEFORE_THE_TITLE, _BEFORE_A_VERB, _BEFORE_AN_ADVERB)
+    loose = (_BEFORE_THE_TITLE, _BETWEEN_WORDS, _BEFORE_A_VERB, _BEFORE_AN_ADVERB)
     for match in (match for pattern in loose for match in pattern.finditer(page.text)):
         yield Hit(match.start("at"), match.end(), {"quote": match["at"]}, suggestion="删去数字")
 

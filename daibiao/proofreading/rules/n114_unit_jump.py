@@ -52,6 +52,25 @@ _HOUSE = when_used(
     r"(?:之家|联络站|工作站|活动室|会议室|办公室|教室|房屋?|院|广场|室|中心|场所|超市|食堂|车间|大棚|停车场)"
     r"[^。；\d]{0,14}(?:面积|占地)[^，。；\d]{0,4}\d+(?:\.\d+)?(?P<at>平方公里|公里|公顷(?=[，。]))"
 )
+# what no township has so much of, each with the measure that was meant
+_BEYOND_A_TOWN = (
+    (
+        when_used(
+            r"(?:人均[^，。；\d]{0,10}|每人每[年月天][^，。；]{0,12}?)(?<![\d.])\d{3,6}(?P<at>万元)"
+        ),
+        "元",
+    ),
+    (when_used(r"[镇乡村]总?人口[^，。；\d]{0,4}\d{4,6}(?P<at>万人)"), "人"),
+    (when_used(r"[我全][镇乡][^，。；\d]{0,8}财政[^，。；\d]{0,6}\d{3,6}(?P<at>亿元)"), "万元"),
+    (
+        when_used(
+            r"[我全][镇乡](?:总|国土|辖区)面积[^，。；\d]{0,3}\d{1,3}(?:\.\d+)?(?P<at>平方米)"
+        ),
+        "平方公里",
+    ),
+    (when_used(r"(?:提高|上升|下降|降低|增长)了?[\d.]+个(?P<at>百分比)"), "百分点"),
+    (when_used(r"(?:答复|办结|满意|出席|参选|覆盖)率[^，。；\d]{0,3}[\d.]+(?P<at>‰)"), "%"),
+)
 
 
 def _changed(page: Page) -> Iterator[Hit]:
@@ -61,6 +80,9 @@ def _changed(page: Page) -> Iterator[Hit]:
             yield Hit(*match.span("at"), says)
     for match in _HOUSE.finditer(page.text):
         yield Hit(*match.span("at"), {"quote": match["at"], "right": "平方米"})
+    for pattern, right in _BEYOND_A_TOWN:
+        for match in pattern.finditer(page.text):
+            yield Hit(*match.span("at"), {"quote": match["at"], "right": right})
     yield from _measured(page)
 
 
@@ -102,7 +124,7 @@ def _dimensions() -> list[tuple[re.Pattern[str], str]]:
 def _sought() -> Iterator[re.Pattern[str]]:
     """One of these matches wherever something is found."""
     yield from (_CHANGED, _HOUSE)
-    yield from (pattern for pattern, _ in _dimensions())
+    yield from (pattern for pattern, _ in (*_BEYOND_A_TOWN, *_dimensions()))
 
 
 @cache

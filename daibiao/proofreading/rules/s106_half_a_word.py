@@ -28,7 +28,9 @@ _FIRST = when_used(rf"(?<=[，。；！？])(?P<run>[{_BEGINS}][\u4e00-\u9fff]{{
 _ALSO_ALONE = frozenset("测促")
 _ASKS_FOR_MORE = when_used(r"(?:进行|开展|组织|参加|接受)[\u4e00-\u9fff]*.$|度.$")
 # 输了标, 不可用而无备, 投工投劳, 大姐叫拉毛措
-_STANDS_ALONE = when_used("^[\u4e00-\u9fff]了.$|[无有而投筹姓未].$|[核定止]损$|随.随.$|叫.{1,4}$")
+_STANDS_ALONE = when_used(
+    "^[\u4e00-\u9fff]了.$|[无有而投筹姓未].$|[核定止]损$|随.随.$|[参议督]政$|叫.{1,4}$"
+)
 _GOES_ON = frozenset("的了是在和与及因要需有为将把被从对向也都就还已并")
 _PAIR, _SIZES = 2, (2, 3, 4)
 

@@ -44,7 +44,7 @@ _OF_ONE_YEAR = when_used(
 )
 _JUST_GONE = when_used(rf"(?:刚刚)?过去的{YEAR}")
 _REPORTED = when_used(
-    rf"(?:报告|现将[^，。\d]{{0,6}}){YEAR}度?的?(?:主要)?工作(?=[，。]|情况|报告如下)"
+    rf"(?:报告|现将[^，。\d]{{0,6}}){YEAR}度?的?(?:主要)?(?:工作|履职)(?=[，。]|情况|报告如下)"
 )
 _JUST_BEGUN = when_used(rf"{YEAR}是新的一年")
 _WHOLE_YEAR = when_used(r"^(?!.*(?:上半年|季度|\d月|计划|打算|要点)).*年度?.{0,12}(?:总结|报告)")

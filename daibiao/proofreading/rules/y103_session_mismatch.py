@@ -116,7 +116,7 @@ def _is_another(text: str, head: re.Match[str], match: re.Match[str], lead: str)
         )
     if text.startswith(("精神", "的精神"), match.end()):
         return _named(match) > _named(head)
-    if lead.endswith(("今天闭幕的", "刚刚闭幕的", "今天召开的")):
+    if lead.endswith(("今天闭幕的", "这次", "这次镇", "这次乡", "刚刚闭幕的", "今天召开的")):
         return True
     is_asked = _TO_THIS.search(lead) and text.startswith(("报告", "作", "审议"), match.end())
     is_below_the_title = match.start() < _HEAD and text.startswith("上\n", match.end())
