@@ -177,3 +177,14 @@ def test_the_page_fits_a_phone_and_works_without_scripts(writing: Desk) -> None:
     plain.locator("#paper [data-code='training.sessions']").click()
     expect(plain.get_by_role("heading", name="怎么数")).to_be_visible()
     context.close()
+
+
+def test_a_picked_file_is_taken_though_a_kept_report_was_ticked(
+    writing: Desk, tmp_path: Path
+) -> None:
+    other = tmp_path / "总结.txt"
+    other.write_text("青山镇2024年人大工作总结\n一切顺利。", encoding="utf-8")
+    writing.open("/report/new/")
+    writing.page.get_by_label("选择文件").set_input_files(other)
+    writing.page.get_by_role("button", name="起草").click()
+    expect(writing.page.locator("#paper h1")).to_have_text("青山镇2025年人大工作总结")

@@ -56,6 +56,13 @@
   });
   each("[data-group]", countGroup);
 
+  /* ── who picks a file means the choice that it belongs to ── */
+  each("[data-chooses]", function (file) {
+    file.addEventListener("change", function () {
+      if (file.files.length) document.getElementById(file.getAttribute("data-chooses")).checked = true;
+    });
+  });
+
   /* ── the drawer of evidence: Esc or 关上 closes it, focus goes back to the figure ── */
   var opener = null;
   function closeDrawer(id) {
