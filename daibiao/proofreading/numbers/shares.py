@@ -42,6 +42,7 @@ _AMONG_THEM = when_used("(?:问卷|答卷|受访[\u4e00-\u9fff]{1,3}|选票|测�
 _CAME_BACK = when_used("(?:收回的|有效)(?:问卷|答卷|选票|测评[票表])中，[^。]*$")
 _THEREOF = when_used("[\u4e00-\u9fff]{0,6}[，；（]其中")
 _ALSO = {row[0]: row[1] for row in rows("rates")}
+_VOTERS = when_used(r"(?<!\d)(\d{1,4})[名位]代表参加了?(?:投票|测评)")
 _SATISFIED = when_used("(?P<how>基本|不)?满意(?!率|度)")
 REACH = 260
 # how far back the total of a share may stand
@@ -236,6 +237,8 @@ def _together(
 
 def _satisfied(page: Page, match: re.Match[str], begin: int) -> Iterator[Share]:
     """满意10张，基本满意4张，不满意1张: those who answered so, of all who answered."""
+    # 卫生院…，满意率94%；市场监管所…: each has its own answers
+    begin = max(begin, page.text.rfind("%；", 0, match.start()))
     near = page.quantities_in(max(begin, match.start() - REACH), match.start())
     told = [(_SATISFIED.search(q.noun + q.thing), q) for q in near if q.is_exact]
     answers = [(found["how"] or "", q) for found, q in told if found]
@@ -247,6 +250,9 @@ def _satisfied(page: Page, match: re.Match[str], begin: int) -> Iterator[Share]:
     every = sum((q.value for _, q in answers), Decimal(0))
     asked = (q for q in _earlier(page, first.start, first.unit) if "满意" not in q.noun[-3:])
     wholes = [q.value for q in asked if q.value >= part]
+    if not wholes and len(answers) == 1:  # 50名代表参加投票，卫生院得满意票47张
+        voters = _VOTERS.findall(page.text, page.text.rfind("\n", 0, first.start) + 1, first.start)
+        wholes = [Decimal(told) for told in voters[-1:] if Decimal(told) >= part]
     if wholes or len(answers) > 1:
         pairs = tuple((part, whole) for whole in dict.fromkeys((*wholes, every)) if whole)
         yield Share(first.start, match.end(), Decimal(match["said"]), pairs[:1], pairs, "满意")

@@ -48,6 +48,9 @@ _SHARE = when_used(r"(?:[，、（(]?占[\u4e00-\u9fff]{0,6}\d+(?:\.\d+)?[%％][
 _ORDINAL = when_used("第([一二三四五六])[次批期轮场组]")
 _HOW_MANY = when_used("([两二三四五六])[次批期轮场组个]")
 _SIDE = re.compile("[东西南北中上下左右前后内外][片部路线区组岸头村街]?")
+_WITHOUT_ITS_UNIT = when_used(
+    r"[\u4e00-\u9fff]\d+[，；、]"
+)  # 保险费360，: a part that cannot be added
 _FACTOR = ("×", "*", "x", "=", "＝", "/")
 # 其中当场答复56条、转交办理72条，均已登记: the parts are all there are
 _ALL_OF_THEM = when_used("，(?:现|目前)?已?(?:均|全部|都)")
@@ -91,7 +94,7 @@ def parts_before(text: str, before: Sequence[Quantity], end: int, unit: str) -> 
         is_factor = _SHARE.sub("", gap).startswith(_FACTOR)
         if len(gap) > GAP_BEHIND or not (is_factor or one_kind(quantity.unit, unit)):
             break
-        if len(parts) == LONGEST:
+        if len(parts) == LONGEST or _WITHOUT_ITS_UNIT.search(gap):
             return []
         if not is_factor:
             parts.insert(0, quantity)
