@@ -16,7 +16,7 @@ import pytest
 
 from daibiao.ops.tests.test_serving import HOUSE, SILENT, daibiao, serving, status
 
-ROWS = 2000
+ROWS = 6000  # a job must outlast the pause between two notes of its progress, to be seen at work
 BUILD = f"""
 import django; django.setup()
 from pathlib import Path
