@@ -23,7 +23,10 @@ _POINTING = re.compile(
     "就此|这方面|这[项件场些支类批]|这一[^年]|[这此该]种方式|(?<![\u4e00-\u9fff])本人|单独|另[办设开]|专门(?:召开|组织|安排|举办|听取)"
     "|其间|趁机|(?<![不\u4e00-\u9fff])仅(?![有用剩0-9])|个人层面|此类|[前后这]一类|该片|该[站所局办队]|除[^，]*以?外，[^，]*又"
 )
-_OF_ALL = re.compile("全[镇乡]|各渠道|各类|各级|线上线下|、[^，]*等(?![待候])")
+# 全镇代表 says who did it, not that all they did is counted
+_OF_ALL = re.compile(
+    "全[镇乡](?!(?:人大)?代表(?!之家|建议))|各渠道|各类|各级|线上线下|、[^，]*等(?![待候])"
+)
 _ALL_YEAR = re.compile("全年|一年来|今年|本年度")
 _OURS = re.compile("[镇乡]人大|主席团|代表")
 _TAKING_OVER = re.compile(
@@ -37,27 +40,39 @@ def with_subjects(
 ) -> Iterator[Claim]:
     """The claims of a line, each with the subject that led in to it."""
     carried: Subject | None = None
+    told: tuple[Subject | None, Sequence[Claim]] = (None, ())
     since = 0
     for sentence in _SENTENCE.finditer(text, line.start, line.end):
         begin, end = sentence.span()
         inside = _between(claims, begin, end, lambda claim: claim.slot.start)
         its = _between(words, begin, end, lambda word: word.start)
         if _NEW_ITEM.match(sentence[0]) or since > _FARTHEST:
-            carried = None
+            carried, told = None, (None, ())
         if not inside:
             named = _subject(text, begin, end, its)
             carried, since = (named, 1) if named else (carried, since + 1)
+            told = (None, ())
             continue
         first = inside[0].slot.start
         own = max(begin, *(text.rfind(sign, begin, first) + 1 for sign in _CLAUSE_ENDS))
         named = _subject(text, begin, own, its) or _time_of(text, own, first, its)
         named = named or carried or _above(text, line, own, first)
+        if not _ALL_YEAR.search(text, begin, first):
+            named = named or _goes_on(*told, inside)
         if pointing := _POINTING.search(text, begin, first):
             named = replace(named or Subject(pointing[0], SOME, pointing.start()), kind=SOME)
         for claim in inside:
             is_of_all = named is None or _OF_ALL.search(text, own, claim.slot.start)
             yield claim if is_of_all else replace(claim, subject=named)
-        carried = None
+        told, carried = (named, inside), None
+
+
+def _goes_on(
+    subject: Subject | None, before: Sequence[Claim], claims: Sequence[Claim]
+) -> Subject | None:
+    """The subject of the sentence before, where the same is counted on: …20条；办结意见18条."""
+    counted = {claim.slot.unit for claim in before}
+    return subject if claims[0].slot.unit in counted else None
 
 
 def _above(text: str, line: RunningLine, start: int, end: int) -> Subject | None:

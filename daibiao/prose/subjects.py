@@ -70,11 +70,13 @@ class Subject:
 
 def subjects_in(text: str, start: int, end: int, words: Sequence[Word]) -> list[Subject]:
     """Those of one sentence or heading that are no examples; `words` are its words."""
-    if _SWEEPING.search(text, start, end):
-        return []
+    is_sweeping = bool(_SWEEPING.search(text, start, end))
     found: list[Subject] = []
     for clause in _CLAUSE.finditer(text, start, end):
         if _AS_AN_EXAMPLE.search(clause[0]):
+            continue
+        if is_sweeping:  # a campaign that has a clause to itself is no example
+            found += () if _SWEEPING.search(clause[0]) else _campaigns(text, *clause.span())
             continue
         named = [s for s in _named(text, *clause.span()) if _is_a_word(s, words)]
         found += [s for s in named if _is_by_itself(text, s, *clause.span())]

@@ -45,6 +45,19 @@ def test_the_subject_is_shown_and_the_whole_figure_offered(passage: str, words: 
 @pytest.mark.parametrize(
     "passage",
     [
+        "开通微信小程序，收集意见20条；办结意见18条。",
+        "开通微信小程序，收集意见20条。办结意见18条。",
+        "开展秸秆禁烧专项行动，落实各项措施，走访群众72户次。",
+        "三、关爱留守儿童\n全镇代表走访群众72户次。",
+    ],
+)
+def test_a_subject_outlasts_a_stop_and_a_sweeping_word(passage: str) -> None:
+    assert [binding.figure for binding in bound(passage) if binding.figure] == []
+
+
+@pytest.mark.parametrize(
+    "passage",
+    [
         "（一）俯下身子听民声\n接待选民112人次。",
         "通过意见箱、微信群等渠道倾听民声，收集意见120条。",
         "三、关爱留守儿童\n代表常去看望。\n四、联系群众\n走访群众72户次。",
