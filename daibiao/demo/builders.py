@@ -28,8 +28,8 @@ from daibiao.places.models import County, Home, HomeLevel, HomeState, Township, 
 from daibiao.registers.author import Author
 from daibiao.registers.recording import record, record_all
 from daibiao.registers.standing import Standing
-from daibiao.reports.actions import Start, start_report
 from daibiao.reports.models import Report
+from daibiao.reports.starting import Start, start_report
 
 OPERATOR = Author.operator()
 PASSWORD = "changchang-de-mima-1"  # noqa: S105 - of tests only

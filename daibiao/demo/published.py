@@ -7,9 +7,9 @@ from datetime import date
 from daibiao.demo.days import book_year, on
 from daibiao.demo.tale import CLOSING, Tale
 from daibiao.lib.periods import Period
-from daibiao.reports.actions import Start, start_report
 from daibiao.reports.signing.publishing import publish
 from daibiao.reports.signing.sign_off import SignOff, sign_off
+from daibiao.reports.starting import Start, start_report
 
 SHORT = """{town}人大{year}年上半年做了这些事
 一、听大家说

@@ -6,11 +6,12 @@ from daibiao.demo.days import book_year, on
 from daibiao.demo.tale import Tale
 from daibiao.lib.sheets.table import Look, SheetColumn, SheetRow, SheetTable, write
 from daibiao.places.queries import period_of
-from daibiao.reports.actions import Start, add_chart, dress_report, save_text, start_report
+from daibiao.reports.actions import add_chart, dress_report, save_text
 from daibiao.reports.drafts.draft import BODY, Chip, Draft, Paragraph
 from daibiao.reports.for_above.filling import keep_table
 from daibiao.reports.paper.dress import Dress
 from daibiao.reports.queries import draft_of_report, spans
+from daibiao.reports.starting import Start, start_report
 
 QUARTERS = ("q1", "q2", "q3", "q4")
 ASKED = (

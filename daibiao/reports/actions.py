@@ -1,41 +1,29 @@
-"""Every way a report and its templates are written."""
+"""Every way in which the text of a report is changed; `starting.py` begins one."""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Mapping
-from dataclasses import asdict, dataclass, field
+from dataclasses import asdict, dataclass
 
 from django.db import transaction
-from django.utils import timezone
 
 from daibiao.figures.narrowing import figure_of
-from daibiao.files.actions import hand_on, hang_picture
-from daibiao.files.models import Attachment
-from daibiao.files.pictures import Picture
-from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
-from daibiao.places.models import County, Township
 from daibiao.registers.author import Author
-from daibiao.reports.brought.carried import Carried
-from daibiao.reports.drafts.beginning import NOTHING, chip_and_unit, draft_of
+from daibiao.reports.drafts.beginning import chip_and_unit
 from daibiao.reports.drafts.charts import CHARTS_BY_SLUG, shown, with_chart
-from daibiao.reports.drafts.draft import Chip, Draft, Paragraph, Piece, chip
+from daibiao.reports.drafts.draft import Chip, Draft, Piece, chip
 from daibiao.reports.drafts.remarks import Remark
 from daibiao.reports.drafts.said import number_of, refreshed
-from daibiao.reports.drafts.stored import as_stored, from_stored
-from daibiao.reports.forms import BY_SLUG
-from daibiao.reports.forms.form import filled
+from daibiao.reports.drafts.stored import from_stored
 from daibiao.reports.meanings import remember
 from daibiao.reports.models import KeptFinding, Report
 from daibiao.reports.paper.dress import Dress
-from daibiao.reports.queries import draft_of_report, review_of, wanted, wanted_of
-from daibiao.reports.renewing.compose import UNCHECKED, compose
-from daibiao.reports.renewing.names import TOWN_FIGURE
+from daibiao.reports.queries import draft_of_report, review_of, wanted_of
+from daibiao.reports.renewing.edits import UNCHECKED
 from daibiao.reports.renewing.phrases import phrase_at
-from daibiao.reports.spans import Span, own, said_of
 from daibiao.reports.values import FigureValue, words_of
-from daibiao.reports.writing import LONGEST_NAME, Pressed, note, write
+from daibiao.reports.writing import Pressed, note, write
 
 LONGEST_SAID = 300
 _NO_WORDS = re.compile("[【】#\\s]")  # of these a chip is made
@@ -50,70 +38,6 @@ class Gone(Refused):
 
 class NoNumber(Refused):
     """The figure has nothing to say in this period."""
-
-
-@dataclass(frozen=True, kw_only=True)
-class Start:
-    """What a new report is to be: whose (a town's or a county's), of which time, from which words.
-
-    `form` is the slug of a built-in form; without one the words are those of a past report, and
-    without words the page is blank but for its title. `span` is how the time is spoken of.
-    `carried` is what stood beside the words, `pictures` are those that it speaks of, `brought`
-    those of a file that nobody keeps, by their digests.
-    """
-
-    township: Township | None = None
-    county: County | None = None
-    year: int
-    period: Period
-    words: str = ""
-    carried: Carried = NOTHING
-    pictures: Iterable[Attachment] = ()
-    brought: Mapping[str, Picture] = field(default_factory=dict)
-    form: str = ""
-    span: Span | None = None
-    name: str = ""
-
-
-@transaction.atomic
-def start_report(*, start: Start, by: Author) -> Report:
-    """A new report with its numbers counted. Raises NotAllowed, ValidationError."""
-    report = Report(
-        township=start.township,
-        county=start.county,
-        year=start.year,
-        first=start.period.first,
-        last=start.period.last,
-        form=start.form,
-        made_by=by.name,
-        edited_by=by.name,
-        edited_at=timezone.now(),
-    )
-    report.must_be_written_by(by)
-    draft = _begun(start, report.place)
-    name = start.name or draft.title or f"{report.place.name}{start.year}年报告"
-    report.name, report.paragraphs = name[:LONGEST_NAME], as_stored(draft)
-    report.full_clean()
-    report.save()
-    note(report, "add", by, {"name": report.name, "first": report.first, "last": report.last})
-    hand_on(files=start.pictures, row=report, township=report.township_id, by=by)
-    for digest, picture in start.brought.items():
-        hang_picture(
-            row=report, township=report.township_id, brought=digest, picture=picture, by=by
-        )
-    return report
-
-
-def _begun(start: Start, place: Township | County) -> Draft:
-    counted = wanted(place, start.year, start.period, text=start.words)
-    if start.words:
-        composed = compose(start.words, counted, start.carried.pictures)
-        return draft_of(composed, start.carried)
-    span = start.span or own(start.period.first, start.period.last)
-    if start.form in BY_SLUG:
-        return filled(BY_SLUG[start.form], counted, said_of(span, start.period))
-    title = (chip(TOWN_FIGURE, place.name), start.name or f"{span.title}报告")
-    return Draft((Paragraph("title", title),))
 
 
 @transaction.atomic

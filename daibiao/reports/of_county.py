@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from daibiao.lib.periods import Period
 from daibiao.places.models import County
-from daibiao.reports.queries import wanted
-from daibiao.reports.renewing.compose import Composed, compose
+from daibiao.reports.renewal import renewed
+from daibiao.reports.renewing.compose import Composed
 
 USUAL = """{county}人大常委会{year}年乡镇人大工作情况报告
 {year}年，县人大常委会坚持以习近平新时代中国特色社会主义思想为指导，在县委领导下，加强对乡镇人大工作的联系和指导，推动乡镇人大依法履职。现将有关情况报告如下：
@@ -32,4 +32,4 @@ def usual(county: County, year: int) -> str:
 def compose_of(county: County, year: int, period: Period, text: str) -> Composed:
     """`text` is a past report of the county; empty: the usual one."""
     template = text.strip() or usual(county, year)
-    return compose(template, wanted(county, year, period, text=template))
+    return renewed(county, year, period, template)[0]

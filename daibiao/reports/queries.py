@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping
 from decimal import Decimal
 
-from django.db.models import F, Max, Q, QuerySet
+from django.db.models import Exists, F, Max, OuterRef, Q, QuerySet
 
 from daibiao.events.models import Event, EventKind
 from daibiao.figures.against import AGAINST, OF_TWO_YEARS
@@ -25,6 +25,7 @@ from daibiao.registers.standing import Standing
 from daibiao.reports.binding.bind import bind
 from daibiao.reports.counting import counts_of
 from daibiao.reports.drafts.draft import Draft, chip
+from daibiao.reports.drafts.earlier import Earlier
 from daibiao.reports.drafts.review import Review, review
 from daibiao.reports.drafts.second_look import said_of
 from daibiao.reports.drafts.stored import from_stored
@@ -36,12 +37,13 @@ from daibiao.reports.paper.dress import Dress
 from daibiao.reports.renewing.names import HOMES_FIGURE, KnownNames
 from daibiao.reports.renewing.phrases import Meant, phrases_of
 from daibiao.reports.renewing.sessions import Sitting, sittings
+from daibiao.reports.renewing.settled import NONE_LISTED
 from daibiao.reports.renewing.tables.numbers import cell_bindings
 from daibiao.reports.renewing.wanted import Wanted
 from daibiao.reports.spans import Span, of_term, spans_of
 from daibiao.reports.values import FigureValue, Values, in_words
 
-NOTHING = "（无）"
+MOST_SIGNED = 24
 
 
 def wanted(
@@ -106,7 +108,7 @@ def asked_in(text: str, names: Names, meant: Meant) -> Iterator[str]:
 
 def listed(figure: Figure) -> str:
     """Names or days as a chip says them."""
-    return chip(figure.figure.code, in_words(figure.value)).text or NOTHING
+    return chip(figure.figure.code, in_words(figure.value)).text or NONE_LISTED
 
 
 def _last_year(place: Township | County, year: int) -> str:
@@ -114,6 +116,13 @@ def _last_year(place: Township | County, year: int) -> str:
     signed = Edition.objects.filter(report__in=_reports(place), report__year=year - 1)
     stored = signed.order_by("-signed_at").values_list("paragraphs", flat=True).first()
     return from_stored(stored).text if stored else ""
+
+
+def signed_texts(place: Township | County, year: int) -> list[Earlier]:
+    """The editions of that year and the one before, the last ones first."""
+    signed = Edition.objects.filter(report__in=_reports(place), report__year__in=(year - 1, year))
+    stored = signed.order_by("-signed_at").values_list("paragraphs", "first", "last")
+    return [Earlier(from_stored(text), Period(*days)) for text, *days in stored[:MOST_SIGNED]]
 
 
 def values_of(figures: dict[str, Figure], empty: Mapping[str, str] | None = None) -> Values:
@@ -162,12 +171,24 @@ def reports_of_other_years(place: Township | County, year: int) -> QuerySet[Repo
     return others.defer("paragraphs", "pressed").order_by("-year", "-pk")
 
 
+def reports_until(place: Township | County, year: int) -> QuerySet[Report]:
+    """What a report of that year may begin from: by year, the signed and the longest first."""
+    reports = _reports(place).filter(year__lte=year).defer("paragraphs", "pressed")
+    days = (F("last") - F("first")).desc()
+    is_signed = Exists(Edition.objects.filter(report=OuterRef("pk")))
+    return reports.annotate(is_signed=is_signed).order_by("-year", "-is_signed", days, "-pk")
+
+
 def period_of(report: Report) -> Period:
     return Period(report.first, report.last)
 
 
 def draft_of_report(report: Report) -> Draft:
     return from_stored(report.paragraphs)
+
+
+def earlier_of(report: Report) -> Earlier:
+    return Earlier(draft_of_report(report), period_of(report))
 
 
 def wanted_of(report: Report, codes: Iterable[str] = ()) -> Wanted:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, timedelta
@@ -9,9 +10,9 @@ from itertools import pairwise
 
 from daibiao.lib.numerals import in_chinese
 from daibiao.lib.periods import Period
-from daibiao.reports.forms.form import TimeWords
 
 QUARTERS = ("第一季度", "第二季度", "第三季度", "第四季度")
+QUARTER = re.compile("第?[一二三四]季度")
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -27,6 +28,16 @@ class Span:
     def cut(self, day: date) -> Span:
         """Its numbers taken on an earlier day; raises ValueError for one before it."""
         return replace(self, period=Period(self.period.first, min(day, self.period.last)))
+
+
+@dataclass(frozen=True, kw_only=True)
+class TimeWords:
+    """How the time of the report is spoken of."""
+
+    title: str
+    since: str
+    stretch: str
+    day: str
 
 
 def spans_of(year: int, office: Period, sessions: Sequence[date]) -> Iterator[Span]:
@@ -51,6 +62,13 @@ def quarter(year: int, number: int) -> Period:
     """`number` from 0."""
     ends = [date(year, month, 1) for month in (4, 7, 10)] + [date(year + 1, 1, 1)]
     return Period(date(year, 3 * number + 1, 1), ends[number] - timedelta(days=1))
+
+
+def quarter_of(period: Period) -> str:
+    """The name of the quarter that the period is, or is so far; else empty."""
+    number = (period.first.month - 1) // 3
+    whole = quarter(period.first.year, number)
+    return QUARTERS[number] if period.first == whole.first and period.last in whole else ""
 
 
 def said_of(span: Span, period: Period) -> TimeWords:

@@ -22,8 +22,8 @@ from daibiao.reports.paper.exporting import export, writer_for
 from daibiao.reports.paper.typeset import paper_of
 from daibiao.reports.proving.effects import Effect, effects
 from daibiao.reports.proving.proofs import Ground, Sentence, sentences
-from daibiao.reports.queries import wanted
-from daibiao.reports.renewing.compose import Composed, compose
+from daibiao.reports.renewal import renewed
+from daibiao.reports.renewing.compose import Composed
 from daibiao.reports.renewing.wanted import Wanted
 from daibiao.reports.values import as_json, plain
 
@@ -48,8 +48,7 @@ def run(args: argparse.Namespace) -> int:
         warm()  # reads the fonts while the figures are counted
     town = town_of(args.town)
     past = brought(args.file)
-    asked = wanted(town, args.year, period(town, args), text=past.text)
-    report = compose(past.text, asked, past.carried.pictures)
+    report, asked = renewed(town, args.year, period(town, args), past.text, past.carried.pictures)
     export(paper(report, past), args.out)
     left = left_in(town, args.year)
     if args.json:

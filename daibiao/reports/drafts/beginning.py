@@ -9,6 +9,7 @@ from dataclasses import replace
 
 from daibiao.documents.paper import Kind, Line, Paper, text_of
 from daibiao.documents.plain import paper_from_text
+from daibiao.figures.narrowing import AS
 from daibiao.reports.brought.carried import Carried, CarriedInset
 from daibiao.reports.drafts.draft import (
     BODY,
@@ -120,7 +121,7 @@ def _counted(stretch: Stretch, stretch_text: str) -> Iterator[Piece]:
     edit = stretch.edit
     if edit is None or edit.figure is None or edit.is_open:
         yield stretch_text
-    elif edit.figure in NAMES:
+    elif edit.figure in NAMES or AS in edit.figure:
         yield chip(edit.figure, stretch_text)
     else:
         yield from chip_and_unit(edit.figure, stretch_text)

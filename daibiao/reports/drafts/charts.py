@@ -9,6 +9,8 @@ from daibiao.reports.drafts.draft import Draft, Paragraph, chip
 from daibiao.reports.drafts.said import number_of
 from daibiao.reports.renewing.wanted import Wanted
 
+BAR = "bar"
+
 
 @dataclass(frozen=True, kw_only=True)
 class ReportChart:
@@ -79,6 +81,20 @@ def with_chart(draft: Draft, chart: ReportChart, after: int, wanted: Wanted) -> 
     return replace(draft, paragraphs=draft.paragraphs[:at] + made + draft.paragraphs[at:])
 
 
+def redrawn(draft: Draft, wanted: Wanted) -> Draft:
+    """Each chart with the bars that it has now: one that was left out as nothing may be there."""
+    titles = {_title(chart): chart for chart in CHARTS if shown(chart, wanted)}
+    paragraphs: list[Paragraph] = []
+    chart = None
+    for paragraph in draft.paragraphs:
+        if paragraph.kind != BAR or "\t" not in paragraph.text:
+            chart = titles.get(paragraph.text) if paragraph.kind == BAR else None
+            paragraphs += _paragraphs(chart, wanted) if chart else [paragraph]
+        elif chart is None:
+            paragraphs.append(paragraph)
+    return Draft(tuple(paragraphs))
+
+
 def end_of_section(draft: Draft, after: int) -> int:
     ends = [n for n, p in enumerate(draft.paragraphs) if n > after and _ends_a_section(p)]
     return min(ends, default=len(draft.paragraphs))
@@ -89,6 +105,10 @@ def _ends_a_section(paragraph: Paragraph) -> bool:
 
 
 def _paragraphs(chart: ReportChart, wanted: Wanted) -> Iterator[Paragraph]:
-    yield Paragraph("bar", (f"{chart.name}（{chart.unit}）",))
+    yield Paragraph(BAR, (_title(chart),))
     for name, code, number in shown(chart, wanted):
-        yield Paragraph("bar", (f"{name}\t", chip(code, number)))
+        yield Paragraph(BAR, (f"{name}\t", chip(code, number)))
+
+
+def _title(chart: ReportChart) -> str:
+    return f"{chart.name}（{chart.unit}）"

@@ -23,8 +23,8 @@ from daibiao.reports.drafts.mending import mended, unmarked
 from daibiao.reports.drafts.remarks import Remark, remark_of
 from daibiao.reports.drafts.said import said_now
 from daibiao.reports.fitting.bound import Binding
-from daibiao.reports.renewing.compose import UNCHECKED
 from daibiao.reports.renewing.doubted import doubted
+from daibiao.reports.renewing.edits import UNCHECKED
 from daibiao.reports.renewing.either import one_of_two
 from daibiao.reports.renewing.last_years import marked
 from daibiao.reports.renewing.phrases import From, Meant, phrases_of
@@ -34,6 +34,7 @@ from daibiao.reports.renewing.tables.numbers import cell_bindings
 from daibiao.reports.renewing.told_once import told_once
 from daibiao.reports.renewing.wanted import Wanted
 from daibiao.reports.renewing.years import other_years
+from daibiao.reports.spans import QUARTER
 from daibiao.reports.values import MULTIPLES, Values, of_an_empty_book
 
 MOST_OFFERS = 6
@@ -45,6 +46,7 @@ _NO_NUMBERS = (
     (re.compile("[0-9〇○零一二三四五六七八九十]{4}年[^年]{2,6}日$"), "请写明是哪一天"),
     (re.compile(r"20\d\d[./-]\d{1,2}[./-]\d{1,2}$"), "请写明是哪一天"),
     (re.compile(r"[〔\[【（(]20\d\d[〕\]】）)]第?\d{1,4}号$"), "这是去年的文号，请写今年的"),
+    (re.compile(f"{QUARTER.pattern}$"), "请写明是哪个季度"),
     (re.compile(f"{ROUGHLY}$"), ROUGH),
     (
         re.compile("图[ \u3000]?[0-9一二三四五六七八九十]{1,2}$"),

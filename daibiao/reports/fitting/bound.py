@@ -15,6 +15,7 @@ class Binding:
     `either` is a figure that the words may mean as well: that is asked where the two differ.
     With `is_all_done` the words say that they do not differ.
     `beside_it` is the number by which a difference, or last year's number, can be checked.
+    With `is_settled` the figure stood there in an earlier report of the office.
     """
 
     slot: Slot
@@ -26,3 +27,4 @@ class Binding:
     beside_it: Slot | None = None
     either: str = ""
     is_all_done: bool = False
+    is_settled: bool = False

@@ -20,6 +20,7 @@ from daibiao.reports.drafts.draft import Draft, Paragraph, Piece, chip, joined, 
 from daibiao.reports.drafts.said import number_of
 from daibiao.reports.renewing.names import TOWN_FIGURE
 from daibiao.reports.renewing.wanted import Wanted
+from daibiao.reports.spans import TimeWords
 
 _FIGURE = re.compile(r"\{([a-z_]+\.[a-z_.]+)\}")
 _OPTIONAL = re.compile(r"\[([^\]]*)\]")
@@ -47,16 +48,6 @@ class ReportForm:
     about: str
     words: str
     parts: tuple[RequiredPart, ...]
-
-
-@dataclass(frozen=True, kw_only=True)
-class TimeWords:
-    """How the time of the report is spoken of."""
-
-    title: str
-    since: str
-    stretch: str
-    day: str
 
 
 def codes_of(form: ReportForm) -> list[str]:

@@ -32,7 +32,8 @@ def base_edits(text: str, bindings: Sequence[Binding], values: Values) -> Iterat
         if len(known) == len(parts) and len(beside) >= LEAST and not _follows(beside, known):
             codes_beside = {count.code for count in beside}
             new = [part for part in known if part.code not in codes_beside]
-            yield from _in_brackets(binding.slot.end, new or known)
+            if not text.startswith(tuple(f"（{_name(part)}" for part in known), binding.slot.end):
+                yield from _in_brackets(binding.slot.end, new or known)
 
 
 def _beside(
@@ -58,7 +59,10 @@ def _follows(beside: Sequence[FigureValue], parts: Sequence[FigureValue]) -> boo
 
 def _in_brackets(at: int, parts: Sequence[FigureValue]) -> Iterator[Edit]:
     for before, part in zip("（，", parts, strict=False):
-        name = _NAMES.get(part.code, part.name).replace("（", "、").replace("）", "")
-        yield Edit(start=at, end=at, text=before + name)
+        yield Edit(start=at, end=at, text=before + _name(part))
         yield Edit(start=at, end=at, text=f"{plain(part.value or 0)}{part.unit}", figure=part.code)
     yield Edit(start=at, end=at, text="）")
+
+
+def _name(part: FigureValue) -> str:
+    return _NAMES.get(part.code, part.name).replace("（", "、").replace("）", "")

@@ -6,7 +6,6 @@ is added but numbers, names, the year, and the mark of what nobody has counted.
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable, Iterator, Sequence
 from collections.abc import Set as AbstractSet
 from dataclasses import dataclass, replace
@@ -18,17 +17,12 @@ from daibiao.proofreading.facts import BoundNumber, Facts
 from daibiao.proofreading.rule import Finding
 from daibiao.proofreading.run import proofread
 from daibiao.prose.quantities.blanks import NameBlank, find_name_blanks
-from daibiao.prose.quantities.slots import Slot, find_slots
 from daibiao.prose.tidying.tidy import Tidied, tidied
-from daibiao.reports.binding.bind import bind
-from daibiao.reports.binding.comparisons import not_comparable, said_last_year
 from daibiao.reports.fitting.bound import Binding
 from daibiao.reports.renewing.bases import base_edits
 from daibiao.reports.renewing.captions import captions
 from daibiao.reports.renewing.cleaning import cleaning_edits, is_cleaned
-from daibiao.reports.renewing.doubted import doubted
-from daibiao.reports.renewing.edits import Edit, Edited, apply
-from daibiao.reports.renewing.either import one_of_two
+from daibiao.reports.renewing.edits import UNCHECKED, Edit, Edited, apply, without
 from daibiao.reports.renewing.last_years import (
     MARK,
     findings,
@@ -36,12 +30,12 @@ from daibiao.reports.renewing.last_years import (
     marks,
     of_a_picture,
 )
-from daibiao.reports.renewing.names import name_edits
+from daibiao.reports.renewing.names import TOWN_FIGURE, name_edits
+from daibiao.reports.renewing.numbers import bindings_of, number_edit
 from daibiao.reports.renewing.opening import opening_edits
 from daibiao.reports.renewing.rough_shares import rough_shares
-from daibiao.reports.renewing.said_again import said_again
 from daibiao.reports.renewing.sessions import day_before, session_edits
-from daibiao.reports.renewing.tables.numbers import cell_bindings
+from daibiao.reports.renewing.settled import NOTHING_SETTLED, Settled, word_edits
 from daibiao.reports.renewing.told_once import told_once
 from daibiao.reports.renewing.wanted import Wanted
 from daibiao.reports.renewing.writer import town_edits
@@ -54,10 +48,6 @@ from daibiao.reports.renewing.years import (
     title_year,
     year_edits,
 )
-from daibiao.reports.values import FigureValue, of_an_empty_book, words_of
-
-UNCHECKED = "【待核】"
-_ONE_MONTH = re.compile(r"@in=\d{1,2}(?![\d-])")
 
 
 @dataclass(frozen=True)
@@ -108,19 +98,23 @@ class Composed:
         return paper_from_text(self.text, marks)
 
 
-def compose(past: str, wanted: Wanted, pictures: Sequence[int] = ()) -> Composed:
-    """This year's report from the words of a past one; `pictures` say where one is kept."""
+def compose(
+    past: str, wanted: Wanted, pictures: Sequence[int] = (), settled: Settled = NOTHING_SETTLED
+) -> Composed:
+    """This year's report from the words of a past one.
+
+    `pictures` say where one is kept, `settled` what people have decided about these words before.
+    """
     tidy = tidied(past)
     template, pictures = tidy.text, [*map(tidy.forth, pictures)]
-    heard = wanted.hears(template)
-    slots = find_slots(heard)
-    bindings = (*bind(heard, slots, wanted.names), *cell_bindings(heard, slots, wanted.names))
+    settled = settled.moved(tidy.forth)
+    bindings = bindings_of(template, wanted, settled)
     blanks = find_name_blanks(template)
     first = proofread(template)
-    bindings = tuple(_believed(template, bindings, wanted))
-    bindings += tuple(said_again(template, bindings))
+    named = [*word_edits(template, settled, wanted)]
     edits = [
-        *(_number(binding, wanted) for binding in bindings),
+        *named,
+        *(number_edit(binding, wanted) for binding in bindings),
         *base_edits(template, bindings, wanted.values),
         *name_edits(template, blanks, wanted.known),
         *town_edits(template, wanted.known.town),
@@ -136,7 +130,8 @@ def compose(past: str, wanted: Wanted, pictures: Sequence[int] = ()) -> Composed
     ]
     edits += [*cleaning_edits(first, edits)]
     edits += [*_other_blanks(blanks, edits)]
-    matters = tuple(last_years(template, wanted.year, wanted.known.town, edits, wanted.names))
+    unread = without(template, (edit for edit in named if edit.figure != TOWN_FIGURE))
+    matters = tuple(last_years(unread, wanted.year, wanted.known.town, edits, wanted.names))
     # proofread without the marks: they would stand between words that belong together
     remarks = [*(f for f in first if is_cleaned(f)), *_findings(apply(template, edits), wanted)]
     if title_year(template) != wanted.year:
@@ -147,61 +142,6 @@ def compose(past: str, wanted: Wanted, pictures: Sequence[int] = ()) -> Composed
     remarks += [*_years(template, unmoved), *findings(matters)]
     ordered = tuple(sorted(set(told_once(remarks, (edit for edit in edits if edit.is_open)))))
     return Composed(tidy, edited, bindings, tuple(_open(edited, bindings)), ordered)
-
-
-def _believed(template: str, bindings: Sequence[Binding], wanted: Wanted) -> Iterator[Binding]:
-    doubts = {**doubted(template, bindings, wanted), **_lacking_a_part(bindings, wanted)}
-    for binding in bindings:
-        why, beside = doubts.get(binding.slot.start), (binding.figure or "", *binding.beside)
-        yield replace(binding, figure=None, sure=0.0, why=why, beside=beside) if why else binding
-
-
-def _lacking_a_part(bindings: Sequence[Binding], wanted: Wanted) -> dict[int, str]:
-    """Sums of rows of which one stays open."""
-    values = (wanted.values.get(binding.figure or "") for binding in bindings)
-    empty = {counted.code for counted in values if counted and _has_no_rows(counted)}
-    sums = (b for b in bindings if "+" in (b.figure or "") and b.figure not in empty)
-    why = "加在一起的数里有一个还空着，请先核对那个数"
-    return {b.slot.start: why for b in sums if empty & {*(b.figure or "").split("+")}}
-
-
-def _number(binding: Binding, wanted: Wanted) -> Edit:
-    slot = binding.slot
-    if last_years_text := said_last_year(binding, wanted.values):
-        return Edit(start=slot.start, end=slot.end, text=last_years_text)
-    counted = wanted.values.get(binding.figure or "")
-    held = (
-        not_comparable(binding, wanted.values)
-        or _of_several_sessions(slot, counted, wanted)
-        or one_of_two(binding, wanted.values)
-        or of_an_empty_book(counted, wanted.values)
-    )
-    is_counted = counted is not None and not held and not _has_no_rows(counted)
-    words = words_of(slot, counted) if counted and is_counted else None
-    if counted and words is not None:
-        return Edit(start=slot.start, end=slot.end, text=words, figure=counted.code)
-    why = (
-        binding.why
-        or held
-        or f"{counted.name if counted else binding.figure}没有数：分母为零或还没有登记"
-    )
-    text = slot.text if slot.is_placeholder else slot.text + UNCHECKED
-    return Edit(start=slot.start, end=slot.end, text=text, is_open=True, why=why)
-
-
-def _of_several_sessions(slot: Slot, counted: FigureValue | None, wanted: Wanted) -> str:
-    """Why people due cannot be filled in: 应到代表58名 is of one session, of several held."""
-    if counted is None or counted.unit != "人次" or slot.unit not in {"名", "位"}:
-        return ""
-    held = wanted.values.get("sessions.held")
-    is_one = (held is not None and held.value == 1) or bool(_ONE_MONTH.search(counted.code))
-    is_of_a_session = counted.code.startswith("sessions.")
-    return "本年开了几次人代会，请写明是哪一次的人数" if is_of_a_session and not is_one else ""
-
-
-def _has_no_rows(counted: FigureValue) -> bool:
-    """Whether a part counts nothing: its name is more often written otherwise than truly at 0."""
-    return "@" in counted.code and not counted.value
 
 
 def _unchecked(edit: Edit) -> Edit:
@@ -228,16 +168,7 @@ def _findings(edited: Edited, wanted: Wanted) -> Iterator[Finding]:
     )
     for finding in proofread(edited.text, facts):
         start, end = edited.back(finding.start, finding.end)
-        yield Finding(
-            start=start,
-            end=end,
-            kind=finding.kind,
-            code=finding.code,
-            level=finding.level,
-            quote=finding.quote,
-            message=finding.message,
-            suggestion=finding.suggestion,
-        )
+        yield replace(finding, start=start, end=end)
 
 
 def _numbers(edited: Edited, wanted: Wanted) -> Iterator[BoundNumber]:

@@ -12,6 +12,8 @@ from daibiao.reports.renewing.wanted import Wanted
 
 def doubted(text: str, bindings: Sequence[Binding], wanted: Wanted) -> dict[int, str]:
     """Why, by where they begin: for the rest of their table, or for what stood there last year."""
-    in_tables = doubts_in_tables(text, bindings, wanted.names)
+    settled = {binding.slot.start for binding in bindings if binding.is_settled}
+    doubts = doubts_in_tables(text, bindings, wanted.names)
+    in_tables = {start: why for start, why in doubts.items() if start not in settled}
     others = [binding for binding in bindings if binding.slot.start not in in_tables]
     return {**far_off(text, others, wanted.values), **in_tables}

@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
+
+UNCHECKED = "【待核】"
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -65,3 +67,9 @@ def apply(text: str, edits: Sequence[Edit]) -> Edited:
     pieces.append(TextPiece(done, len(text), length, length + len(text) - done))
     parts.append(text[done:])
     return Edited("".join(parts), tuple(pieces))
+
+
+def without(text: str, edits: Iterable[Edit]) -> str:
+    """The text with a sign that says nothing over all that the edits replace; places stay."""
+    covered = (Edit(start=e.start, end=e.end, text="□" * (e.end - e.start)) for e in edits)
+    return apply(text, [*covered]).text

@@ -7,7 +7,8 @@ from datetime import date
 from decimal import Decimal
 
 from daibiao.prose.lexicon.vocabulary import Named
-from daibiao.reports.renewing.compose import UNCHECKED, Composed, compose
+from daibiao.reports.renewing.compose import Composed, compose
+from daibiao.reports.renewing.edits import UNCHECKED
 from daibiao.reports.renewing.names import KnownNames
 from daibiao.reports.renewing.wanted import Wanted
 from daibiao.reports.values import FigureValue, plain

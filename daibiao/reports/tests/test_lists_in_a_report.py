@@ -13,7 +13,8 @@ from daibiao.reports.actions import refresh, save_text
 from daibiao.reports.drafts.draft import Chip, Draft, Paragraph
 from daibiao.reports.models import Report
 from daibiao.reports.paper.masking import masked
-from daibiao.reports.queries import NOTHING, draft_of_report, review_of
+from daibiao.reports.queries import draft_of_report, review_of
+from daibiao.reports.renewing.settled import NONE_LISTED
 from daibiao.reports.signing.editions import drifts, frozen_in, rows_since
 from daibiao.reports.signing.sign_off import SignOff, sign_off
 
@@ -61,7 +62,7 @@ def test_it_is_counted_again_with_the_numbers(report: Report, town: Township) ->
 def test_a_list_of_nothing_any_more_says_so(report: Report) -> None:
     Training.objects.all().delete()
     refresh(report=report, version=report.version, by=OPERATOR)
-    assert last_line(report) == f"先后在{NOTHING}举办{NOTHING}培训。"
+    assert last_line(report) == f"先后在{NONE_LISTED}举办{NONE_LISTED}培训。"
 
 
 def test_it_is_frozen_with_its_rows(report: Report, town: Township) -> None:

@@ -9,7 +9,8 @@ import pytest
 
 from daibiao.prose.quantities.slots import find_slots
 from daibiao.reports.binding.bind import bind
-from daibiao.reports.renewing.compose import UNCHECKED, compose
+from daibiao.reports.renewing.compose import compose
+from daibiao.reports.renewing.edits import UNCHECKED
 from daibiao.reports.tests.test_compose import wanted
 from daibiao.reports.tests.test_headings_and_rows import TOURS, figures
 from daibiao.reports.values import FigureValue

@@ -11,11 +11,12 @@ from daibiao.lib.periods import Period
 from daibiao.places.models import Township
 from daibiao.registers.author import Author, NotAllowed
 from daibiao.reports import actions
-from daibiao.reports.actions import Gone, NoNumber, Start, VersionedSpan
+from daibiao.reports.actions import Gone, NoNumber, VersionedSpan
 from daibiao.reports.drafts.draft import Chip, Draft, Paragraph
 from daibiao.reports.drafts.stored import NoDraft
 from daibiao.reports.models import KeptFinding, Report
 from daibiao.reports.queries import draft_of_report, review_of
+from daibiao.reports.starting import Start, start_report
 from daibiao.reports.writing import Conflict
 
 pytestmark = pytest.mark.django_db
@@ -35,7 +36,7 @@ def town() -> Township:
 def report(town: Township) -> Report:
     period = Period(date(2025, 1, 1), date(2025, 11, 20))
     start = Start(township=town, year=2025, period=period, words=PAST)
-    return actions.start_report(start=start, by=OPERATOR)
+    return start_report(start=start, by=OPERATOR)
 
 
 def text(report: Report) -> str:
@@ -75,7 +76,7 @@ def test_who_may_not_write_for_the_town_writes_nothing(report: Report) -> None:
     period = Period(date(2025, 1, 1), date(2025, 11, 20))
     start = Start(township=report.township, year=2025, period=period, words=PAST)
     with pytest.raises(NotAllowed):
-        actions.start_report(start=start, by=STRANGER)
+        start_report(start=start, by=STRANGER)
 
 
 def test_the_second_of_two_is_told_and_nothing_is_written_over(report: Report) -> None:

@@ -9,7 +9,8 @@ from daibiao.reports.drafts.mending import mended
 from daibiao.reports.drafts.review import Review, open_places, review
 from daibiao.reports.drafts.said import refreshed, trusted
 from daibiao.reports.paper.typeset import paper_of
-from daibiao.reports.renewing.compose import UNCHECKED, compose
+from daibiao.reports.renewing.compose import compose
+from daibiao.reports.renewing.edits import UNCHECKED
 from daibiao.reports.renewing.names import KnownNames
 from daibiao.reports.renewing.wanted import Wanted
 from daibiao.reports.values import FigureValue

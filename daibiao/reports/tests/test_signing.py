@@ -19,7 +19,7 @@ from daibiao.reports.drafts.stored import from_lines
 from daibiao.reports.models import Edition, Report
 from daibiao.reports.proving.evidence import facts_of
 from daibiao.reports.queries import draft_of_report, wanted
-from daibiao.reports.renewing.compose import UNCHECKED
+from daibiao.reports.renewing.edits import UNCHECKED
 from daibiao.reports.signing.editions import (
     changed_figures,
     drifts,

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from typing import Any
 
 from django import forms
@@ -12,18 +12,15 @@ from django.shortcuts import redirect, render
 from django.views.decorators.http import require_http_methods
 
 from daibiao.documents.reading import LARGEST_FILE
-from daibiao.files.models import Attachment
 from daibiao.files.pictures import Picture
-from daibiao.files.queries import files_of
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
-from daibiao.reports.actions import Start, start_report
 from daibiao.reports.brought.bringing import brought
-from daibiao.reports.brought.carried import Carried, CarriedInset
-from daibiao.reports.drafts.draft import NOTE
+from daibiao.reports.brought.carried import Carried
 from daibiao.reports.models import Report
 from daibiao.reports.of_county import usual
-from daibiao.reports.queries import draft_of_report, reports_of, reports_of_other_years
+from daibiao.reports.queries import reports_of, reports_of_other_years
+from daibiao.reports.starting import Start, start_report
 from daibiao.web.county.access import CountyOffice, county_of
 from daibiao.web.days import DayField, of_year
 from daibiao.web.past_report import tell_of_the_past
@@ -47,7 +44,7 @@ class NewReport(forms.Form):
         more["initial"] = {"first": here.period.first, "last": here.period.last}
         super().__init__(*given, **more)
         self.here, self.left_out = here, tuple[str, ...]()
-        self.pictures: Sequence[Attachment] = ()
+        self.earlier: Report | None = None
         self.brought: Mapping[str, Picture] = {}
         of_year(self.fields.values(), here.year)
 
@@ -76,15 +73,10 @@ class NewReport(forms.Form):
         if source == BLANK:
             return "", Carried()
         if source.isdecimal():
-            past = Report.objects.filter(county=self.here.county, pk=int(source)).first()
-            if past is None:
+            self.earlier = Report.objects.filter(county=self.here.county, pk=int(source)).first()
+            if self.earlier is None:
                 raise Refused("这份报告已经不在了，请重新选择。")
-            draft = draft_of_report(past)
-            levels = {n: p.level for n, p in enumerate(draft.paragraphs) if p.level}
-            notes = frozenset(n for n, p in enumerate(draft.paragraphs) if p.kind == NOTE)
-            held = tuple(CarriedInset(at, inset.key, inset.width) for at, inset in draft.insets)
-            self.pictures = files_of(past)
-            return draft.text, Carried(levels, notes, held)
+            return "", Carried()
         return usual(self.here.county, self.here.year), Carried()
 
     def start(self) -> Start:
@@ -96,7 +88,7 @@ class NewReport(forms.Form):
             words=typed["words"],
             carried=typed["carried"],
             name=typed["name"],
-            pictures=self.pictures,
+            earlier=self.earlier,
             brought=self.brought,
         )
 
@@ -109,7 +101,7 @@ def report(request: HttpRequest) -> HttpResponse:
         start = form.start()
         made = start_report(start=start, by=here.author)
         messages.success(request, f"已起草《{made.name}》，数字为{len(here.towns)}个乡镇合计。")
-        tell_of_the_past(request, start.words, form.left_out)
+        tell_of_the_past(request, start, form.left_out)
         return redirect("report-page", made.pk)
     context = {
         "here": here,

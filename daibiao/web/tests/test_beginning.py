@@ -21,7 +21,7 @@ from daibiao.ops.entrance import Entrance, open_entrance
 from daibiao.people.models import Role, Term, User
 from daibiao.places.models import ReportYear, Township, Village
 from daibiao.registers.author import Author
-from daibiao.reports.actions import Start, start_report
+from daibiao.reports.starting import Start, start_report
 
 pytestmark = pytest.mark.django_db
 OWN = "Liuwan-hebian-2025"

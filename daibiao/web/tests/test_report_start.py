@@ -9,15 +9,15 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 
-from daibiao.demo.builders import (
-    a_township,
-)
+from daibiao.demo.builders import OPERATOR, a_township
 from daibiao.documents.docx import write as as_word
 from daibiao.documents.paper import Block, Kind, Paper, line
+from daibiao.lib.periods import Period
 from daibiao.places.models import Township
 from daibiao.reports.models import Report, Template
 from daibiao.reports.queries import draft_of_report
 from daibiao.reports.renewing.last_years import MARK
+from daibiao.reports.starting import Start, start_report
 from daibiao.web.tests.reporting import PAST, TIMES
 
 pytestmark = pytest.mark.django_db
@@ -150,3 +150,31 @@ def test_a_matter_of_last_year_is_settled_in_one_press(clerk: Client) -> None:
         page = clerk.post(f"/report/{report.pk}/mend/", pressed, follow=True).content.decode()
         assert text(report).count(MARK) == left
     assert text(report).endswith("\n4月12日，视察农田。荣获先进单位。")
+
+
+def of_last_year(town: Township, period: Period) -> Report:
+    start = Start(township=town, year=2024, period=period, form="summary")
+    return start_report(start=start, by=OPERATOR)
+
+
+def test_last_years_report_of_this_office_is_the_first_choice(
+    clerk: Client, town: Township
+) -> None:
+    half = of_last_year(town, Period(date(2024, 1, 1), date(2024, 6, 30)))
+    whole = of_last_year(town, Period.year(2024))
+    assert f'value="report-{whole.pk}" checked' in shown(clerk, "/report/new/")
+    assert f"/report/new/?source=report-{half.pk}" in shown(clerk, "/report/")
+    asked = f"report-{half.pk}"
+    assert f'value="{asked}" checked' in shown(clerk, "/report/new/", source=asked)
+    for source, is_warned in ((whole, False), (half, True)):
+        answer = clerk.post("/report/new/", {"source": f"report-{source.pk}", **TIMES}, follow=True)
+        assert ("时间长短不同" in answer.content.decode()) == is_warned
+        assert "举办学习培训1场次" in text(Report.objects.latest("pk"))
+
+
+def test_the_report_of_another_town_is_no_choice(clerk: Client) -> None:
+    theirs = of_last_year(a_township(name="望龙镇", code="wanglong"), Period.year(2024))
+    source = f"report-{theirs.pk}"
+    assert theirs.name not in shown(clerk, "/report/new/", source=source)
+    assert clerk.post("/report/new/", {"source": source, **TIMES}).status_code == 422
+    assert Report.objects.count() == 1

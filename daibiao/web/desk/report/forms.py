@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from dataclasses import replace
 from pathlib import PurePath
 from typing import Any
@@ -13,22 +14,25 @@ from daibiao.documents.reading import LARGEST_FILE
 from daibiao.files.queries import files_of
 from daibiao.lib.refusal import Refused
 from daibiao.registers.author import Author
-from daibiao.reports.actions import Start
 from daibiao.reports.brought.bringing import Brought, brought
 from daibiao.reports.brought.carried import carried
 from daibiao.reports.forms import BY_SLUG
-from daibiao.reports.models import Template
-from daibiao.reports.queries import spans, templates_of
+from daibiao.reports.models import Report, Template
+from daibiao.reports.queries import period_of, reports_until, spans, templates_of
 from daibiao.reports.spans import Span, own
+from daibiao.reports.starting import Start
 from daibiao.reports.templates import keep_template
 from daibiao.web.days import DayField
 from daibiao.web.desk.access import Desk
+from daibiao.web.desk.report.access import number
 
 FILE, BLANK, OWN = "file", "blank", "own"
+REPORT = "report-"
+MOST_REPORTS = 3  # of each, this year's and earlier ones
 
 
 class NewReport(forms.Form):
-    """`source` is a file, a built-in form, a blank page, or a kept report by its key."""
+    """`source` is a file, a form, a blank page, a kept file by its key, or a report: report-7."""
 
     source = forms.ChoiceField(label="从哪里写起")
     file = forms.FileField(label="以前的报告", required=False)
@@ -40,20 +44,31 @@ class NewReport(forms.Form):
         label="数字算到哪一天", required=False, help_text="空着就算到那段时间的最后一天"
     )
 
-    def __init__(self, *given: Any, desk: Desk, templates: list[Template], **named: Any) -> None:
+    def __init__(
+        self, *given: Any, desk: Desk, templates: list[Template], asked: str = "", **named: Any
+    ) -> None:
         super().__init__(*given, **named)
+        self.reports = {f"{REPORT}{report.pk}": report for report in _earlier(desk, asked)}
         self.desk, self.past = desk, Brought("")
         self.templates = {str(template.pk): template for template in templates}
         self.spans = {span.key: span for span in spans(desk.town, desk.year, desk.period)}
-        self._choices("source", [FILE, BLANK, *BY_SLUG, *self.templates])
+        self._choices("source", [FILE, BLANK, *BY_SLUG, *self.templates, *self.reports])
         self._choices("span", [*self.spans, OWN])
         for field in self.fields.values():
             if isinstance(field, DayField):
                 field.year = desk.year
-        past = next(
-            (str(template.pk) for template in templates if template.county_id is None), FILE
-        )
-        self.initial = {"source": past, "span": next(iter(self.spans))}
+        self.initial = {"source": next(self._likeliest(asked)), "span": next(iter(self.spans))}
+
+    def _likeliest(self, asked: str) -> Iterator[str]:
+        """What was asked for, last year's report on as long a time, the file that was kept last."""
+        yield from [asked] if asked in self.reports else []
+        for key, report in self.reports.items():
+            if report.year == self.desk.year - 1 and period_of(report).is_about_as_long_as(
+                self.desk.period
+            ):
+                yield key
+        yield from (key for key, template in self.templates.items() if template.county_id is None)
+        yield FILE
 
     def _choices(self, name: str, keys: list[str]) -> None:
         field = self.fields[name]
@@ -111,6 +126,8 @@ class NewReport(forms.Form):
             return replace(start, form=typed["source"])
         if typed["source"] == BLANK:
             return start
+        if typed["source"] in self.reports:
+            return replace(start, earlier=self.reports[typed["source"]])
         template = self._kept(by)
         beside = carried(template.headings, template.beside)
         pictures = files_of(template) if beside.pictures else ()
@@ -122,3 +139,13 @@ class NewReport(forms.Form):
             return templates_of(town).defer(None).get(pk=typed["source"])
         name = PurePath(typed["file"].name).stem[:100] or "往年报告"
         return keep_template(township=town, name=name, past=self.past, by=by)
+
+
+def _earlier(desk: Desk, asked: str) -> list[Report]:
+    """The few that are offered, and the one that was asked for."""
+    reports = reports_until(desk.town, desk.year)
+    return [
+        *reports.filter(pk=number(asked.removeprefix(REPORT)) if asked.startswith(REPORT) else -1),
+        *reports.filter(year__lt=desk.year)[:MOST_REPORTS],
+        *reports.filter(year=desk.year)[:MOST_REPORTS],
+    ]

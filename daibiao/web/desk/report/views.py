@@ -14,7 +14,6 @@ from django.views.decorators.http import require_http_methods, require_safe
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.figure import Figure
 from daibiao.people.queries import author_of
-from daibiao.reports.actions import start_report
 from daibiao.reports.binding.wording import figures_called
 from daibiao.reports.counting import counts_of
 from daibiao.reports.drafts.review import OpenPlace, review
@@ -33,6 +32,7 @@ from daibiao.reports.queries import (
     templates_of,
     wanted_of,
 )
+from daibiao.reports.starting import start_report
 from daibiao.reports.values import in_words
 from daibiao.web.desk.access import Desk, desk_of
 from daibiao.web.desk.report.access import desk_and_report, number
@@ -64,7 +64,8 @@ def new(request: HttpRequest) -> HttpResponse:
     desk = desk_of(request)
     known = list(templates_of(desk.town)[:MOST_SHOWN])
     typed = request.POST or typed_before(request)
-    form = NewReport(typed, request.FILES or None, desk=desk, templates=known)
+    asked = (typed or request.GET).get("source", "")
+    form = NewReport(typed, request.FILES or None, desk=desk, templates=known, asked=asked)
     if request.method == "POST":
         if not desk.may_write:
             raise PermissionDenied("您的账号只能看，不能起草报告。")
@@ -73,7 +74,7 @@ def new(request: HttpRequest) -> HttpResponse:
             start = form.start(by)
             report = start_report(start=start, by=by)
             messages.success(request, f"已起草《{report.name}》，数字取自台账。")
-            tell_of_the_past(request, start.words, form.past.left_out)
+            tell_of_the_past(request, start, form.past.left_out)
             return redirect("report-page", report.pk)
     context = {"desk": desk, "form": form, "templates": known, "kinds": FORMS}
     return render(request, "desk/report/new.html", context, status=422 if form.errors else 200)

@@ -1,0 +1,140 @@
+"""What people have decided about the words of a past report, when it was written here.
+
+Where a figure stood, it stands again, however the words around it would be read. A number that
+somebody typed is asked about again: they have seen the registers' figure, and did not take it.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator
+from dataclasses import dataclass, replace
+
+from daibiao.figures.narrowing import AS
+from daibiao.prose.quantities.blanks import NameBlank
+from daibiao.prose.quantities.slots import Slot
+from daibiao.reports.fitting.bound import Binding
+from daibiao.reports.renewing.edits import UNCHECKED, Edit
+from daibiao.reports.renewing.names import HOMES_FIGURE, TOWN_FIGURE, name_edits
+from daibiao.reports.renewing.wanted import Wanted
+
+TYPED = "上次是人工填报的，请核对今年的数"
+NO_LIST = "这段时间台账里没有可填的名称或日期"
+NONE_LISTED = "（无）"
+SOME_MONTHS = "@in="
+
+
+@dataclass(frozen=True)
+class Chosen:
+    """The figure that stood at `start:end`, divided by `per` (万, 亿), in a report on `months`."""
+
+    start: int
+    end: int
+    code: str
+    per: str
+    months: str
+
+    @property
+    def is_number(self) -> bool:
+        return self.code not in {TOWN_FIGURE, HOMES_FIGURE} and AS not in self.code
+
+
+@dataclass(frozen=True, kw_only=True)
+class Settled:
+    """`stretches` are the parts of the text that were written here, `chosen` the figures in them.
+
+    `days` write the new report's days over those of the old one; `months` are the new one's: 7-9.
+    """
+
+    stretches: tuple[tuple[int, int], ...] = ()
+    chosen: tuple[Chosen, ...] = ()
+    days: tuple[Edit, ...] = ()
+    months: str = ""
+
+    def moved(self, forth: Callable[[int], int]) -> Settled:
+        """The same in a text whose places are others."""
+        return replace(
+            self,
+            stretches=tuple((forth(start), forth(end)) for start, end in self.stretches),
+            chosen=tuple(replace(c, start=forth(c.start), end=forth(c.end)) for c in self.chosen),
+            days=tuple(replace(e, start=forth(e.start), end=forth(e.end)) for e in self.days),
+        )
+
+    def holds(self, slot: Slot) -> bool:
+        return any(start <= slot.start < end for start, end in self.stretches)
+
+
+NOTHING_SETTLED = Settled()
+
+
+def as_settled(text: str, read: Iterable[Binding], settled: Settled) -> list[Binding]:
+    """The bindings that were read, with what people decided in their stead."""
+    left = {chosen.start: chosen for chosen in settled.chosen if chosen.is_number}
+    bindings = []
+    for binding in read:
+        slot = binding.slot
+        touched = [c for c in settled.chosen if c.start < slot.end and slot.start < c.end]
+        if not touched:
+            is_typed = settled.holds(slot) and not slot.is_placeholder
+            bindings.append(_typed(binding) if is_typed else binding)
+        elif len(touched) == 1 and slot.start in left and _is_its_number(text, touched[0], slot):
+            bindings.append(_again(binding, left.pop(slot.start), settled.months))
+    alone = (_bound(_slot(text, chosen), chosen) for chosen in left.values())
+    return sorted([*bindings, *alone], key=lambda b: b.slot.start) if left else bindings
+
+
+def _is_its_number(text: str, chosen: Chosen, slot: Slot) -> bool:
+    """Whether the slot is the figure and its measure word, and no more: not so 3至5名."""
+    return not any(sign.isdigit() for sign in text[chosen.end : slot.end])
+
+
+def _typed(binding: Binding) -> Binding:
+    if binding.figure is None:
+        return binding
+    return replace(binding, figure=None, sure=0.0, why=TYPED, beside=(binding.figure,))
+
+
+def _again(binding: Binding, chosen: Chosen, months: str) -> Binding:
+    """Words that name the months of the old report are read anew: 第二季度 in a year's."""
+    said = binding.claim.scope.months if binding.claim else ""
+    if said and months not in {said, chosen.months} and SOME_MONTHS not in chosen.code:
+        return binding
+    if binding.figure == chosen.code:
+        return replace(binding, sure=1.0, either="", is_settled=True)
+    return replace(_bound(binding.slot, chosen), claim=binding.claim)
+
+
+def _bound(slot: Slot, chosen: Chosen) -> Binding:
+    return Binding(slot=slot, figure=chosen.code, sure=1.0, is_settled=True)
+
+
+def _slot(text: str, chosen: Chosen) -> Slot:
+    """The slot of a figure that stands without a measure word: in a cell, beside a bar."""
+    per = chosen.per if text.startswith(chosen.per, chosen.end) else ""
+    number = text[chosen.start : chosen.end]
+    return Slot(
+        start=chosen.start,
+        end=chosen.end + len(per),
+        text=number + per,
+        value=float(number),
+        approx=False,
+        unit=per,
+        counted="",
+        is_placeholder=False,
+        verb="",
+    )
+
+
+def word_edits(text: str, settled: Settled, wanted: Wanted) -> Iterator[Edit]:
+    """The names, lists and days that came from the registers, as these have them now."""
+    yield from settled.days
+    for chosen in (chosen for chosen in settled.chosen if not chosen.is_number):
+        start, end, code = chosen.start, chosen.end, chosen.code
+        words = wanted.known.town if code == TOWN_FIGURE else wanted.lists.get(code, NONE_LISTED)
+        if code == HOMES_FIGURE and wanted.known.homes:
+            homes = NameBlank(start=start, end=end, text=text[start:end], kind="home_names")
+            yield from name_edits(text, [homes], wanted.known)
+        elif words == NONE_LISTED:
+            old = text[start:end] + UNCHECKED
+            yield Edit(start=start, end=end, text=old, is_open=True, why=NO_LIST)
+        else:
+            yield Edit(start=start, end=end, text=words, figure=code)

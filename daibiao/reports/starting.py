@@ -1,0 +1,100 @@
+"""A new report, with its numbers counted."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, field
+
+from django.db import transaction
+from django.utils import timezone
+
+from daibiao.files.actions import hand_on, hang_picture
+from daibiao.files.models import Attachment
+from daibiao.files.pictures import Picture
+from daibiao.lib.periods import Period
+from daibiao.places.models import County, Township
+from daibiao.registers.author import Author, NotAllowed
+from daibiao.reports.brought.carried import Carried
+from daibiao.reports.drafts.beginning import NOTHING, draft_of
+from daibiao.reports.drafts.draft import Draft, Paragraph, chip
+from daibiao.reports.drafts.stored import as_stored
+from daibiao.reports.forms import BY_SLUG
+from daibiao.reports.forms.form import filled
+from daibiao.reports.models import Report
+from daibiao.reports.pictures import picture_files
+from daibiao.reports.queries import earlier_of, wanted
+from daibiao.reports.renewal import renewed, written_again
+from daibiao.reports.renewing.names import TOWN_FIGURE
+from daibiao.reports.spans import Span, own, said_of
+from daibiao.reports.writing import LONGEST_NAME, note
+
+
+@dataclass(frozen=True, kw_only=True)
+class Start:
+    """What a new report is to be: whose (a town's or a county's), of which time, from which words.
+
+    It begins from an `earlier` report of the same place, from the `words` of a file, or from a
+    built-in `form`; else the page is blank but for its title. `span` is how the time is spoken of.
+    `carried` is what stood beside the words, `pictures` are those that it speaks of, `brought`
+    those of a file that nobody keeps, by their digests.
+    """
+
+    township: Township | None = None
+    county: County | None = None
+    year: int
+    period: Period
+    earlier: Report | None = None
+    words: str = ""
+    carried: Carried = NOTHING
+    pictures: Iterable[Attachment] = ()
+    brought: Mapping[str, Picture] = field(default_factory=dict)
+    form: str = ""
+    span: Span | None = None
+    name: str = ""
+
+
+@transaction.atomic
+def start_report(*, start: Start, by: Author) -> Report:
+    """A new report with its numbers counted. Raises NotAllowed, ValidationError."""
+    report = Report(
+        township=start.township,
+        county=start.county,
+        year=start.year,
+        first=start.period.first,
+        last=start.period.last,
+        form=start.earlier.form if start.earlier else start.form,
+        made_by=by.name,
+        edited_by=by.name,
+        edited_at=timezone.now(),
+    )
+    report.must_be_written_by(by)
+    if start.earlier and start.earlier.place != report.place:
+        raise NotAllowed(NotAllowed.__doc__)
+    draft = _begun(start, report.place)
+    name = start.name or draft.title or f"{report.place.name}{start.year}年报告"
+    report.name, report.paragraphs = name[:LONGEST_NAME], as_stored(draft)
+    report.full_clean()
+    report.save()
+    note(report, "add", by, {"name": report.name, "first": report.first, "last": report.last})
+    shown = picture_files(start.earlier).items() if start.earlier else ()
+    pictures = [*start.pictures, *(file for key, file in shown if key in draft.pictures)]
+    hand_on(files=pictures, row=report, township=report.township_id, by=by)
+    for digest, picture in start.brought.items():
+        hang_picture(
+            row=report, township=report.township_id, brought=digest, picture=picture, by=by
+        )
+    return report
+
+
+def _begun(start: Start, place: Township | County) -> Draft:
+    if start.earlier:
+        return written_again(place, start.year, start.period, earlier_of(start.earlier))
+    if start.words:
+        composed, _ = renewed(place, start.year, start.period, start.words, start.carried.pictures)
+        return draft_of(composed, start.carried)
+    counted = wanted(place, start.year, start.period)
+    span = start.span or own(start.period.first, start.period.last)
+    if start.form in BY_SLUG:
+        return filled(BY_SLUG[start.form], counted, said_of(span, start.period))
+    title = (chip(TOWN_FIGURE, place.name), start.name or f"{span.title}报告")
+    return Draft((Paragraph("title", title),))

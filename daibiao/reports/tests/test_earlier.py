@@ -1,0 +1,154 @@
+"""A report that was written here begins the next one: nothing that people settled is read anew."""
+
+from __future__ import annotations
+
+from datetime import date
+
+import pytest
+
+from daibiao.demo.builders import OPERATOR, a_report, a_township, a_training, some_opinions
+from daibiao.lib.periods import Period
+from daibiao.matters.models import Opinion
+from daibiao.places.models import Township
+from daibiao.registers.author import NotAllowed
+from daibiao.reports.actions import add_chart, save_text
+from daibiao.reports.drafts.stored import from_lines
+from daibiao.reports.forms import BY_SLUG
+from daibiao.reports.models import Report
+from daibiao.reports.queries import draft_of_report, review_of
+from daibiao.reports.renewal import renewed
+from daibiao.reports.signing.sign_off import SignOff, sign_off
+from daibiao.reports.spans import quarter
+from daibiao.reports.starting import Start, start_report
+
+LAST, THIS = Period.year(2025), Period.year(2026)
+TITLE = "青山镇2025年人大工作报告"
+CHOSEN = "“红土课堂”开讲【2#training.sessions】回。"
+
+
+@pytest.fixture
+def town(db: None) -> Township:
+    """Two courses in 2025, three in 2026."""
+    town = a_township()
+    a_training(town, date(2025, 3, 12), "宪法学习")
+    a_training(town, date(2025, 5, 6), "果树修剪")
+    a_training(town, date(2026, 2, 3), "档案管理")
+    a_training(town, date(2026, 4, 7), "茶园管护")
+    a_training(town, date(2026, 8, 9), "代表法学习")
+    return town
+
+
+def written(town: Township, *lines: str, period: Period = LAST) -> Report:
+    report = start_report(start=Start(township=town, year=2025, period=period), by=OPERATOR)
+    draft = from_lines("\n".join(lines), draft_of_report(report))
+    return save_text(report=report, version=report.version, draft=draft, by=OPERATOR)
+
+
+def again(earlier: Report, period: Period = THIS) -> Report:
+    start = Start(township=earlier.township, year=period.last.year, period=period, earlier=earlier)
+    return start_report(start=start, by=OPERATOR)
+
+
+def lines_of(report: Report) -> list[str]:
+    return [paragraph.tokens for paragraph in draft_of_report(report).paragraphs]
+
+
+@pytest.mark.parametrize(
+    ("last_year", "this_year"),
+    [
+        (CHOSEN, "“红土课堂”开讲【3#training.sessions】回。"),
+        ("收集意见【2#training.sessions】条。", "收集意见【3#training.sessions】条。"),
+        ("学习\t【2#training.sessions】", "学习\t【3#training.sessions】"),
+        ("春季开课【1#training.sessions@in=1-3】次。",
+         "春季开课【1#training.sessions@in=1-3】次。"),
+        ("举办培训5场次。", "举办培训5场次【待核】。"),
+        ("举办培训5场次【待核】。", "举办培训5场次【待核】。"),
+        ("举办培训XX场次。", "举办培训【3#training.sessions】场次。"),
+        (
+            "先后在【3月12日、5月6日#training.sessions@as=days】办班。",
+            "先后在【2月3日、4月7日、8月9日#training.sessions@as=days】办班。",
+        ),
+        ("3月12日，代表集中植树。", "3月12日，代表集中植树。"),
+        ("6月9日，代表视察了粮库。", "6月9日，代表视察了粮库【去年的事，请核】。"),
+        ("6月9日，视察了粮库【去年的事，请核】。", "6月9日，视察了粮库【去年的事，请核】。"),
+        ("截至2025年12月31日，工作顺利。", "截至2026年12月31日，工作顺利。"),
+    ],
+)  # fmt: skip
+def test_what_becomes_of_a_sentence(town: Township, last_year: str, this_year: str) -> None:
+    new = again(written(town, TITLE, last_year, "请予审议。"))
+    assert lines_of(new)[:2] == ["青山镇2026年人大工作报告", this_year]
+
+
+def test_what_the_new_books_do_not_hold_is_asked(town: Township) -> None:
+    said = "在【3月12日、5月6日#training.sessions@as=days】办班【2#training.sessions】期。"
+    new = again(written(town, TITLE, said), Period.year(2027))
+    assert lines_of(new)[1] == "在3月12日、5月6日【待核】办班2期【待核】。"
+    assert len(review_of(new).open) == 2
+
+
+@pytest.mark.parametrize("form", BY_SLUG)
+def test_a_form_written_again_is_the_form_of_the_new_year(town: Township, form: str) -> None:
+    def begun(period: Period) -> Report:
+        start = Start(township=town, year=period.last.year, period=period, form=form)
+        return start_report(start=start, by=OPERATOR)
+
+    last, this = Period(LAST.first, date(2025, 11, 20)), Period(THIS.first, date(2026, 12, 5))
+    new = again(begun(last), this)
+    text = draft_of_report(new).text.replace("【待核】", "")
+    assert (new.form, text) == (form, draft_of_report(begun(this)).text)
+    kinds = [[p.kind for p in draft_of_report(one).paragraphs] for one in (new, begun(this))]
+    assert kinds[0] == kinds[1]
+
+
+def test_a_quarter_follows_a_quarter(town: Township) -> None:
+    lines = (
+        "青山镇2025年第一季度简报",
+        "一季度办班【1#training.sessions@in=1-3】期。",
+        "二季度继续办。",
+    )
+    new = again(written(town, *lines, period=quarter(2025, 0)), quarter(2025, 1))
+    assert lines_of(new) == [
+        "青山镇2025年第二季度简报",
+        "第二季度办班【1#training.sessions】期。",
+        "二季度【待核】继续办。",
+    ]
+    assert [place.why for place in review_of(new).open] == ["请写明是哪个季度"]
+
+
+def test_the_words_of_a_quarter_do_not_get_the_figure_of_a_year(town: Township) -> None:
+    said = "第一季度举办培训【1#training.sessions】场次。"
+    new = again(written(town, TITLE, said, period=quarter(2025, 0)))
+    assert lines_of(new)[1] == "第一季度举办培训【1#training.sessions@in=1-3】场次。"
+
+
+def test_a_chart_gets_the_bars_of_the_new_year(town: Township) -> None:
+    Opinion.objects.filter(pk__in=[o.pk for o in some_opinions(town, 2)]).update(topic="roads")
+    now = some_opinions(town, 3, date(2026, 3, 5))
+    Opinion.objects.filter(pk__in=[o.pk for o in now]).update(topic="water")
+    old = written(town, TITLE, "一、联系群众")
+    add_chart(report=old, version=old.version, slug="opinions", after=1, by=OPERATOR)
+    old.refresh_from_db()
+    assert lines_of(again(old))[2:] == [
+        "群众意见分类（条）",
+        "饮水水利\t【3#opinions.category.water】",
+    ]
+
+
+def test_the_report_of_another_town_begins_none(town: Township) -> None:
+    theirs = a_report(a_township(name="望龙镇", code="wanglong"))
+    with pytest.raises(NotAllowed):
+        start_report(
+            start=Start(township=town, year=2026, period=THIS, earlier=theirs), by=OPERATOR
+        )
+
+
+def test_a_file_keeps_the_figures_of_the_sentences_that_were_signed(town: Township) -> None:
+    old = written(town, TITLE, CHOSEN, "举办培训2场次，效果良好。")
+    changed = "　　学习从未间断。“红土课堂”开讲2回。“庭院课堂”开讲2回。"
+    brought = f"{TITLE}\n{changed}\n举办培训2场次，效果良好。"
+    assert "开讲3回" not in renewed(town, 2026, THIS, brought)[0].text
+    sign_off(report=old, wish=SignOff(version=old.version, source="会议记录"), by=OPERATOR)
+    assert renewed(town, 2026, THIS, brought)[0].text.splitlines()[1:] == [
+        "学习从未间断。“红土课堂”开讲3回。“庭院课堂”开讲2回【待核】。",
+        "举办培训2场次【待核】，效果良好。",
+    ]
