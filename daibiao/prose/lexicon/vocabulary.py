@@ -71,6 +71,9 @@ _TITLE = re.compile("《([^《》\n]{4,40})》")
 _CLASS = re.compile("[A-D](?=(?:[、和及][A-D])+类)")
 _OBJECTS = frozenset({Role.THING, Role.NAME, Role.TOWN, Role.CLAUSE})  # 多方争取，… plans nothing
 _SORTS = "常规"  # a line of `idle.txt`
+# two more of them: where and when, as people say it
+_SETTINGS, _PLACED = frozenset({"院坝", "早上"}), (*"在到进入用于趁往来去上下",)
+_NAMED_BY_THEM = frozenset({"培训", "接待", "接待日", "走访", "视察", "活动", "化解", "述职"})
 _FILES = (
     Role.IDLE,
     Role.MOOD,
@@ -176,15 +179,23 @@ def _held_against(text: str, word: Word) -> Word:
 def _by_the_next(text: str, word: Word, following: Word | None) -> Word:
     """将 as an object's sign (将代表编为六个小组), or as a plan (将组织培训), by what follows.
 
-    常规 says nothing by itself, but 常规视察 are some of them.
+    常规 says nothing by itself, but 常规视察 are some of them, as are 夜间接待 and “院坝课堂”.
     """
     is_next = following is not None and following.start == word.end
-    if word.means == _SORTS and is_next and following and following.role is Role.THING:
+    if is_next and following and _names_a_sort(text, word, following):
         return replace(word, role=Role.UNKNOWN, means=text[word.start : word.end])
     if word.means != "will":
         return word
     is_object = following is not None and following.role in _OBJECTS
     return replace(word, role=Role.IDLE if is_object else Role.MOOD, means="plan")
+
+
+def _names_a_sort(text: str, word: Word, following: Word) -> bool:
+    if word.means == _SORTS:
+        return following.role is Role.THING
+    if word.means not in _SETTINGS or following.means not in _NAMED_BY_THEM:
+        return False
+    return not text.endswith(_PLACED, 0, word.start) and text[word.end - 1] not in "里上中下边"
 
 
 def _remarks(text: str, start: int, end: int) -> Iterator[Word]:

@@ -23,7 +23,9 @@ _TAKEN = frozenset({"training.attendances_deputies"})
 ALL_TOLD = frozenset({"全镇", "今年", "累计", "合计"})
 _EVENT = re.compile("(?:活动|学习|教育)[^，。]{0,4}，")
 _ALL_DEPUTIES = re.compile(r"[全我][镇乡]\d+名[镇乡]?(?:人大)?代表")
-_SOME_DEPUTIES = frozenset({"女代表", "党员代表", "基层代表", "无固定工资", "县代表", "市代表"})
+_SOME_DEPUTIES = frozenset(
+    {"女代表", "男代表", "党员代表", "基层代表", "无固定工资", "县代表", "市代表"}
+)
 _SOME_DEPUTIES |= frozenset(SORTS["person__category"].values())
 _LEADERS = frozenset({"党委", "主席", "某个职务"})
 _ACTORS = frozenset({"个", "名", "家", "位"})

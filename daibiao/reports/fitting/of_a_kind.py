@@ -23,7 +23,7 @@ from daibiao.reports.fitting.fit import LATELY, Fit
 Words = frozenset[str]
 _SORTING = frozenset(word for values in SORTS.values() for word in values.values())
 # 女代表15名，少数民族代表3名 are both of all deputies
-TRAITS, _BY_NAME = frozenset({"女代表"}), frozenset({"nation", "schooling"})
+TRAITS, _BY_NAME = frozenset({"女代表", "男代表"}), frozenset({"nation", "schooling"})
 _OF_WOMEN = re.compile("[女妇]")
 _OF_THOSE = re.compile("其中|当中|里面")
 _SUCH, _NEAR = (

@@ -4,11 +4,12 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
+from dataclasses import replace
 
 from daibiao.prose.lexicon.times import year_of
 from daibiao.prose.lexicon.vocabulary import Names
 from daibiao.reports.renewing.edits import Edit
-from daibiao.reports.renewing.years import YEAR, title_year
+from daibiao.reports.renewing.years import YEAR, like_it, title_year
 
 _SPEAKER = re.compile(
     r"^[ \u3000]*[\u4e00-\u9fff]{2,20}(?:主席|主任)[ \u3000]+([\u4e00-\u9fff·]{2,8})[ \u3000]*$",
@@ -26,7 +27,7 @@ _OPENING = 200  # characters
 
 
 def opening_edits(text: str, year: int, names: Names) -> Iterator[Edit]:
-    """Open the speaker whom no book names, the number, and a day that does not move by itself."""
+    """Open the speaker whom no book names, the number, and the day."""
     old = title_year(text)
     if old is None or old == year:
         return
@@ -41,8 +42,10 @@ def opening_edits(text: str, year: int, names: Names) -> Iterator[Edit]:
         _PRINTED_ON.search(text),
     )
     for day in {day.span(1): day for day in days if day}.values():
-        if year_of(day[2]) == old + 1:  # of the same year it moves with the others
-            yield _asked(day, "请写明是哪一天")
+        if (named := year_of(day[2])) in {old, old + 1}:
+            asked = _asked(day, "请写明是哪一天")
+            moved = like_it(day[2], year) + day[1][len(day[2]) :]
+            yield replace(asked, text=moved) if named == old else asked
 
 
 def _asked(match: re.Match[str], why: str) -> Edit:

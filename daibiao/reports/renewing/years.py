@@ -116,15 +116,18 @@ def year_edits(text: str, year: int) -> Iterator[Edit]:
         if _is_in_a_span(text, match) or (later == 0 and _stays_true(text, match)):
             continue
         if later == 0 or is_outlook or (later == -1 and _is_year_before(text, match, old)):
-            digits = str(year + later)
-            words = digits if match[1].isascii() else digits.translate(_IN_CHINESE)
-            yield Edit(start=match.start(1), end=match.end(1), text=words)
+            yield Edit(start=match.start(1), end=match.end(1), text=like_it(match[1], year + later))
     yield from _in_other_shapes(text, old, year)
     for match in _ANNIVERSARY.finditer(text):
         number = int(to_number(match[0]) or 0) + year - old
         if 0 < number < _MOST_YEARS:
             words = str(number) if match[0].isascii() else in_chinese(number)
             yield Edit(start=match.start(), end=match.end(), text=words)
+
+
+def like_it(written: str, year: int) -> str:
+    """The year in the signs of another: 2026, 二〇二六."""
+    return str(year) if written.isascii() else str(year).translate(_IN_CHINESE)
 
 
 def _in_other_shapes(text: str, old: int, year: int) -> Iterator[Edit]:

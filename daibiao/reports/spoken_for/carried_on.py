@@ -12,6 +12,7 @@ from daibiao.reports.spoken_for.placed import NumberInPlace
 _ROLLS = ("deputies.", "homes.built", "groups.count")
 _BEING_THERE = frozenset({"建成", "有", "编组", "合计"})
 _BY_A_RULE = re.compile("(?:按照?|根据|依照|对照|落实|执行)[^，；]*$")
+_NAME = re.compile("“([^“”]{2,12})”[^，；“”]{0,4}$")
 _THE_RULE = re.compile("[^，；]*的(?:[\u4e00-\u9fff]{2})?(?:要求|规定|目标|任务|标准)")
 
 
@@ -37,7 +38,16 @@ def of_a_rule(place: NumberInPlace) -> Binding | None:
 def behind_a_doubt(place: NumberInPlace) -> Binding | None:
     """Open what became of those that are open: 院坝会10场，收集意见30条，解决问题20个."""
     before, claim = place.previous, place.binding.claim
-    if not (before and claim) or before.why != OF_THAT or claim.hints & ALL_TOLD or claim.names:
+    if not (before and claim) or claim.hints & ALL_TOLD or claim.names:
+        return None
+    if before.why != OF_THAT and not _has_a_name(place, before):
         return None
     book = place.base.partition(".")[0] + "."
     return place.opened(OF_THAT) if any(code.startswith(book) for code in before.beside) else None
+
+
+def _has_a_name(place: NumberInPlace, before: Binding) -> bool:
+    """Whether it is open for a word in its name: 开展“屋场接待日”6次."""
+    name = _NAME.search(place.text, place.sentence, before.slot.start)
+    left = before.claim.left if before.claim and not before.figure else ()
+    return bool(name) and any(word in name[1] for word in left if name)

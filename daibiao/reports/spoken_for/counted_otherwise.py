@@ -144,6 +144,8 @@ def handed_over(place: NumberInPlace) -> Binding | None:
 def of_deputies_courses(place: NumberInPlace) -> Binding | None:
     """Those who came to courses for deputies are deputies: 举办代表培训班2期，参训110人次."""
     binding = place.binding
-    if binding.figure != TRAINED or not _FOR_DEPUTIES.search(place.lead):
+    is_begun = not re.search(r"\d|全[镇乡年]|群众|村民", place.lead)  # …培训班2期。参训110人次
+    before = place.sentence_before if is_begun else ""
+    if binding.figure != TRAINED or not _FOR_DEPUTIES.search(before + place.lead):
         return None
     return replace(binding, figure=f"{TRAINED}_deputies", beside=(TRAINED,))

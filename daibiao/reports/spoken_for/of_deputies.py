@@ -14,6 +14,7 @@ TOWNSHIP, _AMONG = "镇代表", re.compile("[镇乡]级?(?:人大)?代表[当之
 OF_TOWNSHIP = {
     "deputies.township_party_members": "deputies.party_members",
     "deputies.township@person__sex=female": "deputies.women",
+    "deputies.township@person__sex=male": "deputies.persons@person__sex=male",
 }
 ALL_DEPUTIES = frozenset({"deputies.persons", "deputies.township"})
 _AMONG_THEM = re.compile(r"[^，。；、\d]{0,6}代表[当之]?[中里]")

@@ -32,6 +32,13 @@ class NumberInPlace:
         return self.text[self.sentence : self.binding.slot.start]
 
     @property
+    def sentence_before(self) -> str:
+        """In the same paragraph."""
+        first = max(self.text.rfind(stop, 0, max(0, self.sentence - 1)) for stop in "。！？\n") + 1
+        before = self.text[first : self.sentence]
+        return "" if before.endswith("\n") else before
+
+    @property
     def rest(self) -> str:
         return re.split("[。！？\n]", self.text[self.binding.slot.end :], maxsplit=1)[0]
 

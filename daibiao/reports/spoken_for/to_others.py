@@ -69,6 +69,7 @@ _CARRIED_OVER = re.compile(
     "(?<!连同)(?<!加上)(?<!算上)(?<!包括)(?<!包含)(?<!含)(?<!连)(?:上年度?|去年|往年)[^。；]{0,6}(?:结转|遗留|留下|积压|未[办化调]|没[办化调]|尚未)[^。；]{0,12}(?:纠纷|矛盾|建议|意见|问题|[起件条])"
     "(?![^。；]*(?:排查|收到|新增|当年|接收|查摆|共))[^。；]*$"
 )
+_DEPUTIES_TAKE_PART = re.compile(r"代表[^，；\d]{0,8}参[与加][^；\d全]*$")
 _STEPS = re.compile("(?:办结|办好|办完|答复|整改|解决|销号)了?$")
 TOPICS = frozenset(word for field in ("topic", "kind") for word in SORTS[field].values())
 _DONE_BY_DEPUTIES = frozenset(
@@ -125,6 +126,9 @@ def _of_some(place: NumberInPlace) -> Binding | None:
     is_theirs = before is not None and (before.figure or "").endswith(WITH_DEPUTIES)
     if is_theirs and place.base == SETTLED and not _is_of_all(binding):
         return place.opened("前面说的是代表参与的，这个数可能只是那一部分的")
+    if place.base == SETTLED and _DEPUTIES_TAKE_PART.search(place.lead):
+        asked = place.opened("没有说清是代表参与的，还是全镇的")
+        return replace(asked, beside=(SETTLED + "_with_deputies", *asked.beside))
     is_theirs &= not (binding.claim and "全镇" in binding.claim.hints)
     why = "前面说的是代表参与的，这个率可能只是那一部分的"
     return place.opened(why) if is_theirs and place.base == SETTLEMENT_RATE else None

@@ -164,3 +164,9 @@ def test_a_number_behind_its_label_is_read_like_a_cell() -> None:
 
 def test_all_that_were_done_are_not_fewer_than_came_in() -> None:
     assert "32件【待核】" in written(f"{TITLE}32件代表建议已全部办结。").text
+
+
+def test_the_day_of_the_signature_is_asked_for() -> None:
+    report = written(f"{TITLE}{WAS}\n青山镇人大主席团\n二〇二四年十二月二十日")
+    assert report.text.endswith("\n二〇二五年十二月二十日【待核】")
+    assert [place.why for place in report.open] == ["请写明是哪一天"]

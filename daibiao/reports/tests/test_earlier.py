@@ -94,6 +94,7 @@ def test_a_form_written_again_is_the_form_of_the_new_year(town: Township, form: 
 
     last, this = Period(LAST.first, date(2025, 11, 20)), Period(THIS.first, date(2026, 12, 5))
     new = again(begun(last), this)
+    assert "日【待核】" not in draft_of_report(new).text
     text = draft_of_report(new).text.replace("【待核】", "")
     assert (new.form, text) == (form, draft_of_report(begun(this)).text)
     kinds = [[p.kind for p in draft_of_report(one).paragraphs] for one in (new, begun(this))]

@@ -23,6 +23,7 @@ _YEARS, _DAYS = re.compile("^年[度份]?$"), re.compile("时间|日期")
 _WHAT_IT_WAS = re.compile("内容|主题|名称|地点|议题")
 _BARE_YEAR = re.compile(r"(?:19|20)\d\d")
 _A_SESSION = re.compile("[一二三四五六七八九十]次(?:会议|人代会)$")
+_NO_MEMBERS = "群众"
 _PLACES = frozenset({"village", "home"})
 
 
@@ -87,6 +88,8 @@ def _in_a_row(said: list[tuple[str, str]], numbers: Sequence[_Read]) -> Iterator
             why = f"“{number.head}”不是做了多少"
         elif is_of_a_session and "@" not in number.figure:
             why = "这一行是一次会议的数，台账里没有认出是哪一次"
+        elif number.head.startswith(_NO_MEMBERS) and any("党员" in head for head, _ in said):
+            why = "和党员并列的“群众”是政治面貌，不是选民"
         elif before and _is_of_another_thing(number, before):
             why = f"没有说清是不是前面“{before.head}”的"
         if why and number.figure:
