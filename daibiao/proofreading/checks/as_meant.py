@@ -13,6 +13,7 @@ from itertools import accumulate
 
 from daibiao.proofreading.facts import Facts
 from daibiao.proofreading.page import Page
+from daibiao.proofreading.parts.replacements import difference
 from daibiao.proofreading.rule import Finding, Rule
 from daibiao.prose.tidying.tidy import Tidied
 
@@ -57,6 +58,17 @@ def _where_it_stands(finding: Finding, tidy: Tidied) -> Finding:
     """What is torn over two lines cannot be mended in one press."""
     start, end = tidy.back(finding.start, finding.end)
     quote = tidy.given[start:end]
-    is_torn = quote.count("\n") > finding.quote.count("\n")
-    right = None if is_torn else finding.suggestion
-    return replace(finding, start=start, end=end, quote=quote, suggestion=right)
+    if quote.count("\n") > finding.quote.count("\n"):
+        finding = replace(finding, suggestion=None, replacement=None)
+    whole = finding.replacement
+    if whole and whole != finding.suggestion and quote != finding.quote:
+        whole = _as_typed(finding, whole, tidy)
+    return replace(finding, start=start, end=end, quote=quote, replacement=whole)
+
+
+def _as_typed(finding: Finding, whole: str, tidy: Tidied) -> str:
+    """What stands around the wrong part of a quote stays as it was given."""
+    head, new, tail = difference(finding.quote, whole)
+    before = tidy.back(finding.start, finding.start + head)
+    behind = tidy.back(finding.end - tail, finding.end)
+    return tidy.given[slice(*before)] + new + tidy.given[slice(*behind)]

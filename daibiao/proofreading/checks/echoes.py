@@ -67,12 +67,11 @@ def _joined(text: str, pieces: Iterable[Finding]) -> Iterator[Finding]:
                 (last.start, max(last.end, piece.end)) if is_wider else (told.start, told.end)
             )
             message = told.message.replace(told.quote, text[start:end], 1)
-            right = told.suggestion if (told.start, told.end) == (start, end) else None
+            if (told.start, told.end) != (start, end):
+                told = replace(told, suggestion=None, replacement=None)
             if told.kind == "injected_ad" and _is_all_of_a_screen(text, start, end, (last, piece)):
-                right = NOTHING_LOST
-            last = replace(
-                told, start=start, end=end, quote=text[start:end], message=message, suggestion=right
-            )
+                told = replace(told, suggestion=NOTHING_LOST, replacement="")
+            last = replace(told, start=start, end=end, quote=text[start:end], message=message)
             continue
         if last:
             yield last

@@ -7,9 +7,11 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
+from dataclasses import replace
 from functools import lru_cache
 
 from daibiao.proofreading.page import Page
+from daibiao.proofreading.parts.replacements import difference
 from daibiao.proofreading.rule import Check, Hit
 from daibiao.proofreading.searching.when_used import when_used
 
@@ -40,9 +42,21 @@ def also_in_one_sentence(check: Check) -> Check:
         for start, sentence in _sentences(page.text):
             end = start + len(sentence.text)
             if not any(hit.start < end and start < hit.end for hit in found):
-                yield from (hit.moved(start) for hit in check(sentence))
+                typed = page.text[start:end]
+                yield from (
+                    _as_typed(h, sentence.text, typed).moved(start) for h in check(sentence)
+                )
 
     return checked
+
+
+def _as_typed(hit: Hit, sentence: str, typed: str) -> Hit:
+    """The signs that were exchanged for reading do not get into the replacement."""
+    if not hit.replacement:
+        return hit
+    head, new, tail = difference(sentence[hit.start : hit.end], hit.replacement)
+    whole = typed[hit.start : hit.start + head] + new + typed[hit.end - tail : hit.end]
+    return replace(hit, replacement=whole)
 
 
 @lru_cache(2)

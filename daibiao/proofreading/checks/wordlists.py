@@ -1,4 +1,13 @@
-"""Checks over a word list: wrong form (a pattern), right form, reason, and now and then a level."""
+"""Checks over a word list: wrong form (a pattern), right form, reason, and now and then a level.
+
+The right form is what people read, and it takes the place of all that is wrong. Where it is advice,
+one of several words or only a part, the list says behind ` ⇒ ` what one press does instead:
+
+    表决、票决 ⇒ 诀>决    these signs of the quote are exchanged for those; a space parts such pairs
+    渠 ⇒ \\g<at>渠         other words take its place
+    删去 ⇒ -              it goes
+    请核对 ⇒ ?            people must think
+"""
 
 from __future__ import annotations
 
@@ -18,6 +27,8 @@ from daibiao.proofreading.searching.literals import LONG, Needs, best_of, needs_
 from daibiao.proofreading.searching.when_used import lines_begun, when_used
 from daibiao.proofreading.words import rows
 
+_PRESS, _GOES, _UNKNOWN = " ⇒ ", "-", "?"
+
 
 @dataclass(frozen=True)
 class Entry:
@@ -25,6 +36,7 @@ class Entry:
 
     wrong: re.Pattern[str]
     right: str
+    press: str
     reason: str
     level: Level | None
     needs: Needs
@@ -35,6 +47,17 @@ class Entry:
         told = match.groupdict()
         return next((name for name in ("at", "too") if told.get(name)), 0)
 
+    def replacement(self, match: re.Match[str]) -> str | None:
+        if self.press in {_GOES, _UNKNOWN}:
+            return "" if self.press == _GOES else None
+        if ">" not in self.press or "\\g<" in self.press:
+            return match.expand(self.press)
+        whole = quote = match[self.group(match)]
+        for pair in self.press.split():
+            wrong, right = pair.split(">")
+            whole = whole.replace(wrong, right, 1)
+        return None if whole == quote else whole
+
 
 @cache
 def entries(name: str) -> tuple[Entry, ...]:
@@ -42,7 +65,8 @@ def entries(name: str) -> tuple[Entry, ...]:
     return tuple(
         Entry(
             when_used(wrong),
-            right,
+            right.partition(_PRESS)[0],
+            right.rpartition(_PRESS)[2],
             reason,
             Level(level[0]) if level else None,
             needs_of(wrong),
@@ -100,7 +124,7 @@ def _hits(text: str, met: Iterable[Entry]) -> Iterator[Hit]:
                 quote = match[group]
                 right = match.expand(entry.right)
                 says = {"quote": quote, "right": right, "reason": entry.reason}
-                yield Hit(*span, says, suggestion=right, level=entry.level)
+                yield Hit(*span, says, right, entry.level, entry.replacement(match))
 
 
 def both(*checks: Check) -> Searching:

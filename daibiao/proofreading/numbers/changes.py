@@ -49,6 +49,7 @@ class Change:
     told: str
     right: Decimal | None
     unit: str
+    is_also_wrong_way: bool = False
 
 
 @dataclass(frozen=True)
@@ -177,7 +178,8 @@ def _compared(text: str, begin: int, by: _By, values: Sequence[Quantity]) -> Ite
     if told.start < then.start and not (is_right or may_be_a_slip(told.value, right)):
         return  # 新开线路4条，运营线路由56条增至58条
     right_unit = _POINTS if unit == "%" else unit
-    yield Change(told.start, told.end, text[told.start : told.end], right, right_unit)
+    is_wrong_way = (nearest.value > then.value) != by.is_up
+    yield Change(told.start, told.end, text[told.start : told.end], right, right_unit, is_wrong_way)
 
 
 def _is_growth(said: Decimal, then: Decimal, news: Sequence[Quantity]) -> bool:

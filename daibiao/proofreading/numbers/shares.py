@@ -65,6 +65,7 @@ class Share:
     start: int
     end: int
     said: Decimal
+    said_at: tuple[int, int]
     bases: tuple[tuple[Decimal, Decimal], ...]
     candidates: tuple[tuple[Decimal, Decimal], ...] = ()
     rate: str = ""
@@ -106,7 +107,7 @@ def _told(page: Page) -> Iterator[Share]:
             continue  # 销售1200万元，占23户合作社总收入的60%
         if both[0].is_exact and both[1].is_exact and both[1].value:
             pair = (both[0].value, both[1].value)
-            yield Share(match.start(), match.end(), Decimal(match["said"]), (pair,), (pair,))
+            yield Share(*match.span(), Decimal(match["said"]), match.span("said"), (pair,), (pair,))
 
 
 def _earlier(page: Page, end: int, unit: str, reach: int = REACH) -> list[Quantity]:
@@ -129,11 +130,13 @@ def _shares(page: Page) -> Iterator[Share]:
         start, percent = part.start - min(len(part.noun), 6), Decimal(match["said"])
         if total := whole_of_its_row(page.text, near, part):
             pair = (part.value, total)
-            yield Share(start, match.end(), percent, (pair,), (pair,))
+            yield Share(start, match.end(), percent, match.span("said"), (pair,), (pair,))
         elif whole := _agreed_whole(page, near, candidates, part):
             values = {c.value for c in candidates} | sum_of_its_row(page.text, near, part)
             pairs = tuple((part.value, value) for value in values)
-            yield Share(start, match.end(), percent, ((part.value, whole.value),), pairs)
+            yield Share(
+                start, match.end(), percent, match.span("said"), ((part.value, whole.value),), pairs
+            )
 
 
 def _part_before(page: Page, end: int) -> Quantity | None:
@@ -208,7 +211,9 @@ def _rates(page: Page) -> Iterator[Share]:
             pairs += tuple((part.value, q.value) for q in page.quantities_in(begin, part.start))
             pairs += _together(parts, page.quantities_in(begin, match.start()), wholes)
             start = part.start - min(len(part.noun), len(match["stem"]))
-            yield Share(start, match.end(), percent, pairs[:1], pairs, match["stem"])
+            yield Share(
+                start, match.end(), percent, match.span("said"), pairs[:1], pairs, match["stem"]
+            )
 
 
 def _together(
@@ -244,7 +249,9 @@ def _satisfied(page: Page, match: re.Match[str], begin: int) -> Iterator[Share]:
         content = sum((q.value for how, q in answers if how != "不"), Decimal(0))
         others = tuple((content, whole) for _, whole in pairs)
         said = Decimal(match["said"])
-        yield Share(first.start, match.end(), said, pairs[:1], pairs + others, "满意")
+        yield Share(
+            first.start, match.end(), said, match.span("said"), pairs[:1], pairs + others, "满意"
+        )
 
 
 def _own(stem: str) -> str:
@@ -261,4 +268,5 @@ def _growths(page: Page) -> Iterator[Share]:
         # 日发班次由72班增至126班: numbers in a measure that is not known stand nearer
         is_nearest = pairs and not _OF_NO_MEASURE.search(page.text, inside[-1].end, match.start())
         if is_nearest and not is_of_another(page.text, begin, match.start()):
-            yield Share(inside[0].start, match.end(), Decimal(match["said"]), pairs[:1], pairs)
+            said = Decimal(match["said"])
+            yield Share(inside[0].start, match.end(), said, match.span("said"), pairs[:1], pairs)

@@ -52,6 +52,8 @@ _MIXED_LIST = when_used(
 
 _REACH = 60
 _SIGNS = (_TITLES, _SLASH, _BARS, _POINT, _COMMA, _THOUSANDS, _LISTED_POINT, _SMALL, _MIXED_LIST)
+_IN_A_NUMBER = (_POINT, _COMMA, _THOUSANDS, _LISTED_POINT)
+_AS_A_LIST = str.maketrans(dict.fromkeys("＼\\,;；.．·•/／|｜﹑､︑﹐﹨", "、"))
 
 
 def _signs(page: Page) -> Iterator[Hit]:
@@ -60,8 +62,7 @@ def _signs(page: Page) -> Iterator[Hit]:
     for pattern in _SIGNS:
         for match in pattern.finditer(page.text):
             if pattern is not _MIXED_LIST or not _has_two_levels(page.text, match):
-                right = _right(match[0])
-                yield Hit(match.start(), match.end(), {"quote": match[0]}, suggestion=right)
+                yield _hit(match, is_a_number=pattern in _IN_A_NUMBER)
 
 
 def _has_two_levels(text: str, match: re.Match[str]) -> bool:
@@ -99,7 +100,13 @@ def _usual(page: Page) -> Iterator[Hit]:
     if colons and page.text.count("：") + 1 >= len(colons):
         for match in colons:
             says = {"quote": page.text[match.start() - 2 : match.end()]}
-            yield Hit(*match.span(), says, suggestion="：", level=Level.HINT)
+            yield Hit.replacing(*match.span(), says, "：", level=Level.HINT)
+
+
+def _hit(match: re.Match[str], *, is_a_number: bool = False) -> Hit:
+    quote, right = match[0], _right(match[0])
+    whole = right.replace(",", ".") if is_a_number else quote.translate(_AS_A_LIST)
+    return Hit(*match.span(), {"quote": quote}, right, replacement=whole)
 
 
 def _right(quote: str) -> str:
@@ -116,7 +123,7 @@ def _strokes(page: Page, start: int, end: int) -> Iterator[Hit]:
         beside = page.text[max(start, match.start() - 1)] + page.text[match.end() : match.end() + 1]
         dots = (n for n in range(*match.span()) if page.text[n] in "·•")
         if "、" in beside and not any(is_in_a_name(page.text, n) for n in dots):
-            yield Hit(match.start(), match.end(), {"quote": match[0]}, suggestion=_right(match[0]))
+            yield _hit(match)
 
 
 def _half_width(page: Page, start: int, end: int) -> Iterator[Hit]:

@@ -32,7 +32,9 @@ def check(page: Page) -> Iterator[Hit]:
     for line in told:
         if not line.text.endswith(_CLOSED):
             start = line.end - (3 if line.text.endswith(_PAUSE) else 2)
-            yield Hit(start, line.end, {"quote": page.text[start : line.end]}, suggestion="。")
+            quote = page.text[start : line.end]
+            whole = quote.rstrip("".join(_PAUSE)) + "。"
+            yield Hit(start, line.end, {"quote": quote}, suggestion="。", replacement=whole)
 
 
 def _is_prose(line: Span) -> bool:

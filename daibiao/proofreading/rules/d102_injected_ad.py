@@ -31,7 +31,7 @@ def check(page: Page) -> Iterator[Hit]:
     for hit in _found(page):
         is_apart = stands_apart(page.text, hit.start, hit.end)
         is_sure = is_apart and only_sells(page.text[hit.start : hit.end])
-        yield replace(hit, suggestion=NOTHING_LOST) if is_sure else hit
+        yield replace(hit, suggestion=NOTHING_LOST, replacement="") if is_sure else hit
 
 
 def _found(page: Page) -> Iterator[Hit]:

@@ -77,7 +77,7 @@ _COMMONEST = frozenset(
 
 def _signs(page: Page) -> Iterator[Hit]:
     for match in _TAGS.finditer(page.text):
-        yield Hit(*match.span(), {"quote": match[0]}, suggestion=NOTHING_LOST)
+        yield Hit.cutting(*match.span(), {"quote": match[0]}, NOTHING_LOST)
     for match in _GARBAGE.finditer(page.text):
         asks = "?" in match[0] and _ASKING.search(
             page.text[max(0, match.start() - 20) : match.end()]
@@ -116,7 +116,9 @@ def _read_in_the_wrong_code(text: str) -> Iterator[Hit]:
         start, end = max(run.start(), where[0] - 1), min(run.end(), where[-1] + 2)
         right = _repaired(text[start:end]) or _repaired(text[start + 1 : end])
         if len(where) >= FEWEST and right:
-            yield Hit(start, end, {"quote": text[start:end]}, suggestion=right)
+            quote = text[start:end]
+            whole = right if _is_all_of(quote, right) else None
+            yield Hit(start, end, {"quote": quote}, suggestion=right, replacement=whole)
         elif _is_all_strange(run[0], len(where)):
             yield Hit(*run.span(), {"quote": run[0]})
         elif torn := next(filter(None, (_a_word_at(text, at) for at in where)), None):
@@ -125,13 +127,18 @@ def _read_in_the_wrong_code(text: str) -> Iterator[Hit]:
             yield Hit(at, at + 2, {"quote": text[at : at + 2]})
 
 
+def _is_all_of(garbage: str, right: str) -> bool:
+    """No byte was lost, and what they give is not garbage once more."""
+    return garbage.encode("gb18030") == right.encode() and all(map(_is_common, right))
+
+
 def _a_word_at(text: str, at: int) -> Hit | None:
     """浜垮厓 is 亿元 byte for byte; 鍏紑 was 公开 and has lost its middle."""
     for start in range(max(0, at - FEWEST), at + 1):
         told = text[start : start + FEWEST + 1]
         right = told.encode("gb18030").decode("utf-8", errors="replace")
         if len(right) == FEWEST and right in rarity():
-            return Hit(start, start + len(told), {"quote": told}, suggestion=right)
+            return Hit.replacing(start, start + len(told), {"quote": told}, right)
     two = text[at : at + FEWEST]
     is_strange = len(two) == FEWEST and not any(map(_is_common, two)) and two not in rarity()
     is_cut = is_strange and two.encode("gb18030")[0] in _FIRST_OF_THREE

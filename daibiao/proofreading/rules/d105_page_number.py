@@ -117,7 +117,8 @@ def check(page: Page) -> Iterator[Hit]:
     yield from _inside_a_word(page.text)
     for match in (*_SET_APART.finditer(page.text), *_FUNCTION.finditer(page.text)):
         inner = match[0].strip()
-        yield Hit(*match.span(), {"quote": inner}, suggestion="删去")
+        yield Hit.cutting(*match.span(), {"quote": inner})
+    # these may have lost their measure, or be the mark of a list: people must look
     for start, end in counting_nothing(page.text):
         yield Hit(start, end, {"quote": page.text[start:end]}, "删去数字", Level.WARNING)
     loose = (_OF_A_PIECE, _BEFORE_THE_TITLE, _BETWEEN_WORDS, _BEFORE_A_VERB, _BEFORE_AN_ADVERB)
@@ -133,7 +134,7 @@ def _printed(text: str) -> Iterator[Hit]:
         if not is_cited or "共" in match[0] or _IN_DASHES.fullmatch(match[0]):
             inner = match[0].strip()
             start = match.start() + match[0].index(inner)
-            yield Hit(start, start + len(inner), {"quote": inner}, suggestion="删去")
+            yield Hit.cutting(start, start + len(inner), {"quote": inner})
 
 
 def _ornamented(text: str, taken: set[int]) -> Iterator[Hit]:
@@ -143,7 +144,7 @@ def _ornamented(text: str, taken: set[int]) -> Iterator[Hit]:
         start = match.start() + match[0].find(inner)
         if inner and tells and not _A_LIST_MARK.fullmatch(inner) and start not in taken:
             taken.add(start)
-            yield Hit(start, start + len(inner), {"quote": inner}, suggestion="删去")
+            yield Hit.cutting(start, start + len(inner), {"quote": inner})
 
 
 def _inside_a_word(text: str) -> Iterator[Hit]:
@@ -151,13 +152,13 @@ def _inside_a_word(text: str) -> Iterator[Hit]:
     for match in _INSIDE.finditer(text):
         if match[1] + match[3] in words and match[3] != "至":  # 以2至3个议题为宜
             says = {"quote": match[0]}
-            yield Hit(match.start(), match.end(), says, suggestion=match[1] + match[3])
+            yield Hit.replacing(match.start(), match.end(), says, match[1] + match[3])
     halved = (match for match in _HALVED.finditer(text) if _has_loose_ends(text, match))
     for match in (*_BROKEN.finditer(text), *halved):
         whole = match["head"] + match["tail"]
         is_told = whole in words and match[0][1:].strip()[0].isdigit()
         if match["head"] not in _A_SHARE_OF and whole in rarity() and not is_told:
-            yield Hit(*match.span(), {"quote": match[0]}, suggestion=whole)
+            yield Hit.replacing(*match.span(), {"quote": match[0]}, whole)
 
 
 def _has_loose_ends(text: str, match: re.Match[str]) -> bool:

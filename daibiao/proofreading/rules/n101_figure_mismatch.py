@@ -19,7 +19,7 @@ def check(page: Page) -> Iterator[Hit]:
         if number and not number.agrees(Decimal(str(bound.value))):
             fact = f"{plain(Decimal(str(bound.value)))}{bound.unit}"
             says = {"name": bound.name, "fact": fact, "taken_for": _taken_for(page, bound, number)}
-            yield Hit(bound.start, bound.end, says, suggestion=fact)
+            yield Hit.replacing(bound.start, bound.end, says, fact)
 
 
 def _taken_for(page: Page, bound: BoundNumber, said: Stated) -> str:

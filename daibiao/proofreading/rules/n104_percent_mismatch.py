@@ -14,6 +14,7 @@ from daibiao.proofreading.numbers.shares import ALL, Share, find_shares
 from daibiao.proofreading.numbers.stated import stated
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.parts.quantities import plain
+from daibiao.proofreading.parts.replacements import exchanged
 from daibiao.proofreading.parts.spans import clause_around
 from daibiao.proofreading.rule import Hit, Level, Rule
 from daibiao.proofreading.searching.when_used import when_used
@@ -116,7 +117,7 @@ def _spent(text: str) -> Iterator[Hit]:
         if _OF_SOME.search(text, max(0, match.start() - _REACH), match.start()):
             continue
         says = {"why": "前面说全部都办了，应为100%", "said": match["said"]}
-        yield Hit(*match.span("at"), says, suggestion="100%")
+        yield Hit.replacing(*match.span("at"), says, "100%")
     for match in _TURNOUT.finditer(text):
         due = int(match["all"]) * int(match["times"])
         right = (Decimal(match["came"]) * ALL / due).quantize(Decimal("0.1")) if due else ALL
@@ -150,7 +151,8 @@ def _miscounted(page: Page, share: Share) -> Hit:
         return Hit(share.start, share.end, says, level=Level.HINT)
     says = {"why": f"{share.how()}，应为{right}%", "said": plain(share.said)}
     level = Level.WARNING if _is_cut_off(share) else None
-    return Hit(share.start, share.end, says, suggestion=f"{right}%", level=level)
+    whole = exchanged(page.text, (share.start, share.end), share.said_at, right)
+    return Hit(share.start, share.end, says, f"{right}%", level, replacement=whole)
 
 
 def _is_counted(page: Page, share: Share) -> bool:

@@ -115,11 +115,11 @@ def _each_by_itself(page: Page) -> Iterator[Hit]:
     quotas += [(match, tuple(match["digits"])) for match in _ODD_TERM.finditer(page.text)]
     quotas += [(m, pair) for m in _EACH.finditer(page.text) if (pair := _ends(m["digits"]))]
     for match, (low, high) in quotas:
-        yield Hit(
+        yield Hit.replacing(
             match.start("digits"),
             match.end(),
             {"quote": match["digits"] + match["unit"]},
-            suggestion=f"{low}—{high}{match['unit']}",
+            f"{low}—{high}{match['unit']}",
             level=Level.HINT,
         )
 
@@ -130,14 +130,18 @@ def _betrayed(page: Page) -> Iterator[Hit]:
         low, high = match["digits"][0], match["digits"][1:]
         if int(low) < int(high) <= int(match["most"]) < int(match["digits"]):
             says = {"quote": match["digits"] + match["unit"]}
-            yield Hit(match.start(), match.end("unit"), says, f"{low}—{high}{match['unit']}")
+            yield Hit.replacing(
+                match.start(), match.end("unit"), says, f"{low}—{high}{match['unit']}"
+            )
     rounds = (
         m for told in (_ROUND, _TOO_LONG, _EVERY, _EACH_TIME) for m in told.finditer(page.text)
     )
     for match in {match.span("at"): match for match in rounds}.values():
         if int(match["low"]) < int(match["high"]) <= int(match["low"]) * _LEAST:
             says = {"quote": match["at"]}
-            yield Hit(*match.span("at"), says, f"{match['low']}—{match['high']}{match['unit']}")
+            yield Hit.replacing(
+                *match.span("at"), says, f"{match['low']}—{match['high']}{match['unit']}"
+            )
     for match in (*_HOURS.finditer(page.text), *_TWO_ENDS.finditer(page.text)):
         low, high = filter(None, match.groups())
         yield _hit(match, (low, high), "")
@@ -153,11 +157,11 @@ def _ends(digits: str) -> tuple[str, str] | None:
 
 
 def _hit(match: re.Match[str], pair: tuple[str, str], unit: str) -> Hit:
-    return Hit(
+    return Hit.replacing(
         match.start(),
         match.end() + len(unit),
         {"quote": match[0] + unit},
-        suggestion=f"{pair[0]}—{pair[1]}{unit}",
+        f"{pair[0]}—{pair[1]}{unit}",
     )
 
 

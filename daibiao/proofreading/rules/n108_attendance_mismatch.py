@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from daibiao.proofreading.page import Page
+from daibiao.proofreading.parts.replacements import exchanged
 from daibiao.proofreading.parts.spans import Span
 from daibiao.proofreading.rule import Hit, Level, Rule
 from daibiao.proofreading.searching.when_used import when_used
@@ -60,7 +61,8 @@ def _of_a_session(page: Page) -> Iterator[Hit]:
             says = {"why": why, "said": present[1]}
             last = max(match.end() for match in (present, *missing))
             start, end = sentence.start + due.start(), sentence.start + last
-            yield Hit(start, end, says, suggestion=f"实到{right}")
+            whole = exchanged(sentence.text, (due.start(), last), present.span(1), str(right))
+            yield Hit(start, end, says, f"实到{right}", replacement=whole if right > 0 else None)
         elif int(present[1]) * 3 < int(due[1]) * 2 and _MAY_SIT.search(sentence.text):
             start, end = sentence.start + present.start(), sentence.start + present.end()
             least = -(-int(due[1]) * 2 // 3)

@@ -8,6 +8,7 @@ from math import prod
 
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.parts.quantities import plain
+from daibiao.proofreading.parts.replacements import exchanged
 from daibiao.proofreading.rule import Hit, Level, Rule
 from daibiao.proofreading.searching.when_used import when_used
 
@@ -29,7 +30,8 @@ def check(page: Page) -> Iterator[Hit]:
                 "right": plain(right),
                 "said": match["said"],
             }
-            yield Hit(match.start(), match.end(), says, suggestion=plain(right))
+            whole = exchanged(page.text, match.span(), match.span("said"), plain(right))
+            yield Hit(*match.span(), says, suggestion=plain(right), replacement=whole)
 
 
 RULE = Rule(

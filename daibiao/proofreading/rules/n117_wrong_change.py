@@ -65,7 +65,9 @@ def _told(page: Page) -> Iterator[Hit]:
         for change in ill_told(page, sentence):
             right = None if change.right is None else _as_told(change.right, change)
             why = f"按前后两个数算，应为“{right}”" if right else "前后两个数说的是相反的方向"
-            yield Hit(change.start, change.end, {"quote": change.told, "why": why}, right)
+            says = {"quote": change.told, "why": why}
+            words = None if change.is_also_wrong_way else right
+            yield Hit(change.start, change.end, says, suggestion=right, replacement=words)
     for match in _TIMES_MORE.finditer(page.text):
         then, now, told = (Decimal(str(to_number(match[n]) or 0)) for n in ("then", "now", "by"))
         if then and now / then == told:

@@ -40,14 +40,14 @@ _LATE = frozenset({"下午", "晚", "晚上"})
 def check(page: Page) -> Iterator[Hit]:
     for match in _TWICE.finditer(page.text):
         if right := _converted(match):
-            yield Hit(*match.span("at"), {"quote": match["at"], "right": right}, right)
+            yield Hit.replacing(*match.span("at"), {"quote": match["at"], "right": right}, right)
     for match in _CLOCK.finditer(page.text):
         hour = int(to_number(match["hour"]) or 0)
         hour += _NOON if match["part"] in _LATE and hour < _NOON else 0
         minute = _HALF if match["half"] else int(match["minute"] or 0)
         if (hour, minute) != (int(match["there"]), int(match["then"])):
             right = f"{hour}:{minute:02}"
-            yield Hit(*match.span("at"), {"quote": match["at"], "right": right}, right)
+            yield Hit.replacing(*match.span("at"), {"quote": match["at"], "right": right}, right)
 
 
 def _converted(match: re.Match[str]) -> str | None:

@@ -29,11 +29,11 @@ def check(page: Page) -> Iterator[Hit]:
         if at < line.start and line.text.endswith("。") and not page.is_regulation:
             seen.setdefault(bare, sum(other.start <= at for other in page.lines))
         if bare in seen:
-            yield Hit(
+            yield Hit.cutting(
                 line.start,
                 line.end,
                 {"first": seen[bare]},
-                suggestion="删去重复的一段",
+                "删去重复的一段",
                 level=level,
             )
         seen.setdefault(bare, number)

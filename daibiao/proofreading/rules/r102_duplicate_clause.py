@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 from itertools import chain
 
@@ -57,6 +58,7 @@ _MAY_RETURN = when_used(
     r"|(?:中共|[县镇乡市省村区]|第|全国|原|现任?)[^\d]*(?:代表|委员|常委|书记|主任|主席|[组站局镇乡所校]长)$"
     r"|[^，]*\d[年月日][底初末]?$"
 )
+_CUT = "删去重复"
 _BETWEEN = frozenset("，、；。")
 _SIZES = range(2, 22)
 _MEASURED_TWICE = ((tuple(2 * sign for sign in "件名次条户起项份场"),),)
@@ -70,11 +72,18 @@ def check(page: Page) -> Iterator[Hit]:
         if told and hit.end <= told[-1].end:
             continue
         if told and page.text[told[-1].end : hit.start] in _BETWEEN:
-            start = told.pop().start
-            told.append(Hit(start, hit.end, {"quote": page.text[start : hit.end]}, hit.suggestion))
+            told.append(_together(page.text, told.pop(), hit))
         else:
             told.append(hit)
     yield from told
+
+
+def _together(text: str, one: Hit, other: Hit) -> Hit:
+    """What is left of each stays, and the mark between them if both leave something."""
+    says, whole = {"quote": text[one.start : other.end]}, None
+    if one.replacement is not None and other.replacement is not None:
+        whole = text[one.end : other.start].join(filter(None, (one.replacement, other.replacement)))
+    return Hit(one.start, other.end, says, other.suggestion, replacement=whole)
 
 
 def _repeats(page: Page) -> Iterator[Hit]:
@@ -82,16 +91,16 @@ def _repeats(page: Page) -> Iterator[Hit]:
         yield from chain.from_iterable(map(_clauses, page.lines))
     for line in _saying_twice(page):
         for match in (*_TWICE.finditer(line.text), *_PART_TWICE.finditer(line.text)):
-            yield _hit(line, match.start("once"), match.end(), match["once"])
+            yield _once(line, match, match["once"], _CUT)
         for match in _ANY_TWICE.finditer(line.text):
             once = match["once"] or match["done"] or match["end"]
             # 大队大队长, 小组小组长
             is_title = once + line.text[match.end() : match.end() + 1] in rarity()
             if once in rarity() and once[0] != once[1] and not (match["once"] and is_title):
-                yield _hit(line, match.start(), match.end(), once, once)
+                yield _once(line, match, once, once)
         for match in _WORD_TWICE.finditer(line.text):
             once = match["once"] or match["deputies"]
-            yield _hit(line, match.start(), match.end(), once, once)
+            yield _once(line, match, once, once)
     if not page.is_regulation:
         yield from _sentences(page)
 
@@ -112,7 +121,7 @@ def _clauses(line: Span) -> Iterator[Hit]:
     for match in _CLAUSE.finditer(line.text):
         clause = _LEADS.sub("", match[0].strip())
         if clause in seen and _stands_once(clause):
-            yield _hit(line, match.start(), match.end(), clause)
+            yield Hit.cutting(*match.span(), {"quote": clause}, _CUT).moved(line.start)
         seen.add(clause)
 
 
@@ -135,8 +144,8 @@ def _sentences(page: Page) -> Iterator[Hit]:
             seen.add(sentence.text)
 
 
-def _hit(line: Span, start: int, end: int, quote: str, right: str = "删去重复") -> Hit:
-    return Hit(line.start + start, line.start + end, {"quote": quote}, suggestion=right)
+def _once(line: Span, twice: re.Match[str], once: str, suggestion: str) -> Hit:
+    return Hit(*twice.span(), {"quote": once}, suggestion, replacement=once).moved(line.start)
 
 
 RULE = Rule(

@@ -21,7 +21,7 @@ _TWICE_IN_A_LINE = when_used(
 
 def check(page: Page) -> Iterator[Hit]:
     for match in _TWICE_IN_A_LINE.finditer(page.text):
-        yield Hit(*match.span("at"), {"quote": match["words"]}, suggestion="删去")
+        yield Hit.cutting(*match.span("at"), {"quote": match["words"]})
     seen: set[str] = set()
     for line in page.lines:
         heading = _HEADING.match(line.text)

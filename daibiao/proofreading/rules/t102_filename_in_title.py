@@ -35,7 +35,7 @@ def check(page: Page) -> Iterator[Hit]:
         match = _FILE.search(line.text) or (is_title and _OF_A_LIBRARY.search(line.text))
         if match:
             start = line.start + match.start()
-            yield Hit(start, start + len(match[0]), {"quote": match[0]}, suggestion="删去")
+            yield Hit.cutting(start, start + len(match[0]), {"quote": match[0]})
     yield from _titles_in_the_body(page)
 
 
@@ -45,7 +45,7 @@ def _titles_in_the_body(page: Page) -> Iterator[Hit]:
         match = _ENDING.search(line.text)
         if match and "附件" not in line.text and "http" not in line.text:
             start = line.start + match.start("at")
-            yield Hit(start, start + len(match["at"]), {"quote": match["at"]}, suggestion="删去")
+            yield Hit.cutting(start, start + len(match["at"]), {"quote": match["at"]})
 
 
 RULE = Rule(

@@ -67,7 +67,7 @@ def check(page: Page, *, may_have_slips: bool = True) -> Iterator[Hit]:
         is_right = _is_a_name(page.text, start) or _ALSO_SAID.match(page.text, start)
         if taken.isdisjoint(range(start, end)) and not is_right:
             says = {"quote": page.text[start:end], "right": right, "reason": _GUESS}
-            yield Hit(start, end, says, suggestion=right)
+            yield Hit.replacing(start, end, says, right)
 
 
 def _read(lines: Lines) -> Iterator[LineHit]:

@@ -42,7 +42,7 @@ def check(page: Page) -> Iterator[Hit]:
             yield Hit(*match.span(at), {"quote": match[at], "why": why})
     for start, end, meant in almost_offices(page.text):
         says = {"quote": page.text[start:end], "why": f"没有这个机关，应为“{meant}”"}
-        yield Hit(start, end, says, suggestion=meant)
+        yield Hit.replacing(start, end, says, meant)
     for match in _AS_OF_THE_CPPCC.finditer(page.text):
         at = match.lastgroup or 0
         yield Hit(

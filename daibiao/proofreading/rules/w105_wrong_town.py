@@ -27,12 +27,12 @@ def check(page: Page) -> Iterator[Hit]:
         if _is_slip(name, own) and not _ELSEWHERE.search(before):
             end = start + len(name)
             told.add(end)
-            yield Hit(start, end, {"quote": name, "own": own}, suggestion=own)
+            yield Hit.replacing(start, end, {"quote": name, "own": own}, own)
     for start, name in misnamed(page.text, own, body):
         end = start + len(name)
         if end not in told:
             told.add(end)
-            yield Hit(start, end, {"quote": name, "own": own}, suggestion=own)
+            yield Hit.replacing(start, end, {"quote": name, "own": own}, own)
 
 
 def _is_slip(name: str, own: str) -> bool:

@@ -38,7 +38,7 @@ def check(page: Page) -> Iterator[Hit]:
         meant = _meant(law) or _made_by_the_state(page.text, match)
         if meant:
             says = {"quote": law, "what": f"疑为《{meant}》"}
-            yield Hit(*match.span("law"), says, suggestion=meant)
+            yield Hit.replacing(*match.span("law"), says, meant)
         elif _is_unheard_of(page.text, match):
             yield Hit(*match.span("law"), {"quote": law, "what": "请核对名称"})
 

@@ -151,7 +151,7 @@ def _heard(page: Page) -> Iterator[Hit]:
                 right = max(surer, key=surer.__getitem__)
                 start = run.start() + at
                 says = {"quote": match[0], "right": right, "reason": "前后的词要求"}
-                yield Hit(start, start + 1, says, right)
+                yield Hit.replacing(start, start + 1, says, right)
 
 
 def _read(lines: Lines) -> Iterator[LineHit]:
@@ -223,7 +223,7 @@ def _is_doubled(how: str) -> bool:
 
 def _hit(match: re.Match[str], group: str, right: str, reason: str) -> Hit:
     says = {"quote": match[0], "right": right, "reason": reason}
-    return Hit(*match.span(group), says, suggestion=right)
+    return Hit.replacing(*match.span(group), says, right)
 
 
 RULE = Rule(

@@ -29,7 +29,7 @@ def check(page: Page) -> Iterator[Hit]:
         # the text itself calls a thing by one name
         meant = _meant(quote) or own.setdefault("".join(sorted(quote)), quote)
         if meant != quote and len(quote) >= SHORTEST:
-            yield Hit(*match.span("said"), {"quote": quote, "right": meant}, suggestion=meant)
+            yield Hit.replacing(*match.span("said"), {"quote": quote, "right": meant}, meant)
     yield from _said_otherwise(page.text)
 
 
@@ -38,14 +38,14 @@ def _said_otherwise(text: str) -> Iterator[Hit]:
     for wrong, right in _exchanged():
         at = text.find(wrong)
         if at >= 0:
-            yield Hit(at, at + len(wrong), {"quote": wrong, "right": right}, suggestion=right)
+            yield Hit.replacing(at, at + len(wrong), {"quote": wrong, "right": right}, right)
     for phrase in lines("watchwords"):
         begins, ends = phrase[:-_PART], phrase[-_PART:]
         at = text.find(begins) if len(phrase) >= _LONG else -1
         told = text[at + len(begins) : at + len(phrase)]
         if at >= 0 and told != ends and len(told) == _PART and _HAN.fullmatch(told):
             start = at + len(begins)
-            yield Hit(start, start + _PART, {"quote": told, "right": ends}, suggestion=ends)
+            yield Hit.replacing(start, start + _PART, {"quote": told, "right": ends}, ends)
 
 
 @cache

@@ -25,14 +25,14 @@ def check(page: Page) -> Iterator[Hit]:
             told, right = match[f"_{wrong}"], items[wrong]
             if told not in items and not (told.endswith(right) or told.startswith(right)):
                 says = {"quote": told, "right": right, "source": source}
-                yield Hit(*match.span(f"_{wrong}"), says, suggestion=right)
+                yield Hit.replacing(*match.span(f"_{wrong}"), says, right)
     for match in _in_disorder().finditer(page.text):
         later, earlier = match[0].split("、")
         if not _is_told_whole(page.text, later):
             continue
         right = f"{earlier}、{later}"
         says = {"quote": match[0], "right": right, "source": "次序颠倒"}
-        yield Hit(*match.span(), says, suggestion=right)
+        yield Hit.replacing(*match.span(), says, right)
 
 
 def _is_told_whole(text: str, item: str) -> bool:

@@ -19,7 +19,7 @@ def check(page: Page) -> Iterator[Hit]:
     if len(found) > _MOST and len(found) * _MOST > len(_HAN.findall(page.text)):
         return
     for start, end, right in found:
-        yield Hit(start, end, {"quote": page.text[start:end], "right": right}, suggestion=right)
+        yield Hit.replacing(start, end, {"quote": page.text[start:end], "right": right}, right)
 
 
 RULE = Rule(

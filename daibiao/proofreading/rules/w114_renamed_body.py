@@ -22,7 +22,7 @@ def check(page: Page) -> Iterator[Hit]:
         before = page.text[max(0, match.start() - 4) : match.start()]
         if year and year >= int(since) and not _BACK_THEN.search(before):
             says = {"quote": match[0], "right": right, "source": source}
-            yield Hit(*match.span(), says, suggestion=right)
+            yield Hit.replacing(*match.span(), says, right)
 
 
 @cache

@@ -34,7 +34,7 @@ def check(page: Page) -> Iterator[Hit]:
             (right, *_), name = about[0]
             article = f"第{in_chinese(int(right))}条"
             says = {"quote": match["at"], "name": name, "right": article}
-            yield Hit(*match.span("at"), says, suggestion=article)
+            yield Hit.replacing(*match.span("at"), says, article)
 
 
 RULE = Rule(

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 
 from daibiao.proofreading.facts import Facts
 from daibiao.proofreading.page import Page
@@ -73,8 +73,14 @@ def check(page: Page) -> Iterator[Hit]:
     for start, end, right in (*strays, *others):
         if not any(hit.start < end and start < hit.end for hit in found):
             says = {"quote": page.text[start : start + 4], "why": f"应为{right}年"}
-            found.append(Hit(start, end, says, suggestion=f"{right}年"))
+            found.append(_hit(page, start, end, says, right))
             yield found[-1]
+
+
+def _hit(page: Page, start: int, end: int, says: Mapping[str, object], right: int) -> Hit:
+    """The stretch begins with the wrong year; the words behind it stay."""
+    whole = f"{right}{page.text[start + len(str(right)) : end]}"
+    return Hit(start, end, says, suggestion=f"{right}年", replacement=whole)
 
 
 def _usual(page: Page) -> Iterator[Hit]:
@@ -83,7 +89,7 @@ def _usual(page: Page) -> Iterator[Hit]:
         if int(match["next"]) != right:
             says = {"quote": match["next"], "why": f"打算应写{right}年"}
             start = match.start("next")
-            yield Hit(start, start + len(f"{right}年"), says, suggestion=f"{right}年")
+            yield _hit(page, start, start + len(f"{right}年"), says, right)
     year = report_year(page)
     if year is None:
         return
@@ -142,7 +148,7 @@ def _each(page: Page, pattern: re.Pattern[str], right: tuple[int, ...], why: str
         if int(match["year"]) not in right and not (is_put_off or _TARGET.search(before)):
             meant = min(right) if "下半年" in match[0] else right[0]
             says = {"quote": match["year"], "why": why.format(right=meant)}
-            yield Hit(start, match.end(), says, suggestion=f"{meant}年")
+            yield _hit(page, start, match.end(), says, meant)
 
 
 def _same_year(page: Page, year: ReportYear) -> Iterator[Hit]:
@@ -157,7 +163,7 @@ def _same_year(page: Page, year: ReportYear) -> Iterator[Hit]:
         if match and int(match["year"]) == year.work and "下半年" not in line.text:
             says = {"quote": match["year"], "why": f"打算应写{year.work + 1}年"}
             start = line.start + match.start("year")
-            yield Hit(start, line.end, says, suggestion=f"{year.work + 1}年")
+            yield _hit(page, start, line.end, says, year.work + 1)
 
 
 def _delivered(page: Page, year: ReportYear) -> Iterator[Hit]:
@@ -187,7 +193,7 @@ def _title(page: Page, year: int) -> Iterator[Hit]:
         if int(match["year"]) != year and not is_outlook:
             start = page.title.start + match.start()
             says = {"quote": match["year"], "why": f"本期为{year}年"}
-            yield Hit(start, start + len(match[0]), says, suggestion=f"{year}年")
+            yield _hit(page, start, start + len(match[0]), says, year)
 
 
 RULE = Rule(

@@ -69,7 +69,7 @@ def check(page: Page) -> Iterator[Hit]:
         group = "at" if match["at"] else "too"
         right = f"{int(match['gone']) + 1}年"
         says = {"quote": match[group], "why": f"这一年已经过去，应为{right}"}
-        yield Hit(*match.span(group), says, suggestion=right)
+        yield Hit.replacing(*match.span(group), says, right)
     for match in _PARTS.finditer(page.text):
         first, last = _MONTHS[match["part"].removeprefix("第")]
         # a report may end before its period does
@@ -86,7 +86,7 @@ def check(page: Page) -> Iterator[Hit]:
         if match["next"] == gone:
             right = f"{int(gone) + 1}年"
             says = {"quote": match["at"], "why": f"这一年已经过去，应为{right}"}
-            yield Hit(*match.span("at"), says, suggestion=right)
+            yield Hit.replacing(*match.span("at"), says, right)
 
 
 def _beyond_the_title(page: Page) -> Iterator[Hit]:
@@ -102,14 +102,14 @@ def _five_years(text: str) -> Iterator[Hit]:
         last = first + _LONG - 1
         if (int(match["first"]), int(match["last"])) != (first, last):
             says = {"quote": match["at"], "why": f"这个五年是{first}年至{last}年"}
-            yield Hit(*match.span("at"), says, suggestion=f"{first}—{last}年")
+            yield Hit.replacing(*match.span("at"), says, f"{first}—{last}年")
     for match in _BESIDE_ITSELF.finditer(text):
         says = {"quote": match["at"], "why": "和自己比，应为上一年"}
-        yield Hit(*match.span("at"), says, suggestion=f"{int(match['year']) - 1}年")
+        yield Hit.replacing(*match.span("at"), says, f"{int(match['year']) - 1}年")
     for match in _PLANNED_TOO_LATE.finditer(text):
         if match["then"] < match["year"]:
             says = {"quote": match["at"], "why": "这一年已经过去，不再部署"}
-            yield Hit(*match.span("at"), says, suggestion=f"{match['year']}年")
+            yield Hit.replacing(*match.span("at"), says, f"{match['year']}年")
     for match in _PAST_WHEN_SIGNED.finditer(text):
         right = int(match["signed"]) - 1
         if int(match["month"]) <= _SPRING and int(match["gone"]) != right:
@@ -117,7 +117,7 @@ def _five_years(text: str) -> Iterator[Hit]:
                 "quote": match["at"],
                 "why": f"落款是{match['signed']}年，过去的一年是{right}年",
             }
-            yield Hit(*match.span("at"), says, suggestion=f"{right}年")
+            yield Hit.replacing(*match.span("at"), says, f"{right}年")
 
 
 def _objection(match: re.Match[str]) -> str | None:

@@ -40,13 +40,13 @@ def check(page: Page) -> Iterator[Hit]:
     if year and led and int(led["year"]) == year.work - 1 and not year.is_plan:
         start = page.lines[1].start
         says = {"quote": f"{led['year']}年", "why": f"报告的是{year.work}年"}
-        yield Hit(start, start + len(says["quote"]), says, suggestion=f"{year.work}年")
+        yield Hit.replacing(start, start + len(says["quote"]), says, f"{year.work}年")
     about = _QUARTER.search(page.title.text) if page.title else None
     begins = _BEGINS.search(page.lines[1].text) if about and len(page.lines) > 1 else None
     if about and begins and begins["quarter"] != about["quarter"]:
         start = page.lines[1].start
         says = {"quote": begins["quarter"], "why": f"标题是{about['quarter']}"}
-        yield Hit(start, start + len(begins["quarter"]), says, suggestion=about["quarter"])
+        yield Hit.replacing(start, start + len(begins["quarter"]), says, about["quarter"])
 
 
 def _after_the_day(page: Page) -> Iterator[Hit]:

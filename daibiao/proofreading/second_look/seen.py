@@ -79,4 +79,5 @@ def _finding(line: str, begin: int, slip: Slip) -> Finding:
         quote=quote,
         message=MESSAGE.format(quote=quote, right=slip.right),
         suggestion=slip.right,
+        replacement=slip.right,
     )

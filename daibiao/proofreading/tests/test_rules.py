@@ -2,17 +2,31 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
 
 from daibiao.proofreading.page import Page
-from daibiao.proofreading.rule import Rule
+from daibiao.proofreading.rule import Finding, Rule
 from daibiao.proofreading.rules import RULES
 
 
 def _page(example: str | Page) -> Page:
     return example if isinstance(example, Page) else Page(example)
+
+
+def _mended(page: Page, found: Finding, words: str) -> Page:
+    """The numbers of its facts move with the text."""
+    by = len(words) - len(found.quote)
+    numbers = tuple(
+        replace(
+            n, start=n.start + by * (n.start >= found.end), end=n.end + by * (n.end >= found.end)
+        )
+        for n in page.facts.numbers
+    )
+    text = page.text[: found.start] + words + page.text[found.end :]
+    return Page(text, replace(page.facts, numbers=numbers))
 
 
 @pytest.mark.parametrize("rule", RULES, ids=lambda rule: rule.code)
@@ -37,6 +51,14 @@ class TestRule:
             for found in rule.findings(page):
                 assert 0 <= found.start < found.end <= len(page.text)
                 assert found.quote == page.text[found.start : found.end]
+
+    def test_its_replacements_leave_it_nothing_to_say_there(self, rule: Rule) -> None:
+        for page in map(_page, rule.bad):
+            for found in rule.findings(page):
+                if (words := found.replacement) is not None:
+                    left = rule.findings(_mended(page, found, words))
+                    end = found.start + max(len(words), 1)
+                    assert [f for f in left if f.start < end and found.start < f.end] == [], found
 
 
 def test_no_two_rules_share_a_code() -> None:

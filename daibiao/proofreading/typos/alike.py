@@ -38,7 +38,7 @@ def one_alike(page: Page) -> Iterator[Hit]:
         for start, told, phrase, wrong in _in_line(line.text):
             begin = line.start + start
             says = {"quote": told, "right": phrase, "reason": wrong}
-            yield Hit(begin, begin + len(told), says, suggestion=phrase)
+            yield Hit.replacing(begin, begin + len(told), says, phrase)
 
 
 def lines_with_one_alike(lines: Lines) -> set[int]:

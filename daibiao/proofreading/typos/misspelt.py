@@ -32,7 +32,9 @@ def misspelt(page: Page) -> Iterator[Hit]:
                 reason = "，".join(
                     f"“{a}”应为“{b}”" for a, b in zip(wrong, right, strict=False) if a != b
                 )
-                yield Hit(at, end, {"quote": wrong, "right": right, "reason": reason}, right)
+                yield Hit.replacing(
+                    at, end, {"quote": wrong, "right": right, "reason": reason}, right
+                )
 
 
 def lines_with_misspelt(lines: Lines) -> set[int]:

@@ -53,7 +53,7 @@ def one_slip(name: str, *, of_names: bool) -> Searching:
             if is_new and not _is_inside(text, start, told, sources):
                 taken.update(range(start, start + size))
                 says = {"quote": told, "right": phrase, "reason": sources[phrase]}
-                yield Hit(start, start + size, says, suggestion=phrase)
+                yield Hit.replacing(start, start + size, says, phrase)
 
     def read(lines: Lines) -> Iterator[LineHit]:
         places = places_of(_table(name, of_names=of_names), lines.text, *range(_ANCHOR))

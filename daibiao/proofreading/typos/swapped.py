@@ -46,7 +46,7 @@ def swapped(page: Page) -> Iterator[Hit]:
         if score >= least:
             reason = f"“{right}”被换成“{match[0]}”"
             says = {"quote": match[0], "right": right, "reason": reason}
-            yield Hit(*match.span(), says, right)
+            yield Hit.replacing(*match.span(), says, right)
 
 
 def is_also_said(text: str, hit: Hit) -> bool:

@@ -222,7 +222,7 @@ def marked(text: str, year: int, town: str, names: Names = NO_NAMES) -> Iterator
             start = match.start() + len(match[0]) - len(match[0].lstrip(_EDGES))
             sentence = text[start : match.end()]
             if not sentence.replace(MARK, "").strip():
-                yield replace(of_a_picture(start), end=match.end(), level="error", suggestion=CUT)
+                yield _to_be_cut(replace(of_a_picture(start), end=match.end()))
                 continue
             unmarked = sentence.replace(MARK, "")
             matter = _matter(start, unmarked, year + (start > ahead), {town})
@@ -231,9 +231,11 @@ def marked(text: str, year: int, town: str, names: Names = NO_NAMES) -> Iterator
             )
             matter = matter or _going_on(start, unmarked) or _a_case(start, unmarked)
             named = f"（{'、'.join(matter.named)}）" if matter else ""
-            yield replace(
-                _finding(start, match.end(), sentence, named), level="error", suggestion=CUT
-            )
+            yield _to_be_cut(_finding(start, match.end(), sentence, named))
+
+
+def _to_be_cut(finding: Finding) -> Finding:
+    return replace(finding, level="error", suggestion=CUT, replacement="")
 
 
 def of_a_picture(place: int) -> Finding:
