@@ -7,7 +7,6 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
 from daibiao.reports.drafts.draft import MARKS
-from daibiao.reports.drafts.mending import answer_of
 from daibiao.reports.drafts.remarks import Remark
 from daibiao.reports.drafts.review import OpenPlace, Review
 from daibiao.reports.models import KeptFinding
@@ -115,7 +114,7 @@ def side_of(
 def _item(remark: Remark, anchor: str, review: Review) -> Item:
     quote = remark.finding.quote.replace("\n", " ").replace(MARK, "").strip() or "（空）"
     short = quote if len(quote) <= LONGEST_QUOTE else f"{quote[:LONGEST_QUOTE]}…"
-    answer = answer_of(remark.finding) if remark.mended else None
+    answer = remark.finding.replacement if remark.mended else None
     press = "" if answer is None else f"改成“{answer[:LONGEST_QUOTE]}”" if answer else "删去这一处"
     paragraph = review.draft.paragraphs[remark.paragraph]
     pictures = paragraph.pictures if remark.unmarked and paragraph.is_pictured else []
