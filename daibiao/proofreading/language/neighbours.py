@@ -9,8 +9,9 @@ from __future__ import annotations
 
 import re
 from collections import defaultdict
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from functools import cache, lru_cache
+from math import log, prod
 from string import ascii_letters, ascii_lowercase
 
 from daibiao.proofreading.searching.when_used import when_used
@@ -108,3 +109,23 @@ def alone() -> Mapping[str, float]:
 @cache
 def never_seen() -> float:
     return _UNSEEN / TOTAL[side_by_side()[ALL][0]]
+
+
+def likelier_with(text: str, start: int, end: int, others: Iterable[str], reach: int = 2) -> float:
+    """How much likelier one of `others` is at `start:end` than nothing, as a logarithm.
+
+    It is told by the two signs before, and so many behind as `reach` says.
+    """
+    pause, head = _signs(text[max(0, start - 2) : start], BEGIN).rpartition(BEGIN)[1:]
+    head = pause + head or BEGIN
+    tail = "".join(_signs(text[end : end + reach], END).partition(END)[:2]) or END
+    return log(sum(_likelihood(head, other + tail) for other in others) / _likelihood(head, tail))
+
+
+def _signs(words: str, pause: str) -> str:
+    return "".join(sign if sign.isalnum() else pause for sign in as_numbers(words))
+
+
+def _likelihood(head: str, rest: str) -> float:
+    whole = head + rest
+    return prod(share(whole[max(0, at - 2) : at], whole[at]) for at in range(len(head), len(whole)))

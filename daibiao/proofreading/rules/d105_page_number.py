@@ -5,7 +5,8 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from daibiao.proofreading.debris.counting_nothing import MEASURES, counting_nothing
+from daibiao.proofreading.checks.by_line import by_line
+from daibiao.proofreading.debris.bare_numbers import MEASURES, SURELY, bare_numbers, is_a_quantity
 from daibiao.proofreading.language.lexicon import rarity
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.parts.rows import is_in_a_numbered_row
@@ -115,16 +116,30 @@ def check(page: Page) -> Iterator[Hit]:
     yield from printed
     yield from _ornamented(page.text, {hit.start for hit in printed})
     yield from _inside_a_word(page.text)
-    for match in (*_SET_APART.finditer(page.text), *_FUNCTION.finditer(page.text)):
+    loose_ones = (m for m in _FUNCTION.finditer(page.text) if not _counts(page.text, m))
+    for match in (*_SET_APART.finditer(page.text), *loose_ones):
         inner = match[0].strip()
         yield Hit.cutting(*match.span(), {"quote": inner})
     # these may have lost their measure, or be the mark of a list: people must look
-    for start, end in counting_nothing(page.text):
-        yield Hit(start, end, {"quote": page.text[start:end]}, "删去数字", Level.WARNING)
+    yield from _bare(page)
     loose = (_OF_A_PIECE, _BEFORE_THE_TITLE, _BETWEEN_WORDS, _BEFORE_A_VERB, _BEFORE_AN_ADVERB)
     for match in (match for pattern in loose for match in pattern.finditer(page.text)):
         if not is_in_a_numbered_row(page.text, match.start()):
             yield Hit(match.start("at"), match.end(), {"quote": match["at"]}, suggestion="删去数字")
+
+
+def _counts(text: str, match: re.Match[str]) -> bool:
+    """其中11由村里解决 has lost its measure word."""
+    return is_a_quantity(text, *match.span("at"), SURELY) and text[match.start() - 1].isalpha()
+
+
+def _in_a_line(page: Page) -> Iterator[Hit]:
+    for start, end, is_counted in bare_numbers(page.text):
+        if not is_counted:
+            yield Hit(start, end, {"quote": page.text[start:end]}, "删去数字", Level.WARNING)
+
+
+_bare = by_line(_in_a_line)
 
 
 def _printed(text: str) -> Iterator[Hit]:

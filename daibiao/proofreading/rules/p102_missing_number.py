@@ -6,6 +6,7 @@ from collections.abc import Iterator
 
 from daibiao.proofreading.checks.by_line import by_line
 from daibiao.proofreading.checks.patterns import every, places
+from daibiao.proofreading.debris.bare_measures import bare_measures
 from daibiao.proofreading.debris.led_to import led_to
 from daibiao.proofreading.debris.like_its_neighbour import unlike_their_neighbours
 from daibiao.proofreading.debris.uncounted import uncounted
@@ -79,13 +80,14 @@ _A_CLAUSE = 16
 _others = by_line(places(uncounted))
 _unlike = by_line(places(unlike_their_neighbours))
 _led_to = by_line(places(led_to))
+_alone = by_line(places(bare_measures))
 _unnumbered = by_line(places(unnumbered))
 
 
 def check(page: Page) -> Iterator[Hit]:
     """What both have seen is told once."""
     found = [*_usual(page)]
-    for hit in (*_others(page), *_led_to(page), *_unnumbered(page), *_unlike(page)):
+    for hit in (*_others(page), *_led_to(page), *_unnumbered(page), *_unlike(page), *_alone(page)):
         if not any(hit.start < other.end and other.start < hit.end for other in found):
             found.append(hit)
     yield from (hit for hit in found if not _counts_nothing(page.text, hit))

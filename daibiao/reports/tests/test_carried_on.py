@@ -99,12 +99,18 @@ def test_those_at_courses_for_deputies_are_deputies() -> None:
         "村名\t建议数\t办结数\n上滩村\t5\t4",
         "会议\t应到\t实到\n三次会议\t55\t50",
         "考核内容\t考核标准\n代表培训\t1期",
-        "项目\t党员\t群众\n镇人大代表\t35\t20",
         "序号\t时间\t活动内容\t参加人数\n1\t3月\t代表培训\t50",
     ],
 )
 def test_a_table_that_speaks_against_the_reading_stays_open(table: str) -> None:
     assert set(put_in(table)) == {None}
+
+
+def test_people_beside_party_members_are_no_voters() -> None:
+    assert put_in("项目\t党员\t群众\n镇人大代表\t35\t20") == [
+        "deputies.township_party_members",
+        None,
+    ]
 
 
 def test_a_remark_that_limits_nothing_and_a_cell_over_several_rows() -> None:

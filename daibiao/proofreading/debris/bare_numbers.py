@@ -1,0 +1,81 @@
+"""A number in a sentence that no measure word follows: it has lost one, or is that of a page.
+
+Few words can follow a number, so they are listed and not the others. Which of the two faults it is
+tells what stands around it: 票决的8实事 wants a number there, 全体代表5共同努力 reads well without.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from daibiao.proofreading.language.neighbours import A_NUMBER, likelier_with
+from daibiao.proofreading.searching.when_used import much_used, when_used
+
+_HAN = "\u4e00-\u9fff"
+MEASURES = (
+    "年月日时分点个名人位件条次户起项元份万亿亩公平米吨斤座所家处场期间盏台辆张只头多余岁周天"
+    "届倍套本册村镇乡县号楼路组票批级类层道轮部篇章节段口眼株棵支队班站线步种成折角块片根把包"
+    "袋箱桶车船门课讲页行排列栋幢室区方度秒克里尺寸千百遍趟回对双副面幅首封宗例笔款套代大星"
+)
+_RARER = "床堂则卷枚艘匹粒颗束串盒瓶罐盆筐捆桩集季版档等席强字桌顶稿单环晚夜茬任省市国句声餐顿尾羽峰孔洞堵扇架卡码升磅毛旬岔社寨屯来圈局盘壶杯碗锅担挑垄畦坰垧窝群伙拨波重针剂人员丈吋瓦伏"
+_LONGER = (
+    "小时|学[时分期年]|工作?[日时作]|工位|厘米|毫[米升克]|立方|延长?米|世纪|摄氏|美[元金分]|英[里寸尺镑]"
+    "|欧元|港[元币]|加元|马[力克]|法郎|兆|昼夜|选区|热线|网格|标段|单元|左右(?=的?[条件名人个户])|[至到和或与及比][\\d第]"
+)
+# words that begin like a measure word, and are none
+_NO_MEASURES = (
+    "代表|组[成织]|行政|部门(?!的)|大[会家力量]|公[示开告布益司众共]|分[别为配管布解成发析]|成[员立功为效]|对[于象此接]|对(?![新夫父母])"
+    "|根据|重[点大要新视]|市[场民、]|县[、级人]|村[级民联卫委]|镇[人级政直]|乡[亲级人村]|区[级人]|社[区会]|群众|任[务何]"
+    "|人大|专项|年轻|时间|小学|船员|班子|餐饮|项目|集[中体镇]|卡[通片]|来[自访]|路灯|站所|单位|升级|席团|列[入为席]|回[复访]|平[台安时均]|面[对向临]|方[案式法便]"
+)
+_FOLLOWS = when_used(f"{_LONGER}|(?!{_NO_MEASURES})[{MEASURES}{_RARER}]")
+_A_NUMBER = much_used(
+    rf"(?:^|(?<=[{_HAN}，。；）”》]))(?P<digits>\d{{1,7}}(?:\.\d{{1,3}})?)(?![\d.])[余多]?+"
+    rf"(?=[{_HAN}；？]|。(?!\d)|，(?![\d.]+[，。；、])|、(?!\d)|（(?![{MEASURES}]{{1,2}}）))"
+)
+# what has a number of its own, or is reckoned with
+_NUMBERED = when_used(
+    r"(?:[第乘除周]|(?<![增参追])加|减|不满|年[近过满逾]|\d比|\d[号栋幢楼室层区期年日时点]|单元|附[件表录图]|(?<![代发])表|[图注例]|方案|议题|选项"
+    r"|[编序型尾区学账卡代号]号|[编代密号]码|邮编|电话|热线|手机|拨[打通]|短信|发送|回复|输入|版本|比分|[指系基分]数|[得评满积均]分|分值|[镇乡县省国]道|级别"
+    r"|[Hh]值|比值|比例|视力|震级|军区|秒)[为是]?$"
+)
+# telephones and years
+_CALLED = when_used(
+    r"(?:(?<=[打叫报由了的和，；])1[12]0|1[12]0(?=急救|[报接火]警|指挥|电话)|119|123[1-9]\d|(?:19|20)\d\d|0\d*)(?![\d.])"
+)
+_IN_A_ROW = when_used(rf"[{_HAN}]\d[{_HAN}](?!\d*[{MEASURES}])")  # 1主2副, 3看3比
+_WANTS_ONE, _ENDS = when_used("(?:[历耗用]时|为期|共计?|月|经费|资金)$"), ("，", "、", "；", "（")
+_COUNTED = tuple(A_NUMBER + measure for measure in "个名件条户人次")
+_LEAD, _LAST_PAGE = 8, 40
+# Logarithms. At the first nine of ten of either fault are told rightly, of those put in at random;
+# above the second stands one page number in thirty.
+_LIKELIER, SURELY = -9.0, -4.0
+
+
+class BareNumber(NamedTuple):
+    start: int
+    end: int
+    is_a_quantity: bool
+
+
+def bare_numbers(text: str) -> Iterator[BareNumber]:
+    for match in _A_NUMBER.finditer(text):
+        start, end = match.span()
+        if _FOLLOWS.match(text, end) or _CALLED.match(text, start) or _IN_A_ROW.match(text, end):
+            continue
+        before = text[max(0, start - _LEAD) : start]
+        is_a_mark = not before[-1:].isalpha() and text[end] in "、，"  # of an item
+        if not (
+            is_a_mark or _NUMBERED.search(before) or _IN_A_ROW.fullmatch(before[-2:] + match[0])
+        ):
+            yield BareNumber(start, end, is_a_quantity(text, start, end))
+
+
+def is_a_quantity(text: str, start: int, end: int, least: float = _LIKELIER) -> bool:
+    """Whether the sentence reads better with a measure word behind it than without the number."""
+    if not text[start:end].isdecimal() or int(text[start:end]) > _LAST_PAGE:
+        return True
+    if _WANTS_ONE.search(text, max(0, start - 2), start) or text.startswith(_ENDS, end):
+        return True
+    return likelier_with(text, start, end, _COUNTED) > least
