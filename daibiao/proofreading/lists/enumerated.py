@@ -27,7 +27,7 @@ _MEASURE = (
 _ITEM = r"[^，。；：:、\n\d（）()！？—]{1,16}"
 _AFTER = when_used(
     rf"(?P<at>{_N}(?:{_MEASURE})[{_HAN}“”]{{0,12}}?)(?:，?(?:他们是|她们是|包括|分别(?:是|为)|即|依次[是为]|就是|也就是)[：:]?|[：:]|——)"
-    rf"(?P<list>{_ITEM}(?:、{_ITEM})*)(?=[。；\n）)！]|——|$)"
+    rf"(?P<list>{_ITEM}(?:、{_ITEM})*)(?=[。；\n）)！]|——|$|，(?:都|均|逐[处个一项件]))"
 )
 _BEFORE = when_used(
     rf"(?P<list>(?:[{_HAN}“”《》]{{1,12}}、){{1,9}}[{_HAN}“”《》]{{1,12}}?)(?P<open>等)?的?这?(?P<at>{_N}(?:{_MEASURE}))"
@@ -83,7 +83,7 @@ _DAYS = when_used(
 )
 # “三清单”制度即任务清单、问题清单
 _ALL_END_ALIKE = when_used(
-    rf"(?:“(?=[^”]{{2,4}}”)|(?<=[是有成为“])(?=.难))(?P<at>{_N}(?P<end>[{_HAN}]{{1,2}}))”?[{_HAN}]{{0,6}}(?:，?(?:即|是指|指|包括|也就是|就是)|：)(?P<list>[{_HAN}]{{1,8}}(?P=end)(?:[、和][{_HAN}]{{1,8}}(?P=end)){{1,8}})(?=[。；，])"
+    rf"(?:“(?=[^”]{{2,4}}”)|(?<=[是有成为“])(?=.难|.[簿册]，即))(?P<at>{_N}(?P<end>[{_HAN}]{{1,2}}))”?[{_HAN}]{{0,6}}(?:，?(?:即|是指|指|包括|也就是|就是)|：)(?P<list>[{_HAN}]{{1,8}}(?P=end)(?:[、和][{_HAN}]{{1,8}}(?P=end)){{1,8}})(?=[。；，])"
 )
 # 分为五类：交通类14件，占35.9%；水利类11件，占28.2%
 _KINDS = when_used(
@@ -132,7 +132,9 @@ def _by_one_word(text: str) -> Iterator[Enumerated]:
             yield from _compared(match, len(items))
     for match in _SAME_WORD.finditer(text):
         word = match["word"]
-        items = re.split("[，、]", match["list"])
+        items = re.split("[，、]", match["list"].removeprefix("做到"))
+        if "、" in (first := match["list"].removeprefix("做到").partition("，")[0]):
+            items = first.split("、") if match["list"].count("，" + word) == 0 else items
         if len(items) > 1 and all(item.startswith(word) for item in items):
             yield from _compared(match, len(items))
 

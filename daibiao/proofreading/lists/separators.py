@@ -33,6 +33,11 @@ _LED_ROW = when_used(
     rf"(?![以还也并又而其对在为把从向与有是要需]|[{_HAN}]{{0,3}}(?:涉及|围绕|解决|推动|提出|反映|包括|针对|存在|[了有是]))"
     rf"(?:[{_HAN}]{{2,5}}、)+[{_HAN}]{{2,6}}等(?:问题|方面|领域|内容|事项)"
 )
+# 围绕河蟹养殖、冷链物流，乡村旅游、养老服务等: four names of one length
+_IN_FOURS = when_used(
+    rf"(?:围绕|[就对在])[{_HAN}]{{4}}、[{_HAN}]{{4}}(?P<at>[，；])(?![就对在围以还也并])[{_HAN}]{{4}}、[{_HAN}]{{4}}等"
+    rf"|[\u4e00-\u9fff]》、《[^》\n]{{2,20}}》(?P<too>[，；])(?=《[^》\n]{{2,20}}》[等、])"
+)
 # 张伟、李强，王芳三名代表: the number counts what stands behind the comma, too
 _COUNTED = when_used(
     rf"(?P<items>[{_HAN}]{{1,16}}(?:[、，,;][{_HAN}]{{1,5}}?){{1,8}})(?<![一二两三四五六七八九十\d])(?P<n>{_N})(?=个(?!月)|[名位项件条种处所]|方面)"
@@ -91,7 +96,7 @@ def _names() -> re.Pattern[str]:
 
 
 def changed_separators(text: str) -> Iterator[tuple[int, int]]:
-    for pattern in (_BESIDE, _LED_ROW, _OF_COUNTS, _names()):
+    for pattern in (_BESIDE, _LED_ROW, _IN_FOURS, _OF_COUNTS, _names()):
         for match in pattern.finditer(text):
             group = match.lastgroup or 0
             if not is_in_a_name(text, match.start(group)):

@@ -20,7 +20,7 @@ _A_PROPOSAL_TOO = when_used(r"(?:建议|议案)\d*[件条]?[，、和与及][^�
 # what only deputies do, or what one deputy has put forward
 _AS_A_DEPUTY = when_used(
     "过半数|所提建议|赞成票|表决|选举|审议|询问|质询|行使|选民|选区|议案|您|我提|我的|代表提|代表的"
-    "|代表职[务责]|代表[证团]|人代会"
+    "|代表职[务责]|代表[证团]|人代会|承办单位"
 )
 _LEAD = 12
 

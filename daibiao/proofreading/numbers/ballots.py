@@ -26,11 +26,13 @@ _EACH_APPRAISED = when_used(
 )
 _HOW_MANY = when_used(
     r"(?:收回|有效)(?:测评|评议|选)?(?:票|表)?(\d{1,4})[张票份]"
-    r"|(\d{1,4})[名位](?:人大|镇|选民)?(?:代表|选民|群众)(?:参加|参与)了?[^，。；]{0,6}(?:测评|评议|投票|评价|表决)"
+    r"|(\d{1,4})[名位](?:人大|镇|选民)?(?:代表|选民|群众)(?:参加了?|参与了?|现场|当场|进行了?)[^，。；]{0,6}(?:测评|评议|投票|评价|表决)"
 )
 _CAME_BACK = when_used(r"(?:收回|有效)(?:选票|表决票|票)?(\d{1,4})[张票]")
 _PRESENT = when_used(r"(?:到会|实到|出席会议的?)(?:人大|镇)?(?:代表)?(\d{1,3})[名人位]")
 _ELSEWHERE = when_used("无效|废票|另选")
+_NOT_CAST = when_used("无效|废票|弃权|未交|未投")
+_NONE_SUCH = when_used("(?:没有|无)(?:弃权|废|无效)[^，。]*")
 _REACH, _LEAD = 160, 8
 # where they stand, what they make, and what they should
 Wrong = tuple[int, int, int, str]
@@ -67,7 +69,7 @@ def _appraisals(text: str) -> Iterator[Wrong]:
         near = text[begin : match.end() + _LEAD].partition("\n")[0]
         people = [next(filter(None, told)) for told in _HOW_MANY.findall(near)]
         total = sum(int(number) for number in match.groups() if number)
-        if people and str(total) not in people and not re.search("无效|废票|弃权|未交|未投", near):
+        if people and str(total) not in people and not _NOT_CAST.search(_NONE_SUCH.sub("", near)):
             yield *match.span(), total, people[-1]
 
 

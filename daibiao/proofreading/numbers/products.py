@@ -12,10 +12,10 @@ from daibiao.proofreading.parts.quantities import Quantity, one_kind
 from daibiao.proofreading.searching.when_used import compiled, when_used
 
 _EACH = when_used(
-    r"(?P<mean>平均)?每(?:个|一)?(?P<of>季度|月|[名位个户村人家次期场组周站所天件处条亩镇乡校社])"
+    r"(?P<mean>平均)?每(?:个|一)?(?P<of>季度|月|[名位个户村人家次期场组周站所天件处条亩镇乡校社支队台份本套间辆张册盏座])"
     r"[\u4e00-\u9fff]{0,12}$"
 )
-_IN_ALL = when_used(r"(?:共计|合计|总计|一共|总共|共|全年|累计)[\u4e00-\u9fff]{0,8}$")
+_IN_ALL = when_used(r"(?:共计|合计|总计|一共|总共|共|全年|累计)[\u4e00-\u9fff]{0,8}$|^小?计$")
 _DIVIDED = when_used(r"[\u4e00-\u9fff]{0,8}，?(?:平均)?[分编][成为作]")
 # 每人100元，32人共发放3200元
 _TOGETHER = ("共", "合计", "总共", "一共")

@@ -12,6 +12,7 @@ from daibiao.proofreading.checks.one_sentence import also_in_one_sentence
 from daibiao.proofreading.numbers.another import is_made_of, may_be_a_slip, stand_alone
 from daibiao.proofreading.numbers.ballots import ill_counted
 from daibiao.proofreading.numbers.left_over import ill_closed
+from daibiao.proofreading.numbers.roll import ill_kept
 from daibiao.proofreading.numbers.told_before import whole_that_differs
 from daibiao.proofreading.numbers.totals import (
     FEW,
@@ -72,7 +73,7 @@ def _ill_added(page: Page) -> Iterator[Hit]:
         inside = page.quantities_in(line.start, line.end)
         yield from _totals_behind(page.text, inside)
         yield from _bare_totals(page.text, inside, line.end)
-    for start, end, total, said in ill_counted(page):
+    for start, end, total, said in (*ill_counted(page), *ill_kept(page.text)):
         yield Hit(start, end, {"total": total, "said": said})
     for sentence in page.sentences_with(A_DIGIT):
         inside = page.quantities_in(sentence.start, sentence.end)

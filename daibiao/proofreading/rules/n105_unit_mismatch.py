@@ -87,6 +87,18 @@ _ONE_AFTER_THE_OTHER = (
     when_used(
         r"(?P<verb>承办|办理|收到|提出|来)[\u4e00-\u9fff]?\d+(?P<first>件)[、，][\u4e00-\u9fff]{0,6}(?P=verb)[\u4e00-\u9fff]?\d+(?P<unit>[条个])(?=[，、；。]|$)"
     ),
+    # 代表13名，工作人员3位
+    when_used(
+        rf"(?:{_SOMEBODY})\d+(?P<first>[名位])，[^，。；、\d]{{0,6}}(?:{_SOMEBODY})\d+(?P<unit>[名位])"
+    ),
+    # 市级采用5篇、县级采用13件; 河谷片38名、高山片26人: built alike, so counted alike
+    when_used(
+        r"(?P<end>采用|刊[发登]|[片批组类届]|岁)(?:及以[上下])?\d+(?P<first>[名人位个件条篇])(?!次)[、，][^，。；、]{1,7}?(?P=end)(?:及以[上下])?"
+        r"\d+(?P<unit>[名人位个件条篇])(?=[，。；、]|$)"
+    ),
+    when_used(
+        r"\d[名人][^。；]{0,12}，其中[^，。；、\d]{2,8}\d+(?P<first>[名人])、[^，。；、\d]{2,8}\d+(?P<unit>[名人])(?=[。；]|$)"
+    ),
     # 县代表3名、特邀嘉宾2位: one list, whoever it names
     when_used(
         r"\d(?P<first>[名位])(?!次)[^，。；、\d]{0,8}、[^，。；、\d]{1,12}\d+(?P<unit>[名位])(?!次)"
@@ -107,7 +119,7 @@ _A_THING = when_used(
     "意见|建议|议案|诉求|问题|实事|事项|纠纷|矛盾|案件|信访|来信|线索|隐患|道路|[路渠河沟道线]$|措施|制度|信息"
     "|群众|村民|居民|选民|人员|干部|职工|学生|老人|儿童|人口|劳动力|就业|受益|惠及|涉及"
 )
-_MEASURED = rf"{_NUMBER}[名人位件条起公千户家个处座所项份期场张]"
+_MEASURED = rf"{_NUMBER}[名人位件条起公千户家个处座所项份期场张篇]"
 _A_MEASURED, _TWO_MEASURED = when_used(_MEASURED), when_used(rf"{_MEASURED}[^。\n]*{_MEASURED}")
 _ATTENDANCE = when_used(
     rf"(?:应到|实到|请假|缺席|(?:应|实际)(?:参[训会加]|出席))(?:会)?[\u4e00-\u9fff]{{0,4}}?{_NUMBER}(?P<unit>[名人位])(?!次)"

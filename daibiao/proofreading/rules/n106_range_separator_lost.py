@@ -31,7 +31,7 @@ _YEARS = when_used(r"(?<!\d)((?:19|20)\d\d)((?:19|20)\d\d)(?=年)")
 # 每名代表每年提出1-2件 gives 12件: a quota of two neighbours
 _QUOTA = when_used(
     r"(?:每(?:名|位|个|人|组|站|家|季度?|月|周)[^，。；\d]{0,14}|会期[为约]?)"
-    r"(?P<digits>12|23|34|45)(?P<unit>[件条次篇天])"
+    r"(?P<digits>12|23|34|45)(?P<unit>[件条次篇天]|人一组)"
 )
 # 每次扣3—5分 gives 35分, 公示5—7个工作日 57: nobody sets such a number
 _ODD_TERM = when_used(
@@ -80,6 +80,13 @@ _TWO_ENDS = when_used(
     r"(?<![\d.])(\d{1,2}%)(\d{1,3}%)|(?<![\d年])(\d{1,2}月\d{1,2}日)(\d{1,2}月\d{1,2}日)"
     r"|(?<![\d年])(\d{1,2}月)(\d{1,2}月)(?=期间|之间|间)"
 )
+# 每次安排2 3名代表: a space is left of it
+_SPACED = when_used(r"(?<=[\u4e00-\u9fff])(\d{1,2}) (\d{1,2})(?=[名人个天次件条户分月日]|小时)")
+# nobody sits for twelve hours, or 23
+_SITTING = when_used(
+    r"(?:每[次天晚场]|值班|学习|授课|[谈聊坐]上?)[^，。；\d]{0,4}(?<!累计)(?<!不少于)(?<!不低于)(?<!达到)(?<!长达)(?<![满共达])"
+    r"(?P<digits>23|34|35|45|(?<=每次集中学习|每次安排学习|每次组织学习)12|(?<=每次)12|(?<=每次学习)12|(?<=[谈聊坐]上)12)(?P<unit>个?小时)"
+)
 _ADDED = when_used(r"(?:总积?分|共获|合计|累计)[^\n]*$")
 _CLOSE, _LEAST, _FAR = 10, 3, 80
 TWO_AND_TWO = 4
@@ -113,6 +120,9 @@ def _each_by_itself(page: Page) -> Iterator[Hit]:
     yield from _betrayed(page)
     quotas = [(match, tuple(match["digits"])) for match in _QUOTA.finditer(page.text)]
     quotas += [(match, tuple(match["digits"])) for match in _ODD_TERM.finditer(page.text)]
+    told = {match.start("digits") for match, _ in quotas}
+    sittings = (m for m in _SITTING.finditer(page.text) if m.start("digits") not in told)
+    quotas += [(match, tuple(match["digits"])) for match in sittings]
     quotas += [(m, pair) for m in _EACH.finditer(page.text) if (pair := _ends(m["digits"]))]
     for match, (low, high) in quotas:
         yield Hit.replacing(
@@ -142,7 +152,8 @@ def _betrayed(page: Page) -> Iterator[Hit]:
             yield Hit.replacing(
                 *match.span("at"), says, f"{match['low']}—{match['high']}{match['unit']}"
             )
-    for match in (*_HOURS.finditer(page.text), *_TWO_ENDS.finditer(page.text)):
+    spaced = (m for m in _SPACED.finditer(page.text) if 0 < int(m[2]) - int(m[1]) <= _CLOSE)
+    for match in (*spaced, *_HOURS.finditer(page.text), *_TWO_ENDS.finditer(page.text)):
         low, high = filter(None, match.groups())
         yield _hit(match, (low, high), "")
 

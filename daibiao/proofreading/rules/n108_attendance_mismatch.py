@@ -11,8 +11,12 @@ from daibiao.proofreading.rule import Hit, Level, Rule
 from daibiao.proofreading.searching.when_used import when_used
 
 _PEOPLE = r"(?:会)?[\u4e00-\u9fff]{0,6}?[：:]?(\d+)[名人位]"
-_DUE = when_used(rf"(?:应到|应参[训会]|全体(?:代表|委员|成员|组成人员)){_PEOPLE}")
-_PRESENT = when_used(rf"实到{_PEOPLE}")
+_DUE = when_used(
+    rf"(?:应到|应参[训会]|应出席|全体(?:代表|委员|成员|组成人员)|主席团成员(?=\d+[名人]，(?:出席|到会))){_PEOPLE}"
+)
+_PRESENT = when_used(
+    rf"(?:实到|实际?(?:参[训会加]|出席|到[会场])|(?<=\d[名人]，)(?:出席|到会)(?=\d)){_PEOPLE}"
+)
 _MAY_SIT = when_used("符合法定人数|达到法定人数|可以(?:举行|开会|召开)")
 _AWAY = when_used(
     rf"(?:请假|缺席|未到|缺勤){_PEOPLE}|(?<=[，；])(\d+)[名人位](?:代表)?(?:因[事病故])*(?:请假|缺席)"

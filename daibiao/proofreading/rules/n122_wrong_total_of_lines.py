@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Sequence
+from decimal import Decimal
 
 from daibiao.proofreading.numbers.totals import added
 from daibiao.proofreading.page import Page
@@ -23,7 +24,8 @@ _POINTS = when_used(
     r"[^，。；（(\n]{2,14}[（(](?P<points>\d{1,3})分[）)]"
 )
 _ALL_POINTS = when_used(r"(?:满分|总分|合计|共计)为?(?P<at>(?P<points>100)分)")
-_LONGEST, _FEWEST, _NEAR = 36, 2, 20
+_BARE = when_used(r"(?:费[：:]|，计)(\d{3,6})[。；]?$")
+_LONGEST, _FEWEST, _NEAR, _IN_YUAN = 48, 2, 20, 100
 
 
 def check(page: Page) -> Iterator[Hit]:
@@ -34,12 +36,22 @@ def check(page: Page) -> Iterator[Hit]:
 def _of_lines(page: Page) -> Iterator[Hit]:
     """一组：6起 / 二组：9起 / 合计：15起, each on a line of its own."""
     parts: list[Quantity] = []
-    for line in page.lines:
+    for above, line in zip((None, *page.lines), page.lines, strict=False):
+        if above and above.text == line.text:
+            continue  # told by its own rule
         if _TOTAL.match(line.text):
             yield from _compared(parts, page.quantities_in(line.start, line.end))
-        one = None if _TOTAL.match(line.text) else _amount(page, line)
+        one = None if _TOTAL.match(line.text) else _bare(line, parts) or _amount(page, line)
         goes_on = one and parts and one_kind(one.unit, parts[-1].unit)
         parts = [*parts, one] if one and goes_on else [one] if one else []
+
+
+def _bare(line: Span, above: Sequence[Quantity]) -> Quantity | None:
+    """A line that has lost its 元 still counts; of 万元 nobody can tell."""
+    match = _BARE.search(line.text) if above and above[-1].unit == "元" else None
+    if match is None or Decimal(match[1]) < _IN_YUAN:
+        return None
+    return above[-1]._replace(value=Decimal(match[1]))
 
 
 def _amount(page: Page, line: Span) -> Quantity | None:

@@ -13,7 +13,9 @@ _MARK = when_used(
     r"^(?:第?[一二三四五六七八九十\d]+[、.．条]|[（(][一二三四五六七八九十\d]+[）)]"
     r"|[一二三四五六七八九十]是)\s*"
 )
-_NOISE = when_used(r"銆€|&nbsp;|[\s\ufffd□?，。；：、！？,.;:（）()“”\"]")
+_NOISE = when_used(
+    r"銆€|&nbsp;|\d{1,2}/\d{1,2}(?=[\u4e00-\u9fff])|[\s\ufffd□?，。；：、！？,.;:（）()“”\"]"
+)
 
 
 def check(page: Page) -> Iterator[Hit]:

@@ -10,8 +10,9 @@ from daibiao.proofreading.searching.when_used import when_used
 
 _HEADING = when_used(
     r"^(?:[一二三四五六七八九十]+、|第[一二三四五六七八九十]+章"
-    r"|[（(][一二三四五六七八九十]+[）)])\s*(?P<words>[^。；：]{4,30})$"
+    r"|[（(][一二三四五六七八九十]+[）)])\s*(?P<words>[^。；：]{2,30}$|[^。；：，]{2,12}(?=。$))"
 )
+_SHORT = 4
 # a library gives the heading once more, as the beginning of its paragraph
 _TWICE_IN_A_LINE = when_used(
     r"(?P<once>(?:[一二三四五六七八九十]、|（[一二三四五六七八九十]）)"
@@ -25,10 +26,14 @@ def check(page: Page) -> Iterator[Hit]:
     seen: set[str] = set()
     for line in page.lines:
         heading = _HEADING.match(line.text)
-        if heading and heading["words"] in seen:
+        if heading is None:
+            continue
+        # a short one, or a sentence, may come again under another number
+        is_plain = len(heading["words"]) >= _SHORT and not line.text.endswith("。")
+        told = heading["words"] if is_plain else line.text
+        if told in seen and (is_plain or line.text[0] not in "（("):
             yield Hit(line.start, line.end, {"quote": heading["words"]})
-        if heading:
-            seen.add(heading["words"])
+        seen.add(told)
 
 
 RULE = Rule(

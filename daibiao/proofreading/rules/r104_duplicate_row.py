@@ -9,7 +9,7 @@ from daibiao.proofreading.parts.rows import as_row
 from daibiao.proofreading.rule import Hit, Level, Rule
 from daibiao.proofreading.searching.when_used import when_used
 
-_NUMBERED = when_used(r"^\d{1,3}[、.．](?!\d)")
+_NUMBERED = when_used(r"^(?:\d{1,3}[、.．](?!\d)|[一二三四五六七八九十]、(?=[^。]*：\d))")
 _COUNT = when_used(r"[\u4e00-\u9fff：]\d+(?:\.\d+)?[^\d年月日时:：.—-]")
 _TOLD = when_used(r"\d|[\u4e00-\u9fff]{2}")
 

@@ -63,7 +63,7 @@ def check(page: Page) -> Iterator[Hit]:
 
 def _of_the_cppcc(page: Page) -> Iterator[Hit]:
     if (
-        page.is_regulation
+        (page.is_regulation and not (page.title and "代表建议" in page.title.text))
         or not _SUBJECT.search(page.text)
         or _CPPCC.search(page.text)
         or tells_of_it(page.text)

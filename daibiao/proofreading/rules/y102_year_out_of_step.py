@@ -44,9 +44,10 @@ _OF_ONE_YEAR = when_used(
     rf"{YEAR}度?(?=[镇乡]?(?:民生实事|为民办?实事|[十\d]+件实事|十大民生|(?:财政|部门)?预算|工作要点|工作计划|重点工作"
     r"|(?:政府|主要|目标)工作任务|目标任务|代表(?:活动|培训)计划|监督计划))"
 )
-_JUST_GONE = when_used(rf"(?:刚刚)?过去的{YEAR}")
+_JUST_GONE = when_used(rf"(?:刚刚|即将)?过去的{YEAR}")
+_NEARLY_GONE = when_used(rf"即将过去的{YEAR}")
 _REPORTED = when_used(
-    rf"(?:报告|现将[^，。\d]{{0,6}}){YEAR}度?的?(?:主要)?(?:工作|履职)(?=[，。]|情况|报告如下)"
+    rf"(?:报告(?:主席团|[镇乡]人大(?:主席团)?)?|现将[^，。\d]{{0,6}}){YEAR}度?的?(?:主要)?(?:工作|履职)(?=[，。]|情况|报告如下)"
 )
 _JUST_BEGUN = when_used(rf"{YEAR}是新的一年")
 _WHOLE_YEAR = when_used(r"^(?!.*(?:上半年|季度|\d月|计划|打算|要点)).*年度?.{0,12}(?:总结|报告)")
@@ -110,6 +111,8 @@ def _said_outright(page: Page, year: ReportYear) -> Iterator[Hit]:
     """报告2020年的工作, 刚刚过去的2011年: the text itself says which year it means."""
     if not year.is_plan and not page.facts.year:
         yield from _each(page, _REPORTED, _review_years(year), "报告的是{right}年的工作")
+    if not (year.is_plan or year.delivered):
+        yield from _each(page, _NEARLY_GONE, (year.work,), "报告的是{right}年的工作")
     if year.delivered:
         yield from _each(page, _JUST_GONE, (year.work,), "报告的是{right}年的工作")
         yield from _each(page, _JUST_BEGUN, (year.work + 1,), "新的一年是{right}年")

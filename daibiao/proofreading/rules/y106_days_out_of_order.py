@@ -26,6 +26,9 @@ _IN_YEARS = when_used(
     r"(?P<year>20\d\d)年(?:\d{1,2}月)?(?:起|[^，。；\d]{0,4}(?:当选|立项|开工|动工|启动)[^，。；\d]{0,6})，[到至于]?"
     r"(?P<at>(?P<then>20\d\d)年)(?:\d{1,2}月|底)?(?:连任|届满|开工|完[工成]|竣工|建成|结束|止)(?!的)"
 )
+_WITH_YEARS = when_used(
+    r"(?P<year>20\d\d)年\d{1,2}月(?:\d{1,2}日)?起?[至到—－–~～-](?P<at>(?P<then>20\d\d)年)\d{1,2}月"
+)
 _LASTS = when_used(
     rf"(?:会期|为期|历时|前后)(?P<long>\d{{1,3}}|[一二两三四五六七八九十]{{1,3}})天(?!半)，[^，。；\d]{{0,6}}"
     rf"(?P<at>(?P<month>{_MONTH})月(?P<day>{_DAY})日[至到—－–-](?P<end>{_DAY})日)"
@@ -122,7 +125,7 @@ def _ends(text: str) -> Iterator[Hit]:
 
 
 def _months(text: str) -> Iterator[Hit]:
-    for match in _IN_YEARS.finditer(text):
+    for match in (*_IN_YEARS.finditer(text), *_WITH_YEARS.finditer(text)):
         if match["then"] < match["year"] and not _DUE.match(text, match.start()):
             yield Hit(*match.span("at"), {"quote": match["at"], "why": "比前面说的那一年还早"})
     for match in _SAME_YEAR.finditer(text):

@@ -24,6 +24,9 @@ _IS_HELD = when_used(
 _WAS_DONE = when_used(
     r"(?<=[\n。])(?P<year>20\d\d)年\d{1,2}月[^。将拟计前\n]{0,60}(?:了|组织|召开|开展|到会|听取|举行|参加)"
 )
+_DUE = when_used(
+    r"[于在](?P<at>(?P<year>20\d\d)年(?P<month>\d{1,2})月(?P<day>\d{1,2})日)[之以]?前(?=[将把向报送交完])"
+)
 _ITS_DAY = when_used(r"^(?P<year>20\d\d)年(?P<month>\d{1,2})月(?P<day>\d{1,2})日$")
 
 
@@ -36,6 +39,7 @@ def check(page: Page) -> Iterator[Hit]:
             yield Hit(line.start, line.end, says)
     yield from _after_the_day(page)
     yield from _before_the_day(page)
+    yield from _due_already(page)
     led = _LED.search(page.lines[1].text) if year and len(page.lines) > 1 else None
     if year and led and int(led["year"]) == year.work - 1 and not year.is_plan:
         start = page.lines[1].start
@@ -62,6 +66,15 @@ def _after_the_day(page: Page) -> Iterator[Hit]:
         elif signed and _months(held) - _months(signed) > _FARTHEST:
             says = {"quote": line.text, "why": "比通知里说的开会日期早了将近一年"}
             yield Hit(line.start, line.end, says)
+
+
+def _due_already(page: Page) -> Iterator[Hit]:
+    """What a notice asks for is due after it was signed."""
+    is_a_call = page.title is not None and _CALLS.search(page.title.text)
+    signed = _ITS_DAY.search(page.lines[-1].text) if is_a_call else None
+    for due in _DUE.finditer(page.text) if signed else ():
+        if signed and _day(due) < _day(signed):
+            yield Hit(*due.span("at"), {"quote": due["at"], "why": f"早于落款的{signed[0]}"})
 
 
 def _months(match: re.Match[str]) -> int:

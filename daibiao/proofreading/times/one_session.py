@@ -16,7 +16,9 @@ _NAMED = when_used(
 _POINTS_BEFORE = when_used(
     "(?:本次|这次|此次)(?:会议|大会|选出的|选举产生的)[（(]?$|经表决，$|本(?:办法|议程|决议|决定)[经由自于]$"
 )
-_POINTS_BEHIND = when_used("[^，。；]{0,4}的?(?:上述|以上|这些)")
+_POINTS_BEHIND = when_used(
+    "[^，。；]{0,4}的?(?:上述|以上|这些|这\\d+[件条项])|于?当[天日][上下]?午?闭幕"
+)
 _OF_TWO_TERMS = when_used("换届|[上本历两]届|五年|任期|新一届")
 _YEAR = when_used(r"(?:19|20)\d\d(?=年)")
 _LEAD, _A_PAGE, _OF_A_YEAR = 12, 600, 3

@@ -30,7 +30,7 @@ _GROWS = re.compile("(?:增[长加幅]|减少|下降|降低|上升|提高)[了�
 _SHARES = re.compile("(?P<rate>..)?(?:率|比例|比重|进度)|占|的$")
 # rates whose name is not that of what they count
 _OF_ANY = frozenset({"覆盖", "执行", "完成", "", "参选", "出席", "到会"})
-_THE_SAME = {"得票": "赞成", "使用": "支出"}
+_THE_SAME = {"得票": "赞成", "使用": "支出", "执行": "支出"}
 _FILLS = re.compile("其中|全部|全体|[总人]数|总[量额]|全[镇乡]|[的了约就达到为]")
 _OPPOSITE = re.compile("[未不缺漏损空剩余]|请假")
 _BETWEEN = re.compile("[。%％\n]")
@@ -38,7 +38,8 @@ _OF_OLD = re.compile("去年|上年|上季度|前年|同期|原[有来]|年初|�
 _NO_SUBJECT = ("同比", "比", "较", "增")
 _ONE_EACH = ("人", "票", "份")
 _RIGHT_BEFORE, _ITS_OWN = 26, 4
-_POINTS, _ROUNDED = Decimal(5), Decimal("0.6")
+_OF_WHAT = re.compile("占[^，]{2,8}的$|执行率")  # its whole is named, so it may be farther off
+_POINTS, _FAR, _ROUNDED = Decimal(5), Decimal(12), Decimal("0.6")
 ALL = 100
 Pairs = list[tuple[Decimal, Decimal]]  # parts with their wholes
 
@@ -73,7 +74,8 @@ def misshared(amounts: Amounts) -> Iterator[Misshared]:
         ways = (Misshared(*match.span(), said, *pair) for pair in meant)
         wrong = min(ways, key=lambda way: way.off, default=None)
         is_given = (abs(part * ALL / whole - said) < last * _ROUNDED for part, whole in possible)
-        if wrong and last <= wrong.off <= _POINTS and not any(is_given):
+        most = _FAR if _OF_WHAT.search(lead) else _POINTS
+        if wrong and last <= wrong.off <= most and not any(is_given):
             yield wrong
 
 
