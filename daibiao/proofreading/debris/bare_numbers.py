@@ -28,13 +28,13 @@ _LONGER = (
 )
 # words that begin like a measure word, and are none
 _NO_MEASURES = (
-    "代表|组[成织]|行政|部门(?!的)|大[会家力量]|公[示开告布益司众共]|分[别为配管布解成发析]|成[员立功为效]|对[于象此接]|对(?![新夫父母])"
+    "代表|组[成织]|行政|部门(?!的)|大[会家力量]|公[示开告布益司众共]|分[别为配管布解成发析]|成[员立功为效]|对(?![新夫父母])"
     "|根据|重[点大要新视]|市[场民、]|县[、级人]|村[级民联卫委]|镇[人级政直]|乡[亲级人村]|区[级人]|社[区会]|群众|任[务何]"
     "|人大|专项|年轻|时间|小学|船员|班子|餐饮|项目|集[中体镇]|卡[通片]|来[自访]|路灯|站所|单位|升级|席团|列[入为席]|回[复访]|平[台安时均]|面[对向临]|方[案式法便]"
 )
 _FOLLOWS = when_used(f"{_LONGER}|(?!{_NO_MEASURES})[{MEASURES}{_RARER}]")
-_A_NUMBER = much_used(
-    rf"(?:^|(?<=[{_HAN}，。；）”》]))(?P<digits>\d{{1,7}}(?:\.\d{{1,3}})?)(?![\d.])[余多]?+"
+BARE = much_used(
+    rf"(?:^|(?<=[{_HAN}，。；）”》]))\d{{1,7}}(?:\.\d{{1,3}})?(?![\d.])[余多]?+(?![个名件条户次年月日万元项起份])"
     rf"(?=[{_HAN}；？]|。(?!\d)|，(?![\d.]+[，。；、])|、(?!\d)|（(?![{MEASURES}]{{1,2}}）))"
 )
 # what has a number of its own, or is reckoned with
@@ -48,10 +48,8 @@ _CALLED = when_used(
     r"(?:(?<=[打叫报由了的和，；])1[12]0|1[12]0(?=急救|[报接火]警|指挥|电话)|119|123[1-9]\d|(?:19|20)\d\d|0\d*)(?![\d.])"
 )
 _IN_A_ROW = when_used(rf"[{_HAN}]\d[{_HAN}](?!\d*[{MEASURES}])")  # 1主2副, 3看3比
-_WANTS_ONE, _ENDS = (
-    when_used("(?:[历耗用]时|为期|共计?|月|经费|资金|其[中余]|另外|剩余)$"),
-    ("，", "、", "；", "（"),
-)
+_WANTS_ONE = when_used("(?:[历耗用]时|为期|共计?|月|经费|资金|其[中余]|另外|剩余)$")
+_ENDS = ("，", "、", "；", "（")
 _COUNTED = tuple(A_NUMBER + measure for measure in "个名件条户人次")
 _LEAD, _LAST_PAGE = 8, 40
 # Logarithms. At the first nine of ten of either fault are told rightly, of those put in at random;
@@ -66,7 +64,7 @@ class BareNumber(NamedTuple):
 
 
 def bare_numbers(text: str) -> Iterator[BareNumber]:
-    for match in _A_NUMBER.finditer(text):
+    for match in BARE.finditer(text):
         start, end = match.span()
         if _FOLLOWS.match(text, end) or _CALLED.match(text, start) or _IN_A_ROW.match(text, end):
             continue

@@ -5,8 +5,14 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from daibiao.proofreading.checks.by_line import by_line
-from daibiao.proofreading.debris.bare_numbers import MEASURES, SURELY, bare_numbers, is_a_quantity
+from daibiao.proofreading.checks.by_line import by_line, only_with
+from daibiao.proofreading.debris.bare_numbers import (
+    BARE,
+    MEASURES,
+    SURELY,
+    bare_numbers,
+    is_a_quantity,
+)
 from daibiao.proofreading.language.lexicon import rarity
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.parts.rows import is_in_a_numbered_row
@@ -139,7 +145,7 @@ def _in_a_line(page: Page) -> Iterator[Hit]:
             yield Hit(start, end, {"quote": page.text[start:end]}, "删去数字", Level.WARNING)
 
 
-_bare = by_line(_in_a_line)
+_bare = by_line(only_with(_in_a_line, BARE))
 
 
 def _printed(text: str) -> Iterator[Hit]:

@@ -6,8 +6,8 @@ import re
 from collections.abc import Iterator
 from itertools import groupby
 
-from daibiao.proofreading.checks.by_line import by_line
-from daibiao.proofreading.debris.bare_numbers import MEASURES, bare_numbers
+from daibiao.proofreading.checks.by_line import by_line, only_with
+from daibiao.proofreading.debris.bare_numbers import BARE, MEASURES, bare_numbers
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
 from daibiao.proofreading.searching.when_used import when_used
@@ -84,7 +84,7 @@ def _in_a_line(page: Page) -> Iterator[Hit]:
             yield Hit(start, end, {"quote": quote})
 
 
-_by_line = by_line(_in_a_line)
+_by_line = by_line(only_with(_in_a_line, _MISSING, BARE))
 
 RULE = Rule(
     code="P103",
