@@ -175,7 +175,7 @@ def reports_until(place: Township | County, year: int) -> QuerySet[Report]:
     """What a report of that year may begin from: by year, the signed and the longest first."""
     reports = _reports(place).filter(year__lte=year).defer("paragraphs", "pressed")
     days = (F("last") - F("first")).desc()
-    is_signed = Exists(Edition.objects.filter(report=OuterRef("pk")))
+    is_signed = Exists(Edition.objects.filter(report=OuterRef("pk"), version=OuterRef("version")))
     return reports.annotate(is_signed=is_signed).order_by("-year", "-is_signed", days, "-pk")
 
 

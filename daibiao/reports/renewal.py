@@ -28,7 +28,6 @@ def renewed(
 
 def written_again(place: Place, year: int, period: Period, earlier: Earlier) -> Draft:
     """A report that was written here, for another time."""
-    earlier = earlier.retold(period)
     words, carried, settled = earlier.draft.text, earlier.carried, earlier.settled(period)
     counted = wanted(place, year, period, (chosen.code for chosen in settled.chosen), words)
     composed = compose(words, counted, carried.pictures, settled)

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, timedelta
@@ -12,7 +11,6 @@ from daibiao.lib.numerals import in_chinese
 from daibiao.lib.periods import Period
 
 QUARTERS = ("第一季度", "第二季度", "第三季度", "第四季度")
-QUARTER = re.compile("第?[一二三四]季度")
 
 
 @dataclass(frozen=True, kw_only=True)

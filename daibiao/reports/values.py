@@ -31,12 +31,12 @@ class FigureValue:
 Values = Mapping[str, FigureValue]
 
 
-def words_of(slot: Slot, counted: FigureValue) -> str | None:
+def words_of(slot: Slot, counted: FigureValue, per: str = "") -> str | None:
     """Exact number and measure word as the blank has it, without 多 or 余; None for no value."""
     if counted.value is None:
         return None
     unit = "".join(sign for sign in slot.unit if sign not in _ABOUT)
-    return plain(Decimal(counted.value) / factor_of(slot)) + unit
+    return plain(Decimal(counted.value) / dict(MULTIPLES).get(per, factor_of(slot))) + unit
 
 
 def factor_of(slot: Slot) -> int:
@@ -72,4 +72,4 @@ def of_an_empty_book(counted: FigureValue | None, values: Mapping[str, FigureVal
         return f"{counted.unfilled}，请先补登或导入这一栏；确实没有的，写上0"
     book = counted.code.partition(".")[0]
     kept = any(count.value for code, count in values.items() if code.partition(".")[0] == book)
-    return "" if kept else "这一本台账今年还没有登记，请先录入或导入；确实没有的，写上0"
+    return "" if kept else "这一本台账在这段时间还没有登记，请先录入或导入；确实没有的，写上0"

@@ -38,7 +38,9 @@ def draft_of(composed: Composed, carried: Carried = NOTHING) -> Draft:
     """`carried` is what the template holds beside its words."""
     held = [replace(inset, at=composed.tidy.forth(inset.at)) for inset in carried.held]
     lines = list(_lines(composed, held))
-    is_past = title_year(composed.template) != title_year(composed.text)
+    is_past = (
+        title_year(composed.template) != title_year(composed.text) or composed.is_of_another_time
+    )
     numbers = list(_numbers(composed)) if carried != NOTHING else [0] * len(lines)
     line_texts = ["".join(map(words, line)) for line in lines]
     text = [
@@ -123,6 +125,8 @@ def _counted(stretch: Stretch, stretch_text: str) -> Iterator[Piece]:
         yield stretch_text
     elif edit.figure in NAMES or AS in edit.figure:
         yield chip(edit.figure, stretch_text)
+    elif edit.per:
+        yield chip(edit.figure, stretch_text, edit.per)
     else:
         yield from chip_and_unit(edit.figure, stretch_text)
 

@@ -25,8 +25,9 @@ from daibiao.reports.drafts.said import said_now
 from daibiao.reports.fitting.bound import Binding
 from daibiao.reports.renewing.doubted import doubted
 from daibiao.reports.renewing.edits import UNCHECKED
-from daibiao.reports.renewing.either import one_of_two
 from daibiao.reports.renewing.last_years import marked
+from daibiao.reports.renewing.numbers import why_held
+from daibiao.reports.renewing.other_time import ANY_TIME
 from daibiao.reports.renewing.phrases import From, Meant, phrases_of
 from daibiao.reports.renewing.rough_shares import ROUGH, ROUGHLY
 from daibiao.reports.renewing.tables.doubts import doubts_in_tables
@@ -34,8 +35,7 @@ from daibiao.reports.renewing.tables.numbers import cell_bindings
 from daibiao.reports.renewing.told_once import told_once
 from daibiao.reports.renewing.wanted import Wanted
 from daibiao.reports.renewing.years import other_years
-from daibiao.reports.spans import QUARTER
-from daibiao.reports.values import MULTIPLES, Values, of_an_empty_book
+from daibiao.reports.values import MULTIPLES
 
 MOST_OFFERS = 6
 NOTHING_SAID: Said = {}
@@ -46,7 +46,7 @@ _NO_NUMBERS = (
     (re.compile("[0-9〇○零一二三四五六七八九十]{4}年[^年]{2,6}日$"), "请写明是哪一天"),
     (re.compile(r"20\d\d[./-]\d{1,2}[./-]\d{1,2}$"), "请写明是哪一天"),
     (re.compile(r"[〔\[【（(]20\d\d[〕\]】）)]第?\d{1,4}号$"), "这是去年的文号，请写今年的"),
-    (re.compile(f"{QUARTER.pattern}$"), "请写明是哪个季度"),
+    (re.compile(rf"(?:{ANY_TIME}|20\d\d年)$"), "请核对说的是不是这份报告的时间"),
     (re.compile(f"{ROUGHLY}$"), ROUGH),
     (
         re.compile("图[ \u3000]?[0-9一二三四五六七八九十]{1,2}$"),
@@ -121,7 +121,7 @@ def review(
     chips = tuple(_shown(draft, wanted, slots))
     free = _free(draft, slots)
     far = doubted(text, bindings, wanted)
-    held = [_with_its_doubt(binding, wanted.values, far) for binding in bindings]
+    held = [_with_its_doubt(binding, wanted, far) for binding in bindings]
     opens, loose = _places(draft, held, free, wanted.meant, _in_cells(draft, wanted.names))
     facts = Facts(
         numbers=tuple(_numbers(chips, bindings, free, wanted)),
@@ -145,10 +145,9 @@ def review(
     return Review(draft, chips, opens, loose, tuple(remarks))
 
 
-def _with_its_doubt(binding: Binding, values: Values, far: Mapping[int, str]) -> Binding:
+def _with_its_doubt(binding: Binding, wanted: Wanted, far: Mapping[int, str]) -> Binding:
     """The binding with the reason for which its figure was not filled in."""
-    counted = values.get(binding.figure or "")
-    why = one_of_two(binding, values) or of_an_empty_book(counted, values)
+    why = why_held(binding, wanted) if binding.figure in wanted.values else ""
     why = why or far.get(binding.slot.start, "")
     return replace(binding, why=why) if why else binding
 

@@ -15,7 +15,8 @@ class Binding:
     `either` is a figure that the words may mean as well: that is asked where the two differ.
     With `is_all_done` the words say that they do not differ.
     `beside_it` is the number by which a difference, or last year's number, can be checked.
-    With `is_settled` the figure stood there in an earlier report of the office.
+    With `is_settled` the figure stood there in an earlier report of the office; `per` is
+    the 万 by which it is divided, where only the head of its column says so.
     """
 
     slot: Slot
@@ -28,3 +29,4 @@ class Binding:
     either: str = ""
     is_all_done: bool = False
     is_settled: bool = False
+    per: str = ""

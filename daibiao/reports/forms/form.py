@@ -61,7 +61,7 @@ def filled(form: ReportForm, wanted: Wanted, time_words: TimeWords) -> Draft:
     place = "乡" if wanted.known.town.endswith("乡") else "镇"
     for name, value in {**asdict(time_words), "place": place}.items():
         plain = plain.replace(f"{{{name}}}", value)
-    matches = [_KIND.fullmatch(line) for line in plain.splitlines() if line.strip()]
+    matches = [_KIND.fullmatch(line) for line in plain.splitlines() if line.strip().strip("。")]
     lines = [joined(_pieces(match[2], wanted)) for match in matches if match]
     texts = ["".join(map(words, line)) for line in lines]
     guessed = kinds_of(paper_from_text("\n".join(texts)), texts)

@@ -73,6 +73,7 @@ class Composed:
     bindings: tuple[Binding, ...]
     open: tuple[UnfilledPlace, ...]
     findings: tuple[Finding, ...]
+    is_of_another_time: bool = False
 
     @property
     def template(self) -> str:
@@ -130,18 +131,20 @@ def compose(
     ]
     edits += [*cleaning_edits(first, edits)]
     edits += [*_other_blanks(blanks, edits)]
+    is_past = title_year(template) != wanted.year or settled.is_of_another_time
     unread = without(template, (edit for edit in named if edit.figure != TOWN_FIGURE))
-    matters = tuple(last_years(unread, wanted.year, wanted.known.town, edits, wanted.names))
+    town, names = wanted.known.town, wanted.names
+    matters = tuple(last_years(unread, wanted.year, town, edits, names)) if is_past else ()
     # proofread without the marks: they would stand between words that belong together
     remarks = [*(f for f in first if is_cleaned(f)), *_findings(apply(template, edits), wanted)]
-    if title_year(template) != wanted.year:
-        remarks += map(of_a_picture, pictures)
+    remarks += map(of_a_picture, pictures if is_past else ())
     unmoved = [*_unmoved(template, wanted.year, {edit.start for edit in moved})]
     edits += _marked_sessions(template, unmoved)
     edited = apply(template, [*edits, *marks(matters)])
     remarks += [*_years(template, unmoved), *findings(matters)]
     ordered = tuple(sorted(set(told_once(remarks, (edit for edit in edits if edit.is_open)))))
-    return Composed(tidy, edited, bindings, tuple(_open(edited, bindings)), ordered)
+    opens = tuple(_open(edited, bindings))
+    return Composed(tidy, edited, bindings, opens, ordered, settled.is_of_another_time)
 
 
 def _unchecked(edit: Edit) -> Edit:

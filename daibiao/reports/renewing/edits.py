@@ -10,14 +10,15 @@ UNCHECKED = "【待核】"
 
 @dataclass(frozen=True, kw_only=True)
 class Edit:
-    """`text` takes the place of `start:end`. `figure` names what was counted there; an open edit
-    is a blank that nothing could fill, and `why` says so.
+    """`text` takes the place of `start:end`. `figure` names what was counted there, divided by
+    `per`; an open edit is a blank that nothing could fill, and `why` says so.
     """
 
     start: int
     end: int
     text: str
     figure: str | None = None
+    per: str = ""
     is_open: bool = False
     why: str = ""
 

@@ -62,7 +62,7 @@ def far_off(text: str, bindings: Sequence[Binding], values: Values) -> Mapping[i
 def _pairs(bindings: Sequence[Binding], values: Values) -> Iterator[Pair]:
     for binding in bindings:
         counted, was = values.get(binding.figure or ""), binding.slot.value
-        is_counted = not _is_reckoned(binding) and isinstance(was, int | float)
+        is_counted = not _is_reckoned(binding) and isinstance(was, int | float) and not binding.per
         if is_counted and counted and counted.value is not None:
             written = Decimal(str(was)) * factor_of(binding.slot)
             yield Pair(binding, counted, written, Decimal(counted.value))

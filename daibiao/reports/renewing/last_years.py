@@ -22,7 +22,6 @@ from daibiao.reports.renewing.listed import listed
 from daibiao.reports.renewing.named_there import NamedThere
 from daibiao.reports.renewing.names import TOWN_FIGURE
 from daibiao.reports.renewing.writer import called_for_short, writer_of
-from daibiao.reports.renewing.years import title_year
 
 KIND = "last_years_matter"
 MARK = "【去年的事，请核】"
@@ -117,8 +116,6 @@ def last_years(
 
     `edits` are what is changed in it already, `names` those of the town's places and people.
     """
-    if title_year(text) == year:
-        return
     writer = writer_of(text, town)
     own, short = {town, writer}, called_for_short(writer, town)
     outlook = _OUTLOOK.search(text, text.find("\n") + 1)

@@ -52,24 +52,28 @@ def number_edit(binding: Binding, wanted: Wanted) -> Edit:
     slot = binding.slot
     if last_years_text := said_last_year(binding, wanted.values):
         return Edit(start=slot.start, end=slot.end, text=last_years_text)
+    counted, held = wanted.values.get(binding.figure or ""), why_held(binding, wanted)
+    words = words_of(slot, counted, binding.per) if counted and not held else None
+    if counted and words is not None:
+        return Edit(
+            start=slot.start, end=slot.end, text=words, figure=counted.code, per=binding.per
+        )
+    text = slot.text if slot.is_placeholder else slot.text + UNCHECKED
+    return Edit(start=slot.start, end=slot.end, text=text, is_open=True, why=binding.why or held)
+
+
+def why_held(binding: Binding, wanted: Wanted) -> str:
+    """Why the value of its figure is not written; empty where it is."""
     counted = wanted.values.get(binding.figure or "")
     held = (
         not_comparable(binding, wanted.values)
-        or _of_several_sessions(slot, counted, wanted)
+        or _of_several_sessions(binding.slot, counted, wanted)
         or one_of_two(binding, wanted.values)
         or of_an_empty_book(counted, wanted.values)
     )
-    is_counted = counted is not None and not held and not _has_no_rows(counted)
-    words = words_of(slot, counted) if counted and is_counted else None
-    if counted and words is not None:
-        return Edit(start=slot.start, end=slot.end, text=words, figure=counted.code)
-    why = (
-        binding.why
-        or held
-        or f"{counted.name if counted else binding.figure}没有数：分母为零或还没有登记"
-    )
-    text = slot.text if slot.is_placeholder else slot.text + UNCHECKED
-    return Edit(start=slot.start, end=slot.end, text=text, is_open=True, why=why)
+    if held or (counted and counted.value is not None and not _has_no_rows(counted)):
+        return held
+    return f"{counted.name if counted else binding.figure}没有数：分母为零或还没有登记"
 
 
 def _of_several_sessions(slot: Slot, counted: FigureValue | None, wanted: Wanted) -> str:

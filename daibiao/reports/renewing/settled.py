@@ -6,32 +6,37 @@ somebody typed is asked about again: they have seen the registers' figure, and d
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, replace
 
 from daibiao.figures.narrowing import AS
 from daibiao.prose.quantities.blanks import NameBlank
 from daibiao.prose.quantities.slots import Slot
+from daibiao.reports.binding.all_done import WHY as WHY_NOT_ALL
 from daibiao.reports.fitting.bound import Binding
 from daibiao.reports.renewing.edits import UNCHECKED, Edit
 from daibiao.reports.renewing.names import HOMES_FIGURE, TOWN_FIGURE, name_edits
 from daibiao.reports.renewing.wanted import Wanted
+from daibiao.reports.values import factor_of
 
 TYPED = "上次是人工填报的，请核对今年的数"
 NO_LIST = "这段时间台账里没有可填的名称或日期"
 NONE_LISTED = "（无）"
-SOME_MONTHS = "@in="
+_OF_ALL = re.compile(r"[^，。；、\d\n]{0,8}(?:全部|均|都)")
 
 
 @dataclass(frozen=True)
 class Chosen:
-    """The figure that stood at `start:end`, divided by `per` (万, 亿), in a report on `months`."""
+    """The figure that stood at `start:end`, divided by `per` (万, 亿)."""
 
     start: int
     end: int
     code: str
     per: str
-    months: str
+
+    def moved(self, by: int) -> Chosen:
+        return replace(self, start=self.start + by, end=self.end + by)
 
     @property
     def is_number(self) -> bool:
@@ -42,13 +47,14 @@ class Chosen:
 class Settled:
     """`stretches` are the parts of the text that were written here, `chosen` the figures in them.
 
-    `days` write the new report's days over those of the old one; `months` are the new one's: 7-9.
+    `times` are what becomes of its words of time. With `is_of_another_time` its matters are past
+    even where its year is the new report's: those of the quarter before.
     """
 
     stretches: tuple[tuple[int, int], ...] = ()
     chosen: tuple[Chosen, ...] = ()
-    days: tuple[Edit, ...] = ()
-    months: str = ""
+    times: tuple[Edit, ...] = ()
+    is_of_another_time: bool = False
 
     def moved(self, forth: Callable[[int], int]) -> Settled:
         """The same in a text whose places are others."""
@@ -56,7 +62,7 @@ class Settled:
             self,
             stretches=tuple((forth(start), forth(end)) for start, end in self.stretches),
             chosen=tuple(replace(c, start=forth(c.start), end=forth(c.end)) for c in self.chosen),
-            days=tuple(replace(e, start=forth(e.start), end=forth(e.end)) for e in self.days),
+            times=tuple(replace(e, start=forth(e.start), end=forth(e.end)) for e in self.times),
         )
 
     def holds(self, slot: Slot) -> bool:
@@ -77,7 +83,7 @@ def as_settled(text: str, read: Iterable[Binding], settled: Settled) -> list[Bin
             is_typed = settled.holds(slot) and not slot.is_placeholder
             bindings.append(_typed(binding) if is_typed else binding)
         elif len(touched) == 1 and slot.start in left and _is_its_number(text, touched[0], slot):
-            bindings.append(_again(binding, left.pop(slot.start), settled.months))
+            bindings.append(_again(text, binding, left.pop(slot.start)))
     alone = (_bound(_slot(text, chosen), chosen) for chosen in left.values())
     return sorted([*bindings, *alone], key=lambda b: b.slot.start) if left else bindings
 
@@ -93,18 +99,20 @@ def _typed(binding: Binding) -> Binding:
     return replace(binding, figure=None, sure=0.0, why=TYPED, beside=(binding.figure,))
 
 
-def _again(binding: Binding, chosen: Chosen, months: str) -> Binding:
-    """Words that name the months of the old report are read anew: 第二季度 in a year's."""
-    said = binding.claim.scope.months if binding.claim else ""
-    if said and months not in {said, chosen.months} and SOME_MONTHS not in chosen.code:
+def _again(text: str, binding: Binding, chosen: Chosen) -> Binding:
+    """That something was done with all of them is not settled by last year's figure."""
+    if binding.figure == chosen.code and binding.is_all_done:
         return binding
-    if binding.figure == chosen.code:
+    if _OF_ALL.match(text, binding.slot.end):
+        return replace(binding, figure=None, sure=0.0, why=WHY_NOT_ALL, beside=(chosen.code,))
+    if binding.figure == chosen.code and not chosen.per:
         return replace(binding, sure=1.0, either="", is_settled=True)
     return replace(_bound(binding.slot, chosen), claim=binding.claim)
 
 
 def _bound(slot: Slot, chosen: Chosen) -> Binding:
-    return Binding(slot=slot, figure=chosen.code, sure=1.0, is_settled=True)
+    per = chosen.per if factor_of(slot) == 1 else ""
+    return Binding(slot=slot, figure=chosen.code, sure=1.0, is_settled=True, per=per)
 
 
 def _slot(text: str, chosen: Chosen) -> Slot:
@@ -126,7 +134,7 @@ def _slot(text: str, chosen: Chosen) -> Slot:
 
 def word_edits(text: str, settled: Settled, wanted: Wanted) -> Iterator[Edit]:
     """The names, lists and days that came from the registers, as these have them now."""
-    yield from settled.days
+    yield from settled.times
     for chosen in (chosen for chosen in settled.chosen if not chosen.is_number):
         start, end, code = chosen.start, chosen.end, chosen.code
         words = wanted.known.town if code == TOWN_FIGURE else wanted.lists.get(code, NONE_LISTED)

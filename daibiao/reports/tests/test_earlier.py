@@ -101,25 +101,50 @@ def test_a_form_written_again_is_the_form_of_the_new_year(town: Township, form: 
     assert kinds[0] == kinds[1]
 
 
-def test_a_quarter_follows_a_quarter(town: Township) -> None:
-    lines = (
-        "青山镇2025年第一季度简报",
-        "一季度办班【1#training.sessions@in=1-3】期。",
-        "二季度继续办。",
-    )
-    new = again(written(town, *lines, period=quarter(2025, 0)), quarter(2025, 1))
-    assert lines_of(new) == [
-        "青山镇2025年第二季度简报",
-        "第二季度办班【1#training.sessions】期。",
-        "二季度【待核】继续办。",
-    ]
-    assert [place.why for place in review_of(new).open] == ["请写明是哪个季度"]
+Q1, Q2, Q4 = quarter(2025, 0), quarter(2025, 1), quarter(2025, 3)
+UNTIL_NOVEMBER = Period(LAST.first, date(2025, 11, 20))
+FROM_2023 = Period(date(2023, 1, 1), LAST.last), Period(date(2023, 1, 1), THIS.last)
 
 
-def test_the_words_of_a_quarter_do_not_get_the_figure_of_a_year(town: Township) -> None:
-    said = "第一季度举办培训【1#training.sessions】场次。"
-    new = again(written(town, TITLE, said, period=quarter(2025, 0)))
-    assert lines_of(new)[1] == "第一季度举办培训【1#training.sessions@in=1-3】场次。"
+@pytest.mark.parametrize(
+    ("periods", "before", "after"),
+    [
+        ((Q1, Q2), "一季度办班【1#training.sessions@in=1-3】期。",
+         "第二季度办班【1#training.sessions】期。"),
+        ((Q1, Q2), "第1季度工作顺利，二季度继续。", "第二季度工作顺利，二季度【待核】继续。"),
+        ((Q1, Q2), "1月以来，工作顺利。", "1月以来【待核】，工作顺利。"),
+        ((Q1, Q2), "2月9日，代表视察了粮库。", "2月9日，代表视察了粮库【去年的事，请核】。"),
+        ((quarter(2025, 2), Q4), "前三季度工作顺利。", "前三季度【待核】工作顺利。"),
+        ((Q4, quarter(2026, 0)), "2025年第四季度，工作顺利。", "2026年第一季度，工作顺利。"),
+        ((Q1, LAST), "一季度办班【1#training.sessions】期。",
+         "一季度【待核】办班【2#training.sessions】期。"),
+        ((LAST, Q1), "今年以来，工作顺利。", "今年以来【待核】，工作顺利。"),
+        ((UNTIL_NOVEMBER, THIS), "截至11月20日，全年工作顺利。",
+         "截至11月20日【待核】，全年工作顺利。"),
+        ((LAST, THIS), "2025年，工作顺利。", "2026年，工作顺利。"),
+        (FROM_2023, "2023年以来，工作顺利。", "2023年以来【待核】，工作顺利。"),
+    ],
+)  # fmt: skip
+def test_words_of_time_are_written_anew_or_asked_about(
+    town: Township, periods: tuple[Period, Period], before: str, after: str
+) -> None:
+    new = again(written(town, "青山镇人大工作简报", before, period=periods[0]), periods[1])
+    assert lines_of(new)[1] == after
+    assert all("时间" in place.why for place in review_of(new).open)
+
+
+def test_a_title_of_a_year_is_asked_about_in_the_report_of_a_quarter(town: Township) -> None:
+    assert lines_of(again(written(town, TITLE), Q2)) == ["青山镇2025年【待核】人大工作报告"]
+
+
+def test_what_was_done_with_all_is_asked_again(town: Township) -> None:
+    new = again(written(town, TITLE, "【2#training.sessions】期培训全部办到村里。"))
+    assert lines_of(new)[1] == "2期【待核】培训全部办到村里。"
+
+
+def test_a_cell_stays_in_the_measure_of_its_column(town: Township) -> None:
+    old = written(town, TITLE, "项目\t数量（万）", "学习\t【0.0002#training.sessions/万】")
+    assert lines_of(again(old))[2] == "学习\t【0.0003#training.sessions/万】"
 
 
 def test_a_chart_gets_the_bars_of_the_new_year(town: Township) -> None:
@@ -144,12 +169,13 @@ def test_the_report_of_another_town_begins_none(town: Township) -> None:
 
 
 def test_a_file_keeps_the_figures_of_the_sentences_that_were_signed(town: Township) -> None:
-    old = written(town, TITLE, CHOSEN, "举办培训2场次，效果良好。")
-    changed = "　　学习从未间断。“红土课堂”开讲2回。“庭院课堂”开讲2回。"
-    brought = f"{TITLE}\n{changed}\n举办培训2场次，效果良好。"
-    assert "开讲3回" not in renewed(town, 2026, THIS, brought)[0].text
+    old = written(town, TITLE, "一、学习", CHOSEN + "举办培训2场次，效果良好。")
+    text = draft_of_report(old).text
+    assert "开讲3回" not in renewed(town, 2026, THIS, text)[0].text
     sign_off(report=old, wish=SignOff(version=old.version, source="会议记录"), by=OPERATOR)
-    assert renewed(town, 2026, THIS, brought)[0].text.splitlines()[1:] == [
-        "学习从未间断。“红土课堂”开讲3回。“庭院课堂”开讲2回【待核】。",
-        "举办培训2场次【待核】，效果良好。",
-    ]
+    changed = text.replace("“红土", "　　“红土") + "“庭院课堂”开讲2回。"
+    assert renewed(town, 2026, THIS, changed)[0].text.splitlines()[2] == (
+        "“红土课堂”开讲3回。举办培训2场次【待核】，效果良好。“庭院课堂”开讲2回【待核】。"
+    )
+    for other, period in ((text.replace("一、学习", "一、柳湾村"), THIS), (text, quarter(2026, 1))):
+        assert "回【待核】" in renewed(town, 2026, period, other)[0].text

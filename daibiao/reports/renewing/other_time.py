@@ -1,0 +1,98 @@
+"""The words of time in a report whose figures are now counted for another stretch of it.
+
+What the product itself wrote of the old stretch is written anew: its days, its quarter. Other words
+are asked about, unless they are as true of the new one: 全年 is, a year later.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+
+from daibiao.lib.periods import Period
+from daibiao.prose.lexicon.times import SESSION
+from daibiao.reports.renewing.edits import UNCHECKED, Edit
+from daibiao.reports.renewing.years import YEAR, title_year
+from daibiao.reports.spans import QUARTERS, day, quarter_of
+
+WHY = "原来那份写的是另一段时间，请核对这里说的时间"
+_N = "[0-9一二三四五六七八九十两]{1,3}"
+_A_QUARTER = re.compile(r"(?<![前后头至到、\d一二三四])第?([一二三四1-4])季度")
+# where a stretch ends
+UNTIL = (
+    rf"(?:截至|截止到?)(?:20\d\d年)?(?:{_N}月(?:{_N}日|[底末])?|年[底末])|{_N}月?[至到—－~-]{_N}月份?"
+    rf"|[前头]{_N}(?:个月|个?季度)"
+)
+ANY_TIME = (
+    rf"{UNTIL}|(?:今年|本届|上次会议|(?:20\d\d年)?{_N}月(?:{_N}日)?|20\d\d年)以来|{_N}年来|半年来|全年|[上下]半年"
+    rf"|(?:第?{_N}[至到、])?第?{_N}季度|(?:20\d\d年{_N}月{_N}日(?=在))|{SESSION}"
+)
+_UNTIL, _ANY_TIME = re.compile(UNTIL), re.compile(ANY_TIME)
+
+
+def begins_alike(old: Period, new: Period) -> bool:
+    """Whether they are the same stretch, of one year or of two, but for the day of counting."""
+    is_same_day = (old.first.month, old.first.day) == (new.first.month, new.first.day)
+    is_of_a_year = new.book_years[0] == new.book_years[1]
+    return is_same_day and is_of_a_year and old.is_about_as_long_as(new)
+
+
+def time_edits(text: str, old: Period, new: Period) -> Iterator[Edit]:
+    """Of two that overlap, the earlier is meant."""
+    taken: set[int] = set()
+    for edit in (*_days(text, old, new), *_quarters(text, old, new), *_asked(text, old, new)):
+        if taken.isdisjoint(places := range(edit.start, edit.end)):
+            taken.update(places)
+            yield edit
+
+
+def doubted_times(text: str, old: Period, new: Period) -> Iterator[re.Match[str]]:
+    """The words that may not be true of the new stretch."""
+    if not begins_alike(old, new):
+        yield from _ANY_TIME.finditer(text)
+    elif (old.last.month, old.last.day) != (new.last.month, new.last.day):
+        yield from _UNTIL.finditer(text)
+
+
+def _days(text: str, old: Period, new: Period) -> Iterator[Edit]:
+    """The days by which a report says its time, and the one on which it is dated."""
+    first, last = day(old.first), day(old.last)
+    for pattern, words in (
+        (f"{first}至{last}", f"{day(new.first)}至{day(new.last)}"),
+        (f"{first}以来", f"{day(new.first)}以来"),
+        (f"截至{last}", f"截至{day(new.last)}"),
+        (f"(?:^|(?<=日期：)){last}$", day(new.last)),
+    ):
+        for match in re.finditer(pattern, text, re.MULTILINE):
+            yield Edit(start=match.start(), end=match.end(), text=words)
+
+
+def _quarters(text: str, old: Period, new: Period) -> Iterator[Edit]:
+    was, now = quarter_of(old), quarter_of(new)
+    year = f"{old.last.year}年"
+    for match in _A_QUARTER.finditer(text) if was and now else ():
+        if match[1] in {was[1], str(QUARTERS.index(was) + 1)}:
+            has_year = text.endswith(year, 0, match.start())
+            start = match.start() - len(year) * has_year
+            yield Edit(start=start, end=match.end(), text=f"{new.last.year}年" * has_year + now)
+
+
+def _asked(text: str, old: Period, new: Period) -> Iterator[Edit]:
+    yield from (_open(text, *match.span()) for match in doubted_times(text, old, new))
+    # Years move by the title's. Where that is not the old report's own year, none can be moved.
+    is_moved = title_year(text) == old.last.year
+    title = len(text.partition("\n")[0])
+    for match in YEAR.finditer(text):
+        start, end = match.start(), match.end() + 1
+        is_its_own = match[1] in {str(old.last.year), str(old.last.year + 1)}
+        if not is_moved and is_its_own and old.last.year != new.last.year:
+            yield _open(text, start, end)
+        elif not is_moved:
+            yield Edit(start=start, end=end, text=text[start:end])
+        elif start < title and not old.is_about_as_long_as(new):
+            yield _open(text, start, end, f"{new.last.year}年")
+
+
+def _open(text: str, start: int, end: int, words: str = "") -> Edit:
+    marked = (words or text[start:end]) + UNCHECKED
+    return Edit(start=start, end=end, text=marked, is_open=True, why=WHY)
