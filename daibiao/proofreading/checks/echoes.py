@@ -28,7 +28,6 @@ _BRINGS = {
     "wrong_name": {_LOST},
     "missing_number": {"missing_word", _LOST},
     "double_approx": {"redundant"},
-    "sum_mismatch": {"difference_mismatch"},
     "mixed_separator": {"count_mismatch", "punctuation", "missing_unit", "number_form"},
     "unbalanced_bracket": {"punctuation"},
     "range_separator_lost": {"wrong_year", "missing_unit", "number_form"},
@@ -112,7 +111,8 @@ def _is_a_bar(text: str, last: Finding, piece: Finding) -> bool:
     """分享到：微信 微博 打印本页: what the one leads to stands before the other."""
     between = text[last.end : piece.start]
     is_short = len(between) <= _LOOSE and _PAUSES.isdisjoint(between)
-    return is_short and last.quote.endswith(("：", ":")) and between.endswith(tuple(" \u3000|"))
+    leads = last.quote.endswith(("：", ":")) and between.endswith(tuple(" \u3000|"))
+    return is_short and (leads or not any(map(str.isalpha, between)) or between.endswith("暂无"))
 
 
 def _without_what_follows(faults: Sequence[Finding]) -> Iterator[Finding]:

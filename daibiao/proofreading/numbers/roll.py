@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from daibiao.proofreading.searching.when_used import when_used
 
 _N = r"(?:[镇乡]?人大)?(?:代表)?[为有]?(?P<n>\d{1,3})[名人]"
-_BEFORE = when_used(rf"(?:原有|原来有|名额|年初实?有){_N}")
+_BEFORE = when_used(rf"(?:原有|原来有|名额|年初实?有|实有){_N}")
 _NOW = when_used(rf"(?P<at>(?:实有|现有){_N})")
 _LEFT = when_used(
     r"(?:迁出|调离|调出|离开|辞职|辞去|病故|去世|罢免)[^，。；、\d]{0,8}(\d{1,2})[名人]"
@@ -26,7 +26,7 @@ def ill_kept(text: str) -> Iterator[tuple[int, int, int, str]]:
         # any other number of people between them may be a sum, or another way to leave
         is_all_read = len(_A_NUMBER.findall(between)) == len(left) + len(came)
         is_untold = "补选" in between and not came
-        if now and left and is_all_read and not is_untold:
+        if now and (left or came) and is_all_read and not is_untold:
             right, said = int(before["n"]) - sum(left) + sum(came), int(now["n"])
             is_vacant = before[0].startswith("名额") and said < right  # seats were empty before
             if said != right and not is_vacant:

@@ -6,6 +6,7 @@ import re
 from collections.abc import Iterator
 from dataclasses import replace
 
+from daibiao.proofreading.numbers.glued import glued_ranges
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
 from daibiao.proofreading.searching.when_used import when_used
@@ -96,6 +97,10 @@ def check(page: Page) -> Iterator[Hit]:
     """A converter that loses one dash loses all."""
     found = [*_each_by_itself(page)]
     found += [_hit(m, (m[0][0], m[0][1]), "分") for m in _FROM_NOUGHT.finditer(page.text)]
+    taken = {hit.start for hit in found}
+    for start, end, meant in glued_ranges(page.text):
+        if start not in taken:
+            found.append(Hit(start, end, {"quote": page.text[start:end]}, meant, Level.HINT))
     yield from found
     if any(hit.level is None and page.text[hit.end - 1] == "分" for hit in found):
         told = {hit.start for hit in found}

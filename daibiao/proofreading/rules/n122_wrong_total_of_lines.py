@@ -14,7 +14,7 @@ from daibiao.proofreading.rule import Hit, Level, Rule
 from daibiao.proofreading.searching.when_used import when_used
 
 _TOTAL = when_used(
-    "^(?:以上(?:[二两三四五六七八九十各]项)?(?:费用|支出)?)?(?:合计|共计|总计|小计|总数|总共|共)[：:，]?"
+    "^(?:以上(?:[二两三四五六七八九十各]项)?(?:费用|支出)?|支出|费用)?(?:合计|共计|总计|小计|总数|总共|共)[：:，]?"
 )
 # 住宿费：25人×120元=3000元; 电脑2台，单价4200元，金额8400元
 _WORKED_OUT = when_used("(?:[=＝]|金额|小计|[共计])[：: ]?$")
@@ -24,7 +24,7 @@ _POINTS = when_used(
     r"[^，。；（(\n]{2,14}[（(](?P<points>\d{1,3})分[）)]"
 )
 _ALL_POINTS = when_used(r"(?:满分|总分|合计|共计)为?(?P<at>(?P<points>100)分)")
-_BARE = when_used(r"(?:费[：:]|，计)(\d{3,6})[。；]?$")
+_BARE = when_used(r"(?:[\u4e00-\u9fff][：:]|，计)(\d{3,6})[。；]?$")
 _LONGEST, _FEWEST, _NEAR, _IN_YUAN = 48, 2, 20, 100
 
 

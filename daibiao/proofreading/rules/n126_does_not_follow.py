@@ -28,7 +28,7 @@ def check(page: Page) -> Iterator[Hit]:
 
 RULE = Rule(
     code="N126",
-    kind="difference_mismatch",
+    kind="sum_mismatch",
     name="由别的数算不出",
     level=Level.ERROR,
     message="由这句里别的数算，“{quote}”应为{right}",

@@ -8,7 +8,7 @@ from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
 from daibiao.proofreading.searching.when_used import when_used
 
-SHORTEST = 18
+SHORTEST, _RIGHT_BELOW = 18, 8
 _MARK = when_used(
     r"^(?:第?[一二三四五六七八九十\d]+[、.．条]|[（(][一二三四五六七八九十\d]+[）)]"
     r"|[一二三四五六七八九十]是)\s*"
@@ -24,12 +24,19 @@ def check(page: Page) -> Iterator[Hit]:
     level = Level.WARNING if page.is_regulation else None
     for number, line in enumerate(page.lines, start=1):
         bare = _NOISE.sub("", _MARK.sub("", line.text))
-        if len(bare) < SHORTEST or "\t" in line.text or "|" in line.text:
+        is_again = number > 1 and line.text == page.lines[number - 2].text and line.text[-1] == "。"
+        if (
+            len(bare) < (_RIGHT_BELOW if is_again else SHORTEST)
+            or "\t" in line.text
+            or "|" in line.text
+        ):
             continue
         # a whole sentence of an earlier paragraph, once more as a paragraph
         at = said.get(line.text.removesuffix("。"), line.start)
         if at < line.start and line.text.endswith("。") and not page.is_regulation:
             seen.setdefault(bare, sum(other.start <= at for other in page.lines))
+        if is_again:
+            seen.setdefault(bare, number - 1)
         if bare in seen:
             yield Hit.cutting(
                 line.start,

@@ -18,11 +18,14 @@ def check(page: Page) -> Iterator[Hit]:
     """Rows with cells or several counts stand once; other entries not right below themselves."""
     in_tables: set[tuple[str, ...]] = set()
     above: tuple[str, ...] = ()
+    item = ""
     for line in page.lines:
         row = as_row(_NUMBERED.sub("", line.text))
         # rows of blanks to be filled in are alike on purpose
         is_filled = sum(bool(_TOLD.search(cell)) for cell in row) > 1
-        if row in in_tables or (len(row) == 1 and row == above):
+        is_the_same_item = line.text == item and not line.text.endswith("。")
+        item = line.text if _NUMBERED.match(line.text) else ""
+        if row in in_tables or (len(row) == 1 and row == above) or is_the_same_item:
             yield Hit(line.start, line.end, {"quote": line.text[:20]})
         if is_filled or (len(row) == 1 and len(_COUNT.findall(row[0])) > 1):
             in_tables.add(row)

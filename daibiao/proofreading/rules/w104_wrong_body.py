@@ -24,10 +24,12 @@ _CPPCC = when_used(
 )
 _CPPCC_WORDS = when_used(
     r"[\u4e00-\u9fff]{0,3}提案(?:人|者|委员|单位|办理|工作|\d+件)|委员(?:所提|提出的|的)?提案|(?<=[件份该此的在数分些])提案(?!权)|提(?:出|交)?提案的委员|各位委员|(?:政协)?委员们"
-    r"|(?<=[与同向请访取])委员(?![会长])|委员(?=反映|提出|满意|建议|见面)|全体委员|与会委员|参政议政|政治协商|委员视察"
+    r"|提出提案(?=[、，。])|(?<=[与同向请访取])委员(?![会长])|委员(?=反映|提出|满意|建议|见面)|全体委员|与会委员|参政议政|政治协商|委员视察"
 )
 _OF_THE_CPPCC = "这是政协的用语，人大用“代表”“建议”"
 _MEMBERS = frozenset(["各位委员", "全体委员", "委员"])
+_A_PRESIDIUM = when_used("[镇乡]人大|主席团")
+_OUR_COMMITTEE = when_used("(?:本级|本届|我们)(?:人大)?常委会")
 _TOWN_BODY = when_used(
     r"(?<![县区市、和及乡])[镇乡](?:人大常委会|人大常务委员会|人民代表大会常务委员会|人大(?:副)?主任(?!会议)"
     r"|人大主任会议|政协(?!联络|委员|工作|活动|联系))"
@@ -54,6 +56,9 @@ def check(page: Page) -> Iterator[Hit]:
             match.end(),
             {"quote": match[0], "why": "乡镇人大设主席、主席团，不设常委会、主任"},
         )
+    is_of_a_town = page.title is not None and _A_PRESIDIUM.search(page.title.text)
+    for match in _OUR_COMMITTEE.finditer(page.text) if is_of_a_town else ():
+        yield Hit(*match.span(), {"quote": match[0], "why": "乡镇人大设主席团，不设常委会"})
     words = [*_of_the_cppcc(page)]
     yield from words
     for match in in_the_place_of_deputies(page.text):

@@ -29,6 +29,13 @@ _IN_YEARS = when_used(
 _WITH_YEARS = when_used(
     r"(?P<year>20\d\d)年\d{1,2}月(?:\d{1,2}日)?起?[至到—－–~～-](?P<at>(?P<then>20\d\d)年)\d{1,2}月"
 )
+# 交办日期：2024年3月12日, and below it 答复期限：2023年6月12日
+_IN_A_FORM = when_used(
+    r"(?:交办|收到|受理|提出)(?:日期|时间)：(?P<year>20\d\d)年[^\n]{0,8}\n(?:答复|办结|办理|完成)(?:期限|时限|日期|时间)：(?P<at>(?P<then>20\d\d)年)"
+)
+_NEXT_YEAR = when_used(
+    r"(?P<year>20\d\d)年[^。；\n]{0,30}?[次翌]年[，（]?即(?P<at>(?P<then>20\d\d)年)"
+)
 _LASTS = when_used(
     rf"(?:会期|为期|历时|前后)(?P<long>\d{{1,3}}|[一二两三四五六七八九十]{{1,3}})天(?!半)，[^，。；\d]{{0,6}}"
     rf"(?P<at>(?P<month>{_MONTH})月(?P<day>{_DAY})日[至到—－–-](?P<end>{_DAY})日)"
@@ -125,7 +132,10 @@ def _ends(text: str) -> Iterator[Hit]:
 
 
 def _months(text: str) -> Iterator[Hit]:
-    for match in (*_IN_YEARS.finditer(text), *_WITH_YEARS.finditer(text)):
+    for match in _NEXT_YEAR.finditer(text):
+        if int(match["then"]) != int(match["year"]) + 1:
+            yield Hit(*match.span("at"), {"quote": match["at"], "why": "不是前面那一年的次年"})
+    for match in (m for told in (_IN_YEARS, _WITH_YEARS, _IN_A_FORM) for m in told.finditer(text)):
         if match["then"] < match["year"] and not _DUE.match(text, match.start()):
             yield Hit(*match.span("at"), {"quote": match["at"], "why": "比前面说的那一年还早"})
     for match in _SAME_YEAR.finditer(text):

@@ -24,13 +24,14 @@ _INTENDS = when_used(
 )
 # what is still promised, in a paper that names its year or tells of a later month
 _PROMISED = when_used(
-    rf"(?:^|(?<=[。\n]))(?![^。\n]*(?:[原曾未却但]|去年|已经?(?:建成|完[成工])|推迟|逾期|当时|[如按]期))[^。\n]*?(?:力争|争取|确保|承诺|务必|将)[于在到]?"
+    rf"(?:^|(?<=[。\n]))(?![^。\n]*(?:[原曾未却但]|去年|已经?(?:建成|完[成工])|推迟|逾期|当时|[如按]期))[^。\n]*?(?:(?:力争|争取|承诺|务必|将)[于在到]?|确保(?:[^，。]{0, 10}[于在到])?)"
     rf"(?P<at>(?P<due>{_Y})年)(?:\d{{1,2}}月(?:\d{{1,2}}日|底|末)?|年?底|年末)[之以]?前(?!的)"
 )
 _ITS_TIME = when_used(
-    rf"(?P<year>{_Y})年(?:\d{{1,2}}月|度?[^，。；\n]{{0,20}}(?:总结|报告|汇报)|主要工作)"
+    rf"(?P<year>{_Y})年(?:\d{{1,2}}月|度?[^，。；\n]{{0,20}}(?:总结|报告|汇报)|主要工作|的工作|[上下]半年)"
 )
 _CALLED_FOR = when_used(rf"为[^，。]{{0,6}}(?:完成|实现)(?P<at>(?P<due>{_Y})年)[^，。]{{2,12}}而")
+_NEW = when_used(rf"(?:新的|票决)(?P<at>(?P<due>{_Y})年)(?=[，里]|度?民生实事项目；)")
 _GONE = when_used(rf"(?:过去的|回顾|回首|告别)(?P<year>{_Y})年")
 _TO_COME = when_used(
     rf"(?:^|(?<=[。\n，]))(?:做好|展望|迈入|新的)(?P<at>(?P<due>{_Y})年)的?(?:各项)?(?:工作)?，"
@@ -50,6 +51,7 @@ def _gone_by(page: Page) -> Iterator[Hit]:
         (done, _DUE, "正文说的是{}年的事"),
         (_ITS_TIME.search(opening), _PROMISED, "正文说的是{}年的事"),
         (_ITS_TIME.search(opening), _CALLED_FOR, "正文说的是{}年的事"),
+        (_ITS_TIME.search(opening), _NEW, "正文说的是{}年的事"),
         (told, _INTENDS, "报告的是{}年，打算的是以后的事"),
     ):
         for match in pattern.finditer(page.text) if began else ():
