@@ -118,7 +118,9 @@ def _of_slot(
     slot = open_or_loose.get((place.start, place.end))
     if slot is None or slot.slot is None:
         raise Gone
-    words = words_of(slot.slot, counted)
+    words = words_of(slot.slot, counted, slot.per)
+    if words and slot.per:
+        return (chip(counted.code, words, slot.per),)
     return chip_and_unit(counted.code, words) if words else None
 
 

@@ -154,11 +154,10 @@ def must_add_up(text: str, total: Quantity, parts: Sequence[Quantity]) -> bool:
     """Whether the list leaves nothing out: announced and near the total, or of kinds apart."""
     nouns = [part.noun + part.thing[:2] for part in parts]
     listing = text[total.end : parts[-1].end + _AFTER_THE_LIST].partition("。")[0]
-    if _COUNTED_TWICE.search(listing) or _GOES_ON.match(text, parts[-1].end):
+    is_one_of_them = all(map(_ONE_WAY.search, (total.noun, *nouns))) and "其中" not in nouns[0]
+    if is_one_of_them or _COUNTED_TWICE.search(listing) or _GOES_ON.match(text, parts[-1].end):
         return False
     # 当场答复32条、交村办理41条、交镇办理24条: each of them went one way
-    if _ONE_WAY.search(total.noun) and all(map(_ONE_WAY.search, nouns)):
-        return "其中" in nouns[0] and added(parts) > total.value  # or it is one of them
     is_too_much = added(parts) > total.value and all(map(_ONE_WAY.search, nouns))
     is_whole = _are_numbered(total.noun, nouns) or [_SEX.findall(n) for n in nouns] in _BOTH_SEXES
     is_whole = is_whole or bool(_AND_NOT.fullmatch("、".join(nouns)))  # 党员 and 非党员

@@ -50,6 +50,16 @@ def check(page: Page) -> Iterator[Hit]:
         yield Hit(
             *match.span(at), {"quote": match[at], "why": "这是政协的用语，这里说的是人大代表"}
         )
+    yield from _of_a_county(page)
+    words = [*_of_the_cppcc(page)]
+    yield from words
+    for match in in_the_place_of_deputies(page.text):
+        if not any(hit.start < match.end() and match.start() < hit.end for hit in words):
+            yield Hit(*match.span(), {"quote": match[0], "why": _OF_THE_CPPCC})
+
+
+def _of_a_county(page: Page) -> Iterator[Hit]:
+    """What only the congress of a county has."""
     for match in _TOWN_BODY.finditer(page.text):
         yield Hit(
             match.start(),
@@ -59,11 +69,6 @@ def check(page: Page) -> Iterator[Hit]:
     is_of_a_town = page.title is not None and _A_PRESIDIUM.search(page.title.text)
     for match in _OUR_COMMITTEE.finditer(page.text) if is_of_a_town else ():
         yield Hit(*match.span(), {"quote": match[0], "why": "乡镇人大设主席团，不设常委会"})
-    words = [*_of_the_cppcc(page)]
-    yield from words
-    for match in in_the_place_of_deputies(page.text):
-        if not any(hit.start < match.end() and match.start() < hit.end for hit in words):
-            yield Hit(*match.span(), {"quote": match[0], "why": _OF_THE_CPPCC})
 
 
 def _of_the_cppcc(page: Page) -> Iterator[Hit]:

@@ -13,7 +13,6 @@ from daibiao.proofreading.run import proofread
 from daibiao.proofreading.second_look.memory import Said
 from daibiao.proofreading.second_look.seen import findings as second_look
 from daibiao.prose.lexicon.times import SESSION
-from daibiao.prose.lexicon.vocabulary import Names
 from daibiao.prose.quantities.blanks import find_name_blanks
 from daibiao.prose.quantities.slots import Slot, find_slots
 from daibiao.reports.binding.as_typed import bound_in
@@ -60,7 +59,8 @@ _UNCHECKED = "台账里没有对应的指标，核对后去掉“【待核】”
 class OpenPlace:
     """A stretch that nobody counted; `offers` are figures that might fit, the best first.
 
-    `meant` are those among them that people chose for such words before.
+    `meant` are those among them that people chose for such words before; `per` is the 万 of its
+    column.
     """
 
     start: int
@@ -72,6 +72,7 @@ class OpenPlace:
     slot: Slot | None = None
     meant: Mapping[str, From] = field(default_factory=dict)
     claim: str = ""
+    per: str = ""
 
 
 @dataclass(frozen=True)
@@ -116,13 +117,13 @@ def review(
 ) -> Review:
     """`kept` are the findings that people decided to keep, `said` is the second look."""
     text = draft.text
-    bindings = bound_in(text, wanted.names, wanted.hears)
+    bindings, cells = _read(text, wanted)
     slots = [binding.slot for binding in bindings]
     chips = tuple(_shown(draft, wanted, slots))
     free = _free(draft, slots)
     far = doubted(text, bindings, wanted)
     held = [_with_its_doubt(binding, wanted, far) for binding in bindings]
-    opens, loose = _places(draft, held, free, wanted.meant, _in_cells(draft, wanted.names))
+    opens, loose = _places(draft, held, free, wanted.meant, cells)
     facts = Facts(
         numbers=tuple(_numbers(chips, bindings, free, wanted)),
         counted=wanted.counted,
@@ -199,22 +200,26 @@ def _places(
     for cell in cells:
         why = cell.why or ("可以用台账里的数" if cell.figure else _UNCHECKED)
         known = [code for code in (cell.figure, *cell.beside) if code]
-        opens.append(_place(draft, cell.slot, why, known, {}))
+        opens.append(replace(_place(draft, cell.slot, why, known, {}), per=cell.per))
     marked = {place.end for place in opens}
     opens += [_mark(draft, m) for m in re.finditer(UNCHECKED, text) if m.start() not in marked]
     return tuple(sorted(opens, key=_start)), tuple(sorted(loose, key=_start))
 
 
-def _in_cells(draft: Draft, names: Names) -> Iterator[Binding]:
-    """The numbers in tables that are still to be checked, each with what it may be."""
-    if UNCHECKED not in draft.text:
-        return
-    bare = draft.text.replace(UNCHECKED, " " * len(UNCHECKED))
-    cells = [*cell_bindings(bare, find_slots(bare), names)]
-    doubts = doubts_in_tables(bare, cells, names)
+def _read(text: str, wanted: Wanted) -> tuple[list[Binding], list[Binding]]:
+    """The numbers with a measure word, and those in cells without one that are to be checked."""
+    read = {b.slot.start: b for b in bound_in(text, wanted.names, wanted.hears)}
+    bare = text.replace(UNCHECKED, " " * len(UNCHECKED))
+    cells = [*cell_bindings(bare, find_slots(bare), wanted.names)]
+    doubts = doubts_in_tables(bare, cells, wanted.names)
+    alone = []
     for cell in cells:
-        if draft.text.startswith(UNCHECKED, cell.slot.end):
-            yield replace(cell, why=doubts.get(cell.slot.start, cell.why))
+        told = replace(cell, why=doubts.get(cell.slot.start, cell.why))
+        if cell.slot.start in read:
+            read[cell.slot.start] = told
+        elif text.startswith(UNCHECKED, cell.slot.end):
+            alone.append(told)
+    return [*read.values()], alone
 
 
 def _start(place: OpenPlace) -> int:

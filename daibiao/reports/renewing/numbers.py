@@ -15,7 +15,7 @@ from daibiao.reports.renewing.edits import UNCHECKED, Edit
 from daibiao.reports.renewing.either import one_of_two
 from daibiao.reports.renewing.said_again import said_again
 from daibiao.reports.renewing.settled import Settled, as_settled
-from daibiao.reports.renewing.tables.numbers import cell_bindings
+from daibiao.reports.renewing.tables.numbers import with_cells
 from daibiao.reports.renewing.wanted import Wanted
 from daibiao.reports.values import FigureValue, of_an_empty_book, words_of
 
@@ -26,7 +26,7 @@ def bindings_of(template: str, wanted: Wanted, settled: Settled) -> tuple[Bindin
     """Each number with its figure: as people settled it, else as its words are read."""
     heard = wanted.hears(template)
     slots = find_slots(heard)
-    read = (*bind(heard, slots, wanted.names), *cell_bindings(heard, slots, wanted.names))
+    read = with_cells(heard, bind(heard, slots, wanted.names), wanted.names)
     believed = [*_believed(template, as_settled(template, read, settled), wanted)]
     return (*believed, *said_again(template, believed))
 

@@ -105,7 +105,7 @@ def _again(text: str, binding: Binding, chosen: Chosen) -> Binding:
         return binding
     if _OF_ALL.match(text, binding.slot.end):
         return replace(binding, figure=None, sure=0.0, why=WHY_NOT_ALL, beside=(chosen.code,))
-    if binding.figure == chosen.code and not chosen.per:
+    if binding.figure == chosen.code and not (chosen.per or binding.per):
         return replace(binding, sure=1.0, either="", is_settled=True)
     return replace(_bound(binding.slot, chosen), claim=binding.claim)
 

@@ -9,6 +9,7 @@ from dataclasses import dataclass
 from daibiao.lib.numerals import in_chinese, to_number
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.times.years import report_year
+from daibiao.prose.cells import with_tabs
 from daibiao.prose.lexicon.its_year import told_year
 from daibiao.prose.lexicon.times import SESSION, year_of
 from daibiao.prose.quantities.blanks import NameBlank
@@ -170,7 +171,7 @@ def _is_year_before(text: str, match: re.Match[str], old: int) -> bool:
 def _is_column(text: str, match: re.Match[str], old: int) -> bool:
     """Whether the year heads a column beside the report's own, and moves along."""
     start = text.rfind("\n", 0, match.start()) + 1
-    line = text[start : (text.find("\n", match.end()) + 1 or len(text) + 1) - 1]
+    line = with_tabs(text)[start : (text.find("\n", match.end()) + 1 or len(text) + 1) - 1]
     return any(cell.strip() in {f"{old}年", f"{old}年度"} for cell in line.split("\t")[1:])
 
 

@@ -7,7 +7,7 @@ import pytest
 from daibiao.prose.quantities.slots import find_slots
 from daibiao.reports.binding.bind import bind
 from daibiao.reports.renewing.tables.doubts import doubts_in_tables
-from daibiao.reports.renewing.tables.numbers import cell_bindings
+from daibiao.reports.renewing.tables.numbers import with_cells
 from daibiao.reports.tests.test_word_tables import NAMES, TITLE
 
 
@@ -15,7 +15,7 @@ def put_in(passage: str) -> list[str | None]:
     """The figure of each number, in the order of the text."""
     text = TITLE + passage
     slots = find_slots(text)
-    bindings = [*bind(text, slots, NAMES), *cell_bindings(text, slots, NAMES)]
+    bindings = with_cells(text, bind(text, slots, NAMES), NAMES)
     doubts = doubts_in_tables(text, bindings, NAMES)
     ordered = sorted(bindings, key=lambda binding: binding.slot.start)
     return [None if binding.slot.start in doubts else binding.figure for binding in ordered]
@@ -104,6 +104,24 @@ def test_those_at_courses_for_deputies_are_deputies() -> None:
 )
 def test_a_table_that_speaks_against_the_reading_stays_open(table: str) -> None:
     assert set(put_in(table)) == {None}
+
+
+@pytest.mark.parametrize(
+    ("table", "figures"),
+    [
+        ("项目\t上半年\t下半年\n接待选民\t30人次\t40人次",
+         "reception.visitors@in=1-6 reception.visitors@in=7-12"),
+        ("项目\t去年\t今年\n接待选民\t30人次\t40人次",
+         "reception.visitors@against=last_year reception.visitors"),
+        ("项目\t收到\t办结率\n代表建议\t20件\t90%",
+         "suggestions.received suggestions.conclusion_rate"),
+        ("项目\t计划\n接待选民\t300人次", "None"),
+        ("项目\t单位\t数量\n建议答复率\t%\t100",
+         "suggestions.reply_rate"),
+    ],
+)  # fmt: skip
+def test_a_cell_with_its_measure_word_is_read_by_its_column(table: str, figures: str) -> None:
+    assert " ".join(map(str, put_in(table))) == figures
 
 
 def test_people_beside_party_members_are_no_voters() -> None:

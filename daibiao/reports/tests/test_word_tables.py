@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from daibiao.prose.lexicon.vocabulary import Named
 from daibiao.prose.quantities.slots import find_slots
+from daibiao.reports.drafts.beginning import draft_of
 from daibiao.reports.renewing.tables.numbers import cell_bindings
 from daibiao.reports.tests.test_compose import written
 
@@ -82,3 +83,16 @@ def test_bars_part_columns_as_tabs_do() -> None:
 def test_the_year_before_moves_with_its_column() -> None:
     table = "项目\t2023年\t2024年\n收到代表建议（件）\t49\t57"
     assert written(TITLE + table).text.endswith("项目\t2024年\t2025年\n收到代表建议（件）\t57\t20")
+
+
+def test_a_table_set_with_spaces_is_a_table() -> None:
+    table = "项目  2023年  2024年\n收到代表建议（件）  49  57\n新增车位　3　4"
+    assert written(TITLE + table).text.endswith(
+        "项目  2024年  2025年\n收到代表建议（件）  57  20\n新增车位　3【待核】　4【待核】"
+    )
+    assert written(f"{TITLE}项目 去年 今年\n收到代表建议 30件 22件").text.endswith("建议 22件 20件")
+
+
+def test_a_column_in_ten_thousands_is_filled_so() -> None:
+    report = written(f"{TITLE}项目\t金额（万元）\n拨入活动经费\t3.2")
+    assert draft_of(report).paragraphs[-1].tokens == "拨入活动经费\t【4.5#funds.appropriated/万】"

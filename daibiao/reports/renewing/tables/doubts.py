@@ -11,9 +11,9 @@ from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
+from daibiao.prose.cells import Cell, caption_of, tables_in, with_tabs
 from daibiao.prose.lexicon.vocabulary import Names
 from daibiao.reports.fitting.bound import Binding
-from daibiao.reports.renewing.tables.cells import Cell, caption_of, tables_in, with_tabs
 from daibiao.reports.renewing.tables.headings import things_in
 
 _REMARKS = re.compile(r"备\s*注|说\s*明|范围|口径")

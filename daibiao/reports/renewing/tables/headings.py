@@ -19,7 +19,7 @@ _HELD = (
     (re.compile(r"(?:同?比|较)?(?:去年|上年)?(?:同期)?(?:增减|增加|增长)(?:数|情况|量)?"), MORE),
     (
         re.compile(
-            r"(?:同?比|较)?(?:去年|上年)?(?:同期)?(?:增长|增减)?率?[（(]?[%％][）)]?|同比|增幅"
+            r"(?=\w)(?:同?比|较)?(?:去年|上年)?(?:同期)?(?:增长|增减)?率?[（(]?[%％][）)]?|同比|增幅"
         ),
         GROWTH,
     ),
@@ -38,6 +38,7 @@ _ITEM = re.compile(
 )
 _BRACKETS = re.compile(r"[（(]([^（()）]{1,4})[)）]")
 MEASURES = ("人次", "户次", "场次", "次", "件", "条", "起", "名", "个", "户", "份", "元")
+_ALONE = (*MEASURES, "%")  # in a column of measures
 _AT_THE_END = re.compile(rf"(?<=..)({'|'.join(MEASURES)}|人(?=数))数?$")
 _MONEY = re.compile("[金费款额资]|补[贴助]|收入|支出|投入|结[余转]")
 
@@ -60,12 +61,12 @@ def _of_this_year(labels: Sequence[str], names: Names) -> tuple[str, str]:
     if is_part_of_a_row or any(_LARGE.search(label) or _SUMS.search(label) for label in labels):
         return "", "台账里没有和这一格对应的数"
     units = [bracket[1] for label in labels for bracket in _BRACKETS.finditer(label)]
-    units += [label for label in labels if label in MEASURES]
+    units = [*dict.fromkeys((*units, *(label for label in labels if label in _ALONE)))]
     units = units or [label[0] for label in labels if label in {"件数", "人数", "次数"}]
-    headings = [_A_PART.sub("", _ITEM.sub("", label)) for label in labels if label not in MEASURES]
+    headings = [_A_PART.sub("", _ITEM.sub("", label)) for label in labels if label not in _ALONE]
     headings = [_BRACKETS.sub("", label) for label in headings]
     headings = ["接待日" if (label, units) == ("接待", ["次"]) else label for label in headings]
-    headings = [label for label in headings if not _SAYS_NOTHING.fullmatch(label)]
+    headings = [label for label in headings if label and says_something(label)]
     if not units and headings and (ending := _AT_THE_END.search(headings[-1])):
         units, headings[-1] = [ending[1]], headings[-1][: ending.start()]
     words = "".join(sorted(headings, key=lambda label: label not in names))
@@ -80,6 +81,10 @@ def _of_this_year(labels: Sequence[str], names: Names) -> tuple[str, str]:
         else ""
     )
     return "", why or "认不出这一格数的是什么"
+
+
+def says_something(heading: str) -> bool:
+    return not _SAYS_NOTHING.fullmatch(heading)
 
 
 def _bound(sentence: str, names: Names) -> Binding | None:

@@ -12,13 +12,7 @@ from dataclasses import replace
 from operator import itemgetter
 
 from daibiao.figures.against import AGAINST, MORE
-from daibiao.prose.claims.above import lines_of
-from daibiao.prose.claims.scope import ClaimScope, Mood, Time
-from daibiao.prose.lexicon.vocabulary import NO_NAMES, Names
-from daibiao.prose.quantities.slots import Slot
-from daibiao.reports.fitting.bound import Binding
-from daibiao.reports.naming.name_book import names_of
-from daibiao.reports.renewing.tables.cells import (
+from daibiao.prose.cells import (
     PLAIN,
     Cell,
     caption_of,
@@ -27,7 +21,19 @@ from daibiao.reports.renewing.tables.cells import (
     with_tabs,
     words_in,
 )
+from daibiao.prose.claims.above import lines_of
+from daibiao.prose.claims.scope import ClaimScope, Mood, Time
+from daibiao.prose.lexicon.vocabulary import NO_NAMES, Names
+from daibiao.prose.quantities.slots import Slot
+from daibiao.reports.fitting.bound import Binding
+from daibiao.reports.naming.name_book import names_of
 from daibiao.reports.renewing.tables.headings import MEASURES, asked_by, things_in
+from daibiao.reports.renewing.tables.measures import (
+    in_yuan,
+    measure_of,
+    measured_cells,
+    without_measures,
+)
 from daibiao.reports.renewing.tables.sums import sums_of, years_of
 from daibiao.reports.renewing.years import title_year
 
@@ -40,8 +46,16 @@ _NOT_OF_THE_YEAR = "这张表说的不是全镇全年做了多少"
 _HOME, _PERSON = "代表之家", re.compile("姓名|^代表$")
 
 
+def with_cells(text: str, read: Sequence[Binding], names: Names = NO_NAMES) -> list[Binding]:
+    """The bindings that were `read` in sentences, and those of the cells, which go before them."""
+    cells = cell_bindings(text, [binding.slot for binding in read], names)
+    return [*{binding.slot.start: binding for binding in (*read, *cells)}.values()]
+
+
 def cell_bindings(text: str, slots: Sequence[Slot], names: Names = NO_NAMES) -> Iterator[Binding]:
-    """A binding for each number that stands alone in a cell; `slots` are read already."""
+    """A binding for each number that stands alone in a cell, and for each of `slots` that does so
+    with its measure word, below a heading that says something of it.
+    """
     bindings = [*_cell_bindings(text, slots, names_of(names))]
     slots_by_row = {
         (text.count("\n", 0, binding.slot.start), binding.figure): binding.slot
@@ -57,12 +71,9 @@ def _cell_bindings(text: str, slots: Sequence[Slot], names: Names) -> Iterator[B
     text = with_tabs(text)
     if "\t" not in text:
         return
-    taken, year = {slot.start for slot in slots}, title_year(text) or 0
-    year_words = {
-        f"{said}年{more}": words
-        for said, words in ((year, "本年"), (year - 1, "上年"))
-        for more in ("", "度", "完成", "完成数", "实际", "完成情况")
-    }
+    measured = {slot.start: slot for slot in measured_cells(text, slots)}
+    text = without_measures(text, measured.values())
+    taken, year_words = {slot.start for slot in slots} - {*measured}, _year_words(text)
     above = [(-1, ClaimScope()), *((line.start, line.above) for line in lines_of(text, names))]
     whys = dict[int, str]()
     for rows in tables_in(text):
@@ -71,7 +82,8 @@ def _cell_bindings(text: str, slots: Sequence[Slot], names: Names) -> Iterator[B
         about, figures = _about(text, rows), dict[int, str]()
         numbers = [read for read in _numbers(rows, names) if taken.isdisjoint(read[0].places)]
         for cell, labels in numbers if is_whole else ():
-            read_labels = [year_words.get(label, label) for label in labels]
+            read_labels = [year_words.get(label, in_yuan(label)) for label in labels]
+            read_labels += [measure_of(measured[cell.start])] if cell.start in measured else []
             asked = asked_by(read_labels, names)
             if about and not asked[0]:
                 asked = _in_full(read_labels, about, names) or asked
@@ -79,10 +91,27 @@ def _cell_bindings(text: str, slots: Sequence[Slot], names: Names) -> Iterator[B
         cells = [[(cell.start, cell.text) for cell in row] for row in rows]
         figures |= dict(years_of(cells, figures))
         figures |= dict(sums_of(cells, figures))
-        for cell, _ in numbers:
+        for cell, labels in numbers:
             figure = figures.get(cell.start, "")
             why = whys.get(cell.start, "") if is_whole else _NOT_OF_THE_YEAR
-            yield _binding(cell, (figure, "" if figure else why))
+            binding = _binding(cell, (figure, "" if figure else why))
+            yield _in_its_measure(binding, measured.get(cell.start), labels)
+
+
+def _year_words(text: str) -> dict[str, str]:
+    """Headings that name the report's year, or the one before."""
+    year = title_year(text) or 0
+    return {
+        f"{said}年{more}": words
+        for said, words in ((year, "本年"), (year - 1, "上年"))
+        for more in ("", "度", "完成", "完成数", "实际", "完成情况")
+    }
+
+
+def _in_its_measure(binding: Binding, measured: Slot | None, labels: list[str]) -> Binding:
+    if measured:
+        return replace(binding, slot=measured)
+    return replace(binding, per="万" if labels != [*map(in_yuan, labels)] else "")
 
 
 def _about(text: str, rows: Sequence[Sequence[Cell]]) -> list[str]:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
+from functools import lru_cache
 
 PLAIN = re.compile(r"\d{1,9}(?:\.\d{1,4})?|[xXｘＸ×_＿]{2,8}|[（(]\s*[）)]")
 # 1,234 and +5% and 3/4 and 持平: not counted anew, but never last year's without a mark
@@ -20,6 +21,10 @@ _LABELLED = re.compile(
     r"[\u4e00-\u9fff（）]{2,16})[：: ](?=\d{1,6}(?:\.\d+)?[ ]*$)",
     re.MULTILINE,
 )
+# copied from a web page or a PDF, a table has only spaces; 合 计 is one cell
+_GAP = re.compile(r"(?<=\S)(?!(?<=[合总小])\s+计)[ \u3000]+(?=\S)")
+_NO_ROW = re.compile("[。，；：\t]")
+_A_NUMBER = re.compile(rf"(?:{PLAIN.pattern})(?![年月日\d])[\u4e00-\u9fff%％]{{0,3}}")
 _LONGEST_CAPTION = 40
 
 
@@ -33,9 +38,36 @@ class Cell:
         return range(self.start, self.start + len(self.text))
 
 
+@lru_cache(4)
 def with_tabs(text: str) -> str:
     """The text, as long as it was, with a tab between any two cells."""
-    return _LABELLED.sub("\\1\t", _BORDERS.sub("\t", _OVER_COLUMNS.sub(r"\t\1 ", text)))
+    drawn = _BORDERS.sub("\t", _OVER_COLUMNS.sub(r"\t\1 ", text))
+    return _LABELLED.sub("\\1\t", "\n".join(_set_with_spaces(drawn.split("\n"))))
+
+
+def _set_with_spaces(lines: Sequence[str]) -> Iterator[str]:
+    """The lines, with tabs in those that make a table: headings, and as many cells below them."""
+    width = 0
+    for line, below in zip(lines, [*lines[1:], ""], strict=True):
+        cells = _spaced(line)
+        if not _has_numbers(cells):
+            width = (
+                len(cells)
+                if _has_numbers(under := _spaced(below)) and len(under) == len(cells)
+                else 0
+            )
+        yield (
+            _GAP.sub(lambda gap: "\t" + gap[0][1:], line) if width and width == len(cells) else line
+        )
+
+
+def _spaced(line: str) -> list[str]:
+    cells = [] if _NO_ROW.search(line) else _GAP.split(line.strip())
+    return cells if len(cells) > 1 else []
+
+
+def _has_numbers(cells: Sequence[str]) -> bool:
+    return any(map(_A_NUMBER.fullmatch, cells[1:]))
 
 
 def tables_in(text: str) -> Iterator[list[list[Cell]]]:
