@@ -17,13 +17,13 @@ _OTHERWISE = re.compile(
 _BORDERS, _OVER_COLUMNS = re.compile("[｜|]"), re.compile(r"（([^（）\n]*[｜|][^（）\n]*)）")
 # 主席团会议次数：6 is a row of two cells
 _LABELLED = re.compile(
-    r"^((?!.*(?:电话|手机|邮编|编号|号码|QQ|传真|序号|页))"
-    r"[\u4e00-\u9fff（）]{2,16})[：: ](?=\d{1,6}(?:\.\d+)?[ ]*$)",
+    r"^((?!.*(?:电话|手机|邮编|编号|号码|QQ|传真|序号|页|附[件表录]))"
+    r"(?:\d{1,2}[.．、])?[\u4e00-\u9fff（）%]{2,16})[：: ](?=\d{1,6}(?:\.\d+)?[ ]*$)",
     re.MULTILINE,
 )
 # copied from a web page or a PDF, a table has only spaces; 合 计 is one cell
 _GAP = re.compile(r"(?<=\S)(?!(?<=[合总小])\s+计)[ \u3000]+(?=\S)")
-_NO_ROW = re.compile("[。，；：\t]")
+_NO_ROW = re.compile("[。，；：\t]|电话|传真|邮编")
 _A_NUMBER = re.compile(rf"(?:{PLAIN.pattern})(?![年月日\d])[\u4e00-\u9fff%％]{{0,3}}")
 _LONGEST_CAPTION = 40
 
@@ -102,3 +102,9 @@ def caption_of(text: str, rows: Sequence[Sequence[Cell]]) -> str:
     """The short line over a table; empty where a paragraph stands there."""
     over = text[: rows[0][0].start].rstrip().rpartition("\n")[2]
     return "" if len(over) > _LONGEST_CAPTION or over.endswith(("。", "；")) else over
+
+
+def says_over(text: str, rows: Sequence[Sequence[Cell]]) -> str:
+    """The two short lines over a table: its caption, and 单位：万元."""
+    lines = text[: rows[0][0].start].rstrip().split("\n")[-2:]
+    return "\n".join(line for line in lines if len(line) <= _LONGEST_CAPTION and "。" not in line)

@@ -55,6 +55,7 @@ _COUNT = r"\d(?![\dxX×*_○〇＿]*年|\d?(?:月?[-—–~～至到]+\d{1,2})?(
 _ROW = re.compile(rf"{_COUNT}|[，。\t]|^\S+　{{2,}}\S+$")
 _RUNNING = re.compile("[。；，]")
 _EMPTY = re.compile(r"\n[ \t\r]*\n")
+_FIGURES_OF = re.compile(r"年度?(?:同期)?的?(?:主要|有关|工作)?(?:数据|数字|基数)")
 _SPEAKER = re.compile("主席|书记|[镇乡]长|主任|报告人|作者|执笔|（")
 _LABELLED = re.compile(r"\s*(其中)?[^，。；：:\d]{2,16}(?=[：:]\s*\d[\d.]*\D{0,4}$)")
 # 新街社区：…, 杉木村。…: the whole paragraph is of it, whether or not the registers know it
@@ -229,6 +230,12 @@ def _under(
         scope = replace(scope.after(word, year_of_text(heading)), mood=scope.mood)
     if scope.time is Time.PAST:
         scope = above
+    if (
+        year
+        and _FIGURES_OF.search(heading)
+        and {*map(year_of, YEAR.findall(heading))} == {year - 1}
+    ):
+        scope = replace(scope, time=Time.PAST)
     scope = narrowed_by(heading, scope)
     owners = [word.means for word in words if word.role is Role.NAME]
     # 人大主席 in the column of teachers is nobody's name

@@ -10,6 +10,10 @@ from daibiao.prose.tidying.change import HAN, Change
 
 _UNSEEN = re.compile("[\u200b-\u200f\u2060\ufeff]+")
 _WIDE = re.compile(r"[０-９％](?:[０-９％]|[．.](?=[０-９]))*")
+_MASKED = "[*镇乡县市区村省年月届名人个件条次万]"
+_BOLD = re.compile(
+    rf"(?<!\*)\*\*(?!{_MASKED}|社区|街道|同志|公司)[^*\n，。]{{1,40}}\*\*(?!{_MASKED})"
+)
 _WIDER = dict(zip(",;:!", "，；：！", strict=True))
 _WORD = f"[{HAN}%‰”’》）)]"
 # not in 3,500, 8:30, &nbsp;
@@ -27,6 +31,12 @@ _BRACKETS = re.compile(rf"\((?=[^()（）\n]*[{HAN}])[^()（）\n]*\)")
 
 def unseen(text: str) -> Iterator[Change]:
     return (Change(*match.span()) for match in _UNSEEN.finditer(text))
+
+
+def bold(text: str) -> Iterator[Change]:
+    """The stars of Markdown go, the words between them stay; **镇 is a name that was masked."""
+    for match in _BOLD.finditer(text):
+        yield from (Change(match.start(), match.start() + 2), Change(match.end() - 2, match.end()))
 
 
 def wide_digits(text: str) -> Iterator[Change]:

@@ -20,6 +20,7 @@ _SPACES = "删去多余的空格{}处"
 # each step with what the clerk is told of it; a later one counts on those before it
 _STEPS: tuple[tuple[Callable[[str], Iterable[Change]], str], ...] = (
     (signs.unseen, "删去看不见的字符{}处"),
+    (signs.bold, "删去加粗用的星号{}处"),
     (script.sounds, "删去网页加的注音{}处"),
     (script.traditional, "繁体字改为简体{}处"),
     (signs.wide_digits, "全角数字改为半角{}处"),

@@ -30,6 +30,7 @@ from daibiao.reports.renewing.other_time import ANY_TIME
 from daibiao.reports.renewing.phrases import From, Meant, phrases_of
 from daibiao.reports.renewing.rough_shares import ROUGH, ROUGHLY
 from daibiao.reports.renewing.tables.doubts import doubts_in_tables
+from daibiao.reports.renewing.tables.loose import BARE, NO_MEASURE
 from daibiao.reports.renewing.tables.numbers import cell_bindings
 from daibiao.reports.renewing.told_once import told_once
 from daibiao.reports.renewing.wanted import Wanted
@@ -51,6 +52,7 @@ _NO_NUMBERS = (
         re.compile("图[ \u3000]?[0-9一二三四五六七八九十]{1,2}$"),
         "原来的图没有带过来，请补上图，或者删去这一行",
     ),
+    (re.compile(f"{BARE}[\u4e00-\u9fff]{{0,2}}$"), NO_MEASURE),
 )
 _UNCHECKED = "台账里没有对应的指标，核对后去掉“【待核】”"
 

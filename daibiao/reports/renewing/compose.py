@@ -36,6 +36,7 @@ from daibiao.reports.renewing.opening import opening_edits
 from daibiao.reports.renewing.rough_shares import rough_shares
 from daibiao.reports.renewing.sessions import day_before, session_edits
 from daibiao.reports.renewing.settled import NOTHING_SETTLED, Settled, word_edits
+from daibiao.reports.renewing.tables.loose import unread_numbers
 from daibiao.reports.renewing.told_once import told_once
 from daibiao.reports.renewing.wanted import Wanted
 from daibiao.reports.renewing.writer import town_edits
@@ -130,7 +131,7 @@ def compose(
         *rough_shares(template),
     ]
     edits += [*cleaning_edits(first, edits)]
-    edits += [*_other_blanks(blanks, edits)]
+    edits += [*_other_blanks(blanks, edits), *unread_numbers(template, edits)]
     is_past = title_year(template) != wanted.year or settled.is_of_another_time
     unread = without(template, (edit for edit in named if edit.figure != TOWN_FIGURE))
     town, names = wanted.known.town, wanted.names

@@ -7,13 +7,17 @@ from collections.abc import Sequence
 from daibiao.reports.fitting.bound import Binding
 from daibiao.reports.renewing.far_off import far_off
 from daibiao.reports.renewing.tables.doubts import doubts_in_tables
+from daibiao.reports.renewing.tables.loose import without_their_column
 from daibiao.reports.renewing.wanted import Wanted
 
 
 def doubted(text: str, bindings: Sequence[Binding], wanted: Wanted) -> dict[int, str]:
     """Why, by where they begin: for the rest of their table, or for what stood there last year."""
     settled = {binding.slot.start for binding in bindings if binding.is_settled}
-    doubts = doubts_in_tables(text, bindings, wanted.names)
+    doubts = {
+        **without_their_column(text, bindings),
+        **doubts_in_tables(text, bindings, wanted.names),
+    }
     in_tables = {start: why for start, why in doubts.items() if start not in settled}
     others = [binding for binding in bindings if binding.slot.start not in in_tables]
     return {**far_off(text, others, wanted.values), **in_tables}

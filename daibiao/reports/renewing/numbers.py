@@ -34,7 +34,8 @@ def bindings_of(template: str, wanted: Wanted, settled: Settled) -> tuple[Bindin
 def _believed(template: str, bindings: Sequence[Binding], wanted: Wanted) -> Iterator[Binding]:
     doubts = {**doubted(template, bindings, wanted), **_lacking_a_part(bindings, wanted)}
     for binding in bindings:
-        why, beside = doubts.get(binding.slot.start), (binding.figure or "", *binding.beside)
+        why = doubts.get(binding.slot.start)
+        beside = tuple(filter(None, (binding.figure, *binding.beside)))
         yield replace(binding, figure=None, sure=0.0, why=why, beside=beside) if why else binding
 
 

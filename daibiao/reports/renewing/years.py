@@ -169,10 +169,13 @@ def _is_year_before(text: str, match: re.Match[str], old: int) -> bool:
 
 
 def _is_column(text: str, match: re.Match[str], old: int) -> bool:
-    """Whether the year heads a column beside the report's own, and moves along."""
+    """Whether the year heads a column or a row beside the report's own, and moves along."""
     start = text.rfind("\n", 0, match.start()) + 1
     line = with_tabs(text)[start : (text.find("\n", match.end()) + 1 or len(text) + 1) - 1]
-    return any(cell.strip() in {f"{old}年", f"{old}年度"} for cell in line.split("\t")[1:])
+    is_a_row = "\t" in line and start == match.start() and f"\n{old}年\t" in with_tabs(text)
+    return is_a_row or any(
+        cell.strip() in {f"{old}年", f"{old}年度"} for cell in line.split("\t")[1:]
+    )
 
 
 def blank_year_edits(text: str, blanks: Sequence[NameBlank], year: int) -> Iterator[Edit]:

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import pytest
+
 from daibiao.prose.lexicon.vocabulary import Named
 from daibiao.prose.quantities.slots import find_slots
 from daibiao.reports.drafts.beginning import draft_of
@@ -96,3 +98,35 @@ def test_a_table_set_with_spaces_is_a_table() -> None:
 def test_a_column_in_ten_thousands_is_filled_so() -> None:
     report = written(f"{TITLE}项目\t金额（万元）\n拨入活动经费\t3.2")
     assert draft_of(report).paragraphs[-1].tokens == "拨入活动经费\t【4.5#funds.appropriated/万】"
+
+
+@pytest.mark.parametrize(
+    ("was", "now"),
+    [
+        ("单位：万元\n项目\t金额\n拨入活动经费\t3.3", "拨入活动经费\t4.5"),
+        ("项目\t金额\n拨入活动经费\t3.3", "拨入活动经费\t3.3【待核】"),
+        ("项目\n上半年\n下半年\n收到代表建议\n13件\n20件", "13件【待核】\n20件【待核】"),
+        ("村　名　接待选民　收集意见\n柳湾村　33　22", "柳湾村　33【待核】　22【待核】"),
+        ("1.收到代表建议：44", "1.收到代表建议：20"),
+        ("接待选民：333；\n走访……44", "接待选民：333【待核】；\n走访……44【待核】"),
+        ("主席团会议：5次/88人次", "主席团会议：6次/88人次【待核】"),
+        ("- **收到代表建议**：33件", "- 收到代表建议：20件"),
+        ("2023年主要数据\n收到代表建议：22件", "收到代表建议：22件【待核】"),
+        ("县人大代表\n提出建议：12件", "提出建议：12件【待核】"),
+        ("年度\t收到代表建议\n2023年\t30件\n2024年\t33件", "2024年\t30件【待核】\n2025年\t20件"),
+    ],
+)
+def test_a_table_or_a_list_in_another_shape_is_filled_or_marked(was: str, now: str) -> None:
+    assert written(TITLE + was).text.endswith(now)
+
+
+@pytest.mark.parametrize(
+    "lines",
+    [
+        "会议日程\n12月20日 上午9:00 第一次全体会议\n12月20日 14:30 分组讨论",
+        "主持人 张三 记录 李四\n电话 8123456 传真 8123457",
+        "目录\n一、工作回顾……1\n二、打算……5\n附件 1",
+    ],
+)
+def test_numbers_that_count_nothing_stay_as_they_are(lines: str) -> None:
+    assert written(TITLE + lines).text.endswith(lines)

@@ -4,13 +4,17 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
 
+from daibiao.figures.narrowing import figure_of
 from daibiao.prose.cells import PLAIN, tables_in
 from daibiao.prose.quantities.slots import Slot
+from daibiao.reports.fitting.bound import Binding
 from daibiao.reports.renewing.edits import Edit, apply
 from daibiao.reports.renewing.tables.headings import says_something
 
 _IN_WAN = re.compile("^万元$|(?<=[（(])万元(?=[）)])")
+_FEW_YUAN = 1000
 
 
 def measured_cells(text: str, slots: Sequence[Slot]) -> Iterator[Slot]:
@@ -24,7 +28,8 @@ def measured_cells(text: str, slots: Sequence[Slot]) -> Iterator[Slot]:
             continue
         cells = (pair for row in rows for pair in zip(heads[1:], row[1:], strict=False))
         filled = [(head, at) for head, cell in cells if (at := (cell.start, cell.text)) in by_span]
-        if any(head.text and says_something(head.text) for head, _ in filled):
+        is_told = any(head.text and says_something(head.text) for head, _ in filled)
+        if is_told or any(not row[0].text for row in rows):  # a first cell over several rows
             yield from (by_span[at] for _, at in filled)
 
 
@@ -46,3 +51,18 @@ def measure_of(slot: Slot) -> str:
 
 def in_yuan(label: str) -> str:
     return _IN_WAN.sub("元", label)
+
+
+def in_its_measure(binding: Binding, labels: Sequence[str], over: str) -> Binding:
+    """Money in ten thousands, where the headings or what stands `over` the table say so."""
+    figure = figure_of(binding.figure or "")
+    if figure is None or figure.unit != "元":
+        return binding
+    said = next((words for words in ("\n".join(labels), over) if "元" in words), "")
+    if "万元" in said:
+        return replace(binding, per="万")
+    was = binding.slot.value
+    if not said and isinstance(was, int | float) and was < _FEW_YUAN:
+        why = "表里没有写是元还是万元，请核对"
+        return replace(binding, figure=None, sure=0.0, why=why, beside=(figure.code,))
+    return binding

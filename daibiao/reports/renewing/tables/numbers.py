@@ -17,6 +17,7 @@ from daibiao.prose.cells import (
     Cell,
     caption_of,
     is_number,
+    says_over,
     tables_in,
     with_tabs,
     words_in,
@@ -29,6 +30,7 @@ from daibiao.reports.fitting.bound import Binding
 from daibiao.reports.naming.name_book import names_of
 from daibiao.reports.renewing.tables.headings import MEASURES, asked_by, things_in
 from daibiao.reports.renewing.tables.measures import (
+    in_its_measure,
     in_yuan,
     measure_of,
     measured_cells,
@@ -79,7 +81,7 @@ def _cell_bindings(text: str, slots: Sequence[Slot], names: Names) -> Iterator[B
     for rows in tables_in(text):
         over = above[bisect(above, rows[0][0].start, key=itemgetter(0)) - 1][1]
         is_whole = (over.time, over.mood, over.owner, over.body) == (Time.YEAR, Mood.DONE, (), "")
-        about, figures = _about(text, rows), dict[int, str]()
+        about, figures, over_it = _about(text, rows), dict[int, str](), says_over(text, rows)
         numbers = [read for read in _numbers(rows, names) if taken.isdisjoint(read[0].places)]
         for cell, labels in numbers if is_whole else ():
             read_labels = [year_words.get(label, in_yuan(label)) for label in labels]
@@ -95,7 +97,8 @@ def _cell_bindings(text: str, slots: Sequence[Slot], names: Names) -> Iterator[B
             figure = figures.get(cell.start, "")
             why = whys.get(cell.start, "") if is_whole else _NOT_OF_THE_YEAR
             binding = _binding(cell, (figure, "" if figure else why))
-            yield _in_its_measure(binding, measured.get(cell.start), labels)
+            slot = measured.get(cell.start)
+            yield replace(binding, slot=slot) if slot else in_its_measure(binding, labels, over_it)
 
 
 def _year_words(text: str) -> dict[str, str]:
@@ -106,12 +109,6 @@ def _year_words(text: str) -> dict[str, str]:
         for said, words in ((year, "本年"), (year - 1, "上年"))
         for more in ("", "度", "完成", "完成数", "实际", "完成情况")
     }
-
-
-def _in_its_measure(binding: Binding, measured: Slot | None, labels: list[str]) -> Binding:
-    if measured:
-        return replace(binding, slot=measured)
-    return replace(binding, per="万" if labels != [*map(in_yuan, labels)] else "")
 
 
 def _about(text: str, rows: Sequence[Sequence[Cell]]) -> list[str]:

@@ -1,0 +1,68 @@
+"""What is left of a table or a list that was not recognised: none of its numbers stays unasked.
+
+Copied from a page, a table may come with a line for each cell, or with rows of unlike length. Its
+numbers then stand without their heading, and often without a measure word.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+from itertools import pairwise
+
+from daibiao.prose.cells import with_tabs
+from daibiao.reports.fitting.bound import Binding
+from daibiao.reports.renewing.edits import UNCHECKED, Edit
+
+NO_COLUMN = "像是表格，但看不出这个数是哪一行、哪一列的"
+NO_MEASURE = "这个数没有写单位，看不出数的是什么，请核对"
+BARE = r"\d{1,6}(?:\.\d{1,2})?"
+_HAN = "\u4e00-\u9fff"
+# a line that tells no sentence, without the mark of its item
+_LISTED = re.compile(
+    r"^[ \u3000]*(?:\d{1,2}(?:[.．、）)](?!\d)|(?=[ \u3000]+\D))|[（(]\d{1,2}[）)])?"
+    r"(?P<words>[^，。\t\n]*)。?$",
+    re.MULTILINE,
+)
+_ALONE = re.compile(
+    rf"(?:^|(?<=[\s：…】“])|(?<=[（(][上去]年))(?!0\d|(?:19|20)\d\d(?!\d)){BARE}(?=$|[\s；”（(）)])"
+)
+_BEHIND_A_SLASH = re.compile(rf"(?<=\d[次期场件条][/／]){BARE}[{_HAN}]{{0,2}}")
+_COUNTS_NOTHING = re.compile(
+    r"电话|传真|手机|邮编|[编序文期]号|号码|页|附[件表]|目录|[图表]\s*\d|QQ"
+)
+_A_HEADING = re.compile(
+    r"\s*(?:[一二三四五六七八九十]+、|[（(][一二三四五六七八九十]+[）)]|第.{1,3}[章节])"
+)
+
+
+def without_their_column(text: str, bindings: Sequence[Binding]) -> dict[int, str]:
+    """Why numbers are asked about, by where they begin: only spaces or lines part them."""
+    text = with_tabs(text)
+    in_order = sorted((binding.slot for binding in bindings), key=lambda slot: slot.start)
+    doubts: dict[int, str] = {}
+    for one, other in pairwise(in_order):
+        between = text[one.end : other.start].replace(UNCHECKED, "")
+        is_cell = text[other.end :].removeprefix(UNCHECKED)[:1] in {"", "\n", " ", "\u3000"}
+        if between.isspace() and "\t" not in between and is_cell:
+            doubts |= dict.fromkeys((one.start, other.start), NO_COLUMN)
+    return doubts
+
+
+def unread_numbers(text: str, edits: Sequence[Edit]) -> Iterator[Edit]:
+    """Open each number of a list that no other edit has touched."""
+    taken = {place for edit in edits for place in range(edit.start, edit.end)}
+    text = with_tabs(text)
+    for start, end in (*_in_lists(text), *(m.span() for m in _BEHIND_A_SLASH.finditer(text))):
+        if taken.isdisjoint(range(start, end)):
+            marked = text[start:end] + UNCHECKED
+            yield Edit(start=start, end=end, text=marked, is_open=True, why=NO_MEASURE)
+
+
+def _in_lists(text: str) -> Iterator[tuple[int, int]]:
+    for line in _LISTED.finditer(text):
+        words, at = line["words"], line.start("words")
+        # in a table of contents the dots lead to a page
+        is_contents = "…" in words and (_A_HEADING.match(words) or "目录" in text[:at])
+        if not (is_contents or _COUNTS_NOTHING.search(words)):
+            yield from ((at + match.start(), at + match.end()) for match in _ALONE.finditer(words))
