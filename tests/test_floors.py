@@ -39,6 +39,7 @@ WRITERS = {
     "reports/editing_lock.py": "who has a report open just now; no text is changed",
     "reports/signing/publishing.py": "shows an edition to everybody, noted in the log",
     "reports/signing/sign_off.py": "freezes a report as an edition, noted in the log by its seal",
+    "reports/starting.py": "begins a report for whoever may write it, noted in the log",
     "reports/writing.py": "takes a report's version only once; the text is noted in the log",
     "rollup/asking_tables.py": "keeps files of notices and tables that came back, noted in the log",
     "rollup/circulars.py": "a notice to many townships and their receipts, noted in the log",

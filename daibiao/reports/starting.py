@@ -16,7 +16,7 @@ from daibiao.places.models import County, Township
 from daibiao.registers.author import Author, NotAllowed
 from daibiao.reports.brought.carried import Carried
 from daibiao.reports.drafts.beginning import NOTHING, draft_of
-from daibiao.reports.drafts.draft import Draft, Paragraph, chip
+from daibiao.reports.drafts.draft import MARKS, Draft, Paragraph, chip
 from daibiao.reports.drafts.stored import as_stored
 from daibiao.reports.forms import BY_SLUG
 from daibiao.reports.forms.form import filled
@@ -71,7 +71,7 @@ def start_report(*, start: Start, by: Author) -> Report:
     if start.earlier and start.earlier.place != report.place:
         raise NotAllowed(NotAllowed.__doc__)
     draft = _begun(start, report.place)
-    name = start.name or draft.title or f"{report.place.name}{start.year}年报告"
+    name = start.name or MARKS.sub("", draft.title) or f"{report.place.name}{start.year}年报告"
     report.name, report.paragraphs = name[:LONGEST_NAME], as_stored(draft)
     report.full_clean()
     report.save()

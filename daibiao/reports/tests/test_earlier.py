@@ -134,7 +134,9 @@ def test_words_of_time_are_written_anew_or_asked_about(
 
 
 def test_a_title_of_a_year_is_asked_about_in_the_report_of_a_quarter(town: Township) -> None:
-    assert lines_of(again(written(town, TITLE), Q2)) == ["青山镇2025年【待核】人大工作报告"]
+    new = again(written(town, TITLE, "2025年12月20日"), Q2)
+    assert lines_of(new) == ["青山镇2025年【待核】人大工作报告", "2025年12月20日【待核】"]
+    assert again(written(town, TITLE), Q2).name == TITLE
 
 
 def test_what_was_done_with_all_is_asked_again(town: Township) -> None:
