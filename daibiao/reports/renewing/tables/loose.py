@@ -27,6 +27,10 @@ _LISTED = re.compile(
 _ALONE = re.compile(
     rf"(?:^|(?<=[\s：…】“])|(?<=[（(][上去]年))(?!0\d|(?:19|20)\d\d(?!\d)){BARE}(?=$|[\s；”（(）)])"
 )
+# below a table set with spaces: rows that lack the cell which they share with the one above
+_SHORTER_ROWS = re.compile(
+    r"\t[^\t\n]*((?:\n[ \u3000]*[^\s，。；：]+(?:[ \u3000]+[^\s，。；：]+)+(?=\n|$))+)"
+)
 _BEHIND_A_SLASH = re.compile(rf"(?<=\d[次期场件条][/／]){BARE}[{_HAN}]{{0,2}}")
 _COUNTS_NOTHING = re.compile(
     r"电话|传真|手机|邮编|[编序文期]号|号码|页|附[件表]|目录|[图表]\s*\d|QQ"
@@ -37,7 +41,9 @@ _A_HEADING = re.compile(
 
 
 def without_their_column(text: str, bindings: Sequence[Binding]) -> dict[int, str]:
-    """Why numbers are asked about, by where they begin: only spaces or lines part them."""
+    """Why numbers are asked about, by where they begin: only spaces or lines part them, or
+    their row is shorter than its table.
+    """
     text = with_tabs(text)
     in_order = sorted((binding.slot for binding in bindings), key=lambda slot: slot.start)
     doubts: dict[int, str] = {}
@@ -46,6 +52,9 @@ def without_their_column(text: str, bindings: Sequence[Binding]) -> dict[int, st
         is_cell = text[other.end :].removeprefix(UNCHECKED)[:1] in {"", "\n", " ", "\u3000"}
         if between.isspace() and "\t" not in between and is_cell:
             doubts |= dict.fromkeys((one.start, other.start), NO_COLUMN)
+    for rows in _SHORTER_ROWS.finditer(text):
+        below = (slot for slot in in_order if rows.start(1) <= slot.start < rows.end())
+        doubts |= {slot.start: NO_COLUMN for slot in below}
     return doubts
 
 
