@@ -15,7 +15,7 @@ from daibiao.lib.periods import Period
 from daibiao.reports.brought.carried import Carried, CarriedInset
 from daibiao.reports.drafts.draft import MARKS, NOTE, Draft, Paragraph
 from daibiao.reports.renewing.names import TOWN_FIGURE
-from daibiao.reports.renewing.other_time import begins_alike, doubted_times, time_edits
+from daibiao.reports.renewing.other_time import doubted_times, is_the_same_stretch, time_edits
 from daibiao.reports.renewing.settled import Chosen, Settled
 
 _SENTENCE = re.compile(r"[^\s。！？][^。！？\n]*")
@@ -63,7 +63,7 @@ class Earlier:
             stretches=((0, len(text)),),
             chosen=tuple(self.chosen),
             times=tuple(time_edits(text, self.period, period)),
-            is_of_another_time=not begins_alike(self.period, period),
+            is_of_another_time=not is_the_same_stretch(self.period, period),
         )
 
     def like_it(self, new: Draft) -> Draft:
@@ -78,7 +78,7 @@ class Earlier:
 
 def known_again(text: str, signed: Iterable[Earlier], period: Period) -> Settled:
     """The sentences of `text` that stand word for word, and in their place, in a signed report."""
-    known = _known((one for one in signed if begins_alike(one.period, period)), period)
+    known = _known((one for one in signed if is_the_same_stretch(one.period, period)), period)
     same = [(span, known[told]) for told, span in _sentences(text) if told in known]
     chosen = (one.moved(span[0]) for span, figures in same for one in figures)
     return Settled(stretches=tuple(span for span, _ in same), chosen=tuple(chosen))

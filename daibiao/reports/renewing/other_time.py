@@ -28,13 +28,19 @@ ANY_TIME = (
     rf"|(?:第?{_N}[至到、])?第?{_N}季度|20\d\d年{_N}月{_N}日(?=在|\s*\Z)|{SESSION}"
 )
 _UNTIL, _ANY_TIME = re.compile(UNTIL), re.compile(ANY_TIME)
+_NINE_MONTHS = 274  # days
 
 
-def begins_alike(old: Period, new: Period) -> bool:
-    """Whether they are the same stretch, of one year or of two, but for the day of counting."""
+def is_the_same_stretch(old: Period, new: Period) -> bool:
+    """Whether they are the same stretch, of one year or of two, but for the day of counting.
+
+    A year may be counted until November or to its end; 上半年 is not what is counted until August.
+    """
     is_same_day = (old.first.month, old.first.day) == (new.first.month, new.first.day)
     is_of_a_year = new.book_years[0] == new.book_years[1]
-    return is_same_day and is_of_a_year and old.is_about_as_long_as(new)
+    are_years = all((one.last - one.first).days > _NINE_MONTHS for one in (old, new))
+    ends_alike = are_years or old.last.month == new.last.month
+    return is_same_day and is_of_a_year and ends_alike and old.is_about_as_long_as(new)
 
 
 def time_edits(text: str, old: Period, new: Period) -> Iterator[Edit]:
@@ -48,7 +54,7 @@ def time_edits(text: str, old: Period, new: Period) -> Iterator[Edit]:
 
 def doubted_times(text: str, old: Period, new: Period) -> Iterator[re.Match[str]]:
     """The words that may not be true of the new stretch."""
-    if not begins_alike(old, new):
+    if not is_the_same_stretch(old, new):
         yield from _ANY_TIME.finditer(text)
     elif (old.last.month, old.last.day) != (new.last.month, new.last.day):
         yield from _UNTIL.finditer(text)

@@ -102,6 +102,7 @@ def test_a_form_written_again_is_the_form_of_the_new_year(town: Township, form: 
 
 
 Q1, Q2, Q4 = quarter(2025, 0), quarter(2025, 1), quarter(2025, 3)
+HALF, UNTIL_AUGUST = Period(LAST.first, date(2025, 6, 30)), Period(THIS.first, date(2026, 8, 31))
 UNTIL_NOVEMBER = Period(LAST.first, date(2025, 11, 20))
 FROM_2023 = Period(date(2023, 1, 1), LAST.last), Period(date(2023, 1, 1), THIS.last)
 
@@ -118,6 +119,7 @@ FROM_2023 = Period(date(2023, 1, 1), LAST.last), Period(date(2023, 1, 1), THIS.l
         ((Q4, quarter(2026, 0)), "2025年第四季度，工作顺利。", "2026年第一季度，工作顺利。"),
         ((Q1, LAST), "一季度办班【1#training.sessions】期。",
          "一季度【待核】办班【2#training.sessions】期。"),
+        ((HALF, UNTIL_AUGUST), "上半年工作顺利。", "上半年【待核】工作顺利。"),
         ((LAST, Q1), "今年以来，工作顺利。", "今年以来【待核】，工作顺利。"),
         ((UNTIL_NOVEMBER, THIS), "截至11月20日，全年工作顺利。",
          "截至11月20日【待核】，全年工作顺利。"),
