@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from daibiao.proofreading.debris.unnumbered import NUMERAL
 from daibiao.proofreading.language.lexicon import rarity
 from daibiao.proofreading.language.neighbours import A_NUMBER, likelier_with
 from daibiao.proofreading.searching.when_used import much_used, when_used
@@ -19,10 +20,7 @@ _LEAST = {
     "名": -6.5,
     "人": 1.5,
 }
-_COUNTS = (
-    "一二两三四五六七八九十百千万亿零〇几数多余来半双整单每各该本此另某第首末"
-    "这那哪逐上下全同前后当隔"
-)
+_COUNTS = NUMERAL.replace("近", "")  # 近名代表 has lost its number
 _ALONE = much_used(
     rf"(?:^|(?<=[\u4e00-\u9fff，。；）”》]))(?<![{_COUNTS}])(?<![（\s]）)(?<![\d{_COUNTS}][人户件场批台家])"
     rf"(?:{'|'.join(_LEAST)})(?=[\u4e00-\u9fff，。；、])"
