@@ -196,6 +196,7 @@ class Paper:
     corner: tuple[Line, ...] = ()
     postscripts: tuple[Line, ...] = ()
     annexes: tuple[Paper, ...] = ()
+    is_landscape: bool = False  # of its own pages; each annex says it for itself
 
     @property
     def title_text(self) -> str:

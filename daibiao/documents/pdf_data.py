@@ -50,6 +50,7 @@ def data_of(paper: Paper) -> dict[str, Json]:
 def _part(paper: Paper) -> dict[str, Json]:
     """The paper itself, or one of its attachments."""
     return {
+        "is_landscape": paper.is_landscape,
         "corner": [_line(words) for words in paper.corner],
         "header": _header(paper.header),
         "title": [_line(words) for words in title_lines(paper.title)],

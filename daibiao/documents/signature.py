@@ -8,6 +8,9 @@ from dataclasses import dataclass
 from daibiao.documents import sheet
 from daibiao.documents.paper import Paper, text_of
 
+# characters by which the line of a turned page is longer
+_MORE_ACROSS = int((sheet.TEXT_HEIGHT.points - sheet.TEXT_WIDTH.points) / sheet.BODY_SIZE.points)
+
 
 @dataclass(frozen=True)
 class SignaturePlace:
@@ -22,7 +25,9 @@ def width(text: str) -> float:
 
 def place(paper: Paper) -> SignaturePlace:
     issuer, date = width(text_of(paper.issuer)), width(text_of(paper.issued_on))
-    return _sealed(issuer, date) if paper.is_sealed else _unsealed(issuer, date)
+    at = _sealed(issuer, date) if paper.is_sealed else _unsealed(issuer, date)
+    more = _MORE_ACROSS if paper.is_landscape else 0
+    return SignaturePlace(at.issuer + more, at.issued_on + more)
 
 
 def _unsealed(issuer: float, date: float) -> SignaturePlace:

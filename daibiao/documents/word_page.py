@@ -63,11 +63,23 @@ def _set_page(section: Section) -> None:
     properties: CT_SectPr = section._sectPr  # noqa: SLF001 -- python-docx has no word for docGrid
     _replace(
         properties,
-        el("pgSz", w=sheet.WIDTH.twips, h=sheet.HEIGHT.twips),
-        el("pgMar", top=sheet.TOP.twips, right=sheet.OUTER.twips, bottom=sheet.BOTTOM.twips,
-           left=sheet.INNER.twips, header=851, footer=sheet.FOLIO_RISE.twips, gutter=0),
+        *page(is_landscape=False),
         el("cols", space=425),
         el("docGrid", type="lines", linePitch=sheet.PITCH.twips),
+    )  # fmt: skip
+
+
+def page(*, is_landscape: bool) -> tuple[Element, Element]:
+    """Its size and its margins. A turned page has its gutter at the top."""
+    size: dict[str, str | int] = {"w": sheet.WIDTH.twips, "h": sheet.HEIGHT.twips}
+    top, right, bottom, left = sheet.TOP, sheet.OUTER, sheet.BOTTOM, sheet.INNER
+    if is_landscape:
+        size = {"w": size["h"], "h": size["w"], "orient": "landscape"}
+        top, right, bottom, left = left, top, right, bottom
+    rise = sheet.FOLIO_RISE.twips + bottom.twips - sheet.BOTTOM.twips
+    return el("pgSz", **size), el(
+        "pgMar", top=top.twips, right=right.twips, bottom=bottom.twips, left=left.twips,
+        header=851, footer=rise, gutter=0,
     )  # fmt: skip
 
 

@@ -12,10 +12,11 @@ _EIGHTHS_OF_A_POINT = 8
 _SIDES = ("top", "left", "bottom", "right", "insideH", "insideV")
 
 
-def table(block: Block, insets: Insets) -> Element:
+def table(block: Block, insets: Insets, *, is_landscape: bool = False) -> Element:
+    whole = (sheet.TEXT_HEIGHT if is_landscape else sheet.TEXT_WIDTH).twips
     grid = grid_of(block)
     shares = block.widths if len(block.widths) == grid.columns else (1,) * grid.columns
-    widths = [sheet.TEXT_WIDTH.twips * share // sum(shares) for share in shares]
+    widths = [whole * share // sum(shares) for share in shares]
     columns = el("tblGrid", *(el("gridCol", w=width) for width in widths))
     covering = {place: cell for cell in grid.cells for place in cell.places}
     rows = []
@@ -29,13 +30,14 @@ def table(block: Block, insets: Insets) -> Element:
         repeat = [el("tblHeader")] if is_head else []
         rows.append(el("tr", el("trPr", el("cantSplit"), *repeat), *cells))
     is_fixed = bool(block.widths) or block.is_album
-    return el("tbl", _properties(is_fixed=is_fixed, is_ruled=not block.is_album), columns, *rows)
+    look = _properties(whole, is_fixed=is_fixed, is_ruled=not block.is_album)
+    return el("tbl", look, columns, *rows)
 
 
-def _properties(*, is_fixed: bool, is_ruled: bool) -> Element:
+def _properties(whole: int, *, is_fixed: bool, is_ruled: bool) -> Element:
     thickness = round(sheet.THIN_RULE_WIDTH.points * _EIGHTHS_OF_A_POINT)
     lines = (el(side, val="single", sz=thickness, space=0, color="000000") for side in _SIDES)
-    width = el("tblW", w=sheet.TEXT_WIDTH.twips, type="dxa")
+    width = el("tblW", w=whole, type="dxa")
     layout = el("tblLayout", type="fixed" if is_fixed else "autofit")
     edges = (el(side, w=sheet.CELL_INSET.twips, type="dxa") for side in ("left", "right"))
     borders = [el("tblBorders", *lines)] if is_ruled else []

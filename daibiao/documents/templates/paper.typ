@@ -177,5 +177,12 @@
   for postscript in part.postscripts { block(indented(words(postscript))) }
 }
 
-#paper.parts.map(part-of).join(pagebreak(weak: true))
+// a turned page has its gutter at the top
+#let on-its-pages(part) = if part.is_landscape {
+  page(flipped: true, margin: (
+    top: sheet.inner * 1pt, bottom: sheet.outer * 1pt, left: sheet.bottom * 1pt, right: sheet.top * 1pt,
+  ), part-of(part))
+} else { part-of(part) }
+
+#paper.parts.map(on-its-pages).join(pagebreak(weak: true))
 #if paper.imprint != none { at-the-foot(imprint(paper.imprint)) }

@@ -10,6 +10,7 @@ from daibiao.documents.assembling import assembled
 from daibiao.documents.grid import grid_of
 from daibiao.documents.outline import heading
 from daibiao.documents.paper import Block, Kind, Line, Paper, Picture, Run, cells_of, cut
+from daibiao.documents.turning import turned_where_needed
 from daibiao.documents.widths import by_content
 from daibiao.reports.drafts.draft import BODY, MARKS, ROWS, Chip, Draft, Inset, Paragraph, words
 from daibiao.reports.paper.dress import Dress
@@ -43,11 +44,10 @@ def paper_of(
     pairs = with_notes(list(zip(draft.paragraphs, lines, strict=True)))
     named = [(paragraph.kind, line) for paragraph, line in pairs]
     paper = assembled(named, lambda span: over_tables([*_blocks(pairs[span])]))
-    if dress is None:
-        return paper
-    return replace(
-        paper, header=dress.header or paper.header, imprint=dress.imprint or paper.imprint
-    )
+    if dress:
+        header, imprint = dress.header or paper.header, dress.imprint or paper.imprint
+        paper = replace(paper, header=header, imprint=imprint)
+    return turned_where_needed(paper)
 
 
 def _line(
