@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from functools import lru_cache
+from itertools import zip_longest
 from operator import add
 
 from daibiao.proofreading.debris.weighing import ALWAYS, weight
@@ -40,10 +41,17 @@ def _in_a_paper(text: str) -> tuple[tuple[int, int, str], ...]:
     if len(lines) < _FEWEST_LINES or not _OF_US.search(text):
         return ()
     found, begin = [], 0
-    for line in lines:
-        found += [(begin + start, begin + end, kind) for start, end, kind in _in_a_line(line)]
+    for line, below in zip_longest(lines, lines[1:], fillvalue=""):
+        told = _in_a_line(line)
+        if told and not _heads_a_table(line, below):
+            found += [(begin + start, begin + end, kind) for start, end, kind in told]
         begin += len(line) + 1
     return tuple(found)
+
+
+def _heads_a_table(line: str, below: str) -> bool:
+    cells = below.split()
+    return len(line.split()) == len(cells) > 1 and cells[-1][0].isdigit()
 
 
 @lru_cache(_LINES)

@@ -25,13 +25,19 @@ _BESIDE = when_used(
 # 环境16件、建设13件/保障9件
 _OF_COUNTS = when_used(
     rf"\d(?P<unit>[件条名个项次户])(?:、[{_HAN}]{{2,8}}\d+(?P=unit)(?P<at>[/／\\＼|｜])(?=[{_HAN}]{{2,8}}\d+(?P=unit))"
-    rf"|(?P<too>[/／\\＼|｜])(?=[{_HAN}]{{2,8}}\d+(?P=unit)、))"
+    rf"|(?P<too>[/／\\＼|｜])(?=[{_HAN}]{{2,8}}\d+[件条名个项次户台辆套]、))"
 )
 # 较多的是充电难、楼道堆物，绿地失管、井盖破损等问题: one row from its lead to its 等
 _LED_ROW = when_used(
     rf"(?:的是|主要[有是]|包括|涉及|集中在)(?:[{_HAN}]{{2,9}}、)+[{_HAN}]{{2,6}}(?P<at>[，；])"
     rf"(?![以还也并又而其对在为把从向与有是要需]|[{_HAN}]{{0,3}}(?:涉及|围绕|解决|推动|提出|反映|包括|针对|存在|[了有是]))"
     rf"(?:[{_HAN}]{{2,5}}、)+[{_HAN}]{{2,6}}等(?:问题|方面|领域|内容|事项)"
+)
+# 配有电脑、打印机，投影仪、档案柜等设备: short names on both sides
+_SHORT_ROW = when_used(
+    rf"(?:有|涵盖|包括|涉及|配备|添置)了?(?:[{_HAN}]{{2,4}}、)+[{_HAN}]{{2,4}}(?P<at>，)"
+    rf"(?![{_HAN}]{{0,2}}[以还也并又而其对在为把从向与有是要需了就及绕])[{_HAN}]{{2,5}}(?:、[{_HAN}]{{2,4}})+等"
+    rf"(?=[，。；]|[{_HAN}]{{2}}[，。；])"
 )
 # 围绕河蟹养殖、冷链物流，乡村旅游、养老服务等: four names of one length
 _IN_FOURS = when_used(
@@ -96,7 +102,7 @@ def _names() -> re.Pattern[str]:
 
 
 def changed_separators(text: str) -> Iterator[tuple[int, int]]:
-    for pattern in (_BESIDE, _LED_ROW, _IN_FOURS, _OF_COUNTS, _names()):
+    for pattern in (_BESIDE, _LED_ROW, _SHORT_ROW, _IN_FOURS, _OF_COUNTS, _names()):
         for match in pattern.finditer(text):
             group = match.lastgroup or 0
             if not is_in_a_name(text, match.start(group)):
@@ -160,6 +166,8 @@ def _as_counted(text: str) -> Iterator[tuple[int, int]]:
             continue  # 召开评议大会，对派出所、卫生院等三个单位
         if _NO_ITEM.match(last) or _WHEN.search(first) or _JOINED.search(last):
             continue  # 10月下旬，组织东沟、西沟和南沟3个村
+        if odd and (items.endswith("等") and items.partition(odd[0])[2][:1] in "从对就在向"):
+            continue  # 对照评议表，从程序、能力、礼仪等四个方面
         if odd and "了" in items.partition(odd[0])[2]:
             continue  # 到8月结束，经过了动员、调查两个阶段
         if len(odd) == 1 and "、" in signs and to_number(match["n"]) == len(signs) + 1:

@@ -87,6 +87,8 @@ def check(page: Page) -> Iterator[Hit]:
     found = [*_usual(page)]
     yield from found
     for hit in _changed(page):
+        if _is_a_border(page, hit.start, hit.end):
+            continue
         if not any(hit.start < other.end and other.start < hit.end for other in found):
             found.append(hit)
             yield hit
@@ -124,8 +126,16 @@ def _strokes(page: Page, start: int, end: int) -> Iterator[Hit]:
     for match in _STROKE.finditer(page.text, start, end):
         beside = page.text[max(start, match.start() - 1)] + page.text[match.end() : match.end() + 1]
         dots = (n for n in range(*match.span()) if page.text[n] in "·•")
+        if _is_a_border(page, *match.span()):
+            continue
         if "、" in beside and not any(is_in_a_name(page.text, n) for n in dots):
             yield _hit(match)
+
+
+def _is_a_border(page: Page, start: int, end: int) -> bool:
+    """7月10日｜申玉兰、卞国栋｜医保报销: between two cells of a table."""
+    cells = (cell for table in page.tables for row in (table.heads, *table.rows) for cell in row)
+    return any(start < cell.start < end for cell in cells)
 
 
 def _half_width(page: Page, start: int, end: int) -> Iterator[Hit]:

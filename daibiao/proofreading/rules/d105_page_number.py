@@ -36,6 +36,8 @@ _PRINTED = much_used(
     r"|(?<=[。！？])[ ]?(?:第[一二三四五六七八九十]{1,3}页|[Pp]\.?\d{1,3}|页码[：:] ?\d{1,3}"
     r"|\d{1,2}(?: of \d{1,2})?)[ ]?(?=\n|$)|第 ?\d{1,3} ?/ ?\d{1,3} ?页"
     r"|[Pp]age ?\d{1,3}(?: ?(?:of|/) ?\d{1,3})?"
+    r"|(?<=[\u4e00-\u9fff，、])\d / [5-9](?=[\u4e00-\u9fff])(?![的以左])"
+    r"|(?:^|(?<=\n))[1-9]/[2-9](?=[\u4e00-\u9fff]{2})(?![的以代村人左选群受农镇乡]|多|居民|建议|意见)"
     r"|(?<=[。；])\d{1,2} ?/ ?\d(?=[\u4e00-\u9fff])(?![的以代村人左])"
     r"|(?<=[\u4e00-\u9fff])[Pp]\.?\d{1,3}(?=[了着过])"
     r"|(?:^|(?<=\n))[ 　]*[·•~～][ 　]*\d{1,3}[ 　]*[·•~～][ 　]*(?=\n|$)"
@@ -86,6 +88,7 @@ _HALVED = when_used(
     r"(?: ?\d ?[/／] ?(?:[2-5]|10) ?"
     rf"|\d{{1,2}}(?![{MEASURES}至到]))(?P<tail>[\u4e00-\u9fff])"
 )
+_ITS_MEASURE = when_used("堂[，。；、]")
 _A_SHARE_OF = frozenset("有近占约达超过为是仅只每余的剩另前后")
 # 1高坪镇人大2012年工作总结
 _BEFORE_THE_TITLE = when_used(
@@ -148,13 +151,16 @@ def _ornamented(text: str, taken: set[int]) -> Iterator[Hit]:
 def _inside_a_word(text: str) -> Iterator[Hit]:
     words = frozenset(column("bigrams"))
     for match in _INSIDE.finditer(text):
-        if match[1] + match[3] in words and match[3] != "至":  # 以2至3个议题为宜
+        # 以2至3个议题为宜, 上法治课2堂
+        is_counted = match[3] == "至" or _ITS_MEASURE.match(text, match.start(3))
+        if match[1] + match[3] in words and not is_counted:
             says = {"quote": match[0]}
             yield Hit.replacing(match.start(), match.end(), says, match[1] + match[3])
     halved = (match for match in _HALVED.finditer(text) if _has_loose_ends(text, match))
     for match in (*_BROKEN.finditer(text), *halved):
         whole = match["head"] + match["tail"]
         is_told = whole in words and match[0][1:].strip()[0].isdigit()
+        is_told = is_told or bool(_ITS_MEASURE.match(text, match.start("tail")))
         if match["head"] not in _A_SHARE_OF and whole in rarity() and not is_told:
             yield Hit.replacing(*match.span(), {"quote": match[0]}, whole)
 

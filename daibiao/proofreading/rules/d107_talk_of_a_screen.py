@@ -28,7 +28,7 @@ _FEWEST_LINES = 3
 _LONG = 400
 _LINES = 5_000
 _AN_EXPENSE = when_used(
-    r"\S{2,12}(?:费[ \u3000\t：]+\S*\d|[｜| \u3000\t]\d{3,}元)"
+    r"\S{2,12}(?:费[ \u3000\t：]+\S*\d|[｜| \u3000\t]\d{3,}元)|.*\d万元"
 )  # 报刊订阅费 8640元
 _IS_PRICED = when_used(r"^[\u4e00-\u9fff]{2,12}[ \u3000]+\d{3,}元?$")  # 电脑及打印机 7000
 _LONGEST, _MOST = 40, 0.6
@@ -99,6 +99,8 @@ def check(page: Page) -> Iterator[Hit]:
     for line in dict.fromkeys((*strays, *spoken, *lines_of_nothing(page))):
         if any(hit.start < line.end and line.start < hit.end for hit in told):
             continue
+        if line.text == lines[0].text:
+            continue  # the title again
         if line in strays and not _IS_PRICED.search(line.text):
             yield Hit(line.start, line.end, {"quote": line.text})
         elif not reads_like_ours(line.text):  # a heading in plain speech looks the same

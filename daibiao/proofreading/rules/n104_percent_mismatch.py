@@ -38,11 +38,29 @@ _WITH_THE_REST = when_used(
     rf"(?:^|(?<=[。：\n])|(?<=中，))(?:[^，、；。\d\n]{{2,14}}占{_P}[，、；]){{2,8}}其[他它余]{_P}(?=。)"
 )
 _PERCENT = when_used(r"([\d.]+)[%％]")
-# 预算6万元，实际支出4.5万元，执行率为75%
-_SPENT = when_used(
-    r"预算(?:资金|安排)?(?:为|共)?(?P<all>\d{1,9}(?:\.\d{1,3})?)(?P<unit>万?元)，[^。\d]{0,8}?(?:支出|使用|执行|拨付)"
-    r"(?P<part>\d{1,9}(?:\.\d{1,3})?)(?P=unit)，[^。\d]{0,8}率(?:达到?|为|是)?(?P<at>(?P<said>\d{1,3}(?:\.\d{1,2})?)[%％])"
-)
+_NUMBER = r"\d{1,9}(?:\.\d{1,3})?"
+_SAID = r"(?P<at>(?P<said>\d{1,3}(?:\.\d{1,2})?)[%％])"
+# a rate that follows from two numbers, though they are not counted alike; and what they are
+_OF_TWO = {
+    # 预算6万元，实际支出4.5万元，执行率为75%
+    "预算和支出": when_used(
+        rf"预算(?:资金|安排)?(?:为|共)?(?P<all>{_NUMBER})(?P<unit>万?元)[，\u3000 ]"
+        rf"[^。\d]{{0,8}}?(?:支出|支付|使用|执行|拨付)"
+        rf"(?P<part>{_NUMBER})(?P=unit)[，\u3000 ][^。\d]{{0,8}}率(?:达到?|为|是)?{_SAID}"
+    ),
+    # 床位80张，入住老人52位，入住率65%
+    "前面两个数": when_used(
+        rf"(?:床位|学位|托位|车位|摊位|岗位)(?:增[至到]|达到?|共有?|有)?(?P<all>\d+)[张个]，[^，。；\d]{{0,6}}?(?P<verb>入住|入园|入托|使用|出租|到岗)"
+        rf"[^，。；\d]{{0,4}}(?P<part>\d+)[名人位个张]，(?P=verb)率(?:达到?|仅?为|是|只有)?{_SAID}"
+    ),
+    # 8个项目已完工6个，完工率75%
+    "两个件数": when_used(
+        rf"(?<![\d.])(?P<all>\d+)(?P<unit>[个件项条户处起名])[^，。；、\d]{{1,8}}?中?，?已?经?(?P<verb>完工|完成|办结|整改|开工|解决|建成|落实|化解)"
+        rf"了?(?P<part>\d+)(?P=unit)，(?P=verb)率(?:达到?|为|是)?{_SAID}"
+    ),
+    # 赞成63票，占69张有效票的91.3%
+    "票数": when_used(rf"(?P<part>\d+)票，占(?P<all>\d+)[张名位][^，。；\d]{{1,6}}的{_SAID}"),
+}
 # 全部答复，答复率98%
 _ALL_DONE = when_used(
     r"(?:全部|均已?|都已?)(?P<done>办结|答复|办复|整改|化解|落实)(?:完毕|到位|完成)?，(?P=done)率(?:达到?|为|是)?"
@@ -60,6 +78,14 @@ _ROUNDED, _MANY_ROUNDED = Decimal("0.2"), Decimal(1)
 
 
 def check(page: Page) -> Iterator[Hit]:
+    """A rate that is wrong by two ways of reckoning is told once."""
+    by_its_end: dict[int, Hit] = {}
+    for hit in _wrong(page):
+        by_its_end.setdefault(hit.end, hit)
+    yield from by_its_end.values()
+
+
+def _wrong(page: Page) -> Iterator[Hit]:
     shares = {share.end: share for share in find_shares(page)}
     for share in shares.values():
         begin, _ = clause_around(page.text, share.start, share.end)
@@ -124,11 +150,12 @@ def _spent(text: str) -> Iterator[Hit]:
         if abs(right - Decimal(match["said"])) >= 1:
             says = {"why": f"应到{due}人次，是{plain(Decimal(right))}%", "said": match["said"]}
             yield Hit(*match.span("at"), says)
-    for match in (told for told in _SPENT.finditer(text) if Decimal(told["all"])):
+    rates = ((what, told) for what, pattern in _OF_TWO.items() for told in pattern.finditer(text))
+    for what, match in (rate for rate in rates if Decimal(rate[1]["all"])):
         right = Decimal(match["part"]) * ALL / Decimal(match["all"])
         if abs(right - Decimal(match["said"])) >= 1:
             right = right.quantize(Decimal("0.1"))
-            says = {"why": f"按预算和支出算是{plain(right)}%", "said": match["said"]}
+            says = {"why": f"按{what}算是{plain(right)}%", "said": match["said"]}
             yield Hit(*match.span("at"), says)
 
 

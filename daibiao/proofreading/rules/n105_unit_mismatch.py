@@ -68,7 +68,7 @@ _ONE_AFTER_THE_OTHER = (
     when_used(
         r"(?:办结|答复|解决|采纳|落实)的?\d+(?P<first>[件条])[，、](?:正在|尚未|暂未|未)[\u4e00-\u9fff]{2}的?\d+(?P<unit>[件条])"
     ),
-    when_used(r"\d(?P<first>[户家])，其中[^，。；\d]{0,6}户\d+(?P<unit>[户家])"),
+    when_used(r"\d(?P<first>[户家])，其中[^，。；\d]{0,6}[户店]\d+(?P<unit>[户家])"),
     when_used(
         r"(?P<thing>[\u4e00-\u9fff]{2})\d+(?P<first>[个处座所家])，[^，。；\d]{0,8}(?P=thing)\d+(?P<unit>[个处座所家])"
     ),
@@ -101,11 +101,20 @@ _ONE_AFTER_THE_OTHER = (
     ),
     # 市级采用5篇、县级采用13件; 河谷片38名、高山片26人: built alike, so counted alike
     when_used(
-        r"(?P<end>采用|刊[发登]|[片批组类届]|岁)(?:及以[上下])?\d+(?P<first>[名人位个件条篇])(?!次)[、，][^，。；、]{1,7}?(?P=end)(?:及以[上下])?"
+        r"(?P<end>采用|刊[发登]|[片批组类届]|岁)(?:及?以[上下])?\d+(?P<first>[名人位个件条篇])(?!次)[、，][^，。；、]{1,7}?(?P=end)(?:及?以[上下])?"
         r"\d+(?P<unit>[名人位个件条篇])(?=[，。；、]|$)"
     ),
     when_used(
         r"\d[名人][^。；]{0,12}，其中[^，。；、\d]{2,8}\d+(?P<first>[名人])、[^，。；、\d]{2,8}\d+(?P<unit>[名人])(?=[。；]|$)"
+    ),
+    # 建议29件，其中交通类12条: a kind of the same things
+    when_used(r"\d(?P<first>[件条])，其中[^，。；、\d]{1,6}(?:类|方面)\d+(?P<unit>[件条])"),
+    # 连任的有25名，新当选的有37人; 在期的21处、到期的5个: neither names a thing of its own
+    *(
+        when_used(
+            rf"的有?\d+(?P<first>{units})[、，][^，。；、\d]{{2,10}}的有?\d+(?P<unit>{units})(?=[，。；、]|$)"
+        )
+        for units in ("[名人位]", "[个处座所家]", "[件条]")
     ),
     # 县代表3名、特邀嘉宾2位: one list, whoever it names
     when_used(

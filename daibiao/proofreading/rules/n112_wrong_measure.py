@@ -38,7 +38,7 @@ _BEHIND_A_THING = (
 # those who came are counted, the points given, the places changed, the proposals collected
 _OF_SOMETHING_ELSE = when_used(
     r"(?:会[^，。；]{0,2}听取?意见共?\d+人次|培训\d+人次|(?:走访|联系\w{1,3})\d+分|修改意见\d+处|草案意见\d+部"
-    r"|征集\w{0,6}\d+条|(?:硬化|铺设|铺装)\w{1,4}[\d.]+万?平方米|走访\d+周|件[，、]\w{2,4}\d+件)$"
+    r"|征集\w{0,6}\d+条|(?:硬化|铺设|铺装)\w{1,4}[\d.]+万?平方米|走访\d+周|\d+(?:批次|宗)|装机\w{0,3}[\d.]+万?千瓦|件[，、]\w{2,4}\d+件)$"
 )
 _LEAD = 16
 _BEFORE_THE_THINGS = 2  # the groups are counted from 1, and `at` is the first

@@ -9,15 +9,16 @@ from itertools import groupby
 from daibiao.proofreading.checks.by_line import by_line, only_with
 from daibiao.proofreading.debris.bare_numbers import BARE, MEASURES, bare_numbers
 from daibiao.proofreading.page import Page
+from daibiao.proofreading.parts.tables import tables_in
 from daibiao.proofreading.rule import Hit, Level, Rule
 from daibiao.proofreading.searching.when_used import when_used
 from daibiao.proofreading.words import column
 
-_STOP = r"(?=[，。；、,;（(]|\s*(?:\n|$))(?![，,、。]\d)"
+_STOP = r"(?=[，。；、,;（(]|\u3000[尚已未]|\s*(?:\n|$))(?![，,、。]\d)"
 _NUMBER = r"\d+(?:,\d{3})*(?:\.\d+)?"
 _NOUNS = "|".join((*column("counted"), "代表", "党员", "村民", "干部", "女代表"))
 _VERBS = "|".join(column("counting_verbs"))
-_MONEY = "资金|经费|投资|投入|筹资|捐款|补贴|补助|费用?|收入|支出|开支|金额|预算|款项"
+_MONEY = "资金|经费|投资|投入|[筹出捐]资|捐款|捐赠|补贴|补助|费用?|收入|支出|开支|金额|预算|款项"
 _UNIT = "[件名人个条户次项起元票份]"
 
 # 总人口已超过3万, 点击量突破30万
@@ -31,6 +32,7 @@ _ROW = when_used(
     r"[\u4e00-\u9fff、（）]{2,14}[ \t\u3000：:｜|]+(?:[^=＝\n]{1,16}[=＝])?"
     rf"{_NUMBER}(?P<unit>万?元|{_UNIT}|人次|公里|[米亩])?(?:[；。]|[ \t\u3000｜|]+[^\d\n]{{2,20}})?"
 )
+_CELL = when_used(rf"{_NUMBER}(?P<unit>[\u4e00-\u9fff]{{0,2}})")
 _ITS_WORDS = re.compile(r"[\u4e00-\u9fff]*$")
 _A_COLUMN, _TWO = 3, 2
 _PRICE = when_used(r"\d[元块]")
@@ -39,6 +41,7 @@ _MISSING = when_used(
     rf"(?:合计|共计|总计|小计|费|补贴|补助)[：:] ?{_NUMBER}{_STOP}"
     rf"|(?:{_MONEY}|{_NOUNS}|{_VERBS}|率)(?:约|近|共|为|达到?)?{_NUMBER}[余多]?{_STOP}"
     rf"|(?:{_MONEY})了?(?:约|近|共|为|达)?{_NUMBER}[余多]?[万亿][余多]?(?![{MEASURES}\d左以的港美欧])"
+    r"|(?<=\d元、)\d{2,6}(?=的|[，。；])|(?<=[\u4e00-\u9fff])：\d{1,5}(?=，占\d)"
     r"|(?<=[\u4e00-\u9fff]{2})(?<!粉丝)(?<![第十百千约近])\d{1,5}(?:\.\d{1,3})?[万亿](?=[，。；])"
 )
 
@@ -53,7 +56,7 @@ def _is_spoken_price(text: str, at: int) -> bool:
 def check(page: Page) -> Iterator[Hit]:
     found = [*_by_line(page)]
     yield from found
-    for hit in _in_a_column(page):
+    for hit in (*_in_a_column(page), *_in_a_table(page)):
         if not any(hit.start < other.end and other.start < hit.end for other in found):
             yield hit
 
@@ -66,6 +69,16 @@ def _in_a_column(page: Page) -> Iterator[Hit]:
         bare = [line for line, unit in told if not unit]
         if len(bare) == 1 and len(told) >= _A_COLUMN and len({unit for _, unit in told}) == _TWO:
             yield Hit(bare[0].start, bare[0].end, {"quote": bare[0].text})
+
+
+def _in_a_table(page: Page) -> Iterator[Hit]:
+    """19 in a column whose other cells all say 人次."""
+    for table in tables_in(page.lines):
+        for cells in zip(*table.rows, strict=True):
+            told = [(cell, m["unit"]) for cell in cells if (m := _CELL.fullmatch(cell.text))]
+            bare = [cell for cell, unit in told if not unit and cell.text != "0"]
+            if len(bare) == 1 and len(told) > _A_COLUMN and len({u for _, u in told}) == _TWO:
+                yield Hit(bare[0].start, bare[0].end, {"quote": bare[0].text})
 
 
 def _in_a_line(page: Page) -> Iterator[Hit]:

@@ -52,7 +52,9 @@ _PART_TWICE = when_used(
     "，(?P=once)(?=[，。；])"
 )
 # 大家建议清理塌方路段，清理塌方路段，
-_END_TWICE = when_used(r"(?P<once>[\u4e00-\u9fff][\u4e00-\u9fff\d、]{5,24})，(?P=once)(?=[，。；])")
+_END_TWICE = when_used(
+    r"(?P<once>[\u4e00-\u9fff][\u4e00-\u9fff\d、]{5,24})[，。](?P=once)(?=[，。；])"
+)
 # two ballots may come out alike
 # nor is 李明，镇第十八届人大代表；王芳，镇第十八届人大代表 said twice
 _MAY_RETURN = when_used(

@@ -3,11 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from itertools import takewhile
+
+from rapidfuzz.fuzz import ratio
 
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
 
-_FEWEST = 2
+_FEWEST, _LONG, _ALIKE = 2, 20, 88
 _CRUMBS = "?？\ufffd□"  # what a wrong encoding leaves before a line
 
 
@@ -17,12 +20,15 @@ def check(page: Page) -> Iterator[Hit]:
     if page.title is None or lines[0] not in lines[_FEWEST:]:
         return
     again = lines.index(lines[0], _FEWEST)
-    same = 0
-    while same < again and lines[again + same : again + same + 1] == [lines[same]]:
-        same += 1
+    same = sum(1 for _ in takewhile(_is_a_copy, zip(lines[:again], lines[again:], strict=False)))
     if same >= _FEWEST and same * 2 > min(again, len(lines) - again):
         start, end = page.lines[again].start, page.lines[again + same - 1].end
         yield Hit(start, end, {"quote": lines[0]}, suggestion="删去重复的一遍")
+
+
+def _is_a_copy(both: tuple[str, str]) -> bool:
+    """A long line may have a few words of its own: a blank that was filled in one of the two."""
+    return both[0] == both[1] or (len(both[1]) > _LONG and ratio(*both) >= _ALIKE)
 
 
 RULE = Rule(

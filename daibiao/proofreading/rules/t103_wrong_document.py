@@ -55,6 +55,10 @@ _OF_OTHERS = when_used(
     rf"(?P<at>{_NOT_OURS}{{0,14}}?(?:{_OTHERS}){_NOT_OURS}{{0,16}}(?:{_GENRE}|教案|质量分析|心得|体会|须知|守则|预案|合同|协议书?))"
     r"(?=[ \u3000]*(?:\n|$)|：|[^，。；：\n]{0,10}(?:人大|主席团)[^，。；：\n]{2,24}(?:\n|$))"
 )
+# …工作总结幼儿园大班家长会发言稿
+_BEHIND_OUR_TITLE = when_used(
+    rf".*(?:人大|代表|主席团).*?{_GENRE}(?P<at>(?![的和与及]){_NOT_OURS}{{0,8}}(?:{_OTHERS}){_NOT_OURS}{{2,16}}{_GENRE})$"
+)
 _BEFORE_OUR_TITLE = when_used(
     rf"(?!附)(?P<at>(?:(?!选|建议|议案|政府|履职|会议|述职){_NOT_OURS}){{6,24}}(?:方案|细则|制度|办法|须知|守则|预案|[查记核]表))\s*"
     rf"{_PLACE}(?:人大|主席团)[^，。；：\n]{{0,20}}(?:总结|报告|汇报|简报|情况|要点|计划|纪要)(?=\n)"
@@ -109,7 +113,8 @@ def check(page: Page) -> Iterator[Hit]:
 def _by_their_words(page: Page) -> Iterator[Hit]:
     title = page.title
     if title:
-        for match in (*_ABOUT.finditer(title.text), *_SECOND.finditer(title.text)):
+        glued = (_ABOUT, _SECOND, _BEHIND_OUR_TITLE)
+        for match in (match for pattern in glued for match in pattern.finditer(title.text)):
             start = title.start + match.start("at")
             yield Hit(start, start + len(match["at"]), {"quote": match["at"]})
         yield from _above_ours(page)

@@ -129,6 +129,8 @@ def _names_those(text: str, match: re.Match[str]) -> bool:
     """对屡教不改的依法处理: 的 makes a noun of them, and no manner."""
     if match["at"] != "的":
         return False
+    if match["how"].endswith("项目"):
+        return True  # 票决项目的完成情况
     if _HOW.search(match["how"]):
         return bool(_OF_THOSE.search(text, 0, match.end()))
     return bool(_DEALT_WITH.match(text, match.end()))
@@ -195,7 +197,7 @@ def _surer(run: str, whole: str, at: int) -> Iterator[tuple[str, float]]:
 def _belongs(run: str, at: int) -> bool:
     """参加接待的市人大代表, 所获的荣誉, 作了深入浅出的讲解."""
     if run[at] != "的":
-        return False
+        return run[at] == "地" and run.endswith(("户籍", "居住", "所在"), 0, at)
     is_last = len(run) - at <= _WORDS
     return bool(
         _OF_PEOPLE.match(run, at + 1)

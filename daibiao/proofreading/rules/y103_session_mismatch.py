@@ -16,7 +16,7 @@ from daibiao.proofreading.times.one_term import of_another_meeting, of_another_t
 _NUMBER = r"[一二三四五六七八九十]+|\d+"
 _SESSION = when_used(
     rf"(?P<level>[镇乡县市区省]|全国)?(?:人大|人民代表大会)?(?P<at>第?(?P<term>{_NUMBER})届"
-    rf"(?P<of>[镇乡县市区]|全国)?(?:人民代表大会|人大|人代会)?(?P<standing>常委会|常务委员会)?第?(?P<session>{_NUMBER})次(?:人代会|会议))"
+    rf"(?P<of>[镇乡县市区]|全国)?(?:人民代表大会|人大|人代会|居民议[事政]会)?(?P<standing>常委会|常务委员会)?第?(?P<session>{_NUMBER})次(?:人代会|会议))"
 )
 _FOR_THE_PRESIDIUM = when_used(
     rf"(?:受|代表)[^，。\n]{{0,6}}?(?P<at>第(?P<term>{_NUMBER})届)(?:人大|人民代表大会)(?:主席团|常委会|常务委员会)"

@@ -23,7 +23,7 @@ _MONTH = when_used(
     _DAY.pattern.replace("|[上中下]旬", "|[上中下]旬|(?=[\u4e00-\u9fff])(?![底初前份])")
 )
 _AHEAD = when_used(
-    r"计划|拟|将(?!前|今|上|本|第|一)|预计|准备|打算|安排在|起施行|起实施|之?前(?![三两半])|以前|届时|截止|去年|上年|力争|争取|[到至]$"
+    r"计划|拟|将(?!前|今|上|本|第|一)|预计|准备|打算|安排在|定于|起施行|起实施|之?前(?![三两半])|以前|届时|截止|去年|上年|力争|争取|[到至]$"
 )
 _AS_OF = when_used(
     r"(?:截至|截止到|到)(?:今年)?(?:(?P<month>\d{1,2})月(?:(?P<day>\d{1,2})日|[底末])|年[底末])"
@@ -48,7 +48,9 @@ _PERIODS = (
 )
 
 
-_LOOKED_INTO = when_used("(?:上半年|季度|月).*(?:审查|检查|视察|调研|评议|督查|督办|审议|测评)")
+_LOOKED_INTO = when_used(
+    "(?:上半年|季度|月).*(?:审查|检查|视察|调研|评议|督查|督办|审议|初审|测评)"
+)
 MONTHS = 12
 
 
@@ -67,8 +69,8 @@ def check(page: Page) -> Iterator[Hit]:
         until = ahead.start() if ahead else len(line.text)
         yield from _as_of(line, cut_off, until) if page.facts.cut_off else ()
         for match in _DAY.finditer(line.text, 0, until):
-            if match["year"] and int(match["year"]) < cut_off.year:
-                continue
+            if match["year"] and int(match["year"]) - cut_off.year not in {0, 1}:
+                continue  # a year far ahead is a slip of the pen, and told as one
             told = _date(int(match["year"] or cut_off.year), match)
             near = line.text[max(0, match.start() - 12) : match.start()]
             after = line.text[match.end() : match.end() + 16]

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 
 from daibiao.proofreading.page import Page
@@ -37,7 +38,19 @@ _GONE = when_used(rf"(?:过去的|回顾|回首|告别)(?P<year>{_Y})年")
 _TO_COME = when_used(
     rf"(?:^|(?<=[。\n，]))(?:做好|展望|迈入|新的)(?P<at>(?P<due>{_Y})年)的?(?:各项)?(?:工作)?，"
 )
-_FIRST_LINES = 4
+# 2024年10月至12月，将组织代表述职; 2020年就要过去了
+_DATED_AHEAD = when_used(
+    rf"(?:^|(?<=[。\n，]))(?P<at>(?P<due>{_Y})年)(?:(?:[\d月日至—]{{2,8}}|[上下]半年|第[一二三四]季度)，(?:[镇乡]人大|主席团)?(?:将(?![^，。]*了)|拟|计划)"
+    r"|(?:就要|即将|马上就要)(?:过去|结束))"
+)
+_TITLED = when_used(rf"(?P<year>{_Y})年(?:\d{{1,2}}月|第[一二三四]季度)")
+# under a heading of a scheme for 2019: 2018年12月，对完成情况进行测评
+_A_SCHEME = when_used(rf"(?P<year>{_Y})年[^，。\d\n]{{0,16}}(?:方案|安排|计划|要点)$")
+_A_STEP = when_used(
+    rf"(?<=\n)(?P<at>(?P<due>{_Y})年)\d{{1,2}}月[上中下旬底初前]{{0,2}}，(?![^。]*[了已])[^。]*(?:完成情况|年终|总结|验收|测评)"
+)
+_MONTH = when_used(r"年(\d{1,2})月")
+_FIRST_LINES, _MOST_OF_A_YEAR = 4, 8
 
 
 def check(page: Page) -> Iterator[Hit]:
@@ -53,10 +66,12 @@ def _gone_by(page: Page) -> Iterator[Hit]:
         (_ITS_TIME.search(opening), _PROMISED, "正文说的是{}年的事"),
         (_ITS_TIME.search(opening), _CALLED_FOR, "正文说的是{}年的事"),
         (_ITS_TIME.search(opening), _NEW, "正文说的是{}年的事"),
+        (_TITLED.search(opening), _DATED_AHEAD, "正文说的是{}年的事"),
+        (_A_SCHEME.search(page.title.text) if page.title else None, _A_STEP, "安排的是{}年的事"),
         (told, _INTENDS, "报告的是{}年，打算的是以后的事"),
     ):
         for match in pattern.finditer(page.text) if began else ():
-            if began and match["due"] < began["year"]:
+            if began and (match["due"] < began["year"] or _is_of_a_month_gone(match, began, done)):
                 says = {"quote": match["at"], "why": why.format(began["year"])}
                 yield Hit(*match.span("at"), says)
     gone = _GONE.search(page.text)
@@ -64,6 +79,16 @@ def _gone_by(page: Page) -> Iterator[Hit]:
         if gone and match["due"] <= gone["year"]:
             says = {"quote": match["at"], "why": f"前面已经回顾了{gone['year']}年"}
             yield Hit(*match.span("at"), says)
+
+
+def _is_of_a_month_gone(
+    due: re.Match[str], began: re.Match[str], done: re.Match[str] | None
+) -> bool:
+    """Told in December, the January of that year is the next one's."""
+    if began is not done or due["due"] != began["year"]:
+        return False
+    now, then = _MONTH.search(began[0]), _MONTH.search(due[0], due.start("at") - due.start())
+    return bool(now and then and int(now[1]) - int(then[1]) >= _MOST_OF_A_YEAR)
 
 
 RULE = Rule(
@@ -76,6 +101,8 @@ RULE = Rule(
     authority="公开报告中的实例：正文与期限不在一年",
     check=check,
     bad=(
+        "某镇人大2025年第三季度工作情况\n7月召开人代会。\n2024年10月至12月，将组织代表述职。",
+        "测评结果\n2025年12月18日，镇人大对站所进行测评。\n各单位应于2025年1月底前报送整改措施。",
         "关于灌溉情况的视察报告\n镇人民政府：\n2024年5月14日，主席团组织代表看了7个村。\n以上意见，请认真研究，并于2023年6月底前报告处理情况。",
         "2023年度述职报告\n全年开会7次。\n2022年，我打算做好两件事。",
     ),

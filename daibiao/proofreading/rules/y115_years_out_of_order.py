@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from operator import ge, gt, lt
+from operator import eq, ge, gt, lt
 
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
@@ -40,6 +40,22 @@ _ORDERS: tuple[tuple[str, Callable[[int, int], bool], str], ...] = (
         rf"{_FIRST}{_TOLD}{{2,30}}，[比较]{_SECOND}(?:同期|[末底])?(?:提高|增[长加]|上升|下降|减少)",
         lt,
         "以前",
+    ),
+    (
+        (
+            rf"{_FIRST}\d{{1,2}}月\d{{1,2}}日(?:(?!20\d\d年|[比较的曾已])[^。\n]){{2,50}}[，；]{_SECOND}"
+            r"\d{1,2}月\d{1,2}日前?(?:投票|举行|召开|进行|完成|结束|公布|报送|组织)(?![^，。；]*的)"
+        ),
+        ge,
+        "或者以后",
+    ),
+    (
+        (
+            rf"{_FIRST}{_WORDS}{{0,6}}预算草案(?:(?!20\d\d年)[\s\S])"
+            rf"{{2,160}}批准{_SECOND}{_WORDS}{{0,6}}预算(?=[。，；])"
+        ),
+        eq,
+        "",
     ),
     (rf"从{_FIRST}的{_TOLD}{{1,12}}[到至]{_SECOND}的", gt, "以后"),
     (rf"自{_FIRST}{_WORDS}{{0,6}}以来，截?至{_SECOND}", ge, "或者以后"),

@@ -18,7 +18,9 @@ _A_CAREER = when_used(
     r"曾|历[任届]|连[任续]|先后|以来|[从自][^，]{0,8}届|届[^，]{0,12}[至到起]|届[、和]|[上前]一?届|\d{4}年|当年|那"
 )
 # the term before or the next one is named often; these words say that the same is meant
-_THE_SAME = when_used("(?:本次[^，。]{0,4}(?:产生|选出)的|新当选的|补选的代表将出席)本?[镇乡]?$")
+_THE_SAME = when_used(
+    "(?:本次[^，。]{0,4}(?:产生|选出)的|新当选的|补选的代表将出席|至此，)本?[镇乡]?$"
+)
 _MEETING = when_used(
     rf"主席团[^，。\n]{{0,6}}?第(?P<n>{_NUMBER})次会议(?:纪要|简[讯报]|记录|议[题程]|召开)?$"
 )
