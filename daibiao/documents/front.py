@@ -158,8 +158,9 @@ def _is_subtitle(text: str) -> bool:
 
 
 def _is_speaker(lines: Sequence[str]) -> bool:
-    """The speaker is known by the salutation that follows."""
-    return bool(lines[1:]) and _is_address(lines[1]) and _SPEAKER.fullmatch(lines[0]) is not None
+    """The speaker is known by the salutation that follows, at once or below the day."""
+    below = next((line for line in lines[1:MOST_LINES] if not _is_subtitle(line)), "")
+    return _is_address(below) and _SPEAKER.fullmatch(lines[0]) is not None
 
 
 def _is_address(text: str) -> bool:

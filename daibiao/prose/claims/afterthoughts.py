@@ -32,7 +32,10 @@ class Afterthoughts:
             self._before |= begun
             self._since = begun if self._is_of_all(scope) else self._since | begun
             return scope
-        is_over = self._began_so and not clause.follows_a_semicolon and not self._is_of_all(scope)
+        if clause.follows_a_semicolon and self._began_so and not self._is_of_all(scope):
+            self._before |= begun  # the same sentence goes on
+            return scope
+        is_over = self._began_so and not self._is_of_all(scope)
         is_new = bool(begun & THINGS - self._before) and not self._since & HOLDS_ALL
         is_new |= _BETWEEN_SESSIONS in begun
         self._began_so, self._before, self._since = None, begun, begun

@@ -41,16 +41,25 @@ def _why(text: str, step: Binding, earlier: Sequence[Binding]) -> str:
     claim = step.claim
     if not step.figure or claim is None or claim.names or claim.says & THINGS - _DOERS - _ANY_RATE:
         return ""
-    if earlier and _is_a_part(earlier[0]) and _is_of(step, earlier[0]):
+    is_of_a_part = earlier and _is_a_part(earlier[0]) and _is_of(step, earlier[0])
+    if is_of_a_part or (earlier and _is_behind_one_part(text, step, earlier)):
         return OF_A_PART
-    if earlier and _is_behind_one_part(text, step, earlier):
-        return OF_A_PART
+    if any(_is_of_either_book(text, other, step) for other in earlier):
+        return OF_THAT
     if any(_book(other.figure) == _book(step.figure) for other in earlier):
         return _behind_a_stranger(text, step, earlier[0])
     whole = next((other for other in earlier if _may_hold(other, step)), None)
     if whole is None or _fits_behind(step, None):
         return ""
     return OF_WHICH if whole.figure else _behind_an_open_one(text, step, whole)
+
+
+def _is_of_either_book(text: str, whole: Binding, step: Binding) -> bool:
+    """意见建议23件，办结20件，办结率87%: the rate is as open as the first of them."""
+    books = {*map(_book, whole.beside)}
+    is_near = sentence_of(text, whole.slot) == sentence_of(text, step.slot)
+    is_open = not whole.figure and len(books) > 1 and _book(step.figure) in books
+    return step.slot.unit == "%" and is_near and is_open
 
 
 def _behind_an_open_one(text: str, step: Binding, whole: Binding) -> str:

@@ -14,6 +14,7 @@ from decimal import Decimal
 from typing import NamedTuple
 
 from daibiao.figures.against import AGAINST
+from daibiao.prose.lexicon.vocabulary import THINGS
 from daibiao.reports.fitting.bound import Binding
 from daibiao.reports.fitting.hanging import sentence_of
 from daibiao.reports.values import FigureValue, Values, factor_of, words_of
@@ -46,7 +47,7 @@ class Pair(NamedTuple):
 
 
 def far_off(text: str, bindings: Sequence[Binding], values: Values) -> Mapping[int, str]:
-    """Why numbers are asked about, by where they begin; with each, what is reckoned from it."""
+    """Why numbers are asked about, by where they begin; with each, what follows from it."""
     pairs = [*_pairs(bindings, values)]
     far = [pair for pair in pairs if pair.is_off(FAR)]
     near = sum(pair.was >= LEAST and not pair.is_off(NEAR) for pair in pairs)
@@ -55,10 +56,10 @@ def far_off(text: str, bindings: Sequence[Binding], values: Values) -> Mapping[i
         far = [pair for pair in far if pair.binding.is_weighed]
     ways = {_way(text, pair) for pair in far}
     asked = [pair for pair in pairs if _way(text, pair) in ways and pair.is_off(_ALSO_OFF)]
-    books = {_book(text, pair.binding) for pair in asked}
+    books = {_book(text, pair.binding): pair.binding for pair in reversed(asked)}
     why = "前面的数和台账相差很大，请先核对那个数"
-    reckoned = (b for b in bindings if _is_reckoned(b) and _book(text, b) in books)
-    return {b.slot.start: why for b in reckoned} | {p.binding.slot.start: p.why for p in asked}
+    behind = (b for b in bindings if _follows(b, books.get(_book(text, b))))
+    return {b.slot.start: why for b in behind} | {p.binding.slot.start: p.why for p in asked}
 
 
 def _pairs(bindings: Sequence[Binding], values: Values) -> Iterator[Pair]:
@@ -68,6 +69,14 @@ def _pairs(bindings: Sequence[Binding], values: Values) -> Iterator[Pair]:
         if is_counted and counted and counted.value is not None:
             written = Decimal(str(was)) * factor_of(binding.slot)
             yield Pair(binding, counted, written, Decimal(counted.value))
+
+
+def _follows(binding: Binding, asked: Binding | None) -> bool:
+    """Whether it is reckoned from that number, or is what became of it: 收集150个，解决140个."""
+    if asked is None:
+        return False
+    is_step = binding.claim is not None and not binding.claim.says & THINGS
+    return _is_reckoned(binding) or (is_step and binding.slot.start > asked.slot.start)
 
 
 def _is_reckoned(binding: Binding) -> bool:

@@ -19,6 +19,7 @@ _SPEAKER = re.compile(
     r"[\u4e00-\u9fff]{2,20}(?:主席|主任)[ \u3000]+([\u4e00-\u9fff·]{2,8})[ \u3000]*$",
     re.MULTILINE,
 )
+_A_NAME = re.compile(r"[ \u3000]*([\u4e00-\u9fff·]{2,8})(?<![团会府大办稿])[ \u3000]*")
 _SIGNED_ON = re.compile(rf"^[ \u3000]*({YEAR.pattern}年[^年\n]{{2,6}}日)\s*\Z", re.MULTILINE)
 _PRINTED_ON = re.compile(rf"({YEAR.pattern}年[^年\n]{{2,6}}日)\s*印[发制]?\s*$", re.MULTILINE)
 _READ_OUT_ON = re.compile(
@@ -53,7 +54,8 @@ def opening_edits(text: str, year: int, names: Names) -> Iterator[Edit]:
     old = title_year(text)
     if old is None or old == year:
         return
-    speaker = _SPEAKER.search(text, 0, _OPENING)
+    alone = (_A_NAME.fullmatch(text, *line.span()) for line in _lines(text, Part.SUBTITLE))
+    speaker = _SPEAKER.search(text, 0, _OPENING) or next(filter(None, alone), None)
     if speaker and names and f"代表{speaker[1]}" not in names:
         yield _asked(speaker, "台账里没有这位代表，请写明由谁报告")
     for pattern, why in ((_A_NUMBER, "这是去年的文号，请写今年的"), (_WITH_DOTS, "请写明是哪一天")):

@@ -15,6 +15,7 @@ _DAYS, _VISITORS, _RECEIVERS = "reception.days", "reception.visitors", "receptio
 _THERE = "@channel=reception"
 _DAY, _YEAR = re.compile("接待日"), re.compile("全年|今年|一年|本年|累计")
 _DURING = re.compile("(?<![和及与、])(?<!走访)接待(?:过程)?[中时]")
+_ON_THE_SPOT = re.compile("现场|当场|当面")
 WHY = "前面说的是接待日，没有说清是接待日收集的还是全年的"
 
 
@@ -36,7 +37,8 @@ def at_a_reception(place: NumberInPlace) -> Binding | None:
         return _asked(binding, AT_RECEPTION, OPINIONS)
     hints = binding.claim.hints if binding.claim else frozenset[str]()
     is_whole = "@" in code or bool(hints & ALL_TOLD)
-    is_there = _DAY.search(clause) or (base == _VISITORS and not _YEAR.search(clause))
+    is_of_them = not _YEAR.search(clause) or _ON_THE_SPOT.search(last_words)
+    is_there = _DAY.search(clause) or (base == _VISITORS and is_of_them)
     if is_whole or not is_there:
         return None
     # 开展接待日62场，接待群众357人次，收集意见267条: asked where the two differ

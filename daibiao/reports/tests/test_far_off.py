@@ -67,6 +67,11 @@ def test_a_rate_waits_for_the_number_that_it_is_of() -> None:
     assert left_open(report) == ["90件", "85%"]
 
 
+def test_so_does_what_became_of_it() -> None:
+    report = compose(OWN + "收到代表建议90件，已办结19件。", asked())
+    assert left_open(report) == ["90件", "19件"]
+
+
 def test_small_numbers_change_by_chance() -> None:
     assert not compose(OWN + "组织视察2次。", asked()).open
 

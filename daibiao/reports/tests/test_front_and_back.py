@@ -38,6 +38,7 @@ HEAD = ("青山镇人大主席团文件", "青人〔2024〕12号")
         (("青山镇人民政府\n关于代表建议\n办理情况的报告",), "title title title"),
         (("青山镇人大主席团", "关于开展代表工作", "情况的报告"), "title title title"),
         ((TITLE, HEAD[1]), "title subtitle"),
+        ((TITLE, "才让东智", "2025年2月26日", "各位代表："), "title subtitle subtitle addressee"),
         (("镇十九届人大三次会议材料",), "title"),
         (("青山镇人大工作情况", "2024年工作总结"), "title heading1"),
         (("青山镇人大掠影", "郭竹", "2024年工作回顾"), "title body heading1"),

@@ -46,6 +46,7 @@ _SEVERAL = re.compile("[、和及与]|合计")
 _PAUSE = re.compile(r"[，。；：,;\n]|\d[^、\d]{1,3}、")
 _RECEIVING = frozenset({"接待", "接待日"})
 _NEAR, _LEAST_BEFORE = 14, 30  # signs; with fewer before it a number has no surroundings to weigh
+_ONE_OFFICE = "某个职务"
 _NO_COUNT = frozenset({Against.LEAST, Against.CHANGE})
 
 
@@ -134,7 +135,8 @@ def _is_a_plain_count(claim: Claim) -> bool:
     is_of_one = bool(claim.names) and scope.is_owner_clear
     is_of_months = scope.is_said and scope.time not in {Time.YEAR, Time.OUTSET}
     is_done = scope.mood is Mood.DONE and scope.against is Against.NOTHING
-    return is_done and not (claim.left or scope.body or is_of_one or is_of_months)
+    is_of_some = _ONE_OFFICE in claim.says  # 选举副乡长1名: others may have been elected, too
+    return is_done and not (claim.left or scope.body or is_of_one or is_of_months or is_of_some)
 
 
 def _has_other_words(claim: Claim, code: str) -> bool:
