@@ -10,6 +10,7 @@ from collections.abc import Iterable, Mapping
 from functools import cache
 from itertools import repeat
 from math import floor
+from pathlib import Path
 
 from daibiao.proofreading.language.lexicon import rarity
 from daibiao.proofreading.language.neighbours import END, as_numbers
@@ -23,12 +24,12 @@ _LONGEST, _STEP, _LOWEST, _HIGHEST = 3, 1.5, -15, 6
 
 
 @cache
-def _weights(name: str) -> Mapping[str, int]:
+def _weights(name: str | Path) -> Mapping[str, int]:
     return {clue: int(weight) for clue, weight in by_first(name).items()}
 
 
-def weight(name: str, clues: Iterable[str]) -> float:
-    """The logarithm of the odds, by `words/<name>.txt`."""
+def weight(name: str | Path, clues: Iterable[str]) -> float:
+    """The logarithm of the odds, by `words/<name>.txt` or by the file at a path."""
     return sum(map(_weights(name).get, clues, repeat(0))) / TENTHS
 
 

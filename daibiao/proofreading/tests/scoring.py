@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 from collections import Counter, defaultdict
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
 
@@ -12,6 +12,7 @@ from daibiao.proofreading.rule import Finding
 from daibiao.proofreading.run import proofread
 
 LEFTOVER = "leftover_placeholder"
+Seen = frozenset[tuple[str, str, str]]
 
 
 @dataclass(frozen=True)
@@ -59,19 +60,25 @@ def read_labels(folder: Path) -> dict[str, list[Label]]:
     return labels
 
 
-def score(folder: Path, seen: frozenset[tuple[str, str, str]] = frozenset()) -> Score:
+def score(folder: Path, seen: Seen = frozenset()) -> Score:
     """`seen` are unlabelled findings that were read and found right: (file, kind, quote)."""
     labels = read_labels(folder)
     result = Score()
     for path in sorted(folder.glob("*.txt")):
-        findings = proofread(path.read_text(encoding="utf-8"))
-        _score_blanks(result, labels[path.name], findings, path.name)
-        others = [f for f in findings if f.kind != LEFTOVER]
-        left = _score_others(result, [x for x in labels[path.name] if x.kind != LEFTOVER], others)
-        for finding in left:
-            if (path.name, finding.kind, finding.quote) not in seen:
-                result.too_much[finding.kind].append((path.name, finding))
+        score_one(result, path.name, path.read_text(encoding="utf-8"), labels[path.name], seen)
     return result
+
+
+def score_one(
+    result: Score, file: str, text: str, labels: Sequence[Label], seen: Seen = frozenset()
+) -> None:
+    """Adds one text to the score."""
+    findings = proofread(text)
+    _score_blanks(result, labels, findings, file)
+    others = [f for f in findings if f.kind != LEFTOVER]
+    for finding in _score_others(result, [x for x in labels if x.kind != LEFTOVER], others):
+        if (file, finding.kind, finding.quote) not in seen:
+            result.too_much[finding.kind].append((file, finding))
 
 
 def _score_blanks(
@@ -105,7 +112,7 @@ def _score_others(
     return left
 
 
-def seen() -> frozenset[tuple[str, str, str]]:
+def seen() -> Seen:
     """Findings without a label that somebody has read and found right (seen.tsv)."""
     lines = (Path(__file__).parent / "seen.tsv").read_text(encoding="utf-8").splitlines()
     rows = [line.split("\t") for line in lines if line and not line.startswith("#")]

@@ -21,9 +21,9 @@ def lines(name: str, ending: str = "txt") -> Iterator[str]:
     return (line for line in text.splitlines() if line and not line.startswith("#"))
 
 
-def by_first(name: str) -> dict[str, str]:
-    """A long list with two words in each line: the second by the first."""
-    with (_HERE / f"{name}.txt").open("rb") as file:
+def by_first(name: str | Path) -> dict[str, str]:
+    """A long list, here or at a path, with two words in each line: the second by the first."""
+    with (name if isinstance(name, Path) else _HERE / f"{name}.txt").open("rb") as file:
         while file.peek(1).startswith(b"#"):
             file.readline()
         told = iter(file.read().decode().split())

@@ -7,13 +7,10 @@ they only ever put a question to the clerk.
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
-from functools import cache
-from itertools import repeat
 from pathlib import Path
 
 from daibiao.proofreading.debris.strangers import clues
-from daibiao.proofreading.debris.weighing import TENTHS
+from daibiao.proofreading.debris.weighing import weight
 
 WEIGHTS = Path(__file__).with_name("one_year.txt")
 LIKELY = 0.5  # the logarithm of the odds
@@ -32,10 +29,4 @@ def reads_like_one_year(sentence: str) -> bool:
         or not told.rstrip("”’」").endswith(tuple("。！？"))
     ):
         return False
-    return sum(map(_weights().get, clues(told), repeat(0))) > LIKELY * TENTHS
-
-
-@cache
-def _weights() -> Mapping[str, int]:
-    rows = (line.split(" ") for line in WEIGHTS.read_text("utf-8").splitlines() if line[0] != "#")
-    return {clue: int(weight) for clue, weight in rows}
+    return weight(WEIGHTS, clues(told)) > LIKELY

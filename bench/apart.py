@@ -1,0 +1,61 @@
+"""How well papers are read that nobody has looked at: `tests/samples/apart`.
+
+    python bench/apart.py [--defects FILE] [--papers FILE]
+
+Only totals are told, so that they stay unseen. Of other files in the same notation, what is missed
+and what is too much is listed.
+"""
+
+from __future__ import annotations
+
+import argparse
+import sys
+from collections import Counter
+from collections.abc import Iterator
+from pathlib import Path
+
+sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
+
+import bench.house  # noqa: F401 - sets Django up before the figures are read
+from daibiao.proofreading.tests.scoring import Label, Score, score_one
+from daibiao.reports.tests.labelled import labelled_in
+from daibiao.reports.tests.test_whole_papers import tally
+from tests.shared_samples import shared
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--defects", type=Path)
+    parser.add_argument("--papers", type=Path)
+    args = parser.parse_args()
+    total = defects(args.defects or shared() / "apart" / "defects.txt")
+    print(f"defects: recall {total.recall():.3f}, precision {total.precision():.3f}")
+    if args.defects:
+        print(*_listed(total), sep="\n")
+    papers = labelled_in(args.papers or shared() / "apart" / "papers.txt")
+    told = Counter(verdict for paper in papers for verdict in tally(paper))
+    print(
+        f"numbers: right {told['right']} of {told['answerable']} answerable,"
+        f" another figure {told['other']} of {told['right'] + told['other']} put in"
+    )
+
+
+def defects(path: Path) -> Score:
+    """Every finding without a label counts as too much."""
+    total = Score()
+    for number, paper in enumerate(labelled_in(path), 1):
+        name, text = f"paper {number}", paper.text
+        labels = [Label(name, x.says, x.start, x.end, text[x.start : x.end]) for x in paper.labels]
+        score_one(total, name, text, labels)
+    return total
+
+
+def _listed(total: Score) -> Iterator[str]:
+    for kind, labels in total.missed.items():
+        yield from (f"missed    {kind}, {label.file}: {label.quote!r}" for label in labels)
+    for kind, findings in total.too_much.items():
+        yield from (f"too much  {kind}, {file}: {finding.quote!r}" for file, finding in findings)
+
+
+if __name__ == "__main__":
+    main()
