@@ -31,7 +31,7 @@ _OF_COUNTS = when_used(
 _LED_ROW = when_used(
     rf"(?:的是|主要[有是]|包括|涉及|集中在)(?:[{_HAN}]{{2,9}}、)+[{_HAN}]{{2,6}}(?P<at>[，；])"
     rf"(?![以还也并又而其对在为把从向与有是要需]|[{_HAN}]{{0,3}}(?:涉及|围绕|解决|推动|提出|反映|包括|针对|存在|[了有是]))"
-    rf"(?:[{_HAN}]{{2,5}}、)+[{_HAN}]{{2,6}}等(?:问题|方面|领域|内容|事项)"
+    rf"(?:[{_HAN}]{{2,5}}、)+[{_HAN}]{{2,6}}(?:等|[四五六]类)(?:问题|方面|领域|内容|事项)"
 )
 # 配有电脑、打印机，投影仪、档案柜等设备: short names on both sides
 _SHORT_ROW = when_used(
@@ -126,7 +126,9 @@ def _goes_on_with_a_row(text: str, at: int) -> bool:
         return "白天" in clause  # 白天下地、晚上讲课
     if text[at] == "把":
         return "把" in clause or bool(_BEGINS_A_VERB.match(text, at))
-    return text[at].isdigit() and (clause[-1:] in _TIMES or bool(_ON_A_DAY.search(clause)))
+    return text[at].isdigit() and (
+        "月" in clause or clause[-1:] in _TIMES or bool(_ON_A_DAY.search(clause))
+    )
 
 
 def is_in_a_name(text: str, at: int) -> bool:
@@ -166,7 +168,7 @@ def _as_counted(text: str) -> Iterator[tuple[int, int]]:
             continue  # 召开评议大会，对派出所、卫生院等三个单位
         if _NO_ITEM.match(last) or _WHEN.search(first) or _JOINED.search(last):
             continue  # 10月下旬，组织东沟、西沟和南沟3个村
-        if odd and (items.endswith("等") and items.partition(odd[0])[2][:1] in "从对就在向"):
+        if odd and (items.endswith("等") and items.partition(odd[0])[2][:1] in "从对就在向是"):
             continue  # 对照评议表，从程序、能力、礼仪等四个方面
         if odd and "了" in items.partition(odd[0])[2]:
             continue  # 到8月结束，经过了动员、调查两个阶段

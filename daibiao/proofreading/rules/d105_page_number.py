@@ -88,7 +88,7 @@ _HALVED = when_used(
     r"(?: ?\d ?[/／] ?(?:[2-5]|10) ?"
     rf"|\d{{1,2}}(?![{MEASURES}至到]))(?P<tail>[\u4e00-\u9fff])"
 )
-_ITS_MEASURE = when_used("堂[，。；、]")
+_ITS_MEASURE = when_used("[堂晚][，。；、]")
 _A_SHARE_OF = frozenset("有近占约达超过为是仅只每余的剩另前后")
 # 1高坪镇人大2012年工作总结
 _BEFORE_THE_TITLE = when_used(

@@ -7,8 +7,9 @@ from decimal import Decimal
 
 from daibiao.lib.numerals import to_number
 from daibiao.proofreading.checks.by_line import by_line
-from daibiao.proofreading.numbers.changes import Change, ill_told, is_of_another
+from daibiao.proofreading.numbers.changes import is_of_another
 from daibiao.proofreading.numbers.grown import ill_grown
+from daibiao.proofreading.numbers.wrong_changes import wrong_changes
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.parts.quantities import plain
 from daibiao.proofreading.rule import Hit, Level, Rule
@@ -45,7 +46,6 @@ _TIMES_LAST_YEAR = when_used(
     r"(?P<now>\d{1,9}(?:\.\d+)?)(?P<unit>[\u4e00-\u9fff]{1,3})，[^，。；\d]{0,4}?(?:是|为|相当于)(?:去年|上年|上届|同期)[^，。；\d]{0,4}"
     r"(?P<then>\d{1,9}(?:\.\d+)?)(?P=unit)的(?P<at>(?P<by>\d{1,3}(?:\.\d+)?|[两二三四五六七八九十])倍)"
 )
-_BIG = {"万": 10_000, "亿": 100_000_000}
 _ROUGHLY = Decimal("0.08")
 
 
@@ -53,6 +53,7 @@ def check(page: Page) -> Iterator[Hit]:
     """Each change is told once."""
     found = [*_told(page)]
     yield from found
+    found += [hit for hit, _ in wrong_changes(page.text)]
     for wrong in ill_grown(page.text):
         if not any(hit.start < wrong.end and wrong.start < hit.end for hit in found):
             right = f"{plain(round(wrong.share * 100, 1))}%"
@@ -61,13 +62,7 @@ def check(page: Page) -> Iterator[Hit]:
 
 
 def _told(page: Page) -> Iterator[Hit]:
-    for sentence in page.sentences:
-        for change in ill_told(page, sentence):
-            right = None if change.right is None else _as_told(change.right, change)
-            why = f"按前后两个数算，应为“{right}”" if right else "前后两个数说的是相反的方向"
-            says = {"quote": change.told, "why": why}
-            words = None if change.is_also_wrong_way else right
-            yield Hit(change.start, change.end, says, suggestion=right, replacement=words)
+    yield from (hit for hit, is_a_count in wrong_changes(page.text) if not is_a_count)
     for match in _TIMES_MORE.finditer(page.text):
         then, now, told = (Decimal(str(to_number(match[n]) or 0)) for n in ("then", "now", "by"))
         if then and now / then == told:
@@ -97,12 +92,6 @@ def _wrong_way(text: str) -> Iterator[Hit]:
         if (Decimal(match["now"]) > Decimal(match["then"])) != bool(match["up"]):
             says = {"quote": match["at"], "why": "前后两个数说的是相反的方向"}
             yield Hit(*match.span("at"), says)
-
-
-def _as_told(right: Decimal, change: Change) -> str:
-    """400万元 where the text counts in 万元."""
-    big = next((sign for sign in _BIG if sign in change.told), "")
-    return f"{plain(right / _BIG.get(big, 1))}{big}{change.unit}"
 
 
 def _times_last_year(text: str) -> Iterator[Hit]:
@@ -135,14 +124,9 @@ RULE = Rule(
     bad=(
         "村集体收入由8万元增加到12万元，增长33.3%。",
         "民宿由8户发展到20户，增长1.2倍。",
-        "代表之家由去年的8个增加到13个，新增4个。",
-        "今年接待选民450人次，比去年的400人次多40人次。",
-        "办理时间从45天缩短到30天，缩短了20天。",
         "接待选民由上年的150人次增加到300人次，增长了两倍。",
-        "走访选民减少到500户，去年是420户。",
         "联系户翻了一番，由20户增加到60户。",
         "联系户由20户增加到60户，翻了一番。",
-        "今年比去年多开展视察2次，去年开展7次，今年开展6次。",
         "办结率由82%提高到90%，提高了8%。",
         "满意率由82%上升到90%，上升9个百分点。",
         "满意率比上年提高5个百分点，由93%降到88%。",
@@ -150,13 +134,9 @@ RULE = Rule(
         "今年计划栽杆150根，实际栽了180根，完成计划的130%。",
     ),
     good=(
-        "代表之家由去年的8个增加到13个，新增5个。",
-        "去年接待选民400人次，今年450人次，增加50人次。",
-        "办理时间从45天缩短到30天，缩短了15天。",
         "办结率由82%提高到90%，提高了8个百分点。",
         "办结率由80%提高到90%，增长12.5%。",
         "接待选民由上年的150人次增加到300人次，增长了一倍。",
-        "今年新增代表之家3个，去年新增2个。",
         "联系户翻了一番，由20户增加到40户。",
         "企业由20家增加到52家，用工增长35%。",
     ),

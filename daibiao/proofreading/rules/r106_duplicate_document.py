@@ -27,8 +27,9 @@ def check(page: Page) -> Iterator[Hit]:
 
 
 def _is_a_copy(both: tuple[str, str]) -> bool:
-    """A long line may have a few words of its own: a blank that was filled in one of the two."""
-    return both[0] == both[1] or (len(both[1]) > _LONG and ratio(*both) >= _ALIKE)
+    """A long line may break off, or have a few words of its own: a blank that was filled."""
+    first, copy = both
+    return first == copy or (len(copy) > _LONG and ratio(first[: len(copy)], copy) >= _ALIKE)
 
 
 RULE = Rule(

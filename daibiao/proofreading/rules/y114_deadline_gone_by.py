@@ -43,7 +43,7 @@ _DATED_AHEAD = when_used(
     rf"(?:^|(?<=[。\n，]))(?P<at>(?P<due>{_Y})年)(?:(?:[\d月日至—]{{2,8}}|[上下]半年|第[一二三四]季度)，(?:[镇乡]人大|主席团)?(?:将(?![^，。]*了)|拟|计划)"
     r"|(?:就要|即将|马上就要)(?:过去|结束))"
 )
-_TITLED = when_used(rf"(?P<year>{_Y})年(?:\d{{1,2}}月|第[一二三四]季度)")
+_TITLED = when_used(rf"(?P<year>{_Y})年(?:\d{{1,2}}月|第[一二三四]季度|[镇乡]人大工作总结)")
 # under a heading of a scheme for 2019: 2018年12月，对完成情况进行测评
 _A_SCHEME = when_used(rf"(?P<year>{_Y})年[^，。\d\n]{{0,16}}(?:方案|安排|计划|要点)$")
 _A_STEP = when_used(
