@@ -20,7 +20,7 @@ _WORDS = r"(?:(?!其中|含|包括|新[建增设])[^，。；、\d]){0,12}"
 _OTHERS_BEHIND = re.compile(
     rf"{_WORDS}[、，和及与]{_WORDS}(?:{_A_HOME}{_SOME}|{_SOME}{_WORDS}{_A_HOME})"
 )
-_A_COMMUNITY = "(?:社区|居委会|居民委员会)"
+_A_COMMUNITY = "(?:(?<![（(])社区|居委会|居民委员会)"
 _COMMUNITIES = re.compile(
     rf"{_WORDS}[、，和及与]{_WORDS}(?:{_A_COMMUNITY}{_SOME}|{_SOME}{_WORDS}{_A_COMMUNITY})"
 )
