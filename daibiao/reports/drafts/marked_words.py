@@ -26,6 +26,7 @@ _NO_NUMBERS = (
     ),
     (re.compile("(?:(?!在)[\u4e00-\u9fff]){2,3}[镇乡]$"), NOT_OURS),
     (re.compile(f"{BARE}[\u4e00-\u9fff]{{0,2}}$"), NO_MEASURE),
+    (re.compile("^[\u4e00-\u9fff·]{2,8}$"), "请写明由谁报告"),  # a name that has its line alone
 )
 
 

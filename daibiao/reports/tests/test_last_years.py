@@ -177,3 +177,10 @@ def test_a_third_town_below_the_title_is_asked_about() -> None:
     report = compose(f"{TITLE}——在白沙镇人大工作会上\n认真履行职责。\n青山镇人大主席团", wanted())
     (place,) = review(draft_of(report), wanted()).open
     assert (place.text, place.why) == ("白沙镇", NOT_OURS)
+
+
+def test_a_speaker_without_an_office_is_asked_about_too() -> None:
+    past = "2024年工作报告\n才让东智\n2025年1月8日\n各位代表：\n主席团依法履职。\n"
+    asked = replace(wanted(), names={"代表苏文海": (Named("person", "苏文海"),)})
+    place, _ = review(draft_of(compose(past, asked)), asked).open
+    assert (place.text, place.why) == ("才让东智", "请写明由谁报告")
