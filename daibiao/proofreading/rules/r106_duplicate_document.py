@@ -5,12 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterator
 from itertools import takewhile
 
-from rapidfuzz.fuzz import ratio
-
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
 
-_FEWEST, _LONG, _ALIKE = 2, 20, 88
+_FEWEST, _LONG = 2, 20
 _CRUMBS = "?？\ufffd□"  # what a wrong encoding leaves before a line
 
 
@@ -27,9 +25,9 @@ def check(page: Page) -> Iterator[Hit]:
 
 
 def _is_a_copy(both: tuple[str, str]) -> bool:
-    """A long line may break off, or have a few words of its own: a blank that was filled."""
+    """It may break off. Letters that differ in a name or a number are no copies."""
     first, copy = both
-    return first == copy or (len(copy) > _LONG and ratio(first[: len(copy)], copy) >= _ALIKE)
+    return first == copy or (len(copy) > _LONG and first.startswith(copy))
 
 
 RULE = Rule(

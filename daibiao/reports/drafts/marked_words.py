@@ -11,8 +11,9 @@ from daibiao.reports.renewing.tables.loose import BARE, NO_MEASURE
 from daibiao.reports.renewing.writer import NOT_OURS
 
 _N = "[0-9一二三四五六七八九十]{1,3}"
+_WHO, _A_NAME = "请写明由谁报告", re.compile("[\u4e00-\u9fff·]{2,8}")
 _NO_NUMBERS = (
-    (re.compile("(?<=[席任])[ \u3000]*[\u4e00-\u9fff·]{2,4}$"), "请写明由谁报告"),
+    (re.compile("(?<=[席任])[ \u3000]*[\u4e00-\u9fff·]{2,4}$"), _WHO),
     (re.compile(f"{SESSION}$"), "台账里没有登记下一次会议，请写明是第几次"),
     (re.compile(f"第?{_N}届(?:人大)?第?{_N}次$|之{_N}$"), "这是去年的会次或材料编号，请写今年的"),
     (re.compile("[0-9〇○零一二三四五六七八九十]{4}年[^年]{2,6}日$"), "请写明是哪一天"),
@@ -26,13 +27,12 @@ _NO_NUMBERS = (
     ),
     (re.compile("(?:(?!在)[\u4e00-\u9fff]){2,3}[镇乡]$"), NOT_OURS),
     (re.compile(f"{BARE}[\u4e00-\u9fff]{{0,2}}$"), NO_MEASURE),
-    (re.compile("^[\u4e00-\u9fff·]{2,8}$"), "请写明由谁报告"),  # a name that has its line alone
 )
 
 
-def marked_words(before: str) -> tuple[str, str] | None:
+def marked_words(before: str, *, is_subtitle: bool) -> tuple[str, str] | None:
     """The words with which `before` ends, and the reason; None where they are of no known kind."""
     for pattern, why in _NO_NUMBERS:
         if match := pattern.search(before):
             return match[0].lstrip("镇乡 \u3000"), why  # of the town's name, which may be a chip
-    return None
+    return (before, _WHO) if is_subtitle and _A_NAME.fullmatch(before) else None

@@ -6,6 +6,7 @@ import re
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
+from daibiao.documents.paper import Part
 from daibiao.proofreading.facts import BoundNumber
 from daibiao.proofreading.rule import Finding
 from daibiao.proofreading.run import proofread
@@ -227,7 +228,7 @@ def _mark(draft: Draft, mark: re.Match[str]) -> OpenPlace:
     """A mark behind no number: of a session, a day, a caption."""
     where = draft.paragraph_at(mark.start())
     before = draft.text[draft.starts[where] : mark.start()]
-    if marked := marked_words(before):
+    if marked := marked_words(before, is_subtitle=draft.paragraphs[where].kind == Part.SUBTITLE):
         words, why = marked
         return OpenPlace(mark.start() - len(words), mark.start(), words, why, (), where)
     return OpenPlace(mark.start(), mark.end(), mark[0], _UNCHECKED, (), where)
