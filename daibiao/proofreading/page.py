@@ -91,6 +91,11 @@ class Page:
         return tuple(tables_in(self.lines)) if has_cells else ()
 
     @cached_property
+    def cell_starts(self) -> frozenset[int]:
+        rows = (row for table in self.tables for row in (table.heads, *table.rows))
+        return frozenset(cell.start for row in rows for cell in row)
+
+    @cached_property
     def is_regulation(self) -> bool:
         """Whether the text is laid out in articles (第三条)."""
         return sum(mark.style == "article" for mark in self.marks) >= FEWEST_ARTICLES

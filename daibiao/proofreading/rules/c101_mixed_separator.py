@@ -134,8 +134,7 @@ def _strokes(page: Page, start: int, end: int) -> Iterator[Hit]:
 
 def _is_a_border(page: Page, start: int, end: int) -> bool:
     """7月10日｜申玉兰、卞国栋｜医保报销: between two cells of a table."""
-    cells = (cell for table in page.tables for row in (table.heads, *table.rows) for cell in row)
-    return any(start < cell.start < end for cell in cells)
+    return not page.cell_starts.isdisjoint(range(start + 1, end))
 
 
 def _half_width(page: Page, start: int, end: int) -> Iterator[Hit]:
@@ -175,6 +174,7 @@ RULE = Rule(
         "会议指出:代表要带头履职。",
     ),
     good=(
+        "日期｜值班代表｜接待主题\n7月10日｜申玉兰、卞国栋｜医保报销",
         "会前印材料、送通知；会后整理档案和会议纪要，年底归档。",
         "走访东河、西河、南河等村。",
         "多人反映的，合并办理、分别回复；涉及老人和孩子安全的，当天转交。",
