@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
+import re
+from datetime import date
 from decimal import Decimal
 
 from django.db.models import Exists, F, Max, OuterRef, Q, QuerySet
@@ -36,7 +38,8 @@ from daibiao.reports.naming.town_names import names_in
 from daibiao.reports.paper.dress import Dress
 from daibiao.reports.renewing.names import HOMES_FIGURE, KnownNames
 from daibiao.reports.renewing.phrases import Meant, phrases_of
-from daibiao.reports.renewing.sessions import Sitting, sittings
+from daibiao.reports.renewing.sessions import sittings
+from daibiao.reports.renewing.one_session import parts_by_session
 from daibiao.reports.renewing.settled import NONE_LISTED
 from daibiao.reports.renewing.tables.numbers import cell_bindings
 from daibiao.reports.renewing.wanted import Wanted
@@ -45,6 +48,7 @@ from daibiao.reports.values import FigureValue, Values, in_words
 from daibiao.reports.weighing.verdict import weighed
 
 MOST_SIGNED = 24
+_A_SESSION = re.compile("次(?:会议|人代会)")
 
 
 def wanted(
@@ -60,6 +64,9 @@ def wanted(
     names = names_in(town, period) if text and town else {}
     meant, hears = (meant_in(town), str) if town else ({}, as_a_town)
     asked = dict.fromkeys([*codes, *asked_in(hears(text), names, meant)])
+    held = _held(town) if town and _A_SESSION.search(text) else []
+    months = [day.month for _, day in held if day in period]
+    asked |= dict.fromkeys([*parts_by_session(asked, months)])
     known_ones = _known(asked, towns, year)
     parts = [figure for code in known_ones if code not in BY_CODE and (figure := figure_of(code))]
     figures = counts_of(place, period, [*FIGURES, *parts])
@@ -68,7 +75,8 @@ def wanted(
     known = KnownNames(
         town=place.name,
         homes=homes if isinstance(homes, list) else (),
-        sittings=_sittings(town) if town and "届" in text else (),
+        sittings=tuple(sittings(held)),
+        session_months=months,
     )
     return Wanted(
         known=known,
@@ -83,9 +91,9 @@ def wanted(
     )
 
 
-def _sittings(township: Township) -> tuple[Sitting, ...]:
-    held = _sessions(township).values_list("title", "held_on")
-    return tuple(sittings((title, day) for title, day in held if day))
+def _held(township: Township) -> list[tuple[str, date]]:
+    held = _sessions(township).order_by("held_on").values_list("title", "held_on")
+    return [(title, day) for title, day in held if day]
 
 
 def _known(codes: Iterable[str], towns: QuerySet[Township], year: int) -> list[str]:

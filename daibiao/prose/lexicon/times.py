@@ -24,9 +24,10 @@ _SPANS = {
     "后半年": "7-12",
     "头半年": "1-6",
 }
+# 十九届人大五次会议; with `earlier` two of them: 十九届人大五次、六次会议
 SESSION = (
     rf"(?:镇|乡)?第?(?P<term>{_N}{{1,3}})届(?:镇|乡)?(?:人民代表大会|人大)"
-    rf"第?(?P<number>{_N}{{1,3}})次会议"
+    rf"(?:第?(?P<earlier>{_N}{{1,3}})(?:次(?:会议)?)?[、和与及])?第?(?P<number>{_N}{{1,3}})次会议"
 )
 _YEAR_ENDS = 12
 _LATE = 10  # 截至11月20日 is the day of the report, not a part of the year

@@ -23,6 +23,9 @@ _SESSION = re.compile(
     r"(?:会议|全会|全体|人代会|党代会|全委会|主席团会议|常委会会议|代表大会|人民代表大会)"
 )
 _TERM = re.compile(r"(?:届|人大|代表大会|全委会?|中央)(?:第?[一二三四五六七八九十0-9、]+次、)*$")
+# 三次、四次会议; 三次会议和四次会议
+_FIRST_OF_TWO = re.compile("[、和与及]第?[一二三四五六七八九十]{1,3}次会议")
+_SECOND_OF_TWO = re.compile("(?:届|人大)第?[一二三四五六七八九十]{1,3}次(?:会议)?[、和与及]$")
 _NAMED_PHASE = re.compile(r"(?:工程|项目|建设|改造)")
 
 
@@ -41,8 +44,9 @@ def session(spot: Spot) -> bool:
     """Whether the number names a session: 十九届三次会议; 召开三次会议 is a quantity."""
     if not spot.measure.startswith("次"):
         return False
-    if _TERM.search(spot.before[-20:]):
-        return bool(_SESSION.match(spot.after)) or spot.before.endswith("届")
+    if _TERM.search(spot.before[-20:]) or _SECOND_OF_TWO.search(spot.before[-20:]):
+        is_named = _SESSION.match(spot.after) or _FIRST_OF_TWO.match(spot.after)
+        return bool(is_named) or spot.before.endswith("届")
     named = bool(_SESSION.match(spot.after)) and spot.writing is not Writing.ARABIC
     is_counted = spot.before.endswith(("召开的", "举行的")) and spot.after.startswith("主席团")
     return named and not (is_counted or led_by_a_verb(spot))

@@ -25,6 +25,7 @@ from daibiao.reports.renewing.doubted import doubted
 from daibiao.reports.renewing.edits import UNCHECKED
 from daibiao.reports.renewing.last_years import marked
 from daibiao.reports.renewing.numbers import why_held
+from daibiao.reports.renewing.one_session import of_one_session
 from daibiao.reports.renewing.phrases import From, Meant, phrases_of
 from daibiao.reports.renewing.tables.doubts import doubts_in_tables
 from daibiao.reports.renewing.tables.numbers import cell_bindings
@@ -190,7 +191,8 @@ def _places(
 
 def _read(text: str, wanted: Wanted) -> tuple[list[Binding], list[Binding]]:
     """The numbers with a measure word, and those in cells without one that are to be checked."""
-    read = {b.slot.start: b for b in weighed(text, bound_in(text, wanted.names, wanted.hears))}
+    bindings = weighed(text, bound_in(text, wanted.names, wanted.hears))
+    read = {b.slot.start: b for b in of_one_session(text, bindings, wanted)}
     bare = text.replace(UNCHECKED, " " * len(UNCHECKED))
     cells = [*cell_bindings(bare, find_slots(bare), wanted.names)]
     doubts = doubts_in_tables(bare, cells, wanted.names)

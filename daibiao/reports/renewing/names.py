@@ -19,12 +19,13 @@ _SUFFIX = re.compile(r"\s?(?:街道|镇|乡)")
 @dataclass(frozen=True, kw_only=True)
 class KnownNames:
     """The names that the registers hold. `homes` begins with the town-level home, `sittings` are
-    the sessions of the congress.
+    the sessions of the congress, `session_months` the month of each in the report's period.
     """
 
     town: str
     homes: Sequence[str] = ()
     sittings: Sequence[Sitting] = ()
+    session_months: Sequence[int] = ()
 
 
 def name_edits(text: str, blanks: Sequence[NameBlank], known: KnownNames) -> Iterator[Edit]:

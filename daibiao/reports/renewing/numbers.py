@@ -13,6 +13,7 @@ from daibiao.reports.fitting.bound import Binding
 from daibiao.reports.renewing.doubted import doubted
 from daibiao.reports.renewing.edits import UNCHECKED, Edit
 from daibiao.reports.renewing.either import one_of_two
+from daibiao.reports.renewing.one_session import of_one_session
 from daibiao.reports.renewing.said_again import said_again
 from daibiao.reports.renewing.settled import Settled, as_settled
 from daibiao.reports.renewing.standing_rules import is_a_rule
@@ -29,6 +30,7 @@ def bindings_of(template: str, wanted: Wanted, settled: Settled) -> tuple[Bindin
     heard = wanted.hears(template)
     slots = find_slots(heard)
     read = weighed(heard, with_cells(heard, bind(heard, slots, wanted.names), wanted.names))
+    read = (*of_one_session(template, read, wanted),)
     believed = [*_believed(template, as_settled(template, read, settled), wanted)]
     asked = [b for b in believed if b.figure or not is_a_rule(template, b.slot)]
     return (*asked, *said_again(template, believed))

@@ -45,20 +45,42 @@ def session_edits(text: str, held: Sequence[Sitting], cut_off: date) -> Iterator
     if title_year(text) != cut_off.year - 1 or not held:
         return
     for match in _SESSION.finditer(text):
+        new = _moved(match, held, cut_off)
+        earlier = _earlier_one(match, held, cut_off)
+        if new is None or (match["earlier"] and earlier is None):
+            continue
         first = max(0, match.start() - _NEAR)
-        day_match = _DAY.search(text[first : match.start()])
-        if _OF_OTHERS.search(text[first : match.start()]) and match[0][0] not in "镇乡":
-            continue
-        new = _a_year_later(_numbers(match), _day(day_match) if day_match else None, held, cut_off)
-        if new is None:
-            continue
-        if day_match:
+        if day_match := _DAY.search(text[first : match.start()]):
             day = _written(new.day, in_digits=day_match[1].isascii())
             end = text.index("日", first + day_match.start()) + 1
             yield Edit(start=first + day_match.start(), end=end, text=day)
-        for part, number in (("term", new.term), ("number", new.number)):
+        numbers = {"term": new.term, "number": new.number}
+        for part, number in (numbers | ({"earlier": earlier.number} if earlier else {})).items():
             words = str(number) if match[part].isascii() else in_chinese(number)
             yield Edit(start=match.start(part), end=match.end(part), text=words)
+
+
+def sitting_meant(named: re.Match[str], held: Sequence[Sitting], cut_off: date) -> Sitting | None:
+    """The one that takes its place in a past report; in any other text the one of that name."""
+    if title_year(named.string) == cut_off.year - 1:
+        return _moved(named, held, cut_off) if held else None
+    return next((s for s in held if (s.term, s.number) == _numbers(named)), None)
+
+
+def _moved(named: re.Match[str], held: Sequence[Sitting], cut_off: date) -> Sitting | None:
+    before = named.string[max(0, named.start() - _NEAR) : named.start()]
+    if _OF_OTHERS.search(before) and named[0][0] not in "镇乡":
+        return None
+    day = _DAY.search(before)
+    return _a_year_later(_numbers(named), _day(day) if day else None, held, cut_off)
+
+
+def _earlier_one(named: re.Match[str], held: Sequence[Sitting], cut_off: date) -> Sitting | None:
+    """What takes the place of the first of two, where both are of one term."""
+    term, number = (int(to_number(named[part] or "0") or 0) for part in ("term", "earlier"))
+    new = _a_year_later((term, number), None, held, cut_off) if number else None
+    later = _moved(named, held, cut_off) if new else None
+    return new if new and later and new.term == later.term and new < later else None
 
 
 def day_before(text: str, session: int) -> tuple[int, int] | None:

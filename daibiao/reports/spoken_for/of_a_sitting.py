@@ -13,7 +13,7 @@ INTERSESSION = "suggestions.intersession"
 _ON_REPORTS = frozenset({"special_reports.heard", "special_reports.opinions"})
 # 人代会期间，代表们畅所欲言，提出建议10件: of the sitting, until the sentence turns to the year
 _SITTING = re.compile(
-    "(?:(?:大会|人代会|会议|人大会|代表大会)(?:召开|举行)?期间|(?:大会|人代会|人大会)上)(?![^。！？\n]*(?:全年|今年|一年|闭会|平时|会后|会下|截至))"
+    "(?:(?:大会|人代会|会议|人大会|代表大会)(?:召开|举行)?期间|(?:大会|人代会|人大会|(?<!主席团)(?<!主席团第)[二三四五六七八九十]次会议)上)(?![^。！？\n]*(?:全年|今年|一年|闭会|平时|会后|会下|截至))"
 )
 _BETWEEN = re.compile(
     "(?<![和及与、])(?:[闭休]会|大会闭幕)(?:期间|以来|以后|之后|后)(?![^。！？\n]*(?:全年|合计|会上|大会))"

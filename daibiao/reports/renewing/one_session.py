@@ -1,0 +1,96 @@
+"""Numbers that a text gives to one session by its name: 四次会议通过决议3项.
+
+The figure counts all sessions of the year. Where there were several, it is narrowed to the month of
+the one that is meant, or the clerk is asked which.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
+
+from daibiao.prose.lexicon.times import SESSION
+from daibiao.reports.fitting.bound import Binding
+from daibiao.reports.renewing.sessions import sitting_meant
+from daibiao.reports.renewing.wanted import Wanted
+from daibiao.reports.weighing.verdict import WHY as NOT_THE_WHOLE
+
+WHICH = "本年开了几次人代会，这里说的是其中一次，请选定"
+HELD = "sessions.held"
+_N = "[一二三四五六七八九十]{1,3}"
+_NAMED = re.compile(
+    rf"{SESSION}|(?<![开了行共的两一二三四五六七八九十])第?(?!一次){_N}次(?:会议|人代会)"
+)
+# 五次、六次会议 are two; a presidium numbers its meetings too
+_NOT_ALONE = re.compile(r"(?:次(?:会议)?(?:【待核】)?[、和与及]|主席团|[市县区省国])$")
+# the session only tells since when, or who decided
+_AS_A_TIME = re.compile(
+    "(?:【待核】)?(?:以来|[之以]?[后前]|闭[会幕]|结束|召开以来|精神|确定|[、和与及])"
+)
+_OF_THE_YEAR = re.compile(
+    "全年|一年[来中]|今年|年内|年中|两次|各次|历次|闭会|累计|先后|合计|(?<!其)中[，,]?共"
+)
+_NEAR = 12
+
+
+def parts_by_session(codes: Iterable[str], months: Sequence[int]) -> Iterator[str]:
+    """What must be counted so that a number can be given to one of several sessions."""
+    for code in codes if len(months) > 1 else ():
+        yield from _parts(code, months) if _is_of_sessions(code) else ()
+
+
+def of_one_session(text: str, bindings: Iterable[Binding], wanted: Wanted) -> Iterator[Binding]:
+    for binding in bindings:
+        is_of_several = len(wanted.known.session_months) > 1 and _is_of_sessions(binding.figure)
+        named = _session_before(text, binding.slot.start) if is_of_several else None
+        yield _narrowed(binding, _month_of(named, wanted), wanted) if named else binding
+
+
+def _is_of_sessions(code: str | None) -> bool:
+    if not code or code == HELD or "@" in code or "+" in code:
+        return False
+    return code.startswith("sessions.") or code == "suggestions.in_session"
+
+
+def _parts(code: str, months: Sequence[int]) -> tuple[str, ...]:
+    return tuple(f"{code}@in={month}" for month in dict.fromkeys(months))
+
+
+def _session_before(text: str, at: int) -> re.Match[str] | None:
+    """The last one of the paragraph, unless the text has turned to the year since."""
+    named = [*_NAMED.finditer(text, text.rfind("\n", 0, at) + 1, at)]
+    if not named or _OF_THE_YEAR.search(text, named[-1].end(), at):
+        return None
+    last = named[-1]
+    if last["earlier"]:
+        return None
+    is_listed = _NOT_ALONE.search(text[max(0, last.start() - _NEAR) : last.start()])
+    is_ours = last[0][0] in "镇乡" and is_listed and is_listed[0] in "市县区省国"
+    return None if (is_listed and not is_ours) or _AS_A_TIME.match(text, last.end()) else last
+
+
+def _month_of(named: re.Match[str], wanted: Wanted) -> int | None:
+    """None where the registers do not know the session, or another one sat in its month."""
+    sitting = sitting_meant(named, wanted.known.sittings, wanted.cut_off) if named["term"] else None
+    if sitting is None or sitting.day.year != wanted.year:
+        return None
+    return sitting.day.month if wanted.known.session_months.count(sitting.day.month) == 1 else None
+
+
+def _narrowed(binding: Binding, month: int | None, wanted: Wanted) -> Binding:
+    """A figure stays as it is where all of it belongs to that session."""
+    code, counted = binding.figure or "", wanted.counted
+    parts = _parts(code, wanted.known.session_months)
+    own = _parts(code, [month])[0] if month else ""
+    is_rate = binding.slot.unit in {"%", "％"}
+    doubt = "" if binding.doubt == NOT_THE_WHOLE else binding.doubt
+    holding_all = [part for part in parts if not is_rate and counted.get(part) == counted.get(code)]
+    if own in holding_all or (holding_all and not own):
+        return replace(binding, doubt=doubt if own else binding.doubt)
+    # a suggestion of a session may be entered with a day of the month after it
+    adds_up = is_rate or sum(counted.get(part, 0) for part in parts) == counted.get(code)
+    if own and adds_up and counted.get(own):
+        return replace(binding, figure=own, doubt=doubt, beside=(code,))
+    offers = tuple(dict.fromkeys(filter(None, (own, *parts, *binding.offers))))
+    return replace(binding, doubt=WHICH, offers=offers, beside=(*parts, *binding.beside))
