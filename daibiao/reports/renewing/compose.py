@@ -40,7 +40,7 @@ from daibiao.reports.renewing.settled import NOTHING_SETTLED, Settled, word_edit
 from daibiao.reports.renewing.tables.loose import unread_numbers
 from daibiao.reports.renewing.told_once import told_once
 from daibiao.reports.renewing.wanted import Wanted
-from daibiao.reports.renewing.writer import third_towns, town_edits
+from daibiao.reports.renewing.writer import kind_edits, third_towns, town_edits
 from daibiao.reports.renewing.years import (
     OtherYear,
     blank_year_edits,
@@ -119,6 +119,7 @@ def compose(
         *base_edits(template, bindings, wanted.values),
         *name_edits(template, blanks, wanted.known),
         *town_edits(template, wanted.known.town),
+        *kind_edits(template, wanted.known.town),
         *year_edits(template, wanted.year),
         *blank_year_edits(template, blanks, wanted.year),
     ]

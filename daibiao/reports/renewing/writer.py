@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from daibiao.proofreading.names.towns import may_be_a_town, town_of_title
+from daibiao.proofreading.names.towns import may_be_a_town, other_towns, town_of_title
 from daibiao.reports.renewing.edits import Edit
 from daibiao.reports.renewing.names import TOWN_FIGURE
 
@@ -24,6 +24,15 @@ _NO_NAME = re.compile("[我全本各某乡镇县区市]|做好|加强|关于|推
 _ITS_YEAR = re.compile(r"^(?:关于)?20\d\d(?:年度?)?")
 NOT_OURS = "这里写的不是本镇，请核对"
 _HEAD, _FOOT = 4, 2
+# 全乡, 乡党委, 副乡长; not 返乡代表, 乡镇人大, 集镇里, 邻镇政府
+_OUR_KIND = re.compile(
+    "(?:(?<=[全我本该驻来])|(?<=我们))[乡镇](?![镇村亲下贤])"
+    "|(?<![邻各个跨外城集场圩小古家老返回下侨山水故强两])(?<!(?<![全我本])乡)[乡镇]"
+    "(?=人大|人代会|人民政府|人民代表大会|政府|党委|党代会|委|纪委|财政|机关|直|级|里|长|代表|卫生院"
+    "|属|领导|干部|本级|一级|国家机关|有关|中心|司法所|便民|农[业技]|综[治合]|文化站|[两三]级"
+    r"|第?[一二三四五六七八九十\d]{1,3}届)"
+)
+_NEAR = 8
 
 
 def writer_of(text: str, town: str = "") -> str | None:
@@ -50,6 +59,16 @@ def town_edits(text: str, town: str) -> Iterator[Edit]:
     if other and other != town:
         for match in re.finditer(re.escape(other), text):
             yield Edit(start=match.start(), end=match.end(), text=town, figure=TOWN_FIGURE)
+
+
+def kind_edits(text: str, town: str) -> Iterator[Edit]:
+    """A 乡's 全乡 and 乡党委 become a 镇's, and the other way round; other towns keep theirs."""
+    theirs, ours = (writer_of(text, town) or town)[-1:], town[-1:]
+    for match in _OUR_KIND.finditer(text) if {theirs, ours} == {"乡", "镇"} else ():
+        start = match.start()
+        named = other_towns(text[max(0, start - _NEAR) : start + _NEAR])
+        if match[0] == theirs and not text.endswith(tuple(named), 0, match.end()):
+            yield Edit(start=start, end=match.end(), text=ours)
 
 
 def third_towns(text: str, town: str) -> Iterator[Edit]:
