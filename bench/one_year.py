@@ -1,15 +1,18 @@
-"""Learns which sentences of a report belong to its year alone.
+"""Learns which sentences of a report, and which clauses, belong to its year alone.
 
     pip install scikit-learn
     python bench/one_year.py
 
-A logistic regression over `tests/samples/reading/one_year.tsv`; it writes the weights to
-`reports/renewing/one_year.txt`. `reports/tests/test_one_year.py` measures them on other reports.
+Logistic regressions over `one_year.tsv` and `taught/one_year_words.txt` in `tests/samples/reading`;
+the weights are written to `reports/renewing`. `reports/tests/test_one_year.py` measures them on
+other reports.
 """
 
 from __future__ import annotations
 
+import re
 import sys
+from collections.abc import Iterable, Iterator
 from pathlib import Path
 
 HOUSE = Path(__file__).resolve().parent.parent
@@ -20,21 +23,45 @@ from sklearn.linear_model import LogisticRegression  # noqa: E402
 
 from daibiao.proofreading.debris.strangers import clues  # noqa: E402
 from daibiao.proofreading.debris.weighing import TENTHS  # noqa: E402
-from daibiao.reports.renewing.one_year import WEIGHTS  # noqa: E402
+from daibiao.reports.renewing.one_year import CLAUSE, CLAUSE_WEIGHTS, WEIGHTS  # noqa: E402
 
-TAUGHT = HOUSE / "tests" / "samples" / "reading" / "one_year.tsv"
-HEAD = "# What speaks for a sentence of one year alone, in tenths. Made by bench/one_year.py\n"
+SAMPLES = HOUSE / "tests" / "samples" / "reading"
+HEAD = "# What speaks for a {} of one year alone, in tenths. Made by bench/one_year.py\n"
+_LABELLED = re.compile("⟦[^⟧]*⟧")
 
 
 def main() -> None:
-    rows = [row.split("\t") for row in TAUGHT.read_text("utf-8").splitlines()]
+    rows = (row.split("\t") for row in _lines("one_year.tsv"))
+    learn(WEIGHTS, "sentence", ((text, kind == "one") for kind, text in rows))
+    sentences = _lines("taught/one_year_words.txt")
+    learn(CLAUSE_WEIGHTS, "clause", (told for sentence in sentences for told in clauses(sentence)))
+
+
+def clauses(labelled: str) -> Iterator[tuple[str, bool]]:
+    """Beside a labelled clause only those with a number are taught: a story has few labels."""
+    spans = [
+        (match.start() - 2 * n, match.end() - 2 * n - 2)
+        for n, match in enumerate(_LABELLED.finditer(labelled))
+    ]
+    for clause in CLAUSE.finditer(re.sub("[⟦⟧]", "", labelled)):
+        is_one = any(start < clause.end() and clause.start() < end for start, end in spans)
+        if is_one or not spans or "0" in clause[0]:
+            yield clause[0], is_one
+
+
+def learn(path: Path, what: str, told: Iterable[tuple[str, bool]]) -> None:
+    texts, answers = zip(*told, strict=True)
     columns = CountVectorizer(analyzer=clues, min_df=3)
     model = LogisticRegression(C=0.3, solver="liblinear", fit_intercept=False, random_state=0)
-    model.fit(columns.fit_transform(text for _, text in rows), [kind == "one" for kind, _ in rows])
+    model.fit(columns.fit_transform(texts), answers)
     tenths = (round(weight * TENTHS) for weight in model.coef_[0])
     weights = zip(columns.get_feature_names_out(), tenths, strict=True)
     lines = (f"{clue} {weight}\n" for clue, weight in weights if weight)
-    WEIGHTS.write_text(HEAD + "".join(lines), encoding="utf-8")
+    path.write_text(HEAD.format(what) + "".join(lines), encoding="utf-8")
+
+
+def _lines(name: str) -> list[str]:
+    return (SAMPLES / name).read_text("utf-8").splitlines()
 
 
 if __name__ == "__main__":

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
 import re
+from collections.abc import Iterable, Iterator, Mapping
 from datetime import date
 from decimal import Decimal
 
@@ -37,9 +37,9 @@ from daibiao.reports.naming.hearing import as_a_town
 from daibiao.reports.naming.town_names import names_in
 from daibiao.reports.paper.dress import Dress
 from daibiao.reports.renewing.names import HOMES_FIGURE, KnownNames
+from daibiao.reports.renewing.one_session import parts_by_session
 from daibiao.reports.renewing.phrases import Meant, phrases_of
 from daibiao.reports.renewing.sessions import sittings
-from daibiao.reports.renewing.one_session import parts_by_session
 from daibiao.reports.renewing.settled import NONE_LISTED
 from daibiao.reports.renewing.tables.numbers import cell_bindings
 from daibiao.reports.renewing.wanted import Wanted

@@ -105,7 +105,7 @@ def _called(home: str) -> Iterable[str]:
     stem = short.removesuffix("村")  # 柳墩代表之家
     names = (home, *(short + of + HOME for of in ("", "人大", "的", "的人大")), short)
     if short.endswith(_OFFICE):  # 镇政府机关代表之家
-        names += tuple(of + HOME for of in ("镇政府机关", "乡政府机关", "镇政府", "乡政府"))
+        names += tuple(of + HOME for of in ("镇政府机关", "乡政府机关", "镇政府", "乡政府", "机关"))
     return dict.fromkeys((*names, stem + HOME, f"{stem}人大{HOME}") if stem else names)
 
 

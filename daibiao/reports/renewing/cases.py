@@ -26,7 +26,7 @@ _ALWAYS = re.compile(
 )
 # 又回访了管水员: told as the next step of something
 _NEXT_STEP = re.compile("^[^，]{0,10}(?:接到[^，]*后|随后|又|还趁)|^[^，]{1,6}后，[^，]{0,4}又")
-_AN_ODD_YEAR = re.compile("不平[常凡]的一年")
+_AN_ODD_YEAR = re.compile("不平[常凡]的一年|一年[很极]为?不平[常凡]")
 # what is wrong, and what is planned, follow the account
 _ACCOUNT_ENDS = re.compile(
     r"(?:^|\n)[^。，；\n]{0,8}(?:存在的?|主要)(?:主要)?(?:问题|不足|困难)[^。，；\n]{0,12}(?:\n|$)"

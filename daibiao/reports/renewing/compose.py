@@ -131,10 +131,10 @@ def compose(
         *map(_unchecked, captions(template, pictures)),
         *rough_shares(template),
     ]
-    edits += [*cleaning_edits(first, edits)]
+    edits += (cleaned := [*cleaning_edits(first, edits)])
     edits += [*_other_blanks(blanks, edits), *unread_numbers(template, edits)]
     is_past = title_year(template) != wanted.year or settled.is_of_another_time
-    unread = without(template, (edit for edit in named if edit.figure != TOWN_FIGURE))
+    unread = without(template, [*cleaned, *(e for e in named if e.figure != TOWN_FIGURE)])
     town, names = wanted.known.town, wanted.names
     matters = tuple(last_years(unread, wanted.year, town, edits, names)) if is_past else ()
     # proofread without the marks: they would stand between words that belong together

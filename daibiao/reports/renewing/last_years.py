@@ -21,7 +21,13 @@ from daibiao.reports.renewing.edits import Edit
 from daibiao.reports.renewing.listed import listed
 from daibiao.reports.renewing.named_there import NamedThere
 from daibiao.reports.renewing.names import TOWN_FIGURE
-from daibiao.reports.renewing.one_year import NAMED, reads_like_one_year
+from daibiao.reports.renewing.one_year import (
+    BESIDE_A_COUNT,
+    IN_PLAIN_WORDS,
+    NAMED,
+    clause_of_one_year,
+    reads_like_one_year,
+)
 from daibiao.reports.renewing.writer import called_for_short, writer_of
 
 KIND = "last_years_matter"
@@ -119,8 +125,7 @@ def last_years(
     """
     writer = writer_of(text, town)
     own, short = {town, writer}, called_for_short(writer, town)
-    outlook = _OUTLOOK.search(text, text.find("\n") + 1)
-    ahead = outlook.start() if outlook else len(text)
+    ahead = _outlook_of(text)
     there, account = NamedThere(names, edits), end_of_account(text, ahead)
     counted = sorted(edit.start for edit in edits if edit.figure not in {None, TOWN_FIGURE})
     told: set[int] = set()
@@ -136,11 +141,19 @@ def last_years(
             matter = matter or (_a_case(start, sentence) if start < account else None)
             matter = matter or _by_its_words(start, sentence)
             is_counted = bisect(counted, start) < bisect(counted, start + len(sentence))
-            if matter and (matter.is_sure or not is_counted):
+            if matter is None or (is_counted and not matter.is_sure):
+                matter = _by_a_clause(start, sentence, there, is_counted=is_counted)
+            if matter:
                 last = match.end()
                 told.add(start)
                 yield matter
     yield from _rows((*listed(text), *there.works_in_tables(text)), told)
+
+
+def _outlook_of(text: str) -> int:
+    """Where the plans begin; the end of a text that has none."""
+    outlook = _OUTLOOK.search(text, text.find("\n") + 1)
+    return outlook.start() if outlook else len(text)
 
 
 def _rows(rows: Iterable[tuple[int, str, str]], told: Container[int]) -> Iterator[DatedSentence]:
@@ -200,6 +213,17 @@ def _by_its_words(start: int, sentence: str) -> DatedSentence | None:
     return DatedSentence(start, start + len(sentence), sentence, (NAMED,), is_sure=False)
 
 
+def _by_a_clause(
+    start: int, sentence: str, there: NamedThere, *, is_counted: bool = True
+) -> DatedSentence | None:
+    told, least = sentence, BESIDE_A_COUNT if is_counted else IN_PLAIN_WORDS
+    if _OCCASION.search(sentence):
+        told = _EVERY_YEAR.sub(lambda day: "□" * len(day[0]), sentence)
+    named = clause_of_one_year(told, there.bears_out(start, sentence), least)
+    end = start + len(sentence)
+    return DatedSentence(start, end, sentence, (named,), is_sure=False) if named else None
+
+
 def marks(matters: Iterable[DatedSentence]) -> Iterator[Edit]:
     """The mark before the full stop: behind it the next sentence may begin with an edit."""
     for matter in matters:
@@ -220,8 +244,7 @@ def findings(matters: Iterable[DatedSentence]) -> Iterator[Finding]:
 def marked(text: str, year: int, town: str, names: Names = NO_NAMES) -> Iterator[Finding]:
     """The sentences of a draft that still bear the mark."""
     there = NamedThere(names if MARK in text else NO_NAMES, ())
-    outlook = _OUTLOOK.search(text, text.find("\n") + 1)
-    ahead = outlook.start() if outlook else len(text)
+    ahead = _outlook_of(text)
     for match in _SENTENCE.finditer(text) if MARK in text else ():
         if MARK in match[0]:
             start = match.start() + len(match[0]) - len(match[0].lstrip(_EDGES))
@@ -235,6 +258,7 @@ def marked(text: str, year: int, town: str, names: Names = NO_NAMES) -> Iterator
                 start, unmarked, year, {town}, there.in_sentence(start, unmarked)
             )
             matter = matter or _going_on(start, unmarked) or _a_case(start, unmarked)
+            matter = matter or _by_a_clause(start, unmarked, there)
             matter = matter or _by_its_words(start, unmarked)
             named = f"（{'、'.join(matter.named)}）" if matter else ""
             yield _to_be_cut(_finding(start, match.end(), sentence, named))

@@ -7,7 +7,7 @@ sentence is last year's.
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 
 from daibiao.prose.lexicon.vocabulary import Names
 from daibiao.reports.renewing.edits import Edit
@@ -17,6 +17,8 @@ _CLAUSE = re.compile("[，。；]")
 _OTHERS = frozenset({"person", "group"})
 _WORK = 4  # signs that say what was done there
 _LEAST = 2
+_A_TIME = re.compile("月|季度|半年|[上去往]年")
+_ONLY_NAMING = 12  # signs: 在柳湾村代表之家; a longer clause tells more
 _TABLE = re.compile(r"(?:[^\n]*\t[^\n]*(?:\n|$))+")
 _SHORT = 2  # may be a word
 _OFFICE, _HOME = "机关", "代表之家"
@@ -50,6 +52,23 @@ class NamedThere:
             near = [e.figure or "" for e in edits if start + match.start() <= e.start <= end]
             if _OFFICE not in match[0] and not self._is_confirmed(match[0], codes, near):
                 yield match[0], bool(kinds & _PLACES)
+
+    def bears_out(self, start: int, sentence: str) -> Callable[[int, int], bool]:
+        """Tells the clauses whose place, person, month or comparison was counted anew."""
+        narrowed = [
+            edit.start - start
+            for edit in self.edits
+            if start <= edit.start < start + len(sentence) and "@" in (edit.figure or "")
+        ]
+
+        def is_confirmed(begin: int, end: int) -> bool:
+            if any(begin <= place < end for place in narrowed):
+                return True
+            clause = sentence[begin:end]
+            is_named = bool(self.pattern and self.pattern.search(clause)) or _A_TIME.search(clause)
+            return bool(narrowed and is_named and len(clause) <= _ONLY_NAMING)
+
+        return is_confirmed
 
     def works_in_tables(self, text: str) -> Iterator[tuple[int, str, str]]:
         """The rows of tables that list last year's works: 荆岭村通组道路硬化."""

@@ -1,4 +1,4 @@
-"""Sentences that read like one year's own, told by their characters and pairs of characters.
+"""Sentences and clauses that read like one year's own, by their characters and pairs of them.
 
 No list can name every project, place and story. The weights are learnt by `bench/one_year.py`;
 they only ever put a question to the clerk.
@@ -7,26 +7,46 @@ they only ever put a question to the clerk.
 from __future__ import annotations
 
 import re
+from collections.abc import Callable
 from pathlib import Path
 
 from daibiao.proofreading.debris.strangers import clues
 from daibiao.proofreading.debris.weighing import weight
 
 WEIGHTS = Path(__file__).with_name("one_year.txt")
-LIKELY = 0.5  # the logarithm of the odds
+CLAUSE_WEIGHTS = Path(__file__).with_name("one_year_clauses.txt")
+# logarithms of the odds; a sentence without a new number was weighed as a whole before
+LIKELY, BESIDE_A_COUNT, IN_PLAIN_WORDS = 0.5, 0.2, 1.0
 NAMED = "像是一件具体的事"
-_SHORTEST = 10
+CLAUSE = re.compile("[^，；：。！？]+")
+_SHORTEST, _LONGEST_QUOTED = 10, 24
 # a form with blanks was nobody's year
 _A_BLANK = re.compile("[xX×＊*_＿]")
+# a rule, or the months that are reported on
+_ANY_YEARS = re.compile(r"应当|必须|每[年月季周]|^(?:截至)?1[—－–~～至到-]\d+月份?$")
 _MARK = re.compile("【[^【】]*】")
 
 
 def reads_like_one_year(sentence: str) -> bool:
+    return _is_told(sentence) and weight(WEIGHTS, clues(_MARK.sub("", sentence))) > LIKELY
+
+
+def clause_of_one_year(
+    sentence: str, is_confirmed: Callable[[int, int], bool], least: float
+) -> str:
+    """The clause that reads most like it, though its numbers are new: 营商环境、消防等3个报告.
+
+    Empty where there is none; `is_confirmed` tells the stretches that the registers bear out.
+    """
+    clauses = CLAUSE.finditer(sentence) if _is_told(sentence) else ()
+    doubted = (_MARK.sub("", clause[0]) for clause in clauses if not is_confirmed(*clause.span()))
+    weighed = ((weight(CLAUSE_WEIGHTS, clues(c)), c) for c in doubted if not _ANY_YEARS.search(c))
+    odds, clause = max(weighed, default=(0.0, ""))
+    quoted = clause if len(clause) <= _LONGEST_QUOTED else clause[: _LONGEST_QUOTED - 2] + "……"
+    return quoted if odds > least else ""
+
+
+def _is_told(sentence: str) -> bool:
     told = _MARK.sub("", sentence)
-    if (
-        len(told) < _SHORTEST
-        or _A_BLANK.search(told)
-        or not told.rstrip("”’」").endswith(tuple("。！？"))
-    ):
-        return False
-    return weight(WEIGHTS, clues(told)) > LIKELY
+    is_ended = told.rstrip("”’」").endswith(tuple("。！？"))
+    return is_ended and len(told) >= _SHORTEST and not _A_BLANK.search(told)

@@ -13,6 +13,11 @@ _ROLLS = ("deputies.", "homes.built", "groups.count")
 _BEING_THERE = frozenset({"建成", "有", "编组", "合计"})
 _BY_A_RULE = re.compile("(?:按照?|根据|依照|对照|落实|执行)[^，；]*$")
 _NAME = re.compile("“([^“”]{2,12})”[^，；“”]{0,4}$")
+_WHERE = re.compile(
+    "[在到对为向给]([^，；、\\d]{2,12}?)(?:安排|组织|开展|举办|召开|进行|举行)[^，；\\d]*$"
+)
+_OF_ALL = ALL_TOLD - {"今年"}
+_NEXT_ITEM = re.compile("[^，；、]{0,4}[、和及][^，；、]{2,8}")
 _THE_RULE = re.compile("[^，；]*的(?:[\u4e00-\u9fff]{2})?(?:要求|规定|目标|任务|标准)")
 
 
@@ -27,6 +32,22 @@ def under_one_verb(place: NumberInPlace) -> Binding | None:
     if not (is_listed and acts) or (before.figure or "").startswith(_ROLLS):
         return None
     return place.opened(f"前面说的是{'、'.join(sorted(acts))}，这个数不是总数")
+
+
+def in_the_same_place(place: NumberInPlace) -> Binding | None:
+    """Open the second of a list, where the first is open for where it was done.
+
+    在那里安排接待日6次、培训2场.
+    """
+    before, claim = place.previous, place.binding.claim
+    if not (before and before.claim and claim) or before.figure or claim.hints & _OF_ALL:
+        return None
+    where = _WHERE.search(place.text, place.sentence, before.slot.start)
+    is_listed = _NEXT_ITEM.fullmatch(place.text, before.slot.end, place.binding.slot.start)
+    strange = (*before.claim.left, *before.claim.names)
+    if not (where and is_listed) or claim.names or not any(w in where[1] for w in strange):
+        return None
+    return place.opened(f"前面说的是“{where[1]}”的，这个数可能也只是那里的")
 
 
 def of_a_rule(place: NumberInPlace) -> Binding | None:

@@ -68,6 +68,11 @@ _WHOLES = (
     *("homes.built", "deputies.persons", "deputies.township", "households.linked", "plan.items"),
     *("livelihood.chosen", "assistance.measures", "assistance.plans", "boards.up", "groups.count"),
 )
+# 8次会议中，有3次是为筹备人代会召开的
+_HELD = ("sessions.held", "presidium.meetings")
+_OF_THE_POOR = re.compile(r"(?:脱贫|监测|低保|困难|贫困|五保)户\d+[多余]?户，其中有?$")
+# 从排查情况看，山林纠纷最多，有24起
+_AS_FOUND = re.compile("从(?:排查|摸排)(?:(?!化解|调[解处成]|解决|成功).)*")
 _MEASURED = ("元", "%", "‰", "百分点")
 
 
@@ -105,6 +110,11 @@ def why_of_one(binding: Binding, before: str, rest: str) -> str:
         and _has_its_own_name(before),
         "说的是前面那几位，不是全镇的": _THEY.search(before) and "@" not in figure,
         "前面说的是去年的，这个数可能只是那一部分的": _is_of_last_years(slot, before),
+        "数的是前面那些里的几个": figure in _HELD and _SOME_OF.search(before),
+        "前面说的是脱贫户等一部分农户": figure == "households.linked"
+        and _OF_THE_POOR.search(before),
+        "没有说清是排查出的，还是化解了的": figure.startswith(SETTLED)
+        and _AS_FOUND.fullmatch(before),
         "只是一部分，没有说清是哪一部分": figure in _WHOLES
         and _is_bare(binding)
         and _SOME_OF.search(before),

@@ -14,7 +14,12 @@ from daibiao.reports.fitting.bound import Binding
 from daibiao.reports.fitting.figure_words import SORTS, WORDINGS
 from daibiao.reports.fitting.hanging import OF_A_PART
 from daibiao.reports.fitting.of_a_kind import of_kinds
-from daibiao.reports.spoken_for.carried_on import behind_a_doubt, of_a_rule, under_one_verb
+from daibiao.reports.spoken_for.carried_on import (
+    behind_a_doubt,
+    in_the_same_place,
+    of_a_rule,
+    under_one_verb,
+)
 from daibiao.reports.spoken_for.counted_otherwise import (
     after_reporting,
     by_deputies,
@@ -274,6 +279,7 @@ _RULES: tuple[Callable[[NumberInPlace], Binding | None], ...] = (
     _of_the_topic,
     of_other_work,
     under_one_verb,
+    in_the_same_place,
     of_a_rule,
     behind_a_doubt,
 )

@@ -7,6 +7,7 @@ from collections import Counter
 
 import pytest
 
+from daibiao.reports.renewing.edits import Edit
 from daibiao.reports.renewing.last_years import last_years
 from tests.shared_samples import shared
 
@@ -42,3 +43,38 @@ def test_most_are_marked_and_few_others() -> None:
 )
 def test_a_story_needs_no_day_and_no_number(sentence: str, *, is_marked: bool) -> None:
     assert bool(marked_in(f"镇人大2024年工作总结\n{sentence}\n")) is is_marked
+
+
+def is_marked_when_counted(sentence: str, figure: str = "presidium.meetings") -> bool:
+    """Every 0 stands for a number, and the first one is counted anew."""
+    text = "镇人大2024年工作总结\n" + re.sub(r"(?<!\d)0(?!\d)", "12", sentence)
+    at = text.find("12", text.index("\n"))
+    edits = [Edit(start=at, end=at + 2, text="9", figure=figure)] if at > 0 else []
+    return any(last_years(text, 2025, "青山镇", edits))
+
+
+def test_last_years_words_beside_a_new_number_are_mostly_marked() -> None:
+    sentences = (shared() / "reading" / "one_year_words_apart.txt").read_text("utf-8").splitlines()
+    counted = Counter(
+        ("⟦" in sentence, is_marked_when_counted(re.sub("[⟦⟧]", "", sentence)))
+        for sentence in sentences
+    )
+    assert counted[True, True] >= 0.85 * (counted[True, True] + counted[True, False]), counted
+    assert counted[False, True] <= 0.12 * (counted[False, True] + counted[False, False]), counted
+
+
+@pytest.mark.parametrize(
+    ("sentence", "figure", "is_marked"),
+    [
+        ("先后听取营商环境、耕地保护、消防安全等0个专项工作报告。", "special_reports.heard", True),
+        ("共收到代表建议0件，内容主要涉及道路交通、农田水利等方面。", "suggestions.received", True),
+        ("全年举办代表培训0期，代表的履职能力进一步提高。", "training.sessions", False),
+        ("全年接待选民0人次，比上年增加0人次。", "reception.visitors", True),
+        ("接待选民比上年增加0人次。", "reception.visitors@against=more", False),
+        ("柳湾村代表之家接待选民0人次。", "reception.visitors@event__home=柳湾村代表之家", False),
+    ],
+)
+def test_a_new_number_confirms_only_the_words_that_narrow_it(
+    sentence: str, figure: str, *, is_marked: bool
+) -> None:
+    assert is_marked_when_counted(sentence, figure) is is_marked

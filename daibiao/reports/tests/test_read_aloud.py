@@ -155,3 +155,21 @@ def test_a_table_drawn_with_strokes_keeps_its_headings() -> None:
 )
 def test_rows_that_say_how_a_matter_stood_are_last_years(table: str, marks: int) -> None:
     assert renewed(table).count(MARK) == marks
+
+
+@pytest.mark.parametrize(
+    "head",
+    [
+        "小阵地连着大民生\n——勐桠镇人大代表之家2024年建设情况汇报\n",
+        "郗家集镇第二十届人民代表大会第六次会议文件\n郗家集镇2024年人大主席团工作报告\n",
+    ],
+)
+def test_a_neighbour_is_known_below_a_motto_and_by_its_session(head: str) -> None:
+    assert not {"勐", "郗"} & {*renewed("各位代表：", head)}
+
+
+def test_a_report_of_a_rural_township_speaks_of_our_offices() -> None:
+    theirs = "全乡返乡代表在乡党委领导下，向副乡长和邻乡人大请教乡镇人大工作，乡亲们都说好。"
+    ours = "全镇返乡代表在镇党委领导下，向副镇长和邻乡人大请教乡镇人大工作，乡亲们都说好。"
+    assert ours in renewed(theirs, "白水乡2024年人大工作总结\n").replace(MARK, "")
+    assert theirs in renewed(theirs).replace(MARK, "")

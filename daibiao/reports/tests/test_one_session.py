@@ -1,0 +1,107 @@
+"""A number that the text gives to one of the year's sessions is that session's, or is asked."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import date
+from decimal import Decimal
+
+import pytest
+
+from daibiao.reports.drafts.beginning import draft_of
+from daibiao.reports.drafts.review import review
+from daibiao.reports.renewing.compose import Composed, compose
+from daibiao.reports.renewing.edits import UNCHECKED
+from daibiao.reports.renewing.last_years import MARK
+from daibiao.reports.renewing.one_session import WHICH, parts_by_session
+from daibiao.reports.renewing.sessions import Sitting
+from daibiao.reports.renewing.wanted import Wanted
+from daibiao.reports.tests.test_compose import wanted
+from daibiao.reports.values import FigureValue
+
+TITLE = "青山镇2024年人大工作总结\n"
+DAYS = (date(2024, 2, 20), date(2024, 8, 20), date(2025, 2, 21), date(2025, 8, 28))
+# of the year, in February, in August
+COUNTED = {
+    "sessions.held": (2, 1, 1),
+    "sessions.resolutions": (5, 3, 2),
+    "sessions.due": (130, 65, 65),
+    "suggestions.in_session": (15, 15, 0),
+    "suggestions.received": (20, 16, 1),
+}
+
+
+def of_two_sessions() -> Wanted:
+    values = {
+        code + part: FigureValue(
+            code=code + part, name=code, unit="人次" * code.endswith("due"), value=Decimal(value)
+        )
+        for code, counted in COUNTED.items()
+        for part, value in zip(("", "@in=2", "@in=8"), counted, strict=True)
+    }
+    sittings = tuple(Sitting(18, number, day) for number, day in enumerate(DAYS, 3))
+    known = replace(wanted().known, sittings=sittings, session_months=(2, 8))
+    return replace(wanted(), known=known, values=values)
+
+
+def written(words: str) -> Composed:
+    return compose(TITLE + words, of_two_sessions())
+
+
+@pytest.mark.parametrize(
+    ("last_year", "this_year"),
+    [
+        ("镇十八届人大四次会议通过决议4项。", "镇十八届人大六次会议通过决议2项。"),
+        ("镇十八届人大三次会议应到代表53名。", "镇十八届人大五次会议应到代表65名。"),
+        ("镇十八届人大三次会议收到代表建议21件。", "镇十八届人大五次会议收到代表建议15件。"),
+        ("在三次会议上，代表提出建议21件。", "在三次会议上，代表提出建议15件。"),
+        (
+            "镇十八届人大三次会议以来，收到代表建议21件。",
+            "镇十八届人大五次会议以来，收到代表建议20件。",
+        ),
+        ("镇十八届人大三次、四次会议共通过决议7项。", "镇十八届人大五次、六次会议共通过决议5项。"),
+        (
+            "镇十八届人大三次会议和四次会议共通过决议7项。",
+            "镇十八届人大五次会议和六次会议共通过决议5项。",
+        ),
+        (
+            "召开了镇十八届人大三次会议。全年通过决议7项。",
+            "召开了镇十八届人大五次会议。全年通过决议5项。",
+        ),
+    ],
+)
+def test_what_is_put_in(last_year: str, this_year: str) -> None:
+    assert written(last_year).text.replace(MARK, "").endswith(f"\n{this_year}")
+
+
+@pytest.mark.parametrize(
+    "words",
+    [
+        "镇十八届人大四次会议收到代表建议21件。",  # this August's had none
+        "镇二十届人大四次会议通过决议4项。",
+        "在四次会议上通过决议4项。",
+    ],
+)
+def test_where_the_session_is_unknown_or_has_none_the_clerk_is_asked(words: str) -> None:
+    report = written(words)
+    assert not report.bound
+    assert WHICH in {place.why for place in report.open}
+
+
+def test_the_draft_offers_the_number_of_each_session() -> None:
+    draft = draft_of(written("在四次会议上通过决议4项。"))
+    (place,) = review(draft, of_two_sessions()).open
+    assert place.why == WHICH
+    assert place.offers[:2] == ("sessions.resolutions@in=2", "sessions.resolutions@in=8")
+
+
+@pytest.mark.parametrize("named", ["镇十八届人大二次、三次会议", "本届第三次、第四次人代会"])
+def test_two_sessions_that_cannot_both_be_moved_are_marked(named: str) -> None:
+    report = compose(f"{TITLE}如期召开了{named}。", wanted())
+    assert f"{named}{UNCHECKED}" in report.text or f"{named}{MARK}" in report.text
+
+
+def test_nothing_more_is_counted_in_a_year_of_one_session() -> None:
+    codes = ("sessions.resolutions", "sessions.held", "training.sessions")
+    assert [*parts_by_session(codes, (2,))] == []
+    assert [*parts_by_session(codes, (2, 8))] == [f"{codes[0]}@in=2", f"{codes[0]}@in=8"]
