@@ -43,7 +43,7 @@ _TOTAL_BEHIND = when_used(
 _HALVES = when_used(r"上半年.*下半年|一季度.*四季度", re.DOTALL)
 _OF_THE_YEAR = when_used(r"(?<=[，；。])全年[\u4e00-\u9fff]{0,6}$")
 _BARE_TOTAL = when_used(r"(?:合计|共计|总计)[：:]?\s*(\d+(?:\.\d+)?)(?=[。；，\s]|$)")
-_ALL_THE_REST = when_used("还有|还剩|其余|剩余|剩下|余下|尚有|其中")
+_ALL_THE_REST = when_used("还有|还剩|其余|剩余|剩下|余下|尚[有余]|仅剩|其中")
 _DONE = when_used("完工|竣工|剩|其中|还有|尚有")
 # 前三类合计60名; 加上镇级的，总数为10个: the words say which parts, and not the row
 _OF_SOME = when_used(

@@ -25,6 +25,7 @@ _UNIT = "[件名人个条户次项起元票份]"
 _NEEDS_NONE = when_used(
     r"(?:人口|[人户次字][数次]|会员数|架次|数量|总数|(?:访问|阅读|浏览|点击|播放|下载|客流|发行|总|销售?)量)[^，。；]{0,20}$"
 )
+_ITS_OWN = when_used(r"[为是]0$|[人户场件次][次数][记计算][为作]\d+$")
 _LEAD = 20
 # with its mark before it, and a remark in a cell behind it
 _ROW = when_used(
@@ -92,7 +93,7 @@ def _in_a_line(page: Page) -> Iterator[Hit]:
     for end, start in places.items():
         lead, quote = text[max(0, start - _LEAD) : start], text[start:end]
         is_large = quote[-1] in "万亿"
-        is_known = (is_large and _NEEDS_NONE.search(lead + quote)) or quote.endswith(("为0", "是0"))
+        is_known = (is_large and _NEEDS_NONE.search(lead + quote)) or _ITS_OWN.search(quote)
         if not is_known and not _is_spoken_price(text, start):
             yield Hit(start, end, {"quote": quote})
 

@@ -29,6 +29,7 @@ _PROMISED = when_used(
     r"[^。\n]*?(?:(?:力争|争取|承诺|务必|将)[于在到]?|确保(?:[^，。]{0,10}[于在到])?)"
     rf"(?P<at>(?P<due>{_Y})年)(?:\d{{1,2}}月(?:\d{{1,2}}日|底|末)?|年?底|年末)[之以]?前(?!的)"
 )
+_NEXT = when_used(rf"(?:下一?[次期]|明年)[\u4e00-\u9fff]{{0,8}}[定拟将]于(?P<at>(?P<due>{_Y})年)")
 _ITS_TIME = when_used(
     rf"(?P<year>{_Y})年(?:\d{{1,2}}月|度?[^，。；\n]{{0,20}}(?:总结|报告|汇报)|主要工作|的工作|[上下]半年)"
 )
@@ -65,6 +66,7 @@ def _gone_by(page: Page) -> Iterator[Hit]:
         (done, _DUE, "正文说的是{}年的事"),
         (_ITS_TIME.search(opening), _PROMISED, "正文说的是{}年的事"),
         (_ITS_TIME.search(opening), _CALLED_FOR, "正文说的是{}年的事"),
+        (_ITS_TIME.search(opening), _NEXT, "正文说的是{}年的事"),
         (_ITS_TIME.search(opening), _NEW, "正文说的是{}年的事"),
         (_TITLED.search(opening), _DATED_AHEAD, "正文说的是{}年的事"),
         (_A_SCHEME.search(page.title.text) if page.title else None, _A_STEP, "安排的是{}年的事"),
