@@ -6,11 +6,11 @@ import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 
+from daibiao.prose.claims.headed import subject_of
 from daibiao.prose.claims.introductions import Introductions
 from daibiao.prose.claims.narrowed import narrowed_by
 from daibiao.prose.claims.origins import persons_in
 from daibiao.prose.claims.scope import ClaimScope, Mood, Time
-from daibiao.prose.claims.subjects import BODIES, part_in, subjects_in
 from daibiao.prose.claims.telling import SORTED
 from daibiao.prose.headings import heading_of
 from daibiao.prose.lexicon.its_year import YEAR, year_of_text
@@ -62,9 +62,6 @@ _LABELLED = re.compile(r"\s*(其中)?[^，。；：:\d]{2,16}(?=[：:]\s*\d[\d.]
 _OF_A_PLACE = re.compile(
     r"\s*【?(?![各全每本该]|行政|覆盖|建制|所辖|下辖|建设|打造|.{0,4}[乡农进入驻到](?:村|社区))([\u4e00-\u9fff]{2,4}(?:村|社区|(?<!联络|工作|接待|代表|活动)站|片区))[：】。]"
 )
-# 铜山区青山镇, 区人大常委会榕涌街道工委
-_ITS_COUNTY = re.compile(r"\s*\w{0,12}[市县区旗](?:人大常委会)?(?=\w{2,4}(?:[镇乡]|街道))")
-_ADDRESSED = re.compile(r"\s*[^\W\d]{2,12}(?:会|委|办|室|府)[：:]\s*(?:\n|$)")  # 县人大常委会：
 _FIRST = re.compile(r"\s*一、")
 _ENDS = tuple("。；：:;，,、")
 # 位置：村委会东侧 over 站长：曹粟 are a list of labels, no headings
@@ -208,13 +205,8 @@ def _whole(text: str) -> ClaimScope:
 
 def _about(above: ClaimScope, text: str, words: Sequence[Word]) -> ClaimScope:
     """The scope under a heading that names something particular: 三、关爱留守儿童."""
-    start = text.rfind("\n", 0, words[0].start) + 1 if words else 0
-    county = _ITS_COUNTY.match(text, start)
-    named = subjects_in(text, start, words[-1].end, words) if words else []
-    named = [subject for subject in named if not county or subject.start >= county.end()]
-    named = named or (part_in(text, start, words[-1].end) if words else [])
-    is_addressed = named and named[0].kind == BODIES and _ADDRESSED.match(text, start)
-    return replace(above, subject=named[0]) if named and not is_addressed else above
+    subject = subject_of(text, words) if words else None
+    return replace(above, subject=subject) if subject else above
 
 
 def _under(

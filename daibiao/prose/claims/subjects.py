@@ -45,18 +45,12 @@ _A_PLACE = re.compile(
 # （三）樟溪站, 第二小组: all that a heading says
 _A_HOME = re.compile(
     rf"{_MARK}(?P<name>(?:第[一二三四五六七八九十]{{1,2}}|(?![各全每建办用管抓]|打造)[^\W的好强实活]{{2,3}}?)"
-    "(?:人大)?(?:代表)?(?:中心站|联络站|工作站|站|之家|小组))(?:的?(?:工作|活动)?情况)?$"
+    "(?:人大)?(?:代表)?(?:中心站|联络站|工作站|站|之家|小组))(?:的?(?:工作|活动|运行|接待|履职)?情况)?$"
 )
 _SOME_DEPUTIES = re.compile(
     rf"{_MARK}(?P<who>(?:有的|部分|[几两三]位)代表(?!之家|小组|建议)"
     r"|(?:住|居住|驻|我[镇乡]选出|来自|担任|参加|参与|从事|有|因|当过)[^\W的]{0,14}的\w{0,3}代表(?!之家|小组|建议|活动|履职)"
     r"|[^\W各全每个的人大]{2,4}代表小组(?=工作情况|活动情况|的))"
-)
-_A_PART = re.compile(
-    "(?P<some>[一二三四五六七八九十]次会议(?=代表建议|建议|议案)|(?<=[、）])第[一二三四五六七八九十]{1,2}次会议$"
-    "|(?<![和及与])(?<![会间]、)(?:闭会|大会|会议)期间(?=(?:代表|提出|收到|的){0,3}建议)|(?<=[、）.])重点(?:督办)?建议(?![^，]*，)"
-    "|配合(?:上级|[省市县区]{1,3})人大(?![^，]*，)|[县市区](?:人大)?代表(?:小组|履职|活动)(?![^，]*，))"
-    "|(?<=[、）.])(?P<matters>信访(?=工作$|$)|(?:助[力推]|服务)?(?:乡村振兴|产业发展)(?=方面$|$))"
 )
 _OWN_OFFICE = "人大办"
 _CALLED_SO = re.compile("镇|乡[人第2]|街道|(?:(?<=族)|[^，。]{0,6}族)[镇乡]|(?<=[牧渔]民)群众")
@@ -69,11 +63,14 @@ _BEFORE_A_BODY = re.compile(rf"{_MARK}[我本]?[镇乡县区市村各]?[镇乡�
 
 @dataclass(frozen=True, slots=True)
 class Subject:
-    """`kind` is the first word of its line in `words/subjects.txt`."""
+    """`kind` is the first word of its line in `words/subjects.txt`; `is_a_label` where a
+    heading says nothing else.
+    """
 
     words: str
     kind: str
     start: int
+    is_a_label: bool = False
 
     @property
     def end(self) -> int:
@@ -95,16 +92,6 @@ def subjects_in(text: str, start: int, end: int, words: Sequence[Word]) -> list[
         found += _campaigns(text, *clause.span())
         found += _others(text, words, *clause.span())
     return found
-
-
-def part_in(text: str, start: int, end: int) -> list[Subject]:
-    """The part of the work that a heading is of: （一）闭会期间建议, 三、信访工作."""
-    match = _A_PART.search(text, start, end)
-    return (
-        [Subject(match[match.lastgroup or 0], match.lastgroup or SOME, match.start())]
-        if match
-        else []
-    )
 
 
 def mentioned(sentence: str) -> list[Subject]:

@@ -26,6 +26,8 @@ _EXCEPT = re.compile(
 _ALSO = re.compile("[还又另也]")  # 除了开会，还…
 _THE_USUAL = re.compile("例会|例行|常规")
 _WITH = re.compile(rf"(?P<what>(?:连同|加上|算上){_WORDS}+)(?<!在内)，{_WORDS}*$")
+# 连同其他方面，全年共…: with the rest it is the whole
+_THE_REST = re.compile("..(?:其[他它余]|别的)(?!单位|部门|乡镇|机关|年)")
 _CARRIED_OVER = re.compile("结转|遗留|积案")
 # the deputies' own ways of hearing people, and no office's
 _A_CHANNEL = re.compile("^(?!.*[办所局院委]).*(?:走访|扫码|留言|座谈)")
@@ -95,7 +97,9 @@ def _excepted(before: str, names: Names) -> str:
 
 def _added(before: str, figure: str) -> str:
     match = _WITH.search(before)
-    if match is None or (_CARRIED_OVER.search(match[0]) and _DONE_WITH.search(figure)):
+    if match is None or _THE_REST.match(match["what"]):
+        return ""
+    if _CARRIED_OVER.search(match[0]) and _DONE_WITH.search(figure):
         return ""
     if figure == "opinions.received" and _A_CHANNEL.search(match["what"]):
         return ""  # it counts those of all channels

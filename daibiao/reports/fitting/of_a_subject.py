@@ -31,7 +31,8 @@ def why_only_of(claim: Claim, code: str) -> str:
         return f"前面说的是“{subject.words}”，这个数可能不是全镇人大工作的"
     if not _may_narrow(subject, code.partition(".")[0]) or _is_said_otherwise(claim, subject):
         return ""
-    return f"前面有“{subject.words}”，没有说清是只数这一项，还是全部的"
+    where = "小标题是" if subject.is_a_label else "前面有"
+    return f"{where}“{subject.words}”，没有说清是只数这一项，还是全部的"
 
 
 def _may_narrow(subject: Subject, book: str) -> bool:

@@ -2,13 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from itertools import groupby
 
 from daibiao.reports.fitting.bound import Binding
-from daibiao.reports.renewing.far_off import far_off
+from daibiao.reports.renewing.far_off import are_of_the_towns_size, far_off
 from daibiao.reports.renewing.tables.doubts import doubts_in_tables
 from daibiao.reports.renewing.tables.loose import without_their_column
 from daibiao.reports.renewing.wanted import Wanted
+from daibiao.reports.weighing.verdict import UNUSUAL, with_what_follows
 
 
 def doubted(text: str, bindings: Sequence[Binding], wanted: Wanted) -> dict[int, str]:
@@ -20,5 +23,14 @@ def doubted(text: str, bindings: Sequence[Binding], wanted: Wanted) -> dict[int,
     }
     in_tables = {start: why for start, why in doubts.items() if start not in settled}
     others = [binding for binding in bindings if binding.slot.start not in in_tables]
-    weighed = {b.slot.start: b.doubt for b in others if b.doubt and b.figure and not b.is_settled}
+    held = with_what_follows(text, [*_usual_here(text, others, wanted)])
+    weighed = {b.slot.start: b.doubt for b in held if b.doubt and b.figure and not b.is_settled}
     return {**weighed, **far_off(text, others, wanted.values), **in_tables}
+
+
+def _usual_here(text: str, bindings: Sequence[Binding], wanted: Wanted) -> Iterator[Binding]:
+    """What is little for most towns is no cause for doubt in one that counts as little."""
+    for _, of_a_line in groupby(bindings, lambda binding: text.rfind("\n", 0, binding.slot.start)):
+        line = [*of_a_line]
+        is_usual = are_of_the_towns_size([b for b in line if b.doubt == UNUSUAL], wanted.values)
+        yield from (replace(b, doubt="") if is_usual and b.doubt == UNUSUAL else b for b in line)

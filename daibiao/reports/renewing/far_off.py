@@ -62,6 +62,12 @@ def far_off(text: str, bindings: Sequence[Binding], values: Values) -> Mapping[i
     return {b.slot.start: why for b in behind} | {p.binding.slot.start: p.why for p in asked}
 
 
+def are_of_the_towns_size(bindings: Sequence[Binding], values: Values) -> bool:
+    """Whether there are counts among them, and each is about as large as this year's."""
+    sizes = [sorted((pair.was, pair.now)) for pair in _pairs(bindings, values)]
+    return bool(sizes) and all(more <= _ALSO_OFF * less for less, more in sizes)
+
+
 def _pairs(bindings: Sequence[Binding], values: Values) -> Iterator[Pair]:
     for binding in bindings:
         counted, was = values.get(binding.figure or ""), binding.slot.value

@@ -14,7 +14,7 @@ from daibiao.prose.lexicon.times import SESSION
 from daibiao.reports.fitting.bound import Binding
 from daibiao.reports.renewing.sessions import sitting_meant
 from daibiao.reports.renewing.wanted import Wanted
-from daibiao.reports.weighing.verdict import WHY as NOT_THE_WHOLE
+from daibiao.reports.weighing.verdict import UNUSUAL, WHY
 
 WHICH = "本年开了几次人代会，这里说的是其中一次，请选定"
 HELD = "sessions.held"
@@ -84,7 +84,7 @@ def _narrowed(binding: Binding, month: int | None, wanted: Wanted) -> Binding:
     parts = _parts(code, wanted.known.session_months)
     own = _parts(code, [month])[0] if month else ""
     is_rate = binding.slot.unit in {"%", "％"}
-    doubt = "" if binding.doubt == NOT_THE_WHOLE else binding.doubt
+    doubt = "" if binding.doubt in {WHY, UNUSUAL} else binding.doubt
     holding_all = [part for part in parts if not is_rate and counted.get(part) == counted.get(code)]
     if own in holding_all or (holding_all and not own):
         return replace(binding, doubt=doubt if own else binding.doubt)

@@ -32,6 +32,7 @@ from daibiao.reports.spoken_for.counted_otherwise import (
     until_then,
 )
 from daibiao.reports.spoken_for.done_by_others import of_other_work
+from daibiao.reports.spoken_for.of_a_place import of_the_place_it_began_with
 from daibiao.reports.spoken_for.of_a_reception import at_a_reception
 from daibiao.reports.spoken_for.of_a_sitting import (
     between_sittings,
@@ -280,6 +281,7 @@ _RULES: tuple[Callable[[NumberInPlace], Binding | None], ...] = (
     of_other_work,
     under_one_verb,
     in_the_same_place,
+    of_the_place_it_began_with,
     of_a_rule,
     behind_a_doubt,
 )

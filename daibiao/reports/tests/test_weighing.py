@@ -122,3 +122,29 @@ def test_a_typed_number_that_it_doubts_is_still_held_against_the_register() -> N
     draft = Draft(tuple(Paragraph("body", (line,)) for line in (TITLE + OF_SOME).splitlines()))
     remarks = review(draft, counting("training.practical", 4)).remarks
     assert "N101" in {remark.finding.code for remark in remarks}
+
+
+SMALL = (
+    "青山镇2024年人大工作汇报\n\n三、接待选民\n一年来，代表们认真倾听群众呼声，全年共接待选民45人次"
+)
+
+
+def test_a_small_number_is_filled_in_a_town_that_counts_as_few() -> None:
+    report = compose(SMALL + "。", counting("reception.visitors", 52))
+    assert "接待选民52人次。" in report.text
+    assert not report.open
+
+
+def test_a_small_number_is_asked_about_in_a_town_that_counts_more() -> None:
+    report = compose(SMALL + "。", counting("reception.visitors", 296))
+    assert [(place.text, place.why) for place in report.open] == [("45人次", verdict.UNUSUAL)]
+
+
+@pytest.mark.parametrize(
+    ("heading", "named"),
+    [("三、夜间接待", "夜间"), ("三、偏远村", "偏远村"), ("（一）试点村运行情况", "试点村")],
+)
+def test_a_heading_that_is_a_bare_label_reaches_every_number(heading: str, named: str) -> None:
+    (binding,) = read(f"{heading}\n一年来，代表们认真倾听群众呼声，全年共接待选民245人次。")
+    assert binding.figure is None
+    assert binding.why.startswith(f"小标题是“{named}”")

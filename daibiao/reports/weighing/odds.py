@@ -13,7 +13,7 @@ from daibiao.reports.fitting.bound import Binding
 from daibiao.reports.weighing import which
 from daibiao.reports.weighing.around import NEW_LINE, NO_FIGURE, Around, arounds, first_read
 from daibiao.reports.weighing.weights import LIKENESS, USUAL, Weights
-from daibiao.reports.weighing.whole import WholeClues
+from daibiao.reports.weighing.whole import SIZE, WholeClues
 
 Figures = dict[str, float]
 _LOOKED_AT = 10  # figures; the likeness of the others would not make up for their clues
@@ -24,11 +24,13 @@ class Odds:
     """`figures` are how likely each is meant, the likeliest first; `code` is the one in question.
 
     `is_whole` runs from 0 to 1: that this figure, of the town and the year, may be put in.
+    `at_usual_size` is the same, had the number been as large as in most towns.
     """
 
     figures: Figures
     code: str
     is_whole: float
+    at_usual_size: float
 
 
 def odds_of(text: str, bindings: Sequence[Binding], weights: Weights) -> Iterator[Odds]:
@@ -36,15 +38,22 @@ def odds_of(text: str, bindings: Sequence[Binding], weights: Weights) -> Iterato
     around = [*arounds(text, bindings)]
     figures = [*figures_of(around, weights)]
     meant = [*map(in_question, bindings, figures)]
-    clues, before = WholeClues(text, around, meant, weights.which[USUAL]), 0.0
+    clues, whole, usual = WholeClues(text, around, meant, weights.which[USUAL]), 0.0, 0.0
     for number, (code, _) in enumerate(meant):
-        own = _added(clues.of(number), weights)
-        if_so, if_not = (
-            1 / (1 + exp(-own - _added(clues.behind(number, is_whole=was), weights)))
-            for was in (True, False)
-        )
-        before = 0.0 if code == NO_FIGURE else before * if_so + (1 - before) * if_not
-        yield Odds(figures[number], code, before)
+        if code == NO_FIGURE:
+            whole = usual = 0.0
+        else:
+            own = clues.of(number)
+            behind = [_added(clues.behind(number, is_whole=was), weights) for was in (True, False)]
+            told = _added(own, weights)
+            sized = (weights.whole.get(clue, 0.0) for clue in own if clue.startswith(SIZE))
+            unusual = sum(weight - weights.whole[SIZE + "0"] for weight in sized)
+            whole, usual = _chained(whole, told, *behind), _chained(usual, told - unusual, *behind)
+        yield Odds(figures[number], code, whole, usual)
+
+
+def _chained(before: float, own: float, if_so: float, if_not: float) -> float:
+    return before / (1 + exp(-own - if_so)) + (1 - before) / (1 + exp(-own - if_not))
 
 
 def in_question(binding: Binding, figures: Figures) -> tuple[str, float]:

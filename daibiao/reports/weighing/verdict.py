@@ -32,6 +32,7 @@ from daibiao.reports.weighing.which import SAYS, is_a_figure
 
 VERY_SURE, SURE, POSSIBLE, DOUBTFUL, WORTH_OFFERING = 0.9, 0.87, 0.4, 0.2, 0.02
 WHY = "照上下文看，这可能不是全镇全年的数，请核对"
+UNUSUAL = "这个数和一般乡镇全年的相差很大，请核对是不是全镇全年的数"
 WHICH_ONE = "照上下文看，说的可能是别的指标，请选定"
 BESIDE_A_DOUBT = "前面的数还没有核对，请先核对那个数"
 # doubts about how far an earlier word reaches, and about which figure is meant
@@ -46,6 +47,7 @@ _SEVERAL = re.compile("[、和及与]|合计")
 _PAUSE = re.compile(r"[，。；：,;\n]|\d[^、\d]{1,3}、")
 _RECEIVING = frozenset({"接待", "接待日"})
 _NEAR, _LEAST_BEFORE = 14, 30  # signs; with fewer before it a number has no surroundings to weigh
+_TELLING = 10  # a smaller number is like the town's own by chance
 _ONE_OFFICE = "某个职务"
 _NO_COUNT = frozenset({Against.LEAST, Against.CHANGE})
 
@@ -58,7 +60,7 @@ def weighed(text: str, bindings: Sequence[Binding]) -> tuple[Binding, ...]:
     rivalled = _rivalled(text, read, odds)
     judged = [*map(partial(_judged, text, rivalled), read, odds)]
     judged = [*map(_unless_objected, read, judged, _objections(text, judged))]
-    again = {b.slot.start: b for b in on_duties(text, _with_what_follows(text, judged))}
+    again = {b.slot.start: b for b in on_duties(text, with_what_follows(text, judged))}
     return tuple(again.get(binding.slot.start, binding) for binding in bindings)
 
 
@@ -73,8 +75,11 @@ def _judged(text: str, rivalled: Container[int], read: Binding, odds: Odds) -> B
     if binding.slot.is_placeholder or claim is None:
         return binding
     if binding.figure:
-        why = WHY if next(iter(odds.figures)) == odds.code else WHICH_ONE
-        return replace(binding, doubt=why) if _is_doubtful(binding, odds) else binding
+        return (
+            replace(binding, doubt=_doubt(binding.slot, odds))
+            if _is_doubtful(binding, odds)
+            else binding
+        )
     if binding.slot.start in rivalled or not _is_clear(text, binding.why, claim, odds):
         return binding
     either = "" if claim.says & _RECEIVING else _EITHER.get(odds.code, "")
@@ -88,6 +93,13 @@ def _judged(text: str, rivalled: Container[int], read: Binding, odds: Odds) -> B
         either=either,
         is_weighed=True,
     )
+
+
+def _doubt(slot: Slot, odds: Odds) -> str:
+    if next(iter(odds.figures)) != odds.code:
+        return WHICH_ONE
+    is_telling = isinstance(slot.value, int | float) and slot.value >= _TELLING
+    return UNUSUAL if is_telling and odds.at_usual_size > POSSIBLE else WHY
 
 
 def _objections(text: str, judged: Sequence[Binding]) -> Iterator[Binding]:
@@ -160,12 +172,14 @@ def _offers(binding: Binding, odds: Odds) -> tuple[str, ...]:
     return tuple(dict.fromkeys((*parts, *likely, *binding.beside)))
 
 
-def _with_what_follows(text: str, bindings: Sequence[Binding]) -> Iterator[Binding]:
+def with_what_follows(text: str, bindings: Sequence[Binding]) -> Iterator[Binding]:
     """What is held against a doubted number is doubted with it: 比去年多5件."""
-    doubted = {_place(text, binding) for binding in bindings if binding.doubt}
+    doubted = {_place(text, b) for b in bindings if b.doubt not in {"", BESIDE_A_DOUBT}}
     for binding in bindings:
-        follows = AGAINST in (binding.figure or "") and _place(text, binding) in doubted
-        yield replace(binding, doubt=BESIDE_A_DOUBT) if follows else binding
+        if AGAINST in (binding.figure or "") and _place(text, binding) in doubted:
+            yield replace(binding, doubt=BESIDE_A_DOUBT)
+        else:
+            yield replace(binding, doubt="") if binding.doubt == BESIDE_A_DOUBT else binding
 
 
 def _place(text: str, binding: Binding) -> tuple[int, str]:

@@ -27,6 +27,7 @@ from daibiao.reports.weighing.around import (
 )
 
 PIECES = frozenset("bkasvhrt")  # clues that are runs of signs: many, and each says little
+SIZE = "m"  # then how far the number is from what towns usually count; 0 is as usual
 _OF_ALL = re.compile("全年|一年来|今年|年内|本年|全[镇乡]")
 _CUE = re.compile(
     f"{_OF_ALL.pattern}|0年|累计|共|先后|合计|总计|各类|各|其中|目前|截至|现有|此外|另|同时|还|并"
@@ -117,7 +118,7 @@ class WholeClues:
         if (size := around.size) is None:
             return
         if code in self.usual:
-            yield f"m{max(-5, min(3, round(2 * (size - self.usual[code]))))}"
+            yield f"{SIZE}{max(-5, min(3, round(2 * (size - self.usual[code]))))}"
         for at in range(max(0, number - _NEIGHBOURS), min(len(self.meant), number + _NEIGHBOURS)):
             other = self.arounds[at]
             if at != number and self.meant[at][0] == code and other.size is not None:
