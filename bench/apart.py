@@ -32,11 +32,17 @@ def main() -> None:
     print(f"defects: recall {total.recall():.3f}, precision {total.precision():.3f}")
     if args.defects:
         print(*_listed(total), sep="\n")
-    papers = labelled_in(args.papers or shared() / "apart" / "papers.txt")
-    told = Counter(verdict for paper in papers for verdict in tally(paper))
-    print(
-        f"numbers: right {told['right']} of {told['answerable']} answerable,"
-        f" another figure {told['other']} of {told['right'] + told['other']} put in"
+    print("numbers of papers:", numbers(args.papers or shared() / "apart" / "papers.txt"))
+    print("numbers of misleading passages:", numbers(shared() / "apart" / "misleading.txt"))
+
+
+def numbers(path: Path) -> str:
+    told = Counter(verdict for paper in labelled_in(path) for verdict in tally(paper))
+    return (
+        f"right {told['right']} of {told['answerable']} answerable,"
+        f" another figure {told['other']} of {told['right'] + told['other']} put in;"
+        f" of {told['open']} left open, the right figure first {told['among 1']},"
+        f" among three {told['among 3']}"
     )
 
 
