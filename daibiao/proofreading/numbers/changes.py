@@ -26,6 +26,7 @@ _THEN = when_used(
 )
 _PERCENT = when_used(r"(?<![\d.])\d{1,4}(?:\.\d{1,3})?(?=[ ]?[%％])")
 _LEAD = 16
+_MOST_NUMBERS = 40  # of a sentence; among more, nobody can tell which were then and now
 _POINTS = "个百分点"
 _TURNS = when_used("；|，(?:而|但|同期)")
 _LOOSE = when_used(r"其中|分别|累计|平均|每")
@@ -66,6 +67,8 @@ def ill_told(page: Page, sentence: Span) -> Iterator[Change]:
         [*page.quantities_in(sentence.start, sentence.end), *_percentages(page.text, sentence)],
         key=lambda quantity: quantity.start,
     )
+    if len(numbers) > _MOST_NUMBERS:
+        return
     changes = [by for q in numbers if (by := _changed_by(page.text, sentence.start, q))]
     held = {by.quantity.start for by in changes}
     values = [q for q in numbers if q.start not in held and q.is_exact]

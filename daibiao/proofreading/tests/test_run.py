@@ -102,6 +102,13 @@ def test_twice_the_text_takes_twice_the_time_and_no_more(piece: str, times: int)
     assert any(_seconds(text * 2) < 3.4 * _seconds(text) for _ in range(2))
 
 
+def test_a_sentence_of_a_thousand_changes_is_not_tried_pair_by_pair() -> None:
+    begun = time.process_time()
+    proofread("由8个增加到13个，新增5个，" * 1000)
+    # pair by pair it takes minutes
+    assert time.process_time() - begun < 30
+
+
 def _seconds(text: str) -> float:
     """The better of two runs: a busy machine disturbs one, seldom both."""
     took = []
