@@ -13,6 +13,8 @@ from daibiao.reports.spoken_for.placed import NumberInPlace
 RECEIVED, OPINIONS = "suggestions.received", "opinions.received"
 ASSIGNED, _HANDLED = "suggestions.assigned", {"承办", "办理"}
 _REPLIED = re.compile("，(?:已经?|均|先后)?(?:书面)?[答办]复")
+_GIVEN_OUT = re.compile("(?:代表)?建议(?:已经?|及时|分别)*(?:交由|(?:分解|分送|分派)[到至给])")
+_COME_IN = re.compile("(?:收到|提出|提交|受理|征集)[^，；]*$")
 COLLECTED, _ASKED_FOR = "livelihood.collected", frozenset({"征求", "收集"})
 _IS_CHOSEN = re.compile("候选|票决|比选|筛选出")
 _PROJECTS = frozenset({"民生实事", "候选项目"})
@@ -142,6 +144,14 @@ def handed_over(place: NumberInPlace) -> Binding | None:
     if _REPLIED.match(place.rest):  # replies are counted of what was handed to it
         return replace(binding, figure=assigned, beside=(whole,))
     return replace(binding, beside=(assigned,), either=assigned)
+
+
+def given_out(place: NumberInPlace) -> Binding | None:
+    """Those handed over, of which not all that came in need be: 29件建议分解到8个站所."""
+    is_so = _GIVEN_OUT.match(place.rest) and not _COME_IN.search(place.lead)
+    if place.binding.figure != RECEIVED or not is_so:
+        return None
+    return replace(place.binding, figure=ASSIGNED, beside=(RECEIVED,))
 
 
 def of_deputies_courses(place: NumberInPlace) -> Binding | None:
