@@ -9,6 +9,7 @@ from daibiao.reports.drafts.draft import Draft
 from daibiao.reports.proving.proofs import Ground, Sentence, sentences
 from daibiao.reports.renewing.wanted import Wanted
 from daibiao.reports.values import plain
+from daibiao.web.desk.report.excerpts import excerpt
 
 LONGEST = 60
 LOOKS = {Ground.CLAIM: "is-hand", Ground.PROVED: "is-done", Ground.PLAN: "is-none"}
@@ -55,7 +56,7 @@ def _line(sentence: Sentence, draft: Draft, wanted: Wanted) -> ProvedSentence:
         for code, figure in counted
         if figure.value is not None
     )
-    quote = sentence.quote if len(sentence.quote) <= LONGEST else f"{sentence.quote[:LONGEST]}…"
+    quote = excerpt(sentence.quote, LONGEST)
     return ProvedSentence(
         sentence.start, sentence.end, draft.paragraph_at(sentence.start), quote, figures
     )

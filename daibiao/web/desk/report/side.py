@@ -13,6 +13,7 @@ from daibiao.reports.models import KeptFinding
 from daibiao.reports.renewing.last_years import MARK
 from daibiao.reports.renewing.wanted import Wanted
 from daibiao.reports.values import plain
+from daibiao.web.desk.report.excerpts import excerpt
 
 MATTERS = ("去年的事", "is-soon", "calendar", "每句选一样，选完才好定稿")
 LEVELS = (
@@ -113,7 +114,7 @@ def side_of(
 
 def _item(remark: Remark, anchor: str, review: Review) -> Item:
     quote = remark.finding.quote.replace("\n", " ").replace(MARK, "").strip() or "（空）"
-    short = quote if len(quote) <= LONGEST_QUOTE else f"{quote[:LONGEST_QUOTE]}…"
+    short = excerpt(quote, LONGEST_QUOTE)
     answer = remark.finding.replacement if remark.mended else None
     press = "" if answer is None else f"改成“{answer[:LONGEST_QUOTE]}”" if answer else "删去这一处"
     paragraph = review.draft.paragraphs[remark.paragraph]

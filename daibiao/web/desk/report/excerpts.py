@@ -1,0 +1,16 @@
+"""A sentence shortened for the lists beside the sheet."""
+
+from __future__ import annotations
+
+import re
+
+# 实到5… for 实到58名 would be read as a number
+_NOT_TO_CUT = re.compile(r"\d[\d.,]*[万亿]?[^\s，。；、【]?|【[^【】]{0,9}】")
+
+
+def excerpt(words: str, longest: int) -> str:
+    """Neither a number nor a mark is cut in two."""
+    if len(words) <= longest:
+        return words
+    cut = (m.start() for m in _NOT_TO_CUT.finditer(words) if 0 < m.start() < longest < m.end())
+    return f"{words[: next(cut, longest)]}…"
