@@ -10,6 +10,7 @@ import re
 from collections.abc import Callable
 from pathlib import Path
 
+from daibiao.lib.excerpts import excerpt
 from daibiao.proofreading.debris.strangers import clues
 from daibiao.proofreading.debris.weighing import weight
 
@@ -42,8 +43,7 @@ def clause_of_one_year(
     doubted = (_MARK.sub("", clause[0]) for clause in clauses if not is_confirmed(*clause.span()))
     weighed = ((weight(CLAUSE_WEIGHTS, clues(c)), c) for c in doubted if not _ANY_YEARS.search(c))
     odds, clause = max(weighed, default=(0.0, ""))
-    quoted = clause if len(clause) <= _LONGEST_QUOTED else clause[: _LONGEST_QUOTED - 2] + "……"
-    return quoted if odds > least else ""
+    return excerpt(clause, _LONGEST_QUOTED) if odds > least else ""
 
 
 def _is_told(sentence: str) -> bool:

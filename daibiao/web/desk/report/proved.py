@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections import Counter
 from dataclasses import dataclass
 
+from daibiao.lib.excerpts import excerpt
 from daibiao.reports.drafts.draft import Draft
 from daibiao.reports.proving.proofs import Ground, Sentence, sentences
 from daibiao.reports.renewing.wanted import Wanted
 from daibiao.reports.values import plain
-from daibiao.web.desk.report.excerpts import excerpt
 
 LONGEST = 60
 LOOKS = {Ground.CLAIM: "is-hand", Ground.PROVED: "is-done", Ground.PLAN: "is-none"}

@@ -6,6 +6,7 @@ import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
+from daibiao.lib.excerpts import excerpt
 from daibiao.reports.drafts.draft import MARKS
 from daibiao.reports.drafts.remarks import Remark
 from daibiao.reports.drafts.review import OpenPlace, Review
@@ -13,7 +14,6 @@ from daibiao.reports.models import KeptFinding
 from daibiao.reports.renewing.last_years import MARK
 from daibiao.reports.renewing.wanted import Wanted
 from daibiao.reports.values import plain
-from daibiao.web.desk.report.excerpts import excerpt
 
 MATTERS = ("去年的事", "is-soon", "calendar", "每句选一样，选完才好定稿")
 LEVELS = (

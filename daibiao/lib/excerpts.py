@@ -1,4 +1,4 @@
-"""A sentence shortened for the lists beside the sheet."""
+"""A sentence shortened to be quoted."""
 
 from __future__ import annotations
 

@@ -1,10 +1,10 @@
-"""What the lists beside the sheet quote of a long sentence."""
+"""What is quoted of a long sentence."""
 
 from __future__ import annotations
 
 import pytest
 
-from daibiao.web.desk.report.excerpts import excerpt
+from daibiao.lib.excerpts import excerpt
 
 
 @pytest.mark.parametrize(
