@@ -66,7 +66,8 @@ def with_subjects(
         first = inside[0].slot.start
         own = max(begin, *(text.rfind(sign, begin, first) + 1 for sign in _CLAUSE_ENDS))
         named = (
-            _subject(text, begin, own, its)
+            _of_all_below(line)
+            or _subject(text, begin, own, its)
             or _time_of(text, own, first, its)
             or _governing(text, begin, inside[-1].slot.start)
             or _carried_to(text, begin, carried, is_a_lead=is_a_lead)
@@ -106,10 +107,16 @@ def _goes_on(
     return subject if claims[0].slot.unit in counted else None
 
 
+def _of_all_below(line: RunningLine) -> Subject | None:
+    """A heading's body or part holds, whatever matters are told under it: 对镇卫生院的评议."""
+    subject = line.above.subject
+    return subject if subject and subject.kind in {BODIES, SOME} else None
+
+
 def _above(text: str, line: RunningLine, start: int, end: int) -> Subject | None:
     """A heading of two halves is a motto, and 全年 ends it: 护好黑土地，当好守望人."""
     subject = line.above.subject
-    if subject is None or subject.kind in {BODIES, SOME} or not _ALL_YEAR.search(text, start, end):
+    if subject is None or not _ALL_YEAR.search(text, start, end):
         return subject
     heading = text[text.rfind("\n", 0, subject.start) + 1 : text.find("\n", subject.start)]
     return None if "，" in heading.partition("。")[0] else subject

@@ -6,10 +6,12 @@ import re
 from dataclasses import replace
 
 from daibiao.reports.fitting.bound import Binding
+from daibiao.reports.fitting.hanging import OF_A_PART
 from daibiao.reports.spoken_for.placed import NumberInPlace
 
 BUILT, WITH_A_HOME, VILLAGES = "homes.built", "homes.villages_covered", "行政村"
-ALL_VILLAGES = "villages.total"
+ALL_VILLAGES, NEW = "villages.total", "homes.new"
+_THEREOF = re.compile(r"[^，。；、\d]{0,8}(?:[当之]?中[，有已]|[，（]其中)")
 # 已有9个建起了代表之家: what has them is counted, not the homes
 _HAS_THEM = re.compile(r"\s*(?:都|均|已经?|先后)?(?:建起|建成|建立|建有|设立|设有|有)了?")
 _A_HOME = r"(?:之家|家[站室]|(?:联络|工作|中心|活动|接待)[站点室])"
@@ -37,6 +39,13 @@ def of_what_has_them(place: NumberInPlace) -> Binding | None:
     if binding.claim and any(VILLAGES in words for words in binding.claim.earlier[:2]):
         return replace(binding, figure=WITH_A_HOME, beside=(BUILT,))
     return place.opened("数的是有代表之家的地方")
+
+
+def of_the_new(place: NumberInPlace) -> Binding | None:
+    """Open what is told of this year's homes alone: 新建3个，其中2个配齐了设施."""
+    before = place.previous
+    is_so = before and before.figure == NEW and _THEREOF.match(place.text, before.slot.end)
+    return place.opened(OF_A_PART) if is_so and place.base.startswith("homes.") else None
 
 
 def of_one_sort(place: NumberInPlace) -> Binding | None:

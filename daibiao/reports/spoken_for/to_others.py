@@ -48,7 +48,7 @@ from daibiao.reports.spoken_for.of_an_occasion import (
     told_of_an_occasion,
 )
 from daibiao.reports.spoken_for.of_deputies import ALL_DEPUTIES, among_those, of_whose_deputies
-from daibiao.reports.spoken_for.of_homes import of_one_sort, of_what_has_them
+from daibiao.reports.spoken_for.of_homes import of_one_sort, of_the_new, of_what_has_them
 from daibiao.reports.spoken_for.of_one import why_of_one
 from daibiao.reports.spoken_for.placed import NumberInPlace
 
@@ -271,6 +271,7 @@ _RULES: tuple[Callable[[NumberInPlace], Binding | None], ...] = (
     _of_some,
     of_what_has_them,
     of_one_sort,
+    of_the_new,
     _of_a_leader,
     _of_one,
     _of_deputies_or_people,

@@ -39,6 +39,7 @@ def labelled(label: str) -> list[str]:
         ("（三）樟溪站运行情况\n全年接待选民45人次。", "樟溪站"),
         ("一、南片建设情况\n目前已建成代表之家5个。", "南片"),
         ("（二）对镇卫生院的评议\n现场发出测评票52张。", "镇卫生院"),
+        ("（二）对镇卫生院的评议\n评议组事先暗访门诊。测评现场发出测评票52张。", "镇卫生院"),
     ],
 )
 def test_the_subject_is_shown_and_the_whole_figure_offered(passage: str, words: str) -> None:
