@@ -7,7 +7,6 @@ from bisect import bisect_left
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from functools import cached_property, lru_cache
-from operator import attrgetter
 from typing import TypeVar
 
 from daibiao.proofreading.facts import NO_FACTS, Facts
@@ -30,7 +29,6 @@ _SIGN_OF_A_BLANK = when_used(
 _STRETCH = when_used(r"[^。\n\r]+")
 LONGEST_TITLE = 60
 _Found = TypeVar("_Found", Quantity, Mark)
-_START = attrgetter("start")
 _LINES = 5_000  # of a draft that is read again
 FEWEST_ARTICLES = 3
 
@@ -75,10 +73,7 @@ class Page:
     @cached_property
     def blanks(self) -> tuple[Slot, ...]:
         """The slots that nobody has filled."""
-        if not self.facts.numbers:
-            slots = find_slots(_STRETCH.sub(_if_blank, self.text), self.text)
-        else:
-            slots = self.slots
+        slots = self.slots if self.facts.numbers else find_slots(_but_blanks(self.text), self.text)
         return tuple(slot for slot in slots if slot.is_placeholder)
 
     @cached_property
@@ -114,8 +109,8 @@ class Page:
         lines = lines_of(self.text)
         found: list[Span] = []
         for number in lines_with(lines, *patterns):
-            first, last = (bisect_left(spans, at, key=_START) for at in lines.span(number))
-            found += spans[first:last]
+            begin, end = lines.span(number)
+            found += spans[bisect_left(spans, (begin,)) : bisect_left(spans, (end,))]
         return found
 
     def quantities_in(self, start: int, end: int) -> tuple[Quantity, ...]:
@@ -130,11 +125,11 @@ class Page:
         return [quantity.start for quantity in self.quantities]
 
     def _stripped(self, pattern: re.Pattern[str]) -> Iterator[Span]:
-        for match in pattern.finditer(self.text):
-            inner = match[0].strip(_BLANK)
-            if inner:
-                start = match.start() + match[0].index(inner)
-                yield Span(start, start + len(inner), inner)
+        start = 0
+        for told in pattern.findall(self.text):
+            if inner := told.strip(_BLANK):
+                start = self.text.index(inner, start)
+                yield Span(start, start := start + len(inner), inner)
 
 
 @lru_cache(_LINES)
@@ -159,6 +154,15 @@ def _shifted(
         begin, end = lines.span(number)
         for found in read(text[begin:end]):
             yield found.moved(begin) if begin else found
+
+
+def _but_blanks(text: str) -> str:
+    """The text, with full stops for all sentences that can have no blank."""
+    lines = lines_of(text)
+    told = ["。" * len(lines[number]) for number in range(lines.number)]
+    for number in lines_with(lines, _SIGN_OF_A_BLANK):
+        told[number] = _STRETCH.sub(_if_blank, lines[number])
+    return "\n".join(told)
 
 
 def _if_blank(stretch: re.Match[str]) -> str:

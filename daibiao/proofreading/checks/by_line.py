@@ -16,9 +16,11 @@ from itertools import filterfalse
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Check, Hit
 from daibiao.proofreading.searching.holding import Lines, lines_of
+from daibiao.proofreading.searching.literals import LONG
+from daibiao.proofreading.searching.starts import reading
 from daibiao.proofreading.searching.when_used import lines_with
 
-_LINES = 5_000
+_LINES, _NEARLY_ALL = 5_000, 0.9
 # the number of a line, and what is wrong in it, counted from its beginning
 LineHit = tuple[int, Hit]
 
@@ -92,7 +94,7 @@ def reader(check: Check, *patterns: Sought) -> Callable[[Lines], Iterator[LineHi
 
 def _asked(check: Check, lines: Lines, numbers: Iterable[int]) -> Iterator[LineHit]:
     for number in numbers:
-        for hit in check(_page(lines[number])):
+        for hit in check(page_of(lines[number])):
             yield number, hit
 
 
@@ -102,16 +104,25 @@ def _all(patterns: Iterable[Sought]) -> list[re.Pattern[str]]:
 
 def _found(read: Callable[[Lines], Iterator[LineHit]], new: Lines) -> dict[str, list[Hit]]:
     hits: dict[str, list[Hit]] = defaultdict(list)
-    for number, hit in read(new):
-        hits[new[number]].append(hit)
+    with reading(new):
+        for number, hit in read(new):
+            if new.by_text[new[number]] == number:
+                hits[new[number]].append(hit)
     return hits
 
 
 @lru_cache(4)
 def _new_lines(text: str, seen: frozenset[str]) -> tuple[Lines | None, frozenset[str]]:
-    """Those that were not seen, and all together; most checks have seen the same, and share it."""
+    """Those that were not seen, and all together; most checks have seen the same, and share it.
+
+    A long text that is nearly all new is read as it is: other rules have looked through it anyway.
+    """
     new = [*filterfalse(seen.__contains__, _begins(text))]
-    return (lines_of("\n".join(new)), seen.union(new)) if new else (None, seen)
+    if not new:
+        return None, seen
+    told = "\n".join(new)
+    is_nearly_all = len(told) > max(LONG, _NEARLY_ALL * len(text))
+    return lines_of(text if is_nearly_all else told), seen.union(new)
 
 
 @lru_cache(4)
@@ -126,6 +137,6 @@ def _begins(text: str) -> Mapping[str, list[int]]:
 
 
 @lru_cache(_LINES)
-def _page(line: str) -> Page:
+def page_of(line: str) -> Page:
     """Its quantities and marks are read once for all checks."""
     return Page(line)

@@ -16,14 +16,14 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cache
-from itertools import chain
+from itertools import chain, compress
 from operator import add
 
 from daibiao.proofreading.checks.by_line import LineHit, Searching, reader
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Check, Hit, Level
 from daibiao.proofreading.searching.holding import Lines, may_hold
-from daibiao.proofreading.searching.literals import LONG, Needs, best_of, needs_of
+from daibiao.proofreading.searching.literals import LONG, Needs, Texts, best_of, needs_of
 from daibiao.proofreading.searching.when_used import lines_begun, when_used
 from daibiao.proofreading.words import rows
 
@@ -95,6 +95,24 @@ def _met(name: str, text: str) -> list[Entry]:
     return [entry for entry in met if may_hold(text, entry.needs)]
 
 
+def _met_in(name: str, lines: Lines) -> list[Entry]:
+    """The same of many lines, and some more: most entries have a pair that stands in none."""
+    numbers, pairs, everything = _pairs(name)
+    held = {*filter(lines.signs.__contains__, everything)}
+    return [entries(name)[n] for n in dict.fromkeys(compress(numbers, map(held.issuperset, pairs)))]
+
+
+@cache
+def _pairs(name: str) -> tuple[list[int], list[Texts], set[str]]:
+    """For each text that an entry may hold, its number and the pairs; and all pairs together."""
+    numbers, pairs = [], []
+    for number, entry in enumerate(entries(name)):
+        for held in best_of(entry.needs) or ("",):
+            numbers.append(number)
+            pairs.append(tuple(map(add, held, held[1:])) or tuple(held))
+    return numbers, pairs, set(chain.from_iterable(pairs))
+
+
 def listed(name: str) -> Searching:
     """A check that reports every wrong form of `words/<name>.tsv`, each stretch once."""
 
@@ -103,7 +121,7 @@ def listed(name: str) -> Searching:
 
     def read(lines: Lines) -> Iterator[LineHit]:
         met: dict[int, list[Entry]] = defaultdict(list)
-        for entry in entries(name):
+        for entry in _met_in(name, lines):
             for number in lines_begun(entry.wrong, lines):
                 met[number].append(entry)
         for number, found in met.items():

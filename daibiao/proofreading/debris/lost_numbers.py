@@ -7,6 +7,7 @@ may be part of, and by how much likelier the stretch is with a number.
 from __future__ import annotations
 
 from collections.abc import Iterator
+from functools import lru_cache
 
 from daibiao.proofreading.debris.weighing import (
     ALWAYS,
@@ -57,12 +58,19 @@ def alone(text: str) -> Iterator[tuple[int, int]]:
 
 def lost_numbers(text: str) -> Iterator[tuple[int, int]]:
     """Each that has lost one, with the word before it."""
-    for start, end in alone(text):
-        is_worth_it = weight(AT_A_GLANCE, glance(text, start, end)) > WORTH_A_LOOK
-        if is_worth_it and weight(WEIGHTS, clues(text, start, end)) > LIKELY:
+    for match in _ALONE.finditer(text):
+        start, end = match.span()
+        if not _is_worth_a_look(glance(text, start, end)) or _NEEDS_NONE.match(text, start):
+            continue
+        if weight(WEIGHTS, clues(text, start, end)) > LIKELY:
             lead = clause_before(text, start, _LEAD).rpartition(A_NUMBER)[2].lstrip(END)
             word = next((lead[at:] for at in range(len(lead)) if lead[at:] in rarity()), "")
             yield start - len(word if len(word) > 1 else lead[-2:]), end
+
+
+@lru_cache(5_000)
+def _is_worth_a_look(seen: tuple[str, ...]) -> bool:
+    return weight(AT_A_GLANCE, seen) > WORTH_A_LOOK
 
 
 def glance(text: str, start: int, end: int) -> tuple[str, ...]:

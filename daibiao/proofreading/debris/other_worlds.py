@@ -7,6 +7,7 @@ Told by three things at once: two words of one other world (本品、服用), no
 from __future__ import annotations
 
 import re
+from bisect import bisect
 from collections.abc import Iterator
 from functools import cache
 
@@ -41,10 +42,10 @@ def of_other_worlds(page: Page) -> Iterator[tuple[Span, str]]:
     """Such sentences, and the paper that each may come from."""
     pattern, worlds = _worlds()
     told: dict[int, dict[int, set[str]]] = {}
-    for sentence in page.sentences_with(pattern):
-        for match in pattern.finditer(sentence.text):
-            for world in worlds[match[0]]:
-                told.setdefault(world, {}).setdefault(sentence.start, set()).add(match[0])
+    for match in pattern.finditer(page.text):
+        sentence = page.sentences[bisect(page.sentences, (match.start() + 1,)) - 1]
+        for world in worlds[match[0]]:
+            told.setdefault(world, {}).setdefault(sentence.start, set()).add(match[0])
     strange = {
         start: world
         for world, places in told.items()

@@ -21,6 +21,7 @@ _ASKED = (
 _A_FIELD = re.compile(rf"[{_HAN}]{{0,8}}(?:{_ASKED})[一二三四五\d]?")
 # 〔2024〕3号, [1], 【第2号】, ［注］
 _A_NUMBER = re.compile(r"[第注]?[\d一二三四五六七八九十〇○]*[年号期条]?")
+_IN_RUNNING_TEXT = when_used(f"[{_HAN}，、：“]")
 _A_NOTE = re.compile("注|摘要|关键词|图|表|例|案例|附|[A-Za-z\\d]")
 _SQUARE = when_used(
     r"(?P<open>[\[［【〔「『])(?P<inside>[^\[\]［］【】〔〕「」『』\n]{1,20})[\]］】〕」』]"
@@ -161,7 +162,7 @@ def _is_in_the_way(text: str, match: re.Match[str]) -> bool:
     if match["open"] in "[［":
         return not _A_NOTE.match(inside)
     before = text[max(0, match.start() - 1) : match.start()]
-    return bool(re.match(rf"[{_HAN}，、：“]", before))
+    return bool(_IN_RUNNING_TEXT.match(before))
 
 
 _REACH = 40

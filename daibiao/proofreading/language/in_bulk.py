@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from functools import cache
 from itertools import pairwise
+from typing import NamedTuple
 
 import numpy as np
 from numpy.typing import NDArray
@@ -18,6 +19,7 @@ from daibiao.proofreading.language.readings import LONGEST
 from daibiao.proofreading.language.stretches import PAIR
 from daibiao.proofreading.searching.tables import (
     Keys,
+    Marks,
     Numbers,
     Places,
     Table,
@@ -25,6 +27,8 @@ from daibiao.proofreading.searching.tables import (
     key_of_two,
     keys_at,
     keys_of,
+    laid_out,
+    longer_key,
     signs_of,
     sizes_of,
 )
@@ -43,6 +47,14 @@ _TIMES, _TOTAL = _by_letter(neighbours.TIMES), _by_letter(neighbours.TOTAL)
 _COST = _by_letter(word_pairs.LETTERS)
 _POWER = _by_letter({letter: at for at, letter in enumerate(neighbours.POWERS, 1)})
 _IS_LETTER = _by_letter(dict.fromkeys(word_pairs.LETTERS, 1)) > 0
+
+
+class Together(NamedTuple):
+    """Of three characters: `times_seen` is of the last two, `is_heard` of all."""
+
+    likely: Numbers
+    times_seen: Numbers
+    is_heard: Marks
 
 
 class _Rows:
@@ -95,31 +107,45 @@ def times_seen(before: Signs, signs: Signs) -> Numbers:
     return _POWER[_characters().letter(key(before), key(signs))]
 
 
-def are_heard(first: Signs, second: Signs, third: Signs) -> NDArray[np.bool_]:
-    """Whether anybody has seen the three together."""
-    return _characters().letter(key(first, second), key(third)) > 0
-
-
 def rarity(*signs: Signs) -> Numbers:
     """As `word_pairs.rarity_of_words`; `STRANGE` for what is no word."""
     return _rarity(_words().number[key(*signs)])
 
 
 def _rarity(numbers: NDArray[np.int32]) -> Numbers:
-    return np.where(numbers > 0, _COST[_words().first[numbers]], word_pairs.STRANGE)
+    return _rarities().take(numbers)
+
+
+@cache
+def _rarities() -> Numbers:
+    """By the number of the row."""
+    return np.append(word_pairs.STRANGE, _COST[_words().first[1:]])
 
 
 def likely(first: Signs, second: Signs, third: Signs) -> Numbers:
     """As `stretches.likely`."""
+    return seen_together(first, second, third).likely
+
+
+def seen_together(first: Signs, second: Signs, third: Signs) -> Together:
     rows, sign = _characters(), key(third)
-    share = _alone().take(third, mode="clip")
+    share, letters = _alone().take(third, mode="clip"), []
+    kinds_of, all_of = _kinds_and_all()
     for before in (key(second), key(first, second)):
-        number = rows.number[before]
-        at = np.flatnonzero(number)
-        kinds, total = rows.size[number[at]] >> 1, _TOTAL[rows.first[number[at]]]
-        seen = _TIMES[rows.letter(before[at], sign[at])]
-        share[at] = (seen + kinds * share[at]) / (total + kinds)
-    return np.log(share)
+        number = rows.number[before].astype(np.intp)
+        letters.append(rows.letter(before, sign))
+        share = (_TIMES.take(letters[-1]) + kinds_of.take(number) * share) / all_of.take(number)
+    return Together(np.log(share), _POWER.take(letters[0]), letters[1] > 0)
+
+
+@cache
+def _kinds_and_all() -> tuple[Numbers, Numbers]:
+    """Of each row how many characters it has, and that with how often they were seen; where there
+    is no row both are 1, which leaves a share as it is.
+    """
+    rows = _characters()
+    kinds = np.append(1.0, rows.size[1:] >> 1)
+    return kinds, _TOTAL[rows.first] + kinds
 
 
 @cache
@@ -134,30 +160,24 @@ def _alone() -> Numbers:
 
 def all_likely(texts: Sequence[str]) -> Numbers:
     """As `stretches.all_likely`, of each from its third character on."""
-    signs, (numbers, steps) = signs_of("".join(texts)), _laid(texts)
+    signs, (numbers, steps) = signs_of("".join(texts)), laid_out(sizes_of(texts))
     at = np.flatnonzero(steps >= PAIR)
     each = likely(signs[at - 2], signs[at - 1], signs[at])
     return np.bincount(numbers[at], each, len(texts)).astype(np.float64)
 
 
-def _laid(texts: Sequence[str]) -> tuple[Places, Places]:
-    """For each character of all the texts: the number of its text, and its place there."""
-    sizes = sizes_of(texts)
-    numbers = np.arange(len(texts)).repeat(sizes)
-    return numbers, np.arange(len(numbers)) - (sizes.cumsum() - sizes)[numbers]
-
-
 def costs(wholes: Sequence[str]) -> Numbers:
     """What the likeliest reading as words costs, of each stretch from its `^` to its `$`."""
-    rows, (_, steps) = _words(), _laid(wholes)
+    rows, (_, steps) = _words(), laid_out(sizes_of(wholes))
     starts, sizes, keys, numbers = _all_words(signs_of("".join(wholes)))
     # each word with each that begins where it ends
     begun = np.full((len(steps) + 1, LONGEST), -1)
     begun[starts, sizes - 1] = np.arange(len(starts))
     begun[:-1][steps == 0] = -1
     in_turn = steps[starts].astype(np.uint16).argsort(kind="stable")
-    following = begun[(starts + sizes)[in_turn]]
-    before, behind = in_turn[np.nonzero(following >= 0)[0]], following[following >= 0]
+    following = begun.take((starts + sizes)[in_turn], axis=0)
+    pairs = (following.ravel() >= 0).nonzero()[0]
+    before, behind = in_turn[pairs // LONGEST], following.take(pairs)
     shift = np.where(numbers > 0, _COST.take(rows.second[numbers]) + word_pairs.LEAST_SHIFT, 0)
     letters = rows.letter(keys[before], keys[behind])
     cost = np.where(letters > 0, _COST[letters], _rarity(numbers)[behind] + shift[before])
@@ -172,12 +192,12 @@ def costs(wholes: Sequence[str]) -> Numbers:
 
 def _all_words(signs: Signs) -> tuple[Places, Places, Keys, NDArray[np.int32]]:
     """Start, size, key and row: first of every character, then of the longer words."""
-    found = []
+    found, keys = [], key(signs)
     for size in range(1, LONGEST + 1):
-        room = max(0, len(signs) - size + 1)
-        keys = key(*(signs[step : step + room] for step in range(size)))
+        if size > 1:
+            keys = longer_key(keys[:-1], signs[size - 1 :])
         numbers = _words().number[keys]
-        starts = np.flatnonzero(numbers) if size > 1 else np.arange(room)
+        starts = (numbers > 0).nonzero()[0] if size > 1 else np.arange(len(signs))
         found.append((starts, np.full(len(starts), size), keys[starts], numbers[starts]))
     starts, sizes, keys, numbers = map(np.concatenate, zip(*found, strict=True))
     return starts, sizes, keys, numbers

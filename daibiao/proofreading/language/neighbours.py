@@ -11,7 +11,7 @@ import re
 from collections import defaultdict
 from collections.abc import Iterable, Mapping
 from functools import cache, lru_cache
-from math import log, prod
+from math import log
 from string import ascii_letters, ascii_lowercase
 
 from daibiao.proofreading.searching.when_used import when_used
@@ -82,6 +82,10 @@ def share(before: str, character: str) -> float:
     return (seen + kinds * _next_to(before[-1], character)) / (TOTAL[told[0]] + kinds)
 
 
+# what stands around numbers is much the same everywhere
+_known_share = lru_cache(20_000)(share)
+
+
 @lru_cache(200_000)
 def _next_to(before: str, character: str) -> float:
     """From the character before alone, or from how common it is."""
@@ -123,9 +127,14 @@ def likelier_with(text: str, start: int, end: int, others: Iterable[str], reach:
 
 
 def _signs(words: str, pause: str) -> str:
-    return "".join(sign if sign.isalnum() else pause for sign in as_numbers(words))
+    if words.isalpha():
+        return words
+    return "".join([sign if sign.isalnum() else pause for sign in as_numbers(words)])
 
 
 def _likelihood(head: str, rest: str) -> float:
-    whole = head + rest
-    return prod(share(whole[max(0, at - 2) : at], whole[at]) for at in range(len(head), len(whole)))
+    before, likelihood = head[-2:], 1.0
+    for character in rest:
+        likelihood *= _known_share(before, character)
+        before = before[-1] + character
+    return likelihood

@@ -179,6 +179,8 @@ def _as_counted(text: str) -> Iterator[tuple[int, int]]:
 
 def _built_alike(sentence: str, begin: int) -> Iterator[tuple[int, int]]:
     """Three clauses and more in a row that have one form, and two signs between them."""
+    if sentence.count("了") < _FEWEST:
+        return
     row: list[re.Match[str]] = []
     shape = ""
     for segment in (*_SEGMENT.finditer(sentence), None):

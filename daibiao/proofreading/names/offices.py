@@ -30,7 +30,8 @@ def _meant(told: str) -> str:
     names = column("offices")
     if len(told) < _SHORTEST or told in names:
         return ""
-    near = [name for name in names if len(name) >= _SHORTEST and _is_near(told, name)]
+    sizes = range(max(_SHORTEST, len(told) - 1), len(told) + 2)
+    near = [name for name in names if len(name) in sizes and _is_near(told, name)]
     return near[0] if len(near) == 1 else ""
 
 

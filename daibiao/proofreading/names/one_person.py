@@ -8,6 +8,7 @@ import re
 from collections.abc import Iterator, Mapping
 
 from daibiao.proofreading.language.lexicon import taken_for
+from daibiao.proofreading.searching.holding import lines_of
 
 _WHOLE = 3
 _NEAR = 12
@@ -43,13 +44,11 @@ def _alike(text: str, name: str, begin: int) -> Iterator[int]:
     """Places with the same name but for one character that is taken for the right one."""
     for off in range(_WHOLE):
         kept = name[:off] if off > 1 else name[off + 1 :]
-        at = text.find(kept, begin)
-        while at >= 0:
+        for at in lines_of(text).pairs.places_with(kept):
             start = at if off > 1 else at - off - 1
             other = text[start : start + _WHOLE] if start > begin else ""
             if len(other) == _WHOLE and _differs_at(other, name, off):
                 yield start
-            at = text.find(kept, at + 1)
 
 
 def _differs_at(other: str, name: str, off: int) -> bool:

@@ -33,6 +33,7 @@ _GREW = when_used("增(?!收，占)|减|升|降|提高|扩大|缩短|涨|跌|多
 _ANOTHER = when_used(
     r"满意|优秀|称职|良好|(?<!占)[比较](?![例重])|同比|环比|上年|去年|快了|慢了|便宜|折|利[率润]|首付|(?:补贴|报销).{0,3}$|含水|浓度|坡度|百分点|目标(?:[为是到]|达)|力争|不低于|合起来|加起来|合计|分别为|以上的?[村户]"
 )
+_A_RATE = when_used(r"([\u4e00-\u9fff]{2})率[^，]*$")
 _OF_MONEY = when_used("(?:资金|经费|预算|投资)[\u4e00-\u9fff]{2}率")
 # what has a base of its own, and is never told by two numbers before it
 _OF_ITS_OWN = when_used("工程量的|反馈率|总体出席率")
@@ -94,7 +95,7 @@ def _is_of_another_step(lead: str, part: Quantity, *, is_all: bool) -> bool:
         return part.unit != "元"
     if _OF_ITS_OWN.search(lead):
         return True
-    rate = re.search(r"([\u4e00-\u9fff]{2})率[^，]*$", lead.rstrip("，。；、"))
+    rate = _A_RATE.search(lead.rstrip("，。；、"))
     return is_all and rate is not None and rate[1] not in part.noun + part.thing
 
 

@@ -24,6 +24,7 @@ _TO = when_used(rf"(?:(?P<up>{_UP})|(?P<down>{_DOWN}))(?:到|至|为|成)了?[\u
 _THEN = when_used(
     r"(?:(?<!理)由|从(?!事)|去年|上年|前年|原来|原先|原有|以前|过去|年初|上届|同期|上次|上季度|[0-9]年前)[^，。；]{0,12}$"
 )
+A_CHANGE = when_used(f"{_UP}|{_DOWN}")
 _PERCENT = when_used(r"(?<![\d.])\d{1,4}(?:\.\d{1,3})?(?=[ ]?[%％])")
 _LEAD = 16
 _MOST_NUMBERS = 40  # of a sentence; among more, nobody can tell which were then and now
@@ -61,7 +62,7 @@ class _By:
 
 def ill_told(page: Page, sentence: Span) -> Iterator[Change]:
     """Changes that do not follow from the two numbers beside them."""
-    if not re.search(f"{_UP}|{_DOWN}", sentence.text):
+    if not A_CHANGE.search(sentence.text):
         return
     numbers = sorted(
         [*page.quantities_in(sentence.start, sentence.end), *_percentages(page.text, sentence)],

@@ -40,6 +40,7 @@ _IS_A_TOTAL = re.compile("共|累计|合计|总|全年|已|了")
 # 12月17日，共七天: the first to the seventh
 _DAYS = re.compile(rf"[，（(](?:共计?|为期|会期|历时)(?P<long>{_LIMIT})天")
 _CALLED_A_RANGE = re.compile("[^。；\\d]{0,20}(?:上述|此|该|这一|这个)(?:区间|幅度)")
+_TOLD_BEHIND = (_DAYS, _AT_MOST, _CALLED_A_RANGE)
 # what nobody says of a term, a way or a time of day
 _GREATEST = {
     "天": (366, "[限等要需期]|提前|会前|预计|§[之以]?内"),
@@ -78,7 +79,9 @@ def glued_ranges(text: str) -> Iterator[tuple[int, int, str]]:
 def _is_told_behind(match: re.Match[str], low: str, high: str) -> bool:
     """Whether the rest of its sentence fits the two ends, and not the one number."""
     text, (start, end) = match.string, match.span()
-    if int(low) >= int(high) or _TO.search(text, max(0, start - _LEAD), start):
+    if int(low) >= int(high) or not any(told.match(text, end) for told in _TOLD_BEHIND):
+        return False
+    if _TO.search(text, max(0, start - _LEAD), start):
         return False
     if match["unit"] == "日" and (days := _DAYS.match(text, end)):
         return to_number(days["long"]) == int(high) - int(low) + 1

@@ -22,8 +22,10 @@ _OF_OLD = when_used("去年|上年|同期")
 
 def whole_that_differs(page: Page, sentence: Span, parts: Sequence[Quantity]) -> Quantity | None:
     """The last number before the sentence, where the parts must make it and nearly do."""
+    if len(parts) < FEW:
+        return None
     before = page.quantities_in(max(0, sentence.start - _REACH), sentence.start)
-    if len(parts) < FEW or not before or "\n" in page.text[before[-1].end : sentence.start]:
+    if not before or "\n" in page.text[before[-1].end : sentence.start]:
         return None
     whole = before[-1]
     if any(q.value == added(parts) for q in before) and _OF_OLD.search(whole.noun):

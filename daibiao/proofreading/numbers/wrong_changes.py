@@ -6,7 +6,8 @@ from collections.abc import Iterator
 from decimal import Decimal
 from functools import lru_cache
 
-from daibiao.proofreading.numbers.changes import Change, ill_told
+from daibiao.proofreading.checks.by_line import page_of
+from daibiao.proofreading.numbers.changes import A_CHANGE, Change, ill_told
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.parts.quantities import plain
 from daibiao.proofreading.rule import Hit
@@ -19,7 +20,7 @@ _LINES = 5_000
 @lru_cache(_LINES)
 def wrong_changes(line: str) -> tuple[tuple[Hit, bool], ...]:
     """Each with whether it is a difference of counts, not of shares."""
-    return tuple(_wrong(Page(line)))
+    return tuple(_wrong(page_of(line))) if A_CHANGE.search(line) else ()
 
 
 def _wrong(page: Page) -> Iterator[tuple[Hit, bool]]:

@@ -80,11 +80,11 @@ class Amounts:
 
     def _can_be_reckoned_with(self, quantity: Quantity) -> bool:
         is_plain = quantity.is_exact and self.text[quantity.start].isdigit() and quantity.value
-        is_bound = (
-            _A_BOUND.match(self.text, quantity.end) or self.text[quantity.start - 1] in "至—-"
+        if not is_plain or quantity.unit in _NEVER or self.text[quantity.start - 1] in "至—-":
+            return False
+        return not (
+            _A_BOUND.match(self.text, quantity.end) or is_inside_another(self.text, quantity)
         )
-        is_bound = is_bound or is_inside_another(self.text, quantity)
-        return bool(is_plain) and quantity.unit not in _NEVER and not is_bound
 
     def _amount(self, quantity: Quantity) -> Amount:
         text, start, end = self.text, quantity.start, quantity.end

@@ -98,8 +98,10 @@ def _usual(page: Page) -> Iterator[Hit]:
     yield from _signs_by_line(page)
     for sentence in page.sentences_with(_STROKE):
         yield from _strokes(page, sentence.start, sentence.end)
-    for line in page.lines_with(_HALF):
-        yield from _half_width(page, line.start, line.end)
+    lines = page.lines_with(_HALF)
+    if lines and page.text.count("，") + 1 >= page.text.count(","):
+        for line in lines:
+            yield from _half_width(page, line.start, line.end)
     colons = [*_COLON.finditer(page.text)]
     if colons and page.text.count("：") + 1 >= len(colons):
         for match in colons:
@@ -140,7 +142,7 @@ def _is_a_border(page: Page, start: int, end: int) -> bool:
 def _half_width(page: Page, start: int, end: int) -> Iterator[Hit]:
     """One finding a line: such commas come in swarms."""
     commas = [m for m in _HALF.finditer(page.text, start, end) if not _ends_an_entity(page.text, m)]
-    if commas and page.text.count("，") + 1 >= page.text.count(","):
+    if commas:
         first, last = max(start, commas[0].start() - 2), min(end, commas[0].end() + 2)
         yield Hit(first, last, {"quote": page.text[first:last]}, level=Level.HINT)
 

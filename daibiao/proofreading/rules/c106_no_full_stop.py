@@ -17,9 +17,9 @@ _CLOSED = tuple("。！？；：…”）)")
 _PAUSE = tuple("，、")
 _SHORT, _FEW, _MOST = 12, 3, 0.75
 _NO_PROSE = when_used(
-    r"^(?:联系|电话|地址|邮编|附件?|时间|地点|主持|出席|列席|记录|参加|缺席|请假|主送|抄送|来源|作者|备注|注)[\u4e00-\u9fff]{0,3}[：:]"
-    r"|\t|[|｜]|  "
+    r"(?:联系|电话|地址|邮编|附件?|时间|地点|主持|出席|列席|记录|参加|缺席|请假|主送|抄送|来源|作者|备注|注)[\u4e00-\u9fff]{0,3}[：:]"
 )
+_BETWEEN_CELLS = ("\t", "|", "｜", "  ")
 
 
 def check(page: Page) -> Iterator[Hit]:
@@ -39,9 +39,10 @@ def check(page: Page) -> Iterator[Hit]:
 
 def _is_prose(line: Span) -> bool:
     text = line.text
-    if CLOSES_A_LETTER.search(text):
+    if CLOSES_A_LETTER.search(text[-_SHORT:]):
         return False
-    is_long = len(text) >= _SHORT and not _NO_PROSE.search(text)
+    is_long = len(text) >= _SHORT and not _NO_PROSE.match(text)
+    is_long = is_long and not any(map(text.__contains__, _BETWEEN_CELLS))
     if text.endswith((*_CLOSED, *_PAUSE)):
         return is_long and bool(_CLAUSES.search(text))
     return is_long and "\u4e00" <= text[-1] <= "\u9fff" and bool(_SENTENCE.search(text))

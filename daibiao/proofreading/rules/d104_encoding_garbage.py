@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
+from functools import cache
+from itertools import filterfalse
 
 from daibiao.proofreading.checks.by_line import LineHit, Searching, by_line
 from daibiao.proofreading.language.lexicon import rarity
@@ -88,7 +90,7 @@ def _signs(page: Page) -> Iterator[Hit]:
 
 def _read(lines: Lines) -> Iterator[LineHit]:
     """Plain lines have none of these characters."""
-    odd = tuple(sign for sign in lines.signs if len(sign) == 1 and _ODD.match(sign))
+    odd = tuple(_ODD.findall(lines.pairs.alphabet))
     for number in lines.holding(((odd,),)):
         for hit in _signs(Page(lines[number])):
             yield number, hit
@@ -104,10 +106,11 @@ def check(page: Page) -> Iterator[Hit]:
 
 def _read_in_the_wrong_code(text: str) -> Iterator[Hit]:
     """UTF-8 read as GBK: 鐨勯晣 for 的镇."""
-    rare = {char for char in set(text) if "\u4e00" <= char <= "\u9fff" and not _is_common(char)}
+    lines = lines_of(text)
+    rare = {sign for sign in lines.pairs.alphabet if "\u4e00" <= sign <= "\u9fff"}
+    rare = {*filterfalse(_is_common, rare)}
     if not rare:
         return
-    lines = lines_of(text)
     numbers = lines.holding(((tuple(rare),),))
     for run in (run for number in numbers for run in _HAN.finditer(text, *lines.span(number))):
         if rare.isdisjoint(run[0]):
@@ -161,6 +164,7 @@ def _is_a_crumb(two: str) -> bool:
     return right in _COMMONEST and told[3:4] >= b"\xe2"
 
 
+@cache
 def _is_common(char: str) -> bool:
     try:
         char.encode("gb2312")

@@ -15,7 +15,8 @@ from daibiao.proofreading.parts.rows import is_in_a_numbered_row
 from daibiao.proofreading.parts.screen_words import BETWEEN, DONE_THERE, ONLY_THERE, SIGNS
 from daibiao.proofreading.parts.spans import Span
 from daibiao.proofreading.rule import MAY_BELONG, Hit, Level, Rule
-from daibiao.proofreading.searching.when_used import when_used
+from daibiao.proofreading.searching.holding import lines_of
+from daibiao.proofreading.searching.when_used import lines_with, when_used
 
 _ONLY = when_used(ONLY_THERE)
 _DOES = re.compile(f"{ONLY_THERE}|{DONE_THERE}")
@@ -77,8 +78,10 @@ def _talk(text: str) -> Iterator[tuple[int, int]]:
         # 老孟说：“嘛叫心疼？您看看这一地！”
         if text.count("“", line, match.start()) <= text.count("”", line, match.start()):
             yield match.span()
-    if _ONLY.search(text):
-        yield from (m.span() for m in _PIECE.finditer(text) if _is_of_a_page(m[0]))
+    lines = lines_of(text)
+    for number in lines_with(lines, _ONLY):
+        pieces = _PIECE.finditer(text, *lines.span(number))
+        yield from (piece.span() for piece in pieces if _is_of_a_page(piece[0]))
 
 
 _talk_by_line = by_line(places(_talk))
@@ -126,16 +129,18 @@ def _is_stray(text: str) -> bool:
 
 @lru_cache(_LINES)
 def _is_personal(text: str) -> bool:
-    return len(text) <= _LONG and bool(_ONE_PERSON.search(_QUOTED.sub("", text)))
+    names_one = "我" in text or "您" in text
+    return names_one and len(text) <= _LONG and bool(_ONE_PERSON.search(_QUOTED.sub("", text)))
 
 
 def _spoken_to_one(lines: Sequence[Span]) -> Iterator[Span]:
     """A paper that says neither I nor you, but for a single line."""
     personal = [line for line in lines if _is_personal(line.text)]
+    if len(personal) != 1:
+        return
     is_talk = sum(bool(_SPEAKER.match(line.text)) for line in lines) >= _FEWEST_SPEAKERS
     if (
-        len(personal) == 1
-        and not (is_talk and _SPEAKER.match(personal[0].text))
+        not (is_talk and _SPEAKER.match(personal[0].text))
         and len(personal[0].text) <= _LONGEST
         and personal[0] not in (*lines[:2], lines[-1])
         and not any(_ADDRESSED.match(line.text) for line in lines[:4])

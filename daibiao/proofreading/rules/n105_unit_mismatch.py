@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import chain, islice, pairwise
 
-from daibiao.proofreading.checks.by_line import LineHit, Searching, by_line
+from daibiao.proofreading.checks.by_line import LineHit, Searching, by_line, page_of
 from daibiao.proofreading.page import Page, quantities_of
 from daibiao.proofreading.parts.quantities import Quantity, one_kind
 from daibiao.proofreading.rule import Hit, Level, Rule
@@ -147,6 +147,8 @@ _COUNTED = tuple(
     )
     for noun, units in _THINGS
 )
+_OF_A_NOUN = (_ATTENDANCE, *_COUNTED)
+_Patterns = Sequence[re.Pattern[str]]
 
 
 def check(page: Page) -> Iterator[Hit]:
@@ -154,8 +156,8 @@ def check(page: Page) -> Iterator[Hit]:
         if len(_A_MEASURED.findall(sentence.text)) <= 1:
             continue
         findings = chain(
-            _of_one_noun(page.text, sentence.start, sentence.end),
-            _neighbours(page.text, sentence.start, sentence.end),
+            _of_one_noun(page.text, sentence.start, sentence.end, _OF_A_NOUN),
+            _neighbours(page.text, sentence.start, sentence.end, _ONE_AFTER_THE_OTHER),
             _parts(page.text, page.quantities_in(sentence.start, sentence.end)),
         )
         # 应到代表 and 实到代表 are both attendance and deputies: one finding is enough
@@ -165,15 +167,18 @@ def check(page: Page) -> Iterator[Hit]:
 def _read(lines: Lines) -> Iterator[LineHit]:
     """Most lines with two numbers have nothing that two measure words could count."""
     measured = {*lines_with(lines, _TWO_MEASURED)}
-    numbers = measured.intersection(
-        lines_with(lines, _ATTENDANCE, *_COUNTED, *_ONE_AFTER_THE_OTHER)
-    )
-    numbers.update(n for n in measured if any(_parts(lines[n], quantities_of(lines[n]))))
-    return ((number, hit) for number in numbers for hit in check(Page(lines[number])))
+    numbers = {n for n in measured if any(_parts(lines[n], quantities_of(lines[n])))}
+    for patterns, find in ((_OF_A_NOUN, _of_one_noun), (_ONE_AFTER_THE_OTHER, _neighbours)):
+        for pattern in patterns:
+            for number in measured.intersection(lines_with(lines, pattern)):
+                line = page_of(lines[number])
+                if any(any(find(line.text, s.start, s.end, (pattern,))) for s in line.sentences):
+                    numbers.add(number)
+    return ((number, hit) for number in numbers for hit in check(page_of(lines[number])))
 
 
-def _of_one_noun(text: str, start: int, end: int) -> Iterator[Hit]:
-    for pattern in (_ATTENDANCE, *_COUNTED):
+def _of_one_noun(text: str, start: int, end: int, patterns: _Patterns) -> Iterator[Hit]:
+    for pattern in patterns:
         for hits in _by_noun(pattern.finditer(text, start, end)):
             yield from _mixed(hits)
 
@@ -193,8 +198,8 @@ def _mixed(hits: Sequence[re.Match[str]]) -> Iterator[Hit]:
         yield _hit(hits[0].start(), hits[-1].end(), units)
 
 
-def _neighbours(text: str, start: int, end: int) -> Iterator[Hit]:
-    for pattern in _ONE_AFTER_THE_OTHER:
+def _neighbours(text: str, start: int, end: int, patterns: _Patterns) -> Iterator[Hit]:
+    for pattern in patterns:
         for match in pattern.finditer(text, start, end):
             if match["first"] != match["unit"]:
                 yield _hit(match.start(), match.end("unit"), (match["first"], match["unit"]))

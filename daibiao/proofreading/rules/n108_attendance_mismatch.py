@@ -55,7 +55,7 @@ def check(page: Page) -> Iterator[Hit]:
 
 def _of_a_session(page: Page) -> Iterator[Hit]:
     lines = (Span(*told.span(), told[0]) for told in _ONE_BELOW_ANOTHER.finditer(page.text))
-    for sentence in (*page.sentences, *lines):
+    for sentence in (*page.sentences_with(_DUE), *lines):
         due, present = _DUE.search(sentence.text), _PRESENT.search(sentence.text)
         if due is None or present is None or due.start() > present.start():
             continue

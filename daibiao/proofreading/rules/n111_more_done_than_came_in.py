@@ -64,7 +64,9 @@ _OF_THESE = when_used(r"^[，（。；]其中|^[^，。；]{0,8}中，")
 def check(page: Page) -> Iterator[Hit]:
     for sentence in page.sentences:
         inside = page.quantities_in(sentence.start, sentence.end)
-        if len(inside) > 1 and not _OTHERWISE.search(_NOTHING_LEFT.sub("", sentence.text)):
+        # something is more than what was told before it
+        rises = any(later.value > before.value for before, later in pairwise(inside))
+        if rises and not _OTHERWISE.search(_NOTHING_LEFT.sub("", sentence.text)):
             hits = [*_more_done(page.text, inside, sentence.start)]
             yield from hits or _part_over_whole(page.text, inside)
             yield from _picked_out(page.text, inside)
@@ -125,7 +127,7 @@ def _more_done(text: str, inside: Sequence[Quantity], begin: int) -> Iterator[Hi
 def _says_outcome(text: str, words: str, quantity: Quantity) -> bool:
     if _done().fullmatch(words):
         return True
-    is_bare = re.fullmatch(_FILLING, words)
+    is_bare = compiled(_FILLING).fullmatch(words)
     return bool(is_bare and _done_behind().match(text, quantity.end))
 
 

@@ -52,6 +52,9 @@ def _is_of_something_else(text: str, hit: Hit) -> bool:
     return bool(_OF_SOMETHING_ELSE.search(text, max(0, hit.start - _LEAD), hit.end))
 
 
+_NO_HAN = when_used("[^\u4e00-\u9fff]")
+
+
 def _ill_measured(page: Page) -> Iterator[Hit]:
     found = [*_by_kind(page)]
     yield from found
@@ -74,7 +77,7 @@ def _by_kind(page: Page) -> Iterator[Hit]:
         if _PAUSE.match(page.text, quantity.end):
             begin = max(0, quantity.start - len(quantity.noun) - _ABOUT)
             told = page.text[begin : quantity.start]
-            known = _measure_of(re.split("[^\u4e00-\u9fff]", told)[-1])
+            known = _measure_of(_NO_HAN.split(told)[-1])
             # 收割机73台次: how often they came
             fits = known and {quantity.unit, quantity.unit.removesuffix("次")} & known[0]
             if known and not fits and not is_a_topic(page.text, quantity.end):

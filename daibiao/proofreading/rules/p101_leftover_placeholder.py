@@ -102,6 +102,7 @@ _TO_BE_DRAWN = when_used(
 _TO_BE_TICKED = when_used(r"(?:满意|赞成|反对|弃权|同意|称职)[（(][ \u3000]*[）)]")
 _COUNTED = when_used(rf"第□|[{_HAN}]□{_UNIT}(?![{_HAN}]{{0,4}}□(?!{_UNIT}))")
 _TIMES = when_used(r"[\d元人个名天次件米套台斤%）)]\s*$")
+_BESIDE = when_used(f"[{_BY}]")
 _NOT_A_BLANK = when_used(r"[xXｘＸ](?=光|射线|线|轴|染色体)")
 
 
@@ -184,8 +185,8 @@ def _is_something_else(text: str, match: re.Match[str]) -> bool:
     if _NOT_A_BLANK.match(mark + after) or _is_checkbox(text, match.start()):
         return True
     is_bullet = mark in {"*", "＊"} and (not before or before[-1] == "\n")
-    ends_well = re.match(rf"[{_BY}]", after or "，") or re.match(rf"[{_HAN}]", mark[-1])
-    touches = ends_well and (not before or re.match(rf"[{_BY}\d]", before[-1]))
+    ends_well = _BESIDE.match(after or "，") or "\u4e00" <= mark[-1] <= "\u9fff"
+    touches = ends_well and (not before or _BESIDE.match(before[-1]) or before[-1].isdecimal())
     return is_bullet or not touches
 
 

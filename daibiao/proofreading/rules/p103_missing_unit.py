@@ -9,7 +9,6 @@ from itertools import groupby
 from daibiao.proofreading.checks.by_line import by_line, only_with
 from daibiao.proofreading.debris.bare_numbers import BARE, MEASURES, bare_numbers
 from daibiao.proofreading.page import Page
-from daibiao.proofreading.parts.tables import tables_in
 from daibiao.proofreading.rule import Hit, Level, Rule
 from daibiao.proofreading.searching.when_used import when_used
 from daibiao.proofreading.words import column
@@ -74,7 +73,7 @@ def _in_a_column(page: Page) -> Iterator[Hit]:
 
 def _in_a_table(page: Page) -> Iterator[Hit]:
     """19 in a column whose other cells all say 人次."""
-    for table in tables_in(page.lines):
+    for table in page.tables:
         for cells in zip(*table.rows, strict=True):
             told = [(cell, m["unit"]) for cell in cells if (m := _CELL.fullmatch(cell.text))]
             bare = [cell for cell, unit in told if not unit and cell.text != "0"]

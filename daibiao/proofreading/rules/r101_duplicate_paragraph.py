@@ -13,17 +13,18 @@ _MARK = when_used(
     r"^(?:第?[一二三四五六七八九十\d]+[、.．条]|[（(][一二三四五六七八九十\d]+[）)]"
     r"|[一二三四五六七八九十]是)\s*"
 )
-_NOISE = when_used(
-    r"銆€|&nbsp;|\d{1,2}/\d{1,2}(?=[\u4e00-\u9fff])|[\s\ufffd□?，。；：、！？,.;:（）()“”\"]"
-)
+_LEFT_OVERS = when_used(r"銆€|&nbsp;|\d{1,2}/\d{1,2}(?=[\u4e00-\u9fff])")
+_NOISE = when_used(r"[\s\ufffd□?，。；：、！？,.;:（）()“”\"]")
 
 
 def check(page: Page) -> Iterator[Hit]:
     seen: dict[str, int] = {}
     said = {sentence.text: sentence.start for sentence in reversed(page.sentences)}
     level = Level.WARNING if page.is_regulation else None
+    soiled = {*page.lines_with(_LEFT_OVERS)}
     for number, line in enumerate(page.lines, start=1):
-        bare = _NOISE.sub("", _MARK.sub("", line.text))
+        bare = line.text[mark.end() :] if (mark := _MARK.match(line.text)) else line.text
+        bare = _NOISE.sub("", _LEFT_OVERS.sub("", bare) if line in soiled else bare)
         is_again = number > 1 and line.text == page.lines[number - 2].text and line.text[-1] == "。"
         if (
             len(bare) < (_RIGHT_BELOW if is_again else SHORTEST)

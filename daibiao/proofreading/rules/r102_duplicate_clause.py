@@ -149,10 +149,10 @@ def _sentences(page: Page) -> Iterator[Hit]:
     seen: set[str] = set()
     for sentence in page.sentences:
         if sentence.text in seen and sentence.text not in lines:
-            yield Hit(sentence.start, sentence.end, {"quote": sentence.text})
-        is_of_a_ballot = _MAY_RETURN.match(sentence.text.partition("，")[0])
-        if len(sentence.text) >= _LONG_SENTENCE and not is_of_a_ballot:
-            seen.add(sentence.text)
+            is_of_a_ballot = _MAY_RETURN.match(sentence.text.partition("，")[0])
+            if len(sentence.text) >= _LONG_SENTENCE and not is_of_a_ballot:
+                yield Hit(sentence.start, sentence.end, {"quote": sentence.text})
+        seen.add(sentence.text)
 
 
 def _once(line: Span, twice: re.Match[str], once: str, suggestion: str) -> Hit:

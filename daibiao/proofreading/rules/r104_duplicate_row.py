@@ -25,7 +25,7 @@ def check(page: Page) -> Iterator[Hit]:
     for line in page.lines:
         row = as_row(_NUMBERED.sub("", line.text))
         # rows of blanks to be filled in are alike on purpose
-        is_filled = sum(bool(_TOLD.search(cell)) for cell in row) > 1
+        is_filled = len(row) > 1 and sum(bool(_TOLD.search(cell)) for cell in row) > 1
         is_the_same_item = line.text == item and not line.text.endswith("。")
         is_listed = row in in_a_list and _A_SUM.search(line.text) and _is_one_list(in_a_list, row)
         item = line.text if _NUMBERED.match(line.text) or _AT_AN_HOUR.match(line.text) else ""

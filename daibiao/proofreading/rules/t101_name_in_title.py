@@ -4,12 +4,14 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator
+from functools import cache
 
 from daibiao.proofreading.language.lexicon import rarity
 from daibiao.proofreading.language.word_pairs import rarity_of_words
 from daibiao.proofreading.page import LONGEST_TITLE, Page
 from daibiao.proofreading.parts.spans import Span
 from daibiao.proofreading.rule import Hit, Level, Rule
+from daibiao.proofreading.searching.when_used import when_used
 from daibiao.proofreading.words import column
 
 _GENRE = (
@@ -72,8 +74,13 @@ def _is_a_word(told: str) -> bool:
     return len(told) == len("全文") and told in rarity()
 
 
+@cache
+def _sought(pattern: str) -> re.Pattern[str]:
+    return when_used(pattern)
+
+
 def _first(line: Span, patterns: Iterable[str]) -> Iterator[Hit]:
-    found = (m for p in patterns if (m := re.search(p, line.text)))
+    found = (m for p in patterns if (m := next(_sought(p).finditer(line.text), None)))
     match = next((m for m in found if not _is_a_word(m["at"])), None)
     if match:
         start = line.start + match.start("at")

@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections import defaultdict
+from collections.abc import Iterable, Iterator
 from functools import cache
 
 from daibiao.lib.surnames import RARE, SURNAMES
-from daibiao.proofreading.checks.by_line import LineHit, Searching, by_line
+from daibiao.proofreading.checks.by_line import LineHit, Searching, by_line, page_of
 from daibiao.proofreading.checks.wordlists import both, listed
 from daibiao.proofreading.language.homophones import sound_the_same
 from daibiao.proofreading.language.lexicon import rarity
@@ -15,7 +16,7 @@ from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
 from daibiao.proofreading.searching.holding import Lines
 from daibiao.proofreading.typos.alike import lines_with_one_alike, one_alike
-from daibiao.proofreading.typos.heard import heard, lines_with_slips
+from daibiao.proofreading.typos.heard import heard, with_slips
 from daibiao.proofreading.typos.likelier import is_likelier
 from daibiao.proofreading.typos.misspelt import (
     is_one_word,
@@ -28,7 +29,6 @@ from daibiao.proofreading.words import column
 
 _IN_LISTS = both(listed("typos"), one_slip("phrases", of_names=False))
 _LISTED = both(_IN_LISTS, misspelt)
-_GUESSED = one_alike
 _GUESS = "疑为错字或漏字"
 _A_NAME = 3  # times that it stands in a text
 _NAMES = frozenset("付代于时师")  # surnames that are taken for slips
@@ -49,10 +49,16 @@ _BEFORE_A_WORD, _BY_ITSELF = frozenset("对按以自起向从在与和将"), fro
 _TITLES = "主[席任]|书记|[镇乡县市组所站院局]长"
 
 
-def check(page: Page, *, may_have_slips: bool = True) -> Iterator[Hit]:
+def check(page: Page) -> Iterator[Hit]:
+    return _told(page, _LISTED(page), one_alike(page), heard(page.text))
+
+
+def _told(
+    page: Page, sure: Iterable[Hit], guessed: Iterable[Hit], slips: Iterable[tuple[int, int, str]]
+) -> Iterator[Hit]:
     """What sounds right is told only where nothing else was found."""
     taken: set[int] = set()
-    for is_sure, hits in ((True, _LISTED(page)), (False, _GUESSED(page))):
+    for is_sure, hits in ((True, sure), (False, guessed)):
         for hit in hits:
             if _is_right_after_all(page.text, hit):
                 continue
@@ -63,7 +69,7 @@ def check(page: Page, *, may_have_slips: bool = True) -> Iterator[Hit]:
             if is_sure or (is_new and _is_meant(page.text, hit)):
                 taken.update(range(hit.start, hit.end))
                 yield hit
-    for start, end, right in heard(page.text) if may_have_slips else ():
+    for start, end, right in slips:
         is_right = _is_a_name(page.text, start) or _ALSO_SAID.match(page.text, start)
         if taken.isdisjoint(range(start, end)) and not is_right:
             says = {"quote": page.text[start:end], "right": right, "reason": _GUESS}
@@ -72,11 +78,17 @@ def check(page: Page, *, may_have_slips: bool = True) -> Iterator[Hit]:
 
 def _read(lines: Lines) -> Iterator[LineHit]:
     """Most lines have nothing that anybody could wonder at."""
-    numbers = {number for number, _ in _IN_LISTS.read(lines)}
-    with_slips = lines_with_slips(lines)
-    numbers |= lines_with_misspelt(lines) | lines_with_one_alike(lines) | with_slips
-    for number in numbers:
-        for hit in check(Page(lines[number]), may_have_slips=number in with_slips):
+    sure: dict[int, list[Hit]] = defaultdict(list)
+    for number, hit in _IN_LISTS.read(lines):
+        sure[number].append(hit)
+    for number in lines_with_misspelt(lines):
+        sure[number] += misspelt(Page(lines[number]))
+    alike, (doubted, their_lines) = lines_with_one_alike(lines), with_slips(lines)
+    for number in {*sure, *alike, *their_lines}:
+        page = page_of(lines[number])
+        guessed = one_alike(page) if number in alike else ()
+        slips = heard(page.text, doubted) if number in their_lines else ()
+        for hit in _told(page, sure[number], guessed, slips):
             yield number, hit
 
 

@@ -160,8 +160,13 @@ def _read(lines: Lines) -> Iterator[LineHit]:
     """In a long text all particles are weighed at once, and few lines are read one by one."""
     numbers = lines_with(lines, _PARTICLE)
     if len(lines.text) > LONG:
-        runs = [(n, f"{BEGIN}{run}{END}") for n in numbers for run in _RUN.findall(lines[n])]
-        doubted = sifted_by(_doubted, [whole for _, whole in runs if _PARTICLE.search(whole)])
+        runs = [
+            (number, f"{BEGIN}{run}{END}")
+            for number in numbers
+            for run in _RUN.findall(lines[number])
+            if "的" in run or "地" in run or "得" in run
+        ]
+        doubted = sifted_by(_doubted, [whole for _, whole in runs])
         numbers = sorted({number for number, whole in runs if whole in doubted})
     return ((number, hit) for number in numbers for hit in _heard(Page(lines[number])))
 

@@ -9,6 +9,7 @@ from itertools import combinations
 from daibiao.proofreading.language.lexicon import taken_for
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
+from daibiao.proofreading.searching.holding import lines_of
 from daibiao.proofreading.searching.when_used import when_used
 from daibiao.proofreading.words import column, lines
 
@@ -35,13 +36,14 @@ def check(page: Page) -> Iterator[Hit]:
 
 def _said_otherwise(text: str) -> Iterator[Hit]:
     """牢记初心、不忘使命: two parts have changed places; 有机结合: the last word is another."""
+    held = lines_of(text)
     for wrong, right in _exchanged():
-        at = text.find(wrong)
+        at = text.find(wrong) if held.may_have(wrong) else -1
         if at >= 0:
             yield Hit.replacing(at, at + len(wrong), {"quote": wrong, "right": right}, right)
     for phrase in lines("watchwords"):
         begins, ends = phrase[:-_PART], phrase[-_PART:]
-        at = text.find(begins) if len(phrase) >= _LONG else -1
+        at = text.find(begins) if len(phrase) >= _LONG and held.may_have(begins) else -1
         told = text[at + len(begins) : at + len(phrase)]
         if at >= 0 and told != ends and len(told) == _PART and _HAN.fullmatch(told):
             start = at + len(begins)
@@ -68,12 +70,13 @@ def _meant(said: str) -> str | None:
     names = column("slogans")
     if said in names:
         return said
-    slogans = [name for name in names if sorted(name) == sorted(said) or _is_one_off(said, name)]
+    alike = (name for name in names if len(name) == len(said))
+    slogans = [name for name in alike if sorted(name) == sorted(said) or _is_one_off(said, name)]
     return slogans[0] if len(slogans) == 1 else None
 
 
 def _is_one_off(said: str, name: str) -> bool:
-    if len(said) != len(name) or len(name) < SHORTEST:
+    if len(name) < SHORTEST:
         return False
     off = [(a, b) for a, b in zip(said, name, strict=True) if a != b]
     return len(off) == 1 and (off[0][0] in taken_for().get(off[0][1], ()) or _is_a_number(*off[0]))

@@ -9,6 +9,7 @@ from itertools import pairwise
 
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
+from daibiao.proofreading.searching.holding import lines_of
 from daibiao.proofreading.searching.when_used import when_used
 from daibiao.proofreading.words import rows
 
@@ -18,7 +19,7 @@ FEW = 3
 def check(page: Page) -> Iterator[Hit]:
     """All but one stand in their order, and where that one belongs stands another."""
     for items, pattern, source in _series():
-        if sum(item in page.text for item in items) < len(items) - 1:
+        if sum(map(lines_of(page.text).may_have, items)) < len(items) - 1:
             continue
         for match in pattern.finditer(page.text):
             wrong = next(at for at, item in enumerate(items) if match[f"_{at}"] is not None)

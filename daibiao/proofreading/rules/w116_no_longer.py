@@ -25,6 +25,8 @@ def check(page: Page) -> Iterator[Hit]:
         (_STEPPED_DOWN, rf"(?<!原)(?<!前)(?:{_POST})(?P<at>{{old}})(?!等|的|和)"),
     ):
         for match in pattern.finditer(page.text):
+            if page.text.find(match["old"], match.end()) < 0:
+                continue
             later = when_used(told.format(old=re.escape(match["old"])))
             found = later.search(page.text, match.end())
             if found:

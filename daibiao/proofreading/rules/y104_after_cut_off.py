@@ -148,11 +148,11 @@ _SAYS_ITS_MONTHS = when_used(
 
 def _told_cut_off(page: Page, year: int) -> date | None:
     """本报告统计时间为1月1日至10月31日; 现将上半年工作汇报如下."""
-    days = _SAYS_ITS_DAYS.search(page.text)
+    days = next(_SAYS_ITS_DAYS.finditer(page.text), None)
     if days:
         years = re.findall(r"(20\d\d)年", days[0])
         return _end_of(int(years[-1] if years else year), int(days["month"]), int(days["day"] or 0))
-    months = _SAYS_ITS_MONTHS.search(page.text)
+    months = next(_SAYS_ITS_MONTHS.finditer(page.text), None)
     month = next((m for words, m in _PERIODS if months and words.search(months["words"])), None)
     return _end_of(year, month) if month else None
 

@@ -7,55 +7,73 @@ character stands at the place before it.
 from __future__ import annotations
 
 import re
-from collections.abc import Container
-from functools import cached_property
+from collections.abc import Sequence
 
 import numpy as np
 
+from daibiao.proofreading.searching.pairs import PAIR, Pairs
 from daibiao.proofreading.searching.tables import Marks, Places, among, signs_of
 
 # a character, all from one to another, or a kind like \d
 Member = str | tuple[str, str]
 BYTE = 8
 _FEW = 10  # bits, which are found more quickly one by one
+_MANY = 8  # words or characters, which are looked up more quickly all at once
 
 
 class Bits:
-    """`held` are the characters of the text, and each two that stand together."""
-
-    def __init__(self, text: str, held: Container[str]) -> None:
-        self._held, self._size = held, len(text)
+    def __init__(self, text: str, pairs: Pairs) -> None:
+        self._pairs, self._held, self._size = pairs, pairs.rows, len(text)
         self._signs = signs_of(text[::-1])
         # two sets of places tell any character, and few hundred tell them all
         self._halves = (self._signs >> BYTE).astype(np.uint16), self._signs.astype(np.uint8)
         self._by_half: tuple[dict[int, int], dict[int, int]] = {}, {}
         self._by_sign: dict[str, int] = {}
         self._sets: dict[tuple[Member, ...], int] = {}
+        self._words: dict[tuple[str, ...], int] = {}
         self.everywhere = (2 << len(text)) - 1
         self.characters = self.everywhere ^ 1
         breaks = self._sign("\n")
+        self.in_lines = self.characters ^ breaks
         self.line_begins, self.line_ends = breaks >> 1 | 1 << len(text), breaks | 1
 
-    def places(self, bits: int) -> list[int]:
+    def places(self, bits: int) -> Places:
         """As offsets into the text, in their order."""
-        return [self._size - bit for bit in reversed(marked(bits))]
-
-    def stretches_with(self, bits: int, begins: Places) -> list[int]:
-        """The numbers of those that have one of the places; each reaches up to the next."""
-        marks = _unpacked(bits, self._size + 1)[::-1]
-        return np.flatnonzero(np.logical_or.reduceat(marks, begins)).tolist()
+        return self._size - _unpacked(bits).nonzero()[0][::-1]
 
     def words(self, words: tuple[str, ...], ends: int) -> int:
-        """Where one of them begins that ends at one of the places."""
-        found, last, held = 0, ends << 1, self._held
-        for word in words:
-            if word[-2:] in held and word[:2] in held:
-                bits = last & self._sign(word[-1])
-                for sign in word[-2::-1]:
-                    bits = bits and bits << 1 & self._sign(sign)
-                if bits:
-                    found |= bits
+        """Where one of them may begin that ends at one of the places; they are of one length."""
+        found = self._words.get(words)
+        if found is None:
+            found = self._words[words] = self._begun(words)
+        return found and found & ends << len(words[0])
+
+    def _begun(self, words: tuple[str, ...]) -> int:
+        held, size = self._held, len(words[0])
+        there = [word for word in words if word[:PAIR] in held and word[-PAIR:] in held]
+        if len(there) > _MANY:  # the beginning of one and the end of another pass, too
+            found = self._any_held([word[:PAIR] for word in there])
+            if size > PAIR:
+                found &= self._any_held([word[-PAIR:] for word in there]) << size - PAIR
+            return found
+        found = 0
+        for word in there:
+            bits = self._sign(word[-1])
+            for sign in word[-2::-1]:
+                bits = bits and bits << 1 & self._sign(sign)
+            if bits:
+                found |= bits
         return found
+
+    def _any_held(self, told: Sequence[str]) -> int:
+        """Where one of the characters stands, or one of the pairs begins."""
+        marks = np.zeros(self._size, np.bool_)
+        marks[self._size - 1 - self._pairs.places_of(told)] = True
+        return _packed(marks)
+
+    def as_before(self, steps: int) -> int:
+        """Where the same character stands as so many steps before."""
+        return _packed(self._signs[:-steps] == self._signs[steps:])
 
     def one_of(self, members: tuple[Member, ...]) -> int:
         """Where a character of such a set stands."""
@@ -65,22 +83,18 @@ class Bits:
         return found
 
     def _any(self, members: tuple[Member, ...]) -> int:
-        found = 0
+        found, signs = 0, []
         for member in members:
             if isinstance(member, str) and len(member) == 1:
-                found |= self._sign(member)
+                signs.append(member)
             else:
                 found |= self.one_of((member,)) if members[1:] else self._of_a_member(member)
-        return found
+        return found | self._begun(tuple(signs)) if signs else found
 
     def _of_a_member(self, member: Member) -> int:
         if isinstance(member, tuple):
             return _packed((self._signs >= ord(member[0])) & (self._signs <= ord(member[1])))
-        return _packed(among(self._signs, re.findall(member, self._alphabet)))
-
-    @cached_property
-    def _alphabet(self) -> str:
-        return "".join(map(chr, np.flatnonzero(np.bincount(self._signs)).tolist()))
+        return _packed(among(self._signs, re.findall(member, self._pairs.alphabet)))
 
     def _sign(self, sign: str) -> int:
         bits = self._by_sign.get(sign)
@@ -100,7 +114,7 @@ class Bits:
 def marked(bits: int) -> list[int]:
     """Which bits are set, from the lowest on."""
     if bits.bit_count() > _FEW:
-        return np.flatnonzero(_unpacked(bits, bits.bit_length())).tolist()
+        return _unpacked(bits).nonzero()[0].tolist()
     found = []
     while bits:
         found.append(bits.bit_length() - 1)
@@ -108,9 +122,9 @@ def marked(bits: int) -> list[int]:
     return found[::-1]
 
 
-def _unpacked(bits: int, size: int) -> Marks:
-    packed = np.frombuffer(bits.to_bytes(size // BYTE + 1, "little"), np.uint8)
-    return np.unpackbits(packed, count=size, bitorder="little").view(np.bool_)
+def _unpacked(bits: int) -> Marks:
+    packed = np.frombuffer(bits.to_bytes(bits.bit_length() // BYTE + 1, "little"), np.uint8)
+    return np.unpackbits(packed, bitorder="little").view(np.bool_)
 
 
 def _packed(marks: Marks) -> int:

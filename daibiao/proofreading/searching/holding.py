@@ -15,10 +15,10 @@ import numpy as np
 
 from daibiao.proofreading.searching.bits import BYTE, Bits, marked
 from daibiao.proofreading.searching.literals import LONG, Needs, Texts
-from daibiao.proofreading.searching.tables import Places, signs_of
+from daibiao.proofreading.searching.pairs import PAIR, Pairs
+from daibiao.proofreading.searching.tables import Places
 
-_PAIR, _LONG_LITERAL = 2, 5
-_SPARSE = 20  # lines for each place: from there on it is quicker to ask the places than the lines
+_LONG_LITERAL = 5
 
 
 class Lines:
@@ -27,11 +27,12 @@ class Lines:
         self._lines = text.split("\n")
         self.begins = [0, *accumulate(len(line) + 1 for line in self._lines)]
         self.number = len(self._lines)
-        # each character and each two that stand together, with their row in the table
-        self._width = self.number // BYTE + 1
-        self.signs, self._table = _by_what_they_hold(text, self._width)
+        self.pairs = Pairs(text)
+        self.signs = self.pairs.rows
+        # for each place the number of its line; a break belongs to the line before it
+        self._numbers: Places = np.arange(self.number).repeat(np.diff(self.begins))
+        self._with_a_pair = _Table(self.pairs, self._numbers)
         self._by_group: dict[Texts, int] = {}
-        self._by_row: dict[int, int] = {}
 
     @property
     def bits(self) -> Bits:
@@ -44,15 +45,27 @@ class Lines:
         """The line in which a place of the text lies."""
         return bisect(self.begins, at) - 1
 
-    def numbers_at(self, bits: int) -> set[int]:
-        """The lines in which these places lie; a break belongs to the line before it."""
-        if bits.bit_count() < self.number // _SPARSE:
-            return {*map(self.number_at, self.bits.places(bits))}
-        return {*self.bits.stretches_with(bits, self._begins)}
+    @cached_property
+    def by_text(self) -> Mapping[str, int]:
+        """The number of each line; of equal ones the last."""
+        return dict(zip(self._lines, range(self.number), strict=True))
+
+    def spread(self, places: Places) -> tuple[list[int], list[int]]:
+        """Places in their order, each counted from its line; and the first one of each line."""
+        numbers = self._numbers[places]
+        firsts = numbers.searchsorted(np.arange(self.number + 1))
+        return (places - self._begins[numbers]).tolist(), firsts.tolist()
+
+    def numbers_at(self, places: Places) -> set[int]:
+        """The lines in which these places lie; what begins at a break may be of the next line."""
+        is_begun = np.zeros(self.number, np.bool_)
+        is_begun[self._numbers[places]] = True
+        is_begun[self._numbers.take(places + 1, mode="clip")] = True
+        return {*is_begun.nonzero()[0].tolist()}
 
     @cached_property
     def _begins(self) -> Places:
-        return np.array(self.begins[:-1], np.intp)
+        return np.array(self.begins, np.intp)
 
     def span(self, number: int) -> tuple[int, int]:
         """Begin and end of a line, without its break."""
@@ -64,14 +77,23 @@ class Lines:
         """
         if not needs:
             return range(self.number)
+        bits = self.with_one_of(needs)
+        return marked(bits) if bits else ()
+
+    def with_one_of(self, needs: Needs) -> int:
+        """The same as a bit for each line, where something is known."""
         bits = 0
         for part in needs:
             bits |= self._with_all(part)
-        return marked(bits)
+        return bits
+
+    def may_have(self, words: str) -> bool:
+        """Whether they may stand in one line; quicker than to look."""
+        return bool(self._with_any((words,)))
 
     def _with_all(self, part: Iterable[Texts]) -> int:
         bits = -1
-        for held in sorted(part, key=len):
+        for held in part:
             found = self._by_group.get(held)
             if found is None:
                 found = self._by_group[held] = self._with_any(held)
@@ -82,30 +104,22 @@ class Lines:
     def _with_any(self, held: Texts) -> int:
         bits, signs = 0, self.signs
         for literal in held:
-            if literal[:_PAIR] in signs and literal[-_PAIR:] in signs and "\n" not in literal:
+            if len(literal) <= PAIR:
+                if literal in signs and "\n" not in literal:
+                    bits |= self._with_a_pair[literal]
+            elif literal[-PAIR:] in signs and literal[:PAIR] in signs and "\n" not in literal:
                 bits |= self._with(literal)
         return bits
 
     def _with(self, literal: str) -> int:
-        """The lines that hold it, if the text has its ends; told by its pairs, and looked at where
-        it is long.
-        """
-        signs, row = self.signs, self._row
-        found = row(signs[literal[:_PAIR]]) & row(signs[literal[-_PAIR:]])
-        for at in range(1, len(literal) - _PAIR):
-            if not found or (pair := literal[at : at + _PAIR]) not in signs:
+        """The lines that hold a longer one: told by its pairs, and looked at where it is long."""
+        found = -1
+        for at in range(len(literal) - 1):
+            if not (found := found & self._with_a_pair[literal[at : at + PAIR]]):
                 return 0
-            found &= row(signs[pair])
-        if not found or len(literal) < _LONG_LITERAL:
+        if len(literal) < _LONG_LITERAL:
             return found
         return sum(1 << number for number in marked(found) if literal in self._lines[number])
-
-    def _row(self, row: int) -> int:
-        bits = self._by_row.get(row)
-        if bits is None:
-            told = self._table[row * self._width : (row + 1) * self._width]
-            bits = self._by_row[row] = int.from_bytes(told, "little")
-        return bits
 
     def around(self, number: int) -> tuple[int, int]:
         """A line with the break before it, and one character more than the break behind it: its
@@ -114,29 +128,29 @@ class Lines:
         return self.begins[number] - 1 if number else 0, self.begins[number + 1] + 1
 
 
-def _by_what_they_hold(text: str, width: int) -> tuple[Mapping[str, int], bytearray]:
-    """The row of each character and of each pair; a row has `width` bytes, a bit for each line."""
-    signs = signs_of(text)
-    numbers = (signs == ord("\n")).cumsum()
-    # numbers of two bytes are sorted many times more quickly
-    signs = signs.astype(np.min_scalar_type(signs.max(initial=0)))
-    held: list[str] = []
-    places = []
-    for columns in (signs[None], np.stack((signs[:-1], signs[1:]))):
-        order, size = np.lexsort(columns), len(columns)
-        is_first = np.ones(len(order), np.bool_)
-        is_first[1:] = np.diff(columns[:, order]).any(axis=0)
-        places.append((is_first.cumsum() + len(held) - 1) * width * BYTE + numbers[order])
-        held += [text[at : at + size] for at in order[is_first].tolist()]
-    table, bits = bytearray(len(held) * width), np.concatenate(places)
-    np.bitwise_or.at(np.frombuffer(table, np.uint8), bits // BYTE, (1 << bits % BYTE).astype("u1"))
-    return dict(zip(held, range(len(held)), strict=True)), table
+class _Table(dict[str, int]):
+    """For a character or a pair a bit for each line that holds it."""
+
+    def __init__(self, pairs: Pairs, numbers: Places) -> None:
+        self._rows, self._width = pairs.rows, int(numbers[-1]) // BYTE + 1
+        self._told = bytearray(len(self._rows) * self._width)
+        rows = np.arange(len(self._rows)).repeat(np.diff(pairs.begins))
+        lines = numbers[pairs.places]
+        places, bits = rows * self._width + (lines >> 3), 1 << (lines & BYTE - 1).astype(np.uint8)
+        np.bitwise_or.at(np.frombuffer(self._told, np.uint8), places, bits)
+
+    def __missing__(self, held: str) -> int:
+        if held not in self._rows:
+            return 0
+        begin = self._rows[held] * self._width
+        bits = self[held] = int.from_bytes(self._told[begin : begin + self._width], "little")
+        return bits
 
 
 @lru_cache(2)
 def _bits_of(lines: Lines) -> Bits:
     """They are large: only those of one text are kept, and of its new lines."""
-    return Bits(lines.text, lines.signs)
+    return Bits(lines.text, lines.pairs)
 
 
 @lru_cache(4)
@@ -148,7 +162,7 @@ def lines_of(text: str) -> Lines:
 def may_hold(text: str, needs: Needs) -> bool:
     """Whether a text holds all that one part of a pattern needs, or nothing is known of it."""
     if len(text) > LONG:
-        return bool(lines_of(text).holding(needs))
+        return not needs or bool(lines_of(text).with_one_of(needs))
     return not needs or any(
         all(any(told in text for told in held) for held in part) for part in needs
     )

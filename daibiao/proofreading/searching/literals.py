@@ -47,7 +47,8 @@ def needs_of(pattern: str) -> Needs:
     if NOT_READ.search(pattern):
         return ()
     parts = _Reader(pattern).parts()
-    needs = tuple(tuple(dict.fromkeys(part.needs)) for part in parts)
+    # the small groups first: where one is missing, the others are not looked up
+    needs = tuple(tuple(sorted(dict.fromkeys(part.needs), key=len)) for part in parts)
     return needs if all(needs) else ()
 
 

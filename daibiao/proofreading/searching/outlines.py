@@ -1,8 +1,8 @@
 """Where a match of a pattern may begin, told for all places of a long text at once.
 
 The outline of a pattern is followed from its end: each piece is given the places at which the rest
-matches, and tells those at which it matches with the rest. It leaves out what must not stand
-somewhere, and lets long repetitions go on: so it tells too many places, and never too few.
+matches, and tells those at which it matches with the rest. It leaves out words that must not
+stand somewhere, and lets long repetitions go on: so it tells too many places, never too few.
 """
 
 from __future__ import annotations
@@ -111,6 +111,33 @@ class Beside(Outline):
 
     def before(self, text: Bits, rest: int) -> int:
         return rest & self._inner.before(text, text.everywhere) >> self._back
+
+
+class NotBeside(Outline):
+    """A set of which none may stand behind a place, or before it.
+
+    Breaks are left out of it: a line that is read alone has none at its ends.
+    """
+
+    def __init__(self, inner: OneOf, *, looks_back: bool) -> None:
+        self._inner, self._back = inner, int(looks_back)
+
+    def before(self, text: Bits, rest: int) -> int:
+        barred = self._inner.places(text) & text.in_lines
+        return rest ^ rest & barred >> self._back
+
+
+class Again(Outline):
+    """The same characters as the last so many."""
+
+    def __init__(self, size: int) -> None:
+        self.least = size
+
+    def before(self, text: Bits, rest: int) -> int:
+        same = text.as_before(self.least)
+        for _ in range(self.least):
+            rest = same & rest << 1
+        return rest
 
 
 class Edge(Outline):

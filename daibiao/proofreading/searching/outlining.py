@@ -10,9 +10,11 @@ from functools import cache
 from daibiao.proofreading.searching.bits import Member
 from daibiao.proofreading.searching.literals import NOT_READ, PIECES
 from daibiao.proofreading.searching.outlines import (
+    Again,
     Beside,
     Edge,
     Either,
+    NotBeside,
     OneOf,
     Outline,
     Repeated,
@@ -24,6 +26,8 @@ _MEMBER = re.compile(r"(\\.|[^\\])(?:-(\\.|[^\\]))?", re.DOTALL)
 _CODED = re.compile(r"\\(?:u[0-9a-fA-F]{4}|x[0-9a-fA-F]{2}|.)", re.DOTALL)
 # one that asks nothing of what stands around it: where it is said again, it matches again
 _SIMPLE_GROUP = re.compile(r"\(\?P<(\w+)>((?:\[[^\]()]*\]|\\[dsw]|[^()\[\\^$])*)\)")
+# so many characters of a set, and the same at once again
+_TWICE = re.compile(r"(\(\?P<(\w+)>(?:\(\?![^()]*\))?\[[^\]()]*\](?:\{(\d)\})?\))\(\?P=\2\)")
 _KINDS = frozenset([r"\d", r"\D", r"\s", r"\S", r"\w", r"\W"])
 _NAMED = {r"\n": "\n", r"\r": "\r", r"\t": "\t"}
 _TIMES = {"?": (0, 1), "*": (0, None), "+": (1, None)}
@@ -39,18 +43,18 @@ class _NotRead(Exception):
 @cache
 def outline_of(pattern: str, *, of_whole_lines: bool) -> Outline | None:
     """None where it cannot be told. A pattern that is asked about pieces of lines may find its `^`
-    and `$` anywhere.
+    and `$` anywhere, and nothing beside it where the text has something.
     """
     if NOT_READ.search(pattern):
         return None
-    plain = _CODED.sub(_decoded, pattern)
+    plain = _TWICE.sub(_by_its_size, _CODED.sub(_decoded, pattern))
     for name, inner in _SIMPLE_GROUP.findall(plain):
         plain = plain.replace(f"(?P={name})", f"(?:{inner})")
     pieces = [(match.lastgroup or "", match[0]) for match in PIECES.finditer(plain)]
     if "".join(told for _, told in pieces) != plain:
         return None
     if not of_whole_lines:
-        pieces = [("nothing", "") if piece[1] in _EDGES else piece for piece in pieces]
+        pieces = [*map(_in_a_piece, pieces)]
     try:
         return _group([("mark", ")"), *reversed(pieces)])
     except _NotRead:
@@ -61,6 +65,18 @@ def _decoded(escaped: re.Match[str]) -> str:
     """A character that is told by its number as itself."""
     number = escaped[0][2:]
     return re.escape(chr(int(number, 16))) if number else escaped[0]
+
+
+def _by_its_size(twice: re.Match[str]) -> str:
+    """No group can have a number for its name."""
+    return f"{twice[1]}(?P={twice[3] or 1})"
+
+
+def _in_a_piece(piece: tuple[str, str]) -> tuple[str, str]:
+    kind, told = piece
+    if kind == "opens" and told[-1] == "!":
+        return "left out", told
+    return ("nothing", "") if told in _EDGES else piece
 
 
 def _group(pieces: Pieces) -> Outline:
@@ -93,17 +109,30 @@ def _together(parts: Sequence[Outline]) -> Iterator[Outline]:
 def _piece(kind: str, told: str, pieces: Pieces) -> Outline:
     if kind == "plain":
         return Words(told)
-    if kind == "opens":
+    if kind in {"opens", "left out"}:
         inner = _group(pieces)
-        looks = {"!": _NOTHING, "=": Beside(inner, looks_back="<" in told)}
-        return looks.get(told[-1], inner)
-    if kind == "set":
-        return _set(told)
+        return _opened(told, inner) if kind == "opens" else _NOTHING
+    if kind in {"set", "back"}:
+        return _set(told) if kind == "set" else _again(told)
     if told in _EDGES:
         return Edge(is_end=_EDGES[told])
     if told in {"", r"\b", r"\B"}:
         return _NOTHING
     return OneOf("\n", is_negated=True) if told == "." else OneOf(_sign(told))
+
+
+def _again(told: str) -> Outline:
+    """Where its size is not known, it may be anything."""
+    size = told.removeprefix("(?P=").removesuffix(")")
+    return Again(int(size)) if size.isdigit() else Repeated(OneOf(is_negated=True), 0, None)
+
+
+def _opened(how: str, inner: Outline) -> Outline:
+    if how[-1] == "=":
+        return Beside(inner, looks_back="<" in how)
+    if how[-1] == "!":
+        return NotBeside(inner, looks_back="<" in how) if isinstance(inner, OneOf) else _NOTHING
+    return inner
 
 
 @cache

@@ -21,11 +21,12 @@ from daibiao.proofreading.searching.literals import (
 )
 from daibiao.proofreading.searching.outlines import Outline
 from daibiao.proofreading.searching.outlining import outline_of
+from daibiao.proofreading.searching.starts import Starts, being_read, known_in
 
 # following an outline costs as much as to search so many lines, and one more for so many signs
 _MANY, _SIGNS = 10, 12
-# trying a pattern at one place costs as much as to let it run over so many
-_SELDOM = 15
+# a pattern that was asked about so many lines of a long text will be asked about many more
+_A_HABIT = 12
 # a pattern that is asked more often than this is better compiled, whatever the texts hold
 _OFTEN = 40
 _ASKED = ("search", "match", "fullmatch", "findall", "sub", "split", "pattern")
@@ -86,6 +87,13 @@ class _Pattern:
             return self._in_a_long_text(lines_of(text), *span)
         if span:
             return self.everywhere(text, *span)
+        lines = being_read.get()
+        if lines and (number := lines.by_text.get(text)) is not None:
+            known = known_in(lines)
+            known.asked[self] += 1
+            if known.asked[self] > _A_HABIT and (starts := self._few_starts(lines)):
+                here = starts.in_line(number)
+                return self._at(text, here) if here else iter(())
         return self._anywhere(text) if self._to_spare else self.everywhere(text)
 
     def _anywhere(self, text: str) -> Iterator[re.Match[str]]:
@@ -97,12 +105,13 @@ class _Pattern:
 
     def _in_a_long_text(self, lines: Lines, *begin: int) -> Iterator[re.Match[str]]:
         if self._is_of_a_line and not begin:
-            return self._in_lines(lines)
-        outline = self._outline(of_whole_lines=True)
-        if outline and outline.least:
-            starts = outline.before(lines.bits, lines.bits.everywhere)
-            if starts.bit_count() * _SELDOM < len(lines.text):
-                return self._at(lines.text, lines.bits.places(starts), *begin)
+            numbers = self._numbers(lines, lines.around)
+            if len(numbers) <= _MANY:
+                return self._in_lines(lines, numbers)
+        if starts := self._few_starts(lines):
+            return self._at(lines.text, starts.places.tolist(), *begin)
+        if self._is_of_a_line and not begin and len(numbers) * 2 < lines.number:
+            return self._in_lines(lines, numbers)
         return self.everywhere(lines.text, *begin) if begin else self._anywhere(lines.text)
 
     def _at(self, text: str, starts: Iterable[int], end: int = 0) -> Iterator[re.Match[str]]:
@@ -112,25 +121,39 @@ class _Pattern:
                 end = match.end()
                 yield match
 
-    def _outline(self, *, of_whole_lines: bool) -> Outline | None:
+    @cached_property
+    def outline(self) -> Outline | None:
+        return self._outlined(of_whole_lines=True)
+
+    @cached_property
+    def _outline_in_pieces(self) -> Outline | None:
+        return self._outlined(of_whole_lines=False)
+
+    def _outlined(self, *, of_whole_lines: bool) -> Outline | None:
         told, flags = self._told
         if flags not in {0, re.MULTILINE}:
             return None
         return outline_of(_with_letters(told), of_whole_lines=of_whole_lines)
+
+    def _few_starts(self, lines: Lines) -> Starts | None:
+        """Where it may begin; None where it is quicker to let it run."""
+        known = known_in(lines).few
+        if self not in known:
+            parts = self._parts or (self,)
+            if self._is_of_a_line:
+                parts = tuple(p for p in parts if not p.needs or lines.with_one_of(p.needs))
+            known[self] = known_in(lines).few_of([part.outline for part in parts])
+        return known[self]
 
     def holding(self, lines: Lines, *, of_whole_lines: bool) -> Sequence[int]:
         """The lines that hold what it needs; where they are many, only if it may begin there."""
         numbers = lines.holding(self.needs)
         # compiling costs more than any outline
         spares_much = self._to_spare and len(lines.text) > LONG
-        is_worth_it = len(numbers) > (0 if spares_much else _MANY + len(self._told[0]) // _SIGNS)
-        outline = self._outline(of_whole_lines=of_whole_lines) if is_worth_it else None
-        if not outline:
+        if len(numbers) <= (0 if spares_much else _MANY + len(self._told[0]) // _SIGNS):
             return numbers
-        starts = outline.before(lines.bits, lines.bits.everywhere)
-        # what begins at a break may be of the next line
-        begun = lines.numbers_at(starts | (starts & lines.bits.line_ends) >> 1)
-        return sorted(begun.intersection(numbers))
+        outline = self.outline if of_whole_lines else self._outline_in_pieces
+        return known_in(lines).of(outline).among(numbers) if outline else numbers
 
     def by_parts(self, lines: Lines, *, of_whole_lines: bool) -> Iterator[int]:
         """The same, told by each part for itself; some lines come twice."""
@@ -142,9 +165,9 @@ class _Pattern:
             return any(any(part.finditer(text)) for part in self._parts)
         return not self.needs or may_hold(text, self.needs)
 
-    def _in_lines(self, lines: Lines) -> Iterator[re.Match[str]]:
+    def _in_lines(self, lines: Lines, numbers: Iterable[int]) -> Iterator[re.Match[str]]:
         """Those that begin in a line, or at the break before it."""
-        for number in self._numbers(lines, lines.around):
+        for number in numbers:
             begin, end = lines.around(number)
             for match in self.everywhere(lines.text, begin, end):
                 if match.start() >= end - 2 and number + 1 < lines.number:
@@ -157,7 +180,7 @@ class _Pattern:
 
     def _numbers(
         self, lines: Lines, around: Callable[[int], tuple[int, int]] | None
-    ) -> Iterable[int]:
+    ) -> Sequence[int]:
         if not self._parts:
             return self.holding(lines, of_whole_lines=True)
         found: set[int] = set()

@@ -17,7 +17,7 @@ _TEXT = "收到建议12件，办结9件。\n\n😀会议会议 a-b\u3000第３�
 def _starts(pattern: str, *, of_whole_lines: bool = True) -> list[int]:
     outline, bits = outline_of(pattern, of_whole_lines=of_whole_lines), Lines(_TEXT).bits
     assert outline is not None
-    return bits.places(outline.before(bits, bits.everywhere))
+    return bits.places(outline.before(bits, bits.everywhere)).tolist()
 
 
 def _real(pattern: str) -> list[int]:
@@ -36,6 +36,10 @@ def _real(pattern: str) -> list[int]:
         r"(?:会议){2}\s[a-c]\-.\u3000",
         r"。\n+[^\W\d]?.会",
         r"[\u4e00-\u9fff]{2,3}?\d",
+        r"(?<![\d.])\d+(?![\d件])",
+        r"(?P<two>[\u4e00-\u9fff]{2})(?P=two)",
+        "收到|建议|办结|会议|万元|件建|结9|到建|议1|没有",
+        "[收到建议件办结会第页约没]",
     ],
 )
 def test_it_tells_where_matches_begin(pattern: str) -> None:
@@ -43,7 +47,14 @@ def test_it_tells_where_matches_begin(pattern: str) -> None:
 
 
 @pytest.mark.parametrize(
-    "pattern", [r"(?<!议)\d+件", r"[^\n]{0,7}万元", r"(?P<once>[会建]议)(?P=once)", r"\b\d"]
+    "pattern",
+    [
+        r"(?<!建议)\d+件",
+        r"[^\n]{0,7}万元",
+        r"(?P<once>[会建]议)(?P=once)",
+        r"(?P<a>(?<=😀)会)议(?P=a)",
+        r"\b\d",
+    ],
 )
 def test_what_it_leaves_out_only_adds_places(pattern: str) -> None:
     assert set(_starts(pattern)) >= set(_real(pattern)) != set()
@@ -54,7 +65,7 @@ def test_a_piece_of_a_line_may_end_anywhere() -> None:
     assert _starts("^办结$", of_whole_lines=False) == [_TEXT.index("办结")]
 
 
-@pytest.mark.parametrize("pattern", ["(?i)a", r"(会议)\1", "(?P<a>(?<=到)建)(?P=a)"])
+@pytest.mark.parametrize("pattern", ["(?i)a", r"(会议)\1"])
 def test_what_cannot_be_told_has_none(pattern: str) -> None:
     assert outline_of(pattern, of_whole_lines=True) is None
 

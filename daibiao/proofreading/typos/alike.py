@@ -5,31 +5,22 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterator, Mapping
 from functools import cache, lru_cache
-from operator import ne
-
-import numpy as np
 
 from daibiao.proofreading.language.homophones import sound_the_same
 from daibiao.proofreading.language.lexicon import is_often_mixed_up, rarity, taken_for, unlikelihood
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit
 from daibiao.proofreading.searching.holding import Lines
-from daibiao.proofreading.searching.tables import Table, places_of, table_of
+from daibiao.proofreading.searching.phrases import Phrases
 from daibiao.proofreading.words import column
 
 COLLOCATIONS, IDIOMS = "collocations", "idioms"
 _HALF, SHORTEST = 2, 4
-# from the first of three characters to the other two, in the order of `_by_three`
-_STEPS = ((1, 2), (1, 3), (2, 3))
 _PARTICLES = frozenset("的地得")
 _BEFORE_A_WORD, _NUMBERS = (
     frozenset("向要由在对给把被让和与到从请还都就"),
     frozenset("一二两三四五六七八九十几"),
 )
-
-
-# phrases by three of their characters, each with how far into the phrase these begin
-Index = Mapping[str, list[tuple[int, str]]]
 
 
 def one_alike(page: Page) -> Iterator[Hit]:
@@ -53,27 +44,16 @@ def _in_line(text: str) -> tuple[tuple[int, str, str, str], ...]:
 
 
 def _found(text: str) -> Iterator[tuple[int, str, str, str]]:
-    for start, phrase in _near(text, _by_three()):
+    for start, phrase in _phrases().but_for_one(text):
         end = start + len(phrase)
-        if start >= 0 and end <= len(text):
-            told = text[start:end]
-            after = text[end : end + _HALF].partition("\n")[0]
-            if wrong := _wrong(told, phrase, after):
-                yield start, told, phrase, wrong
-
-
-def _near(text: str, indexes: tuple[Index, Index, Index]) -> Iterator[tuple[int, str]]:
-    """Where a phrase may stand with one character wrong."""
-    for index, table, (second, third) in zip(indexes, _tables(), _STEPS, strict=True):
-        for at in places_of(table, text, 0, second, third):
-            for ahead, phrase in index.get(text[at] + text[at + second] + text[at + third], ()):
-                if not text.startswith(phrase, at - ahead):
-                    yield at - ahead, phrase
+        told, after = text[start:end], text[end : end + _HALF].partition("\n")[0]
+        if wrong := _wrong(told, phrase, after):
+            yield start, told, phrase, wrong
 
 
 @cache
-def _tables() -> tuple[Table[np.bool_], ...]:
-    return tuple(map(table_of, _by_three()))
+def _phrases() -> Phrases:
+    return Phrases(sorted(phrase for phrase in _known() if len(phrase) >= SHORTEST))
 
 
 @cache
@@ -102,35 +82,19 @@ def without_one() -> Mapping[str, tuple[tuple[int, str], ...]]:
     return {told: tuple(missing) for told, missing in lacking.items()}
 
 
-@cache
-def _by_three() -> tuple[Index, Index, Index]:
-    """Three of the four characters at its beginning or at its end are right: ABC, AB·D or A·CD."""
-    whole: dict[str, list[tuple[int, str]]] = defaultdict(list)
-    third: dict[str, list[tuple[int, str]]] = defaultdict(list)
-    second: dict[str, list[tuple[int, str]]] = defaultdict(list)
-    for phrase in sorted(_known()):
-        last = len(phrase) - SHORTEST
-        if last >= 0:
-            whole[phrase[:3]].append((0, phrase))
-            whole[phrase[-3:]].append((last + 1, phrase))
-            third[phrase[:2] + phrase[3]].append((0, phrase))
-            second[phrase[last] + phrase[-2:]].append((last, phrase))
-    return dict(whole), dict(third), dict(second)
-
-
 @lru_cache(100_000)
 def _wrong(told: str, phrase: str, after: str) -> str:
     """What is wrong; empty for 其中视察, which is not 集中视察: it must be the rarer words."""
-    if told in _known() or sum(map(ne, told, phrase)) != 1:
-        return ""  # 实地查看 and 实地察看 are both right
     wrong, right = next((a, b) for a, b in zip(told, phrase, strict=True) if a != b)
+    if wrong not in taken_for().get(right, ()) or told in _known():
+        return ""  # 实地查看 and 实地察看 are both right
     if {wrong, right} <= _PARTICLES:  # they have a rule of their own
         return ""
     if told[0] == wrong and wrong in _BEFORE_A_WORD and len(phrase) >= SHORTEST:
         return ""  # 向镇人大 is no 乡镇人大
     if told[-1] == wrong and wrong in _NUMBERS:
         return ""  # 给代表建一本账
-    if wrong not in taken_for().get(right, ()) or not _is_meant(told, phrase, after):
+    if not _is_meant(told, phrase, after):
         return ""
     return "" if _is_another_word(told, wrong, right) else f"“{wrong}”应为“{right}”"
 

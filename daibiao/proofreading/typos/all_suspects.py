@@ -1,6 +1,6 @@
 """What `suspects.py` and `fallen_out.py` suspect, for many stretches at once.
 
-Each function gives all that they give, and a little more where that is simpler.
+Each function gives all of theirs that may bring enough, and a little more where that is simpler.
 """
 
 from __future__ import annotations
@@ -14,7 +14,7 @@ import numpy as np
 from daibiao.proofreading.language import in_bulk
 from daibiao.proofreading.language.homophones import KNOWN, homophones
 from daibiao.proofreading.language.lexicon import mixed_up
-from daibiao.proofreading.language.neighbours import A_NUMBER, BEGIN, often_before
+from daibiao.proofreading.language.neighbours import A_NUMBER, BEGIN, END, often_before
 from daibiao.proofreading.language.stretches import PAIR
 from daibiao.proofreading.language.word_pairs import STRANGE as STRANGE_WORD
 from daibiao.proofreading.searching.tables import (
@@ -24,7 +24,8 @@ from daibiao.proofreading.searching.tables import (
     Table,
     among,
     key,
-    places_of,
+    keys_of,
+    laid_out,
     signs_of,
     sizes_of,
     table_of,
@@ -32,9 +33,13 @@ from daibiao.proofreading.searching.tables import (
 from daibiao.proofreading.typos import fallen_out, odd_places, suspects
 from daibiao.proofreading.typos.alike import without_one
 from daibiao.proofreading.typos.laid_out import LaidOut, Trial
+from daibiao.proofreading.typos.likelier import LEAST_GAIN
 from daibiao.proofreading.typos.odd_places import Odd
 from daibiao.proofreading.typos.often_right import LEFT_ALONE, OFTEN_SEEN
+from daibiao.proofreading.typos.weights import Kind
 from daibiao.proofreading.words import set_phrases
+
+_INSIDE, _ITS_LAST = 1, 2
 
 
 def instead(laid: LaidOut) -> tuple[list[Trial], list[Trial]]:
@@ -68,9 +73,11 @@ def _is_of_a_word(laid: LaidOut, at: Places) -> Marks:
 
 def _others(laid: LaidOut, places: Places) -> list[Trial]:
     signs, rows = laid.signs, [_may_be_meant(laid.text[at]) for at in places.tolist()]
-    at, right = places.repeat(sizes_of(rows)), signs_of("".join(rows))
-    is_often = _often()[key(signs[at - 1], right)] | _often()[key(right, signs[at + 1])]
-    at, right = at[is_often], right[is_often]
+    sizes, right = sizes_of(rows), signs_of("".join(rows))
+    is_often = _often()[key(signs[places - 1].repeat(sizes), right)]
+    is_often |= _often()[key(right, signs[places + 1].repeat(sizes))]
+    often = is_often.nonzero()[0]
+    at, right = places.repeat(sizes)[often], right[often]
     before, behind = signs[at - 1], signs[at + 1]
     now = np.minimum(laid.rarity[at - 1], laid.rarity[at])
     then = np.minimum(in_bulk.rarity(before, right), in_bulk.rarity(right, behind))
@@ -79,8 +86,7 @@ def _others(laid: LaidOut, places: Places) -> list[Trial]:
         is_better |= (now == STRANGE_WORD) & (in_bulk.rarity(*three) != STRANGE_WORD)
     is_first = among(before, suspects.COUNTED) | ((before == ord(BEGIN)) & (now == STRANGE_WORD))
     is_better |= is_first & (in_bulk.times_seen(before, right) >= OFTEN_SEEN)
-    found = zip(at[is_better].tolist(), right[is_better].tolist(), strict=True)
-    return [(start, start + 1, chr(sign)) for start, sign in found]
+    return laid.worth_trying(at[is_better], LEAST_GAIN[Kind.ANOTHER], right[is_better])
 
 
 @cache
@@ -101,8 +107,8 @@ def _mixed_up() -> Table[np.bool_]:
 def exchanged(laid: LaidOut) -> list[Trial]:
     """Two characters the other way round, whether or not they make a word."""
     is_free = np.roll(laid.joints & ~among(laid.signs, LEFT_ALONE), -1)
-    text, places = laid.text, np.flatnonzero(is_free & _is_strange(laid)).tolist()
-    return [(at, at + PAIR, text[at + 1] + text[at]) for at in places]
+    at = np.flatnonzero(is_free & _is_strange(laid))
+    return laid.worth_trying(at, LEAST_GAIN[Kind.EXCHANGED], laid.signs[at + 1], laid.signs[at])
 
 
 def halves(laid: LaidOut) -> Iterator[Trial]:
@@ -110,7 +116,7 @@ def halves(laid: LaidOut) -> Iterator[Trial]:
     is_rare, before = laid.rarity > fallen_out.A_RARE_WORD, laid.moved(-1)
     is_open = laid.gaps & np.roll(is_rare, 1) & (before != laid.signs)
     is_open &= ~among(before, fallen_out.SHORT_FORMS)
-    is_strange = (laid.standing < -fallen_out.STRANGE).tolist()
+    is_strange = laid.standing < -fallen_out.STRANGE
     # `back` leads from the gap to the character that may be half a word
     for back, known in enumerate(fallen_out.other_halves()):
         gaps = np.flatnonzero(is_open & np.roll(is_rare, PAIR * back))
@@ -123,9 +129,10 @@ def halves(laid: LaidOut) -> Iterator[Trial]:
 def _fitting(laid: LaidOut, gaps: Places, back: int) -> Iterator[tuple[int, int]]:
     """The gaps, each with the numbers of the halves that are often seen beside both its sides."""
     known = _other_halves(back)
-    rows = [known.get(laid.text[at - back], "") for at in gaps.tolist()]
-    sizes, right = sizes_of(rows), signs_of("".join(rows))
-    at, which = gaps.repeat(sizes), np.arange(len(right)) - (sizes.cumsum() - sizes).repeat(sizes)
+    gaps = gaps[among(laid.signs[gaps - back], known)]
+    rows = [known[laid.text[at - back]] for at in gaps.tolist()]
+    (numbers, which), right = laid_out(sizes_of(rows)), signs_of("".join(rows))
+    at = gaps[numbers]
     seen = in_bulk.times_seen(laid.signs[at - 1], right)
     kept = np.flatnonzero(seen >= fallen_out.SELDOM)
     at, which, seen = at[kept], which[kept], seen[kept]
@@ -146,7 +153,9 @@ def twice_and_rests(laid: LaidOut) -> Iterator[tuple[str, int, Odd]]:
     number, unit = map(ord, odd_places.UNITS)
     is_twice = (signs == following) | ((signs == unit) & (laid.moved(-1) == number))
     twice = _by_stretch(laid, np.flatnonzero(is_twice).tolist())
-    rests = _by_stretch(laid, places_of(_rests(), laid.text, 0, 1, 2))
+    lacks = _rests()[key(signs, following, laid.moved(2))]
+    is_rest = (lacks == _INSIDE) | ((lacks == _ITS_LAST) & among(laid.moved(3), END + A_NUMBER))
+    rests = _by_stretch(laid, np.flatnonzero(is_rest).tolist())
     for stretch in twice.keys() | rests.keys():
         yield *stretch, odd_places.odd_of(stretch[0], (), twice[stretch], rests[stretch])
 
@@ -160,5 +169,10 @@ def _by_stretch(laid: LaidOut, places: Sequence[int]) -> dict[tuple[str, int], l
 
 
 @cache
-def _rests() -> Table[np.bool_]:
-    return table_of([*without_one(), *set_phrases()])
+def _rests() -> Table[np.uint8]:
+    """What a phrase may lack; its last character is missed only where the words end."""
+    lacks = {
+        told: _ITS_LAST if all(ahead == len(told) for ahead, _ in missing) else _INSIDE
+        for told, missing in without_one().items()
+    } | dict.fromkeys(set_phrases(), _INSIDE)
+    return Table(keys_of(lacks), np.fromiter(lacks.values(), np.uint8))

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections import defaultdict
-from collections.abc import Iterable, Iterator
+from collections.abc import Container, Iterable, Iterator
 from itertools import islice
 
 from daibiao.proofreading.language.lexicon import rarity
@@ -26,11 +26,13 @@ _PAIR = 2
 A_NAME = 1.4  # how much surer it must be where a name may stand
 
 
-def heard(text: str) -> Iterator[tuple[int, int, str]]:
-    """Start, end and what was meant."""
+def heard(text: str, doubted: Container[str] | None = None) -> Iterator[tuple[int, int, str]]:
+    """Start, end and what was meant; where stretches are `doubted`, the others have nothing."""
     for stretch in _STRETCH.finditer(_LIST_MARK.sub(_blank, text)):
         for run in _RUN.finditer(as_numbers(stretch[0])):
             whole = f"{BEGIN}{run[0]}{END}"
+            if doubted is not None and whole not in doubted:
+                continue
             for start, end, right in _told(run[0], changes(whole, odd_places(whole))):
                 first = _place(stretch[0], run.start() + start)
                 last = _place(stretch[0], run.start() + end - 1)
@@ -41,16 +43,19 @@ def _blank(mark: re.Match[str]) -> str:
     return " " * len(mark[0])
 
 
-def lines_with_slips(lines: Lines) -> set[int]:
-    """Where `heard` may find something: each different stretch is looked at once."""
+def with_slips(lines: Lines) -> tuple[set[str], set[int]]:
+    """The stretches in which `heard` may find something, and their lines; each different one is
+    looked at once.
+    """
     numbers: dict[str, list[int]] = defaultdict(list)
     for number, line in enumerate(as_numbers(_LIST_MARK.sub(_blank, lines.text)).split("\n")):
         for run in _RUN.findall(line):
             numbers[f"{BEGIN}{run}{END}"].append(number)
     if len(lines.text) > LONG:
-        return {number for whole in sifted([*numbers]) for number in numbers[whole]}
-    odd = all_odd_places(numbers)
-    return {number for whole, here in odd if changes(whole, here) for number in numbers[whole]}
+        doubted = sifted([*numbers])
+    else:
+        doubted = {whole for whole, odd in all_odd_places(numbers) if changes(whole, odd)}
+    return doubted, {number for whole in doubted for number in numbers[whole]}
 
 
 def _told(run: str, found: Iterable[Change]) -> Iterator[tuple[int, int, str]]:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from bisect import bisect
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from itertools import accumulate, compress
 
@@ -10,7 +11,7 @@ import numpy as np
 from daibiao.proofreading.language import in_bulk
 from daibiao.proofreading.language.neighbours import BEGIN, END
 from daibiao.proofreading.language.stretches import PAIR
-from daibiao.proofreading.searching.tables import Marks, Numbers, signs_of, sizes_of
+from daibiao.proofreading.searching.tables import Marks, Numbers, Places, signs_of
 from daibiao.proofreading.typos.odd_places import USUAL
 
 # start, end, and what may have been meant there
@@ -28,15 +29,14 @@ class LaidOut:
         # so that two characters stand before and behind each stretch
         self._wholes = [BEGIN + END, *wholes, BEGIN + END]
         self._begins = [0, *accumulate(map(len, self._wholes))]
-        self._numbers = np.arange(len(self._wholes)).repeat(sizes_of(self._wholes)).tolist()
         self.text = "".join(self._wholes)
         self.signs = signs = signs_of(self.text)
-        three = self.moved(-2), self.moved(-1), signs
-        likely, heard = in_bulk.likely(*three), in_bulk.are_heard(*three)
+        likely, self.times_seen, heard = in_bulk.seen_together(
+            self.moved(-2), self.moved(-1), signs
+        )
         self._likely_up_to = np.append(0, likely.cumsum())
         self.standing: Numbers = likely + np.roll(likely, -1) - ROUNDING
         self.joints: Marks = ~heard & ~np.roll(heard, -1) & (signs != ord(BEGIN))
-        self.times_seen = in_bulk.times_seen(self.moved(-1), signs)
         self.gaps: Marks = self.joints & ((signs == ord(END)) | (self.times_seen < USUAL))
         # of the word of two characters that begins here
         self.rarity = in_bulk.rarity(signs, self.moved(1))
@@ -47,8 +47,31 @@ class LaidOut:
 
     def stretch_at(self, at: int) -> tuple[str, int]:
         """The stretch in which a place lies, and where that begins."""
-        number = self._numbers[at]
+        number = bisect(self._begins, at) - 1
         return self._wholes[number], self._begins[number]
+
+    def worth_trying(self, starts: Places, least: float, *right: in_bulk.Signs) -> list[Trial]:
+        """Of trials that put as many characters as they take away, those that bring so much.
+
+        Each character makes a stretch less likely, so most are given up before the last.
+        """
+        signs, size, up_to = self.signs, len(right), self._likely_up_to
+        meant = np.stack(
+            (
+                signs[starts - 2],
+                signs[starts - 1],
+                *right,
+                signs[starts + size],
+                signs[starts + size + 1],
+            )
+        )
+        left = up_to[starts] - up_to[starts + size + PAIR] + ROUNDING - least
+        for step in range(size + PAIR):
+            left += in_bulk.likely(*meant[step : step + PAIR + 1])
+            kept = (left > 0).nonzero()[0]
+            starts, left, meant = starts[kept], left[kept], meant[:, kept]
+        told = zip(starts.tolist(), meant[PAIR:-PAIR].T.tolist(), strict=True)
+        return [(start, start + size, "".join(map(chr, signs))) for start, signs in told]
 
     def likelier(self, trials: Sequence[Trial], least: float) -> list[tuple[Trial, float]]:
         """Those that bring so much as characters, each with how much at most."""

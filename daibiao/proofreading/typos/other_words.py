@@ -8,7 +8,9 @@ called wrong: 受礼群众来信 for 受理.
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from itertools import repeat
 from math import log1p
+from operator import contains
 
 from daibiao.proofreading.language.homophones import KNOWN, PAIR, of_reports, typed_alike
 from daibiao.proofreading.language.neighbours import BEGIN, END
@@ -44,13 +46,14 @@ def other_words(run: str, joints: Sequence[int]) -> Iterator[tuple[float, int, s
 
 def is_seen_there(run: str, at: int) -> bool:
     """Whether the word of two characters is often seen beside one of its neighbours."""
-    told = run[at : at + PAIR]
-    ahead, behind = _neighbours(run, at)
-    own = seen_beside().get(told, "")
+    return _is_seen(run[at : at + PAIR], *_neighbours(run, at))
+
+
+def _is_seen(told: str, ahead: list[str], behind: list[str]) -> bool:
     # behind a single character stands everything
-    return any(told in row for row in ahead[::2]) or (
-        behind != [END] and any(word in own for word in behind[::2])
-    )
+    if any(map(contains, ahead[::2], repeat(told))):
+        return True
+    return behind != [END] and any(map(seen_beside().get(told, "").__contains__, behind[::2]))
 
 
 def _neighbours(run: str, at: int) -> tuple[list[str], list[str]]:
@@ -62,13 +65,12 @@ def _neighbours(run: str, at: int) -> tuple[list[str], list[str]]:
 
 def fitting(run: str, at: int, meant: Sequence[str]) -> Iterator[str]:
     """Those that are seen beside what stands there; none where the word itself is."""
-    if is_seen_there(run, at):
-        return
     beside, (ahead, behind) = seen_beside(), _neighbours(run, at)
-    ahead = ahead or [beside[BEGIN]]
+    if _is_seen(run[at : at + PAIR], ahead, behind):
+        return
+    before = " ".join(ahead) if ahead else beside[BEGIN]
     for right in meant:
-        row = beside.get(right, "")
-        if any(right in told for told in ahead) or any(word in row for word in behind):
+        if right in before or any(map(beside.get(right, "").__contains__, behind)):
             yield right
 
 

@@ -90,7 +90,11 @@ def _slips(text: str, places: Iterable[int], ends: Ends) -> Iterator[tuple[int, 
     backwards = text[::-1]
     for at, phrase, is_reversed in _near(text, places, ends):
         whole, begin = (backwards, len(text) - at) if is_reversed else (text, at)
-        if size := _length_told(whole, begin, phrase[::-1] if is_reversed else phrase):
+        meant = phrase[::-1] if is_reversed else phrase
+        # after one slip it goes on to its end, or to that of a title
+        near = whole[begin + _ANCHOR : begin + len(meant) + 1]
+        may_end = meant[-1] in near or "》" in near or "《" in near
+        if may_end and (size := _length_told(whole, begin, meant)):
             yield at - size if is_reversed else at, size, phrase
 
 

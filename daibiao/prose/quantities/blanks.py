@@ -8,7 +8,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from itertools import repeat
 
-from daibiao.prose.quantities.notation import CROSSES, MARK, MARK_BEGINS
+from daibiao.prose.quantities.notation import CROSSES, FIRST_OF_A_MARK, MARK, MARK_BEGINS
 from daibiao.prose.quantities.slots import Slot, find_slots
 
 _LONG = (
@@ -28,8 +28,11 @@ _HOMES = re.compile(
     r"(?=(?:等[^，。；\n]{0,8}?)?[“\"]?(?:人大)?代表(?:之家|联络站|工作站|联络室))"
 )
 _NAME = re.compile(rf"{_LONG}")
-# the first sign of all these: the text is walked through once for them
-_MAY_BEGIN = re.compile(f"[某oO]|{MARK_BEGINS}.")
+# the first sign of all these: the text is walked through once for them; a digit only where it
+# is no plain number
+_MAY_BEGIN = re.compile(
+    rf"[某oO{FIRST_OF_A_MARK}](?:(?<!\d)|(?=\d{{0,9}}\.?[{CROSSES}*_＿○□]|0\d?年|[oO0]{{2}}))"
+)
 _TOWN = re.compile(r"\s?(?:镇|乡|街道|人大|党委|政府|党工委)")
 _VILLAGE = re.compile(r"\s?(?:村|社区|居委)")
 _OTHER_PLACE = re.compile(r"\s?[县区市省]")

@@ -35,9 +35,9 @@ _BEFORE = (
 )
 _PERCENT_SIGN = "[%％‰]"
 # where a mark may begin: told first, so that plain words cost next to nothing
-MARK_BEGINS = rf"(?=[\d{CROSSES}_\uff3f*\uff0a+&\-\uff0b□■◻▢○◯●△▲◇◆☆★?\uff1f#〇])"
-_BEGINS = rf"(?=[\d{CROSSES}_\uff3f*\uff0a+&\-\uff0b□■◻▢○◯●△▲◇◆☆★?\uff1f#〇"
-_BEGINS += rf"{NUMERAL}数几大将接逾近上约超（(\[［【])"
+FIRST_OF_A_MARK = rf"\d{CROSSES}_\uff3f*\uff0a+&\-\uff0b□■◻▢○◯●△▲◇◆☆★?\uff1f#〇"
+MARK_BEGINS = f"(?=[{FIRST_OF_A_MARK}])"
+_BEGINS = rf"(?=[{FIRST_OF_A_MARK}{NUMERAL}数几大将接逾近上约超（(\[［【])"
 QUANTITY = re.compile(
     _BEGINS + rf"(?P<before>{_BEFORE})?"
     rf"(?P<number>(?P<mark>(?:{MARK}|〇{{2,40}})(?:{_TO}{MARK})?)|(?P<empty>{EMPTY})"

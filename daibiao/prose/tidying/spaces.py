@@ -25,7 +25,7 @@ _A_SENTENCE = re.compile("[，。；]")
 _LAST = re.compile(r"\S{1,2}(?: |$)|[个次件条名]")  # a measure word, and no next column
 # before 年 they may be a year that was left out
 _INDENT = re.compile(r"^[ \xa0\u3000]++(?![年\n\t]|[^\n]*\t)|\r(?=\n)", re.MULTILINE)
-_SPREAD = re.compile(rf"(?: [{HAN}，。；、]){{8}}")
+_SPREAD = re.compile(rf" [{HAN}，。；、](?: [{HAN}，。；、]){{7}}")
 # far from any other, as the ends of lines are; before a measure word it may be a blank
 _FORMER_END = re.compile(
     rf" (?<=\S{{12}} )(?<=[{HAN}，、] )(?=[{HAN}]\S{{11}}|[{HAN}]\S*。$)"
