@@ -16,7 +16,7 @@ from daibiao.proofreading.searching.tables import Marks, Places, among, signs_of
 
 # a character, all from one to another, or a kind like \d
 Member = str | tuple[str, str]
-BYTE = 8
+_BYTE = 8
 _FEW = 10  # bits, which are found more quickly one by one
 _MANY = 8  # words or characters, which are looked up more quickly all at once
 
@@ -26,11 +26,11 @@ class Bits:
         self._pairs, self._held, self._size = pairs, pairs.rows, len(text)
         self._signs = signs_of(text[::-1])
         # two sets of places tell any character, and few hundred tell them all
-        self._halves = (self._signs >> BYTE).astype(np.uint16), self._signs.astype(np.uint8)
+        self._halves = (self._signs >> _BYTE).astype(np.uint16), self._signs.astype(np.uint8)
         self._by_half: tuple[dict[int, int], dict[int, int]] = {}, {}
         self._by_sign: dict[str, int] = {}
         self._sets: dict[tuple[Member, ...], int] = {}
-        self._words: dict[tuple[str, ...], int] = {}
+        self._of_many: dict[tuple[str, ...], int] = {}
         self.everywhere = (2 << len(text)) - 1
         self.characters = self.everywhere ^ 1
         breaks = self._sign("\n")
@@ -43,26 +43,26 @@ class Bits:
 
     def words(self, words: tuple[str, ...], ends: int) -> int:
         """Where one of them may begin that ends at one of the places; they are of one length."""
-        found = self._words.get(words)
-        if found is None:
-            found = self._words[words] = self._begun(words)
-        return found and found & ends << len(words[0])
-
-    def _begun(self, words: tuple[str, ...]) -> int:
+        if words in self._of_many:
+            return self._of_many[words] & ends << len(words[0])
         held, size = self._held, len(words[0])
         there = [word for word in words if word[:PAIR] in held and word[-PAIR:] in held]
-        if len(there) > _MANY:  # the beginning of one and the end of another pass, too
-            found = self._any_held([word[:PAIR] for word in there])
-            if size > PAIR:
-                found &= self._any_held([word[-PAIR:] for word in there]) << size - PAIR
-            return found
+        if len(there) <= _MANY:
+            return self._one_by_one(there, ends << 1) if there else 0
+        found = self._any_held([word[:PAIR] for word in there])
+        if size > PAIR:  # the beginning of one and the end of another pass, too
+            found &= self._any_held([word[-PAIR:] for word in there]) << size - PAIR
+        self._of_many[words] = found
+        return found & ends << size
+
+    def _one_by_one(self, words: Sequence[str], last: int) -> int:
         found = 0
-        for word in there:
-            bits = self._sign(word[-1])
+        for word in words:
+            bits = last & self._sign(word[-1])
             for sign in word[-2::-1]:
                 bits = bits and bits << 1 & self._sign(sign)
             if bits:
-                found |= bits
+                found = found | bits if found else bits
         return found
 
     def _any_held(self, told: Sequence[str]) -> int:
@@ -89,7 +89,7 @@ class Bits:
                 signs.append(member)
             else:
                 found |= self.one_of((member,)) if members[1:] else self._of_a_member(member)
-        return found | self._begun(tuple(signs)) if signs else found
+        return found | self.words(tuple(signs), self.everywhere) if signs else found
 
     def _of_a_member(self, member: Member) -> int:
         if isinstance(member, tuple):
@@ -99,7 +99,7 @@ class Bits:
     def _sign(self, sign: str) -> int:
         bits = self._by_sign.get(sign)
         if bits is None:
-            high, low = divmod(ord(sign), 1 << BYTE)
+            high, low = divmod(ord(sign), 1 << _BYTE)
             bits = self._half(0, high) & self._half(1, low) if sign in self._held else 0
             self._by_sign[sign] = bits
         return bits
@@ -123,9 +123,14 @@ def marked(bits: int) -> list[int]:
 
 
 def _unpacked(bits: int) -> Marks:
-    packed = np.frombuffer(bits.to_bytes(bits.bit_length() // BYTE + 1, "little"), np.uint8)
+    packed = np.frombuffer(bits.to_bytes(bits.bit_length() // _BYTE + 1, "little"), np.uint8)
     return np.unpackbits(packed, bitorder="little").view(np.bool_)
 
 
-def _packed(marks: Marks) -> int:
-    return int.from_bytes(np.packbits(marks, bitorder="little").tobytes(), "little") << 1
+def packed(marks: Marks) -> int:
+    """The first is the lowest bit."""
+    return int.from_bytes(np.packbits(marks, bitorder="little").tobytes(), "little")
+
+
+def _packed(characters: Marks) -> int:
+    return packed(characters) << 1

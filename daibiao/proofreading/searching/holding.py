@@ -13,12 +13,13 @@ from itertools import accumulate
 
 import numpy as np
 
-from daibiao.proofreading.searching.bits import BYTE, Bits, marked
+from daibiao.proofreading.searching.bits import Bits, marked, packed
 from daibiao.proofreading.searching.literals import LONG, Needs, Texts
 from daibiao.proofreading.searching.pairs import PAIR, Pairs
 from daibiao.proofreading.searching.tables import Places
 
 _LONG_LITERAL = 5
+_FEW = 40  # places, whose lines are marked more quickly one by one
 
 
 class Lines:
@@ -132,18 +133,19 @@ class _Table(dict[str, int]):
     """For a character or a pair a bit for each line that holds it."""
 
     def __init__(self, pairs: Pairs, numbers: Places) -> None:
-        self._rows, self._width = pairs.rows, int(numbers[-1]) // BYTE + 1
-        self._told = bytearray(len(self._rows) * self._width)
-        rows = np.arange(len(self._rows)).repeat(np.diff(pairs.begins))
-        lines = numbers[pairs.places]
-        places, bits = rows * self._width + (lines >> 3), 1 << (lines & BYTE - 1).astype(np.uint8)
-        np.bitwise_or.at(np.frombuffer(self._told, np.uint8), places, bits)
+        self._pairs, self._lines = pairs, numbers[pairs.places].data
 
     def __missing__(self, held: str) -> int:
-        if held not in self._rows:
+        row, begins = self._pairs.rows.get(held), self._pairs.begins
+        if row is None:
             return 0
-        begin = self._rows[held] * self._width
-        bits = self[held] = int.from_bytes(self._told[begin : begin + self._width], "little")
+        lines, bits = self._lines[begins[row] : begins[row + 1]], 0
+        if len(lines) > _FEW:
+            bits = packed(np.bincount(lines) > 0)
+        else:
+            for number in lines:
+                bits |= 1 << number
+        self[held] = bits
         return bits
 
 

@@ -28,7 +28,7 @@ class Pairs:
         ones = _where_it_changes(small[by_sign])
         twos = _where_it_changes(small[by_pair], small[by_pair + 1])
         self.places: Places = np.concatenate((by_sign, by_pair))
-        self.begins: Places = np.concatenate((ones, twos + len(text), [len(self.places)]))
+        self.begins = np.concatenate((ones, twos + len(text), [len(self.places)])).data
         first, second = (_text(signs[by_pair[twos] + step]) for step in range(PAIR))
         self.alphabet = _text(signs[by_sign[ones]])
         held = [*self.alphabet, *map(add, first, second)]
