@@ -17,9 +17,12 @@ import sys
 import tempfile
 import time
 import venv
+from collections import Counter
 from collections.abc import Iterator, Mapping
 from multiprocessing import get_context
+from operator import add
 from pathlib import Path
+from statistics import median
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
@@ -105,22 +108,29 @@ def read_long() -> Iterator[str]:
         " that"
     )
     with get_context("spawn").Pool(1) as pool:
-        first, then = pool.apply(read_new)
+        (first, _), *further = pool.apply(read_new)
+    took = sorted(seconds for seconds, _ in further)
+    times = median(seconds / bare for seconds, bare in further)
     yield (
-        f"{PAGES} pages that are new in {then:.2f} s; the first {PAGES} of a process, which read"
-        f" the word lists too, in {first:.2f} s"
+        f"{PAGES} pages that are new in {median(took):.2f} s ({len(took)} texts, {took[0]:.2f} to"
+        f" {took[-1]:.2f}), {times:.0f} times a bare count of their pairs of characters; the first"
+        f" {PAGES} of a process, which read the word lists too, in {first:.2f} s"
     )
 
 
-def read_new() -> tuple[float, float]:
-    """Twice as many pages of which no line was seen before, each in seconds; in a new process."""
+def read_new() -> list[tuple[float, float]]:
+    """Hundreds of pages of which no line was seen before, in a new process: the seconds of each,
+    and those of a bare count right after it, which tell how quick the machine is just then.
+    """
     new = "\n".join(dict.fromkeys(line for text in other_texts() for line in text.splitlines()))
     size, took = A_PAGE * PAGES, []
-    for pages in (new[-size:], new[:size]):
-        begun = time.process_time()
+    for begin in range(0, len(new) - size, size):
+        pages, begun = new[begin : begin + size], time.process_time()
         proofread(pages)
-        took.append(time.process_time() - begun)
-    return took[0], took[1]
+        read = time.process_time()
+        Counter(map(add, pages, pages[1:]))
+        took.append((read - begun, time.process_time() - read))
+    return took
 
 
 def other_texts() -> Iterator[str]:
@@ -129,6 +139,8 @@ def other_texts() -> Iterator[str]:
         yield path.read_text(encoding="utf-8")
     for line in (shared() / "reading" / "passages.jsonl").read_text("utf-8").splitlines():
         yield json.loads(line)["text"]
+    papers = (shared() / "reading" / "taught" / "papers.txt").read_text("utf-8")
+    yield re.sub(r"⟦[^|]+\||⟧|=====", "", papers)
 
 
 def beside(python: Path) -> Iterator[str]:

@@ -1,7 +1,7 @@
 """Which lines of a text hold what a pattern needs, so that it is searched for nowhere else.
 
-The text is walked through once: each character, and each two that stand together, remember their
-lines. What a pattern needs is then looked up, however many patterns ask.
+The text is walked through once (`pairs.py`): each character, and each two that stand together,
+remember their places. What a pattern needs is then looked up, however many patterns ask.
 """
 
 from __future__ import annotations
@@ -88,6 +88,13 @@ class Lines:
             bits |= self._with_all(part)
         return bits
 
+    def has_somewhere(self, needs: Needs) -> bool:
+        """Whether the text holds all that one part needs, in whichever lines."""
+        return any(all(map(self._has_one_of, part)) for part in needs)
+
+    def _has_one_of(self, held: Texts) -> bool:
+        return bool(self._with_all((held,))) or any("\n" in told for told in held)
+
     def may_have(self, words: str) -> bool:
         """Whether they may stand in one line; quicker than to look."""
         return bool(self._with_any((words,)))
@@ -164,7 +171,7 @@ def lines_of(text: str) -> Lines:
 def may_hold(text: str, needs: Needs) -> bool:
     """Whether a text holds all that one part of a pattern needs, or nothing is known of it."""
     if len(text) > LONG:
-        return not needs or bool(lines_of(text).with_one_of(needs))
+        return not needs or lines_of(text).has_somewhere(needs)
     return not needs or any(
         all(any(told in text for told in held) for held in part) for part in needs
     )

@@ -18,6 +18,8 @@ _BREAKS = re.compile(r"\\[nrsZ]|\n")
 _BESIDE = re.compile(
     r"\(\?<[=!](?:\[[^\]]*\]|[^()\[])*\)|\(\?:\\n\|\$\)|\(\?:\^\|\[\\n。\]\)|\[[^\]]*\]"
 )
+# all but some characters, of which a break is none
+_TAKES_A_BREAK = re.compile(r"\[\^(?:(?!\\[nsW]|\n)(?:[^\]\\]|\\.))*\]")
 _PLAIN = re.compile(r"[^\\\[\](){}.^$*+?|]+")
 PIECES = re.compile(
     r"(?P<plain>[^\\\[\](){}.^$*+?|]+(?![?*+{])|[^\\\[\](){}.^$*+?|])"
@@ -265,4 +267,4 @@ def alternatives(pattern: str) -> tuple[str, ...]:
 
 def stays_in_its_line(pattern: str) -> bool:
     """Whether what a match needs stands in one line."""
-    return not _BREAKS.search(_BESIDE.sub("\0", pattern))
+    return not (_BREAKS.search(_BESIDE.sub("\0", pattern)) or _TAKES_A_BREAK.search(pattern))

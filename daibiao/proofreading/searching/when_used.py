@@ -80,7 +80,8 @@ class _Pattern:
 
     @cached_property
     def _is_of_a_line(self) -> bool:
-        return bool(self.needs or self._parts) and stays_in_its_line(self._told[0])
+        told, flags = self._told
+        return bool(self.needs or self._parts) and not flags & re.DOTALL and stays_in_its_line(told)
 
     def finditer(self, text: str, *span: int) -> Iterator[re.Match[str]]:
         if len(text) > LONG and len(span) <= 1:
@@ -139,9 +140,8 @@ class _Pattern:
         """Where it may begin; None where it is quicker to let it run."""
         known = known_in(lines).few
         if self not in known:
-            parts = self._parts or (self,)
-            if self._is_of_a_line:
-                parts = tuple(p for p in parts if not p.needs or lines.with_one_of(p.needs))
+            holds = lines.with_one_of if self._is_of_a_line else lines.has_somewhere
+            parts = [part for part in self._parts or (self,) if not part.needs or holds(part.needs)]
             known[self] = known_in(lines).few_of([part.outline for part in parts])
         return known[self]
 

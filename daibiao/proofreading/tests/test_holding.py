@@ -9,6 +9,7 @@ import pytest
 from daibiao.proofreading.searching.holding import Lines, lines_of, may_hold
 from daibiao.proofreading.searching.literals import LONG, needs_of
 from daibiao.proofreading.searching.repeats import lines_saying_twice
+from daibiao.proofreading.searching.starts import reading
 from daibiao.proofreading.searching.when_used import lines_matching, when_used
 
 _LINES = (
@@ -33,12 +34,27 @@ _TEXT = "\n".join(_LINES * (LONG // 30))
         (r"</?br>|版权所有", re.IGNORECASE),
         (r"(?P<once>[\u4e00-\u9fff]{2})(?P=once)", 0),
         (r"没有这样的话", 0),
+        (r"召开[^。]{0,9}开得好", 0),
+        (r"召开.*?页脚", re.DOTALL),
+        (r"(?<![\d\s])\d+(?![\s月])", 0),
     ],
 )
 def test_a_long_text_is_found_the_same_in(pattern: str, flags: int) -> None:
     assert len(_TEXT) > LONG
     found = [match.span() for match in when_used(pattern, flags).finditer(_TEXT)]
     assert found == [match.span() for match in re.finditer(pattern, _TEXT, flags)]
+
+
+@pytest.mark.parametrize(
+    "pattern", [r"^\d月|页脚$", r"(?<!\s)[3答]", r"[议脚](?![\s\d])", r"\d*件", "没有这样的话"]
+)
+def test_a_line_of_a_long_text_is_found_the_same_in(pattern: str) -> None:
+    text = "\n".join(f"{line}{'又' * n}" for n in range(90) for line in _LINES)
+    assert len(text) > LONG
+    sought, lines = when_used(pattern), [*reversed(text.split("\n")), "不在其中的3件"]
+    with reading(lines_of(text)):
+        found = [[match.span() for match in sought.finditer(line)] for line in lines]
+    assert found == [[match.span() for match in re.finditer(pattern, line)] for line in lines]
 
 
 def test_a_line_that_lacks_one_of_two_words_is_passed_over() -> None:
