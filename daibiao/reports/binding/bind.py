@@ -23,6 +23,7 @@ from daibiao.reports.binding.as_asked import as_asked
 from daibiao.reports.binding.comparisons import held_against
 from daibiao.reports.binding.contradictions import believable, parts_of_their_whole
 from daibiao.reports.binding.examples import without_examples
+from daibiao.reports.binding.own_activities import without_other_books
 from daibiao.reports.binding.qualified import unless_qualified
 from daibiao.reports.binding.steps import of_what_was_counted
 from daibiao.reports.binding.sums import added_up
@@ -84,6 +85,7 @@ def _bound(text: str, slots: Sequence[Slot], names: Names) -> tuple[Binding, ...
     bindings = list(parts_of_their_whole(text, _in_order(text, claims, names)))
     bindings = list(given_to_others(text, bindings))
     bindings = list(of_what_was_counted(text, bindings))
+    bindings = list(without_other_books(text, bindings))
     bindings = list(_once_in_a_paragraph(text, bindings))
     bindings = list(_of_a_campaign(text, bindings))
     bindings = list(unless_qualified(text, bindings, names))

@@ -13,12 +13,13 @@ from dataclasses import replace
 from daibiao.prose.lexicon.vocabulary import Names, Role, words_of
 from daibiao.prose.quantities.slots import Slot
 from daibiao.reports.binding.examples import KINDS
+from daibiao.reports.binding.own_activities import WITHOUT_BOOKS
 from daibiao.reports.binding.small_words import why_not_of_all
 from daibiao.reports.fitting.bound import Binding
 
 _WORDS = r"[^，。；：（）\d]"
 _LESS = "不含|不包[括含]|不计入?|未计入|不算(?![高低多少好差小大快慢])|扣除|剔除|除去|去掉"
-_WITHOUT = re.compile(rf"(?:{_LESS})(?P<what>{_WORDS}+)|(?P<too>{_WORDS}+?)(?:另计|除外)")
+_WITHOUT = re.compile(rf"(?:{_LESS}){_WORDS}+|{_WORDS}+?(?:另计|除外)")
 _EXCEPT = re.compile(
     rf"(?<![消排清拆根扫破去废免切])(?<!(?<!化)解)除(?:(?P<what>{_WORDS}+?)[以之]?外(?![出来地])"
     rf"|了(?P<too>{_WORDS}+)，)"
@@ -37,8 +38,6 @@ _UNTIL = re.compile(r"^[\u4e00-\u9fff]{0,6}（(截[至止]到?(?:\d{4}年)?(?:[1
 _LIMITS = re.compile("^[仅只限]|预计|计划|目标|..(?:村|社区)$")
 _ONLY_THAT = re.compile(rf"{_WORDS}*，(?P<what>这[只仅]?是{_WORDS}+的数字?|[仅只][指限]{_WORDS}+)")
 _IS_A_PART = re.compile("@|at_reception|intersession")
-# a deputies' activity is none of these anyway
-_OTHER_BOOKS = frozenset({"培训", "视察", "调研", "执法检查"})
 _PARTS = frozenset({Role.NAME, Role.WHEN})
 _OF_EACH_TIME = re.compile("(?:半年|季度|月份?)各")
 _ALL_YEAR = frozenset({"year", "sofar"})
@@ -55,14 +54,18 @@ def unless_qualified(text: str, bindings: Iterable[Binding], names: Names) -> It
 
 def _why(text: str, slot: Slot, figure: str, names: Names) -> str:
     """What is said before another number is said of that one."""
-    before = re.split(r"[。；\n]|\d[^，、。；\n]*", text[max(0, slot.start - _REACH) : slot.start])[
-        -1
-    ]
-    behind = re.split(r"[。；\n]|[，、][^，。；\n]*\d", text[slot.end : slot.end + _REACH])[0]
+    before, behind = (
+        text[max(0, slot.start - _REACH) : slot.start],
+        text[slot.end : slot.end + _REACH],
+    )
+    if figure.startswith("activities."):  # `own_activities.py` has seen to these
+        before, behind = (WITHOUT_BOOKS.sub("", words) for words in (before, behind))
+    before = re.split(r"[。；\n]|\d[^，、。；\n]*", before)[-1]
+    behind = re.split(r"[。；\n]|[，、][^，。；\n]*\d", behind)[0]
     is_whole = not _IS_A_PART.search(figure)
     words = (
-        _left_out(before, figure)
-        or _left_out(behind, figure)
+        _left_out(before)
+        or _left_out(behind)
         or ("intersession" not in figure and _excepted(before, names))
         or _added(before, figure)
         or (is_whole and _limited(behind, names))
@@ -75,13 +78,9 @@ def _why(text: str, slot: Slot, figure: str, names: Names) -> str:
     return why_not_of_all(text, slot) if is_whole or is_of_each else ""
 
 
-def _left_out(words: str, figure: str) -> str:
-    for match in _WITHOUT.finditer(words):
-        what = match["what"] or match["too"]
-        told = {w.means for w in words_of(what, 0, len(what)) if w.role is not Role.LIST}
-        if not (figure.startswith("activities.") and told <= {*_OTHER_BOOKS, "和"}):
-            return match[0]
-    return ""
+def _left_out(words: str) -> str:
+    match = _WITHOUT.search(words)
+    return match[0] if match else ""
 
 
 def _excepted(before: str, names: Names) -> str:
