@@ -18,8 +18,19 @@ from daibiao.reports.binding.small_words import why_not_of_all
 from daibiao.reports.fitting.bound import Binding
 
 _WORDS = r"[^，。；：（）\d]"
-_LESS = "不含|不包[括含]|不计入?|未计入|不算(?![高低多少好差小大快慢])|扣除|剔除|除去|去掉"
-_WITHOUT = re.compile(rf"(?:{_LESS}){_WORDS}+|{_WORDS}+?(?:另计|除外)")
+_LESS = (
+    "不含|[不未]包[括含]|未含|不计入?|未计入|不算(?![高低多少好差小大快慢])|扣除|剔除|除去|去掉"
+    "|(?<![^，（])(?:[还尚]?没有?算上?|[抛撇]开|刨[去除]|减去|不连|不带|排除(?=[^，]*的，))"
+)
+# what is said behind the things that are left out
+_NOT_COUNTED = (
+    "另计|除外|另算"
+    "|(?:不|未|没有?)(?:在(?:其?内|其中|此列)|(?:把[^，。；（）]+)?(?:算|计算?|统计|列入|包[括含])(?:在内|在里面?|进[去来])?)"
+    "(?![^，）])"
+)
+# counted in a way of its own
+_OTHERWISE = "(?<![^，（])(?:[只单仅][算计]|按[^，]{1,6}口径|按?[^，（）]{0,4}(?:并案|[去剔]重))"
+_WITHOUT = re.compile(rf"(?:{_LESS}){_WORDS}+|{_WORDS}+?(?:{_NOT_COUNTED})|{_OTHERWISE}{_WORDS}*")
 _EXCEPT = re.compile(
     rf"(?<![消排清拆根扫破去废免切])(?<!(?<!化)解)除(?:(?P<what>{_WORDS}+?)[以之]?外(?![出来地])"
     rf"|了(?P<too>{_WORDS}+)，)"

@@ -1,0 +1,42 @@
+"""A count of which something is left out, in whichever words, is not the register's."""
+
+from __future__ import annotations
+
+import pytest
+
+from daibiao.prose.quantities.slots import find_slots
+from daibiao.reports.binding.bind import bind
+
+
+@pytest.mark.parametrize(
+    "sentence",
+    [
+        "全年接待选民296人次，电话来访的没有算在里面。",
+        "全年接待选民296人次，还没算上门走访的。",
+        "全年收到代表建议48件，尚未包括闭会期间的。",
+        "全年收到代表建议48件，闭会期间的不在其内。",
+        "抛开大会期间的不说，收到代表建议28件。",
+        "全年组织代表视察4次（与邻镇合办的另算）。",
+        "办结代表建议40件，这还没有把去年结转的算进去。",
+        "排除重复反映的，收集群众意见210条。",
+        "只算正式立案的，收到代表建议40件。",
+        "收到代表建议40件（按并案后计）。",
+    ],
+)
+def test_it_stays_open_and_the_words_are_shown(sentence: str) -> None:
+    (binding,) = bind(sentence, find_slots(sentence))
+    assert binding.figure is None
+    assert "未必是这个口径" in binding.why
+
+
+@pytest.mark.parametrize(
+    "sentence",
+    [
+        "代表们排除困难，全年接待选民296人次。",
+        "全年接待选民296人次，人数不算少。",
+        "全年接待选民296人次，未列入计划的事也照样办。",
+    ],
+)
+def test_the_same_words_may_leave_nothing_out(sentence: str) -> None:
+    (binding,) = bind(sentence, find_slots(sentence))
+    assert "口径" not in binding.why
