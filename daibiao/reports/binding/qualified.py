@@ -14,6 +14,7 @@ from daibiao.prose.lexicon.vocabulary import Names, Role, words_of
 from daibiao.prose.quantities.slots import Slot
 from daibiao.reports.binding.examples import KINDS
 from daibiao.reports.binding.own_activities import WITHOUT_BOOKS
+from daibiao.reports.binding.remarks import remarked
 from daibiao.reports.binding.small_words import why_not_of_all
 from daibiao.reports.fitting.bound import Binding
 
@@ -44,14 +45,10 @@ _CARRIED_OVER = re.compile("结转|遗留|积案")
 # the deputies' own ways of hearing people, and no office's
 _A_CHANNEL = re.compile("^(?!.*[办所局院委]).*(?:走访|扫码|留言|座谈)")
 _DONE_WITH = re.compile("settled|concluded")  # these count what was carried over
-_BRACKET = re.compile(r"[\u4e00-\u9fff]{0,6}（(?P<what>(?:20\d\d年)?[^（）\d]*)）")
 _UNTIL = re.compile(r"^[\u4e00-\u9fff]{0,6}（(截[至止]到?(?:\d{4}年)?(?:[1-9]|10)月[^（）]{0,4})）")
-_LIMITS = re.compile("^[仅只限]|预计|计划|目标|..(?:村|社区)$")
-_ONLY_THAT = re.compile(rf"{_WORDS}*，(?P<what>这[只仅]?是{_WORDS}+的数字?|[仅只][指限]{_WORDS}+)")
 _IS_A_PART = re.compile("@|at_reception|intersession")
 _PARTS = frozenset({Role.NAME, Role.WHEN})
 _OF_EACH_TIME = re.compile("(?:半年|季度|月份?)各")
-_ALL_YEAR = frozenset({"year", "sofar"})
 _REACH = 120
 
 
@@ -79,7 +76,7 @@ def _why(text: str, slot: Slot, figure: str, names: Names) -> str:
         or _left_out(behind)
         or ("intersession" not in figure and _excepted(before, names))
         or _added(before, figure)
-        or (is_whole and _limited(behind, names))
+        or (is_whole and remarked(behind, names, has_earlier_ones=bool(_DONE_WITH.search(figure))))
         or (is_whole and "".join(_UNTIL.findall(text[slot.end : slot.end + _REACH])))
     )
     if words:
@@ -114,15 +111,3 @@ def _added(before: str, figure: str) -> str:
     if figure == "opinions.received" and _A_CHANNEL.search(match["what"]):
         return ""  # it counts those of all channels
     return match["what"]
-
-
-def _limited(behind: str, names: Names) -> str:
-    """（柳湾村）, （上半年）, ，这只是一个站的数; not what is said to be in it."""
-    if match := _ONLY_THAT.match(behind):
-        return match["what"]
-    match = _BRACKET.match(behind)
-    if match is None or match["what"].startswith(("含", "包括", "其中")):
-        return ""
-    words = words_of(match["what"], 0, len(match["what"]), names)
-    is_a_part = any(word.role in _PARTS and word.means not in _ALL_YEAR for word in words)
-    return match["what"] if is_a_part or _LIMITS.search(match["what"]) else ""

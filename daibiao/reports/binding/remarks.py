@@ -1,0 +1,45 @@
+"""What is said right behind a number may make it another: （线上）, 这是年初的目标."""
+
+from __future__ import annotations
+
+import re
+
+from daibiao.prose.lexicon.vocabulary import Names, Role, words_of
+
+_BRACKET = re.compile(r"(?P<thing>[\u4e00-\u9fff]{0,6})（(?P<what>(?:20\d\d年)?[^（）\d]*)）")
+_LIMITS = re.compile("^[仅只限]|预计|计划|目标|..(?:村|社区)$")
+_PARTS = frozenset({Role.NAME, Role.WHEN})
+_ALL_YEAR = frozenset({"year", "sofar"})
+# where more is told, another word for the same, which they are, or what became of all
+_CHANGES_NOTHING = re.compile(
+    "^(?:详?见|附|下同|以下|名单|均|都|全部|已|[次件条个名人位项场期份起]$|社区$|(?:联络)?[站室点]$|待核)|、|^$"
+)
+_TAKEN_IN = re.compile("含|包括|其中")
+# no register of the year has these among its rows
+_OF_ELSEWHERE = re.compile(
+    "[上去往]年|上届|结转|遗留|议案|邻[镇乡]|已故|[县市区](?:里|人大)?[举交主]办"
+)
+_THAT_IS = re.compile(
+    "[^，。；：（）\\d]*，(?P<what>这[只仅]?是[^，。；\\d]+的数字?|[仅只][指限][^，。；\\d]+)"
+    "|，(?P<too>(?:[这那][只仅]?是|此数|都是|均[为是由]|全部?[是由]|全部来自)"
+    "(?![^，。；]*(?:[最倍比按]|贯彻|落实|支持|指导|关心|肯定))[^，。；\\d]*?"
+    "(?:目标|任务|指标|平均|一个[村人站组家]|半年|季度|那年|[去上]年|上届|遗留|第.{1,3}(?:小组|选区)"
+    "|[县市区](?:里|政府|人大))[^，。；\\d]*)"
+)
+
+
+def remarked(behind: str, names: Names, *, has_earlier_ones: bool) -> str:
+    """The words that make it doubtful; a figure `has_earlier_ones` if it counts what was left."""
+    if match := _THAT_IS.match(behind):
+        return match["what"] or match["too"]
+    match = _BRACKET.match(behind)
+    if match is None:
+        return ""
+    what = match["what"]
+    if _TAKEN_IN.match(what):
+        return what if _OF_ELSEWHERE.search(what) and not has_earlier_ones else ""
+    words = [word for word in words_of(what, 0, len(what), names) if word.means not in _ALL_YEAR]
+    if _LIMITS.search(what) or any(word.role in _PARTS for word in words):
+        return what
+    says_more = any(word.role is not Role.TOWN for word in words)
+    return what if says_more and not (match["thing"] or _CHANGES_NOTHING.search(what)) else ""
