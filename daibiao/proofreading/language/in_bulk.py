@@ -131,11 +131,21 @@ def seen_together(first: Signs, second: Signs, third: Signs) -> Together:
     rows, sign = _characters(), key(third)
     share, letters = _alone().take(third, mode="clip"), []
     kinds_of, all_of = _kinds_and_all()
-    for before in (key(second), key(first, second)):
-        number = rows.number[before].astype(np.intp)
+    one, two = key(second), key(first, second)
+    for before, number in (
+        (one, _rows_of_one().take(second, mode="clip")),
+        (two, rows.number[two]),
+    ):
         letters.append(rows.letter(before, sign))
         share = (_TIMES.take(letters[-1]) + kinds_of.take(number) * share) / all_of.take(number)
     return Together(np.log(share), _POWER.take(letters[0]), letters[1] > 0)
+
+
+@cache
+def _rows_of_one() -> NDArray[np.int32]:
+    """The number of the row of each character; the last stands for all beyond."""
+    last = max(sign for sign in neighbours.side_by_side() if len(sign) == 1)
+    return _characters().number[key(np.arange(ord(last) + 2, dtype=np.uint32))]
 
 
 @cache

@@ -39,13 +39,13 @@ def check(page: Page) -> Iterator[Hit]:
 
 def _is_prose(line: Span) -> bool:
     text = line.text
-    if CLOSES_A_LETTER.search(text[-_SHORT:]):
+    if len(text) < _SHORT or CLOSES_A_LETTER.search(text[-_SHORT:]):
         return False
-    is_long = len(text) >= _SHORT and not _NO_PROSE.match(text)
-    is_long = is_long and not any(map(text.__contains__, _BETWEEN_CELLS))
+    if _NO_PROSE.match(text) or any(map(text.__contains__, _BETWEEN_CELLS)):
+        return False
     if text.endswith((*_CLOSED, *_PAUSE)):
-        return is_long and bool(_CLAUSES.search(text))
-    return is_long and "\u4e00" <= text[-1] <= "\u9fff" and bool(_SENTENCE.search(text))
+        return bool(_CLAUSES.search(text))
+    return "\u4e00" <= text[-1] <= "\u9fff" and bool(_SENTENCE.search(text))
 
 
 RULE = Rule(

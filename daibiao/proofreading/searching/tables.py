@@ -105,9 +105,10 @@ class Table(Generic[_Value]):
     def __getitem__(self, keys: Keys) -> NDArray[_Value]:
         there = self._told.take(self._places(keys))
         there ^= keys << _BEHIND_A_KEY
-        is_there = there < _OF_A_KEY
-        found: NDArray[_Value] = ((there & _HAS_MORE - 1) * is_there).astype(self._kind)
-        left = ((there & _HAS_MORE != 0) & ~is_there).nonzero()[0]
+        is_there, told = there < _OF_A_KEY, there.astype(np.int32) & _OF_A_KEY - 1
+        has_more = told >= _HAS_MORE
+        found: NDArray[_Value] = ((told & _HAS_MORE - 1) * is_there).astype(self._kind, copy=False)
+        left = (has_more > is_there).nonzero()[0]
         if self._more and len(left):
             found[left] = self._more[_stirred(keys[left])]
         return found

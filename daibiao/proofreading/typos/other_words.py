@@ -116,6 +116,8 @@ def _gain(run: str, at: int, right: str) -> float:
     end, whole = at + PAIR, f"{BEGIN}{run}{END}"
     head, tail = whole[max(0, at - 1) : at + 1], whole[end + 1 : end + 3]
     now, then = (all_likely(head + word + tail, len(head)) for word in (run[at:end], right))
+    if then <= now:
+        return 0.0
     as_characters = (then - now) / 2
     least = max(_LEAST_AS_WORDS, SURELY - as_characters)
     as_words = reading(run).gain(at, end, right, least)

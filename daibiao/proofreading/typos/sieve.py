@@ -12,6 +12,7 @@ import numpy as np
 
 from daibiao.proofreading.language.homophones import KNOWN, of_reports, typed_alike
 from daibiao.proofreading.language.stretches import PAIR
+from daibiao.proofreading.searching.tables import signs_of, sizes_of
 from daibiao.proofreading.typos import all_suspects, other_words, set_phrases
 from daibiao.proofreading.typos.laid_out import LaidOut, Trial, sifted_by
 from daibiao.proofreading.typos.likelier import LEAST_GAIN, LEAST_SCORE, sure_score
@@ -70,7 +71,7 @@ def _lost(laid: LaidOut, missing: Sequence[Trial]) -> Iterator[str]:
 def _other_words(laid: LaidOut) -> Iterator[str]:
     fitting, usual = _typed_alike(laid)
     least = LEAST_SCORE[Kind.WORD]
-    for whole, _, (as_words, likelier) in laid.weighed(laid.likelier(fitting, -np.inf)):
+    for whole, _, (as_words, likelier) in laid.weighed(laid.likelier(fitting, 0)):
         if as_words + likelier / 2 > other_words.SURELY + least:
             yield whole
     likelier_ones = laid.likelier(usual, other_words.LEAST_LIKELIER)
@@ -82,13 +83,14 @@ def _other_words(laid: LaidOut) -> Iterator[str]:
 def _typed_alike(laid: LaidOut) -> tuple[list[Trial], list[Trial]]:
     """Words in the place of those beside a joint: that fit there, and that reports use."""
     is_beside = laid.joints | np.roll(laid.joints, -PAIR)
-    fitting: list[Trial] = []
-    usual: list[Trial] = []
     text, used = laid.text, of_reports()
-    for at in np.flatnonzero(is_beside & (laid.rarity < KNOWN)).tolist():
-        if meant := typed_alike(text[at : at + PAIR]):
-            whole, begin = laid.stretch_at(at)
-            fit = other_words.fitting(whole[1:-1], at - begin - 1, meant)
-            fitting += [(at, at + PAIR, right) for right in fit]
-            usual += [(at, at + PAIR, right) for right in meant if right in used]
-    return fitting, usual
+    places = np.flatnonzero(is_beside & (laid.rarity < KNOWN))
+    meant = ["".join(typed_alike(text[at : at + PAIR])) for at in places.tolist()]
+    signs = signs_of("".join(meant))
+    trials = laid.worth_trying(places.repeat(sizes_of(meant) // PAIR), 0, signs[::2], signs[1::2])
+    fitting = []
+    for trial in trials:
+        whole, begin = laid.stretch_at(trial[0])
+        if any(other_words.fitting(whole[1:-1], trial[0] - begin - 1, trial[2:])):
+            fitting.append(trial)
+    return fitting, [trial for trial in trials if trial[2] in used]
