@@ -14,7 +14,7 @@ from daibiao.prose.lexicon.vocabulary import Names, Role, words_of
 from daibiao.prose.quantities.slots import Slot
 from daibiao.reports.binding.examples import KINDS
 from daibiao.reports.binding.own_activities import WITHOUT_BOOKS
-from daibiao.reports.binding.remarks import remarked
+from daibiao.reports.binding.remarks import noted, remarked
 from daibiao.reports.binding.small_words import why_not_of_all
 from daibiao.reports.fitting.bound import Binding
 
@@ -38,6 +38,11 @@ _EXCEPT = re.compile(
 )
 _ALSO = re.compile("[还又另也]")  # 除了开会，还…
 _THE_USUAL = re.compile("例会|例行|常规")
+# 按这个速度, 最多的一年: what follows was not counted in this year
+_NOT_COUNTED_SO = re.compile(
+    f"(?<![^，])(?:[按照][这此]{_WORDS}*(?:速度|进度|[推测计估]算)|(?:折|推|估)算下来|最[多少]的一年"
+    "|两[镇乡](?:加在一起|合计|合起来))(?=，)"
+)
 _WITH = re.compile(rf"(?P<what>(?:连同|加上|算上){_WORDS}+)(?<!在内)，{_WORDS}*$")
 # 连同其他方面，全年共…: with the rest it is the whole
 _THE_REST = re.compile("..(?:其[他它余]|别的)(?!单位|部门|乡镇|机关|年)")
@@ -76,7 +81,9 @@ def _why(text: str, slot: Slot, figure: str, names: Names) -> str:
         or _left_out(behind)
         or ("intersession" not in figure and _excepted(before, names))
         or _added(before, figure)
+        or "，".join(_NOT_COUNTED_SO.findall(before))
         or (is_whole and remarked(behind, names, has_earlier_ones=bool(_DONE_WITH.search(figure))))
+        or (is_whole and noted(text, slot.end))
         or (is_whole and "".join(_UNTIL.findall(text[slot.end : slot.end + _REACH])))
     )
     if words:

@@ -1,4 +1,4 @@
-"""What is said right behind a number may make it another: （线上）, 这是年初的目标."""
+"""What is said behind a number may make it another: （线上）, 这是年初的目标."""
 
 from __future__ import annotations
 
@@ -26,6 +26,15 @@ _THAT_IS = re.compile(
     "(?:目标|任务|指标|平均|一个[村人站组家]|半年|季度|那年|[去上]年|上届|遗留|第.{1,3}(?:小组|选区)"
     "|[县市区](?:里|政府|人大))[^，。；\\d]*)"
 )
+_A_PARAGRAPH = 600
+_TO_ITS_NOTES = re.compile(".*(?:\n（?(?:备?注|说明|以上|上述).*)?")
+_A_NOTE = re.compile(
+    "(?<=[，。；（\n—])(?:(?:以上|上述|这[只仅]?是)(?=[^，。；]*(?:数[据字]|[累合]计|数(?![^，。；）])))"
+    "|(?:备?注|说明)：)[^。；）\n]*"
+)
+_OF_ANOTHER_TIME = re.compile(
+    "本届|[两三四五]年|半年|季度|[去上]年(?!同期)|不含|不包|一个[村站]|预计|[至止到](?:[1-9]|10)月"
+)
 
 
 def remarked(behind: str, names: Names, *, has_earlier_ones: bool) -> str:
@@ -43,3 +52,10 @@ def remarked(behind: str, names: Names, *, has_earlier_ones: bool) -> str:
         return what
     says_more = any(word.role is not Role.TOWN for word in words)
     return what if says_more and not (match["thing"] or _CHANGES_NOTHING.search(what)) else ""
+
+
+def noted(text: str, at: int) -> str:
+    """A note on all numbers of the paragraph before it: 以上均为本届累计数."""
+    rest = _TO_ITS_NOTES.match(text, at, at + _A_PARAGRAPH)
+    notes = (note[0] for note in _A_NOTE.finditer(rest[0] if rest else ""))
+    return next((note for note in notes if _OF_ANOTHER_TIME.search(note)), "")

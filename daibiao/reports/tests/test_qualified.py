@@ -26,6 +26,10 @@ from daibiao.reports.binding.bind import bind
         "收到代表建议48件（含议案）。",
         "接待选民296人次，这是年初定下的目标。",
         "收到代表建议48件，都是提给县政府的。",
+        "接待选民296人次。这只是一个站的数字。",
+        "收到代表建议48件，正在抓紧办理。以上均为本届累计数。",
+        "收到代表建议48件。\n注：统计至6月底。",
+        "照此推算，全年收到代表建议48件。",
     ],
 )
 def test_it_stays_open_and_the_words_are_shown(sentence: str) -> None:
@@ -45,6 +49,8 @@ def test_it_stays_open_and_the_words_are_shown(sentence: str) -> None:
         "全年办结代表建议48件（含上年结转）。",
         "全年收到代表建议48件（均已答复）。",
         "全年接待选民296人次，这是上届以来最多的一年。",
+        "全年接待选民296人次。以上数据统计至12月底。",
+        "全年接待选民296人次。以上是本届主席团的工作，请审议。",
     ],
 )
 def test_the_same_words_may_leave_nothing_out(sentence: str) -> None:
