@@ -9,10 +9,11 @@ import re
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
-from daibiao.prose.quantities.slots import Slot
+from daibiao.reports.binding.remarks import COUNTED_OTHERWISE
 from daibiao.reports.fitting.bound import Binding
 
 _OWN = {"activities.held": "activities.own", "activities.attendances": "activities.own_attendances"}
+_OF_ALL = re.compile(r"activities\.(?:held|attendances)\b")
 _BOOK = "(?:学习|代表|集中|专题)?(?:培训|视察调研|调研视察|视察|调研|执法检查)"
 _BOOKS = rf"{_BOOK}(?:(?:[、和与及]|以及){_BOOK})*(?:活动)?"
 WITHOUT_BOOKS = re.compile(
@@ -25,23 +26,28 @@ _REACH = 120
 
 
 def without_other_books(text: str, bindings: Iterable[Binding]) -> Iterator[Binding]:
+    """Parts of the figures too: those of a half-year, or of one home."""
     for binding in bindings:
         figure = binding.figure or ""
-        words, is_its_own = _left_out(text, binding.slot) if figure in _OWN else ("", False)
+        own = _OF_ALL.sub(lambda code: _OWN[code[0]], figure)
+        words, is_sure = _left_out(text, binding) if own != figure else ("", False)
         if not words:
             yield binding
-        elif is_its_own and "培训" in words and "视察" in words and "执法检查" not in words:
-            yield replace(binding, figure=_OWN[figure])
+        elif is_sure and "培训" in words and "视察" in words and "执法检查" not in words:
+            yield replace(binding, figure=own)
         else:
-            why = f"有“{words}”，台账里的数未必是这个口径"
-            yield replace(binding, figure=None, sure=0.0, why=why, beside=(_OWN[figure], figure))
+            why = COUNTED_OTHERWISE.format(words)
+            yield replace(binding, figure=None, sure=0.0, why=why, beside=(own, figure))
 
 
-def _left_out(text: str, slot: Slot) -> tuple[str, bool]:
+def _left_out(text: str, binding: Binding) -> tuple[str, bool]:
     """The words in its sentence, and whether they are surely said of this number."""
+    slot = binding.slot
     before = _SENTENCE_END.split(text[max(0, slot.start - _REACH) : slot.start])[-1]
     if told := WITHOUT_BOOKS.search(before):
-        return told[0], True
+        # brackets behind another number hold for those who took part in it, and no further
+        is_of_another = before.startswith("）", told.end()) and _A_NUMBER.search(before)
+        return told[0], not is_of_another or "attendances" in (binding.figure or "")
     behind = _SENTENCE_END.split(text[slot.end : slot.end + _REACH])[0]
     told = WITHOUT_BOOKS.search(behind)
     if told is None:

@@ -10,11 +10,11 @@ import re
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
-from daibiao.prose.lexicon.vocabulary import Names, Role, words_of
+from daibiao.prose.lexicon.vocabulary import Names, words_of
 from daibiao.prose.quantities.slots import Slot
 from daibiao.reports.binding.examples import KINDS
 from daibiao.reports.binding.own_activities import WITHOUT_BOOKS
-from daibiao.reports.binding.remarks import noted, remarked
+from daibiao.reports.binding.remarks import COUNTED_OTHERWISE, NARROWING, noted, remarked
 from daibiao.reports.binding.small_words import why_not_of_all
 from daibiao.reports.fitting.bound import Binding
 
@@ -52,7 +52,7 @@ _A_CHANNEL = re.compile("^(?!.*[办所局院委]).*(?:走访|扫码|留言|座�
 _DONE_WITH = re.compile("settled|concluded")  # these count what was carried over
 _UNTIL = re.compile(r"^[\u4e00-\u9fff]{0,6}（(截[至止]到?(?:\d{4}年)?(?:[1-9]|10)月[^（）]{0,4})）")
 _IS_A_PART = re.compile("@|at_reception|intersession")
-_PARTS = frozenset({Role.NAME, Role.WHEN})
+_OF_A_TIME = re.compile(r"[\w.]+@in=[\d-]+")
 _OF_EACH_TIME = re.compile("(?:半年|季度|月份?)各")
 _REACH = 120
 
@@ -67,10 +67,8 @@ def unless_qualified(text: str, bindings: Iterable[Binding], names: Names) -> It
 
 def _why(text: str, slot: Slot, figure: str, names: Names) -> str:
     """What is said before another number is said of that one."""
-    before, behind = (
-        text[max(0, slot.start - _REACH) : slot.start],
-        text[slot.end : slot.end + _REACH],
-    )
+    before = text[max(0, slot.start - _REACH) : slot.start]
+    behind = text[slot.end : slot.end + _REACH]
     if figure.startswith("activities."):  # `own_activities.py` has seen to these
         before, behind = (WITHOUT_BOOKS.sub("", words) for words in (before, behind))
     before = re.split(r"[。；\n]|\d[^，、。；\n]*", before)[-1]
@@ -82,15 +80,23 @@ def _why(text: str, slot: Slot, figure: str, names: Names) -> str:
         or ("intersession" not in figure and _excepted(before, names))
         or _added(before, figure)
         or "，".join(_NOT_COUNTED_SO.findall(before))
-        or (is_whole and remarked(behind, names, has_earlier_ones=bool(_DONE_WITH.search(figure))))
+        or _remarked(behind, figure, names)
         or (is_whole and noted(text, slot.end))
         or (is_whole and "".join(_UNTIL.findall(text[slot.end : slot.end + _REACH])))
     )
     if words:
-        return f"有“{words}”，台账里的数未必是这个口径"
+        return COUNTED_OTHERWISE.format(words)
     # 上下半年各视察1次 is not of the half named last
     is_of_each = "@in=" in figure and _OF_EACH_TIME.search(before)
     return why_not_of_all(text, slot) if is_whole or is_of_each else ""
+
+
+def _remarked(behind: str, figure: str, names: Names) -> str:
+    """Any other part than that of a time may have been named by the very words."""
+    is_of_a_time, is_done_with = bool(_OF_A_TIME.fullmatch(figure)), bool(_DONE_WITH.search(figure))
+    if _IS_A_PART.search(figure) and not is_of_a_time:
+        return ""
+    return remarked(behind, names, has_earlier_ones=is_done_with, is_of_a_time=is_of_a_time)
 
 
 def _left_out(words: str) -> str:
@@ -105,7 +111,9 @@ def _excepted(before: str, names: Names) -> str:
         return ""
     what = match["what"] or match["too"]
     words = words_of(what, 0, len(what), names)
-    is_a_part = _THE_USUAL.search(what) or any(w.role in _PARTS or w.means in KINDS for w in words)
+    is_a_part = _THE_USUAL.search(what) or any(
+        w.role in NARROWING or w.means in KINDS for w in words
+    )
     return match[0].rstrip("，") if is_a_part or not _ALSO.search(before, match.end()) else ""
 
 

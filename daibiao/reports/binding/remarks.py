@@ -6,9 +6,10 @@ import re
 
 from daibiao.prose.lexicon.vocabulary import Names, Role, words_of
 
+COUNTED_OTHERWISE = "有“{}”，台账里的数未必是这个口径"
 _BRACKET = re.compile(r"(?P<thing>[\u4e00-\u9fff]{0,6})（(?P<what>(?:20\d\d年)?[^（）\d]*)）")
 _LIMITS = re.compile("^[仅只限]|预计|计划|目标|..(?:村|社区)$")
-_PARTS = frozenset({Role.NAME, Role.WHEN})
+NARROWING = frozenset({Role.NAME, Role.WHEN})
 _ALL_YEAR = frozenset({"year", "sofar"})
 # where more is told, another word for the same, which they are, or what became of all
 _CHANGES_NOTHING = re.compile(
@@ -37,8 +38,12 @@ _OF_ANOTHER_TIME = re.compile(
 )
 
 
-def remarked(behind: str, names: Names, *, has_earlier_ones: bool) -> str:
-    """The words that make it doubtful; a figure `has_earlier_ones` if it counts what was left."""
+def remarked(behind: str, names: Names, *, has_earlier_ones: bool, is_of_a_time: bool) -> str:
+    """The words that make it doubtful.
+
+    A figure `has_earlier_ones` if it counts what was left over; one that `is_of_a_time` may have
+    got that from these brackets.
+    """
     if match := _THAT_IS.match(behind):
         return match["what"] or match["too"]
     match = _BRACKET.match(behind)
@@ -48,7 +53,8 @@ def remarked(behind: str, names: Names, *, has_earlier_ones: bool) -> str:
     if _TAKEN_IN.match(what):
         return what if _OF_ELSEWHERE.search(what) and not has_earlier_ones else ""
     words = [word for word in words_of(what, 0, len(what), names) if word.means not in _ALL_YEAR]
-    if _LIMITS.search(what) or any(word.role in _PARTS for word in words):
+    words = [word for word in words if not (is_of_a_time and word.role is Role.WHEN)]
+    if _LIMITS.search(what) or any(word.role in NARROWING for word in words):
         return what
     says_more = any(word.role is not Role.TOWN for word in words)
     return what if says_more and not (match["thing"] or _CHANGES_NOTHING.search(what)) else ""

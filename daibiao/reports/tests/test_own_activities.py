@@ -20,6 +20,9 @@ from daibiao.reports.binding.bind import bind
         ("开展代表活动34次，培训除外。", [None]),
         ("视察调研之外，组织代表活动22次。", [None]),
         ("开展代表活动34次（含培训、视察调研）。", ["held"]),
+        ("上半年开展代表活动12次（不含培训、视察调研）。", ["own@in=1-6"]),
+        ("上半年开展代表活动12次（不含培训）。", [None]),
+        ("召开会议3次（不含培训和视察），开展代表活动24次。", [None, None]),
     ],
 )
 def test_activities_without_the_other_books(sentence: str, wanted: list[str | None]) -> None:

@@ -23,6 +23,7 @@ from daibiao.reports.binding.bind import bind
         "收到代表建议40件（按并案后计）。",
         "接待选民296人次（线上）。",
         "收到代表建议48件（交通类）。",
+        "上半年接待选民148人次（线上）。",
         "收到代表建议48件（含议案）。",
         "接待选民296人次，这是年初定下的目标。",
         "收到代表建议48件，都是提给县政府的。",
@@ -46,6 +47,7 @@ def test_it_stays_open_and_the_words_are_shown(sentence: str) -> None:
         "全年接待选民296人次，未列入计划的事也照样办。",
         "全年收到代表建议48件（详见附件）。",
         "接待选民296人次（全年）。",
+        "上半年接待选民148人次（上半年）。",
         "全年办结代表建议48件（含上年结转）。",
         "全年收到代表建议48件（均已答复）。",
         "全年接待选民296人次，这是上届以来最多的一年。",
@@ -55,4 +57,4 @@ def test_it_stays_open_and_the_words_are_shown(sentence: str) -> None:
 )
 def test_the_same_words_may_leave_nothing_out(sentence: str) -> None:
     (binding,) = bind(sentence, find_slots(sentence))
-    assert "口径" not in binding.why
+    assert binding.figure is not None
