@@ -23,11 +23,11 @@ from daibiao.proofreading.searching.tables import (
     Numbers,
     Places,
     Table,
+    each_item,
     key,
     key_of_two,
     keys_at,
     keys_of,
-    laid_out,
     longer_key,
     signs_of,
     sizes_of,
@@ -170,7 +170,7 @@ def _alone() -> Numbers:
 
 def all_likely(texts: Sequence[str]) -> Numbers:
     """As `stretches.all_likely`, of each from its third character on."""
-    signs, (numbers, steps) = signs_of("".join(texts)), laid_out(sizes_of(texts))
+    signs, (numbers, steps) = signs_of("".join(texts)), each_item(sizes_of(texts))
     at = np.flatnonzero(steps >= PAIR)
     each = likely(signs[at - 2], signs[at - 1], signs[at])
     return np.bincount(numbers[at], each, len(texts)).astype(np.float64)
@@ -178,7 +178,7 @@ def all_likely(texts: Sequence[str]) -> Numbers:
 
 def costs(wholes: Sequence[str]) -> Numbers:
     """What the likeliest reading as words costs, of each stretch from its `^` to its `$`."""
-    rows, (_, steps) = _words(), laid_out(sizes_of(wholes))
+    rows, (_, steps) = _words(), each_item(sizes_of(wholes))
     starts, sizes, keys, numbers = _all_words(signs_of("".join(wholes)))
     # each word with each that begins where it ends
     begun = np.full((len(steps) + 1, LONGEST), -1)

@@ -7,15 +7,8 @@ from collections.abc import Iterator, Sequence
 from decimal import Decimal
 
 from daibiao.proofreading.numbers.another import is_made_of, may_be_a_slip, stand_alone
-from daibiao.proofreading.numbers.totals import (
-    OUTCOME,
-    added,
-    parts_before,
-)
-from daibiao.proofreading.parts.quantities import (
-    Quantity,
-    plain,
-)
+from daibiao.proofreading.numbers.totals import OUTCOME, added, parts_before
+from daibiao.proofreading.parts.quantities import Quantity, plain
 from daibiao.proofreading.rule import Hit
 from daibiao.proofreading.searching.when_used import when_used
 
@@ -24,7 +17,7 @@ _TOTAL_BEHIND = when_used(
     r"|(?<=[，；。、])(?:(?:以上)?[二两三四五六七八九全][个项次级处条批年期镇村乡县站组类户人者][\u4e00-\u9fff]{0,4})?(?:总共|共有|共)"
     r"|(?<=，)[两三四五]年(?:累计|合计|共计?)|(?<=[，；。、])总(?:长度?|投资|投入|面积|数|额|人数|里程|重|产量|支出|收入|经费))[：:]?[\u4e00-\u9fff“”]{0,6}$"
 )
-_OF_A_TOTAL = frozenset("共计总加合")
+_OF_A_TOTAL = frozenset("共计总加合")  # each of those words has one
 _HALVES = when_used(r"上半年.*下半年|一季度.*四季度", re.DOTALL)
 _OF_THE_YEAR = when_used(r"(?<=[，；。])全年[\u4e00-\u9fff]{0,6}$")
 _BARE_TOTAL = when_used(r"(?:合计|共计|总计)[：:]?\s*(\d+(?:\.\d+)?)(?=[。；，\s]|$)")

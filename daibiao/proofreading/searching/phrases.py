@@ -11,8 +11,8 @@ from daibiao.proofreading.searching.tables import (
     Keys,
     Places,
     Table,
+    each_item,
     key,
-    laid_out,
     longer_key,
     signs_of,
     sizes_of,
@@ -48,12 +48,12 @@ class Phrases:
             np.concatenate([_three(signs, everywhere, n) for n in range(len(_SHAPES))])
         ]
         met = (rows > 0).nonzero()[0]
-        owners, steps = laid_out(self._many[rows[met]])
+        owners, steps = each_item(self._many[rows[met]])
         which = self._first[rows[met]][owners] + steps
         starts, numbers = met[owners] % size - self._ahead[which], self._numbers[which]
         fits = (starts >= 0) & (starts + self._sizes[numbers] <= size)
         starts, numbers = starts[fits], numbers[fits]
-        owners, steps = laid_out(self._sizes[numbers])
+        owners, steps = each_item(self._sizes[numbers])
         differs = (
             signs[starts[owners] + steps] != self._signs[self._begins[numbers][owners] + steps]
         )

@@ -64,7 +64,7 @@ def sizes_of(words: Collection[str]) -> Places:
     return np.fromiter(map(len, words), np.intp, len(words))
 
 
-def laid_out(sizes: Places) -> tuple[Places, Places]:
+def each_item(sizes: Places) -> tuple[Places, Places]:
     """For each item of rows of these sizes: the number of its row, and its place there."""
     numbers = np.arange(len(sizes)).repeat(sizes)
     return numbers, np.arange(len(numbers)) - (sizes.cumsum() - sizes)[numbers]

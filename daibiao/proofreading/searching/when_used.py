@@ -105,13 +105,11 @@ class _Pattern:
         return self.everywhere(text)
 
     def _in_a_long_text(self, lines: Lines, *begin: int) -> Iterator[re.Match[str]]:
-        if self._is_of_a_line and not begin:
-            numbers = self._numbers(lines, lines.around)
-            if len(numbers) <= _MANY:
-                return self._in_lines(lines, numbers)
-        if starts := self._few_starts(lines):
+        """In few lines, else at few places, else in fewer than half the lines, else everywhere."""
+        numbers = self._numbers(lines, lines.around) if self._is_of_a_line and not begin else None
+        if (numbers is None or len(numbers) > _MANY) and (starts := self._few_starts(lines)):
             return self._at(lines.text, starts.places.tolist(), *begin)
-        if self._is_of_a_line and not begin and len(numbers) * 2 < lines.number:
+        if numbers is not None and len(numbers) <= max(_MANY, lines.number // 2):
             return self._in_lines(lines, numbers)
         return self.everywhere(lines.text, *begin) if begin else self._anywhere(lines.text)
 

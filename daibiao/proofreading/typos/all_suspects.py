@@ -23,9 +23,9 @@ from daibiao.proofreading.searching.tables import (
     Places,
     Table,
     among,
+    each_item,
     key,
     keys_of,
-    laid_out,
     signs_of,
     sizes_of,
     table_of,
@@ -131,7 +131,7 @@ def _fitting(laid: LaidOut, gaps: Places, back: int) -> Iterator[tuple[int, int]
     known = _other_halves(back)
     gaps = gaps[among(laid.signs[gaps - back], known)]
     rows = [known[laid.text[at - back]] for at in gaps.tolist()]
-    (numbers, which), right = laid_out(sizes_of(rows)), signs_of("".join(rows))
+    (numbers, which), right = each_item(sizes_of(rows)), signs_of("".join(rows))
     at = gaps[numbers]
     seen = in_bulk.times_seen(laid.signs[at - 1], right)
     kept = np.flatnonzero(seen >= fallen_out.SELDOM)

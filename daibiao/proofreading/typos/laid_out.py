@@ -56,22 +56,15 @@ class LaidOut:
         Each character makes a stretch less likely, so most are given up before the last.
         """
         signs, size, up_to = self.signs, len(right), self._likely_up_to
-        meant = np.stack(
-            (
-                signs[starts - 2],
-                signs[starts - 1],
-                *right,
-                signs[starts + size],
-                signs[starts + size + 1],
-            )
-        )
+        before, behind = ([signs[starts + by + n] for n in range(PAIR)] for by in (-PAIR, size))
+        meant = np.stack((*before, *right, *behind))
         left = up_to[starts] - up_to[starts + size + PAIR] + ROUNDING - least
         for step in range(size + PAIR):
             left += in_bulk.likely(*meant[step : step + PAIR + 1])
             kept = (left > 0).nonzero()[0]
             starts, left, meant = starts[kept], left[kept], meant[:, kept]
         told = zip(starts.tolist(), meant[PAIR:-PAIR].T.tolist(), strict=True)
-        return [(start, start + size, "".join(map(chr, signs))) for start, signs in told]
+        return [(start, start + size, "".join(map(chr, word))) for start, word in told]
 
     def likelier(self, trials: Sequence[Trial], least: float) -> list[tuple[Trial, float]]:
         """Those that bring so much as characters, each with how much at most."""
