@@ -41,7 +41,8 @@ _THE_USUAL = re.compile("例会|例行|常规")
 # 按这个速度, 最多的一年: what follows was not counted in this year
 _NOT_COUNTED_SO = re.compile(
     f"(?<![^，])(?:[按照][这此]{_WORDS}*(?:速度|进度|[推测计估]算)|(?:折|推|估)算下来|最[多少]的一年"
-    "|两[镇乡](?:加在一起|合计|合起来))(?=，)"
+    "|(?:原[先来]|起初|[最当]初|[此先]前)(?:上?报|统计|估[计算]|以为)的?(?:数[字据]?)?是?"
+    "|两[镇乡](?:加在一起|合计|合起来))(?=[，：])"
 )
 _WITH = re.compile(rf"(?P<what>(?:连同|加上|算上){_WORDS}+)(?<!在内)，{_WORDS}*$")
 # 连同其他方面，全年共…: with the rest it is the whole
@@ -52,6 +53,7 @@ _A_CHANNEL = re.compile("^(?!.*[办所局院委]).*(?:走访|扫码|留言|座�
 _DONE_WITH = re.compile("settled|concluded")  # these count what was carried over
 _UNTIL = re.compile(r"^[\u4e00-\u9fff]{0,6}（(截[至止]到?(?:\d{4}年)?(?:[1-9]|10)月[^（）]{0,4})）")
 _IS_A_PART = re.compile("@|at_reception|intersession")
+_PARTS_IN_WORDS = {"at_reception": "接待", "intersession": "闭会"}
 _OF_A_TIME = re.compile(r"[\w.]+@in=[\d-]+")
 _OF_EACH_TIME = re.compile("(?:半年|季度|月份?)各")
 _REACH = 120
@@ -92,11 +94,16 @@ def _why(text: str, slot: Slot, figure: str, names: Names) -> str:
 
 
 def _remarked(behind: str, figure: str, names: Names) -> str:
-    """Any other part than that of a time may have been named by the very words."""
+    """A part that the very words behind the number have named is in no doubt."""
     is_of_a_time, is_done_with = bool(_OF_A_TIME.fullmatch(figure)), bool(_DONE_WITH.search(figure))
-    if _IS_A_PART.search(figure) and not is_of_a_time:
-        return ""
-    return remarked(behind, names, has_earlier_ones=is_done_with, is_of_a_time=is_of_a_time)
+    words = remarked(behind, names, has_earlier_ones=is_done_with, is_of_a_time=is_of_a_time)
+    return "" if words and _is_the_part(words, figure) else words
+
+
+def _is_the_part(words: str, figure: str) -> bool:
+    named = re.findall("=([^@&]+)", figure)
+    named += [word for part, word in _PARTS_IN_WORDS.items() if part in figure]
+    return any(words in part or words in (f"{part}期间", f"{part}日") for part in named)
 
 
 def _left_out(words: str) -> str:

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import re
+from bisect import bisect
+from functools import lru_cache
 
 from daibiao.prose.lexicon.vocabulary import Names, Role, words_of
 
@@ -21,7 +23,8 @@ _OF_ELSEWHERE = re.compile(
     "[上去往]年|上届|结转|遗留|议案|邻[镇乡]|已故|[县市区](?:里|人大)?[举交主]办"
 )
 _THAT_IS = re.compile(
-    "[^，。；：（）\\d]*，(?P<what>这[只仅]?是[^，。；\\d]+的数字?|[仅只][指限][^，。；\\d]+)"
+    "[^，。；：（）\\d]*，(?P<what>这[只仅]?是[^，。；\\d]+的数字?|[仅只][指限][^，。；\\d]+"
+    "|[这那都]?是[^，。；\\d代]{1,8}(?:[所局院]|政府)(?:的(?:成绩|功劳|数字?)|[做办报]的)(?![^，）]))"
     "|，(?P<too>(?:[这那][只仅]?是|此数|都是|均[为是由]|全部?[是由]|全部来自)"
     "(?![^，。；]*(?:[最倍比按]|贯彻|落实|支持|指导|关心|肯定))[^，。；\\d]*?"
     "(?:目标|任务|指标|平均|一个[村人站组家]|半年|季度|那年|[去上]年|上届|遗留|第.{1,3}(?:小组|选区)"
@@ -33,6 +36,13 @@ _A_NOTE = re.compile(
     "(?<=[，。；（\n—])(?:(?:以上|上述|这[只仅]?是)(?=[^，。；]*(?:数[据字]|[累合]计|数(?![^，。；）])))"
     "|(?:备?注|说明)：)[^。；）\n]*"
 )
+# a line of its own on the numbers above it, or on those of the whole text
+_A_WIDE_NOTE = re.compile(
+    r"^[^\S\n]*（?(?P<note>(?:(?:备?注|说明)：)?(?:以上|上述|(?P<all>本文|本?报告|文中|全文))"
+    r"(?=[^，。；\n]{0,12}(?:数[据字]|[累合]计数))[^。；）\n]{1,40})[。）]*[^\S\n]*$",
+    re.MULTILINE,
+)
+_A_CHAPTER = re.compile(r"^[^\S\n]*[一二三四五六七八九十]+、", re.MULTILINE)
 _OF_ANOTHER_TIME = re.compile(
     "本届|[两三四五]年|半年|季度|[去上]年(?!同期)|不含|不包|一个[村站]|预计|[至止到](?:[1-9]|10)月"
 )
@@ -61,7 +71,21 @@ def remarked(behind: str, names: Names, *, has_earlier_ones: bool, is_of_a_time:
 
 
 def noted(text: str, at: int) -> str:
-    """A note on all numbers of the paragraph before it: 以上均为本届累计数."""
+    """A note that speaks of this number among others: 以上均为本届累计数."""
     rest = _TO_ITS_NOTES.match(text, at, at + _A_PARAGRAPH)
     notes = (note[0] for note in _A_NOTE.finditer(rest[0] if rest else ""))
-    return next((note for note in notes if _OF_ANOTHER_TIME.search(note)), "")
+    near = next((note for note in notes if _OF_ANOTHER_TIME.search(note)), "")
+    return near or next((note for reach, note in _wide_notes(text) if at in reach), "")
+
+
+@lru_cache(maxsize=2)
+def _wide_notes(text: str) -> tuple[tuple[range, str], ...]:
+    """以上 reaches back to its chapter's heading; behind the last chapter it may mean all."""
+    notes = [note for note in _A_WIDE_NOTE.finditer(text) if _OF_ANOTHER_TIME.search(note["note"])]
+    chapters = [0, *(heading.start() for heading in _A_CHAPTER.finditer(text))] if notes else []
+    reaches = []
+    for note in notes:
+        following = bisect(chapters, note.start())
+        begin = 0 if note["all"] or following == len(chapters) else chapters[following - 1]
+        reaches.append((range(begin, len(text) + 1 if note["all"] else note.start()), note["note"]))
+    return tuple(reaches)

@@ -31,6 +31,12 @@ from daibiao.reports.binding.bind import bind
         "收到代表建议48件，正在抓紧办理。以上均为本届累计数。",
         "收到代表建议48件。\n注：统计至6月底。",
         "照此推算，全年收到代表建议48件。",
+        "原先上报的是，全年接待选民296人次。",
+        "化解矛盾纠纷85起，是司法所的成绩。",
+        "闭会期间收到代表建议12件（交通类）。",
+        "闭会期间收到代表建议12件（预计）。",
+        "全年接待选民296人次。\n群众的事有人管了。\n（以上数据截至6月底）",
+        "（本报告中的数据均为本届累计数）\n一、联系群众\n接待选民296人次。",
     ],
 )
 def test_it_stays_open_and_the_words_are_shown(sentence: str) -> None:
@@ -53,8 +59,21 @@ def test_it_stays_open_and_the_words_are_shown(sentence: str) -> None:
         "全年接待选民296人次，这是上届以来最多的一年。",
         "全年接待选民296人次。以上数据统计至12月底。",
         "全年接待选民296人次。以上是本届主席团的工作，请审议。",
+        "闭会期间收到代表建议12件（均已答复）。",
+        "化解矛盾纠纷85起，这是代表们的功劳。",
+        "全年接待选民296人次。\n群众的事有人管了。\n（以上数据截至12月底）",
     ],
 )
 def test_the_same_words_may_leave_nothing_out(sentence: str) -> None:
     (binding,) = bind(sentence, find_slots(sentence))
     assert binding.figure is not None
+
+
+def test_a_note_on_a_line_of_its_own_reaches_back_to_its_heading() -> None:
+    text = (
+        "一、联系群众\n全年接待选民296人次。\n"
+        "二、办理建议\n收到代表建议48件。\n件件有人盯。\n注：以上数据截至6月底。\n"
+        "三、调研视察\n全年组织代表视察4次。"
+    )
+    is_open = [binding.figure is None for binding in bind(text, find_slots(text))]
+    assert is_open == [False, True, False]
