@@ -20,7 +20,7 @@ from daibiao.prose.claims.items import Items
 from daibiao.prose.claims.labels import begins_an_item, label_above, label_of
 from daibiao.prose.claims.measured import at_a_number, behind_a_norm, is_of_the_top
 from daibiao.prose.claims.picking import held_in, picked_by
-from daibiao.prose.claims.pointing import is_a_name, is_of_several, pointed_at, strangers
+from daibiao.prose.claims.pointing import is_of_several, is_spoken_of, pointed_at, strangers
 from daibiao.prose.claims.scope import Against, ClaimScope, Mood, heard, with_whom
 from daibiao.prose.claims.telling import (
     KIND_WORDS,
@@ -115,7 +115,7 @@ class LineReader:
         self.is_example |= is_of_the_top(self.text, clause)
         if strange := strangers(self.text, clause, self.scope.owner):
             self.scope = replace(self.scope, owner=strange)
-            self.keeps_owner |= clause.begins_sentence and is_a_name(strange[0])
+        self.keeps_owner |= is_spoken_of(self.text, clause, strange)
 
     def _claims(self, clause: Clause) -> Iterator[Claim]:
         is_named = any(word.role is Role.NAME for word in clause.words)

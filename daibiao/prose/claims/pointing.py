@@ -44,6 +44,8 @@ _HOW = (
     "聚力",
 )
 _OUR = ("我", "咱", "本", "这个")
+# 第一组负责3项; not 第一组织生活
+_A_GROUP = re.compile("第[一二三四五六七八九十]{1,2}(?:[^\\W\\d]{2}小|小)?组(?![织成建])")
 _ME = frozenset({"我", "本人"})
 _MASKED = frozenset({"某", "某某"})
 _NO_NAME = re.compile("^[受因赶趁把让给]|[前后时]$")
@@ -139,9 +141,8 @@ def strangers(text: str, clause: Clause, owner: Sequence[str]) -> tuple[str, ...
         return ()
     if words and (some := _SOME_PEOPLE.match(text, words[0].start, clause.end)):
         return (some[0],)
-    ours = [text[w.start : w.end] for w in words if w.means == THAT]
-    if ours and not owner and ours[0].startswith(_OUR):
-        return (ours[0],)  # 我们这个小组有9名代表，全年活动5次
+    if not owner and (that := _one_pointed_at(text, clause)):
+        return (that,)  # 我们这个小组有9名代表，全年活动5次
     begins = next((word for word in words if word.role is not Role.IDLE), None)
     if begins and text[max(0, begins.start - _SHORT) : begins.start].rstrip("“‘").endswith(_HOW):
         return ()
@@ -155,6 +156,16 @@ def strangers(text: str, clause: Clause, owner: Sequence[str]) -> tuple[str, ...
     if begins and is_name and (is_acting or _is_person(begins.means)):
         names.append(begins.means)
     return tuple(names[:1])
+
+
+def _one_pointed_at(text: str, clause: Clause) -> str:
+    """本家 anywhere in a clause, 该所 and 第一组 where it begins; else empty."""
+    for word in clause.words:
+        told = text[word.start : word.end]
+        if word.means == THAT and (told.startswith(_OUR) or word is clause.words[0]):
+            return told
+    group = _A_GROUP.match(text, clause.words[0].start, clause.end) if clause.words else None
+    return group[0] if group else ""
 
 
 def _place(text: str, word: Word, other: Word, begins: Word | None) -> str:
@@ -177,6 +188,7 @@ def _is_person(name: str) -> bool:
     return len(name) == _FULL_NAME and name[0] not in _ADVERBS and may_be_a_name(name)
 
 
-def is_a_name(stranger: str) -> bool:
-    """Whether the next sentence may still speak of it: not of 受政策 or 栽秧前."""
-    return not _NO_NAME.search(stranger)
+def is_spoken_of(text: str, clause: Clause, strange: Sequence[str]) -> bool:
+    """Whether the next sentence may still speak of it: of 该家, but not of 受政策 or 栽秧前."""
+    is_a_name = strange and clause.begins_sentence and not _NO_NAME.search(strange[0])
+    return bool(is_a_name or _one_pointed_at(text, clause))

@@ -164,11 +164,14 @@ class ClaimScope:
         return self if is_kept else replace(self, against=Against.NOTHING)
 
     def next_sentence(self, above: ClaimScope, *, keeps_owner: bool, is_clear: bool) -> ClaimScope:
-        """`above` is what the heading says. A plan lasts to the end of its paragraph."""
+        """`above` is what the heading says. A plan lasts to the end of its paragraph, and a look
+        back under its heading (比今年实际的多) to the end of the sentence.
+        """
+        is_over = self.mood in _OF_ONE_SENTENCE or above.mood is Mood.PLAN
         return replace(
             self,
             against=Against.NOTHING,
-            mood=above.mood if self.mood in _OF_ONE_SENTENCE else self.mood,
+            mood=above.mood if is_over else self.mood,
             owner=self.owner if keeps_owner else above.owner,
             body=above.body,
             is_owner_clear=is_clear or not keeps_owner or self.owner == above.owner,

@@ -33,3 +33,43 @@ def test_a_number_goes_to_whom_the_sentence_gives_it(
 ) -> None:
     text = f"工作汇报\n\n{sentence}\n"
     assert [binding.figure for binding in bind(text, find_slots(text))] == figures
+
+
+@pytest.mark.parametrize(
+    ("before", "counted", "plain"),
+    [
+        ("今年提升了莲陂村代表之家。该家新上墙展板8块。", "共开展活动13次。", "activities.held"),
+        ("在受评的单位中，该所排名靠后。", "发出测评票52张。", "appraisals.issued"),
+        ("（二）自然资源所评议结果\n", "发出测评票52张。", "appraisals.issued"),
+        ("在主席团指导下，本家坚持每月一学。", "全年举办培训6场次。", "training.sessions"),
+        ("第一组负责3项，", "票决项目已完成3项。", "livelihood.completed"),
+        ("（二）第一监督小组跟踪情况\n", "票决项目已完成3项。", "livelihood.completed"),
+        ("（二）市代表回乡履职\n", "全年接待选民35人次。", "reception.visitors"),
+        ("明年打算\n比今年实际述职的14名要多；", "听取专项工作报告5项。", "special_reports.heard"),
+        ("镇政府年初", "确定重点任务42项，已完成39项。", "plan.done"),
+        ("视察和调研结合起来做，这两项", "活动共9次。", "activities.held"),
+    ],
+)
+def test_what_was_spoken_of_keeps_the_numbers_behind_it_open(
+    before: str, counted: str, plain: str
+) -> None:
+    assert last_figure(counted) == plain
+    assert last_figure(before + counted) is None
+
+
+@pytest.mark.parametrize(
+    ("sentence", "figure"),
+    [
+        ("代表联系群众96户。全镇建档的脱贫户共141户。", None),
+        ("全镇代表联系群众96户，其中脱贫户22户。", "households.lifted"),
+        ("（二）站所评议结果\n发出测评票52张。", "appraisals.issued"),
+        ("该家坚持每月一学。全镇举办培训16场次。", "training.sessions"),
+    ],
+)
+def test_the_town_is_told_from_what_only_looks_like_it(sentence: str, figure: str | None) -> None:
+    assert last_figure(sentence) == figure
+
+
+def last_figure(words: str) -> str | None:
+    text = f"工作汇报\n\n{words}\n"
+    return bind(text, find_slots(text))[-1].figure
