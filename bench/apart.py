@@ -33,6 +33,7 @@ def main() -> None:
     if args.defects:
         print(*_listed(total), sep="\n")
     print("numbers of papers:", numbers(args.papers or shared() / "apart" / "papers.txt"))
+    print("numbers of sections:", numbers(shared() / "apart" / "sections.txt"))
     print("numbers of misleading passages:", numbers(shared() / "apart" / "misleading.txt"))
 
 

@@ -41,6 +41,7 @@ from daibiao.reports.weighing.around import NO_FIGURE, Around, arounds, first_re
 from daibiao.reports.weighing.whole import PIECES, WholeClues  # noqa: E402
 
 TAUGHT = HOUSE / "tests" / "samples" / "reading" / "taught"
+FILES = ("contrasts.txt", "papers.txt")
 HEADER = "# {what}, in hundredths. Written by bench/weigh.py from model-labelled texts.\n"
 FOLDS, STEPS, SHRINK, LEAST = 3, 40, 0.5, 0.04
 WIDE = which.OF_A_BOOK | {"v", "c"}  # so many that one sighting says nothing
@@ -65,7 +66,7 @@ class Example(NamedTuple):
 
 def main() -> None:
     with Pool() as pool:
-        TEXTS.extend(pool.map(read, [t for p in sorted(TAUGHT.iterdir()) for t in labelled_in(p)]))
+        TEXTS.extend(pool.map(read, [t for name in FILES for t in labelled_in(TAUGHT / name)]))
     EXAMPLES.extend(examples())
     with Pool() as pool:
         *apart, rows = pool.map(learn_which, range(FOLDS + 1), 1)

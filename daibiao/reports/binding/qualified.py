@@ -14,7 +14,7 @@ from daibiao.prose.lexicon.vocabulary import Names, words_of
 from daibiao.prose.quantities.slots import Slot
 from daibiao.reports.binding.examples import KINDS
 from daibiao.reports.binding.own_activities import WITHOUT_BOOKS
-from daibiao.reports.binding.remarks import COUNTED_OTHERWISE, NARROWING, noted, remarked
+from daibiao.reports.binding.remarks import COUNTED_OTHERWISE, NARROWING, credited, noted, remarked
 from daibiao.reports.binding.small_words import why_not_of_all
 from daibiao.reports.fitting.bound import Binding
 
@@ -83,7 +83,7 @@ def _why(text: str, slot: Slot, figure: str, names: Names) -> str:
         or _added(before, figure)
         or "，".join(_NOT_COUNTED_SO.findall(before))
         or _remarked(behind, figure, names)
-        or (is_whole and noted(text, slot.end))
+        or (is_whole and (noted(text, slot.end) or credited(text, slot.end)))
         or (is_whole and "".join(_UNTIL.findall(text[slot.end : slot.end + _REACH])))
     )
     if words:

@@ -46,6 +46,22 @@ _A_CHAPTER = re.compile(r"^[^\S\n]*[一二三四五六七八九十]+、", re.MUL
 _OF_ANOTHER_TIME = re.compile(
     "本届|[两三四五]年|半年|季度|[去上]年(?!同期)|不含|不包|一个[村站]|预计|[至止到](?:[1-9]|10)月"
 )
+# the sentence is over, and then it is said whose numbers they were
+_WHOSE_THEY_WERE = re.compile(
+    "[^。\n]*?(?:。|——)(?P<what>(?:这些?|以上|上述)[还都]?[只仅就]?是(?![^，。；\n]*(?:各|全[镇乡体部]|所有|每))"
+    r"[^，。；\d\n]*?(?:小组|[^家]站|之家|[^乡农]村|[社选片园]区|[所局院]|半年|季度)(?:今年|一年来|全年)?"
+    "(?:交出|取得)?的(?:年度)?(?:成绩|答卷|情况|数[字据]|工作量))"
+)
+_OF_THE_TOWN = re.compile("[全我][镇乡]")
+
+
+def credited(text: str, at: int) -> str:
+    """Words behind its sentence that give it to a part: 这是河西小组交出的答卷."""
+    match = _WHOSE_THEY_WERE.match(text, at, at + _A_PARAGRAPH)
+    if match is None:
+        return ""
+    sentence = max(text.rfind(stop, 0, at) for stop in "。\n") + 1
+    return "" if _OF_THE_TOWN.search(text, sentence, at) else match["what"]
 
 
 def remarked(behind: str, names: Names, *, has_earlier_ones: bool, is_of_a_time: bool) -> str:

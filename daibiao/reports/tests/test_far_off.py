@@ -11,6 +11,7 @@ from daibiao.reports.renewing.compose import Composed, compose
 from daibiao.reports.renewing.wanted import Wanted
 from daibiao.reports.tests.test_compose import wanted
 from daibiao.reports.values import FigureValue
+from daibiao.reports.weighing.verdict import UNUSUAL
 
 VALUES = {
     "deputies.township": 65,
@@ -73,10 +74,10 @@ def test_so_does_what_became_of_it() -> None:
 
 
 def test_small_numbers_change_by_chance() -> None:
-    assert not compose(OWN + "组织视察2次。", asked()).open
+    assert not compose(OWN + "全年组织视察2次。", asked()).open
 
 
 def test_the_numbers_of_a_model_text_are_no_witnesses() -> None:
     elsewhere = "现有镇人大代表63名。化解矛盾纠纷300起。全年培训30人次。接待选民45人次。"
-    assert not compose(elsewhere, asked()).open
+    assert {place.why for place in compose(elsewhere, asked()).open} <= {UNUSUAL}
     assert not compose("接待选民45人次。", asked()).open

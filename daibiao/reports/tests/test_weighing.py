@@ -148,3 +148,19 @@ def test_a_heading_that_is_a_bare_label_reaches_every_number(heading: str, named
     (binding,) = read(f"{heading}\n一年来，代表们认真倾听群众呼声，全年共接待选民245人次。")
     assert binding.figure is None
     assert binding.why.startswith(f"小标题是“{named}”")
+
+
+@pytest.mark.parametrize(
+    "words",
+    [
+        "（三）刘家湾的变化\n这个村过去人心散，代表驻村后挨家听意见。\n全年收集意见建议38条。",
+        "四、代表风采\n代表何春梅开着小卖部，她把柜台当成了接待台。全年走访群众88户次。",
+    ],
+)
+def test_a_sentence_without_a_doer_belongs_to_those_around_it(words: str) -> None:
+    assert not [binding for binding in read(words) if binding.figure and not binding.doubt]
+
+
+def test_it_stays_the_towns_where_those_around_it_speak_of_all() -> None:
+    words = "五、平安建设\n各代表小组深入村组。全年排查矛盾纠纷86起。这是全体代表共同努力的结果。"
+    assert [(b.figure, b.doubt) for b in read(words)] == [("disputes.found", "")]

@@ -16,6 +16,7 @@ _NUMBER, _UNREAD = re.compile(r"\d+(?:\.\d+)?"), re.compile(r"[^\S\n]|【[^【�
 _WIDE = str.maketrans(",;:(!?", "，；：（。。")
 _STOP, _PAUSE = re.compile("[。！？]"), re.compile("[，；：（]")
 _END = re.compile("[，。；：、（\n]")
+_UP_TO_A_NUMBER = re.compile("^(?:.*0)?[^，—]*")
 _LONGEST_HEADING, _LINES_UP = 35, 12
 
 
@@ -25,6 +26,7 @@ class Around:
 
     `link` says what parts it from that number; `after` ends with the clause, `rest` with the
     sentence. `opening` is the first sentence of its paragraph, which often is a heading.
+    `closing` is what its sentence says behind its last number, `following` the next sentence.
     """
 
     binding: Binding
@@ -39,6 +41,8 @@ class Around:
     own: str
     after: str
     rest: str
+    closing: str
+    following: str
 
     @property
     def size(self) -> float | None:
@@ -57,6 +61,7 @@ def arounds(text: str, bindings: Sequence[Binding]) -> Iterator[Around]:
         sentences = _STOP.split(paragraph)
         *_, clause_before, clause = "", *_PAUSE.split(sentences[-1])
         behind = _plain(text[end : end + 40])
+        further = _STOP.split(_plain(text[end : end + REACH].partition("\n")[0]))
         yield Around(
             binding=binding,
             link=_link(since) if reached > line else NEW_LINE,
@@ -70,6 +75,8 @@ def arounds(text: str, bindings: Sequence[Binding]) -> Iterator[Around]:
             own=min(clause, since, key=len),
             after=_END.split(behind)[0][:10],
             rest=re.split("[。\n]", behind)[0],
+            closing=_UP_TO_A_NUMBER.sub("", further[0]),
+            following="".join(further[1:2]),
         )
         reached = end
 

@@ -30,7 +30,8 @@ from daibiao.reports.weighing.odds import Odds, odds_of
 from daibiao.reports.weighing.weights import learnt
 from daibiao.reports.weighing.which import SAYS, is_a_figure
 
-VERY_SURE, SURE, POSSIBLE, DOUBTFUL, WORTH_OFFERING = 0.9, 0.87, 0.4, 0.2, 0.02
+# asking costs a look, a wrong number more: a whole that is barely likelier than not is doubted
+VERY_SURE, SURE, POSSIBLE, DOUBTFUL, WORTH_OFFERING = 0.9, 0.87, 0.4, 0.6, 0.02
 WHY = "照上下文看，这可能不是全镇全年的数，请核对"
 UNUSUAL = "这个数和一般乡镇全年的相差很大，请核对是不是全镇全年的数"
 WHICH_ONE = "照上下文看，说的可能是别的指标，请选定"
@@ -99,7 +100,7 @@ def _doubt(slot: Slot, odds: Odds) -> str:
     if next(iter(odds.figures)) != odds.code:
         return WHICH_ONE
     is_telling = isinstance(slot.value, int | float) and slot.value >= _TELLING
-    return UNUSUAL if is_telling and odds.at_usual_size > POSSIBLE else WHY
+    return UNUSUAL if is_telling and odds.at_usual_size > DOUBTFUL else WHY
 
 
 def _objections(text: str, judged: Sequence[Binding]) -> Iterator[Binding]:

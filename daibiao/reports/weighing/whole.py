@@ -17,16 +17,19 @@ from daibiao.prose.lexicon.vocabulary import Role, Word, words_of
 from daibiao.reports.fitting.bound import Binding
 from daibiao.reports.fitting.fit import fits_of
 from daibiao.reports.weighing.around import (
+    NEW_CLAUSE,
     NO_FIGURE,
     REACH,
+    SAME_CLAUSE,
     Around,
     book_of,
     first_read,
     pieces,
     whole_of,
 )
+from daibiao.reports.weighing.whose import told_around
 
-PIECES = frozenset("bkasvhrt")  # clues that are runs of signs: many, and each says little
+PIECES = frozenset("bkasvhrtfgn")  # clues that are runs of signs: many, and each says little
 SIZE = "m"  # then how far the number is from what towns usually count; 0 is as usual
 _OF_ALL = re.compile("全年|一年来|今年|年内|本年|全[镇乡]")
 _CUE = re.compile(
@@ -35,7 +38,9 @@ _CUE = re.compile(
 )
 _NAMED = re.compile("(“[^”]*”)+”?|(?:(?<=前一句说的是)|(?<=做这件事的是)|(?<=前面说的是)).*")
 _NARROWING = frozenset({Role.WHEN, Role.MOOD, Role.AGAINST, Role.BODY, Role.TOWN, Role.NAME})
-_NEIGHBOURS = 40
+_NEIGHBOURS, _FELLOWS = 40, 5
+_IN_A_SENTENCE = frozenset({NEW_CLAUSE, SAME_CLAUSE})
+_TURN = re.compile(f"{_OF_ALL.pattern}|其中|比|较|；")
 
 
 def doubt_of(binding: Binding) -> str:
@@ -71,6 +76,8 @@ class WholeClues:
             *self._further_off(binding, book),
             *(_claimed(binding.claim, code) if binding.claim else ()),
             *self._by_size(number),
+            *self._by_its_fellows(number),
+            *told_around(around),
         ]
         if link := self._link(number):
             found += ["J" + link, f"J{link}{bool(self.arounds[number - 1].binding.figure)}"]
@@ -126,6 +133,27 @@ class WholeClues:
                 is_apart = self.text.find("\n", *ends) >= 0
                 more = (other.size > size) - (other.size < size)
                 yield f"O{more}{bool(other.binding.figure)}{is_apart}{at < number}"
+
+    def _by_its_fellows(self, number: int) -> Iterator[str]:
+        """The numbers of one sentence are mostly of one owner: small together, open together."""
+        first = last = number
+        while first > number - _FELLOWS and self.arounds[first].link in _IN_A_SENTENCE:
+            first -= 1
+        for behind in self.arounds[number + 1 : number + 1 + _FELLOWS]:
+            if behind.link not in _IN_A_SENTENCE or _TURN.search(behind.own):
+                break
+            last += 1
+        fellows = [at for at in range(first, last + 1) if at != number]
+        if sizes := [size for size in map(self._off_usual, fellows) if size is not None]:
+            yield f"w{max(-5, min(3, round(2 * sum(sizes) / len(sizes))))}{len(sizes) > 1}"
+        for at in range(number + 1, last + 1):
+            if self.meant[at][0] != NO_FIGURE:
+                yield "E" + doubt_of(self.arounds[at].binding)
+
+    def _off_usual(self, number: int) -> float | None:
+        size, code = self.arounds[number].size, self.meant[number][0]
+        is_known = code in self.usual and code != NO_FIGURE
+        return size - self.usual[code] if is_known and size is not None else None
 
 
 def _cues(around: Around) -> list[str]:
