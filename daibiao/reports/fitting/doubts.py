@@ -28,6 +28,13 @@ _AGAINST = {
     Against.SHARE: "只是一部分，没有说清是哪一部分",
     Against.REST: "只是一部分，没有说清是哪一部分",
 }
+# one word stands for several bodies: a 司法所 must not be called 派出所
+_KINDS_OF_BODY = {
+    "派出所": "政法单位",
+    "卫生院": "医疗机构",
+    "企业": "企业或其他单位",
+    "镇村组织": "党群组织或村级组织",
+}
 
 
 def doubt_of(claim: Claim) -> str:
@@ -45,5 +52,5 @@ def doubt_of(claim: Claim) -> str:
     if MYSELF in claim.names:
         return "说的是一位代表自己的数，没有说是谁"
     if scope.body and scope.body not in claim.says:
-        return f"做这件事的是{scope.body}，不是本镇人大"
+        return f"做这件事的是{_KINDS_OF_BODY.get(scope.body, scope.body)}，不是本镇人大"
     return f"“{'”“'.join(dict.fromkeys(claim.left))}”没有读懂" if claim.left else ""

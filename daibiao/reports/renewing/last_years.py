@@ -22,8 +22,10 @@ from daibiao.reports.renewing.listed import listed
 from daibiao.reports.renewing.named_there import NamedThere
 from daibiao.reports.renewing.names import TOWN_FIGURE
 from daibiao.reports.renewing.one_year import (
+    BEHIND_ANOTHER,
     BESIDE_A_COUNT,
     IN_PLAIN_WORDS,
+    LIKELY,
     NAMED,
     clause_of_one_year,
     reads_like_one_year,
@@ -35,6 +37,7 @@ MARK = "【去年的事，请核】"
 CUT = "删去"
 OLD_PICTURE = "图片是以前的报告里的，请保留、换一张或者删除"
 GOES_ON = "接着上一句说的"
+LEADS_UP = "引出下一句的"
 MOST_NAMED = 3
 _EDGES = " \u3000\xa0"
 _SENTENCE = re.compile(r"[^。！？\n]+[。！？]?[”’」]?")
@@ -84,6 +87,7 @@ _LOOKS_BACK = re.compile(
     r"^[^。；]{0,12}?(?:当[天晚]|次日|第二天|随[后即]|对此|[事会]后|此[次事举后]|这[份次件]|该(?:项目|工程|建议|村)"
     r"|(?<!其)[他她](?!们|人))|当[面场](?:提出|指出|表态|承诺)|[这那]?几位"
 )
+_LEADS_UP = re.compile(r"(?:过去(?!的?[一两三四五几]年)|以前|原先|也是这样)(?!.*\d)")
 _LEADERS = re.compile(r"习近平|毛泽东|邓小平|江泽民|胡锦涛")
 
 
@@ -128,26 +132,34 @@ def last_years(
     ahead = _outlook_of(text)
     there, account = NamedThere(names, edits), end_of_account(text, ahead)
     counted = sorted(edit.start for edit in edits if edit.figure not in {None, TOWN_FIGURE})
-    told: set[int] = set()
-    last = -1  # where the last marked sentence ends
+    told: dict[int, int] = {}  # where the marked sentences begin, by where they end
+    passed: dict[int, tuple[int, str]] = {}  # the others, by where they end
+    for start, sentence, match in _sentences(text):
+        theirs = [*there.in_sentence(start, sentence)]
+        theirs += [(name, True) for name in short.findall(sentence)] if short else []
+        matter = _matter(start, sentence, year + (start > ahead), own, theirs)
+        goes_on = match.start() in told
+        matter = matter or (_going_on(start, sentence) if goes_on else None)
+        matter = matter or (_a_case(start, sentence) if start < account else None)
+        matter = matter or _by_its_words(start, sentence, goes_on=goes_on)
+        is_counted = bisect(counted, start) < bisect(counted, start + len(sentence))
+        if matter is None or (is_counted and not matter.is_sure):
+            matter = _by_a_clause(start, sentence, there, is_counted=is_counted)
+        if matter:
+            told[match.end()] = start
+            yield from _leading_up(*passed.get(match.start(), (0, "")))
+            yield matter
+        else:
+            passed[match.end()] = start, sentence
+    yield from _rows((*listed(text), *there.works_in_tables(text)), {*told.values()})
+
+
+def _sentences(text: str) -> Iterator[tuple[int, str, re.Match[str]]]:
+    """Where each that tells something begins, its words, and the same with the blanks around."""
     for match in _SENTENCE.finditer(text):
         sentence = match[0].strip()
         if sentence and _TOLD.search(sentence) and not _NOT_TOLD.search(match[0]):
-            start = match.start() + match[0].index(sentence)
-            theirs = [*there.in_sentence(start, sentence)]
-            theirs += [(name, True) for name in short.findall(sentence)] if short else []
-            matter = _matter(start, sentence, year + (start > ahead), own, theirs)
-            matter = matter or (_going_on(start, sentence) if match.start() == last else None)
-            matter = matter or (_a_case(start, sentence) if start < account else None)
-            matter = matter or _by_its_words(start, sentence)
-            is_counted = bisect(counted, start) < bisect(counted, start + len(sentence))
-            if matter is None or (is_counted and not matter.is_sure):
-                matter = _by_a_clause(start, sentence, there, is_counted=is_counted)
-            if matter:
-                last = match.end()
-                told.add(start)
-                yield matter
-    yield from _rows((*listed(text), *there.works_in_tables(text)), told)
+            yield match.start() + match[0].index(sentence), sentence, match
 
 
 def _outlook_of(text: str) -> int:
@@ -201,14 +213,20 @@ def _going_on(start: int, sentence: str) -> DatedSentence | None:
     return DatedSentence(start, start + len(sentence), sentence, (GOES_ON,), is_sure=False)
 
 
+def _leading_up(start: int, sentence: str) -> Iterator[DatedSentence]:
+    """How it used to be says nothing without the marked sentence behind it."""
+    if _LEADS_UP.search(sentence):
+        yield DatedSentence(start, start + len(sentence), sentence, (LEADS_UP,), is_sure=False)
+
+
 def _a_case(start: int, sentence: str) -> DatedSentence | None:
     named = case_in(sentence)
     end = start + len(sentence)
     return DatedSentence(start, end, sentence, (named,), is_sure=False) if named else None
 
 
-def _by_its_words(start: int, sentence: str) -> DatedSentence | None:
-    if not reads_like_one_year(sentence):
+def _by_its_words(start: int, sentence: str, *, goes_on: bool = False) -> DatedSentence | None:
+    if not reads_like_one_year(sentence, BEHIND_ANOTHER if goes_on else LIKELY):
         return None
     return DatedSentence(start, start + len(sentence), sentence, (NAMED,), is_sure=False)
 

@@ -18,6 +18,7 @@ WEIGHTS = Path(__file__).with_name("one_year.txt")
 CLAUSE_WEIGHTS = Path(__file__).with_name("one_year_clauses.txt")
 # logarithms of the odds; a sentence without a new number was weighed as a whole before
 LIKELY, BESIDE_A_COUNT, IN_PLAIN_WORDS = 0.5, 0.2, 1.0
+BEHIND_ANOTHER = -1.5  # a story goes on, and its later sentences name less
 NAMED = "像是一件具体的事"
 CLAUSE = re.compile("[^，；：。！？]+")
 _SHORTEST, _LONGEST_QUOTED = 10, 24
@@ -28,8 +29,8 @@ _ANY_YEARS = re.compile(r"应当|必须|每[年月季周]|^(?:截至)?1[—－�
 _MARK = re.compile("【[^【】]*】")
 
 
-def reads_like_one_year(sentence: str) -> bool:
-    return _is_told(sentence) and weight(WEIGHTS, clues(_MARK.sub("", sentence))) > LIKELY
+def reads_like_one_year(sentence: str, least: float = LIKELY) -> bool:
+    return _is_told(sentence) and weight(WEIGHTS, clues(_MARK.sub("", sentence))) > least
 
 
 def clause_of_one_year(

@@ -5,15 +5,10 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
-from itertools import takewhile
 
 from daibiao.prose.claims.claim import Claim
-from daibiao.prose.lexicon.vocabulary import KNOWN
-from daibiao.prose.quantities.slots import Slot
 from daibiao.reports.fitting.bound import Binding
-from daibiao.reports.fitting.figure_words import SORTS, WORDINGS
-from daibiao.reports.fitting.hanging import OF_A_PART
-from daibiao.reports.fitting.of_a_kind import of_kinds
+from daibiao.reports.fitting.figure_words import WORDINGS
 from daibiao.reports.spoken_for.carried_on import (
     behind_a_doubt,
     in_the_same_place,
@@ -33,6 +28,12 @@ from daibiao.reports.spoken_for.counted_otherwise import (
     until_then,
 )
 from daibiao.reports.spoken_for.done_by_others import of_other_work
+from daibiao.reports.spoken_for.of_a_part import (
+    of_some,
+    of_the_part_before,
+    of_the_topic,
+    of_these_deputies,
+)
 from daibiao.reports.spoken_for.of_a_place import of_the_place_it_began_with
 from daibiao.reports.spoken_for.of_a_reception import at_a_reception
 from daibiao.reports.spoken_for.of_a_sitting import (
@@ -47,28 +48,20 @@ from daibiao.reports.spoken_for.of_an_occasion import (
     raised_there,
     told_of_an_occasion,
 )
-from daibiao.reports.spoken_for.of_deputies import ALL_DEPUTIES, among_those, of_whose_deputies
+from daibiao.reports.spoken_for.of_deputies import among_those, of_whose_deputies
 from daibiao.reports.spoken_for.of_homes import of_one_sort, of_the_new, of_what_has_them
 from daibiao.reports.spoken_for.of_one import why_of_one
 from daibiao.reports.spoken_for.placed import NumberInPlace
 
-RECEIVED, IN_SESSION = "suggestions.received", "suggestions.in_session"
-NEW_HOMES, PEOPLE = "homes.new", "群众"
+RECEIVED, PEOPLE = "suggestions.received", "群众"
 OPINIONS, AT_RECEPTION, RECEIVERS = (
     "opinions.received",
     "opinions.at_reception",
     "reception.deputies",
 )
-VISITORS, WITH_DEPUTIES = "reception.visitors", "_deputies"
-SETTLEMENT_RATE = "disputes.settlement_rate"
 AT_INSPECTIONS = "inspections.opinions"
 # whoever leads counts for himself
 LEADERS = frozenset({"党委", "某个职务", "国家机关人员", "政府", "主席", "组长"})
-# what is told behind them may be of them alone
-PARTS = frozenset(
-    {IN_SESSION, "suggestions.intersession"}
-    | {f"activities.{kind}" for kind in ("visit", "forum", "service", "policy_talk", "mediation")}
-)
 # 镇财政拨来4万元，县人大补助1.5万元
 GIVEN = "funds.appropriated"
 _GIVERS = re.compile(
@@ -81,23 +74,7 @@ _CARRIED_OVER = re.compile(
     "(?<!连同)(?<!加上)(?<!算上)(?<!包括)(?<!包含)(?<!含)(?<!连)(?:上年度?|去年|往年)[^。；]{0,6}(?:结转|遗留|留下|积压|未[办化调]|没[办化调]|尚未)[^。；]{0,12}(?:纠纷|矛盾|建议|意见|问题|[起件条])"
     "(?![^。；]*(?:排查|收到|新增|当年|接收|查摆|共))[^。；]*$"
 )
-_DEPUTIES_TAKE_PART = re.compile(r"代表[^，；\d]{0,8}参[与加][^；\d全]*$")
 _STEPS = re.compile("(?:办结|办好|办完|答复|整改|解决|销号)了?$")
-TOPICS = frozenset(word for field in ("topic", "kind") for word in SORTS[field].values())
-_DONE_BY_DEPUTIES = frozenset(
-    {
-        "reception",
-        "visits",
-        "households",
-        "opinions",
-        "activities",
-        "suggestions",
-        "disputes",
-        "deputy_reports",
-    }
-)
-
-
 _IN_ALL = re.compile(r"\s*(?:总的来?[看说讲]|总体上?来?看|综上|总之|总而言之)")
 _BY_ONE = frozenset({"接待日"})  # 主席接待日共3次，接待选民12人次
 
@@ -128,22 +105,6 @@ def _of_last_years(place: NumberInPlace) -> Binding | None:
     is_step = _STEPS.search(place.lead)
     why = "前面说的是上年留下的，这个数可能只是那一部分的"
     return place.opened(why) if is_step else None
-
-
-def _of_some(place: NumberInPlace) -> Binding | None:
-    """Open numbers of deputies who received (值班的代表130人次), and rates of some matters only."""
-    binding, before = place.binding, place.previous
-    if place.base == VISITORS and binding.claim and binding.claim.content.endswith("代表"):
-        return place.opened("数的是代表，不是来访的群众")
-    is_theirs = before is not None and (before.figure or "").endswith(WITH_DEPUTIES)
-    if is_theirs and place.base == SETTLED and not _is_of_all(binding):
-        return place.opened("前面说的是代表参与的，这个数可能只是那一部分的")
-    if place.base == SETTLED and _DEPUTIES_TAKE_PART.search(place.lead):
-        asked = place.opened("没有说清是代表参与的，还是全镇的")
-        return replace(asked, beside=(SETTLED + "_with_deputies", *asked.beside))
-    is_theirs &= not (binding.claim and "全镇" in binding.claim.hints)
-    why = "前面说的是代表参与的，这个率可能只是那一部分的"
-    return place.opened(why) if is_theirs and place.base == SETTLEMENT_RATE else None
 
 
 def _of_one(place: NumberInPlace) -> Binding | None:
@@ -182,70 +143,6 @@ def _of_deputies_or_people(place: NumberInPlace) -> Binding | None:
     return replace(asked, beside=(RECEIVED, base))
 
 
-def _of_these_deputies(place: NumberInPlace) -> Binding | None:
-    """Open what only the deputies before it may have done: 女代表16名，全年接待选民62人次."""
-    before, claim = place.previous, place.binding.claim
-    figure = (before.figure or "") if before else ""
-    is_some = (
-        figure.startswith(("deputies.", "leaders.deputies", NEW_HOMES))
-        and figure not in ALL_DEPUTIES
-    )
-    if not is_some or claim is None or "全镇" in claim.hints or claim.names:
-        return None
-    if (place.binding.figure or "").partition(".")[0] not in _DONE_BY_DEPUTIES:
-        return None
-    return place.opened(OF_A_PART)
-
-
-def _of_the_part_before(place: NumberInPlace) -> Binding | None:
-    """Open what may be only of the part before it: 会上提出建议32件，答复32件."""
-    code, now = place.binding.figure or "", place.binding.slot
-    book = code.partition(".")[0] + "."
-    near = takewhile(lambda binding: binding.slot.start >= place.sentence, reversed(place.counted))
-    same_book = [binding for binding in near if (binding.figure or "").startswith(book)][:0:-1]
-    if (
-        not same_book
-        or same_book[0].figure not in PARTS
-        or code in PARTS
-        or _is_of_all(place.binding)
-    ):
-        return None
-    whole = same_book[0].slot
-    is_more = now.unit == whole.unit and _more(now, whole)
-    is_list = any(binding.figure in PARTS for binding in same_book[1:])
-    return None if is_more or is_list else place.opened(OF_A_PART)
-
-
-def _more(now: Slot, whole: Slot) -> bool:
-    number, most = now.value, whole.value
-    return isinstance(number, int | float) and isinstance(most, int | float) and number > most
-
-
-def _is_of_all(binding: Binding) -> bool:
-    return bool(binding.claim and binding.claim.hints & {"全镇", "今年", "累计", "合计"})
-
-
-def _of_the_topic(place: NumberInPlace) -> Binding | None:
-    """Open what may be only of the topic before it: 修路的事最牵动人心，42条意见里办好30条."""
-    claim, code = place.binding.claim, place.binding.figure or ""
-    claims = [
-        binding.claim
-        for binding in place.counted
-        if binding.slot.start >= place.sentence and binding.claim
-    ]
-    if claim is None or "+" in code or any(other.says & TOPICS for other in claims):
-        return None
-    spoken_of = frozenset[str]().union(*claim.earlier[len(claims) - 1 : len(claims)]) & TOPICS
-    kinds = frozenset(kind for kind in spoken_of if _is_said(kind, place.lead))
-    part = of_kinds(code, kinds) if kinds else ""
-    asked = place.opened(f"前面说的是{'、'.join(sorted(kinds))}，没有说清是不是只数这一类")
-    return replace(asked, beside=(part, code)) if part and part != code else None
-
-
-def _is_said(kind: str, words: str) -> bool:
-    return any(means == kind and word in words for word, (_, means) in KNOWN.items())
-
-
 _RULES: tuple[Callable[[NumberInPlace], Binding | None], ...] = (
     at_another_meeting,
     raised_there,
@@ -268,19 +165,19 @@ _RULES: tuple[Callable[[NumberInPlace], Binding | None], ...] = (
     at_a_reception,
     _of_several_givers,
     _of_last_years,
-    _of_some,
+    of_some,
     of_what_has_them,
     of_one_sort,
     of_the_new,
     _of_a_leader,
     _of_one,
     _of_deputies_or_people,
-    _of_these_deputies,
+    of_these_deputies,
     among_those,
     of_that_kind,
     _summed_up,
-    _of_the_part_before,
-    _of_the_topic,
+    of_the_part_before,
+    of_the_topic,
     of_other_work,
     under_one_verb,
     in_the_same_place,

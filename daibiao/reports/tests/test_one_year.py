@@ -78,3 +78,18 @@ def test_a_new_number_confirms_only_the_words_that_narrow_it(
     sentence: str, figure: str, *, is_marked: bool
 ) -> None:
     assert is_marked_when_counted(sentence, figure) is is_marked
+
+
+def test_a_story_is_marked_from_what_leads_up_to_it_to_its_end() -> None:
+    story = [
+        "代表之家原先设在办公楼顶楼，就是少有人来。",
+        "6月12日那晚，石春梅代表发现后坡冒浑水，把群众转移到村委会。",
+        "天快亮时坡就垮了，泥巴冲进了屋，人都平安。",
+    ]
+    usual = "坚持重大事项向镇党委请示报告，自觉接受党的领导。"
+    assert marked_in(f"镇人大2024年工作总结\n{''.join(story)}{usual}\n") == set(story)
+    assert not marked_in(f"镇人大2024年工作总结\n{story[0]}{usual}\n")
+
+
+def test_rules_are_not_revised_every_year() -> None:
+    assert marked_in("镇人大2024年工作总结\n修订主席团议事规则，坚持会前调研、会后跟踪落实。\n")

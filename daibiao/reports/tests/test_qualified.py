@@ -83,3 +83,14 @@ def test_a_note_on_a_line_of_its_own_reaches_back_to_its_heading() -> None:
     )
     is_open = [binding.figure is None for binding in bind(text, find_slots(text))]
     assert is_open == [False, True, False]
+
+
+def test_what_deputies_settled_with_an_office_may_be_a_part() -> None:
+    text = "发挥代表人熟、地熟、情况熟的优势，会同司法所调处土地、赡养等纠纷37起，调解成功34起。"
+    settled = bind(text, find_slots(text))[-1]
+    assert (settled.figure, settled.why) == (None, "没有说清是代表参与的，还是全镇的")
+
+
+def test_another_office_is_not_called_by_a_third_ones_name() -> None:
+    text = "镇司法所化解纠纷37起。"
+    assert bind(text, find_slots(text))[0].why == "做这件事的是政法单位，不是本镇人大"
