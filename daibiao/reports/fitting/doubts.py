@@ -37,6 +37,10 @@ _KINDS_OF_BODY = {
 }
 
 
+def as_told(meaning: str) -> str:
+    return _KINDS_OF_BODY.get(meaning, meaning)
+
+
 def doubt_of(claim: Claim) -> str:
     """Empty where nothing stands against asking the registers."""
     scope = claim.scope
@@ -52,5 +56,5 @@ def doubt_of(claim: Claim) -> str:
     if MYSELF in claim.names:
         return "说的是一位代表自己的数，没有说是谁"
     if scope.body and scope.body not in claim.says:
-        return f"做这件事的是{_KINDS_OF_BODY.get(scope.body, scope.body)}，不是本镇人大"
+        return f"做这件事的是{as_told(scope.body)}，不是本镇人大"
     return f"“{'”“'.join(dict.fromkeys(claim.left))}”没有读懂" if claim.left else ""

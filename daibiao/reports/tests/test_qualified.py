@@ -92,5 +92,5 @@ def test_what_deputies_settled_with_an_office_may_be_a_part() -> None:
 
 
 def test_another_office_is_not_called_by_a_third_ones_name() -> None:
-    text = "镇司法所化解纠纷37起。"
-    assert bind(text, find_slots(text))[0].why == "做这件事的是政法单位，不是本镇人大"
+    text = "会同司法所调处纠纷37起，调解成功34起。"
+    assert ["政法单位" in binding.why for binding in bind(text, find_slots(text))] == [True, True]
