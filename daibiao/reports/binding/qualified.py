@@ -13,6 +13,7 @@ from dataclasses import replace
 from daibiao.prose.lexicon.vocabulary import Names, words_of
 from daibiao.prose.quantities.slots import Slot
 from daibiao.reports.binding.examples import KINDS
+from daibiao.reports.binding.of_the_number import said_of_it
 from daibiao.reports.binding.own_activities import WITHOUT_BOOKS
 from daibiao.reports.binding.remarks import COUNTED_OTHERWISE, NARROWING, credited, noted, remarked
 from daibiao.reports.binding.small_words import why_not_of_all
@@ -43,6 +44,14 @@ _NOT_COUNTED_SO = re.compile(
     f"(?<![^，])(?:[按照][这此]{_WORDS}*(?:速度|进度|[推测计估]算)|(?:折|推|估)算下来|最[多少]的一年"
     "|(?:原[先来]|起初|[最当]初|[此先]前)(?:上?报|统计|估[计算]|以为)的?(?:数[字据]?)?是?"
     "|两[镇乡](?:加在一起|合计|合起来))(?=[，：])"
+)
+# 经筛选: the register has them as they came in
+_SIFTED = re.compile(
+    f"(?<![^，])(?:经过?|同类){_WORDS}{{0,4}}(?:筛[选查]|归并|合并|立案){_WORDS}{{0,4}}(?=，)"
+)
+# 有5起是从去年带过来的; 38件是去年的两倍 compares
+_OF_EARLIER = re.compile(
+    rf"^[都还]?[是系属为][从由]?(?:[上去往前]一?年|上届)(?![^，]*[倍半最]){_WORDS}*的(?=，|$)"
 )
 _WITH = re.compile(rf"(?P<what>(?:连同|加上|算上){_WORDS}+)(?<!在内)，{_WORDS}*$")
 # 连同其他方面，全年共…: with the rest it is the whole
@@ -84,6 +93,9 @@ def _why(text: str, slot: Slot, figure: str, names: Names) -> str:
         or "，".join(_NOT_COUNTED_SO.findall(before))
         or _remarked(behind, figure, names)
         or (is_whole and (noted(text, slot.end) or credited(text, slot.end)))
+        or (is_whole and said_of_it(text, slot.end))
+        or (figure.endswith(".received") and "，".join(_SIFTED.findall(before)))
+        or ("carried" not in figure and "".join(_OF_EARLIER.findall(behind)))
         or (is_whole and "".join(_UNTIL.findall(text[slot.end : slot.end + _REACH])))
     )
     if words:

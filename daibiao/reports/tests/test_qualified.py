@@ -30,6 +30,15 @@ from daibiao.reports.binding.bind import bind
         "接待选民296人次。这只是一个站的数字。",
         "收到代表建议48件，正在抓紧办理。以上均为本届累计数。",
         "收到代表建议48件。\n注：统计至6月底。",
+        "全年接待选民296人次，那是11月底的数字。",
+        "接待选民296人次。这个数字只统计到10月。",
+        "接待选民296人次，数据截至9月30日。",
+        "接待选民296人次，这一数字是两年加起来的。",
+        "接待选民296人次。这个数是各村自己报的。",
+        "接待选民296人次，这是估计数。",
+        "接待选民296人次。这些数字，都是前三季度的。",
+        "经筛选，收到代表建议38件。",
+        "同类合并之后，收集群众意见120条。",
         "照此推算，全年收到代表建议48件。",
         "原先上报的是，全年接待选民296人次。",
         "化解矛盾纠纷85起，是司法所的成绩。",
@@ -51,6 +60,13 @@ def test_it_stays_open_and_the_words_are_shown(sentence: str) -> None:
 @pytest.mark.parametrize(
     "sentence",
     [
+        "接待选民296人次。这个数字背后，是代表们的脚步。",
+        "接待选民296人次。这个数字，来之不易。",
+        "接待选民296人次。这些数字，写满了代表的辛劳。",
+        "接待选民296人次，这一数字比上半年翻了一番。",
+        "接待选民296人次，数据截至12月31日。",
+        "接待选民296人次。天冷了来的人少。这个数字只统计到10月。",
+        "经统计，收集群众意见120条。",
         "代表们排除困难，全年接待选民296人次。",
         "全年接待选民296人次，人数不算少。",
         "全年接待选民296人次，未列入计划的事也照样办。",
@@ -83,6 +99,12 @@ def test_a_note_on_a_line_of_its_own_reaches_back_to_its_heading() -> None:
     )
     is_open = [binding.figure is None for binding in bind(text, find_slots(text))]
     assert is_open == [False, True, False]
+
+
+def test_those_of_an_earlier_year_are_not_this_years() -> None:
+    text = "化解矛盾纠纷85起，有5起是从去年带过来的。"
+    figures = [binding.figure for binding in bind(text, find_slots(text))]
+    assert figures == ["disputes.settled", None]
 
 
 def test_what_deputies_settled_with_an_office_may_be_a_part() -> None:

@@ -1,0 +1,50 @@
+"""Later words that speak of the number itself: 这个数字只统计到10月, 那是估计数.
+
+Whatever they say keeps it open, unless they only praise it, compare it or confirm its year.
+"""
+
+from __future__ import annotations
+
+import re
+
+_NUMBER = "数(?:[字据目]|(?![量额十百千万次年月]))"
+_ITS_SUBJECT = re.compile(
+    rf"[但而]?(?:不过)?(?:(?:[这那][一个些组]|这几个|该|此){_NUMBER}|数据(?=[截统仅只为是])"
+    "|(?:[只仅]|暂时?)?统计[到至])"
+)
+_ITS_PREDICATE = re.compile(rf"[但而]?(?:不过)?[这那]些?[还都也]?[只仅]?是.*[的计算步]{_NUMBER}$")
+_OF_ANOTHER_TIME = re.compile(
+    r"本届|[两三四五]年|半年|季度|(?<!1)[02-9]月|(?<!\d)1[01]?月(?!\d*日?[至到])|[不没未](?:有?算|含|包)"
+    "|包[括含]了?[去上]年|[估预]计"
+)
+_COMPARES = re.compile("[比较超最]|倍|新高")
+_PRAISES = re.compile(
+    "^这(?:些|一?组|几个)数|背后|告诉|说明|表明|体现|反映|见证|记录|来之不易|凝[聚结]|分量|[虽不看]|实打实"
+    "|实实在在|了不起|沉甸甸|[增翻创涨]|12月|年[底末]|全年|台账|核[对实]"
+)
+# a speaker's pause behind the subject ends no clause: 这个数字，来之不易
+_CLAUSE = re.compile("((?:[这那][一个些组]数[字据]?，)?[^，。；：（）—]+)(。?)")
+_A_COUNT = re.compile(r"\d(?![\d年月日])")
+_REACH = 200
+
+
+def said_of_it(text: str, at: int) -> str:
+    """Such a clause in the sentence of the number that ends `at`, or at the head of the next."""
+    line = text[at : at + _REACH].partition("\n")[0]
+    is_over = line.startswith("。")
+    for match in _CLAUSE.finditer(line):
+        clause = match[1].strip()
+        if _makes_it_another(clause):
+            return clause
+        if is_over:
+            break
+        is_over = bool(match[2]) or line.startswith("）。", match.end())
+    return ""
+
+
+def _makes_it_another(clause: str) -> bool:
+    if not (_ITS_SUBJECT.match(clause) or _ITS_PREDICATE.match(clause)):
+        return False
+    if _COMPARES.search(clause) or _A_COUNT.search(clause):
+        return False
+    return bool(_OF_ANOTHER_TIME.search(clause) or not _PRAISES.search(clause))
