@@ -11,6 +11,7 @@ from daibiao.reports.renewing.far_off import are_of_the_towns_size, far_off
 from daibiao.reports.renewing.tables.doubts import doubts_in_tables
 from daibiao.reports.renewing.tables.loose import without_their_column
 from daibiao.reports.renewing.wanted import Wanted
+from daibiao.reports.values import of_an_empty_book
 from daibiao.reports.weighing.verdict import UNUSUAL, with_what_follows
 
 
@@ -24,8 +25,17 @@ def doubted(text: str, bindings: Sequence[Binding], wanted: Wanted) -> dict[int,
     in_tables = {start: why for start, why in doubts.items() if start not in settled}
     others = [binding for binding in bindings if binding.slot.start not in in_tables]
     held = with_what_follows(text, [*_usual_here(text, others, wanted)])
-    weighed = {b.slot.start: b.doubt for b in held if b.doubt and b.figure and not b.is_settled}
+    asked = (b for b in held if b.doubt and b.figure and not b.is_settled)
+    weighed = {b.slot.start: _with_an_empty_column(b, wanted) for b in asked}
     return {**weighed, **far_off(text, others, wanted.values), **in_tables}
+
+
+def _with_an_empty_column(binding: Binding, wanted: Wanted) -> str:
+    """The column is told first: whoever only confirms the figure would be offered a false 0."""
+    counted = wanted.values.get(binding.figure or "")
+    if counted is None or not counted.unfilled:
+        return binding.doubt
+    return f"{of_an_empty_book(counted, wanted.values)}。{binding.doubt}"
 
 
 def _usual_here(text: str, bindings: Sequence[Binding], wanted: Wanted) -> Iterator[Binding]:
