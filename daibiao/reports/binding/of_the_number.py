@@ -13,18 +13,18 @@ _ITS_SUBJECT = re.compile(
     "|(?:[只仅]|暂时?)?统计[到至])"
 )
 _ITS_PREDICATE = re.compile(rf"[但而]?(?:不过)?[这那]些?[还都也]?[只仅]?是.*[的计算步]{_NUMBER}$")
-_OF_ANOTHER_TIME = re.compile(
+# these outweigh praise: 这个数字只反映了一个村
+_LIMITS = re.compile(
     r"本届|[两三四五]年|半年|季度|(?<!1)[02-9]月|(?<!\d)1[01]?月(?!\d*日?[至到])|[不没未](?:有?算|含|包)"
-    "|包[括含]了?[去上]年|[估预]计"
+    "|[去上]年|[估预]计|目标|(?<!不)[只仅]|一个[村站组]|片区|来自"
 )
-_COMPARES = re.compile("[比较超最]|倍|新高")
+_COMPARES = re.compile("比(?!较)|较[去上往]|超过|最[多高好]|倍|新高|[增翻涨]")
 _PRAISES = re.compile(
-    "^这(?:些|一?组|几个)数|背后|告诉|说明|表明|体现|反映|见证|记录|来之不易|凝[聚结]|分量|[虽不看]|实打实"
-    "|实实在在|了不起|沉甸甸|[增翻创涨]|12月|年[底末]|全年|台账|核[对实]"
+    "^这(?:些|一?组|几个)数|背后|告诉|说明|表明|体现|反映|见证|记录|来之不易|凝[聚结]|分量|实打实|实实在在"
+    "|了不起|沉甸甸|虽|看似|不算?[多少大小高低]|不满[意足]|不[只仅]|12月|年[底末]|全年|台账|核[对实]过"
 )
 # a speaker's pause behind the subject ends no clause: 这个数字，来之不易
 _CLAUSE = re.compile("((?:[这那][一个些组]数[字据]?，)?[^，。；：（）—]+)(。?)")
-_A_COUNT = re.compile(r"\d(?![\d年月日])")
 _REACH = 200
 
 
@@ -45,6 +45,6 @@ def said_of_it(text: str, at: int) -> str:
 def _makes_it_another(clause: str) -> bool:
     if not (_ITS_SUBJECT.match(clause) or _ITS_PREDICATE.match(clause)):
         return False
-    if _COMPARES.search(clause) or _A_COUNT.search(clause):
+    if _COMPARES.search(clause):
         return False
-    return bool(_OF_ANOTHER_TIME.search(clause) or not _PRAISES.search(clause))
+    return bool(_LIMITS.search(clause) or not _PRAISES.search(clause))
