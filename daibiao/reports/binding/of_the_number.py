@@ -24,7 +24,7 @@ _PRAISES = re.compile(
     "|了不起|沉甸甸|虽|看似|不算?[多少大小高低]|不满[意足]|不[只仅]|12月|年[底末]|全年|台账|核[对实]过"
 )
 # a speaker's pause behind the subject ends no clause: 这个数字，来之不易
-_CLAUSE = re.compile("((?:[这那][一个些组]数[字据]?，)?[^，。；：（）—]+)(。?)")
+_CLAUSE = re.compile("((?:[这那][一个些组]数[字据]?，)?[^，。；：（）—【]+)(。?)")
 _REACH = 200
 
 
