@@ -1,4 +1,4 @@
-"""Data folders as the command line leaves them, made once a day and then copied."""
+"""Data folders as the command line leaves them, made once and then copied."""
 
 from __future__ import annotations
 
@@ -9,6 +9,7 @@ import subprocess
 import sys
 from pathlib import Path
 
+from tests.clock import DEFAULT_DAY, clock_on
 from tests.told import SHELF, edition
 
 COMMANDS = {
@@ -34,7 +35,8 @@ def _copied(kind: str, folder: Path) -> Path:
         fcntl.flock(lock, fcntl.LOCK_EX)  # others wait for it instead of making it too
         if not kept.exists():
             half = kept.with_name(f"half-office-{os.getpid()}")
-            _make(kind, half)
+            with clock_on(DEFAULT_DAY):
+                _make(kind, half)
             half.replace(kept)  # whole, or not at all
     shutil.copytree(kept, folder, dirs_exist_ok=True)
     return folder

@@ -1,7 +1,7 @@
 """Databases made once and then copied: tables take three seconds, a county of the demo ten.
 
 On SQLite they are kept beside pytest's cache, for all processes and for the next run, until the
-program or the day changes. PostgreSQL keeps a county for one process.
+program changes. PostgreSQL keeps a county for one process.
 """
 
 from __future__ import annotations
@@ -14,7 +14,6 @@ import shutil
 import sqlite3
 from collections.abc import Callable, Iterator
 from contextlib import closing, contextmanager, suppress
-from datetime import date
 from functools import cache, partial
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -22,6 +21,7 @@ from typing import TYPE_CHECKING
 from django.db import connections, transaction
 
 from daibiao.files import store
+from tests.clock import DEFAULT_DAY, DEMO_DAY, clock_on
 from tests.shared_samples import SAMPLES
 
 if TYPE_CHECKING:  # what tells and imports takes two seconds to load
@@ -37,8 +37,8 @@ _made_here: set[str] = set()  # on PostgreSQL
 
 @cache
 def edition() -> str:
-    """Changes with the program, what it is built on, and the day: then all is made anew."""
-    digest = hashlib.sha256(str(date.today()).encode())  # noqa: DTZ011 - any day will do
+    """Changes with the program, what it is built on, and the tests' days: then all is made anew."""
+    digest = hashlib.sha256(f"{DEFAULT_DAY} {DEMO_DAY}".encode())
     sources = [p for p in (PROJECT / "daibiao").rglob("*.py") if "tests" not in p.parts]
     books = [p for p in (SAMPLES / "registers/dev").rglob("*") if p.is_file()]
     own = [*(PROJECT / "tests").glob("t[or]*.py"), PROJECT / "requirements/base.txt"]
@@ -109,7 +109,8 @@ def _import_samples() -> None:
     from tests import towns  # noqa: PLC0415
 
     SHELF.mkdir(parents=True, exist_ok=True)
-    _verdicts().write_bytes(pickle.dumps(towns.import_all()))
+    with clock_on(DEFAULT_DAY):
+        _verdicts().write_bytes(pickle.dumps(towns.import_all()))
 
 
 def _verdicts() -> Path:
@@ -120,7 +121,8 @@ def told(wish: WishedCounty) -> str:
     """The database of such a county, in which nobody may write."""
     from daibiao.demo.county import tell  # noqa: PLC0415
 
-    return _made(f"{wish.towns}-{wish.years}-{wish.seed}", partial(tell, wish))
+    with clock_on(DEMO_DAY):  # the same for whichever test asks first
+        return _made(f"{wish.towns}-{wish.years}-{wish.seed}", partial(tell, wish))
 
 
 def _made(kind: str, write: Callable[[], object]) -> str:

@@ -132,7 +132,7 @@ def change_row(
         changed = {n: t for n, t in sent.items() if n in before and not same(t, before[n])}
         if theirs & changed.keys():
             raise ChangedMeanwhile(before, theirs)
-        typed = clean(form.slug, changed, known, form.today)
+        typed = clean(form.slug, changed, known, form.today, stored)
         typed.texts.update(form.texts)
         _must_stay_filled(form.slug, typed, changed)
         if not by.decides(known.township.pk):

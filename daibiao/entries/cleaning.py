@@ -5,30 +5,37 @@ from __future__ import annotations
 import datetime as dt
 import re
 from calendar import monthrange
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
 from daibiao.catalogue import BY_SLUG
 from daibiao.entries.blanks import Blank, How, blank_of, blanks_of, field_at
+from daibiao.entries.book_row import BookRow
 from daibiao.entries.known import Known, Unknown
 from daibiao.lib import dates, items
 from daibiao.lib.names import read_name, read_names
 from daibiao.lib.tidy import squeezed, tidy
+from daibiao.lib.typed_dates import (
+    DateContext,
+    InvalidDate,
+    Timing,
+    expand_shorthand,
+    infer_year,
+    validate_day,
+)
 from daibiao.lib.when import Month, Span
 from daibiao.reading import cells
 from daibiao.reading.books import Field, kind_of
 from daibiao.reading.days import Days
 from daibiao.reading.flaws import KEPT, MESSAGES
 from daibiao.reading.lines import Line, Name
-from daibiao.reading.values import as_text
+from daibiao.reading.values import as_text, first_of
 from daibiao.reading.years import YearGuide
 from daibiao.registers.columns import Kind
 from daibiao.registers.rules import Question
 
-SPOKEN_DAYS = {"今天": 0, "昨天": -1, "前天": -2, "明天": 1, "后天": 2}
 _DIGITS = re.compile(r"\d+")
-_MONTH_DAY = re.compile(r"(0[1-9]|1[0-2])([0-3]\d)")
 NOTHING = frozenset({"", "—"})
 MONTHS = range(1, 13)
 
@@ -66,12 +73,18 @@ class FormReading:
     known: Known
     today: dt.date
     typed: Typed
+    stored: BookRow | None = None
 
 
-def clean(slug: str, texts: Mapping[str, str], known: Known, today: dt.date) -> Typed:
-    """Every blank that is among the texts; an empty one becomes None."""
+def clean(
+    slug: str, texts: Mapping[str, str], known: Known, today: dt.date, stored: BookRow | None = None
+) -> Typed:
+    """Parse every blank that is among the texts; an empty one becomes None.
+
+    `stored` is the record being changed: its dates tell the year of those typed without one.
+    """
     typed = Typed(dict(texts))
-    reading = FormReading(slug, known, today, typed)
+    reading = FormReading(slug, known, today, typed, stored)
     day = BY_SLUG[slug].day
     # the row's own day is read first: the years of the others follow it
     for blank in sorted(blanks_of(slug), key=lambda blank: blank.name != day):
@@ -222,19 +235,61 @@ def _event(reading: FormReading, _: Blank, text: str) -> Any:
 
 
 def _day(reading: FormReading, blank: Blank, text: str) -> Any:
-    """A day, a month, a span: what the cell of that column may say."""
+    """Return the day, month or span typed into a date column. Raises Unknown."""
+    context = _date_context(reading, blank)
+    try:
+        value = _parse_date_cell(reading, blank, text, context)
+        if isinstance(value, dt.date):
+            validate_day(value, context)
+        elif isinstance(value, Month):
+            validate_day(value.first if context.timing is Timing.PAST else value.last, context)
+    except InvalidDate as error:
+        raise Unknown(str(error), error.choices) from error
+    return _as_kept(reading, blank, value)
+
+
+def _parse_date_cell(reading: FormReading, blank: Blank, text: str, context: DateContext) -> Any:
+    """Read the text as an imported cell is read, but with the year of a typed date."""
     kind = kind_of(BY_SLUG[reading.slug].code)
-    line = Line(kind.code, 1, dict(reading.typed.values), {})
-    line.values.pop(blank.name, None)
-    written = spelled_out(text, reading.today)
-    days = Days(kind.day, YearGuide.of(reading.known.year, []))
-    flaw = days.read(line, _field(reading.slug, blank), written, {})
+    expanded = expand_shorthand(text, reading.today)
+    written = dates.read_text(expanded)
+    year = reading.today.year
+    others = {name: value for name, value in reading.typed.values.items() if name != blank.name}
+    if written.days and written.days[0].month and not (written.days[0].year or written.impossible):
+        # without the other dates, from which the cell reader would guess a year of its own
+        year, others = infer_year(text, written.days[0], context), {}
+    line = Line(kind.code, 1, others, {})
+    days = Days(kind.day, YearGuide.of(year, []))
+    flaw = days.read(line, _field(reading.slug, blank), expanded, {})
     value = line.values.get(blank.name)
     if flaw is not None and flaw.code == "impossible_date":
-        raise Unknown(_no_such_day(text), _last_of_the_month(written, reading.known.year))
+        raise Unknown(_no_such_day(text), _last_of_the_month(expanded, year))
     if flaw is not None or value is None:
         raise Unknown(f"“{text}”看不出是哪一天，可写 1118、11月18日、2025-11-18、昨天")
-    return _as_kept(reading, blank, value)
+    return value
+
+
+def _date_context(reading: FormReading, blank: Blank) -> DateContext:
+    start, is_typed = max(_start_dates(reading, blank), default=(None, False))
+    return DateContext(
+        today=reading.today,
+        timing=blank.column.timing,
+        selected_year=reading.known.year,
+        start=start,
+        start_is_typed=is_typed,
+    )
+
+
+def _start_dates(reading: FormReading, blank: Blank) -> Iterator[tuple[dt.date, bool]]:
+    """Yield the dates that this one follows, each with whether it was typed in the same form."""
+    register = BY_SLUG[reading.slug]
+    if register.is_roll:  # leave is approved before the event
+        return
+    for name in {register.day, blank.column.runs_from} - {"", blank.name}:
+        is_typed = name in reading.typed.values
+        stored = reading.stored.value(name) if reading.stored else None
+        if start := first_of(reading.typed.values.get(name, stored)):
+            yield start, is_typed
 
 
 def _as_kept(reading: FormReading, blank: Blank, value: Any) -> Any:
@@ -248,16 +303,6 @@ def _as_kept(reading: FormReading, blank: Blank, value: Any) -> Any:
     if isinstance(value, Month) and not own:
         raise Unknown("请写明是哪一天")
     return value
-
-
-def spelled_out(text: str, today: dt.date) -> str:
-    """昨天 and 1118 as a clerk's cell would write them."""
-    bare = squeezed(text)
-    if bare in SPOKEN_DAYS:
-        return (today + dt.timedelta(days=SPOKEN_DAYS[bare])).isoformat()
-    if match := _MONTH_DAY.fullmatch(bare):
-        return f"{int(match[1])}月{int(match[2])}日"
-    return text
 
 
 def _no_such_day(text: str) -> str:

@@ -34,7 +34,7 @@ def tried(
 
 
 def _write(form: SentForm, known: Known, by: Author, entry: BookRow | None) -> BookRow | None:
-    typed = clean(form.slug, form.texts, known, form.today)
+    typed = clean(form.slug, form.texts, known, form.today, entry)
     for name in typed.wrong:
         typed.values.pop(name, None)
     typed.wrong.clear()

@@ -13,6 +13,7 @@ from decimal import ROUND_HALF_UP, Decimal
 
 from django.db.models import QuerySet
 
+from daibiao.figures.cut_off import same_days_last_year
 from daibiao.figures.figure import Figure, FromTwo, Kind
 from daibiao.figures.measure import Number, plain
 from daibiao.figures.source import Rows
@@ -59,13 +60,13 @@ def _a_year_earlier(figure: Figure) -> Figure:
         name=f"上年同期{figure.name}",
         counts=f"往前一年的同一段时间，{figure.counts}",
         source=replace(figure.source, rows=_earlier(figure.source.rows)),
-        where=When(lambda period: figure.where(period.a_year_earlier)),
+        where=When(lambda period: figure.where(same_days_last_year(period))),
     )
 
 
 def _earlier(rows: Rows) -> Rows:
     def of_last_year(townships: QuerySet[Township], period: Period) -> QuerySet[Township]:
-        return rows(townships, period.a_year_earlier)
+        return rows(townships, same_days_last_year(period))
 
     return of_last_year
 

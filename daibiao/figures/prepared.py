@@ -17,6 +17,7 @@ from django.core.exceptions import EmptyResultSet
 from django.db import connections
 from django.db.models import SET_NULL, QuerySet
 
+from daibiao.figures.cut_off import counted_until
 from daibiao.lib.periods import Period
 from daibiao.places.models import Township
 
@@ -38,8 +39,9 @@ class CountScope:
     @cached_property
     def key(self) -> Hashable:
         """None where there can be no rows."""
+        days = tuple((period, counted_until(period)) for period in self.periods)
         try:
-            return self.townships.db, self.townships.query.sql_with_params(), self.periods
+            return self.townships.db, self.townships.query.sql_with_params(), days
         except EmptyResultSet:
             return None
 

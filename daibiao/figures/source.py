@@ -8,6 +8,7 @@ from typing import Any
 
 from django.db.models import Model, QuerySet
 
+from daibiao.figures.cut_off import counted_until
 from daibiao.lib.periods import Period
 from daibiao.places.models import Township
 from daibiao.registers.register import Register
@@ -68,7 +69,7 @@ def _confirmed(register: Register) -> Rows:
             register.standing: Standing.CONFIRMED,
         }
         if register.day:
-            asked[f"{register.day}__range"] = (period.first, period.last)
+            asked[f"{register.day}__range"] = (period.first, counted_until(period))
         return register.model._default_manager.filter(**asked)
 
     return rows

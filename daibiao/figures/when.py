@@ -8,6 +8,7 @@ from typing import Any
 
 from django.db.models import Exists, Q
 
+from daibiao.figures.cut_off import counted_until
 from daibiao.lib.periods import Period
 
 
@@ -43,7 +44,7 @@ def exists(rows: Callable[[Period], Exists]) -> When:
 
 def inside(path: str) -> When:
     """Both ends belong to the period."""
-    return When(lambda period: Q(**{f"{path}__range": (period.first, period.last)}))
+    return When(lambda period: Q(**{f"{path}__range": (period.first, counted_until(period))}))
 
 
 def before(path: str) -> When:
@@ -52,11 +53,11 @@ def before(path: str) -> When:
 
 def by_cut_off(path: str) -> When:
     """Dated, and not after the cut-off day."""
-    return When(lambda period: Q(**{f"{path}__lte": period.last}))
+    return When(lambda period: Q(**{f"{path}__lte": counted_until(period)}))
 
 
 def after_cut_off(path: str) -> When:
-    return When(lambda period: Q(**{f"{path}__gt": period.last}))
+    return When(lambda period: Q(**{f"{path}__gt": counted_until(period)}))
 
 
 def begun(path: str) -> When:

@@ -19,7 +19,7 @@ from daibiao.places.parameters import BY_CODE, PARAMETERS, Parameter
 
 MONTHS = 12
 DECEMBER = 12
-STORY_COUNTY = "云川县（拟）"  # the invented one, whose story ends on some day
+STORY_COUNTY = "云川县（拟）"  # the demo's
 
 
 def period_of(township: Township, year: int, *, as_of: date | None = None) -> Period:
@@ -27,9 +27,35 @@ def period_of(township: Township, year: int, *, as_of: date | None = None) -> Pe
 
     Raises ValueError where the cut-off day lies before the period.
     """
-    own = ReportYear.objects.filter(township=township, year=year).first()
+    years = report_years(township, timezone.localdate())
+    own = next((row for row in years if row.year == year), None)
     period = Period(own.first, own.cut_off) if own else Period.year(year)
     return Period(period.first, as_of) if as_of else period
+
+
+def report_years(township: Township, today: date) -> tuple[ReportYear, ...]:
+    """Return the years that the office can look at, newest first, in one query.
+
+    The running year and the one before are always among them, unsaved if nobody stored them.
+    """
+    years = {row.year: row for row in ReportYear.objects.filter(township=township)}
+    if today.year not in years and today.year - 1 in years:
+        usual = _shifted(years[today.year - 1], township, today.year)
+        # A cut-off day that nobody chose for this year must not hide what is entered today.
+        if usual.cut_off >= today:
+            years[today.year] = usual
+    for year in {today.year - 1, today.year} - years.keys():
+        whole = Period.year(year)
+        years[year] = ReportYear(
+            township=township, year=year, first=whole.first, cut_off=whole.last
+        )
+    return tuple(years[year] for year in sorted(years, reverse=True))
+
+
+def year_so_far(township: Township, today: date) -> Period:
+    """Return the office's running year until today; from 1 January if it has not begun yet."""
+    first = period_of(township, today.year).first
+    return Period(first if first <= today else date(today.year, 1, 1), today)
 
 
 def years_of(county: County) -> dict[int, Period]:
@@ -45,13 +71,17 @@ def next_report_year(township: Township) -> ReportYear:
     newest = ReportYear.objects.filter(township=township).order_by("-year").first()
     if newest is None:
         return ReportYear(township=township)
-    year = max(newest.year + 1, timezone.localdate().year)
-    ahead = (year - newest.year) * MONTHS
+    return _shifted(newest, township, max(newest.year + 1, timezone.localdate().year))
+
+
+def _shifted(model: ReportYear, township: Township, year: int) -> ReportYear:
+    """Return an unsaved `year` that runs between the same days of the year as `model`."""
+    ahead = (year - model.year) * MONTHS
     return ReportYear(
         township=township,
         year=year,
-        first=months_after(newest.first, ahead),
-        cut_off=months_after(newest.cut_off, ahead),
+        first=months_after(model.first, ahead),
+        cut_off=months_after(model.cut_off, ahead),
     )
 
 
@@ -134,13 +164,8 @@ def districts_now(township: Township) -> QuerySet[District]:
 
 
 def day_of_books(township: Township, now: date) -> date:
-    """Today; where an invented town's newest books are of another year, their cut-off day.
-
-    A real office lives on, whichever books it has brought in.
-    """
-    told = ReportYear.objects.filter(township=township, township__county__name=STORY_COUNTY)
-    newest = told.order_by("-year").first()
-    return now if newest is None or newest.year == now.year else newest.cut_off
+    """Return `now`. A released name, kept for programs that call it."""
+    return now
 
 
 def set_by(county: County, on: date) -> dict[str, LocalValue]:

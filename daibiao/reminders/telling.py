@@ -16,7 +16,7 @@ from daibiao.messages.models import Notice
 from daibiao.people.models import Identity, Role, User
 from daibiao.people.queries import WRITERS
 from daibiao.places.models import Township
-from daibiao.places.queries import calendar, day_of_books
+from daibiao.places.queries import calendar
 from daibiao.registers.due import Due, Urgency, short
 from daibiao.reminders.digest import as_words, said_of
 from daibiao.reminders.queries import dues_on
@@ -43,11 +43,10 @@ log = logging.getLogger(__name__)
 
 
 def tell_today(today: date) -> int:
-    """To how many towns; on days off to none, nor in a demo whose story has ended."""
+    """To how many towns; on days off to none."""
     if calendar().is_likely_off(today):
         return 0
-    towns = [town for town in Township.objects.all() if day_of_books(town, today) == today]
-    return sum(_is_told(town, today) for town in towns)
+    return sum(_is_told(town, today) for town in Township.objects.all())
 
 
 def _is_told(town: Township, today: date) -> bool:

@@ -20,7 +20,6 @@ from daibiao.matters.steps.step import StepGone
 from daibiao.messages.actions import tell
 from daibiao.messages.models import Notice
 from daibiao.places.models import County
-from daibiao.places.queries import day_of_books
 from daibiao.registers.author import Author
 from daibiao.registers.due import short
 from daibiao.registers.standing import Standing
@@ -71,7 +70,7 @@ def write_answer(*, opinion: Opinion, reply: Reply, by: Author) -> None:
     if step is None:
         raise StepGone(StepGone.__doc__)
     town = opinion.township
-    today = day_of_books(town, timezone.localdate())
+    today = timezone.localdate()
     known = Known(town, today.year)
     held = load(BOOK, opinion.pk, known)
     texts = {"resulted_on": reply.on, "answer": reply.words}

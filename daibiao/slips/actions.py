@@ -27,7 +27,7 @@ from daibiao.places.models import Home, Village
 from daibiao.registers.author import Author
 from daibiao.registers.recording import record
 from daibiao.slips.models import Slip
-from daibiao.slips.queries import day_of_words, why_not_now
+from daibiao.slips.queries import why_not_now
 from daibiao.slips.rules import LONGEST, LONGEST_NAME, LONGEST_PHONE, LONGEST_VOICE, new_code
 
 ONLY_FILES = "（没有写字，请看照片、听录音）"
@@ -182,7 +182,7 @@ def _let_show(opinion: Opinion, by: Author) -> None:
 def _opinion(home: Home, word: SpokenWord, sending: Sending) -> Opinion:
     return Opinion(
         township=home.township,
-        received_on=day_of_words(home.township, timezone.localdate(sending.at)),
+        received_on=timezone.localdate(sending.at),
         channel=Channel.SCAN,
         home=home if home.pk else None,
         deputy=word.deputy,

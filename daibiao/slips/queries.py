@@ -11,7 +11,6 @@ from daibiao.matters.kinds import opinions
 from daibiao.matters.kinds.opinion_words import Result
 from daibiao.matters.kinds.opinions import Opinion
 from daibiao.places.models import Township
-from daibiao.places.queries import day_of_books
 from daibiao.registers.due import MOST, Act, Due, Limits, day, short
 from daibiao.registers.standing import Standing
 from daibiao.slips.models import Slip
@@ -20,15 +19,12 @@ from daibiao.slips.rules import PROVEN, UNPROVEN, Most, bare
 SCREENED_BY = (
     "opinion.screen_workdays"  # where it is set, `matters` counts the days for every opinion
 )
-STOOD_STILL = timedelta(days=183)  # since the last day of the newest books
 HOUR, DAY = timedelta(hours=1), timedelta(days=1)
 
 
 def day_of_words(township: Township, today: date) -> date:
-    """The day under which words are kept: today, or in a demo the day at which its books stand
-    still."""
-    books = day_of_books(township, today)
-    return today if today - books < STOOD_STILL else books
+    """Return `today`. A released name, kept for programs that call it."""
+    return today
 
 
 def slip_of(typed: str) -> Slip | None:

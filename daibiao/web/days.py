@@ -1,47 +1,62 @@
-"""A day typed as people type it: 2025-11-18, 2025年11月18日, 1118, 昨天, 明年1月5日."""
+"""Date fields of forms: 2025-11-18, 2025年11月18日, 1118, 昨天, 明年1月5日."""
 
 from __future__ import annotations
 
-import re
-from collections.abc import Iterable
-from datetime import date, timedelta
+from collections.abc import Callable, Iterable
+from contextvars import ContextVar
+from datetime import date
 from typing import Any
 
 from django import forms
+from django.contrib import messages
 from django.core.exceptions import ValidationError
+from django.http import HttpRequest, HttpResponse, HttpResponseRedirect
 from django.utils import timezone
 
-from daibiao.lib.dates import read_text
+from daibiao.lib.typed_dates import (
+    DateContext,
+    InvalidDate,
+    Timing,
+    collect_completed_dates,
+    parse_day,
+)
 
-NEAR = {"今天": 0, "昨天": -1, "前天": -2, "明天": 1, "后天": 2}
-YEARS = {"去年": -1, "今年": 0, "明年": 1}
-MONTH_AND_DAY = re.compile(r"^(\d{2})(\d{2})$")
+View = Callable[[HttpRequest], HttpResponse]
+# Per request, like Django's active time zone: a field does not know its request.
+_selected_year: ContextVar[int | None] = ContextVar("selected_year", default=None)
 
 
 class DayField(forms.DateField):
-    """Without a year the day is of `year`, else of this one; what is no day is refused.
+    """A date whose year may be left out; `lib.typed_dates` has the rule.
 
-    `ahead`: a deadline; in December 1月20日 is that of the next year.
+    A form may set `start`, the date that this one follows, or `year`, which settles the year.
+    After an ambiguous text, `date_choices` holds the dates to offer.
     """
 
+    start: date | None = None
     year: int | None = None
+    date_choices: tuple[str, ...] = ()
 
-    def __init__(self, *, ahead: bool = False, **more: Any) -> None:
+    def __init__(self, *, timing: Timing = Timing.PAST, **more: Any) -> None:
         more.setdefault("widget", forms.TextInput(attrs={"autocomplete": "off"}))
         super().__init__(**more)
-        self.ahead = ahead
+        self.timing = timing
 
     def to_python(self, value: Any) -> date | None:
         if value in self.empty_values or isinstance(value, date):
             return value or None
-        text, today = str(value).strip(), timezone.localdate()
-        day = read_day(text, today, self.year)
-        # read once more for the next year: a day that was typed with its year stays what it is
-        return (
-            read_day(text, today, (self.year or today.year) + 1)
-            if self.ahead and day < today
-            else day
+        context = DateContext(
+            today=timezone.localdate(),
+            timing=self.timing,
+            selected_year=_selected_year.get(),
+            start=self.start,
+            fixed_year=self.year,
         )
+        try:
+            return parse_day(str(value).strip(), context)
+        except InvalidDate as error:
+            self.date_choices = error.choices
+            raise ValidationError(str(error)) from error
 
     def prepare_value(self, value: Any) -> Any:
         if isinstance(value, date):
@@ -49,25 +64,58 @@ class DayField(forms.DateField):
         return value
 
 
-def of_year(fields: Iterable[forms.Field], year: int) -> None:
-    """A day typed without a year is of that year, in each of these fields."""
+def fix_year(fields: Iterable[forms.Field], year: int) -> None:
+    """Make the date fields among `fields` the bounds of a reporting period of `year`."""
     for field in fields:
         if isinstance(field, DayField):
-            field.year = year
+            field.year, field.timing = year, Timing.EITHER
 
 
-def read_day(text: str, today: date, year: int | None = None) -> date:
-    """Raises ValidationError."""
-    if text in NEAR:
-        return today + timedelta(days=NEAR[text])
-    if text[:2] in YEARS:
-        return read_day(text[2:].strip(), today, today.year + YEARS[text[:2]])
-    short = MONTH_AND_DAY.match(text)
-    written = read_text(f"{int(short[1])}月{int(short[2])}日" if short else text)
-    day = written.days[0] if len(written.days) == 1 else None
-    if day is None or day.month is None or day.day is None:
-        raise ValidationError(f"“{text}”看不出是哪一天，请写成 {year or today.year}-11-18 这样。")
+def set_start(fields: Iterable[forms.Field], start: date | None) -> None:
+    """Tell the date fields among `fields` on which day their matter began."""
+    for field in fields:
+        if isinstance(field, DayField):
+            field.start = start
+
+
+def read_day(text: str, timing: Timing = Timing.PAST, *, after: date | None = None) -> date:
+    """Parse a date posted outside a Django form; `after` is one that was posted with it.
+
+    Raises ValidationError.
+    """
+    context = DateContext(
+        today=timezone.localdate(),
+        timing=timing,
+        selected_year=_selected_year.get(),
+        start=after,
+        start_is_typed=True,
+    )
     try:
-        return date(day.year or year or today.year, day.month, day.day)
-    except ValueError as error:
-        raise ValidationError(f"没有“{text}”这一天，请核对。") from error
+        return parse_day(text.strip(), context)
+    except InvalidDate as error:
+        raise ValidationError(str(error)) from error
+
+
+def describe_completed(completed: dict[str, str]) -> str:
+    """Return a sentence on how dates without a year were understood; empty if there were none."""
+    pairs = "，".join(f"“{typed}”即{full}" for typed, full in completed.items())
+    return f"已补全年份：{pairs}。" if pairs else ""
+
+
+def complete_dates(get_response: View) -> View:
+    """Middleware: give date fields the selected year, and show the user the dates understood."""
+
+    def middleware(request: HttpRequest) -> HttpResponse:
+        if request.method != "POST":
+            return get_response(request)
+        token = _selected_year.set(request.session.get("year"))
+        try:
+            with collect_completed_dates() as completed:
+                response = get_response(request)
+        finally:
+            _selected_year.reset(token)
+        if completed and isinstance(response, HttpResponseRedirect):
+            messages.info(request, describe_completed(completed))
+        return response
+
+    return middleware

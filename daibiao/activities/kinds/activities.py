@@ -7,6 +7,7 @@ from django.db.models import TextChoices
 
 from daibiao.events.columns import CAMPAIGN, HOURS, INDUSTRY, REMARK
 from daibiao.events.models import Event
+from daibiao.lib.typed_dates import Timing
 from daibiao.people.models import Person
 from daibiao.registers.columns import Column, Kind
 from daibiao.registers.register import Register, Stage
@@ -88,6 +89,7 @@ REGISTER = Register(
             field="event__held_on",
             heading="活动时间",
             kind=Kind.DATE,
+            timing=Timing.EITHER,
             also=("时间", "日期"),
             required=True,
         ),

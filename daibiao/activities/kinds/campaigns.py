@@ -5,6 +5,7 @@ from __future__ import annotations
 from django.db import models
 from django.db.models import F, Q
 
+from daibiao.lib.typed_dates import Timing
 from daibiao.places.models import Township
 from daibiao.registers.columns import Column, Kind
 from daibiao.registers.register import Register, Stage
@@ -67,8 +68,20 @@ REGISTER = Register(
             recalled="campaigns",
             example="“双联”人大代表在行动",
         ),
-        Column(field="began_on", heading="启动时间", kind=Kind.DATE, also=("部署时间",)),
-        Column(field="ended_on", heading="收尾时间", kind=Kind.DATE, also=("总结时间",)),
+        Column(
+            field="began_on",
+            heading="启动时间",
+            kind=Kind.DATE,
+            timing=Timing.EITHER,
+            also=("部署时间",),
+        ),
+        Column(
+            field="ended_on",
+            heading="收尾时间",
+            kind=Kind.DATE,
+            timing=Timing.EITHER,
+            also=("总结时间",),
+        ),
         Column(field="launched_by", heading="部署单位", also=("发起单位",), example="县人大常委会"),
         Column(field="document", heading="部署文件", also=("文件文号",)),
         Column(field="remark", heading="备注", also=("说明",)),

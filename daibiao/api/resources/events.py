@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from datetime import date
 from typing import Any, Literal
 
 from django.db import models
 from django.http import HttpRequest
+from django.utils import timezone
 from ninja import Field, Router, Schema, Status
 
 from daibiao.activities.kinds.activities import ActivityKind
@@ -16,14 +16,18 @@ from daibiao.api import names
 from daibiao.api.access import token_of
 from daibiao.api.actions import author_of, write_once
 from daibiao.api.asking import NO, Confirmed, words
+from daibiao.api.dates import SentDate, resolve_date
 from daibiao.api.models import Scope, Token
 from daibiao.api.resources.opinions import KNOWN, NEW, Written
 from daibiao.catalogue import HAPPENINGS
 from daibiao.entries.book_row import book_row_of
 from daibiao.entries.second_book import enter_in_second_book, event_kind
 from daibiao.events.models import Attendance, Event, EventKind, Presence
+from daibiao.events.standing import standing_on
+from daibiao.lib.typed_dates import Timing
 from daibiao.registers.author import Author
 from daibiao.registers.recording import record
+from daibiao.registers.standing import Standing
 
 router = Router(tags=["events"])
 
@@ -42,8 +46,8 @@ class EventIn(Schema):
 
     kind: Literal["activity", "training"]
     title: str = words(200, least=1)
-    held_on: date
-    ended_on: date | None = None
+    held_on: SentDate
+    ended_on: SentDate | None = None
     place: str = words(100)
     home: str = words(60)
     activity_kind: ActivityKind = ActivityKind.OTHER
@@ -58,6 +62,7 @@ class EventIn(Schema):
 @router.post(
     "/events",
     response={NEW: Written, KNOWN: Written, **NO},
+    exclude_unset=True,
     operation_id="create_event",
     summary="Record an activity or a training",
 )
@@ -67,16 +72,24 @@ def write(request: HttpRequest, event: EventIn) -> Status[dict[str, Any]]:
     pk, new = write_once(
         token=token, reference=event.reference, write=lambda: _written(token, event)
     )
-    return Status(NEW if new else KNOWN, {"id": pk, "new": new})
+    answer: dict[str, Any] = {"id": pk, "new": new}
+    if new and isinstance(event.held_on, str):
+        answer["day"] = resolve_date("held_on", event.held_on, Timing.EITHER)
+    return Status(NEW if new else KNOWN, answer)
 
 
 def _written(token: Token, sent: EventIn) -> models.Model:
+    held_on = resolve_date("held_on", sent.held_on, Timing.EITHER)
+    ended_on = None
+    if sent.ended_on:
+        ended_on = resolve_date("ended_on", sent.ended_on, Timing.EITHER, after=held_on)
     event = Event(
         township=token.township,
         kind=EventKind(sent.kind),
         title=sent.title,
-        held_on=sent.held_on,
-        ended_on=sent.ended_on,
+        held_on=held_on,
+        ended_on=ended_on,
+        standing=standing_on(timezone.localdate(), Standing.CONFIRMED, held_on),
         place=sent.place,
         home=names.home(token.township, sent.home),
     )
@@ -91,11 +104,11 @@ def _written(token: Token, sent: EventIn) -> models.Model:
             deputies=present,
             residents=sent.residents,
         )
-        return _entered(training, roll, sent.held_on.year, by)
+        return _entered(training, roll, held_on.year, by)
     activity = Activity(
         event=event, kind=sent.activity_kind, due=len(roll) or None, present=present
     )
-    return _entered(activity, roll, sent.held_on.year, by)
+    return _entered(activity, roll, held_on.year, by)
 
 
 def _entered(

@@ -12,7 +12,9 @@ from daibiao.api import names
 from daibiao.api.access import token_of
 from daibiao.api.actions import author_of, write_once
 from daibiao.api.asking import NO, Confirmed, words
+from daibiao.api.dates import SentDate, resolve_date
 from daibiao.api.models import Scope, Token
+from daibiao.lib.typed_dates import Timing
 from daibiao.matters.kinds.opinion_words import Channel, Topic
 from daibiao.matters.models import Opinion
 from daibiao.registers.recording import record
@@ -25,7 +27,7 @@ class OpinionIn(Schema):
     """`reference` is the sender's own number: sent again, the words are not written again."""
 
     content: str = words(2000, least=1)
-    received_on: date
+    received_on: SentDate
     channel: Channel = Channel.PHONE
     topic: Topic | None = None
     village: str = words(40)
@@ -39,13 +41,17 @@ class OpinionIn(Schema):
 
 
 class Written(Schema):
+    """`day` is the date stored, given where it was sent without a year."""
+
     id: int
     new: bool
+    day: date | None = None
 
 
 @router.post(
     "/opinions",
     response={NEW: Written, KNOWN: Written, **NO},
+    exclude_unset=True,
     operation_id="create_opinion",
     summary="Record what a resident said",
 )
@@ -58,7 +64,10 @@ def write(request: HttpRequest, opinion: OpinionIn) -> Status[dict[str, Any]]:
         reference=opinion.reference,
         write=lambda: record(row=_opinion(token, opinion), by=by),
     )
-    return Status(NEW if new else KNOWN, {"id": pk, "new": new})
+    answer: dict[str, Any] = {"id": pk, "new": new}
+    if new and isinstance(opinion.received_on, str):
+        answer["day"] = resolve_date("received_on", opinion.received_on, Timing.PAST)
+    return Status(NEW if new else KNOWN, answer)
 
 
 def _opinion(token: Token, sent: OpinionIn) -> Opinion:
@@ -66,7 +75,7 @@ def _opinion(token: Token, sent: OpinionIn) -> Opinion:
     return Opinion(
         township=town,
         content=sent.content,
-        received_on=sent.received_on,
+        received_on=resolve_date("received_on", sent.received_on, Timing.PAST),
         channel=sent.channel,
         topic=sent.topic or "",
         village=names.village(town, sent.village),

@@ -6,6 +6,7 @@ import re
 
 from daibiao.events.models import Attendance, Presence, Way
 from daibiao.lib.tidy import is_nothing
+from daibiao.lib.typed_dates import Timing
 from daibiao.registers.columns import Column, Kind, Proof
 from daibiao.registers.register import Register, Stage
 from daibiao.registers.usual import LineTold, Usual
@@ -85,6 +86,7 @@ REGISTER = Register(
             over_rows=True,
             heading="日期",
             kind=Kind.DATE,
+            timing=Timing.EITHER,
             also=("时间",),
             said_elsewhere=True,
         ),

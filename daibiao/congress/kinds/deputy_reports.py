@@ -7,6 +7,7 @@ from django.db.models import TextChoices
 
 from daibiao.events.columns import REMARK
 from daibiao.events.models import Event
+from daibiao.lib.typed_dates import Timing
 from daibiao.people.models import Person
 from daibiao.registers.columns import Column, Kind
 from daibiao.registers.register import Read, Register
@@ -77,7 +78,13 @@ REGISTER = Register(
             also=("代表姓名", "姓名"),
             required=True,
         ),
-        Column(field="event__held_on", heading="述职时间", kind=Kind.DATE, also=("时间", "日期")),
+        Column(
+            field="event__held_on",
+            heading="述职时间",
+            kind=Kind.DATE,
+            timing=Timing.EITHER,
+            also=("时间", "日期"),
+        ),
         Column(field="event__place", heading="地点", also=("述职地点",)),
         Column(
             field="form", heading="述职方式", kind=Kind.CHOICE, choices=ReportForm, also=("形式",)

@@ -7,6 +7,7 @@ from django.db import models
 from daibiao.events.columns import HOURS, REMARK
 from daibiao.events.models import Event
 from daibiao.lib import items
+from daibiao.lib.typed_dates import Timing
 from daibiao.registers.columns import Column, Kind
 from daibiao.registers.register import Read, Register, Stage
 from daibiao.registers.usual import LineTold, Usual
@@ -78,7 +79,13 @@ REGISTER = Register(
     usual=(Usual("topics", _settled, "表里没有议题一栏，按议定事项逐项登记议题"),),
     columns=(
         Column(field="number", heading="会议次序", kind=Kind.NUMBER, also=("会次", "次数")),
-        Column(field="event__held_on", heading="时间", kind=Kind.DATE, also=("会议时间",)),
+        Column(
+            field="event__held_on",
+            heading="时间",
+            kind=Kind.DATE,
+            timing=Timing.EITHER,
+            also=("会议时间",),
+        ),
         HOURS,
         Column(field="event__place", heading="会议地点", also=("地点",)),
         Column(field="host", heading="主持人", kind=Kind.NAMES),

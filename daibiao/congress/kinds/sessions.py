@@ -10,6 +10,7 @@ from django.db import models
 
 from daibiao.events.columns import HOURS, REMARK
 from daibiao.events.models import Event
+from daibiao.lib.typed_dates import Timing
 from daibiao.registers.columns import Column, Kind
 from daibiao.registers.register import Register, Stage
 from daibiao.registers.rules import Advice, Sum
@@ -150,7 +151,11 @@ REGISTER = Register(
             example="第十八届人民代表大会第四次会议",
         ),
         Column(
-            field="event__held_on", heading="会议时间", kind=Kind.DATE, also=("召开时间", "时间")
+            field="event__held_on",
+            heading="会议时间",
+            kind=Kind.DATE,
+            timing=Timing.EITHER,
+            also=("召开时间", "时间"),
         ),
         HOURS,
         Column(field="event__place", heading="地点", also=("会议地点",)),

@@ -148,6 +148,9 @@ class PlainLines:
         return self._drafted(way, line, source)
 
     def _drafted(self, way: Way, line: Line, source: Source) -> Draft | None:
+        day = first_of(line.values.get(BY_CODE[line.register].day))
+        if day is not None and day > self.context.today:  # it will be asked about
+            return None
         many = way.listed(line.values) if way.lists else {}
         if many is None or (row := way.row(line.values)) is None:
             return None

@@ -58,6 +58,8 @@ def resolve(
             _named_in_words(work, column)
     if register.happening:
         _happened(work)
+    elif _standing(register, line) is Standing.CONFIRMED:
+        _ask_about_future_date(work, register)
     if work.lost or work.kept or line.beside:
         _keep_in_remark(work, remark)
     if slug in context.stages and register.day not in line.columns:
@@ -81,6 +83,16 @@ def _happened(work: Lookup) -> None:
         _place_by_name(work)
     if work.line.standing is LineStanding.CONFIRMED:
         _say_not_yet(work)
+
+
+def _ask_about_future_date(work: Lookup, register: Register) -> None:
+    """Nothing is received or visited ahead of time: mostly the import was given the wrong year."""
+    day = first_of(work.values.get(register.day))
+    if day is None or day <= work.context.today or register.is_roll:
+        return
+    if all(problem.field != register.day for problem in work.line.problems):
+        message = "这个日期还没到，请核对日期和导入的年度；照原样登记的，到那一天才计入统计"
+        work.say(Severity.DOUBTFUL, "future_date", message, register.day)
 
 
 def _say_not_yet(work: Lookup) -> None:

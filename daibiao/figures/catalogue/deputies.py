@@ -6,6 +6,7 @@ from functools import partial
 
 from django.db.models import Exists, OuterRef
 
+from daibiao.figures.cut_off import counted_until
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import distinct
 from daibiao.figures.source import book
@@ -30,7 +31,7 @@ PARTY = has(person__party=Party.CPC)
 
 def _another(period: Period) -> Exists:
     """The same person holds one more mandate on the cut-off day."""
-    others = Mandate.objects.filter(in_office(period.last), person=OuterRef("person"))
+    others = Mandate.objects.filter(in_office(counted_until(period)), person=OuterRef("person"))
     return Exists(others.exclude(pk=OuterRef("pk")))
 
 

@@ -29,6 +29,7 @@ from daibiao.elections.kinds.candidates import CandidateState
 from daibiao.elections.kinds.elections import ElectionKind
 from daibiao.elections.models import Candidate, Contest, Poll, Tally
 from daibiao.elections.rules.counting import TurnoutReading
+from daibiao.figures.cut_off import counted_until
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import total, total_of
 from daibiao.figures.source import Source, table
@@ -48,7 +49,7 @@ def _contests(townships: QuerySet[Township], period: Period) -> QuerySet[Any]:
         election__township__in=townships,
         election__level=Level.TOWNSHIP,
         election__kind=ElectionKind.GENERAL,
-        election__day__range=(period.first, period.last),
+        election__day__range=(period.first, counted_until(period)),
     )
 
 

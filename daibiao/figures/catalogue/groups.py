@@ -7,6 +7,7 @@ from functools import partial
 from django.db.models import Exists, OuterRef, Q
 
 from daibiao.figures.catalogue.deputies import IN_OFFICE, MANDATES
+from daibiao.figures.cut_off import counted_until
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import distinct
 from daibiao.figures.source import book, parts
@@ -26,7 +27,7 @@ GONE = has(left=True, until__isnull=True)
 ROLE_OPEN = GROUP_ACTIVE & ~GONE & begun("since") & not_ended("until")
 
 
-STILL_IN_OFFICE = When(lambda period: still_in_office(period.last))
+STILL_IN_OFFICE = When(lambda period: still_in_office(counted_until(period)))
 
 
 def _in_a_group(period: Period) -> Exists:

@@ -8,6 +8,7 @@ from functools import partial
 
 from django.db.models import Exists, OuterRef, Q, QuerySet
 
+from daibiao.figures.cut_off import counted_until
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import distinct
 from daibiao.figures.source import book
@@ -63,7 +64,7 @@ def _lacking(period: Period) -> Exists:
     """One of the demanded items is not there, is broken or has only been ordered."""
     there = Equipment.objects.filter(
         Q(quantity__isnull=True) | Q(quantity__gt=0),
-        Q(bought_on__isnull=True) | Q(bought_on__lte=period.last),
+        Q(bought_on__isnull=True) | Q(bought_on__lte=counted_until(period)),
         home=OuterRef(OuterRef("pk")),
         item__endswith=OuterRef("text"),  # 会议桌椅 are 桌椅
         condition__in=(Condition.GOOD, ""),

@@ -21,6 +21,7 @@ from django.db.models.expressions import Combinable
 from django.db.models.functions import Coalesce, NullIf
 from django.db.models.lookups import In
 
+from daibiao.figures.cut_off import counted_until
 from daibiao.figures.when import When
 from daibiao.lib.periods import Period
 from daibiao.matters.former import FormerWord
@@ -38,10 +39,12 @@ def rated(*words: str) -> When:
     )
 
     def asked(period: Period) -> Q:
-        by_then = Q(said_on__lte=period.last)
+        by_then = Q(said_on__lte=counted_until(period))
         before = said_then(Rating, "result", period, F("result_before"))
         word = Case(Where(by_then, then=F("result")), default=before)
-        then = ratings.filter(by_then | Q(first_said_on__lte=period.last)).values(word=word)
+        then = ratings.filter(by_then | Q(first_said_on__lte=counted_until(period))).values(
+            word=word
+        )
         return _says(words, "satisfaction", ratings.exclude(by_then), then, first)
 
     return When(asked)
@@ -54,8 +57,8 @@ def with_result(*classes: str) -> When:
     first = Coalesce(NullIf(F("first_result_class"), Value("")), F("result_class"))
 
     def asked(period: Period) -> Q:
-        later = rounds.filter(replied_on__gt=period.last)
-        then = rounds.filter(replied_on__lte=period.last)
+        later = rounds.filter(replied_on__gt=counted_until(period))
+        then = rounds.filter(replied_on__lte=counted_until(period))
         return _says(classes, "result_class", later, then.values("result_class"), first)
 
     return When(asked)
@@ -64,7 +67,7 @@ def with_result(*classes: str) -> When:
 def said_then(table: type[Model], column: str, period: Period, now: Combinable) -> Coalesce:
     """What the row said on the cut-off day, where it has said something else since; else `now`."""
     later = FormerWord.objects.filter(
-        table=table._meta.label, row=OuterRef("pk"), column=column, until__gt=period.last
+        table=table._meta.label, row=OuterRef("pk"), column=column, until__gt=counted_until(period)
     )
     return Coalesce(Subquery(later.values("value")[:1]), now, output_field=CharField())
 

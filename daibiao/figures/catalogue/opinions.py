@@ -9,6 +9,7 @@ from django.db.models import F, Q
 from django.db.models.lookups import In
 
 from daibiao.figures.catalogue.latest_words import said_then
+from daibiao.figures.cut_off import counted_until
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.source import book
 from daibiao.figures.when import When, after_cut_off, by_cut_off, has
@@ -40,9 +41,9 @@ SPOKEN = _went(Route.ON_SPOT) | (ANSWERED & ~_went(*AWAY))
 # the cheapest condition stands first: a database asks the next one only where it holds
 NOT_LEFT = ~_went(Route.ON_SPOT, *AWAY)
 # who was not satisfied has it handled anew: until that has a result it is in hand again
-ANEW = When(lambda period: Q(pk__in=in_hand_anew(period.last)))
-ENDED_ANEW = When(lambda period: Q(pk__in=last_ended(period.last)))
-ASKED_ANEW = When(lambda period: Q(pk__in=asked_anew(period.last)))
+ANEW = When(lambda period: Q(pk__in=in_hand_anew(counted_until(period))))
+ENDED_ANEW = When(lambda period: Q(pk__in=last_ended(counted_until(period))))
+ASKED_ANEW = When(lambda period: Q(pk__in=asked_anew(counted_until(period))))
 ON_SPOT = ~ASKED_ANEW & SPOKEN
 IN_HAND = (~ANSWERED & NOT_LEFT) | (ASKED_ANEW & SPOKEN)
 RESULTED = (
@@ -51,14 +52,16 @@ RESULTED = (
     & NOT_LEFT
     & ~ANEW
 ) | (ENDED_ANEW & ~ANEW & SPOKEN)
-TOLD_AGAIN = When(lambda period: Q(pk__in=last_ended(period.last, told_on__lte=period.last)))
+TOLD_AGAIN = When(
+    lambda period: Q(pk__in=last_ended(counted_until(period), told_on__lte=counted_until(period)))
+)
 TOLD_BACK = RESULTED & ((by_cut_off("told_on") & ~ENDED_ANEW) | TOLD_AGAIN)
 
 
 def _last(first: When, **further: Any) -> When:
     """The condition on the latest handling: `first` for the first one, `further` for one after
     it."""
-    again = When(lambda period: Q(pk__in=last_ended(period.last, **further)))
+    again = When(lambda period: Q(pk__in=last_ended(counted_until(period), **further)))
     return (first & ~ENDED_ANEW) | again
 
 

@@ -7,6 +7,7 @@ from typing import Any
 
 from django.db.models import Q, QuerySet
 
+from daibiao.figures.cut_off import counted_until
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.source import Source, table
 from daibiao.lib.periods import Period
@@ -15,7 +16,7 @@ from daibiao.places.models import Township, Village
 
 def _villages(townships: QuerySet[Township], period: Period) -> QuerySet[Any]:
     """Those that had not been merged away by the cut-off day."""
-    standing = Q(retired_on__isnull=True) | Q(retired_on__gt=period.last)
+    standing = Q(retired_on__isnull=True) | Q(retired_on__gt=counted_until(period))
     return Village.objects.filter(standing, township__in=townships)
 
 

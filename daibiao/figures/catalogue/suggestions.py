@@ -9,6 +9,7 @@ from django.db.models.functions import Cast
 from django.db.models.lookups import LessThanOrEqual
 
 from daibiao.figures.catalogue.latest_words import rated, said_then, with_result
+from daibiao.figures.cut_off import counted_until
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.source import book
 from daibiao.figures.when import When, after_cut_off, by_cut_off, has
@@ -35,7 +36,7 @@ def _in_time(period: Period) -> Q:
 
 
 def _is_due(period: Period) -> Q:
-    return Q(LessThanOrEqual(_due_then(period), period.last))
+    return Q(LessThanOrEqual(_due_then(period), counted_until(period)))
 
 
 DUE = HANDED_OVER & When(_is_due)

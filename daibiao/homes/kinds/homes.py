@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 
+from daibiao.lib.typed_dates import Timing
 from daibiao.places.models import Home, HomeLevel, HomeState
 from daibiao.registers.columns import Column, Kind, Proof
 from daibiao.registers.register import Register, Stage
@@ -87,7 +88,11 @@ REGISTER = Register(
         Column(field="address", heading="具体位置", also=("地址",), example="村党群服务中心一楼"),
         Column(field="area", heading="面积", kind=Kind.NUMBER, also=("建筑面积",), unit="㎡"),
         Column(
-            field="opened_on", heading="挂牌日期", kind=Kind.DATE, also=("建成时间", "挂牌时间")
+            field="opened_on",
+            heading="挂牌日期",
+            kind=Kind.DATE,
+            timing=Timing.EITHER,
+            also=("建成时间", "挂牌时间"),
         ),
         Column(
             field="state",

@@ -5,6 +5,7 @@ from __future__ import annotations
 from django.db import models
 from django.db.models import F, Q
 
+from daibiao.lib.typed_dates import Timing
 from daibiao.places.models import Home, Township
 from daibiao.registers.columns import Column, Kind
 from daibiao.registers.register import Register
@@ -66,8 +67,20 @@ REGISTER = Register(
             help="印在展板上的一两句话，如：每月15日接待，当场能答的当场答",
         ),
         Column(field="adopted_by", heading="通过机关", also=("通过会议", "制定单位")),
-        Column(field="valid_from", heading="施行时间", kind=Kind.DATE, also=("生效时间",)),
-        Column(field="replaced_on", heading="废止时间", kind=Kind.DATE, also=("替换时间",)),
+        Column(
+            field="valid_from",
+            heading="施行时间",
+            kind=Kind.DATE,
+            timing=Timing.EITHER,
+            also=("生效时间",),
+        ),
+        Column(
+            field="replaced_on",
+            heading="废止时间",
+            kind=Kind.DATE,
+            timing=Timing.EITHER,
+            also=("替换时间",),
+        ),
         Column(
             field="home",
             heading="代表之家",

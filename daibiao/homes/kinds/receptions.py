@@ -6,6 +6,7 @@ from django.db import models
 
 from daibiao.events.columns import REMARK
 from daibiao.events.models import Event
+from daibiao.lib.typed_dates import Timing
 from daibiao.people.models import Person
 from daibiao.registers.columns import Column, Kind
 from daibiao.registers.register import Read, Register
@@ -67,6 +68,7 @@ REGISTER = Register(
             field="event__held_on",
             heading="日期",
             kind=Kind.DATE,
+            timing=Timing.EITHER,
             also=("接待时间", "接待日期"),
             required=True,
         ),

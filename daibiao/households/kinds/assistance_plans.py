@@ -5,6 +5,7 @@ from __future__ import annotations
 from django.db import models
 
 from daibiao.households.kinds.households import Household, connect
+from daibiao.lib.typed_dates import Timing
 from daibiao.people.models import Person
 from daibiao.places.models import Township, Village
 from daibiao.registers.columns import Column, Kind
@@ -123,7 +124,13 @@ REGISTER = Register(
         ),
         Column(field="approved_on", heading="制定时间", kind=Kind.DATE, also=("制定日期",)),
         Column(field="funds", heading="投入资金", kind=Kind.MONEY, also=("帮扶资金",), unit="元"),
-        Column(field="deadline", heading="时限", kind=Kind.MONTH, also=("完成时限",)),
+        Column(
+            field="deadline",
+            heading="时限",
+            kind=Kind.MONTH,
+            timing=Timing.FUTURE,
+            also=("完成时限",),
+        ),
         Column(
             field="measures_done",
             heading="落实项数",

@@ -7,6 +7,7 @@ from datetime import date
 from django.db import models
 from django.db.models import TextChoices
 
+from daibiao.lib.typed_dates import Timing
 from daibiao.matters.coming import Coming
 from daibiao.matters.rules import not_before
 from daibiao.people.models import Person
@@ -236,7 +237,7 @@ REGISTER = Register(
             also=("调解成功日期", "协议时间"),
         ),
         Column(field="agreement", heading="协议内容", restricted=True),
-        Column(field="perform_by", heading="履行期限", kind=Kind.DATE),
+        Column(field="perform_by", heading="履行期限", kind=Kind.DATE, timing=Timing.FUTURE),
         Column(field="confirmation", heading="司法确认", kind=Kind.CHOICE, choices=Confirmation),
         Column(field="followed_up_on", heading="回访时间", kind=Kind.DATE, also=("回访日期",)),
         Column(field="performed", heading="履行情况", kind=Kind.CHOICE, choices=Performed),

@@ -7,6 +7,7 @@ from typing import Any
 
 from django.db import models
 
+from daibiao.lib.typed_dates import Timing
 from daibiao.matters.coming import Coming
 from daibiao.matters.former import FormerWord, former
 from daibiao.matters.kinds.opinion_proofs import OF_THE_RESULT, OF_THE_ROUTE, USUALLY
@@ -267,6 +268,8 @@ REGISTER = Register(
             heading="要求办结时间",
             aside=True,
             kind=Kind.DATE,
+            timing=Timing.FUTURE,
+            runs_from="handed_over_on",
             also=("办理期限", "限办"),
             help="办理单位要在这一天以前办结；延期由主席团同意",
         ),

@@ -7,6 +7,7 @@ from typing import Any
 from django.db import models
 from django.db.models import TextChoices
 
+from daibiao.lib.typed_dates import Timing
 from daibiao.matters.coming import Coming
 from daibiao.matters.kinds.satisfaction import Satisfaction
 from daibiao.matters.rules import none_before, several_matters
@@ -211,6 +212,8 @@ REGISTER = Register(
             field="due_on",
             heading="应答复时间",
             kind=Kind.DATE,
+            timing=Timing.FUTURE,
+            runs_from="handed_over_on",
             also=("办理期限", "限办"),
             decided=True,
         ),

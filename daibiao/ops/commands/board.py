@@ -14,7 +14,6 @@ from daibiao.lib.refusal import Refused
 from daibiao.lib.whole_file import write_whole
 from daibiao.ops.output import progress, say
 from daibiao.ops.town import town_of
-from daibiao.places.queries import day_of_books
 from daibiao.registers.author import Author
 from daibiao.walls.actions import print_board
 from daibiao.walls.queries import home_named
@@ -38,7 +37,7 @@ def run(args: argparse.Namespace) -> int:
         raise Refused(f"展板只能写成 PDF，请把 {args.out.name} 改成 .pdf 结尾。")
     if not args.out.parent.is_dir():
         raise Refused(f"没有 {args.out.parent} 这个文件夹，请先建好，或者换一个位置。")
-    day = day_of_books(town, timezone.localdate())
+    day = timezone.localdate()
     site = settings.ADDRESS or HERE
     with transaction.atomic():  # a board that was not written was not printed either
         printed = print_board(home=home, on=day, site=site, by=Author.operator())

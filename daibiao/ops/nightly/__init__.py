@@ -9,7 +9,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import date
 
-from daibiao.ops.nightly import attached, backups, sessions, telling
+from daibiao.ops.nightly import attached, backups, sessions, telling, years
 
 
 @dataclass(frozen=True)
@@ -26,4 +26,5 @@ DUTIES = (
     NightlyDuty("files", "清理没有人用的照片和附件", attached.do),
     NightlyDuty("due", "说一说今天要办的", telling.do),
     NightlyDuty("sessions", "清理过期的登录", sessions.do),
+    NightlyDuty("year", "开启新年度", years.do),
 )

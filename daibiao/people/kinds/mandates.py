@@ -9,6 +9,7 @@ from django.db import models
 from django.db.models import F, Q, TextChoices
 from django.utils import timezone
 
+from daibiao.lib.typed_dates import Timing
 from daibiao.places.models import District, Township, Village
 from daibiao.registers.columns import Column, Kind
 from daibiao.registers.joined import Joined, Writing, by_key
@@ -293,7 +294,13 @@ REGISTER = Register(
             reads=("person__group_roles__group",),
         ),
         Column(field="card_no", heading="代表证号"),
-        Column(field="started_on", heading="任职时间", kind=Kind.DATE, also=("当选时间",)),
+        Column(
+            field="started_on",
+            heading="任职时间",
+            kind=Kind.DATE,
+            timing=Timing.EITHER,
+            also=("当选时间",),
+        ),
         Column(field="remark", heading="备注", also=("说明",)),
     ),
 )

@@ -9,6 +9,7 @@ from django.db import models
 from django.db.models import Q, TextChoices
 
 from daibiao.events.models import Event
+from daibiao.lib.typed_dates import Timing
 from daibiao.people.models import Group
 from daibiao.places.models import Home, Township
 from daibiao.registers.columns import Column, Kind, Proof
@@ -104,7 +105,14 @@ REGISTER = Register(
         Usual("state", _done_by_its_day, "写了完成时间的，按已完成登记"),
     ),
     columns=(
-        Column(field="due", heading="时间", kind=Kind.MONTH, also=("计划时间",), example="3月"),
+        Column(
+            field="due",
+            heading="时间",
+            kind=Kind.MONTH,
+            timing=Timing.EITHER,
+            also=("计划时间",),
+            example="3月",
+        ),
         Column(
             field="content",
             heading="工作内容",

@@ -50,7 +50,7 @@ def test_words_are_a_row_of_the_book_at_once(home: Home) -> None:
     ("county", "cut_off", "day"),
     [
         (STORY_COUNTY, date(2026, 11, 20), date(2027, 1, 5)),  # the new year's books come later
-        (STORY_COUNTY, date(2025, 11, 20), date(2025, 11, 20)),  # a demo has stood still
+        (STORY_COUNTY, date(2025, 11, 20), date(2027, 1, 5)),  # an old demo follows the clock too
         ("虚岭县", date(2023, 12, 31), date(2027, 1, 5)),  # an office began with old books
     ],
 )

@@ -7,6 +7,7 @@ from datetime import date
 from django.db import models
 from django.db.models import TextChoices
 
+from daibiao.lib.typed_dates import Timing
 from daibiao.places.models import Township
 from daibiao.registers.columns import Column, Kind, Proof
 from daibiao.registers.register import Register
@@ -83,7 +84,7 @@ REGISTER = Register(
         Column(field="source", heading="问题来源", also=("来源",), name_of="origin"),
         Column(field="measure", heading="整改措施", also=("措施",), example="明确专人，按月检查"),
         Column(field="body", heading="责任单位", also=("责任主体",)),
-        Column(field="due_on", heading="整改时限", kind=Kind.DATE),
+        Column(field="due_on", heading="整改时限", kind=Kind.DATE, timing=Timing.FUTURE),
         Column(
             field="state",
             proof=Proof(

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from django.db import models
 
+from daibiao.lib.typed_dates import Timing
 from daibiao.places.models import Township
 from daibiao.registers.columns import Column, Kind
 from daibiao.registers.register import Register
@@ -67,7 +68,13 @@ REGISTER = Register(
             unit="条",
         ),
         Column(field="forwarded_on", heading="转交时间", kind=Kind.DATE),
-        Column(field="due_on", heading="反馈期限", kind=Kind.DATE),
+        Column(
+            field="due_on",
+            heading="反馈期限",
+            kind=Kind.DATE,
+            timing=Timing.FUTURE,
+            runs_from="forwarded_on",
+        ),
         Column(
             field="followed_up_on",
             heading="落实情况报告时间",

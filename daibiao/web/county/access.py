@@ -16,6 +16,7 @@ from daibiao.people.queries import TownScope, author_in
 from daibiao.places.models import County, Township
 from daibiao.places.queries import years_of
 from daibiao.registers.author import Author
+from daibiao.reports.season import most_reported_year
 from daibiao.web.entering import NoDesk, scope_in
 
 NO_COUNTY = "这里是县人大看各乡镇的地方，您现在的身份不是县人大。"
@@ -57,9 +58,10 @@ def county_of(request: HttpRequest) -> CountyOffice:
     mine = scope.identity
     if mine is None or mine.role != Role.COUNTY or mine.county is None:
         raise (PermissionDenied if scope.reads else NoDesk)(NO_COUNTY)
-    years = years_of(mine.county)
-    year = _year(request, years)
-    usual = years.get(year) or Period.year(year)
+    today = timezone.localdate()
+    years = {today.year: Period.year(today.year)} | years_of(mine.county)
+    year = _chosen_year(request, years) or most_reported_year(mine.county, today)
+    usual = years[year]
     period, wrong = _period(request, usual)
     return CountyOffice(
         user=user,
@@ -67,22 +69,21 @@ def county_of(request: HttpRequest) -> CountyOffice:
         identity=mine,
         county=mine.county,
         towns=tuple(Township.objects.filter(county=mine.county).select_related("county")),
-        years=tuple(years),
+        years=tuple(sorted(years, reverse=True)),
         year=year,
         period=period,
         wrong=wrong,
     )
 
 
-def _year(request: HttpRequest, known: dict[int, Period]) -> int:
-    """The year that is looked at. Where another one is chosen, the chosen cut-off day is
-    forgotten."""
+def _chosen_year(request: HttpRequest, known: dict[int, Period]) -> int | None:
+    """Return the year that the user chose, if any. A new choice resets the cut-off day."""
     asked = request.GET.get("year", "")
     chosen = request.session.get("year")
     if asked.isdecimal() and int(asked) in known and int(asked) != chosen:
         request.session["year"] = chosen = int(asked)
         request.session.pop(UNTIL, None)
-    return chosen if chosen in known else max(known, default=timezone.localdate().year)
+    return chosen if chosen in known else None
 
 
 def _period(request: HttpRequest, usual: Period) -> tuple[Period, str]:

@@ -15,7 +15,7 @@ from daibiao.lib.masks import mask_phones
 from daibiao.lib.refusal import Refused
 from daibiao.rollup.escalated import Reply, answer, escalated_to
 from daibiao.web.county.access import county_of
-from daibiao.web.days import DayField, of_year
+from daibiao.web.days import DayField
 from daibiao.web.kept import sent_or_typed
 from daibiao.web.paging import Page
 
@@ -50,7 +50,6 @@ def matter(request: HttpRequest, pk: int) -> HttpResponse:
     here = county_of(request)
     opinion = get_object_or_404(escalated_to(here.county), pk=pk)
     form = AnswerForm(sent_or_typed(request), initial={"result": "close"})
-    of_year(form.fields.values(), timezone.localdate().year)
     if request.method == "POST" and form.is_valid():
         typed = form.cleaned_data
         day = spelled(typed["resulted_on"])

@@ -22,7 +22,7 @@ from daibiao.reports.of_county import usual
 from daibiao.reports.queries import reports_of, reports_of_other_years
 from daibiao.reports.starting import Start, start_report
 from daibiao.web.county.access import CountyOffice, county_of
-from daibiao.web.days import DayField, of_year
+from daibiao.web.days import DayField, fix_year
 from daibiao.web.past_report import tell_of_the_past
 
 TOO_LARGE = "文件太大，请删去图片后再上传。"
@@ -46,7 +46,7 @@ class NewReport(forms.Form):
         self.here, self.left_out = here, tuple[str, ...]()
         self.earlier: Report | None = None
         self.brought: Mapping[str, Picture] = {}
-        of_year(self.fields.values(), here.year)
+        fix_year(self.fields.values(), here.year)
 
     def clean(self) -> dict[str, Any]:
         typed = super().clean() or self.cleaned_data

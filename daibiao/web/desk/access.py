@@ -10,14 +10,14 @@ from django.http import HttpRequest
 from django.urls import reverse
 from django.utils import timezone
 
+from daibiao.figures.cut_off import same_days_last_year
 from daibiao.lib.periods import Period
-from daibiao.matters.models import Opinion
 from daibiao.matters.steps.step import Step
 from daibiao.people.models import Identity, Role, User
 from daibiao.people.queries import TownScope, author_in
 from daibiao.places.models import ReportYear, Township
+from daibiao.places.queries import report_years
 from daibiao.registers.author import Author
-from daibiao.registers.standing import Standing
 from daibiao.web.entering import NoDesk, scope_in
 from daibiao.web.only_reading import only_reads
 
@@ -65,19 +65,20 @@ class Desk:
         return self.author.decides(self.town.pk)
 
     @property
-    def unopened_year(self) -> int | None:
-        """The present year, where the newest books are still those of an earlier one."""
-        now = timezone.localdate().year
-        return now if self.years and self.years[0].year < now else None
+    def shows_current_year(self) -> bool:
+        return self.year == timezone.localdate().year
 
     @property
-    def unseen_words(self) -> int:
-        """Opinions of the present year, while the desk looks at the books of an earlier one."""
-        now = timezone.localdate().year
-        if self.year >= now:
-            return 0
-        rows = Opinion.objects.filter(township=self.town, standing=Standing.CONFIRMED)
-        return rows.filter(received_on__gte=date(now, 1, 1)).count()
+    def counted_until(self) -> date:
+        """The last day of the period that figures cover: today while it is running."""
+        return self.period.until(timezone.localdate()).last
+
+    @property
+    def period_last_year(self) -> Period | None:
+        """The year before up to the same day; None where the town kept no books of it."""
+        before = next((row for row in self.years if row.pk and row.year == self.year - 1), None)
+        last = same_days_last_year(self.period).last
+        return Period(before.first, last) if before and before.first <= last else None
 
     def takes(self, step: Step) -> bool:
         return self.may_write and (self.decides or not step.decides)
@@ -99,7 +100,7 @@ def desk_of(request: HttpRequest) -> Desk:
     if not towns or scope.identity is None:
         raise NoDesk(NO_DESK if Township.objects.exists() else EMPTY_OFFICE)
     town = _town(request, towns)
-    years = tuple(ReportYear.objects.filter(township=town).order_by("-year"))
+    years = report_years(town, timezone.localdate())
     year = _year(request, years)
     if town.pk not in scope.writes:
         only_reads(request)
@@ -139,8 +140,7 @@ def _year(request: HttpRequest, years: tuple[ReportYear, ...]) -> int:
     if asked.isdecimal() and int(asked) in known:
         request.session["year"] = int(asked)
     chosen = request.session.get("year")
-    latest = max(known, default=timezone.localdate().year)
-    return chosen if chosen in known else latest
+    return chosen if chosen in known else timezone.localdate().year
 
 
 def _period(year: int, years: tuple[ReportYear, ...]) -> Period:

@@ -9,13 +9,14 @@ from typing import Any
 from django import forms
 
 from daibiao.entries.known import Known
+from daibiao.lib.typed_dates import Timing
 from daibiao.matters import drafting, handling
 from daibiao.matters.kinds.handlings import Wish
 from daibiao.matters.models import Suggestion
 from daibiao.matters.papers import open_requests
 from daibiao.people.models import HandlingUnit
 from daibiao.registers.author import Author
-from daibiao.web.days import DayField, of_year
+from daibiao.web.days import DayField, set_start
 from daibiao.web.handling.fields import PersonsField, UnitField, UnitsField
 
 DECIDED = "主席团决定的日期"
@@ -40,7 +41,7 @@ class StepForm(forms.Form):
         self.here = here
         if "on" in self.fields:
             self.fields["on"].initial = here.today
-        of_year(self.fields.values(), here.today.year)
+        set_start(self.fields.values(), here.paper.received_on)
 
     def act(self, by: Author) -> object:
         raise NotImplementedError
@@ -48,7 +49,10 @@ class StepForm(forms.Form):
 
 class CosignForm(StepForm):
     until = DayField(
-        label="附议截止日期", required=False, help_text="过了这一天不再加人。可写 1118、明天"
+        label="附议截止日期",
+        timing=Timing.FUTURE,
+        required=False,
+        help_text="过了这一天不再加人。可写 1118、明天",
     )
 
     def __init__(self, *given: Any, here: StepContext, **more: Any) -> None:
@@ -132,7 +136,7 @@ class ReassignForm(HandsForm):
 
 
 class ExtendForm(StepForm):
-    until = DayField(label="延期至", ahead=True, help_text="最晚到交办后六个月")
+    until = DayField(label="延期至", timing=Timing.FUTURE, help_text="最晚到交办后六个月")
     on = DayField(label=DECIDED)
 
     def __init__(self, *given: Any, here: StepContext, **more: Any) -> None:

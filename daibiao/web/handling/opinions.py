@@ -9,6 +9,7 @@ from typing import Any
 from django import forms
 
 from daibiao.entries.known import Known
+from daibiao.lib.typed_dates import Timing
 from daibiao.matters import asking_back
 from daibiao.matters.handling import Asked
 from daibiao.matters.kinds.handlings import Wish
@@ -16,7 +17,7 @@ from daibiao.matters.models import Opinion
 from daibiao.matters.papers import asked_about
 from daibiao.people.models import HandlingUnit
 from daibiao.registers.author import Author
-from daibiao.web.days import DayField, of_year
+from daibiao.web.days import DayField, set_start
 from daibiao.web.handling.fields import UnitField
 from daibiao.web.handling.forms import DECIDED
 
@@ -40,7 +41,7 @@ class OpinionForm(forms.Form):
         super().__init__(*given, **more)
         self.here = here
         self.fields["on"].initial = here.today
-        of_year(self.fields.values(), here.today.year)
+        set_start(self.fields.values(), here.opinion.received_on)
 
     def act(self, by: Author) -> object:
         raise NotImplementedError
@@ -66,12 +67,14 @@ class ReturnForm(OpinionForm):
 
 class LongerForm(ReturnForm):
     reason = forms.CharField(label="延期理由", max_length=500, widget=LINES)
-    until = DayField(label="延期至", ahead=True, help_text="主席团同意以前，原来的期限不变")
+    until = DayField(
+        label="延期至", timing=Timing.FUTURE, help_text="主席团同意以前，原来的期限不变"
+    )
     field_order = ("until", "reason", "on")
 
 
 class ExtendForm(OpinionForm):
-    until = DayField(label="延期至", ahead=True)
+    until = DayField(label="延期至", timing=Timing.FUTURE)
     on = DayField(label=DECIDED)
 
     def __init__(self, *given: Any, here: HeldOpinion, **more: Any) -> None:

@@ -6,6 +6,7 @@ from typing import Any
 
 from django import forms
 
+from daibiao.lib.typed_dates import Timing
 from daibiao.matters import answering
 from daibiao.matters.kinds.satisfaction import Satisfaction
 from daibiao.registers.author import Author
@@ -40,7 +41,10 @@ class RateForm(StepForm):
 class AgainForm(StepForm):
     on = DayField(label=DECIDED, help_text="重新办理的期限从这一天算起")
     due = DayField(
-        label="应再次答复时间", required=False, help_text="不填，按“设置”里的重新办理期限算"
+        label="应再次答复时间",
+        timing=Timing.FUTURE,
+        required=False,
+        help_text="不填，按“设置”里的重新办理期限算",
     )
 
     def act(self, by: Author) -> Any:

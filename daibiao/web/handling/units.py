@@ -6,6 +6,7 @@ from typing import Any
 
 from django import forms
 
+from daibiao.lib.typed_dates import Timing
 from daibiao.matters import answering, handling
 from daibiao.matters.kinds.suggestions import ResultClass
 from daibiao.matters.papers import assisting_units
@@ -54,7 +55,7 @@ class ReturnForm(StepForm):
 
 class LongerForm(ReturnForm):
     reason = forms.CharField(label="延期理由", max_length=500, widget=LINES)
-    until = DayField(label="延期至", ahead=True, help_text="最晚到交办后六个月")
+    until = DayField(label="延期至", timing=Timing.FUTURE, help_text="最晚到交办后六个月")
 
 
 class ConsultForm(StepForm):
@@ -107,7 +108,7 @@ class ReplyForm(StepForm):
         required=False,
         help_text="B类、C类要写：以后办成什么、哪天办成。到期会提醒，跨年也跟着",
     )
-    promise_due = DayField(label="承诺办成日期", required=False, ahead=True)
+    promise_due = DayField(label="承诺办成日期", required=False, timing=Timing.FUTURE)
 
     def __init__(self, *given: Any, here: StepContext, **more: Any) -> None:
         super().__init__(*given, here=here, **more)

@@ -13,7 +13,6 @@ from daibiao.people.models import Person, Role, User
 from daibiao.people.queries import TownScope, author_in
 from daibiao.places.models import Township
 from daibiao.registers.author import Author
-from daibiao.slips.queries import day_of_words
 from daibiao.web.entering import NoDesk, scope_in
 
 NO_SEAT = "这里是代表本人用的，您现在的身份不是代表。"
@@ -30,11 +29,6 @@ class Seat:
     today: date
 
     @property
-    def stands_still(self) -> bool:
-        """A demo tells of a day in the past, and calls it today."""
-        return self.today != timezone.localdate()
-
-    @property
     def author(self) -> Author:
         """Writes in the township what the views let a deputy reach: their own word."""
         return replace(author_in(self.user, self.scope), townships=frozenset({self.town.pk}))
@@ -47,5 +41,5 @@ def seat_of(request: HttpRequest) -> Seat:
     if mine is None or mine.role != Role.DEPUTY or mine.person is None:
         raise (PermissionDenied if scope.reads else NoDesk)(NO_SEAT)
     town = mine.person.township
-    today = day_of_words(town, timezone.localdate())
+    today = timezone.localdate()
     return Seat(user=user, scope=scope, person=mine.person, town=town, today=today)

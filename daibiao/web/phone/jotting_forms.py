@@ -79,6 +79,8 @@ class DoneForm(WrittenForm):
         typed = super().clean() or {}
         if typed.get("when") == OTHER and not typed.get("other_day"):
             self.add_error("other_day", "请选是哪一天。")
+        elif typed.get("when") == OTHER and typed["other_day"] > self.seat.today:
+            self.add_error("other_day", "这一天还没到，请选实际发生的日期。")
         return typed
 
     @property

@@ -10,7 +10,7 @@ from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.count import count
 from daibiao.figures.measure import Number
 from daibiao.places.models import Township
-from daibiao.places.queries import period_of
+from daibiao.places.queries import year_so_far
 from daibiao.slips.told import Settled, latest_settled
 
 COUNTED = ("opinions.received", "opinions.closed", "opinions.open")
@@ -32,7 +32,7 @@ class CameOf:
 
 
 def came_of(town: Township, today: date, public: Consented) -> CameOf:
-    period = period_of(town, today.year, as_of=today)
+    period = year_so_far(town, today)
     counts = count(Township.objects.filter(pk=town.pk), period, [BY_CODE[c] for c in COUNTED])
     received, done, still_open = (counts[code].rows for code in COUNTED)
     return CameOf(received, done, still_open, latest_settled(town, today, public))

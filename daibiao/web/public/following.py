@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from datetime import date
 
 from django.http import HttpRequest, HttpResponse, QueryDict
 from django.shortcuts import redirect, render
@@ -21,7 +20,7 @@ from daibiao.matters.models import Opinion
 from daibiao.matters.steps.opinions import state_of_opinion
 from daibiao.slips.holding import ADDABLE, WITHDRAWABLE, add, hide_words, rate, withdraw
 from daibiao.slips.models import Slip
-from daibiao.slips.queries import day_of_words, slip_of
+from daibiao.slips.queries import slip_of
 from daibiao.slips.rules import LONGEST_ADDITION, bare, elsewhere
 from daibiao.web.public.homes import phone_of
 from daibiao.web.public.progress import way_of
@@ -67,11 +66,11 @@ def page(request: HttpRequest, code: str) -> HttpResponse:
 
 def _rate(slip: Slip, sent: QueryDict) -> None:
     why = sent.get("why", "").replace("\0", "")
-    rate(slip=slip, satisfaction=sent.get("rating", ""), why=why, on=_today(slip))
+    rate(slip=slip, satisfaction=sent.get("rating", ""), why=why, on=timezone.localdate())
 
 
 def _add(slip: Slip, sent: QueryDict) -> None:
-    add(slip=slip, words=sent.get("words", "").replace("\0", ""), on=_today(slip))
+    add(slip=slip, words=sent.get("words", "").replace("\0", ""), on=timezone.localdate())
 
 
 def _withdraw(slip: Slip, sent: QueryDict) -> None:
@@ -81,7 +80,7 @@ def _withdraw(slip: Slip, sent: QueryDict) -> None:
 
 def _hide(slip: Slip, sent: QueryDict) -> None:
     del sent
-    hide_words(slip=slip, on=_today(slip))
+    hide_words(slip=slip, on=timezone.localdate())
 
 
 ACTS: dict[str, Callable[[Slip, QueryDict], None]] = {
@@ -90,10 +89,6 @@ ACTS: dict[str, Callable[[Slip, QueryDict], None]] = {
     "withdraw": _withdraw,
     "hide": _hide,
 }
-
-
-def _today(slip: Slip) -> date:
-    return day_of_words(slip.township, timezone.localdate())
 
 
 def _page(request: HttpRequest, slip: Slip, wrong: str = "", status: int = 200) -> HttpResponse:

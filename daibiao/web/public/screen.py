@@ -25,7 +25,7 @@ from daibiao.lib.periods import Period
 from daibiao.matters.kinds.opinions import REGISTER as OPINIONS
 from daibiao.matters.papers import in_hand, published
 from daibiao.places.models import Township, Village
-from daibiao.places.queries import day_of_books, period_of
+from daibiao.places.queries import year_so_far
 from daibiao.plans.agenda import Dated, happenings
 from daibiao.registers.due import left
 from daibiao.web import drawing
@@ -101,8 +101,8 @@ def screen(request: HttpRequest, token: str) -> HttpResponse:
     """Raises Http404 for a code that is not ours."""
     town = behind(token).town
     now = timezone.localtime()
-    today = day_of_books(town, now.date())
-    period = period_of(town, today.year, as_of=today)
+    today = now.date()
+    period = year_so_far(town, today)
     towns = Township.objects.filter(pk=town.pk)
     months = _months(towns, period)
     context = {

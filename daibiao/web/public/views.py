@@ -23,7 +23,6 @@ from daibiao.matters.papers import published
 from daibiao.people.models import Person
 from daibiao.people.queries import mandates_in_office
 from daibiao.places.models import Home
-from daibiao.places.queries import day_of_books
 from daibiao.registers.standing import Standing
 from daibiao.reports.drafts.stored import from_stored
 from daibiao.reports.models import Publication
@@ -45,7 +44,7 @@ FRESH = 300  # seconds: the same page for everybody
 def door(request: HttpRequest, token: str) -> HttpResponse:
     """Raises Http404 for a code that is not ours."""
     here = behind(token)
-    today = day_of_books(here.town, timezone.localdate())
+    today = timezone.localdate()
     if here.person:
         public = shown_in(here.town)
         shown = _deputy(token, here.person, today) | _face(here.person, public)

@@ -9,13 +9,16 @@ from django import template
 from django.template.context import Context
 from django.utils import timezone
 
+from daibiao.events.models import Event
 from daibiao.homes.proposing import proposed_items
+from daibiao.matters.models import Opinion
 from daibiao.ops.entrance import is_empty
 from daibiao.reports.models import Report
+from daibiao.reports.season import awaiting_session
+from daibiao.web.desk.access import Desk
 from daibiao.web.desk.first_day.steps import progress_of
 from daibiao.web.desk.first_day.views import AWAY
 
-JANUARY = 1
 register = template.Library()
 
 
@@ -51,12 +54,21 @@ def home_standard(context: Context) -> dict[str, Any]:
 
 @register.inclusion_tag("desk/first_day/last_year.html", takes_context=True)
 def last_years_report(context: Context) -> dict[str, Any]:
-    """In January the year that has ended is reported on: offered until it has been begun."""
+    """Until the yearly session, link to last year's report or offer to draft it."""
     desk, today = context["desk"], timezone.localdate()
     year = today.year - 1
-    if today.month != JANUARY or not desk.may_write or year not in {row.year for row in desk.years}:
+    if not awaiting_session([desk.town.pk], today) or not _has_records(desk, year):
         return {"year": None}
     whole = Report.objects.filter(
         township=desk.town, year=year, last__gt=date(year, 9, 30), first__lt=date(year, 4, 1)
     )
-    return {"year": None if whole.exists() else year}
+    report = whole.order_by("-edited_at").first()
+    return {"year": year if report or desk.may_write else None, "report": report}
+
+
+def _has_records(desk: Desk, year: int) -> bool:
+    return (
+        any(row.pk and row.year == year for row in desk.years)
+        or Event.objects.filter(township=desk.town, held_on__year=year).exists()
+        or Opinion.objects.filter(township=desk.town, received_on__year=year).exists()
+    )

@@ -17,7 +17,7 @@ from daibiao.places.models import Township
 from daibiao.registers.recording import record
 from daibiao.supervision.models import FollowUp
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.today("2026-12-28")]
 NOON = datetime.fromisoformat("2026-03-20T09:00:00+08:00")
 NAMES = ("王建国", "李玉梅", "马占林", "赵金锁")
 

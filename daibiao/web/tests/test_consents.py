@@ -21,7 +21,7 @@ from daibiao.places.models import Township, Village
 from daibiao.registers.actions import save
 from daibiao.slips.models import Slip
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.today("2026-12-28")]
 PHONE = "13800001234"
 
 

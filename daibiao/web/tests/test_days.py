@@ -5,6 +5,7 @@ from datetime import date
 import pytest
 import time_machine
 
+from daibiao.lib.typed_dates import Timing
 from daibiao.web.days import DayField
 
 
@@ -20,4 +21,4 @@ from daibiao.web.days import DayField
 )
 def test_a_deadline_typed_in_december_lies_ahead(typed: str, day: date) -> None:
     with time_machine.travel("2026-12-20 09:00+08:00", tick=False):
-        assert DayField(ahead=True).clean(typed) == day
+        assert DayField(timing=Timing.FUTURE).clean(typed) == day

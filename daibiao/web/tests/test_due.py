@@ -10,7 +10,7 @@ import time_machine
 from django.test import Client
 
 from daibiao.demo.builders import OPERATOR, a_deputy, a_township, an_account
-from daibiao.matters.models import Opinion, Suggestion
+from daibiao.matters.models import Suggestion
 from daibiao.people.models import HandlingUnit, Role
 from daibiao.people.queries import WRITERS
 from daibiao.places.actions import set_report_year
@@ -121,22 +121,11 @@ def test_the_clerk_waits_where_the_presidium_hands_over(town: Township) -> None:
     ]
 
 
-def test_on_the_first_day_of_a_year_its_books_are_one_press_away(town: Township) -> None:
+def test_a_year_can_be_set_up_ahead_with_the_usual_period(town: Township) -> None:
     days = {"first": date(2026, 1, 1), "cut_off": date(2026, 11, 20)}
     set_report_year(report_year=ReportYear(township=town, year=2026, **days), by=OPERATOR)
     client = client_of(Role.CLERK, town)
-    assert "开始 2027 年的台账" not in client.get("/due/").content.decode()
-    with time_machine.travel("2027-01-01 09:00+08:00", tick=False):
-        client = client_of(Role.PRESIDIUM, town)
-        lamp = Opinion(township=town, received_on=date(2027, 1, 1), content="路灯不亮")
-        record(row=lamp, by=OPERATOR)
-        page = client.get("/due/").content.decode()
-        assert "2027年收到的 1 条群众意见不在这里。</b><a" in page
-        assert "开始 2027 年的台账" in page
-        form = client.get("/settings/years/new/").content.decode()
-        begun = {"year": 2027, "first": "2027-01-01", "cut_off": "2027-11-20"}
-        page = client.post("/settings/years/new/", begun, follow=True).content.decode()
-        assert "不在这里" not in page
-        assert client.session["year"] == begun["year"]
-    assert 'value="2027"' in form
-    assert "2027-11-20" in form or "2027年11月20日" in form
+    assert "2027年11月20日" in client.get("/settings/years/new/").text
+    client.post("/settings/years/new/", {"year": 2027, "first": "1月1日", "cut_off": "11月20日"})
+    assert ReportYear.objects.get(year=2027).cut_off == date(2027, 11, 20)
+    assert client.session["year"] == 2027

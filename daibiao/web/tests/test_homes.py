@@ -17,7 +17,7 @@ from daibiao.people.models import Role
 from daibiao.places.models import Door, Home
 
 pytestmark = pytest.mark.django_db
-NEXT_YEAR = timezone.localdate().year + 1
+NEXT_YEAR = 2026
 WISH = f"?begin={NEXT_YEAR}-01&months=1&rule=0&number=15&weekday=4&each=2&hours=9:00"
 
 

@@ -218,7 +218,7 @@ def test_who_came_without_a_wage_is_paid_once(day: Day) -> None:
     day.client.post(
         f"{address}cards/", {"cards": "代表01\t6228480000000000017\n没有这人 62284800000"}
     )
-    day.client.post(f"{address}paid/", {"paid_on": "2026-01-25"})
+    day.client.post(f"{address}paid/", {"paid_on": "2026-01-20"})
     subsidy = Subsidy.objects.get(deputy=day.persons[0])
     day.client.post(f"{address}{subsidy.pk}/", {"why": "卡号有误"})
     standings = Subsidy.objects.filter(deputy=day.persons[0]).order_by("pk")

@@ -16,7 +16,7 @@ from daibiao.people.models import Person, Role
 from daibiao.places.models import Township
 from tests.papers import hands
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.today("2026-12-28")]
 DAY, LAST = date(2026, 11, 2), date(2099, 1, 1)
 
 

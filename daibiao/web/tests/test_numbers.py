@@ -95,14 +95,12 @@ def test_the_day_begins_with_what_is_due(clerk: Client, town: Township) -> None:
     assert "统计截至日" not in home
 
 
-def test_in_another_year_today_is_its_cut_off_day_and_the_page_says_so(
-    clerk: Client, town: Township
-) -> None:
+@pytest.mark.today("2026-01-05")
+def test_deadlines_run_on_while_another_year_is_selected(clerk: Client, town: Township) -> None:
     a_paper(town, date(2025, 8, 18))
-    with time_machine.travel(date(2026, 11, 23), tick=False):
-        home = page(clerk, "/")
-    assert "期限按统计截至日 2025年11月20日 算" in home
-    assert "逾期 2 天" in home
+    home = page(clerk, "/?year=2025")
+    assert "待办和期限仍按今天计算" in home
+    assert "逾期 48 天" in home
 
 
 def test_the_menu_counts_what_is_overdue_anew_after_every_write(

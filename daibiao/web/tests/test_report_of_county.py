@@ -18,7 +18,7 @@ from daibiao.reports.queries import draft_of_report
 from daibiao.web.tests.reporting import TIMES
 from daibiao.web.tests.test_report_pictures import last_years
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.today("2026-12-28")]
 
 DAYS = {"first": "2026-1-1", "last": "2026-6-30"}
 

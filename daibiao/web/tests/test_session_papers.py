@@ -19,7 +19,7 @@ from daibiao.places.models import Township
 from daibiao.registers.recording import record
 from daibiao.web.desk.meeting.offline import FILES
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.today("2026-12-28")]
 DAY = date(2026, 1, 20)
 
 

@@ -6,7 +6,6 @@ import re
 from datetime import date
 
 import pytest
-import time_machine
 from django.test import Client
 
 from daibiao.audit.models import Entry
@@ -15,8 +14,7 @@ from daibiao.documents.reading import read
 from daibiao.matters.models import Opinion, Suggestion
 from daibiao.people.actions import keep_unit
 from daibiao.people.models import HandlingUnit, Role
-from daibiao.places.actions import set_report_year
-from daibiao.places.models import ReportYear, Township
+from daibiao.places.models import Township
 from daibiao.registers.recording import record
 
 pytestmark = pytest.mark.django_db
@@ -176,21 +174,13 @@ def test_there_are_no_other_steps(clerk: Client, paper: Suggestion) -> None:
     assert clerk.get(address(paper, "burn")).status_code == 404
 
 
-def test_a_step_is_not_offered_a_day_before_the_matter_began(
-    clerk: Client, town: Township, paper: Suggestion
-) -> None:
-    days = {"first": date(2025, 1, 1), "cut_off": date(2025, 11, 20)}
-    set_report_year(report_year=ReportYear(township=town, year=2025, **days), by=OPERATOR)
-    Suggestion.objects.update(received_on=date(2025, 11, 24), handed_over_on=None)
-    with time_machine.travel("2026-01-05 09:00+08:00", tick=False):
-        newer = clerk.get(address(paper, "review"), {"year": 2025}).content.decode()
-        Suggestion.objects.update(received_on=date(2025, 11, 3))
-        older = clerk.get(address(paper, "review")).content.decode()
-    assert "2026年1月5日" in newer
-    assert "2025年11月20日" in older
+@pytest.mark.today("2026-01-05")
+def test_a_step_proposes_today_whichever_year_is_selected(clerk: Client, paper: Suggestion) -> None:
+    Suggestion.objects.update(received_on=date(2025, 11, 3), handed_over_on=None)
+    assert "2026年1月5日" in clerk.get(address(paper, "review"), {"year": 2025}).text
 
 
-@time_machine.travel("2025-12-21 10:00+08:00", tick=False)
+@pytest.mark.today("2025-12-21")
 def test_the_usual_deadline_goes_with_the_day_of_the_hand_over(
     clerk: Client, town: Township
 ) -> None:

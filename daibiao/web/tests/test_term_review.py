@@ -14,7 +14,7 @@ from daibiao.registers.actions import save
 from daibiao.supervision.models import Finding
 from daibiao.web.desk.numbers.term import lines_of
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.today("2026-12-28")]
 TERM = Period(date(2022, 1, 10), date(2026, 12, 20))
 
 

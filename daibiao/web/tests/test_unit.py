@@ -16,7 +16,7 @@ from daibiao.people.models import HandlingUnit, Role
 from daibiao.places.models import Township
 from daibiao.registers.recording import record
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.today("2026-12-28")]
 HANDED = date(2026, 11, 20)
 LETTER = {
     "met_on": "2026-12-01",

@@ -12,7 +12,6 @@ from django.utils import timezone
 from daibiao.people.models import HandlingUnit, Role, User
 from daibiao.people.queries import TownScope, author_in
 from daibiao.places.models import Township
-from daibiao.places.queries import day_of_books
 from daibiao.registers.author import Author
 from daibiao.web.entering import NoDesk, scope_in
 
@@ -42,5 +41,5 @@ def bench_of(request: HttpRequest) -> Bench:
     if mine is None or mine.role != Role.UNIT or mine.unit is None:
         raise (PermissionDenied if scope.reads else NoDesk)(NO_UNIT)
     town = mine.unit.township
-    today = day_of_books(town, timezone.localdate())
+    today = timezone.localdate()
     return Bench(user=user, scope=scope, unit=mine.unit, town=town, today=today)

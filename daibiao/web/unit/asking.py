@@ -11,6 +11,7 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.views.decorators.http import require_http_methods
 
+from daibiao.lib.typed_dates import Timing
 from daibiao.matters.asking_back import ask_back
 from daibiao.matters.handling import Asked
 from daibiao.matters.models import Opinion
@@ -18,7 +19,7 @@ from daibiao.matters.steps.step import StepGone
 from daibiao.messages.actions import tell
 from daibiao.messages.models import Notice
 from daibiao.reminders.telling import writers
-from daibiao.web.days import DayField, of_year
+from daibiao.web.days import DayField
 from daibiao.web.kept import sent_or_typed
 from daibiao.web.unit.access import Bench, bench_of
 from daibiao.web.unit.opinions import opinion_here
@@ -35,7 +36,7 @@ class AskForm(forms.Form):
         choices=((RETURN, "退回，改交其他单位"), (LONGER, "延期")),
         widget=forms.RadioSelect,
     )
-    until = DayField(label="延期至", required=False, ahead=True)
+    until = DayField(label="延期至", required=False, timing=Timing.FUTURE)
     reason = forms.CharField(label="理由", max_length=300, widget=forms.Textarea({"rows": 3}))
 
     def clean(self) -> dict[str, Any]:
@@ -61,7 +62,6 @@ def ask(request: HttpRequest, pk: int) -> HttpResponse:
     bench = bench_of(request)
     opinion = opinion_here(bench, pk)
     form = AskForm(sent_or_typed(request))
-    of_year(form.fields.values(), bench.today.year)
     if request.method == "POST" and form.is_valid():
         try:
             _ask(bench, opinion, form.cleaned_data)

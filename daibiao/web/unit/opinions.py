@@ -33,7 +33,7 @@ from daibiao.places.limits import limits_of
 from daibiao.registers.due import Limits
 from daibiao.slips.holding import additions
 from daibiao.web.attached import with_file
-from daibiao.web.days import DayField, of_year
+from daibiao.web.days import DayField
 from daibiao.web.kept import sent_or_typed
 from daibiao.web.unit.access import Bench, bench_of
 from daibiao.web.unit.photos import MOST_PHOTOS, add_photos
@@ -56,10 +56,9 @@ class ResultForm(forms.Form):
                 "help_text": blank.column.help,
             }
             if blank.how is How.DAY:
-                self.fields[name] = DayField(**texts, initial=today)
+                self.fields[name] = DayField(**texts, timing=blank.column.timing, initial=today)
             else:
                 self.fields[name] = forms.CharField(**texts, max_length=500, widget=LINES)
-        of_year(self.fields.values(), today.year)
 
 
 class AnewForm(forms.Form):
@@ -151,7 +150,6 @@ def anew(request: HttpRequest, pk: int) -> HttpResponse:
         messages.info(request, StepGone.__doc__ or "")
         return redirect("unit-opinion", pk=pk)
     form = AnewForm(sent_or_typed(request), initial={"on": bench.today})
-    of_year(form.fields.values(), bench.today.year)
 
     def write() -> None:
         conclude(anew=rework, by=bench.author, **form.cleaned_data)

@@ -13,6 +13,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_safe
 
 from daibiao.lib.sheets.model import UnreadableFile
+from daibiao.lib.typed_dates import Timing
 from daibiao.places.models import Township
 from daibiao.rollup.asking_tables import MOST_FILES, Brought, NotSent, form_from
 from daibiao.rollup.circulars import send_circular
@@ -42,7 +43,7 @@ class FilesField(forms.FileField):
 class NoticeForm(forms.ModelForm[Circular]):
     """All towns are chosen until somebody takes one out."""
 
-    due_on = DayField(label="阅知期限", required=False)
+    due_on = DayField(label="阅知期限", timing=Timing.FUTURE, required=False)
     enclosed = FilesField(
         label="附件",
         required=False,

@@ -11,6 +11,7 @@ from django.utils import timezone
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
+from daibiao.lib.typed_dates import Timing
 from daibiao.places.local import Wanted, set_parameter, withdraw_parameter
 from daibiao.places.models import LocalValue
 from daibiao.places.parameters import BY_CODE, Parameter
@@ -26,7 +27,9 @@ MAY = ((FIXED, "都按这个数"), (OPEN, "乡镇可以另定"))
 
 class NumberForm(forms.Form):
     value = forms.IntegerField(label="数值")
-    since = DayField(label="生效日期", help_text="这一天以前的期限仍按原来的数")
+    since = DayField(
+        label="生效日期", timing=Timing.EITHER, help_text="这一天以前的期限仍按原来的数"
+    )
     source = forms.CharField(
         label="依据文件", max_length=120, help_text="文件名和文号，如：云人发〔2025〕3号第五条"
     )

@@ -9,6 +9,7 @@ from django.contrib import messages
 from django.http import FileResponse, HttpRequest, HttpResponse
 from django.http.response import HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect, render
+from django.utils import timezone
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
@@ -19,10 +20,9 @@ from daibiao.rollup.answer_sheets import take_answers
 from daibiao.rollup.models import HandedUp, TownKey
 from daibiao.rollup.queries import sent_by
 from daibiao.rollup.sealed import ENDING
-from daibiao.web.days import DayField
+from daibiao.web.days import DayField, fix_year
 from daibiao.web.desk.access import Desk, desk_of
 from daibiao.web.desk.settings.rows import must_write
-from daibiao.web.desk.today import today_of
 from daibiao.web.kept import sent_or_typed
 
 LARGEST_ANSWERS = 10_000_000
@@ -46,9 +46,10 @@ def files(request: HttpRequest) -> HttpResponse:
     desk = desk_of(request)
     if request.method == "POST":
         must_write(desk)
-    latest = min(today_of(desk).day, desk.period.last)
+    latest = min(timezone.localdate(), desk.period.last)
     given = {"cut_off": max(latest, desk.period.first), "rows": "no"}
     form = SealingForm(sent_or_typed(request), initial=given)
+    fix_year(form.fields.values(), desk.year)
     if request.method == "POST" and form.is_valid() and _is_inside(form, desk.period):
         file = _made(desk, form)
         messages.success(request, f"{file}做好了。点“下载”，存到 U 盘送到县里。")

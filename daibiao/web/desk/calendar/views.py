@@ -6,6 +6,7 @@ from datetime import date, timedelta
 
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
+from django.utils import timezone
 from django.views.decorators.http import require_safe
 
 from daibiao.dossier.books import OWN_ROWS
@@ -19,13 +20,12 @@ from daibiao.registers.due import Due
 from daibiao.reminders.queries import dues_of
 from daibiao.web.desk.access import Desk, desk_of
 from daibiao.web.desk.calendar.month import marks_of, month_of, weeks
-from daibiao.web.desk.today import today_of
 
 
 @require_safe
 def calendar(request: HttpRequest) -> HttpResponse:
     desk = desk_of(request)
-    today = today_of(desk).day
+    today = timezone.localdate()
     month = month_of(_asked(request, today))
     marks = marks_of(happenings(desk.town, month, *OWN_ROWS), deadlines(desk, today), month)
     rests = Holiday.objects.filter(day__range=(month.first, month.last))

@@ -11,6 +11,7 @@ from django.contrib import messages
 from django.core.exceptions import ValidationError
 from django.http import FileResponse, Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
+from django.utils import timezone
 from django.views.decorators.http import require_POST, require_safe
 
 from daibiao.catalogue import BY_SLUG
@@ -28,7 +29,6 @@ from daibiao.reminders.whose import SIDES, Whose, whose
 from daibiao.web.desk.access import Desk, desk_of
 from daibiao.web.desk.home.dues import grouped
 from daibiao.web.desk.rows.asking import must_write, row_of
-from daibiao.web.desk.today import today_of
 
 HEADINGS = {"unit": "承办单位", "village": "村", "deputy": "代表"}
 NOBODY = "承办单位还没有能登录的账号，消息没有发出。请打电话，或者先给它开账号。"
@@ -48,12 +48,12 @@ class FilterChoice:
 @require_safe
 def dues(request: HttpRequest) -> HttpResponse:
     desk = desk_of(request)
-    today = today_of(desk)
+    today = timezone.localdate()
     everything = _dues(desk)
     named = whose(everything)
     dues = [due for due in everything if _is_asked(request, due, named)]
     days = calendar()
-    groups = grouped(dues, today.day, urged_lately(desk.town, today.day), days)
+    groups = grouped(dues, today, urged_lately(desk.town, today), days)
     context = {
         "desk": desk,
         "today": today,
@@ -68,7 +68,7 @@ def dues(request: HttpRequest) -> HttpResponse:
 
 
 def _dues(desk: Desk) -> list[Due]:
-    today = today_of(desk).day
+    today = timezone.localdate()
     plan = year_plan(desk.town, today)
     return dues_of(desk.town, today, plan, desk.period, limits_of(desk.town, today))
 
@@ -100,7 +100,7 @@ def urged(request: HttpRequest) -> HttpResponse:
     if slug not in BY_SLUG or not row.isdecimal() or pause not in map(str, PAUSES):
         raise Http404
     row_of(desk, slug, int(row))  # of this town
-    today = today_of(desk).day
+    today = timezone.localdate()
     urging = Urging(
         township=desk.town,
         register=slug,
@@ -140,7 +140,7 @@ def _told_unit(desk: Desk, urging: Urging) -> int:
 def digest(request: HttpRequest) -> FileResponse:
     """The list of the day on one sheet."""
     desk = desk_of(request)
-    today = today_of(desk).day
+    today = timezone.localdate()
     content = pdf.write_book(as_book(desk.town, today, _dues(desk)))
     name = f"{desk.town}人大待办清单{today:%Y%m%d}.pdf"
     return FileResponse(io.BytesIO(content), filename=name, content_type="application/pdf")

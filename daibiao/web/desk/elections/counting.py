@@ -24,6 +24,7 @@ from daibiao.elections.voting import (
     first_round,
     next_round,
 )
+from daibiao.lib.typed_dates import Timing
 from daibiao.web.days import DayField
 from daibiao.web.desk.elections.access import ElectionAccess, district, here_to_write
 
@@ -38,7 +39,7 @@ class RoundForm(forms.Form):
     """When a round is held and how many ballots are printed. Candidates are chosen here only where
     several have equal votes at the last place."""
 
-    held_on = DayField(label="投票日期")
+    held_on = DayField(label="投票日期", timing=Timing.EITHER)
     printed = forms.IntegerField(
         label="印制选票",
         min_value=1,
@@ -67,7 +68,7 @@ class DeclareForm(forms.Form):
     elected = forms.MultipleChoiceField(
         label="宣布当选", widget=forms.CheckboxSelectMultiple, required=False
     )
-    on = DayField(label="宣布日期")
+    on = DayField(label="宣布日期", timing=Timing.EITHER)
     name = forms.CharField(label="宣布人", max_length=40)
     is_last = forms.BooleanField(label="余下的名额暂缺，不再投票", required=False)
     why = forms.CharField(

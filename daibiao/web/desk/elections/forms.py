@@ -12,10 +12,13 @@ from django.forms.boundfield import BoundField
 
 from daibiao.election_papers.lists import month_in
 from daibiao.elections.models import Election
+from daibiao.lib.typed_dates import Timing
 from daibiao.places.models import Village
 from daibiao.web.days import DayField
 
 YES_NO = (("unknown", "还没有问"), ("true", "是"), ("false", "否"))
+# An election's other dates are fixed ahead, in its timetable.
+PAST_DATES = frozenset({"birth", "received_on", "proof_on", "called_on", "told_on", "sued_on"})
 
 
 class YesNo(forms.NullBooleanSelect):
@@ -39,7 +42,10 @@ class MonthField(forms.CharField):
 def typed(field: models.Field[Any, Any], **more: Any) -> forms.Field | None:
     """The control for a column."""
     if isinstance(field, models.DateField):
-        return DayField(label=field.verbose_name, required=not field.blank, help_text="")
+        timing = Timing.PAST if field.name in PAST_DATES else Timing.EITHER
+        return DayField(
+            label=field.verbose_name, timing=timing, required=not field.blank, help_text=""
+        )
     if isinstance(field, models.BooleanField) and field.null:
         return forms.NullBooleanField(label=field.verbose_name, widget=YesNo(), required=False)
     if field.name == "birth":

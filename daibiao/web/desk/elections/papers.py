@@ -28,6 +28,7 @@ from daibiao.elections.checks import blocking
 from daibiao.elections.models import Contest, Done
 from daibiao.elections.rules.days import BY_CODE as STEPS
 from daibiao.files.rules import MEDIA, FileKind
+from daibiao.lib.typed_dates import Timing
 from daibiao.web.days import DayField
 from daibiao.web.desk.elections.access import ElectionAccess, district, here, here_to_write
 from daibiao.web.desk.elections.guide import guide_of
@@ -40,7 +41,7 @@ KINDS = {WORD: MEDIA[FileKind.WORD], PDF: "application/pdf", EXCEL: MEDIA[FileKi
 
 
 class DoneForm(forms.Form):
-    on = DayField(label="日期")
+    on = DayField(label="日期", timing=Timing.EITHER)
     document = forms.CharField(label="依据文件", max_length=120, required=False)
 
 

@@ -18,6 +18,7 @@ from daibiao.elections.kinds.candidates import Opinion
 from daibiao.elections.kinds.elections import ElectionKind
 from daibiao.elections.models import Candidate, Credential
 from daibiao.elections.seating import Seats, confirmed, examine, seat_after_by_election, take_seats
+from daibiao.lib.typed_dates import Timing
 from daibiao.people.models import Person, Term
 from daibiao.walls.queries import stale_boards
 from daibiao.web.days import DayField
@@ -44,8 +45,8 @@ NEW, NOBODY = "new", "名册里没有，是新代表"
 class AllValidForm(forms.Form):
     """For everybody who was examined one by one and of whom nothing was found."""
 
-    reported_on = DayField(label="报告日期")
-    confirmed_on = DayField(label="主席团确认日期")
+    reported_on = DayField(label="报告日期", timing=Timing.EITHER)
+    confirmed_on = DayField(label="主席团确认日期", timing=Timing.EITHER)
     sure = forms.BooleanField(
         label="逐名审查过：符合基本条件，选举符合法定程序，没有破坏选举等行为"
     )
@@ -130,7 +131,9 @@ class SeatsForm(forms.Form):
     """The first session, and for each of the elected which person of the roster they are, if
     any."""
 
-    began_on = DayField(label="第一次会议日期", help_text="上一届任期到这一天为止")
+    began_on = DayField(
+        label="第一次会议日期", timing=Timing.EITHER, help_text="上一届任期到这一天为止"
+    )
 
     def __init__(
         self, elected: list[Candidate], known: dict[str, list[Person]], *more: Any, **named: Any

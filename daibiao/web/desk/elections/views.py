@@ -21,6 +21,7 @@ from daibiao.elections.numbers import numbers_of, together
 from daibiao.elections.queries import elections_of, lines_of, moves
 from daibiao.elections.together import beside, take_over
 from daibiao.elections.unlisted import unlisted
+from daibiao.lib.typed_dates import Timing
 from daibiao.people.kinds.mandates import Level
 from daibiao.people.new_term import last_term
 from daibiao.registers.standing import Standing
@@ -180,7 +181,7 @@ def take_districts(request: HttpRequest, election: int) -> HttpResponse:
 
 
 class DayForm(forms.Form):
-    day = DayField(label="新的选举日")
+    day = DayField(label="新的选举日", timing=Timing.EITHER)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])

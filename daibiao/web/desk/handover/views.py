@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from django.http import FileResponse, HttpRequest, HttpResponse
 from django.shortcuts import render
+from django.utils import timezone
 from django.views.decorators.http import require_POST, require_safe
 
 from daibiao.documents.docx import write
@@ -12,14 +13,13 @@ from daibiao.ops.archive import archive_to_send, years_of
 from daibiao.web.desk.access import desk_of
 from daibiao.web.desk.handover.sections import as_paper, sections
 from daibiao.web.desk.settings.rows import must_write
-from daibiao.web.desk.today import today_of
 
 
 @require_safe
 def handover(request: HttpRequest) -> HttpResponse:
     desk = desk_of(request)
     must_write(desk)
-    today = today_of(desk).day
+    today = timezone.localdate()
     context = {
         "desk": desk,
         "today": today,
@@ -34,7 +34,7 @@ def paper(request: HttpRequest) -> FileResponse:
     """The list as a Word file, so that places and signatures can be written into it."""
     desk = desk_of(request)
     must_write(desk)
-    today = today_of(desk).day
+    today = timezone.localdate()
     content = write(as_paper(desk, today, sections(desk, today)))
     answer = FileResponse(
         iter([content]), as_attachment=True, filename=f"{desk.town}人大工作交接清单.docx"

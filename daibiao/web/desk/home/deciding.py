@@ -11,6 +11,7 @@ from django.core.exceptions import PermissionDenied, ValidationError
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
+from django.utils import timezone
 from django.utils.timezone import localtime
 from django.views.decorators.http import require_POST
 
@@ -23,10 +24,10 @@ from daibiao.matters.steps import step_of
 from daibiao.matters.steps.step import Doer, StepGone
 from daibiao.registers.author import ONLY_THE_PRESIDIUM
 from daibiao.registers.due import Due, day, left, short
-from daibiao.reports.queries import reports_of
+from daibiao.reports.models import Report
+from daibiao.reports.season import awaiting_session
 from daibiao.web.desk.access import Desk, desk_of
 from daibiao.web.desk.leading import address_of
-from daibiao.web.desk.today import today_of
 
 MOST_REPORTS = 2
 REQUESTS = frozenset({"suggestion.request", "opinion.request"})
@@ -83,7 +84,12 @@ def _decision(due: Due, today: date) -> DeskDecision:
 
 def _reports(desk: Desk) -> Iterator[DeskDecision]:
     """Written and not signed off yet."""
-    written = reports_of(desk.town, desk.year).filter(editions=None)
+    year = timezone.localdate().year
+    years = {desk.year, year}
+    if awaiting_session([desk.town.pk], timezone.localdate()):
+        years.add(year - 1)
+    written = Report.objects.filter(township=desk.town, year__in=years, editions=None)
+    written = written.defer("paragraphs", "pressed")
     for report in written.order_by("-edited_at")[:MOST_REPORTS]:
         by = report.edited_by or report.made_by
         yield DeskDecision(
@@ -114,7 +120,7 @@ def grant(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
     else:
         raise Http404
     try:
-        until = grant_longer(matter=matter, on=today_of(desk).day, by=desk.author)
+        until = grant_longer(matter=matter, on=timezone.localdate(), by=desk.author)
     except StepGone as gone:
         messages.info(request, str(gone))
     except ValidationError as error:
@@ -131,6 +137,6 @@ def approve(request: HttpRequest, pk: int) -> HttpResponse:
     desk = _presidium(request)
     asked = Attendance.objects.filter(event__township=desk.town, presence__in=ON_LEAVE)
     line = get_object_or_404(asked.select_related("event", "person"), pk=pk)
-    approve_leave(line=line, on=today_of(desk).day, by=desk.author)
+    approve_leave(line=line, on=timezone.localdate(), by=desk.author)
     messages.success(request, f"已批准：{line.person}请假，{line.event}。")
     return redirect("home")

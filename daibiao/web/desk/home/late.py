@@ -7,6 +7,7 @@ from collections import Counter
 from django.core.cache import cache
 from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.urls import reverse
+from django.utils import timezone
 from django.views.decorators.http import require_safe
 
 from daibiao.audit.queries import newest_entry
@@ -16,21 +17,20 @@ from daibiao.plans.queries import year_plan
 from daibiao.registers.due import Urgency
 from daibiao.reminders.queries import dues_of
 from daibiao.web.desk.access import Desk, desk_of
-from daibiao.web.desk.today import today_of
 
 
 @require_safe
 def late(request: HttpRequest) -> HttpResponse:
     """Words by the address of the book; counted anew after every write."""
     desk = desk_of(request)
-    key = f"late:{desk.town.pk}:{desk.year}:{today_of(desk).day}:{newest_entry()}"
+    key = f"late:{desk.town.pk}:{desk.year}:{timezone.localdate()}:{newest_entry()}"
     late = cache.get_or_set(key, lambda: _late(desk)) or {}
     new = unread(desk.user)
     return JsonResponse(late | ({reverse("notices"): f"{new} 新"} if new else {}))
 
 
 def _late(desk: Desk) -> dict[str, str]:
-    today = today_of(desk).day
+    today = timezone.localdate()
     plan = year_plan(desk.town, today)
     dues = dues_of(desk.town, today, plan, desk.period, limits_of(desk.town, today))
     counts = Counter(due.register for due in dues if due.urgency(today) is Urgency.LATE)

@@ -23,7 +23,6 @@ from daibiao.web.desk.home.deciding import decisions
 from daibiao.web.desk.home.dues import grouped
 from daibiao.web.desk.home.year import plan_progress, year_lines
 from daibiao.web.desk.leading import address
-from daibiao.web.desk.today import same_time_last_year, today_of
 
 QUICK = (
     ("opinions", "群众意见", "chat"),
@@ -39,12 +38,12 @@ QUICK = (
 @require_safe
 def home(request: HttpRequest) -> HttpResponse:
     desk = desk_of(request)
-    today = today_of(desk)
-    plan = year_plan(desk.town, today.day)
-    limits = limits_of(desk.town, today.day)
-    dues = dues_of(desk.town, today.day, plan, desk.period, limits)
-    groups = grouped(dues, today.day, urged_lately(desk.town, today.day))
-    before = same_time_last_year(desk)
+    today = timezone.localdate()
+    plan = year_plan(desk.town, today)
+    limits = limits_of(desk.town, today)
+    dues = dues_of(desk.town, today, plan, desk.period, limits)
+    groups = grouped(dues, today, urged_lately(desk.town, today))
+    before = desk.period_last_year
     last = request.session.get("last_login")
     context = {
         "desk": desk,
@@ -52,12 +51,12 @@ def home(request: HttpRequest) -> HttpResponse:
         "from_county": unread_by(desk.town) if desk.may_write else (),
         "must_print_code": desk.may_write and must_be_printed() and keeps_backups(desk),
         "days_without_backup": days_without() if desk.may_write else 0,
-        "no_holidays_of": year_without_holidays(timezone.localdate()) if desk.may_write else None,
+        "no_holidays_of": year_without_holidays(today) if desk.may_write else None,
         "groups": groups,
-        "decisions": decisions(desk, dues, today.day) if desk.decides and desk.may_write else (),
+        "decisions": decisions(desk, dues, today) if desk.decides and desk.may_write else (),
         "main": groups[0].alike[0].shown[0] if groups else None,
         "number": sum(group.number for group in groups),
-        "lines": year_lines(desk.town, desk.period, before),
+        "lines": year_lines(desk.town, desk.period.until(today), before),
         "before": before,
         "plan": plan_progress(plan),
         "quick": [(address(Act.NEW, slug, ""), words, icon) for slug, words, icon in QUICK],

@@ -8,6 +8,7 @@ from django.contrib import messages
 from django.http import HttpRequest, HttpResponse
 from django.http.response import HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect, render
+from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from daibiao.configuration import LOOPBACK
@@ -24,7 +25,6 @@ from daibiao.web.desk.access import desk_of
 from daibiao.web.desk.homes.access import desk_and_home, kept_site, site_of
 from daibiao.web.desk.homes.files import pdf
 from daibiao.web.desk.settings.rows import must_write
-from daibiao.web.desk.today import today_of
 
 NO_HOME = "还没有建成的代表之家，没有门牌码可印。"
 NO_CODE = "还没有门牌码，请人大干事在这一页点“印全部门牌码”。"
@@ -33,7 +33,7 @@ NO_CODE = "还没有门牌码，请人大干事在这一页点“印全部门牌
 @require_safe
 def board(request: HttpRequest, home: int) -> HttpResponse:
     desk, here = desk_and_home(request, home)
-    today, site = today_of(desk).day, site_of(request)
+    today, site = timezone.localdate(), site_of(request)
     prints = BoardPrint.objects.filter(board__home=here).exclude(board__standing=Standing.VOID)
     context = {
         "desk": desk,
@@ -57,8 +57,8 @@ def is_local(site: str) -> bool:
 @require_safe
 def picture(request: HttpRequest, home: int) -> HttpResponse:
     """How the board would look now."""
-    desk, here = desk_and_home(request, home)
-    shown = boards_of([here], today_of(desk).day, site_of(request))[here.pk]
+    _, here = desk_and_home(request, home)
+    shown = boards_of([here], timezone.localdate(), site_of(request))[here.pk]
     try:
         drawn = preview(with_photos(shown))
     except NoChineseFont as error:
@@ -73,7 +73,7 @@ def print_it(request: HttpRequest, home: int) -> HttpResponseBase:
     size = SIZES.get(request.POST.get("size", ""), Size.WALL)
     try:
         printed = print_board(
-            home=here, on=today_of(desk).day, site=site_of(request), by=desk.author
+            home=here, on=timezone.localdate(), site=site_of(request), by=desk.author
         )
         data = write(printed.board, size)
     except NoChineseFont as error:
@@ -88,7 +88,9 @@ def hang(request: HttpRequest, home: int) -> HttpResponse:
     must_write(desk)
     waiting = BoardPrint.objects.filter(board__home=here, board__standing=Standing.PLANNED)
     printed = get_object_or_404(waiting.select_related("board__home"), pk=_number(request))
-    hang_board(board=printed.board, on=max(today_of(desk).day, printed.printed_on), by=desk.author)
+    hang_board(
+        board=printed.board, on=max(timezone.localdate(), printed.printed_on), by=desk.author
+    )
     messages.success(request, f"第{printed.edition}版已登记上墙，原来那块记为撤下。")
     return redirect("home-board", home=here.pk)
 

@@ -11,6 +11,7 @@ from django.contrib import messages
 from django.core.exceptions import ValidationError
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
+from django.utils import timezone
 from django.views.decorators.http import require_http_methods
 
 from daibiao.homes.actions import check_home
@@ -23,7 +24,6 @@ from daibiao.web.desk.access import Desk
 from daibiao.web.desk.homes.access import desk_and_home
 from daibiao.web.desk.settings.rows import must_write
 from daibiao.web.desk.settings.writing import say_in
-from daibiao.web.desk.today import today_of
 from daibiao.web.kept import typed_before
 
 
@@ -88,7 +88,7 @@ def check(request: HttpRequest, home: int) -> HttpResponse:
     chosen = next((s for s in standards if str(s.pk) == request.GET.get("standard")), None)
     chosen = chosen or next(iter(standards), None)
     items = list(chosen.items.filter(required=True)) if chosen else []
-    before = last_checks([here], today_of(desk).day).get(here.pk)
+    before = last_checks([here], timezone.localdate()).get(here.pk)
     form = CheckForm(
         request.POST or typed_before(request), items=items, initial=_begin(desk, before)
     )
@@ -112,7 +112,7 @@ def _begin(desk: Desk, before: Checked | None) -> dict[str, Any]:
     """Initial values: today, the user, and the results of the last check."""
     checks = before.by_item if before else {}
     results = {f"result-{pk}": check.result for pk, check in checks.items()}
-    return {"checked_on": today_of(desk).day, "checked_by": str(desk.user), **results}
+    return {"checked_on": timezone.localdate(), "checked_by": str(desk.user), **results}
 
 
 def _written(form: CheckForm, home: Home, desk: Desk) -> bool:

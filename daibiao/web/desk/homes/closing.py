@@ -9,20 +9,21 @@ from django.contrib import messages
 from django.core.exceptions import ValidationError
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
+from django.utils import timezone
 from django.views.decorators.http import require_http_methods
 
 from daibiao.homes.actions import retire_home
+from daibiao.lib.typed_dates import Timing
 from daibiao.places.models import Home, HomeState
 from daibiao.registers.standing import Standing
 from daibiao.web.days import DayField
 from daibiao.web.desk.homes.access import desk_and_home
 from daibiao.web.desk.settings.rows import must_write
 from daibiao.web.desk.settings.writing import say_in
-from daibiao.web.desk.today import today_of
 
 
 class CloseForm(forms.Form):
-    on = DayField(label="停用日期", help_text="可写 1118、昨天")
+    on = DayField(label="停用日期", timing=Timing.EITHER, help_text="可写 1118、昨天")
     merged_into = forms.ModelChoiceField(
         Home.objects.none(),
         label="并入的代表之家",
@@ -43,7 +44,7 @@ class CloseForm(forms.Form):
 def close(request: HttpRequest, home: int) -> HttpResponse:
     desk, here = desk_and_home(request, home)
     must_write(desk)
-    form = CloseForm(request.POST or None, home=here, initial={"on": today_of(desk).day})
+    form = CloseForm(request.POST or None, home=here, initial={"on": timezone.localdate()})
     if request.method == "POST" and form.is_valid():
         on, into = form.cleaned_data["on"], form.cleaned_data["merged_into"]
         try:

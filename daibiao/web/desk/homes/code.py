@@ -6,6 +6,7 @@ from django.contrib import messages
 from django.http import Http404, HttpRequest, HttpResponse
 from django.http.response import HttpResponseBase
 from django.shortcuts import redirect, render
+from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_safe
 
 from daibiao.places.models import Door, Home
@@ -14,7 +15,6 @@ from daibiao.walls.codes import codes_of
 from daibiao.web.desk.homes.access import desk_and_home, site_of
 from daibiao.web.desk.homes.files import pdf
 from daibiao.web.desk.settings.rows import must_write
-from daibiao.web.desk.today import today_of
 
 CHANGED = "旧码已停用，新码已经有了。请打印出来，换下墙上的。"
 HAD_ENDED = "这个码先前已经停用了，没有再换。"
@@ -26,7 +26,7 @@ def code(request: HttpRequest, home: int) -> HttpResponse:
     desk, here = desk_and_home(request, home)
     must_write(desk)
     if request.method == "POST":
-        on, old = today_of(desk).day, request.POST.get("code", "")
+        on, old = timezone.localdate(), request.POST.get("code", "")
         changed = change_code(home=here, old=old, on=on, by=desk.author)
         messages.success(request, CHANGED) if changed else messages.warning(request, HAD_ENDED)
         return redirect("home-code", home=here.pk)

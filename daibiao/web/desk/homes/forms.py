@@ -13,6 +13,7 @@ from daibiao.homes.receiving import ReceptionDuty
 from daibiao.homes.rota import WEEKDAYS, days_of_month, weekdays_of_month
 from daibiao.lib.months import months_after
 from daibiao.lib.periods import Period
+from daibiao.lib.typed_dates import Timing
 from daibiao.people.models import Person
 from daibiao.registers.due import day as in_short
 from daibiao.web.days import DayField
@@ -75,6 +76,7 @@ class RotaForm(forms.Form):
         for row, (day, chosen) in enumerate(rota):
             self.fields[f"day-{row}"] = DayField(
                 label="日期",
+                timing=Timing.FUTURE,
                 initial=day,
                 required=False,
                 help_text=f"星期{WEEKDAYS[day.weekday()]}",

@@ -9,6 +9,7 @@ from django.core.exceptions import ValidationError
 from django.http import HttpRequest, HttpResponse
 from django.http.response import HttpResponseBase
 from django.shortcuts import redirect, render
+from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_safe
 
 from daibiao.homes.belonging import members_of
@@ -22,7 +23,6 @@ from daibiao.web.desk.homes.files import pdf
 from daibiao.web.desk.homes.forms import RotaForm, SwapForm, WishForm
 from daibiao.web.desk.settings.rows import must_write
 from daibiao.web.desk.settings.writing import say_in
-from daibiao.web.desk.today import today_of
 
 NOTICE_DAYS = "reception.notice_days"
 
@@ -32,7 +32,7 @@ def arrange(request: HttpRequest, home: int) -> HttpResponse:
     """First which days, then who comes: the address keeps the first answer."""
     desk, here = desk_and_home(request, home)
     must_write(desk)
-    today = today_of(desk).day
+    today = timezone.localdate()
     persons = [member.person for member in members_of([here], today)[here.pk]]
     wish = WishForm(request.GET if "months" in request.GET else None, today=today)
     form = None
@@ -57,7 +57,7 @@ def arrange(request: HttpRequest, home: int) -> HttpResponse:
 def swap(request: HttpRequest, home: int) -> HttpResponse:
     desk, here = desk_and_home(request, home)
     must_write(desk)
-    form = SwapForm(request.POST or None, days=coming_days(here, today_of(desk).day))
+    form = SwapForm(request.POST or None, days=coming_days(here, timezone.localdate()))
     if request.method == "POST" and form.is_valid():
         typed, other = form.cleaned_data["one"], form.cleaned_data["other"]
         try:
@@ -75,7 +75,7 @@ def swap(request: HttpRequest, home: int) -> HttpResponse:
 def notice(request: HttpRequest, home: int) -> HttpResponseBase:
     """公告 as a sheet to be put up so many days ahead."""
     desk, here = desk_and_home(request, home)
-    days = coming_days(here, today_of(desk).day)
+    days = coming_days(here, timezone.localdate())
     if not days:
         messages.warning(request, "还没有排接待日，排好以后才能出公告。")
         return redirect("one-home", home=here.pk)

@@ -7,6 +7,7 @@ from datetime import date
 
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
+from django.utils import timezone
 from django.views.decorators.http import require_safe
 
 from daibiao.homes.belonging import members_of
@@ -20,7 +21,6 @@ from daibiao.web.desk.access import desk_of
 from daibiao.web.desk.homes.access import desk_and_home, kept_site
 from daibiao.web.desk.homes.ledger import last_days, ledger_of, quiet_of
 from daibiao.web.desk.homes.uses import purse_of, uses_of
-from daibiao.web.desk.today import today_of
 
 WALL = (Standing.CONFIRMED, Standing.PLANNED)  # hanging, and printed to hang
 
@@ -40,13 +40,13 @@ class HomeLine:
 @require_safe
 def homes(request: HttpRequest) -> HttpResponse:
     desk = desk_of(request)
-    today = today_of(desk).day
+    today = timezone.localdate()
     rows = Home.objects.filter(township=desk.town).exclude(standing=Standing.VOID)
     every = list(rows.select_related("township", "village", "merged_into"))
     open_ones = [home for home in every if home.state != HomeState.CLOSED]
     members = members_of(open_ones, today)
     last = last_days(desk.town, today)
-    quiet = quiet_of(desk.town, today, desk.period)
+    quiet = quiet_of(desk.town, today, desk.period_of(today.year))
     stale = {board.home.pk: board for board in stale_boards(desk.town, today, kept_site())}
     checks = last_checks(open_ones, today)
     lines = [
@@ -74,9 +74,9 @@ def homes(request: HttpRequest) -> HttpResponse:
 @require_safe
 def show_home(request: HttpRequest, home: int) -> HttpResponse:
     desk, here = desk_and_home(request, home)
-    today = today_of(desk).day
+    today = timezone.localdate()
     last = last_days(desk.town, today).get(here.pk)
-    quiet = quiet_of(desk.town, today, desk.period)
+    quiet = quiet_of(desk.town, today, desk.period_of(today.year))
     hanging = WallBoard.objects.filter(home=here, taken_down_on=None, standing__in=WALL)
     stale = stale_boards(desk.town, today, kept_site())
     context = {

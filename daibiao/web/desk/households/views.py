@@ -22,7 +22,6 @@ from daibiao.registers.standing import Standing
 from daibiao.web.desk.access import Desk, desk_of
 from daibiao.web.desk.households.forms import DoneForm, IncomeForm, PairingForm, VisitForm
 from daibiao.web.desk.rows.asking import is_opened, known_to, may_open, row_of
-from daibiao.web.desk.today import today_of
 
 BOOK = "households"
 SENT = 422
@@ -66,7 +65,7 @@ def household(request: HttpRequest, pk: int) -> HttpResponse:
 def page(request: HttpRequest, home: Home, **sent: forms.BaseForm) -> HttpResponse:
     """`sent` are forms that came back with something to mend, by their names."""
     today = timezone.localdate()
-    kept, written = kept_of(home.row, today), today_of(home.desk).day
+    kept = kept_of(home.row, today)
     context: dict[str, Any] = {
         "desk": home.desk,
         "home": home,
@@ -78,10 +77,10 @@ def page(request: HttpRequest, home: Home, **sent: forms.BaseForm) -> HttpRespon
         "kept": kept,
         "incomes": [(survey, total_of(survey)) for survey in kept.surveys],
         "trend": [float(total) for _, total in kept.totals],
-        "today": written,
+        "today": today,
     }
     if home.desk.may_write:
-        context |= blank_forms(home, kept, known_to(home.desk), written) | sent
+        context |= blank_forms(home, kept, known_to(home.desk), today) | sent
     return render(request, "desk/households/page.html", context, status=SENT if sent else 200)
 
 

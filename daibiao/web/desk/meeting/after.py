@@ -120,7 +120,7 @@ def signed(request: HttpRequest, pk: int) -> HttpResponse:
     desk, event = writing(request, pk)
     sitting = sitting_of(event)
     try:
-        sitting.signed_on = read_day(request.POST.get("on", "").strip(), timezone.localdate())
+        sitting.signed_on = read_day(request.POST.get("on", "").strip())
     except ValidationError as error:
         messages.error(request, "".join(error.messages))
     else:
@@ -143,9 +143,7 @@ def published(request: HttpRequest, pk: int, item: int) -> HttpResponse:
     desk, event = writing(request, pk)
     agenda_item = get_object_or_404(AgendaItem, event=event, pk=item)
     try:
-        agenda_item.published_on = read_day(
-            request.POST.get("on", "").strip(), timezone.localdate()
-        )
+        agenda_item.published_on = read_day(request.POST.get("on", "").strip())
     except ValidationError as error:
         messages.error(request, "".join(error.messages))
     else:

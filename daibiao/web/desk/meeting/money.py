@@ -122,7 +122,7 @@ def _days(text: str, otherwise: Decimal) -> Decimal:
 def paid(request: HttpRequest, pk: int) -> HttpResponse:
     desk, event = writing(request, pk)
     try:
-        on = read_day(request.POST.get("paid_on", "").strip(), timezone.localdate())
+        on = read_day(request.POST.get("paid_on", "").strip())
         count = pay(event=event, on=on, by=desk.author)
     except Refused as error:
         messages.error(request, str(error))

@@ -9,7 +9,6 @@ from django.core.exceptions import ValidationError
 from django.db import transaction
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
-from django.utils import timezone
 from django.views.decorators.http import require_http_methods
 
 from daibiao.congress.actions import sitting_of
@@ -105,7 +104,7 @@ def _on_whose_word(desk: Desk, request: HttpRequest) -> Author:
 def _hand_over(rows: list[Given], request: HttpRequest, known: Known, by: Author) -> int:
     """All or none. A unit that is named for the first time is one unit, however often it stands
     there. Raises ValidationError, StepGone."""
-    on = read_day(request.POST.get("on", "").strip() or "今天", timezone.localdate())
+    on = read_day(request.POST.get("on", "").strip() or "今天")
     units = {row.unit: known.unit(row.unit) for row in rows if row.unit}
     if not units:
         raise ValidationError(NO_UNIT)

@@ -87,7 +87,7 @@ def _cell(value: Value) -> Cell:
 
 
 def _period(desk: Desk) -> str:
-    return f"{_day(desk.period.first)}—{_day(desk.period.last)}"
+    return f"{_day(desk.period.first)}—{_day(desk.counted_until)}"
 
 
 def _day(day: date) -> str:

@@ -9,6 +9,7 @@ from decimal import Decimal
 
 from django.http import FileResponse, HttpRequest, HttpResponse
 from django.shortcuts import render
+from django.utils import timezone
 from django.views.decorators.http import require_safe
 
 from daibiao.figures.catalogue import FIGURES
@@ -22,7 +23,6 @@ from daibiao.people.new_term import terms_until
 from daibiao.places.models import Township
 from daibiao.web.desk.access import Desk, desk_of
 from daibiao.web.desk.numbers.sheets import download
-from daibiao.web.desk.today import today_of
 from daibiao.web.subjects import SUBJECTS, subject_of
 
 SHOWN = (Kind.FLOW, Kind.RATE)
@@ -80,7 +80,7 @@ class TermWish:
 def asked_for(request: HttpRequest) -> TermWish:
     """`?term=` is the number of one; else the latest that has begun."""
     desk = desk_of(request)
-    terms = terms_until(desk.town, today_of(desk).day)
+    terms = terms_until(desk.town, timezone.localdate())
     wanted = [pair for pair in terms if str(pair[0].number) == request.GET.get("term", "")]
     if not terms:
         return TermWish(desk, terms)

@@ -6,6 +6,7 @@ from itertools import count
 
 from django.http import FileResponse, Http404, HttpRequest, HttpResponse
 from django.shortcuts import render
+from django.utils import timezone
 from django.utils.safestring import mark_safe
 from django.views.decorators.http import require_safe
 
@@ -31,7 +32,6 @@ from daibiao.web.desk.numbers.days import in_asked_days, kept_days
 from daibiao.web.desk.numbers.evidence import page_of_rows
 from daibiao.web.desk.numbers.once import until_a_write
 from daibiao.web.desk.numbers.parts import control_sum, months_of, parts_of
-from daibiao.web.desk.today import same_time_last_year
 from daibiao.web.draw_once import draw_once
 from daibiao.web.paging import Page
 from daibiao.web.subjects import KIND_WORDS, subject_of
@@ -42,9 +42,9 @@ ROWS_A_PAGE = 50
 @require_safe
 def figures(request: HttpRequest) -> HttpResponse:
     desk = desk_of(request)
-    before = same_time_last_year(desk)
+    before = desk.period_last_year
     words = request.GET.get("q", "").strip()[:40]
-    key = ("figures", desk.town.pk, desk.period, before, words)
+    key = ("figures", desk.town.pk, desk.period, timezone.localdate(), before, words)
     counted = until_a_write(key, lambda: _counted(desk.town, desk.period, before, words))
     context = {"desk": desk, "before": before, "words": words, **counted}
     return render(request, "desk/numbers/figures.html", context)
@@ -75,7 +75,7 @@ def _table(subject: SubjectCompared, place: int) -> str:
 @require_safe
 def export(request: HttpRequest) -> FileResponse:
     desk = desk_of(request)
-    lines = compared(desk.town, desk.period, same_time_last_year(desk))
+    lines = compared(desk.town, desk.period, desk.period_last_year)
     return sheets.download(sheets.all_figures(desk, lines), f"{desk.town}{desk.year}年统计数据")
 
 
@@ -83,7 +83,7 @@ def export(request: HttpRequest) -> FileResponse:
 def rows(request: HttpRequest, code: str) -> HttpResponse:
     desk, figure = in_asked_days(desk_of(request), request.GET), _figure(code)
     towns = Township.objects.filter(pk=desk.town.pk)
-    before = same_time_last_year(desk)
+    before = desk.period_last_year
     line = compared(desk.town, desk.period, before, [figure])[0]
     page = Page.asked(request, line.now.rows, ROWS_A_PAGE)
     shown = counted_by(figure)
@@ -120,7 +120,7 @@ def export_rows(request: HttpRequest, code: str) -> FileResponse:
 def charts(request: HttpRequest) -> HttpResponse:
     desk = desk_of(request)
     topic = BY_SLUG.get(request.GET.get("topic", ""), TOPICS[0])
-    before = same_time_last_year(desk)
+    before = desk.period_last_year
     context = {
         "desk": desk,
         "before": before,

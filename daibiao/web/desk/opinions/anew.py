@@ -9,6 +9,7 @@ from django import forms
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
+from django.utils import timezone
 from django.views.decorators.http import require_http_methods
 
 from daibiao.matters.kinds.opinion_words import Result, Told
@@ -21,7 +22,6 @@ from daibiao.web.desk.access import desk_of
 from daibiao.web.desk.opinions.merging import BOOK, opinion_of
 from daibiao.web.desk.rows.asking import must_write
 from daibiao.web.desk.rows.spoken import call_of
-from daibiao.web.desk.today import today_of
 
 REFUSED = 422
 ROWS = {"rows": 3}
@@ -102,7 +102,7 @@ def page(request: HttpRequest, pk: int) -> HttpResponse:
     must_write(desk)
     opinion = opinion_of(desk, pk)
     last = opinion.reworks.last()
-    form = form_for(last)(request.POST or None, initial=_begun(today_of(desk).day))
+    form = form_for(last)(request.POST or None, initial=_begun(timezone.localdate()))
     title = type(form).__doc__ or ""
     if request.method == "POST" and form.is_valid():
         try:

@@ -6,6 +6,7 @@ from django.contrib import messages
 from django.db.models import QuerySet
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
+from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_POST
 
 from daibiao.lib.months import months_after
@@ -16,7 +17,6 @@ from daibiao.matters.models import Opinion
 from daibiao.registers.standing import Standing
 from daibiao.web.desk.access import Desk, desk_of
 from daibiao.web.desk.rows.asking import must_write
-from daibiao.web.desk.today import today_of
 
 BOOK = opinions.REGISTER.slug
 SHOWN = 30
@@ -37,7 +37,7 @@ def page(request: HttpRequest, pk: int) -> HttpResponse:
         into = request.POST.get("into", "")
         if into.isdecimal():
             try:
-                other, on = opinion_of(desk, int(into)), today_of(desk).day
+                other, on = opinion_of(desk, int(into)), timezone.localdate()
                 main = merge(opinion=opinion, into=other, on=on, by=desk.author)
             except NotMerged as error:
                 wrong = str(error)

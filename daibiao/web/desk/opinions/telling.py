@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
+from django.utils import timezone
 from django.views.decorators.http import require_http_methods
 
 from daibiao.matters.kinds.opinion_words import Told
@@ -17,7 +18,6 @@ from daibiao.places.models import Village
 from daibiao.web.desk.access import desk_of
 from daibiao.web.desk.rows.asking import must_write
 from daibiao.web.desk.rows.spoken import call_of
-from daibiao.web.desk.today import today_of
 
 
 @dataclass(frozen=True)
@@ -32,7 +32,7 @@ class Aloud:
 def page(request: HttpRequest) -> HttpResponse:
     desk = desk_of(request)
     must_write(desk)
-    today = today_of(desk).day
+    today = timezone.localdate()
     waiting = untold(desk.town)
     if request.method == "POST":
         village = request.POST.get("village", "")

@@ -10,6 +10,7 @@ from django.core.exceptions import ValidationError
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
+from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_POST
 
 from daibiao.catalogue import BY_SLUG
@@ -23,7 +24,6 @@ from daibiao.web.days import DayField
 from daibiao.web.desk.access import Desk, desk_of
 from daibiao.web.desk.plans.views import year_asked
 from daibiao.web.desk.settings.rows import must_write
-from daibiao.web.desk.today import today_of
 from daibiao.web.kept import typed_before
 
 WRONG = 422
@@ -107,7 +107,7 @@ def done(request: HttpRequest, pk: int) -> HttpResponse:
     desk = desk_of(request)
     must_write(desk)
     item = item_of(desk, pk)
-    form = DayForm(request.POST or None, initial={"day": today_of(desk).day})
+    form = DayForm(request.POST or None, initial={"day": timezone.localdate()})
     if request.method == "POST" and form.is_valid():
         try:
             complete(item=item, on=form.cleaned_data["day"], by=desk.author)

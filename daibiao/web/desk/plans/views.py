@@ -8,6 +8,7 @@ from dataclasses import dataclass
 
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import render
+from django.utils import timezone
 from django.views.decorators.http import require_safe
 
 from daibiao.catalogue import BY_SLUG
@@ -16,7 +17,6 @@ from daibiao.plans.kinds.plan_items import PRESIDIUM, PlanItem
 from daibiao.plans.queries import Planned, Progress, year_plan
 from daibiao.web.desk.access import Desk, desk_of
 from daibiao.web.desk.home.year import PROGRESS, QUARTERS
-from daibiao.web.desk.today import today_of
 
 NO_TIME = "未写时间"
 WHOLE_YEAR = 12  # months of an item that belongs to no quarter
@@ -50,7 +50,7 @@ class PlanQuarter:
 def plans(request: HttpRequest) -> HttpResponse:
     desk = desk_of(request)
     year = year_asked(request, desk)
-    today = today_of(desk).day
+    today = timezone.localdate()
     plan = year_plan(desk.town, today, year)
     owners = Counter(planned.item.owner for planned in plan)
     whose = request.GET.get("whose", "")

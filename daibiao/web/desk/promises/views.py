@@ -6,6 +6,7 @@ from django import forms
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404, redirect, render
+from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_safe
 
 from daibiao.matters.answering import keep_promise
@@ -13,7 +14,6 @@ from daibiao.matters.papers import promises_of
 from daibiao.web.days import DayField
 from daibiao.web.desk.access import desk_of
 from daibiao.web.desk.rows.asking import must_write
-from daibiao.web.desk.today import today_of
 from daibiao.web.kept import sent_or_typed
 
 SENT = 422
@@ -30,7 +30,7 @@ def promises(request: HttpRequest) -> HttpResponse:
     rows = list(promises_of(desk.town))
     context = {
         "desk": desk,
-        "today": today_of(desk).day,
+        "today": timezone.localdate(),
         "open": [promise for promise in rows if promise.done_on is None],
         "done": [promise for promise in rows if promise.done_on is not None],
     }
@@ -42,7 +42,7 @@ def promise(request: HttpRequest, pk: int) -> HttpResponse:
     desk = desk_of(request)
     must_write(desk)
     promise = get_object_or_404(promises_of(desk.town), pk=pk)
-    form = DoneForm(sent_or_typed(request), initial={"on": today_of(desk).day})
+    form = DoneForm(sent_or_typed(request), initial={"on": timezone.localdate()})
     if request.method == "POST" and form.is_valid():
         typed = form.cleaned_data
         keep_promise(commitment=promise, on=typed["on"], result=typed["result"], by=desk.author)

@@ -22,7 +22,7 @@ from daibiao.reports.queries import period_of, reports_until, spans, templates_o
 from daibiao.reports.spans import Span, own
 from daibiao.reports.starting import Start
 from daibiao.reports.templates import keep_template
-from daibiao.web.days import DayField
+from daibiao.web.days import DayField, fix_year
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.report.access import number
 
@@ -54,9 +54,7 @@ class NewReport(forms.Form):
         self.spans = {span.key: span for span in spans(desk.town, desk.year, desk.period)}
         self._choices("source", [FILE, BLANK, *BY_SLUG, *self.templates, *self.reports])
         self._choices("span", [*self.spans, OWN])
-        for field in self.fields.values():
-            if isinstance(field, DayField):
-                field.year = desk.year
+        fix_year(self.fields.values(), desk.year)
         self.initial = {"source": next(self._likeliest(asked)), "span": next(iter(self.spans))}
 
     def _likeliest(self, asked: str) -> Iterator[str]:

@@ -16,10 +16,10 @@ from daibiao.entries.book_row import BookRow
 from daibiao.entries.roll import Roll, roll_of
 from daibiao.events.models import Event, EventKind
 from daibiao.events.queries import code_of, may_check_in
+from daibiao.homes.rota import WEEKDAYS
 from daibiao.lib.qr import svg
 from daibiao.web.desk.access import Desk, desk_of
 from daibiao.web.desk.roll.asking import happening_of, known_at
-from daibiao.web.desk.today import WEEKDAYS
 
 ONLY_HERE = ("127.0.0.1", "localhost", "[::1]")
 

@@ -7,13 +7,13 @@ from datetime import timedelta
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
+from django.utils import timezone
 from django.views.decorators.http import require_http_methods
 
 from daibiao.catalogue import BY_SLUG
 from daibiao.entries.tallies import books_near
 from daibiao.web.desk.access import desk_of
 from daibiao.web.desk.rows.asking import CHAIN, must_write
-from daibiao.web.desk.today import today_of
 from daibiao.web.kept import typed_before
 
 AROUND = timedelta(days=21)
@@ -32,7 +32,7 @@ def paste(request: HttpRequest) -> HttpResponse:
         request.session[CHAIN] = text
         messages.info(request, WAITS)
         return redirect("row-new", slug=slug)
-    today = today_of(desk).day
+    today = timezone.localdate()
     context = {
         "desk": desk,
         "text": text,

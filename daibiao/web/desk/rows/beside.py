@@ -5,6 +5,7 @@ from __future__ import annotations
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
+from django.utils import timezone
 
 from daibiao.entries.book_row import BookRow
 from daibiao.matters.kinds.handlings import Request
@@ -15,7 +16,6 @@ from daibiao.matters.steps.step import Step, StepGone
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.rows.asking import known_to, title_of
 from daibiao.web.desk.rows.on_paper import decided, is_on_paper
-from daibiao.web.desk.today import today_for
 from daibiao.web.handling.forms import StepContext, StepForm
 from daibiao.web.handling.opinions import FORMS as OF_OPINIONS
 from daibiao.web.handling.opinions import HeldOpinion, OpinionForm
@@ -27,7 +27,7 @@ SENT = 422
 
 
 def step_beside(request: HttpRequest, desk: Desk, entry: BookRow, chosen: Step) -> HttpResponse:
-    known, today = known_to(desk), today_for(desk, entry)
+    known, today = known_to(desk), timezone.localdate()
     back = redirect("row", slug=entry.slug, pk=entry.row.pk)
     steps = COURSES[entry.slug].next_steps(entry.row)
     if request.method == "GET" and chosen not in steps:

@@ -6,6 +6,7 @@ import io
 
 from django.core.exceptions import PermissionDenied
 from django.http import FileResponse, Http404, HttpRequest
+from django.utils import timezone
 from django.views.decorators.http import require_POST
 
 from daibiao.documents.docx import write
@@ -14,7 +15,6 @@ from daibiao.files.rules import MEDIA, FileKind
 from daibiao.web.desk.access import desk_of
 from daibiao.web.desk.rows.asking import may_open, must_write, row_of
 from daibiao.web.desk.rows.case_papers import PAPERS, papers_of
-from daibiao.web.desk.today import today_for
 
 BOOK = "disputes"
 NOT_THEIRS = "当事人的情况只有办理纠纷的人能看。"
@@ -32,7 +32,7 @@ def paper(request: HttpRequest, pk: int, kind: str) -> FileResponse:
         raise Http404
     name, make = PAPERS[kind]
     open_row(entry=entry, by=desk.author)
-    content = write(make(entry.row, today_for(desk, entry)))
+    content = write(make(entry.row, timezone.localdate()))
     return FileResponse(
         io.BytesIO(content),
         as_attachment=True,

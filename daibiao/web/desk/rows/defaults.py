@@ -17,11 +17,11 @@ from daibiao.places.models import HomeState
 GOES_ON = frozenset({"channel", "presence", "form", "event__place"})
 GOES_ON_HOWS = frozenset({How.HOME, How.EVENT})
 OF_ONE_DAY_ONLY = frozenset({How.NUMBER, How.ITEMS})
-HABITS: dict[str, dict[str, str]] = {"deputies": {"level": "township"}}
+HABITS: dict[str, dict[str, str]] = {"deputies": {"level": "township"}, "visits": {"form": "home"}}
 
 
 def usual(slug: str, known: Known) -> dict[str, str]:
-    """Today (if the desk looks at this year), the home used last, the table's own defaults."""
+    """Today, the home used last, the table's own defaults."""
     return _usual(slug, known, _texts_of_last(newest(slug, known), known))
 
 
@@ -31,7 +31,7 @@ def _texts_of_last(last: BookRow | None, known: Known) -> dict[str, str]:
 
 def _usual(slug: str, known: Known, last_texts: dict[str, str]) -> dict[str, str]:
     entry = fresh(slug, known.township, known.year)
-    texts = texts_of(entry, known) | HABITS.get(slug, {}) | dict(_today(entry, known))
+    texts = texts_of(entry, known) | HABITS.get(slug, {}) | dict(_today(entry))
     if _follows_village(slug):
         return texts
     return texts | {
@@ -58,11 +58,11 @@ def with_home(texts: Mapping[str, str], slug: str, known: Known) -> Mapping[str,
     return {**texts, "home": open_ones[0]} if len(open_ones) == 1 else texts
 
 
-def _today(entry: BookRow, known: Known) -> list[tuple[str, str]]:
+def _today(entry: BookRow) -> list[tuple[str, str]]:
     today = timezone.localdate()
     day = entry.register.day
     mine = {blank.name for blank in blanks_of(entry.slug)}
-    return [(day, spelled(today))] if day in mine and today.year == known.year else []
+    return [(day, spelled(today))] if day in mine else []
 
 
 def newest(slug: str, known: Known) -> BookRow | None:

@@ -30,6 +30,7 @@ from daibiao.web.desk.rows.counting import Moves
 from daibiao.web.desk.rows.widgets import Clash, FormSheet, Widget, lists_of, sent_texts, widgets_of
 
 TICKET_LENGTH = 32
+USE = "use"  # the name of the buttons that take a proposed correction
 EMPTIED = "—"  # typed into a masked blank: nothing shall stand there
 
 
@@ -70,6 +71,12 @@ def form_of(slug: str, sent: QueryDict, *, hidden: Mapping[str, str] | None = No
         ticket=sent.get("ticket", ""),
         confirmed=frozenset(sent.getlist("confirmed")),
     )
+
+
+def with_proposal(form: SentForm, sent: QueryDict) -> dict[str, str]:
+    """Return the form's texts with the proposed correction whose button was pressed."""
+    name, _, text = sent.get(USE, "").partition("=")
+    return {**form.texts, name: text} if name in form.texts else dict(form.texts)
 
 
 def hidden_of(entry: BookRow, texts: Mapping[str, str], *, opened: bool) -> dict[str, str]:

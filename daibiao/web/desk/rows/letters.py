@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 from django.http import FileResponse, Http404, HttpRequest
+from django.utils import timezone
 from django.views.decorators.http import require_safe
 
 from daibiao.matters.models import Suggestion
 from daibiao.web.desk.access import desk_of
 from daibiao.web.desk.rows.asking import must_write, row_of
-from daibiao.web.desk.today import today_for
 from daibiao.web.handling.letters import letter_of
 
 
@@ -19,4 +19,4 @@ def letter(request: HttpRequest, slug: str, pk: int, kind: str) -> FileResponse:
     entry = row_of(desk, slug, pk)
     if not isinstance(entry.row, Suggestion):
         raise Http404
-    return letter_of(entry.row, kind, today_for(desk, entry))
+    return letter_of(entry.row, kind, timezone.localdate())

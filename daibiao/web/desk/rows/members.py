@@ -13,7 +13,7 @@ from django.views.decorators.http import require_http_methods
 
 from daibiao.people.group_days import keep_days, members_of
 from daibiao.people.models import GroupRole
-from daibiao.web.days import DayField, of_year
+from daibiao.web.days import DayField
 from daibiao.web.desk.access import desk_of
 from daibiao.web.desk.rows.asking import must_write, row_of
 from daibiao.web.kept import sent_or_typed
@@ -51,7 +51,6 @@ def members(request: HttpRequest, pk: int) -> HttpResponse:
     desk = desk_of(request)
     entry = row_of(desk, BOOK, pk)
     form = DaysForm(sent_or_typed(request), roles=list(members_of(entry.row)))
-    of_year(form.fields.values(), desk.year)
     if request.method == "POST":
         must_write(desk)
         if form.is_valid() and _kept(form, entry.row, desk.author):

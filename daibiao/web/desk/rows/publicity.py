@@ -11,6 +11,7 @@ from django.core.exceptions import PermissionDenied, ValidationError
 from django.db.models import Model
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
+from django.utils import timezone
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
@@ -29,7 +30,6 @@ from daibiao.web.days import DayField
 from daibiao.web.desk.access import Desk, desk_of
 from daibiao.web.desk.rows.asking import ONLY_READ, may_open, row_of, title_of
 from daibiao.web.desk.rows.attached import owner_of
-from daibiao.web.desk.today import today_of
 
 SENT = 422
 
@@ -103,7 +103,7 @@ def publicity(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
         raise PermissionDenied(ONLY_READ)
     if not has_public_side(entry):
         raise Http404
-    form, wrong = ConsentForm(request.POST or None, initial={"given_on": today_of(desk).day}), ""
+    form, wrong = ConsentForm(request.POST or None, initial={"given_on": timezone.localdate()}), ""
     if request.method == "POST":
         wrong = _done(request, desk, entry, form)
         if not wrong:
@@ -136,7 +136,7 @@ def _done(request: HttpRequest, desk: Desk, entry: BookRow, form: ConsentForm) -
     showable = next((o for o in showables(entry) if o.mark == request.POST.get("what")), None)
     if showable is None:
         return "请选要公开的内容。"
-    today = today_of(desk).day
+    today = timezone.localdate()
     if request.POST.get("act") == "back":
         take_back(row=showable.row, part=showable.part, on=today, by=desk.author)
         messages.success(request, "已撤回，网页上马上看不到了。印在墙上的，请换下来。")
@@ -152,7 +152,9 @@ def _given(desk: Desk, showable: Showable, form: ConsentForm) -> str:
     if not form.is_valid():
         return "同意的日期看不懂，请改正。"
     cleaned = form.cleaned_data
-    consent = Consent(township=desk.town, part=showable.part, read_on=today_of(desk).day, **cleaned)
+    consent = Consent(
+        township=desk.town, part=showable.part, read_on=timezone.localdate(), **cleaned
+    )
     try:
         let_show(consent=consent, row=showable.row, by=desk.author)
     except ValidationError as error:

@@ -47,7 +47,6 @@ from daibiao.web.desk.rows.papers import paper_of
 from daibiao.web.desk.rows.progress import way_of
 from daibiao.web.desk.rows.publicity import has_public_side
 from daibiao.web.desk.rows.spoken import card_of
-from daibiao.web.desk.today import today_for
 from daibiao.web.handling.letters import letters_of
 
 BESIDE = 40  # characters: longer words get the width of the page
@@ -66,7 +65,7 @@ def row(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
     if not desk.may_write:
         cells = [replace(cell, words=mask_phones(cell.words)) for cell in cells]
     period, shares = counted_of(entry, desk)
-    today = today_for(desk, entry)
+    today = timezone.localdate()
     context = {
         "desk": desk,
         "book": entry.register,

@@ -9,6 +9,7 @@ from typing import Any
 from django.contrib import messages
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
+from django.utils import timezone
 from django.views.decorators.http import require_http_methods
 
 from daibiao.entries.actions import WHOLE, ChangedMeanwhile, NotRight, SentForm
@@ -29,11 +30,10 @@ from daibiao.reading.values import first_of
 from daibiao.web.desk.access import Desk, desk_of
 from daibiao.web.desk.rows.asking import is_opened, known_to, must_write, row_of, title_of
 from daibiao.web.desk.rows.beside import step_beside
-from daibiao.web.desk.rows.forms import asked_again, form_of, hidden_of
+from daibiao.web.desk.rows.forms import USE, asked_again, form_of, hidden_of, with_proposal
 from daibiao.web.desk.rows.on_paper import decided, is_on_paper, left_to_the_presidium
 from daibiao.web.desk.rows.spoken import call_of
 from daibiao.web.desk.rows.widgets import FormSheet, lists_of, sent_texts, widgets_for
-from daibiao.web.desk.today import today_for
 from daibiao.web.kept import typed_before
 
 CLASH, SENT = 409, 422
@@ -74,7 +74,7 @@ def step(request: HttpRequest, slug: str, pk: int, verb: str) -> HttpResponse:
         messages.info(request, StepGone.__doc__ or "")
         return redirect("row", slug=slug, pk=pk)
     shown = texts | dict.fromkeys(hidden, "")
-    begun = _begun(entry, step, shown, today_for(desk, entry))
+    begun = _begun(entry, step, shown, timezone.localdate())
     if before := typed_before(request):
         begun |= sent_texts(slug, before)
     return _page(
@@ -98,7 +98,9 @@ def _sent(request: HttpRequest, desk: Desk, asked: ShownStep, known: Known) -> H
         asked.book_row,
         form_of(asked.book_row.slug, request.POST, hidden=asked.sheet.hidden),
     )
-    form = _with_its_deadline(desk, asked, form, known)
+    if USE in request.POST:
+        return _page(request, desk, replace(asked, texts=with_proposal(form, request.POST)), known)
+    form = _with_its_deadline(asked, form, known)
     asked = replace(asked, texts=dict(form.texts))
     try:
         take(
@@ -122,15 +124,15 @@ def _sent(request: HttpRequest, desk: Desk, asked: ShownStep, known: Known) -> H
     return redirect("row", slug=entry.slug, pk=entry.row.pk)
 
 
-def _with_its_deadline(desk: Desk, asked: ShownStep, form: SentForm, known: Known) -> SentForm:
+def _with_its_deadline(asked: ShownStep, form: SentForm, known: Known) -> SentForm:
     """The usual deadline goes with the day on which the matter was really handed over."""
     entry, step = asked.book_row, asked.step
     when = next((name for name in step.asks if blank_of(entry.slug, name).how is How.DAY), "")
     if DUE not in step.may or not when:
         return form
-    today, route = today_for(desk, entry), step.says.get("route", "")
+    today, route = timezone.localdate(), step.says.get("route", "")
     day = first_of(
-        clean(entry.slug, {when: form.texts.get(when, "")}, known, today).values.get(when)
+        clean(entry.slug, {when: form.texts.get(when, "")}, known, today, entry).values.get(when)
     )
     usual = proposed(route, today, limits_of(entry.township, today))
     if not day or day == today or not usual or form.texts.get(DUE) != spelled(usual):

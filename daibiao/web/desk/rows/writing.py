@@ -7,7 +7,7 @@ from urllib.parse import urlencode
 
 from django.contrib import messages
 from django.core.exceptions import ValidationError
-from django.http import HttpRequest, HttpResponse, QueryDict
+from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.utils import timezone
@@ -16,7 +16,6 @@ from django.views.decorators.http import require_http_methods, require_POST
 from daibiao.entries.actions import (
     ChangedMeanwhile,
     NotRight,
-    SentForm,
     change_row,
     register_row,
     restore_row,
@@ -31,12 +30,14 @@ from daibiao.entries.known import Known
 from daibiao.entries.queries import standing_of
 from daibiao.entries.showing import texts_of
 from daibiao.entries.warning import warning_of_form
+from daibiao.lib.typed_dates import collect_completed_dates
 from daibiao.matters.alike import alike as same_as
 from daibiao.matters.models import Opinion, Suggestion
 from daibiao.matters.raising import raise_to_suggestion
 from daibiao.people.queries import author_of
 from daibiao.registers.standing import Standing
 from daibiao.registers.voiding import NeedsReason
+from daibiao.web.days import describe_completed
 from daibiao.web.desk.access import Desk, desk_of
 from daibiao.web.desk.rows import defaults
 from daibiao.web.desk.rows.asking import (
@@ -51,6 +52,7 @@ from daibiao.web.desk.rows.asking import (
 )
 from daibiao.web.desk.rows.counting import counted_of, lacked_by, moves_of
 from daibiao.web.desk.rows.forms import (
+    USE,
     ShownForm,
     asked_again,
     came_back,
@@ -60,6 +62,7 @@ from daibiao.web.desk.rows.forms import (
     new_ticket,
     page,
     stored_form,
+    with_proposal,
 )
 from daibiao.web.desk.rows.widgets import FormSheet, sent_texts
 from daibiao.web.kept import typed_before
@@ -68,7 +71,7 @@ CLASH = 409
 RESTORED, VOIDED = "已恢复，重新计入统计。", "已作废，不再计入统计。"
 NOT_YET = "日子还没到，先记为计划，办过以后再计入统计。"
 SENT = 422  # the form comes back with what is wrong, nothing was written
-USE, LOOK, AGAIN, ROLL, DRAFT = "use", "look", "again", "roll", "draft"
+LOOK, AGAIN, ROLL, DRAFT = "look", "again", "roll", "draft"
 
 
 @require_http_methods(["GET", "POST"])
@@ -109,7 +112,7 @@ def _sent(request: HttpRequest, desk: Desk, slug: str, known: Known) -> HttpResp
     form = replace(form, texts=defaults.with_home(form.texts, slug, known))
     shown = ShownForm(book_of(slug), form.texts, ticket=form.ticket or new_ticket())
     if USE in request.POST:
-        return page(request, desk, replace(shown, texts=_used(form, request.POST)), known)
+        return page(request, desk, replace(shown, texts=with_proposal(form, request.POST)), known)
     if LOOK in request.POST:
         moves = moves_of(form=form, known=known, by=by)
         return page(request, desk, replace(shown, moves=moves), known)
@@ -137,12 +140,6 @@ def _tie(request: HttpRequest, desk: Desk, entry: BookRow) -> None:
     if isinstance(opinion, Opinion):
         by = author_of(request.user)
         raise_to_suggestion(opinion=opinion, suggestion=entry.row, by=by)
-
-
-def _used(form: SentForm, sent: QueryDict) -> dict[str, str]:
-    """The texts of the form with the proposed words whose button was pressed."""
-    name, _, text = sent.get(USE, "").partition("=")
-    return {**form.texts, name: text} if name in form.texts else dict(form.texts)
 
 
 def _done_words(entry: BookRow, desk: Desk) -> str:
@@ -183,7 +180,7 @@ def _changed(request: HttpRequest, desk: Desk, shown: ShownForm, known: Known) -
         shown, texts=texts, seen=form.seen, entry=int(entry) if entry.isdecimal() else 0
     )
     if USE in request.POST:
-        used = replace(shown, texts={**texts, **_used(form, request.POST)})
+        used = replace(shown, texts={**texts, **with_proposal(form, request.POST)})
         return page(request, desk, used, known)
     if LOOK in request.POST:
         moves = moves_of(form=form, known=known, by=by, entry=stored)
@@ -217,7 +214,8 @@ def counts(request: HttpRequest, slug: str) -> HttpResponse:
     opened = entry is not None and is_opened(request, desk, entry)
     hidden = hidden_of(entry, texts_of(entry, known), opened=opened) if entry else {}
     form = form_of(slug, request.POST, hidden=hidden)
-    moves = moves_of(form=form, known=known, by=author_of(request.user), entry=entry)
+    with collect_completed_dates() as completed:
+        moves = moves_of(form=form, known=known, by=author_of(request.user), entry=entry)
     alike = alike_of(form, known) if entry is None else None
     warning = warning_of_form(form, known)
     matter = matter_of_form(form, known)
@@ -229,6 +227,7 @@ def counts(request: HttpRequest, slug: str) -> HttpResponse:
         "moves": moves,
         "alike": alike,
         "warning": warning,
+        "dates": describe_completed(completed),
         "same": same_as(matter) if matter else [],
     }
     return render(request, "desk/rows/moves.html", context)

@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
+from datetime import MAXYEAR, MINYEAR
 from typing import TYPE_CHECKING, Any
 
 from django import forms
 
+from daibiao.lib.typed_dates import Timing
 from daibiao.people.models import HandlingUnit, Term
 from daibiao.places.models import District, ReportYear, Township, Village, VillageGroup
 from daibiao.places.pasted import villages_in
-from daibiao.web.days import DayField
+from daibiao.web.days import DayField, fix_year
 
 if TYPE_CHECKING:
     RowForm = forms.ModelForm[Any]
@@ -35,8 +37,15 @@ class TownForm(RowForm):
 
 
 class TermForm(RowForm):
-    began_on = DayField(label="首次会议日期", required=False, help_text=f"五年从这一天算起。{DAY}")
-    ended_on = DayField(label="下届首次会议日期", required=False, help_text="换届以后再填")
+    began_on = DayField(
+        label="首次会议日期",
+        timing=Timing.EITHER,
+        required=False,
+        help_text=f"五年从这一天算起。{DAY}",
+    )
+    ended_on = DayField(
+        label="下届首次会议日期", timing=Timing.EITHER, required=False, help_text="换届以后再填"
+    )
 
     class Meta:
         model = Term
@@ -46,7 +55,10 @@ class TermForm(RowForm):
 
 class VillageForm(RowForm):
     retired_on = DayField(
-        label="撤并日期", required=False, help_text="撤并以后不再计数，原来登记的事仍用原村名"
+        label="撤并日期",
+        timing=Timing.EITHER,
+        required=False,
+        help_text="撤并以后不再计数，原来登记的事仍用原村名",
     )
 
     class Meta:
@@ -97,9 +109,22 @@ class UnitForm(RowForm):
 
 
 class ReportYearForm(RowForm):
-    first = DayField(label="起始日", help_text=f"一般是1月1日；也可以从上次人代会闭会次日起。{DAY}")
-    cut_off = DayField(label="截至日", help_text="数字数到这一天为止，报告里写“截至”这一天")
+    first = DayField(
+        label="起始日",
+        timing=Timing.EITHER,
+        help_text=f"一般是1月1日；也可以从上次人代会闭会次日起。{DAY}",
+    )
+    cut_off = DayField(
+        label="截至日", timing=Timing.EITHER, help_text="数字数到这一天为止，报告里写“截至”这一天"
+    )
 
     class Meta:
         model = ReportYear
         fields = ("year", "first", "cut_off")
+
+    def clean_year(self) -> int:
+        """The year is cleaned first, and the period's bounds belong to it."""
+        year: int = self.cleaned_data["year"]
+        if MINYEAR < year < MAXYEAR:
+            fix_year(self.fields.values(), year)
+        return year

@@ -12,6 +12,7 @@ from django.urls import reverse
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods
 
+from daibiao.lib.typed_dates import Timing
 from daibiao.people.kinds.mandates import Level
 from daibiao.people.models import Group, GroupRole, Mandate, Term
 from daibiao.people.new_term import NextTerm, change_term, last_term, mandates_before
@@ -29,7 +30,9 @@ class NextTermForm(forms.Form):
 
     number = forms.IntegerField(label="新的一届是第几届", min_value=1, max_value=99)
     began_on = DayField(
-        label="新一届首次会议日期", help_text="上一届到这一天为止（地方组织法第三十八条）"
+        label="新一届首次会议日期",
+        timing=Timing.EITHER,
+        help_text="上一届到这一天为止（地方组织法第三十八条）",
     )
     again = forms.TypedMultipleChoiceField(coerce=int, required=False)
 

@@ -14,6 +14,7 @@ from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_safe
 
 from daibiao.lib.refusal import Refused
+from daibiao.lib.typed_dates import Timing
 from daibiao.people.queries import author_of
 from daibiao.places.local import Wanted, set_parameter, withdraw_parameter
 from daibiao.places.models import County, LocalValue, Township
@@ -36,7 +37,9 @@ class NumberForm(forms.Form):
     source = forms.CharField(
         label="依据文件", max_length=120, help_text="文件名和文号，如：云人发〔2025〕3号第五条"
     )
-    since = DayField(label="生效日期", help_text="这一天以前的期限仍按原来的数")
+    since = DayField(
+        label="生效日期", timing=Timing.EITHER, help_text="这一天以前的期限仍按原来的数"
+    )
     place = forms.ChoiceField(
         label="适用范围", choices=[(TOWN, "本乡镇"), (COUNTY, "全县")], widget=forms.RadioSelect
     )

@@ -15,6 +15,7 @@ from django.views.decorators.http import require_http_methods
 
 from daibiao.congress.models import PresidiumMeeting
 from daibiao.lib.items import listed
+from daibiao.lib.typed_dates import Timing
 from daibiao.registers.author import Author
 from daibiao.supervision.actions import Entry, close, follow_ups, hand_over, list_follow_ups
 from daibiao.supervision.models import FollowUp
@@ -78,8 +79,8 @@ def _written(entry: Entry, sent: QueryDict, by: Author) -> str:
         return f"已列出{list_follow_ups(entry=entry, texts=texts, by=by)}条。"
     if "unit" in sent:
         deadline = sent.get("until", "").strip()
-        until = read_day(deadline, today) if deadline else None
-        on = read_day(sent.get("on", "").strip() or "今天", today)
+        on = read_day(sent.get("on", "").strip() or "今天")
+        until = read_day(deadline, Timing.FUTURE, after=on) if deadline else None
         count = hand_over(entry=entry, unit=sent.get("unit", ""), on=on, until=until, by=by)
         return f"已转交{count}条。"
     township, book, row = entry

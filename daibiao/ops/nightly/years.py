@@ -1,0 +1,19 @@
+"""Store the running year's reporting period for every township that has none yet."""
+
+from __future__ import annotations
+
+from datetime import date
+
+from daibiao.places.actions import set_report_year
+from daibiao.places.models import Township
+from daibiao.places.queries import report_years
+from daibiao.registers.author import Author
+
+
+def do(today: date) -> str:
+    """Pages offer the year without this; storing it keeps its period once the year is over."""
+    towns = list(Township.objects.exclude(reportyear__year=today.year))
+    for town in towns:
+        running = next(row for row in report_years(town, today) if row.year == today.year)
+        set_report_year(report_year=running, by=Author.operator())
+    return f"已为{len(towns)}个乡镇开启{today.year}年度" if towns else ""

@@ -1,0 +1,243 @@
+"""An office whose newest stored year is 2026, around the turn of the year."""
+
+from __future__ import annotations
+
+import html
+import re
+from datetime import date
+
+import pytest
+import time_machine
+from django.test import Client
+
+from daibiao.api.actions import issue
+from daibiao.api.models import Scope
+from daibiao.catalogue import BY_SLUG, REGISTERS
+from daibiao.demo import builders
+from daibiao.demo.builders import OPERATOR, an_account, some_opinions
+from daibiao.entries.blanks import How, blanks_of
+from daibiao.entries.cleaning import clean
+from daibiao.entries.known import Known
+from daibiao.events.models import Event
+from daibiao.figures.count import count
+from daibiao.lib.periods import Period
+from daibiao.lib.when import Month, Span
+from daibiao.matters.models import Opinion
+from daibiao.ops.nightly import years
+from daibiao.people.models import Role
+from daibiao.places.models import ReportYear, Township
+from daibiao.places.queries import STORY_COUNTY, period_of
+from daibiao.registers.recording import record
+from daibiao.rollup.models import Circular
+from daibiao.supervision.models import SpecialReport
+
+pytestmark = [pytest.mark.django_db, pytest.mark.today("2027-01-04")]
+TODAY = date(2027, 1, 4)
+NEW_OPINION = "/registers/opinions/new/"
+
+
+def store_year(town: Township, year: int) -> None:
+    whole = Period.year(year)
+    ReportYear.objects.create(township=town, year=year, first=whole.first, cut_off=whole.last)
+
+
+@pytest.fixture
+def town() -> Township:
+    town = builders.a_township(county=builders.a_county(STORY_COUNTY))
+    store_year(town, 2026)
+    return town
+
+
+@pytest.fixture
+def officer(town: Township) -> Client:
+    client = Client()
+    client.force_login(an_account(Role.COUNTY, town))
+    return client
+
+
+def hold_session(town: Township, day: date) -> None:
+    Event.objects.filter(pk=builders.a_session(town, day).event_id).update(standing="confirmed")
+
+
+def value_in(page: str, name: str) -> str:
+    return html.unescape(re.search(rf'name="{name}"[^>]*value="([^"]*)"', page)[1])
+
+
+def an_opinion(town: Township, day: date) -> Opinion:
+    return record(row=Opinion(township=town, content="路灯不亮", received_on=day), by=OPERATOR)
+
+
+def test_the_new_year_opens_by_itself(clerk: Client) -> None:
+    home = clerk.get("/")
+    assert home.context["desk"].year == 2027
+    assert "2027年1月4日 星期一" in home.text
+    assert "2027年1月4日 星期一" in clerk.get("/?year=2026").text
+
+
+def test_the_new_year_keeps_the_offices_cut_off_day_and_is_stored_once(town: Township) -> None:
+    ReportYear.objects.update(cut_off=date(2026, 11, 20))
+    usual = Period(date(2027, 1, 1), date(2027, 11, 20))
+    assert period_of(town, 2027) == usual
+    assert years.do(TODAY)
+    assert not years.do(TODAY)
+    with time_machine.travel("2029-03-01"):
+        assert period_of(town, 2027) == usual
+
+
+@pytest.mark.today("2027-02-20")
+def test_last_years_report_is_offered_until_the_session(clerk: Client, town: Township) -> None:
+    assert "/report/new/?year=2026" in clerk.get("/").text
+    hold_session(town, date(2027, 2, 18))
+    assert "/report/new/?year=2026" not in clerk.get("/").text
+
+
+@pytest.mark.today("2027-02-20")
+def test_work_follows_the_clock_while_last_year_is_selected(clerk: Client, town: Township) -> None:
+    opinion = an_opinion(town, date(2027, 1, 5))
+    Opinion.objects.update(
+        route="unit",
+        unit=builders.a_unit(town),
+        handed_over_on=date(2027, 1, 5),
+        due_on=date(2027, 2, 10),
+    )
+    assert "逾期 10 天" in clerk.get("/?year=2026").text
+    Opinion.objects.update(received_on=date(2026, 11, 5))
+    step = clerk.get(f"/registers/opinions/{opinion.pk}/step/close/").text
+    assert value_in(step, "resulted_on") == "2027年2月20日"
+    assert value_in(clerk.get(NEW_OPINION).text, "received_on") == "2027年2月20日"
+
+
+@pytest.mark.parametrize(
+    ("typed", "day"), [("1月4日", TODAY), ("1.4", TODAY), ("12月30日", date(2026, 12, 30))]
+)
+def test_the_date_understood_is_stored_and_shown(clerk: Client, typed: str, day: date) -> None:
+    form = {"received_on": typed, "content": "路灯不亮"}
+    shown = f"“{typed}”即{day.year}年{day.month}月{day.day}日"
+    assert shown in clerk.post("/registers/opinions/counts/", form).text
+    assert shown in clerk.post(NEW_OPINION, form, follow=True).text
+    assert Opinion.objects.get().received_on == day
+
+
+def test_in_last_years_books_the_form_asks(clerk: Client) -> None:
+    clerk.get("/?year=2026")
+    page = clerk.post(NEW_OPINION, {"received_on": "1月4日", "content": "路灯不亮"}).text
+    assert re.findall('value="received_on=([^"]*)"', page) == ["2026年1月4日", "2027年1月4日"]
+    assert not Opinion.objects.exists()
+
+
+def test_every_register_reads_its_own_date_by_the_same_rule(town: Township) -> None:
+    known = Known(town, 2027)
+    for book in (book for book in REGISTERS if book.day and not book.is_roll):
+        for text, day in (("1月4日", TODAY), ("12月30日", date(2026, 12, 30))):
+            assert clean(book.slug, {book.day: text}, known, TODAY).values[book.day] == day
+        ahead = clean(book.slug, {book.day: "2027-06-02"}, known, TODAY)
+        assert ahead.is_right == bool(book.happening), book.slug
+
+
+def test_every_deadline_column_takes_the_next_such_day(town: Township) -> None:
+    deadlines = [
+        (slug, blank.name)
+        for slug in BY_SLUG
+        for blank in blanks_of(slug)
+        if blank.how is How.DAY and re.search("期限|时限|^应|^要求", blank.column.heading)
+    ]
+    assert len(deadlines) >= 5
+    for slug, name in deadlines:
+        typed = clean(slug, {name: "1月20日"}, Known(town, 2026), date(2026, 12, 29))
+        assert str(typed.values[name]) == "2027-01-20", slug
+
+
+@pytest.mark.parametrize(
+    ("text", "value"),
+    [
+        ("12月", Month(2026, 12)),
+        ("1月", Month(2027, 1)),
+        ("12月30日至1月2日", Span(date(2026, 12, 30), date(2027, 1, 2))),
+        ("2026年12月30日至1月2日", Span(date(2026, 12, 30), date(2027, 1, 2))),
+    ],
+)
+def test_months_and_spans_follow_the_rule(town: Township, text: str, value: object) -> None:
+    typed = clean("trainings", {"event__held_on": text}, Known(town, 2027), TODAY)
+    assert typed.values["event__held_on"] == value
+
+
+@pytest.mark.today("2026-12-29")
+def test_a_deadline_is_the_next_such_day_and_not_before_its_start(clerk, town) -> None:
+    step = f"/registers/opinions/{an_opinion(town, date(2026, 1, 5)).pk}/step/to-unit/"
+    page = clerk.get(step).text
+    form = {name: value_in(page, name) for name in ("seen", "handed_over_on")} | {"unit": "供电所"}
+    assert clerk.post(step, form | {"due_on": "2026-01-20"}).status_code == 422
+    chosen = clerk.post(step, form | {"due_on": "1月", "use": "due_on=2027年1月8日"})
+    assert value_in(chosen.text, "due_on") == "2027年1月8日"
+    clerk.post(step, form | {"due_on": "1月20日"})
+    assert Opinion.objects.get().due_on == date(2027, 1, 20)
+
+
+@pytest.mark.today("2026-12-29")
+def test_deadlines_of_review_opinions_and_notices_lie_ahead(clerk, officer, town) -> None:
+    heard = SpecialReport(township=town, topic="饮水安全", heard_on=date(2026, 12, 1))
+    follow = f"/registers/special-reports/{record(row=heard, by=OPERATOR).pk}/follow/"
+    clerk.post(follow, {"texts": "检修管网"})
+    clerk.post(follow, {"unit": "水利站", "until": "1月20日"})
+    assert SpecialReport.objects.get().due_on == date(2027, 1, 20)
+    notice = {"title": "报送总结", "words": "请报送。", "due_on": "1月8日", "towns": [town.pk]}
+    officer.post("/county/notices/new/", notice)
+    assert Circular.objects.get().due_on == date(2027, 1, 8)
+
+
+@pytest.mark.today("2026-12-29")
+def test_a_january_training_typed_in_december_is_asked_about(clerk: Client) -> None:
+    form = {"event__held_on": "1月12日", "event__title": "代表法"}
+    assert "是2026年1月12日还是2027年1月12日" in clerk.post("/registers/trainings/new/", form).text
+    assert not Event.objects.exists()
+
+
+def test_the_api_follows_the_same_rule(town: Township) -> None:
+    scopes = [Scope.OPINIONS, Scope.EVENTS]
+    _, key = issue(township=town, name="热线", scopes=scopes, days=30, today=TODAY, by=OPERATOR)
+    client = Client(headers={"Authorization": f"Bearer {key}"})
+
+    def send(path: str, **body: str):
+        return client.post(f"/api/v1/{path}", body, content_type="application/json")
+
+    assert send("opinions", content="路灯", received_on="12月30日").json()["day"] == "2026-12-30"
+    assert send("opinions", content="水渠", received_on="2027-12-30").status_code == 409
+    assert list(send("opinions", content="水渠", received_on="不详").json()["fields"]) == [
+        "received_on"
+    ]
+    assert Opinion.objects.get().received_on == date(2026, 12, 30)
+    assert send("events", kind="training", title="代表法", held_on="06-05").status_code == 409
+    send("events", kind="training", title="代表法", held_on="01-12", ended_on="01-13")
+    stored = Event.objects.values_list("held_on", "ended_on", "standing").get()
+    assert stored == (date(2027, 1, 12), date(2027, 1, 13), "planned")
+
+
+def test_a_stored_record_is_not_counted_before_its_date(town: Township) -> None:
+    some_opinions(town, 1, date(2027, 6, 2))
+
+    def received() -> object:
+        return count(Township.objects.all(), Period.year(2027))["opinions.received"].value
+
+    assert received() == 0
+    with time_machine.travel("2027-06-02 09:00+08:00"):
+        assert received() == 1
+
+
+def test_last_year_is_compared_up_to_the_same_day(clerk: Client) -> None:
+    assert clerk.get("/figures/").context["before"] == Period(date(2026, 1, 1), date(2026, 1, 4))
+
+
+@pytest.mark.today("2027-02-20")
+def test_the_county_opens_on_the_year_that_most_towns_report(officer, town) -> None:
+    others = [builders.a_township(code, f"{code}镇", town.county) for code in ("dong", "xi")]
+    for other in others:
+        store_year(other, 2026)
+    years.do(date(2027, 2, 20))
+    hold_session(town, date(2027, 1, 20))
+    assert officer.get("/county/").context["here"].year == 2026
+    hold_session(others[0], date(2027, 2, 18))
+    assert officer.get("/county/").context["here"].year == 2027
+
+
+def test_a_home_visit_is_preselected(clerk: Client) -> None:
+    assert 'name="form" value="home" checked' in clerk.get("/registers/visits/new/").text

@@ -1,0 +1,18 @@
+"""Put a subprocess on the tests' clock. Python imports this file from PYTHONPATH as it starts."""
+
+from __future__ import annotations
+
+import os
+import sys
+import time
+
+if offset := float(os.environ.get("TEST_CLOCK_OFFSET", "0")):
+    sys.modules["pytest"] = None  # time_machine would import it, which slows every start
+    try:
+        import time_machine
+    except ImportError:  # the Python of an installed package or of another program
+        pass
+    else:
+        time_machine.travel(time.time() + offset).start()
+    finally:
+        del sys.modules["pytest"]

@@ -1,0 +1,31 @@
+"""A clerk who is looking at last year's books types a date that fits both years."""
+
+from __future__ import annotations
+
+from datetime import date
+
+import pytest
+from playwright.sync_api import expect
+
+from daibiao.demo.accounts import ACCOUNTS
+from daibiao.people.models import Role
+from daibiao.plans.models import PlanItem
+from tests.stories.conftest import Desk
+
+pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.today("2026-01-05")]
+
+
+def test_the_form_asks_for_the_year_and_one_press_answers(desk: Desk) -> None:
+    item = PlanItem.objects.filter(township__code="qingshan", state="open").first()
+    desk.open("/")
+    desk.log_in(next(account.login for account in ACCOUNTS if account.role == Role.CLERK))
+    desk.open(f"/plans/{item.pk}/done/?year=2025")
+    field = desk.page.get_by_label("完成日期")
+    expect(field).to_have_value("2026年1月5日")
+    field.fill("1月4日")
+    field.press("Enter")
+    desk.page.get_by_role("button", name="改成 2026年1月4日").click()
+    field.press("Enter")
+    desk.reads("已登记完成")
+    item.refresh_from_db()
+    assert item.done_on == date(2026, 1, 4)
