@@ -8,13 +8,14 @@ from pathlib import Path
 
 from django_tasks import task
 
+from daibiao.catalogue import REGISTERS
 from daibiao.exchange.actions import Wish, confirm, preview
 from daibiao.exchange.asking.recording import Recorder
 from daibiao.exchange.examining.piece import Piece
 from daibiao.exchange.examining.verdicts import Verdict
 from daibiao.exchange.importing import jobfiles
 from daibiao.exchange.importing.jobfiles import Interrupted, Reporter, Stopped
-from daibiao.exchange.importing.opening import spoken_of, year_named
+from daibiao.exchange.importing.opening import sets_year, spoken_of, year_named
 from daibiao.exchange.importing.pieces import told_of
 from daibiao.exchange.kinds.jobs import ImportJob, JobQuestion, JobRow, JobSheet, JobState
 from daibiao.lib.refusal import Refused
@@ -128,7 +129,8 @@ def _year_of_first_books(job: ImportJob, verdict: Verdict, number: int) -> int |
     if job.year not in years:
         return years[-1]
     # days without a year were read as of the one that was proposed: what is written in full decides
-    named = year_named(sheet.top for sheet in job.sheets.filter(round=number))
+    yearly = [register.code for register in REGISTERS if sets_year(register)]
+    named = year_named(sheet.top for sheet in job.sheets.filter(round=number, register__in=yearly))
     return named if named != job.year else None
 
 

@@ -11,10 +11,21 @@ from daibiao.places.actions import set_report_year
 from daibiao.places.models import ReportYear, Township
 from daibiao.places.queries import period_of
 from daibiao.registers.author import Author
+from daibiao.registers.register import Register, Stage
 
 MONTHS = 12
 SHARE = 5  # a fifth of all days: a few of them always lie in the year before
 _YEAR = re.compile(r"(?<!\d)(20\d\d)(?=\s*[年./·-])")
+
+
+def sets_year(register: Register) -> bool:
+    """Return whether a register's dates show which year an upload belongs to.
+
+    Standing registers (roster, homes, equipment and so on) carry dates of any earlier year.
+    """
+    if register.stage is Stage.WHO or register.slug == "village-plans":
+        return False
+    return bool(register.day) or "year" in register.identity
 
 
 def year_named(tops: Iterable[Sequence[Sequence[str]]]) -> int | None:

@@ -38,6 +38,7 @@ from daibiao.exchange.sheets.contents import CONTENTS
 from daibiao.exchange.sheets.pages import EMPTY
 from daibiao.exchange.tables.of_elections import what_of
 from daibiao.lib.refusal import Refused
+from daibiao.web.desk.access import desk_of
 from daibiao.web.desk.imports.access import job_of
 from daibiao.web.desk.imports.asked import asked_of
 from daibiao.web.desk.imports.cuts import cut_of
@@ -71,6 +72,7 @@ def job(request: HttpRequest, pk: int) -> HttpResponse:
         slugs = {slug for slug, *_ in done.registers}
         context["uncountable"] = uncountable(job.township, job.year, slugs)
     _show_its_year(request, batch)
+    context["desk"] = desk_of(request)  # the year may just have changed
     return render(request, "desk/imports/ended.html", context)
 
 
