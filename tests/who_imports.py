@@ -34,6 +34,7 @@ IMPORTED_BY_POST = Who(reads=WRITERS, writes=WRITERS, answer=405, examples=IMPOR
 IMPORTS: dict[str, Who] = {
     "import/": Who(writes=WRITERS),
     "import/left/": Who(reads=WRITERS, writes=WRITERS, answer=405),
+    "import/overwritten/": Who(reads=WRITERS, writes=WRITERS, answer=405),
     "import/<int:pk>/": IMPORTED,
     "import/<int:pk>/progress/": replace(IMPORTED, answer=204),
     "import/<int:pk>/stop/": IMPORTED_BY_POST,

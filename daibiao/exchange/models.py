@@ -65,7 +65,9 @@ class Did(TextChoices):
 class ImportedRow(models.Model):
     """One row of one table that a line of a book speaks of.
 
-    `before` holds the old values of what the import changed, so that it can be undone.
+    `before` holds the old values of what the import changed, so that it can be undone. `restored`
+    is the decision on a change that overwrote another record: True if that record was restored,
+    False if the replacement was deliberate.
     """
 
     batch = models.ForeignKey(ImportBatch, on_delete=models.CASCADE, related_name="rows")
@@ -76,11 +78,17 @@ class ImportedRow(models.Model):
     line = models.PositiveIntegerField("行号")
     did = models.CharField("写入结果", max_length=8, choices=Did)
     before = SealedJSON("原值", default=dict)
+    restored = models.BooleanField("被覆盖的记录已恢复", null=True, blank=True)
 
     class Meta:
         verbose_name = "导入记录"
         ordering = ["pk"]
-        indexes = [models.Index(fields=["table", "row"])]
+        indexes = [
+            models.Index(fields=["table", "row"]),
+            models.Index(
+                fields=["batch"], name="importedrow_changed", condition=models.Q(did="changed")
+            ),
+        ]
 
     def __str__(self) -> str:
         return f"{self.file} {self.sheet} 第{self.line}行"

@@ -13,6 +13,7 @@ from daibiao.events.models import Event, EventKind
 from daibiao.events.standing import is_the_same, standing_on
 from daibiao.exchange.builders.common import OTHERS, Said, fields, hung, new_row
 from daibiao.exchange.builders.roll_calls import from_a_roll, is_untold, told_before
+from daibiao.exchange.drafting.corrections import correction_key
 from daibiao.exchange.drafting.drafts import Draft
 from daibiao.people.models import Person
 from daibiao.reading.known.happenings import Happenings, alike, is_congress, session_number
@@ -172,26 +173,13 @@ def _same_organiser(event: Event, resolved: Said) -> bool:
     return not held_by or not resolved.text("organiser") or held_by == resolved.text("organiser")
 
 
-def claim_events(resolved: Said) -> None:
-    """Note which known events this line tells of, before any line is taken for a correction."""
-    kind = EventKind(BY_SLUG[resolved.register].happening)
-    for happening in each_day(resolved):
-        row = proposed(happening, kind, title_of(happening))
-        known = _own(happening.context.happenings, row, happening, happening.get("deputy"))
-        if known is not None and known.pk is not None:
-            happening.context.claimed.add(known.pk)
-
-
 def _corrected(resolved: Said, row: Event) -> Event | None:
-    """The event that an earlier import read from this very line, if no other line tells of it."""
-    for event in resolved.context.told_by(resolved.source):
-        if event.pk in resolved.context.claimed or event.kind != row.kind:
-            continue
-        if event.held_on == row.held_on or plain(event.title) == plain(row.title):
-            resolved.context.claimed.add(event.pk)
-            resolved.context.happenings.also_on(row.held_on, event)
-            return event
-    return None
+    """Return the stored event that this row corrects, if the first pass found one."""
+    context = resolved.context
+    event = context.events.get(context.corrections.get(correction_key(row, resolved.source), 0))
+    if event is not None and event not in context.happenings.on(row.held_on):
+        context.happenings.also_on(row.held_on, event)
+    return event
 
 
 def _same_place(event: Event, row: Event) -> bool:

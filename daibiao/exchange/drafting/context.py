@@ -66,6 +66,8 @@ class ImportContext:
         self.had_roster = self.has_roster
         self._named: list[Person] = []
         self.left: list[Person] = []
+        # Primary keys of the records that rows correct, by `corrections.correction_key`.
+        self.corrections: dict[tuple[Any, ...], int] = {}
         self._know_places()
         self._know_happenings()
 
@@ -97,9 +99,7 @@ class ImportContext:
         self.reporters: dict[int, int] = dict(reports.values_list("event", "deputy"))
         held_by = Activity.objects.filter(event__township=self.township)
         self.organisers: dict[int, str] = dict(held_by.values_list("event", "organiser"))
-        self.claimed: set[int] = set()
-        self._events = {event.pk: event for event in events}
-        self._told_by: dict[Source, list[int]] | None = None
+        self.events = {event.pk: event for event in events}
         self.leave_lists: dict[int, LeaveList] = {}
         self.stages: dict[str, dict[str, Draft]] = {}  # matters that several sheets tell, by name
         self.roll_calls: dict[int, Any] = {}  # of sessions of the congress, by their event
@@ -209,24 +209,6 @@ class ImportContext:
 
     def person(self, pk: int) -> Person:
         return self._persons[pk]
-
-    @property
-    def knows_events(self) -> bool:
-        return bool(self._events)
-
-    def told_by(self, source: Source) -> list[Event]:
-        """The events that earlier imports read from this line."""
-        if self._told_by is None:
-            self._told_by = self._load_told() if self._events else {}
-        keys = self._told_by.get(source, ())
-        return [self._events[pk] for pk in keys if pk in self._events]
-
-    def _load_told(self) -> dict[Source, list[int]]:
-        by_source: dict[Source, list[int]] = defaultdict(list)
-        for pk, sources in lines_of(Event, self.township).items():
-            for source in sources:
-                by_source[source].append(pk)
-        return by_source
 
     def forget(self, row: Model) -> None:
         """A new row that will not be written after all: nobody may point at it."""

@@ -11,6 +11,7 @@ from daibiao.catalogue import BY_CODE, BY_SLUG
 from daibiao.exchange.builders.common import Said, plain_row
 from daibiao.exchange.drafting.context import ImportContext, lines_of
 from daibiao.exchange.drafting.drafts import Source
+from daibiao.exchange.drafting.similarity import Similarity, compare_text
 from daibiao.exchange.examining.headcounts import CAME, HeadCounts
 from daibiao.reading.known.spelling import plain
 from daibiao.reading.lines import MAY_BE_TOLD, Line, Problem, RowKind, Severity
@@ -100,7 +101,10 @@ class Questions:
         others = [
             text
             for text, lines in lines_by_text.items()
-            if text != own and line not in lines and _counted_together(line, lines)
+            if text != own
+            and line not in lines
+            and _counted_together(line, lines)
+            and not _is_retyped(text, own, lines)
         ]
         lines_by_text.setdefault(own, set()).add(line)
         return bool(others) and not is_known
@@ -119,6 +123,11 @@ class Questions:
                 sources |= {STORED, *lines.get(pk, ())}
             self.known_facts[rule.code] = facts
         return self.known_facts[rule.code]
+
+
+def _is_retyped(stored: str, text: str, lines: set[Source]) -> bool:
+    """Return whether `text` fixes a typo in an imported record, wherever its row has moved."""
+    return {STORED} < lines and compare_text(stored, text) is Similarity.LIKELY
 
 
 def _counted_together(line: Source, lines: set[Source]) -> bool:

@@ -9,12 +9,12 @@ from dataclasses import dataclass, field, replace
 from itertools import groupby, islice
 from pathlib import Path
 
-from daibiao.catalogue import BY_CODE, BY_SLUG, HAPPENINGS
+from daibiao.catalogue import BY_CODE, BY_SLUG
 from daibiao.exchange.builders import AFTER, ORDER
-from daibiao.exchange.builders.happening import claim_events
 from daibiao.exchange.builders.roster import levels_listed
 from daibiao.exchange.builders.stages import note_stages
 from daibiao.exchange.drafting.context import ImportContext
+from daibiao.exchange.drafting.corrections import correction_key
 from daibiao.exchange.drafting.drafts import Draft
 from daibiao.exchange.examining.deciding import Decisions
 from daibiao.exchange.examining.facts import DEFINES_PERSONS
@@ -29,13 +29,14 @@ from daibiao.exchange.examining.piece import (
     state_of,
 )
 from daibiao.exchange.examining.questions import Questions
-from daibiao.exchange.examining.resolving import resolve
 from daibiao.exchange.examining.uncounted import lacked, summed
 from daibiao.exchange.examining.verdicts import Asked, FileVerdict, RowState, SheetVerdict, Verdict
 from daibiao.exchange.examining.waiting import MAY_WAIT, Waiting
 from daibiao.exchange.explained.own_codes import may_explain
+from daibiao.exchange.importing.first_pass import find_corrections
 from daibiao.exchange.importing.kept_books import Kept
 from daibiao.exchange.importing.learning import hints_of
+from daibiao.exchange.importing.opening import sets_year
 from daibiao.exchange.models import Did
 from daibiao.exchange.sheets.pages import pages
 from daibiao.exchange.storing.prepared import Prepared
@@ -88,8 +89,10 @@ class Run:
         for piece in pieces:
             if piece.slug in HEAD_COUNTS and piece.page.register:
                 self.heads.read(piece.page.register, piece.page.lines)
-        if not self.context.knows_events:
-            let_rows_go(pieces)
+        self.context.corrections = find_corrections(
+            pieces, self.context, self.decisions, self.heads, self.progress
+        )
+        let_rows_go(pieces)
         store = Store(self.context)
         questions = Questions(self.heads)
         for slug, same in groupby(pieces, key=lambda piece: piece.slug):
@@ -153,9 +156,8 @@ class Run:
         return pieces
 
     def _piece(self, piece: Piece, examiner: Examiner, store: Store) -> None:
-        if self.context.knows_events:
-            self._claim(piece)
-        lines, day = piece.lines, BY_SLUG[piece.slug].day if piece.says_its_year else ""
+        lines, register = piece.lines, BY_SLUG[piece.slug]
+        day = register.day if sets_year(register) and piece.says_its_year else ""
         while chunk := list(islice(lines, CHUNK)):
             done = [examiner.examine(line, piece.source(line.row)) for line in chunk]
             for examined in done if piece.rows else ():
@@ -171,15 +173,9 @@ class Run:
             lined = piece.verdict.states.keys()
             piece.verdict.ignored = sum(row not in lined for row in piece.page.kinds)
 
-    def _claim(self, piece: Piece) -> None:
-        """Which known events the lines of a book repeat unchanged."""
-        if piece.slug in HAPPENINGS:
-            for line in piece.page.lines:
-                resolved, _ = resolve(self.context, line, piece.source(line.row))
-                claim_events(resolved)
-
     def _settle(self, piece: Piece, done: list[Examined], store: Store) -> None:
         store.settle([draft for examined in done for draft in examined.drafts])
+        done = self._without_outdated(piece, done)
         states = [examined.state or state_of(examined) for examined in done]
         self._drop(done, states)
         self.listener(piece, done, states)
@@ -199,7 +195,31 @@ class Run:
                 piece.verdict.problems.append(
                     Asked(examined.line.row, column, problem, answered, examined.line.register)
                 )
-        self._prepare(writable)
+        # Re-reading a kept copy must not record its rows as seen in this batch's upload.
+        self._prepare(
+            [
+                d
+                for d in writable
+                if not (d.did is Did.SAME and piece.rows and piece.rows.get(d.source.line))
+            ]
+        )
+
+    def _without_outdated(self, piece: Piece, done: list[Examined]) -> list[Examined]:
+        """Drop the lines of a kept copy whose records the upload corrects.
+
+        They would write the old values back, or wait on and return later as duplicates.
+        """
+        corrections = self.context.corrections
+        if piece.book is None or not corrections:
+            return done
+        corrected = {(key[0], pk) for key, pk in corrections.items()}
+
+        def is_outdated(draft: Draft) -> bool:
+            return (type(draft.row), draft.target.pk) in corrected and correction_key(
+                draft.row, draft.source
+            ) not in corrections
+
+        return [line for line in done if not any(map(is_outdated, line.drafts))]
 
     def _drop(self, done: list[Examined], states: list[RowState]) -> None:
         """A wrong line takes with it the new rows that it proposed, and what points at them."""

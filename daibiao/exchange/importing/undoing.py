@@ -63,6 +63,10 @@ def _demand_untouched(batch: ImportBatch) -> None:
         raise LaterEdits(
             f"第{batch.pk}批导入还在写入时，已有人改过其中的内容，整批撤销会丢掉这些修改，没有撤销。"
         )
+    if batch.rows.filter(did=Did.CHANGED, restored=True).exists():
+        raise LaterEdits(
+            f"第{batch.pk}批导入覆盖的记录已经恢复，不能整批撤销。请逐条作废不需要的记录。"
+        )
     mine = batch.rows.exclude(did=Did.SAME)
     later = ImportedRow.objects.filter(
         batch__township=batch.township, batch__pk__gt=batch.pk, batch__undone_at=None

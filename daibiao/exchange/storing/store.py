@@ -14,11 +14,14 @@ from django.db.models import Field, ForeignKey, Model, TextField
 from daibiao.catalogue import REGISTERS
 from daibiao.events.models import Event
 from daibiao.exchange.drafting.context import ImportContext
+from daibiao.exchange.drafting.corrections import correction_key
 from daibiao.exchange.drafting.drafts import Draft, Source
-from daibiao.exchange.drafting.keys import LOOKED_UP, identity_of, keys_in, part_of_key
-from daibiao.exchange.models import Did, ImportedRow
+from daibiao.exchange.drafting.keys import LOOKED_UP, identity_of, keys_in
+from daibiao.exchange.drafting.similarity import are_distinct
+from daibiao.exchange.models import Did
 from daibiao.exchange.storing.belongings import differences
 from daibiao.matters.models import Opinion, Suggestion
+from daibiao.places.models import District
 from daibiao.reading.known.spelling import plain
 from daibiao.registers.checking import check, check_all
 from daibiao.registers.listed import register_of
@@ -53,6 +56,7 @@ class Store:
         self._stored: dict[type[Model], dict[int, int]] = {}
         self._told: dict[type[Model], dict[int, Source]] = defaultdict(dict)
         self._matched: dict[type[Model], set[int]] = defaultdict(set)
+        self._namesakes: dict[tuple[type[Model], int], list[int]] = defaultdict(list)
 
     def settle(self, drafts: Iterable[Draft]) -> None:
         """Say of each draft whether it adds, changes, or repeats; nothing is written."""
@@ -94,19 +98,37 @@ class Store:
                 self._matched[table].add(stored[hashed])
             else:
                 new.append(draft)
-        if stored and new:
-            for draft, pk in self._by_their_line(table, new):
+        for draft in new if self._context.corrections else ():
+            pk = self._context.corrections.get(correction_key(draft.row, draft.source))
+            if pk is not None and pk not in self._matched[table]:
+                self._matched[table].add(pk)
                 waiting[pk].append(draft)
+        self._load_known(table, waiting)
+
+    def _load_known(self, table: type[Model], waiting: dict[int, list[Draft]]) -> None:
+        """Set `known` on drafts, given by the primary key of the record they matched."""
         for row in table._default_manager.filter(pk__in=list(waiting)):
             for draft in waiting[row.pk]:
                 draft.known = row
+                if are_distinct(table, vars(row), vars(draft.row)):
+                    draft.known = self._namesake(draft)
+
+    def _namesake(self, draft: Draft) -> Model | None:
+        """Return the draft's own record among the stored ones that share its identity."""
+        table = type(draft.row)
+        rows = table._default_manager.filter(pk__in=self._namesakes[table, hash(draft.key)])
+        return next((r for r in rows if not are_distinct(table, vars(r), vars(draft.row))), None)
 
     def _stored_keys(self, table: type[Model]) -> dict[int, int]:
         if table not in self._stored:
             mine = {township_path(table): self._context.township}
             rows = table._default_manager.filter(**mine).order_by()
             values = rows.values_list("pk", *identity_of(table)).iterator(5000)
-            self._stored[table] = dict(keys_in(table, values))
+            stored = self._stored[table] = {}
+            for mark, pk in keys_in(table, values):
+                if mark in stored:
+                    self._namesakes[table, mark].append(stored[mark])
+                stored[mark] = pk
             if table in HIDDEN:
                 # who asked for secrecy stood in the books that were kept before
                 names = [HIDDEN[table].get(name, name) for name in identity_of(table)]
@@ -114,39 +136,14 @@ class Store:
                 self._stored[table] |= dict(keys_in(table, secret))
         return self._stored[table]
 
-    def _by_their_line(self, table: type[Model], new: list[Draft]) -> list[tuple[Draft, int]]:
-        """Rows that an earlier import read from the very line that now says something else."""
-        lines: dict[Source, list[int]] = defaultdict(list)
-        imported = ImportedRow.objects.filter(
-            table=table._meta.label,
-            batch__township=self._context.township,
-            batch__undone_at=None,
-            file__in={draft.source.file for draft in new},
-            line__in={draft.source.line for draft in new},
-        ).exclude(did=Did.SAME)
-        for file, sheet, line, pk in imported.values_list("file", "sheet", "line", "row"):
-            if pk not in lines[Source(file, sheet, line)]:
-                lines[Source(file, sheet, line)].append(pk)
-        keys = self._keys_of(table, {pk for rows in lines.values() for pk in rows})
-        pairs = []
-        for draft in new:
-            rows = lines.get(draft.source, ())
-            free = {p: keys[p] for p in rows if p in keys and p not in self._matched[table]}
-            if (nearest := most_alike(draft.key, free)) is not None:
-                self._matched[table].add(nearest)
-                pairs.append((draft, nearest))
-        return pairs
-
-    @staticmethod
-    def _keys_of(table: type[Model], pks: set[int]) -> dict[int, tuple[Any, ...]]:
-        rows = table._default_manager.filter(pk__in=pks).values_list("pk", *identity_of(table))
-        return {row[0]: tuple(part_of_key(value) for value in row[1:]) for row in rows}
-
     def _compare(self, draft: Draft) -> None:
         if draft.twin is not None:
             return
         if draft.known is None:
             draft.did = Did.ADDED
+        elif _is_another_district(draft):
+            draft.did, draft.wrong_field = Did.CHANGED, "number"
+            draft.wrong = "此编号已用于其他村的选区，请改用新编号，或在选区台账中修改原记录"
         else:
             draft.did = Did.CHANGED if self._overlay(draft, draft.known) else Did.SAME
             if draft.known.pk is None:
@@ -205,15 +202,18 @@ def _is_derived(table: type[Model]) -> bool:
     return register is not None and register.derive is not None
 
 
-def most_alike(key: tuple[Any, ...], rows: dict[int, tuple[Any, ...]]) -> int | None:
-    """The one row that is nearest to the key, if at least half of what tells it apart agrees."""
-    agreed = {
-        pk: sum(bool(a == b) for a, b in zip(stored, key, strict=True))
-        for pk, stored in rows.items()
-    }
-    most = max(agreed.values(), default=0)
-    nearest = [pk for pk, many in agreed.items() if many == most]
-    return nearest[0] if len(nearest) == 1 and most * 2 >= len(key) else None
+def _is_another_district(draft: Draft) -> bool:
+    """Return whether the draft reuses the number of a stored district for other villages.
+
+    Numbers are unique, so such a row can neither be added nor be taken for a correction.
+    """
+    known, row = draft.known, draft.row
+    if not (isinstance(known, District) and isinstance(row, District) and known.pk):
+        return False
+    old, new = set(known.villages.all()), set(draft.many.get("villages") or ())
+    sizes = [(known.population, row.population), (known.voters, row.voters)]
+    same_size = any(was and was == now for was, now in sizes)
+    return bool(old and new) and old.isdisjoint(new) and not same_size
 
 
 def _is_hidden(field: Field[Any, Any], known: Model) -> bool:

@@ -7,22 +7,40 @@ from collections.abc import Iterator
 
 from django.db import DatabaseError
 
+from daibiao.exchange.recovery.finding import find_overwrites
+from daibiao.exchange.recovery.restoring import dismiss, restore
 from daibiao.ops.checks import CHECKS, Check
 from daibiao.ops.output import answer, progress, say
 from daibiao.ops.sentences import sentence
 from daibiao.registers import search
+from daibiao.registers.author import Author
 
 UNSOUND = 1
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("--mend", action="store_true", help="先按台账重建检索索引，再检查")
+    parser.add_argument(
+        "--restore-overwritten",
+        nargs="*",
+        type=int,
+        metavar="编号",
+        help="先恢复被导入覆盖的记录，现记录同时保留；不写编号则全部恢复",
+    )
+    parser.add_argument(
+        "--dismiss-overwritten",
+        nargs="+",
+        type=int,
+        metavar="编号",
+        help="确认这些记录是有意替换的，不再提醒",
+    )
     parser.add_argument("--json", action="store_true", help="输出一个 JSON 文档")
 
 
 def run(args: argparse.Namespace) -> int:
     if args.mend:
         progress(f"检索索引已按{search.build()}行台账重建。")
+    _review_overwrites(args.restore_overwritten, args.dismiss_overwritten)
     results = []
     for check in CHECKS:
         progress(f"检查{check.name}……")
@@ -38,6 +56,20 @@ def run(args: argparse.Namespace) -> int:
             for problem in result["problems"] if isinstance(result["problems"], list) else ():
                 say(f"    {problem}")
     return 0 if is_sound else UNSOUND
+
+
+def _review_overwrites(to_restore: list[int] | None, to_dismiss: list[int] | None) -> None:
+    """Dismiss first, so that an empty `to_restore` (meaning all) leaves those out."""
+    by = Author.operator()
+    if to_dismiss:
+        progress(f"已确认{dismiss(numbers=to_dismiss, by=by)}条记录无需恢复。")
+    if to_restore is not None:
+        numbers = to_restore or [found.note.pk for found in find_overwrites()]
+        outcome = restore(numbers=numbers, by=by)
+        for message in (f"已恢复{outcome.restored}条记录。", *outcome.failures):
+            progress(message)
+        if outcome.restored:
+            progress("现记录可能沿用了原记录的电话、办理情况等内容，请核对。")
 
 
 def problems_of(check: Check) -> Iterator[str]:

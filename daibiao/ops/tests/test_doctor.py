@@ -12,14 +12,17 @@ from pytest_django import Settings
 from daibiao.audit.models import Entry
 from daibiao.configuration import Configuration
 from daibiao.demo.builders import OPERATOR, a_county, a_township, some_opinions
+from daibiao.exchange.tests.test_overwritten import an_overwritten_opinion
 from daibiao.files.actions import Brought, attach
 from daibiao.files.store import path_of
 from daibiao.matters.models import Opinion
-from daibiao.ops.checks import CHECKS, schema
+from daibiao.ops.checks import CHECKS, overwritten, schema
 from daibiao.ops.commands import doctor
 from daibiao.ops.parser import Parser
 from daibiao.ops.tests.test_archive import a_backup
+from daibiao.places.models import Township
 from daibiao.registers import wordtable
+from tests import desk
 
 pytestmark = pytest.mark.django_db
 
@@ -106,3 +109,18 @@ def test_a_newest_backup_that_is_cut_off_is_found(
     assert unsound(capsys) == []
     newest.write_bytes(newest.read_bytes()[:-100])
     assert unsound(capsys) == ["newest_backup"]
+
+
+@pytest.mark.parametrize("deliberate", [False, True])
+def test_an_overwritten_record_is_restored_unless_dismissed(
+    capsys: pytest.CaptureFixture[str], tmp_path: Path, *, deliberate: bool
+) -> None:
+    Township.objects.update(code="other", name="别山镇")
+    desk.office()
+    number = an_overwritten_opinion(tmp_path)
+    (problem,) = overwritten.problems()
+    assert f"--restore-overwritten {number}" in problem
+    options = ["--dismiss-overwritten", str(number)] if deliberate else []
+    assert not {"audit", "figures"} & {*unsound(capsys, *options, "--restore-overwritten")}
+    assert not list(overwritten.problems())
+    assert Opinion.objects.filter(speaker="高田").exists() is not deliberate

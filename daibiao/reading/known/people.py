@@ -55,6 +55,13 @@ def _another(a: Person, b: Person) -> bool:
     return bool(births or (a.sex and b.sex and a.sex != b.sex))
 
 
+def _is_namesake(a: Person, b: Person) -> bool:
+    """Return whether birth year and also sex or phone differ: more than one corrected cell."""
+    pairs = ((a.birth[:4], b.birth[:4]), (a.sex, b.sex), (plain(a.phone), plain(b.phone)))
+    birth, sex, phone = (bool(one and other and one != other) for one, other in pairs)
+    return birth and (sex or phone)
+
+
 def tells_age(note: str) -> bool:
     """Whether what stands behind a name says which of two is meant: 王丽娟（大）."""
     return bool(_ELDER.fullmatch(note) or _YOUNGER.fullmatch(note))
@@ -116,6 +123,7 @@ class People:
             return (self._by_id_number[described.id_number],)
         named = self._by_name.get(described.name, ())
         named = [p for p in named if not (described.id_number and p.id_number)]
+        named = [p for p in named if not _is_namesake(described, p)]
         for kept in (
             [p for p in named if described.phone and described.phone == p.phone],
             [p for p in named if described.village and described.village == p.village],

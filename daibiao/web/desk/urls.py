@@ -26,6 +26,7 @@ from daibiao.web.desk.imports import asked as import_asked
 from daibiao.web.desk.imports import columns as import_columns
 from daibiao.web.desk.imports import cuts as import_cuts
 from daibiao.web.desk.imports import job as import_job
+from daibiao.web.desk.imports import overwritten as import_overwritten
 from daibiao.web.desk.imports import undoing as import_undoing
 from daibiao.web.desk.imports import views as imports
 from daibiao.web.desk.numbers import term as term_figures
@@ -73,6 +74,7 @@ urlpatterns = [
     path("charts/", numbers.charts, name="charts"),
     path("import/", imports.imports, name="import"),
     path("import/left/", imports.go_on, name="import-left"),
+    path("import/overwritten/", import_overwritten.review, name="import-overwritten"),
     path("import/<int:pk>/", import_job.job, name="import-job"),
     path("import/<int:pk>/progress/", import_job.progress, name="import-progress"),
     path("import/<int:pk>/stop/", import_job.stop, name="import-stop"),

@@ -6,6 +6,7 @@ from datetime import date, timedelta
 from pathlib import Path
 
 import pytest
+import time_machine
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.db import connection
 from django.db.models import F
@@ -18,6 +19,7 @@ from daibiao.demo.builders import a_report, a_township, an_account
 from daibiao.exchange import tasks
 from daibiao.exchange.importing.left_over import left_in
 from daibiao.exchange.models import ImportBatch, ImportJob, JobRow, JobState
+from daibiao.exchange.tests.test_overwritten import an_overwritten_opinion
 from daibiao.matters.kinds.opinions import Opinion
 from daibiao.people.models import Role
 from daibiao.places.models import ReportYear, Township
@@ -256,3 +258,55 @@ def test_an_answer_finds_its_row_after_another_look(clerk: Client, tmp_path: Pat
     again = {"question": row.problems[0]["question"], "pick": "2025年9月30日"}
     answer = clerk.post(f"/import/{job.pk}/reply/", again, follow=True)
     assert "不用再答" in answer.content.decode()
+
+
+@time_machine.travel("2026-12-29 10:00+08:00")
+@pytest.mark.parametrize(
+    ("name", "text"),
+    [
+        (
+            "代表名册",
+            "姓名,性别,代表级别,当选时间\n高田,男,镇,2023年1月5日\n何苗,女,镇,2023年1月5日",
+        ),
+        ("代表之家", "代表之家名称,建成时间,面积\n柳湾村代表之家,2023年1月5日,40"),
+    ],
+)
+def test_a_standing_register_keeps_the_year_in_the_box(
+    town: Township, name: str, text: str
+) -> None:
+    clerk = Client()
+    clerk.force_login(an_account(Role.CLERK, town))
+    file = SimpleUploadedFile(f"{name}.csv", text.encode())
+    clerk.post("/import/", {"year": "2026", "files": [file]})
+    job = ImportJob.objects.get()
+    assert (job.year, job.likely_year) == (2026, None)
+    clerk.post(f"/import/{job.pk}/write/", follow=True)
+    assert [row.year for row in ReportYear.objects.all()] == [2026]
+    assert clerk.session["year"] == 2026
+
+
+def test_the_result_page_shows_the_imported_year(
+    clerk: Client, town: Township, tmp_path: Path
+) -> None:
+    ReportYear.objects.create(
+        township=town, year=2026, first=date(2026, 1, 1), cut_off=date(2026, 12, 31)
+    )
+    job = upload(clerk, tmp_path, GOOD)
+    assert clerk.post(f"/import/{job.pk}/write/", follow=True).context["desk"].year == 2025
+
+
+@pytest.mark.parametrize(("button", "records"), [({}, 2), ({"dismiss": "1"}, 1)])
+def test_a_clerk_settles_an_overwritten_record(
+    tmp_path: Path, button: dict[str, str], records: int
+) -> None:
+    clerk, stranger = Client(), Client()
+    clerk.force_login(an_account(Role.CLERK, desk.office()))
+    stranger.force_login(an_account(Role.CLERK, a_township("bieshan", "别山镇")))
+    form = {"number": [str(an_overwritten_opinion(tmp_path)), "x", "9" * 30], **button}
+    assert "水窖漏水" not in stranger.post("/import/overwritten/", form, follow=True).text
+    page = clerk.get("/import/").text
+    assert "水窖漏水" in page
+    assert "高田" not in page
+    assert "水窖漏水" not in clerk.post("/import/overwritten/", form, follow=True).text
+    assert "无需重复操作" in clerk.post("/import/overwritten/", form, follow=True).text
+    assert Opinion.objects.count() == records

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import secrets
 from collections.abc import Callable
+from itertools import islice
 from typing import Any
 
 from django.contrib import messages
@@ -17,6 +18,7 @@ from daibiao.exchange.background import jobs
 from daibiao.exchange.background.jobs import NotUploaded, Upload
 from daibiao.exchange.importing.left_over import close, files_of, left_by_year, left_in
 from daibiao.exchange.models import ImportBatch
+from daibiao.exchange.recovery.finding import find_overwrites
 from daibiao.lib.refusal import Refused
 from daibiao.web.desk.access import desk_of
 from daibiao.web.desk.imports.access import writing_desk
@@ -25,6 +27,7 @@ from daibiao.web.kept import typed_before
 from daibiao.web.paging import Page
 
 BATCHES_A_PAGE = 20
+OVERWRITTEN_SHOWN = 20
 STEPS = ("选文件", "对列名", "核对", "写入")
 EARLIEST, YEARS_AHEAD = 1980, 1
 
@@ -37,7 +40,11 @@ def imports(request: HttpRequest) -> HttpResponse:
         return _upload(request)
     batches = ImportBatch.objects.filter(township=desk.town, going_since=None)
     page = Page.asked(request, batches.count(), BATCHES_A_PAGE)
+    found = find_overwrites(desk.town.pk) if desk.may_write else ()
+    overwritten = list(islice(found, OVERWRITTEN_SHOWN + 1))
     context = {
+        "overwritten": overwritten[:OVERWRITTEN_SHOWN],
+        "more_overwritten": len(overwritten) > OVERWRITTEN_SHOWN,
         "desk": desk,
         "steps": STEPS,
         "ticket": secrets.token_urlsafe(24),

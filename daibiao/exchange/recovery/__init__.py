@@ -1,0 +1,1 @@
+"""Find records that an import overwrote with different ones, and restore them."""

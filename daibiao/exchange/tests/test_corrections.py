@@ -1,0 +1,150 @@
+"""Importing a file of the same name again corrects records and never overwrites other ones."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+import time_machine
+
+from daibiao.exchange.importing import running
+from daibiao.exchange.recovery.finding import find_overwrites
+from daibiao.households.models import Visit
+from daibiao.matters.models import Opinion
+from daibiao.places.models import District, Township
+from tests import desk
+
+pytestmark = pytest.mark.django_db
+
+OPINIONS = "群众意见:日期,反映人,所在村,反映内容"
+VISITS = "走访记录:走访日期,走访代表,户主,所在村"
+TRAININGS = "培训台账:培训时间,培训内容,培训地点,代表人数"
+SUGGESTIONS = "代表建议:序号,提出日期,建议标题,领衔代表,建议内容"
+ROSTER = "代表名册:姓名,性别,出生年月,所在村,代表级别"
+THREE = (
+    "2025.12.1,高田,东坡村,水窖漏水",
+    "2025.12.2,何苗,东坡村,路灯",
+    "2025.12.3,林谷,上河村,渠道",
+)
+FIXED = (
+    "2025.12.2,何苗,东坡村,路等",
+    "2025.12.4,林谷,上河村,渠道",
+    "2025.12.1,高天,东坡村,水窖漏水",
+)
+
+
+@pytest.fixture(autouse=True)
+def office() -> Iterator[Township]:
+    with time_machine.travel("2025-12-29 10:00+08:00"):
+        yield desk.office()
+
+
+def load(folder: Path, sheet: str, *rows: str) -> dict[str, int]:
+    """Import rows under `sheet` ("name:headings") and return the counts that are not zero."""
+    name, headings = sheet.split(":")
+    file = folder / f"{name}.csv"
+    file.write_text("\n".join((headings, *rows)), encoding="utf-8")
+    counts = desk.imported(Township.objects.get(code="qingshan"), file).counts
+    return {state: count for state, count in counts.items() if count and state != "ignored"}
+
+
+def visits(month: int) -> list[str]:
+    return [f"2025.{month}.5,王春生,{head},东坡村" for head in ("高田", "何苗", "林谷")]
+
+
+@pytest.mark.parametrize("chunk", [1, 4000])
+def test_moved_rows_correct_their_own_records(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, chunk: int
+) -> None:
+    monkeypatch.setattr(running, "CHUNK", chunk)
+    load(tmp_path, OPINIONS, *THREE)
+    assert load(tmp_path, OPINIONS, *FIXED) == {"changed": 3}
+    stored = Opinion.objects.order_by("pk").values_list("received_on__day", "speaker", "content")
+    assert list(stored) == [(1, "高天", "水窖漏水"), (2, "何苗", "路等"), (4, "林谷", "渠道")]
+    assert not list(find_overwrites())
+
+
+@pytest.mark.parametrize(
+    ("sheet", "first", "second"),
+    [
+        (OPINIONS, THREE, ["2025.12.8,马兰,东坡村,垃圾乱倒", "2025.12.9,石磊,东坡村,桥栏断了"]),
+        (OPINIONS, THREE[:1], ["2025.12.1,高田,东坡村,垃圾乱倒"]),
+        (OPINIONS, THREE[:1], ["2025.12.1,马兰,东坡村,水窖漏水"]),
+        (VISITS, visits(3), visits(4)),
+        (TRAININGS, ["2025.3.4,代表法,镇政府,30"], ["2025.3.4,苹果修剪,镇政府,30"]),
+        (TRAININGS, ["2025.3.4,代表法,镇政府,30"], ["2025.9.4,代表法,镇政府,30"]),
+        (TRAININGS, ["2025.3.4,第一期代表培训,镇政府,30"], ["2025.3.4,第二期代表培训,镇政府,30"]),
+        (SUGGESTIONS, ["1,2025.3.4,关于修路的建议,王春生,"], ["1,2025.3.4,关于修桥的建议,李二梅,"]),
+        (
+            SUGGESTIONS,
+            ["1,2025.3.4,关于修路的建议,王春生,硬化东坡村道"],
+            ["1,2025.3.4,关于修路的建议,李二梅,拓宽产业路"],
+        ),
+        (ROSTER, ["马兰,女,1960.3,东坡村,镇"], ["马兰,男,1988.7,东坡村,镇"]),
+    ],
+)
+def test_other_records_are_added(
+    tmp_path: Path, sheet: str, first: list[str], second: list[str]
+) -> None:
+    assert load(tmp_path, sheet, *first) == {"new": len(first)}
+    assert load(tmp_path, sheet, *second) == {"new": len(second)}
+    assert load(tmp_path, sheet, *first) == {"same": len(first)}
+    assert load(tmp_path, sheet, *second) == {"same": len(second)}
+
+
+@pytest.mark.parametrize(
+    ("sheet", "first", "fixed"),
+    [
+        (VISITS, visits(3), "2025.3.15,王春生,高田,东坡村"),
+        (VISITS, visits(3), "2025.3.5,李二梅,高田,东坡村"),
+        (VISITS, visits(3), "2025.3.5,王春生,高天,东坡村"),
+        (OPINIONS, THREE, "2025.12.1,高田,下河村,水窖漏水"),
+        (
+            TRAININGS,
+            ["2025.3.4,苹果修建,镇政府,30", "2025.5.4,代表法,镇政府,20"],
+            "2025.3.4,苹果修剪,镇政府,30",
+        ),
+        (
+            SUGGESTIONS.replace("序号", "编号"),
+            ["1,2025.3.4,关于修路的建义,王春生,", "2,2025.3.4,增设路灯,李二梅,"],
+            "1,2025.3.4,关于修路的建议,王春生,",
+        ),
+    ],
+)
+def test_one_corrected_cell_is_a_change(
+    tmp_path: Path, sheet: str, first: list[str], fixed: str
+) -> None:
+    load(tmp_path, sheet, *first)
+    assert load(tmp_path, sheet, *first[1:], fixed) == {"changed": 1, "same": len(first) - 1}
+    # Visits wait for their households, so the uncorrected file is read again with later imports.
+    load(tmp_path, "联系户台账:户主,所在村,家庭人口,联系代表", "高田,东坡村,4,王春生")
+    assert Visit.objects.count() == (3 if sheet == VISITS else 0)
+    assert load(tmp_path, sheet, fixed, *first[1:]) == {"same": len(first)}
+    assert not list(find_overwrites())
+
+
+def test_a_record_further_down_is_not_missing(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(running, "CHUNK", 1)
+    load(tmp_path, OPINIONS, *THREE)
+    assert load(tmp_path, OPINIONS, FIXED[2], *THREE) == {"new": 1, "same": 3}
+
+
+def test_two_candidates_for_one_record_are_both_new(tmp_path: Path) -> None:
+    load(tmp_path, OPINIONS, *THREE)
+    rival = "2025.12.5,高田,东坡村,水窖漏水"
+    assert load(tmp_path, OPINIONS, FIXED[2], rival, *THREE[1:]) == {"new": 2, "same": 2}
+
+
+def test_a_sheet_of_the_last_two_months_keeps_the_month_before(tmp_path: Path) -> None:
+    load(tmp_path, VISITS, *visits(1), *visits(2))
+    assert load(tmp_path, VISITS, *visits(2), *visits(3)) == {"new": 3, "same": 3}
+
+
+def test_a_reused_district_number_is_refused(tmp_path: Path) -> None:
+    sheet = "选区划分:选区编号,选区范围,人口数,选民数,代表名额"
+    load(tmp_path, sheet, "1,东坡村,900,700,2")
+    assert load(tmp_path, sheet, "1,上河村,500,400,1") == {"wrong": 1}
+    assert District.objects.get().population == 900

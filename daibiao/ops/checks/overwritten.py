@@ -1,0 +1,19 @@
+"""Report records that an import overwrote with different ones."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from daibiao.exchange.recovery.finding import find_overwrites
+
+
+def problems() -> Iterator[str]:
+    """Yield one message for each overwritten record, with the commands that settle it."""
+    for found in find_overwrites():
+        note = found.note
+        yield (
+            f"编号{note.pk}：{note.batch.township}{found.register.name}的“{found.old_summary}”"
+            f"被第{note.batch_id}批导入（{note.file}）覆盖为“{found.new_summary}”。"
+            f"恢复请运行 daibiao doctor --restore-overwritten {note.pk}；"
+            f"确属有意替换，请改用 --dismiss-overwritten {note.pk}。"
+        )
