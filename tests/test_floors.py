@@ -44,6 +44,7 @@ WRITERS = {
     "rollup/asking_tables.py": "keeps files of notices and tables that came back, noted in the log",
     "rollup/circulars.py": "a notice to many townships and their receipts, noted in the log",
     "entries/actions.py": "tears off a form; the row goes through registers.actions",
+    "exchange/recovery/restoring.py": "import notes only; records go through the actions",
     "exchange/importing/before_roster.py": "notes which books wait for the roster, no register row",
     "exchange/importing/kept_books.py": "keeps the bytes of books that wait, no register row",
     "exchange/storing/loading.py": "opens the batch that an import belongs to",

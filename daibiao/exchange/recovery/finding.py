@@ -72,7 +72,7 @@ class Overwrite:
 @cache
 def _tables() -> dict[str, type[Model]]:
     own = [r.model for r in REGISTERS if not r.happening and r.model not in LOOKED_UP]
-    return {table._meta.label: table for table in (Event, *own)}
+    return {table._meta.label: table for table in own} | {Event._meta.label: Event}
 
 
 def changes() -> QuerySet[ImportedRow]:

@@ -20,6 +20,7 @@ from daibiao.exchange.drafting.similarity import key_columns
 from daibiao.exchange.models import Did, ImportedRow
 from daibiao.exchange.recovery.finding import Detector, Overwrite, changes, is_missing
 from daibiao.exchange.recovery.timeline import START, Timeline, decode
+from daibiao.exchange.storing.store import ALWAYS_COMPARED, silent
 from daibiao.lib.refusal import Refused
 from daibiao.registers.actions import save, values_of
 from daibiao.registers.author import Author
@@ -120,6 +121,9 @@ class _Splitter:
                 self._recreate(table, column, row, restored)
         if register_of(type(row)) or row is self.overwrite.row:
             self._reset_manual_edits(row)
+            why = f"被第{self.batch.pk}批导入覆盖的原记录已另行恢复"
+            shared = "、".join(_maybe_inherited(row, old))
+            self._save(row, f"{why}；{shared}可能沿用自原记录，请核对" if shared else why)
 
     def _divide(self, child: Model, column: str, restored: Model) -> None:
         """Move a related row to the restored record, copy it if both have it, or leave it."""
@@ -157,7 +161,6 @@ class _Splitter:
             ]
             if edits and edits[-1] < self.overwrite.moment and edits[-1][1] not in imported:
                 setattr(row, name, timeline.values_before(edits[0])[name])
-        self._save(row, f"被第{self.batch.pk}批导入覆盖的原记录已另行恢复")
 
     def _copy_source(self, row: Model, restored: Model) -> None:
         """Link the restored row to its sheet, so that a corrected sheet finds it again."""
@@ -177,6 +180,18 @@ class _Splitter:
 
     def _save(self, row: Model, why: str = "") -> None:
         save(row=row, township=self.township, by=self.by, why=why)
+
+
+def _maybe_inherited(row: Model, old: dict[str, Any]) -> Iterator[str]:
+    """Yield the names of the filled columns that the replacement shares with the old record.
+
+    An empty cell never cleared a value, and the history cannot tell it from an equal cell.
+    """
+    for column in row._meta.concrete_fields:
+        value = column.value_from_object(row)
+        is_shared = value == old.get(column.attname) and not silent(column, value)
+        if is_shared and column.name not in ("township", *ALWAYS_COMPARED):
+            yield str(column.verbose_name)
 
 
 def _references(table: type[Model]) -> Iterator[tuple[type[Model], str, dict[str, Any]]]:

@@ -13,6 +13,7 @@ from django.db.models import Model
 from pytest_django import Settings
 
 from daibiao.activities.models import Training
+from daibiao.audit.models import Entry
 from daibiao.events.models import Attendance, Event
 from daibiao.exchange.actions import undo
 from daibiao.exchange.importing import running
@@ -79,6 +80,7 @@ def test_restoring_keeps_both_records_and_happens_once(tmp_path: Path) -> None:
     assert restore(numbers=[number], by=desk.BY) == Outcome(0)
     assert [row.speaker for row in Opinion.objects.all()] == ["高田", "马兰"]
     assert not numbers()
+    assert "所在村可能沿用自原记录" in Entry.objects.latest("pk").change["why"]
     with pytest.raises(LaterEdits, match="已经恢复"):
         undo(batch=ImportBatch.objects.latest("pk").pk, by=desk.BY)
     assert load(tmp_path, OPINIONS, THREE[0], OTHER) == {"same": 2}
