@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from django.db.models import (
     Aggregate,
@@ -16,13 +16,18 @@ from django.db.models import (
 )
 from django.db.models.functions import Cast, Coalesce
 
+if TYPE_CHECKING:
+    _TextField = CharField[str, Any]
+else:  # generic only in the type stubs
+    _TextField = CharField
+
 BETWEEN = ","
 NOBODY = "null"  # as both databases read it in a list
 _ON_SQLITE = "(SELECT COUNT(DISTINCT value) FROM json_each('[' || {} || ']'))"
 _ON_POSTGRESQL = "(SELECT COUNT(DISTINCT o) FROM unnest(string_to_array({}, ',', 'null')) o)"
 
 
-class Keys(CharField[str, Any]):
+class Keys(_TextField):
     """A single key is read as the number that it is."""
 
     def from_db_value(self, value: str | None, *_: object) -> int | str | None:
