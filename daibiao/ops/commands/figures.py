@@ -7,6 +7,7 @@ from collections.abc import Iterable, Mapping
 from decimal import Decimal
 from typing import Any
 
+from daibiao.exchange.importing.left_over import Left, left_in
 from daibiao.figures.catalogue import BY_CODE, FIGURES
 from daibiao.figures.count import Counted, Value, count
 from daibiao.figures.figure import Figure, Kind
@@ -42,11 +43,20 @@ def run(args: argparse.Namespace) -> int:
     here = Township.objects.filter(pk=town.pk)
     counts = count(here, days, wanted).values()
     empty = unfilled(counts, here, days)
+    unwritten = left_in(town, args.year)
     if args.json:
-        answer(document(town, args.year, days, counts, empty))
+        answer(document(town, args.year, days, counts, empty) | {"unwritten": unwritten.as_json()})
     else:
         tell(town, days, counts, empty)
+        warn_of_unwritten(unwritten)
+    # Unlike `report`, 0 even with unwritten rows: existing scripts take any other code as failure.
     return 0
+
+
+def warn_of_unwritten(unwritten: Left) -> None:
+    """Print how many imported rows and sheets the figures lack; nothing if there are none."""
+    if unwritten:
+        say(f"导入的台账还有 {unwritten.words}没有写入（{unwritten.files}），数字可能少了")
 
 
 def figure_of(code: str) -> Figure:

@@ -11,6 +11,7 @@ from typing import Any
 from daibiao.documents.paper import Paper
 from daibiao.exchange.importing.left_over import left_in
 from daibiao.figures.narrowing import only_of
+from daibiao.ops.commands.figures import warn_of_unwritten
 from daibiao.ops.output import answer, progress, say
 from daibiao.ops.town import add_town_year, period, town_of
 from daibiao.ops.warming import warm
@@ -58,8 +59,7 @@ def run(args: argparse.Namespace) -> int:
         tell(report, asked, args.out)
         for thing in past.left_out:
             progress(f"没有带过来  {thing}")
-        if left:
-            say(f"导入的台账还有 {left.words}没有写入（{left.files}），数字可能少了")
+        warn_of_unwritten(left)
     return 1 if report.open or report.findings or left else 0
 
 

@@ -193,3 +193,10 @@ def test_the_rows_of_every_figure_can_be_shown_and_add_up(office: Office, capsys
         assert printed_json(capsys)["adds_up"] is True
         assert run(rows, figure.code, *TOWN) == 0
         assert figure.name in capsys.readouterr().out
+
+
+def test_there_is_no_warning_when_no_row_is_waiting(office: Office, capsys: Says) -> None:
+    run(figures, *TOWN, "--code", "opinions.received", "--json")
+    assert printed_json(capsys)["unwritten"] == {"rows": 0, "sheets": 0, "files": []}
+    run(figures, *TOWN, "--code", "opinions.received")
+    assert "没有写入" not in capsys.readouterr().out
