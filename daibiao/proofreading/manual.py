@@ -43,7 +43,8 @@ def _lines() -> Iterator[str]:
 
 
 def _cells(rule: Rule) -> tuple[str, ...]:
-    return (rule.code, rule.name, code(rule.kind), LEVELS[rule.level])
+    level = "错误（不能确定时为警告）" if rule.proof else LEVELS[rule.level]
+    return (rule.code, rule.name, code(rule.kind), level)
 
 
 def _rule(rule: Rule) -> Iterator[str]:

@@ -114,6 +114,8 @@ RULE = Rule(
     kind="paywall_marker",
     name="付费墙标记",
     level=Level.ERROR,
+    # 下载, 登录, 会员 and 公众号 also occur in honest reports.
+    proof=r"##.+##|付费(?:文档|文章|内容|阅读|下载|解锁)|试读已?结束|(?:会员|VIP)专享|解锁全文",
     message="“{quote}”是网站的付费、下载或转版标记，应删去",
     why="旧稿常从网上取来，标记随文带入，念出来、印出来都是事故。",
     authority="公开报告中的实例：241 页中 8 页；种子文中 ##paidbegin##",

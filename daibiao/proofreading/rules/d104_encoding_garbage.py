@@ -184,6 +184,8 @@ RULE = Rule(
     kind="encoding_garbage",
     name="乱码",
     level=Level.ERROR,
+    # Only a failed conversion produces these; a rare or invisible character may be intended.
+    proof=r"\ufffd|锟斤拷|&#?[A-Za-z0-9]+;",
     message="“{quote}”是转码或识别留下的乱码",
     why="旧稿几经转存，引号、空格和整句都可能成为乱码。",
     authority="公开报告中最常见的毛病：241 页中 29 页",

@@ -122,7 +122,7 @@ def check(page: Page) -> Iterator[Hit]:
 def _in_a_line(page: Page) -> Iterator[Hit]:
     for start, end, is_counted in bare_numbers(page.text):
         if not (is_counted or is_in_a_numbered_row(page.text, start)):
-            yield Hit(start, end, {"quote": page.text[start:end]}, "删去数字", Level.WARNING)
+            yield Hit(start, end, {"quote": page.text[start:end]}, "删去数字")
 
 
 _bare = by_line(only_with(_in_a_line, BARE))
@@ -176,7 +176,7 @@ RULE = Rule(
     code="D105",
     kind="page_number",
     name="页码残留",
-    level=Level.ERROR,
+    level=Level.WARNING,
     message="“{quote}”处混入了页码",
     why="从版面复制的稿子会把页码带进句子，甚至夹在词的中间。",
     authority="公开报告中的实例：241 页中 7 页",

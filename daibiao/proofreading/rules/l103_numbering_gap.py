@@ -17,7 +17,7 @@ def check(page: Page) -> Iterator[Hit]:
         if mark.number > step.before + 1 and not _opens_an_excerpt(page, step.before, mark.start):
             end = min(mark.end + _AHEAD, _line_end(page.text, mark.start))
             says = {"missing": "、".join(str(n) for n in range(step.before + 1, mark.number))}
-            yield Hit(mark.start, end, says, level=_level(page))
+            yield Hit(mark.start, end, says)
 
 
 def _opens_an_excerpt(page: Page, before: int, start: int) -> bool:
@@ -30,16 +30,11 @@ def _line_end(text: str, start: int) -> int:
     return len(text) if end < 0 else end
 
 
-def _level(page: Page) -> Level | None:
-    """A printed regulation may quote others' articles or have lost one on purpose."""
-    return Level.WARNING if page.is_regulation else None
-
-
 RULE = Rule(
     code="L103",
     kind="numbering_gap",
     name="序号跳号",
-    level=Level.ERROR,
+    level=Level.WARNING,
     message="序号不连续，缺{missing}",
     why="跳号多半是删了一段没有改号，或者少抄了一段。",
     authority="GB/T 9704—2012 结构层次序数依次标注；公开报告 241 页中 3 页",

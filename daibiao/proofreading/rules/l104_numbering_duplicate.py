@@ -24,12 +24,7 @@ def check(page: Page) -> Iterator[Hit]:
         if mark.number <= step.before:
             stop = page.text.find("\n", mark.start)
             end = min(mark.end + _AHEAD, stop if stop >= 0 else len(page.text))
-            yield Hit(
-                mark.start,
-                end,
-                {"number": mark.number, "next": step.before + 1},
-                level=_level(page),
-            )
+            yield Hit(mark.start, end, {"number": mark.number, "next": step.before + 1})
 
 
 def _again(text: str) -> Iterator[Hit]:
@@ -40,16 +35,11 @@ def _again(text: str) -> Iterator[Hit]:
         yield Hit(*match.span("at"), {"number": 1, "next": 2})
 
 
-def _level(page: Page) -> Level | None:
-    """A printed regulation may quote others' articles or have lost one on purpose."""
-    return Level.WARNING if page.is_regulation else None
-
-
 RULE = Rule(
     code="L104",
     kind="numbering_duplicate",
     name="序号重复",
-    level=Level.ERROR,
+    level=Level.WARNING,
     message="序号{number}已经用过，此处应为{next}",
     why="重号多半是加了一段没有改号。",
     authority="GB/T 9704—2012 结构层次序数依次标注；公开报告 241 页中 4 页",

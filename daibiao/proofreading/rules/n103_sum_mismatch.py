@@ -67,7 +67,8 @@ def _ill_added(page: Page) -> Iterator[Hit]:
             yield from found
         if not found and (whole := whole_that_differs(page, sentence, inside)):
             says = {"total": plain(added(inside)), "said": plain(whole.value)}
-            yield Hit(sentence.start, inside[-1].end, says)
+            # That a number in another sentence is the total of these parts is a guess.
+            yield Hit(sentence.start, inside[-1].end, says, level=Level.WARNING)
         else:
             yield from _total_a_sentence_ago(page, inside)
 
@@ -116,7 +117,8 @@ def _divided(text: str, inside: Sequence[Quantity]) -> Iterator[Hit]:
             continue
         says = {"total": plain(wrong.right), "said": plain(wrong.told.value)}
         start = wrong.told.start - min(len(wrong.told.noun), _LEAD)
-        yield Hit(start, inside[-1].end, says)
+        # Nothing in the sentence states that the parts are complete.
+        yield Hit(start, inside[-1].end, says, level=Level.WARNING)
 
 
 def _total_a_sentence_ago(page: Page, inside: Sequence[Quantity]) -> Iterator[Hit]:
@@ -140,7 +142,7 @@ def _total_a_sentence_ago(page: Page, inside: Sequence[Quantity]) -> Iterator[Hi
     if abs(nearest.value - added(parts)) <= nearest.value / 5:
         start = parts[0].start - min(len(parts[0].noun), _LEAD)
         says = {"total": plain(added(parts)), "said": plain(nearest.value)}
-        yield Hit(start, parts[-1].end, says)
+        yield Hit(start, parts[-1].end, says, level=Level.WARNING)
 
 
 RULE = Rule(

@@ -177,9 +177,8 @@ def _miscounted(page: Page, share: Share) -> Hit:
         says = {"why": f"{share.how()}得{right}%，另有分母的请写明", "said": plain(share.said)}
         return Hit(share.start, share.end, says, level=Level.HINT)
     says = {"why": f"{share.how()}，应为{right}%", "said": plain(share.said)}
-    level = Level.WARNING if _is_cut_off(share) else None
     whole = exchanged(page.text, (share.start, share.end), share.said_at, right)
-    return Hit(share.start, share.end, says, f"{right}%", level, replacement=whole)
+    return Hit(share.start, share.end, says, f"{right}%", replacement=whole)
 
 
 def _is_counted(page: Page, share: Share) -> bool:
@@ -188,12 +187,6 @@ def _is_counted(page: Page, share: Share) -> bool:
     last = max(ends, key=lambda number: number.end, default=None)
     rate = stated(page.text, last) if last and last.unit in {"%", "％"} else None
     return bool(last and rate and rate.agrees(Decimal(str(last.value))))
-
-
-def _is_cut_off(share: Share) -> bool:
-    """Cut off instead of rounded: off by one in the last place."""
-    unit = Decimal(1).scaleb(-share.places)
-    return any(abs(share.said - right) <= unit for right in share.roundings())
 
 
 def _counted() -> Page:
@@ -207,7 +200,7 @@ RULE = Rule(
     code="N104",
     kind="percent_mismatch",
     name="百分比算错",
-    level=Level.ERROR,
+    level=Level.WARNING,
     message="{why}；文中是{said}%",
     why="百分比人人会重算；算错一个，别的数也没人信了。",
     authority="约定 C7：四舍五入到写出的位数，不为凑足100%而调整；公开实例：392名中15名写作3.38%",

@@ -74,7 +74,8 @@ def _of_a_session(page: Page) -> Iterator[Hit]:
             start, end = sentence.start + present.start(), sentence.start + present.end()
             least = -(-int(due[1]) * 2 // 3)
             says = {"why": f"应到{due[1]}，三分之二是{least}", "said": present[1]}
-            yield Hit(start, end, says)
+            # Two thirds is the quorum of a congress session; this may be another kind of meeting.
+            yield Hit(start, end, says, level=Level.WARNING)
 
 
 RULE = Rule(

@@ -104,6 +104,14 @@ _COUNTED = when_used(rf"第□|[{_HAN}]□{_UNIT}(?![{_HAN}]{{0,4}}□(?!{_UNIT}
 _TIMES = when_used(r"[\d元人个名天次件米套台斤%）)]\s*$")
 _BESIDE = when_used(f"[{_BY}]")
 _NOT_A_BLANK = when_used(r"[xXｘＸ](?=光|射线|线|轴|染色体)")
+# A lone sign may be part of a name or a formula, and a remark in brackets may be meant for readers.
+_BLANK_SIGN = f"[{_X}*＊_＿□○◯△&]"
+_CERTAIN = (
+    rf"{_BLANK_SIGN}(?:[.．]?{_BLANK_SIGN}|\s?{_UNIT})"  # XX, ×.×, X人
+    rf"|[（(\[［【]\s*[）)\]］】]{_UNIT}|年\s+月|月\s+日"  # a gap left for a number
+    r"|待[填补核]|此处(?:填|插入)|TODO|TBD|FIXME"  # a note to fill it in
+    r"|\{.+\}|#[A-Z/0]+[!?]|#N/A"  # a template variable or a spreadsheet error
+)
 
 
 _signs = by_line(places(strange_signs))
@@ -195,6 +203,7 @@ RULE = Rule(
     kind="leftover_placeholder",
     name="占位符未填",
     level=Level.ERROR,
+    proof=_CERTAIN,
     message="“{quote}”还没有填",
     why="模板中的空白未填就报出，影响公文的严肃性。",
     authority="种子文 13 处；公开报告 241 页中 43 页",

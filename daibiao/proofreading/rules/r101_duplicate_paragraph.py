@@ -20,7 +20,6 @@ _NOISE = when_used(r"[\s\ufffd□?，。；：、！？,.;:（）()“”\"]")
 def check(page: Page) -> Iterator[Hit]:
     seen: dict[str, int] = {}
     said = {sentence.text: sentence.start for sentence in reversed(page.sentences)}
-    level = Level.WARNING if page.is_regulation else None
     soiled = {*page.lines_with(_LEFT_OVERS)}
     for number, line in enumerate(page.lines, start=1):
         bare = line.text[mark.end() :] if (mark := _MARK.match(line.text)) else line.text
@@ -44,7 +43,6 @@ def check(page: Page) -> Iterator[Hit]:
                 line.end,
                 {"first": seen[bare]},
                 "删去重复的一段",
-                level=level,
             )
         seen.setdefault(bare, number)
 
@@ -53,7 +51,7 @@ RULE = Rule(
     code="R101",
     kind="duplicate_paragraph",
     name="段落重复",
-    level=Level.ERROR,
+    level=Level.WARNING,
     message="这一段与第{first}段相同",
     why="拼接旧稿时常把一段贴了两次。",
     authority="公开报告中的实例：241 页中 3 页",

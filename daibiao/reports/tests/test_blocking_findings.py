@@ -1,0 +1,28 @@
+"""Which proofreading findings stand in the way of a sign-off."""
+
+from __future__ import annotations
+
+import pytest
+
+from daibiao.reports.drafts.draft import Draft, Paragraph
+from daibiao.reports.drafts.review import review
+from daibiao.reports.signing.editions import lacking
+from daibiao.reports.tests.test_review import wanted
+
+
+@pytest.mark.parametrize(
+    ("code", "text", "blocks"),
+    [
+        ("P102", "村民人均分红突破万元。", False),
+        ("W103", "我镇推进产城融合发展。", False),
+        ("D102", "某某娱乐城注册送彩金！", False),
+        ("D105", "镇人大- 5 -主席团召开会议。", False),
+        ("P101", "推行“1+X”联系机制。", False),
+        ("N103", "栽树60棵，其中松树42棵、柏树20棵。", True),
+        ("D101", "开展##paidbegin##创建活动。", True),
+    ],
+)
+def test_only_a_proven_fault_blocks_a_sign_off(code: str, text: str, *, blocks: bool) -> None:
+    reviewed = review(Draft((Paragraph("body", (text,)),)), wanted())
+    assert code in {remark.finding.code for remark in reviewed.heeded}
+    assert bool(lacking(reviewed)) is blocks
