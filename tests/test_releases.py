@@ -2,16 +2,19 @@
 
 from __future__ import annotations
 
+import hashlib
 import json
 import sqlite3
 import tarfile
 from collections.abc import Callable, Iterator
-from contextlib import closing
+from contextlib import closing, contextmanager
 from dataclasses import replace
+from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 
 import pytest
+import time_machine
 from django.conf import settings
 from django.db import connection
 from django.db.migrations.loader import MigrationLoader
@@ -24,14 +27,23 @@ from daibiao.configuration import Configuration
 from daibiao.figures.catalogue import FIGURES
 from daibiao.ops.cli import main
 from daibiao.ops.commands import COMMANDS
+from daibiao.people.models import Person
 from tests.corrected import CORRECTED
 from tests.shared_samples import SAMPLES
-from tests.surface import commands, keys_of, offered_to_programs
+from tests.surface import commands, keys_of, offered_to_programs, python_name_exists
 from tests.told import opened
 from tests.walk import ADDRESSES
 
 pytestmark = pytest.mark.only_on("sqlite")
 RELEASES = sorted(path for path in (SAMPLES / "releases").iterdir() if path.is_dir())
+FIRST, SECOND = SAMPLES / "releases/aa7cecc", SAMPLES / "releases/11cecbc"
+# Later than every sample was made: nothing is counted before its date.
+NOW = datetime(2027, 1, 4, 2, tzinfo=UTC)
+# How many identity numbers each release stored, and the SHA-256 of them in the order of their rows.
+ID_NUMBERS = {
+    "aa7cecc": (127, "1b6a63435d0522f1bb43372e3b17c84f9ccf02fe3382c4d32bb717669e426ff8"),
+    "11cecbc": (175, "3975b98599f9baeadcf2b478b1b6a10daef3b770e6cb5d4a330e74eed8300332"),
+}
 Ask = Callable[..., Any]
 
 
@@ -41,13 +53,35 @@ def unpacked(release: Path, folder: Path) -> Configuration:
         if hasattr(tarfile, "tar_filter"):  # not in the first editions of Python 3.11
             packed.extraction_filter = tarfile.tar_filter  # with its permissions
         packed.extractall(folder)  # noqa: S202 - our own sample
+    data = folder / "data"
+    return replace(configuration_of(data), secret_key=(data / "secret_key").read_text())
+
+
+def configuration_of(data: Path) -> Configuration:
+    """The configuration of an installation that keeps everything, keys too, in `data`."""
     return replace(
         settings.CONFIGURATION,
-        data=folder / "data",
-        backups=folder / "data/backups",
-        secret_key=(folder / "data/secret_key").read_text(),
-        database={**settings.CONFIGURATION.database, "NAME": str(folder / "data/daibiao.sqlite3")},
+        data=data,
+        backups=data / "backups",
+        id_key=data / "id_number_key",
+        database={**settings.CONFIGURATION.database, "NAME": str(data / "daibiao.sqlite3")},
     )
+
+
+@contextmanager
+def using(configuration: Configuration) -> Iterator[None]:
+    """Point the settings and the database connection at that installation."""
+    with (
+        override_settings(CONFIGURATION=configuration, MEDIA_ROOT=configuration.uploads),
+        opened(str(configuration.database["NAME"])),
+    ):
+        yield
+
+
+@pytest.fixture(autouse=True)
+def after_the_releases() -> Iterator[None]:
+    with time_machine.travel(NOW):
+        yield
 
 
 @pytest.fixture(scope="module", autouse=True)
@@ -63,13 +97,13 @@ def release(
 ) -> Iterator[Path]:
     """A release whose data folder was opened by the program of today."""
     there = unpacked(request.param, tmp_path_factory.mktemp("release"))
-    with (
-        override_settings(CONFIGURATION=there, MEDIA_ROOT=there.uploads),
-        opened(str(there.database["NAME"])),
-    ):
-        assert main(["towns"]) == 2  # it says to run init
-        assert main(["init"]) == 0
-        assert len(list((there.data / "backups").iterdir())) == 1
+    with using(there):
+        loader = MigrationLoader(connection)
+        is_outdated = bool(loader.graph.nodes.keys() - loader.applied_migrations.keys())
+        with time_machine.travel(NOW):
+            assert main(["towns"]) == (2 if is_outdated else 0)  # 2: it says to run init
+            assert main(["init"]) == 0
+        assert len(list(there.data.glob("backups/*"))) == (1 if is_outdated else 0)
         yield request.param
 
 
@@ -85,28 +119,77 @@ def ask(capsys: pytest.CaptureFixture[str]) -> Ask:
     return asked
 
 
-def test_its_data_is_sound_and_says_the_same_figures(release: Path, ask: Ask) -> None:
-    checks = ask("doctor")
-    assert checks["ok"], checks
-    for year in ("2024", "2025"):
-        then = json.loads((release / f"figures-{year}.json").read_text(encoding="utf-8"))
+def assert_same_figures(release: Path, ask: Ask) -> None:
+    """The open database gives every figure that the release gave, known corrections apart."""
+    corrected = CORRECTED if release == FIRST else {}
+    files = sorted(release.glob("figures-*.json"))
+    assert files
+    for file in files:
+        then = json.loads(file.read_text(encoding="utf-8"))
+        year = str(then["year"])
         now = ask("figures", "--town", then["town"], "--year", year)
         values = {figure["code"]: figure["value"] for figure in now["figures"]}
         expected = {
-            figure["code"]: CORRECTED.get((year, figure["code"]), figure["value"])
+            figure["code"]: corrected.get((year, figure["code"]), figure["value"])
             for figure in then["figures"]
         }
         assert {code: values.get(code) for code in expected} == expected
 
 
+def id_numbers() -> tuple[int, str]:
+    """Count and digest of the decrypted identity numbers in the open database."""
+    people = Person._base_manager.exclude(id_number="").order_by("pk")
+    numbers = list(people.values_list("id_number", flat=True))
+    return len(numbers), hashlib.sha256(" ".join(numbers).encode()).hexdigest()
+
+
+def test_its_data_is_sound_and_says_the_same_figures(release: Path, ask: Ask) -> None:
+    checks = ask("doctor")
+    assert checks["ok"], checks
+    assert_same_figures(release, ask)
+
+
+def test_its_identity_numbers_open(release: Path) -> None:
+    assert id_numbers() == ID_NUMBERS[release.name]
+
+
+def test_a_backup_of_the_second_release_is_restored_on_another_machine(
+    ask: Ask, tmp_path: Path
+) -> None:
+    """The first release's backup needs every migration, so test_backup.py restores it nightly."""
+    original = unpacked(SECOND, tmp_path)
+    recovery_code = original.id_key_file.read_text().splitlines()[1]
+    restored = configuration_of(tmp_path / "restored")
+    with using(restored):
+        assert ask("restore", str(SECOND / "demo.backup"))["closed_id_numbers"] == 175
+        assert ask("key", "--enter", recovery_code)["closed"] == 0
+        assert id_numbers() == ID_NUMBERS[SECOND.name]
+        assert_same_figures(SECOND, ask)
+    before, after = (
+        {file.name: file.read_bytes() for file in folder.rglob("*") if file.is_file()}
+        for folder in (original.uploads, restored.uploads)
+    )
+    assert len(after) == 7
+    assert after == before
+
+
+def test_a_lost_python_name_or_argument_is_noticed() -> None:
+    assert python_name_exists("daibiao.exchange.tasks.clear(job)")
+    assert not python_name_exists("daibiao.exchange.tasks.clear(gone)")
+    assert not python_name_exists("daibiao.exchange.tasks.gone")
+    assert not python_name_exists("daibiao.gone.tasks.clear")
+
+
 def test_nothing_that_it_offered_has_gone(release: Path, ask: Ask, tmp_path: Path) -> None:
     offered = json.loads((release / "surface.json").read_text(encoding="utf-8"))
     text, book = SAMPLES / "seed.txt", SAMPLES / "registers/forms/09-suggestions-of-one-session.csv"
+    undated = tmp_path / "群众意见.csv"  # its rows count in no figure, which fills `uncounted`
+    undated.write_text("反映人,反映内容,办理结果\n王建国,路灯不亮,办结\n", encoding="utf-8")
     here = ("--town", "qingshan", "--year", "2025")
     answers = {
         "demo": ask("demo"),
         "figures": ask("figures", *here),
-        "import": ask("import", str(book), *here),
+        "import": ask("import", str(book), str(undated), *here),
         "proofread": ask("proofread", str(text)),
         "registers": ask("registers"),
         "report": ask("report", str(text), *here, "--out", str(tmp_path / "new.docx")),
@@ -120,6 +203,7 @@ def test_nothing_that_it_offered_has_gone(release: Path, ask: Ask, tmp_path: Pat
         "registers": {f"{r.slug}: {c.field}" for r in REGISTERS for c in r.columns},
         "addresses": set(ADDRESSES),
         "api": offered_to_programs(Client().get("/api/v1/openapi.json").json()),
+        "python": set(filter(python_name_exists, offered.get("python", ()))),
     }
     assert {part: sorted(set(offered[part]) - today[part]) for part in offered} == {
         part: [] for part in offered
@@ -180,7 +264,7 @@ def test_a_failed_upgrade_leaves_the_data_as_it_was(
     monkeypatch: pytest.MonkeyPatch,
     capsys: pytest.CaptureFixture[str],
 ) -> None:
-    there = unpacked(RELEASES[0], tmp_path)
+    there = unpacked(FIRST, tmp_path)
     file = Path(there.database["NAME"])
     before = content(file)
 
