@@ -1,7 +1,11 @@
-"""The number of a deputy's paper: 届-次-序, given once, whoever registers at the same moment."""
+"""Numbers for suggestions: the next one in the style that the register already uses."""
 
 from __future__ import annotations
 
+import re
+from collections import Counter
+from collections.abc import Sequence
+from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
@@ -13,22 +17,88 @@ from daibiao.people.models import Term
 from daibiao.places.models import Township
 from daibiao.registers.standing import Standing
 
+BY_SESSION = "{series}-{order}"
+SESSION_NUMBER = re.compile(r"\d{1,2}-\d{1,2}-(?P<order>\d+)")
+# 会1, 闭1 and 五-1 describe one suggestion's session, so such text is never copied to the next.
+_LABEL = r"[^\d{}会闭平补一二三四五六七八九十]"
+YEARLY_NUMBER = re.compile(
+    rf"(?P<prefix>{_LABEL}{{0,6}})(?:(?P<year>20\d\d)(?P<separator>{_LABEL}{{0,3}}))?"
+    r"(?P<order>\d{1,4})(?P<suffix>号?)"
+)
+
+
+@dataclass(frozen=True)
+class _Number:
+    """A stored number taken apart: 2026-05 has the style "{year}-{order}" and the order "05"."""
+
+    style: str
+    year: int | None
+    order: str
+
 
 def next_number(table: type[Any], township: Township, on: date) -> str:
-    """The next of its series. Until the transaction ends nobody else is given one in the town.
+    """Return the number for a row of `table` received on the day `on`.
 
-    Papers of a workbook have plain numbers: the order goes on after them.
+    Numbers such as 2026-05, 〔2026〕5号 or 5 go on in their style and restart every year. A
+    register that is empty or numbered 届-次-序 is numbered by session. The township stays locked
+    until the transaction ends, so that concurrent writers get different numbers.
     """
     Township.objects.select_for_update(no_key=True).get(pk=township.pk)
+    numbered = table.objects.filter(township=township).exclude(number="").order_by("-pk")
+    rows = list(numbered.values_list("number", "received_on"))
+    numbers = [number for text, day in rows if (number := _parse(text, day))]
+    samples = _in_prevailing_style(numbers, on.year)
+    if not samples or samples[0].style == BY_SESSION:
+        return _next_of_session(rows, township, on)
+    # Every style counts here, because an import stores 2026-05 as 5.
+    last = max((int(number.order) for number in numbers if number.year == on.year), default=0)
+    return samples[0].style.format(year=on.year, order=str(last + 1).zfill(_width(samples)))
+
+
+def _parse(text: str, received_on: date | None) -> _Number | None:
+    """Take a number apart; return None if its style cannot be continued."""
+    year = received_on.year if received_on else None
+    if match := SESSION_NUMBER.fullmatch(text):
+        return _Number(BY_SESSION, year, match["order"])
+    if not (match := YEARLY_NUMBER.fullmatch(text)):
+        return None
+    prefix = match["prefix"]
+    if match["year"]:
+        prefix += "{year}" + match["separator"]
+        year = int(match["year"])
+    return _Number(prefix + "{order}" + match["suffix"], year, match["order"])
+
+
+def _in_prevailing_style(numbers: Sequence[_Number], year: int) -> list[_Number]:
+    """Return the numbers in the commonest style of `year`, or of the nearest year that has any.
+
+    One odd number thus changes nothing. In a tie, the style that comes first in `numbers` wins.
+    """
+    years = sorted({number.year for number in numbers if number.year})
+    if not years:
+        return []
+    nearest = min(years, key=lambda other: abs(other - year))
+    of_year = [number for number in numbers if number.year == nearest]
+    ((style, _),) = Counter(number.style for number in of_year).most_common(1)
+    return [number for number in of_year if number.style == style]
+
+
+def _width(samples: Sequence[_Number]) -> int:
+    """Return the number of digits to which the order is padded in `samples` of one style."""
+    if padded := [len(number.order) for number in samples if number.order.startswith("0")]:
+        return max(padded)
+    # 2026-15 suggests 2027-01, but a bare 15 does not suggest 01.
+    return min(len(number.order) for number in samples) if "{year}" in samples[0].style else 1
+
+
+def _next_of_session(rows: Sequence[tuple[str, date | None]], township: Township, on: date) -> str:
+    """Return the next 届-次-序 after `rows` (number, day received), plain numbers included."""
     series, since = series_of(township, on)
-    here = table.objects.filter(township=township).exclude(number="")
-    plain = here.filter(received_on__range=(since, date(on.year, 12, 31)))
-    given = [number for number in plain.values_list("number", flat=True) if number.isdecimal()]
+    orders = [text for text, day in rows if day and since <= day and day.year <= on.year]
     if series:
-        ours = here.filter(number__startswith=f"{series}-").values_list("number", flat=True)
-        given += [order for number in ours if (order := number.rpartition("-")[2]).isdecimal()]
-    order = max(map(int, given), default=0) + 1
-    return f"{series}-{order:02d}" if series else str(order)
+        orders += [text.rpartition("-")[2] for text, _ in rows if text.startswith(f"{series}-")]
+    order = max((int(text) for text in orders if text.isdecimal()), default=0) + 1
+    return BY_SESSION.format(series=series, order=f"{order:02d}") if series else str(order)
 
 
 def series_of(township: Township, on: date) -> tuple[str, date]:
