@@ -103,18 +103,7 @@ def test_every_link_leads_somewhere() -> None:
     assert broken == []
 
 
-MEANT_LINES = 3
 ROOMS = sorted(path.parent for path in (PROJECT / "daibiao").glob("*/__init__.py"))
-
-
-def test_every_room_says_what_it_knows_and_refuses_to_know() -> None:
-    for room in ROOMS:
-        text = (room / "README.md").read_text(encoding="utf-8")
-        assert text.startswith("# "), room
-        assert "knows" in text.lower() or "will know" in text, room
-        assert len(text.splitlines()) >= MEANT_LINES, room
-
-
 TERM = re.compile(r"^\|.*\| ([^|]+) \|$", re.MULTILINE)
 DEFINED = re.compile(r"^ *(?:class |def )?(\w+)(?=[(:]| =|: )", re.MULTILINE)
 

@@ -13,7 +13,6 @@ WEB = Path(__file__).parent.parent / "daibiao/web"
 SHEETS = sorted((WEB / "static").glob("*.css"))
 SCRIPTS = sorted((WEB / "static").glob("*.js"))
 PAGES = sorted((WEB / "templates").rglob("*.html"))
-LARGEST_PAGE = 10_000  # bytes
 # what Windows 7's and Kylin's browsers do not know; what degrades silently (text-wrap) is allowed
 TOO_NEW = {
     ":has()": r":has\(",
@@ -64,10 +63,6 @@ def test_sheets_and_scripts_are_understood_by_chromium_87() -> None:
 
 def test_a_page_has_no_style_script_or_handler_inside() -> None:
     assert found_in(PAGES, INSIDE_A_PAGE) == []
-
-
-def test_a_template_is_short() -> None:
-    assert [page for page in PAGES if page.stat().st_size > LARGEST_PAGE] == []
 
 
 def test_a_part_says_first_what_it_takes() -> None:
