@@ -1,4 +1,4 @@
-"""Working days by the table of moved days that people keep; a year not in it is not guessed."""
+"""Working days by the holiday table; provisional in a year whose notice has not been entered."""
 
 from __future__ import annotations
 
@@ -6,23 +6,10 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import date, timedelta
 
-from daibiao.lib.refusal import Refused
+from daibiao.lib.holidays import statutory_days
 
 SATURDAY = 5
-# month and day of the holidays that lie on the same day each year (全国年节及纪念日放假办法 2)
-BY_LAW = frozenset({(1, 1), (5, 1), (5, 2), (10, 1), (10, 2), (10, 3)})
 ONE_DAY = timedelta(days=1)
-
-
-class YearUnknown(Refused):
-    """The State Council's notice for a year has not been entered."""
-
-    def __init__(self, year: int) -> None:
-        super().__init__(
-            f"{year}年的放假安排还没有录入，工作日期限算不准。"
-            "请在“设置 › 节假日”贴上国务院办公厅的通知。"
-        )
-        self.year = year
 
 
 @dataclass(frozen=True)
@@ -43,22 +30,24 @@ class Calendar:
         """Every year's notice gives the National Day: without it the year is not entered."""
         return date(year, 10, 1) in self.off
 
-    def is_workday(self, day: date) -> bool:
-        """Raises YearUnknown."""
-        if not self.knows(day.year):
-            raise YearUnknown(day.year)
-        if day in self.off:
-            return False
-        return day in self.on or day.weekday() < SATURDAY
+    def first_unknown_year(self, start: date, end: date) -> int | None:
+        """Return the first year without a notice among the days after `start` up to `end`."""
+        years = range(min(start + ONE_DAY, end).year, end.year + 1)
+        return next((year for year in years if not self.knows(year)), None)
 
-    def is_likely_off(self, day: date) -> bool:
-        """For what needs no certainty: of an unknown year the weekends and the law's own days."""
-        if self.knows(day.year):
-            return not self.is_workday(day)
-        return day.weekday() >= SATURDAY or (day.month, day.day) in BY_LAW
+    def is_workday(self, day: date) -> bool:
+        """Return whether offices work that day.
+
+        The table always wins. Without the year's notice, weekends and statutory days are off.
+        """
+        if day in self.on:
+            return True
+        if day in self.off or day.weekday() >= SATURDAY:
+            return False
+        return self.knows(day.year) or day not in statutory_days(day.year)
 
     def or_next_workday(self, day: date) -> date:
-        """The day itself, or the first working day after it. Raises YearUnknown."""
+        """The day itself, or the first working day after it."""
         while not self.is_workday(day):
             day += ONE_DAY
         return day
@@ -66,7 +55,7 @@ class Calendar:
     def add_workdays(self, day: date, count: int) -> date:
         """The last of `count` working days after that day; 0: the day or the next working day.
 
-        Raises YearUnknown, ValueError.
+        Raises ValueError for a negative count.
         """
         if count < 0:
             raise ValueError("count of working days below 0")

@@ -8,7 +8,7 @@ from typing import Any
 
 from django.db.models import Q
 
-from daibiao.lib.workdays import Calendar, YearUnknown
+from daibiao.lib.workdays import Calendar
 from daibiao.matters.cases import clocks
 from daibiao.matters.kinds import opinions, suggestions
 from daibiao.matters.kinds.disputes import Dispute
@@ -50,15 +50,13 @@ def waits_next(row: Any, limits: Limits) -> Due | None:
 
 
 def _term(start: date | None, code: str, limits: Limits, days: Calendar) -> dict[str, Any]:
-    """Began, ends and length; where a year is not in the calendar, which one and no end."""
-    count = limits[code].number
-    span: dict[str, Any] = {"began": start, "workdays": count}
+    """Return the `Due` fields of a deadline counted in working days from `start`."""
     if start is None:
         return {"words": "没有起算日"}
-    try:
-        return span | {"ends": days.add_workdays(start, count)}
-    except YearUnknown as unknown:
-        return span | {"unknown_year": unknown.year, "words": "算不出"}
+    count = limits[code].number
+    ends = days.add_workdays(start, count)
+    unknown_year = days.first_unknown_year(start, ends)
+    return {"began": start, "workdays": count, "ends": ends, "unknown_year": unknown_year}
 
 
 def _rule(words: str, code: str, limits: Limits) -> str:

@@ -50,7 +50,7 @@ class Due:
     `kind` puts like with like; `row` is None where the thing to do is a new row; `blank` is the
     field of the row that waits to be filled; `step` the step that does it, where a row has steps.
     `workdays` is the length of a term in working days; `unknown_year` the year whose days off
-    nobody has entered, so that such a term has no end yet.
+    nobody has entered, so that `ends` is provisional.
     """
 
     kind: str
@@ -73,6 +73,15 @@ class Due:
     @property
     def has_book(self) -> bool:
         return self.address_of not in {Act.ELECTION, Act.NEW_ELECTION}
+
+    @property
+    def is_provisional(self) -> bool:
+        """Whether `ends` may still move when a missing holiday notice is entered."""
+        return self.unknown_year is not None
+
+    def marked(self, text: str) -> str:
+        """Return `text` about this deadline, followed by （暂定） if it is provisional."""
+        return f"{text}（暂定）" if self.is_provisional else text
 
     def urgency(self, today: date) -> Urgency:
         if self.ends is None:

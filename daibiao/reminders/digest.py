@@ -43,7 +43,14 @@ def as_book(town: Township, today: date, dues: Iterable[Due]) -> PrintedBook:
     more = len(listed) - ON_PAPER
     rest = f"；这里列前{ON_PAPER}件，其余{more}件在系统里看" if more > 0 else ""
     rows = [
-        (str(n), left(due.ends or today, today), due.title, due.detail, due.authority, "")
+        (
+            str(n),
+            due.marked(left(due.ends or today, today)),
+            due.title,
+            due.detail,
+            due.authority,
+            "",
+        )
         for n, due in enumerate(listed[:ON_PAPER], start=1)
     ]
     return PrintedBook(
@@ -77,7 +84,7 @@ def as_words(town: Township, today: date, dues: Iterable[Due]) -> str:
 def said_of(dues: Sequence[Due], today: date) -> list[str]:
     """第2025-12号建议还有3天到期."""
     called = calls(dues)
-    return [f"{called[due]}{_stands(due.ends or today, today)}" for due in dues]
+    return [due.marked(f"{called[due]}{_stands(due.ends or today, today)}") for due in dues]
 
 
 def _stands(ends: date, today: date) -> str:

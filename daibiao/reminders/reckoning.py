@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 
 from daibiao.lib.laws import Article, cited
-from daibiao.lib.workdays import Calendar, YearUnknown
+from daibiao.lib.workdays import Calendar
 from daibiao.registers.due import Due
 
 ONE_DAY = timedelta(days=1)
@@ -27,6 +27,7 @@ class Reckoning:
     workdays: int
     skipped: Sequence[tuple[date, date]]
     better_by: date | None
+    better_by_is_provisional: bool
     unknown_year: int | None
     articles: Sequence[Article]
 
@@ -38,13 +39,15 @@ class Reckoning:
 def reckon(due: Due, days: Calendar, today: date) -> Reckoning:
     began, ends = due.began, due.ends
     skipped = list(_stretches(began, ends, days)) if due.workdays and began and ends else []
+    better_by = _working_day_before(ends, days) if ends else None
     return Reckoning(
         began=began,
         rule=due.authority,
         ends=ends,
         workdays=due.workdays,
         skipped=skipped,
-        better_by=_working_day_before(ends, days) if ends else None,
+        better_by=better_by,
+        better_by_is_provisional=any(not days.knows(day.year) for day in (better_by, ends) if day),
         unknown_year=due.unknown_year,
         articles=cited(due.authority, began or today),
     )
@@ -65,11 +68,8 @@ def _stretches(began: date, ends: date, days: Calendar) -> Iterator[tuple[date, 
 
 
 def _working_day_before(ends: date, days: Calendar) -> date | None:
-    """None where the term ends on a working day, or nobody can say."""
+    """Return the last working day before `ends`, or None if `ends` is a working day."""
     day = ends
-    try:
-        while not days.is_workday(day):
-            day -= ONE_DAY
-    except YearUnknown:
-        return None
+    while not days.is_workday(day):
+        day -= ONE_DAY
     return None if day == ends else day

@@ -28,14 +28,14 @@ MATTERS: tuple[tuple[str, type[Suggestion | Opinion], str, str, str], ...] = (
         suggestions.REGISTER.slug,
         Suggestion,
         "lead",
-        "您提的“{}”过了答复期限，人大正在催办。",
+        "您提的“{title}”过了{provisional}答复期限，人大正在催办。",
         "/m/suggestions/{}/",
     ),
     (
         opinions.REGISTER.slug,
         Opinion,
         "deputy",
-        "您接待的群众意见“{}”过了办理期限，人大正在催办。",
+        "您接待的群众意见“{title}”过了{provisional}办理期限，人大正在催办。",
         "/m/words/{}/",
     ),
 )
@@ -44,7 +44,7 @@ log = logging.getLogger(__name__)
 
 def tell_today(today: date) -> int:
     """To how many towns; on days off to none."""
-    if calendar().is_likely_off(today):
+    if not calendar().is_workday(today):
         return 0
     return sum(_is_told(town, today) for town in Township.objects.all())
 
@@ -81,14 +81,17 @@ def tell_deputies(town: Township, dues: Sequence[Due], today: date) -> None:
     """Once, when a matter is past its day: who brought it, or heard it from residents."""
     late = [due for due in dues if due.urgency(today) is Urgency.LATE]
     for slug, table, whose, words, link in MATTERS:
-        ends = {due.row: due.ends for due in late if due.register == slug and due.row}
-        for matter in table.objects.filter(pk__in=ends).exclude(**{whose: None}):
+        by_row = {due.row: due for due in late if due.register == slug and due.row}
+        for matter in table.objects.filter(pk__in=by_row).exclude(**{whose: None}):
+            due = by_row[matter.pk]
             person = getattr(matter, f"{whose}_id")
             mine = Identity.objects.filter(township=town, role=Role.DEPUTY, person=person)
             notice = Notice(
                 township=town,
-                key=f"late:{slug}:{matter.pk}:{ends[matter.pk]}",
-                words=words.format(short(str(matter))),
+                key=f"late:{slug}:{matter.pk}:{due.ends}",
+                words=words.format(
+                    title=short(str(matter)), provisional="暂定的" if due.is_provisional else ""
+                ),
                 link=link.format(matter.pk),
             )
             tell(users=_accounts(mine), notice=notice)

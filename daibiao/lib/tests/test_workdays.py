@@ -6,11 +6,11 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from daibiao.lib.holidays import known_days, last_known_year
-from daibiao.lib.workdays import Calendar, YearUnknown
+from daibiao.lib.holidays import known_days, last_known_year, statutory_days
+from daibiao.lib.workdays import Calendar
 
-REAL = Calendar.of((day, is_off) for day, _, is_off in known_days())
-DAYS = st.dates(date(2005, 1, 1), date(2025, 6, 30))
+REAL = Calendar.of((day, is_off) for day, _, is_off in known_days() if day.year <= 2026)
+DAYS = st.dates(date(2005, 1, 1), date(2040, 6, 30))
 COUNTS = st.integers(0, 60)
 
 
@@ -41,15 +41,30 @@ def test_a_plain_weekend_is_off_without_any_table_line() -> None:
     assert REAL.is_workday(date(2025, 11, 24))
 
 
-def test_a_year_without_its_notice_is_not_guessed() -> None:
-    with pytest.raises(YearUnknown, match="2027年的放假安排还没有录入"):
-        REAL.is_workday(date(2027, 3, 3))
+def test_statutory_days_of_2027() -> None:
+    days = " ".join(f"{day.month}.{day.day}" for day in sorted(statutory_days(2027)))
+    assert days == "1.1 2.5 2.6 2.7 2.8 4.5 5.1 5.2 6.9 9.15 10.1 10.2 10.3"
 
 
-def test_a_deadline_that_runs_into_an_unknown_year_says_so() -> None:
-    last = date(last_known_year(), 12, 31)
-    with pytest.raises(YearUnknown):
-        REAL.add_workdays(last, 5)
+def test_statutory_days_are_off_in_every_notice_since_the_amendment() -> None:
+    off = {day for day, _, is_off in known_days() if is_off}
+    for year in range(2025, last_known_year() + 1):
+        assert statutory_days(year) <= off
+
+
+@pytest.mark.parametrize(
+    ("start", "end", "unknown"),
+    [
+        (date(2026, 12, 24), date(2026, 12, 31), None),
+        (date(2026, 12, 25), date(2027, 1, 4), 2027),
+        (date(2027, 2, 3), date(2027, 2, 12), 2027),
+        (date(2027, 4, 2), date(2027, 4, 12), 2027),
+        (date(2027, 12, 31), date(2028, 1, 7), 2028),
+    ],
+)
+def test_five_working_days_without_a_notice(start: date, end: date, unknown: int | None) -> None:
+    assert REAL.add_workdays(start, 5) == end
+    assert REAL.first_unknown_year(start, end) == unknown
 
 
 def test_a_single_day_of_a_year_does_not_make_it_known() -> None:
@@ -66,8 +81,17 @@ def test_every_day_on_duty_is_a_weekend_day() -> None:
     assert min(REAL.off) - timedelta(days=366) < date(2004, 1, 1)
 
 
-def test_of_an_unknown_year_the_laws_own_days_are_off_too() -> None:
-    off = [date(2027, 1, 1), date(2027, 5, 2), date(2027, 10, 3), date(2027, 3, 6)]
-    assert all(REAL.is_likely_off(day) for day in off)
-    assert not REAL.is_likely_off(date(2027, 1, 4))
-    assert not REAL.is_likely_off(date(2026, 2, 14)), "on duty by the notice"
+def test_single_entries_count_in_a_year_without_a_notice() -> None:
+    tuesday, saturday = date(2027, 2, 9), date(2027, 2, 20)
+    days = Calendar.of([(tuesday, True), (saturday, False)])
+    assert not days.is_workday(tuesday)
+    assert days.is_workday(saturday)
+
+
+def test_a_notice_overrides_the_statutory_days() -> None:
+    assert REAL.is_workday(date(2024, 2, 9)), "除夕 was a working day in 2024"
+
+
+@pytest.mark.parametrize("year", [227, 2207])
+def test_a_year_beyond_the_lunar_tables_keeps_the_fixed_holidays(year: int) -> None:
+    assert len(statutory_days(year)) == 6

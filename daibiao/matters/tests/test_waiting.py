@@ -1,4 +1,4 @@
-"""Terms in working days: over holidays, and never guessed where a year's days off are not known."""
+"""Terms in working days: over holidays, and provisional where a year's days off are not known."""
 
 from __future__ import annotations
 
@@ -47,12 +47,12 @@ def test_ten_working_days_step_over_the_national_day_and_count_the_days_on_duty(
     assert (task.kind, task.ends) == ("suggestion.consult", date(2025, 10, 16))
 
 
-def test_a_year_that_nobody_entered_is_said_and_not_guessed(town: Township) -> None:
+def test_a_deadline_in_a_year_without_a_notice_is_provisional(town: Township) -> None:
     handed = date(2026, 12, 24)
     a_paper(town, received_on=handed, handed_over_on=handed)
-    (task,) = waiting(town, date(2026, 12, 28), LIMITS)
-    assert (task.ends, task.unknown_year, task.words) == (None, 2027, "算不出")
-    assert task.urgency(date(2026, 12, 28)) is Urgency.GAP
+    (task,) = waiting(town, date(2027, 1, 4), LIMITS)
+    assert (task.ends, task.unknown_year) == (date(2027, 1, 8), 2027)
+    assert task.urgency(date(2027, 1, 9)) is Urgency.LATE
 
 
 def test_a_reply_waits_for_the_deputys_word_and_no_longer_for_a_talk(town: Township) -> None:

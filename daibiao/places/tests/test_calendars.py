@@ -7,7 +7,6 @@ from django.core.exceptions import ValidationError
 
 from daibiao.audit.queries import first_broken
 from daibiao.demo.builders import OPERATOR, a_township
-from daibiao.lib.workdays import YearUnknown
 from daibiao.places.calendars import (
     fill_known_holidays,
     forget_holiday,
@@ -28,8 +27,7 @@ def a_day(day: date, *, is_off: bool) -> Holiday:
 
 
 def test_an_empty_table_knows_no_year() -> None:
-    with pytest.raises(YearUnknown):
-        calendar().is_workday(MONDAY)
+    assert not calendar().knows(MONDAY.year)
 
 
 def test_the_known_years_are_filled_once() -> None:

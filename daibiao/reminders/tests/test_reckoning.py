@@ -48,9 +48,9 @@ def test_a_last_day_that_is_worked_needs_no_better_one() -> None:
     assert how.better_by is None
 
 
-def test_nothing_is_said_of_a_day_in_a_year_that_nobody_entered() -> None:
+def test_the_working_day_before_is_provisional_without_a_notice() -> None:
     how = reckon(a_due(began=date(2026, 10, 9), ends=date(2027, 1, 9)), DAYS, date(2026, 12, 1))
-    assert how.better_by is None
+    assert (how.better_by, how.better_by_is_provisional) == (date(2027, 1, 8), True)
 
 
 def test_the_article_is_the_one_that_held_when_the_term_began() -> None:

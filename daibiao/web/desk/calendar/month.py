@@ -78,7 +78,8 @@ def marks_of(
         if due.ends and due.ends in month:
             row = "" if due.row is None else str(due.row)
             href = address(Act.ROW if row else due.address_of, due.register, row)
-            marks[due.ends].append(DayMark("late", "到期", due.title, href))
+            title = f"（暂定）{due.title}" if due.is_provisional else due.title
+            marks[due.ends].append(DayMark("late", "到期", title, href))
     return marks
 
 

@@ -58,7 +58,10 @@ def _due(desk: Desk, today: date) -> HandoverSection:
         key=lambda line: (FIRST.index(line.urgency), line.due.ends or date.max),
     )
     rows = tuple(
-        Cells(line.page, (line.due.title, line.words, line.due.detail, line.due.authority))
+        Cells(
+            line.page,
+            (line.due.title, line.due.marked(line.words), line.due.detail, line.due.authority),
+        )
         for line in lines[:MOST_DUE]
     )
     more = f"；只列前 {MOST_DUE} 件" if len(lines) > MOST_DUE else ""

@@ -75,7 +75,7 @@ def _decision(due: Due, today: date) -> DeskDecision:
         detail=due.detail,
         verb="批准" if due.kind == LEAVE else due.verb,
         href=href,
-        words=left(due.ends, today) if due.ends else "",
+        words=due.marked(left(due.ends, today)) if due.ends else "",
         is_late=bool(due.ends and due.ends < today),
         by_post=by_post,
         refusal=reverse("row-step", args=[due.register, due.row, "refuse"]) if is_asked else "",

@@ -1,0 +1,69 @@
+"""Without a year's holiday notice, a deadline in working days is provisional on every page."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from datetime import date
+
+import pytest
+import time_machine
+from django.test import Client
+
+from daibiao.demo.builders import OPERATOR, a_township, an_account
+from daibiao.matters.models import Opinion
+from daibiao.matters.waiting import SCREEN
+from daibiao.messages.models import Notice
+from daibiao.people.models import Role
+from daibiao.places.calendars import take_notice
+from daibiao.places.local import Wanted, set_parameter
+from daibiao.registers.recording import record
+from daibiao.reminders.digest import as_book, as_words
+from daibiao.reminders.queries import dues_on
+from daibiao.reminders.telling import tell_deputies
+
+TODAY = date(2027, 2, 20)
+
+
+@pytest.fixture
+def opinion(db: None, client: Client) -> Iterator[Opinion]:
+    """Received on 4 January with five working days to screen it; the clerk is logged in."""
+    with time_machine.travel("2027-02-20 09:00+08:00", tick=False):
+        town = a_township()
+        wanted = Wanted(code=SCREEN, value=5, source="县里的文件", since=date(2021, 1, 1))
+        set_parameter(place=town, wanted=wanted, by=OPERATOR)
+        client.force_login(an_account(Role.CLERK, town))
+        deputy = an_account(Role.DEPUTY, town).identities.get().person
+        row = Opinion(
+            township=town, deputy=deputy, content="水渠漏水", received_on=date(2027, 1, 4)
+        )
+        yield record(row=row, by=OPERATOR)
+
+
+@pytest.mark.parametrize(
+    ("address", "provisional", "final"),
+    [
+        ("/", '逾期 40 天</span> <span class="tag">暂定', "逾期 39 天"),
+        ("/due/", '逾期 40 天</span> <span class="tag">暂定', "逾期 39 天"),
+        ("/registers/opinions/{}/", "2027年1月11日（暂定）", "2027年1月12日"),
+        ("/handover/", "逾期 40 天（暂定）", "逾期 39 天"),
+        ("/calendar/?month=2027-01", "到期：（暂定）水渠漏水", "到期：水渠漏水"),
+    ],
+)
+def test_it_is_overdue_and_marked_and_then_follows_the_notice(
+    client: Client, opinion: Opinion, address: str, provisional: str, final: str
+) -> None:
+    assert provisional in client.get(address.format(opinion.pk)).text
+    days = [(date(2027, 1, 5), "元旦", True), (date(2027, 10, 1), "国庆节", True)]
+    take_notice(days=days, source="测试通知", by=OPERATOR)
+    page = client.get(address.format(opinion.pk)).text
+    assert final in page
+    assert "暂定" not in page
+
+
+def test_messages_and_the_printed_list_are_marked(opinion: Opinion) -> None:
+    town = opinion.township
+    dues = [due for due in dues_on(town, TODAY) if due.kind == "opinion.screen"]
+    assert "已逾期40天（暂定）" in as_words(town, TODAY, dues)
+    assert as_book(town, TODAY, dues).rows[0][1] == "逾期 40 天（暂定）"
+    tell_deputies(town, dues, TODAY)
+    assert "过了暂定的办理期限" in Notice.objects.get().words
