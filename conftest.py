@@ -13,6 +13,7 @@ from unittest.mock import patch
 
 import pytest
 from django.conf import settings
+from django.core.cache import caches
 from django.core.management import call_command
 from django.db import connections, transaction
 from django.test import TransactionTestCase, override_settings
@@ -21,7 +22,7 @@ from pytest_django import DjangoDbBlocker
 
 from daibiao.registers.wordtable import make
 
-EXAMPLES, NIGHTLY_EXAMPLES = 4, 300  # of each property
+EXAMPLES, DATABASE_EXAMPLES, NIGHTLY_EXAMPLES = 50, 4, 300  # of each property
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
@@ -37,8 +38,7 @@ def pytest_pycollect_makemodule(module_path: Path, parent: pytest.Collector) -> 
     """A property keeps the settings of the moment at which its module is read."""
     # importing it takes a second, which most runs need not wait for
     if b"hypothesis" in module_path.read_bytes():
-        nightly = bool(parent.config.getoption("--nightly"))
-        try_properties(NIGHTLY_EXAMPLES if nightly else EXAMPLES)
+        load_hypothesis_profiles(nightly=bool(parent.config.getoption("--nightly")))
 
 
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
@@ -56,19 +56,26 @@ def pytest_collection_finish() -> None:
 
 
 @cache
-def try_properties(examples: int) -> None:
+def load_hypothesis_profiles(*, nightly: bool) -> None:
+    """Load the profile "pure" and register "database"; only nightly examples vary by run."""
     from hypothesis import HealthCheck, settings  # noqa: PLC0415
     from hypothesis.internal.conjecture import providers  # noqa: PLC0415
 
-    if examples == EXAMPLES:
-        # it would read every file of the program for numbers and words to try: five seconds of each
-        # process, for a few examples
+    if not nightly:
+        # Hypothesis would mine all imported modules for constants. That takes five seconds per
+        # process and makes the examples depend on which other tests were collected.
         providers._get_local_constants = lambda: providers._local_constants  # noqa: SLF001
-    slow = [HealthCheck.too_slow]  # that is the machine, not the test
-    settings.register_profile(
-        "ours", max_examples=examples, deadline=None, suppress_health_check=slow
-    )
-    settings.load_profile("ours")
+    for name, examples in (("pure", EXAMPLES), ("database", DATABASE_EXAMPLES)):
+        settings.register_profile(
+            name,
+            max_examples=NIGHTLY_EXAMPLES if nightly else examples,
+            derandomize=not nightly,
+            database=None,
+            deadline=None,
+            print_blob=True,
+            suppress_health_check=[HealthCheck.too_slow],  # that is the machine, not the test
+        )
+    settings.load_profile("pure")
 
 
 def is_asked(item: pytest.Item, *, nightly: bool) -> bool:
@@ -183,4 +190,16 @@ def one_key_of_numbers(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Non
 def quick_passwords() -> Iterator[None]:
     """Argon2 takes a processor's tenth of a second for each password; one test asks for it."""
     with override_settings(PASSWORD_HASHERS=["django.contrib.auth.hashers.MD5PasswordHasher"]):
+        yield
+
+
+@pytest.fixture(autouse=True)
+def isolated_cache() -> Iterator[None]:
+    """Start every test with an empty cache, in which the menu's entry does not expire.
+
+    Primary keys repeat between tests, so one test would read another's entries; and an entry that
+    expires during a slow test adds queries to whichever page is being counted.
+    """
+    caches["default"].clear()
+    with patch("daibiao.web.desk.menu.A_WHILE", None):
         yield

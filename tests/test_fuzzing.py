@@ -3,13 +3,11 @@
 from __future__ import annotations
 
 import pytest
-from hypothesis import seed
+from hypothesis import settings
 
 from bench.fuzz import TRIALS, trial
-
-FEW = 6
 
 
 @pytest.mark.parametrize("name", TRIALS)
 def test_no_reader_breaks(name: str) -> None:
-    seed(1)(trial(*TRIALS[name], examples=FEW))()
+    trial(*TRIALS[name], examples=settings().max_examples)()

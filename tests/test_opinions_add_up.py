@@ -6,7 +6,7 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 from datetime import date
 
-from hypothesis import given
+from hypothesis import given, settings
 from hypothesis import strategies as st
 from hypothesis.extra.django import TestCase
 
@@ -112,6 +112,7 @@ ACTS: dict[str, Act] = {
 
 
 class TestAnyOrder(TestCase):
+    @settings(settings.get_profile("database"))
     @given(
         acts=st.lists(
             st.tuples(st.sampled_from(sorted(ACTS)), st.integers(0, 5), st.integers(0, 5)),

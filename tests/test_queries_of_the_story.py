@@ -6,7 +6,6 @@ import json
 import os
 
 import pytest
-from django.core.cache import cache
 from django.test import Client
 
 from daibiao.catalogue import BY_SLUG, REGISTERS
@@ -18,7 +17,6 @@ pytestmark = pytest.mark.django_db
 
 @pytest.fixture
 def clerk(story: None) -> Client:
-    cache.clear()  # what an earlier test has kept for the menu could run out between two pages
     client = Client()
     client.force_login(User.objects.get(username="maxiaoyun"))
     return client

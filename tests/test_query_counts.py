@@ -7,7 +7,6 @@ from datetime import date
 from pathlib import Path
 
 import pytest
-from django.core.cache import cache
 from django.db import connection
 from django.test import Client
 from django.test.utils import CaptureQueriesContext
@@ -50,12 +49,6 @@ GROWING = (
     "/plans/",
     "/calendar/",
 )
-
-
-@pytest.fixture(autouse=True)
-def nothing_kept() -> None:
-    """What an earlier test has left there could run out between two counts."""
-    cache.clear()
 
 
 def queries(client: Client, address: str) -> int:

@@ -94,7 +94,7 @@ def test_every_address_is_described_and_nothing_else(db: None) -> None:
 def test_every_address_keeps_to_its_description(address: str, key: str) -> None:
     operation = operations()[address]
 
-    @settings(suppress_health_check=list(HealthCheck))
+    @settings(settings.get_profile("database"), suppress_health_check=list(HealthCheck))
     @given(case=operation.as_strategy())
     def keeps(case: Any) -> None:
         case.call_and_validate(headers={"Authorization": f"Bearer {key}"})

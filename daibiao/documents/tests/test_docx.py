@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import time
+import timeit
 from io import BytesIO
 from zipfile import ZipFile
 
@@ -130,10 +131,9 @@ def test_a_header_is_red_and_has_its_number() -> None:
 
 def test_a_report_of_six_pages_takes_far_less_than_a_tenth_of_a_second() -> None:
     paper = paper_from_text("报告\n" + ("全镇人大代表积极参加活动。" * 25 + "\n") * 8)
-    word.write(paper)
-    begin = time.perf_counter()
-    word.write(paper)
-    assert time.perf_counter() - begin < 0.1
+    # Processor time, with the garbage collector off: neither other processes nor tests count.
+    seconds = timeit.repeat(lambda: word.write(paper), timer=time.process_time, number=1, repeat=3)
+    assert min(seconds) < 0.1
 
 
 def test_characters_of_rare_names_stay() -> None:

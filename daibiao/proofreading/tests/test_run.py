@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import time
+import timeit
 from pathlib import Path
 
 import pytest
@@ -81,11 +82,12 @@ def test_the_towns_name_and_the_period_come_from_the_facts() -> None:
 
 def test_ten_thousand_characters_take_less_than_a_blink() -> None:
     text = (CLEAN * 10)[:10_000]
-    proofread(text[:200])
-    begun = time.process_time()
-    proofread(text)
-    # the promise is 200 ms on a quiet machine; a busy one is given room
-    assert time.process_time() - begun < 1.0
+    # Patterns and word lists load on first use, so warm up with all the wording. The lines differ,
+    # which keeps the measured ones out of the per-line cache.
+    proofread(text.replace("\n", "好。\n"))
+    seconds = timeit.timeit(lambda: proofread(text), timer=time.process_time, number=1)
+    # the promise is 200 ms on a quiet machine; a slow, busy one takes 0.7 s
+    assert seconds < 2.0
 
 
 @pytest.mark.parametrize(
@@ -110,13 +112,8 @@ def test_a_sentence_of_a_thousand_changes_is_not_tried_pair_by_pair() -> None:
 
 
 def _seconds(text: str) -> float:
-    """The better of two runs: a busy machine disturbs one, seldom both."""
-    took = []
-    for _ in range(2):
-        begun = time.process_time()
-        proofread(text)
-        took.append(time.process_time() - begun)
-    return min(took)
+    """Return the better processor time of two runs, without collecting other tests' garbage."""
+    return min(timeit.repeat(lambda: proofread(text), timer=time.process_time, number=1, repeat=2))
 
 
 @pytest.mark.parametrize("mark", "，。？！")

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from hypothesis import given
+from hypothesis import given, settings
 from hypothesis import strategies as st
 from hypothesis.extra.django import TestCase
 
@@ -133,6 +133,7 @@ def test_every_table_has_a_number_of_its_own() -> None:
 class Recall(TestCase):
     """Every text that holds a word is found, whatever stands around it."""
 
+    @settings(settings.get_profile("database"))
     @given(st.lists(WORDS, min_size=1, max_size=8), WORDS)
     def test_nothing_that_plain_comparison_finds_is_missed(
         self, texts: list[str], word: str

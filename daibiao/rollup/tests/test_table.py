@@ -7,7 +7,7 @@ from datetime import date
 import pytest
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
-from hypothesis import given
+from hypothesis import given, settings
 from hypothesis.extra.django import TestCase
 
 from daibiao.figures.catalogue import BY_CODE, FIGURES
@@ -129,6 +129,7 @@ def test_which_books_are_kept_and_since_when(here: Office) -> None:
 
 
 class TestWhateverStandsInTheBooks(TestCase):
+    @settings(settings.get_profile("database"))
     @given(here=books, there=books)
     def test_every_number_is_the_towns_own_and_the_county_their_sum(
         self, here: list[Fact], there: list[Fact]

@@ -190,6 +190,7 @@ def test_only_who_writes_in_the_town_sees_an_import(
 def test_a_large_preview_takes_as_many_queries_as_a_small_one(
     clerk: Client, tmp_path: Path
 ) -> None:
+    clerk.get("/import/")  # the first page fills the cache of the menu, with one more query
     job = upload(clerk, tmp_path, GOOD, BAD)
     few = queries(clerk, job)
     sheet = job.sheets.get()
