@@ -91,6 +91,8 @@ def _stands_for_a_name(text: str, match: re.Match[str]) -> bool:
     after = text[match.end() : match.end() + 1]
     if match[0] in {"+", "-", "?", "？"} or set(match[0]) <= set("?？-#★☆●◆◇▲△■◻▢"):
         return False
+    if match[0] == "×" and before.isalpha() and after == "”":
+        return False  # part of a quoted name, like the plus in “互联网+”
     at_start = not before or before == "\n"
     if len(match[0]) == 1 and _kind(text, match) == "name" and match[0] not in "\u00d7○□":
         return False

@@ -47,3 +47,8 @@ def test_a_blank_is_found_with_its_kind(text: str, blank: str, kind: str) -> Non
 )
 def test_what_is_no_name_is_left_alone(text: str) -> None:
     assert find_name_blanks(text) == ()
+
+
+def test_a_multiplication_sign_that_ends_a_quoted_name_is_no_blank() -> None:
+    assert not find_name_blanks("开展“乡村文旅×”行动。")
+    assert [blank.text for blank in find_name_blanks("开展“××”行动。")] == ["××"]
