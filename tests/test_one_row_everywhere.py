@@ -10,6 +10,7 @@ from typing import Any
 import pytest
 from django.db.models import Model
 from django.test import Client
+from django.utils import timezone
 
 from daibiao.catalogue import BY_SLUG, REGISTERS
 from daibiao.entries.actions import SentForm, load, register_row, restore_row, void_row
@@ -135,7 +136,7 @@ def test_of_no_pair_of_books_the_second_asks_what_the_first_knows() -> None:
         entry = newest(slug, known)
         knows = {how: things(entry, known, how) for how in (How.PERSON, How.HOME, How.VILLAGE)}
         for other in SLUGS:
-            begun = clean(other, carried(entry, other, known), known, TODAY)
+            begun = clean(other, carried(entry, other, known), known, timezone.localdate())
             assert begun.is_right, (slug, other, begun.wrong)
             for blank in blanks_of(other):
                 named = knows.get(blank.how, set())

@@ -271,12 +271,14 @@ def _parse_date_cell(reading: FormReading, blank: Blank, text: str, context: Dat
 
 def _date_context(reading: FormReading, blank: Blank) -> DateContext:
     start, is_typed = max(_start_dates(reading, blank), default=(None, False))
+    stored = reading.stored.value(blank.name) if reading.stored and not blank.together else None
     return DateContext(
         today=reading.today,
         timing=blank.column.timing,
         selected_year=reading.known.year,
         start=start,
         start_is_typed=is_typed,
+        replaces=first_of(stored),
     )
 
 
@@ -285,6 +287,11 @@ def _start_dates(reading: FormReading, blank: Blank) -> Iterator[tuple[dt.date, 
     register = BY_SLUG[reading.slug]
     if register.is_roll:  # leave is approved before the event
         return
+    if hasattr(register.model, "year") and blank.column.timing is Timing.EITHER:  # a yearly plan
+        yield (
+            dt.date(reading.stored.row.year if reading.stored else reading.known.year, 1, 1),
+            False,
+        )
     for name in {register.day, blank.column.runs_from} - {"", blank.name}:
         is_typed = name in reading.typed.values
         stored = reading.stored.value(name) if reading.stored else None

@@ -125,6 +125,11 @@ def _year_of_first_books(job: ImportJob, verdict: Verdict, number: int) -> int |
     """An office without any year has said none: the page proposed one, the books say another."""
     if job.round or ReportYear.objects.filter(township=job.township_id).exists():
         return None
+    return _other_year(job, verdict, number)
+
+
+def _other_year(job: ImportJob, verdict: Verdict, number: int) -> int | None:
+    """Return the year that the workbooks' dates or titles name, if it is not the job's."""
     years = spoken_of(verdict.years, job.year)
     if job.year not in years:
         return years[-1]
@@ -147,14 +152,13 @@ def _show(job: ImportJob, number: int, verdict: Verdict, total: int) -> None:
     asks = any((s.file, s.sheet) not in left_out for s in unsure)
     # there a person has gone on without them
     asks = asks and job.state != JobState.READY and not jobfiles.has_gone_past(job.folder)
-    years = spoken_of(verdict.years, job.year)
     ImportJob.objects.filter(pk=job.pk, state__in=(JobState.READING, *SHOWN)).update(
         state=JobState.ASKING if asks else JobState.READY,
         round=number,
         counted=job.answered,
         done=JobRow.objects.filter(job=job, round=number).count(),
         total=total,
-        likely_year=None if job.year in years else years[-1],
+        likely_year=_other_year(job, verdict, number),
         words="",
     )
 

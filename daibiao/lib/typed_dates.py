@@ -21,7 +21,7 @@ from daibiao.lib.tidy import half_width, squeezed
 RELATIVE_DAYS = {"今天": 0, "昨天": -1, "前天": -2, "明天": 1, "后天": 2}
 RELATIVE_YEARS = {"前年": -2, "去年": -1, "今年": 0, "明年": 1, "后年": 2}
 # This close to today on the wrong side, a typing slip is as likely as a date a year away.
-MAX_SLIP = timedelta(days=7)
+MAX_SLIP = timedelta(days=14)
 # How far from today an event is usually planned or written up.
 EVENT_HORIZON = timedelta(days=92)
 # How long after a matter's start its other dates usually lie.
@@ -53,7 +53,8 @@ class DateContext:
 
     `selected_year` is the year that the user is looking at. `start` is the date that this one
     follows, such as the day a matter was received; `start_is_typed` if it came in the same form.
-    `fixed_year` settles the year, for the bounds of a reporting period.
+    `fixed_year` settles the year, for the bounds of a reporting period. `replaces` is the stored
+    date that is being corrected.
     """
 
     today: date
@@ -62,6 +63,7 @@ class DateContext:
     start: date | None = None
     start_is_typed: bool = False
     fixed_year: int | None = None
+    replaces: date | None = None
 
 
 def parse_day(text: str, context: DateContext) -> date:
@@ -105,12 +107,15 @@ def infer_year(text: str, day: Day, context: DateContext) -> int:
 
     Raises InvalidDate, with the choices where more than one year is plausible.
     """
-    years = sorted(year for year in _plausible_years(day, context) if _exists(day, year))
+    years = sorted(year for year in _candidate_years(day, context) if _exists(day, year))
+    years = [year for year in years if _is_allowed(day, year, context)] or years[:1]
     if not years:
         raise _no_such_day(text)
     choices = tuple(_with_year(text, year, context.today) for year in years)
     if len(years) > 1:
         raise InvalidDate(f"“{text}”是{'还是'.join(choices)}？请写明年份。", choices)
+    if _slip_year(day, context) not in {None, years[0]}:
+        raise InvalidDate(f"“{text}”是指{choices[0]}吗？请核对日期，或写明年份。", choices)
     if (completed := _completed.get()) is not None:
         completed[text] = choices[0]
     return years[0]
@@ -127,6 +132,35 @@ def collect_completed_dates() -> Iterator[dict[str, str]]:
         _completed.reset(token)
 
 
+def _candidate_years(day: Day, context: DateContext) -> set[int]:
+    years = _plausible_years(day, context)
+    if slip := _slip_year(day, context):
+        years.add(slip)
+    if old := context.replaces:  # a correction mostly moves a date by a few days
+        around = (_on_or_before(day, old), _on_or_after(day, old))
+        years.add(min(around, key=lambda new: abs(new - old)).year)
+    return years
+
+
+def _slip_year(day: Day, context: DateContext) -> int | None:
+    """Return the year in which the day lies just on the wrong side of today, if there is one."""
+    today = context.today
+    is_backfill = (context.selected_year or today.year) < today.year
+    if context.timing is Timing.PAST and not (is_backfill or context.start):
+        near = _on_or_after(day, today)
+    elif context.timing is Timing.FUTURE and today - (context.start or today) <= MATTER_HORIZON:
+        near = _on_or_before(day, today)
+    else:
+        return None
+    return near.year if day.day and abs(near - today) <= MAX_SLIP else None
+
+
+def _is_allowed(day: Day, year: int, context: DateContext) -> bool:
+    if context.timing is Timing.PAST:
+        return _in_year(day, year, context.today) <= context.today
+    return not context.start or _in_year(day, year, context.start) >= context.start
+
+
 def _plausible_years(day: Day, context: DateContext) -> set[int]:
     if context.fixed_year:
         return {context.fixed_year}
@@ -135,14 +169,11 @@ def _plausible_years(day: Day, context: DateContext) -> set[int]:
     if context.start:
         return _years_after_start(day, context.start, context)
     if timing is Timing.FUTURE:
-        is_slip = day.day and today - latest <= MAX_SLIP
-        return {latest.year, coming.year} if is_slip else {coming.year}
+        return {coming.year}
     selected = context.selected_year or today.year
     if timing is Timing.EITHER:
         return _years_of_event(latest, coming, today, selected)
-    years = {latest.year, min(selected, latest.year)}
-    is_slip = day.day and selected >= today.year and coming - today <= MAX_SLIP
-    return years | {coming.year} if is_slip else years
+    return {latest.year, min(selected, latest.year)}
 
 
 def _years_after_start(day: Day, start: date, context: DateContext) -> set[int]:

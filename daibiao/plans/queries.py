@@ -86,6 +86,12 @@ def due_of(plan: Iterable[Planned], today: date) -> list[Due]:
     return near(dues, next_sunday(today))
 
 
+def carried_over(township: Township, today: date) -> list[Planned]:
+    """Return last year's items during the first quarter, so that unfinished ones stay due."""
+    is_first_quarter = today < date(today.year, 4, 1)
+    return year_plan(township, today, today.year - 1) if is_first_quarter else []
+
+
 def due(township: Township, today: date) -> list[Due]:
     return due_of(year_plan(township, today), today)
 

@@ -19,7 +19,7 @@ from daibiao.matters.waiting import waiting
 from daibiao.places.limits import limits_of
 from daibiao.places.models import Township
 from daibiao.places.queries import period_of
-from daibiao.plans.queries import Planned, due_of, year_plan
+from daibiao.plans.queries import Planned, carried_over, due_of, year_plan
 from daibiao.registers.due import Due, Limits
 from daibiao.registers.gaps import gaps
 from daibiao.reminders.models import Urging
@@ -41,7 +41,7 @@ def dues_of(
         *homes.due(town, today, limits),
         *households.due(town, today),
         *supervision.due(town, today, limits),
-        *due_of(plan, today),
+        *due_of([*carried_over(town, today), *plan], today),
         *congress.due(town, today, limits),
         *elections.due(town, today),
         *activities.due(town, today),

@@ -43,14 +43,15 @@ def test_an_opinion_is_recorded_by_keyboard_in_half_a_minute(desk: Desk) -> None
     desk.page.get_by_role("heading", level=1).wait_for()
     desk.open(NEW)
     keys = Keys(desk.page)
-    expect(desk.page.locator("#b-received_on")).to_be_focused()
-    keys.type("1118")
-    keys.go_to("deputy")
-    keys.type("王建国")
-    keys.go_to("content")
+    expect(desk.page.locator("#b-received_on")).to_have_value("2025年11月20日")
+    expect(desk.page.locator("#b-content")).to_be_focused()
     keys.type("村口路灯不亮")
+    while desk.page.evaluate("document.activeElement.name") != "deputy":
+        keys.press("Shift+Tab")
+        assert keys.used <= MOST_KEYS
+    keys.type("王建国")
     expect(desk.page.locator("#moves h2")).to_contain_text("将计入")
-    keys.press("Control+Enter")
+    keys.press("Enter")
     expect(desk.page.get_by_role("heading", level=1)).to_have_text("村口路灯不亮")
     assert keys.used <= MOST_KEYS
     row = Opinion.objects.latest("pk")

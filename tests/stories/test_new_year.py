@@ -29,3 +29,18 @@ def test_the_form_asks_for_the_year_and_one_press_answers(desk: Desk) -> None:
     desk.reads("已登记完成")
     item.refresh_from_db()
     assert item.done_on == date(2026, 1, 4)
+
+
+def test_the_phone_refuses_a_visit_in_the_future_at_the_field(desk: Desk) -> None:
+    desk.open("/m/")
+    desk.log_in(next(account.login for account in ACCOUNTS if account.role == Role.DEPUTY))
+    desk.open("/m/visits/new/")
+    page = desk.page
+    page.locator("[name=household]").first.check()
+    page.locator("[name=when][value=other]").check()
+    page.locator("[name=other_day]").fill("2099-12-30")
+    page.locator("button[form=jot]").click()
+    expect(page.locator("[name=other_day]:invalid")).to_be_focused()
+    page.locator("[name=other_day]").fill("2025-12-30")
+    page.locator("button[form=jot]").click()
+    expect(page.locator("[data-saved]")).to_be_visible()

@@ -55,7 +55,6 @@ def speak(villager: Page) -> str:
 def hand_over(page: Page, opinion: Opinion) -> None:
     """From the list of what is due."""
     mine = page.locator(f"a[href^='/registers/opinions/{opinion.pk}/']").first
-    page.locator("details", has=mine).locator("summary").click()
     mine.click()
     tap(page, "镇级交办")
     page.get_by_label("办理单位").fill(UNIT)

@@ -19,6 +19,7 @@ BY_POST = frozenset(
         "import-go-on",
         "import-columns",
         "import-left",
+        "import-overwritten",
         "import-answers",
         "row-counts",
         "row-show",

@@ -36,6 +36,7 @@ def test_a_job_that_was_cut_off_is_taken_up_again(
     assert (fresh(job).state, Opinion.objects.count()) == (JobState.DONE, 1)
 
 
+@pytest.mark.today(None)
 def test_what_was_cut_because_it_did_not_hear_is_not_taken_up(
     town: Township, clerk: Author, tmp_path: Path
 ) -> None:

@@ -20,7 +20,7 @@ from daibiao.lib.periods import Period
 from daibiao.places.models import Township
 from daibiao.registers.actions import save
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.today("2027-12-31")]
 YEAR = Period.year(2027)
 SHARES = {"women_share": "women", "non_party_share": "non_party"}
 

@@ -74,6 +74,7 @@ def test_a_report_keeps_that_blank_open(town: Township) -> None:
     assert [blank.why.partition("，")[0] for blank in report.open] == [EMPTY]
 
 
+@pytest.mark.today("2025-12-28")
 def test_the_page_of_the_figure_says_so(town: Township, client: Client) -> None:
     year = ReportYear(township=town, year=2025, first=YEAR.first, cut_off=YEAR.last)
     set_report_year(report_year=year, by=OPERATOR)

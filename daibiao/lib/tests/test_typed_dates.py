@@ -29,7 +29,6 @@ def years(text: str, context: DateContext) -> list[int]:
         (JANUARY, PAST, "1.4", [2027]),
         (JANUARY, PAST, "１２３０", [2026]),
         (JANUARY, PAST, "6月2日", [2026]),
-        (JANUARY, PAST, "1月5日", [2026, 2027]),
         (JANUARY, PAST, "去年0102", [2026]),
         (JANUARY, PAST, "2027-06-02", []),
         (JANUARY, PAST, "今年12月30日", []),
@@ -85,6 +84,28 @@ def test_looking_at_an_earlier_year_makes_it_plausible(selected, timing, text, e
 def test_a_date_follows_the_start_of_its_matter(start, is_typed, timing, text, expected) -> None:
     context = DateContext(today=DECEMBER, timing=timing, start=start, start_is_typed=is_typed)
     assert years(text, context) == expected
+
+
+@pytest.mark.parametrize(
+    ("context", "text", "offered"),
+    [
+        (DateContext(today=JANUARY), "1月5日", ("2026年1月5日",)),
+        (
+            DateContext(today=DECEMBER, timing=FUTURE, start=DECEMBER),
+            "12月20日",
+            ("2027年12月20日",),
+        ),
+        (
+            DateContext(today=JANUARY, replaces=date(2026, 1, 2)),
+            "1.3",
+            ("2026年1月3日", "2027年1月3日"),
+        ),
+    ],
+)
+def test_a_likely_slip_is_not_moved_by_a_year_unasked(context, text, offered) -> None:
+    with pytest.raises(InvalidDate) as asked:
+        parse_day(text, context)
+    assert asked.value.choices == offered
 
 
 @given(

@@ -148,8 +148,19 @@
     if (form.dataset.plain) return;
     event.preventDefault();
     saved.hidden = true;
+    if (reportFutureDay()) return;
     if (!recording.stop(keep)) keep();
   });
+
+  /* the server would refuse it too, but only after this page has said that it is saved */
+  function reportFutureDay() {
+    var input = form.elements.other_day;
+    if (!input || form.elements.when.value !== "other" || input.value <= day()) return false;
+    input.setCustomValidity("这一天还没到，请选实际发生的日期。");
+    input.reportValidity();
+    form.addEventListener("input", function () { input.setCustomValidity(""); }, { once: true });
+    return true;
+  }
 
   function keep() {
     waits.then(function () {

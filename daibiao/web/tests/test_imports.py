@@ -297,6 +297,7 @@ def test_the_result_page_shows_the_imported_year(
 
 
 @pytest.mark.parametrize(("button", "records"), [({}, 2), ({"dismiss": "1"}, 1)])
+@pytest.mark.today("2025-12-28")
 def test_a_clerk_settles_an_overwritten_record(
     tmp_path: Path, button: dict[str, str], records: int
 ) -> None:

@@ -27,6 +27,7 @@ from daibiao.ops.nightly import years
 from daibiao.people.models import Role
 from daibiao.places.models import ReportYear, Township
 from daibiao.places.queries import STORY_COUNTY, period_of
+from daibiao.plans.models import PlanItem
 from daibiao.registers.recording import record
 from daibiao.rollup.models import Circular
 from daibiao.supervision.models import SpecialReport
@@ -241,3 +242,22 @@ def test_the_county_opens_on_the_year_that_most_towns_report(officer, town) -> N
 
 def test_a_home_visit_is_preselected(clerk: Client) -> None:
     assert 'name="form" value="home" checked' in clerk.get("/registers/visits/new/").text
+
+
+def test_correcting_an_old_date_asks_before_it_changes_the_year(clerk, town) -> None:
+    edit = f"/registers/opinions/{an_opinion(town, date(2026, 1, 2)).pk}/edit/"
+    form = {"seen": value_in(clerk.get(edit).text, "seen"), "received_on": "1月3日"}
+    assert "是2026年1月3日还是2027年1月3日" in clerk.post(edit, form).text
+
+
+def test_plan_items_keep_their_year_and_stay_due_after_it(clerk: Client, town: Township) -> None:
+    clerk.post("/registers/plan-items/new/", {"content": "年终总结", "due": "12月20日"})
+    assert PlanItem.objects.values_list("year", "due").get() == (2027, "2027-12-20")
+    PlanItem.objects.create(township=town, year=2026, due="12月", content="组织代表述职")
+    assert "组织代表述职" in clerk.get("/due/").text
+
+
+def test_an_empty_office_is_given_no_year_at_night() -> None:
+    builders.a_township()
+    years.do(TODAY)
+    assert not ReportYear.objects.exists()
