@@ -38,7 +38,7 @@ from daibiao.events.models import Event
 from daibiao.files.models import Attachment
 from daibiao.matters.kinds.opinion_words import Channel, Result, Topic
 from daibiao.matters.kinds.opinions import Opinion
-from daibiao.people.models import HandlingUnit, Role
+from daibiao.people.models import HandlingUnit, Role, User
 from daibiao.places.models import ReportYear, Township, Village
 from daibiao.registers.inserting import insert
 from daibiao.registers.search import build
@@ -105,9 +105,17 @@ def measure(rows: int, times: int) -> None:
     gc.collect()
     gc.freeze()  # a server does not go through what this process made to fill the books
     client = Client(SERVER_NAME="127.0.0.1")
-    client.force_login(an_account(Role.CLERK, town))
+    log_in(client, an_account(Role.CLERK, town))
     for name, query in ASKED.items():
         tell(name, client, prepared(query, rows), times)
+
+
+def log_in(client: Client, user: User) -> None:
+    """Log in and select 2025, the year of the generated records: the running year is empty."""
+    client.force_login(user)
+    session = client.session
+    session["year"] = 2025
+    session.save()
 
 
 def prepared(query: dict[str, str], rows: int) -> tuple[str, dict[str, str]]:

@@ -33,7 +33,7 @@ from django.db import connection, connections
 from django.test import Client
 
 from bench.house import FOLDER
-from bench.lists import fill, middle_and_95
+from bench.lists import fill, log_in, middle_and_95
 from bench.public import spent
 from bench.words import free_port
 from daibiao.demo.builders import an_account
@@ -77,7 +77,7 @@ def main() -> None:
 
 def cookies(user: User) -> str:
     client = Client()
-    client.force_login(user)
+    log_in(client, user)
     session = client.cookies[settings.SESSION_COOKIE_NAME].value
     return f"{settings.SESSION_COOKIE_NAME}={session}; {settings.CSRF_COOKIE_NAME}={TOKEN}"
 

@@ -23,7 +23,7 @@ from django.test import Client
 from django.test.utils import CaptureQueriesContext
 
 from bench.house import FOLDER  # first: it sets Django up
-from bench.lists import fill, middle_and_95, timed
+from bench.lists import fill, log_in, middle_and_95, timed
 from daibiao.demo.builders import a_report, an_account
 from daibiao.demo.county import WishedCounty, tell
 from daibiao.demo.words import STORY_TOWN
@@ -61,7 +61,7 @@ def measure(clerk: User, town: Township, times: int) -> None:
     with connection.cursor() as cursor:
         cursor.execute("ANALYZE")
     client = Client(SERVER_NAME="127.0.0.1")
-    client.force_login(clerk)
+    log_in(client, clerk)
     say(f"  {'':34}{'p50':>8}{'p95':>8} ms (goal {GOAL}), statements")
     for name, address in pages(town).items():
         with CaptureQueriesContext(connection) as asked:
