@@ -32,7 +32,7 @@ def begun(desk: Desk, folder: Path) -> Desk:
     desk.log_in("maxiaoyun")
     desk.page.get_by_role("link", name="写一份").first.click()
     desk.page.get_by_label("选择文件").set_input_files(past)
-    desk.page.get_by_role("button", name="起草").click()
+    desk.submit("起草")
     expect(desk.page.locator("#paper h1")).to_have_text("青山镇2025年人大工作汇报")
     return desk
 

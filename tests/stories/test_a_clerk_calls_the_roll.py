@@ -112,4 +112,4 @@ def test_a_deputy_signs_in_with_two_taps_and_is_counted_once(desk: Desk) -> None
             expect(page.get_by_role("heading", level=1)).to_have_text("已签到")
     rows = Attendance.objects.filter(event=event, way=Way.SCANNED)
     assert rows.count() == 2  # two phones, two deputies
-    assert page.locator("main").get_by_text("再扫一次也只算一次").is_visible()
+    expect(page.locator("main").get_by_text("再扫一次也只算一次")).to_be_visible()
