@@ -100,7 +100,9 @@ def counted(desk: Desk, election: Election, number: int, sheet: Sheet, day: str)
         labels = ("本人领票", "代投领票", "收回选票")
         for label, papers in zip(labels, sheet[0], strict=True):
             page.get_by_label(label).fill(str(papers))
-        for box, votes in zip(page.locator("[name^=for_]").all(), sheet[1], strict=True):
+        boxes = page.locator("[name^=for_]")
+        expect(boxes).to_have_count(len(sheet[1]))
+        for box, votes in zip(boxes.all(), sheet[1], strict=True):
             box.fill(str(votes))
         page.get_by_label("签字的监票人").fill("吴长贵、钱守义")
         page.get_by_role("button", name="保存", exact=True).click()

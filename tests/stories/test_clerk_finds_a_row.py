@@ -30,7 +30,7 @@ def test_a_clerk_finds_rows_and_hands_them_on(desk: Desk, tmp_path: Path) -> Non
     expect(page.locator("th[aria-sort=ascending]")).to_contain_text("意见类别")
     page.locator("summary", has_text="选列").click()
     page.get_by_label("备注", exact=True).check()
-    page.get_by_role("button", name="按所选的显示").click()
+    desk.submit("按所选的显示")
     expect(page.locator("thead")).to_contain_text("备注")
     number = page.locator("tbody tr").count()
     book = exported(desk, tmp_path / "b.xlsx", number)
