@@ -29,11 +29,6 @@ class Hands:
         return self.known[login]
 
 
-def press(desk: Desk, name: str) -> None:
-    with desk.page.expect_navigation(wait_until="domcontentloaded"):
-        desk.page.get_by_role("button", name=name, exact=True).click()
-
-
 def follow(desk: Desk, name: str) -> None:
     with desk.page.expect_navigation(wait_until="domcontentloaded"):
         desk.page.get_by_role("link", name=name, exact=True).first.click()
@@ -49,7 +44,7 @@ def rate(desk: Desk, step: str, result: str, reason: str = "", button: str = "�
     pick(desk, "对办理结果", result)
     pick(desk, "对办理态度", "满意")
     desk.page.get_by_label("不满意的理由").fill(reason)
-    press(desk, button)
+    desk.submit(button, exact=True)
 
 
 def answer(unit: Desk, words: str) -> None:
@@ -61,7 +56,7 @@ def answer(unit: Desk, words: str) -> None:
     unit.page.get_by_label("答复内容").fill(words)
     unit.page.get_by_label("签发人").fill("周勇")
     unit.page.get_by_label("联系人和电话").fill("李敏 000-1234567")
-    press(unit, "登记")
+    unit.submit("登记", exact=True)
     unit.reads("已答复，待代表评价")
     assert not unit.is_wider_than_the_window()
 
@@ -74,11 +69,11 @@ def dictated(desk: Desk) -> Suggestion:
     desk.page.locator("#b-title").fill(TITLE)
     desk.page.locator("#b-content").fill(WORDS)
     desk.page.locator("#b-lead").fill("王建国")
-    press(desk, "先存草稿，等代表签名")
+    desk.submit("先存草稿，等代表签名", exact=True)
     desk.reads("草稿，不计入统计")
     follow(desk, "代表签名提出")
     desk.page.get_by_label("代表本人看过（听过）全文，并签了名").check()
-    press(desk, "登记")
+    desk.submit("登记", exact=True)
     paper = Suggestion.objects.get(title=TITLE)
     assert paper.number
     return paper
@@ -86,10 +81,10 @@ def dictated(desk: Desk) -> Suggestion:
 
 def handed_over(chair: Desk) -> None:
     follow(chair, "审核通过")
-    press(chair, "登记")
+    chair.submit("登记", exact=True)
     follow(chair, "交办")
     chair.page.get_by_label("主办单位").fill(UNIT)
-    press(chair, "登记")
+    chair.submit("登记", exact=True)
     chair.reads("办理中")
 
 
@@ -104,14 +99,14 @@ def test_one_suggestion_through_all_hands(desk: Desk, browser: Browser) -> None:
     rate(desk, "代表评价", "不满意", "只补了一层灰，车一过又塌。")
     chair.open(here)
     follow(chair, "重新办理")
-    press(chair, "登记")
+    chair.submit("登记", exact=True)
     answer(unit, "桥面已经重新浇筑，通车七天没有问题。")
     deputy = hands.of("wangjianguo")
     deputy.page.get_by_text(TITLE).click()
     rate(deputy, "评价答复", "满意", button="提交评价")
     desk.open(here)
     follow(desk, "办结")
-    press(desk, "登记")
+    desk.submit("登记", exact=True)
     desk.reads("已办结")
     desk.open("/figures/suggestions.concluded/?year=2025")
     desk.reads(TITLE)
