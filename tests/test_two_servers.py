@@ -25,7 +25,7 @@ from daibiao.ops.running import answers
 from daibiao.ops.tests.test_serving import HOUSE, SILENT, daibiao
 from daibiao.ops.tests.test_worker import act, until
 from daibiao.people.rules import FAILURES
-from daibiao.slips.rules import UNPROVEN
+from daibiao.slips.rules import LIMIT_WITHOUT_PROOF
 from tests import desk
 from tests.nginx import HOST, free_ports, nginx
 
@@ -185,9 +185,9 @@ def test_wrong_passwords_add_up(county: County) -> None:
 
 def test_the_public_limit_adds_up(county: County) -> None:
     visitor = Visitor(county, "192.0.2.3")
-    sent = range(UNPROVEN.address + 2)
+    sent = range(LIMIT_WITHOUT_PROOF.address + 2)
     taken = [visitor.speak(county.ports[n % 2], f"第{n}段水渠漏水").ok for n in sent]
-    assert taken == [True] * UNPROVEN.address + [False] * 2
+    assert taken == [True] * LIMIT_WITHOUT_PROOF.address + [False] * 2
 
 
 def test_an_import_spans_both_and_both_count_it(county: County, clerk: Visitor) -> None:
@@ -226,7 +226,9 @@ def test_killing_one_loses_nothing_acknowledged(county: County) -> None:
         acknowledged.append(words)
 
     with ThreadPoolExecutor(8) as crowd:
-        sent = crowd.map(speak, [f"第{n}盏路灯不亮" for n in range(UNPROVEN.address - 1)])
+        sent = crowd.map(
+            speak, [f"第{n}盏路灯不亮" for n in range(LIMIT_WITHOUT_PROOF.address - 1)]
+        )
         until(lambda: bool(acknowledged))
         county.kill(county.ports[0])
         list(sent)

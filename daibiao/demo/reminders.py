@@ -11,8 +11,8 @@ from daibiao.places.models import Township
 from daibiao.registers.author import Author
 from daibiao.reminders.actions import urge
 from daibiao.reminders.models import Urging, Way
+from daibiao.reminders.notifications import send_digest
 from daibiao.reminders.queries import dues_on
-from daibiao.reminders.telling import tell_town
 
 REPLY = "suggestion.reply"
 # an address of nobody: what is tried there is not sent, and says why
@@ -21,7 +21,7 @@ NOWHERE = "https://robot.example.invalid/send?key=demo"
 
 def tell_reminders(town: Township, year: int, *, by: Author) -> None:
     today = on(year, 11, 20)
-    tell_town(town, today)
+    send_digest(town, today)
     late = [due for due in dues_on(town, today) if due.kind == REPLY and due.row]
     for due in late[-1:]:
         urging = Urging(

@@ -10,7 +10,7 @@ from django.db import close_old_connections
 from django.utils import timezone
 
 from daibiao.messages.tasks import send_waiting
-from daibiao.reminders.telling import tell_today
+from daibiao.reminders.notifications import send_daily_digests
 
 FIRST_HOUR = 7  # of the day: what is due is told when the office opens
 log = logging.getLogger(__name__)
@@ -22,7 +22,7 @@ def post(last_day: date) -> date:
     if (
         now.hour >= FIRST_HOUR
         and last_day < now.date()
-        and _is_done(lambda: tell_today(now.date()))
+        and _is_done(lambda: send_daily_digests(now.date()))
     ):
         last_day = now.date()
     _is_done(send_waiting)

@@ -1,4 +1,4 @@
-"""Named writes: somebody urged what is due."""
+"""Writes of the reminders package."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from daibiao.reminders.models import Urging
 
 @transaction.atomic
 def urge(*, urging: Urging, by: Author) -> Urging:
-    """Until its day the thing is not called due again; it stays due all the same."""
+    """Record that a holder was urged. The matter stays due, but is muted until `quiet_until`."""
     urging.urged_by = by.name
     save(row=urging, township=urging.township_id, by=by)
     return urging

@@ -73,7 +73,7 @@ def settle(
         raise Refused("请勾选已经办完的事项，并填写核实情况。")
     dues = (status.due for status in open_in_town(town, Terms.load(town, today)) if status.due)
     chosen = [due for due in dues if (key := settling_key(due)) and key in keys]
-    why, by = f"集中清理：{reason}", by.asked_already()
+    audit_reason, by = f"集中清理：{reason}", by.asked_already()
     for due in chosen:
         if due.item and due.kind == PROMISE:
             keep_promise(
@@ -85,7 +85,7 @@ def settle(
             row = BY_SLUG[due.register].model._default_manager.select_for_update().get(pk=due.row)
             for name, value in _closing_values(due.kind, today, outcome).items():
                 setattr(row, name, value)
-            save(row=row, township=town.pk, by=by, why=why)
+            save(row=row, township=town.pk, by=by, why=audit_reason)
     return len(chosen)
 
 

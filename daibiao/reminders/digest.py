@@ -1,4 +1,4 @@
-"""The list of the day: on one sheet of paper, and as a message that names nobody."""
+"""The daily digest of deadlines, as a printed sheet and as a message without names."""
 
 from __future__ import annotations
 
@@ -12,9 +12,13 @@ from daibiao.matters.models import Suggestion
 from daibiao.places.models import Township
 from daibiao.registers.due import Due, Urgency, left
 
-ON_PAPER = 18
-IN_A_MESSAGE = 5
-COUNTED = ((Urgency.LATE, "已逾期"), (Urgency.SOON, "七日内到期"), (Urgency.NEXT, "七日后到期"))
+MAX_PRINTED_ITEMS = 18
+MAX_MESSAGE_ITEMS = 5
+URGENCY_LABELS = (
+    (Urgency.LATE, "已逾期"),
+    (Urgency.SOON, "七日内到期"),
+    (Urgency.NEXT, "七日后到期"),
+)
 COLUMNS = (
     BookColumn(heading="序号", is_number=True),
     BookColumn(heading="期限"),
@@ -25,27 +29,27 @@ COLUMNS = (
 )
 
 
-def dated(dues: Iterable[Due]) -> list[Due]:
-    """Those with a last day, the earliest first."""
+def sort_by_deadline(dues: Iterable[Due]) -> list[Due]:
+    """Return the items with a deadline, earliest first, without the backlog."""
     return sorted(
         (due for due in dues if due.ends and not due.is_backlog),
         key=lambda due: due.ends or date.max,
     )
 
 
-def counted(dues: Iterable[Due], today: date) -> str:
-    """已逾期2件，七日内到期3件."""
-    numbers = Counter(due.urgency(today) for due in dues)
+def summarize_urgency(dues: Iterable[Due], today: date) -> str:
+    """Return counts by urgency as text: 已逾期2件，七日内到期3件."""
+    counts = Counter(due.urgency(today) for due in dues)
     return "，".join(
-        f"{words}{numbers[urgency]}件" for urgency, words in COUNTED if numbers[urgency]
+        f"{label}{counts[urgency]}件" for urgency, label in URGENCY_LABELS if counts[urgency]
     )
 
 
-def as_book(town: Township, today: date, dues: Iterable[Due]) -> PrintedBook:
-    """One sheet: what does not fit on it is said to be more."""
-    listed = dated(dues)
-    more = len(listed) - ON_PAPER
-    rest = f"；这里列前{ON_PAPER}件，其余{more}件在系统里看" if more > 0 else ""
+def build_sheet(town: Township, today: date, dues: Iterable[Due]) -> PrintedBook:
+    """Return the digest as one printed page, with the number of items that did not fit."""
+    listed = sort_by_deadline(dues)
+    omitted = len(listed) - MAX_PRINTED_ITEMS
+    rest = f"；这里列前{MAX_PRINTED_ITEMS}件，其余{omitted}件在系统里看" if omitted > 0 else ""
     rows = [
         (
             str(n),
@@ -55,13 +59,13 @@ def as_book(town: Township, today: date, dues: Iterable[Due]) -> PrintedBook:
             due.authority,
             "",
         )
-        for n, due in enumerate(listed[:ON_PAPER], start=1)
+        for n, due in enumerate(listed[:MAX_PRINTED_ITEMS], start=1)
     ]
     return PrintedBook(
         title=f"{town.name}人大待办清单",
         lines=(
             f"{today.year}年{today.month}月{today.day}日",
-            f"{counted(listed, today) or '没有到期的事'}{rest}",
+            f"{summarize_urgency(listed, today) or '没有到期的事'}{rest}",
         ),
         columns=COLUMNS,
         rows=tuple(rows),
@@ -69,46 +73,51 @@ def as_book(town: Township, today: date, dues: Iterable[Due]) -> PrintedBook:
     )
 
 
-def as_words(town: Township, today: date, dues: Iterable[Due]) -> str:
-    """What may leave the office: numbers and days, no title and no name of a party."""
-    listed = dated(dues)
+def build_message(town: Township, today: date, dues: Iterable[Due]) -> str:
+    """Return the digest as a message, or "" if nothing is due.
+
+    It may leave the office, so it holds numbers and dates but no titles or names.
+    """
+    listed = sort_by_deadline(dues)
     if not listed:
         return ""
-    lines = said_of(listed[:IN_A_MESSAGE], today)
-    more = len(listed) - len(lines)
+    lines = describe_deadlines(listed[:MAX_MESSAGE_ITEMS], today)
+    omitted = len(listed) - len(lines)
     return "\n".join(
         (
-            f"{town.name}人大{today.month}月{today.day}日：{counted(listed, today)}。",
+            f"{town.name}人大{today.month}月{today.day}日：{summarize_urgency(listed, today)}。",
             *lines,
-            *([f"还有{more}件，请登录查看。"] if more else []),
+            *([f"还有{omitted}件，请登录查看。"] if omitted else []),
         )
     )
 
 
-def said_of(dues: Sequence[Due], today: date) -> list[str]:
-    """第2025-12号建议还有3天到期."""
-    called = calls(dues)
-    return [due.marked(f"{called[due]}{_stands(due.ends or today, today)}") for due in dues]
+def describe_deadlines(dues: Sequence[Due], today: date) -> list[str]:
+    """Return one line for each item: 第2025-12号建议还有3天到期."""
+    labels = label_by_number(dues)
+    return [
+        due.marked(f"{labels[due]}{_describe_days_left(due.ends or today, today)}") for due in dues
+    ]
 
 
-def _stands(ends: date, today: date) -> str:
+def _describe_days_left(ends: date, today: date) -> str:
     days = (ends - today).days
     if days < 0:
         return f"已逾期{-days}天"
     return f"还有{days}天到期" if days else "今天到期"
 
 
-def calls(dues: Sequence[Due]) -> dict[Due, str]:
-    """第2025-12号建议, 群众意见第345号: by number, never by title; at most one query."""
-    papers = [due.row for due in dues if due.row and due.register == "suggestions"]
+def label_by_number(dues: Sequence[Due]) -> dict[Due, str]:
+    """Return a label for each item, such as 第2025-12号建议; at most one query."""
+    suggestion_ids = [due.row for due in dues if due.row and due.register == "suggestions"]
     numbers: dict[int | None, str] = {}
-    if papers:
-        stored = Suggestion.objects.filter(pk__in=papers).exclude(number="")
+    if suggestion_ids:
+        stored = Suggestion.objects.filter(pk__in=suggestion_ids).exclude(number="")
         numbers = dict(stored.values_list("pk", "number"))
-    return {due: _call(due, numbers.get(due.row, "")) for due in dues}
+    return {due: _label(due, numbers.get(due.row, "")) for due in dues}
 
 
-def _call(due: Due, number: str) -> str:
+def _label(due: Due, number: str) -> str:
     if due.register == "suggestions" and number:
         return f"第{number}号建议"
     name = str(BY_SLUG[due.register].model._meta.verbose_name)

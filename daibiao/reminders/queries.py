@@ -1,4 +1,4 @@
-"""Everything that is due in a town, collected from the books; what of it was urged lately."""
+"""Collect a town's deadlines from all registers, and find those that were urged recently."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ from daibiao.reminders.worklists import open_in_town
 from daibiao.supervision import queries as supervision
 from daibiao.supervision.status import FOLLOW_UP
 
-Clock = tuple[str, int | None, str]  # book, row, which of its clocks
+Clock = tuple[str, int | None, str]  # register slug, primary key, kind of deadline
 
 
 def dues_of(
@@ -73,7 +73,7 @@ def _needs_office(status: Status) -> bool:
 
 
 def dues_on(town: Township, today: date) -> list[Due]:
-    """The same, for whoever has no desk open: the daily list."""
+    """Return `dues_of` with the town's own plan, period and limits for that day."""
     period = period_of(town, today.year)
     return dues_of(town, today, year_plan(town, today), period, limits_of(town, today))
 
@@ -83,9 +83,6 @@ def clock_of(due: Due) -> Clock:
 
 
 def urged_lately(town: Township, today: date) -> dict[Clock, Urging]:
-    """The last urging of each clock while it need not be urged again; one query.
-
-    What is due stays due: a telephone call ends no duty.
-    """
+    """Return the latest urging of each deadline that is muted today; one query."""
     rows = Urging.objects.filter(township=town, urged_on__lte=today, quiet_until__gt=today)
     return {(row.register, row.row, row.kind): row for row in rows.order_by("urged_on", "pk")}

@@ -33,13 +33,13 @@ OPEN_ROWS: dict[str, Callable[[Any], QuerySet[Any]]] = {
 }
 
 
-def count_carried_over(town: Township, book: str, year: int) -> int:
+def count_carried_over(town: Township, slug: str, year: int) -> int:
     """Return how many matters from before `year` are still open in that register."""
-    if book not in OPEN_ROWS:
+    if slug not in OPEN_ROWS:
         return 0
-    register = BY_SLUG[book]
+    register = BY_SLUG[slug]
     earlier = {"township": town, f"{register.day}__lt": date(year, 1, 1)}
-    return OPEN_ROWS[book](register.model._default_manager.filter(**earlier)).count()
+    return OPEN_ROWS[slug](register.model._default_manager.filter(**earlier)).count()
 
 
 def open_in_town(town: Township, terms: Terms) -> list[Status]:
@@ -51,7 +51,9 @@ def open_in_town(town: Township, terms: Terms) -> list[Status]:
         *open_disputes(Dispute.objects.filter(township=town).exclude(found_on__gt=today)),
         *promises_of(town).filter(done_on=None),
     ]
-    return _by_deadline([*(status_of(row, terms) for row in rows), *_supervised(town, today)])
+    return _by_deadline(
+        [*(status_of(row, terms) for row in rows), *_supervision_statuses(town, today)]
+    )
 
 
 def open_at_unit(unit: HandlingUnit, terms: Terms) -> list[Status]:
@@ -60,34 +62,37 @@ def open_at_unit(unit: HandlingUnit, terms: Terms) -> list[Status]:
         *open_opinions(opinions_of_unit(unit)),
         *promises_of(unit.township).filter(done_on=None, suggestion__lead_unit=unit),
     ]
-    statuses = [*(status_of(row, terms) for row in rows), *_supervised(unit.township, terms.today)]
-    mine = [
+    statuses = [
+        *(status_of(row, terms) for row in rows),
+        *_supervision_statuses(unit.township, terms.today),
+    ]
+    held = [
         status
         for status in statuses
         if status.is_with(Party.UNIT, unit.pk) or status.is_with(Party.PRESIDIUM)
     ]
-    mine += [
-        status_of(paper, terms)
-        for paper in open_suggestions(papers_of_unit(unit))
-        if _owes_reply(unit, paper)
+    held += [
+        status_of(suggestion, terms)
+        for suggestion in open_suggestions(papers_of_unit(unit))
+        if _owes_reply(unit, suggestion)
     ]
-    return _by_deadline(mine)
+    return _by_deadline(held)
 
 
-def _owes_reply(unit: HandlingUnit, paper: Suggestion) -> bool:
-    if paper.lead_unit_id == unit.pk:
-        return (paper.last_round() or paper).replied_on is None
+def _owes_reply(unit: HandlingUnit, suggestion: Suggestion) -> bool:
+    if suggestion.lead_unit_id == unit.pk:
+        return (suggestion.last_round() or suggestion).replied_on is None
     parts = (
-        part for part in paper.handlings.all() if part.unit_id == unit.pk and not part.ended_on
+        part for part in suggestion.handlings.all() if part.unit_id == unit.pk and not part.ended_on
     )
-    return paper.replied_on is None and not any(part.replied_on for part in parts)
+    return suggestion.replied_on is None and not any(part.replied_on for part in parts)
 
 
 def _by_deadline(statuses: Iterable[Status]) -> list[Status]:
     return sorted((status for status in statuses if status.due), key=lambda status: status.deadline)
 
 
-def _supervised(town: Township, today: date) -> Iterator[Status]:
+def _supervision_statuses(town: Township, today: date) -> Iterator[Status]:
     follow_ups = list(FollowUp.objects.filter(township=town, closed_on=None))
     chosen = LivelihoodProject.objects.filter(
         township=town, standing=Standing.CONFIRMED, chosen=True
@@ -97,17 +102,17 @@ def _supervised(town: Township, today: date) -> Iterator[Status]:
         return
     units = dict(HandlingUnit.objects.filter(township=town).values_list("name", "pk"))
     yield from (project_status(row, units, today) for row in projects)
-    for book in sorted({row.book for row in follow_ups}):
-        rows = [row for row in follow_ups if row.book == book]
-        days = _record_days(book, [row.row for row in rows])
+    for slug in sorted({row.book for row in follow_ups}):
+        rows = [row for row in follow_ups if row.book == slug]
+        days = _record_days(slug, [row.row for row in rows])
         yield from (
             follow_up_status(row, days[row.row], units, today) for row in rows if row.row in days
         )
 
 
-def _record_days(book: str, keys: list[int]) -> dict[int, date | None]:
+def _record_days(slug: str, keys: list[int]) -> dict[int, date | None]:
     """Return the dates of those reports or meetings that are neither void nor cancelled."""
-    register = BY_SLUG[book]
+    register = BY_SLUG[slug]
     standing = "event__standing__in" if register.happening else "standing__in"
     rows = register.model._default_manager.filter(pk__in=keys)
     return dict(

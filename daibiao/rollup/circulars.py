@@ -15,7 +15,7 @@ from daibiao.messages.actions import send_out, tell
 from daibiao.messages.models import Notice
 from daibiao.places.models import Township
 from daibiao.registers.author import Author
-from daibiao.reminders.telling import writers
+from daibiao.reminders.notifications import find_office_users
 from daibiao.rollup.asking_tables import Brought, enclose, must_be_fit
 from daibiao.rollup.models import Circular, Receipt
 from daibiao.rollup.queries import can_read_here
@@ -125,7 +125,10 @@ def _tell(circular: Circular, towns: Iterable[Township], words: str, key: str = 
             "key": f"circular:{circular.pk}{key}",
             "link": LINK.format(circular=circular.pk),
         }
-        tell(users=writers(town), notice=Notice(words=words.format(title=circular), **facts))
+        tell(
+            users=find_office_users(town),
+            notice=Notice(words=words.format(title=circular), **facts),
+        )
         send_out(notice=Notice(words=OUTSIDE, **facts))
 
 

@@ -1,4 +1,4 @@
-"""Named writes of people without a login: said, added to, rated, withdrawn."""
+"""Store villagers' submissions, and issue their slips (回执, a receipt with a secret number)."""
 
 from __future__ import annotations
 
@@ -29,25 +29,31 @@ from daibiao.registers.author import Author
 from daibiao.registers.recording import record
 from daibiao.slips.models import Slip
 from daibiao.slips.queries import why_not_now
-from daibiao.slips.rules import LONGEST, LONGEST_NAME, LONGEST_PHONE, LONGEST_VOICE, new_code
+from daibiao.slips.rules import (
+    MAX_NAME_LENGTH,
+    MAX_PHONE_LENGTH,
+    MAX_TEXT_LENGTH,
+    MAX_VOICE_BYTES,
+    new_code,
+)
 
-ONLY_FILES = "（没有写字，请看照片、听录音）"
-HEARD = (FileKind.PICTURE, FileKind.VOICE)
+FILES_ONLY_CONTENT = "（没有写字，请看照片、听录音）"
+ACCEPTED_FILE_KINDS = (FileKind.PICTURE, FileKind.VOICE)
 
 
 class NothingSaid(Refused):
-    """What was sent cannot be kept as it is."""
+    """The submission is empty, or one of its fields is too long."""
 
 
 class TooMuch(Refused):
-    """More was sent than is taken at a time."""
+    """The rate limit of the address or the town has been reached."""
 
 
 @dataclass(frozen=True, kw_only=True)
 class SpokenWord:
-    """What somebody wants to say; only words, or a file, must be there.
+    """The content of a submission; it needs `words` or at least one file.
 
-    `deputy` is whom they say it to, by that deputy's own code.
+    `deputy` is set when it came through that deputy's own QR code.
     """
 
     words: str
@@ -62,9 +68,10 @@ class SpokenWord:
 
 @dataclass(frozen=True, kw_only=True)
 class Sending:
-    """How it came: `form` is the number of the opened form, empty where a program sends.
+    """The request that carried a submission.
 
-    `address` is the other end of the connection, `proof` the mark of a solved task.
+    `form` identifies the opened form and is empty for programs. `address` is the client's address,
+    and `proof` the signature of a solved proof-of-work challenge.
     """
 
     at: datetime
@@ -74,140 +81,142 @@ class Sending:
 
 
 def somebody(township: int) -> Author:
-    """Whoever stands before the wall writes for that town, and has no name.
+    """Return the anonymous author of a town's public submissions.
 
-    Nobody asks them about the words of others; their own are kept once, by the mark of the sending.
+    This author is never asked about similar rows, which would reveal other people's opinions.
     """
     return Author(name="本人（扫码）", townships=frozenset({township}), confirmed=None)
 
 
 def say(*, home: Home, word: SpokenWord, sending: Sending) -> Slip:
-    """Keep it as a row of the opinions' book, with its files: all of it, or nothing.
+    """Store a submission as an opinion with its files, atomically, and return its slip.
 
-    What is said to a deputy belongs to no stored home: `home` says the town alone.
+    For a message to a deputy, pass an unsaved `home` that only names the town. A repeat from the
+    same form, or from the same address on the same day, returns the first slip.
 
-    The same words sent again, from the same form or within the day from the same address, give the
-    slip of the first time: after a lost answer nothing stands there twice.
-    Raises NothingSaid, NotTaken, TooMuch.
+    Raises NothingSaid, NotTaken or TooMuch.
     """
-    _must_be_fit(word)
-    slip = _begun(home, word, sending)
+    _validate(word)
+    slip = _build_slip(home, word, sending)
     if not Slip.objects.filter(mark=slip.mark).exists():
-        _must_not_flood(slip)
+        _check_rate_limit(slip)
     files = [kept(file, PHONE_SIDE) for file in word.files]
     try:
-        return _written(slip, _opinion(home, word, sending), files, may_show=word.may_show)
-    except IntegrityError:  # the same came twice at one moment
+        return _store(slip, _build_opinion(home, word, sending), files, may_show=word.may_show)
+    except IntegrityError:  # a concurrent request stored the same submission
         return Slip.objects.get(mark=slip.mark)
 
 
 @transaction.atomic
 def issue(*, opinion: Opinion, by: Author) -> Slip:
-    """A slip for something that was said to a person, or a new number for one that was lost.
+    """Return a slip with a new number for an opinion; any earlier number stops working.
 
-    The log tells that it was given, not its number. Raises NotAllowed.
+    The audit log records the event but not the number. Raises NotAllowed.
     """
     by.must_write(opinion.township_id)
     mark = salted_hmac(f"{__name__}.issue", str(opinion.pk), algorithm="sha256").hexdigest()
-    begun = {"township": opinion.township, "mark": mark}
+    initial = {"township": opinion.township, "mark": mark}
     slip, _ = Slip.objects.update_or_create(
-        opinion=opinion, defaults={"code": new_code()}, create_defaults=begun | {"code": new_code()}
+        opinion=opinion,
+        defaults={"code": new_code()},
+        create_defaults=initial | {"code": new_code()},
     )
-    given = Note(verb="slip", table=opinion._meta.label, row=opinion.pk, township=slip.township_id)
-    note(actor=by.user, actor_name=by.name, notes=[given])
+    entry = Note(verb="slip", table=opinion._meta.label, row=opinion.pk, township=slip.township_id)
+    note(actor=by.user, actor_name=by.name, notes=[entry])
     return slip
 
 
-def _must_be_fit(word: SpokenWord) -> None:
-    if not word.words and not word.files:
+def _validate(submission: SpokenWord) -> None:
+    if not submission.words and not submission.files:
         raise NothingSaid("请写一句话，或者录一段音、拍一张照。")
-    if len(word.words) > LONGEST:
+    if len(submission.words) > MAX_TEXT_LENGTH:
         raise NothingSaid(
-            f"写了 {len(word.words)} 个字，最多 {LONGEST} 个。请分几次说，一次说一件。"
+            f"写了 {len(submission.words)} 个字，最多 {MAX_TEXT_LENGTH} 个。"
+            "请分几次说，一次说一件。"
         )
-    if len(word.phone) > LONGEST_PHONE:
+    if len(submission.phone) > MAX_PHONE_LENGTH:
         raise NothingSaid("电话号码太长了，请核对一下。")
-    if len(word.speaker) > LONGEST_NAME:
+    if len(submission.speaker) > MAX_NAME_LENGTH:
         raise NothingSaid("姓名太长了，请核对一下。")
-    for file in word.files:
+    for file in submission.files:
         kind = kind_of(file.content)
-        if kind not in HEARD:
+        if kind not in ACCEPTED_FILE_KINDS:
             raise NotTaken("不是照片或录音，请重新选")
-        if kind is FileKind.VOICE and len(file.content) > LONGEST_VOICE:
+        if kind is FileKind.VOICE and len(file.content) > MAX_VOICE_BYTES:
             raise NotTaken("录音太长了，请录短一点，或者分几次说")
 
 
-def _begun(home: Home, word: SpokenWord, sending: Sending) -> Slip:
-    """The new slip. `proof` stays empty where an earlier sending has used the same solved task."""
+def _build_slip(home: Home, submission: SpokenWord, sending: Sending) -> Slip:
+    """Return an unsaved slip. A proof of work that was used before does not count."""
     return Slip(
         township=home.township,
         code=new_code(),
-        mark=_mark(home, word, sending),
-        origin=_origin(sending),
+        mark=_hash_submission(home, submission, sending),
+        origin=_hash_origin(sending),
         proof="" if Slip.objects.filter(proof=sending.proof).exists() else sending.proof,
-        with_files=bool(word.files),
+        with_files=bool(submission.files),
         sent_at=sending.at,
     )
 
 
-def _must_not_flood(slip: Slip) -> None:
-    if why := why_not_now(slip):
-        raise TooMuch(why)
+def _check_rate_limit(slip: Slip) -> None:
+    if message := why_not_now(slip):
+        raise TooMuch(message)
 
 
 @transaction.atomic
-def _written(slip: Slip, opinion: Opinion, files: Sequence[Attachment], *, may_show: bool) -> Slip:
+def _store(slip: Slip, opinion: Opinion, files: Sequence[Attachment], *, may_show: bool) -> Slip:
     by = somebody(slip.township_id)
-    known = Slip.objects.select_related("opinion").filter(mark=slip.mark).first()
-    if known is None:
+    existing = Slip.objects.select_related("opinion").filter(mark=slip.mark).first()
+    if existing is None:
         slip.opinion = record(row=opinion, by=by)
-        slip.save(force_insert=True)  # not by `registers`: its number is for nobody's log
+        slip.save(force_insert=True)  # directly, to keep the secret number out of the log
         notify_holder(slip.opinion, by)
         if may_show and not opinion.secret:
-            _let_show(slip.opinion, by)
-    stored = known or slip
-    there = {file.digest for file in files_of(stored.opinion)} if files else set()
+            _record_consent(slip.opinion, by)
+    stored = existing or slip
+    attached = {file.digest for file in files_of(stored.opinion)} if files else set()
     for file in files:
-        if file.digest not in there:
+        if file.digest not in attached:
             hang(attachment=file, row=stored.opinion, township=stored.township_id, by=by)
     return stored
 
 
-def _let_show(opinion: Opinion, by: Author) -> None:
-    """Note that the speaker lets the words be shown; they are public once the office has read
-    them."""
+def _record_consent(opinion: Opinion, by: Author) -> None:
+    """Record consent to publication, which takes effect once the office has read the text."""
     day = opinion.received_on or timezone.localdate()
     consent = Consent(township=opinion.township, part=Part.WORDS, given_on=day)
     let_show(consent=consent, row=opinion, by=by)
 
 
-def _opinion(home: Home, word: SpokenWord, sending: Sending) -> Opinion:
+def _build_opinion(home: Home, submission: SpokenWord, sending: Sending) -> Opinion:
     return Opinion(
         township=home.township,
         received_on=timezone.localdate(sending.at),
         channel=Channel.SCAN,
         home=home if home.pk else None,
-        deputy=word.deputy,
-        village=word.village or home.village,
-        content=word.words or ONLY_FILES,
-        speaker=word.speaker,
-        phone=word.phone,
-        secret=word.secret,
+        deputy=submission.deputy,
+        village=submission.village or home.village,
+        content=submission.words or FILES_ONLY_CONTENT,
+        speaker=submission.speaker,
+        phone=submission.phone,
+        secret=submission.secret,
     )
 
 
-def _mark(home: Home, word: SpokenWord, sending: Sending) -> str:
-    """A digest of who said what to whom, by which a repeated sending is found; without a form the
-    sender is the address and the day."""
+def _hash_submission(home: Home, submission: SpokenWord, sending: Sending) -> str:
+    """Return the digest of sender, recipient and text that identifies a repeated submission."""
     sender = sending.form or f"{sending.address} {timezone.localdate(sending.at)}"
-    to = f"deputy {word.deputy.pk}" if word.deputy else str(home.pk)
-    parts = "\0".join((sender, to, word.words, word.phone))
+    recipient = f"deputy {submission.deputy.pk}" if submission.deputy else str(home.pk)
+    parts = "\0".join((sender, recipient, submission.words, submission.phone))
     return salted_hmac(__name__, parts, algorithm="sha256").hexdigest()
 
 
-def _origin(sending: Sending) -> str:
-    """A digest of address and day, to count sendings; empty for this machine's own address, which
-    is that of a proxy for everybody."""
+def _hash_origin(sending: Sending) -> str:
+    """Return the digest of address and day by which submissions are rate-limited.
+
+    It is empty for a loopback address, which is a proxy shared by everybody.
+    """
     try:
         if ip_address(sending.address).is_loopback:
             return ""

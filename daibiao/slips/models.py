@@ -1,4 +1,4 @@
-"""The slip that somebody holds who said something without a login."""
+"""The slip (回执): a secret number that lets its holder follow an opinion without a login."""
 
 from __future__ import annotations
 
@@ -7,18 +7,15 @@ from django.utils import timezone
 
 from daibiao.matters.models import Opinion
 from daibiao.places.models import Township
-from daibiao.slips.rules import DIGITS, grouped
+from daibiao.slips.rules import CODE_DIGITS, format_code
 
 
 class Slip(models.Model):
-    """`mark` makes a second sending the same one; `origin` counts what one address sends in a day.
-
-    Neither can be turned back into what it was made of.
-    """
+    """`mark` detects a repeated submission; `origin` serves rate limits. Both are keyed hashes."""
 
     opinion = models.OneToOneField(Opinion, verbose_name="群众意见", on_delete=models.CASCADE)
     township = models.ForeignKey(Township, verbose_name="乡镇", on_delete=models.PROTECT)
-    code = models.CharField("回执号", max_length=DIGITS, unique=True)
+    code = models.CharField("回执号", max_length=CODE_DIGITS, unique=True)
     mark = models.CharField("来信标记", max_length=64, unique=True)
     origin = models.CharField("来处标记", max_length=64, blank=True)
     proof = models.CharField("算题标记", max_length=64, blank=True, db_index=True)
@@ -33,4 +30,4 @@ class Slip(models.Model):
         ]
 
     def __str__(self) -> str:
-        return grouped(self.code)
+        return format_code(self.code)

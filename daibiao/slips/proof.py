@@ -1,4 +1,4 @@
-"""Proof of work: a telephone calculates for a second, a flood for days. altcha is only here."""
+"""Proof of work against floods of submissions; the only module that imports altcha."""
 
 from __future__ import annotations
 
@@ -8,24 +8,27 @@ from typing import Any
 from altcha import v1 as altcha
 from django.utils.crypto import salted_hmac
 
-HARDEST = 40_000  # hashes; about a second on a cheap telephone
-VALID = timedelta(hours=2)
+MAX_HASHES = 40_000  # about a second on a cheap phone
+CHALLENGE_LIFETIME = timedelta(hours=2)
 
 
-def task(now: datetime) -> dict[str, Any]:
-    """What the browser has to solve; nothing of it is kept here."""
+def create_challenge(now: datetime) -> dict[str, Any]:
+    """Return a signed challenge for the browser to solve; the server stores nothing."""
     options = altcha.ChallengeOptions(
-        hmac_key=_key(), max_number=HARDEST, expires=now + VALID, algorithm="SHA-256"
+        hmac_key=_key(),
+        max_number=MAX_HASHES,
+        expires=now + CHALLENGE_LIFETIME,
+        algorithm="SHA-256",
     )
     return altcha.create_challenge(options).to_dict()
 
 
-def solved(answer: str) -> str:
-    """The mark of the task that was solved, by which it counts only once; empty where none was."""
+def verify_solution(answer: str) -> str:
+    """Return the signature of the solved challenge, or "" for a wrong or malformed answer."""
     try:
         payload = altcha.Payload.from_base64(answer)
         is_right, _ = altcha.verify_solution(payload, _key())
-    except (ValueError, TypeError, KeyError, AttributeError):  # what anybody may send
+    except (ValueError, TypeError, KeyError, AttributeError):  # untrusted input
         return ""
     return payload.signature if is_right else ""
 

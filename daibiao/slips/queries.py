@@ -1,4 +1,4 @@
-"""Reads of slips, and of what was said by them."""
+"""Look up slips, check rate limits, and list unread submissions."""
 
 from __future__ import annotations
 
@@ -14,11 +14,10 @@ from daibiao.places.models import Township
 from daibiao.registers.due import MOST, Act, Due, Limits, day, short
 from daibiao.registers.standing import Standing
 from daibiao.slips.models import Slip
-from daibiao.slips.rules import PROVEN, UNPROVEN, Most, bare
+from daibiao.slips.rules import LIMIT_WITH_PROOF, LIMIT_WITHOUT_PROOF, RateLimit, normalize_code
 
-SCREENED_BY = (
-    "opinion.screen_workdays"  # where it is set, `matters` counts the days for every opinion
-)
+# If a county sets this limit, `matters` tracks the screening deadline of every opinion.
+SCREENED_BY = "opinion.screen_workdays"
 HOUR = timedelta(hours=1)
 DAY = timedelta(days=1)
 
@@ -29,35 +28,34 @@ def day_of_words(township: Township, today: date) -> date:
 
 
 def slip_of(typed: str) -> Slip | None:
-    """By the number as somebody typed it."""
+    """Return the slip with the typed number, or None."""
     linked = ("opinion__home", "opinion__unit", "opinion__merged_into", "township")
-    return Slip.objects.select_related(*linked).filter(code=bare(typed)).first()
+    return Slip.objects.select_related(*linked).filter(code=normalize_code(typed)).first()
 
 
 def why_not_now(slip: Slip) -> str:
-    """Why nothing more is taken from this address or in this town; empty where it is. Three counts
-    at most."""
-    most = PROVEN if slip.proof else UNPROVEN
-    alike = Slip.objects.exclude(proof="") if slip.proof else Slip.objects.filter(proof="")
-    hour, day_long = slip.sent_at - HOUR, slip.sent_at - DAY
+    """Return the message of the rate limit that `slip` would exceed, or ""; up to three queries."""
+    limit = LIMIT_WITH_PROOF if slip.proof else LIMIT_WITHOUT_PROOF
+    comparable = Slip.objects.exclude(proof="") if slip.proof else Slip.objects.filter(proof="")
+    hour_ago, day_ago = slip.sent_at - HOUR, slip.sent_at - DAY
     if slip.origin:
-        mine = alike.filter(origin=slip.origin, sent_at__gt=hour)
-        if mine.count() >= most.address:
+        from_address = comparable.filter(origin=slip.origin, sent_at__gt=hour_ago)
+        if from_address.count() >= limit.address:
             return "提交过于频繁，请稍后再试，或拨打代表之家电话。"
-    today = alike.filter(township=slip.township_id, sent_at__gt=day_long)
-    return _full(today, most, with_files=slip.with_files)
+    today = comparable.filter(township=slip.township_id, sent_at__gt=day_ago)
+    return _check_daily_limit(today, limit, with_files=slip.with_files)
 
 
-def _full(today: QuerySet[Slip], most: Most, *, with_files: bool) -> str:
-    if today.count() >= most.town:
+def _check_daily_limit(today: QuerySet[Slip], limit: RateLimit, *, with_files: bool) -> str:
+    if today.count() >= limit.town:
         return "今日留言已满，请明天再提交，或拨打代表之家电话。"
-    if with_files and today.filter(with_files=True).count() >= most.with_files:
+    if with_files and today.filter(with_files=True).count() >= limit.with_files:
         return "今天收到的照片和录音太多了，请先只写字。"
     return ""
 
 
 def due(township: Township, today: date, limits: Limits) -> list[Due]:
-    """What was said by the code on a wall and nobody has looked at: until then nothing shows."""
+    """Return a work item for each QR-code submission that the office has not read."""
     return [] if SCREENED_BY in limits else list(_unseen(township, today))
 
 

@@ -1,4 +1,4 @@
-"""How a slip is called, how much may be sent, and where what the home may not take belongs."""
+"""Slip numbers, limits on submissions, and referrals for matters that a home may not handle."""
 
 from __future__ import annotations
 
@@ -6,35 +6,37 @@ import re
 import secrets
 from dataclasses import dataclass
 
-LONGEST = 2000
-LONGEST_NAME = 60
-LONGEST_PHONE = 40
-LONGEST_ADDITION = 500
-LONGEST_VOICE = 5_000_000  # bytes: some minutes on any telephone
-DIGITS = 16  # ten thousand slips, and one guess in a million million finds one
-GROUP = 4
+MAX_TEXT_LENGTH = 2000
+MAX_NAME_LENGTH = 60
+MAX_PHONE_LENGTH = 40
+MAX_ADDITION_LENGTH = 500
+MAX_VOICE_BYTES = 5_000_000  # a few minutes on any phone
+CODE_DIGITS = 16  # with 10,000 slips, one guess in 10^12 succeeds
+DIGITS_PER_GROUP = 4
 NO_DIGIT = re.compile(r"[^0-9]")
 
 
 def new_code() -> str:
-    return "".join(secrets.choice("0123456789") for _ in range(DIGITS))
+    return "".join(secrets.choice("0123456789") for _ in range(CODE_DIGITS))
 
 
-def grouped(code: str) -> str:
-    """As it is read out and copied onto paper."""
-    return " ".join(code[at : at + GROUP] for at in range(0, len(code), GROUP))
+def format_code(code: str) -> str:
+    """Return the number in groups of four digits."""
+    return " ".join(
+        code[start : start + DIGITS_PER_GROUP] for start in range(0, len(code), DIGITS_PER_GROUP)
+    )
 
 
-def bare(typed: str) -> str:
-    """The digits of what somebody copied from paper, in whatever groups and width."""
-    return NO_DIGIT.sub("", "".join(str(int(sign)) if sign.isdecimal() else sign for sign in typed))
+def normalize_code(typed: str) -> str:
+    """Return the ASCII digits of a typed number, ignoring separators and character width."""
+    return NO_DIGIT.sub("", "".join(str(int(char)) if char.isdecimal() else char for char in typed))
 
 
 @dataclass(frozen=True)
-class Most:
-    """How many words are taken from one address in an hour, and in one town in a day.
+class RateLimit:
+    """Submissions allowed from one address in an hour, and in one town in a day.
 
-    `with_files` is how many of the day's may bring a photograph or a recording.
+    `with_files` limits those of the day that carry a photograph or a recording.
     """
 
     address: int
@@ -42,32 +44,32 @@ class Most:
     with_files: int
 
 
-# a whole village may share one address: what a person may say is never used up by a neighbour
-PROVEN = Most(address=120, town=20_000, with_files=2_000)
-UNPROVEN = Most(address=30, town=5_000, with_files=1_500)
+# Generous, because a whole village may share one address.
+LIMIT_WITH_PROOF = RateLimit(address=120, town=20_000, with_files=2_000)
+LIMIT_WITHOUT_PROOF = RateLimit(address=30, town=5_000, with_files=1_500)
 
 
 @dataclass(frozen=True)
-class Elsewhere:
-    """What the home may not take, by the words it is told with, and who may."""
+class Referral:
+    """A kind of matter that a home may not handle, its keywords, and advice on where to go."""
 
     name: str
-    told_by: re.Pattern[str]
+    keywords: re.Pattern[str]
     go_to: str
 
 
-ELSEWHERE = (
-    Elsewhere(
+REFERRALS = (
+    Referral(
         "打官司",
         re.compile(r"法院|起诉|诉讼|官司|判决|强制执行|仲裁|上诉"),
         "代表之家不能过问案子。可以去镇司法所，或打法律援助电话 12348，不收钱。",
     ),
-    Elsewhere(
+    Referral(
         "举报",
         re.compile(r"举报|贪污|受贿|行贿|索贿|挪用公款|腐败"),
         "举报由纪委受理，请打 12388。那里替您保密。",
     ),
-    Elsewhere(
+    Referral(
         "信访",
         re.compile(r"信访|上访|告状|申诉"),
         "信访由镇信访接待室登记，十五天内告诉您谁来办。",
@@ -75,6 +77,6 @@ ELSEWHERE = (
 )
 
 
-def elsewhere(words: str) -> Elsewhere | None:
-    """Who else to go to with this; None for what the home may take."""
-    return next((place for place in ELSEWHERE if place.told_by.search(words)), None)
+def find_referral(text: str) -> Referral | None:
+    """Return the referral whose keywords occur in `text`, or None."""
+    return next((referral for referral in REFERRALS if referral.keywords.search(text)), None)

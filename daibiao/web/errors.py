@@ -22,8 +22,7 @@ from daibiao.web.busy import busy, form_again, is_busy
 from daibiao.web.desk.access import desk_of
 from daibiao.web.entering import MustChangePassword, NoDesk, NotLoggedIn, first_page
 from daibiao.web.kept import Typed, typed_in
-from daibiao.web.public.ended import ended
-from daibiao.web.public.homes import CodeEnded
+from daibiao.web.public.qr_codes import CodeRevoked, render_revoked_code
 
 ENDED = "登录已经过期。您填的还在这一页上：按保存，登录以后接着做。"
 # what whoever sits at the page can do about it
@@ -97,8 +96,8 @@ def _is_part(request: HttpRequest) -> bool:
 
 
 def missing(request: HttpRequest, exception: Exception) -> HttpResponse:
-    if isinstance(exception, CodeEnded):
-        return ended(request, exception.home)
+    if isinstance(exception, CodeRevoked):
+        return render_revoked_code(request, exception.home)
     return render(request, "web/404.html", _around(request), status=404)
 
 

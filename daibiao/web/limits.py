@@ -16,11 +16,16 @@ from daibiao.lib.sheets.sniff import MOST_COLUMNS
 from daibiao.lib.sheets.zipped import MOST_CELLS
 from daibiao.messages.rules import ONE_TEXT, PART_OF_A_TEXT, TRIES
 from daibiao.people.rules import FAILURES, GUESSES, LOCKED, WRONG_CODES
-from daibiao.slips.rules import LONGEST, LONGEST_VOICE, PROVEN, UNPROVEN
+from daibiao.slips.rules import (
+    LIMIT_WITH_PROOF,
+    LIMIT_WITHOUT_PROOF,
+    MAX_TEXT_LENGTH,
+    MAX_VOICE_BYTES,
+)
 from daibiao.web.desk.registers.handing import MOST_VOID
 from daibiao.web.desk.registers.printing import MOST as MOST_PRINTED
 from daibiao.web.phone.jotting import MOST_PHOTOS
-from daibiao.web.public.saying import MOST_BYTES
+from daibiao.web.public.submission import MAX_REQUEST_BYTES
 
 MEGA = 1_000_000
 MEBI = 1024 * 1024
@@ -48,10 +53,14 @@ def _lines() -> Iterator[tuple[str, str, str]]:
     yield "其他图片（PNG、WebP、渐进式 JPG）", f"{MOST_PIXELS // TEN_THOUSAND} 万像素", "请先缩小"
     yield "一次打印", f"{MOST_PRINTED} 行", "请加一个条件，分几次"
     yield "一次作废", f"{MOST_VOID} 行", "请加一个条件，分几次"
-    yield "扫码说的一句话", f"{LONGEST} 字，连照片录音 {MOST_BYTES // MEGA} MB", again
-    yield "扫码说的录音", f"{LONGEST_VOICE // MEGA} MB，约几分钟", "请录短一点，或者分几次说"
-    few = f"浏览器不能运行脚本的 {UNPROVEN.address} 条"
-    yield "同一地址一小时的扫码留言", f"{PROVEN.address} 条，{few}", "请稍后再说"
+    yield (
+        "扫码说的一句话",
+        f"{MAX_TEXT_LENGTH} 字，连照片录音 {MAX_REQUEST_BYTES // MEGA} MB",
+        again,
+    )
+    yield "扫码说的录音", f"{MAX_VOICE_BYTES // MEGA} MB，约几分钟", "请录短一点，或者分几次说"
+    few = f"浏览器不能运行脚本的 {LIMIT_WITHOUT_PROOF.address} 条"
+    yield "同一地址一小时的扫码留言", f"{LIMIT_WITH_PROOF.address} 条，{few}", "请稍后再说"
     yield "手机上记一件的照片", f"{MOST_PHOTOS} 张", "多的不加"
     yield "一条短信", f"{ONE_TEXT} 字；更长的每 {PART_OF_A_TEXT} 字算一条", "按条数计入每月上限"
     yield "发消息", f"试 {TRIES} 次", "写明原因，可以再发"

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from datetime import date
 
-from daibiao.reminders.telling import tell_today
+from daibiao.reminders.notifications import send_daily_digests
 
 
 def do(today: date) -> str:
-    towns = tell_today(today)
+    towns = send_daily_digests(today)
     return f"告诉了 {towns} 个乡镇" if towns else ""

@@ -1,4 +1,4 @@
-"""Somebody acted on a thing that is due: it need not be urged again for some days."""
+"""The record of urging a matter's holder (催办)."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ class Way(TextChoices):
 
 
 class Urging(models.Model):
-    """`kind` says which of the clocks of the row was urged; the row is known by book and key."""
+    """`register` and `row` identify the matter, and `kind` which of its deadlines was urged."""
 
     township = models.ForeignKey(Township, verbose_name="乡镇", on_delete=models.PROTECT)
     register = models.CharField("台账", max_length=40)

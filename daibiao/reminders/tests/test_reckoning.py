@@ -8,7 +8,7 @@ from typing import Any
 from daibiao.lib.holidays import known_days
 from daibiao.lib.workdays import Calendar
 from daibiao.registers.due import Due
-from daibiao.reminders.reckoning import reckon
+from daibiao.reminders.explanations import explain_deadline
 
 DAYS = Calendar.of((day, is_off) for day, _, is_off in known_days())
 LAW = "3个月内答复（代表法第五十一条第二款）"
@@ -29,7 +29,7 @@ def a_due(**fields: Any) -> Due:
 
 def test_a_term_in_working_days_names_the_days_that_it_stepped_over() -> None:
     due = a_due(began=date(2025, 9, 26), ends=date(2025, 10, 16), workdays=10)
-    how = reckon(due, DAYS, date(2025, 10, 1))
+    how = explain_deadline(due, DAYS, date(2025, 10, 1))
     assert how.skipped == [
         (date(2025, 9, 27), date(2025, 9, 27)),
         (date(2025, 10, 1), date(2025, 10, 8)),
@@ -39,22 +39,28 @@ def test_a_term_in_working_days_names_the_days_that_it_stepped_over() -> None:
 
 
 def test_a_term_in_months_skips_nothing_and_says_the_working_day_before_a_day_off() -> None:
-    how = reckon(a_due(began=date(2025, 8, 22), ends=date(2025, 11, 22)), DAYS, date(2025, 9, 1))
+    how = explain_deadline(
+        a_due(began=date(2025, 8, 22), ends=date(2025, 11, 22)), DAYS, date(2025, 9, 1)
+    )
     assert (how.skipped, how.better_by) == ([], date(2025, 11, 21))
 
 
 def test_a_last_day_that_is_worked_needs_no_better_one() -> None:
-    how = reckon(a_due(began=date(2025, 8, 20), ends=date(2025, 11, 20)), DAYS, date(2025, 9, 1))
+    how = explain_deadline(
+        a_due(began=date(2025, 8, 20), ends=date(2025, 11, 20)), DAYS, date(2025, 9, 1)
+    )
     assert how.better_by is None
 
 
 def test_the_working_day_before_is_provisional_without_a_notice() -> None:
-    how = reckon(a_due(began=date(2026, 10, 9), ends=date(2027, 1, 9)), DAYS, date(2026, 12, 1))
+    how = explain_deadline(
+        a_due(began=date(2026, 10, 9), ends=date(2027, 1, 9)), DAYS, date(2026, 12, 1)
+    )
     assert (how.better_by, how.better_by_is_provisional) == (date(2027, 1, 8), True)
 
 
 def test_the_article_is_the_one_that_held_when_the_term_began() -> None:
-    now = reckon(a_due(began=date(2025, 8, 20)), DAYS, date(2025, 9, 1))
-    before = reckon(a_due(began=date(2025, 3, 1)), DAYS, date(2025, 9, 1))
+    now = explain_deadline(a_due(began=date(2025, 8, 20)), DAYS, date(2025, 9, 1))
+    before = explain_deadline(a_due(began=date(2025, 3, 1)), DAYS, date(2025, 9, 1))
     assert [str(article) for article in now.articles] == ["代表法第五十一条第二款"]
     assert [str(article) for article in before.articles] == ["代表法第四十二条"]

@@ -19,7 +19,7 @@ from daibiao.people.models import Identity, Role
 from daibiao.places.calendars import fill_known_holidays
 from daibiao.places.models import Township
 from daibiao.registers.recording import record
-from daibiao.reminders.telling import tell_today
+from daibiao.reminders.notifications import send_daily_digests
 
 pytestmark = pytest.mark.django_db
 
@@ -50,15 +50,15 @@ def noon() -> Iterator[Any]:
 
 def test_the_office_finds_the_day_in_its_inbox_once(town: Township) -> None:
     clerk = an_account(Role.CLERK, town)
-    assert tell_today(THURSDAY) == 1
-    assert tell_today(THURSDAY) == 0
+    assert send_daily_digests(THURSDAY) == 1
+    assert send_daily_digests(THURSDAY) == 0
     (notice,) = inbox(clerk)
     assert "第2026-12号建议还有3天到期" in notice.words
 
 
 def test_a_day_off_is_left_in_peace(town: Township) -> None:
     an_account(Role.CLERK, town)
-    assert tell_today(SATURDAY) == 0
+    assert send_daily_digests(SATURDAY) == 0
 
 
 def test_the_same_words_leave_by_the_channels_and_name_nobody(town: Township) -> None:
@@ -68,7 +68,7 @@ def test_the_same_words_leave_by_the_channels_and_name_nobody(town: Township) ->
             township=town, means=Means.WECOM, name="工作群", address=address, is_on=True
         )
         keep_channel(channel=channel, by=OPERATOR)
-        tell_today(THURSDAY)
+        send_daily_digests(THURSDAY)
     (message,) = service.taken
     assert "第2026-12号建议还有3天到期" in message
     assert "王建国" not in message
@@ -77,7 +77,7 @@ def test_the_same_words_leave_by_the_channels_and_name_nobody(town: Township) ->
 def test_a_town_without_anything_due_is_told_nothing(town: Township) -> None:
     other = a_township("shuyuan", "书院镇")
     an_account(Role.CLERK, other)
-    tell_today(THURSDAY)
+    send_daily_digests(THURSDAY)
     assert not Notice.objects.filter(township=other).exists()
 
 
@@ -90,9 +90,9 @@ def test_the_deputy_hears_once_that_his_matter_is_late(town: Township) -> None:
     opinion = Opinion(township=town, content="路灯不亮", deputy=person, route="township", **dates)
     record(row=opinion, by=OPERATOR)
     with time_machine.travel("2026-12-24 12:00+08:00", tick=False):
-        tell_today(date(2026, 12, 24))
+        send_daily_digests(date(2026, 12, 24))
     with time_machine.travel("2026-12-25 12:00+08:00", tick=False):
-        tell_today(date(2026, 12, 25))
+        send_daily_digests(date(2026, 12, 25))
     heard = {notice.words for notice in inbox(deputy)}
     assert heard == {
         "您提的“王建国家门口的路”过了答复期限，人大正在催办。",

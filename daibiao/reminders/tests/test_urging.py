@@ -15,10 +15,10 @@ from daibiao.places.models import Township
 from daibiao.registers.author import Author, NotAllowed
 from daibiao.registers.recording import record, record_all
 from daibiao.reminders.actions import urge
-from daibiao.reminders.digest import ON_PAPER, as_book, as_words
+from daibiao.reminders.digest import MAX_PRINTED_ITEMS, build_message, build_sheet
 from daibiao.reminders.models import Urging, Way
+from daibiao.reminders.parties import index_parties
 from daibiao.reminders.queries import clock_of, dues_on, urged_lately
-from daibiao.reminders.whose import whose
 
 pytestmark = pytest.mark.django_db
 
@@ -93,7 +93,7 @@ def test_a_thing_cannot_rest_for_no_time_at_all(town: Township) -> None:
 def test_a_due_thing_is_its_units_and_its_deputys(town: Township) -> None:
     paper = a_late_paper(town)
     dues = [due for due in dues_on(town, TODAY) if due.register == "suggestions"]
-    named = whose(dues)
+    named = index_parties(dues)
     assert named.names["unit"] == {paper.lead_unit_id: "派出所"}
     assert named.is_of(dues[0], [("unit", paper.lead_unit_id or 0)])
     assert named.is_of(dues[0], [("deputy", paper.lead_id or 0)])
@@ -102,18 +102,18 @@ def test_a_due_thing_is_its_units_and_its_deputys(town: Township) -> None:
 
 def test_what_leaves_the_office_names_a_number_and_no_person(town: Township) -> None:
     a_late_paper(town)
-    text = as_words(town, TODAY, dues_on(town, TODAY))
+    text = build_message(town, TODAY, dues_on(town, TODAY))
     assert "第2025-12号建议已逾期10天" in text
     assert "王建国" not in text
 
 
 def test_a_day_without_anything_due_sends_nothing(town: Township) -> None:
-    assert as_words(town, TODAY, []) == ""
+    assert build_message(town, TODAY, []) == ""
 
 
 def test_the_sheet_of_the_day_says_how_much_is_not_on_it(town: Township) -> None:
     a_late_paper(town)
     (due,) = [due for due in dues_on(town, TODAY) if due.kind == "suggestion.reply"]
-    book = as_book(town, TODAY, [due] * (ON_PAPER + 3))
-    assert len(book.rows) == ON_PAPER
+    book = build_sheet(town, TODAY, [due] * (MAX_PRINTED_ITEMS + 3))
+    assert len(book.rows) == MAX_PRINTED_ITEMS
     assert "其余3件在系统里看" in book.lines[1]

@@ -8,12 +8,12 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from altcha import v1 as altcha
 
-from daibiao.slips.proof import solved, task
+from daibiao.slips.proof import create_challenge, verify_solution
 
 
 def answer(now: datetime) -> str:
     """What the browser does."""
-    challenge = task(now)
+    challenge = create_challenge(now)
     solution = altcha.solve_challenge(
         challenge["challenge"], challenge["salt"], challenge["algorithm"], challenge["maxNumber"]
     )
@@ -25,20 +25,20 @@ def answer(now: datetime) -> str:
 def test_a_solved_task_has_a_mark_of_its_own() -> None:
     now = datetime.now(UTC)
     first, second = answer(now), answer(now)
-    assert solved(first) == solved(first)
-    assert len({solved(first), solved(second), ""}) == 3
+    assert verify_solution(first) == verify_solution(first)
+    assert len({verify_solution(first), verify_solution(second), ""}) == 3
 
 
 def test_the_same_answer_spelled_otherwise_is_the_same() -> None:
     proof = answer(datetime.now(UTC))
     spaced = base64.b64encode(base64.b64decode(proof) + b"  ").decode()
-    assert solved(spaced) == solved(proof) != ""
+    assert verify_solution(spaced) == verify_solution(proof) != ""
 
 
 def test_an_old_task_proves_nothing() -> None:
-    assert solved(answer(datetime.now(UTC) - timedelta(hours=3))) == ""
+    assert verify_solution(answer(datetime.now(UTC) - timedelta(hours=3))) == ""
 
 
 @pytest.mark.parametrize("sent", ["", "x", "e30=", "W10=", "MQ==", "bnVsbA==", "öß"])
 def test_what_anybody_may_send_is_no_proof(sent: str) -> None:
-    assert solved(sent) == ""
+    assert verify_solution(sent) == ""

@@ -20,7 +20,7 @@ from daibiao.places.queries import STORY_COUNTY
 from daibiao.slips import queries
 from daibiao.slips.actions import NothingSaid, Sending, SpokenWord, TooMuch, say
 from daibiao.slips.models import Slip
-from daibiao.slips.rules import Most
+from daibiao.slips.rules import RateLimit
 
 pytestmark = pytest.mark.django_db
 NOW = datetime(2026, 12, 17, 6, 0, tzinfo=UTC)
@@ -113,7 +113,7 @@ def test_what_cannot_be_kept_leaves_nothing_behind(home: Home) -> None:
 
 
 def test_one_address_does_not_fill_the_desk(home: Home, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(queries, "UNPROVEN", Most(address=2, town=4, with_files=1))
+    monkeypatch.setattr(queries, "LIMIT_WITHOUT_PROOF", RateLimit(address=2, town=4, with_files=1))
     for number in range(2):
         say(home=home, word=SpokenWord(words=f"第{number}句"), sending=sent())
     with pytest.raises(TooMuch, match="稍后再试"):
@@ -127,7 +127,7 @@ def test_one_address_does_not_fill_the_desk(home: Home, monkeypatch: pytest.Monk
 def test_who_calculated_is_heard_when_a_flood_is_not(
     home: Home, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(queries, "UNPROVEN", Most(address=0, town=0, with_files=0))
+    monkeypatch.setattr(queries, "LIMIT_WITHOUT_PROOF", RateLimit(address=0, town=0, with_files=0))
     say(home=home, word=LAMP, sending=sent(proof="solved"))
     with pytest.raises(TooMuch):  # one task counts once
         say(home=home, word=SpokenWord(words="再来一句"), sending=sent(proof="solved"))
@@ -136,7 +136,7 @@ def test_who_calculated_is_heard_when_a_flood_is_not(
 def test_behind_a_proxy_of_this_machine_nobody_is_taken_for_another(
     home: Home, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(queries, "UNPROVEN", Most(address=1, town=9, with_files=1))
+    monkeypatch.setattr(queries, "LIMIT_WITHOUT_PROOF", RateLimit(address=1, town=9, with_files=1))
     for number in range(3):
         say(home=home, word=SpokenWord(words=f"第{number}句"), sending=sent(address="127.0.0.1"))
     assert Slip.objects.filter(origin="").count() == 3
@@ -145,7 +145,7 @@ def test_behind_a_proxy_of_this_machine_nobody_is_taken_for_another(
 def test_too_many_pictures_leave_room_for_words(
     home: Home, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(queries, "UNPROVEN", Most(address=9, town=9, with_files=0))
+    monkeypatch.setattr(queries, "LIMIT_WITHOUT_PROOF", RateLimit(address=9, town=9, with_files=0))
     with pytest.raises(TooMuch, match="先只写字"):
         say(home=home, word=SpokenWord(words="", files=(Brought("a", A_VOICE),)), sending=sent())
     say(home=home, word=LAMP, sending=sent())

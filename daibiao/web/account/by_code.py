@@ -12,7 +12,7 @@ from django.views.decorators.http import require_http_methods
 from daibiao.people.actions import use_code
 from daibiao.people.lockout import may_try_codes, note_wrong_code
 from daibiao.people.logins import note_failure
-from daibiao.slips.rules import bare, grouped
+from daibiao.slips.rules import format_code, normalize_code
 from daibiao.web.account.address import client_address
 from daibiao.web.account.door import Knock
 from daibiao.web.account.sessions import Device
@@ -35,7 +35,7 @@ def come_in(request: HttpRequest, code: str = "") -> HttpResponse:
     shows."""
     if request.method != "POST":
         return _page(request, code)
-    typed = bare(request.POST.get("code", ""))
+    typed = normalize_code(request.POST.get("code", ""))
     if not may_try_codes(request):
         return _page(request, typed, TOO_OFTEN, BUSY)
     user = use_code(code=typed, at=timezone.now())
@@ -55,5 +55,9 @@ def _is_in_already(request: HttpRequest) -> bool:
 
 
 def _page(request: HttpRequest, code: str, wrong: str = "", status: int = 200) -> HttpResponse:
-    context = {"code": bare(code), "shown": grouped(bare(code)), "wrong": wrong}
+    context = {
+        "code": normalize_code(code),
+        "shown": format_code(normalize_code(code)),
+        "wrong": wrong,
+    }
     return render(request, "web/by_code.html", context, status=status)

@@ -1,4 +1,4 @@
-"""扫码签到: behind the code of one happening a deputy taps their own name."""
+"""扫码签到: a deputy scans an event's QR code and taps their own name."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ ME = "me"
 
 @require_http_methods(["GET", "POST"])
 def check_in(request: HttpRequest, code: str) -> HttpResponse:
-    """Raises Http404 for a code that is not ours."""
+    """Show the roll or sign a deputy in. Raises Http404 for an unknown code."""
     event = event_by_code(code)
     if event is None:
         raise Http404
@@ -28,23 +28,23 @@ def check_in(request: HttpRequest, code: str) -> HttpResponse:
         return render(request, "public/closed.html", {"event": event}, status=403)
     roll = roll_of(event, Known(event.township, timezone.localdate().year))
     if request.method == "POST":
-        return _signed(request, event, _seat(roll, request.POST.get("person", "")))
-    me = _seat(roll, request.GET.get(ME, ""))
-    there = [seat for seat in roll.seats if seat.presence == Presence.PRESENT]
+        return _submit(request, event, _find_seat(roll, request.POST.get("person", "")))
+    me = _find_seat(roll, request.GET.get(ME, ""))
+    present = [seat for seat in roll.seats if seat.presence == Presence.PRESENT]
     context = {
         "event": event,
-        "me": me if me in there else None,
-        "there": there,
-        "groups": [(b.name, [s for s in b.seats if s not in there]) for b in roll.benches],
+        "me": me if me in present else None,
+        "there": present,
+        "groups": [(b.name, [s for s in b.seats if s not in present]) for b in roll.benches],
     }
     return render(request, "public/check_in.html", context)
 
 
-def _seat(roll: Roll, text: str) -> RollPerson | None:
+def _find_seat(roll: Roll, text: str) -> RollPerson | None:
     return next((seat for seat in roll.seats if str(seat.person.pk) == text), None)
 
 
-def _signed(request: HttpRequest, event: Event, seat: RollPerson | None) -> HttpResponse:
+def _submit(request: HttpRequest, event: Event, seat: RollPerson | None) -> HttpResponse:
     if seat is None:
         return redirect(request.path)
     try:

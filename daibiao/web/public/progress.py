@@ -1,4 +1,4 @@
-"""Where a matter stands, in the words of the village: nobody's name, nobody's number."""
+"""Describe an opinion's progress to the villager, without names or telephone numbers."""
 
 from __future__ import annotations
 
@@ -14,9 +14,9 @@ from daibiao.matters.reworking import RESULTED
 from daibiao.matters.steps.opinions import OfOpinion, state_of_opinion
 from daibiao.registers.standing import Standing
 from daibiao.registers.status import Status
-from daibiao.slips.holding import additions
+from daibiao.slips.holder_actions import parse_additions
 
-SAID = {
+STATE_LABELS = {
     OfOpinion.RECEIVED: "收到了，正在看该交给谁办",
     OfOpinion.ROUTED: "已收到，即将交承办单位",
     OfOpinion.HANDLED: "正在办",
@@ -30,14 +30,14 @@ SAID = {
     OfOpinion.REFERRED: "此事由其他部门受理，已转交",
 }
 WAITING = frozenset({OfOpinion.RECEIVED, OfOpinion.ROUTED, OfOpinion.HANDLED, OfOpinion.MERGED})
-GONE = "这条留言已撤回或未受理"
-HANDED = {Route.VILLAGE: "村里", Route.COUNTY: "县里"}
+WITHDRAWN_LABEL = "这条留言已撤回或未受理"
+ROUTE_LABELS = {Route.VILLAGE: "村里", Route.COUNTY: "县里"}
 NUMBER = re.compile(r"\d{7,}")
 
 
 @dataclass(frozen=True)
 class ProgressStep:
-    """One step of the way; `kind` as the design names it: done, now or next."""
+    """One step of the timeline; `kind` is its CSS class: done, now or next."""
 
     name: str
     kind: str
@@ -51,40 +51,45 @@ class SlipProgress:
     is_waiting: bool
     marks: tuple[ProgressStep, ...]
     may_rate: bool
-    words: str  # what was said; empty until somebody of the office has looked at it
-    added: tuple[tuple[str, str], ...] = ()  # what came to mind later: the day, the words
+    words: str  # the opinion's text; empty until the office has read it
+    added: tuple[tuple[str, str], ...] = ()  # later additions: (date, text)
 
 
-def way_of(opinion: Opinion, status: Status) -> SlipProgress:
-    """Where it was merged with others, their common way."""
+def build_progress(opinion: Opinion, status: Status) -> SlipProgress:
+    """Return the state, timeline and masked text that the slip page shows."""
     if opinion.standing != Standing.CONFIRMED:
-        return SlipProgress(GONE, is_waiting=False, marks=(), may_rate=False, words="")
-    state, anew = state_of_opinion(opinion), list(opinion.reworks.all())
-    last = anew[-1] if anew else opinion
-    seen = state is not OfOpinion.RECEIVED
-    is_open = bool(anew) and not last.resulted_on
-    present = OfOpinion(status.state) if anew and not is_open else state
-    label = "您不满意，正在重新办理" if is_open else SAID[present]
+        return SlipProgress(WITHDRAWN_LABEL, is_waiting=False, marks=(), may_rate=False, words="")
+    state, reworks = state_of_opinion(opinion), list(opinion.reworks.all())
+    last = reworks[-1] if reworks else opinion
+    was_read = state is not OfOpinion.RECEIVED
+    is_open = bool(reworks) and not last.resulted_on
+    current_state = OfOpinion(status.state) if reworks and not is_open else state
+    label = "您不满意，正在重新办理" if is_open else STATE_LABELS[current_state]
     return SlipProgress(
         state=label,
         is_waiting=is_open or state in WAITING,
-        marks=(*_first(opinion, state), *_anew(opinion)),
+        marks=(*_first_round_steps(opinion, state), *_rework_steps(opinion)),
         may_rate=state in RESULTED and not is_open and not last.satisfaction,
-        words=_shown(opinion, opinion.content) if seen else "",
-        added=tuple((on, _shown(opinion, w) if seen else "") for on, w in additions(opinion)),
+        words=_mask_personal_data(opinion, opinion.content) if was_read else "",
+        added=tuple(
+            (on, _mask_personal_data(opinion, w) if was_read else "")
+            for on, w in parse_additions(opinion)
+        ),
     )
 
 
-def _first(opinion: Opinion, state: OfOpinion) -> Iterator[ProgressStep]:
+def _first_round_steps(opinion: Opinion, state: OfOpinion) -> Iterator[ProgressStep]:
     yield ProgressStep("收到", "done", opinion.received_on)
     on_spot = state is OfOpinion.ANSWERED
     if opinion.handed_over_on or (state in RESULTED and not on_spot):
-        who = str(opinion.unit or HANDED.get(Route(opinion.route or Route.TOWNSHIP), "镇上"))
-        yield ProgressStep("交给谁办", "done", opinion.handed_over_on, who)
+        handler = str(
+            opinion.unit or ROUTE_LABELS.get(Route(opinion.route or Route.TOWNSHIP), "镇上")
+        )
+        yield ProgressStep("交给谁办", "done", opinion.handed_over_on, handler)
     elif state in WAITING:
         yield ProgressStep("交给谁办", "now")
     if state is OfOpinion.TO_SUGGESTION:
-        yield from _as_suggestion(opinion)
+        yield from _suggestion_steps(opinion)
     if opinion.resulted_on or state in RESULTED:
         name = "当场答复" if on_spot else "怎么办的"
         yield ProgressStep(name, "done", opinion.resulted_on, opinion.answer)
@@ -96,36 +101,39 @@ def _first(opinion: Opinion, state: OfOpinion) -> Iterator[ProgressStep]:
         yield ProgressStep("您来评", "now" if state in RESULTED else "next")
 
 
-def _as_suggestion(opinion: Opinion) -> Iterator[ProgressStep]:
-    """What the government answered the deputy; its words once they are public."""
-    for paper in opinion.suggestions.filter(standing=Standing.CONFIRMED).order_by("pk"):
-        yield ProgressStep("代表写成了正式建议", "done", paper.received_on, paper.title)
-        if paper.replied_on is None:
-            yield ProgressStep("政府答复", "now", None, _until(paper.due_on))
+def _suggestion_steps(opinion: Opinion) -> Iterator[ProgressStep]:
+    """Yield the steps of the suggestions made from this opinion; only public replies are quoted."""
+    for suggestion in opinion.suggestions.filter(standing=Standing.CONFIRMED).order_by("pk"):
+        yield ProgressStep("代表写成了正式建议", "done", suggestion.received_on, suggestion.title)
+        if suggestion.replied_on is None:
+            yield ProgressStep("政府答复", "now", None, _describe_deadline(suggestion.due_on))
             continue
-        letter = paper.letters.order_by("-round").first() if paper.published_on else None
-        words = letter.words if letter else "已经答复代表，代表会把结果告诉您"
-        yield ProgressStep("政府答复", "done", paper.replied_on, words)
+        letter = suggestion.letters.order_by("-round").first() if suggestion.published_on else None
+        reply = letter.words if letter else "已经答复代表，代表会把结果告诉您"
+        yield ProgressStep("政府答复", "done", suggestion.replied_on, reply)
 
 
-def _anew(opinion: Opinion) -> Iterator[ProgressStep]:
-    for again in opinion.reworks.all():
-        yield ProgressStep("您不满意，退回重新办理", "done", again.asked_on, again.why)
-        if again.resulted_on:
-            yield ProgressStep("重新办的结果", "done", again.resulted_on, again.answer)
-            rated = again.get_satisfaction_display()
-            yield ProgressStep("您再评", "done" if rated else "now", again.told_on, rated)
+def _rework_steps(opinion: Opinion) -> Iterator[ProgressStep]:
+    for rework in opinion.reworks.all():
+        yield ProgressStep("您不满意，退回重新办理", "done", rework.asked_on, rework.why)
+        if rework.resulted_on:
+            yield ProgressStep("重新办的结果", "done", rework.resulted_on, rework.answer)
+            rated = rework.get_satisfaction_display()
+            yield ProgressStep("您再评", "done" if rated else "now", rework.told_on, rated)
         else:
-            yield ProgressStep("重新办的结果", "now", None, _until(again.due_on))
+            yield ProgressStep("重新办的结果", "now", None, _describe_deadline(rework.due_on))
 
 
-def _until(day: date | None) -> str:
+def _describe_deadline(day: date | None) -> str:
     return f"{day.month}月{day.day}日以前告诉您" if day else ""
 
 
-def _shown(opinion: Opinion, text: str) -> str:
-    """A slip may lie on a table: no name, no number, and nothing of who asked for secrecy."""
+def _mask_personal_data(opinion: Opinion, text: str) -> str:
+    """Return `text` without the speaker's name and long numbers, or "" if it is confidential.
+
+    A printed slip may be read by others.
+    """
     if opinion.secret:
         return ""
-    words = text.replace(opinion.speaker, "本人") if opinion.speaker else text
-    return NUMBER.sub(lambda match: mask_number(match.group()), words)
+    masked = text.replace(opinion.speaker, "本人") if opinion.speaker else text
+    return NUMBER.sub(lambda match: mask_number(match.group()), masked)

@@ -1,6 +1,6 @@
-"""The town hall's screen: the year's figures and what comes next, for whoever stands before it.
+"""The display in the town hall: the year's figures and upcoming events.
 
-It lies behind the code of a home, so that no account has to stay open on a machine in a hall.
+It is reached by a home's QR token, so that no account stays logged in on a public machine.
 """
 
 from __future__ import annotations
@@ -29,10 +29,10 @@ from daibiao.places.queries import year_so_far
 from daibiao.plans.agenda import Dated, happenings
 from daibiao.registers.due import left
 from daibiao.web import drawing
-from daibiao.web.public.homes import behind
+from daibiao.web.public.qr_codes import resolve_code
 
-FRESH = 300  # seconds until the page asks for itself again
-CHOSEN = (
+REFRESH_SECONDS = 300
+SHOWN_FIGURES = (
     ("opinions.received", "收集群众意见"),
     ("opinions.concluded", "已办结"),
     ("suggestions.assigned", "交办代表建议"),
@@ -43,20 +43,20 @@ CHOSEN = (
 VILLAGE = OPINIONS.column("village")
 RECEIVED = "opinions.received"
 CONCLUDED = "opinions.concluded"
-MOST_VILLAGES = 12
-MOST_LINES = 3
-AHEAD = timedelta(days=60)
-# the drawing of months: the foot holds their names, the head the number of the highest
+MAX_VILLAGES = 12
+MAX_LIST_ITEMS = 3
+UPCOMING_PERIOD = timedelta(days=60)
+# The monthly chart, in SVG units. The margins hold the month names and the highest value.
 WIDTH = 640
 HEIGHT = 226
-FOOT = 46
-HEAD = 30
-THICK = 32
+BOTTOM_MARGIN = 46
+TOP_MARGIN = 30
+BAR_WIDTH = 32
 
 
 @dataclass(frozen=True)
 class Total:
-    """`before` is None where there were no books a year ago."""
+    """A figure with last year's value; `before` is None if last year has no records."""
 
     name: str
     figure: Figure
@@ -66,7 +66,7 @@ class Total:
 
 @dataclass(frozen=True)
 class VillageBar:
-    """A village's opinions: how wide its bar is, and the share of it that is concluded, percent."""
+    """A village's opinions; `width` and `done` are percentages of the longest bar."""
 
     name: str
     concluded: Number
@@ -81,7 +81,7 @@ class VillageBar:
 
 @dataclass(frozen=True)
 class MonthColumn:
-    """A month as it is drawn: its middle, its top, its height, and where its number stands."""
+    """One bar of the monthly chart; `x` is its centre and `y` its top."""
 
     name: str
     value: Number
@@ -90,42 +90,42 @@ class MonthColumn:
 
     @property
     def left(self) -> int:
-        return self.x - THICK // 2
+        return self.x - BAR_WIDTH // 2
 
     @property
     def height(self) -> int:
-        return HEIGHT - FOOT - self.y
+        return HEIGHT - BOTTOM_MARGIN - self.y
 
     @property
     def above(self) -> int:
         return self.y - 8
 
 
-@cache_control(public=True, max_age=FRESH)
+@cache_control(public=True, max_age=REFRESH_SECONDS)
 @require_safe
-def screen(request: HttpRequest, token: str) -> HttpResponse:
-    """Raises Http404 for a code that is not ours."""
-    town = behind(token).town
+def show_screen(request: HttpRequest, token: str) -> HttpResponse:
+    """Render the display. Raises Http404 for an unknown token."""
+    town = resolve_code(token).town
     now = timezone.localtime()
     today = now.date()
     period = year_so_far(town, today)
     towns = Township.objects.filter(pk=town.pk)
-    months = _months(towns, period)
+    months = _count_by_month(towns, period)
     context = {
         "town": town,
         "period": period,
         "now": datetime.combine(today, now.time()),
         "today": today,
-        "fresh": FRESH,
-        "totals": [_total(code, name, months) for code, name in CHOSEN],
-        "villages": _villages(towns, period),
-        "columns": _columns(months[0][RECEIVED], months[1][RECEIVED]),
-        "line": _line(months[0][RECEIVED], months[1][RECEIVED]),
+        "fresh": REFRESH_SECONDS,
+        "totals": [_build_total(code, name, months) for code, name in SHOWN_FIGURES],
+        "villages": _build_village_bars(towns, period),
+        "columns": _build_month_bars(months[0][RECEIVED], months[1][RECEIVED]),
+        "line": _build_last_year_line(months[0][RECEIVED], months[1][RECEIVED]),
         "papers": [
-            (paper, left(paper.due_on or today, today)) for paper in in_hand(town)[:MOST_LINES]
+            (paper, left(paper.due_on or today, today)) for paper in in_hand(town)[:MAX_LIST_ITEMS]
         ],
-        "next": _next(town, today),
-        "done": published(town, today)[:MOST_LINES],
+        "next": _find_upcoming_events(town, today),
+        "done": published(town, today)[:MAX_LIST_ITEMS],
     }
     return render(request, "public/screen.html", context)
 
@@ -133,20 +133,20 @@ def screen(request: HttpRequest, token: str) -> HttpResponse:
 Months = Sequence[dict[str, list[Point]]]
 
 
-def _months(towns: QuerySet[Township], period: Period) -> Months:
-    """This year and the same time last year."""
+def _count_by_month(towns: QuerySet[Township], period: Period) -> Months:
+    """Return the monthly counts for `period` and for the same period a year earlier."""
     before = Period(months_after(period.first, -12), months_after(period.last, -12))
-    return by_months([BY_CODE[code] for code, _ in CHOSEN], towns, [period, before])
+    return by_months([BY_CODE[code] for code, _ in SHOWN_FIGURES], towns, [period, before])
 
 
-def _total(code: str, name: str, months: Months) -> Total:
-    now, then = (plain(sum(point.value for point in by_code[code])) for by_code in months)
-    had_books = any(point.value for points in months[1].values() for point in points)
-    return Total(name, BY_CODE[code], now, then if had_books else None)
+def _build_total(code: str, name: str, months: Months) -> Total:
+    now, last_year = (plain(sum(point.value for point in by_code[code])) for by_code in months)
+    had_records = any(point.value for points in months[1].values() for point in points)
+    return Total(name, BY_CODE[code], now, last_year if had_records else None)
 
 
-def _villages(towns: QuerySet[Township], period: Period) -> list[VillageBar]:
-    """In the order of the places, never by number; opinions without a village are left out."""
+def _build_village_bars(towns: QuerySet[Township], period: Period) -> list[VillageBar]:
+    """Return bars in the villages' own order, never ranked; skip opinions without a village."""
     received, concluded = (
         {part.key: part.value for part in by_part(BY_CODE[code], towns, period, VILLAGE)}
         for code in (RECEIVED, CONCLUDED)
@@ -154,18 +154,18 @@ def _villages(towns: QuerySet[Township], period: Period) -> list[VillageBar]:
     places = [
         (village.name, [village.pk]) for village in Village.objects.filter(township__in=towns)
     ]
-    if len(places) > MOST_VILLAGES:
-        rest = [key for _, keys in places[MOST_VILLAGES - 1 :] for key in keys]
-        places = [*places[: MOST_VILLAGES - 1], (f"其余{len(rest)}个村", rest)]
+    if len(places) > MAX_VILLAGES:
+        rest = [key for _, keys in places[MAX_VILLAGES - 1 :] for key in keys]
+        places = [*places[: MAX_VILLAGES - 1], (f"其余{len(rest)}个村", rest)]
     counted = [(name, _sum(concluded, keys), _sum(received, keys)) for name, keys in places]
-    most = float(max((total for _, _, total in counted), default=0))
+    largest = float(max((total for _, _, total in counted), default=0))
     return [
         VillageBar(
             name=name,
             concluded=done,
             others=total - done,
-            width=drawing.share(float(total), most),
-            done=drawing.share(float(done), most),
+            width=drawing.share(float(total), largest),
+            done=drawing.share(float(done), largest),
         )
         for name, done, total in counted
     ]
@@ -175,34 +175,46 @@ def _sum(numbers: Mapping[object, Number], keys: Sequence[int]) -> Number:
     return plain(sum(numbers.get(key, 0) for key in keys))
 
 
-def _top(*points: Sequence[Point]) -> float:
+def _max_value(*points: Sequence[Point]) -> float:
     return float(max((point.value for series in points for point in series), default=0) or 1)
 
 
-def _columns(now: Sequence[Point], then: Sequence[Point]) -> list[MonthColumn]:
+def _build_month_bars(now: Sequence[Point], last_year: Sequence[Point]) -> list[MonthColumn]:
     return [
-        MonthColumn(f"{point.month.month}月", point.value, *_place(at, point.value, now, then))
-        for at, point in enumerate(now)
+        MonthColumn(
+            f"{point.month.month}月",
+            point.value,
+            *_to_coordinates(index, point.value, now, last_year),
+        )
+        for index, point in enumerate(now)
     ]
 
 
-def _place(at: int, value: Number, now: Sequence[Point], then: Sequence[Point]) -> tuple[int, int]:
-    """Where a value of a month stands in the drawing."""
-    across, up = WIDTH / len(now), (HEIGHT - FOOT - HEAD) / _top(now, then)
-    return round((at + 0.5) * across), round(HEIGHT - FOOT - float(value) * up)
+def _to_coordinates(
+    index: int, value: Number, now: Sequence[Point], last_year: Sequence[Point]
+) -> tuple[int, int]:
+    """Return the (x, y) of a month's value in the chart."""
+    across, up = (
+        WIDTH / len(now),
+        (HEIGHT - BOTTOM_MARGIN - TOP_MARGIN) / _max_value(now, last_year),
+    )
+    return round((index + 0.5) * across), round(HEIGHT - BOTTOM_MARGIN - float(value) * up)
 
 
-def _line(now: Sequence[Point], then: Sequence[Point]) -> str:
-    """Last year's months as the points of a line; empty where there were none."""
-    if not any(point.value for point in then):
+def _build_last_year_line(now: Sequence[Point], last_year: Sequence[Point]) -> str:
+    """Return the SVG points of last year's line, or "" if all its values are zero."""
+    if not any(point.value for point in last_year):
         return ""
-    places = (_place(at, point.value, now, then) for at, point in enumerate(then[: len(now)]))
+    places = (
+        _to_coordinates(index, point.value, now, last_year)
+        for index, point in enumerate(last_year[: len(now)])
+    )
     return " ".join(f"{x},{y}" for x, y in places)
 
 
-def _next(town: Township, today: date) -> list[Dated]:
-    ahead = happenings(town, Period(today, today + AHEAD))
+def _find_upcoming_events(town: Township, today: date) -> list[Dated]:
+    ahead = happenings(town, Period(today, today + UPCOMING_PERIOD))
     return sorted(
         (happening for happening in ahead if happening.is_planned),
         key=lambda happening: happening.first,
-    )[:MOST_LINES]
+    )[:MAX_LIST_ITEMS]

@@ -1,19 +1,19 @@
-"""The addresses behind codes, on walls and on sheets: printed, so they never change."""
+"""Public routes. They are printed in QR codes, so they never change."""
 
 from __future__ import annotations
 
 from django.urls import path
 
-from daibiao.web.public import check_in, following, saying, screen, views
+from daibiao.web.public import check_in, screen, slip, submission, views
 
 urlpatterns = [
-    path("d/<str:token>/", views.door, name="door"),
-    path("d/<str:token>/say/", saying.page, name="say"),
-    path("d/<str:token>/screen/", screen.screen, name="screen"),
-    path("d/<str:token>/answers/", views.answers, name="answers"),
-    path("d/<str:token>/reports/<int:pk>/", views.report, name="public-report"),
-    path("d/<str:token>/photos/<str:digest>/", views.photo, name="public-photo"),
-    path("slip/", following.find, name="find-slip"),
-    path("slip/<str:code>/", following.page, name="slip"),
+    path("d/<str:token>/", views.show_landing_page, name="door"),
+    path("d/<str:token>/say/", submission.submit_opinion, name="say"),
+    path("d/<str:token>/screen/", screen.show_screen, name="screen"),
+    path("d/<str:token>/answers/", views.list_answers, name="answers"),
+    path("d/<str:token>/reports/<int:pk>/", views.show_report, name="public-report"),
+    path("d/<str:token>/photos/<str:digest>/", views.serve_photo, name="public-photo"),
+    path("slip/", slip.find_slip, name="find-slip"),
+    path("slip/<str:code>/", slip.show_slip, name="slip"),
     path("q/<str:code>/", check_in.check_in, name="check-in"),
 ]

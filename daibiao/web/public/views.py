@@ -1,4 +1,4 @@
-"""What anybody sees who scans the code on a home's wall: no login, nothing private."""
+"""The public pages behind a QR code. They need no login and show no private data."""
 
 from __future__ import annotations
 
@@ -29,48 +29,50 @@ from daibiao.reports.drafts.stored import from_stored
 from daibiao.reports.models import Publication
 from daibiao.reports.paper.typeset import paper_of
 from daibiao.reports.signing.publishing import published_reports
-from daibiao.slips.told import published_words
+from daibiao.slips.publication import published_words
 from daibiao.walls.queries import boards_of
 from daibiao.web.attached import with_file
-from daibiao.web.public.came_of import came_of
-from daibiao.web.public.homes import behind, is_closed, phone_of
+from daibiao.web.public.qr_codes import is_closed, public_phone_of, resolve_code
+from daibiao.web.public.summary import summarize_opinions
 
-MOST_REPORTS = 3
-MOST_DAYS = 3
-MOST_PAPERS = 5
-MOST_PHOTOS = 6
-AHEAD = timedelta(days=180)  # a day that is over helps nobody who wants to come
-FRESH = 300  # seconds: the same page for everybody
+MAX_REPORTS = 3
+MAX_RECEPTION_DAYS = 3
+MAX_SUGGESTIONS = 5
+MAX_PHOTOS = 6
+UPCOMING_PERIOD = timedelta(days=180)
+CACHE_SECONDS = 300  # every visitor gets the same page
 
 
-@cache_control(public=True, max_age=FRESH)
+@cache_control(public=True, max_age=CACHE_SECONDS)
 @require_safe
-def door(request: HttpRequest, token: str) -> HttpResponse:
-    """Raises Http404 for a code that is not ours."""
-    here = behind(token)
+def show_landing_page(request: HttpRequest, token: str) -> HttpResponse:
+    """Render the page of a home or a deputy. Raises Http404 for an unknown token."""
+    target = resolve_code(token)
     today = timezone.localdate()
-    if here.person:
-        public = shown_in(here.town)
-        shown = _deputy(token, here.person, today) | _face(here.person, public)
-        shown["published"] = published_words(Q(deputy=here.person), today, public)
-        return _by_consent(render(request, "public/deputy.html", shown), public)
-    home: Any = here.home
+    if target.person:
+        public = shown_in(target.town)
+        shown = _deputy_context(token, target.person, today) | _consented_context(
+            target.person, public
+        )
+        shown["published"] = published_words(Q(deputy=target.person), today, public)
+        return _limit_caching(render(request, "public/deputy.html", shown), public)
+    home: Any = target.home
     public = shown_in(home.township)
     context = {
         "token": token,
         "town": home.township,
         "home": home,
-        "board": boards_of([home], today, "", Period(today, today + AHEAD))[home.pk],
+        "board": boards_of([home], today, "", Period(today, today + UPCOMING_PERIOD))[home.pk],
         "next": next(iter(coming_days(home, today)), None),
-        "phone": phone_of(home),
-        "came": came_of(home.township, today, public),
+        "phone": public_phone_of(home),
+        "came": summarize_opinions(home.township, today, public),
         "published": published_words(Q(home=home) | Q(home=None), today, public),
         "residents": _other_residents(home, today),
-        "photos": _photos(home, public),
-        "reports": published_reports(home.township, today)[:MOST_REPORTS],
+        "photos": _find_public_photos(home, public),
+        "reports": published_reports(home.township, today)[:MAX_REPORTS],
         "is_closed": is_closed(home),
     }
-    return _by_consent(render(request, "public/home.html", context), public)
+    return _limit_caching(render(request, "public/home.html", context), public)
 
 
 def _other_residents(home: Home, today: date) -> list[Person]:
@@ -86,40 +88,40 @@ def _other_residents(home: Home, today: date) -> list[Person]:
     return list(dict.fromkeys(mandate.person for mandate in local))
 
 
-def _by_consent(answer: HttpResponse, public: Consented) -> HttpResponse:
-    """What somebody may take back any minute is kept by no browser."""
+def _limit_caching(response: HttpResponse, public: Consented) -> HttpResponse:
+    """Make browsers revalidate a page that depends on consent, which may be withdrawn."""
     if public.places:
-        answer.headers["Cache-Control"] = "no-cache"
-    return answer
+        response.headers["Cache-Control"] = "no-cache"
+    return response
 
 
-def _photos(home: Home, public: Consented) -> list[Attachment]:
-    """Of the home and of what happened there, the newest first."""
+def _find_public_photos(home: Home, public: Consented) -> list[Attachment]:
+    """Return the consented photographs of the home and its events, newest first."""
     keys = public.keys(Part.PICTURE, Attachment)
     if not keys:
         return []
     rows = Attachment.objects.filter(pk__in=keys)
-    there = Event.objects.filter(home=home, standing=Standing.CONFIRMED).values("pk")
+    events = Event.objects.filter(home=home, standing=Standing.CONFIRMED).values("pk")
     return list(
         rows.filter(
-            Q(table=Event._meta.label, row__in=there) | Q(table=Home._meta.label, row=home.pk)
-        ).order_by("-pk")[:MOST_PHOTOS]
+            Q(table=Event._meta.label, row__in=events) | Q(table=Home._meta.label, row=home.pk)
+        ).order_by("-pk")[:MAX_PHOTOS]
     )
 
 
 @require_safe
-def photo(request: HttpRequest, token: str, digest: str) -> HttpResponse:
-    """Raises Http404 for a photograph that nobody let be shown, or no longer."""
-    town = behind(token).town
+def serve_photo(request: HttpRequest, token: str, digest: str) -> HttpResponse:
+    """Serve a photograph. Raises Http404 unless consent to it is in force."""
+    town = resolve_code(token).town
     keys = shown_in(town).keys(Part.PICTURE, Attachment)
     rows = Attachment.objects.filter(pk__in=keys, township=town, digest=digest)
-    answer = with_file(request, get_object_or_404(rows[:1]))
-    answer.headers["Cache-Control"] = "no-store"
-    return answer
+    response = with_file(request, get_object_or_404(rows[:1]))
+    response.headers["Cache-Control"] = "no-store"
+    return response
 
 
-def _deputy(token: str, person: Person, today: date) -> dict[str, object]:
-    """Whom they speak for, when they are there next, what they proposed and what became of it."""
+def _deputy_context(token: str, person: Person, today: date) -> dict[str, object]:
+    """Return the deputy's mandates, next reception days and published suggestions."""
     papers = published(person.township, today, lead=person)
     held = mandates_in_office(today).filter(person=person).select_related("district")
     return {
@@ -130,12 +132,12 @@ def _deputy(token: str, person: Person, today: date) -> dict[str, object]:
             str(person.township)
         ),
         "held": held,
-        "days": receptions_of(person, today)[:MOST_DAYS],
-        "papers": [(paper, latest_letter(paper)) for paper in papers[:MOST_PAPERS]],
+        "days": receptions_of(person, today)[:MAX_RECEPTION_DAYS],
+        "papers": [(paper, latest_letter(paper)) for paper in papers[:MAX_SUGGESTIONS]],
     }
 
 
-def _face(person: Person, public: Consented) -> dict[str, object]:
+def _consented_context(person: Person, public: Consented) -> dict[str, object]:
     keys = public.keys(Part.PICTURE, Attachment)
     rows = Attachment.objects.filter(pk__in=keys, table=Person._meta.label, row=person.pk)
     may_call = public.may_show(Part.PHONE, Person, person.pk)
@@ -149,28 +151,28 @@ def latest_letter(paper: Suggestion) -> Letter | None:
     return next(reversed(paper.letters.all()), None)
 
 
-@cache_control(public=True, max_age=FRESH)
+@cache_control(public=True, max_age=CACHE_SECONDS)
 @require_safe
-def answers(request: HttpRequest, token: str) -> HttpResponse:
-    """What deputies proposed and the units answered, where the office made it public."""
-    town = behind(token).town
+def list_answers(request: HttpRequest, token: str) -> HttpResponse:
+    """Render the published suggestions with their replies."""
+    town = resolve_code(token).town
     papers = [(paper, latest_letter(paper)) for paper in published(town, timezone.localdate())]
     context = {"token": token, "town": town, "papers": papers}
     return render(request, "public/answers.html", context)
 
 
-@cache_control(public=True, max_age=FRESH)
+@cache_control(public=True, max_age=CACHE_SECONDS)
 @require_safe
-def report(request: HttpRequest, token: str, pk: int) -> HttpResponse:
-    """An edition as it was signed. Raises Http404 for one of another town, or not published."""
-    town = behind(token).town
+def show_report(request: HttpRequest, token: str, pk: int) -> HttpResponse:
+    """Render a signed report. Raises Http404 unless this town has published it."""
+    town = resolve_code(token).town
     rows = published_reports(town, timezone.localdate())
-    shown: Publication = get_object_or_404(rows, pk=pk)
-    paper = paper_of(from_stored(shown.edition.paragraphs))
+    publication: Publication = get_object_or_404(rows, pk=pk)
+    paper = paper_of(from_stored(publication.edition.paragraphs))
     context = {
         "token": token,
         "town": town,
-        "shown": shown,
+        "shown": publication,
         "blocks": [(block.kind.level, block.text) for block in paper.blocks],
     }
     return render(request, "public/report.html", context)

@@ -21,7 +21,7 @@ from daibiao.matters.models import Opinion
 from daibiao.people.models import Role
 from daibiao.places.models import Home
 from daibiao.slips.actions import NothingSaid, SpokenWord, say
-from daibiao.slips.rules import LONGEST, LONGEST_VOICE
+from daibiao.slips.rules import MAX_TEXT_LENGTH, MAX_VOICE_BYTES
 from daibiao.slips.tests.test_saying import sent
 from daibiao.web.desk.registers import handing, printing
 from daibiao.web.limits import page
@@ -102,8 +102,12 @@ def test_a_camera_has_a_limit_too(monkeypatch: pytest.MonkeyPatch) -> None:
 @pytest.mark.django_db
 def test_more_than_one_sentence_is_said_in_several() -> None:
     with pytest.raises(NothingSaid, match="写了 2001 个字，最多 2000 个"):
-        say(home=a_home(a_township()), word=SpokenWord(words="话" * (LONGEST + 1)), sending=sent())
-    voice = Brought("话.m4a", A_VOICE + bytes(LONGEST_VOICE))
+        say(
+            home=a_home(a_township()),
+            word=SpokenWord(words="话" * (MAX_TEXT_LENGTH + 1)),
+            sending=sent(),
+        )
+    voice = Brought("话.m4a", A_VOICE + bytes(MAX_VOICE_BYTES))
     with pytest.raises(NotTaken, match="录音太长"):
         say(home=Home.objects.get(), word=SpokenWord(words="", files=(voice,)), sending=sent())
 

@@ -41,7 +41,7 @@ from daibiao.messages.models import Notice
 from daibiao.people.models import Term
 from daibiao.places.models import Door, Township
 from daibiao.registers.recording import record
-from daibiao.reminders.telling import tell_town
+from daibiao.reminders.notifications import send_digest
 from daibiao.reminders.worklists import open_in_town
 from daibiao.session_papers.actions import issue_paper
 from daibiao.session_papers.facts import facts_of
@@ -162,7 +162,7 @@ def test_the_backlog_is_silent_and_settling_it_leaves_past_figures(roles: Roles)
     Opinion.objects.update(deputy=roles.person)
     figures = [figure for code, figure in BY_CODE.items() if code.startswith("opinions.")]
     before = count(Township.objects.all(), Period.year(2024), figures)
-    tell_town(roles.town, TODAY)
+    send_digest(roles.town, TODAY)
     assert not Notice.objects.filter(words__contains="群众意见").exists()
     assert "往年还有 3 件" in read(roles.clerk, "/registers/opinions/?year=2025")
     keys = re.findall('name="matter" value="(.*?)"', read(roles.clerk, "/due/"))

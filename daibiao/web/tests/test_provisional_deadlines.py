@@ -17,9 +17,9 @@ from daibiao.people.models import Role
 from daibiao.places.calendars import take_notice
 from daibiao.places.local import Wanted, set_parameter
 from daibiao.registers.recording import record
-from daibiao.reminders.digest import as_book, as_words
+from daibiao.reminders.digest import build_message, build_sheet
+from daibiao.reminders.notifications import notify_deputies
 from daibiao.reminders.queries import dues_on
-from daibiao.reminders.telling import tell_deputies
 
 TODAY = date(2027, 2, 20)
 
@@ -63,7 +63,7 @@ def test_it_is_overdue_and_marked_and_then_follows_the_notice(
 def test_messages_and_the_printed_list_are_marked(opinion: Opinion) -> None:
     town = opinion.township
     dues = [due for due in dues_on(town, TODAY) if due.kind == "opinion.screen"]
-    assert "已逾期40天（暂定）" in as_words(town, TODAY, dues)
-    assert as_book(town, TODAY, dues).rows[0][1] == "逾期 40 天（暂定）"
-    tell_deputies(town, dues, TODAY)
+    assert "已逾期40天（暂定）" in build_message(town, TODAY, dues)
+    assert build_sheet(town, TODAY, dues).rows[0][1] == "逾期 40 天（暂定）"
+    notify_deputies(town, dues, TODAY)
     assert "过了暂定的办理期限" in Notice.objects.get().words

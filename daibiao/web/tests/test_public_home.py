@@ -16,7 +16,7 @@ from daibiao.people.models import Role
 from daibiao.places.models import Door, Township
 from daibiao.registers.recording import record
 from daibiao.reports.models import Publication
-from daibiao.web.public.came_of import came_of
+from daibiao.web.public.summary import summarize_opinions
 from tests.examples import an_edition
 
 pytestmark = pytest.mark.django_db
@@ -64,7 +64,7 @@ def test_what_came_of_words_without_the_words(town: Township) -> None:
 
 def test_secret_words_are_counted_and_not_shown(town: Township) -> None:
     record_opinion(town, secret=True)
-    outcome = came_of(town, timezone.localdate(), shown_in(town))
+    outcome = summarize_opinions(town, timezone.localdate(), shown_in(town))
     assert (outcome.received, outcome.done, outcome.latest) == (1, 1, ())
 
 

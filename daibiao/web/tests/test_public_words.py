@@ -24,7 +24,7 @@ from daibiao.registers.actions import save
 from daibiao.registers.standing import Standing
 from daibiao.slips import queries
 from daibiao.slips.models import Slip
-from daibiao.slips.rules import UNPROVEN
+from daibiao.slips.rules import LIMIT_WITHOUT_PROOF
 from tests.examples import a_suggestion
 
 pytestmark = pytest.mark.django_db
@@ -217,7 +217,7 @@ def test_behind_our_own_proxy_each_sender_has_a_limit_of_their_own(
     villager: Client, settings: Settings, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     settings.CONFIGURATION = replace(settings.CONFIGURATION, https=True)
-    monkeypatch.setattr(queries, "UNPROVEN", replace(UNPROVEN, address=2))
+    monkeypatch.setattr(queries, "LIMIT_WITHOUT_PROOF", replace(LIMIT_WITHOUT_PROOF, address=2))
 
     def status(address: str, number: int) -> int:
         """As nginx passes it on; what the sender wrote down stands before it."""

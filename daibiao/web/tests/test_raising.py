@@ -12,7 +12,7 @@ from daibiao.matters.models import Opinion, Suggestion
 from daibiao.matters.status import Terms, status_of
 from daibiao.places.models import Township
 from daibiao.registers.recording import record
-from daibiao.web.public.progress import way_of
+from daibiao.web.public.progress import build_progress
 
 pytestmark = pytest.mark.django_db
 
@@ -39,5 +39,5 @@ def test_an_opinion_is_raised_with_its_words_and_followed_to_the_answer(
     page = clerk.get(f"/registers/opinions/{opinion.pk}/").content.decode()
     assert "写成了代表建议" in page
     assert paper.title in page
-    way = way_of(opinion, status_of(opinion, Terms.load(town, opinion.received_on)))
+    way = build_progress(opinion, status_of(opinion, Terms.load(town, opinion.received_on)))
     assert [mark.name for mark in way.marks][-2:] == ["代表写成了正式建议", "政府答复"]

@@ -23,7 +23,7 @@ from daibiao.registers.actions import save
 from daibiao.registers.due import Due, short
 from daibiao.registers.standing import Standing
 from daibiao.registers.status import Party
-from daibiao.reminders.telling import writers
+from daibiao.reminders.notifications import find_office_users
 from daibiao.supervision.actions import close
 from daibiao.supervision.models import FollowUp, LivelihoodProject
 from daibiao.supervision.status import FOLLOW_UP, PROJECT
@@ -99,4 +99,7 @@ def _complete(bench: Bench, row: Item, outcome: str, on: date) -> None:
         save(row=row, township=bench.town.pk, by=bench.author, why=outcome)
         link = reverse("row", args=["livelihood-projects", row.pk])
     words = f"{bench.unit}已落实“{short(str(row))}”：{outcome}"
-    tell(users=writers(bench.town), notice=Notice(township=bench.town, words=words, link=link))
+    tell(
+        users=find_office_users(bench.town),
+        notice=Notice(township=bench.town, words=words, link=link),
+    )

@@ -32,7 +32,7 @@ from daibiao.matters.status import Terms, status_of
 from daibiao.matters.steps import COURSES
 from daibiao.matters.steps.step import Doer, Step, StepGone
 from daibiao.registers.status import Party
-from daibiao.slips.holding import additions
+from daibiao.slips.holder_actions import parse_additions
 from daibiao.web.attached import with_file
 from daibiao.web.days import DayField
 from daibiao.web.kept import sent_or_typed
@@ -92,7 +92,7 @@ def opinion(request: HttpRequest, pk: int) -> HttpResponse:
         "steps": steps_for(opinion),
         "anew": anew_of(opinion),
         "files": files_of(opinion),
-        "added": [(day, mask_phones(text)) for day, text in additions(opinion)],
+        "added": [(day, mask_phones(text)) for day, text in parse_additions(opinion)],
         "earlier": [
             without_person(opinion, answer)
             for answer in [opinion.answer, *(row.answer for row in opinion.reworks.all())][:-1]

@@ -23,7 +23,7 @@ from daibiao.people.models import Identity, Login, Person, Role
 from daibiao.people.queries import mandates_in_office
 from daibiao.people.rules import CODE_DAYS
 from daibiao.registers.author import NotAllowed
-from daibiao.slips.rules import grouped
+from daibiao.slips.rules import format_code
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.accounts.keepers import keeper_at, theirs
 from daibiao.web.site import origin_of, site_of
@@ -138,7 +138,7 @@ def _sheet(request: HttpRequest, desk: Desk, given: Iterable[tuple[Person, str]]
         Slip(
             name=person.name,
             village=str(person.village or ""),
-            code=grouped(code),
+            code=format_code(code),
             picture=svg(site + reverse("come-in-by", args=[code]), f"{person.name}的登录二维码")
             if site
             else "",

@@ -23,11 +23,11 @@ from daibiao.plans.queries import year_plan
 from daibiao.registers.due import Due
 from daibiao.reminders.actions import urge
 from daibiao.reminders.backlog import DISPUTE_OUTCOMES, settle
-from daibiao.reminders.digest import as_book
+from daibiao.reminders.digest import build_sheet
 from daibiao.reminders.models import Urging, Way
+from daibiao.reminders.notifications import remind_unit
+from daibiao.reminders.parties import PARTY_MODELS, PartyIndex, index_parties
 from daibiao.reminders.queries import clock_of, dues_of, urged_lately
-from daibiao.reminders.telling import tell_unit
-from daibiao.reminders.whose import SIDES, Whose, whose
 from daibiao.web.desk.access import Desk, desk_of
 from daibiao.web.desk.home.dues import grouped
 from daibiao.web.desk.rows.asking import must_write, row_of
@@ -52,7 +52,7 @@ def dues(request: HttpRequest) -> HttpResponse:
     desk = desk_of(request)
     today = timezone.localdate()
     everything = _dues(desk)
-    named = whose(everything)
+    named = index_parties(everything)
     dues = [due for due in everything if _is_asked(request, due, named)]
     days = calendar()
     groups = grouped(dues, today, urged_lately(desk.town, today), days)
@@ -76,12 +76,14 @@ def _dues(desk: Desk) -> list[Due]:
     return dues_of(desk.town, today, plan, desk.period, limits_of(desk.town, today), all_open=True)
 
 
-def _is_asked(request: HttpRequest, due: Due, named: Whose) -> bool:
-    sides = [(side, int(key)) for side in SIDES if (key := request.GET.get(side, "")).isdecimal()]
+def _is_asked(request: HttpRequest, due: Due, named: PartyIndex) -> bool:
+    sides = [
+        (side, int(key)) for side in PARTY_MODELS if (key := request.GET.get(side, "")).isdecimal()
+    ]
     return request.GET.get("book", due.register) in {"", due.register} and named.is_of(due, sides)
 
 
-def _choices(request: HttpRequest, dues: Sequence[Due], named: Whose) -> list[FilterChoice]:
+def _choices(request: HttpRequest, dues: Sequence[Due], named: PartyIndex) -> list[FilterChoice]:
     """Only what has something due can be chosen."""
     books = dict.fromkeys(due.register for due in dues)
     options = [("book", "台账", [(slug, BY_SLUG[slug].name) for slug in books])]
@@ -131,11 +133,13 @@ def _told_unit(desk: Desk, urging: Urging) -> int:
     """How many accounts of the unit whose matter it is were told."""
     clock = (urging.register, urging.row, urging.kind)
     dues = [due for due in _dues(desk) if clock_of(due) == clock]
-    named = whose(dues).of.get((urging.register, urging.row), ())
+    named = index_parties(dues).of.get((urging.register, urging.row), ())
     units = [key for side, key in named if side == "unit"]
     today = urging.urged_on
     return sum(
-        tell_unit(town=desk.town, unit=unit, due=due, today=today) for due in dues for unit in units
+        remind_unit(town=desk.town, unit=unit, due=due, today=today)
+        for due in dues
+        for unit in units
     )
 
 
@@ -144,7 +148,7 @@ def digest(request: HttpRequest) -> FileResponse:
     """The list of the day on one sheet."""
     desk = desk_of(request)
     today = timezone.localdate()
-    content = pdf.write_book(as_book(desk.town, today, _dues(desk)))
+    content = pdf.write_book(build_sheet(desk.town, today, _dues(desk)))
     name = f"{desk.town}人大待办清单{today:%Y%m%d}.pdf"
     return FileResponse(io.BytesIO(content), filename=name, content_type="application/pdf")
 

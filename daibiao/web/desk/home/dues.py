@@ -11,9 +11,9 @@ from daibiao.lib.workdays import Calendar
 from daibiao.matters.steps import step_of
 from daibiao.registers.due import Act, Due, Urgency, left
 from daibiao.reminders.backlog import settling_key
+from daibiao.reminders.explanations import DeadlineExplanation, explain_deadline
 from daibiao.reminders.models import Urging
 from daibiao.reminders.queries import Clock, clock_of
-from daibiao.reminders.reckoning import Reckoning, reckon
 from daibiao.web.desk.leading import address, address_of
 
 GROUPS = (
@@ -52,7 +52,7 @@ class DueLine:
     words: str
     href: str
     page: str
-    how: Reckoning | None = None
+    how: DeadlineExplanation | None = None
     decided: bool = False  # by the presidium alone
     urged: Urging | None = None
 
@@ -159,6 +159,6 @@ def line(due: Due, today: date, days: Calendar | None = None) -> DueLine:
         words=due.words if due.ends is None else left(due.ends, today),
         href=address_of(due),
         page=address(Act.ROW, due.register, row) if due.has_book else address_of(due),
-        how=reckon(due, days, today) if days else None,
+        how=explain_deadline(due, days, today) if days else None,
         decided=step is not None and step.decides,
     )

@@ -1,4 +1,4 @@
-"""回执: whoever holds its number sees where their word stands, rates, adds, withdraws."""
+"""The slip page (回执): its holder follows, rates, adds to or withdraws the opinion."""
 
 from __future__ import annotations
 
@@ -23,22 +23,29 @@ from daibiao.matters.models import Opinion
 from daibiao.matters.status import Terms, status_of
 from daibiao.matters.steps.opinions import state_of_opinion
 from daibiao.registers.standing import Standing
-from daibiao.slips.holding import ADDABLE, WITHDRAWABLE, add, hide_words, rate, withdraw
+from daibiao.slips.holder_actions import (
+    ADDABLE,
+    WITHDRAWABLE,
+    add_details,
+    rate_result,
+    unpublish_opinion,
+    withdraw_opinion,
+)
 from daibiao.slips.models import Slip
 from daibiao.slips.queries import slip_of
-from daibiao.slips.rules import LONGEST_ADDITION, LONGEST_VOICE, bare, elsewhere
+from daibiao.slips.rules import MAX_ADDITION_LENGTH, MAX_VOICE_BYTES, find_referral, normalize_code
 from daibiao.web.attached import with_file
-from daibiao.web.public.homes import phone_of
-from daibiao.web.public.progress import way_of
+from daibiao.web.public.progress import build_progress
+from daibiao.web.public.qr_codes import public_phone_of
 from daibiao.web.site import link_to
 
-FACES = {
+RATING_ICONS = {
     Satisfaction.SATISFIED: "smile",
     Satisfaction.BASICALLY: "plain",
     Satisfaction.DISSATISFIED: "frown",
 }
 BAD = 422
-DONE = {
+CONFIRMATIONS = {
     "add": "补充内容已收到，经办人会看到。",
     "rate": "评价已收到，谢谢您。",
     "withdraw": "已撤回。",
@@ -48,16 +55,17 @@ DONE = {
 
 @require_safe
 @never_cache
-def find(request: HttpRequest) -> HttpResponse:
-    """For who copied the number onto paper."""
-    typed = bare(request.GET.get("code", ""))
+def find_slip(request: HttpRequest) -> HttpResponse:
+    """Ask for a slip number and redirect to its page."""
+    typed = normalize_code(request.GET.get("code", ""))
     return redirect("slip", code=typed) if typed else render(request, "public/find.html")
 
 
-@csrf_exempt  # who knows the number is the holder: no cookie says more
+@csrf_exempt  # the secret number is the only credential; no cookie is used
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
-def page(request: HttpRequest, code: str) -> HttpResponse:
+def show_slip(request: HttpRequest, code: str) -> HttpResponse:
+    """Show the slip or one of its result photos, or apply the posted action."""
     slip = slip_of(code)
     if slip is None:
         return render(request, "public/find.html", {"typed": code}, status=404)
@@ -66,13 +74,15 @@ def page(request: HttpRequest, code: str) -> HttpResponse:
             request, get_object_or_404(_result_photos(slip.opinion).filter(digest=photo)[:1])
         )
     if request.method != "POST":
-        return _page(request, slip)
+        return _render_slip(request, slip)
     try:
-        ACTS.get(request.POST.get("act", ""), _rate)(slip, request)
+        ACTIONS.get(request.POST.get("act", ""), _rate)(slip, request)
     except Refused as error:
-        return _page(request, slip, str(error), BAD)
-    done = request.POST.get("act", "")
-    return redirect(f"{reverse('slip', args=[slip.code])}?done={done if done in DONE else ''}")
+        return _render_slip(request, slip, str(error), BAD)
+    action = request.POST.get("act", "")
+    return redirect(
+        f"{reverse('slip', args=[slip.code])}?done={action if action in CONFIRMATIONS else ''}"
+    )
 
 
 def _result_photos(opinion: Opinion) -> QuerySet[Attachment]:
@@ -90,8 +100,8 @@ def _result_photos(opinion: Opinion) -> QuerySet[Attachment]:
 def _rate(slip: Slip, request: HttpRequest) -> None:
     why = request.POST.get("why", "").replace("\0", "")
     file = request.FILES.get("voice")
-    voice = Brought("评价录音", file.read(LONGEST_VOICE + 1)) if file and file.size else None
-    rate(
+    voice = Brought("评价录音", file.read(MAX_VOICE_BYTES + 1)) if file and file.size else None
+    rate_result(
         slip=slip,
         voice=voice,
         satisfaction=request.POST.get("rating", ""),
@@ -101,20 +111,22 @@ def _rate(slip: Slip, request: HttpRequest) -> None:
 
 
 def _add(slip: Slip, request: HttpRequest) -> None:
-    add(slip=slip, words=request.POST.get("words", "").replace("\0", ""), on=timezone.localdate())
+    add_details(
+        slip=slip, words=request.POST.get("words", "").replace("\0", ""), on=timezone.localdate()
+    )
 
 
 def _withdraw(slip: Slip, request: HttpRequest) -> None:
     del request
-    withdraw(slip=slip)
+    withdraw_opinion(slip=slip)
 
 
 def _hide(slip: Slip, request: HttpRequest) -> None:
     del request
-    hide_words(slip=slip, on=timezone.localdate())
+    unpublish_opinion(slip=slip, on=timezone.localdate())
 
 
-ACTS: dict[str, Callable[[Slip, HttpRequest], None]] = {
+ACTIONS: dict[str, Callable[[Slip, HttpRequest], None]] = {
     "rate": _rate,
     "add": _add,
     "withdraw": _withdraw,
@@ -122,33 +134,35 @@ ACTS: dict[str, Callable[[Slip, HttpRequest], None]] = {
 }
 
 
-def _page(request: HttpRequest, slip: Slip, wrong: str = "", status: int = 200) -> HttpResponse:
+def _render_slip(
+    request: HttpRequest, slip: Slip, error: str = "", status: int = 200
+) -> HttpResponse:
     opinion = slip.opinion
     opinion.refresh_from_db()
-    present = status_of(opinion, Terms.load(slip.township, timezone.localdate()))
-    way, state = way_of(opinion, present), state_of_opinion(opinion)
-    here = link_to(request, reverse("slip", args=[slip.code]))
+    opinion_status = status_of(opinion, Terms.load(slip.township, timezone.localdate()))
+    progress, state = build_progress(opinion, opinion_status), state_of_opinion(opinion)
+    url = link_to(request, reverse("slip", args=[slip.code]))
     context = {
         "slip": slip,
         "town": slip.township,
         "home": opinion.home,
-        "phone": phone_of(opinion.home),
-        "way": way,
-        "status": present,
+        "phone": public_phone_of(opinion.home),
+        "way": progress,
+        "status": opinion_status,
         "answer": opinion.latest_round().answer,
         "photos": _result_photos(opinion),
-        "elsewhere": elsewhere(opinion.content) if way.is_waiting else None,
-        "picture": svg(here, "回执的二维码") if here else "",
-        "may_add": bool(way.marks) and state in ADDABLE,
+        "elsewhere": find_referral(opinion.content) if progress.is_waiting else None,
+        "picture": svg(url, "回执的二维码") if url else "",
+        "may_add": bool(progress.marks) and state in ADDABLE,
         "is_shown": any(
             consent.withdrawn_on is None for consent in consents_of(Opinion, [opinion.pk])
         ),
-        "may_withdraw": bool(way.marks) and state in WITHDRAWABLE,
-        "faces": [(value, value.label, icon) for value, icon in FACES.items()],
-        "longest": LONGEST_ADDITION,
+        "may_withdraw": bool(progress.marks) and state in WITHDRAWABLE,
+        "faces": [(value, value.label, icon) for value, icon in RATING_ICONS.items()],
+        "longest": MAX_ADDITION_LENGTH,
         "typed": request.POST,
         "is_paper": "paper" in request.GET,
-        "wrong": wrong,
-        "done": DONE.get(request.GET.get("done", ""), ""),
+        "wrong": error,
+        "done": CONFIRMATIONS.get(request.GET.get("done", ""), ""),
     }
     return render(request, "public/slip.html", context, status=status)

@@ -10,5 +10,5 @@ from django.views.decorators.http import require_safe
 
 @never_cache
 @require_safe
-def reached(request: HttpRequest) -> HttpResponse:
+def confirm_connection(request: HttpRequest) -> HttpResponse:
     return render(request, "public/reached.html")

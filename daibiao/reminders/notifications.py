@@ -1,4 +1,4 @@
-"""What is due is told once a day: to those who write the books, and out through the channels."""
+"""Send deadline reminders: the office's daily digest, and notices to deputies and units."""
 
 from __future__ import annotations
 
@@ -21,12 +21,12 @@ from daibiao.places.models import Township
 from daibiao.places.queries import calendar
 from daibiao.registers.due import Due, Urgency, short
 from daibiao.registers.status import Party
-from daibiao.reminders.digest import as_words, said_of
+from daibiao.reminders.digest import build_message, describe_deadlines
 from daibiao.reminders.queries import dues_on
 
 LINK = "/due/"
-# of each book: whose matter it is, what they are told, where they see it
-MATTERS: tuple[tuple[str, type[Suggestion | Opinion], str, str, str], ...] = (
+# Register slug, model, the field that names the deputy, message, link.
+OVERDUE_NOTICES: tuple[tuple[str, type[Suggestion | Opinion], str, str, str], ...] = (
     (
         suggestions.REGISTER.slug,
         Suggestion,
@@ -45,18 +45,17 @@ MATTERS: tuple[tuple[str, type[Suggestion | Opinion], str, str, str], ...] = (
 log = logging.getLogger(__name__)
 
 
-def tell_today(today: date) -> int:
-    """To how many towns; on days off to none."""
+def send_daily_digests(today: date) -> int:
+    """Send every town's digest on a working day; return how many towns got one."""
     if not calendar().is_workday(today):
         return 0
-    return sum(_is_told(town, today) for town in Township.objects.all())
+    return sum(_try_send_digest(town, today) for town in Township.objects.all())
 
 
-def _is_told(town: Township, today: date) -> bool:
-    """Tell one town; a mistake in its books is logged, so that the other towns are told all the
-    same."""
+def _try_send_digest(town: Township, today: date) -> bool:
+    """Send one town's digest. Log an error instead of raising, so that other towns get theirs."""
     try:
-        return tell_town(town, today)
+        return send_digest(town, today)
     except DatabaseError:
         raise
     except Exception:
@@ -64,55 +63,57 @@ def _is_told(town: Township, today: date) -> bool:
         return False
 
 
-def tell_town(town: Township, today: date) -> bool:
-    """Whether there was something to tell; asked again on the same day it tells nobody twice."""
+def send_digest(town: Township, today: date) -> bool:
+    """Send the town's digest; return False if it is empty or was already sent today."""
     key = f"digest:{today}"
     if Notice.objects.filter(township=town, key=key).exists():
         return False
     dues = dues_on(town, today)
-    tell_deputies(town, dues, today)
-    words = as_words(town, today, dues)
-    if not words:
+    notify_deputies(town, dues, today)
+    message = build_message(town, today, dues)
+    if not message:
         return False
-    notice = Notice(township=town, key=key, words=words, link=LINK)
-    tell(users=writers(town), notice=notice)
+    notice = Notice(township=town, key=key, words=message, link=LINK)
+    tell(users=find_office_users(town), notice=notice)
     send_out(notice=notice)
     return True
 
 
-def tell_deputies(town: Township, dues: Sequence[Due], today: date) -> None:
-    """Once, when a matter is past its day: who brought it, or heard it from residents."""
+def notify_deputies(town: Township, dues: Sequence[Due], today: date) -> None:
+    """Notify the deputy who proposed or received each overdue matter, once for each deadline."""
     late = [due for due in dues if due.urgency(today) is Urgency.LATE and not due.is_default]
-    for slug, table, whose, words, link in MATTERS:
+    for slug, model, deputy_field, template, link in OVERDUE_NOTICES:
         by_row = {due.row: due for due in late if due.register == slug and due.row}
-        for matter in table.objects.filter(pk__in=by_row).exclude(**{whose: None}):
+        for matter in model.objects.filter(pk__in=by_row).exclude(**{deputy_field: None}):
             due = by_row[matter.pk]
-            person = getattr(matter, f"{whose}_id")
-            mine = Identity.objects.filter(township=town, role=Role.DEPUTY, person=person)
+            person = getattr(matter, f"{deputy_field}_id")
+            identities = Identity.objects.filter(township=town, role=Role.DEPUTY, person=person)
             notice = Notice(
                 township=town,
                 key=f"late:{slug}:{matter.pk}:{due.ends}",
-                words=words.format(
+                words=template.format(
                     title=short(str(matter)), provisional="暂定的" if due.is_provisional else ""
                 ),
                 link=link.format(matter.pk),
             )
-            tell(users=_accounts(mine), notice=notice)
+            tell(users=_accounts(identities), notice=notice)
 
 
-def writers(town: Township) -> list[User]:
-    """The accounts of the office itself."""
+def find_office_users(town: Township) -> list[User]:
+    """Return the active accounts that may write the town's registers."""
     return _accounts(Identity.objects.filter(township=town, role__in=WRITERS))
 
 
-def tell_unit(*, town: Township, unit: int, due: Due, today: date) -> int:
-    """A word to the unit whose matter it is; how many accounts of it were told."""
+def remind_unit(*, town: Township, unit: int, due: Due, today: date) -> int:
+    """Send a reminder about `due` to the unit's accounts; return their number."""
     accounts = _accounts(Identity.objects.filter(township=town, role=Role.UNIT, unit=unit))
-    words = f"{town.name}人大催办：{said_of([due], today)[0]}，请抓紧办理。"
-    words += f"事项：{mask_phones(due.title)}"
+    message = f"{town.name}人大催办：{describe_deadlines([due], today)[0]}，请抓紧办理。"
+    message += f"事项：{mask_phones(due.title)}"
     tell(
         users=accounts,
-        notice=Notice(township=town, words=words, link=link_for(Party.UNIT, due.register, due.row)),
+        notice=Notice(
+            township=town, words=message, link=link_for(Party.UNIT, due.register, due.row)
+        ),
     )
     return len(accounts)
 

@@ -1,4 +1,4 @@
-"""What was settled of people's words, for everybody; the words only with their consent."""
+"""Settled opinions for public pages; their text is shown only with consent."""
 
 from __future__ import annotations
 
@@ -16,13 +16,13 @@ from daibiao.matters.models import Opinion
 from daibiao.places.models import Township
 from daibiao.registers.standing import Standing
 
-LATEST = 4
+MAX_LATEST = 4
 MAX_PUBLISHED = 20
 
 
 @dataclass(frozen=True)
-class Settled:
-    """A matter by its kind and village; `words` only where whoever said them let them be shown."""
+class SettledOpinion:
+    """An opinion's topic, village and dates; `words` is empty without the speaker's consent."""
 
     topic: str
     village: str
@@ -31,8 +31,10 @@ class Settled:
     words: str = ""
 
 
-def latest_settled(township: Township, today: date, public: Consented) -> tuple[Settled, ...]:
-    """One query. Secret words are not shown, not even by their village."""
+def latest_settled(
+    township: Township, today: date, public: Consented
+) -> tuple[SettledOpinion, ...]:
+    """Return this year's most recently settled opinions, without confidential ones; one query."""
     rows = Opinion.objects.filter(
         township=township,
         standing=Standing.CONFIRMED,
@@ -41,13 +43,13 @@ def latest_settled(township: Township, today: date, public: Consented) -> tuple[
         resulted_on__lte=today,
         secret=False,
     )
-    known = rows.exclude(topic="").exclude(village=None).exclude(pk__in=in_hand_anew(today))
-    latest = known.select_related("village").order_by("-resulted_on", "-pk")[:LATEST]
-    return tuple(_settled(row, public) for row in latest)
+    classified = rows.exclude(topic="").exclude(village=None).exclude(pk__in=in_hand_anew(today))
+    latest = classified.select_related("village").order_by("-resulted_on", "-pk")[:MAX_LATEST]
+    return tuple(_summarize(row, public) for row in latest)
 
 
-def _settled(row: Opinion, public: Consented) -> Settled:
-    return Settled(
+def _summarize(row: Opinion, public: Consented) -> SettledOpinion:
+    return SettledOpinion(
         topic=row.get_topic_display(),
         village=str(row.village),
         said_on=row.received_on or date.min,

@@ -1,4 +1,4 @@
-"""How the last day of a term was found: from where, by which rule, over which days off."""
+"""Explain how a deadline was calculated: its start, its rule and the days off that were skipped."""
 
 from __future__ import annotations
 
@@ -14,11 +14,12 @@ ONE_DAY = timedelta(days=1)
 
 
 @dataclass(frozen=True, kw_only=True)
-class Reckoning:
-    """`skipped` are stretches of days off (first, last) of a term in working days.
+class DeadlineExplanation:
+    """The steps from a start date to a deadline.
 
-    `better_by` is the last working day before a term that ends on a day off. `articles` are those
-    that the rule names, as they stood on the day on which the term began.
+    `skipped` holds the (first, last) runs of days off in a term of working days. `better_by` is the
+    last working day before a deadline that falls on a day off. `articles` are those that the rule
+    cites, in the version in force on the start date.
     """
 
     began: date | None
@@ -36,11 +37,11 @@ class Reckoning:
         return sum((last - first).days + 1 for first, last in self.skipped)
 
 
-def reckon(due: Due, days: Calendar, today: date) -> Reckoning:
+def explain_deadline(due: Due, days: Calendar, today: date) -> DeadlineExplanation:
     began, ends = due.began, due.ends
-    skipped = list(_stretches(began, ends, days)) if due.workdays and began and ends else []
+    skipped = list(_find_days_off(began, ends, days)) if due.workdays and began and ends else []
     better_by = _working_day_before(ends, days) if ends else None
-    return Reckoning(
+    return DeadlineExplanation(
         began=began,
         rule=due.authority,
         ends=ends,
@@ -53,8 +54,8 @@ def reckon(due: Due, days: Calendar, today: date) -> Reckoning:
     )
 
 
-def _stretches(began: date, ends: date, days: Calendar) -> Iterator[tuple[date, date]]:
-    """Days off between the two, those that follow each other as one."""
+def _find_days_off(began: date, ends: date, days: Calendar) -> Iterator[tuple[date, date]]:
+    """Yield (first, last) for each run of days off between the two dates."""
     first = None
     day = began + ONE_DAY
     while day <= ends:

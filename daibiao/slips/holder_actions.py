@@ -1,0 +1,101 @@
+"""What the holder of a slip may do: rate, add to, withdraw or unpublish the opinion."""
+
+from __future__ import annotations
+
+import re
+from datetime import date
+
+from django.db import transaction
+
+from daibiao.consents.actions import take_back
+from daibiao.files.actions import Brought, attach
+from daibiao.files.rules import FileKind, kind_of
+from daibiao.lib.refusal import Refused
+from daibiao.matters.kinds.opinion_words import Told
+from daibiao.matters.kinds.satisfaction import Satisfaction
+from daibiao.matters.models import Opinion
+from daibiao.matters.reworking import Feedback, tell
+from daibiao.matters.steps.opinions import OfOpinion, state_of_opinion
+from daibiao.registers.actions import save
+from daibiao.registers.standing import Standing
+from daibiao.registers.voiding import Move, stand
+from daibiao.slips.actions import somebody
+from daibiao.slips.models import Slip
+from daibiao.slips.rules import MAX_ADDITION_LENGTH, MAX_TEXT_LENGTH, MAX_VOICE_BYTES
+
+# nobody has begun to work on it
+WITHDRAWABLE = frozenset({OfOpinion.RECEIVED, OfOpinion.ROUTED, OfOpinion.MERGED})
+ADDABLE = WITHDRAWABLE | {OfOpinion.HANDLED}
+
+
+ADDITION_PREFIX = "本人补充："
+_ADDITION = re.compile(
+    rf"^(\d+月\d+日){ADDITION_PREFIX}(.*?)(?=\n\d+月\d+日{ADDITION_PREFIX}|\Z)",
+    re.MULTILINE | re.DOTALL,
+)
+
+
+def parse_additions(opinion: Opinion) -> list[tuple[str, str]]:
+    """Return (date as text, text) for each later addition stored in the opinion's remark."""
+    return [(day, addition.strip()) for day, addition in _ADDITION.findall(opinion.remark)]
+
+
+class SlipActionRefused(Refused):
+    """The input is invalid, or the opinion's state does not allow the action."""
+
+
+@transaction.atomic
+def rate_result(
+    *, slip: Slip, satisfaction: str, why: str, on: date, voice: Brought | None = None
+) -> None:
+    """Record the holder's rating of the result. Raises SlipActionRefused or NotNow."""
+    if satisfaction not in Satisfaction.values:
+        raise SlipActionRefused("请选满意、基本满意或不满意。")
+    if voice:
+        if kind_of(voice.content) is not FileKind.VOICE or len(voice.content) > MAX_VOICE_BYTES:
+            raise SlipActionRefused("录音无法使用或太长，请重新录一段。")
+        attach(
+            row=slip.opinion, township=slip.township_id, file=voice, by=somebody(slip.township_id)
+        )
+        why = why.strip() or "（理由见录音）"
+    feedback = Feedback(on=on, by=Told.SLIP, satisfaction=satisfaction, why=why.strip())
+    tell(opinion=slip.opinion, word=feedback, by=somebody(slip.township_id))
+
+
+@transaction.atomic
+def add_details(*, slip: Slip, words: str, on: date) -> None:
+    """Append dated text to the opinion's remark. Raises SlipActionRefused."""
+    text, opinion = words.strip(), _lock_opinion(slip)
+    if not text or len(text) > MAX_ADDITION_LENGTH:
+        raise SlipActionRefused(f"请写补充内容，最多 {MAX_ADDITION_LENGTH} 个字。")
+    if (
+        state_of_opinion(opinion) not in ADDABLE
+        or len(opinion.remark) + len(text) > MAX_TEXT_LENGTH
+    ):
+        raise SlipActionRefused("这件事不能再补充了。要反映其他事情，请重新留言。")
+    opinion.remark = f"{opinion.remark}\n{on.month}月{on.day}日{ADDITION_PREFIX}{text}".strip()
+    save(row=opinion, township=slip.township_id, by=somebody(slip.township_id))
+
+
+@transaction.atomic
+def withdraw_opinion(*, slip: Slip) -> None:
+    """Void the opinion. Raises SlipActionRefused once it has been handed over."""
+    opinion = _lock_opinion(slip)
+    if state_of_opinion(opinion) not in WITHDRAWABLE:
+        raise SlipActionRefused("已交承办单位办理。需要撤回的，请打代表之家电话。")
+    move = Move(Standing.VOID, "void", "本人在回执上撤回")
+    stand(row=opinion, move=move, township=slip.township_id, by=somebody(slip.township_id))
+
+
+def unpublish_opinion(*, slip: Slip, on: date) -> None:
+    """Withdraw the consent to publication. Raises SlipActionRefused if there is none."""
+    if not take_back(row=slip.opinion, on=on, by=somebody(slip.township_id)):
+        raise SlipActionRefused("这段话现在没有公开。")
+
+
+def _lock_opinion(slip: Slip) -> Opinion:
+    """Return the opinion, locked for update. Raises SlipActionRefused unless it is confirmed."""
+    opinion = Opinion.objects.select_for_update().get(pk=slip.opinion_id)
+    if opinion.standing != Standing.CONFIRMED:
+        raise SlipActionRefused("这条留言已撤回或未受理。")
+    return opinion
