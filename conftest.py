@@ -180,12 +180,12 @@ def emptied_by_copying(name: str) -> AbstractContextManager[object]:
 def one_key_of_numbers(tmp_path_factory: pytest.TempPathFactory) -> Iterator[None]:
     """The same in every process: databases that one has told are read by others."""
     from daibiao.lib.sealing import SECRET, Key  # noqa: PLC0415 - most tests need no cryptography
-    from daibiao.registers.id_keys import Ring, keep  # noqa: PLC0415 - as above
+    from daibiao.registers.id_keys import KeyRing, save_key_ring  # noqa: PLC0415 - as above
 
     file = tmp_path_factory.mktemp("key") / "id_number_key"
     with override_settings(CONFIGURATION=replace(settings.CONFIGURATION, id_key=file)):
         key = Key(bytes(range(SECRET)))
-        keep(Ring(key.mark, is_printed=True, keys={key.mark: key}))
+        save_key_ring(KeyRing(key.mark, is_printed=True, keys={key.mark: key}))
         yield
 
 

@@ -20,7 +20,7 @@ from django.db import connection
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
 from bench.house import FOLDER
-from daibiao.matters.alike import Matter, alike
+from daibiao.matters.alike import SimilarityQuery, find_similar
 from daibiao.matters.models import Opinion
 from daibiao.places.models import Township, Village
 from daibiao.registers.inserting import insert
@@ -60,9 +60,9 @@ def main() -> None:
     town, villages = fill(args.rows)
     spent = []
     for _, text in matters()[:: max(1, len(matters()) // args.times)]:
-        matter = Matter(township=town.pk, text=text, villages=frozenset({villages[3].pk}))
+        matter = SimilarityQuery(township=town.pk, text=text, villages=frozenset({villages[3].pk}))
         began = time.perf_counter()
-        matches = alike(matter)
+        matches = find_similar(matter)
         spent.append((time.perf_counter() - began) * 1000)
         print(f"{spent[-1]:7.1f} ms  {text} → {matches[0].text if matches else '—'}")
     print(f"{connection.vendor}, {args.rows:,} opinions: median {statistics.median(spent):.0f} ms")

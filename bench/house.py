@@ -13,7 +13,7 @@ os.environ.setdefault("DJANGO_SETTINGS_MODULE", "daibiao.settings")
 django.setup()
 
 from daibiao.lib.sealing import SECRET, Key  # noqa: E402 - needs the settings
-from daibiao.registers.id_keys import Ring, keep  # noqa: E402 - as above
+from daibiao.registers.id_keys import KeyRing, save_key_ring  # noqa: E402 - as above
 
 _KEY = Key(bytes(range(SECRET)))  # without one no identity number is written
-keep(Ring(_KEY.mark, is_printed=True, keys={_KEY.mark: _KEY}))
+save_key_ring(KeyRing(_KEY.mark, is_printed=True, keys={_KEY.mark: _KEY}))

@@ -3,33 +3,33 @@
 from __future__ import annotations
 
 from daibiao.matters.status import REOPENED
-from daibiao.matters.steps.disputes import OfDispute
-from daibiao.matters.steps.opinions import OfOpinion
-from daibiao.matters.steps.suggestions import OfSuggestion
+from daibiao.matters.steps.disputes import DisputeState
+from daibiao.matters.steps.opinions import OpinionState
+from daibiao.matters.steps.suggestions import SuggestionState
 
-TOLD_BACK = {OfOpinion.CLOSED, OfOpinion.EXPLAINED}
+TOLD_BACK = {OpinionState.CLOSED, OpinionState.EXPLAINED}
 COUNTED_STATES: dict[str, set[str]] = {
     "opinions.open": {
-        OfOpinion.RECEIVED,
-        OfOpinion.ROUTED,
-        OfOpinion.HANDLED,
-        OfOpinion.ASKED,
+        OpinionState.RECEIVED,
+        OpinionState.ROUTED,
+        OpinionState.HANDLED,
+        OpinionState.ASKED,
         REOPENED,
     },
-    "opinions.on_spot": {OfOpinion.ANSWERED},
-    "opinions.out_of_scope": {OfOpinion.REFERRED},
-    "opinions.became_suggestion": {OfOpinion.TO_SUGGESTION},
-    "opinions.became_topic": {OfOpinion.TO_TOPIC},
+    "opinions.on_spot": {OpinionState.ANSWERED},
+    "opinions.out_of_scope": {OpinionState.REFERRED},
+    "opinions.became_suggestion": {OpinionState.TO_SUGGESTION},
+    "opinions.became_topic": {OpinionState.TO_TOPIC},
     "opinions.told_back": {*TOLD_BACK},
-    "opinions.resulted": {*TOLD_BACK, OfOpinion.RESULTED},
-    "opinions.concluded": {*TOLD_BACK, OfOpinion.RESULTED, OfOpinion.ANSWERED},
-    "disputes.open": {OfDispute.FOUND, OfDispute.OPEN},
-    "disputes.settled": {OfDispute.AGREED, OfDispute.VISITED, OfDispute.BROKEN},
-    "disputes.transferred": {OfDispute.TRANSFERRED, OfDispute.RETURNED},
-    "disputes.failed": {OfDispute.FAILED},
-    "disputes.withdrawn": {OfDispute.WITHDRAWN},
-    "suggestions.pending": {OfSuggestion.RECEIVED, OfSuggestion.REVIEWED},
-    "suggestions.not_accepted": {OfSuggestion.NOT_ACCEPTED},
-    "suggestions.withdrawn": {OfSuggestion.WITHDRAWN},
-    "suggestions.concluded": {OfSuggestion.CONCLUDED},
+    "opinions.resulted": {*TOLD_BACK, OpinionState.RESULTED},
+    "opinions.concluded": {*TOLD_BACK, OpinionState.RESULTED, OpinionState.ANSWERED},
+    "disputes.open": {DisputeState.FOUND, DisputeState.OPEN},
+    "disputes.settled": {DisputeState.AGREED, DisputeState.VISITED, DisputeState.BROKEN},
+    "disputes.transferred": {DisputeState.TRANSFERRED, DisputeState.RETURNED},
+    "disputes.failed": {DisputeState.FAILED},
+    "disputes.withdrawn": {DisputeState.WITHDRAWN},
+    "suggestions.pending": {SuggestionState.RECEIVED, SuggestionState.REVIEWED},
+    "suggestions.not_accepted": {SuggestionState.NOT_ACCEPTED},
+    "suggestions.withdrawn": {SuggestionState.WITHDRAWN},
+    "suggestions.concluded": {SuggestionState.CONCLUDED},
 }

@@ -21,8 +21,8 @@ from daibiao.files.models import Attachment
 from daibiao.homes.actions import set_standard
 from daibiao.homes.kinds.standards import HomeStandard
 from daibiao.households.models import AssistancePlan, Household, Pairing, PlanMeasure
-from daibiao.matters.answering import Promise, promise
-from daibiao.matters.drafting import draft
+from daibiao.matters.answering import Promise, add_commitment
+from daibiao.matters.drafting import save_draft
 from daibiao.matters.models import Commitment, Dispute, Opinion, Suggestion
 from daibiao.messages.actions import keep_channel
 from daibiao.messages.models import Channel, Delivery, Means, Notice, State
@@ -148,7 +148,7 @@ def a_draft_of(deputy: Person | None) -> Suggestion:
     assert deputy is not None
     known = Suggestion.objects.filter(lead=deputy, standing=Standing.PLANNED).first()
     row = Suggestion(township=deputy.township, title="修塘", lead=deputy)
-    return known or draft(paper=row, on=date(2025, 2, 1), by=OPERATOR)
+    return known or save_draft(paper=row, on=date(2025, 2, 1), by=OPERATOR)
 
 
 def a_suggestion_of(deputy: Person | None) -> Suggestion:
@@ -196,7 +196,7 @@ def an_opinion_for(unit: HandlingUnit) -> Opinion:
 def a_promise(town: Township) -> Commitment:
     known = Commitment.objects.filter(suggestion__township=town).first()
     promised = Promise(content="重建西沟桥", due_on=date(2027, 6, 30))
-    return known or promise(paper=a_suggestion(town), promised=promised, by=OPERATOR)
+    return known or add_commitment(paper=a_suggestion(town), promised=promised, by=OPERATOR)
 
 
 def an_objection(town: Township) -> Model:

@@ -7,17 +7,17 @@ from datetime import date
 
 from daibiao.demo.builders import OPERATOR
 from daibiao.matters import answering, asking_back, drafting, handling
-from daibiao.matters.answering import Marks, Reply
-from daibiao.matters.handling import Asked, Hands
+from daibiao.matters.answering import Reply, ReplyRating
+from daibiao.matters.handling import Assignment, RequestDetails
 from daibiao.matters.models import Opinion, Suggestion
-from daibiao.matters.steps.suggestions import OfSuggestion
+from daibiao.matters.steps.suggestions import SuggestionState
 from daibiao.people.models import HandlingUnit
 
 TODAY = date(2025, 11, 20)
 LATER = date(2026, 4, 1)
-DISSATISFIED = Marks(result="dissatisfied", attitude="satisfied", reason="路还是坏的")
+DISSATISFIED = ReplyRating(result="dissatisfied", attitude="satisfied", reason="路还是坏的")
 
-SATISFIED = Marks(result="satisfied", attitude="satisfied")
+SATISFIED = ReplyRating(result="satisfied", attitude="satisfied")
 
 
 def unit_of(paper: Suggestion, name: str) -> HandlingUnit:
@@ -26,34 +26,34 @@ def unit_of(paper: Suggestion, name: str) -> HandlingUnit:
     return unit or HandlingUnit(township=paper.township, name=name)
 
 
-def hands(paper: Suggestion, lead: str = "农业农村办", *assisting: str) -> Hands:
-    return Hands(lead=unit_of(paper, lead), assisting=[unit_of(paper, n) for n in assisting])
+def hands(paper: Suggestion, lead: str = "农业农村办", *assisting: str) -> Assignment:
+    return Assignment(lead=unit_of(paper, lead), assisting=[unit_of(paper, n) for n in assisting])
 
 
 # how a paper gets where it stands; "content" is a deputy who is satisfied
 REPLIED = ("hand-over", "reply")
-WAYS: dict[OfSuggestion, tuple[str, ...]] = {
-    OfSuggestion.RECEIVED: (),
-    OfSuggestion.REVIEWED: ("review",),
-    OfSuggestion.HANDLED: ("hand-over",),
-    OfSuggestion.ASKED: ("hand-over", "ask-return"),
-    OfSuggestion.REPLIED: REPLIED,
-    OfSuggestion.RATED: (*REPLIED, "content"),
-    OfSuggestion.DISSATISFIED: (*REPLIED, "rate"),
-    OfSuggestion.AGAIN: (*REPLIED, "rate", "again"),
-    OfSuggestion.STILL: (*REPLIED, "rate", "again", "reply", "rate"),
+WAYS: dict[SuggestionState, tuple[str, ...]] = {
+    SuggestionState.RECEIVED: (),
+    SuggestionState.REVIEWED: ("review",),
+    SuggestionState.HANDLED: ("hand-over",),
+    SuggestionState.ASKED: ("hand-over", "ask-return"),
+    SuggestionState.REPLIED: REPLIED,
+    SuggestionState.RATED: (*REPLIED, "content"),
+    SuggestionState.DISSATISFIED: (*REPLIED, "rate"),
+    SuggestionState.AGAIN: (*REPLIED, "rate", "again"),
+    SuggestionState.STILL: (*REPLIED, "rate", "again", "reply", "rate"),
 }
 
 
 def _reply(paper: Suggestion) -> object:
     letter = Reply(on=TODAY, met_on=TODAY, result_class="A", words="修好了", signer="周勇")
-    return answering.reply(paper=paper, reply=letter, by=OPERATOR)
+    return answering.record_reply(paper=paper, reply=letter, by=OPERATOR)
 
 
 ACTS: dict[str, Callable[[Suggestion], object]] = {
     "cosign": lambda p: drafting.cosign(paper=p, persons=[], until=None, on=TODAY, by=OPERATOR),
     "submit": lambda p: drafting.submit(paper=p, on=TODAY, by=OPERATOR),
-    "hand-over": lambda p: handling.give_to_units(
+    "hand-over": lambda p: handling.assign_units(
         paper=p, hands=hands(p, "农业农村办", "水利站"), on=TODAY, by=OPERATOR
     ),
     "reassign": lambda p: handling.reassign(
@@ -62,27 +62,27 @@ ACTS: dict[str, Callable[[Suggestion], object]] = {
     "extend": lambda p: handling.extend(paper=p, until=LATER, on=TODAY, by=OPERATOR),
     "refuse": lambda p: handling.refuse(paper=p, words="属你单位职责", on=TODAY, by=OPERATOR),
     "accept": lambda p: handling.accept(paper=p, on=TODAY, handler="周勇", by=OPERATOR),
-    "ask-return": lambda p: handling.ask(
-        paper=p, asked=Asked(reason="不归我们管", on=TODAY), by=OPERATOR
+    "ask-return": lambda p: handling.submit_unit_request(
+        paper=p, asked=RequestDetails(reason="不归我们管", on=TODAY), by=OPERATOR
     ),
-    "ask-longer": lambda p: handling.ask(
-        paper=p, asked=Asked(reason="要等开春", on=TODAY, until=LATER), by=OPERATOR
+    "ask-longer": lambda p: handling.submit_unit_request(
+        paper=p, asked=RequestDetails(reason="要等开春", on=TODAY, until=LATER), by=OPERATOR
     ),
     "consult": lambda p: answering.consult(paper=p, on=TODAY, by=OPERATOR),
-    "assist": lambda p: answering.assist(
+    "assist": lambda p: answering.record_assisting_reply(
         paper=p, unit=unit_of(p, "水利站"), on=TODAY, words="涵管已备好", by=OPERATOR
     ),
     "reply": _reply,
-    "rate": lambda p: answering.rate(paper=p, marks=DISSATISFIED, on=TODAY, by=OPERATOR),
-    "content": lambda p: answering.rate(paper=p, marks=SATISFIED, on=TODAY, by=OPERATOR),
+    "rate": lambda p: answering.rate_reply(paper=p, marks=DISSATISFIED, on=TODAY, by=OPERATOR),
+    "content": lambda p: answering.rate_reply(paper=p, marks=SATISFIED, on=TODAY, by=OPERATOR),
     "again": lambda p: answering.handle_again(paper=p, on=TODAY, by=OPERATOR),
 }
 
 
 def _ask_back(opinion: Opinion, on: date, until: date | None = None) -> None:
     unit, _ = HandlingUnit.objects.get_or_create(township=opinion.township, name="农业农村办")
-    asked = Asked(reason="不归我们管", on=on, until=until)
-    asking_back.ask_back(opinion=opinion, unit=unit, asked=asked, by=OPERATOR)
+    asked = RequestDetails(reason="不归我们管", on=on, until=until)
+    asking_back.submit_request(opinion=opinion, unit=unit, asked=asked, by=OPERATOR)
 
 
 def _another_unit(opinion: Opinion) -> HandlingUnit:

@@ -13,7 +13,7 @@ from django.test import Client
 from daibiao.demo.builders import OPERATOR, a_county, a_township, an_account, some_opinions
 from daibiao.lib.periods import Period
 from daibiao.matters.models import Opinion
-from daibiao.matters.reworking import Feedback, conclude, tell
+from daibiao.matters.reworking import Feedback, finish_rework, record_feedback
 from daibiao.people.models import Person, Role
 from daibiao.places.actions import hang_code
 from daibiao.places.models import Home, Township
@@ -88,8 +88,8 @@ def test_who_is_not_satisfied_is_in_hand_again_at_every_door() -> None:
 
     check(3, 1)  # a rating alone changes nothing
     word = Feedback(on=date(2026, 4, 1), satisfaction="dissatisfied", why="又坏了")
-    anew = tell(opinion=rows[0], word=word, by=OPERATOR)
+    anew = record_feedback(opinion=rows[0], feedback=word, by=OPERATOR)
     assert anew is not None
     check(2, 2)
-    conclude(anew=anew, result="closed", answer="换了新的", on=date(2026, 4, 9), by=OPERATOR)
+    finish_rework(rework=anew, result="closed", answer="换了新的", on=date(2026, 4, 9), by=OPERATOR)
     check(3, 1)

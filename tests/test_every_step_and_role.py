@@ -11,7 +11,7 @@ import pytest
 
 from daibiao.demo.builders import OPERATOR, a_deputy
 from daibiao.matters.models import Bill
-from daibiao.matters.steps import COURSES
+from daibiao.matters.steps import WORKFLOWS
 from daibiao.people.models import Role
 from daibiao.registers.recording import record
 from tests.examples import a_case, a_suggestion
@@ -33,13 +33,13 @@ def a_matter(slug: str, office: TwoTowns) -> int:
     return record(row=bill, by=OPERATOR).pk
 
 
-@pytest.mark.parametrize("slug", COURSES)
+@pytest.mark.parametrize("slug", WORKFLOWS)
 def test_only_who_writes_the_books_may_take_a_step(slug: str) -> None:
     office = TwoTowns()
     row = a_matter(slug, office)
     clients = {role: client_of(office, role) for role in ROLES}
     others = [role for role in ROLES if role not in WRITERS]
-    for step in COURSES[slug].steps:
+    for step in WORKFLOWS[slug].steps:
         here = f"/registers/{slug}/{row}/step/{step.verb}/"
         for role in WRITERS:
             assert clients[role].get(here).status_code in {200, 302}, (step.verb, role)

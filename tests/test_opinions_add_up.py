@@ -22,11 +22,11 @@ from daibiao.figures.sums import CONTROL_SUMS
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
 from daibiao.matters.kinds.opinion_words import Result
-from daibiao.matters.kinds.opinions import SHARED
-from daibiao.matters.merging import merge, part
+from daibiao.matters.kinds.opinions import SHARED_FIELDS
+from daibiao.matters.merging import merge, unmerge
 from daibiao.matters.models import Opinion
-from daibiao.matters.reworking import Feedback, conclude, tell
-from daibiao.matters.steps import COURSES, step_of
+from daibiao.matters.reworking import Feedback, finish_rework, record_feedback
+from daibiao.matters.steps import WORKFLOWS, step_of
 from daibiao.places.models import Township
 from daibiao.registers.recording import record
 from daibiao.registers.standing import Standing
@@ -72,7 +72,7 @@ class OpinionBook:
         merge(opinion=self.at(number), into=self.at(other), by=OPERATOR)
 
     def part(self, number: int, _: int) -> None:
-        part(opinion=self.at(number), by=OPERATOR)
+        unmerge(opinion=self.at(number), by=OPERATOR)
 
     def void(self, number: int, _: int) -> None:
         entry = load(BOOK, self.at(number).pk, self.known)
@@ -81,15 +81,15 @@ class OpinionBook:
 
     def rate(self, number: int, other: int) -> None:
         rating = ("satisfied", "dissatisfied")[other % 2]
-        tell(
+        record_feedback(
             opinion=self.at(number),
-            word=Feedback(on=DAY, satisfaction=rating, why="差"),
+            feedback=Feedback(on=DAY, satisfaction=rating, why="差"),
             by=OPERATOR,
         )
 
     def conclude(self, number: int, _: int) -> None:
         if last := self.at(number).reworks.last():
-            conclude(anew=last, result=Result.CLOSED, answer="好了", on=DAY, by=OPERATOR)
+            finish_rework(rework=last, result=Result.CLOSED, answer="好了", on=DAY, by=OPERATOR)
 
 
 Act = Callable[[OpinionBook, int, int], None]
@@ -107,7 +107,7 @@ ACTS: dict[str, Act] = {
     "void": OpinionBook.void,
     "rate": OpinionBook.rate,
     "conclude": OpinionBook.conclude,
-    **{step.verb: by_step(step.verb) for step in COURSES[BOOK].steps},
+    **{step.verb: by_step(step.verb) for step in WORKFLOWS[BOOK].steps},
 }
 
 
@@ -146,7 +146,7 @@ def _must_add_up(book: OpinionBook) -> None:
         assert main is not None
         assert main.standing == Standing.CONFIRMED
         assert main.merged_into_id is None
-        same = [name for name in SHARED if name not in COME_LATER]
+        same = [name for name in SHARED_FIELDS if name not in COME_LATER]
         assert [getattr(row, name) for name in same] == [getattr(main, name) for name in same]
         for name in COME_LATER:  # not before the day on which it was merged
             assert (getattr(row, name) or date.max) >= (getattr(main, name) or date.min)

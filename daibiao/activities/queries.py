@@ -8,7 +8,7 @@ from daibiao.activities.kinds import activities, trainings
 from daibiao.activities.models import Activity
 from daibiao.events.queries import Announced, announced
 from daibiao.places.models import Township
-from daibiao.registers.due import MOST, Due, short
+from daibiao.registers.due import MAX_ITEMS_PER_KIND, Due, shorten
 from daibiao.registers.standing import Standing
 
 BOOKS = (
@@ -36,11 +36,13 @@ def _noted(township: Township) -> list[Due]:
             kind="activities.noted",
             register=activities.REGISTER.slug,
             row=row.pk,
-            title=f"{row.noted_by}代表记录的活动：{short(row.event.title)}",
+            title=f"{row.noted_by}代表记录的活动：{shorten(row.event.title)}",
             detail="代表活动 · 保存后计入统计；重复的请作废",
             authority="代表本人记录的活动，由干事核实后登记",
             verb="核实登记",
             words="待核实",
         )
-        for row in rows.exclude(noted_by=None).select_related("event", "noted_by")[:MOST]
+        for row in rows.exclude(noted_by=None).select_related("event", "noted_by")[
+            :MAX_ITEMS_PER_KIND
+        ]
     ]

@@ -9,14 +9,20 @@ from typing import Any
 from django.db import transaction
 
 from daibiao.audit.models import Entry, Head
-from daibiao.audit.rules import FIRST, digest_of, runs, told_once, written
+from daibiao.audit.rules import (
+    INITIAL_DIGEST,
+    digest_of,
+    encode_json,
+    find_consecutive_runs,
+    pack_rows,
+)
 
-AT_ONCE = 200  # whoever reads of one row reads this many
+MAX_ROWS_PER_ENTRY = 200  # one row's history has to load the whole entry
 
 
 @dataclass(frozen=True, kw_only=True)
 class Note:
-    """What is to be noted of one write."""
+    """The log record of one write."""
 
     verb: str
     table: str
@@ -27,9 +33,9 @@ class Note:
 
 @dataclass(frozen=True, kw_only=True)
 class Alike:
-    """What is to be noted of many rows of one table that were written alike.
+    """The log record of a bulk write to one table.
 
-    `keys` are in their order; each of `columns` holds a value of every row.
+    `keys` are sorted; each of `columns` holds one value for every key.
     """
 
     verb: str
@@ -40,33 +46,35 @@ class Alike:
 
 
 def note(*, actor: int | None, actor_name: str, notes: Iterable[Note]) -> None:
-    """Append the notes to the chain, in their order."""
-    who = {"actor": actor, "actor_name": actor_name}
-    _append([Entry(**who, **vars(note)) for note in notes])
+    """Append one entry for each note to the chain, in order."""
+    author = {"actor": actor, "actor_name": actor_name}
+    _append([Entry(**author, **vars(note)) for note in notes])
 
 
 def note_alike(*, actor: int | None, actor_name: str, notes: Alike) -> None:
-    """Append one entry for up to 200 rows whose keys follow each other."""
-    who = {"actor": actor, "actor_name": actor_name}
-    what = {"verb": notes.verb, "table": notes.table, "township": notes.township}
-    _append([Entry(**who, **what, **values) for values in _together(notes)])
+    """Append one entry for each run of up to 200 consecutive keys."""
+    author = {"actor": actor, "actor_name": actor_name}
+    common = {"verb": notes.verb, "table": notes.table, "township": notes.township}
+    _append([Entry(**author, **common, **values) for values in _group_rows(notes)])
 
 
-def _together(notes: Alike) -> Iterator[dict[str, Any]]:
-    for run in runs(notes.keys, AT_ONCE):
+def _group_rows(notes: Alike) -> Iterator[dict[str, Any]]:
+    for run in find_consecutive_runs(notes.keys, MAX_ROWS_PER_ENTRY):
         first, last = notes.keys[run.start], notes.keys[run.stop - 1]
         columns = {name: column[run] for name, column in notes.columns.items()}
         if first == last:
             yield {"row": first, "change": {name: value for name, (value,) in columns.items()}}
         else:
-            yield {"row": first, "last": last, "change": told_once(columns, run.stop - run.start)}
+            yield {"row": first, "last": last, "change": pack_rows(columns, run.stop - run.start)}
 
 
 @transaction.atomic
 def _append(entries: Sequence[Entry]) -> None:
-    head, _ = Head.objects.select_for_update().get_or_create(pk=1, defaults={"digest": FIRST})
+    head, _ = Head.objects.select_for_update().get_or_create(
+        pk=1, defaults={"digest": INITIAL_DIGEST}
+    )
     for entry in entries:
-        entry.change = written(entry.change)  # once, for the digest and for the table
+        entry.change = encode_json(entry.change)  # the digest and the table share this text
         head.digest = entry.digest = digest_of(head.digest, entry.digested())
     Entry.objects.bulk_create(entries)
     head.save(update_fields=["digest"])

@@ -1,4 +1,4 @@
-"""Who did what, when: an append-only log whose entries each carry the digest of the last."""
+"""An append-only log of writes, in which each entry's digest covers the previous digest."""
 
 from __future__ import annotations
 
@@ -12,11 +12,10 @@ from daibiao.audit.rules import Encoder
 
 
 class Line(models.Model):
-    """One write. `actor` is a plain user id; an empty one is the operator at the machine.
+    """One write. `actor` is a user id, or None for the operator of a command.
 
-    Many rows written alike are one entry: it speaks of every key from `row` to `last`, and its
-    `change` says once what all have in common, then names the other columns and lists the values
-    of each row.
+    A bulk write is one entry for all keys from `row` to `last`; `rules.pack_rows` describes its
+    `change`.
     """
 
     at = models.DateTimeField("时间", default=timezone.now)
@@ -37,7 +36,7 @@ class Line(models.Model):
         return f"{self.at:%Y-%m-%d %H:%M} {self.actor_name} {self.verb} {self.table} {self.row}"
 
     def digested(self) -> list[Any]:
-        """What the digest covers, in a fixed order."""
+        """Return the values that the digest covers, in a fixed order."""
         who = [self.actor, self.actor_name, self.township]
         when = self.at.astimezone(UTC).isoformat()
         rows = [self.row] if self.last is None else [self.row, self.last]
@@ -71,9 +70,9 @@ class Head(models.Model):
 
 
 class OlderLog(models.Model):
-    """The log of an office that joined this one: a chain of its own, which nothing is added to.
+    """The closed log of an installation that was merged into this one.
 
-    Its entries name rows by their keys of that time; `moved` was added to each of them since.
+    Its entries use the primary keys of that installation; add `moved` to get today's.
     """
 
     name = models.CharField("乡镇", max_length=40)

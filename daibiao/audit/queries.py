@@ -11,25 +11,25 @@ from typing import Any, TypeVar
 from django.db.models import F, Max, Q
 
 from daibiao.audit.models import Entry, Head, Line, OlderEntry, OlderLog
-from daibiao.audit.rules import FIRST, digest_of, told_of
+from daibiao.audit.rules import INITIAL_DIGEST, digest_of, unpack_row
 
 AnyEntry = TypeVar("AnyEntry", Entry, OlderEntry)
 
 
 def first_broken() -> Entry | None:
-    """The first entry whose digest does not follow from the last; None: the chain is whole."""
-    return _walk(Entry.objects.order_by("pk").iterator())[0]
+    """Return the first entry with a wrong digest, or None if the chain is intact."""
+    return _verify_chain(Entry.objects.order_by("pk").iterator())[0]
 
 
 def is_whole(log: OlderLog) -> bool:
-    """Whether the log of an office that joined this one is as it came."""
-    broken, last = _walk(log.entries.order_by("pk").iterator())
+    """Return whether a merged installation's log is intact."""
+    broken, last = _verify_chain(log.entries.order_by("pk").iterator())
     return broken is None and last == log.digest
 
 
-def _walk(entries: Iterable[AnyEntry]) -> tuple[AnyEntry | None, str]:
-    """The first that does not follow, and the digest up to which all is well."""
-    last = FIRST
+def _verify_chain(entries: Iterable[AnyEntry]) -> tuple[AnyEntry | None, str]:
+    """Return the first invalid entry, or None, and the last valid digest."""
+    last = INITIAL_DIGEST
     for entry in entries:
         if entry.digest != digest_of(last, entry.digested()):
             return entry, last
@@ -41,31 +41,32 @@ def head_matches() -> bool:
     """Whether the newest entry is the one that the chain's head names."""
     newest = Entry.objects.order_by("-pk").first()
     head = Head.objects.first()
-    return (newest.digest if newest else FIRST) == (head.digest if head else FIRST)
+    return (newest.digest if newest else INITIAL_DIGEST) == (
+        head.digest if head else INITIAL_DIGEST
+    )
 
 
-PUT_BACK = ("add", "undo")
+RESTORING_VERBS = ("add", "undo")
 Place = tuple[str, int]  # a table and the key of a row
 
 
 def first_written() -> datetime | None:
-    """When the log began: the first write of this office."""
+    """Return the time of the first entry, or None if the log is empty."""
     return Entry.objects.order_by("pk").values_list("at", flat=True).first()
 
 
 def newest_digest() -> str:
-    """The last digest of the chain: it changes with every write and is empty while the log is
-    empty."""
+    """Return the head of the chain, which changes with every write; "" if the log is empty."""
     return Head.objects.values_list("digest", flat=True).first() or ""
 
 
 def newest_entry() -> int:
-    """The number of the newest entry; 0 while the log is empty."""
+    """Return the key of the newest entry, or 0 if the log is empty."""
     return Entry.objects.aggregate(newest=Max("pk"))["newest"] or 0
 
 
 def written_since(entry: int, township: int) -> Iterator[tuple[str, range]]:
-    """Of each write in that township after the entry: its table and the keys of its rows."""
+    """Yield (table, row keys) for each write in the township after `entry`."""
     later = Entry.objects.filter(pk__gt=entry, township=township, row__isnull=False)
     for table, row, last in later.values_list("table", "row", "last").iterator():
         if row is not None:
@@ -73,64 +74,64 @@ def written_since(entry: int, township: int) -> Iterator[tuple[str, range]]:
 
 
 def changed_since(entry: int, rows: Collection[Place]) -> int:
-    """How many of these rows were changed after that entry and not put back since."""
+    """Return how many of `rows` were changed after `entry` and not restored."""
     later = Entry.objects.filter(pk__gt=entry, row__isnull=False).order_by("pk")
     verbs: dict[Place, str] = {}
     for table, row, last, verb in later.values_list("table", "row", "last", "verb").iterator():
         if row is not None:
             verbs |= {(table, key): verb for key in range(row, (last or row) + 1)}
-    return sum(place in rows and verb not in PUT_BACK for place, verb in verbs.items())
+    return sum(place in rows and verb not in RESTORING_VERBS for place, verb in verbs.items())
 
 
 def newest_about(places: Collection[Place]) -> int:
-    """The number of the newest entry about any of the rows: their version; 0: never written."""
-    return Entry.objects.filter(_about(places)).aggregate(newest=Max("pk"))["newest"] or 0
+    """Return the key of the newest entry about any of the rows, or 0; use it as their version."""
+    return Entry.objects.filter(_match_rows(places)).aggregate(newest=Max("pk"))["newest"] or 0
 
 
 def history_of(places: Collection[Place]) -> list[Entry]:
-    """Who did what to the rows, the oldest first; each entry says what it says of one row."""
-    rows = Entry.objects.filter(_about(places) | Q(table=OlderLog._meta.label)).order_by("pk")
+    """Return the entries about the rows, oldest first, with bulk entries split by row."""
+    rows = Entry.objects.filter(_match_rows(places) | Q(table=OlderLog._meta.label)).order_by("pk")
     joined = [entry for entry in rows if entry.table == OlderLog._meta.label]
     entries = [entry for entry in rows if entry not in joined]
-    before = [part for entry in joined for part in _before_joining(entry, places)]
-    return before + [part for entry in entries for part in _apart(entry, places)]
+    before = [part for entry in joined for part in _history_before_merge(entry, places)]
+    return before + [part for entry in entries for part in _split_entry(entry, places)]
 
 
-def _before_joining(joined: Entry, places: Collection[Place]) -> Iterator[Entry]:
-    """What the log of an office that joined says of the rows, as they are called here."""
+def _history_before_merge(joined: Entry, places: Collection[Place]) -> Iterator[Entry]:
+    """Yield a merged installation's entries about the rows, with today's primary keys."""
     moved = joined.change["moved"]
-    then = [(table, row - moved) for table, row in places if row > moved]
-    if not then:
+    old_places = [(table, row - moved) for table, row in places if row > moved]
+    if not old_places:
         return
-    for old in OlderEntry.objects.filter(_about(then), log=joined.row).order_by("pk"):
-        entry = Entry(row=old.row, last=old.last, change=old.change, **_same(old))
-        for part in _apart(entry, then):
+    for old in OlderEntry.objects.filter(_match_rows(old_places), log=joined.row).order_by("pk"):
+        entry = Entry(row=old.row, last=old.last, change=old.change, **_shared_values(old))
+        for part in _split_entry(entry, old_places):
             part.row = (part.row or 0) + moved
             yield part
 
 
 def one_by_one(entries: Iterable[Entry]) -> Iterator[Entry]:
-    """An entry of many rows as one for each of them: to be read, not to be saved."""
+    """Yield the entries with bulk entries split by row. The results must not be saved."""
     for entry in entries:
-        yield from _apart(entry, [(entry.table, row) for row in _rows_of(entry)])
+        yield from _split_entry(entry, [(entry.table, row) for row in _rows_of(entry)])
 
 
-def _apart(entry: Entry, places: Iterable[Place]) -> Iterator[Entry]:
+def _split_entry(entry: Entry, places: Iterable[Place]) -> Iterator[Entry]:
     if entry.last is None or entry.row is None:
         yield entry
         return
-    covered, same = _rows_of(entry), _same(entry)
+    covered, same = _rows_of(entry), _shared_values(entry)
     for table, row in places:
         if table == entry.table and row in covered:
-            change = told_of(entry.change, row - entry.row)
+            change = unpack_row(entry.change, row - entry.row)
             yield Entry(row=row, change=change, **same)
 
 
-def _same(entry: Line) -> dict[str, Any]:
-    return {name: getattr(entry, name) for name in OF_ALL}
+def _shared_values(entry: Line) -> dict[str, Any]:
+    return {name: getattr(entry, name) for name in SHARED_FIELDS}
 
 
-OF_ALL = ("pk", "at", "actor", "actor_name", "township", "verb", "table", "digest")
+SHARED_FIELDS = ("pk", "at", "actor", "actor_name", "township", "verb", "table", "digest")
 
 
 def _rows_of(entry: Entry) -> range:
@@ -138,7 +139,7 @@ def _rows_of(entry: Entry) -> range:
     return range(first, (entry.last or first) + 1)
 
 
-def _about(places: Collection[Place]) -> Q:
+def _match_rows(places: Collection[Place]) -> Q:
     single = [Q(table=table, row=row) for table, row in places]
     many = [Q(table=table, row__lte=row, last__gte=row) for table, row in places]
     return reduce(or_, single + many)

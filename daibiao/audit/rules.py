@@ -1,4 +1,4 @@
-"""How the audit log is chained, and which rows share an entry."""
+"""The audit log's digest and the encoding of its entries."""
 
 from __future__ import annotations
 
@@ -12,70 +12,71 @@ from typing import Any
 
 from django.core.serializers.json import DjangoJSONEncoder
 
-FIRST = "0" * 64
+INITIAL_DIGEST = "0" * 64
 
 
-class WrittenJson(str):
-    """JSON that stands written: it is stored as it is."""
+class EncodedJson(str):
+    """Text that is already JSON and must not be encoded again."""
 
     __slots__ = ()
 
 
 class Encoder(DjangoJSONEncoder):
-    """Writes an entry's change as its digest reads it: words as they are, names in their order."""
+    """Canonical JSON, with sorted keys and unescaped characters, so that digests are stable."""
 
-    def __init__(self, **how: Any) -> None:
-        super().__init__(**(how | {"ensure_ascii": False, "sort_keys": True}))
+    def __init__(self, **options: Any) -> None:
+        super().__init__(**(options | {"ensure_ascii": False, "sort_keys": True}))
 
     def encode(self, o: Any) -> str:
-        return o if type(o) is WrittenJson else super().encode(o)
+        return o if type(o) is EncodedJson else super().encode(o)
 
 
-def written(value: Any) -> WrittenJson:
-    return WrittenJson(json.dumps(value, cls=Encoder))
+def encode_json(value: Any) -> EncodedJson:
+    return EncodedJson(json.dumps(value, cls=Encoder))
 
 
 def digest_of(before: str, values: Sequence[Any]) -> str:
-    """SHA-256, in hexadecimal, over a JSON list: the digest before, then what the entry says."""
-    text = ", ".join(map(written, [before, *values]))
+    """Return the hexadecimal SHA-256 of the JSON list `[before, *values]`."""
+    text = ", ".join(map(encode_json, [before, *values]))
     return hashlib.sha256(f"[{text}]".encode()).hexdigest()
 
 
-def told_once(written: Mapping[str, Sequence[Any]], rows: int) -> dict[str, Any]:
-    """Of so many rows written alike: what all have in common, and their other columns.
+def pack_rows(values: Mapping[str, Sequence[Any]], rows: int) -> dict[str, Any]:
+    """Return the `change` of a bulk entry from its values by column.
 
-    An entry without `same` is an older one, whose rows name every column.
+    `same` holds the values common to all rows, `columns` names the other columns, and `rows` lists
+    each row's values for them. Older entries have no `same`.
     """
     same: dict[str, Any] = {}
     columns: dict[str, Sequence[Any]] = {}
-    for name, column in written.items():
+    for name, column in values.items():
         if all(map(is_, column, repeat(column[0]))):
             same[name] = column[0]
         else:
-            columns[name] = _spelled(column)
-    # each row has a list of its own even where nothing tells them apart
+            columns[name] = _format_dates(column)
+    # Keep one list for each row even if all columns are common.
     lines = [*zip(*columns.values(), strict=True)] or [()] * rows
     return {"same": same, "columns": [*columns], "rows": lines}
 
 
-def told_of(change: dict[str, Any], at: int) -> dict[str, Any]:
-    """What such a change says of one of its rows."""
-    own = dict(zip(change["columns"], change["rows"][at], strict=True))
+def unpack_row(change: dict[str, Any], index: int) -> dict[str, Any]:
+    """Return the values of the row at `index` in the result of `pack_rows`."""
+    own = dict(zip(change["columns"], change["rows"][index], strict=True))
     return {**change.get("same", {}), **own}
 
 
-def _spelled(column: Sequence[Any]) -> Sequence[Any]:
-    """Days as the encoder writes them, each once: it would be asked of every row twice."""
+def _format_dates(column: Sequence[Any]) -> Sequence[Any]:
+    """Return the column with dates as ISO text, formatting each distinct date once for speed."""
     if date not in set(map(type, column)):
         return column
     texts = {day: day.isoformat() if type(day) is date else day for day in set(column)}
     return [*map(texts.__getitem__, column)]
 
 
-def runs(keys: Sequence[int], most: int) -> Iterator[slice]:
-    """The places of up to `most` keys that follow each other."""
+def find_consecutive_runs(keys: Sequence[int], max_length: int) -> Iterator[slice]:
+    """Yield slices of consecutive keys, each at most `max_length` long."""
     start = 0
-    for at in range(1, len(keys) + 1):
-        if at == len(keys) or at - start == most or keys[at] != keys[at - 1] + 1:
-            yield slice(start, at)
-            start = at
+    for index in range(1, len(keys) + 1):
+        if index == len(keys) or index - start == max_length or keys[index] != keys[index - 1] + 1:
+            yield slice(start, index)
+            start = index

@@ -1,7 +1,7 @@
-"""When a table was last written: what was read from it before that still holds.
+"""Table versions for cache keys, derived from the audit log.
 
-Every write of a row is noted in its own transaction. Two readings between which no entry speaks of
-a table found the same rows in it, in whichever process they were written.
+Every write is logged in its own transaction. If no entry names a table between two reads, its rows
+are unchanged, whichever process wrote.
 """
 
 from __future__ import annotations
@@ -13,13 +13,13 @@ from threading import Lock
 
 from daibiao.audit.models import Entry
 
-MOST = 500  # entries looked through; after more of them everything counts as written
+MAX_TRACKED_WRITES = 500  # beyond this, every table counts as changed
 Rows = range | None  # None: any row of the table
 
 
 @dataclass(frozen=True)
 class Write:
-    """What an entry says of where it wrote; digests follow from each other, so none comes twice."""
+    """The rows that one entry wrote, with its digest, which is unique."""
 
     entry: int
     digest: str
@@ -40,7 +40,7 @@ class Versions:
     writes: tuple[Write, ...]
 
     def of(self, tables: Collection[str], rows: Rows = None) -> str:
-        """A digest that changes with each write to one of these tables, or to those rows of it."""
+        """Return a digest that changes with each write to these tables, or to `rows` of them."""
         if rows is None:
             known = [self._newest[table] for table in tables if table in self._newest]
             return max(known, key=lambda write: write.entry, default=self.writes[0]).digest
@@ -55,7 +55,7 @@ class Versions:
 
 
 class _Log:
-    """What this process has seen of the log; a write that was taken back is forgotten again."""
+    """This process's copy of the end of the log; rolled-back writes drop out of it."""
 
     def __init__(self) -> None:
         self._writes: tuple[Write, ...] = ()
@@ -63,22 +63,23 @@ class _Log:
 
     def versions(self) -> Versions | None:
         with self._lock:
-            self._writes = self._looked_on() or _newest()
+            self._writes = self._catch_up() or _newest()
             return Versions(self._writes) if self._writes else None
 
-    def _looked_on(self) -> tuple[Write, ...]:
-        """The known writes with the newer ones; empty where too many came since, or the log is
-        another."""
+    def _catch_up(self) -> tuple[Write, ...]:
+        """Return the known writes plus newer ones; () if there are too many or the log differs."""
         for known in (self._writes, self._writes[:1]):
-            later = _from(known[-1].entry) if known else ()
-            if later[:1] == known[-1:] and len(known) + len(later) <= MOST:
+            later = _read_from(known[-1].entry) if known else ()
+            if later[:1] == known[-1:] and len(known) + len(later) <= MAX_TRACKED_WRITES:
                 return (*known, *later[1:])
         return ()
 
 
-def _from(entry: int) -> tuple[Write, ...]:
+def _read_from(entry: int) -> tuple[Write, ...]:
     writes = Entry.objects.filter(pk__gte=entry).order_by("pk")
-    return _read(writes.values_list("pk", "digest", "table", "row", "last")[: MOST + 1])
+    return _read(
+        writes.values_list("pk", "digest", "table", "row", "last")[: MAX_TRACKED_WRITES + 1]
+    )
 
 
 def _newest() -> tuple[Write, ...]:

@@ -40,20 +40,20 @@ def _lines() -> Iterator[str]:
     yield f"共 {len(REGISTERS)} 本台账。"
     for register in REGISTERS:
         yield from ("", f"## {register.name}（{register.code}）", "")
-        yield from _about(register)
+        yield from _describe_register(register)
         yield ""
         yield from table(HEADINGS, map(_cells, register.columns))
 
 
-def _about(register: Register) -> Iterator[str]:
+def _describe_register(register: Register) -> Iterator[str]:
     parts = [f"代码 {code(register.slug)}。"]
     if register.also:
         parts.append(f"表名也可以写：{'、'.join(register.also)}。")
-    parts.append(_kept(register))
+    parts.append(_describe_period(register))
     yield "".join(parts)
 
 
-def _kept(register: Register) -> str:
+def _describe_period(register: Register) -> str:
     if register.day:
         return f"按“{register.column(register.day).heading}”归入年度。"
     if "year" in {field.name for field in register.model._meta.concrete_fields}:

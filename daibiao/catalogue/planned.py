@@ -1,11 +1,11 @@
-"""Which book an item of the year's plan speaks of, by the words that each register declares."""
+"""Match an item of the annual plan to registers by their `planned` keywords."""
 
 from __future__ import annotations
 
 from daibiao.catalogue import REGISTERS
 from daibiao.registers.register import Register, Stage
 
-# a training is also an activity, and written up in the book of trainings: the general one is last
+# The general activity register comes last, so that a training matches its own register first.
 PLANNED: tuple[Register, ...] = tuple(
     sorted(
         (book for book in REGISTERS if book.planned),
@@ -15,11 +15,11 @@ PLANNED: tuple[Register, ...] = tuple(
 
 
 def book_of(content: str) -> str:
-    """The slug of the book in which such an item is written up; nothing where no word says it."""
+    """Return the slug of the first register with a keyword in `content`, or ""."""
     return next((b.slug for b in PLANNED if any(word in content for word in b.planned)), "")
 
 
-def books_for(content: str) -> tuple[Register, ...]:
-    """The book that the words name, else all that a plan speaks of."""
-    named = book_of(content)
-    return tuple(book for book in PLANNED if not named or book.slug == named)
+def candidate_registers(content: str) -> tuple[Register, ...]:
+    """Return the matching register, or all that can be planned if none matches."""
+    slug = book_of(content)
+    return tuple(register for register in PLANNED if not slug or register.slug == slug)

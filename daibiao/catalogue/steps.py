@@ -1,4 +1,4 @@
-"""The page of the manual that shows how matters go on: a picture and a table for each book."""
+"""Generate the manual's page of workflows: a state diagram and a table for each register."""
 
 from __future__ import annotations
 
@@ -6,8 +6,8 @@ from collections.abc import Iterator
 
 from daibiao.catalogue import BY_SLUG
 from daibiao.lib.markdown import table
-from daibiao.matters.steps import COURSES
-from daibiao.matters.steps.step import Course, Step
+from daibiao.matters.steps import WORKFLOWS
+from daibiao.matters.steps.step import Step, Workflow
 from daibiao.registers.register import Register
 
 HEADINGS = ("办什么", "谁办", "从哪一步", "到哪一步", "必须填", "可以填", "依据")
@@ -18,16 +18,16 @@ def page() -> str:
 
 
 def _lines() -> Iterator[str]:
-    for slug, course in COURSES.items():
+    for slug, course in WORKFLOWS.items():
         register = BY_SLUG[slug]
         yield from ("", f"## {register.name}（{register.code}）", "")
-        yield from _picture(course)
+        yield from _state_diagram(course)
         yield ""
         yield from table(HEADINGS, (_row(register, step) for step in course.steps))
 
 
-def _picture(course: Course) -> Iterator[str]:
-    """A state diagram as Mermaid draws it."""
+def _state_diagram(course: Workflow) -> Iterator[str]:
+    """Yield the lines of a Mermaid state diagram."""
     names = {state: state.name.lower() for state in type(course.begins)}
     yield from ("```mermaid", "stateDiagram-v2")
     yield from (f'  state "{state}" as {name}' for state, name in names.items())

@@ -26,7 +26,7 @@ from daibiao.lib.numerals import in_chinese
 from daibiao.lib.refusal import Refused
 from daibiao.registers.actions import delete, save, save_new
 from daibiao.registers.author import Author
-from daibiao.registers.linking import put
+from daibiao.registers.linking import save_if_changed
 from daibiao.registers.standing import Standing
 
 NUMBERED = re.compile(
@@ -204,7 +204,7 @@ def _add_procedure(election: AgendaItem, items: list[AgendaItem], by: Author) ->
             items.append(items.pop(items.index(item)))
         elif item.title == PROJECT_METHOD.title and not _has_votes(item):
             item.title = JOINT_METHOD.title
-        put(item, event.township_id, by)
+        save_if_changed(item, event.township_id, by)
 
 
 def candidate_line(candidate: Candidate) -> str:
@@ -240,7 +240,7 @@ def _write_candidates(
     for name, proposer in wanted.items():
         candidate = known.get(name) or Candidate(item=item, name=name, row=rows.get(name))
         candidate.proposed_by, candidate.written_in = proposer, False
-        put(candidate, township, by)
+        save_if_changed(candidate, township, by)
 
 
 @transaction.atomic

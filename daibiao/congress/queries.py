@@ -21,7 +21,16 @@ from daibiao.people.kinds.mandates import Level
 from daibiao.people.queries import in_office
 from daibiao.places.limits import standard
 from daibiao.places.models import Township
-from daibiao.registers.due import MOST, SOON, Act, Due, Limit, Limits, day, short
+from daibiao.registers.due import (
+    MAX_ITEMS_PER_KIND,
+    SOON,
+    ActionPage,
+    Due,
+    Limit,
+    Limits,
+    format_month_day,
+    shorten,
+)
 from daibiao.registers.standing import Standing
 
 MEETINGS_PER_YEAR = "presidium.meetings_per_year"
@@ -65,7 +74,7 @@ def _session(held: dict[str, date], today: date) -> Iterator[Due]:
     last = held.get(EventKind.SESSION)
     if today.month < LATE_IN_THE_YEAR or (last and last.year == today.year):
         return
-    before = f"上次{last.year}年{day(last)}" if last else "台账里还没有人代会"
+    before = f"上次{last.year}年{format_month_day(last)}" if last else "台账里还没有人代会"
     yield Due(
         kind="session.year",
         register=sessions.REGISTER.slug,
@@ -74,7 +83,7 @@ def _session(held: dict[str, date], today: date) -> Iterator[Due]:
         detail=f"人代会 · {before}",
         authority=SESSION_LAW,
         verb="登记会议",
-        address_of=Act.NEW,
+        address_of=ActionPage.NEW,
         began=date(today.year, 1, 1),
         ends=date(today.year, 12, 31) if today + SOON >= date(today.year, 12, 31) else None,
         words="待办",
@@ -87,16 +96,16 @@ def _presidium(held: dict[str, date], today: date, limits: Limits) -> Iterator[D
     first, end = quarter_of(today)
     if limit is None or limit.number < QUARTERLY or (last and last >= first):
         return
-    before = f"上次{day(last)}" if last else "台账里还没有主席团会议"
+    before = f"上次{format_month_day(last)}" if last else "台账里还没有主席团会议"
     yield Due(
         kind="presidium.quarter",
         register=presidium_meetings.REGISTER.slug,
         row=None,
         title="本季度主席团会议还没有登记",
-        detail=f"主席团会议 · {before} · {day(end)}前",
+        detail=f"主席团会议 · {before} · {format_month_day(end)}前",
         authority=f"一年{limit.number}次（{limit.source}）",
         verb="登记会议",
-        address_of=Act.NEW,
+        address_of=ActionPage.NEW,
         began=first,
         ends=end if end <= today + SOON else None,
         words="待办",
@@ -135,14 +144,14 @@ def _absent(township: Township, today: date) -> Iterator[Due]:
         .values("person", "person__name")
         .annotate(times=Count("event", distinct=True), last=Max("event__held_on"), row=Max("pk"))
     )
-    for row in counted.order_by("-times", "person")[:MOST]:
+    for row in counted.order_by("-times", "person")[:MAX_ITEMS_PER_KIND]:
         yield _warning(row)
 
 
 def _warning(row: Mapping[str, Any]) -> Due:
     times = row["times"]
     over = times >= ABSENCES_THAT_END
-    last = f"最近一次{row['last'].year}年{day(row['last'])}"
+    last = f"最近一次{row['last'].year}年{format_month_day(row['last'])}"
     then = "已到两次，请提请代表资格审查委员会审查" if over else "再有一次就是两次"
     return Due(
         kind="deputy.absent",
@@ -152,7 +161,7 @@ def _warning(row: Mapping[str, Any]) -> Due:
         detail=f"出席请假 · {last} · {then}",
         authority=ABSENCE_LAW,
         verb="看缺席",
-        address_of=Act.ROW,
+        address_of=ActionPage.ROW,
         words="提请审查" if over else "提醒",
     )
 
@@ -184,7 +193,7 @@ def _to_publish(township: Township, today: date) -> Iterator[Due]:
     )
     adopted = items.exclude(number="").select_related("event__session", "sitting__event")
     adopted = adopted.prefetch_related("votes", "event__sittings")
-    for item in adopted.order_by("event__held_on", "pk")[:MOST]:
+    for item in adopted.order_by("event__held_on", "pk")[:MAX_ITEMS_PER_KIND]:
         result = result_of(item)
         if not result.passed and item.votes.all():
             continue  # it keeps its number after a correction, but is no longer adopted
@@ -193,11 +202,11 @@ def _to_publish(township: Township, today: date) -> Iterator[Due]:
             kind="decision.publish",
             register=sessions.REGISTER.slug,
             row=item.event.session.pk,
-            title=f"{short(item.decision)}还没有公开",
-            detail=f"人代会 · {day(held_on)}批准",
+            title=f"{shorten(item.decision)}还没有公开",
+            detail=f"人代会 · {format_month_day(held_on)}批准",
             authority=PUBLISH_LAW,
             verb="登记公开",
-            address_of=Act.ROW,
+            address_of=ActionPage.ROW,
             began=held_on,
             ends=held_on + timedelta(days=PUBLISH_DAYS),
         )

@@ -15,7 +15,7 @@ from daibiao.events.queries import CALLED
 from daibiao.people.kinds.mandates import Level
 from daibiao.people.models import Term
 from daibiao.registers.author import Author
-from daibiao.registers.linking import put
+from daibiao.registers.linking import save_if_changed
 from daibiao.registers.standing import Standing
 
 
@@ -31,11 +31,11 @@ def write_tenures(*, event: Event, results: Sequence[VoteResult], by: Author) ->
             row.name, row.post = winner.name, item.post or SLATE_POSTS[item.topic]
             row.started_on, row.basis = timetable.decided_on(result, winner), event.title
             row.standing = Standing.CONFIRMED
-            put(row, township, by)
+            save_if_changed(row, township, by)
             seated.append((item, row))
     for row in stale.values():
         row.standing = Standing.VOID
-        put(row, township, by)
+        save_if_changed(row, township, by)
     _end_predecessors(event, seated, by)
 
 
@@ -66,7 +66,7 @@ def _end_predecessors(
             ),
             (None, None),
         )
-        put(old, event.township_id, by)
+        save_if_changed(old, event.township_id, by)
 
 
 def _replaces(new: Tenure, old: Tenure, *, is_new_term: bool) -> bool:

@@ -11,16 +11,22 @@ from daibiao.demo.accounts import UNIT
 from daibiao.demo.days import on
 from daibiao.demo.tale import Tale
 from daibiao.matters.answering import (
-    Marks,
     Promise,
+    ReplyRating,
+    add_commitment,
     consult,
     handle_again,
-    promise,
-    rate,
+    rate_reply,
 )
-from daibiao.matters.asking_back import ask_back
+from daibiao.matters.asking_back import submit_request
 from daibiao.matters.drafting import cosign
-from daibiao.matters.handling import Asked, Hands, accept, ask, reassign
+from daibiao.matters.handling import (
+    Assignment,
+    RequestDetails,
+    accept,
+    reassign,
+    submit_unit_request,
+)
 from daibiao.matters.kinds.opinion_words import Result, Route
 from daibiao.matters.kinds.suggestions import Fate, ResultClass
 from daibiao.matters.models import Letter, Opinion, Suggestion
@@ -87,8 +93,10 @@ def _opinions(tale: Tale) -> None:
         save(row=opinion, township=tale.town.pk, by=tale.by)
         if handed and not at:
             until = handed + A_MONTH + timedelta(days=20)
-            asked = Asked(reason="需要与县级部门协调，正在等待答复。", on=handed, until=until)
-            ask_back(opinion=opinion, unit=unit, asked=asked, by=tale.by)
+            asked = RequestDetails(
+                reason="需要与县级部门协调，正在等待答复。", on=handed, until=until
+            )
+            submit_request(opinion=opinion, unit=unit, asked=asked, by=tale.by)
 
 
 def _in_hand(tale: Tale, papers: Sequence[Suggestion], year: int) -> None:
@@ -97,26 +105,28 @@ def _in_hand(tale: Tale, papers: Sequence[Suggestion], year: int) -> None:
     today = on(year, 11, 18)
     for at, paper in enumerate(papers):
         lead = paper.lead_unit or unit
-        hands = Hands(lead=lead, assisting=[] if lead == unit else [unit])
+        hands = Assignment(lead=lead, assisting=[] if lead == unit else [unit])
         taken = min((paper.handed_over_on or today) + timedelta(days=3), today)
         reassign(paper=paper, hands=hands, on=taken, by=tale.by)
         if at:
             accept(paper=paper, on=taken, handler="周勇", by=tale.by)
             consult(paper=paper, on=today, by=tale.by)
     if papers and (due := papers[0].due_on) and due > today:
-        asked = Asked(reason="所需资金正在审批。", on=today, until=due + timedelta(days=30))
-        ask(paper=papers[0], asked=asked, by=tale.by)
+        asked = RequestDetails(
+            reason="所需资金正在审批。", on=today, until=due + timedelta(days=30)
+        )
+        submit_unit_request(paper=papers[0], asked=asked, by=tale.by)
 
 
 def _answered(tale: Tale, papers: Sequence[Suggestion], year: int) -> None:
     """One deputy is not satisfied: the unit begins anew."""
     for paper in papers:
-        marks = Marks(
+        marks = ReplyRating(
             result="dissatisfied",
             attitude="basically",
             reason="答复说已经安排了，实际还和原来一样。",
         )
-        rate(paper=paper, marks=marks, on=on(year, 11, 3), by=tale.by)
+        rate_reply(paper=paper, marks=marks, on=on(year, 11, 3), by=tale.by)
         handle_again(paper=paper, on=on(year, 11, 5), by=tale.by)
 
 
@@ -124,7 +134,7 @@ def _promised(tale: Tale, papers: Iterable[Suggestion], year: int) -> None:
     for at, paper in enumerate(islice(papers, 3)):
         due = on(year + at // 2, 12 if at < 2 else 6, 15)  # noqa: PLR2004
         commitment = Promise(content=f"完成{words.lookup(words.WORKS, paper.title)}", due_on=due)
-        promise(paper=paper, promised=commitment, by=tale.by)
+        add_commitment(paper=paper, promised=commitment, by=tale.by)
 
 
 def _draft(tale: Tale, year: int) -> None:

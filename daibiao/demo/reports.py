@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from daibiao.demo.days import book_year, on
 from daibiao.demo.tale import Tale
-from daibiao.lib.sheets.table import Look, SheetColumn, SheetRow, SheetTable, write
+from daibiao.lib.sheets.table import CellFormat, SheetColumn, SheetRow, SheetTable, write
 from daibiao.places.queries import period_of
 from daibiao.reports.actions import add_chart, dress_report, save_text
 from daibiao.reports.for_above.filling import keep_table
@@ -70,7 +70,7 @@ def county_book() -> bytes:
         SheetColumn(heading="类别", width=12),
         SheetColumn(heading="项目", width=26),
         SheetColumn(heading="单位", width=8),
-        SheetColumn(heading="数量", look=Look.NUMBER, width=12),
+        SheetColumn(heading="数量", look=CellFormat.NUMBER, width=12),
         SheetColumn(heading="备注", width=20),
     )
     rows = [SheetRow(cells=(*asked, None, None)) for asked in ASKED]

@@ -10,7 +10,7 @@ from daibiao.files.actions import Brought
 from daibiao.matters.kinds.opinion_words import Result
 from daibiao.matters.kinds.opinions import Opinion
 from daibiao.matters.merging import merge
-from daibiao.matters.reworking import Feedback, tell
+from daibiao.matters.reworking import Feedback, record_feedback
 from daibiao.slips.actions import Sending, SpokenWord, issue, say
 
 SAID = (
@@ -45,4 +45,4 @@ def _tell_back(tale: Tale) -> None:
     day = unhappy.told_on or unhappy.resulted_on
     if day is not None:
         word = Feedback(on=day, satisfaction="dissatisfied", why="问题只解决了一部分，请再来看看。")
-        tell(opinion=unhappy, word=word, by=tale.by)
+        record_feedback(opinion=unhappy, feedback=word, by=tale.by)

@@ -20,7 +20,7 @@ from daibiao.matters.kinds.suggestions import ResultClass
 from daibiao.matters.models import Dispute, Suggestion
 from daibiao.matters.steps.suggestions import FATES
 from daibiao.people.models import Award, Person
-from daibiao.registers.due import short
+from daibiao.registers.due import shorten
 from daibiao.registers.standing import Standing
 
 # the books of happenings by kind
@@ -158,7 +158,7 @@ def suggested(person: Person, period: Period) -> Iterator[Signed]:
             Deed(
                 day=suggestion.received_on,
                 kind="领衔建议" if leads else "附议建议",
-                title=short(suggestion.title),
+                title=shorten(suggestion.title),
                 register="suggestions",
                 row=suggestion.pk,
                 note="，".join(filter(None, notes)),

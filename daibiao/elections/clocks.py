@@ -16,7 +16,7 @@ from daibiao.lib.months import months_after
 from daibiao.people.kinds.mandates import Level
 from daibiao.people.models import Term
 from daibiao.places.models import Township
-from daibiao.registers.due import Act, Due
+from daibiao.registers.due import ActionPage, Due
 
 AHEAD = timedelta(days=14)
 LONGEST = timedelta(days=120)  # from the vote to the first session, further elections included
@@ -51,7 +51,7 @@ def _to_begin(term: int, began_on: date, today: date) -> Iterator[Due]:
         detail="填上选举日，各步工作的日期就排出来",
         authority=_article(("地方组织法", "38"), today),
         verb="登记选举",
-        address_of=Act.NEW_ELECTION,
+        address_of=ActionPage.NEW_ELECTION,
         words="待办",
     )
 
@@ -117,7 +117,7 @@ def _due(
         detail=str(book.election),
         authority=authority,
         verb="办理",
-        address_of=Act.ELECTION,
+        address_of=ActionPage.ELECTION,
         began=began,
         ends=ends,
         words="" if ends else "待办",

@@ -1,4 +1,4 @@
-"""Named writes of one row: registered, changed, made void, taken back, opened."""
+"""Create, change, void and restore one register row from a form."""
 
 from __future__ import annotations
 
@@ -27,16 +27,16 @@ from daibiao.entries.newcomers import begun, seat_is_taken
 from daibiao.entries.second_book import enter_in_second_book, numbers_of
 from daibiao.entries.showing import texts_of
 from daibiao.entries.versions import differs, plain, same
-from daibiao.matters.coming import note_coming
+from daibiao.matters.coming import date_changes
 from daibiao.registers.actions import save_new
 from daibiao.registers.author import ONLY_THE_PRESIDIUM, Author
 from daibiao.registers.columns import imply
-from daibiao.registers.right import must_be_right, must_fit_lists
+from daibiao.registers.right import enforce_rules, must_fit_lists
 from daibiao.registers.rules import Doubtful, Question
 from daibiao.registers.standing import Standing
 from daibiao.registers.voiding import Move, stand
 
-WHOLE = ""  # the name under which is said what is wrong with the row as a whole
+NON_FIELD = ""  # the key of errors that concern the whole row
 
 
 class NotRight(Exception):
@@ -58,10 +58,11 @@ class ChangedMeanwhile(Exception):
 
 @dataclass(frozen=True, kw_only=True)
 class SentForm:
-    """A form as it was sent: the texts by blank, and what was seen when it was opened.
+    """A submitted form.
 
-    `confirmed` are the marks of the questions that were answered with yes. `is_draft`: the row is
-    begun and does not count yet.
+    `texts` are the inputs by field name. `seen` signs the values shown when the form was opened, to
+    detect concurrent edits. `ticket` makes a repeated submission idempotent. `confirmed` holds the
+    marks of confirmed questions. A draft is stored but not counted.
     """
 
     slug: str
@@ -74,26 +75,28 @@ class SentForm:
 
 
 def register_row(*, form: SentForm, known: Known, by: Author) -> BookRow:
-    """Write a new row; the same ticket a second time gives the row of the first.
+    """Create and return a row; a repeated ticket returns the row that it first created.
 
-    Raises NotRight, NotAllowed; then nothing is written.
+    Raises NotRight or NotAllowed; then nothing is written.
     """
     by.must_write(known.township.pk)
     by = by.confirming(form.confirmed)
     typed = clean(form.slug, form.texts, known, form.today)
     imply(BY_SLUG[form.slug].columns, typed.values)
-    _must_be_filled(form.slug, typed)
+    _check_required(form.slug, typed)
     if not by.decides(known.township.pk):
-        _must_be_left_open(form.slug, typed, {n: t for n, t in form.texts.items() if t.strip()})
+        _check_presidium_fields(
+            form.slug, typed, {n: t for n, t in form.texts.items() if t.strip()}
+        )
     if not typed.is_right:
         raise NotRight(typed)
     try:
         return _register(form, typed, known, by)
     except IntegrityError:
-        torn = Ticket.objects.filter(number=form.ticket, register=form.slug).first()
-        if torn is None:
+        used_ticket = Ticket.objects.filter(number=form.ticket, register=form.slug).first()
+        if used_ticket is None:
             raise
-        return load(form.slug, torn.row, known)
+        return load(form.slug, used_ticket.row, known)
 
 
 @transaction.atomic
@@ -117,11 +120,12 @@ def _register(form: SentForm, typed: Typed, known: Known, by: Author) -> BookRow
 def change_row(
     *, entry: BookRow, form: SentForm, known: Known, by: Author, has_happened: bool = False
 ) -> tuple[str, ...]:
-    """Write what differs from the stored row; gives the names of the blanks that changed.
+    """Save the fields that differ from the stored row, and return their names.
 
-    `has_happened`: it came about on a day, and days before it keep what was said until then. Else
-    the row is put right, and every day with it.
-    Raises ChangedMeanwhile, NotRight, NotAllowed; then nothing is written.
+    With `has_happened` the change is dated, and figures for earlier days keep the old value.
+    Otherwise it is a correction, which applies to all days.
+
+    Raises ChangedMeanwhile, NotRight or NotAllowed; then nothing is written.
     """
     by.must_write(known.township.pk)
     by = by.confirming(form.confirmed)
@@ -129,38 +133,42 @@ def change_row(
         stored = lock(entry)
         before = texts_of(stored, known)
         sent = {name: plain(text) for name, text in form.texts.items()}
-        theirs = differs(form.seen, {name: before[name] for name in sent if name in before})
+        changed_by_others = differs(
+            form.seen, {name: before[name] for name in sent if name in before}
+        )
         changed = {n: t for n, t in sent.items() if n in before and not same(t, before[n])}
-        if theirs & changed.keys():
-            raise ChangedMeanwhile(before, theirs)
+        if changed_by_others & changed.keys():
+            raise ChangedMeanwhile(before, changed_by_others)
         typed = clean(form.slug, changed, known, form.today, stored)
         typed.texts.update(form.texts)
-        _must_stay_filled(form.slug, typed, changed)
+        _check_not_emptied(form.slug, typed, changed)
         if not by.decides(known.township.pk):
-            _must_be_left_open(form.slug, typed, changed)
+            _check_presidium_fields(form.slug, typed, changed)
         if not typed.is_right:
             raise NotRight(typed)
         if changed or has_come(stored, form.today):
-            notices = note_coming(stored.row, typed.values, form.today) if has_happened else []
+            former_values = (
+                date_changes(stored.row, typed.values, form.today) if has_happened else []
+            )
             write(stored, typed, known, by, form.today)
-            save_new(rows=notices, township=known.township.pk, by=by)
-            _note_words(stored, before, known, by)
+            save_new(rows=former_values, township=known.township.pk, by=by)
+            _log_related_changes(stored, before, known, by)
             update_posts(stored.shared, by)
     return tuple(changed)
 
 
 def void_row(*, entry: BookRow, reason: str, by: Author) -> None:
-    """The row stays in its book and is no longer counted. Raises NeedsReason, NotAllowed."""
-    _stand(entry, Standing.VOID, "void", reason, by)
+    """Mark the row void: it stays listed but is not counted. Raises NeedsReason or NotAllowed."""
+    _change_standing(entry, Standing.VOID, "void", reason, by)
 
 
 def restore_row(*, entry: BookRow, reason: str, by: Author) -> None:
-    """A void row stands again as it stood before. Raises NeedsReason, NotAllowed."""
-    _stand(entry, _stood_before(entry), "restore", reason, by)
+    """Give a void row its previous standing. Raises NeedsReason or NotAllowed."""
+    _change_standing(entry, _previous_standing(entry), "restore", reason, by)
 
 
 @transaction.atomic
-def _stand(entry: BookRow, standing: str, verb: str, reason: str, by: Author) -> None:
+def _change_standing(entry: BookRow, standing: str, verb: str, reason: str, by: Author) -> None:
     by.must_write(entry.township.pk)
     move = Move(standing, verb, reason)
     row = lock(entry).standing_row
@@ -168,7 +176,7 @@ def _stand(entry: BookRow, standing: str, verb: str, reason: str, by: Author) ->
     update_posts(row, by)
 
 
-def _stood_before(book_row: BookRow) -> str:
+def _previous_standing(book_row: BookRow) -> str:
     row = book_row.standing_row
     for entry in reversed(history_of([(row._meta.label, row.pk)])):
         if (standing := entry.change.get("standing")) and standing != Standing.VOID:
@@ -177,22 +185,22 @@ def _stood_before(book_row: BookRow) -> str:
 
 
 def open_row(*, entry: BookRow, by: Author) -> None:
-    """Note that the masked columns of the row were opened. Raises NotAllowed."""
+    """Log that the row's masked columns were revealed. Raises NotAllowed."""
     by.must_write(entry.township.pk)
     headings = [c.heading for c in entry.register.columns if c.restricted]
-    _note(entry, "show", {"opened": "、".join(headings)}, by)
+    _log(entry, "show", {"opened": "、".join(headings)}, by)
 
 
 def note_copy(*, entry: BookRow, by: Author) -> None:
-    """Note that somebody was given everything that is kept about them. Raises NotAllowed."""
+    """Log that a person received a copy of all their data. Raises NotAllowed."""
     by.must_write(entry.township.pk)
-    _note(entry, "show", {"opened": "全部资料，交给本人"}, by)
+    _log(entry, "show", {"opened": "全部资料，交给本人"}, by)
 
 
 def lock(entry: BookRow) -> BookRow:
-    """The row as it stands now; whoever wants to write it waits until this is done.
+    """Lock the row until the transaction ends, and return it freshly loaded.
 
-    The shared row comes first, as every writer of happenings writes them.
+    The shared event row is locked first, as by all other writers, to avoid deadlocks.
     """
     for row in entry.tables:
         type(row)._default_manager.select_for_update().get(pk=row.pk)
@@ -201,25 +209,25 @@ def lock(entry: BookRow) -> BookRow:
 
 
 def load(slug: str, pk: int, known: Known) -> BookRow:
-    """Raises the table's DoesNotExist for a row that is not this township's."""
-    book = BY_SLUG[slug]
-    rows = book.model._default_manager.select_related(*links_of(slug))
-    row = rows.get(**{"pk": pk, book.township: known.township})
+    """Return the row. Raises the model's DoesNotExist if it is not this township's."""
+    register = BY_SLUG[slug]
+    rows = register.model._default_manager.select_related(*links_of(slug))
+    row = rows.get(**{"pk": pk, register.township: known.township})
     return book_row_of(slug, row, known.township, known.year)
 
 
 def write(entry: BookRow, typed: Typed, known: Known, by: Author, today: date) -> None:
-    """The values with all that hangs on the row; a happening stands as it does on that day.
+    """Save the parsed values with all related rows; an event's standing follows from `today`.
 
-    Raises NotRight where something is refused or must be confirmed.
+    Raises NotRight if a rule fails or a question needs confirmation.
     """
     try:
         with transaction.atomic():
-            _must_be_confirmed(typed.questions, by)
+            _require_confirmation(typed.questions, by)
             before = numbers_of(entry) if entry.row.pk else None
             fill(entry, typed.values, known)
             if follow_its_day(entry, today):
-                must_be_right([entry.row], entry.township.pk, by)
+                enforce_rules([entry.row], entry.township.pk, by)
             write_new_units(entry, by)
             write_own(entry, by)
             enter_in_second_book(entry, before, by)
@@ -230,48 +238,51 @@ def write(entry: BookRow, typed: Typed, known: Known, by: Author, today: date) -
         typed.questions = error.questions
         raise NotRight(typed) from error
     except ValidationError as error:
-        typed.wrong.update(_in_words(entry, error))
+        typed.wrong.update(_errors_by_field(entry, error))
         raise NotRight(typed) from error
 
 
-def _must_be_confirmed(questions: Iterable[Question], by: Author) -> None:
+def _require_confirmation(questions: Iterable[Question], by: Author) -> None:
     if by.confirmed is not None:
-        open_ones = [question for question in questions if question.mark not in by.confirmed]
-        if open_ones:
-            raise Doubtful(open_ones)
+        unconfirmed = [question for question in questions if question.mark not in by.confirmed]
+        if unconfirmed:
+            raise Doubtful(unconfirmed)
 
 
-def _in_words(entry: BookRow, error: ValidationError) -> dict[str, Wrong]:
-    problems = error.message_dict if hasattr(error, "error_dict") else {WHOLE: error.messages}
-    places = {b.name.rpartition("__")[2]: b.name for b in reversed(blanks_of(entry.slug))}
+def _errors_by_field(entry: BookRow, error: ValidationError) -> dict[str, Wrong]:
+    problems = error.message_dict if hasattr(error, "error_dict") else {NON_FIELD: error.messages}
+    form_names = {b.name.rpartition("__")[2]: b.name for b in reversed(blanks_of(entry.slug))}
     return {
-        places.get(name, WHOLE): Wrong("；".join(messages)) for name, messages in problems.items()
+        form_names.get(name, NON_FIELD): Wrong("；".join(messages))
+        for name, messages in problems.items()
     }
 
 
-def _must_be_filled(slug: str, typed: Typed) -> None:
+def _check_required(slug: str, typed: Typed) -> None:
     for blank in blanks_of(slug):
         empty = typed.values.get(blank.name) in (None, "", ())
         if blank.required and empty and blank.name not in typed.wrong:
             typed.wrong[blank.name] = Wrong(f"请填“{blank.column.heading}”")
 
 
-def _must_stay_filled(slug: str, typed: Typed, changed: Mapping[str, str]) -> None:
-    """Refuse to empty a required blank; one that was empty before may stay so."""
+def _check_not_emptied(slug: str, typed: Typed, changed: Mapping[str, str]) -> None:
+    """Add an error for each required field that this edit empties."""
     for blank in blanks_of(slug):
         if blank.required and blank.name in changed and not changed[blank.name]:
             typed.wrong[blank.name] = Wrong(f"“{blank.column.heading}”不能为空")
 
 
-def _must_be_left_open(slug: str, typed: Typed, texts: Mapping[str, str]) -> None:
-    """Refuse values for blanks that only the presidium decides."""
+def _check_presidium_fields(slug: str, typed: Typed, texts: Mapping[str, str]) -> None:
+    """Add an error for each field in `texts` that only the presidium may set."""
     for blank in blanks_of(slug):
         if blank.column.decided and blank.name in texts:
             typed.wrong[blank.name] = Wrong(ONLY_THE_PRESIDIUM)
 
 
-def _note_words(entry: BookRow, before: Mapping[str, str], known: Known, by: Author) -> None:
-    """Links and lists have no column that the log could hold: their words are noted."""
+def _log_related_changes(
+    entry: BookRow, before: Mapping[str, str], known: Known, by: Author
+) -> None:
+    """Log changes to links and lists as text, since they are not columns of the row."""
     after = texts_of(entry, known)
     change: dict[str, Any] = {}
     for blank in blanks_of(entry.slug):
@@ -280,10 +291,10 @@ def _note_words(entry: BookRow, before: Mapping[str, str], known: Known, by: Aut
         if linked and before[blank.name] != after[blank.name]:
             change[blank.name] = {"from": before[blank.name], "to": after[blank.name]}
     if change:
-        _note(entry, "change", change, by)
+        _log(entry, "change", change, by)
 
 
-def _note(entry: BookRow, verb: str, change: dict[str, Any], by: Author) -> None:
+def _log(entry: BookRow, verb: str, change: dict[str, Any], by: Author) -> None:
     note = Note(
         verb=verb,
         table=entry.row._meta.label,

@@ -9,7 +9,7 @@ from daibiao.entries.actions import SentForm
 from daibiao.entries.blanks import Blank, How, blanks_of
 from daibiao.entries.cleaning import Typed, clean
 from daibiao.entries.known import Known
-from daibiao.matters.alike import Matter
+from daibiao.matters.alike import SimilarityQuery
 from daibiao.places.models import Village
 from daibiao.reading.values import first_of
 from daibiao.registers.standing import Standing
@@ -33,7 +33,7 @@ def alike_of(form: SentForm, known: Known) -> Any:
     return mine.exclude(**{book.standing: Standing.VOID}).order_by("-pk").first()
 
 
-def matter_of_form(form: SentForm, known: Known) -> Matter | None:
+def matter_of_form(form: SentForm, known: Known) -> SimilarityQuery | None:
     """What is being typed, to be compared with what others said; None for other books."""
     field = SAID.get(form.slug)
     text = form.texts.get(field, "").strip() if field else ""
@@ -42,7 +42,7 @@ def matter_of_form(form: SentForm, known: Known) -> Matter | None:
     wanted = {name: form.texts.get(name, "") for name in ("village",)}
     village = clean(form.slug, wanted, known, form.today).values.get("village")
     villages = frozenset({village.pk}) if isinstance(village, Village) else frozenset()
-    return Matter(township=known.township.pk, text=text, villages=villages)
+    return SimilarityQuery(township=known.township.pk, text=text, villages=villages)
 
 
 def _asked(form: SentForm, known: Known) -> dict[str, Any]:

@@ -22,7 +22,7 @@ from daibiao.reading.known.homes import Homes
 from daibiao.reading.values import as_text, converter, last_of
 from daibiao.registers.actions import delete, save, save_new
 from daibiao.registers.author import Author
-from daibiao.registers.linking import put, relink
+from daibiao.registers.linking import relink, save_if_changed
 from daibiao.registers.standing import Standing
 
 
@@ -111,8 +111,8 @@ def write_new_units(entry: BookRow, by: Author) -> None:
 def write_own(entry: BookRow, by: Author) -> None:
     """The shared row first, for the row itself points at it."""
     if entry.shared is not None:
-        put(entry.shared, entry.township.pk, by)
-    put(entry.row, entry.township.pk, by)
+        save_if_changed(entry.shared, entry.township.pk, by)
+    save_if_changed(entry.row, entry.township.pk, by)
 
 
 def _happening(entry: BookRow, values: dict[str, Any], known: Known) -> None:

@@ -11,7 +11,7 @@ from daibiao.events.actions import Mark, call_roll
 from daibiao.events.models import Attendance, Presence
 from daibiao.people.models import Person
 from daibiao.registers.author import Author
-from daibiao.registers.joined import Writing
+from daibiao.registers.joined import WriteContext
 from daibiao.registers.standing import Standing
 
 ROLL = "attendances"
@@ -28,7 +28,7 @@ def write_joined(entry: BookRow, values: dict[str, Any], by: Author) -> None:
     """Those that are among the values; the row itself has been written."""
     joined = entry.register.joined
     if joined and not values.keys().isdisjoint(joined.blanks):
-        joined.write(entry.row, values, Writing(entry.township.pk, entry.year, by))
+        joined.write(entry.row, values, WriteContext(entry.township.pk, entry.year, by))
     if entry.register.roll and ROLL in values:
         write_roll(entry, values[ROLL] or (), by)
 

@@ -26,13 +26,13 @@ from daibiao.entries.filling import write_parts
 from daibiao.entries.roll_call import is_closed
 from daibiao.entries.tallies import books_of
 from daibiao.events.models import Event, EventKind
-from daibiao.matters.in_session import note_given
+from daibiao.matters.in_session import mark_in_session
 from daibiao.matters.kinds.bills import BillResult
 from daibiao.matters.models import Bill, Suggestion
 from daibiao.places.models import Township
 from daibiao.registers.actions import delete
 from daibiao.registers.author import Author
-from daibiao.registers.linking import put
+from daibiao.registers.linking import save_if_changed
 from daibiao.registers.standing import Standing
 from daibiao.supervision.models import LivelihoodProject, SpecialReport
 
@@ -60,7 +60,7 @@ def write_books(*, event: Event, by: Author) -> None:
     for result in results:
         _back(result, event.township_id, by)
     if event.kind == EventKind.SESSION:
-        note_given(event=event, by=by)
+        mark_in_session(event=event, by=by)
 
         write_tenures(event=event, results=results, by=by)
 
@@ -97,7 +97,7 @@ def rename_project(*, candidate: Candidate, old: str, by: Author) -> None:
         township=township, pk=candidate.row or 0, name=old
     ):
         project.name = candidate.name
-        put(project, township, by)
+        save_if_changed(project, township, by)
 
 
 def update_posts(event: object, by: Author) -> None:
@@ -128,7 +128,7 @@ def _number(event: Event, results: Sequence[VoteResult], by: Author) -> None:
         if not result.item.number:
             last += 1
             result.item.number = f"〔{year}〕{last}号"
-            put(result.item, event.township_id, by)
+            save_if_changed(result.item, event.township_id, by)
 
 
 def _session(entry: BookRow, results: Sequence[VoteResult], by: Author) -> None:
@@ -174,7 +174,7 @@ def _presidium(entry: BookRow, results: Sequence[VoteResult], by: Author) -> Non
     ]
     if adopted:
         entry.row.decision = "；".join(adopted)
-        put(entry.row, entry.township.pk, by)
+        save_if_changed(entry.row, entry.township.pk, by)
 
 
 def _plain(item: AgendaItem) -> str:
@@ -185,7 +185,7 @@ def _agenda(entry: BookRow, name: str, results: Sequence[VoteResult], by: Author
     lines = [f"{number}、{result.item.title}" for number, result in enumerate(results, 1)]
     if lines:
         setattr(entry.row, name, "\n".join(lines))
-        put(entry.row, entry.township.pk, by)
+        save_if_changed(entry.row, entry.township.pk, by)
 
 
 WRITTEN: dict[str, Callable[[BookRow, Sequence[VoteResult], Author], None]] = {
@@ -207,7 +207,7 @@ def _back(result: VoteResult, township: int, by: Author) -> None:
         if row is not None:
             undecided = table._meta.get_field(field).get_default()
             setattr(row, field, {True: yes, False: no, None: undecided}[result.passed])
-            put(row, township, by)
+            save_if_changed(row, township, by)
     if item.deciding == Deciding.PROJECTS:
         _register_projects(item, by)
         _projects(result, township, by)
@@ -235,9 +235,9 @@ def _register_projects(item: AgendaItem, by: Author) -> None:
             project = rows.filter(name=candidate.name).last() or LivelihoodProject(
                 township=event.township, name=candidate.name, collected_on=event.held_on
             )
-            put(project, event.township_id, by)
+            save_if_changed(project, event.township_id, by)
             candidate.row = project.pk
-            put(candidate, event.township_id, by)
+            save_if_changed(candidate, event.township_id, by)
 
 
 def _projects(result: VoteResult, township: int, by: Author) -> None:
@@ -251,4 +251,4 @@ def _projects(result: VoteResult, township: int, by: Author) -> None:
         candidate = rows[project.pk]
         project.candidate, project.chosen = True, candidate in result.elected
         project.votes = first.get(candidate.pk)
-        put(project, township, by)
+        save_if_changed(project, township, by)

@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from django.db import transaction
 
-from daibiao.entries.actions import WHOLE, NotRight, SentForm, change_row, lock
+from daibiao.entries.actions import NON_FIELD, NotRight, SentForm, change_row, lock
 from daibiao.entries.blanks import blank_of
 from daibiao.entries.book_row import BookRow
 from daibiao.entries.cleaning import Typed, Wrong
@@ -15,11 +15,11 @@ from daibiao.matters.kinds.bills import too_few_signers
 from daibiao.matters.kinds.satisfaction import Satisfaction
 from daibiao.matters.models import Opinion
 from daibiao.matters.notifying import notify_holder
-from daibiao.matters.reworking import handle_anew
-from daibiao.matters.steps import COURSES
+from daibiao.matters.reworking import reopen_opinion
+from daibiao.matters.steps import WORKFLOWS
 from daibiao.matters.steps.step import Step, StepGone
-from daibiao.matters.telling_deputies import tell_of_result
-from daibiao.matters.telling_units import tell_of_opinion
+from daibiao.matters.telling_deputies import notify_of_result
+from daibiao.matters.telling_units import notify_unit_of_opinion
 from daibiao.registers.author import Author
 
 TO_A_UNIT = "to-unit"
@@ -39,12 +39,12 @@ def take(
     """
     step.must_be_taken_by(by, known.township.pk)
     stored = lock(entry)
-    if COURSES[entry.slug].state_of(stored.row) not in step.after:
+    if WORKFLOWS[entry.slug].state_of(stored.row) not in step.after:
         raise StepGone(StepGone.__doc__)
     if (entry.slug, step.verb) == (BILLS, LISTS) and (
         why := too_few_signers(stored.row, form.today)
     ):
-        raise NotRight(Typed(dict(form.texts), wrong={WHOLE: Wrong(why)}))
+        raise NotRight(Typed(dict(form.texts), wrong={NON_FIELD: Wrong(why)}))
     empty = [name for name in step.asks if not form.texts.get(name, "").strip()]
     if empty:
         headings = {name: blank_of(entry.slug, name).column.heading for name in empty}
@@ -55,7 +55,7 @@ def take(
     changed = change_row(entry=stored, form=form, known=known, by=by, has_happened=True)
     row = type(stored.row).objects.get(pk=entry.row.pk)
     if (entry.slug, step.verb) in RESULTS:
-        tell_of_result(row)
+        notify_of_result(row)
     if isinstance(row, Opinion):
         _pass_on(row, step, form, by)
     return changed
@@ -68,8 +68,8 @@ def _pass_on(opinion: Opinion, step: Step, form: SentForm, by: Author) -> None:
     )
     if is_rejected and not opinion.reworks.exists():
         on = opinion.told_on or opinion.resulted_on or form.today
-        handle_anew(opinion=opinion, why="反馈时反映人表示不满意", on=on, by=by)
+        reopen_opinion(opinion=opinion, why="反馈时反映人表示不满意", on=on, by=by)
     elif step.verb == TO_A_UNIT:
-        tell_of_opinion(opinion)
+        notify_unit_of_opinion(opinion)
     else:
         notify_holder(opinion, by)

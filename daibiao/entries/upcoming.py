@@ -13,7 +13,7 @@ from daibiao.events.queries import CALLED
 from daibiao.people.models import GroupRole, Person
 from daibiao.people.queries import members_on
 from daibiao.places.models import Township
-from daibiao.registers.due import MOST, Due, day
+from daibiao.registers.due import MAX_ITEMS_PER_KIND, Due, format_month_day
 from daibiao.registers.standing import Standing
 
 SHOWN = 8
@@ -97,11 +97,13 @@ def leaves_to_approve(township: Township, today: date) -> list[Due]:
             row=row.pk,
             title=f"{row.person}请假：{row.event.title}",
             detail=f"{row.reason or row.get_presence_display()} · 还没有人批准",
-            authority=f"{day(row.event.held_on)}以前答复本人",
+            authority=f"{format_month_day(row.event.held_on)}以前答复本人",
             verb="批假",
             blank="approver",
             ends=row.event.held_on,
         )
-        for row in rows.select_related("event", "person").order_by("event__held_on", "pk")[:MOST]
+        for row in rows.select_related("event", "person").order_by("event__held_on", "pk")[
+            :MAX_ITEMS_PER_KIND
+        ]
         if row.event.held_on
     ]

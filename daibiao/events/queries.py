@@ -11,7 +11,7 @@ from django.utils.crypto import constant_time_compare, salted_hmac
 
 from daibiao.events.models import Event, EventKind
 from daibiao.places.models import Township
-from daibiao.registers.due import MOST, SOON, Due, day
+from daibiao.registers.due import MAX_ITEMS_PER_KIND, SOON, Due, format_month_day
 from daibiao.registers.register import Register
 from daibiao.registers.standing import Standing
 
@@ -68,20 +68,26 @@ def _of_book(book: Announced, township: Township, today: date) -> Iterator[Due]:
         event__standing=Standing.PLANNED,
         event__held_on__lte=today + near,
     )
-    for row in rows.select_related("event__home").order_by("event__held_on", "pk")[:MOST]:
+    for row in rows.select_related("event__home").order_by("event__held_on", "pk")[
+        :MAX_ITEMS_PER_KIND
+    ]:
         yield _due(book, row.pk, row.event.held_on, row.event.title, today)  # type: ignore[attr-defined]
 
 
 def _due(book: Announced, row: int, held_on: date, title: str, today: date) -> Due:
     past = held_on < today
     notice = held_on - timedelta(days=book.notice_days)
-    say = f"应在{day(notice)}前公告（提前{book.notice_days}天）" if book.notice_days else "已安排"
+    say = (
+        f"应在{format_month_day(notice)}前公告（提前{book.notice_days}天）"
+        if book.notice_days
+        else "已安排"
+    )
     return Due(
         kind=f"announced.{book.register.slug}",
         register=book.register.slug,
         row=row,
         title=f"{title}，日子过了还没有登记" if past else title,
-        detail=f"{book.what} · {day(held_on)}" + ("" if past else f" · {say}"),
+        detail=f"{book.what} · {format_month_day(held_on)}" + ("" if past else f" · {say}"),
         authority=PLANNED if past else book.notice_source or PLANNED,
         verb=book.verb,
         began=notice if book.notice_days else None,

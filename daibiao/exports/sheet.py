@@ -16,18 +16,18 @@ from daibiao.exports.rows import namesakes, rows_of, stream
 from daibiao.exports.showing import Showing
 from daibiao.lib.masks import mask_phones
 from daibiao.lib.refusal import Refused
-from daibiao.lib.sheets.table import Look, SheetColumn, SheetRow, SheetTable, write
+from daibiao.lib.sheets.table import CellFormat, SheetColumn, SheetRow, SheetTable, write
 from daibiao.lib.whole_file import write_whole
 from daibiao.places.models import Township
 from daibiao.registers.columns import Column, Kind
 from daibiao.registers.register import Register
 
 LOOKS = {
-    Kind.NUMBER: Look.NUMBER,
-    Kind.MONEY: Look.MONEY,
-    Kind.DATE: Look.DAY,
-    Kind.PHONE: Look.CODE,
-    Kind.ID_NUMBER: Look.CODE,
+    Kind.NUMBER: CellFormat.NUMBER,
+    Kind.MONEY: CellFormat.MONEY,
+    Kind.DATE: CellFormat.DAY,
+    Kind.PHONE: CellFormat.CODE,
+    Kind.ID_NUMBER: CellFormat.CODE,
 }
 WIDTHS = {
     Kind.NUMBER: 9,
@@ -40,7 +40,7 @@ WIDTHS = {
     Kind.VILLAGES: 28,
 }
 USUAL_WIDTH = 13
-NUMBERED = SheetColumn(heading="序号", look=Look.NUMBER, width=6)
+NUMBERED = SheetColumn(heading="序号", look=CellFormat.NUMBER, width=6)
 
 
 class UnknownRegister(Refused):
@@ -156,7 +156,7 @@ def sheet_column(column: Column, **more: Any) -> SheetColumn:
     unit = "（元）" if column.kind is Kind.MONEY else ""
     return SheetColumn(
         heading=column.heading + unit,
-        look=LOOKS.get(column.kind, Look.TEXT),
+        look=LOOKS.get(column.kind, CellFormat.TEXT),
         width=WIDTHS.get(column.kind, USUAL_WIDTH),
         **more,
     )

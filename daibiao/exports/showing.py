@@ -14,7 +14,7 @@ from django.db.models import Manager, Model
 from daibiao.lib.sheets.table import Cell
 from daibiao.people.models import Person
 from daibiao.registers.columns import Column, Kind
-from daibiao.registers.joined import Former
+from daibiao.registers.joined import FormerMember
 
 NOBODY = "—"
 # in these columns an empty cell under a filled one may mean "as above" to a reader
@@ -55,7 +55,7 @@ class Showing:
         return "、".join(map(self._named, values))
 
     def _named(self, value: Any) -> str:
-        if isinstance(value, Former):
+        if isinstance(value, FormerMember):
             return f"{self._named(value.who)}（已离任）"
         return self.person(value) if isinstance(value, Person) else str(value)
 

@@ -15,7 +15,7 @@ from daibiao.people.models import Person
 from daibiao.places.models import Home
 from daibiao.registers.actions import save, save_new
 from daibiao.registers.author import Author
-from daibiao.registers.due import day as in_short
+from daibiao.registers.due import format_month_day as in_short
 from daibiao.registers.recording import record_all
 from daibiao.registers.standing import Standing
 

@@ -18,7 +18,7 @@ from daibiao.households.models import (
 from daibiao.people.models import Person
 from daibiao.registers.actions import save
 from daibiao.registers.author import Author
-from daibiao.registers.linking import put
+from daibiao.registers.linking import save_if_changed
 
 
 @transaction.atomic
@@ -56,7 +56,7 @@ def pass_on(
     same = next((one for one in now if one.deputy_id == deputy.pk), None)
     pairing = same or Pairing(household=household, deputy=deputy, beside=beside, since=on)
     pairing.beside = pairing.beside and beside
-    put(pairing, household.township_id, by)
+    save_if_changed(pairing, household.township_id, by)
     return pairing
 
 

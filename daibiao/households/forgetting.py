@@ -11,7 +11,7 @@ from daibiao.files.queries import files_of
 from daibiao.households.models import AssistancePlan, Household, Visit
 from daibiao.registers.actions import save
 from daibiao.registers.author import Author
-from daibiao.registers.masking import NOBODY
+from daibiao.registers.masking import ANONYMOUS
 from daibiao.registers.voiding import NeedsReason
 
 GONE = "（已删除）"
@@ -33,7 +33,7 @@ def forget(*, household: Household, reason: str, by: Author) -> int:
     by.must_write(household.township_id)
     if not reason.strip():
         raise NeedsReason(NeedsReason.__doc__)
-    nobody = f"{NOBODY}{household.pk}号"
+    nobody = f"{ANONYMOUS}{household.pk}号"
     visits = Visit.objects.filter(household=household)
     plans = AssistancePlan.objects.filter(household=household).prefetch_related("measures")
     rows: list[About] = [*visits, *plans, household]

@@ -15,7 +15,7 @@ from daibiao.households.kinds.pairings import in_charge, named
 from daibiao.households.models import AssistancePlan, Household, IncomeSurvey, Pairing, Visit
 from daibiao.people.queries import mandates_in_office
 from daibiao.places.models import Township
-from daibiao.registers.due import MOST, Act, Due
+from daibiao.registers.due import MAX_ITEMS_PER_KIND, ActionPage, Due
 from daibiao.registers.standing import Standing
 
 INCOMES = ("wage", "business", "property", "transfer")
@@ -105,7 +105,7 @@ def due(township: Township, today: date) -> list[Due]:
         .values("deputy__name", "deputy")
         .annotate(number=Count("household", distinct=True), first=Min("household"))
     )
-    return [_to_pass_on(row) for row in left.order_by("-number", "deputy")[:MOST]]
+    return [_to_pass_on(row) for row in left.order_by("-number", "deputy")[:MAX_ITEMS_PER_KIND]]
 
 
 def _to_pass_on(row: Mapping[str, Any]) -> Due:
@@ -117,6 +117,6 @@ def _to_pass_on(row: Mapping[str, Any]) -> Due:
         detail="联系户 · 先从这一户换起",
         authority="联系户要有现任代表联系",
         verb="改派",
-        address_of=Act.ROW,
+        address_of=ActionPage.ROW,
         words="待改派",
     )

@@ -1,4 +1,4 @@
-"""The named write of what a deputy wrote down on the way."""
+"""Store a quick note (随手记) from a deputy's phone, once however often it is sent."""
 
 from __future__ import annotations
 
@@ -20,15 +20,14 @@ from daibiao.people.models import Person
 from daibiao.registers.author import Author
 from daibiao.registers.recording import record
 
-HEARD = (FileKind.PICTURE, FileKind.VOICE)
+ACCEPTED_FILE_KINDS = (FileKind.PICTURE, FileKind.VOICE)
 
 
 @dataclass(frozen=True, kw_only=True)
 class Noted:
-    """`key` is the telephone's own number of it; `opinion` what somebody wants done, if anything.
-    `companions` made the visit, or took part in the activity, too.
+    """A note with the unsaved rows that it becomes; `key` is the phone's idempotency key.
 
-    The files hang on each of them: whoever handles it sees what was photographed.
+    `companions` are other deputies at the visit or activity. `files` are attached to every row.
     """
 
     person: Person
@@ -41,56 +40,56 @@ class Noted:
 
 
 def take_down(*, noted: Noted, by: Author) -> Jotting:
-    """Keep it with all its files, or nothing of it; sent again, it is that of the first time.
+    """Store the note and its files atomically; a repeat returns the first jotting.
 
-    Raises ValidationError, NotTaken, NotAllowed.
+    Raises ValidationError, NotTaken or NotAllowed.
     """
-    known = _known(noted)
-    if known is not None:
-        return known
+    existing = _find_existing(noted)
+    if existing is not None:
+        return existing
     for file in noted.files:
-        if kind_of(file.content) not in HEARD:
+        if kind_of(file.content) not in ACCEPTED_FILE_KINDS:
             raise NotTaken("不是照片或录音，请重新选")
     try:
-        return _written(noted, by)
-    except IntegrityError:  # the same came twice at one moment
-        known = _known(noted)
-        if known is None:
+        return _store(noted, by)
+    except IntegrityError:  # a concurrent request stored the same note
+        existing = _find_existing(noted)
+        if existing is None:
             raise
-        return known
+        return existing
 
 
-def _known(noted: Noted) -> Jotting | None:
+def _find_existing(noted: Noted) -> Jotting | None:
     return Jotting.objects.filter(person=noted.person, key=noted.key).first()
 
 
 @transaction.atomic
-def _written(noted: Noted, by: Author) -> Jotting:
+def _store(noted: Noted, by: Author) -> Jotting:
     rows: list[Model] = []
     if noted.visit is not None:
         rows.append(record(row=noted.visit, companions=noted.companions, by=by))
     if noted.activity is not None:
-        rows.append(_taken_part(noted, noted.activity, by))
+        rows.append(_store_activity(noted, noted.activity, by))
     if noted.opinion is not None:
         rows.append(record(row=noted.opinion, by=by))
         notify_holder(noted.opinion, by)
     first, town = rows[0], noted.person.township_id
     for row in rows:
         files = [kept(file, PHONE_SIDE) for file in noted.files]
-        for file in {file.digest: file for file in files}.values():  # the same twice is one
+        for file in {file.digest: file for file in files}.values():  # without duplicates
             hang(attachment=file, row=row, township=town, by=by)
-    # not by `registers`: the telephone's number is for nobody's log
+    # Saved directly, because the idempotency key does not belong in the audit log.
     return Jotting.objects.create(
         person=noted.person, key=noted.key, table=first._meta.label, row=first.pk
     )
 
 
-def _taken_part(noted: Noted, activity: Activity, by: Author) -> Event:
-    """The happening, on which its files hang in the book, too."""
-    came = dict.fromkeys((noted.person, *noted.companions))
-    activity.present = len(came)
+def _store_activity(noted: Noted, activity: Activity, by: Author) -> Event:
+    """Store the activity with its attendance; return its event, which holds the attachments."""
+    participants = dict.fromkeys((noted.person, *noted.companions))
+    activity.present = len(participants)
     lines = [
         Attendance(event=activity.event, person=person, presence=Presence.PRESENT)
-        for person in came
+        for person in participants
     ]
     return record(row=activity, attendances=lines, by=by).event

@@ -1,4 +1,4 @@
-"""What a deputy's telephone has sent, by the number that the telephone gave it."""
+"""Idempotency records for notes sent from deputies' phones."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from daibiao.people.models import Person
 
 
 class Jotting(models.Model):
-    """One sending and the row that it became; `table` and `row` name it."""
+    """Maps a phone's key to the row that the note became."""
 
     person = models.ForeignKey(Person, verbose_name="代表", on_delete=models.CASCADE)
     key = models.CharField("手机上的编号", max_length=64)

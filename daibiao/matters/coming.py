@@ -9,14 +9,15 @@ from typing import Any
 
 from django.db.models import Model
 
-from daibiao.matters.former import FormerWord, former
+from daibiao.matters.former import FormerWord, capture_value
 
 
 @dataclass(frozen=True)
-class Coming:
-    """`column` says something new since `day`; `before` holds what it said until then.
+class DatedField:
+    """Declares that changes of `column` are dated in the field `day`.
 
-    An empty day: it has always said so. Without `before` there is only one word to begin with.
+    An empty date means that it never changed. `before` names the field for the previous value; a
+    column with only one possible initial value needs none.
     """
 
     column: str
@@ -24,20 +25,20 @@ class Coming:
     before: str = ""
 
 
-def note_coming(row: Model, values: Mapping[str, Any], today: date) -> list[FormerWord]:
-    """Note on the row what these values change, on the day that they name or else today.
+def date_changes(row: Model, values: Mapping[str, Any], today: date) -> list[FormerWord]:
+    """Date the row's pending changes by the first date in `values`, or else by `today`.
 
-    What it said until then is given, to be saved with it.
+    Returns the unsaved previous values, to be saved with the row.
     """
-    words = []
-    changes: tuple[Coming, ...] = getattr(row, "COMES_ABOUT", ())
+    former_values = []
+    changes: tuple[DatedField, ...] = getattr(row, "COMES_ABOUT", ())
     on = next((value for value in values.values() if isinstance(value, date)), today)
     for change in changes:
         old = getattr(row, change.column)
         if values.get(change.column, old) == old:
             continue
         if change.before:
-            words.append(former(row, change.column, on))
+            former_values.append(capture_value(row, change.column, on))
             setattr(row, change.before, old)
         setattr(row, change.day, on)
-    return words
+    return former_values

@@ -1,4 +1,4 @@
-"""When a matter is due: the law's months, the office's own days where it has set them."""
+"""Compute deadlines from the law's terms and from local limits."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from datetime import date, timedelta
 
 from daibiao.lib.months import months_after
 from daibiao.places.limits import standard
-from daibiao.registers.due import IN_THE_BOOK, Limits
+from daibiao.registers.due import RECORDED_DEADLINE, Limits
 
 REPLY_MONTHS = "suggestion.reply_months"
 DIFFICULT_MONTHS = "suggestion.difficult_months"
@@ -18,7 +18,7 @@ TOLD_BACK_DAYS = "opinion.told_back_days"
 REWORK_DAYS = "opinion.rework_days"
 FINISH_MONTHS = "dispute.finish_months"
 
-# how long a result takes where the place has set nothing: proposed, never counted by itself
+# By route: the local limit's code, and the default days if it is not set.
 USUAL_DAYS = {"village": (VILLAGE_DAYS, 15), "township": (TOWNSHIP_DAYS, 30)}
 HAND_OVER_LAW = "代表法第五十一条第一款"
 STANDARD = standard(
@@ -36,19 +36,19 @@ STANDARD = standard(
 )
 
 
-def reply_due(handed_over: date, written: date | None, limits: Limits) -> tuple[date, str]:
-    """The day and its rule: the book's own day, but never beyond the law's longest term."""
+def reply_due(handed_over: date, entered: date | None, limits: Limits) -> tuple[date, str]:
+    """Return a reply's deadline and its authority; `entered` wins up to the legal maximum."""
     usual, longest = limits[REPLY_MONTHS], limits[DIFFICULT_MONTHS]
     by_law, at_most = (months_after(handed_over, limit.number) for limit in (usual, longest))
-    if written is None or written == by_law:
+    if entered is None or entered == by_law:
         return by_law, f"{usual.number}个月内答复（{usual.source}）"
-    if written >= at_most:
+    if entered >= at_most:
         return at_most, f"疑难的{longest.number}个月内答复（{longest.source}）"
-    return written, f"{IN_THE_BOOK}；{usual.source}"
+    return entered, f"{RECORDED_DEADLINE}；{usual.source}"
 
 
-def proposed(route: str, handed_over: date, limits: Limits) -> date | None:
-    """The day that a hand-over may ask for; None for a route that nobody here answers for."""
+def propose_deadline(route: str, handed_over: date, limits: Limits) -> date | None:
+    """Return the deadline to propose at hand-over, or None for a route outside the town."""
     if route not in USUAL_DAYS:
         return None
     code, usual = USUAL_DAYS[route]
@@ -56,6 +56,6 @@ def proposed(route: str, handed_over: date, limits: Limits) -> date | None:
 
 
 def days_after(start: date | None, code: str, limits: Limits) -> date | None:
-    """None where nobody has set a number of days."""
+    """Return `start` plus the days of the limit `code`, or None if either is missing."""
     limit = limits.get(code)
     return start + timedelta(days=limit.number) if start and limit else None

@@ -1,7 +1,4 @@
-"""A suggestion before it is the office's: dictated or typed, signed by others, signed and given in.
-
-A draft is a planned row of the book: nothing counts it, no clock runs.
-"""
+"""Draft, co-sign and submit a suggestion. A draft is not counted and has no deadline."""
 
 from __future__ import annotations
 
@@ -11,11 +8,11 @@ from datetime import date
 from django.core.exceptions import ValidationError
 from django.db import transaction
 
-from daibiao.matters.in_session import sits_on
+from daibiao.matters.in_session import is_in_session
 from daibiao.matters.models import Suggestion
 from daibiao.matters.notifying import notify_holder
 from daibiao.matters.numbering import next_number
-from daibiao.matters.taking import at_step
+from daibiao.matters.taking import lock_for_step
 from daibiao.people.models import Person
 from daibiao.people.queries import members_on
 from daibiao.registers.actions import delete, save, save_new
@@ -27,18 +24,18 @@ from daibiao.registers.standing import Standing
 def cosign(
     *, paper: Suggestion, persons: Collection[Person], until: date | None, on: date, by: Author
 ) -> None:
-    """Exactly these deputies sign with the first one, until the last day of the window."""
-    paper = at_step(paper, "cosign", by)
-    had = {person.pk for person in paper.cosponsors.all()}
-    new = [person for person in persons if person.pk not in had]
+    """Replace the co-signers with `persons`, and set the last day for co-signing."""
+    paper = lock_for_step(paper, "cosign", by)
+    existing = {person.pk for person in paper.cosponsors.all()}
+    new = [person for person in persons if person.pk not in existing]
     if new and paper.cosign_until and on > paper.cosign_until and on > (until or on):
         raise ValidationError({"persons": "附议已经截止。要再加人，先把截止日期往后改。"})
     if new and until and on > until:
         raise ValidationError({"until": "附议截止日期已经过了，加不了人。"})
-    must_be_in_office(new, paper, on)
+    validate_cosigners(new, paper, on)
     links = Suggestion.cosponsors.through
-    gone = links.objects.filter(suggestion=paper).exclude(person__in=persons)
-    delete(rows=gone, township=paper.township_id, by=by, verb="unsign")
+    removed = links.objects.filter(suggestion=paper).exclude(person__in=persons)
+    delete(rows=removed, township=paper.township_id, by=by, verb="unsign")
     rows = [links(suggestion=paper, person=person) for person in new]
     save_new(rows=rows, township=paper.township_id, by=by)
     if paper.cosign_until != until:
@@ -47,12 +44,9 @@ def cosign(
 
 
 @transaction.atomic
-def cosign_oneself(*, paper: Suggestion, person: Person, on: date, by: Author) -> bool:
-    """A deputy signs with the first one, or takes that back, while the window is open.
-
-    Gives whether they have signed now.
-    """
-    paper = at_step(paper, "cosign", by)
+def toggle_signature(*, paper: Suggestion, person: Person, on: date, by: Author) -> bool:
+    """Add or remove the deputy's signature; return whether they are now a co-signer."""
+    paper = lock_for_step(paper, "cosign", by)
     if paper.cosign_until is None or on > paper.cosign_until:
         raise ValidationError("附议已经截止。")
     links = Suggestion.cosponsors.through
@@ -60,42 +54,44 @@ def cosign_oneself(*, paper: Suggestion, person: Person, on: date, by: Author) -
     if mine.exists():
         delete(rows=mine, township=paper.township_id, by=by, verb="unsign")
         return False
-    must_be_in_office([person], paper, on)
+    validate_cosigners([person], paper, on)
     link = links(suggestion=paper, person=person)
     save_new(rows=[link], township=paper.township_id, by=by)
     return True
 
 
 @transaction.atomic
-def draft(*, paper: Suggestion, on: date, by: Author) -> Suggestion:
-    """A deputy writes down what they want to propose; nothing counts it until they sign."""
+def save_draft(*, paper: Suggestion, on: date, by: Author) -> Suggestion:
+    """Save the suggestion as a draft and return it."""
     paper.standing, paper.received_on = Standing.PLANNED, on
     save(row=paper, township=paper.township_id, by=by)
     return paper
 
 
-def must_be_in_office(persons: Collection[Person], paper: Suggestion, on: date) -> None:
-    """Only deputies sign, and the first one signs once. Raises ValidationError."""
+def validate_cosigners(persons: Collection[Person], paper: Suggestion, on: date) -> None:
+    """Raise ValidationError if a co-signer is not in office or is the lead deputy."""
     members = set(members_on(on, paper.township).values_list("pk", flat=True))
-    out = [person.name for person in persons if person.pk not in members]
-    if out:
-        raise ValidationError({"persons": f"{'、'.join(out)}不是在任的本级代表，不能附议。"})
+    not_in_office = [person.name for person in persons if person.pk not in members]
+    if not_in_office:
+        raise ValidationError(
+            {"persons": f"{'、'.join(not_in_office)}不是在任的本级代表，不能附议。"}
+        )
     if paper.lead in persons:
         raise ValidationError({"persons": f"{paper.lead}是领衔代表，不用再附议。"})
 
 
 @transaction.atomic
 def submit(*, paper: Suggestion, on: date, by: Author) -> Suggestion:
-    """The deputy has read the whole text and signed it: it stands in the book and has a number."""
-    paper = at_step(paper, "submit", by)
+    """Confirm a signed draft, give it a number and return it."""
+    paper = lock_for_step(paper, "submit", by)
     if paper.lead is None:
         raise ValidationError("先写明领衔代表，由代表签名提出。")
     if paper.lead not in members_on(on, paper.township):
         raise ValidationError(f"{paper.lead}这一天不是在任的本级代表，不能提出代表建议。")
     paper.standing, paper.received_on = Standing.CONFIRMED, on
-    paper.in_session = paper.in_session or sits_on(paper.township, on)
+    paper.in_session = paper.in_session or is_in_session(paper.township, on)
     paper.number = paper.number or next_number(Suggestion, paper.township, on)
-    # the signature under the whole text answers what else would be asked
+    # Signing the whole text confirms any doubts about it.
     save(row=paper, township=paper.township_id, by=by.asked_already(), verb="submit")
     notify_holder(paper, by)
     return paper

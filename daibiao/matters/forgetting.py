@@ -1,4 +1,4 @@
-"""Somebody who spoke asks to be forgotten: the matter stays and is counted, the person goes."""
+"""Remove a speaker's personal data on request; the opinion stays and is counted."""
 
 from __future__ import annotations
 
@@ -14,14 +14,14 @@ from daibiao.lib.masks import mask_number
 from daibiao.matters.kinds.opinions import Opinion
 from daibiao.registers.actions import save
 from daibiao.registers.author import Author
-from daibiao.registers.masking import NOBODY
+from daibiao.registers.masking import ANONYMOUS
 from daibiao.registers.voiding import NeedsReason
 
 _NUMBER = re.compile(r"\d{7,}")
 
 
-def without_person(opinion: Opinion, text: str) -> str:
-    """The words without the speaker's name, and without any long number."""
+def anonymize_text(opinion: Opinion, text: str) -> str:
+    """Return `text` with the speaker's name replaced and long numbers masked."""
     names = [name for name in (opinion.hidden_speaker, opinion.speaker) if name]
     for name in names:
         text = text.replace(name, "本人")
@@ -30,9 +30,9 @@ def without_person(opinion: Opinion, text: str) -> str:
 
 @transaction.atomic
 def forget_speaker(*, opinion: Opinion, reason: str, by: Author) -> None:
-    """Name, telephone, photographs and voice go, and their words are no longer public.
+    """Remove the name, telephone number, attachments and consent to publication.
 
-    Raises NeedsReason, NotAllowed.
+    Raises NeedsReason or NotAllowed.
     """
     by.must_write(opinion.township_id)
     if not reason.strip():
@@ -40,10 +40,10 @@ def forget_speaker(*, opinion: Opinion, reason: str, by: Author) -> None:
     take_back(row=opinion, on=timezone.localdate(), by=by)
     for file in files_of(opinion):
         take_off(attachment=file, reason=reason, by=by)
-    opinion.content = without_person(opinion, opinion.content)
-    opinion.remark = without_person(opinion, opinion.remark)
+    opinion.content = anonymize_text(opinion, opinion.content)
+    opinion.remark = anonymize_text(opinion, opinion.remark)
     opinion.secret = False
-    opinion.speaker = f"{NOBODY}{opinion.pk}号"
+    opinion.speaker = f"{ANONYMOUS}{opinion.pk}号"
     opinion.phone = opinion.hidden_speaker = opinion.hidden_phone = ""
     by = by.asked_already()
     save(row=opinion, township=opinion.township_id, by=by, verb="forget", why=reason.strip())

@@ -1,4 +1,4 @@
-"""What a row said until a day: a year that is over is counted by the words of its time."""
+"""Dated changes and previous values, so that figures for a past day do not move."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from django.db import models
 
 
 class FormerWord(models.Model):
-    """`row` of `table` said `value` in `column` before `until`; from that day on it says more."""
+    """The `value` that a row's `column` had before the day `until`."""
 
     table = models.CharField("表", max_length=40)
     row = models.BigIntegerField("行编号")
@@ -25,8 +25,8 @@ class FormerWord(models.Model):
         return f"{self.until} {self.value}"
 
 
-def former(row: models.Model, column: str, until: date) -> FormerWord:
-    """What the row says now in that column, to be saved before it says something else."""
+def capture_value(row: models.Model, column: str, until: date) -> FormerWord:
+    """Return an unsaved record of the column's present value; call it before changing that."""
     value = getattr(row, column)
     text = value.isoformat() if isinstance(value, date) else str(value or "")
     return FormerWord(table=row._meta.label, row=row.pk, column=column, value=text, until=until)

@@ -1,4 +1,4 @@
-"""More time as it was asked for: the presidium says yes and nothing else."""
+"""Grant a requested extension for either an opinion or a suggestion."""
 
 from __future__ import annotations
 
@@ -9,16 +9,21 @@ from django.db import transaction
 from daibiao.matters import asking_back, handling
 from daibiao.matters.kinds.handlings import Wish
 from daibiao.matters.models import Opinion, Suggestion
-from daibiao.matters.papers import asked_about, open_requests
+from daibiao.matters.papers import open_opinion_requests, open_requests
 from daibiao.matters.steps.step import StepGone
 from daibiao.registers.author import Author
 
 
 @transaction.atomic
-def grant_longer(*, matter: Suggestion | Opinion, on: date, by: Author) -> date:
-    """Gives the new day. Raises StepGone where nobody asks, ValidationError, NotAllowed."""
-    asked = asked_about(matter) if isinstance(matter, Opinion) else open_requests(matter)
-    request = asked.filter(wish=Wish.LONGER).last()
+def grant_extension(*, matter: Suggestion | Opinion, on: date, by: Author) -> date:
+    """Move the deadline to the requested date and return that.
+
+    Raises StepGone if there is no request, ValidationError or NotAllowed.
+    """
+    requests = (
+        open_opinion_requests(matter) if isinstance(matter, Opinion) else open_requests(matter)
+    )
+    request = requests.filter(wish=Wish.LONGER).last()
     if request is None or request.until is None:
         raise StepGone(StepGone.__doc__)
     if isinstance(matter, Opinion):

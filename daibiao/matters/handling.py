@@ -1,4 +1,4 @@
-"""What the presidium decides and what units do while a suggestion is in hand (代表法 51)."""
+"""Assign a suggestion to units, and decide their requests (代表法 51)."""
 
 from __future__ import annotations
 
@@ -11,13 +11,13 @@ from django.db import transaction
 
 from daibiao.lib.months import months_after
 from daibiao.matters.deadlines import DIFFICULT_MONTHS, REPLY_MONTHS
-from daibiao.matters.former import former
+from daibiao.matters.former import capture_value
 from daibiao.matters.kinds.handlings import Answer, Part, Wish
 from daibiao.matters.models import Handling, Suggestion, UnitRequest
 from daibiao.matters.notifying import notify_holder
 from daibiao.matters.papers import open_requests
-from daibiao.matters.taking import at_step
-from daibiao.matters.telling_units import tell_of_answer, tell_of_suggestion
+from daibiao.matters.taking import lock_for_step
+from daibiao.matters.telling_units import notify_unit_of_decision, notify_units_of_suggestion
 from daibiao.people.models import HandlingUnit
 from daibiao.places.limits import limits_of
 from daibiao.registers.actions import save
@@ -25,46 +25,46 @@ from daibiao.registers.author import Author
 
 
 @dataclass(frozen=True, kw_only=True)
-class Hands:
-    """To whom the presidium gives a suggestion; a unit may be named here for the first time."""
+class Assignment:
+    """The lead and assisting units; unsaved ones are created."""
 
     lead: HandlingUnit
     assisting: Sequence[HandlingUnit] = ()
 
 
 @transaction.atomic
-def give_to_units(
-    *, paper: Suggestion, hands: Hands, on: date, is_difficult: bool = False, by: Author
+def assign_units(
+    *, paper: Suggestion, hands: Assignment, on: date, is_difficult: bool = False, by: Author
 ) -> Suggestion:
-    """The presidium hands over; the clock of three or of six months begins that day."""
-    paper = at_step(paper, "hand-over", by)
+    """Hand the suggestion over and return it; the term of three or six months starts on `on`."""
+    paper = lock_for_step(paper, "hand-over", by)
     if paper.received_on is not None and on < paper.received_on:
         raise ValidationError({"on": "交办日期不能早于收到时间。"})
     code = DIFFICULT_MONTHS if is_difficult else REPLY_MONTHS
     paper.due_on = months_after(on, limits_of(paper.township, on)[code].number)
     paper.handed_over_on = on
-    _give(paper, hands, on, by)
+    _update_handlings(paper, hands, on, by)
     save(row=paper, township=paper.township_id, by=by, verb="hand-over")
     return paper
 
 
 @transaction.atomic
-def reassign(*, paper: Suggestion, hands: Hands, on: date, by: Author) -> Suggestion:
-    """Other units take over. The deputy's clock goes on from the first hand-over."""
-    paper = at_step(paper, "reassign", by)
-    _must_follow(paper, on)
-    _answer(paper, Wish.RETURN, PresidiumAnswer(on), by)
-    _give(paper, hands, on, by)
+def reassign(*, paper: Suggestion, hands: Assignment, on: date, by: Author) -> Suggestion:
+    """Replace the units and return the suggestion; the deadline does not restart."""
+    paper = lock_for_step(paper, "reassign", by)
+    _check_after_hand_over(paper, on)
+    _answer_requests(paper, Wish.RETURN, PresidiumAnswer(on), by)
+    _update_handlings(paper, hands, on, by)
     save(row=paper, township=paper.township_id, by=by, verb="reassign")
     return paper
 
 
-def _give(paper: Suggestion, hands: Hands, on: date, by: Author) -> None:
-    """Units that go on stay as they are, others end that day, new ones begin."""
-    units = [_kept(unit, paper, by) for unit in (hands.lead, *hands.assisting)]
+def _update_handlings(paper: Suggestion, assignment: Assignment, on: date, by: Author) -> None:
+    """Keep, end or create a `Handling` for each unit, and notify the new units."""
+    units = [_ensure_saved(unit, paper, by) for unit in (assignment.lead, *assignment.assisting)]
     if len({unit.pk for unit in units}) < len(units):
         raise ValidationError({"assisting": "主办、协办里同一个单位写了两次。"})
-    parts = {unit.pk: Part.ASSIST if at else Part.LEAD for at, unit in enumerate(units)}
+    parts = {unit.pk: Part.ASSIST if index else Part.LEAD for index, unit in enumerate(units)}
     for handling in handlings_of(paper, by):
         part = parts.pop(handling.unit_id, None)
         if part is None:
@@ -74,7 +74,7 @@ def _give(paper: Suggestion, hands: Hands, on: date, by: Author) -> None:
         else:
             handling.part = part
         save(row=handling, township=paper.township_id, by=by)
-    tell_of_suggestion(paper, [unit for unit in units if unit.pk in parts])
+    notify_units_of_suggestion(paper, [unit for unit in units if unit.pk in parts])
     for unit in units:
         if unit.pk in parts:
             new = Handling(suggestion=paper, unit=unit, part=parts[unit.pk], handed_over_on=on)
@@ -82,14 +82,14 @@ def _give(paper: Suggestion, hands: Hands, on: date, by: Author) -> None:
     paper.lead_unit, paper.assist_unit = units[0], units[1] if len(units) > 1 else None
 
 
-def _kept(unit: HandlingUnit, paper: Suggestion, by: Author) -> HandlingUnit:
+def _ensure_saved(unit: HandlingUnit, paper: Suggestion, by: Author) -> HandlingUnit:
     if not unit.pk:
         save(row=unit, township=paper.township_id, by=by)
     return unit
 
 
 def handlings_of(paper: Suggestion, by: Author) -> list[Handling]:
-    """The units at work; those that the book alone names get their rows now."""
+    """Return the active handlings, creating those of units that only the suggestion names."""
     rows = list(paper.handlings.filter(ended_on=None).select_related("unit"))
     known = {row.unit_id for row in rows}
     for unit, part in (
@@ -106,8 +106,8 @@ def handlings_of(paper: Suggestion, by: Author) -> list[Handling]:
     return rows
 
 
-def part_of(paper: Suggestion, unit: HandlingUnit | None, by: Author) -> Handling:
-    """What this unit does here; None: the lead. Raises ValidationError where it has no part."""
+def find_handling(paper: Suggestion, unit: HandlingUnit | None, by: Author) -> Handling:
+    """Return the handling of `unit`, or of the lead unit for None. Raises ValidationError."""
     for row in handlings_of(paper, by):
         if row.unit == unit or (unit is None and row.part == Part.LEAD):
             return row
@@ -118,15 +118,15 @@ def part_of(paper: Suggestion, unit: HandlingUnit | None, by: Author) -> Handlin
 def accept(
     *, paper: Suggestion, unit: HandlingUnit | None = None, on: date, handler: str, by: Author
 ) -> Handling:
-    part = part_of(at_step(paper, "accept", by), unit, by)
+    part = find_handling(lock_for_step(paper, "accept", by), unit, by)
     part.accepted_on, part.handler = on, handler
     save(row=part, township=paper.township_id, by=by, verb="accept")
     return part
 
 
 @dataclass(frozen=True, kw_only=True)
-class Asked:
-    """What a unit wants of the presidium, and why; `until` where it wants more time."""
+class RequestDetails:
+    """A unit's request: for an extension if `until` is set, otherwise to return the matter."""
 
     reason: str
     on: date
@@ -134,18 +134,18 @@ class Asked:
 
 
 @transaction.atomic
-def ask(
-    *, paper: Suggestion, unit: HandlingUnit | None = None, asked: Asked, by: Author
+def submit_unit_request(
+    *, paper: Suggestion, unit: HandlingUnit | None = None, asked: RequestDetails, by: Author
 ) -> UnitRequest:
-    """The presidium is asked to take the suggestion back, or for more time before it is due."""
+    """Store and return a unit's request; an extension must be requested before the deadline."""
     wish = Wish.LONGER if asked.until else Wish.RETURN
-    paper = at_step(paper, "ask-longer" if asked.until else "ask-return", by)
+    paper = lock_for_step(paper, "ask-longer" if asked.until else "ask-return", by)
     if asked.until:
-        _must_be_later(paper, asked.until)
+        _check_extension(paper, asked.until)
         if paper.due_on and asked.on > paper.due_on:
             raise ValidationError({"until": "已经过了答复期限，不能再申请延期，请尽快答复。"})
     request = UnitRequest(
-        handling=part_of(paper, unit, by),
+        handling=find_handling(paper, unit, by),
         wish=wish,
         reason=asked.reason,
         asked_on=asked.on,
@@ -156,8 +156,8 @@ def ask(
     return request
 
 
-def _must_be_later(paper: Suggestion, until: date) -> None:
-    """The law gives six months from the hand-over at most."""
+def _check_extension(paper: Suggestion, until: date) -> None:
+    """Raise ValidationError unless `until` lies after the deadline and within the legal maximum."""
     handed = paper.handed_over_on or until
     limit = limits_of(paper.township, handed)[DIFFICULT_MONTHS]
     last = months_after(handed, limit.number)
@@ -170,42 +170,44 @@ def _must_be_later(paper: Suggestion, until: date) -> None:
 
 @transaction.atomic
 def extend(*, paper: Suggestion, until: date, on: date, by: Author) -> Suggestion:
-    """The presidium gives more time, asked or not."""
-    paper = at_step(paper, "extend", by)
-    _must_follow(paper, on)
-    _must_be_later(paper, until)
-    save(row=former(paper, "due_on", on), township=paper.township_id, by=by)
+    """Move the deadline, with or without a request, and return the suggestion."""
+    paper = lock_for_step(paper, "extend", by)
+    _check_after_hand_over(paper, on)
+    _check_extension(paper, until)
+    save(row=capture_value(paper, "due_on", on), township=paper.township_id, by=by)
     paper.due_on = until
     save(row=paper, township=paper.township_id, by=by, verb="extend")
-    _answer(paper, Wish.LONGER, PresidiumAnswer(on), by)
+    _answer_requests(paper, Wish.LONGER, PresidiumAnswer(on), by)
     return paper
 
 
 @transaction.atomic
 def refuse(*, paper: Suggestion, words: str, on: date, by: Author) -> None:
-    """The unit goes on as before."""
-    paper = at_step(paper, "refuse", by)
-    _must_follow(paper, on)
-    _answer(paper, None, PresidiumAnswer(on, words), by)
+    """Refuse all open requests, with `words` as the reason."""
+    paper = lock_for_step(paper, "refuse", by)
+    _check_after_hand_over(paper, on)
+    _answer_requests(paper, None, PresidiumAnswer(on, words), by)
 
 
-def _must_follow(paper: Suggestion, on: date) -> None:
+def _check_after_hand_over(paper: Suggestion, on: date) -> None:
     if paper.handed_over_on and on < paper.handed_over_on:
         raise ValidationError({"on": "主席团决定的日期不能早于交办日期。"})
 
 
 @dataclass(frozen=True)
 class PresidiumAnswer:
-    """When the presidium answered, and its words."""
+    """The date and explanation of the presidium's decision."""
 
     on: date
     words: str = ""
 
 
-def _answer(paper: Suggestion, granted: Wish | None, decision: PresidiumAnswer, by: Author) -> None:
-    """Answer all open requests: those for what was granted with yes, the others with no."""
+def _answer_requests(
+    paper: Suggestion, granted: Wish | None, decision: PresidiumAnswer, by: Author
+) -> None:
+    """Grant the open requests of the kind `granted`, and refuse the others."""
     for request in open_requests(paper):
         request.answer = Answer.GRANTED if request.wish == granted else Answer.REFUSED
         request.answered_on, request.words = decision.on, decision.words
         save(row=request, township=paper.township_id, by=by, verb="answer")
-        tell_of_answer(paper, request.handling.unit, request)
+        notify_unit_of_decision(paper, request.handling.unit, request)

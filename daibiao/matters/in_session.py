@@ -1,4 +1,4 @@
-"""Suggestions that were given in at a session: 会上提出."""
+"""Suggestions submitted during a session (会上提出)."""
 
 from __future__ import annotations
 
@@ -13,18 +13,20 @@ from daibiao.registers.actions import save
 from daibiao.registers.author import Author
 from daibiao.registers.standing import Standing
 
-STANDS = (Standing.PLANNED, Standing.CONFIRMED)
+ACTIVE_STANDINGS = (Standing.PLANNED, Standing.CONFIRMED)
 
 
-def sits_on(township: Township, on: date) -> bool:
+def is_in_session(township: Township, on: date) -> bool:
     """Whether the congress is in session that day."""
-    sessions = Event.objects.filter(township=township, kind=EventKind.SESSION, standing__in=STANDS)
+    sessions = Event.objects.filter(
+        township=township, kind=EventKind.SESSION, standing__in=ACTIVE_STANDINGS
+    )
     until = Q(ended_on__gte=on) | Q(ended_on=None, held_on=on)
     return sessions.filter(until, held_on__lte=on).exists()
 
 
-def given_at(event: Event) -> QuerySet[Suggestion]:
-    """Of the days of a session; what the book calls 会下 is not among them."""
+def suggestions_of_session(event: Event) -> QuerySet[Suggestion]:
+    """Return the suggestions received during the session, except those marked 会下."""
     first = event.held_on or date.min
     return Suggestion.objects.filter(
         Q(in_session=None) | Q(in_session=True),
@@ -34,9 +36,9 @@ def given_at(event: Event) -> QuerySet[Suggestion]:
     )
 
 
-def note_given(*, event: Event, by: Author) -> int:
-    """Their book says from now on that they are of the session. Raises NotAllowed."""
-    rows = list(given_at(event).filter(in_session=None))
+def mark_in_session(*, event: Event, by: Author) -> int:
+    """Mark the session's unmarked suggestions as 会上; return their number. Raises NotAllowed."""
+    rows = list(suggestions_of_session(event).filter(in_session=None))
     by = by.asked_already()
     for row in rows:
         row.in_session = True

@@ -1,4 +1,4 @@
-"""Tell the holder of a matter that it is their turn. Imports never call this."""
+"""Notify holders, units and deputies of a matter's progress. Imports never call this."""
 
 from __future__ import annotations
 
@@ -7,14 +7,14 @@ from contextlib import contextmanager
 
 from django.utils import timezone
 
-from daibiao.matters.forgetting import without_person
+from daibiao.matters.forgetting import anonymize_text
 from daibiao.matters.models import Opinion, Suggestion
 from daibiao.matters.status import OFFICE, Terms, status_of
 from daibiao.messages.actions import tell
 from daibiao.messages.models import Notice
 from daibiao.messages.recipients import accounts_of
 from daibiao.registers.author import Author
-from daibiao.registers.due import day, short
+from daibiao.registers.due import format_month_day, shorten
 from daibiao.registers.status import Holder, Party
 
 LINKS = {
@@ -32,11 +32,11 @@ def link_for(party: Party, register: str, row: int | None) -> str:
     return LINKS.get((party, register), fallback).format(row)
 
 
-def quoted(matter: Opinion | Suggestion) -> str:
+def quote_title(matter: Opinion | Suggestion) -> str:
     """Return the title in quotation marks, without the speaker's name or telephone."""
     if isinstance(matter, Suggestion):
-        return f"《{short(matter.title)}》"
-    return f"“{short(without_person(matter, matter.content)).rstrip('。，；')}”"
+        return f"《{shorten(matter.title)}》"
+    return f"“{shorten(anonymize_text(matter, matter.content)).rstrip('。，；')}”"
 
 
 def notify_holder(matter: Opinion | Suggestion, by: Author, *, also: Holder | None = None) -> None:
@@ -47,9 +47,9 @@ def notify_holder(matter: Opinion | Suggestion, by: Author, *, also: Holder | No
     if status.holder is None or status.due is None:
         return
     due = status.due
-    until = due.marked(f"于{day(due.ends)}前") if due.ends else "尽快"
-    title = f"{town.name}{matter._meta.verbose_name}{quoted(matter)}"
-    words = f"{title}：{status.state}。请{status.holder}{until}办理。"
+    until = due.marked(f"于{format_month_day(due.ends)}前") if due.ends else "尽快"
+    title = f"{town.name}{matter._meta.verbose_name}{quote_title(matter)}"
+    message = f"{title}：{status.state}。请{status.holder}{until}办理。"
     notified = {by.user}
     for holder in filter(
         None, (status.holder if accounts_of(status.holder, town) else OFFICE, also)
@@ -57,7 +57,7 @@ def notify_holder(matter: Opinion | Suggestion, by: Author, *, also: Holder | No
         users = [user for user in accounts_of(holder, town) if user.pk not in notified]
         notified.update(user.pk for user in users)
         link = link_for(holder.party, due.register, due.row)
-        tell(users=users, notice=Notice(township=town, words=words, link=link))
+        tell(users=users, notice=Notice(township=town, words=message, link=link))
 
 
 @contextmanager

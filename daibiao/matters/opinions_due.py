@@ -1,4 +1,4 @@
-"""What is due about people's opinions: to hand over, to answer, to tell back."""
+"""An opinion's deadlines for hand-over, result and feedback."""
 
 from __future__ import annotations
 
@@ -12,9 +12,16 @@ from daibiao.matters import deadlines
 from daibiao.matters.kinds import opinions
 from daibiao.matters.kinds.opinion_words import Result, Route
 from daibiao.matters.kinds.opinions import Opinion
-from daibiao.matters.steps.opinions import OfOpinion, state_of_opinion
+from daibiao.matters.steps.opinions import OpinionState, state_of_opinion
 from daibiao.places.models import Township
-from daibiao.registers.due import IN_THE_BOOK, MOST, Due, Limits, day, short
+from daibiao.registers.due import (
+    MAX_ITEMS_PER_KIND,
+    RECORDED_DEADLINE,
+    Due,
+    Limits,
+    format_month_day,
+    shorten,
+)
 from daibiao.registers.standing import Standing
 
 HANDLED_HERE = (Route.VILLAGE, Route.TOWNSHIP)
@@ -26,53 +33,53 @@ ANSWERED = (Result.CLOSED, Result.CANNOT)
 
 
 def not_yet(path: str, today: date) -> Q:
-    """Not done by that day: the books are read as they stood on it."""
+    """Match rows whose date at `path` is empty or after `today`."""
     return Q(**{f"{path}__isnull": True}) | Q(**{f"{path}__gt": today})
 
 
-def next_of_opinion(opinion: Opinion, today: date, limits: Limits) -> Due | None:
+def next_opinion_deadline(opinion: Opinion, today: date, limits: Limits) -> Due | None:
     state, route = state_of_opinion(opinion), opinion.route
-    if state is OfOpinion.RESULTED and route in HANDLED_HERE:
-        return _tell_back(opinion, opinion.resulted_on or today, limits)
-    if state is OfOpinion.HANDLED and (opinion.due_on or ANSWER_DAYS.get(route) in limits):
-        return _answer(opinion, limits)
-    waits = state is OfOpinion.ROUTED and route == Route.TOWNSHIP
-    return _hand_over(opinion, limits) if waits and deadlines.HAND_OVER_DAYS in limits else None
+    if state is OpinionState.RESULTED and route in HANDLED_HERE:
+        return _feedback_due(opinion, opinion.resulted_on or today, limits)
+    if state is OpinionState.HANDLED and (opinion.due_on or ANSWER_DAYS.get(route) in limits):
+        return _answer_due(opinion, limits)
+    waits = state is OpinionState.ROUTED and route == Route.TOWNSHIP
+    return _hand_over_due(opinion, limits) if waits and deadlines.HAND_OVER_DAYS in limits else None
 
 
-def _opinions(township: Township, today: date, **asked: Any) -> QuerySet[Opinion]:
+def _opinions(township: Township, today: date, **filters: Any) -> QuerySet[Opinion]:
     return Opinion.objects.filter(
         township=township,
         standing=Standing.CONFIRMED,
         received_on__lte=today,
-        **asked,
+        **filters,
     )
 
 
-def _handled(township: Township, today: date, **asked: Any) -> QuerySet[Opinion]:
-    """One of each matter, however many people raised it."""
-    return _opinions(township, today, merged_into=None, **asked)
+def _main_opinions(township: Township, today: date, **filters: Any) -> QuerySet[Opinion]:
+    """Return the matching opinions that are not merged into another."""
+    return _opinions(township, today, merged_into=None, **filters)
 
 
-def _of_opinion(opinion: Opinion, **fields: Any) -> Due:
+def _build_due(opinion: Opinion, **fields: Any) -> Due:
     return Due(
-        register=opinions.REGISTER.slug, row=opinion.pk, title=short(opinion.content), **fields
+        register=opinions.REGISTER.slug, row=opinion.pk, title=shorten(opinion.content), **fields
     )
 
 
-def to_hand_over(township: Township, today: date, limits: Limits) -> Iterator[Due]:
+def find_hand_overs_due(township: Township, today: date, limits: Limits) -> Iterator[Due]:
     code = deadlines.HAND_OVER_DAYS
     if code not in limits:
         return
-    open_ones = _handled(township, today, route=Route.TOWNSHIP, result=Result.OPEN)
+    open_ones = _main_opinions(township, today, route=Route.TOWNSHIP, result=Result.OPEN)
     rows = open_ones.filter(not_yet("handed_over_on", today)).order_by("received_on", "pk")
-    for opinion in rows.select_related("unit")[:MOST]:
-        yield _lacks_its_day(opinion) if opinion.unit else _hand_over(opinion, limits)
+    for opinion in rows.select_related("unit")[:MAX_ITEMS_PER_KIND]:
+        yield _missing_date_due(opinion) if opinion.unit else _hand_over_due(opinion, limits)
 
 
-def _lacks_its_day(opinion: Opinion) -> Due:
-    """A unit is at work on it already: nothing is late, only its day is not written."""
-    return _of_opinion(
+def _missing_date_due(opinion: Opinion) -> Due:
+    """Return an undated reminder to enter the hand-over date; the unit is already at work."""
+    return _build_due(
         opinion,
         kind="opinion.hand_over",
         detail=f"群众意见 · {opinion.unit}在办，没有写哪天交办",
@@ -84,9 +91,9 @@ def _lacks_its_day(opinion: Opinion) -> Due:
     )
 
 
-def _hand_over(opinion: Opinion, limits: Limits) -> Due:
+def _hand_over_due(opinion: Opinion, limits: Limits) -> Due:
     code = deadlines.HAND_OVER_DAYS
-    return _of_opinion(
+    return _build_due(
         opinion,
         kind="opinion.hand_over",
         detail="群众意见 · 镇级交办的，还没有交办",
@@ -99,20 +106,22 @@ def _hand_over(opinion: Opinion, limits: Limits) -> Due:
     )
 
 
-def to_answer(township: Township, today: date, limits: Limits) -> Iterator[Due]:
-    """Handed over, and the book or a local limit says until when there should be a result."""
+def find_results_due(township: Township, today: date, limits: Limits) -> Iterator[Due]:
+    """Yield the deadlines for results that the record or a local limit sets."""
     routes = [route for route, code in ANSWER_DAYS.items() if code in limits]
-    clock = Q(due_on__isnull=False) | Q(route__in=routes)
-    handed = _handled(township, today, handed_over_on__lte=today, result=Result.OPEN)
-    rows = handed.filter(clock & not_yet("resulted_on", today))
-    for opinion in rows.select_related("unit").order_by("handed_over_on", "pk")[:MOST]:
-        yield _answer(opinion, limits)
+    has_deadline = Q(due_on__isnull=False) | Q(route__in=routes)
+    handed = _main_opinions(township, today, handed_over_on__lte=today, result=Result.OPEN)
+    rows = handed.filter(has_deadline & not_yet("resulted_on", today))
+    for opinion in rows.select_related("unit").order_by("handed_over_on", "pk")[
+        :MAX_ITEMS_PER_KIND
+    ]:
+        yield _answer_due(opinion, limits)
 
 
 def result_due(opinion: Opinion, limits: Limits) -> tuple[date | None, str]:
-    """The day by which there should be a result, and what says so; none where nothing does."""
+    """Return the deadline for the result and its authority, or (None, "")."""
     if opinion.due_on:
-        return opinion.due_on, IN_THE_BOOK
+        return opinion.due_on, RECORDED_DEADLINE
     code = ANSWER_DAYS.get(opinion.route, "")
     if code not in limits:
         return None, ""
@@ -120,9 +129,9 @@ def result_due(opinion: Opinion, limits: Limits) -> tuple[date | None, str]:
     return deadlines.days_after(opinion.handed_over_on, code, limits), rule
 
 
-def _answer(opinion: Opinion, limits: Limits) -> Due:
+def _answer_due(opinion: Opinion, limits: Limits) -> Due:
     ends, rule = result_due(opinion, limits)
-    return _of_opinion(
+    return _build_due(
         opinion,
         kind="opinion.result",
         detail=f"群众意见 · {opinion.unit or opinion.get_route_display()} · 还没有结果",
@@ -135,20 +144,20 @@ def _answer(opinion: Opinion, limits: Limits) -> Due:
     )
 
 
-def to_tell_back(township: Township, today: date, limits: Limits) -> Iterator[Due]:
-    """A result that the person who spoke has not been told."""
+def find_feedback_due(township: Township, today: date, limits: Limits) -> Iterator[Due]:
+    """Yield an item for each result that has not been reported to the speaker."""
     resulted = _opinions(township, today, result__in=ANSWERED, resulted_on__lte=today)
     rows = resulted.filter(not_yet("told_on", today), route__in=HANDLED_HERE)
-    for opinion in rows.order_by("resulted_on", "pk")[:MOST]:
-        yield _tell_back(opinion, opinion.resulted_on or today, limits)
+    for opinion in rows.order_by("resulted_on", "pk")[:MAX_ITEMS_PER_KIND]:
+        yield _feedback_due(opinion, opinion.resulted_on or today, limits)
 
 
-def _tell_back(opinion: Opinion, since: date, limits: Limits) -> Due:
+def _feedback_due(opinion: Opinion, since: date, limits: Limits) -> Due:
     limit = limits.get(deadlines.TOLD_BACK_DAYS)
-    return _of_opinion(
+    return _build_due(
         opinion,
         kind="opinion.tell_back",
-        detail=f"群众意见 · {day(since)}已有结果，尚未反馈反映人",
+        detail=f"群众意见 · {format_month_day(since)}已有结果，尚未反馈反映人",
         authority=f"{limit.number}天内反馈（{limit.source}）"
         if limit
         else "台账“反馈时间”一栏空着",

@@ -1,4 +1,4 @@
-"""Reads beside the books: what a unit has in hand, rounds and promises of suggestions."""
+"""Queries for matters by unit or deputy, and the work items of rounds, requests and promises."""
 
 from __future__ import annotations
 
@@ -27,16 +27,16 @@ from daibiao.matters.models import (
 )
 from daibiao.people.models import HandlingUnit, Person
 from daibiao.places.models import Township
-from daibiao.registers.due import MOST, Act, Due, day, short
+from daibiao.registers.due import MAX_ITEMS_PER_KIND, ActionPage, Due, format_month_day, shorten
 from daibiao.registers.standing import Standing
 
 STATE_RELATIONS = ("rounds", "ratings", "handlings__requests", "handlings__unit")
-PROMISED_SOON = timedelta(days=30)  # a promise of years is not remembered a week before
+PROMISE_NOTICE = timedelta(days=30)  # a week is too short for a long commitment
 
 
 @dataclass(frozen=True)
-class Turn:
-    """One handling from its beginning to the deputy's word; the first has no `round`."""
+class RoundRecord:
+    """One round with its letter and rating; `round` is None for the first."""
 
     number: int
     round: Round | None
@@ -44,41 +44,43 @@ class Turn:
     rating: Rating | None
 
 
-def turns_of(paper: Suggestion) -> list[Turn]:
-    """Nothing where neither words nor a mark of any reply are kept."""
+def load_rounds(paper: Suggestion) -> list[RoundRecord]:
+    """Return the suggestion's rounds in order; empty if it has no letter, rating or round."""
     letters = {letter.round: letter for letter in paper.letters.all()}
     ratings = {rating.round: rating for rating in paper.ratings.all()}
     rounds = {round_.number: round_ for round_ in paper.rounds.all()}
     numbers = sorted({*letters, *ratings, *rounds})
-    return [Turn(n, rounds.get(n), letters.get(n), ratings.get(n)) for n in numbers]
+    return [RoundRecord(n, rounds.get(n), letters.get(n), ratings.get(n)) for n in numbers]
 
 
-def published(township: Township, today: date, lead: Person | None = None) -> QuerySet[Suggestion]:
-    """Answers that everybody may read (代表法 51(3)), the newest first; `letters` come along.
+def published_suggestions(
+    township: Township, today: date, lead: Person | None = None
+) -> QuerySet[Suggestion]:
+    """Return suggestions with public replies (代表法 51(3)), newest first, with their letters.
 
-    `lead`: only to what that deputy proposed.
+    `lead` limits them to one deputy's.
     """
     papers = Suggestion.objects.filter(
         township=township, standing=Standing.CONFIRMED, published_on__lte=today
     )
     papers = papers.filter(lead=lead) if lead else papers
     read = papers.select_related("lead", "lead_unit").prefetch_related("letters")
-    return read.order_by("-published_on", "-pk")[:MOST]
+    return read.order_by("-published_on", "-pk")[:MAX_ITEMS_PER_KIND]
 
 
-def parts_of(paper: Suggestion) -> list[Handling]:
-    """Every unit that has or had the paper, with what it asked."""
+def load_handlings(paper: Suggestion) -> list[Handling]:
+    """Return the present and former handlings, with their requests."""
     return list(paper.handlings.select_related("unit").prefetch_related("requests"))
 
 
 def open_requests(paper: Suggestion) -> QuerySet[UnitRequest]:
-    """What units asked of the presidium and have no answer to, the oldest first."""
+    """Return the unanswered requests about a suggestion, oldest first."""
     asked = UnitRequest.objects.filter(handling__suggestion=paper, answer="")
     return asked.select_related("handling__unit")
 
 
-def asked_about(opinion: Opinion) -> QuerySet[OpinionRequest]:
-    """The same of a resident's opinion."""
+def open_opinion_requests(opinion: Opinion) -> QuerySet[OpinionRequest]:
+    """Return the unanswered requests about an opinion, oldest first."""
     return opinion.requests.filter(answer="").select_related("unit")
 
 
@@ -89,8 +91,8 @@ def assisting_units(paper: Suggestion) -> list[HandlingUnit]:
     return [*units, only] if only is not None and only not in units else units
 
 
-def papers_of_unit(unit: HandlingUnit) -> QuerySet[Suggestion]:
-    """What was handed to the unit and not taken from it again."""
+def suggestions_of_unit(unit: HandlingUnit) -> QuerySet[Suggestion]:
+    """Return the suggestions that are assigned to the unit."""
     mine = Handling.objects.filter(suggestion=OuterRef("pk"), unit=unit)
     named = (Q(lead_unit=unit) | Q(assist_unit=unit)) & ~Exists(mine)
     rows = Suggestion.objects.filter(
@@ -103,8 +105,8 @@ def papers_of_unit(unit: HandlingUnit) -> QuerySet[Suggestion]:
     return rows.select_related("township", "lead", "lead_unit", "assist_unit")
 
 
-def in_hand(township: Township) -> QuerySet[Suggestion]:
-    """Suggestions that wait for the answer of a unit, the one that is due first."""
+def suggestions_awaiting_reply(township: Township) -> QuerySet[Suggestion]:
+    """Return the assigned suggestions without a reply, earliest deadline first."""
     rows = Suggestion.objects.filter(
         township=township,
         standing=Standing.CONFIRMED,
@@ -117,8 +119,8 @@ def in_hand(township: Township) -> QuerySet[Suggestion]:
     return rows.select_related("lead_unit").order_by("due_on", "pk")
 
 
-def papers_for(person: Person, today: date) -> QuerySet[Suggestion]:
-    """What a deputy leads or has signed, and the drafts that wait for signatures."""
+def suggestions_for_deputy(person: Person, today: date) -> QuerySet[Suggestion]:
+    """Return the deputy's own and co-signed suggestions, and drafts open for co-signing."""
     mine = Q(lead=person) | Q(cosponsors=person)
     waits = Q(standing=Standing.PLANNED, cosign_until__gte=today)
     rows = Suggestion.objects.filter(mine | waits, township=person.township_id)
@@ -142,8 +144,8 @@ def with_state_relations(rows: QuerySet[Opinion]) -> QuerySet[Opinion]:
     )
 
 
-def heard_by(person: Person) -> QuerySet[Opinion]:
-    """The words of residents that a deputy handed on, the newest first."""
+def opinions_of_deputy(person: Person) -> QuerySet[Opinion]:
+    """Return the opinions that the deputy received, newest first."""
     heard = Opinion.objects.filter(deputy=person, standing=Standing.CONFIRMED)
     return with_state_relations(heard).order_by("-received_on", "-pk")
 
@@ -156,7 +158,7 @@ def handled_alone() -> Q:
 
 
 def opinions_of_unit(unit: HandlingUnit) -> QuerySet[Opinion]:
-    """What residents said and the office handed to the unit."""
+    """Return the opinions that are assigned to the unit."""
     rows = Opinion.objects.filter(
         handled_alone(),
         unit=unit,
@@ -167,7 +169,7 @@ def opinions_of_unit(unit: HandlingUnit) -> QuerySet[Opinion]:
 
 
 def promises_of(township: Township) -> QuerySet[Commitment]:
-    """Of whichever year, the open ones first."""
+    """Return the town's commitments of all years, open ones first."""
     rows = Commitment.objects.filter(
         suggestion__township=township, suggestion__standing=Standing.CONFIRMED
     )
@@ -176,22 +178,18 @@ def promises_of(township: Township) -> QuerySet[Commitment]:
     )
 
 
-# --- what they wait for
+def find_follow_ups_due(township: Township, today: date) -> Iterator[Due]:
+    """Yield the work items of complaints, further rounds, requests and promises; five queries."""
+    yield from (_build_rating_due(row) for row in _open_complaints(township, today))
+    yield from (_build_round_due(row) for row in _rounds(township, today))
+    yield from (request_due(row) for row in _requests(township, today))
+    yield from (opinion_request_due(row) for row in _opinion_requests(township, today))
+    rows = promises_of(township).filter(done_on=None, due_on__lte=today + PROMISE_NOTICE)
+    yield from (promise_due(row) for row in rows[:MAX_ITEMS_PER_KIND])
 
 
-def waiting(township: Township, today: date) -> Iterator[Due]:
-    """Beside the first reply: who is not satisfied, rounds, answers to units, promises. Five
-    queries."""
-    yield from (_of_rating(row) for row in _unanswered(township, today))
-    yield from (_of_round(row) for row in _rounds(township, today))
-    yield from (of_request(row) for row in _requests(township, today))
-    yield from (of_opinion_request(row) for row in _opinion_requests(township, today))
-    rows = promises_of(township).filter(done_on=None, due_on__lte=today + PROMISED_SOON)
-    yield from (of_promise(row) for row in rows[:MOST])
-
-
-def _unanswered(township: Township, today: date) -> QuerySet[Rating]:
-    """Deputies who were not satisfied, and nobody has had it handled anew."""
+def _open_complaints(township: Township, today: date) -> QuerySet[Rating]:
+    """Return the 不满意 ratings that no new round has followed."""
     later = Round.objects.filter(suggestion=OuterRef("suggestion"), number__gt=OuterRef("round"))
     rows = Rating.objects.filter(
         ~Exists(later),
@@ -202,7 +200,7 @@ def _unanswered(township: Township, today: date) -> QuerySet[Rating]:
         result=Satisfaction.DISSATISFIED,
         said_on__lte=today,
     )
-    return rows.select_related("suggestion")[:MOST]
+    return rows.select_related("suggestion")[:MAX_ITEMS_PER_KIND]
 
 
 def _rounds(township: Township, today: date) -> QuerySet[Round]:
@@ -213,7 +211,7 @@ def _rounds(township: Township, today: date) -> QuerySet[Round]:
         replied_on=None,
         handed_over_on__lte=today,
     )
-    return rows.select_related("suggestion__lead_unit")[:MOST]
+    return rows.select_related("suggestion__lead_unit")[:MAX_ITEMS_PER_KIND]
 
 
 def _requests(township: Township, today: date) -> QuerySet[UnitRequest]:
@@ -226,7 +224,7 @@ def _requests(township: Township, today: date) -> QuerySet[UnitRequest]:
         answer="",
         asked_on__lte=today,
     )
-    return rows.select_related("handling__suggestion", "handling__unit")[:MOST]
+    return rows.select_related("handling__suggestion", "handling__unit")[:MAX_ITEMS_PER_KIND]
 
 
 def _opinion_requests(township: Township, today: date) -> QuerySet[OpinionRequest]:
@@ -237,27 +235,27 @@ def _opinion_requests(township: Township, today: date) -> QuerySet[OpinionReques
         answer="",
         asked_on__lte=today,
     )
-    return rows.select_related("opinion", "unit")[:MOST]
+    return rows.select_related("opinion", "unit")[:MAX_ITEMS_PER_KIND]
 
 
-def of_round(paper: Suggestion) -> Due | None:
+def round_due(paper: Suggestion) -> Due | None:
     last: Round | None = paper.last_round()
-    return None if last is None or last.replied_on else _of_round(last)
+    return None if last is None or last.replied_on else _build_round_due(last)
 
 
-def of_rating(paper: Suggestion) -> Due | None:
+def rating_due(paper: Suggestion) -> Due | None:
     last: Rating | None = [None, *paper.ratings.all()][-1]
-    return _of_rating(last) if last else None
+    return _build_rating_due(last) if last else None
 
 
-def _of_rating(row: Rating) -> Due:
+def _build_rating_due(row: Rating) -> Due:
     paper = row.suggestion
     return Due(
         kind="suggestion.dissatisfied",
         register=suggestions.REGISTER.slug,
         row=paper.pk,
-        title=short(paper.title),
-        detail=f"{day(row.said_on)}代表评价不满意：{short(row.reason)}",
+        title=shorten(paper.title),
+        detail=f"{format_month_day(row.said_on)}代表评价不满意：{shorten(row.reason)}",
         authority="不满意的，由主席团决定重新办理",
         verb="重新办理",
         step="again",
@@ -265,15 +263,15 @@ def _of_rating(row: Rating) -> Due:
     )
 
 
-def _of_round(row: Round) -> Due:
+def _build_round_due(row: Round) -> Due:
     paper = row.suggestion
     return Due(
         kind="suggestion.again",
         register=suggestions.REGISTER.slug,
         row=paper.pk,
-        title=short(paper.title),
+        title=shorten(paper.title),
         detail=f"代表不满意，{paper.lead_unit or '承办单位'}第{row.number}次办理，未再答复",
-        authority=f"{day(row.handed_over_on)}重新交办，限{day(row.due_on)}前再次答复",
+        authority=f"{format_month_day(row.handed_over_on)}重新交办，限{format_month_day(row.due_on)}前再次答复",
         verb="登记答复",
         step="reply",
         began=row.handed_over_on,
@@ -281,41 +279,41 @@ def _of_round(row: Round) -> Due:
     )
 
 
-def of_request(row: UnitRequest) -> Due:
+def request_due(row: UnitRequest) -> Due:
     paper = row.handling.suggestion
     facts = {"kind": "suggestion.request", "register": suggestions.REGISTER.slug}
-    return _asked(row, row=paper.pk, title=short(paper.title), **facts)
+    return _build_request_due(row, row=paper.pk, title=shorten(paper.title), **facts)
 
 
-def of_opinion_request(row: OpinionRequest) -> Due:
+def opinion_request_due(row: OpinionRequest) -> Due:
     facts = {"kind": "opinion.request", "register": opinions.REGISTER.slug}
-    return _asked(row, row=row.opinion_id, title=short(row.opinion.content), **facts)
+    return _build_request_due(row, row=row.opinion_id, title=shorten(row.opinion.content), **facts)
 
 
-def _asked(request: Request, **matter: Any) -> Due:
+def _build_request_due(request: Request, **matter: Any) -> Due:
     is_longer = request.wish == Wish.LONGER
-    until = f"到{day(request.until)}" if request.until else ""
+    until = f"到{format_month_day(request.until)}" if request.until else ""
     return Due(
         **matter,
-        detail=f"{request}{until}：{short(request.reason)}",
-        authority=f"{day(request.asked_on)}申请，由主席团答复",
+        detail=f"{request}{until}：{shorten(request.reason)}",
+        authority=f"{format_month_day(request.asked_on)}申请，由主席团答复",
         verb="同意延期" if is_longer else "调整单位",
         step="extend" if is_longer else "reassign",
         words="待答复",
     )
 
 
-def of_promise(row: Commitment) -> Due:
+def promise_due(row: Commitment) -> Due:
     paper = row.suggestion
     return Due(
         kind="suggestion.promise",
         item=row.pk,
         register=suggestions.REGISTER.slug,
         row=paper.pk,
-        title=short(row.content),
-        detail=f"{paper.lead_unit or '承办单位'}答复《{short(paper.title, 20)}》时的承诺",
+        title=shorten(row.content),
+        detail=f"{paper.lead_unit or '承办单位'}答复《{shorten(paper.title, 20)}》时的承诺",
         authority="答复函里承诺的日期",
         verb="看落实",
-        address_of=Act.ROW,
+        address_of=ActionPage.ROW,
         ends=row.due_on,
     )

@@ -1,4 +1,4 @@
-"""What is due in the books of matters."""
+"""The deadlines that laws and local rules set for suggestions, opinions and disputes."""
 
 from __future__ import annotations
 
@@ -15,67 +15,85 @@ from daibiao.matters.kinds.disputes import SETTLED, Dispute, Outcome
 from daibiao.matters.kinds.opinions import Opinion
 from daibiao.matters.kinds.suggestions import Fate, Suggestion
 from daibiao.matters.opinions_due import (
-    next_of_opinion,
+    find_feedback_due,
+    find_hand_overs_due,
+    find_results_due,
+    next_opinion_deadline,
     not_yet,
-    to_answer,
-    to_hand_over,
-    to_tell_back,
 )
-from daibiao.matters.papers import of_rating, of_round, waiting
-from daibiao.matters.steps.disputes import OfDispute, state_of_dispute
+from daibiao.matters.papers import find_follow_ups_due, rating_due, round_due
+from daibiao.matters.steps.disputes import DisputeState, state_of_dispute
 from daibiao.matters.steps.suggestions import (
-    IN_HAND,
-    UNCONTENT,
-    WAITING,
-    OfSuggestion,
+    AWAITING_HAND_OVER,
+    DISSATISFIED_STATES,
+    IN_FIRST_ROUND,
+    SuggestionState,
     state_of_suggestion,
 )
-from daibiao.matters.telling import anew
+from daibiao.matters.telling import find_reworks_due
 from daibiao.places.models import Township
-from daibiao.registers.due import MOST, SOON, Act, Due, Limits, day, near, short
+from daibiao.registers.due import (
+    MAX_ITEMS_PER_KIND,
+    SOON,
+    ActionPage,
+    Due,
+    Limits,
+    filter_due_by,
+    format_month_day,
+    shorten,
+)
 from daibiao.registers.standing import Standing
 
-ONE_YEAR = 12
+FOLLOW_UP_MONTHS = 12
 
 
 def due(township: Township, today: date, limits: Limits = deadlines.STANDARD) -> list[Due]:
     """Return only the deadlines that a rule sets. A released name; pages use `status.py`."""
     dues: list[Due] = []
     readers: tuple[Callable[[Township, date, Limits], Iterator[Due]], ...]
-    readers = (_papers, to_hand_over, to_answer, to_tell_back, _cases)
+    readers = (
+        _find_suggestions_due,
+        find_hand_overs_due,
+        find_results_due,
+        find_feedback_due,
+        _find_disputes_due,
+    )
     for read in readers:
-        dues += near(read(township, today, limits), today + SOON)
-    return [*dues, *waiting(township, today), *near(anew(township, today), today + SOON)]
+        dues += filter_due_by(read(township, today, limits), today + SOON)
+    return [
+        *dues,
+        *find_follow_ups_due(township, today),
+        *filter_due_by(find_reworks_due(township, today), today + SOON),
+    ]
 
 
 def due_next(row: Any, today: date, limits: Limits) -> Due | None:
-    """What this one matter waits for by a rule; the same as it stands in `due`."""
+    """Return the next deadline that a rule sets for this matter, or None."""
     if isinstance(row, Suggestion):
-        return _next_of_paper(row, limits)
+        return _next_suggestion_deadline(row, limits)
     if isinstance(row, Opinion):
-        return next_of_opinion(row, today, limits)
+        return next_opinion_deadline(row, today, limits)
     if isinstance(row, Dispute):
         state = state_of_dispute(row)
-        if state in {OfDispute.FOUND, OfDispute.OPEN}:
+        if state in {DisputeState.FOUND, DisputeState.OPEN}:
             return _to_settle(row, limits)
-        return _to_visit(row) if state is OfDispute.AGREED else None
+        return _to_visit(row) if state is DisputeState.AGREED else None
     return None
 
 
-def _next_of_paper(paper: Suggestion, limits: Limits) -> Due | None:
-    state = state_of_suggestion(paper)
-    if state in WAITING:
-        return _not_handed_over(paper)
-    if state is OfSuggestion.AGAIN:
-        return of_round(paper)
-    if state in UNCONTENT:
-        return of_rating(paper)
-    handed = paper.handed_over_on
-    return _to_reply(paper, handed, limits) if handed and state in IN_HAND else None
+def _next_suggestion_deadline(suggestion: Suggestion, limits: Limits) -> Due | None:
+    state = state_of_suggestion(suggestion)
+    if state in AWAITING_HAND_OVER:
+        return _not_handed_over(suggestion)
+    if state is SuggestionState.AGAIN:
+        return round_due(suggestion)
+    if state in DISSATISFIED_STATES:
+        return rating_due(suggestion)
+    handed = suggestion.handed_over_on
+    return _to_reply(suggestion, handed, limits) if handed and state in IN_FIRST_ROUND else None
 
 
-def _papers(township: Township, today: date, limits: Limits) -> Iterator[Due]:
-    """Suggestions that wait for the presidium or for their unit."""
+def _find_suggestions_due(township: Township, today: date, limits: Limits) -> Iterator[Due]:
     rows = Suggestion.objects.filter(
         not_yet("replied_on", today) & not_yet("concluded_on", today),
         township=township,
@@ -83,23 +101,23 @@ def _papers(township: Township, today: date, limits: Limits) -> Iterator[Due]:
         fate=Fate.ACCEPTED,
         received_on__lte=today,
     ).select_related("lead_unit")
-    for paper in rows.order_by("handed_over_on", "pk"):
-        if paper.handed_over_on and paper.handed_over_on <= today:
-            yield _to_reply(paper, paper.handed_over_on, limits)
+    for suggestion in rows.order_by("handed_over_on", "pk"):
+        if suggestion.handed_over_on and suggestion.handed_over_on <= today:
+            yield _to_reply(suggestion, suggestion.handed_over_on, limits)
         else:
-            yield _not_handed_over(paper)
+            yield _not_handed_over(suggestion)
 
 
-def _to_reply(paper: Suggestion, handed: date, limits: Limits) -> Due:
-    ends, authority = deadlines.reply_due(handed, paper.due_on, limits)
-    met = "已面商" if paper.consulted_on else "还没有面商"
-    unit = f"{paper.lead_unit or '未写承办单位'}"
+def _to_reply(suggestion: Suggestion, handed: date, limits: Limits) -> Due:
+    ends, authority = deadlines.reply_due(handed, suggestion.due_on, limits)
+    met = "已面商" if suggestion.consulted_on else "还没有面商"
+    unit = f"{suggestion.lead_unit or '未写承办单位'}"
     return Due(
         kind="suggestion.reply",
         register=suggestions.REGISTER.slug,
-        row=paper.pk,
-        title=short(paper.title),
-        detail=f"{_number(paper)} · {unit} · {day(handed)}交办，{met}，未答复",
+        row=suggestion.pk,
+        title=shorten(suggestion.title),
+        detail=f"{_number(suggestion)} · {unit} · {format_month_day(handed)}交办，{met}，未答复",
         authority=authority,
         verb="登记答复",
         blank="replied_on",
@@ -109,14 +127,16 @@ def _to_reply(paper: Suggestion, handed: date, limits: Limits) -> Due:
     )
 
 
-def _not_handed_over(paper: Suggestion) -> Due:
-    received = f"{day(paper.received_on)}收到" if paper.received_on else "已收到"
+def _not_handed_over(suggestion: Suggestion) -> Due:
+    received = (
+        f"{format_month_day(suggestion.received_on)}收到" if suggestion.received_on else "已收到"
+    )
     return Due(
         kind="suggestion.hand_over",
         register=suggestions.REGISTER.slug,
-        row=paper.pk,
-        title=short(paper.title),
-        detail=f"{_number(paper)} · {received}，主席团还没有交办；交办之日起才算答复期限",
+        row=suggestion.pk,
+        title=shorten(suggestion.title),
+        detail=f"{_number(suggestion)} · {received}，主席团还没有交办；交办之日起才算答复期限",
         authority=deadlines.HAND_OVER_LAW,
         verb="交办",
         blank="handed_over_on",
@@ -125,30 +145,32 @@ def _not_handed_over(paper: Suggestion) -> Due:
     )
 
 
-def _number(paper: Suggestion) -> str:
-    return f"第{paper.number}号建议" if paper.number else "代表建议"
+def _number(suggestion: Suggestion) -> str:
+    return f"第{suggestion.number}号建议" if suggestion.number else "代表建议"
 
 
-def _cases(township: Township, today: date, limits: Limits) -> Iterator[Due]:
-    """Disputes that are still open, and agreements of this year that nobody went back to."""
+def _find_disputes_due(township: Township, today: date, limits: Limits) -> Iterator[Due]:
+    """Yield open disputes, and agreements of the last twelve months without a follow-up visit."""
     mine = Dispute.objects.filter(township=township, standing=Standing.CONFIRMED)
-    settled = Q(outcome__in=SETTLED, settled_on__range=(months_after(today, -ONE_YEAR), today))
+    settled = Q(
+        outcome__in=SETTLED, settled_on__range=(months_after(today, -FOLLOW_UP_MONTHS), today)
+    )
     unvisited = settled & not_yet("followed_up_on", today)
     still = Q(outcome=Outcome.OPEN, found_on__lte=today)
     rows = mine.filter(unvisited | still).select_related("village")
-    for case in rows.order_by("found_on", "pk")[:MOST]:
-        yield _to_settle(case, limits) if case.outcome == Outcome.OPEN else _to_visit(case)
+    for dispute in rows.order_by("found_on", "pk")[:MAX_ITEMS_PER_KIND]:
+        yield _to_settle(dispute, limits) if dispute.outcome == Outcome.OPEN else _to_visit(dispute)
 
 
-def _to_settle(case: Dispute, limits: Limits) -> Due:
+def _to_settle(dispute: Dispute, limits: Limits) -> Due:
     limit = limits.get(deadlines.FINISH_MONTHS)
-    found_on = case.found_on
+    found_on = dispute.found_on
     return Due(
         kind="dispute.settle",
         register=disputes.REGISTER.slug,
-        row=case.pk,
-        title=f"{case.called}还在调解",
-        detail=f"矛盾纠纷 · {day(found_on) if found_on else '日期不详'}登记",
+        row=dispute.pk,
+        title=f"{dispute.called}还在调解",
+        detail=f"矛盾纠纷 · {format_month_day(found_on) if found_on else '日期不详'}登记",
         authority=f"{limit.number}个月内（{limit.source}）" if limit else "登记为“正在调解”的",
         verb="登记结果",
         blank="outcome",
@@ -159,18 +181,19 @@ def _to_settle(case: Dispute, limits: Limits) -> Due:
     )
 
 
-def _to_visit(case: Dispute) -> Due:
-    settled = case.settled_on
+def _to_visit(dispute: Dispute) -> Due:
+    settled = dispute.settled_on
     return Due(
         kind="dispute.visit",
         register=disputes.REGISTER.slug,
-        row=case.pk,
-        title=f"{case.called}化解后还没有回访",
-        detail=f"矛盾纠纷 · {day(settled) if settled else ''}达成{case.get_outcome_display()}",
+        row=dispute.pk,
+        title=f"{dispute.called}化解后还没有回访",
+        detail=f"矛盾纠纷 · {format_month_day(settled) if settled else ''}"
+        f"达成{dispute.get_outcome_display()}",
         authority="台账“回访时间”一栏空着",
         verb="登记回访",
         blank="followed_up_on",
         step="visit",
-        address_of=Act.EDIT,
+        address_of=ActionPage.EDIT,
         words="待回访",
     )

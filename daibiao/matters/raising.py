@@ -1,4 +1,4 @@
-"""A villager's words become a deputy's suggestion: with their photographs, and tied to it."""
+"""Turn an opinion into a deputy's suggestion."""
 
 from __future__ import annotations
 
@@ -11,21 +11,23 @@ from daibiao.matters.kinds.suggestions import Suggestion
 from daibiao.registers.actions import save
 from daibiao.registers.author import Author
 
-SAME = ("kind", "name", "words", "digest", "brought", "size", "width", "height")
+COPIED_ATTACHMENT_FIELDS = ("kind", "name", "words", "digest", "brought", "size", "width", "height")
 
 
 def raise_to_suggestion(*, opinion: Opinion, suggestion: Suggestion, by: Author) -> None:
-    """Whoever spoke follows the suggestion by the slip; a matter that has its result keeps it."""
+    """Link the two and copy the attachments; only an open opinion changes its route."""
     town = opinion.township_id
     suggestion.opinion = opinion
     save(row=suggestion, township=town, by=by, verb="arise")
     if opinion.result == Result.OPEN and opinion.route != Route.SUGGESTION:
         opinion.route, opinion.routed_on = Route.SUGGESTION, suggestion.received_on
         save(row=opinion, township=town, by=by, verb="raise")
-    theirs = Attachment.objects.filter(table=Opinion._meta.label, row=opinion.pk)
-    for attachment in theirs.order_by("pk"):
-        copy = Attachment(**{field: getattr(attachment, field) for field in SAME})
+    attachments = Attachment.objects.filter(table=Opinion._meta.label, row=opinion.pk)
+    for attachment in attachments.order_by("pk"):
+        copy = Attachment(
+            **{field: getattr(attachment, field) for field in COPIED_ATTACHMENT_FIELDS}
+        )
         try:
             hang(attachment=copy, row=suggestion, township=town, by=by)
         except NotTaken:
-            return  # as many as a row may have
+            return  # the attachment limit is reached

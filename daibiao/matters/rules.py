@@ -1,4 +1,4 @@
-"""What the law asks of a paper before it is handled."""
+"""Validation of bills, suggestions and opinions: signatures, one matter each, order of dates."""
 
 from __future__ import annotations
 
@@ -25,13 +25,13 @@ NEXT_MATTER = re.compile(
 
 
 def signers_needed(kind: str, deputies: int) -> int:
-    """A fifth is rounded up: of 61 deputies thirteen."""
+    """Return the required number of signers; a fifth is rounded up (13 of 61)."""
     number = SIGNERS[kind][0]
     return -(-deputies // FIFTH) if number is None else number
 
 
-def few_signers(kind: str, signed: int, deputies: int, today: date) -> str:
-    """Empty where enough deputies in office have signed."""
+def warn_of_few_signers(kind: str, signed: int, deputies: int, today: date) -> str:
+    """Return a warning with its article if too few deputies signed, otherwise ""."""
     needed = signers_needed(kind, deputies)
     if signed >= needed:
         return ""
@@ -42,8 +42,8 @@ def few_signers(kind: str, signed: int, deputies: int, today: date) -> str:
     )
 
 
-def several_matters(title: str, content: str) -> str:
-    """一事一议: a warning where a text seems to pass on to another matter."""
+def warn_of_several_matters(title: str, content: str) -> str:
+    """Return a warning if the text seems to raise a second matter (一事一议), otherwise ""."""
     match = NEXT_MATTER.search(f"{title}。{content}")
     if match is None:
         return ""
@@ -52,7 +52,10 @@ def several_matters(title: str, content: str) -> str:
 
 
 def not_before(code: str, first: str, later: str, message: str) -> Check:
-    """Nothing ends before it begins; a month without a day is kept by its first day."""
+    """Return a rule that the date `later` does not precede `first`.
+
+    The first day of the same month passes, because that is how a bare month is stored.
+    """
 
     def holds(row: Any) -> bool:
         ended = getattr(row, later)
@@ -63,14 +66,14 @@ def not_before(code: str, first: str, later: str, message: str) -> Check:
     return Check(level=Level.REFUSE, code=code, fields=(later, first), holds=holds, message=message)
 
 
-def none_before(called: str, **days: str) -> tuple[Check, ...]:
-    """One rule for each day that follows `received_on`, which this book has `called` so."""
+def none_before(received_label: str, **days: str) -> tuple[Check, ...]:
+    """Return a `not_before` rule against `received_on` for each field=label in `days`."""
     return tuple(
         not_before(
             f"{day.removesuffix('_on')}_before_received",
             "received_on",
             day,
-            f"{word}不能早于{called}",
+            f"{label}不能早于{received_label}",
         )
-        for day, word in days.items()
+        for day, label in days.items()
     )

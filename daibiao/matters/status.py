@@ -1,4 +1,4 @@
-"""One answer to "where does this matter stand?", for every page and message."""
+"""The state, holder, next step and deadline of a matter, for every page and message."""
 
 from __future__ import annotations
 
@@ -9,24 +9,29 @@ from django.db.models import Q, QuerySet
 
 from daibiao.lib.workdays import Calendar
 from daibiao.matters import papers
-from daibiao.matters.cases import next_clock
+from daibiao.matters.cases import next_dispute_deadline
 from daibiao.matters.deadlines import USUAL_DAYS
 from daibiao.matters.kinds.disputes import SETTLED, Outcome
 from daibiao.matters.kinds.opinion_words import Result, Route
 from daibiao.matters.kinds.suggestions import Fate
 from daibiao.matters.models import Commitment, Dispute, Opinion, Rework, Suggestion
 from daibiao.matters.queries import due_next
-from daibiao.matters.steps import COURSES
-from daibiao.matters.steps.disputes import OfDispute, state_of_dispute
-from daibiao.matters.steps.opinions import LEFT_BY, TOLD, OfOpinion, state_of_opinion
-from daibiao.matters.steps.suggestions import OfSuggestion, state_of_suggestion
-from daibiao.matters.telling import of_rework
-from daibiao.matters.waiting import waits_next
+from daibiao.matters.steps import WORKFLOWS
+from daibiao.matters.steps.disputes import DisputeState, state_of_dispute
+from daibiao.matters.steps.opinions import (
+    FINAL_STATE_BY_ROUTE,
+    STATE_AFTER_FEEDBACK,
+    OpinionState,
+    state_of_opinion,
+)
+from daibiao.matters.steps.suggestions import SuggestionState, state_of_suggestion
+from daibiao.matters.telling import rework_due
+from daibiao.matters.waiting import next_workday_deadline
 from daibiao.people.models import HandlingUnit, Person
 from daibiao.places.limits import limits_of
 from daibiao.places.models import Township
 from daibiao.places.queries import calendar
-from daibiao.registers.due import Act, Due, Limits, short
+from daibiao.registers.due import ActionPage, Due, Limits, shorten
 from daibiao.registers.standing import Standing
 from daibiao.registers.status import Holder, Party, Status, with_deadline
 
@@ -41,16 +46,16 @@ FEEDBACK_DAYS = 15
 HANDLING_DAYS = 30
 # The next step by state: its kind of deadline, its label and its verb.
 OPINION_STEPS = {
-    OfOpinion.RECEIVED: ("opinion.screen", "定处理方式", ""),
-    OfOpinion.ROUTED: ("opinion.hand_over", "交办", ""),
-    OfOpinion.HANDLED: ("opinion.result", "登记结果", "close"),
-    OfOpinion.RESULTED: ("opinion.tell_back", "登记反馈", "tell"),
+    OpinionState.RECEIVED: ("opinion.screen", "定处理方式", ""),
+    OpinionState.ROUTED: ("opinion.hand_over", "交办", ""),
+    OpinionState.HANDLED: ("opinion.result", "登记结果", "close"),
+    OpinionState.RESULTED: ("opinion.tell_back", "登记反馈", "tell"),
 }
 SUGGESTION_STEPS = {
-    OfSuggestion.REPLIED: ("suggestion.feedback", "登记评价", "rate"),
-    OfSuggestion.RATED: ("suggestion.conclude", "办结", "conclude"),
-    OfSuggestion.DISSATISFIED: ("suggestion.dissatisfied", "重新办理", "again"),
-    OfSuggestion.STILL: ("suggestion.dissatisfied", "重新办理", "again"),
+    SuggestionState.REPLIED: ("suggestion.feedback", "登记评价", "rate"),
+    SuggestionState.RATED: ("suggestion.conclude", "办结", "conclude"),
+    SuggestionState.DISSATISFIED: ("suggestion.dissatisfied", "重新办理", "again"),
+    SuggestionState.STILL: ("suggestion.dissatisfied", "重新办理", "again"),
 }
 
 
@@ -70,22 +75,28 @@ class Terms:
 def status_of(row: Matter, terms: Terms) -> Status:
     """Return the present state of a matter and, while it is open, its holder and next step."""
     if isinstance(row, Commitment):
-        return _promise(row, terms)
+        return _promise_status(row, terms)
     if isinstance(row, Suggestion) and row.standing == Standing.PLANNED:
-        return Status(OfSuggestion.DRAFT, terms.today)
+        return Status(SuggestionState.DRAFT, terms.today)
     if row.standing != Standing.CONFIRMED:
         return Status(row.get_standing_display(), terms.today)
     if isinstance(row, Opinion):
-        return _opinion(row, terms)
-    return _suggestion(row, terms) if isinstance(row, Suggestion) else _dispute(row, terms)
+        return _opinion_status(row, terms)
+    return (
+        _suggestion_status(row, terms)
+        if isinstance(row, Suggestion)
+        else _dispute_status(row, terms)
+    )
 
 
 def open_opinions(rows: QuerySet[Opinion]) -> QuerySet[Opinion]:
     """Narrow to those that may be open, with everything that `status_of` reads."""
-    first_round = Q(result=Result.OPEN, merged_into=None) | Q(result__in=TOLD, told_on=None)
+    first_round = Q(result=Result.OPEN, merged_into=None) | Q(
+        result__in=STATE_AFTER_FEEDBACK, told_on=None
+    )
     later_round = Q(pk__in=Rework.objects.filter(told_on=None).values("opinion"))
     rows = rows.filter(
-        first_round & ~Q(route__in=LEFT_BY) | later_round, standing=Standing.CONFIRMED
+        first_round & ~Q(route__in=FINAL_STATE_BY_ROUTE) | later_round, standing=Standing.CONFIRMED
     )
     return papers.with_state_relations(rows)
 
@@ -102,26 +113,28 @@ def open_disputes(rows: QuerySet[Dispute]) -> QuerySet[Dispute]:
     return rows.select_related("village")
 
 
-def _unit(unit: HandlingUnit | None) -> Holder:
+def _unit_holder(unit: HandlingUnit | None) -> Holder:
     return Holder(Party.UNIT, unit.name, unit.pk) if unit else OFFICE
 
 
-def _deputy(person: Person | None) -> Holder:
+def _deputy_holder(person: Person | None) -> Holder:
     return Holder(Party.DEPUTY, f"{person.name}代表", person.pk) if person else OFFICE
 
 
-def _undated(register: str, row: int, title: str, detail: str, step: tuple[str, str, str]) -> Due:
+def _undated_due(
+    register: str, row: int, title: str, detail: str, step: tuple[str, str, str]
+) -> Due:
     kind, label, verb = step
     return Due(
         kind=kind,
         register=register,
         row=row,
-        title=short(title),
+        title=shorten(title),
         detail=detail,
         authority="台账未填起算日期",
         verb=label,
         step=verb,
-        address_of=Act.ROW,
+        address_of=ActionPage.ROW,
         words="期限待定",
     )
 
@@ -129,39 +142,41 @@ def _undated(register: str, row: int, title: str, detail: str, step: tuple[str, 
 def _handler(row: Opinion) -> Holder:
     """Return who owes the answer, in the first round and in every later one."""
     if row.route == Route.ON_SPOT and row.is_letter and not row.passed_on:
-        return _deputy(row.deputy)
+        return _deputy_holder(row.deputy)
     if row.route == Route.COUNTY:
         return Holder(Party.COUNTY)
     if row.route == Route.VILLAGE and row.unit is None:
         return Holder(Party.OFFICE, f"{row.village or '村组'}（人大办跟踪）")
-    return _unit(row.unit)
+    return _unit_holder(row.unit)
 
 
-def _opinion(row: Opinion, terms: Terms) -> Status:
+def _opinion_status(row: Opinion, terms: Terms) -> Status:
     today, state = terms.today, state_of_opinion(row)
     if (latest := row.latest_round()) is not row:
-        return _rework(row, latest, today)
+        return _rework_status(row, latest, today)
     if state not in OPINION_STEPS:
         return Status(state, today)
-    request = next((asked for asked in row.related("requests") if not asked.answer), None)
-    if request and state is OfOpinion.HANDLED:
+    request = next(
+        (candidate for candidate in row.related("requests") if not candidate.answer), None
+    )
+    if request and state is OpinionState.HANDLED:
         due = with_deadline(
-            papers.of_opinion_request(request), request.asked_on, DECIDING_DAYS, today
+            papers.opinion_request_due(request), request.asked_on, DECIDING_DAYS, today
         )
-        return Status(OfOpinion.ASKED, today, PRESIDIUM, due)
+        return Status(OpinionState.ASKED, today, PRESIDIUM, due)
     holder, start, days = _opinion_turn(row, state)
     due = (
-        waits_next(row, terms.limits, terms.days)
+        next_workday_deadline(row, terms.limits, terms.days)
         or due_next(row, today, terms.limits)
-        or _undated(
+        or _undated_due(
             "opinions", row.pk, row.content, f"群众意见 · {holder} · {state}", OPINION_STEPS[state]
         )
     )
-    if state is OfOpinion.RESULTED and row.resulted_on is None:
+    if state is OpinionState.RESULTED and row.resulted_on is None:
         due = replace(due, ends=None, detail=f"群众意见 · {state}")
-    elif state is OfOpinion.RECEIVED:
+    elif state is OpinionState.RECEIVED:
         due = replace(due, is_new=holder == OFFICE, detail=f"群众意见 · 待{holder}处理")
-    elif state is OfOpinion.ROUTED and row.unit:
+    elif state is OpinionState.ROUTED and row.unit:
         # The unit is at work already, so no rule on handing over has been missed.
         due = replace(
             due, ends=None, verb="补上日期", detail=f"群众意见 · {row.unit}在办，未填交办时间"
@@ -169,48 +184,48 @@ def _opinion(row: Opinion, terms: Terms) -> Status:
     return Status(state, today, holder, with_deadline(due, start or row.received_on, days, today))
 
 
-def _opinion_turn(row: Opinion, state: OfOpinion) -> tuple[Holder, date | None, int]:
+def _opinion_turn(row: Opinion, state: OpinionState) -> tuple[Holder, date | None, int]:
     """Return the holder, since when they hold it, and their default term in days."""
-    if state is OfOpinion.HANDLED:
+    if state is OpinionState.HANDLED:
         return _handler(row), row.handed_over_on, USUAL_DAYS.get(row.route, ("", HANDLING_DAYS))[1]
-    if state is OfOpinion.RESULTED:
+    if state is OpinionState.RESULTED:
         return OFFICE, row.resulted_on, DECIDING_DAYS
-    if state is OfOpinion.RECEIVED and row.is_letter and not row.passed_on:
-        return _deputy(row.deputy), row.received_on, DECIDING_DAYS
+    if state is OpinionState.RECEIVED and row.is_letter and not row.passed_on:
+        return _deputy_holder(row.deputy), row.received_on, DECIDING_DAYS
     return OFFICE, row.routed_on or row.passed_on, DECIDING_DAYS
 
 
-def _rework(row: Opinion, latest: Rework, today: date) -> Status:
+def _rework_status(row: Opinion, latest: Rework, today: date) -> Status:
     if latest.told_on:
-        return Status(TOLD.get(latest.result, OfOpinion.CLOSED), today)
+        return Status(STATE_AFTER_FEEDBACK.get(latest.result, OpinionState.CLOSED), today)
     if latest.resulted_on:
-        due = with_deadline(of_rework(latest), latest.resulted_on, DECIDING_DAYS, today)
-        return Status(OfOpinion.RESULTED, today, OFFICE, due)
-    due = with_deadline(of_rework(latest), latest.asked_on, FEEDBACK_DAYS, today)
+        due = with_deadline(rework_due(latest), latest.resulted_on, DECIDING_DAYS, today)
+        return Status(OpinionState.RESULTED, today, OFFICE, due)
+    due = with_deadline(rework_due(latest), latest.asked_on, FEEDBACK_DAYS, today)
     return Status(REOPENED, today, _handler(row), due)
 
 
-def _suggestion(row: Suggestion, terms: Terms) -> Status:
+def _suggestion_status(row: Suggestion, terms: Terms) -> Status:
     today, state = terms.today, state_of_suggestion(row)
-    if state in COURSES["suggestions"].ends:
+    if state in WORKFLOWS["suggestions"].ends:
         return Status(state, today)
-    if state is OfSuggestion.ASKED:
+    if state is SuggestionState.ASKED:
         request = row.open_request()
-        due = with_deadline(papers.of_request(request), request.asked_on, DECIDING_DAYS, today)
+        due = with_deadline(papers.request_due(request), request.asked_on, DECIDING_DAYS, today)
         return Status(state, today, PRESIDIUM, due)
     holder = {
-        OfSuggestion.HANDLED: _unit(row.lead_unit),
-        OfSuggestion.AGAIN: _unit(row.lead_unit),
-        OfSuggestion.REPLIED: _deputy(row.lead),
-        OfSuggestion.RATED: OFFICE,
+        SuggestionState.HANDLED: _unit_holder(row.lead_unit),
+        SuggestionState.AGAIN: _unit_holder(row.lead_unit),
+        SuggestionState.REPLIED: _deputy_holder(row.lead),
+        SuggestionState.RATED: OFFICE,
     }.get(state, PRESIDIUM)
     by_law = due_next(row, today, terms.limits)
     # A missed legal deadline outranks a local one for an earlier step.
     is_missed = by_law and by_law.ends and by_law.ends < today
     due = (
-        (None if is_missed else waits_next(row, terms.limits, terms.days))
+        (None if is_missed else next_workday_deadline(row, terms.limits, terms.days))
         or by_law
-        or _undated(
+        or _undated_due(
             "suggestions",
             row.pk,
             row.title,
@@ -224,25 +239,25 @@ def _suggestion(row: Suggestion, terms: Terms) -> Status:
     return Status(state, today, holder, with_deadline(due, start, FEEDBACK_DAYS, today))
 
 
-def _dispute(row: Dispute, terms: Terms) -> Status:
+def _dispute_status(row: Dispute, terms: Terms) -> Status:
     today, state = terms.today, state_of_dispute(row)
-    if state in COURSES["disputes"].ends:
+    if state in WORKFLOWS["disputes"].ends:
         return Status(state, today)
     hear_back = ("dispute.hear_back", "登记移交结果", "hear-back")
     due = (
-        next_clock(row, today, terms.limits)
+        next_dispute_deadline(row, today, terms.limits)
         or due_next(row, today, terms.limits)
-        or _undated("disputes", row.pk, row.called, f"矛盾纠纷 · {state}", hear_back)
+        or _undated_due("disputes", row.pk, row.called, f"矛盾纠纷 · {state}", hear_back)
     )
-    start = row.outcome_on if state is OfDispute.TRANSFERRED else row.settled_on
+    start = row.outcome_on if state is DisputeState.TRANSFERRED else row.settled_on
     holder = Holder(Party.OFFICE, f"{row.get_body_display()}（人大办跟踪）" if row.body else "")
     return Status(
         state, today, holder, with_deadline(due, start or row.found_on, HANDLING_DAYS, today)
     )
 
 
-def _promise(row: Commitment, terms: Terms) -> Status:
+def _promise_status(row: Commitment, terms: Terms) -> Status:
     if row.done_on:
         return Status("承诺已兑现", terms.today)
-    due = with_deadline(papers.of_promise(row), None, HANDLING_DAYS, terms.today)
-    return Status("承诺待兑现", terms.today, _unit(row.suggestion.lead_unit), due)
+    due = with_deadline(papers.promise_due(row), None, HANDLING_DAYS, terms.today)
+    return Status("承诺待兑现", terms.today, _unit_holder(row.suggestion.lead_unit), due)

@@ -1,4 +1,4 @@
-"""What the people who spoke still wait for: to be told, or to have it done again."""
+"""Results that have not been reported to their speakers, and the work items of reworks."""
 
 from __future__ import annotations
 
@@ -14,14 +14,14 @@ from daibiao.matters.kinds.reworks import Rework
 from daibiao.places.models import Township
 from daibiao.registers.actions import save
 from daibiao.registers.author import Author
-from daibiao.registers.due import Act, Due, day, short
+from daibiao.registers.due import ActionPage, Due, format_month_day, shorten
 from daibiao.registers.standing import Standing
 
-MOST = 200
+MAX_ROWS = 200
 
 
-def untold(town: Township) -> list[Opinion]:
-    """Opinions with a result that nobody was told yet, by village, the longest waiting first."""
+def find_awaiting_feedback(town: Township) -> list[Opinion]:
+    """Return opinions with an unreported result, by village, the longest waiting first."""
     rows = Opinion.objects.filter(
         township=town,
         standing=Standing.CONFIRMED,
@@ -29,12 +29,12 @@ def untold(town: Township) -> list[Opinion]:
         told_on=None,
     ).exclude(resulted_on=None)
     linked = rows.select_related("village", "deputy", "home")
-    return list(linked.order_by("village", "resulted_on", "pk")[:MOST])
+    return list(linked.order_by("village", "resulted_on", "pk")[:MAX_ROWS])
 
 
 @transaction.atomic
-def tell_all(*, opinions: Iterable[Opinion], told_by: str, on: date, by: Author) -> None:
-    """Raises NotAllowed; then none of them is written."""
+def mark_informed(*, opinions: Iterable[Opinion], told_by: str, on: date, by: Author) -> None:
+    """Record the date and means of feedback on all the opinions. Raises NotAllowed."""
     for row in Opinion.objects.select_for_update().filter(
         pk__in=[opinion.pk for opinion in opinions], told_on=None
     ):
@@ -42,47 +42,47 @@ def tell_all(*, opinions: Iterable[Opinion], told_by: str, on: date, by: Author)
         save(row=row, township=row.township_id, by=by, verb="tell")
 
 
-def anew(township: Township, today: date) -> Iterator[Due]:
-    """Handled anew: a result to come by its own clock, or to be told. One query."""
+def find_reworks_due(township: Township, today: date) -> Iterator[Due]:
+    """Yield a work item for each rework that awaits its result or feedback; one query."""
     rows = Rework.objects.filter(
         opinion__township=township,
         opinion__standing=Standing.CONFIRMED,
         asked_on__lte=today,
         told_on=None,
     )
-    for row in rows.select_related("opinion").order_by("due_on", "pk")[:MOST]:
-        yield of_rework(row)
+    for row in rows.select_related("opinion").order_by("due_on", "pk")[:MAX_ROWS]:
+        yield rework_due(row)
 
 
-def of_rework(row: Rework) -> Due:
-    return _due_telling(row) if row.resulted_on else _resulted(row)
+def rework_due(row: Rework) -> Due:
+    return _feedback_due(row) if row.resulted_on else _result_due(row)
 
 
-def _resulted(row: Rework) -> Due:
+def _result_due(row: Rework) -> Due:
     return Due(
         kind="opinion.anew",
         register=book.REGISTER.slug,
         row=row.opinion_id,
-        title=short(row.opinion.content),
-        detail=f"群众意见 · {day(row.asked_on)}反映人不满意，{row}，还没有结果",
+        title=shorten(row.opinion.content),
+        detail=f"群众意见 · {format_month_day(row.asked_on)}反映人不满意，{row}，还没有结果",
         authority="意见重新办理期限",
         verb="登记结果",
-        address_of=Act.ROW,
+        address_of=ActionPage.ROW,
         began=row.asked_on if row.due_on else None,
         ends=row.due_on,
         words="重新办理",
     )
 
 
-def _due_telling(row: Rework) -> Due:
+def _feedback_due(row: Rework) -> Due:
     return Due(
         kind="opinion.anew_told",
         register=book.REGISTER.slug,
         row=row.opinion_id,
-        title=short(row.opinion.content),
+        title=shorten(row.opinion.content),
         detail=f"群众意见 · {row}已有结果，尚未反馈反映人",
         authority="不满意的，重新办理以后也要反馈",
         verb="反馈本人",
-        address_of=Act.ROW,
+        address_of=ActionPage.ROW,
         words="待反馈",
     )

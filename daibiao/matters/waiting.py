@@ -1,4 +1,4 @@
-"""What waits by a local rule in working days: nothing is due where the place has set no number."""
+"""Deadlines in working days, which apply only where a local rule sets them."""
 
 from __future__ import annotations
 
@@ -9,10 +9,10 @@ from daibiao.lib.workdays import Calendar
 from daibiao.matters.kinds import opinions, suggestions
 from daibiao.matters.kinds.opinions import Opinion
 from daibiao.matters.kinds.suggestions import Suggestion
-from daibiao.matters.steps.opinions import OfOpinion, state_of_opinion
-from daibiao.matters.steps.suggestions import OfSuggestion, state_of_suggestion
+from daibiao.matters.steps.opinions import OpinionState, state_of_opinion
+from daibiao.matters.steps.suggestions import SuggestionState, state_of_suggestion
 from daibiao.places.queries import calendar
-from daibiao.registers.due import Act, Due, Limits, day, short
+from daibiao.registers.due import ActionPage, Due, Limits, format_month_day, shorten
 
 REVIEW = "suggestion.review_workdays"
 CONSULT = "suggestion.consult_workdays"
@@ -20,14 +20,14 @@ FEEDBACK = "suggestion.feedback_workdays"
 SCREEN = "opinion.screen_workdays"
 
 
-def waits_next(row: Any, limits: Limits, days: Calendar | None = None) -> Due | None:
+def next_workday_deadline(row: Any, limits: Limits, days: Calendar | None = None) -> Due | None:
     """Return the deadline that a local rule in working days sets for this matter, if any."""
     if isinstance(row, Suggestion):
-        code, make = OF_STATE.get(state_of_suggestion(row), ("", _review))
+        code, make = RULE_BY_STATE.get(state_of_suggestion(row), ("", _review))
         if code not in limits or (code == CONSULT and row.consulted_on):
             return None
         return make(row, limits, days or calendar())
-    if isinstance(row, Opinion) and state_of_opinion(row) is OfOpinion.RECEIVED:
+    if isinstance(row, Opinion) and state_of_opinion(row) is OpinionState.RECEIVED:
         return _screen(row, limits, days or calendar()) if SCREEN in limits else None
     return None
 
@@ -46,16 +46,21 @@ def _rule(words: str, code: str, limits: Limits) -> str:
     return f"{limits[code].number}个工作日内{words}（{limits[code].source}）"
 
 
-def _of_paper(paper: Suggestion, **fields: Any) -> Due:
-    return Due(register=suggestions.REGISTER.slug, row=paper.pk, title=short(paper.title), **fields)
+def _build_due(suggestion: Suggestion, **fields: Any) -> Due:
+    return Due(
+        register=suggestions.REGISTER.slug,
+        row=suggestion.pk,
+        title=shorten(suggestion.title),
+        **fields,
+    )
 
 
-def _review(paper: Suggestion, limits: Limits, days: Calendar) -> Due:
-    received = paper.received_on
-    return _of_paper(
-        paper,
+def _review(suggestion: Suggestion, limits: Limits, days: Calendar) -> Due:
+    received = suggestion.received_on
+    return _build_due(
+        suggestion,
         kind="suggestion.review",
-        detail=f"{day(received) if received else ''}收到，还没有审核",
+        detail=f"{format_month_day(received) if received else ''}收到，还没有审核",
         authority=_rule("审核", REVIEW, limits),
         verb="审核",
         blank="reviewed_on",
@@ -64,12 +69,13 @@ def _review(paper: Suggestion, limits: Limits, days: Calendar) -> Due:
     )
 
 
-def _consult(paper: Suggestion, limits: Limits, days: Calendar) -> Due:
-    handed = paper.handed_over_on
-    return _of_paper(
-        paper,
+def _consult(suggestion: Suggestion, limits: Limits, days: Calendar) -> Due:
+    handed = suggestion.handed_over_on
+    return _build_due(
+        suggestion,
         kind="suggestion.consult",
-        detail=f"{paper.lead_unit or '未写承办单位'} · {day(handed) if handed else ''}交办，"
+        detail=f"{suggestion.lead_unit or '未写承办单位'} · "
+        f"{format_month_day(handed) if handed else ''}交办，"
         "还没有同代表当面沟通",
         authority=_rule("面商", CONSULT, limits),
         verb="登记面商",
@@ -79,12 +85,13 @@ def _consult(paper: Suggestion, limits: Limits, days: Calendar) -> Due:
     )
 
 
-def _feedback(paper: Suggestion, limits: Limits, days: Calendar) -> Due:
-    replied = (paper.last_round() or paper).replied_on
-    return _of_paper(
-        paper,
+def _feedback(suggestion: Suggestion, limits: Limits, days: Calendar) -> Due:
+    replied = (suggestion.last_round() or suggestion).replied_on
+    return _build_due(
+        suggestion,
         kind="suggestion.feedback",
-        detail=f"{day(replied) if replied else ''}已答复，{paper.lead or '领衔'}代表还没有评价",
+        detail=f"{format_month_day(replied) if replied else ''}已答复，"
+        f"{suggestion.lead or '领衔'}代表还没有评价",
         authority=_rule("评价", FEEDBACK, limits),
         verb="登记评价",
         blank="satisfaction",
@@ -93,10 +100,10 @@ def _feedback(paper: Suggestion, limits: Limits, days: Calendar) -> Due:
     )
 
 
-OF_STATE = {
-    OfSuggestion.HANDLED: (CONSULT, _consult),
-    OfSuggestion.RECEIVED: (REVIEW, _review),
-    OfSuggestion.REPLIED: (FEEDBACK, _feedback),
+RULE_BY_STATE = {
+    SuggestionState.HANDLED: (CONSULT, _consult),
+    SuggestionState.RECEIVED: (REVIEW, _review),
+    SuggestionState.REPLIED: (FEEDBACK, _feedback),
 }
 
 
@@ -105,10 +112,10 @@ def _screen(opinion: Opinion, limits: Limits, days: Calendar) -> Due:
         kind="opinion.screen",
         register=opinions.REGISTER.slug,
         row=opinion.pk,
-        title=short(opinion.content),
+        title=shorten(opinion.content),
         detail="群众意见 · 尚未确定处理方式",
         authority=_rule("定下由谁办", SCREEN, limits),
         verb="定处理方式",
-        address_of=Act.ROW,
+        address_of=ActionPage.ROW,
         **_term(opinion.received_on, SCREEN, limits, days),
     )

@@ -1,4 +1,4 @@
-"""Named writes: a notice is told, read, sent out; a channel is set up."""
+"""Put notices into inboxes, send them through channels, and configure channels."""
 
 from __future__ import annotations
 
@@ -9,34 +9,34 @@ from django.db import transaction
 from django.utils import timezone
 
 from daibiao.audit.actions import Note, note
-from daibiao.messages.addresses import Resolver, leads_inside
+from daibiao.messages.addresses import Resolver, is_internal_address
 from daibiao.messages.kinds.channels import INSIDE
 from daibiao.messages.models import Channel, Delivery, Means, Notice, State
-from daibiao.messages.rules import TRIES, allowed_from, texts_in
+from daibiao.messages.rules import MAX_ATTEMPTS, allowed_from, count_sms_segments
 from daibiao.messages.tasks import deliver
 from daibiao.people.models import User
 from daibiao.places.models import Township
 from daibiao.registers.author import Author
 
-SECRET = frozenset({"address", "secret"})
+UNLOGGED_FIELDS = frozenset({"address", "secret"})
 
 
 @transaction.atomic
 def keep_channel(*, channel: Channel, by: Author, resolver: Resolver | None = None) -> Channel:
-    """Set up or changed; the log never learns how the way out is opened.
+    """Save and return the channel, logging all but its address and secret.
 
-    Who is not the operator may lead it only out of the office. Raises ValidationError.
+    Only the operator may set an internal address. Raises ValidationError.
     """
     by.must_write(channel.township_id)
     channel.full_clean()
     stored = Channel.objects.filter(pk=channel.pk).values_list("address", flat=True).first()
     if channel.address != stored:
         channel.must_be_outside = by.townships is not None
-        if channel.must_be_outside and leads_inside(channel.address, resolver):
+        if channel.must_be_outside and is_internal_address(channel.address, resolver):
             raise ValidationError({"address": INSIDE})
     verb = "change" if channel.pk else "add"
     channel.save()
-    fields = (f for f in channel._meta.concrete_fields if f.name not in SECRET)
+    fields = (f for f in channel._meta.concrete_fields if f.name not in UNLOGGED_FIELDS)
     change = {field.attname: field.value_from_object(channel) for field in fields}
     entry = Note(
         verb=verb,
@@ -51,7 +51,7 @@ def keep_channel(*, channel: Channel, by: Author, resolver: Resolver | None = No
 
 @transaction.atomic
 def tell(*, users: Iterable[User], notice: Notice) -> list[Notice]:
-    """Put the notice into the inbox of each user; a notice with a key comes only once."""
+    """Copy the notice into each user's inbox; one with a `key` is delivered only once."""
     notices = [
         Notice(
             township=notice.township,
@@ -71,10 +71,10 @@ def send_out(
     channels: Iterable[Channel] | None = None,
     phones: Sequence[str] | None = None,
 ) -> list[Delivery]:
-    """Through every channel that is on, or those given; in quiet hours it waits for their end.
+    """Queue and return deliveries on `channels`, by default all enabled ones, after quiet hours.
 
-    The words leave the office: they name no party. What has a key is sent once. `phones` replace
-    the fixed numbers of a text message channel.
+    The text leaves the office, so it must name no party. A notice with a `key` is sent once.
+    `phones` replace the fixed numbers of an SMS channel.
     """
     with transaction.atomic():
         chosen = on(notice.township) if channels is None else list(channels)
@@ -85,7 +85,7 @@ def send_out(
             return []
         notice.save()
         now = timezone.localtime()
-        rows = [row for channel in chosen for row in _deliveries(notice, channel, phones)]
+        rows = [row for channel in chosen for row in _build_deliveries(notice, channel, phones)]
         for row in rows:
             row.not_before = allowed_from(now, row.channel.quiet_from, row.channel.quiet_until)
         Delivery.objects.bulk_create(rows)
@@ -95,14 +95,13 @@ def send_out(
     return rows
 
 
-def _deliveries(
+def _build_deliveries(
     notice: Notice, channel: Channel, phones: Sequence[str] | None = None
 ) -> list[Delivery]:
-    """One delivery for the channel, or one for each telephone: a refused number does not stop the
-    rest."""
+    """Return one delivery, or for SMS one for each number, so that each fails separately."""
     if channel.means != Means.SMS:
         return [Delivery(notice=notice, channel=channel)]
-    texts = texts_in(notice.words)
+    texts = count_sms_segments(notice.words)
     return [
         Delivery(notice=notice, channel=channel, receiver=phone, counts_for=texts)
         for phone in (channel.everybody if phones is None else phones)
@@ -110,18 +109,19 @@ def _deliveries(
 
 
 def on(township: Township) -> list[Channel]:
+    """Return the township's enabled channels."""
     return list(Channel.objects.filter(township=township, is_on=True))
 
 
 def try_out(*, channel: Channel, by: Author) -> list[Delivery]:
-    """One message at once and one try, whether the channel is on or not, also in quiet hours."""
+    """Queue a test message without retries, even if the channel is off or in quiet hours."""
     by.must_write(channel.township_id)
     words = f"{channel.township}人大：这是一条试发的消息，收到说明这个渠道可以用。"
     with transaction.atomic():
         notice = Notice.objects.create(township=channel.township, words=words)
-        rows = _deliveries(notice, channel)
+        rows = _build_deliveries(notice, channel)
         for row in rows:
-            row.tries = TRIES - 1
+            row.tries = MAX_ATTEMPTS - 1
         Delivery.objects.bulk_create(rows)
     for row in rows:
         deliver.enqueue(row.pk)
@@ -129,7 +129,7 @@ def try_out(*, channel: Channel, by: Author) -> list[Delivery]:
 
 
 def send_again(*, delivery: Delivery, by: Author) -> None:
-    """What was not sent is tried once more."""
+    """Queue a failed delivery again."""
     by.must_write(delivery.channel.township_id)
     tried = Delivery.objects.filter(pk=delivery.pk, state=State.FAILED)
     if tried.update(state=State.WAITING, tries=0, reason="", not_before=timezone.now()):

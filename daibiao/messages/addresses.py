@@ -1,7 +1,6 @@
-"""Where a channel leads: out into the world, or to a machine inside the office.
+"""Keep channels from reaching internal hosts (server-side request forgery).
 
-A clerk types the address, the program opens it from inside: without a rule it would knock at
-machines that only the office may reach. Which inner ones may be used, the operator says.
+The operator may allow internal networks with DAIBIAO_INNER_CHANNELS.
 """
 
 from __future__ import annotations
@@ -15,11 +14,11 @@ from django.conf import settings
 
 Address = IPv4Address | IPv6Address
 Resolver = Callable[[str], Iterable[str]]
-IN_IPV6 = IPv6Network("64:ff9b::/96")  # an address of IPv4 behind a translator (RFC 6052)
+NAT64_PREFIX = IPv6Network("64:ff9b::/96")  # RFC 6052
 
 
 def resolve(host: str) -> list[str]:
-    """The addresses of a name; none where nobody knows it."""
+    """Return the host's IP addresses, or [] if it does not resolve."""
     try:
         return [
             str(answer[4][0]) for answer in socket.getaddrinfo(host, None, type=socket.SOCK_STREAM)
@@ -29,32 +28,31 @@ def resolve(host: str) -> list[str]:
 
 
 def host_of(address: str) -> str:
-    """Of a web address, or of a mail server's `host:port`; empty where there is none."""
+    """Return the host of a URL or of `host:port`, or ""."""
     try:
         return urlsplit(address if "//" in address else f"//{address}").hostname or ""
     except ValueError:
         return ""
 
 
-def leads_inside(address: str, resolver: Resolver | None = None) -> bool:
-    """Whether it leads to a machine inside that the operator has not allowed.
-
-    A name that nobody knows leads nowhere.
-    """
+def is_internal_address(address: str, resolver: Resolver | None = None) -> bool:
+    """Return whether the address resolves to an internal host that is not allowed."""
     known = (resolver or resolve)(host_of(address))
     return any(_is_inside(ip_address(ip.partition("%")[0])) for ip in known)
 
 
 def _is_inside(address: Address) -> bool:
-    meant = _meant(address)
+    effective = _unwrap_ipv4(address)
     allowed = settings.CONFIGURATION.inner_channels
-    return (not meant.is_global or meant.is_multicast) and not any(meant in net for net in allowed)
+    return (not effective.is_global or effective.is_multicast) and not any(
+        effective in net for net in allowed
+    )
 
 
-def _meant(address: Address) -> Address:
-    """The address of IPv4 that one of IPv6 stands for."""
+def _unwrap_ipv4(address: Address) -> Address:
+    """Return the IPv4 address embedded in an IPv6 one, or else the address itself."""
     if isinstance(address, IPv4Address):
         return address
-    if address in IN_IPV6:
+    if address in NAT64_PREFIX:
         return IPv4Address(int(address) & 0xFFFFFFFF)
     return address.ipv4_mapped or address.sixtofour or address

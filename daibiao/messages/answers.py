@@ -1,7 +1,6 @@
-"""What the other side's refusal means. Its own words are never shown.
+"""Messages for the documented error codes of chat robots and mail servers.
 
-Whoever sets up a channel could else read what any machine answers; the codes are those that the
-services document.
+Raw responses are never shown, or whoever sets up a channel could read any server's reply.
 """
 
 from __future__ import annotations
@@ -37,6 +36,6 @@ MAIL = {
 }
 
 
-def meaning(codes: dict[int, str], code: object) -> str:
+def describe_code(codes: dict[int, str], code: object) -> str:
     known = codes.get(code) if isinstance(code, int) else None
     return known or UNKNOWN.format(code=code if isinstance(code, int) else "不明")

@@ -1,4 +1,4 @@
-"""What an account has not read, what is on its way, what was not sent."""
+"""Queries for inboxes and deliveries."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from daibiao.messages.models import Channel, Delivery, Notice, State
 from daibiao.people.models import User
 from daibiao.places.models import Township
 
-SHOWN = 100
+MAX_DELIVERIES = 100
 
 
 def inbox(user: User) -> QuerySet[Notice]:
@@ -22,13 +22,13 @@ def unread(user: User) -> int:
 
 
 def deliveries(township: Township) -> QuerySet[Delivery]:
-    """The newest first."""
+    """Return the township's latest deliveries, newest first."""
     rows = Delivery.objects.filter(channel__township=township)
-    return rows.select_related("channel", "notice")[:SHOWN]
+    return rows.select_related("channel", "notice")[:MAX_DELIVERIES]
 
 
 def sent_in_month(channel: Channel, now: datetime) -> int:
-    """By the office's own calendar."""
+    """Return the billed messages of this month; `now` must be local time."""
     first = now.replace(day=1, hour=0, minute=0, second=0, microsecond=0)
     sent = Delivery.objects.filter(channel=channel, state=State.SENT, sent_at__gte=first)
     return sent.aggregate(all=Sum("counts_for"))["all"] or 0
@@ -36,4 +36,4 @@ def sent_in_month(channel: Channel, now: datetime) -> int:
 
 def waiting(now: datetime) -> list[int]:
     rows = Delivery.objects.filter(state=State.WAITING, not_before__lte=now)
-    return list(rows.order_by("not_before", "pk").values_list("pk", flat=True)[:SHOWN])
+    return list(rows.order_by("not_before", "pk").values_list("pk", flat=True)[:MAX_DELIVERIES])

@@ -1,15 +1,15 @@
-"""When a message may leave the office, and when it is tried again."""
+"""Quiet hours, retries and the length of text messages."""
 
 from __future__ import annotations
 
 from datetime import datetime, timedelta
 
 # characters of a text message with Chinese in it (GSM 03.40)
-ONE_TEXT = 70
-PART_OF_A_TEXT = 67
-TRIES = 3
-PAUSE = timedelta(minutes=10)
-GIVEN_UP_AFTER = timedelta(minutes=15)  # of a message that was being sent when the program ended
+SMS_LENGTH = 70
+SMS_SEGMENT_LENGTH = 67
+MAX_ATTEMPTS = 3
+RETRY_DELAY = timedelta(minutes=10)
+SENDING_TIMEOUT = timedelta(minutes=15)  # for deliveries cut off by a shutdown
 
 
 def is_quiet(hour: int, quiet_from: int, quiet_until: int) -> bool:
@@ -27,7 +27,7 @@ def allowed_from(now: datetime, quiet_from: int, quiet_until: int) -> datetime:
     return end if end > now else end + timedelta(days=1)
 
 
-def texts_in(words: str) -> int:
-    """As how many text messages the words are paid for."""
+def count_sms_segments(words: str) -> int:
+    """Return the number of text messages that are billed for this text."""
     length = len(words.encode("utf-16-le")) // 2
-    return 1 if length <= ONE_TEXT else -(-length // PART_OF_A_TEXT)
+    return 1 if length <= SMS_LENGTH else -(-length // SMS_SEGMENT_LENGTH)

@@ -1,7 +1,7 @@
-"""The protocols of the channels. The only module that speaks HTTP or SMTP to the outside.
+"""Send messages by HTTP or SMTP; the only module that makes such requests.
 
-Each way raises NotSent with the words that the clerk reads. A robot answers 200 also when it
-refuses: only its code says whether the message was taken.
+Failures raise NotSent with a message for the clerk. Chat robots answer 200 even when they refuse,
+so the code in their reply decides.
 """
 
 from __future__ import annotations
@@ -21,17 +21,17 @@ from django.core.mail import EmailMessage, get_connection
 
 from daibiao.lib.refusal import Refused
 from daibiao.messages import answers
-from daibiao.messages.addresses import leads_inside
+from daibiao.messages.addresses import is_internal_address
 from daibiao.messages.gateway_reply import is_accepted
 from daibiao.messages.kinds.channels import INSIDE, Channel, Means
 
-SECONDS = 10
-SSL = 465
-STARTTLS = 587
-PLAIN = 25
-LOGGED = 200  # characters of an answer that is a refusal, for the operator
-# a server between us and the service gave up waiting: the service may have taken it all the same
-UNCERTAIN = frozenset({500, 502, 504})
+TIMEOUT_SECONDS = 10
+SSL_PORT = 465
+STARTTLS_PORT = 587
+SMTP_PORT = 25
+MAX_LOGGED_REPLY_LENGTH = 200
+# After these the service may still have accepted the message.
+UNCERTAIN_STATUSES = frozenset({500, 502, 504})
 PERHAPS = "对方没有回答，可能已经收到；问一下接收人，没有收到再按“再发一次”"
 log = logging.getLogger(__name__)
 
@@ -41,26 +41,23 @@ class NotSent(Refused):
 
 
 class PerhapsSent(NotSent):
-    """Nobody knows whether it was taken: the program does not send it again by itself."""
+    """The outcome is unknown, so the message is not retried automatically."""
 
 
 def send(channel: Channel, words: str, receiver: str = "") -> None:
-    """Returns when the other side has taken it. Raises NotSent.
-
-    `receiver` is the one telephone of a text message; empty: everybody of the channel.
-    """
-    if channel.must_be_outside and leads_inside(channel.address):
+    """Send the text, or raise NotSent. `receiver` limits an SMS to one number."""
+    if channel.must_be_outside and is_internal_address(channel.address):
         raise NotSent(INSIDE)
     if Means(channel.means) is Means.SMS:
         for phone in [receiver] if receiver else channel.everybody:
             _sms(channel, words, phone)
         return
-    WAYS[Means(channel.means)](channel, words)
+    SENDERS[Means(channel.means)](channel, words)
 
 
 def _post(address: str, **sent: Any) -> requests.Response:
     try:
-        answer = requests.post(address, timeout=SECONDS, allow_redirects=False, **sent)
+        response = requests.post(address, timeout=TIMEOUT_SECONDS, allow_redirects=False, **sent)
     except requests.ConnectTimeout as error:
         raise NotSent("连不上对方的地址，请检查地址和网络") from error
     except requests.Timeout as error:
@@ -69,11 +66,11 @@ def _post(address: str, **sent: Any) -> requests.Response:
         if _was_connected(error):
             raise PerhapsSent(PERHAPS) from error
         raise NotSent("连不上对方的地址，请检查地址和网络") from error
-    if answer.status_code in UNCERTAIN:
-        raise PerhapsSent(f"对方回答 {answer.status_code}：{PERHAPS}")
-    if answer.status_code != requests.codes.ok:
-        raise NotSent(f"对方回答 {answer.status_code}，没有收下")
-    return answer
+    if response.status_code in UNCERTAIN_STATUSES:
+        raise PerhapsSent(f"对方回答 {response.status_code}：{PERHAPS}")
+    if response.status_code != requests.codes.ok:
+        raise NotSent(f"对方回答 {response.status_code}，没有收下")
+    return response
 
 
 def _was_connected(error: Exception) -> bool:
@@ -81,23 +78,23 @@ def _was_connected(error: Exception) -> bool:
     return isinstance(error, requests.ConnectionError) and "Connection aborted" in str(error)
 
 
-def _refused(channel: Channel, answer: object) -> None:
-    log.warning("channel %s was refused: %s", channel.pk, str(answer)[:LOGGED])
+def _log_refusal(channel: Channel, response: object) -> None:
+    log.warning("channel %s was refused: %s", channel.pk, str(response)[:MAX_LOGGED_REPLY_LENGTH])
 
 
-def _robot(channel: Channel, address: str, values: dict[str, Any], *codes: str) -> None:
-    """A robot took it when its code is 0; `codes` are the names under which it may stand."""
-    answer = _post(address, json=values)
+def _post_to_robot(channel: Channel, address: str, values: dict[str, Any], *codes: str) -> None:
+    """Post `values`; raise NotSent unless the first of the reply's fields `codes` is 0."""
+    response = _post(address, json=values)
     try:
-        reply = answer.json()
+        reply = response.json()
     except ValueError as error:
         raise NotSent("这个地址不是群机器人的地址") from error
     code = (
         next((reply[name] for name in codes if name in reply), None) if _is_object(reply) else None
     )
     if code != 0:
-        _refused(channel, reply)
-        raise NotSent(f"机器人没有收下：{answers.meaning(answers.ROBOTS, code)}")
+        _log_refusal(channel, reply)
+        raise NotSent(f"机器人没有收下：{answers.describe_code(answers.ROBOTS, code)}")
 
 
 def _is_object(reply: object) -> bool:
@@ -106,18 +103,18 @@ def _is_object(reply: object) -> bool:
 
 def _wecom(channel: Channel, words: str) -> None:
     message = {"msgtype": "text", "text": {"content": words}}
-    _robot(channel, channel.address, message, "errcode")
+    _post_to_robot(channel, channel.address, message, "errcode")
 
 
 def _dingtalk(channel: Channel, words: str) -> None:
     address = channel.address
     if channel.secret:
         now = str(round(time.time() * 1000))
-        digest = _signed(channel.secret, f"{now}\n{channel.secret}")
+        digest = _sign(channel.secret, f"{now}\n{channel.secret}")
         signed = urlencode({"timestamp": now, "sign": digest})
         address = f"{address}{'&' if '?' in address else '?'}{signed}"
     message = {"msgtype": "text", "text": {"content": words}}
-    _robot(channel, address, message, "errcode")
+    _post_to_robot(channel, address, message, "errcode")
 
 
 def _feishu(channel: Channel, words: str) -> None:
@@ -125,12 +122,12 @@ def _feishu(channel: Channel, words: str) -> None:
     if channel.secret:
         now = str(round(time.time()))
         # the key is what is signed at the other robots; the text is empty
-        message |= {"timestamp": now, "sign": _signed(f"{now}\n{channel.secret}", "")}
+        message |= {"timestamp": now, "sign": _sign(f"{now}\n{channel.secret}", "")}
     # the older robots answer {"StatusCode": 0, "StatusMessage": "success"} and no code
-    _robot(channel, channel.address, message, "code", "StatusCode")
+    _post_to_robot(channel, channel.address, message, "code", "StatusCode")
 
 
-def _signed(key: str, text: str) -> str:
+def _sign(key: str, text: str) -> str:
     return base64.b64encode(hmac.digest(key.encode(), text.encode(), hashlib.sha256)).decode()
 
 
@@ -140,33 +137,33 @@ def _sms(channel: Channel, words: str, phone: str) -> None:
     bare = urlunsplit((parts.scheme, parts.netloc, parts.path, "", ""))
     fields = parse_qsl(parts.query, keep_blank_values=True)
     form = {k: v.replace("{phone}", phone).replace("{text}", words) for k, v in fields}
-    answer = _post(bare, data=form).text
+    response = _post(bare, data=form).text
     if not channel.good_answer:  # a channel saved before the mark was required
         raise PerhapsSent("已交给短信网关，不知道是否收下：请给这个渠道填上“发送成功标识”")
-    if not is_accepted(answer, channel.good_answer):
-        _refused(channel, answer.strip())
+    if not is_accepted(response, channel.good_answer):
+        _log_refusal(channel, response.strip())
         raise NotSent(f"短信网关没有收下：回答里没有“{channel.good_answer}”，请向服务商查原因")
 
 
 def _mail(channel: Channel, words: str) -> None:
     host, _, port = channel.address.partition(":")
-    number = int(port) if port.isdecimal() else PLAIN
+    number = int(port) if port.isdecimal() else SMTP_PORT
     connection = get_connection(
         "django.core.mail.backends.smtp.EmailBackend",
         host=host,
         port=number,
         username=channel.sender if channel.secret else "",
         password=channel.secret,
-        use_ssl=number == SSL,
-        use_tls=number == STARTTLS,
-        timeout=SECONDS,
+        use_ssl=number == SSL_PORT,
+        use_tls=number == STARTTLS_PORT,
+        timeout=TIMEOUT_SECONDS,
     )
     subject = words.partition("\n")[0]
     letter = EmailMessage(subject, words, channel.sender, channel.everybody, connection=connection)
     try:
         letter.send()
     except (SMTPException, OSError) as error:
-        _refused(channel, error)
+        _log_refusal(channel, error)
         raise _mail_refusal(error) from error
     finally:
         connection.close()
@@ -177,16 +174,18 @@ def _mail_refusal(error: Exception) -> NotSent:
         return PerhapsSent(PERHAPS)
     if isinstance(error, SMTPRecipientsRefused):
         refusals = [
-            f"{who}（{answers.meaning(answers.MAIL, why[0])}）"
+            f"{who}（{answers.describe_code(answers.MAIL, why[0])}）"
             for who, why in error.recipients.items()
         ]
         return NotSent(f"邮件服务器没有收下：{'；'.join(refusals)}")
     if isinstance(error, SMTPResponseException):
-        return NotSent(f"邮件服务器没有收下：{answers.meaning(answers.MAIL, error.smtp_code)}")
+        return NotSent(
+            f"邮件服务器没有收下：{answers.describe_code(answers.MAIL, error.smtp_code)}"
+        )
     return NotSent("连不上邮件服务器，请检查地址、端口和网络")
 
 
-WAYS: dict[Means, Callable[[Channel, str], None]] = {
+SENDERS: dict[Means, Callable[[Channel, str], None]] = {
     Means.MAIL: _mail,
     Means.WECOM: _wecom,
     Means.DINGTALK: _dingtalk,

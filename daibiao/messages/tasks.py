@@ -1,4 +1,4 @@
-"""The worker's part: a message leaves the office once, or says why it did not."""
+"""Background delivery of messages, with retries and a recorded reason for each failure."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from django_tasks import task
 from daibiao.messages.kinds.channels import Channel
 from daibiao.messages.kinds.notices import Delivery, State
 from daibiao.messages.queries import sent_in_month, waiting
-from daibiao.messages.rules import GIVEN_UP_AFTER, PAUSE, TRIES
+from daibiao.messages.rules import MAX_ATTEMPTS, RETRY_DELAY, SENDING_TIMEOUT
 
 BROKEN = "程序出错，没有发出。请检查这个渠道填的内容，或者告诉维护人员"
 log = logging.getLogger(__name__)
@@ -22,7 +22,7 @@ CUT = "发送时程序停了，不知道对方收到没有；没有收到的话�
 @task()
 def deliver(delivery: int) -> None:
     """Send one message. It is marked first, so that two workers never send it twice."""
-    # what speaks to the outside takes a while to load, and most processes send nothing
+    # Imported late: it is slow to load, and most processes send nothing.
     from daibiao.messages.sending import NotSent, PerhapsSent, send  # noqa: PLC0415
 
     now = timezone.now()
@@ -30,18 +30,18 @@ def deliver(delivery: int) -> None:
     if not mine.update(state=State.SENDING, tries=F("tries") + 1, not_before=now):
         return
     row = Delivery.objects.select_related("channel", "notice").get(pk=delivery)
-    if why := _full(row.channel, row.counts_for):
-        _ended(row, State.FAILED, why)
+    if reason := _check_monthly_cap(row.channel, row.counts_for):
+        _set_state(row, State.FAILED, reason)
         return
     try:
         send(row.channel, row.notice.words, row.receiver)
     except PerhapsSent as error:
-        _ended(row, State.FAILED, str(error))
+        _set_state(row, State.FAILED, str(error))
     except NotSent as error:
-        _not_taken(row, str(error), now)
-    except Exception:  # whatever is wrong with this one, the others of all towns go out
+        _retry_or_fail(row, str(error), now)
+    except Exception:  # one broken delivery must not stop the others
         log.exception("delivery %s", delivery)
-        _ended(row, State.FAILED, BROKEN)
+        _set_state(row, State.FAILED, BROKEN)
     else:
         Delivery.objects.filter(pk=delivery).update(
             state=State.SENT, sent_at=timezone.now(), reason=""
@@ -49,30 +49,30 @@ def deliver(delivery: int) -> None:
 
 
 def send_waiting() -> int:
-    """What waited for the end of the quiet hours or for another try; how many were taken."""
+    """Attempt the deliveries whose quiet hours or retry delay have ended; return their number."""
     now = timezone.now()
-    cut = Delivery.objects.filter(state=State.SENDING, not_before__lt=now - GIVEN_UP_AFTER)
-    cut.update(state=State.FAILED, reason=CUT)
+    interrupted = Delivery.objects.filter(state=State.SENDING, not_before__lt=now - SENDING_TIMEOUT)
+    interrupted.update(state=State.FAILED, reason=CUT)
     deliveries = waiting(now)
     for delivery in deliveries:
         deliver.call(delivery)
     return len(deliveries)
 
 
-def _full(channel: Channel, more: int) -> str:
+def _check_monthly_cap(channel: Channel, more: int) -> str:
     sent = sent_in_month(channel, timezone.localtime())
     if sent + more <= channel.monthly_cap:
         return ""
     return f"这个月已发 {sent} 条，每月最多 {channel.monthly_cap} 条"
 
 
-def _not_taken(row: Delivery, why: str, now: datetime) -> None:
-    if row.tries < TRIES:
-        _ended(row, State.WAITING, why, now + PAUSE)
+def _retry_or_fail(row: Delivery, reason: str, now: datetime) -> None:
+    if row.tries < MAX_ATTEMPTS:
+        _set_state(row, State.WAITING, reason, now + RETRY_DELAY)
     else:
-        _ended(row, State.FAILED, why)
+        _set_state(row, State.FAILED, reason)
 
 
-def _ended(row: Delivery, state: State, why: str, again: datetime | None = None) -> None:
+def _set_state(row: Delivery, state: State, reason: str, again: datetime | None = None) -> None:
     retry = {"not_before": again} if again else {}
-    Delivery.objects.filter(pk=row.pk).update(state=state, reason=why[:200], **retry)
+    Delivery.objects.filter(pk=row.pk).update(state=state, reason=reason[:200], **retry)

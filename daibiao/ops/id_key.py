@@ -25,15 +25,15 @@ from daibiao.lib.whole_file import copy_whole
 from daibiao.registers.author import Author
 from daibiao.registers.id_keys import (
     NoKey,
-    demand_key,
-    keep,
-    look,
+    ensure_key,
+    get_key_ring,
     mark_of,
-    opened_bytes,
-    ring,
-    sealed_bytes,
+    reload_key_ring,
+    save_key_ring,
+    seal_bytes,
+    unseal_bytes,
 )
-from daibiao.registers.resealing import as_stored, closed, seal, sealed_columns
+from daibiao.registers.resealing import as_stored, find_unreadable_rows, seal, sealed_columns
 from daibiao.registers.sealed import SealedText
 
 TABLE = "registers.IdKey"  # as the log calls it: it is no table of ours
@@ -48,7 +48,7 @@ class OtherKey(Refused):
 
 @dataclass(frozen=True)
 class KeyState:
-    """`closed` counts the numbers that cannot be read here."""
+    """`find_unreadable_rows` counts the numbers that cannot be read here."""
 
     is_here: bool
     numbers: int
@@ -60,12 +60,12 @@ def settle() -> None:
     """The key file names the key that the database wants; one is made where it wants none yet."""
     wanted = _wanted()
     if not wanted:
-        _note("key", demand_key().mark, Author.operator())
+        _note("key", ensure_key().mark, Author.operator())
         return
-    there = look()
+    there = reload_key_ring()
     right = replace(there, named=wanted, is_printed=_printed(wanted) is not None)
     if right != there:
-        keep(right)
+        save_key_ring(right)
     if right.named != there.named and right.current is not None:
         _reseal()  # migrating an older backup sealed its numbers under the key in use before
 
@@ -88,7 +88,7 @@ def _note(verb: str, mark: str, by: Author, **more: int) -> None:
 
 def state() -> KeyState:
     marks = _marks()
-    here = ring()
+    here = get_key_ring()
     return KeyState(
         is_here=here.current is not None,
         numbers=marks.total(),
@@ -105,7 +105,7 @@ def _printed(mark: str) -> datetime | None:
 
 def must_be_printed() -> bool:
     """There are numbers, and no sheet that would open them elsewhere; else it asks no query."""
-    return not ring().is_printed and any(
+    return not get_key_ring().is_printed and any(
         table._default_manager.exclude(**{field.name: ""}).exists()
         for table, field in sealed_columns()
         if type(field) is SealedText
@@ -132,10 +132,10 @@ def take(*, code: str, by: Author) -> KeyState:
         raise OtherKey(
             "这个恢复码没有录错，但它是另一套系统的，打不开这里的身份证号。请找这份数据自己的恢复码单。"
         )
-    keep(replace(ring().with_key(key), named=wanted))
+    save_key_ring(replace(get_key_ring().with_key(key), named=wanted))
     with transaction.atomic():
         _note("give", key.mark, by)
-        if ring().current is not None:
+        if get_key_ring().current is not None:
             _reseal()
     open_uploads()
     return state()
@@ -155,7 +155,7 @@ def begin_anew(*, by: Author) -> int:
         gone = 0
         for table, field in sealed_columns():
             if type(field) is SealedText:
-                keys = closed(table, field)
+                keys = find_unreadable_rows(table, field)
                 rows = table._default_manager.filter(pk__in=keys)
                 if field.blank:
                     rows.update(**{field.name: ""})
@@ -164,27 +164,27 @@ def begin_anew(*, by: Author) -> int:
                 gone += len(keys)
         key = Key.new()
         _note("new-key", key.mark, by, gone=gone)
-        keep(replace(ring().with_key(key), named=key.mark, is_printed=False))
+        save_key_ring(replace(get_key_ring().with_key(key), named=key.mark, is_printed=False))
         _reseal()  # the new sheet alone must open whatever is left
     return gone
 
 
 def current(*, by: Author) -> Key:
     """The key for its sheet: that it was printed is noted. Raises NoKey."""
-    key = ring().current
+    key = get_key_ring().current
     if key is None:
         raise NoKey(NoKey.__doc__)
     _note(PRINTED, key.mark, by)
-    keep(replace(ring(), is_printed=True))
+    save_key_ring(replace(get_key_ring(), is_printed=True))
     return key
 
 
 def sealed_upload(path: Path) -> bytes | None:
     """A workbook that waits to be read, as a backup takes it; None for any other file."""
-    if path.parent.parent.name != IMPORTS or ring().current is None:
+    if path.parent.parent.name != IMPORTS or get_key_ring().current is None:
         return None
     content = path.read_bytes()
-    return sealed_bytes(content) if content else None
+    return seal_bytes(content) if content else None
 
 
 def open_uploads() -> None:
@@ -192,5 +192,5 @@ def open_uploads() -> None:
     for path in (settings.CONFIGURATION.uploads / IMPORTS).glob("*/*"):
         with path.open("rb") as file:
             is_closed = bool(mark_of(file.read(16)))
-        if is_closed and (opened := opened_bytes(path.read_bytes())) is not None:
+        if is_closed and (opened := unseal_bytes(path.read_bytes())) is not None:
             copy_whole(BytesIO(opened), path)

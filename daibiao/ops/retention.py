@@ -26,7 +26,7 @@ from daibiao.money.models import BankCard
 from daibiao.places.models import Township
 from daibiao.places.queries import parameters
 from daibiao.registers.author import Author
-from daibiao.registers.masking import NOBODY
+from daibiao.registers.masking import ANONYMOUS
 from daibiao.registers.standing import Standing
 
 
@@ -56,7 +56,7 @@ def _speakers(town: Township, day: date) -> QuerySet[Any]:
         .exclude(pk__in=reopened)
         .exclude(reworks__resulted_on__gte=day)
         .exclude(speaker="", phone="")
-        .exclude(speaker__startswith=NOBODY, phone="", hidden_speaker="", hidden_phone="")
+        .exclude(speaker__startswith=ANONYMOUS, phone="", hidden_speaker="", hidden_phone="")
         .annotate(ended=F("resulted_on"))
     )
 
@@ -64,7 +64,7 @@ def _speakers(town: Township, day: date) -> QuerySet[Any]:
 def _households(town: Township, day: date) -> QuerySet[Any]:
     return (
         Household.objects.filter(township=town)
-        .exclude(head__startswith=NOBODY)
+        .exclude(head__startswith=ANONYMOUS)
         .exclude(pk__in=Pairing.objects.filter(until=None).values("household"))
         .exclude(visits__visited_on__gte=day)
         .exclude(surveys__year__gte=day.year)

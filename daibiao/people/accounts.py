@@ -18,7 +18,7 @@ from daibiao.people.passwords import first_password
 from daibiao.people.rules import GIVES
 from daibiao.places.models import Township
 from daibiao.registers.author import Author, NotAllowed
-from daibiao.registers.belonging import refresh
+from daibiao.registers.belonging import fill_foreign_keys
 
 NO_KEEPER = "您现在的身份不能管理账号。"
 NOT_YOURS = "这个账号或身份不归您管，请找系统管理员。"
@@ -78,7 +78,7 @@ def reopen_account(*, user: User, by: Author) -> User:
 def grant(*, identity: Identity, by: Author) -> Identity:
     """As whom the holder of an account may act from now on."""
     keeper = _must_keep(by)
-    refresh([identity])
+    fill_foreign_keys([identity])
     _must_be_theirs(keeper, identity.user, identity)
     identity.full_clean()
     for linked in (identity.person, identity.unit):

@@ -12,7 +12,7 @@ from django.utils import timezone
 
 from daibiao.people.models import Group, GroupRole
 from daibiao.registers.author import Author
-from daibiao.registers.linking import put
+from daibiao.registers.linking import save_if_changed
 
 Days = tuple[date | None, date | None]
 IN_IT = "{person}现在就在组内，这一段的离组时间不能空着。"
@@ -48,4 +48,4 @@ def keep_days(*, group: Group, days: Mapping[int, Days], by: Author) -> None:
     if wrong:
         raise ValidationError(wrong)
     for role in roles:
-        put(role, group.township_id, by)
+        save_if_changed(role, group.township_id, by)

@@ -13,7 +13,7 @@ from daibiao.people.models import Group
 from daibiao.places.models import Home, HomeState, Township
 from daibiao.plans.kinds.plan_items import REGISTER, PlanItem, PlanState
 from daibiao.plans.windows import window
-from daibiao.registers.due import Due, day, near, short
+from daibiao.registers.due import Due, filter_due_by, format_month_day, shorten
 from daibiao.registers.standing import Standing
 
 
@@ -83,7 +83,7 @@ def _text_and_owner(item: PlanItem) -> tuple[str, str, int | None, int | None]:
 def due_of(plan: Iterable[Planned], today: date) -> list[Due]:
     """Items that are overdue or end this week or next."""
     dues = sorted(_open(plan), key=lambda due: (due.ends or today, due.row or 0))
-    return near(dues, next_sunday(today))
+    return filter_due_by(dues, next_sunday(today))
 
 
 def carried_over(township: Township, today: date) -> list[Planned]:
@@ -121,12 +121,16 @@ def _open(plan: Iterable[Planned]) -> Iterator[Due]:
         if planned.progress is Progress.DONE or when is None:
             continue
         whom = f" · {item.person_in_charge}" if item.person_in_charge else ""
-        until = day(when.last) if when.first == when.last else f"{day(when.first)}—{day(when.last)}"
+        until = (
+            format_month_day(when.last)
+            if when.first == when.last
+            else f"{format_month_day(when.first)}—{format_month_day(when.last)}"
+        )
         yield Due(
             kind="plan.item",
             register=REGISTER.slug,
             row=item.pk,
-            title=short(item.content),
+            title=shorten(item.content),
             detail=f"年度计划 · {until}{whom}",
             authority=f"年度工作计划写的“{item.when}”",
             verb="登记完成",

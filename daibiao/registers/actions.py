@@ -1,4 +1,4 @@
-"""The only writers of register rows: checked, permission asked, noted in the audit log."""
+"""The single write path for register rows: check permission, validate, save, index and log."""
 
 from __future__ import annotations
 
@@ -14,14 +14,18 @@ from daibiao.audit.actions import note as note_in_audit
 from daibiao.lib.refusal import Refused
 from daibiao.registers import indexing
 from daibiao.registers.author import Author
-from daibiao.registers.belonging import all_must_belong, must_belong, refresh
-from daibiao.registers.checking import are_right, check_all, constraints_of
+from daibiao.registers.belonging import (
+    fill_foreign_keys,
+    validate_column_references,
+    validate_references,
+)
+from daibiao.registers.checking import are_columns_valid, check_all, constraints_of
 from daibiao.registers.dependents import HasDependents, dependents_of
-from daibiao.registers.inserting import insert, insert_columns, stamps_of
+from daibiao.registers.inserting import insert, insert_columns, timestamp_fields
 from daibiao.registers.newrows import NewRows
-from daibiao.registers.right import derive, must_be_right, refusing
+from daibiao.registers.right import derive, enforce_rules, refusing
 
-BATCH = 500
+DELETE_BATCH_SIZE = 500
 CLOSED = "（不记入日志）"
 
 
@@ -30,18 +34,18 @@ class StillUsed(Refused):
 
 
 def closed_columns(table: type[models.Model]) -> frozenset[str]:
-    """The columns whose words the log must not hold."""
+    """Return the columns whose values must stay out of the audit log."""
     return getattr(table, "NOT_LOGGED", frozenset[str]())
 
 
 def noted(row: models.Model, change: dict[str, Any]) -> dict[str, Any]:
-    """What the log keeps of a change: a table may name columns whose words stay out of it."""
-    closed = closed_columns(type(row))
-    return {name: CLOSED if name in closed and value else value for name, value in change.items()}
+    """Return `change` with the values of unlogged columns redacted."""
+    unlogged = closed_columns(type(row))
+    return {name: CLOSED if name in unlogged and value else value for name, value in change.items()}
 
 
 def values_of(row: models.Model) -> dict[str, Any]:
-    """The row's own columns as plain values, by column name."""
+    """Return the row's column values by attribute name, without the primary key."""
     return {
         field.attname: field.value_from_object(row)
         for field in row._meta.concrete_fields
@@ -51,18 +55,18 @@ def values_of(row: models.Model) -> dict[str, Any]:
 
 @transaction.atomic
 def save(*, row: models.Model, township: int, by: Author, verb: str = "", why: str = "") -> None:
-    """Check and write one row; `why` is noted with it.
+    """Validate, save and log one row, then its dependents; `verb` and `why` go into the log.
 
-    What a right row is, and what follows from it, its register says. Raises ValidationError (as
-    Doubtful where the author has to confirm something), NotAllowed; then nothing is written.
+    Raises NotAllowed, ValidationError, or its subclass Doubtful if the author must confirm
+    something; then nothing is written.
     """
     by.must_write(township)
-    refresh([row])
+    fill_foreign_keys([row])
     derive([row])
     row.full_clean()
-    must_belong([row], township)
-    before = _before(row)
-    must_be_right([row], township, by, before)
+    validate_references([row], township)
+    before = _load_stored_values(row)
+    enforce_rules([row], township, by, before)
     row.save()
     if before:
         indexing.change(row, before, township)
@@ -81,15 +85,15 @@ def save(*, row: models.Model, township: int, by: Author, verb: str = "", why: s
     )
     note_in_audit(actor=by.user, actor_name=by.name, notes=[note])
     if isinstance(row, HasDependents):
-        _lead(dependents_of(row, before, after), township, by)
+        _save_dependents(dependents_of(row, before, after), township, by)
 
 
-def _lead(led: Iterable[models.Model], township: int, by: Author) -> None:
-    for row in led:
+def _save_dependents(rows: Iterable[models.Model], township: int, by: Author) -> None:
+    for row in rows:
         save(row=row, township=township, by=by)
 
 
-def _before(row: models.Model) -> dict[str, Any]:
+def _load_stored_values(row: models.Model) -> dict[str, Any]:
     if row.pk is None:
         return {}
     stored = type(row)._default_manager.filter(pk=row.pk).first()
@@ -98,55 +102,55 @@ def _before(row: models.Model) -> dict[str, Any]:
 
 @transaction.atomic
 def save_new(*, rows: Sequence[models.Model], township: int, by: Author) -> None:
-    """Check and write many new rows of one table at once: all of them, or none."""
+    """Validate, insert and log new rows of one model, atomically. Raises as `save` does."""
     if not rows:
         return
     by.must_write(township)
-    refresh(rows)
+    fill_foreign_keys(rows)
     derive(rows)
-    must_belong(rows, township)
+    validate_references(rows, township)
     check_all(rows)
-    must_be_right(rows, township, by)
+    enforce_rules(rows, township, by)
     _insert(rows)
     indexing.add(rows, township)
-    _note_all(rows, "add", township, by)
+    _log_rows(rows, "add", township, by)
     if isinstance(rows[0], HasDependents) and rows[0].DECIDES_WHEN_NEW:
         for row in rows:
-            _lead(dependents_of(row, {}, values_of(row)), township, by)
+            _save_dependents(dependents_of(row, {}, values_of(row)), township, by)
 
 
 @transaction.atomic
 def save_columns(*, new: NewRows, township: int, by: Author) -> Sequence[int]:
-    """Write new rows that are no objects, checked like any others; gives their keys.
+    """Insert new rows given as columns, without model instances, and return their keys.
 
-    What follows from their columns must stand in them already. Where one of them is in any way
-    unusual all of them are written by `save_new`.
+    Derived values must already be filled in. If any row needs closer checks, all go through
+    `save_new`.
     """
     by.must_write(township)
-    all_must_belong(new.table, new.columns, township)
-    if by.confirmed is None and _are_plain(new):
+    validate_column_references(new.table, new.columns, township)
+    if by.confirmed is None and _can_insert_directly(new):
         try:
             with transaction.atomic():
                 keys = insert_columns(new)
         except IntegrityError:
-            pass  # row by row it is told which one is wrong
+            pass  # `save_new` will report which row is wrong
         else:
             indexing.add_columns(new, keys, township)
-            _note_columns(new, keys, township, by)
+            _log_columns(new, keys, township, by)
             return keys
     rows = [*new.made()]
     save_new(rows=rows, township=township, by=by)
     return [row.pk for row in rows]
 
 
-def _are_plain(new: NewRows) -> bool:
-    """Whether nothing is wrong with any of them, and nothing follows from one."""
+def _can_insert_directly(new: NewRows) -> bool:
+    """Return whether all rows are valid and need neither timestamps nor dependents."""
     table = new.table
-    if stamps_of(table) or getattr(table, "DECIDES_WHEN_NEW", False):
+    if timestamp_fields(table) or getattr(table, "DECIDES_WHEN_NEW", False):
         return False
     if new.right:
         return True
-    if not are_right(table, new.columns):
+    if not are_columns_valid(table, new.columns):
         return False
     rules, constraints = refusing(table), constraints_of(table)
     for row in new.in_turn() if rules or constraints else ():
@@ -163,52 +167,51 @@ def _insert(rows: Sequence[models.Model]) -> None:
             insert(rows)
     except IntegrityError as error:
         for row in rows:
-            row.full_clean()  # says in words which rule of the table was broken
+            row.full_clean()  # raises with the message of the violated constraint
         raise ValidationError("这批登记里有重复的记录，请合并后再写入。") from error
 
 
 @transaction.atomic
 def delete(*, rows: Iterable[models.Model], township: int, by: Author, verb: str = "undo") -> None:
-    """Remove rows of one table that an import wrote and that is being undone.
+    """Delete and log rows of one model: those of an undone import, or child rows.
 
-    Rows of a book are else made void; what hangs on them may be taken off. Raises StillUsed where
-    other rows stand on them, NotAllowed.
+    Register rows are otherwise voided. Raises StillUsed if other rows refer to them, or NotAllowed.
     """
     by.must_write(township)
-    gone = sorted(rows, key=attrgetter("pk"))
-    if not gone:
+    doomed = sorted(rows, key=attrgetter("pk"))
+    if not doomed:
         return
-    _note_all(gone, verb, township, by)
-    table = type(gone[0])
-    for start in range(0, len(gone), BATCH):
-        keys = [row.pk for row in gone[start : start + BATCH]]
+    _log_rows(doomed, verb, township, by)
+    table = type(doomed[0])
+    for start in range(0, len(doomed), DELETE_BATCH_SIZE):
+        keys = [row.pk for row in doomed[start : start + DELETE_BATCH_SIZE]]
         indexing.remove(table, keys, township)
         try:
-            _, counted = table._default_manager.filter(pk__in=keys).delete()
+            _, deleted = table._default_manager.filter(pk__in=keys).delete()
         except models.ProtectedError as error:
             raise StillUsed(StillUsed.__doc__) from error
-        if set(counted) - {table._meta.label}:
+        if set(deleted) - {table._meta.label}:
             raise StillUsed(StillUsed.__doc__)
-    if isinstance(gone[0], HasDependents):
-        for row in gone:
-            _lead(dependents_of(row, values_of(row), {}), township, by)
+    if isinstance(doomed[0], HasDependents):
+        for row in doomed:
+            _save_dependents(dependents_of(row, values_of(row), {}), township, by)
 
 
-def _note_all(rows: Sequence[models.Model], verb: str, township: int, by: Author) -> None:
-    """`rows` are in the order of their keys."""
-    _note_columns(NewRows.of(rows), [row.pk for row in rows], township, by, verb)
+def _log_rows(rows: Sequence[models.Model], verb: str, township: int, by: Author) -> None:
+    """Log a bulk write; `rows` must be sorted by primary key."""
+    _log_columns(NewRows.of(rows), [row.pk for row in rows], township, by, verb)
 
 
-def _note_columns(
+def _log_columns(
     new: NewRows, keys: Sequence[int], township: int, by: Author, verb: str = "add"
 ) -> None:
-    closed = closed_columns(new.table)
-    open_columns = {name: column for name, column in new.columns.items() if name not in closed}
-    alike = Alike(
+    unlogged = closed_columns(new.table)
+    logged = {name: column for name, column in new.columns.items() if name not in unlogged}
+    entry = Alike(
         verb=verb,
         table=new.table._meta.label,
         township=township,
         keys=keys,
-        columns=open_columns,
+        columns=logged,
     )
-    note_alike(actor=by.user, actor_name=by.name, notes=alike)
+    note_alike(actor=by.user, actor_name=by.name, notes=entry)

@@ -1,4 +1,4 @@
-"""On whose behalf a row is written, and for which townships they may write."""
+"""The author of a write, with their permissions."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from dataclasses import dataclass, replace
 ONLY_THE_PRESIDIUM = "这一步由主席团决定，请用主席团的账号来办。"
 
 
-LONGEST_NAME = 60  # in the log
+MAX_LOGGED_NAME_LENGTH = 60
 
 
 class NotAllowed(Exception):
@@ -17,13 +17,12 @@ class NotAllowed(Exception):
 
 @dataclass(frozen=True, kw_only=True)
 class Author:
-    """`townships` None means every township: the operator at the machine.
+    """Who writes, and what they may write.
 
-    `identity` is the number of that under which the user acts now.
-    `presidiums` are the townships for whose presidium the author decides.
-    `counties` are those for which the author may set what all their townships share.
-    `confirmed` are the marks of the questions to which the author has said yes; None: all of them
-    were asked before the write, as an import and the commands of the machine do.
+    `identity` is the key of the role in which the user acts. They may write in `townships` (None:
+    all), decide for the `presidiums`, and change the settings of `counties`. `confirmed` holds the
+    marks of the questions that they confirmed; None skips all questions, as imports and commands
+    do.
     """
 
     user: int | None = None
@@ -36,40 +35,42 @@ class Author:
 
     @classmethod
     def operator(cls) -> Author:
-        """Whoever sits at the machine itself and runs its commands."""
+        """Return the author of command-line writes, who may write everything."""
         return cls(name="本机操作员", townships=None, confirmed=None)
 
     def confirming(self, marks: Iterable[str]) -> Author:
-        """The same author, who says that what these questions doubt is right."""
+        """Return a copy that also confirms the questions with these marks."""
         if self.confirmed is None:
             return self
         return replace(self, confirmed=self.confirmed | frozenset(marks))
 
     def asked_already(self) -> Author:
-        """The same author, whose answers have been taken before the write."""
+        """Return a copy that is asked no questions."""
         return replace(self, confirmed=None)
 
     def must_write(self, township: int) -> None:
-        """Raises NotAllowed where the author may not write for that township."""
+        """Raise NotAllowed unless the author may write in the township."""
         if self.townships is not None and township not in self.townships:
             raise NotAllowed(NotAllowed.__doc__)
 
     def decides(self, township: int) -> bool:
-        """Whether what the presidium alone decides may be written on the author's word."""
+        """Return whether the author may record decisions of the township's presidium."""
         return self.townships is None or township in self.presidiums
 
     def must_decide(self, township: int) -> None:
-        """Raises NotAllowed where the author does not speak for the township's presidium."""
+        """Raise NotAllowed unless the author may decide for the township's presidium."""
         if not self.decides(township):
             raise NotAllowed(ONLY_THE_PRESIDIUM)
 
     def on_paper(self, township: int, who: str) -> Author:
-        """The same author, who writes down what the presidium has decided and signed on paper."""
+        """Return a copy that may record a decision which `who` signed on paper."""
         self.must_write(township)
         name = f"{self.name}（据{who}纸质批示登记）"
-        return replace(self, name=name[:LONGEST_NAME], presidiums=self.presidiums | {township})
+        return replace(
+            self, name=name[:MAX_LOGGED_NAME_LENGTH], presidiums=self.presidiums | {township}
+        )
 
     def must_write_county(self, county: int) -> None:
-        """Raises NotAllowed where the author may not set what the county's townships share."""
+        """Raise NotAllowed unless the author may change the county's settings."""
         if self.townships is not None and county not in self.counties:
             raise NotAllowed("您没有权限改全县的设置，请由县人大的账号来改。")

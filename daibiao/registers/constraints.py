@@ -1,4 +1,4 @@
-"""What a table asks of each of its rows as a whole, answered without the database."""
+"""Evaluate a model's check constraints in Python, without the database."""
 
 from __future__ import annotations
 
@@ -12,26 +12,27 @@ from django.db.models import CheckConstraint, F, Field, Model, Q
 
 @dataclass(frozen=True, slots=True)
 class Constraint:
-    """What a table asks of a row as a whole; `columns` are those that it looks at."""
+    """A check constraint with the columns that it reads."""
 
-    told: CheckConstraint
+    definition: CheckConstraint
     columns: tuple[str, ...]
 
     @classmethod
-    def of(cls, told: CheckConstraint, table: type[Model]) -> Constraint:
-        named = _named_in(told.condition)
-        return cls(told, tuple(f.attname for f in table._meta.concrete_fields if f.name in named))
+    def of(cls, definition: CheckConstraint, table: type[Model]) -> Constraint:
+        fields = _referenced_fields(definition.condition)
+        return cls(
+            definition, tuple(f.attname for f in table._meta.concrete_fields if f.name in fields)
+        )
 
     def __call__(self, row: Model) -> None:
         """Raises ValidationError."""
-        if not holds(self.told.condition, row):
-            raise ValidationError(self.told.get_violation_error_message())
+        if not holds(self.definition.condition, row):
+            raise ValidationError(self.definition.get_violation_error_message())
 
 
-def _named_in(condition: Any) -> set[str]:
-    """The fields of which a condition speaks."""
+def _referenced_fields(condition: Any) -> set[str]:
     if isinstance(condition, Q):
-        return set[str]().union(*map(_named_in, condition.children))
+        return set[str]().union(*map(_referenced_fields, condition.children))
     name, other = condition
     return {name.partition("__")[0], *([_name_of(other)] if isinstance(other, F) else [])}
 
@@ -41,15 +42,15 @@ def _name_of(column: F) -> str:
 
 
 def holds(condition: Any, row: Model) -> bool:
-    """Whether a Q over the row's own columns holds; an unknown value breaks nothing, as in SQL."""
-    answer = _truth(condition, row)
+    """Return whether the row satisfies a Q over its own columns; NULL passes, as in SQL."""
+    answer = _evaluate(condition, row)
     return answer is None or answer
 
 
-def _truth(condition: Any, row: Model) -> bool | None:
+def _evaluate(condition: Any, row: Model) -> bool | None:
     if not isinstance(condition, Q):
         return _lookup(condition, row)
-    answers = [_truth(child, row) for child in condition.children]
+    answers = [_evaluate(child, row) for child in condition.children]
     answer = _all(answers) if condition.connector == Q.AND else _any(answers)
     return not answer if condition.negated and answer is not None else answer
 

@@ -1,7 +1,7 @@
-"""Rows that follow from another row: written with it, and taken back with it.
+"""Rows that are updated whenever another row is saved or deleted.
 
-The end of a mandate is typed once, in the book of changes, and the roster follows. Only the
-writers in `actions.py` ask, and only of tables that have `dependents`.
+For example, a mandate ends when its end is entered in the register of changes. `actions.py` applies
+this to every model that has `dependents`.
 """
 
 from __future__ import annotations
@@ -16,22 +16,22 @@ from daibiao.registers.standing import Standing
 
 @runtime_checkable
 class HasDependents(Protocol):
-    """`DECIDING` are the columns by which it leads: where none of them changes, nothing follows.
+    """A model whose `DECIDING` columns affect other rows.
 
-    `DECIDES_WHEN_NEW` is False where other rows can only point at one that is there already.
+    `DECIDES_WHEN_NEW` is False if a new row cannot have dependents yet.
     """
 
     DECIDING: ClassVar[frozenset[str]]
     DECIDES_WHEN_NEW: ClassVar[bool]
 
     def dependents(self, *, holds: bool) -> Iterable[Model]:
-        """The rows it speaks of, with what it says put on them, or taken off them again."""
+        """Yield the affected rows, with this row's effect applied if `holds`, else reverted."""
 
 
 def dependents_of(row: Any, before: Mapping[str, Any], after: Mapping[str, Any]) -> Iterator[Model]:
-    """Every row to be written after this one, whose stored values were `before` (empty if new).
+    """Yield the rows to save after `row` changed from `before` (empty if new) to `after`.
 
-    Each is made only after the one before it has been written.
+    Save each before taking the next, which may depend on it.
     """
     is_new = not before and not row.DECIDES_WHEN_NEW
     if is_new or all(before.get(name) == after.get(name) for name in row.DECIDING):

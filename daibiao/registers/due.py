@@ -1,6 +1,6 @@
-"""What is due by law, plan or promise: one thing, its clock, where the rule stands, what to do.
+"""`Due`, an item of a work list: what to do, by when and on whose authority.
 
-Each room says what is due in its own books; `status.py` adds defaults where no rule applies.
+Each package finds the items of its registers; `status.py` adds default deadlines.
 """
 
 from __future__ import annotations
@@ -11,8 +11,8 @@ from datetime import date, timedelta
 from enum import StrEnum
 
 SOON = timedelta(days=7)
-MOST = 100  # of one kind, the earliest first; a list of thousands helps nobody
-IN_THE_BOOK = "台账里写明的期限"
+MAX_ITEMS_PER_KIND = 100
+RECORDED_DEADLINE = "台账里写明的期限"
 
 
 class Urgency(StrEnum):
@@ -24,36 +24,35 @@ class Urgency(StrEnum):
     BACKLOG = "backlog"
 
 
-class Act(StrEnum):
-    """The page where the thing is done, by the name of its address."""
+class ActionPage(StrEnum):
+    """The URL name of the page on which an item is dealt with."""
 
     ROW = "row"
     EDIT = "row-edit"
     NEW = "row-new"
     FOLLOW_UPS = "follow-ups"
-    ELECTION = "election"  # a project, no row of a book
+    ELECTION = "election"  # not a register row
     NEW_ELECTION = "election-new"
 
 
 @dataclass(frozen=True)
 class Limit:
-    """A number that the law leaves to the place, and where it was taken from."""
+    """A locally set number, with the rule that sets it."""
 
     number: int
     source: str
 
 
-Limits = Mapping[str, Limit]  # by the code of the parameter; what nobody has set is not there
+Limits = Mapping[str, Limit]  # by parameter code; unset limits are absent
 
 
 @dataclass(frozen=True, kw_only=True)
 class Due:
-    """`began` and `ends` are the two ends of the clock; without an end it is something to mend.
+    """A work item whose term runs from `began` to `ends`; without `ends` it has no deadline.
 
-    `kind` puts like with like; `row` is None where the thing to do is a new row; `blank` is the
-    field of the row that waits to be filled; `step` the step that does it, where a row has steps.
-    `workdays` is the length of a term in working days; `unknown_year` the year whose days off
-    nobody has entered, so that `ends` is provisional.
+    `kind` groups similar items. `row` is None if a new row is needed. `blank` is the field to fill,
+    and `step` the workflow step that does so. `workdays` is the length of a term in working days.
+    `unknown_year` is a year without a holiday calendar, which makes `ends` provisional.
     """
 
     kind: str
@@ -63,13 +62,13 @@ class Due:
     detail: str
     authority: str
     verb: str
-    address_of: Act = Act.EDIT
+    address_of: ActionPage = ActionPage.EDIT
     blank: str = ""
     began: date | None = None
     ends: date | None = None
     step: str = ""
-    project: int | None = None  # what has a page and no book
-    words: str = ""  # what is said in place of the days that are left
+    project: int | None = None  # the key of an election
+    words: str = ""  # shown instead of the days left
     workdays: int = 0
     unknown_year: int | None = None
     is_default: bool = False  # no law, local rule or entry sets `ends`
@@ -79,7 +78,7 @@ class Due:
 
     @property
     def has_book(self) -> bool:
-        return self.address_of not in {Act.ELECTION, Act.NEW_ELECTION}
+        return self.address_of not in {ActionPage.ELECTION, ActionPage.NEW_ELECTION}
 
     @property
     def is_provisional(self) -> bool:
@@ -102,23 +101,23 @@ class Due:
         return Urgency.SOON if self.ends <= today + SOON else Urgency.NEXT
 
 
-def near(dues: Iterable[Due], until: date) -> list[Due]:
-    """What is due by that day, and what has no day."""
-    return [due for due in dues if due.ends is None or due.ends <= until][:MOST]
+def filter_due_by(dues: Iterable[Due], until: date) -> list[Due]:
+    """Return the items that are due by `until` or undated, up to the limit."""
+    return [due for due in dues if due.ends is None or due.ends <= until][:MAX_ITEMS_PER_KIND]
 
 
-def day(value: date) -> str:
+def format_month_day(value: date) -> str:
     return f"{value.month}月{value.day}日"
 
 
-def short(text: str, most: int = 40) -> str:
-    """The beginning of a long text, for a line of a list."""
+def shorten(text: str, max_length: int = 40) -> str:
+    """Return `text` on one line, cut to `max_length` with an ellipsis."""
     plain = " ".join(text.split())
-    return plain if len(plain) <= most else plain[: most - 1] + "…"
+    return plain if len(plain) <= max_length else plain[: max_length - 1] + "…"
 
 
-def left(ends: date, today: date) -> str:
-    """The days that are left, as they are said."""
+def describe_days_left(ends: date, today: date) -> str:
+    """Return 今天, 明天, 剩 3 天 or 逾期 2 天."""
     days = (ends - today).days
     if days < 0:
         return f"逾期 {-days} 天"

@@ -9,7 +9,7 @@ from typing import Any
 from django.db.models import Count, Field, Min, Model, Q
 
 from daibiao.lib.periods import Period
-from daibiao.registers.due import Act, Due
+from daibiao.registers.due import ActionPage, Due
 from daibiao.registers.register import Register
 from daibiao.registers.right import value_at
 from daibiao.registers.standing import Standing
@@ -17,7 +17,7 @@ from daibiao.registers.standing import Standing
 
 @dataclass(frozen=True)
 class Counting:
-    """Columns of which a row needs one; empty in all of them, the row is missing in a figure."""
+    """Fields of which a row needs at least one to be included in certain figures."""
 
     register: Register
     fields: tuple[str, ...]
@@ -27,72 +27,80 @@ class Counting:
 
     @property
     def empty(self) -> Q:
-        asked = self.among or Q()
+        condition = self.among or Q()
         for name in self.fields:
-            asked &= is_empty(self.register.model, name)
-        return asked
+            condition &= is_empty(self.register.model, name)
+        return condition
 
 
 def is_empty(model: type[Model], path: str) -> Q:
-    """The rows in which nothing stands there."""
+    """Match rows whose value at `path` is NULL or ""."""
     missing = Q(**{f"{path}__isnull": True})
     return missing | Q(**{path: ""}) if _is_text(model, path) else missing
 
 
 def lacking(register: Register, row: Any) -> tuple[str, ...]:
-    """The headings of empty columns that keep a row that stands out of every figure."""
+    """Return the headings of empty columns that keep a confirmed row out of all figures."""
     needed = (register.day, *register.needs) if register.day else register.needs
     own = vars(row)
     for name in needed:
         if own.get(name) in (None, ""):
             break
     else:
-        return ()  # as nearly every row
+        return ()  # the common case
     if value_at(row, register.standing) != Standing.CONFIRMED:
         return ()
     empty = [name for name in needed if value_at(row, name) in (None, "")]
     return tuple(register.column(name).heading for name in empty) if empty else ()
 
 
-def gaps(countings: Sequence[Counting], township: int, period: Period) -> list[Due]:
-    """A line for each kind of gap, leading to the first row that has it; one query a book."""
-    books: dict[str, list[Counting]] = {}
-    for counting in countings:
-        books.setdefault(counting.register.slug, []).append(counting)
-    return [due for book in books.values() for due in _of_book(book, township, period)]
+def gaps(requirements: Sequence[Counting], township: int, period: Period) -> list[Due]:
+    """Return a work item for each kind of gap, linked to its first row; one query a register."""
+    by_register: dict[str, list[Counting]] = {}
+    for requirement in requirements:
+        by_register.setdefault(requirement.register.slug, []).append(requirement)
+    return [
+        due
+        for group in by_register.values()
+        for due in _find_register_gaps(group, township, period)
+    ]
 
 
-def _of_book(countings: Sequence[Counting], township: int, period: Period) -> Iterator[Due]:
-    register = countings[0].register
-    asked: dict[str, Any] = {
+def _find_register_gaps(
+    requirements: Sequence[Counting], township: int, period: Period
+) -> Iterator[Due]:
+    register = requirements[0].register
+    condition: dict[str, Any] = {
         register.township: township,
         register.standing: Standing.CONFIRMED,
         f"{register.day}__range": (period.first, period.last),
     }
-    wanted: dict[str, Any] = {}
-    for n, counting in enumerate(countings):
-        wanted |= {
-            f"n{n}": Count("pk", filter=counting.empty),
-            f"first{n}": Min("pk", filter=counting.empty),
+    aggregates: dict[str, Any] = {}
+    for n, requirement in enumerate(requirements):
+        aggregates |= {
+            f"n{n}": Count("pk", filter=requirement.empty),
+            f"first{n}": Min("pk", filter=requirement.empty),
         }
-    numbers = register.model._default_manager.filter(**asked).order_by().aggregate(**wanted)
-    for n, counting in enumerate(countings):
+    numbers = register.model._default_manager.filter(**condition).order_by().aggregate(**aggregates)
+    for n, requirement in enumerate(requirements):
         if numbers[f"n{n}"]:
-            yield _due(counting, numbers[f"n{n}"], numbers[f"first{n}"])
+            yield _due(requirement, numbers[f"n{n}"], numbers[f"first{n}"])
 
 
-def _due(counting: Counting, number: int, first: int) -> Due:
-    headings = "、".join(f"“{counting.register.column(name).heading}”" for name in counting.fields)
+def _due(requirement: Counting, number: int, first: int) -> Due:
+    headings = "、".join(
+        f"“{requirement.register.column(name).heading}”" for name in requirement.fields
+    )
     return Due(
-        kind=f"gap.{counting.register.slug}",
-        register=counting.register.slug,
+        kind=f"gap.{requirement.register.slug}",
+        register=requirement.register.slug,
         row=first,
-        title=f"{number} {counting.words}",
-        detail=f"{counting.register.name} · {headings}空着，{counting.figures}里就少了它们",
+        title=f"{number} {requirement.words}",
+        detail=f"{requirement.register.name} · {headings}空着，{requirement.figures}里就少了它们",
         authority="年度报告只数登记了的",
         verb="补登",
-        address_of=Act.EDIT,
-        blank=counting.fields[0],
+        address_of=ActionPage.EDIT,
+        blank=requirement.fields[0],
         words="需补",
     )
 

@@ -1,7 +1,7 @@
-"""The file with the key of the identity numbers: beside the database, and in no backup.
+"""The key file for identity numbers, and encryption with its keys. It is never backed up.
 
-Its first line names the key under which numbers are written; each further line is a key. Several
-processes use one file: whoever reads it sees at once what another has changed.
+The first line names the current key; each further line is a key. Several processes share the file
+and notice each other's changes.
 """
 
 from __future__ import annotations
@@ -21,10 +21,10 @@ from daibiao.lib.refusal import Refused
 from daibiao.lib.sealing import CannotOpen, Key
 from daibiao.lib.whole_file import in_the_making
 
-LONGEST_MARK = 16
-FRESH = 0.1  # seconds
-PRINTED = "printed"  # beside the name of the key: its code lies in a safe
-BEGINS = "#1."  # no number, no JSON and no packed book begins like this
+MAX_HEADER_BYTES = 16
+CACHE_SECONDS = 0.1
+PRINTED = "printed"  # follows the key's name once its recovery code is printed
+SEALED_PREFIX = "#1."  # no number, JSON value or workbook starts with this
 
 
 class NoKey(Refused):
@@ -32,8 +32,8 @@ class NoKey(Refused):
 
 
 @dataclass(frozen=True)
-class Ring:
-    """The keys by their marks; that of `named` seals, and may be missing."""
+class KeyRing:
+    """Keys by their marks; `named` is the mark of the current key, which may be missing."""
 
     named: str = ""
     is_printed: bool = False
@@ -43,38 +43,42 @@ class Ring:
     def current(self) -> Key | None:
         return self.keys.get(self.named)
 
-    def with_key(self, key: Key) -> Ring:
+    def with_key(self, key: Key) -> KeyRing:
         return replace(self, keys={**self.keys, key.mark: key})
 
 
-class _Seen:
-    """Thousands of numbers are opened for one page: the file is looked at ten times a second."""
+class _Cache:
+    """The key ring last read, since one page may decrypt thousands of numbers."""
 
-    ring = Ring()
+    ring = KeyRing()
     of: object = None
     until = 0.0
 
 
-def ring() -> Ring:
-    if monotonic() < _Seen.until and _Seen.of is settings.CONFIGURATION:
-        return _Seen.ring
-    return look()
+def get_key_ring() -> KeyRing:
+    if monotonic() < _Cache.until and _Cache.of is settings.CONFIGURATION:
+        return _Cache.ring
+    return reload_key_ring()
 
 
-def look() -> Ring:
-    """As the file stands at this moment."""
+def reload_key_ring() -> KeyRing:
+    """Return the key ring as it is on disk now, and cache it."""
     path: Path = settings.CONFIGURATION.id_key_file
     try:
         status = path.stat()
-        seen = _read(path, status.st_ino, status.st_mtime_ns, status.st_size)
+        loaded = _read(path, status.st_ino, status.st_mtime_ns, status.st_size)
     except FileNotFoundError:
-        seen = Ring()
-    _Seen.ring, _Seen.of, _Seen.until = seen, settings.CONFIGURATION, monotonic() + FRESH
-    return seen
+        loaded = KeyRing()
+    _Cache.ring, _Cache.of, _Cache.until = (
+        loaded,
+        settings.CONFIGURATION,
+        monotonic() + CACHE_SECONDS,
+    )
+    return loaded
 
 
 @lru_cache(maxsize=8)
-def _read(path: Path, *_: int) -> Ring:
+def _read(path: Path, *_: int) -> KeyRing:
     """Raises Refused for a file that cannot be read."""
     try:
         first, *codes = path.read_text(encoding="ascii").split("\n")
@@ -85,86 +89,86 @@ def _read(path: Path, *_: int) -> Ring:
             "损坏了的，把它移走，再用 daibiao key --enter 录入恢复码。"
         ) from error
     named, *printed = first.split(" ")
-    return Ring(named, bool(printed), {key.mark: key for key in keys})
+    return KeyRing(named, bool(printed), {key.mark: key for key in keys})
 
 
-def keep(changed: Ring) -> None:
-    """Raises OSError."""
+def save_key_ring(changed: KeyRing) -> None:
+    """Replace the key file atomically. Raises OSError."""
     codes = [recovery_code.written(key.secret) for key in changed.keys.values()]
-    with in_the_making(settings.CONFIGURATION.id_key_file) as made:
+    with in_the_making(settings.CONFIGURATION.id_key_file) as temporary:
         first = f"{changed.named} {PRINTED}" if changed.is_printed else changed.named
-        made.write_text("\n".join([first, *codes, ""]), encoding="ascii")
-    _Seen.until = 0
+        temporary.write_text("\n".join([first, *codes, ""]), encoding="ascii")
+    _Cache.until = 0
 
 
-def demand_key() -> Key:
-    """The key that seals; made where numbers have none. Two that begin at once agree on one."""
-    now = look()
-    if now.current is not None:
-        return now.current
+def ensure_key() -> Key:
+    """Return the current key, creating it if needed; concurrent first calls agree on one."""
+    loaded = reload_key_ring()
+    if loaded.current is not None:
+        return loaded.current
     key, path = Key.new(), settings.CONFIGURATION.id_key_file
     if path.exists():
-        keep(replace(now.with_key(key), named=key.mark))
+        save_key_ring(replace(loaded.with_key(key), named=key.mark))
         return key
-    mine = path.with_name(f".{path.name}.{key.mark}")
-    mine.touch(mode=0o600, exist_ok=False)
-    mine.write_text(f"{key.mark}\n{recovery_code.written(key.secret)}\n", encoding="ascii")
+    temporary = path.with_name(f".{path.name}.{key.mark}")
+    temporary.touch(mode=0o600, exist_ok=False)
+    temporary.write_text(f"{key.mark}\n{recovery_code.written(key.secret)}\n", encoding="ascii")
     with suppress(FileExistsError):
-        path.hardlink_to(mine)
-    mine.unlink()
-    return look().current or key
+        path.hardlink_to(temporary)
+    temporary.unlink()
+    return reload_key_ring().current or key
 
 
 def is_sealed(value: object) -> bool:
-    return isinstance(value, str) and value.startswith(BEGINS)
+    return isinstance(value, str) and value.startswith(SEALED_PREFIX)
 
 
 def mark_of(stored: object) -> str:
-    """The key under which it was sealed; empty for what stands open."""
+    """Return the mark of the key that sealed a stored value, or "" for plain text."""
     if isinstance(stored, bytes | memoryview):
-        stored = bytes(stored[:LONGEST_MARK]).decode("ascii", "replace")
+        stored = bytes(stored[:MAX_HEADER_BYTES]).decode("ascii", "replace")
     return str(stored).split(".", 2)[1] if is_sealed(stored) else ""
 
 
-def sealed_bytes(content: bytes) -> bytes:
-    """Raises NoKey."""
-    key = _sealing()
-    return f"{BEGINS}{key.mark}.".encode() + key.seal(content)
+def seal_bytes(content: bytes) -> bytes:
+    """Return the encrypted content with its header. Raises NoKey."""
+    key = _require_key()
+    return f"{SEALED_PREFIX}{key.mark}.".encode() + key.seal(content)
 
 
-def _sealing() -> Key:
-    key = ring().current
+def _require_key() -> Key:
+    key = get_key_ring().current
     if key is None:
         raise NoKey(NoKey.__doc__)
     return key
 
 
-def opened_bytes(sealed: bytes) -> bytes | None:
-    """What was never sealed is as it is; None where its key is not here."""
-    if not sealed.startswith(BEGINS.encode()):
+def unseal_bytes(sealed: bytes) -> bytes | None:
+    """Return the decrypted bytes, plain ones unchanged, or None if they cannot be decrypted."""
+    if not sealed.startswith(SEALED_PREFIX.encode()):
         return sealed
     _, mark, content = sealed.split(b".", 2)
-    key = ring().keys.get(mark.decode("ascii", "replace"))
+    key = get_key_ring().keys.get(mark.decode("ascii", "replace"))
     try:
         return key.open(content) if key else None
     except CannotOpen:
         return None
 
 
-def sealed_text(text: str) -> str:
-    """The text sealed; an empty or a sealed one stays as it is. Raises NoKey."""
+def seal_text(text: str) -> str:
+    """Return the encrypted text; empty or sealed text is unchanged. Raises NoKey."""
     if not text or is_sealed(text):
         return text
-    key = _sealing()
-    return f"{BEGINS}{key.mark}.{urlsafe_b64encode(key.seal(text.encode())).decode()}"
+    key = _require_key()
+    return f"{SEALED_PREFIX}{key.mark}.{urlsafe_b64encode(key.seal(text.encode())).decode()}"
 
 
-def opened_text(sealed: str) -> str | None:
+def unseal_text(sealed: str) -> str | None:
     if not is_sealed(sealed):
         return sealed
     try:
         _, mark, content = sealed.split(".", 2)
-        key = ring().keys.get(mark)
+        key = get_key_ring().keys.get(mark)
         return key.open(urlsafe_b64decode(content)).decode() if key else None
     except ValueError:  # CannotOpen is one
         return None

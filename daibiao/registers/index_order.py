@@ -9,11 +9,11 @@ from django.db import connection, transaction
 
 
 @contextmanager
-def in_order_of_an_index() -> Iterator[None]:
-    """Within it no statement sorts what an index gives in order.
+def prefer_index_order() -> Iterator[None]:
+    """Make PostgreSQL scan an index in order instead of sorting, within this block.
 
-    PostgreSQL does not know that a word is frequent: it would look into a million rows and sort
-    those with the word, where the first few thousand hold as many as are asked for.
+    Its planner does not know that a word is frequent, and would sort all matches in a million rows
+    although the first few thousand hold enough.
     """
     if connection.vendor != "postgresql":
         yield

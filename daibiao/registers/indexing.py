@@ -1,4 +1,4 @@
-"""Keeps the search index true: called by the writers of rows, inside their transaction."""
+"""Update the search index; the write path calls this inside its transaction."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from daibiao.lib.bigrams import tokens
 from daibiao.registers import wordtable
 from daibiao.registers.inserting import values_in
 from daibiao.registers.newrows import NewRows
-from daibiao.registers.searched import document_of, mark_of, searched
+from daibiao.registers.searched import document_of, indexed_fields, scope_token
 from daibiao.registers.wordtable import Document
 
 RowTexts = tuple[int, tuple[str, ...]]  # the key of a row and its texts
@@ -20,15 +20,15 @@ RowTexts = tuple[int, tuple[str, ...]]  # the key of a row and its texts
 
 def add(rows: Sequence[Model], township: int) -> None:
     """Put new rows of one table into the index."""
-    if not rows or type(rows[0]) not in searched():
+    if not rows or type(rows[0]) not in indexed_fields():
         return
     table = type(rows[0])
     wordtable.put(connection_of(table), documents(table, township, _texts_of(table, rows)))
 
 
 def add_columns(new: NewRows, keys: Iterable[int], township: int) -> None:
-    """The same for rows without an object each."""
-    names = searched().get(new.table)
+    """Index new rows that are given as columns."""
+    names = indexed_fields().get(new.table)
     if names is not None:
         texts = zip(*(new.columns[name] for name in names), strict=True)
         indexed = documents(new.table, township, zip(keys, texts, strict=True))
@@ -36,35 +36,35 @@ def add_columns(new: NewRows, keys: Iterable[int], township: int) -> None:
 
 
 def change(row: Model, before: dict[str, Any], township: int) -> None:
-    """Put a row into the index anew if its texts are others than before."""
+    """Reindex a row if its texts differ from `before`."""
     table = type(row)
-    if table not in searched():
+    if table not in indexed_fields():
         return
-    names = searched()[table]
+    names = indexed_fields()[table]
     old, new = [tuple(texts[n] or "" for n in names) for texts in (before, vars(row))]
     if old != new:
         connection = connection_of(table)
-        wordtable.take(connection, documents(table, township, [(row.pk, old)]))
+        wordtable.remove(connection, documents(table, township, [(row.pk, old)]))
         wordtable.put(connection, documents(table, township, [(row.pk, new)]))
 
 
 def remove(table: type[Model], keys: Sequence[int], township: int) -> None:
-    """Take rows out of the index: they must still be stored, for their texts are read again."""
-    if table not in searched() or not keys:
+    """Remove rows from the index. Call it before deleting them, because it reads their texts."""
+    if table not in indexed_fields() or not keys:
         return
     stored = table._default_manager.filter(pk__in=keys).order_by()
-    texts = [(row[0], row[1:]) for row in stored.values_list("pk", *searched()[table])]
+    texts = [(row[0], row[1:]) for row in stored.values_list("pk", *indexed_fields()[table])]
     if texts:
-        wordtable.take(connection_of(table), documents(table, township, texts))
+        wordtable.remove(connection_of(table), documents(table, township, texts))
 
 
 def _texts_of(table: type[Model], rows: Sequence[Model]) -> Iterable[RowTexts]:
-    names = [table._meta.pk.attname, *searched()[table]]
+    names = [table._meta.pk.attname, *indexed_fields()[table]]
     return ((values[0], values[1:]) for values in values_in(rows, names))
 
 
 def documents(table: type[Model], township: int, rows: Iterable[RowTexts]) -> list[Document]:
-    mark, first = mark_of(table, township), document_of(table, 0)
+    mark, first = scope_token(table, township), document_of(table, 0)
     return [(first | key, " ".join([mark, *tokens(filter(None, texts))])) for key, texts in rows]
 
 

@@ -1,7 +1,6 @@
-"""Blanks whose values are rows of other tables: a group's members, a household's deputy.
+"""Form fields whose values are rows of other tables: a group's members, a household's deputy.
 
-Nothing is deleted there: who leaves a group stays in it as one who left, a pairing gets its last
-day.
+Such rows are ended with a date, never deleted.
 """
 
 from __future__ import annotations
@@ -16,7 +15,7 @@ from daibiao.registers.author import Author
 
 
 @dataclass(frozen=True)
-class Writing:
+class WriteContext:
     """For which township and year, and on whose behalf, something is written."""
 
     township: int
@@ -25,26 +24,25 @@ class Writing:
 
 
 @dataclass(frozen=True)
-class Joined:
-    """`blanks` are the fields of the columns.
-
-    `tell` gives the values of a row of the book in one year; `write` takes those that were typed.
+class JoinedFields:
+    """The fields `blanks`, with `tell(row, year)` to read their values and `write` to store
+    them.
     """
 
     blanks: tuple[str, ...]
     tell: Callable[[Any, int], dict[str, Any]]
-    write: Callable[[Any, dict[str, Any], Writing], None]
+    write: Callable[[Any, dict[str, Any], WriteContext], None]
 
 
 @dataclass(frozen=True)
-class Former:
-    """Somebody who was there: written out with those who are, and in no list of today."""
+class FormerMember:
+    """A past member, who is exported with the present ones but appears in no current list."""
 
     who: Model
 
 
-def several(value: Any) -> list[Any]:
-    """The value as a list: one thing, several or nothing."""
+def as_list(value: Any) -> list[Any]:
+    """Return a single value, a sequence or nothing as a list."""
     if not value:
         return []
     return list(value) if isinstance(value, tuple | list) else [value]

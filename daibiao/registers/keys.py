@@ -10,10 +10,7 @@ from django.db.models import BigIntegerField, Func, Value
 
 
 class Keys(Func):
-    """What `pk__in` is given instead of a list: thousands of parameters take longer than the rows.
-
-    A JSON list, because both databases read one.
-    """
+    """An operand for `pk__in` that passes all keys as one JSON list, which is much faster."""
 
     output_field = BigIntegerField()
 

@@ -1,4 +1,4 @@
-"""Rows that belong to another one: written only where something about them is new."""
+"""Write child rows and many-to-many links only where they differ from the stored ones."""
 
 from __future__ import annotations
 
@@ -11,22 +11,23 @@ from daibiao.registers.actions import delete, save, save_new, values_of
 from daibiao.registers.author import Author
 
 
-def put(row: Model, township: int, by: Author) -> None:
-    """Write a row, unless it stands like that already."""
+def save_if_changed(row: Model, township: int, by: Author) -> None:
     stored = type(row)._default_manager.filter(pk=row.pk).first() if row.pk else None
     if stored is None or values_of(stored) != values_of(row):
         save(row=row, township=township, by=by)
 
 
 def relink(row: Any, name: str, wanted: Iterable[Model], township: int, by: Author) -> None:
-    """Make the links of a many-to-many exactly those that are wanted."""
+    """Make the many-to-many relation `name` hold exactly the rows `wanted`."""
     relation = row._meta.get_field(name)
     through = relation.remote_field.through
     ours, theirs = relation.m2m_field_name(), relation.m2m_reverse_field_name()
     rows = {linked.pk: linked for linked in wanted}
     links = list(through._default_manager.filter(**{ours: row}))
-    gone = [link for link in links if getattr(link, f"{theirs}_id") not in rows]
-    had = {getattr(link, f"{theirs}_id") for link in links}
-    new = [through(**{ours: row, theirs: linked}) for pk, linked in rows.items() if pk not in had]
-    delete(rows=gone, township=township, by=by)
+    removed = [link for link in links if getattr(link, f"{theirs}_id") not in rows]
+    existing = {getattr(link, f"{theirs}_id") for link in links}
+    new = [
+        through(**{ours: row, theirs: linked}) for pk, linked in rows.items() if pk not in existing
+    ]
+    delete(rows=removed, township=township, by=by)
     save_new(rows=new, township=township, by=by)

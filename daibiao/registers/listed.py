@@ -1,4 +1,4 @@
-"""The list of all registers, which stands on a floor above this one."""
+"""Access to the catalogue of registers, which is in a higher layer, through a setting."""
 
 from __future__ import annotations
 
@@ -12,12 +12,12 @@ from daibiao.registers.register import Register
 
 
 @cache
-def listed() -> tuple[Register, ...]:
+def all_registers() -> tuple[Register, ...]:
     registers: tuple[Register, ...] = import_string(settings.CATALOGUE)
     return registers
 
 
 @cache
 def register_of(table: type[Model]) -> Register | None:
-    """The register whose rows stand in that table; None for a table that only hangs on others."""
-    return next((register for register in listed() if register.model is table), None)
+    """Return the model's register, or None for a model of child rows."""
+    return next((register for register in all_registers() if register.model is table), None)

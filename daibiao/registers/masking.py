@@ -1,4 +1,4 @@
-"""Personal data of a column, as everybody who reads the book may see it."""
+"""Mask personal data for display."""
 
 from __future__ import annotations
 
@@ -6,15 +6,15 @@ from daibiao.lib.masks import mask_name, mask_number, mask_words
 from daibiao.registers.columns import Column, Kind
 from daibiao.registers.sealed import CLOSED
 
-NOBODY = "匿名"  # begins the name that takes the place of a person who asked to be forgotten
+ANONYMOUS = "匿名"  # starts the placeholder for a removed or confidential name
 
 
-def masked(words: str, column: Column) -> str:
-    """What of the words in a restricted column may be shown."""
-    if words.startswith((NOBODY, CLOSED)):
-        return words
+def masked(text: str, column: Column) -> str:
+    """Return the text of a restricted column, masked according to its kind."""
+    if text.startswith((ANONYMOUS, CLOSED)):
+        return text
     if column.kind is Kind.NAMES:
-        return mask_name(words)
+        return mask_name(text)
     if column.kind in {Kind.PHONE, Kind.ID_NUMBER}:
-        return mask_number(words)
-    return mask_words(words)
+        return mask_number(text)
+    return mask_words(text)

@@ -1,4 +1,4 @@
-"""New rows of one table as columns of values: most rows of a long book need no object each."""
+"""New rows stored by column, so that large imports need no model instances."""
 
 from __future__ import annotations
 
@@ -14,9 +14,9 @@ from django.db.models.base import ModelState
 
 @dataclass(slots=True)
 class NewRows:
-    """`columns` are by their names, without the key: each holds a value of every row.
+    """`columns` maps each attribute name, except the key, to its values in all rows.
 
-    `right`: every rule has been asked of the rows that they were, and none has changed since.
+    `right` means that the rows have been validated and not changed since.
     """
 
     table: type[Model]
@@ -33,7 +33,7 @@ class NewRows:
         return len(next(iter(self.columns.values())))
 
     def made(self) -> Iterator[Model]:
-        """Each as the row that it is."""
+        """Yield an unsaved model instance for each row."""
         key, names = self.table._meta.pk.attname, [*self.columns]
         for values in zip(*self.columns.values(), strict=True):
             row = self.table.__new__(self.table)
@@ -42,23 +42,23 @@ class NewRows:
             yield row
 
     def in_turn(self) -> Iterator[Model]:
-        """Each as the row that it is, but all in one object: for whoever only looks at them."""
+        """Yield one reused instance with each row's values in turn; do not keep or change it."""
         row = next(self.made())
-        held, links = vars(row), row._state.fields_cache
+        attributes, links = vars(row), row._state.fields_cache
         varying = {n: c for n, c in self.columns.items() if c.count(c[0]) != len(c)}
         for values in zip(*varying.values(), strict=True) if varying else ((),) * len(self):
             links.clear()
-            held.update(zip(varying, values, strict=True))
+            attributes.update(zip(varying, values, strict=True))
             yield row
 
 
 @cache
 def own_columns(table: type[Model]) -> tuple[str, ...]:
-    """The names of a table's columns but for its key."""
+    """Return the model's attribute names, without the primary key."""
     return tuple(field.attname for field in table._meta.concrete_fields if not field.primary_key)
 
 
 def columns_of(rows: Sequence[Model], names: Sequence[str]) -> dict[str, Sequence[Any]]:
-    """Some columns of rows, two at least."""
+    """Return the rows' values by column; `names` must hold at least two."""
     values = zip(*map(itemgetter(*names), map(vars, rows)), strict=True)
     return dict(zip(names, values, strict=True))

@@ -1,4 +1,4 @@
-"""New rows of any book, with what hangs on them: what programs and the demo write by."""
+"""Create register rows together with their related rows; used by the API and the demo."""
 
 from __future__ import annotations
 
@@ -21,14 +21,16 @@ More = Model | Iterable[Any]
 
 @transaction.atomic
 def record(*, row: R, by: Author, **more: More) -> R:
-    """One new row, what it points at and is new too, and what belongs to it.
+    """Save and return a new row, after its unsaved foreign objects and before its children.
 
-    `cosponsors=[…]` are links of that name, `resolutions=["…"]` the lines of a list, anything else
-    rows that point at this one. Raises ValidationError, NotAllowed; then nothing is written.
+    `more` holds many-to-many links (`cosponsors=[…]`), the lines of a list (`resolutions=["…"]`),
+    or rows that refer to this one.
+
+    Raises ValidationError or NotAllowed; then nothing is written.
     """
     register = register_of(type(row))
     path = register.township if register else "township"
-    for linked in _new_links([row]):
+    for linked in _unsaved_related([row]):
         save(row=linked, township=_township(row, path), by=by)
     township = _township(row, path)
     save(row=row, township=township, by=by)
@@ -40,7 +42,8 @@ def record(*, row: R, by: Author, **more: More) -> R:
             continue
         rows = [value] if isinstance(value, Model) else list(value)
         rows = [
-            part if isinstance(part, Model) else _part(row, name, make[name](part)) for part in rows
+            part if isinstance(part, Model) else _attach_child(row, name, make[name](part))
+            for part in rows
         ]
         save_new(rows=rows, township=township, by=by)
     must_fit_lists(row)
@@ -49,13 +52,13 @@ def record(*, row: R, by: Author, **more: More) -> R:
 
 @transaction.atomic
 def record_all(*, rows: Sequence[Model], township: int, by: Author) -> None:
-    """Many new rows of one table; what they point at and is new too is written first, once."""
-    for linked in _by_table(_new_links(rows)):
+    """Save new rows of one model, after their unsaved foreign objects."""
+    for linked in _by_table(_unsaved_related(rows)):
         save_new(rows=linked, township=township, by=by)
     save_new(rows=rows, township=township, by=by)
 
 
-def _new_links(rows: Sequence[Model]) -> list[Model]:
+def _unsaved_related(rows: Sequence[Model]) -> list[Model]:
     new: dict[int, Model] = {}
     for field in links_of(type(rows[0])) if rows else ():
         for row in rows:
@@ -76,7 +79,7 @@ def _township(row: Any, path: str) -> int:
     return int(value_at(row, path))
 
 
-def _part(row: Model, name: str, part: Model) -> Model:
+def _attach_child(row: Model, name: str, part: Model) -> Model:
     relation: Any = row._meta.get_field(name)
     setattr(part, relation.field.name, row)
     return part

@@ -1,4 +1,4 @@
-"""Whether rows are right: what their register refuses, and what it asks before they are written."""
+"""Apply a register's rules to rows: refuse impossible ones, and question doubtful ones."""
 
 from __future__ import annotations
 
@@ -25,11 +25,11 @@ from daibiao.registers.rules import (
 )
 from daibiao.registers.standing import Standing
 
-AT_ONCE = 500
+BATCH_SIZE = 500
 
 
 def derive(rows: Sequence[Model]) -> None:
-    """Put on new or changed rows of one table what follows from their other columns."""
+    """Fill in the derived values of new or changed rows of one model."""
     register = register_of(type(rows[0]))
     if register is not None and register.derive is not None:
         for row in rows:
@@ -38,57 +38,57 @@ def derive(rows: Sequence[Model]) -> None:
 
 @cache
 def refusing(table: type[Model]) -> tuple[Check | Sum, ...]:
-    """The rules of a table's register that rows must keep."""
+    """Return the single-row rules whose violation refuses a write."""
     register = register_of(table)
     rules = of_level(register.rules, Level.REFUSE) if register else ()
     return tuple(rule for rule in rules if isinstance(rule, Check | Sum))
 
 
 def must_all_be_possible(rows: Sequence[Model]) -> None:
-    """New rows of one table. Raises ValidationError for what cannot be."""
+    """Raise ValidationError if any of these new rows breaks a hard rule."""
     if all(all(map(rule.holds, rows)) for rule in refusing(type(rows[0]))):
         return
-    for row in rows:  # one that does not stand may say what it likes
+    for row in rows:  # unconfirmed rows are exempt, so check each
         must_be_possible(row)
 
 
 def must_be_possible(row: Model, before: Mapping[str, Any] | None = None) -> None:
-    """`before` holds the stored values of a changed row, or only those that changed.
+    """Raise ValidationError if a confirmed row breaks a hard rule.
 
-    Raises ValidationError for what cannot be.
+    With `before`, the previous values, only rules about changed fields apply.
     """
     register = register_of(type(row))
     if register is None or value_at(row, register.standing) != Standing.CONFIRMED:
         return
-    wrong: dict[str, list[str]] = {}
-    for rule in of_level(_concerned(register, row, before), Level.REFUSE):
+    errors: dict[str, list[str]] = {}
+    for rule in of_level(_applicable_rules(register, row, before), Level.REFUSE):
         if isinstance(rule, Check | Sum) and not rule.holds(row):
-            wrong.setdefault(rule.fields[0], []).append(rule.words(row))
-    if wrong:
-        raise ValidationError(wrong)
+            errors.setdefault(rule.fields[0], []).append(rule.words(row))
+    if errors:
+        raise ValidationError(errors)
 
 
 def must_fit_lists(row: Model, lines: Mapping[str, int] | None = None) -> None:
-    """`lines` says how long the lists of a row will be; else those that are written count.
+    """Raise ValidationError if a count exceeds the length of its list.
 
-    Raises ValidationError where a number says more than its list.
+    `lines` gives the lengths of lists that are not saved yet.
     """
     register = register_of(type(row))
     rules = register.rules if register else ()
     for rule in rules:
         if not isinstance(rule, Among) or value_at(row, rule.number) is None:
             continue
-        known = getattr(row, rule.listed).count() if lines is None else lines.get(rule.listed, 0)
-        if not rule.holds(row, known):
+        length = getattr(row, rule.listed).count() if lines is None else lines.get(rule.listed, 0)
+        if not rule.holds(row, length):
             raise ValidationError({rule.number: rule.words(row)})
 
 
-def must_be_right(
+def enforce_rules(
     rows: Sequence[Model], township: int, by: Author, before: Mapping[str, Any] | None = None
 ) -> None:
-    """Demand that rows keep the rules of their register; of a changed row those of what changed.
+    """Apply the register's rules; for a changed row, only those about changed fields.
 
-    Raises ValidationError for what cannot be, Doubtful for what the author has not confirmed.
+    Raises ValidationError for a hard rule, and Doubtful for questions that are not confirmed.
     """
     register = register_of(type(rows[0]))
     if register is None or not register.rules:
@@ -99,17 +99,17 @@ def must_be_right(
         must_all_be_possible(rows)
     if by.confirmed is None:
         return
-    standing = [row for row in rows if value_at(row, register.standing) == Standing.CONFIRMED]
-    rules = of_level(_concerned(register, rows[0], before), Level.ASK)
-    asked = _questions(register, rules, standing, township)
-    if open_ones := [question for question in asked if question.mark not in by.confirmed]:
-        raise Doubtful(open_ones)
+    confirmed = [row for row in rows if value_at(row, register.standing) == Standing.CONFIRMED]
+    rules = of_level(_applicable_rules(register, rows[0], before), Level.ASK)
+    questions = _questions(register, rules, confirmed, township)
+    if unconfirmed := [question for question in questions if question.mark not in by.confirmed]:
+        raise Doubtful(unconfirmed)
 
 
 def value_at(row: Any, path: str) -> Any:
-    """The value at a lookup path, a linked row as its key; no row is read for its key alone."""
+    """Return the value at a lookup path; a foreign key gives its id, without a query."""
     if isinstance(row, Model) and path in vars(row):
-        return vars(row)[path]  # most are asked of the row itself
+        return vars(row)[path]  # the common case
     *links, name = path.split("__")
     for link in links:
         row = getattr(row, link, None)
@@ -118,13 +118,18 @@ def value_at(row: Any, path: str) -> Any:
     return getattr(row, name, None)
 
 
-def _concerned(register: Register, row: Model, before: Mapping[str, Any] | None) -> Sequence[Rule]:
-    """All rules of a new row; else those of which a column has changed, or of a row that stands
-    again."""
+def _applicable_rules(
+    register: Register, row: Model, before: Mapping[str, Any] | None
+) -> Sequence[Rule]:
+    """Return the rules about changed fields; all of them if the row or its standing is new."""
     if not before:
         return register.rules
     own = {field.name: field.attname for field in row._meta.concrete_fields}
-    changed = {name for name, at in own.items() if before.get(at, vars(row)[at]) != vars(row)[at]}
+    changed = {
+        name
+        for name, attname in own.items()
+        if before.get(attname, vars(row)[attname]) != vars(row)[attname]
+    }
     return [r for r in register.rules if not changed.isdisjoint(("standing", *r.fields))]
 
 
@@ -133,21 +138,21 @@ def _questions(
 ) -> Iterator[Question]:
     for rule in rules:
         if isinstance(rule, Once):
-            doubted = list(_told_twice(register, rule, rows, township))
+            doubted = list(_find_duplicates(register, rule, rows, township))
         else:
             doubted = [r for r in rows if isinstance(rule, Check | Sum) and not rule.holds(r)]
         for row in doubted:
             yield Question(rule.code, rule.words(row), rule.fields[0])
 
 
-def _told_twice(
+def _find_duplicates(
     register: Register, rule: Once, rows: Sequence[Any], township: int
 ) -> Iterator[Any]:
-    """The rows that share with another one, stored or among them, what only one may have."""
+    """Yield the rows that share the rule's key with a stored row or an earlier one in `rows`."""
     keys = {id(row): tuple(value_at(row, path) for path in rule.same) for row in rows}
-    asked = [row for row in rows if keys[id(row)][0] not in {None, ""}]
-    seen = _stored(register, rule, asked, township)
-    for row in asked:
+    candidates = [row for row in rows if keys[id(row)][0] not in {None, ""}]
+    seen = _load_by_key(register, rule, candidates, township)
+    for row in candidates:
         own = value_at(row, rule.unlike) if rule.unlike else None
         others = seen.setdefault(keys[id(row)], [])
         if any(pk != row.pk and (not rule.unlike or theirs != own) for pk, theirs in others):
@@ -155,16 +160,16 @@ def _told_twice(
         others.append((row.pk or -id(row), own))
 
 
-def _stored(
+def _load_by_key(
     register: Register, rule: Once, rows: Sequence[Any], township: int
 ) -> dict[tuple[Any, ...], list[tuple[int, Any]]]:
-    """Stored rows by what they share: their keys, with what tells them apart."""
+    """Return (primary key, `unlike` value) of stored rows, grouped by the rule's key."""
     seen: dict[tuple[Any, ...], list[tuple[int, Any]]] = {}
-    mine = {register.township: township, register.standing: Standing.CONFIRMED}
+    scope = {register.township: township, register.standing: Standing.CONFIRMED}
     first = sorted({value_at(row, rule.same[0]) for row in rows}, key=str)
-    for start in range(0, len(first), AT_ONCE):
-        some = {f"{rule.same[0]}__in": first[start : start + AT_ONCE]}
-        stored = register.model._default_manager.filter(**mine, **some).order_by("pk")
+    for start in range(0, len(first), BATCH_SIZE):
+        batch = {f"{rule.same[0]}__in": first[start : start + BATCH_SIZE]}
+        stored = register.model._default_manager.filter(**scope, **batch).order_by("pk")
         for pk, unlike, *key in stored.values_list("pk", rule.unlike or "pk", *rule.same):
             seen.setdefault(tuple(key), []).append((pk, unlike))
     return seen

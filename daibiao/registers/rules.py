@@ -1,6 +1,6 @@
-"""What a right row of a register is: declared with the register, held by every writer.
+"""The types of validation rule that a register can declare.
 
-A rule reads a row, or values that are proposed as one: anything with the columns as attributes.
+A rule reads any object that has the columns as attributes: a model instance or `Proposed`.
 """
 
 from __future__ import annotations
@@ -16,17 +16,17 @@ from django.core.exceptions import ValidationError
 
 
 class Level(StrEnum):
-    REFUSE = "refuse"  # there can be no such thing: nobody writes it
-    ASK = "ask"  # it may be true: whoever writes it says so first
-    WARN = "warn"  # the law has something to say of it: shown beside the row
+    REFUSE = "refuse"  # impossible: the write is refused
+    ASK = "ask"  # doubtful: the author must confirm it
+    WARN = "warn"  # a legal concern, shown beside the row
 
 
 @dataclass(frozen=True, kw_only=True)
 class Rule:
-    """`fields` are the columns it speaks of, the first is where its message stands.
+    """A rule about `fields`; its message is shown at the first of them.
 
-    `advice` and `evidence` are what an import suggests, and why; like `message` they may name
-    values of the row: `{row.number}`.
+    `advice` is what an import suggests, and `evidence` why. Like `message`, they may use the row's
+    values: `{row.number}`.
     """
 
     level: Level
@@ -42,17 +42,16 @@ class Rule:
 
 @dataclass(frozen=True, kw_only=True)
 class Check(Rule):
-    """Something that one row alone must keep."""
+    """A predicate on a single row."""
 
     holds: Callable[[Any], bool]
 
 
 @dataclass(frozen=True, kw_only=True)
 class Sum(Rule):
-    """A number that is the sum of others; not `exactly`: the others may leave a rest.
+    """`total` equals the sum of `parts`, or is at least that sum if not `exactly`.
 
-    `mends` is the one of them that a remark in the book may put right; more than `at_most` says
-    there can hardly be.
+    For imports, `mends` is the field that a remark may correct, and `at_most` a plausible bound.
     """
 
     level: Level = Level.REFUSE
@@ -69,7 +68,7 @@ class Sum(Rule):
         object.__setattr__(self, "fields", tuple(fields))
 
     def holds(self, row: Any) -> bool:
-        """Numbers that nobody has told contradict nothing."""
+        """Return whether the known numbers are consistent; missing ones are not zero."""
         total, parts = getattr(row, self.total), self._parts(row)
         known_parts = [part for part in parts if part is not None]
         if total is None or not known_parts:
@@ -87,10 +86,7 @@ class Sum(Rule):
 
 @dataclass(frozen=True, kw_only=True)
 class Among(Rule):
-    """How many lines of a list something is true of: no more than the list has.
-
-    It can only be held once the lines are known; a list without a line says nothing.
-    """
+    """The field `number` does not exceed the length of the list `listed`, unless that is empty."""
 
     level: Level = Level.REFUSE
     code: str = "more_than_listed"
@@ -107,9 +103,10 @@ class Among(Rule):
 
 @dataclass(frozen=True, kw_only=True)
 class Once(Rule):
-    """Something that two rows that stand do not share: the values at the lookup paths `same`.
+    """No two confirmed rows share their values at the paths `same`.
 
-    Rows that do not differ in `unlike` are the same fact told twice; the first path must be said.
+    Rows that are empty at the first path are exempt. With `unlike`, only rows that differ there
+    conflict.
     """
 
     level: Level = Level.ASK
@@ -119,7 +116,7 @@ class Once(Rule):
 
 @dataclass(frozen=True, kw_only=True)
 class Advice(Rule):
-    """What the law has to say of a row, on a day; shown beside it, never a refusal."""
+    """A warning from `says(row, today)`, shown beside the row; it never refuses a write."""
 
     level: Level = Level.WARN
     message: str = ""
@@ -128,7 +125,7 @@ class Advice(Rule):
 
 @dataclass(frozen=True)
 class Question:
-    """What must be said to be right before a row is written; `field` is where it stands."""
+    """A doubt that the author must confirm, shown at `field`."""
 
     code: str
     message: str
@@ -136,7 +133,7 @@ class Question:
 
     @property
     def mark(self) -> str:
-        """What the answer names: it holds for this very question, not for the next of its kind."""
+        """The token that confirms this question with this message, and no other."""
         digest = hashlib.blake2b(self.message.encode(), digest_size=4).hexdigest()
         return f"{self.code}-{digest}"
 
@@ -153,7 +150,7 @@ class Doubtful(ValidationError):
 
 
 class Proposed:
-    """Values by column, read like a row; what is not among them is not known."""
+    """Values by field, readable as attributes; missing ones are None."""
 
     def __init__(self, values: dict[str, Any]) -> None:
         self.__dict__.update(values)

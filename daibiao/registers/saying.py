@@ -8,7 +8,7 @@ from typing import Any
 from django.core.exceptions import ValidationError
 from django.db.models import Field
 
-WORDS: dict[str, Callable[[str, Any, Any], str]] = {
+MESSAGE_BY_CODE: dict[str, Callable[[str, Any, Any], str]] = {
     "max_length": lambda name, value, most: f"“{name}”最多{most}个字，现在是{len(str(value))}个字",
     "min_length": lambda name, value, least: (
         f"“{name}”至少{least}个字，现在是{len(str(value))}个字"
@@ -22,19 +22,19 @@ WORDS: dict[str, Callable[[str, Any, Any], str]] = {
     "null": lambda name, *_: f"{name}不能为空",
     "invalid_choice": lambda name, value, _: f"“{name}”没有“{value}”这一项",
 }
-UNREADABLE = ("invalid", "invalid_date", "invalid_datetime", "invalid_time")
+UNREADABLE_CODES = ("invalid", "invalid_date", "invalid_datetime", "invalid_time")
 
 
-def refusals(field: Field[Any, Any], value: Any, error: ValidationError) -> list[str]:
-    """A sentence for each thing that is wrong with the value of a field."""
+def describe_errors(field: Field[Any, Any], value: Any, error: ValidationError) -> list[str]:
+    """Return a message in the product's wording for each of Django's errors about a value."""
     name = str(field.verbose_name)
-    return [_sentence(name, value, fault) for fault in error.error_list]
+    return [_describe_error(name, value, fault) for fault in error.error_list]
 
 
-def _sentence(name: str, value: Any, error: ValidationError) -> str:
-    if say := WORDS.get(error.code or ""):
+def _describe_error(name: str, value: Any, error: ValidationError) -> str:
+    if template := MESSAGE_BY_CODE.get(error.code or ""):
         params = error.params or {}
-        return say(name, value, params.get("limit_value", params.get("max")))
-    if error.code in UNREADABLE:
+        return template(name, value, params.get("limit_value", params.get("max")))
+    if error.code in UNREADABLE_CODES:
         return f"“{name}”写的是“{value}”，读不出来"
     return "；".join(error.messages)

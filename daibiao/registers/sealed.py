@@ -1,7 +1,7 @@
-"""Columns that hold identity numbers: sealed in the database, open for whoever works with the row.
+"""Model fields that are encrypted in the database and plain in Python.
 
-Backups take them as they are stored (`stored_as`). Where the key is missing everything else works:
-a number is then `Closed`, and goes back into the database as it came.
+Backups copy the stored form (`stored_as`). Without the key a number loads as `ClosedNumber`, which
+is saved back unchanged.
 """
 
 from __future__ import annotations
@@ -15,14 +15,14 @@ from django.core.exceptions import ValidationError
 from django.db.models import BinaryField, CharField, JSONField, TextField
 
 from daibiao.registers.id_keys import (
-    BEGINS,
+    SEALED_PREFIX,
     NoKey,
+    get_key_ring,
     is_sealed,
-    opened_bytes,
-    opened_text,
-    ring,
-    sealed_bytes,
-    sealed_text,
+    seal_bytes,
+    seal_text,
+    unseal_bytes,
+    unseal_text,
 )
 
 if TYPE_CHECKING:
@@ -32,14 +32,14 @@ if TYPE_CHECKING:
 else:  # the classes take no parameter when the program runs
     Text, Bytes, Json = CharField, BinaryField, JSONField
 
-CLOSED = "已加密"  # what everybody reads instead
-NOWHERE = f"{BEGINS}nowhere."  # no row holds it
+CLOSED = "已加密"
+NO_MATCH = f"{SEALED_PREFIX}nowhere."  # no row holds it
 LOOKUPS = frozenset({"exact", "in", "isnull"})
 _NUMBER = re.compile(r"(?<!\d)\d{14}(?:\d{3})?[\dXx](?!\d)")
 
 
 class ClosedNumber(str):
-    """A number whose key is not here; two of them are the same where they are stored alike."""
+    """The placeholder for a number whose key is missing; compared by its ciphertext."""
 
     __slots__ = ("stored",)
     stored: str
@@ -60,7 +60,7 @@ class ClosedNumber(str):
 
 
 class SealedText(Text):
-    """A short text that is looked for as a whole, never by a part; `max_length` is the open one."""
+    """Encrypted text that supports only exact lookups; `max_length` limits the plain text."""
 
     stored_as = TextField
 
@@ -75,7 +75,7 @@ class SealedText(Text):
         return _opened(value)
 
     def open_stored(self, value: Any) -> Any:
-        return opened_text(value)
+        return unseal_text(value)
 
     def must_be_sealed(self, value: str) -> bool:
         return bool(value)
@@ -89,29 +89,29 @@ class SealedText(Text):
 
     def validate(self, value: Any, model_instance: Any) -> None:
         super().validate(value, model_instance)
-        if value and not isinstance(value, ClosedNumber) and ring().current is None:
+        if value and not isinstance(value, ClosedNumber) and get_key_ring().current is None:
             raise ValidationError(str(NoKey.__doc__))
 
     def get_prep_value(self, value: Any) -> Any:
-        """What is looked for without a key is found nowhere."""
+        """Return the ciphertext; without a key, a value that matches no row."""
         if isinstance(value, ClosedNumber):
             return value.stored
         text = CharField.to_python(self, value)
         try:
-            return sealed_text(text) if text else text
+            return seal_text(text) if text else text
         except NoKey:
-            return NOWHERE
+            return NO_MATCH
 
     def get_db_prep_save(self, value: Any, connection: Any) -> Any:
         """Raises NoKey."""
         stored = super().get_db_prep_save(value, connection)
-        if stored == NOWHERE:
+        if stored == NO_MATCH:
             raise NoKey(NoKey.__doc__)
         return stored
 
 
 class SealedWords(SealedText):
-    """Any words: sealed only where an identity number stands in them."""
+    """Text that is encrypted only if it contains an identity number."""
 
     def must_be_sealed(self, value: str) -> bool:
         return bool(_NUMBER.search(value))
@@ -128,33 +128,39 @@ class SealedWords(SealedText):
 def _opened(value: str | None) -> str | None:
     if value is None or not is_sealed(value):
         return value
-    opened = opened_text(value)
+    opened = unseal_text(value)
     return ClosedNumber(value) if opened is None else opened
 
 
 class SealedBytes(Bytes):
-    """Without its key it is empty; what comes while there is none is sealed when the key does."""
+    """Encrypted bytes.
+
+    Without the key they load as empty, and new ones stay plain until it is entered.
+    """
 
     stored_as = BinaryField
 
     def from_db_value(self, value: Any, *_: object) -> bytes | None:
-        return None if value is None else opened_bytes(bytes(value)) or b""
+        return None if value is None else unseal_bytes(bytes(value)) or b""
 
     def open_stored(self, value: Any) -> Any:
-        return opened_bytes(bytes(value))
+        return unseal_bytes(bytes(value))
 
     def must_be_sealed(self, value: bytes) -> bool:
         return bool(value)
 
     def get_db_prep_value(self, value: Any, connection: Any, prepared: bool = False) -> Any:  # noqa: FBT001, FBT002 - Django's own order
-        if value is not None and bytes(value[: len(BEGINS)]) != BEGINS.encode():
+        if value is not None and bytes(value[: len(SEALED_PREFIX)]) != SEALED_PREFIX.encode():
             with suppress(NoKey):
-                value = sealed_bytes(bytes(value))
+                value = seal_bytes(bytes(value))
         return super().get_db_prep_value(value, connection, prepared)
 
 
 class SealedJSON(Json):
-    """Sealed only where an identity number stands in it; without its key it is as a new one."""
+    """JSON that is encrypted only if it contains an identity number.
+
+    Without the key it loads as the default.
+    """
 
     stored_as = JSONField
 
@@ -165,7 +171,7 @@ class SealedJSON(Json):
     def open_stored(self, value: Any) -> Any:
         if not is_sealed(value):
             return value
-        opened = opened_text(value)
+        opened = unseal_text(value)
         return None if opened is None else json.loads(opened)
 
     def must_be_sealed(self, value: Any) -> bool:
@@ -173,7 +179,7 @@ class SealedJSON(Json):
 
     def get_db_prep_value(self, value: Any, connection: Any, prepared: bool = False) -> Any:  # noqa: FBT001, FBT002 - Django's own order
         if value and isinstance(value, list | dict) and self.must_be_sealed(value):
-            value = sealed_text(json.dumps(value, ensure_ascii=False, cls=self.encoder))
+            value = seal_text(json.dumps(value, ensure_ascii=False, cls=self.encoder))
         return super().get_db_prep_value(value, connection, prepared)
 
 

@@ -1,4 +1,4 @@
-"""Which rows of a town may hold some words; the index built anew, and compared with the rows."""
+"""Query, rebuild and verify the search index."""
 
 from __future__ import annotations
 
@@ -14,20 +14,20 @@ from daibiao.lib.bigrams import asked
 from daibiao.registers import wordtable
 from daibiao.registers.indexing import RowTexts, documents
 from daibiao.registers.searched import (
-    LARGEST_KEY,
+    MAX_KEY,
     document_of,
-    mark_of,
+    indexed_fields,
     row_of,
-    searched,
-    townships,
+    scope_token,
+    township_paths,
 )
 
-AT_ONCE = 5000
+BATCH_SIZE = 5000
 
 
 @dataclass(frozen=True)
 class Comparison:
-    """`rows` are those that the index should know; `missing` and `surplus` are tokens of rows."""
+    """The number of indexable rows, and of tokens missing from or surplus in the index."""
 
     rows: int
     missing: int
@@ -38,62 +38,64 @@ class Comparison:
         return not self.missing and not self.surplus
 
 
-def may_hold(
-    table: type[Model], township: int, words: Iterable[str], most: int
+def find_candidates(
+    table: type[Model], township: int, words: Iterable[str], limit: int
 ) -> list[int] | None:
-    """Keys of the town's rows, a few too many, whose texts hold all words; at most `most`.
+    """Return up to `limit` keys of rows that may contain all words, with false positives.
 
-    None: the words have no letter, digit or character that the index knows.
+    Returns None if the words have no indexable character.
     """
-    whole, begun = _all(words)
-    if not whole and not begun:
+    whole, prefixes = _tokenize_words(words)
+    if not whole and not prefixes:
         return None
-    matches = wordtable.find(connection, (mark_of(table, township), *whole), begun, most)
+    matches = wordtable.find(connection, (scope_token(table, township), *whole), prefixes, limit)
     return [row_of(document)[1] for document in matches]
 
 
-def newest(
-    tables: Sequence[type[Model]], township: int, words: Iterable[str], most: int
+def find_newest(
+    tables: Sequence[type[Model]], township: int, words: Iterable[str], limit: int
 ) -> dict[type[Model], list[int]]:
-    """The newest such rows of each table, up to `most` of each, with one statement."""
-    whole, begun = _all(words)
-    if not whole and not begun:
+    """Return up to `limit` of each model's newest candidates for the words; one query."""
+    whole, prefixes = _tokenize_words(words)
+    if not whole and not prefixes:
         return {table: [] for table in tables}
-    questions = [_of(table, township, whole, begun) for table in tables]
+    queries = [_build_query(table, township, whole, prefixes) for table in tables]
     numbers = {row_of(document_of(table, 0))[0]: table for table in tables}
     rows: dict[type[Model], list[int]] = {table: [] for table in tables}
-    for document in wordtable.newest(connection, questions, most):
+    for document in wordtable.newest(connection, queries, limit):
         number, key = row_of(document)
         rows[numbers[number]].append(key)
     return rows
 
 
-def _of(
-    table: type[Model], township: int, whole: Sequence[str] = (), begun: Sequence[str] = ()
-) -> wordtable.Question:
-    first, last = document_of(table, 0), document_of(table, LARGEST_KEY)
-    return wordtable.Question(first, last, (mark_of(table, township), *whole), begun)
+def _build_query(
+    table: type[Model], township: int, whole: Sequence[str] = (), prefixes: Sequence[str] = ()
+) -> wordtable.IndexQuery:
+    first, last = document_of(table, 0), document_of(table, MAX_KEY)
+    return wordtable.IndexQuery(first, last, (scope_token(table, township), *whole), prefixes)
 
 
-def may_hold_any(table: type[Model], township: int, words: Iterable[str], most: int) -> list[int]:
-    """Keys of the newest rows whose texts may hold one of the words; at most `most`."""
+def find_candidates_for_any(
+    table: type[Model], township: int, words: Iterable[str], limit: int
+) -> list[int]:
+    """Return up to `limit` keys of the newest rows that may contain any of the words."""
     parts = [part for word in words if any(part := asked(word))]
     if not parts:
         return []
-    matches = wordtable.newest_of_any(connection, _of(table, township), parts, most)
+    matches = wordtable.newest_of_any(connection, _build_query(table, township), parts, limit)
     return [row_of(document)[1] for document in matches]
 
 
-def _all(words: Iterable[str]) -> tuple[tuple[str, ...], tuple[str, ...]]:
+def _tokenize_words(words: Iterable[str]) -> tuple[tuple[str, ...], tuple[str, ...]]:
     parts = [asked(word) for word in words]
     whole = dict.fromkeys(token for part, _ in parts for token in part)
-    begun = dict.fromkeys(token for _, part in parts for token in part)
-    return tuple(whole), tuple(begun)
+    prefixes = dict.fromkeys(token for _, part in parts for token in part)
+    return tuple(whole), tuple(prefixes)
 
 
 @transaction.atomic
 def build() -> int:
-    """Make the index anew from the rows; returns how many rows it knows."""
+    """Rebuild the index and return the number of indexed rows."""
     wordtable.empty(connection)
     rows = 0
     for batch in _batches():
@@ -103,47 +105,47 @@ def build() -> int:
 
 
 def build_if_lost() -> int:
-    """Make the index anew where the newest row of some table is not in it."""
-    return 0 if all(_knows_newest(table) for table in searched()) else build()
+    """Rebuild the index if some model's newest row is missing; return the rows indexed, or 0."""
+    return 0 if all(_has_newest_row(table) for table in indexed_fields()) else build()
 
 
-def _knows_newest(table: type[Model]) -> bool:
-    row = table._default_manager.order_by("-pk").values_list("pk", townships()[table]).first()
+def _has_newest_row(table: type[Model]) -> bool:
+    row = table._default_manager.order_by("-pk").values_list("pk", township_paths()[table]).first()
     if row is None:
         return True
-    marked = [_of(table, row[1])]
+    marked = [_build_query(table, row[1])]
     return wordtable.newest(connection, marked, 1) == [document_of(table, row[0])]
 
 
 def compare() -> Comparison:
-    """Whether the index says what the rows say: in how many rows each token stands."""
-    stored = Counter(wordtable.counted(connection))
-    true: Counter[str] = Counter()
+    """Compare each token's document count in the index with that in the rows."""
+    stored = Counter(wordtable.count_tokens(connection))
+    expected: Counter[str] = Counter()
     rows = 0
     for batch in _batches():
         rows += len(batch)
         for _, tokens in batch:
-            true.update(tokens.split(" "))
-    return Comparison(rows, (true - stored).total(), (stored - true).total())
+            expected.update(tokens.split(" "))
+    return Comparison(rows, (expected - stored).total(), (stored - expected).total())
 
 
 def _batches() -> Iterator[list[wordtable.Document]]:
-    for table, names in searched().items():
+    for table, names in indexed_fields().items():
         stored = table._default_manager.order_by("pk")
-        values = stored.values_list(townships()[table], "pk", *names).iterator(AT_ONCE)
+        values = stored.values_list(township_paths()[table], "pk", *names).iterator(BATCH_SIZE)
         for township, rows in groupby(values, key=lambda row: row[0]):
             texts = ((row[1], row[2:]) for row in rows)
-            yield from _portions(table, township, texts)
+            yield from _split_into_batches(table, township, texts)
 
 
-def _portions(
+def _split_into_batches(
     table: type[Model], township: int, rows: Iterator[RowTexts]
 ) -> Iterator[list[wordtable.Document]]:
-    portion: list[RowTexts] = []
+    batch: list[RowTexts] = []
     for row in rows:
-        portion.append(row)
-        if len(portion) == AT_ONCE:
-            yield documents(table, township, portion)
-            portion = []
-    if portion:
-        yield documents(table, township, portion)
+        batch.append(row)
+        if len(batch) == BATCH_SIZE:
+            yield documents(table, township, batch)
+            batch = []
+    if batch:
+        yield documents(table, township, batch)

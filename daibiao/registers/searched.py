@@ -1,4 +1,4 @@
-"""What of a table is put into the search index: the columns' own declarations say so."""
+"""Which fields are in the search index, and how its documents are numbered."""
 
 from __future__ import annotations
 
@@ -12,40 +12,47 @@ from django.core.exceptions import FieldDoesNotExist
 from django.db.models import CharField, Field, Model, TextField
 
 from daibiao.registers.columns import Column, Kind
-from daibiao.registers.listed import listed
+from daibiao.registers.listed import all_registers
 from daibiao.registers.register import Register
 
 PRIVATE = frozenset({Kind.PHONE, Kind.ID_NUMBER})
-FOR_THE_ROW = 40  # bits of a document's number that are the row's own
-LARGEST_KEY = (1 << FOR_THE_ROW) - 1
-FOR_THE_TABLE = 0x3FFFFF
+ROW_BITS = 40  # the low bits of a document number hold the primary key
+MAX_KEY = (1 << ROW_BITS) - 1
+TABLE_MASK = 0x3FFFFF
 
 
 @cache
-def searched() -> dict[type[Model], tuple[str, ...]]:
-    """The columns of words of each table that everybody who reads the town may read.
+def indexed_fields() -> dict[type[Model], tuple[str, ...]]:
+    """Return each model's text fields that hold no personal data.
 
-    A table that is no book names them itself, in `SEARCHED`.
+    A model without a register lists its own in `SEARCHED`.
     """
-    ends = [(column, end) for r in listed() for column in r.columns if (end := end_of(r, column))]
-    closed = {end for column, end in ends if is_private(column)}
+    ends = [
+        (column, end)
+        for r in all_registers()
+        for column in r.columns
+        if (end := resolve_column(r, column))
+    ]
+    private = {end for column, end in ends if is_private(column)}
     columns: dict[type[Model], dict[str, None]] = defaultdict(dict)
     for _, (table, field) in ends:
-        if (table, field) not in closed and holds_words(field):
+        if (table, field) not in private and is_free_text(field):
             columns[table][field.name] = None
-    beside = {table: table.SEARCHED for table in apps.get_models() if hasattr(table, "SEARCHED")}
-    return {table: tuple(names) for table, names in columns.items()} | beside
+    declared = {table: table.SEARCHED for table in apps.get_models() if hasattr(table, "SEARCHED")}
+    return {table: tuple(names) for table, names in columns.items()} | declared
 
 
 @cache
-def townships() -> dict[type[Model], str]:
+def township_paths() -> dict[type[Model], str]:
     """The path from each table of the index to its township."""
-    own = {register.model: register.township for register in listed()}
-    return {table: own.get(table, "township") for table in searched()}
+    own = {register.model: register.township for register in all_registers()}
+    return {table: own.get(table, "township") for table in indexed_fields()}
 
 
-def end_of(register: Register, column: Column) -> tuple[type[Model], Field[Any, Any]] | None:
-    """The table and the field in which a column's lookup path ends; None for a derived column."""
+def resolve_column(
+    register: Register, column: Column
+) -> tuple[type[Model], Field[Any, Any]] | None:
+    """Return the model and field at the end of a column's path, or None for a computed column."""
     table: Any = register.model
     *path, name = column.field.split("__")
     try:
@@ -61,26 +68,26 @@ def is_private(column: Column) -> bool:
     return column.restricted or column.kind in PRIVATE
 
 
-def holds_words(field: object) -> bool:
+def is_free_text(field: object) -> bool:
     return isinstance(field, CharField | TextField) and not field.choices
 
 
 @cache
 def number_of(table: type[Model]) -> int:
     """A number of the table that is the same in every database and version."""
-    return crc32(table._meta.label_lower.encode()) & FOR_THE_TABLE
+    return crc32(table._meta.label_lower.encode()) & TABLE_MASK
 
 
 def document_of(table: type[Model], row: int) -> int:
-    return number_of(table) << FOR_THE_ROW | row
+    return number_of(table) << ROW_BITS | row
 
 
 def row_of(document: int) -> tuple[int, int]:
     """The table's number and the row's key."""
-    return document >> FOR_THE_ROW, document & LARGEST_KEY
+    return document >> ROW_BITS, document & MAX_KEY
 
 
 @cache
-def mark_of(table: type[Model], township: int) -> str:
-    """The token that all rows of one table and township have; longer than any token of a text."""
+def scope_token(table: type[Model], township: int) -> str:
+    """Return the token shared by a model's rows in a township; no token of a text is as long."""
     return f"{number_of(table):06x}t{township}"

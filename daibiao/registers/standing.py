@@ -1,4 +1,4 @@
-"""Whether a written row stands: only a confirmed one is ever counted (counting convention C2)."""
+"""The standing of a row. Only confirmed rows are counted (counting convention C2)."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ class Standing(TextChoices):
 
 
 class Row(models.Model):
-    """What every written row has beside its own columns."""
+    """The base of all register models."""
 
     standing = models.CharField(
         "状态", max_length=12, choices=Standing, default=Standing.CONFIRMED, db_index=True

@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from enum import StrEnum
 
-from daibiao.registers.due import Due, left
+from daibiao.registers.due import Due, describe_days_left
 
 # How long after its deadline a matter moves from the reminders to the backlog.
 BACKLOG_AFTER_DEFAULT = timedelta(days=90)
@@ -66,7 +66,11 @@ class Status:
         """For example 逾期 12 天; empty once the matter has ended."""
         if self.due is None:
             return ""
-        return self.due.marked(left(self.due.ends, self.today)) if self.due.ends else "期限待定"
+        return (
+            self.due.marked(describe_days_left(self.due.ends, self.today))
+            if self.due.ends
+            else "期限待定"
+        )
 
 
 def with_deadline(due: Due, start: date | None, days: int, today: date) -> Due:

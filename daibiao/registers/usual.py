@@ -1,4 +1,4 @@
-"""What a book means where a column says nothing."""
+"""Defaults that an import derives for empty cells."""
 
 from __future__ import annotations
 
@@ -10,57 +10,56 @@ from typing import Any, Protocol
 from django.db.models import TextChoices
 
 
-class LineTold(Protocol):
-    """One line of a clerk's table, as far as it has been read."""
+class ParsedLineView(Protocol):
+    """Read access to one row of an imported table."""
 
     @property
     def until(self) -> dt.date:
-        """The day to which the table tells."""
+        """The last day that the table covers."""
 
     @property
     def beside(self) -> Sequence[str]:
-        """What stands under headings that no column has, each behind its heading."""
+        """The cells of unmapped columns, each prefixed with its heading."""
 
     def has(self, field: str) -> bool:
         """Whether the table has that column, filled here or not."""
 
     def value(self, field: str) -> Any:
-        """What was read; None where nothing is written or it was not understood."""
+        """Return the parsed value, or None if the cell is empty or unreadable."""
 
     def likely(self, field: str) -> Any:
-        """What was read, or what would be suggested for it."""
+        """Return the parsed value, or else the one that would be suggested."""
 
     def words(self, field: str) -> str:
-        """As it is written."""
+        """Return the cell's text."""
 
     def last_day(self, field: str) -> dt.date | None:
-        """Of a month or several days the last."""
+        """Return the date, or the last day of a month or range."""
 
     def names(self, choices: type[TextChoices], field: str) -> str | None:
-        """The one choice that the words of the column name."""
+        """Return the only choice that the cell's text denotes, or None."""
 
     def speaks_of(self, choices: type[TextChoices], field: str) -> str | None:
-        """The one choice of which a word stands in the column, whatever else does."""
+        """Return the only choice with a keyword anywhere in the cell, or None."""
 
     def is_about(self, choices: Sequence[TextChoices], field: str) -> str | None:
-        """Which of them a title speaks of: of several the first."""
+        """Return the first of `choices` that the cell mentions, or None."""
 
     def is_in_a_village(self, field: str) -> bool:
         """Whether the words name one of the town's villages."""
 
     def level(self, field: str) -> str:
-        """Whose a unit is: "village", "township", "county" or "city"."""
+        """Return the level of the named unit: "village", "township", "county" or "city"."""
 
 
 @dataclass(frozen=True)
-class Usual:
-    """`value` gives what the field means when nobody has filled it; None: it means nothing.
+class ImportDefault:
+    """`value(line)` gives the default of an empty `field`, or None for no default.
 
-    It takes the place of `instead` too, where the rest of the line contradicts that. `words` tell
-    the clerk, once for the whole table.
+    It also replaces the value `instead`. `words` explain it to the clerk, once for each table.
     """
 
     field: str
-    value: Callable[[LineTold], Any]
+    value: Callable[[ParsedLineView], Any]
     words: str
     instead: Any = None

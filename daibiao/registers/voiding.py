@@ -1,4 +1,4 @@
-"""A row made void, or standing again, with its reason; many at once: all of them, or none."""
+"""Void or restore rows, always with a reason."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ class NeedsReason(Exception):
 
 @dataclass(frozen=True)
 class Move:
-    """Where a row shall stand, the verb of the log, and why."""
+    """The new standing, with the verb and reason for the audit log."""
 
     standing: str
     verb: str
@@ -28,14 +28,14 @@ class Move:
 
 
 def stand(*, row: Any, move: Move, township: int, by: Author) -> bool:
-    """Whether that changed anything; the log has the reason. Raises NeedsReason, NotAllowed."""
+    """Save the new standing; return whether it changed. Raises NeedsReason or NotAllowed."""
     by.must_write(township)
     if not move.reason.strip():
         raise NeedsReason(NeedsReason.__doc__)
     if row.standing == move.standing:
         return False
     row.standing = move.standing
-    # whoever gives a reason has answered what might be asked
+    # Giving a reason counts as confirmation.
     by = by.asked_already()
     save(row=row, township=township, by=by, verb=move.verb, why=move.reason.strip())
     return True
@@ -45,9 +45,9 @@ def stand(*, row: Any, move: Move, township: int, by: Author) -> bool:
 def void_all(
     *, register: Register, keys: Iterable[int], reason: str, township: int, by: Author
 ) -> int:
-    """Rows of that township only; those that are void already stay as they are.
+    """Void the township's rows with these keys, atomically; return how many changed.
 
-    Returns how many were made void. Raises NeedsReason, NotAllowed.
+    Raises NeedsReason or NotAllowed.
     """
     by.must_write(township)
     move = Move(Standing.VOID, "void", reason)

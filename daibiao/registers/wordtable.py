@@ -1,7 +1,7 @@
-"""The table of the search index in the dialect of each database; no other file knows which it is.
+"""The search index's SQL for each database.
 
-SQLite: FTS5 that keeps neither text nor positions. PostgreSQL: a tsvector beside the registers.
-A document is a number, its tokens are words without blanks or quotes.
+SQLite uses a contentless FTS5 table, PostgreSQL a tsvector. A document is a number with tokens that
+contain no spaces or quotes.
 """
 
 from __future__ import annotations
@@ -14,12 +14,12 @@ from django.db.backends.utils import CursorWrapper
 
 _MOST = {"most": "%(most)s"}
 Document = tuple[int, str]  # its number, its tokens with a blank between them
-Asked = tuple[Sequence[str], Sequence[str]]  # tokens it has, beginnings of tokens
+TokenQuery = tuple[Sequence[str], Sequence[str]]  # whole tokens, token prefixes
 
 MAKE = {
     "sqlite": (
-        # the ascii tokenizer takes every other character as part of a word; the index of first
-        # characters finds a single one, which the tokens of two would have to be searched for
+        # The ascii tokenizer keeps non-ASCII characters in a token. The prefix index finds a single
+        # character among two-character tokens.
         """CREATE VIRTUAL TABLE registers_words USING fts5
            (t, content='', detail='none', columnsize=0, tokenize='ascii', prefix='1')""",
     ),
@@ -30,10 +30,10 @@ MAKE = {
 }
 PUT = {
     "sqlite": "INSERT INTO registers_words (rowid, t) VALUES (%s, %s)",
-    # an old document of the same number is one that nobody took out: rows were cut off by hand
+    # A conflict means a stale document, left by rows deleted by hand.
     "postgresql": """INSERT INTO registers_words
         SELECT doc, array_to_tsvector(string_to_array(t, ' '))
-        FROM unnest(%s::bigint[], %s::text[]) AS said (doc, t)
+        FROM unnest(%s::bigint[], %s::text[]) AS input (doc, t)
         ON CONFLICT (doc) DO UPDATE SET v = excluded.v""",
 }
 EMPTY = {
@@ -48,8 +48,8 @@ FIND = {
 NEWEST = {
     "sqlite": """SELECT rowid FROM (SELECT rowid FROM registers_words
         WHERE registers_words MATCH %(match)s ORDER BY rowid DESC LIMIT %(most)s) AS newest""",
-    # A frequent word stands in some of the last rows: only where it does not are all of them
-    # found, and sorted apart from that, for a planner that walks the numbers backwards is slow.
+    # Try the latest rows first, which suffices for a frequent word. Otherwise find all matches and
+    # sort them separately, because a backward index scan is slow.
     "postgresql": """SELECT doc FROM (
         WITH near AS MATERIALIZED (
             SELECT doc FROM (
@@ -66,13 +66,13 @@ NEWEST = {
 
 
 @dataclass(frozen=True)
-class Question:
-    """Documents from `first` to `last` that have all tokens `whole` and some like each `begun`."""
+class IndexQuery:
+    """Selects documents from `first` to `last` with all `whole` tokens and all `prefixes`."""
 
     first: int
     last: int
     whole: Sequence[str]
-    begun: Sequence[str] = ()
+    prefixes: Sequence[str] = ()
 
 
 def make(connection: Any) -> None:
@@ -95,14 +95,14 @@ def put(connection: Any, documents: Sequence[Document]) -> None:
             cursor.execute(PUT["postgresql"], [list(numbers), list(tokens)])
 
 
-def take(connection: Any, documents: Sequence[Document]) -> None:
-    """Take documents out; SQLite must be told the very tokens that were put in."""
+def remove(connection: Any, documents: Sequence[Document]) -> None:
+    """Remove documents; SQLite needs exactly the tokens that were inserted."""
     with connection.cursor() as cursor:
         if connection.vendor == "sqlite":
-            gone = (
+            statement = (
                 "INSERT INTO registers_words (registers_words, rowid, t) VALUES ('delete', %s, %s)"
             )
-            cursor.executemany(gone, documents)
+            cursor.executemany(statement, documents)
         else:
             numbers = [number for number, _ in documents]
             cursor.execute("DELETE FROM registers_words WHERE doc = ANY(%s)", [numbers])
@@ -113,34 +113,34 @@ def empty(connection: Any) -> None:
         cursor.execute(EMPTY[connection.vendor])
 
 
-def find(connection: Any, whole: Iterable[str], begun: Iterable[str], most: int) -> list[int]:
-    """Up to `most` documents that have all tokens `whole` and one that begins like each `begun`."""
+def find(connection: Any, whole: Iterable[str], prefixes: Iterable[str], limit: int) -> list[int]:
+    """Return up to `limit` documents that match all `whole` tokens and all `prefixes`."""
     with connection.cursor() as cursor:
-        cursor.execute(FIND[connection.vendor], [_match(connection, whole, begun), most])
+        cursor.execute(FIND[connection.vendor], [_match(connection, whole, prefixes), limit])
         return [int(row[0]) for row in cursor.fetchall()]
 
 
-def newest(connection: Any, asked: Iterable[Question], most: int) -> list[int]:
-    """The newest documents of each of several questions, with one statement."""
-    matches = [(question, _match(connection, question.whole, question.begun)) for question in asked]
-    return _newest(connection, matches, most)
+def newest(connection: Any, queries: Iterable[IndexQuery], limit: int) -> list[int]:
+    """Return up to `limit` of the newest documents for each query, in one statement."""
+    matches = [(query, _match(connection, query.whole, query.prefixes)) for query in queries]
+    return _newest(connection, matches, limit)
 
 
 def newest_of_any(
-    connection: Any, marked: Question, words: Iterable[Asked], most: int
+    connection: Any, scope: IndexQuery, words: Iterable[TokenQuery], limit: int
 ) -> list[int]:
-    """The newest documents of a question that have all tokens of at least one of the words."""
-    alternatives = [f"({_match(connection, whole, begun)})" for whole, begun in words]
+    """Return the newest documents in `scope` that match at least one of the words."""
+    alternatives = [f"({_match(connection, whole, prefixes)})" for whole, prefixes in words]
     either, both = (" OR ", " AND ") if connection.vendor == "sqlite" else (" | ", " & ")
-    match = f"{_match(connection, marked.whole, marked.begun)}{both}({either.join(alternatives)})"
-    return _newest(connection, [(marked, match)], most)
+    match = f"{_match(connection, scope.whole, scope.prefixes)}{both}({either.join(alternatives)})"
+    return _newest(connection, [(scope, match)], limit)
 
 
-def _newest(connection: Any, matches: Iterable[tuple[Question, str]], most: int) -> list[int]:
+def _newest(connection: Any, matches: Iterable[tuple[IndexQuery, str]], limit: int) -> list[int]:
     statements: list[str] = []
-    parameters: dict[str, object] = {"most": most}
-    for n, (question, match) in enumerate(matches):
-        parameters |= {f"first{n}": question.first, f"last{n}": question.last, f"match{n}": match}
+    parameters: dict[str, object] = {"most": limit}
+    for n, (query, match) in enumerate(matches):
+        parameters |= {f"first{n}": query.first, f"last{n}": query.last, f"match{n}": match}
         numbered = {name: f"%({name}{n})s" for name in ("first", "last", "match")}
         statements.append(NEWEST[connection.vendor] % (numbered | _MOST))
     with connection.cursor() as cursor:
@@ -148,16 +148,16 @@ def _newest(connection: Any, matches: Iterable[tuple[Question, str]], most: int)
         return [int(row[0]) for row in cursor.fetchall()]
 
 
-def _match(connection: Any, whole: Iterable[str], begun: Iterable[str]) -> str:
+def _match(connection: Any, whole: Iterable[str], prefixes: Iterable[str]) -> str:
     if connection.vendor == "sqlite":
         return " AND ".join(
-            [*(f'"{token}"' for token in whole), *(f'"{token}"*' for token in begun)]
+            [*(f'"{token}"' for token in whole), *(f'"{token}"*' for token in prefixes)]
         )
-    return " & ".join([*(f"'{token}'" for token in whole), *(f"'{token}':*" for token in begun)])
+    return " & ".join([*(f"'{token}'" for token in whole), *(f"'{token}':*" for token in prefixes)])
 
 
-def counted(connection: Any) -> dict[str, int]:
-    """In how many documents each token stands."""
+def count_tokens(connection: Any) -> dict[str, int]:
+    """Return the number of documents that contain each token."""
     with connection.cursor() as cursor:
         if connection.vendor == "sqlite":
             _vocabulary(cursor)

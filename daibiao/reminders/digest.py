@@ -10,7 +10,7 @@ from daibiao.catalogue import BY_SLUG
 from daibiao.documents.book import BookColumn, PrintedBook
 from daibiao.matters.models import Suggestion
 from daibiao.places.models import Township
-from daibiao.registers.due import Due, Urgency, left
+from daibiao.registers.due import Due, Urgency, describe_days_left
 
 MAX_PRINTED_ITEMS = 18
 MAX_MESSAGE_ITEMS = 5
@@ -53,7 +53,7 @@ def build_sheet(town: Township, today: date, dues: Iterable[Due]) -> PrintedBook
     rows = [
         (
             str(n),
-            due.marked(left(due.ends or today, today)),
+            due.marked(describe_days_left(due.ends or today, today)),
             due.title,
             due.detail,
             due.authority,

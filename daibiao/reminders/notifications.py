@@ -19,7 +19,7 @@ from daibiao.people.models import Identity, Role, User
 from daibiao.people.queries import WRITERS
 from daibiao.places.models import Township
 from daibiao.places.queries import calendar
-from daibiao.registers.due import Due, Urgency, short
+from daibiao.registers.due import Due, Urgency, shorten
 from daibiao.registers.status import Party
 from daibiao.reminders.digest import build_message, describe_deadlines
 from daibiao.reminders.queries import dues_on
@@ -92,7 +92,7 @@ def notify_deputies(town: Township, dues: Sequence[Due], today: date) -> None:
                 township=town,
                 key=f"late:{slug}:{matter.pk}:{due.ends}",
                 words=template.format(
-                    title=short(str(matter)), provisional="暂定的" if due.is_provisional else ""
+                    title=shorten(str(matter)), provisional="暂定的" if due.is_provisional else ""
                 ),
                 link=link.format(matter.pk),
             )

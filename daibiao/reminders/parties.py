@@ -13,7 +13,7 @@ from daibiao.people.models import HandlingUnit, Person
 from daibiao.places.models import Village
 from daibiao.registers.due import Due
 from daibiao.registers.register import Register
-from daibiao.registers.searched import end_of
+from daibiao.registers.searched import resolve_column
 
 PARTY_MODELS: dict[str, type[Model]] = {"unit": HandlingUnit, "village": Village, "deputy": Person}
 Row = tuple[str, int]  # register slug, primary key
@@ -62,7 +62,7 @@ def _find_party_columns(register: Register) -> list[tuple[str, str]]:
     """Return the field path and party kind of each column that refers to a party."""
     columns = []
     for column in register.columns:
-        end = end_of(register, column)
+        end = resolve_column(register, column)
         table = end[1].related_model if end else None
         columns += [(column.field, kind) for kind, model in PARTY_MODELS.items() if model is table]
     return columns

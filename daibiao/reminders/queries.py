@@ -13,7 +13,7 @@ from daibiao.figures.gaps import COUNTING
 from daibiao.homes import queries as homes
 from daibiao.households import queries as households
 from daibiao.lib.periods import Period
-from daibiao.matters.papers import PROMISED_SOON
+from daibiao.matters.papers import PROMISE_NOTICE
 from daibiao.matters.status import Terms
 from daibiao.places.limits import limits_of
 from daibiao.places.models import Township
@@ -68,7 +68,7 @@ def _needs_office(status: Status) -> bool:
         return True
     if status.due and status.due.kind == "opinion.anew":
         return True  # after a complaint the office may want another handler
-    notice = PROMISED_SOON if status.item else SOON
+    notice = PROMISE_NOTICE if status.item else SOON
     return status.deadline == date.max or status.deadline <= status.today + notice
 
 

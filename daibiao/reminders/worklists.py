@@ -10,7 +10,7 @@ from django.db.models import QuerySet
 
 from daibiao.catalogue import BY_SLUG
 from daibiao.matters.models import Dispute, Opinion, Suggestion
-from daibiao.matters.papers import opinions_of_unit, papers_of_unit, promises_of
+from daibiao.matters.papers import opinions_of_unit, promises_of, suggestions_of_unit
 from daibiao.matters.status import (
     Matter,
     Terms,
@@ -73,7 +73,7 @@ def open_at_unit(unit: HandlingUnit, terms: Terms) -> list[Status]:
     ]
     held += [
         status_of(suggestion, terms)
-        for suggestion in open_suggestions(papers_of_unit(unit))
+        for suggestion in open_suggestions(suggestions_of_unit(unit))
         if _owes_reply(unit, suggestion)
     ]
     return _by_deadline(held)

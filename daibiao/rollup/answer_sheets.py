@@ -12,7 +12,7 @@ from daibiao.entries.actions import NotRight
 from daibiao.exports.showing import spelled
 from daibiao.lib.refusal import Refused
 from daibiao.lib.sheets import read_bytes
-from daibiao.lib.sheets.table import Look, SheetColumn, SheetRow, SheetTable, write
+from daibiao.lib.sheets.table import CellFormat, SheetColumn, SheetRow, SheetTable, write
 from daibiao.matters.kinds.opinion_words import Result, Route
 from daibiao.matters.models import Opinion
 from daibiao.places.models import Township
@@ -67,10 +67,10 @@ def waiting_in(taken: TakenIn) -> list[Mapping[str, Any]]:
 def sheet_for(taken: TakenIn) -> bytes:
     """To be filled in by the county and carried back."""
     columns = (
-        SheetColumn(heading=NUMBER, look=Look.CODE, width=8),
+        SheetColumn(heading=NUMBER, look=CellFormat.CODE, width=8),
         *(SheetColumn(heading=name, width=40 if name == SAID else 14) for name in CARRIED),
         SheetColumn(heading=RESULT, width=14, picked=tuple(VERBS), must=True),
-        SheetColumn(heading=ON, look=Look.DAY, width=14, must=True),
+        SheetColumn(heading=ON, look=CellFormat.DAY, width=14, must=True),
         SheetColumn(heading=ANSWER, width=50, must=True),
         SheetColumn(heading=OBJECTION, width=30),
     )

@@ -21,7 +21,7 @@ from daibiao.matters.kinds.opinion_words import Route
 from daibiao.matters.kinds.reworks import in_hand_anew
 from daibiao.matters.models import Opinion, Rework
 from daibiao.matters.papers import handled_alone
-from daibiao.matters.reworking import conclude
+from daibiao.matters.reworking import finish_rework
 from daibiao.matters.status import Terms, status_of
 from daibiao.matters.steps import step_of
 from daibiao.matters.steps.step import StepGone
@@ -100,7 +100,7 @@ def write_answer(*, opinion: Opinion, reply: Reply, by: Author) -> None:
         rounds: list[Opinion | Rework] = [opinion, *opinion.reworks.all()]
         if any((row.resulted_on, row.answer) == (on, reply.words) for row in rounds):
             raise StepGone(StepGone.__doc__)  # an earlier answer, sent again
-        conclude(anew=rework, result=step.says["result"], answer=reply.words, on=on, by=by)
+        finish_rework(rework=rework, result=step.says["result"], answer=reply.words, on=on, by=by)
         return
     form = SentForm(slug=BOOK, texts=texts, today=today, seen=seal(texts_of(held, known)))
     take(entry=held, step=step, form=form, known=known, by=by)

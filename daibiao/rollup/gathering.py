@@ -16,7 +16,7 @@ from daibiao.exports.showing import Showing, spelled
 from daibiao.figures.count import Counted, count
 from daibiao.lib.masks import mask_number
 from daibiao.lib.periods import Period
-from daibiao.matters.forgetting import without_person
+from daibiao.matters.forgetting import anonymize_text
 from daibiao.matters.models import Opinion, Rework
 from daibiao.places.models import Township
 from daibiao.registers.register import Register
@@ -95,7 +95,7 @@ def _with_latest_rounds(
     for key, rework in latest.items():
         shown = rework.opinion.as_in_round(rework)
         rows[key] = list(
-            _cells([*(read(shown) for read in readers), without_person(shown, rework.why)])
+            _cells([*(read(shown) for read in readers), anonymize_text(shown, rework.why)])
         )
     return replace(book, columns=[*book.columns, OBJECTION], rows=rows)
 

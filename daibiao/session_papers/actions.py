@@ -15,7 +15,7 @@ from daibiao.events.models import Event
 from daibiao.lib.refusal import Refused
 from daibiao.registers.actions import delete, save
 from daibiao.registers.author import Author
-from daibiao.registers.linking import put
+from daibiao.registers.linking import save_if_changed
 from daibiao.session_papers.catalogue import Section
 from daibiao.session_papers.drafts import Draft, format_day
 from daibiao.session_papers.facts import Facts
@@ -34,7 +34,7 @@ def save_text(*, township: int, key: str, text: str, by: Author) -> None:
     validate(key, text)
     row = rows.first() or StandingText(township_id=township, key=key)
     row.text = text
-    put(row, township, by)
+    save_if_changed(row, township, by)
 
 
 def save_minutes(*, facts: Facts, text: str, by: Author) -> None:

@@ -15,7 +15,7 @@ from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.count import count
 from daibiao.lib.periods import Period
 from daibiao.lib.strokes import by_strokes
-from daibiao.matters.in_session import given_at
+from daibiao.matters.in_session import suggestions_of_session
 from daibiao.matters.kinds.bills import BillKind
 from daibiao.matters.models import Bill
 from daibiao.people.kinds.mandates import EndReason, Level
@@ -97,7 +97,7 @@ def bills(facts: Facts, result: VoteResult) -> Draft:
         text = f"本次会议收到代表议案{len(rows)}件，处理意见如下：\n" + table(
             ("议案", "领衔代表", "处理意见"), rows
         )
-    if suggestions := given_at(facts.event).count():
+    if suggestions := suggestions_of_session(facts.event).count():
         text += f"\n会议期间收到代表建议{suggestions}件。"
     return _report(facts, result, "代表议案审查情况", facts.text("bills", {"议案": text}))
 

@@ -14,8 +14,8 @@ from daibiao.lib.refusal import Refused
 from daibiao.matters.kinds.opinion_words import Told
 from daibiao.matters.kinds.satisfaction import Satisfaction
 from daibiao.matters.models import Opinion
-from daibiao.matters.reworking import Feedback, tell
-from daibiao.matters.steps.opinions import OfOpinion, state_of_opinion
+from daibiao.matters.reworking import Feedback, record_feedback
+from daibiao.matters.steps.opinions import OpinionState, state_of_opinion
 from daibiao.registers.actions import save
 from daibiao.registers.standing import Standing
 from daibiao.registers.voiding import Move, stand
@@ -24,8 +24,8 @@ from daibiao.slips.models import Slip
 from daibiao.slips.rules import MAX_ADDITION_LENGTH, MAX_TEXT_LENGTH, MAX_VOICE_BYTES
 
 # nobody has begun to work on it
-WITHDRAWABLE = frozenset({OfOpinion.RECEIVED, OfOpinion.ROUTED, OfOpinion.MERGED})
-ADDABLE = WITHDRAWABLE | {OfOpinion.HANDLED}
+WITHDRAWABLE = frozenset({OpinionState.RECEIVED, OpinionState.ROUTED, OpinionState.MERGED})
+ADDABLE = WITHDRAWABLE | {OpinionState.HANDLED}
 
 
 ADDITION_PREFIX = "本人补充："
@@ -48,7 +48,7 @@ class SlipActionRefused(Refused):
 def rate_result(
     *, slip: Slip, satisfaction: str, why: str, on: date, voice: Brought | None = None
 ) -> None:
-    """Record the holder's rating of the result. Raises SlipActionRefused or NotNow."""
+    """Record the holder's rating of the result. Raises SlipActionRefused or StepRefused."""
     if satisfaction not in Satisfaction.values:
         raise SlipActionRefused("请选满意、基本满意或不满意。")
     if voice:
@@ -59,7 +59,7 @@ def rate_result(
         )
         why = why.strip() or "（理由见录音）"
     feedback = Feedback(on=on, by=Told.SLIP, satisfaction=satisfaction, why=why.strip())
-    tell(opinion=slip.opinion, word=feedback, by=somebody(slip.township_id))
+    record_feedback(opinion=slip.opinion, feedback=feedback, by=somebody(slip.township_id))
 
 
 @transaction.atomic

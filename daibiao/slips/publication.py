@@ -9,7 +9,7 @@ from django.db.models import Q
 
 from daibiao.consents.models import Part
 from daibiao.consents.queries import Consented
-from daibiao.matters.forgetting import without_person
+from daibiao.matters.forgetting import anonymize_text
 from daibiao.matters.kinds.opinion_words import Result
 from daibiao.matters.kinds.reworks import in_hand_anew
 from daibiao.matters.models import Opinion
@@ -54,7 +54,7 @@ def _summarize(row: Opinion, public: Consented) -> SettledOpinion:
         village=str(row.village),
         said_on=row.received_on or date.min,
         done_on=row.resulted_on or date.min,
-        words=without_person(row, row.content)
+        words=anonymize_text(row, row.content)
         if public.may_show(Part.WORDS, Opinion, row.pk)
         else "",
     )
@@ -66,4 +66,4 @@ def published_words(scope: Q, today: date, public: Consented) -> list[str]:
         scope, pk__in=public.keys(Part.WORDS, Opinion), standing=Standing.CONFIRMED, secret=False
     )
     finished = rows.exclude(result=Result.OPEN).exclude(pk__in=in_hand_anew(today))
-    return [without_person(row, row.content) for row in finished.order_by("-pk")[:MAX_PUBLISHED]]
+    return [anonymize_text(row, row.content) for row in finished.order_by("-pk")[:MAX_PUBLISHED]]

@@ -11,7 +11,14 @@ from daibiao.matters.kinds import opinions
 from daibiao.matters.kinds.opinion_words import Result
 from daibiao.matters.kinds.opinions import Opinion
 from daibiao.places.models import Township
-from daibiao.registers.due import MOST, Act, Due, Limits, day, short
+from daibiao.registers.due import (
+    MAX_ITEMS_PER_KIND,
+    ActionPage,
+    Due,
+    Limits,
+    format_month_day,
+    shorten,
+)
 from daibiao.registers.standing import Standing
 from daibiao.slips.models import Slip
 from daibiao.slips.rules import LIMIT_WITH_PROOF, LIMIT_WITHOUT_PROOF, RateLimit, normalize_code
@@ -70,17 +77,18 @@ def _unseen(township: Township, today: date) -> Iterator[Due]:
         handed_over_on=None,
         received_on__lte=today,
     )
-    for opinion in rows.select_related("home").order_by("received_on", "pk")[:MOST]:
+    for opinion in rows.select_related("home").order_by("received_on", "pk")[:MAX_ITEMS_PER_KIND]:
         yield Due(
             kind="opinion.unseen",
             register=opinions.REGISTER.slug,
             row=opinion.pk,
-            title=short(opinion.content),
-            detail=f"扫码留言 · {day(opinion.received_on) if opinion.received_on else ''}，"
+            title=shorten(opinion.content),
+            detail="扫码留言 · "
+            f"{format_month_day(opinion.received_on) if opinion.received_on else ''}，"
             f"{opinion.home or '代表之家'}",
             authority="看过、定下由谁办以后，本人查回执才看得到",
             verb="查看",
             blank="route",
-            address_of=Act.ROW,
+            address_of=ActionPage.ROW,
             words="待看",
         )

@@ -14,8 +14,8 @@ from daibiao.people.models import HandlingUnit
 from daibiao.places.models import Township
 from daibiao.registers.actions import delete, save, save_new
 from daibiao.registers.author import Author
-from daibiao.registers.due import short
-from daibiao.registers.linking import put
+from daibiao.registers.due import shorten
+from daibiao.registers.linking import save_if_changed
 from daibiao.registers.status import Holder, Party
 from daibiao.supervision.kinds.special_reports import REGISTER as REPORTS
 from daibiao.supervision.models import FollowUp, Inspection, SpecialReport, Stop
@@ -55,7 +55,7 @@ def hand_over(*, entry: Entry, unit: str, on: date, until: date | None, by: Auth
     if known := HandlingUnit.objects.filter(township=entry[0], name=unit.strip()).first():
         users = accounts_of(Holder(Party.UNIT, key=known.pk), entry[0])
         for row in waiting:
-            words = f"{entry[0].name}人大转交：“{short(row.text)}”，请落实并答复。"
+            words = f"{entry[0].name}人大转交：“{shorten(row.text)}”，请落实并答复。"
             tell(
                 users=users,
                 notice=Notice(
@@ -88,7 +88,7 @@ def _tell_report(entry: Entry, by: Author) -> None:
     report.forwarded_on = min(out, default=report.forwarded_on)
     report.due_on = max(until, default=report.due_on)
     report.followed_up_on = max(closed) if len(closed) == len(listed) else None
-    put(report, township.pk, by.asked_already())
+    save_if_changed(report, township.pk, by.asked_already())
 
 
 @transaction.atomic
@@ -102,7 +102,7 @@ def set_route(*, inspection: Inspection, lines: Sequence[str], by: Author) -> No
             inspection=inspection, name=name.strip()[:100]
         )
         stop.position, stop.look_at = number, look_at.strip()[:200]
-        put(stop, township, by)
+        save_if_changed(stop, township, by)
     gone = [stop for stop in known.values() if stop.points is None]
     delete(rows=gone, township=township, by=by, verb="drop")
 

@@ -10,7 +10,17 @@ from django.db.models import Q
 from daibiao.events.queries import Announced, announced
 from daibiao.places.limits import standard
 from daibiao.places.models import Township
-from daibiao.registers.due import IN_THE_BOOK, MOST, SOON, Act, Due, Limits, day, near, short
+from daibiao.registers.due import (
+    MAX_ITEMS_PER_KIND,
+    RECORDED_DEADLINE,
+    SOON,
+    ActionPage,
+    Due,
+    Limits,
+    filter_due_by,
+    format_month_day,
+    shorten,
+)
 from daibiao.registers.standing import Standing
 from daibiao.supervision.kinds import findings, inspections, special_reports
 from daibiao.supervision.kinds.findings import Finding, FindingState
@@ -28,7 +38,7 @@ def due(township: Township, today: date, limits: Limits = STANDARD) -> list[Due]
     """Five queries, whatever stands in the books."""
     dues = [*_reports(township, today), *_findings(township, today), *_decided(township, today)]
     dues += _inspections(township, today, limits)
-    return near(dues, today + SOON) + announced(township, today, PLANNED)
+    return filter_due_by(dues, today + SOON) + announced(township, today, PLANNED)
 
 
 def _not_yet(path: str, today: date) -> Q:
@@ -43,15 +53,15 @@ def _reports(township: Township, today: date) -> Iterator[Due]:
         heard_on__lte=today,
         due_on__lte=today + SOON,
     )
-    for report in rows.order_by("due_on", "pk")[:MOST]:
+    for report in rows.order_by("due_on", "pk")[:MAX_ITEMS_PER_KIND]:
         body = report.body or "报告单位"
         yield Due(
             kind="special_report.follow_up",
             register=special_reports.REGISTER.slug,
             row=report.pk,
-            title=f"{short(report.topic)}：审议意见的落实情况",
+            title=f"{shorten(report.topic)}：审议意见的落实情况",
             detail=f"专项工作报告 · {body} · 尚未报送",
-            authority=IN_THE_BOOK,
+            authority=RECORDED_DEADLINE,
             verb="登记落实报告",
             blank="followed_up_on",
             began=report.forwarded_on or report.heard_on,
@@ -64,16 +74,16 @@ def _decided(township: Township, today: date) -> Iterator[Due]:
     rows = FollowUp.objects.filter(
         township=township, closed_on=None, handed_over_on__lte=today, due_on__lte=today + SOON
     ).exclude(book=special_reports.REGISTER.slug)
-    for follow_up in rows.order_by("due_on", "pk")[:MOST]:
+    for follow_up in rows.order_by("due_on", "pk")[:MAX_ITEMS_PER_KIND]:
         yield Due(
             kind="follow_up.close",
             register=follow_up.book,
             row=follow_up.row,
-            title=short(follow_up.text),
+            title=shorten(follow_up.text),
             detail=f"会议议定事项 · {follow_up.unit or '未写承办单位'} · 还没有销号",
-            authority=IN_THE_BOOK,
+            authority=RECORDED_DEADLINE,
             verb="查看落实情况",
-            address_of=Act.ROW,
+            address_of=ActionPage.ROW,
             began=follow_up.handed_over_on,
             ends=follow_up.due_on,
         )
@@ -88,14 +98,14 @@ def _findings(township: Township, today: date) -> Iterator[Due]:
         found_on__lte=today,
         due_on__lte=today + SOON,
     )
-    for finding in rows.order_by("due_on", "pk")[:MOST]:
+    for finding in rows.order_by("due_on", "pk")[:MAX_ITEMS_PER_KIND]:
         yield Due(
             kind="finding.close",
             register=findings.REGISTER.slug,
             row=finding.pk,
-            title=short(finding.problem),
+            title=shorten(finding.problem),
             detail=f"查摆问题 · {finding.body or '未写责任单位'} · 正在整改，还没有销号",
-            authority=f"{IN_THE_BOOK}（整改时限）",
+            authority=f"{RECORDED_DEADLINE}（整改时限）",
             verb="登记销号",
             blank="state",
             began=finding.found_on,
@@ -112,14 +122,14 @@ def _inspections(township: Township, today: date, limits: Limits) -> Iterator[Du
         event__standing=Standing.CONFIRMED,
         forwarded_on__lte=today,
     ).select_related("event")
-    for inspection in rows.order_by("forwarded_on", "pk")[:MOST]:
+    for inspection in rows.order_by("forwarded_on", "pk")[:MAX_ITEMS_PER_KIND]:
         since = inspection.forwarded_on or today
         yield Due(
             kind="inspection.feedback",
             register=inspections.REGISTER.slug,
             row=inspection.pk,
-            title=f"{short(inspection.event.title)}：意见转交后还没有反馈",
-            detail=f"{inspection.get_kind_display() or '视察调研'} · {day(since)}转交",
+            title=f"{shorten(inspection.event.title)}：意见转交后还没有反馈",
+            detail=f"{inspection.get_kind_display() or '视察调研'} · {format_month_day(since)}转交",
             authority=f"{limit.number}天内反馈（{limit.source}）" if limit else FEEDBACK_LAW,
             verb="登记反馈",
             blank="fed_back_on",

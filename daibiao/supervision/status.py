@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 from datetime import date
 
-from daibiao.registers.due import IN_THE_BOOK, Act, Due, short
+from daibiao.registers.due import RECORDED_DEADLINE, ActionPage, Due, shorten
 from daibiao.registers.status import Holder, Party, Status, with_deadline
 from daibiao.supervision.models import FollowUp, LivelihoodProject
 
@@ -28,11 +28,11 @@ def follow_up_status(
         register=row.book,
         row=row.row,
         item=row.pk,
-        title=short(row.text),
+        title=shorten(row.text),
         detail=f"{name} · {row.unit or '未写承办单位'} · 尚未销号",
-        authority=IN_THE_BOOK,
+        authority=RECORDED_DEADLINE,
         verb="登记落实情况",
-        address_of=Act.FOLLOW_UPS,
+        address_of=ActionPage.FOLLOW_UPS,
         began=row.handed_over_on,
         ends=row.due_on,
         words="期限待定",
@@ -52,7 +52,7 @@ def project_status(row: LivelihoodProject, units: Mapping[str, int], today: date
         register="livelihood-projects",
         row=row.pk,
         item=row.pk,
-        title=short(row.name),
+        title=shorten(row.name),
         detail=f"民生实事 · {row.unit or '未写实施单位'} · 尚未竣工",
         authority="台账未填起算日期",
         verb="登记竣工",

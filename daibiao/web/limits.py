@@ -13,8 +13,8 @@ from daibiao.files.pictures import MOST_BY_A_CAMERA, MOST_PIXELS
 from daibiao.files.rules import LARGEST, MOST_IN_A_ROW
 from daibiao.lib.markdown import table
 from daibiao.lib.sheets.sniff import MOST_COLUMNS
-from daibiao.lib.sheets.zipped import MOST_CELLS
-from daibiao.messages.rules import ONE_TEXT, PART_OF_A_TEXT, TRIES
+from daibiao.lib.sheets.zipped import MAX_CELLS
+from daibiao.messages.rules import MAX_ATTEMPTS, SMS_LENGTH, SMS_SEGMENT_LENGTH
 from daibiao.people.rules import FAILURES, GUESSES, LOCKED, WRONG_CODES
 from daibiao.slips.rules import (
     LIMIT_WITH_PROOF,
@@ -45,7 +45,7 @@ def _lines() -> Iterator[tuple[str, str, str]]:
     yield "一次导入", f"{MOST_FILES} 个文件，共 {LARGEST_UPLOAD // MEBI} MB", "不导入，说明原因"
     yield "导入的一个文件", f"{LARGEST_FILE // MEBI} MB", "不导入，请拆开"
     yield "一张工作表的栏", f"{MOST_COLUMNS} 栏", "不导入，说明原因"
-    yield "一本工作簿的格", f"{MOST_CELLS // TEN_THOUSAND} 万格", "不导入，请拆开"
+    yield "一本工作簿的格", f"{MAX_CELLS // TEN_THOUSAND} 万格", "不导入，请拆开"
     yield "一份文稿", f"{LARGEST_REPORT // MEGA} MB，{LONGEST_TEXT // TEN_THOUSAND} 万字", "请拆开"
     yield "一个附件", f"{LARGEST // MEGA} MB", "不加，说明原因"
     yield "一条登记的照片和附件", f"{MOST_IN_A_ROW} 个", "先移除不要的"
@@ -62,8 +62,12 @@ def _lines() -> Iterator[tuple[str, str, str]]:
     few = f"浏览器不能运行脚本的 {LIMIT_WITHOUT_PROOF.address} 条"
     yield "同一地址一小时的扫码留言", f"{LIMIT_WITH_PROOF.address} 条，{few}", "请稍后再说"
     yield "手机上记一件的照片", f"{MOST_PHOTOS} 张", "多的不加"
-    yield "一条短信", f"{ONE_TEXT} 字；更长的每 {PART_OF_A_TEXT} 字算一条", "按条数计入每月上限"
-    yield "发消息", f"试 {TRIES} 次", "写明原因，可以再发"
+    yield (
+        "一条短信",
+        f"{SMS_LENGTH} 字；更长的每 {SMS_SEGMENT_LENGTH} 字算一条",
+        "按条数计入每月上限",
+    )
+    yield "发消息", f"试 {MAX_ATTEMPTS} 次", "写明原因，可以再发"
     yield from _of_guessing()
 
 

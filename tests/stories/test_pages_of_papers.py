@@ -6,8 +6,8 @@ from collections.abc import Iterator
 
 from daibiao.households.models import Visit
 from daibiao.matters.models import Opinion, Suggestion
-from daibiao.matters.papers import papers_of_unit
-from daibiao.matters.steps.suggestions import OfSuggestion, state_of_suggestion
+from daibiao.matters.papers import suggestions_of_unit
+from daibiao.matters.steps.suggestions import SuggestionState, state_of_suggestion
 from daibiao.people.models import HandlingUnit, Identity
 from tests.examples import a_draft_of
 from tests.stories import looks
@@ -15,10 +15,10 @@ from tests.stories.conftest import Desk
 from tests.stories.test_every_page import visit
 
 AT = {
-    OfSuggestion.DRAFT: ("cosign", "submit"),
-    OfSuggestion.RECEIVED: ("hand-over",),
-    OfSuggestion.ASKED: ("extend", "reassign", "refuse"),
-    OfSuggestion.REPLIED: ("rate",),
+    SuggestionState.DRAFT: ("cosign", "submit"),
+    SuggestionState.RECEIVED: ("hand-over",),
+    SuggestionState.ASKED: ("extend", "reassign", "refuse"),
+    SuggestionState.REPLIED: ("rate",),
 }
 
 
@@ -38,7 +38,7 @@ def at_the_desk() -> Iterator[str]:
         here = f"/registers/suggestions/{turns[state]}/"
         yield here
         yield from (f"{here}step/{verb}/" for verb in verbs)
-    yield f"/registers/suggestions/{turns[OfSuggestion.AGAIN]}/"
+    yield f"/registers/suggestions/{turns[SuggestionState.AGAIN]}/"
 
 
 def test_the_steps_of_a_suggestion_in_every_look(desk: Desk) -> None:
@@ -49,7 +49,7 @@ def test_the_steps_of_a_suggestion_in_every_look(desk: Desk) -> None:
 
 def at_the_unit() -> Iterator[str]:
     unit = HandlingUnit.objects.get(township__code="qingshan", name="村镇建设办")
-    paper = papers_of_unit(unit).filter(replied_on=None).earliest("pk").pk
+    paper = suggestions_of_unit(unit).filter(replied_on=None).earliest("pk").pk
     opinion = Opinion.objects.filter(unit=unit, resulted_on=None).earliest("pk").pk
     yield "/unit/"
     yield from (

@@ -12,7 +12,7 @@ import pytest
 from daibiao.audit.actions import Note, note
 from daibiao.audit.models import Entry, Head
 from daibiao.audit.queries import first_broken, head_matches
-from daibiao.audit.rules import FIRST, digest_of
+from daibiao.audit.rules import INITIAL_DIGEST, digest_of
 
 pytestmark = pytest.mark.django_db
 
@@ -36,7 +36,7 @@ def test_nothing_to_note_leaves_the_log_whole() -> None:
 def test_each_entry_carries_the_digest_of_the_last() -> None:
     write(1, 2)
     write(3)
-    assert len(set(Entry.objects.values_list("digest", flat=True)) | {FIRST}) == 4
+    assert len(set(Entry.objects.values_list("digest", flat=True)) | {INITIAL_DIGEST}) == 4
     assert Head.objects.get().digest == Entry.objects.latest("pk").digest
     assert first_broken() is None
 
@@ -51,7 +51,7 @@ def test_the_digest_stays_that_of_the_logs_already_written() -> None:
     change = {"text": "路灯“不亮”", "day": date(2025, 3, 8), "money": Decimal("12.50")}
     fields = ["2025-03-08T00:00:00+00:00", 3, "马晓芸", 1, "add", "t", 1, change]
     known = "e38b086c63c28af2cd1a5551742d7c41a437b8cc2928cfe0a51a8197baf2d3cf"
-    assert digest_of(FIRST, fields) == known
+    assert digest_of(INITIAL_DIGEST, fields) == known
 
 
 def _later(entry: Entry) -> None:

@@ -7,7 +7,7 @@ from datetime import date
 
 import pytest
 
-from daibiao.audit.actions import AT_ONCE, Alike, Note, note, note_alike
+from daibiao.audit.actions import MAX_ROWS_PER_ENTRY, Alike, Note, note, note_alike
 from daibiao.audit.models import Entry
 from daibiao.audit.queries import (
     changed_since,
@@ -34,7 +34,7 @@ def change(row: int, verb: str = "change") -> None:
 
 
 def test_a_row_among_many_has_its_own_history() -> None:
-    write(range(1, 2 * AT_ONCE))
+    write(range(1, 2 * MAX_ROWS_PER_ENTRY))
     change(7)
     assert Entry.objects.count() == 3
     history = [(entry.actor_name, entry.verb, entry.change) for entry in history_of([("t", 7)])]
@@ -44,9 +44,9 @@ def test_a_row_among_many_has_its_own_history() -> None:
     ]
 
 
-@pytest.mark.parametrize("row", [0, AT_ONCE + 1])
+@pytest.mark.parametrize("row", [0, MAX_ROWS_PER_ENTRY + 1])
 def test_a_row_just_outside_has_none(row: int) -> None:
-    write(range(1, AT_ONCE + 1))
+    write(range(1, MAX_ROWS_PER_ENTRY + 1))
     assert history_of([("t", row)]) == history_of([("u", 1)]) == []
     assert newest_about([("t", row)]) == 0
 

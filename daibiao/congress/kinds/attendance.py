@@ -9,10 +9,10 @@ from daibiao.lib.tidy import is_nothing
 from daibiao.lib.typed_dates import Timing
 from daibiao.registers.columns import Column, Kind, Proof
 from daibiao.registers.register import Register, Stage
-from daibiao.registers.usual import LineTold, Usual
+from daibiao.registers.usual import ImportDefault, ParsedLineView
 
 
-def _excused(line: LineTold) -> str | None:
+def _excused(line: ParsedLineView) -> str | None:
     """○ is a tick in one book and 请假 in the next: who gives a reason for leave was not there."""
     reason = line.words("reason")
     present = line.value("presence") == Presence.PRESENT
@@ -26,7 +26,7 @@ _WAS_THERE = re.compile(
 )
 
 
-def _signed_otherwise(line: LineTold) -> str | None:
+def _signed_otherwise(line: ParsedLineView) -> str | None:
     """未签到 beside 手机没电，已在纸上签名 was there, beside 住院，已请假 it was on leave."""
     said = "；".join((line.words("reason"), line.words("remark"), *line.beside))
     if _WAS_THERE.search(said):
@@ -52,8 +52,10 @@ REGISTER = Register(
     crossed="presence",
     derive=Attendance.count_heads,
     usual=(
-        Usual("presence", _excused, "写了请假事由的，按请假登记", instead=Presence.PRESENT),
-        Usual("presence", _signed_otherwise, "没有签到的，按备注登记", instead=Presence.ABSENT),
+        ImportDefault("presence", _excused, "写了请假事由的，按请假登记", instead=Presence.PRESENT),
+        ImportDefault(
+            "presence", _signed_otherwise, "没有签到的，按备注登记", instead=Presence.ABSENT
+        ),
     ),
     columns=(
         Column(

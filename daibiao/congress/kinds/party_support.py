@@ -11,7 +11,7 @@ from daibiao.places.models import Township
 from daibiao.registers.columns import Column, Kind
 from daibiao.registers.register import Register
 from daibiao.registers.standing import Row
-from daibiao.registers.usual import LineTold, Usual
+from daibiao.registers.usual import ImportDefault, ParsedLineView
 
 
 class SupportKind(TextChoices):
@@ -47,7 +47,7 @@ _OF_BOTH = re.compile(r"联席|党政|政府|[镇乡区]长|办公会|常务会"
 _WHAT_WAS_DONE = re.compile("列席|听取|汇报|专题|研究")
 
 
-def _by_its_words(line: LineTold) -> str | None:
+def _by_its_words(line: ParsedLineView) -> str | None:
     if _WHAT_WAS_DONE.search(line.words("body")):  # 人大主席列席党委会, whatever was discussed
         kind = line.names(SupportKind, "body") or line.speaks_of(SupportKind, "body")
         if kind:
@@ -61,23 +61,23 @@ def _by_its_words(line: LineTold) -> str | None:
     return kind
 
 
-def _sat_in(line: LineTold) -> str | None:
+def _sat_in(line: ParsedLineView) -> str | None:
     """The meeting, where a column names who sat in on it."""
     is_named = any(note.startswith("列席") for note in line.beside)
     return line.names(SupportKind, "body") if is_named else None
 
 
-def _joint(line: LineTold) -> str | None:
+def _joint(line: ParsedLineView) -> str | None:
     """列席 alone does not say which meeting it was."""
     return SupportKind.JOINT if _OF_BOTH.search(line.words("body")) else None
 
 
-def _special(line: LineTold) -> str | None:
+def _special(line: ParsedLineView) -> str | None:
     words = line.words("body") + line.words("topic")
     return SupportKind.SPECIAL if "专题" in words and "听取" not in words else None
 
 
-def _stayed_away(line: LineTold) -> str | None:
+def _stayed_away(line: ParsedLineView) -> str | None:
     """人大主席是否列席：否 says that the meeting is none of those attended."""
     return "" if any(map(_NOT_THERE.search, line.beside)) else None
 
@@ -96,16 +96,20 @@ REGISTER = Register(
     identity=("held_on", "kind", "topic", "standing"),
     needs=("kind",),
     usual=(
-        Usual("kind", _by_its_words, "没有写类型的，按议题认定"),
-        Usual("kind", _joint, "列席的按会议名称认定", instead=SupportKind.COMMITTEE),
-        Usual(
+        ImportDefault("kind", _by_its_words, "没有写类型的，按议题认定"),
+        ImportDefault("kind", _joint, "列席的按会议名称认定", instead=SupportKind.COMMITTEE),
+        ImportDefault(
             "kind",
             _special,
             "专题研究人大工作的会，按专题研究登记",
             instead=SupportKind.HEARING,
         ),
-        Usual("kind", _stayed_away, "写明主席没有列席的，不计入", instead=SupportKind.COMMITTEE),
-        Usual("kind", _stayed_away, "写明主席没有列席的，不计入", instead=SupportKind.JOINT),
+        ImportDefault(
+            "kind", _stayed_away, "写明主席没有列席的，不计入", instead=SupportKind.COMMITTEE
+        ),
+        ImportDefault(
+            "kind", _stayed_away, "写明主席没有列席的，不计入", instead=SupportKind.JOINT
+        ),
     ),
     columns=(
         Column(field="held_on", heading="日期", kind=Kind.DATE, also=("会议时间", "时间")),

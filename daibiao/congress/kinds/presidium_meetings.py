@@ -10,7 +10,7 @@ from daibiao.lib import items
 from daibiao.lib.typed_dates import Timing
 from daibiao.registers.columns import Column, Kind
 from daibiao.registers.register import Read, Register, Stage
-from daibiao.registers.usual import LineTold, Usual
+from daibiao.registers.usual import ImportDefault, ParsedLineView
 
 
 class PresidiumMeeting(models.Model):
@@ -50,7 +50,7 @@ def entitled(read: Read) -> str:
     return f"第{number}次主席团会议" if number else "主席团会议"
 
 
-def _settled(told: LineTold) -> tuple[str, ...] | None:
+def _settled(told: ParsedLineView) -> tuple[str, ...] | None:
     """What was settled, one by one, where the book has no column of topics."""
     return None if told.has("topics") else items.split(told.words("decision")) or None
 
@@ -76,7 +76,7 @@ REGISTER = Register(
     parts=(("topics", PresidiumTopic.from_text),),
     followed_by=("special-reports", "appraisals", "materials", "bulletins"),
     planned=("主席团会",),
-    usual=(Usual("topics", _settled, "表里没有议题一栏，按议定事项逐项登记议题"),),
+    usual=(ImportDefault("topics", _settled, "表里没有议题一栏，按议定事项逐项登记议题"),),
     columns=(
         Column(field="number", heading="会议次序", kind=Kind.NUMBER, also=("会次", "次数")),
         Column(

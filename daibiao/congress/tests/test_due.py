@@ -12,7 +12,7 @@ from daibiao.demo.builders import a_deputy, a_township
 from daibiao.events.models import Attendance, Event, EventKind
 from daibiao.people.models import Mandate, Person
 from daibiao.places.models import Township
-from daibiao.registers.due import Act, Limit, Urgency
+from daibiao.registers.due import ActionPage, Limit, Urgency
 
 pytestmark = pytest.mark.django_db
 
@@ -37,7 +37,7 @@ def test_one_absence_without_approval_is_a_reminder_two_are_a_case(town: Townshi
     a_session(town, date(2024, 1, 16), deputy)
     a_session(town, date(2025, 1, 16))
     (task,) = due(town, TODAY)
-    assert (task.words, task.address_of, task.ends) == ("提醒", Act.ROW, None)
+    assert (task.words, task.address_of, task.ends) == ("提醒", ActionPage.ROW, None)
     assert "第六十二条" in task.authority
     a_session(town, date(2025, 7, 22), deputy)
     (task,) = due(town, TODAY)

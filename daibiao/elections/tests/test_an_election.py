@@ -41,7 +41,7 @@ from daibiao.people.queries import mandates_in_office
 from daibiao.places.local import Wanted, set_parameter
 from daibiao.places.models import District, Township
 from daibiao.registers.actions import save
-from daibiao.registers.searched import searched
+from daibiao.registers.searched import indexed_fields
 
 pytestmark = pytest.mark.django_db
 FIRST_SESSION = date(2027, 3, 1)
@@ -246,7 +246,7 @@ def test_no_table_joins_a_voter_to_a_vote() -> None:
 def test_no_search_and_no_export_meets_an_election() -> None:
     """P23: whatever the catalogue lists is searched and sent on; none of this is there."""
     own = {getattr(tables, name) for name in tables.__all__}
-    assert own.isdisjoint(searched())
+    assert own.isdisjoint(indexed_fields())
     assert own.isdisjoint(register.model for register in REGISTERS)
     public = Path(daibiao.web.public.__file__).parent
     assert not [file for file in public.rglob("*.py") if "daibiao.elections" in file.read_text()]

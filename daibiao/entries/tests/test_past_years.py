@@ -15,11 +15,11 @@ from daibiao.entries.tests.test_stepping import BEGUN, BY, TODAY, a_matter, a_st
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.count import Value, count
 from daibiao.lib.periods import Period
-from daibiao.matters.answering import rate
-from daibiao.matters.handling import extend, give_to_units
+from daibiao.matters.answering import rate_reply
+from daibiao.matters.handling import assign_units, extend
 from daibiao.matters.merging import merge
-from daibiao.matters.steps import COURSES
-from daibiao.matters.steps.suggestions import OfSuggestion
+from daibiao.matters.steps import WORKFLOWS
+from daibiao.matters.steps.suggestions import SuggestionState
 from daibiao.places.models import Township
 from daibiao.registers.actions import save
 from tests import papers
@@ -51,7 +51,7 @@ def stays(entry: BookRow, verb: str, known: Known) -> None:
 @pytest.mark.django_db
 @pytest.mark.parametrize("slug", ["opinions", "disputes"])
 def test_a_step_of_the_new_year_leaves_the_old_one(slug: str, known: Known) -> None:
-    for step in COURSES[slug].steps:
+    for step in WORKFLOWS[slug].steps:
         with transaction.atomic():
             entry = a_matter(slug, known)
             for before in way_to(slug, step):
@@ -74,7 +74,7 @@ def test_an_opinion_that_goes_elsewhere_later_stays_where_it_was(known: Known) -
 def test_a_suggestion_that_goes_on_in_the_new_year_leaves_the_old_one(
     known: Known, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    for step in COURSES["suggestions"].steps:
+    for step in WORKFLOWS["suggestions"].steps:
         for at in (at for at in step.after if at in papers.WAYS):
             with transaction.atomic(), monkeypatch.context() as clock:
                 entry = a_matter("suggestions", known)
@@ -119,7 +119,7 @@ def test_more_time_given_later_makes_no_late_reply_a_timely_one(known: Known) ->
     texts = BEGUN["suggestions"] | {"received_on": EARLY.isoformat()}
     form = SentForm(slug="suggestions", texts=texts, today=TODAY)
     paper = register_row(form=form, known=known, by=BY).row
-    give_to_units(paper=paper, hands=papers.hands(paper), on=EARLY, by=BY)
+    assign_units(paper=paper, hands=papers.hands(paper), on=EARLY, by=BY)
     before = figures(known)
     assert before["suggestions.overdue"] == 1
     extend(paper=paper, until=date(2025, 9, 1), on=NEXT_YEAR, by=BY)
@@ -129,11 +129,11 @@ def test_more_time_given_later_makes_no_late_reply_a_timely_one(known: Known) ->
 @pytest.mark.django_db
 def test_a_word_that_is_changed_twice_is_still_the_first_of_the_old_year(known: Known) -> None:
     entry = a_matter("suggestions", known)
-    for verb in papers.WAYS[OfSuggestion.RATED]:
+    for verb in papers.WAYS[SuggestionState.RATED]:
         act(entry, verb, known, TODAY)
     before = figures(known)
     assert before["suggestions.satisfied"] == 1
     for month, marks in enumerate((papers.DISSATISFIED, papers.SATISFIED, papers.DISSATISFIED), 1):
-        rate(paper=entry.row, marks=marks, on=date(2026, month, 9), by=BY)
+        rate_reply(paper=entry.row, marks=marks, on=date(2026, month, 9), by=BY)
         entry.row.refresh_from_db()
         assert figures(known) == before, month

@@ -14,9 +14,9 @@ from daibiao.entries.known import Known
 from daibiao.entries.showing import texts_of
 from daibiao.entries.stepping import take
 from daibiao.entries.versions import seal
-from daibiao.matters.steps import COURSES, step_of
+from daibiao.matters.steps import WORKFLOWS, step_of
 from daibiao.matters.steps.step import Step, StepGone
-from daibiao.matters.steps.suggestions import OfSuggestion
+from daibiao.matters.steps.suggestions import SuggestionState
 from daibiao.registers.author import Author, NotAllowed
 from tests.papers import ACTS, OF_AN_OPINION, WAYS
 
@@ -75,12 +75,12 @@ def go(entry: BookRow, step: Step, known: Known, on: date = TODAY, **changed: st
 
 
 def state(entry: BookRow) -> str:
-    return COURSES[entry.slug].state_of(entry.row)
+    return WORKFLOWS[entry.slug].state_of(entry.row)
 
 
 def way_to(slug: str, wanted: Step) -> list[Step]:
     """The shortest way from a new row to where the step may be taken."""
-    course = COURSES[slug]
+    course = WORKFLOWS[slug]
     ways: list[tuple[str, list[Step]]] = [(course.begins, [])]
     for at, way in ways:
         if at in wanted.after:
@@ -93,14 +93,14 @@ def way_to(slug: str, wanted: Step) -> list[Step]:
     ("slug", "step"),
     [
         pytest.param(slug, step, id=f"{slug}-{step.verb}")
-        for slug, course in COURSES.items()
+        for slug, course in WORKFLOWS.items()
         for step in course.steps
         if slug != "suggestions" and (slug, step.verb) != ("bills", "answer")
     ],
 )
 def test_a_step_leads_where_its_table_says(slug: str, step: Step, known: Known) -> None:
     entry = a_matter(slug, known)
-    assert state(entry) == COURSES[slug].begins
+    assert state(entry) == WORKFLOWS[slug].begins
     for before in way_to(slug, step):
         go(entry, before, known)
     go(entry, step, known)
@@ -111,14 +111,14 @@ def test_a_step_leads_where_its_table_says(slug: str, step: Step, known: Known) 
     ("step", "at"),
     [
         pytest.param(step, at, id=f"{step.verb}-{at.name}")
-        for step in COURSES["suggestions"].steps
+        for step in WORKFLOWS["suggestions"].steps
         for at in step.after
     ],
 )
 def test_a_step_of_a_suggestion_leads_where_its_table_says(
-    step: Step, at: OfSuggestion, known: Known
+    step: Step, at: SuggestionState, known: Known
 ) -> None:
-    entry = a_matter("suggestions", known, is_draft=at is OfSuggestion.DRAFT)
+    entry = a_matter("suggestions", known, is_draft=at is SuggestionState.DRAFT)
     for verb in WAYS.get(at, ()):
         _go_by(entry, verb, known)
     assert state(entry) == at

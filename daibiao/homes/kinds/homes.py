@@ -8,7 +8,7 @@ from daibiao.lib.typed_dates import Timing
 from daibiao.places.models import Home, HomeLevel, HomeState
 from daibiao.registers.columns import Column, Kind, Proof
 from daibiao.registers.register import Register, Stage
-from daibiao.registers.usual import LineTold, Usual
+from daibiao.registers.usual import ImportDefault, ParsedLineView
 
 # 通过, or the day on which it was
 _PASSED = re.compile(
@@ -19,12 +19,12 @@ _OF_THE_TOWN = re.compile(r"[镇乡](?:人大)?(?:代表)?(?:中心|之家|联�
 _OF_A_VILLAGE = re.compile(r"(?:村|社区|嘎查|居委会|居民区)(?:人大)?(?:代表)?(?:之家|联络站)")
 
 
-def _by_its_village(line: LineTold) -> str | None:
+def _by_its_village(line: ParsedLineView) -> str | None:
     village = "" if line.has("name") else line.words("village")
     return f"{village}代表之家" if village else None
 
 
-def _by_its_name(line: LineTold) -> str | None:
+def _by_its_name(line: ParsedLineView) -> str | None:
     """沙松箐村代表之家 is that of a village, and so is one that stands in one."""
     name = line.words("name")
     if line.has("level"):
@@ -35,14 +35,14 @@ def _by_its_name(line: LineTold) -> str | None:
     return HomeLevel.VILLAGE if is_there or _OF_A_VILLAGE.search(name) else None
 
 
-def _in_use(line: LineTold) -> str | None:
+def _in_use(line: ParsedLineView) -> str | None:
     if line.speaks_of(HomeState, "remark") == HomeState.CLOSED:  # 2024年3月撤销
         return HomeState.CLOSED
     opened = line.last_day("opened_on")
     return HomeState.BUILT if opened and opened <= line.until else None
 
 
-def _accepted(line: LineTold) -> str | None:
+def _accepted(line: ParsedLineView) -> str | None:
     """县里验收：已通过 beside 正常使用."""
     in_use = line.value("state") == HomeState.BUILT
     passed = in_use and any(_PASSED.match(cell) for cell in line.beside)
@@ -61,10 +61,12 @@ REGISTER = Register(
     stage=Stage.WHO,
     needs=("opened_on", "state"),
     usual=(
-        Usual("name", _by_its_village, "没有写名称的，按所属村叫作某某村代表之家"),
-        Usual("level", _by_its_name, "没有写类型的，按名称和地址认定"),
-        Usual("state", _in_use, "没有写建设情况的，按挂牌时间和备注认定"),
-        Usual("state", _accepted, "验收一栏写明通过的，按验收合格登记", instead=HomeState.BUILT),
+        ImportDefault("name", _by_its_village, "没有写名称的，按所属村叫作某某村代表之家"),
+        ImportDefault("level", _by_its_name, "没有写类型的，按名称和地址认定"),
+        ImportDefault("state", _in_use, "没有写建设情况的，按挂牌时间和备注认定"),
+        ImportDefault(
+            "state", _accepted, "验收一栏写明通过的，按验收合格登记", instead=HomeState.BUILT
+        ),
     ),
     columns=(
         Column(

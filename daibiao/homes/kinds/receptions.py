@@ -10,7 +10,7 @@ from daibiao.lib.typed_dates import Timing
 from daibiao.people.models import Person
 from daibiao.registers.columns import Column, Kind
 from daibiao.registers.register import Read, Register
-from daibiao.registers.usual import LineTold, Usual
+from daibiao.registers.usual import ImportDefault, ParsedLineView
 
 
 class Reception(models.Model):
@@ -38,7 +38,7 @@ def entitled(read: Read) -> str:
     return f"{home.name if home else ''}接待日{read('hours') or ''}"
 
 
-def _who_was_there(line: LineTold) -> object:
+def _who_was_there(line: ParsedLineView) -> object:
     """Whose turn it was, where the book has no other column and somebody came."""
     came = None if line.has("received_by") else line.value("visitors")
     return None if came is None else line.value("on_duty")
@@ -62,7 +62,9 @@ REGISTER = Register(
     followed_by=("opinions", "disputes"),
     leans_on="homes",
     planned=("接待",),
-    usual=(Usual("received_by", _who_was_there, "没有写谁到岗、有来访人数的，按轮值代表登记"),),
+    usual=(
+        ImportDefault("received_by", _who_was_there, "没有写谁到岗、有来访人数的，按轮值代表登记"),
+    ),
     columns=(
         Column(
             field="event__held_on",

@@ -20,8 +20,8 @@ from daibiao.households.kinds.pairings import (
 from daibiao.people.models import Person
 from daibiao.places.models import Township, Village
 from daibiao.registers.columns import Column, Kind
-from daibiao.registers.joined import Joined, Writing
-from daibiao.registers.linking import put
+from daibiao.registers.joined import JoinedFields, WriteContext
+from daibiao.registers.linking import save_if_changed
 from daibiao.registers.register import Register, Stage
 from daibiao.registers.standing import Row
 
@@ -98,7 +98,7 @@ def tell_household(household: Household, year: int) -> dict[str, Any]:
     return values | tell_pairings(household)
 
 
-def write_household(household: Household, values: dict[str, Any], writing: Writing) -> None:
+def write_household(household: Household, values: dict[str, Any], writing: WriteContext) -> None:
     incomes = {kind: values[f"income__{kind}"] for kind in INCOMES if f"income__{kind}" in values}
     if incomes or CONSENT in values:
         survey = _survey(household, writing.year)
@@ -111,7 +111,7 @@ def write_household(household: Household, values: dict[str, Any], writing: Writi
         if is_told and survey.consented_on is None:
             must_be_asked(writing.by)
         if survey.pk or is_told or survey.consented_on:
-            put(survey, writing.township, writing.by)
+            save_if_changed(survey, writing.township, writing.by)
     write_pairings(household, values, writing)
 
 
@@ -158,7 +158,7 @@ REGISTER = Register(
     model=Household,
     title="head",
     related=("pairings", "surveys"),
-    joined=Joined(
+    joined=JoinedFields(
         (*(f"income__{kind}" for kind in INCOMES), CONSENT, *IN_CHARGE),
         tell_household,
         write_household,

@@ -12,8 +12,8 @@ from django.utils import timezone
 
 from daibiao.people.models import Person
 from daibiao.registers.columns import Column, Kind
-from daibiao.registers.joined import Writing, several
-from daibiao.registers.linking import put
+from daibiao.registers.joined import WriteContext, as_list
+from daibiao.registers.linking import save_if_changed
 
 
 class Pairing(models.Model):
@@ -70,14 +70,14 @@ def tell_pairings(household: Any) -> dict[str, Any]:
     }
 
 
-def write_pairings(household: Any, values: dict[str, Any], writing: Writing) -> None:
+def write_pairings(household: Any, values: dict[str, Any], writing: WriteContext) -> None:
     if {"deputy", "since"} & values.keys():
         _write_first(household, values, writing)
     if "other_deputies" in values:
         _write_others(household, values, writing)
 
 
-def _write_first(household: Any, values: dict[str, Any], writing: Writing) -> None:
+def _write_first(household: Any, values: dict[str, Any], writing: WriteContext) -> None:
     """Another deputy begins a pairing of their own, and the one before ends."""
     now, day = _stored(household), values.get("since")
     deputy = values.get("deputy", now[0].deputy if now else None)
@@ -89,12 +89,12 @@ def _write_first(household: Any, values: dict[str, Any], writing: Writing) -> No
         row.beside = False
         if "since" in values:
             row.since = day
-        put(row, writing.township, writing.by)
+        save_if_changed(row, writing.township, writing.by)
 
 
-def _write_others(household: Any, values: dict[str, Any], writing: Writing) -> None:
+def _write_others(household: Any, values: dict[str, Any], writing: WriteContext) -> None:
     """Who is no longer named has ended; who is new began with the first, else today."""
-    now, wanted = _stored(household), several(values["other_deputies"])
+    now, wanted = _stored(household), as_list(values["other_deputies"])
     for pairing in now[1:]:
         if pairing.deputy not in wanted:
             _end(pairing, None, writing)
@@ -103,12 +103,12 @@ def _write_others(household: Any, values: dict[str, Any], writing: Writing) -> N
     for person in wanted:
         if person not in known:
             row = Pairing(household=household, deputy=person, beside=True, since=since)
-            put(row, writing.township, writing.by)
+            save_if_changed(row, writing.township, writing.by)
 
 
-def _end(pairing: Pairing, day: date | None, writing: Writing) -> None:
+def _end(pairing: Pairing, day: date | None, writing: WriteContext) -> None:
     pairing.until = max(filter(None, (pairing.since, day or timezone.localdate())))
-    put(pairing, writing.township, writing.by)
+    save_if_changed(pairing, writing.township, writing.by)
 
 
 def _stored(household: Any) -> list[Pairing]:

@@ -11,7 +11,7 @@ from daibiao.places.models import Township, Village
 from daibiao.registers.columns import Column, Kind
 from daibiao.registers.register import Register
 from daibiao.registers.standing import Row
-from daibiao.registers.usual import Usual
+from daibiao.registers.usual import ImportDefault
 
 
 class VisitForm(TextChoices):
@@ -81,7 +81,7 @@ REGISTER = Register(
     followed_by=("opinions", "disputes", "assistance-plans"),
     needs=("form",),
     leans_on="households",
-    usual=(Usual("form", lambda _: VisitForm.HOME, "没有写联系方式的，按入户走访登记"),),
+    usual=(ImportDefault("form", lambda _: VisitForm.HOME, "没有写联系方式的，按入户走访登记"),),
     columns=(
         Column(
             field="deputy",

@@ -22,7 +22,7 @@ from daibiao.people.models import Mandate, Person
 from daibiao.places.models import Township
 from daibiao.registers.actions import save
 from daibiao.registers.author import Author, NotAllowed
-from daibiao.registers.joined import Writing
+from daibiao.registers.joined import WriteContext
 from daibiao.registers.recording import record
 from daibiao.registers.voiding import NeedsReason
 
@@ -60,7 +60,7 @@ def test_a_household_is_passed_on_and_the_pairing_before_ends(household: Househo
 
 def test_a_form_names_all_who_are_in_charge(household: Household) -> None:
     town, first = household.township, Person.objects.get()
-    writing = Writing(town.pk, 2025, OPERATOR)
+    writing = WriteContext(town.pk, 2025, OPERATOR)
     second, third = a_deputy(town, "李秀英"), a_deputy(town, "马福来")
 
     def now(**typed: object) -> list[object]:

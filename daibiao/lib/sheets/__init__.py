@@ -1,7 +1,7 @@
-"""Reading any workbook of an office: what it is, is decided by its bytes, never by its name.
+"""Read spreadsheets, choosing the format by content and never by file name.
 
-``read(path)`` gives a :class:`Workbook`; what cannot be read raises :class:`UnreadableFile`, whose
-text says what is wrong and what to do. The only room that knows calamine and xlrd.
+`read(path)` returns a `Workbook`, or raises `UnreadableFile` with a message for the user. Only this
+package imports calamine and xlrd.
 """
 
 from __future__ import annotations

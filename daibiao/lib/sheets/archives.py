@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import IO
 
 from daibiao.lib.sheets.model import UnreadableFile
-from daibiao.lib.sheets.zipped import BROKEN
+from daibiao.lib.sheets.zipped import CORRUPTION_ERRORS
 
 MAX_FILES = 200
 MAX_BYTES = 300 * 1024 * 1024
@@ -33,7 +33,7 @@ class _Budget:
 
 def is_archive(file: Path | IO[bytes]) -> bool:
     """Return whether the file is a zip of other files, not an office document."""
-    with suppress(*BROKEN), zipfile.ZipFile(file) as archive:
+    with suppress(*CORRUPTION_ERRORS), zipfile.ZipFile(file) as archive:
         entries = archive.infolist()
         # An old workbook may embed a zip: a real archive starts with its first entry.
         starts = any(entry.header_offset == 0 for entry in entries)
@@ -50,7 +50,7 @@ def unpack(path: Path) -> Iterator[tuple[str, bytes]]:
         yield from _members(path, _Budget(), depth=1)
     except UnreadableFile:
         raise
-    except BROKEN as error:
+    except CORRUPTION_ERRORS as error:
         raise UnreadableFile(DAMAGED) from error
 
 

@@ -1,7 +1,6 @@
-"""Numbers put into the cells of somebody's workbook; everything else in the file stays as it is.
+"""Write numbers into cells of an existing .xlsx file.
 
-Only the values are changed, in the sheets' own parts: looks, pictures, print settings and locked
-cells are never read, so they cannot be lost.
+Only cell values are edited in the XML, so styles, pictures, print settings and protection survive.
 """
 
 from __future__ import annotations
@@ -26,28 +25,28 @@ _PLACE = re.compile(r"([A-Z]{1,3})([1-9]\d{0,6})")
 
 
 def fill(data: bytes, sheets: Mapping[str, Cells]) -> bytes:
-    """The workbook with these cells, by the sheet's name. Raises UnreadableFile."""
+    """Return the workbook with these cells set, by sheet name. Raises UnreadableFile."""
     try:
         with zipfile.ZipFile(BytesIO(data)) as archive:
-            return _filled(archive, sheets)
+            return _rewrite_archive(archive, sheets)
     except (zipfile.BadZipFile, etree.XMLSyntaxError, KeyError, ValueError, OSError) as error:
         raise UnreadableFile(DAMAGED) from error
 
 
-def _filled(archive: zipfile.ZipFile, sheets: Mapping[str, Cells]) -> bytes:
+def _rewrite_archive(archive: zipfile.ZipFile, sheets: Mapping[str, Cells]) -> bytes:
     names = {part: name for name, part in Package(archive).sheet_parts()}
     buffer = BytesIO()
-    with zipfile.ZipFile(buffer, "w", zipfile.ZIP_DEFLATED) as made:
+    with zipfile.ZipFile(buffer, "w", zipfile.ZIP_DEFLATED) as output:
         for entry in archive.infolist():
             content = archive.read(entry)
             if entry.filename in names:
-                content = _sheet(content, sheets.get(names[entry.filename], {}))
+                content = _rewrite_sheet(content, sheets.get(names[entry.filename], {}))
             elif entry.filename == "xl/workbook.xml":
-                content = _counting_anew(content)
+                content = _force_recalculation(content)
             elif entry.filename in {"[Content_Types].xml", "xl/_rels/workbook.xml.rels"}:
-                content = _without_chain(content)
+                content = _remove_calc_chain(content)
             if entry.filename != _CHAIN:
-                made.writestr(entry, content, zipfile.ZIP_DEFLATED)
+                output.writestr(entry, content, zipfile.ZIP_DEFLATED)
     return buffer.getvalue()
 
 
@@ -55,12 +54,12 @@ def _parse(content: bytes) -> etree._Element:
     return etree.fromstring(content, etree.XMLParser(resolve_entities=False, no_network=True))
 
 
-def _text(root: etree._Element) -> bytes:
+def _serialize(root: etree._Element) -> bytes:
     return etree.tostring(root, encoding="UTF-8", standalone=True)
 
 
-def _sheet(content: bytes, cells: Cells) -> bytes:
-    """What a formula said before is taken away, so that nobody reads last year's total."""
+def _rewrite_sheet(content: bytes, cells: Cells) -> bytes:
+    """Return the sheet's XML with `cells` set, and without the stale results of its formulas."""
     root = _parse(content)
     for formula in root.iter("{*}f"):
         cell = formula.getparent()
@@ -70,17 +69,19 @@ def _sheet(content: bytes, cells: Cells) -> bytes:
     if data is None:
         raise ValueError("a sheet without cells")
     for place, number in cells.items():
-        _put(data, place, number)
-    return _text(root)
+        _set_cell(data, place, number)
+    return _serialize(root)
 
 
-def _put(data: etree._Element, place: str, number: Number | None) -> None:
+def _set_cell(data: etree._Element, place: str, number: Number | None) -> None:
     match = _PLACE.fullmatch(place)
     if match is None:
         raise ValueError(place)
-    row = _among(data, "row", int(match[2]), lambda element: int(element.get("r") or 0))
+    row = _find_or_insert(data, "row", int(match[2]), lambda element: int(element.get("r") or 0))
     row.set("r", match[2])
-    cell = _among(row, "c", column_of(match[1]), lambda element: _column(element.get("r") or ""))
+    cell = _find_or_insert(
+        row, "c", column_of(match[1]), lambda element: _column(element.get("r") or "")
+    )
     cell.set("r", place)
     cell.attrib.pop("t", "")
     for old in list(cell):
@@ -89,17 +90,17 @@ def _put(data: etree._Element, place: str, number: Number | None) -> None:
         etree.SubElement(cell, _tag(data, "v")).text = format(Decimal(number), "f")
 
 
-def _among(
-    parent: etree._Element, name: str, at: int, key: Callable[[etree._Element], int]
+def _find_or_insert(
+    parent: etree._Element, name: str, position: int, key: Callable[[etree._Element], int]
 ) -> etree._Element:
-    """The child at that place, made in its order where there is none yet."""
+    """Return the child at `position`, inserting it in order if it is missing."""
     tag = _tag(parent, name)
-    known = [(key(child), child) for child in parent.findall(tag)]
-    here = next((child for place, child in known if place == at), None)
-    if here is None:
-        here = etree.Element(tag)
-        parent.insert(sum(place < at for place, _ in known), here)
-    return here
+    children = [(key(child), child) for child in parent.findall(tag)]
+    element = next((child for place, child in children if place == position), None)
+    if element is None:
+        element = etree.Element(tag)
+        parent.insert(sum(place < position for place, _ in children), element)
+    return element
 
 
 def _column(place: str) -> int:
@@ -110,25 +111,25 @@ def _tag(near: etree._Element, name: str) -> str:
     return f"{{{etree.QName(near).namespace}}}{name}"
 
 
-def _counting_anew(content: bytes) -> bytes:
-    """The program that opens the book counts its formulas again."""
+def _force_recalculation(content: bytes) -> bytes:
+    """Return the workbook's XML, marked to recalculate all formulas when opened."""
     root = _parse(content)
-    order = root.find("{*}calcPr")
-    if order is None:
-        order = etree.Element(_tag(root, "calcPr"))
+    properties = root.find("{*}calcPr")
+    if properties is None:
+        properties = etree.Element(_tag(root, "calcPr"))
         after = [
             root.find(f"{{*}}{name}") for name in ("definedNames", "externalReferences", "sheets")
         ]
         last = next(element for element in after if element is not None)
-        last.addnext(order)
-    order.set("fullCalcOnLoad", "1")
-    return _text(root)
+        last.addnext(properties)
+    properties.set("fullCalcOnLoad", "1")
+    return _serialize(root)
 
 
-def _without_chain(content: bytes) -> bytes:
-    """The order in which formulas were counted speaks of cells that are numbers now."""
+def _remove_calc_chain(content: bytes) -> bytes:
+    """Remove references to the calculation chain, which may list formulas that were replaced."""
     root = _parse(content)
     for child in list(root):
         if "calcChain" in f"{child.get('PartName')}{child.get('Target')}":
             root.remove(child)
-    return _text(root)
+    return _serialize(root)

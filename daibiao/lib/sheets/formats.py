@@ -1,4 +1,4 @@
-"""How cells look: what a person sees where the format of a cell hides or adds something."""
+"""Apply number formats that make a cell display something other than its value."""
 
 from __future__ import annotations
 
@@ -16,39 +16,39 @@ ERRORS = frozenset(
 )
 # formats of every workbook that need no code of their own
 _BUILT_IN = {1: "0", 2: "0.00", 3: "#,##0", 4: "#,##0.00", 16: "d-mmm"}
-_SPOKEN = re.compile(r'"[^"]*"|\\.|\[[^\]]*\]')
+_LITERALS = re.compile(r'"[^"]*"|\\.|\[[^\]]*\]')
 _DECIMALS = re.compile(r"[#0?](?:\.(0+))?(?=[^#0?.,]*$)")
 _SCALED = re.compile(r'[!\\]\.|"\."|[0#],+(?![0#])|[0#][\\"]?万"?[0#]')
-_MONTHS = 10
+_OCTOBER = 10
 _ERROR = re.compile(
     rb'<c r="([A-Z]+)(\d+)"[^>]*\bt="e"[^>]*>(?:<f[^>]*>[^<]*</f>|<f[^>]*/>)?<v>([^<]*)'
 )
 
 
 @dataclass(frozen=True, slots=True)
-class Looks:
-    """The styles of a workbook under which a cell shows something else than it holds."""
+class DisplayStyles:
+    """The styles of a workbook that hide a year, round a number or append 万."""
 
     without_year: frozenset[int] = frozenset()
     decimals: dict[int, int] = field(default_factory=dict)
     in_myriads: frozenset[int] = frozenset()
 
     @classmethod
-    def of(cls, codes: Iterable[tuple[int, int, str]]) -> Looks:
-        """From (style, number of its format, code of its format)."""
+    def of(cls, codes: Iterable[tuple[int, int, str]]) -> DisplayStyles:
+        """Classify styles given as (style index, format id, format code)."""
         hidden, decimals, myriads = set(), {}, set()
-        for style, number, written in codes:
-            code = written or _BUILT_IN.get(number, "")
+        for style, number, custom_code in codes:
+            code = custom_code or _BUILT_IN.get(number, "")
             if hides_year(code):
                 hidden.add(style)
-            elif says_myriads(code):
+            elif appends_wan(code):
                 myriads.add(style)
-            elif (places := places_of(code)) is not None:
+            elif (places := decimal_places_of(code)) is not None:
                 decimals[style] = places
         return cls(frozenset(hidden), decimals, frozenset(myriads))
 
     def patterns(self) -> list[re.Pattern[bytes]]:
-        """Find the cells whose look matters: place, style, value."""
+        """Return patterns that match affected cells in sheet XML, capturing column, row, style."""
         patterns = []
         if self.without_year:
             patterns.append(_cells_of(self.without_year, rb"\d+(?:\.\d+)?"))
@@ -68,8 +68,8 @@ def _cells_of(styles: Iterable[int], value: bytes) -> re.Pattern[bytes]:
     )
 
 
-def errors_in(piece: bytes) -> Iterator[tuple[Spot, str]]:
-    """Cells whose formula broke, with what they show: #REF!."""
+def find_error_cells(piece: bytes) -> Iterator[tuple[Spot, str]]:
+    """Yield the position and text (#REF!) of each error cell in a chunk of sheet XML."""
     if b't="e"' in piece:
         for match in _ERROR.finditer(piece):
             spot = int(match[2]) - 1, column_of(match[1].decode())
@@ -78,36 +78,36 @@ def errors_in(piece: bytes) -> Iterator[tuple[Spot, str]]:
 
 def hides_year(code: str) -> bool:
     """Does the format show month and day without the year?"""
-    bare = _SPOKEN.sub("", code.split(";", maxsplit=1)[0]).lower()
+    bare = _LITERALS.sub("", code.split(";", maxsplit=1)[0]).lower()
     return "d" in bare and "m" in bare and not {"y", "e", "g"} & set(bare.replace("general", ""))
 
 
-def says_myriads(code: str) -> bool:
-    """Does the format write 万 behind the number as it is? 0!.0,"万" shows 25000 as 2.5万."""
+def appends_wan(code: str) -> bool:
+    """Return whether the format appends 万 unscaled; 0!.0,"万", which divides, does not count."""
     first = code.split(";", maxsplit=1)[0]
     return "万" in first and not _SCALED.search(first)
 
 
-def places_of(code: str) -> int | None:
-    """How many decimals a plain number is shown with; None of any other format."""
-    bare = _SPOKEN.sub("", code.split(";", maxsplit=1)[0])
+def decimal_places_of(code: str) -> int | None:
+    """Return the decimals that a plain number format shows, or None for other formats."""
+    bare = _LITERALS.sub("", code.split(";", maxsplit=1)[0])
     if not bare or set(bare) - set("#0?.,-_() ¥￥$元"):
         return None
     match = _DECIMALS.search(bare)
     return len(match[1] or "") if match else None
 
 
-def dress(sheet: Sheet, spot: Spot, looks: Looks, style: int) -> None:
-    """Note what a cell shows: a day without its year, a sum rounded, a month with its zero."""
+def apply_display_style(sheet: Sheet, spot: Spot, styles: DisplayStyles, style: int) -> None:
+    """Update a cell to what it displays: a date without its year, a rounded sum, or 1975.10."""
     row, column = spot
     if row >= len(sheet.rows) or column >= len(sheet.rows[row]):
         return
     value: Any = sheet.rows[row][column]
-    if style in looks.without_year and isinstance(value, dt.date):
+    if style in styles.without_year and isinstance(value, dt.date):
         sheet.shown[spot] = f"{value.month}月{value.day}日"
-    elif style in looks.in_myriads and isinstance(value, int | float):
+    elif style in styles.in_myriads and isinstance(value, int | float):
         sheet.rows[row][column] = f"{value:.10g}万"
-    elif isinstance(value, float) and (places := looks.decimals.get(style)) is not None:
-        if places == 2 and round(value % 1 * 100) == _MONTHS:
+    elif isinstance(value, float) and (places := styles.decimals.get(style)) is not None:
+        if places == 2 and round(value % 1 * 100) == _OCTOBER:
             sheet.shown[spot] = f"{value:.2f}"
         sheet.rows[row][column] = round(value, places)

@@ -1,4 +1,4 @@
-"""The value of a simple formula that was saved without one: sums and plain arithmetic."""
+"""Evaluate sums and plain arithmetic in formulas that were saved without a result."""
 
 from __future__ import annotations
 
@@ -34,24 +34,24 @@ def column_of(letters: str) -> int:
     return number - 1
 
 
-def solve(formula: str, rows: list[list[Any]], row: int) -> float | int | None:
-    """The number a formula stands for, or None when it is not plain arithmetic."""
+def evaluate_formula(formula: str, rows: list[list[Any]], row: int) -> float | int | None:
+    """Return the formula's value, or None if it is not plain arithmetic."""
     text = formula.lstrip("=").upper().replace("ROW()", str(row + 1))
     if len(text) > 500:
         return None
-    text = _REFERENCE.sub(lambda match: _values(match, rows), text)
+    text = _REFERENCE.sub(lambda match: _substitute_reference(match, rows), text)
     if not _ALLOWED.fullmatch(text):
         return None
     try:
-        answer = _evaluate(ast.parse(text.strip(), mode="eval").body)
+        result = _evaluate(ast.parse(text.strip(), mode="eval").body)
     except (SyntaxError, ValueError, ArithmeticError, TypeError, LookupError, RecursionError):
         return None
-    if isinstance(answer, list):
+    if isinstance(result, list):
         return None
-    return int(answer) if float(answer).is_integer() else answer
+    return int(result) if float(result).is_integer() else result
 
 
-def _values(match: re.Match[str], rows: list[list[Any]]) -> str:
+def _substitute_reference(match: re.Match[str], rows: list[list[Any]]) -> str:
     left, top, right, bottom = match.groups()
     if right is None:
         return str(_number(rows, int(top) - 1, column_of(left)) or 0)
@@ -81,11 +81,11 @@ def _evaluate(node: ast.expr) -> Any:
         case ast.List(elts=parts):
             return [_evaluate(part) for part in parts]
         case ast.Call(func=ast.Name(id=name), args=args):
-            return _FUNCTIONS[name](_flat([_evaluate(arg) for arg in args]))
+            return _FUNCTIONS[name](_flatten([_evaluate(arg) for arg in args]))
     raise ValueError
 
 
-def _flat(values: list[Any]) -> list[float]:
+def _flatten(values: list[Any]) -> list[float]:
     return [
         number for value in values for number in (value if isinstance(value, list) else [value])
     ]

@@ -12,7 +12,7 @@ from daibiao.lib.refusal import Refused
 Spot = tuple[int, int]
 """Row and column, both from 0."""
 
-# what hands leave in a cell that is meant to be empty: up to three of any, or many of one
+# White space typed into cells meant to be empty: up to three of any kind, or many of one.
 _SPACES = (" ", "\u3000", "\xa0", "\t", "\n")
 BLANK = frozenset(
     ["".join(some) for length in (1, 2, 3) for some in product(_SPACES, repeat=length)]
@@ -25,14 +25,14 @@ class UnreadableFile(Refused):
 
 
 class NotAWorkbook(UnreadableFile):
-    """The file is sound, but holds a text, a picture, an archive: no table."""
+    """The file is valid, but is a text, picture or archive without a table."""
 
 
 @dataclass(frozen=True)
 class Cuts:
-    """Where the cells of a photograph lie, in pixels of a picture of that size.
+    """The cell borders of a photographed table, in pixels of a `width` × `height` picture.
 
-    Column 0 reaches from the first of ``across`` to the second; so do rows in ``down``.
+    Column 0 lies between the first two values of `across`, row 0 between those of `down`.
     """
 
     across: tuple[int, ...]
@@ -43,11 +43,11 @@ class Cuts:
 
 @dataclass(slots=True)
 class Sheet:
-    """``rows`` hold str, int, float, bool, date, datetime, time; an empty cell is ``""``.
+    """A worksheet. `rows` hold str, int, float, bool, date, datetime or time; empty is "".
 
-    ``shown`` is what people see in a cell where it says less or more than its value: 3月5日 of a
-    day with its year, 1975.10 of the number 1975.1. ``unclear`` are cells of a photograph that a
-    person has to look at. ``colours`` of cells are there only where the sheet explains them.
+    `shown` holds displayed text that differs from the value: 3月5日 for a full date, 1975.10 for
+    the number 1975.1. `unclear` lists photographed cells read with low confidence. `colours` is
+    filled only if the sheet has a legend.
     """
 
     name: str
@@ -83,10 +83,10 @@ class Workbook:
         return next((sheet.cuts for sheet in self.sheets if sheet.name == name), None)
 
 
-def cleared(rows: list[list[Any]]) -> list[list[Any]]:
-    """The rows without the empty ones at the end; a cell of nothing but spaces is empty."""
+def trim_rows(rows: list[list[Any]]) -> list[list[Any]]:
+    """Return the rows without trailing empty ones; cells of white space are emptied in place."""
     for row in rows:
-        if not BLANK.isdisjoint(row):  # takes half the time of asking each cell
+        if not BLANK.isdisjoint(row):  # twice as fast as testing each cell
             row[:] = ["" if cell in BLANK else cell for cell in row]
     last = len(rows)
     while last and not any(value not in ("", None) for value in rows[last - 1]):

@@ -1,4 +1,4 @@
-"""Workbooks of the old kind (.xls, .et): values by calamine, marks of cells by xlrd."""
+"""Read .xls and .et files: values with calamine, formatting with xlrd."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from xlrd.biffh import XLRDError
 from xlrd.compdoc import CompDocError
 
 from daibiao.lib.sheets import engine
-from daibiao.lib.sheets.formats import Looks, dress
+from daibiao.lib.sheets.formats import DisplayStyles, apply_display_style
 from daibiao.lib.sheets.model import NotAWorkbook, Sheet, UnreadableFile, Workbook
 
 ENCRYPTED = "文件有打开密码，读不了。请打开后取消密码、另存一份，再导入。"
@@ -33,10 +33,10 @@ _UNREADABLE_MARKS = (
 
 
 def read(data: bytes) -> Workbook:
-    """Read an OLE file; encrypted ones, Word files and others are told apart by their streams."""
+    """Return the workbook in an OLE file. Raises UnreadableFile for encrypted or other files."""
     _refuse_foreign(data)
     marks = _open_for_marks(data)
-    sheets = engine.sheets(data)
+    sheets = engine.read_sheets(data)
     if marks is not None:
         for sheet in sheets:
             _add_marks(sheet, marks)
@@ -46,7 +46,11 @@ def read(data: bytes) -> Workbook:
 def _refuse_foreign(data: bytes) -> None:
     if _mentions(data, "EncryptedPackage") or _mentions(data, "EncryptionInfo"):
         raise UnreadableFile(ENCRYPTED)
-    if _has(data, "Workbook") or _has(data, "Book") or not data.startswith(b"\xd0\xcf"):
+    if (
+        _has_stream(data, "Workbook")
+        or _has_stream(data, "Book")
+        or not data.startswith(b"\xd0\xcf")
+    ):
         return
     if _mentions(data, "WordDocument"):
         raise NotAWorkbook(WORD)
@@ -54,7 +58,7 @@ def _refuse_foreign(data: bytes) -> None:
         raise NotAWorkbook(OTHER)
 
 
-def _has(data: bytes, stream: str) -> bool:
+def _has_stream(data: bytes, stream: str) -> bool:
     """Look for a directory entry (padded name, then its length): 'Book' also occurs in text."""
     name = f"{stream}\0".encode("utf-16-le")
     entry = re.escape(name) + b".{%d}" % (64 - len(name)) + re.escape(struct.pack("<H", len(name)))
@@ -86,25 +90,25 @@ def _add_marks(sheet: Sheet, book: xlrd.Book) -> None:
         sheet.merged = [(r1, c1, r2 - 1, c2 - 1) for r1, r2, c1, c2 in marks.merged_cells]
         sheet.comments = {spot: note.text.strip() for spot, note in marks.cell_note_map.items()}
         _add_struck(sheet, book, marks)
-        _add_shown(sheet, book, marks)
+        _apply_formats(sheet, book, marks)
         book.unload_sheet(sheet.name)
     except _UNREADABLE_MARKS:
         return
 
 
-def _add_shown(sheet: Sheet, book: xlrd.Book, marks: xlrd.sheet.Sheet) -> None:
-    """Days without their year, sums rounded, formulas that broke."""
+def _apply_formats(sheet: Sheet, book: xlrd.Book, marks: xlrd.sheet.Sheet) -> None:
+    """Apply display formats and error texts to the sheet's cells."""
     formats = ((i, style.format_key) for i, style in enumerate(book.xf_list))
-    looks = Looks.of((i, key, _code_of(book, key)) for i, key in formats)
-    dressed = looks.without_year | looks.in_myriads | looks.decimals.keys()
+    styles = DisplayStyles.of((i, key, _code_of(book, key)) for i, key in formats)
+    relevant = styles.without_year | styles.in_myriads | styles.decimals.keys()
     for row in range(marks.nrows):
-        broken = xlrd.XL_CELL_ERROR in marks.row_types(row)
-        for column in range(marks.row_len(row)) if dressed or broken else ():
+        has_errors = xlrd.XL_CELL_ERROR in marks.row_types(row)
+        for column in range(marks.row_len(row)) if relevant or has_errors else ():
             if marks.cell_type(row, column) == xlrd.XL_CELL_ERROR:
                 code = int(marks.cell_value(row, column))
                 sheet.rows[row][column] = xlrd.error_text_from_code.get(code, "#REF!")
-            elif (style := marks.cell_xf_index(row, column)) in dressed:
-                dress(sheet, (row, column), looks, style)
+            elif (style := marks.cell_xf_index(row, column)) in relevant:
+                apply_display_style(sheet, (row, column), styles, style)
 
 
 def _code_of(book: xlrd.Book, key: int) -> str:

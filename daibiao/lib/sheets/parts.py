@@ -13,14 +13,14 @@ from dataclasses import dataclass, field
 
 from lxml import etree
 
-from daibiao.lib.sheets.formats import Looks, errors_in
+from daibiao.lib.sheets.formats import DisplayStyles, find_error_cells
 from daibiao.lib.sheets.formulas import column_of
 from daibiao.lib.sheets.model import UnreadableFile
 
 _MAIN = "{http://schemas.openxmlformats.org/spreadsheetml/2006/main}"
 _REL = "{http://schemas.openxmlformats.org/officeDocument/2006/relationships}id"
 _ROW = re.compile(rb'<(?:x:)?row\b[^>]*?\br="(\d+)"[^>]*>')
-# the places of rows and of cells far to the right: begins with plain letters, which is quick
+# Row numbers, and columns beyond ZZ. The literal prefix keeps the search fast.
 _PLACE = re.compile(rb' r="(\d+(?=")|[A-Z]{3}(?=\d))')
 _HIDDEN = re.compile(rb'\bhidden="(?:1|true)"')
 _MERGE = re.compile(rb'<(?:x:)?mergeCell ref="([A-Z]+)(\d+):([A-Z]+)(\d+)"')
@@ -34,15 +34,15 @@ _FAR = re.compile(rb'<c r="([A-Z]{3})\d+"[^>/]*>')
 # A cell with content: neither self-closing nor closed at once.
 _FILLED = re.compile(rb"<(?:x:)?c\b([^>]*)(?<!/)>(?!</)")
 _ADDRESS = re.compile(rb'\br="([A-Z]+)(\d+)"')
-MOST_FAR = 1000
-WIDE = "表格有几千列，不像台账。请删去右边用不着的列，另存后再导入。"
-_PIECE = 4 * 1024 * 1024
-_OVERLAP = 4096
+MAX_FAR_COLUMNS = 1000
+TOO_WIDE = "表格有几千列，不像台账。请删去右边用不着的列，另存后再导入。"
+CHUNK_BYTES = 4 * 1024 * 1024
+OVERLAP_BYTES = 4096
 
 
 @dataclass(slots=True)
 class Scan:
-    """The marks of one sheet; rows and columns from 0."""
+    """The formatting and annotations of one sheet; rows and columns count from 0."""
 
     last_row: int = 0
     last_column: int = 100
@@ -54,7 +54,7 @@ class Scan:
     half_struck: dict[tuple[int, int], str] = field(default_factory=dict)
     formulas: dict[tuple[int, int], str] = field(default_factory=dict)
     errors: dict[tuple[int, int], str] = field(default_factory=dict)
-    dressed: dict[tuple[int, int], int] = field(default_factory=dict)
+    styled: dict[tuple[int, int], int] = field(default_factory=dict)
 
 
 class Package:
@@ -65,8 +65,8 @@ class Package:
         self.names = set(archive.namelist())
         self.struck_styles = self._struck_styles()
         self.struck_strings = self._struck_strings()
-        self.looks = self._looks()
-        self.patterns = self.looks.patterns()
+        self.display_styles = self._read_display_styles()
+        self.patterns = self.display_styles.patterns()
 
     def sheet_parts(self) -> Iterator[tuple[str, str]]:
         """Name and part of every sheet."""
@@ -77,13 +77,13 @@ class Package:
                 yield str(sheet.get("name")), part
 
     def scan(self, part: str) -> Scan:
-        """Search one sheet's part, piece by piece."""
+        """Return the formatting and annotations in a sheet's part, read in chunks."""
         scan = Scan()
         with self.archive.open(part) as stream:
             tail = b""
-            while piece := stream.read(_PIECE):
-                self._search(tail + piece, scan)
-                tail = piece[-_OVERLAP:]
+            while chunk := stream.read(CHUNK_BYTES):
+                self._search(tail + chunk, scan)
+                tail = chunk[-OVERLAP_BYTES:]
         self._add_comments(part, scan)
         scan.merged = sorted(set(scan.merged))
         return scan
@@ -92,47 +92,47 @@ class Package:
         """Return the cells to reserve for a sheet, not counting those that only carry a format."""
         rows, columns, tail = 0, Scan().last_column, b""
         with self.archive.open(part) as stream:
-            while piece := stream.read(_PIECE):
-                for attributes in _FILLED.findall(tail + piece):
+            while chunk := stream.read(CHUNK_BYTES):
+                for attributes in _FILLED.findall(tail + chunk):
                     if (address := _ADDRESS.search(attributes)) is None:
                         return float("inf")
                     rows = max(rows, int(address[2]))
                     columns = max(columns, column_of(address[1].decode()) + 1)
-                tail = piece[-_OVERLAP:]
+                tail = chunk[-OVERLAP_BYTES:]
         return rows * columns
 
-    def _search(self, piece: bytes, scan: Scan) -> None:
-        places = _PLACE.findall(piece)
+    def _search(self, chunk: bytes, scan: Scan) -> None:
+        places = _PLACE.findall(chunk)
         far = {place for place in places if place.isalpha()}
         rows = [place for place in places if place not in far] if far else places
         scan.last_row = max(scan.last_row, max(map(int, rows), default=0))
-        if len(far) > MOST_FAR and len(set(_FAR.findall(piece))) > MOST_FAR:
-            raise UnreadableFile(WIDE)
+        if len(far) > MAX_FAR_COLUMNS and len(set(_FAR.findall(chunk))) > MAX_FAR_COLUMNS:
+            raise UnreadableFile(TOO_WIDE)
         scan.last_column = max(scan.last_column, *(column_of(c.decode()) + 1 for c in far), 0)
-        if b"hidden=" in piece:
-            self._search_hidden(piece, scan)
-        if b"mergeCell " in piece:
-            for match in _MERGE.finditer(piece):
+        if b"hidden=" in chunk:
+            self._search_hidden(chunk, scan)
+        if b"mergeCell " in chunk:
+            for match in _MERGE.finditer(chunk):
                 left, top, right, bottom = (part.decode() for part in match.groups())
                 spot = int(top) - 1, column_of(left), int(bottom) - 1, column_of(right)
                 scan.merged.append(spot)
-        if self.struck_styles or self.struck_strings or b"<f" in piece:
-            self._search_cells(piece, scan)
+        if self.struck_styles or self.struck_strings or b"<f" in chunk:
+            self._search_cells(chunk, scan)
 
-        scan.errors.update(errors_in(piece))
+        scan.errors.update(find_error_cells(chunk))
         for pattern in self.patterns:
-            scan.dressed.update((_spot(match), int(match[3])) for match in pattern.finditer(piece))
+            scan.styled.update((_spot(match), int(match[3])) for match in pattern.finditer(chunk))
 
-    def _search_hidden(self, piece: bytes, scan: Scan) -> None:
-        for match in _ROW.finditer(piece):
+    def _search_hidden(self, chunk: bytes, scan: Scan) -> None:
+        for match in _ROW.finditer(chunk):
             if _HIDDEN.search(match[0]):
                 scan.hidden_rows.add(int(match[1]) - 1)
-        for match in _COLUMN.finditer(piece):
+        for match in _COLUMN.finditer(chunk):
             if _HIDDEN.search(match[0]):
                 scan.hidden_columns.update(_span(match[0]))
 
-    def _search_cells(self, piece: bytes, scan: Scan) -> None:
-        for match in _CELL.finditer(piece):
+    def _search_cells(self, chunk: bytes, scan: Scan) -> None:
+        for match in _CELL.finditer(chunk):
             attributes, formula, value = match[3], match[4], match[5]
             if formula and not value:
                 scan.formulas[_spot(match)] = formula.decode("utf-8", "replace")
@@ -144,14 +144,14 @@ class Package:
             elif (
                 self.struck_strings and b't="s"' in attributes and int(value) in self.struck_strings
             ):
-                kept = self.struck_strings[int(value)]
-                if kept:
-                    scan.half_struck[_spot(match)] = kept
+                remaining = self.struck_strings[int(value)]
+                if remaining:
+                    scan.half_struck[_spot(match)] = remaining
                 else:
                     scan.struck.add(_spot(match))
 
     def styles(self) -> etree._Element | None:
-        """How the cells of the workbook look."""
+        """Return the parsed styles.xml, or None if it is missing."""
         return self._tree("xl/styles.xml") if "xl/styles.xml" in self.names else None
 
     def _struck_styles(self) -> set[int]:
@@ -162,28 +162,30 @@ class Package:
         styles = tree.iterfind("{*}cellXfs/{*}xf")
         return {i for i, style in enumerate(styles) if int(style.get("fontId") or 0) in fonts}
 
-    def _looks(self) -> Looks:
+    def _read_display_styles(self) -> DisplayStyles:
         tree = self.styles()
         if tree is None:
-            return Looks()
+            return DisplayStyles()
         codes = {
             int(element.get("numFmtId") or 0): str(element.get("formatCode") or "")
             for element in tree.iterfind("{*}numFmts/{*}numFmt")
         }
         numbers = (int(style.get("numFmtId") or 0) for style in tree.iterfind("{*}cellXfs/{*}xf"))
-        return Looks.of((i, number, codes.get(number, "")) for i, number in enumerate(numbers))
+        return DisplayStyles.of(
+            (i, number, codes.get(number, "")) for i, number in enumerate(numbers)
+        )
 
     def _struck_strings(self) -> dict[int, str]:
         part = next((n for n in self.names if n.lower() == "xl/sharedstrings.xml"), "")
         if not part or b"<strike" not in self.archive.read(part):
             return {}
-        kept: dict[int, str] = {}
+        remaining: dict[int, str] = {}
         for i, item in enumerate(self._tree(part).iterfind("{*}si")):
             runs = item.findall("{*}r")
             if any(_is_struck(run.find("{*}rPr")) for run in runs):
                 rest = [run for run in runs if not _is_struck(run.find("{*}rPr"))]
-                kept[i] = "".join(run.findtext("{*}t") or "" for run in rest).strip()
-        return kept
+                remaining[i] = "".join(run.findtext("{*}t") or "" for run in rest).strip()
+        return remaining
 
     def _add_comments(self, part: str, scan: Scan) -> None:
         for target in self._relations(part).values():
@@ -202,7 +204,7 @@ class Package:
         if path not in self.names:
             return {}
         return {
-            str(relation.get("Id")): _joined(folder, str(relation.get("Target")))
+            str(relation.get("Id")): _resolve_path(folder, str(relation.get("Target")))
             for relation in self._tree(path)
         }
 
@@ -214,7 +216,7 @@ class Package:
             raise ValueError(part) from error
 
 
-def _joined(folder: str, target: str) -> str:
+def _resolve_path(folder: str, target: str) -> str:
     return (
         target.lstrip("/") if target.startswith("/") else posixpath.normpath(f"{folder}/{target}")
     )

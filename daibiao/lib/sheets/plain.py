@@ -13,15 +13,15 @@ from daibiao.lib.sheets.model import (
     Sheet,
     UnreadableFile,
     Workbook,
-    cleared,
+    trim_rows,
 )
 
 NO_TEXT = "文件不是表格，也不是可以识别的文本。请用 Excel 或 WPS 打开并另存为 .xlsx 后再导入。"
 NO_TABLE = "文件里没有表格。请用 Excel 或 WPS 打开并另存为 .xlsx 后再导入。"
-ENDLESS = (
+LINE_TOO_LONG = (
     "文件里有一行长得没有尽头（可能缺了换行或引号），不像表格。请用 Excel 打开检查，另存后再导入。"
 )
-LONGEST_LINE = 1_000_000  # signs
+MAX_LINE_LENGTH = 1_000_000
 _ENCODINGS = ("utf-8-sig", "gb18030")
 _AS_TEXT = re.compile(r'^="([^"]*)"$')
 _MARKUP = re.compile(rb"^\s*(<\?xml|<!doctype|<html|<table|<head|<meta|<workbook)", re.IGNORECASE)
@@ -32,68 +32,68 @@ _STYLE = "{urn:schemas-microsoft-com:office:spreadsheet}"
 def read(data: bytes, name: str) -> Workbook:
     """Read text: a marked-up table, or lines with a delimiter."""
     if _MARKUP.match(data[:512].lstrip(b"\xef\xbb\xbf")):
-        return _marked_up(data, name)
+        return _read_markup(data, name)
     text = decode(data)
-    _refuse_endless(text)
+    _check_line_lengths(text)
     try:
-        rows = list(csv.reader(io.StringIO(text, newline=""), delimiter=delimiter(text)))
+        rows = list(csv.reader(io.StringIO(text, newline=""), delimiter=detect_delimiter(text)))
     except csv.Error as error:
-        raise UnreadableFile(ENDLESS) from error
+        raise UnreadableFile(LINE_TOO_LONG) from error
     if '="' in text:  # systems write ="0012" so that Excel keeps it as text
         rows = [[_AS_TEXT.sub(r"\1", cell) for cell in row] for row in rows]
-    return Workbook([Sheet(name, cleared(rows))], "csv", named=False)
+    return Workbook([Sheet(name, trim_rows(rows))], "csv", named=False)
 
 
-def _refuse_endless(text: str) -> None:
-    """A line longer than any table is wide: no lines at all, or a quote that never ends."""
+def _check_line_lengths(text: str) -> None:
+    """Raise UnreadableFile if a line exceeds MAX_LINE_LENGTH."""
     start = 0
-    while len(text) - start > LONGEST_LINE:
-        last = text.rfind("\n", start, start + LONGEST_LINE)
+    while len(text) - start > MAX_LINE_LENGTH:
+        last = text.rfind("\n", start, start + MAX_LINE_LENGTH)
         if last < 0:
-            raise UnreadableFile(ENDLESS)
+            raise UnreadableFile(LINE_TOO_LONG)
         start = last + 1
 
 
 def decode(data: bytes) -> str:
-    """UTF-16 by its mark or its zeros, then UTF-8, then GB18030; anything else is no text."""
+    """Decode as UTF-16 (by BOM or zero bytes), UTF-8 or GB18030. Raises NotAWorkbook."""
     if data.startswith((b"\xff\xfe", b"\xfe\xff")):
-        return _checked(data.decode("utf-16", errors="replace").lstrip("\ufeff"))
+        return _reject_binary(data.decode("utf-16", errors="replace").lstrip("\ufeff"))
     sample = data[:4096]
     if sample.count(0) > len(sample) // 8:
         order = "utf-16-le" if sample[1::2].count(0) > sample[::2].count(0) else "utf-16-be"
-        return _checked(data.decode(order, errors="replace"))
+        return _reject_binary(data.decode(order, errors="replace"))
     for encoding in _ENCODINGS:
         try:
-            return _checked(data.decode(encoding))
+            return _reject_binary(data.decode(encoding))
         except UnicodeDecodeError:
             continue
     # a file cut in the middle of a character, or one bad byte, is still a table
     text = data.decode("gb18030", errors="replace")
     if text.count("\ufffd") > len(text) // 100 + 1:
         raise NotAWorkbook(NO_TEXT)
-    return _checked(text)
+    return _reject_binary(text)
 
 
-def _checked(text: str) -> str:
-    strange = sum(ord(c) < 32 and c not in "\r\n\t\f" for c in text[:20000])
-    if strange > len(text[:20000]) // 50:
+def _reject_binary(text: str) -> str:
+    control_characters = sum(ord(c) < 32 and c not in "\r\n\t\f" for c in text[:20000])
+    if control_characters > len(text[:20000]) // 50:
         raise NotAWorkbook(NO_TEXT)
     return text.replace("\x00", "")
 
 
-def delimiter(text: str) -> str:
-    """The sign that cuts most of the first lines into the same number of fields."""
+def detect_delimiter(text: str) -> str:
+    """Return the delimiter that splits most of the first lines into equally many fields."""
     lines = [line for line in text[:20000].splitlines() if line.strip()][:40]
 
-    def weight(sign: str) -> tuple[int, int]:
-        counts = list(map(len, csv.reader(lines, delimiter=sign)))
+    def weight(candidate: str) -> tuple[int, int]:
+        counts = list(map(len, csv.reader(lines, delimiter=candidate)))
         usual = max(set(counts), key=counts.count, default=1)
         return (counts.count(usual) if usual > 1 else 0, usual)
 
     return max((",", "\t", ";", "|", "，"), key=weight)
 
 
-def _marked_up(data: bytes, name: str) -> Workbook:
+def _read_markup(data: bytes, name: str) -> Workbook:
     if b"urn:schemas-microsoft-com:office:spreadsheet" in data[:2000]:
         return _spreadsheet_xml(data)
     encoding = "utf-8" if _is_utf8(data) else "gb18030"
@@ -117,23 +117,23 @@ def _is_utf8(data: bytes) -> bool:
 
 
 def _html_rows(table: html.HtmlElement) -> tuple[list[list[str]], list[Merge]]:
-    """The cells at their places: one that spans rows or columns stands in the first of them."""
+    """Return the rows and merged ranges; a spanning cell's text goes into its top left cell."""
     rows: list[list[str]] = []
     merged: list[Merge] = []
     covered: set[tuple[int, int]] = set()
-    for at, line in enumerate(table.iter("tr")):
+    for index, line in enumerate(table.iter("tr")):
         row: list[str] = []
         for cell in line.iterchildren("td", "th"):
-            while (at, len(row)) in covered:
+            while (index, len(row)) in covered:
                 row.append("")
             down, right = _count(cell.get("rowspan")), _count(cell.get("colspan"))
             left = len(row)
             if down > 1 or right > 1:
-                merged.append((at, left, at + down - 1, left + right - 1))
-                covered |= {(at + d, left + r) for d in range(1, down) for r in range(right)}
+                merged.append((index, left, index + down - 1, left + right - 1))
+                covered |= {(index + d, left + r) for d in range(1, down) for r in range(right)}
             row += [cell.text_content().strip(), *[""] * (right - 1)]
         rows.append(row)
-    return cleared(rows), merged
+    return trim_rows(rows), merged
 
 
 def _count(text: str | None) -> int:
@@ -146,7 +146,7 @@ def _spreadsheet_xml(data: bytes) -> Workbook:
     if tree is None:
         raise NotAWorkbook(NO_TABLE)
     sheets = [
-        Sheet(sheet.get(f"{_STYLE}Name") or "表", cleared(_xml_rows(sheet)))
+        Sheet(sheet.get(f"{_STYLE}Name") or "表", trim_rows(_xml_rows(sheet)))
         for sheet in tree.iter(f"{_STYLE}Worksheet")
     ]
     return Workbook(sheets, "xml")

@@ -1,4 +1,4 @@
-"""Who signed on the photograph of a 签到表: a name counts where its cell beside it holds ink."""
+"""Read a photographed sign-in sheet (签到表): a person signed if the next cell has ink."""
 
 from __future__ import annotations
 
@@ -15,28 +15,30 @@ NO_ROLL = "照片里没有认出签到表。请拍整页，要看得见“姓名
 _PERSON = re.compile(r"(?!.*(?:小组|代表团))[\u4e00-\u9fff·]{2,12}")
 
 
-def signed_in(data: bytes) -> list[str]:
-    """In the order of the sheet. Raises NotAWorkbook, UnreadableFile."""
+def read_signed_names(data: bytes) -> list[str]:
+    """Return the names that have a signature, in sheet order. Raises UnreadableFile."""
     sheets = read_bytes(data).sheets
-    pairs = next((signatures for sheet in sheets if (signatures := list(pairs_in(sheet)))), None)
+    pairs = next(
+        (signatures for sheet in sheets if (signatures := list(find_signatures(sheet)))), None
+    )
     if pairs is None:
         raise NotAWorkbook(NO_ROLL)
     return [name for name, has_signed in pairs if has_signed]
 
 
-def pairs_in(sheet: Sheet) -> Iterator[tuple[str, bool]]:
-    """Each name and whether it has signed; names stand in one, two or three columns."""
+def find_signatures(sheet: Sheet) -> Iterator[tuple[str, bool]]:
+    """Yield (name, has signed) from every pair of name and signature columns."""
     columns: list[int] = []
     for row in sheet.rows:
         cells = ["".join(str(cell).split()) for cell in row]
         heads = [
-            at
-            for at, (name, beside) in enumerate(pairwise(cells))
+            column
+            for column, (name, beside) in enumerate(pairwise(cells))
             if NAME.fullmatch(name) and SIGNED.fullmatch(beside)
         ]
         if heads:
             columns = heads
             continue
-        for at in columns:
-            if _PERSON.fullmatch(cells[at]):
-                yield cells[at], bool(cells[at + 1])
+        for column in columns:
+            if _PERSON.fullmatch(cells[column]):
+                yield cells[column], bool(cells[column + 1])

@@ -9,10 +9,11 @@ import xlsxwriter
 
 
 def small_book(rows: Iterable[Sequence[str | float]]) -> bytes:
+    """Return an unformatted workbook of these rows, such as the data of a Word chart."""
     buffer = BytesIO()
     options = {"in_memory": True, "strings_to_formulas": False, "strings_to_urls": False}
     with xlsxwriter.Workbook(buffer, options) as book:
-        page = book.add_worksheet("Sheet1")
+        sheet = book.add_worksheet("Sheet1")
         for number, row in enumerate(rows):
-            page.write_row(number, 0, row)
+            sheet.write_row(number, 0, row)
     return buffer.getvalue()

@@ -1,4 +1,4 @@
-"""Which reader a file needs, by its first bytes and its parts."""
+"""Choose a file's reader by its leading bytes."""
 
 from __future__ import annotations
 
@@ -9,10 +9,10 @@ from pathlib import Path
 from daibiao.lib.sheets import archives, old, picture, plain, zipped
 from daibiao.lib.sheets.model import NotAWorkbook, Sheet, UnreadableFile, Workbook
 
-LARGEST = 300 * 1024 * 1024
+MAX_FILE_BYTES = 300 * 1024 * 1024
 MOST_COLUMNS = 500
 OLE = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"
-FOREIGN = (
+UNSUPPORTED_FORMATS = (
     (b"%PDF", "这是 PDF 文件，不是表格。请用原来的 Excel 或 WPS 表格导入。"),
     (b"GIF8", "这是图片，不是表格。请用原来的 Excel 或 WPS 表格导入。"),
     (b"BM", "这是图片，不是表格。请用原来的 Excel 或 WPS 表格导入。"),
@@ -26,20 +26,20 @@ FOREIGN = (
 
 
 def read(path: str | Path, called: str = "") -> Workbook:
-    """Read a file from disk; ``UnreadableFile`` says what is wrong.
+    """Return the workbook in a file. Raises UnreadableFile.
 
-    ``called`` is the name that its people know it by, where it lies under another.
+    `called` is the original name of an upload that is stored under another.
     """
     path = Path(path)
     try:
         size = path.stat().st_size
-        if size > LARGEST:
+        if size > MAX_FILE_BYTES:
             raise UnreadableFile("文件超过 300 MB，太大了。请拆成几个文件后再导入。")
         data = path.read_bytes()
     except OSError as error:
         raise UnreadableFile(f"打不开文件：{error.strerror or '读取失败'}。") from error
     if archives.is_archive(path):
-        deque(archives.unpack(path), maxlen=0)  # raises what stands in the way of unpacking it
+        deque(archives.unpack(path), maxlen=0)  # raises if the archive cannot be unpacked
     return read_bytes(data, name=Path(called).stem or path.stem)
 
 
@@ -49,7 +49,7 @@ def read_bytes(data: bytes, *, name: str = "表") -> Workbook:
         raise UnreadableFile("文件是空的，里面没有任何内容。请检查是否选错了文件。")
     book = _read(data, name)
     for sheet in book.sheets:
-        _must_be_a_register(sheet)
+        _check_column_count(sheet)
         _clear_placeholders(sheet)
     return book
 
@@ -69,8 +69,8 @@ def _clear_placeholders(sheet: Sheet) -> None:
                     sheet.pictures.add((at, column))
 
 
-def _must_be_a_register(sheet: Sheet) -> None:
-    """Raises UnreadableFile for more columns than anybody keeps by hand."""
+def _check_column_count(sheet: Sheet) -> None:
+    """Raise UnreadableFile if the first over-wide row has more than MAX_COLUMNS values."""
     wide = next((row for row in sheet.rows if len(row) > MOST_COLUMNS), ())
     used = sum(cell not in {"", None} for cell in wide)
     if used > MOST_COLUMNS:
@@ -89,7 +89,7 @@ def _read(data: bytes, name: str) -> Workbook:
         return old.read(data)
     if data.startswith(picture.PICTURES):
         return picture.read(data, name)
-    for magic, sentence in FOREIGN:
+    for magic, sentence in UNSUPPORTED_FORMATS:
         if data.startswith(magic) and not (magic in (b"BM", b"MZ") and data[:200].isascii()):
             raise NotAWorkbook(sentence)
     return plain.read(data, name)

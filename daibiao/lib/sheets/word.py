@@ -7,7 +7,7 @@ from typing import Any
 
 from lxml import etree
 
-from daibiao.lib.sheets.model import NotAWorkbook, Sheet, Workbook, cleared
+from daibiao.lib.sheets.model import NotAWorkbook, Sheet, Workbook, trim_rows
 
 NO_TABLE = "这份 Word 文档里没有表格，没有读入。如果是简报，可以在“报告 › 报告素材”里上传。"
 BODY = "word/document.xml"
@@ -56,7 +56,7 @@ def _sheet(name: str, titles: list[str], table: etree._Element) -> Sheet:
         rows.append(row)
     width = max(map(len, rows), default=0)
     merged = [(*first, *last) for first, last in areas.items() if first != last]
-    return Sheet(name, cleared([row + [""] * (width - len(row)) for row in rows]), merged=merged)
+    return Sheet(name, trim_rows([row + [""] * (width - len(row)) for row in rows]), merged=merged)
 
 
 def _own(parent: etree._Element, tag: str, parent_tag: str) -> list[etree._Element]:

@@ -1,4 +1,4 @@
-"""Workbooks in a zip (.xlsx .xlsm .xlsb .ods): values by calamine, marks from the parts."""
+"""Read zip-based files (.xlsx, .xlsm, .xlsb, .ods, .docx) within size limits."""
 
 from __future__ import annotations
 
@@ -10,21 +10,21 @@ import zipfile
 import zlib
 
 from daibiao.lib.sheets import engine, word
-from daibiao.lib.sheets.colours import are_explained, are_listed, colours_in
-from daibiao.lib.sheets.formats import dress
-from daibiao.lib.sheets.formulas import solve
+from daibiao.lib.sheets.colours import has_colour_legend, is_legend_sheet, read_colours
+from daibiao.lib.sheets.formats import apply_display_style
+from daibiao.lib.sheets.formulas import evaluate_formula
 from daibiao.lib.sheets.model import NotAWorkbook, Sheet, UnreadableFile, Workbook
 from daibiao.lib.sheets.parts import Package, Scan
 
-HUGE = (
+TOO_LARGE = (
     "文件解开后太大（可能是压缩炸弹或整列填满了格式），没有读取。请删去空白的行列后另存，再导入。"
 )
 SLIDES = "这是演示文稿，不是表格。"
 ARCHIVE = "这是压缩包，不是表格。请先解压，再导入里面的表格。"
-LARGEST = 900 * 1024 * 1024
-SUSPICIOUS = 64 * 1024 * 1024
-# what the zip library and the reader of its parts raise for bytes that are not as they were written
-BROKEN = (
+MAX_UNPACKED_BYTES = 900 * 1024 * 1024
+RATIO_CHECK_BYTES = 64 * 1024 * 1024
+# What zipfile and the XML readers raise for damaged data.
+CORRUPTION_ERRORS = (
     zipfile.BadZipFile,
     zlib.error,
     lzma.LZMAError,
@@ -38,22 +38,22 @@ BROKEN = (
     RuntimeError,
     ArithmeticError,
 )
-MOST_CELLS = 30_000_000
+MAX_CELLS = 30_000_000
 
 
 def read(data: bytes) -> Workbook:
-    """Read a zip; a bomb, slides, an archive of files are each refused in one sentence."""
-    archive = _opened(data)
+    """Return the workbook. Raises UnreadableFile for zip bombs, slides and plain archives."""
+    archive = _open_archive(data)
     _refuse_bomb(archive, len(data))
     names = set(archive.namelist())
     try:
         if word.BODY in names:
             return word.read(archive)
         if repacked := _with_usual_paths(archive):
-            return _read_workbook(_opened(repacked), repacked)
+            return _read_workbook(_open_archive(repacked), repacked)
     except UnreadableFile:
         raise
-    except BROKEN as error:
+    except CORRUPTION_ERRORS as error:
         raise UnreadableFile(engine.DAMAGED) from error
     return _read_workbook(archive, data)
 
@@ -81,40 +81,40 @@ def _read_workbook(archive: zipfile.ZipFile, data: bytes) -> Workbook:
     names = set(archive.namelist())
     _refuse_foreign(names)
     if "xl/workbook.xml" not in names:
-        return Workbook(engine.sheets(data), "ods" if "content.xml" in names else "xlsb")
+        return Workbook(engine.read_sheets(data), "ods" if "content.xml" in names else "xlsb")
     try:
         package = Package(archive)
         parts = dict(package.sheet_parts())
         scans = {name: package.scan(part) for name, part in parts.items()}
-    except BROKEN as error:
+    except CORRUPTION_ERRORS as error:
         raise UnreadableFile(engine.DAMAGED) from error
-    large = [name for name, scan in scans.items() if scan.last_row * scan.last_column > MOST_CELLS]
-    if any(package.filled_area(parts[name]) > MOST_CELLS for name in large):
-        raise UnreadableFile(HUGE)
-    sheets = engine.sheets(data)
-    explained = any(map(are_listed, sheets))
+    large = [name for name, scan in scans.items() if scan.last_row * scan.last_column > MAX_CELLS]
+    if any(package.filled_area(parts[name]) > MAX_CELLS for name in large):
+        raise UnreadableFile(TOO_LARGE)
+    sheets = engine.read_sheets(data)
+    explained = any(map(is_legend_sheet, sheets))
     for sheet in sheets:
         if scan := scans.get(sheet.name):
             _add_marks(sheet, scan)
-            for spot, style in scan.dressed.items():
-                dress(sheet, spot, package.looks, style)
-            if explained or are_explained(sheet):
-                sheet.colours = colours_in(package, parts[sheet.name])
+            for spot, style in scan.styled.items():
+                apply_display_style(sheet, spot, package.display_styles, style)
+            if explained or has_colour_legend(sheet):
+                sheet.colours = read_colours(package, parts[sheet.name])
     return Workbook(sheets, "xlsx")
 
 
-def _opened(data: bytes) -> zipfile.ZipFile:
+def _open_archive(data: bytes) -> zipfile.ZipFile:
     try:
         return zipfile.ZipFile(io.BytesIO(data))
-    except BROKEN as error:
+    except CORRUPTION_ERRORS as error:
         raise UnreadableFile(engine.DAMAGED) from error
 
 
 def _refuse_bomb(archive: zipfile.ZipFile, packed: int) -> None:
     size = sum(entry.file_size for entry in archive.infolist())
     crowded = len(archive.infolist()) > 20_000
-    if crowded or size > LARGEST or (size > SUSPICIOUS and size > 150 * packed):
-        raise UnreadableFile(HUGE)
+    if crowded or size > MAX_UNPACKED_BYTES or (size > RATIO_CHECK_BYTES and size > 150 * packed):
+        raise UnreadableFile(TOO_LARGE)
 
 
 def _refuse_foreign(names: set[str]) -> None:
@@ -135,7 +135,7 @@ def _add_marks(sheet: Sheet, scan: Scan) -> None:
         if row < len(sheet.rows) and column < len(sheet.rows[row]):
             sheet.rows[row][column] = shown
     for (row, column), formula in scan.formulas.items():
-        answer = solve(formula, sheet.rows, row)
+        answer = evaluate_formula(formula, sheet.rows, row)
         if answer is None:
             sheet.unsolved[row, column] = formula
         elif row < len(sheet.rows) and column < len(sheet.rows[row]):

@@ -8,7 +8,7 @@ from typing import Any
 from django.db import models
 from django.db.models import TextChoices
 
-from daibiao.matters.rules import few_signers
+from daibiao.matters.rules import warn_of_few_signers
 from daibiao.people.models import Person
 from daibiao.people.queries import members_on
 from daibiao.places.models import Township
@@ -76,7 +76,7 @@ class Bill(Row):
 
 
 def too_few_signers(row: Any, today: date) -> str:
-    """Who was in office on the day of the paper counts, whatever became of them since."""
+    """Return a warning if too few signers were in office on the bill's date, otherwise ""."""
     is_stored = isinstance(row, Bill)
     persons = row.cosponsors.all() if is_stored else row.cosponsors or ()
     signed = {person.pk for person in (row.lead, *persons) if person is not None}
@@ -84,7 +84,7 @@ def too_few_signers(row: Any, today: date) -> str:
         return ""  # nobody is named yet
     on = row.received_on or today
     members = set(members_on(on, row.township).values_list("pk", flat=True))
-    return few_signers(row.kind or BillKind.BILL, len(members & signed), len(members), on)
+    return warn_of_few_signers(row.kind or BillKind.BILL, len(members & signed), len(members), on)
 
 
 REGISTER = Register(

@@ -8,14 +8,14 @@ from django.db import models
 from django.db.models import TextChoices
 
 from daibiao.lib.typed_dates import Timing
-from daibiao.matters.coming import Coming
+from daibiao.matters.coming import DatedField
 from daibiao.matters.rules import not_before
 from daibiao.people.models import Person
 from daibiao.places.models import Township, Village
 from daibiao.registers.columns import Column, Kind, Proof
 from daibiao.registers.register import Register
 from daibiao.registers.standing import Row
-from daibiao.registers.usual import LineTold, Usual
+from daibiao.registers.usual import ImportDefault, ParsedLineView
 
 
 class DisputeKind(TextChoices):
@@ -123,7 +123,7 @@ class Dispute(Row):
     returned_on = models.DateField("收到移交结果时间", null=True, blank=True)
     returned = models.TextField("移交结果", blank=True)
 
-    COMES_ABOUT = (Coming("outcome", day="outcome_on"),)
+    COMES_ABOUT = (DatedField("outcome", day="outcome_on"),)
 
     class Meta:
         verbose_name = "矛盾纠纷"
@@ -137,32 +137,31 @@ class Dispute(Row):
         return f"{self.found_on} {self.get_kind_display()}"
 
     def date_its_end(self) -> None:
-        """One day is written for how it ended, whether it was settled or handed on.
+        """Copy `settled_on` to `outcome_on` for a dispute that ended without an agreement.
 
-        Put right later, it takes the day of the outcome with it; one that the outcome got by itself
-        stays: what was settled in May may be handed on in June.
+        A corrected `settled_on` is copied again. A separately set `outcome_on` stays: a dispute
+        settled in May can be transferred in June.
         """
         if self.outcome not in HANDED_ON or self.outcome_on == self.settled_on:
             return
-        if self.outcome_on is None or self.outcome_on == self._ended_before():
+        if self.outcome_on is None or self.outcome_on == self._stored_settled_on():
             self.outcome_on = self.settled_on
 
-    def _ended_before(self) -> date | None:
-        """The day as it is stored."""
+    def _stored_settled_on(self) -> date | None:
         stored = type(self)._default_manager.filter(pk=self.pk) if self.pk else None
         return stored.values_list("settled_on", flat=True).first() if stored else None
 
     @property
     def called(self) -> str:
-        """By its village and kind, never by its parties."""
+        """A display name from village and kind, never from the parties."""
         return f"{self.village or ''}{self.get_kind_display()}纠纷"
 
 
 HANDED_ON = frozenset({Outcome.TRANSFERRED, Outcome.FAILED, Outcome.WITHDRAWN})
 
 
-def _settled_when_found(line: LineTold) -> date | None:
-    """Only of a book that has no column for the day: an empty cell in one is asked about."""
+def _infer_settled_on(line: ParsedLineView) -> date | None:
+    """Return the date found for a settled dispute, if the table has no settlement column."""
     settled = line.likely("outcome") in (Outcome.WRITTEN, Outcome.ORAL)
     return line.last_day("found_on") if settled and not line.has("settled_on") else None
 
@@ -183,7 +182,7 @@ REGISTER = Register(
     rules=(
         not_before("settled_before_found", "found_on", "settled_on", "化解时间不能早于排查时间"),
     ),
-    usual=(Usual("settled_on", _settled_when_found, "表里没有化解时间一栏，按排查时间登记"),),
+    usual=(ImportDefault("settled_on", _infer_settled_on, "表里没有化解时间一栏，按排查时间登记"),),
     columns=(
         Column(
             field="found_on", heading="排查时间", kind=Kind.DATE, also=("登记时间",), required=True

@@ -1,4 +1,4 @@
-"""What each unit does about a suggestion in its hands, and what units ask the presidium."""
+"""Each unit's assignment to a suggestion, and units' requests to the presidium."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ class Part(TextChoices):
 
 
 class Handling(models.Model):
-    """One unit's part in one suggestion. The lead's day of reply stands in the book itself."""
+    """One unit's assignment. The lead unit's reply date is stored on the suggestion."""
 
     suggestion = models.ForeignKey(
         Suggestion, verbose_name="代表建议", on_delete=models.CASCADE, related_name="handlings"
@@ -60,7 +60,7 @@ class Answer(TextChoices):
 
 
 class Request(models.Model):
-    """What a unit asks of the presidium about a matter in its hands, and the answer."""
+    """A unit's request to the presidium, with the decision."""
 
     wish = models.CharField("申请", max_length=8, choices=Wish)
     reason = models.TextField("理由")
@@ -90,7 +90,7 @@ class UnitRequest(Request):
 
 
 class OpinionRequest(Request):
-    """The same about a resident's opinion."""
+    """A unit's request about an opinion."""
 
     opinion = models.ForeignKey(
         Opinion, verbose_name="群众意见", on_delete=models.CASCADE, related_name="requests"

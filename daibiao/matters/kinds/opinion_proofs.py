@@ -1,4 +1,4 @@
-"""What the other cells of a line say of a resident's words, where their own column is unclear."""
+"""How an import infers an opinion's missing values from the other cells of its row."""
 
 from __future__ import annotations
 
@@ -7,14 +7,14 @@ from datetime import date
 from daibiao.lib.tidy import is_nothing
 from daibiao.matters.kinds.opinion_words import Channel, Result, Route
 from daibiao.registers.columns import Proof
-from daibiao.registers.usual import LineTold, Usual
+from daibiao.registers.usual import ImportDefault, ParsedLineView
 
-OF_THE_ROUTE = Proof(
+ROUTE_EVIDENCE = Proof(
     witnesses=("unit", "result"),
     settled_by="unit",
     settles=tuple((level, level) for level in ("county", "township", "village")),
 )
-OF_THE_RESULT = Proof(
+RESULT_EVIDENCE = Proof(
     over=("answered", "closed", "cannot"),
     ended_on="resulted_on",
     usually="closed",
@@ -30,15 +30,15 @@ OF_THE_RESULT = Proof(
 )
 
 
-def _told_back(line: LineTold) -> date | None:
-    """Who says how satisfied they are has been told what became of it."""
+def _infer_feedback_date(line: ParsedLineView) -> date | None:
+    """Return the result date for a rated opinion, if the table has no feedback column."""
     if line.has("told_on") or not line.value("satisfaction"):
         return None
     return line.last_day("resulted_on") or line.last_day("received_on")
 
 
-def _ended(line: LineTold) -> str | None:
-    """A day on which it was settled, or on which somebody was told, says that it is over."""
+def _infer_result(line: ParsedLineView) -> str | None:
+    """Return a final result if the row has a result or feedback date but no result."""
     written = line.words("result")
     if line.value("result") or not (is_nothing(written) or not written):
         return None
@@ -47,35 +47,39 @@ def _ended(line: LineTold) -> str | None:
     return Result.ANSWERED if line.value("route") == Route.ON_SPOT else Result.CLOSED
 
 
-def _on_the_spot(line: LineTold) -> str | None:
-    """把政策讲明白了 beside 当场答复 tells how somebody was answered there."""
+def _infer_answered(line: ParsedLineView) -> str | None:
+    """Return 当场答复 if that is the route: 把政策讲明白了 then describes the answer."""
     return Result.ANSWERED if line.value("route") == Route.ON_SPOT else None
 
 
-def _by_its_unit(line: LineTold) -> str | None:
-    """村委会 as the unit says that it went to the village, where no column tells the way.
+def _infer_route(line: ParsedLineView) -> str | None:
+    """Return the route that the unit cell implies, if the table has no route column.
 
-    代表当场答复 and 转为代表建议 stand there too, where no unit had to do anything.
+    村委会 means the village. The cell may also name a route: 代表当场答复, 转为代表建议.
     """
     unit = line.words("unit")
     if line.has("route") or is_nothing(unit):
         return None
-    if way := line.names(Route, "unit"):
-        return way  # 报县里
+    if route := line.names(Route, "unit"):
+        return route  # 报县里
     return line.level("unit") if unit and line.value("result") != Result.ANSWERED else None
 
 
-def _by_its_place(line: LineTold) -> str | None:
-    """走访时 or 接待日，双河口村代表之家 under 在哪里收的 says how it came, too."""
+def _infer_channel(line: ParsedLineView) -> str | None:
+    """Return the channel named in the place cell: 走访时, or 接待日，双河口村代表之家."""
     if line.has("channel"):
         return None
     return line.names(Channel, "home") or line.speaks_of(Channel, "home")
 
 
-USUALLY = (
-    Usual("channel", _by_its_place, "没有写收集渠道的，按收集地点认定"),
-    Usual("result", _ended, "写了办结或反馈时间、没有写结果的，按办结登记"),
-    Usual("told_on", _told_back, "写了群众评价、没有反馈时间一栏的，按办结时间登记"),
-    Usual("route", _by_its_unit, "没有写处理方式的，按办理单位认定"),
-    Usual("result", _on_the_spot, "写了当场答复的，按当场答复登记", instead=Result.CANNOT),
+IMPORT_DEFAULTS = (
+    ImportDefault("channel", _infer_channel, "没有写收集渠道的，按收集地点认定"),
+    ImportDefault("result", _infer_result, "写了办结或反馈时间、没有写结果的，按办结登记"),
+    ImportDefault(
+        "told_on", _infer_feedback_date, "写了群众评价、没有反馈时间一栏的，按办结时间登记"
+    ),
+    ImportDefault("route", _infer_route, "没有写处理方式的，按办理单位认定"),
+    ImportDefault(
+        "result", _infer_answered, "写了当场答复的，按当场答复登记", instead=Result.CANNOT
+    ),
 )

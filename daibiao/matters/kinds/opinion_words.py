@@ -1,4 +1,4 @@
-"""How an opinion came, what it is about, which way it goes, what becomes of it."""
+"""The choices of an opinion: channel, topic, route, result and means of feedback."""
 
 from __future__ import annotations
 
@@ -6,8 +6,8 @@ from typing import Any
 
 from django.db.models import TextChoices
 
-# what happens to a matter happens to everybody who raised it; told and asked is each alone
-SHARED = (
+# Merged opinions share these fields; feedback and rating remain each speaker's own.
+SHARED_FIELDS = (
     "route",
     "routed_on",
     "route_before",
@@ -62,7 +62,7 @@ class Result(TextChoices):
 
 
 class Told(TextChoices):
-    """How the person who spoke learned what came of it."""
+    """How the speaker was informed of the result."""
 
     CALL = "call", "打电话"
     VISIT = "visit", "上门"
@@ -71,6 +71,6 @@ class Told(TextChoices):
     SLIP = "slip", "本人查回执"
 
 
-def result_now(opinion: Any) -> str:
-    """Who was not satisfied has it handled anew: until then it has no result."""
+def current_result_label(opinion: Any) -> str:
+    """Return the result's label, or 重新办理 while a rework is open."""
     return "重新办理" if opinion.in_hand_again else str(opinion.get_result_display())

@@ -1,4 +1,4 @@
-"""G13 群众意见登记簿: what residents said, in their words, and what became of it."""
+"""G13 群众意见登记簿: residents' opinions and their handling."""
 
 from __future__ import annotations
 
@@ -10,29 +10,29 @@ from django.db import models
 
 from daibiao.lib.masks import mask_phones
 from daibiao.lib.typed_dates import Timing
-from daibiao.matters.coming import Coming
-from daibiao.matters.former import FormerWord, former
-from daibiao.matters.kinds.opinion_proofs import OF_THE_RESULT, OF_THE_ROUTE, USUALLY
+from daibiao.matters.coming import DatedField
+from daibiao.matters.former import FormerWord, capture_value
+from daibiao.matters.kinds.opinion_proofs import IMPORT_DEFAULTS, RESULT_EVIDENCE, ROUTE_EVIDENCE
 from daibiao.matters.kinds.opinion_words import (
-    SHARED,
+    SHARED_FIELDS,
     Channel,
     Result,
     Route,
     Told,
     Topic,
-    result_now,
+    current_result_label,
 )
 from daibiao.matters.kinds.satisfaction import Satisfaction
 from daibiao.matters.rules import none_before
 from daibiao.people.models import HandlingUnit, Person
 from daibiao.places.models import Home, Township, Village
 from daibiao.registers.columns import Column, Kind, Proof
-from daibiao.registers.masking import NOBODY
+from daibiao.registers.masking import ANONYMOUS
 from daibiao.registers.register import Register
 from daibiao.registers.rules import Once
 from daibiao.registers.standing import Row, Standing
 
-SECRET = f"{NOBODY}（要求保密）"
+SECRET = f"{ANONYMOUS}（要求保密）"
 
 
 class Opinion(Row):
@@ -57,7 +57,7 @@ class Opinion(Row):
     speaker = models.CharField("反映人", max_length=60, blank=True)
     phone = models.CharField("电话", max_length=40, blank=True)
     secret = models.BooleanField("要求保密", default=False)
-    # who asked for secrecy stands here, where no list, sheet or paper looks
+    # A confidential speaker's details; no list, export or paper reads these.
     hidden_speaker = models.CharField("保密的反映人", max_length=60, blank=True)
     hidden_phone = models.CharField("保密的电话", max_length=40, blank=True)
     village = models.ForeignKey(
@@ -91,14 +91,14 @@ class Opinion(Row):
     passed_on = models.DateField("代表转交日期", null=True, blank=True)
     merged_on = models.DateField("并入的日期", null=True, blank=True)
 
-    COMES_ABOUT = (Coming("route", day="routed_on", before="route_before"),)
-    DECIDING = frozenset(["standing", *SHARED])
+    COMES_ABOUT = (DatedField("route", day="routed_on", before="route_before"),)
+    DECIDING = frozenset(["standing", *SHARED_FIELDS])
     DECIDES_WHEN_NEW = False
 
     class Meta:
         verbose_name = "群众意见"
         ordering = ["received_on", "pk"]
-        # holds all that the list is narrowed by: a million rows are counted without being read
+        # Covers every filter of the list, so that counting reads only the index.
         indexes = [
             models.Index(
                 fields=[
@@ -117,7 +117,7 @@ class Opinion(Row):
                 ],
                 name="opinion_list",
             ),
-            # the choice that stands open above the list: few rows of a million are found at once
+            # For the list's main filter.
             models.Index(fields=["township", "result", "received_on"], name="opinion_result"),
             models.Index(
                 fields=["merged_into"],
@@ -167,10 +167,10 @@ class Opinion(Row):
         return shown
 
     def keep_secret(self) -> None:
-        """Put away who spoke, or bring them back where they no longer ask for it."""
+        """Move the speaker's details into or out of the hidden fields, according to `secret`."""
         if not self.secret:
             if self.speaker != SECRET and not (self.hidden_speaker or self.hidden_phone):
-                return  # as most: nothing was put away
+                return  # nothing is hidden
             self.speaker = self.hidden_speaker or self.speaker.replace(SECRET, "")
             self.phone = self.hidden_phone or self.phone
             self.hidden_speaker = self.hidden_phone = ""
@@ -181,11 +181,8 @@ class Opinion(Row):
         self.speaker, self.phone = SECRET, ""
 
     def follow(self, main: Opinion) -> None:
-        """Stand where the main one of the same matter stands; nothing is written.
-
-        What came of the main one before came of this one on the day on which it was merged.
-        """
-        for name in SHARED:
+        """Copy the shared fields from `main`, without saving; dates start at the merge."""
+        for name in SHARED_FIELDS:
             setattr(self, name, getattr(main, name))
         if self.merged_on and self.route:
             self.routed_on = max(self.routed_on or self.merged_on, self.merged_on)
@@ -193,28 +190,28 @@ class Opinion(Row):
             self.resulted_on = max(self.resulted_on or self.merged_on, self.merged_on)
 
     def merged(self) -> models.QuerySet[Opinion]:
-        """Those that others said of the same matter."""
+        """Return the confirmed opinions that were merged into this one."""
         others = Opinion.objects.filter(merged_into=self.pk, standing=Standing.CONFIRMED)
         return others.select_related("deputy")
 
     def dependents(self, *, holds: bool) -> Iterator[Opinion | FormerWord]:
-        """Those merged into this one go with it, or stand alone again where it leaves them."""
+        """Yield the merged opinions, updated to follow this one or detached from it."""
         if not holds and Opinion.objects.filter(pk=self.pk, standing=Standing.CONFIRMED).exists():
-            return  # it still stands: what it says now follows
-        # on the spot only that one person was answered
+            return  # still confirmed: the call with the new values follows
+        # An answer on the spot reached only this speaker.
         alone = not holds or self.route == Route.ON_SPOT or self.result == Result.ANSWERED
         for opinion in self.merged():
             if alone:
                 opinion.merged_into = None
             else:
                 if opinion.route != self.route and self.routed_on:
-                    yield former(opinion, "route", self.routed_on)
+                    yield capture_value(opinion, "route", self.routed_on)
                 opinion.follow(self)
             yield opinion
 
 
-def _handled_anew() -> models.QuerySet[Opinion, Any]:
-    """A further handling of theirs has no result yet."""
+def _keys_in_rework() -> models.QuerySet[Opinion, Any]:
+    """Return the keys of opinions with an open rework."""
     return Opinion.objects.filter(reworks__number__gt=1, reworks__resulted_on=None).values("pk")
 
 
@@ -222,7 +219,7 @@ REGISTER = Register(
     code="G13",
     slug="opinions",
     state="result",
-    open_again=_handled_anew,
+    open_again=_keys_in_rework,
     asked=("received_on", "deputy", "village", "speaker", "content"),
     name="群众意见登记簿",
     also=("意见建议登记", "意见登记", "社情民意登记"),
@@ -234,7 +231,7 @@ REGISTER = Register(
     came_up=("handed_over_on", "resulted_on"),
     followed_by=("suggestions", "disputes"),
     derive=Opinion.keep_secret,
-    usual=USUALLY,
+    usual=IMPORT_DEFAULTS,
     rules=(
         *none_before(
             "反映时间", handed_over_on="交办时间", resulted_on="办结时间", told_on="反馈时间"
@@ -291,7 +288,7 @@ REGISTER = Register(
         ),
         Column(
             field="route",
-            proof=OF_THE_ROUTE,
+            proof=ROUTE_EVIDENCE,
             heading="处理方式",
             kind=Kind.CHOICE,
             choices=Route,
@@ -311,12 +308,12 @@ REGISTER = Register(
         ),
         Column(
             field="result",
-            proof=OF_THE_RESULT,
+            proof=RESULT_EVIDENCE,
             heading="办理结果",
             kind=Kind.CHOICE,
             choices=Result,
             also=("结果",),
-            listed=result_now,
+            listed=current_result_label,
         ),
         Column(field="resulted_on", heading="办结时间", kind=Kind.DATE, also=("办结",)),
         Column(

@@ -1,4 +1,4 @@
-"""An opinion handled anew, from the second time on: the book itself tells of the first."""
+"""Further rounds of handling an opinion; the first round is stored on the opinion itself."""
 
 from __future__ import annotations
 
@@ -12,16 +12,16 @@ from daibiao.matters.kinds.opinion_words import Result, Told
 from daibiao.matters.kinds.opinions import Opinion
 from daibiao.matters.kinds.satisfaction import Satisfaction
 
-FIRST = 2  # the handling that the book itself tells of is the first
+FIRST_REWORK_NUMBER = 2
 
 
 class Rework(models.Model):
-    """Somebody was not satisfied: each further handling has its own clock, result and rating."""
+    """A round after a complaint, with its own deadline, result and rating."""
 
     opinion = models.ForeignKey(
         Opinion, verbose_name="群众意见", on_delete=models.CASCADE, related_name="reworks"
     )
-    number = models.PositiveSmallIntegerField("第几次办理", default=FIRST)
+    number = models.PositiveSmallIntegerField("第几次办理", default=FIRST_REWORK_NUMBER)
     asked_on = models.DateField("退回重办时间")
     why = models.TextField("哪里不满意")
     due_on = models.DateField("应再次有结果时间", null=True, blank=True)
@@ -53,18 +53,18 @@ class Rework(models.Model):
 
 
 def in_hand_anew(day: date) -> QuerySet[Rework, Any]:
-    """The keys of opinions that are being handled anew on that day."""
+    """Return the keys of opinions with a rework open on `day`."""
     asked = Rework.objects.filter(asked_on__lte=day).exclude(resulted_on__lte=day)
     return asked.values("opinion")
 
 
 def asked_anew(day: date) -> QuerySet[Rework, Any]:
-    """The keys of opinions that somebody had handled anew by that day, whether it ended or not."""
+    """Return the keys of opinions reopened by `day`, whether or not the rework has ended."""
     return Rework.objects.filter(asked_on__lte=day).values("opinion")
 
 
 def last_ended(day: date, **conditions: Any) -> QuerySet[Rework, Any]:
-    """The keys of opinions whose latest further handling had a result by that day, and which."""
+    """Return the keys of opinions whose last rework finished by `day` meets `conditions`."""
     ended = Rework.objects.filter(resulted_on__lte=day)
     later = ended.filter(opinion=OuterRef("opinion"), number__gt=OuterRef("number"))
     return ended.filter(~Exists(later), **conditions).values("opinion")

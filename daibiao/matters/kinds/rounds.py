@@ -1,4 +1,4 @@
-"""The reply and what follows it: the deputy's word, handling anew, what the unit promised."""
+"""A suggestion's reply letters, ratings, further rounds, commitments and contacts."""
 
 from __future__ import annotations
 
@@ -8,11 +8,11 @@ from django.db.models import Q
 from daibiao.matters.kinds.satisfaction import Satisfaction
 from daibiao.matters.kinds.suggestions import ResultClass, Suggestion
 
-FIRST = 1  # the handling that the columns of the book tell of
+FIRST = 1  # stored on the suggestion itself
 
 
 class Round(models.Model):
-    """A suggestion handled anew, from the second time on; each has its own clock and reply."""
+    """A second or later round of handling, with its own deadline and reply."""
 
     suggestion = models.ForeignKey(
         Suggestion, verbose_name="代表建议", on_delete=models.CASCADE, related_name="rounds"
@@ -72,7 +72,7 @@ class Letter(models.Model):
 
 
 class Rating(models.Model):
-    """What the deputy says of one reply: of what was done, and of how they were treated."""
+    """The deputy's rating of one reply's result and of the unit's attitude."""
 
     suggestion = models.ForeignKey(
         Suggestion, verbose_name="代表建议", on_delete=models.CASCADE, related_name="ratings"
@@ -82,7 +82,7 @@ class Rating(models.Model):
     result = models.CharField("对办理结果", max_length=12, choices=Satisfaction)
     attitude = models.CharField("对办理态度", max_length=12, choices=Satisfaction)
     reason = models.TextField("不满意的理由", blank=True)
-    # where the deputy said it again: what held until then
+    # The first rating, if the deputy changed it later.
     first_said_on = models.DateField("先前的评价日期", null=True, blank=True)
     result_before = models.CharField(
         "先前对办理结果", max_length=12, choices=Satisfaction, blank=True

@@ -1,4 +1,4 @@
-"""How people rate an answer; the same three words in every book."""
+"""The rating scale that all registers share."""
 
 from __future__ import annotations
 

@@ -8,9 +8,9 @@ from django.db import models
 from django.db.models import TextChoices
 
 from daibiao.lib.typed_dates import Timing
-from daibiao.matters.coming import Coming
+from daibiao.matters.coming import DatedField
 from daibiao.matters.kinds.satisfaction import Satisfaction
-from daibiao.matters.rules import none_before, several_matters
+from daibiao.matters.rules import none_before, warn_of_several_matters
 from daibiao.people.models import HandlingUnit, Person
 from daibiao.places.models import Township
 from daibiao.registers.columns import Column, Kind
@@ -111,7 +111,7 @@ class Suggestion(Row):
         blank=True,
     )
 
-    COMES_ABOUT = (Coming("fate", day="fate_on"),)
+    COMES_ABOUT = (DatedField("fate", day="fate_on"),)
 
     class Meta:
         verbose_name = "代表建议"
@@ -157,7 +157,7 @@ REGISTER = Register(
         Advice(
             code="several_matters",
             fields=("title", "content"),
-            says=lambda row, _: several_matters(row.title or "", row.content or ""),
+            says=lambda row, _: warn_of_several_matters(row.title or "", row.content or ""),
         ),
         Once(
             code="number_used_twice",

@@ -1,23 +1,23 @@
-"""Where a matter stands and what may be done next: one table for each book.
+"""The workflow of each kind of matter: its states and the steps between them.
 
-No state is stored. It follows from what stands in the book, so a row that was typed, imported or
-moved on by a step is where its columns say, and no two places can disagree.
+States are derived from a row's columns and never stored, so typed, imported and stepped rows cannot
+disagree.
 """
 
 from __future__ import annotations
 
 from daibiao.matters.steps import bills, disputes, opinions, suggestions
-from daibiao.matters.steps.step import Course, Step
+from daibiao.matters.steps.step import Step, Workflow
 
-COURSES: dict[str, Course] = {
-    "bills": bills.COURSE,
-    "suggestions": suggestions.COURSE,
-    "opinions": opinions.COURSE,
-    "disputes": disputes.COURSE,
+WORKFLOWS: dict[str, Workflow] = {
+    "bills": bills.WORKFLOW,
+    "suggestions": suggestions.WORKFLOW,
+    "opinions": opinions.WORKFLOW,
+    "disputes": disputes.WORKFLOW,
 }
 
 
 def step_of(slug: str, verb: str) -> Step | None:
-    """None for a step that the book's matters do not take."""
-    steps = COURSES[slug].steps if slug in COURSES else ()
+    """Return the step `verb` of the register's workflow, or None."""
+    steps = WORKFLOWS[slug].steps if slug in WORKFLOWS else ()
     return next((step for step in steps if step.verb == verb), None)

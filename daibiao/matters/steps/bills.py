@@ -1,14 +1,14 @@
-"""What becomes of a bill (G11): the presidium decides, the congress votes (地方组织法 22)."""
+"""The workflow of a bill (G11): the presidium decides, the congress votes (地方组织法 22)."""
 
 from __future__ import annotations
 
 from enum import StrEnum
 from typing import Any
 
-from daibiao.matters.steps.step import Course, Doer, Step
+from daibiao.matters.steps.step import Actor, Step, Workflow
 
 
-class OfBill(StrEnum):
+class BillState(StrEnum):
     PROPOSED = "已提出，待主席团决定"
     LISTED = "已列入议程，待表决"
     QUESTIONED = "已交受质询机关，待答复"
@@ -20,35 +20,35 @@ class OfBill(StrEnum):
     WITHDRAWN = "已撤回"
 
 
-VOTED = {
-    "adopted": OfBill.ADOPTED,
-    "rejected": OfBill.REJECTED,
-    "answered": OfBill.ANSWERED,
-    "withdrawn": OfBill.WITHDRAWN,
+STATE_BY_RESULT = {
+    "adopted": BillState.ADOPTED,
+    "rejected": BillState.REJECTED,
+    "answered": BillState.ANSWERED,
+    "withdrawn": BillState.WITHDRAWN,
 }
-DECIDED = {
-    "listed": OfBill.LISTED,
-    "converted": OfBill.CONVERTED,
-    "not_listed": OfBill.NOT_LISTED,
+STATE_BY_DECISION = {
+    "listed": BillState.LISTED,
+    "converted": BillState.CONVERTED,
+    "not_listed": BillState.NOT_LISTED,
 }
 
 
-def state_of_bill(row: Any) -> OfBill:
-    if voted := VOTED.get(row.result):
+def state_of_bill(row: Any) -> BillState:
+    if voted := STATE_BY_RESULT.get(row.result):
         return voted
     if row.decision == "listed" and row.kind == "questioning":
-        return OfBill.QUESTIONED
-    return DECIDED.get(row.decision) or OfBill.PROPOSED
+        return BillState.QUESTIONED
+    return STATE_BY_DECISION.get(row.decision) or BillState.PROPOSED
 
 
-def _decided(verb: str, name: str, decision: str, hint: str = "") -> Step:
-    to = DECIDED[decision]
+def _decision_step(verb: str, name: str, decision: str, hint: str = "") -> Step:
+    to = STATE_BY_DECISION[decision]
     return Step(
         verb=verb,
         name=name,
-        who=Doer.PRESIDIUM,
-        after=(OfBill.PROPOSED,),
-        to=(to, OfBill.QUESTIONED) if to is OfBill.LISTED else (to,),
+        who=Actor.PRESIDIUM,
+        after=(BillState.PROPOSED,),
+        to=(to, BillState.QUESTIONED) if to is BillState.LISTED else (to,),
         asks=("decided_on",),
         may=("remark",),
         says={"decision": decision},
@@ -57,13 +57,13 @@ def _decided(verb: str, name: str, decision: str, hint: str = "") -> Step:
     )
 
 
-def _voted(verb: str, name: str, result: str) -> Step:
+def _vote_step(verb: str, name: str, result: str) -> Step:
     return Step(
         verb=verb,
         name=name,
-        who=Doer.CONGRESS,
-        after=(OfBill.LISTED,),
-        to=(VOTED[result],),
+        who=Actor.CONGRESS,
+        after=(BillState.LISTED,),
+        to=(STATE_BY_RESULT[result],),
         may=("remark",),
         says={"result": result},
         law="地方组织法第二十五条",
@@ -73,25 +73,25 @@ def _voted(verb: str, name: str, result: str) -> Step:
     )
 
 
-COURSE = Course(
-    begins=OfBill.PROPOSED,
-    ends=frozenset({*VOTED.values(), OfBill.CONVERTED, OfBill.NOT_LISTED}),
+WORKFLOW = Workflow(
+    begins=BillState.PROPOSED,
+    ends=frozenset({*STATE_BY_RESULT.values(), BillState.CONVERTED, BillState.NOT_LISTED}),
     state_of=state_of_bill,
     marks=("received_on", "decided_on"),
     steps=(
-        _decided("list", "列入议程", "listed", "联名人数不够法定人数的，不能列入。"),
-        _decided(
+        _decision_step("list", "列入议程", "listed", "联名人数不够法定人数的，不能列入。"),
+        _decision_step(
             "convert", "转为代表建议", "converted", "先征得提案代表同意，再点“接着登记”转过去。"
         ),
-        _decided("leave-out", "不列入议程", "not_listed"),
-        _voted("adopt", "表决通过", "adopted"),
-        _voted("reject", "表决未通过", "rejected"),
+        _decision_step("leave-out", "不列入议程", "not_listed"),
+        _vote_step("adopt", "表决通过", "adopted"),
+        _vote_step("reject", "表决未通过", "rejected"),
         Step(
             verb="answer",
             name="登记质询答复",
-            who=Doer.CONGRESS,
-            after=(OfBill.QUESTIONED,),
-            to=(OfBill.ANSWERED,),
+            who=Actor.CONGRESS,
+            after=(BillState.QUESTIONED,),
+            to=(BillState.ANSWERED,),
             asks=("remark",),
             says={"result": "answered"},
             law="代表法第二十条",
@@ -100,18 +100,18 @@ COURSE = Course(
         Step(
             verb="withdraw",
             name="提案人撤回",
-            who=Doer.DEPUTY,
-            after=(OfBill.PROPOSED,),
-            to=(OfBill.WITHDRAWN,),
+            who=Actor.DEPUTY,
+            after=(BillState.PROPOSED,),
+            to=(BillState.WITHDRAWN,),
             may=("remark",),
             says={"result": "withdrawn"},
         ),
         Step(
             verb="withdraw-listed",
             name="经主席团同意撤回",
-            who=Doer.PRESIDIUM,
-            after=(OfBill.LISTED, OfBill.QUESTIONED),
-            to=(OfBill.WITHDRAWN,),
+            who=Actor.PRESIDIUM,
+            after=(BillState.LISTED, BillState.QUESTIONED),
+            to=(BillState.WITHDRAWN,),
             asks=("remark",),
             says={"result": "withdrawn"},
             law="地方组织法第二十二条第三款",

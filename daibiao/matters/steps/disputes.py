@@ -1,14 +1,14 @@
-"""What becomes of a dispute (G22): found and settled are two counts with two dates."""
+"""The workflow of a dispute (G22)."""
 
 from __future__ import annotations
 
 from enum import StrEnum
 from typing import Any
 
-from daibiao.matters.steps.step import Course, Doer, Step
+from daibiao.matters.steps.step import Actor, Step, Workflow
 
 
-class OfDispute(StrEnum):
+class DisputeState(StrEnum):
     FOUND = "已登记，待调解"
     OPEN = "正在调解"
     AGREED = "已达成协议，待回访"
@@ -20,60 +20,60 @@ class OfDispute(StrEnum):
     WITHDRAWN = "当事人撤回"
 
 
-ENDED = {
-    "failed": OfDispute.FAILED,
-    "transferred": OfDispute.TRANSFERRED,
-    "withdrawn": OfDispute.WITHDRAWN,
+STATE_BY_OUTCOME = {
+    "failed": DisputeState.FAILED,
+    "transferred": DisputeState.TRANSFERRED,
+    "withdrawn": DisputeState.WITHDRAWN,
 }
 
 
-def state_of_dispute(row: Any) -> OfDispute:
+def state_of_dispute(row: Any) -> DisputeState:
     if row.outcome == "open":
-        return OfDispute.OPEN if row.started_on else OfDispute.FOUND
+        return DisputeState.OPEN if row.started_on else DisputeState.FOUND
     if row.outcome == "transferred" and row.returned_on:
-        return OfDispute.RETURNED
-    if ended := ENDED.get(row.outcome):
+        return DisputeState.RETURNED
+    if ended := STATE_BY_OUTCOME.get(row.outcome):
         return ended
     if row.performed == "broken":
-        return OfDispute.BROKEN
-    return OfDispute.VISITED if row.followed_up_on else OfDispute.AGREED
+        return DisputeState.BROKEN
+    return DisputeState.VISITED if row.followed_up_on else DisputeState.AGREED
 
 
-def _agreed(verb: str, name: str, outcome: str) -> Step:
+def _agreement_step(verb: str, name: str, outcome: str) -> Step:
     return Step(
         verb=verb,
         name=name,
-        who=Doer.MEDIATOR,
-        after=(OfDispute.FOUND, OfDispute.OPEN),
-        to=(OfDispute.AGREED,),
+        who=Actor.MEDIATOR,
+        after=(DisputeState.FOUND, DisputeState.OPEN),
+        to=(DisputeState.AGREED,),
         asks=("settled_on",),
         may=("agreement", "perform_by", "amount", "mediators"),
         says={"outcome": outcome},
     )
 
 
-def _ended(verb: str, name: str, outcome: str, *asks: str) -> Step:
+def _ending_step(verb: str, name: str, outcome: str, *asks: str) -> Step:
     return Step(
         verb=verb,
         name=name,
-        who=Doer.MEDIATOR,
-        after=(OfDispute.FOUND, OfDispute.OPEN),
-        to=(ENDED[outcome],),
+        who=Actor.MEDIATOR,
+        after=(DisputeState.FOUND, DisputeState.OPEN),
+        to=(STATE_BY_OUTCOME[outcome],),
         asks=asks,
         may=() if asks else ("remark",),
         says={"outcome": outcome},
     )
 
 
-COURSE = Course(
-    begins=OfDispute.FOUND,
+WORKFLOW = Workflow(
+    begins=DisputeState.FOUND,
     ends=frozenset(
         {
-            OfDispute.VISITED,
-            OfDispute.BROKEN,
-            OfDispute.RETURNED,
-            OfDispute.FAILED,
-            OfDispute.WITHDRAWN,
+            DisputeState.VISITED,
+            DisputeState.BROKEN,
+            DisputeState.RETURNED,
+            DisputeState.FAILED,
+            DisputeState.WITHDRAWN,
         }
     ),
     state_of=state_of_dispute,
@@ -82,42 +82,42 @@ COURSE = Course(
         Step(
             verb="start",
             name="开始调解",
-            who=Doer.MEDIATOR,
-            after=(OfDispute.FOUND,),
-            to=(OfDispute.OPEN,),
+            who=Actor.MEDIATOR,
+            after=(DisputeState.FOUND,),
+            to=(DisputeState.OPEN,),
             asks=("started_on",),
             may=("body", "mediators"),
             law="人民调解法第十七条",
         ),
-        _agreed("agree", "达成书面协议", "written"),
-        _agreed("agree-orally", "达成口头协议", "oral"),
-        _ended("transfer", "移交其他部门", "transferred", "body", "remark"),
+        _agreement_step("agree", "达成书面协议", "written"),
+        _agreement_step("agree-orally", "达成口头协议", "oral"),
+        _ending_step("transfer", "移交其他部门", "transferred", "body", "remark"),
         Step(
             verb="hear-back",
             name="登记移交结果",
-            who=Doer.UNIT,
-            after=(OfDispute.TRANSFERRED,),
-            to=(OfDispute.RETURNED,),
+            who=Actor.UNIT,
+            after=(DisputeState.TRANSFERRED,),
+            to=(DisputeState.RETURNED,),
             asks=("returned_on",),
             may=("returned",),
         ),
-        _ended("fail", "调解不成", "failed", "remark"),
-        _ended("withdraw", "当事人撤回", "withdrawn"),
+        _ending_step("fail", "调解不成", "failed", "remark"),
+        _ending_step("withdraw", "当事人撤回", "withdrawn"),
         Step(
             verb="confirm",
             name="司法确认",
-            who=Doer.MEDIATOR,
-            after=(OfDispute.AGREED,),
-            to=(OfDispute.AGREED,),
+            who=Actor.MEDIATOR,
+            after=(DisputeState.AGREED,),
+            to=(DisputeState.AGREED,),
             asks=("confirmation",),
             law="人民调解法第三十三条",
         ),
         Step(
             verb="visit",
             name="登记回访",
-            who=Doer.MEDIATOR,
-            after=(OfDispute.AGREED,),
-            to=(OfDispute.VISITED, OfDispute.BROKEN),
+            who=Actor.MEDIATOR,
+            after=(DisputeState.AGREED,),
+            to=(DisputeState.VISITED, DisputeState.BROKEN),
             asks=("followed_up_on",),
             may=("performed", "remark"),
             law="人民调解法第三十一条第二款",

@@ -1,14 +1,14 @@
-"""What becomes of a resident's words (G13)."""
+"""The workflow of a resident's opinion (G13)."""
 
 from __future__ import annotations
 
 from enum import StrEnum
 from typing import Any
 
-from daibiao.matters.steps.step import Course, Doer, Step
+from daibiao.matters.steps.step import Actor, Step, Workflow
 
 
-class OfOpinion(StrEnum):
+class OpinionState(StrEnum):
     RECEIVED = "已收到，待定处理方式"
     ROUTED = "已定处理方式，待交办"
     HANDLED = "办理中"
@@ -23,120 +23,123 @@ class OfOpinion(StrEnum):
     MERGED = "已并入同一件事"
 
 
-LEFT_BY = {
-    "on_spot": OfOpinion.ANSWERED,
-    "suggestion": OfOpinion.TO_SUGGESTION,
-    "topic": OfOpinion.TO_TOPIC,
-    "petition": OfOpinion.REFERRED,
+FINAL_STATE_BY_ROUTE = {
+    "on_spot": OpinionState.ANSWERED,
+    "suggestion": OpinionState.TO_SUGGESTION,
+    "topic": OpinionState.TO_TOPIC,
+    "petition": OpinionState.REFERRED,
 }
-ENDED_BY = {"answered": OfOpinion.ANSWERED, "referred": OfOpinion.REFERRED}
-TOLD = {"closed": OfOpinion.CLOSED, "cannot": OfOpinion.EXPLAINED}
+FINAL_STATE_BY_RESULT = {"answered": OpinionState.ANSWERED, "referred": OpinionState.REFERRED}
+STATE_AFTER_FEEDBACK = {"closed": OpinionState.CLOSED, "cannot": OpinionState.EXPLAINED}
 
 
-def state_of_opinion(row: Any) -> OfOpinion:
-    if left := LEFT_BY.get(row.route) or ENDED_BY.get(row.result):
-        return left
-    if state := TOLD.get(row.result):
-        return state if row.told_on else OfOpinion.RESULTED
+def state_of_opinion(row: Any) -> OpinionState:
+    """Return the state of the first round, from the row's own columns."""
+    if final := FINAL_STATE_BY_ROUTE.get(row.route) or FINAL_STATE_BY_RESULT.get(row.result):
+        return final
+    if state := STATE_AFTER_FEEDBACK.get(row.result):
+        return state if row.told_on else OpinionState.RESULTED
     if row.merged_into_id is not None:
-        return OfOpinion.MERGED
+        return OpinionState.MERGED
     if row.handed_over_on:
-        return OfOpinion.HANDLED
-    return OfOpinion.ROUTED if row.route else OfOpinion.RECEIVED
+        return OpinionState.HANDLED
+    return OpinionState.ROUTED if row.route else OpinionState.RECEIVED
 
 
-def _stands(row: Any) -> OfOpinion:
-    """The state of the row; where a unit's request is open, that it waits for the answer."""
+def _state_with_requests(row: Any) -> OpinionState:
+    """Return `state_of_opinion`, or ASKED while a unit's request is open."""
     state = state_of_opinion(row)
-    return OfOpinion.ASKED if state is OfOpinion.HANDLED and row.is_asked() else state
+    return OpinionState.ASKED if state is OpinionState.HANDLED and row.is_asked() else state
 
 
-AT_WORK = (OfOpinion.HANDLED, OfOpinion.ASKED)
+IN_PROGRESS = (OpinionState.HANDLED, OpinionState.ASKED)
 
 
-def _out(verb: str, name: str, route: str, result: str) -> Step:
-    """A step by which the opinion is settled at once or goes elsewhere, without any unit."""
+def _referral_step(verb: str, name: str, route: str, result: str) -> Step:
     return Step(
         verb=verb,
         name=name,
-        who=Doer.OFFICE,
-        after=(OfOpinion.RECEIVED, OfOpinion.ROUTED),
-        to=(LEFT_BY[route],),
+        who=Actor.OFFICE,
+        after=(OpinionState.RECEIVED, OpinionState.ROUTED),
+        to=(FINAL_STATE_BY_ROUTE[route],),
         may=("remark",),
         says={"route": route, "result": result},
     )
 
 
-def _over(verb: str, name: str, route: str, who: Doer, *asks: str) -> Step:
-    """A step that hands the opinion over, with the day and perhaps a deadline."""
+def _hand_over_step(verb: str, name: str, route: str, who: Actor, *asks: str) -> Step:
     return Step(
         verb=verb,
         name=name,
         who=who,
-        after=(OfOpinion.RECEIVED, OfOpinion.ROUTED),
-        to=(OfOpinion.HANDLED,),
+        after=(OpinionState.RECEIVED, OpinionState.ROUTED),
+        to=(OpinionState.HANDLED,),
         asks=("handed_over_on", *asks),
         may=("due_on",),
         says={"route": route},
     )
 
 
-def _asked(verb: str, name: str, *beside: str) -> Step:
+def _request_step(verb: str, name: str, *beside: str) -> Step:
     return Step(
         verb=verb,
         name=name,
-        who=Doer.UNIT,
-        after=(OfOpinion.HANDLED,),
-        to=(OfOpinion.ASKED,),
+        who=Actor.UNIT,
+        after=(OpinionState.HANDLED,),
+        to=(OpinionState.ASKED,),
         beside=("理由", *beside),
-        rare=(OfOpinion.HANDLED,),
+        rare=(OpinionState.HANDLED,),
     )
 
 
-def _decided(verb: str, name: str, *beside: str) -> Step:
-    """A step of the presidium: it answers a unit's request, or decides the same without one."""
+def _decision_step(verb: str, name: str, *beside: str) -> Step:
+    """Return a step of the presidium that is possible with or without a unit's request."""
     return Step(
         verb=verb,
         name=name,
-        who=Doer.PRESIDIUM,
+        who=Actor.PRESIDIUM,
         decides=True,
-        after=AT_WORK,
-        to=(OfOpinion.HANDLED,),
+        after=IN_PROGRESS,
+        to=(OpinionState.HANDLED,),
         beside=(*beside, "主席团决定日期"),
-        rare=(OfOpinion.HANDLED,),
+        rare=(OpinionState.HANDLED,),
     )
 
 
-COURSE = Course(
-    begins=OfOpinion.RECEIVED,
+WORKFLOW = Workflow(
+    begins=OpinionState.RECEIVED,
     ends=frozenset(
-        {*LEFT_BY.values(), *TOLD.values(), OfOpinion.MERGED}  # merged: handled with the other
+        {
+            *FINAL_STATE_BY_ROUTE.values(),
+            *STATE_AFTER_FEEDBACK.values(),
+            OpinionState.MERGED,
+        }  # merged: handled with the other
     ),
-    state_of=_stands,
+    state_of=_state_with_requests,
     marks=("received_on", "handed_over_on", "resulted_on", "told_on"),
     steps=(
         Step(
             verb="answer",
             name="当场答复",
-            who=Doer.DEPUTY,
-            after=(OfOpinion.RECEIVED, OfOpinion.ROUTED),
-            to=(OfOpinion.ANSWERED,),
+            who=Actor.DEPUTY,
+            after=(OpinionState.RECEIVED, OpinionState.ROUTED),
+            to=(OpinionState.ANSWERED,),
             asks=("resulted_on",),
             may=("answer", "satisfaction", "remark"),
             says={"route": "on_spot", "result": "answered"},
         ),
-        _over("to-village", "交村组办理", "village", Doer.OFFICE),
-        _over("to-unit", "镇级交办", "township", Doer.PRESIDIUM, "unit"),
-        _over("to-county", "上报县级", "county", Doer.PRESIDIUM),
-        _out("to-suggestion", "转为代表建议", "suggestion", "referred"),
-        _out("to-topic", "列入议题或民生项目", "topic", "referred"),
-        _out("refer", "转信访等部门", "petition", "referred"),
+        _hand_over_step("to-village", "交村组办理", "village", Actor.OFFICE),
+        _hand_over_step("to-unit", "镇级交办", "township", Actor.PRESIDIUM, "unit"),
+        _hand_over_step("to-county", "上报县级", "county", Actor.PRESIDIUM),
+        _referral_step("to-suggestion", "转为代表建议", "suggestion", "referred"),
+        _referral_step("to-topic", "列入议题或民生项目", "topic", "referred"),
+        _referral_step("refer", "转信访等部门", "petition", "referred"),
         Step(
             verb="close",
             name="登记办结",
-            who=Doer.UNIT,
-            after=AT_WORK,
-            to=(OfOpinion.RESULTED,),
+            who=Actor.UNIT,
+            after=IN_PROGRESS,
+            to=(OpinionState.RESULTED,),
             asks=("resulted_on",),
             may=("answer",),
             says={"result": "closed"},
@@ -144,31 +147,31 @@ COURSE = Course(
         Step(
             verb="explain",
             name="办不了，解释说明",
-            who=Doer.UNIT,
-            after=AT_WORK,
-            to=(OfOpinion.RESULTED,),
+            who=Actor.UNIT,
+            after=IN_PROGRESS,
+            to=(OpinionState.RESULTED,),
             asks=("resulted_on", "answer"),
             says={"result": "cannot"},
         ),
-        _asked("ask-return", "申请退办"),
-        _asked("ask-longer", "申请延期", "延期至"),
-        _decided("extend", "同意延期", "延期至"),
-        _decided("reassign", "调整办理单位", "办理单位"),
+        _request_step("ask-return", "申请退办"),
+        _request_step("ask-longer", "申请延期", "延期至"),
+        _decision_step("extend", "同意延期", "延期至"),
+        _decision_step("reassign", "调整办理单位", "办理单位"),
         Step(
             verb="refuse",
             name="不同意单位的申请",
-            who=Doer.PRESIDIUM,
+            who=Actor.PRESIDIUM,
             decides=True,
-            after=(OfOpinion.ASKED,),
-            to=(OfOpinion.HANDLED,),
+            after=(OpinionState.ASKED,),
+            to=(OpinionState.HANDLED,),
             beside=("说明", "主席团决定日期"),
         ),
         Step(
             verb="tell",
             name="反馈本人",
-            who=Doer.DEPUTY,
-            after=(OfOpinion.RESULTED,),
-            to=(OfOpinion.CLOSED, OfOpinion.EXPLAINED),
+            who=Actor.DEPUTY,
+            after=(OpinionState.RESULTED,),
+            to=(OpinionState.CLOSED, OpinionState.EXPLAINED),
             asks=("told_on", "told_by"),
             may=("satisfaction",),
         ),

@@ -1,4 +1,4 @@
-"""One step of a matter, and the course of all steps that a book's matters take."""
+"""The types in which a workflow is declared."""
 
 from __future__ import annotations
 
@@ -15,8 +15,8 @@ class StepGone(Refused):
     """这一步已经有人登记过了，或者这件事已经进入其他步骤。请看下面现在的情况。"""
 
 
-class Doer(StrEnum):
-    """Who takes a step; the office writes it down."""
+class Actor(StrEnum):
+    """Who takes a step; the office may record it for them."""
 
     OFFICE = "人大办"
     PRESIDIUM = "主席团"
@@ -28,16 +28,17 @@ class Doer(StrEnum):
 
 @dataclass(frozen=True, kw_only=True)
 class Step:
-    """`asks` must be filled, `may` can be; `says` is written by the step itself, all by blank.
+    """A transition from one of the states `after` to one of `to`.
 
-    `beside` names what a form of its own asks, where the step writes more than the book has.
-    `decides`: only who speaks for the presidium takes it, nobody writes it down for them.
-    `rare` are the states at which it waits behind a fold. `hint` says what to mind.
+    `asks` are its required fields, `may` its optional ones, and `says` the values that it sets.
+    `beside` lists the labels of its own form, if it writes more than the register's row. With
+    `decides`, only an author who acts for the presidium may take it. In the `rare` states its
+    button is collapsed.
     """
 
     verb: str
     name: str
-    who: Doer
+    who: Actor
     after: tuple[StrEnum, ...]
     to: tuple[StrEnum, ...]
     asks: tuple[str, ...] = ()
@@ -55,14 +56,14 @@ class Step:
 
     @property
     def says_who(self) -> str:
-        """Who takes the step and by which rule, for the page where the office writes it down."""
+        """A sentence that names the actor and the legal basis."""
         rule = f"（{self.law}）" if self.law else ""
         whose = "决定" if self.decides else "办，人大办登记"
         return f"由{self.who}{whose}{rule}。{self.hint}"
 
     @property
     def says_done(self) -> str:
-        """What the page says once the step is written down."""
+        """The confirmation message."""
         return f"已{self.name}。" if self.name.startswith("登记") else f"已登记：{self.name}。"
 
     def must_be_taken_by(self, by: Author, township: int) -> None:
@@ -73,8 +74,8 @@ class Step:
 
 
 @dataclass(frozen=True, kw_only=True)
-class Course:
-    """`marks` are the columns by which the usual way is followed, in their order."""
+class Workflow:
+    """The states and steps of one register; `marks` are the date fields of its timeline."""
 
     begins: StrEnum
     ends: frozenset[StrEnum]

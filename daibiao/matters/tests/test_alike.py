@@ -10,7 +10,7 @@ from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
 from daibiao.demo.builders import OPERATOR, a_deputy, a_township, a_village, some_opinions
-from daibiao.matters.alike import alike, matter_of, repeated
+from daibiao.matters.alike import find_duplicates, find_similar, query_for
 from daibiao.matters.models import Opinion, Suggestion
 from daibiao.places.models import Township
 from daibiao.registers.recording import record
@@ -36,7 +36,7 @@ def suggested(town: Township, title: str, year: int) -> Suggestion:
 
 
 def alike_rows(row: Opinion | Suggestion) -> list[tuple[str, int]]:
-    return [(like.register, like.row) for like in alike(matter_of(row))]
+    return [(like.register, like.row) for like in find_similar(query_for(row))]
 
 
 def test_the_same_lamp_is_found_in_other_words(town: Township) -> None:
@@ -62,14 +62,14 @@ def test_a_suggestion_finds_its_like_of_an_earlier_year_and_of_its_own_village(
     suggested(town, "关于增设上堡村路灯的建议", 2024)
     now = suggested(town, "关于给柳湾村安装路灯的建议", 2026)
     assert alike_rows(now) == [("suggestions", before.pk)]
-    ((new, old),) = repeated(town, "suggestions")
+    ((new, old),) = find_duplicates(town, "suggestions")
     assert (new.row, old.row) == (now.pk, before.pk)
 
 
 def test_the_list_of_opinions_leaves_out_what_is_done(town: Township) -> None:
     an_opinion(town, "村口路灯坏了，晚上走黑路", result="closed")
     an_opinion(town, "村口路灯坏了，走黑路")
-    assert repeated(town, "opinions") == []
+    assert find_duplicates(town, "opinions") == []
 
 
 def test_it_takes_as_many_queries_among_a_thousand_as_among_ten(town: Township) -> None:
@@ -80,6 +80,6 @@ def test_it_takes_as_many_queries_among_a_thousand_as_among_ten(town: Township) 
         with CaptureQueriesContext(
             connection,
         ) as queries:
-            alike(matter_of(opinion))
+            find_similar(query_for(opinion))
         counts.append(len(queries))
     assert counts[0] == counts[1] <= 5

@@ -8,9 +8,9 @@ import pytest
 from django.core.exceptions import ValidationError
 
 from daibiao.demo.builders import OPERATOR, a_township, some_opinions
-from daibiao.matters.asking_back import ask_back, extend, reassign, refuse
-from daibiao.matters.granting import grant_longer
-from daibiao.matters.handling import Asked
+from daibiao.matters.asking_back import extend, reassign, refuse, submit_request
+from daibiao.matters.granting import grant_extension
+from daibiao.matters.handling import RequestDetails
 from daibiao.matters.models import Opinion
 from daibiao.matters.queries import due
 from daibiao.matters.steps.step import StepGone
@@ -40,8 +40,8 @@ def opinion(town: Township) -> Opinion:
 
 def ask(opinion: Opinion, until: date | None = None) -> None:
     assert opinion.unit is not None
-    asked = Asked(reason="等材料", on=TODAY, until=until)
-    ask_back(opinion=opinion, unit=opinion.unit, asked=asked, by=OPERATOR)
+    asked = RequestDetails(reason="等材料", on=TODAY, until=until)
+    submit_request(opinion=opinion, unit=opinion.unit, asked=asked, by=OPERATOR)
 
 
 def waits(town: Township) -> dict[str, tuple[str, date | None]]:
@@ -55,7 +55,7 @@ def test_more_time_moves_the_clock_only_when_it_is_granted(
     ask(opinion, LATER)
     assert waits(town)["opinion.result"] == ("close", DUE)
     assert waits(town)["opinion.request"] == ("extend", None)
-    assert grant_longer(matter=opinion, on=TODAY, by=OPERATOR) == LATER
+    assert grant_extension(matter=opinion, on=TODAY, by=OPERATOR) == LATER
     assert "opinion.request" not in waits(town)
     assert Opinion.objects.get(pk=opinion.pk).due_on == LATER
 
@@ -73,7 +73,7 @@ def test_a_refusal_has_its_reason_and_changes_nothing(opinion: Opinion) -> None:
     refuse(opinion=opinion, words="请按期办结", on=TODAY, by=OPERATOR)
     assert opinion.requests.get().words == "请按期办结"
     with pytest.raises(StepGone):
-        grant_longer(matter=opinion, on=TODAY, by=OPERATOR)
+        grant_extension(matter=opinion, on=TODAY, by=OPERATOR)
 
 
 def test_only_the_presidium_gives_more_time(town: Township, opinion: Opinion) -> None:

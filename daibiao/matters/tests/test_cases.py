@@ -8,10 +8,10 @@ from typing import Any
 import pytest
 
 from daibiao.demo.builders import OPERATOR, a_township, a_village
-from daibiao.matters.cases import START_DAYS, confirm_by
+from daibiao.matters.cases import START_DAYS, confirmation_deadline
 from daibiao.matters.models import Dispute
 from daibiao.matters.status import Terms
-from daibiao.matters.steps.disputes import OfDispute, state_of_dispute
+from daibiao.matters.steps.disputes import DisputeState, state_of_dispute
 from daibiao.places.models import Township
 from daibiao.places.queries import calendar
 from daibiao.registers.actions import save
@@ -56,7 +56,7 @@ def test_the_court_may_be_asked_for_thirty_days_and_not_one_more(town: Township)
 
 
 def test_nobody_is_urged_to_a_court_that_the_parties_did_not_ask_for(town: Township) -> None:
-    assert confirm_by(an_agreement(town)) == LAST_DAY
+    assert confirmation_deadline(an_agreement(town)) == LAST_DAY
     an_agreement(town, confirmation="applied")
     assert cases(town, LAST_DAY, {}) == []
 
@@ -99,17 +99,17 @@ def test_no_clock_names_the_parties(town: Township) -> None:
 @pytest.mark.parametrize(
     ("fields", "state"),
     [
-        ({}, OfDispute.FOUND),
-        ({"started_on": SETTLED}, OfDispute.OPEN),
-        ({"outcome": "oral"}, OfDispute.AGREED),
-        ({"outcome": "oral", "followed_up_on": SETTLED}, OfDispute.VISITED),
+        ({}, DisputeState.FOUND),
+        ({"started_on": SETTLED}, DisputeState.OPEN),
+        ({"outcome": "oral"}, DisputeState.AGREED),
+        ({"outcome": "oral", "followed_up_on": SETTLED}, DisputeState.VISITED),
         (
             {"outcome": "oral", "followed_up_on": SETTLED, "performed": "broken"},
-            OfDispute.BROKEN,
+            DisputeState.BROKEN,
         ),
     ],
 )
 def test_where_a_dispute_stands_follows_from_its_row(
-    fields: dict[str, Any], state: OfDispute
+    fields: dict[str, Any], state: DisputeState
 ) -> None:
     assert state_of_dispute(Dispute(**fields)) is state

@@ -8,10 +8,10 @@ import pytest
 
 from daibiao.demo.builders import OPERATOR, a_township, some_opinions
 from daibiao.matters.kinds.opinion_words import Result, Route
-from daibiao.matters.merging import NotMerged, merge, part
+from daibiao.matters.merging import NotMerged, merge, unmerge
 from daibiao.matters.models import Opinion
 from daibiao.matters.queries import due
-from daibiao.matters.steps.opinions import OfOpinion, state_of_opinion
+from daibiao.matters.steps.opinions import OpinionState, state_of_opinion
 from daibiao.places.models import Township
 from daibiao.registers.actions import save
 from daibiao.registers.author import Author, NotAllowed
@@ -32,7 +32,7 @@ def write(row: Opinion, **fields: object) -> None:
     save(row=row, township=row.township_id, by=OPERATOR)
 
 
-def state(row: Opinion) -> OfOpinion:
+def state(row: Opinion) -> OpinionState:
     row.refresh_from_db()
     return state_of_opinion(row)
 
@@ -40,10 +40,10 @@ def state(row: Opinion) -> OfOpinion:
 def test_whoever_is_merged_goes_the_way_of_the_main_one(town: Township) -> None:
     main, other = some_opinions(town, 2)
     merge(opinion=other, into=main, on=MARCH, by=OPERATOR)
-    assert state(other) is OfOpinion.MERGED
+    assert state(other) is OpinionState.MERGED
     write(main, handed_over_on=MARCH)
     write(main, result=Result.CLOSED, resulted_on=APRIL, answer="灯换好了")
-    assert state(other) is OfOpinion.RESULTED
+    assert state(other) is OpinionState.RESULTED
     assert (other.resulted_on, other.answer) == (APRIL, "灯换好了")
 
 
@@ -52,7 +52,7 @@ def test_each_of_them_is_told_alone(town: Township) -> None:
     merge(opinion=other, into=main, on=MARCH, by=OPERATOR)
     write(main, handed_over_on=MARCH, result=Result.CLOSED, resulted_on=APRIL)
     write(main, told_on=APRIL)
-    assert (state(main), state(other)) == (OfOpinion.CLOSED, OfOpinion.RESULTED)
+    assert (state(main), state(other)) == (OpinionState.CLOSED, OpinionState.RESULTED)
     assert [task.row for task in due(town, APRIL) if task.kind == "opinion.tell_back"] == [other.pk]
 
 
@@ -91,14 +91,14 @@ def test_an_answer_on_the_spot_is_an_answer_to_one(town: Township) -> None:
     main, other = some_opinions(town, 2)
     merge(opinion=other, into=main, on=MARCH, by=OPERATOR)
     write(main, route=Route.ON_SPOT, result=Result.ANSWERED, resulted_on=MARCH)
-    assert (state(main), state(other)) == (OfOpinion.ANSWERED, OfOpinion.ROUTED)
+    assert (state(main), state(other)) == (OpinionState.ANSWERED, OpinionState.ROUTED)
 
 
 def test_it_can_be_taken_apart_again(town: Township) -> None:
     main, other = some_opinions(town, 2)
     merge(opinion=other, into=main, on=MARCH, by=OPERATOR)
-    part(opinion=other, by=OPERATOR)
-    assert state(other) is OfOpinion.ROUTED
+    unmerge(opinion=other, by=OPERATOR)
+    assert state(other) is OpinionState.ROUTED
 
 
 def test_what_is_not_one_matter_is_refused(town: Township) -> None:

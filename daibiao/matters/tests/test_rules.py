@@ -6,7 +6,7 @@ from datetime import date
 
 import pytest
 
-from daibiao.matters.rules import few_signers, several_matters, signers_needed
+from daibiao.matters.rules import signers_needed, warn_of_few_signers, warn_of_several_matters
 
 TODAY = date(2025, 11, 20)
 
@@ -17,8 +17,8 @@ TODAY = date(2025, 11, 20)
 )
 def test_the_law_says_how_many_sign(kind: str, deputies: int, needed: int) -> None:
     assert signers_needed(kind, deputies) == needed
-    assert few_signers(kind, needed, deputies, TODAY) == ""
-    assert f"不到{needed}位（地方组织法" in few_signers(kind, needed - 1, deputies, TODAY)
+    assert warn_of_few_signers(kind, needed, deputies, TODAY) == ""
+    assert f"不到{needed}位（地方组织法" in warn_of_few_signers(kind, needed - 1, deputies, TODAY)
 
 
 @pytest.mark.parametrize(
@@ -30,7 +30,7 @@ def test_the_law_says_how_many_sign(kind: str, deputies: int, needed: int) -> No
     ],
 )
 def test_a_second_matter_is_noticed(text: str) -> None:
-    assert "一件建议只说一件事" in several_matters("关于修桥的建议", text)
+    assert "一件建议只说一件事" in warn_of_several_matters("关于修桥的建议", text)
 
 
 @pytest.mark.parametrize(
@@ -42,4 +42,4 @@ def test_a_second_matter_is_noticed(text: str) -> None:
     ],
 )
 def test_several_sentences_on_one_matter_are_one(text: str) -> None:
-    assert several_matters("关于修桥的建议", text) == ""
+    assert warn_of_several_matters("关于修桥的建议", text) == ""

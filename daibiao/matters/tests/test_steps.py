@@ -8,23 +8,23 @@ import pytest
 
 from daibiao.catalogue import BY_SLUG
 from daibiao.entries.blanks import blanks_of
-from daibiao.matters.steps import COURSES, step_of
-from daibiao.matters.steps.step import Course, Step
+from daibiao.matters.steps import WORKFLOWS, step_of
+from daibiao.matters.steps.step import Step, Workflow
 
-ALL = [pytest.param(slug, course, id=slug) for slug, course in COURSES.items()]
+ALL = [pytest.param(slug, course, id=slug) for slug, course in WORKFLOWS.items()]
 STEPS = [
     pytest.param(slug, step, id=f"{slug}-{step.verb}")
-    for slug, course in COURSES.items()
+    for slug, course in WORKFLOWS.items()
     for step in course.steps
 ]
 
 
-def states(course: Course) -> set[str]:
+def states(course: Workflow) -> set[str]:
     return set(type(course.begins))
 
 
 @pytest.mark.parametrize(("slug", "course"), ALL)
-def test_every_state_is_reached_from_the_first(slug: str, course: Course) -> None:
+def test_every_state_is_reached_from_the_first(slug: str, course: Workflow) -> None:
     reached, waiting = {course.begins}, [course.begins]
     while waiting:
         state = waiting.pop()
@@ -38,14 +38,14 @@ def test_every_state_is_reached_from_the_first(slug: str, course: Course) -> Non
 
 
 @pytest.mark.parametrize(("slug", "course"), ALL)
-def test_every_state_ends_or_goes_on(slug: str, course: Course) -> None:
+def test_every_state_ends_or_goes_on(slug: str, course: Workflow) -> None:
     goes_on = {state for step in course.steps for state in step.after}
     assert goes_on | course.ends == states(course), slug
     assert not goes_on & course.ends, slug
 
 
 @pytest.mark.parametrize(("slug", "course"), ALL)
-def test_no_two_steps_are_called_alike(slug: str, course: Course) -> None:
+def test_no_two_steps_are_called_alike(slug: str, course: Workflow) -> None:
     assert len({step.verb for step in course.steps}) == len(course.steps)
     assert len({step.name for step in course.steps}) == len(course.steps)
     assert all(step_of(slug, step.verb) is step for step in course.steps)
@@ -79,4 +79,4 @@ def test_an_imported_opinion_without_a_route_may_have_a_result() -> None:
     row = SimpleNamespace(
         merged_into_id=None, route="", result="closed", told_on=None, handed_over_on=None
     )
-    assert COURSES["opinions"].state_of(row).name == "RESULTED"
+    assert WORKFLOWS["opinions"].state_of(row).name == "RESULTED"

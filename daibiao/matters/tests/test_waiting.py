@@ -11,7 +11,7 @@ from daibiao.demo.builders import OPERATOR, a_deputy, a_township
 from daibiao.matters.deadlines import STANDARD
 from daibiao.matters.models import Opinion, Suggestion
 from daibiao.matters.status import Terms
-from daibiao.matters.waiting import CONSULT, FEEDBACK, REVIEW, SCREEN, waits_next
+from daibiao.matters.waiting import CONSULT, FEEDBACK, REVIEW, SCREEN, next_workday_deadline
 from daibiao.places.calendars import fill_known_holidays
 from daibiao.places.models import Township
 from daibiao.places.queries import calendar
@@ -68,9 +68,9 @@ def test_a_reply_waits_for_the_deputys_word_and_no_longer_for_a_talk(town: Towns
     paper = a_paper(town, replied_on=date(2025, 10, 10))
     (task,) = waiting(town, date(2025, 10, 20), LIMITS)
     assert (task.kind, task.ends) == ("suggestion.feedback", date(2025, 10, 23))
-    assert waits_next(paper, LIMITS) == task
+    assert next_workday_deadline(paper, LIMITS) == task
     paper.satisfaction = "satisfied"
-    assert waits_next(paper, LIMITS) is None
+    assert next_workday_deadline(paper, LIMITS) is None
 
 
 def test_only_the_clock_that_is_set_runs(town: Township) -> None:
@@ -86,7 +86,7 @@ def test_an_opinion_waits_until_somebody_says_who_handles_it(town: Township) -> 
     (task,) = waiting(town, date(2025, 10, 20), LIMITS)
     assert (task.kind, task.ends) == ("opinion.screen", date(2025, 10, 22))
     opinion.route = "village"
-    assert waits_next(opinion, LIMITS) is None
+    assert next_workday_deadline(opinion, LIMITS) is None
 
 
 def test_a_paper_is_reviewed_in_time_before_it_is_handed_over(town: Township) -> None:
@@ -94,4 +94,4 @@ def test_a_paper_is_reviewed_in_time_before_it_is_handed_over(town: Township) ->
     paper = a_paper(town, received_on=received, handed_over_on=None)
     (task,) = waiting(town, date(2025, 10, 20), LIMITS)
     assert (task.kind, task.ends) == ("suggestion.review", date(2025, 10, 22))
-    assert waits_next(paper, LIMITS) == task
+    assert next_workday_deadline(paper, LIMITS) == task

@@ -1,4 +1,4 @@
-"""Ways out of the office: each is off until somebody turns it on."""
+"""Outgoing message channels, all disabled by default."""
 
 from __future__ import annotations
 
@@ -28,12 +28,11 @@ class Means(TextChoices):
 
 
 class Channel(models.Model):
-    """`address` and `secret` open the way out: they are shown to nobody and stand in no log.
+    """`address` and `secret` are credentials, and are never displayed or logged.
 
-    `receivers` are addresses or telephones, one a line; a robot speaks to its group.
-    `good_answer` stands in the answer of a gateway that took the message.
-    `must_be_outside` is False only for addresses that were stored before there was that rule, or
-    that the operator has set.
+    `receivers` holds mail addresses or phone numbers, one a line. `good_answer` is the success mark
+    in an SMS gateway's reply. `must_be_outside` is False for addresses that the operator set or
+    that predate the check.
     """
 
     township = models.ForeignKey(Township, verbose_name="乡镇", on_delete=models.PROTECT)
@@ -69,11 +68,11 @@ class Channel(models.Model):
         return [line.strip() for line in self.receivers.splitlines() if line.strip()]
 
     def clean(self) -> None:
-        """What no server could be asked with is said while it is typed. Raises ValidationError."""
-        if wrong := dict(self._wrong()):
+        """Raise ValidationError for a malformed address, secret, sender or receiver."""
+        if wrong := dict(self._find_errors()):
             raise ValidationError(wrong)
 
-    def _wrong(self) -> Iterator[tuple[str, str]]:
+    def _find_errors(self) -> Iterator[tuple[str, str]]:
         is_mail = self.means == Means.MAIL
         if is_mail and not MAIL_SERVER.fullmatch(self.address):
             yield "address", "写邮件服务器和端口，如 smtp.163.com:465。"

@@ -1,4 +1,4 @@
-"""What was told: in the inbox of an account, or out through the office's channels."""
+"""Notices and their deliveries."""
 
 from __future__ import annotations
 
@@ -12,9 +12,9 @@ from daibiao.places.models import Township
 
 
 class Notice(models.Model):
-    """`user` None: told to the office as a whole, through its channels.
+    """A message for one user, or for the office's channels if `user` is None.
 
-    `key` names what is told at most once, e.g. the list of one day.
+    A `key`, such as that of one day's digest, prevents duplicates.
     """
 
     township = models.ForeignKey(Township, verbose_name="乡镇", on_delete=models.PROTECT)
@@ -63,10 +63,7 @@ class State(TextChoices):
 
 
 class Delivery(models.Model):
-    """One notice on its way through one channel; what was not sent says why.
-
-    A text message has a row for each telephone: `receiver` is empty for all other means.
-    """
+    """The state of one notice on one channel; for SMS, of one `receiver`."""
 
     notice = models.ForeignKey(Notice, verbose_name="消息", on_delete=models.CASCADE)
     channel = models.ForeignKey(Channel, verbose_name="渠道", on_delete=models.CASCADE)

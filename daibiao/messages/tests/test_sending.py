@@ -15,7 +15,7 @@ from daibiao.audit.models import Entry
 from daibiao.demo.builders import OPERATOR, a_township
 from daibiao.messages import sending
 from daibiao.messages.actions import keep_channel, send_again, send_out, try_out
-from daibiao.messages.answers import ROBOTS, meaning
+from daibiao.messages.answers import ROBOTS, describe_code
 from daibiao.messages.gateway_reply import is_accepted
 from daibiao.messages.models import Channel, Delivery, Means, Notice, State
 from daibiao.messages.tasks import send_waiting
@@ -136,7 +136,7 @@ def test_a_long_text_counts_for_all_its_parts(town: Township, service: Robots) -
 def test_what_may_have_arrived_is_not_sent_again(
     town: Township, service: Robots, monkeypatch: pytest.MonkeyPatch, noon: Any
 ) -> None:
-    monkeypatch.setattr(sending, "SECONDS", 0.2)
+    monkeypatch.setattr(sending, "TIMEOUT_SECONDS", 0.2)
     service.silent = True
     texts(town, service, "13800000001")
     row = sent(town)
@@ -312,4 +312,4 @@ def test_a_refusal_is_not_recorded_as_sent(town: Township, service: Robots, mark
 
 
 def test_a_robots_rate_limit_is_named() -> None:
-    assert "发得太频繁" in meaning(ROBOTS, 130101)
+    assert "发得太频繁" in describe_code(ROBOTS, 130101)

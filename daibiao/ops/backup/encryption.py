@@ -20,7 +20,7 @@ from daibiao.lib.refusal import Refused
 from daibiao.lib.sealing import CannotOpen, Key
 from daibiao.ops.backup.archive import ENCRYPTED_MAGIC as MAGIC
 from daibiao.ops.backup.archive import NotABackup
-from daibiao.registers.id_keys import look
+from daibiao.registers.id_keys import reload_key_ring
 
 MARK_BYTES = 8
 NONCE_BYTES = 16
@@ -70,7 +70,7 @@ def decrypted(path: Path, code: str = "") -> Iterator[Path]:
     if magic != MAGIC:
         yield path
         return
-    key = typed if typed and typed.mark == mark else look().keys.get(mark)
+    key = typed if typed and typed.mark == mark else reload_key_ring().keys.get(mark)
     if key is None:
         why = "这个恢复码打不开这份备份" if typed else "这份备份是加密的"
         raise NeedsCode(f"{why}，请录入编号为 {mark} 的恢复码单上的8组数字。")

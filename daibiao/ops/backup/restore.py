@@ -39,7 +39,7 @@ from daibiao.ops.tables import (
 from daibiao.people.models import User
 from daibiao.places.models import Township
 from daibiao.registers import search
-from daibiao.registers.id_keys import demand_key
+from daibiao.registers.id_keys import ensure_key
 from daibiao.registers.resealing import sealed_columns
 
 Progress = Callable[[str], None]
@@ -97,7 +97,7 @@ def fill(backup: BackupReader, progress: Progress = lambda _: None) -> None:
         drop_tables()
         state = _tables_of(backup.manifest)
         if not any(sealed_columns(state)):
-            demand_key()  # the migrations that follow seal the numbers of an older backup
+            ensure_key()  # the migrations that follow seal the numbers of an older backup
         there = tables(state)
         empty_all(there)
         for table in there:

@@ -26,7 +26,7 @@ from daibiao.ops.sentences import sentence
 from daibiao.ops.state_files import read_state, write_state
 from daibiao.people.models import User
 from daibiao.registers.author import Author
-from daibiao.registers.id_keys import look
+from daibiao.registers.id_keys import reload_key_ring
 
 STATE_FILE = "second_copy.json"
 LOCK_FILE = "second_copy.lock"
@@ -73,7 +73,7 @@ def off_disk_age() -> int | None:
 
 def lacks_sheet() -> bool:
     """Whether copies are being made that no printed recovery sheet opens."""
-    return bool(load().folder) and not look().is_printed
+    return bool(load().folder) and not reload_key_ring().is_printed
 
 
 def suggested_places() -> list[Path]:
@@ -160,7 +160,7 @@ def _newest_backup() -> Path | None:
 
 
 def _key() -> Key:
-    if (key := look().current) is None:
+    if (key := reload_key_ring().current) is None:
         raise Refused("这台电脑上没有密钥，第二份备份无法加密。请先在“设置 › 恢复码”里录入恢复码。")
     return key
 

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from daibiao.messages.addresses import leads_inside
+from daibiao.messages.addresses import is_internal_address
 from daibiao.messages.models import Channel
 
 
 def problems() -> Iterator[str]:
     for channel in Channel.objects.filter(is_on=True).select_related("township"):
-        if leads_inside(channel.address):
+        if is_internal_address(channel.address):
             yield (
                 f"{channel.township}的消息渠道“{channel}”用的是单位内部的地址。"
                 "确实要用的，请把它写进 DAIBIAO_INNER_CHANNELS；不认识的，请关掉这个渠道。"

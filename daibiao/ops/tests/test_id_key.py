@@ -28,7 +28,7 @@ from daibiao.ops.recovery_sheet import recovery_sheet
 from daibiao.people.models import Person, Role
 from daibiao.places.models import Township
 from daibiao.registers.actions import save, save_new
-from daibiao.registers.id_keys import ring
+from daibiao.registers.id_keys import get_key_ring
 from daibiao.registers.resealing import for_migration
 from daibiao.registers.sealed import CLOSED
 
@@ -102,7 +102,7 @@ def test_elsewhere_all_else_works_and_the_code_opens_the_numbers(
     person = a_person(town)
     assert "还没有打印过" in "".join(problems())
     code = recovery_sheet("青山镇", OPERATOR).blocks[0].text[6:]
-    key = ring().current
+    key = get_key_ring().current
     assert key is not None
     assert written(key.secret).startswith(code.replace("　", " "))
     assert list(problems()) == []

@@ -13,8 +13,8 @@ from django.utils import timezone
 from daibiao.people.kinds.mandates import Level, Person
 from daibiao.places.models import Home, Township, Village
 from daibiao.registers.columns import Column, Kind
-from daibiao.registers.joined import Former, Joined, Writing, several
-from daibiao.registers.linking import put, relink
+from daibiao.registers.joined import FormerMember, JoinedFields, WriteContext, as_list
+from daibiao.registers.linking import relink, save_if_changed
 from daibiao.registers.register import Register, Stage
 from daibiao.registers.standing import Row
 
@@ -98,7 +98,7 @@ def tell_roles(group: Group, _: int) -> dict[str, Any]:
 def of_part(part: GroupPart) -> Callable[[Group], list[Any]]:
     def people_of(group: Group) -> list[Any]:
         roles = [role for role in group.roles.all() if role.part == part]
-        return [Former(role.person) if role.left else role.person for role in roles]
+        return [FormerMember(role.person) if role.left else role.person for role in roles]
 
     return people_of
 
@@ -111,7 +111,7 @@ def area_of(group: Group) -> Any:
     return group.area or list(group.villages.all())
 
 
-def write_roles(group: Group, values: dict[str, Any], writing: Writing) -> None:
+def write_roles(group: Group, values: dict[str, Any], writing: WriteContext) -> None:
     """Each person has one part, the highest; who is no longer named has left."""
     if "area" in values:
         villages = [place for place in values["area"] or () if isinstance(place, Village)]
@@ -121,7 +121,7 @@ def write_roles(group: Group, values: dict[str, Any], writing: Writing) -> None:
     roles = _roles(group)
     wanted: dict[int, tuple[Person, GroupPart]] = {}
     for name, part in PARTS.items():
-        for person in several(values[name]) if name in values else _of_part(roles, part):
+        for person in as_list(values[name]) if name in values else _of_part(roles, part):
             wanted.setdefault(person.pk, (person, part))
     for role in roles:
         kept = wanted.pop(role.person_id, None)
@@ -129,9 +129,11 @@ def write_roles(group: Group, values: dict[str, Any], writing: Writing) -> None:
             role.leave(timezone.localdate())
         else:
             role.part = kept[1]
-        put(role, writing.township, writing.by)
+        save_if_changed(role, writing.township, writing.by)
     for person, part in wanted.values():
-        put(GroupRole(group=group, person=person, part=part), writing.township, writing.by)
+        save_if_changed(
+            GroupRole(group=group, person=person, part=part), writing.township, writing.by
+        )
 
 
 def _roles(group: Any) -> list[GroupRole]:
@@ -156,7 +158,7 @@ REGISTER = Register(
     title="name",
     by_name=True,
     related=("roles",),
-    joined=Joined((*PARTS, "area"), tell_roles, write_roles),
+    joined=JoinedFields((*PARTS, "area"), tell_roles, write_roles),
     stage=Stage.WHO,
     columns=(
         Column(

@@ -12,8 +12,8 @@ from django.utils import timezone
 from daibiao.lib.typed_dates import Timing
 from daibiao.places.models import District, Township, Village
 from daibiao.registers.columns import Column, Kind
-from daibiao.registers.joined import Joined, Writing, by_key
-from daibiao.registers.linking import put
+from daibiao.registers.joined import JoinedFields, WriteContext, by_key
+from daibiao.registers.linking import save_if_changed
 from daibiao.registers.register import Register, Stage
 from daibiao.registers.sealed import SealedText
 from daibiao.registers.standing import Row
@@ -193,16 +193,16 @@ def groups_of(mandate: Mandate) -> list[Any]:
     return [role.group for role in mandate.person.group_roles.all() if not role.left]
 
 
-def write_groups(mandate: Mandate, values: dict[str, Any], writing: Writing) -> None:
+def write_groups(mandate: Mandate, values: dict[str, Any], writing: WriteContext) -> None:
     """The groups of a deputy; one that is no longer named has been left."""
     person, wanted = mandate.person, by_key(values["group"])
     for role in person.group_roles.filter(left=False):
         if wanted.pop(role.group_id, None) is None:
             role.leave(timezone.localdate())
-            put(role, writing.township, writing.by)
+            save_if_changed(role, writing.township, writing.by)
     for group in wanted.values():
         role = person.group_roles.model(group=group, person=person, part="member")
-        put(role, writing.township, writing.by)
+        save_if_changed(role, writing.township, writing.by)
 
 
 REGISTER = Register(
@@ -217,7 +217,7 @@ REGISTER = Register(
     title="person__name",
     by_name=True,
     identity=("person", "level", "started_on"),
-    joined=Joined(("group",), tell_groups, write_groups),
+    joined=JoinedFields(("group",), tell_groups, write_groups),
     stage=Stage.WHO,
     columns=(
         Column(

@@ -9,8 +9,8 @@ from django.db import models
 from django.db.models import Q
 
 from daibiao.registers.columns import Column, Kind
-from daibiao.registers.joined import Joined, Writing, by_key
-from daibiao.registers.linking import put
+from daibiao.registers.joined import JoinedFields, WriteContext, by_key
+from daibiao.registers.linking import save_if_changed
 from daibiao.registers.register import Register, Stage
 from daibiao.registers.standing import Row, Standing
 
@@ -102,20 +102,20 @@ def vacant(district: Any) -> int:
     return max(0, seats - len(sitting))
 
 
-def write_elected(district: District, values: dict[str, Any], writing: Writing) -> None:
+def write_elected(district: District, values: dict[str, Any], writing: WriteContext) -> None:
     """Raises ValidationError for somebody who has no seat in the township's congress."""
     wanted = by_key(values["elected"])
     for seat in _sitting(district):
         if wanted.pop(seat.person_id, None) is None:
             seat.district = None
-            put(seat, writing.township, writing.by)
+            save_if_changed(seat, writing.township, writing.by)
     for person in wanted.values():
         open_ones = person.mandates.filter(ended_on=None, standing=Standing.CONFIRMED)
         seat = open_ones.filter(level="township").last()
         if seat is None:
             raise ValidationError({"elected": f"名册里{person}没有在任的本级代表资格"})
         seat.district = district
-        put(seat, writing.township, writing.by)
+        save_if_changed(seat, writing.township, writing.by)
 
 
 REGISTER = Register(
@@ -127,7 +127,7 @@ REGISTER = Register(
     title="number",
     identity=("term", "number"),
     derive=belongs_to_the_newest_map,
-    joined=Joined(("elected",), tell_elected, write_elected),
+    joined=JoinedFields(("elected",), tell_elected, write_elected),
     stage=Stage.WHO,
     columns=(
         Column(

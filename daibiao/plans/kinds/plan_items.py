@@ -15,7 +15,7 @@ from daibiao.places.models import Home, Township
 from daibiao.registers.columns import Column, Kind, Proof
 from daibiao.registers.register import Register
 from daibiao.registers.standing import Row
-from daibiao.registers.usual import LineTold, Usual
+from daibiao.registers.usual import ImportDefault, ParsedLineView
 
 PRESIDIUM = "主席团"
 
@@ -79,13 +79,13 @@ class PlanItem(Row):
         return re.sub(rf"^{self.year}-0?(\d+)$", r"\1月", self.due)
 
 
-def _done_when_planned(line: LineTold) -> date | None:
+def _done_when_planned(line: ParsedLineView) -> date | None:
     if line.likely("state") != PlanState.DONE:
         return None
     return min(line.last_day("due") or line.until, line.until)
 
 
-def _done_by_its_day(line: LineTold) -> PlanState | None:
+def _done_by_its_day(line: ParsedLineView) -> PlanState | None:
     done = line.last_day("done_on")
     return PlanState.DONE if done and done <= line.until and not line.has("state") else None
 
@@ -101,8 +101,10 @@ REGISTER = Register(
     title="content",
     identity=("year", "due", "content", "place", "participants"),
     usual=(
-        Usual("done_on", _done_when_planned, "写明已完成、没有写完成时间的，按计划时间登记"),
-        Usual("state", _done_by_its_day, "写了完成时间的，按已完成登记"),
+        ImportDefault(
+            "done_on", _done_when_planned, "写明已完成、没有写完成时间的，按计划时间登记"
+        ),
+        ImportDefault("state", _done_by_its_day, "写了完成时间的，按已完成登记"),
     ),
     columns=(
         Column(

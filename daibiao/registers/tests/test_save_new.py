@@ -10,9 +10,9 @@ from django.core.exceptions import ValidationError
 
 from daibiao.audit.models import Entry
 from daibiao.audit.queries import first_broken, head_matches, one_by_one
-from daibiao.registers.actions import BATCH, save_new, values_of
+from daibiao.registers.actions import DELETE_BATCH_SIZE, save_new, values_of
 from daibiao.registers.author import Author, NotAllowed
-from daibiao.registers.inserting import MANY
+from daibiao.registers.inserting import MIN_ROWS_TO_INLINE
 from daibiao.registers.tests.office import OPERATOR, a_town, an_opinion, clerk_of, opinions
 
 
@@ -30,7 +30,7 @@ def test_no_rows_write_nothing_and_ask_nobody(db: None) -> None:
     assert Entry.objects.count() == 0
 
 
-@pytest.mark.parametrize("count", [1, BATCH, BATCH + 1])
+@pytest.mark.parametrize("count", [1, DELETE_BATCH_SIZE, DELETE_BATCH_SIZE + 1])
 def test_every_row_has_its_key_and_its_note(town: Any, count: int) -> None:
     rows = some(town, count)
     save_new(rows=rows, township=town.pk, by=clerk_of(town))
@@ -63,7 +63,9 @@ def test_what_all_rows_have_in_common_is_stored_as_it_is(town: Any) -> None:
         "route": "village",
     }
     opinion_values |= {"speaker": "陈'立新", "phone": "0001234567", "told_on": None, "answer": ""}
-    rows = [an_opinion(town, content=f"第{at}条", **opinion_values) for at in range(MANY)]
+    rows = [
+        an_opinion(town, content=f"第{at}条", **opinion_values) for at in range(MIN_ROWS_TO_INLINE)
+    ]
     save_new(rows=rows, township=town.pk, by=OPERATOR)
     stored = type(rows[0]).objects.order_by("pk")
     assert [*map(values_of, stored)] == [*map(values_of, rows)]

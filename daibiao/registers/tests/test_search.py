@@ -10,8 +10,8 @@ from hypothesis import strategies as st
 from hypothesis.extra.django import TestCase
 
 from daibiao.registers.actions import delete, save, save_new
-from daibiao.registers.search import build, build_if_lost, compare, may_hold, newest
-from daibiao.registers.searched import number_of, searched
+from daibiao.registers.search import build, build_if_lost, compare, find_candidates, find_newest
+from daibiao.registers.searched import indexed_fields, number_of
 from daibiao.registers.tests.office import OPERATOR, a_town, an_opinion, table
 
 WORDS = st.text(st.sampled_from("路灯桥江水aB1， %_'\"*"), min_size=1, max_size=6)
@@ -24,7 +24,7 @@ def town(db: None) -> Any:
 
 def contents_with(town: Any, *words: str, most: int = 10) -> list[str]:
     opinion = table("matters.Opinion")
-    keys = may_hold(opinion, town.pk, words, most)
+    keys = find_candidates(opinion, town.pk, words, most)
     assert keys is not None
     return sorted(opinion.objects.filter(pk__in=keys).values_list("content", flat=True))
 
@@ -66,7 +66,7 @@ def test_a_row_that_is_taken_back_is_found_no_more(town: Any) -> None:
 def test_a_failed_write_leaves_no_trace(town: Any) -> None:
     with pytest.raises(Exception, match="不能为空"):
         written(town, "路灯不亮", "")
-    assert may_hold(table("matters.Opinion"), town.pk, ["路灯"], 10) == []
+    assert find_candidates(table("matters.Opinion"), town.pk, ["路灯"], 10) == []
     assert compare().is_true
 
 
@@ -75,7 +75,9 @@ def test_another_town_and_another_table_are_not_looked_at(town: Any) -> None:
     home = table("places.Home")(township=town, name="路灯之家")
     save(row=home, township=town.pk, by=OPERATOR)
     assert contents_with(town, "路灯") == []
-    assert newest([table("places.Home")], town.pk, ["路灯"], 5) == {table("places.Home"): [home.pk]}
+    assert find_newest([table("places.Home")], town.pk, ["路灯"], 5) == {
+        table("places.Home"): [home.pk]
+    }
 
 
 def test_residents_and_telephones_are_not_in_the_index(town: Any) -> None:
@@ -83,7 +85,7 @@ def test_residents_and_telephones_are_not_in_the_index(town: Any) -> None:
     save(row=row, township=town.pk, by=OPERATOR)
     assert contents_with(town, "金锁") == []
     assert contents_with(town, "13800001234") == []
-    known = {(t._meta.label, name) for t, names in searched().items() for name in names}
+    known = {(t._meta.label, name) for t, names in indexed_fields().items() for name in names}
     assert not known & {
         ("matters.Opinion", "speaker"),
         ("matters.Opinion", "phone"),
@@ -99,14 +101,14 @@ def test_residents_and_telephones_are_not_in_the_index(town: Any) -> None:
 def test_the_newest_rows_come_first_and_no_more_than_asked(town: Any) -> None:
     rows = written(town, "路灯甲", "路灯乙", "路灯丙")
     opinion = table("matters.Opinion")
-    assert newest([opinion], town.pk, ["路灯"], 2) == {opinion: [rows[2].pk, rows[1].pk]}
-    assert len(may_hold(opinion, town.pk, ["路灯"], 2) or []) == 2
+    assert find_newest([opinion], town.pk, ["路灯"], 2) == {opinion: [rows[2].pk, rows[1].pk]}
+    assert len(find_candidates(opinion, town.pk, ["路灯"], 2) or []) == 2
 
 
 def test_words_without_a_character_are_no_question(town: Any) -> None:
     opinion = table("matters.Opinion")
-    assert may_hold(opinion, town.pk, ["，"], 5) is None
-    assert newest([opinion], town.pk, ["，"], 5) == {opinion: []}
+    assert find_candidates(opinion, town.pk, ["，"], 5) is None
+    assert find_newest([opinion], town.pk, ["，"], 5) == {opinion: []}
 
 
 def test_rows_from_before_the_index_are_put_into_it(town: Any) -> None:
@@ -127,7 +129,7 @@ def test_a_row_cut_off_by_hand_is_noticed(town: Any) -> None:
 
 
 def test_every_table_has_a_number_of_its_own() -> None:
-    assert len({number_of(model) for model in searched()}) == len(searched())
+    assert len({number_of(model) for model in indexed_fields()}) == len(indexed_fields())
 
 
 class Recall(TestCase):
@@ -142,5 +144,5 @@ class Recall(TestCase):
         contents = [f"{number}。{text}。" for number, text in enumerate(texts)]
         written(town, *contents)
         true = sorted(text for text in contents if word.lower() in text.lower())
-        keys = may_hold(table("matters.Opinion"), town.pk, [word], 100)
+        keys = find_candidates(table("matters.Opinion"), town.pk, [word], 100)
         assert keys is None or set(true) <= set(contents_with(town, word, most=100))

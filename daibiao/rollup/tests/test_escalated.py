@@ -17,7 +17,7 @@ from daibiao.demo.builders import (
     some_opinions,
 )
 from daibiao.matters.models import Opinion
-from daibiao.matters.reworking import handle_anew
+from daibiao.matters.reworking import reopen_opinion
 from daibiao.messages.queries import inbox
 from daibiao.people.models import Identity, Role
 from daibiao.people.queries import author_of
@@ -82,7 +82,7 @@ def test_a_reopened_matter_is_on_the_sheet_with_the_objection(town: Township) ->
     first, second = Opinion.objects.filter(route="county")
     for opinion in (first, second):
         answer(opinion=opinion, reply=REPLY, by=OPERATOR)
-    handle_anew(opinion=first, why="等不到明年13912345678", on=date(2025, 12, 2), by=OPERATOR)
+    reopen_opinion(opinion=first, why="等不到明年13912345678", on=date(2025, 12, 2), by=OPERATOR)
     book = openpyxl.load_workbook(BytesIO(sheet_for(a_taken_file(town))))
     [row] = [row for row in book.active.rows if str(row[0].value).isdecimal()]
     *_, result, day, words, objection = row

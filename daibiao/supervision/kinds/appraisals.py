@@ -10,7 +10,7 @@ from daibiao.registers.columns import Column, Kind
 from daibiao.registers.register import Register
 from daibiao.registers.rules import Sum
 from daibiao.registers.standing import Row
-from daibiao.registers.usual import LineTold, Usual
+from daibiao.registers.usual import ImportDefault, ParsedLineView
 
 _GRADES = (
     *("satisfied", "basically", "dissatisfied"),
@@ -53,7 +53,7 @@ class Appraisal(Row):
         return f"{self.held_on} {self.unit}"
 
 
-def _valid(line: LineTold) -> int | None:
+def _valid(line: ParsedLineView) -> int | None:
     returned, void = line.value("returned"), line.value("void_ballots")
     votes = sum(line.value(grade) or 0 for grade in _GRADES)
     if returned is None:
@@ -75,7 +75,7 @@ REGISTER = Register(
     by_name=True,
     identity=("held_on", "unit"),
     usual=(
-        Usual(
+        ImportDefault(
             "valid", _valid, "没有写有效票的，按收回票减去无效票登记，也没有收回票的按各项票数之和"
         ),
     ),

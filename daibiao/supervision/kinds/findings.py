@@ -12,7 +12,7 @@ from daibiao.places.models import Township
 from daibiao.registers.columns import Column, Kind, Proof
 from daibiao.registers.register import Register
 from daibiao.registers.standing import Row
-from daibiao.registers.usual import LineTold, Usual
+from daibiao.registers.usual import ImportDefault, ParsedLineView
 
 
 class FindingState(TextChoices):
@@ -45,7 +45,7 @@ class Finding(Row):
         return self.problem
 
 
-def _mended_in_time(line: LineTold) -> date | None:
+def _mended_in_time(line: ParsedLineView) -> date | None:
     """改了 in a table without a column for the day."""
     if line.has("closed_on") or line.likely("state") != FindingState.DONE:
         return None
@@ -62,7 +62,11 @@ REGISTER = Register(
     day="found_on",
     title="problem",
     identity=("found_on", "problem", "campaign"),
-    usual=(Usual("closed_on", _mended_in_time, "写明已整改、没有销号时间一栏的，按整改时限登记"),),
+    usual=(
+        ImportDefault(
+            "closed_on", _mended_in_time, "写明已整改、没有销号时间一栏的，按整改时限登记"
+        ),
+    ),
     columns=(
         Column(
             field="found_on", heading="查摆时间", kind=Kind.DATE, also=("查找时间",), required=True

@@ -9,8 +9,8 @@ from daibiao.events.columns import CAMPAIGN, HOURS, INDUSTRY, REMARK
 from daibiao.events.models import Event
 from daibiao.lib.typed_dates import Timing
 from daibiao.registers.columns import Column, Kind
-from daibiao.registers.register import Register, SecondBook, Stage
-from daibiao.registers.usual import LineTold, Usual
+from daibiao.registers.register import GeneralRegister, Register, Stage
+from daibiao.registers.usual import ImportDefault, ParsedLineView
 from daibiao.supervision.areas import Area
 
 
@@ -46,13 +46,13 @@ class Inspection(models.Model):
         return str(self.event)
 
 
-def _by_its_title(line: LineTold) -> str:
+def _by_its_title(line: ParsedLineView) -> str:
     """关于养老服务的调研 is a study, 调研山楂产业发展 too; else it is what the book is kept for."""
     named = line.names(InspectionKind, "event__title")
     return named or line.speaks_of(InspectionKind, "event__title") or InspectionKind.TOUR
 
 
-def _by_its_place(line: LineTold) -> str | None:
+def _by_its_place(line: ParsedLineView) -> str | None:
     """灌渠 under 视察点 is what they looked at, where no column says more."""
     return None if line.has("event__title") else line.words("event__place") or None
 
@@ -73,7 +73,7 @@ REGISTER = Register(
     happening="inspection",
     stage=Stage.HAPPENING,
     roll=(("deputies", "present"),),
-    second=SecondBook(
+    second=GeneralRegister(
         slug="activities",
         kind="inspection",
         numbers=(("deputies", "present"), ("opinions", "opinions")),
@@ -89,8 +89,8 @@ REGISTER = Register(
     leans_on="homes",
     planned=("视察", "调研", "执法检查"),
     usual=(
-        Usual("event__title", _by_its_place, "没有写视察内容的，按视察地点登记"),
-        Usual("kind", _by_its_title, "没有写方式的，按内容认定，内容里没有的按视察登记"),
+        ImportDefault("event__title", _by_its_place, "没有写视察内容的，按视察地点登记"),
+        ImportDefault("kind", _by_its_title, "没有写方式的，按内容认定，内容里没有的按视察登记"),
     ),
     columns=(
         Column(

@@ -15,7 +15,7 @@ from daibiao.registers.columns import Column, Kind, Proof
 from daibiao.registers.register import Register
 from daibiao.registers.rules import Check, Level
 from daibiao.registers.standing import Row
-from daibiao.registers.usual import LineTold, Usual
+from daibiao.registers.usual import ImportDefault, ParsedLineView
 
 _WHOLE = 100  # per cent
 
@@ -86,13 +86,13 @@ class LivelihoodProject(Row):
         self.opinion = (opinions.filter(pk=cited[1]).first() or self.opinion) if cited else None
 
 
-def _finished_by_now(line: LineTold) -> date | None:
+def _finished_by_now(line: ParsedLineView) -> date | None:
     """已完成 in a table that has no column for the day."""
     done = line.value("progress") == _WHOLE and not line.has("completed_on")
     return line.until if done else None
 
 
-def _in_hand(line: LineTold) -> bool | None:
+def _in_hand(line: ParsedLineView) -> bool | None:
     """Of a table that only tells how the projects go on: they have been chosen before."""
     voted = line.has("candidate") or line.has("chosen")
     goes_on = any(map(line.has, ("progress", "completed_on")))
@@ -114,7 +114,7 @@ _ONLY_COLLECTED = re.compile(
 )
 
 
-def _stage(line: LineTold) -> str:
+def _stage(line: ParsedLineView) -> str:
     """How far 到哪一步：候选，没票决上 says that a project came."""
     for text in (cell.partition("：")[2] for cell in line.beside):
         if _ONLY_COLLECTED.match(text):
@@ -126,22 +126,22 @@ def _stage(line: LineTold) -> str:
     return ""
 
 
-def _said_to_stand(line: LineTold) -> bool | None:
+def _said_to_stand(line: ParsedLineView) -> bool | None:
     stage = _stage(line)
     return stage != "collected" if stage else None
 
 
-def _said_to_be_chosen(line: LineTold) -> bool | None:
+def _said_to_be_chosen(line: ParsedLineView) -> bool | None:
     stage = _stage(line)
     return stage == "chosen" if stage else None
 
 
-def _voted_on(line: LineTold) -> bool | None:
+def _voted_on(line: ParsedLineView) -> bool | None:
     """Whoever got votes was a candidate, chosen or not."""
     return True if line.value("votes") else None
 
 
-def _was_chosen(told: LineTold) -> bool | None:
+def _was_chosen(told: ParsedLineView) -> bool | None:
     return True if told.value("chosen") else None
 
 
@@ -166,13 +166,13 @@ REGISTER = Register(
     ),
     of_its_year=True,
     usual=(
-        Usual("chosen", _said_to_be_chosen, "是否票决确定，按写明的进展登记"),
-        Usual("candidate", _said_to_stand, "是否候选，按写明的进展登记"),
-        Usual("candidate", _was_chosen, "票决确定的项目，按列为候选登记"),
-        Usual("candidate", _voted_on, "写了得票数的，按列为候选登记"),
-        Usual("chosen", _in_hand, "实施进展表里的项目，按票决确定登记"),
-        Usual("candidate", _in_hand, "实施进展表里的项目，按列为候选登记"),
-        Usual("completed_on", _finished_by_now, "写明已完工、没有写哪一天的，按截止日登记"),
+        ImportDefault("chosen", _said_to_be_chosen, "是否票决确定，按写明的进展登记"),
+        ImportDefault("candidate", _said_to_stand, "是否候选，按写明的进展登记"),
+        ImportDefault("candidate", _was_chosen, "票决确定的项目，按列为候选登记"),
+        ImportDefault("candidate", _voted_on, "写了得票数的，按列为候选登记"),
+        ImportDefault("chosen", _in_hand, "实施进展表里的项目，按票决确定登记"),
+        ImportDefault("candidate", _in_hand, "实施进展表里的项目，按列为候选登记"),
+        ImportDefault("completed_on", _finished_by_now, "写明已完工、没有写哪一天的，按截止日登记"),
     ),
     columns=(
         Column(

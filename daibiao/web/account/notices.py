@@ -7,7 +7,7 @@ from django.shortcuts import redirect, render
 from django.views.decorators.http import require_http_methods
 
 from daibiao.messages.actions import mark_read
-from daibiao.messages.queries import SHOWN, inbox, unread
+from daibiao.messages.queries import MAX_DELIVERIES, inbox, unread
 from daibiao.web.account.visitor import holder_of, surroundings
 
 
@@ -20,7 +20,7 @@ def notices(request: HttpRequest) -> HttpResponse:
         return redirect("notices")
     context = {
         **surroundings(request),
-        "notices": inbox(holder)[:SHOWN],
+        "notices": inbox(holder)[:MAX_DELIVERIES],
         "unread": unread(holder),
     }
     return render(request, "web/account/notices.html", context)

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from daibiao.figures.count import Value
 from daibiao.lib.periods import Period
-from daibiao.lib.sheets.table import Cell, Look, SheetColumn, SheetRow, SheetTable
+from daibiao.lib.sheets.table import Cell, CellFormat, SheetColumn, SheetRow, SheetTable
 from daibiao.places.models import County
 from daibiao.rollup.table import CountyTable
 from daibiao.web.subjects import subject_of
@@ -26,9 +26,12 @@ def sheet_of(county: County, period: Period, table: CountyTable) -> SheetTable:
             SheetColumn(heading="内容", width=14),
             SheetColumn(heading="名称", width=24),
             SheetColumn(heading="单位", width=6),
-            *(SheetColumn(heading=str(town), look=Look.NUMBER, width=9) for town, _ in table.rows),
-            SheetColumn(heading="全县", look=Look.NUMBER, width=10),
-            SheetColumn(heading="已报乡镇", look=Look.NUMBER, width=8),
+            *(
+                SheetColumn(heading=str(town), look=CellFormat.NUMBER, width=9)
+                for town, _ in table.rows
+            ),
+            SheetColumn(heading="全县", look=CellFormat.NUMBER, width=10),
+            SheetColumn(heading="已报乡镇", look=CellFormat.NUMBER, width=8),
             SheetColumn(heading="怎么数", width=48),
         ),
         rows=_lines(table),

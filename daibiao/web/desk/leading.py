@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from django.urls import NoReverseMatch, reverse
 
-from daibiao.registers.due import Act, Due
+from daibiao.registers.due import ActionPage, Due
 
 
 def address_of(due: Due) -> str:
@@ -17,7 +17,7 @@ def address_of(due: Due) -> str:
     return address(due.address_of, due.register, row) + (f"?at={due.blank}" if due.blank else "")
 
 
-def address(act: Act, register: str, row: str) -> str:
+def address(act: ActionPage, register: str, row: str) -> str:
     """The page where it is done; the book itself where there is no such page."""
     try:
         return reverse(act.value, args=[register, row] if row else [register])

@@ -102,9 +102,9 @@ class HandsForm(StepForm):
         )
         self.order_fields(["lead", "assisting"])
 
-    def hands(self) -> handling.Hands:
+    def hands(self) -> handling.Assignment:
         typed = self.cleaned_data
-        return handling.Hands(lead=typed["lead"], assisting=typed["assisting"])
+        return handling.Assignment(lead=typed["lead"], assisting=typed["assisting"])
 
 
 class HandOverForm(HandsForm):
@@ -118,7 +118,7 @@ class HandOverForm(HandsForm):
 
     def act(self, by: Author) -> object:
         typed = self.cleaned_data
-        return handling.give_to_units(
+        return handling.assign_units(
             paper=self.here.paper,
             hands=self.hands(),
             on=typed["on"],

@@ -15,7 +15,7 @@ from daibiao.matters.deadlines import REPLY_MONTHS, reply_due
 from daibiao.matters.kinds.suggestions import ResultClass
 from daibiao.matters.models import Suggestion
 from daibiao.matters.papers import assisting_units
-from daibiao.matters.steps.suggestions import OfSuggestion, state_of_suggestion
+from daibiao.matters.steps.suggestions import SuggestionState, state_of_suggestion
 from daibiao.places.limits import limits_of
 from daibiao.registers.due import Limits
 from daibiao.web.wording import chinese_day
@@ -225,12 +225,12 @@ LETTERS: dict[str, tuple[str, Write]] = {
 IN_HAND = ("hand-over", "urge", "reply")
 ANSWERED = ("reply", "feedback")
 NEEDED = {
-    OfSuggestion.HANDLED: IN_HAND,
-    OfSuggestion.ASKED: IN_HAND,
-    OfSuggestion.REPLIED: ANSWERED,
-    OfSuggestion.RATED: ("reply",),
-    OfSuggestion.DISSATISFIED: ANSWERED,
-    OfSuggestion.STILL: ANSWERED,
-    OfSuggestion.AGAIN: ("again", "urge", "reply"),
-    OfSuggestion.CONCLUDED: ("reply",),
+    SuggestionState.HANDLED: IN_HAND,
+    SuggestionState.ASKED: IN_HAND,
+    SuggestionState.REPLIED: ANSWERED,
+    SuggestionState.RATED: ("reply",),
+    SuggestionState.DISSATISFIED: ANSWERED,
+    SuggestionState.STILL: ANSWERED,
+    SuggestionState.AGAIN: ("again", "urge", "reply"),
+    SuggestionState.CONCLUDED: ("reply",),
 }

@@ -11,10 +11,10 @@ from django import forms
 from daibiao.entries.known import Known
 from daibiao.lib.typed_dates import Timing
 from daibiao.matters import asking_back
-from daibiao.matters.handling import Asked
+from daibiao.matters.handling import RequestDetails
 from daibiao.matters.kinds.handlings import Wish
 from daibiao.matters.models import Opinion
-from daibiao.matters.papers import asked_about
+from daibiao.matters.papers import open_opinion_requests
 from daibiao.people.models import HandlingUnit
 from daibiao.registers.author import Author
 from daibiao.web.days import DayField, set_start
@@ -61,8 +61,8 @@ class ReturnForm(OpinionForm):
         unit = here.unit or here.opinion.unit
         if unit is None:
             raise forms.ValidationError("这条意见没有写明办理单位，请先登记办理单位。")
-        asked = Asked(reason=typed["reason"], on=typed["on"], until=typed.get("until"))
-        return asking_back.ask_back(opinion=here.opinion, unit=unit, asked=asked, by=by)
+        asked = RequestDetails(reason=typed["reason"], on=typed["on"], until=typed.get("until"))
+        return asking_back.submit_request(opinion=here.opinion, unit=unit, asked=asked, by=by)
 
 
 class LongerForm(ReturnForm):
@@ -79,7 +79,7 @@ class ExtendForm(OpinionForm):
 
     def __init__(self, *given: Any, here: HeldOpinion, **more: Any) -> None:
         super().__init__(*given, here=here, **more)
-        asked = asked_about(here.opinion).filter(wish=Wish.LONGER).last()
+        asked = open_opinion_requests(here.opinion).filter(wish=Wish.LONGER).last()
         self.fields["until"].initial = asked.until if asked else None
 
     def act(self, by: Author) -> object:

@@ -32,10 +32,10 @@ class RateForm(StepForm):
 
     def act(self, by: Author) -> object:
         cells = self.cleaned_data
-        marks = answering.Marks(
+        marks = answering.ReplyRating(
             result=cells["result"], attitude=cells["attitude"], reason=cells["reason"]
         )
-        return answering.rate(paper=self.here.paper, marks=marks, on=cells["on"], by=by)
+        return answering.rate_reply(paper=self.here.paper, marks=marks, on=cells["on"], by=by)
 
 
 class AgainForm(StepForm):

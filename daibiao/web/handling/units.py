@@ -17,7 +17,7 @@ from daibiao.web.handling.forms import StepContext, StepForm
 MET = "同代表当面沟通、听取意见的日子（代表法第五十一条第二款）"
 LINES = forms.Textarea(attrs={"rows": 3})
 LETTER = forms.Textarea(attrs={"rows": 8})
-PROMISING = {str(word) for word in answering.PROMISING}
+PROMISING = {str(word) for word in answering.CLASSES_WITH_COMMITMENT}
 # the beginnings of a letter; what stands in 【】 is for the unit to write
 PATTERNS: dict[str, str] = {
     "A": "您反映的问题已解决。我单位于【日期】【采取的措施】，目前【办理结果】。",
@@ -49,8 +49,10 @@ class ReturnForm(StepForm):
 
     def act(self, by: Author) -> object:
         here, typed = self.here, self.cleaned_data
-        asked = handling.Asked(reason=typed["reason"], on=typed["on"], until=typed.get("until"))
-        return handling.ask(paper=here.paper, unit=here.unit, asked=asked, by=by)
+        asked = handling.RequestDetails(
+            reason=typed["reason"], on=typed["on"], until=typed.get("until")
+        )
+        return handling.submit_unit_request(paper=here.paper, unit=here.unit, asked=asked, by=by)
 
 
 class LongerForm(ReturnForm):
@@ -86,7 +88,7 @@ class AssistForm(StepForm):
 
     def act(self, by: Author) -> object:
         here, typed = self.here, self.cleaned_data
-        return answering.assist(
+        return answering.record_assisting_reply(
             paper=here.paper,
             unit=here.unit or self.units[typed["unit"]],
             on=typed["on"],
@@ -162,4 +164,4 @@ class ReplyForm(StepForm):
             obstacle=typed["obstacle"],
         )
         here = self.here
-        return answering.reply(paper=here.paper, unit=here.unit, reply=letter, by=by)
+        return answering.record_reply(paper=here.paper, unit=here.unit, reply=letter, by=by)

@@ -14,7 +14,7 @@ from daibiao.entries.roll_call import NoLeaveNow, ask_leave
 from daibiao.entries.upcoming import upcoming_for
 from daibiao.events.actions import Mark
 from daibiao.events.models import Event, Presence
-from daibiao.matters.papers import heard_by, papers_for
+from daibiao.matters.papers import opinions_of_deputy, suggestions_for_deputy
 from daibiao.messages.queries import unread
 from daibiao.web.phone.access import Seat, seat_of
 from daibiao.web.phone.me import counts_of, year_of
@@ -40,10 +40,10 @@ MAX_HEARD = 10
 def home(request: HttpRequest) -> HttpResponse:
     seat = seat_of(request)
     ahead = upcoming_for(seat.person, seat.today)
-    lines = [line_of(seat, paper) for paper in papers_for(seat.person, seat.today)]
+    lines = [line_of(seat, paper) for paper in suggestions_for_deputy(seat.person, seat.today)]
     asked = asked_of(seat, lines)
     own = [line for line in lines if line not in asked]  # led, or signed with its first deputy
-    heard = list(heard_by(seat.person))
+    heard = list(opinions_of_deputy(seat.person))
     words = [word_of(seat, opinion) for opinion in heard]
     letters = [word for word in words if word.is_mine]
     waiting = [line for line in own if line.verb]

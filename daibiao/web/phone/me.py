@@ -21,9 +21,9 @@ from daibiao.households.models import Visit
 from daibiao.jottings.correcting import own_entries
 from daibiao.lib.periods import Period
 from daibiao.matters.models import Opinion
-from daibiao.matters.papers import heard_by
+from daibiao.matters.papers import opinions_of_deputy
 from daibiao.people.logins import open_logins
-from daibiao.registers.due import short
+from daibiao.registers.due import shorten
 from daibiao.web.kept import sent_or_typed
 from daibiao.web.phone.access import Seat, seat_of
 from daibiao.web.phone.words import word_of
@@ -85,7 +85,7 @@ def _visits(deeds: Iterable[Deed]) -> tuple[Deed, ...]:
 
 def _visited(row: Visit) -> str:
     whose = f"{row.village or ''}{row.head}" or "未写户主"
-    return f"{whose}：{short(row.matter, 30)}" if row.matter else whose
+    return f"{whose}：{shorten(row.matter, 30)}" if row.matter else whose
 
 
 def _heard(seat: Seat, heard: Iterable[Opinion], dossier: Dossier) -> tuple[Deed, ...]:
@@ -95,7 +95,7 @@ def _heard(seat: Seat, heard: Iterable[Opinion], dossier: Dossier) -> tuple[Deed
         Deed(
             day=row.received_on,
             kind=word_of(seat, row).status.state,
-            title=short(row.content),
+            title=shorten(row.content),
             register="opinions",
             row=row.pk,
         )
@@ -108,7 +108,7 @@ def facts(request: HttpRequest) -> HttpResponse:
     """Everything that the books hold of this year, with what was answered to objections."""
     seat = seat_of(request)
     dossier = year_of(seat)
-    counts = counts_of(seat, dossier, heard_by(seat.person))
+    counts = counts_of(seat, dossier, opinions_of_deputy(seat.person))
     if chosen := next((counted for counted in counts if counted.of == request.GET.get("of")), None):
         return render(request, "phone/counted.html", {"seat": seat, "counted": chosen})
     named = {

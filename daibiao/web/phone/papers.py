@@ -15,14 +15,18 @@ from django.urls import reverse
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from daibiao.entries.known import Known
-from daibiao.matters.drafting import cosign_oneself, draft
+from daibiao.matters.drafting import save_draft, toggle_signature
 from daibiao.matters.kinds.opinion_words import Topic
 from daibiao.matters.models import Opinion, Suggestion
-from daibiao.matters.papers import heard_by, papers_for, turns_of
-from daibiao.matters.rules import several_matters
+from daibiao.matters.papers import load_rounds, opinions_of_deputy, suggestions_for_deputy
+from daibiao.matters.rules import warn_of_several_matters
 from daibiao.matters.status import status_of
 from daibiao.matters.steps.step import StepGone
-from daibiao.matters.steps.suggestions import UNCONTENT, OfSuggestion, state_of_suggestion
+from daibiao.matters.steps.suggestions import (
+    DISSATISFIED_STATES,
+    SuggestionState,
+    state_of_suggestion,
+)
 from daibiao.registers.standing import Standing
 from daibiao.registers.status import Status
 from daibiao.web.handling.forms import StepContext
@@ -35,9 +39,9 @@ from daibiao.web.phone.words import word_of
 SENT = 422
 SHOWN = 10  # words of residents; the earlier ones are folded
 # what the first deputy does alone: the step, and at which states it is asked for
-OWN: Mapping[str, tuple[OfSuggestion, ...]] = {
-    "submit": (OfSuggestion.DRAFT,),
-    "rate": (OfSuggestion.REPLIED, OfSuggestion.RATED, *UNCONTENT),
+OWN: Mapping[str, tuple[SuggestionState, ...]] = {
+    "submit": (SuggestionState.DRAFT,),
+    "rate": (SuggestionState.REPLIED, SuggestionState.RATED, *DISSATISFIED_STATES),
 }
 WORDS = {"submit": "签名提出", "rate": "评价答复"}
 DONE = {"submit": "建议已提出。", "rate": "评价已提交。"}
@@ -49,7 +53,7 @@ WAITS = {"submit": "草稿，等您签名提出", "rate": "已有答复，请您
 @dataclass(frozen=True)
 class PaperLine:
     paper: Suggestion
-    state: OfSuggestion
+    state: SuggestionState
     verb: str  # what waits for this deputy; empty: nothing
     words: str  # where it stands, as it is said to them
     status: Status
@@ -57,7 +61,7 @@ class PaperLine:
 
 def line_of(seat: Seat, paper: Suggestion) -> PaperLine:
     state, is_mine = state_of_suggestion(paper), paper.lead_id == seat.person.pk
-    waits = {OfSuggestion.DRAFT: "submit", OfSuggestion.REPLIED: "rate"}
+    waits = {SuggestionState.DRAFT: "submit", SuggestionState.REPLIED: "rate"}
     verb = waits.get(state, "") if is_mine else ""
     status = status_of(paper, seat.terms)
     words = "，".join(filter(None, (WAITS.get(verb, status.state), status.time_left)))
@@ -66,7 +70,7 @@ def line_of(seat: Seat, paper: Suggestion) -> PaperLine:
 
 def asked_of(seat: Seat, lines: Iterable[PaperLine]) -> list[PaperLine]:
     """Drafts of other deputies that this one may still sign with them."""
-    drafts = [line for line in lines if line.state is OfSuggestion.DRAFT]
+    drafts = [line for line in lines if line.state is SuggestionState.DRAFT]
     others = [line for line in drafts if line.paper.lead_id != seat.person.pk]
     signed = set(seat.person.cosponsored.values_list("pk", flat=True)) if others else set()
     return [line for line in others if line.paper.pk not in signed]
@@ -86,9 +90,9 @@ def _topic_clues(seat: Seat) -> list[tuple[str, int]]:
 @require_safe
 def papers(request: HttpRequest) -> HttpResponse:
     seat = seat_of(request)
-    lines = [line_of(seat, paper) for paper in papers_for(seat.person, seat.today)]
+    lines = [line_of(seat, paper) for paper in suggestions_for_deputy(seat.person, seat.today)]
     others = asked_of(seat, lines)
-    heard = [word_of(seat, opinion) for opinion in heard_by(seat.person)]
+    heard = [word_of(seat, opinion) for opinion in opinions_of_deputy(seat.person)]
     context = {
         "seat": seat,
         "here": seat,
@@ -113,7 +117,7 @@ def write(request: HttpRequest, pk: int | None = None) -> HttpResponse:
             raise Http404
     form = DraftForm(sent_or_typed(request), instance=row)
     if request.method == "POST" and form.is_valid():
-        paper = draft(paper=form.instance, on=seat.today, by=seat.author)
+        paper = save_draft(paper=form.instance, on=seat.today, by=seat.author)
         messages.success(request, "草稿已记下。看一遍，签名以后才算提出。")
         return redirect(f"{reverse('my-paper', args=[paper.pk])}?written={pk or 'new'}")
     status = SENT if request.method == "POST" else 200
@@ -127,7 +131,7 @@ def kept_as(seat: Seat, which: int | str) -> str:
 
 
 def may_change(seat: Seat, row: Suggestion) -> bool:
-    is_draft = state_of_suggestion(row) is OfSuggestion.DRAFT
+    is_draft = state_of_suggestion(row) is SuggestionState.DRAFT
     return is_draft and row.lead_id == seat.person.pk and not row.cosponsors.exists()
 
 
@@ -138,7 +142,7 @@ def may_be_signed(seat: Seat, row: Suggestion) -> bool:
 
 def paper_of(seat: Seat, pk: int) -> Suggestion:
     """Raises Http404 for one that is not theirs to see."""
-    return get_object_or_404(papers_for(seat.person, seat.today), pk=pk)
+    return get_object_or_404(suggestions_for_deputy(seat.person, seat.today), pk=pk)
 
 
 @require_safe
@@ -148,7 +152,7 @@ def paper(request: HttpRequest, pk: int) -> HttpResponse:
     line, is_mine = line_of(seat, paper), paper.lead_id == seat.person.pk
     state = line.state
     names = list(paper.cosponsors.all())
-    is_open = state is OfSuggestion.DRAFT and may_be_signed(seat, paper)
+    is_open = state is SuggestionState.DRAFT and may_be_signed(seat, paper)
     written = request.GET.get("written", "")
     context = {
         "seat": seat,
@@ -162,10 +166,10 @@ def paper(request: HttpRequest, pk: int) -> HttpResponse:
         "may_cosign": is_open and not is_mine,
         "others_may_sign": is_open and is_mine,
         "has_signed": seat.person in names,
-        "turns": turns_of(paper),
+        "turns": load_rounds(paper),
         "written": kept_as(seat, written) if written else "",
-        "warning": several_matters(paper.title, paper.content)
-        if state is OfSuggestion.DRAFT
+        "warning": warn_of_several_matters(paper.title, paper.content)
+        if state is SuggestionState.DRAFT
         else "",
     }
     return render(request, "phone/paper.html", context)
@@ -176,7 +180,7 @@ def cosign(request: HttpRequest, pk: int) -> HttpResponse:
     seat = seat_of(request)
     paper = paper_of(seat, pk)
     try:
-        signed = cosign_oneself(paper=paper, person=seat.person, on=seat.today, by=seat.author)
+        signed = toggle_signature(paper=paper, person=seat.person, on=seat.today, by=seat.author)
     except ValidationError as error:
         messages.error(request, error.messages[0])
     except StepGone as error:
@@ -207,7 +211,11 @@ def step(request: HttpRequest, pk: int, verb: str) -> HttpResponse:
         messages.error(request, str(error))
         return back
     context = {"seat": seat, "here": seat, "paper": paper, "name": WORDS[verb], "form": form}
-    context |= {"answered": verb == "rate", "turns": turns_of(paper)[-1:], "button": BUTTONS[verb]}
+    context |= {
+        "answered": verb == "rate",
+        "turns": load_rounds(paper)[-1:],
+        "button": BUTTONS[verb],
+    }
     context["others_until"] = paper.cosign_until if may_be_signed(seat, paper) else None
     status = SENT if request.method == "POST" else 200
     return render(request, "phone/step.html", context, status=status)

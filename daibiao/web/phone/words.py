@@ -14,7 +14,7 @@ from daibiao.files.queries import files_of
 from daibiao.lib.refusal import Refused
 from daibiao.matters.letters import answer_letter, pass_letter_on
 from daibiao.matters.models import Opinion
-from daibiao.matters.papers import heard_by
+from daibiao.matters.papers import opinions_of_deputy
 from daibiao.matters.status import status_of
 from daibiao.registers.status import Party, Status
 from daibiao.web.attached import with_file
@@ -40,7 +40,7 @@ def word_of(seat: Seat, opinion: Opinion) -> HeardOpinion:
 def word(request: HttpRequest, pk: int) -> HttpResponse:
     """Raises Http404 for what another deputy handed on."""
     seat = seat_of(request)
-    opinion = get_object_or_404(heard_by(seat.person), pk=pk)
+    opinion = get_object_or_404(opinions_of_deputy(seat.person), pk=pk)
     answer = request.POST.get("answer", "").replace("\0", "").strip()
     if request.method == "POST":
         try:
@@ -67,6 +67,6 @@ def word(request: HttpRequest, pk: int) -> HttpResponse:
 def file(request: HttpRequest, pk: int, file: int) -> HttpResponse:
     """Raises Http404 for a file of anything else."""
     seat = seat_of(request)
-    opinion = get_object_or_404(heard_by(seat.person), pk=pk)
+    opinion = get_object_or_404(opinions_of_deputy(seat.person), pk=pk)
     of_it = Attachment.objects.filter(table=opinion._meta.label, row=opinion.pk)
     return with_file(request, get_object_or_404(of_it, pk=file))

@@ -10,26 +10,28 @@ from datetime import date
 from daibiao.lib.masks import mask_number
 from daibiao.matters.kinds.opinion_words import Route
 from daibiao.matters.models import Opinion
-from daibiao.matters.reworking import RESULTED
-from daibiao.matters.steps.opinions import OfOpinion, state_of_opinion
+from daibiao.matters.reworking import STATES_WITH_RESULT
+from daibiao.matters.steps.opinions import OpinionState, state_of_opinion
 from daibiao.registers.standing import Standing
 from daibiao.registers.status import Status
 from daibiao.slips.holder_actions import parse_additions
 
 STATE_LABELS = {
-    OfOpinion.RECEIVED: "收到了，正在看该交给谁办",
-    OfOpinion.ROUTED: "已收到，即将交承办单位",
-    OfOpinion.HANDLED: "正在办",
-    OfOpinion.MERGED: "别人也说了这件事，放在一起办",
-    OfOpinion.RESULTED: "有结果了，请您看看",
-    OfOpinion.CLOSED: "办好了",
-    OfOpinion.EXPLAINED: "这件事办不了，原因在下面",
-    OfOpinion.ANSWERED: "已经答复",
-    OfOpinion.TO_SUGGESTION: "代表把它写成了正式建议，由政府答复",
-    OfOpinion.TO_TOPIC: "已列入人大议题或民生实事项目",
-    OfOpinion.REFERRED: "此事由其他部门受理，已转交",
+    OpinionState.RECEIVED: "收到了，正在看该交给谁办",
+    OpinionState.ROUTED: "已收到，即将交承办单位",
+    OpinionState.HANDLED: "正在办",
+    OpinionState.MERGED: "别人也说了这件事，放在一起办",
+    OpinionState.RESULTED: "有结果了，请您看看",
+    OpinionState.CLOSED: "办好了",
+    OpinionState.EXPLAINED: "这件事办不了，原因在下面",
+    OpinionState.ANSWERED: "已经答复",
+    OpinionState.TO_SUGGESTION: "代表把它写成了正式建议，由政府答复",
+    OpinionState.TO_TOPIC: "已列入人大议题或民生实事项目",
+    OpinionState.REFERRED: "此事由其他部门受理，已转交",
 }
-WAITING = frozenset({OfOpinion.RECEIVED, OfOpinion.ROUTED, OfOpinion.HANDLED, OfOpinion.MERGED})
+WAITING = frozenset(
+    {OpinionState.RECEIVED, OpinionState.ROUTED, OpinionState.HANDLED, OpinionState.MERGED}
+)
 WITHDRAWN_LABEL = "这条留言已撤回或未受理"
 ROUTE_LABELS = {Route.VILLAGE: "村里", Route.COUNTY: "县里"}
 NUMBER = re.compile(r"\d{7,}")
@@ -61,15 +63,15 @@ def build_progress(opinion: Opinion, status: Status) -> SlipProgress:
         return SlipProgress(WITHDRAWN_LABEL, is_waiting=False, marks=(), may_rate=False, words="")
     state, reworks = state_of_opinion(opinion), list(opinion.reworks.all())
     last = reworks[-1] if reworks else opinion
-    was_read = state is not OfOpinion.RECEIVED
+    was_read = state is not OpinionState.RECEIVED
     is_open = bool(reworks) and not last.resulted_on
-    current_state = OfOpinion(status.state) if reworks and not is_open else state
+    current_state = OpinionState(status.state) if reworks and not is_open else state
     label = "您不满意，正在重新办理" if is_open else STATE_LABELS[current_state]
     return SlipProgress(
         state=label,
         is_waiting=is_open or state in WAITING,
         marks=(*_first_round_steps(opinion, state), *_rework_steps(opinion)),
-        may_rate=state in RESULTED and not is_open and not last.satisfaction,
+        may_rate=state in STATES_WITH_RESULT and not is_open and not last.satisfaction,
         words=_mask_personal_data(opinion, opinion.content) if was_read else "",
         added=tuple(
             (on, _mask_personal_data(opinion, w) if was_read else "")
@@ -78,27 +80,27 @@ def build_progress(opinion: Opinion, status: Status) -> SlipProgress:
     )
 
 
-def _first_round_steps(opinion: Opinion, state: OfOpinion) -> Iterator[ProgressStep]:
+def _first_round_steps(opinion: Opinion, state: OpinionState) -> Iterator[ProgressStep]:
     yield ProgressStep("收到", "done", opinion.received_on)
-    on_spot = state is OfOpinion.ANSWERED
-    if opinion.handed_over_on or (state in RESULTED and not on_spot):
+    on_spot = state is OpinionState.ANSWERED
+    if opinion.handed_over_on or (state in STATES_WITH_RESULT and not on_spot):
         handler = str(
             opinion.unit or ROUTE_LABELS.get(Route(opinion.route or Route.TOWNSHIP), "镇上")
         )
         yield ProgressStep("交给谁办", "done", opinion.handed_over_on, handler)
     elif state in WAITING:
         yield ProgressStep("交给谁办", "now")
-    if state is OfOpinion.TO_SUGGESTION:
+    if state is OpinionState.TO_SUGGESTION:
         yield from _suggestion_steps(opinion)
-    if opinion.resulted_on or state in RESULTED:
+    if opinion.resulted_on or state in STATES_WITH_RESULT:
         name = "当场答复" if on_spot else "怎么办的"
         yield ProgressStep(name, "done", opinion.resulted_on, opinion.answer)
     elif state in WAITING:
         yield ProgressStep("怎么办的", "now" if opinion.handed_over_on else "next")
     if opinion.satisfaction:
         yield ProgressStep("您来评", "done", opinion.told_on, opinion.get_satisfaction_display())
-    elif state in WAITING | RESULTED:
-        yield ProgressStep("您来评", "now" if state in RESULTED else "next")
+    elif state in WAITING | STATES_WITH_RESULT:
+        yield ProgressStep("您来评", "now" if state in STATES_WITH_RESULT else "next")
 
 
 def _suggestion_steps(opinion: Opinion) -> Iterator[ProgressStep]:

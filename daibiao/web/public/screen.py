@@ -23,11 +23,11 @@ from daibiao.figures.series import Point, by_months, by_part
 from daibiao.lib.months import months_after
 from daibiao.lib.periods import Period
 from daibiao.matters.kinds.opinions import REGISTER as OPINIONS
-from daibiao.matters.papers import in_hand, published
+from daibiao.matters.papers import published_suggestions, suggestions_awaiting_reply
 from daibiao.places.models import Township, Village
 from daibiao.places.queries import year_so_far
 from daibiao.plans.agenda import Dated, happenings
-from daibiao.registers.due import left
+from daibiao.registers.due import describe_days_left
 from daibiao.web import drawing
 from daibiao.web.public.qr_codes import resolve_code
 
@@ -122,10 +122,11 @@ def show_screen(request: HttpRequest, token: str) -> HttpResponse:
         "columns": _build_month_bars(months[0][RECEIVED], months[1][RECEIVED]),
         "line": _build_last_year_line(months[0][RECEIVED], months[1][RECEIVED]),
         "papers": [
-            (paper, left(paper.due_on or today, today)) for paper in in_hand(town)[:MAX_LIST_ITEMS]
+            (paper, describe_days_left(paper.due_on or today, today))
+            for paper in suggestions_awaiting_reply(town)[:MAX_LIST_ITEMS]
         ],
         "next": _find_upcoming_events(town, today),
-        "done": published(town, today)[:MAX_LIST_ITEMS],
+        "done": published_suggestions(town, today)[:MAX_LIST_ITEMS],
     }
     return render(request, "public/screen.html", context)
 

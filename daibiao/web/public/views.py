@@ -20,7 +20,7 @@ from daibiao.homes.belonging import Member, members_of
 from daibiao.homes.queries import coming_days, receptions_of
 from daibiao.lib.periods import Period
 from daibiao.matters.models import Letter, Suggestion
-from daibiao.matters.papers import published
+from daibiao.matters.papers import published_suggestions
 from daibiao.people.models import Person
 from daibiao.people.queries import mandates_in_office
 from daibiao.places.models import Home
@@ -122,7 +122,7 @@ def serve_photo(request: HttpRequest, token: str, digest: str) -> HttpResponse:
 
 def _deputy_context(token: str, person: Person, today: date) -> dict[str, object]:
     """Return the deputy's mandates, next reception days and published suggestions."""
-    papers = published(person.township, today, lead=person)
+    papers = published_suggestions(person.township, today, lead=person)
     held = mandates_in_office(today).filter(person=person).select_related("district")
     return {
         "token": token,
@@ -156,7 +156,9 @@ def latest_letter(paper: Suggestion) -> Letter | None:
 def list_answers(request: HttpRequest, token: str) -> HttpResponse:
     """Render the published suggestions with their replies."""
     town = resolve_code(token).town
-    papers = [(paper, latest_letter(paper)) for paper in published(town, timezone.localdate())]
+    papers = [
+        (paper, latest_letter(paper)) for paper in published_suggestions(town, timezone.localdate())
+    ]
     context = {"token": token, "town": town, "papers": papers}
     return render(request, "public/answers.html", context)
 

@@ -78,7 +78,7 @@ def test_a_workbook_of_too_many_cells_is_refused(monkeypatch: pytest.MonkeyPatch
     )
     whole = write(table)
     assert read_bytes(whole).sheets
-    monkeypatch.setattr(zipped, "MOST_CELLS", 99)
+    monkeypatch.setattr(zipped, "MAX_CELLS", 99)
     with pytest.raises(UnreadableFile):
         read_bytes(whole)
 

@@ -8,9 +8,9 @@ import pytest
 from django.test import Client
 
 from daibiao.demo.builders import OPERATOR, a_county, a_deputy, a_township, an_account
-from daibiao.matters.answering import Reply, reply
-from daibiao.matters.drafting import draft
-from daibiao.matters.handling import give_to_units
+from daibiao.matters.answering import Reply, record_reply
+from daibiao.matters.drafting import save_draft
+from daibiao.matters.handling import assign_units
 from daibiao.matters.models import Opinion, Suggestion
 from daibiao.people.models import Person, Role
 from daibiao.places.models import Township
@@ -40,7 +40,7 @@ def a_draft(town: Township, lead: Person) -> Suggestion:
     row = Suggestion(
         township=town, title="修西沟桥", content="桥塌了", lead=lead, cosign_until=LAST
     )
-    return draft(paper=row, on=DAY, by=OPERATOR)
+    return save_draft(paper=row, on=DAY, by=OPERATOR)
 
 
 def test_a_deputy_writes_and_signs(town: Township, deputy: Client) -> None:
@@ -86,9 +86,9 @@ def test_what_others_gave_in_is_not_shown(town: Township, deputy: Client) -> Non
 
 def test_a_deputy_rates_the_answer_past_the_unit(town: Township, deputy: Client) -> None:
     paper = Suggestion.objects.create(township=town, title="清淤", lead=me(town), received_on=DAY)
-    give_to_units(paper=paper, hands=hands(paper), on=DAY, by=OPERATOR)
+    assign_units(paper=paper, hands=hands(paper), on=DAY, by=OPERATOR)
     letter = Reply(on=DAY, met_on=DAY, result_class="D", words="今年没有钱")
-    reply(paper=paper, reply=letter, by=OPERATOR)
+    record_reply(paper=paper, reply=letter, by=OPERATOR)
     assert "有 1 件待您办理" in deputy.get("/m/papers/").content.decode()
     here = f"/m/suggestions/{paper.pk}/"
     form = {"result": "dissatisfied", "attitude": "satisfied", "on": "2026-12-01"}

@@ -19,7 +19,7 @@ from daibiao.people.models import Role
 from daibiao.places.actions import set_report_year
 from daibiao.places.models import ReportYear, Township
 from daibiao.registers.actions import delete
-from daibiao.registers.due import left
+from daibiao.registers.due import describe_days_left
 from daibiao.registers.recording import record
 from daibiao.web.desk.numbers.charts import TOPICS
 
@@ -81,7 +81,7 @@ def a_paper(town: Township, handed: date) -> Suggestion:
     ],
 )
 def test_the_days_that_are_left_are_said(today: date, expected: str) -> None:
-    assert left(date(2025, 11, 18), today) == expected
+    assert describe_days_left(date(2025, 11, 18), today) == expected
 
 
 def test_the_day_begins_with_what_is_due(clerk: Client, town: Township) -> None:

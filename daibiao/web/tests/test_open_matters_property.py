@@ -28,7 +28,7 @@ from daibiao.lib.periods import Period
 from daibiao.matters.models import Dispute
 from daibiao.matters.notifying import LINKS, link_for
 from daibiao.matters.status import REOPENED, Terms, status_of
-from daibiao.matters.steps import COURSES
+from daibiao.matters.steps import WORKFLOWS
 from daibiao.places.models import Township
 from daibiao.registers.recording import record
 from daibiao.registers.status import Party, Status
@@ -115,7 +115,7 @@ class Handling(RuleBasedStateMachine):
         else:
             verbs = [
                 step.verb
-                for step in COURSES[self.book].next_steps(row)
+                for step in WORKFLOWS[self.book].next_steps(row)
                 if self.is_possible(step.verb)
             ]
             # Without extra weight on the usual way, few runs would reach a second round.

@@ -18,7 +18,7 @@ from daibiao.files.tests.samples import A_PDF, A_VOICE, a_photo
 from daibiao.lib.periods import Period
 from daibiao.matters.kinds.opinion_words import Result, Route
 from daibiao.matters.models import Letter, Opinion, Rework
-from daibiao.matters.reworking import conclude, handle_anew
+from daibiao.matters.reworking import finish_rework, reopen_opinion
 from daibiao.places.models import Door, HomeState, Township
 from daibiao.registers.actions import save
 from daibiao.registers.standing import Standing
@@ -165,7 +165,7 @@ def test_the_villager_rates_and_it_is_handled_anew(villager: Client) -> None:
         "closed",
     )
     assert "还有一盏不亮" in shown(villager, slip)
-    conclude(anew=anew, result="closed", answer="都亮了", on=anew.asked_on, by=OPERATOR)
+    finish_rework(rework=anew, result="closed", answer="都亮了", on=anew.asked_on, by=OPERATOR)
     villager.post(here, {"rating": "satisfied"})
     anew.refresh_from_db()
     assert anew.satisfaction == "satisfied"
@@ -178,7 +178,7 @@ def test_an_answer_on_the_spot_is_rated_and_counted_as_the_others(villager: Clie
     assert "您对办理结果满意吗" in shown(villager, slip)
     villager.post(f"/slip/{slip.code}/", {"rating": "basically"})
     assert counted(slip, "on_spot", "basically", "open") == [1, 1, 0]
-    handle_anew(opinion=slip.opinion, why="还没有换", on=timezone.localdate(), by=OPERATOR)
+    reopen_opinion(opinion=slip.opinion, why="还没有换", on=timezone.localdate(), by=OPERATOR)
     assert "正在重新办理" in shown(villager, slip)
     assert counted(slip, "on_spot", "basically", "open") == [0, 0, 1]
 

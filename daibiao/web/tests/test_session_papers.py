@@ -12,7 +12,7 @@ from daibiao.congress.models import AgendaItem
 from daibiao.demo.builders import OPERATOR, a_deputy, a_session, a_township, a_unit, an_account
 from daibiao.entries.meeting_books import write_books
 from daibiao.events.models import Event
-from daibiao.matters.drafting import draft, submit
+from daibiao.matters.drafting import save_draft, submit
 from daibiao.matters.models import Bill, Suggestion
 from daibiao.people.models import Role
 from daibiao.places.models import Township
@@ -49,7 +49,7 @@ def test_suggestions_of_the_day_are_of_the_session(town: Township, session: Even
     a_paper(town, "那天会下提的", in_session=False)
     a_paper(town, "前一天", on=date(2026, 1, 19))
     by_phone = Suggestion(township=town, title="路灯", lead=a_deputy(town), in_session=False)
-    submit(paper=draft(paper=by_phone, on=DAY, by=OPERATOR), on=DAY, by=OPERATOR)
+    submit(paper=save_draft(paper=by_phone, on=DAY, by=OPERATOR), on=DAY, by=OPERATOR)
     write_books(event=session, by=OPERATOR)
     by_title = dict(Suggestion.objects.values_list("title", "in_session"))
     assert by_title == {"修路": True, "那天会下提的": False, "前一天": None, "路灯": True}

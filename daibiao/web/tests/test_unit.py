@@ -9,9 +9,9 @@ from django.test import Client
 
 from daibiao.demo.builders import OPERATOR, PASSWORD, a_county, a_deputy, a_township, an_account
 from daibiao.documents.reading import read
-from daibiao.matters.handling import Hands, give_to_units
+from daibiao.matters.handling import Assignment, assign_units
 from daibiao.matters.models import Opinion, Suggestion
-from daibiao.matters.reworking import handle_anew
+from daibiao.matters.reworking import reopen_opinion
 from daibiao.people.models import HandlingUnit, Role
 from daibiao.places.models import Township
 from daibiao.registers.recording import record
@@ -50,8 +50,8 @@ def a_paper(town: Township, lead: HandlingUnit, *assisting: HandlingUnit) -> Sug
         received_on=date(2026, 11, 1),
     )  # fmt: skip
     record(row=paper, by=OPERATOR)
-    hands = Hands(lead=lead, assisting=assisting)
-    return give_to_units(paper=paper, hands=hands, on=HANDED, by=OPERATOR)
+    hands = Assignment(lead=lead, assisting=assisting)
+    return assign_units(paper=paper, hands=hands, on=HANDED, by=OPERATOR)
 
 
 def test_a_unit_comes_to_its_own_door(town: Township) -> None:
@@ -155,7 +155,7 @@ def test_who_was_not_satisfied_is_on_the_list_again(town: Township, unit: Client
         unit=own(town), handed_over_on=HANDED, result="closed", resulted_on=date(2026, 11, 25),
     )  # fmt: skip
     record(row=opinion, by=OPERATOR)
-    handle_anew(opinion=opinion, why="又灭了", on=date(2026, 12, 1), by=OPERATOR)
+    reopen_opinion(opinion=opinion, why="又灭了", on=date(2026, 12, 1), by=OPERATOR)
     assert "待办 1 件" in unit.get("/unit/").content.decode()
     here = f"/unit/opinions/{opinion.pk}/"
     assert "又灭了" in unit.get(here).content.decode()

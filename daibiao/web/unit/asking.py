@@ -12,8 +12,8 @@ from django.shortcuts import redirect, render
 from django.views.decorators.http import require_http_methods
 
 from daibiao.lib.typed_dates import Timing
-from daibiao.matters.asking_back import ask_back
-from daibiao.matters.handling import Asked
+from daibiao.matters.asking_back import submit_request
+from daibiao.matters.handling import RequestDetails
 from daibiao.matters.models import Opinion
 from daibiao.matters.steps.step import StepGone
 from daibiao.web.days import DayField
@@ -45,8 +45,8 @@ class AskForm(forms.Form):
 
 def _ask(bench: Bench, opinion: Opinion, values: dict[str, Any]) -> None:
     until = values["until"] if values["wish"] == LONGER else None
-    asked = Asked(reason=values["reason"], on=bench.today, until=until)
-    ask_back(opinion=opinion, unit=bench.unit, asked=asked, by=bench.author)
+    asked = RequestDetails(reason=values["reason"], on=bench.today, until=until)
+    submit_request(opinion=opinion, unit=bench.unit, asked=asked, by=bench.author)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])

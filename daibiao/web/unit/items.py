@@ -20,7 +20,7 @@ from daibiao.matters.papers import promises_of
 from daibiao.messages.actions import tell
 from daibiao.messages.models import Notice
 from daibiao.registers.actions import save
-from daibiao.registers.due import Due, short
+from daibiao.registers.due import Due, shorten
 from daibiao.registers.standing import Standing
 from daibiao.registers.status import Party
 from daibiao.reminders.notifications import find_office_users
@@ -98,7 +98,7 @@ def _complete(bench: Bench, row: Item, outcome: str, on: date) -> None:
         row.completed_on, row.progress = on, 100
         save(row=row, township=bench.town.pk, by=bench.author, why=outcome)
         link = reverse("row", args=["livelihood-projects", row.pk])
-    words = f"{bench.unit}已落实“{short(str(row))}”：{outcome}"
+    words = f"{bench.unit}已落实“{shorten(str(row))}”：{outcome}"
     tell(
         users=find_office_users(bench.town),
         notice=Notice(township=bench.town, words=words, link=link),

@@ -24,13 +24,13 @@ from daibiao.files.models import Attachment
 from daibiao.files.queries import files_of
 from daibiao.lib.masks import mask_phones
 from daibiao.lib.refusal import Refused
-from daibiao.matters.forgetting import without_person
+from daibiao.matters.forgetting import anonymize_text
 from daibiao.matters.models import Opinion, Rework
 from daibiao.matters.papers import opinions_of_unit
-from daibiao.matters.reworking import ANSWERS, conclude
+from daibiao.matters.reworking import ANSWERS, finish_rework
 from daibiao.matters.status import Terms, status_of
-from daibiao.matters.steps import COURSES
-from daibiao.matters.steps.step import Doer, Step, StepGone
+from daibiao.matters.steps import WORKFLOWS
+from daibiao.matters.steps.step import Actor, Step, StepGone
 from daibiao.registers.status import Party
 from daibiao.slips.holder_actions import parse_additions
 from daibiao.web.attached import with_file
@@ -94,7 +94,7 @@ def opinion(request: HttpRequest, pk: int) -> HttpResponse:
         "files": files_of(opinion),
         "added": [(day, mask_phones(text)) for day, text in parse_additions(opinion)],
         "earlier": [
-            without_person(opinion, answer)
+            anonymize_text(opinion, answer)
             for answer in [opinion.answer, *(row.answer for row in opinion.reworks.all())][:-1]
         ],
         "latest": opinion.latest_round(),
@@ -114,8 +114,8 @@ def file(request: HttpRequest, pk: int, file: int) -> HttpResponse:
 
 def steps_for(opinion: Opinion) -> list[Step]:
     """Those that end it; what the unit asks of the presidium has a page of its own."""
-    steps = COURSES[OPINIONS].next_steps(opinion)
-    return [step for step in steps if step.who is Doer.UNIT and not step.beside]
+    steps = WORKFLOWS[OPINIONS].next_steps(opinion)
+    return [step for step in steps if step.who is Actor.UNIT and not step.beside]
 
 
 def anew_of(opinion: Opinion) -> Rework | None:
@@ -127,8 +127,8 @@ def anew_of(opinion: Opinion) -> Rework | None:
 def step(request: HttpRequest, pk: int, verb: str) -> HttpResponse:
     bench = bench_of(request)
     opinion = opinion_here(bench, pk)
-    step = next((s for s in COURSES[OPINIONS].steps if s.verb == verb), None)
-    if step is None or step.who is not Doer.UNIT or step.beside:
+    step = next((s for s in WORKFLOWS[OPINIONS].steps if s.verb == verb), None)
+    if step is None or step.who is not Actor.UNIT or step.beside:
         raise Http404
     if step not in steps_for(opinion):
         messages.info(request, StepGone.__doc__ or "")
@@ -151,7 +151,7 @@ def anew(request: HttpRequest, pk: int) -> HttpResponse:
     form = AnewForm(sent_or_typed(request), initial={"on": bench.today})
 
     def write() -> None:
-        conclude(anew=rework, by=bench.author, **form.cleaned_data)
+        finish_rework(rework=rework, by=bench.author, **form.cleaned_data)
 
     return _answered(request, bench, opinion, "重新办理的结果", form, write)
 

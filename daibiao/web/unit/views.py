@@ -19,12 +19,12 @@ from daibiao.files.rules import NotTaken
 from daibiao.lib.masks import mask_phones
 from daibiao.matters.kinds.handlings import Part
 from daibiao.matters.models import Handling, Suggestion
-from daibiao.matters.papers import opinions_of_unit, papers_of_unit, turns_of
+from daibiao.matters.papers import load_rounds, opinions_of_unit, suggestions_of_unit
 from daibiao.matters.queries import due_next
 from daibiao.matters.status import Terms, status_of
-from daibiao.matters.steps import COURSES
-from daibiao.matters.steps.step import Doer, Step, StepGone
-from daibiao.matters.steps.suggestions import AT_WORK, state_of_suggestion
+from daibiao.matters.steps import WORKFLOWS
+from daibiao.matters.steps.step import Actor, Step, StepGone
+from daibiao.matters.steps.suggestions import IN_PROGRESS, state_of_suggestion
 from daibiao.messages.queries import unread
 from daibiao.places.limits import limits_of
 from daibiao.registers.due import Limits
@@ -67,7 +67,7 @@ def tasks(request: HttpRequest) -> HttpResponse:
     dues = [(status, status.due) for status in statuses if status.due]
     dues.sort(key=lambda pair: pair[1].is_backlog)
     at_work = {(due.register, due.row) for status, due in dues if not status.item}
-    papers = papers_of_unit(bench.unit).order_by("-handed_over_on").values_list("pk", "title")
+    papers = suggestions_of_unit(bench.unit).order_by("-handed_over_on").values_list("pk", "title")
     opinions = (
         opinions_of_unit(bench.unit).exclude(result="open").reverse().values_list("pk", "content")
     )
@@ -96,7 +96,7 @@ def _task(bench: Bench, paper: Suggestion, limits: Limits) -> Task:
     state = state_of_suggestion(paper)
     is_lead = paper.lead_unit_id == bench.unit.pk
     mine = part_here(bench, paper)
-    is_open = state in AT_WORK and (is_lead or mine is None or mine.replied_on is None)
+    is_open = state in IN_PROGRESS and (is_lead or mine is None or mine.replied_on is None)
     due = due_next(paper, bench.today, limits) if is_open else None
     part = Part.LEAD if is_lead else Part.ASSIST
     return Task(paper, part.label, due.began if due else None, due.ends if due else None, is_open)
@@ -112,14 +112,14 @@ def steps_for(bench: Bench, paper: Suggestion) -> Sequence[Step]:
     verbs = OF_LEAD if paper.lead_unit_id == bench.unit.pk else OF_ASSISTING
     mine = part_here(bench, paper)
     done = {"accept"} if mine is not None and mine.accepted_on else set()
-    steps = COURSES[SUGGESTIONS].next_steps(paper)
-    return [s for s in steps if s.who is Doer.UNIT and s.verb in verbs - done]
+    steps = WORKFLOWS[SUGGESTIONS].next_steps(paper)
+    return [s for s in steps if s.who is Actor.UNIT and s.verb in verbs - done]
 
 
 @require_safe
 def paper(request: HttpRequest, pk: int) -> HttpResponse:
     bench = bench_of(request)
-    paper = get_object_or_404(papers_of_unit(bench.unit), pk=pk)
+    paper = get_object_or_404(suggestions_of_unit(bench.unit), pk=pk)
     context = {
         "bench": bench,
         "here": bench,
@@ -129,7 +129,7 @@ def paper(request: HttpRequest, pk: int) -> HttpResponse:
         "mine": part_here(bench, paper),
         "parts": paper.handlings.filter(ended_on=None).select_related("unit"),
         "steps": steps_for(bench, paper),
-        "turns": turns_of(paper),
+        "turns": load_rounds(paper),
         "files": files_of(paper),
         "letters": [(k, name) for k, name in letters_of(paper) if k == "reply"],
     }
@@ -139,9 +139,9 @@ def paper(request: HttpRequest, pk: int) -> HttpResponse:
 @require_http_methods(["GET", "HEAD", "POST"])
 def step(request: HttpRequest, pk: int, verb: str) -> HttpResponse:
     bench = bench_of(request)
-    paper = get_object_or_404(papers_of_unit(bench.unit), pk=pk)
-    chosen = next((step for step in COURSES[SUGGESTIONS].steps if step.verb == verb), None)
-    if chosen is None or chosen.who is not Doer.UNIT:
+    paper = get_object_or_404(suggestions_of_unit(bench.unit), pk=pk)
+    chosen = next((step for step in WORKFLOWS[SUGGESTIONS].steps if step.verb == verb), None)
+    if chosen is None or chosen.who is not Actor.UNIT:
         raise Http404
     back = redirect("unit-paper", pk=pk)
     if chosen not in steps_for(bench, paper):
@@ -186,7 +186,7 @@ def _is_done(request: HttpRequest, bench: Bench, suggestion: Suggestion, form: S
 @require_safe
 def file(request: HttpRequest, pk: int, file: int) -> HttpResponse:
     """Raises Http404 for a file of anything else."""
-    paper = get_object_or_404(papers_of_unit(bench_of(request).unit), pk=pk)
+    paper = get_object_or_404(suggestions_of_unit(bench_of(request).unit), pk=pk)
     of_it = Attachment.objects.filter(table=paper._meta.label, row=paper.pk)
     return with_file(request, get_object_or_404(of_it, pk=file))
 
@@ -195,5 +195,5 @@ def file(request: HttpRequest, pk: int, file: int) -> HttpResponse:
 def letter(request: HttpRequest, pk: int) -> FileResponse:
     """The reply as a Word file, to be printed, signed and sealed."""
     bench = bench_of(request)
-    paper = get_object_or_404(papers_of_unit(bench.unit), pk=pk)
+    paper = get_object_or_404(suggestions_of_unit(bench.unit), pk=pk)
     return letter_of(paper, "reply", bench.today)

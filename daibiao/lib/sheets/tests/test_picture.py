@@ -6,8 +6,8 @@ import pytest
 
 from daibiao.lib.sheets import NotAWorkbook, read_bytes
 from daibiao.lib.sheets.model import Sheet
-from daibiao.lib.sheets.picture import Word, sheet_of
-from daibiao.lib.sheets.signed import pairs_in
+from daibiao.lib.sheets.picture import Word, build_sheet
+from daibiao.lib.sheets.signed import find_signatures
 
 
 def word(left: float, top: float, text: str, sure: float = 0.99, width: float = 0) -> Word:
@@ -30,12 +30,12 @@ WORDS = [TITLE, *(cell for row in ROWS for cell in row)]
 def test_between_ruled_lines_a_cell_holds_all_its_lines() -> None:
     second = word(250, 112, "，浇不上水")
     across, down = [0, 120, 240, 400], [40, 80, 135, 165, 200]
-    sheet = sheet_of([*WORDS[:7], second], across, down, "照片")
+    sheet = build_sheet([*WORDS[:7], second], across, down, "照片")
     assert sheet.rows[2] == ["3月4日", "孙四", "渠道淤堵，浇不上水"]
 
 
 def test_without_lines_the_gaps_part_the_columns() -> None:
-    sheet = sheet_of(WORDS, (), (), "照片")
+    sheet = build_sheet(WORDS, (), (), "照片")
     assert sheet.rows[1:] == [[cell.text for cell in row] for row in ROWS]
     assert sheet.unclear == set()
 
@@ -43,13 +43,13 @@ def test_without_lines_the_gaps_part_the_columns() -> None:
 def test_what_is_not_sure_is_marked_for_a_person() -> None:
     faint = word(130, 130, "赵玉", sure=0.4)
     words = [faint if cell.text == "赵五" else cell for cell in WORDS]
-    assert sheet_of(words, (), (), "照片").unclear == {(3, 1)}
+    assert build_sheet(words, (), (), "照片").unclear == {(3, 1)}
 
 
 def test_two_cells_read_as_one_fall_apart_at_their_space() -> None:
     both = word(10, 130, "4月9日 赵五", width=200)
     words = [cell for cell in WORDS if cell.text not in {"4月9日", "赵五"}]
-    assert sheet_of([*words, both], (), (), "照片").rows[3][:2] == ["4月9日", "赵五"]
+    assert build_sheet([*words, both], (), (), "照片").rows[3][:2] == ["4月9日", "赵五"]
 
 
 def test_without_the_extra_a_picture_says_how_to_get_it() -> None:
@@ -58,7 +58,9 @@ def test_without_the_extra_a_picture_says_how_to_get_it() -> None:
 
 
 def test_the_sides_of_each_cell_are_known() -> None:
-    cuts = sheet_of(WORDS[1:], [0, 120, 240, 400], [40, 80, 120, 160, 200], "照片", (420, 210)).cuts
+    cuts = build_sheet(
+        WORDS[1:], [0, 120, 240, 400], [40, 80, 120, 160, 200], "照片", (420, 210)
+    ).cuts
     assert cuts is not None
     assert (cuts.across, cuts.down[:3]) == ((0, 120, 240, 400, 420), (0, 40, 80))
 
@@ -69,4 +71,4 @@ def test_who_signed_stands_beside_ink() -> None:
         ["第一代表小组 2人", "", "", ""],
         ["王建国", "〔看不清〕", "李秀英", ""],
     ]
-    assert list(pairs_in(Sheet("签到表", rows))) == [("王建国", True), ("李秀英", False)]
+    assert list(find_signatures(Sheet("签到表", rows))) == [("王建国", True), ("李秀英", False)]

@@ -14,8 +14,8 @@ from openpyxl import load_workbook
 from daibiao.lib.sheets import table as sheet_table
 from daibiao.lib.sheets.table import (
     Cell,
+    CellFormat,
     DoesNotFit,
-    Look,
     SheetColumn,
     SheetRow,
     SheetTable,
@@ -24,7 +24,7 @@ from daibiao.lib.sheets.table import (
 from daibiao.lib.whole_file import write_whole
 
 
-def table(*rows: list[Cell], columns: int = 1, look: Look = Look.TEXT) -> SheetTable:
+def table(*rows: list[Cell], columns: int = 1, look: CellFormat = CellFormat.TEXT) -> SheetTable:
     return SheetTable(
         tab="台账",
         title="题目",
@@ -76,7 +76,7 @@ def test_a_cell_says_what_was_given(value: Cell, read_back: object) -> None:
 
 
 def test_a_day_is_shown_in_chinese() -> None:
-    sheet = load_workbook(BytesIO(write(table([date(2025, 3, 8)], look=Look.DAY)))).active
+    sheet = load_workbook(BytesIO(write(table([date(2025, 3, 8)], look=CellFormat.DAY)))).active
     assert sheet is not None
     assert sheet["A4"].is_date
     assert sheet["A4"].number_format == 'yyyy"年"m"月"d"日"'
@@ -90,14 +90,14 @@ def test_no_formula_is_ever_written() -> None:
 
 
 def test_a_text_of_the_longest_length_fits_and_one_more_is_refused() -> None:
-    longest = "长" * sheet_table.LONGEST_TEXT
+    longest = "长" * sheet_table.MAX_CELL_LENGTH
     assert read(table([longest]))[-1] == [longest]
     with pytest.raises(DoesNotFit, match="栏0"):
         write(table([longest + "长"]))
 
 
 def test_a_row_too_many_is_refused(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(sheet_table, "MOST_ROWS", 5)
+    monkeypatch.setattr(sheet_table, "MAX_ROWS", 5)
     assert len(read(table(["甲"], ["乙"]))) == 5
     with pytest.raises(DoesNotFit, match="请分年度导出"):
         write(table(["甲"], ["乙"], ["丙"]))

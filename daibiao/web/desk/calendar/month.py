@@ -14,7 +14,7 @@ from daibiao.events.models import EventKind
 from daibiao.lib.months import months_after
 from daibiao.lib.periods import Period
 from daibiao.plans.agenda import Dated
-from daibiao.registers.due import Act, Due
+from daibiao.registers.due import ActionPage, Due
 from daibiao.web.desk.leading import address
 
 DAY = timedelta(days=1)
@@ -77,7 +77,7 @@ def marks_of(
     for due in dues:
         if due.ends and due.ends in month:
             row = "" if due.row is None else str(due.row)
-            href = address(Act.ROW if row else due.address_of, due.register, row)
+            href = address(ActionPage.ROW if row else due.address_of, due.register, row)
             title = f"（暂定）{due.title}" if due.is_provisional else due.title
             marks[due.ends].append(DayMark("late", "到期", title, href))
     return marks

@@ -18,12 +18,12 @@ from django.views.decorators.http import require_POST
 from daibiao.entries.roll_call import approve_leave
 from daibiao.entries.upcoming import LEAVE
 from daibiao.events.models import ON_LEAVE, Attendance
-from daibiao.matters.granting import grant_longer
+from daibiao.matters.granting import grant_extension
 from daibiao.matters.models import Opinion, Suggestion
 from daibiao.matters.steps import step_of
-from daibiao.matters.steps.step import Doer, StepGone
+from daibiao.matters.steps.step import Actor, StepGone
 from daibiao.registers.author import ONLY_THE_PRESIDIUM
-from daibiao.registers.due import Due, day, left, short
+from daibiao.registers.due import Due, describe_days_left, format_month_day, shorten
 from daibiao.reports.models import Report
 from daibiao.reports.season import awaiting_session
 from daibiao.web.desk.access import Desk, desk_of
@@ -64,7 +64,7 @@ def _is_decided(due: Due) -> bool:
     return (
         (due.is_new and not due.is_backlog)
         or due.kind == LEAVE
-        or (step is not None and step.who is Doer.PRESIDIUM)
+        or (step is not None and step.who is Actor.PRESIDIUM)
     )
 
 
@@ -82,7 +82,7 @@ def _decision(due: Due, today: date) -> DeskDecision:
         detail=due.detail,
         verb="批准" if due.kind == LEAVE else due.verb,
         href=href,
-        words=due.marked(left(due.ends, today)) if due.ends else "",
+        words=due.marked(describe_days_left(due.ends, today)) if due.ends else "",
         is_late=bool(due.ends and due.ends < today),
         by_post=by_post,
         refusal=reverse("row-step", args=[due.register, due.row, "refuse"]) if is_asked else "",
@@ -101,7 +101,7 @@ def _reports(desk: Desk) -> Iterator[DeskDecision]:
         by = report.edited_by or report.made_by
         yield DeskDecision(
             title=report.name,
-            detail=f"{by}{day(localtime(report.edited_at))}改过，尚未定稿",
+            detail=f"{by}{format_month_day(localtime(report.edited_at))}改过，尚未定稿",
             verb="定稿",
             href=reverse("report-sign", args=[report.pk]),
         )
@@ -127,14 +127,16 @@ def grant(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
     else:
         raise Http404
     try:
-        until = grant_longer(matter=matter, on=timezone.localdate(), by=desk.author)
+        until = grant_extension(matter=matter, on=timezone.localdate(), by=desk.author)
     except StepGone as gone:
         messages.info(request, str(gone))
     except ValidationError as error:
         messages.error(request, "".join(error.messages))
         return redirect("row-step", slug, pk, "extend")
     else:
-        messages.success(request, f"已同意延期到{day(until)}：{short(str(matter)).rstrip('。')}。")
+        messages.success(
+            request, f"已同意延期到{format_month_day(until)}：{shorten(str(matter)).rstrip('。')}。"
+        )
     return redirect("home")
 
 

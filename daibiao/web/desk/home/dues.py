@@ -9,7 +9,7 @@ from datetime import date
 
 from daibiao.lib.workdays import Calendar
 from daibiao.matters.steps import step_of
-from daibiao.registers.due import Act, Due, Urgency, left
+from daibiao.registers.due import ActionPage, Due, Urgency, describe_days_left
 from daibiao.reminders.backlog import settling_key
 from daibiao.reminders.explanations import DeadlineExplanation, explain_deadline
 from daibiao.reminders.models import Urging
@@ -156,9 +156,9 @@ def line(due: Due, today: date, days: Calendar | None = None) -> DueLine:
     return DueLine(
         due=due,
         urgency=urgency,
-        words=due.words if due.ends is None else left(due.ends, today),
+        words=due.words if due.ends is None else describe_days_left(due.ends, today),
         href=address_of(due),
-        page=address(Act.ROW, due.register, row) if due.has_book else address_of(due),
+        page=address(ActionPage.ROW, due.register, row) if due.has_book else address_of(due),
         how=explain_deadline(due, days, today) if days else None,
         decided=step is not None and step.decides,
     )

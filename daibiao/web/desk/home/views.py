@@ -17,7 +17,7 @@ from daibiao.ops.id_key import must_be_printed
 from daibiao.places.limits import limits_of
 from daibiao.places.queries import year_without_holidays
 from daibiao.plans.queries import year_plan
-from daibiao.registers.due import Act
+from daibiao.registers.due import ActionPage
 from daibiao.reminders.queries import dues_of, urged_lately
 from daibiao.rollup.queries import unread_by
 from daibiao.web.desk.access import desk_of, keeps_backups
@@ -62,7 +62,7 @@ def home(request: HttpRequest) -> HttpResponse:
         "lines": year_lines(desk.town, desk.period.until(today), before),
         "before": before,
         "plan": plan_progress(plan),
-        "quick": [(address(Act.NEW, slug, ""), words, icon) for slug, words, icon in QUICK],
+        "quick": [(address(ActionPage.NEW, slug, ""), words, icon) for slug, words, icon in QUICK],
         "import_url": _import_url(),
         "last_login": datetime.fromisoformat(last) if last else None,
     }

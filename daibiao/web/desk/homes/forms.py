@@ -15,7 +15,7 @@ from daibiao.lib.months import months_after
 from daibiao.lib.periods import Period
 from daibiao.lib.typed_dates import Timing
 from daibiao.people.models import Person
-from daibiao.registers.due import day as in_short
+from daibiao.registers.due import format_month_day as in_short
 from daibiao.web.days import DayField
 
 SPANS = [("1", "一个月"), ("3", "一个季度"), ("6", "半年"), ("12", "一年")]

@@ -17,7 +17,7 @@ from daibiao.entries.known import Known
 from daibiao.entries.queries import standing_of
 from daibiao.households.models import Household, IncomeSurvey, Visit
 from daibiao.households.queries import HouseholdHistory, kept_of, total_of
-from daibiao.registers.masking import NOBODY, masked
+from daibiao.registers.masking import ANONYMOUS, masked
 from daibiao.registers.standing import Standing
 from daibiao.web.desk.access import Desk, desk_of
 from daibiao.web.desk.households.forms import DoneForm, IncomeForm, PairingForm, VisitForm
@@ -73,7 +73,7 @@ def page(request: HttpRequest, home: Home, **sent: forms.BaseForm) -> HttpRespon
         "opened": home.opened,
         "may_open": may_open(home.desk, BOOK),
         "is_void": standing_of(home.entry) == Standing.VOID,
-        "is_nobody": home.row.head.startswith(NOBODY),
+        "is_nobody": home.row.head.startswith(ANONYMOUS),
         "kept": kept,
         "incomes": [(survey, total_of(survey)) for survey in kept.surveys],
         "trend": [float(total) for _, total in kept.totals],

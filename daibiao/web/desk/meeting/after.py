@@ -22,7 +22,7 @@ from daibiao.entries.meeting_books import decisions, write_books
 from daibiao.events.models import Attendance, Event, Presence
 from daibiao.files.queries import content_of, files_of
 from daibiao.lib.refusal import Refused
-from daibiao.matters.in_session import given_at
+from daibiao.matters.in_session import suggestions_of_session
 from daibiao.matters.kinds.bills import BillDecision
 from daibiao.matters.kinds.suggestions import Fate
 from daibiao.matters.models import Bill
@@ -55,7 +55,7 @@ def page(request: HttpRequest, pk: int) -> HttpResponse:
         return redirect("meeting-after", pk=pk)
     slug, row = in_book(event)
     first = event.held_on or timezone.localdate()
-    given = given_at(event)
+    given = suggestions_of_session(event)
     papers, minutes = paper_states(facts), current_minutes(facts)
     context = {
         "desk": desk,
@@ -99,7 +99,9 @@ def _converted(event: Event) -> list[Bill]:
         decision=BillDecision.CONVERTED,
         received_on__range=(first, event.ended_on or first),
     )
-    known = {_bare(title) for title in given_at(event).values_list("title", flat=True)}
+    known = {
+        _bare(title) for title in suggestions_of_session(event).values_list("title", flat=True)
+    }
     return [bill for bill in bills if _bare(bill.title) not in known]
 
 

@@ -14,7 +14,7 @@ from django.views.decorators.http import require_POST, require_safe
 from daibiao.documents.book import BookColumn, PrintedBook
 from daibiao.documents.pdf import NoChineseFont, write_book
 from daibiao.files.rules import MEDIA, FileKind
-from daibiao.lib.sheets.table import Look, SheetColumn, SheetRow, SheetTable, write
+from daibiao.lib.sheets.table import CellFormat, SheetColumn, SheetRow, SheetTable, write
 from daibiao.money.actions import note_shown
 from daibiao.money.models import BankCard, Subsidy
 from daibiao.money.payments import STANDS, list_of, shared_cards, total
@@ -97,10 +97,10 @@ def for_the_bank(request: HttpRequest, pk: int) -> HttpResponseBase:
         notes.append(f"没有卡号、未列入本表：{'、'.join(missing)}")
     note_shown(event=event, by=desk.author)
     columns = (
-        SheetColumn(heading="序号", look=Look.NUMBER, width=6),
+        SheetColumn(heading="序号", look=CellFormat.NUMBER, width=6),
         SheetColumn(heading="户名"),
-        SheetColumn(heading="账号", look=Look.CODE, width=26),
-        SheetColumn(heading="金额", look=Look.MONEY),
+        SheetColumn(heading="账号", look=CellFormat.CODE, width=26),
+        SheetColumn(heading="金额", look=CellFormat.MONEY),
         SheetColumn(heading="摘要", width=30),
     )
     lines = [

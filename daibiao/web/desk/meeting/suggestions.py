@@ -13,11 +13,11 @@ from django.views.decorators.http import require_http_methods
 
 from daibiao.congress.actions import sitting_of
 from daibiao.entries.known import Known, Unknown
-from daibiao.matters.handling import Hands, give_to_units
-from daibiao.matters.in_session import given_at
+from daibiao.matters.handling import Assignment, assign_units
+from daibiao.matters.in_session import suggestions_of_session
 from daibiao.matters.models import Suggestion
 from daibiao.matters.steps.step import StepGone
-from daibiao.matters.steps.suggestions import WAITING, state_of_suggestion
+from daibiao.matters.steps.suggestions import AWAITING_HAND_OVER, state_of_suggestion
 from daibiao.registers.author import Author
 from daibiao.web.days import read_day
 from daibiao.web.desk.access import Desk, desk_of
@@ -43,14 +43,16 @@ class Given:
 
 def _given(papers: list[Suggestion]) -> list[Given]:
     states = [(paper, state_of_suggestion(paper)) for paper in papers]
-    return [Given(paper, str(state), state in WAITING) for paper, state in states]
+    return [Given(paper, str(state), state in AWAITING_HAND_OVER) for paper, state in states]
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
 def page(request: HttpRequest, pk: int) -> HttpResponse:
     desk = desk_of(request)
     event = meeting_of(desk, pk)
-    papers = given_at(event).select_related("lead", "lead_unit").prefetch_related("rounds")
+    papers = (
+        suggestions_of_session(event).select_related("lead", "lead_unit").prefetch_related("rounds")
+    )
     rows, wrong = _given(list(papers)), ""
     known = known_at(desk, event)
     if request.method == "POST":
@@ -111,7 +113,7 @@ def _hand_over(rows: list[Given], request: HttpRequest, known: Known, by: Author
         raise ValidationError(NO_UNIT)
     for suggestion in rows:
         if suggestion.unit:
-            give_to_units(
-                paper=suggestion.paper, hands=Hands(lead=units[suggestion.unit]), on=on, by=by
+            assign_units(
+                paper=suggestion.paper, hands=Assignment(lead=units[suggestion.unit]), on=on, by=by
             )
     return sum(bool(row.unit) for row in rows)

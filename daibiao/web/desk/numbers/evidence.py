@@ -18,7 +18,7 @@ from daibiao.figures.source import Source
 from daibiao.lib.periods import Period
 from daibiao.places.models import Township
 from daibiao.registers.columns import Column
-from daibiao.registers.due import Act
+from daibiao.registers.due import ActionPage
 from daibiao.registers.masking import masked
 from daibiao.web.desk.leading import address
 
@@ -68,7 +68,7 @@ def _page(row: RowBehind, source: Source) -> str:
     """Parts of a line lead to their register only."""
     if source.register is None or source.name != source.register.slug:
         return ""
-    return address(Act.ROW, row.register, str(row.id))
+    return address(ActionPage.ROW, row.register, str(row.id))
 
 
 def _column_of_titles(source: Source) -> Column | None:

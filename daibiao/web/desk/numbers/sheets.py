@@ -11,7 +11,7 @@ from django.http import FileResponse
 
 from daibiao.exports.sheet import without_phones
 from daibiao.figures.count import Counted, Value
-from daibiao.lib.sheets.table import Cell, Look, SheetColumn, SheetRow, SheetTable, write
+from daibiao.lib.sheets.table import Cell, CellFormat, SheetColumn, SheetRow, SheetTable, write
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.numbers.comparing import Compared
 from daibiao.web.desk.numbers.evidence import Evidence
@@ -29,9 +29,9 @@ def all_figures(desk: Desk, lines: Iterable[Compared]) -> SheetTable:
     columns = (
         SheetColumn(heading="内容", width=18),
         SheetColumn(heading="名称", width=28),
-        SheetColumn(heading="今年", look=Look.NUMBER),
+        SheetColumn(heading="今年", look=CellFormat.NUMBER),
         SheetColumn(heading="单位", width=8),
-        SheetColumn(heading="去年同期", look=Look.NUMBER),
+        SheetColumn(heading="去年同期", look=CellFormat.NUMBER),
         SheetColumn(heading="类型", width=8),
         SheetColumn(heading="怎么数", width=60),
         SheetColumn(heading="代码", width=26),
@@ -47,10 +47,10 @@ def all_figures(desk: Desk, lines: Iterable[Compared]) -> SheetTable:
 
 def rows_behind(desk: Desk, counted: Counted, rows: Iterable[Evidence]) -> SheetTable:
     columns = (
-        SheetColumn(heading="序号", look=Look.NUMBER, width=6),
-        SheetColumn(heading="日期", look=Look.DAY, width=14),
+        SheetColumn(heading="序号", look=CellFormat.NUMBER, width=6),
+        SheetColumn(heading="日期", look=CellFormat.DAY, width=14),
         SheetColumn(heading="内容", width=60),
-        SheetColumn(heading="计入", look=Look.NUMBER),
+        SheetColumn(heading="计入", look=CellFormat.NUMBER),
         SheetColumn(heading="台账", width=18),
         SheetColumn(heading="出处", width=40),
     )

@@ -17,7 +17,7 @@ from daibiao.figures.count import Counted, count_periods
 from daibiao.figures.figure import Kind
 from daibiao.figures.series import parts_add_up
 from daibiao.lib.periods import Period
-from daibiao.lib.sheets.table import Cell, Look, SheetColumn, SheetRow, SheetTable
+from daibiao.lib.sheets.table import Cell, CellFormat, SheetColumn, SheetRow, SheetTable
 from daibiao.people.models import Term
 from daibiao.people.new_term import terms_until
 from daibiao.places.models import Township
@@ -116,8 +116,8 @@ def export(request: HttpRequest) -> HttpResponse | FileResponse:
         SheetColumn(heading="内容", width=18),
         SheetColumn(heading="名称", width=28),
         SheetColumn(heading="单位", width=8),
-        SheetColumn(heading="全届", look=Look.NUMBER),
-        *(SheetColumn(heading=head, look=Look.NUMBER) for head in heads),
+        SheetColumn(heading="全届", look=CellFormat.NUMBER),
+        *(SheetColumn(heading=head, look=CellFormat.NUMBER) for head in heads),
     )
     rows = [
         SheetRow(

@@ -18,11 +18,11 @@ from daibiao.matters.models import Opinion, Rework
 from daibiao.matters.reworking import (
     ANSWERS,
     Feedback,
-    NotNow,
-    conclude,
-    handle_anew,
+    StepRefused,
+    finish_rework,
     reassign_rework,
-    tell,
+    record_feedback,
+    reopen_opinion,
 )
 from daibiao.people.models import HandlingUnit
 from daibiao.registers.author import Author
@@ -45,7 +45,7 @@ class Begin(forms.Form):
     def write(self, opinion: Opinion, last: Rework | None, by: Author) -> None:
         del last
         typed = self.cleaned_data
-        handle_anew(opinion=opinion, why=typed["why"], on=typed["on"], by=by)
+        reopen_opinion(opinion=opinion, why=typed["why"], on=typed["on"], by=by)
 
 
 class Conclude(forms.Form):
@@ -65,8 +65,8 @@ class Conclude(forms.Form):
         del opinion
         if last is not None:
             typed = self.cleaned_data
-            conclude(
-                anew=last, result=typed["result"], answer=typed["answer"], on=typed["on"], by=by
+            finish_rework(
+                rework=last, result=typed["result"], answer=typed["answer"], on=typed["on"], by=by
             )
 
 
@@ -95,7 +95,7 @@ class Tell(forms.Form):
             satisfaction=typed["satisfaction"],
             why=typed["why"],
         )
-        tell(opinion=opinion, word=word, by=by)
+        record_feedback(opinion=opinion, feedback=word, by=by)
 
 
 class Reassign(forms.Form):
@@ -142,7 +142,7 @@ def page(request: HttpRequest, pk: int) -> HttpResponse:
     if request.method == "POST" and form.is_valid():
         try:
             form.write(opinion, last, desk.author)
-        except NotNow as error:
+        except StepRefused as error:
             form.add_error(None, str(error))
         else:
             messages.success(request, f"已{title}。")

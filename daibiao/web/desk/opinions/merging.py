@@ -12,7 +12,7 @@ from django.views.decorators.http import require_http_methods, require_POST
 from daibiao.lib.months import months_after
 from daibiao.matters.kinds import opinions
 from daibiao.matters.kinds.opinion_words import Route
-from daibiao.matters.merging import NotMerged, merge, part
+from daibiao.matters.merging import NotMerged, merge, unmerge
 from daibiao.matters.models import Opinion
 from daibiao.registers.standing import Standing
 from daibiao.web.desk.access import Desk, desk_of
@@ -76,6 +76,6 @@ def _others(opinion: Opinion, asked: str) -> QuerySet[Opinion]:
 def apart(request: HttpRequest, pk: int) -> HttpResponse:
     desk = desk_of(request)
     must_write(desk)
-    part(opinion=opinion_of(desk, pk), by=desk.author)
+    unmerge(opinion=opinion_of(desk, pk), by=desk.author)
     messages.success(request, "已分出来，单独办理。")
     return redirect("row", slug=BOOK, pk=pk)

@@ -13,7 +13,7 @@ from django.views.decorators.http import require_http_methods
 
 from daibiao.matters.kinds.opinion_words import Told
 from daibiao.matters.models import Opinion
-from daibiao.matters.telling import tell_all, untold
+from daibiao.matters.telling import find_awaiting_feedback, mark_informed
 from daibiao.places.models import Village
 from daibiao.web.desk.access import desk_of
 from daibiao.web.desk.rows.asking import must_write
@@ -33,12 +33,12 @@ def page(request: HttpRequest) -> HttpResponse:
     desk = desk_of(request)
     must_write(desk)
     today = timezone.localdate()
-    waiting = untold(desk.town)
+    waiting = find_awaiting_feedback(desk.town)
     if request.method == "POST":
         village = request.POST.get("village", "")
         heard = [aloud for aloud in _aloud(waiting) if str(aloud.village.pk) == village]
         for aloud in heard:
-            tell_all(opinions=aloud.opinions, told_by=Told.WALL, on=today, by=desk.author)
+            mark_informed(opinions=aloud.opinions, told_by=Told.WALL, on=today, by=desk.author)
             messages.success(
                 request, f"{aloud.village}的 {len(aloud.opinions)} 条已记下：张榜或广播。"
             )

@@ -14,7 +14,7 @@ from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_POST
 
 from daibiao.catalogue import BY_SLUG
-from daibiao.catalogue.planned import books_for
+from daibiao.catalogue.planned import candidate_registers
 from daibiao.plans.actions import complete, fulfil, keep_item, reopen
 from daibiao.plans.fitting import Deed, deed_of, deeds
 from daibiao.plans.kinds.plan_items import PRESIDIUM, PlanItem, PlanState
@@ -115,7 +115,7 @@ def done(request: HttpRequest, pk: int) -> HttpResponse:
             form.add_error("day", error.messages)
         else:
             return _back(request, item, "已登记完成。")
-    books = books_for(item.content)
+    books = candidate_registers(item.content)
     context = {
         "desk": desk,
         "item": item,

@@ -13,7 +13,7 @@ from django.db.models import Model
 from daibiao.exports.showing import in_chinese, yes_or_no
 from daibiao.lib.masks import mask_phones
 from daibiao.registers.columns import Column, Kind
-from daibiao.registers.joined import Former
+from daibiao.registers.joined import FormerMember
 from daibiao.registers.masking import masked
 
 
@@ -71,5 +71,5 @@ def in_words(value: object, column: Column, year: int | None) -> str:
         return f"{value.normalize():,f}" if isinstance(value, Decimal) else f"{value:,}"
     several: Any = value.all() if hasattr(value, "all") else value
     several = several if hasattr(value, "all") or isinstance(value, list) else [value]
-    words = joined(part for part in several if not isinstance(part, Former))
+    words = joined(part for part in several if not isinstance(part, FormerMember))
     return in_chinese(words) if column.kind is Kind.MONTH else words

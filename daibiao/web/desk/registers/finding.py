@@ -18,8 +18,8 @@ from daibiao.places.models import Township
 from daibiao.reading.marks import is_id_number
 from daibiao.registers.columns import Kind
 from daibiao.registers.register import Register
-from daibiao.registers.search import may_hold
-from daibiao.registers.searched import holds_words, is_private, searched
+from daibiao.registers.search import find_candidates
+from daibiao.registers.searched import indexed_fields, is_free_text, is_private
 from daibiao.web.desk.registers.cells import path_of
 from daibiao.web.desk.registers.facets import Names
 
@@ -57,7 +57,7 @@ def places_of(register: Register) -> Places:
         path = path_of(register.model, column.field)
         if not path or is_private(column):
             continue
-        if holds_words(path[-1]) and path[-1].name in searched().get(path[-1].model, ()):
+        if is_free_text(path[-1]) and path[-1].name in indexed_fields().get(path[-1].model, ()):
             texts[column.field] = None
             tables[column.field.rpartition("__")[0]] = path[-1].model
         elif isinstance(path[-1], ForeignKey) and path_of(path[-1].related_model, "name"):
@@ -131,7 +131,7 @@ def _keys(
     rows: set[int] = set()
     by_link = {path: keys for path, keys in linked.items() if keys}
     for path, table in places_of(register).tables:
-        keys = may_hold(table, township.pk, [word], MANY + 1)
+        keys = find_candidates(table, township.pk, [word], MANY + 1)
         if keys is None or len(keys) > MANY:
             return None
         if not path:
@@ -162,5 +162,5 @@ def _together(
         return None
     if any(_linked(places, word, names) for word in words):
         return None
-    keys = may_hold(register.model, township.pk, words, MANY + 1)
+    keys = find_candidates(register.model, township.pk, words, MANY + 1)
     return None if keys is None or len(keys) > MANY else frozenset(keys)

@@ -32,7 +32,7 @@ from django.db.models.functions import Cast, Coalesce
 from django.http import HttpRequest
 
 from daibiao.places.models import Township
-from daibiao.registers.index_order import in_order_of_an_index
+from daibiao.registers.index_order import prefer_index_order
 from daibiao.registers.keys import Keys
 from daibiao.registers.register import Register
 from daibiao.web.desk.registers.asking import WantedRows
@@ -101,7 +101,7 @@ def listed(
         return _whole(register, book, there, wanted, names, request)
     rows = _searched(register, town, year, wanted, looked, few=few)
     most = WALKED if wanted.words and not few else MANY
-    with in_order_of_an_index() if most == WALKED else nullcontext():
+    with prefer_index_order() if most == WALKED else nullcontext():
         values = _values(register, rows.order_by(*_order(register, wanted, few=few)), most)
     if len(values) > most:
         page = Page.asked(request, most, wanted.size)

@@ -10,7 +10,7 @@ from django.views.decorators.http import require_POST
 
 from daibiao.files.straighten import straightened
 from daibiao.lib.sheets.model import UnreadableFile
-from daibiao.lib.sheets.signed import signed_in
+from daibiao.lib.sheets.signed import read_signed_names
 from daibiao.web.desk.access import desk_of
 from daibiao.web.desk.roll.asking import happening_of
 from daibiao.web.desk.rows.asking import CHAIN, must_write
@@ -31,7 +31,7 @@ def signed(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
         messages.error(request, CHOOSE)
         return redirect("roll", slug=slug, pk=pk)
     try:
-        names = signed_in(straightened(brought.read()))
+        names = read_signed_names(straightened(brought.read()))
     except UnreadableFile as error:
         messages.error(request, str(error))
         return redirect("roll", slug=slug, pk=pk)

@@ -10,8 +10,8 @@ from django.utils import timezone
 from daibiao.entries.book_row import BookRow
 from daibiao.matters.kinds.handlings import Request
 from daibiao.matters.models import Opinion
-from daibiao.matters.papers import asked_about, open_requests
-from daibiao.matters.steps import COURSES
+from daibiao.matters.papers import open_opinion_requests, open_requests
+from daibiao.matters.steps import WORKFLOWS
 from daibiao.matters.steps.step import Step, StepGone
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.rows.asking import known_to, title_of
@@ -29,7 +29,7 @@ SENT = 422
 def step_beside(request: HttpRequest, desk: Desk, entry: BookRow, chosen: Step) -> HttpResponse:
     known, today = known_to(desk), timezone.localdate()
     back = redirect("row", slug=entry.slug, pk=entry.row.pk)
-    steps = COURSES[entry.slug].next_steps(entry.row)
+    steps = WORKFLOWS[entry.slug].next_steps(entry.row)
     if request.method == "GET" and chosen not in steps:
         messages.info(request, StepGone.__doc__ or "")
         return back
@@ -37,7 +37,7 @@ def step_beside(request: HttpRequest, desk: Desk, entry: BookRow, chosen: Step) 
     if isinstance(entry.row, Opinion):
         held = HeldOpinion(opinion=entry.row, known=known, today=today)
         form = OF_OPINIONS[chosen.verb](sent_or_typed(request), here=held)
-        requests = list[Request](asked_about(entry.row))
+        requests = list[Request](open_opinion_requests(entry.row))
     else:
         here = StepContext(
             paper=entry.row, known=known, today=today, like=request.GET.get("like", "")

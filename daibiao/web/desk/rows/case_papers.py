@@ -8,7 +8,7 @@ from datetime import date
 from typing import Any
 
 from daibiao.documents.paper import Block, Kind, Line, Paper, Run, line
-from daibiao.matters.cases import CONFIRM_DAYS, confirm_by
+from daibiao.matters.cases import CONFIRM_DAYS, confirmation_deadline
 from daibiao.matters.kinds.disputes import Outcome
 from daibiao.matters.models import Dispute
 from daibiao.web.wording import chinese_day
@@ -18,7 +18,7 @@ Write = Callable[[Dispute, date], Paper]
 
 @dataclass(frozen=True)
 class Case:
-    """What stands beside a dispute; `confirm_by` only while it is not over."""
+    """What stands beside a dispute; `confirmation_deadline` only while it is not over."""
 
     papers: Sequence[tuple[str, str]]
     confirm_by: date | None
@@ -28,7 +28,7 @@ def case_of(row: Any, today: date) -> Case | None:
     """None for a row of another book, and where there is nothing to say."""
     if not isinstance(row, Dispute):
         return None
-    until = None if row.confirmation else confirm_by(row)
+    until = None if row.confirmation else confirmation_deadline(row)
     case = Case(papers_of(row), until if until and until >= today else None)
     return case if case.papers or case.confirm_by else None
 
@@ -69,7 +69,7 @@ def _committee(case: Dispute) -> Line:
 
 def _agreement(case: Dispute, today: date) -> Paper:
     settled = case.settled_on or today
-    until = confirm_by(case) or today
+    until = confirmation_deadline(case) or today
     by = f"{chinese_day(case.perform_by)}前履行。" if case.perform_by else ""
     return Paper(
         title=line("人民调解协议书"),

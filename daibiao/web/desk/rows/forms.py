@@ -11,7 +11,7 @@ from django.shortcuts import render
 from django.utils import timezone
 from django.utils.crypto import get_random_string
 
-from daibiao.entries.actions import WHOLE, ChangedMeanwhile, NotRight, SentForm
+from daibiao.entries.actions import NON_FIELD, ChangedMeanwhile, NotRight, SentForm
 from daibiao.entries.blanks import blank_of, blanks_of
 from daibiao.entries.book_row import BookRow
 from daibiao.entries.cleaning import Wrong
@@ -183,7 +183,7 @@ def page(
         "focus": "" if shown.sheet.questions else focus([*first, *rest], asked),
         "questions": shown.sheet.questions,
         "confirmed": shown.sheet.confirmed,
-        "whole": shown.sheet.wrong.get(WHOLE, Wrong("")).message,
+        "whole": shown.sheet.wrong.get(NON_FIELD, Wrong("")).message,
         "masked": bool(shown.sheet.hidden) and may_open(desk, shown.book.slug),
         "moves": shown.moves,
         "draft_written": draft_written(request),

@@ -7,13 +7,13 @@ from dataclasses import dataclass
 
 from daibiao.entries.book_row import BookRow
 from daibiao.matters.models import Commitment, Handling, Suggestion
-from daibiao.matters.papers import Turn, parts_of, turns_of
+from daibiao.matters.papers import RoundRecord, load_handlings, load_rounds
 
 
 @dataclass(frozen=True)
 class RowPaper:
     parts: Sequence[Handling]
-    turns: Sequence[Turn]
+    turns: Sequence[RoundRecord]
     promises: Sequence[Commitment]
 
 
@@ -22,4 +22,4 @@ def paper_of(entry: BookRow) -> RowPaper | None:
     row = entry.row
     if not isinstance(row, Suggestion):
         return None
-    return RowPaper(parts_of(row), turns_of(row), list(row.commitments.all()))
+    return RowPaper(load_handlings(row), load_rounds(row), list(row.commitments.all()))

@@ -11,7 +11,7 @@ from daibiao.entries.book_row import BookRow
 from daibiao.entries.queries import standing_of
 from daibiao.matters.models import Dispute, Opinion, Suggestion
 from daibiao.matters.status import Terms, status_of
-from daibiao.matters.steps import COURSES
+from daibiao.matters.steps import WORKFLOWS
 from daibiao.matters.steps.step import Step
 from daibiao.registers.standing import Standing
 from daibiao.registers.status import Status
@@ -47,7 +47,7 @@ def way_of(
 
     A draft does not count yet, but goes on.
     """
-    course = COURSES.get(entry.slug)
+    course = WORKFLOWS.get(entry.slug)
     stands = standing_of(entry)
     is_draft = stands == Standing.PLANNED and bool(entry.register.draft)
     if course is None or not (stands == Standing.CONFIRMED or is_draft):

@@ -25,7 +25,7 @@ from daibiao.matters.forgetting import forget_speaker
 from daibiao.matters.models import Opinion
 from daibiao.people.models import Person
 from daibiao.places.models import Home
-from daibiao.registers.masking import NOBODY
+from daibiao.registers.masking import ANONYMOUS
 from daibiao.registers.voiding import NeedsReason
 from daibiao.web.days import DayField
 from daibiao.web.desk.access import Desk, desk_of
@@ -87,7 +87,7 @@ def showables(entry: BookRow) -> list[Showable]:
 
 def _parts(owner: Model) -> Iterator[Showable]:
     if isinstance(owner, Opinion):
-        if not owner.secret and not owner.speaker.startswith(NOBODY):
+        if not owner.secret and not owner.speaker.startswith(ANONYMOUS):
             yield Showable(Part.WORDS, owner, "反映的内容（不写姓名和电话）")
         return
     if isinstance(owner, Person) and owner.phone:
@@ -122,7 +122,7 @@ def publicity(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
         "form": form,
         "wrong": wrong,
         "is_opinion": isinstance(entry.row, Opinion),
-        "is_nobody": getattr(entry.row, "speaker", "").startswith(NOBODY),
+        "is_nobody": getattr(entry.row, "speaker", "").startswith(ANONYMOUS),
     }
     return render(request, "desk/rows/public.html", context, status=SENT if wrong else 200)
 

@@ -6,8 +6,8 @@ from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.views.decorators.http import require_safe
 
-from daibiao.matters.alike import TABLES, alike, matter_of, repeated
-from daibiao.matters.merging import OPEN
+from daibiao.matters.alike import TABLES, find_duplicates, find_similar, query_for
+from daibiao.matters.merging import OPEN_STATES
 from daibiao.matters.models import Opinion
 from daibiao.matters.steps.opinions import state_of_opinion
 from daibiao.web.desk.access import desk_of
@@ -26,14 +26,14 @@ def beside(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
         "book": entry.register,
         "row": entry.row,
         "title": title_of(entry),
-        "same": alike(matter_of(entry.row)),
+        "same": find_similar(query_for(entry.row)),
         "joins": pk if desk.may_write and _may_join(entry.row) else None,
     }
     return render(request, "desk/rows/same_page.html", context)
 
 
 def _may_join(row: object) -> bool:
-    return isinstance(row, Opinion) and state_of_opinion(row) in OPEN
+    return isinstance(row, Opinion) and state_of_opinion(row) in OPEN_STATES
 
 
 @require_safe
@@ -41,5 +41,5 @@ def listing(request: HttpRequest, slug: str) -> HttpResponse:
     desk, book = desk_of(request), book_of(slug)
     if slug not in TABLES:
         raise Http404
-    context = {"desk": desk, "book": book, "pairs": repeated(desk.town, slug)}
+    context = {"desk": desk, "book": book, "pairs": find_duplicates(desk.town, slug)}
     return render(request, "desk/rows/repeated.html", context)

@@ -8,9 +8,9 @@ from dataclasses import dataclass
 from django.http import HttpRequest
 
 from daibiao.entries.book_row import BookRow
-from daibiao.matters.merging import OPEN
+from daibiao.matters.merging import OPEN_STATES
 from daibiao.matters.models import Opinion, OpinionRequest, Rework
-from daibiao.matters.reworking import RESULTED
+from daibiao.matters.reworking import STATES_WITH_RESULT
 from daibiao.matters.steps.opinions import state_of_opinion
 from daibiao.people.models import Role
 from daibiao.registers.standing import Standing
@@ -70,8 +70,8 @@ def card_of(request: HttpRequest, desk: Desk, entry: BookRow) -> Card | None:
         others=list(Opinion.objects.filter(merged_into=main).exclude(pk=row.pk)),
         reworks=reworks,
         requests=list(row.requests.select_related("unit")),
-        may_merge=state in OPEN,
-        may_begin=state in RESULTED and (not reworks or bool(reworks[-1].resulted_on)),
+        may_merge=state in OPEN_STATES,
+        may_begin=state in STATES_WITH_RESULT and (not reworks or bool(reworks[-1].resulted_on)),
         may_see=may_see,
         has_slip=Slip.objects.filter(opinion=row).exists(),
         speaker=who if may_see and is_opened(request, desk, entry) else "",

@@ -12,7 +12,7 @@ from django.shortcuts import redirect, render
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods
 
-from daibiao.entries.actions import WHOLE, ChangedMeanwhile, NotRight, SentForm
+from daibiao.entries.actions import NON_FIELD, ChangedMeanwhile, NotRight, SentForm
 from daibiao.entries.blanks import Blank, How, blank_of
 from daibiao.entries.book_row import BookRow
 from daibiao.entries.cleaning import clean
@@ -21,9 +21,9 @@ from daibiao.entries.showing import texts_of
 from daibiao.entries.stepping import take
 from daibiao.entries.versions import seal
 from daibiao.exports.showing import spelled
-from daibiao.matters.deadlines import proposed
+from daibiao.matters.deadlines import propose_deadline
 from daibiao.matters.models import Opinion
-from daibiao.matters.steps import COURSES, step_of
+from daibiao.matters.steps import WORKFLOWS, step_of
 from daibiao.matters.steps.step import Step, StepGone
 from daibiao.places.limits import limits_of
 from daibiao.reading.values import first_of
@@ -71,7 +71,7 @@ def step(request: HttpRequest, slug: str, pk: int, verb: str) -> HttpResponse:
     if request.method == "POST":
         asked = ShownStep(entry, step, {}, request.POST.get("seen", ""), FormSheet(hidden=hidden))
         return _sent(request, desk, asked, known)
-    if step not in COURSES[slug].next_steps(entry.row):
+    if step not in WORKFLOWS[slug].next_steps(entry.row):
         messages.info(request, StepGone.__doc__ or "")
         return redirect("row", slug=slug, pk=pk)
     shown = texts | dict.fromkeys(hidden, "")
@@ -89,7 +89,7 @@ def _begun(entry: BookRow, step: Step, texts: dict[str, str], today: date) -> di
     days = {name: today for name in step.asks if blank_of(entry.slug, name).how is How.DAY}
     if DUE in step.may:
         limits = limits_of(entry.township, today)
-        days |= {DUE: proposed(step.says.get("route", ""), today, limits)}
+        days |= {DUE: propose_deadline(step.says.get("route", ""), today, limits)}
     begun = {name: spelled(day) for name, day in days.items() if day}
     return {name: texts[name] or begun.get(name, "") for name in step.blanks}
 
@@ -115,7 +115,9 @@ def _sent(request: HttpRequest, desk: Desk, asked: ShownStep, known: Known) -> H
         messages.error(request, str(error))
     except NotRight as error:
         sheet, wrong = asked_again(asked.sheet, error, form), error.typed.wrong
-        asked = replace(asked, sheet=sheet, whole=wrong[WHOLE].message if WHOLE in wrong else "")
+        asked = replace(
+            asked, sheet=sheet, whole=wrong[NON_FIELD].message if NON_FIELD in wrong else ""
+        )
         return _page(request, desk, asked, known, SENT)
     except ChangedMeanwhile as error:
         asked = replace(asked, seen=seal(error.now), whole=MEANWHILE)
@@ -135,10 +137,10 @@ def _with_its_deadline(asked: ShownStep, form: SentForm, known: Known) -> SentFo
     day = first_of(
         clean(entry.slug, {when: form.texts.get(when, "")}, known, today, entry).values.get(when)
     )
-    usual = proposed(route, today, limits_of(entry.township, today))
+    usual = propose_deadline(route, today, limits_of(entry.township, today))
     if not day or day == today or not usual or form.texts.get(DUE) != spelled(usual):
         return form
-    then = proposed(route, day, limits_of(entry.township, day))
+    then = propose_deadline(route, day, limits_of(entry.township, day))
     return replace(form, texts={**form.texts, DUE: spelled(then) if then else ""})
 
 
@@ -149,7 +151,7 @@ def _page(
     blanks = [_asked(entry.slug, name, step) for name in step.blanks]
     widgets = widgets_for(blanks, asked.texts, known, asked.sheet)
     others = [
-        s for s in COURSES[entry.slug].next_steps(entry.row) if s is not step and desk.takes(s)
+        s for s in WORKFLOWS[entry.slug].next_steps(entry.row) if s is not step and desk.takes(s)
     ]
     context: dict[str, Any] = {
         "desk": desk,

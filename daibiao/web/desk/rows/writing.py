@@ -31,7 +31,7 @@ from daibiao.entries.queries import standing_of
 from daibiao.entries.showing import texts_of
 from daibiao.entries.warning import warning_of_form
 from daibiao.lib.typed_dates import collect_completed_dates
-from daibiao.matters.alike import alike as same_as
+from daibiao.matters.alike import find_similar as same_as
 from daibiao.matters.models import Opinion, Suggestion
 from daibiao.matters.notifying import notifying_new_holder
 from daibiao.matters.raising import raise_to_suggestion

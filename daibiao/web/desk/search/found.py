@@ -21,8 +21,8 @@ from daibiao.people.models import Mandate, Person
 from daibiao.places.models import Home, Township, Village
 from daibiao.reading.marks import is_id_number
 from daibiao.registers.register import Register
-from daibiao.registers.search import newest
-from daibiao.registers.searched import searched
+from daibiao.registers.search import find_newest
+from daibiao.registers.searched import indexed_fields
 from daibiao.web.desk.menu import MENU
 from daibiao.web.desk.registers.cells import cell
 from daibiao.web.desk.registers.facets import names_of
@@ -35,7 +35,7 @@ MATTERS = ("opinions", "suggestions", "bills", "disputes")
 
 def groups_with(town: Township, words: Sequence[str]) -> list[HitGroup]:
     """The groups that have a hit, in their order."""
-    rows = newest(_tables(), town.pk, words, LOOKED_AT)
+    rows = find_newest(_tables(), town.pk, words, LOOKED_AT)
     names = names_of(town, (Person, Home, Village))
     persons = _numbered(town, words) or _named(names[Person], words, is_person=True)
     groups = [
@@ -53,7 +53,7 @@ def groups_with(town: Township, words: Sequence[str]) -> list[HitGroup]:
 @cache
 def _tables() -> tuple[type[Model], ...]:
     """People and homes are few and found by their names."""
-    return tuple(table for table in searched() if table not in {Person, Home})
+    return tuple(table for table in indexed_fields() if table not in {Person, Home})
 
 
 def _numbered(town: Township, words: Sequence[str]) -> list[int]:
@@ -184,7 +184,7 @@ def _all_of(register: Register, words: Sequence[str]) -> Q:
     asked = Q()
     for word in words:
         condition = Q(pk__in=[])
-        for name in searched()[register.model]:
+        for name in indexed_fields()[register.model]:
             condition |= Q(**{f"{name}__icontains": word})
         asked &= condition
     return asked

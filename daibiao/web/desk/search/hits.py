@@ -11,7 +11,7 @@ from django.db.models import Model
 
 from daibiao.catalogue import REGISTERS
 from daibiao.registers.register import Register
-from daibiao.registers.searched import searched
+from daibiao.registers.searched import indexed_fields
 
 SHOWN = 5
 
@@ -36,7 +36,7 @@ class HitGroup:
 
 def holds(row: Model, words: Iterable[str]) -> bool:
     """Every word stands in some text of the row: the index lets a few more through."""
-    texts = [str(getattr(row, name)).lower() for name in searched()[type(row)]]
+    texts = [str(getattr(row, name)).lower() for name in indexed_fields()[type(row)]]
     return all(any(word.lower() in text for text in texts) for word in words)
 
 

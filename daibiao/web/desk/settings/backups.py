@@ -17,7 +17,7 @@ from daibiao.ops.backup.encryption import decrypted
 from daibiao.ops.id_key import try_code
 from daibiao.ops.sentences import sentence
 from daibiao.registers.author import Author
-from daibiao.registers.id_keys import ring
+from daibiao.registers.id_keys import get_key_ring
 from daibiao.web.desk.access import Desk, desk_of, keeps_backups
 
 NOT_YOURS = "备份里有几个乡镇的台账和全部账号，只有系统管理员可以保存和恢复。"
@@ -55,7 +55,7 @@ def _page(request: HttpRequest, desk: Desk, status: int = 200) -> HttpResponse:
         "places": second_copy.suggested_places(),
         "place": request.POST.get("place", ""),
         "example": EXAMPLE_PLACE,
-        "is_printed": ring().is_printed,
+        "is_printed": get_key_ring().is_printed,
     }
     return render(request, "desk/settings/backups.html", context, status=status)
 

@@ -14,7 +14,7 @@ from daibiao.homes.queries import standards_for
 from daibiao.people.keeping import keeps_accounts
 from daibiao.people.models import Role
 from daibiao.places.queries import calendar, parameters
-from daibiao.registers.id_keys import ring
+from daibiao.registers.id_keys import get_key_ring
 from daibiao.web.desk.access import Desk, desk_of, keeps_backups
 from daibiao.web.desk.settings.sections import SECTIONS
 
@@ -91,7 +91,7 @@ def _holidays() -> SettingsPart:
 
 
 def _code_words() -> str:
-    here = ring()
+    here = get_key_ring()
     if here.current is None:
         return "密钥不在这台电脑上，请录入恢复码"
     return "已打印；换了电脑，在这里录入" if here.is_printed else NOT_PRINTED
