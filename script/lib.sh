@@ -18,10 +18,12 @@ require_tools() {
     [ -z "$missing" ] || stop "还缺这些软件，请先运行：sudo apt install$missing。(Missing packages:$missing.)"
 }
 
-# the oldest tested one first: the checks run on it
+# Print the Python to use: the oldest supported version first, because the checks run on it.
+# Debian's optimised build is preferred: it needs a sixth less time than a default source build.
 find_python() {
-    local candidate
-    for candidate in "${DAIBIAO_PYTHON:-python3.11}" /usr/bin/python3.11 python3 python3.12 python3.13 python3.14; do
+    local candidate preferred=/usr/bin/python3.11
+    $preferred -c 'from ensurepip import bootstrap' 2>/dev/null || preferred=python3.11
+    for candidate in "${DAIBIAO_PYTHON:-$preferred}" /usr/bin/python3.11 python3 python3.12 python3.13 python3.14; do
         if command -v "$candidate" >/dev/null 2>&1 &&
             "$candidate" -c 'import sys; sys.exit(not (3, 11) <= sys.version_info[:2] <= (3, 14))' 2>/dev/null; then
             command -v "$candidate"
