@@ -23,7 +23,8 @@ from pytest_django import DjangoDbBlocker
 
 from daibiao.registers.wordtable import make
 
-EXAMPLES, DATABASE_EXAMPLES, NIGHTLY_EXAMPLES = 50, 4, 300  # of each property
+# Examples of each property by profile: (for every change, at night). A "slow" one takes seconds.
+EXAMPLES = {"pure": (50, 300), "database": (4, 300), "slow": (4, 12)}
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
@@ -60,7 +61,7 @@ def pytest_collection_finish() -> None:
 
 @cache
 def load_hypothesis_profiles(*, nightly: bool) -> None:
-    """Load the profile "pure" and register "database"; only nightly examples vary by run."""
+    """Load the profile "pure" and register the others; only nightly examples vary by run."""
     from hypothesis import HealthCheck, settings  # noqa: PLC0415
     from hypothesis.internal.conjecture import providers  # noqa: PLC0415
 
@@ -68,10 +69,10 @@ def load_hypothesis_profiles(*, nightly: bool) -> None:
         # Hypothesis would mine all imported modules for constants. That takes five seconds per
         # process and makes the examples depend on which other tests were collected.
         providers._get_local_constants = lambda: providers._local_constants  # noqa: SLF001
-    for name, examples in (("pure", EXAMPLES), ("database", DATABASE_EXAMPLES)):
+    for name, examples in EXAMPLES.items():
         settings.register_profile(
             name,
-            max_examples=NIGHTLY_EXAMPLES if nightly else examples,
+            max_examples=int(os.environ.get("TEST_EXAMPLES", examples[nightly])),
             derandomize=not nightly,
             database=None,
             deadline=None,

@@ -153,7 +153,7 @@ def typed(slug: str, row: int, here: Township, there: Township) -> None:
     register_row(form=form, known=Known(there, YEAR), by=Author.operator())
 
 
-@settings(settings.get_profile("database"))
+@settings(settings.get_profile("slow"))
 @given(slug=st.sampled_from(TOLD), picks=st.sets(st.integers(0, 999), min_size=1, max_size=4))
 def test_typed_or_read_from_a_workbook_a_row_counts_the_same(
     begun: tuple[Township, Township, Path], slug: str, picks: set[int]

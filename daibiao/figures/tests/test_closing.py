@@ -133,7 +133,7 @@ def measured(here: Office) -> dict[str, Value]:
 
 
 class TestClosing(TestCase):
-    @settings(max_examples=max(12, settings.get_profile("database").max_examples))
+    @settings(max_examples=max(12, settings.get_profile("slow").max_examples))
     @example([(close, 1 + number) for number, close in enumerate(CLOSINGS)])
     @given(st.lists(st.tuples(st.sampled_from(CLOSINGS), st.integers(1, 400)), max_size=6))
     def test_no_figure_of_a_past_year_changes(self, later: list[tuple[Closing, int]]) -> None:

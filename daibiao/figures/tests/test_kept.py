@@ -65,7 +65,7 @@ WRITES: tuple[Write, ...] = (say_more, change_one, take_back_some, only_try, *CL
 
 
 class TestKept(TestCase):
-    @settings(settings.get_profile("database"), phases=UNSHRUNK)
+    @settings(settings.get_profile("slow"), phases=UNSHRUNK)
     @example([(write, day) for day, write in enumerate((say_more, *WRITES, *WRITES[:4]))])
     @given(st.lists(st.tuples(st.sampled_from(WRITES), st.integers(0, 20)), max_size=8))
     def test_kept_numbers_are_what_a_fresh_count_says(

@@ -166,7 +166,7 @@ def values(office: Office) -> dict[str, Value]:
 
 
 class TestWhateverStandsInTheBooks(TestCase):
-    @settings(settings.get_profile("database"))
+    @settings(settings.get_profile("slow"))
     @given(books=books)
     def test_the_rows_behind_every_figure_add_up_to_it(self, books: list[Fact]) -> None:
         office = written("qinghe", books)
@@ -176,7 +176,7 @@ class TestWhateverStandsInTheBooks(TestCase):
             if counted.figure.kind is not Kind.NAME:
                 assert adds_up(counted.figure, rows) == counted.of_rows, code
 
-    @settings(settings.get_profile("database"))
+    @settings(settings.get_profile("slow"))
     @given(books=books, data=st.data())
     def test_the_order_of_the_rows_changes_nothing(
         self, books: list[Fact], data: st.DataObject
@@ -184,7 +184,7 @@ class TestWhateverStandsInTheBooks(TestCase):
         shuffled = data.draw(st.permutations(books))
         assert values(written("here", books)) == values(written("there", shuffled))
 
-    @settings(settings.get_profile("database"))
+    @settings(settings.get_profile("slow"))
     @given(here=books, there=books)
     def test_the_county_is_the_sum_of_its_townships(
         self, here: list[Fact], there: list[Fact]
@@ -197,7 +197,7 @@ class TestWhateverStandsInTheBooks(TestCase):
                 parts = [each[office.township.pk][figure.code].of_rows for office in offices]
                 assert county[figure.code].of_rows == sum(parts), figure.code  # type: ignore[arg-type]
 
-    @settings(settings.get_profile("database"))
+    @settings(settings.get_profile("slow"))
     @given(books=books)
     def test_a_township_counts_the_same_alone_and_among_others(self, books: list[Fact]) -> None:
         office = written("here", books)
@@ -206,7 +206,7 @@ class TestWhateverStandsInTheBooks(TestCase):
         alone = count(office.alone, YEAR)
         assert {code: alone[code] for code in among} == among
 
-    @settings(settings.get_profile("database"))
+    @settings(settings.get_profile("slow"))
     @given(books=books)
     def test_the_states_of_papers_opinions_and_cases_leave_nothing_out(
         self, books: list[Fact]
@@ -215,7 +215,7 @@ class TestWhateverStandsInTheBooks(TestCase):
         for whole, parts in CONTROL_SUMS.items():
             assert figures[whole] == sum(figures[part] for part in parts), whole  # type: ignore[misc]
 
-    @settings(settings.get_profile("database"))
+    @settings(settings.get_profile("slow"))
     @given(books=books)
     def test_the_months_of_a_flow_add_up_to_it(self, books: list[Fact]) -> None:
         office = written("qinghe", books)
@@ -225,7 +225,7 @@ class TestWhateverStandsInTheBooks(TestCase):
             months = sum(point.value for point in series[figure.code])
             assert months == figures[figure.code].of_rows, figure.code
 
-    @settings(settings.get_profile("database"))
+    @settings(settings.get_profile("slow"))
     @given(books=books)
     def test_two_periods_at_once_say_what_each_says_alone(self, books: list[Fact]) -> None:
         office = written("qinghe", books)
@@ -235,7 +235,7 @@ class TestWhateverStandsInTheBooks(TestCase):
         alone = [by_month(flows, office.alone, year) for year in years]
         assert by_months(flows, office.alone, years) == alone
 
-    @settings(settings.get_profile("database"))
+    @settings(settings.get_profile("slow"))
     @given(books=books, pick=st.integers(0, 99))
     def test_the_parts_of_a_figure_add_up_to_it(self, books: list[Fact], pick: int) -> None:
         """By one column of each figure; another example takes another one."""

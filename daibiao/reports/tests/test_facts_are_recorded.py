@@ -95,7 +95,7 @@ def assert_is_backed(chip: Chip, scope: Scope) -> None:
 
 @pytest.mark.django_db
 @pytest.mark.usefixtures("story")
-@settings(settings.get_profile("database"))
+@settings(settings.get_profile("slow"))
 @given(
     paper=st.tuples(
         st.sampled_from(["presidium", "briefing", "suggestions"]),

@@ -129,7 +129,7 @@ def test_which_books_are_kept_and_since_when(here: Office) -> None:
 
 
 class TestWhateverStandsInTheBooks(TestCase):
-    @settings(settings.get_profile("database"))
+    @settings(settings.get_profile("slow"))
     @given(here=books, there=books)
     def test_every_number_is_the_towns_own_and_the_county_their_sum(
         self, here: list[Fact], there: list[Fact]

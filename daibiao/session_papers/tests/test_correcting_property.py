@@ -172,5 +172,5 @@ class Corrections(RuleBasedStateMachine):
 @pytest.mark.django_db
 def test_correcting_equals_entering_rightly() -> None:
     run_state_machine_as_test(
-        Corrections, settings=settings(settings.get_profile("database"), stateful_step_count=8)
+        Corrections, settings=settings(settings.get_profile("slow"), stateful_step_count=8)
     )

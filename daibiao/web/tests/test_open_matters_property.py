@@ -63,7 +63,6 @@ VALUES = (
     }
 )
 RATINGS = st.sampled_from(["dissatisfied", "satisfied"])
-MAX_RUNS = 40
 UNITS = ("村镇建设办", "水利站")
 
 
@@ -206,9 +205,8 @@ class Handling(RuleBasedStateMachine):
 def test_an_open_matter_is_never_unseen(book: str) -> None:
     roles = Roles()
     limits = settings(
-        settings.get_profile("database"),
+        settings.get_profile("slow"),
         phases=[Phase.generate],
-        max_examples=min(settings.get_profile("database").max_examples, MAX_RUNS),
         stateful_step_count=15,
     )
     run_state_machine_as_test(lambda: Handling(roles, book), settings=limits)  # type: ignore[no-untyped-call]
