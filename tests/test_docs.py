@@ -22,9 +22,7 @@ PAGES = [
 LINK = re.compile(r"!?\[[^\]]*\]\(([^)\s]+)\)")
 FENCED = re.compile(r"^ *```.*?^ *```", re.DOTALL | re.MULTILINE)
 OUTSIDE = re.compile(r"[a-z]+:|#")
-# taken of the running product with its demo data, before a release
-PICTURES = {"docs/pictures/figures.png"}
-SAID_SETTING = re.compile(r'"(DAIBIAO_[A-Z_]+|DATABASE_URL)"')
+SETTING_NAME = re.compile(r'"(DAIBIAO_[A-Z_]+|DATABASE_URL)"')
 
 
 def manual(name: str) -> str:
@@ -79,8 +77,8 @@ def test_the_manual_lists_every_local_number_with_its_source() -> None:
 
 
 def test_no_setting_is_read_that_is_not_declared() -> None:
-    house = [p for p in (PROJECT / "daibiao").rglob("*.py") if "tests" not in p.parts]
-    read = {name for p in house for name in SAID_SETTING.findall(p.read_text(encoding="utf-8"))}
+    sources = [p for p in (PROJECT / "daibiao").rglob("*.py") if "tests" not in p.parts]
+    read = {name for p in sources for name in SETTING_NAME.findall(p.read_text(encoding="utf-8"))}
     assert read <= {setting.name for setting in SETTINGS} | INTERNAL
 
 
@@ -94,16 +92,11 @@ def targets(page: Path) -> list[str]:
 def test_every_link_leads_somewhere() -> None:
     links = [(page, target) for page in PAGES for target in targets(page)]
     assert len(links) > 40
-    broken = [
-        (page.name, target)
-        for page, target in links
-        if not (place := (page.parent / target).resolve()).exists()
-        and str(place.relative_to(PROJECT.resolve())) not in PICTURES
-    ]
+    broken = [(page.name, target) for page, target in links if not (page.parent / target).exists()]
     assert broken == []
 
 
-ROOMS = sorted(path.parent for path in (PROJECT / "daibiao").glob("*/__init__.py"))
+PACKAGES = sorted(path.parent for path in (PROJECT / "daibiao").glob("*/__init__.py"))
 TERM = re.compile(r"^\|.*\| ([^|]+) \|$", re.MULTILINE)
 DEFINED = re.compile(r"^ *(?:class |def )?(\w+)(?=[(:]| =|: )", re.MULTILINE)
 
@@ -112,8 +105,21 @@ def test_every_name_of_the_glossary_stands_in_the_code() -> None:
     page = (PROJECT / "docs/glossary.md").read_text(encoding="utf-8")
     names = [name for cell in TERM.findall(page) for name in re.findall(r"`([^`]+)`", cell)]
     outside = {"tests", "migrations"}
-    house = [p for p in (PROJECT / "daibiao").rglob("*.py") if outside.isdisjoint(p.parts)]
-    defined = {name for path in house for name in DEFINED.findall(path.read_text("utf-8"))}
-    defined |= {room.name for room in ROOMS}
+    sources = [p for p in (PROJECT / "daibiao").rglob("*.py") if outside.isdisjoint(p.parts)]
+    defined = {name for path in sources for name in DEFINED.findall(path.read_text("utf-8"))}
+    defined |= {package.name for package in PACKAGES}
     assert len(names) > 100
     assert [name for name in names if not defined.issuperset(name.split("."))] == []
+
+
+def test_every_source_file_named_in_the_docs_exists() -> None:
+    folders = ("daibiao", "tests", "tools", "bench", "script")
+    files = [*PROJECT.glob("*.py"), *(p for f in folders for p in (PROJECT / f).rglob("*.py"))]
+    paths = "".join(f"{path.as_posix()} " for path in files)
+    missing = [
+        (str(page.relative_to(PROJECT)), name)
+        for page in [*PAGES, *(package / "README.md" for package in PACKAGES)]
+        for name in re.findall(r"`([a-z_/]+[.]py)`", page.read_text("utf-8"))
+        if f"/{name} " not in paths
+    ]
+    assert missing == []
