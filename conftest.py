@@ -1,4 +1,4 @@
-"""The tests' SQLite lies in a file: a browser asks several things at once, as in an office."""
+"""Shared pytest setup. SQLite runs on a file, because a browser makes concurrent requests."""
 
 from __future__ import annotations
 
@@ -39,16 +39,16 @@ def pytest_configure(config: pytest.Config) -> None:
 
 
 def pytest_pycollect_makemodule(module_path: Path, parent: pytest.Collector) -> None:
-    """A property keeps the settings of the moment at which its module is read."""
+    """Load the Hypothesis profiles before the first module that uses them is imported."""
     # importing it takes a second, which most runs need not wait for
     if b"hypothesis" in module_path.read_bytes():
         load_hypothesis_profiles(nightly=bool(parent.config.getoption("--nightly")))
 
 
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
-    """What takes long waits for the night; PostgreSQL is asked only what a database can answer."""
+    """Deselect nightly tests by day and, on PostgreSQL, tests that use no database."""
     nightly = bool(config.getoption("--nightly"))
-    wanted = [item for item in items if is_asked(item, nightly=nightly)]
+    wanted = [item for item in items if is_selected(item, nightly=nightly)]
     if len(wanted) < len(items):
         kept = set(wanted)
         config.hook.pytest_deselected(items=[item for item in items if item not in kept])
@@ -82,7 +82,7 @@ def load_hypothesis_profiles(*, nightly: bool) -> None:
     settings.load_profile("pure")
 
 
-def is_asked(item: pytest.Item, *, nightly: bool) -> bool:
+def is_selected(item: pytest.Item, *, nightly: bool) -> bool:
     vendor = connections["default"].vendor
     late = item.get_closest_marker("nightly")
     if late and not nightly and late.kwargs.get("on", vendor) == vendor:
@@ -100,7 +100,7 @@ def opens_the_database(item: pytest.Item) -> bool:
 
 @pytest.fixture(scope="module")
 def kept_by_the_file(django_db_setup: None, django_db_blocker: DjangoDbBlocker) -> Iterator[None]:
-    """What fixtures of a whole file write after this one stands under its tests, then is gone."""
+    """Wrap a module in a transaction, so that its tests share what its fixtures write."""
     with django_db_blocker.unblock(), transaction.atomic():
         yield
         transaction.set_rollback(True)
@@ -108,7 +108,7 @@ def kept_by_the_file(django_db_setup: None, django_db_blocker: DjangoDbBlocker) 
 
 @pytest.fixture(scope="module")
 def story(django_db_setup: None, django_db_blocker: DjangoDbBlocker) -> Iterator[None]:
-    """The story town in its first year, for a whole file; what the file writes in it is lost."""
+    """Give a module a disposable copy of the demo town in its first year."""
     from tests.told import in_a_county  # noqa: PLC0415 - the applications are ready only now
 
     with django_db_blocker.unblock(), in_a_county(towns=1, years=1):
@@ -117,7 +117,7 @@ def story(django_db_setup: None, django_db_blocker: DjangoDbBlocker) -> Iterator
 
 @pytest.fixture(scope="module")
 def sample_towns(django_db_setup: None, django_db_blocker: DjangoDbBlocker) -> Iterator[Any]:
-    """The sample towns with all their books read in, by name; what the file writes is lost."""
+    """Give a module a disposable copy of the imported sample towns; yield them by name."""
     from tests.told import in_the_sample_towns  # noqa: PLC0415 - as above
 
     with django_db_blocker.unblock(), in_the_sample_towns() as towns:
@@ -143,14 +143,14 @@ def django_db_setup(
     django_db_modify_db_settings: None,
     django_db_blocker: DjangoDbBlocker,
 ) -> Iterator[None]:
-    """The tables as they are now, as `init` makes them: migrating takes a processor a minute."""
+    """Create the tables directly, as `init` does, because migrating takes a minute."""
     from tests import told  # noqa: PLC0415 - the applications are ready only now
 
     connection = connections["default"]
-    if connection.vendor == "sqlite" and (kept := told.on_shelf(told.EMPTY)).exists():
+    if connection.vendor == "sqlite" and (kept := told.cached_path(told.EMPTY)).exists():
         mine = str(connection.settings_dict["TEST"]["NAME"])
         told.copy(str(kept), mine)
-        with told.opened(mine), emptied_by_copying(mine):
+        with told.use_database(mine), reset_by_copying(mine):
             yield
         return
     with django_db_blocker.unblock():
@@ -158,28 +158,28 @@ def django_db_setup(
         make(connection)
         call_command("migrate", fake=True, interactive=False, verbosity=0)
         if connection.vendor == "sqlite":
-            told.keep(told.EMPTY, str(connection.settings_dict["NAME"]))
+            told.store_in_cache(told.EMPTY, str(connection.settings_dict["NAME"]))
     mine = str(connection.settings_dict["NAME"])
-    with emptied_by_copying(mine) if connection.vendor == "sqlite" else nullcontext():
+    with reset_by_copying(mine) if connection.vendor == "sqlite" else nullcontext():
         yield
     with django_db_blocker.unblock():
         if connection.vendor == "postgresql":
-            told.forget()
+            told.drop_templates()
         teardown_databases(made, verbosity=0)
 
 
-def emptied_by_copying(name: str) -> AbstractContextManager[object]:
-    """After a test that committed: Django deletes from each table and asks each room to begin."""
+def reset_by_copying(name: str) -> AbstractContextManager[object]:
+    """Reset the database after a committing test from a copy, which is faster than a flush."""
     from tests import told  # noqa: PLC0415 - as above
 
     told.copy(name, f"{name}-empty")
-    empty = partial(told.pour, f"{name}-empty")
+    empty = partial(told.restore_from, f"{name}-empty")
     return patch.object(TransactionTestCase, "_fixture_teardown", lambda _: empty())
 
 
 @pytest.fixture(scope="session", autouse=True)
 def one_key_of_numbers(tmp_path_factory: pytest.TempPathFactory) -> Iterator[None]:
-    """The same in every process: databases that one has told are read by others."""
+    """Use one identity-number key in all processes, because they share cached databases."""
     from daibiao.lib.sealing import SECRET, Key  # noqa: PLC0415 - most tests need no cryptography
     from daibiao.registers.id_keys import KeyRing, save_key_ring  # noqa: PLC0415 - as above
 

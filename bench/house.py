@@ -1,4 +1,4 @@
-"""Importing this sets Django up on a folder of its own, which `FOLDER.cleanup()` removes."""
+"""Importing this sets Django up in a temporary data folder; `FOLDER.cleanup()` removes it."""
 
 from __future__ import annotations
 

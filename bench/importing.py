@@ -63,11 +63,11 @@ def measure(
     results: dict[str, list[dict[str, Any]]] = {}
     for _ in range(args.times):
         for way in args.ways:
-            results.setdefault(way, []).append(run("ways.py", way, ledger))
+            results.setdefault(way, []).append(run("import_stage.py", way, ledger))
     if rivals:
         in_a_process(clean, table, rows)
     for way in rivals:
-        results[way] = [run("rival.py", way, table)]
+        results[way] = [run("import_peer.py", way, table)]
     took = {
         way: statistics.median(result["cpu"] for result in runs) for way, runs in results.items()
     }

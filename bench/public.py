@@ -26,7 +26,7 @@ sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 from PIL import Image
 
 from bench.words import free_port
-from tests.crowd import FOUND, HOUSE, TOKEN, Crowd, daibiao
+from tests.crowd import FOUND, PROJECT, TOKEN, Crowd, daibiao
 
 STATIC = re.compile(r'(?:href|src|data-worker)="(/static/[^"]+)"')
 
@@ -83,7 +83,7 @@ def main() -> None:
     parser.add_argument("--times", type=int, default=20)
     times = parser.parse_args().times
     with tempfile.TemporaryDirectory() as data:
-        environ = {**os.environ, "DAIBIAO_DATA": data, "PYTHONPATH": str(HOUSE)}
+        environ = {**os.environ, "DAIBIAO_DATA": data, "PYTHONPATH": str(PROJECT)}
         daibiao(environ, "init")
         crowd = Crowd(free_port(), environ)
         crowd.ask(FOUND)

@@ -18,7 +18,7 @@ from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
-from tests.crowd import FOUND, HOUSE, Crowd, daibiao
+from tests.crowd import FOUND, PROJECT, Crowd, daibiao
 
 
 def free_port() -> int:
@@ -34,7 +34,7 @@ def main() -> int:
     parser.add_argument("--kills", type=int, default=3)
     args = parser.parse_args()
     with tempfile.TemporaryDirectory() as data:
-        environ = {**os.environ, "DAIBIAO_DATA": data, "PYTHONPATH": str(HOUSE)}
+        environ = {**os.environ, "DAIBIAO_DATA": data, "PYTHONPATH": str(PROJECT)}
         daibiao(environ, "init")
         crowd = Crowd(free_port(), environ)
         crowd.ask(FOUND)

@@ -237,8 +237,8 @@ def _hosts(text: str, address: str) -> tuple[str, ...]:
                 "请只写主机名或 IP，用逗号分开，不带 http:// 和端口，"
                 "例如 jia.example.cn,192.168.1.8。"
             )
-    told = urlsplit(address).hostname or ""
-    more = (*named, told) if HOST.fullmatch(told) else named
+    hostname = urlsplit(address).hostname or ""
+    more = (*named, hostname) if HOST.fullmatch(hostname) else named
     return tuple(dict.fromkeys((*LOOPBACK, *more)))
 
 

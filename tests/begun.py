@@ -10,7 +10,7 @@ import sys
 from pathlib import Path
 
 from tests.clock import DEFAULT_DAY, clock_on
-from tests.told import SHELF, edition
+from tests.told import CACHE_DIR, source_digest
 
 COMMANDS = {
     "empty": (("init",),),
@@ -29,9 +29,9 @@ def told_office(folder: Path) -> Path:
 
 
 def _copied(kind: str, folder: Path) -> Path:
-    kept = SHELF / f"{edition()}-office-{kind}"
-    SHELF.mkdir(parents=True, exist_ok=True)
-    with (SHELF / "lock").open("w") as lock:
+    kept = CACHE_DIR / f"{source_digest()}-office-{kind}"
+    CACHE_DIR.mkdir(parents=True, exist_ok=True)
+    with (CACHE_DIR / "lock").open("w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)  # others wait for it instead of making it too
         if not kept.exists():
             half = kept.with_name(f"half-office-{os.getpid()}")

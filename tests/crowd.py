@@ -17,7 +17,7 @@ from uuid import uuid4
 
 from daibiao.files.tests.samples import a_photo
 
-HOUSE = Path(__file__).parent.parent
+PROJECT = Path(__file__).parent.parent
 TOKEN = "liuwan"  # noqa: S105 - stands on a wall
 FOUND = f"""
 import django; django.setup()
@@ -93,7 +93,7 @@ class Crowd:
         return subprocess.Popen(  # noqa: S603
             [sys.executable, "-m", "daibiao", "serve", "--port", str(self.port)],
             env=self.environ,
-            cwd=HOUSE,
+            cwd=PROJECT,
             stdout=subprocess.DEVNULL,
         )
 

@@ -1,4 +1,4 @@
-"""Who may write: outside of the named writers no file saves, creates or deletes a row."""
+"""Only `actions.py` modules and the writers listed here save, create or delete rows."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 PROJECT = Path(__file__).parent.parent
-HOUSE = PROJECT / "daibiao"
+PACKAGE = PROJECT / "daibiao"
 # `create` and `update` are words of other things too: only on a manager they write rows
 ALWAYS = frozenset(
     {"save", "bulk_create", "bulk_update", "delete", "get_or_create", "update_or_create"}
@@ -91,12 +91,12 @@ def _on_a_manager(node: ast.expr) -> bool:
 @cache
 def writers() -> dict[str, list[str]]:
     by_file = {}
-    for path in sorted(HOUSE.rglob("*.py")):
+    for path in sorted(PACKAGE.rglob("*.py")):
         if {"tests", "migrations"} & set(path.parts):
             continue
         written = [f"{line}: .{name}(" for line, name in calls(path.read_text(encoding="utf-8"))]
         if written:
-            by_file[str(path.relative_to(HOUSE))] = written
+            by_file[str(path.relative_to(PACKAGE))] = written
     return by_file
 
 

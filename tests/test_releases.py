@@ -31,7 +31,7 @@ from daibiao.people.models import Person
 from tests.corrected import CORRECTED
 from tests.shared_samples import SAMPLES
 from tests.surface import commands, keys_of, offered_to_programs, python_name_exists
-from tests.told import opened
+from tests.told import use_database
 from tests.walk import ADDRESSES
 
 pytestmark = pytest.mark.only_on("sqlite")
@@ -73,7 +73,7 @@ def using(configuration: Configuration) -> Iterator[None]:
     """Point the settings and the database connection at that installation."""
     with (
         override_settings(CONFIGURATION=configuration, MEDIA_ROOT=configuration.uploads),
-        opened(str(configuration.database["NAME"])),
+        use_database(str(configuration.database["NAME"])),
     ):
         yield
 
@@ -275,7 +275,7 @@ def test_a_failed_upgrade_leaves_the_data_as_it_was(
     before = content(file)
 
     monkeypatch.setattr(step, stops)
-    with override_settings(CONFIGURATION=there), opened(str(file)):
+    with override_settings(CONFIGURATION=there), use_database(str(file)):
         assert main(["init"]) == 2
     assert "数据和升级前一样" in capsys.readouterr().err
     assert content(file) == before

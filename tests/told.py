@@ -1,7 +1,7 @@
-"""Databases made once and then copied: tables take three seconds, a county of the demo ten.
+"""Test databases that are built once and then copied.
 
-On SQLite they are kept beside pytest's cache, for all processes and for the next run, until the
-program changes. PostgreSQL keeps a county for one process.
+SQLite files are cached for all processes and runs until the source changes. On PostgreSQL each
+process builds its own templates.
 """
 
 from __future__ import annotations
@@ -24,20 +24,20 @@ from daibiao.files import store
 from tests.clock import DEFAULT_DAY, DEMO_DAY, clock_on
 from tests.shared_samples import SAMPLES
 
-if TYPE_CHECKING:  # what tells and imports takes two seconds to load
+if TYPE_CHECKING:  # these take two seconds to import
     from daibiao.demo.county import WishedCounty
     from tests.towns import Imported
 
 PROJECT = Path(__file__).parent.parent
-SHELF = PROJECT / ".pytest_cache" / "told"
-ATTACHED = SHELF / "attached"
+CACHE_DIR = PROJECT / ".pytest_cache" / "databases"
+ATTACHED = CACHE_DIR / "attached"
 EMPTY = "tables"
 _made_here: set[str] = set()  # on PostgreSQL
 
 
 @cache
-def edition() -> str:
-    """Changes with the program, what it is built on, and the tests' days: then all is made anew."""
+def source_digest() -> str:
+    """Return a digest of everything that the cached databases depend on."""
     digest = hashlib.sha256(f"{DEFAULT_DAY} {DEMO_DAY}".encode())
     sources = [p for p in (PROJECT / "daibiao").rglob("*.py") if "tests" not in p.parts]
     books = [p for p in (SAMPLES / "registers/dev").rglob("*") if p.is_file()]
@@ -47,24 +47,28 @@ def edition() -> str:
     return digest.hexdigest()[:16]
 
 
-def on_shelf(kind: str) -> Path:
-    return SHELF / f"{edition()}-{kind}.sqlite3"
+def cached_path(kind: str) -> Path:
+    return CACHE_DIR / f"{source_digest()}-{kind}.sqlite3"
 
 
-def keep(kind: str, database: str) -> None:
-    """Put a copy of that file on the shelf, whole or not at all; older editions go."""
-    SHELF.mkdir(parents=True, exist_ok=True)
-    for old in (*SHELF.glob("*.sqlite3"), *SHELF.glob("*.pickle"), *SHELF.glob("*-office-*")):
-        if not old.name.startswith((edition(), "half-")):
+def store_in_cache(kind: str, database: str) -> None:
+    """Copy a database file into the cache atomically, and remove outdated ones."""
+    CACHE_DIR.mkdir(parents=True, exist_ok=True)
+    for old in (
+        *CACHE_DIR.glob("*.sqlite3"),
+        *CACHE_DIR.glob("*.pickle"),
+        *CACHE_DIR.glob("*-office-*"),
+    ):
+        if not old.name.startswith((source_digest(), "half-")):
             shutil.rmtree(old) if old.is_dir() else old.unlink(missing_ok=True)
-    half = SHELF / f"half-{os.getpid()}"
+    half = CACHE_DIR / f"half-{os.getpid()}"
     copy(database, str(half))
-    half.replace(on_shelf(kind))
+    half.replace(cached_path(kind))
 
 
 @contextmanager
-def opened(name: str) -> Iterator[None]:
-    """The tests' connection speaks to that database for a while."""
+def use_database(name: str) -> Iterator[None]:
+    """Point the default connection at the database `name` within the block."""
     connection = connections["default"]
     usual = connection.settings_dict["NAME"]
     connection.close()
@@ -78,17 +82,17 @@ def opened(name: str) -> Iterator[None]:
 
 @contextmanager
 def in_a_county(*, towns: int, years: int) -> Iterator[None]:
-    """The tests' connection speaks to a county told like that; what is written in it is lost."""
+    """Run the block on a disposable copy of a demo county of this size."""
     from daibiao.demo.county import WishedCounty  # noqa: PLC0415
 
-    with _in_a_copy_of(told(WishedCounty(towns=towns, years=years))):
+    with _in_a_copy_of(demo_database(WishedCounty(towns=towns, years=years))):
         yield
 
 
 @contextmanager
 def in_the_sample_towns() -> Iterator[dict[str, Imported]]:
-    """The same, of the sample towns after the import of all their books."""
-    source = _made("samples", _import_samples)
+    """Run the block on a disposable copy of the imported sample towns."""
+    source = _get_or_build("samples", _import_samples)
     with _in_a_copy_of(source):
         yield pickle.loads(_verdicts().read_bytes())  # noqa: S301 - written below
 
@@ -98,7 +102,7 @@ def _in_a_copy_of(source: str) -> Iterator[None]:
     mine = f"{_usual()}-copy"
     copy(source, mine)
     try:
-        with opened(mine), transaction.atomic():
+        with use_database(mine), transaction.atomic():
             yield
             transaction.set_rollback(True)
     finally:
@@ -108,40 +112,40 @@ def _in_a_copy_of(source: str) -> Iterator[None]:
 def _import_samples() -> None:
     from tests import towns  # noqa: PLC0415
 
-    SHELF.mkdir(parents=True, exist_ok=True)
+    CACHE_DIR.mkdir(parents=True, exist_ok=True)
     with clock_on(DEFAULT_DAY):
         _verdicts().write_bytes(pickle.dumps(towns.import_all()))
 
 
 def _verdicts() -> Path:
-    return SHELF / f"{edition()}-{connections['default'].vendor}.pickle"
+    return CACHE_DIR / f"{source_digest()}-{connections['default'].vendor}.pickle"
 
 
-def told(wish: WishedCounty) -> str:
-    """The database of such a county, in which nobody may write."""
+def demo_database(wish: WishedCounty) -> str:
+    """Return the name of the shared, read-only database of such a demo county."""
     from daibiao.demo.county import tell  # noqa: PLC0415
 
     with clock_on(DEMO_DAY):  # the same for whichever test asks first
-        return _made(f"{wish.towns}-{wish.years}-{wish.seed}", partial(tell, wish))
+        return _get_or_build(f"{wish.towns}-{wish.years}-{wish.seed}", partial(tell, wish))
 
 
-def _made(kind: str, write: Callable[[], object]) -> str:
+def _get_or_build(kind: str, write: Callable[[], object]) -> str:
     mine = f"{_usual()}-{kind}"
     if connections["default"].vendor == "postgresql":
         if mine not in _made_here:
             _write_into(mine, write)
             _made_here.add(mine)
         return mine
-    SHELF.mkdir(parents=True, exist_ok=True)
-    with (SHELF / "lock").open("w") as lock:
-        fcntl.flock(lock, fcntl.LOCK_EX)  # others wait for it instead of telling it too
-        if not on_shelf(kind).exists():
+    CACHE_DIR.mkdir(parents=True, exist_ok=True)
+    with (CACHE_DIR / "lock").open("w") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)  # other processes wait instead of building it too
+        if not cached_path(kind).exists():
             _write_into(mine, write)
-            keep(kind, mine)
+            store_in_cache(kind, mine)
             drop(mine)
             bring_files(store.folder(), ATTACHED)
-    bring_files(ATTACHED, store.folder())  # another process may have told it
-    return str(on_shelf(kind))
+    bring_files(ATTACHED, store.folder())  # another process may have built it
+    return str(cached_path(kind))
 
 
 def bring_files(source: Path, target: Path) -> None:
@@ -152,7 +156,7 @@ def bring_files(source: Path, target: Path) -> None:
 def _write_into(name: str, write: Callable[[], object]) -> None:
     copy(_usual(), name)
     try:
-        with opened(name):
+        with use_database(name):
             write()
     except BaseException:
         drop(name)
@@ -172,11 +176,11 @@ def copy(source: str, target: str) -> None:
     _ask_postgresql(f'CREATE DATABASE "{target}" TEMPLATE "{source}"')
 
 
-def pour(kept: str) -> None:
-    """What that file holds into the database that is open, and nothing else."""
+def restore_from(path: str) -> None:
+    """Replace the content of the open SQLite database with that of a file."""
     connection = connections["default"]
     connection.ensure_connection()
-    with closing(sqlite3.connect(kept)) as source:
+    with closing(sqlite3.connect(path)) as source:
         source.backup(connection.connection)
 
 
@@ -184,7 +188,7 @@ Rows = dict[str, bytes]
 
 
 def all_rows() -> Rows:
-    """What stands in each table of PostgreSQL now."""
+    """Return a dump of each PostgreSQL table."""
     with connections["default"].cursor() as cursor:
         rows = {}
         for table in connections["default"].introspection.table_names(cursor):
@@ -194,7 +198,7 @@ def all_rows() -> Rows:
 
 
 def put_back(rows: Rows) -> None:
-    """That and nothing else; new rows go on counting from where they were."""
+    """Replace all tables with the dump from `all_rows`; sequences are not reset."""
     with transaction.atomic(), connections["default"].cursor() as cursor:
         cursor.execute("TRUNCATE " + ", ".join(f'"{table}"' for table in rows))
         for table, lines in rows.items():
@@ -216,8 +220,8 @@ def _ask_postgresql(statement: str) -> None:
         cursor.execute(statement)
 
 
-def forget() -> None:
-    """At the end of a process on PostgreSQL its counties go."""
+def drop_templates() -> None:
+    """Drop this process's PostgreSQL templates."""
     with connections["default"]._nodb_cursor() as cursor:
         cursor.execute("SELECT datname FROM pg_database WHERE datname LIKE %s", [f"{_usual()}-%"])
         names = [name for (name,) in cursor.fetchall()]

@@ -13,7 +13,7 @@ from daibiao.matters.merging import merge
 from daibiao.matters.reworking import Feedback, record_feedback
 from daibiao.slips.actions import Sending, SpokenWord, issue, say
 
-SAID = (
+SUBMISSIONS = (
     ("2社到学校那段路，路灯有四盏不亮，娃娃晚上放学走黑路。", "lamps.jpg"),
     ("学校门口的路灯坏了好几天，晚上看不见路。", ""),
     ("法院判了对方还我工钱，到现在没有执行，能不能帮我催一催？", ""),
@@ -25,7 +25,7 @@ def tell_slips(tale: Tale) -> None:
     home = tale.homes[1]
     first, second, _ = (
         say(home=home, word=_spoken(words, picture), sending=Sending(at=timezone.now(), form=words))
-        for words, picture in SAID
+        for words, picture in SUBMISSIONS
     )
     merge(opinion=second.opinion, into=first.opinion, by=tale.by)
     _tell_back(tale)

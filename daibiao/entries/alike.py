@@ -15,7 +15,7 @@ from daibiao.reading.values import first_of
 from daibiao.registers.standing import Standing
 
 WHO_AND_WHERE = frozenset({How.PERSON, How.VILLAGE, How.HOME})
-SAID = {"opinions": "content", "suggestions": "title"}
+TEXT_FIELD_BY_REGISTER = {"opinions": "content", "suggestions": "title"}
 SHORTEST = 4  # characters: 路灯不亮 is a matter
 DISPUTES = "disputes"  # called by its village alone: two of one village on one day are usual
 
@@ -35,7 +35,7 @@ def alike_of(form: SentForm, known: Known) -> Any:
 
 def matter_of_form(form: SentForm, known: Known) -> SimilarityQuery | None:
     """What is being typed, to be compared with what others said; None for other books."""
-    field = SAID.get(form.slug)
+    field = TEXT_FIELD_BY_REGISTER.get(form.slug)
     text = form.texts.get(field, "").strip() if field else ""
     if len(text) < SHORTEST:
         return None

@@ -23,7 +23,7 @@ NOT_FETCHED = (
     "语言模型没有下载完，再试一次要从头下载。连不上 huggingface.co 的，"
     "可以用环境变量 HF_ENDPOINT 指定镜像网址，或者用别的电脑带来的模型文件安装。"
 )
-Told = Callable[[str], None]
+ProgressCallback = Callable[[str], None]
 
 
 def take(path: Path, data: Path) -> None:
@@ -42,7 +42,7 @@ def take(path: Path, data: Path) -> None:
     SecondLook(data).memory.forget()
 
 
-def fetch(data: Path, told: Told) -> None:
+def fetch(data: Path, on_progress: ProgressCallback) -> None:
     """From the hub by its name; the published files go when ours is made. Raises Refused."""
     try:
         from huggingface_hub import hf_hub_download  # noqa: PLC0415 - few offices have it
@@ -50,13 +50,13 @@ def fetch(data: Path, told: Told) -> None:
         raise Refused(NO_HUB) from error
     coming = data / COMING
     coming.mkdir(parents=True, exist_ok=True)
-    told(f"正在下载 {NAME}（约 {DOWNLOAD}），请稍等……")
+    on_progress(f"正在下载 {NAME}（约 {DOWNLOAD}），请稍等……")
     try:
         for name in NEEDED:
             hf_hub_download(NAME, name, revision=REVISION, local_dir=coming)
     except Exception as error:  # each way of not reaching a hub has an error of its own
         raise Refused(NOT_FETCHED) from error
-    told("正在转换……")
+    on_progress("正在转换……")
     take(coming, data)
     shutil.rmtree(coming)
 

@@ -24,11 +24,11 @@ from daibiao.rollup.models import TakenIn
 from daibiao.rollup.queries import content_of
 
 NUMBER = "记录号"
-SAID = "反映内容"
+CONTENT_HEADING = "反映内容"
 RESULT = "办理结果"
 ON = "办结时间"
 ANSWER = "答复内容"
-CARRIED = ("日期", "所在村", SAID, "交办时间")  # as the town sent them
+CARRIED = ("日期", "所在村", CONTENT_HEADING, "交办时间")  # as the town sent them
 VERBS = {str(Result.CLOSED.label): "close", str(Result.CANNOT.label): "explain"}
 NOT_IT = "这不是县里的答复单。请选县人大交回的、有“记录号”和“办理结果”两栏的那一份。"
 ALIKE = 12  # so many first characters of what was said must be the same
@@ -68,7 +68,10 @@ def sheet_for(taken: TakenIn) -> bytes:
     """To be filled in by the county and carried back."""
     columns = (
         SheetColumn(heading=NUMBER, look=CellFormat.CODE, width=8),
-        *(SheetColumn(heading=name, width=40 if name == SAID else 14) for name in CARRIED),
+        *(
+            SheetColumn(heading=name, width=40 if name == CONTENT_HEADING else 14)
+            for name in CARRIED
+        ),
         SheetColumn(heading=RESULT, width=14, picked=tuple(VERBS), must=True),
         SheetColumn(heading=ON, look=CellFormat.DAY, width=14, must=True),
         SheetColumn(heading=ANSWER, width=50, must=True),
@@ -136,7 +139,7 @@ def _understood(town: Township, line: Mapping[str, Any]) -> tuple[Opinion, Reply
     number = str(line[NUMBER]).strip().removesuffix(".0")
     sent = Opinion.objects.filter(township=town, standing=Standing.CONFIRMED, route=Route.COUNTY)
     opinion = sent.filter(pk=int(number)).first() if number.isdecimal() else None
-    if opinion is None or _sign(opinion.content) != _sign(line.get(SAID)):
+    if opinion is None or _sign(opinion.content) != _sign(line.get(CONTENT_HEADING)):
         raise NotAnAnswer(f"记录号{number}不是本镇上报的这条意见，请核对")
     verb = VERBS.get(str(line[RESULT]).strip())
     if verb is None:

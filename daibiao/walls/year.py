@@ -27,7 +27,7 @@ class Say:
     second: str = ""
 
 
-SAID = (
+POSTER_FIGURES = (
     Say("opinions.received", "大家说的话，记下", "办成的、答复的 {} 条", "opinions.concluded"),
     Say("visits.household_visits", "代表上门走访", "走到 {} 户人家", "visits.households"),
     Say("reception.visitors", "在家门口接待", "开门接待 {} 次，不用预约", "reception.days"),
@@ -52,7 +52,7 @@ SAID = (
 
 def poster_of(township: Township, period: Period, site: str) -> Poster:
     """What is nothing is not boasted of; eight things at most."""
-    codes = dict.fromkeys(code for say in SAID for code in (say.code, say.second) if code)
+    codes = dict.fromkeys(code for say in POSTER_FIGURES for code in (say.code, say.second) if code)
     codes[HOMES] = None
     counted = count(
         Township.objects.filter(pk=township.pk), period, [BY_CODE[code] for code in codes]
@@ -75,7 +75,7 @@ def _day(period: Period, end: int) -> str:
 
 
 def _tiles(counted: Counts) -> Iterator[Tile]:
-    for say in SAID:
+    for say in POSTER_FIGURES:
         number = _number(counted, say.code)
         second = _number(counted, say.second)
         if number:

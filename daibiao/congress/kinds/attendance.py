@@ -28,10 +28,10 @@ _WAS_THERE = re.compile(
 
 def _signed_otherwise(line: ParsedLineView) -> str | None:
     """未签到 beside 手机没电，已在纸上签名 was there, beside 住院，已请假 it was on leave."""
-    said = "；".join((line.words("reason"), line.words("remark"), *line.beside))
-    if _WAS_THERE.search(said):
+    notes = "；".join((line.words("reason"), line.words("remark"), *line.beside))
+    if _WAS_THERE.search(notes):
         return Presence.PRESENT
-    if _ON_LEAVE.search(said):
+    if _ON_LEAVE.search(notes):
         return Presence.LEAVE
     reason = line.names(Presence, "reason") or line.names(Presence, "remark")  # 出差
     return reason if reason != Presence.ABSENT else None

@@ -50,9 +50,9 @@ def entitled(read: Read) -> str:
     return f"第{number}次主席团会议" if number else "主席团会议"
 
 
-def _settled(told: ParsedLineView) -> tuple[str, ...] | None:
+def _settled(line: ParsedLineView) -> tuple[str, ...] | None:
     """What was settled, one by one, where the book has no column of topics."""
-    return None if told.has("topics") else items.split(told.words("decision")) or None
+    return None if line.has("topics") else items.split(line.words("decision")) or None
 
 
 REGISTER = Register(

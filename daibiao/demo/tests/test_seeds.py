@@ -7,7 +7,7 @@ import pytest
 from django.db import connection, transaction
 
 from daibiao.demo.county import WishedCounty, tell
-from tests.told import told
+from tests.told import demo_database
 
 pytestmark = [pytest.mark.django_db, pytest.mark.only_on("sqlite")]
 ASK = (
@@ -38,7 +38,7 @@ def story(wish: WishedCounty) -> Rows:
 
 def told_elsewhere() -> Rows:
     """The same story in a database of its own, told another time and perhaps by another process."""
-    with closing(sqlite3.connect(told(SMALL))) as then:
+    with closing(sqlite3.connect(demo_database(SMALL))) as then:
         return [tuple(map(str, row)) for question in ASK for row in then.execute(question)]
 
 

@@ -88,8 +88,8 @@ def with_second_look(text: str, first: tuple[Finding, ...]) -> tuple[Finding, ..
 
 def _second(text: str, second: SecondLook, first: tuple[Finding, ...]) -> tuple[Finding, ...]:
     paragraphs = paragraphs_of(text)
-    said = second.memory.said(paragraphs)
-    unread = [paragraph for paragraph in paragraphs if paragraph not in said]
+    cached = second.memory.said(paragraphs)
+    unread = [paragraph for paragraph in paragraphs if paragraph not in cached]
     second.read(unread, lambda done: _progress(done, len(unread)))
     return findings(text, second.memory.said(paragraphs), first)
 

@@ -35,7 +35,7 @@ from daibiao.places.models import County, Township
 from daibiao.reports.models import Report
 from daibiao.reports.queries import review_of
 from daibiao.reports.tests.drafting import drafted
-from tests.told import copy, drop, opened
+from tests.told import copy, drop, use_database
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -46,7 +46,7 @@ def an_office(file: Path) -> dict[str, object]:
     mine = f"{usual}-office"
     copy(usual, mine)
     facts: dict[str, object] = {}
-    with opened(mine):
+    with use_database(mine):
         town = a_township("qingshan", "青山镇")
         Township.objects.filter(pk=town.pk).update(county=County.objects.create(name="云川县"))
         home = a_home(town)

@@ -141,8 +141,8 @@ def _voted_on(line: ParsedLineView) -> bool | None:
     return True if line.value("votes") else None
 
 
-def _was_chosen(told: ParsedLineView) -> bool | None:
-    return True if told.value("chosen") else None
+def _was_chosen(line: ParsedLineView) -> bool | None:
+    return True if line.value("chosen") else None
 
 
 REGISTER = Register(

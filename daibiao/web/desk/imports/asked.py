@@ -39,11 +39,11 @@ def name_columns(request: HttpRequest, pk: int) -> HttpResponse:
     """What was chosen for all of them, taken at once."""
     _, job, by = job_of(request, pk)
     sheets = _asked(job.folder, job.round)
-    said = [one for asked in sheets for one in _said(asked, job, request.POST)]
+    mappings = [one for asked in sheets for one in _parse_mappings(asked, job, request.POST)]
     try:
-        if not said:
+        if not mappings:
             raise Refused("还没有选。请至少说明一列或一张表。")
-        jobs.name_several(job=job, said=said, by=by)
+        jobs.name_several(job=job, said=mappings, by=by)
     except Refused as error:
         messages.error(request, str(error))
         return redirect("import-job", pk=pk)
@@ -51,7 +51,9 @@ def name_columns(request: HttpRequest, pk: int) -> HttpResponse:
     return redirect("import-job", pk=pk)
 
 
-def _said(asked: SheetAsked, job: ImportJob, given: QueryDict) -> Iterator[jobs.SheetMapping]:
+def _parse_mappings(
+    asked: SheetAsked, job: ImportJob, given: QueryDict
+) -> Iterator[jobs.SheetMapping]:
     sheet = asked.sheet
     sheet.job = job
     header = guessed_header(sheet.top, sheet.header)

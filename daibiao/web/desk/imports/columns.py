@@ -55,8 +55,8 @@ def sheet(request: HttpRequest, pk: int, sheet: int) -> HttpResponse:
             return _taken(request, asked, header)
         except Refused as error:  # what was chosen stays on the page
             messages.error(request, str(error))
-    said = request.POST.get("register") or request.GET.get("register")
-    register = _register(said or asked.register)
+    chosen_code = request.POST.get("register") or request.GET.get("register")
+    register = _register(chosen_code or asked.register)
     context = {
         "desk": desk,
         "job": job,

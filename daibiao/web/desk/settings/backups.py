@@ -21,7 +21,7 @@ from daibiao.registers.id_keys import get_key_ring
 from daibiao.web.desk.access import Desk, desk_of, keeps_backups
 
 NOT_YOURS = "备份里有几个乡镇的台账和全部账号，只有系统管理员可以保存和恢复。"
-SAID = "恢复"  # typed by who means it
+CONFIRMATION_WORD = "恢复"
 EXAMPLE_PLACE = r"E:\ 或 \\192.168.1.5\共享" if os.name == "nt" else "/media/用户名/U盘"
 
 
@@ -49,7 +49,7 @@ def _page(request: HttpRequest, desk: Desk, status: int = 200) -> HttpResponse:
     context = {
         "desk": desk,
         "kept": replacing.kept(),
-        "phrase": SAID,
+        "phrase": CONFIRMATION_WORD,
         "room": replacing.room(),
         "copy": second_copy.load(),
         "places": second_copy.suggested_places(),
@@ -94,8 +94,8 @@ def download(request: HttpRequest, name: str) -> FileResponse:
 def restore(request: HttpRequest) -> HttpResponse:
     """What was brought along, else what was chosen from the shelf; everybody logs in anew."""
     by = Author(name=keeper_at(request).author.name)  # the account may be gone afterwards
-    if request.POST.get("said", "").strip() != SAID:
-        messages.error(request, f"没有恢复：请在框里写上“{SAID}”两个字。")
+    if request.POST.get("said", "").strip() != CONFIRMATION_WORD:
+        messages.error(request, f"没有恢复：请在框里写上“{CONFIRMATION_WORD}”两个字。")
         return redirect("settings-backups")
     code = request.POST.get("code", "").strip()
     brought = request.FILES.get("file")

@@ -23,7 +23,7 @@ from daibiao.web.desk.access import Desk
 from daibiao.web.desk.settings.backups import keeper_at
 
 SENT = 422
-SAID = "清空"  # typed by who means it
+CONFIRMATION_WORD = "清空"
 WRITERS = {"docx": (docx.write, FileKind.WORD), "pdf": (pdf.write, FileKind.PDF)}
 
 
@@ -45,7 +45,7 @@ def id_key(request: HttpRequest) -> HttpResponse:
         "key": state(),
         "wrong": wrong,
         "typed": request.POST.get("code", ""),
-        "phrase": SAID,
+        "phrase": CONFIRMATION_WORD,
     }
     return render(request, "desk/settings/id_key.html", context, status=SENT if wrong else 200)
 
@@ -83,8 +83,8 @@ def _file(paper: Paper, ending: str) -> HttpResponse:
 def anew(request: HttpRequest) -> HttpResponse:
     """The sheet is lost for good: numbers that nobody can open go, after a backup."""
     desk = keeper_at(request)
-    if request.POST.get("said", "").strip() != SAID:
-        messages.error(request, f"没有清空：请在框里写上“{SAID}”两个字。")
+    if request.POST.get("said", "").strip() != CONFIRMATION_WORD:
+        messages.error(request, f"没有清空：请在框里写上“{CONFIRMATION_WORD}”两个字。")
         return redirect("settings-id-key")
     before = replacing.make_now()
     gone = begin_anew(by=desk.author)
