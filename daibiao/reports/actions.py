@@ -14,9 +14,9 @@ from daibiao.registers.author import Author
 from daibiao.reports.drafts.beginning import chip_and_unit
 from daibiao.reports.drafts.charts import CHARTS_BY_SLUG, shown, with_chart
 from daibiao.reports.drafts.draft import Chip, Draft, Piece, chip
-from daibiao.reports.drafts.regrouping import with_recipes_following
+from daibiao.reports.drafts.regrouping import reassign_recipes
 from daibiao.reports.drafts.remarks import Remark
-from daibiao.reports.drafts.said import number_of, refreshed
+from daibiao.reports.drafts.said import number_of, refresh_chips
 from daibiao.reports.drafts.stored import from_stored
 from daibiao.reports.facts.queries import confirmed
 from daibiao.reports.facts.scope import DEPUTY, Scope
@@ -33,8 +33,8 @@ from daibiao.reports.steering import rewritten, with_added_subjects
 from daibiao.reports.values import FigureValue, words_of
 from daibiao.reports.writing import Pressed, note, write
 
-LONGEST_SAID = 300
-_NO_WORDS = re.compile("[【】#\\s]")  # of these a chip is made
+MAX_FINDING_CHARS = 300
+_CHIP_MARKUP = re.compile("[【】#\\s]")
 
 
 class Gone(Refused):
@@ -50,18 +50,18 @@ class NoNumber(Refused):
 
 @transaction.atomic
 def save_text(*, report: Report, version: int, draft: Draft, by: Author) -> Report:
-    """Raises Conflict where somebody else wrote since `version`, NotAllowed, NoDraft."""
+    """Save an edited draft. Raises Conflict if `version` is stale, NotAllowed or NoDraft."""
     before = draft_of_report(report)
-    draft = with_recipes_following(with_edits_unmarked(draft, before), before)
+    draft = reassign_recipes(with_edits_unmarked(draft, before), before)
     write(report, version, draft, by, None)
     return report
 
 
 @transaction.atomic
 def mend(*, report: Report, version: int, identity: str, by: Author, stays: bool = False) -> Remark:
-    """Mend the one finding that can be mended in one press. Raises Gone, Conflict.
+    """Apply a finding's one-click fix and return its remark. Raises Gone or Conflict.
 
-    A matter of last year goes with its sentence, or `stays` and loses its mark.
+    A marked matter of last year is deleted with its sentence, or only unmarked if `stays`.
     """
     remark = next((r for r in review_of(report).remarks if r.identity == identity), None)
     after = (remark.unmarked if stays else remark.mended) if remark else None
@@ -74,7 +74,7 @@ def mend(*, report: Report, version: int, identity: str, by: Author, stays: bool
 
 @dataclass(frozen=True)
 class VersionedSpan:
-    """Where in the text of that version."""
+    """A range of characters in one version of a report's text."""
 
     version: int
     start: int
@@ -83,16 +83,16 @@ class VersionedSpan:
 
 @transaction.atomic
 def bind_place(*, report: Report, place: VersionedSpan, code: str, by: Author) -> Chip:
-    """Let a figure stand in an open place, at a typed number, or in another figure's stead."""
+    """Put a figure's chip in place of a blank, a typed number or another chip, and return it."""
     draft, figure = draft_of_report(report), figure_of(code)
     counted = wanted_of(report, [code])
     if figure is None or code not in counted.values:
         raise Gone
-    held = draft.chip_at(place.start, place.end)
-    pieces = _of_slot(report, place, counted.values[code]) if held is None else None
-    if held is not None:
-        number = number_of(code, held.chip.per, counted)
-        pieces = None if number is None else (chip(code, number, held.chip.per),)
+    existing = draft.chip_at(place.start, place.end)
+    pieces = _pieces_for_slot(report, place, counted.values[code]) if existing is None else None
+    if existing is not None:
+        number = number_of(code, existing.chip.per, counted)
+        pieces = None if number is None else (chip(code, number, existing.chip.per),)
     if not pieces:
         raise NoNumber(f"“{figure.name}”在这段时间没有数，没有改动。")
     end = place.end + len(UNCHECKED) * draft.text.startswith(UNCHECKED, place.end)
@@ -106,9 +106,9 @@ def bind_place(*, report: Report, place: VersionedSpan, code: str, by: Author) -
 
 @transaction.atomic
 def fill_place(*, report: Report, place: VersionedSpan, typed_text: str, by: Author) -> str:
-    """What somebody typed stands in an open place, which is open no more. Raises Gone, Conflict."""
+    """Fill a blank with typed text and return the cleaned text. Raises Gone or Conflict."""
     draft = draft_of_report(report)
-    words = " ".join(_NO_WORDS.sub(" ", typed_text).split())
+    words = " ".join(_CHIP_MARKUP.sub(" ", typed_text).split())
     if not words:
         raise NoNumber("还没有写上，没有改动。请写明这里是多少。")
     if (place.start, place.end) not in {(p.start, p.end) for p in review_of(report).open}:
@@ -119,10 +119,10 @@ def fill_place(*, report: Report, place: VersionedSpan, typed_text: str, by: Aut
     return words
 
 
-def _of_slot(
+def _pieces_for_slot(
     report: Report, place: VersionedSpan, counted: FigureValue
 ) -> tuple[Piece, ...] | None:
-    """The number with the place's own measure word. Raises Gone where no such place is left."""
+    """Return the chip with the slot's unit, or None without a value. Raises Gone."""
     review = review_of(report)
     open_or_loose = {(p.start, p.end): p for p in (*review.open, *review.loose)}
     slot = open_or_loose.get((place.start, place.end))
@@ -136,16 +136,16 @@ def _of_slot(
 
 @transaction.atomic
 def unbind(*, report: Report, place: VersionedSpan, by: Author) -> None:
-    """The chip's words stay as plain words; a figure is marked as to be checked."""
+    """Turn a chip into plain text; a number is marked 【待核】."""
     draft = draft_of_report(report)
-    held = draft.chip_at(place.start, place.end)
-    if held is None:
+    placed = draft.chip_at(place.start, place.end)
+    if placed is None:
         raise Gone
-    shown = next(s for s in review_of(report).chips if s.placed == held)
-    is_name = held.chip.cites_record and not held.chip.is_number
-    pieces = (held.chip.text, shown.unit, "" if is_name else UNCHECKED)
-    changed = draft.changed(held.start, held.end + len(shown.unit), pieces)
-    write(report, place.version, changed, by, Pressed(words=f"“{held.chip.text}”不再取自台账"))
+    shown = next(s for s in review_of(report).chips if s.placed == placed)
+    is_name = placed.chip.cites_record and not placed.chip.is_number
+    pieces = (placed.chip.text, shown.unit, "" if is_name else UNCHECKED)
+    changed = draft.changed(placed.start, placed.end + len(shown.unit), pieces)
+    write(report, place.version, changed, by, Pressed(words=f"“{placed.chip.text}”不再取自台账"))
 
 
 @transaction.atomic
@@ -161,7 +161,7 @@ def refresh(*, report: Report, version: int, by: Author) -> int:
         and not confirmed(report.book, facts.scope).filter(pk=report.row).exists()
     ):
         raise NoNumber("这份文稿所写的记录已作废或者改了年度，没有刷新。请先核对那条记录。")
-    recounted, changes = refreshed(draft_of_report(report), wanted_of(report, facts=facts))
+    recounted, changes = refresh_chips(draft_of_report(report), wanted_of(report, facts=facts))
     draft = rewritten(recounted, facts)
     texts = {paragraph.text for paragraph in draft.paragraphs}
     reworded = sum(paragraph.text not in texts for paragraph in recounted.paragraphs)
@@ -190,7 +190,7 @@ def take_in_statements(*, report: Report, codes: Collection[str], by: Author) ->
 
 @transaction.atomic
 def take_back(*, report: Report, version: int, by: Author) -> str:
-    """Undo the last press, while nothing else was written since. Raises Gone, Conflict."""
+    """Undo the last action if nothing was written since. Raises Gone or Conflict."""
     pressed = report.pressed
     if not pressed or pressed["version"] != version:
         raise Gone
@@ -200,38 +200,38 @@ def take_back(*, report: Report, version: int, by: Author) -> str:
 
 @transaction.atomic
 def keep_finding(*, report: Report, identity: str, reason: str, by: Author) -> KeptFinding:
-    """Look no longer at this finding. Raises Gone, ValidationError without a reason."""
+    """Dismiss a finding. Raises Gone, or ValidationError without a reason."""
     report.must_be_written_by(by)
     remark = next((r for r in review_of(report).remarks if r.identity == identity), None)
     if remark is None:
         raise Gone
     KeptFinding.objects.filter(report=report, identity=identity).delete()
-    kept = KeptFinding(
+    dismissal = KeptFinding(
         report=report,
         identity=identity,
-        message=remark.finding.message[:LONGEST_SAID],
-        quote=remark.finding.quote[:LONGEST_SAID] or "（空）",
+        message=remark.finding.message[:MAX_FINDING_CHARS],
+        quote=remark.finding.quote[:MAX_FINDING_CHARS] or "（空）",
         reason=reason.strip(),
         kept_by=by.name,
     )
-    kept.full_clean()
-    kept.save()
-    note(report, "keep", by, {"quote": kept.quote, "reason": kept.reason})
-    return kept
+    dismissal.full_clean()
+    dismissal.save()
+    note(report, "keep", by, {"quote": dismissal.quote, "reason": dismissal.reason})
+    return dismissal
 
 
 @transaction.atomic
 def heed_finding(*, report: Report, identity: str, by: Author) -> None:
-    """Look at a kept finding again."""
+    """Restore a dismissed finding."""
     report.must_be_written_by(by)
-    for kept in KeptFinding.objects.filter(report=report, identity=identity):
-        kept.delete()
-        note(report, "heed", by, {"quote": kept.quote})
+    for dismissal in KeptFinding.objects.filter(report=report, identity=identity):
+        dismissal.delete()
+        note(report, "heed", by, {"quote": dismissal.quote})
 
 
 @transaction.atomic
 def add_chart(*, report: Report, version: int, slug: str, after: int, by: Author) -> None:
-    """A chart of counted figures at the end of a section. Raises NoNumber, Gone, Conflict."""
+    """Insert a chart at the end of a section. Raises NoNumber, Gone or Conflict."""
     chart, counted = CHARTS_BY_SLUG.get(slug), wanted_of(report)
     if chart is None:
         raise Gone
@@ -243,7 +243,7 @@ def add_chart(*, report: Report, version: int, slug: str, after: int, by: Author
 
 @transaction.atomic
 def dress_report(*, report: Report, dress: Dress, by: Author) -> None:
-    """What stands above and below the report when it leaves; its text is not touched."""
+    """Save the letterhead and closing used for exports, without changing the text."""
     report.must_be_written_by(by)
     report.dress = asdict(dress)
     report.full_clean()
@@ -252,5 +252,5 @@ def dress_report(*, report: Report, dress: Dress, by: Author) -> None:
 
 
 def note_export(*, report: Report, ending: str, by: Author) -> None:
-    """Who reads may export; who did is noted."""
+    """Log an export. Anyone who may read the report may export it."""
     note(report, "export", by, {"file": report.name + ending, "version": report.version})

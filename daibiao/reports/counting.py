@@ -1,7 +1,7 @@
-"""What a report counts: one town's books, or those of a whole county and what its files say.
+"""Count figures for a town or a whole county.
 
-Where a township keeps its books on another machine, its sealed file speaks for it. Files belong to
-a room above this one: `settings.COUNTS_ELSEWHERE` names what reads them.
+A town on another installation contributes the counts of its sealed file. A higher layer reads those
+files, through `settings.COUNTS_ELSEWHERE`.
 """
 
 from __future__ import annotations
@@ -21,74 +21,76 @@ from daibiao.places.models import County, Township
 from daibiao.registers.register import Register
 from daibiao.reports.models import towns_of
 
-Speaker = Callable[[County, Period], Mapping[int, Mapping[str, Counted]]]
+RemoteCountReader = Callable[[County, Period], Mapping[int, Mapping[str, Counted]]]
 
 
 def counts_of(place: Township | County, period: Period, figures: Sequence[Figure]) -> Counts:
     towns = towns_of(place)
     if isinstance(place, Township):
         return count(towns, period, figures)
-    away = _away(place, period)
-    here = count(towns.exclude(pk__in=away) if away else towns, period, figures)
+    remote = _remote_counts(place, period)
+    local = count(towns.exclude(pk__in=remote) if remote else towns, period, figures)
     return (
-        {code: _together(counted, away.values()) for code, counted in here.items()}
-        if away
-        else here
+        {code: _combine(counted, remote.values()) for code, counted in local.items()}
+        if remote
+        else local
     )
 
 
 def each_of(county: County, period: Period, figure: Figure) -> list[tuple[Township, Value]]:
-    """The same by township, in their official order."""
-    towns, away = towns_of(county), _away(county, period)
+    """Return the figure's value for each town, in official order."""
+    towns, remote = towns_of(county), _remote_counts(county, period)
     counts = count_each(towns, period, [figure])
-    counts_away = {
-        town: numbers[figure.code] for town, numbers in away.items() if figure.code in numbers
+    remote_counts = {
+        town: numbers[figure.code] for town, numbers in remote.items() if figure.code in numbers
     }
-    return [(town, counts_away.get(town.pk, counts[town.pk][figure.code]).value) for town in towns]
+    return [
+        (town, remote_counts.get(town.pk, counts[town.pk][figure.code]).value) for town in towns
+    ]
 
 
 def towns_without_rows(
     county: County, period: Period, registers: Iterable[Register]
 ) -> dict[str, list[str]]:
     """Return, by slug, the names of the towns that have no record there, and have sent none."""
-    towns, away = towns_of(county), _away(county, period)
+    towns, remote = towns_of(county), _remote_counts(county, period)
     missing = {}
     for register in registers:
         rows = book(register).rows(towns, period).order_by()
-        present = {*rows.values_list(register.township, flat=True).distinct()} - away.keys()
+        present = {*rows.values_list(register.township, flat=True).distinct()} - remote.keys()
         present |= {
             town
-            for town, counts in away.items()
+            for town, counts in remote.items()
             if any(c.rows and c.figure.source.register is register for c in counts.values())
         }
         missing[register.slug] = [town.name for town in towns if town.pk not in present]
     return missing
 
 
-def _away(county: County, period: Period) -> Mapping[int, Mapping[str, Counted]]:
+def _remote_counts(county: County, period: Period) -> Mapping[int, Mapping[str, Counted]]:
     """The numbers that others have sent for exactly these days, by township."""
-    speaker: Speaker = import_string(settings.COUNTS_ELSEWHERE)
-    return speaker(county, period)
+    read_counts: RemoteCountReader = import_string(settings.COUNTS_ELSEWHERE)
+    return read_counts(county, period)
 
 
-def _together(here: Counted, away: Iterable[Mapping[str, Counted]]) -> Counted:
-    """A part of a figure, which no file tells, is not known of the whole county."""
-    figure, others = here.figure, [counts.get(here.figure.code) for counts in away]
+def _combine(local: Counted, remote: Iterable[Mapping[str, Counted]]) -> Counted:
+    """Add remote counts to the local one. Files hold no filtered figures, so those become None."""
+    figure, others = local.figure, [counts.get(local.figure.code) for counts in remote]
     if figure.kind is Kind.NAME:
-        return here
+        return local
     if "@" in figure.code or "+" in figure.code:
-        return Counted(figure, None, here.rows)
-    all_counts = [here, *(other for other in others if other is not None)]
+        return Counted(figure, None, local.rows)
+    all_counts = [local, *(other for other in others if other is not None)]
     rows = sum(counted.rows for counted in all_counts)
     if figure.without_rows and not rows:
         return Counted(figure, None, 0)
     if figure.rolls_up is RollUp.SUM:
         return Counted(figure, _sum(counted.value for counted in all_counts), rows)
-    above, below = (
+    numerator, denominator = (
         _sum(counted.numerator for counted in all_counts),
         _sum(counted.denominator for counted in all_counts),
     )
-    return Counted(figure, rate(above, below), rows, above, below)
+    return Counted(figure, rate(numerator, denominator), rows, numerator, denominator)
 
 
 def _sum(values: Iterable[Value]) -> Number:

@@ -12,7 +12,7 @@ from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
 from daibiao.people.models import Person
 from daibiao.people.new_term import terms_until
-from daibiao.reports.brought.bringing import KEY
+from daibiao.reports.brought.bringing import PICTURE_KEY_CHARS
 from daibiao.reports.drafts.draft import BODY, Draft, Inset, Paragraph
 from daibiao.reports.drafts.recipe import Length
 from daibiao.reports.facts.details import value_at
@@ -89,7 +89,7 @@ def _with_record(form: ReportForm, scope: Scope) -> Scope:
             raise NoSuchRecord("没有找到这位代表。请从代表的履职档案起草述职报告。")
         return replace(scope, book=DEPUTY)
     if scope.book:
-        return _of_event(form, scope)
+        return _event_scope(form, scope)
     if events := events_for(form, scope):
         return replace(scope, book=events[0].book, row=events[0].row)
     if form.slug == _DIGEST.slug:
@@ -97,7 +97,7 @@ def _with_record(form: ReportForm, scope: Scope) -> Scope:
     raise NoSuchRecord("这段时间没有视察调研的记录。请先登记，再起草。")
 
 
-def _of_event(form: ReportForm, scope: Scope) -> Scope:
+def _event_scope(form: ReportForm, scope: Scope) -> Scope:
     """The paper covers the event's own year, whichever year the desk is on."""
     ever = replace(scope, period=Period(date.min, date.max))
     row = (
@@ -134,6 +134,6 @@ def _pictures(scope: Scope) -> list[Attachment]:
 
 
 def _photo(file: Attachment, facts: Facts) -> list[Paragraph]:
-    inset = Inset(file.brought[:KEY], WIDE if file.width >= file.height else NARROW)
+    inset = Inset(file.brought[:PICTURE_KEY_CHARS], WIDE if file.width >= file.height else NARROW)
     has_caption = file.words and not facts.residents.find(file.words)
     return [Paragraph(BODY, (inset,)), *([Paragraph(BODY, (file.words,))] if has_caption else [])]

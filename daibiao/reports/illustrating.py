@@ -12,9 +12,9 @@ from daibiao.files.actions import hang_picture
 from daibiao.files.pictures import Picture, of_a_paper
 from daibiao.files.rules import kind_of
 from daibiao.registers.author import Author
-from daibiao.reports.brought.bringing import KEY
+from daibiao.reports.brought.bringing import PICTURE_KEY_CHARS
 from daibiao.reports.drafts.charts import end_of_section
-from daibiao.reports.drafts.draft import BODY, Draft, Inset, Paragraph, Piece, joined
+from daibiao.reports.drafts.draft import BODY, Draft, Inset, Paragraph, Piece, merge_text
 from daibiao.reports.models import Report
 from daibiao.reports.pictures import picture_files
 from daibiao.reports.queries import draft_of_report
@@ -43,11 +43,11 @@ def illustrate(*, report: Report, version: int, photo: Photo, by: Author) -> Non
     report.must_be_written_by(by)
     kind_of(photo.content)  # says what to do with a film or a HEIC
     digest, picture = sha256(photo.content).hexdigest(), of_a_paper(photo.content, WHOLE)
-    if digest[:KEY] not in picture_files(report):
+    if digest[:PICTURE_KEY_CHARS] not in picture_files(report):
         hang_picture(
             row=report, township=report.township_id, brought=digest, picture=picture, by=by
         )
-    inset, draft = Inset(digest[:KEY], _width(picture)), draft_of_report(report)
+    inset, draft = Inset(digest[:PICTURE_KEY_CHARS], _width(picture)), draft_of_report(report)
     if photo.instead:
         changed = _exchanged(draft, photo.instead, inset)
     else:
@@ -66,7 +66,7 @@ def _exchanged(draft: Draft, old: str, new: Inset) -> Draft:
     """As wide as the one before, and no longer one of last year."""
     return Draft(
         tuple(
-            replace(paragraph, pieces=joined(_renewed(paragraph, old, new)))
+            replace(paragraph, pieces=merge_text(_renewed(paragraph, old, new)))
             if old in paragraph.pictures
             else paragraph
             for paragraph in draft.paragraphs

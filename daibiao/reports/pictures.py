@@ -8,14 +8,14 @@ from contextlib import suppress
 from daibiao.documents.paper import Picture
 from daibiao.files.models import Attachment
 from daibiao.files.queries import content_of, files_of
-from daibiao.reports.brought.bringing import KEY
+from daibiao.reports.brought.bringing import PICTURE_KEY_CHARS
 from daibiao.reports.drafts.draft import Draft
 from daibiao.reports.models import Report
 
 
 def picture_files(report: Report) -> dict[str, Attachment]:
     """The pictures of a report by the key under which the text names them."""
-    return {file.brought[:KEY]: file for file in files_of(report)}
+    return {file.brought[:PICTURE_KEY_CHARS]: file for file in files_of(report)}
 
 
 def pictures_of(report: Report, draft: Draft) -> Mapping[str, Picture]:
@@ -28,5 +28,7 @@ def read_pictures(files: Iterable[Attachment]) -> dict[str, Picture]:
     pictures = {}
     for file in files:
         with suppress(FileNotFoundError):  # doctor names it, and the paper says that it is missing
-            pictures[file.brought[:KEY]] = Picture(content_of(file), file.width, file.height)
+            pictures[file.brought[:PICTURE_KEY_CHARS]] = Picture(
+                content_of(file), file.width, file.height
+            )
     return pictures

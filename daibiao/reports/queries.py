@@ -29,7 +29,7 @@ from daibiao.registers.standing import Standing
 from daibiao.reports.binding.bind import bind
 from daibiao.reports.counting import counts_of
 from daibiao.reports.drafts.draft import Draft, chip
-from daibiao.reports.drafts.earlier import Earlier
+from daibiao.reports.drafts.earlier import EarlierReport
 from daibiao.reports.drafts.review import Review, needs_binding, review
 from daibiao.reports.drafts.second_look import said_of
 from daibiao.reports.drafts.stored import from_stored
@@ -137,11 +137,11 @@ def _last_year(place: Township | County, year: int) -> str:
     return from_stored(stored).text if stored else ""
 
 
-def signed_texts(place: Township | County, year: int) -> list[Earlier]:
+def signed_texts(place: Township | County, year: int) -> list[EarlierReport]:
     """The editions of that year and the one before, the last ones first."""
     signed = Edition.objects.filter(report__in=_reports(place), report__year__in=(year - 1, year))
     stored = signed.order_by("-signed_at").values_list("paragraphs", "first", "last")
-    return [Earlier(from_stored(text), Period(*days)) for text, *days in stored[:MOST_SIGNED]]
+    return [EarlierReport(from_stored(text), Period(*days)) for text, *days in stored[:MOST_SIGNED]]
 
 
 def values_of(figures: dict[str, Figure], empty: Mapping[str, str] | None = None) -> Values:
@@ -206,8 +206,8 @@ def draft_of_report(report: Report) -> Draft:
     return from_stored(report.paragraphs)
 
 
-def earlier_of(report: Report) -> Earlier:
-    return Earlier(draft_of_report(report), period_of(report))
+def earlier_of(report: Report) -> EarlierReport:
+    return EarlierReport(draft_of_report(report), period_of(report))
 
 
 def wanted_of(report: Report, codes: Iterable[str] = (), facts: Facts | None = None) -> Wanted:

@@ -11,7 +11,7 @@ from daibiao.documents import docx
 from daibiao.documents.reading import past
 from daibiao.lib.refusal import Refused
 from daibiao.registers.author import Author
-from daibiao.reports.drafts.regrouping import with_recipes_following
+from daibiao.reports.drafts.regrouping import reassign_recipes
 from daibiao.reports.forms.marks import with_edits_unmarked
 from daibiao.reports.models import Report, WordExport
 from daibiao.reports.paper.typeset import paper_of
@@ -74,6 +74,6 @@ def apply_changes(*, report: Report, version: int, changes: Sequence[Change], by
     if not all(0 <= c.index < len(draft.paragraphs) + c.is_new for c in changes):
         raise NotThisReport("这些改动不属于这份报告，没有采用。请重新上传。")
     revisions = relink(draft, changes)
-    new = with_recipes_following(with_edits_unmarked(revised(draft, revisions), draft), draft)
+    new = reassign_recipes(with_edits_unmarked(revised(draft, revisions), draft), draft)
     write(report, version, new, by, Pressed(words=f"采用了{len(changes)}处修改"), is_verified=True)
     return sum(len(revision.changed) for revision in revisions)

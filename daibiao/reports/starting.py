@@ -17,14 +17,14 @@ from daibiao.prose.document import parse
 from daibiao.registers.author import Author, NotAllowed
 from daibiao.reports.brought.carried import Carried
 from daibiao.reports.drafting import Drafted, draft_paper, period_for
-from daibiao.reports.drafts.beginning import NOTHING, draft_of
+from daibiao.reports.drafts.beginning import NO_STRUCTURE, draft_of
 from daibiao.reports.drafts.draft import MARKS, Draft, Paragraph, chip
 from daibiao.reports.drafts.recipe import Length
 from daibiao.reports.drafts.stored import as_stored
 from daibiao.reports.facts.scope import Scope
 from daibiao.reports.facts.store import Facts
 from daibiao.reports.forms import BY_SLUG
-from daibiao.reports.forms.carrying import carried_over
+from daibiao.reports.forms.carrying import carry_over
 from daibiao.reports.forms.marks import with_shortcomings_marked
 from daibiao.reports.forms.outline import with_current_occasion
 from daibiao.reports.models import Report
@@ -54,7 +54,7 @@ class Start:
     period: Period
     earlier: Report | None = None
     words: str = ""
-    carried: Carried = NOTHING
+    carried: Carried = NO_STRUCTURE
     pictures: Iterable[Attachment] = ()
     brought: Mapping[str, Picture] = field(default_factory=dict)
     form: str = ""
@@ -133,5 +133,5 @@ def _from_earlier(report: Report, year: int, scope: Scope) -> Drafted:
         return draft_paper(form, replace(scope, row=report.row))
     facts = Facts(replace(scope, period=period_for(form, scope)) if form else scope)
     draft = written_again(scope.place, year, facts.scope.period, earlier)
-    draft = carried_over(earlier, draft, facts, None if form and form.books else form)
+    draft = carry_over(earlier, draft, facts, None if form and form.books else form)
     return Drafted(with_shortcomings_marked(draft) if report.year < year else draft, facts)

@@ -10,7 +10,7 @@ from django.db import transaction
 
 from daibiao.lib.refusal import Refused
 from daibiao.registers.author import Author
-from daibiao.reports.drafts.draft import Draft, Paragraph, joined
+from daibiao.reports.drafts.draft import Draft, Paragraph, merge_text
 from daibiao.reports.drafts.recipe import Length, Recipe
 from daibiao.reports.facts.scope import Scope
 from daibiao.reports.facts.store import Facts
@@ -181,7 +181,7 @@ class _Editor:
 
     def add_text(self) -> Draft:
         text = " ".join("".join(self.decision.values).split())
-        return self._put(replace(self.paragraph, pieces=joined((*self.paragraph.pieces, text))))
+        return self._put(replace(self.paragraph, pieces=merge_text((*self.paragraph.pieces, text))))
 
     def add_subjects(self) -> Draft:
         """After the chosen paragraph, or without an index where each belongs."""

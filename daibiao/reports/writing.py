@@ -13,7 +13,7 @@ from daibiao.figures.narrowing import figure_of
 from daibiao.lib.refusal import Refused
 from daibiao.registers.author import Author
 from daibiao.reports.drafts.draft import Draft
-from daibiao.reports.drafts.said import ChipChange, trusted
+from daibiao.reports.drafts.said import ChipChange, verify_chips
 from daibiao.reports.drafts.stored import NoDraft, as_stored
 from daibiao.reports.facts.store import valid_citation
 from daibiao.reports.models import Report
@@ -100,7 +100,7 @@ def _trusted(report: Report, draft: Draft, known: Draft) -> Draft:
             raise NoDraft(f"没有“{chip.code}”这个指标，没有保存。请把{chip.token}改成普通文字。")
     if not new:
         return draft
-    return trusted(draft, known, wanted_of(report, [chip.code for chip in new]))
+    return verify_chips(draft, known, wanted_of(report, [chip.code for chip in new]))
 
 
 def note(report: Report, verb: str, by: Author, change: dict[str, Any]) -> None:

@@ -1,12 +1,13 @@
-"""The numbers of a text, bound in their order: each beside those before it. Start at `bind.py`.
+"""Bind each number of a text to a figure, in reading order. Start at `bind.py`.
 
-Before a claim is fitted: `examples.py` takes out kinds that narrow nothing (邻里、赡养等纠纷),
-`as_asked.py` reads what was done of what was asked for, `all_done.py` 43件建议全部答复.
-Afterwards a number is opened again by `contradictions.py` (a whole smaller than its part),
-`qualified.py` (不含…, 连同…) and `small_words.py` (各小组均, 又), or worked out by `sums.py`
-(两类合计) and `comparisons.py` (last year's, differences, growth, `averages.tsv`).
-`remarks.py` hears what follows a number (brackets, 这是…), `of_the_number.py` 这个数字…, and
-`own_activities.py` reads activities without trainings and inspections.
-`steps.py` gives the later steps (办结, 满意) to the part that was named last.
-`as_typed.py` binds a text that is to stay as it is, `wording.py` what somebody asks for.
+Before matching, `examples.py` drops kinds that are only examples (邻里、赡养等纠纷).
+`completion.py` reads 完成… after a target, and 43件建议全部答复.
+
+Afterwards a binding may be rejected by `contradictions.py` (a whole smaller than its part),
+`qualifiers.py` (不含…, 连同…), `small_words.py` (各小组均, 又), `remarks.py` and
+`number_comments.py` (what follows a number) or `steps.py` (办结, 满意 after a part).
+`own_activities.py` reads activities without trainings and inspections. `sums.py`, `shares.py` and
+`comparisons.py` bind derived numbers.
+
+`original_text.py` binds a text without changing it; `search.py` finds figures for a question.
 """

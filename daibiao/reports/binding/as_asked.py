@@ -9,13 +9,13 @@ from daibiao.prose.claims.scope import Against, Mood
 from daibiao.reports.fitting.bound import Binding
 
 _DONE = frozenset({"完成"})
-_ASKED = frozenset({Mood.RULE, Mood.AIM, Mood.PLAN})
+_TARGET_MOODS = frozenset({Mood.RULE, Mood.AIM, Mood.PLAN})
 
 
-def as_asked(claim: Claim, last: Binding | None) -> Claim:
-    """The claim with what was asked for, where it says only that this was done."""
-    asked = last.claim if last else None
-    if asked is None or claim.says != _DONE or asked.slot.unit != claim.slot.unit:
+def inherit_target_terms(claim: Claim, last: Binding | None) -> Claim:
+    """Give a bare 完成 claim the terms of the target before it."""
+    target = last.claim if last else None
+    if target is None or claim.says != _DONE or target.slot.unit != claim.slot.unit:
         return claim
-    is_asked = asked.scope.mood in _ASKED or asked.scope.against is Against.LEAST
-    return replace(claim, says=asked.says) if is_asked and not asked.left else claim
+    is_target = target.scope.mood in _TARGET_MOODS or target.scope.against is Against.LEAST
+    return replace(claim, says=target.says) if is_target and not target.left else claim

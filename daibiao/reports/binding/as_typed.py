@@ -1,4 +1,4 @@
-"""The numbers of a text that is to stay as it is: read as it was meant, told where they stand."""
+"""Bind a normalised copy of a text and map the slots back to the original."""
 
 from __future__ import annotations
 
@@ -13,16 +13,20 @@ from daibiao.reports.fitting.bound import Binding
 
 
 def bound_in(
-    text: str, names: Names = NO_NAMES, hears: Callable[[str], str] = str
+    text: str, names: Names = NO_NAMES, normalize: Callable[[str], str] = str
 ) -> tuple[Binding, ...]:
-    """One binding for each slot of the text."""
+    """Return one binding per slot, with offsets into `text`."""
     tidy = tidied(text)
-    heard = hears(tidy.text)
-    bindings = bind(heard, parse(heard).slots, names)
-    return bindings if tidy.is_as_given else tuple(_moved(binding, tidy) for binding in bindings)
+    normalized = normalize(tidy.text)
+    bindings = bind(normalized, parse(normalized).slots, names)
+    return (
+        bindings
+        if tidy.is_as_given
+        else tuple(_restore_offsets(binding, tidy) for binding in bindings)
+    )
 
 
-def _moved(binding: Binding, tidy: Tidied) -> Binding:
+def _restore_offsets(binding: Binding, tidy: Tidied) -> Binding:
     start, end = tidy.back(binding.slot.start, binding.slot.end)
     slot = replace(binding.slot, start=start, end=end, text=tidy.given[start:end])
     return replace(binding, slot=slot)

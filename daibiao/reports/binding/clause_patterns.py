@@ -18,7 +18,7 @@ from daibiao.prose.document import MAX_LOOKBACK
 from daibiao.prose.lexicon.vocabulary import Names
 from daibiao.registers.columns import Column
 from daibiao.reports.fitting.bound import Binding
-from daibiao.reports.fitting.hanging import sentence_of
+from daibiao.reports.fitting.hanging import sentence_boundary
 
 _LEAD = "(?:^|[，、：])(?:全年|今年|一年来|全[镇乡]|[镇乡]?人大|主席团|共|累计|先后|并|还)*"
 _SHORT_LABELS = {"经济": "经济发展", "民生": "群众利益", "稳定": "社会稳定"}
@@ -55,7 +55,9 @@ def bind_by_pattern(text: str, binding: Binding, names: Names) -> Binding:
     rest = _REST_OF_CLAUSE.match(text, slot.end)
     if claim is None or rest is None:
         return binding
-    before = text[max(sentence_of(text, slot) + 1, slot.start - MAX_LOOKBACK) : slot.start].lstrip()
+    before = text[
+        max(sentence_boundary(text, slot) + 1, slot.start - MAX_LOOKBACK) : slot.start
+    ].lstrip()
     words = _EDITOR_MARK.sub("", f"{before}N{slot.unit}{rest[0]}")
     for code, clause in _matches(words, names):
         if _is_of_town_and_year(claim, clause):

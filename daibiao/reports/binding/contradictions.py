@@ -1,4 +1,4 @@
-"""Readings that last year's numbers speak against: no whole was smaller than its part.
+"""Reject bindings that the old numbers contradict, such as a whole smaller than its part.
 
 举办代表培训班3期；组织实用技术培训15场次: the three were not all the courses of the year.
 """
@@ -13,14 +13,14 @@ from daibiao.figures.against import AGAINST
 from daibiao.prose.claims.scope import Against
 from daibiao.prose.lexicon.vocabulary import THINGS
 from daibiao.reports.fitting.bound import Binding
-from daibiao.reports.fitting.hanging import OF_THAT, sentence_of
+from daibiao.reports.fitting.hanging import OF_THAT, sentence_boundary
 from daibiao.reports.fitting.reasons import Evidence, Reason
 
-WHY = Evidence(
+SMALLER_THAN_PART = Evidence(
     Reason.CONFLICTING_NUMBERS, "旧报告里这个数比它的一部分还小，可能只数了其中一种，请核对"
 )
-OF_WHICH = Evidence(Reason.AMBIGUOUS, "没有说清是前面那一部分的，还是全部的")
-# a whole, and its parts of the same book; one narrowed (`@village=`) is a part of itself
+PART_OR_WHOLE = Evidence(Reason.AMBIGUOUS, "没有说清是前面那一部分的，还是全部的")
+# Each total with its parts. A filtered figure (`@village=`) is a part too.
 _PARTS = {
     "training.sessions": "law policy practical home_rules party seed_sentence",
     "training.attendances": "attendances_deputies attendances_residents practical_attendances",
@@ -36,7 +36,7 @@ _PARTS = {
     "livelihood.chosen": "completed",
     "deputies.persons": "township county city women party_members grassroots no_fixed_wage",
 }
-_CODES = {
+_PART_CODES = {
     whole: tuple(f"{whole.partition('.')[0]}.{part}" for part in parts.split())
     for whole, parts in _PARTS.items()
 }
@@ -45,58 +45,58 @@ MAX_PARTS = 8
 _WITH_DEPUTIES = "_deputies"  # 代表参与化解58起，其中邻里纠纷23起: of these, not of all
 
 
-def believable(text: str, bindings: Sequence[Binding]) -> Iterator[Binding]:
-    """Each binding, open where a part of it in the same paragraph was greater."""
+def reject_contradicted(text: str, bindings: Sequence[Binding]) -> Iterator[Binding]:
+    """Reject each total that is smaller than one of its parts in the same paragraph."""
     lines = [match.start() for match in re.finditer("\n", text)]
-    near: dict[int, dict[tuple[str | None, str], Binding]] = {}
-    places = [_line(lines, binding) for binding in bindings]
+    by_paragraph: dict[int, dict[tuple[str | None, str], Binding]] = {}
+    places = [_line_index(lines, binding) for binding in bindings]
     for place, binding in zip(places, bindings, strict=True):
-        near.setdefault(place, {})[binding.figure, binding.slot.text] = binding
+        by_paragraph.setdefault(place, {})[binding.figure, binding.slot.text] = binding
     doubted = ("", -1)
     for place, binding, before in zip(places, bindings, (None, *bindings), strict=False):
         code = binding.figure or ""
-        if before and _outgrows(text, binding, before):
+        if before and _exceeds_part(text, binding, before):
             whole = code.partition("@")[0]
-            yield binding.rejected(OF_WHICH, beside=(whole, code))
-        elif code in _CODES and any(
-            _is_greater_part(other, binding) for other in near[place].values()
+            yield binding.rejected(PART_OR_WHOLE, beside=(whole, code))
+        elif code in _PART_CODES and any(
+            _is_greater_part(other, binding) for other in by_paragraph[place].values()
         ):
-            doubted = (code.partition(".")[0], sentence_of(text, binding.slot))
-            yield binding.rejected(WHY, beside=(code,))
-        elif code and (code.partition(".")[0], sentence_of(text, binding.slot)) == doubted:
+            doubted = (code.partition(".")[0], sentence_boundary(text, binding.slot))
+            yield binding.rejected(SMALLER_THAN_PART, beside=(code,))
+        elif code and (code.partition(".")[0], sentence_boundary(text, binding.slot)) == doubted:
             # 举办代表培训班3期，培训代表210人次: of those three
             yield binding.rejected(OF_THAT, beside=(code,))
         else:
             yield binding
 
 
-def _outgrows(text: str, binding: Binding, part: Binding) -> bool:
+def _exceeds_part(text: str, binding: Binding, part: Binding) -> bool:
     """Whether more was done than the part before it holds: 66条，其中上半年28条，已办结50条."""
     narrowed = (part.figure or "").partition("@")[2]
-    now, whole, claim = binding.slot.value, part.slot.value, binding.claim
+    value, whole, claim = binding.slot.value, part.slot.value, binding.claim
     if not (narrowed and claim and (binding.figure or "").endswith(f"@{narrowed}")):
         return False
-    is_more = isinstance(now, int | float) and isinstance(whole, int | float) and now > whole
+    is_more = isinstance(value, int | float) and isinstance(whole, int | float) and value > whole
     is_step = binding.slot.unit == part.slot.unit and not claim.says & THINGS
-    is_near = sentence_of(text, binding.slot) == sentence_of(text, part.slot)
+    is_near = sentence_boundary(text, binding.slot) == sentence_boundary(text, part.slot)
     return is_more and is_step and is_near and bool(part.claim and part.claim.is_part)
 
 
-def _line(lines: Sequence[int], binding: Binding) -> int:
+def _line_index(lines: Sequence[int], binding: Binding) -> int:
     return bisect(lines, binding.slot.start)
 
 
 def _is_greater_part(binding: Binding, whole: Binding) -> bool:
-    code, was, all_told = binding.figure or "", binding.slot.value, whole.slot.value
-    if not (isinstance(was, int | float) and isinstance(all_told, int | float)):
+    code, value, total = binding.figure or "", binding.slot.value, whole.slot.value
+    if not (isinstance(value, int | float) and isinstance(total, int | float)):
         return False
     is_part = code.startswith(f"{whole.figure}@")
-    is_part |= any(part in _CODES[whole.figure or ""] for part in code.split("+"))
-    return is_part and AGAINST not in code and was > all_told
+    is_part |= any(part in _PART_CODES[whole.figure or ""] for part in code.split("+"))
+    return is_part and AGAINST not in code and value > total
 
 
-def parts_of_their_whole(text: str, bindings: Iterable[Binding]) -> Iterator[Binding]:
-    """Open a part (其中培训8次) that is not counted in the book of its whole (活动32次)."""
+def reject_foreign_parts(text: str, bindings: Iterable[Binding]) -> Iterator[Binding]:
+    """Reject a part (其中培训8次) from another register than its whole (活动32次)."""
     whole: Binding | None = None
     first_values: dict[str, object] = {}
     reached = 0
@@ -105,7 +105,7 @@ def parts_of_their_whole(text: str, bindings: Iterable[Binding]) -> Iterator[Bin
         if "\n" in text[reached : binding.slot.start]:
             first_values = {}
         reached = binding.slot.end
-        was = (
+        first_value = (
             first_values.setdefault(binding.figure, binding.slot.value) if binding.figure else None
         )
         if claim is None or not claim.is_part:
@@ -116,36 +116,44 @@ def parts_of_their_whole(text: str, bindings: Iterable[Binding]) -> Iterator[Bin
             binding.figure
             and whole
             and not (
-                # 共查摆21条，整改17条，其中人大办自查的8条: all of them are told already
-                _is_of(binding.figure, whole) and was == binding.slot.value
+                # 共查摆21条，整改17条，其中人大办自查的8条: the total was already given
+                _can_be_part_of(binding.figure, whole) and first_value == binding.slot.value
             )
         ):
-            why = Evidence(Reason.PART_ONLY, "是前一个数的一部分，台账里分不出来")
-            yield binding.rejected(why, beside=(binding.figure,))
+            objection = Evidence(Reason.PART_ONLY, "是前一个数的一部分，台账里分不出来")
+            yield binding.rejected(objection, beside=(binding.figure,))
             continue
         yield binding
 
 
-def _is_of(code: str, whole: Binding) -> bool:
+def _can_be_part_of(code: str, whole: Binding) -> bool:
     if whole.figure is None:
         return not (whole.claim and whole.claim.left)
     is_narrower = whole.figure.endswith(_WITH_DEPUTIES) and not code.endswith(_WITH_DEPUTIES)
     return not is_narrower and code.partition(".")[0] == whole.figure.partition(".")[0]
 
 
-def totals_against_their_parts(text: str, bindings: Sequence[Binding]) -> Iterator[Binding]:
+def reject_foreign_totals(text: str, bindings: Sequence[Binding]) -> Iterator[Binding]:
     """Open a total whose parts, which add up to it, all belong to another register."""
     for index, total in enumerate(bindings):
         following = bindings[index + 1 : index + MAX_PARTS]
         parts = [
             part
             for part in following
-            if part.reason is Reason.PART_ONLY and sentence_of(text, part.slot) < total.slot.start
+            if part.reason is Reason.PART_ONLY
+            and sentence_boundary(text, part.slot) < total.slot.start
         ]
         codes = {"".join(part.beside[:1]) for part in parts}
-        meant = next((whole for whole, own in _CODES.items() if codes and codes <= {*own}), None)
+        meant = next(
+            (whole for whole, own in _PART_CODES.items() if codes and codes <= {*own}), None
+        )
         values = [part.slot.value for part in parts if isinstance(part.slot.value, int | float)]
-        if total.figure and meant and not _is_of(meant, total) and sum(values) == total.slot.value:
+        if (
+            total.figure
+            and meant
+            and not _can_be_part_of(meant, total)
+            and sum(values) == total.slot.value
+        ):
             objection = Evidence(
                 Reason.CONFLICTING_NUMBERS, "从后面的分项看，说的是另一本台账的数，请选定"
             )

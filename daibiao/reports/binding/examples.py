@@ -7,10 +7,10 @@ from dataclasses import replace
 
 from daibiao.prose.claims.claim import Claim
 from daibiao.prose.lexicon.vocabulary import words_of
-from daibiao.reports.fitting.figure_words import SORTS
+from daibiao.reports.fitting.figure_words import CHOICE_TERMS
 
 # 执法检查等监督活动 are more than the checks
-KINDS = frozenset({*(word for sort in SORTS.values() for word in sort.values()), "执法检查"})
+KINDS = frozenset({*(word for sort in CHOICE_TERMS.values() for word in sort.values()), "执法检查"})
 _CLAUSE_ENDS = "，。；：\n"
 _WORDS = r"[^，。；：\n\d]"
 _AND_OTHERS = re.compile(rf"{_WORDS}*?等(?![待候级于])")
@@ -23,14 +23,18 @@ _A_DIGIT = re.compile(r"\d")
 
 
 def without_examples(text: str, claim: Claim) -> Claim:
-    """Several stand for all. One alone, or some of a number before, leave open what is counted."""
-    examples = _examples(text, claim.slot.start, claim.slot.end)
+    """Remove the kinds that are only examples from the claim.
+
+    Several examples stand for the whole. A single one, or examples within a part, leave the claim
+    unexplained.
+    """
+    examples = _find_examples(text, claim.slot.start, claim.slot.end)
     if examples is None:
         return claim
-    told = KINDS & (claim.says | claim.near)
-    kinds = told & {word.means for word in words_of(text, *examples.span())}
+    claimed_kinds = KINDS & (claim.says | claim.near)
+    kinds = claimed_kinds & {word.means for word in words_of(text, *examples.span())}
     kinds -= {word.means for word in words_of(text, examples.end(), claim.slot.start)}
-    if not kinds or kinds != told:
+    if not kinds or kinds != claimed_kinds:
         return claim  # 惠农政策、果树管理等实用技术培训 has a kind of its own
     is_alone = examples.re is _AND_OTHERS and not _AND.search(examples[0])
     is_alone &= examples.end() != claim.slot.start  # 农技站等3个站所 says how many there are
@@ -39,8 +43,8 @@ def without_examples(text: str, claim: Claim) -> Claim:
     return replace(claim, says=claim.says - kinds, near=claim.near - kinds)
 
 
-def _examples(text: str, start: int, end: int) -> re.Match[str] | None:
-    """The stretch that ends so: between the number and the one before it, or right behind it."""
+def _find_examples(text: str, start: int, end: int) -> re.Match[str] | None:
+    """Find a list of examples between the previous number and this one, or right after it."""
     begin = max(text.rfind(mark, 0, start) for mark in _CLAUSE_ENDS) + 1
     begin = max([begin, *(digit.end() for digit in _A_DIGIT.finditer(text, begin, start))])
     before = _AMONG_OTHERS.match(text, begin, start) or _AND_OTHERS.match(text, begin, start)

@@ -25,24 +25,24 @@ _PRAISES = lazy_re(
 )
 # a speaker's pause behind the subject ends no clause: 这个数字，来之不易
 _CLAUSE = lazy_re("((?:[这那][一个些组]数[字据]?，)?[^，。；：（）—【]+)(。?)")
-_REACH = 200
+_MAX_LOOKAHEAD = 200
 
 
-def said_of_it(text: str, at: int) -> str:
-    """Such a clause in the sentence of the number that ends `at`, or at the head of the next."""
-    line = text[at : at + _REACH].partition("\n")[0]
-    is_over = line.startswith("。")
+def find_number_comment(text: str, at: int) -> str:
+    """Return a limiting comment after `at`, up to the next sentence's first clause, or ""."""
+    line = text[at : at + _MAX_LOOKAHEAD].partition("\n")[0]
+    sentence_ended = line.startswith("。")
     for match in _CLAUSE.finditer(line):
         clause = match[1].strip()
-        if _makes_it_another(clause):
+        if _is_limiting_comment(clause):
             return clause
-        if is_over:
+        if sentence_ended:
             break
-        is_over = bool(match[2]) or line.startswith("）。", match.end())
+        sentence_ended = bool(match[2]) or line.startswith("）。", match.end())
     return ""
 
 
-def _makes_it_another(clause: str) -> bool:
+def _is_limiting_comment(clause: str) -> bool:
     if not (_ITS_SUBJECT.match(clause) or _ITS_PREDICATE.match(clause)):
         return False
     if _COMPARES.search(clause):

@@ -12,27 +12,35 @@ from collections.abc import Iterable, Iterator
 from daibiao.prose.lexicon.vocabulary import Names, words_of
 from daibiao.prose.quantities.slots import Slot
 from daibiao.reports.binding.examples import KINDS
-from daibiao.reports.binding.of_the_number import said_of_it
-from daibiao.reports.binding.own_activities import WITHOUT_BOOKS
-from daibiao.reports.binding.remarks import NARROWING, counted_otherwise, credited, noted, remarked
-from daibiao.reports.binding.small_words import why_not_of_all
+from daibiao.reports.binding.of_the_number import find_number_comment
+from daibiao.reports.binding.own_activities import EXCLUDED_EVENTS
+from daibiao.reports.binding.remarks import (
+    NARROWING,
+    find_attribution,
+    find_note,
+    find_remark,
+    qualifier_objection,
+)
+from daibiao.reports.binding.small_words import function_word_objection
 from daibiao.reports.fitting.bound import Binding
 from daibiao.reports.fitting.reasons import Evidence
 
 _WORDS = r"[^，。；：（）\d]"
-_LESS = (
+_EXCLUDING = (
     "不含|[不未]包[括含]|未含|不计入?|未计入|不算(?![高低多少好差小大快慢])|扣除|剔除|除去|去掉"
     "|(?<![^，（])(?:[还尚]?没有?算上?|[抛撇]开|刨[去除]|减去|不连|不带|排除(?=[^，]*的，))"
 )
-# what is said behind the things that are left out
+# Words that follow the excluded items.
 _NOT_COUNTED = (
     "另计|除外|另算"
     "|(?:不|未|没有?)(?:在(?:其?内|其中|此列)|(?:把[^，。；（）]+)?(?:算|计算?|统计|列入|包[括含])(?:在内|在里面?|进[去来])?)"
     "(?![^，）])"
 )
 # counted in a way of its own
-_OTHERWISE = "(?<![^，（])(?:[只单仅][算计]|按[^，]{1,6}口径|按?[^，（）]{0,4}(?:并案|[去剔]重))"
-_WITHOUT = re.compile(rf"(?:{_LESS}){_WORDS}+|{_WORDS}+?(?:{_NOT_COUNTED})|{_OTHERWISE}{_WORDS}*")
+_OTHER_BASIS = "(?<![^，（])(?:[只单仅][算计]|按[^，]{1,6}口径|按?[^，（）]{0,4}(?:并案|[去剔]重))"
+_WITHOUT = re.compile(
+    rf"(?:{_EXCLUDING}){_WORDS}+|{_WORDS}+?(?:{_NOT_COUNTED})|{_OTHER_BASIS}{_WORDS}*"
+)
 _EXCEPT = re.compile(
     rf"(?<![消排清拆根扫破去废免切])(?<!(?<!化)解)除(?:(?P<what>{_WORDS}+?)[以之]?外(?![出来地])"
     rf"|了(?P<too>{_WORDS}+)，)"
@@ -40,7 +48,7 @@ _EXCEPT = re.compile(
 _ALSO = re.compile("[还又另也]")  # 除了开会，还…
 _THE_USUAL = re.compile("例会|例行|常规")
 # 按这个速度, 最多的一年: what follows was not counted in this year
-_NOT_COUNTED_SO = re.compile(
+_NOT_ACTUAL = re.compile(
     f"(?<![^，])(?:[按照][这此]{_WORDS}*(?:速度|进度|[推测计估]算)|(?:折|推|估)算下来|最[多少]的一年"
     "|(?:原[先来]|起初|[最当]初|[此先]前)(?:上?报|统计|估[计算]|以为)的?(?:数[字据]?)?是?"
     "|两[镇乡](?:加在一起|合计|合起来))(?=[，：])"
@@ -59,11 +67,11 @@ _THE_REST = re.compile("..(?:其[他它余]|别的)(?!单位|部门|乡镇|机�
 _CARRIED_OVER = re.compile("结转|遗留|积案")
 # the deputies' own ways of hearing people, and no office's
 _A_CHANNEL = re.compile("^(?!.*[办所局院委]).*(?:走访|扫码|留言|座谈)")
-_DONE_WITH = re.compile("settled|concluded")  # these count what was carried over
+_CLOSED_CODE = re.compile("settled|concluded")  # these count what was carried over
 _UNTIL = re.compile(r"^[\u4e00-\u9fff]{0,6}（(截[至止]到?(?:\d{4}年)?(?:[1-9]|10)月[^（）]{0,4})）")
-_IS_A_PART = re.compile("@|at_reception|intersession")
+_PART_CODE = re.compile("@|at_reception|intersession")
 _PARTS_IN_WORDS = {"at_reception": "接待", "intersession": "闭会"}
-_OF_A_TIME = re.compile(r"[\w.]+@in=[\d-]+")
+_TIME_FILTERED_CODE = re.compile(r"[\w.]+@in=[\d-]+")
 _OF_EACH_TIME = re.compile("(?:半年|季度|月份?)各")
 # One field narrows the number, unless the sentence turns to the whole again.
 _ONE_FIELD = re.compile(
@@ -71,52 +79,67 @@ _ONE_FIELD = re.compile(
     "|(?:围绕|聚焦|针对)(?:[^，、和与及等各]{2,6}方面|(?:经济发展|群众利益|社会稳定)(?=开展|组织|听取)))"
     "(?!.*(?:全年|一年来|累计|共))"
 )
-_KEPT_BY_FIELD = ("inspections.", "special_reports.", "suggestions.", "opinions.", "activities.")
-_REACH = 120
+_PREFIXES_WITH_FIELDS = (
+    "inspections.",
+    "special_reports.",
+    "suggestions.",
+    "opinions.",
+    "activities.",
+)
+_CONTEXT_CHARS = 120
 
 
-def unless_qualified(text: str, bindings: Iterable[Binding], names: Names) -> Iterator[Binding]:
+def reject_qualified(text: str, bindings: Iterable[Binding], names: Names) -> Iterator[Binding]:
     for binding in bindings:
-        if binding.figure and (why := _why(text, binding.slot, binding.figure, names)):
-            yield binding.rejected(why, beside=(binding.figure,))
+        if binding.figure and (
+            objection := _find_objection(text, binding.slot, binding.figure, names)
+        ):
+            yield binding.rejected(objection, beside=(binding.figure,))
         else:
             yield binding
 
 
-def _why(text: str, slot: Slot, figure: str, names: Names) -> Evidence | None:
-    """What is said before another number is said of that one."""
-    before = text[max(0, slot.start - _REACH) : slot.start]
-    behind = text[slot.end : slot.end + _REACH]
+def _find_objection(text: str, slot: Slot, figure: str, names: Names) -> Evidence | None:
+    """Return the objection to a qualified number, or None. Look only up to its neighbours."""
+    before = text[max(0, slot.start - _CONTEXT_CHARS) : slot.start]
+    after = text[slot.end : slot.end + _CONTEXT_CHARS]
     if figure.startswith("activities."):  # `own_activities.py` has seen to these
-        before, behind = (WITHOUT_BOOKS.sub("", words) for words in (before, behind))
+        before, after = (EXCLUDED_EVENTS.sub("", words) for words in (before, after))
     before = re.split(r"[。；\n]|\d[^，、。；\n]*", before)[-1]
-    behind = re.split(r"[。；\n]|[，、][^，。；\n]*\d", behind)[0]
-    is_whole = not _IS_A_PART.search(figure)
+    after = re.split(r"[。；\n]|[，、][^，。；\n]*\d", after)[0]
+    is_whole = not _PART_CODE.search(figure)
     words = (
-        _left_out(before)
-        or _left_out(behind)
-        or ("intersession" not in figure and _excepted(before, names))
-        or _added(before, figure)
-        or (is_whole and figure.startswith(_KEPT_BY_FIELD) and "".join(_ONE_FIELD.findall(before)))
-        or "，".join(_NOT_COUNTED_SO.findall(before))
-        or _remarked(behind, figure, names)
-        or (is_whole and (noted(text, slot.end) or credited(text, slot.end)))
-        or (is_whole and said_of_it(text, slot.end))
+        _find_exclusion(before)
+        or _find_exclusion(after)
+        or ("intersession" not in figure and _find_exception(before, names))
+        or _find_addition(before, figure)
+        or (
+            is_whole
+            and figure.startswith(_PREFIXES_WITH_FIELDS)
+            and "".join(_ONE_FIELD.findall(before))
+        )
+        or "，".join(_NOT_ACTUAL.findall(before))
+        or _limiting_remark(after, figure, names)
+        or (is_whole and (find_note(text, slot.end) or find_attribution(text, slot.end)))
+        or (is_whole and find_number_comment(text, slot.end))
         or (figure.endswith(".received") and "，".join(_SIFTED.findall(before)))
-        or ("carried" not in figure and "".join(_OF_EARLIER.findall(behind)))
-        or (is_whole and "".join(_UNTIL.findall(text[slot.end : slot.end + _REACH])))
+        or ("carried" not in figure and "".join(_OF_EARLIER.findall(after)))
+        or (is_whole and "".join(_UNTIL.findall(text[slot.end : slot.end + _CONTEXT_CHARS])))
     )
     if words:
-        return counted_otherwise(words)
+        return qualifier_objection(words)
     # 上下半年各视察1次 is not of the half named last
     is_of_each = "@in=" in figure and _OF_EACH_TIME.search(before)
-    return why_not_of_all(text, slot) if is_whole or is_of_each else None
+    return function_word_objection(text, slot) if is_whole or is_of_each else None
 
 
-def _remarked(behind: str, figure: str, names: Names) -> str:
-    """A part that the very words behind the number have named is in no doubt."""
-    is_of_a_time, is_done_with = bool(_OF_A_TIME.fullmatch(figure)), bool(_DONE_WITH.search(figure))
-    words = remarked(behind, names, has_earlier_ones=is_done_with, is_of_a_time=is_of_a_time)
+def _limiting_remark(after: str, figure: str, names: Names) -> str:
+    """Return the remark after the number, unless the figure is already filtered by it."""
+    is_of_a_time, is_done_with = (
+        bool(_TIME_FILTERED_CODE.fullmatch(figure)),
+        bool(_CLOSED_CODE.search(figure)),
+    )
+    words = find_remark(after, names, includes_carried=is_done_with, has_time_filter=is_of_a_time)
     return "" if words and _is_the_part(words, figure) else words
 
 
@@ -126,13 +149,13 @@ def _is_the_part(words: str, figure: str) -> bool:
     return any(words in part or words in (f"{part}期间", f"{part}日") for part in named)
 
 
-def _left_out(words: str) -> str:
+def _find_exclusion(words: str) -> str:
     match = _WITHOUT.search(words)
     return match[0] if match else ""
 
 
-def _excepted(before: str, names: Names) -> str:
-    """除开好人代会外，还组织视察4次 takes nothing out."""
+def _find_exception(before: str, names: Names) -> str:
+    """Return a 除…外 that limits the number. 除开好人代会外，还组织视察4次 does not."""
     match = _EXCEPT.search(before)
     if match is None:
         return ""
@@ -144,11 +167,11 @@ def _excepted(before: str, names: Names) -> str:
     return match[0].rstrip("，") if is_a_part or not _ALSO.search(before, match.end()) else ""
 
 
-def _added(before: str, figure: str) -> str:
+def _find_addition(before: str, figure: str) -> str:
     match = _WITH.search(before)
     if match is None or _THE_REST.match(match["what"]):
         return ""
-    if _CARRIED_OVER.search(match[0]) and _DONE_WITH.search(figure):
+    if _CARRIED_OVER.search(match[0]) and _CLOSED_CODE.search(figure):
         return ""
     if figure == "opinions.received" and _A_CHANNEL.search(match["what"]):
         return ""  # it counts those of all channels

@@ -1,4 +1,4 @@
-"""Words that change nothing by themselves, but make a number one of each, of once, or of an if."""
+"""Function words that make a number distributive, one-off or hypothetical."""
 
 from __future__ import annotations
 
@@ -11,27 +11,29 @@ from daibiao.reports.fitting.reasons import Evidence, Reason
 
 # the number's own clause may take it back: 只要有事就上门，全年走访200户
 _IN_ALL = re.compile("全年(?!只)|今年|本年|年内|一年[下来]|共|(?<![年期])累计")
-_OF_ONE = re.compile("为例|最[多少]的|人大代表")  # these it does not
-_REACH = 160
+_NEVER_OVERRIDDEN = re.compile("为例|最[多少]的|人大代表")
+_MAX_LOOKBACK = 160
 
 
-def why_not_of_all(text: str, slot: Slot) -> Evidence | None:
-    """None where none of `small_words.tsv` stands before it; those before a number are of that."""
-    line = text[max(text.rfind("\n", 0, slot.start) + 1, slot.start - _REACH) : slot.start]
-    two = "。".join(line.split("。")[-2:])
+def function_word_objection(text: str, slot: Slot) -> Evidence | None:
+    """Return an objection if a pattern of `small_words.tsv` precedes the slot, else None."""
+    line = text[max(text.rfind("\n", 0, slot.start) + 1, slot.start - _MAX_LOOKBACK) : slot.start]
+    last_sentences = "。".join(line.split("。")[-2:])
     sentence = re.split(r"[。；！？]|\d[^，、。；]*", line)[-1]
     clause = re.split("[，：、]", sentence)[-1]
-    stretches = {"clause": clause, "sentence": sentence, "before": two}
-    for where, pattern, reason in _rows():
+    stretches = {"clause": clause, "sentence": sentence, "before": last_sentences}
+    for where, pattern, reason in _load_patterns():
         match = pattern.search(stretches[where])
-        is_taken_back = _IN_ALL.search(clause) and not (match and _OF_ONE.search(match[0]))
-        if match and not is_taken_back:
+        is_overridden = _IN_ALL.search(clause) and not (
+            match and _NEVER_OVERRIDDEN.search(match[0])
+        )
+        if match and not is_overridden:
             return Evidence(Reason.QUALIFIED, f"有“{match[0][-8:]}”，{reason}")
     return None
 
 
 @cache
-def _rows() -> tuple[tuple[str, re.Pattern[str], str], ...]:
+def _load_patterns() -> tuple[tuple[str, re.Pattern[str], str], ...]:
     lines = files(__package__).joinpath("small_words.tsv").read_text("utf-8").splitlines()
     rows = (line.split("\t") for line in lines if not line.startswith("#"))
     return tuple((where, re.compile(pattern), reason) for where, pattern, reason in rows)

@@ -1,7 +1,7 @@
-"""Numbers that name no thing of their own (办结21件, 实到64名): they tell of one before them.
+"""Check numbers without a noun of their own (办结21件, 实到64名) against their antecedent.
 
-Their words fit a figure only by what was said earlier. Where the numbers before them are of
-another book, or were not understood, that may be the wrong thing.
+They match a figure only through earlier words, which may mislead if the numbers before them belong
+to another register or were not understood.
 """
 
 from __future__ import annotations
@@ -13,63 +13,65 @@ from dataclasses import replace
 from daibiao.prose.lexicon.vocabulary import THINGS
 from daibiao.reports.fitting.bound import Binding
 from daibiao.reports.fitting.candidates import candidates
-from daibiao.reports.fitting.figure_words import fit_of
-from daibiao.reports.fitting.hanging import ALL_TOLD, OF_A_PART, OF_THAT, sentence_of
+from daibiao.reports.fitting.figure_words import unit_score
+from daibiao.reports.fitting.hanging import OF_A_PART, OF_THAT, TOTAL_HINTS, sentence_boundary
 from daibiao.reports.fitting.reasons import Evidence, Reason
 
-OF_WHICH = Evidence(Reason.AMBIGUOUS, "没有说清是前面哪一件事的，请选定")
+UNCLEAR_ANTECEDENT = Evidence(Reason.AMBIGUOUS, "没有说清是前面哪一件事的，请选定")
 _COUNTED = frozenset({"代表建议", "建议", "意见"})
 _PARTS = frozenset({"上级", "上报县级", "结转", "闭会", "不满意"})
 _WITH_THE_OTHERS = frozenset({"会上", "人代会"})
 _DOERS = frozenset({"代表", "镇代表", "政府", "主席团", "单位"})
 _ANY_RATE = frozenset({"办结率", "满意率", "完成率", "落实率"})
-_REMEMBERED = 8
+_MAX_ANTECEDENTS = 8
 _WHOLE_AND_PART = 2
 _STEPS = frozenset({"办结", "解决", "答复", "完成", "整改", "满意"})
 _SINGLED_OUT = re.compile("重点|二次|再次|重新")
 
 
-def of_what_was_counted(text: str, bindings: Sequence[Binding]) -> Iterator[Binding]:
+def reject_unclear_steps(text: str, bindings: Sequence[Binding]) -> Iterator[Binding]:
     for at, binding in enumerate(bindings):
         line = text.rfind("\n", 0, binding.slot.start)
-        earlier = reversed(bindings[max(0, at - _REMEMBERED) : at])
-        why = _why(text, binding, [other for other in earlier if other.slot.start > line])
+        earlier = reversed(bindings[max(0, at - _MAX_ANTECEDENTS) : at])
+        objection = _find_objection(
+            text, binding, [other for other in earlier if other.slot.start > line]
+        )
         beside = (binding.figure or "",)
-        yield binding.rejected(why, beside=beside) if why else binding
+        yield binding.rejected(objection, beside=beside) if objection else binding
 
 
-def _why(text: str, step: Binding, earlier: Sequence[Binding]) -> Evidence | None:
+def _find_objection(text: str, step: Binding, earlier: Sequence[Binding]) -> Evidence | None:
     """`earlier` are the numbers of its paragraph, the nearest first."""
     claim = step.claim
     if not step.figure or claim is None or claim.names or claim.says & THINGS - _DOERS - _ANY_RATE:
         return None
-    is_of_a_part = earlier and _is_a_part(earlier[0]) and _is_of(step, earlier[0])
-    if is_of_a_part or (earlier and _is_behind_one_part(text, step, earlier)):
+    is_of_a_part = earlier and _is_a_part(earlier[0]) and _is_step_of(step, earlier[0])
+    if is_of_a_part or (earlier and _follows_single_part(text, step, earlier)):
         return OF_A_PART
-    if any(_is_of_either_book(text, other, step) for other in earlier):
+    if any(_is_rate_of_ambiguous(text, other, step) for other in earlier):
         return OF_THAT
-    if any(_book(other.figure) == _book(step.figure) for other in earlier):
-        return _behind_a_stranger(text, step, earlier[0])
-    whole = next((other for other in earlier if _may_hold(other, step)), None)
-    if whole is None or _fits_behind(step, None):
+    if any(_register_of(other.figure) == _register_of(step.figure) for other in earlier):
+        return _objection_after_unknown(text, step, earlier[0])
+    whole = next((other for other in earlier if _may_contain(other, step)), None)
+    if whole is None or _matches_after(step, None):
         return None
-    return OF_WHICH if whole.figure else _behind_an_open_one(text, step, whole)
+    return UNCLEAR_ANTECEDENT if whole.figure else _objection_after_open(text, step, whole)
 
 
-def _is_of_either_book(text: str, whole: Binding, step: Binding) -> bool:
+def _is_rate_of_ambiguous(text: str, whole: Binding, step: Binding) -> bool:
     """意见建议23件，办结20件，办结率87%: the rate is as open as the first of them."""
-    books = {*map(_book, whole.beside)}
-    is_near = sentence_of(text, whole.slot) == sentence_of(text, step.slot)
-    is_open = not whole.figure and len(books) > 1 and _book(step.figure) in books
+    registers = {*map(_register_of, whole.beside)}
+    is_near = sentence_boundary(text, whole.slot) == sentence_boundary(text, step.slot)
+    is_open = not whole.figure and len(registers) > 1 and _register_of(step.figure) in registers
     return step.slot.unit == "%" and is_near and is_open
 
 
-def _behind_an_open_one(text: str, step: Binding, whole: Binding) -> Evidence | None:
-    is_of_two_books = len({*map(_book, whole.beside)}) > 1
-    if _fits_behind(step, whole) and not is_of_two_books:
+def _objection_after_open(text: str, step: Binding, whole: Binding) -> Evidence | None:
+    is_ambiguous = len({*map(_register_of, whole.beside)}) > 1
+    if _matches_after(step, whole) and not is_ambiguous:
         return None
-    is_near = sentence_of(text, whole.slot) == sentence_of(text, step.slot)
-    return OF_THAT if is_near and not (step.claim and step.claim.hints & ALL_TOLD) else None
+    is_near = sentence_boundary(text, whole.slot) == sentence_boundary(text, step.slot)
+    return OF_THAT if is_near and not (step.claim and step.claim.hints & TOTAL_HINTS) else None
 
 
 def _is_a_part(binding: Binding) -> bool:
@@ -81,11 +83,11 @@ def _is_a_part(binding: Binding) -> bool:
     return bool(claim.says & _PARTS) and not is_of_both
 
 
-def _is_behind_one_part(text: str, step: Binding, earlier: Sequence[Binding]) -> bool:
+def _follows_single_part(text: str, step: Binding, earlier: Sequence[Binding]) -> bool:
     """收到建议32件，其中交通方面10件，已办结8件: behind a list of parts it would be of all."""
-    sentence = sentence_of(text, step.slot)
+    sentence = sentence_boundary(text, step.slot)
     near = [other for other in earlier if other.slot.start > sentence]
-    if len(near) < _WHOLE_AND_PART or not step.claim or step.claim.hints & ALL_TOLD:
+    if len(near) < _WHOLE_AND_PART or not step.claim or step.claim.hints & TOTAL_HINTS:
         return False
     part, whole = near[:_WHOLE_AND_PART]
     is_part = part.claim and whole.claim and part.claim.is_part and not whole.claim.is_part
@@ -94,38 +96,38 @@ def _is_behind_one_part(text: str, step: Binding, earlier: Sequence[Binding]) ->
         return not part.figure and bool(_SINGLED_OUT.search(between))
     is_a_kind = not part.figure or ".category." in part.figure
     is_step = "、" not in text[part.slot.end : step.slot.start] and step.claim.says & _STEPS
-    return bool(is_part and is_a_kind and is_step) and _may_hold(part, step)
+    return bool(is_part and is_a_kind and is_step) and _may_contain(part, step)
 
 
-def _is_of(step: Binding, part: Binding) -> bool:
+def _is_step_of(step: Binding, part: Binding) -> bool:
     is_step = step.claim and not step.claim.says & _PARTS and step.slot.unit == part.slot.unit
-    return bool(is_step) and "@" not in (step.figure or "") and _may_hold(part, step)
+    return bool(is_step) and "@" not in (step.figure or "") and _may_contain(part, step)
 
 
-def _behind_a_stranger(text: str, step: Binding, last: Binding) -> Evidence | None:
+def _objection_after_unknown(text: str, step: Binding, last: Binding) -> Evidence | None:
     """第六次会议应到69名，实到64名: what narrows the one narrows the other."""
     is_strange = not last.figure and last.claim and last.claim.left and not last.claim.is_part
-    is_near = sentence_of(text, last.slot) == sentence_of(text, step.slot)
-    is_alike = any(_book(code) == _book(step.figure) for code in last.beside)
-    is_own = step.claim and step.claim.hints & ALL_TOLD
-    is_step = is_strange and is_near and is_alike and not is_own and _may_hold(last, step)
+    is_near = sentence_boundary(text, last.slot) == sentence_boundary(text, step.slot)
+    is_alike = any(_register_of(code) == _register_of(step.figure) for code in last.beside)
+    is_own = step.claim and step.claim.hints & TOTAL_HINTS
+    is_step = is_strange and is_near and is_alike and not is_own and _may_contain(last, step)
     return OF_THAT if is_step else None
 
 
-def _fits_behind(step: Binding, whole: Binding | None) -> bool:
-    """Whether it is of the same book where nothing was said before it but that number."""
+def _matches_after(step: Binding, whole: Binding | None) -> bool:
+    """Whether the step matches the same register with `whole` as its only context."""
     earlier = (whole.claim.says,) if whole and whole.claim else ()
     fits = candidates(replace(step.claim, earlier=earlier), None) if step.claim else []
-    return any(_book(fit.code) == _book(step.figure) for fit in fits)
+    return any(_register_of(fit.code) == _register_of(step.figure) for fit in fits)
 
 
-def _may_hold(whole: Binding, step: Binding) -> bool:
-    was, now = whole.slot.value, step.slot.value
+def _may_contain(whole: Binding, step: Binding) -> bool:
+    total, value = whole.slot.value, step.slot.value
     if step.slot.unit == "%":
         return whole.slot.unit in {"件", "条", "项"}
-    is_less = isinstance(was, int | float) and isinstance(now, int | float) and now <= was
-    return is_less and fit_of(step.slot.unit, (whole.slot.unit,)) is not None
+    is_less = isinstance(total, int | float) and isinstance(value, int | float) and value <= total
+    return is_less and unit_score(step.slot.unit, (whole.slot.unit,)) is not None
 
 
-def _book(code: str | None) -> str:
+def _register_of(code: str | None) -> str:
     return (code or "").partition(".")[0]

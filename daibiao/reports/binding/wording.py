@@ -1,4 +1,4 @@
-"""A figure found by how people speak of it: 培训了多少场, 化解纠纷, 有几个代表之家."""
+"""Search figures by everyday wording: 培训了多少场, 化解纠纷, 有几个代表之家."""
 
 from __future__ import annotations
 
@@ -17,10 +17,10 @@ from daibiao.prose.document import parse
 from daibiao.registers.columns import Kind as Holds
 from daibiao.reports.binding.bind import offers
 
-MOST = 8
-LONGEST = 60
-_ASKED = lazy_re(r"多少|几|[XＸx]{2,}|\d+")
-_IDLE = lazy_re(r"今年|去年|一共|总共|全年|我们|全镇|有|了|的|吗|？|\?|，|。|\s")
+MAX_RESULTS = 8
+MAX_QUERY_CHARS = 60
+_HOW_MANY = lazy_re(r"多少|几|[XＸx]{2,}|\d+")
+_STOP_WORDS = lazy_re(r"今年|去年|一共|总共|全年|我们|全镇|有|了|的|吗|？|\?|，|。|\s")
 
 
 _LEFT_OUT = lazy_re(r"（不含.*?）")
@@ -32,86 +32,87 @@ Names = Mapping[Holds, Sequence[str]]
 
 
 def figures_called(words: str, names: Names | None = None) -> list[Figure]:
-    """The best first; nothing where no word of the question is known.
+    """Return the figures that match a question, best first.
 
-    `names` are the villages and homes of the town: where the words name one, its part of a figure
-    stands before the whole; where they ask for names or days, the lists stand before the numbers.
+    `names` are the town's villages and homes. If the question names one, the filtered figure
+    precedes the total; if it asks for names or days, lists precede numbers.
     """
-    asked, only = _named(words.strip()[:LONGEST], names or {})
-    asked, forms = _in_form(asked)
-    asked, stretch = _in_stretch(asked)
+    query, filters = _extract_places(words.strip()[:MAX_QUERY_CHARS], names or {})
+    query, forms = _extract_list_forms(query)
+    query, stretch = _extract_subperiod(query)
     by_code = {figure.code: figure for figure in FIGURES if figure.kind is not Kind.NAME}
-    codes = dict.fromkeys([*_as_a_sentence(asked), *_by_words(asked)])
-    figures = [by_code[code] for code in codes if code in by_code][:MOST]
+    codes = dict.fromkeys([*_search_as_sentence(query), *_search_by_bigrams(query)])
+    figures = [by_code[code] for code in codes if code in by_code][:MAX_RESULTS]
     parts = dict.fromkeys(
-        code for figure in figures for code in (_part(figure, only, stretch), figure.code)
+        code
+        for figure in figures
+        for code in (_filtered_code(figure, filters, stretch), figure.code)
     )
     wanted = [the_figure(code) for code in parts]
-    return [*_lists(wanted, forms), *wanted][:MOST]
+    return [*_list_figures(wanted, forms), *wanted][:MAX_RESULTS]
 
 
-def _lists(figures: Sequence[Figure], forms: set[str]) -> list[Figure]:
-    """The lists that the book of the best figure can give; a sum or a rate has no names itself."""
-    same_book = [figure for figure in figures if figure.source.name == figures[0].source.name]
-    whole = [figure for figure in FIGURES if same_book and figure.source == same_book[0].source]
-    able = [(f, form) for f in (*same_book, *whole[:1]) for form in sorted(forms_of(f) & forms)]
+def _list_figures(figures: Sequence[Figure], forms: set[str]) -> list[Figure]:
+    """Return the lists of the best figure's register; a sum or rate has none of its own."""
+    same_register = [figure for figure in figures if figure.source.name == figures[0].source.name]
+    whole = [
+        figure for figure in FIGURES if same_register and figure.source == same_register[0].source
+    ]
+    able = [(f, form) for f in (*same_register, *whole[:1]) for form in sorted(forms_of(f) & forms)]
     return [the_figure(code) for code in dict.fromkeys(f"{f.code}{AS}{form}" for f, form in able)]
 
 
-def _in_form(words: str) -> tuple[str, set[str]]:
-    """The words without the asking for names or days."""
-    forms = {form for form, asked in _FORMS.items() if asked.search(words)}
+def _extract_list_forms(words: str) -> tuple[str, set[str]]:
+    forms = {form for form, pattern in _FORMS.items() if pattern.search(words)}
     for form in forms:
         words = _FORMS[form].sub("", words)
     return words, forms
 
 
-def _named(words: str, names: Names) -> tuple[str, dict[Holds, str]]:
-    """The words without the village or home that they name."""
-    only: dict[Holds, str] = {}
+def _extract_places(words: str, names: Names) -> tuple[str, dict[Holds, str]]:
+    filters: dict[Holds, str] = {}
     known = [(len(name), name, kind) for kind, called in names.items() for name in called]
     for _, name, kind in sorted(known, reverse=True):
-        if kind not in only and name in words:
-            only[kind], words = name, words.replace(name, "")
-    return words, only
+        if kind not in filters and name in words:
+            filters[kind], words = name, words.replace(name, "")
+    return words, filters
 
 
-def _in_stretch(words: str) -> tuple[str, str]:
-    """The words without the part of the year that they name."""
+def _extract_subperiod(words: str) -> tuple[str, str]:
     for stretch in sorted(Stretch, key=lambda part: len(part.label), reverse=True):
         if stretch.label in words:
             return words.replace(str(stretch.label), ""), str(stretch.value)
     return words, ""
 
 
-def _part(figure: Figure, only: Mapping[Holds, str], stretch: str) -> str:
-    asked = {c.field: only[c.kind] for c in reversed(narrows_by(figure)) if c.kind in only}
-    return narrowed(figure.code, {**asked, TIME.field: stretch})
+def _filtered_code(figure: Figure, filters: Mapping[Holds, str], stretch: str) -> str:
+    by_field = {c.field: filters[c.kind] for c in reversed(narrows_by(figure)) if c.kind in filters}
+    return narrowed(figure.code, {**by_field, TIME.field: stretch})
 
 
-def _as_a_sentence(words: str) -> list[str]:
+def _search_as_sentence(words: str) -> list[str]:
     """The figures that words ask for as a sentence with a blank: 培训多少场次."""
-    text = f"{_ASKED.sub('XX', words)}。"
+    text = f"{_HOW_MANY.sub('XX', words)}。"
     slots = parse(text).slots
     by_slot = offers(text, slots, range(len(slots)))
     return [code for number in sorted(by_slot) for code in by_slot[number][:3]]
 
 
-def _by_words(words: str) -> list[str]:
+def _search_by_bigrams(words: str) -> list[str]:
     """The figures that share pairs of characters with the words, the likeliest first."""
-    asked = _pairs(_IDLE.sub("", _ASKED.sub("", words)))
+    query = _bigrams(_STOP_WORDS.sub("", _HOW_MANY.sub("", words)))
     scores = []
     for place, figure in enumerate(FIGURES):
-        name, example = _pairs_of(figure.code)
-        scores.append((2 * len(asked & name) + len(asked & example), -place, figure.code))
+        name, example = _figure_bigrams(figure.code)
+        scores.append((2 * len(query & name) + len(query & example), -place, figure.code))
     return [code for shared, _, code in sorted(scores, reverse=True) if shared]
 
 
 @cache
-def _pairs_of(code: str) -> tuple[frozenset[str], frozenset[str]]:
+def _figure_bigrams(code: str) -> tuple[frozenset[str], frozenset[str]]:
     figure = next(figure for figure in FIGURES if figure.code == code)
-    return _pairs(_LEFT_OUT.sub("", figure.name)), _pairs(figure.example)
+    return _bigrams(_LEFT_OUT.sub("", figure.name)), _bigrams(figure.example)
 
 
-def _pairs(words: str) -> frozenset[str]:
+def _bigrams(words: str) -> frozenset[str]:
     return frozenset(map("".join, pairwise(words)))

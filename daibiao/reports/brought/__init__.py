@@ -1,4 +1,1 @@
-"""A file to write from: `bringing.py` reads it, `carried.py` says where its pictures stood.
-
-`contents.py` leaves out its table of contents.
-"""
+"""Uploaded files to write from: past reports (`reader.py`) and bulletins (`bulletins.py`)."""

@@ -1,4 +1,4 @@
-"""A file that somebody brings to write from: its words, its pictures, and what cannot be kept."""
+"""Read an uploaded report into text, pictures and a list of what was lost."""
 
 from __future__ import annotations
 
@@ -14,15 +14,15 @@ from daibiao.documents.reading import past
 from daibiao.documents.reading_docx import part_of
 from daibiao.files.pictures import Picture, of_a_paper
 from daibiao.files.rules import MOST_IN_A_ROW, NotTaken
-from daibiao.reports.brought.carried import Carried, CarriedInset
+from daibiao.reports.brought.carried import Carried, SourceInset
 from daibiao.reports.brought.contents import without_contents
 
-KEY = 16  # of the signs of a digest: enough within one report
+PICTURE_KEY_CHARS = 16  # a digest prefix, unique within one report
 
 
 @dataclass(frozen=True)
 class Brought:
-    """`pictures` by the digest of what was brought; `left_out` says what is lost, and where."""
+    """A parsed upload. `pictures` is keyed by digest; `left_out` says what was lost and where."""
 
     text: str
     carried: Carried = field(default_factory=Carried)
@@ -33,33 +33,33 @@ class Brought:
 
     @property
     def shown(self) -> dict[str, Shown]:
-        """The pictures by the keys of the text, as large as they are in dots."""
+        """The pictures by their key in the text, with sizes in pixels."""
         return {
-            digest[:KEY]: Shown(picture.content, picture.width, picture.height)
+            digest[:PICTURE_KEY_CHARS]: Shown(picture.content, picture.width, picture.height)
             for digest, picture in self.pictures.items()
         }
 
 
 def brought(source: Path | bytes) -> Brought:
-    """Raises Unreadable."""
+    """Parse a file or its bytes. Raises Unreadable."""
     past_report = past(source)
     pictures: dict[str, Picture] = {}
-    held, lost = [], [*past_report.lost]
+    insets, lost = [], [*past_report.lost]
     for inset in past_report.insets:
-        seen = inset.picture
-        if seen is None:
-            held.append(CarriedInset(inset.at, joins=inset.joins or ""))
+        picture = inset.picture
+        if picture is None:
+            insets.append(SourceInset(inset.at, joins=inset.joins or ""))
             continue
-        digest = _kept(past_report.package, seen, pictures)
+        digest = _collect_picture(past_report.package, picture, pictures)
         if digest:
-            held.append(CarriedInset(inset.at, digest[:KEY], seen.width))
+            insets.append(SourceInset(inset.at, digest[:PICTURE_KEY_CHARS], picture.width))
         else:
-            lost.append(Lost("图片", near=seen.near))
-    known = Carried(past_report.headings, frozenset(past_report.notes), tuple(held))
+            lost.append(Lost("图片", near=picture.near))
+    structure = Carried(past_report.headings, frozenset(past_report.notes), tuple(insets))
     text, contents = without_contents(past_report.text)
     return Brought(
         text,
-        known,
+        structure,
         pictures,
         told([*lost, *[Lost("目录")] * contents]),
         past_report.notice,
@@ -67,15 +67,15 @@ def brought(source: Path | bytes) -> Brought:
     )
 
 
-def _kept(data: bytes, seen: Seen, pictures: dict[str, Picture]) -> str:
-    """The digest of the picture as it is shown; empty where it cannot be kept."""
-    content = part_of(data, seen.part)
-    digest = sha256(content + repr(seen.cut).encode() * any(seen.cut)).hexdigest()
+def _collect_picture(data: bytes, picture: Seen, pictures: dict[str, Picture]) -> str:
+    """Add the cropped picture to `pictures` and return its digest, or "" if it is refused."""
+    content = part_of(data, picture.part)
+    digest = sha256(content + repr(picture.cut).encode() * any(picture.cut)).hexdigest()
     if digest not in pictures:
         if not content or len(pictures) >= MOST_IN_A_ROW:
             return ""
         try:
-            pictures[digest] = of_a_paper(content, seen.cut)
+            pictures[digest] = of_a_paper(content, picture.cut)
         except NotTaken:
             return ""
     return digest

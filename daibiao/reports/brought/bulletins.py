@@ -22,7 +22,7 @@ class EventType:
     """The register of such events, the value of its column `kind`, and its column for deputies."""
 
     name: str
-    signs: str
+    pattern: str
     book: str
     kind: str
     deputies: str
@@ -58,7 +58,10 @@ def propose_event(text: str) -> ProposedEvent:
     prose = "".join(line for line in lines if "。" in line)
     title = "".join(line for line in lines[:first] if not _MASTHEAD.search(line))[:MAX_TITLE]
     types = (
-        key for part in (title, prose) for key, t in EVENT_TYPES.items() if re.search(t.signs, part)
+        key
+        for part in (title, prose)
+        for key, t in EVENT_TYPES.items()
+        if re.search(t.pattern, part)
     )
     day, place = _DAY.search(prose), _PLACE.search(prose)
     deputies = re.search(r"实到\D{0,4}(\d{1,3})", prose) or _DEPUTIES.search(

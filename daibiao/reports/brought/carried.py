@@ -1,4 +1,4 @@
-"""What a past report holds beside its words, by places in them; stored with a template."""
+"""The headings, footnotes, pictures and merged cells of a past report, by text position."""
 
 from __future__ import annotations
 
@@ -8,10 +8,8 @@ from typing import Any
 
 
 @dataclass(frozen=True)
-class CarriedInset:
-    """A picture before that character of the text; without a key the number of a note, or a cell
-    that `joins` its neighbour.
-    """
+class SourceInset:
+    """A picture before offset `at`; without a key, a footnote mark or a cell that `joins`."""
 
     at: int
     key: str = ""
@@ -25,11 +23,11 @@ class Carried:
 
     headings: Mapping[int, int] = field(default_factory=dict)
     notes: frozenset[int] = frozenset()
-    held: tuple[CarriedInset, ...] = ()
+    held: tuple[SourceInset, ...] = ()
 
     @property
     def pictures(self) -> tuple[int, ...]:
-        """Before which characters one stands."""
+        """The offsets of the pictures."""
         return tuple(inset.at for inset in self.held if inset.key)
 
     @property
@@ -41,10 +39,10 @@ class Carried:
         return {"notes": sorted(self.notes), "held": held} if self.notes or held else {}
 
 
-def carried(headings: Mapping[str, int], beside: Mapping[str, Any]) -> Carried:
-    """As a template has it stored."""
+def carried(headings: Mapping[str, int], stored: Mapping[str, Any]) -> Carried:
+    """Rebuild the structure from a template's stored fields."""
     return Carried(
         headings={int(line): level for line, level in headings.items()},
-        notes=frozenset(beside.get("notes", ())),
-        held=tuple(CarriedInset(*fields) for fields in beside.get("held", ())),
+        notes=frozenset(stored.get("notes", ())),
+        held=tuple(SourceInset(*fields) for fields in stored.get("held", ())),
     )

@@ -1,8 +1,8 @@
-"""A report while it is written: paragraphs of words and chips, a chip never cut (`draft.py`).
+"""The editable text of a report: paragraphs of text and chips (`draft.py`).
 
-`beginning.py` makes one from a composed text; `stored.py` keeps it and reads it from the page, of
-which nothing is trusted. `said.py` counts chips again, also the bars of `charts.py`. `review.py`
-holds it against the registers, `remarks.py` places each finding, `mending.py` mends one in a
-press, `second_look.py` adds the language model's. `differing.py` compares two,
-`earlier.py` lets one begin the next.
+`conversion.py` builds a draft from a renewed text, and `earlier.py` reuses an earlier draft.
+`serialization.py` stores it and parses the editor's untrusted input. `chip_values.py` recounts
+chips, also those of `charts.py`. `review.py` checks the draft against the registers, `remarks.py`
+locates each finding, `fixes.py` applies one-click fixes and `language_model.py` adds the model's
+findings. `diff.py` compares two drafts.
 """

@@ -10,7 +10,7 @@ from dataclasses import replace
 from daibiao.documents.parts import parts_of
 from daibiao.figures.narrowing import AS
 from daibiao.prose.document import parse
-from daibiao.reports.brought.carried import Carried, CarriedInset
+from daibiao.reports.brought.carried import Carried, SourceInset
 from daibiao.reports.drafts.draft import (
     BODY,
     NOTE,
@@ -19,48 +19,52 @@ from daibiao.reports.drafts.draft import (
     Paragraph,
     Piece,
     chip,
-    joined,
-    words,
+    merge_text,
+    piece_text,
 )
 from daibiao.reports.renewing.compose import Composed
 from daibiao.reports.renewing.edits import TextPiece as Stretch
 from daibiao.reports.renewing.last_years import MARK
 from daibiao.reports.renewing.names import HOMES_FIGURE, TOWN_FIGURE
 
-_EDGES = " \u3000\xa0\r"
+_WHITESPACE = " \u3000\xa0\r"
 _NUMBER = re.compile(r"\d+(?:\.\d+)?")
-NOTHING = Carried()
+NO_STRUCTURE = Carried()
 NAMES = frozenset({TOWN_FIGURE, HOMES_FIGURE})
 
 
-def draft_of(composed: Composed, carried: Carried = NOTHING) -> Draft:
-    """`carried` is what the template holds beside its words."""
-    held = [replace(inset, at=composed.tidy.forth(inset.at)) for inset in carried.held]
-    lines = list(_lines(composed, held))
+def draft_of(composed: Composed, structure: Carried = NO_STRUCTURE) -> Draft:
+    """Convert a composed text. `structure` holds the template's headings, notes and insets."""
+    insets = [replace(inset, at=composed.tidy.forth(inset.at)) for inset in structure.held]
+    lines = list(_lines(composed, insets))
     is_past = (
         parse(composed.template).reported_year() != parse(composed.text).reported_year()
         or composed.is_of_another_time
     )
-    numbers = list(_numbers(composed)) if carried != NOTHING else [0] * len(lines)
-    line_texts = ["".join(map(words, line)) for line in lines]
-    text = [
-        n for n, line in enumerate(line_texts) if line.strip() and numbers[n] not in carried.notes
+    source_lines = (
+        list(_source_line_numbers(composed)) if structure != NO_STRUCTURE else [0] * len(lines)
+    )
+    line_texts = ["".join(map(piece_text, line)) for line in lines]
+    text_lines = [
+        n
+        for n, line in enumerate(line_texts)
+        if line.strip() and source_lines[n] not in structure.notes
     ]
-    kinds = dict(zip(text, parts_of([line_texts[n] for n in text]), strict=True))
-    kinds |= {n: "row" for n in text if _is_merged(lines[n]) and _is_text(kinds[n])}
-    made = (
+    kinds = dict(zip(text_lines, parts_of([line_texts[n] for n in text_lines]), strict=True))
+    kinds |= {n: "row" for n in text_lines if _is_merged(lines[n]) and _is_text(kinds[n])}
+    paragraphs = (
         Paragraph(
-            _kind_of(kinds.get(n), line_texts[n], numbers[n], carried),
-            _stripped(_marked(line) if is_past else line),
+            _kind_of(kinds.get(n), line_texts[n], source_lines[n], structure),
+            _stripped(_mark_pictures(line) if is_past else line),
         )
         for n, line in enumerate(lines)
         if line_texts[n].strip() or any(isinstance(piece, Inset) for piece in line)
     )
-    return Draft(tuple(made))
+    return Draft(tuple(paragraphs))
 
 
-def _marked(line: Iterable[Piece]) -> list[Piece]:
-    """A picture shows what was last year: somebody says whether it stays."""
+def _mark_pictures(line: Iterable[Piece]) -> list[Piece]:
+    """Mark each picture: it shows last year's events, so the clerk decides whether it stays."""
     marked: list[Piece] = []
     for piece in line:
         marked += [piece, MARK] if isinstance(piece, Inset) and piece.key else [piece]
@@ -75,17 +79,17 @@ def _is_text(kind: str) -> bool:
     return kind == BODY or kind.startswith("heading")
 
 
-def _kind_of(kind: str | None, line_text: str, number: int, carried: Carried) -> str:
-    """As Word has it; a line of pictures alone is a row where it has cells."""
+def _kind_of(kind: str | None, line_text: str, number: int, structure: Carried) -> str:
+    """Return the paragraph kind, preferring Word's heading level. Pictures in cells are a row."""
     if kind is None:
-        is_note = number in carried.notes and line_text.strip()
+        is_note = number in structure.notes and line_text.strip()
         return NOTE if is_note else "row" if "\t" in line_text else BODY
-    level = carried.headings.get(number, 0)
+    level = structure.headings.get(number, 0)
     return f"heading{level}" if level and _is_text(kind) else kind
 
 
-def _numbers(composed: Composed) -> Iterator[int]:
-    """The number of the given text's line from which each line of the new one came."""
+def _source_line_numbers(composed: Composed) -> Iterator[int]:
+    """Yield the source line number of each line of the new text."""
     ends = [number for number, sign in enumerate(composed.tidy.given) if sign == "\n"]
     at = 0
     for line in composed.text.split("\n"):
@@ -95,9 +99,9 @@ def _numbers(composed: Composed) -> Iterator[int]:
         at += len(line) + 1
 
 
-def _lines(composed: Composed, held: Sequence[CarriedInset]) -> Iterator[list[Piece]]:
+def _lines(composed: Composed, insets: Sequence[SourceInset]) -> Iterator[list[Piece]]:
     line: list[Piece] = []
-    for piece in _pieces(composed, held):
+    for piece in _pieces(composed, insets):
         if not isinstance(piece, str):
             line.append(piece)
             continue
@@ -109,13 +113,13 @@ def _lines(composed: Composed, held: Sequence[CarriedInset]) -> Iterator[list[Pi
     yield line
 
 
-def _pieces(composed: Composed, held: Sequence[CarriedInset]) -> Iterator[Piece]:
-    """What stood between two characters of the template stands behind what became of the first."""
-    waiting = list(held)
+def _pieces(composed: Composed, insets: Sequence[SourceInset]) -> Iterator[Piece]:
+    """Yield text and chips, with each inset after the text that it followed in the template."""
+    waiting = list(insets)
     for stretch in composed.edited.pieces:
         text, at = composed.text[stretch.start : stretch.end], stretch.old_start
         if stretch.edit is not None:
-            yield from _counted(stretch, text)
+            yield from _pieces_of_edit(stretch, text)
         while waiting and waiting[0].at <= stretch.old_end:
             inset = waiting.pop(0)
             if stretch.edit is None:
@@ -126,7 +130,7 @@ def _pieces(composed: Composed, held: Sequence[CarriedInset]) -> Iterator[Piece]
             yield text[at - stretch.old_start :]
 
 
-def _counted(stretch: Stretch, stretch_text: str) -> Iterator[Piece]:
+def _pieces_of_edit(stretch: Stretch, stretch_text: str) -> Iterator[Piece]:
     edit = stretch.edit
     if edit is None or edit.figure is None or edit.is_open:
         yield stretch_text
@@ -139,18 +143,18 @@ def _counted(stretch: Stretch, stretch_text: str) -> Iterator[Piece]:
 
 
 def chip_and_unit(code: str, number_and_unit: str) -> tuple[Piece, ...]:
-    """The chip of a number and its measure word: 14 and 场次; of 2.5万元 the chip knows its 万."""
+    """Split 14场次 into a chip and its unit. For 2.5万元 the chip also records the 万."""
     match = _NUMBER.match(number_and_unit)
     if not match:
         return (number_and_unit,)
     unit = number_and_unit[match.end() :]
-    return joined([chip(code, match[0], unit[0] if unit[:1] in {"万", "亿"} else ""), unit])
+    return merge_text([chip(code, match[0], unit[0] if unit[:1] in {"万", "亿"} else ""), unit])
 
 
 def _stripped(line: Sequence[Piece]) -> tuple[Piece, ...]:
-    pieces = list(joined(line))
+    pieces = list(merge_text(line))
     if isinstance(pieces[0], str):
-        pieces[0] = pieces[0].lstrip(_EDGES)
+        pieces[0] = pieces[0].lstrip(_WHITESPACE)
     if isinstance(pieces[-1], str):
-        pieces[-1] = pieces[-1].rstrip(_EDGES)
-    return joined(pieces)
+        pieces[-1] = pieces[-1].rstrip(_WHITESPACE)
+    return merge_text(pieces)

@@ -14,7 +14,7 @@ BAR = "bar"
 
 @dataclass(frozen=True, kw_only=True)
 class ReportChart:
-    """`bars`: the name beside each bar, and its figure; all of one measure."""
+    """A bar chart. `bars` pairs each label with a figure code; all share one unit."""
 
     slug: str
     name: str
@@ -69,20 +69,20 @@ CHARTS_BY_SLUG = {chart.slug: chart for chart in CHARTS}
 
 
 def shown(chart: ReportChart, wanted: Wanted) -> list[tuple[str, str, str]]:
-    """Name, figure and number of each bar that is longer than nothing."""
+    """Return (label, figure code, number) for each bar with a value other than 0."""
     bars = [(name, code, number_of(code, "", wanted)) for name, code in chart.bars]
     return [(name, code, number) for name, code, number in bars if number and number != "0"]
 
 
 def with_chart(draft: Draft, chart: ReportChart, after: int, wanted: Wanted) -> Draft:
-    """The chart at the end of the section that begins with that paragraph."""
+    """Insert the chart at the end of the section that starts at paragraph `after`."""
     at = end_of_section(draft, after)
-    made = tuple(_paragraphs(chart, wanted))
-    return replace(draft, paragraphs=draft.paragraphs[:at] + made + draft.paragraphs[at:])
+    inserted = tuple(_paragraphs(chart, wanted))
+    return replace(draft, paragraphs=draft.paragraphs[:at] + inserted + draft.paragraphs[at:])
 
 
-def redrawn(draft: Draft, wanted: Wanted) -> Draft:
-    """Each chart with the bars that it has now: one that was left out as nothing may be there."""
+def redraw_charts(draft: Draft, wanted: Wanted) -> Draft:
+    """Rebuild each chart from current values; a bar omitted as 0 may reappear."""
     titles = {_title(chart): chart for chart in CHARTS if shown(chart, wanted)}
     paragraphs: list[Paragraph] = []
     chart = None
@@ -101,8 +101,8 @@ def end_of_section(draft: Draft, after: int) -> int:
 
 
 def _ends_a_section(paragraph: Paragraph) -> bool:
-    behind = {"attachment", "issuer", "issued_on", "annex", "annex_title", "imprint"}
-    return paragraph.level is not None or paragraph.kind in behind
+    back_matter = {"attachment", "issuer", "issued_on", "annex", "annex_title", "imprint"}
+    return paragraph.level is not None or paragraph.kind in back_matter
 
 
 def _paragraphs(chart: ReportChart, wanted: Wanted) -> Iterator[Paragraph]:

@@ -8,7 +8,7 @@ from difflib import SequenceMatcher
 
 from daibiao.reports.drafts.draft import Draft
 
-LIKE = 0.4  # below this later paragraphs have nothing to do with each other
+MIN_SIMILARITY = 0.4  # less similar paragraphs are shown as wholly different
 
 
 @dataclass(frozen=True)
@@ -23,7 +23,7 @@ Side = list[list[ComparedText]]  # paragraphs, each of its parts
 
 
 def differing(earlier: Draft, later: Draft) -> list[tuple[Side, Side]]:
-    """The paragraphs that differ, pair by pair."""
+    """Return the paragraphs that differ, in pairs."""
     old, new = ([paragraph.text for paragraph in draft.paragraphs] for draft in (earlier, later))
     opcodes = SequenceMatcher(None, old, new, autojunk=False).get_opcodes()
     return [
@@ -32,7 +32,7 @@ def differing(earlier: Draft, later: Draft) -> list[tuple[Side, Side]]:
 
 
 def _pairs(earlier: list[str], later: list[str]) -> Iterator[tuple[Side, Side]]:
-    """As many paragraphs on both sides are told word by word; others stand as they are."""
+    """Compare word by word if both sides have as many paragraphs, otherwise as blocks."""
     if len(earlier) != len(later):
         yield (
             [[ComparedText(text, is_own=True)] for text in earlier],
@@ -47,7 +47,7 @@ def _pairs(earlier: list[str], later: list[str]) -> Iterator[tuple[Side, Side]]:
 def compared_words(earlier: str, later: str) -> tuple[list[ComparedText], list[ComparedText]]:
     """Return both texts cut into the words that they share and those that only one has."""
     matcher = SequenceMatcher(None, earlier, later, autojunk=False)
-    if matcher.quick_ratio() < LIKE:
+    if matcher.quick_ratio() < MIN_SIMILARITY:
         return [ComparedText(earlier, is_own=True)], [ComparedText(later, is_own=True)]
     ops = matcher.get_opcodes()
     left = [ComparedText(earlier[a:b], tag != "equal") for tag, a, b, _, _ in ops if a < b]

@@ -18,9 +18,9 @@ from typing import ClassVar
 from daibiao.lib.refusal import Refused
 from daibiao.reports.drafts.recipe import Recipe
 
-# behind a figure's code may stand of which part it speaks: opinions.received@village=清水村
-_ONE = r"[a-z0-9_]+(?:\.[a-z0-9_]+)+(?:@[a-z0-9_]+=[^\s【】#/@=]+)*"
-CODE = rf"{_ONE}(?:\+{_ONE})*"  # a sum of figures
+# A code may carry filters: opinions.received@village=清水村
+_SINGLE_CODE = r"[a-z0-9_]+(?:\.[a-z0-9_]+)+(?:@[a-z0-9_]+=[^\s【】#/@=]+)*"
+CODE = rf"{_SINGLE_CODE}(?:\+{_SINGLE_CODE})*"  # a sum of figures
 TOKEN = re.compile(rf"【([^【】#\n]*)#({CODE})(?:/([万亿]))?】")
 _INSET = re.compile(r"【图片#([0-9a-f]{16})/([1-9]\d{0,2})】|【注#】|【并([左上])#】")
 _JOINS = {"left": "左", "up": "上"}
@@ -89,9 +89,9 @@ class Chip:
 
 @dataclass(frozen=True)
 class Inset:
-    """A picture by its key, so many millimetres wide; without a key the number of a note.
+    """A zero-length piece: a picture (`key`, `width` in mm) or, without a key, a footnote mark.
 
-    Or it lies in an empty cell, which it `joins` to the one on its "left" or "up" above it.
+    With `joins` it merges its empty cell with the neighbour to the "left" or "up".
     """
 
     key: str = ""
@@ -110,11 +110,11 @@ Piece = str | Chip | Inset
 
 
 def chip(code: str, text: str, per: str = "") -> Chip:
-    """A chip whose words cannot be taken for its marks."""
+    """Build a chip, removing token delimiters and whitespace from its text."""
     return Chip(code, _NOT_IN_A_CHIP.sub("", text), per)
 
 
-def words(piece: Piece) -> str:
+def piece_text(piece: Piece) -> str:
     return piece if isinstance(piece, str) else piece.text
 
 
@@ -128,7 +128,7 @@ class Paragraph:
 
     @cached_property
     def text(self) -> str:
-        return "".join(words(piece) for piece in self.pieces)
+        return "".join(piece_text(piece) for piece in self.pieces)
 
     @property
     def tokens(self) -> str:
@@ -136,12 +136,12 @@ class Paragraph:
 
     @property
     def pictures(self) -> list[str]:
-        """The keys of those that it shows."""
+        """The keys of its pictures."""
         return [piece.key for piece in self.pieces if isinstance(piece, Inset) and piece.key]
 
     @property
     def is_pictured(self) -> bool:
-        """Pictures, and no words but that somebody should look at them."""
+        """Whether it holds only pictures and review marks."""
         return bool(self.pictures) and not MARKS.sub("", self.text).strip()
 
     @property
@@ -152,7 +152,7 @@ class Paragraph:
 
 @dataclass(frozen=True)
 class Placed:
-    """A chip and where its words stand in the whole text."""
+    """A chip with its offsets in the draft's text."""
 
     chip: Chip
     start: int
@@ -177,13 +177,13 @@ class Draft:
 
     @cached_property
     def chips(self) -> tuple[Placed, ...]:
-        return tuple(self._placed())
+        return tuple(self._locate_chips())
 
-    def _placed(self) -> Iterator[Placed]:
+    def _locate_chips(self) -> Iterator[Placed]:
         for number, paragraph in enumerate(self.paragraphs):
             at = self.starts[number]
             for piece in paragraph.pieces:
-                start, at = at, at + len(words(piece))
+                start, at = at, at + len(piece_text(piece))
                 if isinstance(piece, Chip):
                     yield Placed(piece, start, at, number)
 
@@ -193,12 +193,12 @@ class Draft:
 
     @cached_property
     def insets(self) -> tuple[tuple[int, Inset], ...]:
-        """The pictures and the numbers of notes, each before which character of the text."""
+        """Each inset with its offset in the text."""
         insets: list[tuple[int, Inset]] = []
         for at, paragraph in zip(self.starts, self.paragraphs, strict=True):
             for piece in paragraph.pieces:
                 insets += [(at, piece)] if isinstance(piece, Inset) else []
-                at += len(words(piece))  # noqa: PLW2901
+                at += len(piece_text(piece))  # noqa: PLW2901
         return tuple(insets)
 
     @property
@@ -212,41 +212,41 @@ class Draft:
         return next((p for p in self.chips if (p.start, p.end) == (start, end)), None)
 
     def changed(self, start: int, end: int, pieces: Sequence[Piece]) -> Draft:
-        """The stretch replaced; a paragraph left empty goes. Pictures stay. Raises CutsAChip."""
+        """Replace a range, keeping insets and dropping an emptied paragraph. Raises CutsAChip."""
         number = self.paragraph_at(start)
         paragraph, at = self.paragraphs[number], self.starts[number]
         if not at <= start <= end <= at + len(paragraph.text):
             raise CutsAChip
-        before, inside, after = _cut(paragraph.pieces, start - at, end - at)
+        before, inside, after = _split_pieces(paragraph.pieces, start - at, end - at)
         insets = [piece for piece in inside if isinstance(piece, Inset)]
-        return self._with(number, [*before, *pieces, *insets, *after])
+        return self._replace_pieces(number, [*before, *pieces, *insets, *after])
 
     def without(self, start: int, end: int) -> Draft:
-        """The stretch gone, and with it the pictures and the notes that belong to it."""
+        """Delete a range together with its pictures and footnotes."""
         number = self.paragraph_at(start)
         at, pieces = self.starts[number], self.paragraphs[number].pieces
-        before, _, after = _cut(pieces, start - at, end - at)
+        before, _, after = _split_pieces(pieces, start - at, end - at)
         while before and isinstance(before[-1], Inset) and before[-1].key:
             before.pop()
         while after and isinstance(after[0], Inset):
             after.pop(0)
-        left = self._with(number, [*before, *after])
+        shortened = self._replace_pieces(number, [*before, *after])
         marks = [piece for piece in pieces if piece == Inset()]
         first = sum(piece == Inset() for piece in before)
-        gone = range(first, len(marks) - sum(piece == Inset() for piece in after))
-        notes = number + 1 + len(left.paragraphs) - len(self.paragraphs)
-        kept = (
+        removed_notes = range(first, len(marks) - sum(piece == Inset() for piece in after))
+        first_note = number + 1 + len(shortened.paragraphs) - len(self.paragraphs)
+        remaining = (
             paragraph
-            for n, paragraph in enumerate(left.paragraphs)
-            if paragraph.kind != NOTE or n - notes not in gone
+            for n, paragraph in enumerate(shortened.paragraphs)
+            if paragraph.kind != NOTE or n - first_note not in removed_notes
         )
-        return Draft(tuple(kept))
+        return Draft(tuple(remaining))
 
-    def _with(self, number: int, pieces: Iterable[Piece]) -> Draft:
-        """That paragraph made of other pieces; without words and pictures it goes."""
-        made = replace(self.paragraphs[number], pieces=joined(pieces))
-        kept = (made,) if made.text.strip() or made.pictures else ()
-        return Draft((*self.paragraphs[:number], *kept, *self.paragraphs[number + 1 :]))
+    def _replace_pieces(self, number: int, pieces: Iterable[Piece]) -> Draft:
+        """Replace a paragraph's pieces; drop it if no text or picture is left."""
+        paragraph = replace(self.paragraphs[number], pieces=merge_text(pieces))
+        replacement = (paragraph,) if paragraph.text.strip() or paragraph.pictures else ()
+        return Draft((*self.paragraphs[:number], *replacement, *self.paragraphs[number + 1 :]))
 
     def spliced(self, start: int, end: int, paragraphs: Iterable[Paragraph]) -> Draft:
         """Return the draft with the paragraphs from `start` up to `end` replaced."""
@@ -256,12 +256,12 @@ class Draft:
         return tuple(p.chip for p in self.chips if start <= p.start and p.end <= end)
 
 
-def _cut(pieces: Sequence[Piece], start: int, end: int) -> tuple[list[Piece], ...]:
-    """The pieces before, inside and after a stretch. Raises CutsAChip."""
+def _split_pieces(pieces: Sequence[Piece], start: int, end: int) -> tuple[list[Piece], ...]:
+    """Return the pieces before, inside and after a range. Raises CutsAChip."""
     parts: tuple[list[Piece], ...] = ([], [], [])
     at = 0
     for piece in pieces:
-        first, at = at, at + len(words(piece))
+        first, at = at, at + len(piece_text(piece))
         if isinstance(piece, Chip):
             if first < start < at or first < end < at:
                 raise CutsAChip
@@ -276,26 +276,26 @@ def _cut(pieces: Sequence[Piece], start: int, end: int) -> tuple[list[Piece], ..
     return parts
 
 
-def joined(pieces: Iterable[Piece]) -> tuple[Piece, ...]:
-    """Words side by side become one piece; empty ones go."""
-    made: list[Piece] = []
+def merge_text(pieces: Iterable[Piece]) -> tuple[Piece, ...]:
+    """Join adjacent strings and drop empty ones."""
+    merged: list[Piece] = []
     for piece in pieces:
-        if isinstance(piece, str) and made and isinstance(made[-1], str):
-            made[-1] += piece
+        if isinstance(piece, str) and merged and isinstance(merged[-1], str):
+            merged[-1] += piece
         elif piece != "":
-            made.append(piece)
-    return tuple(made)
+            merged.append(piece)
+    return tuple(merged)
 
 
 def read_line(line: str) -> tuple[Piece, ...]:
-    """The pieces of a line with tokens; whether a code is known is not asked here."""
+    """Parse a line with tokens into pieces. Figure codes are not validated."""
     plain, at = _CONTROL.sub("", line), 0
     pieces: list[Piece] = []
     for token in TOKEN.finditer(plain):
         pieces += _with_insets(plain[at : token.start()])
         pieces.append(Chip(token[2], token[1].strip(), token[3] or ""))
         at = token.end()
-    return joined([*pieces, *_with_insets(plain[at:])])
+    return merge_text([*pieces, *_with_insets(plain[at:])])
 
 
 def _with_insets(text: str) -> Iterator[Piece]:

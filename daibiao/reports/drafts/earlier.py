@@ -1,7 +1,6 @@
-"""An earlier report of the office as the beginning of a new one: its figures stay where they stood.
+"""Start a report from an earlier one, keeping its figure bindings.
 
-Last year's Word file, brought back with the changes that somebody made in it, is known again
-sentence by sentence.
+Last year's exported Word file, uploaded again with edits, is recognised sentence by sentence.
 """
 
 from __future__ import annotations
@@ -13,17 +12,17 @@ from typing import NamedTuple
 
 from daibiao.lib.periods import Period
 from daibiao.prose.document import parse
-from daibiao.reports.brought.carried import Carried, CarriedInset
+from daibiao.reports.brought.carried import Carried, SourceInset
 from daibiao.reports.drafts.draft import MARKS, NOTE, Draft, Paragraph
 from daibiao.reports.renewing.names import TOWN_FIGURE
 from daibiao.reports.renewing.other_time import doubted_times, is_the_same_stretch, time_edits
 from daibiao.reports.renewing.settled import Chosen, Settled
 
-_TWICE = re.compile(f"({MARKS.pattern})\\1+")
+_REPEATED_MARK = re.compile(f"({MARKS.pattern})\\1+")
 
 
-class InItsPlace(NamedTuple):
-    """The same words below another heading, or behind other ones, may be of another village."""
+class SentenceKey(NamedTuple):
+    """A sentence with its context: elsewhere the same words may be about another village."""
 
     heading: str
     before: str
@@ -31,8 +30,8 @@ class InItsPlace(NamedTuple):
 
 
 @dataclass(frozen=True)
-class Earlier:
-    """A report that was written here, and the time that it spoke of."""
+class EarlierReport:
+    """A report written in this installation, with its period."""
 
     draft: Draft
     period: Period
@@ -43,7 +42,7 @@ class Earlier:
         return Carried(
             {number: p.level for number, p in paragraphs if p.level},
             frozenset(number for number, p in paragraphs if p.kind == NOTE),
-            tuple(CarriedInset(at, i.key, i.width, i.joins) for at, i in self.draft.insets),
+            tuple(SourceInset(at, i.key, i.width, i.joins) for at, i in self.draft.insets),
         )
 
     @property
@@ -57,7 +56,7 @@ class Earlier:
                 yield chosen
 
     def settled(self, period: Period) -> Settled:
-        """All of its text; `period` is the new report's."""
+        """Return the bindings of the whole text, for a new report on `period`."""
         text = self.draft.text
         return Settled(
             stretches=((0, len(text)),),
@@ -66,40 +65,44 @@ class Earlier:
             is_of_another_time=not is_the_same_stretch(self.period, period),
         )
 
-    def like_it(self, new: Draft) -> Draft:
-        """The new draft with the kinds of its paragraphs; what was marked twice is marked once."""
+    def restore_layout(self, new: Draft) -> Draft:
+        """Copy the paragraph kinds to `new`, and collapse repeated marks."""
         old, paragraphs = self.draft.paragraphs, new.paragraphs
         if len(old) == len(paragraphs):
             paragraphs = tuple(
                 replace(p, kind=o.kind) for p, o in zip(paragraphs, old, strict=True)
             )
-        return Draft(tuple(map(_marked_once, paragraphs)))
+        return Draft(tuple(map(_collapse_marks, paragraphs)))
 
 
-def known_again(text: str, signed: Iterable[Earlier], period: Period) -> Settled:
-    """The sentences of `text` that stand word for word, and in their place, in a signed report."""
-    known = _known((one for one in signed if is_the_same_stretch(one.period, period)), period)
-    same = [(span, known[told]) for told, span in _sentences(text) if told in known]
+def recognize_sentences(text: str, signed: Iterable[EarlierReport], period: Period) -> Settled:
+    """Return the bindings of sentences that a signed report has verbatim in the same context."""
+    known = _index_sentences(
+        (one for one in signed if is_the_same_stretch(one.period, period)), period
+    )
+    same = [(span, known[key]) for key, span in _sentences(text) if key in known]
     chosen = (one.moved(span[0]) for span, figures in same for one in figures)
     return Settled(stretches=tuple(span for span, _ in same), chosen=tuple(chosen))
 
 
-def _known(reports: Iterable[Earlier], period: Period) -> dict[InItsPlace, tuple[Chosen, ...]]:
-    """Each sentence with its figures, counted from its beginning; none that was read two ways."""
-    ways: dict[InItsPlace, set[tuple[Chosen, ...]]] = {}
+def _index_sentences(
+    reports: Iterable[EarlierReport], period: Period
+) -> dict[SentenceKey, tuple[Chosen, ...]]:
+    """Map each unambiguous sentence to its figures, with offsets relative to its start."""
+    readings: dict[SentenceKey, set[tuple[Chosen, ...]]] = {}
     for report in reports:
         figures = [one for one in report.chosen if one.code != TOWN_FIGURE]
-        for told, (start, end) in _sentences(report.draft.text):
+        for key, (start, end) in _sentences(report.draft.text):
             own = (one.moved(-start) for one in figures if start <= one.start and one.end <= end)
-            if not any(doubted_times(told.sentence, report.period, period)):
-                ways.setdefault(told, set()).add(tuple(own))
-    return {told: read.pop() for told, read in ways.items() if len(read) == 1}
+            if not any(doubted_times(key.sentence, report.period, period)):
+                readings.setdefault(key, set()).add(tuple(own))
+    return {key: variants.pop() for key, variants in readings.items() if len(variants) == 1}
 
 
-def _sentences(text: str) -> Iterator[tuple[InItsPlace, tuple[int, int]]]:
+def _sentences(text: str) -> Iterator[tuple[SentenceKey, tuple[int, int]]]:
     heading = before = ""
     for start, end, sentence in parse(text).sentences:
-        yield InItsPlace(heading, before, sentence), (start, end)
+        yield SentenceKey(heading, before, sentence), (start, end)
         is_heading = "\t" not in sentence and not text.startswith(("。", "！", "？"), end)
         heading, before = (sentence, "") if is_heading else (heading, sentence)
 
@@ -108,6 +111,6 @@ def _months(period: Period) -> str:
     return "-".join(dict.fromkeys(str(end.month) for end in (period.first, period.last)))
 
 
-def _marked_once(paragraph: Paragraph) -> Paragraph:
-    pieces = (_TWICE.sub(r"\1", p) if isinstance(p, str) else p for p in paragraph.pieces)
+def _collapse_marks(paragraph: Paragraph) -> Paragraph:
+    pieces = (_REPEATED_MARK.sub(r"\1", p) if isinstance(p, str) else p for p in paragraph.pieces)
     return replace(paragraph, pieces=tuple(pieces))

@@ -1,4 +1,4 @@
-"""A mark behind no number: which words it stands behind, and why they are asked about."""
+"""Explain a 【待核】 mark that follows something other than a number."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from daibiao.reports.renewing.writer import NOT_OURS
 _N = "[0-9一二三四五六七八九十]{1,3}"
 _WHO = "请写明由谁报告"
 _A_NAME = re.compile("[\u4e00-\u9fff·]{2,8}")
-_NO_NUMBERS = (
+_PATTERNS_AND_MESSAGES = (
     (re.compile("(?<=[席任])[ \u3000]*[\u4e00-\u9fff·]{2,4}$"), _WHO),
     (re.compile(f"{SESSION}$"), "台账里没有登记下一次会议，请写明是第几次"),
     (re.compile(f"第?{_N}届(?:人大)?第?{_N}次$|之{_N}$"), "这是去年的会次或材料编号，请写今年的"),
@@ -31,9 +31,11 @@ _NO_NUMBERS = (
 )
 
 
-def marked_words(before: str, *, is_subtitle: bool) -> tuple[str, str] | None:
-    """The words with which `before` ends, and the reason; None where they are of no known kind."""
-    for pattern, why in _NO_NUMBERS:
+def explain_mark(before: str, *, is_subtitle: bool) -> tuple[str, str] | None:
+    """Return the marked words at the end of `before` and a message, or None if unrecognised."""
+    for pattern, message in _PATTERNS_AND_MESSAGES:
         if match := pattern.search(before):
-            return match[0].lstrip("镇乡 \u3000"), why  # of the town's name, which may be a chip
+            return match[0].lstrip(
+                "镇乡 \u3000"
+            ), message  # of the town's name, which may be a chip
     return (before, _WHO) if is_subtitle and _A_NAME.fullmatch(before) else None

@@ -1,4 +1,4 @@
-"""A finding with exactly one right answer, as a change of the draft; chips stay whole."""
+"""One-click fixes for findings that have a single correction. Chips are never split."""
 
 from __future__ import annotations
 
@@ -10,39 +10,39 @@ from daibiao.reports.renewing.captions import CAPTION
 from daibiao.reports.renewing.last_years import KIND, MARK
 
 
-def mended(draft: Draft, finding: Finding) -> Draft | None:
-    """The draft without the fault, or None where one press cannot mend it."""
-    answer = finding.replacement
-    if answer is None or answer == finding.quote:
+def apply_fix(draft: Draft, finding: Finding) -> Draft | None:
+    """Return the corrected draft, or None if the finding has no one-click fix."""
+    replacement = finding.replacement
+    if replacement is None or replacement == finding.quote:
         return None
     chips = draft.chips_in(finding.start, finding.end)
     try:
         if finding.kind == KIND:
-            return _without_its_caption(draft, finding)
-        start = finding.start - (not answer and _is_a_clause(draft.text, finding))
-        return draft.changed(start, finding.end, tuple(_with_chips(answer, chips)))
+            return _delete_with_caption(draft, finding)
+        start = finding.start - (not replacement and _is_a_clause(draft.text, finding))
+        return draft.changed(start, finding.end, tuple(_with_chips(replacement, chips)))
     except CutsAChip:
         return None
 
 
 def _is_a_clause(text: str, finding: Finding) -> bool:
-    """Whether the mark before it would be left beside another stop."""
-    before, behind = text[finding.start - 1 : finding.start], text[finding.end : finding.end + 1]
-    return (before in {*"，,、"} and behind in {*"，,、；;。"}) or before == behind == "。"
+    """Whether deleting the finding would leave two punctuation marks side by side."""
+    before, after = text[finding.start - 1 : finding.start], text[finding.end : finding.end + 1]
+    return (before in {*"，,、"} and after in {*"，,、；;。"}) or before == after == "。"
 
 
-def _without_its_caption(draft: Draft, finding: Finding) -> Draft:
-    """The draft without a picture and the caption below it."""
-    number, gone = draft.paragraph_at(finding.start), draft.without(finding.start, finding.end)
-    left = gone.paragraphs
+def _delete_with_caption(draft: Draft, finding: Finding) -> Draft:
+    """Delete the finding's range and, for a picture, the caption below it."""
+    number, shortened = draft.paragraph_at(finding.start), draft.without(finding.start, finding.end)
+    left = shortened.paragraphs
     is_caption = (
         draft.paragraphs[number].is_pictured and left[number:] and CAPTION.match(left[number].text)
     )
-    return Draft(left[:number] + left[number + 1 :]) if is_caption else gone
+    return Draft(left[:number] + left[number + 1 :]) if is_caption else shortened
 
 
-def unmarked(draft: Draft, finding: Finding) -> Draft | None:
-    """The draft in which a matter of last year stays, without its mark."""
+def remove_marks(draft: Draft, finding: Finding) -> Draft | None:
+    """Return the draft without the finding's last-year marks, or None if it has none."""
     if finding.kind != KIND:
         return None
     start = draft.text.rfind(MARK, finding.start, finding.end)
@@ -54,16 +54,16 @@ def unmarked(draft: Draft, finding: Finding) -> Draft | None:
     return draft
 
 
-def _with_chips(answer: str, chips: Sequence[Chip]) -> Iterator[Piece]:
-    """The chips stand where the answer says their words. Raises CutsAChip where it does not."""
-    if not answer:
+def _with_chips(replacement: str, chips: Sequence[Chip]) -> Iterator[Piece]:
+    """Yield the replacement with the chips restored. Raises CutsAChip if one is missing."""
+    if not replacement:
         return
     at = 0
     for chip in chips:
-        start = answer.find(chip.text, at)
+        start = replacement.find(chip.text, at)
         if start < 0:
             raise CutsAChip
-        yield answer[at:start]
+        yield replacement[at:start]
         yield chip
         at = start + len(chip.text)
-    yield answer[at:]
+    yield replacement[at:]

@@ -9,27 +9,32 @@ from daibiao.reports.drafts.recipe import Recipe
 from daibiao.reports.drafts.splitting import fingerprint, split_sentences
 
 
-def with_recipes_following(draft: Draft, before: Draft) -> Draft:
+def reassign_recipes(draft: Draft, before: Draft) -> Draft:
     """Return the draft with each subject of `before` on a paragraph that has its sentences."""
-    marks = [{fingerprint(s) for s in split_sentences(p.pieces)} for p in draft.paragraphs]
+    fingerprints = [{fingerprint(s) for s in split_sentences(p.pieces)} for p in draft.paragraphs]
     recipes = [paragraph.recipe for paragraph in draft.paragraphs]
     parts = (
-        _only(p.recipe, {key}) for p in before.paragraphs if p.recipe for key in p.recipe.subjects
+        _restrict(p.recipe, {key})
+        for p in before.paragraphs
+        if p.recipe
+        for key in p.recipe.subjects
     )
     for part in filter(None, parts):
         (subject,) = part.subjects
-        homes = [n for n, found in enumerate(marks) if found & {mark for _, mark in part.written}]
+        targets = [
+            n for n, found in enumerate(fingerprints) if found & {mark for _, mark in part.written}
+        ]
         holders = {n: r for n, r in enumerate(recipes) if r and subject in r.subjects}
-        if homes and not holders.keys() & homes:
+        if targets and not holders.keys() & targets:
             for index, holder in holders.items():
-                recipes[index] = _only(holder, set(holder.subjects) - {subject})
-            recipes[homes[0]] = _joined(recipes[homes[0]], part)
+                recipes[index] = _restrict(holder, set(holder.subjects) - {subject})
+            recipes[targets[0]] = _merge(recipes[targets[0]], part)
     return Draft(
         tuple(replace(p, recipe=r) for p, r in zip(draft.paragraphs, recipes, strict=True))
     )
 
 
-def _only(recipe: Recipe, keys: set[str]) -> Recipe | None:
+def _restrict(recipe: Recipe, keys: set[str]) -> Recipe | None:
     subjects = tuple(key for key in recipe.subjects if key in keys)
     written = tuple(pair for pair in recipe.written if pair[0].partition(".")[0] in keys)
     has_lead = recipe.has_lead and subjects[:1] == recipe.subjects[:1]
@@ -38,7 +43,7 @@ def _only(recipe: Recipe, keys: set[str]) -> Recipe | None:
     )
 
 
-def _joined(first: Recipe | None, second: Recipe) -> Recipe:
+def _merge(first: Recipe | None, second: Recipe) -> Recipe:
     if first is None:
         return second
     lists = ("subjects", "written", "pinned", "skipped")

@@ -1,4 +1,4 @@
-"""A finding in a draft: where it stands, which fault it is, whether somebody keeps it."""
+"""A proofreading finding within a draft: its location, identity and dismissal."""
 
 from __future__ import annotations
 
@@ -9,13 +9,15 @@ from hashlib import sha256
 from daibiao.proofreading.rule import Finding
 from daibiao.reports.drafts.draft import Draft
 
-NEAR = 12
+CONTEXT_CHARS = 12
 
 
 @dataclass(frozen=True)
 class Remark:
-    """`mended` is the draft after one press, where one press is enough; `unmarked` is the draft in
-    which a matter of last year stays.
+    """A located finding.
+
+    `mended` is the draft after its one-click fix, if any; `unmarked` is the draft that keeps a
+    matter of last year without its mark.
     """
 
     finding: Finding
@@ -27,19 +29,26 @@ class Remark:
 
 
 def remark_of(
-    draft: Draft, finding: Finding, kept: Collection[str], after: tuple[Draft | None, Draft | None]
+    draft: Draft,
+    finding: Finding,
+    dismissed: Collection[str],
+    fixes: tuple[Draft | None, Draft | None],
 ) -> Remark:
-    """`after` are the draft mended, and unmarked."""
+    """Build a remark. `fixes` is the pair (mended draft, unmarked draft)."""
     identity = identity_of(draft, finding)
-    where = draft.paragraph_at(finding.start)
-    return Remark(finding, identity, where, identity in kept, *after)
+    paragraph = draft.paragraph_at(finding.start)
+    return Remark(finding, identity, paragraph, identity in dismissed, *fixes)
 
 
 def identity_of(draft: Draft, finding: Finding) -> str:
-    """The same fault at the same words, wherever other paragraphs have moved it."""
+    """Hash the finding with its context, so that edits to other paragraphs do not change it."""
     number = draft.paragraph_at(finding.start)
     at, text = draft.starts[number], draft.paragraphs[number].text
     start, end = finding.start - at, finding.end - at
-    near = [text[max(0, start - NEAR) : start], finding.quote, text[end : end + NEAR]]
-    near += draft.paragraphs[number].pictures
-    return sha256("\x1f".join((finding.code, *near)).encode()).hexdigest()[:32]
+    context = [
+        text[max(0, start - CONTEXT_CHARS) : start],
+        finding.quote,
+        text[end : end + CONTEXT_CHARS],
+    ]
+    context += draft.paragraphs[number].pictures
+    return sha256("\x1f".join((finding.code, *context)).encode()).hexdigest()[:32]

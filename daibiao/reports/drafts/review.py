@@ -1,4 +1,4 @@
-"""A draft beside the registers: what is open, what nobody bound, what changed, what is wrong."""
+"""Check a draft against the registers: blanks, unbound numbers, stale chips and findings."""
 
 from __future__ import annotations
 
@@ -18,10 +18,10 @@ from daibiao.prose.quantities.blanks import find_name_blanks
 from daibiao.prose.quantities.slots import Slot
 from daibiao.reports.binding.as_typed import bound_in
 from daibiao.reports.drafts.draft import MARKS, Chip, Draft, Placed
-from daibiao.reports.drafts.marked_words import marked_words
-from daibiao.reports.drafts.mending import mended, unmarked
+from daibiao.reports.drafts.marked_words import explain_mark
+from daibiao.reports.drafts.mending import apply_fix, remove_marks
 from daibiao.reports.drafts.remarks import Remark, remark_of
-from daibiao.reports.drafts.said import said_now
+from daibiao.reports.drafts.said import current_text
 from daibiao.reports.drafts.splitting import written_spans
 from daibiao.reports.fitting.bound import Binding
 from daibiao.reports.fitting.reasons import Evidence, Reason
@@ -39,22 +39,22 @@ from daibiao.reports.renewing.wanted import Wanted
 from daibiao.reports.renewing.years import other_years
 from daibiao.reports.weighing.verdict import weighed
 
-MOST_OFFERS = 6
+MAX_OFFERS = 6
 _STATED = "record.stated."
 _TYPED_BY_THE_CLERK = ("record.note.", _STATED)
-_OF_SOURCES = frozenset({"no_evidence", "other_year"})
-NOTHING_SAID: Said = {}
-_NAME = "台账里没有这个名称、日期或届次，请填写"
+_SOURCE_FINDING_KINDS = frozenset({"no_evidence", "other_year"})
+NO_MODEL_RESULTS: Said = {}
+_MISSING_NAME = "台账里没有这个名称、日期或届次，请填写"
 _STILL_OLD = "这还是原来的数，请核对；可以用台账里的数"
 _UNCHECKED = "没有自动对上台账里的数，请核对后按“填上”"
 
 
 @dataclass(frozen=True)
 class OpenPlace:
-    """A stretch that nobody counted; `offers` are figures that might fit, the best first.
+    """A range of text without a figure.
 
-    `meant` are those among them that people chose for such words before; `per` is the 万 of its
-    column.
+    `offers` are candidate codes, best first, and `meant` those chosen for this phrase before. `per`
+    is the 万 of its table column.
     """
 
     start: int
@@ -71,7 +71,7 @@ class OpenPlace:
 
 @dataclass(frozen=True)
 class ShownChip:
-    """A chip and what the registers say now; None where they say nothing."""
+    """A chip with its current value (`now`), or None if the registers have none."""
 
     placed: Placed
     now: str | None
@@ -115,7 +115,7 @@ class Review:
 
     @property
     def heeded(self) -> tuple[Remark, ...]:
-        """What somebody still has to look at."""
+        """The remarks that have not been dismissed."""
         return tuple(remark for remark in self.remarks if not remark.is_kept)
 
     @property
@@ -124,47 +124,56 @@ class Review:
 
 
 def review(
-    draft: Draft, wanted: Wanted, kept: Collection[str] = (), said: Said = NOTHING_SAID
+    draft: Draft,
+    wanted: Wanted,
+    dismissed: Collection[str] = (),
+    model_results: Said = NO_MODEL_RESULTS,
 ) -> Review:
-    """`kept` are the findings that people decided to keep, `said` is the second look."""
+    """Review a draft. `dismissed` holds the identities of dismissed findings."""
     text = draft.text
     is_bound = needs_binding(draft)
-    bindings, cells = _read(text, wanted) if is_bound else ([], [])
+    bindings, cells = _bind_text(text, wanted) if is_bound else ([], [])
     slots = [binding.slot for binding in bindings] if is_bound else list(parse(text).slots)
-    chips = tuple(_shown(draft, wanted, slots))
-    free = _free(draft, slots)
-    far = doubted(text, bindings, wanted)
-    held = [_with_its_doubt(binding, wanted, far) for binding in bindings]
-    opens, loose = _places(draft, held, free, wanted.meant, cells)
+    chips = tuple(_current_chips(draft, wanted, slots))
+    free = _unbound_slots(draft, slots)
+    outliers = doubted(text, bindings, wanted)
+    explained = [_with_objection(binding, wanted, outliers) for binding in bindings]
+    blanks, loose = _open_and_loose_places(draft, explained, free, wanted.meant, cells)
     typed = beside_the_register((bindings[number] for number in free), wanted.values)
-    facts = wanted.facts((*_numbers(chips, wanted), *typed))
-    first = proofread(text, facts)
+    facts = wanted.facts((*_chip_numbers(chips, wanted), *typed))
+    rule_findings = proofread(text, facts)
     findings = {
-        *first,
+        *rule_findings,
         *wanted.unrecorded,
-        *(f for f in second_look(text, said, first) if not f.is_silenced(text, wanted.style)),
-        *_years(text, wanted.year),
+        *(
+            f
+            for f in second_look(text, model_results, rule_findings)
+            if not f.is_silenced(text, wanted.style)
+        ),
+        *_other_year_findings(text, wanted.year),
         *marked(text, wanted.year, wanted.known.town, wanted.names),
     }
     remarks = (
-        remark_of(draft, finding, kept, (mended(draft, finding), unmarked(draft, finding)))
-        for finding in sorted(told_once(findings, opens, loose))
+        remark_of(
+            draft, finding, dismissed, (apply_fix(draft, finding), remove_marks(draft, finding))
+        )
+        for finding in sorted(told_once(findings, blanks, loose))
         if not _is_backed(draft, finding)
     )
-    return Review(draft, chips, opens, loose, tuple(remarks))
+    return Review(draft, chips, blanks, loose, tuple(remarks))
 
 
 @lru_cache(maxsize=8)
 def needs_binding(draft: Draft) -> bool:
     """Whether the text has a number or a mark whose meaning must be worked out; that is slow."""
-    return bool(MARKS.search(draft.text) or _free(draft, parse(draft.text).slots))
+    return bool(MARKS.search(draft.text) or _unbound_slots(draft, parse(draft.text).slots))
 
 
 def _is_backed(draft: Draft, finding: Finding) -> bool:
     """Whether the finding doubts what the records say; a slip in her own note still shows."""
     start, end = finding.start, finding.end
     quoted = [p for p in draft.chips if p.chip.cites_record and p.start < end and start < p.end]
-    if quoted and finding.kind in _OF_SOURCES:
+    if quoted and finding.kind in _SOURCE_FINDING_KINDS:
         return True
     inside = [p.chip for p in quoted if p.start <= start and end <= p.end]
     if finding.level == "error" or any(c.code.startswith(_TYPED_BY_THE_CLERK) for c in inside):
@@ -177,29 +186,31 @@ def _is_written(draft: Draft, start: int, end: int) -> bool:
     return any(first <= start and end <= last for first, last in written_spans(draft))
 
 
-def _with_its_doubt(binding: Binding, wanted: Wanted, far: Mapping[int, str]) -> Binding:
+def _with_objection(binding: Binding, wanted: Wanted, outliers: Mapping[int, str]) -> Binding:
     """The binding with the reason for which its figure was not filled in."""
     why = why_held(binding, wanted) if binding.figure in wanted.values else ""
-    why = why or far.get(binding.slot.start, "")
+    why = why or outliers.get(binding.slot.start, "")
     return replace(binding, objection=Evidence(Reason.AGAINST_REGISTERS, why)) if why else binding
 
 
-def _shown(draft: Draft, wanted: Wanted, slots: Sequence[Slot]) -> Iterator[ShownChip]:
+def _current_chips(draft: Draft, wanted: Wanted, slots: Sequence[Slot]) -> Iterator[ShownChip]:
     units = {slot.start: slot for slot in slots}
     for placed in draft.chips:
         slot = units.get(placed.start)
         unit = slot.unit if slot and slot.end >= placed.end else ""
-        yield ShownChip(placed, said_now(draft, placed, wanted), unit)
+        yield ShownChip(placed, current_text(draft, placed, wanted), unit)
 
 
 def open_places(draft: Draft) -> tuple[OpenPlace, ...]:
-    """What nobody has filled, without counting or proofreading anything."""
+    """Return the unfilled places, without counting or proofreading."""
     bindings = weighed(draft.text, bound_in(draft.text)) if needs_binding(draft) else ()
-    return _places(draft, bindings, _free(draft, [b.slot for b in bindings]), {})[0]
+    return _open_and_loose_places(
+        draft, bindings, _unbound_slots(draft, [b.slot for b in bindings]), {}
+    )[0]
 
 
-def _free(draft: Draft, slots: Sequence[Slot]) -> list[int]:
-    """The numbers of the slots that no chip stands on."""
+def _unbound_slots(draft: Draft, slots: Sequence[Slot]) -> list[int]:
+    """Return the indexes of slots outside chips and generated sentences, and of blanks."""
     return [
         number
         for number, slot in enumerate(slots)
@@ -208,7 +219,7 @@ def _free(draft: Draft, slots: Sequence[Slot]) -> list[int]:
     ]
 
 
-def _places(
+def _open_and_loose_places(
     draft: Draft,
     bindings: Sequence[Binding],
     free: Sequence[int],
@@ -217,7 +228,7 @@ def _places(
 ) -> tuple[tuple[OpenPlace, ...], tuple[OpenPlace, ...]]:
     text, slots = draft.text, [binding.slot for binding in bindings]
     phrases = phrases_of(text, slots)
-    opens: list[OpenPlace] = [*_names(draft)]
+    blanks: list[OpenPlace] = [*_name_blanks(draft)]
     loose: list[OpenPlace] = []
     for number in free:
         slot, binding = slots[number], bindings[number]
@@ -226,71 +237,75 @@ def _places(
         objection = binding.objection or binding.doubt
         why = objection.message if objection else usable if binding.figure else _UNCHECKED
         first = () if binding.doubt else (binding.figure,)
-        known = [
+        codes = [
             code for code in (*first, *binding.offers, binding.figure, *binding.beside) if code
         ]
-        place = _place(draft, slot, why, known, meant.get(phrases[number], {}))
-        read = binding.claim.in_words if binding.claim else ""
-        (opens if is_open else loose).append(replace(place, claim=read))
+        place = _slot_place(draft, slot, why, codes, meant.get(phrases[number], {}))
+        reading = binding.claim.in_words if binding.claim else ""
+        (blanks if is_open else loose).append(replace(place, claim=reading))
     for cell in cells:
         why = cell.why or ("可以用台账里的数" if cell.figure else _UNCHECKED)
-        known = [code for code in (cell.figure, *cell.beside) if code]
-        opens.append(replace(_place(draft, cell.slot, why, known, {}), per=cell.per))
-    marked = {place.end for place in opens}
-    opens += [_mark(draft, m) for m in re.finditer(UNCHECKED, text) if m.start() not in marked]
-    return tuple(sorted(opens, key=_start)), tuple(sorted(loose, key=_start))
+        codes = [code for code in (cell.figure, *cell.beside) if code]
+        blanks.append(replace(_slot_place(draft, cell.slot, why, codes, {}), per=cell.per))
+    marked = {place.end for place in blanks}
+    blanks += [
+        _mark_place(draft, m) for m in re.finditer(UNCHECKED, text) if m.start() not in marked
+    ]
+    return tuple(sorted(blanks, key=_start)), tuple(sorted(loose, key=_start))
 
 
-def _read(text: str, wanted: Wanted) -> tuple[list[Binding], list[Binding]]:
-    """The numbers with a measure word, and those in cells without one that are to be checked."""
+def _bind_text(text: str, wanted: Wanted) -> tuple[list[Binding], list[Binding]]:
+    """Return the bindings of numbers with a unit, and of marked table cells without one."""
     bindings = weighed(text, bound_in(text, wanted.names, wanted.hears))
-    read = {b.slot.start: b for b in of_one_session(text, bindings, wanted)}
+    by_start = {b.slot.start: b for b in of_one_session(text, bindings, wanted)}
     bare = text.replace(UNCHECKED, " " * len(UNCHECKED))
     cells = [*cell_bindings(bare, parse(bare).slots, wanted.names)]
     doubts = doubts_in_tables(bare, cells, wanted.names)
-    alone = []
+    bare_cells = []
     for cell in cells:
         doubt = doubts.get(cell.slot.start)
-        told = replace(cell, objection=Evidence(Reason.TABLE_HEADINGS, doubt)) if doubt else cell
-        if cell.slot.start in read:
-            read[cell.slot.start] = told
+        checked = replace(cell, objection=Evidence(Reason.TABLE_HEADINGS, doubt)) if doubt else cell
+        if cell.slot.start in by_start:
+            by_start[cell.slot.start] = checked
         elif text.startswith(UNCHECKED, cell.slot.end):
-            alone.append(told)
-    return [*read.values()], alone
+            bare_cells.append(checked)
+    return [*by_start.values()], bare_cells
 
 
 def _start(place: OpenPlace) -> int:
     return place.start
 
 
-def _names(draft: Draft) -> Iterator[OpenPlace]:
+def _name_blanks(draft: Draft) -> Iterator[OpenPlace]:
     for blank in find_name_blanks(draft.text):
         if not any(p.start < blank.end and blank.start < p.end for p in draft.chips):
-            where = draft.paragraph_at(blank.start)
-            yield OpenPlace(blank.start, blank.end, blank.text, _NAME, (), where)
+            paragraph = draft.paragraph_at(blank.start)
+            yield OpenPlace(blank.start, blank.end, blank.text, _MISSING_NAME, (), paragraph)
 
 
-def _place(
+def _slot_place(
     draft: Draft, slot: Slot, why: str, codes: Sequence[str], meant: Mapping[str, From]
 ) -> OpenPlace:
-    where, offered = draft.paragraph_at(slot.start), tuple(dict.fromkeys([*meant, *codes]))
+    paragraph, offered = draft.paragraph_at(slot.start), tuple(dict.fromkeys([*meant, *codes]))
     return OpenPlace(
-        slot.start, slot.end, slot.text, why, offered[:MOST_OFFERS], where, slot, meant
+        slot.start, slot.end, slot.text, why, offered[:MAX_OFFERS], paragraph, slot, meant
     )
 
 
-def _mark(draft: Draft, mark: re.Match[str]) -> OpenPlace:
-    """A mark behind no number: of a session, a day, a caption."""
-    where = draft.paragraph_at(mark.start())
-    before = draft.text[draft.starts[where] : mark.start()]
-    if marked := marked_words(before, is_subtitle=draft.paragraphs[where].kind == Part.SUBTITLE):
+def _mark_place(draft: Draft, mark: re.Match[str]) -> OpenPlace:
+    """Return the place of a mark that follows a session, day or caption instead of a number."""
+    paragraph = draft.paragraph_at(mark.start())
+    before = draft.text[draft.starts[paragraph] : mark.start()]
+    if marked := explain_mark(
+        before, is_subtitle=draft.paragraphs[paragraph].kind == Part.SUBTITLE
+    ):
         words, why = marked
-        return OpenPlace(mark.start() - len(words), mark.start(), words, why, (), where)
-    return OpenPlace(mark.start(), mark.end(), mark[0], _UNCHECKED, (), where)
+        return OpenPlace(mark.start() - len(words), mark.start(), words, why, (), paragraph)
+    return OpenPlace(mark.start(), mark.end(), mark[0], _UNCHECKED, (), paragraph)
 
 
-def _numbers(chips: Sequence[ShownChip], wanted: Wanted) -> Iterator[BoundNumber]:
-    """A chip stands for what it says."""
+def _chip_numbers(chips: Sequence[ShownChip], wanted: Wanted) -> Iterator[BoundNumber]:
+    """Yield each numeric chip for proofreading, with the value that it displays."""
     for shown in chips:
         counted, placed = wanted.values.get(shown.placed.chip.code), shown.placed
         if counted and placed.chip.is_number:
@@ -303,7 +318,7 @@ def _as_number(chip: Chip) -> float:
     return float(chip.text)
 
 
-def _years(text: str, year: int) -> Iterator[Finding]:
+def _other_year_findings(text: str, year: int) -> Iterator[Finding]:
     for other in other_years(text, year):
         message = f"这里写的是{other.text}，不是本报告年度，请核对"
         yield Finding(

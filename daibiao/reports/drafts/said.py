@@ -1,4 +1,4 @@
-"""What a chip says now: its figure counted again, in the chip's own measure."""
+"""Recount the chips of a draft."""
 
 from __future__ import annotations
 
@@ -7,13 +7,22 @@ from dataclasses import dataclass
 from decimal import Decimal
 
 from daibiao.figures.rounding import scale_amount
-from daibiao.reports.drafts.draft import Chip, Draft, Inset, Paragraph, Piece, Placed, chip, words
+from daibiao.reports.drafts.draft import (
+    Chip,
+    Draft,
+    Inset,
+    Paragraph,
+    Piece,
+    Placed,
+    chip,
+    piece_text,
+)
 from daibiao.reports.renewing.names import HOMES_FIGURE, TOWN_FIGURE
 from daibiao.reports.renewing.wanted import Wanted
 from daibiao.reports.values import MULTIPLES, plain
 
-_TIMES = dict(MULTIPLES)
-_ALREADY_NAMED = 12
+_MULTIPLIERS = dict(MULTIPLES)
+_HOME_LOOKBACK = 12
 
 
 @dataclass(frozen=True)
@@ -28,12 +37,12 @@ class ChipChange:
     paragraph: int
 
 
-def said_now(draft: Draft, placed: Placed, wanted: Wanted) -> str | None:
-    """None where the registers say nothing about it."""
+def current_text(draft: Draft, placed: Placed, wanted: Wanted) -> str | None:
+    """Return the chip's text by today's registers, or None if they have no value."""
     if placed.chip.code == TOWN_FIGURE:
         return wanted.known.town
     if placed.chip.code == HOMES_FIGURE:
-        return _homes(draft, placed, wanted)
+        return _home_names(draft, placed, wanted)
     if _is_exact_amount(placed.chip, wanted):
         return placed.chip.text
     return number_of(placed.chip.code, placed.chip.per, wanted)
@@ -42,24 +51,24 @@ def said_now(draft: Draft, placed: Placed, wanted: Wanted) -> str | None:
 def _is_exact_amount(stored: Chip, wanted: Wanted) -> bool:
     """A stored 3.031万 is still right, and must not be flagged as changed."""
     counted = wanted.values.get(stored.code)
-    if counted is None or counted.value is None or stored.per not in _TIMES:
+    if counted is None or counted.value is None or stored.per not in _MULTIPLIERS:
         return False
-    return stored.text == plain(Decimal(counted.value) / _TIMES[stored.per])
+    return stored.text == plain(Decimal(counted.value) / _MULTIPLIERS[stored.per])
 
 
 def number_of(code: str, per: str, wanted: Wanted) -> str | None:
-    """The figure as digits, divided by 万 or 亿 where the words after it say so; or its list."""
+    """Return the figure's list, or its number divided by `per` (万, 亿); None if unknown."""
     if code in wanted.lists:
         return wanted.lists[code]
     counted = wanted.values.get(code)
     if counted is None or counted.value is None:
         return None
-    return plain(scale_amount(counted.value, _TIMES.get(per, 1)))
+    return plain(scale_amount(counted.value, _MULTIPLIERS.get(per, 1)))
 
 
-def _homes(draft: Draft, placed: Placed, wanted: Wanted) -> str | None:
+def _home_names(draft: Draft, placed: Placed, wanted: Wanted) -> str | None:
     """As many names as before; the town-level home is left out where the words name it."""
-    before = draft.text[max(0, placed.start - _ALREADY_NAMED) : placed.start]
+    before = draft.text[max(0, placed.start - _HOME_LOOKBACK) : placed.start]
     homes = list(wanted.known.homes)
     if "机关" in before or "政府" in before:
         homes = homes[1:]
@@ -67,19 +76,21 @@ def _homes(draft: Draft, placed: Placed, wanted: Wanted) -> str | None:
     return chip(HOMES_FIGURE, "、".join(names)).text or None
 
 
-def refreshed(draft: Draft, wanted: Wanted) -> tuple[Draft, tuple[ChipChange, ...]]:
-    """Every chip as the registers have it now, and what changed."""
-    now = {placed.start: said_now(draft, placed, wanted) for placed in draft.chips}
+def refresh_chips(draft: Draft, wanted: Wanted) -> tuple[Draft, tuple[ChipChange, ...]]:
+    """Return the draft with current values in its chips, and the changes."""
+    current = {placed.start: current_text(draft, placed, wanted) for placed in draft.chips}
     changes: list[ChipChange] = []
     paragraphs = []
     for number, paragraph in enumerate(draft.paragraphs):
-        pieces = tuple(_renewed(draft.starts[number], paragraph, now))
+        pieces = tuple(_refresh_pieces(draft.starts[number], paragraph, current))
         changes += _changes(paragraph.pieces, pieces, number, wanted)
         paragraphs.append(Paragraph(paragraph.kind, pieces, paragraph.recipe))
     return Draft(tuple(paragraphs)), tuple(changes)
 
 
-def _renewed(at: int, paragraph: Paragraph, now: dict[int, str | None]) -> Iterator[Piece]:
+def _refresh_pieces(
+    at: int, paragraph: Paragraph, current: dict[int, str | None]
+) -> Iterator[Piece]:
     for piece in paragraph.pieces:
         if isinstance(piece, str):
             at += len(piece)
@@ -87,7 +98,7 @@ def _renewed(at: int, paragraph: Paragraph, now: dict[int, str | None]) -> Itera
         elif isinstance(piece, Inset):
             yield piece
         else:
-            text = now[at]
+            text = current[at]
             at += len(piece.text)
             yield piece if text is None else Chip(piece.code, text, piece.per)
 
@@ -103,23 +114,25 @@ def _changes(
             yield ChipChange(before.code, name, before.text, after.text, unit, paragraph)
 
 
-def trusted(draft: Draft, known: Draft, wanted: Wanted) -> Draft:
-    """A chip says what it said before or what is counted now, whatever the page sent."""
+def verify_chips(draft: Draft, known: Draft, wanted: Wanted) -> Draft:
+    """Recount each chip that is not in `known`, so that a page cannot forge a value."""
     before = {p.chip for p in known.chips}
-    texts = {p.start: said_now(draft, p, wanted) for p in draft.chips if p.chip not in before}
+    texts = {p.start: current_text(draft, p, wanted) for p in draft.chips if p.chip not in before}
     paragraphs = [
-        Paragraph(p.kind, tuple(_trusted(at, p, texts)), p.recipe)
+        Paragraph(p.kind, tuple(_verify_pieces(at, p, texts)), p.recipe)
         for at, p in zip(draft.starts, draft.paragraphs, strict=True)
     ]
     return Draft(tuple(paragraphs))
 
 
-def _trusted(at: int, paragraph: Paragraph, now: dict[int, str | None]) -> Iterator[Piece]:
-    """A chip that nothing is known of becomes open again."""
+def _verify_pieces(
+    at: int, paragraph: Paragraph, current: dict[int, str | None]
+) -> Iterator[Piece]:
+    """Yield the pieces with recounted chips; one without a value becomes a blank."""
     for piece in paragraph.pieces:
-        start, at = at, at + len(words(piece))
-        if not isinstance(piece, Chip) or start not in now:
+        start, at = at, at + len(piece_text(piece))
+        if not isinstance(piece, Chip) or start not in current:
             yield piece
         else:
-            text = now[start]
+            text = current[start]
             yield "XX" if text is None else Chip(piece.code, text, piece.per)

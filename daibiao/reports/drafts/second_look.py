@@ -1,4 +1,4 @@
-"""What the language model has said of a draft; the worker reads what is new, and nobody waits."""
+"""Language model results for a draft. A worker checks new paragraphs, so no request waits."""
 
 from __future__ import annotations
 
@@ -15,28 +15,28 @@ log = logging.getLogger(__name__)
 
 
 def said_of(text: str) -> Said:
-    """Of the paragraphs that were read; nothing where no model is installed."""
-    return _said(SecondLook(settings.CONFIGURATION.data), paragraphs_of(text))
+    """Return the results for paragraphs already checked; none if no model is installed."""
+    return _read_cache(SecondLook(settings.CONFIGURATION.data), paragraphs_of(text))
 
 
 def ask_for(text: str) -> int:
-    """The other paragraphs are put before the worker; how many they are."""
-    second, paragraphs = SecondLook(settings.CONFIGURATION.data), paragraphs_of(text)
-    if not second.is_ready:
+    """Queue the unchecked paragraphs for the worker and return their number."""
+    checker, paragraphs = SecondLook(settings.CONFIGURATION.data), paragraphs_of(text)
+    if not checker.is_ready:
         return 0
-    said = _said(second, paragraphs)
-    unread = [paragraph for paragraph in paragraphs if paragraph not in said]
+    results = _read_cache(checker, paragraphs)
+    unread = [paragraph for paragraph in paragraphs if paragraph not in results]
     try:
-        second.memory.ask(unread)
-    except sqlite3.Error:  # the page is more than its second look
+        checker.memory.ask(unread)
+    except sqlite3.Error:  # the page must work without the model
         log.exception("second look")
         return 0
     return len(unread)
 
 
-def _said(second: SecondLook, paragraphs: Sequence[str]) -> Said:
+def _read_cache(checker: SecondLook, paragraphs: Sequence[str]) -> Said:
     try:
-        return second.memory.said(paragraphs) if second.is_ready else {}
+        return checker.memory.said(paragraphs) if checker.is_ready else {}
     except sqlite3.Error:
         log.exception("second look")
         return {}

@@ -7,7 +7,7 @@ from collections.abc import Iterable
 from functools import lru_cache
 from hashlib import sha256
 
-from daibiao.reports.drafts.draft import Chip, Draft, Piece, joined, words
+from daibiao.reports.drafts.draft import Chip, Draft, Piece, merge_text, piece_text
 
 Pieces = tuple[Piece, ...]
 FINGERPRINT_LENGTH = 10
@@ -23,11 +23,11 @@ def split_sentences(pieces: Iterable[Piece]) -> list[Pieces]:
             sentences[-1].append(part)
             if number % 2:
                 sentences.append([])
-    return [sentence for sentence in map(joined, sentences) if sentence]
+    return [sentence for sentence in map(merge_text, sentences) if sentence]
 
 
 def plain_text(pieces: Iterable[Piece]) -> str:
-    return "".join(map(words, pieces))
+    return "".join(map(piece_text, pieces))
 
 
 def chips_of(pieces: Iterable[Piece]) -> list[Chip]:

@@ -18,30 +18,30 @@ from daibiao.reports.drafts.draft import (
     Inset,
     Paragraph,
     Piece,
-    joined,
+    merge_text,
     read_line,
 )
 from daibiao.reports.drafts.recipe import Recipe
 
 SentLine = tuple[str, str, Recipe | None]
-LONGEST = 400_000
-_LINES = re.compile(r"\r\n|\r|\n")
-_EDGES = " \u3000\xa0\r"
+MAX_TEXT_CHARS = 400_000
+_LINE_BREAK = re.compile(r"\r\n|\r|\n")
+_WHITESPACE = " \u3000\xa0\r"
 
 
 class NoDraft(Refused):
-    """What came from the page is no text of a report."""
+    """The submitted text is malformed or too long."""
 
 
 def as_stored(draft: Draft) -> list[dict[str, Any]]:
     return [
-        {"kind": paragraph.kind, "pieces": [_piece(piece) for piece in paragraph.pieces]}
+        {"kind": paragraph.kind, "pieces": [_dump_piece(piece) for piece in paragraph.pieces]}
         | ({"recipe": paragraph.recipe.as_json()} if paragraph.recipe else {})
         for paragraph in draft.paragraphs
     ]
 
 
-def _piece(piece: Piece) -> Any:
+def _dump_piece(piece: Piece) -> Any:
     if isinstance(piece, str):
         return piece
     if isinstance(piece, Inset):
@@ -82,25 +82,27 @@ def for_page(draft: Draft) -> list[list[Any]]:
 
 def from_page(sent: str) -> Draft:
     """The editor's text: a JSON list of [kind, line with tokens, recipe?]. Raises NoDraft."""
-    if len(sent) > 2 * LONGEST:
+    if len(sent) > 2 * MAX_TEXT_CHARS:
         raise NoDraft("文字太长，存不下。请分成几份报告。")
     try:
         pairs = json.loads(sent)
         lines = [(str(kind), str(line), _read_recipe(*rest)) for kind, line, *rest in pairs]
     except (ValueError, TypeError, RecursionError) as error:
         raise NoDraft("收到的正文不完整，没有保存。请刷新页面后再试。") from error
-    return _checked(lines)
+    return _build_draft(lines)
 
 
 def from_lines(text: str, known: Draft) -> Draft:
     """Plain lines from a page without scripts; a line keeps the kind that it had before."""
-    lines = [line for line in _LINES.split(text) if line.strip(_EDGES)]
-    return _checked(_with_known_kinds(lines, known))
+    lines = [line for line in _LINE_BREAK.split(text) if line.strip(_WHITESPACE)]
+    return _build_draft(_with_known_kinds(lines, known))
 
 
 def _with_known_kinds(lines: Sequence[str], known: Draft) -> list[SentLine]:
     before = [paragraph.tokens for paragraph in known.paragraphs]
-    sent: list[SentLine] = [(heading(line.strip(_EDGES))[0].value, line, None) for line in lines]
+    sent: list[SentLine] = [
+        (heading(line.strip(_WHITESPACE))[0].value, line, None) for line in lines
+    ]
     matched = SequenceMatcher(None, before, lines, autojunk=False).get_opcodes()
     for tag, a, b, c, d in matched:
         if tag == "equal" or (tag == "replace" and b - a == d - c):
@@ -109,17 +111,17 @@ def _with_known_kinds(lines: Sequence[str], known: Draft) -> list[SentLine]:
     return sent
 
 
-def _checked(lines: Sequence[SentLine]) -> Draft:
+def _build_draft(lines: Sequence[SentLine]) -> Draft:
     paragraphs = tuple(_paragraphs(lines))
-    if sum(len(paragraph.text) for paragraph in paragraphs) > LONGEST:
+    if sum(len(paragraph.text) for paragraph in paragraphs) > MAX_TEXT_CHARS:
         raise NoDraft("文字太长，存不下。请分成几份报告。")
     return Draft(paragraphs)
 
 
 def _paragraphs(lines: Iterable[SentLine]) -> Iterator[Paragraph]:
     """A line break inside a paragraph begins a new one; empty ones go."""
-    for kind, lump, recipe in lines:
-        for number, line in enumerate(_LINES.split(lump)):
+    for kind, text, recipe in lines:
+        for number, line in enumerate(_LINE_BREAK.split(text)):
             pieces = _trimmed(read_line(line))
             if pieces:
                 yield Paragraph(kind if kind in KINDS else BODY, pieces, None if number else recipe)
@@ -127,10 +129,10 @@ def _paragraphs(lines: Iterable[SentLine]) -> Iterator[Paragraph]:
 
 def _trimmed(pieces: tuple[Piece, ...]) -> tuple[Piece, ...]:
     """The pieces without blanks at both ends; the empty cells of a table's row stay."""
-    made = list(pieces)
-    if made and isinstance(made[0], str):
-        made[0] = made[0].lstrip(_EDGES)
-    if made and isinstance(made[-1], str):
-        made[-1] = made[-1].rstrip(_EDGES)
-    cut = joined(made)
-    return cut if any(not isinstance(p, str) or p.strip() for p in cut) else ()
+    stripped = list(pieces)
+    if stripped and isinstance(stripped[0], str):
+        stripped[0] = stripped[0].lstrip(_WHITESPACE)
+    if stripped and isinstance(stripped[-1], str):
+        stripped[-1] = stripped[-1].rstrip(_WHITESPACE)
+    merged = merge_text(stripped)
+    return merged if any(not isinstance(p, str) or p.strip() for p in merged) else ()

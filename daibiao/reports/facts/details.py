@@ -50,7 +50,7 @@ def person(path: str) -> Detail:
 
 
 def number(path: str) -> Detail:
-    """Zero is not told."""
+    """A numeric column; zero is omitted."""
     return Detail(path, lambda row, _: plain(value) if (value := value_at(row, path)) else "")
 
 
@@ -121,7 +121,7 @@ def event_day(*, with_year: bool = False) -> Detail:
 
 
 def listing(path: str, phrase: Callable[[Any], str], *, is_person: bool = False) -> Detail:
-    """The first few rows that hang on the record, with 等 where there are more."""
+    """The first few related rows, with 等 if there are more."""
 
     def write(row: Any, _: Scope) -> str:
         items = [*dict.fromkeys(map(phrase, value_at(row, path).all()))]

@@ -170,12 +170,12 @@ def listed_chair(scope: Scope) -> Rows:
 
 def notes(scope: Scope) -> Rows:
     """The clerk's notes on records that count in the period."""
-    kept = RecordNote.objects.filter(township__in=scope.towns)
+    town_notes = RecordNote.objects.filter(township__in=scope.towns)
     valid = Q(pk__in=[])
-    for slug in set(kept.values_list("book", flat=True)) & BY_SLUG.keys():
+    for slug in set(town_notes.values_list("book", flat=True)) & BY_SLUG.keys():
         dated = Q() if BY_SLUG[slug].day else Q(year__range=scope.period.book_years)
         valid |= dated & Q(book=slug, row__in=confirmed(slug, scope).values("pk"))
-    return kept.filter(valid)
+    return town_notes.filter(valid)
 
 
 def statements(scope: Scope) -> Rows:

@@ -1,8 +1,7 @@
-"""The figure of one claim, or why it has none (`bound.py`). Start at `one_claim.py`.
+"""Match one claim to a figure, or give the reason why none matches. Start at `matcher.py`.
 
-`figure_words.txt` holds the words of each figure, `fit.py` says how well they fit and
-`candidates.py` chooses. A figure is narrowed to a kind by `of_a_kind.py`, to a name or some months
-by `whose.py`; `by_name.py` says what a name settles. A number stays open for the reasons of
-`doubts.py`, behind a campaign or another office (`of_a_subject.py`), and behind one that was not
-understood (`hanging.py`).
+`figure_words.txt` lists each figure's terms, `scoring.py` scores them and `candidates.py` chooses.
+`kind_filters.py` narrows a figure to a kind, `name_filters.py` to a name or months.
+`objections.py`, `subjects.py` (a campaign or another office) and `antecedents.py` (an earlier
+number that was not understood) leave a number open. `result.py` defines `Binding`.
 """

@@ -1,4 +1,4 @@
-"""What a number of a text was found to be."""
+"""The result of matching one number to a figure."""
 
 from __future__ import annotations
 

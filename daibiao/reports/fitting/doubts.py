@@ -1,4 +1,4 @@
-"""Why a claim cannot be answered by a count of this year, told to the clerk."""
+"""Objections to filling a claim with a count of this year."""
 
 from __future__ import annotations
 
@@ -39,18 +39,18 @@ _KINDS_OF_BODY = {
 }
 
 
-def as_told(meaning: str) -> str:
+def body_label(meaning: str) -> str:
     return _KINDS_OF_BODY.get(meaning, meaning)
 
 
-def doubt_of(claim: Claim) -> Evidence | None:
-    """None where nothing stands against asking the registers."""
+def claim_objection(claim: Claim) -> Evidence | None:
+    """Return the objection raised by the claim's scope or unknown words, or None."""
     scope = claim.scope
     is_whole = claim.says & LEFT_OVER or is_of_another_kind(claim)
     against = "" if is_whole and scope.against is Against.REST else scope.against
-    why = _MOODS.get(scope.mood) or _TIMES.get(scope.time) or _AGAINST.get(Against(against))
-    if why:
-        return why
+    objection = _MOODS.get(scope.mood) or _TIMES.get(scope.time) or _AGAINST.get(Against(against))
+    if objection:
+        return objection
     if not scope.is_said:
         return Evidence(Reason.INHERITED_PERIOD, "前一句说的不是全年，这一句没有说清是哪段时间")
     if not scope.is_owner_clear:
@@ -60,5 +60,5 @@ def doubt_of(claim: Claim) -> Evidence | None:
     if MYSELF in claim.names:
         return Evidence(Reason.PART_ONLY, "说的是一位代表自己的数，没有说是谁")
     if scope.body and scope.body not in claim.says:
-        return Evidence(Reason.OTHER_BODY, f"做这件事的是{as_told(scope.body)}，不是本镇人大")
+        return Evidence(Reason.OTHER_BODY, f"做这件事的是{body_label(scope.body)}，不是本镇人大")
     return UNKNOWN_WORDS if claim.left else None

@@ -1,4 +1,4 @@
-"""By which words a report speaks of a figure; the table is `figure_words.txt`."""
+"""Load `figure_words.txt`, the terms by which reports refer to each figure."""
 
 from __future__ import annotations
 
@@ -35,32 +35,33 @@ SAME_MEASURE = (
 
 @dataclass(frozen=True, kw_only=True)
 class Wording:
-    """One way in which reports speak of a figure; each of the sets holds words of which one must
-    be said: `near` at the number, `spoken_of` there or before, `lately` shortly before. `also` may
-    stand at the number, `never` may not.
+    """One phrasing of a figure.
+
+    One term of each set is required: of `near` at the number, of `context` there or earlier, of
+    `recent` shortly before. Terms in `also` are allowed at the number, those in `never` are not.
     """
 
     code: str
     units: tuple[str, ...]
     near: tuple[Words, ...] = ()
-    spoken_of: tuple[Words, ...] = ()
-    lately: tuple[Words, ...] = ()
+    context: tuple[Words, ...] = ()
+    recent: tuple[Words, ...] = ()
     also: Words = frozenset()
     never: Words = frozenset()
 
     @cached_property
-    def asked(self) -> Words:
+    def required(self) -> Words:
         """The words of which one must stand at the number."""
         return frozenset[str]().union(*self.near)
 
     @cached_property
     def allowed(self) -> Words:
         """Every word that may stand at the number."""
-        return self.also.union(*self.near, *self.spoken_of, *self.lately)
+        return self.also.union(*self.near, *self.context, *self.recent)
 
 
-def fit_of(unit: str, units: tuple[str, ...]) -> float | None:
-    """How well a measure word fits: 3 the figure's own, 1.5 one of its like, None not at all."""
+def unit_score(unit: str, units: tuple[str, ...]) -> float | None:
+    """Score a unit: 3 if it is in `units`, 1.5 if similar, 0.5 if absent, otherwise None."""
     if not unit:
         return 0.5
     plain = unit.replace("多", "").replace("余", "").replace("％", "%")
@@ -71,7 +72,7 @@ def fit_of(unit: str, units: tuple[str, ...]) -> float | None:
     return 1.5 if alike else None
 
 
-Sorts = dict[str, dict[str, str]]
+ChoiceTerms = dict[str, dict[str, str]]
 
 
 def _lines() -> Iterator[list[str]]:
@@ -81,28 +82,28 @@ def _lines() -> Iterator[list[str]]:
 
 
 def _lines_under(key: str) -> list[list[str]]:
-    """What the lines that begin with that word say."""
+    """Return the remaining fields of each line that starts with `key`."""
     return [rest for first, *rest in _lines() if first == key]
 
 
-def _sorts() -> Sorts:
-    sorts: Sorts = {}
+def _load_choice_terms() -> ChoiceTerms:
+    sorts: ChoiceTerms = {}
     for field, value, word in _lines_under("by"):
         sorts.setdefault(field, {})[value] = word
     return sorts
 
 
-def _wordings() -> Iterator[Wording]:
+def _load_wordings() -> Iterator[Wording]:
     """In the order of the file; a line `also` holds for those below it."""
     also: Words = frozenset()
     for first, *rest in _lines():
         if first == "also":
             also = frozenset(rest)
         elif "." in first:
-            yield from _sorted_out(_wording(first, rest, also), SORTS)
+            yield from _expand_wildcard(_parse_wording(first, rest, also), CHOICE_TERMS)
 
 
-def _wording(code: str, parts: list[str], also: Words) -> Wording:
+def _parse_wording(code: str, parts: list[str], also: Words) -> Wording:
     units, *words = parts
     must = words[: words.index("+")] if "+" in words else words
     extra = words[len(must) + 1 :]
@@ -114,14 +115,14 @@ def _wording(code: str, parts: list[str], also: Words) -> Wording:
         code=code,
         units=tuple(units.split("/")),
         near=tuple(frozenset(w.split("/")) for w in must if w[0] not in "~<-"),
-        spoken_of=marked("~"),
-        lately=marked("<"),
+        context=marked("~"),
+        recent=marked("<"),
         also=also | {word for word in extra if not word.startswith("-")},
         never=frozenset(w[1:] for w in words if w.startswith("-")),
     )
 
 
-def _sorted_out(wording: Wording, sorts: Sorts) -> Iterator[Wording]:
+def _expand_wildcard(wording: Wording, sorts: ChoiceTerms) -> Iterator[Wording]:
     """`disputes.found@kind=*` once for each kind that the table names."""
     if not wording.code.endswith("=*"):
         yield wording
@@ -132,26 +133,26 @@ def _sorted_out(wording: Wording, sorts: Sorts) -> Iterator[Wording]:
         yield replace(wording, code=f"{wording.code[:-1]}{value}", near=near)
 
 
-SORTS = _sorts()  # by which word a text says one value of a column
-WORDINGS = tuple(_wordings())
-BESIDE = {code: tuple(others) for code, *others in _lines_under("beside")}
+CHOICE_TERMS = _load_choice_terms()  # column -> value -> the term for it
+WORDINGS = tuple(_load_wordings())
+RELATED_FIGURES = {code: tuple(others) for code, *others in _lines_under("beside")}
 KINDS = frozenset(word for words in _lines_under("kinds") for word in words)
 LEFT_OVER = frozenset(word for words in _lines_under("left") for word in words)
 APART = frozenset(word for words in _lines_under("apart") for word in words)
-MILD = frozenset(word for words in _lines_under("mild") for word in words)
+WEAK_VERBS = frozenset(word for words in _lines_under("mild") for word in words)
 # a word, and what it may stand for
-ALIKE = (
+SYNONYMS = (
     *(pair for words in _lines_under("alike") for pair in permutations(words, 2)),
     *_lines_under("means"),
 )
-# what is counted where only the thing is said
+# The figure that a bare noun means.
 TOTALS = tuple(
     (code, units.split("/"), frozenset(things)) for code, units, *things in _lines_under("total")
 )
 
 
 @lru_cache(500)
-def counted_in(unit: str) -> tuple[tuple[Wording, float], ...]:
-    """What may be counted in that measure word, with how well it fits."""
-    fits = ((wording, fit_of(unit, wording.units)) for wording in WORDINGS)
+def wordings_for_unit(unit: str) -> tuple[tuple[Wording, float], ...]:
+    """Return each wording that accepts the unit, with its `unit_score`."""
+    fits = ((wording, unit_score(unit, wording.units)) for wording in WORDINGS)
     return tuple((wording, measure) for wording, measure in fits if measure is not None)

@@ -1,4 +1,4 @@
-"""Numbers that hang on one before them which was not understood: they may be its own."""
+"""Detect numbers that depend on an earlier number which was not understood."""
 
 from __future__ import annotations
 
@@ -12,7 +12,12 @@ from daibiao.prose.lexicon.vocabulary import THINGS
 from daibiao.prose.quantities.slots import Slot
 from daibiao.reports.fitting.bound import Binding
 from daibiao.reports.fitting.candidates import candidates
-from daibiao.reports.fitting.figure_words import SORTS, WORDINGS, counted_in, fit_of
+from daibiao.reports.fitting.figure_words import (
+    CHOICE_TERMS,
+    WORDINGS,
+    unit_score,
+    wordings_for_unit,
+)
 from daibiao.reports.fitting.reasons import Evidence, Reason
 
 NO_FIGURE = Evidence(Reason.NO_FIGURE, "没有自动对上台账里的数")
@@ -20,75 +25,81 @@ NEAR_FIGURE = Evidence(Reason.NEAR_FIGURE, "没有自动对上台账里的数，
 OF_THAT = Evidence(Reason.OF_THAT, "这个数可能只是前面那件事的，请核对")
 OF_A_PART = Evidence(Reason.NARROWED_EARLIER, "前面说的是其中一部分，这个数可能只是那一部分的")
 CARRIED_OVER = "结转"
-_GOOD_DEEDS = "办实事"  # no book counts them, and nothing else comes of them
+_GOOD_DEEDS = "办实事"  # no register counts them, and no later number depends on them
 _EVENTS = frozenset({"活动", "学习"})
-_HELD = frozenset({"次", "场次", "场", "期", "人次"})
-_TAKEN = frozenset(f"training.attendances{who}" for who in ("", "_deputies", "_residents"))
-ALL_TOLD = frozenset({"全镇", "今年", "累计", "合计"})
+_EVENT_UNITS = frozenset({"次", "场次", "场", "期", "人次"})
+_ATTENDANCE_CODES = frozenset(
+    f"training.attendances{who}" for who in ("", "_deputies", "_residents")
+)
+TOTAL_HINTS = frozenset({"全镇", "今年", "累计", "合计"})
 _EVENT = re.compile("(?:活动|学习|教育)[^，。]{0,4}，")
 _ALL_DEPUTIES = re.compile(r"[全我][镇乡]\d+名[镇乡]?(?:人大)?代表")
 _SOME_DEPUTIES = frozenset(
     {"女代表", "男代表", "党员代表", "基层代表", "无固定工资", "县代表", "市代表"}
 )
-_SOME_DEPUTIES |= frozenset(SORTS["person__category"].values())
+_SOME_DEPUTIES |= frozenset(CHOICE_TERMS["person__category"].values())
 _LEADERS = frozenset({"党委", "主席", "某个职务"})
-_ACTORS = frozenset({"个", "名", "家", "位"})
-_BESIDE_THEM = ("deputies.women", "deputies.township", "deputies.party", "groups.count")
-_NOT_THEIRS = ("homes.", "groups.")
+_ACTOR_UNITS = frozenset({"个", "名", "家", "位"})
+_PARALLEL_PREFIXES = ("deputies.women", "deputies.township", "deputies.party", "groups.count")
+_INDEPENDENT_PREFIXES = ("homes.", "groups.")
 
 
 def is_of_an_event(text: str, claim: Claim) -> bool:
     """Whether the number is of a campaign whose name was not understood."""
-    spoken_of = claim.earlier[0] if claim.earlier else frozenset[str]()
+    context = claim.earlier[0] if claim.earlier else frozenset[str]()
     is_year = claim.hints & {"今年", "累计", "合计"}
-    if not _EVENT.search(text, sentence_of(text, claim.slot) + 1, claim.slot.start):
+    if not _EVENT.search(text, sentence_boundary(text, claim.slot) + 1, claim.slot.start):
         return False
     return (
-        UNCLEAR in spoken_of
-        and bool(spoken_of & _EVENTS)
-        and claim.slot.unit in _HELD
+        UNCLEAR in context
+        and bool(context & _EVENTS)
+        and claim.slot.unit in _EVENT_UNITS
         and not is_year
     )
 
 
-def hangs_on(text: str, claim: Claim, last: Binding, code: str) -> bool:
+def depends_on_previous(text: str, claim: Claim, last: Binding, code: str) -> bool:
     """Whether the number is of the last one, which no figure fits: 执法检查查出问题9个，整改7个."""
-    is_near = sentence_of(text, last.slot) == sentence_of(text, claim.slot)
-    is_taken = code.partition("@")[0] in _TAKEN
-    is_taken = is_taken or (code.startswith("opinions.") and "@" not in code)
-    if is_near and not last.figure and last.slot.unit in _HELD and is_taken:
-        return not claim.hints & ALL_TOLD  # 约见负责人2次，提出意见7条
-    is_theirs = not claim.says & _LEADERS  # 向乡党委请示4次，乡党委研究人大工作3次
-    is_theirs &= not code.startswith(_BESIDE_THEM)  # 少数民族代表38名、妇女代表16名
-    is_theirs &= _is_of_some_deputies(last) or _is_of_a_place_there(last, claim)
-    if is_near and is_theirs and not claim.hints & ALL_TOLD:
+    is_near = sentence_boundary(text, last.slot) == sentence_boundary(text, claim.slot)
+    is_event_outcome = code.partition("@")[0] in _ATTENDANCE_CODES
+    is_event_outcome = is_event_outcome or (code.startswith("opinions.") and "@" not in code)
+    if is_near and not last.figure and last.slot.unit in _EVENT_UNITS and is_event_outcome:
+        return not claim.hints & TOTAL_HINTS  # 约见负责人2次，提出意见7条
+    is_dependent = not claim.says & _LEADERS  # 向乡党委请示4次，乡党委研究人大工作3次
+    is_dependent &= not code.startswith(_PARALLEL_PREFIXES)  # 少数民族代表38名、妇女代表16名
+    is_dependent &= _is_of_some_deputies(last) or _is_of_unknown_place(last, claim)
+    if is_near and is_dependent and not claim.hints & TOTAL_HINTS:
         return True
-    if last.figure or not is_near or _is_known(text, last) or _is_rate_of_all(last, claim, code):
+    if last.figure or not is_near or _is_neutral(text, last) or _is_rate_of_all(last, claim, code):
         return False
     is_some = last.claim is not None and last.claim.scope.against is Against.SHARE
     is_some = is_some or text.endswith("的", 0, last.slot.start)
     is_some = is_some or bool(last.claim and last.claim.is_part)  # 其中3个代表之家接待150人次
     is_some = is_some or text.endswith(("有", "等"), 0, last.slot.start)  # 有5个村化解纠纷20起
-    if is_some and last.slot.unit in _ACTORS:
+    if is_some and last.slot.unit in _ACTOR_UNITS:
         return not code.startswith(
-            (*_NOT_THEIRS, *_BESIDE_THEM)
+            (*_INDEPENDENT_PREFIXES, *_PARALLEL_PREFIXES)
         )  # 评为“五星级”的3个，接待群众152人次
     if claim.names or last.reason not in {Reason.NO_FIGURE, Reason.NEAR_FIGURE, Reason.OF_THAT}:
         return _is_a_step_of(last, claim)
     units = {unit for wording in WORDINGS if wording.code == code for unit in wording.units}
     alone = candidates(replace(claim, earlier=()), None)
-    says_it = claim.says & THINGS or last.slot.unit != claim.slot.unit
+    has_own_subject = claim.says & THINGS or last.slot.unit != claim.slot.unit
     is_alone = any(code.startswith(fit.code.partition(".")[0]) for fit in alone)
-    return not (says_it and is_alone and fit_of(claim.slot.unit, tuple(units)))
+    return not (has_own_subject and is_alone and unit_score(claim.slot.unit, tuple(units)))
 
 
 def _is_a_step_of(last: Binding, claim: Claim) -> bool:
-    """Whether it is what became of a thing that was not understood: 发放问卷240份，收回226份."""
-    was, now, strange = last.slot.value, claim.slot.value, last.claim
-    if strange is None or not strange.left or strange.is_part or claim.hints & ALL_TOLD:
+    """Whether the claim is an outcome of an unrecognised number: 发放问卷240份，收回226份."""
+    previous_value, value, previous = last.slot.value, claim.slot.value, last.claim
+    if previous is None or not previous.left or previous.is_part or claim.hints & TOTAL_HINTS:
         return False
-    is_less = isinstance(was, int | float) and isinstance(now, int | float) and now <= was
-    has_its_own = (claim.says - strange.says) & THINGS or claim.names != strange.names
+    is_less = (
+        isinstance(previous_value, int | float)
+        and isinstance(value, int | float)
+        and value <= previous_value
+    )
+    has_its_own = (claim.says - previous.says) & THINGS or claim.names != previous.names
     return is_less and last.slot.unit == claim.slot.unit and not has_its_own
 
 
@@ -104,8 +115,8 @@ def _is_rate_of_all(last: Binding, claim: Claim, code: str) -> bool:
     return claim.slot.unit == "%" and is_all and is_same
 
 
-def _is_of_a_place_there(last: Binding, claim: Claim) -> bool:
-    """Whether the last number is of a place that the books do not know: 上滩村民意站."""
+def _is_of_unknown_place(last: Binding, claim: Claim) -> bool:
+    """Whether the previous number is of a place that no register has: 上滩村民意站."""
     last_claim = last.claim
     is_there = last_claim is not None and last_claim.left and last_claim.names == claim.names
     return bool(is_there and not last.figure and claim.names[-1:] and claim.names[-1][-1] == "村")
@@ -126,16 +137,16 @@ def _is_of_some_deputies(last: Binding) -> bool:
     return is_some and not last.figure
 
 
-def _is_known(text: str, last: Binding) -> bool:
+def _is_neutral(text: str, last: Binding) -> bool:
     """Whether the last number narrows nothing: 上年结转纠纷6起; 调研报告4篇; 全镇55名代表."""
     if _ALL_DEPUTIES.match(text, max(0, last.slot.start - len("全镇"))):
         return True
     says = last.claim.says if last.claim else frozenset[str]()
     is_carried = CARRIED_OVER in says or "席位" in says or says == {"正在办理"}
     is_apart = last.claim is not None and _GOOD_DEEDS in last.claim.says and not last.claim.left
-    return is_carried or is_apart or not counted_in(last.slot.unit)
+    return is_carried or is_apart or not wordings_for_unit(last.slot.unit)
 
 
-def sentence_of(text: str, slot: Slot) -> int:
+def sentence_boundary(text: str, slot: Slot) -> int:
     """Return the offset of the boundary before the slot's statement; -1 in the first one."""
     return parse(text).statement_start(slot.start) - 1

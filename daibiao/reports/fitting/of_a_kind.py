@@ -1,7 +1,7 @@
-"""A figure narrowed by a kind that the words name: 道路类意见办结30条, 口头述职12人次, 打电话的7条.
+"""Filter a figure by a named kind: 道路类意见办结30条, 口头述职12人次, 打电话的7条.
 
-Any figure of a book can be asked for one value of any column that sorts its rows; the words are
-the lines `by` of `figure_words.txt`.
+Any choice column of a register can filter its figures. The terms are the `by` lines of
+`figure_words.txt`.
 """
 
 from __future__ import annotations
@@ -17,43 +17,43 @@ from daibiao.prose.claims.claim import UNCLEAR, Claim
 from daibiao.prose.claims.scope import Against
 from daibiao.prose.lexicon.vocabulary import KNOWN, THINGS, Names, Role
 from daibiao.reports.fitting.bound import Binding
-from daibiao.reports.fitting.figure_words import APART, SORTS, TOTALS
-from daibiao.reports.fitting.fit import LATELY, Fit
+from daibiao.reports.fitting.figure_words import APART, CHOICE_TERMS, TOTALS
+from daibiao.reports.fitting.fit import RECENT_CONTEXTS, Fit
 
 Words = frozenset[str]
-_SORTING = frozenset(word for values in SORTS.values() for word in values.values())
+_KIND_TERMS = frozenset(word for values in CHOICE_TERMS.values() for word in values.values())
 # 女代表15名，少数民族代表3名 are both of all deputies
 TRAITS = frozenset({"女代表", "男代表"})
-_BY_NAME = frozenset({"nation", "schooling"})
+_TRAIT_COLUMNS = frozenset({"nation", "schooling"})
 _OF_WOMEN = re.compile("[女妇]")
 _OF_THOSE = re.compile("其中|当中|里面")
 _SUCH = re.compile(
     r"(?:这|此|该|上述)一?(?:类|方面)的?[^，。；：\d]{0,6}$"
     r"|(?:[。；\n]|其中)[^，。；：\d]{2,8}(?:方面|类)，[^，。；：\d]{0,10}$"
 )
-_NEAR = 26
+_MAX_LOOKBACK = 26
 _THAT = ("这", "此", "该", "上述")
 _PERSONS = frozenset({"名", "人", "位"})
 _STOP = re.compile("[，。；：、（(,;:]")
 _AMONG_THEM = re.compile("代表(?:当中|之中|中|里)，")  # 镇人大代表中，农民26名
 _AROUND = re.compile("^(?:其中|来自|包括|含|有)+|(?:的|有|为|共|达|是)+$")
-MOST_KNOWN = 2000
+CACHE_SIZE = 2000
 
 
 def kinds_of(claim: Claim) -> Words:
-    """The words of a claim that sort the rows of some book."""
-    return (claim.says | claim.near) & _SORTING
+    """Return the claim's terms that name a value of a choice column."""
+    return (claim.says | claim.near) & _KIND_TERMS
 
 
 def is_of_another_kind(claim: Claim) -> bool:
-    """Whether it names a kind of which nothing was told before: 另举办法律法规培训3场."""
-    told = Words().union(*claim.earlier[:LATELY])
-    kinds = claim.says & (_SORTING | APART)
-    return bool(kinds) and not kinds & told
+    """Whether the claim names a kind not mentioned recently: 另举办法律法规培训3场."""
+    recent = Words().union(*claim.earlier[:RECENT_CONTEXTS])
+    kinds = claim.says & (_KIND_TERMS | APART)
+    return bool(kinds) and not kinds & recent
 
 
-def in_short(text: str, claim: Claim, before: Binding | None) -> Claim:
-    """The claim with a short word for deputies in full: 全镇108名镇人大代表，工人5名."""
+def expand_deputy_category(text: str, claim: Claim, before: Binding | None) -> Claim:
+    """Read a bare category as one of deputies: 全镇108名镇人大代表，工人5名."""
     if "占" in claim.says and not claim.slot.unit.endswith("%"):
         claim = replace(claim, says=claim.says - {"占"})  # 联系户里脱贫户占64户
     if claim.slot.unit not in _PERSONS:
@@ -64,47 +64,49 @@ def in_short(text: str, claim: Claim, before: Binding | None) -> Claim:
         return claim
     words_before = _STOP.split(text[start : claim.slot.start])[-1]
     role, means = KNOWN.get(_AROUND.sub("", words_before) + "代表", (None, ""))
-    if role is not Role.THING or means not in _SORTING:
+    if role is not Role.THING or means not in _KIND_TERMS:
         return claim
     return replace(claim, says=frozenset({means}), left=(), scope=replace(claim.scope, body=""))
 
 
-def tells_a_trait(claim: Claim, names: Names) -> bool:
-    """Whether it names what people are by birth or school, said of all deputies: 少数民族."""
+def has_trait(claim: Claim, names: Names) -> bool:
+    """Whether the claim names an ethnicity or a level of education: 少数民族."""
     meant = (named for name in claim.names for named in names.get(name, ()))
-    return any(named.kind in _BY_NAME for named in meant)
+    return any(named.kind in _TRAIT_COLUMNS for named in meant)
 
 
-def of_all_of_them(text: str, claim: Claim, names: Names) -> Claim:
+def drop_inherited_traits(text: str, claim: Claim, names: Names) -> Claim:
     """The claim without traits named before it: 女同志15名，少数民族代表3名 are of all deputies."""
-    spoken_of = claim.earlier[0] if claim.earlier else Words()
+    context = claim.earlier[0] if claim.earlier else Words()
     comma = text.rfind("，", 0, claim.slot.start) + 1
     is_theirs = _OF_THOSE.match(text, comma) or _OF_WOMEN.search(text, comma, claim.slot.start)
-    if tells_a_trait(claim, names) and not is_theirs:
+    if has_trait(claim, names) and not is_theirs:
         claim = replace(claim, says=claim.says - TRAITS)
-    if not spoken_of & TRAITS or _OF_THOSE.match(text, comma):
+    if not context & TRAITS or _OF_THOSE.match(text, comma):
         return claim
     return replace(claim, earlier=tuple(words for words in claim.earlier if not words & TRAITS))
 
 
-def of_a_kind(claim: Claim, fitting: Callable[[Claim], Iterable[Fit]]) -> list[Fit]:
-    """The figures that fit the words beside those of a kind, narrowed to it."""
+def fits_by_kind(claim: Claim, find_fits: Callable[[Claim], Iterable[Fit]]) -> list[Fit]:
+    """Match the claim without its kinds, then filter the figures by them."""
     kinds = kinds_of(claim)
     if not kinds:
         return []
     plain = replace(claim, says=claim.says - kinds, near=claim.near - kinds)
     if not plain.says:  # 群众反映问题：打电话的7条 says of the whole list what was done
-        subjects = (words - _SORTING - TRAITS for words in claim.earlier)
+        subjects = (words - _KIND_TERMS - TRAITS for words in claim.earlier)
         before = next(filter(None, subjects), Words())
         if not before or UNCLEAR in before:
             return []
         plain = replace(plain, says=before)
-    named = ((fit, of_kinds(fit.code, kinds)) for fit in fitting(plain) or total_of(plain))
+    named = (
+        (fit, filter_by_kinds(fit.code, kinds)) for fit in find_fits(plain) or total_fits(plain)
+    )
     return [Fit(fit.score, code) for fit, code in named if code]
 
 
-def total_of(claim: Claim) -> list[Fit]:
-    """Where only the thing is said, all that there were: 朱茅川代表经手意见14条."""
+def total_fits(claim: Claim) -> list[Fit]:
+    """Return the total for a claim with only a noun: 朱茅川代表经手意见14条."""
     codes = (
         code
         for code, units, things in TOTALS
@@ -113,16 +115,16 @@ def total_of(claim: Claim) -> list[Fit]:
     return [Fit(1, code) for code in codes]
 
 
-@lru_cache(MOST_KNOWN)
-def of_kinds(code: str, kinds: Words) -> str:
-    """The code of that part; empty where the book does not sort its rows so."""
-    base, _, asked = code.partition("@")
+@lru_cache(CACHE_SIZE)
+def filter_by_kinds(code: str, kinds: Words) -> str:
+    """Return the filtered code, or "" if the register has no such filter."""
+    base, _, filters = code.partition("@")
     columns = {column.field: column for column in narrows_by(the_figure(base))}
-    fields = dict(pair.split("=") for pair in asked.split("@") if pair)
+    fields = dict(pair.split("=") for pair in filters.split("@") if pair)
     for kind in kinds:
         choices = [
             (field, value)
-            for field, values in SORTS.items()
+            for field, values in CHOICE_TERMS.items()
             for value, word in values.items()
             if word == kind
             and field in columns
@@ -135,45 +137,45 @@ def of_kinds(code: str, kinds: Words) -> str:
     return part if figure_of(part) else ""
 
 
-def as_the_list_began(code: str, claim: Claim, counted: Sequence[Binding]) -> str:
+def continue_list_figure(code: str, claim: Claim, earlier: Sequence[Binding]) -> str:
     """The figure with which a list began, for its next kind: 婚姻纠纷9起，化解8起；邻里的13起.
 
-    `counted` are the numbers before it in the same sentence or list.
+    `earlier` are the numbers before it in the same sentence or list.
     """
     base, sign, kind = code.partition("@")
-    if not sign or claim.says - _SORTING - THINGS or not counted:
+    if not sign or claim.says - _KIND_TERMS - THINGS or not earlier:
         return code
-    before = (counted[-1].figure or "").partition("@")
-    last = counted[-1].claim
+    before = (earlier[-1].figure or "").partition("@")
+    last = earlier[-1].claim
     is_next = before[2] != kind and before[2].partition("=")[0] == kind.partition("=")[0]
-    if is_next and last is not None and not last.says - _SORTING - THINGS:
+    if is_next and last is not None and not last.says - _KIND_TERMS - THINGS:
         # 化解72起。从类型看，婚姻家庭类15起，宅基地类10起: all of them of those 72
         part = code.replace(base, before[0], 1)
         is_alike = before[0].partition(".")[0] == base.partition(".")[0]
         return part if is_alike and figure_of(part) else code
     if before[0] != base or not before[1] or code.endswith(before[2]):
         return code
-    near = takewhile(lambda other: (other.figure or "").endswith(before[2]), reversed(counted))
+    near = takewhile(lambda other: (other.figure or "").endswith(before[2]), reversed(earlier))
     alike = [other for other in near if other.slot.unit == claim.slot.unit]
     if not alike:
         return code
     first = (alike[-1].figure or "").partition("@")[0]
     part = code.replace(base, first, 1)
-    is_one_book = first.partition(".")[0] == base.partition(".")[0]
-    return part if is_one_book and figure_of(part) else code
+    is_same_register = first.partition(".")[0] == base.partition(".")[0]
+    return part if is_same_register and figure_of(part) else code
 
 
-def of_such(text: str, claim: Claim) -> Claim:
+def resolve_kind_reference(text: str, claim: Claim) -> Claim:
     """The claim with the kind to which 这类 points, the last that was named.
 
     So it is with 其中婚姻家庭方面，全年共化解4起.
     """
-    such = _SUCH.search(text, max(0, claim.slot.start - _NEAR), claim.slot.start)
-    if such is None:
+    reference = _SUCH.search(text, max(0, claim.slot.start - _MAX_LOOKBACK), claim.slot.start)
+    if reference is None:
         return claim
-    kinds = next((words & _SORTING for words in claim.earlier if words & _SORTING), Words())
+    kinds = next((words & _KIND_TERMS for words in claim.earlier if words & _KIND_TERMS), Words())
     if len(kinds) != 1:
-        is_said = such[0].startswith(_THAT)  # 群众盼的就是路。这方面意见19条
-        return replace(claim, left=(*claim.left, such[0][:2])) if is_said else claim
+        is_explicit = reference[0].startswith(_THAT)  # 群众盼的就是路。这方面意见19条
+        return replace(claim, left=(*claim.left, reference[0][:2])) if is_explicit else claim
     scope = replace(claim.scope, against=Against.NOTHING)
     return replace(claim, says=claim.says | kinds, scope=scope)

@@ -1,4 +1,7 @@
-"""The part of a figure that a claim asks for: one home, person, group, village, or some months."""
+"""Filter a figure by the home, person, group, village or months that a claim names.
+
+A name may also decide which figure and which period is meant.
+"""
 
 from __future__ import annotations
 
@@ -14,9 +17,9 @@ from daibiao.prose.lexicon.vocabulary import Named, Names
 from daibiao.reports.fitting.reasons import Evidence, Reason
 from daibiao.reports.naming.town_names import SESSION
 
-ADDED = frozenset({"累计", "合计"})
+SUM_HINTS = frozenset({"累计", "合计"})
 # what happens in the month of a session; a suggestion made there is answered later
-_OF_A_SESSION = (
+_SESSION_PREFIXES = (
     "sessions.",
     "attendance.",
     "subsidies.",
@@ -24,37 +27,34 @@ _OF_A_SESSION = (
     "suggestions.in_",
 )
 # 年初人代会票决7项，已完成6项: one session chooses the projects of the year
-_DECIDED_THERE = "livelihood."
+_PROJECT_PREFIX = "livelihood."
 
 
-def part_of(code: str, claim: Claim, names: Names) -> tuple[str, Evidence | None]:
-    """The code of the part, and why there is none where the figure cannot be narrowed so.
+def apply_filters(code: str, claim: Claim, names: Names) -> tuple[str, Evidence | None]:
+    """Return (filtered code, None), or ("", objection) if the figure cannot be filtered so.
 
-    Of a sum (`a+b`) each figure is narrowed; 甲村、乙村共收集78条 adds up the parts of one figure.
+    Each addend of `a+b` is filtered; 甲村、乙村共收集78条 sums two parts of one figure.
     """
-    if claim.hints & ADDED and len(claim.names) > 1:
-        each = [part_of(code, replace(claim, names=(name,)), names) for name in claim.names]
-        why = next((why for _, why in each if why), None)
+    if claim.hints & SUM_HINTS and len(claim.names) > 1:
+        each = [apply_filters(code, replace(claim, names=(name,)), names) for name in claim.names]
+        objection = next((objection for _, objection in each if objection), None)
         together = "+".join(dict.fromkeys(part for part, _ in each))
-        if not why and "+" not in code and figure_of(together):
+        if not objection and "+" not in code and figure_of(together):
             return together, None
-    parts = [part for figure in code.split("+") for part in _parts_of(figure, claim, names)]
-    why = next((why for _, why in parts if why), None)
-    return "" if why else "+".join(part for part, _ in parts), why
+    parts = [part for figure in code.split("+") for part in _expand_filters(figure, claim, names)]
+    objection = next((objection for _, objection in parts if objection), None)
+    return "" if objection else "+".join(part for part, _ in parts), objection
 
 
-def _parts_of(code: str, claim: Claim, names: Names) -> Iterator[tuple[str, Evidence | None]]:
-    """The codes of each part that a name stands for: 大专以上文化程度 is several words of a column.
-
-    So is each of some months that are no stretch of their own: 九月、十月.
-    """
+def _expand_filters(code: str, claim: Claim, names: Names) -> Iterator[tuple[str, Evidence | None]]:
+    """Yield a filtered code per value of a name (大专以上文化程度) or month (九月、十月)."""
     first, _, last = claim.scope.months.partition("-")
     is_flow = the_figure(code.partition("@")[0]).kind is Kind.FLOW
-    is_odd = claim.scope.time is Time.PART and claim.scope.months not in Stretch.values
-    if last and is_flow and is_odd:
+    is_custom_range = claim.scope.time is Time.PART and claim.scope.months not in Stretch.values
+    if last and is_flow and is_custom_range:
         for month in range(int(first), int(last) + 1):
             alone = replace(claim, scope=replace(claim.scope, months=str(month)))
-            yield from _parts_of(code, alone, names)
+            yield from _expand_filters(code, alone, names)
         return
     for name in claim.names:
         options = names.get(name, ())
@@ -62,39 +62,41 @@ def _parts_of(code: str, claim: Claim, names: Names) -> Iterator[tuple[str, Evid
             each = options[0].value.split(AND)
             by_value = {value: (Named(options[0].kind, value),) for value in each}
             for value in each:
-                asked = tuple(value if other == name else other for other in claim.names)
-                yield from _parts_of(code, replace(claim, names=asked), {**names, **by_value})
+                expanded = tuple(value if other == name else other for other in claim.names)
+                yield from _expand_filters(
+                    code, replace(claim, names=expanded), {**names, **by_value}
+                )
             return
-    yield _part_of(code, claim, names)
+    yield _filter_figure(code, claim, names)
 
 
-def _part_of(code: str, claim: Claim, names: Names) -> tuple[str, Evidence | None]:
+def _filter_figure(code: str, claim: Claim, names: Names) -> tuple[str, Evidence | None]:
     figure = the_figure(code.partition("@")[0])
-    asked = dict(pair.split("=") for pair in code.split("@")[1:])
+    filters = dict(pair.split("=") for pair in code.split("@")[1:])
     if claim.scope.time is Time.PART:
         if TIME not in narrows_by(figure) or claim.scope.months not in Stretch.values:
             return "", Evidence(Reason.CANNOT_NARROW, "这个指标不能只算这一段时间")
-        asked[TIME.field] = claim.scope.months
+        filters[TIME.field] = claim.scope.months
     for name in claim.names:
         options = names.get(name, ())
         if len(options) != len(set(options)):
             return "", Evidence(Reason.CANNOT_NARROW, f"有同名的“{name}”，请选定")
-        if code.startswith(_DECIDED_THERE) and {named.kind for named in options} == {SESSION}:
+        if code.startswith(_PROJECT_PREFIX) and {named.kind for named in options} == {SESSION}:
             continue
-        fields = [*_said_by(figure, options)]
+        fields = [*_filters_for_name(figure, options)]
         if not fields:
             return "", Evidence(Reason.CANNOT_NARROW, f"只说“{name}”的数，这个指标分不出来")
-        if fields[0][0] in asked:
+        if fields[0][0] in filters:
             return "", Evidence(Reason.CANNOT_NARROW, "一个数说了几处，各处的数不一样")
-        asked[fields[0][0]] = fields[0][1]
-    return narrowed(figure.code, asked), None
+        filters[fields[0][0]] = fields[0][1]
+    return narrowed(figure.code, filters), None
 
 
-def _said_by(figure: Figure, options: Iterable[Named]) -> Iterator[tuple[str, str]]:
-    """The columns in which such a name stands, and what they say; a sitting is its month."""
+def _filters_for_name(figure: Figure, options: Iterable[Named]) -> Iterator[tuple[str, str]]:
+    """Yield (column, value) for each meaning of a name; a session filters by its month."""
     columns = narrows_by(figure)
     for option in options:
-        if option.kind == SESSION and TIME in columns and figure.code.startswith(_OF_A_SESSION):
+        if option.kind == SESSION and TIME in columns and figure.code.startswith(_SESSION_PREFIXES):
             yield TIME.field, option.value
         yield from (
             (column.field, option.value)

@@ -1,1 +1,1 @@
-"""Tables for above: `tables.py` finds the figure of a cell, `filling.py` fills the workbook."""
+"""The county's Excel forms: `grid.py` suggests a figure per cell, `workbooks.py` fills them."""

@@ -1,4 +1,4 @@
-"""Tables for above: kept once, their cells bound once, filled for any stretch of time."""
+"""Store a county's form, bind its cells once, and fill it for any period."""
 
 from __future__ import annotations
 
@@ -36,39 +36,39 @@ class NotATable(Refused):
 
 @dataclass(frozen=True)
 class Filled:
-    """A bound cell and what it says in that time; None where the base of a rate is 0."""
+    """A bound cell's value in a period; None if the base of a rate is 0."""
 
     code: str
     number: Number | None
 
 
 def book_of(table: CountyTable) -> bytes:
-    """The workbook as it was brought."""
+    """Return the workbook as uploaded."""
     return content_of(files_of(table)[0])
 
 
-def bound(table: CountyTable) -> dict[Spot, str]:
+def bound_cells(table: CountyTable) -> dict[Spot, str]:
     return {(sheet, place): code for sheet, place, code in table.cells if figure_of(code)}
 
 
 def numbers(table: CountyTable, period: Period) -> dict[Spot, Filled]:
     """Every bound cell, counted in one pass."""
-    cells = bound(table)
+    cells = bound_cells(table)
     towns = Township.objects.filter(pk=table.township_id)
     counted = count(towns, period, [the_figure(code) for code in dict.fromkeys(cells.values())])
     values = {code: result.value for code, result in counted.items()}
     return {
-        spot: Filled(code, value if isinstance(value := values[code], int | Decimal) else None)
-        for spot, code in cells.items()
+        address: Filled(code, value if isinstance(value := values[code], int | Decimal) else None)
+        for address, code in cells.items()
     }
 
 
 def filled(table: CountyTable, period: Period, by: Author) -> bytes:
-    """The workbook with its numbers; who took it is noted. Raises UnreadableFile."""
+    """Return the filled workbook and log the export. Raises UnreadableFile."""
     sheets: dict[str, dict[str, Number | None]] = {}
     for (sheet, place), cell in numbers(table, period).items():
         sheets.setdefault(sheet, {})[place] = cell.number
-    made = fill(book_of(table), sheets)
+    content = fill(book_of(table), sheets)
     change = {"name": table.name, "first": str(period.first), "last": str(period.last)}
     note = Note(
         verb="export",
@@ -78,31 +78,33 @@ def filled(table: CountyTable, period: Period, by: Author) -> bytes:
         change=change,
     )
     note_in_audit(actor=by.user, actor_name=by.name, notes=[note])
-    return made
+    return content
 
 
 @transaction.atomic
 def keep_table(*, township: Township, name: str, data: bytes, by: Author) -> CountyTable:
-    """Keep a workbook, its cells bound where the headings leave no doubt.
+    """Store a workbook and bind the cells whose headings are unambiguous.
 
-    Raises NotATable, UnreadableFile, ValidationError, NotAllowed; then nothing is kept.
+    Raises NotATable, UnreadableFile, ValidationError or NotAllowed.
     """
     by.must_write(township.pk)
     if len(data) > LARGEST:
         raise NotATable("表格超过 5 MB，请删去图片和用不着的工作表后再放。")
-    book = read_bytes(data, name=name)
-    if book.form != "xlsx":
+    workbook = read_bytes(data, name=name)
+    if workbook.form != "xlsx":
         raise NotATable("请用 Excel 或 WPS 打开，另存为 .xlsx 再放，这样样子才能原样留住。")
-    table = CountyTable(township=township, name=name, cells=_suggested(book, township.name))
+    table = CountyTable(
+        township=township, name=name, cells=_suggest_bindings(workbook, township.name)
+    )
     save(row=table, township=township.pk, by=by)
     attach(row=table, township=township.pk, file=Brought(f"{name}.xlsx", data), by=by)
     return table
 
 
-def _suggested(book: Workbook, town: str) -> list[list[str]]:
+def _suggest_bindings(workbook: Workbook, town: str) -> list[list[str]]:
     return [
         [sheet.name, cell.place, cell.suggestion]
-        for sheet in book
+        for sheet in workbook
         if not sheet.hidden
         for row in grid_of(sheet, town)
         for cell in row
@@ -112,10 +114,10 @@ def _suggested(book: Workbook, town: str) -> list[list[str]]:
 
 @transaction.atomic
 def bind_cells(*, table: CountyTable, cells: Mapping[Spot, str], by: Author) -> None:
-    """Let figures stand in cells; an empty code frees a cell. Raises NotATable, NotAllowed."""
+    """Bind cells to figures; an empty code unbinds. Raises NotATable or NotAllowed."""
     if any(code and figure_of(code) is None for code in cells.values()):
         raise NotATable("没有这个指标，没有连上。请从列表里选一个。")
-    known = bound(table) | dict(cells)
+    known = bound_cells(table) | dict(cells)
     table.cells = [[sheet, place, code] for (sheet, place), code in known.items() if code]
     save(row=table, township=table.township_id, by=by)
 
@@ -129,7 +131,7 @@ def rename_table(*, table: CountyTable, name: str, by: Author) -> None:
 
 @transaction.atomic
 def delete_table(*, table: CountyTable, by: Author) -> None:
-    """The workbook goes with it; the log keeps which cell was which figure. Raises NotAllowed."""
+    """Delete the table and its workbook; the log keeps its bindings. Raises NotAllowed."""
     delete(rows=files_of(table), township=table.township_id, by=by, verb="detach")
     delete(rows=[table], township=table.township_id, by=by, verb="delete")
 

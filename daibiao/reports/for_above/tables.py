@@ -1,4 +1,4 @@
-"""Which figure a cell of somebody else's table asks for, by the headings beside and over it."""
+"""Suggest a figure for each cell of a form, from its row and column headings."""
 
 from __future__ import annotations
 
@@ -10,10 +10,10 @@ from typing import Any
 from daibiao.lib.sheets import Sheet
 from daibiao.reports.renewing.tables.headings import asked_by
 
-MOST_ROWS = 150
-MOST_COLUMNS = 40
+MAX_ROWS = 150
+MAX_COLUMNS = 40
 _NOT_COUNTED = re.compile(r"备注|说明|签|日期|合计|小计")
-_ASKS_WORDS = ("：", ":")  # 填报单位：
+_FORM_LABEL_ENDINGS = ("：", ":")  # 填报单位：
 _TOWN = re.compile(r"[\u4e00-\u9fff]{1,6}(?:镇|乡|街道)")
 
 
@@ -29,7 +29,7 @@ class TableCell:
     suggestion: str = ""
 
 
-def letters(column: int) -> str:
+def column_letters(column: int) -> str:
     """The letters of a column: A for 0, AA for 26."""
     label = ""
     column += 1
@@ -44,73 +44,78 @@ def grid_of(sheet: Sheet, town: str = "") -> list[list[TableCell]]:
 
     Nothing is suggested in the line of another town than ours.
     """
-    rows = [list(row[:MOST_COLUMNS]) for row in sheet.rows[:MOST_ROWS]]
+    rows = [list(row[:MAX_COLUMNS]) for row in sheet.rows[:MAX_ROWS]]
     width = max((len(row) for row in rows), default=0)
     rows = [row + [""] * (width - len(row)) for row in rows]
     spans = {(top, left): (bottom, right) for top, left, bottom, right in sheet.merged}
-    hidden = {spot for start, end in spans.items() for spot in _inside(start, end) if spot != start}
-    full = _spread(rows, spans)
+    hidden = {
+        position
+        for start, end in spans.items()
+        for position in _covered_cells(start, end)
+        if position != start
+    }
+    full = _unmerge(rows, spans)
     # a line of one text is a title, and heads no column
     heads: list[list[Any]] = []
-    made: list[list[TableCell]] = []
+    grid: list[list[TableCell]] = []
     for row, line in enumerate(full):
-        made.append([])
+        grid.append([])
         for column, value in enumerate(line):
             if (row, column) not in hidden:
-                asked = _Asked(line[:column], [head[column] for head in heads], town)
+                headings = _CellHeadings(line[:column], [head[column] for head in heads], town)
                 end = spans.get((row, column), (row, column))
-                made[-1].append(_cell(value, (row, column), end, asked))
+                grid[-1].append(_cell(value, (row, column), end, headings))
         if len(set(_words(line))) > 1:
             heads.append(line)
-    return made
+    return grid
 
 
-def _inside(start: tuple[int, int], end: tuple[int, int]) -> Iterator[tuple[int, int]]:
-    for row in range(start[0], min(end[0] + 1, MOST_ROWS)):
-        yield from ((row, column) for column in range(start[1], min(end[1] + 1, MOST_COLUMNS)))
+def _covered_cells(start: tuple[int, int], end: tuple[int, int]) -> Iterator[tuple[int, int]]:
+    for row in range(start[0], min(end[0] + 1, MAX_ROWS)):
+        yield from ((row, column) for column in range(start[1], min(end[1] + 1, MAX_COLUMNS)))
 
 
-def _spread(
+def _unmerge(
     rows: list[list[Any]], spans: Mapping[tuple[int, int], tuple[int, int]]
 ) -> list[list[Any]]:
     """A merged heading stands over every cell that it covers."""
     full = [list(row) for row in rows]
     for start, end in spans.items():
-        for row, column in _inside(start, end):
+        for row, column in _covered_cells(start, end):
             if start[0] < len(rows) and row < len(rows) and column < len(rows[0]):
                 full[row][column] = rows[start[0]][start[1]]
     return full
 
 
-class _Asked:
-    """What the headings of a cell say."""
-
-    def __init__(self, beside: Sequence[Any], above: Sequence[Any], town: str) -> None:
-        self.beside = list(dict.fromkeys(_words(beside)))
-        self.above = list(dict.fromkeys(_words(above)))
+class _CellHeadings:
+    def __init__(self, row_labels: Sequence[Any], column_labels: Sequence[Any], town: str) -> None:
+        self.row_labels = list(dict.fromkeys(_words(row_labels)))
+        self.column_labels = list(dict.fromkeys(_words(column_labels)))
         self.town = town
 
     @property
-    def is_something(self) -> bool:
-        is_form_line = any(label.endswith(_ASKS_WORDS) for label in self.beside)
-        return bool(self.beside or self.above) and not is_form_line
+    def is_bindable(self) -> bool:
+        is_form_line = any(label.endswith(_FORM_LABEL_ENDINGS) for label in self.row_labels)
+        return bool(self.row_labels or self.column_labels) and not is_form_line
 
     @property
     def figure(self) -> str:
-        if any(_TOWN.fullmatch(label) and label != self.town for label in self.beside):
+        if any(_TOWN.fullmatch(label) and label != self.town for label in self.row_labels):
             return ""
-        return suggested(self.beside, self.above, self.town)
+        return suggest_figure(self.row_labels, self.column_labels, self.town)
 
 
-def _cell(value: Any, spot: tuple[int, int], end: tuple[int, int], asked: _Asked) -> TableCell:
-    is_free = (value == "" or _is_number(value)) and asked.is_something
+def _cell(
+    value: Any, position: tuple[int, int], end: tuple[int, int], headings: _CellHeadings
+) -> TableCell:
+    is_free = (value == "" or _is_number(value)) and headings.is_bindable
     return TableCell(
-        place=f"{letters(spot[1])}{spot[0] + 1}",
+        place=f"{column_letters(position[1])}{position[0] + 1}",
         text=f"{value:g}" if isinstance(value, float) else " ".join(str(value).split()),
-        wide=end[1] - spot[1] + 1,
-        high=end[0] - spot[0] + 1,
+        wide=end[1] - position[1] + 1,
+        high=end[0] - position[0] + 1,
         is_free=is_free,
-        suggestion=asked.figure if is_free else "",
+        suggestion=headings.figure if is_free else "",
     )
 
 
@@ -122,9 +127,9 @@ def _words(cells: Any) -> Iterator[str]:
     return (cell.strip() for cell in cells if isinstance(cell, str) and cell.strip())
 
 
-def suggested(beside: Sequence[str], above: Sequence[str], town: str = "") -> str:
-    """The figure that all headings ask for together."""
-    labels = [label for label in (*beside[-3:], *above[-3:]) if label != town]
-    if not beside or any(_NOT_COUNTED.search(label) for label in labels):
+def suggest_figure(row_labels: Sequence[str], column_labels: Sequence[str], town: str = "") -> str:
+    """Return the code that all headings describe together, or ""."""
+    labels = [label for label in (*row_labels[-3:], *column_labels[-3:]) if label != town]
+    if not row_labels or any(_NOT_COUNTED.search(label) for label in labels):
         return ""
     return asked_by(labels)[0]

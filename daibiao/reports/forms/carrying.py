@@ -5,8 +5,8 @@ from __future__ import annotations
 from dataclasses import replace
 from itertools import chain
 
-from daibiao.reports.drafts.draft import BODY, MARKS, Draft, Paragraph, joined
-from daibiao.reports.drafts.earlier import Earlier
+from daibiao.reports.drafts.draft import BODY, MARKS, Draft, Paragraph, merge_text
+from daibiao.reports.drafts.earlier import EarlierReport
 from daibiao.reports.drafts.splitting import Pieces, chips_of, plain_text, split_sentences
 from daibiao.reports.facts.store import Facts
 from daibiao.reports.forms.composing import (
@@ -23,7 +23,9 @@ from daibiao.reports.sentences.paragraphs import OWN, new_recipe, slotted_senten
 from daibiao.reports.sentences.rendering import Renderer
 
 
-def carried_over(earlier: Earlier, renewed: Draft, facts: Facts, form: ReportForm | None) -> Draft:
+def carry_over(
+    earlier: EarlierReport, renewed: Draft, facts: Facts, form: ReportForm | None
+) -> Draft:
     """Return `renewed` with what was written from the records written anew.
 
     `renewed` is `earlier` with new years and numbers. The clerk's own sentences are taken from it;
@@ -33,13 +35,16 @@ def carried_over(earlier: Earlier, renewed: Draft, facts: Facts, form: ReportFor
     places = [n for n, paragraph in enumerate(renewed.paragraphs) if paragraph.kind != "bar"]
     if len(old) != len(places):
         return renewed
-    then = Facts(replace(facts.scope, period=earlier.period))
-    paragraphs, fixed = list(renewed.paragraphs), _fixed_lines(form, then, facts) if form else {}
+    old_facts = Facts(replace(facts.scope, period=earlier.period))
+    paragraphs, fixed = (
+        list(renewed.paragraphs),
+        _fixed_lines(form, old_facts, facts) if form else {},
+    )
     for before, index in zip(old, places, strict=True):
         words = heading_words(before)
         if before.recipe is None and words in fixed:
             paragraphs[index] = Paragraph(
-                before.kind, joined((before.text.removesuffix(words), *fixed[words]))
+                before.kind, merge_text((before.text.removesuffix(words), *fixed[words]))
             )
         else:
             paragraphs[index] = _carry(before, paragraphs[index], facts)
@@ -49,7 +54,7 @@ def carried_over(earlier: Earlier, renewed: Draft, facts: Facts, form: ReportFor
     if form is None or not follows_outline(draft, form):
         return draft
     # What she could have had then and left out stays out; proposals are made anew each time.
-    left_out = subjects_in(compose_paper(form, then)) - subjects_in(earlier.draft)
+    left_out = subjects_in(compose_paper(form, old_facts)) - subjects_in(earlier.draft)
     keys = [key for key in form.subjects if key not in left_out or subjects()[key].proposal]
     return with_subjects(draft, form, keys, facts)
 
@@ -67,7 +72,7 @@ def _carry(before: Paragraph, renewed: Paragraph, facts: Facts) -> Paragraph:
         return renewed
     own = _own_sentences(before, renewed)
     if before.recipe is None:
-        return replace(renewed, pieces=joined(chain(*own)))
+        return replace(renewed, pieces=merge_text(chain(*own)))
     choices = before.recipe.model_dump(include={"length", "wording", "has_lead"})
     fresh = write_paragraph(
         new_recipe(before.recipe.subjects).changed(**choices), facts, before.kind
@@ -79,8 +84,8 @@ def _carry(before: Paragraph, renewed: Paragraph, facts: Facts) -> Paragraph:
     if not fresh.pieces and len(own) <= bool(before.level):
         return fresh
     if before.level and own:
-        own[0] = joined(MARKS.sub("", p) if isinstance(p, str) else p for p in own[0])
-    return replace(fresh, pieces=joined(chain(*own[:leading], fresh.pieces, *own[leading:])))
+        own[0] = merge_text(MARKS.sub("", p) if isinstance(p, str) else p for p in own[0])
+    return replace(fresh, pieces=merge_text(chain(*own[:leading], fresh.pieces, *own[leading:])))
 
 
 def _own_sentences(before: Paragraph, renewed: Paragraph) -> list[Pieces]:

@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 
-from daibiao.reports.drafts.draft import BODY, Draft, Paragraph, joined
+from daibiao.reports.drafts.draft import BODY, Draft, Paragraph, merge_text
 from daibiao.reports.drafts.recipe import Length
 from daibiao.reports.facts.store import Facts
 from daibiao.reports.forms.form import OutlineLine, ReportForm
-from daibiao.reports.forms.headings import FIRST_LABELS, heading_words, renumbered
+from daibiao.reports.forms.headings import FIRST_LABELS, heading_words, renumber_headings
 from daibiao.reports.sentences.catalogue import figures_in, subjects
 from daibiao.reports.sentences.paragraphs import new_recipe, write_paragraph
 from daibiao.reports.sentences.rendering import Renderer
@@ -21,7 +21,7 @@ def compose_paper(
     """Return the paper as the records give it. What they know nothing of is left out."""
     fixed = figures_in(line.text for line in form.lines)
     facts.count_figures(fixed.union(*(subjects()[key].figures for key in form.subjects)))
-    return renumbered(_paragraphs(form, facts, length, photo))
+    return renumber_headings(_paragraphs(form, facts, length, photo))
 
 
 def _paragraphs(
@@ -42,14 +42,18 @@ def _paragraphs(
 
 
 def _write_line(line: OutlineLine, facts: Facts, length: Length) -> Paragraph:
-    fixed = joined((FIRST_LABELS.get(line.kind, ""), *Renderer(facts).render(line.text)))
+    fixed = merge_text((FIRST_LABELS.get(line.kind, ""), *Renderer(facts).render(line.text)))
     if not line.subjects:
         return Paragraph(line.kind, fixed)
     recipe = new_recipe(
         line.subjects, Length(length + (line.longer or facts.scope.is_several_years))
     )
     written = write_paragraph(recipe, facts, line.kind)
-    return replace(written, pieces=joined((*fixed, *written.pieces))) if written.pieces else written
+    return (
+        replace(written, pieces=merge_text((*fixed, *written.pieces)))
+        if written.pieces
+        else written
+    )
 
 
 def subjects_in(draft: Draft) -> set[str]:
@@ -78,7 +82,7 @@ def with_subjects(draft: Draft, form: ReportForm, keys: Collection[str], facts: 
         elif is_needed or (own - present) & set(keys):
             paragraphs.insert(at, fresh)
             depth = (fresh.level or len(FIRST_LABELS) + 1) - 1
-    return renumbered(paragraphs) if len(paragraphs) > len(draft.paragraphs) else draft
+    return renumber_headings(paragraphs) if len(paragraphs) > len(draft.paragraphs) else draft
 
 
 def _find(fresh: Paragraph, paragraphs: Sequence[Paragraph]) -> int | None:

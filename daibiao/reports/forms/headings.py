@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
 from daibiao.lib.numerals import in_chinese
-from daibiao.reports.drafts.draft import Draft, Paragraph, joined
+from daibiao.reports.drafts.draft import Draft, Paragraph, merge_text
 
 CLOSING = "closing"
 FIRST_LABELS = {"heading1": "一、", "heading2": "（一）"}
@@ -18,7 +18,7 @@ def heading_words(paragraph: Paragraph) -> str:
     return _LABEL.sub("", paragraph.text)
 
 
-def renumbered(paragraphs: Iterable[Paragraph]) -> Draft:
+def renumber_headings(paragraphs: Iterable[Paragraph]) -> Draft:
     """Return the draft with its 一、 and （一） counted through; other labels stay."""
     return Draft(tuple(_renumber(paragraphs)))
 
@@ -34,7 +34,7 @@ def _renumber(paragraphs: Iterable[Paragraph]) -> Iterator[Paragraph]:
         if kind in counts and isinstance(first, str) and _LABEL.match(first):
             counts[kind] += 1
             first = _LABEL.sub(FIRST_LABELS[kind].replace("一", in_chinese(counts[kind])), first)
-        yield replace(paragraph, pieces=joined((first, *rest)))
+        yield replace(paragraph, pieces=merge_text((first, *rest)))
 
 
 def without_paragraph(draft: Draft, index: int) -> Draft:
@@ -47,7 +47,7 @@ def without_paragraph(draft: Draft, index: int) -> Draft:
     while depth and start and _is_bare_heading(paragraphs[start - 1], depth):
         start -= 1
     left = draft.spliced(start, index + 1, ())
-    return renumbered(left.paragraphs) if paragraphs[start].level else left
+    return renumber_headings(left.paragraphs) if paragraphs[start].level else left
 
 
 def _is_bare_heading(paragraph: Paragraph, depth: int) -> bool:

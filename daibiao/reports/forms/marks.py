@@ -9,7 +9,7 @@ from itertools import chain
 
 from rapidfuzz import fuzz
 
-from daibiao.reports.drafts.draft import Draft, Paragraph, Piece, joined
+from daibiao.reports.drafts.draft import Draft, Paragraph, Piece, merge_text
 from daibiao.reports.drafts.splitting import Pieces, plain_text, split_sentences
 from daibiao.reports.forms.sections import OUTLOOK, fault_paragraphs, is_prose
 from daibiao.reports.renewing.last_years import MARK
@@ -27,7 +27,7 @@ def marked_sentence(sentence: Pieces) -> Pieces:
 
 
 def unmarked(pieces: Iterable[Piece]) -> Pieces:
-    return joined(p.replace(MARK, "") if isinstance(p, str) else p for p in pieces)
+    return merge_text(p.replace(MARK, "") if isinstance(p, str) else p for p in pieces)
 
 
 def with_shortcomings_marked(draft: Draft) -> Draft:
@@ -35,7 +35,9 @@ def with_shortcomings_marked(draft: Draft) -> Draft:
     faults = set(fault_paragraphs(draft))
     return Draft(
         tuple(
-            replace(p, pieces=joined(_marked_faults(p))) if n in faults and p.recipe is None else p
+            replace(p, pieces=merge_text(_marked_faults(p)))
+            if n in faults and p.recipe is None
+            else p
             for n, p in enumerate(draft.paragraphs)
         )
     )
@@ -64,7 +66,7 @@ def with_edits_unmarked(draft: Draft, before: Draft) -> Draft:
 
     def checked(paragraph: Paragraph) -> Paragraph:
         sentences = (unmarked(s) if is_edited(s) else s for s in split_sentences(paragraph.pieces))
-        return replace(paragraph, pieces=joined(chain(*sentences)))
+        return replace(paragraph, pieces=merge_text(chain(*sentences)))
 
     paragraphs = (checked(p) if is_prose(p) and marked else p for p in draft.paragraphs)
     return Draft(tuple(paragraph for paragraph in paragraphs if paragraph.pieces))

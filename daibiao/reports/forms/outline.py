@@ -13,7 +13,7 @@ from dataclasses import dataclass, replace
 from itertools import chain
 
 from daibiao.figures.narrowing import figure_of
-from daibiao.reports.drafts.draft import BODY, MARKS, Draft, Inset, Paragraph, Piece, joined
+from daibiao.reports.drafts.draft import BODY, MARKS, Draft, Inset, Paragraph, Piece, merge_text
 from daibiao.reports.drafts.recipe import Length
 from daibiao.reports.drafts.splitting import Pieces, chips_of, plain_text, split_sentences
 from daibiao.reports.facts.store import Facts
@@ -154,7 +154,7 @@ def _replaced(paragraph: Paragraph, keys: tuple[str, ...], facts: Facts) -> Para
         else label
     )
     pieces = chain(lead, *sentences[:first], fresh.pieces, *rest)
-    return Paragraph(paragraph.kind if lead or first else BODY, joined(pieces), fresh.recipe)
+    return Paragraph(paragraph.kind if lead or first else BODY, merge_text(pieces), fresh.recipe)
 
 
 def _split_label(paragraph: Paragraph, *, is_fault: bool) -> tuple[Pieces, list[Pieces]]:
@@ -205,4 +205,4 @@ def without_last_year(draft: Draft, index: int) -> Paragraph:
     left = [s for s, old in zip(sentences, _of_last_year(sentences), strict=True) if not old]
     if label and paragraph.level != 1 and left == sentences[:1] != sentences:
         left = []  # a run-in heading would go on claiming what was cut
-    return replace(kept_as_it_is(paragraph), pieces=joined(chain(label, *left)) if left else ())
+    return replace(kept_as_it_is(paragraph), pieces=merge_text(chain(label, *left)) if left else ())

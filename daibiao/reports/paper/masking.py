@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
 from daibiao.prose.quantities.slots import find_slots
-from daibiao.reports.drafts.draft import Chip, Draft, Inset, Paragraph, read_line, words
+from daibiao.reports.drafts.draft import Chip, Draft, Inset, Paragraph, piece_text, read_line
 from daibiao.reports.facts.store import names_person
 from daibiao.reports.renewing.edits import Edit, apply
 
@@ -38,7 +38,7 @@ def _masked(paragraph: Paragraph, names: re.Pattern[str] | None) -> Paragraph:
 def _chips(paragraph: Paragraph) -> Iterator[Edit]:
     at = 0
     for piece in paragraph.pieces:
-        start, at = at, at + len(words(piece))
+        start, at = at, at + len(piece_text(piece))
         if isinstance(piece, Chip) and (piece.is_number or names_person(piece.code)):
             yield Edit(start=start, end=at, text=MASK)
         elif isinstance(piece, Inset) and piece.key:

@@ -12,7 +12,16 @@ from daibiao.documents.outline import heading
 from daibiao.documents.paper import Block, Kind, Line, Paper, Picture, Run, cells_of, cut
 from daibiao.documents.turning import turned_where_needed
 from daibiao.documents.widths import by_content
-from daibiao.reports.drafts.draft import BODY, MARKS, ROWS, Chip, Draft, Inset, Paragraph, words
+from daibiao.reports.drafts.draft import (
+    BODY,
+    MARKS,
+    ROWS,
+    Chip,
+    Draft,
+    Inset,
+    Paragraph,
+    piece_text,
+)
 from daibiao.reports.paper.dress import Dress
 from daibiao.reports.paper.noting import (
     NO_PICTURES,
@@ -55,7 +64,7 @@ def _line(
 ) -> Line:
     runs: list[Run] = []
     for piece in paragraph.pieces:
-        start, at = at, at + len(words(piece))
+        start, at = at, at + len(piece_text(piece))
         if isinstance(piece, Chip):
             runs.append(Run(piece.text, piece.code))
         elif isinstance(piece, Inset):

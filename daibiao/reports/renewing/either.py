@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from daibiao.reports.binding.all_done import WHY
+from daibiao.reports.binding.all_done import NOT_VERIFIABLE
 from daibiao.reports.fitting.bound import Binding
 from daibiao.reports.values import Values, plain
 
@@ -11,7 +11,7 @@ def one_of_two(binding: Binding, values: Values) -> str:
     """Why the number is asked about; empty where it is not."""
     counted, other = values.get(binding.figure or ""), values.get(binding.either)
     if counted is None or other is None:
-        return WHY.message if counted and binding.is_all_done else ""
+        return NOT_VERIFIABLE.message if counted and binding.is_all_done else ""
     if counted.value == other.value:
         return ""
     both = "，".join(

@@ -16,7 +16,7 @@ from typing import NamedTuple
 from daibiao.figures.against import AGAINST
 from daibiao.prose.lexicon.vocabulary import THINGS
 from daibiao.reports.fitting.bound import Binding
-from daibiao.reports.fitting.hanging import sentence_of
+from daibiao.reports.fitting.hanging import sentence_boundary
 from daibiao.reports.values import FigureValue, Values, factor_of, words_of
 
 # times
@@ -95,8 +95,8 @@ def _is_reckoned(binding: Binding) -> bool:
 
 def _way(text: str, pair: Pair) -> tuple[int, bool]:
     """Its sentence, and whether it grew: what narrowed one number there narrowed the others."""
-    return sentence_of(text, pair.binding.slot), pair.now > pair.was
+    return sentence_boundary(text, pair.binding.slot), pair.now > pair.was
 
 
 def _book(text: str, binding: Binding) -> tuple[int, str]:
-    return sentence_of(text, binding.slot), (binding.figure or "").partition(".")[0]
+    return sentence_boundary(text, binding.slot), (binding.figure or "").partition(".")[0]

@@ -8,7 +8,7 @@ from collections.abc import Iterator, Sequence
 from daibiao.prose.document import parse
 from daibiao.prose.quantities.slots import Slot
 from daibiao.reports.binding.bind import bind
-from daibiao.reports.binding.comparisons import not_comparable, said_last_year
+from daibiao.reports.binding.comparisons import comparison_problem, past_report_value
 from daibiao.reports.fitting.bound import Binding
 from daibiao.reports.fitting.reasons import Evidence, Reason
 from daibiao.reports.renewing.doubted import doubted
@@ -61,7 +61,7 @@ def _lacking_a_part(bindings: Sequence[Binding], wanted: Wanted) -> dict[int, st
 def number_edit(binding: Binding, wanted: Wanted) -> Edit:
     """The number as it is counted now, or the old one marked, with the reason."""
     slot = binding.slot
-    if last_years_text := said_last_year(binding, wanted.values):
+    if last_years_text := past_report_value(binding, wanted.values):
         return Edit(start=slot.start, end=slot.end, text=last_years_text)
     counted, held = wanted.values.get(binding.figure or ""), why_held(binding, wanted)
     words = words_of(slot, counted, binding.per) if counted and not held else None
@@ -77,7 +77,7 @@ def why_held(binding: Binding, wanted: Wanted) -> str:
     """Why the value of its figure is not written; empty where it is."""
     counted = wanted.values.get(binding.figure or "")
     held = (
-        not_comparable(binding, wanted.values)
+        comparison_problem(binding, wanted.values)
         or _of_several_sessions(binding.slot, counted, wanted)
         or one_of_two(binding, wanted.values)
         or of_an_empty_book(counted, wanted.values)

@@ -8,7 +8,7 @@ from dataclasses import replace
 
 from daibiao.lib.numerals import to_number
 from daibiao.reports.fitting.bound import Binding
-from daibiao.reports.fitting.figure_words import fit_of
+from daibiao.reports.fitting.figure_words import unit_score
 
 _AGAIN = re.compile(
     r"(?:这|该|上述|以上|前述)的?(?P<at>(?P<number>\d{1,6}|[两二三四五六七八九十百]{1,5})"
@@ -32,4 +32,6 @@ def said_again(text: str, bindings: Sequence[Binding]) -> Iterator[Binding]:
 
 def _is_repeated(binding: Binding, again: re.Match[str]) -> bool:
     slot = binding.slot
-    return slot.value == to_number(again["number"]) and bool(fit_of(again["unit"], (slot.unit,)))
+    return slot.value == to_number(again["number"]) and bool(
+        unit_score(again["unit"], (slot.unit,))
+    )

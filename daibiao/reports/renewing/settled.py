@@ -13,7 +13,7 @@ from dataclasses import dataclass, replace
 from daibiao.figures.narrowing import AS
 from daibiao.prose.quantities.blanks import NameBlank
 from daibiao.prose.quantities.slots import Slot
-from daibiao.reports.binding.all_done import WHY as WHY_NOT_ALL
+from daibiao.reports.binding.all_done import NOT_VERIFIABLE as WHY_NOT_ALL
 from daibiao.reports.fitting.bound import Binding
 from daibiao.reports.fitting.reasons import Evidence, Reason
 from daibiao.reports.renewing.edits import UNCHECKED, Edit

@@ -7,7 +7,16 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 
 from daibiao.documents.outline import heading
-from daibiao.reports.drafts.draft import Chip, Draft, Inset, Paragraph, Piece, chip, joined, words
+from daibiao.reports.drafts.draft import (
+    Chip,
+    Draft,
+    Inset,
+    Paragraph,
+    Piece,
+    chip,
+    merge_text,
+    piece_text,
+)
 from daibiao.reports.revisions.comparing import Change
 from daibiao.reports.revisions.diffing import Edit, edits_between
 
@@ -51,7 +60,7 @@ class Revision:
         for start, piece in sorted(self.links, key=lambda link: (link[0], len(link[1].text))):
             pieces += [text[at:start], piece]
             at = max(at, start + len(piece.text))
-        linked = joined([*pieces, text[at:]])
+        linked = merge_text([*pieces, text[at:]])
         if self.old:
             return replace(self.old, pieces=linked)
         return Paragraph("row" if "\t" in text else heading(text)[0].value, linked)
@@ -100,7 +109,7 @@ def _is_number(fact: _Fact) -> bool:
 def _facts(paragraph: Paragraph) -> Iterator[_Fact]:
     text, end = paragraph.text, 0
     for piece in paragraph.pieces:
-        start, end = end, end + len(words(piece))
+        start, end = end, end + len(piece_text(piece))
         if not isinstance(piece, str):
             yield _Fact(
                 piece, start, text[max(0, start - CONTEXT) : start], text[end : end + CONTEXT]

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from itertools import chain
 
-from daibiao.reports.drafts.draft import BODY, RECORD_PREFIX, Paragraph, joined
+from daibiao.reports.drafts.draft import BODY, RECORD_PREFIX, Paragraph, merge_text
 from daibiao.reports.drafts.recipe import Length, Recipe
 from daibiao.reports.drafts.splitting import Pieces, fingerprint, split_sentences
 from daibiao.reports.facts.store import Facts
@@ -58,7 +58,9 @@ def rewrite_paragraph(paragraph: Paragraph, recipe: Recipe, facts: Facts) -> Par
     written = {slot: fingerprint(pieces) for slot, pieces in new.items()} | overruled
     sentences = [*(_closed(pieces) for _, pieces in merged[:-1]), *(p for _, p in merged[-1:])]
     return Paragraph(
-        paragraph.kind, joined(chain(*sentences)), recipe.changed(written=tuple(written.items()))
+        paragraph.kind,
+        merge_text(chain(*sentences)),
+        recipe.changed(written=tuple(written.items())),
     )
 
 

@@ -12,7 +12,7 @@ from typing import Any, ClassVar
 from daibiao.figures.narrowing import narrowed, narrows_by, the_figure
 from daibiao.figures.rounding import scale_amount
 from daibiao.figures.share import share_code
-from daibiao.reports.drafts.draft import Chip, Piece, chip, joined
+from daibiao.reports.drafts.draft import Chip, Piece, chip, merge_text
 from daibiao.reports.drafts.recipe import Length
 from daibiao.reports.drafts.splitting import Pieces
 from daibiao.reports.facts.citations import COUNT, Citation
@@ -46,11 +46,11 @@ class Renderer:
 
     def render(self, pattern: str) -> Pieces:
         """Return the filled pattern; nothing if a required fact is not known."""
-        filled = joined(self._fill(parse(pattern)) or ())
+        filled = merge_text(self._fill(parse(pattern)) or ())
         tidy = [_DOUBLED_STOPS.sub("", p) if isinstance(p, str) else p for p in filled]
         if tidy and isinstance(tidy[0], str):
             tidy[0] = tidy[0].lstrip("，、；")
-        return joined(tidy)
+        return merge_text(tidy)
 
     def _fill(self, node: Node) -> Filled:
         if isinstance(node, Placeholder):

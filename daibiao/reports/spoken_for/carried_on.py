@@ -5,7 +5,7 @@ from __future__ import annotations
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.prose.lexicon.vocabulary import THINGS
 from daibiao.reports.fitting.bound import Binding
-from daibiao.reports.fitting.hanging import ALL_TOLD, OF_THAT
+from daibiao.reports.fitting.hanging import OF_THAT, TOTAL_HINTS
 from daibiao.reports.fitting.reasons import Evidence, Reason
 from daibiao.reports.spoken_for.placed import NumberInPlace
 
@@ -16,7 +16,7 @@ _NAME = lazy_re("“([^“”]{2,12})”[^，；“”]{0,4}$")
 _WHERE = lazy_re(
     "[在到对为向给]([^，；、\\d]{2,12}?)(?:安排|组织|开展|举办|召开|进行|举行)[^，；\\d]*$"
 )
-_OF_ALL = ALL_TOLD - {"今年"}
+_OF_ALL = TOTAL_HINTS - {"今年"}
 _NEXT_ITEM = lazy_re("[^，；、]{0,4}[、和及][^，；、]{2,8}")
 _THE_RULE = lazy_re("[^，；]*的(?:[\u4e00-\u9fff]{2})?(?:要求|规定|目标|任务|标准)")
 
@@ -63,7 +63,7 @@ def of_a_rule(place: NumberInPlace) -> Binding | None:
 def behind_a_doubt(place: NumberInPlace) -> Binding | None:
     """Open what became of those that are open: 院坝会10场，收集意见30条，解决问题20个."""
     before, claim = place.previous, place.binding.claim
-    if not (before and claim) or claim.hints & ALL_TOLD or claim.names:
+    if not (before and claim) or claim.hints & TOTAL_HINTS or claim.names:
         return None
     if before.reason is not Reason.OF_THAT and not _has_a_name(place, before):
         return None

@@ -9,9 +9,9 @@ from itertools import takewhile
 from daibiao.prose.lexicon.vocabulary import KNOWN
 from daibiao.prose.quantities.slots import Slot
 from daibiao.reports.fitting.bound import Binding
-from daibiao.reports.fitting.figure_words import SORTS
+from daibiao.reports.fitting.figure_words import CHOICE_TERMS
 from daibiao.reports.fitting.hanging import OF_A_PART
-from daibiao.reports.fitting.of_a_kind import of_kinds
+from daibiao.reports.fitting.of_a_kind import filter_by_kinds
 from daibiao.reports.fitting.reasons import Evidence, Reason
 from daibiao.reports.spoken_for.of_deputies import ALL_DEPUTIES
 from daibiao.reports.spoken_for.placed import NumberInPlace
@@ -30,7 +30,7 @@ PARTS = frozenset(
 _DEPUTIES_TAKE_PART = re.compile(
     r"代表(?:[^，；\d]{0,8}参[与加][^；\d全]*|[^；\d]{0,20}会同[^；全]*)$"
 )
-TOPICS = frozenset(word for field in ("topic", "kind") for word in SORTS[field].values())
+TOPICS = frozenset(word for field in ("topic", "kind") for word in CHOICE_TERMS[field].values())
 _DONE_BY_DEPUTIES = frozenset(
     {
         "reception",
@@ -118,7 +118,7 @@ def of_the_topic(place: NumberInPlace) -> Binding | None:
         return None
     spoken_of = frozenset[str]().union(*claim.earlier[len(claims) - 1 : len(claims)]) & TOPICS
     kinds = frozenset(kind for kind in spoken_of if _is_said(kind, place.lead))
-    part = of_kinds(code, kinds) if kinds else ""
+    part = filter_by_kinds(code, kinds) if kinds else ""
     asked = place.opened(
         Evidence(
             Reason.NARROWED_EARLIER,

@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from daibiao.prose.claims.scope import Time
 from daibiao.reports.fitting.bound import Binding
-from daibiao.reports.fitting.hanging import ALL_TOLD
+from daibiao.reports.fitting.hanging import TOTAL_HINTS
 from daibiao.reports.fitting.reasons import Evidence, Reason
 from daibiao.reports.spoken_for.placed import NumberInPlace
 
@@ -41,7 +41,7 @@ def at_a_reception(place: NumberInPlace) -> Binding | None:
     if base == _RECEIVERS or (is_part and base == _DAYS):
         return _asked(binding, AT_RECEPTION, OPINIONS)
     hints = binding.claim.hints if binding.claim else frozenset[str]()
-    is_whole = "@" in code or bool(hints & ALL_TOLD)
+    is_whole = "@" in code or bool(hints & TOTAL_HINTS)
     is_of_them = not _YEAR.search(clause) or _ON_THE_SPOT.search(last_words)
     is_there = _DAY.search(clause) or (base == _VISITORS and is_of_them)
     if is_whole or not is_there:

@@ -10,7 +10,7 @@ from daibiao.prose.claims.claim import Claim
 from daibiao.prose.claims.scope import Against
 from daibiao.prose.lexicon.vocabulary import THINGS
 from daibiao.reports.fitting.bound import Binding
-from daibiao.reports.fitting.hanging import ALL_TOLD, sentence_of
+from daibiao.reports.fitting.hanging import TOTAL_HINTS, sentence_boundary
 from daibiao.reports.fitting.reasons import Evidence, Reason
 from daibiao.reports.spoken_for.placed import NumberInPlace
 from daibiao.supervision.kinds.inspections import TOURS, InspectionKind
@@ -66,7 +66,7 @@ def raised_there(place: NumberInPlace) -> Binding | None:
     binding = place.binding
     if not (binding.figure or "").startswith(_RAISED) or "@" in (binding.figure or ""):
         return None
-    is_by_people, begun = False, sentence_of(place.text, binding.slot)
+    is_by_people, begun = False, sentence_boundary(place.text, binding.slot)
     for other in _before(place):
         figure, claim = other.figure or "", other.claim
         if figure.startswith(_OCCASIONS) and figure != _AT_INSPECTIONS:
@@ -104,7 +104,7 @@ def _is_put_forward(binding: Binding, occasion: str) -> bool:
 
 
 def _is_of_all(claim: Claim | None) -> bool:
-    return claim is None or bool(claim.hints & ALL_TOLD) or _LISTED in claim.content
+    return claim is None or bool(claim.hints & TOTAL_HINTS) or _LISTED in claim.content
 
 
 def _open(binding: Binding, figure: str) -> Binding:
@@ -124,7 +124,7 @@ def _before(place: NumberInPlace) -> Iterator[Binding]:
     """
     last = place.binding
     for binding in reversed(place.counted):
-        is_new = binding.slot.start < sentence_of(place.text, last.slot)
+        is_new = binding.slot.start < sentence_boundary(place.text, last.slot)
         between = place.text[binding.slot.end : last.slot.start]
         is_row = between.count("\n") == 1 and "。" not in between and not _is_gathered(last)
         if is_new and not is_row and ("\n" in between or _says_it(last)):

@@ -9,7 +9,7 @@ from daibiao.figures.narrowing import narrowed, only_of
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.prose.document import MAX_LOOKBACK
 from daibiao.reports.fitting.bound import Binding
-from daibiao.reports.fitting.hanging import sentence_of
+from daibiao.reports.fitting.hanging import sentence_boundary
 
 _OF_ALL_COURSES = lazy_re(
     r"training\.(?:sessions|attendances(?:_deputies)?|materials)(?!.*@category)(?:@[^+]*)?"
@@ -27,7 +27,7 @@ def on_duties(text: str, bindings: Iterable[Binding]) -> Iterator[Binding]:
         if not _OF_ALL_COURSES.fullmatch(binding.figure or ""):
             yield binding
             continue
-        slot, sentence = binding.slot, sentence_of(text, binding.slot)
+        slot, sentence = binding.slot, sentence_boundary(text, binding.slot)
         before = _CLAUSE.split(text[max(sentence + 1, slot.start - MAX_LOOKBACK) : slot.start])[-1]
         behind = _CLAUSE.split(text[slot.end : slot.end + 12])[0]
         if _ON_DUTIES.search(before + behind):

@@ -13,7 +13,7 @@ from daibiao.reports.drafts.draft import (
     Draft,
     Paragraph,
     chip,
-    joined,
+    merge_text,
     read_line,
 )
 from daibiao.reports.drafts.stored import NoDraft, as_stored, from_lines, from_page, from_stored
@@ -31,7 +31,7 @@ CHIPS = st.builds(
     st.sampled_from(["14", "2.5", "东坡村、上河村", "0"]),
     st.sampled_from(["", "万", "亿"]),
 )
-PIECES = st.lists(WORDS | CHIPS, min_size=1, max_size=6).map(joined)
+PIECES = st.lists(WORDS | CHIPS, min_size=1, max_size=6).map(merge_text)
 PARAGRAPHS = st.builds(Paragraph, st.sampled_from(sorted(KINDS)), PIECES)
 DRAFTS = st.lists(PARAGRAPHS, max_size=5).map(lambda made: Draft(tuple(made)))
 

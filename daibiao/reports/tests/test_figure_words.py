@@ -6,7 +6,7 @@ from daibiao.figures.catalogue import BY_CODE, FIGURES
 from daibiao.figures.narrowing import figure_of
 from daibiao.prose.words import families
 from daibiao.reports.binding.clause_patterns import clause_patterns
-from daibiao.reports.fitting.figure_words import BESIDE, WORDINGS
+from daibiao.reports.fitting.figure_words import RELATED_FIGURES, WORDINGS
 
 # By subject. A past report that speaks of one of these keeps its blank open.
 WITHOUT_WORDS = {
@@ -32,8 +32,10 @@ def test_every_figure_has_words_or_stands_in_the_list_of_those_without() -> None
 
 def test_every_line_names_a_figure_and_what_is_offered_is_another() -> None:
     assert [wording.code for wording in WORDINGS if figure_of(wording.code) is None] == []
-    assert [code for code, others in BESIDE.items() if code not in BY_CODE or code in others] == []
-    assert {code for others in BESIDE.values() for code in others} <= BY_CODE.keys()
+    assert [
+        code for code, others in RELATED_FIGURES.items() if code not in BY_CODE or code in others
+    ] == []
+    assert {code for others in RELATED_FIGURES.values() for code in others} <= BY_CODE.keys()
 
 
 def test_the_figures_own_measure_word_fits() -> None:

@@ -7,7 +7,7 @@ from django.utils import timezone
 
 from daibiao.demo.builders import a_report, a_township
 from daibiao.registers.author import Author, NotAllowed
-from daibiao.reports.editing_lock import FRESH, hold, holder_of, let_go
+from daibiao.reports.editing_lock import LOCK_TIMEOUT, hold, holder_of, let_go
 from daibiao.reports.models import Report
 
 pytestmark = pytest.mark.django_db
@@ -42,7 +42,7 @@ def test_who_left_or_fell_asleep_holds_nothing(report: Report) -> None:
     assert hold(report=report, by=second) is not None
     let_go(report=report, by=first)
     assert hold(report=report, by=second) is None
-    Report.objects.update(held_at=timezone.now() - FRESH - timedelta(seconds=1))
+    Report.objects.update(held_at=timezone.now() - LOCK_TIMEOUT - timedelta(seconds=1))
     assert hold(report=report, by=first) is None
 
 

@@ -8,7 +8,7 @@ from datetime import date
 from daibiao.prose.lexicon.vocabulary import Named
 from daibiao.reports.drafts.beginning import draft_of
 from daibiao.reports.drafts.draft import Draft, Paragraph
-from daibiao.reports.drafts.mending import mended, unmarked
+from daibiao.reports.drafts.mending import apply_fix, remove_marks
 from daibiao.reports.drafts.review import review
 from daibiao.reports.renewing.compose import Composed, compose
 from daibiao.reports.renewing.last_years import KIND, MARK
@@ -121,7 +121,7 @@ def test_one_press_keeps_the_sentence_or_takes_it_out() -> None:
     draft = draft_of(compose(past, wanted()))
     (remark,) = [r for r in review(draft, wanted()).remarks if r.finding.kind == KIND]
     assert remark.finding.level == "error"
-    kept, gone = unmarked(draft, remark.finding), mended(draft, remark.finding)
+    kept, gone = remove_marks(draft, remark.finding), apply_fix(draft, remark.finding)
     assert kept is not None
     assert MARK not in kept.text
     assert "4月12日，视察农田" in kept.text

@@ -6,12 +6,12 @@ import pytest
 
 from daibiao.proofreading.run import proofread
 from daibiao.reports.drafts.draft import Draft, Paragraph
-from daibiao.reports.drafts.mending import mended
+from daibiao.reports.drafts.mending import apply_fix
 
 
 def pressed(text: str, code: str) -> str | None:
     finding = next(finding for finding in proofread(text) if finding.code == code)
-    after = mended(Draft((Paragraph("body", (text,)),)), finding)
+    after = apply_fix(Draft((Paragraph("body", (text,)),)), finding)
     return after.text if after else None
 
 

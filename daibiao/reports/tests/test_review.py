@@ -5,9 +5,9 @@ from decimal import Decimal
 
 from daibiao.reports.drafts.beginning import chip_and_unit, draft_of
 from daibiao.reports.drafts.draft import Chip, Draft, Paragraph
-from daibiao.reports.drafts.mending import mended
+from daibiao.reports.drafts.mending import apply_fix
 from daibiao.reports.drafts.review import Review, open_places, review
-from daibiao.reports.drafts.said import refreshed, trusted
+from daibiao.reports.drafts.said import refresh_chips, verify_chips
 from daibiao.reports.paper.typeset import paper_of
 from daibiao.reports.renewing.compose import compose
 from daibiao.reports.renewing.edits import UNCHECKED
@@ -139,15 +139,15 @@ def test_a_chip_that_the_registers_have_overtaken_is_told_and_refreshed() -> Non
         ("14", "15", "场次")
     ]
     assert not [r for r in looked_at.remarks if r.finding.code == "N101"]
-    again, changes = refreshed(draft, wanted(15))
+    again, changes = refresh_chips(draft, wanted(15))
     assert "组织培训15场次" in again.text
     assert [(c.name, c.old, c.new, c.unit) for c in changes] == [("举办培训", "14", "15", "场次")]
-    assert refreshed(again, wanted(15))[1] == ()
+    assert refresh_chips(again, wanted(15))[1] == ()
 
 
 def test_a_chip_of_which_nothing_is_known_stays_as_it_is() -> None:
     draft = written()
-    assert "培训14场次" in refreshed(draft, wanted(None))[0].text
+    assert "培训14场次" in refresh_chips(draft, wanted(None))[0].text
     assert not review(draft, wanted(None)).changed
 
 
@@ -166,7 +166,7 @@ def test_a_paragraph_told_twice_is_taken_out_in_one_press() -> None:
     remark = next(r for r in review(draft, wanted()).remarks if r.finding.code == "R101")
     assert remark.mended is not None
     assert remark.mended.text == line
-    assert mended(remark.mended, remark.finding) is None or remark.mended.text == line
+    assert apply_fix(remark.mended, remark.finding) is None or remark.mended.text == line
 
 
 def test_a_kept_finding_is_known_again_when_other_paragraphs_move_it() -> None:
@@ -184,9 +184,9 @@ def test_a_number_that_the_page_made_up_is_counted_again() -> None:
     sent = body(
         "培训", Chip("training.sessions", "99"), "场，再培训", Chip("training.sessions", "14")
     )
-    sure = trusted(sent, known, wanted())
+    sure = verify_chips(sent, known, wanted())
     assert sure.text == "培训14场，再培训14"
-    assert trusted(body(Chip("activities.held", "9"), "次"), known, wanted()).text == "XX次"
+    assert verify_chips(body(Chip("activities.held", "9"), "次"), known, wanted()).text == "XX次"
 
 
 def test_a_number_and_its_measure_word_are_set_apart() -> None:

@@ -13,8 +13,8 @@ from daibiao.lib.periods import Period
 from daibiao.lib.sheets import Sheet, read_bytes
 from daibiao.places.models import Township
 from daibiao.registers.author import Author, NotAllowed
-from daibiao.reports.for_above.filling import NotATable, bind_cells, bound, filled, keep_table
-from daibiao.reports.for_above.tables import grid_of, letters
+from daibiao.reports.for_above.filling import NotATable, bind_cells, bound_cells, filled, keep_table
+from daibiao.reports.for_above.tables import column_letters, grid_of
 from daibiao.reports.models import CountyTable
 
 YEAR = Period(date(2025, 1, 1), date(2025, 12, 31))
@@ -67,7 +67,7 @@ def test_a_merged_cell_covers_others_and_heads_them() -> None:
     sheet = Sheet("表", [["统计表", "", ""], ["", "", ""]], merged=[(0, 0, 0, 2)])
     lines = grid_of(sheet)
     assert [(cell.place, cell.wide) for cell in lines[0]] == [("A1", 3)]
-    assert [letters(n) for n in (0, 25, 26, 701, 702)] == ["A", "Z", "AA", "ZZ", "AAA"]
+    assert [column_letters(n) for n in (0, 25, 26, 701, 702)] == ["A", "Z", "AA", "ZZ", "AAA"]
 
 
 @pytest.fixture
@@ -85,8 +85,8 @@ def table(town: Township) -> CountyTable:
 
 @pytest.mark.django_db
 def test_every_cell_of_the_demos_table_is_bound_at_once(table: CountyTable) -> None:
-    assert len(bound(table)) == len(ASKED)
-    assert bound(table)["附表1", "D11"] == "training.sessions"
+    assert len(bound_cells(table)) == len(ASKED)
+    assert bound_cells(table)["附表1", "D11"] == "training.sessions"
 
 
 @pytest.mark.django_db
@@ -104,9 +104,9 @@ def test_each_time_gives_the_same_book_with_its_own_numbers(table: CountyTable) 
 def test_a_cell_is_bound_and_freed_by_who_may(table: CountyTable) -> None:
     spot = ("附表1", "E4")
     bind_cells(table=table, cells={spot: "homes.built"}, by=OPERATOR)
-    assert bound(table)[spot] == "homes.built"
+    assert bound_cells(table)[spot] == "homes.built"
     bind_cells(table=table, cells={spot: ""}, by=OPERATOR)
-    assert spot not in bound(table)
+    assert spot not in bound_cells(table)
     with pytest.raises(NotATable):
         bind_cells(table=table, cells={spot: "no.such"}, by=OPERATOR)
     with pytest.raises(NotAllowed):

@@ -2,7 +2,7 @@ from __future__ import annotations
 
 import pytest
 
-from daibiao.reports.binding.wording import LONGEST, figures_called
+from daibiao.reports.binding.wording import MAX_QUERY_CHARS, figures_called
 
 
 @pytest.mark.parametrize(
@@ -61,4 +61,4 @@ def test_words_that_say_nothing_find_nothing(words: str) -> None:
 
 
 def test_a_long_question_is_cut() -> None:
-    assert figures_called("天" * LONGEST + "培训") == []
+    assert figures_called("天" * MAX_QUERY_CHARS + "培训") == []

@@ -18,11 +18,11 @@ from daibiao.prose.claims.claim import UNCLEAR, WHOLE, Claim
 from daibiao.prose.claims.scope import Against, Mood, Time
 from daibiao.prose.lexicon.vocabulary import NO_NAMES
 from daibiao.prose.quantities.slots import Slot
-from daibiao.reports.binding.qualified import unless_qualified
+from daibiao.reports.binding.qualified import reject_qualified
 from daibiao.reports.binding.shares import bind_shares
 from daibiao.reports.fitting.bound import Binding
 from daibiao.reports.fitting.fit import fits_of
-from daibiao.reports.fitting.hanging import sentence_of
+from daibiao.reports.fitting.hanging import sentence_boundary
 from daibiao.reports.fitting.reasons import OVERRIDABLE, Evidence, Reason
 from daibiao.reports.spoken_for.of_duties import on_duties
 from daibiao.reports.spoken_for.to_others import given_to_others
@@ -63,7 +63,7 @@ def weighed(text: str, bindings: Sequence[Binding]) -> tuple[Binding, ...]:
     rivalled = _rivalled(text, read, odds)
     proposals = [*map(partial(_propose, text, rivalled), read, odds)]
     # Some rules look only at numbers that have a figure, so they have not seen the proposals yet.
-    checked = unless_qualified(text, [*given_to_others(text, proposals)], NO_NAMES)
+    checked = reject_qualified(text, [*given_to_others(text, proposals)], NO_NAMES)
     judged = bind_shares(text, map(decide, read, odds, proposals, checked))
     again = {b.slot.start: b for b in on_duties(text, with_what_follows(text, judged))}
     return tuple(again.get(binding.slot.start, binding) for binding in bindings)
@@ -165,7 +165,9 @@ def _is_a_plain_count(claim: Claim) -> bool:
 def _has_other_words(claim: Claim, code: str) -> bool:
     """Whether a word near the number is neither the figure's own nor learnt to speak for it."""
     fit = max((fit for fit in fits_of(claim) if fit.code == code), default=None)
-    words = (claim.says | claim.near).intersection(fit.strange) if fit else claim.says | claim.near
+    words = (
+        (claim.says | claim.near).intersection(fit.unexpected) if fit else claim.says | claim.near
+    )
     return any(learnt().which[SAYS + word].get(code, 0) <= 0 for word in words - {UNCLEAR})
 
 
@@ -195,4 +197,4 @@ def with_what_follows(text: str, bindings: Sequence[Binding]) -> Iterator[Bindin
 
 
 def _place(text: str, binding: Binding) -> tuple[int, str]:
-    return sentence_of(text, binding.slot), book_of(binding.figure or "")
+    return sentence_boundary(text, binding.slot), book_of(binding.figure or "")

@@ -11,7 +11,7 @@ from collections.abc import Set as AbstractSet
 from functools import cache
 
 from daibiao.figures.narrowing import figure_of
-from daibiao.reports.fitting.figure_words import counted_in
+from daibiao.reports.fitting.figure_words import wordings_for_unit
 from daibiao.reports.fitting.fit import fits_of
 from daibiao.reports.weighing.around import (
     NEW_CLAUSE,
@@ -106,7 +106,7 @@ class Likeness:
             fit is not None,
             (fit.score - self.best) / 3 if fit else 0,
             fit.missing if fit else 0,
-            len(fit.strange) if fit else 0,
+            len(fit.unexpected) if fit else 0,
             fit is not None and fit.is_whole,
             fit is not None and fit.score == self.best,
             _share(signs, around.clause + around.after),
@@ -135,7 +135,7 @@ def is_a_figure(code: str) -> bool:
 def counted_so(unit: str) -> dict[str, tuple[float, frozenset[str]]]:
     """Each figure of that measure: how well the measure fits, and the words that ask for it."""
     figures: dict[str, tuple[float, frozenset[str]]] = {}
-    for wording, measure in counted_in(unit):
+    for wording, measure in wordings_for_unit(unit):
         if is_a_figure(wording.code):
             best, words = figures.get(wording.code, (0.0, frozenset()))
             figures[wording.code] = max(best, measure), words | wording.asked

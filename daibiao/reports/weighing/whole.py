@@ -191,7 +191,7 @@ def _claimed(claim: Claim, code: str) -> Iterator[str]:
         yield from ("z" + said, f"z{said}{book_of(code)}")
     yield from sorted(f"y{word}{code}" for word in claim.says)
     fit = max((fit for fit in fits_of(claim) if whole_of(fit.code) == code), default=None)
-    yield f"F{fit.missing}{min(2, len(fit.strange))}" if fit else "F"
+    yield f"F{fit.missing}{min(2, len(fit.unexpected))}" if fit else "F"
 
 
 def _how_far(text: str, start: int, number: int) -> str:
