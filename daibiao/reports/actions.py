@@ -22,7 +22,7 @@ from daibiao.reports.facts.queries import confirmed
 from daibiao.reports.facts.scope import DEPUTY, Scope
 from daibiao.reports.facts.store import Facts
 from daibiao.reports.forms.marks import with_edits_unmarked
-from daibiao.reports.meanings import remember
+from daibiao.reports.meanings import remember_figure
 from daibiao.reports.models import KeptFinding, Report
 from daibiao.reports.paper.dress import Dress
 from daibiao.reports.queries import draft_of_report, review_of, wanted_of
@@ -100,7 +100,7 @@ def bind_place(*, report: Report, place: VersionedSpan, code: str, by: Author) -
     pressed = Pressed(words=f"这里改用“{figure.name}”")
     write(report, place.version, changed, by, pressed)
     phrase = phrase_at(draft.text, place.start)
-    remember(township=report.township, phrase=phrase, code=code, by=by)
+    remember_figure(township=report.township, phrase=phrase, code=code, by=by)
     return next(piece for piece in pieces if isinstance(piece, Chip))
 
 

@@ -22,7 +22,7 @@ from daibiao.reports.facts.store import Facts
 from daibiao.reports.forms import BY_SLUG
 from daibiao.reports.forms.composing import compose_paper
 from daibiao.reports.forms.form import OutlineLine, ReportForm
-from daibiao.reports.illustrating import NARROW, WIDE
+from daibiao.reports.illustrating import LANDSCAPE_WIDTH_MM, PORTRAIT_WIDTH_MM
 from daibiao.reports.material import main_record
 from daibiao.reports.spans import first_half
 
@@ -134,6 +134,9 @@ def _pictures(scope: Scope) -> list[Attachment]:
 
 
 def _photo(file: Attachment, facts: Facts) -> list[Paragraph]:
-    inset = Inset(file.brought[:PICTURE_KEY_CHARS], WIDE if file.width >= file.height else NARROW)
+    inset = Inset(
+        file.brought[:PICTURE_KEY_CHARS],
+        LANDSCAPE_WIDTH_MM if file.width >= file.height else PORTRAIT_WIDTH_MM,
+    )
     has_caption = file.words and not facts.residents.find(file.words)
     return [Paragraph(BODY, (inset,)), *([Paragraph(BODY, (file.words,))] if has_caption else [])]

@@ -27,21 +27,21 @@ def unused_subjects(draft: Draft, form: str, facts: Facts) -> dict[str, str]:
     present = subjects_in(draft)
     missing = [key for key in usual_subjects(form, facts.scope) if key not in present]
     texts = {key: write_paragraph(new_recipe([key]), facts).text for key in missing}
-    return {key: text for key, text in texts.items() if text and not _stands_in(text, draft)}
+    return {key: text for key, text in texts.items() if text and not _has_sentence_in(text, draft)}
 
 
-def _stands_in(text: str, draft: Draft) -> bool:
+def _has_sentence_in(text: str, draft: Draft) -> bool:
     """Whether a sentence of it was pasted or inserted there."""
     return any(f"{sentence}。" in draft.text for sentence in text.split("。") if sentence)
 
 
 def unknown_subjects(keys: list[str], facts: Facts) -> list[str]:
     """Return those subjects whose main figures are neither recorded nor stated."""
-    asked = {key: subjects()[key].asks for key in keys if subjects()[key].asks}
-    facts.count_figures(code for codes in asked.values() for code in codes)
+    codes_by_subject = {key: subjects()[key].asks for key in keys if subjects()[key].asks}
+    facts.count_figures(code for codes in codes_by_subject.values() for code in codes)
     return [
         key
-        for key, codes in asked.items()
+        for key, codes in codes_by_subject.items()
         if not any(code in facts.stated or facts.counted(code) for code in codes)
         and not BY_CODE[codes[0]].source.rows(facts.scope.towns, facts.scope.period).exists()
     ]

@@ -1,4 +1,4 @@
-"""A photograph is put into a report, or takes the place of last year's."""
+"""Insert a photograph into a report, or replace last year's."""
 
 from __future__ import annotations
 
@@ -21,15 +21,14 @@ from daibiao.reports.queries import draft_of_report
 from daibiao.reports.renewing.last_years import MARK
 from daibiao.reports.writing import Pressed, write
 
-# millimetres of one that lies, of one that stands
-WIDE = 130
-NARROW = 80
-WHOLE = (0.0, 0.0, 0.0, 0.0)
+LANDSCAPE_WIDTH_MM = 130
+PORTRAIT_WIDTH_MM = 80
+NO_CROP = (0.0, 0.0, 0.0, 0.0)
 
 
 @dataclass(frozen=True, kw_only=True)
 class Photo:
-    """`after` is the paragraph whose section it ends; `instead` the key of the one that goes."""
+    """An upload. It ends the section of paragraph `after`, or replaces the picture `instead`."""
 
     content: bytes
     words: str = ""
@@ -39,34 +38,34 @@ class Photo:
 
 @transaction.atomic
 def illustrate(*, report: Report, version: int, photo: Photo, by: Author) -> None:
-    """Raises NotTaken for what is no picture, Refused, NotAllowed, Conflict."""
+    """Store and place a photo. Raises NotTaken for a non-image, Refused, NotAllowed or Conflict."""
     report.must_be_written_by(by)
-    kind_of(photo.content)  # says what to do with a film or a HEIC
-    digest, picture = sha256(photo.content).hexdigest(), of_a_paper(photo.content, WHOLE)
+    kind_of(photo.content)  # refuses videos and HEIC files with advice
+    digest, picture = sha256(photo.content).hexdigest(), of_a_paper(photo.content, NO_CROP)
     if digest[:PICTURE_KEY_CHARS] not in picture_files(report):
         hang_picture(
             row=report, township=report.township_id, brought=digest, picture=picture, by=by
         )
     inset, draft = Inset(digest[:PICTURE_KEY_CHARS], _width(picture)), draft_of_report(report)
     if photo.instead:
-        changed = _exchanged(draft, photo.instead, inset)
+        changed = _replace_picture(draft, photo.instead, inset)
     else:
-        made = [Paragraph(BODY, (inset,))]
-        made += [Paragraph(BODY, (photo.words,))] if photo.words else []
+        inserted = [Paragraph(BODY, (inset,))]
+        inserted += [Paragraph(BODY, (photo.words,))] if photo.words else []
         at = end_of_section(draft, photo.after)
-        changed = Draft((*draft.paragraphs[:at], *made, *draft.paragraphs[at:]))
+        changed = Draft((*draft.paragraphs[:at], *inserted, *draft.paragraphs[at:]))
     write(report, version, changed, by, Pressed(words="换了照片" if photo.instead else "放了照片"))
 
 
 def _width(picture: Picture) -> int:
-    return WIDE if picture.width >= picture.height else NARROW
+    return LANDSCAPE_WIDTH_MM if picture.width >= picture.height else PORTRAIT_WIDTH_MM
 
 
-def _exchanged(draft: Draft, old: str, new: Inset) -> Draft:
-    """As wide as the one before, and no longer one of last year."""
+def _replace_picture(draft: Draft, old: str, new: Inset) -> Draft:
+    """Replace a picture, keeping its width and removing its last-year mark."""
     return Draft(
         tuple(
-            replace(paragraph, pieces=merge_text(_renewed(paragraph, old, new)))
+            replace(paragraph, pieces=merge_text(_replace_in_paragraph(paragraph, old, new)))
             if old in paragraph.pictures
             else paragraph
             for paragraph in draft.paragraphs
@@ -74,12 +73,12 @@ def _exchanged(draft: Draft, old: str, new: Inset) -> Draft:
     )
 
 
-def _renewed(paragraph: Paragraph, old: str, new: Inset) -> Iterator[Piece]:
-    is_behind = False
+def _replace_in_paragraph(paragraph: Paragraph, old: str, new: Inset) -> Iterator[Piece]:
+    follows_old = False
     for piece in paragraph.pieces:
         is_old = isinstance(piece, Inset) and piece.key == old
         if isinstance(piece, Inset) and is_old:
             yield replace(new, width=piece.width)
         else:
-            yield piece.removeprefix(MARK) if isinstance(piece, str) and is_behind else piece
-        is_behind = is_old
+            yield piece.removeprefix(MARK) if isinstance(piece, str) and follows_old else piece
+        follows_old = is_old

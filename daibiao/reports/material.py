@@ -24,7 +24,7 @@ class NamesResident(Refused):
 
 
 def main_record(slug: str, row: Any) -> tuple[str, int]:
-    """Return the register and key under which a record is told; a course is also an activity."""
+    """Return the register and key that reports cite; a training is also an activity."""
     own = book_of(row.event) if slug == "activities" else None
     return own or (slug, row.pk)
 

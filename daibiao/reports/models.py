@@ -9,17 +9,17 @@ from daibiao.registers.author import Author, NotAllowed
 
 
 def towns_of(place: Township | County) -> models.QuerySet[Township]:
-    """Over whose books something is counted: one town's, or all of a county."""
+    """Return the town itself, or all towns of a county."""
     name = "pk" if isinstance(place, Township) else "county"
     return Township.objects.filter(**{name: place.pk})
 
 
 class Template(models.Model):
-    """A past report as plain text: its words are kept, its numbers are counted anew.
+    """A past report as plain text, to be renewed with current numbers.
 
-    `headings` are the levels that Word gave to lines of the text, by the line's number; `beside`
-    says where pictures and notes stood (carried.py). The pictures hang on this row.
-    One of a county stands before all its townships; a report begun from it is their own.
+    `headings` maps line numbers to Word's heading levels. `beside` holds the positions of pictures
+    and notes (`uploads/structure.py`); the pictures are attachments of this row. A county's
+    template is offered to all its towns, which own the reports started from it.
     """
 
     township = models.ForeignKey(
@@ -61,7 +61,7 @@ class Template(models.Model):
 
 
 class Meaning(models.Model):
-    """Which figure somebody of the office let stand at such words of a report."""
+    """The figure that an office chose for a phrase in a report."""
 
     township = models.ForeignKey(Township, verbose_name="乡镇", on_delete=models.CASCADE)
     phrase = models.CharField("说法", max_length=80)
@@ -100,10 +100,7 @@ class ProofreadingSettings(models.Model):
 
 
 class CountyTable(models.Model):
-    """A workbook that somebody above wants filled; its file hangs on this row.
-
-    `cells` says which figure stands where: sheet, place, code.
-    """
+    """An Excel form to fill, attached to this row. `cells` lists [sheet, cell, figure code]."""
 
     township = models.ForeignKey(Township, verbose_name="乡镇", on_delete=models.CASCADE)
     name = models.CharField("名称", max_length=100)
@@ -126,16 +123,14 @@ class CountyTable(models.Model):
 
 
 class Report(models.Model):
-    """A report while it is written. `paragraphs` is the text as `stored.py` has it; its pictures
-    hang on this row.
+    """A report being written. A county's report counts over all its towns.
 
-    One of a county is counted over all its townships.
+    `paragraphs` is the text (`drafts/serialization.py`); pictures are attachments of this row.
+    `form` is the built-in outline it started from, and `dress` its letterhead. `book` and `row`
+    name the event or deputy that it is about.
 
-    `form` is the built-in kind that it was begun from; `dress` is what `dress.py` says of its first
-    and last page. `version` grows with each write, so that nobody writes over what they have not
-    seen. `pressed` is what the last press changed in one go, with the text before it; it can be
-    taken back while nothing else was written. Who has it open to write is known by `held_…`.
-    `book` and `row` name the one event, or the deputy, that a paper is about.
+    `version` increases with each write, for optimistic locking. `pressed` holds the last action and
+    the text before it, for undo until the next write. The `held_…` fields are the editing lock.
     """
 
     township = models.ForeignKey(
@@ -211,7 +206,7 @@ class Report(models.Model):
 
 
 class KeptFinding(models.Model):
-    """A finding that somebody looked at and keeps, with the reason in a sentence."""
+    """A dismissed finding, with the reason."""
 
     report = models.ForeignKey(Report, verbose_name="报告", on_delete=models.CASCADE)
     identity = models.CharField("哪一处", max_length=32)

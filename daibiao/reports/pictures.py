@@ -1,4 +1,4 @@
-"""The pictures that a report shows: they hang on its row, whatever edition shows them."""
+"""The pictures of a report. They are attached to its row and shared by its editions."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ def picture_files(report: Report) -> dict[str, Attachment]:
 
 
 def pictures_of(report: Report, draft: Draft) -> Mapping[str, Picture]:
-    """The pictures that the text shows, as large as they are in dots."""
+    """Return the pictures that the draft shows, with sizes in pixels."""
     files = picture_files(report) if draft.pictures else {}
     return read_pictures(file for key, file in files.items() if key in draft.pictures)
 

@@ -46,8 +46,8 @@ from daibiao.reports.paper.dress import Dress
 from daibiao.reports.proving.parts import all_named_parts
 from daibiao.reports.renewing.names import HOMES_FIGURE, KnownNames
 from daibiao.reports.renewing.one_session import parts_by_session
-from daibiao.reports.renewing.phrases import Meant, phrases_of
-from daibiao.reports.renewing.sessions import sittings
+from daibiao.reports.renewing.phrases import RememberedFigures, phrases_of
+from daibiao.reports.renewing.sessions import parse_sittings
 from daibiao.reports.renewing.settled import NONE_LISTED
 from daibiao.reports.renewing.tables.numbers import cell_bindings
 from daibiao.reports.renewing.wanted import Wanted
@@ -55,7 +55,7 @@ from daibiao.reports.spans import Span, of_term, spans_of
 from daibiao.reports.values import FigureValue, Values, in_words
 from daibiao.reports.weighing.verdict import weighed
 
-MOST_SIGNED = 24
+MAX_SIGNED_TEXTS = 24
 _A_SESSION = re.compile("次(?:会议|人代会)")
 
 
@@ -70,51 +70,51 @@ def wanted(
     text = tidied(text).text
     town, towns = (place if isinstance(place, Township) else None), towns_of(place)
     names = names_in(town, period) if text and town else {}
-    meant, hears = (meant_in(town), str) if town else ({}, as_a_town)
-    asked = dict.fromkeys([*codes, *asked_in(hears(text), names, meant)])
-    held = _held(town) if town and _A_SESSION.search(text) else []
-    months = [day.month for _, day in held if day in period]
-    asked |= dict.fromkeys([*parts_by_session(asked, months)])
-    known_ones = _known(asked, towns, year)
-    parts = [figure for code in known_ones if code not in BY_CODE and (figure := figure_of(code))]
+    meant, normalize = (meant_in(town), str) if town else ({}, as_a_town)
+    needed = dict.fromkeys([*codes, *asked_in(normalize(text), names, meant)])
+    sessions = _session_titles_and_days(town) if town and _A_SESSION.search(text) else []
+    months = [day.month for _, day in sessions if day in period]
+    needed |= dict.fromkeys([*parts_by_session(needed, months)])
+    countable = _countable_codes(needed, towns, year)
+    parts = [figure for code in countable if code not in BY_CODE and (figure := figure_of(code))]
     figures = counts_of(place, period, [*FIGURES, *parts])
-    spoken_of = [figures[code] for code in asked if code in figures]
+    mentioned = [figures[code] for code in needed if code in figures]
     homes = figures[HOMES_FIGURE].value
     known = KnownNames(
         town=place.name,
         homes=homes if isinstance(homes, list) else (),
-        sittings=tuple(sittings(held)),
+        sittings=tuple(parse_sittings(sessions)),
         session_months=months,
     )
     return Wanted(
         known=known,
         year=year,
         cut_off=period.last,
-        values=values_of(figures, unfilled(spoken_of, towns, period)),
-        last_year=_last_year(place, year),
+        values=values_of(figures, unfilled(mentioned, towns, period)),
+        last_year=_last_years_text(place, year),
         lists={f.code: listed(figures[f.code]) for f in parts if f.read},
         meant=meant,
         names=names,
-        hears=hears,
+        hears=normalize,
         style=house_style(town) if town else HouseStyle(),
     )
 
 
-def _held(township: Township) -> list[tuple[str, date]]:
+def _session_titles_and_days(township: Township) -> list[tuple[str, date]]:
     held = _sessions(township).order_by("held_on").values_list("title", "held_on")
     return [(title, day) for title, day in held if day]
 
 
-def _known(codes: Iterable[str], towns: QuerySet[Township], year: int) -> list[str]:
-    """The codes without those held against last year, where nobody has books of it."""
-    held = {code for code in codes if code.partition(AGAINST)[2] in OF_TWO_YEARS}
-    if held and not ReportYear.objects.filter(township__in=towns, year=year - 1).exists():
-        return [code for code in codes if code not in held]
+def _countable_codes(codes: Iterable[str], towns: QuerySet[Township], year: int) -> list[str]:
+    """Drop comparisons with last year if none of the towns has that year."""
+    comparisons = {code for code in codes if code.partition(AGAINST)[2] in OF_TWO_YEARS}
+    if comparisons and not ReportYear.objects.filter(township__in=towns, year=year - 1).exists():
+        return [code for code in codes if code not in comparisons]
     return list(codes)
 
 
-def asked_in(text: str, names: Names, meant: Meant) -> Iterator[str]:
-    """What the text is bound to, what may stand there, what a rate is made of."""
+def asked_in(text: str, names: Names, meant: RememberedFigures) -> Iterator[str]:
+    """Yield the codes that a text needs: bound figures, alternatives and the parts of rates."""
     slots = parse(text).slots
     for binding in (*weighed(text, bind(text, slots, names)), *cell_bindings(text, slots, names)):
         yield from (code for code in (binding.figure, *binding.beside) if code)
@@ -126,11 +126,11 @@ def asked_in(text: str, names: Names, meant: Meant) -> Iterator[str]:
 
 
 def listed(figure: Figure) -> str:
-    """Names or days as a chip says them."""
+    """Return a list of names or days as the text of a chip."""
     return chip(figure.figure.code, in_words(figure.value)).text or NONE_LISTED
 
 
-def _last_year(place: Township | County, year: int) -> str:
+def _last_years_text(place: Township | County, year: int) -> str:
     """The text of last year's report as it was signed off last; empty where there is none."""
     signed = Edition.objects.filter(report__in=_reports(place), report__year=year - 1)
     stored = signed.order_by("-signed_at").values_list("paragraphs", flat=True).first()
@@ -141,11 +141,13 @@ def signed_texts(place: Township | County, year: int) -> list[EarlierReport]:
     """The editions of that year and the one before, the last ones first."""
     signed = Edition.objects.filter(report__in=_reports(place), report__year__in=(year - 1, year))
     stored = signed.order_by("-signed_at").values_list("paragraphs", "first", "last")
-    return [EarlierReport(from_stored(text), Period(*days)) for text, *days in stored[:MOST_SIGNED]]
+    return [
+        EarlierReport(from_stored(text), Period(*days)) for text, *days in stored[:MAX_SIGNED_TEXTS]
+    ]
 
 
 def values_of(figures: dict[str, Figure], empty: Mapping[str, str] | None = None) -> Values:
-    """`empty` tells of some figures which unfilled column makes them 0."""
+    """Convert counts to values. `empty` maps a code to the warning about its unfilled column."""
     return {code: _value(figure, (empty or {}).get(code, "")) for code, figure in figures.items()}
 
 
@@ -163,7 +165,7 @@ def newest_template(township: Township) -> Template | None:
 
 
 def templates_of(township: Township) -> QuerySet[Template]:
-    """What a new report may begin from: the office's own past ones, then what the county gave."""
+    """Return the town's own templates, then its county's."""
     given = Q(county__isnull=False, county=township.county_id)
     templates = Template.objects.filter(Q(township=township) | given).only(
         "name", "kept_at", "county"
@@ -191,7 +193,7 @@ def reports_of_other_years(place: Township | County, year: int) -> QuerySet[Repo
 
 
 def reports_until(place: Township | County, year: int) -> QuerySet[Report]:
-    """What a report of that year may begin from: by year, the signed and the longest first."""
+    """Return the reports up to that year: newest year first, then signed, then longest."""
     reports = _reports(place).filter(year__lte=year).defer("paragraphs", "pressed")
     days = (F("last") - F("first")).desc()
     is_signed = Exists(Edition.objects.filter(report=OuterRef("pk"), version=OuterRef("version")))
@@ -230,18 +232,18 @@ def wanted_for_draft(draft: Draft, facts: Facts, year: int, codes: Iterable[str]
 
 
 def kept_of(report: Report) -> dict[str, KeptFinding]:
-    """The findings that somebody keeps, by their identity."""
+    """Return the dismissed findings by identity."""
     return {row.identity: row for row in KeptFinding.objects.filter(report=report)}
 
 
 def review_of(report: Report, counted: Wanted | None = None) -> Review:
-    """The report as it is stored, beside the registers as they are now."""
+    """Review the stored report against the current registers."""
     draft = draft_of_report(report)
     return review(draft, counted or wanted_of(report), kept_of(report), said_of(draft.text))
 
 
 def spans(township: Township, year: int, office: Period) -> list[Span]:
-    """What a report of that year may speak of, the office's own period first."""
+    """Return the periods that a report of that year can cover, the office's own first."""
     days = (
         _sessions(township)
         .filter(held_on__year__in=(year - 1, year))
@@ -262,7 +264,7 @@ def _sessions(township: Township) -> QuerySet[Event]:
 
 
 def names_of(place: Township | County) -> list[str]:
-    """What tells a reader which place it is, or who: for a copy that may be published."""
+    """Return the names of places and people to mask in a published copy."""
     towns = towns_of(place)
     villages = Village.objects.filter(township__in=towns).values_list("name", flat=True)
     people = Person.objects.filter(township__in=towns).values_list("name", flat=True)
@@ -272,7 +274,7 @@ def names_of(place: Township | County) -> list[str]:
 
 
 def places_of(place: Township | County) -> dict[Holds, list[str]]:
-    """What a question may name: a town's homes and villages; those of a county are too many."""
+    """Return a town's homes and villages for figure search; a county has too many, so none."""
     town = place if isinstance(place, Township) else None
     return {
         kind: list(model.objects.filter(township=town).values_list("name", flat=True))

@@ -1,4 +1,4 @@
-"""A past report beside this year's registers: the one way by which every door renews it."""
+"""Renew a past report with this year's registers. Every interface goes through here."""
 
 from __future__ import annotations
 
@@ -18,17 +18,17 @@ Place = Township | County
 
 
 def renewed(
-    place: Place, year: int, period: Period, words: str, pictures: Sequence[int] = ()
+    place: Place, year: int, period: Period, text: str, pictures: Sequence[int] = ()
 ) -> tuple[Composed, Wanted]:
-    """The words of a file; what the office has signed off in them keeps its figures."""
-    settled = recognize_sentences(words, signed_texts(place, year), period)
-    counted = wanted(place, year, period, (chosen.code for chosen in settled.chosen), words)
-    return compose(words, counted, pictures, settled), counted
+    """Renew an uploaded text. Sentences from signed editions keep their figures."""
+    settled = recognize_sentences(text, signed_texts(place, year), period)
+    counted = wanted(place, year, period, (chosen.code for chosen in settled.chosen), text)
+    return compose(text, counted, pictures, settled), counted
 
 
-def written_again(place: Place, year: int, period: Period, earlier: EarlierReport) -> Draft:
-    """A report that was written here, for another time."""
-    words, carried, settled = earlier.draft.text, earlier.carried, earlier.settled(period)
-    counted = wanted(place, year, period, (chosen.code for chosen in settled.chosen), words)
-    composed = compose(words, counted, carried.pictures, settled)
-    return redraw_charts(earlier.restore_layout(draft_of(composed, carried)), counted)
+def renew_report(place: Place, year: int, period: Period, earlier: EarlierReport) -> Draft:
+    """Renew a report that was written here, for another period."""
+    text, structure, settled = earlier.draft.text, earlier.carried, earlier.settled(period)
+    counted = wanted(place, year, period, (chosen.code for chosen in settled.chosen), text)
+    composed = compose(text, counted, structure.pictures, settled)
+    return redraw_charts(earlier.restore_layout(draft_of(composed, structure)), counted)

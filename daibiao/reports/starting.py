@@ -30,7 +30,7 @@ from daibiao.reports.forms.outline import with_current_occasion
 from daibiao.reports.models import Report
 from daibiao.reports.pictures import picture_files
 from daibiao.reports.queries import earlier_of
-from daibiao.reports.renewal import renewed, written_again
+from daibiao.reports.renewal import renew_report, renewed
 from daibiao.reports.renewing.last_years import MARK
 from daibiao.reports.renewing.names import TOWN_FIGURE
 from daibiao.reports.spans import Span, own
@@ -132,6 +132,6 @@ def _from_earlier(report: Report, year: int, scope: Scope) -> Drafted:
         # Nothing of a paper on one record holds for another time.
         return draft_paper(form, replace(scope, row=report.row))
     facts = Facts(replace(scope, period=period_for(form, scope)) if form else scope)
-    draft = written_again(scope.place, year, facts.scope.period, earlier)
+    draft = renew_report(scope.place, year, facts.scope.period, earlier)
     draft = carry_over(earlier, draft, facts, None if form and form.books else form)
     return Drafted(with_shortcomings_marked(draft) if report.year < year else draft, facts)

@@ -219,7 +219,7 @@ class _Editor:
         return draft
 
     def keep_outdated(self) -> Draft:
-        return self._put(outline.kept_as_it_is(self.paragraph))
+        return self._put(outline.keep_paragraph(self.paragraph))
 
     def cut_outdated(self) -> Draft:
         """One paragraph, or without an index all that have no replacement."""

@@ -54,7 +54,7 @@ from daibiao.reports.fitting.of_a_kind import (
 )
 from daibiao.reports.fitting.one_claim import as_town_wide, bind_claim
 from daibiao.reports.fitting.reasons import Evidence, Reason
-from daibiao.reports.naming.name_book import names_of
+from daibiao.reports.naming.name_book import as_town_names
 from daibiao.reports.spoken_for.of_duties import on_duties
 from daibiao.reports.spoken_for.to_others import given_to_others
 
@@ -73,7 +73,7 @@ def bind(text: str, slots: Sequence[Slot], names: Names = NO_NAMES) -> tuple[Bin
     `names` are the town's places and people; its own category words are tried only for slots that
     stay open without them.
     """
-    names, text = names_of(names), as_in_its_year(strokes_to_stops(text))
+    names, text = as_town_names(names), as_in_its_year(strokes_to_stops(text))
     bindings = _run_passes(text, slots, names.plain)
     lines = list(_lines_with(text, names.sorting))
     near = [slot for slot in slots if any(start <= slot.start < end for start, end in lines)]

@@ -15,8 +15,8 @@ from daibiao.prose.document import parse
 from daibiao.reports.brought.carried import Carried, SourceInset
 from daibiao.reports.drafts.draft import MARKS, NOTE, Draft, Paragraph
 from daibiao.reports.renewing.names import TOWN_FIGURE
-from daibiao.reports.renewing.other_time import doubted_times, is_the_same_stretch, time_edits
-from daibiao.reports.renewing.settled import Chosen, Settled
+from daibiao.reports.renewing.other_time import find_stale_times, is_same_part_of_year, time_edits
+from daibiao.reports.renewing.settled import ChosenFigure, PriorBindings
 
 _REPEATED_MARK = re.compile(f"({MARKS.pattern})\\1+")
 
@@ -46,23 +46,23 @@ class EarlierReport:
         )
 
     @property
-    def chosen(self) -> Iterator[Chosen]:
+    def chosen(self) -> Iterator[ChosenFigure]:
         for placed in self.draft.chips:
             chip = placed.chip
             # the months of the old report narrowed nothing, and would narrow the new one
             code = re.sub(rf"@in={_months(self.period)}(?![\d-])", "", chip.code)
-            chosen = Chosen(placed.start, placed.end, code, chip.per)
+            chosen = ChosenFigure(placed.start, placed.end, code, chip.per)
             if not chip.cites_record and (chip.is_number or not chosen.is_number):
                 yield chosen
 
-    def settled(self, period: Period) -> Settled:
+    def settled(self, period: Period) -> PriorBindings:
         """Return the bindings of the whole text, for a new report on `period`."""
         text = self.draft.text
-        return Settled(
+        return PriorBindings(
             stretches=((0, len(text)),),
             chosen=tuple(self.chosen),
             times=tuple(time_edits(text, self.period, period)),
-            is_of_another_time=not is_the_same_stretch(self.period, period),
+            is_of_another_time=not is_same_part_of_year(self.period, period),
         )
 
     def restore_layout(self, new: Draft) -> Draft:
@@ -75,26 +75,28 @@ class EarlierReport:
         return Draft(tuple(map(_collapse_marks, paragraphs)))
 
 
-def recognize_sentences(text: str, signed: Iterable[EarlierReport], period: Period) -> Settled:
+def recognize_sentences(
+    text: str, signed: Iterable[EarlierReport], period: Period
+) -> PriorBindings:
     """Return the bindings of sentences that a signed report has verbatim in the same context."""
     known = _index_sentences(
-        (one for one in signed if is_the_same_stretch(one.period, period)), period
+        (one for one in signed if is_same_part_of_year(one.period, period)), period
     )
     same = [(span, known[key]) for key, span in _sentences(text) if key in known]
     chosen = (one.moved(span[0]) for span, figures in same for one in figures)
-    return Settled(stretches=tuple(span for span, _ in same), chosen=tuple(chosen))
+    return PriorBindings(stretches=tuple(span for span, _ in same), chosen=tuple(chosen))
 
 
 def _index_sentences(
     reports: Iterable[EarlierReport], period: Period
-) -> dict[SentenceKey, tuple[Chosen, ...]]:
+) -> dict[SentenceKey, tuple[ChosenFigure, ...]]:
     """Map each unambiguous sentence to its figures, with offsets relative to its start."""
-    readings: dict[SentenceKey, set[tuple[Chosen, ...]]] = {}
+    readings: dict[SentenceKey, set[tuple[ChosenFigure, ...]]] = {}
     for report in reports:
         figures = [one for one in report.chosen if one.code != TOWN_FIGURE]
         for key, (start, end) in _sentences(report.draft.text):
             own = (one.moved(-start) for one in figures if start <= one.start and one.end <= end)
-            if not any(doubted_times(key.sentence, report.period, period)):
+            if not any(find_stale_times(key.sentence, report.period, period)):
                 readings.setdefault(key, set()).add(tuple(own))
     return {key: variants.pop() for key, variants in readings.items() if len(variants) == 1}
 

@@ -6,8 +6,8 @@ import re
 
 from daibiao.prose.lexicon.times import SESSION
 from daibiao.reports.renewing.other_time import ANY_TIME
-from daibiao.reports.renewing.rough_shares import ROUGH, ROUGHLY
-from daibiao.reports.renewing.tables.loose import BARE, NO_MEASURE
+from daibiao.reports.renewing.rough_shares import ROUGH_SHARE, ROUGH_SHARE_MESSAGE
+from daibiao.reports.renewing.tables.loose import BARE_NUMBER, NO_MEASURE
 from daibiao.reports.renewing.writer import NOT_OURS
 
 _N = "[0-9一二三四五六七八九十]{1,3}"
@@ -21,13 +21,13 @@ _PATTERNS_AND_MESSAGES = (
     (re.compile(r"20\d\d[./-]\d{1,2}[./-]\d{1,2}$"), "请写明是哪一天"),
     (re.compile(r"[〔\[【（(]20\d\d[〕\]】）)]第?\d{1,4}号$"), "这是去年的文号，请写今年的"),
     (re.compile(rf"(?:{ANY_TIME}|20\d\d年)$"), "请核对说的是不是这份报告的时间"),
-    (re.compile(f"{ROUGHLY}$"), ROUGH),
+    (re.compile(f"{ROUGH_SHARE}$"), ROUGH_SHARE_MESSAGE),
     (
         re.compile("图[ \u3000]?[0-9一二三四五六七八九十]{1,2}$"),
         "原来的图没有带过来，请补上图，或者删去这一行",
     ),
     (re.compile("(?:(?!在)[\u4e00-\u9fff]){2,3}[镇乡]$"), NOT_OURS),
-    (re.compile(f"{BARE}[\u4e00-\u9fff]{{0,2}}$"), NO_MEASURE),
+    (re.compile(f"{BARE_NUMBER}[\u4e00-\u9fff]{{0,2}}$"), NO_MEASURE),
 )
 
 

@@ -25,12 +25,12 @@ from daibiao.reports.drafts.said import current_text
 from daibiao.reports.drafts.splitting import written_spans
 from daibiao.reports.fitting.bound import Binding
 from daibiao.reports.fitting.reasons import Evidence, Reason
-from daibiao.reports.renewing.doubted import doubted
+from daibiao.reports.renewing.doubted import find_doubts
 from daibiao.reports.renewing.edits import UNCHECKED
-from daibiao.reports.renewing.last_years import marked
-from daibiao.reports.renewing.numbers import why_held
-from daibiao.reports.renewing.one_session import of_one_session
-from daibiao.reports.renewing.phrases import From, Meant, phrases_of
+from daibiao.reports.renewing.last_years import remaining_mark_findings
+from daibiao.reports.renewing.numbers import withholding_reason
+from daibiao.reports.renewing.one_session import narrow_to_sessions
+from daibiao.reports.renewing.phrases import ChoiceSource, RememberedFigures, phrases_of
 from daibiao.reports.renewing.tables.doubts import doubts_in_tables
 from daibiao.reports.renewing.tables.numbers import cell_bindings
 from daibiao.reports.renewing.told_once import told_once
@@ -64,7 +64,7 @@ class OpenPlace:
     offers: tuple[str, ...] = ()
     paragraph: int = 0
     slot: Slot | None = None
-    meant: Mapping[str, From] = field(default_factory=dict)
+    meant: Mapping[str, ChoiceSource] = field(default_factory=dict)
     claim: str = ""
     per: str = ""
 
@@ -136,7 +136,7 @@ def review(
     slots = [binding.slot for binding in bindings] if is_bound else list(parse(text).slots)
     chips = tuple(_current_chips(draft, wanted, slots))
     free = _unbound_slots(draft, slots)
-    outliers = doubted(text, bindings, wanted)
+    outliers = find_doubts(text, bindings, wanted)
     explained = [_with_objection(binding, wanted, outliers) for binding in bindings]
     blanks, loose = _open_and_loose_places(draft, explained, free, wanted.meant, cells)
     typed = beside_the_register((bindings[number] for number in free), wanted.values)
@@ -151,7 +151,7 @@ def review(
             if not f.is_silenced(text, wanted.style)
         ),
         *_other_year_findings(text, wanted.year),
-        *marked(text, wanted.year, wanted.known.town, wanted.names),
+        *remaining_mark_findings(text, wanted.year, wanted.known.town, wanted.names),
     }
     remarks = (
         remark_of(
@@ -188,7 +188,7 @@ def _is_written(draft: Draft, start: int, end: int) -> bool:
 
 def _with_objection(binding: Binding, wanted: Wanted, outliers: Mapping[int, str]) -> Binding:
     """The binding with the reason for which its figure was not filled in."""
-    why = why_held(binding, wanted) if binding.figure in wanted.values else ""
+    why = withholding_reason(binding, wanted) if binding.figure in wanted.values else ""
     why = why or outliers.get(binding.slot.start, "")
     return replace(binding, objection=Evidence(Reason.AGAINST_REGISTERS, why)) if why else binding
 
@@ -223,7 +223,7 @@ def _open_and_loose_places(
     draft: Draft,
     bindings: Sequence[Binding],
     free: Sequence[int],
-    meant: Meant,
+    meant: RememberedFigures,
     cells: Iterable[Binding] = (),
 ) -> tuple[tuple[OpenPlace, ...], tuple[OpenPlace, ...]]:
     text, slots = draft.text, [binding.slot for binding in bindings]
@@ -257,7 +257,7 @@ def _open_and_loose_places(
 def _bind_text(text: str, wanted: Wanted) -> tuple[list[Binding], list[Binding]]:
     """Return the bindings of numbers with a unit, and of marked table cells without one."""
     bindings = weighed(text, bound_in(text, wanted.names, wanted.hears))
-    by_start = {b.slot.start: b for b in of_one_session(text, bindings, wanted)}
+    by_start = {b.slot.start: b for b in narrow_to_sessions(text, bindings, wanted)}
     bare = text.replace(UNCHECKED, " " * len(UNCHECKED))
     cells = [*cell_bindings(bare, parse(bare).slots, wanted.names)]
     doubts = doubts_in_tables(bare, cells, wanted.names)
@@ -284,7 +284,7 @@ def _name_blanks(draft: Draft) -> Iterator[OpenPlace]:
 
 
 def _slot_place(
-    draft: Draft, slot: Slot, why: str, codes: Sequence[str], meant: Mapping[str, From]
+    draft: Draft, slot: Slot, why: str, codes: Sequence[str], meant: Mapping[str, ChoiceSource]
 ) -> OpenPlace:
     paragraph, offered = draft.paragraph_at(slot.start), tuple(dict.fromkeys([*meant, *codes]))
     return OpenPlace(

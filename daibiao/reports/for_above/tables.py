@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from daibiao.lib.sheets import Sheet
-from daibiao.reports.renewing.tables.headings import asked_by
+from daibiao.reports.renewing.tables.headings import figure_for_headings
 
 MAX_ROWS = 150
 MAX_COLUMNS = 40
@@ -132,4 +132,4 @@ def suggest_figure(row_labels: Sequence[str], column_labels: Sequence[str], town
     labels = [label for label in (*row_labels[-3:], *column_labels[-3:]) if label != town]
     if not row_labels or any(_NOT_COUNTED.search(label) for label in labels):
         return ""
-    return asked_by(labels)[0]
+    return figure_for_headings(labels)[0]

@@ -17,7 +17,7 @@ from daibiao.reports.forms.composing import (
 )
 from daibiao.reports.forms.form import ReportForm
 from daibiao.reports.forms.headings import heading_words, without_paragraph
-from daibiao.reports.forms.marks import marked_sentence
+from daibiao.reports.forms.marks import mark_sentence
 from daibiao.reports.sentences.catalogue import figures_in, subjects
 from daibiao.reports.sentences.paragraphs import OWN, new_recipe, slotted_sentences, write_paragraph
 from daibiao.reports.sentences.rendering import Renderer
@@ -95,7 +95,7 @@ def _own_sentences(before: Paragraph, renewed: Paragraph) -> list[Pieces]:
         size = len(split_sentences([Paragraph(BODY, sentence).text]))
         taken, remaining = remaining[:size], remaining[size:]
         if slot == OWN:
-            own += [marked_sentence(s) if _cites_record(sentence) else s for s in taken]
+            own += [mark_sentence(s) if _cites_record(sentence) else s for s in taken]
     return own
 
 

@@ -17,7 +17,7 @@ from daibiao.reports.renewing.last_years import MARK
 MIN_EDITED_RATIO = 60
 
 
-def marked_sentence(sentence: Pieces) -> Pieces:
+def mark_sentence(sentence: Pieces) -> Pieces:
     *front, last = sentence
     if MARK in plain_text(sentence):
         return sentence
@@ -26,7 +26,7 @@ def marked_sentence(sentence: Pieces) -> Pieces:
     return (*sentence, MARK)
 
 
-def unmarked(pieces: Iterable[Piece]) -> Pieces:
+def strip_marks(pieces: Iterable[Piece]) -> Pieces:
     return merge_text(p.replace(MARK, "") if isinstance(p, str) else p for p in pieces)
 
 
@@ -48,7 +48,7 @@ def _marked_faults(paragraph: Paragraph) -> Iterator[Piece]:
     for number, sentence in enumerate(split_sentences(paragraph.pieces)):
         is_ahead |= bool(number and OUTLOOK.search(plain_text(sentence)))
         is_title = paragraph.level == 1 and not number
-        yield from sentence if is_ahead or is_title else marked_sentence(sentence)
+        yield from sentence if is_ahead or is_title else mark_sentence(sentence)
 
 
 def with_edits_unmarked(draft: Draft, before: Draft) -> Draft:
@@ -61,12 +61,14 @@ def with_edits_unmarked(draft: Draft, before: Draft) -> Draft:
         if MARK not in text or text in old:
             return False
         # Undo brings marked sentences back whole: they are like none that was marked before.
-        gone = (other for other in marked if other not in draft.text)
-        return any(fuzz.ratio(text, other) >= MIN_EDITED_RATIO for other in gone)
+        removed = (other for other in marked if other not in draft.text)
+        return any(fuzz.ratio(text, other) >= MIN_EDITED_RATIO for other in removed)
 
-    def checked(paragraph: Paragraph) -> Paragraph:
-        sentences = (unmarked(s) if is_edited(s) else s for s in split_sentences(paragraph.pieces))
+    def unmark_edited(paragraph: Paragraph) -> Paragraph:
+        sentences = (
+            strip_marks(s) if is_edited(s) else s for s in split_sentences(paragraph.pieces)
+        )
         return replace(paragraph, pieces=merge_text(chain(*sentences)))
 
-    paragraphs = (checked(p) if is_prose(p) and marked else p for p in draft.paragraphs)
+    paragraphs = (unmark_edited(p) if is_prose(p) and marked else p for p in draft.paragraphs)
     return Draft(tuple(paragraph for paragraph in paragraphs if paragraph.pieces))

@@ -18,7 +18,7 @@ from daibiao.reports.drafts.recipe import Length
 from daibiao.reports.drafts.splitting import Pieces, chips_of, plain_text, split_sentences
 from daibiao.reports.facts.store import Facts
 from daibiao.reports.forms.composing import subjects_in
-from daibiao.reports.forms.marks import unmarked
+from daibiao.reports.forms.marks import strip_marks
 from daibiao.reports.forms.sections import (
     MAX_HEADING,
     SHORTCOMINGS,
@@ -57,7 +57,7 @@ def outdated_paragraphs(draft: Draft, facts: Facts) -> list[Outdated]:
         paragraph = draft.paragraphs[index]
         keys = paragraph.recipe.subjects if paragraph.recipe else proposed.get(index, ())
         is_written = bool(paragraph.recipe and paragraph.recipe.written)
-        replacement = None if is_written else _replaced(paragraph, keys, facts)
+        replacement = None if is_written else _build_replacement(paragraph, keys, facts)
         if replacement or MARK in paragraph.text or (paragraph.recipe and not is_written):
             found.append(Outdated(index, keys, replacement))
     return found
@@ -92,7 +92,7 @@ def _headings_above(draft: Draft) -> Iterable[str]:
 
 
 def _propose_subjects(draft: Draft, marked: Iterable[int]) -> dict[int, tuple[str, ...]]:
-    """Give each subject to the one paragraph that speaks of it most, so nothing is told twice."""
+    """Assign each subject to the paragraph that scores highest, so that none is repeated."""
     outlook, taken = outlook_start(draft), subjects_in(draft)
     free = [index for index in marked if draft.paragraphs[index].recipe is None]
     faults = [index for index in fault_paragraphs(draft) if index in free]
@@ -110,7 +110,7 @@ def _propose_subjects(draft: Draft, marked: Iterable[int]) -> dict[int, tuple[st
             and is_prose(paragraph)
             and index not in faults
         }
-        # Where a paragraph that is up to date speaks of it most, it is told there already.
+        # If an up-to-date paragraph scores highest, the subject is already covered.
         best = max(scores, key=lambda index: (scores[index], index in free), default=-1)
         if key not in taken and best in free and scores[best] >= MARKED_WEIGHT:
             proposed[best] = (*proposed.get(best, ()), key)
@@ -131,7 +131,9 @@ def _score(paragraph: Paragraph, heading: str, key: str) -> int:
     return score and score + MARKED_WEIGHT * any(word in heading for word in subject.keywords)
 
 
-def _replaced(paragraph: Paragraph, keys: tuple[str, ...], facts: Facts) -> Paragraph | None:
+def _build_replacement(
+    paragraph: Paragraph, keys: tuple[str, ...], facts: Facts
+) -> Paragraph | None:
     """Keep the heading and the standing sentences; this year's take the place of the others."""
     recipe = new_recipe(
         keys, Length.SHORT if len(keys) > MAX_SUBJECTS_IN_FULL else Length.USUAL
@@ -139,14 +141,14 @@ def _replaced(paragraph: Paragraph, keys: tuple[str, ...], facts: Facts) -> Para
     fresh = write_paragraph(recipe, facts)
     if not fresh.pieces:
         return None
-    retold = _figures(fresh.pieces)
+    new_figures = _figures(fresh.pieces)
     label, sentences = _split_label(paragraph, is_fault=SHORTCOMINGS in keys)
-    is_gone = [
-        old or bool(_figures(s) & retold)
-        for s, old in zip(sentences, _of_last_year(sentences), strict=True)
+    is_dropped = [
+        old or bool(_figures(s) & new_figures)
+        for s, old in zip(sentences, _outdated_flags(sentences), strict=True)
     ]
-    first = is_gone.index(True) if any(is_gone) else len(sentences)
-    rest = [s for s, gone in zip(sentences[first:], is_gone[first:], strict=True) if not gone]
+    first = is_dropped.index(True) if any(is_dropped) else len(sentences)
+    rest = [s for s, gone in zip(sentences[first:], is_dropped[first:], strict=True) if not gone]
     # A lead of its own keeps the label out of the first written sentence.
     lead = (
         (*label, subjects()[keys[0]].name.rpartition("：")[2], "。")
@@ -169,7 +171,7 @@ def _split_label(paragraph: Paragraph, *, is_fault: bool) -> tuple[Pieces, list[
     sentences = split_sentences((match.string[match.end() :], *rest))
     lead = plain_text(sentences[0]).replace(MARK, "")
     if sentences[1:] and len(lead) <= MAX_HEADING and not re.search(r"\d|【", lead):
-        sentences[0] = unmarked(sentences[0])
+        sentences[0] = strip_marks(sentences[0])
     return (match[0],), sentences
 
 
@@ -177,7 +179,7 @@ def _figures(pieces: Iterable[Piece]) -> set[str]:
     return {chip.code for chip in chips_of(pieces) if chip.is_number and figure_of(chip.code)}
 
 
-def _of_last_year(sentences: list[Pieces]) -> Iterator[bool]:
+def _outdated_flags(sentences: list[Pieces]) -> Iterator[bool]:
     """Yield for each whether it is marked, or is a short comment on a marked one before it."""
     is_old = False
     for sentence in sentences:
@@ -192,17 +194,19 @@ def _is_marked(sentence: Pieces) -> bool:
     return bool(MARKS.search(plain_text(sentence))) and Inset() not in sentence
 
 
-def kept_as_it_is(paragraph: Paragraph) -> Paragraph:
+def keep_paragraph(paragraph: Paragraph) -> Paragraph:
     """Return the paragraph without last year's marks; unchecked numbers stay to be checked."""
     recipe = paragraph.recipe if paragraph.recipe and paragraph.recipe.written else None
-    return Paragraph(paragraph.kind, unmarked(paragraph.pieces), recipe)
+    return Paragraph(paragraph.kind, strip_marks(paragraph.pieces), recipe)
 
 
 def without_last_year(draft: Draft, index: int) -> Paragraph:
     """Return the paragraph without its marked sentences; it may have no pieces left."""
     paragraph = draft.paragraphs[index]
     label, sentences = _split_label(paragraph, is_fault=index in fault_paragraphs(draft))
-    left = [s for s, old in zip(sentences, _of_last_year(sentences), strict=True) if not old]
+    left = [s for s, old in zip(sentences, _outdated_flags(sentences), strict=True) if not old]
     if label and paragraph.level != 1 and left == sentences[:1] != sentences:
         left = []  # a run-in heading would go on claiming what was cut
-    return replace(kept_as_it_is(paragraph), pieces=merge_text(chain(label, *left)) if left else ())
+    return replace(
+        keep_paragraph(paragraph), pieces=merge_text(chain(label, *left)) if left else ()
+    )

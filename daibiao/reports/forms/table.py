@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from daibiao.figures.catalogue import BY_CODE
 
-SHOWN = (
+FIGURES_BY_SECTION = (
     ("代表和小组", ("deputies.persons", "deputies.township", "deputies.women", "groups.count")),
     ("代表之家", ("homes.built", "homes.equipped", "homes.villages_covered", "boards.up")),
     ("会议", ("sessions.held", "sessions.resolutions", "presidium.meetings", "presidium.topics")),
@@ -42,7 +42,7 @@ SHOWN = (
 def figure_rows() -> Iterator[str]:
     """Yield the pattern of each row; a register that was never kept gives 未登记, not 0."""
     yield "类别\t项目\t单位\t数量"
-    for subject, codes in SHOWN:
+    for subject, codes in FIGURES_BY_SECTION:
         for figure in (BY_CODE[code] for code in codes):
             name = figure.name.replace("镇人大", "{$place}人大")
             yield f"{subject}\t{name}\t{figure.unit}\t<{{cell {figure.code}}}|未登记>"

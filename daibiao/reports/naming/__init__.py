@@ -1,5 +1,5 @@
-"""The names by which a town's texts are read: its places, people and groups (`town_names.py`).
+"""The names that a town's texts may mention: places, people and groups (`town_names.py`).
 
-`town_words.py` adds what its clerks write in freely filled columns (缺劳力, 律师), `name_book.py`
-holds both, and `hearing.py` reads a county's words as a town's.
+`column_values.py` adds the values of free-text columns (缺劳力, 律师), `index.py` holds both, and
+`county_wording.py` rewrites a county's wording as a town's.
 """

@@ -1,4 +1,4 @@
-"""The names of a town as texts are read by them; what follows from them is worked out once."""
+"""A town's names, with cached subsets."""
 
 from __future__ import annotations
 
@@ -22,5 +22,5 @@ class TownNames(NameBook):
         return tuple(self.keys() - self.plain.keys())
 
 
-def names_of(names: Names) -> TownNames:
+def as_town_names(names: Names) -> TownNames:
     return names if isinstance(names, TownNames) else TownNames(names)

@@ -1,6 +1,6 @@
-"""What a town's own books say where a column is filled in freely: 缺劳力, 想学果树修剪, 律师.
+"""Aliases for the values of free-text columns: 缺劳力, 想学果树修剪, 律师.
 
-Clerks write a few such words again and again; a report says them a little differently.
+Clerks reuse a few such values, and a report words them slightly differently.
 """
 
 from __future__ import annotations
@@ -11,61 +11,65 @@ from collections.abc import Iterable, Iterator
 from daibiao.figures.narrowing import AND
 from daibiao.prose.lexicon.vocabulary import Named
 
-SHORTEST = 2
+MIN_ALIAS_CHARS = 2
 _WISHING = re.compile("^(?:希望|想要|想|愿意|打算)")
 _DOING = re.compile("^(?:搭|学|扩大|办理|发展|制作)(?=..)")
 _FROM = re.compile("^[省市县区镇乡]委?(?=..)")
 _HOW_MUCH = re.compile(r"(?:\d.*|情况|大|小)$")
 _LACKS = re.compile("^缺[少乏]?(?=.)")
-_VERB_AND_THING = 4
-# said for each other: 上级点明, 上级点出
-_ALIKE = (("点明", "点出"), ("点明", "指出"), ("自查", "自己查出"), ("自查", "自己找出"))
-# what stands behind each other: 大专以上 are 大专, 本科 and 研究生
+_VERB_OBJECT_CHARS = 4
+# 上级点明 is also written 上级点出.
+_SYNONYMS = (("点明", "点出"), ("点明", "指出"), ("自查", "自己查出"), ("自查", "自己找出"))
+# In ascending order: 大专以上 covers 大专, 本科 and 研究生.
 _LEVELS = ("小学", "初中", "高中|中专|中技|职高", "大专|专科", "本科|大学", "研究生|硕士|博士")
 _MAJORITY = "汉"
 _MINORITIES = ("少数民族", "少数民族代表", "少数民族人大代表")
 
 
-def named_by(kind: str, values: Iterable[str]) -> Iterator[tuple[str, Named]]:
-    """Each way to say one of the values; what two of them could mean is left out."""
-    known = {value.strip(): None for value in values if value and len(value) >= SHORTEST}
+def value_aliases(kind: str, values: Iterable[str]) -> Iterator[tuple[str, Named]]:
+    """Yield the aliases of the values, except those that two values share."""
+    known = {value.strip(): None for value in values if value and len(value) >= MIN_ALIAS_CHARS}
     if kind == "nation":
-        yield from _nations(known)
+        yield from _ethnicity_aliases(known)
         return
     if kind == "schooling":
-        yield from _schooled(known)
+        yield from _education_aliases(known)
         return
     meanings: dict[str, set[str]] = {}
     for value in known:
-        for alias in _ways_to_say(value):
+        for alias in _variants(value):
             meanings.setdefault(alias, set()).add(value)
     for alias, meant in meanings.items():
         if alias in known or len(meant) == 1:
             yield alias, Named(kind, alias if alias in known else min(meant))
 
 
-def _ways_to_say(value: str) -> set[str]:
+def _variants(value: str) -> set[str]:
     """Other ways to say a value: 改造房屋 and 房屋改造 for 希望改造房屋."""
-    ways = {value, _HOW_MUCH.sub("", value)}
+    variants = {value, _HOW_MUCH.sub("", value)}
     for shorter in (_WISHING, _FROM):
-        ways |= {shorter.sub("", way) for way in ways}
-    ways |= {way[2:] + way[:2] for way in ways if len(way) == _VERB_AND_THING}
-    ways |= {_DOING.sub("", way) for way in ways if len(way) > _VERB_AND_THING}
-    ways |= {way.replace(word, other) for way in ways for word, other in _ALIKE}
-    for way in [way for way in ways if _LACKS.match(way)]:
-        what = _LACKS.sub("", way)
-        ways |= {f"缺{what}", f"缺少{what}", f"缺乏{what}", f"{what}不足", f"{what}短缺"}
-    return {way for way in ways if len(way) >= SHORTEST}
+        variants |= {shorter.sub("", variant) for variant in variants}
+    variants |= {
+        variant[2:] + variant[:2] for variant in variants if len(variant) == _VERB_OBJECT_CHARS
+    }
+    variants |= {
+        _DOING.sub("", variant) for variant in variants if len(variant) > _VERB_OBJECT_CHARS
+    }
+    variants |= {variant.replace(word, other) for variant in variants for word, other in _SYNONYMS}
+    for variant in [variant for variant in variants if _LACKS.match(variant)]:
+        what = _LACKS.sub("", variant)
+        variants |= {f"缺{what}", f"缺少{what}", f"缺乏{what}", f"{what}不足", f"{what}短缺"}
+    return {variant for variant in variants if len(variant) >= MIN_ALIAS_CHARS}
 
 
-def _nations(known: Iterable[str]) -> Iterator[tuple[str, Named]]:
+def _ethnicity_aliases(known: Iterable[str]) -> Iterator[tuple[str, Named]]:
     others = [value for value in known if not value.startswith(_MAJORITY)]
     for value in known:
         yield from ((value + of, Named("nation", value)) for of in ("", "代表"))
     yield from ((name, Named("nation", AND.join(others))) for name in _MINORITIES if others)
 
 
-def _schooled(known: Iterable[str]) -> Iterator[tuple[str, Named]]:
+def _education_aliases(known: Iterable[str]) -> Iterator[tuple[str, Named]]:
     levels = [[v for v in known if re.search(level, v)] for level in _LEVELS]
     for number, level in enumerate(levels):
         above = AND.join(value for higher in levels[number:] for value in higher)

@@ -1,5 +1,5 @@
-"""A draft as an official paper (`typeset.py`), and as a file (`exporting.py`).
+"""Lay out a draft as an official paper (`typeset.py`) and write it to a file (`exporting.py`).
 
-`noting.py` sets its pictures and footnotes, `dress.py` is what stands around it, `masking.py` the
-copy for publication.
+`insets.py` places pictures and footnotes, `letterhead.py` holds the 版头 and 版记, and `masking.py`
+makes the copy for publication.
 """

@@ -9,7 +9,7 @@ from daibiao.documents.paper import Header, Imprint
 
 @dataclass(frozen=True, kw_only=True)
 class Dress:
-    """All may be empty: a report without a mark has no red head, one without a printer no foot."""
+    """Letterhead fields, all optional. Without `mark` there is no red header."""
 
     mark: str = ""
     number: str = ""

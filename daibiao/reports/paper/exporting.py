@@ -1,4 +1,4 @@
-"""A paper as a file: which kind is told by the ending of its name."""
+"""Write a paper in the format that the file's suffix names."""
 
 from __future__ import annotations
 
@@ -18,18 +18,18 @@ WRITERS: dict[str, Callable[[Paper], bytes]] = {
 }
 
 
-class UnknownEnding(Refused):
-    """The file's name says no kind that can be written."""
+class UnknownFormat(Refused):
+    """The file's suffix is not a supported format."""
 
 
 def writer_for(path: Path) -> Callable[[Paper], bytes]:
-    """Raises UnknownEnding for a name that ends in none of the four kinds."""
+    """Return the writer for the path's suffix. Raises UnknownFormat."""
     if path.suffix.lower() not in WRITERS:
         kinds = "、".join(WRITERS)
-        raise UnknownEnding(f"不知道要写成什么格式：{path.name}。文件名请以 {kinds} 结尾。")
+        raise UnknownFormat(f"不知道要写成什么格式：{path.name}。文件名请以 {kinds} 结尾。")
     return WRITERS[path.suffix.lower()]
 
 
 def export(paper: Paper, path: Path) -> None:
-    """Write the whole file or nothing. Raises UnknownEnding, OSError, NoChineseFont."""
+    """Write the file atomically. Raises UnknownFormat, OSError or NoChineseFont."""
     write_whole(path, writer_for(path)(paper))

@@ -9,33 +9,33 @@ from dataclasses import replace
 from daibiao.prose.quantities.slots import find_slots
 from daibiao.reports.drafts.draft import Chip, Draft, Inset, Paragraph, piece_text, read_line
 from daibiao.reports.facts.store import names_person
-from daibiao.reports.renewing.edits import Edit, apply
+from daibiao.reports.renewing.edits import Edit, apply_edits
 
 MASK = "XX"
 NO_PICTURE = "（图略）"
-_LAST = re.compile(r"(?:镇|乡|街道|村|社区|县|区|市)$")
+_PLACE_SUFFIX = re.compile(r"(?:镇|乡|街道|村|社区|县|区|市)$")
 
 
 def masked(draft: Draft, names: Iterable[str]) -> Draft:
-    """`names` are those that the registers know: of the town, its villages, homes and people.
+    """Mask the numbers and the `names` of the town, its villages, homes and people.
 
-    The measure word stays, and so do years, headings' numbers and the names of laws. Pictures
-    go: nobody can tell whom they show.
+    Units, years, heading numbers and the names of laws stay. Pictures are removed, since they may
+    show anyone.
     """
     known = sorted({name for name in names if len(name) > 1}, key=len, reverse=True)
     pattern = re.compile("|".join(map(re.escape, known))) if known else None
-    return Draft(tuple(_masked(paragraph, pattern) for paragraph in draft.paragraphs))
+    return Draft(tuple(_mask_paragraph(paragraph, pattern) for paragraph in draft.paragraphs))
 
 
-def _masked(paragraph: Paragraph, names: re.Pattern[str] | None) -> Paragraph:
+def _mask_paragraph(paragraph: Paragraph, names: re.Pattern[str] | None) -> Paragraph:
     text = paragraph.text
-    edits = [*_chips(paragraph), *_numbers(text)]
-    edits += [] if names is None else [_name(match) for match in names.finditer(text)]
-    words = apply(text, edits).text
+    edits = [*_mask_chips(paragraph), *_mask_numbers(text)]
+    edits += [] if names is None else [_mask_name(match) for match in names.finditer(text)]
+    words = apply_edits(text, edits).text
     return replace(paragraph, pieces=read_line(words))
 
 
-def _chips(paragraph: Paragraph) -> Iterator[Edit]:
+def _mask_chips(paragraph: Paragraph) -> Iterator[Edit]:
     at = 0
     for piece in paragraph.pieces:
         start, at = at, at + len(piece_text(piece))
@@ -47,16 +47,16 @@ def _chips(paragraph: Paragraph) -> Iterator[Edit]:
             yield Edit(start=at, end=at, text=piece.token)
 
 
-def _numbers(text: str) -> Iterator[Edit]:
-    """A quantity without its measure word; one that was already a blank stays."""
+def _mask_numbers(text: str) -> Iterator[Edit]:
+    """Mask each quantity except its unit; blanks stay."""
     for slot in find_slots(text):
         if not slot.is_placeholder:
             unit = len(slot.unit) if slot.text.endswith(slot.unit) else 0
             yield Edit(start=slot.start, end=slot.end - unit, text=MASK)
 
 
-def _name(match: re.Match[str]) -> Edit:
-    """XX镇, XX村: what kind of place it is may be known."""
-    kind = _LAST.search(match[0])
+def _mask_name(match: re.Match[str]) -> Edit:
+    """Mask a name, keeping the kind of place: XX镇, XX村."""
+    kind = _PLACE_SUFFIX.search(match[0])
     text = MASK + (kind[0] if kind else "X" if len(match[0]) > 2 else "")  # noqa: PLR2004
     return Edit(start=match.start(), end=match.end(), text=text)

@@ -14,82 +14,87 @@ from daibiao.reports.drafts.draft import NOTE, Inset, Paragraph
 
 Pair = tuple[Paragraph, Line]
 NO_PICTURES: Mapping[str, Picture] = MappingProxyType({})
-GONE = "（图略）"
-LONGEST_CAPTION = 40
+MISSING_PICTURE = "（图略）"
+MAX_CAPTION_CHARS = 40
 _OVER_A_TABLE = re.compile(r"^表\s*\d|表(?:（[^（）]*）)?$")
-EDGES = 4  # millimetres of a cell beside its picture
-HIGHEST = TEXT_HEIGHT.amount * 0.8  # its caption stays on the same page
+CELL_PADDING_MM = 4
+MAX_PICTURE_HEIGHT = TEXT_HEIGHT.amount * 0.8  # its caption stays on the same page
 
 
-def inset(piece: Inset, pictures: Mapping[str, Picture]) -> Run:
-    """The picture as wide as it was, and never larger than the page."""
+def inset_run(piece: Inset, pictures: Mapping[str, Picture]) -> Run:
+    """Return an inset's run. A picture keeps its width, but never exceeds the page."""
     if piece.joins:
         return Run("", joins=Join(piece.joins))
     if not piece.key:
         return Run("", note=(Run(""),))  # its words come from with_notes
-    known = pictures.get(piece.key)
-    if known is None:
-        return Run(GONE)
-    wide = min(piece.width, TEXT_WIDTH.amount, HIGHEST * known.width / known.height)
-    return Run(GONE, picture=Picture(known.content, wide, wide * known.height / known.width))
+    picture = pictures.get(piece.key)
+    if picture is None:
+        return Run(MISSING_PICTURE)
+    width = min(piece.width, TEXT_WIDTH.amount, MAX_PICTURE_HEIGHT * picture.width / picture.height)
+    return Run(
+        MISSING_PICTURE,
+        picture=Picture(picture.content, width, width * picture.height / picture.width),
+    )
 
 
-def fitted(rows: Sequence[tuple[Line, ...]]) -> tuple[tuple[Line, ...], ...]:
+def fit_pictures(rows: Sequence[tuple[Line, ...]]) -> tuple[tuple[Line, ...], ...]:
     """The rows with pictures no wider than their cell."""
-    widest = TEXT_WIDTH.amount / max(map(len, rows)) - EDGES
-    return tuple(tuple(tuple(_within(run, widest) for run in cell) for cell in row) for row in rows)
+    max_width = TEXT_WIDTH.amount / max(map(len, rows)) - CELL_PADDING_MM
+    return tuple(
+        tuple(tuple(_limit_width(run, max_width) for run in cell) for cell in row) for row in rows
+    )
 
 
-def _within(run: Run, widest: float) -> Run:
+def _limit_width(run: Run, max_width: float) -> Run:
     picture = run.picture
-    if picture is None or picture.width <= widest:
+    if picture is None or picture.width <= max_width:
         return run
     return replace(
-        run, picture=Picture(picture.content, widest, widest * picture.height / picture.width)
+        run, picture=Picture(picture.content, max_width, max_width * picture.height / picture.width)
     )
 
 
 def with_notes(pairs: Sequence[Pair]) -> list[Pair]:
-    """Each footnote at its number in the text right above it; one without a number at the end.
+    """Attach each footnote to its mark in the text above it, or to the end if it has none.
 
-    Of more numbers than notes the first have lost theirs, and go.
+    If there are more marks than notes, the first marks are dropped.
     """
-    made: list[Pair] = []
+    result: list[Pair] = []
     above: list[Pair] = []
     for is_note, group in groupby(pairs, key=lambda pair: pair[0].kind == NOTE):
         if is_note:
-            made += _noted(above, [line for _, line in group])
+            result += _attach_notes(above, [line for _, line in group])
             above = []
         else:
             above = list(group)
-    return made + _noted(above, [])
+    return result + _attach_notes(above, [])
 
 
-def _noted(above: Sequence[Pair], notes: Sequence[Line]) -> list[Pair]:
+def _attach_notes(above: Sequence[Pair], notes: Sequence[Line]) -> list[Pair]:
     numbers = sum(bool(run.note) for _, line in above for run in line)
-    left = [*[()] * (numbers - len(notes)), *notes]
-    made = [(paragraph, tuple(_at_numbers(line, left))) for paragraph, line in above]
-    if left and made:
-        paragraph, line = made[-1]
-        made[-1] = paragraph, (*line, *map(_note, left))
-    return made
+    pending = [*[()] * (numbers - len(notes)), *notes]
+    result = [(paragraph, tuple(_fill_note_marks(line, pending))) for paragraph, line in above]
+    if pending and result:
+        paragraph, line = result[-1]
+        result[-1] = paragraph, (*line, *map(_note_run, pending))
+    return result
 
 
-def _at_numbers(line: Line, notes: list[Line]) -> Iterator[Run]:
+def _fill_note_marks(line: Line, notes: list[Line]) -> Iterator[Run]:
     for run in line:
         if not run.note:
             yield run
         elif words := notes.pop(0):
-            yield _note(words)
+            yield _note_run(words)
 
 
-def _note(words: Line) -> Run:
-    """Where there is no foot of a page the words stand in brackets."""
+def _note_run(words: Line) -> Run:
+    """Return a footnote run; formats without footnotes show its text in brackets."""
     return Run(f"（注：{text_of(words).rstrip('。')}）", note=words)
 
 
-def captioned(blocks: Sequence[Block]) -> Iterator[Block]:
-    """The short line below a picture says what is to be seen."""
+def mark_picture_captions(blocks: Sequence[Block]) -> Iterator[Block]:
+    """Turn a short line below a picture into its caption."""
     is_below = False
     for block in blocks:
         is_caption = is_below and block.kind is Kind.BODY and may_be_caption(block.text)
@@ -97,7 +102,7 @@ def captioned(blocks: Sequence[Block]) -> Iterator[Block]:
         is_below = block.kind is Kind.PICTURE
 
 
-def over_tables(blocks: Sequence[Block]) -> Iterator[Block]:
+def mark_table_captions(blocks: Sequence[Block]) -> Iterator[Block]:
     """The blocks with titles right over tables as captions: 2024年代表建议办理情况表."""
     for block, below in zip(blocks, [*blocks[1:], None], strict=False):
         is_over = below is not None and below.kind is Kind.TABLE and block.kind is Kind.BODY
@@ -106,4 +111,4 @@ def over_tables(blocks: Sequence[Block]) -> Iterator[Block]:
 
 
 def may_be_caption(text: str) -> bool:
-    return len(text) <= LONGEST_CAPTION and not text.endswith(tuple("。；：，！？"))
+    return len(text) <= MAX_CAPTION_CHARS and not text.endswith(tuple("。；：，！？"))

@@ -1,4 +1,4 @@
-"""A draft as an official paper: what each paragraph is was said by people, not guessed."""
+"""Lay out a draft as an official paper, using its stored paragraph kinds."""
 
 from __future__ import annotations
 
@@ -26,33 +26,34 @@ from daibiao.reports.paper.dress import Dress
 from daibiao.reports.paper.noting import (
     NO_PICTURES,
     Pair,
-    captioned,
-    fitted,
-    inset,
-    over_tables,
+    fit_pictures,
+    inset_run,
+    mark_picture_captions,
+    mark_table_captions,
     with_notes,
 )
 
-Stretch = tuple[int, int]
+TextRange = tuple[int, int]
 
 
 def paper_of(
     draft: Draft,
-    opens: Sequence[Stretch] = (),
+    blanks: Sequence[TextRange] = (),
     dress: Dress | None = None,
     pictures: Mapping[str, Picture] = NO_PICTURES,
 ) -> Paper:
-    """`opens` are stretches that nobody has filled; like the marks they stay visible.
+    """Build the paper.
 
-    A 版头 or 版记 of the `dress` takes the place of the one in the text.
+    `blanks` are unfilled ranges, highlighted like the marks. A 版头 or 版记 in `dress` replaces the
+    one in the text.
     """
-    opens = sorted([*opens, *(match.span() for match in MARKS.finditer(draft.text))])
+    blanks = sorted([*blanks, *(match.span() for match in MARKS.finditer(draft.text))])
     lines = [
-        _line(p, at, opens, pictures) for p, at in zip(draft.paragraphs, draft.starts, strict=True)
+        _line(p, at, blanks, pictures) for p, at in zip(draft.paragraphs, draft.starts, strict=True)
     ]
     pairs = with_notes(list(zip(draft.paragraphs, lines, strict=True)))
     named = [(paragraph.kind, line) for paragraph, line in pairs]
-    paper = assembled(named, lambda span: over_tables([*_blocks(pairs[span])]))
+    paper = assembled(named, lambda span: mark_table_captions([*_blocks(pairs[span])]))
     if dress:
         header, imprint = dress.header or paper.header, dress.imprint or paper.imprint
         paper = replace(paper, header=header, imprint=imprint)
@@ -60,7 +61,7 @@ def paper_of(
 
 
 def _line(
-    paragraph: Paragraph, at: int, opens: Sequence[Stretch], pictures: Mapping[str, Picture]
+    paragraph: Paragraph, at: int, blanks: Sequence[TextRange], pictures: Mapping[str, Picture]
 ) -> Line:
     runs: list[Run] = []
     for piece in paragraph.pieces:
@@ -68,15 +69,15 @@ def _line(
         if isinstance(piece, Chip):
             runs.append(Run(piece.text, piece.code))
         elif isinstance(piece, Inset):
-            runs.append(inset(piece, pictures))
+            runs.append(inset_run(piece, pictures))
         else:
-            runs += _runs(piece, start, opens)
+            runs += _runs(piece, start, blanks)
     return tuple(runs)
 
 
-def _runs(text: str, at: int, opens: Sequence[Stretch]) -> Iterator[Run]:
+def _runs(text: str, at: int, blanks: Sequence[TextRange]) -> Iterator[Run]:
     done, end = at, at + len(text)
-    for first, last in opens:
+    for first, last in blanks:
         start, stop = max(first, done), min(last, end)
         if start < stop:
             if start > done:
@@ -97,18 +98,18 @@ def _blocks(pairs: Iterable[Pair]) -> Iterator[Block]:
         elif kind == "bar":
             yield from _charts([cells_of(line) for _, line in group])
         else:
-            yield from captioned([_block(*pair) for pair in group])
+            yield from mark_picture_captions([_block(*pair) for pair in group])
 
 
 def _table(rows: Sequence[tuple[Line, ...]]) -> Block:
     """Pictures are fitted to columns of one width."""
-    block = Block(Kind.TABLE, rows=fitted(rows))
+    block = Block(Kind.TABLE, rows=fit_pictures(rows))
     has_pictures = any(run.picture for row in rows for cell in row for run in cell)
     return block if has_pictures else replace(block, widths=by_content(grid_of(block)))
 
 
 def _charts(rows: Sequence[tuple[Line, ...]]) -> Iterator[Block]:
-    """A line of one cell is what stands over the bars that follow it."""
+    """Yield the charts; a row with a single cell is the title of the bars after it."""
     heads = [number for number, cells in enumerate(rows) if len(cells) == 1]
     for start, end in pairwise(sorted({0, *heads, len(rows)})):
         head = rows[start][0] if start in heads else ()

@@ -1,3 +1,3 @@
-"""What stands behind a text: the figures of each sentence (`proofs.py`), effects that nobody counts
-(`effects.py`), and what the registers say about somebody else's numbers (`evidence.py`).
+"""What backs a text: figures per sentence (`proofs.py`), claimed effects (`effects.py`), and the
+registers' values for the numbers of an outside text (`outside_text.py`).
 """

@@ -24,7 +24,7 @@ _WISHED = re.compile(r"(?:下一步|今后|明年|将|要|力争|确保|争取|�
 
 @dataclass(frozen=True)
 class Effect:
-    """`near` are codes of figures that say something of it; there may be none."""
+    """A claimed effect. `near` lists the codes of related figures, if any."""
 
     start: int
     end: int
@@ -40,7 +40,7 @@ def _subjects() -> tuple[tuple[re.Pattern[str], tuple[str, ...]], ...]:
 
 
 def effects(text: str) -> Iterator[Effect]:
-    """None in the part that speaks of what is to come."""
+    """Yield the claimed effects that precede the outlook section."""
     outlook = OUTLOOK.search(text)
     for sentence in STATEMENT.finditer(text, 0, outlook.start() if outlook else len(text)):
         quote = sentence[0]

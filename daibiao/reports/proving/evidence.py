@@ -9,5 +9,5 @@ from daibiao.reports.renewing.wanted import Wanted
 
 
 def facts_of(text: str, wanted: Wanted) -> Facts:
-    """Each number of the text whose figure is clear, beside the counted value."""
+    """Return proofreading facts that pair each bound number with its counted value."""
     return wanted.facts(beside_the_register(bound_in(text, wanted.names), wanted.values))

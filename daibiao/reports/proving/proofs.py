@@ -1,4 +1,4 @@
-"""What stands behind each sentence of a report: a figure of the registers, or nobody's count."""
+"""Classify each sentence of a report by whether the registers back it."""
 
 from __future__ import annotations
 
@@ -24,8 +24,8 @@ _NAMED_CAMPAIGN = re.compile("”(?:创建|主题|专项)?(?:活动|行动)|代�
 _ALL_VISITED = re.compile(r"\d名[镇乡]?(?:人大)?代表[^；\d]{0,20}(?:入户|走访)")
 VISITORS = "visits.deputies"
 ALL_DEPUTIES = frozenset({"deputies.persons", "deputies.township"})
-MOST = 6
-ONLY_ALONE = "~"  # begins a line that is asked only where no other speaks of the sentence
+MAX_FIGURES = 6
+FALLBACK_PREFIX = "~"  # marks a line that is used only if no other matches
 
 
 class Ground(TextChoices):
@@ -59,7 +59,11 @@ def _subjects() -> tuple[tuple[re.Pattern[str], tuple[str, ...], bool], ...]:
     lines = files(__package__).joinpath("proofs.tsv").read_text("utf-8").splitlines()
     rows = (line.split("\t") for line in lines if line and not line.startswith("#"))
     return tuple(
-        (re.compile(words.lstrip(ONLY_ALONE)), tuple(codes.split()), words.startswith(ONLY_ALONE))
+        (
+            re.compile(words.lstrip(FALLBACK_PREFIX)),
+            tuple(codes.split()),
+            words.startswith(FALLBACK_PREFIX),
+        )
         for words, codes in rows
     )
 
@@ -74,18 +78,18 @@ def sentences(
     placed = sorted(bound)
     claimed = list(effects(text))
     outlook = OUTLOOK.search(text)
-    begins = outlook.start() if outlook else len(text)
+    outlook_start = outlook.start() if outlook else len(text)
     for match in (m for m in SENTENCE.finditer(text) if re.search("[。！？]", m[0])):
         start, end, quote = match.start(), match.end(), match[0].strip()
         own = [code for at, code in placed if start <= at < end]
         claims = [effect for effect in claimed if start <= effect.start < end]
         near = (code for effect in claims for code in effect.near)
-        parted = {base_of(code) for code in own}
-        others = (code for code in (*near, *_said_of(quote)) if code not in parted)
+        own_bases = {base_of(code) for code in own}
+        others = (code for code in (*near, *_related_figures(quote)) if code not in own_bases)
         note = _overstated_visits(quote, own, values)
         codes = dict.fromkeys([*own, *([VISITORS] if note else []), *_narrow(others, quote, names)])
         known = [code for code in codes if code in values and values[code].value is not None]
-        shown = tuple(known[: max(MOST, len(own) + 1)])
+        shown = tuple(known[: max(MAX_FIGURES, len(own) + 1)])
         if not note and set(own) - {TOWN_FIGURE}:
             ground = Ground.PROVED
         elif not (note or claims) and any(values[code].value for code in shown):
@@ -96,7 +100,7 @@ def sentences(
             start,
             end,
             quote,
-            Ground.PLAN if start > begins else ground,
+            Ground.PLAN if start > outlook_start else ground,
             shown,
             tuple(effect.quote for effect in claims),
             note,
@@ -121,14 +125,18 @@ def _overstated_visits(quote: str, own: Iterable[str], values: Values) -> str:
     return f"台账里入户走访过的代表是{visitors}名，不是{max(stated)}名"
 
 
-def _said_of(quote: str) -> Iterator[str]:
-    """First one figure of each thing that the sentence speaks of, then their others."""
+def _related_figures(quote: str) -> Iterator[str]:
+    """Yield the first figure of each subject in the sentence, then their further figures."""
     lists_of_codes = [
-        codes for words, codes, alone in _subjects() if not alone and words.search(quote)
+        codes
+        for words, codes, is_fallback in _subjects()
+        if not is_fallback and words.search(quote)
     ]
     if not lists_of_codes:
         lists_of_codes = [
-            codes for words, codes, alone in _subjects() if alone and words.search(quote)
+            codes
+            for words, codes, is_fallback in _subjects()
+            if is_fallback and words.search(quote)
         ][:1]
     for codes in zip_longest(*lists_of_codes):
         yield from filter(None, codes)

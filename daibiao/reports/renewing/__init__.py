@@ -1,14 +1,15 @@
-"""A past report becomes this year's; what cannot be bound stays open. Start at `compose.py`.
+"""Turn a past report into this year's; what cannot be bound stays open. Start at `compose.py`.
 
-It is given all that was counted (`wanted.py`) and changes the text at once (`edits.py`).
-Put in: `numbers.py`, `names.py`, `writer.py` (for a neighbour's name), `years.py`, `sessions.py`,
-`opening.py` (speaker and day), `bases.py` (what a rate is of), `either.py` (a number for two
-figures), `said_again.py` (one that is pointed back at), the numbers in `tables/`.
-Narrowed: what the text gives to one session (`one_session.py`).
-Held back (`doubted.py`): a number far from last year's (`far_off.py`), or at odds with its table.
-Taken out: debris (`cleaning.py`), captions of lost pictures (`captions.py`).
-Marked, each once (`told_once.py`): rough shares (`rough_shares.py`) and what only last year had
-(`last_years.py`, with `cases.py`, `listed.py`, `named_there.py` and the weights of `one_year.py`).
-What was written here keeps its figures (`settled.py`), also for another time (`other_time.py`).
-`phrases.py` knows a place again by its words (`context.py`).
+It takes the counted values (`context.py`) and applies all edits at once (`edits.py`).
+
+Replaced: `numbers.py`, `tables/`, `repeats.py`, `names.py`, `source_town.py`, `years.py`,
+`sessions.py`, `opening.py` (speaker and date) and `rate_bases.py`. `one_session.py` narrows figures
+to a named session. `doubts.py` holds back numbers, such as `outliers.py`. `cleaning.py` removes
+debris.
+
+Marked for review: `captions.py`, `rough_shares.py`, and the dated sentences of `last_years.py`,
+found with `cases.py`, `dated_rows.py`, `unconfirmed_names.py` and the weights of `one_year.py`.
+
+Text written here keeps its figures (`prior_bindings.py`), also for another period
+(`period_words.py`). `phrases.py` recognises a number by the words around it.
 """

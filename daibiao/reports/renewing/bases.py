@@ -1,4 +1,4 @@
-"""A rate says what it is a rate of, where the numbers beside it would say something else."""
+"""State the base of a rate where the numbers beside it would suggest another."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ _NAMES = {
     "disputes.base": "除去转介的纠纷",
     "disputes.settled_of_found": "其中已化解",
 }
-LEAST = 2  # numbers beside a rate, from which a reader would work it out
+MIN_NEIGHBOURS = 2  # numbers beside a rate, from which a reader would work it out
 
 
 def base_edits(text: str, bindings: Sequence[Binding], values: Values) -> Iterator[Edit]:
@@ -27,33 +27,39 @@ def base_edits(text: str, bindings: Sequence[Binding], values: Values) -> Iterat
         if figure is None or figure.kind is not Kind.RATE or figure.from_two:
             continue
         parts = [values.get(code) for code in (figure.denominator, figure.numerator)]
-        beside = _beside(text, binding, bindings, values)
+        neighbours = _preceding_counts(text, binding, bindings, values)
         known = [part for part in parts if part is not None and part.value]
-        if len(known) == len(parts) and len(beside) >= LEAST and not _follows(beside, known):
-            codes_beside = {count.code for count in beside}
-            new = [part for part in known if part.code not in codes_beside]
+        if (
+            len(known) == len(parts)
+            and len(neighbours) >= MIN_NEIGHBOURS
+            and not _is_derivable(neighbours, known)
+        ):
+            neighbour_codes = {count.code for count in neighbours}
+            new = [part for part in known if part.code not in neighbour_codes]
             if not text.startswith(tuple(f"（{_name(part)}" for part in known), binding.slot.end):
                 yield from _in_brackets(binding.slot.end, new or known)
 
 
-def _beside(
+def _preceding_counts(
     text: str, binding: Binding, bindings: Sequence[Binding], values: Values
 ) -> list[FigureValue]:
-    """The numbers of the same book that stand before it in its sentence."""
-    slot, book = binding.slot, str(binding.figure).partition(".")[0]
+    """Return the values of the same register that precede the rate in its sentence."""
+    slot, register = binding.slot, str(binding.figure).partition(".")[0]
     first = max(text.rfind(stop, 0, slot.start) for stop in "。；\n")
     near = [other for other in bindings if first < other.slot.start < slot.start and other.figure]
     counted = [values.get(str(other.figure)) for other in near]
     return [
-        count for count in counted if count and count.value and count.code.partition(".")[0] == book
+        count
+        for count in counted
+        if count and count.value and count.code.partition(".")[0] == register
     ]
 
 
-def _follows(beside: Sequence[FigureValue], parts: Sequence[FigureValue]) -> bool:
+def _is_derivable(neighbours: Sequence[FigureValue], parts: Sequence[FigureValue]) -> bool:
     """Whether two of the numbers before it give the same rate."""
     whole, part = (count.value or 0 for count in parts)
     expected_rate = rate(part, whole)
-    pairs = permutations([count.value or 0 for count in beside if count.unit != "%"], 2)
+    pairs = permutations([count.value or 0 for count in neighbours if count.unit != "%"], 2)
     return any(rate(count, other) == expected_rate for count, other in pairs)
 
 

@@ -1,4 +1,4 @@
-"""What stands below a picture that could not be kept."""
+"""Captions of pictures that could not be imported."""
 
 from __future__ import annotations
 
@@ -12,8 +12,8 @@ CAPTION = re.compile(
 )
 
 
-def captions(template: str, pictures: Sequence[int]) -> Iterator[Edit]:
-    """Open the captions of pictures that were not brought along: 图1 代表接待选民."""
+def caption_edits(template: str, pictures: Sequence[int]) -> Iterator[Edit]:
+    """Flag each caption that has lost its picture: 图1 代表接待选民."""
     for match in CAPTION.finditer(template):
         if any(_are_side_by_side(template, place, match.start()) for place in pictures):
             continue

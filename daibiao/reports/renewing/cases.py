@@ -1,6 +1,6 @@
-"""Sentences that tell of one case: 通往卫生院的翻浆路段也已修复. No day and no number betrays them.
+"""Detect sentences about one case that have no date or number: 通往卫生院的翻浆路段也已修复.
 
-Two things do: they name something particular, and they tell what happened, not what is always done.
+They name something specific, and report what happened rather than what is always done.
 """
 
 from __future__ import annotations
@@ -10,7 +10,7 @@ import re
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.prose.claims.subjects import BODIES, mentioned
 
-_SHORTEST = 14  # signs; 一是盯住“水缸子”。 is a heading
+_MIN_SENTENCE_CHARS = 14  # 一是盯住“水缸子”。 is a heading
 # 岭脚村, 小河口便民桥
 _A_PLACE = lazy_re(
     "(?![各全每本该我农乡镇山新进到驻下入走包联个一政然])[\u4e00-\u9fff](?<![政各全每本该我农乡镇山进到驻入走包联个一的在和对到为与把等])"
@@ -25,7 +25,7 @@ _ALWAYS = lazy_re(
     "|^针对(?:上述|以上|这些)"
     "|^[我全][镇乡](?:是|地处|位于)|是[我全][镇乡]的"
 )
-# 又回访了管水员: told as the next step of something
+# 又回访了管水员 continues a story.
 _NEXT_STEP = lazy_re("^[^，]{0,10}(?:接到[^，]*后|随后|又|还趁)|^[^，]{1,6}后，[^，]{0,4}又")
 _AN_ODD_YEAR = lazy_re("不平[常凡]的一年|一年[很极]为?不平[常凡]")
 # what is wrong, and what is planned, follow the account
@@ -36,16 +36,16 @@ _ACCOUNT_ENDS = lazy_re(
 
 
 def end_of_account(text: str, outlook: int) -> int:
-    """Where the report turns from what was done; `outlook` is where its plans begin."""
+    """Return the offset where the account of work ends, at `outlook` at the latest."""
     match = _ACCOUNT_ENDS.search(text, 0, outlook)
     return max(text.rfind(stop, 0, match.start() + 1) for stop in "。\n") if match else outlook
 
 
-def case_in(sentence: str) -> str:
-    """What a sentence without a number names of one case; empty where it tells of none."""
+def find_case(sentence: str) -> str:
+    """Return the words that make a sentence without numbers a single case, or ""."""
     if odd := _AN_ODD_YEAR.search(sentence):
         return odd[0]
-    if len(sentence) < _SHORTEST or re.search(r"\d(?!\d{0,3}年)|[xX×]", sentence):
+    if len(sentence) < _MIN_SENTENCE_CHARS or re.search(r"\d(?!\d{0,3}年)|[xX×]", sentence):
         return ""
     if not _HAPPENED.search(sentence) or _ALWAYS.search(sentence):
         return ""

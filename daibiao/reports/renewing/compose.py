@@ -21,23 +21,23 @@ from daibiao.prose.quantities.blanks import NameBlank, find_name_blanks
 from daibiao.prose.tidying.tidy import Tidied, tidied
 from daibiao.reports.fitting.bound import Binding
 from daibiao.reports.renewing.bases import base_edits
-from daibiao.reports.renewing.captions import captions
+from daibiao.reports.renewing.captions import caption_edits
 from daibiao.reports.renewing.cleaning import cleaning_edits, is_cleaned
-from daibiao.reports.renewing.edits import UNCHECKED, Edit, Edited, apply, without
+from daibiao.reports.renewing.edits import UNCHECKED, Edit, Edited, apply_edits, mask_edited
 from daibiao.reports.renewing.last_years import (
     MARK,
-    findings,
-    last_years,
-    marks,
-    of_a_picture,
+    dated_findings,
+    find_dated_sentences,
+    mark_edits,
+    old_picture_finding,
 )
 from daibiao.reports.renewing.names import TOWN_FIGURE, name_edits
 from daibiao.reports.renewing.numbers import bindings_of, number_edit
 from daibiao.reports.renewing.opening import opening_edits
-from daibiao.reports.renewing.rough_shares import rough_shares
+from daibiao.reports.renewing.rough_shares import rough_share_edits
 from daibiao.reports.renewing.sessions import day_before, session_edits
-from daibiao.reports.renewing.settled import NOTHING_SETTLED, Settled, word_edits
-from daibiao.reports.renewing.tables.loose import unread_numbers
+from daibiao.reports.renewing.settled import NO_PRIOR_BINDINGS, PriorBindings, word_edits
+from daibiao.reports.renewing.tables.loose import flag_unread_numbers
 from daibiao.reports.renewing.told_once import told_once
 from daibiao.reports.renewing.wanted import Wanted
 from daibiao.reports.renewing.writer import kind_edits, third_towns, town_edits
@@ -102,21 +102,25 @@ class Composed:
 
 
 def compose(
-    past: str, wanted: Wanted, pictures: Sequence[int] = (), settled: Settled = NOTHING_SETTLED
+    past: str,
+    wanted: Wanted,
+    pictures: Sequence[int] = (),
+    settled: PriorBindings = NO_PRIOR_BINDINGS,
 ) -> Composed:
-    """This year's report from the words of a past one.
+    """Renew the text of a past report.
 
-    `pictures` say where one is kept, `settled` what people have decided about these words before.
+    `pictures` are the offsets of its pictures; `settled` holds the bindings that users made in it
+    before.
     """
     tidy = tidied(past)
     template, pictures = tidy.text, [*map(tidy.forth, pictures)]
     settled = settled.moved(tidy.forth)
     bindings = bindings_of(template, wanted, settled)
     blanks = find_name_blanks(template)
-    first = find_debris(template, wanted.style)
-    named = [*word_edits(template, settled, wanted)]
+    debris = find_debris(template, wanted.style)
+    prior_edits = [*word_edits(template, settled, wanted)]
     edits = [
-        *named,
+        *prior_edits,
         *(number_edit(binding, wanted) for binding in bindings),
         *base_edits(template, bindings, wanted.values),
         *name_edits(template, blanks, wanted.known),
@@ -125,33 +129,36 @@ def compose(
         *year_edits(template, wanted.year),
         *blank_year_edits(template, blanks, wanted.year),
     ]
-    moved = [*session_edits(template, wanted.known.sittings, wanted.cut_off)]
+    session_changes = [*session_edits(template, wanted.known.sittings, wanted.cut_off)]
     edits += [
-        *map(_unchecked, opening_edits(template, wanted.year, wanted.names)),
-        *map(_unchecked, third_towns(template, wanted.known.town)),
-        *moved,
-        *map(_unchecked, captions(template, pictures)),
-        *rough_shares(template),
+        *map(_add_mark, opening_edits(template, wanted.year, wanted.names)),
+        *map(_add_mark, third_towns(template, wanted.known.town)),
+        *session_changes,
+        *map(_add_mark, caption_edits(template, pictures)),
+        *rough_share_edits(template),
     ]
-    edits += (cleaned := [*cleaning_edits(first, edits)])
-    edits += [*_other_blanks(blanks, edits), *unread_numbers(template, edits)]
+    edits += (cleaned := [*cleaning_edits(debris, edits)])
+    edits += [*_other_blanks(blanks, edits), *flag_unread_numbers(template, edits)]
     is_past = parse(template).reported_year() != wanted.year or settled.is_of_another_time
-    unread = without(template, [*cleaned, *(e for e in named if e.figure != TOWN_FIGURE)])
+    masked = mask_edited(template, [*cleaned, *(e for e in prior_edits if e.figure != TOWN_FIGURE)])
     town, names = wanted.known.town, wanted.names
-    matters = tuple(last_years(unread, wanted.year, town, edits, names)) if is_past else ()
+    dated = tuple(find_dated_sentences(masked, wanted.year, town, edits, names)) if is_past else ()
     # proofread without the marks: they would stand between words that belong together
-    remarks = [*(f for f in first if is_cleaned(f)), *_findings(apply(template, edits), wanted)]
-    remarks += map(of_a_picture, pictures if is_past else ())
-    unmoved = [*_unmoved(template, wanted.year, {edit.start for edit in moved})]
+    remarks = [
+        *(f for f in debris if is_cleaned(f)),
+        *_proofread(apply_edits(template, edits), wanted),
+    ]
+    remarks += map(old_picture_finding, pictures if is_past else ())
+    unmoved = [*_unchanged_years(template, wanted.year, {edit.start for edit in session_changes})]
     edits += _marked_sessions(template, unmoved, wanted.year)
-    edited = apply(template, [*edits, *marks(matters)])
-    remarks += [*_years(template, unmoved), *findings(matters)]
+    edited = apply_edits(template, [*edits, *mark_edits(dated)])
+    remarks += [*_year_findings(template, unmoved), *dated_findings(dated)]
     ordered = tuple(sorted(set(told_once(remarks, (edit for edit in edits if edit.is_open)))))
-    opens = tuple(_open(edited, bindings))
-    return Composed(tidy, edited, bindings, opens, ordered, settled.is_of_another_time)
+    unfilled = tuple(_unfilled_places(edited, bindings))
+    return Composed(tidy, edited, bindings, unfilled, ordered, settled.is_of_another_time)
 
 
-def _unchecked(edit: Edit) -> Edit:
+def _add_mark(edit: Edit) -> Edit:
     return replace(edit, text=edit.text + UNCHECKED)
 
 
@@ -163,15 +170,15 @@ def _other_blanks(blanks: Sequence[NameBlank], edits: Sequence[Edit]) -> Iterato
             yield Edit(start=blank.start, end=blank.end, text=blank.text, is_open=True, why=why)
 
 
-def _findings(edited: Edited, wanted: Wanted) -> Iterator[Finding]:
-    """What is wrong with the new text, told where it stood in the template."""
-    facts = wanted.facts(_numbers(edited, wanted))
+def _proofread(edited: Edited, wanted: Wanted) -> Iterator[Finding]:
+    """Proofread the new text, with offsets mapped back to the template."""
+    facts = wanted.facts(_filled_numbers(edited, wanted))
     for finding in proofread(edited.text, facts):
         start, end = edited.back(finding.start, finding.end)
         yield replace(finding, start=start, end=end)
 
 
-def _numbers(edited: Edited, wanted: Wanted) -> Iterator[BoundNumber]:
+def _filled_numbers(edited: Edited, wanted: Wanted) -> Iterator[BoundNumber]:
     for piece in edited.pieces:
         counted = wanted.values.get(piece.edit.figure or "") if piece.edit else None
         if counted and counted.value is not None:
@@ -180,8 +187,8 @@ def _numbers(edited: Edited, wanted: Wanted) -> Iterator[BoundNumber]:
             )
 
 
-def _unmoved(template: str, year: int, moved: AbstractSet[int]) -> Iterator[OtherYear]:
-    """`moved` are the places of sessions and their days that this year's have taken."""
+def _unchanged_years(template: str, year: int, moved: AbstractSet[int]) -> Iterator[OtherYear]:
+    """Yield mentions of other years, except the sessions and dates replaced at `moved`."""
     others = other_years(template, year)
     return (other for other in others if moved.isdisjoint(range(other.start, other.end)))
 
@@ -192,16 +199,16 @@ def _marked_sessions(template: str, unmoved: Iterable[OtherYear], year: int) -> 
         if other.text.endswith("会议"):
             if day := day_before(template, other.start):
                 start, end = day
-                asked = "台账里没有登记这次会议，请写明是哪一天"
+                message = "台账里没有登记这次会议，请写明是哪一天"
                 marked_day = moved_day(template, (start, end), year) + UNCHECKED
-                yield Edit(start=start, end=end, text=marked_day, is_open=True, why=asked)
+                yield Edit(start=start, end=end, text=marked_day, is_open=True, why=message)
             # 镇 before it belongs to the town's name, which may change too
             start = other.start + other.text.startswith(("镇", "乡"))
             text, why = template[start : other.end], "台账里没有登记下一次会议，请写明是第几次"
             yield Edit(start=start, end=other.end, text=text + UNCHECKED, is_open=True, why=why)
 
 
-def _years(template: str, unmoved: Iterable[OtherYear]) -> Iterator[Finding]:
+def _year_findings(template: str, unmoved: Iterable[OtherYear]) -> Iterator[Finding]:
     if place := title_without_year(template):
         title = template[slice(*place)]
         yield Finding(*place, "other_year", "R001", "warning", title, NO_YEAR, None)
@@ -212,12 +219,14 @@ def _years(template: str, unmoved: Iterable[OtherYear]) -> Iterator[Finding]:
         )
 
 
-def _open(edited: Edited, bindings: Sequence[Binding]) -> Iterator[UnfilledPlace]:
-    beside = {b.slot.start: tuple(dict.fromkeys((*b.beside, *b.offers))) for b in bindings}
+def _unfilled_places(edited: Edited, bindings: Sequence[Binding]) -> Iterator[UnfilledPlace]:
+    alternatives = {b.slot.start: tuple(dict.fromkeys((*b.beside, *b.offers))) for b in bindings}
     for edit in _edits(edited):
         if edit.is_open:
             text = edit.text.removesuffix(UNCHECKED)
-            yield UnfilledPlace(edit.start, edit.end, text, edit.why, beside.get(edit.start, ()))
+            yield UnfilledPlace(
+                edit.start, edit.end, text, edit.why, alternatives.get(edit.start, ())
+            )
 
 
 def _edits(edited: Edited) -> Iterator[Edit]:

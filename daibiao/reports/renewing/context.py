@@ -12,14 +12,14 @@ _CLAUSE_END = "。！？；;\n，,：:"
 
 
 @dataclass(frozen=True, kw_only=True)
-class Context:
-    """`after` ends at a 、, too: what stands behind it belongs to the next number."""
+class SlotContext:
+    """The words around a number. `after` also ends at 、, where the next number's words begin."""
 
     before: str
     after: str
 
 
-def contexts_of(text: str, slots: Sequence[Slot]) -> list[Context]:
+def contexts_of(text: str, slots: Sequence[Slot]) -> list[SlotContext]:
     """The context of each slot, in order."""
     ends = [0, *(slot.end for slot in slots)]
     starts = [*(slot.start for slot in slots[1:]), len(text)]
@@ -29,11 +29,11 @@ def contexts_of(text: str, slots: Sequence[Slot]) -> list[Context]:
     ]
 
 
-def _context(text: str, slot: Slot, previous: int, following: int) -> Context:
+def _context(text: str, slot: Slot, previous: int, following: int) -> SlotContext:
     first = max((text.rfind(stop, 0, slot.start) for stop in _CLAUSE_END), default=-1) + 1
     ends = [place for stop in _CLAUSE_END if (place := text.find(stop, slot.end)) >= 0]
     last = min(ends, default=len(text))
-    return Context(
+    return SlotContext(
         before=text[max(first, previous) : slot.start],
         after=re.split("、", text[slot.end : min(last, following)], maxsplit=1)[0],
     )

@@ -1,4 +1,4 @@
-"""Changes to a template's text, made all at once; places can be told in both texts."""
+"""Apply a batch of edits to a text, and map offsets back to the original."""
 
 from __future__ import annotations
 
@@ -41,16 +41,16 @@ class Edited:
 
     def back(self, start: int, end: int) -> tuple[int, int]:
         """Where `start:end` of the new text stood in the old one."""
-        return self._old(start, last=False), self._old(max(start, end - 1), last=True)
+        return self._old_offset(start, last=False), self._old_offset(max(start, end - 1), last=True)
 
-    def _old(self, place: int, *, last: bool) -> int:
+    def _old_offset(self, place: int, *, last: bool) -> int:
         piece = next((p for p in self.pieces if p.start <= place < p.end), self.pieces[-1])
         if piece.edit is None:
             return min(piece.old_start + place - piece.start + int(last), piece.old_end)
         return piece.old_end if last else piece.old_start
 
 
-def apply(text: str, edits: Sequence[Edit]) -> Edited:
+def apply_edits(text: str, edits: Sequence[Edit]) -> Edited:
     """The text with all edits made. Of two that overlap the one that begins first is made."""
     pieces: list[TextPiece] = []
     parts: list[str] = []
@@ -70,7 +70,7 @@ def apply(text: str, edits: Sequence[Edit]) -> Edited:
     return Edited("".join(parts), tuple(pieces))
 
 
-def without(text: str, edits: Iterable[Edit]) -> str:
-    """The text with a sign that says nothing over all that the edits replace; places stay."""
+def mask_edited(text: str, edits: Iterable[Edit]) -> str:
+    """Return the text with each edited range overwritten by □, keeping offsets."""
     covered = (Edit(start=e.start, end=e.end, text="□" * (e.end - e.start)) for e in edits)
-    return apply(text, [*covered]).text
+    return apply_edits(text, [*covered]).text

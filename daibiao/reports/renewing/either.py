@@ -7,8 +7,8 @@ from daibiao.reports.fitting.bound import Binding
 from daibiao.reports.values import Values, plain
 
 
-def one_of_two(binding: Binding, values: Values) -> str:
-    """Why the number is asked about; empty where it is not."""
+def ambiguity_message(binding: Binding, values: Values) -> str:
+    """Return a question if the number stands for two figures that differ, otherwise ""."""
     counted, other = values.get(binding.figure or ""), values.get(binding.either)
     if counted is None or other is None:
         return NOT_VERIFIABLE.message if counted and binding.is_all_done else ""

@@ -1,10 +1,9 @@
-"""Last year's number is a witness: where this year's is many times as much, it may be another.
+"""Doubt a binding whose value is several times larger or smaller than last year's number.
 
-Words can be misread without anybody noticing: 45 visitors of one home taken for the town's 296,
-74 deputies for the 2 who were by-elected. A book that is only half entered shows in the same way.
-The witness is heard only in a report that is evidently the town's own: of a model text from
-elsewhere most numbers are far off, and say nothing. Against what the second reading has put in it
-is always heard.
+This catches silent misreadings (45 visitors of one home taken for the town's 296, 74 deputies for
+the 2 by-elected) and half-entered registers. It applies only to a report that is evidently the
+town's own, since most numbers of a model text are far off. Bindings made by the classifier are
+always checked.
 """
 
 from __future__ import annotations
@@ -19,16 +18,15 @@ from daibiao.reports.fitting.bound import Binding
 from daibiao.reports.fitting.hanging import sentence_boundary
 from daibiao.reports.values import FigureValue, Values, factor_of, words_of
 
-# times
-FAR = 3
-NEAR = 2
-LEAST = 10  # smaller counts and differences change by chance
-FEWEST_NEAR = 4
-NEAR_FOR_EACH_FAR = 3
-_ALSO_OFF = Decimal("1.5")  # times, beside a number that is far off
+OUTLIER_RATIO = 3
+SIMILAR_RATIO = 2
+MIN_DIFFERENCE = 10  # smaller counts and differences change by chance
+MIN_SIMILAR = 4
+SIMILAR_PER_OUTLIER = 3
+_NEIGHBOUR_RATIO = Decimal("1.5")  # for a number next to an outlier
 
 
-class Pair(NamedTuple):
+class ValuePair(NamedTuple):
     """A number as it was written, and as it is counted now."""
 
     binding: Binding
@@ -36,9 +34,9 @@ class Pair(NamedTuple):
     was: Decimal
     now: Decimal
 
-    def is_off(self, times: Decimal | int) -> bool:
+    def is_off(self, ratio: Decimal | int) -> bool:
         less, more = sorted((self.was, self.now))
-        return more > times * less and more - less >= LEAST
+        return more > ratio * less and more - less >= MIN_DIFFERENCE
 
     @property
     def why(self) -> str:
@@ -49,54 +47,64 @@ class Pair(NamedTuple):
         )
 
 
-def far_off(text: str, bindings: Sequence[Binding], values: Values) -> Mapping[int, str]:
-    """Why numbers are asked about, by where they begin; with each, what follows from it."""
+def find_outliers(text: str, bindings: Sequence[Binding], values: Values) -> Mapping[int, str]:
+    """Map the offsets of outliers, and of the numbers derived from them, to a message."""
     pairs = [*_pairs(bindings, values)]
-    far = [pair for pair in pairs if pair.is_off(FAR)]
-    near = sum(pair.was >= LEAST and not pair.is_off(NEAR) for pair in pairs)
-    if near < max(FEWEST_NEAR, NEAR_FOR_EACH_FAR * len(far)):
+    outliers = [pair for pair in pairs if pair.is_off(OUTLIER_RATIO)]
+    similar = sum(pair.was >= MIN_DIFFERENCE and not pair.is_off(SIMILAR_RATIO) for pair in pairs)
+    if similar < max(MIN_SIMILAR, SIMILAR_PER_OUTLIER * len(outliers)):
         pairs = [pair for pair in pairs if pair.binding.is_weighed]
-        far = [pair for pair in far if pair.binding.is_weighed]
-    ways = {_way(text, pair) for pair in far}
-    asked = [pair for pair in pairs if _way(text, pair) in ways and pair.is_off(_ALSO_OFF)]
-    books = {_book(text, pair.binding): pair.binding for pair in reversed(asked)}
+        outliers = [pair for pair in outliers if pair.binding.is_weighed]
+    directions = {_sentence_and_direction(text, pair) for pair in outliers}
+    doubted = [
+        pair
+        for pair in pairs
+        if _sentence_and_direction(text, pair) in directions and pair.is_off(_NEIGHBOUR_RATIO)
+    ]
+    first_by_register = {
+        _sentence_and_register(text, pair.binding): pair.binding for pair in reversed(doubted)
+    }
     why = "前面的数和台账相差很大，请先核对那个数"
-    behind = (b for b in bindings if _follows(b, books.get(_book(text, b))))
-    return {b.slot.start: why for b in behind} | {p.binding.slot.start: p.why for p in asked}
+    dependents = (
+        b
+        for b in bindings
+        if _depends_on(b, first_by_register.get(_sentence_and_register(text, b)))
+    )
+    return {b.slot.start: why for b in dependents} | {p.binding.slot.start: p.why for p in doubted}
 
 
-def are_of_the_towns_size(bindings: Sequence[Binding], values: Values) -> bool:
+def are_close_to_current(bindings: Sequence[Binding], values: Values) -> bool:
     """Whether there are counts among them, and each is about as large as this year's."""
     sizes = [sorted((pair.was, pair.now)) for pair in _pairs(bindings, values)]
-    return bool(sizes) and all(more <= _ALSO_OFF * less for less, more in sizes)
+    return bool(sizes) and all(more <= _NEIGHBOUR_RATIO * less for less, more in sizes)
 
 
-def _pairs(bindings: Sequence[Binding], values: Values) -> Iterator[Pair]:
+def _pairs(bindings: Sequence[Binding], values: Values) -> Iterator[ValuePair]:
     for binding in bindings:
         counted, was = values.get(binding.figure or ""), binding.slot.value
-        is_counted = not _is_reckoned(binding) and isinstance(was, int | float) and not binding.per
+        is_counted = not _is_derived(binding) and isinstance(was, int | float) and not binding.per
         if is_counted and counted and counted.value is not None:
             written = Decimal(str(was)) * factor_of(binding.slot)
-            yield Pair(binding, counted, written, Decimal(counted.value))
+            yield ValuePair(binding, counted, written, Decimal(counted.value))
 
 
-def _follows(binding: Binding, asked: Binding | None) -> bool:
+def _depends_on(binding: Binding, doubted: Binding | None) -> bool:
     """Whether it is reckoned from that number, or is what became of it: 收集150个，解决140个."""
-    if asked is None:
+    if doubted is None:
         return False
     is_step = binding.claim is not None and not binding.claim.says & THINGS
-    return _is_reckoned(binding) or (is_step and binding.slot.start > asked.slot.start)
+    return _is_derived(binding) or (is_step and binding.slot.start > doubted.slot.start)
 
 
-def _is_reckoned(binding: Binding) -> bool:
-    """A rate or a difference is no witness itself."""
+def _is_derived(binding: Binding) -> bool:
+    """Whether it is a rate or a difference, whose size proves nothing."""
     return binding.slot.unit in {"%", "％"} or AGAINST in (binding.figure or "")
 
 
-def _way(text: str, pair: Pair) -> tuple[int, bool]:
+def _sentence_and_direction(text: str, pair: ValuePair) -> tuple[int, bool]:
     """Its sentence, and whether it grew: what narrowed one number there narrowed the others."""
     return sentence_boundary(text, pair.binding.slot), pair.now > pair.was
 
 
-def _book(text: str, binding: Binding) -> tuple[int, str]:
+def _sentence_and_register(text: str, binding: Binding) -> tuple[int, str]:
     return sentence_boundary(text, binding.slot), (binding.figure or "").partition(".")[0]

@@ -1,6 +1,6 @@
-"""What only last year had: each such sentence is marked, and somebody keeps, changes or deletes it.
+"""Mark the sentences that are true only of last year, for the clerk to keep, edit or delete.
 
-The mark stands in the text itself, as 【待核】 does, so that no copy of the report loses it.
+The mark is part of the text, like 【待核】, so that no copy of the report loses it.
 """
 
 from __future__ import annotations
@@ -18,19 +18,19 @@ from daibiao.proofreading.rule import Finding
 from daibiao.proofreading.words import column
 from daibiao.prose.lexicon.vocabulary import NO_NAMES, Names
 from daibiao.prose.segmentation import SENTENCE
-from daibiao.reports.renewing.cases import case_in, end_of_account
+from daibiao.reports.renewing.cases import end_of_account, find_case
 from daibiao.reports.renewing.edits import Edit
-from daibiao.reports.renewing.listed import listed
-from daibiao.reports.renewing.named_there import NamedThere
+from daibiao.reports.renewing.listed import find_dated_rows
+from daibiao.reports.renewing.named_there import NameChecker
 from daibiao.reports.renewing.names import TOWN_FIGURE
 from daibiao.reports.renewing.one_year import (
-    BEHIND_ANOTHER,
-    BESIDE_A_COUNT,
-    IN_PLAIN_WORDS,
-    LIKELY,
-    NAMED,
-    clause_of_one_year,
-    reads_like_one_year,
+    CLASSIFIER_CUE,
+    CONTINUATION_THRESHOLD,
+    COUNTED_CLAUSE_THRESHOLD,
+    PLAIN_CLAUSE_THRESHOLD,
+    SENTENCE_THRESHOLD,
+    find_dated_clause,
+    is_dated_sentence,
 )
 from daibiao.reports.renewing.writer import called_for_short, writer_of
 
@@ -40,10 +40,10 @@ CUT = "删去"
 OLD_PICTURE = "图片是以前的报告里的，请保留、换一张或者删除"
 GOES_ON = "接着上一句说的"
 LEADS_UP = "引出下一句的"
-MOST_NAMED = 3
-_EDGES = " \u3000\xa0"
-_TOLD = lazy_re(r"[。！？][”’」]?$|，")  # a heading or a signature tells nothing
-_NOT_TOLD = lazy_re(r"^\s*(?:[—－–]{1,2}|附件)|\t")
+MAX_CUES = 3
+_WHITESPACE = " \u3000\xa0"
+_PROSE = lazy_re(r"[。！？][”’」]?$|，")  # excludes headings and signatures
+_NOT_PROSE = lazy_re(r"^\s*(?:[—－–]{1,2}|附件)|\t")
 # held on the same day each year, where the sentence names the occasion
 _EVERY_YEAR = lazy_re("12月4日|6月5日|3月8日|5月1日|10月1日|3月12日|7月1日|6月26日|4月15日|6月16日")
 _OCCASION = lazy_re(
@@ -98,9 +98,10 @@ _LEADERS = lazy_re(r"习近平|毛泽东|邓小平|江泽民|胡锦涛")
 
 @dataclass(frozen=True)
 class DatedSentence:
-    """A sentence with its full stop, and what in it belongs to one year.
+    """A sentence, with the cues (`named`) that tie it to one year.
 
-    A month or a person alone is no question where this year's registers count the sentence anew.
+    A month or a person alone is not `is_sure`: such a sentence passes if its numbers were
+    recounted.
     """
 
     start: int
@@ -125,7 +126,7 @@ def _campaigns() -> tuple[tuple[re.Pattern[str], frozenset[str], str], ...]:
     return tuple((re.compile(p), frozenset(years.split()), name) for p, years, name in rows)
 
 
-def last_years(
+def find_dated_sentences(
     text: str, year: int, town: str, edits: Sequence[Edit], names: Names = NO_NAMES
 ) -> Iterator[DatedSentence]:
     """The sentences of a past report that a report of `year` cannot take over unread.
@@ -134,60 +135,64 @@ def last_years(
     """
     writer = writer_of(text, town)
     own, short = {town, writer}, called_for_short(writer, town)
-    ahead = _outlook_of(text)
-    there, account = NamedThere(names, edits), end_of_account(text, ahead)
+    outlook = _outlook_start(text)
+    checker, account = NameChecker(names, edits), end_of_account(text, outlook)
     counted = sorted(edit.start for edit in edits if edit.figure not in {None, TOWN_FIGURE})
-    told: dict[int, int] = {}  # where the marked sentences begin, by where they end
-    passed: dict[int, tuple[int, str]] = {}  # the others, by where they end
-    for start, sentence, match in _sentences(text):
-        theirs = [*there.in_sentence(start, sentence)]
-        theirs += [(name, True) for name in short.findall(sentence)] if short else []
-        matter = _matter(start, sentence, year + (start > ahead), own, theirs)
-        goes_on = match.start() in told
-        matter = matter or (_going_on(start, sentence) if goes_on else None)
-        matter = matter or (_a_case(start, sentence) if start < account else None)
-        matter = matter or _by_its_words(start, sentence, goes_on=goes_on)
+    marked_starts: dict[int, int] = {}  # where the marked sentences begin, by where they end
+    unmarked: dict[int, tuple[int, str]] = {}  # the others, by where they end
+    for start, sentence, match in _prose_sentences(text):
+        local_names = [*checker.in_sentence(start, sentence)]
+        local_names += [(name, True) for name in short.findall(sentence)] if short else []
+        dated = _detect_by_cues(start, sentence, year + (start > outlook), own, local_names)
+        goes_on = match.start() in marked_starts
+        dated = dated or (_detect_continuation(start, sentence) if goes_on else None)
+        dated = dated or (_detect_case(start, sentence) if start < account else None)
+        dated = dated or _detect_by_weights(start, sentence, goes_on=goes_on)
         is_counted = bisect(counted, start) < bisect(counted, start + len(sentence))
-        if matter is None or (is_counted and not matter.is_sure):
-            matter = _by_a_clause(start, sentence, there, is_counted=is_counted)
-        if matter:
-            told[match.end()] = start
-            yield from _leading_up(*passed.get(match.start(), (0, "")))
-            yield matter
+        if dated is None or (is_counted and not dated.is_sure):
+            dated = _detect_by_clause(start, sentence, checker, is_counted=is_counted)
+        if dated:
+            marked_starts[match.end()] = start
+            yield from _detect_lead_in(*unmarked.get(match.start(), (0, "")))
+            yield dated
         else:
-            passed[match.end()] = start, sentence
-    yield from _rows((*listed(text), *there.works_in_tables(text)), {*told.values()})
+            unmarked[match.end()] = start, sentence
+    yield from _dated_rows(
+        (*find_dated_rows(text), *checker.works_in_tables(text)), {*marked_starts.values()}
+    )
 
 
-def _sentences(text: str) -> Iterator[tuple[int, str, re.Match[str]]]:
-    """Where each that tells something begins, its words, and the same with the blanks around."""
+def _prose_sentences(text: str) -> Iterator[tuple[int, str, re.Match[str]]]:
+    """Yield (start, stripped text, match) for each sentence of running text."""
     for match in SENTENCE.finditer(text):
         sentence = match[0].strip()
-        if sentence and _TOLD.search(sentence) and not _NOT_TOLD.search(match[0]):
+        if sentence and _PROSE.search(sentence) and not _NOT_PROSE.search(match[0]):
             yield match.start() + match[0].index(sentence), sentence, match
 
 
-def _outlook_of(text: str) -> int:
+def _outlook_start(text: str) -> int:
     """Where the plans begin; the end of a text that has none."""
     outlook = _OUTLOOK.search(text, text.find("\n") + 1)
     return outlook.start() if outlook else len(text)
 
 
-def _rows(rows: Iterable[tuple[int, str, str]], told: Container[int]) -> Iterator[DatedSentence]:
-    """Each line once, unless it was told as a sentence."""
+def _dated_rows(
+    rows: Iterable[tuple[int, str, str]], marked_starts: Container[int]
+) -> Iterator[DatedSentence]:
+    """Yield each row once, unless it is already marked as a sentence."""
     for start, row, named in {row[0]: row for row in rows}.values():
-        if start not in told:
+        if start not in marked_starts:
             yield DatedSentence(start, start + len(row), row, (named,), is_sure=True)
 
 
-def _matter(
+def _detect_by_cues(
     start: int,
     sentence: str,
     year: int,
     own: Container[str | None],
-    there: Iterable[tuple[str, bool]] = (),
+    local_names: Iterable[tuple[str, bool]] = (),
 ) -> DatedSentence | None:
-    """`year` is the one that the sentence speaks of, `there` are the town's names in it."""
+    """`year` is the one that the sentence speaks of, `local_names` are the town's names in it."""
     named: dict[str, bool] = {}
     for pattern, is_sure in _patterns():
         for match in pattern.finditer(sentence):
@@ -202,97 +207,99 @@ def _matter(
         if str(about) not in years and pattern.search(sentence):
             named[name] = True
     named |= {name: True for name in other_towns(sentence) if name not in own}
-    named = dict(there) | named
+    named = dict(local_names) | named
     if not named:
         return None
     names = tuple(n for n in named if not any(n != other and n in other for other in named))
     return DatedSentence(
-        start, start + len(sentence), sentence, names[:MOST_NAMED], any(named.values())
+        start, start + len(sentence), sentence, names[:MAX_CUES], any(named.values())
     )
 
 
-def _going_on(start: int, sentence: str) -> DatedSentence | None:
+def _detect_continuation(start: int, sentence: str) -> DatedSentence | None:
     """A sentence that says nothing without the marked one before it: 群众对此有意见."""
     if not _LOOKS_BACK.search(sentence):
         return None
     return DatedSentence(start, start + len(sentence), sentence, (GOES_ON,), is_sure=False)
 
 
-def _leading_up(start: int, sentence: str) -> Iterator[DatedSentence]:
-    """How it used to be says nothing without the marked sentence behind it."""
+def _detect_lead_in(start: int, sentence: str) -> Iterator[DatedSentence]:
+    """Yield a sentence about earlier times that only introduces the marked one after it."""
     if _LEADS_UP.search(sentence):
         yield DatedSentence(start, start + len(sentence), sentence, (LEADS_UP,), is_sure=False)
 
 
-def _a_case(start: int, sentence: str) -> DatedSentence | None:
-    named = case_in(sentence)
+def _detect_case(start: int, sentence: str) -> DatedSentence | None:
+    named = find_case(sentence)
     end = start + len(sentence)
     return DatedSentence(start, end, sentence, (named,), is_sure=False) if named else None
 
 
-def _by_its_words(start: int, sentence: str, *, goes_on: bool = False) -> DatedSentence | None:
-    if not reads_like_one_year(sentence, BEHIND_ANOTHER if goes_on else LIKELY):
+def _detect_by_weights(start: int, sentence: str, *, goes_on: bool = False) -> DatedSentence | None:
+    if not is_dated_sentence(sentence, CONTINUATION_THRESHOLD if goes_on else SENTENCE_THRESHOLD):
         return None
-    return DatedSentence(start, start + len(sentence), sentence, (NAMED,), is_sure=False)
+    return DatedSentence(start, start + len(sentence), sentence, (CLASSIFIER_CUE,), is_sure=False)
 
 
-def _by_a_clause(
-    start: int, sentence: str, there: NamedThere, *, is_counted: bool = True
+def _detect_by_clause(
+    start: int, sentence: str, checker: NameChecker, *, is_counted: bool = True
 ) -> DatedSentence | None:
-    told, least = sentence, BESIDE_A_COUNT if is_counted else IN_PLAIN_WORDS
+    masked, threshold = sentence, COUNTED_CLAUSE_THRESHOLD if is_counted else PLAIN_CLAUSE_THRESHOLD
     if _OCCASION.search(sentence):
-        told = _EVERY_YEAR.sub(lambda day: "□" * len(day[0]), sentence)
-    named = clause_of_one_year(told, there.bears_out(start, sentence), least)
+        masked = _EVERY_YEAR.sub(lambda day: "□" * len(day[0]), sentence)
+    named = find_dated_clause(masked, checker.confirmation_test(start, sentence), threshold)
     end = start + len(sentence)
     return DatedSentence(start, end, sentence, (named,), is_sure=False) if named else None
 
 
-def marks(matters: Iterable[DatedSentence]) -> Iterator[Edit]:
+def mark_edits(sentences: Iterable[DatedSentence]) -> Iterator[Edit]:
     """The mark before the full stop: behind it the next sentence may begin with an edit."""
-    for matter in matters:
-        sentence = matter.text.rstrip("。！？")
+    for dated in sentences:
+        sentence = dated.text.rstrip("。！？")
         # 他说：“一切顺利。” ends inside its quotation, 评为“示范家”。 behind it
-        end = matter.start + len(
-            sentence.rstrip("。！？”’」") if sentence == matter.text else sentence
+        end = dated.start + len(
+            sentence.rstrip("。！？”’」") if sentence == dated.text else sentence
         )
         yield Edit(start=end, end=end, text=MARK)
 
 
-def findings(matters: Iterable[DatedSentence]) -> Iterator[Finding]:
-    for matter in matters:
-        named = f"（{'、'.join(matter.named)}）"
-        yield _finding(matter.start, matter.end, matter.text, named)
+def dated_findings(sentences: Iterable[DatedSentence]) -> Iterator[Finding]:
+    for dated in sentences:
+        named = f"（{'、'.join(dated.named)}）"
+        yield _finding(dated.start, dated.end, dated.text, named)
 
 
-def marked(text: str, year: int, town: str, names: Names = NO_NAMES) -> Iterator[Finding]:
+def remaining_mark_findings(
+    text: str, year: int, town: str, names: Names = NO_NAMES
+) -> Iterator[Finding]:
     """The sentences of a draft that still bear the mark."""
-    there = NamedThere(names if MARK in text else NO_NAMES, ())
-    ahead = _outlook_of(text)
+    checker = NameChecker(names if MARK in text else NO_NAMES, ())
+    outlook = _outlook_start(text)
     for match in SENTENCE.finditer(text) if MARK in text else ():
         if MARK in match[0]:
-            start = match.start() + len(match[0]) - len(match[0].lstrip(_EDGES))
+            start = match.start() + len(match[0]) - len(match[0].lstrip(_WHITESPACE))
             sentence = text[start : match.end()]
             if not sentence.replace(MARK, "").strip():
-                yield _to_be_cut(replace(of_a_picture(start), end=match.end()))
+                yield _as_deletion(replace(old_picture_finding(start), end=match.end()))
                 continue
             unmarked = sentence.replace(MARK, "")
-            matter = _matter(start, unmarked, year + (start > ahead), {town})
-            matter = matter or _matter(
-                start, unmarked, year, {town}, there.in_sentence(start, unmarked)
+            dated = _detect_by_cues(start, unmarked, year + (start > outlook), {town})
+            dated = dated or _detect_by_cues(
+                start, unmarked, year, {town}, checker.in_sentence(start, unmarked)
             )
-            matter = matter or _going_on(start, unmarked) or _a_case(start, unmarked)
-            matter = matter or _by_a_clause(start, unmarked, there)
-            matter = matter or _by_its_words(start, unmarked)
-            named = f"（{'、'.join(matter.named)}）" if matter else ""
-            yield _to_be_cut(_finding(start, match.end(), sentence, named))
+            dated = dated or _detect_continuation(start, unmarked) or _detect_case(start, unmarked)
+            dated = dated or _detect_by_clause(start, unmarked, checker)
+            dated = dated or _detect_by_weights(start, unmarked)
+            named = f"（{'、'.join(dated.named)}）" if dated else ""
+            yield _as_deletion(_finding(start, match.end(), sentence, named))
 
 
-def _to_be_cut(finding: Finding) -> Finding:
+def _as_deletion(finding: Finding) -> Finding:
     return replace(finding, level="error", suggestion=CUT, replacement="")
 
 
-def of_a_picture(place: int) -> Finding:
-    """It shows what was last year; nobody can tell from the words whether it still may stand."""
+def old_picture_finding(place: int) -> Finding:
+    """Return the finding for last year's picture, which only a person can judge."""
     return Finding(place, place, KIND, "R002", "warning", "图片", OLD_PICTURE, None)
 
 

@@ -31,25 +31,25 @@ class KnownNames:
 def name_edits(text: str, blanks: Sequence[NameBlank], known: KnownNames) -> Iterator[Edit]:
     for blank in blanks:
         if blank.kind == "town":
-            yield _town(text, blank, known)
+            yield _town_edit(text, blank, known)
         elif blank.kind == "home_names":
-            yield _homes(text, blank, known)
+            yield _homes_edit(text, blank, known)
 
 
-def _town(text: str, blank: NameBlank, known: KnownNames) -> Edit:
+def _town_edit(text: str, blank: NameBlank, known: KnownNames) -> Edit:
     suffix = _SUFFIX.match(text, blank.end)
     end = suffix.end() if suffix else blank.end
     return Edit(start=blank.start, end=end, text=known.town, figure=TOWN_FIGURE)
 
 
-def _homes(text: str, blank: NameBlank, known: KnownNames) -> Edit:
+def _homes_edit(text: str, blank: NameBlank, known: KnownNames) -> Edit:
     """As many names as there are blanks; the first is left out where the text already names it."""
-    wanted = len(_PART.findall(blank.text))
+    count = len(_PART.findall(blank.text))
     before = text[max(0, blank.start - 12) : blank.start]
     homes = list(known.homes)
     if "机关" in before or "政府" in before:
         homes = homes[1:]
-    names = homes[:wanted]
+    names = homes[:count]
     if not names:
         why = "台账里没有可填的代表之家名称"
         return Edit(start=blank.start, end=blank.end, text=blank.text, is_open=True, why=why)

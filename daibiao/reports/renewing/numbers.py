@@ -11,13 +11,13 @@ from daibiao.reports.binding.bind import bind
 from daibiao.reports.binding.comparisons import comparison_problem, past_report_value
 from daibiao.reports.fitting.bound import Binding
 from daibiao.reports.fitting.reasons import Evidence, Reason
-from daibiao.reports.renewing.doubted import doubted
+from daibiao.reports.renewing.doubted import find_doubts
 from daibiao.reports.renewing.edits import UNCHECKED, Edit
-from daibiao.reports.renewing.either import one_of_two
-from daibiao.reports.renewing.one_session import of_one_session
-from daibiao.reports.renewing.said_again import said_again
-from daibiao.reports.renewing.settled import Settled, as_settled
-from daibiao.reports.renewing.standing_rules import is_a_rule
+from daibiao.reports.renewing.either import ambiguity_message
+from daibiao.reports.renewing.one_session import narrow_to_sessions
+from daibiao.reports.renewing.said_again import bind_repeats
+from daibiao.reports.renewing.settled import PriorBindings, apply_prior_bindings
+from daibiao.reports.renewing.standing_rules import is_standing_rule
 from daibiao.reports.renewing.tables.numbers import with_cells
 from daibiao.reports.renewing.wanted import Wanted
 from daibiao.reports.values import FigureValue, of_an_empty_book, words_of
@@ -26,30 +26,36 @@ from daibiao.reports.weighing.verdict import weighed
 _ONE_MONTH = re.compile(r"@in=\d{1,2}(?![\d-])")
 
 
-def bindings_of(template: str, wanted: Wanted, settled: Settled) -> tuple[Binding, ...]:
-    """Each number with its figure: as people settled it, else as its words are read."""
-    heard = wanted.hears(template)
-    slots = parse(heard).slots
-    read = weighed(heard, with_cells(heard, bind(heard, slots, wanted.names), wanted.names))
-    read = (*of_one_session(template, read, wanted),)
-    believed = [*_believed(template, as_settled(template, read, settled), wanted)]
-    asked = [b for b in believed if b.figure or not is_a_rule(template, b.slot)]
-    return (*asked, *said_again(template, believed))
+def bindings_of(template: str, wanted: Wanted, settled: PriorBindings) -> tuple[Binding, ...]:
+    """Bind each number, preferring what users chose earlier to what its words suggest."""
+    normalized = wanted.hears(template)
+    slots = parse(normalized).slots
+    bindings = weighed(
+        normalized, with_cells(normalized, bind(normalized, slots, wanted.names), wanted.names)
+    )
+    bindings = (*narrow_to_sessions(template, bindings, wanted),)
+    checked = [
+        *_reject_doubted(template, apply_prior_bindings(template, bindings, settled), wanted)
+    ]
+    quantities = [b for b in checked if b.figure or not is_standing_rule(template, b.slot)]
+    return (*quantities, *bind_repeats(template, checked))
 
 
-def _believed(template: str, bindings: Sequence[Binding], wanted: Wanted) -> Iterator[Binding]:
-    doubts = {**doubted(template, bindings, wanted), **_lacking_a_part(bindings, wanted)}
+def _reject_doubted(
+    template: str, bindings: Sequence[Binding], wanted: Wanted
+) -> Iterator[Binding]:
+    doubts = {**find_doubts(template, bindings, wanted), **_incomplete_sums(bindings, wanted)}
     for binding in bindings:
         why = doubts.get(binding.slot.start)
-        beside = tuple(filter(None, (binding.figure, *binding.beside)))
+        alternatives = tuple(filter(None, (binding.figure, *binding.beside)))
         yield (
-            binding.rejected(Evidence(Reason.AGAINST_REGISTERS, why), beside=beside)
+            binding.rejected(Evidence(Reason.AGAINST_REGISTERS, why), beside=alternatives)
             if why
             else binding
         )
 
 
-def _lacking_a_part(bindings: Sequence[Binding], wanted: Wanted) -> dict[int, str]:
+def _incomplete_sums(bindings: Sequence[Binding], wanted: Wanted) -> dict[int, str]:
     """Sums of rows of which one stays open."""
     values = (wanted.values.get(binding.figure or "") for binding in bindings)
     empty = {counted.code for counted in values if counted and _has_no_rows(counted)}
@@ -63,34 +69,34 @@ def number_edit(binding: Binding, wanted: Wanted) -> Edit:
     slot = binding.slot
     if last_years_text := past_report_value(binding, wanted.values):
         return Edit(start=slot.start, end=slot.end, text=last_years_text)
-    counted, held = wanted.values.get(binding.figure or ""), why_held(binding, wanted)
-    words = words_of(slot, counted, binding.per) if counted and not held else None
+    counted, problem = wanted.values.get(binding.figure or ""), withholding_reason(binding, wanted)
+    words = words_of(slot, counted, binding.per) if counted and not problem else None
     if counted and words is not None:
         return Edit(
             start=slot.start, end=slot.end, text=words, figure=counted.code, per=binding.per
         )
     text = slot.text if slot.is_placeholder else slot.text + UNCHECKED
-    return Edit(start=slot.start, end=slot.end, text=text, is_open=True, why=binding.why or held)
+    return Edit(start=slot.start, end=slot.end, text=text, is_open=True, why=binding.why or problem)
 
 
-def why_held(binding: Binding, wanted: Wanted) -> str:
-    """Why the value of its figure is not written; empty where it is."""
+def withholding_reason(binding: Binding, wanted: Wanted) -> str:
+    """Return why the figure's value is not filled in, or "" if it is."""
     counted = wanted.values.get(binding.figure or "")
-    held = (
+    problem = (
         comparison_problem(binding, wanted.values)
-        or _of_several_sessions(binding.slot, counted, wanted)
-        or one_of_two(binding, wanted.values)
+        or _which_session_message(binding.slot, counted, wanted)
+        or ambiguity_message(binding, wanted.values)
         or of_an_empty_book(counted, wanted.values)
         or (counted.unfilled if counted else "")
     )
-    if held or (counted and counted.value is not None and not _has_no_rows(counted)):
-        return held
+    if problem or (counted and counted.value is not None and not _has_no_rows(counted)):
+        return problem
     if counted and counted.value == 0:
         return f"台账里还没有登记{counted.name}；确实没有的，写上0"
     return f"{counted.name if counted else binding.figure}没有数：分母为零或还没有登记"
 
 
-def _of_several_sessions(slot: Slot, counted: FigureValue | None, wanted: Wanted) -> str:
+def _which_session_message(slot: Slot, counted: FigureValue | None, wanted: Wanted) -> str:
     """Why people due cannot be filled in: 应到代表58名 is of one session, of several held."""
     if counted is None or counted.unit != "人次" or slot.unit not in {"名", "位"}:
         return ""

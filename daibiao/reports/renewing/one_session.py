@@ -14,12 +14,12 @@ from daibiao.lib.lazy_regex import lazy_re
 from daibiao.prose.lexicon.times import SESSION
 from daibiao.reports.fitting.bound import Binding
 from daibiao.reports.fitting.reasons import Evidence, Reason
-from daibiao.reports.renewing.sessions import sitting_meant
+from daibiao.reports.renewing.sessions import resolve_sitting
 from daibiao.reports.renewing.wanted import Wanted
 from daibiao.reports.weighing.verdict import UNUSUAL, WHY
 
-WHICH = Evidence(Reason.AMBIGUOUS, "本年开了几次人代会，这里说的是其中一次，请选定")
-HELD = "sessions.held"
+WHICH_SESSION = Evidence(Reason.AMBIGUOUS, "本年开了几次人代会，这里说的是其中一次，请选定")
+SESSIONS_HELD = "sessions.held"
 _N = "[一二三四五六七八九十]{1,3}"
 _NAMED = lazy_re(
     rf"{SESSION}|(?<![开了行共的两一二三四五六七八九十])第?(?!一次){_N}次(?:会议|人代会)"
@@ -33,16 +33,16 @@ _AS_A_TIME = lazy_re(
 _OF_THE_YEAR = lazy_re(
     "全年|一年[来中]|今年|年内|年中|两次|各次|历次|闭会|累计|先后|合计|(?<!其)中[，,]?共"
 )
-_NEAR = 12
+_MAX_LOOKBACK = 12
 
 
 def parts_by_session(codes: Iterable[str], months: Sequence[int]) -> Iterator[str]:
-    """What must be counted so that a number can be given to one of several sessions."""
+    """Yield the per-session codes to count, if the period had several sessions."""
     for code in codes if len(months) > 1 else ():
         yield from _parts(code, months) if _is_of_sessions(code) else ()
 
 
-def of_one_session(text: str, bindings: Iterable[Binding], wanted: Wanted) -> Iterator[Binding]:
+def narrow_to_sessions(text: str, bindings: Iterable[Binding], wanted: Wanted) -> Iterator[Binding]:
     for binding in bindings:
         is_of_several = len(wanted.known.session_months) > 1 and _is_of_sessions(binding.figure)
         named = _session_before(text, binding.slot.start) if is_of_several else None
@@ -50,7 +50,7 @@ def of_one_session(text: str, bindings: Iterable[Binding], wanted: Wanted) -> It
 
 
 def _is_of_sessions(code: str | None) -> bool:
-    if not code or code == HELD or "@" in code or "+" in code:
+    if not code or code == SESSIONS_HELD or "@" in code or "+" in code:
         return False
     return code.startswith("sessions.") or code == "suggestions.in_session"
 
@@ -67,14 +67,16 @@ def _session_before(text: str, at: int) -> re.Match[str] | None:
     last = named[-1]
     if last["earlier"]:
         return None
-    is_listed = _NOT_ALONE.search(text[max(0, last.start() - _NEAR) : last.start()])
+    is_listed = _NOT_ALONE.search(text[max(0, last.start() - _MAX_LOOKBACK) : last.start()])
     is_ours = last[0][0] in "镇乡" and is_listed and is_listed[0] in "市县区省国"
     return None if (is_listed and not is_ours) or _AS_A_TIME.match(text, last.end()) else last
 
 
 def _month_of(named: re.Match[str], wanted: Wanted) -> int | None:
     """None where the registers do not know the session, or another one sat in its month."""
-    sitting = sitting_meant(named, wanted.known.sittings, wanted.cut_off) if named["term"] else None
+    sitting = (
+        resolve_sitting(named, wanted.known.sittings, wanted.cut_off) if named["term"] else None
+    )
     if sitting is None or sitting.day.year != wanted.year:
         return None
     return sitting.day.month if wanted.known.session_months.count(sitting.day.month) == 1 else None
@@ -95,4 +97,4 @@ def _narrowed(binding: Binding, month: int | None, wanted: Wanted) -> Binding:
     if own and adds_up and counted.get(own):
         return replace(binding, figure=own, doubt=doubt, beside=(code,))
     offers = tuple(dict.fromkeys(filter(None, (own, *parts, *binding.offers))))
-    return replace(binding, doubt=WHICH, offers=offers, beside=(*parts, *binding.beside))
+    return replace(binding, doubt=WHICH_SESSION, offers=offers, beside=(*parts, *binding.beside))

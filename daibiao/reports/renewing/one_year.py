@@ -18,16 +18,16 @@ from daibiao.lib.lazy_regex import lazy_re
 WEIGHTS = Path(__file__).with_name("one_year.txt")
 CLAUSE_WEIGHTS = Path(__file__).with_name("one_year_clauses.txt")
 # logarithms of the odds; a sentence without a new number was weighed as a whole before
-LIKELY = 0.5
-BESIDE_A_COUNT = 0.2
-IN_PLAIN_WORDS = 1.0
-BEHIND_ANOTHER = -1.5  # a story goes on, and its later sentences name less
+SENTENCE_THRESHOLD = 0.5
+COUNTED_CLAUSE_THRESHOLD = 0.2
+PLAIN_CLAUSE_THRESHOLD = 1.0
+CONTINUATION_THRESHOLD = -1.5  # a story goes on, and its later sentences name less
 TENTHS = 10
 LENGTH_BUCKET = 10
-NAMED = "像是一件具体的事"
+CLASSIFIER_CUE = "像是一件具体的事"
 CLAUSE = re.compile("[^，；：。！？]+")
-_SHORTEST = 10
-_LONGEST_QUOTED = 24
+_MIN_SENTENCE_CHARS = 10
+_MAX_QUOTE_CHARS = 24
 # a form with blanks was nobody's year
 _A_BLANK = lazy_re("[xX×＊*_＿]")
 # a rule, or the months that are reported on
@@ -35,28 +35,35 @@ _ANY_YEARS = lazy_re(r"应当|必须|每[年月季周]|^(?:截至)?1[—－–~�
 _MARK = lazy_re("【[^【】]*】")
 
 
-def reads_like_one_year(sentence: str, least: float = LIKELY) -> bool:
-    return _is_told(sentence) and weight(WEIGHTS, clues(_MARK.sub("", sentence))) > least
+def is_dated_sentence(sentence: str, threshold: float = SENTENCE_THRESHOLD) -> bool:
+    return (
+        _is_full_sentence(sentence)
+        and log_odds(WEIGHTS, clues(_MARK.sub("", sentence))) > threshold
+    )
 
 
-def clause_of_one_year(
-    sentence: str, is_confirmed: Callable[[int, int], bool], least: float
+def find_dated_clause(
+    sentence: str, is_confirmed: Callable[[int, int], bool], threshold: float
 ) -> str:
-    """The clause that reads most like it, though its numbers are new: 营商环境、消防等3个报告.
+    """Return the most dated clause above `threshold`, or "": 营商环境、消防等3个报告.
 
-    Empty where there is none; `is_confirmed` tells the stretches that the registers bear out.
+    Clauses for whose range `is_confirmed` holds are skipped.
     """
-    clauses = CLAUSE.finditer(sentence) if _is_told(sentence) else ()
-    doubted = (_MARK.sub("", clause[0]) for clause in clauses if not is_confirmed(*clause.span()))
-    weighed = ((weight(CLAUSE_WEIGHTS, clues(c)), c) for c in doubted if not _ANY_YEARS.search(c))
-    odds, clause = max(weighed, default=(0.0, ""))
-    return excerpt(clause, _LONGEST_QUOTED) if odds > least else ""
+    clauses = CLAUSE.finditer(sentence) if _is_full_sentence(sentence) else ()
+    unconfirmed = (
+        _MARK.sub("", clause[0]) for clause in clauses if not is_confirmed(*clause.span())
+    )
+    scored = (
+        (log_odds(CLAUSE_WEIGHTS, clues(c)), c) for c in unconfirmed if not _ANY_YEARS.search(c)
+    )
+    odds, clause = max(scored, default=(0.0, ""))
+    return excerpt(clause, _MAX_QUOTE_CHARS) if odds > threshold else ""
 
 
-def _is_told(sentence: str) -> bool:
-    told = _MARK.sub("", sentence)
-    is_ended = told.rstrip("”’」").endswith(tuple("。！？"))
-    return is_ended and len(told) >= _SHORTEST and not _A_BLANK.search(told)
+def _is_full_sentence(sentence: str) -> bool:
+    plain = _MARK.sub("", sentence)
+    is_ended = plain.rstrip("”’」").endswith(tuple("。！？"))
+    return is_ended and len(plain) >= _MIN_SENTENCE_CHARS and not _A_BLANK.search(plain)
 
 
 def clues(text: str) -> set[str]:
@@ -65,7 +72,7 @@ def clues(text: str) -> set[str]:
     return {"=is", f"=of{len(text) // LENGTH_BUCKET}", *text, *map(add, f"^{text}", f"{text}$")}
 
 
-def weight(path: Path, features: set[str]) -> float:
+def log_odds(path: Path, features: set[str]) -> float:
     """Return the log odds under the weights stored at `path`."""
     weights = _load_weights(path)
     return sum(weights.get(feature, 0) for feature in features) / TENTHS

@@ -1,7 +1,7 @@
-"""The words of time in a report whose figures are now counted for another stretch of it.
+"""Update the time expressions of a report that is recounted for another period.
 
-What the product itself wrote of the old stretch is written anew: its days, its quarter. Other words
-are asked about, unless they are as true of the new one: 全年 is, a year later.
+Dates and quarters that the product wrote are replaced. Other expressions are flagged unless they
+still hold, as 全年 does a year later.
 """
 
 from __future__ import annotations
@@ -16,7 +16,7 @@ from daibiao.prose.reported_year import YEAR
 from daibiao.reports.renewing.edits import UNCHECKED, Edit
 from daibiao.reports.spans import QUARTERS, day, quarter_of
 
-WHY = "原来那份写的是另一段时间，请核对这里说的时间"
+OTHER_PERIOD_MESSAGE = "原来那份写的是另一段时间，请核对这里说的时间"
 _N = "[0-9一二三四五六七八九十两]{1,3}"
 _A_QUARTER = re.compile(r"(?<![前后头至到、\d一二三四])第?([一二三四1-4])季度")
 # where a stretch ends
@@ -33,10 +33,10 @@ _ANY_TIME = re.compile(ANY_TIME)
 _NINE_MONTHS = 274  # days
 
 
-def is_the_same_stretch(old: Period, new: Period) -> bool:
-    """Whether they are the same stretch, of one year or of two, but for the day of counting.
+def is_same_part_of_year(old: Period, new: Period) -> bool:
+    """Whether two periods cover the same part of their years, apart from the cut-off day.
 
-    A year may be counted until November or to its end; 上半年 is not what is counted until August.
+    A year may be counted until November or to its end, but January to August is not 上半年.
     """
     is_same_day = (old.first.month, old.first.day) == (new.first.month, new.first.day)
     is_of_a_year = new.book_years[0] == new.book_years[1]
@@ -46,23 +46,27 @@ def is_the_same_stretch(old: Period, new: Period) -> bool:
 
 
 def time_edits(text: str, old: Period, new: Period) -> Iterator[Edit]:
-    """Of two that overlap, the earlier is meant."""
+    """Yield the edits for the new period; of two that overlap, the first wins."""
     taken: set[int] = set()
-    for edit in (*_days(text, old, new), *_quarters(text, old, new), *_asked(text, old, new)):
+    for edit in (
+        *_date_edits(text, old, new),
+        *_quarter_edits(text, old, new),
+        *_flag_times(text, old, new),
+    ):
         if taken.isdisjoint(places := range(edit.start, edit.end)):
             taken.update(places)
             yield edit
 
 
-def doubted_times(text: str, old: Period, new: Period) -> Iterator[re.Match[str]]:
-    """The words that may not be true of the new stretch."""
-    if not is_the_same_stretch(old, new):
+def find_stale_times(text: str, old: Period, new: Period) -> Iterator[re.Match[str]]:
+    """Yield the time expressions that may not hold for the new period."""
+    if not is_same_part_of_year(old, new):
         yield from _ANY_TIME.finditer(text)
     elif (old.last.month, old.last.day) != (new.last.month, new.last.day):
         yield from _UNTIL.finditer(text)
 
 
-def _days(text: str, old: Period, new: Period) -> Iterator[Edit]:
+def _date_edits(text: str, old: Period, new: Period) -> Iterator[Edit]:
     """The days by which a report says its time, and the one on which it is dated."""
     first, last = day(old.first), day(old.last)
     for pattern, words in (
@@ -75,7 +79,7 @@ def _days(text: str, old: Period, new: Period) -> Iterator[Edit]:
             yield Edit(start=match.start(), end=match.end(), text=words)
 
 
-def _quarters(text: str, old: Period, new: Period) -> Iterator[Edit]:
+def _quarter_edits(text: str, old: Period, new: Period) -> Iterator[Edit]:
     was, now = quarter_of(old), quarter_of(new)
     year = f"{old.last.year}年"
     for match in _A_QUARTER.finditer(text) if was and now else ():
@@ -85,8 +89,8 @@ def _quarters(text: str, old: Period, new: Period) -> Iterator[Edit]:
             yield Edit(start=start, end=match.end(), text=f"{new.last.year}年" * has_year + now)
 
 
-def _asked(text: str, old: Period, new: Period) -> Iterator[Edit]:
-    yield from (_open(text, *match.span()) for match in doubted_times(text, old, new))
+def _flag_times(text: str, old: Period, new: Period) -> Iterator[Edit]:
+    yield from (_open_edit(text, *match.span()) for match in find_stale_times(text, old, new))
     # Years move by the title's. Where that is not the old report's own year, none can be moved.
     is_moved = parse(text).reported_year() == old.last.year
     title = len(text.partition("\n")[0])
@@ -94,13 +98,13 @@ def _asked(text: str, old: Period, new: Period) -> Iterator[Edit]:
         start, end = match.start(), match.end() + 1
         is_its_own = match[1] in {str(old.last.year), str(old.last.year + 1)}
         if not is_moved and is_its_own and old.last.year != new.last.year:
-            yield _open(text, start, end)
+            yield _open_edit(text, start, end)
         elif not is_moved:
             yield Edit(start=start, end=end, text=text[start:end])
         elif start < title and not old.is_about_as_long_as(new):
-            yield _open(text, start, end, f"{new.last.year}年")
+            yield _open_edit(text, start, end, f"{new.last.year}年")
 
 
-def _open(text: str, start: int, end: int, words: str = "") -> Edit:
+def _open_edit(text: str, start: int, end: int, words: str = "") -> Edit:
     marked = (words or text[start:end]) + UNCHECKED
-    return Edit(start=start, end=end, text=marked, is_open=True, why=WHY)
+    return Edit(start=start, end=end, text=marked, is_open=True, why=OTHER_PERIOD_MESSAGE)

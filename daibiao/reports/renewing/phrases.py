@@ -1,4 +1,4 @@
-"""The words around a number, by which the same place is known again in another report."""
+"""The words around a number, as a key that identifies it in another report."""
 
 from __future__ import annotations
 
@@ -11,30 +11,35 @@ from daibiao.prose.quantities.slots import Slot
 from daibiao.reports.renewing.context import contexts_of
 
 # characters; 其中□件 says nothing
-LEAST = 3
-MOST = 80
-_IDLE = re.compile(r"[\s\d“”《》、【】]|待核")
+MIN_PHRASE_CHARS = 3
+MAX_PHRASE_CHARS = 80
+_IGNORED = re.compile(r"[\s\d“”《》、【】]|待核")
 
 
-class From(StrEnum):
-    """Who let a figure stand at such words."""
+class ChoiceSource(StrEnum):
+    """Who chose a figure for a phrase."""
 
     OWN = "上次选的"
     COUNTY = "本县其他乡镇选过"
 
 
-Meant = Mapping[str, Mapping[str, From]]  # phrase → figure → who said so, the own office first
+# phrase → figure → who chose it, the own office first
+RememberedFigures = Mapping[str, Mapping[str, ChoiceSource]]
 
 
 def phrases_of(text: str, slots: Sequence[Slot]) -> list[str]:
-    """The words around each slot, with □ in its stead; empty where they say too little."""
+    """Return each slot's phrase with □ for the number; "" where it is too short."""
     contexts = contexts_of(text, slots)
     return [_phrase(c.before, s.unit, c.after) for s, c in zip(slots, contexts, strict=True)]
 
 
 def _phrase(before: str, unit: str, after: str) -> str:
-    words = _IDLE.sub("", before), _IDLE.sub("", after)
-    return f"{words[0]}□{unit}{words[1]}"[-MOST:] if len("".join(words)) >= LEAST else ""
+    words = _IGNORED.sub("", before), _IGNORED.sub("", after)
+    return (
+        f"{words[0]}□{unit}{words[1]}"[-MAX_PHRASE_CHARS:]
+        if len("".join(words)) >= MIN_PHRASE_CHARS
+        else ""
+    )
 
 
 def phrase_at(text: str, place: int) -> str:

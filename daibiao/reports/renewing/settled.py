@@ -1,7 +1,7 @@
-"""What people have decided about the words of a past report, when it was written here.
+"""Bindings that users made when a past report was written here.
 
-Where a figure stood, it stands again, however the words around it would be read. A number that
-somebody typed is asked about again: they have seen the registers' figure, and did not take it.
+A figure stays bound however its words would be read. A typed number is asked for again, since the
+user saw the registers' figure and did not take it.
 """
 
 from __future__ import annotations
@@ -28,7 +28,7 @@ _OF_ALL = re.compile(r"[^，。；、\d\n]{0,8}(?:全部|均|都)")
 
 
 @dataclass(frozen=True)
-class Chosen:
+class ChosenFigure:
     """The figure that stood at `start:end`, divided by `per` (万, 亿)."""
 
     start: int
@@ -36,7 +36,7 @@ class Chosen:
     code: str
     per: str
 
-    def moved(self, by: int) -> Chosen:
+    def moved(self, by: int) -> ChosenFigure:
         return replace(self, start=self.start + by, end=self.end + by)
 
     @property
@@ -45,78 +45,85 @@ class Chosen:
 
 
 @dataclass(frozen=True, kw_only=True)
-class Settled:
-    """`stretches` are the parts of the text that were written here, `chosen` the figures in them.
+class PriorBindings:
+    """`stretches` are the ranges written here, `chosen` their figures, `times` their date edits.
 
-    `times` are what becomes of its words of time. With `is_of_another_time` its matters are past
-    even where its year is the new report's: those of the quarter before.
+    With `is_of_another_time` the events are past even within the same year, as last quarter's are.
     """
 
     stretches: tuple[tuple[int, int], ...] = ()
-    chosen: tuple[Chosen, ...] = ()
+    chosen: tuple[ChosenFigure, ...] = ()
     times: tuple[Edit, ...] = ()
     is_of_another_time: bool = False
 
-    def moved(self, forth: Callable[[int], int]) -> Settled:
-        """The same in a text whose places are others."""
+    def moved(self, map_offset: Callable[[int], int]) -> PriorBindings:
+        """Return a copy with every offset mapped."""
         return replace(
             self,
-            stretches=tuple((forth(start), forth(end)) for start, end in self.stretches),
-            chosen=tuple(replace(c, start=forth(c.start), end=forth(c.end)) for c in self.chosen),
-            times=tuple(replace(e, start=forth(e.start), end=forth(e.end)) for e in self.times),
+            stretches=tuple((map_offset(start), map_offset(end)) for start, end in self.stretches),
+            chosen=tuple(
+                replace(c, start=map_offset(c.start), end=map_offset(c.end)) for c in self.chosen
+            ),
+            times=tuple(
+                replace(e, start=map_offset(e.start), end=map_offset(e.end)) for e in self.times
+            ),
         )
 
-    def holds(self, slot: Slot) -> bool:
+    def covers(self, slot: Slot) -> bool:
         return any(start <= slot.start < end for start, end in self.stretches)
 
 
-NOTHING_SETTLED = Settled()
+NO_PRIOR_BINDINGS = PriorBindings()
 
 
-def as_settled(text: str, read: Iterable[Binding], settled: Settled) -> list[Binding]:
-    """The bindings that were read, with what people decided in their stead."""
-    left = {chosen.start: chosen for chosen in settled.chosen if chosen.is_number}
+def apply_prior_bindings(
+    text: str, inferred: Iterable[Binding], settled: PriorBindings
+) -> list[Binding]:
+    """Override the inferred bindings with the users' earlier choices."""
+    unmatched = {chosen.start: chosen for chosen in settled.chosen if chosen.is_number}
     bindings = []
-    for binding in read:
+    for binding in inferred:
         slot = binding.slot
         touched = [c for c in settled.chosen if c.start < slot.end and slot.start < c.end]
         if not touched:
-            is_typed = settled.holds(slot) and not slot.is_placeholder
-            bindings.append(_typed(binding) if is_typed else binding)
-        elif len(touched) == 1 and slot.start in left and _is_its_number(text, touched[0], slot):
-            bindings.append(_again(text, binding, left.pop(slot.start)))
-    alone = (_bound(_slot(text, chosen), chosen) for chosen in left.values())
-    return sorted([*bindings, *alone], key=lambda b: b.slot.start) if left else bindings
+            is_typed = settled.covers(slot) and not slot.is_placeholder
+            bindings.append(_reject_typed(binding) if is_typed else binding)
+        elif (
+            len(touched) == 1 and slot.start in unmatched and _is_its_number(text, touched[0], slot)
+        ):
+            bindings.append(_rebind(text, binding, unmatched.pop(slot.start)))
+    alone = (_prior_binding(_slot(text, chosen), chosen) for chosen in unmatched.values())
+    return sorted([*bindings, *alone], key=lambda b: b.slot.start) if unmatched else bindings
 
 
-def _is_its_number(text: str, chosen: Chosen, slot: Slot) -> bool:
+def _is_its_number(text: str, chosen: ChosenFigure, slot: Slot) -> bool:
     """Whether the slot is the figure and its measure word, and no more: not so 3至5名."""
     return not any(sign.isdigit() for sign in text[chosen.end : slot.end])
 
 
-def _typed(binding: Binding) -> Binding:
+def _reject_typed(binding: Binding) -> Binding:
     if binding.figure is None:
         return binding
     return binding.rejected(Evidence(Reason.EARLIER_CHOICE, TYPED), beside=(binding.figure,))
 
 
-def _again(text: str, binding: Binding, chosen: Chosen) -> Binding:
-    """That something was done with all of them is not settled by last year's figure."""
+def _rebind(text: str, binding: Binding, chosen: ChosenFigure) -> Binding:
+    """Restore the chosen figure, but do not take over last year's claim that all were done."""
     if binding.figure == chosen.code and binding.is_all_done:
         return binding
     if _OF_ALL.match(text, binding.slot.end):
         return binding.rejected(WHY_NOT_ALL, beside=(chosen.code,))
     if binding.figure == chosen.code and not (chosen.per or binding.per):
         return replace(binding, sure=1.0, either="", is_settled=True, is_weighed=False)
-    return replace(_bound(binding.slot, chosen), claim=binding.claim)
+    return replace(_prior_binding(binding.slot, chosen), claim=binding.claim)
 
 
-def _bound(slot: Slot, chosen: Chosen) -> Binding:
+def _prior_binding(slot: Slot, chosen: ChosenFigure) -> Binding:
     per = chosen.per if factor_of(slot) == 1 else ""
     return Binding(slot=slot, figure=chosen.code, sure=1.0, is_settled=True, per=per)
 
 
-def _slot(text: str, chosen: Chosen) -> Slot:
+def _slot(text: str, chosen: ChosenFigure) -> Slot:
     """The slot of a figure that stands without a measure word: in a cell, beside a bar."""
     per = chosen.per if text.startswith(chosen.per, chosen.end) else ""
     number = text[chosen.start : chosen.end]
@@ -133,8 +140,8 @@ def _slot(text: str, chosen: Chosen) -> Slot:
     )
 
 
-def word_edits(text: str, settled: Settled, wanted: Wanted) -> Iterator[Edit]:
-    """The names, lists and days that came from the registers, as these have them now."""
+def word_edits(text: str, settled: PriorBindings, wanted: Wanted) -> Iterator[Edit]:
+    """Yield edits that update the names, lists and dates taken from the registers."""
     yield from settled.times
     for chosen in (chosen for chosen in settled.chosen if not chosen.is_number):
         start, end, code = chosen.start, chosen.end, chosen.code

@@ -17,10 +17,10 @@ _HOW_OFTEN = lazy_re(
 )
 # 做到了每月至少1次 says what was done
 _DONE = lazy_re("[了均都有]|实际|平均|做到|达到|坚持|全年|今年")
-_REACH = 40
+_MAX_LOOKBACK = 40
 
 
-def is_a_rule(text: str, slot: Slot) -> bool:
-    before = re.split("[，。；\n]", text[max(0, slot.start - _REACH) : slot.start])[-1]
-    is_so = _POSTS.search(before) or (slot.unit == "次" and _HOW_OFTEN.search(before))
-    return bool(is_so) and not slot.is_placeholder and not _DONE.search(before)
+def is_standing_rule(text: str, slot: Slot) -> bool:
+    before = re.split("[，。；\n]", text[max(0, slot.start - _MAX_LOOKBACK) : slot.start])[-1]
+    match = _POSTS.search(before) or (slot.unit == "次" and _HOW_OFTEN.search(before))
+    return bool(match) and not slot.is_placeholder and not _DONE.search(before)

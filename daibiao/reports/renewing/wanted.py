@@ -10,7 +10,7 @@ from daibiao.proofreading.facts import BoundNumber, Facts, HouseStyle, Number
 from daibiao.proofreading.rule import Finding
 from daibiao.prose.lexicon.vocabulary import Names
 from daibiao.reports.renewing.names import KnownNames
-from daibiao.reports.renewing.phrases import Meant
+from daibiao.reports.renewing.phrases import RememberedFigures
 from daibiao.reports.values import Values
 
 
@@ -28,7 +28,7 @@ class Wanted:
     values: Values
     last_year: str = ""
     lists: Mapping[str, str] = field(default_factory=dict)
-    meant: Meant = field(default_factory=dict)
+    meant: RememberedFigures = field(default_factory=dict)
     names: Names = field(default_factory=dict)
     hears: Callable[[str], str] = str  # a county's words are read as a town's (hearing.py)
     unrecorded: tuple[Finding, ...] = ()  # names in the draft that the records contradict

@@ -13,7 +13,7 @@ from daibiao.prose.lexicon.times import SESSION, year_of
 from daibiao.prose.quantities.blanks import NameBlank
 from daibiao.prose.reported_year import YEAR, Basis, bare_title_year, title_lines
 from daibiao.reports.renewing.edits import Edit
-from daibiao.reports.renewing.listed import is_for_good
+from daibiao.reports.renewing.listed import is_permanent_date
 
 _SPAN = re.compile(r"(?<!\d)(20\d\d)年?[—－–~～至到-]{1,2}(20\d\d)(?=年)")
 _A_SPAN = 9
@@ -90,7 +90,7 @@ def _in_other_shapes(text: str, old: int, year: int) -> Iterator[Edit]:
 
 def _stays_true(text: str, match: re.Match[str]) -> bool:
     """What began in that year still began in it: 从2024年开始, 2024年修订的议事规则."""
-    is_begun = text.endswith(_BEGUN_IN, 0, match.start()) or is_for_good(text, match.start())
+    is_begun = text.endswith(_BEGUN_IN, 0, match.start()) or is_permanent_date(text, match.start())
     return is_begun or bool(_MADE_THEN.match(text, match.end()))
 
 

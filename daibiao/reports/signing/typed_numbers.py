@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from daibiao.prose.claims.scope import Mood
 from daibiao.reports.binding.as_typed import bound_in
 from daibiao.reports.drafts.review import OpenPlace, Review
-from daibiao.reports.renewing.standing_rules import is_a_rule
+from daibiao.reports.renewing.standing_rules import is_standing_rule
 
 _STOP = re.compile("[。！？；\n]")
 _ARTICLES = frozenset({"一个", "一项", "一条", "一份"})
@@ -31,7 +31,7 @@ def numbers_needing_source(review: Review) -> list[TypedNumber]:
     exempt = {
         binding.slot.start
         for binding in bound_in(text)
-        if is_a_rule(text, binding.slot)
+        if is_standing_rule(text, binding.slot)
         or (binding.claim and binding.claim.scope.mood is not Mood.DONE)
     }
     numbers = (

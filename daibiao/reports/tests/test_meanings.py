@@ -12,7 +12,7 @@ from daibiao.reports.actions import VersionedSpan, bind_place
 from daibiao.reports.drafts.review import OpenPlace
 from daibiao.reports.models import Meaning, Report
 from daibiao.reports.queries import draft_of_report, review_of
-from daibiao.reports.renewing.phrases import From, phrase_at, phrases_of
+from daibiao.reports.renewing.phrases import ChoiceSource, phrase_at, phrases_of
 
 PAST = "XXX镇XXXX年人大工作报告\n今年以来，编发工作简报XX期。"
 AGAIN = "XXX镇XXXX年人大工作报告\n编发工作简报12期，其中3期。"
@@ -45,7 +45,7 @@ def test_what_was_chosen_is_offered_first_the_next_time(town: Township) -> None:
     choose(first)
     place = the_place(a_report(town, AGAIN))
     assert place.offers[0] == CODE
-    assert place.meant == {CODE: From.OWN}
+    assert place.meant == {CODE: ChoiceSource.OWN}
 
 
 def test_nothing_is_put_in_unasked(town: Township) -> None:
@@ -59,7 +59,7 @@ def test_nothing_is_put_in_unasked(town: Township) -> None:
 
 def test_the_county_hears_of_it(town: Township) -> None:
     choose(a_report(town, PAST))
-    assert the_place(a_report(a_neighbour(town), PAST)).meant == {CODE: From.COUNTY}
+    assert the_place(a_report(a_neighbour(town), PAST)).meant == {CODE: ChoiceSource.COUNTY}
 
 
 def test_another_county_does_not_hear_of_it(town: Township) -> None:
@@ -73,7 +73,10 @@ def test_the_own_word_stands_before_the_countys(town: Township) -> None:
     choose(a_report(neighbour, PAST), "activities.held")
     choose(a_report(town, PAST))
     place = the_place(a_report(town, PAST))
-    assert list(place.meant.items()) == [(CODE, From.OWN), ("activities.held", From.COUNTY)]
+    assert list(place.meant.items()) == [
+        (CODE, ChoiceSource.OWN),
+        ("activities.held", ChoiceSource.COUNTY),
+    ]
 
 
 def test_the_last_word_counts_and_is_noted(town: Township) -> None:

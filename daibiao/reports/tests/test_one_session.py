@@ -13,7 +13,7 @@ from daibiao.reports.drafts.review import review
 from daibiao.reports.renewing.compose import Composed, compose
 from daibiao.reports.renewing.edits import UNCHECKED
 from daibiao.reports.renewing.last_years import MARK
-from daibiao.reports.renewing.one_session import WHICH, parts_by_session
+from daibiao.reports.renewing.one_session import WHICH_SESSION, parts_by_session
 from daibiao.reports.renewing.sessions import Sitting
 from daibiao.reports.renewing.wanted import Wanted
 from daibiao.reports.tests.test_compose import wanted
@@ -85,13 +85,13 @@ def test_what_is_put_in(last_year: str, this_year: str) -> None:
 def test_where_the_session_is_unknown_or_has_none_the_clerk_is_asked(words: str) -> None:
     report = written(words)
     assert not report.bound
-    assert WHICH.message in {place.why for place in report.open}
+    assert WHICH_SESSION.message in {place.why for place in report.open}
 
 
 def test_the_draft_offers_the_number_of_each_session() -> None:
     draft = draft_of(written("在四次会议上通过决议4项。"))
     (place,) = review(draft, of_two_sessions()).open
-    assert place.why == WHICH.message
+    assert place.why == WHICH_SESSION.message
     assert place.offers[:2] == ("sessions.resolutions@in=2", "sessions.resolutions@in=8")
 
 

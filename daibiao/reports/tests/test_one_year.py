@@ -8,14 +8,14 @@ from collections import Counter
 import pytest
 
 from daibiao.reports.renewing.edits import Edit
-from daibiao.reports.renewing.last_years import last_years
+from daibiao.reports.renewing.last_years import find_dated_sentences
 from tests.shared_samples import shared
 
 LABEL = "◆"
 
 
 def marked_in(text: str) -> set[str]:
-    return {matter.text for matter in last_years(text, 2025, "青山镇", [])}
+    return {matter.text for matter in find_dated_sentences(text, 2025, "青山镇", [])}
 
 
 def test_most_are_marked_and_few_others() -> None:
@@ -50,7 +50,7 @@ def is_marked_when_counted(sentence: str, figure: str = "presidium.meetings") ->
     text = "镇人大2024年工作总结\n" + re.sub(r"(?<!\d)0(?!\d)", "12", sentence)
     at = text.find("12", text.index("\n"))
     edits = [Edit(start=at, end=at + 2, text="9", figure=figure)] if at > 0 else []
-    return any(last_years(text, 2025, "青山镇", edits))
+    return any(find_dated_sentences(text, 2025, "青山镇", edits))
 
 
 def test_last_years_words_beside_a_new_number_are_mostly_marked() -> None:

@@ -6,7 +6,7 @@ from dataclasses import replace
 from datetime import date
 
 from daibiao.reports.renewing.compose import Composed, compose
-from daibiao.reports.renewing.sessions import sittings
+from daibiao.reports.renewing.sessions import parse_sittings
 from daibiao.reports.tests.test_compose import wanted
 
 TITLE = "青山镇2024年人大工作总结\n"
@@ -20,7 +20,9 @@ def written(text: str, held: tuple[tuple[str, date], ...] = HELD) -> Composed:
     wanted_then = wanted()
     return compose(
         TITLE + text,
-        replace(wanted_then, known=replace(wanted_then.known, sittings=tuple(sittings(held)))),
+        replace(
+            wanted_then, known=replace(wanted_then.known, sittings=tuple(parse_sittings(held)))
+        ),
     )
 
 
@@ -79,7 +81,7 @@ def test_a_report_whose_title_has_no_year_says_it_in_its_opening() -> None:
         "各位代表：\n我向大会报告二〇二三年的工作和二〇二四年的安排。\n一、二〇二三年工作回顾\n"
     )
     wanted_then = replace(wanted(), year=2024, cut_off=date(2024, 12, 20))
-    known = replace(wanted_then.known, sittings=tuple(sittings(HELD)))
+    known = replace(wanted_then.known, sittings=tuple(parse_sittings(HELD)))
     lines = compose(past, replace(wanted_then, known=known)).text.splitlines()
     assert lines[1] == "——二〇二五年一月八日在青山镇第十九届人民代表大会第五次会议上"
     assert lines[3:] == [

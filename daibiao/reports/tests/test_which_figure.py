@@ -12,7 +12,7 @@ from daibiao.prose.lexicon.vocabulary import Named
 from daibiao.prose.quantities.slots import find_slots
 from daibiao.prose.reported_year import Basis
 from daibiao.reports.binding.bind import bind
-from daibiao.reports.naming.town_words import named_by
+from daibiao.reports.naming.town_words import value_aliases
 
 NAMES = {
     place + ending: (Named("home" if ending else "village", place + ending),)
@@ -62,11 +62,11 @@ def test_the_words_of_a_column_sort_its_book() -> None:
 def _of_columns() -> Iterator[tuple[str, tuple[Named, ...]]]:
     columns = {"trouble": ["缺劳力"], "teacher": ["律师"], "schooling": ["大专", "本科"]}
     for kind, values in columns.items():
-        yield from ((name, (named,)) for name, named in named_by(kind, values))
+        yield from ((name, (named,)) for name, named in value_aliases(kind, values))
 
 
 def test_a_word_that_two_values_share_names_none() -> None:
-    meanings = dict(named_by("wish", ["希望改造房屋", "想学果树修剪", "想养牛", "希望养牛"]))
+    meanings = dict(value_aliases("wish", ["希望改造房屋", "想学果树修剪", "想养牛", "希望养牛"]))
     assert meanings["房屋改造"].value == "希望改造房屋"
     assert meanings["果树修剪"].value == "想学果树修剪"
     assert "养牛" not in meanings

@@ -1,4 +1,4 @@
-"""The figure for which the words beside and over a cell ask, read together as a sentence."""
+"""Find a cell's figure by reading its row and column headings as one sentence."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from daibiao.reports.spoken_for.of_duties import may_be_on_duties
 
 _OTHER_TIME = lazy_re(r"去年|上年|往年|同期|增减|增长|累计|计划|目标|20\d\d年")
 # a column that holds the same number of last year, or what changed since
-_HELD = (
+_COMPARISON_HEADINGS = (
     (re.compile(r"(?:去年|上年|上一年)(?:度|同期)?(?:数|累计|全年)?"), LAST_YEAR),
     (re.compile(r"(?:同?比|较)?(?:去年|上年)?(?:同期)?(?:增减|增加|增长)(?:数|情况|量)?"), MORE),
     (
@@ -32,7 +32,7 @@ _SUMS = lazy_re(r"合计|小计|总计|^其中$")
 _A_PART = lazy_re("^其中[：:，]?")
 _LARGE = lazy_re(r"[万亿]")
 # headings that say no more than that numbers stand below them
-_SAYS_NOTHING = lazy_re(
+_GENERIC_HEADING = lazy_re(
     r"(?:人大|代表|监督|会议|活动|日常|主要|重点)?工作(?:情况)?|监督|会议|活动|代表活动"
     r"|(?:开展|组织)?(?:代表)?活动(?:开展)?情况|(?:本年|今年|全年|当年)(?:完成|实际)"
     r"|(?:项目|指标|内容|类别|单位|数量|数值|数据|人数|次数|件数|情况|(?:开展|完成)情况|开展数|本年|今年|本期|全年)数?"
@@ -42,60 +42,68 @@ _ITEM = lazy_re(
 )
 _BRACKETS = lazy_re(r"[（(]([^（()）]{1,4})[)）]")
 MEASURES = ("人次", "户次", "场次", "次", "件", "条", "起", "名", "个", "户", "份", "元")
-_ALONE = (*MEASURES, "%")  # in a column of measures
-_AT_THE_END = lazy_re(rf"(?<=..)({'|'.join(MEASURES)}|[人期](?=数))数?$")
+_UNIT_CELLS = (*MEASURES, "%")  # in a column of measures
+_TRAILING_UNIT = lazy_re(rf"(?<=..)({'|'.join(MEASURES)}|[人期](?=数))数?$")
 # a row that only names them says how many there are
-STANDING = re.compile("(?:人大)?代表(?:之家|联络站)")
-_WHAT_STANDS = "现有"
+HOMES_LABEL = re.compile("(?:人大)?代表(?:之家|联络站)")
+_EXISTING = "现有"
 _MONEY = lazy_re("[金费款额资]|补[贴助]|收入|支出|投入|结[余转]")
 
 
-def asked_by(labels: Sequence[str], names: Names = NO_NAMES) -> tuple[str, str]:
-    """The figure for which all headings of a cell ask together, or why there is none."""
-    held = [way for label in labels for is_held, way in _HELD if is_held.fullmatch(label)]
-    rest = [label for label in labels if not any(pattern.fullmatch(label) for pattern, _ in _HELD)]
-    figure, why = _of_this_year(rest, names)
-    if not (figure and held):
+def figure_for_headings(labels: Sequence[str], names: Names = NO_NAMES) -> tuple[str, str]:
+    """Return (figure code, ""), or ("", message) if the headings match no figure."""
+    comparisons = [
+        way for label in labels for heading, way in _COMPARISON_HEADINGS if heading.fullmatch(label)
+    ]
+    rest = [
+        label
+        for label in labels
+        if not any(pattern.fullmatch(label) for pattern, _ in _COMPARISON_HEADINGS)
+    ]
+    figure, why = _current_year_figure(rest, names)
+    if not (figure and comparisons):
         return figure, why
-    code = f"{figure}{AGAINST}{held[0]}"
+    code = f"{figure}{AGAINST}{comparisons[0]}"
     return (code, "") if figure_of(code) else ("", "上年的台账里没有和这一格对应的数")
 
 
-def _of_this_year(labels: Sequence[str], names: Names) -> tuple[str, str]:
+def _current_year_figure(labels: Sequence[str], names: Names) -> tuple[str, str]:
     if any(map(_OTHER_TIME.search, labels)):
         return "", "表头说的不是今年的数"
     is_part_of_a_row = bool(labels) and labels[0].startswith("其中")
     if is_part_of_a_row or any(_LARGE.search(label) or _SUMS.search(label) for label in labels):
         return "", "台账里没有和这一格对应的数"
     units = [bracket[1] for label in labels for bracket in _BRACKETS.finditer(label)]
-    units = [*dict.fromkeys((*units, *(label for label in labels if label in _ALONE)))]
+    units = [*dict.fromkeys((*units, *(label for label in labels if label in _UNIT_CELLS)))]
     units = units or [label[0] for label in labels if label in {"件数", "人数", "次数"}]
-    headings = [_A_PART.sub("", _ITEM.sub("", label)) for label in labels if label not in _ALONE]
+    headings = [
+        _A_PART.sub("", _ITEM.sub("", label)) for label in labels if label not in _UNIT_CELLS
+    ]
     headings = [_BRACKETS.sub("", label) for label in headings]
     headings = ["接待日" if (label, units) == ("接待", ["次"]) else label for label in headings]
-    headings = [label for label in headings if label and says_something(label)]
-    if not units and headings and (ending := _AT_THE_END.search(headings[-1])):
+    headings = [label for label in headings if label and is_informative(label)]
+    if not units and headings and (ending := _TRAILING_UNIT.search(headings[-1])):
         units, headings[-1] = [ending[1]], headings[-1][: ending.start()]
     words = "".join(sorted(headings, key=lambda label: label not in names))
     tried = units or [unit for unit in MEASURES if unit != "元" or _MONEY.search(words)]
-    words = _WHAT_STANDS + words if STANDING.fullmatch(words) else words
-    asked = [_bound(f"{words}XX{unit}。", names) for unit in tried]
-    figures = dict.fromkeys(binding.figure for binding in asked if binding and binding.figure)
+    words = _EXISTING + words if HOMES_LABEL.fullmatch(words) else words
+    bindings = [_bind_sentence(f"{words}XX{unit}。", names) for unit in tried]
+    figures = dict.fromkeys(binding.figure for binding in bindings if binding and binding.figure)
     if len(figures) == 1 and len(units) <= 1:
         return str(next(iter(figures))), ""
     why = (
-        next((binding.why for binding in asked if binding and binding.why), "")
+        next((binding.why for binding in bindings if binding and binding.why), "")
         if len(units) == 1
         else ""
     )
     return "", why or "认不出这一格数的是什么"
 
 
-def says_something(heading: str) -> bool:
-    return not _SAYS_NOTHING.fullmatch(heading)
+def is_informative(heading: str) -> bool:
+    return not _GENERIC_HEADING.fullmatch(heading)
 
 
-def _bound(sentence: str, names: Names) -> Binding | None:
+def _bind_sentence(sentence: str, names: Names) -> Binding | None:
     bindings = bind(sentence, parse(sentence).slots, names)
     if len(bindings) == 1 and may_be_on_duties(bindings[0]):
         return replace(
@@ -106,7 +114,7 @@ def _bound(sentence: str, names: Names) -> Binding | None:
     return bindings[0] if len(bindings) == 1 else None
 
 
-def things_in(label: str) -> list[str]:
+def nouns_in(label: str) -> list[str]:
     """The words of a label that name what is counted."""
     words = words_of(label, 0, len(label))
     return [label[word.start : word.end] for word in words if word.role is Role.THING]

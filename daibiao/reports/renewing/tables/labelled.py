@@ -10,7 +10,7 @@ from daibiao.lib.lazy_regex import lazy_re
 from daibiao.prose.cells import Cell, is_number, words_in
 from daibiao.prose.lexicon.vocabulary import Names
 
-NONE = frozenset("无—/／-－")  # 0 where the cell has a figure
+NIL_MARKS = frozenset("无—/／-－")  # 0 where the cell has a figure
 _NO_QUANTITY = lazy_re(
     r"序号|编号|^届[次别]?$|年份|^年度?$|年月|电话|号码|日期|时间|排名|年龄|代码|页码|^页$"
 )
@@ -31,13 +31,13 @@ def labelled_numbers(rows: Sequence[list[Cell]], names: Names) -> Iterator[tuple
         first = row[:1] if row[0].text else first
         is_of_pairs = not heads and _is_of_pairs(row)
         for column, cell in enumerate(row):
-            above = _labels(_over(heads, column))
-            is_none = cell.text in NONE and not any(map(_A_REMARK.search, above))
+            above = _labels(_headings_above(heads, column))
+            is_none = cell.text in NIL_MARKS and not any(map(_A_REMARK.search, above))
             if (is_number(cell.text) or is_none) and not any(map(_NO_QUANTITY.search, above)):
-                beside = _labels(
+                row_labels = _labels(
                     row[column - 1 : column] if is_of_pairs else [*spans, *row[:column]]
                 )
-                yield cell, [*_named(beside, heads, names), *above]
+                yield cell, [*_expand_name(row_labels, heads, names), *above]
         words = _labels(row)
         is_head = len(words) > 1 or (words and row is rows[0] and _is_of_headings(rows[1:2]))
         if is_head and not is_of_pairs and not any(map(_COUNTED.fullmatch, words)):
@@ -46,7 +46,7 @@ def labelled_numbers(rows: Sequence[list[Cell]], names: Names) -> Iterator[tuple
 
 def _labels(cells: Iterable[Cell]) -> list[str]:
     """The words of cells; 村　名 is spread to fill its column."""
-    return [_SPREAD.sub("", word) for word in words_in([*cells]) if word not in NONE]
+    return [_SPREAD.sub("", word) for word in words_in([*cells]) if word not in NIL_MARKS]
 
 
 def _is_of_pairs(row: Sequence[Cell]) -> bool:
@@ -61,7 +61,7 @@ def _is_of_headings(rows: Sequence[Sequence[Cell]]) -> bool:
     return len(words_in(cells)) == len(cells) > 1
 
 
-def _over(heads: Sequence[Sequence[Cell]], column: int) -> Iterator[Cell]:
+def _headings_above(heads: Sequence[Sequence[Cell]], column: int) -> Iterator[Cell]:
     """A heading merged over several columns stands in the first of them, with a row below it."""
     for head, below in zip_longest(heads, heads[1:2]):
         cell = head[column : column + 1]
@@ -71,15 +71,15 @@ def _over(heads: Sequence[Sequence[Cell]], column: int) -> Iterator[Cell]:
         yield from cell
 
 
-def _named(beside: list[str], heads: Sequence[Sequence[Cell]], names: Names) -> list[str]:
+def _expand_name(row_labels: list[str], heads: Sequence[Sequence[Cell]], names: Names) -> list[str]:
     """The labels with the full name of a home (上滩村 under 代表之家) or a deputy."""
     over = "".join(head[0].text for head in heads)
-    first = beside[0] if beside else ""
+    first = row_labels[0] if row_labels else ""
     if "之家" in over and first + _HOME in names:
-        return [first + _HOME, *beside[1:]]
+        return [first + _HOME, *row_labels[1:]]
     if _PERSON.search(over) and f"代表{first}" in names:
-        return [f"代表{first}", *beside[1:]]
-    return beside
+        return [f"代表{first}", *row_labels[1:]]
+    return row_labels
 
 
 def is_among_numbers(cell: Cell, rows: Sequence[Sequence[Cell]]) -> bool:

@@ -1,7 +1,7 @@
-"""What is left of a table or a list that was not recognised: none of its numbers stays unasked.
+"""Flag the numbers of a table or list that lost its structure.
 
-Copied from a page, a table may come with a line for each cell, or with rows of unlike length. Its
-numbers then stand without their heading, and often without a measure word.
+A pasted table may have one line per cell, or rows of unequal length. Its numbers then lack their
+heading, and often a unit.
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ from daibiao.reports.renewing.edits import UNCHECKED, Edit
 
 NO_COLUMN = "像是表格，但看不出这个数是哪一行、哪一列的"
 NO_MEASURE = "这个数没有写单位，看不出数的是什么，请核对"
-BARE = r"\d{1,6}(?:\.\d{1,2})?"
+BARE_NUMBER = r"\d{1,6}(?:\.\d{1,2})?"
 _HAN = "\u4e00-\u9fff"
 # a line that tells no sentence, without the mark of its item
 _LISTED = lazy_re(
@@ -26,23 +26,21 @@ _LISTED = lazy_re(
     re.MULTILINE,
 )
 _ALONE = lazy_re(
-    rf"(?:^|(?<=[\s：…】“])|(?<=[（(][上去]年))(?!0\d|(?:19|20)\d\d(?!\d)){BARE}(?=$|[\s；”（(）)])"
+    rf"(?:^|(?<=[\s：…】“])|(?<=[（(][上去]年))(?!0\d|(?:19|20)\d\d(?!\d)){BARE_NUMBER}(?=$|[\s；”（(）)])"
 )
 # below a table set with spaces: rows that lack the cell which they share with the one above
 _SHORTER_ROWS = lazy_re(
     r"\t[^\t\n]*((?:\n[ \u3000]*[^\s，。；：]+(?:[ \u3000]+[^\s，。；：]+)+(?=\n|$))+)"
 )
-_BEHIND_A_SLASH = lazy_re(rf"(?<=\d[次期场件条][/／]){BARE}[{_HAN}]{{0,2}}")
+_BEHIND_A_SLASH = lazy_re(rf"(?<=\d[次期场件条][/／]){BARE_NUMBER}[{_HAN}]{{0,2}}")
 _COUNTS_NOTHING = lazy_re(r"电话|传真|手机|邮编|[编序文期]号|号码|页|附[件表]|目录|[图表]\s*\d|QQ")
 _A_HEADING = lazy_re(
     r"\s*(?:[一二三四五六七八九十]+、|[（(][一二三四五六七八九十]+[）)]|第.{1,3}[章节])"
 )
 
 
-def without_their_column(text: str, bindings: Sequence[Binding]) -> dict[int, str]:
-    """Why numbers are asked about, by where they begin: only spaces or lines part them, or
-    their row is shorter than its table.
-    """
+def find_unaligned_numbers(text: str, bindings: Sequence[Binding]) -> dict[int, str]:
+    """Map offsets to a doubt, for numbers separated only by whitespace or in a short row."""
     text = with_tabs(text)
     in_order = sorted((binding.slot for binding in bindings), key=lambda slot: slot.start)
     doubts: dict[int, str] = {}
@@ -57,7 +55,7 @@ def without_their_column(text: str, bindings: Sequence[Binding]) -> dict[int, st
     return doubts
 
 
-def unread_numbers(text: str, edits: Sequence[Edit]) -> Iterator[Edit]:
+def flag_unread_numbers(text: str, edits: Sequence[Edit]) -> Iterator[Edit]:
     """Open each number of a list that no other edit has touched."""
     taken = {place for edit in edits for place in range(edit.start, edit.end)}
     text = with_tabs(text)

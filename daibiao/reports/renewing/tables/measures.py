@@ -11,8 +11,8 @@ from daibiao.prose.cells import PLAIN, tables_in
 from daibiao.prose.quantities.slots import Slot
 from daibiao.reports.fitting.bound import Binding
 from daibiao.reports.fitting.reasons import Evidence, Reason
-from daibiao.reports.renewing.edits import Edit, apply
-from daibiao.reports.renewing.tables.headings import STANDING, says_something
+from daibiao.reports.renewing.edits import Edit, apply_edits
+from daibiao.reports.renewing.tables.headings import HOMES_LABEL, is_informative
 
 _IN_WAN = re.compile("^万元$|(?<=[（(])万元(?=[）)])")
 _FEW_YUAN = 1000
@@ -29,11 +29,11 @@ def measured_cells(text: str, slots: Sequence[Slot]) -> Iterator[Slot]:
             continue
         cells = (pair for row in rows for pair in zip(heads[1:], row[1:], strict=False))
         filled = [(head, at) for head, cell in cells if (at := (cell.start, cell.text)) in by_span]
-        is_told = any(head.text and says_something(head.text) for head, _ in filled)
+        is_told = any(head.text and is_informative(head.text) for head, _ in filled)
         if is_told or any(not row[0].text for row in rows):  # a first cell over several rows
             yield from (by_span[at] for _, at in filled)
         else:
-            named = (cell for row in rows if STANDING.fullmatch(row[0].text) for cell in row[1:])
+            named = (cell for row in rows if HOMES_LABEL.fullmatch(row[0].text) for cell in row[1:])
             yield from filter(None, (by_span.get((cell.start, cell.text)) for cell in named))
 
 
@@ -45,7 +45,7 @@ def without_measures(text: str, slots: Iterable[Slot]) -> str:
         for slot, number in numbers
         if number
     ]
-    return apply(text, edits).text
+    return apply_edits(text, edits).text
 
 
 def measure_of(slot: Slot) -> str:

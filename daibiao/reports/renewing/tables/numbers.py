@@ -28,9 +28,9 @@ from daibiao.prose.lexicon.vocabulary import NO_NAMES, Names
 from daibiao.prose.quantities.slots import Slot
 from daibiao.reports.fitting.bound import Binding
 from daibiao.reports.fitting.reasons import Evidence, Reason
-from daibiao.reports.naming.name_book import names_of
-from daibiao.reports.renewing.tables.headings import MEASURES, asked_by, things_in
-from daibiao.reports.renewing.tables.labelled import NONE, is_among_numbers, labelled_numbers
+from daibiao.reports.naming.name_book import as_town_names
+from daibiao.reports.renewing.tables.headings import MEASURES, figure_for_headings, nouns_in
+from daibiao.reports.renewing.tables.labelled import NIL_MARKS, is_among_numbers, labelled_numbers
 from daibiao.reports.renewing.tables.measures import (
     in_its_measure,
     in_yuan,
@@ -57,7 +57,7 @@ def cell_bindings(text: str, slots: Sequence[Slot], names: Names = NO_NAMES) -> 
     with its measure word, below a heading that says something of it.
     """
     tabbed = with_tabs(text)
-    bindings = [*_cell_bindings(tabbed, slots, names_of(names))] if "\t" in tabbed else []
+    bindings = [*_cell_bindings(tabbed, slots, as_town_names(names))] if "\t" in tabbed else []
     slots_by_row = {
         (text.count("\n", 0, binding.slot.start), binding.figure): binding.slot
         for binding in bindings
@@ -84,7 +84,7 @@ def _cell_bindings(text: str, slots: Sequence[Slot], names: Names) -> Iterator[B
         for cell, labels in numbers if is_whole else ():
             read_labels = [year_words.get(label, in_yuan(label)) for label in labels]
             read_labels += [measure_of(measured[cell.start])] if cell.start in measured else []
-            asked = asked_by(read_labels, names)
+            asked = figure_for_headings(read_labels, names)
             if about and not asked[0]:
                 asked = _in_full(read_labels, about, names) or asked
             figures[cell.start], whys[cell.start] = asked
@@ -94,7 +94,7 @@ def _cell_bindings(text: str, slots: Sequence[Slot], names: Names) -> Iterator[B
         for cell, labels in numbers:
             figure = figures.get(cell.start, "")
             why = whys.get(cell.start, "") if is_whole else _NOT_OF_THE_YEAR
-            if cell.text in NONE and not (figure or is_among_numbers(cell, rows)):
+            if cell.text in NIL_MARKS and not (figure or is_among_numbers(cell, rows)):
                 continue
             binding = _binding(cell, (figure, "" if figure else why))
             slot = measured.get(cell.start)
@@ -113,9 +113,9 @@ def _year_words(text: str) -> dict[str, str]:
 
 def _about(text: str, rows: Sequence[Sequence[Cell]]) -> list[str]:
     """What a table counts by the title over it, and the measure that a heading names."""
-    things = things_in(caption_of(text, rows))
+    things = nouns_in(caption_of(text, rows))
     if all(is_number(row[0].text) for row in rows[1:]):
-        things = things_in(rows[0][0].text) or things  # 收到建议⇥已答复⇥已办结
+        things = nouns_in(rows[0][0].text) or things  # 收到建议⇥已答复⇥已办结
     heads = "、".join(cell.text for cell in rows[0])
     measures = {unit for unit in MEASURES if re.search(f"{unit}数?(?:、|$|[)）])", heads)}
     return [*things[:1], *(measures if len(measures) == 1 else ())]
@@ -123,7 +123,7 @@ def _about(text: str, rows: Sequence[Sequence[Cell]]) -> list[str]:
 
 def _in_full(labels: list[str], about: list[str], names: Names) -> tuple[str, str] | None:
     is_part = any(label.startswith("其中") for label in labels)
-    asked = ("", "") if is_part else asked_by([*about, *labels], names)
+    asked = ("", "") if is_part else figure_for_headings([*about, *labels], names)
     return asked if asked[0] else None
 
 
@@ -133,7 +133,7 @@ def _binding(cell: Cell, asked: tuple[str, str]) -> Binding:
     words = (
         cell.text[1:] if held == MORE and cell.text[1:] and cell.text[:1] in _SIGNS else cell.text
     )
-    words = "0" if words in NONE else words
+    words = "0" if words in NIL_MARKS else words
     is_plain = PLAIN.fullmatch(words)
     is_blank = is_plain is not None and not words[0].isdigit()
     slot = Slot(
