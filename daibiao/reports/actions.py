@@ -29,9 +29,9 @@ from daibiao.reports.queries import draft_of_report, review_of, wanted_of
 from daibiao.reports.renewing.edits import UNCHECKED
 from daibiao.reports.renewing.phrases import phrase_at
 from daibiao.reports.sentences.catalogue import subjects
-from daibiao.reports.steering import rewritten, with_added_subjects
-from daibiao.reports.values import FigureValue, words_of
-from daibiao.reports.writing import Pressed, note, write
+from daibiao.reports.steering import rewrite_generated, with_added_subjects
+from daibiao.reports.values import FigureValue, format_for_slot
+from daibiao.reports.writing import UndoableAction, note, write_draft
 
 MAX_FINDING_CHARS = 300
 _CHIP_MARKUP = re.compile("[【】#\\s]")
@@ -53,7 +53,7 @@ def save_text(*, report: Report, version: int, draft: Draft, by: Author) -> Repo
     """Save an edited draft. Raises Conflict if `version` is stale, NotAllowed or NoDraft."""
     before = draft_of_report(report)
     draft = reassign_recipes(with_edits_unmarked(draft, before), before)
-    write(report, version, draft, by, None)
+    write_draft(report, version, draft, by, None)
     return report
 
 
@@ -68,7 +68,7 @@ def mend(*, report: Report, version: int, identity: str, by: Author, stays: bool
     if remark is None or after is None:
         raise Gone
     words = f"改好“{remark.finding.quote[:20]}”"
-    write(report, version, after, by, Pressed(words=words))
+    write_draft(report, version, after, by, UndoableAction(words=words))
     return remark
 
 
@@ -97,8 +97,8 @@ def bind_place(*, report: Report, place: VersionedSpan, code: str, by: Author) -
         raise NoNumber(f"“{figure.name}”在这段时间没有数，没有改动。")
     end = place.end + len(UNCHECKED) * draft.text.startswith(UNCHECKED, place.end)
     changed = draft.changed(place.start, end, pieces)
-    pressed = Pressed(words=f"这里改用“{figure.name}”")
-    write(report, place.version, changed, by, pressed)
+    pressed = UndoableAction(words=f"这里改用“{figure.name}”")
+    write_draft(report, place.version, changed, by, pressed)
     phrase = phrase_at(draft.text, place.start)
     remember_figure(township=report.township, phrase=phrase, code=code, by=by)
     return next(piece for piece in pieces if isinstance(piece, Chip))
@@ -114,8 +114,8 @@ def fill_place(*, report: Report, place: VersionedSpan, typed_text: str, by: Aut
     if (place.start, place.end) not in {(p.start, p.end) for p in review_of(report).open}:
         raise Gone
     end = place.end + len(UNCHECKED) * draft.text.startswith(UNCHECKED, place.end)
-    pressed = Pressed(words=f"填上“{words}”")
-    write(report, place.version, draft.changed(place.start, end, (words,)), by, pressed)
+    pressed = UndoableAction(words=f"填上“{words}”")
+    write_draft(report, place.version, draft.changed(place.start, end, (words,)), by, pressed)
     return words
 
 
@@ -128,7 +128,7 @@ def _pieces_for_slot(
     slot = open_or_loose.get((place.start, place.end))
     if slot is None or slot.slot is None:
         raise Gone
-    words = words_of(slot.slot, counted, slot.per)
+    words = format_for_slot(slot.slot, counted, slot.per)
     if words and slot.per:
         return (chip(counted.code, words, slot.per),)
     return chip_and_unit(counted.code, words) if words else None
@@ -145,7 +145,13 @@ def unbind(*, report: Report, place: VersionedSpan, by: Author) -> None:
     is_name = placed.chip.cites_record and not placed.chip.is_number
     pieces = (placed.chip.text, shown.unit, "" if is_name else UNCHECKED)
     changed = draft.changed(placed.start, placed.end + len(shown.unit), pieces)
-    write(report, place.version, changed, by, Pressed(words=f"“{placed.chip.text}”不再取自台账"))
+    write_draft(
+        report,
+        place.version,
+        changed,
+        by,
+        UndoableAction(words=f"“{placed.chip.text}”不再取自台账"),
+    )
 
 
 @transaction.atomic
@@ -162,15 +168,15 @@ def refresh(*, report: Report, version: int, by: Author) -> int:
     ):
         raise NoNumber("这份文稿所写的记录已作废或者改了年度，没有刷新。请先核对那条记录。")
     recounted, changes = refresh_chips(draft_of_report(report), wanted_of(report, facts=facts))
-    draft = rewritten(recounted, facts)
+    draft = rewrite_generated(recounted, facts)
     texts = {paragraph.text for paragraph in draft.paragraphs}
     reworded = sum(paragraph.text not in texts for paragraph in recounted.paragraphs)
     if changes or reworded:
         done = [f"刷新了 {len(changes)} 个数"] * bool(changes) + [f"重写了{reworded}段"] * bool(
             reworded
         )
-        pressed = Pressed(words="，".join(done), changes=changes)
-        write(report, version, draft, by, pressed, is_verified=True)
+        pressed = UndoableAction(words="，".join(done), changes=changes)
+        write_draft(report, version, draft, by, pressed, is_verified=True)
     return len(changes) or reworded
 
 
@@ -181,10 +187,15 @@ def take_in_statements(*, report: Report, codes: Collection[str], by: Author) ->
     keys = [
         key for key, subject in subjects().items() if {f"event.{key}", *subject.asks} & {*codes}
     ]
-    draft = with_added_subjects(rewritten(old, facts), report.form, keys, facts)
+    draft = with_added_subjects(rewrite_generated(old, facts), report.form, keys, facts)
     if draft != old:
-        write(
-            report, report.version, draft, by, Pressed(words="写入了补充的内容"), is_verified=True
+        write_draft(
+            report,
+            report.version,
+            draft,
+            by,
+            UndoableAction(words="写入了补充的内容"),
+            is_verified=True,
         )
 
 
@@ -194,7 +205,7 @@ def take_back(*, report: Report, version: int, by: Author) -> str:
     pressed = report.pressed
     if not pressed or pressed["version"] != version:
         raise Gone
-    write(report, version, from_stored(pressed["before"]), by, None, is_verified=True)
+    write_draft(report, version, from_stored(pressed["before"]), by, None, is_verified=True)
     return str(pressed["words"])
 
 
@@ -238,7 +249,7 @@ def add_chart(*, report: Report, version: int, slug: str, after: int, by: Author
     if not shown(chart, counted):
         raise NoNumber(f"“{chart.name}”在这段时间没有数，没有加图。")
     changed = with_chart(draft_of_report(report), chart, after, counted)
-    write(report, version, changed, by, Pressed(words=f"加了图“{chart.name}”"))
+    write_draft(report, version, changed, by, UndoableAction(words=f"加了图“{chart.name}”"))
 
 
 @transaction.atomic

@@ -19,7 +19,7 @@ from daibiao.reports.models import Report
 from daibiao.reports.pictures import picture_files
 from daibiao.reports.queries import draft_of_report
 from daibiao.reports.renewing.last_years import MARK
-from daibiao.reports.writing import Pressed, write
+from daibiao.reports.writing import UndoableAction, write_draft
 
 LANDSCAPE_WIDTH_MM = 130
 PORTRAIT_WIDTH_MM = 80
@@ -54,7 +54,13 @@ def illustrate(*, report: Report, version: int, photo: Photo, by: Author) -> Non
         inserted += [Paragraph(BODY, (photo.words,))] if photo.words else []
         at = end_of_section(draft, photo.after)
         changed = Draft((*draft.paragraphs[:at], *inserted, *draft.paragraphs[at:]))
-    write(report, version, changed, by, Pressed(words="换了照片" if photo.instead else "放了照片"))
+    write_draft(
+        report,
+        version,
+        changed,
+        by,
+        UndoableAction(words="换了照片" if photo.instead else "放了照片"),
+    )
 
 
 def _width(picture: Picture) -> int:

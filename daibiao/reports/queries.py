@@ -51,7 +51,7 @@ from daibiao.reports.renewing.sessions import parse_sittings
 from daibiao.reports.renewing.settled import NONE_LISTED
 from daibiao.reports.renewing.tables.numbers import cell_bindings
 from daibiao.reports.renewing.wanted import Wanted
-from daibiao.reports.spans import Span, of_term, spans_of
+from daibiao.reports.spans import Span, spans_of, term_span
 from daibiao.reports.values import FigureValue, Values, in_words
 from daibiao.reports.weighing.verdict import weighed
 
@@ -250,7 +250,7 @@ def spans(township: Township, year: int, office: Period) -> list[Span]:
         .values_list("held_on", "ended_on")
     )
     of_year = spans_of(year, office, [ended or first for first, ended in days if first])
-    terms = [of_term(term.number, days) for term, days in terms_until(township, office.last)]
+    terms = [term_span(term.number, days) for term, days in terms_until(township, office.last)]
     return [*of_year, *terms]
 
 

@@ -18,8 +18,8 @@ from daibiao.reports.paper.typeset import paper_of
 from daibiao.reports.pictures import pictures_of
 from daibiao.reports.queries import draft_of_report, dress_of
 from daibiao.reports.revisions.comparing import Change, Comparison, compare, lines_of
-from daibiao.reports.revisions.relinking import relink, revised
-from daibiao.reports.writing import Conflict, Pressed, write
+from daibiao.reports.revisions.relinking import apply_revisions, relink
+from daibiao.reports.writing import Conflict, UndoableAction, write_draft
 
 MAX_EXPORTS_KEPT = 20
 MAX_RETURNED_CHARACTERS = 60_000
@@ -33,10 +33,12 @@ class NotThisReport(Refused):
 
 def remember_export(report: Report, word_file: bytes) -> None:
     """Keep the file's lines, so that later only the other person's changes are shown."""
-    lines, kept = lines_of(past(word_file).text), list(report.word_exports.all())
-    if all(export.lines != lines for export in kept):
+    lines, exports = lines_of(past(word_file).text), list(report.word_exports.all())
+    if all(export.lines != lines for export in exports):
         WordExport.objects.create(report=report, lines=lines)
-        report.word_exports.filter(pk__in=[old.pk for old in kept[MAX_EXPORTS_KEPT - 1 :]]).delete()
+        report.word_exports.filter(
+            pk__in=[old.pk for old in exports[MAX_EXPORTS_KEPT - 1 :]]
+        ).delete()
 
 
 def compare_returned(report: Report, file: bytes) -> Comparison:
@@ -74,6 +76,13 @@ def apply_changes(*, report: Report, version: int, changes: Sequence[Change], by
     if not all(0 <= c.index < len(draft.paragraphs) + c.is_new for c in changes):
         raise NotThisReport("这些改动不属于这份报告，没有采用。请重新上传。")
     revisions = relink(draft, changes)
-    new = reassign_recipes(with_edits_unmarked(revised(draft, revisions), draft), draft)
-    write(report, version, new, by, Pressed(words=f"采用了{len(changes)}处修改"), is_verified=True)
+    new = reassign_recipes(with_edits_unmarked(apply_revisions(draft, revisions), draft), draft)
+    write_draft(
+        report,
+        version,
+        new,
+        by,
+        UndoableAction(words=f"采用了{len(changes)}处修改"),
+        is_verified=True,
+    )
     return sum(len(revision.changed) for revision in revisions)

@@ -1,4 +1,4 @@
-"""The stretches of time that reports are written about: year, quarter, session to session, any."""
+"""The periods that reports cover: year, half, quarter, term, between sessions, or custom."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ class Span:
     title: str
 
     def cut(self, day: date) -> Span:
-        """Its numbers taken on an earlier day; raises ValueError for one before it."""
+        """Return the span ending on `format_day` at the latest. Raises ValueError before its start."""
         return replace(self, period=Period(self.period.first, min(day, self.period.last)))
 
 
@@ -33,7 +33,7 @@ def spans_of(year: int, office: Period, sessions: Sequence[date]) -> Iterator[Sp
     yield Span(key="office", name="本年的统计期间", period=office, title=title)
     if Period.year(year) != office:
         yield Span(key="year", name=f"{title}全年", period=Period.year(year), title=title)
-    yield from _between(year, sessions)
+    yield from _between_sessions(year, sessions)
     yield Span(key="h1", name="上半年", period=first_half(year), title=f"{title}上半年")
     for number, name in enumerate(QUARTERS):
         full_title = f"{title}{name}"
@@ -62,12 +62,11 @@ def quarter_of(period: Period) -> str:
     return QUARTERS[number] if period.first == whole.first and period.last in whole else ""
 
 
-def day(when: date) -> str:
+def format_day(when: date) -> str:
     return f"{when.year}年{when.month}月{when.day}日"
 
 
 def own(first: date, last: date) -> Span:
-    """Any two days."""
     return Span(
         key="own",
         name="自己定",
@@ -76,13 +75,13 @@ def own(first: date, last: date) -> Span:
     )
 
 
-def of_term(number: int, period: Period) -> Span:
+def term_span(number: int, period: Period) -> Span:
     """The years of one congress: what its presidium reports on to the next."""
     name = f"第{in_chinese(number)}届"
     return Span(key=f"term{number}", name=f"{name}任期", period=period, title=name)
 
 
-def _between(year: int, sessions: Sequence[date]) -> Iterator[Span]:
+def _between_sessions(year: int, sessions: Sequence[date]) -> Iterator[Span]:
     """From the day after a session closed to the day before the next; the last one runs on."""
     ends = [*sorted(sessions), date(year, 12, 31) + timedelta(days=1)]
     for number, (closed, following) in enumerate(pairwise(ends)):

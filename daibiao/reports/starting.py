@@ -34,18 +34,17 @@ from daibiao.reports.renewal import renew_report, renewed
 from daibiao.reports.renewing.last_years import MARK
 from daibiao.reports.renewing.names import TOWN_FIGURE
 from daibiao.reports.spans import Span, own
-from daibiao.reports.writing import LONGEST_NAME, note
+from daibiao.reports.writing import MAX_NAME_CHARS, note
 
 
 @dataclass(frozen=True, kw_only=True)
 class Start:
-    """What a new report is to be: whose (a town's or a county's), of which time, from which words.
+    """The request for a new report of a town or county.
 
-    It begins from an `earlier` report of the same place, from the `words` of a file, or from a
-    built-in `form`; else the page is blank but for its title. `span` is how the time is spoken of.
-    `carried` is what stood beside the words, `pictures` are those that it speaks of, `brought`
-    those of a file that nobody keeps, by their digests. `book` and `row` name the event or the
-    deputy that a form is about.
+    It starts from an `earlier` report of the same place, the `words` of a file or a built-in
+    `form`; otherwise it has only a title, which names `span`. `carried` is the file's structure.
+    `pictures` are stored attachments, and `brought` an upload's pictures by digest. `book` and
+    `row` name the event or deputy that a form is about.
     """
 
     township: Township | None = None
@@ -82,12 +81,12 @@ def start_report(*, start: Start, by: Author) -> Report:
     report.must_be_written_by(by)
     if start.earlier and start.earlier.place != report.place:
         raise NotAllowed(NotAllowed.__doc__)
-    drafted = _begun(start, report.place)
+    drafted = _initial_draft(start, report.place)
     draft, scope = drafted.draft, drafted.facts.scope
     report.first, report.last = scope.period.first, scope.period.last
     report.book, report.row = scope.book, scope.row
     name = start.name or MARKS.sub("", draft.title) or f"{report.place.name}{start.year}年报告"
-    report.name, report.paragraphs = name[:LONGEST_NAME], as_stored(draft)
+    report.name, report.paragraphs = name[:MAX_NAME_CHARS], as_stored(draft)
     report.full_clean()
     report.save()
     note(report, "add", by, {"name": report.name, "first": report.first, "last": report.last})
@@ -105,7 +104,7 @@ def start_report(*, start: Start, by: Author) -> Report:
     return report
 
 
-def _begun(start: Start, place: Township | County) -> Drafted:
+def _initial_draft(start: Start, place: Township | County) -> Drafted:
     scope = Scope(place, start.period, start.book, start.row)
     facts = Facts(scope)
     if start.earlier:

@@ -29,7 +29,7 @@ from daibiao.reports.sentences.paragraphs import (
     write_paragraph,
 )
 from daibiao.reports.sentences.planning import CASE_SEPARATOR, plan_sentences
-from daibiao.reports.writing import Conflict, Pressed, write
+from daibiao.reports.writing import Conflict, UndoableAction, write_draft
 
 MAX_WORDINGS = 3
 NOT_THERE = "这一段已经变了，没有改动。请重新点选。"
@@ -61,7 +61,7 @@ def decide(*, report: Report, version: int, decision: Decision, by: Author) -> s
     changed = act(editor)
     if changed == editor.draft:
         raise NothingToDo("没有可以写入或更换的内容，正文没有改动。")
-    write(report, version, changed, by, Pressed(words=done), is_verified=True)
+    write_draft(report, version, changed, by, UndoableAction(words=done), is_verified=True)
     return done
 
 
@@ -73,7 +73,7 @@ def with_paragraph(draft: Draft, index: int, paragraph: Paragraph) -> Draft:
     return draft.spliced(index, index + 1, [paragraph])
 
 
-def rewritten(draft: Draft, facts: Facts) -> Draft:
+def rewrite_generated(draft: Draft, facts: Facts) -> Draft:
     """Return the draft with every written paragraph following today's records."""
     index = len(draft.paragraphs)
     while index > 0:

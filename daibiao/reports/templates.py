@@ -1,4 +1,4 @@
-"""Past reports are kept to write from, with their pictures, and given to the county's towns."""
+"""Store past reports with their pictures, as templates of a town or a county."""
 
 from __future__ import annotations
 
@@ -16,20 +16,17 @@ from daibiao.reports.models import Template
 
 @transaction.atomic
 def keep_template(*, township: Township, name: str, past: Brought, by: Author) -> Template:
-    """Keep a past report to write from; one of the same name is replaced.
-
-    Raises ValidationError, NotAllowed; then nothing is written.
-    """
-    known = Template.objects.filter(township=township, name=name).first()
-    template = known or Template(township=township, name=name)
+    """Store a template, replacing one of the same name. Raises ValidationError or NotAllowed."""
+    existing = Template.objects.filter(township=township, name=name).first()
+    template = existing or Template(township=township, name=name)
     _fill(template, past)
     save(row=template, township=township.pk, by=by)
-    held = {file.brought: file for file in files_of(template)}
-    old = [file for digest, file in held.items() if digest not in past.pictures]
+    attached = {file.brought: file for file in files_of(template)}
+    old = [file for digest, file in attached.items() if digest not in past.pictures]
     if old:
         delete(rows=old, township=township.pk, by=by, verb="detach")
     for digest, picture in past.pictures.items():
-        if digest not in held:
+        if digest not in attached:
             hang_picture(row=template, township=township.pk, brought=digest, picture=picture, by=by)
     return template
 
@@ -41,12 +38,12 @@ def give_template(*, county: County, name: str, past: Brought, by: Author) -> Te
     Raises ValidationError, NotAllowed; then nothing is written.
     """
     by.must_write_county(county.pk)
-    known = Template.objects.filter(county=county, name=name).first()
-    template = known or Template(county=county, name=name)
+    existing = Template.objects.filter(county=county, name=name).first()
+    template = existing or Template(county=county, name=name)
     _fill(template, past)
     save_shared(row=template, by=by)
-    held = {file.brought for file in files_of(template)}
-    for digest in past.pictures.keys() - held:
+    attached = {file.brought for file in files_of(template)}
+    for digest in past.pictures.keys() - attached:
         picture = past.pictures[digest]
         hang_picture(row=template, township=None, brought=digest, picture=picture, by=by)
     return template

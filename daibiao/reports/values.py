@@ -1,4 +1,4 @@
-"""A counted value as the words of a blank."""
+"""Format counted values for the text of a report."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ class FigureValue:
 Values = Mapping[str, FigureValue]
 
 
-def words_of(slot: Slot, counted: FigureValue, per: str = "") -> str | None:
+def format_for_slot(slot: Slot, counted: FigureValue, per: str = "") -> str | None:
     """Exact number and measure word as the blank has it, without 多 or 余; None for no value."""
     if counted.value is None:
         return None
@@ -65,12 +65,16 @@ def as_json(value: Number | None) -> int | float | None:
     return int(value) if value == value.to_integral_value() else float(value)
 
 
-def of_an_empty_book(counted: FigureValue | None, values: Mapping[str, FigureValue]) -> str:
-    """Why a 0 is not filled in: nobody has entered anything into its book, or its column."""
+def empty_register_message(counted: FigureValue | None, values: Mapping[str, FigureValue]) -> str:
+    """Return a warning if a 0 comes from an empty register or column, otherwise ""."""
     if counted is None or counted.value:
         return ""
     if counted.unfilled:
         return f"{counted.unfilled}，请先补登或导入这一栏；确实没有的，写上0"
-    book = counted.code.partition(".")[0]
-    kept = any(count.value for code, count in values.items() if code.partition(".")[0] == book)
-    return "" if kept else "这一本台账在这段时间还没有登记，请先录入或导入；确实没有的，写上0"
+    register = counted.code.partition(".")[0]
+    has_records = any(
+        count.value for code, count in values.items() if code.partition(".")[0] == register
+    )
+    return (
+        "" if has_records else "这一本台账在这段时间还没有登记，请先录入或导入；确实没有的，写上0"
+    )

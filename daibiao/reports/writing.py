@@ -1,4 +1,4 @@
-"""How a report's row is written: checked, in its turn, and noted in the audit log."""
+"""Save a report's text with validation, optimistic locking and an audit entry."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ from daibiao.reports.models import Report
 from daibiao.reports.pictures import picture_files
 from daibiao.reports.queries import draft_of_report, wanted_of
 
-LONGEST_NAME = 100
+MAX_NAME_CHARS = 100
 
 
 class Conflict(Refused):
@@ -33,19 +33,19 @@ class Conflict(Refused):
 
 
 @dataclass(frozen=True, kw_only=True)
-class Pressed:
-    """What one press did: its words, and the numbers that changed with it."""
+class UndoableAction:
+    """An editor action: its description, and the chips that it changed."""
 
     words: str
     changes: tuple[ChipChange, ...] = field(default=())
 
 
-def write(
+def write_draft(
     report: Report,
     version: int,
     draft: Draft,
     by: Author,
-    pressed: Pressed | None,
+    action: UndoableAction | None,
     *,
     is_verified: bool = False,
 ) -> None:
@@ -58,11 +58,11 @@ def write(
         raise Conflict(report)
     if not draft.paragraphs:
         raise NoDraft("正文全删光了，没有保存。按“撤销”可以找回来。")
-    known = draft_of_report(report)
-    sure = draft if is_verified else _trusted(report, draft, known)
-    report.paragraphs = as_stored(sure)
-    report.name = sure.title[:LONGEST_NAME] or report.name
-    report.pressed = _pressed(pressed, known, version + 1)
+    stored = draft_of_report(report)
+    verified = draft if is_verified else _verify_draft(report, draft, stored)
+    report.paragraphs = as_stored(verified)
+    report.name = verified.title[:MAX_NAME_CHARS] or report.name
+    report.pressed = _undo_record(action, stored, version + 1)
     report.version, report.edited_by, report.edited_at = version + 1, by.name, timezone.now()
     report.full_clean()
     wrote = Report.objects.filter(pk=report.pk, version=version).update(
@@ -75,32 +75,32 @@ def write(
     )
     if not wrote:
         raise Conflict(Report.objects.get(pk=report.pk))
-    words = pressed.words if pressed else "改正文"
+    words = action.words if action else "改正文"
     note(report, "change", by, {"version": report.version, "did": words})
 
 
-def _pressed(pressed: Pressed | None, before: Draft, version: int) -> dict[str, Any]:
-    if pressed is None:
+def _undo_record(action: UndoableAction | None, before: Draft, version: int) -> dict[str, Any]:
+    if action is None:
         return {}
     return {
         "version": version,
-        "words": pressed.words,
-        "changes": [asdict(change) for change in pressed.changes],
+        "words": action.words,
+        "changes": [asdict(change) for change in action.changes],
         "before": as_stored(before),
     }
 
 
-def _trusted(report: Report, draft: Draft, known: Draft) -> Draft:
-    if draft.pictures - known.pictures - set(picture_files(report)):
+def _verify_draft(report: Report, draft: Draft, stored: Draft) -> Draft:
+    if draft.pictures - stored.pictures - set(picture_files(report)):
         raise NoDraft("有一张图片不在这份报告里，没有保存。请删去它，再存一次。")
-    before = {placed.chip for placed in known.chips}
+    before = {placed.chip for placed in stored.chips}
     new = [placed.chip for placed in draft.chips if placed.chip not in before]
     for chip in new:
         if figure_of(chip.code) is None and valid_citation(chip.code) is None:
             raise NoDraft(f"没有“{chip.code}”这个指标，没有保存。请把{chip.token}改成普通文字。")
     if not new:
         return draft
-    return verify_chips(draft, known, wanted_of(report, [chip.code for chip in new]))
+    return verify_chips(draft, stored, wanted_of(report, [chip.code for chip in new]))
 
 
 def note(report: Report, verb: str, by: Author, change: dict[str, Any]) -> None:

@@ -55,8 +55,8 @@ from daibiao.reports.fitting.of_a_kind import (
 from daibiao.reports.fitting.one_claim import as_town_wide, bind_claim
 from daibiao.reports.fitting.reasons import Evidence, Reason
 from daibiao.reports.naming.name_book import as_town_names
-from daibiao.reports.spoken_for.of_duties import on_duties
-from daibiao.reports.spoken_for.to_others import given_to_others
+from daibiao.reports.spoken_for.of_duties import flag_duty_courses
+from daibiao.reports.spoken_for.to_others import apply_scope_rules
 
 # a name in quotation marks that has a number of its own
 _CAMPAIGN = lazy_re("[”’](?:主题|实践|专项|系列)*(?:活动|行动)(?:共|累计)?$")
@@ -91,7 +91,7 @@ def _lines_with(text: str, words: Iterable[str]) -> Iterator[tuple[int, int]]:
 def _run_passes(text: str, slots: Sequence[Slot], names: Names) -> tuple[Binding, ...]:
     claims = read_claims(text, slots, names)
     bindings = list(reject_foreign_parts(text, _bind_in_order(text, claims, names)))
-    bindings = list(given_to_others(text, bindings))
+    bindings = list(apply_scope_rules(text, bindings))
     bindings = list(reject_foreign_totals(text, bindings))
     bindings = list(reject_unclear_steps(text, bindings))
     bindings = list(bind_own_activities(text, bindings))
@@ -99,7 +99,7 @@ def _run_passes(text: str, slots: Sequence[Slot], names: Names) -> tuple[Binding
     bindings = list(_reject_after_campaign(text, bindings))
     bindings = list(reject_qualified(text, bindings, names))
     bindings = list(bind_sums(text, bindings))
-    bindings = list(on_duties(text, reject_contradicted(text, bindings)))
+    bindings = list(flag_duty_courses(text, reject_contradicted(text, bindings)))
     return tuple(bind_comparisons(text, bindings, lambda claim: bind_claim(claim, names)))
 
 

@@ -33,8 +33,8 @@ from daibiao.reports.renewing.one_session import narrow_to_sessions
 from daibiao.reports.renewing.phrases import ChoiceSource, RememberedFigures, phrases_of
 from daibiao.reports.renewing.tables.doubts import doubts_in_tables
 from daibiao.reports.renewing.tables.numbers import cell_bindings
-from daibiao.reports.renewing.told_once import told_once
-from daibiao.reports.renewing.typed import beside_the_register
+from daibiao.reports.renewing.told_once import drop_redundant_findings
+from daibiao.reports.renewing.typed import pair_with_counts
 from daibiao.reports.renewing.wanted import Wanted
 from daibiao.reports.renewing.years import other_years
 from daibiao.reports.weighing.verdict import weighed
@@ -139,7 +139,7 @@ def review(
     outliers = find_doubts(text, bindings, wanted)
     explained = [_with_objection(binding, wanted, outliers) for binding in bindings]
     blanks, loose = _open_and_loose_places(draft, explained, free, wanted.meant, cells)
-    typed = beside_the_register((bindings[number] for number in free), wanted.values)
+    typed = pair_with_counts((bindings[number] for number in free), wanted.values)
     facts = wanted.facts((*_chip_numbers(chips, wanted), *typed))
     rule_findings = proofread(text, facts)
     findings = {
@@ -157,7 +157,7 @@ def review(
         remark_of(
             draft, finding, dismissed, (apply_fix(draft, finding), remove_marks(draft, finding))
         )
-        for finding in sorted(told_once(findings, blanks, loose))
+        for finding in sorted(drop_redundant_findings(findings, blanks, loose))
         if not _is_backed(draft, finding)
     )
     return Review(draft, chips, blanks, loose, tuple(remarks))

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from daibiao.proofreading.facts import Facts
 from daibiao.reports.binding.as_typed import bound_in
-from daibiao.reports.renewing.typed import beside_the_register
+from daibiao.reports.renewing.typed import pair_with_counts
 from daibiao.reports.renewing.wanted import Wanted
 
 
 def facts_of(text: str, wanted: Wanted) -> Facts:
     """Return proofreading facts that pair each bound number with its counted value."""
-    return wanted.facts(beside_the_register(bound_in(text, wanted.names), wanted.values))
+    return wanted.facts(pair_with_counts(bound_in(text, wanted.names), wanted.values))

@@ -38,15 +38,15 @@ from daibiao.reports.renewing.rough_shares import rough_share_edits
 from daibiao.reports.renewing.sessions import day_before, session_edits
 from daibiao.reports.renewing.settled import NO_PRIOR_BINDINGS, PriorBindings, word_edits
 from daibiao.reports.renewing.tables.loose import flag_unread_numbers
-from daibiao.reports.renewing.told_once import told_once
+from daibiao.reports.renewing.told_once import drop_redundant_findings
 from daibiao.reports.renewing.wanted import Wanted
-from daibiao.reports.renewing.writer import kind_edits, third_towns, town_edits
+from daibiao.reports.renewing.writer import flag_third_towns, kind_edits, town_edits
 from daibiao.reports.renewing.years import (
     NO_YEAR,
     OtherYear,
     blank_year_edits,
-    moved_day,
     other_years,
+    shift_date,
     title_without_year,
     year_edits,
 )
@@ -132,7 +132,7 @@ def compose(
     session_changes = [*session_edits(template, wanted.known.sittings, wanted.cut_off)]
     edits += [
         *map(_add_mark, opening_edits(template, wanted.year, wanted.names)),
-        *map(_add_mark, third_towns(template, wanted.known.town)),
+        *map(_add_mark, flag_third_towns(template, wanted.known.town)),
         *session_changes,
         *map(_add_mark, caption_edits(template, pictures)),
         *rough_share_edits(template),
@@ -153,7 +153,9 @@ def compose(
     edits += _marked_sessions(template, unmoved, wanted.year)
     edited = apply_edits(template, [*edits, *mark_edits(dated)])
     remarks += [*_year_findings(template, unmoved), *dated_findings(dated)]
-    ordered = tuple(sorted(set(told_once(remarks, (edit for edit in edits if edit.is_open)))))
+    ordered = tuple(
+        sorted(set(drop_redundant_findings(remarks, (edit for edit in edits if edit.is_open))))
+    )
     unfilled = tuple(_unfilled_places(edited, bindings))
     return Composed(tidy, edited, bindings, unfilled, ordered, settled.is_of_another_time)
 
@@ -200,7 +202,7 @@ def _marked_sessions(template: str, unmoved: Iterable[OtherYear], year: int) -> 
             if day := day_before(template, other.start):
                 start, end = day
                 message = "台账里没有登记这次会议，请写明是哪一天"
-                marked_day = moved_day(template, (start, end), year) + UNCHECKED
+                marked_day = shift_date(template, (start, end), year) + UNCHECKED
                 yield Edit(start=start, end=end, text=marked_day, is_open=True, why=message)
             # 镇 before it belongs to the town's name, which may change too
             start = other.start + other.text.startswith(("镇", "乡"))

@@ -11,8 +11,8 @@ from daibiao.reports.renewing.far_off import are_close_to_current, find_outliers
 from daibiao.reports.renewing.tables.doubts import doubts_in_tables
 from daibiao.reports.renewing.tables.loose import find_unaligned_numbers
 from daibiao.reports.renewing.wanted import Wanted
-from daibiao.reports.values import of_an_empty_book
-from daibiao.reports.weighing.verdict import UNUSUAL, with_what_follows
+from daibiao.reports.values import empty_register_message
+from daibiao.reports.weighing.verdict import UNUSUAL_SIZE, propagate_doubts
 
 
 def find_doubts(text: str, bindings: Sequence[Binding], wanted: Wanted) -> dict[int, str]:
@@ -24,7 +24,7 @@ def find_doubts(text: str, bindings: Sequence[Binding], wanted: Wanted) -> dict[
     }
     in_tables = {start: why for start, why in doubts.items() if start not in settled}
     others = [binding for binding in bindings if binding.slot.start not in in_tables]
-    propagated = with_what_follows(text, [*_drop_size_doubts(text, others, wanted)])
+    propagated = propagate_doubts(text, [*_drop_size_doubts(text, others, wanted)])
     doubtful = (b for b in propagated if b.doubt and b.figure and not b.is_settled)
     from_classifier = {b.slot.start: _doubt_message(b, wanted) for b in doubtful}
     return {**from_classifier, **find_outliers(text, others, wanted.values), **in_tables}
@@ -36,12 +36,14 @@ def _doubt_message(binding: Binding, wanted: Wanted) -> str:
     counted = wanted.values.get(binding.figure or "")
     if counted is None or not counted.unfilled:
         return doubt
-    return f"{of_an_empty_book(counted, wanted.values)}。{doubt}"
+    return f"{empty_register_message(counted, wanted.values)}。{doubt}"
 
 
 def _drop_size_doubts(text: str, bindings: Sequence[Binding], wanted: Wanted) -> Iterator[Binding]:
     """Drop "unusual size" doubts where this town's counts are of that size too."""
     for _, of_a_line in groupby(bindings, lambda binding: text.rfind("\n", 0, binding.slot.start)):
         line = [*of_a_line]
-        is_usual = are_close_to_current([b for b in line if b.doubt == UNUSUAL], wanted.values)
-        yield from (replace(b, doubt=None) if is_usual and b.doubt == UNUSUAL else b for b in line)
+        is_usual = are_close_to_current([b for b in line if b.doubt == UNUSUAL_SIZE], wanted.values)
+        yield from (
+            replace(b, doubt=None) if is_usual and b.doubt == UNUSUAL_SIZE else b for b in line
+        )

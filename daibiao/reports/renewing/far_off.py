@@ -16,7 +16,7 @@ from daibiao.figures.against import AGAINST
 from daibiao.prose.lexicon.vocabulary import THINGS
 from daibiao.reports.fitting.bound import Binding
 from daibiao.reports.fitting.hanging import sentence_boundary
-from daibiao.reports.values import FigureValue, Values, factor_of, words_of
+from daibiao.reports.values import FigureValue, Values, factor_of, format_for_slot
 
 OUTLIER_RATIO = 3
 SIMILAR_RATIO = 2
@@ -42,7 +42,7 @@ class ValuePair(NamedTuple):
     def why(self) -> str:
         slot = self.binding.slot
         return (
-            f"原来写的是{slot.text}，台账里的{self.counted.name}是{words_of(slot, self.counted)}，"
+            f"原来写的是{slot.text}，台账里的{self.counted.name}是{format_for_slot(slot, self.counted)}，"
             "相差很大。请核对是不是同一个数，台账有没有登全"
         )
 

@@ -32,7 +32,7 @@ from daibiao.reports.renewing.one_year import (
     find_dated_clause,
     is_dated_sentence,
 )
-from daibiao.reports.renewing.writer import called_for_short, writer_of
+from daibiao.reports.renewing.writer import short_name_pattern, source_town_of
 
 KIND = "last_years_matter"
 MARK = "【去年的事，请核】"
@@ -133,8 +133,8 @@ def find_dated_sentences(
 
     `edits` are what is changed in it already, `names` those of the town's places and people.
     """
-    writer = writer_of(text, town)
-    own, short = {town, writer}, called_for_short(writer, town)
+    writer = source_town_of(text, town)
+    own, short = {town, writer}, short_name_pattern(writer, town)
     outlook = _outlook_start(text)
     checker, account = NameChecker(names, edits), end_of_account(text, outlook)
     counted = sorted(edit.start for edit in edits if edit.figure not in {None, TOWN_FIGURE})

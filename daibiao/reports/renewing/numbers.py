@@ -20,7 +20,7 @@ from daibiao.reports.renewing.settled import PriorBindings, apply_prior_bindings
 from daibiao.reports.renewing.standing_rules import is_standing_rule
 from daibiao.reports.renewing.tables.numbers import with_cells
 from daibiao.reports.renewing.wanted import Wanted
-from daibiao.reports.values import FigureValue, of_an_empty_book, words_of
+from daibiao.reports.values import FigureValue, empty_register_message, format_for_slot
 from daibiao.reports.weighing.verdict import weighed
 
 _ONE_MONTH = re.compile(r"@in=\d{1,2}(?![\d-])")
@@ -70,7 +70,7 @@ def number_edit(binding: Binding, wanted: Wanted) -> Edit:
     if last_years_text := past_report_value(binding, wanted.values):
         return Edit(start=slot.start, end=slot.end, text=last_years_text)
     counted, problem = wanted.values.get(binding.figure or ""), withholding_reason(binding, wanted)
-    words = words_of(slot, counted, binding.per) if counted and not problem else None
+    words = format_for_slot(slot, counted, binding.per) if counted and not problem else None
     if counted and words is not None:
         return Edit(
             start=slot.start, end=slot.end, text=words, figure=counted.code, per=binding.per
@@ -86,7 +86,7 @@ def withholding_reason(binding: Binding, wanted: Wanted) -> str:
         comparison_problem(binding, wanted.values)
         or _which_session_message(binding.slot, counted, wanted)
         or ambiguity_message(binding, wanted.values)
-        or of_an_empty_book(counted, wanted.values)
+        or empty_register_message(counted, wanted.values)
         or (counted.unfilled if counted else "")
     )
     if problem or (counted and counted.value is not None and not _has_no_rows(counted)):

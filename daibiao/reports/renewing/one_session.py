@@ -16,7 +16,7 @@ from daibiao.reports.fitting.bound import Binding
 from daibiao.reports.fitting.reasons import Evidence, Reason
 from daibiao.reports.renewing.sessions import resolve_sitting
 from daibiao.reports.renewing.wanted import Wanted
-from daibiao.reports.weighing.verdict import UNUSUAL, WHY
+from daibiao.reports.weighing.verdict import UNLIKELY_WHOLE, UNUSUAL_SIZE
 
 WHICH_SESSION = Evidence(Reason.AMBIGUOUS, "本年开了几次人代会，这里说的是其中一次，请选定")
 SESSIONS_HELD = "sessions.held"
@@ -88,7 +88,7 @@ def _narrowed(binding: Binding, month: int | None, wanted: Wanted) -> Binding:
     parts = _parts(code, wanted.known.session_months)
     own = _parts(code, [month])[0] if month else ""
     is_rate = binding.slot.unit in {"%", "％"}
-    doubt = None if binding.doubt in {WHY, UNUSUAL} else binding.doubt
+    doubt = None if binding.doubt in {UNLIKELY_WHOLE, UNUSUAL_SIZE} else binding.doubt
     holding_all = [part for part in parts if not is_rate and counted.get(part) == counted.get(code)]
     if own in holding_all or (holding_all and not own):
         return replace(binding, doubt=doubt if own else binding.doubt)

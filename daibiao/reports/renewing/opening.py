@@ -14,7 +14,7 @@ from daibiao.prose.lexicon.times import SESSION, year_of
 from daibiao.prose.lexicon.vocabulary import Names
 from daibiao.prose.reported_year import YEAR
 from daibiao.reports.renewing.edits import Edit
-from daibiao.reports.renewing.years import like_it
+from daibiao.reports.renewing.years import format_year_like
 
 _SPEAKER = lazy_re(
     r"^[ \u3000]*(?:(?:报告|汇报|发言)人：)?"
@@ -80,7 +80,7 @@ def opening_edits(text: str, year: int, names: Names) -> Iterator[Edit]:
     )
     for day in {day.span(1): day for day in days if day}.values():
         if (named := year_of(day[2])) in {old, old + 1}:
-            moved = like_it(day[2], year + named - old) + day[1][len(day[2]) :]
+            moved = format_year_like(day[2], year + named - old) + day[1][len(day[2]) :]
             yield replace(_open_edit(day, "请写明是哪一天"), text=moved)
 
 

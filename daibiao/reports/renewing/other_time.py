@@ -14,7 +14,7 @@ from daibiao.prose.document import parse
 from daibiao.prose.lexicon.times import SESSION
 from daibiao.prose.reported_year import YEAR
 from daibiao.reports.renewing.edits import UNCHECKED, Edit
-from daibiao.reports.spans import QUARTERS, day, quarter_of
+from daibiao.reports.spans import QUARTERS, format_day, quarter_of
 
 OTHER_PERIOD_MESSAGE = "原来那份写的是另一段时间，请核对这里说的时间"
 _N = "[0-9一二三四五六七八九十两]{1,3}"
@@ -68,12 +68,12 @@ def find_stale_times(text: str, old: Period, new: Period) -> Iterator[re.Match[s
 
 def _date_edits(text: str, old: Period, new: Period) -> Iterator[Edit]:
     """The days by which a report says its time, and the one on which it is dated."""
-    first, last = day(old.first), day(old.last)
+    first, last = format_day(old.first), format_day(old.last)
     for pattern, words in (
-        (f"{first}至{last}", f"{day(new.first)}至{day(new.last)}"),
-        (f"{first}以来", f"{day(new.first)}以来"),
-        (f"截至{last}", f"截至{day(new.last)}"),
-        (f"(?:^|(?<=日期：)){last}$", day(new.last)),
+        (f"{first}至{last}", f"{format_day(new.first)}至{format_day(new.last)}"),
+        (f"{first}以来", f"{format_day(new.first)}以来"),
+        (f"截至{last}", f"截至{format_day(new.last)}"),
+        (f"(?:^|(?<=日期：)){last}$", format_day(new.last)),
     ):
         for match in re.finditer(pattern, text, re.MULTILINE):
             yield Edit(start=match.start(), end=match.end(), text=words)

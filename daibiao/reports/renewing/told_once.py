@@ -1,4 +1,4 @@
-"""What is asked once is not asked again: an open blank, the year of a matter of last year."""
+"""Drop findings that repeat a question which the clerk is already asked."""
 
 from __future__ import annotations
 
@@ -10,9 +10,11 @@ from daibiao.proofreading.rule import Finding
 from daibiao.reports.renewing.last_years import KIND, MARK
 
 _UNCOUNTED = "no_evidence"
-_OF_A_YEAR = frozenset({"R001", "Y110", "Y111"})
-_EMPTY = frozenset({"leftover_placeholder", "missing_number", "no_evidence", "other_year"})
-_EMPTY |= {"figure_mismatch"}  # the open place offers the figure, and says why it was not put in
+_YEAR_RULE_CODES = frozenset({"R001", "Y110", "Y111"})
+_BLANK_KINDS = frozenset({"leftover_placeholder", "missing_number", "no_evidence", "other_year"})
+_BLANK_KINDS |= {
+    "figure_mismatch"
+}  # the open place offers the figure, and says why it was not put in
 
 
 class HasSpan(Protocol):
@@ -22,22 +24,21 @@ class HasSpan(Protocol):
     def end(self) -> int: ...
 
 
-def told_once(
-    findings: Iterable[Finding], opens: Iterable[HasSpan], typed: Iterable[HasSpan] = ()
+def drop_redundant_findings(
+    findings: Iterable[Finding], blanks: Iterable[HasSpan], typed: Iterable[HasSpan] = ()
 ) -> Iterator[Finding]:
-    """The findings without those that only repeat one of `opens`; 【待核】 stands right behind it.
+    """Yield the findings, except those that only point at one of `blanks` or its 【待核】.
 
-    Left out are also those that say of a sentence marked as last year's that its year is another,
-    or of a number that somebody typed that no register counts it: where it is from is asked at the
-    sign-off.
+    Also dropped are year findings inside a sentence marked as last year's, and "no evidence" on a
+    `typed` number, whose source is asked for at sign-off.
     """
-    places = sorted((place.start, place.end) for place in opens)
+    places = sorted((place.start, place.end) for place in blanks)
     by_hand = {(place.start, place.end) for place in typed}
     all_findings = list(findings)
-    matters = [finding for finding in all_findings if finding.kind == KIND]
+    dated = [finding for finding in all_findings if finding.kind == KIND]
     for finding in all_findings:
-        if finding.code in _OF_A_YEAR and any(
-            matter.start <= finding.start and finding.end <= matter.end for matter in matters
+        if finding.code in _YEAR_RULE_CODES and any(
+            sentence.start <= finding.start and finding.end <= sentence.end for sentence in dated
         ):
             continue
         if finding.quote == MARK and finding.kind != KIND:
@@ -46,5 +47,5 @@ def told_once(
             continue
         last = bisect_left(places, (finding.end, 0)) - 1
         is_listed = last >= 0 and places[last][1] >= finding.start
-        if finding.kind not in _EMPTY or not is_listed:
+        if finding.kind not in _BLANK_KINDS or not is_listed:
             yield finding

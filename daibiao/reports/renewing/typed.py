@@ -10,10 +10,11 @@ from daibiao.reports.fitting.bound import Binding
 from daibiao.reports.values import MULTIPLES, Values
 
 
-def beside_the_register(bindings: Iterable[Binding], values: Values) -> Iterator[BoundNumber]:
-    """Differences are left out: books of last year that are not whole would make them wrong.
+def pair_with_counts(bindings: Iterable[Binding], values: Values) -> Iterator[BoundNumber]:
+    """Yield each bound number with its counted value.
 
-    No number is called wrong on the second reading's word alone.
+    Comparisons are skipped, since last year's registers may be incomplete, and so are bindings made
+    only by the classifier.
     """
     for binding in bindings:
         code, slot = binding.figure or "", binding.slot

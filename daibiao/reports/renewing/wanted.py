@@ -1,4 +1,4 @@
-"""What a report is to be about, with all that was counted for it."""
+"""Everything that renewing and reviewing a report need from the database."""
 
 from __future__ import annotations
 
@@ -16,10 +16,11 @@ from daibiao.reports.values import Values
 
 @dataclass(frozen=True, kw_only=True)
 class Wanted:
-    """What the report is about. `cut_off` is the day on which stocks are taken; `last_year` is the
-    text of last year's report, as it was signed off; `lists` are names and days by their code;
-    `meant` are the figures that people let stand at such words before, `names` those of the town's
-    places and people, by which a number can be narrowed.
+    """A report's year, names and counted values.
+
+    Stocks are taken on `cut_off`. `last_year` is last year's signed text. `lists` maps codes to
+    lists of names or days. `meant` holds the figures chosen for phrases before, and `names` the
+    places and people that can filter a figure.
     """
 
     known: KnownNames
@@ -30,7 +31,7 @@ class Wanted:
     lists: Mapping[str, str] = field(default_factory=dict)
     meant: RememberedFigures = field(default_factory=dict)
     names: Names = field(default_factory=dict)
-    hears: Callable[[str], str] = str  # a county's words are read as a town's (hearing.py)
+    hears: Callable[[str], str] = str  # rewrites a county's wording as a town's
     unrecorded: tuple[Finding, ...] = ()  # names in the draft that the records contradict
     style: HouseStyle = field(default_factory=HouseStyle)
 
@@ -40,7 +41,7 @@ class Wanted:
         return {code: c.value for code, c in self.values.items() if c.value is not None}
 
     def facts(self, numbers: Iterable[BoundNumber]) -> Facts:
-        """What proofreading knows beside a text in which these numbers stand."""
+        """Return the proofreading facts for a text with these numbers."""
         return Facts(
             numbers=tuple(numbers),
             counted=self.counted,

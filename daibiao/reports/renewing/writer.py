@@ -1,4 +1,4 @@
-"""Whose report it is; one that is taken over from a neighbour becomes ours."""
+"""Detect which town wrote a report, and replace a neighbour's name with ours."""
 
 from __future__ import annotations
 
@@ -24,8 +24,8 @@ _OF_ANY_KIND = lazy_re(
 _NO_NAME = lazy_re("[我全本各某乡镇县区市]|做好|加强|关于|推进")
 _ITS_YEAR = lazy_re(r"^(?:关于)?20\d\d(?:年度?)?")
 NOT_OURS = "这里写的不是本镇，请核对"
-_HEAD = 4
-_FOOT = 2
+_HEAD_LINES = 4
+_FOOT_LINES = 2
 # 全乡, 乡党委, 副乡长; not 返乡代表, 乡镇人大, 集镇里, 邻镇政府
 _OUR_KIND = lazy_re(
     "(?:(?<=[全我本该驻来])|(?<=我们))[乡镇](?![镇村亲下贤])"
@@ -34,22 +34,24 @@ _OUR_KIND = lazy_re(
     "|属|领导|干部|本级|一级|国家机关|有关|中心|司法所|便民|农[业技]|综[治合]|文化站|[两三]级"
     r"|第?[一二三四五六七八九十\d]{1,3}届)"
 )
-_NEAR = 8
+_CONTEXT_CHARS = 8
 
 
-def writer_of(text: str, town: str = "") -> str | None:
-    """The town by its title, else by who delivers or signs it; `town` is ours."""
+def source_town_of(text: str, town: str = "") -> str | None:
+    """Return the town in the title, else in the byline or signature, or None. `town` is ours."""
     lines = [line.strip() for line in text.splitlines() if line.strip()]
     title = _ITS_YEAR.sub("", lines[0]) if lines else ""
     if town and town in title:
         return town
-    beside = [line for line in (*lines[1:_HEAD], *lines[-_FOOT:]) if "。" not in line]
-    signed = (match[1] for line in beside if (match := _SIGNED.search(line)))
+    outer_lines = [
+        line for line in (*lines[1:_HEAD_LINES], *lines[-_FOOT_LINES:]) if "。" not in line
+    ]
+    signed = (match[1] for line in outer_lines if (match := _SIGNED.search(line)))
     names = (town_of_title(line) for line in (title, *signed))
-    return next(filter(None, names), None) or _of_any_kind([title, *beside[:1]])
+    return next(filter(None, names), None) or _find_other_place_name([title, *outer_lines[:1]])
 
 
-def _of_any_kind(lines: list[str]) -> str | None:
+def _find_other_place_name(lines: list[str]) -> str | None:
     matches = (_OF_ANY_KIND.match(line) for line in lines if "。" not in line)
     names = (match[1] or match[2] for match in matches if match)
     return next((n for n in names if may_be_a_town(n) and not _NO_NAME.search(n[:-1])), None)
@@ -57,7 +59,7 @@ def _of_any_kind(lines: list[str]) -> str | None:
 
 def town_edits(text: str, town: str) -> Iterator[Edit]:
     """Its town becomes ours wherever it is named in full."""
-    other = writer_of(text, town)
+    other = source_town_of(text, town)
     if other and other != town:
         for match in re.finditer(re.escape(other), text):
             yield Edit(start=match.start(), end=match.end(), text=town, figure=TOWN_FIGURE)
@@ -65,18 +67,20 @@ def town_edits(text: str, town: str) -> Iterator[Edit]:
 
 def kind_edits(text: str, town: str) -> Iterator[Edit]:
     """A 乡's 全乡 and 乡党委 become a 镇's, and the other way round; other towns keep theirs."""
-    theirs, ours = (writer_of(text, town) or town)[-1:], town[-1:]
+    theirs, ours = (source_town_of(text, town) or town)[-1:], town[-1:]
     for match in _OUR_KIND.finditer(text) if {theirs, ours} == {"乡", "镇"} else ():
         start = match.start()
-        named = other_towns(text[max(0, start - _NEAR) : start + _NEAR])
+        named = other_towns(text[max(0, start - _CONTEXT_CHARS) : start + _CONTEXT_CHARS])
         if match[0] == theirs and not text.endswith(tuple(named), 0, match.end()):
             yield Edit(start=start, end=match.end(), text=ours)
 
 
-def third_towns(text: str, town: str) -> Iterator[Edit]:
+def flag_third_towns(text: str, town: str) -> Iterator[Edit]:
     """A town below the title or in the signature that is neither ours nor the writer."""
-    lines, own = [*re.finditer(r"\S.*", text)], {town, writer_of(text, town)}
-    for line in {line.start(): line for line in (*lines[1:_HEAD], *lines[1:][-_FOOT:])}.values():
+    lines, own = [*re.finditer(r"\S.*", text)], {town, source_town_of(text, town)}
+    for line in {
+        line.start(): line for line in (*lines[1:_HEAD_LINES], *lines[1:][-_FOOT_LINES:])
+    }.values():
         signed = None if "。" in line[0] else _SIGNED.search(line[0])
         name = town_of_title(signed[1]) if signed else None
         if signed and name and not any(name.endswith(ours) for ours in own if ours):
@@ -84,7 +88,10 @@ def third_towns(text: str, town: str) -> Iterator[Edit]:
             yield Edit(start=start, end=start + len(name), text=name, is_open=True, why=NOT_OURS)
 
 
-def called_for_short(writer: str | None, town: str) -> re.Pattern[str] | None:
-    """Finds the neighbour without its 镇 (建设美丽柳泉): that may be a word too, and is asked."""
+def short_name_pattern(writer: str | None, town: str) -> re.Pattern[str] | None:
+    """Return a pattern for the neighbour's name without 镇 (建设美丽柳泉), or None.
+
+    It may be an ordinary word, so matches are flagged instead of replaced.
+    """
     stem = re.sub(f"{_KIND}$", "", writer or "")
     return re.compile(f"{re.escape(stem)}(?!{_KIND})") if stem and stem not in town else None

@@ -1,4 +1,4 @@
-"""Years move together: the title's becomes the report's, the outlook's the one behind it."""
+"""Shift the years of a past report: its own year, the outlook's and the one compared with."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from daibiao.reports.renewing.edits import Edit
 from daibiao.reports.renewing.listed import is_permanent_date
 
 _SPAN = re.compile(r"(?<!\d)(20\d\d)年?[—－–~～至到-]{1,2}(20\d\d)(?=年)")
-_A_SPAN = 9
+_SPAN_CHARS = 9
 _BEGUN_IN = ("建于", "成立于", "设立于")
 _MADE_THEN = lazy_re(r"年(?:(?:起|开始)(?=[，,]|实|推|建立)|新?(?:修[订改正]|颁布|施行)的)")
 # 回眸2024, 展望2025
@@ -57,25 +57,29 @@ def year_edits(text: str, year: int) -> Iterator[Edit]:
         if _is_in_a_span(text, match) or (later == 0 and _stays_true(text, match)):
             continue
         if later == 0 or is_outlook or (later == -1 and _is_year_before(text, match, old)):
-            yield Edit(start=match.start(1), end=match.end(1), text=like_it(match[1], year + later))
-    yield from _in_other_shapes(text, old, year)
+            yield Edit(
+                start=match.start(1),
+                end=match.end(1),
+                text=format_year_like(match[1], year + later),
+            )
+    yield from _bare_year_edits(text, old, year)
 
 
-def moved_day(text: str, span: tuple[int, int], year: int) -> str:
-    """A day of the report's year, or of the spring behind it, as many years later as the report."""
+def shift_date(text: str, span: tuple[int, int], year: int) -> str:
+    """Shift a date of the old report's year, or of the next, along with the report."""
     day, old = text[slice(*span)], parse(text).reported_year() or year
     named = YEAR.match(day)
     if named is None or year_of(day) not in {old, old + 1}:
         return day
-    return like_it(named[1], year_of(day) + year - old) + day[named.end() :]
+    return format_year_like(named[1], year_of(day) + year - old) + day[named.end() :]
 
 
-def like_it(written: str, year: int) -> str:
-    """The year in the signs of another: 2026, 二〇二六."""
+def format_year_like(written: str, year: int) -> str:
+    """Format `year` in the numerals of `written`: 2026, 二〇二六."""
     return str(year) if written.isascii() else str(year).translate(_IN_CHINESE)
 
 
-def _in_other_shapes(text: str, old: int, year: int) -> Iterator[Edit]:
+def _bare_year_edits(text: str, old: int, year: int) -> Iterator[Edit]:
     """Years without their 年: of a span, in a title, in 回眸2024."""
     for span in _SPAN.finditer(text):
         for end in (1, 2) if _is_one_season(span, old) else ():
@@ -96,7 +100,7 @@ def _stays_true(text: str, match: re.Match[str]) -> bool:
 
 def _is_in_a_span(text: str, match: re.Match[str]) -> bool:
     """Of 2024—2025年度 both move, of 2022—2024年 neither."""
-    near = _SPAN.finditer(text, max(0, match.start() - _A_SPAN), match.end() + _A_SPAN)
+    near = _SPAN.finditer(text, max(0, match.start() - _SPAN_CHARS), match.end() + _SPAN_CHARS)
     return any(match.start() in {span.start(1), span.start(2)} for span in near)
 
 
@@ -158,8 +162,8 @@ def other_years(text: str, year: int) -> Iterator[OtherYear]:
 
 
 def _unmoved_spans(text: str, match: re.Match[str], old: int) -> Iterator[OtherYear]:
-    """Told once, at its last year."""
-    for span in _SPAN.finditer(text, max(0, match.start() - _A_SPAN), match.end() + 1):
+    """Yield a span of several years once, when `match` is its last year."""
+    for span in _SPAN.finditer(text, max(0, match.start() - _SPAN_CHARS), match.end() + 1):
         if span.start(2) == match.start() and not _is_one_season(span, old):
             yield OtherYear(*span.span(), span[0])
 

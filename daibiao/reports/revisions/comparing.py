@@ -44,11 +44,11 @@ def compare(exported: Sequence[str], returned: Sequence[str], draft: Draft) -> C
 
     Whatever typesetting did to a paragraph is in both files, and so is no change.
     """
-    paragraphs, kept = _paragraph_of_lines(exported, draft), align(exported, returned)
+    paragraphs, alignment = _paragraph_of_lines(exported, draft), align(exported, returned)
     changes: dict[int, Change] = {}
     elsewhere = []
     for number, base in enumerate(exported):
-        theirs = returned[kept[number]] if number in kept else ""
+        theirs = returned[alignment[number]] if number in alignment else ""
         if theirs == base:
             continue
         if (index := paragraphs.get(number)) is None:
@@ -63,7 +63,7 @@ def compare(exported: Sequence[str], returned: Sequence[str], draft: Draft) -> C
     edited = [c for c in changes.values() if c.text != draft.paragraphs[c.index].text]
     # A line that stands in the draft already was taken over from an earlier upload.
     known = {p.text for n, p in enumerate(draft.paragraphs) if n not in {*paragraphs.values()}}
-    added = [c for c in _added(returned, kept, paragraphs) if c.text not in known]
+    added = [c for c in _added(returned, alignment, paragraphs) if c.text not in known]
     _follow_moves(added, edited, {paragraphs[n]: exported[n] for n in paragraphs}, draft)
     found = sorted([*added, *edited], key=lambda change: change.index)
     return Comparison(found if _changes_text(found, draft) else [], elsewhere)
@@ -73,11 +73,11 @@ def _follow_moves(
     added: list[Change], edited: list[Change], bases: dict[int, str], draft: Draft
 ) -> None:
     """Take the clerk's later edits along with a paragraph that he moved."""
-    for gone in (change for change in edited if not change.text):
-        base = bases[gone.index]
+    for deletion in (change for change in edited if not change.text):
+        base = bases[deletion.index]
         moved = next((c for c in added if fuzz.ratio(c.text, base) >= MIN_MOVED_RATIO), None)
-        if moved and (merged := merge(base, moved.text, draft.paragraphs[gone.index].text)):
-            moved.text, gone.is_conflict = merged, False
+        if moved and (merged := merge(base, moved.text, draft.paragraphs[deletion.index].text)):
+            moved.text, deletion.is_conflict = merged, False
 
 
 def _changes_text(changes: list[Change], draft: Draft) -> bool:
@@ -88,9 +88,9 @@ def _changes_text(changes: list[Change], draft: Draft) -> bool:
 
 
 def _added(
-    returned: Sequence[str], kept: dict[int, int], paragraphs: dict[int, int]
+    returned: Sequence[str], alignment: dict[int, int], paragraphs: dict[int, int]
 ) -> Iterator[Change]:
-    origins, after = {new: old for old, new in kept.items()}, -1
+    origins, after = {new: old for old, new in alignment.items()}, -1
     for number, line in enumerate(returned):
         if number in origins:
             after = paragraphs.get(origins[number], after)

@@ -20,7 +20,7 @@ from daibiao.reports.drafts.draft import (
 from daibiao.reports.revisions.comparing import Change
 from daibiao.reports.revisions.diffing import Edit, edits_between
 
-CONTEXT = 4  # characters on each side by which a fact is known in another place
+CONTEXT_CHARS = 4  # characters on each side by which a fact is known in another place
 MAX_GROWTH = 6  # a changed name that grew by more is other words
 _NUMBER = re.compile(r"\d+(?:\.\d+)?")
 _QUANTITY = re.compile(r"[近约]?(?:\d+(?:\.\d+)?|[零一二两三四五六七八九十百千]+)[余多]?")
@@ -85,7 +85,7 @@ def relink(draft: Draft, changes: Sequence[Change]) -> list[Revision]:
     """Link each fact where it stayed, else where it moved to, else to what took its place."""
     revisions = [Revision(c, None if c.is_new else draft.paragraphs[c.index]) for c in changes]
     lost = [(r, *found) for r in revisions if r.old for found in _link_unmoved(r, r.old)]
-    for context in (CONTEXT, 2, 0):
+    for context in (CONTEXT_CHARS, 2, 0):
         lost = [one for one in lost if not _link_moved(one[1], one[0], revisions, context)]
     for revision, fact, edits in lost:
         if not _link_changed(fact, revision, edits):
@@ -93,7 +93,7 @@ def relink(draft: Draft, changes: Sequence[Change]) -> list[Revision]:
     return revisions
 
 
-def revised(draft: Draft, revisions: Sequence[Revision]) -> Draft:
+def apply_revisions(draft: Draft, revisions: Sequence[Revision]) -> Draft:
     """Return the draft with the revisions, which are in the order of the text."""
     for revision in reversed(revisions):
         at, new = revision.change.index, revision.paragraph
@@ -112,7 +112,10 @@ def _facts(paragraph: Paragraph) -> Iterator[_Fact]:
         start, end = end, end + len(piece_text(piece))
         if not isinstance(piece, str):
             yield _Fact(
-                piece, start, text[max(0, start - CONTEXT) : start], text[end : end + CONTEXT]
+                piece,
+                start,
+                text[max(0, start - CONTEXT_CHARS) : start],
+                text[end : end + CONTEXT_CHARS],
             )
 
 
@@ -149,14 +152,14 @@ def _link_moved(fact: _Fact, home: Revision, revisions: Sequence[Revision], cont
         for match in pattern.finditer(revision.change.text)
         if revision.is_free(*match.span(1))
     ]
-    if not places or (not context and (len(places) > 1 or _stands_changed(fact, home))):
+    if not places or (not context and (len(places) > 1 or _find_changed_quantity(fact, home))):
         return False
     revision, at = places[0]
     revision.links.append((at, fact.piece))
     return True
 
 
-def _stands_changed(fact: _Fact, revision: Revision) -> tuple[int, int] | None:
+def _find_changed_quantity(fact: _Fact, revision: Revision) -> tuple[int, int] | None:
     """Return where another quantity stands between the words of a number."""
     around = f"{re.escape(fact.before[-2:])}({_QUANTITY.pattern}){re.escape(fact.after[:1])}"
     matches = re.finditer(around, revision.change.text) if _is_number(fact) and fact.before else ()
@@ -174,7 +177,7 @@ def _replaced_in_place(fact: _Fact, edits: Sequence[Edit]) -> tuple[int, int] | 
 
 
 def _link_changed(fact: _Fact, revision: Revision, edits: Sequence[Edit]) -> bool:
-    span = _replaced_in_place(fact, edits) or _stands_changed(fact, revision)
+    span = _replaced_in_place(fact, edits) or _find_changed_quantity(fact, revision)
     if span is None or not isinstance(fact.piece, Chip) or not revision.is_free(*span):
         return False
     new = revision.change.text[slice(*span)]

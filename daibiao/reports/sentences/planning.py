@@ -39,7 +39,7 @@ def plan_sentences(recipe: Recipe, facts: Facts) -> list[Sentence]:
 class _Planner:
     def __init__(self, recipe: Recipe, facts: Facts) -> None:
         self.recipe, self.facts = recipe, facts
-        self.told: set[tuple[str, int]] = set()
+        self.cited: set[tuple[str, int]] = set()
         self.declined: set[tuple[str, int]] = set()
 
     def subject(self, key: str) -> list[Sentence]:
@@ -52,9 +52,11 @@ class _Planner:
         has_lead = len(body) >= MIN_SENTENCES_AFTER_LEAD and key == self.recipe.subjects[0]
         return sentences if has_lead and self.recipe.has_lead else body
 
-    def _word(self, pattern: SentencePattern, case: Record | None = None, turn: int = 0) -> Pieces:
+    def _render(
+        self, pattern: SentencePattern, case: Record | None = None, turn: int = 0
+    ) -> Pieces:
         """Consecutive cases take turns among the wordings."""
-        renderer = Renderer(self.facts, self.recipe.length, case, self.told)
+        renderer = Renderer(self.facts, self.recipe.length, case, self.cited)
         first = (self.recipe.wording + turn) % len(pattern.wordings)
         wordings = (*pattern.wordings[first:], *pattern.wordings[:first], pattern.fallback)
         needs_fact = not (pattern.lead or pattern.frame)
@@ -63,19 +65,19 @@ class _Planner:
 
     def _single(self, slot: str, pattern: SentencePattern) -> Iterator[Sentence]:
         is_wanted = pattern.from_length <= self.recipe.length or slot in self.recipe.pinned
-        if is_wanted and (pieces := self._word(pattern)):
+        if is_wanted and (pieces := self._render(pattern)):
             yield Sentence(slot, pieces, is_lead=pattern.lead)
 
     def _cases(self, name: str, pattern: SentencePattern) -> Iterator[Sentence]:
         slots = {
             record: f"{name}{CASE_SEPARATOR}{self.facts.key(record)}"
             for record in self.facts.candidates(pattern.each)
-            if record.address not in self.told and record.address not in self.declined
+            if record.address not in self.cited and record.address not in self.declined
         }
         chosen = self._choose(pattern, slots)
         for turn, record in enumerate(sorted(chosen, key=lambda r: (day_of(r), r.row.pk))):
-            self.told.add(record.address)
-            yield Sentence(slots[record], self._word(pattern, record, turn), record)
+            self.cited.add(record.address)
+            yield Sentence(slots[record], self._render(pattern, record, turn), record)
             if self.facts.scope.book in {"", DEPUTY}:  # a paper on one event ends with it
                 yield from self._outcome(name.partition(".")[0], record.address)
         self.declined |= {r.address for r, slot in slots.items() if slot in self.recipe.skipped}
@@ -88,14 +90,16 @@ class _Planner:
             for listed in (recipe.pinned, recipe.skipped, recipe.slots)
         )
         free = [record for record in slots if record not in pinned and record not in skipped]
-        starred = [r for r in free if self.facts.is_starred(r) and self._word(pattern, r)]
-        kept = [record for record in written if record in free and record not in starred]
-        fresh = [record for record in free if record not in starred and record not in kept]
-        ranked = chain(starred, kept, most_varied(fresh, self.facts, starred + kept), skipped)
+        starred = [r for r in free if self.facts.is_starred(r) and self._render(pattern, r)]
+        retained = [record for record in written if record in free and record not in starred]
+        fresh = [record for record in free if record not in starred and record not in retained]
+        ranked = chain(
+            starred, retained, most_varied(fresh, self.facts, starred + retained), skipped
+        )
         # A county's paper would grow with every town's stars, so there they only rank first.
-        wanted = max(pattern.cases_at(recipe.length), len(starred) if self.facts.scope.town else 0)
-        tellable = (record for record in ranked if self._word(pattern, record))
-        return [*islice(tellable, wanted), *(r for r in pinned if self._word(pattern, r))]
+        count = max(pattern.cases_at(recipe.length), len(starred) if self.facts.scope.town else 0)
+        renderable = (record for record in ranked if self._render(pattern, record))
+        return [*islice(renderable, count), *(r for r in pinned if self._render(pattern, r))]
 
     def _outcome(self, subject: str, address: tuple[str, int], *opening: str) -> Iterator[Sentence]:
         note = self.facts.notes.get(address)
@@ -107,7 +111,7 @@ class _Planner:
         notes = self.facts.notes if self.facts.scope.town and not self.facts.scope.book else {}
         for address, note in notes.items():
             is_here = note.is_starred and subject_of_register(note.book) == subject
-            if is_here and address not in self.told and address not in self.declined:
+            if is_here and address not in self.cited and address not in self.declined:
                 # Without an opening it would read as the end of the case before it.
                 yield from self._outcome(
                     subject, address, f"{subjects()[subject].name}方面，另有一事："

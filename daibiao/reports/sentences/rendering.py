@@ -36,12 +36,12 @@ _DOUBLED_STOPS = re.compile("[，、；]+(?=[，；。])|(?<=[：；])[，、；
 
 @dataclass
 class Renderer:
-    """`case` is the record that bare placeholders speak of; `told` were cases before."""
+    """Bare placeholders refer to the record `case`; `cited` are the earlier cases."""
 
     facts: Facts
     length: Length = Length.USUAL
     case: Record | None = None
-    told: Collection[tuple[str, int]] = ()
+    cited: Collection[tuple[str, int]] = ()
     _takes_etc: bool = False  # whether the latest list ends in 等
 
     def render(self, pattern: str) -> Pieces:
@@ -99,7 +99,7 @@ class Renderer:
         return [chip(TOWN_FIGURE, self.facts.scope.place.name)]
 
     def _figure(self, code: str) -> Filled:
-        """Zero is never told: an empty register looks the same. Money brings its own 万."""
+        """Zero is never written: an empty register looks the same. Money brings its own 万."""
         unit, value = the_figure(code).unit, self.facts.number(code)
         if not value:
             return None
@@ -151,19 +151,19 @@ class Renderer:
         total = self.facts.total(kind)
         return [Chip(Citation(kind, COUNT).code, str(total))] if total else None
 
-    def _list(self, untold: str, kind: str, detail: str, most: str | None) -> Filled:
+    def _list(self, only_new: str, kind: str, detail: str, limit: str | None) -> Filled:
         facts, records = self.facts, self.facts.candidates(kind)
         if detail not in KINDS[kind].details:
             raise KeyError(detail)
-        told = [r for r in records if untold and r.address in self.told]
-        named = {facts.words(record, detail) for record in told}
-        rest = [record for record in records if record not in told]
+        earlier = [r for r in records if only_new and r.address in self.cited]
+        named = {facts.words(record, detail) for record in earlier}
+        rest = [record for record in records if record not in earlier]
         items: dict[Record, Chip] = {}
-        for record in most_varied(sorted(rest, key=facts.is_starred, reverse=True), facts, told):
+        for record in most_varied(sorted(rest, key=facts.is_starred, reverse=True), facts, earlier):
             if (item := facts.cite(record, detail)) and item.text not in named:
                 named.add(item.text)
                 items[record] = item
-            if len(items) == int(most or LISTED_ITEMS[self.length]):
+            if len(items) == int(limit or LISTED_ITEMS[self.length]):
                 break
         different = len({facts.words(record, detail) for record in rest})
         self._takes_etc = different > min(len(items), MAX_ITEMS_WITHOUT_ETC)

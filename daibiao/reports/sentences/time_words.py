@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from daibiao.lib.numerals import in_chinese
 from daibiao.reports.facts.scope import Scope
-from daibiao.reports.spans import day, quarter_of
+from daibiao.reports.spans import format_day, quarter_of
 
 DAYS_IN_A_YEAR = 365
 JUNE = 6
@@ -24,8 +24,8 @@ def scope_words(scope: Scope) -> dict[str, str]:
         "since": since,
         "whole": whole,
         "ahead": ahead,
-        "stretch": f"{day(period.first)}至{day(period.last)}",
-        "day": day(max(period.first, scope.cut_off)),
+        "stretch": f"{format_day(period.first)}至{format_day(period.last)}",
+        "day": format_day(max(period.first, scope.cut_off)),
         # conditions for `{?$…}` and `{!$…}`; never printed
         "term": "是" if scope.is_several_years else "",
         "ended": "是" if scope.is_year or scope.is_several_years else "",
@@ -54,4 +54,4 @@ def _time(scope: Scope) -> tuple[str, str, str, str]:
     if quarter := quarter_of(period):
         return year + quarter, year + quarter, "", "下一步"
     is_from_january = (period.first.month, period.first.day) == (1, 1)
-    return year, "今年以来" if is_from_january else f"{day(period.first)}以来", "", "下一步"
+    return year, "今年以来" if is_from_january else f"{format_day(period.first)}以来", "", "下一步"

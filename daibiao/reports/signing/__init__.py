@@ -1,3 +1,5 @@
-"""Editions: `sign_off.py` freezes text and figures (`frozen_figures.py`), `editions.py` says what
-stands before that and what changed since, `publishing.py` shows one to everybody.
+"""Signed editions.
+
+`sign_off.py` freezes the text and its figures (`frozen_figures.py`), `editions.py` reports blockers
+and later changes, and `publishing.py` makes an edition public.
 """

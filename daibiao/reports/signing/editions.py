@@ -1,4 +1,4 @@
-"""What stands before a sign-off, what was frozen by it, and what has changed since."""
+"""Sign-off blockers, frozen figures, and what has changed since an edition."""
 
 from __future__ import annotations
 
@@ -14,10 +14,10 @@ from daibiao.reports.counting import counts_of
 from daibiao.reports.drafts.draft import Draft
 from daibiao.reports.drafts.review import Review
 from daibiao.reports.models import Edition, Report, towns_of
-from daibiao.reports.signing.frozen_figures import FrozenFigure, frozen, seal
+from daibiao.reports.signing.frozen_figures import FrozenFigure, freeze_figure, seal
 from daibiao.reports.values import in_words
 
-SEALED = (
+SEALED_FIELDS = (
     "number",
     "version",
     "name",
@@ -32,7 +32,7 @@ SEALED = (
 
 
 @dataclass(frozen=True)
-class Lacking:
+class SignOffBlockers:
     """What must be settled before a report can be signed off."""
 
     open: int  # places without a number, a name or a day
@@ -61,9 +61,9 @@ class FrozenRows:
     is_corrected: bool
 
 
-def lacking(review: Review) -> Lacking:
+def lacking(review: Review) -> SignOffBlockers:
     errors = sum(remark.finding.level == "error" for remark in review.heeded)
-    return Lacking(len(review.open), len(review.changed), errors, len(review.proposals))
+    return SignOffBlockers(len(review.open), len(review.changed), errors, len(review.proposals))
 
 
 def editions_of(report: Report) -> list[Edition]:
@@ -71,18 +71,18 @@ def editions_of(report: Report) -> list[Edition]:
     return list(report.editions.defer("paragraphs", "figures", "findings", "typed"))
 
 
-def figures_of(draft: Draft, place: Township | County, period: Period) -> list[FrozenFigure]:
+def freeze_figures(draft: Draft, place: Township | County, period: Period) -> list[FrozenFigure]:
     """Every figure that the text names, once, with its rows."""
     codes = dict.fromkeys(p.chip.code for p in draft.chips if figure_of(p.chip.code))
     figures = [the_figure(code) for code in codes]
     counted, towns = counts_of(place, period, figures), towns_of(place)
     return [
-        frozen(
+        freeze_figure(
             code=figure.code,
             name=figure.name,
             unit=figure.unit,
             value=in_words(counted[figure.code].value),
-            gives={row.id: row.gives for row in rows_behind(figure, towns, period)},
+            contributions={row.id: row.gives for row in rows_behind(figure, towns, period)},
         )
         for figure in figures
     ]
@@ -93,7 +93,7 @@ def frozen_in(edition: Edition) -> list[FrozenFigure]:
 
 
 def drifts(edition: Edition) -> list[Drift]:
-    """The figures whose number is another by now, counted in one pass."""
+    """Return the frozen figures whose value has changed, counted in one pass."""
     figures = [figure for figure in frozen_in(edition) if figure_of(figure.code)]
     period = Period(edition.first, edition.last)
     counted = counts_of(
@@ -106,14 +106,14 @@ def drifts(edition: Edition) -> list[Drift]:
 
 
 def rows_since(edition: Edition, figure: FrozenFigure) -> FrozenRows:
-    """Which rows came and went, and whether one that stayed was corrected."""
+    """Return the rows added and removed or, if there are none, whether one was corrected."""
     towns = edition.report.towns
     period = Period(edition.first, edition.last)
     gives = {row.id: row.gives for row in rows_behind(the_figure(figure.code), towns, period)}
     keys = figure.keys
-    come, gone = set(gives) - keys, keys - set(gives)
-    now = frozen(code=figure.code, name="", unit="", value="", gives=gives)
-    return FrozenRows(come, gone, not come and not gone and now.digest != figure.digest)
+    added, removed = set(gives) - keys, keys - set(gives)
+    now = freeze_figure(code=figure.code, name="", unit="", value="", contributions=gives)
+    return FrozenRows(added, removed, not added and not removed and now.digest != figure.digest)
 
 
 def is_whole(edition: Edition) -> bool:
@@ -123,10 +123,10 @@ def is_whole(edition: Edition) -> bool:
 
 def seal_of(edition: Edition) -> str:
     days = {"first": edition.first.isoformat(), "last": edition.last.isoformat()}
-    return seal({name: getattr(edition, name) for name in SEALED} | days)
+    return seal({name: getattr(edition, name) for name in SEALED_FIELDS} | days)
 
 
-def as_frozen(figures: Iterable[FrozenFigure]) -> list[dict[str, Any]]:
+def dump_figures(figures: Iterable[FrozenFigure]) -> list[dict[str, Any]]:
     return [asdict(figure) for figure in figures]
 
 

@@ -14,10 +14,10 @@ from typing import Any
 
 @dataclass(frozen=True, kw_only=True)
 class FrozenFigure:
-    """`value` as the registers said it; `rows` are keys as stretches (`3-7,12`), in their order.
+    """A figure as signed.
 
-    `digest` covers what each row gave to the figure, so that a corrected row is noticed as well as
-    one that came or went.
+    `rows` lists the keys of its rows as ranges (`3-7,12`). `digest` covers each row's contribution,
+    so that corrections are detected as well as additions and removals.
     """
 
     code: str
@@ -29,17 +29,17 @@ class FrozenFigure:
 
     @property
     def keys(self) -> set[int]:
-        return set(keys_of(self.rows))
+        return set(parse_ranges(self.rows))
 
 
-def frozen(
-    *, code: str, name: str, unit: str, value: str, gives: Mapping[int, object]
+def freeze_figure(
+    *, code: str, name: str, unit: str, value: str, contributions: Mapping[int, object]
 ) -> FrozenFigure:
-    """`gives` is what each row gave to the figure, by its key."""
-    keys = sorted(gives)
-    lines = "\n".join(f"{key}\t{gives[key]}" for key in keys)
+    """Build a frozen figure from each row's contribution, by key."""
+    keys = sorted(contributions)
+    lines = "\n".join(f"{key}\t{contributions[key]}" for key in keys)
     return FrozenFigure(
-        code=code, name=name, unit=unit, value=value, rows=stretches(keys), digest=digest(lines)
+        code=code, name=name, unit=unit, value=value, rows=format_ranges(keys), digest=digest(lines)
     )
 
 
@@ -53,8 +53,8 @@ def seal(content: Mapping[str, Any]) -> str:
     return digest(json.dumps(content, ensure_ascii=False, sort_keys=True, separators=(",", ":")))
 
 
-def stretches(keys: Iterable[int]) -> str:
-    """Sorted keys as stretches: 3, 4, 5, 9 are `3-5,9`."""
+def format_ranges(keys: Iterable[int]) -> str:
+    """Format sorted keys as ranges: 3, 4, 5, 9 become `3-5,9`."""
     pairs: list[list[int]] = []
     for key in keys:
         if pairs and key == pairs[-1][1] + 1:
@@ -64,7 +64,7 @@ def stretches(keys: Iterable[int]) -> str:
     return ",".join(str(a) if a == b else f"{a}-{b}" for a, b in pairs)
 
 
-def keys_of(ranges: str) -> Iterator[int]:
-    for stretch in filter(None, ranges.split(",")):
-        first, _, last = stretch.partition("-")
+def parse_ranges(ranges: str) -> Iterator[int]:
+    for key_range in filter(None, ranges.split(",")):
+        first, _, last = key_range.partition("-")
         yield from range(int(first), int(last or first) + 1)

@@ -1,4 +1,4 @@
-"""Named writes: an edition is shown to everybody, or no longer."""
+"""Publish an edition, or withdraw it."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from daibiao.reports.writing import note
 
 @transaction.atomic
 def publish(*, edition: Edition, on: date, by: Author) -> Publication:
-    """Published again, it keeps its first day; another edition of the report gives way to it."""
+    """Publish an edition in place of any other. Republishing keeps the first date."""
     report = edition.report
     report.must_be_written_by(by)
     Publication.objects.filter(edition__report=report).exclude(edition=edition).delete()
@@ -27,7 +27,7 @@ def publish(*, edition: Edition, on: date, by: Author) -> Publication:
 
 @transaction.atomic
 def take_back(*, edition: Edition, by: Author) -> None:
-    """Nobody without a login reads it any more."""
+    """Remove the edition from the public pages."""
     edition.report.must_be_written_by(by)
     if Publication.objects.filter(edition=edition).delete()[0]:
         note(edition.report, "unpublish", by, {"edition": edition.number})
@@ -35,8 +35,8 @@ def take_back(*, edition: Edition, by: Author) -> None:
 
 def published_reports(township: Township, today: date) -> QuerySet[Publication]:
     """The town's own and its county's, the newest first."""
-    whose = Q(edition__report__township=township)
+    owned = Q(edition__report__township=township)
     if township.county_id:
-        whose |= Q(edition__report__county=township.county_id)
-    rows = Publication.objects.filter(whose, published_on__lte=today)
+        owned |= Q(edition__report__county=township.county_id)
+    rows = Publication.objects.filter(owned, published_on__lte=today)
     return rows.select_related("edition")

@@ -1,4 +1,4 @@
-"""A report is signed off: text, figures with their rows and what was left become an edition."""
+"""Sign off a report: freeze its text, figures and remaining findings as an edition."""
 
 from __future__ import annotations
 
@@ -21,23 +21,29 @@ from daibiao.reports.facts.scope import Scope
 from daibiao.reports.facts.store import Facts
 from daibiao.reports.models import Edition, Report
 from daibiao.reports.queries import kept_of, period_of, review_of
-from daibiao.reports.signing.editions import Lacking, as_frozen, figures_of, lacking, seal_of
+from daibiao.reports.signing.editions import (
+    SignOffBlockers,
+    dump_figures,
+    freeze_figures,
+    lacking,
+    seal_of,
+)
 from daibiao.reports.signing.typed_numbers import numbers_needing_source
 from daibiao.reports.writing import Conflict, note
 
-SIGNERS = "report.signers"
-LONGEST = 200
+SIGNERS_LIMIT = "report.signers"
+MAX_NOTE_CHARS = 200
 
 
 class NotReady(Refused):
     """Something must be settled first."""
 
-    def __init__(self, left: Lacking) -> None:
+    def __init__(self, blockers: SignOffBlockers) -> None:
         reasons = [
-            f"{left.open} 处还没有数或名称" if left.open else "",
-            f"{left.changed} 个数台账已变，请先刷新数字" if left.changed else "",
-            f"{left.errors} 处错误还没有改" if left.errors else "",
-            f"{left.proposals}段不足和任务还没有审定" if left.proposals else "",
+            f"{blockers.open} 处还没有数或名称" if blockers.open else "",
+            f"{blockers.changed} 个数台账已变，请先刷新数字" if blockers.changed else "",
+            f"{blockers.errors} 处错误还没有改" if blockers.errors else "",
+            f"{blockers.proposals}段不足和任务还没有审定" if blockers.proposals else "",
         ]
         super().__init__(f"还不能定稿：{'；'.join(filter(None, reasons))}。")
 
@@ -54,7 +60,7 @@ class NeedsAnother(Refused):
 
 
 class NoReason(Refused):
-    """A number or a correction without a word of where it comes from."""
+    """A typed number lacks its source, or a new edition its reason."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -87,13 +93,13 @@ def sign_off(*, report: Report, wish: SignOff, by: Author) -> Edition:
     before = stored.editions.first()
     if before and before.version == stored.version:
         raise AlreadySigned(AlreadySigned.__doc__)
-    _must_be_another(stored, by)
+    _require_second_signer(stored, by)
     review = review_of(stored)
-    if left := lacking(review):
-        raise NotReady(left)
+    if blockers := lacking(review):
+        raise NotReady(blockers)
     if before and not wish.why.strip():
         raise NoReason("这是改过的一版，请写一句改了什么、为什么改。")
-    edition = _edition(stored, review, wish, by)
+    edition = _build_edition(stored, review, wish, by)
     edition.number = before.number + 1 if before else 1
     edition.seal = seal_of(edition)
     # a report whose numbers were all typed has no figures
@@ -103,21 +109,21 @@ def sign_off(*, report: Report, wish: SignOff, by: Author) -> Edition:
     return edition
 
 
-def _must_be_another(report: Report, by: Author) -> None:
-    if _signers(report, timezone.localdate()) > 1 and report.edited_by == by.name:
+def _require_second_signer(report: Report, by: Author) -> None:
+    if _required_signers(report, timezone.localdate()) > 1 and report.edited_by == by.name:
         raise NeedsAnother(report.edited_by)
 
 
-def _signers(report: Report, today: date) -> int:
+def _required_signers(report: Report, today: date) -> int:
     """How many people it takes; what a county has set for its townships holds for itself."""
     if isinstance(report.place, Township):
-        return limits_of(report.place, today)[SIGNERS].number
-    held = set_by(report.place, today).get(SIGNERS)
-    return held.value if held else 1
+        return limits_of(report.place, today)[SIGNERS_LIMIT].number
+    county_limit = set_by(report.place, today).get(SIGNERS_LIMIT)
+    return county_limit.value if county_limit else 1
 
 
-def _edition(report: Report, review: Review, wish: SignOff, by: Author) -> Edition:
-    figures = figures_of(review.draft, report.place, period_of(report))
+def _build_edition(report: Report, review: Review, request: SignOff, by: Author) -> Edition:
+    figures = freeze_figures(review.draft, report.place, period_of(report))
     return Edition(
         report=report,
         number=1,
@@ -126,10 +132,10 @@ def _edition(report: Report, review: Review, wish: SignOff, by: Author) -> Editi
         first=report.first,
         last=report.last,
         paragraphs=report.paragraphs,
-        figures=as_frozen(figures),
+        figures=dump_figures(figures),
         findings=_findings(report, review),
-        typed=[*_typed(review, wish), *_stated(report, review)],
-        why=wish.why.strip()[:LONGEST],
+        typed=[*_typed_sources(review, request), *_stated_sources(report, review)],
+        why=request.why.strip()[:MAX_NOTE_CHARS],
         edited_by=report.edited_by,
         signed_by=by.name,
         signed_at=timezone.now(),
@@ -137,33 +143,35 @@ def _edition(report: Report, review: Review, wish: SignOff, by: Author) -> Editi
 
 
 def _findings(report: Report, review: Review) -> list[dict[str, Any]]:
-    """What was kept with its reason, and the hints that nobody answered."""
-    kept = kept_of(report)
+    """Return the remaining findings, dismissed ones with their reason."""
+    dismissed = kept_of(report)
     return [
         {
             "message": remark.finding.message,
             "quote": remark.finding.quote,
-            "reason": kept[remark.identity].reason if remark.is_kept else "",
-            "by": kept[remark.identity].kept_by if remark.is_kept else "",
+            "reason": dismissed[remark.identity].reason if remark.is_kept else "",
+            "by": dismissed[remark.identity].kept_by if remark.is_kept else "",
         }
         for remark in review.remarks
     ]
 
 
-def _typed(review: Review, wish: SignOff) -> list[dict[str, str]]:
+def _typed_sources(review: Review, request: SignOff) -> list[dict[str, str]]:
     """人工填报: each number that no register counts, and where it is from. Raises NoReason."""
     typed = []
     for number, place in enumerate(n.place for n in numbers_needing_source(review)):
-        own = wish.sources[number].strip() if number < len(wish.sources) else ""
-        source = own or wish.source.strip()
+        own = request.sources[number].strip() if number < len(request.sources) else ""
+        source = own or request.source.strip()
         if not source:
             raise NoReason(f"“{place.text}”没有取自台账，请写一句这个数从哪里来。")
         line = review.draft.paragraphs[place.paragraph].text
-        typed.append({"text": place.text, "line": line[:LONGEST], "source": source[:LONGEST]})
+        typed.append(
+            {"text": place.text, "line": line[:MAX_NOTE_CHARS], "source": source[:MAX_NOTE_CHARS]}
+        )
     return typed
 
 
-def _stated(report: Report, review: Review) -> Iterator[dict[str, str]]:
+def _stated_sources(report: Report, review: Review) -> Iterator[dict[str, str]]:
     """What the clerk stated for lack of a register is sealed as hers."""
     facts = Facts(Scope.of_report(report))
     for placed in review.stated:
@@ -174,6 +182,6 @@ def _stated(report: Report, review: Review) -> Iterator[dict[str, str]]:
         for record in facts.cited_records(citation) if citation else ():
             yield {
                 "text": placed.chip.text,
-                "line": line[:LONGEST],
+                "line": line[:MAX_NOTE_CHARS],
                 "source": f"{record.row.stated_by}填报，没有台账记录",
             }

@@ -1,4 +1,4 @@
-"""What is said once in a sentence holds for the numbers behind it: a verb, a rule, a doubt."""
+"""A verb, place, requirement or doubt that carries over to the later numbers of a sentence."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ _NEXT_ITEM = lazy_re("[^，；、]{0,4}[、和及][^，；、]{2,8}")
 _THE_RULE = lazy_re("[^，；]*的(?:[\u4e00-\u9fff]{2})?(?:要求|规定|目标|任务|标准)")
 
 
-def under_one_verb(place: NumberInPlace) -> Binding | None:
+def reject_shared_verb(place: NumberInPlace) -> Binding | None:
     """Open the second of a list, which is no count of all: 补选副镇长1名、镇人大代表2名."""
     before, claim = place.previous, place.binding.claim
     if not (before and before.claim and claim and place.base.startswith(_ROLLS)):
@@ -31,12 +31,12 @@ def under_one_verb(place: NumberInPlace) -> Binding | None:
     is_listed = "、" in between and not {"，", "；"} & {*between} and claim.says <= THINGS
     if not (is_listed and acts) or (before.figure or "").startswith(_ROLLS):
         return None
-    return place.opened(
+    return place.reject(
         Evidence(Reason.NARROWED_EARLIER, f"前面说的是{'、'.join(sorted(acts))}，这个数不是总数")
     )
 
 
-def in_the_same_place(place: NumberInPlace) -> Binding | None:
+def reject_shared_place(place: NumberInPlace) -> Binding | None:
     """Open the second of a list, where the first is open for where it was done.
 
     在那里安排接待日6次、培训2场.
@@ -46,29 +46,31 @@ def in_the_same_place(place: NumberInPlace) -> Binding | None:
         return None
     where = _WHERE.search(place.text, place.sentence, before.slot.start)
     is_listed = _NEXT_ITEM.fullmatch(place.text, before.slot.end, place.binding.slot.start)
-    strange = (*before.claim.left, *before.claim.names)
-    if not (where and is_listed) or claim.names or not any(w in where[1] for w in strange):
+    unknown = (*before.claim.left, *before.claim.names)
+    if not (where and is_listed) or claim.names or not any(w in where[1] for w in unknown):
         return None
-    return place.opened(
+    return place.reject(
         Evidence(Reason.NARROWED_EARLIER, f"前面说的是“{where[1]}”的，这个数可能也只是那里的")
     )
 
 
-def of_a_rule(place: NumberInPlace) -> Binding | None:
-    """Open what is asked for: 按照每年召开2次人代会、4次主席团会议的要求."""
-    is_so = _BY_A_RULE.search(place.lead) and _THE_RULE.match(place.rest)
-    return place.opened(Evidence(Reason.REQUIREMENT, "说的是要求，不是做了多少")) if is_so else None
+def reject_requirement(place: NumberInPlace) -> Binding | None:
+    """Reject a required number: 按照每年召开2次人代会、4次主席团会议的要求."""
+    applies = _BY_A_RULE.search(place.lead) and _THE_RULE.match(place.rest)
+    return (
+        place.reject(Evidence(Reason.REQUIREMENT, "说的是要求，不是做了多少")) if applies else None
+    )
 
 
-def behind_a_doubt(place: NumberInPlace) -> Binding | None:
-    """Open what became of those that are open: 院坝会10场，收集意见30条，解决问题20个."""
+def reject_after_doubt(place: NumberInPlace) -> Binding | None:
+    """Reject the outcome of an open number: 院坝会10场，收集意见30条，解决问题20个."""
     before, claim = place.previous, place.binding.claim
     if not (before and claim) or claim.hints & TOTAL_HINTS or claim.names:
         return None
     if before.reason is not Reason.OF_THAT and not _has_a_name(place, before):
         return None
-    book = place.base.partition(".")[0] + "."
-    return place.opened(OF_THAT) if any(code.startswith(book) for code in before.beside) else None
+    prefix = place.base.partition(".")[0] + "."
+    return place.reject(OF_THAT) if any(code.startswith(prefix) for code in before.beside) else None
 
 
 def _has_a_name(place: NumberInPlace, before: Binding) -> bool:

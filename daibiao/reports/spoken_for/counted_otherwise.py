@@ -1,4 +1,4 @@
-"""Numbers whose words fit one figure, while what is told around them says another."""
+"""Numbers whose words match one figure while their context points to another."""
 
 from __future__ import annotations
 
@@ -25,11 +25,11 @@ _IS_CHOSEN = lazy_re("候选|票决|比选|筛选出")
 _PROJECTS = frozenset({"民生实事", "候选项目"})
 CANDIDATES = "livelihood.candidates"
 CHOSEN = "livelihood.chosen"
-_LEFT = frozenset(
+_UNFINISHED_CODES = frozenset(
     {"findings.open", "findings.overdue", "opinions.open", "opinions.dissatisfied", "disputes.open"}
     | {"suggestions.dissatisfied", "suggestions.overdue", "suggestions.pending"}
 )
-_DONE = frozenset(
+_FINISHED_CODES = frozenset(
     {"findings.closed", "opinions.concluded", "opinions.satisfied", "disputes.settled"}
     | {f"suggestions.{step}" for step in ("satisfied", "replied", "concluded", "assigned")}
 )
@@ -41,7 +41,7 @@ TRAINED = "training.attendances"
 _FOR_DEPUTIES = lazy_re(
     r"^(?!.*(?:群众|村民|农民|选民|干部)).*代表(?:履职|集中|业务)?培训班?[\dxX×两]"
 )
-_LOOK_BACK = 200
+_MAX_LOOKBACK = 200
 _AS_A_SUGGESTION = {
     "concluded": "class_a",
     "open": "class_b",
@@ -59,45 +59,45 @@ _DECIDED = lazy_re(
 )
 
 
-def decided(place: NumberInPlace) -> Binding | None:
+def rebind_chosen_projects(place: NumberInPlace) -> Binding | None:
     """Projects that were chosen, not the candidates: 确定民生实事项目6项."""
     binding = place.binding
-    told = place.lead + re.split(r"[，；\d]", place.rest)[0]
-    is_so = binding.figure == CANDIDATES and _DECIDED.search(told)
-    return replace(binding, figure=CHOSEN, beside=(CANDIDATES,)) if is_so else None
+    context = place.lead + re.split(r"[，；\d]", place.rest)[0]
+    applies = binding.figure == CANDIDATES and _DECIDED.search(context)
+    return replace(binding, figure=CHOSEN, beside=(CANDIDATES,)) if applies else None
 
 
-def proposals(place: NumberInPlace) -> Binding | None:
+def rebind_project_proposals(place: NumberInPlace) -> Binding | None:
     """Proposals for projects, not opinions: 民生实事从群众中来：先征集46条建议."""
     claim = place.binding.claim
     if place.binding.figure != OPINIONS or claim is None or not claim.says & _ASKED_FOR:
         return None
-    spoken_of = frozenset[str]().union(*claim.earlier[:1])
-    if not (spoken_of & _PROJECTS or _IS_CHOSEN.search(place.rest)):
+    context = frozenset[str]().union(*claim.earlier[:1])
+    if not (context & _PROJECTS or _IS_CHOSEN.search(place.rest)):
         return None
     return replace(place.binding, figure=COLLECTED, beside=(OPINIONS,))
 
 
-def of_suggestions(place: NumberInPlace) -> Binding | None:
+def reject_possible_suggestions(place: NumberInPlace) -> Binding | None:
     """Open what became of opinions, where the text was counting suggestions and still may be.
 
     建议已全部答复，所提问题得到解决的48件; 征求领衔代表意见，不满意的2件.
     """
     binding, end = place.binding, place.binding.slot.start
-    book, _, step = (binding.figure or "").partition(".")
-    if book != "opinions" or step not in _AS_A_SUGGESTION:
+    register, _, step = (binding.figure or "").partition(".")
+    if register != "opinions" or step not in _AS_A_SUGGESTION:
         return None
-    whose = _WHOSE.findall(place.text, max(0, end - _LOOK_BACK), end)
-    is_so = binding.slot.unit == "件" and whose and whose[-1]
-    is_gathered = any((b.figure or "").startswith("opinions.received") for b in place.counted)
-    if not (is_so or (is_on_suggestions(place.text) and not is_gathered)):
+    whose = _WHOSE.findall(place.text, max(0, end - _MAX_LOOKBACK), end)
+    applies = binding.slot.unit == "件" and whose and whose[-1]
+    is_gathered = any((b.figure or "").startswith("opinions.received") for b in place.bindings)
+    if not (applies or (is_on_suggestions(place.text) and not is_gathered)):
         return None
-    beside = (f"suggestions.{_AS_A_SUGGESTION[step]}", binding.figure or "")
-    why = Evidence(Reason.WHICH_REGISTER, "没有说清是代表建议还是群众意见，请选定")
-    return binding.rejected(why, beside=beside)
+    alternatives = (f"suggestions.{_AS_A_SUGGESTION[step]}", binding.figure or "")
+    objection = Evidence(Reason.WHICH_REGISTER, "没有说清是代表建议还是群众意见，请选定")
+    return binding.rejected(objection, beside=alternatives)
 
 
-def by_deputies(place: NumberInPlace) -> Binding | None:
+def rebind_deputy_suggestions(place: NumberInPlace) -> Binding | None:
     """Suggestions, though counted in 条: 代表的建议我们很重视。今年共收到建议20条."""
     binding, claim = place.binding, place.binding.claim
     if binding.figure != OPINIONS or claim is None or claim.says != {"建议", "收到"}:
@@ -106,19 +106,19 @@ def by_deputies(place: NumberInPlace) -> Binding | None:
     return replace(binding, figure=RECEIVED, beside=(OPINIONS,)) if is_theirs else None
 
 
-def until_then(place: NumberInPlace) -> Binding | None:
+def reject_month_to_date(place: NumberInPlace) -> Binding | None:
     """Open what stood at the end of a month: 9月开展“回头看”，已经解决的有27件."""
     binding = place.binding
     if not (_ONE_MONTH.search(binding.figure or "") and _SO_FAR.search(place.lead)):
         return None
-    why, whole = (
+    objection, whole = (
         Evidence(Reason.AMBIGUOUS, "没有说清是那个月的，还是到那时为止的"),
         (binding.figure or "").partition("@in=")[0],
     )
-    return binding.rejected(why, beside=(whole, binding.figure or ""))
+    return binding.rejected(objection, beside=(whole, binding.figure or ""))
 
 
-def after_reporting(place: NumberInPlace) -> Binding | None:
+def reject_deputy_rating(place: NumberInPlace) -> Binding | None:
     """Open how voters rated deputies, which is no appraisal of an office: 述职，测评满意率98%."""
     binding = place.binding
     last = place.previous.figure if place.previous else None
@@ -126,28 +126,32 @@ def after_reporting(place: NumberInPlace) -> Binding | None:
     is_of_an_office = binding.claim is not None and binding.claim.says & _OFFICES
     if not (binding.figure or "").startswith("appraisals.") or not is_behind or is_of_an_office:
         return None
-    why = Evidence(Reason.DIFFERENT_MEASURE, "说的像是对代表述职的测评，不是对站所的评议")
-    return place.opened(why)
+    objection = Evidence(Reason.DIFFERENT_MEASURE, "说的像是对代表述职的测评，不是对站所的评议")
+    return place.reject(objection)
 
 
-def of_those_left(place: NumberInPlace) -> Binding | None:
+def reject_outcome_of_remainder(place: NumberInPlace) -> Binding | None:
     """Open what became of those that were left: 正在整改的3条已完成2条."""
     binding, before = place.binding, place.previous
-    if before is None or before.figure not in _LEFT or binding.figure not in _DONE:
+    if (
+        before is None
+        or before.figure not in _UNFINISHED_CODES
+        or binding.figure not in _FINISHED_CODES
+    ):
         return None
-    now, left = binding.slot.value, before.slot.value
-    is_less = isinstance(now, int) and isinstance(left, int) and now <= left
+    value, left = binding.slot.value, before.slot.value
+    is_less = isinstance(value, int) and isinstance(left, int) and value <= left
     if not (is_less and place.text.endswith("的", 0, before.slot.start)):
         return None
-    return place.opened(OF_A_PART)
+    return place.reject(OF_A_PART)
 
 
-def handed_over(place: NumberInPlace) -> Binding | None:
-    """What was handed to a unit, or is asked about beside all for it: 镇林业站承办建议4件."""
+def rebind_unit_assignments(place: NumberInPlace) -> Binding | None:
+    """Read a unit's suggestions as assigned ones, or allow either: 镇林业站承办建议4件."""
     binding = place.binding
     base, sign, unit = (binding.figure or "").partition("@lead_unit")
-    is_so = base == RECEIVED and sign and binding.claim and _HANDLED & binding.claim.says
-    if not is_so:
+    applies = base == RECEIVED and sign and binding.claim and _HANDLED & binding.claim.says
+    if not applies:
         return None
     assigned, whole = f"{ASSIGNED}{sign}{unit}", binding.figure or ""
     if _REPLIED.match(place.rest):  # replies are counted of what was handed to it
@@ -155,15 +159,15 @@ def handed_over(place: NumberInPlace) -> Binding | None:
     return replace(binding, beside=(assigned,), either=assigned)
 
 
-def given_out(place: NumberInPlace) -> Binding | None:
-    """Those handed over, of which not all that came in need be: 29件建议分解到8个站所."""
-    is_so = _GIVEN_OUT.match(place.rest) and not _COME_IN.search(place.lead)
-    if place.binding.figure != RECEIVED or not is_so:
+def rebind_assigned(place: NumberInPlace) -> Binding | None:
+    """Rebind to assigned suggestions, which may be fewer than received: 29件建议分解到8个站所."""
+    applies = _GIVEN_OUT.match(place.rest) and not _COME_IN.search(place.lead)
+    if place.binding.figure != RECEIVED or not applies:
         return None
     return replace(place.binding, figure=ASSIGNED, beside=(RECEIVED,))
 
 
-def of_deputies_courses(place: NumberInPlace) -> Binding | None:
+def rebind_deputy_attendance(place: NumberInPlace) -> Binding | None:
     """Those who came to courses for deputies are deputies: 举办代表培训班2期，参训110人次."""
     binding = place.binding
     is_begun = not re.search(r"\d|全[镇乡年]|群众|村民", place.lead)  # …培训班2期。参训110人次

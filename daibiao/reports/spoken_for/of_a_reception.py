@@ -1,4 +1,4 @@
-"""Opinions told beside reception days: those that came up there, or all of the year."""
+"""Opinions mentioned beside reception days: those raised there, or the whole year's."""
 
 from __future__ import annotations
 
@@ -16,22 +16,24 @@ AT_RECEPTION = "opinions.at_reception"
 _DAYS = "reception.days"
 _VISITORS = "reception.visitors"
 _RECEIVERS = "reception.deputies"
-_THERE = "@channel=reception"
+_RECEPTION_FILTER = "@channel=reception"
 _DAY = re.compile("接待日")
 _YEAR = re.compile("全年|今年|一年|本年|累计")
 _DURING = re.compile("(?<![和及与、])(?<!走访)接待(?:过程)?[中时]")
 _ON_THE_SPOT = re.compile("现场|当场|当面")
-WHY = Evidence(Reason.NARROWED_EARLIER, "前面说的是接待日，没有说清是接待日收集的还是全年的")
+RECEPTION_OR_YEAR = Evidence(
+    Reason.NARROWED_EARLIER, "前面说的是接待日，没有说清是接待日收集的还是全年的"
+)
 
 
-def at_a_reception(place: NumberInPlace) -> Binding | None:
+def resolve_reception_opinions(place: NumberInPlace) -> Binding | None:
     """Opinions as those heard at receptions, or asked about: 29名代表轮流值班，听到意见117条."""
     binding, before, code = place.binding, place.previous, place.binding.figure or ""
     clause = place.lead.rpartition("；")[2]
     last_words = re.split("[，：]", clause)[-1]
-    if code.endswith(_THERE) and "接待" not in last_words and "其中" not in last_words:
+    if code.endswith(_RECEPTION_FILTER) and "接待" not in last_words and "其中" not in last_words:
         # 接待日收集意见110条，当场答复52条: of those, or of the year's
-        return _asked(binding, code, code.removesuffix(_THERE))
+        return _reject(binding, code, code.removesuffix(_RECEPTION_FILTER))
     if code == OPINIONS and _DURING.search(last_words):
         return replace(binding, figure=AT_RECEPTION, beside=(OPINIONS,))
     if code.partition("@")[0] != OPINIONS or before is None:
@@ -39,7 +41,7 @@ def at_a_reception(place: NumberInPlace) -> Binding | None:
     is_part = before.claim is not None and before.claim.scope.time is Time.PART
     base = (before.figure or "").partition("@")[0]
     if base == _RECEIVERS or (is_part and base == _DAYS):
-        return _asked(binding, AT_RECEPTION, OPINIONS)
+        return _reject(binding, AT_RECEPTION, OPINIONS)
     hints = binding.claim.hints if binding.claim else frozenset[str]()
     is_whole = "@" in code or bool(hints & TOTAL_HINTS)
     is_of_them = not _YEAR.search(clause) or _ON_THE_SPOT.search(last_words)
@@ -50,5 +52,5 @@ def at_a_reception(place: NumberInPlace) -> Binding | None:
     return replace(binding, either=AT_RECEPTION, beside=(AT_RECEPTION,))
 
 
-def _asked(binding: Binding, *codes: str) -> Binding:
-    return binding.rejected(WHY, beside=codes)
+def _reject(binding: Binding, *codes: str) -> Binding:
+    return binding.rejected(RECEPTION_OR_YEAR, beside=codes)

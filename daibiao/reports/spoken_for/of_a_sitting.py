@@ -1,4 +1,4 @@
-"""What a sentence tells of the days of a session, or of the time between two."""
+"""Numbers of a session, or of the time between sessions."""
 
 from __future__ import annotations
 
@@ -28,31 +28,31 @@ _ANOTHER_SITTING = lazy_re(r"[，、；]第?[二三四五六七八九十]{1,2}�
 _BOTH_SITTINGS = lazy_re(r"[，；。]?两次(?:会议|人代会)(?:合计|共计?)[^，。；\d]{0,6}$")
 
 
-def of_a_sitting(place: NumberInPlace) -> Binding | None:
+def resolve_in_session(place: NumberInPlace) -> Binding | None:
     """Suggestions as those made at the session; its reports are not the presidium's."""
     binding, before = place.binding, place.previous
-    is_behind = before is not None and (before.figure or "").startswith("sessions.")
-    is_its_report = is_behind and binding.figure in _ON_REPORTS
-    is_there = binding.figure in {RECEIVED, *_ON_REPORTS} and _SITTING.search(place.lead)
-    if not (is_there or is_its_report):
+    follows_session = before is not None and (before.figure or "").startswith("sessions.")
+    is_its_report = follows_session and binding.figure in _ON_REPORTS
+    is_in_session = binding.figure in {RECEIVED, *_ON_REPORTS} and _SITTING.search(place.lead)
+    if not (is_in_session or is_its_report):
         return None
     if binding.figure == RECEIVED:
         return replace(binding, figure=IN_SESSION, beside=(RECEIVED,))
-    why = Evidence(Reason.DIFFERENT_MEASURE, "人代会上的报告，不是主席团听取的专项工作报告")
-    return place.opened(why)
+    objection = Evidence(Reason.DIFFERENT_MEASURE, "人代会上的报告，不是主席团听取的专项工作报告")
+    return place.reject(objection)
 
 
-def between_sittings(place: NumberInPlace) -> Binding | None:
+def rebind_intersession(place: NumberInPlace) -> Binding | None:
     """Suggestions as those made between sessions: 闭会期间，代表提交建议8件."""
     binding, before = place.binding, place.previous
-    is_told = before is not None and before.figure == INTERSESSION
+    is_already_counted = before is not None and before.figure == INTERSESSION
     is_between = _BETWEEN.search(place.lead) and not _INCLUDED.search(place.lead)
-    if binding.figure != RECEIVED or is_told or not is_between:
+    if binding.figure != RECEIVED or is_already_counted or not is_between:
         return None
     return replace(binding, figure=INTERSESSION, beside=(RECEIVED,))
 
 
-def of_both(place: NumberInPlace) -> Binding | None:
+def resolve_including_intersession(place: NumberInPlace) -> Binding | None:
     """Suggestions as all of the year: 包括闭会期间在内共收到43件."""
     if place.binding.figure != INTERSESSION:
         return None
@@ -60,14 +60,14 @@ def of_both(place: NumberInPlace) -> Binding | None:
         return replace(place.binding, figure=RECEIVED, beside=(INTERSESSION,))
     if not _IN_ALL.search(place.lead):
         return None
-    asked = place.opened(Evidence(Reason.AMBIGUOUS, "没有说清是闭会期间的，还是连同会上的"))
-    return replace(asked, beside=(RECEIVED, INTERSESSION))
+    rejected = place.reject(Evidence(Reason.AMBIGUOUS, "没有说清是闭会期间的，还是连同会上的"))
+    return replace(rejected, beside=(RECEIVED, INTERSESSION))
 
 
-def of_one_sitting(place: NumberInPlace) -> Binding | None:
+def resolve_single_session(place: NumberInPlace) -> Binding | None:
     """Open 五次会议收到25件，六次会议收到9件; the two together are those of the sessions."""
     if place.binding.figure == IN_SESSION and _ANOTHER_SITTING.match(place.rest):
-        return place.opened(Evidence(Reason.PART_ONLY, "说的是其中一次会议的"))
+        return place.reject(Evidence(Reason.PART_ONLY, "说的是其中一次会议的"))
     if place.binding.figure == RECEIVED and _BOTH_SITTINGS.search(place.lead):
         return replace(place.binding, figure=IN_SESSION, beside=(RECEIVED,))
     return None

@@ -1,4 +1,4 @@
-"""Problems and opinions that came up where something else is told: 视察5次，开出问题清单28条."""
+"""Problems and opinions that were raised during other work: 视察5次，开出问题清单28条."""
 
 from __future__ import annotations
 
@@ -16,8 +16,8 @@ from daibiao.reports.spoken_for.placed import NumberInPlace
 from daibiao.supervision.kinds.inspections import TOURS, InspectionKind
 
 _RAISED = ("opinions.", "findings.")
-_COUNTED_IN = "条"
-_BESIDE = frozenset({Against.REST, Against.CHANGE})
+_OPINION_UNIT = "条"
+_PARALLEL_RELATIONS = frozenset({Against.REST, Against.CHANGE})
 _MEETINGS = ("deputy_reports.", "training.", "activities.")
 _OCCASIONS = ("inspections.", "appraisals.", "special_reports.", *_MEETINGS)
 _AT_INSPECTIONS = "inspections.opinions"
@@ -27,8 +27,8 @@ _RECEIVED = "opinions.received"
 _PUT_FORWARD = re.compile("提|带回")
 _GATHERED = frozenset({"群众", "收集", "查摆"})
 _KINDS = {"视察": TOURS, "调研": (InspectionKind.STUDY,), "检查": (InspectionKind.ENFORCE,)}
-_TOLD = frozenset({"述职", "评议", "视察", "执法检查", "培训"})
-_TOLD_OF = re.compile(f"(?:{'|'.join(sorted(_TOLD))})[^，；等、]*，[^，；]*$")
+_OCCASION_TERMS = frozenset({"述职", "评议", "视察", "执法检查", "培训"})
+_OCCASION_CLAUSE = re.compile(f"(?:{'|'.join(sorted(_OCCASION_TERMS))})[^，；等、]*，[^，；]*$")
 
 # 列席党委会7次，会上提出建议9条: said there, handed in to nobody
 _IN_SESSION = "suggestions.in_session"
@@ -39,18 +39,18 @@ _OTHER_MEETINGS = frozenset(
 )
 
 
-def at_another_meeting(place: NumberInPlace) -> Binding | None:
-    """Open suggestions made 会上, where the meeting told of just before is not the congress."""
+def reject_other_meeting(place: NumberInPlace) -> Binding | None:
+    """Reject suggestions made 会上 if the meeting just mentioned is not the congress."""
     binding, claim = place.binding, place.binding.claim
     if binding.figure != _IN_SESSION or claim is None or not claim.earlier:
         return None
     if _THERE not in claim.says or claim.earlier[0] & _SITTINGS:
         return None
-    return _open(binding, "") if claim.earlier[0] & _OTHER_MEETINGS else None
+    return _reject(binding, "") if claim.earlier[0] & _OTHER_MEETINGS else None
 
 
-def of_that_kind(place: NumberInPlace) -> Binding | None:
-    """Who came and what was said, of the one kind that is told: 执法检查2次，提出意见8条."""
+def rebind_inspection_kind(place: NumberInPlace) -> Binding | None:
+    """Filter attendance or opinions by the only kind mentioned: 执法检查2次，提出意见8条."""
     figure, before = place.binding.figure or "", place.lead
     kinds = [kinds for word, kinds in _KINDS.items() if word in before]
     if figure not in {_AT_INSPECTIONS, "inspections.attendances"} or len(kinds) != 1:
@@ -61,39 +61,43 @@ def of_that_kind(place: NumberInPlace) -> Binding | None:
     return replace(place.binding, figure=narrowed, beside=(figure,))
 
 
-def raised_there(place: NumberInPlace) -> Binding | None:
+def resolve_after_occasion(place: NumberInPlace) -> Binding | None:
     """Open a number that may be only of the occasion before it, not of the whole year."""
     binding = place.binding
     if not (binding.figure or "").startswith(_RAISED) or "@" in (binding.figure or ""):
         return None
-    is_by_people, begun = False, sentence_boundary(place.text, binding.slot)
-    for other in _before(place):
+    is_by_people, sentence_start = False, sentence_boundary(place.text, binding.slot)
+    for other in _antecedents(place):
         figure, claim = other.figure or "", other.claim
         if figure.startswith(_OCCASIONS) and figure != _AT_INSPECTIONS:
             # 视察3次，群众反映问题115条
             if _is_put_forward(binding, figure) and not is_by_people:
                 return replace(binding, figure=_AT_INSPECTIONS, beside=(_RECEIVED,))
             is_free = is_by_people and not figure.startswith(_MEETINGS)
-            return None if is_free else _open(binding, figure)
-        is_open = not figure and other.slot.unit == _COUNTED_IN and not _is_of_all(claim)
-        is_open &= claim is None or claim.scope.against not in _BESIDE  # 道路49条，其他118条
-        if is_open and (binding.slot.unit == "%" or other.slot.start < begun):
-            return _open(binding, "")
+            return None if is_free else _reject(binding, figure)
+        is_open = not figure and other.slot.unit == _OPINION_UNIT and not _is_of_all(claim)
+        is_open &= (
+            claim is None or claim.scope.against not in _PARALLEL_RELATIONS
+        )  # 道路49条，其他118条
+        if is_open and (binding.slot.unit == "%" or other.slot.start < sentence_start):
+            return _reject(binding, "")
         if _is_of_all(claim) or (figure and not figure.startswith(_RAISED)):
             break
         is_by_people |= claim is not None and _PEOPLE in claim.says
     return None
 
 
-def told_of_an_occasion(place: NumberInPlace) -> Binding | None:
+def reject_after_uncounted_occasion(place: NumberInPlace) -> Binding | None:
     """Open opinions behind an occasion that has no number: 述职环节气氛热烈，选民提出意见30条."""
     binding = place.binding
     claim = binding.claim
     if binding.figure != _RECEIVED or claim is None or place.previous:
         return None
-    is_there = not _is_gathered(binding) and any(words & _TOLD for words in claim.earlier[:2])
-    is_so = is_there or _TOLD_OF.search(place.lead)
-    return _open(binding, "") if is_so and not _is_of_all(binding.claim) else None
+    is_there = not _is_gathered(binding) and any(
+        words & _OCCASION_TERMS for words in claim.earlier[:2]
+    )
+    applies = is_there or _OCCASION_CLAUSE.search(place.lead)
+    return _reject(binding, "") if applies and not _is_of_all(binding.claim) else None
 
 
 def _is_put_forward(binding: Binding, occasion: str) -> bool:
@@ -107,27 +111,27 @@ def _is_of_all(claim: Claim | None) -> bool:
     return claim is None or bool(claim.hints & TOTAL_HINTS) or _LISTED in claim.content
 
 
-def _open(binding: Binding, figure: str) -> Binding:
-    why = Evidence(
+def _reject(binding: Binding, figure: str) -> Binding:
+    objection = Evidence(
         Reason.INHERITED_OCCASION, "前面说的是另一项工作，没有说清是那时提出的还是全年的"
     )
-    beside = [_AT_INSPECTIONS] if figure.startswith("inspections.") else []
-    codes = (*beside, binding.figure or "")
-    return binding.rejected(why, beside=codes)
+    alternatives = [_AT_INSPECTIONS] if figure.startswith("inspections.") else []
+    codes = (*alternatives, binding.figure or "")
+    return binding.rejected(objection, beside=codes)
 
 
-def _before(place: NumberInPlace) -> Iterator[Binding]:
+def _antecedents(place: NumberInPlace) -> Iterator[Binding]:
     """The number itself and those before it, the nearest first, as long as it hangs on them.
 
     整改10条 behind a full stop are of the problems in the sentence before, 提出意见 in a table
     of what the row above it counts.
     """
     last = place.binding
-    for binding in reversed(place.counted):
+    for binding in reversed(place.bindings):
         is_new = binding.slot.start < sentence_boundary(place.text, last.slot)
         between = place.text[binding.slot.end : last.slot.start]
         is_row = between.count("\n") == 1 and "。" not in between and not _is_gathered(last)
-        if is_new and not is_row and ("\n" in between or _says_it(last)):
+        if is_new and not is_row and ("\n" in between or _has_own_noun(last)):
             return
         yield binding
         last = binding
@@ -137,5 +141,5 @@ def _is_gathered(binding: Binding) -> bool:
     return binding.claim is None or bool(binding.claim.says & _GATHERED)
 
 
-def _says_it(binding: Binding) -> bool:
+def _has_own_noun(binding: Binding) -> bool:
     return binding.claim is None or bool(binding.claim.says & THINGS)

@@ -20,29 +20,29 @@ _KIND = "duties"
 _CLAUSE = lazy_re("[，。；：、\n]")
 
 
-def on_duties(text: str, bindings: Iterable[Binding]) -> Iterator[Binding]:
-    """Each number of such courses goes in only where the book has no others."""
-    theirs = None  # the sentence that speaks of them
+def flag_duty_courses(text: str, bindings: Iterable[Binding]) -> Iterator[Binding]:
+    """Let numbers of 履职 courses be filled only if the register has no other courses."""
+    duty_sentence = None  # the sentence that speaks of them
     for binding in bindings:
         if not _OF_ALL_COURSES.fullmatch(binding.figure or ""):
             yield binding
             continue
         slot, sentence = binding.slot, sentence_boundary(text, binding.slot)
         before = _CLAUSE.split(text[max(sentence + 1, slot.start - MAX_LOOKBACK) : slot.start])[-1]
-        behind = _CLAUSE.split(text[slot.end : slot.end + 12])[0]
-        if _ON_DUTIES.search(before + behind):
-            theirs = sentence
+        after = _CLAUSE.split(text[slot.end : slot.end + 12])[0]
+        if _ON_DUTIES.search(before + after):
+            duty_sentence = sentence
         elif _NAMES_A_COURSE.search(before):
-            theirs = None
-        yield _or_of_that_kind(binding) if theirs == sentence else binding
+            duty_sentence = None
+        yield _add_duty_alternative(binding) if duty_sentence == sentence else binding
 
 
-def may_be_on_duties(binding: Binding) -> bool:
+def may_be_duty_courses(binding: Binding) -> bool:
     return f"@category={_KIND}" in binding.either
 
 
-def _or_of_that_kind(binding: Binding) -> Binding:
+def _add_duty_alternative(binding: Binding) -> Binding:
     code = binding.figure or ""
-    asked = {only.column.field: only.value for only in only_of(code)}
-    part = narrowed(code, asked | {"category": _KIND})
+    filters = {only.column.field: only.value for only in only_of(code)}
+    part = narrowed(code, filters | {"category": _KIND})
     return replace(binding, either=part, beside=(part,))

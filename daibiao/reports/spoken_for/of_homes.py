@@ -33,37 +33,37 @@ _COMMUNITIES = lazy_re(
 _OTHERS_BEFORE = lazy_re(rf"(?:{_A_HOME}{_SOME}|{_SOME}{_WORDS}{_A_HOME})[、和及与]{_WORDS}$")
 
 
-def of_what_has_them(place: NumberInPlace) -> Binding | None:
+def resolve_homes_or_villages(place: NumberInPlace) -> Binding | None:
     binding = place.binding
     if binding.figure == WITH_A_HOME and _HOMES_BEFORE.search(place.lead):
         built = replace(binding, figure=BUILT, beside=(WITH_A_HOME,))
-        return _beside_other_homes(place) or built
+        return _reject_beside_other_homes(place) or built
     if binding.figure != BUILT or not _HAS_THEM.match(place.text, binding.slot.end):
         return None
     if binding.claim and any(VILLAGES in words for words in binding.claim.earlier[:2]):
         return replace(binding, figure=WITH_A_HOME, beside=(BUILT,))
-    return place.opened(Evidence(Reason.DIFFERENT_MEASURE, "数的是有代表之家的地方"))
+    return place.reject(Evidence(Reason.DIFFERENT_MEASURE, "数的是有代表之家的地方"))
 
 
-def of_the_new(place: NumberInPlace) -> Binding | None:
-    """Open what is told of this year's homes alone: 新建3个，其中2个配齐了设施."""
+def reject_new_homes_only(place: NumberInPlace) -> Binding | None:
+    """Reject a number about this year's new homes: 新建3个，其中2个配齐了设施."""
     before = place.previous
-    is_so = before and before.figure == NEW and _THEREOF.match(place.text, before.slot.end)
-    return place.opened(OF_A_PART) if is_so and place.base.startswith("homes.") else None
+    applies = before and before.figure == NEW and _THEREOF.match(place.text, before.slot.end)
+    return place.reject(OF_A_PART) if applies and place.base.startswith("homes.") else None
 
 
-def of_one_sort(place: NumberInPlace) -> Binding | None:
+def reject_split_counts(place: NumberInPlace) -> Binding | None:
     """Open 代表之家1个、村级联络站6个, 13个行政村和2个社区: the registers count them together."""
     binding = place.binding
     is_second = place.previous and _COMMUNITIES.match(place.text, place.previous.slot.end)
     if binding.figure == ALL_VILLAGES and (is_second or _COMMUNITIES.match(place.rest)):
-        why = Evidence(Reason.DIFFERENT_MEASURE, "村和社区分开写了，台账里是合在一起数的")
-        return place.opened(why)
-    return _beside_other_homes(place) if binding.figure == BUILT else None
+        objection = Evidence(Reason.DIFFERENT_MEASURE, "村和社区分开写了，台账里是合在一起数的")
+        return place.reject(objection)
+    return _reject_beside_other_homes(place) if binding.figure == BUILT else None
 
 
-def _beside_other_homes(place: NumberInPlace) -> Binding | None:
+def _reject_beside_other_homes(place: NumberInPlace) -> Binding | None:
     if not (_OTHERS_BEHIND.match(place.rest) or _OTHERS_BEFORE.search(place.lead)):
         return None
-    why = Evidence(Reason.DIFFERENT_MEASURE, "分开写了几种站点，台账里是合在一起数的")
-    return place.opened(why)
+    objection = Evidence(Reason.DIFFERENT_MEASURE, "分开写了几种站点，台账里是合在一起数的")
+    return place.reject(objection)

@@ -20,16 +20,16 @@ _STATION = re.compile(
     r"|^[^，。；、：\d]{2,8}(?:[所站院办]|中心)[^。；\d]*得了?$"
 )
 # 邀请县人大代表5名参加座谈
-_ASKED_ALONG = re.compile("(?:邀请|特邀|抽调|抽取|选派|派出|随机)[^，。；]*$")
+_INVITED = re.compile("(?:邀请|特邀|抽调|抽取|选派|派出|随机)[^，。；]*$")
 # 有2名代表因迁出本乡，资格终止
 _ROLLS = ("deputies.persons", "deputies.township")
 _FOR_A_REASON = re.compile("[^，。；]{0,6}代表(?:因|由于)")
 _OF_THE_COUNTY = re.compile(r"[，、；][市县区](?:级|人大)?代表(?:述职)?\d")
 # 组织12名镇人大代表和3名县人大代表述职
-_TAKEN = re.compile("(?:组织|安排)了?(?:[^，。；全辖补]*[和及、])?$")
+_ORGANISED = re.compile("(?:组织|安排)了?(?:[^，。；全辖补]*[和及、])?$")
 # 有12条转化成了代表建议
 RECEIVED = "suggestions.received"
-_TURNED = re.compile("[^，。；\\d]{0,4}(?:转|变|上升|升级|整理)")
+_CONVERTED = re.compile("[^，。；\\d]{0,4}(?:转|变|上升|升级|整理)")
 # 去年群众提的312条意见，到现在还有37条没有办完
 _LAST_YEARS = re.compile(
     r"(?:去年|上年)[^。；，\d比]{1,10}(\d+)([条件起])(?![^。；]*(?:今年|本年|全年))"
@@ -45,7 +45,7 @@ _THEY = re.compile(r"(?:^|[，。；])(?:他|她)们?(?:(?!全[镇乡]|主席团
 # 走访慰问困难群众45户、老党员12名
 _VISITED = re.compile("(?:慰问|看望|探望|走访|帮扶|资助|救助|关爱|关心)(?!的代表)[^。；]*$")
 # 上滩村“小院议事”每月两次，收集意见36条
-_HEARD = ("opinions.", "reception.", "suggestions.", "disputes.")
+_MATTER_PREFIXES = ("opinions.", "reception.", "suggestions.", "disputes.")
 _BY_ITS_NAME = re.compile(
     r"(?:^|[，。；：]|村的?|依托|通过|利用|借助|推行|搭建|打造)“(?P<name>[^”，。\d]{2,12})”"
     r"(?!的?(?:标准|要求|制度|模式|做法|办法|理念|精神|原则|方针|思路|工作法|活动为))[^。；]*$"
@@ -59,7 +59,7 @@ _PLACES = re.compile("(?:行政)?(?:村|社区|代表之家|代表小组|小组|
 # 调解纠纷104起，成功79起
 _OF_THEM_DONE = re.compile(r"[，、；]?(?:其中)?(?:调解|调处|化解)?成功[^率，。；]{0,4}\d")
 _ALL = re.compile("全镇|全乡|合计|总共")
-_NEAR = 8
+_MAX_LOOKAHEAD = 8
 # 全镇代表共化解纠纷26起
 SETTLED = "disputes.settled"
 _BY_DEPUTIES = re.compile(
@@ -74,20 +74,20 @@ _WHOLES = (
     *("livelihood.chosen", "assistance.measures", "assistance.plans", "boards.up", "groups.count"),
 )
 # 8次会议中，有3次是为筹备人代会召开的
-_HELD = ("sessions.held", "presidium.meetings")
+_MEETING_CODES = ("sessions.held", "presidium.meetings")
 _OF_THE_POOR = re.compile(r"(?:脱贫|监测|低保|困难|贫困|五保)户\d+[多余]?户，其中有?$")
 # 从排查情况看，山林纠纷最多，有24起
 _AS_FOUND = re.compile("从(?:排查|摸排)(?:(?!化解|调[解处成]|解决|成功).)*")
 _MEASURED = ("元", "%", "‰", "百分点")
 
 
-def why_of_one(binding: Binding, before: str, rest: str) -> Evidence | None:
-    """Why a number is not of the whole town; empty where it is.
+def subset_objection(binding: Binding, before: str, rest: str) -> Evidence | None:
+    """Return an objection if the number is not the whole town's, otherwise None.
 
     `before` is the sentence up to the number, `rest` what follows.
     """
     figure, slot = binding.figure or "", binding.slot
-    near = before + slot.text + rest[:_NEAR]
+    near = before + slot.text + rest[:_MAX_LOOKAHEAD]
     reasons = (
         (
             Evidence(Reason.NARROWED_EARLIER, "前面说的是一个站所，台账里没有这个名称"),
@@ -95,7 +95,7 @@ def why_of_one(binding: Binding, before: str, rest: str) -> Evidence | None:
         ),
         (
             Evidence(Reason.DIFFERENT_MEASURE, "数的是请来的几位，不是全镇的代表"),
-            figure.startswith(DEPUTIES) and (_ASKED_ALONG.search(before) or _TAKEN.search(before)),
+            figure.startswith(DEPUTIES) and (_INVITED.search(before) or _ORGANISED.search(before)),
         ),
         (
             Evidence(Reason.DIFFERENT_MEASURE, "数的是走访慰问的人，不是代表"),
@@ -117,7 +117,7 @@ def why_of_one(binding: Binding, before: str, rest: str) -> Evidence | None:
         ),
         (
             Evidence(Reason.DIFFERENT_MEASURE, "说的是意见转成的建议"),
-            figure == RECEIVED and _TURNED.match(rest),
+            figure == RECEIVED and _CONVERTED.match(rest),
         ),
         (
             Evidence(Reason.AMBIGUOUS, "没有说清是代表参与的，还是全镇的"),
@@ -144,7 +144,7 @@ def why_of_one(binding: Binding, before: str, rest: str) -> Evidence | None:
             Evidence(
                 Reason.NARROWED_EARLIER, "前面说的是一项有自己名称的工作，这个数可能只是那项工作的"
             ),
-            figure.startswith(_HEARD) and _has_its_own_name(before),
+            figure.startswith(_MATTER_PREFIXES) and _has_its_own_name(before),
         ),
         (
             Evidence(Reason.PART_ONLY, "说的是前面那几位，不是全镇的"),
@@ -156,7 +156,7 @@ def why_of_one(binding: Binding, before: str, rest: str) -> Evidence | None:
         ),
         (
             Evidence(Reason.DIFFERENT_MEASURE, "数的是前面那些里的几个"),
-            figure in _HELD and _SOME_OF.search(before),
+            figure in _MEETING_CODES and _SOME_OF.search(before),
         ),
         (
             Evidence(Reason.NARROWED_EARLIER, "前面说的是脱贫户等一部分农户"),
@@ -170,24 +170,24 @@ def why_of_one(binding: Binding, before: str, rest: str) -> Evidence | None:
             Evidence(Reason.PART_ONLY, "只是一部分，没有说清是哪一部分"),
             figure in _WHOLES and _is_bare(binding) and _SOME_OF.search(before),
         ),
-        (UNKNOWN_WORDS, _passed(binding)),
+        (UNKNOWN_WORDS, _ignored_words(binding)),
         (
             Evidence(Reason.AVERAGE, "是平均数，不是合计数"),
-            _is_for_each(slot) and AGAINST not in figure,
+            _is_fractional_count(slot) and AGAINST not in figure,
         ),
     )
-    return next((why for why, holds in reasons if holds), None)
+    return next((objection for objection, applies in reasons if applies), None)
 
 
 def _is_bare(binding: Binding) -> bool:
-    """Whether it is taken for a whole only because no act is told."""
+    """Whether it was matched to a total only because it has no verb."""
     claim, base = binding.claim, (binding.figure or "").partition("@")[0]
     is_whole = base in _WHOLES or base.startswith(_TOPICS)
     return claim is not None and claim.says <= THINGS and is_whole
 
 
-def _passed(binding: Binding) -> tuple[str, ...]:
-    """Idle words that are all that is told of a whole: 回应群众意见30条 are not all received."""
+def _ignored_words(binding: Binding) -> tuple[str, ...]:
+    """Return the ignored words of a bare total: 回应群众意见30条 are not all those received."""
     return binding.claim.passed if binding.claim and _is_bare(binding) else ()
 
 
@@ -203,7 +203,7 @@ def _is_of_last_years(slot: Slot, before: str) -> bool:
     return isinstance(slot.value, int) and slot.value < of_it
 
 
-def _is_for_each(slot: Slot) -> bool:
+def _is_fractional_count(slot: Slot) -> bool:
     """Whether the number is an average: nobody is visited 0.6 times."""
     is_count = not slot.unit.endswith(_MEASURED) and not slot.unit.startswith(("万", "亿"))
     return is_count and isinstance(slot.value, float) and not slot.value.is_integer()

@@ -1,4 +1,4 @@
-"""A bound number in its sentence, for rules that look at what is said around it."""
+"""A bound number in its sentence, as the scope rules see it."""
 
 from __future__ import annotations
 
@@ -13,20 +13,20 @@ from daibiao.reports.fitting.reasons import Evidence
 
 @dataclass(frozen=True)
 class NumberInPlace:
-    """A bound number as the last of those `counted`, with its sentence up to it."""
+    """The last of `bindings`, in the sentence that starts at offset `sentence`."""
 
     text: str
-    counted: Sequence[Binding]
+    bindings: Sequence[Binding]
     sentence: int
 
     @property
     def binding(self) -> Binding:
-        return self.counted[-1]
+        return self.bindings[-1]
 
     @property
     def previous(self) -> Binding | None:
         """The number before it in the same sentence."""
-        last = self.counted[-2] if len(self.counted) > 1 else None
+        last = self.bindings[-2] if len(self.bindings) > 1 else None
         return last if last and last.slot.start >= self.sentence else None
 
     @property
@@ -50,7 +50,7 @@ class NumberInPlace:
         """Its figure without what narrows it."""
         return (self.binding.figure or "").partition("@")[0]
 
-    def opened(self, why: Evidence) -> Binding:
-        """The number left open, with its figure on offer."""
+    def reject(self, objection: Evidence) -> Binding:
+        """Return the binding rejected, with its figure as an alternative."""
         figure = self.binding.figure or ""
-        return self.binding.rejected(why, beside=(figure,))
+        return self.binding.rejected(objection, beside=(figure,))

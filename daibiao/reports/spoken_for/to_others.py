@@ -1,4 +1,4 @@
-"""Numbers whose words fit a figure, though the sentence gives them to somebody else."""
+"""The scope rules in order, and the loop that applies them."""
 
 from __future__ import annotations
 
@@ -12,47 +12,51 @@ from daibiao.reports.fitting.bound import Binding
 from daibiao.reports.fitting.figure_words import WORDINGS
 from daibiao.reports.fitting.reasons import Evidence, Reason
 from daibiao.reports.spoken_for.carried_on import (
-    behind_a_doubt,
-    in_the_same_place,
-    of_a_rule,
-    under_one_verb,
+    reject_after_doubt,
+    reject_requirement,
+    reject_shared_place,
+    reject_shared_verb,
 )
 from daibiao.reports.spoken_for.counted_otherwise import (
-    after_reporting,
-    by_deputies,
-    decided,
-    given_out,
-    handed_over,
-    of_deputies_courses,
-    of_suggestions,
-    of_those_left,
-    proposals,
-    until_then,
+    rebind_assigned,
+    rebind_chosen_projects,
+    rebind_deputy_attendance,
+    rebind_deputy_suggestions,
+    rebind_project_proposals,
+    rebind_unit_assignments,
+    reject_deputy_rating,
+    reject_month_to_date,
+    reject_outcome_of_remainder,
+    reject_possible_suggestions,
 )
-from daibiao.reports.spoken_for.done_by_others import of_other_work
+from daibiao.reports.spoken_for.done_by_others import reject_other_work
 from daibiao.reports.spoken_for.of_a_part import (
-    of_some,
-    of_the_part_before,
-    of_the_topic,
-    of_these_deputies,
+    reject_after_deputy_subset,
+    reject_after_part,
+    reject_after_topic,
+    reject_deputy_participation,
 )
-from daibiao.reports.spoken_for.of_a_place import of_the_place_it_began_with
-from daibiao.reports.spoken_for.of_a_reception import at_a_reception
+from daibiao.reports.spoken_for.of_a_place import reject_after_opening_place
+from daibiao.reports.spoken_for.of_a_reception import resolve_reception_opinions
 from daibiao.reports.spoken_for.of_a_sitting import (
-    between_sittings,
-    of_a_sitting,
-    of_both,
-    of_one_sitting,
+    rebind_intersession,
+    resolve_in_session,
+    resolve_including_intersession,
+    resolve_single_session,
 )
 from daibiao.reports.spoken_for.of_an_occasion import (
-    at_another_meeting,
-    of_that_kind,
-    raised_there,
-    told_of_an_occasion,
+    rebind_inspection_kind,
+    reject_after_uncounted_occasion,
+    reject_other_meeting,
+    resolve_after_occasion,
 )
-from daibiao.reports.spoken_for.of_deputies import among_those, of_whose_deputies
-from daibiao.reports.spoken_for.of_homes import of_one_sort, of_the_new, of_what_has_them
-from daibiao.reports.spoken_for.of_one import why_of_one
+from daibiao.reports.spoken_for.of_deputies import reject_trait_of_subset, resolve_deputy_level
+from daibiao.reports.spoken_for.of_homes import (
+    reject_new_homes_only,
+    reject_split_counts,
+    resolve_homes_or_villages,
+)
+from daibiao.reports.spoken_for.of_one import subset_objection
 from daibiao.reports.spoken_for.placed import NumberInPlace
 
 RECEIVED = "suggestions.received"
@@ -64,7 +68,7 @@ AT_INSPECTIONS = "inspections.opinions"
 # whoever leads counts for himself
 LEADERS = frozenset({"党委", "某个职务", "国家机关人员", "政府", "主席", "组长"})
 # 镇财政拨来4万元，县人大补助1.5万元
-GIVEN = "funds.appropriated"
+APPROPRIATED = "funds.appropriated"
 _GIVERS = lazy_re(
     "[镇乡]财政[^。]*?[省市县区](?:级|里|上|人大|财政|直)[^，。]{0,8}(?:补助|[下划]?拨|安排|支持|奖补)"
 )
@@ -81,60 +85,60 @@ _IN_ALL = lazy_re(r"\s*(?:总的来?[看说讲]|总体上?来?看|综上|总之|
 _BY_ONE = frozenset({"接待日"})  # 主席接待日共3次，接待选民12人次
 
 
-def given_to_others(text: str, bindings: Iterable[Binding]) -> Iterator[Binding]:
-    """What is counted otherwise is bound to that; what nobody counts stays open."""
+def apply_scope_rules(text: str, bindings: Iterable[Binding]) -> Iterator[Binding]:
+    """Yield each binding as changed by the first rule that applies to it."""
     so_far: list[Binding] = []
     for binding in bindings:
         so_far.append(binding)
         sentence = parse(text).sentence_start(binding.slot.start)
         place = NumberInPlace(text, so_far, sentence)
-        other = (rule(place) for rule in _RULES) if binding.figure else ()
-        changed = next(filter(None, other), binding)
+        results = (rule(place) for rule in _RULES) if binding.figure else ()
+        changed = next(filter(None, results), binding)
         so_far[-1] = changed if changed.figure else binding
         yield changed
 
 
-def _of_several_givers(place: NumberInPlace) -> Binding | None:
-    is_one = place.base != GIVEN or not _GIVERS.search(place.lead + place.rest)
+def _reject_several_funders(place: NumberInPlace) -> Binding | None:
+    is_one = place.base != APPROPRIATED or not _GIVERS.search(place.lead + place.rest)
     return (
         None
         if is_one
-        else place.opened(Evidence(Reason.AMBIGUOUS, "说了几处来源的钱，请写明是哪一处的"))
+        else place.reject(Evidence(Reason.AMBIGUOUS, "说了几处来源的钱，请写明是哪一处的"))
     )
 
 
-def _of_last_years(place: NumberInPlace) -> Binding | None:
+def _resolve_carried_over(place: NumberInPlace) -> Binding | None:
     if not _CARRIED_OVER.search(place.lead):
         return None
     if place.base == SETTLED:
         return replace(place.binding, figure=SETTLED_LATE, beside=(SETTLED,))
     is_step = _STEPS.search(place.lead)
-    why = Evidence(Reason.NARROWED_EARLIER, "前面说的是上年留下的，这个数可能只是那一部分的")
-    return place.opened(why) if is_step else None
+    objection = Evidence(Reason.NARROWED_EARLIER, "前面说的是上年留下的，这个数可能只是那一部分的")
+    return place.reject(objection) if is_step else None
 
 
-def _of_one(place: NumberInPlace) -> Binding | None:
-    why = why_of_one(place.binding, place.lead, place.rest)
-    return place.opened(why) if why else None
+def _reject_subset(place: NumberInPlace) -> Binding | None:
+    objection = subset_objection(place.binding, place.lead, place.rest)
+    return place.reject(objection) if objection else None
 
 
-def _summed_up(place: NumberInPlace) -> Binding | None:
+def _reject_closing_summary(place: NumberInPlace) -> Binding | None:
     """Open what closes the sections on single places: 总的来看，全年接待选民120人次."""
     claim = place.binding.claim
     names = claim.names if claim and _IN_ALL.match(place.lead) else ()
     if not names or any(name[:2] in place.lead for name in names):
         return None
     return replace(
-        place.opened(Evidence(Reason.AMBIGUOUS, f"没有说清是{'、'.join(names)}的，还是全镇的")),
+        place.reject(Evidence(Reason.AMBIGUOUS, f"没有说清是{'、'.join(names)}的，还是全镇的")),
         beside=(place.base, place.binding.figure or ""),
     )
 
 
-def _of_a_leader(place: NumberInPlace) -> Binding | None:
+def _reject_after_leader(place: NumberInPlace) -> Binding | None:
     binding = place.binding
     leader = _leader(binding.figure or "", binding.claim) if binding.claim else ""
     return (
-        place.opened(
+        place.reject(
             Evidence(Reason.NARROWED_EARLIER, f"前面说的是{leader}，这个数可能只是{leader}的")
         )
         if leader
@@ -142,60 +146,60 @@ def _of_a_leader(place: NumberInPlace) -> Binding | None:
     )
 
 
-def _of_deputies_or_people(place: NumberInPlace) -> Binding | None:
+def _reject_opinions_in_jian(place: NumberInPlace) -> Binding | None:
     """Open a number in 件: suggestions of deputies are counted so, opinions in 条."""
     claim = place.binding.claim
-    base, is_so = place.base, place.binding.slot.unit == "件"
-    is_theirs = base == OPINIONS or base.startswith("opinions.category.")
-    if not is_so or claim is None or not (is_theirs or base == AT_INSPECTIONS):
+    base, is_counted_in_jian = place.base, place.binding.slot.unit == "件"
+    is_opinions = base == OPINIONS or base.startswith("opinions.category.")
+    if not is_counted_in_jian or claim is None or not (is_opinions or base == AT_INSPECTIONS):
         return None
-    if is_theirs and PEOPLE in claim.says.union(*claim.earlier[:2]):
+    if is_opinions and PEOPLE in claim.says.union(*claim.earlier[:2]):
         return None
-    asked = place.opened(Evidence(Reason.WHICH_REGISTER, "没有说清是代表建议还是其他意见"))
-    return replace(asked, beside=(RECEIVED, base))
+    rejected = place.reject(Evidence(Reason.WHICH_REGISTER, "没有说清是代表建议还是其他意见"))
+    return replace(rejected, beside=(RECEIVED, base))
 
 
 _RULES: tuple[Callable[[NumberInPlace], Binding | None], ...] = (
-    at_another_meeting,
-    raised_there,
-    told_of_an_occasion,
-    of_a_sitting,
-    between_sittings,
-    of_both,
-    of_one_sitting,
-    decided,
-    proposals,
-    handed_over,
-    given_out,
-    of_suggestions,
-    by_deputies,
-    of_deputies_courses,
-    until_then,
-    after_reporting,
-    of_those_left,
-    of_whose_deputies,
-    at_a_reception,
-    _of_several_givers,
-    _of_last_years,
-    of_some,
-    of_what_has_them,
-    of_one_sort,
-    of_the_new,
-    _of_a_leader,
-    _of_one,
-    _of_deputies_or_people,
-    of_these_deputies,
-    among_those,
-    of_that_kind,
-    _summed_up,
-    of_the_part_before,
-    of_the_topic,
-    of_other_work,
-    under_one_verb,
-    in_the_same_place,
-    of_the_place_it_began_with,
-    of_a_rule,
-    behind_a_doubt,
+    reject_other_meeting,
+    resolve_after_occasion,
+    reject_after_uncounted_occasion,
+    resolve_in_session,
+    rebind_intersession,
+    resolve_including_intersession,
+    resolve_single_session,
+    rebind_chosen_projects,
+    rebind_project_proposals,
+    rebind_unit_assignments,
+    rebind_assigned,
+    reject_possible_suggestions,
+    rebind_deputy_suggestions,
+    rebind_deputy_attendance,
+    reject_month_to_date,
+    reject_deputy_rating,
+    reject_outcome_of_remainder,
+    resolve_deputy_level,
+    resolve_reception_opinions,
+    _reject_several_funders,
+    _resolve_carried_over,
+    reject_deputy_participation,
+    resolve_homes_or_villages,
+    reject_split_counts,
+    reject_new_homes_only,
+    _reject_after_leader,
+    _reject_subset,
+    _reject_opinions_in_jian,
+    reject_after_deputy_subset,
+    reject_trait_of_subset,
+    rebind_inspection_kind,
+    _reject_closing_summary,
+    reject_after_part,
+    reject_after_topic,
+    reject_other_work,
+    reject_shared_verb,
+    reject_shared_place,
+    reject_after_opening_place,
+    reject_requirement,
+    reject_after_doubt,
 )
 
 

@@ -11,7 +11,7 @@ from daibiao.reports.renewing.compose import Composed, compose
 from daibiao.reports.renewing.wanted import Wanted
 from daibiao.reports.tests.test_compose import wanted
 from daibiao.reports.values import FigureValue
-from daibiao.reports.weighing.verdict import UNUSUAL
+from daibiao.reports.weighing.verdict import UNUSUAL_SIZE
 
 VALUES = {
     "deputies.township": 65,
@@ -79,5 +79,5 @@ def test_small_numbers_change_by_chance() -> None:
 
 def test_the_numbers_of_a_model_text_are_no_witnesses() -> None:
     elsewhere = "现有镇人大代表63名。化解矛盾纠纷300起。全年培训30人次。接待选民45人次。"
-    assert {place.why for place in compose(elsewhere, asked()).open} <= {UNUSUAL.message}
+    assert {place.why for place in compose(elsewhere, asked()).open} <= {UNUSUAL_SIZE.message}
     assert not compose("接待选民45人次。", asked()).open

@@ -13,7 +13,7 @@ from daibiao.reports.renewing.compose import compose
 from daibiao.reports.renewing.last_years import MARK
 from daibiao.reports.tests.test_either import counting
 from daibiao.reports.weighing.verdict import weighed
-from daibiao.reports.weighing.weights import learnt
+from daibiao.reports.weighing.weights import load_weights
 from tests.shared_samples import shared
 from tests.support.labelled import labelled_in
 
@@ -36,7 +36,7 @@ def test_rewording_every_message_changes_no_binding(monkeypatch: pytest.MonkeyPa
 
 
 def test_the_weights_know_reasons_by_their_codes() -> None:
-    keys = {clue[1:] for clue in learnt().whole if clue.startswith("R")} - {""}
+    keys = {clue[1:] for clue in load_weights().whole if clue.startswith("R")} - {""}
     assert keys
     assert keys <= set(Reason)
 

@@ -8,7 +8,7 @@ from hypothesis import strategies as st
 
 from daibiao.reports.drafts.draft import Draft, Paragraph, read_line
 from daibiao.reports.revisions.comparing import Change, compare, lines_of
-from daibiao.reports.revisions.relinking import Revision, relink, revised
+from daibiao.reports.revisions.relinking import Revision, apply_revisions, relink
 
 LINES = (
     "一、主要工作",
@@ -21,7 +21,7 @@ DRAFT = Draft(tuple(Paragraph("body", read_line(line)) for line in LINES))
 
 def returned(text: str, draft: Draft = DRAFT) -> tuple[Draft, list[Revision]]:
     revisions = relink(draft, compare(lines_of(DRAFT.text), lines_of(text), draft).changes)
-    return revised(draft, revisions), revisions
+    return apply_revisions(draft, revisions), revisions
 
 
 def chips(draft: Draft) -> dict[str, str]:

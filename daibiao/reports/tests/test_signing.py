@@ -27,9 +27,9 @@ from daibiao.reports.signing.editions import (
     is_whole,
     rows_since,
 )
-from daibiao.reports.signing.frozen_figures import keys_of, stretches
+from daibiao.reports.signing.frozen_figures import format_ranges, parse_ranges
 from daibiao.reports.signing.sign_off import (
-    SIGNERS,
+    SIGNERS_LIMIT,
     AlreadySigned,
     NeedsAnother,
     NoReason,
@@ -136,7 +136,7 @@ def test_a_typed_number_needs_a_word_of_where_it_comes_from(report: Report) -> N
 
 
 def test_where_two_must_sign_the_last_editor_cannot(report: Report, town: Township) -> None:
-    two = Wanted(code=SIGNERS, value=2, source="主席团决定", since=date(2025, 1, 1))
+    two = Wanted(code=SIGNERS_LIMIT, value=2, source="主席团决定", since=date(2025, 1, 1))
     set_parameter(place=town, wanted=two, by=OPERATOR)
     rewrite(report, "现场观摩7次", "现场观摩8次")
     with pytest.raises(NeedsAnother):
@@ -159,7 +159,7 @@ def test_who_may_not_write_cannot_sign(report: Report) -> None:
 
 @given(st.sets(st.integers(min_value=1, max_value=500)))
 def test_stretches_give_back_their_keys(keys: set[int]) -> None:
-    assert set(keys_of(stretches(sorted(keys)))) == keys
+    assert set(parse_ranges(format_ranges(sorted(keys)))) == keys
 
 
 def test_next_year_a_paragraph_that_did_not_change_is_pointed_out(town: Township) -> None:

@@ -9,7 +9,7 @@ from daibiao.lib.periods import Period
 from daibiao.places.models import Township
 from daibiao.reports.facts.scope import Scope
 from daibiao.reports.sentences.time_words import scope_words
-from daibiao.reports.spans import of_term, own, spans_of
+from daibiao.reports.spans import own, spans_of, term_span
 from daibiao.web.desk.numbers.term import years_in
 
 OFFICE = Period(date(2025, 1, 1), date(2025, 11, 20))
@@ -41,7 +41,7 @@ def test_a_cut_off_day_ends_the_span_and_dates_the_report() -> None:
 
 
 def test_a_term_is_reported_on_as_a_whole() -> None:
-    span = of_term(18, Period(date(2021, 12, 1), date(2026, 11, 30)))
+    span = term_span(18, Period(date(2021, 12, 1), date(2026, 11, 30)))
     time_words = scope_words(Scope(Township(name="青山镇"), span.period))
     assert (span.name, time_words["title"], time_words["since"]) == (
         "第十八届任期",

@@ -20,7 +20,7 @@ from daibiao.reports.renewing.wanted import Wanted
 from daibiao.reports.tests.test_compose import wanted
 from daibiao.reports.values import FigureValue
 from daibiao.reports.weighing import verdict, which
-from daibiao.reports.weighing.weights import LIKENESS, USUAL, learnt
+from daibiao.reports.weighing.weights import LIKENESS, USUAL, load_weights
 from tests.shared_samples import shared
 from tests.support.labelled import labelled_in
 
@@ -93,7 +93,7 @@ def test_what_it_doubts_is_asked_about_in_the_draft_with_its_figure_offered() ->
     asked = counting("training.practical", 4)
     report = compose(TITLE + OF_SOME, asked)
     (place,) = review(draft_of(report), asked).open
-    assert (report.open[0].why, place.why) == (verdict.WHY.message,) * 2
+    assert (report.open[0].why, place.why) == (verdict.UNLIKELY_WHOLE.message,) * 2
     assert place.offers[0] == "training.practical"
 
 
@@ -113,8 +113,8 @@ def test_what_no_book_counts_is_offered_nothing() -> None:
 
 
 def test_the_weights_are_of_the_figures_and_measures_that_there_are() -> None:
-    assert tuple(learnt().which[LIKENESS]) == which.LIKENESSES
-    assert all(which.is_a_figure(code) for code in learnt().which[USUAL] if code != "-")
+    assert tuple(load_weights().which[LIKENESS]) == which.LIKENESSES
+    assert all(which.is_a_figure(code) for code in load_weights().which[USUAL] if code != "-")
 
 
 def test_a_typed_number_that_it_doubts_is_still_held_against_the_register() -> None:
@@ -138,7 +138,7 @@ def test_a_small_number_is_filled_in_a_town_that_counts_as_few() -> None:
 def test_a_small_number_is_asked_about_in_a_town_that_counts_more() -> None:
     report = compose(SMALL + "。", counting("reception.visitors", 296))
     assert [(place.text, place.why) for place in report.open] == [
-        ("45人次", verdict.UNUSUAL.message)
+        ("45人次", verdict.UNUSUAL_SIZE.message)
     ]
 
 

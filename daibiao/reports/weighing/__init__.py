@@ -1,7 +1,7 @@
-"""A second reading, by weights learnt from labelled papers. Start at `verdict.py`.
+"""A linear classifier that checks and extends the rules' bindings. Start at `decision.py`.
 
-The first reading (`binding/`) accounts for the words of a number's own clause. How far an earlier
-word reaches, it can only suspect. Here all that stands `around.py` a number is weighed for two
-questions: `which.py` figure it speaks of, and whether it is the `whole.py` of the town and year.
-`tools/train/weigh.py` writes `which.txt` and `whole.txt`, which `weights.py` reads.
+The rules (`binding/`) account for a number's own clause, but can only suspect how far an earlier
+word reaches. The classifier uses the whole context (`context.py`) to predict which figure is meant
+(`figure_features.py`) and whether the number is the total of the town and year
+(`scope_features.py`). `tools/train` writes `which.txt` and `whole.txt`, which `weights.py` reads.
 """

@@ -1,4 +1,4 @@
-"""The words around each number of a text, cut as the clues need them; every number is one 0."""
+"""The text around each number, cut into the windows that features use. Numbers become 0."""
 
 from __future__ import annotations
 
@@ -14,15 +14,15 @@ NEW_LINE = "p"
 NEW_SENTENCE = "s"
 NEW_CLAUSE = "c"
 SAME_CLAUSE = "l"
-REACH = 300
+CONTEXT_CHARS = 300
 _NUMBER = re.compile(r"\d+(?:\.\d+)?")
-_UNREAD = re.compile(r"[^\S\n]|【[^【】]{2,8}核】")
-_WIDE = str.maketrans(",;:(!?", "，；：（。。")
+_IGNORED = re.compile(r"[^\S\n]|【[^【】]{2,8}核】")
+_TO_FULL_WIDTH = str.maketrans(",;:(!?", "，；：（。。")
 _STOP = re.compile("[。！？]")
 _PAUSE = re.compile("[，；：（]")
 _END = re.compile("[，。；：、（\n]")
 _UP_TO_A_NUMBER = re.compile("^(?:.*0)?[^，—]*")
-_LONGEST_HEADING = 35
+_MAX_HEADING_CHARS = 35
 _LINES_UP = 12
 
 
@@ -58,16 +58,16 @@ class Around:
 
 
 def arounds(text: str, bindings: Sequence[Binding]) -> Iterator[Around]:
-    title, reached = _plain(text.lstrip()[:REACH].partition("\n")[0][:40]), 0
+    title, reached = _normalize(text.lstrip()[:CONTEXT_CHARS].partition("\n")[0][:40]), 0
     for binding in bindings:
         start, end = binding.slot.start, binding.slot.end
         line = text.rfind("\n", 0, start) + 1
-        paragraph = _plain(text[max(line, start - REACH) : start])
-        since = _plain(text[max(reached, line, start - REACH) : start])
+        paragraph = _normalize(text[max(line, start - CONTEXT_CHARS) : start])
+        since = _normalize(text[max(reached, line, start - CONTEXT_CHARS) : start])
         sentences = _STOP.split(paragraph)
         *_, clause_before, clause = "", *_PAUSE.split(sentences[-1])
-        behind = _plain(text[end : end + 40])
-        further = _STOP.split(_plain(text[end : end + REACH].partition("\n")[0]))
+        after = _normalize(text[end : end + 40])
+        further = _STOP.split(_normalize(text[end : end + CONTEXT_CHARS].partition("\n")[0]))
         yield Around(
             binding=binding,
             link=_link(since) if reached > line else NEW_LINE,
@@ -79,16 +79,16 @@ def arounds(text: str, bindings: Sequence[Binding]) -> Iterator[Around]:
             clause_before=clause_before,
             clause=clause,
             own=min(clause, since, key=len),
-            after=_END.split(behind)[0][:10],
-            rest=re.split("[。\n]", behind)[0],
+            after=_END.split(after)[0][:10],
+            rest=re.split("[。\n]", after)[0],
             closing=_UP_TO_A_NUMBER.sub("", further[0]),
             following="".join(further[1:2]),
         )
         reached = end
 
 
-def _plain(words: str) -> str:
-    return _NUMBER.sub("0", _UNREAD.sub("", words)).translate(_WIDE)
+def _normalize(words: str) -> str:
+    return _NUMBER.sub("0", _IGNORED.sub("", words)).translate(_TO_FULL_WIDTH)
 
 
 def _link(since: str) -> str:
@@ -99,24 +99,24 @@ def _link(since: str) -> str:
 
 def _heading(text: str, line: int) -> str:
     """The nearest short line above, the title aside."""
-    lines = text[max(0, line - _LINES_UP * REACH) : line].split("\n")[:0:-1]
-    return _plain(next((above for above in lines if 0 < len(above) <= _LONGEST_HEADING), ""))
+    lines = text[max(0, line - _LINES_UP * CONTEXT_CHARS) : line].split("\n")[:0:-1]
+    return _normalize(next((above for above in lines if 0 < len(above) <= _MAX_HEADING_CHARS), ""))
 
 
-def pieces(kind: str, words: str, *sizes: int) -> list[str]:
-    """Each run of so many signs, behind the letter that says where it stood."""
-    return [kind + words[at : at + n] for n in sizes for at in range(len(words) - n + 1)]
+def ngram_features(prefix: str, words: str, *sizes: int) -> list[str]:
+    """Return the character n-grams of the given sizes, each with the window's prefix."""
+    return [prefix + words[at : at + n] for n in sizes for at in range(len(words) - n + 1)]
 
 
-def whole_of(code: str | None) -> str:
+def base_code(code: str | None) -> str:
     return (code or "").partition("@")[0]
 
 
-def book_of(code: str) -> str:
+def register_prefix(code: str) -> str:
     return code.partition(".")[0]
 
 
 def first_read(binding: Binding) -> str:
-    """The figure that the first reading found, or came nearest to; a sum is none."""
+    """Return the unfiltered figure that the rules found or suggested; NO_FIGURE for a sum."""
     code = binding.figure or "".join(binding.beside[:1])
-    return NO_FIGURE if "+" in code else whole_of(code)
+    return NO_FIGURE if "+" in code else base_code(code)

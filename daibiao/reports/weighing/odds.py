@@ -1,4 +1,4 @@
-"""The clues of each number, added up: its likeliest figures, and whether it is their whole."""
+"""Predict each number's figure, and the probability that it is that figure's total."""
 
 from __future__ import annotations
 
@@ -16,15 +16,15 @@ from daibiao.reports.weighing.weights import LIKENESS, USUAL, Weights
 from daibiao.reports.weighing.whole import SIZE, WholeClues
 
 Figures = dict[str, float]
-_LOOKED_AT = 10  # figures; the likeness of the others would not make up for their clues
+_MAX_CANDIDATES = 10  # similarity would not lift a lower-ranked figure to the top
 
 
 @dataclass(frozen=True)
 class Odds:
-    """`figures` are how likely each is meant, the likeliest first; `code` is the one in question.
+    """`figures` maps codes to probabilities, highest first; `code` is the one being judged.
 
-    `is_whole` runs from 0 to 1: that this figure, of the town and the year, may be put in.
-    `at_usual_size` is the same, had the number been as large as in most towns.
+    `is_whole` is the probability that its total for the town and year may be filled in.
+    `at_usual_size` is the same for a number of typical size.
     """
 
     figures: Figures
@@ -34,21 +34,27 @@ class Odds:
 
 
 def odds_of(text: str, bindings: Sequence[Binding], weights: Weights) -> Iterator[Odds]:
-    """Whether a number is a whole hangs on whether the one before it was."""
-    around = [*arounds(text, bindings)]
-    figures = [*figures_of(around, weights)]
-    meant = [*map(in_question, bindings, figures)]
-    clues, whole, usual = WholeClues(text, around, meant, weights.which[USUAL]), 0.0, 0.0
-    for number, (code, _) in enumerate(meant):
+    """Yield the odds of each number. Whether it is a total depends on the previous one."""
+    contexts = [*arounds(text, bindings)]
+    figures = [*figures_of(contexts, weights)]
+    predicted = [*map(in_question, bindings, figures)]
+    features, whole, usual = WholeClues(text, contexts, predicted, weights.which[USUAL]), 0.0, 0.0
+    for number, (code, _) in enumerate(predicted):
         if code == NO_FIGURE:
             whole = usual = 0.0
         else:
-            own = clues.of(number)
-            behind = [_added(clues.behind(number, is_whole=was), weights) for was in (True, False)]
-            told = _added(own, weights)
-            sized = (weights.whole.get(clue, 0.0) for clue in own if clue.startswith(SIZE))
+            own = features.of(number)
+            transitions = [
+                _sum_weights(features.behind(number, is_whole=was), weights)
+                for was in (True, False)
+            ]
+            score = _sum_weights(own, weights)
+            sized = (weights.whole.get(feature, 0.0) for feature in own if feature.startswith(SIZE))
             unusual = sum(weight - weights.whole[SIZE + "0"] for weight in sized)
-            whole, usual = _chained(whole, told, *behind), _chained(usual, told - unusual, *behind)
+            whole, usual = (
+                _chained(whole, score, *transitions),
+                _chained(usual, score - unusual, *transitions),
+            )
         yield Odds(figures[number], code, whole, usual)
 
 
@@ -57,43 +63,45 @@ def _chained(before: float, own: float, if_so: float, if_not: float) -> float:
 
 
 def in_question(binding: Binding, figures: Figures) -> tuple[str, float]:
-    """What the first reading put in, else the likeliest; and how likely it is."""
+    """Return the rules' figure, or else the likeliest, with its probability."""
     code = first_read(binding) if binding.figure else next(iter(figures))
     return code, figures.get(code, 0.0)
 
 
-def figures_of(around: Sequence[Around], weights: Weights) -> Iterator[Figures]:
-    taken, before = {one.binding.figure for one in around}, ""
-    for number, one in enumerate(around):
-        clues = which.clues(one, before, following(around, number))
-        figures = _figures(clues, which.Likeness(one, before, taken), weights)
+def figures_of(contexts: Sequence[Around], weights: Weights) -> Iterator[Figures]:
+    taken, before = {context.binding.figure for context in contexts}, ""
+    for number, context in enumerate(contexts):
+        features = which.clues(context, before, following(contexts, number))
+        figures = _figure_probabilities(features, which.Likeness(context, before, taken), weights)
         before = before if (code := next(iter(figures))) == NO_FIGURE else code
         yield figures
 
 
-def following(around: Sequence[Around], number: int) -> str:
-    """What the first reading makes of the next number in the line."""
-    behind = around[number + 1 : number + 2]
-    return "".join(first_read(one.binding) for one in behind if one.link != NEW_LINE)
+def following(contexts: Sequence[Around], number: int) -> str:
+    """Return the rules' figure for the next number in the line, or ""."""
+    after = contexts[number + 1 : number + 2]
+    return "".join(first_read(context.binding) for context in after if context.link != NEW_LINE)
 
 
-def _figures(clues: Sequence[str], likeness: which.Likeness, weights: Weights) -> Figures:
+def _figure_probabilities(
+    features: Sequence[str], likeness: which.Likeness, weights: Weights
+) -> Figures:
     by_key: defaultdict[str, float] = defaultdict(float)
-    for clue in clues:
-        for key, weight in weights.which[clue].items():
+    for feature in features:
+        for key, weight in weights.which[feature].items():
             by_key[key] += weight
-    unit, suspected = likeness.around.binding.slot.unit, likeness.suspected
+    unit, suspected = likeness.context.binding.slot.unit, likeness.suspected
     seen = filter(which.is_a_figure, weights.which[which.UNIT + unit])
     codes = sorted({*suspected, *which.counted_so(unit), *seen})
     scores = {code: sum(by_key[key] for key in which.keys_of(code)) for code in codes}
-    alike = [weights.which[LIKENESS][name] for name in which.LIKENESSES]
+    similarity_weights = [weights.which[LIKENESS][name] for name in which.LIKENESSES]
     odds = {
-        code: exp(scores[code] + sum(map(mul, alike, likeness.of(code))))
-        for code in sorted({*nlargest(_LOOKED_AT, scores, scores.__getitem__), *suspected})
+        code: exp(scores[code] + sum(map(mul, similarity_weights, likeness.of(code))))
+        for code in sorted({*nlargest(_MAX_CANDIDATES, scores, scores.__getitem__), *suspected})
     }
     total = sum(odds.values())
     return {code: odds[code] / total for code in sorted(odds, key=lambda code: -odds[code])}
 
 
-def _added(clues: Sequence[str], weights: Weights) -> float:
-    return sum(weights.whole.get(clue, 0.0) for clue in clues)
+def _sum_weights(features: Sequence[str], weights: Weights) -> float:
+    return sum(weights.whole.get(feature, 0.0) for feature in features)

@@ -24,49 +24,50 @@ from daibiao.reports.fitting.bound import Binding
 from daibiao.reports.fitting.fit import fits_of
 from daibiao.reports.fitting.hanging import sentence_boundary
 from daibiao.reports.fitting.reasons import OVERRIDABLE, Evidence, Reason
-from daibiao.reports.spoken_for.of_duties import on_duties
-from daibiao.reports.spoken_for.to_others import given_to_others
-from daibiao.reports.weighing.around import NO_FIGURE, book_of
+from daibiao.reports.spoken_for.of_duties import flag_duty_courses
+from daibiao.reports.spoken_for.to_others import apply_scope_rules
+from daibiao.reports.weighing.around import NO_FIGURE, register_prefix
 from daibiao.reports.weighing.odds import Odds, odds_of
-from daibiao.reports.weighing.weights import learnt
+from daibiao.reports.weighing.weights import load_weights
 from daibiao.reports.weighing.which import SAYS, is_a_figure
 
 # asking costs a look, a wrong number more: a whole that is barely likelier than not is doubted
-VERY_SURE = 0.9
-SURE = 0.87
-POSSIBLE = 0.4
-DOUBTFUL = 0.6
-WORTH_OFFERING = 0.02
-WHY = Evidence(Reason.UNLIKELY_WHOLE, "照上下文看，这可能不是全镇全年的数，请核对")
-UNUSUAL = Evidence(Reason.UNUSUAL_SIZE, "这个数和一般乡镇全年的相差很大，请核对是不是全镇全年的数")
-WHICH_ONE = Evidence(Reason.UNLIKELY_FIGURE, "照上下文看，说的可能是别的指标，请选定")
-BESIDE_A_DOUBT = Evidence(Reason.DEPENDS_ON_DOUBT, "前面的数还没有核对，请先核对那个数")
+CERTAIN_THRESHOLD = 0.9
+FILL_THRESHOLD = 0.87
+RIVAL_THRESHOLD = 0.4
+DOUBT_THRESHOLD = 0.6
+OFFER_THRESHOLD = 0.02
+UNLIKELY_WHOLE = Evidence(Reason.UNLIKELY_WHOLE, "照上下文看，这可能不是全镇全年的数，请核对")
+UNUSUAL_SIZE = Evidence(
+    Reason.UNUSUAL_SIZE, "这个数和一般乡镇全年的相差很大，请核对是不是全镇全年的数"
+)
+UNLIKELY_FIGURE = Evidence(Reason.UNLIKELY_FIGURE, "照上下文看，说的可能是别的指标，请选定")
+DEPENDS_ON_DOUBT = Evidence(Reason.DEPENDS_ON_DOUBT, "前面的数还没有核对，请先核对那个数")
 # behind a reception these may be all opinions of the year: asked where the two differ
 _EITHER = {"reception.items": "opinions.received", "opinions.at_reception": "opinions.received"}
 # 推选组长、副组长12人 may be the sum of two figures
 _SEVERAL = re.compile("[、和及与]|合计")
 _PAUSE = re.compile(r"[，。；：,;\n]|\d[^、\d]{1,3}、")
 _RECEIVING = frozenset({"接待", "接待日"})
-# signs; with fewer before it a number has no surroundings to weigh
-_NEAR = 14
-_LEAST_BEFORE = 30
-_TELLING = 10  # a smaller number is like the town's own by chance
+_LIST_LOOKBACK = 14
+_MIN_PRECEDING_CHARS = 30  # with less text before it, a number has no context to classify
+_MIN_SIGNIFICANT_VALUE = 10  # a smaller number is like the town's own by chance
 _ONE_OFFICE = "某个职务"
 _NO_COUNT = frozenset({Against.LEAST, Against.CHANGE})
 
 
 def weighed(text: str, bindings: Sequence[Binding]) -> tuple[Binding, ...]:
-    """The bindings of the first reading, after the second. Tables keep their first."""
+    """Return the rules' bindings as revised by the classifier. Table rows are unchanged."""
     tabbed = with_tabs(text)
-    read = [b for b in bindings if b.claim and "\t" not in _line_of(tabbed, b)]
-    odds = [*odds_of(text, read, learnt())]
-    rivalled = _rivalled(text, read, odds)
-    proposals = [*map(partial(_propose, text, rivalled), read, odds)]
+    by_rules = [b for b in bindings if b.claim and "\t" not in _line_of(tabbed, b)]
+    odds = [*odds_of(text, by_rules, load_weights())]
+    rivalled = _rivalled(text, by_rules, odds)
+    proposals = [*map(partial(_propose, text, rivalled), by_rules, odds)]
     # Some rules look only at numbers that have a figure, so they have not seen the proposals yet.
-    checked = reject_qualified(text, [*given_to_others(text, proposals)], NO_NAMES)
-    judged = bind_shares(text, map(decide, read, odds, proposals, checked))
-    again = {b.slot.start: b for b in on_duties(text, with_what_follows(text, judged))}
-    return tuple(again.get(binding.slot.start, binding) for binding in bindings)
+    checked = reject_qualified(text, [*apply_scope_rules(text, proposals)], NO_NAMES)
+    judged = bind_shares(text, map(decide, by_rules, odds, proposals, checked))
+    revised = {b.slot.start: b for b in flag_duty_courses(text, propagate_doubts(text, judged))}
+    return tuple(revised.get(binding.slot.start, binding) for binding in bindings)
 
 
 def _line_of(text: str, binding: Binding) -> str:
@@ -74,19 +75,19 @@ def _line_of(text: str, binding: Binding) -> str:
     return text[text.rfind("\n", 0, at) + 1 : text.find("\n", at) + 1 or len(text)]
 
 
-def decide(read: Binding, odds: Odds, proposal: Binding, checked: Binding) -> Binding:
+def decide(by_rules: Binding, odds: Odds, proposal: Binding, checked: Binding) -> Binding:
     """Return the number filled, filled but doubted, or open; always with its likely figures.
 
-    `read` is what the rules found, `proposal` what the classifier would make of it, and `checked`
+    `by_rules` is what the rules found, `proposal` what the classifier would make of it, and `checked`
     that proposal after the rules have seen it.
     """
-    offers = _offers(read, odds)
-    if read.figure:
-        doubt = _doubt(read.slot, odds) if _is_doubtful(read, odds) else None
-        return replace(read, doubt=doubt, offers=offers)
-    is_vetoed = any(one.objection and one.objection.is_veto for one in (read, checked))
+    offers = _offers(by_rules, odds)
+    if by_rules.figure:
+        doubt = _doubt(by_rules.slot, odds) if _is_doubtful(by_rules, odds) else None
+        return replace(by_rules, doubt=doubt, offers=offers)
+    is_vetoed = any(one.objection and one.objection.is_veto for one in (by_rules, checked))
     is_redirected = checked.figure not in {None, proposal.figure}
-    return replace(read if is_vetoed or is_redirected else proposal, offers=offers)
+    return replace(by_rules if is_vetoed or is_redirected else proposal, offers=offers)
 
 
 def _is_in_training_range(binding: Binding) -> bool:
@@ -117,33 +118,37 @@ def _propose(text: str, rivalled: Container[int], binding: Binding, odds: Odds) 
 
 def _doubt(slot: Slot, odds: Odds) -> Evidence:
     if next(iter(odds.figures)) != odds.code:
-        return WHICH_ONE
-    is_telling = isinstance(slot.value, int | float) and slot.value >= _TELLING
-    return UNUSUAL if is_telling and odds.at_usual_size > DOUBTFUL else WHY
+        return UNLIKELY_FIGURE
+    is_significant = isinstance(slot.value, int | float) and slot.value >= _MIN_SIGNIFICANT_VALUE
+    return (
+        UNUSUAL_SIZE if is_significant and odds.at_usual_size > DOUBT_THRESHOLD else UNLIKELY_WHOLE
+    )
 
 
 def _is_doubtful(binding: Binding, odds: Odds) -> bool:
     """Parts and sums were not learnt, and where two figures fit, their values decide."""
     is_learnt = is_a_figure(binding.figure or "") and not is_a_figure(binding.either)
     is_learnt &= _is_in_training_range(binding)
-    return is_learnt and odds.is_whole < DOUBTFUL and binding.slot.start >= _LEAST_BEFORE
+    return (
+        is_learnt and odds.is_whole < DOUBT_THRESHOLD and binding.slot.start >= _MIN_PRECEDING_CHARS
+    )
 
 
 def _is_clear(text: str, claim: Claim, odds: Odds) -> bool:
-    if odds.is_whole < SURE or not _is_a_plain_count(claim):
+    if odds.is_whole < FILL_THRESHOLD or not _is_a_plain_count(claim):
         return False
-    is_very_sure = odds.is_whole >= VERY_SURE and not _is_a_list(text, claim)
+    is_very_sure = odds.is_whole >= CERTAIN_THRESHOLD and not _is_a_list(text, claim)
     return is_very_sure or not _has_other_words(claim, odds.code)
 
 
-def _rivalled(text: str, read: Sequence[Binding], odds: Sequence[Odds]) -> set[int]:
+def _rivalled(text: str, by_rules: Sequence[Binding], odds: Sequence[Odds]) -> set[int]:
     """Where numbers begin beside which another one, that differed, may be the same figure.
 
     In one clause any other is a rival (代表之家1个、联络站6个), in a paragraph a possible whole.
     """
     near: defaultdict[tuple[str, int, str], list[Slot]] = defaultdict(list)
-    for binding, one in zip(read, odds, strict=True):
-        is_possible = binding.figure == one.code or one.is_whole > POSSIBLE
+    for binding, one in zip(by_rules, odds, strict=True):
+        is_possible = binding.figure == one.code or one.is_whole > RIVAL_THRESHOLD
         for stops in ("，。；：,;\n", "\n")[: 1 + is_possible]:
             line = text.rfind("\n", 0, binding.slot.start)
             start = max(line, *(text.rfind(stop, line + 1, binding.slot.start) for stop in stops))
@@ -168,33 +173,35 @@ def _has_other_words(claim: Claim, code: str) -> bool:
     words = (
         (claim.says | claim.near).intersection(fit.unexpected) if fit else claim.says | claim.near
     )
-    return any(learnt().which[SAYS + word].get(code, 0) <= 0 for word in words - {UNCLEAR})
+    return any(load_weights().which[SAYS + word].get(code, 0) <= 0 for word in words - {UNCLEAR})
 
 
 def _is_a_list(text: str, claim: Claim) -> bool:
     at = claim.slot.start
-    return _SEVERAL.search(_PAUSE.split(text[max(0, at - _NEAR) : at])[-1]) is not None
+    return _SEVERAL.search(_PAUSE.split(text[max(0, at - _LIST_LOOKBACK) : at])[-1]) is not None
 
 
 def _offers(binding: Binding, odds: Odds) -> tuple[str, ...]:
-    """A part or a sum that the first reading came near to goes first: it has name or months."""
+    """Return the figures to suggest, first the rules' filtered ones and sums."""
     if binding.claim and binding.claim.scope.against in _NO_COUNT:
         return binding.beside
     is_shown_by_numbers = binding.reason is Reason.CONFLICTING_NUMBERS
     parts = (code for code in binding.beside if is_shown_by_numbers or not is_a_figure(code))
-    likely = (c for c, p in odds.figures.items() if p > WORTH_OFFERING and c != NO_FIGURE)
+    likely = (c for c, p in odds.figures.items() if p > OFFER_THRESHOLD and c != NO_FIGURE)
     return tuple(dict.fromkeys((*parts, *likely, *binding.beside)))
 
 
-def with_what_follows(text: str, bindings: Sequence[Binding]) -> Iterator[Binding]:
-    """What is held against a doubted number is doubted with it: 比去年多5件."""
-    doubted = {_place(text, b) for b in bindings if b.doubt not in {None, BESIDE_A_DOUBT}}
+def propagate_doubts(text: str, bindings: Sequence[Binding]) -> Iterator[Binding]:
+    """Doubt each comparison with a doubted number: 比去年多5件."""
+    doubted = {
+        _sentence_and_register(text, b) for b in bindings if b.doubt not in {None, DEPENDS_ON_DOUBT}
+    }
     for binding in bindings:
-        if AGAINST in (binding.figure or "") and _place(text, binding) in doubted:
-            yield replace(binding, doubt=BESIDE_A_DOUBT)
+        if AGAINST in (binding.figure or "") and _sentence_and_register(text, binding) in doubted:
+            yield replace(binding, doubt=DEPENDS_ON_DOUBT)
         else:
-            yield replace(binding, doubt=None) if binding.doubt == BESIDE_A_DOUBT else binding
+            yield replace(binding, doubt=None) if binding.doubt == DEPENDS_ON_DOUBT else binding
 
 
-def _place(text: str, binding: Binding) -> tuple[int, str]:
-    return sentence_boundary(text, binding.slot), book_of(binding.figure or "")
+def _sentence_and_register(text: str, binding: Binding) -> tuple[int, str]:
+    return sentence_boundary(text, binding.slot), register_prefix(binding.figure or "")

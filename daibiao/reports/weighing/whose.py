@@ -8,7 +8,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from daibiao.reports.weighing.around import Around, pieces
+from daibiao.reports.weighing.around import Around, ngram_features
 
 _DOER = re.compile("主席团|[全我][镇乡]|[镇乡]人大|我们|各")
 _BACK = re.compile("[^，]{0,3}(?:这|以上|上述|该|他|她)")
@@ -32,25 +32,25 @@ _NARROWER = {
 }
 
 
-def told_around(around: Around) -> Iterator[str]:
+def owner_features(context: Around) -> Iterator[str]:
     """The wording of other sentences counts only where the number's own names no doer."""
-    is_silent = not _DOER.search(around.sentence)
-    earlier = around.paragraph.removesuffix(around.sentence)
-    if is_silent:
-        yield from pieces("f", earlier[-80:], 2)
-        yield from pieces("g", around.closing[:30], 2)
-        if "0" not in around.following:
-            yield from pieces("n", around.following[:24], 2)
-    yield from ("N" + around.following[:n] for n in (1, 2, 3))
+    lacks_actor = not _DOER.search(context.sentence)
+    earlier = context.paragraph.removesuffix(context.sentence)
+    if lacks_actor:
+        yield from ngram_features("f", earlier[-80:], 2)
+        yield from ngram_features("g", context.closing[:30], 2)
+        if "0" not in context.following:
+            yield from ngram_features("n", context.following[:24], 2)
+    yield from ("N" + context.following[:n] for n in (1, 2, 3))
     places = {
-        "h": around.heading,
-        "o": around.opening,
+        "h": context.heading,
+        "o": context.opening,
         "p": "".join(earlier.split("。")[-2:]),
-        "s": around.sentence,
-        "c": around.closing,
-        "n": around.following.partition("0")[0] if _BACK.match(around.following) else "",
+        "s": context.sentence,
+        "c": context.closing,
+        "n": context.following.partition("0")[0] if _BACK.match(context.following) else "",
     }
     for place, words in places.items():
         for kind, pattern in _NARROWER.items():
             if pattern.search(words):
-                yield f"H{place}{kind}{is_silent}"
+                yield f"H{place}{kind}{lacks_actor}"

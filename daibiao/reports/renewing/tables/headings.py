@@ -14,7 +14,7 @@ from daibiao.prose.lexicon.vocabulary import NO_NAMES, Names, Role, words_of
 from daibiao.reports.binding.bind import bind
 from daibiao.reports.fitting.bound import Binding
 from daibiao.reports.fitting.reasons import Evidence, Reason
-from daibiao.reports.spoken_for.of_duties import may_be_on_duties
+from daibiao.reports.spoken_for.of_duties import may_be_duty_courses
 
 _OTHER_TIME = lazy_re(r"去年|上年|往年|同期|增减|增长|累计|计划|目标|20\d\d年")
 # a column that holds the same number of last year, or what changed since
@@ -105,7 +105,7 @@ def is_informative(heading: str) -> bool:
 
 def _bind_sentence(sentence: str, names: Names) -> Binding | None:
     bindings = bind(sentence, parse(sentence).slots, names)
-    if len(bindings) == 1 and may_be_on_duties(bindings[0]):
+    if len(bindings) == 1 and may_be_duty_courses(bindings[0]):
         return replace(
             bindings[0],
             figure=None,

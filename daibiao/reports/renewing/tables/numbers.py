@@ -32,13 +32,13 @@ from daibiao.reports.naming.name_book import as_town_names
 from daibiao.reports.renewing.tables.headings import MEASURES, figure_for_headings, nouns_in
 from daibiao.reports.renewing.tables.labelled import NIL_MARKS, is_among_numbers, labelled_numbers
 from daibiao.reports.renewing.tables.measures import (
-    in_its_measure,
+    apply_money_scale,
     in_yuan,
-    measure_of,
     measured_cells,
+    unit_heading,
     without_measures,
 )
-from daibiao.reports.renewing.tables.sums import sums_of, years_of
+from daibiao.reports.renewing.tables.sums import total_column_figures, total_row_figures
 
 _SIGNS = frozenset("+-＋－−")  # before what changed since last year
 _A_CHANGE = re.compile("^[+＋↑↓▲▼]|持平")
@@ -46,10 +46,10 @@ _COMPARED = "这是去年比出来的，请按今年的数改写"
 _NOT_OF_THE_YEAR = "这张表说的不是全镇全年做了多少"
 
 
-def with_cells(text: str, read: Sequence[Binding], names: Names = NO_NAMES) -> list[Binding]:
-    """The bindings that were `read` in sentences, and those of the cells, which go before them."""
-    cells = cell_bindings(text, [binding.slot for binding in read], names)
-    return [*{binding.slot.start: binding for binding in (*read, *cells)}.values()]
+def with_cells(text: str, from_prose: Sequence[Binding], names: Names = NO_NAMES) -> list[Binding]:
+    """Merge the bindings of prose and of cells; a cell's binding takes precedence."""
+    cells = cell_bindings(text, [binding.slot for binding in from_prose], names)
+    return [*{binding.slot.start: binding for binding in (*from_prose, *cells)}.values()]
 
 
 def cell_bindings(text: str, slots: Sequence[Slot], names: Names = NO_NAMES) -> Iterator[Binding]:
@@ -73,45 +73,58 @@ def _cell_bindings(text: str, slots: Sequence[Slot], names: Names) -> Iterator[B
     text = without_measures(text, measured.values())
     taken, year_words = {slot.start for slot in slots} - {*measured}, _year_words(text)
     above = [(-1, ClaimScope()), *((line.start, line.above) for line in lines_of(text, names))]
-    whys = dict[int, str]()
+    problems = dict[int, str]()
     for rows in tables_in(text):
-        over = above[bisect(above, rows[0][0].start, key=itemgetter(0)) - 1][1]
-        is_whole = (over.time, over.mood, over.owner, over.body) == (Time.YEAR, Mood.DONE, (), "")
-        about, figures, over_it = _about(text, rows), dict[int, str](), says_over(text, rows)
+        scope = above[bisect(above, rows[0][0].start, key=itemgetter(0)) - 1][1]
+        is_whole = (scope.time, scope.mood, scope.owner, scope.body) == (
+            Time.YEAR,
+            Mood.DONE,
+            (),
+            "",
+        )
+        subject, figures, text_above = (
+            _table_subject(text, rows),
+            dict[int, str](),
+            says_over(text, rows),
+        )
         numbers = [
             read for read in labelled_numbers(rows, names) if taken.isdisjoint(read[0].places)
         ]
         for cell, labels in numbers if is_whole else ():
             read_labels = [year_words.get(label, in_yuan(label)) for label in labels]
-            read_labels += [measure_of(measured[cell.start])] if cell.start in measured else []
-            asked = figure_for_headings(read_labels, names)
-            if about and not asked[0]:
-                asked = _in_full(read_labels, about, names) or asked
-            figures[cell.start], whys[cell.start] = asked
+            read_labels += [unit_heading(measured[cell.start])] if cell.start in measured else []
+            match = figure_for_headings(read_labels, names)
+            if subject and not match[0]:
+                match = _match_with_subject(read_labels, subject, names) or match
+            figures[cell.start], problems[cell.start] = match
         cells = [[(cell.start, cell.text) for cell in row] for row in rows]
-        figures |= dict(years_of(cells, figures))
-        figures |= dict(sums_of(cells, figures))
+        figures |= dict(total_column_figures(cells, figures))
+        figures |= dict(total_row_figures(cells, figures))
         for cell, labels in numbers:
             figure = figures.get(cell.start, "")
-            why = whys.get(cell.start, "") if is_whole else _NOT_OF_THE_YEAR
+            why = problems.get(cell.start, "") if is_whole else _NOT_OF_THE_YEAR
             if cell.text in NIL_MARKS and not (figure or is_among_numbers(cell, rows)):
                 continue
-            binding = _binding(cell, (figure, "" if figure else why))
+            binding = _cell_binding(cell, (figure, "" if figure else why))
             slot = measured.get(cell.start)
-            yield replace(binding, slot=slot) if slot else in_its_measure(binding, labels, over_it)
+            yield (
+                replace(binding, slot=slot)
+                if slot
+                else apply_money_scale(binding, labels, text_above)
+            )
 
 
 def _year_words(text: str) -> dict[str, str]:
     """Headings that name the report's year, or the one before."""
     year = parse(text).reported_year() or 0
     return {
-        f"{said}年{more}": words
-        for said, words in ((year, "本年"), (year - 1, "上年"))
-        for more in ("", "度", "完成", "完成数", "实际", "完成情况")
+        f"{named_year}年{suffix}": words
+        for named_year, words in ((year, "本年"), (year - 1, "上年"))
+        for suffix in ("", "度", "完成", "完成数", "实际", "完成情况")
     }
 
 
-def _about(text: str, rows: Sequence[Sequence[Cell]]) -> list[str]:
+def _table_subject(text: str, rows: Sequence[Sequence[Cell]]) -> list[str]:
     """What a table counts by the title over it, and the measure that a heading names."""
     things = nouns_in(caption_of(text, rows))
     if all(is_number(row[0].text) for row in rows[1:]):
@@ -121,17 +134,21 @@ def _about(text: str, rows: Sequence[Sequence[Cell]]) -> list[str]:
     return [*things[:1], *(measures if len(measures) == 1 else ())]
 
 
-def _in_full(labels: list[str], about: list[str], names: Names) -> tuple[str, str] | None:
+def _match_with_subject(
+    labels: list[str], subject: list[str], names: Names
+) -> tuple[str, str] | None:
     is_part = any(label.startswith("其中") for label in labels)
-    asked = ("", "") if is_part else figure_for_headings([*about, *labels], names)
-    return asked if asked[0] else None
+    match = ("", "") if is_part else figure_for_headings([*subject, *labels], names)
+    return match if match[0] else None
 
 
-def _binding(cell: Cell, asked: tuple[str, str]) -> Binding:
-    """`asked` is the figure, or why there is none."""
-    held = asked[0].partition(AGAINST)[2]
+def _cell_binding(cell: Cell, match: tuple[str, str]) -> Binding:
+    """Build a cell's binding. `match` is the result of `figure_for_headings`."""
+    comparison = match[0].partition(AGAINST)[2]
     words = (
-        cell.text[1:] if held == MORE and cell.text[1:] and cell.text[:1] in _SIGNS else cell.text
+        cell.text[1:]
+        if comparison == MORE and cell.text[1:] and cell.text[:1] in _SIGNS
+        else cell.text
     )
     words = "0" if words in NIL_MARKS else words
     is_plain = PLAIN.fullmatch(words)
@@ -148,7 +165,7 @@ def _binding(cell: Cell, asked: tuple[str, str]) -> Binding:
         verb="",
     )
     why_not = _COMPARED if _A_CHANGE.search(cell.text) else "这一格的写法不是一个数"
-    figure, why = asked if is_plain else ("", why_not)
+    figure, why = match if is_plain else ("", why_not)
     return Binding(
         slot=slot,
         figure=figure or None,

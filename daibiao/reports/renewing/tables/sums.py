@@ -11,16 +11,16 @@ _SUM = re.compile(r"(?:合\s*计|总\s*计)")
 _REST = ("其他", "其它", "其余")
 _MONTHS = re.compile(r"(?P<figure>[^@+]+)@in=(?P<first>\d+)(?:-(?P<last>\d+))?")
 _A_YEAR = list(range(1, 13))
-LEAST = 2
-Cell = tuple[int, str]  # where it stands, and what it says
+MIN_ADDENDS = 2
+Cell = tuple[int, str]  # offset and text
 
 
-def sums_of(
+def total_row_figures(
     rows: Sequence[Sequence[Cell]], figures_above: Mapping[int, str]
 ) -> Iterator[tuple[int, str]]:
-    """For each cell of such a row its figure; `figures_above` are those of the cells above.
+    """Yield (offset, code) for the cells of a final 合计 row.
 
-    Beside 其他单位 all there are stand in the table; else the sum is that of the rows named.
+    With a row such as 其他单位 the total is the unfiltered figure, otherwise the sum of the rows.
     """
     if not rows or not rows[-1] or not _SUM.fullmatch(rows[-1][0][1]):
         return
@@ -29,16 +29,16 @@ def sums_of(
     named = [row for row in above if row and not row[0][1].startswith(_REST)]
     for column, (start, _) in enumerate(rows[-1]):
         codes = [figures_above.get(row[column][0], "") for row in named if column < len(row)]
-        if column == 0 or len(codes) < LEAST or not all("@" in code for code in codes):
+        if column == 0 or len(codes) < MIN_ADDENDS or not all("@" in code for code in codes):
             continue
-        ways = {code.rpartition("=")[0] for code in codes}  # opinions.received@home
+        filters = {code.rpartition("=")[0] for code in codes}  # opinions.received@home
         base = min(codes).partition("@")[0]
         code = base if has_rest else "+".join(codes)
-        if len(ways) == 1 and len(set(codes)) == len(codes) and figure_of(code):
+        if len(filters) == 1 and len(set(codes)) == len(codes) and figure_of(code):
             yield start, code
 
 
-def years_of(
+def total_column_figures(
     rows: Sequence[Sequence[Cell]], figures: Mapping[int, str]
 ) -> Iterator[tuple[int, str]]:
     """For the column 合计 the year's figure, where the other columns are its twelve months."""
