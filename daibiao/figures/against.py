@@ -15,7 +15,7 @@ from decimal import ROUND_HALF_UP, Decimal
 from django.db.models import QuerySet
 
 from daibiao.figures.cut_off import same_days_last_year
-from daibiao.figures.figure import Figure, FromTwo, Kind
+from daibiao.figures.figure import Figure, Formula, Kind
 from daibiao.figures.measure import Number, plain
 from daibiao.figures.source import Rows
 from daibiao.figures.when import When
@@ -28,21 +28,23 @@ MORE = "more"
 FEWER = "fewer"
 GROWTH = "growth"
 DROP = "drop"
-OF_TWO_YEARS = frozenset({LAST_YEAR, MORE, FEWER, GROWTH, DROP})
+YEAR_COMPARISONS = frozenset({LAST_YEAR, MORE, FEWER, GROWTH, DROP})
 SHARE_OF = "share_of."
 TENTH = Decimal("0.1")
 
 
-def against(figure: Figure, other: str, figure_of: Callable[[str], Figure | None]) -> Figure | None:
-    """None where the two cannot be held against each other.
+def comparison_figure(
+    figure: Figure, other: str, figure_of: Callable[[str], Figure | None]
+) -> Figure | None:
+    """Return the figure compared with `other`, or None if they cannot be compared.
 
-    Of a stock a line without a day has always been there: whoever asks what stood a year ago must
-    know from elsewhere that the book is whole.
+    An undated row of a stock counts in every year, so the caller must know that the register is
+    complete.
     """
-    if other in OF_TWO_YEARS:
+    if other in YEAR_COMPARISONS:
         if figure.kind not in {Kind.FLOW, Kind.STOCK}:
             return None
-        return _a_year_earlier(figure) if other == LAST_YEAR else _changed(figure, other)
+        return _a_year_earlier(figure) if other == LAST_YEAR else _change_figure(figure, other)
     base = figure_of(other.removeprefix(SHARE_OF))
     if base is None or {figure.kind, base.kind} - {Kind.FLOW, Kind.STOCK}:
         return None
@@ -56,7 +58,7 @@ def against(figure: Figure, other: str, figure_of: Callable[[str], Figure | None
         kind=Kind.RATE,
         numerator=figure.code,
         denominator=other,
-        from_two=FromTwo("÷", _for_each),
+        from_two=Formula("÷", _average),
     )
 
 
@@ -81,33 +83,33 @@ def _a_year_earlier(figure: Figure) -> Figure:
         code=f"{figure.code}{AGAINST}{LAST_YEAR}",
         name=f"上年同期{figure.name}",
         counts=f"往前一年的同一段时间，{figure.counts}",
-        source=replace(figure.source, rows=_earlier(figure.source.rows)),
+        source=replace(figure.source, rows=_last_years_rows(figure.source.rows)),
         where=When(lambda period: figure.where(same_days_last_year(period))),
     )
 
 
-def _earlier(rows: Rows) -> Rows:
+def _last_years_rows(rows: Rows) -> Rows:
     def of_last_year(townships: QuerySet[Township], period: Period) -> QuerySet[Township]:
         return rows(townships, same_days_last_year(period))
 
     return of_last_year
 
 
-def _changed(figure: Figure, way: str) -> Figure:
+def _change_figure(figure: Figure, comparison: str) -> Figure:
     now, before = figure.code, f"{figure.code}{AGAINST}{LAST_YEAR}"
-    is_more, in_percent = way in {MORE, GROWTH}, way in {GROWTH, DROP}
+    is_more, in_percent = comparison in {MORE, GROWTH}, comparison in {GROWTH, DROP}
     change = ("增长" if is_more else "下降") if in_percent else ("增加" if is_more else "减少")
-    how = "相减，再除以上年的数，四舍五入到一位小数" if in_percent else "相减"
+    formula = "相减，再除以上年的数，四舍五入到一位小数" if in_percent else "相减"
     return replace(
         figure,
-        code=f"{figure.code}{AGAINST}{way}",
+        code=f"{figure.code}{AGAINST}{comparison}",
         name=f"{figure.name}比上年{change}",
         unit="%" if in_percent else figure.unit,
-        counts=f"{figure.name}，今年的数和上年同期的数{how}",
+        counts=f"{figure.name}，今年的数和上年同期的数{formula}",
         kind=Kind.RATE,
         numerator=now if is_more else before,
         denominator=before if is_more else now,
-        from_two=FromTwo("比" if in_percent else "－", _WAYS[way]),
+        from_two=Formula("比" if in_percent else "－", _FORMULAS[comparison]),
     )
 
 
@@ -132,8 +134,8 @@ def _percent(change: Decimal, before: Number) -> Number | None:
     return plain((change * 100 / before).quantize(TENTH, ROUND_HALF_UP)) if before else None
 
 
-_WAYS = {MORE: _more, FEWER: _fewer, GROWTH: _growth, DROP: _drop}
+_FORMULAS = {MORE: _more, FEWER: _fewer, GROWTH: _growth, DROP: _drop}
 
 
-def _for_each(whole: Number, base: Number) -> Number | None:
+def _average(whole: Number, base: Number) -> Number | None:
     return (Decimal(whole) / Decimal(base)).quantize(TENTH, ROUND_HALF_UP) if base else None

@@ -17,7 +17,7 @@ from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import COUNT, How, Number, plain
 from daibiao.figures.narrowing import the_figure
-from daibiao.figures.prepared import GIVEN, CountScope, Prepared, Values, prepare
+from daibiao.figures.prepared import PLACEHOLDERS, CountScope, Prepared, Values, prepare
 from daibiao.figures.source import Source
 from daibiao.figures.when import When
 from daibiao.lib.periods import Period
@@ -45,7 +45,7 @@ class Counted:
 
     @property
     def why_none(self) -> str:
-        """Why there is no number, where the figure has words for it."""
+        """The message to show instead of a missing value, if the figure has one."""
         return self.figure.without_rows if self.value is None else ""
 
 
@@ -65,19 +65,19 @@ def count_periods(
     figures: Sequence[Figure] = FIGURES,
     versions: Versions | None = None,
 ) -> list[Counts]:
-    """The figures of each period, in as many queries as one period takes; names are read anew.
+    """Count several periods in as many queries as one takes; names are always read again.
 
-    With the versions of the tables only those sources are asked into which somebody wrote.
+    With `versions`, only sources whose tables changed are queried.
     """
     scope = CountScope(townships, tuple(periods))
     by_period: list[Counts] = [{} for _ in periods]
     for source, of_source in _by_source(figures).items():
-        for n, row in _said_of(source, of_source, scope, versions).items():
-            by_period[n] |= _numbers(of_source, row)
+        for n, row in _query_source(source, of_source, scope, versions).items():
+            by_period[n] |= _counts_from_row(of_source, row)
     names = [figure for figure in figures if figure.kind is Kind.NAME]
     for n, period in enumerate(periods):
         by_period[n] |= {f.code: _name(f, townships, period) for f in names}
-    return [_complete(counts, figures) for counts in by_period]
+    return [_with_rates(counts, figures) for counts in by_period]
 
 
 def count_each(
@@ -92,9 +92,9 @@ def count_each(
         rows = source.rows(townships, period).order_by().values(town=F(source.township))
         by_town = {row["town"]: row for row in rows.annotate(**_aggregates(of_source, period))}
         for pk in each:
-            each[pk] |= _numbers(of_source, by_town.get(pk, {}))
+            each[pk] |= _counts_from_row(of_source, by_town.get(pk, {}))
     named = [figure for figure in figures if figure.kind is not Kind.NAME]
-    return {pk: _complete(counts, named) for pk, counts in each.items()}
+    return {pk: _with_rates(counts, named) for pk, counts in each.items()}
 
 
 def rate(numerator: Number, denominator: Number) -> Decimal | None:
@@ -105,29 +105,29 @@ def rate(numerator: Number, denominator: Number) -> Decimal | None:
 
 
 def _by_source(figures: Iterable[Figure]) -> dict[Source, list[Figure]]:
-    """The numbers among them, and those that a rate among them is made of."""
-    wanted: dict[str, Figure] = {}
+    """Group the stocks and flows by source, including the parts of rates."""
+    needed: dict[str, Figure] = {}
     for figure in figures:
         codes = [figure.numerator, figure.denominator]
-        wanted |= {f.code: f for f in (the_figure(code) for code in codes if code)}
+        needed |= {f.code: f for f in (the_figure(code) for code in codes if code)}
         if figure.kind in {Kind.STOCK, Kind.FLOW}:
-            wanted[figure.code] = figure
+            needed[figure.code] = figure
     sources: dict[Source, list[Figure]] = {}
-    for figure in wanted.values():
+    for figure in needed.values():
         sources.setdefault(figure.source, []).append(figure)
     return sources
 
 
-def _said_of(
+def _query_source(
     source: Source, figures: Sequence[Figure], scope: CountScope, versions: Versions | None
 ) -> dict[int, Mapping[str, Any]]:
-    """What the table says of each period, by the period's place: one query."""
+    """Return a source's aggregates by period index, from one query."""
     codes = tuple(figure.code for figure in figures)
 
-    def asked(**only: Any) -> Values:
+    def build_query(**lookups: Any) -> Values:
         first, *others = [
             source.rows(scope.townships, period)
-            .filter(**only)
+            .filter(**lookups)
             .order_by()
             .values(in_period=Constant(n))
             .annotate(**_aggregates(figures, period), **{kept.LAST_KEY: Max("pk")})
@@ -136,39 +136,39 @@ def _said_of(
         together: Values = first.union(*others, all=True) if others else first
         return together
 
-    def in_part() -> Prepared:
-        keys = {"pk__gte": GIVEN[0], "pk__lt": GIVEN[1]}
-        return prepare(("count in part", codes), scope, lambda: asked(**keys))
+    def prepare_range() -> Prepared:
+        keys = {"pk__gte": PLACEHOLDERS[0], "pk__lt": PLACEHOLDERS[1]}
+        return prepare(("count in part", codes), scope, lambda: build_query(**keys))
 
     adds_up = all(figure.measure.how is not How.DISTINCT for figure in figures)
-    whole = prepare(("count", codes), scope, asked)
-    rows = kept.numbers(whole, in_part if adds_up else None, versions)
-    nothing: dict[int, Mapping[str, Any]] = {n: {} for n, _ in enumerate(scope.periods)}
-    return nothing | {row["in_period"]: row for row in rows}
+    whole = prepare(("count", codes), scope, build_query)
+    rows = kept.read_cached(whole, prepare_range if adds_up else None, versions)
+    empty: dict[int, Mapping[str, Any]] = {n: {} for n, _ in enumerate(scope.periods)}
+    return empty | {row["in_period"]: row for row in rows}
 
 
 def _aggregates(figures: Sequence[Figure], period: Period) -> dict[str, Aggregate]:
-    asked = {name: COUNT.over(where(period)) for where, name in _conditions(figures).items()}
+    aggregates = {name: COUNT.over(where(period)) for where, name in _conditions(figures).items()}
     for n, figure in enumerate(figures):
         if figure.measure is not COUNT:
-            asked[f"value{n}"] = figure.measure.over(figure.where(period))
-    return asked
+            aggregates[f"value{n}"] = figure.measure.over(figure.where(period))
+    return aggregates
 
 
 def _conditions(figures: Sequence[Figure]) -> dict[When, str]:
-    """Figures that count the same rows in different ways ask for the rows once."""
+    """Name each distinct condition, so that its rows are counted once."""
     conditions = dict.fromkeys(figure.where for figure in figures)
     return {where: f"rows{n}" for n, where in enumerate(conditions)}
 
 
-def _numbers(figures: Sequence[Figure], values: Mapping[str, Any]) -> Counts:
+def _counts_from_row(figures: Sequence[Figure], values: Mapping[str, Any]) -> Counts:
     counts: Counts = {}
     names = _conditions(figures)
     for n, figure in enumerate(figures):
         rows = values.get(names[figure.where]) or 0
         value = rows if figure.measure is COUNT else plain(values.get(f"value{n}"))
-        is_silent = bool(figure.without_rows) and not rows
-        counts[figure.code] = Counted(figure, None if is_silent else value, rows)
+        has_no_value = bool(figure.without_rows) and not rows
+        counts[figure.code] = Counted(figure, None if has_no_value else value, rows)
     return counts
 
 
@@ -177,7 +177,7 @@ def _name(figure: Figure, townships: QuerySet[Township], period: Period) -> Coun
     return Counted(figure, figure.read(rows) if figure.read else None, len(rows))
 
 
-def _complete(counts: Counts, figures: Iterable[Figure]) -> Counts:
+def _with_rates(counts: Counts, figures: Iterable[Figure]) -> Counts:
     return {f.code: _rate(f, counts) if f.kind is Kind.RATE else counts[f.code] for f in figures}
 
 
@@ -186,8 +186,8 @@ def _rate(figure: Figure, counts: Counts) -> Counted:
     if above.value is None or below.value is None:
         return Counted(figure, None, above.rows)
     numerator, denominator = _number(above), _number(below)
-    work_out = figure.from_two.work_out if figure.from_two else rate
-    value = work_out(numerator, denominator)
+    compute = figure.from_two.compute if figure.from_two else rate
+    value = compute(numerator, denominator)
     return Counted(figure, value, above.rows, numerator, denominator)
 
 

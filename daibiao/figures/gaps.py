@@ -1,4 +1,4 @@
-"""The columns without which a row is missing from a figure of its book."""
+"""The columns that a row needs in order to be counted in a figure."""
 
 from __future__ import annotations
 

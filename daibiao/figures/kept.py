@@ -1,6 +1,6 @@
-"""Counted numbers stay until somebody writes into a table that they were counted from.
+"""Cache counts until a table that they read is written to.
 
-A long table is counted in stretches of its keys: a write has one stretch counted again.
+A large table is counted in key ranges, so that a write invalidates only one range.
 """
 
 from __future__ import annotations
@@ -11,65 +11,64 @@ from daibiao.audit.versions import Versions
 from daibiao.figures.prepared import Prepared, Row
 from daibiao.lib.kept import Kept
 
-SHORTEST = 1024  # rows of a stretch
-STRETCHES = 16  # of one table at most, all but the last equally long
+MIN_RANGE_ROWS = 1024
+MAX_RANGES = 16  # per table; all but the last are equally long
 NO_END = 2**62
-MOST = 4000  # a town has 35 sources, each of a long table in up to sixteen stretches
+CACHE_SIZE = 4000  # a town has 35 sources, each in up to 16 ranges
 LAST_KEY = "last_key"  # the column that says how long the table is
 
-_counted: Kept[list[Row]] = Kept(MOST)
+_results: Kept[list[Row]] = Kept(CACHE_SIZE)
 _last_keys: dict[Hashable, int] = {}
 
 
-def numbers(
+def read_cached(
     whole: Prepared, part: Callable[[], Prepared] | None, versions: Versions | None
 ) -> list[Row]:
-    """What `whole` says, asked again only where a write may have changed it.
+    """Return the rows of `whole`, querying only what a write may have changed.
 
-    `part` asks the same of the rows from one key up to another; None where its numbers cannot be
-    added up. Without versions everything is asked.
+    `part` prepares the same query for a key range; it is None if results cannot be added. Without
+    `versions` nothing is cached.
     """
     if versions is None:
         return list(whole.read())
-    question = (whole.database, whole.statement, whole.params)
+    query_key = (whole.database, whole.statement, whole.params)
     version = versions.of(whole.reads)
-    return _counted.get((question, version), lambda: _count(question, whole, part, versions))
+    return _results.get((query_key, version), lambda: _count(query_key, whole, part, versions))
 
 
 def _count(
-    question: Hashable, whole: Prepared, part: Callable[[], Prepared] | None, versions: Versions
+    query_key: Hashable, whole: Prepared, part: Callable[[], Prepared] | None, versions: Versions
 ) -> list[Row]:
-    last = _last_keys.get(question, 0)
-    if part is None or last < 2 * SHORTEST:
+    last = _last_keys.get(query_key, 0)
+    if part is None or last < 2 * MIN_RANGE_ROWS:
         rows = list(whole.read())
     else:
-        rows = _added_up(_in_stretches(part(), last, versions))
-    if len(_last_keys) > MOST:
+        rows = _merge_ranges(_read_ranges(part(), last, versions))
+    if len(_last_keys) > CACHE_SIZE:
         _last_keys.clear()
-    _last_keys[question] = max((row[LAST_KEY] or 0 for row in rows), default=0)
+    _last_keys[query_key] = max((row[LAST_KEY] or 0 for row in rows), default=0)
     return rows
 
 
-def _in_stretches(part: Prepared, last: int, versions: Versions) -> Iterator[list[Row]]:
-    question = (part.database, part.statement, part.params)
-    beside = versions.of(part.reads - {part.table})
-    for keys in stretches(last):
-        version = (beside, versions.of({part.table}, keys))
-        asked = (question, keys.start, keys.stop, version)
-        yield _counted.get(asked, lambda keys=keys: list(part.read(keys.start, keys.stop)))  # type: ignore[misc]
+def _read_ranges(part: Prepared, last: int, versions: Versions) -> Iterator[list[Row]]:
+    query_key = (part.database, part.statement, part.params)
+    other_versions = versions.of(part.reads - {part.table})
+    for keys in key_ranges(last):
+        version = (other_versions, versions.of({part.table}, keys))
+        key = (query_key, keys.start, keys.stop, version)
+        yield _results.get(key, lambda keys=keys: list(part.read(keys.start, keys.stop)))  # type: ignore[misc]
 
 
-def stretches(last: int) -> list[range]:
-    """Ranges that cover all keys up to `last`; they stay the same until the table is twice as
-    long."""
-    long = SHORTEST
-    while long * STRETCHES <= last:
-        long *= 2
-    begins = range(0, last + 1, long)
-    return [range(begin, begin + long if begin != begins[-1] else NO_END) for begin in begins]
+def key_ranges(last: int) -> list[range]:
+    """Return ranges covering all keys. Their size changes only when the table doubles."""
+    size = MIN_RANGE_ROWS
+    while size * MAX_RANGES <= last:
+        size *= 2
+    begins = range(0, last + 1, size)
+    return [range(begin, begin + size if begin != begins[-1] else NO_END) for begin in begins]
 
 
-def _added_up(parts: Iterable[list[Row]]) -> list[Row]:
+def _merge_ranges(parts: Iterable[list[Row]]) -> list[Row]:
     """By period: sums of numbers, and the last of all keys."""
     by_period: dict[int, Row] = {}
     for row in (row for rows in parts for row in rows):

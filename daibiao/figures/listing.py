@@ -1,4 +1,4 @@
-"""What a figure counts, said by name or by day instead of as a number.
+"""List the names or dates of a figure's rows instead of counting them.
 
 `training.sessions@as=names` reads 宪法学习、果树修剪, `sessions.held@as=days` reads 3月12日. Rows,
 period and rule are the figure's own.
@@ -26,14 +26,17 @@ FORMS = {NAMES: "名单", DAYS: "日期"}
 
 
 def forms_of(figure: Figure) -> set[str]:
-    """How the figure can be said beside its number; a sum or a rate cannot."""
+    """Return the list forms that the figure supports; a sum or a rate has none."""
     if not figure.source.by_name or figure.kind not in {Kind.STOCK, Kind.FLOW}:
         return set()
-    has = {NAMES: _is_called(figure), DAYS: month_of(figure) != "" and figure.measure is COUNT}
-    return {form for form, is_so in has.items() if is_so}
+    supported = {
+        NAMES: _has_listable_names(figure),
+        DAYS: month_of(figure) != "" and figure.measure is COUNT,
+    }
+    return {form for form, is_supported in supported.items() if is_supported}
 
 
-def _is_called(figure: Figure) -> bool:
+def _has_listable_names(figure: Figure) -> bool:
     """Whether the names of its rows are the names of what it counts."""
     thing = figure.measure.of
     if figure.measure.how is How.DISTINCT and isinstance(thing, F):
@@ -41,8 +44,8 @@ def _is_called(figure: Figure) -> bool:
     return figure.measure is COUNT
 
 
-def listed(figure: Figure, form: str) -> Figure:
-    """The figure's rows by their day; what is called alike stands there once."""
+def list_figure(figure: Figure, form: str) -> Figure:
+    """Return a figure that lists the rows in date order, without duplicates."""
     by_name = form == NAMES
     order = "按日期先后" if figure.source.day else "按登记先后"
     return replace(
@@ -79,10 +82,10 @@ def _names(rows: Iterable[Any]) -> list[str]:
 
 
 def _days(rows: Iterable[Any]) -> list[str]:
-    return list(dict.fromkeys(_written(rows)))
+    return list(dict.fromkeys(_format_days(rows)))
 
 
-def _written(rows: Iterable[Any]) -> Iterator[str]:
+def _format_days(rows: Iterable[Any]) -> Iterator[str]:
     """The year only where it is not that of the period's end."""
     for row in rows:
         if day := row.of_day:

@@ -29,10 +29,10 @@ def _lines() -> Iterator[str]:
 
 
 def _heading(figure: Figure) -> str:
-    """The book that figures of this name are counted from."""
+    """Return the name of the register that this group of figures counts."""
     first = next(f for f in FIGURES if _subject(f) == _subject(figure))
-    source, book = first.source, first.source.register
-    return f"{book.name}（{book.code}）" if book else source.about
+    source, register = first.source, first.source.register
+    return f"{register.name}（{register.code}）" if register else source.about
 
 
 def _subject(figure: Figure) -> str:

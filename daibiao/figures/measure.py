@@ -13,7 +13,7 @@ from django.db.models.aggregates import Aggregate
 from django.db.models.expressions import Combinable
 from django.db.models.functions import Cast, Coalesce, Concat
 
-from daibiao.figures.several import BETWEEN, EachOnce, keys_of
+from daibiao.figures.several import KEY_SEPARATOR, CountDistinctKeys, person_keys
 
 Number = int | Decimal
 
@@ -26,9 +26,9 @@ class How(Enum):
 
 @dataclass(frozen=True)
 class Measure:
-    """`of` is what one row gives: its weight in a sum, or the thing it stands for.
+    """`of` is a row's contribution: its addend, or the thing counted once.
 
-    Where a row `has_several` things, it gives the keys of them all.
+    With `has_several` it is a list of keys.
     """
 
     how: How
@@ -39,16 +39,18 @@ class Measure:
         """The aggregate over the rows for which the condition holds."""
         only = where or None
         if self.has_several:
-            return EachOnce(self.of, filter=only, distinct=True, output_field=IntegerField())
+            return CountDistinctKeys(
+                self.of, filter=only, distinct=True, output_field=IntegerField()
+            )
         if self.how is How.SUM:
             return Sum(self.of, filter=only)
         return Count(self.of, filter=only, distinct=self.how is How.DISTINCT)
 
-    def of_rows(self, given: Iterable[object]) -> Number:
-        """The same number from what the rows themselves give: the proof by hand."""
-        values = [value for value in given if value is not None]
+    def of_rows(self, contributions: Iterable[object]) -> Number:
+        """Compute the same number in Python from the rows' contributions, as a check."""
+        values = [value for value in contributions if value is not None]
         if self.has_several:
-            return len({key for value in values for key in str(value).split(BETWEEN)})
+            return len({key for value in values for key in str(value).split(KEY_SEPARATOR)})
         if self.how is How.SUM:
             return plain(sum((Decimal(str(value)) for value in values), Decimal(0)))
         return len(set(values)) if self.how is How.DISTINCT else len(values)
@@ -79,13 +81,13 @@ def distinct(*fields: str) -> Measure:
     return Measure(How.DISTINCT, Concat(*parts))
 
 
-def everyone(first: str, others: Any) -> Measure:
+def distinct_persons(first: str, others: Any) -> Measure:
     """Each person once, whether a row names them first or among the others."""
-    return Measure(How.DISTINCT, keys_of(first, others), has_several=True)
+    return Measure(How.DISTINCT, person_keys(first, others), has_several=True)
 
 
 def plain(number: Number | None) -> Number:
-    """Whole numbers are integers; nothing at all is 0."""
+    """Return whole numbers as int, and None as 0."""
     if number is None:
         return 0
     return int(number) if number == int(number) else number

@@ -1,10 +1,9 @@
-"""A figure of which only a part is counted: one village, one home, one kind, one quarter.
+"""Parse figure codes, and filter a figure to one village, home, kind or quarter.
 
-Its code says which: `opinions.received@village=清水村` counts the rows of `opinions.received` whose
-column `village` says 清水村. Definition, source and measure stay the figure's own. Behind it may
-stand how the rows are said (`listing.py`): `training.sessions@category=law@as=days`.
-`@topic=except.roads.water` counts the rows with any other choice (其他方面).
-Figures of one book are added up by `+`: `inspections.tours+inspections.studies`.
+`opinions.received@village=清水村` counts the rows of `opinions.received` in that village, by the
+same definition. `@topic=except.roads.water` counts any other choice (其他方面). A list form
+(`listing.py`) may follow: `training.sessions@category=law@as=days`. `+` adds figures of one
+register: `inspections.tours+inspections.studies`.
 """
 
 from __future__ import annotations
@@ -19,18 +18,18 @@ from django.db.models import Model
 
 from daibiao.events.columns import CAMPAIGN
 from daibiao.events.models import Attendance
-from daibiao.figures.against import AGAINST, against
+from daibiao.figures.against import AGAINST, comparison_figure
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.figure import Figure, Kind
-from daibiao.figures.listing import forms_of, listed
-from daibiao.figures.series import NAMED, PEOPLE, columns_of, month_of
+from daibiao.figures.listing import forms_of, list_figure
+from daibiao.figures.series import LINK_KINDS, PERSON_KINDS, columns_of, month_of
 from daibiao.figures.stretches import TIME, within
 from daibiao.figures.when import When, has
 from daibiao.registers.columns import Column
 from daibiao.registers.columns import Kind as Holds
 
-# what is written after the day by which a row is kept: today's word would be counted for a past day
-LATER = frozenset(
+# Not filterable: these change over time, so today's value would be counted for a past day.
+MUTABLE_FIELDS = frozenset(
     {
         "state",
         "result",
@@ -42,13 +41,13 @@ LATER = frozenset(
         "performed",
     }
 )
-KINDS = (*NAMED, Holds.CHOICE)
-# who stands in the row for another reason than that it is theirs
-NOT_THEIRS = frozenset({"cosponsors", "on_duty", "companions"})
-DID_THE_SAME = frozenset({"companions"})  # as the one whom the row names first
+FILTERABLE_KINDS = (*LINK_KINDS, Holds.CHOICE)
+# People who appear in a row without being its subject.
+SECONDARY_PERSON_FIELDS = frozenset({"cosponsors", "on_duty", "companions"})
+COMPANION_FIELDS = frozenset({"companions"})  # counted like the person named first
 NAMED_IN_TEXTS = frozenset({"matter", "unit", "campaign", "industry"})
-# what clerks write in their own words, and the same word for many rows
-SORTED_BY = frozenset(
+# Free-text columns whose values recur, and so serve as categories.
+FREE_TEXT_CATEGORIES = frozenset(
     {"trouble", "wish", "teacher", "errand", "goal", "board", "schooling", "nation", "origin"}
 )
 AS = "@as="
@@ -56,13 +55,13 @@ AND = "+"
 EXCEPT = "except."
 # The base of these rates is all deputies, whichever events are counted above the line.
 FIXED_BASE_RATES = frozenset({"attendance.participation"})
-MOST_KNOWN = 2000
+CACHE_SIZE = 2000
 _NOT_IN_A_CODE = re.compile(r"[\s\x00-\x1f【】#/@=%?]")
 
 
 @dataclass(frozen=True)
-class Only:
-    """One column and what it must say: the name of a village, home or unit, or a choice."""
+class Filter:
+    """A column and its required value: a choice, or the name of a village, home or unit."""
 
     column: Column
     value: str
@@ -87,8 +86,8 @@ class Only:
             return _dated_within(figure, self.value)
         if self.column.kind is Holds.PERSONS:
             return self._with_person(figure, self.column.field)
-        is_named = self.column.kind in (*NAMED, Holds.PERSON)
-        if self.column.others_in in DID_THE_SAME:
+        is_named = self.column.kind in (*LINK_KINDS, Holds.PERSON)
+        if self.column.others_in in COMPANION_FIELDS:
             return has(**{f"{self.column.field}__name": self.value}) | self._with_person(
                 figure, self.column.others_in
             )
@@ -105,13 +104,13 @@ class Only:
 
 
 def narrows_by(figure: Figure) -> list[Column]:
-    """The columns by which a part of the figure can be asked for; of a rate those of both sides."""
+    """Return the columns that can filter the figure; for a rate, those of both parts."""
     if figure.kind is Kind.RATE:
         above, below = (BY_CODE[code] for code in (figure.numerator, figure.denominator))
         return [c for c in narrows_by(above) if c in narrows_by(below) or _keeps_base(figure, c)]
-    columns = (column for column in columns_of(figure) if column.kind in KINDS)
-    own = [c for c in columns if not c.restricted and c.field not in LATER]
-    own += _names_in(figure)
+    columns = (column for column in columns_of(figure) if column.kind in FILTERABLE_KINDS)
+    own = [c for c in columns if not c.restricted and c.field not in MUTABLE_FIELDS]
+    own += _name_columns(figure)
     return [*own, TIME] if month_of(figure) else own
 
 
@@ -119,14 +118,18 @@ def _keeps_base(rate: Figure, column: Column) -> bool:
     return rate.code in FIXED_BASE_RATES and column.name_of == "campaign"
 
 
-def _names_in(figure: Figure) -> list[Column]:
+def _name_columns(figure: Figure) -> list[Column]:
     """Persons, and what is named in words: a project, a group, the home of a course."""
     register = figure.source.register
     if register is None or figure.kind not in {Kind.FLOW, Kind.STOCK}:
         return []
     if figure.source.name != register.slug:
         return []  # several things on one line: the columns belong to the line
-    people = (c for c in register.columns if c.kind in PEOPLE and c.field not in NOT_THEIRS)
+    people = (
+        c
+        for c in register.columns
+        if c.kind in PERSON_KINDS and c.field not in SECONDARY_PERSON_FIELDS
+    )
     theirs = [column for column in people if _is_linked(register.model, column.field)]
     of_event = [CAMPAIGN] if register.model is Attendance else []
     return [*theirs, *of_event, *register.beside, *(c for c in register.columns if c.name_of)]
@@ -137,31 +140,31 @@ def _is_linked(model: type[Model], field: str) -> bool:
     return any(column.name == field and column.is_relation for column in model._meta.get_fields())
 
 
-def called_as(figure: Figure, column: Column) -> str:
+def name_kind_of(figure: Figure, column: Column) -> str:
     """What a name in that column is the name of: village, home, unit, person, group or matter."""
-    if column.kind in PEOPLE:
+    if column.kind in PERSON_KINDS:
         return str(Holds.PERSON)
     return column.name_of or str(column.kind)
 
 
-@lru_cache(MOST_KNOWN)
+@lru_cache(CACHE_SIZE)
 def figure_of(code: str) -> Figure | None:
-    """A figure of the catalogue, a part or a list of one, or one against another; else None."""
-    held, sign, other = code.partition(AGAINST)
+    """Return the figure for a plain, filtered, list, sum or comparison code, or None."""
+    compared, sign, other = code.partition(AGAINST)
     if sign:
-        whole = figure_of(held)
-        return against(whole, other, figure_of) if whole else None
+        whole = figure_of(compared)
+        return comparison_figure(whole, other, figure_of) if whole else None
     number, form = as_number(code), code.partition(AS)[2]
-    several = parts_of(code)
-    if len(several) > 1:
-        return _together(code, [figure_of(part) for part in several])
-    figure, wishes = BY_CODE.get(base_of(code)), only_of(code)
-    if figure is None or code_of(figure.code, wishes) != number:
+    addends = parts_of(code)
+    if len(addends) > 1:
+        return _sum_figure(code, [figure_of(part) for part in addends])
+    figure, filters = BY_CODE.get(base_of(code)), only_of(code)
+    if figure is None or code_of(figure.code, filters) != number:
         return None
-    part = _part(figure, wishes) if wishes else figure
+    part = _filtered_figure(figure, filters) if filters else figure
     if number == code:
         return part
-    return listed(part, form) if form in forms_of(part) else None
+    return list_figure(part, form) if form in forms_of(part) else None
 
 
 def parts_of(code: str) -> list[str]:
@@ -170,8 +173,8 @@ def parts_of(code: str) -> list[str]:
     return parts if all(base_of(part) in BY_CODE for part in parts) else [code]
 
 
-def _together(code: str, figures: Sequence[Figure | None]) -> Figure | None:
-    """Figures of one book counted as one; None where their rows are not counted alike."""
+def _sum_figure(code: str, figures: Sequence[Figure | None]) -> Figure | None:
+    """Return the union of the figures, or None if source, measure, unit or date differ."""
     known = [figure for figure in figures if figure and figure.kind in {Kind.FLOW, Kind.STOCK}]
     alike = {(figure.source, figure.measure, figure.unit, figure.day) for figure in known}
     if len(known) != len(figures) or len(alike) != 1:
@@ -202,59 +205,61 @@ def as_number(code: str) -> str:
     return code.partition(AS)[0]
 
 
-def only_of(code: str) -> list[Only]:
-    """What the code asks for beside the figure itself; of a sum what each of its parts asks."""
-    first, *others = (_asked(part) for part in parts_of(code))
-    return [wish for wish in first if all(wish in other for other in others)]
+def only_of(code: str) -> list[Filter]:
+    """Return the code's filters; for a sum, those common to all addends."""
+    first, *others = (_parse_filters(part) for part in parts_of(code))
+    return [condition for condition in first if all(condition in other for other in others)]
 
 
-def _asked(part: str) -> list[Only]:
+def _parse_filters(part: str) -> list[Filter]:
     pairs = (pair.partition("=") for pair in part.partition(AGAINST)[0].split("@")[1:])
-    return _wishes(base_of(part), {field: unquote(value) for field, _, value in pairs})
+    return _build_filters(base_of(part), {field: unquote(value) for field, _, value in pairs})
 
 
-def narrowed(code: str, asked: Mapping[str, str]) -> str:
-    """The code of the part that these columns say; empty values and unknown columns ask nothing."""
+def narrowed(code: str, values: Mapping[str, str]) -> str:
+    """Return the code with these filters, ignoring empty values and unknown columns."""
     _, sign, form = code.partition(AS)
-    return code_of(base_of(code), _wishes(base_of(code), asked)) + sign + form
+    return code_of(base_of(code), _build_filters(base_of(code), values)) + sign + form
 
 
-def code_of(base: str, wishes: Sequence[Only]) -> str:
-    parts = (f"@{wish.column.field}={_written(wish.value)}" for wish in wishes)
+def code_of(base: str, filters: Sequence[Filter]) -> str:
+    parts = (f"@{condition.column.field}={_escape(condition.value)}" for condition in filters)
     return base + "".join(parts)
 
 
-def _written(value: str) -> str:
+def _escape(value: str) -> str:
     return _NOT_IN_A_CODE.sub(lambda match: quote(match[0], safe=""), value)
 
 
-def _wishes(base: str, asked: Mapping[str, str]) -> list[Only]:
+def _build_filters(base: str, values: Mapping[str, str]) -> list[Filter]:
     """In the order of the register's columns, so that a part has one code."""
-    if not asked or base not in BY_CODE:
+    if not values or base not in BY_CODE:
         return []
-    pairs = ((column, asked.get(column.field, "")) for column in narrows_by(BY_CODE[base]))
-    return [Only(column, value) for column, value in pairs if value and _may_say(column, value)]
+    pairs = ((column, values.get(column.field, "")) for column in narrows_by(BY_CODE[base]))
+    return [
+        Filter(column, value) for column, value in pairs if value and _is_valid_value(column, value)
+    ]
 
 
-def _may_say(column: Column, value: str) -> bool:
-    named = Only(column, value).excluded or [value]
+def _is_valid_value(column: Column, value: str) -> bool:
+    named = Filter(column, value).excluded or [value]
     return column.choices is None or set(named) <= set(column.choices.values)
 
 
-def _part(figure: Figure, wishes: Sequence[Only]) -> Figure:
-    words = "、".join(wish.label for wish in wishes)
-    counted = "、".join(f"{wish.column.heading}为“{wish.label}”" for wish in wishes)
-    of_base = [wish for wish in wishes if not _keeps_base(figure, wish.column)]
+def _filtered_figure(figure: Figure, filters: Sequence[Filter]) -> Figure:
+    words = "、".join(condition.label for condition in filters)
+    counted = "、".join(f"{condition.column.heading}为“{condition.label}”" for condition in filters)
+    of_base = [condition for condition in filters if not _keeps_base(figure, condition.column)]
     where = figure.where
-    for only in wishes if figure.kind is not Kind.RATE else ():
+    for only in filters if figure.kind is not Kind.RATE else ():
         where &= only.where(figure)
     return replace(
         figure,
-        code=code_of(figure.code, wishes),
+        code=code_of(figure.code, filters),
         name=f"{figure.name}（{words}）",
         counts=f"{figure.counts}；只数{counted}的",
         where=where,
-        numerator=code_of(figure.numerator, wishes) if figure.numerator else "",
+        numerator=code_of(figure.numerator, filters) if figure.numerator else "",
         denominator=code_of(figure.denominator, of_base) if figure.denominator else "",
     )
 

@@ -1,7 +1,7 @@
-"""Questions that are asked again and again are put together once.
+"""Cache compiled SQL for repeated queries.
 
-Django takes longer to write the statement of a source than a database to answer it. The statement
-is kept, with the conversions of what comes back; the rows are read anew each time.
+Django takes longer to compile a source's query than the database to run it. The statement and its
+converters are cached; the rows are read each time.
 """
 
 from __future__ import annotations
@@ -21,9 +21,9 @@ from daibiao.figures.cut_off import counted_until
 from daibiao.lib.periods import Period
 from daibiao.places.models import Township
 
-MOST = 1500  # a county of fifteen townships has about six hundred a day
-# numbers that no row has: where one stands in a question, another is given when it is asked
-GIVEN = (-8_000_000_000_000_001, -8_000_000_000_000_002)
+CACHE_SIZE = 1500  # a county of fifteen townships has about six hundred a day
+# Impossible keys that stand in for the arguments of `Prepared.read`.
+PLACEHOLDERS = (-8_000_000_000_000_001, -8_000_000_000_000_002)
 Row = dict[str, Any]
 Values = QuerySet[Any, Row]
 _QUOTED = re.compile(r'"(\w+)"')
@@ -31,7 +31,7 @@ _QUOTED = re.compile(r'"(\w+)"')
 
 @dataclass(frozen=True)
 class CountScope:
-    """Of which townships and periods something is asked; written down once for many questions."""
+    """The towns and periods of a query, with a cache key computed once."""
 
     townships: QuerySet[Township]
     periods: tuple[Period, ...]
@@ -48,9 +48,10 @@ class CountScope:
 
 @dataclass(frozen=True)
 class Prepared:
-    """`converters` by the place of the column, as Django's compiler gives them.
+    """A compiled query.
 
-    `table` holds the rows that are asked for; empty where there can be none.
+    `converters` are Django's, by column index. `table` is the label of the queried model, empty if
+    the query cannot match.
     """
 
     database: str = ""
@@ -59,11 +60,11 @@ class Prepared:
     table: str = ""
     converters: dict[int, tuple[list[Callable[..., Any]], Any]] = field(default_factory=dict)
 
-    def read(self, *given: int) -> Iterator[Row]:
+    def read(self, *arguments: int) -> Iterator[Row]:
         if not self.statement:
             return
         connection = connections[self.database]
-        numbers = dict(zip(GIVEN, given, strict=False))
+        numbers = dict(zip(PLACEHOLDERS, arguments, strict=False))
         with connection.cursor() as cursor:
             cursor.execute(self.statement, [numbers.get(param, param) for param in self.params])
             names = [column[0] for column in cursor.description]
@@ -77,19 +78,20 @@ class Prepared:
 
     @cached_property
     def reads(self) -> frozenset[str]:
-        """The tables by which its answer may change: a write of any other leaves it as it is.
+        """The tables whose writes can change the result.
 
-        A link may be taken away without a word in the log, where the row that it leads to goes.
+        This includes the targets of SET_NULL links, since deleting one clears the link without a
+        log entry.
         """
         names = set(_QUOTED.findall(self.statement))
         models = [model for name, model in _tables().items() if name in names]
         links = (field for model in models for field in model._meta.fields if field.is_relation)
-        ending = [
+        nullable_targets = [
             link.related_model
             for link in links
             if link.remote_field.on_delete is SET_NULL and link.column in names
         ]
-        return frozenset(model._meta.label for model in (*models, *ending))
+        return frozenset(model._meta.label for model in (*models, *nullable_targets))
 
 
 @lru_cache
@@ -102,34 +104,34 @@ def _tables() -> dict[str, Any]:
 _prepared: dict[Hashable, Prepared] = {}
 
 
-def prepare(what: Hashable, scope: CountScope, make: Callable[[], Values]) -> Prepared:
-    """The question of `make`, which is called only where this was not asked before.
+def prepare(name: Hashable, scope: CountScope, build_query: Callable[[], Values]) -> Prepared:
+    """Return the compiled query, calling `build_query` only on a cache miss.
 
-    `what` and the scope say the whole question; every column has a name of its own by
-    `values(name=…)` or `annotate(name=…)`.
+    `name` and `scope` must identify it fully. Every column needs an alias, from `values(name=…)` or
+    `annotate(name=…)`.
     """
     if scope.key is None:
         return Prepared()
-    key = (what, scope.key)
-    known = _prepared.get(key)
-    if known is None:
-        if len(_prepared) >= MOST:
+    key = (name, scope.key)
+    cached = _prepared.get(key)
+    if cached is None:
+        if len(_prepared) >= CACHE_SIZE:
             _prepared.clear()
-        known = _prepared[key] = _written_down(make())
-    return known
+        cached = _prepared[key] = _compile(build_query())
+    return cached
 
 
 def read(
-    what: Hashable,
+    name: Hashable,
     townships: QuerySet[Township],
     periods: Sequence[Period],
-    make: Callable[[], Values],
+    build_query: Callable[[], Values],
 ) -> list[Row]:
-    """The rows of a question that is prepared."""
-    return list(prepare(what, CountScope(townships, tuple(periods)), make).read())
+    """Prepare a query and return its rows."""
+    return list(prepare(name, CountScope(townships, tuple(periods)), build_query).read())
 
 
-def _written_down(rows: Values) -> Prepared:
+def _compile(rows: Values) -> Prepared:
     compiler = rows.query.get_compiler(rows.db)
     try:
         statement, params = compiler.as_sql()

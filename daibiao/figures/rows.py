@@ -17,7 +17,7 @@ from daibiao.figures.source import Source
 from daibiao.lib.periods import Period
 from daibiao.places.models import Township
 
-Given = int | str | Decimal | None
+Contribution = int | str | Decimal | None
 ALL = slice(None)
 
 
@@ -32,7 +32,7 @@ class RowBehind:
     register: str
     date: date | None
     title: str
-    gives: Given
+    gives: Contribution
     noted_as: tuple[tuple[str, int], ...]
 
 
@@ -52,12 +52,12 @@ def rows_behind(
         # found by their keys alone, so that the words of all others are not read
         page = rows.values("pk")[stretch]
         rows = rows.model._default_manager.filter(pk__in=page).order_by(*_order(source))
-    for row in rows.values(**_read(shown)).iterator(chunk_size=2000):
-        yield _behind(source, row)
+    for row in rows.values(**_columns(shown)).iterator(chunk_size=2000):
+        yield _build_row(source, row)
 
 
 def adds_up(figure: Figure, rows: Iterable[RowBehind]) -> Number:
-    """The figure's number (of a rate its numerator), measured again over its rows by hand."""
+    """Recompute the figure, or a rate's numerator, from its rows in Python."""
     return counted_by(figure).measure.of_rows(row.gives for row in rows)
 
 
@@ -65,20 +65,20 @@ def _order(source: Source) -> tuple[str, ...]:
     return (source.day, "pk") if source.day else ("pk",)
 
 
-def _read(figure: Figure) -> dict[str, Any]:
+def _columns(figure: Figure) -> dict[str, Any]:
     source = figure.source
-    read: dict[str, Any] = {"key": F("pk"), "said": F(source.title)}
+    columns: dict[str, Any] = {"key": F("pk"), "row_title": F(source.title)}
     if source.day:
-        read["on"] = F(source.day)
+        columns["on"] = F(source.day)
     if source.subtitle:
-        read["also_said"] = F(source.subtitle)
+        columns["row_subtitle"] = F(source.subtitle)
     if figure.measure is not COUNT:
-        read["gives"] = figure.measure.of
+        columns["gives"] = figure.measure.of
     noted = {f"noted{n}": F(path) for n, (_, path) in enumerate(source.noted_as)}
-    return read | noted
+    return columns | noted
 
 
-def _behind(source: Source, row: dict[str, Any]) -> RowBehind:
+def _build_row(source: Source, row: dict[str, Any]) -> RowBehind:
     noted = tuple(
         (table, row[f"noted{n}"])
         for n, (table, _) in enumerate(source.noted_as)
@@ -95,7 +95,7 @@ def _behind(source: Source, row: dict[str, Any]) -> RowBehind:
 
 
 def _title(source: Source, row: dict[str, Any]) -> str:
-    titles = [source.title_words.format(row["said"] or "")]
+    titles = [source.title_words.format(row["row_title"] or "")]
     if source.register and source.subtitle:
-        titles.append(source.register.column(source.subtitle).label(row["also_said"]))
+        titles.append(source.register.column(source.subtitle).label(row["row_subtitle"]))
     return " ".join(words for words in titles if words)

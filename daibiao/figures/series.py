@@ -1,7 +1,7 @@
-"""One figure taken apart: by month and by what a column of its register says.
+"""Break a figure down by month or by a column of its register.
 
-The rows and the measure are the figure's own, so that the parts add up to the figure; only a
-thing that is counted once may stand in several of them.
+The parts use the figure's rows and measure, so they add up to it, except that a distinct count may
+count one thing in several parts.
 """
 
 from __future__ import annotations
@@ -24,11 +24,11 @@ from daibiao.places.models import Township
 from daibiao.registers.columns import Column
 from daibiao.registers.columns import Kind as Holds
 
-NAMED = (Holds.VILLAGE, Holds.HOME, Holds.UNIT)
-PEOPLE = (Holds.PERSON, Holds.PERSONS)
-SAID = (Holds.CHOICE, Holds.YES_NO)
+LINK_KINDS = (Holds.VILLAGE, Holds.HOME, Holds.UNIT)
+PERSON_KINDS = (Holds.PERSON, Holds.PERSONS)
+CHOICE_KINDS = (Holds.CHOICE, Holds.YES_NO)
 YES_NO = {True: "是", False: "否"}
-UNSAID = "未填"
+BLANK_LABEL = "未填"
 
 
 @dataclass(frozen=True)
@@ -49,7 +49,7 @@ class Share:
 
 
 def month_of(figure: Figure) -> str:
-    """The path to the date by which a flow stands in a month; empty where there is none."""
+    """Return the lookup path of the date that assigns a flow to a month, or ""."""
     return (figure.day or figure.source.day) if figure.kind is Kind.FLOW else ""
 
 
@@ -77,7 +77,7 @@ def by_months(
         rows = _daily(of_source, path, townships, periods)
         for n, period in enumerate(periods):
             own = [row for row in rows if row["in_period"] == n and row["day"]]
-            by_period[n] |= _points(of_source, _folded(own), period)
+            by_period[n] |= _points(of_source, _sum_by_month(own), period)
     return by_period
 
 
@@ -86,32 +86,32 @@ def _daily(
 ) -> list[dict[str, Any]]:
     """What was counted on each day, with the place of the period it belongs to."""
 
-    def asked() -> Values:
+    def build_query() -> Values:
         first, *others = [
             _by_day(figures, path, townships, period, n) for n, period in enumerate(periods)
         ]
         return first.union(*others, all=True) if others else first
 
     codes = tuple(figure.code for figure in figures)
-    return read(("by day", codes), townships, periods, asked)
+    return read(("by day", codes), townships, periods, build_query)
 
 
 def _by_day(
-    figures: Sequence[Figure], path: str, townships: QuerySet[Township], period: Period, place: int
+    figures: Sequence[Figure], path: str, townships: QuerySet[Township], period: Period, index: int
 ) -> Values:
     rows = figures[0].source.rows(townships, period).order_by()
-    asked = {f"value{n}": f.measure.over(f.where(period)) for n, f in enumerate(figures)}
+    aggregates = {f"value{n}": f.measure.over(f.where(period)) for n, f in enumerate(figures)}
     # SQLite cuts dates to months in Python, row by row: days are added up here where they may be
     adds_up = all(map(parts_add_up, figures))
     own = figures[0].source.day  # a step without a date stands in the month of its row
     dated = F(path) if own in ("", path) else Coalesce(path, own)
     day = dated if adds_up else TruncMonth(dated)
-    by_day = rows.values(in_period=Value(place), day=day)
-    daily: Values = by_day.annotate(**asked)
+    by_day = rows.values(in_period=Value(index), day=day)
+    daily: Values = by_day.annotate(**aggregates)
     return daily
 
 
-def _folded(rows: Iterable[Mapping[str, Any]]) -> dict[date, dict[str, Number]]:
+def _sum_by_month(rows: Iterable[Mapping[str, Any]]) -> dict[date, dict[str, Number]]:
     """Days, or months already, added up to months."""
     months: dict[date, dict[str, Number]] = {}
     for row in rows:
@@ -141,43 +141,43 @@ def months(period: Period) -> list[date]:
 
 
 def columns_of(figure: Figure) -> list[Column]:
-    """The columns of the figure's register by which its rows can be told apart."""
+    """Return the register's columns by which the figure can be grouped."""
     register = figure.source.register
     if register is None or figure.kind not in {Kind.FLOW, Kind.STOCK}:
         return []
     if figure.source.name != register.slug:
         return []  # several things on one line: the columns belong to the line
-    return [column for column in register.columns if _tells_apart(register.model, column)]
+    return [column for column in register.columns if _is_groupable(register.model, column)]
 
 
-def _tells_apart(model: type[Model], column: Column) -> bool:
+def _is_groupable(model: type[Model], column: Column) -> bool:
     """Whether each row holds one choice, one village, one home or one unit in that column."""
-    if column.kind not in {*NAMED, *SAID}:
+    if column.kind not in {*LINK_KINDS, *CHOICE_KINDS}:
         return False
     *path, name = column.field.split("__")
     for step in path:
         model = model._meta.get_field(step).related_model  # type: ignore[assignment]
-    held = next((f for f in model._meta.concrete_fields if f.name == name), None)
-    return held is not None and held.is_relation is (column.kind in NAMED)
+    model_field = next((f for f in model._meta.concrete_fields if f.name == name), None)
+    return model_field is not None and model_field.is_relation is (column.kind in LINK_KINDS)
 
 
 def by_part(
     figure: Figure, townships: QuerySet[Township], period: Period, column: Column
 ) -> list[Share]:
-    """The largest first, what is not said last."""
+    """Return the figure per value of a column: largest first, blanks last."""
     rows = figure.rows(townships, period).order_by()
-    # by the number alone and the names read afterwards: an index answers that without the rows
-    # names that no register may give a column
+    # Group by key and fetch the names afterwards, so that an index covers the query. The aliases
+    # must not collide with any register's fields.
     by_value = rows.values(of_part=F(column.field))
     grouped = by_value.annotate(of_all=figure.measure.over(figure.where(period)))
     pairs = [(row["of_part"], plain(row["of_all"])) for row in grouped]
     names = (
         _names(rows.model, column, [key for key, _ in pairs])
-        if column.kind in (*NAMED, *PEOPLE)
+        if column.kind in (*LINK_KINDS, *PERSON_KINDS)
         else {}
     )
     parts = [_part(column, key, number, names) for key, number in pairs]
-    merged = _merged([part for part in parts if part.value])
+    merged = _merge_blanks([part for part in parts if part.value])
     return sorted(merged, key=lambda part: (part.key is None, -part.value))
 
 
@@ -212,13 +212,13 @@ def _part(column: Column, value: object, number: Number, names: Mapping[object, 
 def _label(column: Column, value: object) -> str:
     if isinstance(value, bool):
         return YES_NO[value]
-    return column.label(value) if value not in {None, ""} else UNSAID
+    return column.label(value) if value not in {None, ""} else BLANK_LABEL
 
 
-def _merged(parts: Iterable[Share]) -> list[Share]:
-    """An empty text and nothing at all are both unsaid."""
-    unsaid = [part for part in parts if part.key is None]
+def _merge_blanks(parts: Iterable[Share]) -> list[Share]:
+    """Merge the groups of "" and NULL into one."""
+    blanks = [part for part in parts if part.key is None]
     known = [part for part in parts if part.key is not None]
-    if not unsaid:
+    if not blanks:
         return known
-    return [*known, Share(None, UNSAID, plain(sum(part.value for part in unsaid)))]
+    return [*known, Share(None, BLANK_LABEL, plain(sum(part.value for part in blanks)))]

@@ -13,7 +13,7 @@ from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import Number, plain
 from daibiao.figures.narrowing import base_of, figure_of
-from daibiao.figures.prepared import GIVEN, CountScope, Values, prepare
+from daibiao.figures.prepared import PLACEHOLDERS, CountScope, Values, prepare
 from daibiao.figures.source import Source
 from daibiao.figures.when import ALWAYS
 from daibiao.lib.periods import Period
@@ -44,7 +44,7 @@ def _default_whole(code: str) -> str:
 
 @dataclass(frozen=True)
 class Share:
-    """What one row gives to a figure."""
+    """One row's contribution to a figure."""
 
     figure: Figure
     gives: Number
@@ -56,15 +56,16 @@ def shares_of(
     period: Period,
     not_in: Collection[str] = (),
 ) -> list[Share]:
-    """In the order of the catalogue. `places` are the (table, key) of the row, the nearest first.
+    """Return a row's contributions, in catalogue order.
 
-    One query for each source that may hold the row; `not_in` are books that cannot.
+    `places` are its (table, key) pairs, nearest first. Each source that may hold the row takes one
+    query; the registers in `not_in` are skipped.
     """
     scope = CountScope(Township.objects.filter(pk=township.pk), (period,))
     shares: list[Share] = []
     for source, figures in _by_source().items():
         elsewhere = source.register is not None and source.register.slug in not_in
-        path, key = ("", 0) if elsewhere else _place(source, places)
+        path, key = ("", 0) if elsewhere else _row_lookup(source, places)
         if path:
             shares += _in_source(source, figures, path, key, scope)
     order = {figure.code: n for n, figure in enumerate(FIGURES)}
@@ -81,7 +82,7 @@ def _by_source() -> dict[Source, list[Figure]]:
     return by_source
 
 
-def _place(source: Source, places: Sequence[tuple[str, int]]) -> tuple[str, int]:
+def _row_lookup(source: Source, places: Sequence[tuple[str, int]]) -> tuple[str, int]:
     """How the source names the row, and the row's key; ("", 0) where it holds none of them."""
     for table, key in places:
         for noted, path in source.noted_as:
@@ -95,8 +96,8 @@ def _in_source(
 ) -> list[Share]:
     (period,) = scope.periods
 
-    def asked() -> Values:
-        rows = source.rows(scope.townships, period).filter(**{path: GIVEN[0]}).order_by()
+    def build_query() -> Values:
+        rows = source.rows(scope.townships, period).filter(**{path: PLACEHOLDERS[0]}).order_by()
         values = {
             f"value{n}": figure.measure.over(figure.where(period))
             for n, figure in enumerate(figures)
@@ -104,6 +105,6 @@ def _in_source(
         whole: Values = rows.values(of_one_row=Value(1)).annotate(**values)
         return whole
 
-    row = next(prepare(("share", source.name, path), scope, asked).read(key), {})
-    given = [(figure, plain(row.get(f"value{n}"))) for n, figure in enumerate(figures)]
-    return [Share(figure, number) for figure, number in given if number]
+    row = next(prepare(("share", source.name, path), scope, build_query).read(key), {})
+    contributions = [(figure, plain(row.get(f"value{n}"))) for n, figure in enumerate(figures)]
+    return [Share(figure, number) for figure, number in contributions if number]

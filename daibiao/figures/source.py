@@ -1,4 +1,4 @@
-"""Where a figure's rows stand: one table of one register, read once for all its figures."""
+"""The source of a figure's rows: one table, read once for all its figures."""
 
 from __future__ import annotations
 
@@ -17,14 +17,14 @@ from daibiao.registers.standing import Standing
 Rows = Callable[[QuerySet[Township], Period], QuerySet[Any]]
 
 
-@dataclass(frozen=True, kw_only=True, eq=False)  # each is itself: quickly found among others
+@dataclass(frozen=True, kw_only=True, eq=False)  # compared by identity, for speed
 class Source:
-    """`noted_as` names the rows under which an import notes the line of the book: (table, path).
+    """A table and how to display its rows.
 
-    `township`, `day` and `title` are lookup paths from the table; `day` is shown, and may be empty.
-    `title_words` stand around the title. `about` heads the figures of a source without a register.
-    `subtitle` is a choice column of the register, said behind the title. Rows that go `by_name` may
-    be listed in a report.
+    `township`, `day` (optional) and `title` are lookup paths. `title_words` formats the title, and
+    `subtitle` is a choice column shown after it. `noted_as` lists the (table, path) pairs under
+    which an import records a row's origin. `about` is the heading for a source without a register.
+    With `by_name` a report may list the rows.
     """
 
     name: str
@@ -44,10 +44,12 @@ def table(model: type[Model]) -> str:
     return model._meta.label
 
 
-def book(register: Register, *, day: str = "", also: tuple[tuple[str, str], ...] = ()) -> Source:
-    """The confirmed rows of a register; of a book kept by date those inside the period.
+def register_source(
+    register: Register, *, day: str = "", also: tuple[tuple[str, str], ...] = ()
+) -> Source:
+    """Return the source of a register's confirmed rows, within the period if it is dated.
 
-    `day` is the date shown beside the rows of a book that is not kept by date.
+    `day` is the date to display for an undated register.
     """
     return Source(
         name=register.slug,
@@ -64,46 +66,46 @@ def book(register: Register, *, day: str = "", also: tuple[tuple[str, str], ...]
 
 def _confirmed(register: Register) -> Rows:
     def rows(townships: QuerySet[Township], period: Period) -> QuerySet[Any]:
-        asked: dict[str, Any] = {
+        lookups: dict[str, Any] = {
             f"{register.township}__in": townships,
             register.standing: Standing.CONFIRMED,
         }
         if register.day:
-            asked[f"{register.day}__range"] = (period.first, counted_until(period))
-        return register.model._default_manager.filter(**asked)
+            lookups[f"{register.day}__range"] = (period.first, counted_until(period))
+        return register.model._default_manager.filter(**lookups)
 
     return rows
 
 
 def event_book(register: Register) -> Source:
-    """A register of happenings: its line may be noted on the happening itself."""
-    return book(register, also=(("events.Event", "event__pk"),))
+    """Return the source of an event register, whose origin may be recorded on the event."""
+    return register_source(register, also=(("events.Event", "event__pk"),))
 
 
-def parts(
+def child_source(
     register: Register,
     model: type[Model],
     *,
     name: str,
-    up: str,
+    parent: str,
     title: str,
     by_name: bool = False,
 ) -> Source:
-    """Several things on one line of a register: topics, resolutions, measures. `up` leads to it."""
-    whole = _confirmed(register)
+    """Return the source of a child table (topics, resolutions); `parent` links to the register."""
+    parent_rows = _confirmed(register)
 
     def rows(townships: QuerySet[Township], period: Period) -> QuerySet[Any]:
-        return model._default_manager.filter(**{f"{up}__in": whole(townships, period)})
+        return model._default_manager.filter(**{f"{parent}__in": parent_rows(townships, period)})
 
-    own = (table(model), "pk"), (table(register.model), f"{up}__pk")
+    own = (table(model), "pk"), (table(register.model), f"{parent}__pk")
     of_event = register.township.startswith("event__")
     return Source(
         name=name,
         register=register,
         rows=rows,
-        township=f"{up}__{register.township}",
-        day=f"{up}__{register.day}" if register.day else "",
+        township=f"{parent}__{register.township}",
+        day=f"{parent}__{register.day}" if register.day else "",
         title=title,
         by_name=by_name,
-        noted_as=(*own, ("events.Event", f"{up}__event__pk")) if of_event else own,
+        noted_as=(*own, ("events.Event", f"{parent}__event__pk")) if of_event else own,
     )

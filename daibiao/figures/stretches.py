@@ -1,6 +1,6 @@
-"""上半年, 第三季度, 7月: a part of the year to which a flow can be narrowed.
+"""Parts of a year that can filter a flow: 上半年, 第三季度, 7月.
 
-Said without its year, so that the same part of last year stands beside it.
+They carry no year, so that the same code works for last year's comparison.
 """
 
 from __future__ import annotations
@@ -60,8 +60,8 @@ def days_of(stretch: str, period: Period) -> Period:
 def within(path: str, stretch: str) -> When:
     """Dated in that part of the year; what the period leaves out stays out."""
 
-    def ask(period: Period) -> Q:
+    def condition(period: Period) -> Q:
         days = days_of(stretch, period)
         return Q(**{f"{path}__range": (days.first, days.last)})
 
-    return When(ask)
+    return When(condition)

@@ -1,4 +1,4 @@
-"""Figures that are the sum of others: said on their pages, and held by a test."""
+"""Figures that equal the sum of others; shown on their pages and checked by a test."""
 
 from __future__ import annotations
 

@@ -15,16 +15,16 @@ from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.catalogue.suggestions import PAPERS
 from daibiao.figures.count import Counted
 from daibiao.figures.figure import Figure, Kind
-from daibiao.figures.narrowing import MOST_KNOWN, only_of, the_figure
+from daibiao.figures.narrowing import CACHE_SIZE, only_of, the_figure
 from daibiao.figures.source import Source
 from daibiao.lib.periods import Period
 from daibiao.places.models import Township
 from daibiao.registers.columns import Column
 from daibiao.registers.gaps import is_empty
 
-FEWEST = 3  # rows: in fewer a column is empty by chance
-# what clerks write only where there is any: empty, these say that there is none
-SAYS_NONE = frozenset(
+MIN_ROWS = 3  # with fewer, a column may be empty by chance
+# Clerks fill these only when there is something to record.
+EMPTY_MEANS_NONE = frozenset(
     {
         *("fate", "ended_on", "dissolved_on", "taken_down_on", "started_on", "founded_on"),
         *("leave", "absent", "void_ballots", "basically", "dissatisfied", "quantity"),
@@ -37,18 +37,21 @@ _ANY_YEAR = Period.year(2000)
 def unfilled(
     counts: Iterable[Counted], townships: QuerySet[Township], period: Period
 ) -> dict[str, str]:
-    """Why each such 0 cannot be told, by its figure's code; one query for each book with any."""
+    """Map the code of each unreliable 0 to a warning; one query per register that has a 0."""
     counts = list(counts)
-    zeros = {c.figure.code: _counted_in(c.figure) for c in counts if _is_zero(c)}
-    asked: dict[Source, set[Column]] = {}
-    for part in filter(rests_on, zeros.values()):
-        asked.setdefault(part.source, set()).update(rests_on(part))
-    empty = {book: _empty(book, columns, townships, period) for book, columns in asked.items()}
+    zeros = {c.figure.code: _numerator_or_self(c.figure) for c in counts if _is_zero(c)}
+    columns_by_source: dict[Source, set[Column]] = {}
+    for part in filter(input_columns, zeros.values()):
+        columns_by_source.setdefault(part.source, set()).update(input_columns(part))
+    empty = {
+        source: _empty_columns(source, columns, townships, period)
+        for source, columns in columns_by_source.items()
+    }
     lacking = {
-        code: [column for column in rests_on(part) if column in empty[part.source]]
+        code: [column for column in input_columns(part) if column in empty[part.source]]
         for code, part in zeros.items()
     }
-    reasons = {code: _why(zeros[code], columns) for code, columns in lacking.items() if columns}
+    reasons = {code: _warning(zeros[code], columns) for code, columns in lacking.items() if columns}
     return reasons | _unconfirmed_topics(counts, townships, period)
 
 
@@ -73,7 +76,7 @@ def counted_by_figures() -> frozenset[tuple[str, str]]:
         (figure.source.register.code, column.field)
         for figure in FIGURES
         if figure.source.register
-        for column in rests_on(figure)
+        for column in input_columns(figure)
     )
 
 
@@ -81,14 +84,13 @@ def _is_zero(counted: Counted) -> bool:
     return (counted.numerator if counted.figure.kind is Kind.RATE else counted.value) == 0
 
 
-def _counted_in(figure: Figure) -> Figure:
-    """The figure itself; of a rate what stands above the line."""
+def _numerator_or_self(figure: Figure) -> Figure:
     return the_figure(figure.numerator) if figure.kind is Kind.RATE else figure
 
 
-@lru_cache(MOST_KNOWN)
-def rests_on(figure: Figure) -> tuple[Column, ...]:
-    """The columns of its book that decide whether a row counts, or how much."""
+@lru_cache(CACHE_SIZE)
+def input_columns(figure: Figure) -> tuple[Column, ...]:
+    """Return the register's columns that decide whether, or how much, a row counts."""
     register = figure.source.register
     if register is None or figure.source.name != register.slug:
         return ()
@@ -97,7 +99,7 @@ def rests_on(figure: Figure) -> tuple[Column, ...]:
         column
         for column in register.columns
         if any(path.startswith(f"{column.field}__") for path in paths)
-        and column.field not in SAYS_NONE
+        and column.field not in EMPTY_MEANS_NONE
     )
 
 
@@ -114,7 +116,7 @@ def _paths(part: object) -> Iterator[str]:
         yield from (path for child in inner() for path in _paths(child))
 
 
-def _empty(
+def _empty_columns(
     source: Source, columns: set[Column], townships: QuerySet[Township], period: Period
 ) -> set[Column]:
     rows = source.rows(townships, period).order_by()
@@ -123,10 +125,10 @@ def _empty(
         every=Count("pk"),
         **{name: Count("pk", filter=is_empty(rows.model, c.field)) for name, c in by_name.items()},
     )
-    return {c for name, c in by_name.items() if numbers[name] == numbers["every"] >= FEWEST}
+    return {c for name, c in by_name.items() if numbers[name] == numbers["every"] >= MIN_ROWS}
 
 
-def _why(figure: Figure, columns: list[Column]) -> str:
-    book = figure.source.register.name if figure.source.register else figure.source.about
+def _warning(figure: Figure, columns: list[Column]) -> str:
+    register_name = figure.source.register.name if figure.source.register else figure.source.about
     headings = "、".join(f"“{column.heading}”" for column in columns)
-    return f"{book}的{headings}每一行都空着"
+    return f"{register_name}的{headings}每一行都空着"

@@ -14,12 +14,12 @@ from daibiao.lib.periods import Period
 
 @dataclass(frozen=True)
 class When:
-    """A condition that knows the period only when it is asked."""
+    """A condition that becomes a `Q` once the period is known."""
 
-    ask: Callable[[Period], Q]
+    build: Callable[[Period], Q]
 
     def __call__(self, period: Period) -> Q:
-        return self.ask(period)
+        return self.build(period)
 
     def __and__(self, other: When) -> When:
         return When(lambda period: self(period) & other(period))

@@ -15,7 +15,7 @@ from django.utils.module_loading import import_string
 from daibiao.figures.count import Counted, Counts, Value, count, count_each, rate
 from daibiao.figures.figure import Figure, Kind, RollUp
 from daibiao.figures.measure import Number, plain
-from daibiao.figures.source import book
+from daibiao.figures.source import register_source
 from daibiao.lib.periods import Period
 from daibiao.places.models import County, Township
 from daibiao.registers.register import Register
@@ -56,7 +56,7 @@ def towns_without_rows(
     towns, remote = towns_of(county), _remote_counts(county, period)
     missing = {}
     for register in registers:
-        rows = book(register).rows(towns, period).order_by()
+        rows = register_source(register).rows(towns, period).order_by()
         present = {*rows.values_list(register.township, flat=True).distinct()} - remote.keys()
         present |= {
             town

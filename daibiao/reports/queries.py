@@ -11,7 +11,7 @@ from decimal import Decimal
 from django.db.models import Exists, F, Max, OuterRef, Q, QuerySet
 
 from daibiao.events.models import Event, EventKind
-from daibiao.figures.against import AGAINST, OF_TWO_YEARS
+from daibiao.figures.against import AGAINST, YEAR_COMPARISONS
 from daibiao.figures.catalogue import BY_CODE, FIGURES
 from daibiao.figures.count import Counted as Figure
 from daibiao.figures.narrowing import figure_of
@@ -107,7 +107,7 @@ def _session_titles_and_days(township: Township) -> list[tuple[str, date]]:
 
 def _countable_codes(codes: Iterable[str], towns: QuerySet[Township], year: int) -> list[str]:
     """Drop comparisons with last year if none of the towns has that year."""
-    comparisons = {code for code in codes if code.partition(AGAINST)[2] in OF_TWO_YEARS}
+    comparisons = {code for code in codes if code.partition(AGAINST)[2] in YEAR_COMPARISONS}
     if comparisons and not ReportYear.objects.filter(township__in=towns, year=year - 1).exists():
         return [code for code in codes if code not in comparisons]
     return list(codes)

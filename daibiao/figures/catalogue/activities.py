@@ -1,4 +1,4 @@
-"""G15 代表活动登记簿: trainings and inspections stand in it too."""
+"""G15 代表活动登记簿, which includes trainings and inspections."""
 
 from __future__ import annotations
 
@@ -10,12 +10,12 @@ from daibiao.figures.measure import total
 from daibiao.figures.source import event_book
 from daibiao.figures.when import has
 
-BOOK = event_book(REGISTER)
+ACTIVITIES = event_book(REGISTER)
 OWN = ~has(kind__in=WITH_A_BOOK_OF_ITS_OWN)
 
 activities = partial(
     Figure,
-    source=BOOK,
+    source=ACTIVITIES,
     unit="次",
     kind=Kind.FLOW,
 )

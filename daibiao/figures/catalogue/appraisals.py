@@ -6,10 +6,10 @@ from functools import partial
 
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import distinct, total
-from daibiao.figures.source import book
+from daibiao.figures.source import register_source
 from daibiao.supervision.kinds.appraisals import REGISTER
 
-UNITS = book(REGISTER)
+UNITS = register_source(REGISTER)
 appraisal = partial(Figure, source=UNITS, kind=Kind.FLOW)
 
 FIGURES = (

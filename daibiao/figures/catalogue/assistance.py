@@ -6,11 +6,11 @@ from functools import partial
 
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import total
-from daibiao.figures.source import book, parts
+from daibiao.figures.source import child_source, register_source
 from daibiao.households.kinds.assistance_plans import REGISTER, PlanMeasure
 
-PLANS = book(REGISTER)
-MEASURES = parts(REGISTER, PlanMeasure, name="plan_measures", up="plan", title="text")
+PLANS = register_source(REGISTER)
+MEASURES = child_source(REGISTER, PlanMeasure, name="plan_measures", parent="plan", title="text")
 assistance = partial(Figure, source=PLANS, unit="项", kind=Kind.FLOW)
 
 FIGURES = (

@@ -10,13 +10,13 @@ from daibiao.events.models import ON_LEAVE, EventKind, Presence
 from daibiao.figures.cut_off import counted_until
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import distinct, total
-from daibiao.figures.source import book
+from daibiao.figures.source import register_source
 from daibiao.figures.when import When, has
 from daibiao.people.kinds.mandates import Party
 from daibiao.people.queries import still_in_office
 from daibiao.registers.standing import Standing
 
-ROWS = book(REGISTER, also=(("events.Event", "event__pk"),))
+ROWS = register_source(REGISTER, also=(("events.Event", "event__pk"),))
 COUNTED = has(event__standing=Standing.CONFIRMED)
 ABSENT = COUNTED & has(presence=Presence.ABSENT)
 

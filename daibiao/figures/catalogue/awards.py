@@ -6,10 +6,10 @@ from functools import partial
 
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import distinct
-from daibiao.figures.source import book
+from daibiao.figures.source import register_source
 from daibiao.people.kinds.awards import REGISTER
 
-awards = partial(Figure, source=book(REGISTER), kind=Kind.FLOW)
+awards = partial(Figure, source=register_source(REGISTER), kind=Kind.FLOW)
 
 FIGURES = (
     awards(

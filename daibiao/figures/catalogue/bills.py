@@ -5,11 +5,11 @@ from __future__ import annotations
 from functools import partial
 
 from daibiao.figures.figure import Figure, Kind
-from daibiao.figures.source import book
+from daibiao.figures.source import register_source
 from daibiao.figures.when import has
 from daibiao.matters.kinds.bills import REGISTER, BillKind
 
-bills = partial(Figure, source=book(REGISTER), kind=Kind.FLOW)
+bills = partial(Figure, source=register_source(REGISTER), kind=Kind.FLOW)
 
 FIGURES = (
     bills(

@@ -6,11 +6,11 @@ from functools import partial
 
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import distinct, total
-from daibiao.figures.source import book
+from daibiao.figures.source import register_source
 from daibiao.figures.when import begun, inside, not_ended
 from daibiao.homes.kinds.boards import REGISTER
 
-WALLS = book(REGISTER, day="put_up_on")
+WALLS = register_source(REGISTER, day="put_up_on")
 HANGING = begun("put_up_on") & not_ended("taken_down_on")
 
 boards = partial(

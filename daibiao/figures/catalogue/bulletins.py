@@ -7,10 +7,10 @@ from functools import partial
 from daibiao.activities.kinds.bulletins import REGISTER, BulletinGenre
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import distinct
-from daibiao.figures.source import book
+from daibiao.figures.source import register_source
 from daibiao.figures.when import has
 
-bulletins = partial(Figure, source=book(REGISTER), kind=Kind.FLOW)
+bulletins = partial(Figure, source=register_source(REGISTER), kind=Kind.FLOW)
 
 FIGURES = (
     bulletins(

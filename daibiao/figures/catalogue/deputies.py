@@ -9,7 +9,7 @@ from django.db.models import Exists, OuterRef
 from daibiao.figures.cut_off import counted_until
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import distinct
-from daibiao.figures.source import book
+from daibiao.figures.source import register_source
 from daibiao.figures.when import When, begun, exists, has, inside, not_ended
 from daibiao.lib.periods import Period
 from daibiao.people.kinds.mandates import (
@@ -23,19 +23,19 @@ from daibiao.people.kinds.mandates import (
 )
 from daibiao.people.queries import in_office
 
-MANDATES = book(REGISTER, day="started_on", also=(("people.Person", "person__pk"),))
+MANDATES = register_source(REGISTER, day="started_on", also=(("people.Person", "person__pk"),))
 IN_OFFICE = begun("started_on") & not_ended("ended_on")
 TOWNSHIP = has(level=Level.TOWNSHIP)
 PARTY = has(person__party=Party.CPC)
 
 
-def _another(period: Period) -> Exists:
+def _has_other_mandate(period: Period) -> Exists:
     """The same person holds one more mandate on the cut-off day."""
     others = Mandate.objects.filter(in_office(counted_until(period)), person=OuterRef("person"))
     return Exists(others.exclude(pk=OuterRef("pk")))
 
 
-ANOTHER_SEAT: When = exists(_another)
+ANOTHER_SEAT: When = exists(_has_other_mandate)
 
 persons = partial(
     Figure,

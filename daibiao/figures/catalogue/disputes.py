@@ -26,7 +26,7 @@ SETTLED_OF_FOUND = FOUND & SETTLED_NOW
 
 def _cases(townships: QuerySet[Township], period: Period) -> QuerySet[Any]:
     here = Q(township__in=townships)
-    # the township stands in both halves, so that each half finds its own index
+    # The township is repeated on both sides of the OR so that each can use its index.
     touched = (here & FOUND(period)) | (here & SETTLED_BY_DATE(period))
     return Dispute.objects.filter(touched, standing=Standing.CONFIRMED)
 
@@ -35,7 +35,7 @@ def _deputy_took_part(_: Period) -> Exists:
     return Exists(Dispute.deputies.through.objects.filter(dispute=OuterRef("pk")))
 
 
-# a book may say only that a deputy took part, and not who
+# A record may say that a deputy took part without naming one.
 WITH_DEPUTIES = exists(_deputy_took_part) | has(part__in=(Part.HELPED, Part.LED))
 CASES = Source(
     name="disputes",

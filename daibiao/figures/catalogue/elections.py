@@ -70,8 +70,8 @@ def _valid_polls(contest: str) -> QuerySet[Poll]:
     return Poll.objects.filter(contest=OuterRef(contest), is_valid=True).order_by("number")
 
 
-def _of_sheets(measured: Any) -> Subquery:
-    """Over the boxes of the first valid round, each by the last entry of its sheet."""
+def _tally_sum(measured: Any) -> Subquery:
+    """Sum over the stations of the first valid round, using each one's latest tally."""
     later = Tally.objects.filter(
         poll=OuterRef("poll"), station=OuterRef("station"), entry__gt=OuterRef("entry")
     )
@@ -82,33 +82,33 @@ def _of_sheets(measured: Any) -> Subquery:
         poll=Subquery(_valid_polls("poll__contest").values("pk")[:1]),
         station__standing=Standing.CONFIRMED,
     )
-    return _in_one(sheets.order_by().values("poll__contest").annotate(whole=Sum(measured)))
+    return _scalar_subquery(sheets.order_by().values("poll__contest").annotate(whole=Sum(measured)))
 
 
-def _elected(*which: Q) -> Subquery:
-    """Whom the committee has declared, over all rounds."""
-    won = Poll.elected.through.objects.filter(*which, poll__contest=OuterRef("pk"))
-    return _in_one(won.order_by().values("poll__contest").annotate(whole=Count("pk")))
+def _elected(*conditions: Q) -> Subquery:
+    """Count the candidates declared elected, over all rounds."""
+    won = Poll.elected.through.objects.filter(*conditions, poll__contest=OuterRef("pk"))
+    return _scalar_subquery(won.order_by().values("poll__contest").annotate(whole=Count("pk")))
 
 
 def _candidates(*states: CandidateState) -> Subquery:
     rows = Candidate.objects.filter(
         contest=OuterRef("pk"), standing=Standing.CONFIRMED, state__in=states
     )
-    return _in_one(rows.order_by().values("contest").annotate(whole=Count("pk")))
+    return _scalar_subquery(rows.order_by().values("contest").annotate(whole=Count("pk")))
 
 
-def _in_one(rows: QuerySet[Any, Any]) -> Subquery:
+def _scalar_subquery(rows: QuerySet[Any, Any]) -> Subquery:
     return Subquery(rows.values("whole"), output_field=IntegerField())
 
 
-ON_THE_DAY = Coalesce("voters", "listed")
+VOTERS_ON_THE_DAY = Coalesce("voters", "listed")
 TOOK_PART = Case(
     When(poll__reading=TurnoutReading.ISSUED, then=F("in_person") + F("by_proxy")),
     default=F("returned"),
 )
 VOTED = exists(lambda _: Exists(_valid_polls("pk")))
-PUT_UP = exists(
+HAS_CANDIDATES = exists(
     lambda _: Exists(
         Candidate.objects.filter(
             contest=OuterRef("pk"), standing=Standing.CONFIRMED, state__in=PROPOSED
@@ -116,7 +116,7 @@ PUT_UP = exists(
     )
 )
 HAS_VOTERS = has(voters__isnull=False) | has(listed__isnull=False)
-OTHER_PEOPLE = ~Q(candidate__ethnicity="") & ~Q(candidate__ethnicity__startswith="汉")
+ETHNIC_MINORITY = ~Q(candidate__ethnicity="") & ~Q(candidate__ethnicity__startswith="汉")
 
 number = partial(
     Figure, source=CONTESTS, kind=Kind.FLOW, unit="人", where=VOTED, without_rows=NO_ELECTION
@@ -137,7 +137,7 @@ FIGURES = (
         code="elections.voters",
         name="登记选民",
         where=HAS_VOTERS,
-        measure=total_of(ON_THE_DAY),
+        measure=total_of(VOTERS_ON_THE_DAY),
         counts="期内换届选举各选区选举日的选民之和，没有另记的按公布的选民名单",
         example="全镇登记选民12600人。",
     ),
@@ -153,14 +153,14 @@ FIGURES = (
         code="elections.voters_counted",
         name="已投票选区的选民",
         where=VOTED & HAS_VOTERS,
-        measure=total_of(ON_THE_DAY),
+        measure=total_of(VOTERS_ON_THE_DAY),
         counts="期内换届选举中，已经宣布选举有效的选区的选民之和",
         example="已投票选区的选民12600人。",
     ),
     number(
         code="elections.took_part",
         name="参加投票选民",
-        measure=total_of(_of_sheets(TOOK_PART)),
+        measure=total_of(_tally_sum(TOOK_PART)),
         counts="期内换届选举各选区第一次有效投票的参加人数之和；再次投票、另行选举不重复算",
         example="参加投票11340人。",
     ),
@@ -177,14 +177,14 @@ FIGURES = (
     number(
         code="elections.by_proxy",
         name="委托投票",
-        measure=total_of(_of_sheets(F("by_proxy"))),
+        measure=total_of(_tally_sum(F("by_proxy"))),
         counts="期内换届选举各选区第一次有效投票中，由别人代领选票的选民",
         example="委托投票820人。",
     ),
     deputies(
         code="elections.first_candidates",
         name="初步代表候选人",
-        where=PUT_UP,
+        where=HAS_CANDIDATES,
         measure=total_of(_candidates(*PROPOSED)),
         counts="期内换届选举中各方面推荐过的代表候选人，后来没有列入正式名单的也算",
         example="推荐初步代表候选人96名。",
@@ -192,7 +192,7 @@ FIGURES = (
     deputies(
         code="elections.final_candidates",
         name="正式代表候选人",
-        where=PUT_UP,
+        where=HAS_CANDIDATES,
         measure=total_of(_candidates(CandidateState.FINAL)),
         counts="期内换届选举中确定的正式代表候选人",
         example="确定正式代表候选人68名。",
@@ -257,7 +257,7 @@ FIGURES = (
     deputies(
         code="elections.minorities",
         name="当选少数民族代表",
-        measure=total_of(_elected(OTHER_PEOPLE)),
+        measure=total_of(_elected(ETHNIC_MINORITY)),
         counts="期内换届选举的当选代表中，民族填了汉族以外的",
         example="当选代表中少数民族代表3名。",
     ),

@@ -5,11 +5,11 @@ from __future__ import annotations
 from functools import partial
 
 from daibiao.figures.figure import Figure, Kind
-from daibiao.figures.source import book
+from daibiao.figures.source import register_source
 from daibiao.figures.when import by_cut_off
 from daibiao.supervision.kinds.findings import REGISTER
 
-LISTED = book(REGISTER)
+LISTED = register_source(REGISTER)
 CLOSED = by_cut_off("closed_on")
 
 findings = partial(

@@ -9,13 +9,13 @@ from django.db.models.functions import Coalesce
 
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import distinct, total, total_of
-from daibiao.figures.source import book
+from daibiao.figures.source import register_source
 from daibiao.figures.when import has
 from daibiao.money.kinds import budgets, funds, subsidies
 
-ENTRIES = book(funds.REGISTER)
-BUDGET = book(budgets.REGISTER)
-PAYMENTS = book(subsidies.REGISTER)
+ENTRIES = register_source(funds.REGISTER)
+BUDGET = register_source(budgets.REGISTER)
+PAYMENTS = register_source(subsidies.REGISTER)
 YUAN: DecimalField[object, object] = DecimalField(max_digits=14, decimal_places=2)
 
 # a carry-over line holds its amount as income, and `opening` keeps it out of the income

@@ -10,21 +10,21 @@ from daibiao.figures.catalogue.deputies import IN_OFFICE, MANDATES
 from daibiao.figures.cut_off import counted_until
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import distinct
-from daibiao.figures.source import book, parts
+from daibiao.figures.source import child_source, register_source
 from daibiao.figures.when import When, begun, exists, has, not_ended
 from daibiao.lib.periods import Period
 from daibiao.people.kinds.groups import REGISTER, GroupPart, GroupRole
 from daibiao.people.queries import still_in_office
 from daibiao.registers.standing import Standing
 
-GROUPS = book(REGISTER, day="founded_on")
-ROLES = parts(
-    REGISTER, GroupRole, name="group_roles", up="group", title="person__name", by_name=True
+GROUPS = register_source(REGISTER, day="founded_on")
+ROLES = child_source(
+    REGISTER, GroupRole, name="group_roles", parent="group", title="person__name", by_name=True
 )
 GROUP_ACTIVE = begun("group__founded_on") & not_ended("group__dissolved_on")
-# who left on a known day was there before it; of who left without one no day is sure
-GONE = has(left=True, until__isnull=True)
-ROLE_OPEN = GROUP_ACTIVE & ~GONE & begun("since") & not_ended("until")
+# A member who left on an unknown day is not counted on any day.
+LEFT_UNDATED = has(left=True, until__isnull=True)
+ROLE_OPEN = GROUP_ACTIVE & ~LEFT_UNDATED & begun("since") & not_ended("until")
 
 
 STILL_IN_OFFICE = When(lambda period: still_in_office(counted_until(period)))

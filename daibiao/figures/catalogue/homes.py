@@ -11,7 +11,7 @@ from django.db.models import Exists, OuterRef, Q, QuerySet
 from daibiao.figures.cut_off import counted_until
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import distinct
-from daibiao.figures.source import book
+from daibiao.figures.source import register_source
 from daibiao.figures.when import ALWAYS, When, after_cut_off, by_cut_off, exists, has, inside
 from daibiao.homes.kinds.equipment import Condition, Equipment
 from daibiao.homes.kinds.homes import REGISTER
@@ -20,16 +20,16 @@ from daibiao.lib.periods import Period
 from daibiao.places.models import Home, HomeLevel, HomeState
 from daibiao.registers.standing import Standing
 
-HOMES = book(REGISTER, day="opened_on")
+HOMES = register_source(REGISTER, day="opened_on")
 
 
-def _was(*states: HomeState) -> When:
+def _in_state(*states: HomeState) -> When:
     """In one of these states now, or until it closed after the cut-off day."""
     closed_later = has(state=HomeState.CLOSED, state_before__in=states) & after_cut_off("closed_on")
     return has(state__in=states) | closed_later
 
 
-BUILT = _was(HomeState.BUILT, HomeState.ACCEPTED) & by_cut_off("opened_on")
+BUILT = _in_state(HomeState.BUILT, HomeState.ACCEPTED) & by_cut_off("opened_on")
 IN_VILLAGE = has(level=HomeLevel.VILLAGE)
 QUOTES = str.maketrans("", "", '“”"「」')
 ENDINGS = (
@@ -52,17 +52,16 @@ ENDINGS = (
     "之家",
 )
 _OWN_OFFICE = re.compile(r"^[^乡镇]{1,6}(?=[乡镇]机关)")
-NAMED = 3  # as many as the sentence of the report has room for
+MAX_NAMES = 3  # as many as the sentence of the report has room for
 
 
-def _demanded(_: Period) -> Exists:
-    """The township has said what a home must be equipped with."""
-    return Exists(_items())
+def _has_equipment_standard(_: Period) -> Exists:
+    return Exists(_required_items())
 
 
-def _lacking(period: Period) -> Exists:
+def _lacks_equipment(period: Period) -> Exists:
     """One of the demanded items is not there, is broken or has only been ordered."""
-    there = Equipment.objects.filter(
+    usable = Equipment.objects.filter(
         Q(quantity__isnull=True) | Q(quantity__gt=0),
         Q(bought_on__isnull=True) | Q(bought_on__lte=counted_until(period)),
         home=OuterRef(OuterRef("pk")),
@@ -70,17 +69,17 @@ def _lacking(period: Period) -> Exists:
         condition__in=(Condition.GOOD, ""),
         standing=Standing.CONFIRMED,
     )
-    return Exists(_items().exclude(Exists(there)))
+    return Exists(_required_items().exclude(Exists(usable)))
 
 
-def _items() -> QuerySet[StandardItem]:
+def _required_items() -> QuerySet[StandardItem]:
     """Of the township's own standards, and of those that its county has fixed."""
     own = Q(standard__township=OuterRef("township"))
     fixed = Q(standard__county=OuterRef("township__county"), standard__is_fixed=True)
     return StandardItem.objects.filter(own | fixed, evidence=Evidence.EQUIPMENT, required=True)
 
 
-EQUIPPED = exists(_demanded) & ~exists(_lacking)
+EQUIPPED = exists(_has_equipment_standard) & ~exists(_lacks_equipment)
 
 
 def names_in_order(homes: Iterable[Home]) -> list[str]:
@@ -88,16 +87,16 @@ def names_in_order(homes: Iterable[Home]) -> list[str]:
     by_day = sorted(homes, key=lambda home: (str(home.opened_on), home.pk))
     own = [home for home in by_day if home.level == HomeLevel.TOWNSHIP][:1]
     others = [home for home in by_day if home not in own]
-    return [short_name(_of_the_town(home)) for home in (own + others)[:NAMED]]
+    return [short_name(_without_town_name(home)) for home in (own + others)[:MAX_NAMES]]
 
 
-def _of_the_town(home: Home) -> str:
+def _without_town_name(home: Home) -> str:
     """笋岩乡机关人大代表之家 is that of the 乡机关."""
     return _OWN_OFFICE.sub("", home.name)
 
 
 def short_name(name: str) -> str:
-    """What stands before 代表之家 in a list of homes."""
+    """Return a home's name without 代表之家 or a similar ending."""
     bare = name.translate(QUOTES)  # 镇机关“人大代表之家”
     if bare in ENDINGS:
         return name
@@ -130,7 +129,7 @@ FIGURES = (
     homes(
         code="homes.accepted",
         name="验收合格的代表之家",
-        where=BUILT & _was(HomeState.ACCEPTED),
+        where=BUILT & _in_state(HomeState.ACCEPTED),
         counts="建成的代表之家中已验收合格的",
         example="验收合格5个。",
     ),

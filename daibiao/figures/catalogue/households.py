@@ -9,7 +9,7 @@ from django.db.models import F, QuerySet
 
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import distinct, total, total_of
-from daibiao.figures.source import Source, book, parts, table
+from daibiao.figures.source import Source, child_source, register_source, table
 from daibiao.figures.when import begun, has, not_ended
 from daibiao.households.kinds.households import (
     REGISTER,
@@ -22,8 +22,10 @@ from daibiao.lib.periods import Period
 from daibiao.places.models import Township
 from daibiao.registers.standing import Standing
 
-LIST = book(REGISTER)
-PAIRINGS = parts(REGISTER, Pairing, name="pairings", up="household", title="household__head")
+LIST = register_source(REGISTER)
+PAIRINGS = child_source(
+    REGISTER, Pairing, name="pairings", parent="household", title="household__head"
+)
 INCOMES = ("wage", "business", "property", "transfer")
 
 

@@ -1,4 +1,4 @@
-"""What was said last by the cut-off day, of suggestions that were rated or answered again later."""
+"""Conditions on what a column held on the cut-off day, for rows that changed afterwards."""
 
 from __future__ import annotations
 
@@ -29,58 +29,59 @@ from daibiao.matters.kinds.rounds import FIRST, Rating, Round
 from daibiao.matters.kinds.satisfaction import Satisfaction
 
 
-def rated(*words: str) -> When:
-    """Rated with one of these words by the cut-off day; "" stands for no rating yet."""
+def rated(*accepted: str) -> When:
+    """Match suggestions whose rating on the cut-off day is among `accepted`; "" is unrated."""
     ratings = Rating.objects.filter(suggestion=OuterRef("pk")).order_by("-round")
-    # it is handled anew only for who was not satisfied, also where nobody noted the day
+    # Rework implies a 不满意, even if the date of that rating was not recorded.
     first = Case(
         Where(Exists(ratings.filter(round=FIRST)), then=Value("")),
         default=Value(Satisfaction.DISSATISFIED.value),
     )
 
-    def asked(period: Period) -> Q:
+    def condition(period: Period) -> Q:
         by_then = Q(said_on__lte=counted_until(period))
-        before = said_then(Rating, "result", period, F("result_before"))
-        word = Case(Where(by_then, then=F("result")), default=before)
+        before = value_at_cut_off(Rating, "result", period, F("result_before"))
+        value = Case(Where(by_then, then=F("result")), default=before)
         then = ratings.filter(by_then | Q(first_said_on__lte=counted_until(period))).values(
-            word=word
+            word=value
         )
-        return _says(words, "satisfaction", ratings.exclude(by_then), then, first)
+        return _latest_value_in(accepted, "satisfaction", ratings.exclude(by_then), then, first)
 
-    return When(asked)
+    return When(condition)
 
 
 def with_result(*classes: str) -> When:
     """The class of the latest reply."""
     rounds = Round.objects.filter(suggestion=OuterRef("pk")).order_by("-number")
-    # a book from before the first class was kept has only the latest
+    # Older rows have no first class, only the latest.
     first = Coalesce(NullIf(F("first_result_class"), Value("")), F("result_class"))
 
-    def asked(period: Period) -> Q:
+    def condition(period: Period) -> Q:
         later = rounds.filter(replied_on__gt=counted_until(period))
         then = rounds.filter(replied_on__lte=counted_until(period))
-        return _says(classes, "result_class", later, then.values("result_class"), first)
+        return _latest_value_in(classes, "result_class", later, then.values("result_class"), first)
 
-    return When(asked)
+    return When(condition)
 
 
-def said_then(table: type[Model], column: str, period: Period, now: Combinable) -> Coalesce:
-    """What the row said on the cut-off day, where it has said something else since; else `now`."""
+def value_at_cut_off(
+    table: type[Model], column: str, period: Period, default: Combinable
+) -> Coalesce:
+    """Return the column's value on the cut-off day if it has changed since, else `default`."""
     later = FormerWord.objects.filter(
         table=table._meta.label, row=OuterRef("pk"), column=column, until__gt=counted_until(period)
     )
-    return Coalesce(Subquery(later.values("value")[:1]), now, output_field=CharField())
+    return Coalesce(Subquery(later.values("value")[:1]), default, output_field=CharField())
 
 
-def _says(
-    words: tuple[str, ...],
+def _latest_value_in(
+    accepted: tuple[str, ...],
     column: str,
     later: QuerySet[Any],
     then: QuerySet[Any, Any],
     first: Combinable,
 ) -> Q:
-    """Whether the latest word by the cut-off day is one of `words`. The column is read where
-    nothing newer was said since, else the table of words."""
+    """Test the value on the cut-off day: the column, or the history if there are `later` rows."""
     by_then = Coalesce(Subquery(then[:1]), first)
-    word = Case(Where(Exists(later), then=by_then), default=F(column), output_field=CharField())
-    return Q(In(word, list(words)))
+    value = Case(Where(Exists(later), then=by_then), default=F(column), output_field=CharField())
+    return Q(In(value, list(accepted)))

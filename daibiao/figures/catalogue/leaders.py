@@ -6,10 +6,10 @@ from functools import partial
 
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import distinct, total
-from daibiao.figures.source import book
+from daibiao.figures.source import register_source
 from daibiao.households.kinds.leaders import REGISTER
 
-LEADERS = book(REGISTER)
+LEADERS = register_source(REGISTER)
 
 leaders = partial(Figure, source=LEADERS, kind=Kind.FLOW)
 

@@ -6,11 +6,11 @@ from functools import partial
 
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import total
-from daibiao.figures.source import book
+from daibiao.figures.source import register_source
 from daibiao.figures.when import by_cut_off, has
 from daibiao.supervision.kinds.livelihood_projects import REGISTER
 
-PROJECTS = book(REGISTER)
+PROJECTS = register_source(REGISTER)
 CANDIDATE = has(candidate=True)
 CHOSEN = CANDIDATE & has(chosen=True)
 

@@ -8,10 +8,10 @@ from typing import Any
 from django.db.models import F, Q
 from django.db.models.lookups import In
 
-from daibiao.figures.catalogue.latest_words import said_then
+from daibiao.figures.catalogue.latest_words import value_at_cut_off
 from daibiao.figures.cut_off import counted_until
 from daibiao.figures.figure import Figure, Kind
-from daibiao.figures.source import book
+from daibiao.figures.source import register_source
 from daibiao.figures.when import When, after_cut_off, by_cut_off, has
 from daibiao.lib.periods import Period
 from daibiao.matters.kinds.opinion_words import Channel, Result, Route, Topic
@@ -19,62 +19,61 @@ from daibiao.matters.kinds.opinions import REGISTER
 from daibiao.matters.kinds.reworks import asked_anew, in_hand_anew, last_ended
 from daibiao.matters.kinds.satisfaction import Satisfaction
 
-ITEMS = book(REGISTER)
+ITEMS = register_source(REGISTER)
 
 ROUTED_LATER = after_cut_off("routed_on")
 
 
-def _went(*routes: Route) -> When:
+def _routed(*routes: Route) -> When:
     """Routed one of these ways by the cut-off day; a later change of the route does not count."""
 
-    def went(period: Period) -> Q:
-        then = said_then(REGISTER.model, "route", period, F("route_before"))
+    def condition(period: Period) -> Q:
+        then = value_at_cut_off(REGISTER.model, "route", period, F("route_before"))
         return Q(In(then, list(routes)))
 
-    return (has(route__in=routes) & ~ROUTED_LATER) | (ROUTED_LATER & When(went))
+    return (has(route__in=routes) & ~ROUTED_LATER) | (ROUTED_LATER & When(condition))
 
 
 # every opinion is in exactly one of these states, so that the states add up to all received
-AWAY = (Route.SUGGESTION, Route.TOPIC, Route.PETITION)
+TRANSFER_ROUTES = (Route.SUGGESTION, Route.TOPIC, Route.PETITION)
 ANSWERED = has(result=Result.ANSWERED) & ~ROUTED_LATER
-SPOKEN = _went(Route.ON_SPOT) | (ANSWERED & ~_went(*AWAY))
+ANSWERED_ORALLY = _routed(Route.ON_SPOT) | (ANSWERED & ~_routed(*TRANSFER_ROUTES))
 REFERRED = has(result=Result.REFERRED) & ~ROUTED_LATER & ~after_cut_off("resulted_on")
-# the cheapest condition stands first: a database asks the next one only where it holds
-NOT_LEFT = ~_went(Route.ON_SPOT, *AWAY)
-# who was not satisfied has it handled anew: until that has a result it is in hand again
-ANEW = When(lambda period: Q(pk__in=in_hand_anew(counted_until(period))))
-ENDED_ANEW = When(lambda period: Q(pk__in=last_ended(counted_until(period))))
-ASKED_ANEW = When(lambda period: Q(pk__in=asked_anew(counted_until(period))))
-ON_SPOT = ~ASKED_ANEW & SPOKEN
-IN_HAND = (~ANSWERED & ~REFERRED & NOT_LEFT) | (ASKED_ANEW & SPOKEN)
+# The cheapest condition comes first, since the database short-circuits.
+NORMAL_ROUTE = ~_routed(Route.ON_SPOT, *TRANSFER_ROUTES)
+# After 不满意 an opinion is reworked, and is open until the rework has a result.
+IN_REWORK = When(lambda period: Q(pk__in=in_hand_anew(counted_until(period))))
+REWORK_ENDED = When(lambda period: Q(pk__in=last_ended(counted_until(period))))
+REWORK_REQUESTED = When(lambda period: Q(pk__in=asked_anew(counted_until(period))))
+ON_SPOT = ~REWORK_REQUESTED & ANSWERED_ORALLY
+NEEDS_HANDLING = (~ANSWERED & ~REFERRED & NORMAL_ROUTE) | (REWORK_REQUESTED & ANSWERED_ORALLY)
 RESULTED = (
     has(result__in=(Result.CLOSED, Result.CANNOT))
     & ~after_cut_off("resulted_on")
-    & NOT_LEFT
-    & ~ANEW
-) | (ENDED_ANEW & ~ANEW & SPOKEN)
-TOLD_AGAIN = When(
+    & NORMAL_ROUTE
+    & ~IN_REWORK
+) | (REWORK_ENDED & ~IN_REWORK & ANSWERED_ORALLY)
+REWORK_FED_BACK = When(
     lambda period: Q(pk__in=last_ended(counted_until(period), told_on__lte=counted_until(period)))
 )
-TOLD_BACK = RESULTED & ((by_cut_off("told_on") & ~ENDED_ANEW) | TOLD_AGAIN)
+FED_BACK = RESULTED & ((by_cut_off("told_on") & ~REWORK_ENDED) | REWORK_FED_BACK)
 
 
-def _last(first: When, **further: Any) -> When:
-    """The condition on the latest handling: `first` for the first one, `further` for one after
-    it."""
-    again = When(lambda period: Q(pk__in=last_ended(counted_until(period), **further)))
-    return (first & ~ENDED_ANEW) | again
+def _latest_handling(first: When, **rework_lookups: Any) -> When:
+    """Test the latest handling: `first` without a finished rework, else `rework_lookups`."""
+    again = When(lambda period: Q(pk__in=last_ended(counted_until(period), **rework_lookups)))
+    return (first & ~REWORK_ENDED) | again
 
 
 def _ended(result: Result) -> When:
-    return RESULTED & _last(has(result=result), result=result)
+    return RESULTED & _latest_handling(has(result=result), result=result)
 
 
 def _rated(satisfaction: Satisfaction) -> When:
-    """Who was answered on the spot was told there."""
+    """Match a rating after feedback; an answer on the spot counts as feedback."""
     first = has(satisfaction=satisfaction) & ~after_cut_off("rated_on")
-    told = TOLD_BACK & _last(first, satisfaction=satisfaction)
-    return told | (first & ~after_cut_off("told_on") & ON_SPOT)
+    after_feedback = FED_BACK & _latest_handling(first, satisfaction=satisfaction)
+    return after_feedback | (first & ~after_cut_off("told_on") & ON_SPOT)
 
 
 items = partial(
@@ -102,21 +101,21 @@ FIGURES = (
     items(
         code="opinions.out_of_scope",
         name="不属受理范围",
-        where=_went(Route.PETITION) | (REFERRED & NOT_LEFT),
+        where=_routed(Route.PETITION) | (REFERRED & NORMAL_ROUTE),
         counts="期内群众意见中不属受理范围、转信访等渠道的",
         example="不属受理范围3条。",
     ),
     items(
         code="opinions.became_suggestion",
         name="转为代表建议",
-        where=_went(Route.SUGGESTION),
+        where=_routed(Route.SUGGESTION),
         counts="期内群众意见中转为代表建议的",
         example="转为代表建议1条。",
     ),
     items(
         code="opinions.became_topic",
         name="列入议题或民生项目",
-        where=_went(Route.TOPIC),
+        where=_routed(Route.TOPIC),
         counts="期内群众意见中列入监督议题或民生实事项目的",
         example="列入议题3条。",
     ),
@@ -137,7 +136,7 @@ FIGURES = (
     items(
         code="opinions.open",
         name="正在办理",
-        where=IN_HAND & ~RESULTED,
+        where=NEEDS_HANDLING & ~RESULTED,
         counts="期内群众意见中截至日还没有结果的，正在重新办理的也算",
         example="正在办理23条。",
     ),
@@ -159,28 +158,28 @@ FIGURES = (
     items(
         code="opinions.to_villages",
         name="交村组办理",
-        where=_went(Route.VILLAGE),
+        where=_routed(Route.VILLAGE),
         counts="期内群众意见中由村组办理的；代表建议不在内",
         example="向村组提出意见建议41条。",
     ),
     items(
         code="opinions.to_township",
         name="交镇级办理",
-        where=_went(Route.TOWNSHIP),
+        where=_routed(Route.TOWNSHIP),
         counts="期内群众意见中交镇级单位办理的",
         example="交镇级办理28条。",
     ),
     items(
         code="opinions.to_county",
         name="上报县级",
-        where=_went(Route.COUNTY),
+        where=_routed(Route.COUNTY),
         counts="期内群众意见中上报县级的",
         example="上报县级4条。",
     ),
     items(
         code="opinions.told_back",
         name="已反馈本人",
-        where=TOLD_BACK,
+        where=FED_BACK,
         counts="有结果的群众意见中，反馈日期不晚于截至日的",
         example="已反馈本人44条。",
     ),

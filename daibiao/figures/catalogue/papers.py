@@ -6,11 +6,11 @@ from functools import partial
 
 from daibiao.activities.kinds import campaigns, received_papers
 from daibiao.figures.figure import Figure, Kind
-from daibiao.figures.source import book
+from daibiao.figures.source import register_source
 from daibiao.figures.when import before, begun, by_cut_off
 
-CAMPAIGNS = book(campaigns.REGISTER, day="began_on")
-PAPERS = book(received_papers.REGISTER)
+CAMPAIGNS = register_source(campaigns.REGISTER, day="began_on")
+PAPERS = register_source(received_papers.REGISTER)
 
 papers = partial(Figure, source=PAPERS, unit="份", kind=Kind.FLOW)
 

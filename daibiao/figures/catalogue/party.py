@@ -6,10 +6,10 @@ from functools import partial
 
 from daibiao.congress.kinds.party_support import REGISTER, SupportKind
 from daibiao.figures.figure import Figure, Kind
-from daibiao.figures.source import book
+from daibiao.figures.source import register_source
 from daibiao.figures.when import has
 
-MEETINGS = book(REGISTER)
+MEETINGS = register_source(REGISTER)
 meetings = partial(Figure, source=MEETINGS, unit="次", kind=Kind.FLOW)
 
 FIGURES = (

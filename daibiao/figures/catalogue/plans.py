@@ -34,7 +34,7 @@ ITEMS = Source(
     noted_as=((table(PlanItem), "pk"),),
 )
 # an item is open again when the happening that fulfilled it is cancelled or made void
-STANDS = has(event=None) | has(event__standing=Standing.CONFIRMED)
+EVENT_IS_VALID = has(event=None) | has(event__standing=Standing.CONFIRMED)
 plan = partial(Figure, source=ITEMS, unit="项")
 
 FIGURES = (
@@ -49,7 +49,7 @@ FIGURES = (
         code="plan.done",
         name="已完成计划事项",
         kind=Kind.FLOW,
-        where=by_cut_off("done_on") & STANDS,
+        where=by_cut_off("done_on") & EVENT_IS_VALID,
         counts="完成日期不晚于截至日的计划事项",
         example="已完成计划事项11项。",
     ),

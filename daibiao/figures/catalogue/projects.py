@@ -1,4 +1,4 @@
-"""G35 重点项目监督: one row is one visit to a project, or what a book sums up of several."""
+"""G35 重点项目监督: one row is one visit to a project, or a summary of several."""
 
 from __future__ import annotations
 
@@ -9,16 +9,16 @@ from django.db.models.functions import Coalesce
 
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import distinct, total_of
-from daibiao.figures.source import book
+from daibiao.figures.source import register_source
 from daibiao.figures.when import by_cut_off, has
 from daibiao.supervision.kinds.projects import REGISTER
 
-SEEN = book(REGISTER)
+VISITS = register_source(REGISTER)
 
-seen = partial(Figure, source=SEEN, unit="次", kind=Kind.FLOW)
+visits = partial(Figure, source=VISITS, unit="次", kind=Kind.FLOW)
 
 FIGURES = (
-    seen(
+    visits(
         code="projects.supervised",
         name="监督重点项目",
         unit="个",
@@ -26,21 +26,21 @@ FIGURES = (
         counts="期内监督过的重点项目，同一个项目去过几次只算一个",
         example="监督土地整理、水利等重点项目6个。",
     ),
-    seen(
+    visits(
         code="projects.visits",
         name="重点项目现场监督",
         measure=total_of(Coalesce(F("visits"), Value(1))),
         counts="期内各次现场监督之和；一条记录写明去过几次的，照写的次数算",
         example="到重点项目现场监督9次。",
     ),
-    seen(
+    visits(
         code="projects.with_problems",
         name="现场监督发现问题",
         where=~has(problems=""),
         counts="期内现场监督中记有问题的",
         example="现场监督发现问题4次。",
     ),
-    seen(
+    visits(
         code="projects.fed_back",
         name="现场监督收到整改反馈",
         where=by_cut_off("fed_back_on"),

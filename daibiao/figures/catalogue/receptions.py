@@ -6,15 +6,15 @@ from functools import partial
 
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import distinct, total
-from daibiao.figures.source import event_book, parts
+from daibiao.figures.source import child_source, event_book
 from daibiao.homes.kinds.receptions import REGISTER, Reception
 
 DAYS = event_book(REGISTER)
-RECEIVED = parts(
+RECEIVED = child_source(
     REGISTER,
     Reception.received_by.through,
     name="received_by",
-    up="reception",
+    parent="reception",
     by_name=True,
     title="person__name",
 )

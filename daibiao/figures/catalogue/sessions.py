@@ -9,25 +9,25 @@ from daibiao.congress.kinds.presidium_meetings import PresidiumTopic
 from daibiao.congress.kinds.sessions import ElectionResult, Official, Resolution
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import total
-from daibiao.figures.source import event_book, parts
+from daibiao.figures.source import child_source, event_book
 from daibiao.figures.when import has
 
 SESSIONS = event_book(sessions.REGISTER)
-RESOLUTIONS = parts(
-    sessions.REGISTER, Resolution, name="resolutions", up="session", title="title", by_name=True
+RESOLUTIONS = child_source(
+    sessions.REGISTER, Resolution, name="resolutions", parent="session", title="title", by_name=True
 )
-ELECTED = parts(
-    sessions.REGISTER, ElectionResult, name="elected", up="session", title="name", by_name=True
+ELECTED = child_source(
+    sessions.REGISTER, ElectionResult, name="elected", parent="session", title="name", by_name=True
 )
-OFFICIALS = parts(
-    sessions.REGISTER, Official, name="officials", up="session", title="name", by_name=True
+OFFICIALS = child_source(
+    sessions.REGISTER, Official, name="officials", parent="session", title="name", by_name=True
 )
 MEETINGS = event_book(presidium_meetings.REGISTER)
-TOPICS = parts(
+TOPICS = child_source(
     presidium_meetings.REGISTER,
     PresidiumTopic,
     name="topics",
-    up="meeting",
+    parent="meeting",
     title="text",
     by_name=True,
 )

@@ -8,16 +8,16 @@ from django.db.models import CharField, DateField, F, Q
 from django.db.models.functions import Cast
 from django.db.models.lookups import LessThanOrEqual
 
-from daibiao.figures.catalogue.latest_words import rated, said_then, with_result
+from daibiao.figures.catalogue.latest_words import rated, value_at_cut_off, with_result
 from daibiao.figures.cut_off import counted_until
 from daibiao.figures.figure import Figure, Kind
-from daibiao.figures.source import book
+from daibiao.figures.source import register_source
 from daibiao.figures.when import When, after_cut_off, by_cut_off, has
 from daibiao.lib.periods import Period
 from daibiao.matters.kinds.satisfaction import Satisfaction
 from daibiao.matters.kinds.suggestions import REGISTER, Fate, ResultClass, Suggestion
 
-PAPERS = book(REGISTER)
+PAPERS = register_source(REGISTER)
 REPLIED = by_cut_off("replied_on")
 EVALUATED = REPLIED & ~rated("")
 CONTENT = rated(Satisfaction.SATISFIED, Satisfaction.BASICALLY)
@@ -30,18 +30,18 @@ HANDED_OVER = by_cut_off("handed_over_on") | (
 )
 
 
-def _due_then(period: Period) -> Cast:
-    """A day that was put off later was due all the same."""
+def _deadline_at_cut_off(period: Period) -> Cast:
+    """The deadline as of the cut-off day, ignoring later extensions."""
     written = Cast(F("due_on"), CharField())
-    return Cast(said_then(Suggestion, "due_on", period, written), DateField())
+    return Cast(value_at_cut_off(Suggestion, "due_on", period, written), DateField())
 
 
 def _in_time(period: Period) -> Q:
-    return Q(LessThanOrEqual(F("replied_on"), _due_then(period)))
+    return Q(LessThanOrEqual(F("replied_on"), _deadline_at_cut_off(period)))
 
 
 def _is_due(period: Period) -> Q:
-    return Q(LessThanOrEqual(_due_then(period), counted_until(period)))
+    return Q(LessThanOrEqual(_deadline_at_cut_off(period), counted_until(period)))
 
 
 DUE = HANDED_OVER & (REPLIED | (ACCEPTED & ~CONCLUDED)) & When(_is_due)

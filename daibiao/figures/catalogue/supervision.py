@@ -6,13 +6,13 @@ from functools import partial
 
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import total
-from daibiao.figures.source import book, event_book
+from daibiao.figures.source import event_book, register_source
 from daibiao.figures.when import by_cut_off, has
 from daibiao.supervision.kinds import inspections, special_reports
 from daibiao.supervision.kinds.inspections import TOURS, InspectionKind
 
 INSPECTIONS = event_book(inspections.REGISTER)
-REPORTS = book(special_reports.REGISTER)
+REPORTS = register_source(special_reports.REGISTER)
 FED_BACK = "期内视察调研中，单位反馈日期不晚于截至日的"
 
 inspection = partial(

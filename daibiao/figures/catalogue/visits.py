@@ -5,12 +5,12 @@ from __future__ import annotations
 from functools import partial
 
 from daibiao.figures.figure import Figure, Kind
-from daibiao.figures.measure import distinct, everyone
-from daibiao.figures.source import book
+from daibiao.figures.measure import distinct, distinct_persons
+from daibiao.figures.source import register_source
 from daibiao.figures.when import has
 from daibiao.households.kinds.visits import REGISTER, Visit, VisitForm
 
-CONTACTS = book(REGISTER)
+CONTACTS = register_source(REGISTER)
 AT_HOME = has(form=VisitForm.HOME)
 
 visits = partial(
@@ -42,7 +42,7 @@ FIGURES = (
         name="走访代表",
         unit="名",
         where=AT_HOME,
-        measure=everyone("deputy", Visit._meta.get_field("companions")),
+        measure=distinct_persons("deputy", Visit._meta.get_field("companions")),
         counts="期内入户走访过的代表，按人；几位一起去的都算",
         example="31名代表入户走访。",
     ),

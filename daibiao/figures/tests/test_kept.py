@@ -71,7 +71,7 @@ class TestKept(TestCase):
     def test_kept_numbers_are_what_a_fresh_count_says(
         self, writes: list[tuple[Write, int]]
     ) -> None:
-        with transaction.atomic(), patch.object(kept, "SHORTEST", 2):
+        with transaction.atomic(), patch.object(kept, "MIN_RANGE_ROWS", 2):
             here = a_full_office()
             agrees(here)
             for write, days in sorted(writes, key=lambda pair: pair[1]):
@@ -95,11 +95,11 @@ class TestKept(TestCase):
 
 def test_stretches_hold_every_key_once_and_stay_while_a_table_grows() -> None:
     for last in (5_000, 16_000, 1_000_000):
-        stretches = kept.stretches(last)
-        assert len(stretches) <= kept.STRETCHES
+        stretches = kept.key_ranges(last)
+        assert len(stretches) <= kept.MAX_RANGES
         assert [stretch.start for stretch in stretches] == [
             0,
             *(stretch.stop for stretch in stretches[:-1]),
         ]
         assert stretches[-1].stop > last * 1000
-        assert stretches[:-1] == kept.stretches(last + 50)[: len(stretches) - 1]
+        assert stretches[:-1] == kept.key_ranges(last + 50)[: len(stretches) - 1]

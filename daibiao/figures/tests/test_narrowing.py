@@ -12,7 +12,7 @@ from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.count import count
 from daibiao.figures.figure import Kind
 from daibiao.figures.narrowing import (
-    LATER,
+    MUTABLE_FIELDS,
     figure_of,
     narrowed,
     narrows_by,
@@ -186,7 +186,7 @@ def test_what_is_no_part_of_a_figure_is_none(code: str) -> None:
 
 def test_columns_that_are_left_out_exist() -> None:
     """A column that is renamed would else be offered again."""
-    assert {column.field for register in REGISTERS for column in register.columns} >= LATER
+    assert {column.field for register in REGISTERS for column in register.columns} >= MUTABLE_FIELDS
 
 
 def test_a_number_with_one_kind_of_row_only_is_narrowed_by_its_village() -> None:

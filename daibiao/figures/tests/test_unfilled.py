@@ -7,7 +7,7 @@ from daibiao.demo.builders import OPERATOR, a_township, an_account, some_opinion
 from daibiao.figures.catalogue import BY_CODE, FIGURES
 from daibiao.figures.count import count
 from daibiao.figures.narrowing import the_figure
-from daibiao.figures.unfilled import SAYS_NONE, rests_on, unfilled
+from daibiao.figures.unfilled import EMPTY_MEANS_NONE, input_columns, unfilled
 from daibiao.lib.periods import Period
 from daibiao.matters.models import Opinion
 from daibiao.people.models import Role
@@ -38,11 +38,11 @@ def town() -> Township:
 
 
 def test_the_columns_of_a_figure_are_read_from_its_definition() -> None:
-    assert [column.field for column in rests_on(BY_CODE["reception.visitors"])] == ["visitors"]
-    assert [column.field for column in rests_on(BY_CODE["suggestions.in_session"])] == [
+    assert [column.field for column in input_columns(BY_CODE["reception.visitors"])] == ["visitors"]
+    assert [column.field for column in input_columns(BY_CODE["suggestions.in_session"])] == [
         "in_session"
     ]
-    assert rests_on(BY_CODE["suggestions.received"]) == ()
+    assert input_columns(BY_CODE["suggestions.received"]) == ()
 
 
 def test_a_zero_out_of_an_empty_column_is_doubted_in_a_part_too(town: Township) -> None:
@@ -64,7 +64,7 @@ def test_two_rows_prove_nothing() -> None:
 
 def test_what_may_stay_empty_is_a_column_of_some_book() -> None:
     books = [figure.source.register for figure in FIGURES if figure.source.register]
-    assert {column.field for book in books for column in book.columns} >= SAYS_NONE
+    assert {column.field for book in books for column in book.columns} >= EMPTY_MEANS_NONE
 
 
 def test_a_report_keeps_that_blank_open(town: Township) -> None:

@@ -18,7 +18,7 @@ from daibiao.figures.against import (
     GROWTH,
     LAST_YEAR,
     MORE,
-    OF_TWO_YEARS,
+    YEAR_COMPARISONS,
 )
 from daibiao.figures.figure import Kind
 from daibiao.figures.narrowing import figure_of
@@ -88,7 +88,7 @@ def comparison_problem(binding: Binding, values: Values) -> str:
     Last year's registers count as incomplete if they disagree with the past report.
     """
     figure, _, other = (binding.figure or "").partition(AGAINST)
-    if other not in OF_TWO_YEARS:
+    if other not in YEAR_COMPARISONS:
         return ""
     before = values.get(f"{figure}{AGAINST}{LAST_YEAR}")
     if before is None or not before.value:

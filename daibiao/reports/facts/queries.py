@@ -14,7 +14,7 @@ from daibiao.congress.queries import office_holders
 from daibiao.dossier.reached import Way, reached
 from daibiao.events.models import Attendance, Event, Presence
 from daibiao.figures.narrowing import the_figure
-from daibiao.figures.source import book
+from daibiao.figures.source import register_source
 from daibiao.lib.periods import Period
 from daibiao.people.kinds.mandates import Level
 from daibiao.people.models import Term
@@ -36,7 +36,7 @@ def counted(code: str, scope: Scope) -> Rows:
 
 
 def confirmed(slug: str, scope: Scope) -> Rows:
-    return book(BY_SLUG[slug]).rows(scope.towns, scope.period)
+    return register_source(BY_SLUG[slug]).rows(scope.towns, scope.period)
 
 
 def took_part(person: int) -> Q:

@@ -9,7 +9,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
 from daibiao.figures.figure import Figure, Kind
-from daibiao.figures.narrowing import AND, called_as, figure_of, narrowed, narrows_by, the_figure
+from daibiao.figures.narrowing import AND, figure_of, name_kind_of, narrowed, narrows_by, the_figure
 from daibiao.figures.stretches import TIME, Stretch
 from daibiao.prose.claims.claim import Claim
 from daibiao.prose.claims.scope import Time
@@ -101,5 +101,5 @@ def _filters_for_name(figure: Figure, options: Iterable[Named]) -> Iterator[tupl
         yield from (
             (column.field, option.value)
             for column in columns
-            if called_as(figure, column) == option.kind
+            if name_kind_of(figure, column) == option.kind
         )

@@ -10,7 +10,7 @@ from django.db.models import F, Value
 
 from daibiao.events.models import Event, EventKind
 from daibiao.figures.catalogue import FIGURES
-from daibiao.figures.narrowing import NAMED_IN_TEXTS, SORTED_BY
+from daibiao.figures.narrowing import FREE_TEXT_CATEGORIES, NAMED_IN_TEXTS
 from daibiao.figures.source import Source
 from daibiao.lib.periods import Period
 from daibiao.people.kinds.units import HandlingUnit
@@ -134,7 +134,7 @@ def _column_aliases(township: Township, period: Period) -> Iterator[tuple[str, N
     for kind, name in _column_values(township, period):
         by_kind.setdefault(kind, []).append(name or "")
     for kind, names in by_kind.items():
-        if kind in SORTED_BY:
+        if kind in FREE_TEXT_CATEGORIES:
             yield from value_aliases(kind, names)
             continue
         for name in names:
@@ -169,7 +169,9 @@ def _name_columns(source: Source) -> list[Column]:
     if source.register is None or source.name != source.register.slug:
         return []
     return [
-        column for column in source.register.columns if column.name_of in NAMED_IN_TEXTS | SORTED_BY
+        column
+        for column in source.register.columns
+        if column.name_of in NAMED_IN_TEXTS | FREE_TEXT_CATEGORIES
     ]
 
 
