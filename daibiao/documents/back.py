@@ -5,56 +5,60 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 
-from daibiao.documents.front import ANNEX, BODY_NAME, DATE, LONGEST_LINE, TITLE_END, may_be_title
+from daibiao.documents.front import ANNEX, BODY_NAME, DATE, MAX_LINE_CHARS, TITLE_END, may_be_title
 from daibiao.documents.outline import numbering
 from daibiao.documents.paper import Part
 
-LISTED = re.compile(r"附件[：:]\s*")
-LISTED_NUMBER = re.compile(r"\d{1,2}[.．、]")
+ATTACHMENT_LIST = re.compile(r"附件[：:]\s*")
+ATTACHMENT_NUMBER = re.compile(r"\d{1,2}[.．、]")
 PRINTED = re.compile(rf"(.*?)\s*((?=\S)(?:{DATE.pattern})(?:【[^【】]*】)*\s*印[发制]?)\s*")
 _COPIES = re.compile(r"(?:抄\s*[送报]|主题词)\s*[：:]")
-_BESIDE = re.compile(r"(?:[主分]?送|[报发]|报送|打印|校对)\s*[：:]|[（(]?共印\s*\d+\s*份")
+_OTHER_IMPRINT_LINE = re.compile(
+    r"(?:[主分]?送|[报发]|报送|打印|校对)\s*[：:]|[（(]?共印\s*\d+\s*份"
+)
 _POSTSCRIPT = re.compile(r"[（(].{2,60}[）)]|(?:联系人|联系电话|电话)[：:].{1,50}")
-_NEAR = 4  # lines from an attachment's label to its table
-LONGEST_IMPRINT = 200
+_MAX_LINES_TO_TABLE = 4  # lines from an attachment's label to its table
+MAX_IMPRINT_CHARS = 200
 
 
-def imprint_in(lines: Sequence[str]) -> int:
-    """The number of the line at which the 版记 begins; of none where there is no 版记."""
+def find_imprint(lines: Sequence[str]) -> int:
+    """Return the index of the first line of the 版记, or `len(lines)` if there is none."""
     start, is_sure = len(lines), False
-    while start > 1 and len(line := lines[start - 1]) <= LONGEST_IMPRINT:
+    while start > 1 and len(line := lines[start - 1]) <= MAX_IMPRINT_CHARS:
         printed = PRINTED.fullmatch(line)
-        if _COPIES.match(line) or (printed and _may_print(printed[1].strip())):
+        if _COPIES.match(line) or (printed and _may_be_printer(printed[1].strip())):
             is_sure = True
-        elif not (_BESIDE.match(line) or _prints(line, lines[start : start + 1])):
+        elif not (
+            _OTHER_IMPRINT_LINE.match(line) or _is_printer_line(line, lines[start : start + 1])
+        ):
             break
         start -= 1
     return start if is_sure else len(lines)
 
 
-def _may_print(name: str) -> bool:
+def _may_be_printer(name: str) -> bool:
     return not name or (_is_signature(name) and BODY_NAME.search(name) is not None)
 
 
-def _prints(line: str, below: Sequence[str]) -> bool:
+def _is_printer_line(line: str, below: Sequence[str]) -> bool:
     """Whether it names who printed, on a line above the day."""
     printed = PRINTED.fullmatch(below[0]) if below else None
-    return bool(printed and not printed[1] and _may_print(line))
+    return bool(printed and not printed[1] and _may_be_printer(line))
 
 
-def annexes_in(lines: Sequence[str], first: int) -> list[int]:
+def find_annexes(lines: Sequence[str], first: int) -> list[int]:
     """The numbers of the lines at which attachments begin; `first` is that of the title."""
     starts: list[int] = []
     for at in range(first + 2, len(lines) - 1):
-        if _begins_annex(lines, at, is_behind_one=bool(starts)):
+        if _begins_annex(lines, at, follows_annex=bool(starts)):
             starts.append(at)
     return starts
 
 
-def _begins_annex(lines: Sequence[str], at: int, *, is_behind_one: bool) -> bool:
+def _begins_annex(lines: Sequence[str], at: int, *, follows_annex: bool) -> bool:
     line, below = lines[at], lines[at + 1]
     label = ANNEX.match(line)
-    has_table = any("\t" in each for each in lines[at + 1 : at + _NEAR])
+    has_table = any("\t" in each for each in lines[at + 1 : at + _MAX_LINES_TO_TABLE])
     if label is None:
         is_title = may_be_title(line) and (TITLE_END.search(line) or "\t" in below)
         return bool(is_title) and not _POSTSCRIPT.fullmatch(line) and _is_signed(lines, at)
@@ -63,11 +67,13 @@ def _begins_annex(lines: Sequence[str], at: int, *, is_behind_one: bool) -> bool
     if ANNEX.match(below) or (title and not may_be_title(title)):
         return False
     if label[1] and not title:
-        return not (LISTED_NUMBER.match(below) and line.endswith(("：", ":")))
-    if LISTED_NUMBER.match(below) or _is_signed(lines, min(at + _NEAR, len(lines)), at):
+        return not (ATTACHMENT_NUMBER.match(below) and line.endswith(("：", ":")))
+    if ATTACHMENT_NUMBER.match(below) or _is_signed(
+        lines, min(at + _MAX_LINES_TO_TABLE, len(lines)), at
+    ):
         return False
     is_bare = not title and not line.endswith(("：", ":"))
-    is_followed = bool(title or lines[at + 2 :]) and (is_behind_one or _is_signed(lines, at))
+    is_followed = bool(title or lines[at + 2 :]) and (follows_annex or _is_signed(lines, at))
     return is_bare or has_table or is_followed
 
 
@@ -78,16 +84,20 @@ def _is_signed(lines: Sequence[str], at: int, since: int | None = None) -> bool:
     while at > 1 and _POSTSCRIPT.fullmatch(lines[at - 1]):
         at -= 1
     name = lines[at - 2]
-    is_dated = at > _NEAR - 1 and DATE.fullmatch(lines[at - 1])
+    is_dated = at > _MAX_LINES_TO_TABLE - 1 and DATE.fullmatch(lines[at - 1])
     return bool(is_dated and _is_signature(name) and BODY_NAME.search(name))
 
 
-def back_of(lines: Sequence[str]) -> list[Part]:
+def classify_back_matter(lines: Sequence[str]) -> list[Part]:
     """What the last lines of a text, or of an attachment, are."""
-    late = _listed(lines)
-    signed = _signature(lines[: len(lines) - late])
-    early = _listed(lines[: len(lines) - len(signed)]) if signed and not late else 0
-    return [*[Part.ATTACHMENT] * early, *signed, *[Part.ATTACHMENT] * late]
+    listed_after = _attachment_list_length(lines)
+    signed = _signature(lines[: len(lines) - listed_after])
+    listed_before = (
+        _attachment_list_length(lines[: len(lines) - len(signed)])
+        if signed and not listed_after
+        else 0
+    )
+    return [*[Part.ATTACHMENT] * listed_before, *signed, *[Part.ATTACHMENT] * listed_after]
 
 
 def _signature(lines: Sequence[str]) -> list[Part]:
@@ -101,17 +111,17 @@ def _signature(lines: Sequence[str]) -> list[Part]:
 
 
 def _is_signature(text: str) -> bool:
-    is_short = len(text) <= LONGEST_LINE and not text.endswith(tuple("。；：:，！？、"))
-    return is_short and "\t" not in text and not numbering(text) and not LISTED.match(text)
+    is_short = len(text) <= MAX_LINE_CHARS and not text.endswith(tuple("。；：:，！？、"))
+    return is_short and "\t" not in text and not numbering(text) and not ATTACHMENT_LIST.match(text)
 
 
-def _listed(lines: Sequence[str]) -> int:
+def _attachment_list_length(lines: Sequence[str]) -> int:
     """How many of the last lines list the attachments."""
     first = len(lines)
-    while first and LISTED_NUMBER.match(lines[first - 1]):
+    while first and ATTACHMENT_NUMBER.match(lines[first - 1]):
         first -= 1
-    if first == len(lines) > 1 and LISTED.fullmatch(lines[-2]) and may_be_title(lines[-1]):
+    if first == len(lines) > 1 and ATTACHMENT_LIST.fullmatch(lines[-2]) and may_be_title(lines[-1]):
         first -= 1
-    label = LISTED.match(lines[first - 1]) if first else None
+    label = ATTACHMENT_LIST.match(lines[first - 1]) if first else None
     is_named = label and (lines[first:] or label.end() < len(lines[first - 1]))
     return len(lines) - first + 1 if is_named else 0

@@ -13,7 +13,7 @@ _NUMBER = re.compile(r"\d+(?:\.\d+)?")
 
 @dataclass(frozen=True)
 class Bar:
-    """`number` stands as the paper has it; a blank is as long as nothing."""
+    """`number` is the printed text, `share` the length relative to the longest. A blank is 0."""
 
     name: str
     number: str
@@ -24,9 +24,9 @@ class Bar:
 def bars_of(block: Block) -> Iterator[Bar]:
     rows = [[text_of(cell) for cell in row] for row in block.rows]
     values = [_value(row[-1]) for row in rows]
-    most = max(values, default=0) or 1
+    largest = max(values, default=0) or 1
     for row, value in zip(rows, values, strict=True):
-        yield Bar("　".join(row[:-1]), row[-1], value, value / most)
+        yield Bar("　".join(row[:-1]), row[-1], value, value / largest)
 
 
 def _value(text: str) -> float:

@@ -98,14 +98,14 @@ def _portrait(photo: bytes) -> str:
 
 @dataclass(frozen=True, kw_only=True)
 class Label:
-    """The code of one door."""
+    """The QR code label for a home's door."""
 
     town: str
     home: str
     address: str
 
 
-def labels(given: Iterable[Label]) -> bytes:
+def labels(items: Iterable[Label]) -> bytes:
     """Six to a sheet of A4, with lines to cut along."""
-    drawn = [{**asdict(label), "code": drawing(label.address)} for label in given]
+    drawn = [{**asdict(label), "code": drawing(label.address)} for label in items]
     return typeset("labels.typ", {"labels": drawn, "fonts": available(system_fonts())})

@@ -1,15 +1,15 @@
-"""A book of the office on paper, as plain values: what the county's form has on it."""
+"""A register as a printable table, laid out like the county's forms."""
 
 from __future__ import annotations
 
 from dataclasses import dataclass
 
-SIGNED = ("审核人", "填表人", "填表日期")
+SIGNATURE_LABELS = ("审核人", "填表人", "填表日期")
 
 
 @dataclass(frozen=True, kw_only=True)
 class BookColumn:
-    """`is_key` columns are repeated where a wide book goes on in a second table."""
+    """A column. `is_key` columns are repeated when a wide register needs several tables."""
 
     heading: str
     is_number: bool = False
@@ -18,10 +18,10 @@ class BookColumn:
 
 @dataclass(frozen=True, kw_only=True)
 class PrintedBook:
-    """Cells are words already; `lines` stand under the title: 填报单位, 年度, how many rows."""
+    """A table of formatted cells. `lines` go under the title: 填报单位, 年度, the row count."""
 
     title: str
     lines: tuple[str, ...]
     columns: tuple[BookColumn, ...]
     rows: tuple[tuple[str, ...], ...]
-    signed: tuple[str, ...] = SIGNED
+    signed: tuple[str, ...] = SIGNATURE_LABELS

@@ -1,4 +1,4 @@
-"""A book as both writers take it: tables of columns with widths, rows of words."""
+"""A printed register as the data that its Word and PDF writers share."""
 
 from __future__ import annotations
 
@@ -8,14 +8,14 @@ from typing import Any
 from daibiao.documents import book_layout as layout
 from daibiao.documents.book import PrintedBook
 
-CENTRED = 9  # characters: shorter columns look better in the middle
-LONG = 300  # characters: a row with such a cell may go on overleaf
+MAX_CENTRED_CHARS = 9
+MAX_UNSPLIT_CHARS = 300  # a row with a longer cell may break across pages
 DATE = "日期"
 BLANKS = {True: "　　　年　　月　　日", False: ""}
 
 
 def data_of(book: PrintedBook) -> dict[str, Any]:
-    tables = layout.tables(book)
+    tables = layout.lay_out_tables(book)
     return {
         "title": book.title,
         "lines": list(book.lines),
@@ -46,8 +46,8 @@ def _table(book: PrintedBook, table: layout.BookTable, part: str) -> dict[str, A
 
 
 def _row(cells: Sequence[str]) -> dict[str, Any]:
-    return {"cells": list(cells), "breaks": any(len(cell) > LONG for cell in cells)}
+    return {"cells": list(cells), "breaks": any(len(cell) > MAX_UNSPLIT_CHARS for cell in cells)}
 
 
 def _is_short(book: PrintedBook, at: int) -> bool:
-    return all(layout.length(row[at]) <= CENTRED for row in book.rows)
+    return all(layout.length(row[at]) <= MAX_CENTRED_CHARS for row in book.rows)

@@ -1,6 +1,6 @@
-"""How wide each column of a book is on A4 across, and where a wide book goes on in another table.
+"""Column widths for a register on landscape A4, split into several tables if necessary.
 
-Lengths are counted in characters of the table's type; nothing is ever narrower than its words need.
+Lengths are in characters of the table's font size.
 """
 
 from __future__ import annotations
@@ -23,21 +23,21 @@ BOTTOM = 16.0
 SIZES = (10.5, 9.0)  # points: 五号, 小五
 PADDING = 3.2  # points left and right in each cell, together
 PITCH = 1.35  # of the size: the height of a line
-SAMPLE = 400  # rows that are measured
-LONGEST = 40  # characters beyond which a cell is wrapped anyway
+SAMPLE_ROWS = 400
+MAX_CELL_CHARS = 40  # characters beyond which a cell is wrapped anyway
 MAX_UNBROKEN = 18.0  # a longer word is broken; an ID number or a range of dates is shorter
-EDGE = 0.2  # a stand-in font may be a little wider
-TEXT_LEAST = 5.0
-HEAD_LEAST = 2.0
+FONT_SLACK = 0.2  # a stand-in font may be a little wider
+MIN_TEXT_WIDTH = 5.0
+MIN_HEADING_WIDTH = 2.0
 # where most cells are whole sentences
-STATEMENT = 12.0
-STATEMENT_LEAST = 10.0
+SENTENCE_MEAN_CHARS = 12.0
+MIN_SENTENCE_WIDTH = 10.0
 _WORD = re.compile(r"[\d.,:：年月日%*—–-]+|[A-Za-z0-9]+")
 
 
 @dataclass(frozen=True)
 class BookTable:
-    """A part of the book: which columns, how wide each is (in points), at which size of type."""
+    """One table: its column indexes, their widths in points, and the font size."""
 
     places: tuple[int, ...]
     widths: tuple[float, ...]
@@ -45,37 +45,37 @@ class BookTable:
 
 
 @dataclass(frozen=True)
-class Need:
-    """Characters: `least` without breaking a number or a short word, `usual` for few lines."""
+class ColumnWidth:
+    """In characters: `minimum` breaks no number or short word; `preferred` needs few lines."""
 
-    least: float
-    usual: float
+    minimum: float
+    preferred: float
 
 
-def tables(book: PrintedBook) -> list[BookTable]:
+def lay_out_tables(book: PrintedBook) -> list[BookTable]:
     """One table if it fits at either size; else several, each beginning with the key columns."""
-    needs = [_need(column, _cells(book, at)) for at, column in enumerate(book.columns)]
+    needs = [_measure_column(column, _cells(book, at)) for at, column in enumerate(book.columns)]
     every = tuple(range(len(needs)))
     for size in SIZES:
-        if _room(len(every), size) >= sum(need.least for need in needs):
+        if _capacity(len(every), size) >= sum(need.minimum for need in needs):
             return [_table(every, needs, size)]
-    return [_table(places, needs, SIZES[0]) for places in _parts(book, needs, SIZES[0])]
+    return [_table(places, needs, SIZES[0]) for places in _split_columns(book, needs, SIZES[0])]
 
 
 def _cells(book: PrintedBook, at: int) -> list[str]:
-    step = max(1, len(book.rows) // SAMPLE)
+    step = max(1, len(book.rows) // SAMPLE_ROWS)
     return [row[at] for row in book.rows[::step] if row[at]]
 
 
-def _need(column: BookColumn, cells: Sequence[str]) -> Need:
+def _measure_column(column: BookColumn, cells: Sequence[str]) -> ColumnWidth:
     heading = length(column.heading)
     longest = max(map(length, cells), default=0.0)
     unbroken = max((length(word) for cell in cells for word in _WORD.findall(cell)), default=0.0)
-    mean = sum(min(length(cell), 4 * LONGEST) for cell in cells) / max(1, len(cells))
-    short = min(longest, STATEMENT_LEAST if mean > STATEMENT else TEXT_LEAST)
-    least = max(HEAD_LEAST, heading / 3, min(unbroken, MAX_UNBROKEN), short) + EDGE
-    usual = max(least, min(longest, LONGEST, 3 + mean), min(heading, TEXT_LEAST))
-    return Need(least, usual)
+    mean = sum(min(length(cell), 4 * MAX_CELL_CHARS) for cell in cells) / max(1, len(cells))
+    short = min(longest, MIN_SENTENCE_WIDTH if mean > SENTENCE_MEAN_CHARS else MIN_TEXT_WIDTH)
+    minimum = max(MIN_HEADING_WIDTH, heading / 3, min(unbroken, MAX_UNBROKEN), short) + FONT_SLACK
+    preferred = max(minimum, min(longest, MAX_CELL_CHARS, 3 + mean), min(heading, MIN_TEXT_WIDTH))
+    return ColumnWidth(minimum, preferred)
 
 
 def length(text: str) -> float:
@@ -87,32 +87,34 @@ def _line(text: str) -> float:
     return sum(1.0 if unicodedata.east_asian_width(sign) in "WFA" else 0.56 for sign in text)
 
 
-def _room(columns: int, size: float) -> float:
+def _capacity(columns: int, size: float) -> float:
     """How many characters stand side by side in that many columns."""
     return ((WIDTH - 2 * SIDE) * POINTS_PER_MM - columns * PADDING) / size
 
 
-def _table(places: tuple[int, ...], needs: Sequence[Need], size: float) -> BookTable:
+def _table(places: tuple[int, ...], needs: Sequence[ColumnWidth], size: float) -> BookTable:
     """Widths for these columns: the least that each needs, then what it would like, then the rest
     in proportion."""
     wanted = [needs[place] for place in places]
-    free = _room(len(places), size) - sum(need.least for need in wanted)
-    more = _dealt([need.usual - need.least for need in wanted], free)
-    widths = [need.least + extra for need, extra in zip(wanted, more, strict=True)]
-    stretch = _room(len(places), size) / sum(widths)
+    free = _capacity(len(places), size) - sum(need.minimum for need in wanted)
+    more = _distribute([need.preferred - need.minimum for need in wanted], free)
+    widths = [need.minimum + extra for need, extra in zip(wanted, more, strict=True)]
+    stretch = _capacity(len(places), size) / sum(widths)
     return BookTable(places, tuple(width * stretch * size + PADDING for width in widths), size)
 
 
-def _dealt(wanted: Sequence[float], free: float) -> list[float]:
+def _distribute(wanted: Sequence[float], free: float) -> list[float]:
     """Share `free` out: each gets at most what it wants, and what is short is divided evenly."""
-    given = [0.0] * len(wanted)
+    granted = [0.0] * len(wanted)
     for done, at in enumerate(sorted(range(len(wanted)), key=wanted.__getitem__)):
-        given[at] = min(wanted[at], free / (len(wanted) - done))
-        free -= given[at]
-    return given
+        granted[at] = min(wanted[at], free / (len(wanted) - done))
+        free -= granted[at]
+    return granted
 
 
-def _parts(book: PrintedBook, needs: Sequence[Need], size: float) -> list[tuple[int, ...]]:
+def _split_columns(
+    book: PrintedBook, needs: Sequence[ColumnWidth], size: float
+) -> list[tuple[int, ...]]:
     """The columns in their order, as many as fit; the next table begins with the key columns."""
     keys = [place for place, column in enumerate(book.columns) if column.is_key]
     others = [place for place in range(len(needs)) if place not in keys]
@@ -125,5 +127,5 @@ def _parts(book: PrintedBook, needs: Sequence[Need], size: float) -> list[tuple[
         count += 1
 
 
-def _fits(places: Sequence[int], needs: Sequence[Need], size: float) -> bool:
-    return _room(len(places), size) >= sum(needs[place].least for place in places)
+def _fits(places: Sequence[int], needs: Sequence[ColumnWidth], size: float) -> bool:
+    return _capacity(len(places), size) >= sum(needs[place].minimum for place in places)

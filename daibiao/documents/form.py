@@ -13,13 +13,13 @@ TOP = 14.0
 SIZE = 10.5
 PITCH = 15.0
 GAP = 7.0  # points that a row has above and below its lines, together
-PAGE = 670.0  # points for rows between the title and the signatures of a page
-LARGER = 12.0
-MOST_HIGHER = 1.9
+TABLE_HEIGHT = 670.0  # points for rows between the title and the signatures of a page
+LARGE_SIZE = 12.0
+MAX_ROW_SCALE = 1.9
 INSET = 2.0  # mm on each side of a cell's words
 WIDTH = 210 - 2 * SIDE
 MM_PER_POINT = 25.4 / 72
-NARROW = 0.55  # of a digit or a Latin letter, in Chinese characters
+LATIN_WIDTH = 0.55  # of a digit or a Latin letter, in Chinese characters
 
 
 @dataclass(frozen=True)
@@ -55,28 +55,28 @@ class PrintedForm:
     signs: tuple[str, ...] = ()
 
 
-def filled(given: PrintedForm) -> PrintedForm:
+def filled(form: PrintedForm) -> PrintedForm:
     """The same form over the whole page: room to write by hand, and larger words where they fit."""
-    share = min(MOST_HIGHER, PAGE / sum(row.points for row in given.rows))
-    return replace(given, rows=tuple(_higher(row, max(1.0, share)) for row in given.rows))
+    scale = min(MAX_ROW_SCALE, TABLE_HEIGHT / sum(row.points for row in form.rows))
+    return replace(form, rows=tuple(_scale_row(row, max(1.0, scale)) for row in form.rows))
 
 
-def _higher(row: FormRow, share: float) -> FormRow:
-    lines = max(row.lines, int((row.points * share - GAP) // PITCH))
-    return FormRow(tuple(_larger(cell, lines) for cell in row.cells), lines)
+def _scale_row(row: FormRow, scale: float) -> FormRow:
+    lines = max(row.lines, int((row.points * scale - GAP) // PITCH))
+    return FormRow(tuple(_enlarge_font(cell, lines) for cell in row.cells), lines)
 
 
-def _larger(cell: FormCell, lines: int) -> FormCell:
+def _enlarge_font(cell: FormCell, lines: int) -> FormCell:
     usable = WIDTH * cell.wide / COLUMNS - 2 * INSET
-    wide = LARGER * MM_PER_POINT
+    wide = LARGE_SIZE * MM_PER_POINT
     needed = sum(max(1, -(-characters(words) * wide // usable)) for words in cell.text.split("\n"))
-    fits = needed * LARGER * 1.6 <= lines * PITCH + GAP
-    return replace(cell, size=LARGER) if cell.size == SIZE and fits else cell
+    fits = needed * LARGE_SIZE * 1.6 <= lines * PITCH + GAP
+    return replace(cell, size=LARGE_SIZE) if cell.size == SIZE and fits else cell
 
 
 def characters(text: str) -> float:
     """How wide the words are, in Chinese characters."""
-    return sum(1.0 if ord(sign) > 0x2000 else NARROW for sign in text)  # noqa: PLR2004 - Latin ends
+    return sum(1.0 if ord(sign) > 0x2000 else LATIN_WIDTH for sign in text)  # noqa: PLR2004 - Latin ends
 
 
 def room(wide: int, lines: int) -> float:
@@ -85,25 +85,25 @@ def room(wide: int, lines: int) -> float:
     return (int(usable / (SIZE * MM_PER_POINT)) - 1.5) * lines
 
 
-def fitted(typed: str, items: Iterable[str], wide: int, lines: int) -> str:
-    """The sentence and as many of the items as fit; how many are left out is said."""
+def fitted(lead: str, items: Iterable[str], wide: int, lines: int) -> str:
+    """Return `lead` and as many items as fit the cell, with a count of the rest."""
     listed = list(items)
-    most = room(wide, lines)
-    for kept in range(len(listed), 0, -1):
-        text = "；".join(_some(listed, kept))
-        if characters(typed + text) <= most:
-            return typed + text
-    return cut(typed, most)
+    capacity = room(wide, lines)
+    for count in range(len(listed), 0, -1):
+        text = "；".join(_first_items(listed, count))
+        if characters(lead + text) <= capacity:
+            return lead + text
+    return cut(lead, capacity)
 
 
-def _some(items: list[str], kept: int) -> Iterator[str]:
-    yield from items[:kept]
-    if kept < len(items):
-        yield f"另有{len(items) - kept}条，见台账"
+def _first_items(items: list[str], count: int) -> Iterator[str]:
+    yield from items[:count]
+    if count < len(items):
+        yield f"另有{len(items) - count}条，见台账"
 
 
 def cut(text: str, most: float) -> str:
-    """The beginning of a text, as long as it fits."""
+    """Return the text, shortened with … if it is wider than `most`."""
     if characters(text) <= most:
         return text
     while text and characters(text) > most - 1:

@@ -12,7 +12,7 @@ from daibiao.documents import form, sheet
 from daibiao.documents.form import FormCell, FormRow, PrintedForm
 from daibiao.documents.paper import Run
 from daibiao.documents.sheet import POINTS_PER_MM, TWIPS_PER_POINT, Font
-from daibiao.documents.word_page import blank
+from daibiao.documents.word_page import blank_document
 from daibiao.documents.word_xml import Element, clean, el, fonts, off, text, val
 
 SIDES = ("top", "left", "bottom", "right", "insideH", "insideV")
@@ -21,10 +21,10 @@ TITLE_SIZE = 18.0
 
 def write(*forms: PrintedForm) -> bytes:
     """Each form on a page of its own."""
-    document = docx.Document(BytesIO(blank()))
+    document = docx.Document(BytesIO(blank_document()))
     end = document.element.body.sectPr
-    for number, given in enumerate(forms):
-        for element in _page(given, is_first=number == 0):
+    for number, printed in enumerate(forms):
+        for element in _page(printed, is_first=number == 0):
             end.addprevious(element)
     end.clear()
     side, top = twips(form.SIDE), twips(form.TOP)
@@ -36,14 +36,14 @@ def write(*forms: PrintedForm) -> bytes:
     return buffer.getvalue()
 
 
-def _page(given: PrintedForm, *, is_first: bool) -> Iterator[Element]:
+def _page(printed: PrintedForm, *, is_first: bool) -> Iterator[Element]:
     tab = el("tabs", el("tab", val="right", pos=twips(form.WIDTH)))
-    fresh = () if is_first else (el("pageBreakBefore"),)
-    yield line(given.title, sheet.TITLE_FONT, TITLE_SIZE, *fresh, val("jc", "center"))
-    yield line("\t".join(given.under), sheet.SONG_FONT, form.SIZE, tab)
-    yield table(given)
+    page_break = () if is_first else (el("pageBreakBefore"),)
+    yield line(printed.title, sheet.TITLE_FONT, TITLE_SIZE, *page_break, val("jc", "center"))
+    yield line("\t".join(printed.under), sheet.SONG_FONT, form.SIZE, tab)
+    yield table(printed)
     yield line("", sheet.SONG_FONT, form.SIZE)
-    yield line("　　　　　　　　".join(given.signs), sheet.SONG_FONT, form.SIZE)
+    yield line("　　　　　　　　".join(printed.signs), sheet.SONG_FONT, form.SIZE)
 
 
 def twips(mm: float) -> int:
@@ -59,31 +59,31 @@ def line(words: str, font: Font, size: float, *properties: Element) -> Element:
         element for element in properties if element.tag.endswith(("pageBreakBefore", "tabs"))
     ]
     after = [element for element in properties if element not in before]
-    look = el("pPr", *before, off("snapToGrid"), spacing, *after)
+    formatting = el("pPr", *before, off("snapToGrid"), spacing, *after)
     pieces: list[Element] = []
     for number, piece in enumerate(words.split("\t")):
-        pieces += [run(Run(piece), font, size)] if not number else [tabbed(piece, font, size)]
-    return el("p", look, *pieces)
+        pieces += [run(Run(piece), font, size)] if not number else [tab_run(piece, font, size)]
+    return el("p", formatting, *pieces)
 
 
 def run(piece: Run, font: Font, size: float) -> Element:
-    return el("r", _look(font, size), text(clean(piece.text)))
+    return el("r", _run_properties(font, size), text(clean(piece.text)))
 
 
-def tabbed(words: str, font: Font, size: float) -> Element:
-    return el("r", _look(font, size), el("tab"), text(clean(words)))
+def tab_run(words: str, font: Font, size: float) -> Element:
+    return el("r", _run_properties(font, size), el("tab"), text(clean(words)))
 
 
-def _look(font: Font, size: float) -> Element:
+def _run_properties(font: Font, size: float) -> Element:
     return el("rPr", fonts(font), val("spacing", 0), val("sz", round(size * 2)))
 
 
-def table(given: PrintedForm) -> Element:
+def table(printed: PrintedForm) -> Element:
     width = twips(form.WIDTH)
     rules = (el(side, val="single", sz=4, space=0, color="000000") for side in SIDES)
     inset = twips(form.INSET)
     margins = el("tblCellMar", el("left", w=inset, type="dxa"), el("right", w=inset, type="dxa"))
-    look = el(
+    formatting = el(
         "tblPr",
         el("tblW", w=width, type="dxa"),
         el("tblInd", w=0, type="dxa"),
@@ -92,7 +92,7 @@ def table(given: PrintedForm) -> Element:
         margins,
     )
     grid = el("tblGrid", *(el("gridCol", w=width // form.COLUMNS) for _ in range(form.COLUMNS)))
-    return el("tbl", look, grid, *(_row(row) for row in given.rows))
+    return el("tbl", formatting, grid, *(_row(row) for row in printed.rows))
 
 
 def _row(row: FormRow) -> Element:
@@ -102,10 +102,10 @@ def _row(row: FormRow) -> Element:
 
 def _cell(cell: FormCell) -> Element:
     width = twips(form.WIDTH) // form.COLUMNS * cell.wide
-    look = el("tcPr", el("tcW", w=width, type="dxa"), val("gridSpan", cell.wide))
-    look.append(val("vAlign", "center"))
+    formatting = el("tcPr", el("tcW", w=width, type="dxa"), val("gridSpan", cell.wide))
+    formatting.append(val("vAlign", "center"))
     font = sheet.HEI_FONT if cell.is_label else sheet.SONG_FONT
     align = val("jc", "center" if cell.is_label else "left")
     # an element stands in one place only: each paragraph has its own alignment
     lines = (line(words, font, cell.size, deepcopy(align)) for words in cell.text.split("\n"))
-    return el("tc", look, *lines)
+    return el("tc", formatting, *lines)

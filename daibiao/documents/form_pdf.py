@@ -21,9 +21,15 @@ def write(*forms: PrintedForm) -> bytes:
         "pitch": form.PITCH,
         "inset": form.INSET,
     }
-    data = {"pages": [_page(given) for given in forms], "sheet": sheet, "fonts": available(fonts)}
+    data = {
+        "pages": [_page(printed) for printed in forms],
+        "sheet": sheet,
+        "fonts": available(fonts),
+    }
     return typeset("form.typ", {"form": data}, fonts)
 
 
-def _page(given: PrintedForm) -> dict[str, Json]:
-    return asdict(given) | {"rows": [{**asdict(row), "points": row.points} for row in given.rows]}
+def _page(printed: PrintedForm) -> dict[str, Json]:
+    return asdict(printed) | {
+        "rows": [{**asdict(row), "points": row.points} for row in printed.rows]
+    }

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 
 from daibiao.documents.paper import Block, Join, Line, text_of
 
-MOST_HEADS = 4
+MAX_HEADING_ROWS = 4
 _NUMBER = re.compile(r"[\d.,%％+\-XxＸ×]+(?:[^\d年月]{0,2})?(?:【[^【】]*】)*")
 Rows = Sequence[Sequence[Line]]
 
@@ -40,11 +40,13 @@ class Grid:
 
 
 def grid_of(block: Block) -> Grid:
-    """A short row is filled up. A cell that has words of its own is merged with no other."""
+    """Return the table's grid. Short rows are padded, and a cell with text is never absorbed."""
     columns = max(map(len, block.rows), default=1) or 1
     rows = [[*row, *[()] * (columns - len(row))] for row in block.rows]
     cells = tuple(_cells(rows))
-    return Grid(cells, len(rows), columns, 0 if block.is_album else _heads(rows, cells))
+    return Grid(
+        cells, len(rows), columns, 0 if block.is_album else _count_heading_rows(rows, cells)
+    )
 
 
 def _cells(rows: Rows) -> Iterator[Cell]:
@@ -70,15 +72,15 @@ def _join_of(words: Line) -> Join | None:
     return next((run.joins for run in words if run.joins), None) if is_empty else None
 
 
-def _heads(rows: Rows, cells: Sequence[Cell]) -> int:
-    """None where a cell reaches from the first row far down: such a table has no heading."""
+def _count_heading_rows(rows: Rows, cells: Sequence[Cell]) -> int:
+    """Return 0 if a merged cell reaches from the first row down into the data."""
     heads = 1
     while heads < len(rows):
         is_reached = any(cell.row < heads < cell.row + cell.rows for cell in cells)
-        is_last = heads == MOST_HEADS or heads + 1 == len(rows)
+        is_last = heads == MAX_HEADING_ROWS or heads + 1 == len(rows)
         if is_reached and (is_last or _has_numbers(rows[heads])):
             return 0
-        if is_last or not (is_reached or _divides(rows[heads - 1], rows[heads])):
+        if is_last or not (is_reached or _is_subheading_row(rows[heads - 1], rows[heads])):
             break
         heads += 1
     return heads
@@ -90,7 +92,7 @@ def _has_numbers(row: Sequence[Line]) -> bool:
     return any(_NUMBER.fullmatch(text) and not re.match(r"20\d\d", text) for text in texts)
 
 
-def _divides(above: Sequence[Line], row: Sequence[Line]) -> bool:
+def _is_subheading_row(above: Sequence[Line], row: Sequence[Line]) -> bool:
     """Whether the row names the parts of a heading above it: A类, B类, C类 below 办理结果."""
     filled = [at for at, words in enumerate(above) if text_of(words).strip()]
     gaps = [

@@ -143,7 +143,7 @@ def _words(words: Line, link: Link | None) -> str:
 
 
 def _picture(picture: Picture) -> str:
-    """Within the page, which needs no other file; its caption says what is to be seen."""
+    """Embed the picture as a data URL. Its caption describes it, so `alt` is empty."""
     data = b64encode(picture.content).decode()
     wide = round(picture.width * _DOTS_PER_MILLIMETRE)
     return f'<img alt="" width="{wide}" src="data:image/jpeg;base64,{data}">'

@@ -7,7 +7,7 @@ from dataclasses import asdict, dataclass
 
 from daibiao.documents.pdf import available, system_fonts, typeset
 
-MOST_IN_A_ROW = 12
+MAX_SEATS_PER_ROW = 12
 
 
 @dataclass(frozen=True)
@@ -23,7 +23,7 @@ class SeatingPlan:
 
 def in_rows(names: Sequence[str], across: int) -> list[list[str]]:
     """Seats from the front to the back, as many in a row as the hall has."""
-    across = min(max(across, 1), MOST_IN_A_ROW)
+    across = min(max(across, 1), MAX_SEATS_PER_ROW)
     return [list(names[at : at + across]) for at in range(0, len(names), across)]
 
 

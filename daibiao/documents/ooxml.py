@@ -1,13 +1,13 @@
-"""Nodes of Office XML by their bare names, so that both kinds of OOXML fit."""
+"""Access Office XML by local name, so that both Strict and Transitional files work."""
 
 from __future__ import annotations
 
 from lxml.etree import _Element as Node  # the only name that lxml gives the type
 
-__all__ = ["Node", "attribute", "child", "children", "local", "value"]
+__all__ = ["Node", "attribute", "child", "children", "local_name", "value"]
 
 
-def local(node: Node) -> str:
+def local_name(node: Node) -> str:
     """The name without its namespace; a comment has none."""
     return str(node.tag).rpartition("}")[2]
 
@@ -17,7 +17,7 @@ def attribute(node: Node, name: str) -> str | None:
 
 
 def children(node: Node, name: str) -> list[Node]:
-    return [child for child in node if local(child) == name]
+    return [child for child in node if local_name(child) == name]
 
 
 def child(node: Node | None, *path: str) -> Node | None:

@@ -1,4 +1,4 @@
-"""Which words of a paragraph are its heading, told by its numbering."""
+"""Detect a paragraph's heading from its numbering."""
 
 from __future__ import annotations
 
@@ -23,8 +23,8 @@ _PART = re.compile(
     r"[^，。；：！？、\s]{0,14}(?:回顾|总结|主要工作|安排|打算|任务|计划|思路|情况|重点|建议|目标|举措|措施|[的点]工作|工作意见)"
 )
 _STOPS = "。！？；…"
-LONGEST_HEADING = 40
-LONGEST_LEAD = 30
+MAX_HEADING_CHARS = 40
+MAX_LEAD_CHARS = 30
 
 
 def numbering(text: str) -> tuple[Kind, int] | None:
@@ -50,8 +50,8 @@ def _length(text: str, start: int) -> int:
     stop = next((i for i, sign in enumerate(text) if i >= start and sign in _STOPS), None)
     if stop is None:
         is_item = text.endswith(("，", ","))
-        return 0 if is_item or len(text) > LONGEST_HEADING else len(text)
-    if text[stop] != "。" or stop - start > LONGEST_LEAD:
+        return 0 if is_item or len(text) > MAX_HEADING_CHARS else len(text)
+    if text[stop] != "。" or stop - start > MAX_LEAD_CHARS:
         return 0
     return len(text) if stop + 1 == len(text.rstrip()) else stop + 1
 

@@ -43,7 +43,7 @@ Line = tuple[Run, ...]
 
 
 def line(text: str | Line | None) -> Line:
-    """Plain words as one line; nothing stays nothing."""
+    """Convert text to a `Line`; None and "" give an empty one."""
     if isinstance(text, tuple):
         return text
     return (Run(text),) if text else ()
@@ -53,7 +53,7 @@ def text_of(words: Line) -> str:
     return "".join(run.text for run in words)
 
 
-def cut(words: Line, length: int) -> tuple[Line, Line]:
+def split_line(words: Line, length: int) -> tuple[Line, Line]:
     """The first `length` characters, and the rest."""
     head: list[Run] = []
     tail: list[Run] = []
@@ -80,7 +80,7 @@ def cells_of(row: Line) -> tuple[Line, ...]:
 
 
 class Part(StrEnum):
-    """What a line is that is no paragraph of the text."""
+    """The role of a line that is not a body paragraph."""
 
     CORNER = "corner"
     MARK = "mark"

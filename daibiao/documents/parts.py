@@ -1,45 +1,45 @@
-"""What each line of a paper is, told by its place and its words: `front.py` knows what stands
-above the text, `back.py` what stands below it.
-"""
+"""Classify each line of a paper by its position and wording."""
 
 from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Sequence
 
-from daibiao.documents.back import annexes_in, back_of, imprint_in
-from daibiao.documents.front import front_of, head_of
+from daibiao.documents.back import classify_back_matter, find_annexes, find_imprint
+from daibiao.documents.front import classify_front_matter, classify_head
 from daibiao.documents.outline import heading
 from daibiao.documents.paper import Kind, Part
 
 _MARKS = re.compile("【(?:去年的事，请核|待核)】")  # behind what somebody should look at
 
 
-def parts_of(lines: Sequence[str]) -> list[str]:
-    """For each line a Part, or the Kind of a paragraph; no line is empty."""
+def classify_lines(lines: Sequence[str]) -> list[str]:
+    """Return a Part or a paragraph Kind for each line. No line may be empty."""
     bare = [(_MARKS.sub("", line).strip() or line).strip("\ufeff").strip() for line in lines]
-    end = imprint_in(bare)
-    parts: list[str] = [*head_of(bare[:end])]
-    starts = annexes_in(bare[:end], len(parts))
+    end = find_imprint(bare)
+    parts: list[str] = [*classify_head(bare[:end])]
+    starts = find_annexes(bare[:end], len(parts))
     for start, stop in zip([len(parts), *starts], [*starts, end], strict=True):
-        front = front_of(bare[start:stop], is_annex=start in starts)
-        back = back_of(bare[start + len(front) : stop])
+        front = classify_front_matter(bare[start:stop], is_annex=start in starts)
+        back = classify_back_matter(bare[start + len(front) : stop])
         text = slice(start + len(front), stop - len(back))
-        parts += [*front, *_text(lines[text], bare[text]), *back]
+        parts += [*front, *_classify_body(lines[text], bare[text]), *back]
     return [*map(str, parts), *[Part.IMPRINT.value] * (len(lines) - end)]
 
 
-def _text(lines: Sequence[str], bare: Sequence[str]) -> Iterator[str]:
+def _classify_body(lines: Sequence[str], bare: Sequence[str]) -> Iterator[str]:
     """The last item of a list with semicolons ends in a full stop and is still no heading."""
     is_row, before = False, ""
     for line, words in zip(lines, bare, strict=True):
         # below a row, a tab at the edge is an empty cell; elsewhere it is an indent
-        is_cell = line.endswith("\t") or ("\t" in line and "。" not in line and not _leads(words))
+        is_cell = line.endswith("\t") or (
+            "\t" in line and "。" not in line and not _starts_with_heading(words)
+        )
         is_row = "\t" in words or (is_row and is_cell)
         is_item = before.endswith(("；", ";"))
         yield Part.ROW if is_row else Kind.BODY if is_item else heading(words)[0]
         before = words
 
 
-def _leads(words: str) -> bool:
+def _starts_with_heading(words: str) -> bool:
     return heading(words)[0] is not Kind.BODY

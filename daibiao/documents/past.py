@@ -1,4 +1,4 @@
-"""A past report as it was read: its words as plain text, and beside them what is no text."""
+"""The result of reading a document: its plain text, with structure and omissions."""
 
 from __future__ import annotations
 
@@ -6,11 +6,11 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from itertools import groupby
 
-from daibiao.documents.between import MARK, Between, Lost, Note, Seen
+from daibiao.documents.between import INSET_MARK, EmbeddedPicture, InsetCollector, Note, Omission
 from daibiao.documents.paper import Join
 from daibiao.documents.word_text import OutlineHeading
 
-LONGEST = 30
+MAX_QUOTE_CHARS = 30
 _MEASURES = {
     "嵌入的正文": "处",
     "图片": "张",
@@ -26,7 +26,7 @@ class Inset:
     """A picture, a merged cell, or else the number of a note, before that character of the text."""
 
     at: int
-    picture: Seen | None
+    picture: EmbeddedPicture | None
     joins: Join | None = None
 
 
@@ -41,7 +41,7 @@ class Past:
     headings: Mapping[int, int] = field(default_factory=dict)
     notes: tuple[int, ...] = ()
     insets: tuple[Inset, ...] = ()
-    lost: tuple[Lost, ...] = ()
+    lost: tuple[Omission, ...] = ()
     notice: str = ""  # what the format as a whole does not give
     package: bytes = field(default=b"", compare=False, repr=False)  # the .docx with the pictures
 
@@ -51,48 +51,48 @@ class Past:
         return any(lost.is_body for lost in self.lost)
 
 
-def of_lines(lines: Sequence[str], between: Between) -> Past:
+def document_from_lines(lines: Sequence[str], collector: InsetCollector) -> Past:
     text = "".join(f"{line}\n" for line in lines)
-    bare = [line.replace(MARK, "") for line in lines]
+    bare = [line.replace(INSET_MARK, "") for line in lines]
     first = next((number for number, line in enumerate(bare) if line.strip()), 0)
     return Past(
-        text=text.replace(MARK, ""),
+        text=text.replace(INSET_MARK, ""),
         headings={
             number: line.level
             for number, line in enumerate(lines)
             if isinstance(line, OutlineHeading) and number != first
         },
         notes=tuple(number for number, line in enumerate(lines) if isinstance(line, Note)),
-        insets=tuple(_insets(text, between.things)),
-        lost=tuple(between.lost),
+        insets=tuple(_insets(text, collector.insets)),
+        lost=tuple(collector.lost),
     )
 
 
-def _insets(text: str, things: Sequence[Seen | Join | None]) -> Iterator[Inset]:
-    """Without the marks themselves, each stands as many places further left as were before it."""
-    marks = (place for place, sign in enumerate(text) if sign == MARK)
-    for number, (place, thing) in enumerate(zip(marks, things, strict=True)):
+def _insets(text: str, items: Sequence[EmbeddedPicture | Join | None]) -> Iterator[Inset]:
+    """Yield the insets, with offsets into the text after the marks are removed."""
+    marks = (place for place, sign in enumerate(text) if sign == INSET_MARK)
+    for number, (place, item) in enumerate(zip(marks, items, strict=True)):
         at = place - number
-        yield Inset(at, None, thing) if isinstance(thing, Join) else Inset(at, thing)
+        yield Inset(at, None, item) if isinstance(item, Join) else Inset(at, item)
 
 
-def told(lost: Iterable[Lost]) -> tuple[str, ...]:
-    """One sentence part for each kind, and where it was: 图表1个（在“一、主要工作”处）."""
+def told(lost: Iterable[Omission]) -> tuple[str, ...]:
+    """Return one phrase per kind, with locations: 图表1个（在“一、主要工作”处）."""
     kinds = groupby(sorted(lost, key=_kind), key=_kind)
-    return tuple(_in_words(kind, list(things)) for kind, things in kinds)
+    return tuple(_describe_kind(kind, list(items)) for kind, items in kinds)
 
 
-def _kind(lost: Lost) -> str:
+def _kind(lost: Omission) -> str:
     return lost.kind
 
 
-def _in_words(kind: str, things: Sequence[Lost]) -> str:
-    named_places = [_place(thing) for thing in things]
+def _describe_kind(kind: str, items: Sequence[Omission]) -> str:
+    named_places = [_location(item) for item in items]
     places = "、".join(dict.fromkeys(filter(None, named_places)))
-    return f"{kind}{len(things)}{_MEASURES.get(kind, '个')}{f'（{places}）' if places else ''}"
+    return f"{kind}{len(items)}{_MEASURES.get(kind, '个')}{f'（{places}）' if places else ''}"
 
 
-def _place(thing: Lost) -> str:
-    if thing.words:
-        return f"“{thing.words[:LONGEST]}”"
-    return f"在“{thing.near[:LONGEST]}”处" if thing.near else ""
+def _location(item: Omission) -> str:
+    if item.words:
+        return f"“{item.words[:MAX_QUOTE_CHARS]}”"
+    return f"在“{item.near[:MAX_QUOTE_CHARS]}”处" if item.near else ""

@@ -16,14 +16,14 @@ from daibiao.documents.paper import Paper
 from daibiao.documents.pdf_data import Json, data_of, wanted_fonts
 from daibiao.lib.refusal import Refused
 
-HOUSE = Path(__file__).parent.parent
+PACKAGE_ROOT = Path(__file__).parent.parent
 # Fonts that a package brings without telling the system: Debian's texlive-lang-chinese has a 仿宋;
 # or those in the folder `fonts` of the program, of its environment, or beside the environment
 FONT_FOLDERS = (
     Path("/usr/share/texlive/texmf-dist/fonts/opentype/public/fandol"),
     Path("/usr/share/texmf/fonts/opentype/public/fandol"),
     Path("/usr/share/daibiao/fonts"),
-    *(folder / "fonts" for folder in (HOUSE, Path(sys.prefix), Path(sys.prefix).parent)),
+    *(folder / "fonts" for folder in (PACKAGE_ROOT, Path(sys.prefix), Path(sys.prefix).parent)),
 )
 TEMPLATES = Path(__file__).parent / "templates"
 
@@ -46,7 +46,7 @@ def write(paper: Paper, fonts: typst.Fonts | None = None) -> bytes:
 
 
 def write_book(book: PrintedBook, fonts: typst.Fonts | None = None) -> bytes:
-    """A book of the office, ruled, on A4 across."""
+    """Write a register as a ruled table on landscape A4."""
     fonts = fonts or system_fonts()
     data = {**book_data.data_of(book), "fonts": available(fonts)}
     return typeset("book.typ", {"book": data}, fonts)
@@ -54,7 +54,9 @@ def write_book(book: PrintedBook, fonts: typst.Fonts | None = None) -> bytes:
 
 def typeset(template: str, inputs: dict[str, Json], fonts: typst.Fonts | None = None) -> bytes:
     """The template filled with data that is handed over as JSON, never pasted into markup."""
-    return _whole(_compiler(template, fonts).compile(format="pdf", sys_inputs=_texts(inputs)))
+    return _require_bytes(
+        _compiler(template, fonts).compile(format="pdf", sys_inputs=_json_inputs(inputs))
+    )
 
 
 def picture(template: str, inputs: dict[str, Json], ppi: float) -> bytes:
@@ -64,31 +66,31 @@ def picture(template: str, inputs: dict[str, Json], ppi: float) -> bytes:
 
 def pictures(template: str, inputs: dict[str, Json], ppi: float) -> list[bytes]:
     """Every page as a PNG."""
-    made = _compiler(template).compile(format="png", ppi=ppi, sys_inputs=_texts(inputs))
-    return [_whole(page) for page in (made if isinstance(made, list) else [made])]
+    output = _compiler(template).compile(format="png", ppi=ppi, sys_inputs=_json_inputs(inputs))
+    return [_require_bytes(page) for page in (output if isinstance(output, list) else [output])]
 
 
 def _compiler(template: str, fonts: typst.Fonts | None = None) -> typst.Compiler:
     return typst.Compiler(TEMPLATES / template, root=TEMPLATES, font_paths=fonts or system_fonts())
 
 
-def _texts(inputs: dict[str, Json]) -> dict[str, str]:
+def _json_inputs(inputs: dict[str, Json]) -> dict[str, str]:
     return {name: json.dumps(value, ensure_ascii=False) for name, value in inputs.items()}
 
 
-def _whole(made: bytes | list[bytes] | None) -> bytes:
-    if not isinstance(made, bytes):
-        raise TypeError(f"the PDF engine returned {type(made).__name__}")
-    return made
+def _require_bytes(output: bytes | list[bytes] | None) -> bytes:
+    if not isinstance(output, bytes):
+        raise TypeError(f"the PDF engine returned {type(output).__name__}")
+    return output
 
 
 def system_fonts() -> typst.Fonts:
-    """The machine's fonts; who asks while another thread still looks for them waits for it."""
-    with _LOOKING:
+    """Return the installed fonts, waiting if another thread is scanning for them."""
+    with _FONT_SCAN_LOCK:
         return found_fonts()
 
 
-_LOOKING = Lock()
+_FONT_SCAN_LOCK = Lock()
 
 
 @lru_cache(maxsize=1)
@@ -99,14 +101,16 @@ def found_fonts() -> typst.Fonts:
 
 def available(fonts: typst.Fonts) -> dict[str, list[Json]]:
     """For each use the families that are really there, best first; digits may have their own."""
-    here = set(fonts.families())
-    by_use = {use: [f for f in families if f in here] for use, families in wanted_fonts().items()}
+    installed = set(fonts.families())
+    by_use = {
+        use: [f for f in families if f in installed] for use, families in wanted_fonts().items()
+    }
     if not all(by_use.values()):
         raise NoChineseFont
-    return {use: [*_digits_of(families, here), *families] for use, families in by_use.items()}
+    return {use: [*_digits_of(families, installed), *families] for use, families in by_use.items()}
 
 
-def _digits_of(families: list[str], here: set[str]) -> list[Json]:
+def _digits_of(families: list[str], installed: set[str]) -> list[Json]:
     """The digits of FandolFang have no serifs, those of its sister have."""
-    is_needed = families[0].startswith("FandolFang") and "FandolSong" in here
+    is_needed = families[0].startswith("FandolFang") and "FandolSong" in installed
     return [{"name": "FandolSong", "covers": "latin-in-cjk"}] if is_needed else []

@@ -6,10 +6,20 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from itertools import groupby
 
-from daibiao.documents.assembling import Named, assembled
+from daibiao.documents.assembling import ClassifiedLine, assemble_paper
 from daibiao.documents.outline import heading
-from daibiao.documents.paper import Block, Kind, Line, Paper, Part, Run, cells_of, cut, text_of
-from daibiao.documents.parts import parts_of
+from daibiao.documents.paper import (
+    Block,
+    Kind,
+    Line,
+    Paper,
+    Part,
+    Run,
+    cells_of,
+    split_line,
+    text_of,
+)
+from daibiao.documents.parts import classify_lines
 
 
 @dataclass(frozen=True)
@@ -34,12 +44,12 @@ def paper_from_text(text: str, marks: Sequence[MarkedText] = ()) -> Paper:
     """The paper that a plain text stands for; `marks` are offsets into that text."""
     ordered = sorted(marks, key=lambda mark: mark.start)
     raws = list(_pieces(text))
-    parts = parts_of([piece.text for piece in raws])
+    parts = classify_lines([piece.text for piece in raws])
     lines = [
         (part, _runs(_stripped(piece, is_row=part == Part.ROW), ordered))
         for part, piece in zip(parts, raws, strict=True)
     ]
-    return assembled(lines, lambda span: _blocks(lines[span]))
+    return assemble_paper(lines, lambda span: _blocks(lines[span]))
 
 
 def _pieces(text: str) -> Iterator[_Piece]:
@@ -58,7 +68,7 @@ def _stripped(piece: _Piece, *, is_row: bool) -> _Piece:
     return _Piece(piece.start + at - cells, "\t" * cells + words)
 
 
-def _blocks(lines: Sequence[Named]) -> Iterator[Block]:
+def _blocks(lines: Sequence[ClassifiedLine]) -> Iterator[Block]:
     """Lines with tabs one below the other are the rows of a table."""
     for part, group in groupby(lines, key=lambda named: named[0]):
         rows = [words for _, words in group]
@@ -72,7 +82,7 @@ def _blocks(lines: Sequence[Named]) -> Iterator[Block]:
 
 def _block(kind: Kind, words: Line) -> Block:
     length = heading(text_of(words))[1] if kind.level else 0
-    return Block(kind, *cut(words, length)) if length else Block(kind, words)
+    return Block(kind, *split_line(words, length)) if length else Block(kind, words)
 
 
 def _runs(piece: _Piece, marks: Sequence[MarkedText]) -> Line:

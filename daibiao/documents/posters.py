@@ -33,7 +33,7 @@ class Tile:
 
 @dataclass(frozen=True, kw_only=True)
 class Poster:
-    """`address` is behind the code of a home's door; without one there is no code."""
+    """A poster's content. `address` is the URL of its QR code; empty for none."""
 
     town: str
     when: str

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from pathlib import Path
 
-from daibiao.documents.past import Past, of_lines
+from daibiao.documents.past import Past, document_from_lines
 from daibiao.documents.reading_doc import convert_to_docx, read_plain_doc
 from daibiao.documents.reading_docx import docx_lines
 from daibiao.documents.reading_html import html_lines, is_html
@@ -41,13 +41,13 @@ def read(source: Path | bytes) -> str:
 
 
 def past(source: Path | bytes) -> Past:
-    """The words, and what stands between them. Raises Unreadable."""
+    """Return a file's text and structure. Raises Unreadable."""
     data = source if isinstance(source, bytes) else _bytes(source)
     if len(data) > LARGEST_FILE:
         raise Unreadable("文件超过30兆，太大了。请删去图片另存后再试。")
     if not data.strip(b"\0 \t\r\n"):
         raise Unreadable("文件是空的，没有内容。请检查是否选对了文件。")
-    document = _past(data)
+    document = _parse_by_signature(data)
     if not document.text.strip():
         raise Unreadable("文件里没有文字（可能只有图片）。请换成有文字的 .docx 或 .txt 文件。")
     if len(document.text) > LONGEST_TEXT:
@@ -69,16 +69,16 @@ def _bytes(path: Path) -> bytes:
         ) from error
 
 
-def _past(data: bytes) -> Past:
+def _parse_by_signature(data: bytes) -> Past:
     if data.startswith(b"PK"):
         return _docx(data)
     if data.startswith(_OLE):
         return _ole(data)
     if data.startswith(b"%PDF-"):
         return read_pdf(data)
-    for start, sentence in _FOREIGN:
+    for start, message in _FOREIGN:
         if data.startswith(start):
-            raise Unreadable(sentence)
+            raise Unreadable(message)
     if is_html(data):
         lines, lost = html_lines(data)
         return Past("".join(f"{line}\n" for line in lines), lost=tuple(lost))
@@ -88,18 +88,18 @@ def _past(data: bytes) -> Past:
 
 
 def _docx(data: bytes) -> Past:
-    return replace(of_lines(*docx_lines(data)), package=data)
+    return replace(document_from_lines(*docx_lines(data)), package=data)
 
 
 def _ole(data: bytes) -> Past:
     if "WordDocument".encode("utf-16-le") not in data:
-        raise Unreadable(_ole_sentence(data))
+        raise Unreadable(_ole_error_message(data))
     converted = convert_to_docx(data)
     return _docx(converted) if converted else read_plain_doc(data)
 
 
-def _ole_sentence(data: bytes) -> str:
-    for name, sentence in _OLE_KINDS:
+def _ole_error_message(data: bytes) -> str:
+    for name, message in _OLE_KINDS:
         if name.encode("utf-16-le") in data:
-            return sentence
+            return message
     return "这是旧版 Office 格式的文件，或者已经损坏。请用 Word 或 WPS 打开，另存为 .docx 后再试。"

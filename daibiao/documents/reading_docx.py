@@ -11,16 +11,16 @@ from posixpath import normpath
 
 from lxml import etree
 
-from daibiao.documents.between import Between, Lost
-from daibiao.documents.ooxml import Node, attribute, children, local
-from daibiao.documents.reading_margins import KINDS, in_the_margin
-from daibiao.documents.reading_numbers import Numbers
-from daibiao.documents.reading_runs import Looks
+from daibiao.documents.between import InsetCollector, Omission
+from daibiao.documents.ooxml import Node, attribute, children, local_name
+from daibiao.documents.reading_margins import KINDS, margin_omissions
+from daibiao.documents.reading_numbers import ListNumbering
+from daibiao.documents.reading_runs import RunStyles
 from daibiao.documents.unreadable import Unreadable
 from daibiao.documents.word_text import lines
 
-LARGEST_PART = 60_000_000
-LARGEST_PICTURE = 30_000_000
+MAX_PART_BYTES = 60_000_000
+MAX_PICTURE_BYTES = 30_000_000
 _DAMAGED = "文件已损坏，打不开。请用 Word 或 WPS 打开修复后另存为 .docx，再重试。"
 _HUGE = "文件解开后大得不正常，为安全起见没有读取。请检查文件来源，或把正文另存为 .txt 后再试。"
 _LOCKED = "压缩包加了密码，读不了。请先解压，再选择里面的 .docx 或 .txt 文件。"
@@ -34,10 +34,10 @@ _NOTES = ("footnotes", "endnotes")
 _PLAIN_ZIP = "这是压缩包，不是 Word 文件。请先解压，再选择里面的 .docx 或 .txt 文件。"
 
 
-def docx_lines(data: bytes) -> tuple[list[str], Between]:
-    """One line a paragraph, and what stands between the words. Raises Unreadable.
+def docx_lines(data: bytes) -> tuple[list[str], InsetCollector]:
+    """Return one line per paragraph, and the collected insets.
 
-    A Heading knows its level, and a Note that it is one.
+    Raises Unreadable. Headings are `OutlineHeading` instances and footnotes `Note` instances.
     """
     try:
         with zipfile.ZipFile(BytesIO(data)) as archive:
@@ -48,60 +48,62 @@ def docx_lines(data: bytes) -> tuple[list[str], Between]:
         raise Unreadable(_DAMAGED) from error
 
 
-def part_of(data: bytes, name: str) -> bytes:
+def read_picture_part(data: bytes, name: str) -> bytes:
     """The bytes of a picture of a readable file; empty for one that is too large or damaged."""
     try:
         with zipfile.ZipFile(BytesIO(data)) as archive, archive.open(name) as part:
-            content = part.read(LARGEST_PICTURE + 1)
+            content = part.read(MAX_PICTURE_BYTES + 1)
     except (zipfile.BadZipFile, zlib.error, KeyError, EOFError, OSError, NotImplementedError):
         return b""
-    return content if len(content) <= LARGEST_PICTURE else b""
+    return content if len(content) <= MAX_PICTURE_BYTES else b""
 
 
-def _lines(archive: zipfile.ZipFile) -> tuple[list[str], Between]:
+def _lines(archive: zipfile.ZipFile) -> tuple[list[str], InsetCollector]:
     if any(info.flag_bits & 1 for info in archive.infolist()):
         raise Unreadable(_LOCKED)
     name = _main_part(archive)
     folder, _, file = name.rpartition("/")
     document = _parse(archive, name)
     styles = _optional(archive, f"{folder}/styles.xml")
-    numbers = Numbers(_optional(archive, f"{folder}/numbering.xml"), styles)
+    numbers = ListNumbering(_optional(archive, f"{folder}/numbering.xml"), styles)
     body = next(iter(children(document, "body")), None)
     if body is None:
         raise Unreadable(_DAMAGED)
     notes = {each: _optional(archive, f"{folder}/{each}.xml") for each in _NOTES}
     known = {name: part for name, part in notes.items() if part is not None}
-    parts = dict(_parts(archive, folder, f"{folder}/_rels/{file}.rels"))
-    between = Between(known, parts, Looks(styles))
-    between.chunks = _chunks(archive, body, parts)
-    read = list(lines(body, numbers, between))
-    between.lost += dict.fromkeys(_in_the_margins(archive, body, parts))
-    return read, between
+    parts = dict(_related_parts(archive, folder, f"{folder}/_rels/{file}.rels"))
+    collector = InsetCollector(known, parts, RunStyles(styles))
+    collector.chunks = _chunks(archive, body, parts)
+    read = list(lines(body, numbers, collector))
+    collector.lost += dict.fromkeys(_header_footer_omissions(archive, body, parts))
+    return read, collector
 
 
 def _chunks(archive: zipfile.ZipFile, body: Node, parts: Mapping[str, str]) -> dict[str, bytes]:
     """Return the files that Word merges into the text on opening, by their relation."""
     keys = (attribute(chunk, "id") or "" for chunk in body.iter("{*}altChunk"))
     names = [(key, parts[key]) for key in keys if key in parts]
-    if sum(archive.getinfo(name).file_size for _, name in names) > LARGEST_PART:
+    if sum(archive.getinfo(name).file_size for _, name in names) > MAX_PART_BYTES:
         raise Unreadable(_HUGE)
     return {key: archive.read(name) for key, name in names}
 
 
-def _in_the_margins(
+def _header_footer_omissions(
     archive: zipfile.ZipFile, body: Node, parts: Mapping[str, str]
-) -> Iterator[Lost]:
-    """A damaged header does not keep anybody from the text."""
+) -> Iterator[Omission]:
+    """Yield the text of headers and footers, ignoring damaged ones."""
     references = body.iter("{*}headerReference", "{*}footerReference")
     names = (parts.get(attribute(reference, "id") or "") for reference in references)
     for name in dict.fromkeys(filter(None, names)):
         with suppress(Unreadable, etree.XMLSyntaxError):
             part = _parse(archive, name)
-            yield from in_the_margin(part) if local(part) in KINDS else ()
+            yield from margin_omissions(part) if local_name(part) in KINDS else ()
 
 
-def _parts(archive: zipfile.ZipFile, folder: str, relations: str) -> Iterator[tuple[str, str]]:
-    """Which part of the file each relation of the document means; what lies elsewhere is none."""
+def _related_parts(
+    archive: zipfile.ZipFile, folder: str, relations: str
+) -> Iterator[tuple[str, str]]:
+    """Yield (relation id, part name), skipping external targets."""
     names, known = set(archive.namelist()), _optional(archive, relations)
     for relation in known if known is not None else ():
         target = str(relation.get("Target"))
@@ -121,9 +123,9 @@ def _main_part(archive: zipfile.ZipFile) -> str:
                 and not target.startswith(("xl/", "ppt/"))
             ):
                 return target
-    for start, sentence in _FOREIGN:
+    for start, message in _FOREIGN:
         if any(name.startswith(start) for name in names):
-            raise Unreadable(sentence)
+            raise Unreadable(message)
     raise Unreadable(_DAMAGED if "[Content_Types].xml" in names else _PLAIN_ZIP)
 
 
@@ -138,15 +140,22 @@ def _optional(archive: zipfile.ZipFile, name: str) -> Node | None:
 
 
 def _parse(archive: zipfile.ZipFile, name: str) -> Node:
-    """The part as a tree, without entities, and never more of it than one report can need."""
+    """Parse a part, refusing entities and oversized content."""
     with archive.open(name) as part:
-        blob = part.read(LARGEST_PART + 1)
-    if len(blob) > LARGEST_PART:
+        blob = part.read(MAX_PART_BYTES + 1)
+    if len(blob) > MAX_PART_BYTES:
         raise Unreadable(_HUGE)
     if b"<!DOCTYPE" in blob[:2000] or b"<!ENTITY" in blob:
         raise Unreadable(_DAMAGED)
     parser = etree.XMLParser(resolve_entities=False, no_network=True, load_dtd=False)
     root = etree.fromstring(blob, parser)
-    if local(root) not in {"document", "Relationships", "numbering", "styles", *_NOTES, *KINDS}:
+    if local_name(root) not in {
+        "document",
+        "Relationships",
+        "numbering",
+        "styles",
+        *_NOTES,
+        *KINDS,
+    }:
         raise Unreadable(_DAMAGED)
     return root

@@ -8,7 +8,7 @@ from email import message_from_bytes
 
 from lxml import etree
 
-from daibiao.documents.between import MARK, Lost
+from daibiao.documents.between import INSET_MARK, Omission
 from daibiao.documents.ooxml import Node
 from daibiao.documents.reading_tables import is_layout
 from daibiao.documents.reading_text import plain_text
@@ -31,7 +31,7 @@ def is_html(data: bytes) -> bool:
     return bool(_START.match(start) or _MIME.search(start))
 
 
-def html_lines(data: bytes) -> tuple[list[str], list[Lost]]:
+def html_lines(data: bytes) -> tuple[list[str], list[Omission]]:
     """Return one line for each paragraph or table row, and what was not read."""
     parser = etree.HTMLParser(encoding="utf-8", remove_comments=True, remove_pis=True)
     # Browsers show what follows the closing tags; the parser would drop it.
@@ -39,7 +39,7 @@ def html_lines(data: bytes) -> tuple[list[str], list[Lost]]:
     root = etree.fromstring(f"<html>{page}".encode(), parser)
     if any(error.level_name == "FATAL" for error in parser.error_log):
         raise Unreadable("网页文件没有读全。请用浏览器打开，把正文复制到 Word 后再试。")
-    lost: list[Lost] = []
+    lost: list[Omission] = []
     return _lines(root, lost), lost
 
 
@@ -54,12 +54,12 @@ def _page(data: bytes) -> bytes:
     raise Unreadable("网页文件里没有找到正文。请用 Word 或 WPS 打开，另存为 .docx 后再试。")
 
 
-def _lines(node: Node, lost: list[Lost]) -> list[str]:
-    lines = "".join(_content(node, lost)).replace(MARK, "").split("\n")
+def _lines(node: Node, lost: list[Omission]) -> list[str]:
+    lines = "".join(_content(node, lost)).replace(INSET_MARK, "").split("\n")
     return [line.strip(" \xa0") for line in lines if line.strip()]
 
 
-def _content(node: Node, lost: list[Lost]) -> Iterator[str]:
+def _content(node: Node, lost: list[Omission]) -> Iterator[str]:
     yield (node.text or "") if node.tag == "pre" else _collapse(node.text)
     for number, child in enumerate(node, 1):
         edge = "\n" if _BLOCK.fullmatch(child.tag) else ""
@@ -68,18 +68,18 @@ def _content(node: Node, lost: list[Lost]) -> Iterator[str]:
         yield edge + _collapse(child.tail)
 
 
-def _element(node: Node, lost: list[Lost]) -> Iterator[str]:
+def _element(node: Node, lost: list[Omission]) -> Iterator[str]:
     if node.tag in _UNREAD:
-        lost.append(Lost(_UNREAD[node.tag]))
+        lost.append(Omission(_UNREAD[node.tag]))
     elif _HIDDEN.search(node.get("style", "")):
-        lost.extend(Lost("隐藏文字", line) for line in _lines(node, [])[:1])
+        lost.extend(Omission("隐藏文字", line) for line in _lines(node, [])[:1])
     elif node.tag == "table":
         yield "\n" + "\n".join(_rows(node, lost)) + "\n"
     elif node.tag not in _NOT_TEXT:
         yield from _content(node, lost)
 
 
-def _rows(table: Node, lost: list[Lost]) -> Iterator[str]:
+def _rows(table: Node, lost: list[Omission]) -> Iterator[str]:
     rows = [row for row in table.iter("tr") if next(row.iterancestors("table")) is table]
     if is_layout([list(row) for row in rows]):
         yield from _lines(table, lost)

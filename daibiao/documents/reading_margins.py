@@ -1,12 +1,12 @@
-"""The words in the headers and footers of a Word file; the number of a page is none of them."""
+"""The text of a Word file's headers and footers, without page numbers."""
 
 from __future__ import annotations
 
 import re
 from collections.abc import Iterator
 
-from daibiao.documents.between import Lost
-from daibiao.documents.ooxml import Node, attribute, local
+from daibiao.documents.between import Omission
+from daibiao.documents.ooxml import Node, attribute, local_name
 
 KINDS = {"hdr": "页眉文字", "ftr": "页脚文字"}
 _PAGE = "\ue000"  # stands for what a field that counts pages shows
@@ -17,18 +17,18 @@ _FOLIO = re.compile(
 _NO_WORDS = re.compile(r"[\W_]*(?:\d{1,3}[\W_]*){0,2}")
 
 
-def in_the_margin(part: Node) -> Iterator[Lost]:
-    """One for each paragraph with words; what is there twice for old programs comes twice."""
-    for paragraph in (each for each in part.iter() if local(each) == "p"):
+def margin_omissions(part: Node) -> Iterator[Omission]:
+    """Yield one omission per paragraph with text; compatibility fallbacks give duplicates."""
+    for paragraph in (each for each in part.iter() if local_name(each) == "p"):
         words = " ".join(_FOLIO.sub(" ", "".join(_words(paragraph))).split())
         if not _NO_WORDS.fullmatch(words):
-            yield Lost(KINDS[local(part)], words)
+            yield Omission(KINDS[local_name(part)], words)
 
 
 def _words(paragraph: Node) -> Iterator[str]:
     is_page = False
-    for each in _own(paragraph):
-        name = local(each)
+    for each in _own_nodes(paragraph):
+        name = local_name(each)
         if name == "fldSimple":
             yield _PAGE
         elif name == "instrText" and _COUNTS_PAGES.search(each.text or ""):
@@ -42,12 +42,12 @@ def _words(paragraph: Node) -> Iterator[str]:
             yield str(each.get("string") or "")
 
 
-def _own(node: Node) -> Iterator[Node]:
+def _own_nodes(node: Node) -> Iterator[Node]:
     """Without the paragraphs of boxes; a simple field is given only where it counts pages."""
     for each in node:
-        if local(each) == "fldSimple":
+        if local_name(each) == "fldSimple":
             is_page = _COUNTS_PAGES.search(attribute(each, "instr") or "")
-            yield from [each] if is_page else _own(each)
-        elif local(each) not in {"p", "pPr"}:
+            yield from [each] if is_page else _own_nodes(each)
+        elif local_name(each) not in {"p", "pPr"}:
             yield each
-            yield from _own(each)
+            yield from _own_nodes(each)

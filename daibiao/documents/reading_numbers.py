@@ -1,4 +1,4 @@
-"""Numbers that Word counts by itself (一、 （一） 1.) and keeps out of the text."""
+"""Word's automatic numbering (一、 （一） 1.), which is not stored in the text."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ def chinese(number: int) -> str:
     return front + (_DIGITS[ones] if ones else "")
 
 
-def shown(number: int, form: str) -> str:
+def format_counter(number: int, form: str) -> str:
     if form in _CHINESE:
         return chinese(number)
     if form.startswith("decimalEnclosedCircle") and number in range(1, 21):
@@ -43,44 +43,44 @@ def shown(number: int, form: str) -> str:
     return str(number)
 
 
-class Numbers:
+class ListNumbering:
     """The counters of one document: its lists, their levels, the styles that belong to lists."""
 
     def __init__(self, numbering: Node | None, styles: Node | None) -> None:
         self._levels = dict(_lists(numbering))
-        self._styles = dict(_styled(styles))
+        self._styles = dict(_list_styles(styles))
         self._outline = dict(_headings(styles))
         self._counts: dict[str, dict[int, int]] = defaultdict(dict)
 
     def label(self, paragraph: Node) -> str:
         """What Word would print before this paragraph; counts it."""
-        listed, depth = self._place(paragraph)
-        levels = self._levels.get(listed, {})
+        list_id, depth = self._list_and_depth(paragraph)
+        levels = self._levels.get(list_id, {})
         if depth not in levels:
             return ""
-        counts = self._counts[listed]
+        counts = self._counts[list_id]
         counts[depth] = counts.get(depth, levels[depth].start - 1) + 1
         for deeper in [d for d in counts if d > depth]:
             del counts[deeper]
-        return _filled(levels, depth, counts)
+        return _format_label(levels, depth, counts)
 
     def level(self, paragraph: Node) -> int:
         """1 to 4 for a paragraph of Word's outline, by its own mark or by its style; else 0."""
         own = value(paragraph, "pPr", "outlineLvl")
         style = value(paragraph, "pPr", "pStyle") or ""
-        return self._outline.get(style, 0) if own is None else _in_outline(own)
+        return self._outline.get(style, 0) if own is None else _outline_level(own)
 
-    def _place(self, paragraph: Node) -> tuple[str, int]:
+    def _list_and_depth(self, paragraph: Node) -> tuple[str, int]:
         style = value(paragraph, "pPr", "pStyle") or ""
-        listed, depth = self._styles.get(style, ("0", 0))
+        list_id, depth = self._styles.get(style, ("0", 0))
         own = child(paragraph, "pPr", "numPr")
         if own is not None:
-            listed = value(own, "numId") or listed
+            list_id = value(own, "numId") or list_id
             depth = int(value(own, "ilvl") or depth)
-        return listed, depth
+        return list_id, depth
 
 
-def _filled(levels: dict[int, Level], depth: int, counts: dict[int, int]) -> str:
+def _format_label(levels: dict[int, Level], depth: int, counts: dict[int, int]) -> str:
     """The level's pattern, such as `（%1）`, with the counters in it; a bullet prints nothing."""
     level = levels[depth]
     if level.form in {"bullet", "none"}:
@@ -89,7 +89,7 @@ def _filled(levels: dict[int, Level], depth: int, counts: dict[int, int]) -> str
     def number(match: re.Match[str]) -> str:
         at = int(match.group(1)) - 1
         known = levels.get(at, level)
-        return shown(counts.get(at, known.start), known.form)
+        return format_counter(counts.get(at, known.start), known.form)
 
     return re.sub(r"%(\d)", number, level.text)
 
@@ -112,12 +112,12 @@ def _level(node: Node) -> Level:
     return Level(start, value(node, "numFmt") or "decimal", value(node, "lvlText") or "")
 
 
-def _styled(styles: Node | None) -> Iterator[tuple[str, tuple[str, int]]]:
+def _list_styles(styles: Node | None) -> Iterator[tuple[str, tuple[str, int]]]:
     for style in children(styles, "style") if styles is not None else ():
-        listed = value(style, "pPr", "numPr", "numId")
-        if listed:
+        list_id = value(style, "pPr", "numPr", "numId")
+        if list_id:
             depth = int(value(style, "pPr", "numPr", "ilvl") or 0)
-            yield attribute(style, "styleId") or "", (listed, depth)
+            yield attribute(style, "styleId") or "", (list_id, depth)
 
 
 def _headings(styles: Node | None) -> Iterator[tuple[str, int]]:
@@ -127,11 +127,11 @@ def _headings(styles: Node | None) -> Iterator[tuple[str, int]]:
             r"(?:heading|标题) ?([1-4])", value(style, "name") or "", re.IGNORECASE
         )
         outline = value(style, "pPr", "outlineLvl")
-        level = int(named[1]) if named else _in_outline(outline or "")
+        level = int(named[1]) if named else _outline_level(outline or "")
         if level:
             yield attribute(style, "styleId") or "", level
 
 
-def _in_outline(text: str) -> int:
+def _outline_level(text: str) -> int:
     """Word counts its outline from 0, and 9 is plain text."""
     return int(text) + 1 if text in {"0", "1", "2", "3"} else 0

@@ -7,7 +7,7 @@ import re
 import unicodedata
 from io import BytesIO
 
-from daibiao.documents.between import Lost
+from daibiao.documents.between import Omission
 from daibiao.documents.past import Past
 from daibiao.documents.unreadable import Unreadable
 
@@ -46,6 +46,6 @@ def read_pdf(data: bytes) -> Past:
     for number, (text, pictures) in enumerate(contents, 1):
         is_scan = not text or (pictures and len(text) < MIN_PAGE_TEXT)
         kinds = ["读不出文字的页面"] if is_scan else ["图片"] * pictures
-        lost += [Lost(kind, near=f"第{number}页", is_body=bool(is_scan)) for kind in kinds]
+        lost += [Omission(kind, near=f"第{number}页", is_body=bool(is_scan)) for kind in kinds]
     text = "".join(f"{text}\n" for text, _ in contents if text).translate(_RADICALS)
     return Past(_GAP_AT_DIGIT.sub("", text), lost=tuple(lost), notice=NOTICE)

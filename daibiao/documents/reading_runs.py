@@ -1,4 +1,4 @@
-"""What the look of words in Word says of them: hidden, struck through, or raised."""
+"""Run formatting that affects reading: hidden, struck through, superscript."""
 
 from __future__ import annotations
 
@@ -11,46 +11,46 @@ _OFF = {"0", "false", "off"}
 _DIGITS = str.maketrans("0123456789２３", "⁰¹²³⁴⁵⁶⁷⁸⁹²³")
 
 
-def raised(words: str) -> str:
-    """Digits as the signs that are raised by themselves: m². Other words stay as they are."""
+def to_superscript(words: str) -> str:
+    """Convert digits to superscript characters (m²); return other text unchanged."""
     return words.translate(_DIGITS) if words.strip().isdecimal() else words
 
 
-class Looks:
-    """A run looks as it says itself, else as its style does, else as its paragraph's."""
+class RunStyles:
+    """Resolves a property from the run, then its style, then its paragraph's style."""
 
     def __init__(self, styles: Node | None) -> None:
         every = [] if styles is None else children(styles, "style")
         self._styles = {attribute(each, "styleId") or "": each for each in every}
-        self._said: dict[tuple[str, str], Node | None] = {}
+        self._cache: dict[tuple[str, str], Node | None] = {}
 
-    def unread(self, run: Node, paragraph_style: str) -> str:
-        """Why its words are no part of the text; empty where they are."""
+    def skip_reason(self, run: Node, paragraph_style: str) -> str:
+        """Return why the run is not part of the text, or ""."""
         for name, kind in _UNREAD.items():
-            look = self._look(run, name, paragraph_style)
-            if look is not None and attribute(look, "val") not in _OFF:
+            setting = self._property(run, name, paragraph_style)
+            if setting is not None and attribute(setting, "val") not in _OFF:
                 return kind
         return ""
 
-    def is_raised(self, run: Node) -> bool:
-        return value(self._look(run, "vertAlign")) == "superscript"
+    def is_superscript(self, run: Node) -> bool:
+        return value(self._property(run, "vertAlign")) == "superscript"
 
-    def _look(self, run: Node, name: str, paragraph_style: str = "") -> Node | None:
+    def _property(self, run: Node, name: str, paragraph_style: str = "") -> Node | None:
         own = child(run, "rPr")
-        look = child(own, name)
+        setting = child(own, name)
         for style in (value(own, "rStyle"), paragraph_style):
-            if look is None and style:
-                look = self._of_a_style(style, name)
-        return look
+            if setting is None and style:
+                setting = self._style_property(style, name)
+        return setting
 
-    def _of_a_style(self, style: str, name: str) -> Node | None:
-        """Also of the one that it is made from."""
-        if (style, name) not in self._said:
-            look, known = None, self._styles.get(style)
-            for _ in self._styles:  # no longer than there are styles, were one made from itself
-                look = child(known, "rPr", name)
-                if look is not None or known is None:
+    def _style_property(self, style: str, name: str) -> Node | None:
+        """Look up a property in a style and those that it is based on."""
+        if (style, name) not in self._cache:
+            setting, definition = None, self._styles.get(style)
+            for _ in self._styles:  # bounded, in case the styles form a cycle
+                setting = child(definition, "rPr", name)
+                if setting is not None or definition is None:
                     break
-                known = self._styles.get(value(known, "basedOn") or "")
-            self._said[style, name] = look
-        return self._said[style, name]
+                definition = self._styles.get(value(definition, "basedOn") or "")
+            self._cache[style, name] = setting
+        return self._cache[style, name]

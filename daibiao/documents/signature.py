@@ -8,8 +8,9 @@ from dataclasses import dataclass
 from daibiao.documents import sheet
 from daibiao.documents.paper import Paper, text_of
 
-# characters by which the line of a turned page is longer
-_MORE_ACROSS = int((sheet.TEXT_HEIGHT.points - sheet.TEXT_WIDTH.points) / sheet.BODY_SIZE.points)
+_LANDSCAPE_EXTRA_CHARS = int(
+    (sheet.TEXT_HEIGHT.points - sheet.TEXT_WIDTH.points) / sheet.BODY_SIZE.points
+)
 
 
 @dataclass(frozen=True)
@@ -26,7 +27,7 @@ def width(text: str) -> float:
 def place(paper: Paper) -> SignaturePlace:
     issuer, date = width(text_of(paper.issuer)), width(text_of(paper.issued_on))
     at = _sealed(issuer, date) if paper.is_sealed else _unsealed(issuer, date)
-    more = _MORE_ACROSS if paper.is_landscape else 0
+    more = _LANDSCAPE_EXTRA_CHARS if paper.is_landscape else 0
     return SignaturePlace(at.issuer + more, at.issued_on + more)
 
 
@@ -48,5 +49,5 @@ def _sealed(issuer: float, date: float) -> SignaturePlace:
 
 def mark_size(mark: str) -> float:
     """As large as the standard's example, smaller when the mark must fit one line."""
-    room = sheet.TEXT_WIDTH.points / max(width(mark), 1)
-    return min(sheet.MARK_SIZE.points, int(room * 2) / 2)
+    fitting_size = sheet.TEXT_WIDTH.points / max(width(mark), 1)
+    return min(sheet.MARK_SIZE.points, int(fitting_size * 2) / 2)

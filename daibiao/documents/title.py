@@ -12,7 +12,7 @@ from daibiao.documents.signature import width
 
 # 20 characters of 22 pt fit on a line; two are left free so that the title does not touch the edge
 WIDEST = 18
-_MOST_LINES = 3
+_MAX_LINES = 3
 _FORBIDDEN = 1000
 _GOOD_AFTER = re.compile(
     r"(?:关于|人民代表大会|人大主席团|主席团|常务委员会|常委会|委员会|代表大会|人民政府|办公室|人大|会议|代表"
@@ -20,7 +20,7 @@ _GOOD_AFTER = re.compile(
 )
 _GOOD_BEFORE = re.compile(r"关于|《|（|“|工作|情况|实施|述职|办理|会议")
 _NEVER_BEFORE = re.compile(r"[的了之和与及》）”、，：。年月日届次]")
-_WHOLE = re.compile(
+_UNBREAKABLE = re.compile(
     r"\d+(?:年度?|月|日|届|次)?|第[一二三四五六七八九十百〇\d]+[届次]|人大代表|人大主席团|代表之家|社会主义"
     r"|中国特色|新时代|现代化|代表大会"
 )
@@ -46,7 +46,7 @@ def unbreak_subtitle(text: str) -> str:
     The opening 在 and closing 上 identify it even after its date or session has been edited.
     """
     joined = text.replace("\n", "")
-    if joined == text or len(joined) > WIDEST * _MOST_LINES:
+    if joined == text or len(joined) > WIDEST * _MAX_LINES:
         return text
     as_written = "\n".join(map(text_of, subtitle_lines((Run(text=joined),))))
     return joined if text == as_written or _OCCASION.fullmatch(joined) else text
@@ -59,26 +59,28 @@ def breaks(text: str) -> list[int]:
         return []
     costs = {i: _cost_at(text, i) for i in range(2, len(text) - 1)}
     places = [i for i, cost in costs.items() if cost < _FORBIDDEN]
-    ways = [
-        (0, *way, len(text))
-        for lines in range(fewest, _MOST_LINES + 1)
-        for way in combinations(places, lines - 1)
+    splits = [
+        (0, *split, len(text))
+        for lines in range(fewest, _MAX_LINES + 1)
+        for split in combinations(places, lines - 1)
     ]
-    fitting = [way for way in ways if max(_lengths(way)) <= WIDEST]
+    fitting = [split for split in splits if max(_lengths(split)) <= WIDEST]
     if not fitting:
         return list(range(WIDEST, len(text), WIDEST))
-    best = min(fitting, key=lambda way: _shape(_lengths(way)) + sum(costs[i] for i in way[1:-1]))
+    best = min(
+        fitting, key=lambda split: _shape_cost(_lengths(split)) + sum(costs[i] for i in split[1:-1])
+    )
     return list(best[1:-1])
 
 
-def _lengths(way: tuple[int, ...]) -> list[int]:
-    return [b - a for a, b in pairwise(way)]
+def _lengths(split: tuple[int, ...]) -> list[int]:
+    return [b - a for a, b in pairwise(split)]
 
 
-def _shape(lengths: list[int]) -> float:
+def _shape_cost(lengths: list[int]) -> float:
     """What a division into lines costs: much for each further line and for a narrow middle line, a
     little for lines of uneven or of equal length."""
-    is_hourglass = len(lengths) == _MOST_LINES and lengths[1] < min(lengths[0], lengths[2])
+    is_hourglass = len(lengths) == _MAX_LINES and lengths[1] < min(lengths[0], lengths[2])
     is_brick = len(set(lengths)) == 1
     uneven = max(lengths) - min(lengths)
     return uneven * 0.5 + len(lengths) * 6 + is_hourglass * 8 + is_brick * 2
@@ -95,12 +97,12 @@ def _cost_at(text: str, place: int) -> float:
 def _is_inside(text: str, place: int) -> bool:
     """Within a number with its unit, a fixed term, or a title in angle quotes."""
     quoted = (m for m in _QUOTED.finditer(text) if len(m.group()) <= WIDEST)
-    return any(m.start() < place < m.end() for m in (*_WHOLE.finditer(text), *quoted))
+    return any(m.start() < place < m.end() for m in (*_UNBREAKABLE.finditer(text), *quoted))
 
 
 def _without_newline(words: Line) -> Line:
-    kept = (replace(run, text=run.text.replace("\n", "")) for run in words)
-    return tuple(run for run in kept if run.text)
+    stripped = (replace(run, text=run.text.replace("\n", "")) for run in words)
+    return tuple(run for run in stripped if run.text)
 
 
 def _cut(words: Line, places: list[int]) -> list[Line]:

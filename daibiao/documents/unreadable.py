@@ -1,4 +1,4 @@
-"""The one way in which reading fails."""
+"""The exception that every reader raises."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Write a book of the office as a Word file: A4 across, its headings on every page."""
+"""Write a register as a Word file: landscape A4, with the headings on every page."""
 
 from __future__ import annotations
 
@@ -13,16 +13,16 @@ from daibiao.documents import sheet
 from daibiao.documents.book import PrintedBook
 from daibiao.documents.book_data import data_of
 from daibiao.documents.sheet import POINTS_PER_MM, TWIPS_PER_POINT, Font
-from daibiao.documents.word_page import blank
+from daibiao.documents.word_page import blank_document
 from daibiao.documents.word_xml import Element, clean, el, field, fonts, off, text, val
 
 _SIDES = ("top", "left", "bottom", "right", "insideH", "insideV")
-_FOOTER = 9.0
+_FOOTER_SIZE = 9.0
 
 
 def write(book: PrintedBook) -> bytes:
     data = data_of(book)
-    document = docx.Document(BytesIO(blank()))
+    document = docx.Document(BytesIO(blank_document()))
     end = document.element.body.sectPr
     for element in _elements(data):
         end.addprevious(element)
@@ -50,13 +50,13 @@ def _elements(data: dict[str, Any]) -> Iterator[Element]:
 
 
 def _set_page(properties: CT_SectPr, data: dict[str, Any]) -> None:
-    kept = [child for child in properties if child.tag.endswith("footerReference")]
+    footers = [child for child in properties if child.tag.endswith("footerReference")]
     width, height, side, top, bottom = (
         round(data[name] * POINTS_PER_MM * TWIPS_PER_POINT)
         for name in ("width", "height", "side", "top", "bottom")
     )
     properties.clear()
-    properties.extend(kept[:1])
+    properties.extend(footers[:1])
     properties.append(el("pgSz", w=width, h=height, orient="landscape"))
     properties.append(
         el("pgMar", top=top, right=side, bottom=bottom, left=side, header=400, footer=400, gutter=0)
@@ -78,10 +78,10 @@ def _run(words: str, font: Font, size: float) -> Element:
     for number, part in enumerate(words.splitlines() or [""]):
         elements += [el("br")] if number else []
         elements.append(text(clean(part)))
-    return el("r", _look(font, size), *elements)
+    return el("r", _run_properties(font, size), *elements)
 
 
-def _look(font: Font, size: float) -> Element:
+def _run_properties(font: Font, size: float) -> Element:
     half = round(size * 2)
     return el("rPr", fonts(font), val("spacing", 0), val("sz", half), val("szCs", half))
 
@@ -113,23 +113,25 @@ def _row(
     is_head: bool = False,
     breaks: bool = False,
 ) -> Element:
-    kept = [] if breaks else [el("cantSplit")]
+    no_split = [] if breaks else [el("cantSplit")]
     repeated = [el("tblHeader")] if is_head else []
     font = sheet.HEI_FONT if is_head else sheet.SONG_FONT
-    made = []
+    elements = []
     for words, width, column in zip(cells, widths, values["columns"], strict=True):
         align = "center" if is_head or column["centred"] else "left"
         place = el("tcPr", el("tcW", w=width, type="dxa"), val("vAlign", "center"))
-        made.append(el("tc", place, _line(words, font, values["size"], align)))
-    return el("tr", el("trPr", *kept, *repeated), *made)
+        elements.append(el("tc", place, _line(words, font, values["size"], align)))
+    return el("tr", el("trPr", *no_split, *repeated), *elements)
 
 
 def _folio() -> Element:
     """第 x 页　共 y 页."""
-    look = (sheet.SONG_FONT, _FOOTER)
+    look = (sheet.SONG_FONT, _FOOTER_SIZE)
     parts = [_run("第 ", *look), *_field("PAGE"), _run(" 页　共 ", *look), *_field("NUMPAGES")]
     return el("p", _paragraph("center"), *parts, _run(" 页", *look))
 
 
-def _field(order: str) -> list[Element]:
-    return [el("r", _look(sheet.SONG_FONT, _FOOTER), part) for part in field(order)]
+def _field(instruction: str) -> list[Element]:
+    return [
+        el("r", _run_properties(sheet.SONG_FONT, _FOOTER_SIZE), part) for part in field(instruction)
+    ]

@@ -22,7 +22,7 @@ _C = f"{_OFFICE}/drawingml/2006/chart"
 _R = f"{_OFFICE}/officeDocument/2006/relationships"
 _WP = f"{_OFFICE}/drawingml/2006/wordprocessingDrawing"
 _CHART = "application/vnd.openxmlformats-officedocument.drawingml.chart+xml"
-_BOOK = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
+_WORKBOOK = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 _EMU_PER_POINT = 12700
 # points
 _BAR_HEIGHT = 18
@@ -36,9 +36,9 @@ def chart(block: Block, part: Part, number: int) -> Iterator[Element]:
     """The words over the chart and the chart, kept on one page."""
     bars = list(bars_of(block))
     if block.runs:
-        held = (el("keepNext"), val("jc", "center"))
+        properties = (el("keepNext"), val("jc", "center"))
         words = (run(piece, sheet.HEI_FONT) for piece in block.runs)
-        yield paragraph("TableText", *words, properties=held)
+        yield paragraph("TableText", *words, properties=properties)
     key = part.relate_to(_part(bars, part, number), f"{_R}/chart")
     # the sheet's fixed pitch would show one line's height of it
     pitch = el("spacing", before=0, after=120, line=240, lineRule="auto")
@@ -56,27 +56,29 @@ def _a(tag: str, *children: etree._Element | str, **attributes: str) -> etree._E
 def _node(
     space: str, tag: str, children: Iterable[etree._Element | str], attributes: Mapping[str, str]
 ) -> etree._Element:
-    made = etree.Element(f"{{{space}}}{tag}", dict(attributes), nsmap=_NAMES)
+    element = etree.Element(f"{{{space}}}{tag}", dict(attributes), nsmap=_NAMES)
     for child in children:
         if isinstance(child, str):
-            made.text = child
+            element.text = child
         else:
-            made.append(child)
-    return made
+            element.append(child)
+    return element
 
 
 def _part(bars: list[Bar], document: Part, number: int) -> Part:
     package = document.package
     rows: list[list[str | float]] = [["", "数量"]]
     rows += [[clean(bar.name), bar.value] for bar in bars]
-    book = Part(PackURI(f"/word/embeddings/chart{number}.xlsx"), _BOOK, small_book(rows), package)
-    made = Part(PackURI(f"/word/charts/chart{number}.xml"), _CHART, b"", package)
-    key = made.relate_to(book, f"{_R}/package")
-    made._blob = etree.tostring(_space(bars, key), encoding="UTF-8", standalone=True)  # noqa: SLF001
-    return made
+    workbook = Part(
+        PackURI(f"/word/embeddings/chart{number}.xlsx"), _WORKBOOK, small_book(rows), package
+    )
+    chart_part = Part(PackURI(f"/word/charts/chart{number}.xml"), _CHART, b"", package)
+    key = chart_part.relate_to(workbook, f"{_R}/package")
+    chart_part._blob = etree.tostring(_chart_space(bars, key), encoding="UTF-8", standalone=True)  # noqa: SLF001
+    return chart_part
 
 
-def _space(bars: list[Bar], book: str) -> etree._Element:
+def _chart_space(bars: list[Bar], workbook: str) -> etree._Element:
     axes = (_c("axId", val="1"), _c("axId", val="2"))
     plot = _c("barChart",
         _c("barDir", val="bar"), _c("grouping", val="clustered"), _c("varyColors", val="0"),
@@ -93,8 +95,10 @@ def _space(bars: list[Bar], book: str) -> etree._Element:
     )
     shown = _c("chart", _c("autoTitleDeleted", val="1"), area, _c("plotVisOnly", val="1"))
     link = _c("externalData", _c("autoUpdate", val="0"))
-    link.set(f"{{{_R}}}id", book)
-    return _c("chartSpace", _c("roundedCorners", val="0"), shown, _no_frame(), _words(), link)
+    link.set(f"{{{_R}}}id", workbook)
+    return _c(
+        "chartSpace", _c("roundedCorners", val="0"), shown, _no_frame(), _text_properties(), link
+    )
 
 
 def _series(bars: list[Bar]) -> etree._Element:
@@ -135,7 +139,7 @@ def _names_axis() -> etree._Element:
 
 
 def _numbers_axis() -> etree._Element:
-    """Not shown: each bar says its number. It begins at nothing, or bars would lie."""
+    """Hidden, since each bar is labelled. It starts at 0 to keep the bars proportional."""
     return _c("valAx",
         _c("axId", val="2"), _c("scaling", _c("orientation", val="minMax"), _c("min", val="0")),
         _c("delete", val="1"), _c("axPos", val="t"), _c("crossAx", val="1"),
@@ -158,16 +162,16 @@ def _no_frame() -> etree._Element:
     )
 
 
-def _words() -> etree._Element:
+def _text_properties() -> etree._Element:
     font = sheet.BODY_FONT.word
     size = str(round(sheet.TABLE_SIZE.points * 100))
-    look = _a("defRPr", _a("latin", typeface=font), _a("ea", typeface=font), sz=size)
+    formatting = _a("defRPr", _a("latin", typeface=font), _a("ea", typeface=font), sz=size)
     return _c(
         "txPr",
         _a(
             "bodyPr",
         ),
-        _a("p", _a("pPr", look), _a("endParaRPr", lang="zh-CN")),
+        _a("p", _a("pPr", formatting), _a("endParaRPr", lang="zh-CN")),
     )
 
 

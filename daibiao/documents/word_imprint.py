@@ -14,15 +14,15 @@ _BLANK = "\u3000"
 _COPIES = "抄送："
 
 
-def imprint(given: Imprint | None) -> Iterator[Element]:
-    """A table that hangs on the lower edge of the text's place, as wide as the text."""
-    if given is None:
+def imprint(content: Imprint | None) -> Iterator[Element]:
+    """Yield a floating table at the bottom of the text area, as wide as the text."""
+    if content is None:
         return
     right = sheet.TEXT_WIDTH.twips - sheet.IMPRINT_SIZE.twips
     stop = el("tabs", el("tab", val="right", pos=right))
-    rows = [_row(words, _hanging()) for words in given.rows]
-    if given.is_printed or not rows:
-        rows.append(_row((Run(f"{_BLANK}{given.printed_by}\t"), *line(given.printed_on)), stop))
+    rows = [_row(words, _hanging()) for words in content.rows]
+    if content.is_printed or not rows:
+        rows.append(_row((Run(f"{_BLANK}{content.printed_by}\t"), *line(content.printed_on)), stop))
     width = sheet.TEXT_WIDTH.twips
     yield paragraph("Salutation")  # programs that let no table hang show it after the text
     yield el("tbl", _properties(), el("tblGrid", el("gridCol", w=width)), *rows)
@@ -64,8 +64,8 @@ def _rule(side: str, width: Measure) -> Element:
 
 def _row(words: Line, *more: Element) -> Element:
     width = el("tcPr", el("tcW", w=sheet.TEXT_WIDTH.twips, type="dxa"))
-    made = paragraph("Salutation", *_words(words), properties=(*more, val("jc", "left")))
-    return el("tr", el("trPr", el("cantSplit")), el("tc", width, made))
+    body = paragraph("Salutation", *_words(words), properties=(*more, val("jc", "left")))
+    return el("tr", el("trPr", el("cantSplit")), el("tc", width, body))
 
 
 def _words(words: Line) -> Iterator[Element]:
@@ -74,6 +74,8 @@ def _words(words: Line) -> Iterator[Element]:
     for piece in words:
         for number, part in enumerate(piece.text.split("\t")):
             marks = [val("highlight", OPEN_COLOUR)] if piece.is_open else []
-            look = el("rPr", fonts(sheet.BODY_FONT), val("sz", size), val("szCs", size), *marks)
+            formatting = el(
+                "rPr", fonts(sheet.BODY_FONT), val("sz", size), val("szCs", size), *marks
+            )
             gap = [el("tab")] if number else []
-            yield el("r", look, *gap, text(clean(part)))
+            yield el("r", formatting, *gap, text(clean(part)))

@@ -22,35 +22,35 @@ _SEPARATORS = (("separator", -1), ("continuationSeparator", 0))
 def pitch(words: Line) -> tuple[Element, ...]:
     """Line spacing that grows with a picture; at the sheet's fixed spacing only a strip of it
     shows."""
-    has_one = any(piece.picture for piece in words)
-    return (el("spacing", before=0, after=0, line=240, lineRule="auto"),) if has_one else ()
+    has_picture = any(piece.picture for piece in words)
+    return (el("spacing", before=0, after=0, line=240, lineRule="auto"),) if has_picture else ()
 
 
 class Insets:
-    """What the runs of one document need beside them: pictures, and the notes below its pages."""
+    """Writes runs, adding their pictures and footnotes to the document."""
 
     def __init__(self, part: StoryPart) -> None:
         self.part = part
         self.notes: list[Line] = []
 
     def runs(self, words: Line, font: Font = sheet.BODY_FONT) -> list[Element]:
-        made = []
+        elements = []
         for piece in words:
             if piece.picture:
-                made.append(self._picture(piece.picture))
+                elements.append(self._picture(piece.picture))
             elif piece.note:
                 self.notes.append(piece.note)
-                made.append(_numbered(el("footnoteReference", id=len(self.notes))))
+                elements.append(_numbered(el("footnoteReference", id=len(self.notes))))
             else:
-                made.append(run(piece, font))
-        return made
+                elements.append(run(piece, font))
+        return elements
 
     def _picture(self, picture: Picture) -> Element:
         size = Mm(picture.width), Mm(picture.height)
         return el("r", el("drawing", self.part.new_pic_inline(BytesIO(picture.content), *size)))
 
     def finish(self) -> None:
-        """The part that holds the notes; without any there is none."""
+        """Add the footnotes part, if there are any notes."""
         if not self.notes:
             return
         lines = [el("footnote", el("p", el("r", el(kind))), type=kind, id=key)

@@ -17,11 +17,11 @@ from daibiao.documents.paper import Run
 from daibiao.documents.word_styles import all_styles
 from daibiao.documents.word_xml import Element, el, fonts, off, page_number, paragraph, run, val
 
-_KEPT = {RT.OFFICE_DOCUMENT, RT.STYLES, RT.SETTINGS}
+_NEEDED_RELATIONS = {RT.OFFICE_DOCUMENT, RT.STYLES, RT.SETTINGS}
 
 
 @lru_cache(maxsize=1)
-def blank() -> bytes:
+def blank_document() -> bytes:
     """The sheet without words: the same for every paper, so made once."""
     document = docx.Document()
     _keep_needed(document.part.package.rels)
@@ -37,7 +37,7 @@ def blank() -> bytes:
 
 def _keep_needed(relationships: Relationships) -> None:
     """Drop the template's thumbnail, program name, theme and unused parts."""
-    for key in [key for key, rel in relationships.items() if rel.reltype not in _KEPT]:
+    for key in [key for key, rel in relationships.items() if rel.reltype not in _NEEDED_RELATIONS]:
         del relationships[key]
 
 

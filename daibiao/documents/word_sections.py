@@ -23,7 +23,7 @@ class Sections:
             self.end.addprevious(element)
 
     def turn(self, *, is_landscape: bool) -> bool:
-        """Whether that has begun a new page: not where the pages are so already."""
+        """Start a section if the orientation changes, and return whether it did."""
         if is_landscape == self.is_landscape:
             return False
         # the last paragraph carries its section: one more could make an empty page

@@ -13,10 +13,10 @@ _SIDES = ("top", "left", "bottom", "right", "insideH", "insideV")
 
 
 def table(block: Block, insets: Insets, *, is_landscape: bool = False) -> Element:
-    whole = (sheet.TEXT_HEIGHT if is_landscape else sheet.TEXT_WIDTH).twips
+    total_width = (sheet.TEXT_HEIGHT if is_landscape else sheet.TEXT_WIDTH).twips
     grid = grid_of(block)
     shares = block.widths if len(block.widths) == grid.columns else (1,) * grid.columns
-    widths = [whole * share // sum(shares) for share in shares]
+    widths = [total_width * share // sum(shares) for share in shares]
     columns = el("tblGrid", *(el("gridCol", w=width) for width in widths))
     covering = {place: cell for cell in grid.cells for place in cell.places}
     rows = []
@@ -30,14 +30,14 @@ def table(block: Block, insets: Insets, *, is_landscape: bool = False) -> Elemen
         repeat = [el("tblHeader")] if is_head else []
         rows.append(el("tr", el("trPr", el("cantSplit"), *repeat), *cells))
     is_fixed = bool(block.widths) or block.is_album
-    look = _properties(whole, is_fixed=is_fixed, is_ruled=not block.is_album)
-    return el("tbl", look, columns, *rows)
+    properties = _properties(total_width, is_fixed=is_fixed, is_ruled=not block.is_album)
+    return el("tbl", properties, columns, *rows)
 
 
-def _properties(whole: int, *, is_fixed: bool, is_ruled: bool) -> Element:
+def _properties(total_width: int, *, is_fixed: bool, is_ruled: bool) -> Element:
     thickness = round(sheet.THIN_RULE_WIDTH.points * _EIGHTHS_OF_A_POINT)
     lines = (el(side, val="single", sz=thickness, space=0, color="000000") for side in _SIDES)
-    width = el("tblW", w=whole, type="dxa")
+    width = el("tblW", w=total_width, type="dxa")
     layout = el("tblLayout", type="fixed" if is_fixed else "autofit")
     edges = (el(side, w=sheet.CELL_INSET.twips, type="dxa") for side in ("left", "right"))
     borders = [el("tblBorders", *lines)] if is_ruled else []
@@ -51,5 +51,5 @@ def _cell(cell: Cell, row: int, widths: list[int], insets: Insets, *, is_head: b
     width = el("tcW", w=sum(widths[cell.column : cell.column + cell.columns]), type="dxa")
     across = [val("gridSpan", cell.columns)] if cell.columns > 1 else []
     down = [val("vMerge", "restart" if row == cell.row else "continue")] if cell.rows > 1 else []
-    made = paragraph("TableText", *insets.runs(words, font), properties=pitch(words))
-    return el("tc", el("tcPr", width, *across, *down, val("vAlign", "center")), made)
+    content = paragraph("TableText", *insets.runs(words, font), properties=pitch(words))
+    return el("tc", el("tcPr", width, *across, *down, val("vAlign", "center")), content)

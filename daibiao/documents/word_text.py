@@ -1,4 +1,4 @@
-"""Paragraphs and tables of WordprocessingML as lines; names only, so that both OOXML kinds fit."""
+"""Convert the paragraphs and tables of WordprocessingML to lines of text."""
 
 from __future__ import annotations
 
@@ -6,11 +6,11 @@ from collections.abc import Iterator
 from contextlib import suppress
 from functools import partial
 
-from daibiao.documents.between import MARK, PLACED, Between, Lost
-from daibiao.documents.ooxml import Node, attribute, child, children, local
+from daibiao.documents.between import INLINE_TAGS, INSET_MARK, InsetCollector, Omission
+from daibiao.documents.ooxml import Node, attribute, child, children, local_name
 from daibiao.documents.reading_html import html_lines, is_html
-from daibiao.documents.reading_numbers import Numbers
-from daibiao.documents.reading_runs import raised
+from daibiao.documents.reading_numbers import ListNumbering
+from daibiao.documents.reading_runs import to_superscript
 from daibiao.documents.reading_tables import is_frame, rows
 from daibiao.documents.title import unbreak_subtitle
 from daibiao.documents.unreadable import Unreadable
@@ -26,28 +26,28 @@ class OutlineHeading(str):
     __slots__ = ("level",)
 
     def __new__(cls, words: str, level: int) -> OutlineHeading:
-        made = super().__new__(cls, words)
-        made.level = level
-        return made
+        heading = super().__new__(cls, words)
+        heading.level = level
+        return heading
 
     level: int
 
 
-def lines(node: Node, numbers: Numbers, between: Between) -> Iterator[str]:
-    inner = partial(lines, numbers=numbers, between=between)
+def lines(node: Node, numbering: ListNumbering, collector: InsetCollector) -> Iterator[str]:
+    inner = partial(lines, numbering=numbering, collector=collector)
     _join_at_deleted_marks(node)
     for each in node:
-        name = local(each)
+        name = local_name(each)
         if name == "p":
-            yield from _paragraph(each, numbers, between)
-            yield from between.after(inner)
+            yield from _paragraph(each, numbering, collector)
+            yield from collector.flush(inner)
         elif name == "altChunk":
-            yield from _embedded(each, between)
+            yield from _embedded(each, collector)
         elif name == "tbl" and not is_frame(each):
-            between.depth += 1
-            yield from rows(each, between, inner)
-            between.depth -= 1
-            yield from between.after(inner)
+            collector.depth += 1
+            yield from rows(each, collector, inner)
+            collector.depth -= 1
+            yield from collector.flush(inner)
         elif name not in _SKIPPED:
             yield from inner(each)
 
@@ -57,55 +57,59 @@ def _join_at_deleted_marks(parent: Node) -> None:
     for paragraph in children(parent, "p"):
         following = next(paragraph.itersiblings("{*}p", "{*}tbl"), None)
         marks = (child(paragraph, "pPr", "rPr", change) for change in ("del", "moveFrom"))
-        if any(m is not None for m in marks) and following is not None and local(following) == "p":
-            for content in reversed([each for each in paragraph if local(each) != "pPr"]):
+        if (
+            any(m is not None for m in marks)
+            and following is not None
+            and local_name(following) == "p"
+        ):
+            for content in reversed([each for each in paragraph if local_name(each) != "pPr"]):
                 following.insert(0, content)
             parent.remove(paragraph)
 
 
-def _embedded(chunk: Node, between: Between) -> list[str]:
+def _embedded(chunk: Node, collector: InsetCollector) -> list[str]:
     """Return the lines of embedded HTML; any other embedded text is recorded as not read."""
-    data = between.chunks.get(attribute(chunk, "id") or "", b"")
+    data = collector.chunks.get(attribute(chunk, "id") or "", b"")
     if is_html(data):
         with suppress(Unreadable):
             text, lost = html_lines(data)
-            between.lost += lost
+            collector.lost += lost
             return text
-    between.lost.append(Lost("嵌入的正文", near=between.near, is_body=True))
+    collector.lost.append(Omission("嵌入的正文", near=collector.near, is_body=True))
     return []
 
 
-def _paragraph(node: Node, numbers: Numbers, between: Between) -> Iterator[str]:
+def _paragraph(node: Node, numbering: ListNumbering, collector: InsetCollector) -> Iterator[str]:
     """A line break typed within a paragraph ends the line, as it does for the reader."""
-    between.begin(node)
-    words = unbreak_subtitle("".join(_words(node, between)).strip("\n"))
-    is_empty = not words.replace(MARK, "").strip()
-    label = "" if is_empty else numbers.label(node)
-    level = 0 if is_empty else numbers.level(node)
+    collector.begin(node)
+    words = unbreak_subtitle("".join(_words(node, collector)).strip("\n"))
+    is_empty = not words.replace(INSET_MARK, "").strip()
+    label = "" if is_empty else numbering.label(node)
+    level = 0 if is_empty else numbering.level(node)
     for line in f"{label}{words}".split("\n"):
         yield OutlineHeading(line, level) if level else line
 
 
-def _words(node: Node, between: Between) -> Iterator[str]:
+def _words(node: Node, collector: InsetCollector) -> Iterator[str]:
     for each in node:
-        name = local(each)
+        name = local_name(each)
         if name == "t":
-            yield (each.text or "").replace(MARK, "")
+            yield (each.text or "").replace(INSET_MARK, "")
         elif name == "br" and attribute(each, "type") in {"page", "column"}:
             continue
         elif name in _SIGNS:
             yield _SIGNS[name]
-        elif name in PLACED:
-            yield between.placed(each)
+        elif name in INLINE_TAGS:
+            yield collector.collect(each)
         elif name == "r":
-            yield _run(each, between)
+            yield _run(each, collector)
         elif name not in _SKIPPED:
-            yield from _words(each, between)
+            yield from _words(each, collector)
 
 
-def _run(node: Node, between: Between) -> str:
-    if kind := between.looks.unread(node, between.style):
-        between.leave_out(node, kind)
+def _run(node: Node, collector: InsetCollector) -> str:
+    if kind := collector.styles.skip_reason(node, collector.style):
+        collector.leave_out(node, kind)
         return ""
-    words = "".join(_words(node, between))
-    return raised(words) if between.looks.is_raised(node) else words
+    words = "".join(_words(node, collector))
+    return to_superscript(words) if collector.styles.is_superscript(node) else words

@@ -69,7 +69,7 @@ def page_number() -> list[Element]:
 
 def field(name: str) -> list[Element]:
     """A field such as PAGE in its parts."""
-    order = el("instrText")
-    order.text = f" {name} "
+    instruction = el("instrText")
+    instruction.text = f" {name} "
     kinds = [el("fldChar", fldCharType=kind) for kind in ("begin", "separate", "end")]
-    return [kinds[0], order, kinds[1], text("1"), kinds[2]]
+    return [kinds[0], instruction, kinds[1], text("1"), kinds[2]]

@@ -11,7 +11,7 @@ import pytest
 
 from daibiao.documents import pdf, word_book
 from daibiao.documents.book import BookColumn, PrintedBook
-from daibiao.documents.book_layout import SIDE, WIDTH, tables
+from daibiao.documents.book_layout import SIDE, WIDTH, lay_out_tables
 from daibiao.documents.sheet import POINTS_PER_MM
 
 Words = Callable[[bytes], str]
@@ -32,13 +32,13 @@ def a_book(columns: int, rows: int = 3, words: str = "关于硬化产业路的�
 
 @pytest.mark.parametrize("columns", [2, 8, 17, 30, 60])
 def test_no_column_is_too_narrow_and_every_table_fills_the_sheet(columns: int) -> None:
-    for table in tables(a_book(columns)):
+    for table in lay_out_tables(a_book(columns)):
         assert min(table.widths) >= NARROWEST
         assert sum(table.widths) == pytest.approx((WIDTH - 2 * SIDE) * POINTS_PER_MM)
 
 
 def test_a_wide_book_goes_on_in_a_second_table_with_its_numbers() -> None:
-    first, *more = tables(a_book(40))
+    first, *more = lay_out_tables(a_book(40))
     assert more
     assert all(table.places[0] == 0 for table in (first, *more))
     shown = [at for table in (first, *more) for at in table.places if at]
@@ -48,7 +48,9 @@ def test_a_wide_book_goes_on_in_a_second_table_with_its_numbers() -> None:
 
 def test_a_number_is_never_broken() -> None:
     book = a_book(12, words="138****0447")
-    assert all(width > 5 * table.size for table in tables(book) for width in table.widths[1:])
+    assert all(
+        width > 5 * table.size for table in lay_out_tables(book) for width in table.widths[1:]
+    )
 
 
 def test_the_paper_has_title_office_signatures_and_pages(words_of: Words) -> None:

@@ -10,7 +10,7 @@ import pytest
 
 from daibiao.documents import form_docx, form_pdf
 from daibiao.documents.form import (
-    PAGE,
+    TABLE_HEIGHT,
     FormCell,
     FormRow,
     PrintedForm,
@@ -59,6 +59,6 @@ def test_a_short_form_is_stretched_over_its_page() -> None:
         title="表", under=("", ""), rows=(FormRow((FormCell("姓名", 4), FormCell("", 20))),) * 12
     )
     grown = filled(short)
-    assert PAGE * 0.6 < sum(row.points for row in grown.rows) <= PAGE
+    assert TABLE_HEIGHT * 0.6 < sum(row.points for row in grown.rows) <= TABLE_HEIGHT
     assert grown.rows[0].cells[0].size > short.rows[0].cells[0].size
     assert filled(grown).rows[0].lines >= grown.rows[0].lines

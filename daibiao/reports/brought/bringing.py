@@ -7,11 +7,11 @@ from dataclasses import dataclass, field
 from hashlib import sha256
 from pathlib import Path
 
-from daibiao.documents.between import Lost, Seen
+from daibiao.documents.between import EmbeddedPicture, Omission
 from daibiao.documents.paper import Picture as Shown
 from daibiao.documents.past import told
 from daibiao.documents.reading import past
-from daibiao.documents.reading_docx import part_of
+from daibiao.documents.reading_docx import read_picture_part
 from daibiao.files.pictures import Picture, of_a_paper
 from daibiao.files.rules import MOST_IN_A_ROW, NotTaken
 from daibiao.reports.brought.carried import Carried, SourceInset
@@ -54,22 +54,22 @@ def brought(source: Path | bytes) -> Brought:
         if digest:
             insets.append(SourceInset(inset.at, digest[:PICTURE_KEY_CHARS], picture.width))
         else:
-            lost.append(Lost("图片", near=picture.near))
+            lost.append(Omission("图片", near=picture.near))
     structure = Carried(past_report.headings, frozenset(past_report.notes), tuple(insets))
     text, contents = without_contents(past_report.text)
     return Brought(
         text,
         structure,
         pictures,
-        told([*lost, *[Lost("目录")] * contents]),
+        told([*lost, *[Omission("目录")] * contents]),
         past_report.notice,
         past_report.lacks_text,
     )
 
 
-def _collect_picture(data: bytes, picture: Seen, pictures: dict[str, Picture]) -> str:
+def _collect_picture(data: bytes, picture: EmbeddedPicture, pictures: dict[str, Picture]) -> str:
     """Add the cropped picture to `pictures` and return its digest, or "" if it is refused."""
-    content = part_of(data, picture.part)
+    content = read_picture_part(data, picture.part)
     digest = sha256(content + repr(picture.cut).encode() * any(picture.cut)).hexdigest()
     if digest not in pictures:
         if not content or len(pictures) >= MOST_IN_A_ROW:

@@ -7,7 +7,7 @@ from bisect import bisect_left
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
-from daibiao.documents.parts import parts_of
+from daibiao.documents.parts import classify_lines
 from daibiao.figures.narrowing import AS
 from daibiao.prose.document import parse
 from daibiao.reports.brought.carried import Carried, SourceInset
@@ -50,7 +50,7 @@ def draft_of(composed: Composed, structure: Carried = NO_STRUCTURE) -> Draft:
         for n, line in enumerate(line_texts)
         if line.strip() and source_lines[n] not in structure.notes
     ]
-    kinds = dict(zip(text_lines, parts_of([line_texts[n] for n in text_lines]), strict=True))
+    kinds = dict(zip(text_lines, classify_lines([line_texts[n] for n in text_lines]), strict=True))
     kinds |= {n: "row" for n in text_lines if _is_merged(lines[n]) and _is_text(kinds[n])}
     paragraphs = (
         Paragraph(

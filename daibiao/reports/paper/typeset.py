@@ -6,12 +6,12 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from itertools import groupby, pairwise
 
-from daibiao.documents.assembling import assembled
+from daibiao.documents.assembling import assemble_paper
 from daibiao.documents.grid import grid_of
 from daibiao.documents.outline import heading
-from daibiao.documents.paper import Block, Kind, Line, Paper, Picture, Run, cells_of, cut
-from daibiao.documents.turning import turned_where_needed
-from daibiao.documents.widths import by_content
+from daibiao.documents.paper import Block, Kind, Line, Paper, Picture, Run, cells_of, split_line
+from daibiao.documents.turning import choose_orientation
+from daibiao.documents.widths import column_shares
 from daibiao.reports.drafts.draft import (
     BODY,
     MARKS,
@@ -53,11 +53,11 @@ def paper_of(
     ]
     pairs = with_notes(list(zip(draft.paragraphs, lines, strict=True)))
     named = [(paragraph.kind, line) for paragraph, line in pairs]
-    paper = assembled(named, lambda span: mark_table_captions([*_blocks(pairs[span])]))
+    paper = assemble_paper(named, lambda span: mark_table_captions([*_blocks(pairs[span])]))
     if dress:
         header, imprint = dress.header or paper.header, dress.imprint or paper.imprint
         paper = replace(paper, header=header, imprint=imprint)
-    return turned_where_needed(paper)
+    return choose_orientation(paper)
 
 
 def _line(
@@ -105,7 +105,7 @@ def _table(rows: Sequence[tuple[Line, ...]]) -> Block:
     """Pictures are fitted to columns of one width."""
     block = Block(Kind.TABLE, rows=fit_pictures(rows))
     has_pictures = any(run.picture for row in rows for cell in row for run in cell)
-    return block if has_pictures else replace(block, widths=by_content(grid_of(block)))
+    return block if has_pictures else replace(block, widths=column_shares(grid_of(block)))
 
 
 def _charts(rows: Sequence[tuple[Line, ...]]) -> Iterator[Block]:
@@ -123,7 +123,7 @@ def _block(paragraph: Paragraph, line: Line) -> Block:
         return Block(Kind.PICTURE, line)
     if paragraph.level is None:
         return Block(Kind.BODY, line)
-    head, tail = cut(line, lead(paragraph))
+    head, tail = split_line(line, lead(paragraph))
     return Block(Kind(paragraph.kind), head, tail)
 
 

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from daibiao.documents.paper import Part
-from daibiao.documents.parts import parts_of
+from daibiao.documents.parts import classify_lines
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.prose.document import parse
 from daibiao.prose.lexicon.times import SESSION, year_of
@@ -92,7 +92,7 @@ def _signed_on(text: str) -> Iterator[re.Match[str]]:
 
 def _lines(text: str, wanted: Part) -> Iterator[re.Match[str]]:
     lines = list(_LINE.finditer(text))
-    parts = parts_of([line[0] for line in lines])
+    parts = classify_lines([line[0] for line in lines])
     return (line for part, line in zip(parts, lines, strict=True) if part == wanted)
 
 

@@ -6,7 +6,7 @@ import pytest
 
 from daibiao.documents import html, txt
 from daibiao.documents.paper import Header, Kind, line, text_of
-from daibiao.documents.parts import parts_of
+from daibiao.documents.parts import classify_lines
 from daibiao.documents.plain import paper_from_text
 from daibiao.reports.paper.dress import Dress
 from daibiao.reports.paper.typeset import paper_of
@@ -118,7 +118,7 @@ def test_a_table_of_who_gets_copies_is_the_foot_of_the_paper() -> None:
 )
 def test_what_stands_behind_the_text(text: str, kinds: str) -> None:
     lines = [TITLE, TEXT, *text.format("\n".join(SIGNED)).split("\n")]
-    assert parts_of(lines)[2:] == kinds.split()
+    assert classify_lines(lines)[2:] == kinds.split()
 
 
 def test_a_plain_text_with_every_part_is_written_as_it_was() -> None:
