@@ -1,4 +1,4 @@
-"""An empty official sheet for Word: page, grid, footers, settings, styles, no machine data."""
+"""An empty official sheet for Word (page, grid, footers, styles), and its sections."""
 
 from __future__ import annotations
 

@@ -67,11 +67,11 @@ def _order(source: Source) -> tuple[str, ...]:
 
 def _columns(figure: Figure) -> dict[str, Any]:
     source = figure.source
-    columns: dict[str, Any] = {"key": F("pk"), "row_title": F(source.title)}
+    columns: dict[str, Any] = {"key": F("pk"), "said": F(source.title)}
     if source.day:
         columns["on"] = F(source.day)
     if source.subtitle:
-        columns["row_subtitle"] = F(source.subtitle)
+        columns["also_said"] = F(source.subtitle)
     if figure.measure is not COUNT:
         columns["gives"] = figure.measure.of
     noted = {f"noted{n}": F(path) for n, (_, path) in enumerate(source.noted_as)}
@@ -95,7 +95,7 @@ def _build_row(source: Source, row: dict[str, Any]) -> RowBehind:
 
 
 def _title(source: Source, row: dict[str, Any]) -> str:
-    titles = [source.title_words.format(row["row_title"] or "")]
+    titles = [source.title_words.format(row["said"] or "")]
     if source.register and source.subtitle:
-        titles.append(source.register.column(source.subtitle).label(row["row_subtitle"]))
+        titles.append(source.register.column(source.subtitle).label(row["also_said"]))
     return " ".join(words for words in titles if words)

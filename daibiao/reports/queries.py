@@ -13,7 +13,7 @@ from django.db.models import Exists, F, Max, OuterRef, Q, QuerySet
 from daibiao.events.models import Event, EventKind
 from daibiao.figures.against import AGAINST, YEAR_COMPARISONS
 from daibiao.figures.catalogue import BY_CODE, FIGURES
-from daibiao.figures.count import Counted as Figure
+from daibiao.figures.count import Counted
 from daibiao.figures.narrowing import figure_of
 from daibiao.figures.unfilled import unfilled
 from daibiao.lib.periods import Period
@@ -125,7 +125,7 @@ def asked_in(text: str, names: Names, meant: RememberedFigures) -> Iterator[str]
     yield from all_named_parts(text, names)
 
 
-def listed(figure: Figure) -> str:
+def listed(figure: Counted) -> str:
     """Return a list of names or days as the text of a chip."""
     return chip(figure.figure.code, in_words(figure.value)).text or NONE_LISTED
 
@@ -146,12 +146,12 @@ def signed_texts(place: Township | County, year: int) -> list[EarlierReport]:
     ]
 
 
-def values_of(figures: dict[str, Figure], empty: Mapping[str, str] | None = None) -> Values:
+def values_of(figures: dict[str, Counted], empty: Mapping[str, str] | None = None) -> Values:
     """Convert counts to values. `empty` maps a code to the warning about its unfilled column."""
     return {code: _value(figure, (empty or {}).get(code, "")) for code, figure in figures.items()}
 
 
-def _value(counted: Figure, why: str) -> FigureValue:
+def _value(counted: Counted, why: str) -> FigureValue:
     number = counted.value if isinstance(counted.value, int | Decimal) else None
     figure = counted.figure
     return FigureValue(

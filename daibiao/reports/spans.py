@@ -23,7 +23,7 @@ class Span:
     title: str
 
     def cut(self, day: date) -> Span:
-        """Return the span ending on `format_day` at the latest. Raises ValueError before its start."""
+        """Return the span ending on `day` at the latest. Raises ValueError before its start."""
         return replace(self, period=Period(self.period.first, min(day, self.period.last)))
 
 

@@ -1,4 +1,4 @@
-"""Papers and programs that the tests of this room share."""
+"""Shared papers and programs for this package's tests."""
 
 from __future__ import annotations
 

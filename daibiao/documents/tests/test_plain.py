@@ -33,7 +33,7 @@ def test_the_back_of_a_report_is_known(paper: Paper) -> None:
     assert text_of(paper.issued_on) == "2024年1月9日"
 
 
-def test_each_level_is_told_by_its_numbering(paper: Paper) -> None:
+def test_numbering_determines_the_heading_level(paper: Paper) -> None:
     assert [block.kind for block in paper.blocks] == [
         Kind.BODY, Kind.HEADING_1, Kind.HEADING_2, Kind.HEADING_3, Kind.HEADING_4, Kind.BODY,
         Kind.HEADING_1, Kind.BODY,

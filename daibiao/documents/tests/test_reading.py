@@ -201,6 +201,6 @@ def outcome(data: bytes) -> str:
 
 
 @given(st.binary(max_size=300))
-def test_any_bytes_give_words_or_a_sentence(data: bytes) -> None:
+def test_any_bytes_give_text_or_a_refusal(data: bytes) -> None:
     for start in (b"", b"PK\x03\x04", codecs.BOM_UTF16_LE, package("<w:p/>")[:200]):
         assert outcome(start + data)

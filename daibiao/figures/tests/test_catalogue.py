@@ -67,7 +67,7 @@ def parts(figure: Figure) -> list[Figure]:
 
 
 @pytest.mark.django_db
-def test_a_new_column_of_a_book_breaks_no_table_of_parts() -> None:
+def test_a_new_column_of_a_register_breaks_no_table_of_parts() -> None:
     """A column may be called what a statement calls one of its own."""
     towns, period = Township.objects.all(), Period.year(2025)
     for figure in FIGURES:

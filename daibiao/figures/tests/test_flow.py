@@ -30,7 +30,7 @@ from daibiao.supervision.models import Appraisal
 DAY = YEAR.first
 
 
-def test_a_training_that_stands_in_the_activity_book_is_one_fact(office: Office) -> None:
+def test_a_training_that_stands_in_the_activity_register_is_one_fact(office: Office) -> None:
     event = office.event(DAY)
     Training.objects.create(event=event, category="law", deputies=8, residents=None)
     Activity.objects.create(event=event, kind="training", present=8)

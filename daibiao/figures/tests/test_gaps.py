@@ -14,14 +14,14 @@ pytestmark = pytest.mark.django_db
 YEAR = Period.year(2025)
 
 
-def test_a_full_book_has_no_gaps() -> None:
+def test_a_full_register_has_no_gaps() -> None:
     town = a_township()
     a_training(town)
     some_opinions(town, 2)
     assert gaps(COUNTING, town.pk, YEAR) == []
 
 
-def test_an_empty_counting_column_is_said_with_its_first_row() -> None:
+def test_empty_counting_column_is_reported_with_its_first_row() -> None:
     town = a_township()
     training = a_training(town)
     Training.objects.update(deputies=None)
@@ -41,6 +41,6 @@ def test_empty_words_are_empty_too_and_other_years_are_left_alone() -> None:
     assert gaps(COUNTING, town.pk, Period.year(2024)) == []
 
 
-def test_every_declared_column_is_a_column_of_its_book() -> None:
+def test_every_declared_column_is_a_column_of_its_register() -> None:
     for counting in COUNTING:
         assert [counting.register.column(name).heading for name in counting.fields]

@@ -93,7 +93,7 @@ class TestKept(TestCase):
         assert "matters_opinion" in sources[0]
 
 
-def test_stretches_hold_every_key_once_and_stay_while_a_table_grows() -> None:
+def test_key_ranges_cover_each_key_once_and_are_stable() -> None:
     for last in (5_000, 16_000, 1_000_000):
         stretches = kept.key_ranges(last)
         assert len(stretches) <= kept.MAX_RANGES

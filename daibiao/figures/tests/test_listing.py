@@ -41,7 +41,7 @@ def test_names_and_days_stand_in_the_order_of_days_each_once(trained: Office) ->
     assert value_of(trained, f"{HELD}@as=days") == ["3月12日", "5月6日"]
 
 
-def test_a_day_of_another_year_is_said_with_it(trained: Office) -> None:
+def test_date_of_another_year_includes_the_year(trained: Office) -> None:
     between = Period(date(2022, 12, 1), date(2023, 4, 1))
     assert value_of(trained, f"{HELD}@as=days", between) == ["2022年12月30日", "3月12日"]
 
@@ -93,7 +93,7 @@ def test_every_list_can_be_read(office: Office) -> None:
         "town.name@as=names",
     ],
 )
-def test_what_is_no_list_is_none(code: str) -> None:
+def test_invalid_list_code_gives_none(code: str) -> None:
     assert figure_of(code) is None
 
 

@@ -77,7 +77,7 @@ def test_a_part_of_the_year_is_that_of_the_periods_own_year(heard: Office) -> No
     assert days_of("2", Period.year(2024)) == Period(date(2024, 2, 1), date(2024, 2, 29))
 
 
-def test_what_stands_on_a_day_has_no_part_of_the_year() -> None:
+def test_stock_has_no_time_filter() -> None:
     assert TIME not in narrows_by(the_figure("homes.built"))
     assert TIME in narrows_by(the_figure("opinions.conclusion_rate"))
 
@@ -127,7 +127,7 @@ def test_parts_by_village_are_what_the_village_alone_counts(heard: Office) -> No
     assert by_village == {name: value(heard, f"{HEARD}@village={name}") for name in by_village}
 
 
-def test_figures_of_one_book_are_added_up(heard: Office) -> None:
+def test_figures_of_one_register_are_added_up(heard: Office) -> None:
     both = f"{HEARD}@village=上滩村+{HEARD}@village=下滩村"
     assert value(heard, both) == 3
     assert len(list(rows_behind(the_figure(both), heard.alone, YEAR))) == 3
@@ -148,7 +148,7 @@ def test_a_row_of_several_persons_is_counted_once(office: Office) -> None:
     assert [counted[code].value for code in codes] == [1, 1, 0]
 
 
-def test_the_part_is_said_in_words() -> None:
+def test_filtered_figure_describes_its_filter() -> None:
     part = the_figure(f"{HEARD}@village=清水村@topic=roads")
     assert part.name == "收集群众意见建议（清水村、道路交通）"
     assert part.counts.endswith("；只数所在村为“清水村”、意见类别为“道路交通”的")
@@ -180,7 +180,7 @@ def test_a_part_has_one_code_however_it_was_asked_for() -> None:
         "town.name@village=清水村",
     ],
 )
-def test_what_is_no_part_of_a_figure_is_none(code: str) -> None:
+def test_invalid_filter_gives_none(code: str) -> None:
     assert figure_of(code) is None
 
 

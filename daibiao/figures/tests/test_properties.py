@@ -1,4 +1,4 @@
-"""What holds whatever stands in the books: each example is a small office of random rows."""
+"""Invariants of the figures over small offices with random rows."""
 
 from __future__ import annotations
 

@@ -62,7 +62,7 @@ def test_two_rows_prove_nothing() -> None:
     assert doubts(here, "opinions.category.roads") == {}
 
 
-def test_what_may_stay_empty_is_a_column_of_some_book() -> None:
+def test_what_may_stay_empty_is_a_column_of_some_register() -> None:
     books = [figure.source.register for figure in FIGURES if figure.source.register]
     assert {column.field for book in books for column in book.columns} >= EMPTY_MEANS_NONE
 
@@ -83,7 +83,7 @@ def test_the_page_of_the_figure_says_so(town: Township, client: Client) -> None:
     assert EMPTY in page.content.decode()
 
 
-def test_after_an_import_each_empty_column_is_told_once(town: Township) -> None:
-    told = dict(uncountable(town, 2025, {"opinions"}))
-    assert "opinions.category.roads" in [figure.code for figure in told[EMPTY]]
+def test_import_reports_each_empty_column_once(town: Township) -> None:
+    by_column = dict(uncountable(town, 2025, {"opinions"}))
+    assert "opinions.category.roads" in [figure.code for figure in by_column[EMPTY]]
     assert uncountable(town, 2025, {"visits"}) == []

@@ -134,7 +134,7 @@ def _can_be_part_of(code: str, whole: Binding) -> bool:
 
 
 def reject_foreign_totals(text: str, bindings: Sequence[Binding]) -> Iterator[Binding]:
-    """Open a total whose parts, which add up to it, all belong to another register."""
+    """Reject a total whose parts, which add up to it, all belong to another register."""
     for index, total in enumerate(bindings):
         following = bindings[index + 1 : index + MAX_PARTS]
         parts = [

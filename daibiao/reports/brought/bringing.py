@@ -8,7 +8,7 @@ from hashlib import sha256
 from pathlib import Path
 
 from daibiao.documents.between import EmbeddedPicture, Omission
-from daibiao.documents.paper import Picture as Shown
+from daibiao.documents.paper import Picture as PaperPicture
 from daibiao.documents.past import told
 from daibiao.documents.reading import past
 from daibiao.documents.reading_docx import read_picture_part
@@ -32,10 +32,10 @@ class Brought:
     lacks_text: bool = False
 
     @property
-    def shown(self) -> dict[str, Shown]:
+    def shown(self) -> dict[str, PaperPicture]:
         """The pictures by their key in the text, with sizes in pixels."""
         return {
-            digest[:PICTURE_KEY_CHARS]: Shown(picture.content, picture.width, picture.height)
+            digest[:PICTURE_KEY_CHARS]: PaperPicture(picture.content, picture.width, picture.height)
             for digest, picture in self.pictures.items()
         }
 

@@ -14,7 +14,10 @@ _ENTRY = re.compile(
 
 
 def without_contents(text: str) -> tuple[str, int]:
-    """Return the text with tables of contents blanked, offsets intact, and their count."""
+    """Return the text with tables of contents blanked, offsets intact, and their count.
+
+    Their page numbers are those of the old paper.
+    """
     lines = text.split("\n")
     filled = [number for number, line in enumerate(lines) if line.strip()]
     tables = list(_find_tables([lines[number].strip() for number in filled]))

@@ -23,7 +23,7 @@ from daibiao.reports.drafts.draft import (
     piece_text,
 )
 from daibiao.reports.renewing.compose import Composed
-from daibiao.reports.renewing.edits import TextPiece as Stretch
+from daibiao.reports.renewing.edits import TextPiece
 from daibiao.reports.renewing.last_years import MARK
 from daibiao.reports.renewing.names import HOMES_FIGURE, TOWN_FIGURE
 
@@ -130,7 +130,7 @@ def _pieces(composed: Composed, insets: Sequence[SourceInset]) -> Iterator[Piece
             yield text[at - stretch.old_start :]
 
 
-def _pieces_of_edit(stretch: Stretch, stretch_text: str) -> Iterator[Piece]:
+def _pieces_of_edit(stretch: TextPiece, stretch_text: str) -> Iterator[Piece]:
     edit = stretch.edit
     if edit is None or edit.figure is None or edit.is_open:
         yield stretch_text

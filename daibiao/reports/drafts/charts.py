@@ -68,28 +68,28 @@ CHARTS = (
 CHARTS_BY_SLUG = {chart.slug: chart for chart in CHARTS}
 
 
-def shown(chart: ReportChart, wanted: Wanted) -> list[tuple[str, str, str]]:
+def shown(chart: ReportChart, context: Wanted) -> list[tuple[str, str, str]]:
     """Return (label, figure code, number) for each bar with a value other than 0."""
-    bars = [(name, code, number_of(code, "", wanted)) for name, code in chart.bars]
+    bars = [(name, code, number_of(code, "", context)) for name, code in chart.bars]
     return [(name, code, number) for name, code, number in bars if number and number != "0"]
 
 
-def with_chart(draft: Draft, chart: ReportChart, after: int, wanted: Wanted) -> Draft:
+def with_chart(draft: Draft, chart: ReportChart, after: int, context: Wanted) -> Draft:
     """Insert the chart at the end of the section that starts at paragraph `after`."""
     at = end_of_section(draft, after)
-    inserted = tuple(_paragraphs(chart, wanted))
+    inserted = tuple(_paragraphs(chart, context))
     return replace(draft, paragraphs=draft.paragraphs[:at] + inserted + draft.paragraphs[at:])
 
 
-def redraw_charts(draft: Draft, wanted: Wanted) -> Draft:
+def redraw_charts(draft: Draft, context: Wanted) -> Draft:
     """Rebuild each chart from current values; a bar omitted as 0 may reappear."""
-    titles = {_title(chart): chart for chart in CHARTS if shown(chart, wanted)}
+    titles = {_title(chart): chart for chart in CHARTS if shown(chart, context)}
     paragraphs: list[Paragraph] = []
     chart = None
     for paragraph in draft.paragraphs:
         if paragraph.kind != BAR or "\t" not in paragraph.text:
             chart = titles.get(paragraph.text) if paragraph.kind == BAR else None
-            paragraphs += _paragraphs(chart, wanted) if chart else [paragraph]
+            paragraphs += _paragraphs(chart, context) if chart else [paragraph]
         elif chart is None:
             paragraphs.append(paragraph)
     return Draft(tuple(paragraphs))
@@ -105,9 +105,9 @@ def _ends_a_section(paragraph: Paragraph) -> bool:
     return paragraph.level is not None or paragraph.kind in back_matter
 
 
-def _paragraphs(chart: ReportChart, wanted: Wanted) -> Iterator[Paragraph]:
+def _paragraphs(chart: ReportChart, context: Wanted) -> Iterator[Paragraph]:
     yield Paragraph(BAR, (_title(chart),))
-    for name, code, number in shown(chart, wanted):
+    for name, code, number in shown(chart, context):
         yield Paragraph(BAR, (f"{name}\t", chip(code, number)))
 
 

@@ -125,33 +125,33 @@ class Review:
 
 def review(
     draft: Draft,
-    wanted: Wanted,
+    context: Wanted,
     dismissed: Collection[str] = (),
     model_results: Said = NO_MODEL_RESULTS,
 ) -> Review:
     """Review a draft. `dismissed` holds the identities of dismissed findings."""
     text = draft.text
     is_bound = needs_binding(draft)
-    bindings, cells = _bind_text(text, wanted) if is_bound else ([], [])
+    bindings, cells = _bind_text(text, context) if is_bound else ([], [])
     slots = [binding.slot for binding in bindings] if is_bound else list(parse(text).slots)
-    chips = tuple(_current_chips(draft, wanted, slots))
+    chips = tuple(_current_chips(draft, context, slots))
     free = _unbound_slots(draft, slots)
-    outliers = find_doubts(text, bindings, wanted)
-    explained = [_with_objection(binding, wanted, outliers) for binding in bindings]
-    blanks, loose = _open_and_loose_places(draft, explained, free, wanted.meant, cells)
-    typed = pair_with_counts((bindings[number] for number in free), wanted.values)
-    facts = wanted.facts((*_chip_numbers(chips, wanted), *typed))
+    outliers = find_doubts(text, bindings, context)
+    explained = [_with_objection(binding, context, outliers) for binding in bindings]
+    blanks, loose = _open_and_loose_places(draft, explained, free, context.meant, cells)
+    typed = pair_with_counts((bindings[number] for number in free), context.values)
+    facts = context.facts((*_chip_numbers(chips, context), *typed))
     rule_findings = proofread(text, facts)
     findings = {
         *rule_findings,
-        *wanted.unrecorded,
+        *context.unrecorded,
         *(
             f
             for f in second_look(text, model_results, rule_findings)
-            if not f.is_silenced(text, wanted.style)
+            if not f.is_silenced(text, context.style)
         ),
-        *_other_year_findings(text, wanted.year),
-        *remaining_mark_findings(text, wanted.year, wanted.known.town, wanted.names),
+        *_other_year_findings(text, context.year),
+        *remaining_mark_findings(text, context.year, context.known.town, context.names),
     }
     remarks = (
         remark_of(
@@ -186,19 +186,19 @@ def _is_written(draft: Draft, start: int, end: int) -> bool:
     return any(first <= start and end <= last for first, last in written_spans(draft))
 
 
-def _with_objection(binding: Binding, wanted: Wanted, outliers: Mapping[int, str]) -> Binding:
+def _with_objection(binding: Binding, context: Wanted, outliers: Mapping[int, str]) -> Binding:
     """The binding with the reason for which its figure was not filled in."""
-    why = withholding_reason(binding, wanted) if binding.figure in wanted.values else ""
+    why = withholding_reason(binding, context) if binding.figure in context.values else ""
     why = why or outliers.get(binding.slot.start, "")
     return replace(binding, objection=Evidence(Reason.AGAINST_REGISTERS, why)) if why else binding
 
 
-def _current_chips(draft: Draft, wanted: Wanted, slots: Sequence[Slot]) -> Iterator[ShownChip]:
+def _current_chips(draft: Draft, context: Wanted, slots: Sequence[Slot]) -> Iterator[ShownChip]:
     units = {slot.start: slot for slot in slots}
     for placed in draft.chips:
         slot = units.get(placed.start)
         unit = slot.unit if slot and slot.end >= placed.end else ""
-        yield ShownChip(placed, current_text(draft, placed, wanted), unit)
+        yield ShownChip(placed, current_text(draft, placed, context), unit)
 
 
 def open_places(draft: Draft) -> tuple[OpenPlace, ...]:
@@ -254,13 +254,13 @@ def _open_and_loose_places(
     return tuple(sorted(blanks, key=_start)), tuple(sorted(loose, key=_start))
 
 
-def _bind_text(text: str, wanted: Wanted) -> tuple[list[Binding], list[Binding]]:
+def _bind_text(text: str, context: Wanted) -> tuple[list[Binding], list[Binding]]:
     """Return the bindings of numbers with a unit, and of marked table cells without one."""
-    bindings = weighed(text, bound_in(text, wanted.names, wanted.hears))
-    by_start = {b.slot.start: b for b in narrow_to_sessions(text, bindings, wanted)}
+    bindings = weighed(text, bound_in(text, context.names, context.hears))
+    by_start = {b.slot.start: b for b in narrow_to_sessions(text, bindings, context)}
     bare = text.replace(UNCHECKED, " " * len(UNCHECKED))
-    cells = [*cell_bindings(bare, parse(bare).slots, wanted.names)]
-    doubts = doubts_in_tables(bare, cells, wanted.names)
+    cells = [*cell_bindings(bare, parse(bare).slots, context.names)]
+    doubts = doubts_in_tables(bare, cells, context.names)
     bare_cells = []
     for cell in cells:
         doubt = doubts.get(cell.slot.start)
@@ -304,10 +304,10 @@ def _mark_place(draft: Draft, mark: re.Match[str]) -> OpenPlace:
     return OpenPlace(mark.start(), mark.end(), mark[0], _UNCHECKED, (), paragraph)
 
 
-def _chip_numbers(chips: Sequence[ShownChip], wanted: Wanted) -> Iterator[BoundNumber]:
+def _chip_numbers(chips: Sequence[ShownChip], context: Wanted) -> Iterator[BoundNumber]:
     """Yield each numeric chip for proofreading, with the value that it displays."""
     for shown in chips:
-        counted, placed = wanted.values.get(shown.placed.chip.code), shown.placed
+        counted, placed = context.values.get(shown.placed.chip.code), shown.placed
         if counted and placed.chip.is_number:
             end = placed.end + len(shown.unit)
             value, unit = _as_number(placed.chip), shown.unit or counted.unit

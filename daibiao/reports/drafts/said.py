@@ -37,53 +37,53 @@ class ChipChange:
     paragraph: int
 
 
-def current_text(draft: Draft, placed: Placed, wanted: Wanted) -> str | None:
+def current_text(draft: Draft, placed: Placed, context: Wanted) -> str | None:
     """Return the chip's text by today's registers, or None if they have no value."""
     if placed.chip.code == TOWN_FIGURE:
-        return wanted.known.town
+        return context.known.town
     if placed.chip.code == HOMES_FIGURE:
-        return _home_names(draft, placed, wanted)
-    if _is_exact_amount(placed.chip, wanted):
+        return _home_names(draft, placed, context)
+    if _is_exact_amount(placed.chip, context):
         return placed.chip.text
-    return number_of(placed.chip.code, placed.chip.per, wanted)
+    return number_of(placed.chip.code, placed.chip.per, context)
 
 
-def _is_exact_amount(stored: Chip, wanted: Wanted) -> bool:
+def _is_exact_amount(stored: Chip, context: Wanted) -> bool:
     """A stored 3.031万 is still right, and must not be flagged as changed."""
-    counted = wanted.values.get(stored.code)
+    counted = context.values.get(stored.code)
     if counted is None or counted.value is None or stored.per not in _MULTIPLIERS:
         return False
     return stored.text == plain(Decimal(counted.value) / _MULTIPLIERS[stored.per])
 
 
-def number_of(code: str, per: str, wanted: Wanted) -> str | None:
+def number_of(code: str, per: str, context: Wanted) -> str | None:
     """Return the figure's list, or its number divided by `per` (万, 亿); None if unknown."""
-    if code in wanted.lists:
-        return wanted.lists[code]
-    counted = wanted.values.get(code)
+    if code in context.lists:
+        return context.lists[code]
+    counted = context.values.get(code)
     if counted is None or counted.value is None:
         return None
     return plain(scale_amount(counted.value, _MULTIPLIERS.get(per, 1)))
 
 
-def _home_names(draft: Draft, placed: Placed, wanted: Wanted) -> str | None:
+def _home_names(draft: Draft, placed: Placed, context: Wanted) -> str | None:
     """As many names as before; the town-level home is left out where the words name it."""
     before = draft.text[max(0, placed.start - _HOME_LOOKBACK) : placed.start]
-    homes = list(wanted.known.homes)
+    homes = list(context.known.homes)
     if "机关" in before or "政府" in before:
         homes = homes[1:]
     names = homes[: placed.chip.text.count("、") + 1]
     return chip(HOMES_FIGURE, "、".join(names)).text or None
 
 
-def refresh_chips(draft: Draft, wanted: Wanted) -> tuple[Draft, tuple[ChipChange, ...]]:
+def refresh_chips(draft: Draft, context: Wanted) -> tuple[Draft, tuple[ChipChange, ...]]:
     """Return the draft with current values in its chips, and the changes."""
-    current = {placed.start: current_text(draft, placed, wanted) for placed in draft.chips}
+    current = {placed.start: current_text(draft, placed, context) for placed in draft.chips}
     changes: list[ChipChange] = []
     paragraphs = []
     for number, paragraph in enumerate(draft.paragraphs):
         pieces = tuple(_refresh_pieces(draft.starts[number], paragraph, current))
-        changes += _changes(paragraph.pieces, pieces, number, wanted)
+        changes += _changes(paragraph.pieces, pieces, number, context)
         paragraphs.append(Paragraph(paragraph.kind, pieces, paragraph.recipe))
     return Draft(tuple(paragraphs)), tuple(changes)
 
@@ -104,20 +104,20 @@ def _refresh_pieces(
 
 
 def _changes(
-    old: tuple[Piece, ...], new: tuple[Piece, ...], paragraph: int, wanted: Wanted
+    old: tuple[Piece, ...], new: tuple[Piece, ...], paragraph: int, context: Wanted
 ) -> Iterator[ChipChange]:
     for before, after in zip(old, new, strict=True):
         if isinstance(before, Chip) and isinstance(after, Chip) and before != after:
-            counted = wanted.values.get(before.code)
+            counted = context.values.get(before.code)
             name = counted.name if counted else "台账记录"
             unit = before.per + (counted.unit if counted and counted.unit != "—" else "")
             yield ChipChange(before.code, name, before.text, after.text, unit, paragraph)
 
 
-def verify_chips(draft: Draft, known: Draft, wanted: Wanted) -> Draft:
+def verify_chips(draft: Draft, known: Draft, context: Wanted) -> Draft:
     """Recount each chip that is not in `known`, so that a page cannot forge a value."""
     before = {p.chip for p in known.chips}
-    texts = {p.start: current_text(draft, p, wanted) for p in draft.chips if p.chip not in before}
+    texts = {p.start: current_text(draft, p, context) for p in draft.chips if p.chip not in before}
     paragraphs = [
         Paragraph(p.kind, tuple(_verify_pieces(at, p, texts)), p.recipe)
         for at, p in zip(draft.starts, draft.paragraphs, strict=True)

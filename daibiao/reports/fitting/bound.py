@@ -11,16 +11,16 @@ from daibiao.reports.fitting.reasons import Evidence, Reason
 
 @dataclass(frozen=True, kw_only=True)
 class Binding:
-    """`figure` is None for a slot that stays open, and `objection` says why. `sure` is 0 to 1.
+    """A number with its `figure`, or with None and the `objection` that keeps it open.
 
-    `either` is a figure that the words may mean as well: that is asked where the two differ.
-    With `is_all_done` the words say that they do not differ.
-    `beside_it` is the number by which a difference, or last year's number, can be checked.
-    With `is_settled` the figure stood there in an earlier report of the office; `per` is
-    the 万 by which it is divided, where only the head of its column says so.
-    With `is_weighed` the second reading has found the figure; `doubt` is why that reading would
-    not put it in, and `offers` are the figures that it finds likeliest.
-    With `is_by_pattern` its whole clause matched a pattern, which the weights know nothing of.
+    `sure` is the confidence, from 0 to 1, and `beside` lists alternative figures. `either` is a
+    second reading of the words; the clerk is asked if the two values differ. With `is_all_done` the
+    text claims that they are equal. `beside_it` is the old number against which a comparison is
+    checked. `per` is a 万 stated only in the column's heading.
+
+    The figure may come from an earlier report (`is_settled`), the classifier (`is_weighed`) or a
+    clause pattern, which the classifier has not learnt (`is_by_pattern`). `doubt` is the
+    classifier's objection, and `offers` are its likeliest figures.
     """
 
     slot: Slot

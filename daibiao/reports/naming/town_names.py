@@ -156,12 +156,12 @@ def _column_values(township: Township, period: Period) -> Iterator[tuple[str, st
     first, *others = [
         source.rows(here, period)
         .order_by()
-        .values(kind_of_name=Value(column.name_of), name_value=F(column.field))
+        .values(kind_of_name=Value(column.name_of), name_told=F(column.field))
         for source in dict.fromkeys(figure.source for figure in FIGURES)
         for column in _name_columns(source)
     ]
     for row in first.union(*others):
-        yield row["kind_of_name"], row["name_value"]
+        yield row["kind_of_name"], row["name_told"]
 
 
 def _name_columns(source: Source) -> list[Column]:

@@ -8,6 +8,6 @@ from daibiao.reports.renewing.typed import pair_with_counts
 from daibiao.reports.renewing.wanted import Wanted
 
 
-def facts_of(text: str, wanted: Wanted) -> Facts:
+def facts_of(text: str, context: Wanted) -> Facts:
     """Return proofreading facts that pair each bound number with its counted value."""
-    return wanted.facts(pair_with_counts(bound_in(text, wanted.names), wanted.values))
+    return context.facts(pair_with_counts(bound_in(text, context.names), context.values))

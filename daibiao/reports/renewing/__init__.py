@@ -1,6 +1,6 @@
 """Turn a past report into this year's; what cannot be bound stays open. Start at `compose.py`.
 
-It takes the counted values (`context.py`) and applies all edits at once (`edits.py`).
+It takes the counted values (`report_context.py`) and applies all edits at once (`edits.py`).
 
 Replaced: `numbers.py`, `tables/`, `repeats.py`, `names.py`, `source_town.py`, `years.py`,
 `sessions.py`, `opening.py` (speaker and date) and `rate_bases.py`. `one_session.py` narrows figures

@@ -103,7 +103,7 @@ class Composed:
 
 def compose(
     past: str,
-    wanted: Wanted,
+    context: Wanted,
     pictures: Sequence[int] = (),
     settled: PriorBindings = NO_PRIOR_BINDINGS,
 ) -> Composed:
@@ -115,42 +115,42 @@ def compose(
     tidy = tidied(past)
     template, pictures = tidy.text, [*map(tidy.forth, pictures)]
     settled = settled.moved(tidy.forth)
-    bindings = bindings_of(template, wanted, settled)
+    bindings = bindings_of(template, context, settled)
     blanks = find_name_blanks(template)
-    debris = find_debris(template, wanted.style)
-    prior_edits = [*word_edits(template, settled, wanted)]
+    debris = find_debris(template, context.style)
+    prior_edits = [*word_edits(template, settled, context)]
     edits = [
         *prior_edits,
-        *(number_edit(binding, wanted) for binding in bindings),
-        *base_edits(template, bindings, wanted.values),
-        *name_edits(template, blanks, wanted.known),
-        *town_edits(template, wanted.known.town),
-        *kind_edits(template, wanted.known.town),
-        *year_edits(template, wanted.year),
-        *blank_year_edits(template, blanks, wanted.year),
+        *(number_edit(binding, context) for binding in bindings),
+        *base_edits(template, bindings, context.values),
+        *name_edits(template, blanks, context.known),
+        *town_edits(template, context.known.town),
+        *kind_edits(template, context.known.town),
+        *year_edits(template, context.year),
+        *blank_year_edits(template, blanks, context.year),
     ]
-    session_changes = [*session_edits(template, wanted.known.sittings, wanted.cut_off)]
+    session_changes = [*session_edits(template, context.known.sittings, context.cut_off)]
     edits += [
-        *map(_add_mark, opening_edits(template, wanted.year, wanted.names)),
-        *map(_add_mark, flag_third_towns(template, wanted.known.town)),
+        *map(_add_mark, opening_edits(template, context.year, context.names)),
+        *map(_add_mark, flag_third_towns(template, context.known.town)),
         *session_changes,
         *map(_add_mark, caption_edits(template, pictures)),
         *rough_share_edits(template),
     ]
     edits += (cleaned := [*cleaning_edits(debris, edits)])
     edits += [*_other_blanks(blanks, edits), *flag_unread_numbers(template, edits)]
-    is_past = parse(template).reported_year() != wanted.year or settled.is_of_another_time
+    is_past = parse(template).reported_year() != context.year or settled.is_of_another_time
     masked = mask_edited(template, [*cleaned, *(e for e in prior_edits if e.figure != TOWN_FIGURE)])
-    town, names = wanted.known.town, wanted.names
-    dated = tuple(find_dated_sentences(masked, wanted.year, town, edits, names)) if is_past else ()
+    town, names = context.known.town, context.names
+    dated = tuple(find_dated_sentences(masked, context.year, town, edits, names)) if is_past else ()
     # proofread without the marks: they would stand between words that belong together
     remarks = [
         *(f for f in debris if is_cleaned(f)),
-        *_proofread(apply_edits(template, edits), wanted),
+        *_proofread(apply_edits(template, edits), context),
     ]
     remarks += map(old_picture_finding, pictures if is_past else ())
-    unmoved = [*_unchanged_years(template, wanted.year, {edit.start for edit in session_changes})]
-    edits += _marked_sessions(template, unmoved, wanted.year)
+    unmoved = [*_unchanged_years(template, context.year, {edit.start for edit in session_changes})]
+    edits += _marked_sessions(template, unmoved, context.year)
     edited = apply_edits(template, [*edits, *mark_edits(dated)])
     remarks += [*_year_findings(template, unmoved), *dated_findings(dated)]
     ordered = tuple(
@@ -172,17 +172,17 @@ def _other_blanks(blanks: Sequence[NameBlank], edits: Sequence[Edit]) -> Iterato
             yield Edit(start=blank.start, end=blank.end, text=blank.text, is_open=True, why=why)
 
 
-def _proofread(edited: Edited, wanted: Wanted) -> Iterator[Finding]:
+def _proofread(edited: Edited, context: Wanted) -> Iterator[Finding]:
     """Proofread the new text, with offsets mapped back to the template."""
-    facts = wanted.facts(_filled_numbers(edited, wanted))
+    facts = context.facts(_filled_numbers(edited, context))
     for finding in proofread(edited.text, facts):
         start, end = edited.back(finding.start, finding.end)
         yield replace(finding, start=start, end=end)
 
 
-def _filled_numbers(edited: Edited, wanted: Wanted) -> Iterator[BoundNumber]:
+def _filled_numbers(edited: Edited, context: Wanted) -> Iterator[BoundNumber]:
     for piece in edited.pieces:
-        counted = wanted.values.get(piece.edit.figure or "") if piece.edit else None
+        counted = context.values.get(piece.edit.figure or "") if piece.edit else None
         if counted and counted.value is not None:
             yield BoundNumber(
                 piece.start, piece.end, counted.code, counted.name, counted.value, counted.unit

@@ -15,35 +15,37 @@ from daibiao.reports.values import empty_register_message
 from daibiao.reports.weighing.verdict import UNUSUAL_SIZE, propagate_doubts
 
 
-def find_doubts(text: str, bindings: Sequence[Binding], wanted: Wanted) -> dict[int, str]:
+def find_doubts(text: str, bindings: Sequence[Binding], context: Wanted) -> dict[int, str]:
     """Map offsets to doubts raised by the table, last year's number or the classifier."""
     settled = {binding.slot.start for binding in bindings if binding.is_settled}
     doubts = {
         **find_unaligned_numbers(text, bindings),
-        **doubts_in_tables(text, bindings, wanted.names),
+        **doubts_in_tables(text, bindings, context.names),
     }
     in_tables = {start: why for start, why in doubts.items() if start not in settled}
     others = [binding for binding in bindings if binding.slot.start not in in_tables]
-    propagated = propagate_doubts(text, [*_drop_size_doubts(text, others, wanted)])
+    propagated = propagate_doubts(text, [*_drop_size_doubts(text, others, context)])
     doubtful = (b for b in propagated if b.doubt and b.figure and not b.is_settled)
-    from_classifier = {b.slot.start: _doubt_message(b, wanted) for b in doubtful}
-    return {**from_classifier, **find_outliers(text, others, wanted.values), **in_tables}
+    from_classifier = {b.slot.start: _doubt_message(b, context) for b in doubtful}
+    return {**from_classifier, **find_outliers(text, others, context.values), **in_tables}
 
 
-def _doubt_message(binding: Binding, wanted: Wanted) -> str:
+def _doubt_message(binding: Binding, context: Wanted) -> str:
     """Mention an unfilled column first: confirming the figure would otherwise give a false 0."""
     doubt = binding.doubt.message if binding.doubt else ""
-    counted = wanted.values.get(binding.figure or "")
+    counted = context.values.get(binding.figure or "")
     if counted is None or not counted.unfilled:
         return doubt
-    return f"{empty_register_message(counted, wanted.values)}。{doubt}"
+    return f"{empty_register_message(counted, context.values)}。{doubt}"
 
 
-def _drop_size_doubts(text: str, bindings: Sequence[Binding], wanted: Wanted) -> Iterator[Binding]:
+def _drop_size_doubts(text: str, bindings: Sequence[Binding], context: Wanted) -> Iterator[Binding]:
     """Drop "unusual size" doubts where this town's counts are of that size too."""
     for _, of_a_line in groupby(bindings, lambda binding: text.rfind("\n", 0, binding.slot.start)):
         line = [*of_a_line]
-        is_usual = are_close_to_current([b for b in line if b.doubt == UNUSUAL_SIZE], wanted.values)
+        is_usual = are_close_to_current(
+            [b for b in line if b.doubt == UNUSUAL_SIZE], context.values
+        )
         yield from (
             replace(b, doubt=None) if is_usual and b.doubt == UNUSUAL_SIZE else b for b in line
         )

@@ -41,8 +41,9 @@ class ValuePair(NamedTuple):
     @property
     def why(self) -> str:
         slot = self.binding.slot
+        current = format_for_slot(slot, self.counted)
         return (
-            f"原来写的是{slot.text}，台账里的{self.counted.name}是{format_for_slot(slot, self.counted)}，"
+            f"原来写的是{slot.text}，台账里的{self.counted.name}是{current}，"
             "相差很大。请核对是不是同一个数，台账有没有登全"
         )
 

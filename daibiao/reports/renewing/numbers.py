@@ -26,25 +26,25 @@ from daibiao.reports.weighing.verdict import weighed
 _ONE_MONTH = re.compile(r"@in=\d{1,2}(?![\d-])")
 
 
-def bindings_of(template: str, wanted: Wanted, settled: PriorBindings) -> tuple[Binding, ...]:
+def bindings_of(template: str, context: Wanted, settled: PriorBindings) -> tuple[Binding, ...]:
     """Bind each number, preferring what users chose earlier to what its words suggest."""
-    normalized = wanted.hears(template)
+    normalized = context.hears(template)
     slots = parse(normalized).slots
     bindings = weighed(
-        normalized, with_cells(normalized, bind(normalized, slots, wanted.names), wanted.names)
+        normalized, with_cells(normalized, bind(normalized, slots, context.names), context.names)
     )
-    bindings = (*narrow_to_sessions(template, bindings, wanted),)
+    bindings = (*narrow_to_sessions(template, bindings, context),)
     checked = [
-        *_reject_doubted(template, apply_prior_bindings(template, bindings, settled), wanted)
+        *_reject_doubted(template, apply_prior_bindings(template, bindings, settled), context)
     ]
     quantities = [b for b in checked if b.figure or not is_standing_rule(template, b.slot)]
     return (*quantities, *bind_repeats(template, checked))
 
 
 def _reject_doubted(
-    template: str, bindings: Sequence[Binding], wanted: Wanted
+    template: str, bindings: Sequence[Binding], context: Wanted
 ) -> Iterator[Binding]:
-    doubts = {**find_doubts(template, bindings, wanted), **_incomplete_sums(bindings, wanted)}
+    doubts = {**find_doubts(template, bindings, context), **_incomplete_sums(bindings, context)}
     for binding in bindings:
         why = doubts.get(binding.slot.start)
         alternatives = tuple(filter(None, (binding.figure, *binding.beside)))
@@ -55,21 +55,24 @@ def _reject_doubted(
         )
 
 
-def _incomplete_sums(bindings: Sequence[Binding], wanted: Wanted) -> dict[int, str]:
+def _incomplete_sums(bindings: Sequence[Binding], context: Wanted) -> dict[int, str]:
     """Sums of rows of which one stays open."""
-    values = (wanted.values.get(binding.figure or "") for binding in bindings)
+    values = (context.values.get(binding.figure or "") for binding in bindings)
     empty = {counted.code for counted in values if counted and _has_no_rows(counted)}
     sums = (b for b in bindings if "+" in (b.figure or "") and b.figure not in empty)
     why = "加在一起的数里有一个还空着，请先核对那个数"
     return {b.slot.start: why for b in sums if empty & {*(b.figure or "").split("+")}}
 
 
-def number_edit(binding: Binding, wanted: Wanted) -> Edit:
+def number_edit(binding: Binding, context: Wanted) -> Edit:
     """The number as it is counted now, or the old one marked, with the reason."""
     slot = binding.slot
-    if last_years_text := past_report_value(binding, wanted.values):
+    if last_years_text := past_report_value(binding, context.values):
         return Edit(start=slot.start, end=slot.end, text=last_years_text)
-    counted, problem = wanted.values.get(binding.figure or ""), withholding_reason(binding, wanted)
+    counted, problem = (
+        context.values.get(binding.figure or ""),
+        withholding_reason(binding, context),
+    )
     words = format_for_slot(slot, counted, binding.per) if counted and not problem else None
     if counted and words is not None:
         return Edit(
@@ -79,14 +82,14 @@ def number_edit(binding: Binding, wanted: Wanted) -> Edit:
     return Edit(start=slot.start, end=slot.end, text=text, is_open=True, why=binding.why or problem)
 
 
-def withholding_reason(binding: Binding, wanted: Wanted) -> str:
+def withholding_reason(binding: Binding, context: Wanted) -> str:
     """Return why the figure's value is not filled in, or "" if it is."""
-    counted = wanted.values.get(binding.figure or "")
+    counted = context.values.get(binding.figure or "")
     problem = (
-        comparison_problem(binding, wanted.values)
-        or _which_session_message(binding.slot, counted, wanted)
-        or ambiguity_message(binding, wanted.values)
-        or empty_register_message(counted, wanted.values)
+        comparison_problem(binding, context.values)
+        or _which_session_message(binding.slot, counted, context)
+        or ambiguity_message(binding, context.values)
+        or empty_register_message(counted, context.values)
         or (counted.unfilled if counted else "")
     )
     if problem or (counted and counted.value is not None and not _has_no_rows(counted)):
@@ -96,11 +99,11 @@ def withholding_reason(binding: Binding, wanted: Wanted) -> str:
     return f"{counted.name if counted else binding.figure}没有数：分母为零或还没有登记"
 
 
-def _which_session_message(slot: Slot, counted: FigureValue | None, wanted: Wanted) -> str:
+def _which_session_message(slot: Slot, counted: FigureValue | None, context: Wanted) -> str:
     """Why people due cannot be filled in: 应到代表58名 is of one session, of several held."""
     if counted is None or counted.unit != "人次" or slot.unit not in {"名", "位"}:
         return ""
-    held = wanted.values.get("sessions.held")
+    held = context.values.get("sessions.held")
     is_one = (held is not None and held.value == 1) or bool(_ONE_MONTH.search(counted.code))
     is_of_a_session = counted.code.startswith("sessions.")
     return "本年开了几次人代会，请写明是哪一次的人数" if is_of_a_session and not is_one else ""

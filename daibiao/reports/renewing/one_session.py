@@ -42,11 +42,13 @@ def parts_by_session(codes: Iterable[str], months: Sequence[int]) -> Iterator[st
         yield from _parts(code, months) if _is_of_sessions(code) else ()
 
 
-def narrow_to_sessions(text: str, bindings: Iterable[Binding], wanted: Wanted) -> Iterator[Binding]:
+def narrow_to_sessions(
+    text: str, bindings: Iterable[Binding], context: Wanted
+) -> Iterator[Binding]:
     for binding in bindings:
-        is_of_several = len(wanted.known.session_months) > 1 and _is_of_sessions(binding.figure)
+        is_of_several = len(context.known.session_months) > 1 and _is_of_sessions(binding.figure)
         named = _session_before(text, binding.slot.start) if is_of_several else None
-        yield _narrowed(binding, _month_of(named, wanted), wanted) if named else binding
+        yield _narrowed(binding, _month_of(named, context), context) if named else binding
 
 
 def _is_of_sessions(code: str | None) -> bool:
@@ -72,20 +74,20 @@ def _session_before(text: str, at: int) -> re.Match[str] | None:
     return None if (is_listed and not is_ours) or _AS_A_TIME.match(text, last.end()) else last
 
 
-def _month_of(named: re.Match[str], wanted: Wanted) -> int | None:
+def _month_of(named: re.Match[str], context: Wanted) -> int | None:
     """None where the registers do not know the session, or another one sat in its month."""
     sitting = (
-        resolve_sitting(named, wanted.known.sittings, wanted.cut_off) if named["term"] else None
+        resolve_sitting(named, context.known.sittings, context.cut_off) if named["term"] else None
     )
-    if sitting is None or sitting.day.year != wanted.year:
+    if sitting is None or sitting.day.year != context.year:
         return None
-    return sitting.day.month if wanted.known.session_months.count(sitting.day.month) == 1 else None
+    return sitting.day.month if context.known.session_months.count(sitting.day.month) == 1 else None
 
 
-def _narrowed(binding: Binding, month: int | None, wanted: Wanted) -> Binding:
+def _narrowed(binding: Binding, month: int | None, context: Wanted) -> Binding:
     """A figure stays as it is where all of it belongs to that session."""
-    code, counted = binding.figure or "", wanted.counted
-    parts = _parts(code, wanted.known.session_months)
+    code, counted = binding.figure or "", context.counted
+    parts = _parts(code, context.known.session_months)
     own = _parts(code, [month])[0] if month else ""
     is_rate = binding.slot.unit in {"%", "％"}
     doubt = None if binding.doubt in {UNLIKELY_WHOLE, UNUSUAL_SIZE} else binding.doubt

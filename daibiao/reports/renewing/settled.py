@@ -13,7 +13,7 @@ from dataclasses import dataclass, replace
 from daibiao.figures.narrowing import AS
 from daibiao.prose.quantities.blanks import NameBlank
 from daibiao.prose.quantities.slots import Slot
-from daibiao.reports.binding.all_done import NOT_VERIFIABLE as WHY_NOT_ALL
+from daibiao.reports.binding.all_done import NOT_VERIFIABLE
 from daibiao.reports.fitting.bound import Binding
 from daibiao.reports.fitting.reasons import Evidence, Reason
 from daibiao.reports.renewing.edits import UNCHECKED, Edit
@@ -112,7 +112,7 @@ def _rebind(text: str, binding: Binding, chosen: ChosenFigure) -> Binding:
     if binding.figure == chosen.code and binding.is_all_done:
         return binding
     if _OF_ALL.match(text, binding.slot.end):
-        return binding.rejected(WHY_NOT_ALL, beside=(chosen.code,))
+        return binding.rejected(NOT_VERIFIABLE, beside=(chosen.code,))
     if binding.figure == chosen.code and not (chosen.per or binding.per):
         return replace(binding, sure=1.0, either="", is_settled=True, is_weighed=False)
     return replace(_prior_binding(binding.slot, chosen), claim=binding.claim)
@@ -140,15 +140,15 @@ def _slot(text: str, chosen: ChosenFigure) -> Slot:
     )
 
 
-def word_edits(text: str, settled: PriorBindings, wanted: Wanted) -> Iterator[Edit]:
+def word_edits(text: str, settled: PriorBindings, context: Wanted) -> Iterator[Edit]:
     """Yield edits that update the names, lists and dates taken from the registers."""
     yield from settled.times
     for chosen in (chosen for chosen in settled.chosen if not chosen.is_number):
         start, end, code = chosen.start, chosen.end, chosen.code
-        words = wanted.known.town if code == TOWN_FIGURE else wanted.lists.get(code, NONE_LISTED)
-        if code == HOMES_FIGURE and wanted.known.homes:
+        words = context.known.town if code == TOWN_FIGURE else context.lists.get(code, NONE_LISTED)
+        if code == HOMES_FIGURE and context.known.homes:
             homes = NameBlank(start=start, end=end, text=text[start:end], kind="home_names")
-            yield from name_edits(text, [homes], wanted.known)
+            yield from name_edits(text, [homes], context.known)
         elif words == NONE_LISTED:
             old = text[start:end] + UNCHECKED
             yield Edit(start=start, end=end, text=old, is_open=True, why=NO_LIST)

@@ -22,7 +22,7 @@ _THE_RULE = lazy_re("[^，；]*的(?:[\u4e00-\u9fff]{2})?(?:要求|规定|目标
 
 
 def reject_shared_verb(place: NumberInPlace) -> Binding | None:
-    """Open the second of a list, which is no count of all: 补选副镇长1名、镇人大代表2名."""
+    """Reject the second of a list, which is no count of all: 补选副镇长1名、镇人大代表2名."""
     before, claim = place.previous, place.binding.claim
     if not (before and before.claim and claim and place.base.startswith(_ROLLS)):
         return None
@@ -37,7 +37,7 @@ def reject_shared_verb(place: NumberInPlace) -> Binding | None:
 
 
 def reject_shared_place(place: NumberInPlace) -> Binding | None:
-    """Open the second of a list, where the first is open for where it was done.
+    """Reject the second of a list, where the first is open for where it was done.
 
     在那里安排接待日6次、培训2场.
     """

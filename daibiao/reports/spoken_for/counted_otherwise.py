@@ -79,7 +79,7 @@ def rebind_project_proposals(place: NumberInPlace) -> Binding | None:
 
 
 def reject_possible_suggestions(place: NumberInPlace) -> Binding | None:
-    """Open what became of opinions, where the text was counting suggestions and still may be.
+    """Reject what became of opinions, where the text was counting suggestions and still may be.
 
     建议已全部答复，所提问题得到解决的48件; 征求领衔代表意见，不满意的2件.
     """
@@ -107,7 +107,7 @@ def rebind_deputy_suggestions(place: NumberInPlace) -> Binding | None:
 
 
 def reject_month_to_date(place: NumberInPlace) -> Binding | None:
-    """Open what stood at the end of a month: 9月开展“回头看”，已经解决的有27件."""
+    """Reject what stood at the end of a month: 9月开展“回头看”，已经解决的有27件."""
     binding = place.binding
     if not (_ONE_MONTH.search(binding.figure or "") and _SO_FAR.search(place.lead)):
         return None
@@ -119,7 +119,7 @@ def reject_month_to_date(place: NumberInPlace) -> Binding | None:
 
 
 def reject_deputy_rating(place: NumberInPlace) -> Binding | None:
-    """Open how voters rated deputies, which is no appraisal of an office: 述职，测评满意率98%."""
+    """Reject how voters rated deputies, which is no appraisal of an office: 述职，测评满意率98%."""
     binding = place.binding
     last = place.previous.figure if place.previous else None
     is_behind = (last or "").startswith("deputy_reports.") or _REPORTING.search(place.lead)
@@ -131,7 +131,7 @@ def reject_deputy_rating(place: NumberInPlace) -> Binding | None:
 
 
 def reject_outcome_of_remainder(place: NumberInPlace) -> Binding | None:
-    """Open what became of those that were left: 正在整改的3条已完成2条."""
+    """Reject what became of those that were left: 正在整改的3条已完成2条."""
     binding, before = place.binding, place.previous
     if (
         before is None

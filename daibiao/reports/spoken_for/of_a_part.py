@@ -46,7 +46,7 @@ _DONE_BY_DEPUTIES = frozenset(
 
 
 def reject_deputy_participation(place: NumberInPlace) -> Binding | None:
-    """Open numbers of deputies who received (值班的代表130人次), and rates of some matters only."""
+    """Reject counts of deputies on duty (值班的代表130人次), and rates of some matters only."""
     binding, before = place.binding, place.previous
     if place.base == VISITORS and binding.claim and binding.claim.content.endswith("代表"):
         return place.reject(Evidence(Reason.DIFFERENT_MEASURE, "数的是代表，不是来访的群众"))
@@ -64,7 +64,7 @@ def reject_deputy_participation(place: NumberInPlace) -> Binding | None:
 
 
 def reject_after_deputy_subset(place: NumberInPlace) -> Binding | None:
-    """Open what only the deputies before it may have done: 女代表16名，全年接待选民62人次."""
+    """Reject what only the deputies before it may have done: 女代表16名，全年接待选民62人次."""
     before, claim = place.previous, place.binding.claim
     figure = (before.figure or "") if before else ""
     is_some = (
@@ -79,7 +79,7 @@ def reject_after_deputy_subset(place: NumberInPlace) -> Binding | None:
 
 
 def reject_after_part(place: NumberInPlace) -> Binding | None:
-    """Open what may be only of the part before it: 会上提出建议32件，答复32件."""
+    """Reject what may be only of the part before it: 会上提出建议32件，答复32件."""
     code, slot = place.binding.figure or "", place.binding.slot
     prefix = code.partition(".")[0] + "."
     near = takewhile(lambda binding: binding.slot.start >= place.sentence, reversed(place.bindings))
@@ -109,7 +109,7 @@ def _has_total_hint(binding: Binding) -> bool:
 
 
 def reject_after_topic(place: NumberInPlace) -> Binding | None:
-    """Open what may be only of the topic before it: 修路的事最牵动人心，42条意见里办好30条."""
+    """Reject what may be only of the topic before it: 修路的事最牵动人心，42条意见里办好30条."""
     claim, code = place.binding.claim, place.binding.figure or ""
     claims = [
         binding.claim

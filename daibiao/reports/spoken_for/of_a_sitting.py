@@ -65,7 +65,7 @@ def resolve_including_intersession(place: NumberInPlace) -> Binding | None:
 
 
 def resolve_single_session(place: NumberInPlace) -> Binding | None:
-    """Open 五次会议收到25件，六次会议收到9件; the two together are those of the sessions."""
+    """Reject 五次会议收到25件，六次会议收到9件; the two together are those of the sessions."""
     if place.binding.figure == IN_SESSION and _ANOTHER_SITTING.match(place.rest):
         return place.reject(Evidence(Reason.PART_ONLY, "说的是其中一次会议的"))
     if place.binding.figure == RECEIVED and _BOTH_SITTINGS.search(place.lead):

@@ -62,7 +62,7 @@ def rebind_inspection_kind(place: NumberInPlace) -> Binding | None:
 
 
 def resolve_after_occasion(place: NumberInPlace) -> Binding | None:
-    """Open a number that may be only of the occasion before it, not of the whole year."""
+    """Reject a number that may be only of the occasion before it, not of the whole year."""
     binding = place.binding
     if not (binding.figure or "").startswith(_RAISED) or "@" in (binding.figure or ""):
         return None
@@ -88,7 +88,7 @@ def resolve_after_occasion(place: NumberInPlace) -> Binding | None:
 
 
 def reject_after_uncounted_occasion(place: NumberInPlace) -> Binding | None:
-    """Open opinions behind an occasion that has no number: 述职环节气氛热烈，选民提出意见30条."""
+    """Reject opinions behind an occasion that has no number: 述职环节气氛热烈，选民提出意见30条."""
     binding = place.binding
     claim = binding.claim
     if binding.figure != _RECEIVED or claim is None or place.previous:

@@ -40,7 +40,7 @@ def resolve_deputy_level(place: NumberInPlace) -> Binding | None:
 
 
 def reject_trait_of_subset(place: NumberInPlace) -> Binding | None:
-    """Open a trait of some deputies only: 述职的21名代表中，党员14名."""
+    """Reject a trait of some deputies only: 述职的21名代表中，党员14名."""
     before = place.previous
     if before is None or not place.base.startswith("deputies."):
         return None

@@ -53,7 +53,7 @@ def reject_new_homes_only(place: NumberInPlace) -> Binding | None:
 
 
 def reject_split_counts(place: NumberInPlace) -> Binding | None:
-    """Open 代表之家1个、村级联络站6个, 13个行政村和2个社区: the registers count them together."""
+    """Reject 代表之家1个、村级联络站6个, 13个行政村和2个社区: the registers count them together."""
     binding = place.binding
     is_second = place.previous and _COMMUNITIES.match(place.text, place.previous.slot.end)
     if binding.figure == ALL_VILLAGES and (is_second or _COMMUNITIES.match(place.rest)):

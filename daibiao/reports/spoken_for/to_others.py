@@ -123,7 +123,7 @@ def _reject_subset(place: NumberInPlace) -> Binding | None:
 
 
 def _reject_closing_summary(place: NumberInPlace) -> Binding | None:
-    """Open what closes the sections on single places: 总的来看，全年接待选民120人次."""
+    """Reject what closes the sections on single places: 总的来看，全年接待选民120人次."""
     claim = place.binding.claim
     names = claim.names if claim and _IN_ALL.match(place.lead) else ()
     if not names or any(name[:2] in place.lead for name in names):
@@ -147,7 +147,7 @@ def _reject_after_leader(place: NumberInPlace) -> Binding | None:
 
 
 def _reject_opinions_in_jian(place: NumberInPlace) -> Binding | None:
-    """Open a number in 件: suggestions of deputies are counted so, opinions in 条."""
+    """Reject a number in 件: suggestions of deputies are counted so, opinions in 条."""
     claim = place.binding.claim
     base, is_counted_in_jian = place.base, place.binding.slot.unit == "件"
     is_opinions = base == OPINIONS or base.startswith("opinions.category.")

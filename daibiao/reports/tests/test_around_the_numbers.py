@@ -12,7 +12,7 @@ MARKS = "（二） (三) 十二、 四． 2. 2.1 ② ⑵ ㈡ 第二， 其二，
 
 
 @pytest.mark.parametrize("mark", MARKS.split())
-def test_the_mark_of_an_item_is_no_word(mark: str) -> None:
+def test_list_markers_are_ignored(mark: str) -> None:
     assert written(TITLE + mark + WAS).text.endswith(NOW)
 
 
@@ -91,7 +91,7 @@ def test_headings_of_all_shapes_stand_over_plans(plans: str) -> None:
     assert [place.text for place in report.open] == ["4次"]
 
 
-def test_a_number_that_is_pointed_back_at_changes_with_its_own() -> None:
+def test_back_reference_follows_its_number() -> None:
     report = written(f"{TITLE}收到代表建议22件，上述22件建议都很好。新增车位41个，这41个很管用。")
     assert "上述20件建议" in report.text
     assert [place.text for place in report.open] == ["41个", "41个"]
@@ -104,15 +104,15 @@ def test_both_years_of_a_season_move_and_those_of_a_longer_span_are_asked() -> N
 
 
 @pytest.mark.parametrize(
-    "said", ["与去年持平", "为历年最多", "较上年有所下降", "无一件逾期", "连续第五年公开"]
+    "passage", ["与去年持平", "为历年最多", "较上年有所下降", "无一件逾期", "连续第五年公开"]
 )
-def test_what_was_said_of_last_years_number_is_marked(said: str) -> None:
-    text = written(f"{TITLE}收到代表建议22件，{said}。").text
-    assert text.endswith(f"收到代表建议20件，{said}【去年的事，请核】。")
+def test_comment_on_last_years_number_is_marked(passage: str) -> None:
+    text = written(f"{TITLE}收到代表建议22件，{passage}。").text
+    assert text.endswith(f"收到代表建议20件，{passage}【去年的事，请核】。")
 
 
 @pytest.mark.parametrize(
-    "said",
+    "passage",
     [
         "民生实事分别是：道路硬化、路灯安装、饮水改造",
         "评议对象为卫生院和派出所",
@@ -121,8 +121,8 @@ def test_what_was_said_of_last_years_number_is_marked(said: str) -> None:
         "代表双向述职已连续开展三年",
     ],
 )
-def test_what_happens_once_is_marked(said: str) -> None:
-    assert written(f"{TITLE}{said}。").text.endswith(f"{said}【去年的事，请核】。")
+def test_one_off_events_are_marked(passage: str) -> None:
+    assert written(f"{TITLE}{passage}。").text.endswith(f"{passage}【去年的事，请核】。")
 
 
 @pytest.mark.parametrize(
@@ -145,9 +145,9 @@ def test_the_month_below_the_title_narrows_nothing() -> None:
     assert written(f"{TITLE}（2024年12月）\n一、概况\n{WAS}").text.endswith(NOW)
 
 
-@pytest.mark.parametrize("said", ["从2024年开始，实行票决制。", "按照2024年修订的章程办事。"])
-def test_what_began_in_a_year_keeps_it(said: str) -> None:
-    assert said.removesuffix("。") in written(TITLE + said).text
+@pytest.mark.parametrize("passage", ["从2024年开始，实行票决制。", "按照2024年修订的章程办事。"])
+def test_start_year_is_not_shifted(passage: str) -> None:
+    assert passage.removesuffix("。") in written(TITLE + passage).text
 
 
 @pytest.mark.parametrize(

@@ -71,11 +71,11 @@ def test_each_number_gets_the_same_figure(way: str, report: tuple[str, Names]) -
     assert [binding.figure for binding in bound_in(WAYS[way](text), known)] == figures
 
 
-def test_a_wrong_sum_is_found_across_a_line_end_and_told_where_it_stands() -> None:
-    said = (
+def test_wrong_sum_across_lines_is_reported_at_its_original_offset() -> None:
+    passage = (
         "大会期间代表们认真审议各项报告，共提出建议48件，其中农业类20件、交通类15件、教育类10件。"
     )
-    text = TITLE + wrapped(said + "主席团逐件交办，定期听取办理情况，组织代表到现场查看。" * 3)
+    text = TITLE + wrapped(passage + "主席团逐件交办，定期听取办理情况，组织代表到现场查看。" * 3)
     found = [f for f in proofread(text) if f.kind != "duplicate_clause"]
     assert [f.kind for f in found] == ["sum_mismatch"]
     assert found[0].quote == text[found[0].start : found[0].end]

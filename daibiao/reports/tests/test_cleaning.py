@@ -1,4 +1,4 @@
-"""What composing cuts out of a copied text unasked, and what it only tells of."""
+"""Which debris renewal removes automatically, and which it only reports."""
 
 from __future__ import annotations
 
@@ -53,7 +53,7 @@ def test_tags_are_cut_out_and_the_garbage_beside_them_stays() -> None:
 
 
 @pytest.mark.parametrize(
-    ("told", "left"),
+    ("passage", "left"),
     [
         ("大家都很满意，余下内容订阅后可见。", "大家都很满意，。"),
         ("大家提出以下内容付费可见许多问题。", "大家提出许多问题。"),
@@ -61,8 +61,8 @@ def test_tags_are_cut_out_and_the_garbage_beside_them_stays() -> None:
         ("▼ 点击展开全文，需支付3.9元 ▼如今，群众很满意。", "如今，群众很满意。"),
     ],
 )
-def test_a_marker_takes_no_word_of_its_sentence_with_it(told: str, left: str) -> None:
-    assert written(told).text == left
+def test_a_marker_takes_no_word_of_its_sentence_with_it(passage: str, left: str) -> None:
+    assert written(passage).text == left
 
 
 @pytest.mark.parametrize("line", ["本文地址已复制，快去发给好友吧", "台风教给我们的"])
@@ -77,9 +77,9 @@ def test_what_only_looks_strange_stays(line: str) -> None:
     ["当前位置：首页 > 基层动态 > 正文", "上一篇：我镇开展冬季防火演练", "猜你喜欢：值班守则"],
 )
 def test_a_marker_whose_end_nobody_can_tell_is_shown_and_stays(marker: str) -> None:
-    told = f"{marker}大家都很满意，说这是好事。"
-    composed = written(told)
-    assert composed.text == told
+    passage = f"{marker}大家都很满意，说这是好事。"
+    composed = written(passage)
+    assert composed.text == passage
     assert "web_residue" in {finding.kind for finding in composed.findings}
 
 

@@ -30,7 +30,7 @@ def written(text: str, last_year: int = 16) -> Composed:
     return compose(text, replace(counted, values={**counted.values, **more}))
 
 
-def test_what_both_years_give_is_worked_out() -> None:
+def test_comparisons_are_computed_from_both_years() -> None:
     for old, new in (
         ("收到代表建议16件，比上年增加6件。", "收到代表建议20件，比上年增加4件。"),
         ("收到代表建议16件，较上年增长60%。", "收到代表建议20件，较上年增长25%。"),
@@ -51,7 +51,7 @@ def test_what_both_years_give_is_worked_out() -> None:
         assert written(old).text == new
 
 
-def test_what_does_not_follow_stays_open_with_its_reason() -> None:
+def test_unsupported_comparison_stays_open_with_a_reason() -> None:
     for text, why in (
         ("收到代表建议16件，比上年减少6件。", "不是这句话说的增减"),
         ("收到代表建议17件，比上年增加6件。", "旧报告写的是17件，上年台账里是16件"),

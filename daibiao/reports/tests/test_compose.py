@@ -53,7 +53,7 @@ def test_a_number_that_nobody_counts_stays_and_is_marked() -> None:
     assert [o.text for o in report.open] == ["410个"]
 
 
-def test_a_book_that_nobody_kept_says_no_nought() -> None:
+def test_empty_register_does_not_fill_in_zero() -> None:
     report = written("开展接待日25次。")
     assert report.text == f"开展接待日25次{UNCHECKED}。"
     assert "还没有登记" in report.open[0].why
@@ -90,7 +90,7 @@ def test_what_is_planned_is_no_figure_of_the_year() -> None:
     assert "计划数" in report.open[0].why
 
 
-def test_what_is_told_of_last_year_is_no_figure_of_this_one() -> None:
+def test_number_about_last_year_is_not_bound_to_this_year() -> None:
     assert written("去年召开主席团会议4次。").bound == ()
 
 
@@ -118,7 +118,7 @@ def test_a_blank_day_of_delivery_stays_open() -> None:
     assert report.text.startswith("青山镇人大工作报告\n——XXXX年")
 
 
-def test_papers_of_the_session_and_between_sessions_are_told_apart() -> None:
+def test_session_and_intersession_suggestions_are_distinguished() -> None:
     report = written("在会议期间提出建议X件、闭会期间提出X件，合计X件。")
     assert [b.figure for b in report.bindings] == [
         "suggestions.in_session",

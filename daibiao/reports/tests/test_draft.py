@@ -127,14 +127,14 @@ def test_a_kind_that_nobody_knows_is_plain_text() -> None:
 @pytest.mark.parametrize(
     "sent", ["", "null", "7", "[7]", '[["body"]]', '{"a": 1}', "[" * 100_000, '[["a","b","c"]]']
 )
-def test_what_is_no_text_is_refused(sent: str) -> None:
+def test_malformed_input_is_refused(sent: str) -> None:
     if sent == '{"a": 1}':
         sent = '{"abc": 1}'
     with pytest.raises(NoDraft):
         from_page(sent)
 
 
-def test_a_text_without_end_is_refused() -> None:
+def test_oversized_text_is_refused() -> None:
     with pytest.raises(NoDraft):
         from_page(json.dumps([["body", "字" * 500_000]]))
 
@@ -144,7 +144,7 @@ def test_a_line_break_within_a_paragraph_begins_another() -> None:
     assert [p.text for p in draft.paragraphs] == ["一、开头", "下面"]
 
 
-def test_lines_keep_what_they_were_and_a_new_one_is_told_by_its_number() -> None:
+def test_lines_keep_their_kind_and_new_ones_are_classified_by_numbering() -> None:
     known = Draft((Paragraph("title", ("题目",)), Paragraph("body", ("一、不是标题",))))
     read = from_lines("题目\n一、不是标题\n二、新的标题\n\n", known)
     assert [p.kind for p in read.paragraphs] == ["title", "body", "heading1"]

@@ -126,7 +126,7 @@ def test_session_day_and_speaker_come_from_the_records(town: Township) -> None:
     assert "高岚" not in masked(draft_of_report(report), []).text
 
 
-def test_budget_inquiries_and_appraised_projects_are_told(town: Township) -> None:
+def test_budget_inquiries_and_appraised_projects_are_included(town: Township) -> None:
     spending = {"township": town, "year": 2025, "side": "spending"}
     for row in (
         FiscalLine(name="农林水支出", approved=3_000_000, adjusted=3_500_000, **spending),
@@ -223,7 +223,7 @@ def test_cases_are_exchanged_added_and_kept(town: Township) -> None:
         steer(report, "case", "周林")
 
 
-def test_a_starred_record_is_told_with_her_line(town: Township) -> None:
+def test_starred_record_is_included_with_its_note(town: Township) -> None:
     report = drafted(town)
     star(town, "inspections", Inspection.objects.latest("pk").pk, "果农用上了防雹网。")
     assert "提出意见5条。果农用上了防雹网。" in refreshed(report)
@@ -371,7 +371,7 @@ def test_a_paper_whose_event_is_void_is_not_emptied(town: Township) -> None:
         refreshed(report)
 
 
-def test_a_subject_that_is_up_to_date_elsewhere_is_not_told_again(town: Township) -> None:
+def test_subject_that_is_up_to_date_elsewhere_is_not_repeated(town: Township) -> None:
     a_training(town)
     words = "青山镇2024年总结\n5月12日，视察了培训基地。群众拍手称快。\n全年举办培训2场次。"
     report = drafted(town, "", words=words)

@@ -1,4 +1,4 @@
-"""A report that was written here begins the next one: nothing that people settled is read anew."""
+"""A report started from an earlier one keeps the bindings that users made."""
 
 from __future__ import annotations
 
@@ -74,14 +74,16 @@ def lines_of(report: Report) -> list[str]:
         ("截至2025年12月31日，工作顺利。", "截至2026年12月31日，工作顺利。"),
     ],
 )  # fmt: skip
-def test_what_becomes_of_a_sentence(town: Township, last_year: str, this_year: str) -> None:
+def test_sentence_is_renewed_with_its_bindings(
+    town: Township, last_year: str, this_year: str
+) -> None:
     new = again(written(town, TITLE, last_year, "请予审议。"))
     assert lines_of(new)[:2] == ["青山镇2026年人大工作报告", this_year]
 
 
-def test_what_the_new_books_do_not_hold_is_asked(town: Township) -> None:
-    said = "在【3月12日、5月6日#training.sessions@as=days】办班【2#training.sessions】期。"
-    new = again(written(town, TITLE, said), Period.year(2027))
+def test_values_missing_from_the_new_year_are_flagged(town: Township) -> None:
+    passage = "在【3月12日、5月6日#training.sessions@as=days】办班【2#training.sessions】期。"
+    new = again(written(town, TITLE, passage), Period.year(2027))
     assert lines_of(new)[1] == "在3月12日、5月6日【待核】办班2期【待核】。"
     assert len(review_of(new).open) == 2
 
@@ -164,7 +166,7 @@ def test_a_chart_gets_the_bars_of_the_new_year(town: Township) -> None:
     ]
 
 
-def test_the_report_of_another_town_begins_none(town: Township) -> None:
+def test_another_towns_report_cannot_be_reused(town: Township) -> None:
     theirs = a_report(a_township(name="望龙镇", code="wanglong"))
     with pytest.raises(NotAllowed):
         start_report(

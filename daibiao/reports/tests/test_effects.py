@@ -13,12 +13,12 @@ TEXT = """一、工作情况
 """
 
 
-def test_only_what_is_said_to_have_been_achieved_is_a_claim() -> None:
+def test_only_achievements_are_claims() -> None:
     claims = list(effects(TEXT))
     assert [claim.quote[:4] for claim in claims] == ["通过查摆", "蔬菜、畜"]
     assert [claim.near[0] for claim in claims] == ["findings.listed", "leaders.deputies"]
     assert TEXT[claims[0].start : claims[0].end].strip() == claims[0].quote
 
 
-def test_every_figure_that_is_offered_is_one() -> None:
+def test_every_offered_figure_exists() -> None:
     assert {code for _, codes in _subjects() for code in codes} <= BY_CODE.keys()

@@ -1,4 +1,4 @@
-"""Words that two figures answer: filled where both agree, else asked, and right by either."""
+"""A number with two possible figures is filled only if their values agree."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from daibiao.reports.values import FigureValue
 
 TITLE = "青山镇2024年人大工作总结\n"
 COURSES, PEOPLE, DUTIES = "training.sessions", "training.attendances_deputies", "@category=duties"
-TOLD = "举办代表履职培训班3期，培训代表120人次。"
+SENTENCE = "举办代表履职培训班3期，培训代表120人次。"
 
 
 def counting(counted: dict[str, int]) -> Wanted:
@@ -26,15 +26,15 @@ def counting(counted: dict[str, int]) -> Wanted:
     return replace(wanted(), values=values)
 
 
-def test_courses_on_duties_are_all_courses_where_the_book_has_no_others() -> None:
+def test_duty_courses_are_filled_if_there_are_no_others() -> None:
     both = counting({COURSES: 4, COURSES + DUTIES: 4, PEOPLE: 150, PEOPLE + DUTIES: 150})
-    assert compose(TITLE + TOLD, both).text.endswith("培训班4期，培训代表150人次。")
+    assert compose(TITLE + SENTENCE, both).text.endswith("培训班4期，培训代表150人次。")
 
 
 @pytest.mark.parametrize(
-    "words", [TOLD, "全年举办3期履职能力提升培训班。", "一、情况\n项目\t数量\n履职培训\t3期"]
+    "words", [SENTENCE, "全年举办3期履职能力提升培训班。", "一、情况\n项目\t数量\n履职培训\t3期"]
 )
-def test_they_are_asked_about_where_it_has(words: str) -> None:
+def test_duty_courses_stay_open_if_there_are_others(words: str) -> None:
     some = counting({COURSES: 5, COURSES + DUTIES: 2, PEOPLE: 150, PEOPLE + DUTIES: 90})
     report = compose(TITLE + words, some)
     assert not report.bound

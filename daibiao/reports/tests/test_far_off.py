@@ -63,12 +63,12 @@ def test_the_draft_gives_the_same_reason_and_offers_the_figure() -> None:
     assert place.offers[0] == "reception.visitors"
 
 
-def test_a_rate_waits_for_the_number_that_it_is_of() -> None:
+def test_rate_of_an_outlier_stays_open() -> None:
     report = compose(OWN + "收到代表建议90件，办结率85%。", asked())
     assert left_open(report) == ["90件", "85%"]
 
 
-def test_so_does_what_became_of_it() -> None:
+def test_outcome_of_an_outlier_stays_open() -> None:
     report = compose(OWN + "收到代表建议90件，已办结19件。", asked())
     assert left_open(report) == ["90件", "19件"]
 
@@ -77,7 +77,7 @@ def test_small_numbers_change_by_chance() -> None:
     assert not compose(OWN + "全年组织视察2次。", asked()).open
 
 
-def test_the_numbers_of_a_model_text_are_no_witnesses() -> None:
+def test_model_text_is_not_checked_for_outliers() -> None:
     elsewhere = "现有镇人大代表63名。化解矛盾纠纷300起。全年培训30人次。接待选民45人次。"
     assert {place.why for place in compose(elsewhere, asked()).open} <= {UNUSUAL_SIZE.message}
     assert not compose("接待选民45人次。", asked()).open

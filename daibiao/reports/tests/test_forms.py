@@ -114,9 +114,11 @@ def test_the_speech_tells_of_concrete_matters_at_three_lengths(scope: Scope) -> 
     short, usual, long = (draft_paper(BY_SLUG["presidium"], scope, Length(n)) for n in range(3))
     assert len(short.draft.text) < 2500 < len(usual.draft.text) < 3500 < len(long.draft.text)
     citations = filter(None, (Citation.parse(placed.chip.code) for placed in usual.draft.chips))
-    told = {r.address for c in citations if c.key is not None for r in usual.facts.cited_records(c)}
-    assert len(told) >= 12
-    assert len({book for book, _ in told}) >= 6
+    cited = {
+        r.address for c in citations if c.key is not None for r in usual.facts.cited_records(c)
+    }
+    assert len(cited) >= 12
+    assert len({book for book, _ in cited}) >= 6
     assert "换届选举" in usual.draft.text
     assert usual.draft.paragraphs[1].text == "——在青山镇第十九届人民代表大会第一次会议上"
     assert "主要集中在" in usual.draft.text

@@ -22,7 +22,7 @@ def writer(report: Report, user: int, name: str) -> Author:
     return Author(user=user, name=name, townships=frozenset({report.township_id}))
 
 
-def test_the_second_is_told_who_writes_and_may_take_it(report: Report) -> None:
+def test_second_editor_sees_the_holder_and_may_take_over(report: Report) -> None:
     first, second = writer(report, 1, "马晓芸"), writer(report, 2, "何强")
     assert hold(report=report, by=first) is None
     held = hold(report=report, by=second)
@@ -35,7 +35,7 @@ def test_the_second_is_told_who_writes_and_may_take_it(report: Report) -> None:
     assert holder.name == "何强"
 
 
-def test_who_left_or_fell_asleep_holds_nothing(report: Report) -> None:
+def test_lock_is_released_or_expires(report: Report) -> None:
     first, second = writer(report, 1, "马晓芸"), writer(report, 2, "何强")
     hold(report=report, by=first)
     let_go(report=report, by=second)
@@ -46,6 +46,6 @@ def test_who_left_or_fell_asleep_holds_nothing(report: Report) -> None:
     assert hold(report=report, by=first) is None
 
 
-def test_who_only_reads_holds_nothing(report: Report) -> None:
+def test_reader_cannot_take_the_lock(report: Report) -> None:
     with pytest.raises(NotAllowed):
         hold(report=report, by=Author(user=7, name="邻镇"))

@@ -73,7 +73,7 @@ def test_what_is_planned_is_held_against_the_coming_year() -> None:
     assert matters(report) == ["2026年完成换届选举。"]
 
 
-def test_what_is_said_every_year_is_left_alone() -> None:
+def test_standing_sentences_are_not_marked() -> None:
     assert matters(compose(TITLE + EVERY_YEAR, wanted())) == []
 
 
@@ -129,7 +129,7 @@ def test_one_press_keeps_the_sentence_or_takes_it_out() -> None:
     assert gone.paragraphs[-1].text == "认真学习。坚持不懈。"
 
 
-def test_an_open_blank_is_told_once() -> None:
+def test_open_blank_is_reported_once() -> None:
     report = compose(f"{TITLE}投入资金XX万元，由XXX同志任组长。", wanted())
     assert [place.text for place in report.open] == ["XX万元", "XXX"]
     assert [f for f in report.findings if f.kind == "leftover_placeholder"] == []
@@ -152,9 +152,9 @@ def test_a_rough_share_and_a_caption_are_asked_about() -> None:
     assert new.replace(MARK, "").endswith("法定的三分之二。\n图1【待核】 代表接待选民")
 
 
-def test_a_sentence_that_goes_on_with_a_marked_one_is_marked_and_each_is_told_once() -> None:
-    told = "8月9日，代表察看了堤防。镇政府当天研究了意见。代表们认真履职。\n群众对此很满意。\n"
-    report = compose(TITLE + told, wanted())
+def test_continuation_is_marked_and_each_sentence_is_reported_once() -> None:
+    passage = "8月9日，代表察看了堤防。镇政府当天研究了意见。代表们认真履职。\n群众对此很满意。\n"
+    report = compose(TITLE + passage, wanted())
     assert [MARK in sentence for sentence in report.text.split("。")] == [True] * 2 + [False] * 3
     remarks = review(draft_of(report), wanted()).remarks
     assert [remark.finding.kind for remark in remarks] == [KIND] * 2

@@ -43,13 +43,13 @@ def last_line(report: Report) -> str:
     return draft_of_report(Report.objects.get(pk=report.pk)).paragraphs[-1].text
 
 
-def test_it_says_what_the_registers_say_whatever_the_page_sent(report: Report) -> None:
+def test_list_chip_cannot_be_forged(report: Report) -> None:
     assert last_line(report) == "先后在3月12日、5月6日举办宪法学习、果树修剪培训。"
     looked_at = review_of(report)
     assert (looked_at.open, looked_at.loose, looked_at.changed) == ((), (), ())
 
 
-def test_it_is_counted_again_with_the_numbers(report: Report, town: Township) -> None:
+def test_list_chip_is_refreshed(report: Report, town: Township) -> None:
     a_training(town, date(2025, 4, 1), "档案管理")
     assert [shown.now for shown in review_of(report).changed] == [
         "3月12日、4月1日、5月6日",
@@ -65,7 +65,7 @@ def test_a_list_of_nothing_any_more_says_so(report: Report) -> None:
     assert last_line(report) == f"先后在{NONE_LISTED}举办{NONE_LISTED}培训。"
 
 
-def test_it_is_frozen_with_its_rows(report: Report, town: Township) -> None:
+def test_list_chip_is_frozen_with_its_rows(report: Report, town: Township) -> None:
     edition = sign_off(report=report, wish=SignOff(version=report.version), by=OPERATOR)
     frozen = {figure.code: figure for figure in frozen_in(edition)}
     assert frozen[DAYS].value == "3月12日、5月6日"

@@ -57,18 +57,18 @@ def test_nothing_is_put_in_unasked(town: Township) -> None:
         assert CODE not in [placed.chip.code for placed in draft.chips]
 
 
-def test_the_county_hears_of_it(town: Township) -> None:
+def test_choice_is_shared_within_the_county(town: Township) -> None:
     choose(a_report(town, PAST))
     assert the_place(a_report(a_neighbour(town), PAST)).meant == {CODE: ChoiceSource.COUNTY}
 
 
-def test_another_county_does_not_hear_of_it(town: Township) -> None:
+def test_choice_is_not_shared_with_another_county(town: Township) -> None:
     choose(a_report(town, PAST))
     stranger = a_neighbour(town, a_county("远川县"))
     assert the_place(a_report(stranger, PAST)).meant == {}
 
 
-def test_the_own_word_stands_before_the_countys(town: Township) -> None:
+def test_own_choice_precedes_the_countys(town: Township) -> None:
     neighbour = a_neighbour(town)
     choose(a_report(neighbour, PAST), "activities.held")
     choose(a_report(town, PAST))
@@ -79,7 +79,7 @@ def test_the_own_word_stands_before_the_countys(town: Township) -> None:
     ]
 
 
-def test_the_last_word_counts_and_is_noted(town: Township) -> None:
+def test_latest_choice_wins_and_is_logged(town: Township) -> None:
     for code in (CODE, CODE, "activities.held"):
         choose(a_report(town, PAST), code)
     assert Meaning.objects.get().code == "activities.held"

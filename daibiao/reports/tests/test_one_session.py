@@ -70,7 +70,7 @@ def written(words: str) -> Composed:
         ),
     ],
 )
-def test_what_is_put_in(last_year: str, this_year: str) -> None:
+def test_named_session_gets_its_own_number(last_year: str, this_year: str) -> None:
     assert written(last_year).text.replace(MARK, "").endswith(f"\n{this_year}")
 
 

@@ -1,4 +1,4 @@
-"""The book of activities holds trainings and inspections: what leaves them out is not all of it."""
+"""Activity counts that exclude trainings and inspections."""
 
 from __future__ import annotations
 
@@ -25,7 +25,9 @@ from daibiao.reports.binding.bind import bind
         ("召开会议3次（不含培训和视察），开展代表活动24次。", [None, None]),
     ],
 )
-def test_activities_without_the_other_books(sentence: str, wanted: list[str | None]) -> None:
+def test_activities_without_trainings_and_inspections(
+    sentence: str, wanted: list[str | None]
+) -> None:
     text = f"青山镇2024年人大工作汇报\n{sentence}"
     figures = [binding.figure for binding in bind(text, find_slots(text))]
     assert figures == [name and f"activities.{name}" for name in wanted]

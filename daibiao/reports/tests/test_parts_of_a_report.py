@@ -1,4 +1,4 @@
-"""A sentence that opens a part of the report says when all below it was, and whether it was."""
+"""A section's opening sentence sets the time and mood of what follows."""
 
 from __future__ import annotations
 
@@ -75,7 +75,7 @@ def test_a_report_read_out_in_spring_calls_its_year_last_year(
 
 
 @pytest.mark.parametrize(("replied", "number"), [(20, "20件"), (18, f"43件{UNCHECKED}")])
-def test_all_are_said_to_be_done_only_where_they_are(replied: int, number: str) -> None:
+def test_all_done_is_filled_only_if_true(replied: int, number: str) -> None:
     code = "suggestions.replied"
     value = FigureValue(code=code, name="已答复", unit="件", value=Decimal(replied))
     asked = replace(wanted(), values={**wanted().values, code: value})

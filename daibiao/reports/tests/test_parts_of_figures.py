@@ -51,7 +51,7 @@ def text(report: Report) -> str:
     return draft_of_report(Report.objects.get(pk=report.pk)).text
 
 
-def test_it_is_kept_and_counted_again_as_a_part(report: Report, town: Township) -> None:
+def test_filtered_chip_is_stored_and_refreshed(report: Report, town: Township) -> None:
     assert "意见建议1条" in text(report)
     heard(town, None)
     assert not review_of(report).changed
@@ -63,7 +63,7 @@ def test_it_is_kept_and_counted_again_as_a_part(report: Report, town: Township) 
     assert "意见建议2条" in text(report)
 
 
-def test_it_is_frozen_with_its_own_rows(report: Report, town: Township) -> None:
+def test_filtered_chip_is_frozen_with_its_rows(report: Report, town: Township) -> None:
     edition = sign_off(report=report, wish=SignOff(version=report.version), by=OPERATOR)
     (frozen,) = [figure for figure in frozen_in(edition) if figure.code == PART]
     assert (frozen.name, frozen.value) == ("收集群众意见建议（柳湾村）", "1")
@@ -75,7 +75,7 @@ def test_it_is_frozen_with_its_own_rows(report: Report, town: Township) -> None:
     assert rows_since(edition, frozen).come == {new.pk}
 
 
-def test_it_survives_the_page_and_says_only_what_is_counted(report: Report) -> None:
+def test_filtered_chip_survives_the_editor_and_cannot_be_forged(report: Report) -> None:
     known = draft_of_report(report)
     lines = "\n".join(p.tokens for p in known.paragraphs)
     assert f"【1#{PART}】条" in lines
@@ -85,7 +85,7 @@ def test_it_survives_the_page_and_says_only_what_is_counted(report: Report) -> N
 
 
 @pytest.mark.parametrize("code", [f"{HEARD}@result=open", f"{HEARD}@nix=1", f"{HEARD}@topic=nix"])
-def test_what_cannot_be_asked_for_is_refused(report: Report, code: str) -> None:
+def test_invalid_filter_is_refused(report: Report, code: str) -> None:
     draft = Draft((Paragraph("body", (Chip(code, "3"), "条")),))
     with pytest.raises(NoDraft):
         save_text(report=report, version=report.version, draft=draft, by=OPERATOR)

@@ -29,5 +29,5 @@ def test_a_sentence_is_proved_or_marked() -> None:
     ]
 
 
-def test_every_figure_that_is_offered_is_one() -> None:
+def test_every_offered_figure_exists() -> None:
     assert {code for _, codes, _ in _subjects() for code in codes} <= BY_CODE.keys()

@@ -1,4 +1,4 @@
-"""What the chairperson would read out wrongly is moved or marked, and what stays true is not."""
+"""Renewal updates or marks stale statements, and leaves those that still hold."""
 
 from __future__ import annotations
 
@@ -48,7 +48,7 @@ def test_the_day_of_a_speech_or_a_form_is_asked_for(line: str) -> None:
 
 
 @pytest.mark.parametrize(
-    ("said", "intended"),
+    ("passage", "intended"),
     [
         ("代表之家实现了全覆盖。", "力争实现代表之家全覆盖。"),
         ("所有建议均在法定期限内答复。", "所有建议均应当在法定期限内答复。"),
@@ -60,8 +60,8 @@ def test_the_day_of_a_speech_or_a_form_is_asked_for(line: str) -> None:
         ("喜迎党的二十大，开展主题宣讲。", "贯彻党的二十大精神。"),
     ],
 )
-def test_what_was_true_of_all_last_year_is_marked(said: str, intended: str) -> None:
-    assert MARK in renewed(said)
+def test_what_was_true_of_all_last_year_is_marked(passage: str, intended: str) -> None:
+    assert MARK in renewed(passage)
     assert MARK not in renewed(intended)
 
 
@@ -71,7 +71,7 @@ def test_a_row_with_a_day_is_last_years_but_the_day_of_a_founding_stays() -> Non
     assert renewed(homes).endswith(homes)
 
 
-def test_a_heading_over_two_columns_is_said_of_both() -> None:
+def test_merged_heading_applies_to_both_columns() -> None:
     heads = "项目\t上年\t\t本年\t\n" + "\t收到代表建议（件）\t化解纠纷（起）" * 2
     figures = put_in(f"{heads}\n全镇\t10\t30\t12\t33")
     assert [(figure or "").partition("@")[0] for figure in figures] == [
@@ -120,7 +120,7 @@ def test_a_standing_rule_is_left_alone_and_its_keeping_is_asked_about() -> None:
         ("代表之家共添置桌椅40套、档案柜6个。", None),
     ],
 )
-def test_what_is_told_in_passing_narrows_nothing(passage: str, figure: str | None) -> None:
+def test_passing_mention_narrows_nothing(passage: str, figure: str | None) -> None:
     assert put_in(passage)[-1] == figure
 
 

@@ -79,7 +79,7 @@ def test_who_may_not_write_for_the_town_writes_nothing(report: Report) -> None:
         start_report(start=start, by=STRANGER)
 
 
-def test_the_second_of_two_is_told_and_nothing_is_written_over(report: Report) -> None:
+def test_concurrent_write_raises_a_conflict(report: Report) -> None:
     mine, theirs = fresh(report), fresh(report)
     first = Draft((Paragraph("title", ("甲",)),))
     actions.save_text(report=theirs, version=1, draft=first, by=OPERATOR)

@@ -132,7 +132,7 @@ def test_a_typed_number_is_held_against_the_register_and_a_figure_is_offered() -
     assert "21场次" in quotes(looked_at)
 
 
-def test_a_chip_that_the_registers_have_overtaken_is_told_and_refreshed() -> None:
+def test_stale_chip_is_flagged_and_refreshed() -> None:
     draft = written()
     looked_at = review(draft, wanted(15))
     assert [(s.placed.chip.text, s.now, s.unit) for s in looked_at.changed] == [
@@ -160,7 +160,7 @@ def test_a_fault_with_one_right_answer_is_mended_and_chips_stay() -> None:
     assert [p.chip for p in remark.mended.chips] == [p.chip for p in draft.chips]
 
 
-def test_a_paragraph_told_twice_is_taken_out_in_one_press() -> None:
+def test_duplicate_paragraph_has_a_one_click_fix() -> None:
     line = "组织代表视察三次，提出意见二十条，均已转交办理。"
     draft = Draft((Paragraph("body", (line,)), Paragraph("body", (line,))))
     remark = next(r for r in review(draft, wanted()).remarks if r.finding.code == "R101")

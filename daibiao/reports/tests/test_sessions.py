@@ -45,14 +45,14 @@ def test_a_session_becomes_that_of_a_year_later_with_its_day() -> None:
         assert not asked(report)
 
 
-def test_without_last_years_books_the_next_in_number_is_taken_once_the_year_is_over() -> None:
+def test_without_last_years_registers_the_next_in_number_is_taken_once_the_year_is_over() -> None:
     text = "镇第十九届人民代表大会第四次会议以来，"
     assert "第五次" in written(text, HELD[1:]).text
     twice = (*HELD[1:], ("青山镇第十九届人民代表大会第六次会议", date(2025, 8, 1)))
     assert "第四次" in written(text, twice).text
 
 
-def test_a_sitting_older_than_the_books_moves_as_the_others_did() -> None:
+def test_a_sitting_older_than_the_registers_moves_as_the_others_did() -> None:
     days = (date(2024, 7, 1), date(2025, 1, 8), date(2025, 7, 2))
     held = tuple(
         (f"青山镇第十九届人民代表大会第{n}次会议", day)

@@ -158,7 +158,7 @@ def test_who_may_not_write_cannot_sign(report: Report) -> None:
 
 
 @given(st.sets(st.integers(min_value=1, max_value=500)))
-def test_stretches_give_back_their_keys(keys: set[int]) -> None:
+def test_key_ranges_round_trip(keys: set[int]) -> None:
     assert set(parse_ranges(format_ranges(sorted(keys)))) == keys
 
 

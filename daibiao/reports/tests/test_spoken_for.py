@@ -1,4 +1,4 @@
-"""Words fit a figure, and the sentence gives the number to somebody else."""
+"""Numbers that match a figure, but whose sentence gives them another scope."""
 
 from __future__ import annotations
 
@@ -28,9 +28,7 @@ from daibiao.reports.binding.bind import bind
         ("镇人大代表中，党员代表41名。", ["deputies.township_party_members"]),
     ],
 )
-def test_a_number_goes_to_whom_the_sentence_gives_it(
-    sentence: str, figures: list[str | None]
-) -> None:
+def test_sentence_scope_selects_the_figure(sentence: str, figures: list[str | None]) -> None:
     text = f"工作汇报\n\n{sentence}\n"
     assert [binding.figure for binding in bind(text, find_slots(text))] == figures
 
@@ -50,9 +48,7 @@ def test_a_number_goes_to_whom_the_sentence_gives_it(
         ("视察和调研结合起来做，这两项", "活动共9次。", "activities.held"),
     ],
 )
-def test_what_was_spoken_of_keeps_the_numbers_behind_it_open(
-    before: str, counted: str, plain: str
-) -> None:
+def test_earlier_subject_keeps_later_numbers_open(before: str, counted: str, plain: str) -> None:
     assert last_figure(counted) == plain
     assert last_figure(before + counted) is None
 
@@ -66,7 +62,7 @@ def test_what_was_spoken_of_keeps_the_numbers_behind_it_open(
         ("该家坚持每月一学。全镇举办培训16场次。", "training.sessions"),
     ],
 )
-def test_the_town_is_told_from_what_only_looks_like_it(sentence: str, figure: str | None) -> None:
+def test_town_scope_is_distinguished_from_lookalikes(sentence: str, figure: str | None) -> None:
     assert last_figure(sentence) == figure
 
 

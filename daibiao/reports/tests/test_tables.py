@@ -90,7 +90,7 @@ def test_every_cell_of_the_demos_table_is_bound_at_once(table: CountyTable) -> N
 
 
 @pytest.mark.django_db
-def test_each_time_gives_the_same_book_with_its_own_numbers(table: CountyTable) -> None:
+def test_workbook_is_filled_for_each_period(table: CountyTable) -> None:
     second = Period(date(2025, 4, 1), date(2025, 6, 30))
     numbers = [
         read_bytes(filled(table, period, OPERATOR)).sheets[0].rows[10][3]
@@ -101,7 +101,7 @@ def test_each_time_gives_the_same_book_with_its_own_numbers(table: CountyTable) 
 
 
 @pytest.mark.django_db
-def test_a_cell_is_bound_and_freed_by_who_may(table: CountyTable) -> None:
+def test_binding_a_cell_needs_write_permission(table: CountyTable) -> None:
     spot = ("附表1", "E4")
     bind_cells(table=table, cells={spot: "homes.built"}, by=OPERATOR)
     assert bound_cells(table)[spot] == "homes.built"

@@ -1,4 +1,4 @@
-"""The second reading lifts doubts about earlier words, raises others, and keeps within bounds."""
+"""The classifier overrides some objections, raises doubts, and respects vetoes."""
 
 from __future__ import annotations
 
@@ -56,13 +56,13 @@ def test_a_month_does_not_reach_over_a_sentence_that_has_gone_on() -> None:
     assert binding.claim.in_words.startswith("全镇 · 全年")
 
 
-def test_last_years_number_is_always_heard_against_it() -> None:
+def test_classifier_bindings_are_always_checked_for_outliers() -> None:
     report = compose(TITLE + GONE_ON, counting("presidium.meetings", 40))
     assert MEETINGS + UNCHECKED in report.text
     assert any("相差很大" in place.why for place in report.open)
 
 
-def test_no_number_is_called_wrong_on_its_word_alone() -> None:
+def test_classifier_binding_alone_raises_no_mismatch() -> None:
     assert not facts_of(TITLE + GONE_ON, counting("presidium.meetings", 8)).numbers
 
 
@@ -77,18 +77,18 @@ def test_no_number_is_called_wrong_on_its_word_alone() -> None:
         "闭会期间县人大常委会共碰头开会6次",
     ],
 )
-def test_it_puts_nothing_in_over_a_word_left_a_plan_a_time_or_an_office(words: str) -> None:
+def test_unknown_word_plan_time_or_office_vetoes_the_classifier(words: str) -> None:
     assert "presidium.meetings" not in {b.figure for b in read(GONE_ON.replace(MEETINGS, words))}
 
 
 @pytest.mark.parametrize(
     "words", ["已建成代表之家1个、代表联络站6个。", "代表之家去年5月挂牌，至此已接待选民300人次。"]
 )
-def test_it_puts_nothing_in_beside_a_rival_or_behind_an_earlier_year(words: str) -> None:
+def test_rival_number_or_earlier_year_vetoes_the_classifier(words: str) -> None:
     assert not any(binding.is_weighed for binding in read(words))
 
 
-def test_what_it_doubts_is_asked_about_in_the_draft_with_its_figure_offered() -> None:
+def test_doubted_number_is_open_with_its_figure_offered() -> None:
     assert bound_in(TITLE + OF_SOME)[-1].figure == "training.practical"
     asked = counting("training.practical", 4)
     report = compose(TITLE + OF_SOME, asked)
@@ -98,7 +98,7 @@ def test_what_it_doubts_is_asked_about_in_the_draft_with_its_figure_offered() ->
 
 
 @pytest.mark.parametrize("rest", ["", "\n五、存在的问题\n" + "监督的实效还有待增强。" * 90])
-def test_no_passage_of_a_part_gets_the_whole_from_it(rest: str) -> None:
+def test_classifier_fills_no_part_with_the_total(rest: str) -> None:
     """Alone, and in a long paper; 闭会期间 is a part that has its own figure."""
     lines = (Path(__file__).parent / "led_in.tsv").read_text("utf-8").splitlines()
     parts = [line.removeprefix("some\t") for line in lines if line.startswith("some\t")]
@@ -108,11 +108,11 @@ def test_no_passage_of_a_part_gets_the_whole_from_it(rest: str) -> None:
     assert {binding.figure for binding in filled} <= {"suggestions.intersession"}
 
 
-def test_what_no_book_counts_is_offered_nothing() -> None:
+def test_uncounted_subject_gets_no_offers() -> None:
     assert not read("三、为民办事\n代表们慷慨解囊，资助了6名困难学生。")[0].offers
 
 
-def test_the_weights_are_of_the_figures_and_measures_that_there_are() -> None:
+def test_weights_name_only_existing_figures_and_measures() -> None:
     assert tuple(load_weights().which[LIKENESS]) == which.LIKENESSES
     assert all(which.is_a_figure(code) for code in load_weights().which[USUAL] if code != "-")
 
@@ -163,6 +163,6 @@ def test_a_sentence_without_a_doer_belongs_to_those_around_it(words: str) -> Non
     assert not [binding for binding in read(words) if binding.figure and not binding.doubt]
 
 
-def test_it_stays_the_towns_where_those_around_it_speak_of_all() -> None:
+def test_town_wide_context_keeps_the_total() -> None:
     words = "五、平安建设\n各代表小组深入村组。全年排查矛盾纠纷86起。这是全体代表共同努力的结果。"
     assert [(b.figure, b.doubt) for b in read(words)] == [("disputes.found", None)]

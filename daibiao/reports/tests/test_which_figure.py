@@ -45,7 +45,7 @@ def test_a_list_of_labels_and_a_chronicle_are_read_by_what_stands_above() -> Non
         assert binding.figure == (f"reception.visitors{wanted}" if wanted else None)
 
 
-def test_the_words_of_a_column_sort_its_book() -> None:
+def test_the_words_of_a_column_sort_its_register() -> None:
     """A name of a column is tried only where the plain words say nothing."""
     names = {**NAMES, **dict(_of_columns())}
     text = "联系户57户，缺劳力的22户。律师讲了4场次。全镇代表58名，大专以上文化程度的16名。"

@@ -1,6 +1,6 @@
 """Whole papers in the manner of real offices: what is put in, and what is offered for the rest.
 
-The weights of the second reading were not learnt from these papers.
+The weights of the classifier were not learnt from these papers.
 """
 
 from __future__ import annotations
@@ -33,7 +33,7 @@ def tally(paper: Labelled) -> Iterator[str]:
 @pytest.fixture(scope="module")
 def counted() -> Counter[str]:
     papers = labelled_in(shared() / "reading" / "papers.txt")
-    return Counter(told for paper in papers for told in tally(paper))
+    return Counter(outcome for paper in papers for outcome in tally(paper))
 
 
 def test_what_is_put_in_is_mostly_what_the_label_says(counted: Counter[str]) -> None:

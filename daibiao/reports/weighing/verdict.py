@@ -78,8 +78,8 @@ def _line_of(text: str, binding: Binding) -> str:
 def decide(by_rules: Binding, odds: Odds, proposal: Binding, checked: Binding) -> Binding:
     """Return the number filled, filled but doubted, or open; always with its likely figures.
 
-    `by_rules` is what the rules found, `proposal` what the classifier would make of it, and `checked`
-    that proposal after the rules have seen it.
+    `by_rules` is the rules' binding, `proposal` the classifier's, and `checked` that proposal after
+    the rules have seen it.
     """
     offers = _offers(by_rules, odds)
     if by_rules.figure:

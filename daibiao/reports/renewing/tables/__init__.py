@@ -1,6 +1,6 @@
-"""The tables of a past report, as `prose/cells.py` finds them. Start at `numbers.py`.
+"""Renew the tables of a past report, as found by `prose/cells.py`. Start at `numbers.py`.
 
-`headings.py` reads what a cell asks for, `measures.py` in which measure, `sums.py` the cells 合计.
-`doubts.py` opens a number again where the rest of its table speaks against the reading,
-`loose.py` those of a table that has lost its shape.
+`labels.py` collects each cell's headings, `headings.py` finds their figure, `measures.py` the unit
+and `sums.py` the 合计 cells. `doubts.py` rejects readings that the rest of the table contradicts.
+`unstructured.py` flags the numbers of a table that lost its shape.
 """
