@@ -17,35 +17,34 @@ from daibiao.prose.document import parse
 from daibiao.registers.author import Author, NotAllowed
 from daibiao.reports.brought.carried import Carried
 from daibiao.reports.drafting import Drafted, draft_paper, period_for
-from daibiao.reports.drafts.beginning import NOTHING, draft_of
+from daibiao.reports.drafts.beginning import NO_STRUCTURE, draft_of
 from daibiao.reports.drafts.draft import MARKS, Draft, Paragraph, chip
 from daibiao.reports.drafts.recipe import Length
 from daibiao.reports.drafts.stored import as_stored
 from daibiao.reports.facts.scope import Scope
 from daibiao.reports.facts.store import Facts
 from daibiao.reports.forms import BY_SLUG
-from daibiao.reports.forms.carrying import carried_over
+from daibiao.reports.forms.carrying import carry_over
 from daibiao.reports.forms.marks import with_shortcomings_marked
 from daibiao.reports.forms.outline import with_current_occasion
 from daibiao.reports.models import Report
 from daibiao.reports.pictures import picture_files
 from daibiao.reports.queries import earlier_of
-from daibiao.reports.renewal import renewed, written_again
+from daibiao.reports.renewal import renew_report, renewed
 from daibiao.reports.renewing.last_years import MARK
 from daibiao.reports.renewing.names import TOWN_FIGURE
 from daibiao.reports.spans import Span, own
-from daibiao.reports.writing import LONGEST_NAME, note
+from daibiao.reports.writing import MAX_NAME_CHARS, note
 
 
 @dataclass(frozen=True, kw_only=True)
 class Start:
-    """What a new report is to be: whose (a town's or a county's), of which time, from which words.
+    """The request for a new report of a town or county.
 
-    It begins from an `earlier` report of the same place, from the `words` of a file, or from a
-    built-in `form`; else the page is blank but for its title. `span` is how the time is spoken of.
-    `carried` is what stood beside the words, `pictures` are those that it speaks of, `brought`
-    those of a file that nobody keeps, by their digests. `book` and `row` name the event or the
-    deputy that a form is about.
+    It starts from an `earlier` report of the same place, the `words` of a file or a built-in
+    `form`; otherwise it has only a title, which names `span`. `carried` is the file's structure.
+    `pictures` are stored attachments, and `brought` an upload's pictures by digest. `book` and
+    `row` name the event or deputy that a form is about.
     """
 
     township: Township | None = None
@@ -54,7 +53,7 @@ class Start:
     period: Period
     earlier: Report | None = None
     words: str = ""
-    carried: Carried = NOTHING
+    carried: Carried = NO_STRUCTURE
     pictures: Iterable[Attachment] = ()
     brought: Mapping[str, Picture] = field(default_factory=dict)
     form: str = ""
@@ -82,12 +81,12 @@ def start_report(*, start: Start, by: Author) -> Report:
     report.must_be_written_by(by)
     if start.earlier and start.earlier.place != report.place:
         raise NotAllowed(NotAllowed.__doc__)
-    drafted = _begun(start, report.place)
+    drafted = _initial_draft(start, report.place)
     draft, scope = drafted.draft, drafted.facts.scope
     report.first, report.last = scope.period.first, scope.period.last
     report.book, report.row = scope.book, scope.row
     name = start.name or MARKS.sub("", draft.title) or f"{report.place.name}{start.year}年报告"
-    report.name, report.paragraphs = name[:LONGEST_NAME], as_stored(draft)
+    report.name, report.paragraphs = name[:MAX_NAME_CHARS], as_stored(draft)
     report.full_clean()
     report.save()
     note(report, "add", by, {"name": report.name, "first": report.first, "last": report.last})
@@ -105,7 +104,7 @@ def start_report(*, start: Start, by: Author) -> Report:
     return report
 
 
-def _begun(start: Start, place: Township | County) -> Drafted:
+def _initial_draft(start: Start, place: Township | County) -> Drafted:
     scope = Scope(place, start.period, start.book, start.row)
     facts = Facts(scope)
     if start.earlier:
@@ -132,6 +131,6 @@ def _from_earlier(report: Report, year: int, scope: Scope) -> Drafted:
         # Nothing of a paper on one record holds for another time.
         return draft_paper(form, replace(scope, row=report.row))
     facts = Facts(replace(scope, period=period_for(form, scope)) if form else scope)
-    draft = written_again(scope.place, year, facts.scope.period, earlier)
-    draft = carried_over(earlier, draft, facts, None if form and form.books else form)
+    draft = renew_report(scope.place, year, facts.scope.period, earlier)
+    draft = carry_over(earlier, draft, facts, None if form and form.books else form)
     return Drafted(with_shortcomings_marked(draft) if report.year < year else draft, facts)

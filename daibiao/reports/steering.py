@@ -10,7 +10,7 @@ from django.db import transaction
 
 from daibiao.lib.refusal import Refused
 from daibiao.registers.author import Author
-from daibiao.reports.drafts.draft import Draft, Paragraph, joined
+from daibiao.reports.drafts.draft import Draft, Paragraph, merge_text
 from daibiao.reports.drafts.recipe import Length, Recipe
 from daibiao.reports.facts.scope import Scope
 from daibiao.reports.facts.store import Facts
@@ -29,7 +29,7 @@ from daibiao.reports.sentences.paragraphs import (
     write_paragraph,
 )
 from daibiao.reports.sentences.planning import CASE_SEPARATOR, plan_sentences
-from daibiao.reports.writing import Conflict, Pressed, write
+from daibiao.reports.writing import Conflict, UndoableAction, write_draft
 
 MAX_WORDINGS = 3
 NOT_THERE = "这一段已经变了，没有改动。请重新点选。"
@@ -61,7 +61,7 @@ def decide(*, report: Report, version: int, decision: Decision, by: Author) -> s
     changed = act(editor)
     if changed == editor.draft:
         raise NothingToDo("没有可以写入或更换的内容，正文没有改动。")
-    write(report, version, changed, by, Pressed(words=done), is_verified=True)
+    write_draft(report, version, changed, by, UndoableAction(words=done), is_verified=True)
     return done
 
 
@@ -73,7 +73,7 @@ def with_paragraph(draft: Draft, index: int, paragraph: Paragraph) -> Draft:
     return draft.spliced(index, index + 1, [paragraph])
 
 
-def rewritten(draft: Draft, facts: Facts) -> Draft:
+def rewrite_generated(draft: Draft, facts: Facts) -> Draft:
     """Return the draft with every written paragraph following today's records."""
     index = len(draft.paragraphs)
     while index > 0:
@@ -181,7 +181,7 @@ class _Editor:
 
     def add_text(self) -> Draft:
         text = " ".join("".join(self.decision.values).split())
-        return self._put(replace(self.paragraph, pieces=joined((*self.paragraph.pieces, text))))
+        return self._put(replace(self.paragraph, pieces=merge_text((*self.paragraph.pieces, text))))
 
     def add_subjects(self) -> Draft:
         """After the chosen paragraph, or without an index where each belongs."""
@@ -219,7 +219,7 @@ class _Editor:
         return draft
 
     def keep_outdated(self) -> Draft:
-        return self._put(outline.kept_as_it_is(self.paragraph))
+        return self._put(outline.keep_paragraph(self.paragraph))
 
     def cut_outdated(self) -> Draft:
         """One paragraph, or without an index all that have no replacement."""

@@ -14,7 +14,7 @@ BAR = "bar"
 
 @dataclass(frozen=True, kw_only=True)
 class ReportChart:
-    """`bars`: the name beside each bar, and its figure; all of one measure."""
+    """A bar chart. `bars` pairs each label with a figure code; all share one unit."""
 
     slug: str
     name: str
@@ -68,28 +68,28 @@ CHARTS = (
 CHARTS_BY_SLUG = {chart.slug: chart for chart in CHARTS}
 
 
-def shown(chart: ReportChart, wanted: Wanted) -> list[tuple[str, str, str]]:
-    """Name, figure and number of each bar that is longer than nothing."""
-    bars = [(name, code, number_of(code, "", wanted)) for name, code in chart.bars]
+def shown(chart: ReportChart, context: Wanted) -> list[tuple[str, str, str]]:
+    """Return (label, figure code, number) for each bar with a value other than 0."""
+    bars = [(name, code, number_of(code, "", context)) for name, code in chart.bars]
     return [(name, code, number) for name, code, number in bars if number and number != "0"]
 
 
-def with_chart(draft: Draft, chart: ReportChart, after: int, wanted: Wanted) -> Draft:
-    """The chart at the end of the section that begins with that paragraph."""
+def with_chart(draft: Draft, chart: ReportChart, after: int, context: Wanted) -> Draft:
+    """Insert the chart at the end of the section that starts at paragraph `after`."""
     at = end_of_section(draft, after)
-    made = tuple(_paragraphs(chart, wanted))
-    return replace(draft, paragraphs=draft.paragraphs[:at] + made + draft.paragraphs[at:])
+    inserted = tuple(_paragraphs(chart, context))
+    return replace(draft, paragraphs=draft.paragraphs[:at] + inserted + draft.paragraphs[at:])
 
 
-def redrawn(draft: Draft, wanted: Wanted) -> Draft:
-    """Each chart with the bars that it has now: one that was left out as nothing may be there."""
-    titles = {_title(chart): chart for chart in CHARTS if shown(chart, wanted)}
+def redraw_charts(draft: Draft, context: Wanted) -> Draft:
+    """Rebuild each chart from current values; a bar omitted as 0 may reappear."""
+    titles = {_title(chart): chart for chart in CHARTS if shown(chart, context)}
     paragraphs: list[Paragraph] = []
     chart = None
     for paragraph in draft.paragraphs:
         if paragraph.kind != BAR or "\t" not in paragraph.text:
             chart = titles.get(paragraph.text) if paragraph.kind == BAR else None
-            paragraphs += _paragraphs(chart, wanted) if chart else [paragraph]
+            paragraphs += _paragraphs(chart, context) if chart else [paragraph]
         elif chart is None:
             paragraphs.append(paragraph)
     return Draft(tuple(paragraphs))
@@ -101,13 +101,13 @@ def end_of_section(draft: Draft, after: int) -> int:
 
 
 def _ends_a_section(paragraph: Paragraph) -> bool:
-    behind = {"attachment", "issuer", "issued_on", "annex", "annex_title", "imprint"}
-    return paragraph.level is not None or paragraph.kind in behind
+    back_matter = {"attachment", "issuer", "issued_on", "annex", "annex_title", "imprint"}
+    return paragraph.level is not None or paragraph.kind in back_matter
 
 
-def _paragraphs(chart: ReportChart, wanted: Wanted) -> Iterator[Paragraph]:
+def _paragraphs(chart: ReportChart, context: Wanted) -> Iterator[Paragraph]:
     yield Paragraph(BAR, (_title(chart),))
-    for name, code, number in shown(chart, wanted):
+    for name, code, number in shown(chart, context):
         yield Paragraph(BAR, (f"{name}\t", chip(code, number)))
 
 

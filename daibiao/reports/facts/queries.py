@@ -14,7 +14,7 @@ from daibiao.congress.queries import office_holders
 from daibiao.dossier.reached import Way, reached
 from daibiao.events.models import Attendance, Event, Presence
 from daibiao.figures.narrowing import the_figure
-from daibiao.figures.source import book
+from daibiao.figures.source import register_source
 from daibiao.lib.periods import Period
 from daibiao.people.kinds.mandates import Level
 from daibiao.people.models import Term
@@ -36,7 +36,7 @@ def counted(code: str, scope: Scope) -> Rows:
 
 
 def confirmed(slug: str, scope: Scope) -> Rows:
-    return book(BY_SLUG[slug]).rows(scope.towns, scope.period)
+    return register_source(BY_SLUG[slug]).rows(scope.towns, scope.period)
 
 
 def took_part(person: int) -> Q:
@@ -170,12 +170,12 @@ def listed_chair(scope: Scope) -> Rows:
 
 def notes(scope: Scope) -> Rows:
     """The clerk's notes on records that count in the period."""
-    kept = RecordNote.objects.filter(township__in=scope.towns)
+    town_notes = RecordNote.objects.filter(township__in=scope.towns)
     valid = Q(pk__in=[])
-    for slug in set(kept.values_list("book", flat=True)) & BY_SLUG.keys():
+    for slug in set(town_notes.values_list("book", flat=True)) & BY_SLUG.keys():
         dated = Q() if BY_SLUG[slug].day else Q(year__range=scope.period.book_years)
         valid |= dated & Q(book=slug, row__in=confirmed(slug, scope).values("pk"))
-    return kept.filter(valid)
+    return town_notes.filter(valid)
 
 
 def statements(scope: Scope) -> Rows:

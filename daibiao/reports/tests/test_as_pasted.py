@@ -14,7 +14,7 @@ from daibiao.documents.plain import paper_from_text
 from daibiao.proofreading.run import proofread
 from daibiao.prose.lexicon.vocabulary import Names
 from daibiao.reports.binding.as_typed import bound_in
-from daibiao.reports.brought.carried import Carried, CarriedInset
+from daibiao.reports.brought.carried import Carried, SourceInset
 from daibiao.reports.drafts.beginning import draft_of
 from daibiao.reports.drafts.draft import Inset
 from daibiao.reports.proving.evidence import facts_of
@@ -71,11 +71,11 @@ def test_each_number_gets_the_same_figure(way: str, report: tuple[str, Names]) -
     assert [binding.figure for binding in bound_in(WAYS[way](text), known)] == figures
 
 
-def test_a_wrong_sum_is_found_across_a_line_end_and_told_where_it_stands() -> None:
-    said = (
+def test_wrong_sum_across_lines_is_reported_at_its_original_offset() -> None:
+    passage = (
         "大会期间代表们认真审议各项报告，共提出建议48件，其中农业类20件、交通类15件、教育类10件。"
     )
-    text = TITLE + wrapped(said + "主席团逐件交办，定期听取办理情况，组织代表到现场查看。" * 3)
+    text = TITLE + wrapped(passage + "主席团逐件交办，定期听取办理情况，组织代表到现场查看。" * 3)
     found = [f for f in proofread(text) if f.kind != "duplicate_clause"]
     assert [f.kind for f in found] == ["sum_mismatch"]
     assert found[0].quote == text[found[0].start : found[0].end]
@@ -89,7 +89,7 @@ def test_a_number_with_spaces_is_held_against_its_figure() -> None:
 
 def test_pictures_and_headings_of_word_keep_their_places() -> None:
     text = f"{TITLE}　　全年召开主席团会议 4\n次, 都有记录。\n监督\n视察很认真。"
-    carried = Carried(headings={3: 1}, held=(CarriedInset(text.index("都有"), "key", 80),))
+    carried = Carried(headings={3: 1}, held=(SourceInset(text.index("都有"), "key", 80),))
     _, body, heading, _ = draft_of(compose(text, wanted(), carried.pictures), carried).paragraphs
     assert (heading.kind, heading.text) == ("heading1", "监督")
     before = body.pieces[body.pieces.index(Inset("key", 80)) - 1]

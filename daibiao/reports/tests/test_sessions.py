@@ -6,7 +6,7 @@ from dataclasses import replace
 from datetime import date
 
 from daibiao.reports.renewing.compose import Composed, compose
-from daibiao.reports.renewing.sessions import sittings
+from daibiao.reports.renewing.sessions import parse_sittings
 from daibiao.reports.tests.test_compose import wanted
 
 TITLE = "青山镇2024年人大工作总结\n"
@@ -20,7 +20,9 @@ def written(text: str, held: tuple[tuple[str, date], ...] = HELD) -> Composed:
     wanted_then = wanted()
     return compose(
         TITLE + text,
-        replace(wanted_then, known=replace(wanted_then.known, sittings=tuple(sittings(held)))),
+        replace(
+            wanted_then, known=replace(wanted_then.known, sittings=tuple(parse_sittings(held)))
+        ),
     )
 
 
@@ -43,14 +45,14 @@ def test_a_session_becomes_that_of_a_year_later_with_its_day() -> None:
         assert not asked(report)
 
 
-def test_without_last_years_books_the_next_in_number_is_taken_once_the_year_is_over() -> None:
+def test_without_last_years_registers_the_next_in_number_is_taken_once_the_year_is_over() -> None:
     text = "镇第十九届人民代表大会第四次会议以来，"
     assert "第五次" in written(text, HELD[1:]).text
     twice = (*HELD[1:], ("青山镇第十九届人民代表大会第六次会议", date(2025, 8, 1)))
     assert "第四次" in written(text, twice).text
 
 
-def test_a_sitting_older_than_the_books_moves_as_the_others_did() -> None:
+def test_a_sitting_older_than_the_registers_moves_as_the_others_did() -> None:
     days = (date(2024, 7, 1), date(2025, 1, 8), date(2025, 7, 2))
     held = tuple(
         (f"青山镇第十九届人民代表大会第{n}次会议", day)
@@ -79,7 +81,7 @@ def test_a_report_whose_title_has_no_year_says_it_in_its_opening() -> None:
         "各位代表：\n我向大会报告二〇二三年的工作和二〇二四年的安排。\n一、二〇二三年工作回顾\n"
     )
     wanted_then = replace(wanted(), year=2024, cut_off=date(2024, 12, 20))
-    known = replace(wanted_then.known, sittings=tuple(sittings(HELD)))
+    known = replace(wanted_then.known, sittings=tuple(parse_sittings(HELD)))
     lines = compose(past, replace(wanted_then, known=known)).text.splitlines()
     assert lines[1] == "——二〇二五年一月八日在青山镇第十九届人民代表大会第五次会议上"
     assert lines[3:] == [
