@@ -18,7 +18,7 @@ from daibiao.exchange.models import ImportJob, JobRow, JobSheet
 from daibiao.web.desk.imports.cuts import Cut, cut_of
 from daibiao.web.paging import Page
 
-Said = dict[tuple[Any, ...], str]
+AnswerLabels = dict[tuple[Any, ...], str]
 ROWS_A_PAGE = 40
 COLUMNS_SHOWN = 7
 SHOWN_FIRST = ("changed",)  # what needs a person stands above the rows, as questions
@@ -138,7 +138,7 @@ def tables(
     ]
 
 
-def _table(sheet: JobSheet, rows: list[JobRow], answers: Said) -> PreviewTable:
+def _table(sheet: JobSheet, rows: list[JobRow], answers: AnswerLabels) -> PreviewTable:
     wanted = _columns(sheet, rows)
     needed = _needed(sheet, rows)
     aside = {*wanted[1:]} - needed if needed else set()
@@ -165,7 +165,7 @@ def _columns(sheet: JobSheet, rows: list[JobRow]) -> list[int]:
     return sorted({*needed, *rest[: max(0, COLUMNS_SHOWN - len(needed))]})
 
 
-def _row(sheet: JobSheet, row: JobRow, wanted: list[int], answers: Said) -> ShownRow:
+def _row(sheet: JobSheet, row: JobRow, wanted: list[int], answers: AnswerLabels) -> ShownRow:
     row.sheet = sheet
     questions = []
     for at, problem in enumerate(row.problems):
@@ -185,7 +185,7 @@ def _row(sheet: JobSheet, row: JobRow, wanted: list[int], answers: Said) -> Show
     return ShownRow(row, cells, questions)
 
 
-def _answer(answers: Said, row: tuple[str, str, int], problem: dict[str, Any]) -> str:
+def _answer(answers: AnswerLabels, row: tuple[str, str, int], problem: dict[str, Any]) -> str:
     """What somebody has answered since the files were looked at; old answers are known already."""
     if problem["answered"]:
         return ""
