@@ -1,4 +1,4 @@
-"""Importing: a look at what it would do, and the writing of it."""
+"""Public entry points: preview, confirm and undo an import."""
 
 from __future__ import annotations
 
@@ -23,12 +23,12 @@ from daibiao.registers.author import Author
 
 __all__ = ["ImportRequest", "Wish", "confirm", "preview", "undo"]
 Wish = ImportRequest  # the released name
-TRIES = 2  # how often an import is judged anew because others wrote, before it makes them wait
+MAX_UNLOCKED_ATTEMPTS = 2  # after that the import is evaluated under the write lock
 
 
 @calm_collector()
 def preview(*, wish: ImportRequest) -> Verdict:
-    """What an import would do; nothing is written. Raises UnreadableFile."""
+    """Return what an import would do, without writing. Raises UnreadableFile."""
     with TemporaryDirectory(prefix="daibiao-") as folder:
         return look(replace(wish, files=expand_archives(wish.files, Path(folder))))
 
@@ -46,36 +46,40 @@ def confirm(*, wish: ImportRequest, by: Author, also: Also = lambda _: None) -> 
         return _confirm(wish, expand_archives(wish.files, Path(folder)), by, also)
 
 
-def _confirm(wish: ImportRequest, files: list[tuple[str, Path]], by: Author, also: Also) -> Verdict:
-    for _ in range(TRIES):
-        judged = judge(wish, files)
-        if brings_roster(judged.context, wish.year):
-            return _with_books_before(wish, files, by, also)
+def _confirm(
+    request: ImportRequest, files: list[tuple[str, Path]], by: Author, also: Also
+) -> Verdict:
+    for _ in range(MAX_UNLOCKED_ATTEMPTS):
+        judged = judge(request, files)
+        if brings_roster(judged.context, request.year):
+            return _write_with_first_roster(request, files, by, also)
         try:
-            return _write(judged, wish, by, also)
+            return _write(judged, request, by, also)
         except Overtaken:
             continue
-    with transaction.atomic():  # others write without a pause: this once they wait for it
-        return write_at_once(judge(wish, files), wish, by, also)
+    with transaction.atomic():  # concurrent writes keep winning, so block them
+        return write_at_once(judge(request, files), request, by, also)
 
 
-def _with_books_before(
-    wish: ImportRequest, files: list[tuple[str, Path]], by: Author, also: Also
+def _write_with_first_roster(
+    request: ImportRequest, files: list[tuple[str, Path]], by: Author, also: Also
 ) -> Verdict:
-    """The first roster: what was imported before it is written anew."""
-    given = {name for name, _ in files}
+    """Write the first roster and rewrite the imports that preceded it."""
+    file_names = {name for name, _ in files}
     with transaction.atomic(), TemporaryDirectory(prefix="daibiao-") as folder:
-        before = take_back(wish.township, wish.year, given=given, folder=Path(folder), by=by)
-        wish = replace(wish, recalled=before.answers, plans=[*wish.plans, *before.plans])
-        return write_at_once(judge(wish, [*files, *before.files]), wish, by, also)
+        earlier = take_back(
+            request.township, request.year, given=file_names, folder=Path(folder), by=by
+        )
+        request = replace(request, recalled=earlier.answers, plans=[*request.plans, *earlier.plans])
+        return write_at_once(judge(request, [*files, *earlier.files]), request, by, also)
 
 
-def _write(judged: Judged, wish: ImportRequest, by: Author, also: Also) -> Verdict:
+def _write(judged: Judged, request: ImportRequest, by: Author, also: Also) -> Verdict:
     """Raises Overtaken; then nothing is written."""
 
     def write() -> Verdict:
-        demand_first(judged.prepared, wish.township, judged.since)
-        return write_at_once(judged, wish, by, also)
+        demand_first(judged.prepared, request.township, judged.since)
+        return write_at_once(judged, request, by, also)
 
     try:
         return patiently(write)

@@ -1,4 +1,4 @@
-"""Columns that went into no field, though their register lacks what figures need."""
+"""Questions about unmapped columns that may hold a field which figures need."""
 
 from __future__ import annotations
 
@@ -21,8 +21,8 @@ from daibiao.reading.hints import LEFT_OUT, NOTHING, Hints, words_of
 from daibiao.registers.columns import Kind
 
 Counted = frozenset[tuple[str, str]]  # register code and field
-_COUNTED = frozenset({Kind.CHOICE, Kind.NUMBER, Kind.MONEY, Kind.ITEMS})
-_NUMBERS = frozenset({Kind.NUMBER, Kind.MONEY})
+_COUNTED_KINDS = frozenset({Kind.CHOICE, Kind.NUMBER, Kind.MONEY, Kind.ITEMS})
+_NUMERIC_KINDS = frozenset({Kind.NUMBER, Kind.MONEY})
 MIN_FIT = 0.8
 MIN_FILLED_SHARE = 0.5
 MAX_WORDS = 12
@@ -33,10 +33,10 @@ MIN_UNREAD_COLUMNS = 3  # columns that a register leaves aside
 
 
 @dataclass(frozen=True)
-class ColumnAsked:
-    """``fields`` are what it may be, ``likely`` what it is, ``others`` are open as well.
+class ColumnQuestion:
+    """A question about one unmapped column, shared by `sheets`.
 
-    ``sheets`` have the same column.
+    `fields` are the plausible fields, `likely` the suggested one, `others` the remaining free ones.
     """
 
     heading: Heading
@@ -50,140 +50,156 @@ class ColumnAsked:
 
 @dataclass(frozen=True)
 class SheetAsked:
-    """``others`` are registers that know more of its columns: code and name."""
+    """A sheet's column questions; `others` holds (code, name) of better-fitting registers."""
 
     sheet: JobSheet
     register: str
-    columns: list[ColumnAsked]
+    columns: list[ColumnQuestion]
     others: list[tuple[str, str]]
 
 
 def columns_asked(
     sheets: Iterable[JobSheet], hints: Hints, counted: Counted = frozenset()
 ) -> list[SheetAsked]:
-    """Sheet by sheet; a column with the same words in another sheet of the book is asked once.
+    """Return the questions by sheet; a heading repeated within a register is asked once.
 
-    ``counted`` are the fields on which figures rest.
+    `counted` holds the fields that figures use.
     """
-    asked: list[SheetAsked] = []
-    known: dict[tuple[str, str], ColumnAsked] = {}
+    questions: list[SheetAsked] = []
+    by_key: dict[tuple[str, str], ColumnQuestion] = {}
     for sheet in sheets:
         if not sheet.unread or sheet.layout != "table" or sheet.register not in BY_CODE:
             continue
         columns = []
-        match, left = _left_aside(sheet, hints)
-        others = _others(sheet, match, left)
-        for one in () if others else _asked(sheet, match, left, counted):
-            mark = sheet.register, words_of(one.heading)
-            if mark not in known:
-                known[mark] = one
-                columns.append(one)
-            known[mark].sheets.append(sheet)
+        match, unread_columns = _find_unread_columns(sheet, hints)
+        others = _find_better_registers(sheet, match, unread_columns)
+        for question in () if others else _ask_about_columns(sheet, match, unread_columns, counted):
+            key = sheet.register, words_of(question.heading)
+            if key not in by_key:
+                by_key[key] = question
+                columns.append(question)
+            by_key[key].sheets.append(sheet)
         if columns or others:
-            asked.append(SheetAsked(sheet, BY_CODE[sheet.register].name, columns, others))
-    return asked
+            questions.append(SheetAsked(sheet, BY_CODE[sheet.register].name, columns, others))
+    return questions
 
 
-def _left_aside(sheet: JobSheet, hints: Hints) -> tuple[Match, dict[Heading, int]]:
-    """The sheet as its register sees it, and the columns with many cells that it does not read."""
+def _find_unread_columns(sheet: JobSheet, hints: Hints) -> tuple[Match, dict[Heading, int]]:
+    """Return the sheet's match and the cell count of each well-filled unread column."""
     header = guessed_header(sheet.top, sheet.header)
     body = sheet.top[header.row + header.height :]
     match = match_as(by_code()[sheet.register], header.headings, body, hints)
     rows = sum(n for state, n in sheet.counts.items() if state != "ignored")
     unread = {words: cells for words, cells in sheet.unread if cells >= MIN_FILLED_SHARE * rows}
-    left = {h: unread[h.text.strip()] for h in header.headings if h.text.strip() in unread}
+    unread_columns = {
+        h: unread[h.text.strip()] for h in header.headings if h.text.strip() in unread
+    }
     return match, {
-        h: cells for h, cells in left.items() if hints.field(sheet.register, h) != LEFT_OUT
+        h: cells
+        for h, cells in unread_columns.items()
+        if hints.field(sheet.register, h) != LEFT_OUT
     }
 
 
-def _asked(
-    sheet: JobSheet, match: Match, left: Mapping[Heading, int], counted: Counted
-) -> Iterator[ColumnAsked]:
+def _ask_about_columns(
+    sheet: JobSheet, match: Match, unread_columns: Mapping[Heading, int], counted: Counted
+) -> Iterator[ColumnQuestion]:
     header = guessed_header(sheet.top, sheet.header)
     body = sheet.top[header.row + header.height :]
-    open_ones = [
+    free_fields = [
         f
         for f in match.kind.fields
-        if _is_open(f, sheet, match)
-        if _counts(f, match) or ((match.kind.code, f.name) in counted and not _says_anything(f))
+        if _is_free(f, sheet, match)
+        if _is_important(f, match)
+        or ((match.kind.code, f.name) in counted and not _is_free_text(f))
     ]
-    for heading, cells in left.items():
-        own = samples(body, heading.column, heading.text.strip())
-        may_be = sorted((f for f in open_ones if _may_be(own, f)), key=_says_anything)
-        if may_be:
-            examples = list(dict.fromkeys(map(str, own.cells)))[:SHOWN_SAMPLES]
-            sure = sum(not _says_anything(f) for f in may_be) == 1 or len(may_be) == 1
-            sure = sure and _counts(may_be[0], match) and _resembles_choice(own, may_be[0])
-            others = [f for f in match.kind.fields if _is_open(f, sheet, match) and f not in may_be]
-            yield ColumnAsked(
+    for heading, cells in unread_columns.items():
+        sample = samples(body, heading.column, heading.text.strip())
+        plausible = sorted((f for f in free_fields if _is_plausible(sample, f)), key=_is_free_text)
+        if plausible:
+            examples = list(dict.fromkeys(map(str, sample.cells)))[:SHOWN_SAMPLES]
+            sure = sum(not _is_free_text(f) for f in plausible) == 1 or len(plausible) == 1
+            sure = (
+                sure
+                and _is_important(plausible[0], match)
+                and _resembles_choice(sample, plausible[0])
+            )
+            others = [
+                f for f in match.kind.fields if _is_free(f, sheet, match) and f not in plausible
+            ]
+            yield ColumnQuestion(
                 heading,
                 cells,
                 examples,
-                [(f.name, f.heading) for f in may_be],
+                [(f.name, f.heading) for f in plausible],
                 [(f.name, f.heading) for f in others],
-                may_be[0].name if sure else "",
+                plausible[0].name if sure else "",
             )
 
 
-def _resembles_choice(own: Samples, wanted: Field) -> bool:
+def _resembles_choice(sample: Samples, candidate: Field) -> bool:
     """Whether one of its words at least sounds like that choice."""
-    if wanted.kind is not Kind.CHOICE:
-        return wanted.kind is not Kind.YES_NO
-    words = {str(cell) for cell in own.cells if yes_no(str(cell)) is None}
+    if candidate.kind is not Kind.CHOICE:
+        return candidate.kind is not Kind.YES_NO
+    words = {str(cell) for cell in sample.cells if yes_no(str(cell)) is None}
     if not words:
         return False  # 是 and 否 answer any question
-    return any(guess(wanted.choices, word) for word in words) or own.fit(wanted) > 0
+    return any(guess(candidate.choices, word) for word in words) or sample.fit(candidate) > 0
 
 
-def _says_anything(own: Field) -> bool:
-    """Whether it holds any words: such a field is seldom what a column of names is."""
-    return own.kind in (Kind.TEXT, Kind.ITEMS)
+def _is_free_text(candidate: Field) -> bool:
+    """Whether the field takes any text, which makes it a weak candidate for a column."""
+    return candidate.kind in (Kind.TEXT, Kind.ITEMS)
 
 
-def _is_open(own: Field, sheet: JobSheet, match: Match) -> bool:
-    """Whether no column holds it, or one that only its cells speak for."""
-    return own.name not in sheet.places or own.name in match.guessed
+def _is_free(candidate: Field, sheet: JobSheet, match: Match) -> bool:
+    """Whether the field has no column, or only one guessed from its cells."""
+    return candidate.name not in sheet.places or candidate.name in match.guessed
 
 
-def _counts(own: Field, match: Match) -> bool:
+def _is_important(candidate: Field, match: Match) -> bool:
     register = BY_CODE[match.kind.code]
-    column = register.column(own.name)
+    column = register.column(candidate.name)
     needed = {register.state, register.title, register.day, *register.needs}
-    return column.required or own.name in needed or (own.kind in _COUNTED and not column.describes)
+    return (
+        column.required
+        or candidate.name in needed
+        or (candidate.kind in _COUNTED_KINDS and not column.describes)
+    )
 
 
-def _may_be(own: Samples, wanted: Field) -> bool:
-    """Whether the cells are of that kind, whatever their words."""
-    if not own.cells or _is_running(own):
+def _is_plausible(sample: Samples, candidate: Field) -> bool:
+    """Whether the cells have the field's type, whatever their wording."""
+    if not sample.cells or _is_row_numbering(sample):
         return False
-    dated = sum(map(is_date, own.cells)) >= MIN_FILLED_SHARE * len(own.cells)
-    if wanted.kind in (Kind.CHOICE, Kind.YES_NO):
-        few = len({*own.cells}) <= min(MAX_WORDS, max(len(own.cells) // 2, 2))
-        return few and own.says_words and not own.names_people and not dated
-    if wanted.kind in _NUMBERS:
-        figures = sum(any(map(str.isdigit, str(cell))) for cell in own.cells)
-        return not dated and min(own.fit(wanted), figures / len(own.cells)) >= MIN_FIT
-    if wanted.kind is Kind.ITEMS and not wanted.required:
-        return holds_items(own.cells)
-    return own.fit(wanted) >= MIN_FIT
+    dated = sum(map(is_date, sample.cells)) >= MIN_FILLED_SHARE * len(sample.cells)
+    if candidate.kind in (Kind.CHOICE, Kind.YES_NO):
+        few = len({*sample.cells}) <= min(MAX_WORDS, max(len(sample.cells) // 2, 2))
+        return few and sample.says_words and not sample.names_people and not dated
+    if candidate.kind in _NUMERIC_KINDS:
+        figures = sum(any(map(str.isdigit, str(cell))) for cell in sample.cells)
+        return not dated and min(sample.fit(candidate), figures / len(sample.cells)) >= MIN_FIT
+    if candidate.kind is Kind.ITEMS and not candidate.required:
+        return holds_items(sample.cells)
+    return sample.fit(candidate) >= MIN_FIT
 
 
-def _is_running(own: Samples) -> bool:
-    """1, 2, 3 only number the lines."""
-    texts = [str(cell).removesuffix(".0") for cell in own.cells]
+def _is_row_numbering(sample: Samples) -> bool:
+    texts = [str(cell).removesuffix(".0") for cell in sample.cells]
     numbers = [int(text) for text in texts if text.isdecimal()]
     in_order = len(numbers) == len(texts) and numbers == sorted({*numbers})
     return in_order and len(numbers) > 1 and (numbers[0] == 1 or len(numbers) > MAX_SMALL_NUMBERS)
 
 
-def _others(sheet: JobSheet, match: Match, left: Mapping[Heading, int]) -> list[tuple[str, str]]:
-    """Registers that lack nothing and know more of the columns, where this one leaves many."""
-    if len(left) < MIN_UNREAD_COLUMNS or len(left) < len(match.columns) - 1:
+def _find_better_registers(
+    sheet: JobSheet, match: Match, unread_columns: Mapping[Heading, int]
+) -> list[tuple[str, str]]:
+    """Return registers that map more columns and lack no field, if many columns are unread."""
+    if len(unread_columns) < MIN_UNREAD_COLUMNS or len(unread_columns) < len(match.columns) - 1:
         return []
     header = guessed_header(sheet.top, sheet.header)
     body = sheet.top[header.row + header.height :]
     tried = (match_as(kind, header.headings, body, NOTHING) for kind in kinds())
-    able = [m for m in tried if not missing(m) and len(m.columns) > len(match.columns)]
-    best = sorted(able, key=lambda m: (-len(m.columns), -m.score))[:MAX_ALTERNATIVES]
+    better = [m for m in tried if not missing(m) and len(m.columns) > len(match.columns)]
+    best = sorted(better, key=lambda m: (-len(m.columns), -m.score))[:MAX_ALTERNATIVES]
     return [(m.kind.code, BY_CODE[m.kind.code].name) for m in best]

@@ -11,8 +11,8 @@ from daibiao.exchange.examining.alike import written_in
 from daibiao.exchange.examining.verdicts import Asked, Verdict
 from daibiao.reading.lines import Severity
 
-MOST_NAMED = 4  # suggestions that are named where each row has its own
-OWN = "按各行的建议"
+MAX_LISTED_SUGGESTIONS = 4  # suggestions that are named where each row has its own
+PER_ROW_LABEL = "按各行的建议"
 
 
 @dataclass(slots=True)
@@ -42,17 +42,17 @@ class GroupedQuestion:
 
     @property
     def is_open(self) -> bool:
-        """Somebody still has to answer it, for one row at least."""
+        """Whether at least one row still needs an answer."""
         return self.first.problem.kind is not Severity.REPAIRED and self.answered < self.rows
 
     @property
     def suggestion(self) -> str | None:
-        """In words; where the rows have different ones, all that fit into a line."""
+        """The suggestion as text, or the commonest ones if the rows differ."""
         words = [word for word, _ in self.suggested.most_common()]
         if len(words) < 2:
             return words[0] if words else None
-        more = " 等" if words[MOST_NAMED:] else ""
-        return f"{OWN}：{'、'.join(words[:MOST_NAMED])}{more}"
+        more = " 等" if words[MAX_LISTED_SUGGESTIONS:] else ""
+        return f"{PER_ROW_LABEL}：{'、'.join(words[:MAX_LISTED_SUGGESTIONS])}{more}"
 
     def as_json(self) -> dict[str, Any]:
         problem = self.first.problem
@@ -74,17 +74,17 @@ class GroupedQuestions:
     """Gathers what the rows of an import ask."""
 
     def __init__(self) -> None:
-        self._found: dict[str, GroupedQuestion] = {}
+        self._by_mark: dict[str, GroupedQuestion] = {}
 
     def add(self, file: str, sheet: str, asked: Asked) -> None:
         mark = asked.question
-        if mark not in self._found:
-            self._found[mark] = GroupedQuestion(asked, file, sheet)
-        self._found[mark].add(asked)
+        if mark not in self._by_mark:
+            self._by_mark[mark] = GroupedQuestion(asked, file, sheet)
+        self._by_mark[mark].add(asked)
 
     def __iter__(self) -> Iterator[GroupedQuestion]:
-        """What holds back most rows comes first."""
-        return iter(sorted(self._found.values(), key=lambda question: -question.rows))
+        """Iterate over the questions, those that block most rows first."""
+        return iter(sorted(self._by_mark.values(), key=lambda question: -question.rows))
 
 
 def questions_in(verdict: Verdict) -> GroupedQuestions:

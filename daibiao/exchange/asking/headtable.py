@@ -1,4 +1,4 @@
-"""The head of a sheet as a person sees it who says which column is which."""
+"""The header and suggested fields for the page on which a user maps columns."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ def guessed_header(top: Sequence[Sequence[str]], known: int | None) -> Header:
 
 
 def suggested(sheet: JobSheet, header: Header, register: str) -> dict[int, str]:
-    """Column → field, as the reader would have it for that register."""
+    """Return the field that the import would give each column of that register."""
     if sheet.register == register and sheet.places and sheet.header == header.row:
         return {column: field for field, column in sheet.places.items()}
     body = sheet.top[header.row + header.height :]

@@ -1,4 +1,4 @@
-"""Keeps what a look at the files found, so that its pages need no second reading."""
+"""Stores a preview's results, so that its pages need not read the files again."""
 
 from __future__ import annotations
 
@@ -37,41 +37,41 @@ RANKS = {
     RowState.SAME: 4,
     RowState.IGNORED: 5,
 }
-NUMBERS = (Kind.NUMBER, Kind.MONEY)
+NUMERIC_KINDS = (Kind.NUMBER, Kind.MONEY)
 _DAY = re.compile(r"(\d{4})\D+(\d{1,2})\D+\d{1,2}")
 LAST_MONTH = 12
-SHOWN_LETTERS = 60
+MAX_SHOWN_CHARS = 60
 
 
 class Recorder:
-    """A listener of a run; ``finish`` makes its round the one that is shown."""
+    """An import listener that stores the sheets, rows and questions of the job's next round."""
 
     def __init__(self, job: ImportJob, reporter: Reporter) -> None:
         self.job, self.reporter = job, reporter
         self.round = job.round + 1
         self._sheets: dict[int, JobSheet] = {}
-        # an earlier look that was cut off left rows of the same round behind
+        # an interrupted preview may have left rows of this round behind
         JobSheet.objects.filter(job=job, round__gt=job.round).delete()
         JobQuestion.objects.filter(job=job, round__gt=job.round).delete()
         self._first_rows: dict[str, str] = {}
         self._questions = GroupedQuestions()
 
-    def __call__(self, piece: Piece, done: Sequence[Examined], states: Sequence[RowState]) -> None:
-        self.reporter.done += len(done)
+    def __call__(self, piece: Piece, lines: Sequence[Examined], states: Sequence[RowState]) -> None:
+        self.reporter.done += len(lines)
         self.reporter.say(f"核对 {piece.file} {piece.page.sheet}")
         if piece.book is not None:
             return
-        self._ask(piece, done)
-        sheet = self._sheet(piece.file, piece.verdict, dict(piece.page.headings))
+        self._collect_questions(piece, lines)
+        sheet = self._get_or_create_sheet(piece.file, piece.verdict, dict(piece.page.headings))
         rows = [
-            self._row(sheet, examined, state)
-            for examined, state in zip(done, states, strict=True)
+            self._build_row(sheet, examined, state)
+            for examined, state in zip(lines, states, strict=True)
             if examined.problems or examined.line.kind == "data"
         ]
         JobRow.objects.bulk_create(rows, batch_size=500)
 
-    def _ask(self, piece: Piece, done: Sequence[Examined]) -> None:
-        for examined in done:
+    def _collect_questions(self, piece: Piece, lines: Sequence[Examined]) -> None:
+        for examined in lines:
             for problem, answered in examined.problems:
                 heading = piece.page.headings.get(problem.field, "")
                 asked = Asked(examined.line.row, heading, problem, answered, examined.line.register)
@@ -80,15 +80,15 @@ class Recorder:
                     self._first_rows[asked.question] = describe_line(examined.line)
 
     def finish(self, verdict: Verdict) -> None:
-        """Also notes the questions, and the sheets of which no line was read, and why."""
+        """Store the open questions and each sheet's counts, including sheets without lines."""
         JobQuestion.objects.bulk_create(
-            (self._question(question) for question in self._questions if question.is_open),
+            (self._build_question(question) for question in self._questions if question.is_open),
             batch_size=500,
         )
         place = 0
         for file in verdict.files:
             for sheet_verdict in file.sheets:
-                sheet = self._sheet(file.path, sheet_verdict, {})
+                sheet = self._get_or_create_sheet(file.path, sheet_verdict, {})
                 sheet.place, sheet.counts = place, sheet_verdict.counts
                 sheet.uncounted = (
                     sheet_verdict.uncounted.as_json() if sheet_verdict.uncounted else {}
@@ -97,21 +97,21 @@ class Recorder:
                 sheet.save(update_fields=["place", "counts", "uncounted", "missing"])
                 place += 1
 
-    def _question(self, question: GroupedQuestion) -> JobQuestion:
+    def _build_question(self, question: GroupedQuestion) -> JobQuestion:
         first = question.first
-        kept = as_kept(first.register, first.problem, answered=False)
-        kept["row"] = self._first_rows.get(question.mark, "")
-        kept["evidence"] = question.evidence
-        if not kept["no_value"]:
-            kept["suggestion"] = question.suggestion or ""
-        kept["own"] = len(question.suggested) > 1
+        details = serialize_problem(first.register, first.problem, answered=False)
+        details["row"] = self._first_rows.get(question.mark, "")
+        details["evidence"] = question.evidence
+        if not details["no_value"]:
+            details["suggestion"] = question.suggestion or ""
+        details["own"] = len(question.suggested) > 1
         return JobQuestion(
             job=self.job,
             round=self.round,
             mark=question.mark,
             register=first.register,
             heading=first.column[:200],
-            told=kept,
+            told=details,
             rows=question.rows,
             backed=question.backed,
             file=question.file,
@@ -119,7 +119,9 @@ class Recorder:
             line=first.row,
         )
 
-    def _sheet(self, file: str, verdict: SheetVerdict, headings: dict[str, str]) -> JobSheet:
+    def _get_or_create_sheet(
+        self, file: str, verdict: SheetVerdict, headings: dict[str, str]
+    ) -> JobSheet:
         if id(verdict) not in self._sheets:
             page = verdict.page
             self._sheets[id(verdict)] = JobSheet.objects.create(
@@ -144,15 +146,16 @@ class Recorder:
             )
         return self._sheets[id(verdict)]
 
-    def _row(self, sheet: JobSheet, examined: Examined, state: RowState) -> JobRow:
+    def _build_row(self, sheet: JobSheet, examined: Examined, state: RowState) -> JobRow:
         line = examined.line
-        before, more = changes(examined.drafts, {name for name, *_ in sheet.columns})
+        before, more = describe_changes(examined.drafts, {name for name, *_ in sheet.columns})
         cells = [
-            [shown_value(line.register, name, line.values.get(name)), before.get(name)]
+            [format_cell_value(line.register, name, line.values.get(name)), before.get(name)]
             for name, *_ in sheet.columns
         ]
         problems = [
-            as_kept(line.register, p, answered=answered) for p, answered in examined.problems
+            serialize_problem(line.register, p, answered=answered)
+            for p, answered in examined.problems
         ]
         row = JobRow(
             job=self.job,
@@ -174,14 +177,14 @@ def describe_line(line: Line) -> str:
     columns = (
         c for c in BY_CODE[line.register].columns if c.kind not in (Kind.PHONE, Kind.ID_NUMBER)
     )
-    words = (shown_value(line.register, c.field, line.values.get(c.field)) for c in columns)
-    return " · ".join(word[:SHOWN_LETTERS] for word in (*words, *line.beside) if word)
+    words = (format_cell_value(line.register, c.field, line.values.get(c.field)) for c in columns)
+    return " · ".join(word[:MAX_SHOWN_CHARS] for word in (*words, *line.beside) if word)
 
 
-def shown_value(register: str, name: str, value: Any) -> str:
+def format_cell_value(register: str, name: str, value: Any) -> str:
     if value is None or value == "":
         return ""
-    if type(value) in (tuple, list):  # a name is a tuple too, and says itself
+    if type(value) in (tuple, list):  # exact types: a name is a named tuple
         return "、".join(in_words(register, name, part) for part in value)
     return in_words(register, name, value)
 
@@ -191,13 +194,13 @@ def columns_of(code: str, headings: dict[str, str]) -> list[list[Any]]:
     if code not in BY_CODE:
         return []
     return [
-        [column.field, column.heading, column.kind in NUMBERS]
+        [column.field, column.heading, column.kind in NUMERIC_KINDS]
         for column in BY_CODE[code].columns
         if column.field in headings
     ]
 
 
-def as_kept(register: str, problem: Problem, *, answered: bool) -> dict[str, Any]:
+def serialize_problem(register: str, problem: Problem, *, answered: bool) -> dict[str, Any]:
     labels = {} if problem.key else labels_of(register, problem.field)
     suggested = problem.suggestion is not None and problem.code not in NO_VALUE
     words = in_words(register, problem.field, problem.suggestion) if suggested else ""
@@ -246,7 +249,7 @@ def both_days(written: str) -> list[str]:
 
 
 def near_days(written: str) -> list[str]:
-    """Instead of 9月31日: the last day of that month, and the day after."""
+    """Return replacements for 9月31日: the last day of that month and the next day."""
     match = _DAY.search(written)
     year, month = (int(match[1]), int(match[2])) if match else (0, 0)
     if not 1 <= month <= LAST_MONTH or year < dt.MINYEAR:
@@ -256,34 +259,34 @@ def near_days(written: str) -> list[str]:
 
 
 def open_problems(row: JobRow) -> Iterator[dict[str, Any]]:
-    """Questions and errors that nobody had answered when the files were looked at."""
+    """Yield the questions and errors that were unanswered at the time of the preview."""
     for problem in row.problems:
         if problem["kind"] != Severity.REPAIRED and not problem["answered"]:
             yield problem
 
 
-def changes(
+def describe_changes(
     drafts: Sequence[Draft], shown: set[str]
 ) -> tuple[dict[str, str], list[tuple[str, str, str]]]:
-    """What the drafts change: by shown column what stood there; beside them all that is left."""
+    """Return the old values of the shown columns, and (label, old, new) for other changes."""
     before: dict[str, str] = {}
-    more = []
+    other_changes = []
     for draft in drafts:
         if draft.did is not Did.CHANGED or draft.known is None:
             continue
         for attname, old in draft.before.items():
             field = next(f for f in draft.known._meta.concrete_fields if f.attname == attname)
             name = next((n for n in shown if n.rpartition("__")[2] == field.name), None)
-            was = value_in_words(field, old)
+            old_text = format_field_value(field, old)
             if name is not None:
-                before[name] = was
+                before[name] = old_text
             else:
-                new = value_in_words(field, field.value_from_object(draft.known))
-                more.append((str(field.verbose_name), was, new))
-    return before, more
+                new = format_field_value(field, field.value_from_object(draft.known))
+                other_changes.append((str(field.verbose_name), old_text, new))
+    return before, other_changes
 
 
-def value_in_words(field: Any, value: Any) -> str:
+def format_field_value(field: Any, value: Any) -> str:
     if value is None or value == "":
         return "—"
     if isinstance(field, ForeignKey):

@@ -44,7 +44,7 @@ def record_figures(job: ImportJob, number: int, judged: Judged) -> None:
             batch = _write(job, judged)
             for sheet in sheets:
                 before = {one["code"]: one["value"] for one in earlier.get(_identity(sheet), ())}
-                counted = _count(batch, sheet, judged.context.period)
+                counted = _count_figures(batch, sheet, judged.context.period)
                 sheet.figures = [
                     one | {"was": before.get(one["code"], one["value"])} for one in counted
                 ]
@@ -84,7 +84,7 @@ def _written_keys(batch: ImportBatch, sheet: JobSheet) -> dict[str, set[int]]:
     return keys
 
 
-def _count(batch: ImportBatch, sheet: JobSheet, period: Period) -> Iterator[dict[str, str]]:
+def _count_figures(batch: ImportBatch, sheet: JobSheet, period: Period) -> Iterator[dict[str, str]]:
     written = _written_keys(batch, sheet)
     townships = Township.objects.filter(pk=batch.township_id)
     by_source: dict[Source, list[Figure]] = {}
@@ -98,13 +98,13 @@ def _count(batch: ImportBatch, sheet: JobSheet, period: Period) -> Iterator[dict
         ):
             by_source.setdefault(figure.source, []).append(figure)
     for source, figures in by_source.items():
-        noted = (Q(**{f"{path}__in": written[table]}) for table, path in source.noted_as)
+        conditions = (Q(**{f"{path}__in": written[table]}) for table, path in source.noted_as)
         rows = source.rows(townships, period).order_by()
-        own = rows.model._default_manager.filter(reduce(or_, noted, Q(pk=None))).values_list(
-            "pk", flat=True
-        )
+        imported_keys = rows.model._default_manager.filter(
+            reduce(or_, conditions, Q(pk=None))
+        ).values_list("pk", flat=True)
         # Django builds this several times faster than the same question put to aggregate().
-        whole = rows.filter(pk__in=list(own)).values(whole=Value(1))
+        whole = rows.filter(pk__in=list(imported_keys)).values(whole=Value(1))
         measures = {f"n{at}": f.measure.over(f.where(period)) for at, f in enumerate(figures)}
         values: dict[str, Any] = next(iter(whole.annotate(**measures)), {})
         for at, figure in enumerate(figures):

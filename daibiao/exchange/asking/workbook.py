@@ -28,14 +28,14 @@ MESSAGE = "疑问"
 SUGGESTION = "建议"
 EVIDENCE = "依据"
 ANSWER = "答复"
-MANY = "几行这样问"
+ROW_COUNT = "几行这样问"
 MARK = "疑问编号"
-EVERY_ROW = (FILE, SHEET, ROW, COLUMN, CELL, KIND, MESSAGE, SUGGESTION, EVIDENCE, ANSWER)
-HEADING = (*EVERY_ROW, MANY, MARK)
+PER_ROW_HEADINGS = (FILE, SHEET, ROW, COLUMN, CELL, KIND, MESSAGE, SUGGESTION, EVIDENCE, ANSWER)
+HEADING = (*PER_ROW_HEADINGS, ROW_COUNT, MARK)
 WIDTHS = {FILE: 24, SHEET: 16, MESSAGE: 48, SUGGESTION: 18, EVIDENCE: 30, ANSWER: 18, MARK: 20}
 TOP_LINES = 10
-KINDS = {Severity.DOUBTFUL: "存疑", Severity.WRONG: "有错", Severity.REPAIRED: "已更正"}
-NEEDED = (FILE, SHEET, ROW, CELL, ANSWER)
+SEVERITY_LABELS = {Severity.DOUBTFUL: "存疑", Severity.WRONG: "有错", Severity.REPAIRED: "已更正"}
+REQUIRED_HEADINGS = (FILE, SHEET, ROW, CELL, ANSWER)
 Row = Sequence[str]
 
 
@@ -44,19 +44,19 @@ class NotOurQuestions(Refused):
 
 
 def write_questions(verdict: Verdict, path: Path) -> None:
-    every = (
+    per_row = (
         line_of(file.path, sheet.sheet, asked)
         for file in (*verdict.files, *verdict.along)
         for sheet in file.sheets
         for asked in sheet.problems
     )
-    write_whole(path, workbook(map(question_line, questions_in(verdict)), every))
+    write_whole(path, build_question_workbook(map(question_line, questions_in(verdict)), per_row))
 
 
-def workbook(questions: Iterable[Row], every: Iterable[Row]) -> bytes:
+def build_question_workbook(questions: Iterable[Row], per_row: Iterable[Row]) -> bytes:
     return write(
         _table("疑问", "导入疑问（一种问题答一次，几行都算）", HEADING, questions),
-        _table("逐行", "逐行（只有个别行要另外答时才填）", EVERY_ROW, every),
+        _table("逐行", "逐行（只有个别行要另外答时才填）", PER_ROW_HEADINGS, per_row),
     )
 
 
@@ -73,15 +73,15 @@ def with_choices(message: str, choices: Sequence[str]) -> str:
 
 
 def line_of(file: str, sheet: str, asked: Asked, reply: str = "") -> Row:
-    """The cells of one row's question, in the order of ``EVERY_ROW``."""
+    """The cells of one row's question, in the order of ``PER_ROW_HEADINGS``."""
     problem = asked.problem
-    what = (
-        KINDS[problem.kind],
+    details = (
+        SEVERITY_LABELS[problem.kind],
         with_choices(problem.message, problem.choices if problem.key else ()),
         asked.suggestion or "",
         problem.evidence or "",
     )
-    return (file, sheet, str(asked.row), asked.column, problem.cell, *what, reply)
+    return (file, sheet, str(asked.row), asked.column, problem.cell, *details, reply)
 
 
 def question_line(question: GroupedQuestion) -> Row:
@@ -102,23 +102,29 @@ def read_answers(path: Path) -> dict[Place, str]:
     for sheet in read(path):
         for top, row in enumerate(sheet.rows[:TOP_LINES]):
             heading = [str(value).strip() for value in row]
-            if all(name in heading for name in NEEDED):
-                at = {name: heading.index(name) for name in (*NEEDED, MARK) if name in heading}
-                answers |= _answers(sheet.rows[top + 1 :], at)
+            if all(name in heading for name in REQUIRED_HEADINGS):
+                positions = {
+                    name: heading.index(name)
+                    for name in (*REQUIRED_HEADINGS, MARK)
+                    if name in heading
+                }
+                answers |= _parse_answers(sheet.rows[top + 1 :], positions)
                 is_ours = True
                 break
     if not is_ours:
         raise NotOurQuestions(
-            f"{path.name} 不是疑问表：表头要有“{'、'.join(NEEDED)}”。"
+            f"{path.name} 不是疑问表：表头要有“{'、'.join(REQUIRED_HEADINGS)}”。"
             "请用 --problems 生成后填写“答复”一栏。"
         )
     return answers
 
 
-def _answers(rows: list[list[object]], at: dict[str, int]) -> Iterator[tuple[Place, str]]:
+def _parse_answers(
+    rows: list[list[object]], positions: dict[str, int]
+) -> Iterator[tuple[Place, str]]:
     for row in rows:
         padded = [*row, *[""] * len(HEADING)]
-        values = {name: _text(padded[column]) for name, column in at.items()}
+        values = {name: _text(padded[column]) for name, column in positions.items()}
         if not values[ANSWER] or not values[ROW].isdigit():
             continue
         if mark := values.get(MARK):

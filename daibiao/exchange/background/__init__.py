@@ -1,1 +1,1 @@
-"""An import in the browser: a job that is started, looked at, answered and written."""
+"""An import in the browser: a job that is started, previewed, answered and written."""

@@ -8,7 +8,7 @@ from typing import Any
 from django.db import transaction
 
 from daibiao.catalogue import BY_CODE
-from daibiao.exchange.asking.workbook import KINDS, with_choices, workbook
+from daibiao.exchange.asking.workbook import SEVERITY_LABELS, build_question_workbook, with_choices
 from daibiao.exchange.background.jobs import keep_answers
 from daibiao.exchange.examining.deciding import WHOLE_ROW, Way, everywhere, read_value, understood
 from daibiao.exchange.kinds.jobs import ImportJob, JobQuestion, JobRow
@@ -20,7 +20,7 @@ from daibiao.registers.author import Author
 
 SKIPPED = "不登记"
 AS_SUGGESTED = "按建议"
-LONGEST = 200
+MAX_REPLY_CHARS = 200
 CHUNK = 500
 Values = dict[str, Any]
 
@@ -30,20 +30,23 @@ class NotUnderstood(Refused):
 
 
 class NotAsked(Refused):
-    """Nobody asks that any more: the files have been looked at again meanwhile."""
+    """The question no longer exists, because the files were previewed again."""
 
 
 @transaction.atomic
 def answer_everywhere(*, job: ImportJob, question: str, reply: str, by: Author) -> int:
-    """Answer a question for all rows that ask it; how many. Raises NotUnderstood, NotAsked."""
+    """Answer a question for all its rows and return their number.
+
+    Raises NotUnderstood, NotAsked.
+    """
     by.must_write(job.township_id)
     asked = _questions(job).filter(mark=question).first()
     if asked is None:
         raise NotAsked("这个疑问刚才重新核对时已经没有了，不用再答。")
-    reply = reply.strip()[:LONGEST]
+    reply = reply.strip()[:MAX_REPLY_CHARS]
     if reply != SKIPPED or asked.told.get("only_choices"):
         day = BY_CODE[asked.register].day
-        demand_usable(asked.register, asked.told, reply, {day: _Day(job.year)})
+        validate_reply(asked.register, asked.told, reply, {day: _YearOnly(job.year)})
     keep_answers(job=job, answers=[(*everywhere(question), reply)], by=by)
     _questions(job).filter(mark=question).update(said=reply)
     return int(asked.rows)
@@ -51,7 +54,7 @@ def answer_everywhere(*, job: ImportJob, question: str, reply: str, by: Author) 
 
 @transaction.atomic
 def take_suggestions(*, job: ImportJob, by: Author) -> tuple[int, int]:
-    """Take every suggestion that has evidence; how many questions, how many rows."""
+    """Accept every suggestion that has evidence; return the numbers of questions and rows."""
     by.must_write(job.township_id)
     backed = [question for question in open_questions(job) if question.is_backed]
     answers = [(*everywhere(question.mark), AS_SUGGESTED) for question in backed]
@@ -69,7 +72,7 @@ def answer_missing(*, job: ImportJob, question: str, void: bool, by: Author) -> 
 
 
 def open_questions(job: ImportJob) -> list[JobQuestion]:
-    """What nobody has answered yet; what holds back most rows comes first."""
+    """Return the unanswered questions, those that block most rows first."""
     return list(_questions(job).filter(said=""))
 
 
@@ -79,9 +82,12 @@ def _questions(job: ImportJob) -> Any:
 
 @transaction.atomic
 def answer(*, row: JobRow, cell: str, reply: str, alike: bool, by: Author) -> int:
-    """Answer a row, or with `alike` all that ask the same; how many. Raises what it refuses."""
+    """Answer one row, or with `alike` all rows with the same question; return their number.
+
+    Raises NotAllowed, NotAsked, NotUnderstood.
+    """
     by.must_write(row.job.township_id)
-    reply = reply.strip()[:LONGEST]
+    reply = reply.strip()[:MAX_REPLY_CHARS]
     if cell == WHOLE_ROW:
         keep_answers(job=row.job, answers=[(*_place(row), WHOLE_ROW, reply)], by=by)
         return 1
@@ -90,7 +96,7 @@ def answer(*, row: JobRow, cell: str, reply: str, alike: bool, by: Author) -> in
         raise NotAsked("这一格已经没有疑问了，不用再答。")
     if alike:
         return answer_everywhere(job=row.job, question=problem["question"], reply=reply, by=by)
-    demand_usable(row.sheet.register, problem, reply, _days(row))
+    validate_reply(row.sheet.register, problem, reply, _years_by_field(row))
     keep_answers(job=row.job, answers=[(*_place(row), cell, reply)], by=by)
     return 1
 
@@ -99,9 +105,9 @@ def _place(row: JobRow) -> tuple[str, str, int]:
     return row.sheet.file, row.sheet.sheet, row.line
 
 
-def demand_usable(register: str, problem: dict[str, Any], reply: str, values: Values) -> None:
-    """Refuse what the import would not understand either."""
-    line, asked = Line(register, 0, values, {}), _as_problem(problem)
+def validate_reply(register: str, problem: dict[str, Any], reply: str, values: Values) -> None:
+    """Raise NotUnderstood if the import could not use the reply."""
+    line, asked = Line(register, 0, values, {}), _load_problem(problem)
     if not reply:
         raise NotUnderstood("还没有写答复。请点一个建议，或者写上正确的内容。")
     if problem.get("only_choices"):
@@ -122,42 +128,42 @@ def _hint(problem: dict[str, Any]) -> str:
     return "日期写成 2025年9月30日，数只写数字。"
 
 
-def _days(row: JobRow) -> Values:
-    """As much of the line as an answer is understood by: its own day gives the year."""
+def _years_by_field(row: JobRow) -> Values:
+    """Return the year of each date in the row, which completes a reply that has none."""
     values = {}
     for (name, *_), (words, _) in zip(row.sheet.columns, row.cells, strict=False):
         days = dates.read_text(words).days if words else ()
         if days and days[0].year and days[0].month and days[0].day:
-            values[name] = _Day(days[0].year)
+            values[name] = _YearOnly(days[0].year)
     return values
 
 
-class _Day:
+class _YearOnly:
     """Only the year of a day."""
 
     def __init__(self, year: int) -> None:
         self.year = year
 
 
-def _as_problem(kept: dict[str, Any]) -> Problem:
+def _load_problem(details: dict[str, Any]) -> Problem:
     return Problem(
-        Severity(kept["kind"]),
-        kept["code"],
-        kept["message"],
-        kept["field"],
-        kept["cell"],
-        kept["suggestion"] or None,
+        Severity(details["kind"]),
+        details["code"],
+        details["message"],
+        details["field"],
+        details["cell"],
+        details["suggestion"] or None,
     )
 
 
 def collect_answers(job: ImportJob) -> dict[tuple[Any, ...], str]:
-    """What people have answered in this job, by place."""
+    """Return the job's answers by (file, sheet, row, cell)."""
     return {tuple(answer[:4]): answer[4] for answer in job.answers}
 
 
 def workbook_of(job: ImportJob) -> bytes:
-    """The questions of the job, to be filled in and taken back."""
-    return workbook(map(_question_line, _questions(job)), _every_row(job))
+    """Return the job's questions as a workbook to fill in and upload."""
+    return build_question_workbook(map(_question_line, _questions(job)), _per_row_lines(job))
 
 
 def _question_line(question: JobQuestion) -> Sequence[str]:
@@ -170,7 +176,7 @@ def _question_line(question: JobQuestion) -> Sequence[str]:
     return (*line, str(question.rows), question.mark)
 
 
-def _every_row(job: ImportJob) -> Iterator[Sequence[str]]:
+def _per_row_lines(job: ImportJob) -> Iterator[Sequence[str]]:
     asked = JobRow.objects.filter(job=job, round=job.round).exclude(problems=[])
     answers = collect_answers(job)
     for row in asked.select_related("sheet").iterator(chunk_size=CHUNK):
@@ -183,12 +189,12 @@ def _every_row(job: ImportJob) -> Iterator[Sequence[str]]:
 
 
 def _line(where: Sequence[str], heading: str, problem: dict[str, Any], reply: str) -> Sequence[str]:
-    """The cells of one row's question, in the order of ``asking.EVERY_ROW``."""
+    """Return the cells of one row's question, in the order of `PER_ROW_HEADINGS`."""
     return (
         *where,
         heading,
         problem["cell"],
-        KINDS[Severity(problem["kind"])],
+        SEVERITY_LABELS[Severity(problem["kind"])],
         with_choices(problem["message"], problem["choices"] if problem.get("only_choices") else ()),
         problem["suggestion"],
         problem["evidence"],

@@ -1,4 +1,4 @@
-"""What people do with an import job: start it, answer, write, stop. Each asks permission first."""
+"""User actions on an import job: start, answer, write, stop. Each checks permission first."""
 
 from __future__ import annotations
 
@@ -23,11 +23,11 @@ from daibiao.registers.author import Author
 MOST_FILES = 200
 LARGEST_FILE = 100 * 1024 * 1024
 LARGEST_UPLOAD = 300 * 1024 * 1024
-HEARD_OF = 60  # seconds after which a running job that says nothing is taken for dead
+HEARTBEAT_TIMEOUT = 60  # seconds of silence after which a job counts as dead
 
 
 class NotUploaded(Refused):
-    """Nothing was taken of what was sent."""
+    """The upload was rejected as a whole."""
 
 
 class NotNow(Refused):
@@ -50,34 +50,34 @@ def start(
     by: Author,
     plans: Sequence[Any] = (),
 ) -> ImportJob:
-    """Keep the files and begin to look at them; the same ticket gives the same job.
+    """Store the files and queue their preview; the same ticket gives the same job.
 
     Raises NotAllowed, NotUploaded.
     """
     by.must_write(township.pk)
-    if known := ImportJob.objects.filter(ticket=ticket, township=township).first():
-        return known
-    demand_within_limits(uploads)
+    if existing := ImportJob.objects.filter(ticket=ticket, township=township).first():
+        return existing
+    check_upload_limits(uploads)
     name = jobfiles.new_name()
-    job, made = ImportJob.objects.get_or_create(
+    job, created = ImportJob.objects.get_or_create(
         ticket=ticket,
         defaults={
             "township": township,
             "year": year,
             "folder": name,
-            "files": _kept(name, uploads),
+            "files": _store_uploads(name, uploads),
             "plans": list(plans),
             "made_by": by.user,
             "made_by_name": by.name,
         },
     )
-    if not made:
+    if not created:
         jobfiles.remove(name)
         return job
     return enqueue(job, tasks.look)
 
 
-def demand_within_limits(uploads: Sequence[Upload]) -> None:
+def check_upload_limits(uploads: Sequence[Upload]) -> None:
     if not uploads:
         raise NotUploaded("还没有选文件。请选一个或几个表格，或者整个文件夹。")
     if len(uploads) > MOST_FILES:
@@ -89,23 +89,25 @@ def demand_within_limits(uploads: Sequence[Upload]) -> None:
         raise NotUploaded("这些文件合起来超过 300 MB，请分几次导入。")
 
 
-def _kept(name: str, uploads: Sequence[Upload]) -> list[list[Any]]:
-    place, kept = jobfiles.folder(name), []
+def _store_uploads(name: str, uploads: Sequence[Upload]) -> list[list[Any]]:
+    folder, stored = jobfiles.folder(name), []
     taken: set[str] = set()
     for upload in sorted(uploads, key=lambda upload: upload.name):
-        if upload.name.startswith((".", "~$")):  # what a program left behind, not a person
+        if upload.name.startswith((".", "~$")):  # hidden and lock files
             continue
-        shown = _unlike(upload.name[-200:], taken)
+        shown = _unique_name(upload.name[-200:], taken)
         taken.add(shown)
-        kept.append((shown, place / jobfiles.keep(name, upload.chunks())[0]))
-    return [[shown, path.name, path.stat().st_size] for shown, path in expand_archives(kept, place)]
+        stored.append((shown, folder / jobfiles.keep(name, upload.chunks())[0]))
+    return [
+        [shown, path.name, path.stat().st_size] for shown, path in expand_archives(stored, folder)
+    ]
 
 
-def _unlike(name: str, taken: set[str]) -> str:
-    stem, dot, ending = name.rpartition(".")
+def _unique_name(name: str, taken: set[str]) -> str:
+    stem, dot, extension = name.rpartition(".")
     number, shown = 2, name
     while shown in taken:
-        shown = f"{stem or ending}（{number}）{dot}{ending if stem else ''}"
+        shown = f"{stem or extension}（{number}）{dot}{extension if stem else ''}"
         number += 1
     return shown
 
@@ -118,7 +120,7 @@ def enqueue(job: ImportJob, work: Task[[int], None]) -> ImportJob:
 
 
 def look_again(*, job: ImportJob, by: Author) -> ImportJob:
-    """Answers were given: count anew, once for all that are given meanwhile."""
+    """Queue a new preview, which covers all answers given until it runs."""
     by.must_write(job.township_id)
     return enqueue(job, tasks.look)
 
@@ -160,14 +162,14 @@ def stop(*, job: ImportJob, by: Author) -> ImportJob:
 
 @transaction.atomic
 def keep_answers(*, job: ImportJob, answers: Iterable[Sequence[Any]], by: Author) -> int:
-    """Take answers [file, sheet, row, cell, said]; a later one for the same cell replaces."""
+    """Store answers as [file, sheet, row, cell, reply]; a later one for a cell wins."""
     by.must_write(job.township_id)
     locked = ImportJob.objects.select_for_update().get(pk=job.pk)
     if locked.state not in (JobState.READY, JobState.ASKING):
         raise NotNow("这次导入已经不在核对了，答复没有记下。")
-    given = {tuple(answer[:4]): answer[4] for answer in locked.answers}
+    earlier = {tuple(answer[:4]): answer[4] for answer in locked.answers}
     fresh = {tuple(answer[:4]): answer[4] for answer in answers}
-    merged = [[*place, answer] for place, answer in (given | fresh).items() if answer]
+    merged = [[*place, answer] for place, answer in (earlier | fresh).items() if answer]
     ImportJob.objects.filter(pk=job.pk).update(
         answers=merged, answered=F("answered") + len(fresh), words=""
     )
@@ -177,14 +179,14 @@ def keep_answers(*, job: ImportJob, answers: Iterable[Sequence[Any]], by: Author
 def name_columns(
     *, sheet: JobSheet, register: str, columns: Mapping[Heading, str], by: Author
 ) -> ImportJob:
-    """A person says which register a sheet is and which column is which; read again."""
+    """Remember a sheet's register and columns as a user mapped them, and preview again."""
     learn(township=sheet.job.township, register=register, columns=columns, by=by)
-    return _read_anew(sheet.job)
+    return _restart_preview(sheet.job)
 
 
 @dataclass(frozen=True)
 class SheetMapping:
-    """What a person said of a sheet; of the ``others`` of its headings nothing."""
+    """A user's mapping of one sheet; `others` are the headings left undecided."""
 
     register: str
     columns: Mapping[Heading, str]
@@ -192,32 +194,32 @@ class SheetMapping:
 
 
 def name_several(*, job: ImportJob, said: Iterable[SheetMapping], by: Author) -> ImportJob:
-    """Take what was said of several sheets, and read them all again once."""
-    for one in said:
+    """Remember the mappings of several sheets, and preview again once."""
+    for mapping in said:
         learn(
             township=job.township,
-            register=one.register,
-            columns=one.columns,
-            others=one.others,
+            register=mapping.register,
+            columns=mapping.columns,
+            others=mapping.others,
             by=by,
         )
-    return _read_anew(job)
+    return _restart_preview(job)
 
 
 def of_year(*, job: ImportJob, year: int, by: Author) -> ImportJob:
-    """These are books of another year than was said: look again. Raises NotAllowed, NotNow."""
+    """Change the job's year and preview again. Raises NotAllowed, NotNow."""
     by.must_write(job.township_id)
     ImportJob.objects.filter(pk=job.pk).update(year=year)
-    return _read_anew(job)
+    return _restart_preview(job)
 
 
 def pass_over(*, sheet: JobSheet, by: Author) -> ImportJob:
-    """This sheet is not imported this time."""
+    """Leave a sheet out of this import."""
     by.must_write(sheet.job.township_id)
     job = sheet.job
     job.left_out = [*job.left_out, [sheet.file, sheet.sheet]]
-    asks = open_sheets(job)
-    state = JobState.ASKING if asks else JobState.READY
+    undecided = open_sheets(job)
+    state = JobState.ASKING if undecided else JobState.READY
     ImportJob.objects.filter(pk=job.pk, state=JobState.ASKING).update(
         left_out=job.left_out, state=state
     )
@@ -226,7 +228,7 @@ def pass_over(*, sheet: JobSheet, by: Author) -> ImportJob:
 
 
 def go_on(*, job: ImportJob, by: Author) -> None:
-    """The sheets that nobody knows can wait: first the others. Raises NotAllowed."""
+    """Continue without the unrecognised sheets. Raises NotAllowed."""
     by.must_write(job.township_id)
     jobfiles.go_past(job.folder)
     ImportJob.objects.filter(pk=job.pk, state=JobState.ASKING).update(state=JobState.READY)
@@ -239,15 +241,15 @@ def pass_over_for_ever(*, sheet: JobSheet, headings: list[Heading], by: Author) 
 
 
 def open_sheets(job: ImportJob) -> list[JobSheet]:
-    """Sheets of which a person still has to say what they are."""
+    """Return the unrecognised sheets that await a user's decision."""
     left_out = {(file, sheet) for file, sheet in job.left_out}
     unsure = JobSheet.objects.filter(job=job, round=job.round, unsure=True)
     return [sheet for sheet in unsure if (sheet.file, sheet.sheet) not in left_out]
 
 
-def _read_anew(job: ImportJob) -> ImportJob:
-    back = ImportJob.objects.filter(pk=job.pk, state__in=(JobState.ASKING, JobState.READY))
-    if not back.update(state=JobState.WAITING):
+def _restart_preview(job: ImportJob) -> ImportJob:
+    editable = ImportJob.objects.filter(pk=job.pk, state__in=(JobState.ASKING, JobState.READY))
+    if not editable.update(state=JobState.WAITING):
         raise NotNow("这次导入已经不在核对了。列名已经记下，下次导入会用。")
     return enqueue(job, tasks.look)
 

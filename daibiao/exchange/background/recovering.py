@@ -1,4 +1,4 @@
-"""After a worker died, and after a time: what was cut off goes on, what nobody wants is removed."""
+"""Resumes jobs after a worker crash and removes expired ones."""
 
 from __future__ import annotations
 
@@ -16,10 +16,10 @@ from daibiao.exchange.importing.jobfiles import wants_to_stop
 from daibiao.exchange.kinds.jobs import OPEN, RUNNING, ImportJob, JobState
 from daibiao.registers.author import Author
 
-KEPT_DAYS = 14
-MOST_TRIES = 3
-GIVEN_UP = f"后台核对时中断了 {MOST_TRIES} 次，没有做成，什么也没有写入。请把文件拆小再导入。"
-TOO_OLD = f"放了 {KEPT_DAYS} 天没有写入，上传的文件已经删除。还要导入的话请重新选文件。"
+RETENTION_DAYS = 14
+MAX_TRIES = 3
+GIVEN_UP = f"后台核对时中断了 {MAX_TRIES} 次，没有做成，什么也没有写入。请把文件拆小再导入。"
+TOO_OLD = f"放了 {RETENTION_DAYS} 天没有写入，上传的文件已经删除。还要导入的话请重新选文件。"
 
 
 def resume() -> int:
@@ -31,15 +31,15 @@ def resume() -> int:
     waiting = DBTaskResult.objects.filter(status=TaskResultStatus.READY)
     alive = {str(pk) for pk in waiting.values_list("pk", flat=True)}
     jobs = [job for job in ImportJob.objects.filter(state__in=RUNNING) if job.task not in alive]
-    return sum(_take_up(job) for job in jobs)
+    return sum(_resume_job(job) for job in jobs)
 
 
-def _take_up(job: ImportJob) -> bool:
+def _resume_job(job: ImportJob) -> bool:
     if wants_to_stop(job.folder):
         tasks.stopped(job)
         return False
     tries = job.tries + 1
-    if tries > MOST_TRIES:
+    if tries > MAX_TRIES:
         ImportJob.objects.filter(pk=job.pk).update(state=JobState.FAILED, words=GIVEN_UP)
         tasks.clear(job)
         return False
@@ -51,14 +51,14 @@ def _take_up(job: ImportJob) -> bool:
 
 
 def sweep() -> int:
-    """Give up what has waited too long; returns how many jobs."""
-    before = timezone.now() - timedelta(days=KEPT_DAYS)
-    old = ImportJob.objects.filter(state__in=OPEN, changed_at__lt=before, made_at__lt=before)
+    """Cancel expired jobs, remove stale import data, and return the number of jobs."""
+    cutoff = timezone.now() - timedelta(days=RETENTION_DAYS)
+    old = ImportJob.objects.filter(state__in=OPEN, changed_at__lt=cutoff, made_at__lt=cutoff)
     for job in old:
         ImportJob.objects.filter(pk=job.pk).update(state=JobState.CANCELLED, words=TOO_OLD)
         tasks.clear(job)
     take_back_interrupted(Author.operator())
     kept_books.sweep()
-    done = DBTaskResult.objects.filter(finished_at__lt=before)
+    done = DBTaskResult.objects.filter(finished_at__lt=cutoff)
     done.delete()
     return len(old)

@@ -53,7 +53,7 @@ def change_plan(
     change: Callable[[PlanEditor], None],
     by: Author,
 ) -> int:
-    """Apply a change and have the job looked at again; return the table's new place in the plan.
+    """Apply a change and preview the job again; return the table's new place in the plan.
 
     Raises NotAllowed, NotNow, PlanError.
     """

@@ -1,7 +1,7 @@
-"""From a line of a register to the rows it speaks of.
+"""Builds the draft rows for a line.
 
-What most lines say their register tells; a builder stands here only where one line is more than a
-row, or names what other lines look up.
+Most registers need only their declaration. A builder is listed here where one line gives several
+rows, or creates something that other lines look up.
 """
 
 from __future__ import annotations
@@ -11,7 +11,7 @@ from collections.abc import Callable
 from daibiao.catalogue import BY_SLUG, REGISTERS
 from daibiao.exchange.builders import attendance, groups, households, places, plain, roster
 from daibiao.exchange.builders.common import ResolvedLine
-from daibiao.exchange.builders.happening import activities, happenings
+from daibiao.exchange.builders.happening import build_activities, build_event_rows
 from daibiao.exchange.drafting.context import ImportContext
 from daibiao.exchange.drafting.drafts import Draft
 
@@ -20,19 +20,21 @@ Builder = Callable[[ResolvedLine], list[Draft]]
 BUILDERS: dict[str, Builder] = {
     "deputies": roster.mandates,
     "mandate-changes": roster.changes,
-    "districts": places.districts,
-    "homes": places.homes,
-    "groups": groups.groups,
-    "households": households.households,
-    "activities": activities,
-    "attendance": attendance.attendance,
-    "opinions": plain.opinions,
-    "visits": households.visits,
-    "assistance-plans": households.assistance_plans,
-    "funds": plain.funds,
-    "subsidies": plain.subsidies,
+    "districts": places.build_districts,
+    "homes": places.build_homes,
+    "groups": groups.build_groups,
+    "households": households.build_households,
+    "activities": build_activities,
+    "attendance": attendance.build_attendance,
+    "opinions": plain.build_opinions,
+    "visits": households.build_visits,
+    "assistance-plans": households.build_assistance_plans,
+    "funds": plain.build_funds,
+    "subsidies": plain.build_subsidies,
 }
-AFTER: dict[str, Callable[[ImportContext], list[Draft]]] = {"attendance": attendance.the_rest_came}
+AFTER_REGISTER: dict[str, Callable[[ImportContext], list[Draft]]] = {
+    "attendance": attendance.infer_attendance
+}
 ORDER: dict[str, int] = {
     register.slug: place
     for place, register in enumerate(sorted(REGISTERS, key=lambda register: register.stage))
@@ -41,5 +43,5 @@ ORDER: dict[str, int] = {
 
 def build(resolved: ResolvedLine) -> list[Draft]:
     """The rows that the line proposes."""
-    usual = happenings if BY_SLUG[resolved.register].happening else plain.plain
+    usual = build_event_rows if BY_SLUG[resolved.register].happening else plain.build_default
     return BUILDERS.get(resolved.register, usual)(resolved)

@@ -1,4 +1,4 @@
-"""What two books say together: settled after every line of the import has been written."""
+"""Drafts that combine two registers, built after every line has been written."""
 
 from __future__ import annotations
 
@@ -14,20 +14,20 @@ from daibiao.people.models import Mandate, MandateChange
 
 
 def is_stored(row: Model) -> bool:
-    """A look at the files writes nobody down."""
+    """Whether the row is saved; in a preview new rows never are."""
     return row.pk is not None
 
 
-def seats_of_districts(context: ImportContext) -> list[Draft]:
-    """Who was elected where: the book of districts says it, the roster's mandates hold it."""
-    held: dict[int, list[Any]] = {}
+def build_district_seats(context: ImportContext) -> list[Draft]:
+    """Return drafts that copy each elected deputy's district onto their open mandate."""
+    start_days: dict[int, list[Any]] = {}
     for person, since, until in context.seats.values():
         if is_stored(person) and until is None:
-            held.setdefault(person.pk, []).append(since)
+            start_days.setdefault(person.pk, []).append(since)
     drafts = []
     for district, persons in context.elected:
         for person in persons:
-            for since in held.get(person.pk, ()):
+            for since in start_days.get(person.pk, ()):
                 row = Mandate(
                     person_id=person.pk,
                     level=Level.TOWNSHIP,
@@ -39,26 +39,26 @@ def seats_of_districts(context: ImportContext) -> list[Draft]:
     return drafts
 
 
-def ends_of_the_roster(context: ImportContext) -> list[Draft]:
-    """An end that a remark of the roster tells is noted in the book of changes too."""
+def build_mandate_endings(context: ImportContext) -> list[Draft]:
+    """Return a mandate change for each ending that only a roster remark records."""
     sources = {person.pk: source for person, source in context.ended if is_stored(person)}
     if not sources:
         return []
-    noted = MandateChange.objects.filter(deputy__in=list(sources)).values_list("deputy", "level")
-    known = set(noted)
-    over = Mandate.objects.filter(person__in=list(sources), ended_on__isnull=False)
+    recorded = MandateChange.objects.filter(deputy__in=list(sources)).values_list("deputy", "level")
+    known = set(recorded)
+    ended = Mandate.objects.filter(person__in=list(sources), ended_on__isnull=False)
     return [
         Draft(
-            _change(context, mandate),
+            _build_change(context, mandate),
             (mandate.person_id, mandate.level, mandate.ended_on),
             sources[mandate.person_id],
         )
-        for mandate in over
+        for mandate in ended
         if (mandate.person_id, mandate.level) not in known
     ]
 
 
-def _change(context: ImportContext, mandate: Mandate) -> MandateChange:
+def _build_change(context: ImportContext, mandate: Mandate) -> MandateChange:
     return MandateChange(
         township=context.township,
         deputy_id=mandate.person_id,
@@ -68,4 +68,4 @@ def _change(context: ImportContext, mandate: Mandate) -> MandateChange:
     )
 
 
-AT_THE_END = (seats_of_districts, ends_of_the_roster)
+FINAL_BUILDERS = (build_district_seats, build_mandate_endings)

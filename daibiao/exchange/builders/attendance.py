@@ -1,24 +1,28 @@
-"""G10: who came to a happening, by name or as a list of leave."""
+"""G10: attendance at an event, from names or from a leave list."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 
 from daibiao.events.models import Attendance, Presence
-from daibiao.exchange.builders.common import ResolvedLine, fields
-from daibiao.exchange.builders.happening import has_no_day, noted_event
+from daibiao.exchange.builders.common import ResolvedLine, field_values
+from daibiao.exchange.builders.happening import attendance_event, has_no_day
 from daibiao.exchange.builders.roll_calls import NUMBERS, called, note, own_rows
 from daibiao.exchange.drafting.context import ImportContext, LeaveList
 from daibiao.exchange.drafting.drafts import Draft
 from daibiao.people.models import Person
 from daibiao.registers.standing import Standing
 
-COUNTED = {"present": Presence.PRESENT, "leave": Presence.LEAVE, "absent": Presence.ABSENT}
-STATED = ("due", "present", "leave", "absent")
+PRESENCE_BY_FIELD = {
+    "present": Presence.PRESENT,
+    "leave": Presence.LEAVE,
+    "absent": Presence.ABSENT,
+}
+HEADCOUNT_FIELDS = ("due", "present", "leave", "absent")
 
 
-def attendance(resolved: ResolvedLine) -> list[Draft]:
-    event, draft = noted_event(resolved)
+def build_attendance(resolved: ResolvedLine) -> list[Draft]:
+    event, draft = attendance_event(resolved)
     call = called(resolved, event, draft)
     lists: dict[int, LeaveList] = resolved.context.leave_lists
     listed = lists.setdefault(resolved.context.uid(event) or 0, LeaveList(event))
@@ -28,21 +32,24 @@ def attendance(resolved: ResolvedLine) -> list[Draft]:
         row = Attendance(
             event=event, presence=resolved.get("presence"), heads=resolved.get("heads")
         )
-        return [draft, _unnamed(resolved, row)]
+        return [draft, _draft_headcount(resolved, row)]
     if resolved.get("person") is None or not resolved.get("presence"):
         return [draft]
     listed.named.append(resolved.get("person"))
     listed.came[NUMBERS.get(resolved.get("presence"), "leave")] += 1
     if resolved.standing == Standing.CONFIRMED:
         note(call, resolved.get("presence"))
-    # a void line takes back one person's attendance, not the happening
+    # a void line cancels one person's attendance, not the event
     void = {"standing": resolved.standing} if resolved.standing == Standing.VOID else {}
-    row = Attendance(**fields(resolved, Attendance) | {"event": event} | void)
+    row = Attendance(**field_values(resolved, Attendance) | {"event": event} | void)
     return [draft, resolved.draft(row)]
 
 
-def the_rest_came(context: ImportContext) -> list[Draft]:
-    """Who was in office and is not named on a leave list came: only if the numbers agree."""
+def infer_attendance(context: ImportContext) -> list[Draft]:
+    """Return drafts that mark serving deputies not on a leave list as present.
+
+    If the list's headcounts disagree with that, only the counts are stored.
+    """
     drafts: list[Draft] = []
     for listed in [
         leave_list
@@ -52,47 +59,49 @@ def the_rest_came(context: ImportContext) -> list[Draft]:
         named = {context.uid(person) for person in listed.named}
         day = None if has_no_day(listed.event) else listed.event.held_on
         rest = [p for p in context.in_office(day) if context.uid(p) not in named]
-        stated = {name: listed.first_line.get(name) for name in STATED}
-        if stated["due"] == len(rest) + len(named) and stated["present"] in (
+        headcounts = {name: listed.first_line.get(name) for name in HEADCOUNT_FIELDS}
+        if headcounts["due"] == len(rest) + len(named) and headcounts["present"] in (
             None,
             len(rest) + listed.came["present"],
         ):
-            drafts += _without_names(listed, {})
-            drafts += [_came(listed, person) for person in rest]
+            drafts += _draft_headcounts(listed, {})
+            drafts += [_draft_present(listed, person) for person in rest]
             if (call := context.roll_calls.get(context.uid(listed.event) or 0)) is not None:
                 call.came["present"] += len(rest)
         else:
             context.incomplete.add(listed.first_line.source)
-            drafts += _without_names(listed, stated)
+            drafts += _draft_headcounts(listed, headcounts)
     context.leave_lists.clear()
     return [*own_rows(context), *drafts]
 
 
-def _came(listed: LeaveList, person: Person) -> Draft:
+def _draft_present(listed: LeaveList, person: Person) -> Draft:
     row = Attendance(event=listed.event, person=person, presence=Presence.PRESENT)
     draft: Draft = listed.first_line.draft(row)
     return draft
 
 
-def _without_names(listed: LeaveList, stated: dict[str, int | None]) -> Iterator[Draft]:
-    """Rows that count who is not named; whoever is named later is taken out of them."""
+def _draft_headcounts(listed: LeaveList, headcounts: dict[str, int | None]) -> Iterator[Draft]:
+    """Yield rows that count the unnamed people; anyone named later is subtracted."""
     event, came = listed.event, listed.came
     before = Attendance.everybody.filter(event=event, person=None) if event.pk else ()
     known: dict[str, Attendance] = {row.presence: row for row in before}
-    numbers = {name: stated.get(name) for name in COUNTED}
-    due = stated.get("due")
+    numbers = {name: headcounts.get(name) for name in PRESENCE_BY_FIELD}
+    due = headcounts.get("due")
     if due is not None and numbers["present"] is None and came.total():
         numbers["present"] = due - came["leave"] - came["absent"]
-    for name, presence in COUNTED.items():
+    for name, presence in PRESENCE_BY_FIELD.items():
         heads = (numbers[name] or 0) - came[name]
         row = Attendance(event=event, presence=presence, heads=max(heads, 0))
         if heads <= 0:
             row.standing = Standing.VOID
         if heads > 0 or presence in known:
-            yield _unnamed(listed.first_line, row, known.get(presence))
+            yield _draft_headcount(listed.first_line, row, known.get(presence))
 
 
-def _unnamed(resolved: ResolvedLine, row: Attendance, known: Attendance | None = None) -> Draft:
+def _draft_headcount(
+    resolved: ResolvedLine, row: Attendance, known: Attendance | None = None
+) -> Draft:
     """A row that only counts people; an event has one of them for each presence."""
     if known is None and row.event.pk:
         rows = Attendance.everybody.filter(event=row.event, person=None, presence=row.presence)

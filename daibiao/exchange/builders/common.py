@@ -24,29 +24,29 @@ from daibiao.registers.right import derive
 from daibiao.registers.standing import Standing
 
 # 选举王一为副主席，补选李二为副镇长 are two results
-_ANOTHER = re.compile(r"[，,；;、]\s*(?=补选|选举)|[；;]\s*(?=[^：:；;]{2,12}[：:])")
-_AND = re.compile(r"[、，,和]")
-_OF_AN_OFFICE = re.compile(  # 副镇长：税信、苟正康
+_RESULT_SEPARATOR = re.compile(r"[，,；;、]\s*(?=补选|选举)|[；;]\s*(?=[^：:；;]{2,12}[：:])")
+_NAME_SEPARATOR = re.compile(r"[、，,和]")
+_OFFICE_THEN_NAMES = re.compile(  # 副镇长：税信、苟正康
     r"([^：:，,、]{2,12}[：:])\s*([\u4e00-\u9fff·]{2,4}(?:[、，,和][\u4e00-\u9fff·]{2,4})+)"
 )
 _ELECTED_AS = re.compile(
     r"([\u4e00-\u9fff·]{2,4}(?:[、，,和][\u4e00-\u9fff·]{2,4})+)((?:同志)?(?:当选|选为|任).+)"
 )
-_TOGETHER = re.compile(
+_JOINT_ELECTION = re.compile(
     r"((?:会议|大会)?(?:依法)?(?:补选|选举|选出|改选|推选)(?:了|产生)?)"
     r"([\u4e00-\u9fff·]{2,4}(?:[、，,和][\u4e00-\u9fff·]{2,4})+)((?:同志)?[为任当].+)"
 )
-OTHERS = "others"  # of a line: the field, and who else did the same on that day
-MORE = ["dissolved_on", "fate"]  # said by remarks, whatever the columns
+OTHERS = "others"  # key of a line's facts: (field, the further people named in it)
+REMARK_FIELDS = ["dissolved_on", "fate"]  # set from remarks, without a column
 Row = TypeVar("Row", bound=Model)
-Blank = tuple[dict[str, tuple[str, str]], dict[str, Any], list[tuple[str, Callable[[], Any]]]]
+RowTemplate = tuple[dict[str, tuple[str, str]], dict[str, Any], list[tuple[str, Callable[[], Any]]]]
 
 
 @dataclass(slots=True)
 class ResolvedLine:
-    """One line, its references looked up: what a builder makes rows of.
+    """A line with its references looked up: the input of a builder.
 
-    ``made`` is the plain row of the line, where somebody has asked for it before its builder did.
+    `made` caches the line's plain row if it was built before the builder ran.
     """
 
     context: ImportContext
@@ -77,21 +77,21 @@ class ResolvedLine:
 
 
 @lru_cache(maxsize=256)
-def plan(slug: str, table: type[Model], prefix: str) -> dict[str, tuple[str, Convert]]:
-    """For every column of the register that is a field of the table: which, and how."""
-    own = _fields_of(table)
+def field_converters(slug: str, table: type[Model], prefix: str) -> dict[str, tuple[str, Convert]]:
+    """Return (model field, converter) for each register column that the model stores."""
+    model_fields = _fields_of(table)
     steps = {}
-    names = [column.field for column in BY_SLUG[slug].columns] + MORE
+    names = [column.field for column in BY_SLUG[slug].columns] + REMARK_FIELDS
     for name in names:
         short = name.removeprefix(prefix)
-        if name.startswith(prefix) and short in own:
-            steps[name] = (short, converter(own[short]))
+        if name.startswith(prefix) and short in model_fields:
+            steps[name] = (short, converter(model_fields[short]))
     return steps
 
 
-def fields(resolved: ResolvedLine, table: type[Model], prefix: str = "") -> dict[str, Any]:
-    """The line's values that are fields of the table, by their names there."""
-    steps = plan(resolved.register, table, prefix)
+def field_values(resolved: ResolvedLine, table: type[Model], prefix: str = "") -> dict[str, Any]:
+    """Return the line's values that the model stores, by model field name."""
+    steps = field_converters(resolved.register, table, prefix)
     values: dict[str, Any] = {}
     for name, value in resolved.values.items():
         if value is None or (step := steps.get(name)) is None:
@@ -111,8 +111,10 @@ def fields(resolved: ResolvedLine, table: type[Model], prefix: str = "") -> dict
     return values
 
 
-_NOBODY = re.compile(r"(?:这次|本次)?(?:会议|大会)?(?:没有?|未|无)(?:进行)?选举?(?:事项|任务)?")
-_WITH_ITS_POST = re.compile(r"[^、，,；;（(）)]{2,4}[（(][^）)]+[）)]")
+_NO_ELECTION = re.compile(
+    r"(?:这次|本次)?(?:会议|大会)?(?:没有?|未|无)(?:进行)?选举?(?:事项|任务)?"
+)
+_NAME_WITH_POST = re.compile(r"[^、，,；;（(）)]{2,4}[（(][^）)]+[）)]")
 
 
 @lru_cache(maxsize=256)
@@ -120,77 +122,83 @@ def _fields_of(table: type[Model]) -> dict[str, Any]:
     return {f.name: f for f in table._meta.concrete_fields if not f.primary_key}
 
 
-def hung(resolved: ResolvedLine, draft: Draft) -> Draft:
-    """The draft of a row of the book, with what the line says of links and lists."""
+def attach_related(resolved: ResolvedLine, draft: Draft) -> Draft:
+    """Add the line's many-to-many links and child rows to the draft, and return it."""
     register = BY_SLUG[resolved.register]
-    for name in links_of_lists(register.slug):
+    for name in many_to_many_columns(register.slug):
         draft.many[name] = resolved.get(name) or ()
     for name, make in register.parts:
         answers = (
-            answer for text in resolved.get(name) or () for answer in _ANOTHER.split(as_text(text))
+            answer
+            for text in resolved.get(name) or ()
+            for answer in _RESULT_SEPARATOR.split(as_text(text))
         )
-        items = (item for text in answers for item in _each_elected(text))
+        items = (item for text in answers for item in _split_election_results(text))
         draft.parts[name] = [make(item) for item in items]
     return draft
 
 
-def _each_elected(text: str) -> list[str]:
-    """One text for each who was elected: 补选王一、李二为副镇长 are two."""
-    if _NOBODY.fullmatch(text):
+def _split_election_results(text: str) -> list[str]:
+    """Return one text for each person elected: 补选王一、李二为副镇长 gives two."""
+    if _NO_ELECTION.fullmatch(text):
         return []
-    if match := _OF_AN_OFFICE.fullmatch(text):
-        return [f"{match[1]}{name}" for name in _AND.split(match[2])]
-    with_posts = _WITH_ITS_POST.findall(text)
+    if match := _OFFICE_THEN_NAMES.fullmatch(text):
+        return [f"{match[1]}{name}" for name in _NAME_SEPARATOR.split(match[2])]
+    with_posts = _NAME_WITH_POST.findall(text)
     if len(with_posts) > 1 and sum(map(len, with_posts)) + len(with_posts) - 1 == len(text):
         return with_posts  # 石磊（副镇长）、田甜（副镇长）
-    names = _AND.split(text)
+    names = _NAME_SEPARATOR.split(text)
     if len(names) > 1 and all(map(sounds_like_a_name, names)):
         return names  # 吴丽、吴长旺 under 当选人
     if match := _ELECTED_AS.fullmatch(text):  # 秦小松、文静当选副乡长
-        return [f"{name}{match[2]}" for name in _AND.split(match[1])]
-    match = _TOGETHER.fullmatch(text)
-    return [f"{match[1]}{name}{match[3]}" for name in _AND.split(match[2])] if match else [text]
+        return [f"{name}{match[2]}" for name in _NAME_SEPARATOR.split(match[1])]
+    match = _JOINT_ELECTION.fullmatch(text)
+    return (
+        [f"{match[1]}{name}{match[3]}" for name in _NAME_SEPARATOR.split(match[2])]
+        if match
+        else [text]
+    )
 
 
 @lru_cache(maxsize=64)
-def links_of_lists(slug: str) -> tuple[str, ...]:
+def many_to_many_columns(slug: str) -> tuple[str, ...]:
     register = BY_SLUG[slug]
     columns = {column.field for column in register.columns}
     return tuple(f.name for f in register.model._meta.many_to_many if f.name in columns)
 
 
-def plain_row(resolved: ResolvedLine, table: type[Model], **more: Any) -> Model:
-    """A row of a table that belongs to the township itself."""
-    if (made := resolved.made) is not None and not more and type(made) is table:
+def build_row(resolved: ResolvedLine, table: type[Model], **more: Any) -> Model:
+    """Return the line as an unsaved row of the township, with derived fields filled in."""
+    if (cached := resolved.made) is not None and not more and type(cached) is table:
         resolved.made = None  # whoever takes it may change it
-        return made
-    own = _fields_of(table)
-    given = fields(resolved, table) | more
-    if "township" in own:
-        given["township"] = resolved.context.township
-    if "standing" in own:
-        given.setdefault("standing", resolved.standing)
-    if "year" in own:
-        given.setdefault("year", resolved.context.year)
-    row = new_row(table, given)
+        return cached
+    model_fields = _fields_of(table)
+    values = field_values(resolved, table) | more
+    if "township" in model_fields:
+        values["township"] = resolved.context.township
+    if "standing" in model_fields:
+        values.setdefault("standing", resolved.standing)
+    if "year" in model_fields:
+        values.setdefault("year", resolved.context.year)
+    row = new_row(table, values)
     derive([row])
     return row
 
 
-def connected(resolved: ResolvedLine, table: type[Model], **more: Any) -> Model:
-    """A plain row that has found the rows it speaks of."""
-    row, connect = plain_row(resolved, table, **more), BY_SLUG[resolved.register].connect
+def build_linked_row(resolved: ResolvedLine, table: type[Model], **more: Any) -> Model:
+    """Return `build_row` with the register's links to other rows resolved."""
+    row, connect = build_row(resolved, table, **more), BY_SLUG[resolved.register].connect
     if connect is not None:
         connect(row, resolved.context)
     return row
 
 
 def new_row(table: type[Row], given: dict[str, Any]) -> Row:
-    """What table(**given) makes, in a fifth of the time: every name must be one of its fields."""
-    links, defaults, changing = blank(table)
+    """Return `table(**given)`, built five times faster; every key must be a field."""
+    links, defaults, factories = row_template(table)
     row = table.__new__(table)
     values = defaults | given  # at once in its full size: that is quicker, and half as large
-    for name, default in changing:
+    for name, default in factories:
         if name not in given:
             values[name] = default()
     row.__dict__ = values
@@ -206,14 +214,14 @@ def new_row(table: type[Row], given: dict[str, Any]) -> Row:
 
 
 @lru_cache(maxsize=256)
-def blank(table: type[Model]) -> Blank:
-    """What an empty row of the table is made of: links, defaults, defaults made anew each time."""
+def row_template(table: type[Model]) -> RowTemplate:
+    """Return the model's foreign keys, default values and default factories."""
     fields_ = table._meta.concrete_fields
     links = {
         field.name: (field.attname, field.target_field.attname)
         for field in fields_
         if isinstance(field, ForeignKey)
     }
-    made = [field for field in fields_ if field.has_default() and callable(field.default)]
-    changing = [(field.attname, field.get_default) for field in made]
-    return links, {field.attname: field.get_default() for field in fields_}, changing
+    dynamic = [field for field in fields_ if field.has_default() and callable(field.default)]
+    factories = [(field.attname, field.get_default) for field in dynamic]
+    return links, {field.attname: field.get_default() for field in fields_}, factories

@@ -6,36 +6,36 @@ import re
 from collections.abc import Iterator
 from typing import Any
 
-from daibiao.exchange.builders.common import ResolvedLine, fields
+from daibiao.exchange.builders.common import ResolvedLine, field_values
 from daibiao.exchange.drafting.drafts import Draft
 from daibiao.people.kinds.groups import GroupPart
 from daibiao.people.models import Group, GroupRole, Person
 from daibiao.reading.values import first_of
 from daibiao.registers.standing import Standing
 
-_ITSELF = re.compile(r"[本该此]组|小组已?(?:撤|并|解散)")
+_ABOUT_GROUP = re.compile(r"[本该此]组|小组已?(?:撤|并|解散)")
 COLUMNS = (("leader", GroupPart.LEADER), ("vice", GroupPart.VICE), ("members", GroupPart.MEMBER))
 
 
-def groups(resolved: ResolvedLine) -> list[Draft]:
-    group, draft = _group(resolved)
+def build_groups(resolved: ResolvedLine) -> list[Draft]:
+    group, draft = _draft_group(resolved)
     roles = [resolved.draft(GroupRole(group=group, **role)) for role in _roles(resolved)]
     return [draft, *roles]
 
 
-def _group(resolved: ResolvedLine) -> tuple[Group, Draft]:
+def _draft_group(resolved: ResolvedLine) -> tuple[Group, Draft]:
     one_member = resolved.get("member") is not None
-    given = fields(resolved, Group)
-    given["area"] = "、".join(str(village) for village in resolved.get("villages", ()))
+    values = field_values(resolved, Group)
+    values["area"] = "、".join(str(village) for village in resolved.get("villages", ()))
     if not one_member:
-        given["standing"] = resolved.standing
+        values["standing"] = resolved.standing
     else:
-        given.pop("remark", None)
-        if "dissolved" in resolved.facts and _ITSELF.search(resolved.text("remark")):
-            given["dissolved_on"] = first_of(resolved.facts["dissolved"])
-            given["standing"] = resolved.standing if given["dissolved_on"] else Standing.CANCELLED
-    known = resolved.context.groups.get(given["name"])
-    row = Group(township=resolved.context.township, **given)
+        values.pop("remark", None)
+        if "dissolved" in resolved.facts and _ABOUT_GROUP.search(resolved.text("remark")):
+            values["dissolved_on"] = first_of(resolved.facts["dissolved"])
+            values["standing"] = resolved.standing if values["dissolved_on"] else Standing.CANCELLED
+    known = resolved.context.groups.get(values["name"])
+    row = Group(township=resolved.context.township, **values)
     if known is None and (pk := resolved.corrected(row)):
         known = resolved.context.groups[row.name] = Group.objects.get(pk=pk)
     draft = resolved.draft(row, known, fills=one_member)
@@ -63,11 +63,11 @@ def _roles(resolved: ResolvedLine) -> Iterator[dict[str, Any]]:
             if part is GroupPart.MEMBER and id(person) in named:
                 continue
             named.add(id(person))
-            yield {"person": person, "part": part, "left": _left(resolved, column, person)}
+            yield {"person": person, "part": part, "left": _has_left(resolved, column, person)}
 
 
 def _part_of(resolved: ResolvedLine, member: Person) -> Any:
-    """As the line says, or as the line over it does: 第一小组（组长：赵有田）."""
+    """Return the member's role from the line or its section title: 第一小组（组长：赵有田）."""
     over = (
         part for name, part in COLUMNS[:2] if any(p is member for p in _persons(resolved.get(name)))
     )
@@ -80,5 +80,5 @@ def _persons(value: Any) -> list[Person]:
     return list(value) if isinstance(value, tuple | list) else [value]
 
 
-def _left(resolved: ResolvedLine, column: str, person: Person) -> bool:
+def _has_left(resolved: ResolvedLine, column: str, person: Person) -> bool:
     return id(person) in resolved.facts.get("left", ())

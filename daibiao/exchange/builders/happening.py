@@ -1,4 +1,4 @@
-"""The event behind a line: found if another book or an earlier import told it, else new."""
+"""Finds a line's event in other registers and earlier imports, or creates it."""
 
 from __future__ import annotations
 
@@ -11,7 +11,13 @@ from daibiao.activities.models import Activity
 from daibiao.catalogue import BY_SLUG
 from daibiao.events.models import Event, EventKind
 from daibiao.events.standing import is_the_same, standing_on
-from daibiao.exchange.builders.common import OTHERS, ResolvedLine, fields, hung, new_row
+from daibiao.exchange.builders.common import (
+    OTHERS,
+    ResolvedLine,
+    attach_related,
+    field_values,
+    new_row,
+)
 from daibiao.exchange.builders.roll_calls import find_earlier_event, from_a_roll, is_unrecorded
 from daibiao.exchange.drafting.drafts import Draft
 from daibiao.people.models import Person
@@ -20,58 +26,75 @@ from daibiao.reading.known.spelling import plain
 from daibiao.reading.values import as_text, last_of
 from daibiao.registers.standing import Standing
 
-TRAINED = (EventKind.TRAINING,)  # the book of what is taught in homes may write only the village
+HOME_BY_VILLAGE_KINDS = (EventKind.TRAINING,)  # a training register may name a home by its village
 ALSO_AN_ACTIVITY = (EventKind.TRAINING, EventKind.INSPECTION)
-SUMMED = ("deputies", "residents", "materials", "attended", "present", "due", "leave", "visitors")
-OF_A_MEETING = {*SUMMED, "voters"}
-TOGETHER = "人数为几场合计，记在第一场"
+SUMMED_FIELDS = (
+    "deputies",
+    "residents",
+    "materials",
+    "attended",
+    "present",
+    "due",
+    "leave",
+    "visitors",
+)
+MEETING_COUNT_FIELDS = {*SUMMED_FIELDS, "voters"}
+SUMMED_REMARK = "人数为几场合计，记在第一场"
 
 
-def happenings(resolved: ResolvedLine) -> list[Draft]:
-    """A line of a book of happenings: the event, and what this book says of it."""
+def build_event_rows(resolved: ResolvedLine) -> list[Draft]:
+    """Return drafts of the event and the register's own row, for each day and person."""
     table = BY_SLUG[resolved.register].model
     drafts = []
-    for happening in (own for day in each_day(resolved) for own in _each_person(day)):
-        event, draft = event_of(happening)
-        own = happening.draft(new_row(table, {"event": event, **fields(happening, table)}))
-        drafts += [draft, hung(happening, own)]
+    for occurrence in (
+        detail for day in split_by_day(resolved) for detail in _split_by_person(day)
+    ):
+        event, draft = event_of(occurrence)
+        detail = occurrence.draft(
+            new_row(table, {"event": event, **field_values(occurrence, table)})
+        )
+        drafts += [draft, attach_related(occurrence, detail)]
     return drafts
 
 
-def activities(resolved: ResolvedLine) -> list[Draft]:
-    """The general book repeats what other books of their own have told."""
+def build_activities(resolved: ResolvedLine) -> list[Draft]:
+    """Return drafts for the general activity register, which may repeat other registers."""
     drafts = []
-    for happening in each_day(resolved):
-        event, draft, is_told = activity_event(happening)
-        own = happening.draft(Activity(event=event, **fields(happening, Activity)))
-        own.echoes = is_told
-        drafts += [draft, own]
+    for occurrence in split_by_day(resolved):
+        event, draft, is_repeat = activity_event(occurrence)
+        activity = occurrence.draft(Activity(event=event, **field_values(occurrence, Activity)))
+        activity.echoes = is_repeat
+        drafts += [draft, activity]
     return drafts
 
 
-def each_day(resolved: ResolvedLine) -> Iterator[ResolvedLine]:
-    """A copy of the line for each of its days; what was summed stands at the first."""
+def split_by_day(resolved: ResolvedLine) -> Iterator[ResolvedLine]:
+    """Yield a copy of the line for each of its days; totals stay on the first."""
     when = resolved.get("event__held_on")
     if not isinstance(when, tuple):
         yield resolved
         return
-    for place, day in enumerate(when):
+    for index, day in enumerate(when):
         values = resolved.values | {"event__held_on": day}
-        if place:
-            first = {name: value for name, value in values.items() if name not in SUMMED}
+        if index:
+            without_totals = {
+                name: value for name, value in values.items() if name not in SUMMED_FIELDS
+            }
             remark = as_text(values.get("event__remark"))
-            if len(first) < len(values):
-                first["event__remark"] = f"{remark}；{TOGETHER}" if remark else TOGETHER
-            values = first
+            if len(without_totals) < len(values):
+                without_totals["event__remark"] = (
+                    f"{remark}；{SUMMED_REMARK}" if remark else SUMMED_REMARK
+                )
+            values = without_totals
         yield replace(resolved, values=values)
 
 
-def _each_person(resolved: ResolvedLine) -> Iterator[ResolvedLine]:
-    """Three who reported at one meeting made three reports; its numbers stand at the first."""
+def _split_by_person(resolved: ResolvedLine) -> Iterator[ResolvedLine]:
+    """Yield a line for each person who reported; the meeting's counts stay on the first."""
     yield resolved
     field, others = resolved.facts.get(OTHERS, ("", ()))
     for person in others:
-        values = {n: value for n, value in resolved.values.items() if n not in OF_A_MEETING}
+        values = {n: value for n, value in resolved.values.items() if n not in MEETING_COUNT_FIELDS}
         yield replace(resolved, values=values | {field: person})
 
 
@@ -81,16 +104,16 @@ def title_of(resolved: ResolvedLine) -> str:
 
 
 def event_of(resolved: ResolvedLine) -> tuple[Event, Draft]:
-    """The event of a register that keeps this kind of happening itself."""
+    """Return the event and its draft for a register with its own event kind."""
     kind, deputy = EventKind(BY_SLUG[resolved.register].happening), resolved.get("deputy")
-    row = proposed(resolved, kind, title_of(resolved))
+    row = build_event(resolved, kind, title_of(resolved))
     happenings = resolved.context.happenings
-    known = _own(happenings, row, resolved, deputy)
-    if known is None and kind in ALSO_AN_ACTIVITY:
-        known = _from_the_activities(happenings, row)
-    if known is None:
-        known = _mentioned(happenings, row) or _corrected(resolved, row)
-    event, draft = _settled(resolved, row, known)
+    existing = _find_duplicate(happenings, row, resolved, deputy)
+    if existing is None and kind in ALSO_AN_ACTIVITY:
+        existing = _find_activity(happenings, row)
+    if existing is None:
+        existing = _find_attendance_event(happenings, row) or _find_corrected(resolved, row)
+    event, draft = _draft_event(resolved, row, existing)
     if deputy is not None:
         resolved.context.reporters[resolved.context.uid(event) or 0] = (
             resolved.context.uid(deputy) or 0
@@ -99,69 +122,75 @@ def event_of(resolved: ResolvedLine) -> tuple[Event, Draft]:
 
 
 def activity_event(resolved: ResolvedLine) -> tuple[Event, Draft, bool]:
-    """The event of a line of the activity book; True if its own book has already told it."""
+    """Return an activity's event, its draft, and whether another register already has it."""
     kind = resolved.text("kind")
-    row = proposed(resolved, EventKind.ACTIVITY, resolved.text("event__title"))
+    row = build_event(resolved, EventKind.ACTIVITY, resolved.text("event__title"))
     happenings = resolved.context.happenings
-    other = _from_its_book(happenings, row, kind) if kind in ALSO_AN_ACTIVITY else None
-    known = other or _own(happenings, row, resolved, None) or _corrected(resolved, row)
-    known = known or from_a_roll(resolved, row)
-    event, draft = _settled(resolved, row, known, fills=other is not None)
-    happenings.already_told.add((id(event), "activity"))
+    other = (
+        _find_training_or_inspection(happenings, row, kind) if kind in ALSO_AN_ACTIVITY else None
+    )
+    existing = (
+        other or _find_duplicate(happenings, row, resolved, None) or _find_corrected(resolved, row)
+    )
+    existing = existing or from_a_roll(resolved, row)
+    event, draft = _draft_event(resolved, row, existing, fills=other is not None)
+    happenings.claimed.add((id(event), "activity"))
     resolved.context.organisers.setdefault(
         resolved.context.uid(event) or 0, resolved.text("organiser")
     )
     return event, draft, other is not None
 
 
-def noted_event(resolved: ResolvedLine) -> tuple[Event, Draft]:
-    """The event of which an attendance book speaks."""
+def attendance_event(resolved: ResolvedLine) -> tuple[Event, Draft]:
+    """Return the event that an attendance line refers to, and its draft."""
     title = resolved.text("event__title")
-    row = proposed(resolved, EventKind.OTHER, title)
+    row = build_event(resolved, EventKind.OTHER, title)
     if row.standing == Standing.VOID:
         row.standing = Standing.CONFIRMED
-    known = resolved.context.happenings.attended(row.held_on, title)
-    if known is None and row.held_on is None and session_number(title):
-        # a session takes place every year: until its own book tells the day, the year is enough
+    existing = resolved.context.happenings.attended(row.held_on, title)
+    if existing is None and row.held_on is None and session_number(title):
+        # the year suffices until the session register gives the day
         row.held_on, row.month_only = date(resolved.context.year, 1, 1), True
-        known = resolved.context.happenings.attended(row.held_on, title)
-    known = known or find_earlier_event(resolved, row)
-    if known is None and is_congress(title):
+        existing = resolved.context.happenings.attended(row.held_on, title)
+    existing = existing or find_earlier_event(resolved, row)
+    if existing is None and is_congress(title):
         row.kind = EventKind.SESSION
-    if is_unrecorded(resolved, row, known):
+    if is_unrecorded(resolved, row, existing):
         row.kind = EventKind.ACTIVITY
-        return _settled(resolved, row, known)
-    return _settled(resolved, row, known, fills=True)
+        return _draft_event(resolved, row, existing)
+    return _draft_event(resolved, row, existing, fills=True)
 
 
-def proposed(resolved: ResolvedLine, kind: EventKind, title: str) -> Event:
-    given: dict[str, Any] = fields(resolved, Event, "event__")
-    given |= {"kind": kind, "title": title, "township": resolved.context.township}
-    given.setdefault("place", resolved.text("event__place"))
-    given["standing"] = standing_on(resolved.context.today, resolved.standing, given.get("held_on"))
-    given["ended_on"] = last_of(resolved.get("event__held_on"))
-    place = given.get("place", "")
-    if given.get("home") is None and place:
+def build_event(resolved: ResolvedLine, kind: EventKind, title: str) -> Event:
+    values: dict[str, Any] = field_values(resolved, Event, "event__")
+    values |= {"kind": kind, "title": title, "township": resolved.context.township}
+    values.setdefault("place", resolved.text("event__place"))
+    values["standing"] = standing_on(
+        resolved.context.today, resolved.standing, values.get("held_on")
+    )
+    values["ended_on"] = last_of(resolved.get("event__held_on"))
+    place = values.get("place", "")
+    if values.get("home") is None and place:
         homes = resolved.context.homes
-        at_home = homes.of_village(place) if kind in TRAINED else None
-        given["home"] = at_home or homes.as_place(place)
-    return new_row(Event, given)
+        at_home = homes.of_village(place) if kind in HOME_BY_VILLAGE_KINDS else None
+        values["home"] = at_home or homes.as_place(place)
+    return new_row(Event, values)
 
 
-def _own(
+def _find_duplicate(
     happenings: Happenings, row: Event, resolved: ResolvedLine, deputy: Person | None
 ) -> Event | None:
     """An event of the same kind that this line repeats."""
     for event in happenings.on(row.held_on, EventKind(row.kind)):
         if plain(event.title) != plain(row.title) or not is_the_same(event.standing, row.standing):
             continue
-        if _same_place(event, row) and _same_holder(event, resolved, deputy):
+        if _same_place(event, row) and _has_same_holder(event, resolved, deputy):
             return event
     return None
 
 
-def _same_holder(event: Event, resolved: ResolvedLine, deputy: Person | None) -> bool:
-    """Namesakes may report, and two groups do the same, at one place on one day."""
+def _has_same_holder(event: Event, resolved: ResolvedLine, deputy: Person | None) -> bool:
+    """Compare deputy or organiser: two may hold like events at one place on one day."""
     if deputy is not None:
         return resolved.context.reporters.get(
             resolved.context.uid(event) or 0
@@ -174,7 +203,7 @@ def _same_organiser(event: Event, resolved: ResolvedLine) -> bool:
     return not held_by or not resolved.text("organiser") or held_by == resolved.text("organiser")
 
 
-def _corrected(resolved: ResolvedLine, row: Event) -> Event | None:
+def _find_corrected(resolved: ResolvedLine, row: Event) -> Event | None:
     """Return the stored event that this row corrects, if the first pass found one."""
     context = resolved.context
     event = context.events.get(resolved.corrected(row) or 0)
@@ -189,16 +218,16 @@ def _same_place(event: Event, row: Event) -> bool:
     return plain(event.place) == plain(row.place)
 
 
-def _from_the_activities(happenings: Happenings, row: Event) -> Event | None:
-    """An activity that tells of this training or inspection and is not yet claimed by one."""
+def _find_activity(happenings: Happenings, row: Event) -> Event | None:
+    """Return an unclaimed activity that records this training or inspection, or None."""
     event = happenings.titled(row.held_on, row.title, EventKind.ACTIVITY)
     if event is None or event.standing != row.standing:
         return None
     return event
 
 
-def _mentioned(happenings: Happenings, row: Event) -> Event | None:
-    """An event that so far only an attendance book has mentioned."""
+def _find_attendance_event(happenings: Happenings, row: Event) -> Event | None:
+    """Return an event known so far only from an attendance list, or None."""
     also = (EventKind.SESSION,) if row.kind == EventKind.SESSION else ()
     for event in happenings.on(row.held_on, EventKind.OTHER, *also):
         if alike(event.title, row.title) or (is_congress(event.title) and is_congress(row.title)):
@@ -218,7 +247,7 @@ def has_no_day(event: Event) -> bool:
     return day is None or (event.month_only and (day.month, day.day) == (1, 1))
 
 
-def _from_its_book(happenings: Happenings, row: Event, kind: str) -> Event | None:
+def _find_training_or_inspection(happenings: Happenings, row: Event, kind: str) -> Event | None:
     """The training or inspection of that day that has no activity yet."""
     free = [
         event
@@ -229,15 +258,15 @@ def _from_its_book(happenings: Happenings, row: Event, kind: str) -> Event | Non
     if titled is not None and titled in free:
         return titled
     placed = [event for event in free if _same_place(event, row)]
-    free = [e for e in placed if (id(e), "activity") not in happenings.already_told]
+    free = [e for e in placed if (id(e), "activity") not in happenings.claimed]
     return free[0] if len(free) == 1 and row.standing == Standing.CONFIRMED else None
 
 
-def _settled(
-    resolved: ResolvedLine, row: Event, known: Event | None, *, fills: bool = False
+def _draft_event(
+    resolved: ResolvedLine, row: Event, existing: Event | None, *, fills: bool = False
 ) -> tuple[Event, Draft]:
-    draft = resolved.draft(row, known, fills=fills)
-    if known is None:
+    draft = resolved.draft(row, existing, fills=fills)
+    if existing is None:
         resolved.context.happenings.add(row)
         return row, draft
-    return known, draft
+    return existing, draft

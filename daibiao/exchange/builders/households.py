@@ -8,11 +8,11 @@ from typing import Any, cast
 
 from daibiao.exchange.builders.common import (
     ResolvedLine,
-    connected,
-    fields,
-    hung,
+    attach_related,
+    build_linked_row,
+    build_row,
+    field_values,
     new_row,
-    plain_row,
 )
 from daibiao.exchange.drafting.drafts import Draft
 from daibiao.exchange.layouts.signs import SIGNS
@@ -38,12 +38,12 @@ def head_of(value: Any) -> str:
 
 
 def heads_of(value: Any) -> list[str]:
-    return [head_of(head) for head in (value if _several(value) else (value,)) if head]
+    return [head_of(head) for head in (value if _is_name_list(value) else (value,)) if head]
 
 
-def _unnamed(value: Any) -> list[str]:
+def _placeholder_names(value: Any) -> list[str]:
     """Names for households that are only counted: 康红琴、卢新才等8户 leaves six of them."""
-    names = value if _several(value) else (value,)
+    names = value if _is_name_list(value) else (value,)
     last = names[-1] if names else None
     match = _AND_MORE.search(getattr(last, "note", ""))
     number = amounts.read_text(match[1]).value if match else None
@@ -51,77 +51,79 @@ def _unnamed(value: Any) -> list[str]:
     return [f"{first}等{number}户之{i}" for i in range(len(names) + 1, int(number or 0) + 1)]
 
 
-def _several(value: Any) -> bool:
+def _is_name_list(value: Any) -> bool:
     return isinstance(value, tuple | list) and not hasattr(value, "text")
 
 
-def _each_of(name: str) -> list[str]:
+def _expand_count(name: str) -> list[str]:
     """One name for each household that the words count: 5户次 and 沟底5户 are five."""
     number = households_in(name)
     return [name] if number == 1 else [f"{name}之{i}" for i in range(1, number + 1)]
 
 
-def visits(resolved: ResolvedLine) -> list[Draft]:
+def build_visits(resolved: ResolvedLine) -> list[Draft]:
     head = resolved.get("head")
-    heads = [single for name in heads_of(head) for single in _each_of(name)] + _unnamed(head)
-    return [hung(resolved, resolved.draft(_visit(resolved, head))) for head in heads]
+    heads = [
+        single for name in heads_of(head) for single in _expand_count(name)
+    ] + _placeholder_names(head)
+    return [
+        attach_related(resolved, resolved.draft(_build_visit(resolved, head))) for head in heads
+    ]
 
 
-def _visit(resolved: ResolvedLine, head: str) -> Visit:
-    """The row of a visit; of several in a month, without their days, each gets a day of its own."""
-    row = cast(Visit, connected(resolved, Visit, head=head))
+def _build_visit(resolved: ResolvedLine, head: str) -> Visit:
+    """Return a visit; undated visits within one month get distinct days."""
+    row = cast(Visit, build_linked_row(resolved, Visit, head=head))
     nth = resolved.facts.get(NTH, 1)
     if row.month_only and row.visited_on and 1 < nth <= SHORTEST_MONTH_DAYS:
         row.visited_on = row.visited_on.replace(day=nth)
     return row
 
 
-def households(resolved: ResolvedLine) -> list[Draft]:
-    """Rows for each household that a line names; a sign behind a name is its own."""
+def build_households(resolved: ResolvedLine) -> list[Draft]:
+    """Return drafts for each household named; a symbol after a name applies to it alone."""
     heads, signs = heads_of(resolved.get("head")) or [""], resolved.facts.get(SIGNS, {})
     each = (
         replace(resolved, values=resolved.values | {"head": h} | signs.get(h, {})) for h in heads
     )
-    return [draft for household in each for draft in _one_household(household)]
+    return [draft for household in each for draft in _draft_household_rows(household)]
 
 
-def _one_household(resolved: ResolvedLine) -> list[Draft]:
-    household, draft = _household(resolved)
+def _draft_household_rows(resolved: ResolvedLine) -> list[Draft]:
+    household, draft = _draft_household(resolved)
     drafts = [draft]
     named = (resolved.get("deputy"), *(resolved.get("other_deputies") or ()))
-    for place, deputy in enumerate(filter(None, named)):
-        told = {"household": household, "deputy": deputy, "beside": place > 0}
-        told["since"] = resolved.day("since")
-        drafts.append(resolved.draft(new_row(Pairing, told)))
+    for index, deputy in enumerate(filter(None, named)):
+        values = {"household": household, "deputy": deputy, "beside": index > 0}
+        values["since"] = resolved.day("since")
+        drafts.append(resolved.draft(new_row(Pairing, values)))
         resolved.context.in_charge.setdefault(
             (household.head, resolved.context.uid(deputy)), household
         )
-    if income := fields(resolved, IncomeSurvey, INCOME):
-        told = income | {"household": household, "year": resolved.context.year}
-        drafts.append(resolved.draft(new_row(IncomeSurvey, told)))
+    if income := field_values(resolved, IncomeSurvey, INCOME):
+        values = income | {"household": household, "year": resolved.context.year}
+        drafts.append(resolved.draft(new_row(IncomeSurvey, values)))
     return drafts
 
 
-def _household(resolved: ResolvedLine) -> tuple[Household, Draft]:
+def _draft_household(resolved: ResolvedLine) -> tuple[Household, Draft]:
     village = resolved.get("village")
     head = (heads_of(resolved.get("head")) or [""])[0]
-    where = (head, village.pk if village else None)
-    row = cast(Household, plain_row(resolved, Household, head=head))
+    key = (head, village.pk if village else None)
+    row = cast(Household, build_row(resolved, Household, head=head))
     known = resolved.context.household(head, village, resolved.get("deputy"))
     if known is None and (pk := resolved.corrected(row)):
-        known = resolved.context.households[where] = Household.objects.get(pk=pk)
-    told_in = resolved.context.households_told_in
-    same_list = known is not None and told_in.get(id(known)) == resolved.source[:2]
+        known = resolved.context.households[key] = Household.objects.get(pk=pk)
+    sheets = resolved.context.household_sheets
+    same_list = known is not None and sheets.get(id(known)) == resolved.source[:2]
     if known is not None and same_list and is_new(known) and known.standing != resolved.standing:
-        known = None  # one line struck off, one that stands: two lines of one list
-    told_in.setdefault(id(known or row), resolved.source[:2])
-    if known is None and (
-        where not in resolved.context.households or resolved.standing == CONFIRMED
-    ):
-        resolved.context.households[where] = row
-    goes_on = known is None or known.standing == CONFIRMED or resolved.standing != CONFIRMED
+        known = None  # a cancelled and a valid line of one list are two households
+    sheets.setdefault(id(known or row), resolved.source[:2])
+    if known is None and (key not in resolved.context.households or resolved.standing == CONFIRMED):
+        resolved.context.households[key] = row
+    may_overwrite = known is None or known.standing == CONFIRMED or resolved.standing != CONFIRMED
     # a list of visits that names a household says nothing of whether it is still linked
-    return known or row, resolved.draft(row, known, fills=not goes_on)
+    return known or row, resolved.draft(row, known, fills=not may_overwrite)
 
 
 def is_new(row: Household) -> bool:
@@ -129,6 +131,10 @@ def is_new(row: Household) -> bool:
     return row._state.adding
 
 
-def assistance_plans(resolved: ResolvedLine) -> list[Draft]:
+def build_assistance_plans(resolved: ResolvedLine) -> list[Draft]:
     head = (heads_of(resolved.get("head")) or [""])[0]
-    return [hung(resolved, resolved.draft(connected(resolved, AssistancePlan, head=head)))]
+    return [
+        attach_related(
+            resolved, resolved.draft(build_linked_row(resolved, AssistancePlan, head=head))
+        )
+    ]

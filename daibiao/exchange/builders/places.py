@@ -2,26 +2,26 @@
 
 from __future__ import annotations
 
-from daibiao.exchange.builders.common import ResolvedLine, fields, plain_row
+from daibiao.exchange.builders.common import ResolvedLine, build_row, field_values
 from daibiao.exchange.drafting.drafts import Draft
 from daibiao.places.models import District, Home
 
 
-def districts(resolved: ResolvedLine) -> list[Draft]:
-    draft = resolved.draft(plain_row(resolved, District))
+def build_districts(resolved: ResolvedLine) -> list[Draft]:
+    draft = resolved.draft(build_row(resolved, District))
     draft.many["villages"] = resolved.get("villages", ())
     resolved.context.elected.append((draft, resolved.get("elected", ())))
     return [draft]
 
 
-def homes(resolved: ResolvedLine) -> list[Draft]:
-    given = fields(resolved, Home)
+def build_homes(resolved: ResolvedLine) -> list[Draft]:
+    values = field_values(resolved, Home)
     resolved.context.has_homes = True
-    named = resolved.context.villages.named_in(given["name"])
-    if len(named) == 1:
-        given.setdefault("village", named[0])
-    known = resolved.context.homes.named(given["name"])
-    row = Home(township=resolved.context.township, standing=resolved.standing, **given)
+    villages = resolved.context.villages.named_in(values["name"])
+    if len(villages) == 1:
+        values.setdefault("village", villages[0])
+    known = resolved.context.homes.named(values["name"])
+    row = Home(township=resolved.context.township, standing=resolved.standing, **values)
     if known is not None:
         row.name = known.name
         return [resolved.draft(row, known)]

@@ -150,7 +150,7 @@ def from_a_roll(resolved: ResolvedLine, row: Event) -> Event | None:
     free = [
         event
         for event in happenings.on(row.held_on, EventKind.ACTIVITY)
-        if (id(event), "activity") not in happenings.already_told and _came_by_a_roll(event)
+        if (id(event), "activity") not in happenings.claimed and _came_by_a_roll(event)
     ]
     same = [event for event in free if alike(event.title, row.title)]
     return next(iter(same or (free if len(free) == 1 else ())), None)

@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterable
 from typing import Any
 
-from daibiao.exchange.builders.common import ResolvedLine, connected, fields
+from daibiao.exchange.builders.common import ResolvedLine, build_linked_row, field_values
 from daibiao.exchange.drafting.drafts import Draft
 from daibiao.lib.when import Month
 from daibiao.people.kinds.mandates import Level, Sex
@@ -43,7 +43,7 @@ def levels_listed(pages: Iterable[Page]) -> frozenset[str]:
 
 
 def _person(resolved: ResolvedLine) -> tuple[Person, Draft]:
-    given = fields(resolved, Person, "person__")
+    given = field_values(resolved, Person, "person__")
     name = resolved.get("person__name")
     given["name"] = name.text if isinstance(name, Name) else str(name)
     # 未注明者均为男性 stands over all of them, （女） behind some names
@@ -75,7 +75,7 @@ def _is_seated(resolved: ResolvedLine, person: Person, level: str) -> bool:
 
 
 def _mandate(resolved: ResolvedLine, person: Person, level: str) -> Draft:
-    given = fields(resolved, Mandate)
+    given = field_values(resolved, Mandate)
     ended = resolved.facts.get("ended_on")
     if ended is not None:
         resolved.context.ended.append((person, resolved.source))
@@ -96,7 +96,7 @@ def _mandate(resolved: ResolvedLine, person: Person, level: str) -> Draft:
 
 def changes(resolved: ResolvedLine) -> list[Draft]:
     """The change, and the seat that ended by it where the roster does not have it any more."""
-    change: Any = connected(resolved, MandateChange)
+    change: Any = build_linked_row(resolved, MandateChange)
     left = resolved.get("deputy")
     if not any(person is left for person in resolved.context.left):
         return [resolved.draft(change)]

@@ -84,7 +84,7 @@ class ImportContext:
         self._homes_named: list[Home] = []
         self.groups = {group.name: group for group in Group.objects.filter(**mine)}
         self.units = {unit.name: unit for unit in HandlingUnit.objects.filter(**mine)}
-        self.households_told_in: dict[int, tuple[str, str]] = {}  # the list that told them first
+        self.household_sheets: dict[int, tuple[str, str]] = {}  # the list that told them first
         self.households: dict[tuple[str, int | None], Household] = {
             (h.head, h.village_id): h for h in Household.objects.filter(**mine)
         }

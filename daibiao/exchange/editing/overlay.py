@@ -11,7 +11,7 @@ from itertools import islice
 from typing import Any
 
 from daibiao.catalogue import BY_CODE
-from daibiao.exchange.asking.recording import shown_value
+from daibiao.exchange.asking.recording import format_cell_value
 from daibiao.exchange.columns.rules import RULE_LABELS
 from daibiao.exchange.detect.ranking import mapped_columns, rank_alternatives
 from daibiao.exchange.execute.choices import cell_text
@@ -181,7 +181,7 @@ class Overlay:
             return BY_CODE[subject].name
         for code in (self.plan.register, *(feed.register for feed in self.plan.feeds)):
             if code and (own := kind_of(code).field(subject)):
-                shown = "" if value is None else f"（{shown_value(code, subject, value)}）"
+                shown = "" if value is None else f"（{format_cell_value(code, subject, value)}）"
                 return f"“{own.heading}”{shown}"
         shown = f"（{value}）" if type(value) in (int, str) else ""
         return CONTEXT_LABELS.get(subject, "其他内容") + shown
@@ -223,7 +223,9 @@ class Overlay:
         for line in self._lines:
             if use != CROSS or line.cell(name) == cell_name(line.row, view.index):
                 value = line.values.get(name)
-                meaning = "未读出" if value is None else shown_value(register.code, name, value)
+                meaning = (
+                    "未读出" if value is None else format_cell_value(register.code, name, value)
+                )
                 meanings[cell_text(rows.get(line.row - 1, ()), view.index)][meaning] = None
         counts = Counter(cell_text(row, view.index) for row in rows.values())
         words = [

@@ -19,9 +19,9 @@ from django.db.models.base import ModelState
 
 from daibiao.catalogue import BY_CODE
 from daibiao.exchange.builders import BUILDERS
-from daibiao.exchange.builders.common import blank, links_of_lists, plan
-from daibiao.exchange.builders.households import visits
-from daibiao.exchange.builders.plain import opinions
+from daibiao.exchange.builders.common import field_converters, many_to_many_columns, row_template
+from daibiao.exchange.builders.households import build_visits
+from daibiao.exchange.builders.plain import build_opinions
 from daibiao.exchange.drafting.context import ImportContext
 from daibiao.exchange.drafting.drafts import Draft, Source
 from daibiao.exchange.drafting.keys import key_of
@@ -36,7 +36,11 @@ from daibiao.registers.right import refusing
 from daibiao.registers.rules import Check
 from daibiao.registers.standing import Standing
 
-ONE_ROW = (None, opinions, visits)  # builders that make one row of a line that says one thing
+ONE_ROW = (
+    None,
+    build_opinions,
+    build_visits,
+)  # builders that make one row of a line that says one thing
 ONE = frozenset({int, float, bool, Decimal, dt.date})  # beside texts: values that say one thing
 MOST = {Kind.ITEMS: 1, Kind.NAMES: 1000}  # how many things in a cell are still one text
 HARMLESS = {AMONG_NAMES}  # a fact about its table, asked only of names that nobody knows
@@ -174,8 +178,11 @@ class PlainLines:
             for_the_import(register.slug),
             named_by(code),
         )
-        links, empty, changing = blank(table)
-        fields, lists = plan(register.slug, table, ""), links_of_lists(register.slug)
+        links, empty, changing = row_template(table)
+        fields, lists = (
+            field_converters(register.slug, table, ""),
+            many_to_many_columns(register.slug),
+        )
         if (
             register.happening
             or register.parts
@@ -221,7 +228,7 @@ class PlainLines:
             asks_all=all(rule in checks for rule in refusing(table)),
             lists=dict.fromkeys(lists, everybody),
             connect=register.connect,
-            household=register.title if BUILDERS.get(register.slug) is visits else "",
+            household=register.title if BUILDERS.get(register.slug) is build_visits else "",
         )
 
 

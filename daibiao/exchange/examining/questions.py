@@ -8,7 +8,7 @@ from functools import cache
 from typing import Any
 
 from daibiao.catalogue import BY_CODE, BY_SLUG
-from daibiao.exchange.builders.common import ResolvedLine, plain_row
+from daibiao.exchange.builders.common import ResolvedLine, build_row
 from daibiao.exchange.detect.evidence import is_minor
 from daibiao.exchange.drafting.context import ImportContext, lines_of
 from daibiao.exchange.drafting.drafts import Source
@@ -82,7 +82,7 @@ class Questions:
         rules = for_the_import(resolved.register)
         if not rules:
             return
-        row = resolved.made = plain_row(resolved, register.model)
+        row = resolved.made = build_row(resolved, register.model)
         doubted = {p.field for p in line.problems if p.kind is Severity.DOUBTFUL}
         for rule in rules:
             if isinstance(rule, Check) and rule.holds(row):

@@ -10,7 +10,7 @@ from itertools import groupby, islice
 from pathlib import Path
 
 from daibiao.catalogue import BY_CODE, BY_SLUG
-from daibiao.exchange.builders import AFTER, ORDER
+from daibiao.exchange.builders import AFTER_REGISTER, ORDER
 from daibiao.exchange.builders.roster import levels_listed
 from daibiao.exchange.builders.stages import note_stages
 from daibiao.exchange.drafting.context import ImportContext
@@ -113,8 +113,8 @@ class Run:
             for piece in same:
                 held = self.merge.questions if piece.book is None else {}
                 self._piece(piece, Examiner(self.context, questions, self.decisions, held), store)
-            if slug in AFTER:  # one sheet counts who came, another names who stayed away
-                drafts = AFTER[slug](self.context)
+            if slug in AFTER_REGISTER:  # one sheet counts who came, another names who stayed away
+                drafts = AFTER_REGISTER[slug](self.context)
                 store.settle(drafts)
                 self._prepare(drafts)
         for piece in pieces:

@@ -7,7 +7,7 @@ from itertools import islice
 
 from django.db import transaction
 
-from daibiao.exchange.builders import AFTER, ORDER, build
+from daibiao.exchange.builders import AFTER_REGISTER, ORDER, build
 from daibiao.exchange.drafting.context import ImportContext
 from daibiao.exchange.drafting.drafts import Draft
 from daibiao.exchange.drafting.piles import Pile
@@ -42,5 +42,5 @@ def _drafts(context: ImportContext, pile: Pile) -> Iterator[Draft]:
         resolved, problems = resolve(context, line, pile.source(line))
         if not any(problem.kind is Severity.WRONG for problem in problems):
             yield from build(resolved)
-    if pile.register in AFTER:
-        yield from AFTER[pile.register](context)
+    if pile.register in AFTER_REGISTER:
+        yield from AFTER_REGISTER[pile.register](context)

@@ -11,7 +11,7 @@ from dataclasses import dataclass, field
 
 from django.db.models import Model
 
-from daibiao.exchange.builders.afterwards import AT_THE_END
+from daibiao.exchange.builders.afterwards import FINAL_BUILDERS
 from daibiao.exchange.drafting.context import ImportContext
 from daibiao.exchange.drafting.drafts import Draft, Source
 from daibiao.exchange.models import Did
@@ -51,7 +51,7 @@ class Prepared:
 
     def settle(self, writer: Writer, context: ImportContext) -> None:
         """After all groups: what two books say together. Must stand in a transaction."""
-        for settle in AT_THE_END:
+        for settle in FINAL_BUILDERS:
             last = settle(context)
             Store(context).settle(last)  # a new one: it sees the rows just written
             writer.write(last)

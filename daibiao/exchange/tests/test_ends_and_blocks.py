@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from daibiao.exchange.builders.common import _each_elected
+from daibiao.exchange.builders.common import _split_election_results
 from daibiao.exchange.layouts.endings import extract_ending, is_void, was_returned
 from daibiao.exchange.layouts.form import records
 from daibiao.exchange.tables.finding import stacked
@@ -61,8 +61,11 @@ def test_headings_as_people_speak() -> None:
 
 
 def test_two_elected_to_one_office_are_two() -> None:
-    assert _each_elected("补选王一、李二为副镇长") == ["补选王一为副镇长", "补选李二为副镇长"]
-    assert _each_elected("补选王一为副镇长") == ["补选王一为副镇长"]
+    assert _split_election_results("补选王一、李二为副镇长") == [
+        "补选王一为副镇长",
+        "补选李二为副镇长",
+    ]
+    assert _split_election_results("补选王一为副镇长") == ["补选王一为副镇长"]
 
 
 def test_a_part_begins_with_the_line_over_it() -> None:

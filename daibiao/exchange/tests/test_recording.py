@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from daibiao.exchange.asking.recording import as_kept
+from daibiao.exchange.asking.recording import serialize_problem
 from daibiao.reading.lines import Problem, Severity
 
 MESSAGE = "“日期”写的是“{}”，说不清。"
@@ -10,7 +10,7 @@ MESSAGE = "“日期”写的是“{}”，说不清。"
 
 def offered(code: str, written: str) -> list[str]:
     asked = Problem(Severity.DOUBTFUL, code, MESSAGE.format(written), "received_on", "B3")
-    choices: list[str] = as_kept("G13", asked, answered=False)["choices"]
+    choices: list[str] = serialize_problem("G13", asked, answered=False)["choices"]
     return choices
 
 

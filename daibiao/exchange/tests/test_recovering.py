@@ -50,7 +50,7 @@ def test_what_was_cut_because_it_did_not_hear_is_not_taken_up(
 
 def test_what_is_cut_off_always_is_given_up(town: Township, clerk: Author, tmp_path: Path) -> None:
     job = started(town, clerk, book(tmp_path, GOOD))
-    ImportJob.objects.filter(pk=job.pk).update(state=JobState.READING, tries=recovering.MOST_TRIES)
+    ImportJob.objects.filter(pk=job.pk).update(state=JobState.READING, tries=recovering.MAX_TRIES)
     assert recovering.resume() == 0
     assert fresh(job).state == JobState.FAILED
 
@@ -60,7 +60,7 @@ def test_what_nobody_wrote_for_two_weeks_is_removed(
 ) -> None:
     job = started(town, clerk, book(tmp_path, GOOD))
     assert recovering.sweep() == 0
-    old = timezone.now() - timedelta(days=recovering.KEPT_DAYS + 1)
+    old = timezone.now() - timedelta(days=recovering.RETENTION_DAYS + 1)
     ImportJob.objects.filter(pk=job.pk).update(made_at=old, changed_at=old)
     assert recovering.sweep() == 1
     assert fresh(job).state == JobState.CANCELLED
