@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field, replace
 
 from daibiao.exchange.detect.columns import complete
-from daibiao.exchange.detect.contents import CONTENTS, lists_the_others
+from daibiao.exchange.detect.contents import CONTENTS, is_table_of_contents
 from daibiao.exchange.detect.tables import detect, unread_plan
 from daibiao.exchange.execute.rewrites import (
     PreparedSheet,
@@ -82,7 +82,7 @@ def read_workbook(
             reading.is_own = found.fit >= Fit.ROWS
             reading.is_revised = found.given and found.fit is Fit.EXACT
         try:
-            is_contents = not found and lists_the_others(sheet, sheets)
+            is_contents = not found and is_table_of_contents(sheet, sheets)
             plan.tables = [unread_plan(sheet, CONTENTS)] if is_contents else _plan(source, found)
         except (*PARSER_ERRORS, PlanError):
             log.exception("detection failed on a sheet")

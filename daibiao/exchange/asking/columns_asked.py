@@ -10,7 +10,7 @@ from daibiao.exchange.asking.headtable import guessed_header
 from daibiao.exchange.columns.match import Match
 from daibiao.exchange.detect.scoring.matching import match_as
 from daibiao.exchange.detect.scoring.numbered_lists import holds_items
-from daibiao.exchange.detect.scoring.selection import missing
+from daibiao.exchange.detect.scoring.selection import count_missing_fields
 from daibiao.exchange.kinds.jobs import JobSheet
 from daibiao.exchange.tables.fitting import Samples, is_date, samples
 from daibiao.reading.books import Field, by_code, kinds
@@ -200,6 +200,8 @@ def _find_better_registers(
     header = guessed_header(sheet.top, sheet.header)
     body = sheet.top[header.row + header.height :]
     tried = (match_as(kind, header.headings, body, NOTHING) for kind in kinds())
-    better = [m for m in tried if not missing(m) and len(m.columns) > len(match.columns)]
+    better = [
+        m for m in tried if not count_missing_fields(m) and len(m.columns) > len(match.columns)
+    ]
     best = sorted(better, key=lambda m: (-len(m.columns), -m.score))[:MAX_ALTERNATIVES]
     return [(m.kind.code, BY_CODE[m.kind.code].name) for m in best]

@@ -18,8 +18,8 @@ from daibiao.exchange.drafting.drafts import Draft
 Builder = Callable[[ResolvedLine], list[Draft]]
 
 BUILDERS: dict[str, Builder] = {
-    "deputies": roster.mandates,
-    "mandate-changes": roster.changes,
+    "deputies": roster.build_mandates,
+    "mandate-changes": roster.build_mandate_changes,
     "districts": places.build_districts,
     "homes": places.build_homes,
     "groups": groups.build_groups,

@@ -7,7 +7,12 @@ from collections.abc import Iterator
 from daibiao.events.models import Attendance, Presence
 from daibiao.exchange.builders.common import ResolvedLine, field_values
 from daibiao.exchange.builders.happening import attendance_event, has_no_day
-from daibiao.exchange.builders.roll_calls import NUMBERS, called, note, own_rows
+from daibiao.exchange.builders.roll_calls import (
+    COUNT_FIELD_BY_PRESENCE,
+    count_presence,
+    draft_roll_call_events,
+    get_roll_call,
+)
 from daibiao.exchange.drafting.context import ImportContext, LeaveList
 from daibiao.exchange.drafting.drafts import Draft
 from daibiao.people.models import Person
@@ -23,7 +28,7 @@ HEADCOUNT_FIELDS = ("due", "present", "leave", "absent")
 
 def build_attendance(resolved: ResolvedLine) -> list[Draft]:
     event, draft = attendance_event(resolved)
-    call = called(resolved, event, draft)
+    call = get_roll_call(resolved, event, draft)
     lists: dict[int, LeaveList] = resolved.context.leave_lists
     listed = lists.setdefault(resolved.context.uid(event) or 0, LeaveList(event))
     if resolved.get("due") is not None and listed.first_line is None:
@@ -36,9 +41,9 @@ def build_attendance(resolved: ResolvedLine) -> list[Draft]:
     if resolved.get("person") is None or not resolved.get("presence"):
         return [draft]
     listed.named.append(resolved.get("person"))
-    listed.came[NUMBERS.get(resolved.get("presence"), "leave")] += 1
+    listed.came[COUNT_FIELD_BY_PRESENCE.get(resolved.get("presence"), "leave")] += 1
     if resolved.standing == Standing.CONFIRMED:
-        note(call, resolved.get("presence"))
+        count_presence(call, resolved.get("presence"))
     # a void line cancels one person's attendance, not the event
     void = {"standing": resolved.standing} if resolved.standing == Standing.VOID else {}
     row = Attendance(**field_values(resolved, Attendance) | {"event": event} | void)
@@ -72,7 +77,7 @@ def infer_attendance(context: ImportContext) -> list[Draft]:
             context.incomplete.add(listed.first_line.source)
             drafts += _draft_headcounts(listed, headcounts)
     context.leave_lists.clear()
-    return [*own_rows(context), *drafts]
+    return [*draft_roll_call_events(context), *drafts]
 
 
 def _draft_present(listed: LeaveList, person: Person) -> Draft:

@@ -18,7 +18,11 @@ from daibiao.exchange.builders.common import (
     field_values,
     new_row,
 )
-from daibiao.exchange.builders.roll_calls import find_earlier_event, from_a_roll, is_unrecorded
+from daibiao.exchange.builders.roll_calls import (
+    find_earlier_event,
+    find_roll_call_event,
+    is_unrecorded,
+)
 from daibiao.exchange.drafting.drafts import Draft
 from daibiao.people.models import Person
 from daibiao.reading.known.happenings import Happenings, alike, is_congress, session_number
@@ -132,9 +136,9 @@ def activity_event(resolved: ResolvedLine) -> tuple[Event, Draft, bool]:
     existing = (
         other or _find_duplicate(happenings, row, resolved, None) or _find_corrected(resolved, row)
     )
-    existing = existing or from_a_roll(resolved, row)
+    existing = existing or find_roll_call_event(resolved, row)
     event, draft = _draft_event(resolved, row, existing, fills=other is not None)
-    happenings.claimed.add((id(event), "activity"))
+    happenings.already_told.add((id(event), "activity"))
     resolved.context.organisers.setdefault(
         resolved.context.uid(event) or 0, resolved.text("organiser")
     )
@@ -258,7 +262,7 @@ def _find_training_or_inspection(happenings: Happenings, row: Event, kind: str) 
     if titled is not None and titled in free:
         return titled
     placed = [event for event in free if _same_place(event, row)]
-    free = [e for e in placed if (id(e), "activity") not in happenings.claimed]
+    free = [e for e in placed if (id(e), "activity") not in happenings.already_told]
     return free[0] if len(free) == 1 and row.standing == Standing.CONFIRMED else None
 
 

@@ -14,7 +14,7 @@ from daibiao.exchange.builders.common import (
     build_linked_row,
     build_row,
 )
-from daibiao.exchange.builders.stages import begin, begun, merge_later_stage
+from daibiao.exchange.builders.stages import find_earlier_stage, merge_later_stage, remember_stage
 from daibiao.exchange.drafting.drafts import Draft
 from daibiao.exchange.layouts.item_results import EACH, NUMBERS
 from daibiao.matters.models import Opinion
@@ -59,10 +59,10 @@ def _split_by_number(resolved: ResolvedLine) -> Iterator[ResolvedLine]:
 
 
 def _draft_row(resolved: ResolvedLine) -> list[Draft]:
-    resolved, earlier = begun(resolved)
+    resolved, earlier = find_earlier_stage(resolved)
     row = build_linked_row(resolved, BY_SLUG[resolved.register].model)
     draft = resolved.draft(row, earlier.target if earlier else None)
-    return [begin(resolved, attach_related(resolved, merge_later_stage(resolved, draft)))]
+    return [remember_stage(resolved, attach_related(resolved, merge_later_stage(resolved, draft)))]
 
 
 @lru_cache(maxsize=64)

@@ -1,7 +1,6 @@
-"""A happening of which only a list of who came is known: its row in its own book is made too.
+"""Creates the session or activity row for an event known only from its attendance list.
 
-So of every session of the congress, and of the activities that a table of deputies and happenings
-names.
+This applies to every congress session, and to activities named in an attendance matrix.
 """
 
 from __future__ import annotations
@@ -24,21 +23,26 @@ from daibiao.reading.choosing import choose
 from daibiao.reading.known.happenings import alike, is_congress
 from daibiao.registers.standing import Standing
 
-NUMBERS = {Presence.PRESENT: "present", Presence.ABSENT: "absent"}
-STATED = ("due", "present", "leave", "absent")
-TABLES: dict[str, type[Session | Activity]] = {
+COUNT_FIELD_BY_PRESENCE = {Presence.PRESENT: "present", Presence.ABSENT: "absent"}
+HEADCOUNT_FIELDS = ("due", "present", "leave", "absent")
+MODEL_BY_KIND: dict[str, type[Session | Activity]] = {
     EventKind.SESSION: Session,
     EventKind.ACTIVITY: Activity,
 }
-# the general book tells of these, too
-KINDS = {"": "", "activities": "", "trainings": "training", "inspections": "inspection"}
-IN_IT = (EventKind.ACTIVITY, EventKind.TRAINING, EventKind.INSPECTION)
+# the general activity register covers these too
+ACTIVITY_KIND_BY_REGISTER = {
+    "": "",
+    "activities": "",
+    "trainings": "training",
+    "inspections": "inspection",
+}
+ACTIVITY_EVENT_KINDS = (EventKind.ACTIVITY, EventKind.TRAINING, EventKind.INSPECTION)
 _MEETING = re.compile(r"会议|会$")
 
 
 @dataclass(slots=True)
 class RollCall:
-    """``first_line`` is the first that names the happening, as one of that ``kind``."""
+    """The attendance counted for one event; `first_line` is the first line that names it."""
 
     event: Event
     first_line: Any
@@ -46,51 +50,51 @@ class RollCall:
     came: Counter[str] = field(default_factory=Counter)
 
 
-def called(resolved: ResolvedLine, event: Event, draft: Draft) -> RollCall | None:
-    """The roll of a happening that may need a row of its own; None for any other."""
+def get_roll_call(resolved: ResolvedLine, event: Event, draft: Draft) -> RollCall | None:
+    """Return the event's roll call, or None if it needs no session or activity row."""
     kinds = (event.kind, getattr(draft.row, "kind", ""))
-    kind = next((kind for kind in kinds if kind in TABLES), "")
+    kind = next((kind for kind in kinds if kind in MODEL_BY_KIND), "")
     if not kind or (kind == EventKind.ACTIVITY and HEADED not in resolved.facts):
         return None
     calls: dict[int, RollCall] = resolved.context.roll_calls
     return calls.setdefault(resolved.context.uid(event) or 0, RollCall(event, resolved, kind))
 
 
-def note(call: RollCall | None, presence: Any) -> None:
+def count_presence(call: RollCall | None, presence: Any) -> None:
     if call is not None and presence:
-        call.came[NUMBERS.get(presence, "leave")] += 1
+        call.came[COUNT_FIELD_BY_PRESENCE.get(presence, "leave")] += 1
 
 
-def own_rows(context: ImportContext) -> list[Draft]:
-    """What the rolls say of happenings that no book of their own has told."""
-    calls = [call for call in context.roll_calls.values() if _is_its_own(call, context)]
+def draft_roll_call_events(context: ImportContext) -> list[Draft]:
+    """Return drafts of the sessions and activities that no other register supplied."""
+    calls = [call for call in context.roll_calls.values() if _owns_event(call, context)]
     context.roll_calls.clear()
-    return [call.first_line.draft(_own_row(call)) for call in calls]
+    return [call.first_line.draft(_build_event_row(call)) for call in calls]
 
 
-def _own_row(call: RollCall) -> Session | Activity:
-    numbers = _numbers(call)
+def _build_event_row(call: RollCall) -> Session | Activity:
+    numbers = _headcounts(call)
     if call.kind == EventKind.SESSION:
         return Session(event=call.event, **numbers)
     numbers.pop("absent", None)
     return Activity(event=call.event, kind=activity_kind(call.event.title) or "", **numbers)
 
 
-def _numbers(call: RollCall) -> dict[str, int]:
-    stated = {name: call.first_line.get(name) for name in STATED}
-    numbers = {name: number for name, number in stated.items() if isinstance(number, int)}
+def _headcounts(call: RollCall) -> dict[str, int]:
+    cells = {name: call.first_line.get(name) for name in HEADCOUNT_FIELDS}
+    numbers = {name: number for name, number in cells.items() if isinstance(number, int)}
     if numbers:
         return numbers
-    # a list that tells who stayed away, too, is one of all
-    is_whole = call.came["present"] and len(call.came) > 1
-    return dict(call.came) | ({"due": call.came.total()} if is_whole else {})
+    # a list with absentees as well names everyone who was due
+    is_complete = call.came["present"] and len(call.came) > 1
+    return dict(call.came) | ({"due": call.came.total()} if is_complete else {})
 
 
-def _is_its_own(call: RollCall, context: ImportContext) -> bool:
-    """New in this import, or written by an earlier one from the same sheet."""
+def _owns_event(call: RollCall, context: ImportContext) -> bool:
+    """Whether the event is new in this import, or came from the same sheet earlier."""
     if call.event._state.adding:
         return True
-    table = TABLES[call.kind]
+    table = MODEL_BY_KIND[call.kind]
     row = table._default_manager.filter(event=call.event).values_list("pk", flat=True).first()
     if row is None:
         return call.kind == EventKind.ACTIVITY
@@ -101,71 +105,81 @@ def _is_its_own(call: RollCall, context: ImportContext) -> bool:
 
 def activity_kind(title: str) -> str | None:
     """The kind of activity that a heading names; None where it names a meeting, or nothing."""
-    book = book_of(title)
-    if book not in KINDS or is_congress(title) or (not book and _MEETING.search(title)):
+    slug = book_of(title)
+    if (
+        slug not in ACTIVITY_KIND_BY_REGISTER
+        or is_congress(title)
+        or (not slug and _MEETING.search(title))
+    ):
         return None
     codes = choose("ActivityKind", title)
-    return KINDS[book] or (codes[0] if len(codes) == 1 else "" if book else None)
+    return ACTIVITY_KIND_BY_REGISTER[slug] or (
+        codes[0] if len(codes) == 1 else "" if slug else None
+    )
 
 
 def is_unrecorded(resolved: ResolvedLine, row: Event, known: Event | None) -> bool:
-    """Whether a table of happenings names an activity that no book has told.
+    """Whether an attendance matrix names an activity that no register has.
 
-    On a day of which the books tell another one it may be the same under another name.
+    False if another activity is recorded on that day: it may be the same one.
     """
     if HEADED not in resolved.facts or row.held_on is None or row.standing != Standing.CONFIRMED:
         return False
     if (known is not None and known.kind != EventKind.OTHER) or activity_kind(row.title) is None:
         return False
     context = resolved.context
-    others = context.happenings.on(row.held_on, *IN_IT)
+    others = context.happenings.on(row.held_on, *ACTIVITY_EVENT_KINDS)
     return all(context.uid(other) in context.roll_calls for other in others)
 
 
 def find_earlier_event(resolved: ResolvedLine, row: Event) -> Event | None:
-    """The activity that this heading stood for when the table was read before: a book may have
-    given it another name since."""
+    """Return the activity that this heading gave earlier, even if renamed since, or None."""
     if HEADED not in resolved.facts or row.held_on is None:
         return None
     calls: dict[int, RollCall] = resolved.context.roll_calls
     for call in calls.values():
         if call.event.held_on == row.held_on and call.first_line.text("event__title") == row.title:
             return call.event
-    that_day = {event.pk: event for event in resolved.context.happenings.on(row.held_on, *IN_IT)}
+    that_day = {
+        event.pk: event
+        for event in resolved.context.happenings.on(row.held_on, *ACTIVITY_EVENT_KINDS)
+    }
     source = resolved.source
-    read = ImportedRow.objects.filter(
+    imported = ImportedRow.objects.filter(
         batch__undone_at=None,
         table=Event._meta.label,
         row__in=[pk for pk in that_day if pk],
         file=source.file,
         sheet=source.sheet,
     )
-    told = set(read.values_list("row", flat=True)) if any(that_day) else set()
-    return that_day[told.pop()] if len(told) == 1 else None
+    event_ids = set(imported.values_list("row", flat=True)) if any(that_day) else set()
+    return that_day[event_ids.pop()] if len(event_ids) == 1 else None
 
 
-def from_a_roll(resolved: ResolvedLine, row: Event) -> Event | None:
-    """The activity of that day of which so far only such a table knows, by its title if several."""
+def find_roll_call_event(resolved: ResolvedLine, row: Event) -> Event | None:
+    """Return that day's activity known only from a matrix (by title if several), or None."""
     happenings = resolved.context.happenings
-    free = [
+    unclaimed = [
         event
         for event in happenings.on(row.held_on, EventKind.ACTIVITY)
-        if (id(event), "activity") not in happenings.claimed and _came_by_a_roll(event)
+        if (id(event), "activity") not in happenings.already_told and _is_from_roll_call(event)
     ]
-    same = [event for event in free if alike(event.title, row.title)]
-    return next(iter(same or (free if len(free) == 1 else ())), None)
+    same = [event for event in unclaimed if alike(event.title, row.title)]
+    return next(iter(same or (unclaimed if len(unclaimed) == 1 else ())), None)
 
 
-def _came_by_a_roll(event: Event) -> bool:
-    """Whether its row was read from the very line that says who came."""
+def _is_from_roll_call(event: Event) -> bool:
+    """Whether the activity was imported from the same line as its attendance."""
     if event._state.adding:
         return False
-    read = ImportedRow.objects.filter(batch__undone_at=None)
-    own = read.filter(table=Activity._meta.label, row__in=Activity.objects.filter(event=event))
-    first = own.order_by("pk").first()
-    came = Attendance.objects.filter(event=event).values("pk")
+    imported = ImportedRow.objects.filter(batch__undone_at=None)
+    activities = imported.filter(
+        table=Activity._meta.label, row__in=Activity.objects.filter(event=event)
+    )
+    first = activities.order_by("pk").first()
+    attendance_ids = Attendance.objects.filter(event=event).values("pk")
     return first is not None and (
-        read.filter(table=Attendance._meta.label, row__in=came)
+        imported.filter(table=Attendance._meta.label, row__in=attendance_ids)
         .filter(batch=first.batch, file=first.file, sheet=first.sheet, line=first.line)
         .exists()
     )

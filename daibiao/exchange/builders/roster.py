@@ -1,4 +1,4 @@
-"""G01 persons and their mandates: several levels in one cell are several."""
+"""G01: persons and their mandates, one mandate for each level in the cell."""
 
 from __future__ import annotations
 
@@ -16,24 +16,26 @@ from daibiao.reading.lines import SAID_OVER, Name, Page
 from daibiao.reading.values import first_of
 
 _SEX = re.compile(r"(?<![^，,、；;\s])[男女](?![^，,、；;\s])")  # 谭凤霞（女，苗族）
-_ALSO = re.compile(
+_ALSO_DEPUTY = re.compile(
     r"(?<![不再])(?:兼任?|同时(?:是|为|担任)|也是|又是)(?:现任)?"
     r"((?:[省市州县区镇乡]级?[、和及]?)+)(?:人大)?代表(?!：[否无不×✘])"
 )
-_NOT = re.compile(r"不(?:是|兼|担任|再是)((?:[省市州县区镇乡]级?[、和及]?)+)(?:人大)?代表")
+_NOT_DEPUTY = re.compile(r"不(?:是|兼|担任|再是)((?:[省市州县区镇乡]级?[、和及]?)+)(?:人大)?代表")
 
 
-def mandates(resolved: ResolvedLine) -> list[Draft]:
-    person, draft = _person(resolved)
+def build_mandates(resolved: ResolvedLine) -> list[Draft]:
+    person, draft = _draft_person(resolved)
     levels = resolved.get("level") or ()
     levels = (levels,) if isinstance(levels, str) else levels
-    if levels and (also := _ALSO.search(resolved.text("remark"))):  # 兼县人大代表 is a second seat
+    if levels and (
+        also := _ALSO_DEPUTY.search(resolved.text("remark"))
+    ):  # 兼县人大代表 is a second seat
         more = [level for level in levels_in(also[1]) if not _is_seated(resolved, person, level)]
         levels = tuple(dict.fromkeys((*levels, *more)))
     # 只是县代表，不是乡代表
-    if len(levels) > 1 and (denied := _NOT.search(resolved.text("remark"))):
+    if len(levels) > 1 and (denied := _NOT_DEPUTY.search(resolved.text("remark"))):
         levels = tuple(level for level in levels if level not in levels_in(denied[1]))
-    return [draft, *(_mandate(resolved, person, level) for level in levels)]
+    return [draft, *(_draft_mandate(resolved, person, level) for level in levels)]
 
 
 def levels_listed(pages: Iterable[Page]) -> frozenset[str]:
@@ -42,18 +44,18 @@ def levels_listed(pages: Iterable[Page]) -> frozenset[str]:
     return frozenset(level for line in first if line for level in line.values.get("level") or ())
 
 
-def _person(resolved: ResolvedLine) -> tuple[Person, Draft]:
-    given = field_values(resolved, Person, "person__")
+def _draft_person(resolved: ResolvedLine) -> tuple[Person, Draft]:
+    values = field_values(resolved, Person, "person__")
     name = resolved.get("person__name")
-    given["name"] = name.text if isinstance(name, Name) else str(name)
-    # 未注明者均为男性 stands over all of them, （女） behind some names
-    over = "person__sex" in resolved.facts.get(SAID_OVER, ())
-    open_yet = over or not given.get("sex")
-    if isinstance(name, Name) and open_yet and (sex := _SEX.search(name.note)):
-        given["sex"] = Sex.FEMALE if sex[0] == "女" else Sex.MALE
+    values["name"] = name.text if isinstance(name, Name) else str(name)
+    # （女） after a name overrides 未注明者均为男性 above the table
+    from_title = "person__sex" in resolved.facts.get(SAID_OVER, ())
+    may_override = from_title or not values.get("sex")
+    if isinstance(name, Name) and may_override and (sex := _SEX.search(name.note)):
+        values["sex"] = Sex.FEMALE if sex[0] == "女" else Sex.MALE
     people = resolved.context.people
     resolved.context.has_roster = True
-    row = Person(township=resolved.context.township, **given)
+    row = Person(township=resolved.context.township, **values)
     known = next(iter(people.meant_by(row)), None)
     if known is None and (pk := resolved.corrected(row)):
         known = resolved.context.person(pk)
@@ -74,13 +76,13 @@ def _is_seated(resolved: ResolvedLine, person: Person, level: str) -> bool:
     return any(seated is person for seated, *_ in seats)
 
 
-def _mandate(resolved: ResolvedLine, person: Person, level: str) -> Draft:
-    given = field_values(resolved, Mandate)
+def _draft_mandate(resolved: ResolvedLine, person: Person, level: str) -> Draft:
+    values = field_values(resolved, Mandate)
     ended = resolved.facts.get("ended_on")
     if ended is not None:
         resolved.context.ended.append((person, resolved.source))
     row = Mandate(
-        **given
+        **values
         | {
             "person": person,
             "level": level,
@@ -94,14 +96,14 @@ def _mandate(resolved: ResolvedLine, person: Person, level: str) -> Draft:
     return resolved.draft(row)
 
 
-def changes(resolved: ResolvedLine) -> list[Draft]:
-    """The change, and the seat that ended by it where the roster does not have it any more."""
+def build_mandate_changes(resolved: ResolvedLine) -> list[Draft]:
+    """Return drafts of the change and, if the roster omits the deputy, of the ended mandate."""
     change: Any = build_linked_row(resolved, MandateChange)
-    left = resolved.get("deputy")
-    if not any(person is left for person in resolved.context.left):
+    deputy = resolved.get("deputy")
+    if not any(person is deputy for person in resolved.context.left):
         return [resolved.draft(change)]
     seat = Mandate(
-        person=left,
+        person=deputy,
         level=change.level,
         ended_on=change.happened_on,
         end_reason=change.reason,

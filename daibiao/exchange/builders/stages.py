@@ -1,4 +1,4 @@
-"""One matter told in several sheets of one book: 征集, 票决 and 进度 of the same project."""
+"""Merges a matter spread over several sheets: 征集, 票决 and 进度 of one project."""
 
 from __future__ import annotations
 
@@ -19,28 +19,27 @@ MIN_SHARED_NAMES = 3
 MIN_SHARED_NAME_SHARE = 0.6
 
 
-def note_stages(context: ImportContext, pages: Iterable[tuple[str, str, Page]]) -> None:
-    """Note the registers of which later sheets of a file tell the same matters again."""
+def detect_stages(context: ImportContext, pages: Iterable[tuple[str, str, Page]]) -> None:
+    """Record in the context the registers whose matters recur in later sheets of a file."""
     sheets: dict[tuple[str, str], list[Page]] = defaultdict(list)
     for file, slug, page in pages:
-        if BY_SLUG[slug].title in page.headings and _names_tell_apart(slug):
+        if BY_SLUG[slug].title in page.headings and _has_unique_titles(slug):
             sheets[file, slug].append(page)
-    for (_, slug), several in sheets.items():
-        undated = [page for page in several if BY_SLUG[slug].day not in page.headings]
-        parted = undated and (len(undated) < len(several) or _tell_the_same(several, slug))
-        if parted or (BY_SLUG[slug].state and _go_on(several, slug)):
+    for (_, slug), group in sheets.items():
+        undated = [page for page in group if BY_SLUG[slug].day not in page.headings]
+        is_split = undated and (len(undated) < len(group) or _share_most_titles(group, slug))
+        if is_split or (BY_SLUG[slug].state and _share_any_title(group, slug)):
             context.stages[slug] = {}
 
 
-def _names_tell_apart(slug: str) -> bool:
+def _has_unique_titles(slug: str) -> bool:
     """Whether a title names one matter: 接待制度 hangs in every home, 学习 is held often."""
     register = BY_SLUG[slug]
     in_a_home = any(column.required and column.kind is Kind.HOME for column in register.columns)
     return not (register.happening or in_a_home)
 
 
-def _tell_the_same(pages: list[Page], slug: str) -> bool:
-    """Whether most of what a later sheet names stands in an earlier one."""
+def _share_most_titles(pages: list[Page], slug: str) -> bool:
     seen: set[str] = set()
     for page in pages:
         table = page.source
@@ -54,23 +53,22 @@ def _tell_the_same(pages: list[Page], slug: str) -> bool:
     return False
 
 
-def _go_on(pages: list[Page], slug: str) -> bool:
-    """Whether a later sheet tells again what was not settled in an earlier one."""
+def _share_any_title(pages: list[Page], slug: str) -> bool:
     seen: set[str] = set()
     for page in pages if len(pages) > 1 else ():
         table = page.source
         column = table.match.columns.get(BY_SLUG[slug].title) if isinstance(table, Table) else None
         if not isinstance(table, Table) or column is None:
             continue
-        own = {raw for raw in {*table.body.column(column)} if isinstance(raw, str) and raw}
-        if not seen.isdisjoint(own):
+        titles = {raw for raw in {*table.body.column(column)} if isinstance(raw, str) and raw}
+        if not seen.isdisjoint(titles):
             return True
-        seen |= own
+        seen |= titles
     return False
 
 
 def merge_later_stage(resolved: ResolvedLine, draft: Draft) -> Draft:
-    """The same matter on the same day in a later sheet says how far it has come since."""
+    """Return the draft, as an update if an earlier sheet had a matter with the same key."""
     matters = resolved.context.stages.get(resolved.register)
     if matters is None or draft.known is not None:
         return draft
@@ -81,8 +79,11 @@ def merge_later_stage(resolved: ResolvedLine, draft: Draft) -> Draft:
     return resolved.draft(draft.row, earlier.target)
 
 
-def begun(resolved: ResolvedLine) -> tuple[ResolvedLine, Draft | None]:
-    """The line without a day that nobody wrote, and what an earlier sheet told of its matter."""
+def find_earlier_stage(resolved: ResolvedLine) -> tuple[ResolvedLine, Draft | None]:
+    """Return the line and, if it is undated, the earlier draft with its title or None.
+
+    When there is such a draft, the line loses its assumed date.
+    """
     matters = resolved.context.stages.get(resolved.register)
     day = BY_SLUG[resolved.register].day
     name = plain(resolved.text(BY_SLUG[resolved.register].title)) if matters is not None else ""
@@ -92,8 +93,8 @@ def begun(resolved: ResolvedLine) -> tuple[ResolvedLine, Draft | None]:
     return replace(resolved, values={n: v for n, v in resolved.values.items() if n != day}), earlier
 
 
-def begin(resolved: ResolvedLine, draft: Draft) -> Draft:
-    """Note a matter of which later sheets may say more."""
+def remember_stage(resolved: ResolvedLine, draft: Draft) -> Draft:
+    """Record the draft for later sheets to add to, and return it."""
     matters = resolved.context.stages.get(resolved.register)
     if matters is not None:
         draft.grows = True

@@ -1,1 +1,1 @@
-"""Columns with their fields, and the values that stand around a table."""
+"""The mapping of columns to fields, and values taken from around a table."""

@@ -1,4 +1,4 @@
-"""Books of who came that give numbers for each happening, or name only who stayed away."""
+"""Attendance tables that give headcounts for each event, or name only the absentees."""
 
 from __future__ import annotations
 
@@ -21,18 +21,18 @@ from daibiao.reading.headings import Heading
 from daibiao.reading.lines import AMONG_NAMES, Line, Page, RowKind, Standing
 from daibiao.reading.subjects import named_by
 
-BOOK = BY_SLUG["attendance"]
+ATTENDANCE = BY_SLUG["attendance"]
 DUE = "due"
 PRESENT = "present"
 LEAVE = "leave"
 ABSENT = "absent"
-_ABOUT = re.compile(
+_ATTENDANCE_TITLE = re.compile(
     r"出席|考勤|出勤|[些个位]人?没来|点名|缺席|请假|到会|参会|签到|参加[^，。]{0,6}(?:会议|活动)"
 )
 _WHO_STAYED_AWAY = re.compile(r"(?:哪[些个位]|谁)人?没[来到]")
 # 没请假没来的 is no leave, and 实到 no absence
-_WHY = re.compile(r"原因|事由|理由")
-_SAYS = (
+_REASON_HEADING = re.compile(r"原因|事由|理由")
+_ROLE_PATTERNS = (
     (ABSENT, re.compile(r"缺[席勤]|无故|旷|[没未]请假|[没未]请?假?也?[没未]?[来到]|不到会")),
     (LEAVE, re.compile(r"假")),
     (
@@ -50,12 +50,12 @@ _A_GROUP = re.compile(r"(?:[团组村片]|社区|选区|单位)$|^(?:[小合总�
 _PRESENCE = {LEAVE: Presence.LEAVE, ABSENT: Presence.ABSENT}
 _LABELLED = re.compile(r"[假席勤到][:：]")
 _PARTS = re.compile(r"[；;。\n]+|[\s，,、]+(?=[^\s，,、:：]{1,6}[:：])")
-_EVENT = ("event__title", "event__held_on")
+_EVENT_FIELDS = ("event__title", "event__held_on")
 
 
 @dataclass(frozen=True)
-class HeadList:
-    """For each happening its numbers, and a line for everybody who is named as away."""
+class HeadcountTable:
+    """Yields each event's headcounts, and a line for each named absentee."""
 
     lines: Iterable[Line]
     rows: Sequence[Sequence[Any]]
@@ -63,27 +63,31 @@ class HeadList:
 
     def __iter__(self) -> Iterator[Line]:
         for line in self.lines:
-            event = {name: line.values[name] for name in _EVENT if name in line.values}
-            if line.standing is not Standing.CONFIRMED or len(event) < len(_EVENT):
+            event = {name: line.values[name] for name in _EVENT_FIELDS if name in line.values}
+            if line.standing is not Standing.CONFIRMED or len(event) < len(_EVENT_FIELDS):
                 continue
             cells = self._cells(self.rows[line.row - 1])
-            numbers = _numbers(cells)
+            numbers = _derive_headcounts(cells)
             if DUE not in numbers:
                 continue
-            yield Line(BOOK.code, line.row, event | numbers, line.columns, kind=RowKind.NUMBERS)
-            yield from self._named(line, event)
+            yield Line(
+                ATTENDANCE.code, line.row, event | numbers, line.columns, kind=RowKind.NUMBERS
+            )
+            yield from self._person_lines(line, event)
 
-    def _named(
+    def _person_lines(
         self, line: Line, event: dict[str, Any], presences: Mapping[str, Presence] = _PRESENCE
     ) -> Iterator[Line]:
         row = self.rows[line.row - 1]
         for name, presence in presences.items():
             for column in self.columns[name]:
                 places = line.columns | dict.fromkeys(("person", "presence"), column)
-                for person, how in _away(row[column] if column < len(row) else "", presence):
+                for person, how in _parse_absentees(
+                    row[column] if column < len(row) else "", presence
+                ):
                     values = event | {"person": person, "presence": how}
                     facts = {AMONG_NAMES: frozenset({"person"})}
-                    yield Line(BOOK.code, line.row, values, places, facts=facts)
+                    yield Line(ATTENDANCE.code, line.row, values, places, facts=facts)
 
     def _cells(self, row: Sequence[Any]) -> dict[str, list[Any]]:
         return {
@@ -93,94 +97,108 @@ class HeadList:
 
 
 @dataclass(frozen=True)
-class GroupCounts(HeadList):
-    """The same where each line counts one group, below a line that names the happening."""
+class GroupCounts(HeadcountTable):
+    """A headcount table with one row for each group, summed by event."""
 
     counts: dict[str, list[int]]
 
     def __iter__(self) -> Iterator[Line]:
         held = (line for line in self.lines if line.standing is Standing.CONFIRMED)
-        lines = [line for line in held if all(name in line.values for name in _EVENT)]
-        for told, of_one in itertools.groupby(lines, lambda line: [line.values[n] for n in _EVENT]):
-            event, group = dict(zip(_EVENT, told, strict=True)), [*of_one]
+        lines = [line for line in held if all(name in line.values for name in _EVENT_FIELDS)]
+        for event_key, event_lines in itertools.groupby(
+            lines, lambda line: [line.values[n] for n in _EVENT_FIELDS]
+        ):
+            event, group = dict(zip(_EVENT_FIELDS, event_key, strict=True)), [*event_lines]
             total = Counter[str]()
             for line in group:
                 row = self.rows[line.row - 1]
-                cells = {n: [row[c] for c in own if c < len(row)] for n, own in self.counts.items()}
-                total.update(_numbers(cells))
+                cells = {
+                    n: [row[c] for c in columns if c < len(row)]
+                    for n, columns in self.counts.items()
+                }
+                total.update(_derive_headcounts(cells))
             first = group[0]
-            yield Line(BOOK.code, first.row, event | total, first.columns, kind=RowKind.NUMBERS)
+            yield Line(
+                ATTENDANCE.code, first.row, event | total, first.columns, kind=RowKind.NUMBERS
+            )
             for line in group:
-                yield from self._named(line, event)
+                yield from self._person_lines(line, event)
 
 
 @dataclass(frozen=True)
-class AllNamed(HeadList):
-    """A line for each happening that names everybody: who came, who had leave, who stayed away."""
+class NamedAttendance(HeadcountTable):
+    """A table whose rows name everyone present, on leave and absent at an event."""
 
     def __iter__(self) -> Iterator[Line]:
         for line in self.lines:
-            event = {name: line.values[name] for name in _EVENT if name in line.values}
-            for named in self._named(line, event, {PRESENT: Presence.PRESENT} | _PRESENCE):
+            event = {name: line.values[name] for name in _EVENT_FIELDS if name in line.values}
+            for named in self._person_lines(line, event, {PRESENT: Presence.PRESENT} | _PRESENCE):
                 named.standing = line.standing
-                named.problems = [problem for problem in line.problems if problem.field in _EVENT]
+                named.problems = [
+                    problem for problem in line.problems if problem.field in _EVENT_FIELDS
+                ]
                 yield named
 
 
-def _all_named(page: Page, match: Match, rows: Sequence[Sequence[Any]]) -> Page | None:
-    """The page of such a roll, if nothing but names stands in these columns."""
+def _named_attendance_page(page: Page, match: Match, rows: Sequence[Sequence[Any]]) -> Page | None:
+    """Return the page, or None unless the attendance columns hold only names."""
     headings = (*match.headings.values(), *match.rest)
     columns = {
-        name: [h.column for h in headings if _attendance_role(h) == name] for name, _ in _SAYS
+        name: [h.column for h in headings if _attendance_role(h) == name]
+        for name, _ in _ROLE_PATTERNS
     }
-    own = [*columns[PRESENT], *columns[LEAVE], *columns[ABSENT]]
-    if len(columns[PRESENT]) != 1 or len(own) == 1:
+    name_columns = [*columns[PRESENT], *columns[LEAVE], *columns[ABSENT]]
+    if len(columns[PRESENT]) != 1 or len(name_columns) == 1:
         return None
     # beside 签到情况 or 未到原因, 参会代表 are those who were due
-    if any(match.columns.get(name, own[0]) not in own for name in ("person", "presence")):
+    if any(
+        match.columns.get(name, name_columns[0]) not in name_columns
+        for name in ("person", "presence")
+    ):
         return None
-    if any(_WHY.search(h.text) for h in headings if h.column in own):
+    if any(_REASON_HEADING.search(h.text) for h in headings if h.column in name_columns):
         return None
     body = [rows[line.row - 1] for line in page.lines]
-    cells = (row[c] for row in body for c in own if c < len(row) and row[c])
-    if not all(_people(cell) or is_nothing(str(cell)) for cell in cells):
+    cells = (row[c] for row in body for c in name_columns if c < len(row) and row[c])
+    if not all(_parse_names(cell) or is_nothing(str(cell)) for cell in cells):
         return None
     unread = [column for column in page.unread if not _attendance_role(Heading(0, column.heading))]
-    return replace(page, source=AllNamed(page.source, rows, columns), unread=unread)
+    return replace(page, source=NamedAttendance(page.source, rows, columns), unread=unread)
 
 
-def asks_who_stayed_away(title: str) -> bool:
-    """Whether a table only lists who stayed away: what took place stands in books of its own."""
+def is_absentee_list(title: str) -> bool:
+    """Whether the title lists only absentees, so that the events are recorded elsewhere."""
     return bool(_WHO_STAYED_AWAY.search(squeezed(title)))
 
 
-def head_list(page: Page, match: Match, rows: Sequence[Sequence[Any]], title: str) -> Page | None:
-    """The page of such a book beside that of its happenings; None for any other table."""
-    if match.kind.slug == BOOK.slug and not match.matrix:
-        return _of_groups(page, match, rows) or _all_named(page, match, rows)
-    is_about = _ABOUT.search(title) or BOOK.slug in named_by(title)
+def headcount_page(
+    page: Page, match: Match, rows: Sequence[Sequence[Any]], title: str
+) -> Page | None:
+    """Return the attendance page that the table yields, or None for any other table."""
+    if match.kind.slug == ATTENDANCE.slug and not match.matrix:
+        return _group_counts_page(page, match, rows) or _named_attendance_page(page, match, rows)
+    is_about = _ATTENDANCE_TITLE.search(title) or ATTENDANCE.slug in named_by(title)
     if match.kind.slug not in HAPPENINGS or match.matrix or not is_about:
         return None
-    columns: dict[str, list[int]] = {name: [] for name, _ in _SAYS}
+    columns: dict[str, list[int]] = {name: [] for name, _ in _ROLE_PATTERNS}
     read_as = {heading: name for name, heading in match.headings.items() if name in columns}
     for heading in (*match.headings.values(), *match.rest):
         if name := _attendance_role(heading) or read_as.get(heading):
             columns[name].append(heading.column)
     lists = sum(bool(columns[name]) for name in (PRESENT, LEAVE, ABSENT))
-    told = columns[DUE] or (columns[PRESENT] and columns[ABSENT])  # the rest is who was due
-    if not told or len(columns[DUE]) > 1 or not lists or len(columns[PRESENT]) > 1:
+    has_due = columns[DUE] or (columns[PRESENT] and columns[ABSENT])  # their sum is the number due
+    if not has_due or len(columns[DUE]) > 1 or not lists or len(columns[PRESENT]) > 1:
         return None
-    source = HeadList(page.source, rows, columns)
-    if _tells_groups_apart([*page.lines], rows):
+    source = HeadcountTable(page.source, rows, columns)
+    if _has_row_per_group([*page.lines], rows):
         source = GroupCounts(page.source, rows, columns, columns)
-    why = f"按表名认定为“{BOOK.name}”"
-    return replace(page, register=BOOK.code, source=source, unread=[], kinds={}, why=why)
+    why = f"按表名认定为“{ATTENDANCE.name}”"
+    return replace(page, register=ATTENDANCE.code, source=source, unread=[], kinds={}, why=why)
 
 
-def _tells_groups_apart(lines: Sequence[Line], rows: Sequence[Sequence[Any]]) -> bool:
-    """Whether several lines tell of one happening, each with a group of its own."""
-    told = Counter(str([line.values.get(name) for name in _EVENT]) for line in lines)
-    if len(told) * 2 > len(lines):
+def _has_row_per_group(lines: Sequence[Line], rows: Sequence[Sequence[Any]]) -> bool:
+    events = Counter(str([line.values.get(name) for name in _EVENT_FIELDS]) for line in lines)
+    if len(events) * 2 > len(lines):
         return False
     body = [rows[line.row - 1] for line in lines]
     columns = range(min(map(len, body), default=0))
@@ -189,16 +207,16 @@ def _tells_groups_apart(lines: Sequence[Line], rows: Sequence[Sequence[Any]]) ->
 
 
 def counts_groups(headings: Sequence[Heading], rows: Sequence[Sequence[Any]]) -> bool:
-    """Whether each line says of a group, how many were due and how many came."""
-    said = {_attendance_role(heading) for heading in headings}
+    """Whether each row gives a group's numbers due and present."""
+    roles = {_attendance_role(heading) for heading in headings}
     first = min(heading.column for heading in headings)
     names = [str(row[first]) for row in rows if len([v for v in row if v not in ("", None)]) > 1]
     groups = sum(bool(_A_GROUP.search(name.strip())) for name in names)
-    return {DUE, PRESENT} <= said and groups > MIN_MATCHING_SHARE * len(names) - 1 > 0
+    return {DUE, PRESENT} <= roles and groups > MIN_MATCHING_SHARE * len(names) - 1 > 0
 
 
-def of_groups(match: Match) -> Match:
-    """The columns of such a roll: what counts or names who came is no title of a happening."""
+def adapt_to_group_counts(match: Match) -> Match:
+    """Return the match without an attendance column that was taken for the event's title."""
     title = match.headings.get("event__title")
     if title is not None and _attendance_role(title):
         match.free("event__title")
@@ -206,10 +224,10 @@ def of_groups(match: Match) -> Match:
     return match
 
 
-def _of_groups(page: Page, match: Match, rows: Sequence[Sequence[Any]]) -> Page | None:
+def _group_counts_page(page: Page, match: Match, rows: Sequence[Sequence[Any]]) -> Page | None:
     """The page of a roll that has numbers for each group in place of a line for each deputy."""
-    columns: dict[str, list[int]] = {name: [] for name, _ in _SAYS}
-    counts: dict[str, list[int]] = {name: [] for name, _ in _SAYS}
+    columns: dict[str, list[int]] = {name: [] for name, _ in _ROLE_PATTERNS}
+    counts: dict[str, list[int]] = {name: [] for name, _ in _ROLE_PATTERNS}
     read = {line.row - 1 for line in page.lines}
     for heading in (*match.headings.values(), *match.rest):
         if name := _attendance_role(heading):
@@ -217,12 +235,14 @@ def _of_groups(page: Page, match: Match, rows: Sequence[Sequence[Any]]) -> Page 
             cells = [row[column] for at, row in enumerate(rows) if at in read and column < len(row)]
             cells = [cell for cell in cells if cell not in ("", None)]
             numbers = sum(_number(cell) is not None for cell in cells)
-            is_count = numbers > MIN_MATCHING_SHARE * len(cells) and not any(map(_people, cells))
+            is_count = numbers > MIN_MATCHING_SHARE * len(cells) and not any(
+                map(_parse_names, cells)
+            )
             (counts if is_count else columns)[name].append(column)
     if len(counts[DUE]) != 1 or len(counts[PRESENT]) != 1:
         return None
     source = GroupCounts(page.source, rows, columns, counts)
-    why = f"每行是一个组的人数，按会议、活动合计登记到“{BOOK.name}”"
+    why = f"每行是一个组的人数，按会议、活动合计登记到“{ATTENDANCE.name}”"
     return replace(page, source=source, unread=[], why=why)
 
 
@@ -230,14 +250,14 @@ def _attendance_role(heading: Heading) -> str:
     if squeezed(heading.text).endswith("率"):
         return ""
     for words in (heading.text, heading.parent or ""):
-        for name, says in _SAYS:
-            if says.search(squeezed(words)):
+        for name, pattern in _ROLE_PATTERNS:
+            if pattern.search(squeezed(words)):
                 return name
     return ""
 
 
-def _numbers(cells: dict[str, list[Any]]) -> dict[str, int]:
-    """What is not written follows from the rest: of 53 due and 4 on leave 49 came."""
+def _derive_headcounts(cells: dict[str, list[Any]]) -> dict[str, int]:
+    """Return the headcounts, inferring missing ones: of 53 due and 4 on leave, 49 came."""
     numbers = {name: number for name, raw in cells.items() if (number := _sum(raw)) is not None}
     due, present = numbers.get(DUE), numbers.get(PRESENT)
     if due is None and present is not None and (LEAVE in numbers or ABSENT in numbers):
@@ -261,28 +281,30 @@ def _sum(cells: Sequence[Any]) -> int | None:
     """The sum of the cells (病假 and 事假); where none has a number, how many people they name."""
     numbers = [_number(raw) for raw in cells if raw not in ("", None)]
     written = [int(number) for number in numbers if number is not None]
-    named = sum(len(_people(raw)) for raw in cells)
+    named = sum(len(_parse_names(raw)) for raw in cells)
     if not written and not named:
         return 0 if numbers else None
     return sum(written) if any(written) else named
 
 
-def _away(raw: Any, usual: Presence) -> Iterator[tuple[Any, Presence]]:
+def _parse_absentees(raw: Any, default: Presence) -> Iterator[tuple[Any, Presence]]:
     """Who was away, and how: 病假：莫汉明；缺席：蒙丽萍."""
     if not isinstance(raw, str) or not _LABELLED.search(raw):
-        yield from ((person, usual) for person in _people(raw))
+        yield from ((person, default) for person in _parse_names(raw))
         return
     for part in _PARTS.split(raw):
         label, _, names = part.replace(":", "：").partition("：")
-        how = next((name for name, says in _SAYS if says.search(label)), "")
-        yield from ((person, _PRESENCE.get(how, usual)) for person in _people(names, how=how))
+        role = next((name for name, pattern in _ROLE_PATTERNS if pattern.search(label)), "")
+        yield from (
+            (person, _PRESENCE.get(role, default)) for person in _parse_names(names, role=role)
+        )
 
 
-def _people(raw: Any, how: str = "") -> tuple[Any, ...]:
-    """The people of a cell; behind a label that says how they were away, names are nothing else."""
+def _parse_names(raw: Any, role: str = "") -> tuple[Any, ...]:
+    """Return the names in a cell; after a label that gave `role`, the check is more lenient."""
     if not isinstance(raw, str) or is_nothing(raw) or _number(raw) is not None:
         return ()
     names = read_names(raw)
     texts = [name.text for name in names]
-    surely = bool(how) and all(map(_A_NAME.fullmatch, texts))
+    surely = bool(role) and all(map(_A_NAME.fullmatch, texts))
     return names if surely or may_be_names(texts) or all(map(is_named_like_them, texts)) else ()

@@ -15,8 +15,8 @@ from daibiao.reading.housekeeping import is_needless
 from daibiao.reading.lines import Line
 
 CONTENT_WEIGHT = 0.4
-MONEY = ("income", "expense")
-RECURS = re.compile(
+MONEY_FIELDS = ("income", "expense")
+PERIOD_HEADING = re.compile(
     r"季度$|[上下]半年$|^(?:\d{1,2}|[一二三四五六七八九十]{1,2})月份?$|^第[一二三四五六\d]+次$"
 )
 NAMED_BELOW = "表头一行"
@@ -25,11 +25,11 @@ SIGNATURE = re.compile(r"签名|签到|签字|签章|签收|盖章")
 
 @dataclass
 class Match:
-    """A register and its columns; ``rest`` are the columns that nobody claimed.
+    """A register and its columns; `rest` holds the unassigned columns.
 
-    ``guessed`` fields were found by their cells; ``user_columns`` were chosen by a user.
-    Of a matrix ``rest`` are the columns that are entries themselves, ``beside`` the others.
-    ``speaking`` columns are not read, and yet a row that says something there is a line.
+    `guessed` fields were inferred from their cells; `user_columns` were chosen by a user. In a
+    matrix, `rest` holds the entry columns and `beside` the other unassigned ones.
+    `nonblank_columns` are not read, but a value there makes its row a record.
     """
 
     kind: BookKind
@@ -42,27 +42,27 @@ class Match:
     score: float = 0.0
     contradicted: float = 0.0
     matrix: str = ""
-    speaking: set[int] = dataclasses.field(default_factory=set)
+    nonblank_columns: set[int] = dataclasses.field(default_factory=set)
     left_out: set[int] = dataclasses.field(default_factory=set)
-    # From the plan: values for every row, rows that are records, and the last word on each line.
+    # From the plan: constants, rows forced to be records, rules, and a final hook for each line.
     constants: dict[str, Any] = dataclasses.field(default_factory=dict)
     records: set[int] = dataclasses.field(default_factory=set)
     rules: RuleSet = dataclasses.field(default_factory=RuleSet)
     enforce: Callable[[Line, dict[str, int]], None] | None = None
 
-    def give(self, field: Field, heading: Heading, weight: float) -> None:
+    def assign(self, field: Field, heading: Heading, weight: float) -> None:
         self.columns[field.name] = heading.column
         self.headings[field.name] = heading
         self.score += weight
 
     def find(self, field: Field, heading: Heading) -> None:
-        """Give a field a column that nobody claimed, by what its cells say."""
-        self.give(field, heading, CONTENT_WEIGHT)
+        """Assign an unassigned column to a field as a guess from its cells."""
+        self.assign(field, heading, CONTENT_WEIGHT)
         self.rest.remove(heading)
         self.guessed.append(field.name)
 
     def free(self, name: str) -> Heading:
-        """Take a field's column from it."""
+        """Unassign a field and return its heading."""
         del self.columns[name]
         self.guessed[:] = [other for other in self.guessed if other != name]
         heading = self.headings.pop(name)
@@ -82,6 +82,6 @@ class Match:
         return [heading for heading, word in words if word not in usual and not is_needless(word)]
 
 
-def is_signed(heading: Heading) -> bool:
+def is_signature_heading(heading: Heading) -> bool:
     """Whether the heading asks for a signature (签名, 签到): who filled it in was there."""
     return bool(SIGNATURE.search(heading.spellings[-1]))

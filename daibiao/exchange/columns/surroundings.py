@@ -1,4 +1,4 @@
-"""What the lines above a table and its name say of every row: its day, event, village, person."""
+"""Reads values for every row (date, event, village, person) from a table's title and tab."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from dataclasses import replace
 from typing import Any
 
 from daibiao.catalogue import BY_CODE
-from daibiao.exchange.columns.list_titles import A_ROLL_OF, with_its_title
+from daibiao.exchange.columns.list_titles import ROLL_WITH_EVENT, add_title_values
 from daibiao.exchange.columns.match import Match
 from daibiao.exchange.tables.fitting import is_date
 from daibiao.exchange.tables.place import Place
@@ -38,33 +38,33 @@ _SECTION = re.compile(r"[（(]?[一二三四五六七八九十]+[、)）.．]")
 _LABEL = re.compile(
     r"(?:^|(?<=[\s；;，,）)（(]))((?:[㐀-鿿]|(?<=[㐀-鿿])[/／](?=[㐀-鿿])|[（(][㐀-鿿]{1,6}[）)]){2,12}?)\s*[:：]\s*"
 )
-# of the paper, not of its rows
-_OF_THE_PAPER = re.compile(
+# labels that describe the document, not its rows
+_DOCUMENT_LABEL = re.compile(
     r"导出|生成|下载|查询|填|制表|制单|造[册表]|建[册表档]|整理|汇总|归档|存档|更新|印[制发]|报送|上报|统计|截止|编制|打印|审核|说明|注意|备注|^单位$|^注$"
 )
 _A_HOME = re.compile(r"(?:人大)?(?:代表)?(?:之家|联络站|家站|工作站|活动室)")
 TITLE_ROWS = 6
-_ASIDE = re.compile(r"[（(][^）)]*[）)]")
-_BARE = frozenset(["时间", "日期"])
-_OF_THE_DAY = re.compile("(?:日[期子]?|时间)$")
-_EXPLAINS = re.compile(r"^(填表说明|填写说明|说明|注|#)")
-_NAMES_A_SHEET = re.compile(r"[㐀-鿿](?:签到|考勤|点名|出席|请假)[册表簿单本]$")  # 视察：水库签到册
+_BRACKETED = re.compile(r"[（(][^）)]*[）)]")
+_BARE_DATE_LABELS = frozenset(["时间", "日期"])
+_DATE_LABEL = re.compile("(?:日[期子]?|时间)$")
+_NOTE_PREFIX = re.compile(r"^(填表说明|填写说明|说明|注|#)")
+_ROLL_TITLE = re.compile(r"[㐀-鿿](?:签到|考勤|点名|出席|请假)[册表簿单本]$")  # 视察：水库签到册
 _NUMBERED = re.compile(r"^(?:[一二三四五六七八九十]+[、.．]|[（(][一二三四五六七八九十]+[)）])")
-_WHOSE = re.compile(r"(?<=^.{2})代表.*|(?<=^.{3})代表.*")  # 陈刚代表民情走访本
-_OF_WHOM = re.compile(
+_AFTER_DEPUTY_NAME = re.compile(r"(?<=^.{2})代表.*|(?<=^.{3})代表.*")  # 陈刚代表民情走访本
+_DEPUTY_IN_TITLE = re.compile(
     r"(?:[镇乡县市]?人大)?代表(?!全|联系|走访)([㐀-鿿]{2,3}?)(?:同志)?(?=20\d\d年|走访|联系|入户|民情|履职|接待|的|$)"
 )
 _VILLAGE = re.compile(r"(?:村|社区)$")
-_EACH = re.compile(r"^(?:每[人名位个天日次场]+)+|(?<=元)\s*[/／每].*$")
+_RATE_WORDS = re.compile(r"^(?:每[人名位个天日次场]+)+|(?<=元)\s*[/／每].*$")
 _BY_ELECTED = re.compile(r"(?<![含及和、/／（(或])[补增]选(?![后及和、/／或])")
-_OPENS = frozenset("（(")
+_OPENING_BRACKETS = frozenset("（(")
 SIGNATURE_ROWS = 3
-_HELD = re.compile(r"次会议|人代会|培训|视察|调研|执法检查")
+_EVENT_WORD = re.compile(r"次会议|人代会|培训|视察|调研|执法检查")
 _DATES = (Kind.DATE, Kind.MONTH)
 
 
 def parse_surroundings(place: Place, match: Match, book: Book) -> dict[str, Any]:
-    """What the surroundings of a table say for every row of it."""
+    """Return the field values that the text around a table gives every row."""
     above = place.sheet.rows[place.above : place.header.row]
     values = context(match.kind, place.title, place.tab, book)
     if home := home_of_sheet(match, place):
@@ -72,32 +72,36 @@ def parse_surroundings(place: Place, match: Match, book: Book) -> dict[str, Any]
     if _SECTION.match(place.right_over):  # 一、票决通过（7项） over a header of its own
         answers = answers_over(match.kind, place.right_over)
         values |= {name: value for name, value in answers.items() if name not in match.columns}
-    if _are_by_elected(match, f"{place.title} {place.tab}"):
+    if _is_by_election_roster(match, f"{place.title} {place.tab}"):
         values["_facts"] = {"by_election": True}
     traits = attributes_over(match.kind, place.title)
     values |= {name: value for name, value in traits.items() if name not in match.columns}
     values = parse_title_choices(match.kind, place.title, {*match.columns, *values}) | values
     book = replace(book, year=values.get("_year", book.year))  # 1月征集 under 2024年民生实事
-    values = around(match, above, place.tab or place.sheet.name, book) | values
+    values = parse_text_above(match, above, place.tab or place.sheet.name, book) | values
     if (day := match.kind.day) and day not in {*match.columns, *values}:
         below = [
-            row for row in place.sheet.rows[place.end - SIGNATURE_ROWS : place.end] if _signs(row)
+            row
+            for row in place.sheet.rows[place.end - SIGNATURE_ROWS : place.end]
+            if _is_signature_row(row)
         ]
-        values |= {name: value for name, value in labelled(match, below, book) if name == day}
+        values |= {
+            name: value for name, value in parse_labelled_values(match, below, book) if name == day
+        }
     if lines_elsewhere(place.header, book):  # 水利供水 beside 电力网络: each part is of one kind
         parts = sort_over(match.kind, squeezed(place.sheet.name))
         values = {n: code for n, code in parts.items() if n not in match.columns} | values
     return values
 
 
-def _signs(row: Sequence[Any]) -> bool:
+def _is_signature_row(row: Sequence[Any]) -> bool:
     """Whether it is the line under a table in which people sign: 审批人：… 发放日期：…."""
     first = next((cell for cell in row if cell not in ("", None)), "")
     return isinstance(first, str) and bool(_LABEL.match(first.strip()))
 
 
-def _are_by_elected(match: Match, title: str) -> bool:
-    """Whether a roster is that of those who came later: by its title, or by 补选时间."""
+def _is_by_election_roster(match: Match, title: str) -> bool:
+    """Whether the title or a heading (补选时间) marks a roster of by-elected deputies."""
     began = match.headings.get("started_on")
     texts = (title, began.text if began else "")
     return match.kind.field("started_on") is not None and any(map(_BY_ELECTED.search, texts))
@@ -105,7 +109,7 @@ def _are_by_elected(match: Match, title: str) -> bool:
 
 def home_of_sheet(match: Match, place: Place) -> dict[str, str]:
     """The home that the tab and the first lines of a sheet name, for all its rows."""
-    fields = [field.name for field in _open(match) if field.kind is Kind.HOME]
+    fields = [field.name for field in _unassigned_fields(match) if field.kind is Kind.HOME]
     values = [cell for row in place.sheet.rows[:TITLE_ROWS] for cell in row if cell]
     named = {
         cell
@@ -115,9 +119,11 @@ def home_of_sheet(match: Match, place: Place) -> dict[str, str]:
     return dict.fromkeys(fields, min(named)) if len(fields) == len(named) == 1 else {}
 
 
-def around(match: Match, above: Sequence[Sequence[Any]], tab: str, book: Book) -> dict[str, Any]:
-    """Field → value, for fields that have no column; ``_month`` where the name says a month."""
-    values = dict(labelled(match, above, book))
+def parse_text_above(
+    match: Match, above: Sequence[Sequence[Any]], tab: str, book: Book
+) -> dict[str, Any]:
+    """Return values for the fields without a column, and `_month` if the title names one."""
+    values = dict(parse_labelled_values(match, above, book))
     title = _title(above)
     day = match.kind.day
     if day and day not in match.columns and day not in values:
@@ -125,12 +131,16 @@ def around(match: Match, above: Sequence[Sequence[Any]], tab: str, book: Book) -
             values[day] = when
     elif day in match.columns and (month := month_of_all(squeezed(tab), title, book.year)):
         values["_month"] = month
-    values |= {name: value for name, value in deeds_over(match, above, book) if name not in values}
-    values = dict(_terms(match, above)) | values
+    values |= {
+        name: value for name, value in parse_dates_above(match, above, book) if name not in values
+    }
+    values = dict(_deadlines_above(match, above)) | values
     values |= village_in(match, f"{title} {tab}", book) or village_in(match, book.called, book)
-    whose = _person(match, squeezed(tab)) or _person(match, _WHOSE.sub("", title))
-    values |= whose or _person(match, _named_in(title, book))
-    values = with_its_title(values, match, title, book.town)
+    person = _person_from_tab(match, squeezed(tab)) or _person_from_tab(
+        match, _AFTER_DEPUTY_NAME.sub("", title)
+    )
+    values |= person or _person_from_tab(match, _deputy_in_title(title, book))
+    values = add_title_values(values, match, title, book.town)
     bare = title.split(" ", maxsplit=1)[0].removeprefix(book.town)
     for text in (f"{title} {tab}", tab, bare, only_name(title, tab, book.called)):
         values = kind_over(match.kind, text, {*match.columns, *values}) | values
@@ -141,130 +151,143 @@ def around(match: Match, above: Sequence[Sequence[Any]], tab: str, book: Book) -
     return {name: value for name, value in values.items() if name not in match.columns}
 
 
-def _terms(match: Match, above: Sequence[Sequence[Any]]) -> Iterator[tuple[str, Any]]:
+def _deadlines_above(match: Match, above: Sequence[Sequence[Any]]) -> Iterator[tuple[str, Any]]:
     texts = [squeezed(cell) for row in above for cell in row if isinstance(cell, str)]
     term = next(filter(None, map(within, texts)), None)
-    due = [f.name for f in _open(match) if f.kind is Kind.DATE and is_due(f.heading)]
+    due = [f.name for f in _unassigned_fields(match) if f.kind is Kind.DATE and is_due(f.heading)]
     if term and len(due) == 1:
         yield due[0], term
 
 
-def deeds_over(
+def parse_dates_above(
     match: Match, above: Sequence[Sequence[Any]], book: Book
 ) -> Iterator[tuple[str, Any]]:
-    """Days of deeds that words over a table tell for every row: 1月22日统一交办."""
+    """Yield (field, date) for steps dated above the table: 1月22日统一交办."""
     texts = [cell for row in above for cell in row if isinstance(cell, str)]
-    days = [field for field in _open(match) if field.kind is Kind.DATE]
-    for clause in (part for text in texts for part in clauses_of(_ASIDE.sub("", text))):
+    days = [field for field in _unassigned_fields(match) if field.kind is Kind.DATE]
+    for clause in (part for text in texts for part in clauses_of(_BRACKETED.sub("", text))):
         for question, answer in clause.answers:
-            asked = {plain(question), answered(plain(question))}
-            field = next((field for field in days if asked & field.words), None)
+            labels = {plain(question), answered(plain(question))}
+            field = next((field for field in days if labels & field.words), None)
             if field is not None and (day := parse_date_text(answer, book.year)) is not None:
                 yield field.name, day
 
 
-def labelled(match: Match, above: Sequence[Sequence[Any]], book: Book) -> Iterator[tuple[str, Any]]:
+def parse_labelled_values(
+    match: Match, above: Sequence[Sequence[Any]], book: Book
+) -> Iterator[tuple[str, Any]]:
     """Values that labels over a table give every row: 发放时间：2025年1月10日, not 填报时间."""
     days = []  # 开会日期 over who was paid for it
     for row in above:
-        pairs = list(_pairs(row))
+        pairs = list(_label_value_pairs(row))
         signed = any(plain(label) == "单位" for label, _ in pairs)
         for label, text in pairs:
             word = plain(label)
-            if _OF_THE_PAPER.search(word) or (signed and word in _BARE):
+            if _DOCUMENT_LABEL.search(word) or (signed and word in _BARE_DATE_LABELS):
                 continue
-            field = next((f for f in _open(match) if word in f.words), None)
-            field = field or _event_of_a_roll(match, text)
-            if field is not None and (value := _read(field, label, text, book.year)) is not None:
+            field = next((f for f in _unassigned_fields(match) if word in f.words), None)
+            field = field or _roll_event_field(match, text)
+            if (
+                field is not None
+                and (value := _parse_value(field, label, text, book.year)) is not None
+            ):
                 yield field.name, value
-            elif field is None and _OF_THE_DAY.search(word) and not is_due(word):
+            elif field is None and _DATE_LABEL.search(word) and not is_due(word):
                 days += [day] if (day := parse_date_text(text, book.year)) is not None else []
-    own = next((f for f in _open(match) if f.name == match.kind.day), None)
-    if own is not None and len(days) == 1:
-        yield own.name, days[0]
+    day_field = next((f for f in _unassigned_fields(match) if f.name == match.kind.day), None)
+    if day_field is not None and len(days) == 1:
+        yield day_field.name, days[0]
 
 
-def _event_of_a_roll(match: Match, text: Any) -> Field | None:
+def _roll_event_field(match: Match, text: Any) -> Field | None:
     """The field of the event, where any label over a roll names one: 事由：七次会议."""
-    is_event = BY_CODE[match.kind.code].is_roll and isinstance(text, str) and _HELD.search(text)
-    return next((f for f in _open(match) if f.name == "event__title"), None) if is_event else None
+    is_event = (
+        BY_CODE[match.kind.code].is_roll and isinstance(text, str) and _EVENT_WORD.search(text)
+    )
+    return (
+        next((f for f in _unassigned_fields(match) if f.name == "event__title"), None)
+        if is_event
+        else None
+    )
 
 
 def before_labels(text: str) -> str:
-    """What a line says before it gives its first label and value."""
+    """Return the text before the first label."""
     first = _LABEL.search(text)
     return text[: first.start()].strip().rstrip("（(") if first else text
 
 
-def _pairs(row: Sequence[Any]) -> Iterator[tuple[str, Any]]:
+def _label_value_pairs(row: Sequence[Any]) -> Iterator[tuple[str, Any]]:
     """Label and value, in one cell or in two beside each other."""
     filled = [value for value in row if value not in ("", None)]
     for at, value in enumerate(filled):
-        if not isinstance(value, str) or _EXPLAINS.match(value.strip()):
+        if not isinstance(value, str) or _NOTE_PREFIX.match(value.strip()):
             continue
         labels = list(_LABEL.finditer(value))
         for i, label in enumerate(labels):
             end = labels[i + 1].start() if i + 1 < len(labels) else len(value)
             text: Any = value[label.end() : end].strip(" \u3000；;，,")
-            text = text.rstrip("）)") if _OPENS.isdisjoint(text) else text  # （组长：赵有田）
+            text = (
+                text.rstrip("）)") if _OPENING_BRACKETS.isdisjoint(text) else text
+            )  # （组长：赵有田）
             if not text and i + 1 == len(labels) and at + 1 < len(filled):
                 text = filled[at + 1]
             if text not in ("", None):
                 yield label[1], text
 
 
-def _open(match: Match) -> Iterator[Field]:
+def _unassigned_fields(match: Match) -> Iterator[Field]:
     return (field for field in match.kind.inferable if field.name not in match.columns)
 
 
-def _read(field: Field, label: str, text: Any, year: int) -> Any:
+def _parse_value(field: Field, label: str, text: Any, year: int) -> Any:
     if field.kind in _DATES:
         return parse_date_text(text, year)
     if field.kind is Kind.MONEY and isinstance(text, str):
-        text = _EACH.sub("", text)  # 标准：每人每天80元
+        text = _RATE_WORDS.sub("", text)  # 标准：每人每天80元
     reading = cells.reader(field, label)(text)
     return None if reading.flaw else reading.value
 
 
 def _title(above: Sequence[Sequence[Any]]) -> str:
-    """The words over a table without what was filled in and explained."""
-    texts = [text for row in above for text in _own_words(row)]
-    words = [t for t in texts if not is_fill_in(t) and not _EXPLAINS.match(t.strip())]
-    named = (_NAMES_A_SHEET.search, A_ROLL_OF.match)
+    """Return the text above a table without filled-in labels and notes."""
+    texts = [text for row in above for text in _texts_without_filing_date(row)]
+    words = [t for t in texts if not is_fill_in(t) and not _NOTE_PREFIX.match(t.strip())]
+    named = (_ROLL_TITLE.search, ROLL_WITH_EVENT.match)
     titles = (t for t in words if not _LABEL.search(t) or any(is_one(t) for is_one in named))
     return " ".join(map(squeezed, titles))
 
 
-def _own_words(row: Sequence[Any]) -> Iterator[str]:
-    """Its texts without the day on which the paper was sent: 报送日期 | 2025 年 11 月 18 日."""
+def _texts_without_filing_date(row: Sequence[Any]) -> Iterator[str]:
+    """Yield the row's texts except the date in 报送日期 | 2025 年 11 月 18 日."""
     label = ""
     for value in row:
         if not isinstance(value, str) or not value.strip():
             continue
-        if not (_OF_THE_PAPER.search(label) and _OF_THE_DAY.search(label) and is_date(value)):
+        if not (_DOCUMENT_LABEL.search(label) and _DATE_LABEL.search(label) and is_date(value)):
             yield value
         label = plain(value)
 
 
 def village_in(match: Match, text: str, book: Book) -> dict[str, Any]:
     """The village whose sheet it is, where the rows have no column for it."""
-    fields = [field.name for field in _open(match) if field.kind is Kind.VILLAGE]
+    fields = [field.name for field in _unassigned_fields(match) if field.kind is Kind.VILLAGE]
     words = text.split()
     named = [one for one in book.villages if one in text or _VILLAGE.sub("", one) in words]
     return {fields[0]: named[0]} if len(fields) == 1 and len(named) == 1 else {}
 
 
-def _person(match: Match, tab: str) -> dict[str, Any]:
+def _person_from_tab(match: Match, tab: str) -> dict[str, Any]:
     """The deputy after whom a sheet is named, where its rows have no column for one."""
-    fields = [field.name for field in _open(match) if field.kind is Kind.PERSON]
+    fields = [field.name for field in _unassigned_fields(match) if field.kind is Kind.PERSON]
     name = read_name(tab) if fields and not mentioned_in(in_usual_words(tab)) else None
     return {fields[0]: name} if name and len(fields) == 1 and may_be_a_name(name.text) else {}
 
 
-def _named_in(title: str, book: Book) -> str:
-    """石盘村代表罗秀兰2025年走访记录 is the book of one of them."""
+def _deputy_in_title(title: str, book: Book) -> str:
+    """Return the deputy's name in 石盘村代表罗秀兰2025年走访记录, or ""."""
     bare = squeezed(title).removeprefix(book.town)
     village = next((name for name in book.villages if bare.startswith(name)), "")
     bare = bare.removeprefix(village)
-    named = _OF_WHOM.match(bare)
-    return named[1] if named else _WHOSE.sub("", bare) * bool(village)
+    named = _DEPUTY_IN_TITLE.match(bare)
+    return named[1] if named else _AFTER_DEPUTY_NAME.sub("", bare) * bool(village)

@@ -1,4 +1,4 @@
-"""Complete a table's plan: presets, register, columns and rules. What it settles stays."""
+"""Complete a table's plan with presets, register, columns and rules, keeping what is set."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from daibiao.exchange.columns.rules import RuleSet
 from daibiao.exchange.columns.timed_blocks import is_dated
 from daibiao.exchange.detect.related import detect_related
 from daibiao.exchange.detect.scoring.matching import Choice, match_as
-from daibiao.exchange.detect.scoring.remaining_columns import find_villages
+from daibiao.exchange.detect.scoring.remaining_columns import assign_villages
 from daibiao.exchange.detect.scoring.user_register import choice_of
 from daibiao.exchange.detect.sentences import detect_splits
 from daibiao.exchange.detect.totals import only_counts
@@ -151,7 +151,7 @@ def _column_plans(table: Shaped, plan: TablePlan, first: Match, book: Book) -> I
     parts, rows = table.parts(plan.blocks), table.place.body
     matches = [first, *(match_as(first.kind, p.headings, rows, book.hints) for p in parts[1:])]
     for match in matches:
-        find_villages(match, rows, book.villages)
+        assign_villages(match, rows, book.villages)
         _find_full_text(match)
     for name, heading in table.columns(plan.blocks).items():
         block = next((at for at, part in enumerate(parts) if heading in part.headings), None)

@@ -14,13 +14,13 @@ MAX_ROWS = 80
 MAX_OTHER_LINES = 4
 
 
-def lists_the_others(sheet: Sheet, sheets: Sequence[Sheet]) -> bool:
-    """Whether nearly every line names one of them, and nearly all of them are named."""
+def is_table_of_contents(sheet: Sheet, sheets: Sequence[Sheet]) -> bool:
+    """Whether nearly every row names another sheet, and nearly all sheets are named."""
     if len(sheet.rows) > MAX_ROWS:
         return False
     others = {squeezed(other.name) for other in sheets if other is not sheet}
     lines = [{squeezed(str(cell)) for cell in row} for row in sheet.rows if any(row)]
     named = [name for line in lines for name in others if any(name in cell for cell in line)]
     names_all = MIN_NAMED_SHEETS <= len({*named}) >= len(others) - 1
-    called = any(word in f"{sheet.name}{sheet.rows[:1]}" for word in ("目录", "索引"))
-    return called and names_all and len(lines) <= len(named) + MAX_OTHER_LINES
+    is_titled = any(word in f"{sheet.name}{sheet.rows[:1]}" for word in ("目录", "索引"))
+    return is_titled and names_all and len(lines) <= len(named) + MAX_OTHER_LINES

@@ -42,7 +42,7 @@ GENERIC = frozenset(
     }
 )
 # Any list of goods fits the handouts, but a real one seldom mentions the congress.
-_KEPT_BY_OTHERS = GENERIC | {"materials"}
+_USED_BY_OTHER_BODIES = GENERIC | {"materials"}
 _OTHER_DELEGATES = re.compile(
     r"(?:村民|居民|党员?|职工|妇女|团员|股东|社员|家长|学生|法人|法定|群众|户)代表(?:大会)?"
 )
@@ -61,7 +61,7 @@ _OTHER_HEADINGS = re.compile(r"所在支部|[应实]到党员|家长|班级|学�
 
 @dataclass(frozen=True)
 class Roster:
-    """Tells deputies' names, stored or in the same upload."""
+    """Recognises deputies' names, stored or in the same upload."""
 
     knows: Callable[[str], bool]
     exists: bool
@@ -77,10 +77,10 @@ def find_doubts(
     if not lines:
         return []
     doubts = [*_impossible_values(lines, source.book.year), *_overruled_headings(plan)]
-    return [*_ownership(source, plan, lines, roster), *doubts]
+    return [*_ownership_doubts(source, plan, lines, roster), *doubts]
 
 
-def _ownership(
+def _ownership_doubts(
     source: PreparedSheet, plan: TablePlan, lines: list[Line], roster: Roster
 ) -> Iterator[str]:
     rows, slug = source.sheet.rows, BY_CODE[plan.register or ""].slug
@@ -96,7 +96,9 @@ def _ownership(
     known = sum(map(roster.knows, names)) if not is_roster else 0
     if _names_congress(f"{title} {headings}"):
         return
-    other = _OTHER_BODY.search(title) if slug in _KEPT_BY_OTHERS else _OTHER_OWNER.search(title)
+    other = (
+        _OTHER_BODY.search(title) if slug in _USED_BY_OTHER_BODIES else _OTHER_OWNER.search(title)
+    )
     other = other or _OTHER_HEADINGS.search(headings)
     if other and not (names and known * 2 > len(names)) and slug != "party-support":
         yield f"表里写着“{other[0]}”，像是其他单位的表"
@@ -111,7 +113,7 @@ def _ownership(
 
 
 def _has_support(source: PreparedSheet, plan: TablePlan, around: str, roster: Roster) -> bool:
-    """Return whether the cells, an earlier answer or the register's own words speak for it."""
+    """Return whether the cells, an earlier answer or the wording support the register."""
     kind = kind_of(plan.register or "")
     body = source.sheet.rows[plan.first_row - 1 : plan.last_row][:SAMPLE_LINES]
     texts = {cell for row in body for cell in row if isinstance(cell, str)}
@@ -121,8 +123,8 @@ def _has_support(source: PreparedSheet, plan: TablePlan, around: str, roster: Ro
         return any(column.use == "level" for column in plan.columns)
     if any(roster.knows(word) for text in texts for word in re.split(r"\W+", text)):
         return True
-    spoken = count_subjects(plain(column.name) for column in plan.columns)
-    by_headings = not plan.fingerprint.title and spoken[kind.slug] > 1
+    subjects = count_subjects(plain(column.name) for column in plan.columns)
+    by_headings = not plan.fingerprint.title and subjects[kind.slug] > 1
     return kind.slug not in GENERIC or kind.slug in named_by(around) or by_headings
 
 
@@ -158,8 +160,8 @@ def is_minor(line: Line, year: int) -> bool:
 
 def _overruled_headings(plan: TablePlan) -> Iterator[str]:
     kind = kind_of(plan.register or "")
-    own = {field.heading: field for field in kind.fields}
+    by_heading = {field.heading: field for field in kind.fields}
     for column in plan.columns:
-        named, used = own.get(column.name), kind.field(column.use)
+        named, used = by_heading.get(column.name), kind.field(column.use)
         if named and used and named is not used and column.origin != "user":
             yield f"“{column.name}”一列的内容更像“{used.heading}”，准备按后者读"

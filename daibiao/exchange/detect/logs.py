@@ -16,8 +16,8 @@ from daibiao.reading.hints import Hints
 from daibiao.reading.subjects import named_by
 
 _DAY = "event__held_on"
-_SPOKEN = {"received_on", "speaker", "content"}
-_OPEN_DAY = {"event__held_on", "received_by", "visitors"}
+_OPINION_FIELDS = {"received_on", "speaker", "content"}
+_RECEPTION_FIELDS = {"event__held_on", "received_by", "visitors"}
 MIN_ROW_SHARE = 0.4
 
 
@@ -25,73 +25,74 @@ def detect_log(
     match: Match,
     headings: Sequence[Heading],
     rows: Sequence[Sequence[Any]],
-    called: str,
+    title: str,
     hints: Hints,
 ) -> tuple[Match, Literal["log", "visitor_log"]] | None:
     """Return the columns of the other register and the kind of log; None if it is no log."""
-    if match.kind.code not in (OPINIONS, RECEPTIONS) or _is_one_book(match, called):
+    if match.kind.code not in (OPINIONS, RECEPTIONS) or _is_only_opinions(match, title):
         return None
-    of_days = match.kind.code == RECEPTIONS
-    other = match_as(by_code()[OPINIONS if of_days else RECEPTIONS], headings, rows, hints)
-    opinions, days = (other, match) if of_days else (match, other)
-    spoken = opinions.columns.keys() >= _SPOKEN and _DAY in days.columns
+    is_receptions = match.kind.code == RECEPTIONS
+    other = match_as(by_code()[OPINIONS if is_receptions else RECEPTIONS], headings, rows, hints)
+    opinions, receptions = (other, match) if is_receptions else (match, other)
+    has_fields = opinions.columns.keys() >= _OPINION_FIELDS and _DAY in receptions.columns
     if (
-        not spoken
+        not has_fields
         or not _holds_sentences(rows, opinions.columns["content"])
         or not _speakers_have_content(rows, opinions)
     ):
         return None
     of_open_days = (
         match.kind.code == RECEPTIONS
-        or days.kind.slug in named_by(called)
-        or _is_grouped_by_day(rows, days)
+        or receptions.kind.slug in named_by(title)
+        or _is_grouped_by_day(rows, receptions)
     )
-    on_duty = of_open_days and ON_DUTY & days.columns.keys()
-    if on_duty and _are_named(rows, opinions.columns["speaker"]):
+    on_duty = of_open_days and ON_DUTY & receptions.columns.keys()
+    if on_duty and _is_mostly_text(rows, opinions.columns["speaker"]):
         return other, "visitor_log"
-    if not days.columns.keys() >= _OPEN_DAY:
+    if not receptions.columns.keys() >= _RECEPTION_FIELDS:
         return None
     # a telephone number is a number, too: only what is called so counts visitors
     words = {heading.column: heading.text for heading in headings}
-    counted = days.columns["visitors"]
+    counted = receptions.columns["visitors"]
     if counted in opinions.columns.values() or not COMPANY.search(words.get(counted, "")):
         return None
     return other, "log"
 
 
-def _is_one_book(match: Match, called: str) -> bool:
-    """Whether the title and every heading speak of opinions, and none of who came along."""
+def _is_only_opinions(match: Match, title: str) -> bool:
+    """Whether the title and all headings are about opinions, and none counts visitors."""
     if (
         match.kind.code != OPINIONS
         or match.unknown_headings
-        or named_by(called) != {match.kind.slug}
+        or named_by(title) != {match.kind.slug}
     ):
         return False
     return not any(COMPANY.search(h.text) for h in (*match.headings.values(), *match.rest))
 
 
-def _is_grouped_by_day(rows: Sequence[Sequence[Any]], days: Match) -> bool:
-    """Day, place and who received are written once, and below them each thing that was said."""
-    once = [days.columns[name] for name in (_DAY, "received_by") if name in days.columns]
+def _is_grouped_by_day(rows: Sequence[Sequence[Any]], receptions: Match) -> bool:
+    """Whether the date and host are written once, with the opinions in the rows below."""
+    once = [
+        receptions.columns[name] for name in (_DAY, "received_by") if name in receptions.columns
+    ]
     filled_rows = [row for row in rows if sum(value not in ("", None) for value in row) > 1]
     below = [row for row in filled_rows if all(c >= len(row) or row[c] in ("", None) for c in once)]
     return len(once) > 1 and len(below) >= MIN_ROW_SHARE * len(filled_rows) > 0
 
 
 def _holds_sentences(rows: Sequence[Sequence[Any]], column: int) -> bool:
-    """Whether the column tells what was said: neither numbers (提了几条) nor names."""
-    return _are_named(rows, column) and not samples(rows, column).names_people
+    """Whether the column holds text, rather than numbers (提了几条) or names."""
+    return _is_mostly_text(rows, column) and not samples(rows, column).names_people
 
 
 def _speakers_have_content(rows: Sequence[Sequence[Any]], opinions: Match) -> bool:
-    """Whether words stand beside those who spoke: a few remarks on days are no log."""
+    """Whether enough speakers have an opinion beside them; a few remarks make no log."""
     speaker, content = opinions.columns["speaker"], opinions.columns["content"]
     named = [row for row in rows if speaker < len(row) and row[speaker] not in ("", None)]
-    told = sum(content < len(row) and row[content] not in ("", None) for row in named)
-    return told >= MIN_ROW_SHARE * len(named)
+    with_content = sum(content < len(row) and row[content] not in ("", None) for row in named)
+    return with_content >= MIN_ROW_SHARE * len(named)
 
 
-def _are_named(rows: Sequence[Sequence[Any]], column: int) -> bool:
-    """Whether one voter stands in each line, not how many came."""
+def _is_mostly_text(rows: Sequence[Sequence[Any]], column: int) -> bool:
     cells = [row[column] for row in rows if column < len(row) and row[column] not in ("", None)]
     return sum(amounts.read(raw).value is not None for raw in cells) * 2 < len(cells)

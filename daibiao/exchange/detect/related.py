@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from typing import Any
 
 from daibiao.catalogue import BY_SLUG, HAPPENINGS, REGISTERS
-from daibiao.exchange.columns.head_lists import head_list
+from daibiao.exchange.columns.head_lists import headcount_page
 from daibiao.exchange.columns.match import Match
 from daibiao.exchange.detect.logs import detect_log
 from daibiao.exchange.detect.scoring.matching import match_as
@@ -27,45 +27,45 @@ MAX_KINDS = 8
 MIN_NAMED_SHARE = 0.8
 _KIND = "kind"
 _DISSOLVED = "dissolved_on"
-_OF_OTHERS = "party-support"  # the meetings of the party's committee, whatever they are called
+_PARTY_REGISTER = "party-support"  # the meetings of the party's committee, whatever they are called
 _MIXED = frozenset(register.slug for register in REGISTERS if register.mixed)
 
 
 def detect_related(builder: PageBuilder) -> Iterator[tuple[RelatedPlan, Match]]:
     """Yield the plan of each related register, still without columns, and its best match."""
-    own, headings, rows = builder.match(), builder.parts[0].headings, builder.place.body
+    primary, headings, rows = builder.match(), builder.parts[0].headings, builder.place.body
     hints = builder.book.hints
     names = {heading.column: name for name, heading in builder.columns.items()}
-    if log := detect_log(own, headings, rows, builder.table.name, hints):
+    if log := detect_log(primary, headings, rows, builder.table.name, hints):
         yield RelatedPlan(log[0].kind.code, log[1]), log[0]
         return
-    column, registers = _registers_by_word(own, rows)
-    for code in sorted(registers.keys() - {own.kind.code}):
+    column, registers = _registers_by_word(primary, rows)
+    for code in sorted(registers.keys() - {primary.kind.code}):
         plan = RelatedPlan(code, "moved", column=names[column], words=sorted(registers[code]))
         yield plan, match_as(by_code()[code], headings, rows, hints)
     if registers:
         return
-    if code := _other_events(builder, own, rows):
+    if code := _other_events(builder, primary, rows):
         other = match_as(by_code()[code], headings, rows, hints)
-        yield RelatedPlan(code, "by_title"), _share_columns(own, other)
-    for match, words in embedded_registers(own, headings, rows):
+        yield RelatedPlan(code, "by_title"), _share_columns(primary, other)
+    for match, words in embedded_registers(primary, headings, rows):
         plan = RelatedPlan(match.kind.code, "copied" if words else "named", words=sorted(words))
-        plan.column = names[own.columns[_KIND]] if words else ""
+        plan.column = names[primary.columns[_KIND]] if words else ""
         fields = [name for name, at in match.columns.items() if names[at] == plan.column]
         plan.word_field = fields[0] if len(fields) > 1 else ""
         yield plan, match
 
 
-def _other_events(builder: PageBuilder, own: Match, rows: Sequence[Sequence[Any]]) -> str:
+def _other_events(builder: PageBuilder, primary: Match, rows: Sequence[Sequence[Any]]) -> str:
     """Return the second register of a list that mixes sessions and other events, or ""."""
-    if own.kind.code not in (SESSIONS, ACTIVITIES) or TITLE not in own.columns:
+    if primary.kind.code not in (SESSIONS, ACTIVITIES) or TITLE not in primary.columns:
         return ""
-    at = own.columns[TITLE]
+    at = primary.columns[TITLE]
     titles = [str(row[at]) for row in rows if at < len(row) and row[at] not in ("", None)]
-    if own.kind.code == SESSIONS:
+    if primary.kind.code == SESSIONS:
         return ACTIVITIES if len(titles) > 2 * sum(map(is_session, titles)) + 1 else ""
-    is_roll = any(map(is_congress, titles)) and head_list(
-        builder.page(own), own, builder.place.sheet.rows, builder.table.name
+    is_roll = any(map(is_congress, titles)) and headcount_page(
+        builder.page(primary), primary, builder.place.sheet.rows, builder.table.name
     )
     return SESSIONS if is_roll else ""
 
@@ -73,68 +73,76 @@ def _other_events(builder: PageBuilder, own: Match, rows: Sequence[Sequence[Any]
 def _registers_by_word(
     match: Match, rows: Sequence[Sequence[Any]]
 ) -> tuple[int, dict[str, frozenset[str]]]:
-    """The column that names the book of each line, and of each book (its code) the words for it.
+    """Return the column that names each row's register, and its words by register code.
 
-    Nothing where all lines belong to the register that was found.
+    Return (-1, {}) if all rows belong to the matched register.
     """
-    if match.kind.slug not in _MIXED - {_OF_OTHERS} or match.matrix:
+    if match.kind.slug not in _MIXED - {_PARTY_REGISTER} or match.matrix:
         return -1, {}
     for heading in (*match.headings.values(), *match.rest):
         words = words_under(rows, heading.column)
         if len(words) < MIN_KIND_ROWS or len(set(words)) > min(MAX_KINDS, len(words) - 1):
             continue
-        books: dict[str, set[str]] = {}
+        words_by_slug: dict[str, set[str]] = {}
         for word in set(words):
             slugs = {"sessions"} if is_congress(word) else named_by(word) & _MIXED
-            books.setdefault(min(slugs) if len(slugs) == 1 else "", set()).add(word)
-        unnamed = sum(words.count(word) for word in books.pop("", ()))
+            words_by_slug.setdefault(min(slugs) if len(slugs) == 1 else "", set()).add(word)
+        unnamed = sum(words.count(word) for word in words_by_slug.pop("", ()))
         if (
-            len(books) > 1
-            and match.kind.slug in books
+            len(words_by_slug) > 1
+            and match.kind.slug in words_by_slug
             and unnamed <= (1 - MIN_NAMED_SHARE) * len(words)
         ):
-            return heading.column, {BY_SLUG[s].code: frozenset(w) for s, w in books.items()}
+            return heading.column, {BY_SLUG[s].code: frozenset(w) for s, w in words_by_slug.items()}
     return -1, {}
 
 
 def words_under(rows: Sequence[Sequence[Any]], column: int) -> list[str]:
-    """The words of one column, as often as they stand there."""
+    """Return the non-empty words of a column, with repeats."""
     return [word for row in rows if (word := word_at(row, column))]
 
 
-def _share_columns(match: Match, again: Match) -> Match:
-    """What is the name and the day of a session is that of an activity."""
+def _share_columns(match: Match, secondary: Match) -> Match:
+    """Give `secondary` the columns, such as title and date, that only `match` found."""
     for name, heading in match.headings.items():
-        field = again.kind.field(name)
-        if field is not None and name not in again.columns:
-            again.give(field, heading, 0.0)
-            again.rest = [other for other in again.rest if other.column != heading.column]
-    return again
+        field = secondary.kind.field(name)
+        if field is not None and name not in secondary.columns:
+            secondary.assign(field, heading, 0.0)
+            secondary.rest = [other for other in secondary.rest if other.column != heading.column]
+    return secondary
 
 
 def embedded_registers(
     outer: Match, headings: Sequence[Heading], rows: Sequence[Sequence[Any]]
 ) -> Iterator[tuple[Match, frozenset[str]]]:
-    """Each such book as the columns of the same table, and the words of the lines it has."""
+    """Yield the match of each register within the table, and the words that select its rows."""
     if outer.matrix:
         return
     if outer.kind.code == ROSTER and "group" in outer.columns:
-        groups = _of_a_roster(_without_guesses(match_as(by_code()[GROUPS], headings, rows), outer))
+        groups = _without_mandate_end(
+            _without_guesses(match_as(by_code()[GROUPS], headings, rows), outer)
+        )
         if groups.columns.get("part", -1) not in {-1, *outer.columns.values()}:
             yield groups, frozenset()
     field = outer.kind.field(_KIND)
     if field is None or _KIND not in outer.columns:
         return
     words_there = words_under(rows, outer.columns[_KIND])
-    for book in HAPPENINGS.values():
-        if book.second and book.second.slug == outer.kind.slug:
+    for register in HAPPENINGS.values():
+        if register.second and register.second.slug == outer.kind.slug:
             words = {
-                word for word in words_there if choose(field.choices, word) == (book.second.kind,)
+                word
+                for word in words_there
+                if choose(field.choices, word) == (register.second.kind,)
             }
-            again = match_as(by_code()[book.code], headings, rows) if words else None
-            match = _without_guesses(again, outer) if again else None
-            if match and _tells_more(match, outer) and not any(f.required for f in match.open):
-                _sort_by(match, outer.headings[_KIND], words)
+            secondary = match_as(by_code()[register.code], headings, rows) if words else None
+            match = _without_guesses(secondary, outer) if secondary else None
+            if (
+                match
+                and _reads_more_columns(match, outer)
+                and not any(f.required for f in match.open)
+            ):
+                _assign_kind_column(match, outer.headings[_KIND], words)
                 yield match, frozenset(words)
 
 
@@ -146,20 +154,20 @@ def _without_guesses(match: Match, outer: Match) -> Match:
     return match
 
 
-def _of_a_roster(groups: Match) -> Match:
+def _without_mandate_end(groups: Match) -> Match:
     """The match without 终止日, which in a roster ends a mandate and not the whole group."""
     if _DISSOLVED in groups.columns and "组" not in groups.headings[_DISSOLVED].text:
         groups.free(_DISSOLVED)
     return groups
 
 
-def _tells_more(match: Match, outer: Match) -> bool:
+def _reads_more_columns(match: Match, outer: Match) -> bool:
     return bool({*match.columns.values()} - {*outer.columns.values()})
 
 
-def _sort_by(match: Match, heading: Heading, words: set[str]) -> None:
-    """Give the column of kinds to the choice of the book inside that knows all its words."""
+def _assign_kind_column(match: Match, heading: Heading, words: set[str]) -> None:
+    """Assign the kind column to the first free choice field that knows all its words."""
     for field in match.open:
         if field.kind is Kind.CHOICE and all(choose(field.choices, word) for word in words):
-            match.give(field, heading, 0.0)
+            match.assign(field, heading, 0.0)
             return

@@ -47,7 +47,7 @@ class PageBuilder:
             if heading.column in self._other_blocks(block):
                 continue
             if field := match.kind.field(column.use):
-                match.give(field, heading, 0.0)
+                match.assign(field, heading, 0.0)
                 match.guessed += [field.name] if column.origin == "content" else []
                 match.user_columns |= {field.name: heading} if column.origin == "user" else {}
             elif column.use == CROSS:

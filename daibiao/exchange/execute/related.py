@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from daibiao.exchange.columns.head_lists import BOOK as ATTENDANCE_BOOK
-from daibiao.exchange.columns.head_lists import asks_who_stayed_away, head_list
+from daibiao.exchange.columns.head_lists import ATTENDANCE as ATTENDANCE_BOOK
+from daibiao.exchange.columns.head_lists import headcount_page, is_absentee_list
 from daibiao.exchange.columns.match import Match
 from daibiao.exchange.execute.pages import PageBuilder
 from daibiao.exchange.plan.model import RelatedPlan
@@ -37,7 +37,7 @@ def build_pages(builder: PageBuilder) -> list[Page]:
     if log := next((feed for feed in feeds if feed.rows in ("log", "visitor_log")), None):
         return _log_pages(builder, own, log)
     page = builder.page(own)
-    only_roll = named_by(name) == {ATTENDANCE_BOOK.slug} or asks_who_stayed_away(name)
+    only_roll = named_by(name) == {ATTENDANCE_BOOK.slug} or is_absentee_list(name)
     is_mixed = any(feed.rows == "moved" for feed in feeds)
     pages = _roll(builder, page, own) if only_roll or not is_mixed else []
     if pages and only_roll:
@@ -51,7 +51,7 @@ def build_pages(builder: PageBuilder) -> list[Page]:
 def _roll(builder: PageBuilder, page: Page, own: Match) -> list[Page]:
     if builder.table.forms or not builder.rules.allows("roll"):
         return []
-    roll = head_list(page, own, builder.place.sheet.rows, builder.table.name)
+    roll = headcount_page(page, own, builder.place.sheet.rows, builder.table.name)
     return [roll] if roll and builder.rules.use("roll") else []
 
 
@@ -90,7 +90,7 @@ def _related_page(builder: PageBuilder, feed: RelatedPlan) -> Page:
     builder.rules.use(f"related:{feed.register}")
     match = builder.match(feed)
     if field := match.kind.field(feed.word_field):
-        match.give(field, builder.columns[feed.column], 0.0)
+        match.assign(field, builder.columns[feed.column], 0.0)
     page = builder.page(match, feed)
     page.unread = []
     if feed.rows == "named":

@@ -7,8 +7,8 @@ from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 
-from daibiao.exchange.columns.list_titles import A_ROLL_OF
-from daibiao.exchange.columns.timed_blocks import timed_blocks
+from daibiao.exchange.columns.list_titles import ROLL_WITH_EVENT
+from daibiao.exchange.columns.timed_blocks import split_timed_blocks
 from daibiao.exchange.execute.operators import Grid, GridRow, column_letter, name_columns, run_step
 from daibiao.exchange.execute.presets import SPLIT_CLAUSES, apply_presets
 from daibiao.exchange.execute.rewrites import PreparedSheet
@@ -59,7 +59,7 @@ class Shaped:
         if self.forms:
             return [header]
         parts = blocks(header, rows) if how == "beside" else [header]
-        parts = timed_blocks(header, rows, self.place.end) if how == "timed" else parts
+        parts = split_timed_blocks(header, rows, self.place.end) if how == "timed" else parts
         return [under_title(part, self.name, self.place.right_over) for part in parts]
 
     def columns(self, how: str) -> dict[str, Heading]:
@@ -158,7 +158,7 @@ def _table_name(place: Place, book: Book) -> str:
     title = place.title
     if not (place.above and named_by(title)):  # the tab is named after the first table
         title = f"{title} {place.tab or place.sheet.name}"
-    if roll := A_ROLL_OF.match(title):
+    if roll := ROLL_WITH_EVENT.match(title):
         return roll[1]  # 签到册：农机培训 is no register of trainings
     mixed_file = _TWO_SUBJECTS.search(book.called) and len(mentioned_in(book.called)) == 1
     return title if named_by(title) or mixed_file else f"{book.called} {title}"

@@ -12,7 +12,7 @@ from pathlib import Path
 from daibiao.catalogue import BY_CODE, BY_SLUG
 from daibiao.exchange.builders import AFTER_REGISTER, ORDER
 from daibiao.exchange.builders.roster import levels_listed
-from daibiao.exchange.builders.stages import note_stages
+from daibiao.exchange.builders.stages import detect_stages
 from daibiao.exchange.drafting.context import ImportContext
 from daibiao.exchange.drafting.drafts import Draft
 from daibiao.exchange.examining.deciding import Decisions
@@ -98,7 +98,7 @@ class Run:
         pieces = books_first([*self._read(files), *self._read_along()])
         pieces.sort(key=lambda piece: (ORDER[piece.slug], piece.file, piece.is_undated))
         self.expect(self.total)
-        note_stages(self.context, ((piece.file, piece.slug, piece.page) for piece in pieces))
+        detect_stages(self.context, ((piece.file, piece.slug, piece.page) for piece in pieces))
         rosters = (piece.page for piece in pieces if piece.slug == DEFINES_PERSONS)
         self.context.listed = levels_listed(rosters)
         for piece in pieces:

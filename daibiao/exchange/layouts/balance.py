@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any
 
-from daibiao.exchange.columns.match import MONEY, Match
+from daibiao.exchange.columns.match import MONEY_FIELDS, Match
 from daibiao.exchange.layouts.body import Body
 from daibiao.lib import amounts
 from daibiao.reading.lines import Line
@@ -24,14 +24,16 @@ class Balance:
     def __init__(self, match: Match, body: Body) -> None:
         self.moved: dict[int, Any] = {}
         self.unmoved: set[int] = set()
-        if match.matrix or not all(name in match.columns for name in (*MONEY, _BALANCE)):
+        if match.matrix or not all(name in match.columns for name in (*MONEY_FIELDS, _BALANCE)):
             return
         before: Any = None
         passed_by: tuple[int, Any] = (0, None)  # a line with a sum and no balance, what was left
         added_up = 0
         for at, row in body.data():
             left = _number(row, match.columns[_BALANCE])
-            income, expense = sums = [_number(row, match.columns[name]) or 0 for name in MONEY]
+            income, expense = sums = [
+                _number(row, match.columns[name]) or 0 for name in MONEY_FIELDS
+            ]
             if before is not None and left is not None and not any(sums) and left != before:
                 self.moved[at + 1] = amounts.plain(left - before)
             if left is None and any(sums):
@@ -49,7 +51,7 @@ class Balance:
             self.unmoved = set()
 
     def check(self, line: Line, _: Sequence[Any]) -> None:
-        income, expense = MONEY
+        income, expense = MONEY_FIELDS
         if line.row in self.unmoved:
             name = income if line.values.get(income) else expense
             line.doubt(

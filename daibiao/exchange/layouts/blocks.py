@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 
-from daibiao.exchange.columns.timed_blocks import says
+from daibiao.exchange.columns.timed_blocks import has_value_in
 from daibiao.exchange.layouts.table import Table
 from daibiao.reading.lines import Line, UnreadColumn
 
@@ -22,7 +22,7 @@ class Blocks:
     def __iter__(self) -> Iterator[Line]:
         for table in self.tables:
             own, rows = table.header.own, table.sheet.rows
-            yield from (line for line in table if not own or says(rows[line.row - 1], own))
+            yield from (line for line in table if not own or has_value_in(rows[line.row - 1], own))
 
 
 def unread_in(tables: Sequence[Table]) -> list[UnreadColumn]:

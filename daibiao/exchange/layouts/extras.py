@@ -10,7 +10,7 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from daibiao.events.models import ON_LEAVE
-from daibiao.exchange.columns.match import Match, is_signed
+from daibiao.exchange.columns.match import Match, is_signature_heading
 from daibiao.exchange.layouts.body import Body
 from daibiao.exchange.layouts.marked_names import Starred
 from daibiao.exchange.layouts.one_event import OneEvent
@@ -40,10 +40,12 @@ class Extras:
             "signs": Signs(match, body),
         }
         use = match.rules.use
-        self.speaking = [extra for name, extra in every.items() if extra.applies and use(name)]
+        self.nonblank_columns = [
+            extra for name, extra in every.items() if extra.applies and use(name)
+        ]
         self.signed: int | None = None
         if context.get("_signed") and "presence" not in match.columns:
-            signed = (h.column for h in match.rest if is_signed(h) and use("signatures"))
+            signed = (h.column for h in match.rest if is_signature_heading(h) and use("signatures"))
             self.signed = next(signed, None)
         self.leave = [column for column in _more_leave(match) if use("more_leave")]
         also = match.headings.get("level")  # 兼任 says where else they sit
@@ -56,12 +58,14 @@ class Extras:
     @property
     def applies(self) -> bool:
         """Whether there are any."""
-        return bool(self.speaking or self.seat or self.leave or self.signed is not None)
+        return bool(self.nonblank_columns or self.seat or self.leave or self.signed is not None)
 
     @property
     def columns(self) -> set[int]:
         """The columns that are read here."""
-        used = (extra.columns for extra in (self.ticked, self.parts) if extra in self.speaking)
+        used = (
+            extra.columns for extra in (self.ticked, self.parts) if extra in self.nonblank_columns
+        )
         return {*self.leave}.union(*used)
 
     @property
@@ -71,7 +75,7 @@ class Extras:
 
     def add(self, line: Line, row: Sequence[Any], section: Mapping[str, Any]) -> None:
         """Add the values of one row."""
-        for extra in self.speaking:
+        for extra in self.nonblank_columns:
             extra.add(line, row)
         if self.seat and "level" in line.values:
             seat = section.get("level", self.seat)  # 二、县人大代表 over some of them

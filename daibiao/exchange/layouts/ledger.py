@@ -6,7 +6,7 @@ import re
 from collections.abc import Sequence
 from typing import Any
 
-from daibiao.exchange.columns.match import MONEY, Match
+from daibiao.exchange.columns.match import MONEY_FIELDS, Match
 from daibiao.exchange.layouts.body import Body
 from daibiao.lib import amounts
 from daibiao.money.kinds.funds import is_carried_over
@@ -18,7 +18,7 @@ _DIGITS = re.compile(r"\d+")
 
 def is_opening(match: Match, row: Sequence[Any]) -> bool:
     """Whether a line of a book of money is what was left when the year began."""
-    place = match.columns.get("text", -1) if all(map(match.kind.field, MONEY)) else -1
+    place = match.columns.get("text", -1) if all(map(match.kind.field, MONEY_FIELDS)) else -1
     return 0 <= place < len(row) and is_carried_over(str(row[place]))
 
 
@@ -27,12 +27,12 @@ class Ledger:
 
     def __init__(self, match: Match, body: Body) -> None:
         columns = match.columns
-        moved = [columns[name] for name in MONEY if name in columns]
+        moved = [columns[name] for name in MONEY_FIELDS if name in columns]
         self.back: dict[int, int] = {}  # row → the row that it writes back, and the other way round
         self.less: dict[int, Any] = {}  # row → so much of it was written back
         self.still: set[int] = set()
         self.opening: dict[int, Any] = {}  # row → what its words say was there before the year
-        if not all(map(match.kind.field, MONEY)) or not moved:
+        if not all(map(match.kind.field, MONEY_FIELDS)) or not moved:
             return
         balance, day, before = columns.get("balance"), columns.get(match.kind.day), None
         seen: list[tuple[int, int, Any, str]] = []
@@ -78,7 +78,7 @@ class Ledger:
         """Make a line void that was taken back or repeats another, and say why."""
         at = line.row - 1
         if at in self.less and line.standing is Standing.CONFIRMED:
-            name = next(name for name in MONEY if line.values.get(name))
+            name = next(name for name in MONEY_FIELDS if line.values.get(name))
             line.values[name] -= self.less[at]
             line.repair("told_again", f"后来冲减了{self.less[at]}元，按冲减后的数登记", field=name)
             return

@@ -6,7 +6,7 @@ import datetime as dt
 import re
 from collections.abc import Iterator
 
-from daibiao.exchange.columns.match import MONEY, Match
+from daibiao.exchange.columns.match import MONEY_FIELDS, Match
 from daibiao.exchange.layouts.body import Body
 from daibiao.exchange.layouts.ledger import is_opening
 from daibiao.money.kinds.funds import is_carried_over
@@ -19,7 +19,7 @@ ROWS_ABOVE = 3  # lines
 
 def brought_forward(match: Match, body: Body, year: int, unit: str) -> Iterator[Line]:
     """Nothing where the book begins with such a line of its own."""
-    income = match.kind.field(MONEY[0])
+    income = match.kind.field(MONEY_FIELDS[0])
     if income is None or any(is_opening(match, row) for _, row in body.data()):
         return
     for at in range(max(body.header.row - ROWS_ABOVE, 0), body.header.row):

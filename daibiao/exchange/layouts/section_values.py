@@ -8,7 +8,7 @@ from typing import Any
 
 from daibiao.catalogue import BY_CODE
 from daibiao.exchange.columns.match import Match
-from daibiao.exchange.columns.surroundings import before_labels, labelled, village_in
+from daibiao.exchange.columns.surroundings import before_labels, parse_labelled_values, village_in
 from daibiao.exchange.layouts.body import Body
 from daibiao.exchange.layouts.section_fields import are_alike, field_of
 from daibiao.exchange.tables.rowkinds import ordinal
@@ -83,7 +83,7 @@ class OverRows:
             return self._stage(self.stages[at])
         row, kind = self.body.rows[at], self.match.kind
         text = self._text(at)
-        over = dict(labelled(self.match, [row], self.book))
+        over = dict(parse_labelled_values(self.match, [row], self.book))
         named = before_labels(text) if over else text  # 川区小组　组长：石进成
         values = (read_section(named, kind, self.book.year) if named else {}) | over
         values = village_in(self.match, text, self.book) | values  # 西沟村联络站 stands there

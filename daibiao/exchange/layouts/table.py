@@ -78,7 +78,7 @@ class Table:
         self.legend = Legend(self.body)
         self.columns = columns_of(self.match, self.body, self.legend, self.context.get("_unit", ""))
         self.by_index = {column.index: column.field.name for column in self.columns}
-        self.speaking = (*self.by_index, *self.match.speaking)
+        self.nonblank_columns = (*self.by_index, *self.match.nonblank_columns)
         carried = find_carried(self.match, self.columns, self.body)
         self.days = Days(self.kind.day, guide, partial(cells_of, self.match, self.body))
         named = "_year" in self.context or str(self.book.year) in self.book.called
@@ -203,7 +203,7 @@ class Table:
     def _has_content(self, at: int) -> bool:
         """Whether a column that is read says something: ticks and formulas run on below a table."""
         row = self.sheet.rows[at]
-        for place in self.speaking:  # noqa: SIM110 - of every row: any() takes twice as long
+        for place in self.nonblank_columns:  # noqa: SIM110 - of every row: any() takes twice as long
             if place < len(row) and row[place] not in ("", None):
                 return True
         return False

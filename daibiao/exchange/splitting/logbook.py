@@ -31,7 +31,7 @@ def count_rows_as_visitors(days: Match, opinions: Match) -> Match:
         # 条数 beside each voter numbers what they said
         if index in opinions.columns.values() or not COMPANY.search(days.headings[name].text):
             del days.columns[name], days.headings[name]
-    days.speaking = {opinions.columns["speaker"], opinions.columns["content"]}
+    days.nonblank_columns = {opinions.columns["speaker"], opinions.columns["content"]}
     return days
 
 

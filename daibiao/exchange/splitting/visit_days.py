@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from daibiao.exchange.columns.match import RECURS, Match
+from daibiao.exchange.columns.match import PERIOD_HEADING, Match
 from daibiao.exchange.layouts.table import Table
 from daibiao.exchange.splitting.generated_table import as_table
 from daibiao.exchange.splitting.logbook import LOG
@@ -128,7 +128,7 @@ def _collect_visits(
 
 
 def _is_a_time(word: str) -> bool:
-    return bool(RECURS.search(word) or _VISITED.search(word))
+    return bool(PERIOD_HEADING.search(word) or _VISITED.search(word))
 
 
 def _are_days(table: Table, heading: Heading, fewest: int, meaning: Callable[[Any], Any]) -> bool:

@@ -10,24 +10,24 @@ from daibiao.lib import amounts, items
 from daibiao.reading.books import SEQ
 from daibiao.reading.headings import Heading
 
-_LISTED = "measures"
-_DONE = "measures_done"
+_MEASURES = "measures"
+_MEASURES_DONE = "measures_done"
 MIN_PAIRS = 5
 
 
-def find_done(result: Match, rows: Sequence[Sequence[Any]]) -> None:
-    """Give an open count of what was done the one column that counts so: 已做到（项）."""
-    done = next((field for field in result.open if field.name == _DONE), None)
-    listed = result.columns.get(_LISTED)
+def assign_completed_count(match: Match, rows: Sequence[Sequence[Any]]) -> None:
+    """Assign the one column whose numbers never exceed the measures listed: 已做到（项）."""
+    done = next((field for field in match.open if field.name == _MEASURES_DONE), None)
+    listed = match.columns.get(_MEASURES)
     if done is None or listed is None:
         return
-    strange = [h for h in result.unknown_headings if h.spellings[-1] not in SEQ]
-    counting = [heading for heading in strange if _counts_some(rows, listed, heading)]
+    unknown = [h for h in match.unknown_headings if h.spellings[-1] not in SEQ]
+    counting = [heading for heading in unknown if _counts_listed_items(rows, listed, heading)]
     if len(counting) == 1:
-        result.find(done, counting[0])
+        match.find(done, counting[0])
 
 
-def _counts_some(rows: Sequence[Sequence[Any]], listed: int, heading: Heading) -> bool:
+def _counts_listed_items(rows: Sequence[Sequence[Any]], listed: int, heading: Heading) -> bool:
     pairs = [
         (number, len(items.split(str(row[listed]))))
         for row in rows

@@ -5,42 +5,42 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from daibiao.exchange.columns.match import Match
-from daibiao.exchange.detect.scoring.claims import claimed
+from daibiao.exchange.detect.scoring.claims import match_headings
 from daibiao.exchange.tables.fitting import Samples
 from daibiao.reading.books import NEEDLESS, REMARK, SEQ, BookKind, kinds
 from daibiao.reading.headings import Heading, is_furniture
 from daibiao.reading.hints import Hints
 from daibiao.reading.subjects import named_by
 
-MIN_COLUMNS = 5  # headings: fewer stand in many books
-MIN_FIT = 0.9
+MIN_EXACT_COLUMNS = 5  # fewer headings fit many registers
+MIN_EXACT_FIT = 0.9
 
 
-def well_known(
+def find_exact_match(
     headings: Sequence[Heading], cells: dict[int, Samples], title: str, hints: Hints
 ) -> Match | None:
-    """Its columns; None where a heading is strange, cells are odd or two registers know all.
+    """Return the match of the only register that knows every heading and fits the cells.
 
-    What it lacks may stand in the title, if that names it.
+    Return None otherwise. Required fields may be missing if the title names the register.
     """
-    kind, named = _knows_all(headings), named_by(title)
+    kind, named = _sole_register_for(headings), named_by(title)
     if kind is None or named - {kind.slug}:
         return None
-    matched = claimed(kind, headings, cells, hints)
+    matched = match_headings(kind, headings, cells, hints)
     lacks = not named and any(field.required for field in matched.open)
-    told_by = (
+    assigned = (
         (f, cells[matched.columns[f.name]]) for f in kind.fields if f.name in matched.columns
     )
-    odd = any(
-        own.cells and own.fit(field) < MIN_FIT
-        for field, own in told_by
+    has_misfit = any(
+        sample.cells and sample.fit(field) < MIN_EXACT_FIT
+        for field, sample in assigned
         if not field.name.endswith("remark")
     )
-    enough = len(matched.columns) >= MIN_COLUMNS and not matched.unknown_headings
-    return matched if enough and not lacks and not odd else None
+    enough = len(matched.columns) >= MIN_EXACT_COLUMNS and not matched.unknown_headings
+    return matched if enough and not lacks and not has_misfit else None
 
 
-def _knows_all(headings: Sequence[Heading]) -> BookKind | None:
+def _sole_register_for(headings: Sequence[Heading]) -> BookKind | None:
     words = {heading.spellings[-1] for heading in headings}
     words = {word for word in words if not is_furniture(word)} - REMARK
     words -= NEEDLESS | SEQ

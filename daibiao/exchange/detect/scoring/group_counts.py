@@ -1,4 +1,4 @@
-"""A strange column whose cells count people group by group: 代表17+群众72 under 到课人员."""
+"""Finds an unknown column that counts people by group: 代表17+群众72 under 到课人员."""
 
 from __future__ import annotations
 
@@ -17,23 +17,23 @@ MIN_CELLS = 3
 MIN_GROUPED_SHARE = 0.8
 
 
-def find_composition(result: Match, cells: dict[int, Samples], strange: Sequence[Heading]) -> None:
-    """Give an open composition the one strange column that counts several groups of people."""
-    field = next((field for field in result.open if field.name == COMPOSITION), None)
-    counting = [heading for heading in strange if field and _counts(cells[heading.column])]
+def assign_composition(match: Match, cells: dict[int, Samples], unknown: Sequence[Heading]) -> None:
+    """Assign the one unknown column that counts several groups of people."""
+    field = next((field for field in match.open if field.name == COMPOSITION), None)
+    counting = [heading for heading in unknown if field and _counts_groups(cells[heading.column])]
     if field is not None and len(counting) == 1:
-        result.find(field, counting[0])
+        match.find(field, counting[0])
 
 
-def _counts(own: Samples) -> bool:
-    groups = [_groups(cell) for cell in own.cells]
+def _counts_groups(sample: Samples) -> bool:
+    groups = [_group_labels(cell) for cell in sample.cells]
     several = sum(len(found) > 1 for found in groups)
     return several >= MIN_CELLS and sum(map(bool, groups)) >= MIN_GROUPED_SHARE * len(groups)
 
 
-def _groups(cell: Any) -> list[str]:
+def _group_labels(cell: Any) -> list[str]:
     labels = [label for label, _ in amounts.labelled(cell)] if isinstance(cell, str) else []
     return labels if all(map(_GROUPS.search, labels)) else []
 
 
-__all__ = ["find_composition"]
+__all__ = ["assign_composition"]

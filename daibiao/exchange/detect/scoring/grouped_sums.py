@@ -1,4 +1,4 @@
-"""Strange headings over sums, under one heading that a register has as many kinds of."""
+"""Assigns unknown money columns under one parent heading to the fields of that name."""
 
 from __future__ import annotations
 
@@ -12,26 +12,27 @@ MIN_COLUMNS = 3
 MIN_FIT = 0.95
 
 
-def find_sums(result: Match, cells: Cells) -> None:
-    """Give as many open sums as a group has strange columns their columns, in order."""
+def assign_grouped_sums(match: Match, cells: Cells) -> None:
+    """Assign a group's columns in order, if it has as many as there are free money fields."""
     groups: dict[str, list[Heading]] = {}
-    for heading in [h for h in result.rest if h.parent and not is_furniture(plain(h.text))]:
+    for heading in [h for h in match.rest if h.parent and not is_furniture(plain(h.text))]:
         groups.setdefault(plain(heading.parent)[-2:], []).append(heading)
-    for over, strange in groups.items():
+    for parent, unknown in groups.items():
         sums = [
             field
-            for field in result.kind.fields
-            if field.kind is Kind.MONEY and over in field.heading
+            for field in match.kind.fields
+            if field.kind is Kind.MONEY and parent in field.heading
         ]
-        left = [field for field in sums if field.name not in result.columns]
-        if len(sums) < MIN_COLUMNS or len(left) != len(strange):
+        free_fields = [field for field in sums if field.name not in match.columns]
+        if len(sums) < MIN_COLUMNS or len(free_fields) != len(unknown):
             continue
         places = {
-            field.name: h.column for field, h in zip(left, strange, strict=True)
-        } | result.columns
+            field.name: h.column for field, h in zip(free_fields, unknown, strict=True)
+        } | match.columns
         order = [places[field.name] for field in sums]
         if order == sorted(order) and all(
-            cells[h.column].fit(field) >= MIN_FIT for field, h in zip(left, strange, strict=True)
+            cells[h.column].fit(field) >= MIN_FIT
+            for field, h in zip(free_fields, unknown, strict=True)
         ):
-            for field, heading in zip(left, strange, strict=True):
-                result.find(field, heading)
+            for field, heading in zip(free_fields, unknown, strict=True):
+                match.find(field, heading)

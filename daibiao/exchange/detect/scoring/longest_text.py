@@ -1,4 +1,4 @@
-"""Which of several columns says most: it tells what a line is about."""
+"""Picks the column most likely to hold a row's subject: the longest, most varied text."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from daibiao.exchange.tables.fitting import Samples
 from daibiao.reading.books import EQUIPMENT
 from daibiao.reading.headings import Heading
 
-MIN_PHRASE_LENGTH = 5  # signs on average
+MIN_PHRASE_LENGTH = 5  # characters on average
 MIN_CELLS = 8
 MIN_LONG_COLUMN_CELLS = 30
 MIN_REPEATS = 4
@@ -19,22 +19,22 @@ _WHEN = re.compile(r"(?:时间|日期)$")
 _DIGITS = re.compile(r"\d+")
 
 
-def tells_lines_apart(own: Samples) -> bool:
+def has_varied_text(sample: Samples) -> bool:
     """Whether the words differ from line to line: 第7页 and 第11页 do not."""
-    texts = {_DIGITS.sub("", str(cell)) for cell in own.cells}
-    same = len(own.cells) >= MIN_CELLS and len(texts) * MIN_REPEATS <= len(own.cells)
-    return own.says_words and not same
+    texts = {_DIGITS.sub("", str(cell)) for cell in sample.cells}
+    same = len(sample.cells) >= MIN_CELLS and len(texts) * MIN_REPEATS <= len(sample.cells)
+    return sample.says_words and not same
 
 
-def names_nothing(result: Match, heading: Heading) -> bool:
-    """Whether it stands over days, or is one of several things that are there or not."""
+def is_date_or_equipment(match: Match, heading: Heading) -> bool:
+    """Whether the heading is that of a date, or of one of several pieces of equipment."""
     word = heading.spellings[-1]
-    things = sum(other.spellings[-1] in EQUIPMENT for other in result.rest)
+    things = sum(other.spellings[-1] in EQUIPMENT for other in match.rest)
     return _WHEN.search(word) is not None or (word in EQUIPMENT and things > 1)
 
 
 def wordiest(headings: list[Heading], cells: Cells) -> list[Heading]:
-    """The one column whose words are clearly the longest: what a line is about."""
+    """Return the column with clearly the longest text, or else all, longest first."""
 
     def length(heading: Heading) -> float:
         values = cells[heading.column].cells
@@ -46,21 +46,23 @@ def wordiest(headings: list[Heading], cells: Cells) -> list[Heading]:
     return ranked
 
 
-def most_telling(headings: list[Heading], cells: Cells) -> list[Heading]:
-    """The one whose words are the longest, or stand in nearly every line: 打印装订, 误餐."""
+def subject_candidates(headings: list[Heading], cells: Cells) -> list[Heading]:
+    """Return the column with the longest text, or else the well-filled ones: 打印装订, 误餐."""
     most = max((len(cells[h.column].cells) for h in headings), default=0)
     headings = [h for h in headings if len(cells[h.column].cells) * MIN_REPEATS > most]
-    longest = wordiest([h for h in headings if tells_lines_apart(cells[h.column])], cells)
+    longest = wordiest([h for h in headings if has_varied_text(cells[h.column])], cells)
     return longest if len(longest) == 1 else [h for h in headings if _is_full(cells[h.column])]
 
 
-def _is_full(own: Samples) -> bool:
-    said = len(own.cells)
-    return own.says_words and said >= MIN_FILLED_SHARE * (said + own.silent + own.denied)
+def _is_full(sample: Samples) -> bool:
+    filled = len(sample.cells)
+    return sample.says_words and filled >= MIN_FILLED_SHARE * (
+        filled + sample.silent + sample.denied
+    )
 
 
-def says_ever_new(texts: Samples) -> bool:
-    """Names and sentences, not words to choose from: of those a long column repeats most."""
+def is_mostly_unique(texts: Samples) -> bool:
+    """Whether a long column has mostly distinct values, unlike a column of choices."""
     return len(texts.cells) >= MIN_LONG_COLUMN_CELLS and len(set(texts.cells)) * 2 > len(
         texts.cells
     )

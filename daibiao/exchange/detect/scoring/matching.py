@@ -1,6 +1,6 @@
-"""Which register a table is: by headings and cells, in a close call by what the title names.
+"""Chooses a table's register by headings and cells, and in a close call by its title.
 
-A table that fits two registers equally is neither: a person is asked.
+If two registers fit equally well, neither is chosen and the user is asked.
 """
 
 from __future__ import annotations
@@ -11,26 +11,30 @@ from collections.abc import Sequence
 from typing import Any
 
 from daibiao.catalogue import BY_CODE, BY_SLUG
-from daibiao.exchange.columns.head_lists import counts_groups, of_groups
+from daibiao.exchange.columns.head_lists import adapt_to_group_counts, counts_groups
 from daibiao.exchange.columns.match import Match
-from daibiao.exchange.detect.scoring.arithmetic import by_arithmetic, rate_and_sum
-from daibiao.exchange.detect.scoring.claims import claimed, free_answers, prefer_full_days
-from daibiao.exchange.detect.scoring.completed_counts import find_done
-from daibiao.exchange.detect.scoring.contradiction import contradicted
-from daibiao.exchange.detect.scoring.exact_match import well_known
-from daibiao.exchange.detect.scoring.first_day import find_first_day
-from daibiao.exchange.detect.scoring.matrices import matrix_of
+from daibiao.exchange.detect.scoring.arithmetic import assign_by_arithmetic, fix_rate_and_total
+from daibiao.exchange.detect.scoring.claims import (
+    match_headings,
+    prefer_filled_date_column,
+    unassign_tick_columns,
+)
+from daibiao.exchange.detect.scoring.completed_counts import assign_completed_count
+from daibiao.exchange.detect.scoring.contradiction import measure_contradiction
+from daibiao.exchange.detect.scoring.exact_match import find_exact_match
+from daibiao.exchange.detect.scoring.first_day import assign_first_date
+from daibiao.exchange.detect.scoring.matrices import detect_matrix
 from daibiao.exchange.detect.scoring.meeting_frequency import meets_often
-from daibiao.exchange.detect.scoring.numbered_lists import give_lists_to_items
-from daibiao.exchange.detect.scoring.planned import planned_and_done
-from daibiao.exchange.detect.scoring.remaining_columns import find_left
+from daibiao.exchange.detect.scoring.numbered_lists import assign_numbered_lists
+from daibiao.exchange.detect.scoring.planned import assign_due_and_done
+from daibiao.exchange.detect.scoring.remaining_columns import assign_remaining
 from daibiao.exchange.detect.scoring.selection import (
     Choice,
-    best_of,
+    count_missing_fields,
+    has_enough_columns,
     is_guesswork,
     is_signed_roll,
-    missing,
-    says_enough,
+    select_register,
 )
 from daibiao.exchange.detect.scoring.unknown_columns import guess_columns
 from daibiao.exchange.detect.scoring.user_columns import restore_user_columns
@@ -42,24 +46,24 @@ from daibiao.reading.hints import LEFT_OUT, NOTHING, Hints
 from daibiao.reading.spelling import plain
 from daibiao.reading.subjects import count_subjects, named_by
 
-LIKELY = 5
-ALL_HELD = "G15"
+SHORTLIST_SIZE = 5
+ACTIVITIES_CODE = "G15"
 PRESIDIUM = "主席团"
 BILL = "议案"
 SUBJECT_BONUS = 0.4
 MAX_SUBJECTS = 3
-_OF_MONTH = re.compile(r"(?:\d{1,2}|[一二三四五六七八九十]{1,2})月份?$")
+_MONTH_HEADING = re.compile(r"(?:\d{1,2}|[一二三四五六七八九十]{1,2})月份?$")
 _DAY = r"(?:20\d\d[年./-])?(?:\d{1,2}|元)[月./-]\d{1,2}日?"
 # 2.26 五次大会, 七次会议（2月27日发）
-_OF_A_DAY = re.compile(
+_DATED_HEADING = re.compile(
     rf"{_DAY}\s*[一-鿿]{{2,}}|[一-鿿]{{3,}}\s+{_DAY}(?:\s|$)|(?:\d{{1,2}}月)?[一-鿿]{{2,}}\s*[（(][^）)]*{_DAY}"
 )
-_OF_TIME = re.compile(rf"{_OF_MONTH.pattern}|{_OF_A_DAY.pattern}")
+_TIME_HEADING = re.compile(rf"{_MONTH_HEADING.pattern}|{_DATED_HEADING.pattern}")
 MIN_MONTH_COLUMNS = 4
 _VISITED = frozenset({"visits", "households"})
 SIGNED_ROLL_BONUS = 1.5
 CONTRADICTION_PENALTY = 1.5
-MAX_STRANGERS = 6  # exports of other systems hold many columns that no book has
+MAX_PENALIZED_COLUMNS = 6  # other systems export many columns that no register has
 
 
 def match(
@@ -82,103 +86,113 @@ def choose(
     if (code := hints.register(headings)) is not None:
         left_out = code == LEFT_OUT
         return Choice(None if left_out else match_as(by_code()[code], headings, rows, hints))
-    if (visited := _of_visits(headings, rows, title)) is not None:
+    if (visited := _match_monthly_visits(headings, rows, title)) is not None:
         return Choice(visited)
     cells = _samples(headings, rows)
-    if (known := well_known(headings, cells, title, hints)) is not None:
-        _settle(known, cells, rows)
+    if (known := find_exact_match(headings, cells, title, hints)) is not None:
+        _refine_match(known, cells, rows)
         return Choice(known)
     tried = sorted(
-        (claimed(kind, headings, cells, hints) for kind in kinds()), key=lambda m: -m.score
+        (match_headings(kind, headings, cells, hints) for kind in kinds()), key=lambda m: -m.score
     )
-    candidates = tried[:LIKELY] + [m for m in tried[LIKELY:] if BY_CODE[m.kind.code].crossed]
+    candidates = tried[:SHORTLIST_SIZE] + [
+        m for m in tried[SHORTLIST_SIZE:] if BY_CODE[m.kind.code].crossed
+    ]
     subjects = count_subjects(heading.spellings[-1] for heading in headings)
     for candidate in candidates:
-        _settle(candidate, cells, rows)
+        _refine_match(candidate, cells, rows)
         candidate.score += _bonus(candidate.kind, title, subjects)
-    candidates = _of_whole_lines(candidates, cells)
+    candidates = _drop_item_level_matches(candidates, cells)
     bill = BILL if any(h.text.startswith(BILL) for h in headings) else _frequent_word(BILL, cells)
     name = title if named_by(title) else bill
     ranked = sorted(candidates, key=lambda m: -m.score)
-    best = best_of(ranked, name, _frequent_word(PRESIDIUM, cells) or _who_met(ranked, name, cells))
-    meant = None if best.match or best.even else _as_titled(title, headings, rows)
-    if meant is None and (best.match is None or _only_counts(best.match, headings, rows)):
-        meant = _counted_roll(title, headings, rows)
-    if meant is not None:
-        return Choice(meant, best.nearest)
+    best = select_register(
+        ranked, name, _frequent_word(PRESIDIUM, cells) or _infer_presidium(ranked, name, cells)
+    )
+    fallback = None if best.match or best.even else _match_by_title(title, headings, rows)
+    if fallback is None and (best.match is None or _is_headcount_table(best.match, headings, rows)):
+        fallback = _match_headcount_table(title, headings, rows)
+    if fallback is not None:
+        return Choice(fallback, best.nearest)
     return best
 
 
-def _who_met(ranked: Sequence[Match], name: str, cells: dict[int, Samples]) -> str:
-    """The presidium, where nothing but their number tells its meetings from those of a congress."""
+def _infer_presidium(ranked: Sequence[Match], name: str, cells: dict[int, Samples]) -> str:
+    """Return 主席团 if only their frequency separates the meetings from sessions, else ""."""
     first, second = (match.kind.slug for match in ranked[:2])
     is_either = second == BY_SLUG[first].twin or first == BY_SLUG[second].twin
     return PRESIDIUM if is_either and not named_by(name) and meets_often(cells.values()) else ""
 
 
-def _as_titled(
+def _match_by_title(
     title: str, headings: Sequence[Heading], rows: Sequence[Sequence[Any]]
 ) -> Match | None:
-    """The one register that a title names, under strange headings, if it lacks nothing."""
+    """Return the match of the one register that the title names, or None if incomplete."""
     slugs = named_by(title)
     if len(slugs) != 1:
         return None
     kind = by_code()[BY_SLUG[min(slugs)].code]
     matched = match_as(kind, headings, rows)
     # 1月16日的五次会议 and 7月26日的六次会议 over sums say themselves for what
-    lacks = missing(matched) > (_dated_columns(matched) > 1)
-    enough = says_enough(matched) and not lacks and not is_guesswork(matched)
+    lacks = count_missing_fields(matched) > (_dated_columns(matched) > 1)
+    enough = has_enough_columns(matched) and not lacks and not is_guesswork(matched)
     return matched if enough and not matched.matrix else None
 
 
-def _only_counts(roll: Match, headings: Sequence[Heading], rows: Sequence[Sequence[Any]]) -> bool:
-    """Whether a roll has a line for each happening with its numbers, and none for each deputy."""
+def _is_headcount_table(
+    roll: Match, headings: Sequence[Heading], rows: Sequence[Sequence[Any]]
+) -> bool:
+    """Whether an attendance table has a row of numbers per event, and none per deputy."""
     is_roll = BY_CODE[roll.kind.code].is_roll and not roll.matrix
     lacks = is_roll and "presence" not in roll.columns and not counts_groups(headings, rows)
-    held = match_as(by_code()[ALL_HELD], headings, rows).columns if lacks else {}
+    held = match_as(by_code()[ACTIVITIES_CODE], headings, rows).columns if lacks else {}
     return "due" in held and "present" in held
 
 
-def _counted_roll(
+def _match_headcount_table(
     title: str, headings: Sequence[Heading], rows: Sequence[Sequence[Any]]
 ) -> Match | None:
-    """A roll that only counts (签到汇总), as the list of what was held."""
+    """Match an attendance summary (签到汇总) as group counts or as a list of events."""
     named = [BY_SLUG[slug] for slug in named_by(title)]
     if len(named) != 1 or not named[0].is_roll:
         return None
     if counts_groups(headings, rows):
-        return of_groups(match_as(by_code()[named[0].code], headings, rows))
-    matched = match_as(by_code()[ALL_HELD], headings, rows)
-    return matched if not missing(matched) and matched.kind.day in matched.columns else None
+        return adapt_to_group_counts(match_as(by_code()[named[0].code], headings, rows))
+    matched = match_as(by_code()[ACTIVITIES_CODE], headings, rows)
+    return (
+        matched
+        if not count_missing_fields(matched) and matched.kind.day in matched.columns
+        else None
+    )
 
 
-def _of_visits(
+def _match_monthly_visits(
     headings: Sequence[Heading], rows: Sequence[Sequence[Any]], title: str
 ) -> Match | None:
-    """A column for each month under a title that speaks of visits: what stands there are these."""
-    months = sum(bool(_OF_MONTH.match(heading.text.strip())) for heading in headings)
+    """Match a table with a column for each month under a title about visits, or return None."""
+    months = sum(bool(_MONTH_HEADING.match(heading.text.strip())) for heading in headings)
     if months < MIN_MONTH_COLUMNS or not named_by(title) & _VISITED:
         return None
     for code in ("G24", "G23"):  # who is visited month after month is a household of theirs
         matched = match_as(by_code()[code], headings, rows)
-        if "deputy" in matched.columns and (code == "G23" or not missing(matched)):
+        if "deputy" in matched.columns and (code == "G23" or not count_missing_fields(matched)):
             return matched
     return None
 
 
-def _of_whole_lines(tried: list[Match], cells: dict[int, Samples]) -> list[Match]:
-    """Where a thing is named once and each of its items has a line, no line is a matter alone.
+def _drop_item_level_matches(tried: list[Match], cells: dict[int, Samples]) -> list[Match]:
+    """Drop registers that would take each item row of one record for a record.
 
-    An inspection, and below it what was said there one by one, is no book of opinions.
+    An inspection with its findings listed below it is not a register of opinions.
     """
 
-    def is_silent(candidate: Match) -> bool:
+    def has_sparse_title(candidate: Match) -> bool:
         column = candidate.columns.get(BY_CODE[candidate.kind.code].title)
         return column is not None and share(column) * 2 < max(map(share, cells))
 
     def share(column: int) -> float:
-        own = cells[column]
-        return len(own.cells) / max(len(own.cells) + own.silent, 1)
+        sample = cells[column]
+        return len(sample.cells) / max(len(sample.cells) + sample.silent, 1)
 
     joining = [
         candidate
@@ -188,9 +202,11 @@ def _of_whole_lines(tried: list[Match], cells: dict[int, Samples]) -> list[Match
             for field in candidate.kind.fields
         )
     ]
-    if not any(map(is_silent, joining)):
+    if not any(map(has_sparse_title, joining)):
         return tried
-    return [candidate for candidate in tried if candidate in joining or not is_silent(candidate)]
+    return [
+        candidate for candidate in tried if candidate in joining or not has_sparse_title(candidate)
+    ]
 
 
 def _frequent_word(word: str, cells: dict[int, Samples]) -> str:
@@ -213,33 +229,33 @@ def match_as(
 ) -> Match:
     """The columns of a table whose register is known."""
     cells = _samples(headings, rows)
-    match = claimed(kind, headings, cells, hints)
-    _settle(match, cells, rows)
+    match = match_headings(kind, headings, cells, hints)
+    _refine_match(match, cells, rows)
     return match
 
 
-def _settle(result: Match, cells: dict[int, Samples], rows: Sequence[Sequence[Any]]) -> None:
-    """The second look, worth its time only for the likely registers."""
-    by_arithmetic(result, rows)
-    free_answers(result, cells)
-    prefer_full_days(result, cells)
-    planned_and_done(result, cells)
-    find_first_day(result, rows)
-    find_done(result, rows)
+def _refine_match(result: Match, cells: dict[int, Samples], rows: Sequence[Sequence[Any]]) -> None:
+    """Run the slower checks on the cells; only shortlisted registers are worth it."""
+    assign_by_arithmetic(result, rows)
+    unassign_tick_columns(result, cells)
+    prefer_filled_date_column(result, cells)
+    assign_due_and_done(result, cells)
+    assign_first_date(result, rows)
+    assign_completed_count(result, rows)
     guess_columns(result, cells)
-    rate_and_sum(result, rows)
-    give_lists_to_items(result, cells)
-    find_left(result, cells, rows)
+    fix_rate_and_total(result, rows)
+    assign_numbered_lists(result, cells)
+    assign_remaining(result, cells, rows)
     restore_user_columns(result)
-    result.matrix = matrix_of(result, cells)
-    result.contradicted = contradicted(result, cells)
+    result.matrix = detect_matrix(result, cells)
+    result.contradicted = measure_contradiction(result, cells)
     result.score -= _penalty(result) + CONTRADICTION_PENALTY * result.contradicted
-    if is_signed_roll(result) or _is_called_roll(result, cells):
+    if is_signed_roll(result) or _is_bare_attendance_list(result, cells):
         result.score += SIGNED_ROLL_BONUS
 
 
-def _is_called_roll(result: Match, cells: dict[int, Samples]) -> bool:
-    """Whether nothing but names and who came stands there: its title tells the event."""
+def _is_bare_attendance_list(result: Match, cells: dict[int, Samples]) -> bool:
+    """Whether the table has only names and presence, leaving the event to its title."""
     presence = result.kind.field("presence")
     if (
         presence is None
@@ -255,22 +271,26 @@ def _penalty(result: Match) -> float:
         return 0.0
     # 视察 and 培训 under 误工天数 are parts of one thing, 桌椅 and 电脑 furnish one home
     unknown = {
-        "月" if _OF_TIME.match(h.text.strip()) else h.parent or (h.spellings[-1] in EQUIPMENT) or h
+        "月"
+        if _TIME_HEADING.match(h.text.strip())
+        else h.parent or (h.spellings[-1] in EQUIPMENT) or h
         for h in result.unknown_headings
         if not is_furniture(h.spellings[-1])
     }
-    strange = min(len(unknown), MAX_STRANGERS)
+    unknown_count = min(len(unknown), MAX_PENALIZED_COLUMNS)
     # each column has its day
     dated = _dated_columns(result) > 1 and result.kind.field(result.kind.day) in result.open
-    return 0.6 * strange + 1.0 * (missing(result) - dated)
+    return 0.6 * unknown_count + 1.0 * (count_missing_fields(result) - dated)
 
 
 def _dated_columns(result: Match) -> int:
-    return sum(bool(_OF_A_DAY.match(heading.text.strip())) for heading in result.unknown_headings)
+    return sum(
+        bool(_DATED_HEADING.match(heading.text.strip())) for heading in result.unknown_headings
+    )
 
 
 def _bonus(kind: BookKind, title: str, subjects: Counter[str]) -> float:
-    """What the title and the beginnings of the headings say for a register."""
+    """Return the score that the title and the headings' subjects add for a register."""
     bare = plain(title) if title else ""
     named = 0.8 if any(word in bare for word in kind.titles) else 0.0
     return named + SUBJECT_BONUS * min(subjects[kind.slug], MAX_SUBJECTS)

@@ -9,8 +9,8 @@ from collections.abc import Iterable
 from daibiao.exchange.tables.fitting import Samples
 from daibiao.lib import amounts, dates
 
-_NUMBERED = re.compile(r"第?([\d一二三四五六七八九十百]{1,4})次(?:会议?|例会)?")
-# more often no congress of a town meets
+_NUMBERED_MEETING = re.compile(r"第?([\d一二三四五六七八九十百]{1,4})次(?:会议?|例会)?")
+# no township congress meets more often
 MAX_SESSIONS_PER_YEAR = 4
 MAX_SESSIONS_PER_TERM = 15
 
@@ -20,16 +20,17 @@ def meets_often(cells: Iterable[Samples]) -> bool:
     columns = [[str(cell).strip() for cell in column.cells] for column in cells]
     for column in columns:
         numbers = [
-            amounts.read_text(m[1]).value or 0 for m in map(_NUMBERED.fullmatch, column) if m
+            amounts.read_text(m[1]).value or 0
+            for m in map(_NUMBERED_MEETING.fullmatch, column)
+            if m
         ]
         if len(numbers) * 2 > len(column):
             return max(numbers) > MAX_SESSIONS_PER_TERM or any(
-                _in_a_year(other) > MAX_SESSIONS_PER_YEAR for other in columns
+                _max_dates_per_year(other) > MAX_SESSIONS_PER_YEAR for other in columns
             )
     return False
 
 
-def _in_a_year(column: Iterable[str]) -> int:
-    """How many days of a column lie in one year."""
+def _max_dates_per_year(column: Iterable[str]) -> int:
     days = {day for text in column for day in dates.read_text(text).days[:1]}
     return max(Counter(day.year for day in days).values(), default=0)

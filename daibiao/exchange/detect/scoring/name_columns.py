@@ -1,4 +1,4 @@
-"""Strange columns of names: 该谁坐 and 实际谁坐 are who was on duty and who sat there."""
+"""Assigns unknown columns of names: 该谁坐 and 实际谁坐 are who was on duty and who came."""
 
 from __future__ import annotations
 
@@ -12,24 +12,24 @@ from daibiao.registers.columns import Kind
 
 _PEOPLE = frozenset({Kind.PERSON, Kind.PERSONS, Kind.NAMES})
 _ASKS_WHO = re.compile(r"谁|哪[位个些]|何人|[^\W的]的$|[人者]$")
-_OF_THE_PAPER = re.compile(r"经办|承办|登记|记录|抄|填|录入|审[核批]|[签批]|电话|联系")
+_CLERICAL_HEADING = re.compile(r"经办|承办|登记|记录|抄|填|录入|审[核批]|[签批]|电话|联系")
 _DEPUTY = "代表"
 MIN_CELLS = 4  # cells; fewer prove nothing
 
 
-def find_people(result: Match, cells: dict[int, Samples], strange: list[Heading]) -> None:
-    """Give open fields of people as many such columns, in the order in which forms have them.
+def assign_people(match: Match, cells: dict[int, Samples], unknown: list[Heading]) -> None:
+    """Assign name columns to the free person fields in order, if their numbers agree.
 
-    Under a line that names a group the one column of names holds its members.
+    Under a line that names a group, a single name column holds the members.
     """
     named = [
         heading
-        for heading in strange
-        if heading in result.rest and not _OF_THE_PAPER.search(heading.text)
+        for heading in unknown
+        if heading in match.rest and not _CLERICAL_HEADING.search(heading.text)
         if len(cells[heading.column].cells) >= MIN_CELLS and cells[heading.column].names_people
     ]
-    fields = [field for field in result.open if field.kind in _PEOPLE]
-    if BY_CODE[result.kind.code].is_named_above and len(named) == 1:
+    fields = [field for field in match.open if field.kind in _PEOPLE]
+    if BY_CODE[match.kind.code].is_named_above and len(named) == 1:
         fields = [field for field in fields if field.name == "members"]
     elif len(named) == 1 and _DEPUTY in named[0].text:  # 驻站代表参与
         fields = [field for field in fields if _DEPUTY in field.heading]
@@ -37,4 +37,4 @@ def find_people(result: Match, cells: dict[int, Samples], strange: list[Heading]
         return
     if len(fields) == len(named):
         for field, heading in zip(fields, named, strict=True):
-            result.find(field, heading)
+            match.find(field, heading)

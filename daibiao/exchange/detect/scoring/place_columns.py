@@ -1,4 +1,4 @@
-"""Columns of villages and of homes, told by the places that stand in them."""
+"""Recognises columns of villages and homes by their cells."""
 
 from __future__ import annotations
 
@@ -20,32 +20,33 @@ MIN_PLACE_SHARE = 0.5
 PLACE_LENGTH_LIMIT = 17
 
 
-def find_places(result: Match, cells: Cells, strange: list[Heading]) -> None:
-    """Give the one open field of villages, and of homes, the one strange column of such places."""
-    _by_whose_home(result, cells, strange)
-    for kind, sign in PLACES.items():
-        wanted = [field for field in result.open if field.kind is kind]
+def assign_places(match: Match, cells: Cells, unknown: list[Heading]) -> None:
+    """Assign the sole free village or home field the sole unknown column of such places."""
+    _assign_home_by_heading(match, cells, unknown)
+    for kind, pattern in PLACES.items():
+        wanted = [field for field in match.open if field.kind is kind]
         placed = [
-            h for h in strange if h in result.rest and _are_places(cells[h.column], sign, kind)
+            h for h in unknown if h in match.rest and _are_places(cells[h.column], pattern, kind)
         ]
         if len(wanted) == len(placed) == 1:
-            result.find(wanted[0], placed[0])
+            match.find(wanted[0], placed[0])
 
 
-def _by_whose_home(result: Match, cells: Cells, strange: list[Heading]) -> None:
-    """Give the one open field of homes the column whose heading speaks of homes: 哪个之家用的."""
-    wanted = [field for field in result.open if field.kind is Kind.HOME]
-    named = [h for h in strange if _A_HOME.search(h.text) and cells[h.column].says_words]
+def _assign_home_by_heading(match: Match, cells: Cells, unknown: list[Heading]) -> None:
+    """Assign the home field the column whose heading mentions homes: 哪个之家用的."""
+    wanted = [field for field in match.open if field.kind is Kind.HOME]
+    named = [h for h in unknown if _A_HOME.search(h.text) and cells[h.column].says_words]
     if len(wanted) == len(named) == 1:
-        result.find(wanted[0], named[0])
+        match.find(wanted[0], named[0])
 
 
-def _are_places(own: Samples, sign: re.Pattern[str], kind: Kind) -> bool:
+def _are_places(sample: Samples, pattern: re.Pattern[str], kind: Kind) -> bool:
     """Whether all cells name such a place; of homes many are called by their village alone."""
-    named = sum(bool(sign.fullmatch(str(cell).strip())) for cell in own.cells)
-    least = (
+    named = sum(bool(pattern.fullmatch(str(cell).strip())) for cell in sample.cells)
+    min_share = (
         MIN_PLACE_SHARE
-        if kind is Kind.HOME and max(map(len, map(str, own.cells)), default=0) < PLACE_LENGTH_LIMIT
+        if kind is Kind.HOME
+        and max(map(len, map(str, sample.cells)), default=0) < PLACE_LENGTH_LIMIT
         else 1
     )
-    return len(own.cells) >= MIN_CELLS and named >= least * len(own.cells)
+    return len(sample.cells) >= MIN_CELLS and named >= min_share * len(sample.cells)

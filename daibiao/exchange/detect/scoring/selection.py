@@ -1,4 +1,4 @@
-"""Which of the likely registers a table is; in a close call by what its title names."""
+"""Picks one of the shortlisted registers; the title decides a close call."""
 
 from __future__ import annotations
 
@@ -6,20 +6,20 @@ import re
 from typing import NamedTuple
 
 from daibiao.catalogue import BY_CODE, BY_SLUG
-from daibiao.exchange.columns.match import Match, is_signed
+from daibiao.exchange.columns.match import Match, is_signature_heading
 from daibiao.reading.books import BookKind, kinds
 from daibiao.reading.subjects import mentioned_in, named_by
 
-LEAST = 3.0
-LEAST_NAMED = 1.5  # of a register that the title names: what it lacks may stand there too
-NEAREST = 3
+MIN_SCORE = 3.0
+MIN_SCORE_IF_NAMED = 1.5  # a title that names the register may also supply missing fields
+MAX_ALTERNATIVES = 3
 TITLE_MARGIN = 2.0  # within this the title decides
 SOLE_TITLE_MARGIN = 3.0
 COMPLETE_MATCH_MARGIN = 4.0
 MIN_COLUMNS = 4
 TIE_MARGIN = 0.3  # within this nothing decides
-DECISIVE_MARGIN = 5.0  # so far ahead of the one that a title names, headings say more than it
-_SAYS_WHO = re.compile(r"(?:代表|姓名)$")  # 领款代表 over names
+DECISIVE_MARGIN = 5.0  # with this lead the headings overrule the title
+_PERSON_HEADING = re.compile(r"(?:代表|姓名)$")  # 领款代表 over names
 
 
 class Choice(NamedTuple):
@@ -30,105 +30,129 @@ class Choice(NamedTuple):
     even: bool = False
 
 
-def best_of(ranked: list[Match], title: str, meant: str) -> Choice:
-    """``meant`` is what the cells speak of: it decides a close call, the title alone excludes."""
-    others = set() if _is_clear_winner(ranked) else {BY_SLUG[s].twin for s in named_by(title)}
-    slugs = named_by(f"{title} {meant}")
+def select_register(ranked: list[Match], title: str, cell_hint: str) -> Choice:
+    """Return the choice among `ranked`; `cell_hint` breaks ties, but only the title excludes."""
+    excluded = set() if _is_clear_winner(ranked) else {BY_SLUG[s].twin for s in named_by(title)}
+    slugs = named_by(f"{title} {cell_hint}")
     named_first = [kind for kind in kinds() if kind.slug in slugs] + [m.kind for m in ranked]
-    nearest = tuple(dict.fromkeys(named_first))[:NEAREST]
-    able = [
+    nearest = tuple(dict.fromkeys(named_first))[:MAX_ALTERNATIVES]
+    eligible = [
         m
         for m in ranked
-        if m.kind.slug not in others and _is_able(m, named=m.kind.slug in slugs) and says_enough(m)
+        if m.kind.slug not in excluded
+        and _is_eligible(m, named=m.kind.slug in slugs)
+        and has_enough_columns(m)
     ]
-    if not able:
+    if not eligible:
         return Choice(_far_ahead(ranked, slugs), nearest)
-    only = len(named_by(title)) == 1  # 视察登记表 is the book of nothing else
+    names_one = len(named_by(title)) == 1  # 视察登记表 names a single register
     near = [
-        m for m in able if m.score > able[0].score - (SOLE_TITLE_MARGIN if only else TITLE_MARGIN)
+        m
+        for m in eligible
+        if m.score > eligible[0].score - (SOLE_TITLE_MARGIN if names_one else TITLE_MARGIN)
     ]
-    if able[0].contradicted or missing(able[0]):  # one that the title names may fit all of it
-        near += [m for m in able if m not in near and not (m.contradicted or missing(m))]
-    if only and able[0].kind.slug not in mentioned_in(
-        title
-    ):  # 走访记录 of somebody who also wrote down what was said, and what came of it
-        far = [m for m in able if m.kind.slug in named_by(title) and not missing(m)]
+    if eligible[0].contradicted or count_missing_fields(
+        eligible[0]
+    ):  # one that the title names may fit all of it
         near += [
-            m for m in far if m not in near and m.score > able[0].score - COMPLETE_MATCH_MARGIN
+            m for m in eligible if m not in near and not (m.contradicted or count_missing_fields(m))
         ]
-    near += [m for m in _named_and_sure(able, slugs) if m not in near]
+    if names_one and eligible[0].kind.slug not in mentioned_in(
+        title
+    ):  # 走访记录 that also lists opinions and their outcomes
+        far = [
+            m for m in eligible if m.kind.slug in named_by(title) and not count_missing_fields(m)
+        ]
+        near += [
+            m for m in far if m not in near and m.score > eligible[0].score - COMPLETE_MATCH_MARGIN
+        ]
+    near += [m for m in _named_and_sure(eligible, slugs) if m not in near]
     if named := [m for m in near if m.kind.slug in slugs]:
         return Choice(named[0], nearest)
-    aside = [m for m in near if slugs and m.kind.slug in mentioned_in(title)]
-    if aside and not BY_SLUG[able[0].kind.slug].happening:
-        return Choice(aside[0], nearest)
-    if slugs and is_guesswork(able[0]):
-        surer = [m for m in near if not (is_guesswork(m) or missing(m))]
+    mentioned = [m for m in near if slugs and m.kind.slug in mentioned_in(title)]
+    if mentioned and not BY_SLUG[eligible[0].kind.slug].happening:
+        return Choice(mentioned[0], nearest)
+    if slugs and is_guesswork(eligible[0]):
+        surer = [m for m in near if not (is_guesswork(m) or count_missing_fields(m))]
         return Choice(surer[0] if len(surer) == 1 else None, nearest)
-    level = _level(near, able[0])
-    if len(level) > 1:
-        even = tuple(m.kind for m in level)
-        return Choice(None, tuple(dict.fromkeys(even + nearest))[:NEAREST], even=True)
-    return Choice(level[0], nearest)
+    tied = _find_ties(near, eligible[0])
+    if len(tied) > 1:
+        even = tuple(m.kind for m in tied)
+        return Choice(None, tuple(dict.fromkeys(even + nearest))[:MAX_ALTERNATIVES], even=True)
+    return Choice(tied[0], nearest)
 
 
-def _named_and_sure(able: list[Match], slugs: frozenset[str]) -> list[Match]:
+def _named_and_sure(eligible: list[Match], slugs: frozenset[str]) -> list[Match]:
     """Named registers that need no guess, where half of the columns of the first are guessed."""
-    if len(able[0].guessed) * 2 < len(able[0].columns):
+    if len(eligible[0].guessed) * 2 < len(eligible[0].columns):
         return []
-    return [m for m in able if m.kind.slug in slugs and not (m.guessed or missing(m))]
+    return [
+        m for m in eligible if m.kind.slug in slugs and not (m.guessed or count_missing_fields(m))
+    ]
 
 
-def _level(near: list[Match], first: Match) -> list[Match]:
-    """Those between which nothing decides; what a line says nothing without does."""
-    whole = [m for m in near if m.score > first.score - TITLE_MARGIN and not missing(m)]
-    first = whole[0] if missing(first) and whole else first
-    level = [m for m in near if abs(m.score - first.score) < TIE_MARGIN]
-    level = [m for m in level if not missing(m)] or level  # of two the one that lacks nothing
-    fewest = min(len(m.guessed) for m in level)
-    level = [m for m in level if len(m.guessed) <= fewest + 1]
+def _find_ties(near: list[Match], first: Match) -> list[Match]:
+    """Return the matches still tied after preferring complete, dated and named ones."""
+    complete = [
+        m for m in near if m.score > first.score - TITLE_MARGIN and not count_missing_fields(m)
+    ]
+    first = complete[0] if count_missing_fields(first) and complete else first
+    tied = [m for m in near if abs(m.score - first.score) < TIE_MARGIN]
+    tied = [
+        m for m in tied if not count_missing_fields(m)
+    ] or tied  # of two the one that lacks nothing
+    fewest = min(len(m.guessed) for m in tied)
+    tied = [m for m in tied if len(m.guessed) <= fewest + 1]
     # a line with its own day tells what happened then, not who is on a list
-    level = [m for m in level if m.kind.day in m.columns] or level
-    return [m for m in level if _is_named_in_headings(m)] or level
+    tied = [m for m in tied if m.kind.day in m.columns] or tied
+    return [m for m in tied if _is_named_in_headings(m)] or tied
 
 
 def _is_named_in_headings(matched: Match) -> bool:
-    """Whether a heading names the book: 走访对象 stands in one of visits."""
+    """Whether a heading mentions the register, as 走访对象 does that of visits."""
     return any(matched.kind.slug in mentioned_in(h.text) for h in matched.headings.values())
 
 
 def _is_clear_winner(ranked: list[Match]) -> bool:
     """Whether the first explains every column and the next is nowhere near."""
     first, second = ranked[:2]
-    is_whole = not (first.unknown_headings or first.guessed or first.contradicted or missing(first))
-    return is_whole and first.score - second.score >= DECISIVE_MARGIN
+    is_complete = not (
+        first.unknown_headings or first.guessed or first.contradicted or count_missing_fields(first)
+    )
+    return is_complete and first.score - second.score >= DECISIVE_MARGIN
 
 
 def _far_ahead(ranked: list[Match], named: frozenset[str]) -> Match | None:
-    """A register that lacks nothing under strange headings, where no other comes near."""
+    """Return a weak but complete match that no other comes near, or None."""
     first, *others = ranked
     columns = [name for name in first.columns if not name.endswith("remark")]
-    is_whole = len(columns) >= MIN_COLUMNS and not (missing(first) or is_guesswork(first))
+    is_complete = len(columns) >= MIN_COLUMNS and not (
+        count_missing_fields(first) or is_guesswork(first)
+    )
     is_far = all(first.score - other.score >= SOLE_TITLE_MARGIN for other in others)
-    may_be = first.score >= LEAST_NAMED and named <= {first.kind.slug}
-    return first if is_whole and is_far and may_be else None
+    may_be = first.score >= MIN_SCORE_IF_NAMED and named <= {first.kind.slug}
+    return first if is_complete and is_far and may_be else None
 
 
 def is_guesswork(matched: Match) -> bool:
-    """Whether cells alone, no heading, say what a line is about: too little against a title."""
+    """Whether all required fields were guessed from cells: too weak to overrule a title."""
     needed = {field.name for field in matched.kind.fields if field.required}
-    named = {name for name in matched.guessed if _SAYS_WHO.search(matched.headings[name].text)}
+    named = {
+        name for name in matched.guessed if _PERSON_HEADING.search(matched.headings[name].text)
+    }
     return bool(needed) and needed <= {*matched.guessed} - named
 
 
-def _is_able(matched: Match, *, named: bool) -> bool:
-    return matched.score >= LEAST or (named and matched.score + missing(matched) >= LEAST_NAMED)
+def _is_eligible(matched: Match, *, named: bool) -> bool:
+    return matched.score >= MIN_SCORE or (
+        named and matched.score + count_missing_fields(matched) >= MIN_SCORE_IF_NAMED
+    )
 
 
-def missing(matched: Match) -> int:
-    """How many columns are not there without which a line says nothing.
+def count_missing_fields(matched: Match) -> int:
+    """Return the number of required fields without a column.
 
-    The name of a group may stand in a line over its members.
+    A group's name is exempt, since it may be in a row above its members.
     """
     register = BY_CODE[matched.kind.code]
     over = register.title if register.is_named_above and "members" in matched.columns else ""
@@ -138,7 +162,7 @@ def missing(matched: Match) -> int:
     )
 
 
-def says_enough(matched: Match) -> bool:
+def has_enough_columns(matched: Match) -> bool:
     columns = [name for name in matched.columns if not name.endswith("remark")]
     return len(columns) >= (1 if matched.matrix or is_signed_roll(matched) else 2)
 
@@ -146,4 +170,6 @@ def says_enough(matched: Match) -> bool:
 def is_signed_roll(matched: Match) -> bool:
     """Whether only signatures beside names say who came."""
     of_people = BY_CODE[matched.kind.code].is_roll and "presence" not in matched.columns
-    return of_people and "person" in matched.columns and any(map(is_signed, matched.rest))
+    return (
+        of_people and "person" in matched.columns and any(map(is_signature_heading, matched.rest))
+    )

@@ -1,4 +1,4 @@
-"""A strange column that names sessions: 第十六届第四次会议 under 会议序次."""
+"""Finds an unknown column that names sessions: 第十六届第四次会议 under 会议序次."""
 
 from __future__ import annotations
 
@@ -17,20 +17,22 @@ _A_SESSION = re.compile(
 )
 
 
-def find_sessions(result: Match, cells: dict[int, Samples], strange: Sequence[Heading]) -> None:
-    """Give a book of sessions its title, where one column says which session each line is."""
-    register = BY_CODE[result.kind.code]
-    title = next((f for f in result.open if f.name == register.title), None)
+def assign_session_title(
+    match: Match, cells: dict[int, Samples], unknown: Sequence[Heading]
+) -> None:
+    """Assign the session register's title the sole column that names sessions."""
+    register = BY_CODE[match.kind.code]
+    title = next((f for f in match.open if f.name == register.title), None)
     if title is None or register.slug != _SESSIONS:
         return
-    naming = [h for h in strange if _names_sessions(cells[h.column])]
+    naming = [h for h in unknown if _names_sessions(cells[h.column])]
     if len(naming) == 1:
-        result.find(title, naming[0])
+        match.find(title, naming[0])
 
 
-def _names_sessions(own: Samples) -> bool:
-    named = sum(bool(_A_SESSION.search(str(cell))) for cell in own.cells)
-    return named > 0 and named >= MIN_SESSION_SHARE * len(own.cells)
+def _names_sessions(sample: Samples) -> bool:
+    named = sum(bool(_A_SESSION.search(str(cell))) for cell in sample.cells)
+    return named > 0 and named >= MIN_SESSION_SHARE * len(sample.cells)
 
 
-__all__ = ["find_sessions"]
+__all__ = ["assign_session_title"]

@@ -1,4 +1,4 @@
-"""What a line is about is said in every line, and in words of its own."""
+"""Corrects the subject column, which should have its own text in every row."""
 
 from __future__ import annotations
 
@@ -16,43 +16,48 @@ MIN_FIT = 0.6
 MIN_FILLED_SHARE = 0.9
 
 
-def find_subject(result: Match, cells: Cells) -> None:
-    """Take it from a column that is seldom filled or only chooses, where a strange one tells it.
-
-    本人意见 over 满意 is no opinion beside 意见要求摘要, 名目 over 学习 no title beside 摘要.
+def reassign_subject(match: Match, cells: Cells) -> None:
+    """Move the title from a sparse or repetitive column to a richer unknown one. 意见要求摘要 beats
+    本人意见 holding 满意, and 摘要 beats 名目 holding 学习.
     """
-    title = result.kind.field(BY_CODE[result.kind.code].title)
-    holder = result.headings.get(title.name) if title else None
-    if title is None or holder is None or title.kind not in (Kind.TEXT, Kind.ITEMS):
+    title = match.kind.field(BY_CODE[match.kind.code].title)
+    current = match.headings.get(title.name) if title else None
+    if title is None or current is None or title.kind not in (Kind.TEXT, Kind.ITEMS):
         return
-    own = cells[holder.column]
-    if not (own.silent > len(own.cells) or _only_chooses(result, own)):
+    sample = cells[current.column]
+    if not (sample.silent > len(sample.cells) or _looks_like_choice(match, sample)):
         return
-    telling = wordiest([h for h in result.unknown_headings if _tells(cells[h.column], own)], cells)
-    if len(telling) == 1:
-        result.free(title.name)
-        result.find(title, telling[0])
-        if len(meant := _choices(result, own)) == 1:
-            result.find(meant[0], holder)
+    candidates = wordiest(
+        [h for h in match.unknown_headings if _is_richer(cells[h.column], sample)], cells
+    )
+    if len(candidates) == 1:
+        match.free(title.name)
+        match.find(title, candidates[0])
+        if len(choices := _choices(match, sample)) == 1:
+            match.find(choices[0], current)
 
 
-def _choices(result: Match, own: Samples) -> list[Field]:
-    return [f for f in result.open if f.kind is Kind.CHOICE and own.cells and own.fit(f) >= MIN_FIT]
+def _choices(match: Match, sample: Samples) -> list[Field]:
+    return [
+        f for f in match.open if f.kind is Kind.CHOICE and sample.cells and sample.fit(f) >= MIN_FIT
+    ]
 
 
-def _only_chooses(result: Match, own: Samples) -> bool:
-    """Whether a few words come again that an open choice knows, or that many lines lack."""
-    again = len({*own.cells}) * 2 <= len(own.cells)
-    return again and (own.silent * MIN_CELLS > len(own.cells) or bool(_choices(result, own)))
+def _looks_like_choice(match: Match, sample: Samples) -> bool:
+    """Whether the column repeats a few words, and is sparse or fits a free choice field."""
+    is_repetitive = len({*sample.cells}) * 2 <= len(sample.cells)
+    return is_repetitive and (
+        sample.silent * MIN_CELLS > len(sample.cells) or bool(_choices(match, sample))
+    )
 
 
-def _tells(own: Samples, other: Samples) -> bool:
+def _is_richer(sample: Samples, other: Samples) -> bool:
     """Whether nearly every line has a phrase there, and more different ones than in the other."""
-    texts = own.texts.cells
+    texts = sample.texts.cells
     if (
-        len(texts) < max(MIN_CELLS, MIN_FILLED_SHARE * (len(own.cells) + own.silent))
-        or own.names_people
+        len(texts) < max(MIN_CELLS, MIN_FILLED_SHARE * (len(sample.cells) + sample.silent))
+        or sample.names_people
     ):
         return False
-    is_long = sum(map(len, texts)) >= MIN_PHRASE_LENGTH * len(texts) and own.says_words
+    is_long = sum(map(len, texts)) >= MIN_PHRASE_LENGTH * len(texts) and sample.says_words
     return is_long and len({*texts}) > len({*other.cells}) and not any(map(is_date, texts))

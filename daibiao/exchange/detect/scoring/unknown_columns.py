@@ -5,34 +5,38 @@ from __future__ import annotations
 import re
 
 from daibiao.catalogue import BY_CODE
-from daibiao.exchange.columns.match import NAMED_BELOW, RECURS, Match
-from daibiao.exchange.detect.scoring.answers import find_answers, shares_a_sign
-from daibiao.exchange.detect.scoring.claims import is_its_contrary
-from daibiao.exchange.detect.scoring.dated_states import find_days, names_days, when_submitted
-from daibiao.exchange.detect.scoring.group_counts import find_composition
-from daibiao.exchange.detect.scoring.grouped_sums import find_sums
+from daibiao.exchange.columns.match import NAMED_BELOW, PERIOD_HEADING, Match
+from daibiao.exchange.detect.scoring.answers import assign_yes_no, shares_character
+from daibiao.exchange.detect.scoring.claims import is_opposite_date
+from daibiao.exchange.detect.scoring.dated_states import (
+    assign_step_dates,
+    assign_submission_date,
+    is_date_column,
+)
+from daibiao.exchange.detect.scoring.group_counts import assign_composition
+from daibiao.exchange.detect.scoring.grouped_sums import assign_grouped_sums
 from daibiao.exchange.detect.scoring.longest_text import (
-    most_telling,
-    names_nothing,
-    says_ever_new,
+    is_date_or_equipment,
+    is_mostly_unique,
+    subject_candidates,
     wordiest,
 )
 from daibiao.exchange.detect.scoring.misplaced import (
     Cells,
-    fits_so_far,
-    mostly,
+    best_fitting_choice,
+    fits_ignoring_pending,
     nearest_choice,
-    other_question,
-    put_right,
+    reassign_misplaced,
+    reassign_yes_no,
     second_units,
 )
-from daibiao.exchange.detect.scoring.name_columns import find_people
-from daibiao.exchange.detect.scoring.place_columns import PLACES, find_places
-from daibiao.exchange.detect.scoring.planned import due_before_done, find_end, find_months
-from daibiao.exchange.detect.scoring.remark_columns import find_remark
-from daibiao.exchange.detect.scoring.session_columns import find_sessions
-from daibiao.exchange.detect.scoring.subject import find_subject
-from daibiao.exchange.detect.scoring.text_columns import find_texts
+from daibiao.exchange.detect.scoring.name_columns import assign_people
+from daibiao.exchange.detect.scoring.place_columns import PLACES, assign_places
+from daibiao.exchange.detect.scoring.planned import assign_end_date, assign_months, fix_due_and_done
+from daibiao.exchange.detect.scoring.remark_columns import assign_remark
+from daibiao.exchange.detect.scoring.session_columns import assign_session_title
+from daibiao.exchange.detect.scoring.subject import reassign_subject
+from daibiao.exchange.detect.scoring.text_columns import assign_texts
 from daibiao.exchange.detect.scoring.vague_headings import are_plain, misnamed
 from daibiao.exchange.tables.fitting import Samples
 from daibiao.reading.books import REMARK, SEQ, Field, days_named, fields_named, known
@@ -66,37 +70,37 @@ _OF_A_DAY = re.compile(r"\d{1,2}[月./-]\d{1,2}")
 
 def guess_columns(result: Match, cells: Cells) -> None:
     """Give open fields the unknown columns that speak for them alone."""
-    put_right(result, cells)
-    find_subject(result, cells)
-    when_submitted(result, cells)
+    reassign_misplaced(result, cells)
+    reassign_subject(result, cells)
+    assign_submission_date(result, cells)
     noted = [h for h in result.rest if h.spellings[-1] in result.kind.noted]
     strange = list(dict.fromkeys([*_nameless(result), *misnamed(result, cells), *noted]))
-    find_days(result, cells, strange)  # 4月3日销号 says when, and so that it is over
-    find_composition(result, cells, strange)
-    find_sessions(result, cells, result.unknown_headings)
+    assign_step_dates(result, cells, strange)  # 4月3日销号 says when, and so that it is over
+    assign_composition(result, cells, strange)
+    assign_session_title(result, cells, result.unknown_headings)
     _by_choices(result, cells)
-    find_places(result, cells, _nameless(result))
+    assign_places(result, cells, _nameless(result))
     _by_kinship(result, cells)
     _by_order(result, cells)
-    find_sums(result, cells)
-    find_answers(result, cells, _nameless(result))
+    assign_grouped_sums(result, cells)
+    assign_yes_no(result, cells, _nameless(result))
     _by_money(result, cells)
     _by_subject(result, cells)
-    other_question(result, cells)
-    find_people(result, cells, _nameless(result))
-    find_months(result, cells, _nameless(result))
-    find_end(result, cells, [*_nameless(result), *misnamed(result, cells)])
+    reassign_yes_no(result, cells)
+    assign_people(result, cells, _nameless(result))
+    assign_months(result, cells, _nameless(result))
+    assign_end_date(result, cells, [*_nameless(result), *misnamed(result, cells)])
     _needed(result, cells)
-    due_before_done(result, cells)
-    find_texts(result, cells, _nameless(result))
-    find_remark(result, cells, _nameless(result))
+    fix_due_and_done(result, cells)
+    assign_texts(result, cells, _nameless(result))
+    assign_remark(result, cells, _nameless(result))
 
 
 def _nameless(result: Match) -> list[Heading]:
     """Strangers that name no other field either: 登记时间 is never the day of a visit."""
     fields = result.kind.fields
     named = (h for h in result.unknown_headings if not _OF_A_DAY.search(h.text))  # 六次会议7月10日
-    strangers = (h for h in named if not RECURS.search(h.spellings[-1]))
+    strangers = (h for h in named if not PERIOD_HEADING.search(h.spellings[-1]))
     return [h for h in strangers if not any(h.spellings[-1] in f.words for f in fields)]
 
 
@@ -154,11 +158,11 @@ def _by_choices(result: Match, cells: Cells) -> None:
         few = len(texts.cells) < max(MIN_CELLS, 0.9 * len(own.cells)) and not are_plain(result, own)
         if heading.text == NAMED_BELOW:  # over columns that lay on their side stand their names
             continue
-        if few or says_ever_new(texts) or _only_answer(texts):
+        if few or is_mostly_unique(texts) or _only_answer(texts):
             continue
         choices = [field for field in result.open if field.kind in (Kind.CHOICE, Kind.CHOICES)]
         fitting = [field for field in choices if texts.may_mean(field) >= MIN_CERTAIN_FIT]
-        if not fitting and (likely := mostly(texts, choices)) is not None:
+        if not fitting and (likely := best_fitting_choice(texts, choices)) is not None:
             fitting = [likely]
         if not fitting and (alike := nearest_choice(texts, choices)) is not None:
             fitting = [alike]
@@ -199,11 +203,11 @@ def _by_kinship(result: Match, cells: Cells) -> None:
         (kinship(heading.spellings[-1], field.words), heading, field)
         for heading in _nameless(result)
         for field in result.open
-        if not (_counts_others(heading, field) or is_its_contrary(heading.spellings[-1], field))
-        if field.kind not in (Kind.YES_NO, Kind.NUMBER) or shares_a_sign(heading, field)
+        if not (_counts_others(heading, field) or is_opposite_date(heading.spellings[-1], field))
+        if field.kind not in (Kind.YES_NO, Kind.NUMBER) or shares_character(heading, field)
         if field.kind in (Kind.YES_NO, Kind.DATE, Kind.NUMBER) or not heading.text.endswith("状态")
         if field.kind in _TELLING and cells[heading.column].cells
-        if fits_so_far(cells[heading.column], field)
+        if fits_ignoring_pending(cells[heading.column], field)
     ]
     pairs = [pair for pair in pairs if pair[0] >= MIN_SIMILARITY]
     while pairs:
@@ -243,7 +247,7 @@ def _by_subject(result: Match, cells: Cells) -> None:
     title = next((f for f in result.open if f.name == BY_CODE[result.kind.code].title), None)
     if title is None or not title.required or title.kind not in (Kind.TEXT, Kind.ITEMS):
         return
-    strangers = [h for h in result.rest if not names_nothing(result, h)]
+    strangers = [h for h in result.rest if not is_date_or_equipment(result, h)]
     telling = [h for h in strangers if _names_things(h, cells[h.column])]
     own = [h for h in telling if any(h.spellings[-1] in name for name in result.kind.titles)]
     others = [field for field in result.kind.fields if field is not title]
@@ -277,12 +281,13 @@ def _needed(result: Match, cells: Cells) -> None:
             and not _OF_A_DAY.search(h.text)
             and cells[h.column].cells
             and (
-                cells[h.column].fit(field) >= MIN_GOOD_FIT or names_days(h, field, cells[h.column])
+                cells[h.column].fit(field) >= MIN_GOOD_FIT
+                or is_date_column(h, field, cells[h.column])
             )
             and not (field.kind is Kind.PERSON and cells[h.column].chooses)  # 验收过 is nobody
         ]
         if field.kind in (Kind.TEXT, Kind.ITEMS):
-            fitting = most_telling(fitting, cells)
+            fitting = subject_candidates(fitting, cells)
         if len(fitting) == 1:
             result.find(field, fitting[0])
 
@@ -294,9 +299,9 @@ def _is_free(result: Match, heading: Heading, field: Field) -> bool:
     nothing else says whom a line is about.
     """
     word = heading.spellings[-1]
-    if RECURS.search(word) or (field.kind is Kind.DATE and is_furniture(word)):
+    if PERIOD_HEADING.search(word) or (field.kind is Kind.DATE and is_furniture(word)):
         return False
-    if field.kind is Kind.TEXT and names_nothing(result, heading):
+    if field.kind is Kind.TEXT and is_date_or_equipment(result, heading):
         return False
     # 计划完工 is no day on which a matter came up
     if field.kind is Kind.DATE and field.name != result.kind.day and _OF_THE_FILE.search(word):

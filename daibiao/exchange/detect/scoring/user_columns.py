@@ -19,7 +19,7 @@ def restore_user_columns(result: Match) -> None:
         for other in {name, *holding} & result.columns.keys():
             result.free(other)
         result.rest = [h for h in result.rest if h.column != heading.column]
-        result.give(field, heading, 0.0)
+        result.assign(field, heading, 0.0)
 
 
 def index_by_heading(columns: Mapping[Heading, str]) -> dict[str, str]:
