@@ -10,7 +10,13 @@ from django.db import transaction
 from daibiao.catalogue import BY_CODE
 from daibiao.exchange.asking.workbook import SEVERITY_LABELS, build_question_workbook, with_choices
 from daibiao.exchange.background.jobs import keep_answers
-from daibiao.exchange.examining.deciding import WHOLE_ROW, Way, everywhere, read_value, understood
+from daibiao.exchange.examining.deciding import (
+    WHOLE_ROW,
+    DecisionKind,
+    everywhere,
+    parse_reply,
+    read_value,
+)
 from daibiao.exchange.kinds.jobs import ImportJob, JobQuestion, JobRow
 from daibiao.exchange.merge.questions import KEEP_RECORD, VOID_RECORD
 from daibiao.lib import dates
@@ -115,7 +121,7 @@ def validate_reply(register: str, problem: dict[str, Any], reply: str, values: V
     elif problem["kind"] == Severity.WRONG:
         usable = problem["field"] and read_value(reply, line, asked) is not None
     else:
-        usable = understood(reply, line, asked).way is not Way.WAIT
+        usable = parse_reply(reply, line, asked).way is not DecisionKind.WAIT
     if not usable:
         raise NotUnderstood(f"“{reply}”放不进这一格。{_hint(problem)}")
 

@@ -67,7 +67,7 @@ def build_activities(resolved: ResolvedLine) -> list[Draft]:
     for occurrence in split_by_day(resolved):
         event, draft, is_repeat = activity_event(occurrence)
         activity = occurrence.draft(Activity(event=event, **field_values(occurrence, Activity)))
-        activity.echoes = is_repeat
+        activity.is_repeat = is_repeat
         drafts += [draft, activity]
     return drafts
 

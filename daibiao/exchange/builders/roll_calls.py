@@ -15,7 +15,7 @@ from daibiao.catalogue.planned import book_of
 from daibiao.congress.models import Session
 from daibiao.events.models import Attendance, Event, EventKind, Presence
 from daibiao.exchange.builders.common import ResolvedLine
-from daibiao.exchange.drafting.context import ImportContext, lines_of
+from daibiao.exchange.drafting.context import ImportContext, load_sources
 from daibiao.exchange.drafting.drafts import Draft
 from daibiao.exchange.layouts.matrix import HEADED
 from daibiao.exchange.models import ImportedRow
@@ -98,7 +98,7 @@ def _owns_event(call: RollCall, context: ImportContext) -> bool:
     row = table._default_manager.filter(event=call.event).values_list("pk", flat=True).first()
     if row is None:
         return call.kind == EventKind.ACTIVITY
-    sources = lines_of(table, context.township).get(row, ())
+    sources = load_sources(table, context.township).get(row, ())
     here = (call.first_line.source.file, call.first_line.source.sheet)
     return any((source.file, source.sheet) == here for source in sources)
 

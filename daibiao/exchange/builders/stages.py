@@ -74,7 +74,7 @@ def merge_later_stage(resolved: ResolvedLine, draft: Draft) -> Draft:
         return draft
     earlier = matters.setdefault(repr(draft.key), draft)
     if earlier.source.sheet == draft.source.sheet:
-        draft.grows = True
+        draft.may_grow = True
         return draft
     return resolved.draft(draft.row, earlier.target)
 
@@ -97,6 +97,6 @@ def remember_stage(resolved: ResolvedLine, draft: Draft) -> Draft:
     """Record the draft for later sheets to add to, and return it."""
     matters = resolved.context.stages.get(resolved.register)
     if matters is not None:
-        draft.grows = True
+        draft.may_grow = True
         matters.setdefault(plain(resolved.text(BY_SLUG[resolved.register].title)), draft)
     return draft

@@ -14,9 +14,9 @@ from daibiao.exchange.columns.timed_blocks import is_dated
 from daibiao.exchange.detect.related import detect_related
 from daibiao.exchange.detect.scoring.matching import Choice, match_as
 from daibiao.exchange.detect.scoring.remaining_columns import assign_villages
-from daibiao.exchange.detect.scoring.user_register import choice_of
+from daibiao.exchange.detect.scoring.user_register import resolve_register
 from daibiao.exchange.detect.sentences import detect_splits
-from daibiao.exchange.detect.totals import only_counts
+from daibiao.exchange.detect.totals import is_event_tally
 from daibiao.exchange.detect.unknown import unread_page
 from daibiao.exchange.execute.choices import cell_text
 from daibiao.exchange.execute.operators import COUNT_COLUMN, name_columns
@@ -55,7 +55,7 @@ def identify(source: PreparedSheet, plan: TablePlan) -> TablePlan | None:
     blocks, choice = _choose_register(table, kind, source.book)
     plan = replace(plan, blocks=blocks)
     plan.alternatives = [kind.code for kind in choice.nearest]
-    if choice.match is None or only_counts(choice.match):
+    if choice.match is None or is_event_tally(choice.match):
         plan.status, plan.reason = "unknown", unread_page(table.place, choice).why
         return plan if table.place.says_much else None
     plan.register = choice.match.kind.code
@@ -136,7 +136,7 @@ def _choose_register(table: Shaped, kind: BookKind | None, book: Book) -> tuple[
 
     def choose(how: Blocks) -> Choice:
         heads = (written.headings, table.parts(how)[0].headings)
-        return choice_of(kind, heads, rows, table.name, book.hints)
+        return resolve_register(kind, heads, rows, table.name, book.hints)
 
     if len(table.parts("beside")) > 1:
         return "beside", choose("beside")

@@ -29,8 +29,8 @@ MIN_REPEATS = 2
 MIN_QUESTION_SHARE = 0.15
 MIN_SENTENCE_SHARE = 0.6
 _ASKS_WHETHER = re.compile(r"没有?$|[吗否]$|是不是")
-_OF_A_SESSION = frozenset({"通过决议", "通过的决议", "决议", "选举结果"})
-# cells that say when something came of it, among 还在办
+_SESSION_QUESTIONS = frozenset({"通过决议", "通过的决议", "决议", "选举结果"})
+# share of dated outcomes among cells such as 还在办
 MIN_DATED_SHARE = 0.3
 _WHEN = "哪天"
 
@@ -49,9 +49,9 @@ def detect_splits(
     if (kind := kind or next((match.kind for match in found if match), None)) is None:
         return [], None
     match = match_as(kind, headings, _sample(wide), hints)
-    story = next((split for split in splits if split.rest_is_remark), None)
-    if story and _lacks_its_end(match):  # 当场就给讲清了 is left over, and is how it ended
-        story.parts.append(RESULT)
+    narrative = next((split for split in splits if split.rest_is_remark), None)
+    if narrative and _lacks_outcome(match):  # 当场就给讲清了 is left over, and is how it ended
+        narrative.parts.append(RESULT)
         wide = split_sentences(table, splits)
         match = match_as(kind, wide.place.header.headings, _sample(wide), hints)
     inside = (
@@ -62,7 +62,7 @@ def detect_splits(
         split.parts = [part for part in split.parts if part in taken]
     if not any(split.parts for split in splits):
         return [], None
-    splits = [split for split in splits if split.parts or split is story]
+    splits = [split for split in splits if split.parts or split is narrative]
     _choose_remark(table, splits, match)
     return splits, kind
 
@@ -76,14 +76,22 @@ def _sample(table: Shaped) -> list[list[Any]]:
 def _candidates(table: Shaped) -> list[SentenceSplit]:
     columns, rows = name_columns(table.place.header.headings), _sample(table)
     # What has a column of its own is not taken from another: 病假 beside 未到会人员.
-    own = {plain(heading.text) for heading in columns.values()}
+    headings = {plain(heading.text) for heading in columns.values()}
     asked = {
         name: questions
         for name, heading in columns.items()
-        if (questions := [q for q in _questions(rows, heading) if not _has(own, heading, q)])
+        if (
+            questions := [
+                q
+                for q in _extra_questions(rows, heading)
+                if not _has_column_for(headings, heading, q)
+            ]
+        )
     }
-    story = None if own & REMARK else _story(rows, [columns[name] for name in asked])
-    return [SentenceSplit(name, parts, columns[name] is story) for name, parts in asked.items()]
+    narrative = (
+        None if headings & REMARK else _pick_narrative(rows, [columns[name] for name in asked])
+    )
+    return [SentenceSplit(name, parts, columns[name] is narrative) for name, parts in asked.items()]
 
 
 def _choose_remark(table: Shaped, splits: list[SentenceSplit], match: Match) -> None:
@@ -97,13 +105,13 @@ def _choose_remark(table: Shaped, splits: list[SentenceSplit], match: Match) -> 
         most.rest_is_remark = True
 
 
-def _lacks_its_end(match: Match) -> bool:
+def _lacks_outcome(match: Match) -> bool:
     """Whether no column says how the matters of such a table ended."""
     state = BY_CODE[match.kind.code].state
     return any(field.name == state and RESULT in field.words for field in match.open)
 
 
-def _has(headings: set[str], asking: Heading, question: str) -> bool:
+def _has_column_for(headings: set[str], asking: Heading, question: str) -> bool:
     """Whether the table has a column for it; 是否候选 may be asked in other words there."""
     if plain(question) in headings:
         return True
@@ -111,47 +119,52 @@ def _has(headings: set[str], asking: Heading, question: str) -> bool:
     return any(fields_named(other) & fields_named(question) for other in others)
 
 
-def _questions(rows: Sequence[Sequence[Any]], heading: Heading) -> list[str]:
-    """What most cells of the column answer beside its own question, if many of them do."""
-    own = plain(heading.text)
-    told = [question for question in _answered(rows, heading.column) if plain(question) != own]
+def _extra_questions(rows: Sequence[Sequence[Any]], heading: Heading) -> list[str]:
+    """Return the questions that many cells answer besides that of their heading."""
+    heading_text = plain(heading.text)
+    questions = [
+        question
+        for question in _answered_questions(rows, heading.column)
+        if plain(question) != heading_text
+    ]
     # 选上没有 asks one thing, whatever else its answers imply
-    stages = [question for question in told if question.startswith(WHETHER)]
-    asks_whether = _ASKS_WHETHER.search(own) or (
+    stages = [question for question in questions if question.startswith(WHETHER)]
+    asks_whether = _ASKS_WHETHER.search(heading_text) or (
         len(stages) < MIN_REPEATS and is_known(heading.text)
     )
-    return [] if asks_whether and stages == told else told
+    return [] if asks_whether and stages == questions else questions
 
 
-def _tells_a_story(rows: Sequence[Sequence[Any]], heading: Heading) -> bool:
-    """Whether half of the cells say several things of their matter, under a heading that asks."""
+def _is_narrative(rows: Sequence[Sequence[Any]], heading: Heading) -> bool:
+    """Whether the heading is a question and half of the cells answer several."""
     column = heading.column
     texts = [row[column] for row in rows if column < len(row) and isinstance(row[column], str)]
     texts = [text for text in texts if text.strip()]
-    told = sum(len({q for c in clauses_of(text) for q, _ in c.answers}) > 1 for text in texts)
-    return asks(plain(heading.text)) and told * 2 >= len(texts) > 0
+    multi_answer = sum(
+        len({q for c in clauses_of(text) for q, _ in c.answers}) > 1 for text in texts
+    )
+    return asks(plain(heading.text)) and multi_answer * 2 >= len(texts) > 0
 
 
-def _story(rows: Sequence[Sequence[Any]], headings: Sequence[Heading]) -> Heading | None:
-    """The one column of stories that leaves most over: 张全喜领头，李改转签名 leaves nothing."""
-    told = [heading for heading in headings if _tells_a_story(rows, heading)]
-    return max(told, key=lambda heading: _left_over(rows, heading), default=None)
+def _pick_narrative(rows: Sequence[Sequence[Any]], headings: Sequence[Heading]) -> Heading | None:
+    """Return the narrative column with most unparsed text; 张全喜领头，李改转签名 has none."""
+    narratives = [heading for heading in headings if _is_narrative(rows, heading)]
+    return max(narratives, key=lambda heading: _unparsed_length(rows, heading), default=None)
 
 
-def _left_over(rows: Sequence[Sequence[Any]], heading: Heading) -> int:
-    """How many signs of a column answer no question."""
+def _unparsed_length(rows: Sequence[Sequence[Any]], heading: Heading) -> int:
     cells = (row[heading.column] for row in rows if heading.column < len(row))
-    told = (clause for cell in cells if isinstance(cell, str) for clause in clauses_of(cell))
-    return sum(len(clause.text) for clause in told if not clause.answers)
+    clauses = (clause for cell in cells if isinstance(cell, str) for clause in clauses_of(cell))
+    return sum(len(clause.text) for clause in clauses if not clause.answers)
 
 
-def _answered(rows: Sequence[Sequence[Any]], column: int) -> list[str]:
-    cells = [row[column] for row in rows if column < len(row) and not _is_between(row, column)]
+def _answered_questions(rows: Sequence[Sequence[Any]], column: int) -> list[str]:
+    cells = [row[column] for row in rows if column < len(row) and not _is_section_row(row, column)]
     texts = [cell for cell in cells if isinstance(cell, str) and cell.strip()]
-    told = [clauses_of(cell) for cell in texts]
-    asked_in_each = [[q for clause in clauses for q, _ in clause.answers] for clauses in told]
+    parsed = [clauses_of(cell) for cell in texts]
+    asked_in_each = [[q for clause in clauses for q, _ in clause.answers] for clauses in parsed]
     several = sum(len([q for q in questions if q != RESULT]) > 1 for questions in asked_in_each)
-    several += sum(map(_tells_how_many, told))
+    several += sum(map(_has_headcount_clause, parsed))
     if len(texts) < MIN_CELLS:  # 应到47人，实到43人，请假3人 of one meeting
         counts = [[q for q in questions if HOW_MANY in q] for questions in asked_in_each]
         known = [[*dict.fromkeys(filter(is_known, questions))] for questions in counts]
@@ -160,34 +173,38 @@ def _answered(rows: Sequence[Sequence[Any]], column: int) -> list[str]:
         )
     is_few = sum(map(bool, asked_in_each)) < MIN_SENTENCE_SHARE * len(texts)
     dated = sum(any(q.startswith(_WHEN) for q in questions) for questions in asked_in_each)
-    if stages := _stages(asked_in_each):
+    if stages := _stage_questions(asked_in_each):
         return stages
     if several < MIN_REPEATS or (is_few and dated < MIN_DATED_SHARE * len(texts)):
         # of a few meetings alone: 通过决议：…
         return [
             *dict.fromkeys(
-                q for questions in asked_in_each for q in questions if q in _OF_A_SESSION
+                q for questions in asked_in_each for q in questions if q in _SESSION_QUESTIONS
             )
         ]
-    often = Counter(question for questions in asked_in_each for question in {*questions})
+    frequency = Counter(question for questions in asked_in_each for question in {*questions})
     fewest = max(MIN_REPEATS, MIN_QUESTION_SHARE * len(texts))
-    return [question for question, times in often.items() if times >= fewest or is_known(question)]
+    return [
+        question for question, times in frequency.items() if times >= fewest or is_known(question)
+    ]
 
 
-def _is_between(row: Sequence[Any], column: int) -> bool:
-    """走访代表：吕树武 alone in the first column is a line between the rows."""
+def _is_section_row(row: Sequence[Any], column: int) -> bool:
+    """Whether only the first cell is filled: 走访代表：吕树武."""
     return column == 0 and len(row) > 1 and not any(cell not in ("", None) for cell in row[1:])
 
 
-def _stages(asked_in_each: Sequence[Sequence[str]]) -> list[str]:
+def _stage_questions(asked_in_each: Sequence[Sequence[str]]) -> list[str]:
     """The questions that a column of stages answers: 票决通过, 候选落选, 未进候选."""
-    told = [[q for q in questions if q.startswith(WHETHER)] for questions in asked_in_each]
-    often = sum(map(bool, told)) >= MIN_SENTENCE_SHARE * len(told)
-    several = [*dict.fromkeys(question for questions in told for question in questions)]
-    return several if often and len(several) > 1 else []
+    yes_no_questions = [
+        [q for q in questions if q.startswith(WHETHER)] for questions in asked_in_each
+    ]
+    is_common = sum(map(bool, yes_no_questions)) >= MIN_SENTENCE_SHARE * len(yes_no_questions)
+    several = [*dict.fromkeys(question for questions in yes_no_questions for question in questions)]
+    return several if is_common and len(several) > 1 else []
 
 
-def _tells_how_many(clauses: Sequence[AnsweringClause]) -> bool:
-    """今天在后沟村慰问老党员，到场代表9人: a deed, and how many were there."""
+def _has_headcount_clause(clauses: Sequence[AnsweringClause]) -> bool:
+    """Whether the clauses are an action and a headcount: 慰问老党员，到场代表9人."""
     counts = [q for clause in clauses for q, _ in clause.answers]
     return len(clauses) > 1 and len(counts) == 1 and HOW_MANY in counts[0] and is_known(counts[0])

@@ -7,7 +7,7 @@ from dataclasses import replace
 from typing import Any
 
 from daibiao.exchange.detect.columns import identify
-from daibiao.exchange.detect.totals import TOTALS, only_adds_up
+from daibiao.exchange.detect.totals import TOTALS, is_summary_table
 from daibiao.exchange.detect.unknown import EMPTY, HIDDEN, describe_unknown_sheet, is_unwanted
 from daibiao.exchange.execute.rewrites import PreparedSheet
 from daibiao.exchange.execute.tables import FIXED_LAYOUTS
@@ -79,7 +79,7 @@ def _other_layouts(
     sheet, rows = source.sheet, source.sheet.rows
     if is_unwanted(sheet, source.book):
         return [unread_plan(sheet, UNWANTED)]
-    totals = only_adds_up(rows) or any(plan.reason == TOTALS for plan in unknown)
+    totals = is_summary_table(rows) or any(plan.reason == TOTALS for plan in unknown)
     plans = _fixed_layout(source, "months")
     plans = plans or ([] if totals else _fixed_layout(source, "cards") or list(_sideways(source)))
     by_shape = None if has_header else header_by_shape(rows)

@@ -1,1 +1,1 @@
-"""What a line proposes to write, and what is known of the township meanwhile."""
+"""Draft rows, their keys, and the township's data that builders look up."""

@@ -1,4 +1,4 @@
-"""What is known while one import runs: the township, its people, places and happenings."""
+"""The state of one import: the township with its people, places and events."""
 
 from __future__ import annotations
 
@@ -28,12 +28,12 @@ from daibiao.reading.known.spelling import plain
 from daibiao.reading.known.villages import Villages
 from daibiao.registers.standing import Standing
 
-NEW = -1000  # keys are compared by hash, and hash(-1) equals hash(-2)
+UNSAVED_UID_BASE = -1000  # keys are compared by hash, and hash(-1) equals hash(-2)
 
 
 @dataclass(slots=True)
 class LeaveList:
-    """Who is named of those due at a happening; ``first_line`` is the first that counts them."""
+    """The people named for an event; `first_line` is the first line with its headcounts."""
 
     event: Event
     first_line: Any = None
@@ -45,20 +45,20 @@ class ImportContext:
     """Everything that a builder may look up; loaded once, without a query per line."""
 
     def __init__(self, township: Township, year: int, *, takes_names: bool = False) -> None:
-        """``takes_names``: who is named before there is a roster is a deputy of that name."""
+        """With `takes_names`, any name is taken for a deputy while there is no roster."""
         self.township = township
         self.year = year
         self.takes_names = takes_names
         self.today = timezone.localdate()
         self.new_names = False  # somebody was known by the name alone
         self.period = period_of(township, year)
-        mine = {"township": township}
-        villages = {v.pk: v for v in Village.objects.filter(**mine)}
+        in_township = {"township": township}
+        villages = {v.pk: v for v in Village.objects.filter(**in_township)}
         self.villages = Villages(villages.values(), township.name)
-        persons = list(Person.objects.filter(**mine))
+        persons = list(Person.objects.filter(**in_township))
         self._persons = {person.pk: person for person in persons}
         self._uids: dict[int, int] = {}
-        self._kept: list[Model] = []
+        self._unsaved: list[Model] = []
         for person in persons:
             person.village = villages.get(person.village_id or 0)
         self.people = People(persons)
@@ -70,23 +70,23 @@ class ImportContext:
         self.corrections: dict[tuple[Any, ...], int] = {}
         self.paired_lines: set[Source] = set()
         self.is_first_pass = False
-        self._know_places()
-        self._know_happenings()
+        self._load_places()
+        self._load_events()
 
-    def _know_places(self) -> None:
-        mine = {"township": self.township}
+    def _load_places(self) -> None:
+        in_township = {"township": self.township}
         self.homes = Homes(
-            Home.objects.filter(**mine),
+            Home.objects.filter(**in_township),
             self.township.name,
             (village.name for village in self.villages.all),
         )
         self.has_homes = any(h.opened_on or h.state or h.level for h in self.homes.all)
         self._homes_named: list[Home] = []
-        self.groups = {group.name: group for group in Group.objects.filter(**mine)}
-        self.units = {unit.name: unit for unit in HandlingUnit.objects.filter(**mine)}
-        self.household_sheets: dict[int, tuple[str, str]] = {}  # the list that told them first
+        self.groups = {group.name: group for group in Group.objects.filter(**in_township)}
+        self.units = {unit.name: unit for unit in HandlingUnit.objects.filter(**in_township)}
+        self.household_sheets: dict[int, tuple[str, str]] = {}  # the first sheet that named each
         self.households: dict[tuple[str, int | None], Household] = {
-            (h.head, h.village_id): h for h in Household.objects.filter(**mine)
+            (h.head, h.village_id): h for h in Household.objects.filter(**in_township)
         }
         pairings = Pairing.objects.filter(household__township=self.township, until=None)
         self.in_charge: dict[tuple[str, int | None], Household] = {
@@ -94,7 +94,7 @@ class ImportContext:
             for p in pairings.select_related("household")
         }
 
-    def _know_happenings(self) -> None:
+    def _load_events(self) -> None:
         events = list(Event.objects.filter(township=self.township).select_related("home"))
         self.happenings = Happenings(events)
         reports = DeputyReport.objects.filter(event__township=self.township)
@@ -103,7 +103,7 @@ class ImportContext:
         self.organisers: dict[int, str] = dict(held_by.values_list("event", "organiser"))
         self.events = {event.pk: event for event in events}
         self.leave_lists: dict[int, LeaveList] = {}
-        self.stages: dict[str, dict[str, Draft]] = {}  # matters that several sheets tell, by name
+        self.stages: dict[str, dict[str, Draft]] = {}  # multi-sheet matters, by title
         self.roll_calls: dict[int, Any] = {}  # of sessions of the congress, by their event
         self.incomplete: set[Source] = set()  # leave lists that do not add up yet
         self.seats: dict[tuple[Any, ...], tuple[Person, date | None, date | None]] = {}
@@ -113,20 +113,20 @@ class ImportContext:
         self.listed: frozenset[str] = frozenset()  # levels of which this import has a list
 
     def uid(self, row: Model | None) -> int | None:
-        """A number that stands for the row all through this import, saved or not."""
+        """Return an id for the row that is stable throughout this import, saved or not."""
         if row is None:
             return None
         if id(row) not in self._uids:
             if row.pk is not None:
                 return int(row.pk)
-            self._kept.append(row)
-            self._uids[id(row)] = NEW - len(self._kept)
+            self._unsaved.append(row)
+            self._uids[id(row)] = UNSAVED_UID_BASE - len(self._unsaved)
         return self._uids[id(row)]
 
     def household(
         self, head: str, village: Village | None, deputy: Person | None
     ) -> Household | None:
-        """A list of visits need not say again where they live: of namesakes it is the deputy's."""
+        """Return the household or None; without a village, the deputy decides between namesakes."""
         known = self.households.get((head, village.pk if village else None))
         if village is not None:
             return known
@@ -136,7 +136,7 @@ class ImportContext:
         return self.in_charge.get((head, self.uid(deputy)), known)
 
     def attended(self, day: date, occasion: str) -> Event | None:
-        """The happening of that day of which a payroll speaks."""
+        """Return the event of that day that a subsidy list refers to, or None."""
         return self.happenings.attended(day, occasion)
 
     def knows_group(self, name: str) -> bool:
@@ -151,7 +151,7 @@ class ImportContext:
         return self.units[name]
 
     def by_name(self, name: str) -> Person:
-        """A deputy of whom no more is known; the roster will tell the rest."""
+        """Return the person of that name, creating a placeholder for the roster to complete."""
         known = self.people.only(name)
         self.new_names = True
         if known is not None and known.person is not None:
@@ -162,7 +162,7 @@ class ImportContext:
         return person
 
     def former(self, name: str) -> Person:
-        """A deputy who had left before the roster was made."""
+        """Create a deputy who left before the roster was made."""
         person = Person(township=self.township, name=name)
         self.people.add(person)
         self._named.append(person)
@@ -173,7 +173,7 @@ class ImportContext:
         return [person for person in self._named if person._state.adding]
 
     def home_by_name(self, name: str) -> Home:
-        """A home of which no more is known; the book of homes will tell the rest."""
+        """Create a placeholder home for the register of homes to complete."""
         villages = self.villages.named_in(name)
         village = villages[0] if len(villages) == 1 else None
         home = Home(township=self.township, name=name, village=village)
@@ -213,7 +213,7 @@ class ImportContext:
         return self._persons[pk]
 
     def forget(self, row: Model) -> None:
-        """A new row that will not be written after all: nobody may point at it."""
+        """Remove a new row that will not be written from every lookup."""
         for matters in self.stages.values():
             for name in [name for name, draft in matters.items() if draft.row is row]:
                 del matters[name]
@@ -238,8 +238,8 @@ def _have_mandates(township: Township) -> bool:
     return Mandate.objects.filter(person__township=township).exists()
 
 
-def lines_of(table: type[Model], township: Township) -> dict[int, set[Source]]:
-    """By row of the table the lines from which earlier imports read it."""
+def load_sources(table: type[Model], township: Township) -> dict[int, set[Source]]:
+    """Return the source lines of the table's imported rows, by primary key."""
     rows = ImportedRow.objects.filter(
         batch__township=township, batch__undone_at=None, table=table._meta.label
     )

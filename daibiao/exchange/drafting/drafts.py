@@ -1,4 +1,4 @@
-"""What a line of a book proposes to write: rows of our tables, not yet compared with any."""
+"""Draft rows: what a line proposes to write, before comparison with stored records."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from daibiao.reading.lines import Problem, Severity
 
 
 class Source(NamedTuple):
-    """Where a line stands."""
+    """The file, sheet and row of a line."""
 
     file: str
     sheet: str
@@ -27,13 +27,13 @@ class Source(NamedTuple):
 class Draft:
     """One proposed row.
 
-    ``key`` tells within its table whether two drafts are one fact; ``row`` is the row as it would
-    stand if it were new; ``known`` the row that already speaks of the same fact. ``many`` holds
-    related rows by field of a many-to-many; ``parts`` the rows that belong to this one alone and
-    are replaced together. ``echoes``: another book of its own has already told the fact. A draft
-    that only ``fills`` never overwrites what another book has said. A row that ``grows`` may be
-    told more of by later lines of the same import. One that is ``asked`` already has kept all that
-    its register refuses; one that is ``right`` may be written as it stands.
+    `key` identifies the fact within its table. `row` is the row as if new, and `known` the existing
+    row for the same fact. `many` holds many-to-many rows by field, `parts` child rows that are
+    replaced together.
+
+    `is_repeat`: the fact's own register already has it. `fills`: only empty fields may be written.
+    `may_grow`: later lines of this import may add to it. `asked`: it has passed the register's
+    refusing rules. `is_valid`: it may be written as it is.
     """
 
     row: Model
@@ -45,11 +45,11 @@ class Draft:
     parts: dict[str, Sequence[Model]] = field(default_factory=dict)
     did: Did = Did.ADDED
     twin: Source | None = None
-    echoes: bool = False
+    is_repeat: bool = False
     wrong: str = ""
     wrong_field: str = ""
     before: dict[str, Any] = field(default_factory=dict)
-    grows: bool = False
+    may_grow: bool = False
     new_many: bool = False
     new_parts: bool = False
     asked: bool = False
@@ -66,5 +66,5 @@ class Draft:
 
     @property
     def target(self) -> Model:
-        """The row that stands for this fact once everything is written."""
+        """The row that holds this fact once everything is written."""
         return self.known or self.row

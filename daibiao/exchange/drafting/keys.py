@@ -1,4 +1,4 @@
-"""By what two rows of one table are told to be the same fact."""
+"""The keys by which two rows of a table count as the same fact."""
 
 from __future__ import annotations
 
@@ -22,13 +22,13 @@ from daibiao.registers.standing import Standing
 # rows that other rows point at: found by looking them up, never by their values
 LOOKED_UP: tuple[type[Model], ...] = (Person, Home, Group, HandlingUnit, Event, Household)
 
-LONG = 12  # signs: such a text hardly comes again, and need not be remembered
-told_once = plain.__wrapped__
+MIN_UNCACHED_LENGTH = 12  # longer texts seldom recur
+plain_uncached = plain.__wrapped__
 STANDINGS = {standing: plain(standing) for standing in Standing}
-AS_IT_IS = frozenset({int, date, type(None)})
+UNCONVERTED_TYPES = frozenset({int, date, type(None)})
 
-# rows that only hang on those of a book
-BELONGING: dict[type[Model], tuple[str, ...]] = {
+# child tables, which have no register
+CHILD_IDENTITY: dict[type[Model], tuple[str, ...]] = {
     GroupRole: ("group", "person", "part"),
     Pairing: ("household", "deputy"),
     IncomeSurvey: ("household", "year"),
@@ -37,9 +37,9 @@ BELONGING: dict[type[Model], tuple[str, ...]] = {
 
 @cache
 def identity_of(table: type[Model]) -> tuple[str, ...]:
-    """The columns by which two rows of the table are told to be the same fact; none by links."""
+    """Return the fields that identify a row of the table, which follow no relations."""
     register = register_of(table)
-    return register.identity if register else BELONGING.get(table, ())
+    return register.identity if register else CHILD_IDENTITY.get(table, ())
 
 
 def part_of_key(value: Any) -> Any:
@@ -58,14 +58,14 @@ def key_of(row: Model, context: ImportContext) -> tuple[Any, ...]:
         return (context.uid(row),)
     values, links = vars(row), row._state.fields_cache
     key: list[Any] = []
-    for name, column in _parts(table):
+    for name, column in _key_columns(table):
         value = values[column]
         kind = type(value)
         if kind is str:
-            key.append(plain(value) if len(value) < LONG else told_once(value))
+            key.append(plain(value) if len(value) < MIN_UNCACHED_LENGTH else plain_uncached(value))
         elif value is None and (linked := links.get(name)) is not None:
             key.append(context.uid(linked))  # what it points at may be as new
-        elif kind in AS_IT_IS:
+        elif kind in UNCONVERTED_TYPES:
             key.append(value)
         else:
             key.append(STANDINGS[value] if kind is Standing else part_of_key(value))
@@ -73,7 +73,7 @@ def key_of(row: Model, context: ImportContext) -> tuple[Any, ...]:
 
 
 @cache
-def _parts(table: type[Model]) -> tuple[tuple[str, str], ...]:
+def _key_columns(table: type[Model]) -> tuple[tuple[str, str], ...]:
     """The fields of a key with their columns."""
     columns = {field.name: field.attname for field in table._meta.concrete_fields}
     return tuple((name, columns[name]) for name in identity_of(table))

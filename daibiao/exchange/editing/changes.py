@@ -106,12 +106,12 @@ class PlanEditor:
                 )
             # Related registers could hand the rows back to the one that was just rejected.
             related = table.register is None and len(self.plan.tables) == 1
-            kept = table.set_aside.pop(register, RegisterChoices(related=related))
+            saved = table.set_aside.pop(register, RegisterChoices(related=related))
             table.alternatives = [
                 *dict.fromkeys(filter(None, [table.register, *table.alternatives]))
             ]
-            table.register, table.presets, table.related = register, None, kept.related
-            table.columns, table.constants = kept.columns, kept.constants
+            table.register, table.presets, table.related = register, None, saved.related
+            table.columns, table.constants = saved.columns, saved.constants
         self.confirm()
 
     def choose_alternative(self, register: str, layout: Layout) -> None:

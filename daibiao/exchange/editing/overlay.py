@@ -64,7 +64,7 @@ _NAMES = (Kind.PERSON, Kind.VILLAGE, Kind.HOME, Kind.UNIT)
 
 @dataclass
 class Word:
-    """`meaning` is how it is read now, `chosen` what a user said (None if nothing)."""
+    """`meaning` is how the word is read now, `chosen` a user's choice or None."""
 
     text: str
     count: int

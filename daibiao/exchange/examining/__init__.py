@@ -1,1 +1,1 @@
-"""One line judged: its names looked up, its doubts asked, what people have decided applied."""
+"""Examines each line: looks up its names, raises questions and applies users' decisions."""

@@ -1,4 +1,4 @@
-"""Whether two rows ask the same: about the same word of the same column of the same register."""
+"""The key under which rows with the same question about the same word are grouped."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ def written_in(problem: Problem) -> str:
 
 
 def question_of(register: str, problem: Problem) -> str:
-    """A mark that is the same for every row with this question."""
+    """Return a key that is the same for every row with this question."""
     if problem.key:
         return problem.key
     about = written_in(problem) or problem.message

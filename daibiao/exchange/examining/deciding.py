@@ -26,11 +26,13 @@ from daibiao.reading.years import made, when
 from daibiao.registers.columns import Kind
 from daibiao.registers.rules import Level
 
-TAKE = frozenset(
+ACCEPT_WORDS = frozenset(
     ["同意", "采纳", "按建议", "建议", "是", "对", "对的", "√", "✓", "好", "可以", "y", "yes", "ok"]
 )
-KEEP = frozenset(["照原样", "原样", "保留", "不改", "照写", "按原文", "照登", "照登记", "不变"])
-SKIP = frozenset(["不登记", "不导入", "跳过", "删除", "忽略", "不要", "作罢"])
+KEEP_WORDS = frozenset(
+    ["照原样", "原样", "保留", "不改", "照写", "按原文", "照登", "照登记", "不变"]
+)
+SKIP_WORDS = frozenset(["不登记", "不导入", "跳过", "删除", "忽略", "不要", "作罢"])
 STANDINGS = {"作废": Standing.VOID, "取消": Standing.CANCELLED, "有效": Standing.CONFIRMED}
 # these ask whether to go on as written; there is no value to put in
 NO_VALUE = frozenset(
@@ -49,10 +51,10 @@ NO_VALUE = frozenset(
 )
 
 
-BY_ITS_NAME = frozenset({"deputy_unknown"})
+KEEP_NAME_CODES = frozenset({"deputy_unknown"})
 
 
-class Way(StrEnum):
+class DecisionKind(StrEnum):
     WAIT = "wait"
     TAKE = "take"
     KEEP = "keep"
@@ -62,12 +64,12 @@ class Way(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class Decision:
-    way: Way
+    way: DecisionKind
     value: Any = None
 
 
 MIN_NAMES = 2
-WAIT = Decision(Way.WAIT)
+WAIT = Decision(DecisionKind.WAIT)
 Place = tuple[str, str, int, str]
 WHOLE_ROW = ""  # the cell of an answer that is about the row
 
@@ -96,8 +98,8 @@ class Decisions:
     _rows: dict[tuple[str, str, int], dict[str, str]] = field(init=False, default_factory=dict)
     _general: dict[str, str] = field(init=False, default_factory=dict)
     _choices: dict[tuple[str, str, int], list[str]] = field(init=False, default_factory=dict)
-    _recalls: bool = field(init=False, default=False)
-    is_silent: bool = field(init=False, default=False)
+    _has_remembered_edits: bool = field(init=False, default=False)
+    is_empty: bool = field(init=False, default=False)
 
     def __post_init__(self) -> None:
         for (file, sheet, row, cell), answer in self.answers.items():
@@ -108,12 +110,14 @@ class Decisions:
                 self._choices.setdefault((file, sheet, row), []).append(answer.strip())
                 continue
             self._rows.setdefault((file, sheet, row), {})[cell] = answer.strip()
-        # of most towns nobody has ever mended a line: then no mark need be made of any
-        self._recalls = any(m.split(":")[1] in (ROW_MARK, EDIT_MARK) for m in self.remembered)
-        self.is_silent = not (self._recalls or self.answers)
+        # most townships never edited a line, so lines need not be hashed
+        self._has_remembered_edits = any(
+            m.split(":")[1] in (ROW_MARK, EDIT_MARK) for m in self.remembered
+        )
+        self.is_empty = not (self._has_remembered_edits or self.answers)
 
     def for_all(self, line: Line, problem: Problem) -> str:
-        """What was said of every row that asks the same."""
+        """Return the answer given for all rows with this question, or ""."""
         return self._general.get(question_of(line.register, problem), "") if self._general else ""
 
     def choice(self, source: Source, problem: Problem) -> str:
@@ -126,7 +130,7 @@ class Decisions:
             self.fresh[mark] = answer
         return answer
 
-    def _of_wrong(self, line: Line) -> dict[str, str]:
+    def _answers_to_errors(self, line: Line) -> dict[str, str]:
         """Answers for all rows to what is wrong in this line, by field."""
         wrong = [p for p in line.problems if p.kind is Severity.WRONG] if self._general else []
         return {
@@ -134,27 +138,29 @@ class Decisions:
         }
 
     def skips(self, line: Line, source: Source) -> bool:
-        """Whether a person has said that this line is not to be registered."""
-        if self.is_silent:
+        """Whether a user chose not to import this line."""
+        if self.is_empty:
             return False
         answer = self._rows.get((source.file, source.sheet, source.line), {}).get(WHOLE_ROW, "")
-        answer = answer or next((s for s in self._of_wrong(line).values() if s in SKIP), "")
-        if not answer and not self._recalls:
+        answer = answer or next(
+            (s for s in self._answers_to_errors(line).values() if s in SKIP_WORDS), ""
+        )
+        if not answer and not self._has_remembered_edits:
             return False
         mark = f"{mark_of(line)}:{ROW_MARK}:"
         answer = answer or self.remembered.get(mark, "")
-        if answer not in SKIP:
+        if answer not in SKIP_WORDS:
             return False
         self.fresh[mark] = answer
         return True
 
     def edits(self, line: Line, source: Source) -> dict[str, Any]:
-        """What a person has put into cells that hold no question: field → value."""
-        if self.is_silent:
+        """Return the values, by field, that a user entered in cells without a question."""
+        if self.is_empty:
             return {}
         given = self._rows.get((source.file, source.sheet, source.line), {})
-        general = self._of_wrong(line)
-        if not given and not general and not self._recalls:
+        general = self._answers_to_errors(line)
+        if not given and not general and not self._has_remembered_edits:
             return {}
         asked = {p.field for p in line.problems if p.kind is Severity.DOUBTFUL}
         mark, edits = mark_of(line), {}
@@ -170,29 +176,31 @@ class Decisions:
         return edits
 
     def on(self, line: Line, problem: Problem, source: Source) -> Decision:
-        """The decision on one question; it waits when there is none."""
+        """Return the decision on one question, or WAIT if there is none."""
         place = (source.file, source.sheet, source.line, problem.cell)
         answer = self.answers.get(place, "").strip() or self.for_all(line, problem)
         mark = f"{mark_of(line)}:{problem.code}:{problem.field}"
-        word = mark_of_word(line.register, problem)
-        of_cell = mark_of_cell(line, problem)
-        answer = answer or next(filter(None, map(self.remembered.get, (mark, word, of_cell))), "")
-        if not answer and self.accept and word and (line.register, problem.field) in SUBJECTS:
-            answer = self.fresh.get(word, "")  # a town's own kind is the same in every line
+        word_mark = mark_of_word(line.register, problem)
+        cell_mark = mark_of_cell(line, problem)
+        answer = answer or next(
+            filter(None, map(self.remembered.get, (mark, word_mark, cell_mark))), ""
+        )
+        if not answer and self.accept and word_mark and (line.register, problem.field) in SUBJECTS:
+            answer = self.fresh.get(word_mark, "")  # a town's own kind is the same in every line
         if not answer and self.accept and problem.suggestion is not None and problem.evidence:
             answer = "按建议"
-        decision = understood(answer, line, problem)
-        if decision.way is not Way.WAIT:
+        decision = parse_reply(answer, line, problem)
+        if decision.way is not DecisionKind.WAIT:
             self.fresh[mark] = answer
-            if of_cell and not word and answer not in TAKE:
-                self.fresh[of_cell] = answer
-            if word and isinstance(decision.value, str):
-                self.fresh[word] = decision.value  # it means the same in every book to come
+            if cell_mark and not word_mark and answer not in ACCEPT_WORDS:
+                self.fresh[cell_mark] = answer
+            if word_mark and isinstance(decision.value, str):
+                self.fresh[word_mark] = decision.value  # remembered for later workbooks
         return decision
 
 
 def mark_of(line: Line) -> str:
-    """What tells a line with questions from any other: its values and its questions."""
+    """Return a hash of the line's values and questions."""
     values = sorted((name, str(value)) for name, value in line.values.items())
     codes = sorted((p.code, p.field, p.message) for p in line.problems)
     text = repr((line.register, values, codes))
@@ -212,25 +220,25 @@ def mark_of_cell(line: Line, problem: Problem) -> str:
     return f"{digest}:{problem.code}:{problem.field}"
 
 
-def understood(reply: str, line: Line, problem: Problem) -> Decision:
-    """An answer as a person writes it into the sheet of questions."""
+def parse_reply(reply: str, line: Line, problem: Problem) -> Decision:
+    """Return the decision that a user's reply expresses, or WAIT."""
     word = squeezed(reply).rstrip("。.").lower()
     if not word:
         return WAIT
-    if word in SKIP:
-        return Decision(Way.SKIP)
-    if word in KEEP:
-        return Decision(Way.KEEP)
-    if word in TAKE or word == squeezed(str(problem.suggestion)).lower():
+    if word in SKIP_WORDS:
+        return Decision(DecisionKind.SKIP)
+    if word in KEEP_WORDS:
+        return Decision(DecisionKind.KEEP)
+    if word in ACCEPT_WORDS or word == squeezed(str(problem.suggestion)).lower():
         taken = problem.suggestion is not None or problem.code in NO_VALUE
-        return Decision(Way.TAKE, problem.suggestion) if taken else WAIT
+        return Decision(DecisionKind.TAKE, problem.suggestion) if taken else WAIT
     if word in STANDINGS:
-        return Decision(Way.SET, STANDINGS[word])
+        return Decision(DecisionKind.SET, STANDINGS[word])
     value = read_value(reply, line, problem)
-    return WAIT if value is None else Decision(Way.SET, value)
+    return WAIT if value is None else Decision(DecisionKind.SET, value)
 
 
-_ALL_WHO_CAME = "attended"
+_TOTAL_ATTENDED = "attended"
 
 
 def read_value(reply: str, line: Line, problem: Problem) -> Any:
@@ -254,7 +262,7 @@ def read_value(reply: str, line: Line, problem: Problem) -> Any:
     return None if read.flaw else read.value
 
 
-def _among(before: Any, decided: Any) -> Any:
+def _replace_name(before: Any, decided: Any) -> Any:
     """The value with the name that was decided; the other names of the cell stay."""
     if not isinstance(decided, Name) or type(before) is not tuple or len(before) < MIN_NAMES:
         return decided
@@ -273,23 +281,26 @@ def _are_near(name: Name, other: Name) -> bool:
     )
 
 
-def apply(line: Line, problem: Problem, decision: Decision) -> None:
+def apply_decision(line: Line, problem: Problem, decision: Decision) -> None:
     """Put what was decided into the line."""
-    if decision.way in (Way.WAIT, Way.KEEP, Way.SKIP) or problem.code in NO_VALUE:
+    if (
+        decision.way in (DecisionKind.WAIT, DecisionKind.KEEP, DecisionKind.SKIP)
+        or problem.code in NO_VALUE
+    ):
         return
-    if problem.code in BY_ITS_NAME and decision.way is Way.TAKE:
+    if problem.code in KEEP_NAME_CODES and decision.way is DecisionKind.TAKE:
         return  # the name stays what is written
     if isinstance(decision.value, Standing):
         line.standing = decision.value
     elif problem.field and problem.kind is Severity.DOUBTFUL:
         before = line.values.get(problem.field)
-        line.values[problem.field] = _among(before, decision.value)
-        if problem.field == _ALL_WHO_CAME:
-            _share_out(line, before, decision.value)
+        line.values[problem.field] = _replace_name(before, decision.value)
+        if problem.field == _TOTAL_ATTENDED:
+            _recompute_residents(line, before, decision.value)
 
 
-def _share_out(line: Line, before: Any, total: Any) -> None:
-    """Residents were reckoned from the number that has just been put right."""
+def _recompute_residents(line: Line, before: Any, total: Any) -> None:
+    """Update the number of residents if it was derived from the corrected total."""
     deputies, residents = (line.values.get(name) for name in ("deputies", "residents"))
     if residents is not None and residents + (deputies or 0) == before and isinstance(total, int):
         line.values["residents"] = total - (deputies or 0)

@@ -1,6 +1,6 @@
-"""A strange word that only describes its line never holds it back for good.
+"""Lets a line be written despite an unknown word in a merely descriptive column.
 
-Whoever takes all suggestions gets the line without that word; it stays readable in the remark.
+When all suggestions are accepted, the field stays empty and the word goes into the remark.
 """
 
 from __future__ import annotations
@@ -12,7 +12,9 @@ from daibiao.reading.lines import Line, Problem, Severity
 from daibiao.registers.columns import Kind
 
 # these say whether and how a line counts: without them it would be counted wrongly
-DECIDES = frozenset({"state", "outcome", "result", "result_class", "fate", "presence", "decision"})
+DECISIVE_FIELDS = frozenset(
+    {"state", "outcome", "result", "result_class", "fate", "presence", "decision"}
+)
 
 
 def is_a_detail(line: Line, problem: Problem) -> bool:
@@ -22,18 +24,18 @@ def is_a_detail(line: Line, problem: Problem) -> bool:
     register = BY_CODE[line.register]
     column = next((column for column in register.columns if column.field == problem.field), None)
     if column is not None and column.counted:
-        return True  # 人数 that a formula would have counted: the house counts it itself
+        return True  # a formula's 人数, which the program counts itself
     if problem.code == "not_a_number":  # 满意：举手
         return column is not None and column.describes and problem.suggestion is None
     if problem.code != "unknown_word":
         return False
     if column is None or column.kind is not Kind.CHOICE or column.required:
         return False
-    return column.field not in DECIDES
+    return column.field not in DECISIVE_FIELDS
 
 
-def left_empty(line: Line, problem: Problem) -> Problem:
-    """The same as something that was seen to, with the word kept in the remark."""
+def move_to_remark(line: Line, problem: Problem) -> Problem:
+    """Move the cell's text to the line's remark and return the problem as repaired."""
     heading = BY_CODE[line.register].column(problem.field).heading
     text = problem.text or problem.written
     line.beside += (f"{heading}：{text}",)

@@ -1,4 +1,4 @@
-"""How many came, according to other books: evidence for a number that a book only gives roughly."""
+"""Headcounts from other registers, as evidence for a number given only roughly."""
 
 from __future__ import annotations
 
@@ -14,34 +14,33 @@ from daibiao.reading.lines import Line, Severity
 from daibiao.reading.values import as_text, first_of, last_of
 
 PRESENT = "present"
-# of each book: the column that says how many deputies came
-CAME = {
+PRESENT_FIELD_BY_SLUG = {
     slug: column
     for slug, register in HAPPENINGS.items()
     for column, number in register.roll
     if number == PRESENT
 }
-HEAD_COUNTS = frozenset({"attendance", *CAME})
+HEAD_COUNTS = frozenset({"attendance", *PRESENT_FIELD_BY_SLUG})
 
 
 @dataclass(slots=True)
 class Headcount:
-    """The deputies present at one happening, as one book says."""
+    """The deputies present at one event, according to one register."""
 
     slug: str
     title: str
     first: dt.date
     last: dt.date
     counts: Counter[str] = field(default_factory=Counter)
-    stated: int | None = None
+    explicit: int | None = None
 
     @property
     def came(self) -> int | None:
-        return self.stated if self.stated is not None else self.counts.get(PRESENT)
+        return self.explicit if self.explicit is not None else self.counts.get(PRESENT)
 
 
-class HeadCounts:
-    """What all books of one import say; filled before any line is judged."""
+class HeadcountIndex:
+    """The headcounts of one import, collected before any line is examined."""
 
     def __init__(self) -> None:
         self._by_day: dict[dt.date, list[Headcount]] = defaultdict(list)
@@ -50,57 +49,57 @@ class HeadCounts:
         slug = BY_CODE[code].slug
         if slug == "attendance":
             for line in lines:
-                self._attended(line)
-        elif slug in CAME:
+                self._add_attendance(line)
+        elif slug in PRESENT_FIELD_BY_SLUG:
             for line in lines:
-                self._stated(slug, line)
+                self._add_explicit_count(slug, line)
 
-    def _attended(self, line: Line) -> None:
-        head = self._head("attendance", line)
-        if head is None:
+    def _add_attendance(self, line: Line) -> None:
+        headcount = self._get_or_create("attendance", line)
+        if headcount is None:
             return
         if line.values.get(PRESENT) is not None:
-            head.stated = int(line.values[PRESENT])
+            headcount.explicit = int(line.values[PRESENT])
         if presence := line.values.get("presence"):
-            head.counts[str(presence)] += 1
+            headcount.counts[str(presence)] += 1
 
-    def _stated(self, slug: str, line: Line) -> None:
-        name = CAME[slug]
+    def _add_explicit_count(self, slug: str, line: Line) -> None:
+        name = PRESENT_FIELD_BY_SLUG[slug]
         doubted = {p.field for p in line.problems if p.kind is Severity.DOUBTFUL}
         number = line.values.get(name)
         if not isinstance(number, int) or name in doubted:
             return
-        head = self._head(slug, line)
-        if head is not None:
-            head.stated = number
+        headcount = self._get_or_create(slug, line)
+        if headcount is not None:
+            headcount.explicit = number
 
-    def _head(self, slug: str, line: Line) -> Headcount | None:
+    def _get_or_create(self, slug: str, line: Line) -> Headcount | None:
         when: Any = line.values.get("event__held_on")
         first = first_of(when)
         if first is None:
             return None
         title = as_text(line.values.get("event__title"))
-        for head in self._by_day[first]:
-            if head.slug == slug and head.title == title:
-                return head
-        head = Headcount(slug, title, first, last_of(when) or first)
-        self._by_day[first].append(head)
-        return head
+        for headcount in self._by_day[first]:
+            if headcount.slug == slug and headcount.title == title:
+                return headcount
+        headcount = Headcount(slug, title, first, last_of(when) or first)
+        self._by_day[first].append(headcount)
+        return headcount
 
-    def other_book(self, slug: str, line: Line) -> Headcount | None:
-        """Another book's count for the happening of this line; the attendance book speaks first."""
+    def find_elsewhere(self, slug: str, line: Line) -> Headcount | None:
+        """Return another register's count for the line's event, preferring attendance, or None."""
         first = first_of(line.values.get("event__held_on"))
         title = as_text(line.values.get("event__title"))
         if first is None:
             return None
-        heads = [
-            head
-            for head in self._by_day[first]
-            if head.slug != slug and head.came and _same(head.title, title)
+        headcounts = [
+            headcount
+            for headcount in self._by_day[first]
+            if headcount.slug != slug and headcount.came and _is_same_event(headcount.title, title)
         ]
-        heads.sort(key=lambda head: head.slug != "attendance")
-        return heads[0] if heads else None
+        headcounts.sort(key=lambda headcount: headcount.slug != "attendance")
+        return headcounts[0] if headcounts else None
 
 
-def _same(title: str, other: str) -> bool:
+def _is_same_event(title: str, other: str) -> bool:
     return alike(title, other) or (is_congress(title) and is_congress(other))

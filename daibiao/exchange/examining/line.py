@@ -9,8 +9,8 @@ from daibiao.exchange.builders import build
 from daibiao.exchange.builders.common import ResolvedLine
 from daibiao.exchange.drafting.context import ImportContext
 from daibiao.exchange.drafting.drafts import Draft, Source
-from daibiao.exchange.examining.deciding import Decision, Decisions, Way, apply
-from daibiao.exchange.examining.details import is_a_detail, left_empty
+from daibiao.exchange.examining.deciding import Decision, DecisionKind, Decisions, apply_decision
+from daibiao.exchange.examining.details import is_a_detail, move_to_remark
 from daibiao.exchange.examining.naming import BY_NAME
 from daibiao.exchange.examining.plain_lines import PlainLines
 from daibiao.exchange.examining.questions import Questions
@@ -19,7 +19,7 @@ from daibiao.exchange.examining.verdicts import RowState
 from daibiao.exchange.layouts.item_results import EACH
 from daibiao.reading.lines import Line, Problem, Severity
 
-_OF_LAST_YEAR = ("missing_date", "year_typo")
+_WAIVED_IF_CARRIED_OVER = ("missing_date", "year_typo")
 
 
 @dataclass(slots=True)
@@ -52,39 +52,41 @@ class Examiner:
         if self.held and (questions := self.held.get(source)):
             asked = [(replace(problem, cell=line.cell("")), False) for problem in questions]
             return Examined(line, source, RowState.DOUBTFUL, problems=asked)
-        if self.decisions.is_silent and (draft := self.plain.draft(line, source)):
+        if self.decisions.is_empty and (draft := self.plain.draft(line, source)):
             return Examined(line, source, None, [draft])
-        read = list(line.problems)
+        parse_problems = list(line.problems)
         resolved = self._look_up(line, source)
         if self.decisions.skips(line, source):
             return Examined(line, source, RowState.IGNORED)
         if edits := self.decisions.edits(line, source):
             line.values |= edits
-            line.problems = [problem for problem in read if problem.field not in edits]
+            line.problems = [problem for problem in parse_problems if problem.field not in edits]
             resolved = self._look_up(line, source)
         if not line.problems:
             return Examined(line, source, None, build(resolved), lost=resolved.lost)
         decided = self._decide(line, source)
-        examined = Examined(line, source, _blocked(line, decided))
-        examined.problems = [(p, d.way is not Way.WAIT) for p, d in decided]
+        examined = Examined(line, source, _blocking_state(line, decided))
+        examined.problems = [(p, d.way is not DecisionKind.WAIT) for p, d in decided]
         if examined.state is None:
             for problem, decision in decided:
-                apply(line, problem, decision)
-            by_name = any(p.suggestion == BY_NAME and d.way is Way.TAKE for p, d in decided)
+                apply_decision(line, problem, decision)
+            by_name = any(
+                p.suggestion == BY_NAME and d.way is DecisionKind.TAKE for p, d in decided
+            )
             resolved, _ = resolve(self.context, line, source, by_name=by_name)
             examined.drafts = build(resolved)
             examined.lost = resolved.lost
         return examined
 
     def _look_up(self, line: Line, source: Source) -> ResolvedLine:
-        """Who and what is meant; adds the questions that this raises."""
+        """Return the resolved line, adding the questions that the lookup raises."""
         resolved, asked = resolve(self.context, line, source)
         if line.facts.get("carried_over"):
             # a project taken over from last year was collected then: its day is neither missing
             # nor mistyped
-            line.problems = [p for p in line.problems if p.code not in _OF_LAST_YEAR]
+            line.problems = [p for p in line.problems if p.code not in _WAIVED_IF_CARRIED_OVER]
         if line.problems:
-            line.problems = [p for p in line.problems if p.field not in _settled(asked)]
+            line.problems = [p for p in line.problems if p.field not in _repaired_fields(asked)]
         if EACH in line.facts:
             # what became of each is written by number too: nothing is doubtful about how many
             line.problems = [p for p in line.problems if p.code != "several_items_in_one_cell"]
@@ -96,24 +98,32 @@ class Examiner:
         decided = []
         for problem in line.problems:
             doubtful = problem.kind is Severity.DOUBTFUL
-            decision = self.decisions.on(line, problem, source) if doubtful else Decision(Way.WAIT)
-            if decision.way is Way.WAIT and self.decisions.accept and is_a_detail(line, problem):
-                decided.append((left_empty(line, problem), Decision(Way.KEEP)))
+            decision = (
+                self.decisions.on(line, problem, source)
+                if doubtful
+                else Decision(DecisionKind.WAIT)
+            )
+            if (
+                decision.way is DecisionKind.WAIT
+                and self.decisions.accept
+                and is_a_detail(line, problem)
+            ):
+                decided.append((move_to_remark(line, problem), Decision(DecisionKind.KEEP)))
             else:
                 decided.append((problem, decision))
         return decided
 
 
-def _settled(asked: list[Problem]) -> set[str]:
+def _repaired_fields(asked: list[Problem]) -> set[str]:
     """Fields about which the look-up knows better than the cell alone."""
     return {problem.field for problem in asked if problem.kind is Severity.REPAIRED}
 
 
-def _blocked(line: Line, decided: list[tuple[Problem, Decision]]) -> RowState | None:
-    """Why the line cannot be written now, if it cannot."""
+def _blocking_state(line: Line, decided: list[tuple[Problem, Decision]]) -> RowState | None:
+    """Return the state that prevents writing the line, or None."""
     if any(problem.kind is Severity.WRONG for problem in line.problems):
         return RowState.WRONG
     ways = [d.way for p, d in decided if p.kind is Severity.DOUBTFUL]
-    if Way.SKIP in ways:
+    if DecisionKind.SKIP in ways:
         return RowState.IGNORED
-    return RowState.DOUBTFUL if Way.WAIT in ways else None
+    return RowState.DOUBTFUL if DecisionKind.WAIT in ways else None

@@ -1,4 +1,4 @@
-"""The work on one line whose names are looked up."""
+"""The working state while one line's names are looked up."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ REMARKS = ("remark", "event__remark")
 
 @dataclass(slots=True)
 class Lookup:
-    """The work on one line: what was found, what has to be asked."""
+    """The values found and problems raised; `lost` and `unmatched` hold text for the remark."""
 
     context: ImportContext
     line: Line
@@ -26,12 +26,14 @@ class Lookup:
     problems: list[Problem] = field(default_factory=list)
     by_name: bool = False
     lost: list[str] = field(default_factory=list)
-    kept: list[str] = field(default_factory=list)
+    unmatched: list[str] = field(default_factory=list)
 
     @property
     def remark(self) -> str:
         return " ".join(as_text(self.line.values.get(name)) for name in REMARKS)
 
-    def say(self, severity: Severity, code: str, message: str, name: str, **more: Any) -> None:
+    def add_problem(
+        self, severity: Severity, code: str, message: str, name: str, **more: Any
+    ) -> None:
         cell = self.line.cell(name)
         self.problems.append(Problem(severity, code, message, name, cell, **more))

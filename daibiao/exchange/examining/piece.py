@@ -1,4 +1,4 @@
-"""One page of one file while it is judged, and what becomes of its lines."""
+"""One page of one file during an import, and the resulting state of its lines."""
 
 from __future__ import annotations
 
@@ -21,10 +21,10 @@ from daibiao.reading.lines import Line, Page, Problem, Severity
 
 @dataclass(slots=True)
 class Piece:
-    """One page of one file, and what is said of it.
+    """One page of one file, with its verdict.
 
-    ``book`` is its place among the books read along; of those only ``rows`` are looked at: row →
-    whether it has been written already.
+    For a stored workbook that is read again, `book` is its index, and `rows` maps each row to
+    examine to whether it is already written.
     """
 
     file: str
@@ -39,12 +39,12 @@ class Piece:
 
     @property
     def is_undated(self) -> bool:
-        """What tells the day of a matter is read before what only goes on with it."""
+        """Whether the page has no date column; dated pages are read first."""
         return BY_SLUG[self.slug].day not in self.page.headings
 
     @property
-    def says_its_year(self) -> bool:
-        """Whether its days stand in a year that somebody wrote, not in the one asked for."""
+    def has_explicit_year(self) -> bool:
+        """Whether the sheet gives the year of its dates, instead of assuming the import's."""
         table = self.page.source
         if not isinstance(table, Table) or "_year" in table.context:
             return True
@@ -64,77 +64,87 @@ class Piece:
         return self.rows is not None and self.rows[row]
 
 
-def books_first(pieces: Iterable[Piece]) -> list[Piece]:
-    """What the log of open days tells beside, only where that has no book of its own."""
-    every, kept = list(pieces), []
-    books: dict[str, set[str]] = {}
+def drop_redundant_logs(pieces: Iterable[Piece]) -> list[Piece]:
+    """Return the pieces without log-derived ones whose register has its own table."""
+    every, remaining = list(pieces), []
+    fields_by_slug: dict[str, set[str]] = {}
     for piece in every:
         if piece.page.layout != LOG:
-            books.setdefault(piece.slug, set()).update(piece.page.headings)
+            fields_by_slug.setdefault(piece.slug, set()).update(piece.page.headings)
     for piece in every:
-        if piece.page.layout == LOG and piece.slug in books and not _tells_who(piece, books):
+        if (
+            piece.page.layout == LOG
+            and piece.slug in fields_by_slug
+            and not _supplies_members(piece, fields_by_slug)
+        ):
             piece.verdict.why = "另有这种台账，这里不再重复登记"
         else:
-            kept.append(piece)
-    return kept
+            remaining.append(piece)
+    return remaining
 
 
-def _tells_who(piece: Piece, books: dict[str, set[str]]) -> bool:
-    """A list of groups without their members: who belongs to them stands in the roster."""
+def _supplies_members(piece: Piece, fields_by_slug: dict[str, set[str]]) -> bool:
+    """Whether the piece gives the members that the group table itself lacks."""
     who = {"members", "member"}
-    return piece.slug == "groups" and books[piece.slug].isdisjoint(who)
+    return piece.slug == "groups" and fields_by_slug[piece.slug].isdisjoint(who)
 
 
-def let_rows_go(pieces: Iterable[Piece]) -> None:
-    """Each plain table is walked for the last time now: what was judged need not be held."""
+def release_rows(pieces: Iterable[Piece]) -> None:
+    """Let plain tables free their rows on the next pass, which is the last."""
     sources = [piece.page.source for piece in pieces]
-    tables = [one for one in sources if isinstance(one, Table) and not isinstance(one, Matrix)]
+    tables = [
+        source for source in sources if isinstance(source, Table) and not isinstance(source, Matrix)
+    ]
     used = Counter(id(table.sheet.rows) for table in tables)
     for table in tables:
         table.lets_go = used[id(table.sheet.rows)] == 1
 
 
-def only_fill(one: Examined, *, written: bool) -> None:
-    """A line that was written before may only add what it could not say then."""
+def restrict_to_filling(examined: Examined, *, written: bool) -> None:
+    """Let an already written line only fill fields that are still empty."""
     if written:
-        for draft in one.drafts:
+        for draft in examined.drafts:
             draft.fills = True
 
 
-def mark_emptied(one: Examined, *, revised: bool) -> None:
+def mark_emptied(examined: Examined, *, revised: bool) -> None:
     """Note the fields that the line leaves empty: its columns, or any under a changed plan."""
-    line = one.line
+    line = examined.line
     names = {c.field for c in BY_CODE[line.register].columns} if revised else set(line.columns)
     if not revised:  # remarks gather text from many places and move no figure
         names -= {"remark", "event__remark"}
     names -= {*line.values, *(problem.field for problem in line.problems)}
     clears = frozenset(name.rpartition("__")[2] for name in names)
-    for draft in one.drafts:
+    for draft in examined.drafts:
         draft.clears = clears
 
 
-def state_of(one: Examined) -> RowState:
-    """What a line is, from what became of its drafts."""
-    if len(one.drafts) == 1 and one.drafts[0].did is Did.ADDED:
-        first = one.drafts[0]
-        if not first.wrong and not first.echoes:
-            return RowState.NEW  # as nearly every line of a new book
-    wrong = [draft for draft in one.drafts if draft.wrong]
+def state_of(examined: Examined) -> RowState:
+    """Return the line's state from its drafts, and copy their problems to it."""
+    if len(examined.drafts) == 1 and examined.drafts[0].did is Did.ADDED:
+        first = examined.drafts[0]
+        if not first.wrong and not first.is_repeat:
+            return RowState.NEW  # the common case
+    wrong = [draft for draft in examined.drafts if draft.wrong]
     if wrong:
         text, name = "；".join(draft.wrong for draft in wrong), wrong[0].wrong_field
         # a table's own field may stand behind a link: name is person__name of the roster
-        name = next((c for c in one.line.columns if c.rpartition("__")[2] == name), "")
-        problem = Problem(Severity.WRONG, "invalid", f"{text}。", name, one.line.cell(name))
-        one.problems.append((problem, False))
+        name = next((c for c in examined.line.columns if c.rpartition("__")[2] == name), "")
+        problem = Problem(Severity.WRONG, "invalid", f"{text}。", name, examined.line.cell(name))
+        examined.problems.append((problem, False))
         return RowState.WRONG
-    for problem in (problem for draft in one.drafts for problem in draft.problems):
-        name = next((c for c in one.line.columns if c.rpartition("__")[2] == problem.field), "")
-        one.problems.append((replace(problem, field=name, cell=one.line.cell(name)), False))
-    if any(draft.is_disputed for draft in one.drafts):
+    for problem in (problem for draft in examined.drafts for problem in draft.problems):
+        name = next(
+            (c for c in examined.line.columns if c.rpartition("__")[2] == problem.field), ""
+        )
+        examined.problems.append(
+            (replace(problem, field=name, cell=examined.line.cell(name)), False)
+        )
+    if any(draft.is_disputed for draft in examined.drafts):
         return RowState.DOUBTFUL
-    if any(draft.echoes for draft in one.drafts):
+    if any(draft.is_repeat for draft in examined.drafts):
         return RowState.SAME
-    did = {draft.did for draft in one.drafts}
+    did = {draft.did for draft in examined.drafts}
     if Did.ADDED in did:
         return RowState.NEW
     return RowState.CHANGED if Did.CHANGED in did else RowState.SAME

@@ -1,8 +1,7 @@
-"""Lines that say one new row and raise no question: most of a long book.
+"""The fast path for lines that give one new row and raise no question.
 
-What `resolving.py`, `questions.py` and `builders/` would make of one is made at once, each name
-looked up once for its whole page. A line that is in any way unusual gets no draft here, and goes
-their way.
+It builds the same draft as `resolving.py`, `questions.py` and `builders/`, but looks each name up
+once per page. Any unusual line gets no draft here and takes the general path.
 """
 
 from __future__ import annotations
@@ -25,8 +24,8 @@ from daibiao.exchange.builders.plain import build_opinions
 from daibiao.exchange.drafting.context import ImportContext
 from daibiao.exchange.drafting.drafts import Draft, Source
 from daibiao.exchange.drafting.keys import key_of
-from daibiao.exchange.examining.questions import NOTHING, for_the_import, must_of
-from daibiao.exchange.examining.resolving import named_by
+from daibiao.exchange.examining.questions import NOTHING, import_rules, required_fields
+from daibiao.exchange.examining.resolving import reference_columns
 from daibiao.lib.names import Name, households_in
 from daibiao.reading.lines import AMONG_NAMES, Line, RowKind
 from daibiao.reading.lines import Standing as LineStanding
@@ -36,18 +35,18 @@ from daibiao.registers.right import refusing
 from daibiao.registers.rules import Check
 from daibiao.registers.standing import Standing
 
-ONE_ROW = (
+SINGLE_ROW_BUILDERS = (
     None,
     build_opinions,
     build_visits,
-)  # builders that make one row of a line that says one thing
-ONE = frozenset({int, float, bool, Decimal, dt.date})  # beside texts: values that say one thing
-MOST = {Kind.ITEMS: 1, Kind.NAMES: 1000}  # how many things in a cell are still one text
-HARMLESS = {AMONG_NAMES}  # a fact about its table, asked only of names that nobody knows
+)
+SCALAR_TYPES = frozenset({int, float, bool, Decimal, dt.date})
+MAX_JOINED_ITEMS = {Kind.ITEMS: 1, Kind.NAMES: 1000}  # how many things in a cell are still one text
+IGNORABLE_FACTS = {AMONG_NAMES}  # only matters for unknown names
 
 
 class Known(dict[Any, tuple[Model, Any] | None]):
-    """What a cell names, asked once, with its key; None where the line must be looked at."""
+    """Maps a cell value to (row, primary key), or to None if the general path is needed."""
 
     def __init__(self, find: Callable[[Any], Model | None]) -> None:
         super().__init__()
@@ -59,17 +58,17 @@ class Known(dict[Any, tuple[Model, Any] | None]):
         return found
 
 
-Everybody = Callable[[Any], Sequence[Model] | None]
+PeopleFinder = Callable[[Any], Sequence[Model] | None]
 Step = tuple[str, Convert, Known | None, int]
 
 
 @dataclass(frozen=True, slots=True)
 class Way:
-    """From the values of a register's lines to its rows.
+    """A precomputed mapping from a register's line values to a row.
 
-    Of each field its column, how a value is put there, what it names, and how many it may hold.
-    Texts and days stand in most columns as they are. ``asks_all``: no other rule of the register
-    refuses a row. ``household`` is the column that has a row for each household that it names.
+    `steps` gives each field's column, converter, lookup and item limit; `texts` and `days` are
+    copied unconverted. `asks_all`: `rules` include every refusing rule. `household` is the column
+    that gives one row per household.
     """
 
     table: type[Model]
@@ -79,29 +78,29 @@ class Way:
     empty: Mapping[str, Any]
     links: Mapping[str, Model]
     remark: str
-    must: tuple[str, ...]
+    required: tuple[str, ...]
     rules: tuple[Check, ...]
     derive: Callable[[Any], None] | None
     asks_all: bool
-    lists: Mapping[str, Everybody]
+    lists: Mapping[str, PeopleFinder]
     connect: Callable[[Any, ImportContext], None] | None
     household: str
 
-    def listed(self, told: Mapping[str, Any]) -> dict[str, Sequence[Model]] | None:
-        """Whom each list of a line names; None where one of them must be looked at."""
+    def listed(self, line_values: Mapping[str, Any]) -> dict[str, Sequence[Model]] | None:
+        """Return the people in each list field, or None if one is uncertain."""
         many: dict[str, Sequence[Model]] = {}
-        for name, everybody in self.lists.items():
-            named = () if (value := told.get(name)) is None else everybody(value)
+        for name, find_people in self.lists.items():
+            named = () if (value := line_values.get(name)) is None else find_people(value)
             if named is None:
                 return None
             many[name] = named
         return many
 
-    def row(self, told: Mapping[str, Any]) -> Model | None:
-        """The row of a line, by its values; None where one of them says more than most do."""
+    def row(self, line_values: Mapping[str, Any]) -> Model | None:
+        """Return the row for a line's values, or None if one needs the general path."""
         values, links = {**self.empty}, {**self.links}
         texts, days = self.texts, self.days
-        for name, value in told.items():
+        for name, value in line_values.items():
             kind = type(value)
             if kind is str and name in texts:
                 values[texts[name]] = value
@@ -111,12 +110,14 @@ class Way:
                 continue
             if value is None or (step := self.steps.get(name)) is None:
                 continue
-            column, convert, known, most = step
+            column, convert, known, max_items = step
             if known is not None:
                 if (linked := known[value]) is None:
                     return None
                 links[name], values[column] = linked
-            elif type(value) in ONE or (type(value) is tuple and 0 < len(value) <= most):
+            elif type(value) in SCALAR_TYPES or (
+                type(value) is tuple and 0 < len(value) <= max_items
+            ):
                 values[column] = convert(value)
             else:
                 return None
@@ -129,56 +130,58 @@ class Way:
 
 @dataclass(slots=True)
 class PlainLines:
-    """Of one page: what its lines name does not change while it is read."""
+    """The fast path for one page, during which lookups do not change."""
 
     context: ImportContext
-    _ways: dict[str, Way | None] = field(default_factory=dict)
+    _recipes: dict[str, Way | None] = field(default_factory=dict)
 
     def draft(self, line: Line, source: Source) -> Draft | None:
         if line.problems or line.kind is not RowKind.DATA:
             return None
-        if line.facts and line.facts.keys() != HARMLESS:
+        if line.facts and line.facts.keys() != IGNORABLE_FACTS:
             return None
-        if line.register not in self._ways:
-            self._ways[line.register] = self._way(line.register)
-        way = self._ways[line.register]
-        if way is None or line.standing is not LineStanding.CONFIRMED:
+        if line.register not in self._recipes:
+            self._recipes[line.register] = self._build_recipe(line.register)
+        recipe = self._recipes[line.register]
+        if recipe is None or line.standing is not LineStanding.CONFIRMED:
             return None
-        for name in way.must:
+        for name in recipe.required:
             if line.values.get(name) in NOTHING:
                 return None
-        if way.household and not _is_one_household(line.values.get(way.household)):
+        if recipe.household and not _is_one_household(line.values.get(recipe.household)):
             return None
-        return self._drafted(way, line, source)
+        return self._build_draft(recipe, line, source)
 
-    def _drafted(self, way: Way, line: Line, source: Source) -> Draft | None:
+    def _build_draft(self, recipe: Way, line: Line, source: Source) -> Draft | None:
         day = first_of(line.values.get(BY_CODE[line.register].day))
         if day is not None and day > self.context.today:  # it will be asked about
             return None
-        many = way.listed(line.values) if way.lists else {}
-        if many is None or (row := way.row(line.values)) is None:
+        many = recipe.listed(line.values) if recipe.lists else {}
+        if many is None or (row := recipe.row(line.values)) is None:
             return None
         if line.beside:  # what no field can hold stays readable
-            told = vars(row)
-            told[way.remark] = "；".join(filter(None, (told[way.remark], *line.beside)))
-        if way.derive is not None:
-            way.derive(row)
-        if way.connect is not None:
-            way.connect(row, self.context)
-        for rule in way.rules:
+            attributes = vars(row)
+            attributes[recipe.remark] = "；".join(
+                filter(None, (attributes[recipe.remark], *line.beside))
+            )
+        if recipe.derive is not None:
+            recipe.derive(row)
+        if recipe.connect is not None:
+            recipe.connect(row, self.context)
+        for rule in recipe.rules:
             if not rule.holds(row):
                 return None
-        return Draft(row, key_of(row, self.context), source, many=many, asked=way.asks_all)
+        return Draft(row, key_of(row, self.context), source, many=many, asked=recipe.asks_all)
 
-    def _way(self, code: str) -> Way | None:
-        """None for a register whose lines may always say more than a row."""
+    def _build_recipe(self, code: str) -> Way | None:
+        """Return the register's recipe, or None if it always needs the general path."""
         register = BY_CODE[code]
         table, rules, (_, named, remark) = (
             register.model,
-            for_the_import(register.slug),
-            named_by(code),
+            import_rules(register.slug),
+            reference_columns(code),
         )
-        links, empty, changing = row_template(table)
+        links, empty, factories = row_template(table)
         fields, lists = (
             field_converters(register.slug, table, ""),
             many_to_many_columns(register.slug),
@@ -187,46 +190,48 @@ class PlainLines:
             register.happening
             or register.parts
             or register.slug in self.context.stages
-            or BUILDERS.get(register.slug) not in ONE_ROW
+            or BUILDERS.get(register.slug) not in SINGLE_ROW_BUILDERS
             or any(register.column(name).kind is not Kind.PERSONS for name in lists)
             or any(column.implied_by for column in register.columns)
             or any(column.named_in or name not in {*fields, *lists} for name, column, _ in named)
             or not all(isinstance(rule, Check) for rule in rules)
-            or changing
+            or factories
             or remark not in fields
         ):
             return None
         finders = {name: Known(_finder(column.kind, self.context)) for name, column, _ in named}
-        everybody = cache(partial(_everybody, self.context))
-        most = {column.field: MOST.get(column.kind, 0) for column in register.columns}
+        find_people = cache(partial(_find_people, self.context))
+        max_items = {
+            column.field: MAX_JOINED_ITEMS.get(column.kind, 0) for column in register.columns
+        }
         steps = {
             name: (
                 links[short][0] if short in links else short,
                 convert,
                 finders.get(name),
-                most.get(name, 0),
+                max_items.get(name, 0),
             )
             for name, (short, convert) in fields.items()
         }
         given: dict[str, Any] = {"standing": Standing.CONFIRMED, "year": self.context.year}
-        own = {name: value for name, value in given.items() if name in empty}
-        here = {"township": self.context.township} if "township" in links else {}
-        own |= {links[name][0]: row.pk for name, row in here.items()}
+        defaults = {name: value for name, value in given.items() if name in empty}
+        fixed_links = {"township": self.context.township} if "township" in links else {}
+        defaults |= {links[name][0]: row.pk for name, row in fixed_links.items()}
         checks = tuple(rule for rule in rules if isinstance(rule, Check))
-        must = must_of(register.slug)
+        required = required_fields(register.slug)
         return Way(
             table=table,
             steps=steps,
             texts={name: step[0] for name, step in steps.items() if step[2] is None},
             days={name: step[0] for name, step in steps.items() if step[1] is first_of},
-            empty=empty | own,
-            links=here,
+            empty=empty | defaults,
+            links=fixed_links,
             remark=remark,
-            must=must,
+            required=required,
             rules=checks,
             derive=register.derive,
             asks_all=all(rule in checks for rule in refusing(table)),
-            lists=dict.fromkeys(lists, everybody),
+            lists=dict.fromkeys(lists, find_people),
             connect=register.connect,
             household=register.title if BUILDERS.get(register.slug) is build_visits else "",
         )
@@ -248,7 +253,7 @@ def _village(context: ImportContext, value: Any) -> Model | None:
 
 
 def _person(context: ImportContext, value: Any) -> Model | None:
-    """Whoever alone has exactly that name, of which nothing more is said."""
+    """Return the only person with exactly that name, or None, also if it has a note."""
     if not isinstance(value, Name) or value.note or not context.has_roster:
         return None
     match = context.people.only(value.text)
@@ -256,14 +261,14 @@ def _person(context: ImportContext, value: Any) -> Model | None:
 
 
 def _is_one_household(named: Any) -> bool:
-    """Whether a cell has only one name, behind which nothing stands and which is no number."""
+    """Whether a cell holds a single name, without a note or a count."""
     if type(named) is not tuple or len(named) != 1 or type(named[0]) is not Name:
         return False
     return not named[0].note and households_in(named[0].text) == 1
 
 
-def _everybody(context: ImportContext, names: Any) -> Sequence[Model] | None:
-    """Each of them, once; None where one is not known for certain."""
+def _find_people(context: ImportContext, names: Any) -> Sequence[Model] | None:
+    """Return the distinct people named, or None if one is uncertain."""
     named = [_person(context, name) for name in (names if type(names) is tuple else (names,))]
     found = {id(person): person for person in named if person is not None}
     return tuple(found.values()) if None not in named else None

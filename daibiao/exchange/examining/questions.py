@@ -1,4 +1,4 @@
-"""Questions that only the whole import can raise, or answer from another book."""
+"""Questions that need the whole import, or evidence from another register."""
 
 from __future__ import annotations
 
@@ -10,9 +10,9 @@ from typing import Any
 from daibiao.catalogue import BY_CODE, BY_SLUG
 from daibiao.exchange.builders.common import ResolvedLine, build_row
 from daibiao.exchange.detect.evidence import is_minor
-from daibiao.exchange.drafting.context import ImportContext, lines_of
+from daibiao.exchange.drafting.context import ImportContext, load_sources
 from daibiao.exchange.drafting.drafts import Source
-from daibiao.exchange.examining.headcounts import CAME, HeadCounts
+from daibiao.exchange.examining.headcounts import PRESENT_FIELD_BY_SLUG, HeadcountIndex
 from daibiao.exchange.merge.baseline import Baseline
 from daibiao.exchange.merge.similarity import Similarity, compare_text
 from daibiao.reading.known.spelling import plain
@@ -25,61 +25,65 @@ from daibiao.registers.right import value_at
 from daibiao.registers.rules import Among, Check, Once, Rule
 from daibiao.registers.standing import Standing
 
-ROUGHLY = "没有更准的记录，先按写的数登记"
-ROUGH = ("approximate_number", "not_a_number")
+AS_WRITTEN_EVIDENCE = "没有更准的记录，先按写的数登记"
+ROUGH_NUMBER_CODES = ("approximate_number", "not_a_number")
 NOTHING = (None, "", ())
 # a missing day has a question of its own, and an empty list says that there was nothing
 ASKED_ELSEWHERE = frozenset({Kind.DATE, Kind.ITEMS})
-# by what only one may have: the facts that have it, each with the lines that tell it
 STORED = Source("", "", 0)
-Told = dict[tuple[Any, ...], dict[str, set[Source]]]
+# unique key → each distinct text that uses it → the lines with that text
+SourcesByKey = dict[tuple[Any, ...], dict[str, set[Source]]]
 
 
 @dataclass(slots=True)
 class Questions:
     """Keeps what was seen so far in this import."""
 
-    heads: HeadCounts
-    known_facts: dict[str, Told] = field(default_factory=dict)
+    heads: HeadcountIndex
+    known_facts: dict[str, SourcesByKey] = field(default_factory=dict)
 
     def ask(self, line: Line, resolved: ResolvedLine) -> list[Problem]:
-        """Further questions about a line; evidence from other books is put into those it has."""
-        self._answer_rough(line, resolved)
-        missing = _missing(line, resolved)
+        """Return further questions, and add other registers' evidence to the line's own."""
+        self._suggest_exact_numbers(line, resolved)
+        missing = _check_required(line, resolved)
         if "person__birth" in line.values and is_minor(line, resolved.context.year):
             message, name = "不满 18 周岁，不能担任代表，请核对出生年月", "person__birth"
             missing.append(Problem(Severity.WRONG, "under_age", message, name, line.cell(name)))
         if missing:
             return missing
         return (
-            list(self._doubted(line, resolved)) if resolved.standing == Standing.CONFIRMED else []
+            list(self._check_rules(line, resolved))
+            if resolved.standing == Standing.CONFIRMED
+            else []
         )
 
-    def _answer_rough(self, line: Line, resolved: ResolvedLine) -> None:
+    def _suggest_exact_numbers(self, line: Line, resolved: ResolvedLine) -> None:
         for problem in line.problems:
-            if problem.code in ROUGH and problem.suggestion is None:
-                answer = self._other_book(line, resolved, problem) or _own_total(line, problem)
+            if problem.code in ROUGH_NUMBER_CODES and problem.suggestion is None:
+                answer = self._suggest_from_other_register(
+                    line, resolved, problem
+                ) or _suggest_from_total(line, problem)
                 if answer is None and problem.code == "approximate_number":
-                    answer = _as_written(line, problem)
+                    answer = _suggest_as_written(line, problem)
                 if answer:
                     problem.suggestion, problem.evidence = answer
                     asked = problem.message.rstrip("。")
                     problem.message = f"{asked}，建议改为{problem.suggestion}。"
 
-    def _other_book(
+    def _suggest_from_other_register(
         self, line: Line, resolved: ResolvedLine, problem: Problem
     ) -> tuple[int, str] | None:
-        if CAME.get(resolved.register) != problem.field:
+        if PRESENT_FIELD_BY_SLUG.get(resolved.register) != problem.field:
             return None
-        head = self.heads.other_book(resolved.register, line)
+        head = self.heads.find_elsewhere(resolved.register, line)
         if head is None or head.came is None:
             return None
         return head.came, f"{BY_SLUG[head.slug].also[0]}：{head.title}实到{head.came}人"
 
-    def _doubted(self, line: Line, resolved: ResolvedLine) -> Iterator[Problem]:
-        """What the register itself refuses or asks; sums have been seen to by the reader."""
+    def _check_rules(self, line: Line, resolved: ResolvedLine) -> Iterator[Problem]:
+        """Yield a question for each broken register rule; the reader has checked the sums."""
         register = BY_SLUG[resolved.register]
-        rules = for_the_import(resolved.register)
+        rules = import_rules(resolved.register)
         if not rules:
             return
         row = resolved.made = build_row(resolved, register.model)
@@ -88,44 +92,48 @@ class Questions:
             if isinstance(rule, Check) and rule.holds(row):
                 continue
             if doubted.isdisjoint(rule.fields) and self._is_broken(register, rule, resolved, row):
-                yield _asked(rule, row, line)
+                yield _problem_for_rule(rule, row, line)
 
     def _is_broken(self, register: Register, rule: Rule, resolved: ResolvedLine, row: Any) -> bool:
         if isinstance(rule, Once):
-            return self._is_twice(register, rule, resolved, row)
+            return self._is_duplicate(register, rule, resolved, row)
         if isinstance(rule, Among):
             return not rule.holds(row, len(resolved.get(rule.listed) or ()))
         return isinstance(rule, Check) and not rule.holds(row)
 
-    def _is_twice(self, register: Register, rule: Once, resolved: ResolvedLine, row: Any) -> bool:
-        """Whether another fact, of this import or stored, has what only one may have."""
+    def _is_duplicate(
+        self, register: Register, rule: Once, resolved: ResolvedLine, row: Any
+    ) -> bool:
+        """Whether another fact, imported now or stored, has the same unique key."""
         key = tuple(value_at(row, path) for path in rule.same)
         if not key[0] or resolved.context.is_first_pass:
             return False
-        own, line = plain(as_text(value_at(row, rule.unlike))), resolved.source
+        own_text, line = plain(as_text(value_at(row, rule.unlike))), resolved.source
         lines_by_text = self._load_recorded(register, rule, resolved.context).setdefault(key, {})
-        is_known = any(source != line for source in lines_by_text.get(own, ()))
+        is_known = any(source != line for source in lines_by_text.get(own_text, ()))
         others = [
             text
             for text, lines in lines_by_text.items()
-            if text != own
+            if text != own_text
             and line not in lines
-            and _counted_together(line, lines)
-            and not _is_retyped(text, own, lines)
+            and _shares_numbering(line, lines)
+            and not _is_retyped(text, own_text, lines)
             and not (STORED in lines and line in resolved.context.paired_lines)
         ]
-        lines_by_text.setdefault(own, set()).add(line)
+        lines_by_text.setdefault(own_text, set()).add(line)
         return bool(others) and not is_known
 
-    def _load_recorded(self, register: Register, rule: Once, context: ImportContext) -> Told:
+    def _load_recorded(
+        self, register: Register, rule: Once, context: ImportContext
+    ) -> SourcesByKey:
         """What earlier imports and the desk have written, with the lines it was read from."""
         if rule.code not in self.known_facts:
             table = register.model
             rows = table._default_manager.filter(
                 **{register.township: context.township, register.standing: Standing.CONFIRMED}
             )
-            lines = lines_of(table, context.township)
-            facts: Told = {}
+            lines = load_sources(table, context.township)
+            facts: SourcesByKey = {}
             edits = Baseline(context.township.pk).edits(table) if lines else {}
             for pk, unlike, *key in rows.values_list("pk", rule.unlike, *rule.same):
                 sources = facts.setdefault(tuple(key), {}).setdefault(plain(as_text(unlike)), set())
@@ -141,8 +149,8 @@ def _is_retyped(stored: str, text: str, lines: set[Source]) -> bool:
     return {STORED} < lines and compare_text(stored, text) is Similarity.LIKELY
 
 
-def _counted_together(line: Source, lines: set[Source]) -> bool:
-    """Every table begins its numbers anew: two of them say nothing of each other."""
+def _shares_numbering(line: Source, lines: set[Source]) -> bool:
+    """Whether the lines share one numbering; each sheet starts its own."""
     read = lines - {STORED}
     return not read or any(
         (source.file, source.sheet) == (line.file, line.sheet) for source in read
@@ -150,8 +158,8 @@ def _counted_together(line: Source, lines: set[Source]) -> bool:
 
 
 @cache
-def for_the_import(slug: str) -> tuple[Rule, ...]:
-    """The same fact told twice is no question here: it is written once."""
+def import_rules(slug: str) -> tuple[Rule, ...]:
+    """Return the rules that an import checks; an exact duplicate is simply written once."""
     return tuple(
         rule
         for rule in BY_SLUG[slug].rules
@@ -159,15 +167,15 @@ def for_the_import(slug: str) -> tuple[Rule, ...]:
     )
 
 
-def _asked(rule: Rule, row: Any, line: Line) -> Problem:
+def _problem_for_rule(rule: Rule, row: Any, line: Line) -> Problem:
     name = rule.fields[0]
     advice = (rule.advice or None, rule.evidence.format(row=row) or None)
     return Problem(Severity.DOUBTFUL, rule.code, rule.words(row), name, line.cell(name), *advice)
 
 
 @cache
-def must_of(slug: str) -> tuple[str, ...]:
-    """The columns without which a line of the book names no fact."""
+def required_fields(slug: str) -> tuple[str, ...]:
+    """Return the required fields that have no question of their own."""
     register = BY_SLUG[slug]
     needed = [column for column in register.columns if column.required]
     return tuple(
@@ -177,18 +185,23 @@ def must_of(slug: str) -> tuple[str, ...]:
     )
 
 
-def _missing(line: Line, resolved: ResolvedLine) -> list[Problem]:
-    """Problems for the columns without which the line names no fact."""
+def _check_required(line: Line, resolved: ResolvedLine) -> list[Problem]:
     if line.kind in (RowKind.SECTION, RowKind.NUMBERS) or resolved.get("heads"):
         return []
-    lacking = [name for name in must_of(resolved.register) if resolved.values.get(name) in NOTHING]
+    lacking = [
+        name for name in required_fields(resolved.register) if resolved.values.get(name) in NOTHING
+    ]
     if not lacking:
         return []
     asked = {problem.field for problem in line.problems}
-    return [_lacks(line, resolved.register, name) for name in lacking if name not in asked]
+    return [
+        _missing_value_problem(line, resolved.register, name)
+        for name in lacking
+        if name not in asked
+    ]
 
 
-def _lacks(line: Line, register: str, name: str) -> Problem:
+def _missing_value_problem(line: Line, register: str, name: str) -> Problem:
     suggestion, why = BY_SLUG[register].column(name).suggested
     why = "" if name in line.facts.get(MAY_BE_TOLD, ()) else why
     words = f"没有写{_heading(line, name)}"
@@ -203,13 +216,13 @@ def _heading(line: Line, name: str) -> str:
     return BY_CODE[line.register].column(name).heading
 
 
-def _as_written(line: Line, problem: Problem) -> tuple[Any, str] | None:
+def _suggest_as_written(line: Line, problem: Problem) -> tuple[Any, str] | None:
     """The number itself, where it is only rough: 四十左右 is 40 until somebody knows better."""
     number = line.values.get(problem.field)
-    return (number, ROUGHLY) if number is not None else None
+    return (number, AS_WRITTEN_EVIDENCE) if number is not None else None
 
 
-def _own_total(line: Line, problem: Problem) -> tuple[int, str] | None:
+def _suggest_from_total(line: Line, problem: Problem) -> tuple[int, str] | None:
     """The part that is only roughly known, from the total and the other part of the same line."""
     parts = {"deputies": "residents", "residents": "deputies"}
     total, other = line.values.get("attended"), line.values.get(parts.get(problem.field, ""))

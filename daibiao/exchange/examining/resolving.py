@@ -1,4 +1,4 @@
-"""Looks up what a line names: persons, villages, homes, units. Asks where it cannot be told."""
+"""Looks up the persons, villages, homes and units of a line, and asks about unclear ones."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ STANDINGS = {
     LineStanding.VOID: Standing.VOID,
     LineStanding.ENDED: Standing.CONFIRMED,
 }
-Look = Callable[[Lookup, Column], None]
+Resolver = Callable[[Lookup, Column], None]
 _A_HOME = re.compile(r"[^、，；和及（(]{1,20}(?:之家|联络站|工作站|代表活动室|活动室)")
 _A_HOME_BEGINS = re.compile(
     r"(?:支付|[为给付购]|用于)?+((?!(?:人大)?代表之家)[^、，；和及（(拨买]{1,12}?(?:之家|联络站|工作站))"
@@ -48,29 +48,29 @@ def resolve(
 
     ``by_name``: whoever it names is taken for a deputy, for there is no roster yet.
     """
-    register, columns, remark = named_by(line.register)
+    register, columns, remark = reference_columns(line.register)
     by_name, slug = by_name or context.takes_names, register.slug
-    work = Lookup(context, line, source, slug, dict(line.values), by_name=by_name)
+    lookup = Lookup(context, line, source, slug, dict(line.values), by_name=by_name)
     for name, column, look_up in columns:
-        if work.values.get(name) is not None:
-            look_up(work, column)
+        if lookup.values.get(name) is not None:
+            look_up(lookup, column)
         elif column.named_in:
-            _named_in_words(work, column)
+            _resolve_home_from_text(lookup, column)
     if register.happening:
-        _happened(work)
+        _check_event(lookup)
     elif _standing(register, line) is Standing.CONFIRMED:
-        _ask_about_future_date(work, register)
-    if work.lost or work.kept or line.beside:
-        _keep_in_remark(work, remark)
+        _ask_about_future_date(lookup, register)
+    if lookup.lost or lookup.unmatched or line.beside:
+        _keep_in_remark(lookup, remark)
     if slug in context.stages and register.day not in line.columns:
-        work.facts["undated"] = True
-    imply(_implied(line.register), work.values)
+        lookup.facts["undated"] = True
+    imply(_implied_columns(line.register), lookup.values)
     standing = _standing(register, line)
     resolved = ResolvedLine(
-        context, slug, source, work.values, standing, work.facts, bool(work.lost)
+        context, slug, source, lookup.values, standing, lookup.facts, bool(lookup.lost)
     )
     add_facts(resolved, line.facts)
-    return resolved, work.problems
+    return resolved, lookup.problems
 
 
 def _standing(register: Register, line: Line) -> Standing:
@@ -80,82 +80,85 @@ def _standing(register: Register, line: Line) -> Standing:
     return Standing.CONFIRMED if takes_longer else STANDINGS[line.standing]
 
 
-def _happened(work: Lookup) -> None:
-    if not work.context.has_homes:
-        _place_by_name(work)
-    if work.line.standing is LineStanding.CONFIRMED:
-        _say_not_yet(work)
+def _check_event(lookup: Lookup) -> None:
+    if not lookup.context.has_homes:
+        _create_home_from_place(lookup)
+    if lookup.line.standing is LineStanding.CONFIRMED:
+        _note_future_event(lookup)
 
 
-def _ask_about_future_date(work: Lookup, register: Register) -> None:
+def _ask_about_future_date(lookup: Lookup, register: Register) -> None:
     """Nothing is received or visited ahead of time: mostly the import was given the wrong year."""
-    day = first_of(work.values.get(register.day))
-    if day is None or day <= work.context.today or register.is_roll:
+    day = first_of(lookup.values.get(register.day))
+    if day is None or day <= lookup.context.today or register.is_roll:
         return
-    if all(problem.field != register.day for problem in work.line.problems):
+    if all(problem.field != register.day for problem in lookup.line.problems):
         message = "这个日期还没到，请核对日期和导入的年度；照原样登记的，到那一天才计入统计"
-        work.say(Severity.DOUBTFUL, "future_date", message, register.day)
+        lookup.add_problem(Severity.DOUBTFUL, "future_date", message, register.day)
 
 
-def _say_not_yet(work: Lookup) -> None:
-    held_on = work.values.get("event__held_on")
+def _note_future_event(lookup: Lookup) -> None:
+    held_on = lookup.values.get("event__held_on")
     days = map(first_of, held_on if isinstance(held_on, tuple) else (held_on,))
-    ahead = [day for day in days if day is not None and day > work.context.today]
+    ahead = [day for day in days if day is not None and day > lookup.context.today]
     if ahead:
         message = f"{ahead[0]:%Y-%m-%d}还没到，先记为计划；办过以后再导入一次，就计入统计"
-        work.say(Severity.REPAIRED, "not_yet", message, "event__held_on")
+        lookup.add_problem(Severity.REPAIRED, "not_yet", message, "event__held_on")
 
 
 @lru_cache(maxsize=64)
-def _implied(code: str) -> tuple[Column, ...]:
-    """The columns of a register that others may speak for."""
+def _implied_columns(code: str) -> tuple[Column, ...]:
     return tuple(column for column in BY_CODE[code].columns if column.implied_by)
 
 
 @lru_cache(maxsize=64)
-def named_by(code: str) -> tuple[Register, tuple[tuple[str, Column, Look], ...], str]:
-    """A register, its columns that name something, its column of remarks.
+def reference_columns(code: str) -> tuple[Register, tuple[tuple[str, Column, Resolver], ...], str]:
+    """Return the register, its reference columns with their resolvers, and its remark field.
 
-    Villages come before homes and persons: they help to tell those apart.
+    Villages come first, because they help to distinguish homes and persons.
     """
     register = BY_CODE[code]
-    columns = [c for c in register.columns if c.kind in WAYS and not c.in_words]
-    columns.sort(key=lambda column: list(WAYS).index(column.kind))
+    columns = [c for c in register.columns if c.kind in RESOLVERS and not c.in_words]
+    columns.sort(key=lambda column: list(RESOLVERS).index(column.kind))
     remark = next((c.field for c in register.columns if c.field in REMARKS), "")
-    return register, tuple((c.field, c, WAYS[c.kind]) for c in columns), remark
+    return register, tuple((c.field, c, RESOLVERS[c.kind]) for c in columns), remark
 
 
-def _keep_in_remark(work: Lookup, name: str) -> None:
-    """What no field can hold is not lost: it stays readable in the remark."""
-    parts = [as_text(work.values.get(name)), *work.lost, *work.kept, *work.line.beside]
-    work.values[name] = "；".join(part for part in parts if part)
+def _keep_in_remark(lookup: Lookup, name: str) -> None:
+    """Append the text that no field can hold to the remark."""
+    parts = [as_text(lookup.values.get(name)), *lookup.lost, *lookup.unmatched, *lookup.line.beside]
+    lookup.values[name] = "；".join(part for part in parts if part)
 
 
-def _village(work: Lookup, column: Column) -> None:
-    name, text = column.field, as_text(work.line.values[column.field])
-    match = work.context.villages.find(text)
-    work.values[name] = match.village
+def _resolve_village(lookup: Lookup, column: Column) -> None:
+    name, text = column.field, as_text(lookup.line.values[column.field])
+    match = lookup.context.villages.find(text)
+    lookup.values[name] = match.village
     if match.repaired and match.village:
         message = f"“{text}”应为“{match.village.name}”，已按此登记"
-        work.say(Severity.REPAIRED, "village_typo", message, name, suggestion=match.village.name)
+        lookup.add_problem(
+            Severity.REPAIRED, "village_typo", message, name, suggestion=match.village.name
+        )
     elif match.several:
-        _ask_village(work, column, text, match.several)
-    elif match.village is None and text and work.context.villages.all:
-        work.kept.append(f"{column.heading}：{text}")
+        _ask_village(lookup, column, text, match.several)
+    elif match.village is None and text and lookup.context.villages.all:
+        lookup.unmatched.append(f"{column.heading}：{text}")
         message = f"{column.heading}“{text}”不在本乡镇的村里，这一栏先空着，原文留在备注里"
-        work.say(Severity.REPAIRED, "village_unknown", message, column.field, written=text)
+        lookup.add_problem(
+            Severity.REPAIRED, "village_unknown", message, column.field, written=text
+        )
 
 
-def _ask_village(work: Lookup, column: Column, text: str, several: Iterable[Village]) -> None:
+def _ask_village(lookup: Lookup, column: Column, text: str, several: Iterable[Village]) -> None:
     names = [village.name for village in several]
-    in_remark = [n for n in names if n in work.remark or n.removesuffix("村") in work.remark]
-    mentioned = [n for n in names if n in _own_words(work, column.field)]
+    in_remark = [n for n in names if n in lookup.remark or n.removesuffix("村") in lookup.remark]
+    mentioned = [n for n in names if n in _other_cells_text(lookup, column.field)]
     likely, evidence = None, None
     if len(in_remark) == 1:
-        likely, evidence = in_remark[0], f"备注：{work.remark.strip()}"
+        likely, evidence = in_remark[0], f"备注：{lookup.remark.strip()}"
     elif len(mentioned) == 1:
         likely, evidence = mentioned[0], f"本行其他栏写的是{mentioned[0]}"
-    work.say(
+    lookup.add_problem(
         Severity.DOUBTFUL,
         "village_ambiguous",
         f"{column.heading}“{text}”可能是{'或'.join(names)}，请确定是哪个村",
@@ -166,69 +169,71 @@ def _ask_village(work: Lookup, column: Column, text: str, several: Iterable[Vill
     )
 
 
-def _own_words(work: Lookup, besides: str) -> str:
-    return " ".join(as_text(v) for n, v in work.line.values.items() if n != besides)
+def _other_cells_text(lookup: Lookup, besides: str) -> str:
+    return " ".join(as_text(v) for n, v in lookup.line.values.items() if n != besides)
 
 
-def _villages(work: Lookup, column: Column) -> None:
-    value = work.line.values[column.field]
+def _resolve_villages(lookup: Lookup, column: Column) -> None:
+    value = lookup.line.values[column.field]
     texts = value if isinstance(value, tuple | list) else re.split(r"[、,，;；\s]+", str(value))
-    villages = [work.context.villages.find(as_text(text)).village for text in texts if text]
-    work.values["villages"] = [village for village in villages if village is not None]
+    villages = [lookup.context.villages.find(as_text(text)).village for text in texts if text]
+    lookup.values["villages"] = [village for village in villages if village is not None]
 
 
-def _home(work: Lookup, column: Column) -> None:
-    text = as_text(work.line.values[column.field])
-    home = work.context.homes.find(text)
+def _resolve_home(lookup: Lookup, column: Column) -> None:
+    text = as_text(lookup.line.values[column.field])
+    home = lookup.context.homes.find(text)
     if home is None and column.field != "event__home":
-        home = _by_its_name(work, column.field, text)
-    work.values[column.field] = home
+        home = _create_placeholder_home(lookup, column.field, text)
+    lookup.values[column.field] = home
     if home is None:
-        work.values.pop(column.field)
+        lookup.values.pop(column.field)
         if column.required:
             message = f"{column.heading}“{text}”不在代表之家台账中，请核对名称，或先登记代表之家"
-            work.say(Severity.DOUBTFUL, "home_unknown", message, column.field)
+            lookup.add_problem(Severity.DOUBTFUL, "home_unknown", message, column.field)
             return
         if column.field == "event__home":
-            work.values.setdefault("event__place", text)  # two of them on one day are two
-        work.lost.append(f"{column.heading}：{text}")
+            lookup.values.setdefault("event__place", text)  # two of them on one day are two
+        lookup.lost.append(f"{column.heading}：{text}")
 
 
-def _place_by_name(work: Lookup) -> None:
-    """Before there is a book of homes a place that is called one is known by its name."""
+def _create_home_from_place(lookup: Lookup) -> None:
+    """While no homes are registered, create a placeholder for a place named like one."""
     for name in ("event__home", "event__place"):
-        text = as_text(work.line.values.get(name))
-        if work.context.homes.find(text) is None:
-            _by_its_name(work, name, text)
+        text = as_text(lookup.line.values.get(name))
+        if lookup.context.homes.find(text) is None:
+            _create_placeholder_home(lookup, name, text)
 
 
-def _by_its_name(work: Lookup, name: str, text: str) -> Home | None:
-    if work.context.has_homes or not _A_HOME.fullmatch(text):
+def _create_placeholder_home(lookup: Lookup, name: str, text: str) -> Home | None:
+    if lookup.context.has_homes or not _A_HOME.fullmatch(text):
         return None
     message = f"本乡镇还没有代表之家台账，“{text}”先按名称登记；导入台账后自动对上"
-    work.say(Severity.REPAIRED, "home_by_name", message, name)
-    return work.context.home_by_name(text)
+    lookup.add_problem(Severity.REPAIRED, "home_by_name", message, name)
+    return lookup.context.home_by_name(text)
 
 
-def _named_in_words(work: Lookup, column: Column) -> None:
+def _resolve_home_from_text(lookup: Lookup, column: Column) -> None:
     """Find the home that the purpose of a payment names: 永胜村代表之家买书柜."""
     name = column.field
-    match = _A_HOME_BEGINS.match(as_text(work.line.values.get(column.named_in)))
-    if match is None or work.values.get(name) is not None or name in work.line.columns:
+    match = _A_HOME_BEGINS.match(as_text(lookup.line.values.get(column.named_in)))
+    if match is None or lookup.values.get(name) is not None or name in lookup.line.columns:
         return
-    if home := work.context.homes.find(match[1]) or _by_its_name(work, name, match[1]):
-        work.values[name] = home
+    if home := lookup.context.homes.find(match[1]) or _create_placeholder_home(
+        lookup, name, match[1]
+    ):
+        lookup.values[name] = home
 
 
-def _unit(work: Lookup, column: Column) -> None:
-    work.values[column.field] = work.context.unit(as_text(work.line.values[column.field]))
+def _resolve_unit(lookup: Lookup, column: Column) -> None:
+    lookup.values[column.field] = lookup.context.unit(as_text(lookup.line.values[column.field]))
 
 
-WAYS: dict[Kind, Look] = {
-    Kind.VILLAGE: _village,
-    Kind.VILLAGES: _villages,
-    Kind.HOME: _home,
+RESOLVERS: dict[Kind, Resolver] = {
+    Kind.VILLAGE: _resolve_village,
+    Kind.VILLAGES: _resolve_villages,
+    Kind.HOME: _resolve_home,
     Kind.PERSON: find_person,
     Kind.PERSONS: find_persons,
-    Kind.UNIT: _unit,
+    Kind.UNIT: _resolve_unit,
 }

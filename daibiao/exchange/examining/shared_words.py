@@ -1,4 +1,4 @@
-"""What people have said of strange words: remembered for a town, handed down by its county."""
+"""The meanings that users gave unknown words: stored per township, shared by its county."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ MARK = "word"
 
 
 class WordMeaning(NamedTuple):
-    """Written like this in that field of the register, it means that value."""
+    """The value that a written word has in one field of a register."""
 
     register: str
     field: str
@@ -32,7 +32,7 @@ class WordMeaning(NamedTuple):
         return ":".join((MARK, *self[:4]))
 
     def in_words(self) -> dict[str, str]:
-        """As people read it: of which book and column, how it was written, what it means."""
+        """Return the register, column, word and meaning for display."""
         kind = kind_of(self.register)
         column = kind.field(self.field)
         return {
@@ -44,28 +44,28 @@ class WordMeaning(NamedTuple):
 
 
 def mark_of_word(register: str, problem: Problem) -> str:
-    """Under what the answer to a question about a word is remembered; empty where it is none."""
+    """Return the key under which a word's meaning is stored, or "" for other questions."""
     if not problem.written:
         return ""
     return WordMeaning(register, problem.field, problem.code, problem.written, "").mark
 
 
-def remembered(township: Township) -> dict[str, str]:
+def load_remembered_answers(township: Township) -> dict[str, str]:
     """Every answer that holds for this town: the county's words, then its own, the newest last."""
-    given = CountyWord.objects.filter(county=township.county_id).order_by("pk")
-    words = {_of_county(word).mark: word.value for word in given}
-    before = ImportBatch.objects.filter(township=township, undone_at=None).order_by("pk")
-    for answers in before.values_list("answers", flat=True):
+    county_words = CountyWord.objects.filter(county=township.county_id).order_by("pk")
+    words = {_to_meaning(word).mark: word.value for word in county_words}
+    batches = ImportBatch.objects.filter(township=township, undone_at=None).order_by("pk")
+    for answers in batches.values_list("answers", flat=True):
         words |= answers
     return words
 
 
 def meanings(township: Township) -> Iterator[WordMeaning]:
     """The words that hold for this town, readable."""
-    return _among(remembered(township))
+    return _parse_meanings(load_remembered_answers(township))
 
 
-def _among(answers: dict[str, str]) -> Iterator[WordMeaning]:
+def _parse_meanings(answers: dict[str, str]) -> Iterator[WordMeaning]:
     for mark, value in sorted(answers.items()):
         kind, *parts = mark.split(":", 4)
         if kind == MARK and len(parts) == 4:
@@ -74,40 +74,40 @@ def _among(answers: dict[str, str]) -> Iterator[WordMeaning]:
 
 
 def collect_county_answers(county: County) -> dict[WordMeaning, list[Township]]:
-    """What the townships of a county have answered, each with those that said so."""
+    """Return each meaning given in the county, with the townships that gave it."""
     by_meaning: dict[WordMeaning, list[Township]] = {}
     towns = {town.pk: town for town in Township.objects.filter(county=county)}
     answers: dict[int, dict[str, str]] = {pk: {} for pk in towns}
-    before = ImportBatch.objects.filter(township__county=county, undone_at=None).order_by("pk")
-    for town, words in before.values_list("township", "answers"):
+    batches = ImportBatch.objects.filter(township__county=county, undone_at=None).order_by("pk")
+    for town, words in batches.values_list("township", "answers"):
         answers[town] |= words
     for pk, words in answers.items():
-        for meaning in _among(words):
+        for meaning in _parse_meanings(words):
             by_meaning.setdefault(meaning, []).append(towns[pk])
     return by_meaning
 
 
 def handed_down(county: County) -> dict[int, WordMeaning]:
-    """What holds in all its townships, by key."""
+    """Return the county-wide meanings by primary key."""
     words = CountyWord.objects.filter(county=county).order_by("register", "field", "written")
-    return {word.pk: _of_county(word) for word in words}
+    return {word.pk: _to_meaning(word) for word in words}
 
 
 @transaction.atomic
 def take_back(*, county: County, word: int, by: Author) -> None:
-    """From now on each township says itself what it means. Raises NotAllowed."""
+    """Remove a county-wide meaning. Raises NotAllowed."""
     by.must_write_county(county.pk)
-    gone = CountyWord.objects.filter(county=county, pk=word).first()
-    if gone is not None:
-        change = {"written": gone.written, "value": gone.value}
-        notes = [Note(verb="forget", table=CountyWord._meta.label, row=gone.pk, change=change)]
-        gone.delete()
+    stored = CountyWord.objects.filter(county=county, pk=word).first()
+    if stored is not None:
+        change = {"written": stored.written, "value": stored.value}
+        notes = [Note(verb="forget", table=CountyWord._meta.label, row=stored.pk, change=change)]
+        stored.delete()
         note(actor=by.user, actor_name=by.name, notes=notes)
 
 
 @transaction.atomic
 def hand_down(*, county: County, words: list[WordMeaning], by: Author) -> int:
-    """From now on these words mean the same in every township of the county. Raises NotAllowed."""
+    """Make the meanings county-wide and return their number. Raises NotAllowed."""
     by.must_write_county(county.pk)
     notes = []
     for word in words:
@@ -125,5 +125,5 @@ def hand_down(*, county: County, words: list[WordMeaning], by: Author) -> int:
     return len(words)
 
 
-def _of_county(word: CountyWord) -> WordMeaning:
+def _to_meaning(word: CountyWord) -> WordMeaning:
     return WordMeaning(word.register, word.field, word.question, word.written, word.value)

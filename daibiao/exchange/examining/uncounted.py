@@ -11,19 +11,19 @@ from daibiao.exchange.examining.verdicts import Uncounted
 from daibiao.registers.gaps import lacking
 
 
-def lacked(slug: str, drafts: Iterable[Draft]) -> str:
-    """The headings that keep the rows of one line out of every figure; empty where one counts."""
+def describe_lacking(slug: str, drafts: Iterable[Draft]) -> str:
+    """Return the missing headings that keep a line out of every figure, or ""."""
     register = BY_SLUG[slug]
-    told: tuple[str, ...] = ()
+    headings: tuple[str, ...] = ()
     for draft in drafts:
         if type(draft.row) is register.model:
             if not (lacks := lacking(register, draft.target)):
                 return ""  # as nearly every line
-            told = told or lacks
-    return "、".join(f"“{heading}”" for heading in told)
+            headings = headings or lacks
+    return "、".join(f"“{heading}”" for heading in headings)
 
 
-def summed(reasons: Counter[str]) -> Uncounted | None:
+def summarize_uncounted(reasons: Counter[str]) -> Uncounted | None:
     """One sentence for a whole sheet."""
     if not reasons:
         return None

@@ -1,4 +1,4 @@
-"""What an import says of every sheet and row, as people and programs read it."""
+"""The result of an import for every file, sheet and row."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ class RowState(StrEnum):
     IGNORED = "ignored"
 
 
-GRAVER = {state: rank for rank, state in enumerate(RowState)}
+STATE_RANK = {state: rank for rank, state in enumerate(RowState)}
 
 
 @dataclass(slots=True)
@@ -69,7 +69,7 @@ class Asked:
 
 @dataclass(frozen=True, slots=True)
 class Uncounted:
-    """Rows that are written and stand in no figure, and what would mend it."""
+    """Rows that are written but counted in no figure, and how to fix that."""
 
     rows: int
     why: str
@@ -80,9 +80,10 @@ class Uncounted:
 
 @dataclass(slots=True)
 class SheetVerdict:
-    """``left_out``: a person has said that this sheet is not imported this time.
+    """The result for one table.
 
-    ``cuts``: where its cells lie on the photograph from which it was read.
+    `left_out`: a user skipped it this time. `cuts`: the cell boundaries on the photograph that it
+    was read from.
     """
 
     sheet: str
@@ -103,7 +104,7 @@ class SheetVerdict:
 
     @property
     def is_unknown(self) -> bool:
-        """The sheet holds something that nobody has read, and nobody has said to leave it."""
+        """Whether the sheet has unrecognised content that no user chose to skip."""
         unread = self.register is None and bool(self.page.top)
         return unread and self.why != UNWANTED and not self.left_out
 
@@ -126,7 +127,7 @@ class SheetVerdict:
 
     def state(self, row: int, state: RowState) -> None:
         before = self.states.get(row)
-        if before is None or GRAVER[state] > GRAVER[before]:
+        if before is None or STATE_RANK[state] > STATE_RANK[before]:
             self.states[row] = state
 
     @property
@@ -160,13 +161,13 @@ class FileVerdict:
     plans: list[SheetPlan] = field(default_factory=list)
 
     def leave(self, why: str) -> None:
-        """Nothing of it is read."""
+        """Mark the whole file as unread."""
         self.why = why
         self.sheets = [SheetVerdict(PurePath(self.path).stem, None, None, why)]
 
     @property
     def left(self) -> list[tuple[str, str, int]]:
-        """Rows that were not written and that nobody has turned away: sheet, register, row."""
+        """The doubtful and wrong rows, as (sheet, register, row)."""
         return [
             (sheet.sheet, sheet.register or "", row)
             for sheet in self.sheets
@@ -176,7 +177,7 @@ class FileVerdict:
 
     @property
     def unknown(self) -> list[str]:
-        """Sheets with rows of which nobody knows what they are."""
+        """The names of the unrecognised sheets."""
         return [sheet.sheet for sheet in self.sheets if sheet.is_unknown]
 
     @property
@@ -189,9 +190,10 @@ class FileVerdict:
 
 @dataclass(slots=True)
 class Verdict:
-    """The whole import; ``along`` are books of earlier imports of which lines still waited.
+    """The result of a whole import.
 
-    ``years`` says how many of the days of its rows lie in each.
+    `along` holds the earlier workbooks read again for their waiting lines; `years` counts the rows'
+    dates by year.
     """
 
     files: list[FileVerdict] = field(default_factory=list)
@@ -218,7 +220,7 @@ class Verdict:
 
     @property
     def wrote_along(self) -> set[int]:
-        """Which of the books read along gave rows to this import, by place."""
+        """The indexes of the workbooks in `along` that added or changed rows."""
         written = (RowState.NEW.value, RowState.CHANGED.value)
         return {
             place

@@ -1,4 +1,4 @@
-"""Which lines of an import wait for something that another book may still bring."""
+"""Tracks the lines that wait for data which a later workbook may supply."""
 
 from __future__ import annotations
 
@@ -10,27 +10,27 @@ from daibiao.catalogue import BY_SLUG, REGISTERS
 from daibiao.exchange.drafting.context import ImportContext
 from daibiao.exchange.drafting.drafts import Source
 from daibiao.exchange.examining.line import Examined
-from daibiao.exchange.examining.questions import ROUGHLY
+from daibiao.exchange.examining.questions import AS_WRITTEN_EVIDENCE
 from daibiao.exchange.examining.verdicts import RowState
 from daibiao.reading.lines import Problem, Severity
 
 # somebody or something is named that is not known
-UNKNOWN = frozenset({"deputy_unknown", "home_unknown", "signer_not_deputy"})
-# what another book may tell; nothing is waited for where there is a suggestion already
-UNTOLD = frozenset(
+UNKNOWN_NAME_CODES = frozenset({"deputy_unknown", "home_unknown", "signer_not_deputy"})
+# another register may settle these; a line with a suggestion does not wait
+UNCLEAR_VALUE_CODES = frozenset(
     {"approximate_number", "not_a_number", "same_name_deputies", "deputy_name_unclear"}
 )
 # a list of leave is understood as a whole or not at all
-TOGETHER = frozenset(register.slug for register in REGISTERS if register.is_roll)
-LEAN = frozenset(register.slug for register in REGISTERS if register.leans_on)
-MAY_WAIT = LEAN | {"deputies"}
+WHOLE_SHEET_REGISTERS = frozenset(register.slug for register in REGISTERS if register.is_roll)
+DEPENDENT_REGISTERS = frozenset(register.slug for register in REGISTERS if register.leans_on)
+MAY_WAIT = DEPENDENT_REGISTERS | {"deputies"}
 
 
 @dataclass(slots=True)
 class WaitingLine:
-    """``written``: it has been written already, and only what it lacked may be filled in.
+    """A waiting line; if it is `written`, only its empty fields may be filled later.
 
-    ``book`` is the place among the books read along, None for a book that is given now.
+    `book` is the index of its stored workbook, or None for a new upload.
     """
 
     source: Source
@@ -40,12 +40,12 @@ class WaitingLine:
 
 
 @dataclass(slots=True)
-class Waiting:
-    """Remembers while an import runs; says at its end who still waits."""
+class WaitingTracker:
+    """Collects candidates during an import and decides at its end which lines wait."""
 
     lines: list[WaitingLine] = field(default_factory=list)
     _groupless: list[tuple[str, str, WaitingLine]] = field(default_factory=list)
-    _lean: list[tuple[str, WaitingLine]] = field(default_factory=list)
+    _dependent: list[tuple[str, WaitingLine]] = field(default_factory=list)
 
     def note(
         self, register: str, examined: Examined, state: RowState, book: int | None = None
@@ -53,7 +53,7 @@ class Waiting:
         if state is RowState.IGNORED:
             return
         open_problems = [problem for problem, answered in examined.problems if not answered]
-        waits = examined.lost or any(map(_may_be_told, open_problems))
+        waits = examined.lost or any(map(_may_resolve_later, open_problems))
         if not waits and register not in MAY_WAIT:
             return
         written = state not in (RowState.DOUBTFUL, RowState.WRONG)
@@ -64,38 +64,42 @@ class Waiting:
             self._groupless.append(
                 (str(group), str(examined.line.values.get("person__name")), line)
             )
-        elif register in LEAN:
-            self._lean.append((register, line))
+        elif register in DEPENDENT_REGISTERS:
+            self._dependent.append((register, line))
 
-    def at_the_end(self, context: ImportContext) -> list[WaitingLine]:
-        """All that wait, a book of leave lists as a whole."""
-        lean = [line for register, line in self._lean if _nothing_known(register, context)]
+    def collect_waiting(self, context: ImportContext) -> list[WaitingLine]:
+        """Return the waiting lines; an attendance sheet waits as a whole."""
+        dependent = [
+            line for register, line in self._dependent if _is_dependency_empty(register, context)
+        ]
         groupless = [
             line
             for group, name, line in self._groupless
             if not context.knows_group(group) and context.people.has_namesakes(name)
         ]
-        waiting = [*self.lines, *lean, *groupless]
-        pages = {(w.source.file, w.source.sheet) for w in waiting if w.register in TOGETHER}
+        waiting = [*self.lines, *dependent, *groupless]
+        pages = {
+            (w.source.file, w.source.sheet) for w in waiting if w.register in WHOLE_SHEET_REGISTERS
+        }
         pages |= {(source.file, source.sheet) for source in context.incomplete}
         listed = {w.source for w in waiting}
-        for register, line in self._lean:
+        for register, line in self._dependent:
             where = (line.source.file, line.source.sheet)
-            if register in TOGETHER and where in pages and line.source not in listed:
+            if register in WHOLE_SHEET_REGISTERS and where in pages and line.source not in listed:
                 waiting.append(line)
         return waiting
 
 
-def _may_be_told(problem: Problem) -> bool:
+def _may_resolve_later(problem: Problem) -> bool:
     if problem.kind is Severity.REPAIRED:
         return False
-    return problem.code in UNKNOWN or (
-        problem.code in UNTOLD and (problem.suggestion is None or problem.evidence == ROUGHLY)
+    return problem.code in UNKNOWN_NAME_CODES or (
+        problem.code in UNCLEAR_VALUE_CODES
+        and (problem.suggestion is None or problem.evidence == AS_WRITTEN_EVIDENCE)
     )
 
 
-def _nothing_known(register: str, context: ImportContext) -> bool:
-    """Whether the book is still empty on which the lines of the register lean."""
+def _is_dependency_empty(register: str, context: ImportContext) -> bool:
     known = {
         "homes": context.has_homes,
         "households": context.households,
@@ -104,10 +108,10 @@ def _nothing_known(register: str, context: ImportContext) -> bool:
     return not known[BY_SLUG[register].leans_on]
 
 
-def by_book(lines: Iterable[WaitingLine]) -> dict[str | int, list[list[Any]]]:
-    """As it is stored: of each book the sheet, register, row and whether the row is written.
+def group_by_workbook(lines: Iterable[WaitingLine]) -> dict[str | int, list[list[Any]]]:
+    """Return [sheet, register, row, written] entries by workbook, as they are stored.
 
-    A book read along is named by its place, one that is given now by its file.
+    The key is the index of a stored workbook, or the file name of a new one.
     """
     books: dict[str | int, list[list[Any]]] = {}
     for line in lines:

@@ -91,18 +91,21 @@ def apply_presets(
 
     A preset that would rename or remove a `protected` heading is left out.
     """
-    again, applied = _headed_again(sheet, header, end), []
-    sheet = _with_lines(sheet, {at: [] for first in again for at in range(first, again[first])})
+    repeated_headers, applied = _find_repeated_headers(sheet, header, end), []
+    sheet = _with_lines(
+        sheet,
+        {at: [] for first in repeated_headers for at in range(first, repeated_headers[first])},
+    )
     for name in (name for name in PRESETS if name in names):
         result = PRESETS[name][0](sheet, header, end)
         if result != (sheet, header) and all(h in result[1].headings for h in protected):
             sheet, header = result
             applied.append(name)
-    return _with_lines(sheet, {at: [*header.texts] for at in again}), header, applied
+    return _with_lines(sheet, {at: [*header.texts] for at in repeated_headers}), header, applied
 
 
-def _headed_again(sheet: Sheet, header: Header, end: int) -> dict[int, int]:
-    """Where the header stands once more, as on each new page, and where it ends there."""
+def _find_repeated_headers(sheet: Sheet, header: Header, end: int) -> dict[int, int]:
+    """Return the first and end row of each repeat of the header, as on a new page."""
     repeats = Classifier(header).repeats
     body = range(header.row + header.height, min(end, len(sheet.rows)))
     return {at: min(at + header.height, end) for at in body if repeats(sheet.rows[at])}

@@ -13,7 +13,7 @@ from daibiao.catalogue import BY_CODE, BY_SLUG
 from daibiao.exchange.drafting.context import ImportContext
 from daibiao.exchange.drafting.drafts import Draft
 from daibiao.exchange.examining.deciding import Decisions
-from daibiao.exchange.examining.headcounts import HeadCounts
+from daibiao.exchange.examining.headcounts import HeadcountIndex
 from daibiao.exchange.examining.line import Examiner
 from daibiao.exchange.examining.piece import Piece
 from daibiao.exchange.examining.questions import Questions
@@ -30,7 +30,7 @@ def find_pairings(
     context: ImportContext,
     finder: PairFinder,
     decisions: Decisions,
-    heads: HeadCounts,
+    heads: HeadcountIndex,
     progress: Callable[[str], None],
 ) -> Pairings:
     """Return how the uploaded rows pair with imported records. Only `finder` is modified."""

@@ -9,7 +9,7 @@ from pathlib import Path
 from daibiao.audit.queries import newest_entry
 from daibiao.exchange.drafting.context import ImportContext
 from daibiao.exchange.examining.deciding import Decisions, Place
-from daibiao.exchange.examining.shared_words import remembered
+from daibiao.exchange.examining.shared_words import load_remembered_answers
 from daibiao.exchange.examining.verdicts import Verdict
 from daibiao.exchange.examining.waiting import WaitingLine
 from daibiao.exchange.importing.kept_books import Kept, PackedFile, awaited, digest_of, pack
@@ -75,7 +75,7 @@ def judge(wish: ImportRequest, files: list[tuple[str, Path]]) -> Judged:
     decisions, along = _decisions(wish), _along(wish, files)
     run = _run(wish, decisions, along, prepared)
     verdict = run.run(files)
-    waiting = run.waiting.at_the_end(run.context)
+    waiting = run.waiting.collect_waiting(run.context)
     waited = {line.source.file for line in waiting if line.book is None}
     return Judged(
         context=run.context,
@@ -118,6 +118,6 @@ def _decisions(wish: ImportRequest) -> Decisions:
     return Decisions(
         wish.accept,
         wish.answers,
-        remembered(wish.township) | wish.recalled,
+        load_remembered_answers(wish.township) | wish.recalled,
         void_missing=wish.void_missing,
     )

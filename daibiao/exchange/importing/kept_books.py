@@ -18,7 +18,7 @@ from django.db.models import F, Q
 from django.utils import timezone
 
 from daibiao.audit.models import Entry
-from daibiao.exchange.examining.waiting import WaitingLine, by_book
+from daibiao.exchange.examining.waiting import WaitingLine, group_by_workbook
 from daibiao.exchange.kinds.left import OPEN, LeftBook
 from daibiao.exchange.models import BookBytes, ImportBatch, ImportedRow, ImportSource, KeptBook
 from daibiao.lib.sheets import Workbook, read_bytes
@@ -97,7 +97,7 @@ def keep(
     wrote: Collection[int],
 ) -> None:
     """Note what still waits after this batch; ``wrote``: which of ``along`` gave new rows."""
-    lines = by_book(waiting)
+    lines = group_by_workbook(waiting)
     for place, book in enumerate(along):
         left = lines.pop(place, [])
         if left or place in wrote:

@@ -16,22 +16,22 @@ from daibiao.exchange.builders.stages import detect_stages
 from daibiao.exchange.drafting.context import ImportContext
 from daibiao.exchange.drafting.drafts import Draft
 from daibiao.exchange.examining.deciding import Decisions
-from daibiao.exchange.examining.facts import DEFINES_PERSONS
-from daibiao.exchange.examining.headcounts import HEAD_COUNTS, HeadCounts
+from daibiao.exchange.examining.facts import ROSTER_SLUG
+from daibiao.exchange.examining.headcounts import HEAD_COUNTS, HeadcountIndex
 from daibiao.exchange.examining.line import Examined, Examiner
 from daibiao.exchange.examining.piece import (
     Piece,
-    books_first,
-    let_rows_go,
+    drop_redundant_logs,
     mark_emptied,
-    only_fill,
     points_at,
+    release_rows,
+    restrict_to_filling,
     state_of,
 )
 from daibiao.exchange.examining.questions import Questions
-from daibiao.exchange.examining.uncounted import lacked, summed
+from daibiao.exchange.examining.uncounted import describe_lacking, summarize_uncounted
 from daibiao.exchange.examining.verdicts import Asked, FileVerdict, RowState, SheetVerdict, Verdict
-from daibiao.exchange.examining.waiting import MAY_WAIT, Waiting
+from daibiao.exchange.examining.waiting import MAY_WAIT, WaitingTracker
 from daibiao.exchange.explained.code_tables import may_explain
 from daibiao.exchange.importing.first_pass import find_pairings, settle_pairings
 from daibiao.exchange.importing.kept_books import Kept, digest_of
@@ -76,9 +76,9 @@ class Run:
     prepared: Prepared | None = None
     progress: Progress = lambda _: None
     verdict: Verdict = field(default_factory=Verdict)
-    heads: HeadCounts = field(default_factory=HeadCounts)
+    heads: HeadcountIndex = field(default_factory=HeadcountIndex)
     along: Sequence[Kept] = ()
-    waiting: Waiting = field(default_factory=Waiting)
+    waiting: WaitingTracker = field(default_factory=WaitingTracker)
     listener: Listener = lambda *_: None
     lenient: bool = False
     left_out: Collection[tuple[str, str]] = ()
@@ -95,18 +95,18 @@ class Run:
 
     def run(self, files: Iterable[tuple[str, Path]]) -> Verdict:
         """Raises UnreadableFile; then nothing is written."""
-        pieces = books_first([*self._read(files), *self._read_along()])
+        pieces = drop_redundant_logs([*self._read(files), *self._read_along()])
         pieces.sort(key=lambda piece: (ORDER[piece.slug], piece.file, piece.is_undated))
         self.expect(self.total)
         detect_stages(self.context, ((piece.file, piece.slug, piece.page) for piece in pieces))
-        rosters = (piece.page for piece in pieces if piece.slug == DEFINES_PERSONS)
+        rosters = (piece.page for piece in pieces if piece.slug == ROSTER_SLUG)
         self.context.listed = levels_listed(rosters)
         for piece in pieces:
             if piece.slug in HEAD_COUNTS and piece.page.register:
                 self.heads.read(piece.page.register, piece.page.lines)
         rereads = self._pair(pieces)
         pieces = [piece for piece in pieces if not self._is_superseded(piece)]
-        let_rows_go(pieces)
+        release_rows(pieces)
         store = Store(self.context, self.merge)
         questions = Questions(self.heads)
         for slug, same in groupby(pieces, key=lambda piece: piece.slug):
@@ -211,11 +211,11 @@ class Run:
 
     def _piece(self, piece: Piece, examiner: Examiner, store: Store) -> None:
         lines, register = piece.lines, BY_SLUG[piece.slug]
-        day = register.day if sets_year(register) and piece.says_its_year else ""
+        day = register.day if sets_year(register) and piece.has_explicit_year else ""
         while chunk := list(islice(lines, CHUNK)):
             done = [examiner.examine(line, piece.source(line.row)) for line in chunk]
             for examined in done if piece.rows else ():
-                only_fill(examined, written=piece.was_written(examined.line.row))
+                restrict_to_filling(examined, written=piece.was_written(examined.line.row))
             sheet = (piece.file, piece.page.sheet)
             for examined in done if piece.book is None and self.merge.lineage[sheet] else ():
                 mark_emptied(examined, revised=sheet in self.merge.revised)
@@ -225,7 +225,7 @@ class Run:
                 if (date := last_day(said)) is not None:
                     self.verdict.years[date.year] += times
             self.progress(f"核对 {piece.file} {piece.page.sheet} 到第{chunk[-1].row}行")
-        piece.verdict.uncounted = summed(piece.verdict.lacking)
+        piece.verdict.uncounted = summarize_uncounted(piece.verdict.lacking)
         if piece.rows is None:
             lined = piece.verdict.states.keys()
             piece.verdict.ignored = sum(row not in lined for row in piece.page.kinds)
@@ -242,7 +242,7 @@ class Run:
         for examined, state in zip(done, states, strict=True):
             if state is not RowState.WRONG:
                 writable += examined.drafts
-                if examined.drafts and (why := lacked(slug, examined.drafts)):
+                if examined.drafts and (why := describe_lacking(slug, examined.drafts)):
                     piece.verdict.lacking[why] += 1
             if examined.problems or examined.lost or slug in MAY_WAIT:
                 self.waiting.note(slug, examined, state, piece.book)

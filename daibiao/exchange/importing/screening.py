@@ -19,7 +19,7 @@ from daibiao.exchange.detect.evidence import (
 from daibiao.exchange.drafting.context import ImportContext
 from daibiao.exchange.drafting.drafts import Source
 from daibiao.exchange.examining.deciding import Decisions
-from daibiao.exchange.examining.facts import DEFINES_PERSONS
+from daibiao.exchange.examining.facts import ROSTER_SLUG
 from daibiao.exchange.examining.piece import Piece
 from daibiao.exchange.examining.verdicts import Asked, FileVerdict, SheetVerdict
 from daibiao.exchange.execute.tables import unread_page
@@ -65,7 +65,7 @@ def screen(
 
 
 def _roster_pages(pages: list[Page]) -> list[Page]:
-    return [p for p in pages if p.register and BY_CODE[p.register].slug == DEFINES_PERSONS]
+    return [p for p in pages if p.register and BY_CODE[p.register].slug == ROSTER_SLUG]
 
 
 def _hold_back(

@@ -14,7 +14,7 @@ from django.db.models import Model
 from rapidfuzz.fuzz import ratio
 
 from daibiao.events.models import Event
-from daibiao.exchange.drafting.context import NEW
+from daibiao.exchange.drafting.context import UNSAVED_UID_BASE
 from daibiao.exchange.merge.similarity import (
     BLANK,
     LOOKUP_KEYS,
@@ -141,7 +141,7 @@ def _may_be_another(table: type[Model], pair: Pair) -> bool:
         return abs((new - old).days) > MAX_SLIP_DAYS
     if isinstance(old, str) and pair.column in (*SUBJECTS, "content", "text", "topic"):
         return NUMERALS.findall(old) != NUMERALS.findall(new)
-    return pair.column in OWNERS and new == NEW
+    return pair.column in OWNERS and new == UNSAVED_UID_BASE
 
 
 def is_next_of_series(old: Version, new: Version, series: set[int]) -> bool:

@@ -16,9 +16,9 @@ from django.db.models import Model
 
 from daibiao.catalogue import BY_SLUG
 from daibiao.events.models import Event
-from daibiao.exchange.drafting.context import NEW
+from daibiao.exchange.drafting.context import UNSAVED_UID_BASE
 from daibiao.exchange.drafting.drafts import Draft, Source
-from daibiao.exchange.drafting.keys import BELONGING, identity_of, part_of_key
+from daibiao.exchange.drafting.keys import CHILD_IDENTITY, identity_of, part_of_key
 from daibiao.exchange.merge.baseline import Baseline, in_chunks
 from daibiao.exchange.merge.candidates import (
     MIN_LIKENESS,
@@ -202,7 +202,9 @@ class PairFinder:
 def _values(row: Model) -> Values:
     """Return the row's values; a link to an unsaved row must not look like an empty cell."""
     links = row._state.fields_cache.items()
-    return vars(row) | {f"{name}_id": NEW for name, to in links if to and to.pk is None}
+    return vars(row) | {
+        f"{name}_id": UNSAVED_UID_BASE for name, to in links if to and to.pk is None
+    }
 
 
 @dataclass
@@ -270,9 +272,13 @@ class _SheetMatch:
                 origin, members, [p for p in close if p.old.ref in members]
             ):
                 self.certain[pair.old.ref] = pair.new.ref
-        if imported.table in BELONGING or imported.register.is_roll:
+        if imported.table in CHILD_IDENTITY or imported.register.is_roll:
             return []
-        rows = [row for row in self._unpaired() if all(row.key.get(name) != NEW for name in OWNERS)]
+        rows = [
+            row
+            for row in self._unpaired()
+            if all(row.key.get(name) != UNSAVED_UID_BASE for name in OWNERS)
+        ]
         missing = [old for old in missing if old.ref not in self.certain]
         loose = loose_pairs(missing, rows, self._subject)
         recurring = {row for old, row in loose if is_next_of_series(old, row, series)}

@@ -79,7 +79,7 @@ def _is_plain(draft: Draft) -> bool:
     if draft.right:
         return True  # a line that says one new row
     is_new = draft.did is Did.ADDED and draft.known is None
-    return is_new and not (draft.grows or draft.parts)
+    return is_new and not (draft.may_grow or draft.parts)
 
 
 def _packed(group: Sequence[Draft]) -> Packed:

@@ -224,7 +224,7 @@ def _are_right(new: Sequence[Draft]) -> bool:
     except ValidationError:
         return False
     for draft in new:
-        draft.right = not draft.grows and (asked or not _is_derived(type(draft.row)))
+        draft.right = not draft.may_grow and (asked or not _is_derived(type(draft.row)))
     return True
 
 

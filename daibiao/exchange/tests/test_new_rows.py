@@ -72,5 +72,5 @@ def test_lines_of_a_long_book_wait_as_their_values() -> None:
 
 def test_what_more_hangs_on_waits_as_it_is() -> None:
     row, source = new_row(Opinion, {"content": "路灯不亮"}), Source("意见.xlsx", "意见", 3)
-    plain, growing = Draft(row, (1,), source), Draft(row, (2,), source, grows=True)
+    plain, growing = Draft(row, (1,), source), Draft(row, (2,), source, may_grow=True)
     assert pack([plain, growing]) == ([plain, growing], [])

@@ -33,7 +33,7 @@ def parts_of(draft: Draft) -> Any:
     held, linked = dict(vars(draft.row)), draft.row._state.fields_cache
     del held["_state"]
     named = {name: id(row) for name, row in linked.items() if row is not None}
-    more = (draft.known, draft.fills, draft.many, draft.parts, draft.grows, draft.echoes)
+    more = (draft.known, draft.fills, draft.many, draft.parts, draft.may_grow, draft.is_repeat)
     return type(draft.row), held, named, draft.key, draft.source, more
 
 

@@ -10,7 +10,7 @@ import pytest
 from daibiao.exchange.actions import confirm
 from daibiao.exchange.asking.grouping import questions_in
 from daibiao.exchange.asking.workbook import HEADING, NotOurQuestions, read_answers, write_questions
-from daibiao.exchange.examining.deciding import everywhere, understood
+from daibiao.exchange.examining.deciding import everywhere, parse_reply
 from daibiao.exchange.examining.verdicts import Asked
 from daibiao.lib.sheets import read
 from daibiao.matters.kinds.opinions import Opinion
@@ -82,8 +82,8 @@ def test_a_choice_is_suggested_and_answered_in_its_words_or_by_its_code() -> Non
     for code, label in words.items():
         suggesting = replace(problem, suggestion=code)
         assert Asked(3, "培训类别", suggesting, register="G16").suggestion == label
-        assert understood(label, line, problem).value == code
-        assert understood(code, line, problem).value == code
+        assert parse_reply(label, line, problem).value == code
+        assert parse_reply(code, line, problem).value == code
     assert words["practical"] == "实用技术"
 
 

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from daibiao.exchange.detect.totals import only_adds_up
+from daibiao.exchange.detect.totals import is_summary_table
 from daibiao.exchange.tables import outcomes
 from daibiao.exchange.tests.samples import BOOK, lines, page
 from daibiao.reading.lines import Standing
@@ -113,7 +113,7 @@ def test_how_many_came_from_each_village_are_no_opinions() -> None:
         ["序号", "村（社区）", "件数"],
         [[1, "东坡村", 7], [2, "上河村", 6], [3, "下河村", 9]],
     )
-    assert only_adds_up([["各村意见件数"], head, *body])
-    assert not only_adds_up(
+    assert is_summary_table([["各村意见件数"], head, *body])
+    assert not is_summary_table(
         [["各村意见"], ["序号", "村", "内容", "件数"], [1, "东坡村", "路灯不亮", 1]]
     )

@@ -6,10 +6,10 @@ import re
 
 from daibiao.exchange.columns.match import Match
 from daibiao.exchange.detect.scoring.vague_headings import (
-    find_levels,
-    says_more,
-    tells_kinds,
-    tells_the_matter,
+    assign_levels,
+    has_several_choices,
+    prefer_full_title_column,
+    prefer_richer_choice_column,
 )
 from daibiao.exchange.tables.fitting import Samples
 from daibiao.lib.names import read_names
@@ -37,15 +37,15 @@ def reassign_misplaced(match: Match, cells: Cells) -> None:
     """Move columns to the fields that their cells fit."""
     _unassign_counts(match, cells)
     _unassign_equipment(match, cells)
-    says_more(match, cells)
-    tells_the_matter(match, cells)
+    prefer_richer_choice_column(match, cells)
+    prefer_full_title_column(match, cells)
     _reassign_ambiguous_choice(match, cells)
     _separate_choice_from_narrative(match, cells)
     _reassign_narrative(match, cells)
     _reassign_non_dates(match, cells)
     _reassign_kinds(match, cells)
     _reassign_names(match, cells)
-    find_levels(match, cells)
+    assign_levels(match, cells)
     _reassign_name_lists(match, cells)
     reassign_yes_no(match, cells)
     _reassign_attending_deputies(match)
@@ -224,7 +224,7 @@ def _reassign_kinds(match: Match, cells: Cells) -> None:
         choices = [choice for choice in match.open if choice.kind is Kind.CHOICE]
         target = [choice for choice in choices if words <= choice_words(choice.choices).keys()]
         if not target and current.spellings[-1] not in field.words:  # cells before mere likeness
-            target = [choice for choice in choices if tells_kinds(sample, choice)]
+            target = [choice for choice in choices if has_several_choices(sample, choice)]
         if any(
             _fits_choice(cells[h.column].texts, choice)
             for h in match.unknown_headings

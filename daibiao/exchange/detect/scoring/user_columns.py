@@ -1,4 +1,4 @@
-"""What a person has said of the columns of a table stands, whatever their cells say."""
+"""Applies a user's choice of register and columns, whatever the cells contain."""
 
 from __future__ import annotations
 
@@ -9,24 +9,24 @@ from daibiao.reading.headings import Heading
 from daibiao.reading.hints import LEFT_OUT, words_of
 
 
-def restore_user_columns(result: Match) -> None:
-    """Give back each column that a person named and a second look gave away."""
-    for name, heading in result.user_columns.items():
-        field = result.kind.field(name)
-        if field is None or result.columns.get(name) == heading.column:
+def restore_user_columns(match: Match) -> None:
+    """Restore each user-mapped column that the checks on cells reassigned."""
+    for name, heading in match.user_columns.items():
+        field = match.kind.field(name)
+        if field is None or match.columns.get(name) == heading.column:
             continue
-        holding = [f for f, column in result.columns.items() if column == heading.column]
-        for other in {name, *holding} & result.columns.keys():
-            result.free(other)
-        result.rest = [h for h in result.rest if h.column != heading.column]
-        result.assign(field, heading, 0.0)
+        holding = [f for f, column in match.columns.items() if column == heading.column]
+        for other in {name, *holding} & match.columns.keys():
+            match.free(other)
+        match.rest = [h for h in match.rest if h.column != heading.column]
+        match.assign(field, heading, 0.0)
 
 
 def index_by_heading(columns: Mapping[Heading, str]) -> dict[str, str]:
-    """Headings as they are remembered; of two with the same words the one that is read counts."""
-    said: dict[str, str] = {}
+    """Return the fields by heading key; of two equal headings the imported one wins."""
+    fields: dict[str, str] = {}
     for heading, field in columns.items():
         words = words_of(heading)
-        if words and said.get(words, LEFT_OUT) == LEFT_OUT:
-            said[words] = field
-    return said
+        if words and fields.get(words, LEFT_OUT) == LEFT_OUT:
+            fields[words] = field
+    return fields

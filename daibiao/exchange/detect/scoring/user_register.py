@@ -11,21 +11,22 @@ from daibiao.reading.headings import Heading
 from daibiao.reading.hints import LEFT_OUT, Hints
 
 
-def choice_of(
+def resolve_register(
     kind: BookKind | None,
     heads: Sequence[Sequence[Heading]],
     rows: Sequence[Sequence[Any]],
     name: str,
     hints: Hints,
 ) -> Choice:
-    """``heads`` are its headings as they stand, and as they were set out to be read.
+    """Return the user's register, else `kind`, else the best-scoring one.
 
-    People speak of the first; the columns are those of the last.
+    `heads` holds the original headings, which users see, and last the reshaped ones, which are
+    matched.
     """
-    told = next((code for head in heads if (code := hints.register(head)) is not None), None)
-    if told == LEFT_OUT:
+    user_code = next((code for head in heads if (code := hints.register(head)) is not None), None)
+    if user_code == LEFT_OUT:
         return Choice(None)
-    kind = by_code()[told] if told else kind
+    kind = by_code()[user_code] if user_code else kind
     if kind is None:
         return choose(heads[-1], rows, name, hints)
     return Choice(match_as(kind, heads[-1], rows, hints))
