@@ -11,10 +11,15 @@ from django.db import IntegrityError, transaction
 
 from daibiao.audit.queries import newest_entry
 from daibiao.exchange.examining.verdicts import Verdict
-from daibiao.exchange.importing.before_roster import brings_roster, take_back
-from daibiao.exchange.importing.committing import Also, patiently, write_at_once
-from daibiao.exchange.importing.interrupted import take_back_interrupted
-from daibiao.exchange.importing.judging import ImportRequest, Judged, judge, look
+from daibiao.exchange.importing.before_roster import is_first_roster, undo_pre_roster_imports
+from daibiao.exchange.importing.committing import OnWritten, run_with_lock_retry, write_batch
+from daibiao.exchange.importing.interrupted import revert_interrupted
+from daibiao.exchange.importing.judging import (
+    EvaluatedImport,
+    ImportRequest,
+    evaluate_import,
+    preview_import,
+)
 from daibiao.exchange.importing.undoing import undo
 from daibiao.exchange.importing.unpacking import expand_archives
 from daibiao.exchange.storing.overtaking import Overtaken, demand_first
@@ -30,59 +35,59 @@ MAX_UNLOCKED_ATTEMPTS = 2  # after that the import is evaluated under the write 
 def preview(*, wish: ImportRequest) -> Verdict:
     """Return what an import would do, without writing. Raises UnreadableFile."""
     with TemporaryDirectory(prefix="daibiao-") as folder:
-        return look(replace(wish, files=expand_archives(wish.files, Path(folder))))
+        return preview_import(replace(wish, files=expand_archives(wish.files, Path(folder))))
 
 
 @calm_collector()
-def confirm(*, wish: ImportRequest, by: Author, also: Also = lambda _: None) -> Verdict:
+def confirm(*, wish: ImportRequest, by: Author, also: OnWritten = lambda _: None) -> Verdict:
     """Write what is new or changed, all or nothing; ``also`` is done in the same transaction.
 
     Everything is read and judged before the database is asked for its lock: others go on working.
     Raises UnreadableFile, NotAllowed.
     """
     by.must_write(wish.township.pk)
-    take_back_interrupted(by, wish.township)
+    revert_interrupted(by, wish.township)
     with TemporaryDirectory(prefix="daibiao-") as folder:
         return _confirm(wish, expand_archives(wish.files, Path(folder)), by, also)
 
 
 def _confirm(
-    request: ImportRequest, files: list[tuple[str, Path]], by: Author, also: Also
+    request: ImportRequest, files: list[tuple[str, Path]], by: Author, also: OnWritten
 ) -> Verdict:
     for _ in range(MAX_UNLOCKED_ATTEMPTS):
-        judged = judge(request, files)
-        if brings_roster(judged.context, request.year):
+        judged = evaluate_import(request, files)
+        if is_first_roster(judged.context, request.year):
             return _write_with_first_roster(request, files, by, also)
         try:
             return _write(judged, request, by, also)
         except Overtaken:
             continue
     with transaction.atomic():  # concurrent writes keep winning, so block them
-        return write_at_once(judge(request, files), request, by, also)
+        return write_batch(evaluate_import(request, files), request, by, also)
 
 
 def _write_with_first_roster(
-    request: ImportRequest, files: list[tuple[str, Path]], by: Author, also: Also
+    request: ImportRequest, files: list[tuple[str, Path]], by: Author, also: OnWritten
 ) -> Verdict:
     """Write the first roster and rewrite the imports that preceded it."""
     file_names = {name for name, _ in files}
     with transaction.atomic(), TemporaryDirectory(prefix="daibiao-") as folder:
-        earlier = take_back(
+        earlier = undo_pre_roster_imports(
             request.township, request.year, given=file_names, folder=Path(folder), by=by
         )
         request = replace(request, recalled=earlier.answers, plans=[*request.plans, *earlier.plans])
-        return write_at_once(judge(request, [*files, *earlier.files]), request, by, also)
+        return write_batch(evaluate_import(request, [*files, *earlier.files]), request, by, also)
 
 
-def _write(judged: Judged, request: ImportRequest, by: Author, also: Also) -> Verdict:
+def _write(judged: EvaluatedImport, request: ImportRequest, by: Author, also: OnWritten) -> Verdict:
     """Raises Overtaken; then nothing is written."""
 
     def write() -> Verdict:
         demand_first(judged.prepared, request.township, judged.since)
-        return write_at_once(judged, request, by, also)
+        return write_batch(judged, request, by, also)
 
     try:
-        return patiently(write)
+        return run_with_lock_retry(write)
     except (ValidationError, IntegrityError) as error:
         # a person or a home that the lines name may have been removed meanwhile
         if newest_entry() > judged.since:

@@ -17,7 +17,7 @@ from daibiao.exchange.examining.verdicts import Verdict
 from daibiao.exchange.importing import jobfiles
 from daibiao.exchange.importing.committing import summarise_batch
 from daibiao.exchange.importing.jobfiles import Interrupted, Reporter, Stopped
-from daibiao.exchange.importing.judging import judge
+from daibiao.exchange.importing.judging import evaluate_import
 from daibiao.exchange.importing.opening import find_main_years, sets_year, year_named
 from daibiao.exchange.kinds.jobs import ImportJob, JobQuestion, JobRow, JobSheet, JobState
 from daibiao.exchange.plan.files import load_plans
@@ -115,7 +115,7 @@ def _look(job: ImportJob, *, is_settled: bool = False) -> None:
     recorder = Recorder(job, reporter)
     wish = wish_of(job, reporter, recorder)
     with calm_collector():
-        judged = judge(wish, list(wish.files))
+        judged = evaluate_import(wish, list(wish.files))
     verdict = judged.verdict
     if not is_settled and (year := _year_of_first_books(job, verdict, recorder.round)):
         ImportJob.objects.filter(pk=job.pk).update(year=year)
@@ -163,7 +163,7 @@ def _show(job: ImportJob, number: int, verdict: Verdict, total: int) -> None:
     left_out = {(file, sheet) for file, sheet in job.left_out}
     asks = any((s.file, s.sheet) not in left_out for s in unsure)
     # there a person has gone on without them
-    asks = asks and job.state != JobState.READY and not jobfiles.has_gone_past(job.folder)
+    asks = asks and job.state != JobState.READY and not jobfiles.is_deferred(job.folder)
     ImportJob.objects.filter(pk=job.pk, state__in=(JobState.READING, *SHOWN)).update(
         state=JobState.ASKING if asks else JobState.READY,
         round=number,

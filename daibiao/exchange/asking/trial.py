@@ -12,7 +12,7 @@ from django.core.exceptions import ValidationError
 from django.db import DatabaseError, transaction
 from django.db.models import Q, Value
 
-from daibiao.exchange.importing.judging import Judged
+from daibiao.exchange.importing.judging import EvaluatedImport
 from daibiao.exchange.models import ImportBatch, ImportJob, JobRow, JobSheet
 from daibiao.exchange.storing.writing import Writer
 from daibiao.figures.catalogue import FIGURES
@@ -29,7 +29,7 @@ MAX_ROWS = 10_000
 MAX_CHANGES = 500  # these are saved one by one
 
 
-def record_figures(job: ImportJob, number: int, judged: Judged) -> None:
+def record_figures(job: ImportJob, number: int, judged: EvaluatedImport) -> None:
     """Store the figures on the sheets of round `number`, each with its value a round earlier.
 
     This uses up `judged`.
@@ -58,7 +58,7 @@ def _identity(sheet: JobSheet) -> tuple[Any, ...]:
     return sheet.file, sheet.sheet, sheet.table, sheet.register
 
 
-def _write(job: ImportJob, judged: Judged) -> ImportBatch:
+def _write(job: ImportJob, judged: EvaluatedImport) -> ImportBatch:
     # With a key of its own the trial uses up no batch number on PostgreSQL.
     batch = ImportBatch.objects.create(pk=-job.pk, township=job.township, year=job.year)
     writer = Writer(judged.context, batch, Author.operator())

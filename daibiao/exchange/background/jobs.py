@@ -230,7 +230,7 @@ def pass_over(*, sheet: JobSheet, by: Author) -> ImportJob:
 def go_on(*, job: ImportJob, by: Author) -> None:
     """Continue without the unrecognised sheets. Raises NotAllowed."""
     by.must_write(job.township_id)
-    jobfiles.go_past(job.folder)
+    jobfiles.mark_deferred(job.folder)
     ImportJob.objects.filter(pk=job.pk, state=JobState.ASKING).update(state=JobState.READY)
 
 

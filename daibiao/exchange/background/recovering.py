@@ -11,7 +11,7 @@ from django_tasks_db.models import DBTaskResult
 from daibiao.exchange import tasks
 from daibiao.exchange.background.jobs import enqueue
 from daibiao.exchange.importing import kept_books
-from daibiao.exchange.importing.interrupted import take_back_interrupted
+from daibiao.exchange.importing.interrupted import revert_interrupted
 from daibiao.exchange.importing.jobfiles import wants_to_stop
 from daibiao.exchange.kinds.jobs import OPEN, RUNNING, ImportJob, JobState
 from daibiao.registers.author import Author
@@ -57,7 +57,7 @@ def sweep() -> int:
     for job in old:
         ImportJob.objects.filter(pk=job.pk).update(state=JobState.CANCELLED, words=TOO_OLD)
         tasks.clear(job)
-    take_back_interrupted(Author.operator())
+    revert_interrupted(Author.operator())
     kept_books.sweep()
     done = DBTaskResult.objects.filter(finished_at__lt=cutoff)
     done.delete()

@@ -12,11 +12,11 @@ from django.db.models import F
 from daibiao.exchange.background.jobs import NotNow, Upload, look_again, start
 from daibiao.exchange.drafting.context import ImportContext
 from daibiao.exchange.editing.changes import PlanEditor
-from daibiao.exchange.explained.code_tables import may_explain, written_out
+from daibiao.exchange.explained.code_tables import expand_codes, may_define_codes
 from daibiao.exchange.importing import jobfiles
 from daibiao.exchange.importing.kept_books import digest_of
 from daibiao.exchange.importing.remembering import plans_for
-from daibiao.exchange.importing.running import book_of, called
+from daibiao.exchange.importing.running import book_of, with_file_name
 from daibiao.exchange.importing.sources import content_of
 from daibiao.exchange.models import ImportJob, ImportSource, JobState
 from daibiao.exchange.pipeline import SheetReading, read_workbook
@@ -35,12 +35,14 @@ def read_sheet(job: ImportJob, file: str, sheet: str) -> SheetReading:
     if job.state not in EDITABLE or file not in paths:
         raise NotNow(CLOSED)
     book = book_of(ImportContext(job.township, job.year))
-    for name in filter(may_explain, paths.keys() - {file}):
+    for name in filter(may_define_codes, paths.keys() - {file}):
         with suppress(UnreadableFile):
-            written_out(read(paths[name], called=name).sheets, book.codes)
+            expand_codes(read(paths[name], called=name).sheets, book.codes)
     library = PlanLibrary(load_plans(job.plans), plans_for(job.township))
     workbook, digest = read(paths[file], called=file), digest_of(paths[file])
-    for reading in read_workbook(workbook, called(book, file), library, file, digest, sheet):
+    for reading in read_workbook(
+        workbook, with_file_name(book, file), library, file, digest, sheet
+    ):
         return reading
     raise NotNow("文件里没有这张表。")
 

@@ -39,7 +39,7 @@ def build_pages(builder: PageBuilder) -> list[Page]:
     page = builder.page(own)
     only_roll = named_by(name) == {ATTENDANCE_BOOK.slug} or is_absentee_list(name)
     is_mixed = any(feed.rows == "moved" for feed in feeds)
-    pages = _roll(builder, page, own) if only_roll or not is_mixed else []
+    pages = _attendance_pages(builder, page, own) if only_roll or not is_mixed else []
     if pages and only_roll:
         return pages  # the events themselves have their own registers
     moved = [feed for feed in feeds if feed.rows in ("moved", "by_title")]
@@ -48,7 +48,7 @@ def build_pages(builder: PageBuilder) -> list[Page]:
     return pages + [_copy_rows(builder, page, feed) for feed in feeds if feed not in moved]
 
 
-def _roll(builder: PageBuilder, page: Page, own: Match) -> list[Page]:
+def _attendance_pages(builder: PageBuilder, page: Page, own: Match) -> list[Page]:
     if builder.table.forms or not builder.rules.allows("roll"):
         return []
     roll = headcount_page(page, own, builder.place.sheet.rows, builder.table.name)
@@ -71,14 +71,16 @@ def _derived_pages(builder: PageBuilder, page: Page, own: Match) -> list[Page]:
 
 
 def _log_pages(builder: PageBuilder, own: Match, feed: RelatedPlan) -> list[Page]:
-    """Return the open days of a home, and what villagers said on them."""
+    """Return the pages of a home's open days and of the opinions raised on them."""
     builder.rules.use(f"related:{feed.register}")
     other = builder.match(feed)
-    spoken, held = (other, own) if feed.register == OPINIONS else (own, other)
+    opinion_match, reception_match = (other, own) if feed.register == OPINIONS else (own, other)
     if feed.rows == "visitor_log":
-        count_rows_as_visitors(held, spoken)
-    opinions, days = (builder.page(m, None if m is own else feed) for m in (spoken, held))
-    columns = (spoken.columns[name] for name in ("content", "speaker"))
+        count_rows_as_visitors(reception_match, opinion_match)
+    opinions, days = (
+        builder.page(m, None if m is own else feed) for m in (opinion_match, reception_match)
+    )
+    columns = (opinion_match.columns[name] for name in ("content", "speaker"))
     counted = days.headings.get("visitors", "")
     days.source = OpenDays(days.source, counted, builder.place.sheet.rows, *columns)
     opinions.unread = days.unread = [column for column in days.unread if column in opinions.unread]

@@ -1,4 +1,4 @@
-"""Prepare whole sheets before their tables are read: the user's edits, then the book's legends."""
+"""Prepare whole sheets before their tables are read: the user's edits, then the legends."""
 
 from __future__ import annotations
 
@@ -6,13 +6,13 @@ from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, field, replace
 from functools import partial
 
-from daibiao.exchange.explained.abbreviations import in_full
-from daibiao.exchange.explained.bilingual import in_chinese
-from daibiao.exchange.explained.code_tables import written_out
+from daibiao.exchange.explained.abbreviations import expand_abbreviations
+from daibiao.exchange.explained.bilingual import keep_chinese
+from daibiao.exchange.explained.code_tables import expand_codes
 from daibiao.exchange.explained.colour_keys import copy_colour_keys
-from daibiao.exchange.explained.corners import with_corner
-from daibiao.exchange.explained.glossaries import in_plain_words
-from daibiao.exchange.explained.legends import in_words
+from daibiao.exchange.explained.corners import fill_corner_heading
+from daibiao.exchange.explained.glossaries import expand_glossaries
+from daibiao.exchange.explained.legends import expand_legend_sheets
 from daibiao.exchange.plan.model import Edit, SheetPlan
 from daibiao.exchange.tables.other_towns import only_ours
 from daibiao.exchange.tables.rowkinds import without_column_marks
@@ -81,12 +81,12 @@ def expand_legends(sheets: list[Sheet], plans: Sequence[SheetPlan], book: Book) 
     """Write out what the workbook explains itself, and note in each plan what took effect."""
     rewrites: dict[str, Callable[[Sequence[Sheet]], Iterable[Sheet]]] = {
         "column_marks": lambda every: map(without_column_marks, every),
-        "corner": lambda every: map(with_corner, every),
-        "words": in_plain_words,
+        "corner": lambda every: map(fill_corner_heading, every),
+        "words": expand_glossaries,
         "colours": copy_colour_keys,
-        "legends": in_words,
-        "codes": partial(written_out, codes=book.codes),
-        "short_names": in_full,
+        "legends": expand_legend_sheets,
+        "codes": partial(expand_codes, codes=book.codes),
+        "short_names": expand_abbreviations,
     }
     for name, rewrite in rewrites.items():
         versions = zip(plans, sheets, rewrite(sheets), strict=True)
@@ -96,7 +96,7 @@ def expand_legends(sheets: list[Sheet], plans: Sequence[SheetPlan], book: Book) 
 
 def prepare_sheet(sheet: Sheet, plan: SheetPlan, book: Book, tab: str) -> PreparedSheet:
     """Apply the rewrites that concern one sheet alone."""
-    sheet = _choose(plan, "bilingual", sheet, in_chinese(sheet))
+    sheet = _choose(plan, "bilingual", sheet, keep_chinese(sheet))
     ours, note = only_ours(sheet, "" if "other_towns" in plan.disabled else book.town)
     sheet = _choose(plan, "other_towns", sheet, ours or sheet)
     labelled, moved = (sheet, {}) if "labels" in plan.disabled else beside_labels(sheet)

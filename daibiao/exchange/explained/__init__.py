@@ -1,1 +1,1 @@
-"""What a workbook explains itself, written out: its short names, codes, words, signs, colours."""
+"""Expands the abbreviations, codes, words, symbols and colours that a workbook defines."""

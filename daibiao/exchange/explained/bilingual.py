@@ -1,4 +1,4 @@
-"""Sheets of places where two languages are written: the Chinese half says it all."""
+"""Reduces bilingual cells to their Chinese part."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from typing import Any
 from daibiao.lib.sheets import Sheet
 
 # what Uyghurs and Kazakhs, Tibetans, Mongols and Yi write
-_OTHER = re.compile(
+_OTHER_SCRIPT = re.compile(
     r"\s*[\u0600-\u06ff\u0750-\u077f\ufb50-\ufdff\ufe70-\ufeff\u0f00-\u0fff\u1800-\u18af\ua000-\ua4cf]"
     r"[\u0600-\u06ff\u0750-\u077f\ufb50-\ufdff\ufe70-\ufeff\u0f00-\u0fff\u1800-\u18af\ua000-\ua4cf\s]*"
 )
@@ -18,18 +18,18 @@ _HAN = re.compile(r"[㐀-鿿]")
 TOP_ROWS = 12  # rows in which a second language would show
 
 
-def in_chinese(sheet: Sheet) -> Sheet:
+def keep_chinese(sheet: Sheet) -> Sheet:
     """The sheet with the Chinese half of cells in two languages: 日期 for 日期 over چېسلا."""
-    if not any(_has_both(row) for row in sheet.rows[:TOP_ROWS]):
+    if not any(_is_bilingual(row) for row in sheet.rows[:TOP_ROWS]):
         return sheet
-    return replace(sheet, rows=[list(map(_chinese, row)) for row in sheet.rows])
+    return replace(sheet, rows=[list(map(_chinese_part, row)) for row in sheet.rows])
 
 
-def _has_both(row: Sequence[Any]) -> bool:
-    return any(_chinese(value) != value for value in row)
+def _is_bilingual(row: Sequence[Any]) -> bool:
+    return any(_chinese_part(value) != value for value in row)
 
 
-def _chinese(value: Any) -> Any:
-    if not isinstance(value, str) or value.isascii() or not _OTHER.search(value):
+def _chinese_part(value: Any) -> Any:
+    if not isinstance(value, str) or value.isascii() or not _OTHER_SCRIPT.search(value):
         return value
-    return _OTHER.sub(" ", value).strip() if _HAN.search(value) else value
+    return _OTHER_SCRIPT.sub(" ", value).strip() if _HAN.search(value) else value

@@ -15,25 +15,25 @@ MAX_ROWS = 120
 MIN_COLOURS = 2
 MAX_TITLE_LENGTH = 16
 _SUBJECT = re.compile(r"([一-鿿]{2,8})[：:、，,（(].*颜色")
-_ASIDE = re.compile(r"[，,；;（(。].*$")
+_TRAILING_COMMENT = re.compile(r"[，,；;（(。].*$")
 
 
 class ColourKey(NamedTuple):
-    """What the colours of the lines about something mean, as a table itself would say it."""
+    """The colour meanings for one subject, worded as a note in a table's title."""
 
     subject: str
     words: str
 
 
 def copy_colour_keys(sheets: Sequence[Sheet]) -> Sequence[Sheet]:
-    """The sheets with such an explanation in the title of each table that it speaks of."""
+    """Return the sheets with each colour key appended to the titles that name its subject."""
     by_sheet = [[*_keys_in(sheet)] if sheet.colours else [] for sheet in sheets]
     keys = list(itertools.chain(*by_sheet))
     if not keys:
         return sheets
     return [
-        sheet if own else _with_key(sheet, keys)
-        for sheet, own in zip(sheets, by_sheet, strict=True)
+        sheet if own_keys else _with_key(sheet, keys)
+        for sheet, own_keys in zip(sheets, by_sheet, strict=True)
     ]
 
 
@@ -46,20 +46,20 @@ def _keys_in(sheet: Sheet) -> Iterator[ColourKey]:
         column, text = texts[0]
         colour = sheet.colours.get((at, column - 1)) or sheet.colours.get((at, column), "")
         if match := _SUBJECT.match(text):
-            yield from _key(subject, words)
+            yield from _build_key(subject, words)
             subject, words = match[1], {}
         elif colour:
-            words[colour] = _ASIDE.sub("", text)
+            words[colour] = _TRAILING_COMMENT.sub("", text)
         else:  # the heading of another part
-            yield from _key(subject, words)
+            yield from _build_key(subject, words)
             subject = ""
-    yield from _key(subject, words)
+    yield from _build_key(subject, words)
 
 
-def _key(subject: str, words: dict[str, str]) -> Iterator[ColourKey]:
+def _build_key(subject: str, words: dict[str, str]) -> Iterator[ColourKey]:
     if subject and len(words) >= MIN_COLOURS:
-        told = "，".join(f"{colour}色＝{means}" for colour, means in words.items())
-        yield ColourKey(subject, f"（{told}）")
+        text = "，".join(f"{colour}色＝{meaning}" for colour, meaning in words.items())
+        yield ColourKey(subject, f"（{text}）")
 
 
 def _with_key(sheet: Sheet, keys: Sequence[ColourKey]) -> Sheet:

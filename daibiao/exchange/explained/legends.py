@@ -1,4 +1,4 @@
-"""Signs explained in lines of their own: 怎么处置, and below it 甲 beside 当场就答复清楚了."""
+"""Legend sheets: a heading such as 怎么处置, and below it 甲 beside 当场就答复清楚了."""
 
 from __future__ import annotations
 
@@ -24,9 +24,11 @@ TOP_ROWS = 8
 SAMPLE_ROWS = 300
 _PROSE = re.compile(r"[。；;，,]")
 _EMPTY = frozenset({"空着", "空", "空白", "不填", "不写"})
-_ASIDE = re.compile(r"[，,；;（(](?:不算|另|也算).*$")  # 打电话，不算走访 is how it is counted here
+_COUNTING_NOTE = re.compile(
+    r"[，,；;（(](?:不算|另|也算).*$"
+)  # 打电话，不算走访 is how it is counted here
 _A_DAY = re.compile(r"\d")  # the columns of a roll are read by its own signs
-_OF = re.compile(r"(.+?)(?:的|[：:])(.{1,8})")
+_QUALIFIED_HEADING = re.compile(r"(.+?)(?:的|[：:])(.{1,8})")
 
 
 class Legend(NamedTuple):
@@ -36,8 +38,8 @@ class Legend(NamedTuple):
     words: dict[str, str]
 
 
-class Explained(NamedTuple):
-    """The lines of a table, and of its columns the words that a legend explains."""
+class LegendTarget(NamedTuple):
+    """The row range of a table, and the legend of each of its columns."""
 
     first: int
     end: int
@@ -59,22 +61,24 @@ def legends_in(sheet: Sheet) -> list[Legend]:
             is_heading = len(text) <= MAX_HEADING_LENGTH and not _PROSE.search(text)
             heading = text if is_heading else heading
             continue
-        *before, sign, means = cells or [(0, ""), (0, "")]
+        *before, sign, meaning = cells or [(0, ""), (0, "")]
         heading = before[0][1] if before else heading
-        if heading and 0 < len(sign[1]) <= MAX_SIGN_LENGTH and means[0] == sign[0] + 1:
-            found.setdefault(heading, {})[sign[1]] = means[1]
-    return [Legend(heading, words) for heading, words in found.items() if _explains(words)]
+        if heading and 0 < len(sign[1]) <= MAX_SIGN_LENGTH and meaning[0] == sign[0] + 1:
+            found.setdefault(heading, {})[sign[1]] = meaning[1]
+    return [
+        Legend(heading, words) for heading, words in found.items() if _is_plausible_legend(words)
+    ]
 
 
-def _explains(words: dict[str, str]) -> bool:
+def _is_plausible_legend(words: dict[str, str]) -> bool:
     """A sign is shorter than what it means; 张三 beside 李四 explains nothing."""
-    is_each_its_own = len({*words.values()}) == len(words) >= MIN_ENTRIES
+    are_distinct = len({*words.values()}) == len(words) >= MIN_ENTRIES
     if sum(map(is_known, words)) * 2 > len(words):
         return False  # 时间, 地点 and 应到 beside what was filled in
-    return is_each_its_own and all(len(sign) < len(means) for sign, means in words.items())
+    return are_distinct and all(len(sign) < len(meaning) for sign, meaning in words.items())
 
 
-def tables_of(sheet: Sheet, legends: Sequence[Legend]) -> Iterator[Explained]:
+def tables_of(sheet: Sheet, legends: Sequence[Legend]) -> Iterator[LegendTarget]:
     """Each table of the sheet that has signs which a legend explains."""
     heads = [at for at, row in enumerate(sheet.rows) if _are_headings(row, is_first=at < TOP_ROWS)]
     heads = heads[:1] + [at for at in heads[1:] if _are_headings(sheet.rows[at])]
@@ -83,13 +87,13 @@ def tables_of(sheet: Sheet, legends: Sequence[Legend]) -> Iterator[Explained]:
         columns = {}
         for column, text in _filled(sheet.rows[at]):
             cells = {_text(row[column]) for row in body if column < len(row)} - {""}
-            over = f"{sheet.name} {_line(sheet.rows[at - 1])}" if at else sheet.name
-            fits = [legend for legend in legends if _fits(legend, text, cells, over)]
+            title = f"{sheet.name} {_line(sheet.rows[at - 1])}" if at else sheet.name
+            fits = [legend for legend in legends if _fits(legend, text, cells, title)]
             if fits:
-                called = [legend for legend in fits if _is_called(legend, text, over)]
-                columns[column] = _telling((called or fits)[0].words)
+                named = [legend for legend in fits if _names_heading(legend, text, title)]
+                columns[column] = _useful_entries((named or fits)[0].words)
         if columns:
-            yield Explained(at + 1, end, columns)
+            yield LegendTarget(at + 1, end, columns)
 
 
 def _line(row: Sequence[Any]) -> str:
@@ -97,37 +101,37 @@ def _line(row: Sequence[Any]) -> str:
 
 
 def _fits(legend: Legend, heading: str, cells: set[str], tab: str) -> bool:
-    """Whether the legend speaks of the column: by its name, or by all that stands in it."""
+    """Whether the legend applies to the column, by its heading or by its cells."""
     known = sum(cell in legend.words for cell in cells)
     if not cells or known < MIN_KNOWN_SHARE * len(cells):
         return False
-    if _is_called(legend, heading, tab):
+    if _names_heading(legend, heading, tab):
         return True
-    is_telling = not any(cell.isdigit() for cell in cells) and not _A_DAY.search(heading)
-    return known >= MIN_ENTRIES and is_telling
+    is_distinctive = not any(cell.isdigit() for cell in cells) and not _A_DAY.search(heading)
+    return known >= MIN_ENTRIES and is_distinctive
 
 
-def _is_called(legend: Legend, heading: str, tab: str) -> bool:
-    """Whether it stands under that heading, or speaks of it: 活动的类 is 类 in the table 活动."""
+def _names_heading(legend: Legend, heading: str, tab: str) -> bool:
+    """Whether the legend names the heading: 活动的类 is 类 in the table 活动."""
     if plain(legend.heading) == plain(heading):
         return True
-    of = _OF.fullmatch(squeezed(legend.heading))
-    if of is None or plain(of[2]) != plain(heading):
+    qualified = _QUALIFIED_HEADING.fullmatch(squeezed(legend.heading))
+    if qualified is None or plain(qualified[2]) != plain(heading):
         return False
-    return of[1] in tab or tab in of[1]
+    return qualified[1] in tab or tab in qualified[1]
 
 
-def _telling(words: dict[str, str]) -> dict[str, str]:
-    """Without those that say the same to every reader: 有 for 有固定工资."""
+def _useful_entries(words: dict[str, str]) -> dict[str, str]:
+    """Drop the entries that parse the same either way: 有 for 有固定工资."""
     return {
-        sign: _ASIDE.sub("", means)
-        for sign, means in words.items()
-        if sign not in _EMPTY and (yes_no(sign) is None or yes_no(sign) != yes_no(means))
+        sign: _COUNTING_NOTE.sub("", meaning)
+        for sign, meaning in words.items()
+        if sign not in _EMPTY and (yes_no(sign) is None or yes_no(sign) != yes_no(meaning))
     }
 
 
 def _are_headings(row: Sequence[Any], *, is_first: bool = False) -> bool:
-    """The first headings of a sheet may all be strange; 张三, 李四 and 脱贫户 are none."""
+    """Whether the row is a header; only a sheet's first one may be all unknown words."""
     texts = [text for _, text in _filled(row)]
     if len({*texts}) < MIN_HEADINGS or any(text[0].isdigit() for text in texts):
         return False
@@ -147,16 +151,16 @@ def is_legend(sheet: Sheet) -> bool:
     return bool(legends_in(sheet))
 
 
-def in_words(sheets: Sequence[Sheet]) -> Iterator[Sheet]:
-    """The sheets with the meaning where a legend of the same workbook explains a sign."""
+def expand_legend_sheets(sheets: Sequence[Sheet]) -> Iterator[Sheet]:
+    """Yield the sheets with symbols replaced according to the workbook's legends."""
     by_sheet = [legends_in(sheet) for sheet in sheets]
-    every = [legend for legends in by_sheet for legend in legends]
+    all_legends = [legend for legends in by_sheet for legend in legends]
     for sheet, own in zip(sheets, by_sheet, strict=True):
-        tables = [*tables_of(sheet, every)] if every and not own else []
-        yield _written_out(sheet, tables) if tables else sheet
+        tables = [*tables_of(sheet, all_legends)] if all_legends and not own else []
+        yield _expand_sheet(sheet, tables) if tables else sheet
 
 
-def _written_out(sheet: Sheet, tables: Sequence[Explained]) -> Sheet:
+def _expand_sheet(sheet: Sheet, tables: Sequence[LegendTarget]) -> Sheet:
     rows = list(sheet.rows)
     for table in tables:
         for at in range(table.first, table.end):

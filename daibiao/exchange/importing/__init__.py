@@ -1,1 +1,1 @@
-"""One import as a whole: judged without a lock, written in pieces, kept, taken back."""
+"""An import as a whole: evaluated without a lock, written in one transaction, undone."""

@@ -1,7 +1,7 @@
-"""Books imported before there was a roster name deputies by their names alone.
+"""Redoes the imports that preceded a township's first roster.
 
-When the roster comes these imports are taken back and written anew beside it, in one transaction:
-namesakes, slips of the pen and signers who are no deputies are then seen as in any other import.
+They know deputies only by name. When the roster arrives they are undone and written again in its
+transaction, so that namesakes, typos and signers who are not deputies are detected.
 """
 
 from __future__ import annotations
@@ -15,7 +15,7 @@ from typing import Any
 from django.db import transaction
 
 from daibiao.exchange.drafting.context import ImportContext
-from daibiao.exchange.importing.kept_books import BY_NAME, PackedFile, store, sweep
+from daibiao.exchange.importing.kept_books import BY_NAME, PackedFile, store_bytes, sweep
 from daibiao.exchange.importing.left_over import NotKept
 from daibiao.exchange.importing.undoing import undo
 from daibiao.exchange.models import BookBytes, ImportBatch, SavedPlan
@@ -27,39 +27,44 @@ from daibiao.registers.author import Author
 
 
 @dataclass(frozen=True)
-class Before:
-    """The books of the imports that were taken back, and what was answered then."""
+class EarlierImports:
+    """The workbooks, answers and plans of the undone imports."""
 
     files: list[tuple[str, Path]] = field(default_factory=list)
     answers: dict[str, str] = field(default_factory=dict)
     plans: list[SheetPlan] = field(default_factory=list)
 
 
-def brings_roster(context: ImportContext, year: int) -> bool:
-    """Whether the first roster of the town has just been read, after books that it should tell."""
+def is_first_roster(context: ImportContext, year: int) -> bool:
+    """Whether this import has the first roster, and earlier imports await it."""
     first = context.has_roster and not context.had_roster
-    return first and _batches(context.township, year).exists()
+    return first and _pre_roster_batches(context.township, year).exists()
 
 
-def note_names(batch: ImportBatch, context: ImportContext, books: dict[str, PackedFile]) -> None:
-    """Keep the books until the roster comes, and those of every import in between."""
+def retain_until_roster(
+    batch: ImportBatch, context: ImportContext, books: dict[str, PackedFile]
+) -> None:
+    """Store the workbooks if this or an earlier import had to go by names alone."""
     if context.has_roster:
         return
-    if context.new_names or _batches(batch.township, batch.year).exists():
+    if context.new_names or _pre_roster_batches(batch.township, batch.year).exists():
         for book in books.values():
-            store(book)
+            store_bytes(book)
         batch.told |= {BY_NAME: [[name, book.digest] for name, book in books.items()]}
 
 
-def take_back(
+def undo_pre_roster_imports(
     township: Township, year: int, *, given: Collection[str], folder: Path, by: Author
-) -> Before:
-    """Must stand in a transaction. Nothing is taken back where somebody has gone on with it."""
-    batches = list(_batches(township, year).order_by("-pk"))
+) -> EarlierImports:
+    """Undo those imports and return their inputs; call within a transaction.
+
+    Nothing is undone if their records were edited or a workbook was not stored.
+    """
+    batches = list(_pre_roster_batches(township, year).order_by("-pk"))
     books = {name: digest for batch in reversed(batches) for name, digest in batch.told[BY_NAME]}
     answers = {k: v for batch in reversed(batches) for k, v in batch.answers.items()}
     wanted = {name: digest for name, digest in books.items() if name not in given}
-    files = list(_unpacked(wanted, folder))
+    files = list(_restore_files(wanted, folder))
     try:
         with transaction.atomic():
             if len(files) < len(wanted):  # too large to be kept: what is written stays
@@ -71,21 +76,21 @@ def take_back(
             batch.told.pop(BY_NAME)
             batch.save(update_fields=["told"])
         sweep()
-        return Before()
+        return EarlierImports()
     saved = SavedPlan.objects.filter(batch__in=batches).values_list("plan", flat=True)
-    return Before(files, answers, load_plans(saved))
+    return EarlierImports(files, answers, load_plans(saved))
 
 
-def _unpacked(books: dict[str, str], folder: Path) -> Iterator[tuple[str, Path]]:
-    kept = BookBytes.objects.filter(digest__in=books.values()).values_list("digest", "content")
-    content = dict(kept)
-    for place, (name, digest) in enumerate(books.items()):
+def _restore_files(books: dict[str, str], folder: Path) -> Iterator[tuple[str, Path]]:
+    stored = BookBytes.objects.filter(digest__in=books.values()).values_list("digest", "content")
+    content = dict(stored)
+    for index, (name, digest) in enumerate(books.items()):
         if digest in content:
-            path = folder / f"{place}{Path(name).suffix}"
+            path = folder / f"{index}{Path(name).suffix}"
             path.write_bytes(zlib.decompress(content[digest]))
             yield name, path
 
 
-def _batches(township: Township, year: int) -> Any:
-    mine = ImportBatch.objects.filter(township=township, year=year, undone_at=None)
-    return mine.filter(told__has_key=BY_NAME)
+def _pre_roster_batches(township: Township, year: int) -> Any:
+    batches = ImportBatch.objects.filter(township=township, year=year, undone_at=None)
+    return batches.filter(told__has_key=BY_NAME)

@@ -12,37 +12,41 @@ from django_tasks_db.utils import is_locked_database_exception
 
 from daibiao.audit.queries import newest_entry
 from daibiao.exchange.examining.verdicts import Verdict
-from daibiao.exchange.importing.before_roster import note_names
-from daibiao.exchange.importing.judging import ImportRequest, Judged
-from daibiao.exchange.importing.kept_books import keep
-from daibiao.exchange.importing.left_over import note_left
+from daibiao.exchange.importing.before_roster import retain_until_roster
+from daibiao.exchange.importing.judging import EvaluatedImport, ImportRequest
+from daibiao.exchange.importing.kept_books import record_waiting
+from daibiao.exchange.importing.left_over import record_leftovers
 from daibiao.exchange.importing.opening import find_main_years, open_years
 from daibiao.exchange.importing.remembering import save_plans
-from daibiao.exchange.importing.sources import note_sources
+from daibiao.exchange.importing.sources import record_sources
 from daibiao.exchange.models import ImportBatch
 from daibiao.exchange.storing.writing import Writer
 from daibiao.registers.author import Author
 
-Also = Callable[[Verdict], None]
+OnWritten = Callable[[Verdict], None]
 T = TypeVar("T")
-PATIENCE = 900  # seconds
+LOCK_TIMEOUT = 900  # seconds
 
 
-def write_at_once(judged: Judged, wish: ImportRequest, by: Author, also: Also) -> Verdict:
-    """Must stand in a transaction."""
-    batch = ImportBatch.objects.create(township=wish.township, year=wish.year, made_by=by.name)
+def write_batch(
+    judged: EvaluatedImport, request: ImportRequest, by: Author, also: OnWritten
+) -> Verdict:
+    """Write the import and return its verdict; call within a transaction."""
+    batch = ImportBatch.objects.create(
+        township=request.township, year=request.year, made_by=by.name
+    )
     writer = Writer(judged.context, batch, by)
     while judged.prepared.write_next(writer):
-        wish.progress("写入")
+        request.progress("写入")
     return _finish(judged, batch, by, also)
 
 
-def patiently(work: Callable[[], T]) -> T:
-    """In a transaction of its own, asked for again and again.
+def run_with_lock_retry(work: Callable[[], T]) -> T:
+    """Run `work` in its own transaction, retrying while the database is locked.
 
-    SQLite lets in who happens to ask: where many save all the time, one asks for long.
+    SQLite's lock is not fair, so the wait can be long when many users are saving.
     """
-    until = time.monotonic() + PATIENCE
+    until = time.monotonic() + LOCK_TIMEOUT
     while True:
         begun = False
         try:
@@ -54,18 +58,18 @@ def patiently(work: Callable[[], T]) -> T:
                 raise
 
 
-def _finish(judged: Judged, batch: ImportBatch, by: Author, also: Also) -> Verdict:
+def _finish(judged: EvaluatedImport, batch: ImportBatch, by: Author, also: OnWritten) -> Verdict:
     verdict, writer = judged.verdict, Writer(judged.context, batch, by)
     judged.prepared.settle(writer, judged.context)
     save_plans(batch, judged.plans_to_save)
-    note_sources(batch, verdict, judged.books, judged.merge)
-    keep(batch, judged.waiting, judged.books, judged.along, verdict.wrote_along)
-    note_left(batch, verdict, judged.books, judged.along)
+    record_sources(batch, verdict, judged.books, judged.merge)
+    record_waiting(batch, judged.waiting, judged.books, judged.along, verdict.wrote_along)
+    record_leftovers(batch, verdict, judged.books, judged.along)
     years = find_main_years(verdict.years, batch.year)
     open_years(batch.township, years, by)
     batch.answers = judged.decisions.fresh
     batch.told = batch.told | summarise_batch(verdict) | {"years": years}
-    note_names(batch, judged.context, judged.books)
+    retain_until_roster(batch, judged.context, judged.books)
     batch.last_entry = newest_entry()
     batch.save(update_fields=["answers", "told", "last_entry"])
     verdict.committed, verdict.batch = True, batch.pk
@@ -74,7 +78,7 @@ def _finish(judged: Judged, batch: ImportBatch, by: Author, also: Also) -> Verdi
 
 
 def summarise_batch(verdict: Verdict) -> dict[str, Any]:
-    """What is kept to be read again: the files, and what was written into which register."""
+    """Return the summary stored on a batch: its files and the row counts by register."""
     registers: dict[str, Counter[str]] = defaultdict(Counter)
     for file in (*verdict.files, *verdict.along):
         for sheet in file.sheets:

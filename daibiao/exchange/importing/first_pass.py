@@ -43,7 +43,7 @@ def find_pairings(
     scratch.is_first_pass = True
     questions, decisions = Questions(heads), replace(decisions, fresh={})
     # Kept copies are paired apart: they do not show that a record is still in the upload.
-    kept = PairFinder(finder.baseline, {})
+    retained_finder = PairFinder(finder.baseline, {})
     for piece in pieces:
         examiner = Examiner(scratch, questions, decisions)
         for count, line in enumerate(piece.lines):
@@ -51,16 +51,18 @@ def find_pairings(
                 progress(f"比对 {piece.file} {piece.page.sheet}")
             # Examining changes a line, and some layouts hand out the same objects on every pass.
             problems = [copy(problem) for problem in line.problems]
-            own = replace(line, values={**line.values}, facts={**line.facts}, problems=problems)
-            drafts = examiner.examine(own, piece.source(line.row)).drafts
+            line_copy = replace(
+                line, values={**line.values}, facts={**line.facts}, problems=problems
+            )
+            drafts = examiner.examine(line_copy, piece.source(line.row)).drafts
             if piece.book is None:
                 finder.add(BY_CODE[line.register].slug, drafts)
             elif piece.was_written(line.row):
-                kept.add(BY_CODE[line.register].slug, drafts)
+                retained_finder.add(BY_CODE[line.register].slug, drafts)
     pairings = finder.pairings()
     claimed = {(type(draft.row), pk) for draft, pk in pairings.certain}
     pairings.certain += [
-        (d, pk) for d, pk in kept.pairings().certain if (type(d.row), pk) not in claimed
+        (d, pk) for d, pk in retained_finder.pairings().certain if (type(d.row), pk) not in claimed
     ]
     return pairings
 

@@ -10,8 +10,8 @@ from django.db.models import Q, QuerySet
 from django.utils import timezone
 
 from daibiao.audit.queries import changed_since
-from daibiao.exchange.importing.committing import patiently
-from daibiao.exchange.importing.undoing import LaterEdits, demand_untouched, revert_rows
+from daibiao.exchange.importing.committing import run_with_lock_retry
+from daibiao.exchange.importing.undoing import LaterEdits, check_untouched, revert_rows
 from daibiao.exchange.models import ImportBatch, ImportedRow
 from daibiao.places.models import Township
 from daibiao.registers.actions import StillUsed
@@ -28,7 +28,7 @@ def incomplete_batches() -> QuerySet[ImportBatch]:
     return cut.filter(undone_at=None)
 
 
-def take_back_interrupted(by: Author, township: Township | None = None) -> None:
+def revert_interrupted(by: Author, township: Township | None = None) -> None:
     """Remove the rows of unfinished batches in short transactions.
 
     A batch that somebody has worked on since is kept, and listed by `incomplete_batches`.
@@ -37,8 +37,8 @@ def take_back_interrupted(by: Author, township: Township | None = None) -> None:
     for batch in unfinished.filter(township=township) if township else unfinished:
         stored = ImportBatch.objects.filter(pk=batch.pk)
         try:
-            demand_untouched(batch)
-            while patiently(partial(_revert_some, batch, by)):
+            check_untouched(batch)
+            while run_with_lock_retry(partial(_revert_some, batch, by)):
                 time.sleep(PAUSE_SECONDS)
         except (LaterEdits, StillUsed, ValidationError):
             stored.update(going_since=None)

@@ -1,7 +1,7 @@
-"""The folder of one import job: what was uploaded, under random names; how far it has come.
+"""The folder of one import job: its uploads under random names, and its progress.
 
-Progress and the wish to stop lie in files, not in the database: they are seen from outside while
-the import's own transaction is still open.
+Progress and stop requests are files, so that they are visible while the import's transaction is
+open.
 """
 
 from __future__ import annotations
@@ -22,8 +22,8 @@ OWNER_ONLY = 0o600
 OWNER_ONLY_FOLDER = 0o700
 PROGRESS = "progress"
 STOP = "stop"
-PAST = "past"
-PAUSE = 0.3  # seconds between two notes of progress
+DEFERRED = "past"
+PROGRESS_INTERVAL = 0.3  # seconds between two notes of progress
 
 
 class Stopped(Exception):
@@ -55,10 +55,10 @@ def folder(name: str) -> Path:
 
 def keep(name: str, chunks: Iterable[bytes]) -> tuple[str, int]:
     """Store one upload in that folder; returns its random name and its size."""
-    place = folder(name)
-    place.mkdir(mode=OWNER_ONLY_FOLDER, parents=True, exist_ok=True)
+    directory = folder(name)
+    directory.mkdir(mode=OWNER_ONLY_FOLDER, parents=True, exist_ok=True)
     stored, size = new_name(), 0
-    handle = os.open(place / stored, os.O_WRONLY | os.O_CREAT | os.O_EXCL, OWNER_ONLY)
+    handle = os.open(directory / stored, os.O_WRONLY | os.O_CREAT | os.O_EXCL, OWNER_ONLY)
     with os.fdopen(handle, "wb") as file:
         for chunk in chunks:
             size += file.write(chunk)
@@ -78,14 +78,14 @@ def forget_stop(name: str) -> None:
     (folder(name) / STOP).unlink(missing_ok=True)
 
 
-def go_past(name: str) -> None:
-    """Somebody looks at the other sheets first; those that nobody knows wait."""
+def mark_deferred(name: str) -> None:
+    """Record that the user continues without the unrecognised sheets."""
     if folder(name).is_dir():
-        (folder(name) / PAST).touch(mode=OWNER_ONLY)
+        (folder(name) / DEFERRED).touch(mode=OWNER_ONLY)
 
 
-def has_gone_past(name: str) -> bool:
-    return (folder(name) / PAST).exists()
+def is_deferred(name: str) -> bool:
+    return (folder(name) / DEFERRED).exists()
 
 
 def wants_to_stop(name: str) -> bool:
@@ -93,12 +93,12 @@ def wants_to_stop(name: str) -> bool:
 
 
 def stop_is_overdue(since: float, patience: float) -> bool:
-    """Whether a wish to stop, made after ``since``, has waited longer than that."""
-    wishes = (Path(settings.MEDIA_ROOT) / "imports").glob(f"*/{STOP}")
+    """Whether a stop request made after `since` has waited more than `patience` seconds."""
+    requests = (Path(settings.MEDIA_ROOT) / "imports").glob(f"*/{STOP}")
     now = time.time()
-    for wish in wishes:
+    for request in requests:
         try:
-            if since < wish.stat().st_mtime < now - patience:
+            if since < request.stat().st_mtime < now - patience:
                 return True
         except OSError:  # it was granted meanwhile
             continue
@@ -114,7 +114,7 @@ def progress_of(name: str) -> Progress:
 
 
 def silent_for(name: str) -> float:
-    """Seconds since anything was heard of the job."""
+    """Return the seconds since the job last reported progress."""
     try:
         return time.time() - (folder(name) / PROGRESS).stat().st_mtime
     except OSError:
@@ -122,7 +122,7 @@ def silent_for(name: str) -> float:
 
 
 class Ending:
-    """Whether this process has been told to end; the worker says so."""
+    """Set by the worker when this process is shutting down."""
 
     now = False
 
@@ -131,7 +131,7 @@ class Reporter:
     """Notes how far a job has come, and raises Stopped or Interrupted where it must not go on."""
 
     def __init__(self, name: str) -> None:
-        self._place = folder(name)
+        self._folder = folder(name)
         self._due = 0.0
         self.done = self.total = 0
         self.say("开始")
@@ -144,14 +144,14 @@ class Reporter:
         """Raises Stopped, Interrupted."""
         if Ending.now:
             raise Interrupted
-        if (self._place / STOP).exists():
+        if (self._folder / STOP).exists():
             raise Stopped
-        if time.monotonic() < self._due or not self._place.is_dir():
+        if time.monotonic() < self._due or not self._folder.is_dir():
             return
-        self._due = time.monotonic() + PAUSE
-        fresh = self._place / f"{PROGRESS}.new"
+        self._due = time.monotonic() + PROGRESS_INTERVAL
+        temporary = self._folder / f"{PROGRESS}.new"
         progress = {"done": self.done, "total": self.total, "words": words}
-        fresh.write_text(json.dumps(progress, ensure_ascii=False), encoding="utf-8")
-        fresh.chmod(OWNER_ONLY)
+        temporary.write_text(json.dumps(progress, ensure_ascii=False), encoding="utf-8")
+        temporary.chmod(OWNER_ONLY)
         with suppress(PermissionError):  # on Windows, while somebody reads it: the next note comes
-            fresh.replace(self._place / PROGRESS)
+            temporary.replace(self._folder / PROGRESS)

@@ -1,4 +1,4 @@
-"""What is to be imported, read and judged without a lock: the database is only asked."""
+"""Reads and evaluates an import without writing or locking."""
 
 from __future__ import annotations
 
@@ -12,7 +12,13 @@ from daibiao.exchange.examining.deciding import Decisions, Place
 from daibiao.exchange.examining.shared_words import load_remembered_answers
 from daibiao.exchange.examining.verdicts import Verdict
 from daibiao.exchange.examining.waiting import WaitingLine
-from daibiao.exchange.importing.kept_books import Kept, PackedFile, awaited, digest_of, pack
+from daibiao.exchange.importing.kept_books import (
+    PackedFile,
+    RetainedWorkbook,
+    digest_of,
+    load_retained,
+    pack,
+)
 from daibiao.exchange.importing.remembering import plans_for
 from daibiao.exchange.importing.running import Listener, Run
 from daibiao.exchange.merge.state import Merge
@@ -24,11 +30,11 @@ from daibiao.places.models import Township
 
 @dataclass(frozen=True, kw_only=True)
 class ImportRequest:
-    """What is to be imported, and how doubtful lines are to be decided.
+    """What to import, and how to decide doubtful lines.
 
-    ``left_out`` are sheets, by file and name, that a person does not want this time; ``recalled``
-    what was answered in imports that this one takes the place of. ``plans`` settle how sheets are
-    read; ``void_missing`` voids the records whose rows have left a sheet.
+    `left_out` lists the (file, sheet) pairs to skip. `recalled` holds the answers of the imports
+    that this one replaces. `plans` fix how sheets are read. `void_missing` voids the records whose
+    rows have left a sheet.
     """
 
     township: Township
@@ -47,14 +53,14 @@ class ImportRequest:
 
 
 @dataclass(frozen=True, kw_only=True)
-class Judged:
-    """All that an import needs to write; ``since`` is the newest entry of the log before it."""
+class EvaluatedImport:
+    """Everything needed to write an import; `since` is the last audit entry before it."""
 
     context: ImportContext
     decisions: Decisions
     prepared: Prepared
     verdict: Verdict
-    along: list[Kept]
+    along: list[RetainedWorkbook]
     waiting: list[WaitingLine]
     books: dict[str, PackedFile]
     since: int
@@ -62,27 +68,27 @@ class Judged:
     plans_to_save: list[SheetPlan]
 
 
-def look(wish: ImportRequest) -> Verdict:
-    """What an import would do. Raises UnreadableFile."""
-    files = list(wish.files)
-    run = _run(wish, _decisions(wish), _along(wish, files), None)
+def preview_import(request: ImportRequest) -> Verdict:
+    """Return what an import would do. Raises UnreadableFile."""
+    files = list(request.files)
+    run = _create_run(request, _decisions(request), _retained_workbooks(request, files), None)
     return run.run(files)
 
 
-def judge(wish: ImportRequest, files: list[tuple[str, Path]]) -> Judged:
-    """Raises UnreadableFile."""
+def evaluate_import(request: ImportRequest, files: list[tuple[str, Path]]) -> EvaluatedImport:
+    """Return the import ready for writing. Raises UnreadableFile."""
     since, prepared = newest_entry(), Prepared()
-    decisions, along = _decisions(wish), _along(wish, files)
-    run = _run(wish, decisions, along, prepared)
+    decisions, retained = _decisions(request), _retained_workbooks(request, files)
+    run = _create_run(request, decisions, retained, prepared)
     verdict = run.run(files)
     waiting = run.waiting.collect_waiting(run.context)
     waited = {line.source.file for line in waiting if line.book is None}
-    return Judged(
+    return EvaluatedImport(
         context=run.context,
         decisions=decisions,
         prepared=prepared,
         verdict=verdict,
-        along=along,
+        along=retained,
         waiting=waiting,
         books={n: pack(path, always=n in waited) for n, path in files},
         since=since,
@@ -91,33 +97,38 @@ def judge(wish: ImportRequest, files: list[tuple[str, Path]]) -> Judged:
     )
 
 
-def _run(
-    wish: ImportRequest, decisions: Decisions, along: list[Kept], prepared: Prepared | None
+def _create_run(
+    request: ImportRequest,
+    decisions: Decisions,
+    retained: list[RetainedWorkbook],
+    prepared: Prepared | None,
 ) -> Run:
     return Run(
-        ImportContext(wish.township, wish.year, takes_names=wish.accept),
+        ImportContext(request.township, request.year, takes_names=request.accept),
         decisions,
         prepared,
-        progress=wish.progress,
-        along=along,
-        listener=wish.listener,
-        lenient=wish.lenient,
-        left_out=wish.left_out,
-        expect=wish.expect,
-        library=PlanLibrary(wish.plans, plans_for(wish.township)),
+        progress=request.progress,
+        along=retained,
+        listener=request.listener,
+        lenient=request.lenient,
+        left_out=request.left_out,
+        expect=request.expect,
+        library=PlanLibrary(request.plans, plans_for(request.township)),
     )
 
 
-def _along(wish: ImportRequest, files: list[tuple[str, Path]]) -> list[Kept]:
-    """Kept books, but not those that are given again."""
+def _retained_workbooks(
+    request: ImportRequest, files: list[tuple[str, Path]]
+) -> list[RetainedWorkbook]:
+    """Return the stored workbooks with waiting lines, except those uploaded again."""
     given = {digest_of(path) for _, path in files if path.is_file()}
-    return awaited(wish.township, wish.year, given)
+    return load_retained(request.township, request.year, given)
 
 
-def _decisions(wish: ImportRequest) -> Decisions:
+def _decisions(request: ImportRequest) -> Decisions:
     return Decisions(
-        wish.accept,
-        wish.answers,
-        load_remembered_answers(wish.township) | wish.recalled,
-        void_missing=wish.void_missing,
+        request.accept,
+        request.answers,
+        load_remembered_answers(request.township) | request.recalled,
+        void_missing=request.void_missing,
     )

@@ -1,7 +1,7 @@
-"""Books that hold waiting lines: kept with a batch, read along with the next, then removed.
+"""Stores workbooks with waiting lines, so that the next import reads them again.
 
-The bytes lie in the database, not beside it: they appear and vanish in the transaction of the
-import, are covered by its backup, and whoever may not read the database cannot read them.
+The bytes are in the database, so they share the import's transaction, the backup and the database's
+access control.
 """
 
 from __future__ import annotations
@@ -24,15 +24,15 @@ from daibiao.exchange.models import BookBytes, ImportBatch, ImportedRow, ImportS
 from daibiao.lib.sheets import Workbook, read_bytes
 from daibiao.places.models import Township
 
-LARGEST = 30 * 1024 * 1024  # bytes of a file that is kept in the database
-BY_NAME = "by_name"  # in what is told of a batch: its books, kept until there is a roster
-REPLACED_KEPT = timedelta(days=7)  # undoing the later version makes a source current again
-BACK = 2  # of how many imports it stays known what waited: undoing the newest must find it
+MAX_STORED_BYTES = 30 * 1024 * 1024
+BY_NAME = "by_name"  # key in a batch's summary: its workbooks, stored until a roster arrives
+REPLACED_RETENTION = timedelta(days=7)  # undoing the later version makes a source current again
+TRACKED_BATCHES = 2  # undoing the newest batch needs the previous one's waiting lines
 
 
 @dataclass(frozen=True, slots=True)
-class Kept:
-    """A book of an earlier import; which of its rows wait: (sheet, register) → row → written."""
+class RetainedWorkbook:
+    """An earlier workbook with waiting rows: (sheet, register) → row → already written."""
 
     file: str
     digest: str
@@ -44,31 +44,33 @@ class Kept:
         return read_bytes(zlib.decompress(content), name=Path(self.file).stem)
 
 
-def awaited(township: Township, year: int, given: Collection[str] = ()) -> list[Kept]:
-    """The kept books of the newest import, but for those that are given again byte by byte."""
+def load_retained(
+    township: Township, year: int, given: Collection[str] = ()
+) -> list[RetainedWorkbook]:
+    """Return the newest import's retained workbooks, except those with a digest in `given`."""
     newest = _batches(township, year).first()
     if newest is None:
         return []
     books = newest.kept.exclude(digest__in=given).exclude(lines=[])
-    return [_kept(book) for book in books]
+    return [_from_model(book) for book in books]
 
 
-def _kept(book: KeptBook) -> Kept:
+def _from_model(book: KeptBook) -> RetainedWorkbook:
     rows: dict[tuple[str, str], dict[int, bool]] = {}
     for sheet, register, row, written in book.lines:
         rows.setdefault((sheet, register), {})[row] = written
-    return Kept(book.file, book.digest, book.origin_id, rows)
+    return RetainedWorkbook(book.file, book.digest, book.origin_id, rows)
 
 
 def _batches(township: Township, year: int) -> Any:
-    whole = {"undone_at": None, "going_since": None}
-    mine = ImportBatch.objects.filter(township=township, year=year, **whole)
-    return mine.order_by("-pk")
+    finished = {"undone_at": None, "going_since": None}
+    batches = ImportBatch.objects.filter(township=township, year=year, **finished)
+    return batches.order_by("-pk")
 
 
 @dataclass(frozen=True, slots=True)
 class PackedFile:
-    """A file as it is kept: packed before the database is asked for its lock."""
+    """A file's digest and bytes, compressed before the write lock is taken."""
 
     digest: str
     content: bytes | None = None
@@ -76,7 +78,7 @@ class PackedFile:
 
 def pack(path: Path, *, always: bool) -> PackedFile:
     """Compress the file; the bytes of a huge one are left out unless ``always``."""
-    if not always and path.stat().st_size > LARGEST:
+    if not always and path.stat().st_size > MAX_STORED_BYTES:
         return PackedFile(digest_of(path))
     content = path.read_bytes()
     # workbooks are packed already
@@ -89,31 +91,33 @@ def digest_of(path: Path) -> str:
         return hashlib.file_digest(file, "sha256").hexdigest()
 
 
-def keep(
+def record_waiting(
     batch: ImportBatch,
     waiting: Iterable[WaitingLine],
     books: dict[str, PackedFile],
-    along: Sequence[Kept],
+    retained: Sequence[RetainedWorkbook],
     wrote: Collection[int],
 ) -> None:
-    """Note what still waits after this batch; ``wrote``: which of ``along`` gave new rows."""
+    """Record the lines that still wait; `wrote` indexes the `retained` that gave rows."""
     lines = group_by_workbook(waiting)
-    for place, book in enumerate(along):
-        left = lines.pop(place, [])
-        if left or place in wrote:
-            _note(batch, book.origin, book.file, book.digest, left, wrote=place in wrote)
-    for name, left in lines.items():
-        store(books[str(name)])
-        _note(batch, batch.pk, str(name), books[str(name)].digest, left, wrote=False)
+    for index, book in enumerate(retained):
+        remaining = lines.pop(index, [])
+        if remaining or index in wrote:
+            _create_entry(
+                batch, book.origin, book.file, book.digest, remaining, wrote=index in wrote
+            )
+    for name, remaining in lines.items():
+        store_bytes(books[str(name)])
+        _create_entry(batch, batch.pk, str(name), books[str(name)].digest, remaining, wrote=False)
     _forget_old(batch)
 
 
-def store(book: PackedFile) -> None:
+def store_bytes(book: PackedFile) -> None:
     if book.content is not None:
         BookBytes.objects.get_or_create(digest=book.digest, defaults={"content": book.content})
 
 
-def _note(
+def _create_entry(
     batch: ImportBatch, origin: int, file: str, digest: str, lines: list[list[Any]], *, wrote: bool
 ) -> None:
     KeptBook.objects.create(
@@ -121,8 +125,8 @@ def _note(
     )
 
 
-def drop(batch: ImportBatch) -> None:
-    """The batch is taken back: what it kept, and what others kept of its books, goes."""
+def release_batch(batch: ImportBatch) -> None:
+    """Remove what an undone batch retained, and reinstate what it replaced."""
     KeptBook.objects.filter(batch=batch).delete()
     KeptBook.objects.filter(origin=batch).delete()
     LeftBook.objects.filter(replaced_by=batch).update(replaced_by=None)
@@ -131,13 +135,15 @@ def drop(batch: ImportBatch) -> None:
 
 
 def written_later(batch: ImportBatch) -> int | None:
-    """The import that wrote lines which had waited in the books of this batch."""
+    """Return the later batch that wrote this batch's waiting lines, or None."""
     later = KeptBook.objects.filter(origin=batch, wrote=True, batch__undone_at=None)
     return later.order_by("-batch").values_list("batch", flat=True).first()
 
 
 def _forget_old(batch: ImportBatch) -> None:
-    recent = list(_batches(batch.township, batch.year).values_list("pk", flat=True)[:BACK])
+    recent = list(
+        _batches(batch.township, batch.year).values_list("pk", flat=True)[:TRACKED_BATCHES]
+    )
     old = KeptBook.objects.filter(batch__township=batch.township, batch__year=batch.year).exclude(
         batch__in=recent
     )
@@ -146,7 +152,7 @@ def _forget_old(batch: ImportBatch) -> None:
     sweep()
 
 
-def _erased() -> set[str]:
+def _erased_digests() -> set[str]:
     """Return the digests of workbooks that hold personal data since erased on request."""
     erased, digests = Entry.objects.filter(verb="forget").order_by(), set[str]()
     for table in erased.values_list("table", flat=True).distinct():
@@ -162,9 +168,9 @@ def sweep() -> None:
     """Bytes that no source and no waiting line needs are removed."""
     needed = set(KeptBook.objects.exclude(lines=[]).values_list("digest", flat=True))
     needed.update(LeftBook.objects.filter(**OPEN).values_list("digest", flat=True))
-    current = Q(replaced_by=None) | Q(replaced_by__made_at__gt=timezone.now() - REPLACED_KEPT)
+    current = Q(replaced_by=None) | Q(replaced_by__made_at__gt=timezone.now() - REPLACED_RETENTION)
     sources = ImportSource.objects.filter(current, batch__undone_at=None).exclude(
-        digest__in=_erased()
+        digest__in=_erased_digests()
     )
     batches = ImportBatch.objects.filter(undone_at=None, told__has_key=BY_NAME)
     for books in batches.values_list(f"told__{BY_NAME}", flat=True):

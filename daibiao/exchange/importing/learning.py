@@ -1,4 +1,4 @@
-"""What a township has said of its own headings: read for an import, learned from a person."""
+"""Stores and loads a township's own mappings of headings."""
 
 from __future__ import annotations
 
@@ -32,10 +32,9 @@ def learn(
     others: Iterable[Heading] = (),
     by: Author,
 ) -> None:
-    """From now on a table with these headings is that register, with these columns.
+    """Remember the register and columns for tables with these headings.
 
-    An empty field is a heading that is not read; of the ``others`` nothing is said. Raises
-    NotAllowed.
+    An empty field means that the column is ignored; `others` stay undecided. Raises NotAllowed.
     """
     by.must_write(township.pk)
     for words, field in index_by_heading(columns).items():

@@ -1,4 +1,4 @@
-"""What imports have left unwritten: noted with each batch, shown until there is none."""
+"""The rows and sheets that imports left unwritten, tracked until they are settled."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from django.utils import timezone
 
 from daibiao.audit.actions import Note, note
 from daibiao.exchange.examining.verdicts import FileVerdict, RowState, Verdict
-from daibiao.exchange.importing.kept_books import Kept, PackedFile, store, sweep
+from daibiao.exchange.importing.kept_books import PackedFile, RetainedWorkbook, store_bytes, sweep
 from daibiao.exchange.kinds.left import OPEN, LeftBook
 from daibiao.exchange.models import BookBytes, ImportBatch, ImportSource
 from daibiao.lib.refusal import Refused
@@ -21,15 +21,15 @@ from daibiao.registers.author import Author
 
 
 class NotKept(Refused):
-    """A book was too large to be kept, or an import of it was taken back."""
+    """A workbook was too large to store, or its import was undone."""
 
 
-TOLD = (RowState.NEW, RowState.CHANGED, RowState.SAME)
+WRITTEN_STATES = (RowState.NEW, RowState.CHANGED, RowState.SAME)
 
 
 @dataclass(frozen=True)
 class Left:
-    """All that is still open in the books of one township and year."""
+    """The unwritten rows and sheets of one township and year."""
 
     year: int
     books: Sequence[LeftBook]
@@ -63,23 +63,26 @@ class Left:
 
 
 def left_in(township: Township, year: int) -> Left:
-    mine = LeftBook.objects.filter(batch__township=township, batch__year=year, **OPEN)
-    return Left(year, list(mine.select_related("batch")))
+    open_books = LeftBook.objects.filter(batch__township=township, batch__year=year, **OPEN)
+    return Left(year, list(open_books.select_related("batch")))
 
 
 def left_by_year(township: Township) -> list[Left]:
     """What is open of each year, the newest first."""
     by_year: dict[int, list[LeftBook]] = {}
-    mine = LeftBook.objects.filter(batch__township=township, **OPEN).select_related("batch")
-    for book in mine.order_by("-batch__year", "pk"):
+    open_books = LeftBook.objects.filter(batch__township=township, **OPEN).select_related("batch")
+    for book in open_books.order_by("-batch__year", "pk"):
         by_year.setdefault(book.batch.year, []).append(book)
     return [Left(year, books) for year, books in by_year.items()]
 
 
-def note_left(
-    batch: ImportBatch, verdict: Verdict, books: dict[str, PackedFile], along: Sequence[Kept]
+def record_leftovers(
+    batch: ImportBatch,
+    verdict: Verdict,
+    books: dict[str, PackedFile],
+    along: Sequence[RetainedWorkbook],
 ) -> None:
-    """What this batch leaves takes the place of what earlier ones left of the same books."""
+    """Record what this batch leaves unwritten, replacing earlier entries for its workbooks."""
     before = left_in(batch.township, batch.year).books
     sources = ImportSource.objects.filter(replaced_by=batch)
     outdated = set(sources.values_list("digest", flat=True)) if before else set()
@@ -88,16 +91,16 @@ def note_left(
         book = books[file.path]
         _replace([earlier for earlier in before if _is_same(earlier, file, book)], batch)
         if file.is_left:
-            store(book)
-            _keep(batch, file.path, book.digest, file.left, file.unknown)
-    for kept, file in zip(along, verdict.along, strict=True):
+            store_bytes(book)
+            _create_entry(batch, file.path, book.digest, file.left, file.unknown)
+    for retained, file in zip(along, verdict.along, strict=True):
         lines_read = _lines_read(file)
         for earlier in before:
             rest = [line for line in earlier.lines if tuple(line) not in lines_read]
-            if earlier.digest == kept.digest and len(rest) < len(earlier.lines):
+            if earlier.digest == retained.digest and len(rest) < len(earlier.lines):
                 _replace([earlier], batch)
                 if rest or earlier.sheets:
-                    _keep(batch, earlier.file, earlier.digest, rest, earlier.sheets)
+                    _create_entry(batch, earlier.file, earlier.digest, rest, earlier.sheets)
     sweep()
 
 
@@ -112,7 +115,7 @@ def _lines_read(file: FileVerdict) -> set[tuple[str, str, int]]:
         (sheet.sheet, sheet.register or "", row)
         for sheet in file.sheets
         for row, state in sheet.states.items()
-        if state in TOLD
+        if state in WRITTEN_STATES
     }
 
 
@@ -120,7 +123,7 @@ def _replace(books: Iterable[LeftBook], batch: ImportBatch) -> None:
     LeftBook.objects.filter(pk__in=[book.pk for book in books]).update(replaced_by=batch)
 
 
-def _keep(
+def _create_entry(
     batch: ImportBatch,
     file: str,
     digest: str,
@@ -133,19 +136,19 @@ def _keep(
 
 
 def files_of(left: Left) -> list[tuple[str, bytes]]:
-    """The books themselves. Raises NotKept."""
+    """Return the name and bytes of each workbook. Raises NotKept."""
     digests = [book.digest for book in left.books]
-    kept = {
+    contents = {
         stored.digest: stored.content for stored in BookBytes.objects.filter(digest__in=digests)
     }
-    if gone := [book.file for book in left.books if book.digest not in kept]:
+    if gone := [book.file for book in left.books if book.digest not in contents]:
         raise NotKept(f"{'、'.join(gone)} 没有留存，请在这里重新选这些文件。")
-    return [(book.file, zlib.decompress(kept[book.digest])) for book in left.books]
+    return [(book.file, zlib.decompress(contents[book.digest])) for book in left.books]
 
 
 @transaction.atomic
 def close(*, township: Township, year: int, by: Author) -> int:
-    """A person says that the rest is not to be registered; how many rows. Raises NotAllowed."""
+    """Give up the remaining rows and return their number. Raises NotAllowed."""
     by.must_write(township.pk)
     left = left_in(township, year)
     notes = [

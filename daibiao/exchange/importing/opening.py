@@ -1,4 +1,4 @@
-"""The years of which an import writes rows stand open at the desk without anybody opening them."""
+"""Finds the years that an import belongs to, and opens their report years."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from daibiao.registers.author import Author
 from daibiao.registers.register import Register, Stage
 
 MONTHS = 12
-SHARE = 5  # a fifth of all days: a few of them always lie in the year before
+MIN_SHARE_DIVISOR = 5  # a fifth of all days: a few of them always lie in the year before
 _YEAR = re.compile(r"(?<!\d)(20\d\d)(?=\s*[年./·-])")
 
 
@@ -29,7 +29,7 @@ def sets_year(register: Register) -> bool:
 
 
 def year_named(tops: Iterable[Sequence[Sequence[str]]]) -> int | None:
-    """The year that most sheets name most often in their first rows; None where none is it."""
+    """Return the year that most sheets name in their first rows, or None."""
     found = (Counter(_YEAR.findall(" ".join(c for row in top for c in row))) for top in tops)
     votes = Counter(years.most_common(1)[0][0] for years in found if years)
     best = votes.most_common(1)
@@ -38,12 +38,12 @@ def year_named(tops: Iterable[Sequence[Sequence[str]]]) -> int | None:
 
 def find_main_years(years: Counter[int], asked: int) -> list[int]:
     """The years in which most days of an import lie, the newest last; else the one asked for."""
-    least = years.total() / SHARE
+    least = years.total() / MIN_SHARE_DIVISOR
     return sorted(year for year, days in years.items() if days >= least) or [asked]
 
 
 def open_years(township: Township, years: Iterable[int], by: Author) -> None:
-    """Each runs from and to the same days of the year as the newest one that is open."""
+    """Create the missing report years, with the start and cut-off days of the newest one."""
     known = {row.year: row for row in ReportYear.objects.filter(township=township)}
     newest = known[max(known)] if known else None
     for year in sorted(set(years) - known.keys()):

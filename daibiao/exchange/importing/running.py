@@ -1,4 +1,4 @@
-"""One import from files to verdict: read everything, ask everything, write at most once."""
+"""One pass from files to verdict: read, examine and prepare the writes."""
 
 from __future__ import annotations
 
@@ -32,9 +32,9 @@ from daibiao.exchange.examining.questions import Questions
 from daibiao.exchange.examining.uncounted import describe_lacking, summarize_uncounted
 from daibiao.exchange.examining.verdicts import Asked, FileVerdict, RowState, SheetVerdict, Verdict
 from daibiao.exchange.examining.waiting import MAY_WAIT, WaitingTracker
-from daibiao.exchange.explained.code_tables import may_explain
+from daibiao.exchange.explained.code_tables import may_define_codes
 from daibiao.exchange.importing.first_pass import find_pairings, settle_pairings
-from daibiao.exchange.importing.kept_books import Kept, digest_of
+from daibiao.exchange.importing.kept_books import RetainedWorkbook, digest_of
 from daibiao.exchange.importing.learning import hints_of
 from daibiao.exchange.importing.opening import sets_year
 from daibiao.exchange.importing.screening import screen
@@ -64,11 +64,10 @@ Listener = Callable[["Piece", "Sequence[Examined]", "Sequence[RowState]"], None]
 
 @dataclass(slots=True)
 class Run:
-    """Everything that one import holds while it reads and judges; it never writes a row.
+    """The state of one import while it reads and examines; it never writes a row.
 
-    What is to be written is put into ``prepared``, where there is one. ``expect`` is told how many
-    rows there are, ``listener`` of every line that is settled; a ``lenient`` run names a file that
-    it cannot read and goes on.
+    Rows to write go into `prepared`, if given. `expect` receives the total number of rows and
+    `listener` each finished chunk. A `lenient` run reports an unreadable file and continues.
     """
 
     context: ImportContext
@@ -77,7 +76,7 @@ class Run:
     progress: Progress = lambda _: None
     verdict: Verdict = field(default_factory=Verdict)
     heads: HeadcountIndex = field(default_factory=HeadcountIndex)
-    along: Sequence[Kept] = ()
+    along: Sequence[RetainedWorkbook] = ()
     waiting: WaitingTracker = field(default_factory=WaitingTracker)
     listener: Listener = lambda *_: None
     lenient: bool = False
@@ -95,7 +94,7 @@ class Run:
 
     def run(self, files: Iterable[tuple[str, Path]]) -> Verdict:
         """Raises UnreadableFile; then nothing is written."""
-        pieces = drop_redundant_logs([*self._read(files), *self._read_along()])
+        pieces = drop_redundant_logs([*self._read(files), *self._read_retained()])
         pieces.sort(key=lambda piece: (ORDER[piece.slug], piece.file, piece.is_undated))
         self.expect(self.total)
         detect_stages(self.context, ((piece.file, piece.slug, piece.page) for piece in pieces))
@@ -112,7 +111,9 @@ class Run:
         for slug, same in groupby(pieces, key=lambda piece: piece.slug):
             for piece in same:
                 held = self.merge.questions if piece.book is None else {}
-                self._piece(piece, Examiner(self.context, questions, self.decisions, held), store)
+                self._process_piece(
+                    piece, Examiner(self.context, questions, self.decisions, held), store
+                )
             if slug in AFTER_REGISTER:  # one sheet counts who came, another names who stayed away
                 drafts = AFTER_REGISTER[slug](self.context)
                 store.settle(drafts)
@@ -145,7 +146,7 @@ class Run:
         for file in self.verdict.files:
             for name, verdicts in groupby(file.sheets, key=lambda verdict: verdict.sheet):
                 sheet = (file.path, name)
-                self.withdrawals.of_sheet(sheet, list(verdicts), rereads.get(sheet))
+                self.withdrawals.check_sheet(sheet, list(verdicts), rereads.get(sheet))
         if self.prepared is not None:
             self.prepared.withdrawn = self.withdrawals.records
 
@@ -154,20 +155,20 @@ class Run:
         readings: list[tuple[FileVerdict, SheetReading]] = []
         verdicts = {name: FileVerdict(name) for name, _ in wanted}
         self.verdict.files += verdicts.values()
-        for name, path in sorted(wanted, key=lambda file: not may_explain(file[0])):
+        for name, path in sorted(wanted, key=lambda file: not may_define_codes(file[0])):
             self.progress(f"读取 {name}")
             file_verdict = verdicts[name]
             try:
                 workbook = read(path, called=name)
                 found = read_workbook(
-                    workbook, called(book, name), self.library, name, digest_of(path)
+                    workbook, with_file_name(book, name), self.library, name, digest_of(path)
                 )
                 readings += [(file_verdict, reading) for reading in found]
             except UnreadableFile as error:
                 harmless = len(wanted) > 1 and (isinstance(error, NotAWorkbook) or is_archive(path))
                 if not (harmless or self.lenient):
                     raise UnreadableFile(f"{name}：{error}") from error
-                # a letter or a photo lies among the books: it is named and left alone
+                # a letter or photo among the workbooks is reported and skipped
                 file_verdict.leave(str(error))
             except PARSER_ERRORS:
                 log.exception("a book could not be read")
@@ -189,57 +190,63 @@ class Run:
                 sheet.left_out = (file.path, sheet.sheet) in self.left_out
         return pieces
 
-    def _read_along(self) -> list[Piece]:
-        """The waiting lines of books that earlier imports have read."""
+    def _read_retained(self) -> list[Piece]:
+        """Return pieces for the waiting lines of earlier workbooks."""
         book, pieces = book_of(self.context), []
-        for place, kept in enumerate(self.along):
-            self.progress(f"重读 {kept.file}")
-            file_verdict = FileVerdict(kept.file)
+        for index, retained in enumerate(self.along):
+            self.progress(f"重读 {retained.file}")
+            file_verdict = FileVerdict(retained.file)
             self.verdict.along.append(file_verdict)
             library = PlanLibrary(saved=self.library.saved)
             readings = read_workbook(
-                kept.workbook(), called(book, kept.file), library, kept.file, kept.digest
+                retained.workbook(),
+                with_file_name(book, retained.file),
+                library,
+                retained.file,
+                retained.digest,
             )
             for page in (page for reading in readings for table in reading.pages for page in table):
                 slug = BY_CODE[page.register].slug if page.register else ""
-                rows = kept.rows.get((page.sheet, slug))
+                rows = retained.rows.get((page.sheet, slug))
                 if rows is not None:
                     verdict = SheetVerdict(page.sheet, slug, page.register, page.why)
                     file_verdict.sheets.append(verdict)
-                    pieces.append(Piece(kept.file, page, verdict, place, rows))
+                    pieces.append(Piece(retained.file, page, verdict, index, rows))
         return pieces
 
-    def _piece(self, piece: Piece, examiner: Examiner, store: Store) -> None:
+    def _process_piece(self, piece: Piece, examiner: Examiner, store: Store) -> None:
         lines, register = piece.lines, BY_SLUG[piece.slug]
         day = register.day if sets_year(register) and piece.has_explicit_year else ""
         while chunk := list(islice(lines, CHUNK)):
-            done = [examiner.examine(line, piece.source(line.row)) for line in chunk]
-            for examined in done if piece.rows else ():
+            examined_lines = [examiner.examine(line, piece.source(line.row)) for line in chunk]
+            for examined in examined_lines if piece.rows else ():
                 restrict_to_filling(examined, written=piece.was_written(examined.line.row))
             sheet = (piece.file, piece.page.sheet)
-            for examined in done if piece.book is None and self.merge.lineage[sheet] else ():
+            for examined in (
+                examined_lines if piece.book is None and self.merge.lineage[sheet] else ()
+            ):
                 mark_emptied(examined, revised=sheet in self.merge.revised)
-            self._settle(piece, done, store)
-            days = Counter(e.line.values.get(day) for e in done if day and e.drafts)
-            for said, times in days.items():
-                if (date := last_day(said)) is not None:
+            self._process_chunk(piece, examined_lines, store)
+            days = Counter(e.line.values.get(day) for e in examined_lines if day and e.drafts)
+            for day_value, times in days.items():
+                if (date := last_day(day_value)) is not None:
                     self.verdict.years[date.year] += times
             self.progress(f"核对 {piece.file} {piece.page.sheet} 到第{chunk[-1].row}行")
         piece.verdict.uncounted = summarize_uncounted(piece.verdict.lacking)
         if piece.rows is None:
-            lined = piece.verdict.states.keys()
-            piece.verdict.ignored = sum(row not in lined for row in piece.page.kinds)
+            data_rows = piece.verdict.states.keys()
+            piece.verdict.ignored = sum(row not in data_rows for row in piece.page.kinds)
 
-    def _settle(self, piece: Piece, done: list[Examined], store: Store) -> None:
-        store.settle([draft for examined in done for draft in examined.drafts])
-        done = self._without_outdated(piece, done)
-        states = [examined.state or state_of(examined) for examined in done]
-        self._drop(done, states)
-        self.listener(piece, done, states)
-        self.withdrawals.hold(examined for examined in done if examined.state)
+    def _process_chunk(self, piece: Piece, examined_lines: list[Examined], store: Store) -> None:
+        store.settle([draft for examined in examined_lines for draft in examined.drafts])
+        examined_lines = self._without_outdated(piece, examined_lines)
+        states = [examined.state or state_of(examined) for examined in examined_lines]
+        self._drop_wrong_lines(examined_lines, states)
+        self.listener(piece, examined_lines, states)
+        self.withdrawals.hold(examined for examined in examined_lines if examined.state)
         writable: list[Draft] = []
         slug = piece.slug
-        for examined, state in zip(done, states, strict=True):
+        for examined, state in zip(examined_lines, states, strict=True):
             if state is not RowState.WRONG:
                 writable += examined.drafts
                 if examined.drafts and (why := describe_lacking(slug, examined.drafts)):
@@ -262,14 +269,14 @@ class Run:
             ]
         )
 
-    def _without_outdated(self, piece: Piece, done: list[Examined]) -> list[Examined]:
+    def _without_outdated(self, piece: Piece, examined_lines: list[Examined]) -> list[Examined]:
         """Drop the lines of a kept copy whose records the upload corrects.
 
         They would write the old values back, or wait on and return later as duplicates.
         """
         corrections = self.context.corrections
         if piece.book is None or not corrections:
-            return done
+            return examined_lines
         corrected = {(key[0], pk) for key, pk in corrections.items()}
 
         def is_outdated(draft: Draft) -> bool:
@@ -277,16 +284,18 @@ class Run:
                 draft.row, draft.source
             ) not in corrections
 
-        return [line for line in done if not any(map(is_outdated, line.drafts))]
+        return [line for line in examined_lines if not any(map(is_outdated, line.drafts))]
 
-    def _drop(self, done: list[Examined], states: list[RowState]) -> None:
+    def _drop_wrong_lines(self, examined_lines: list[Examined], states: list[RowState]) -> None:
         """A wrong line takes with it the new rows that it proposed, and what points at them."""
         if RowState.WRONG not in states:
             return
         lost: set[int] = set()
-        for at, examined in enumerate(done):
-            led = lost and any(points_at(draft.row, lost) for draft in examined.drafts)
-            if led or states[at] is RowState.WRONG:
+        for at, examined in enumerate(examined_lines):
+            depends_on_dropped = lost and any(
+                points_at(draft.row, lost) for draft in examined.drafts
+            )
+            if depends_on_dropped or states[at] is RowState.WRONG:
                 states[at] = RowState.WRONG
                 for draft in examined.drafts:
                     if draft.did is Did.ADDED:
@@ -299,7 +308,7 @@ class Run:
 
 
 def book_of(context: ImportContext) -> Book:
-    """What the reader must know of the office beforehand."""
+    """Return the township's settings that the parsers need."""
     return Book(
         year=context.year,
         town=context.township.name,
@@ -311,13 +320,13 @@ def book_of(context: ImportContext) -> Book:
     )
 
 
-def called(book: Book, file: str) -> Book:
-    """The name of a file may say what no sheet in it does."""
+def with_file_name(book: Book, file: str) -> Book:
+    """Return `book` with the file's name, which may hold what no sheet does."""
     return replace(book, called=Path(file).stem)
 
 
 def walk(paths: Iterable[Path]) -> Iterator[tuple[str, Path]]:
-    """Every file that is meant, named relative to what was given, in a fixed order."""
+    """Yield (relative name, path) for the given files and those in the given folders."""
     for path in paths:
         if path.is_dir():
             for file in sorted(p for p in path.rglob("*") if p.is_file()):

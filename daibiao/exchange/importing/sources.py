@@ -10,7 +10,7 @@ from typing import Any
 from django.db.models import QuerySet
 
 from daibiao.exchange.examining.verdicts import FileVerdict, Verdict
-from daibiao.exchange.importing.kept_books import PackedFile, store, sweep
+from daibiao.exchange.importing.kept_books import PackedFile, store_bytes, sweep
 from daibiao.exchange.importing.left_over import NotKept
 from daibiao.exchange.merge.pairing import Origin, SheetId
 from daibiao.exchange.merge.state import Merge
@@ -20,7 +20,7 @@ from daibiao.exchange.plan.model import SheetPlan
 from daibiao.exchange.plan.reuse import shares_header
 from daibiao.places.models import Township
 
-_NO_PART_OF_THE_READING = {"fingerprint", "reason", "alternatives", "set_aside", "confirmed"}
+_METADATA_FIELDS = {"fingerprint", "reason", "alternatives", "set_aside", "confirmed"}
 
 
 @dataclass(frozen=True)
@@ -53,10 +53,10 @@ def superseded_digests(township: Township) -> set[str]:
 def content_of(source: ImportSource) -> bytes:
     """Raises NotKept."""
     sweep()  # data that was erased a moment ago must not come back
-    kept = BookBytes.objects.filter(digest=source.digest).first()
-    if kept is None or not kept.content:
+    stored = BookBytes.objects.filter(digest=source.digest).first()
+    if stored is None or not stored.content:
         raise NotKept(f"《{source.file}》没有留存，请重新上传这个文件，再修改读法。")
-    return zlib.decompress(kept.content)
+    return zlib.decompress(stored.content)
 
 
 def find_rereads(
@@ -64,8 +64,8 @@ def find_rereads(
 ) -> dict[SheetId, Reread]:
     """Return the sheets that were imported before, byte for byte; `merge` learns their lineage."""
     digests = {plan.digest for file in verdict.files for plan in file.plans}
-    mine = ImportSource.objects.filter(batch__township=township, batch__year=year)
-    sources, found = list(mine.filter(batch__undone_at=None, digest__in=digests)), {}
+    in_year = ImportSource.objects.filter(batch__township=township, batch__year=year)
+    sources, found = list(in_year.filter(batch__undone_at=None, digest__in=digests)), {}
     for file, plan in ((f, plan) for f in verdict.files for plan in f.plans):
         # A file's name may say whose rows they are: two homes can send identical lists.
         same = [s for s in sources if (s.digest, s.file) == (plan.digest, file.path)]
@@ -78,7 +78,7 @@ def find_rereads(
         origins = [Origin(source.batch_id, *sheet) for source in same]
         ancestors = (Origin(*origin) for origin in same[0].ancestors.get(plan.sheet, ()))
         merge.lineage[sheet] |= {*origins, *ancestors}
-        if _reading(old) != _reading(plan) and (
+        if _comparable_plan(old) != _comparable_plan(plan) and (
             old.edited or plan.edited or plan.has_chosen_columns
         ):
             merge.revised.add(sheet)
@@ -88,13 +88,9 @@ def find_rereads(
     return found
 
 
-def _reading(plan: SheetPlan) -> tuple[Any, ...]:
+def _comparable_plan(plan: SheetPlan) -> tuple[Any, ...]:
     tables = [
-        {
-            name: value
-            for name, value in asdict(table).items()
-            if name not in _NO_PART_OF_THE_READING
-        }
+        {name: value for name, value in asdict(table).items() if name not in _METADATA_FIELDS}
         for table in plan.tables
     ]
     return tables, plan.edits, plan.disabled
@@ -117,7 +113,7 @@ def _has_same_layout(source: ImportSource, verdict: Verdict) -> bool:
     return same_file or any(shares_header(before, now) for before in old for now in new)
 
 
-def note_sources(
+def record_sources(
     batch: ImportBatch, verdict: Verdict, books: Mapping[str, PackedFile], merge: Merge
 ) -> None:
     """Record the batch's workbooks. A source is replaced once all its sheets have new versions."""
@@ -132,7 +128,7 @@ def note_sources(
     for file in verdict.files:
         ancestors = {p.sheet: sorted(merge.lineage[file.path, p.sheet]) for p in file.plans}
         if _registers(file) or any(ancestors.values()):
-            store(books[file.path])
+            store_bytes(books[file.path])
             ImportSource.objects.create(
                 batch=batch,
                 file=file.path,

@@ -42,9 +42,11 @@ class Withdrawals:
             self._held_lines.add(examined.source)
             self._held_titles.add((examined.source[:2], plain(as_text(title))))
 
-    def of_sheet(self, sheet: SheetId, verdicts: list[SheetVerdict], reread: Reread | None) -> None:
+    def check_sheet(
+        self, sheet: SheetId, verdicts: list[SheetVerdict], reread: Reread | None
+    ) -> None:
         if reread and sheet in self.merge.revised and not any(v.is_unknown for v in verdicts):
-            verdicts[0].missing += self._of_old_reading(sheet, reread)
+            verdicts[0].missing += self._missing_after_replan(sheet, reread)
         for verdict in verdicts:
             code = verdict.code or ""
             found = find_missing(self.merge, self.merge.lineage[sheet], code, dependents=False)
@@ -62,7 +64,7 @@ class Withdrawals:
         )
         return (sheet, plain(as_text(title))) in self._held_titles
 
-    def _of_old_reading(self, sheet: SheetId, reread: Reread) -> Iterator[Missing]:
+    def _missing_after_replan(self, sheet: SheetId, reread: Reread) -> Iterator[Missing]:
         merge = self.merge
         for code in reread.registers:
             for record, line in find_missing(merge, reread.origins, code, dependents=True):

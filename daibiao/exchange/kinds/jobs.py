@@ -21,20 +21,28 @@ class JobState(TextChoices):
     FAILED = "failed", "没有做成"
 
 
-ONLY_TOTALS = "这张表只有合计数"  # so begins what is said of a sheet without rows
-MOST_NAMED = 12  # columns that are named in a line
-RESULTS = (".closed", ".concluded", ".replied", ".settled", ".spent", ".attendances", ".done")
+ONLY_TOTALS = "这张表只有合计数"  # prefix of the reason given for a summary sheet
+MAX_LISTED_COLUMNS = 12
+RESULT_FIGURE_SUFFIXES = (
+    ".closed",
+    ".concluded",
+    ".replied",
+    ".settled",
+    ".spent",
+    ".attendances",
+    ".done",
+)
 RUNNING = (JobState.WAITING, JobState.READING, JobState.WRITING)
 OPEN = (*RUNNING, JobState.ASKING, JobState.READY)
 
 
 class ImportJob(models.Model):
-    """`files` are [name, stored name, bytes]; `answers` [file, sheet, row, cell, said].
+    """An upload on its way to being written.
 
-    `round` is the newest complete look at the files: rows of another round are not shown.
-    `answered` counts the answers given, `counted` those that the newest round knew.
-    `set_aside`: so many wrong rows stood there when a person chose to write. `likely_year` is the
-    year of which the files speak, where it is not the one that was said.
+    `files` are [name, stored name, size] and `answers` [file, sheet, row, cell, reply]. `round` is
+    the newest complete preview; other rounds are not shown. `answered` counts the answers given,
+    `counted` those that this preview included. `set_aside` is the number of wrong rows that the
+    user agreed to leave out. `likely_year` is the files' year, if it differs from `year`.
     """
 
     township = models.ForeignKey(Township, verbose_name="乡镇", on_delete=models.PROTECT)
@@ -82,17 +90,16 @@ class ImportJob(models.Model):
 
     @property
     def is_stale(self) -> bool:
-        """Answers were given that the newest look at the files does not know yet."""
+        """Whether answers were given after the newest preview."""
         return self.answered > self.counted
 
 
 class JobSheet(models.Model):
-    """One register of one sheet as it was read; `register` is the code, empty where unknown.
+    """One register of one sheet in a preview; `register` is its code, or empty if unknown.
 
-    `columns` are [field, heading, whether it holds numbers], in the order of a row's cells;
-    `unread` [heading, cells] of the others. Of a sheet that nobody knows `nearest` are the codes of
-    registers that it may be. `cuts` are the sides of the cells on the photograph from which it was
-    read, none for a workbook. `uncounted` says how many rows stand in no figure, and why.
+    `columns` are [field, heading, is numeric] in the order of a row's cells, and `unread` [heading,
+    cell count] for the others. `nearest` holds candidate registers for an unknown sheet. `cuts` are
+    the cell boundaries on a photograph. `uncounted` gives the number of rows in no figure, and why.
     """
 
     job = models.ForeignKey(ImportJob, on_delete=models.CASCADE, related_name="sheets")
@@ -148,21 +155,25 @@ class JobSheet(models.Model):
     def shown_figures(self) -> list[dict[str, str]]:
         """The first figure, then those that are not zero or have just moved; results first."""
         rest = [one for one in self.figures[1:] if {one["value"], one["was"]} != {"0"}]
-        rest.sort(key=lambda one: (one["value"] == one["was"], not one["code"].endswith(RESULTS)))
+        rest.sort(
+            key=lambda one: (
+                one["value"] == one["was"],
+                not one["code"].endswith(RESULT_FIGURE_SUFFIXES),
+            )
+        )
         return [*self.figures[:1], *rest]
 
     @property
     def unread_words(self) -> str:
-        named = self.unread[:MOST_NAMED]
+        named = self.unread[:MAX_LISTED_COLUMNS]
         return "、".join(f"{heading}（{cells} 格）" for heading, cells in named)
 
 
 class JobRow(models.Model):
-    """One line as it would be written; `rank` puts what needs a person first.
+    """One line as it would be written; `rank` sorts those needing attention first.
 
-    `cells` are [words, what stood there before] by the columns of its sheet, `more` what changes
-    beside them: [name, before, after]. `alike` marks its first open question: another row with the
-    same mark asks the same about the same value.
+    `cells` are [text, previous text] by the sheet's columns, and `more` the other changes as [name,
+    before, after]. `alike` is the key of its first open question.
     """
 
     job = models.ForeignKey(ImportJob, on_delete=models.CASCADE, related_name="rows")
@@ -189,10 +200,10 @@ class JobRow(models.Model):
 
 
 class JobQuestion(models.Model):
-    """One question, whatever number of rows asks it; `line` of `file` and `sheet` is the first.
+    """One question for all rows that raise it; `file`, `sheet` and `line` locate the first.
 
-    `told` is the question as a row keeps it, its suggestion that of all rows; `backed` of them have
-    evidence for theirs. `said` is what a person answered since the files were looked at.
+    `told` is the serialised problem, with the suggestion of all rows. `backed` counts the rows
+    whose suggestion has evidence. `said` is the answer given since the preview.
     """
 
     job = models.ForeignKey(ImportJob, on_delete=models.CASCADE, related_name="questions")

@@ -1,4 +1,4 @@
-"""What people have said of headings and words that the reader did not know."""
+"""Users' mappings of unknown headings, tables and words."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from daibiao.places.models import County, Township
 
 
 class KnownHeading(models.Model):
-    """Under these words of that register stands this field; an empty field is not read."""
+    """The field for a heading in one register; an empty field means that it is ignored."""
 
     township = models.ForeignKey(Township, verbose_name="乡镇", on_delete=models.CASCADE)
     register = models.CharField("台账", max_length=8)
@@ -45,7 +45,7 @@ class KnownSheet(models.Model):
 
 
 class CountyWord(models.Model):
-    """Written like this in that field, it means that value in every township of the county."""
+    """The meaning of a word in one field, for every township of a county."""
 
     county = models.ForeignKey(County, verbose_name="县", on_delete=models.CASCADE)
     register = models.CharField("台账", max_length=8)

@@ -10,10 +10,10 @@ OPEN: dict[str, Any] = {"closed_at": None, "replaced_by": None, "batch__undone_a
 
 
 class LeftBook(models.Model):
-    """Of one book after a batch: rows that wait for an answer, and sheets that nobody knows.
+    """A workbook's unanswered rows and unrecognised sheets after a batch.
 
-    `lines` are [sheet, register, row]. `replaced_by` is the later batch that read the same book
-    again; `closed_at` when a person said that the rest is not to be registered.
+    `lines` are [sheet, register, row]. `replaced_by` is the later batch that read the workbook
+    again; `closed_at` is when a user gave up the rest.
     """
 
     batch = models.ForeignKey("exchange.ImportBatch", on_delete=models.CASCADE, related_name="left")

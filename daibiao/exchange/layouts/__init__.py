@@ -1,1 +1,1 @@
-"""The shapes in which a book is kept: table, matrix, form."""
+"""Line parsers for tables, matrices and forms, and the row rules that they apply."""

@@ -1,4 +1,4 @@
-"""A running balance tells the sum that a line of a ledger leaves out, and what was never paid."""
+"""Uses a running balance to find omitted amounts and amounts that were never paid."""
 
 from __future__ import annotations
 
@@ -15,10 +15,11 @@ MIN_BALANCED_SHARE = 0.8
 TOLERANCE = 0.01
 
 
-class Balance:
-    """By row, counted from 1, how much the balance moved where neither sum is written.
+class BalanceCheck:
+    """Compares each row's amounts with the change in the balance; rows count from 1.
 
-    ``unmoved`` are rows with a sum after which as much was left as before, in a book that adds up.
+    `moved` holds the change for rows without an amount. `unmoved` holds rows whose amount left the
+    balance unchanged, if the ledger otherwise adds up.
     """
 
     def __init__(self, match: Match, body: Body) -> None:
@@ -27,27 +28,28 @@ class Balance:
         if match.matrix or not all(name in match.columns for name in (*MONEY_FIELDS, _BALANCE)):
             return
         before: Any = None
-        passed_by: tuple[int, Any] = (0, None)  # a line with a sum and no balance, what was left
-        added_up = 0
+        # the last row with an amount but no balance, and the balance before it
+        unbalanced: tuple[int, Any] = (0, None)
+        consistent = 0
         for at, row in body.data():
-            left = _number(row, match.columns[_BALANCE])
+            balance = _number(row, match.columns[_BALANCE])
             income, expense = sums = [
                 _number(row, match.columns[name]) or 0 for name in MONEY_FIELDS
             ]
-            if before is not None and left is not None and not any(sums) and left != before:
-                self.moved[at + 1] = amounts.plain(left - before)
-            if left is None and any(sums):
-                passed_by = (at + 1, before)
-            elif left is not None and any(sums):
-                skipped, known = passed_by if before is None else (0, before)
+            if before is not None and balance is not None and not any(sums) and balance != before:
+                self.moved[at + 1] = amounts.plain(balance - before)
+            if balance is None and any(sums):
+                unbalanced = (at + 1, before)
+            elif balance is not None and any(sums):
+                skipped, known = unbalanced if before is None else (0, before)
                 if known is not None:
-                    fits = abs(known + income - expense - left) < TOLERANCE
-                    added_up += fits
-                    self.unmoved |= {at + 1} if left == known else set()
+                    fits = abs(known + income - expense - balance) < TOLERANCE
+                    consistent += fits
+                    self.unmoved |= {at + 1} if balance == known else set()
                     # the balance goes on as if the line without one had not been there
                     self.unmoved |= {skipped} if fits and skipped else set()
-            before = left  # after a line without a balance nothing is known
-        if added_up < MIN_BALANCED_SHARE * (added_up + len(self.unmoved)):
+            before = balance  # after a line without a balance nothing is known
+        if consistent < MIN_BALANCED_SHARE * (consistent + len(self.unmoved)):
             self.unmoved = set()
 
     def check(self, line: Line, _: Sequence[Any]) -> None:
@@ -64,10 +66,10 @@ class Balance:
         moved = self.moved.get(line.row)
         if moved is None:
             return
-        name, way = (income, "多") if moved > 0 else (expense, "少")
+        name, direction = (income, "多") if moved > 0 else (expense, "少")
         line.doubt(
             "missing_amount",
-            f"没有写收入和支出，余额比上一行{way}{abs(moved)}元，建议补上",
+            f"没有写收入和支出，余额比上一行{direction}{abs(moved)}元，建议补上",
             field=name,
             suggestion=abs(moved),
             evidence="按余额推算",

@@ -1,4 +1,4 @@
-"""Questions that a table answers with √ or nothing: who has none is no, and that is said once."""
+"""Reads blanks in a column that has only ticks as the opposite answer, with one notice."""
 
 from __future__ import annotations
 
@@ -15,14 +15,14 @@ MIN_TICKS = 3
 _TICKS = frozenset("√✓✔☑")
 
 
-class OnlyTicked(TableNotice):
-    """``usual`` is what an empty cell says there; not where the book itself says it."""
+class BlankAnswers(TableNotice):
+    """`usual` holds each field's value for a blank, unless the register declares it."""
 
     def __init__(self, code: str, columns: Iterable[Column], body: Body) -> None:
         known = {column.field for column in BY_CODE[code].columns if column.empty_is_no}
         ticked = [c for c in columns if c.field.name not in known and _is_only_ticked(c, body)]
         # √ under 无固定收入 denies that there is one
-        self.usual = {c.field.name: c.said("√").value is False for c in ticked}
+        self.usual = {c.field.name: c.parse("√").value is False for c in ticked}
         headings = {c.field.name: c.field.heading for c in ticked}
         super().__init__(
             {

@@ -12,9 +12,9 @@ from daibiao.reading.lines import Line, UnreadColumn
 
 @dataclass(frozen=True)
 class Blocks:
-    """Tables side by side: the lines of the first, then those of the next.
+    """Yields the lines of side-by-side tables in turn.
 
-    Where each is that of another time, only lines that say something of it.
+    A block for one period yields only the rows filled in for that period.
     """
 
     tables: list[Table] = field(default_factory=list)
@@ -26,6 +26,6 @@ class Blocks:
 
 
 def unread_in(tables: Sequence[Table]) -> list[UnreadColumn]:
-    """What no field wants; a column that stands in each of several times is told once."""
+    """Return the unmapped columns; one shared by several periods is listed once."""
     unread = [column for table in tables for column in table.beside.unread]
     return list(dict.fromkeys(unread)) if tables[0].header.own else unread

@@ -15,27 +15,27 @@ _DAY = r"(?:20\d\d[年./-])?\d{1,2}[月./-]\d{1,2}日?"
 _RENEWED = re.compile(
     rf"\s*({_DAY})\s*[，,；;、]\s*({_DAY})\s*(?:换新?|更换|更新|重做|换了新的?)(?:的|了)?\s*"
 )
-_SO_MANY = re.compile(rf"\s*({_DAY})\s*[（(]\s*(\d{{1,2}})\s*块\s*[)）]\s*")
-_AGAIN = "renewed_on"
+_DATE_WITH_QUANTITY = re.compile(rf"\s*({_DAY})\s*[（(]\s*(\d{{1,2}})\s*块\s*[)）]\s*")
+_RENEWED_ON = "renewed_on"
 _QUANTITY = "quantity"
 
 
-def first_day(raw: Any) -> tuple[Any, dict[str, Any]]:
-    """The day on which the first board was put up, and what else the cell says."""
+def parse_board_cell(raw: Any) -> tuple[Any, dict[str, Any]]:
+    """Return the date when the board was put up, and any renewal date or quantity."""
     text = raw if isinstance(raw, str) else ""
     if match := _RENEWED.fullmatch(text):
-        return match[1], {_AGAIN: match[2]}
-    if match := _SO_MANY.fullmatch(text):
+        return match[1], {_RENEWED_ON: match[2]}
+    if match := _DATE_WITH_QUANTITY.fullmatch(text):
         return match[1], {_QUANTITY: int(match[2])}
     return raw, {}
 
 
-def renewed(line: Line) -> Iterator[Line]:
-    """The board, and the one that took its place on the day on which it came down."""
-    again, many = line.facts.pop(_AGAIN, None), line.facts.pop(_QUANTITY, None)
-    if many is not None:
-        line.values[_QUANTITY] = many
-    days = dates.read_text(again).days if again else ()
+def split_renewal(line: Line) -> Iterator[Line]:
+    """Yield the board and, if it was renewed, its replacement."""
+    renewed_on, quantity = line.facts.pop(_RENEWED_ON, None), line.facts.pop(_QUANTITY, None)
+    if quantity is not None:
+        line.values[_QUANTITY] = quantity
+    days = dates.read_text(renewed_on).days if renewed_on else ()
     if not days or not (put_up := line.values.get("put_up_on")):
         yield line
         return

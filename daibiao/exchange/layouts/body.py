@@ -25,9 +25,9 @@ NUMBERED_SECTION_CELLS = (
     2  # beside its sums a total has a name, and perhaps how many lines there are
 )
 TOLERANCE = 0.005
-_CARRIED = ("承前", "承上")
+_CARRIED_FORWARD = ("承前", "承上")
 _SUMMED = (RowKind.TOTAL, RowKind.SUBTOTAL)
-_WRITTEN = re.compile(r"-?\d[\d,]*(?:\.\d+)?")
+_NUMBER_TEXT = re.compile(r"-?\d[\d,]*(?:\.\d+)?")
 _A_CHAPTER = re.compile(r"[（(]?[一二三四五六七八九十]{1,2}[)）、.．]?")
 CHUNK_ROWS = 1000  # rows that are searched together
 
@@ -61,7 +61,7 @@ class Body:
                 yield at, row[index] if index < len(row) else ""
 
     def column(self, index: int) -> list[Any]:
-        """The same without the numbers of the rows, in a tenth of the time."""
+        """Return the cells of `cells` without row numbers, ten times faster."""
         rows, begun = [], self.start
         for at in sorted(self.kinds):
             if self.start <= at < self.end:
@@ -74,22 +74,22 @@ class Body:
             return [row[index] if index < len(row) else "" for row in rows]
 
     def empty(self, index: int) -> int:
-        """How many cells of a column nobody has filled."""
+        """Return the number of empty cells in a column."""
         column = self.column(index)
         return column.count("") + column.count(None)
 
     def mentions(self, word: str) -> bool:
-        """Whether any cell of any line has the word: most tables have none of what is rare."""
-        return any(_is_in(word, told) for _, told in self._stretches())
+        """Whether any data cell contains the word; a cheap test before a rare rule."""
+        return any(_contains_word(word, values) for _, values in self._chunks())
 
-    def _stretches(self) -> Iterator[tuple[range, set[Any]]]:
-        """Some rows at a time with all that they say: most cells of a long book say it again."""
+    def _chunks(self) -> Iterator[tuple[range, set[Any]]]:
+        """Yield each chunk's row range and distinct values, which are few in a long table."""
         for begin in range(self.start, self.end, CHUNK_ROWS):
-            some = range(begin, min(begin + CHUNK_ROWS, self.end))
-            rows = self.rows[begin : some.stop]
-            for at in filter(some.__contains__, self.kinds):
+            chunk = range(begin, min(begin + CHUNK_ROWS, self.end))
+            rows = self.rows[begin : chunk.stop]
+            for at in filter(chunk.__contains__, self.kinds):
                 rows[at - begin] = []
-            yield some, set(itertools.chain.from_iterable(rows))
+            yield chunk, set(itertools.chain.from_iterable(rows))
 
     def _classify(self) -> None:
         # only what is no data is kept: a table of 200,000 lines keeps a short list
@@ -98,16 +98,16 @@ class Body:
             self.kinds[self.start] = RowKind.HEADER
         # a single cell beside merged ones is one more of what they name
         covered = {at for top, _, last, _ in self.sheet.merged for at in range(top + 1, last + 1)}
-        for some, told in self._stretches():
-            classifier.hear(told)
-            self._tell_apart(classifier, some, covered)
+        for chunk, values in self._chunks():
+            classifier.hear(values)
+            self._classify_chunk(classifier, chunk, covered)
         self._find_chapters()
-        self._begin_with_balance()
-        self._find_sum()
-        self._end_with_sums()
+        self._keep_opening_balance()
+        self._mark_unlabelled_total()
+        self._mark_trailing_totals()
 
-    def _tell_apart(self, classifier: Classifier, some: range, covered: set[int]) -> None:
-        for at in some:
+    def _classify_chunk(self, classifier: Classifier, chunk: range, covered: set[int]) -> None:
+        for at in chunk:
             if at in self.kinds:
                 continue
             row = self.rows[at]
@@ -134,28 +134,29 @@ class Body:
             if len(_filled(row)) == NUMBERED_SECTION_CELLS and str(row[seq]) in chapters:
                 self.kinds[at] = RowKind.SECTION
 
-    def _begin_with_balance(self) -> None:
-        """承前页 with nothing but a balance, on a first line, is what there was before."""
+    def _keep_opening_balance(self) -> None:
+        """Treat a first row of 承前页 with only a balance as data: the opening balance."""
         first = next((at for at in range(self.start, self.end) if any(self.rows[at])), -1)
         alone = first >= 0 and len(_numbers(self.rows[first])) == 1  # else it adds up a page
         if (
             alone
             and self.kinds.get(first) is RowKind.TOTAL
             and any(
-                isinstance(cell, str) and cell.startswith(_CARRIED) for cell in self.rows[first]
+                isinstance(cell, str) and cell.startswith(_CARRIED_FORWARD)
+                for cell in self.rows[first]
             )
         ):
             del self.kinds[first]
 
-    def _end_with_sums(self) -> None:
-        """What stands below the last total is one more: 可用合计, and under it 已报账."""
+    def _mark_trailing_totals(self) -> None:
+        """Treat short rows below the last total as totals too: 可用合计, then 已报账."""
         sums = [at for at, kind in self.kinds.items() if kind in _SUMMED]
         below = range(max(sums, default=self.end) + 1, self.end)
         rest = [at for at in below if at not in self.kinds]
         if rest and all(len(_filled(self.rows[at])) == NUMBERED_SECTION_CELLS for at in rest):
             self.kinds |= {at: RowKind.TOTAL for at in rest if _numbers(self.rows[at])}
 
-    def _find_sum(self) -> None:
+    def _mark_unlabelled_total(self) -> None:
         """A last line whose numbers add up those above it is a total, whatever it is called."""
         last = next((at for at in reversed(range(self.start, self.end)) if self._is_data(at)), -1)
         numbers = _numbers(self.rows[last]) if last >= 0 else {}
@@ -182,7 +183,7 @@ class Body:
         return {c for r1, c, r2, c2 in self.sheet.merged if r2 > r1 >= self.start and c == c2}
 
     def leaves_blanks(self, index: int) -> bool:
-        """Does an empty cell of this column mean: as above? A ditto mark says so itself."""
+        """Whether blanks in the column mean "as above"; ditto marks count as blanks."""
         texts = self.column(index)
         if not texts or texts[0] in ("", None):
             return False
@@ -192,15 +193,17 @@ class Body:
         if not filled or texts[0] in ("", None) or len(filled) > 0.7 * len(texts):
             return False
         # after a repeated header the name stands once more
-        return _repeats(filled) <= 0.4 * len(filled)
+        return _count_adjacent_repeats(filled) <= 0.4 * len(filled)
 
     def leaves_days_blank(self, index: int) -> bool:
-        """The same of days, of which single ones may be missing: many blanks, no day twice."""
+        """Like `leaves_blanks` for dates: there must be many blanks and few repeated dates."""
         texts = self.column(index)
         filled = [text for text in texts if text not in ("", None)]
         if not filled or texts[0] in ("", None) or len(filled) > 0.85 * len(texts):
             return False
-        return len(texts) - len(filled) > MAX_STRAY_BLANKS and _repeats(filled) <= 0.1 * len(filled)
+        return len(texts) - len(filled) > MAX_STRAY_BLANKS and _count_adjacent_repeats(
+            filled
+        ) <= 0.1 * len(filled)
 
     def filled_down(self, columns: set[int]) -> dict[tuple[int, int], Any]:
         """The value of merged cells for every row they cover."""
@@ -214,37 +217,36 @@ class Body:
 
     def writes_years(self, index: int | None) -> bool:
         column = self.cells(index) if index is not None else ()
-        told = (dates.read(raw).days for _, raw in column if raw != "")
-        return any(days and days[0].year for days in told)
+        parsed = (dates.read(raw).days for _, raw in column if raw != "")
+        return any(days and days[0].year for days in parsed)
 
     def guide(self, index: int | None, year: int) -> YearGuide:
-        """The written years of the column of the line's own date.
+        """Return a guide for completing the years of the table's main date column.
 
-        Who writes the year only where it is another one means the book's year everywhere else.
+        If years are written only where they differ, the other dates are in `year`.
         """
         written: list[tuple[int, dt.date]] = []
         bare: list[tuple[int, dt.date]] = []
-        said: dict[Any, tuple[list[tuple[int, dt.date]], dt.date | None]] = {}
+        cache: dict[Any, tuple[list[tuple[int, dt.date]], dt.date | None]] = {}
         for at, raw in self.cells(index) if index is not None else ():
-            if raw not in said:  # the same day stands in many rows
+            if raw not in cache:  # the same day stands in many rows
                 days = dates.read(raw).days if raw != "" else ()
                 day = made(days[0], year) if days and days[0].month else None
-                said[raw] = (written if days and days[0].year else bare), day
-            told, day = said[raw]
+                cache[raw] = (written if days and days[0].year else bare), day
+            bucket, day = cache[raw]
             if day:
-                told.append((at, day))
-        every = sorted(written + (bare if written else with_turn_of_year(bare, year)))
+                bucket.append((at, day))
+        all_dates = sorted(written + (bare if written else with_turn_of_year(bare, year)))
         if len(bare) > 2 * sum(day.year == year for _, day in written):
-            written = every
-        return YearGuide.of(year, written, every)
+            written = all_dates
+        return YearGuide.of(year, written, all_dates)
 
 
-def _is_in(word: str, told: set[Any]) -> bool:
-    return word in "\n".join([cell for cell in told if type(cell) is str])
+def _contains_word(word: str, values: set[Any]) -> bool:
+    return word in "\n".join([cell for cell in values if type(cell) is str])
 
 
-def _repeats(filled: Sequence[Any]) -> int:
-    """How often a cell says what the one above it says."""
+def _count_adjacent_repeats(filled: Sequence[Any]) -> int:
     return sum(a == b for a, b in itertools.pairwise(filled))
 
 
@@ -253,12 +255,12 @@ def _filled(row: Sequence[Any]) -> list[Any]:
 
 
 def _numbers(row: Sequence[Any]) -> dict[int, float]:
-    """Column → number, of all that are not nothing."""
+    """Return the row's non-zero numbers by column."""
     return {i: number for i, value in enumerate(row) if (number := _number(value))}
 
 
 def _number(value: Any) -> float:
     """A number, or the text of one: a .csv has nothing else."""
-    if isinstance(value, str) and _WRITTEN.fullmatch(value):
+    if isinstance(value, str) and _NUMBER_TEXT.fullmatch(value):
         return float(value.replace(",", ""))
     return value if isinstance(value, int | float) else 0

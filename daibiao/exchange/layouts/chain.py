@@ -23,20 +23,20 @@ _CLOCK = re.compile(
     r"[上下中]午|晚上|早上|\d{1,2}\s*(?:[:：]\s*\d{2}|点(?:半|\d{1,2}分?)?)|^[\s，,。]+"
 )
 _INVITES = re.compile(r"[，,。；;!！\s]*[^，,。；;!！\s]*(?:请|收到|接龙|报名)[^，,。；;!！]*")
-_SAID = {Says.COMES: "到会", Says.SICK: "病假", Says.PRIVATE: "事假", Says.LEAVE: "请假"}
+_PRESENCE_LABELS = {Says.COMES: "到会", Says.SICK: "病假", Says.PRIVATE: "事假", Says.LEAVE: "请假"}
 
 
 @dataclass
 class Chain:
-    """``called`` is what stands before the first link, ``links`` each with its row from 0."""
+    """`preamble` is the text before the first link; `links` are (row from 0, link)."""
 
-    called: list[str] = field(default_factory=list)
+    preamble: list[str] = field(default_factory=list)
     links: list[tuple[int, Link]] = field(default_factory=list)
     came: int | None = None  # how many were there in the end
 
     def event(self, year: int) -> dict[str, Any]:
-        """What people signed up for: its name and its day, as far as the call says them."""
-        call = " ".join(text.replace("#接龙", "").strip() for text in self.called).strip()
+        """Return the event's title and date, as far as the preamble gives them."""
+        call = " ".join(text.replace("#接龙", "").strip() for text in self.preamble).strip()
         title, days = split_day(_CLOCK.sub("", _INVITES.sub("", call)))
         title = _CLOCK.sub("", title).strip(" ，,。")
         values: dict[str, Any] = {"event__title": title} if title else {}
@@ -45,7 +45,8 @@ class Chain:
     def as_rows(self) -> list[list[str]]:
         """Return the links as rows under `HEADINGS`."""
         return [
-            [link.names, _SAID.get(link.says, link.words), link.reason] for _, link in self.links
+            [link.names, _PRESENCE_LABELS.get(link.says, link.words), link.reason]
+            for _, link in self.links
         ]
 
 
@@ -59,17 +60,17 @@ def chain_in(sheet: Sheet) -> Chain | None:
         if _NUMBERED.match(text) or (chain.links and _CALL not in text):
             chain.links += [(at, link) for link in read_chain(text)]
         elif "\n" in text:
-            called, *rest = re.split(r"\n(?=\s*1\s*[.、])", text, maxsplit=1)
-            chain.called.append(called)
+            preamble, *rest = re.split(r"\n(?=\s*1\s*[.、])", text, maxsplit=1)
+            chain.preamble.append(preamble)
             chain.links += [(at, link) for part in rest for link in read_chain(part)]
         else:
-            chain.called.append(text)
-    is_one = any(_CALL in text for text in chain.called) and len(chain.links) >= MIN_LINKS
-    return chain if is_one else None
+            chain.preamble.append(text)
+    is_chain = any(_CALL in text for text in chain.preamble) and len(chain.links) >= MIN_LINKS
+    return chain if is_chain else None
 
 
 def _texts(sheet: Sheet) -> Iterator[tuple[int, str]]:
-    """What each row says; a number in a cell of its own stands before its name."""
+    """Yield each row's text, joining a number in its own cell to the name after it."""
     for at, row in enumerate(sheet.rows):
         filled = [str(value).removesuffix(".0") for value in row if value not in ("", None)]
         if not filled:

@@ -1,4 +1,4 @@
-"""One column while its table is walked."""
+"""One column's parser and cache while its table is read."""
 
 from __future__ import annotations
 
@@ -23,12 +23,12 @@ from daibiao.reading.likeness import is_due
 from daibiao.registers.columns import Kind
 
 MAX_WORDS = 10_000
-Told = tuple[tuple[str, Any], ...]
+FieldValues = tuple[tuple[str, Any], ...]
 _AS_LEFT = frozenset({"同左", "同左栏", "同前栏", "同前一栏", "同左边"})
 _PLACE = "event__place"
 _HOMES = ("之家", "站")
-# choices by which a book is sorted; of how a matter ended an empty cell says that it has not
-_SORTS = ("Kind", "Category", "Level", "Topic", "Channel", "Form", "Status", "Source")
+# choices that group a table's rows; a blank outcome instead means "not finished"
+_GROUPING_CHOICES = ("Kind", "Category", "Level", "Topic", "Channel", "Form", "Status", "Source")
 MIN_BLANKS_PER_GROUP = 2  # empty cells to a filled one; fewer are cells that somebody did not fill
 _AS_ABOVE = "“{}”只写在每组的第一行，下面空着的按同一组登记"
 _CARRIED = frozenset({Kind.VILLAGE, Kind.HOME, Kind.PERSON})
@@ -36,10 +36,7 @@ _CARRIED = frozenset({Kind.VILLAGE, Kind.HOME, Kind.PERSON})
 
 @dataclass(slots=True)
 class Column:
-    """Its reader, and what it read before.
-
-    ``told``: of each cell that speaks for itself what it puts into the values of its line.
-    """
+    """A column's parser; `clean_values` caches the field values of cells without a flaw."""
 
     field: Field
     index: int
@@ -47,10 +44,10 @@ class Column:
     is_date: bool
     carry: bool = False
     memo: dict[Any, ParsedCell] = dataclasses.field(default_factory=dict)
-    told: dict[Any, Told] = dataclasses.field(default_factory=dict)
+    clean_values: dict[Any, FieldValues] = dataclasses.field(default_factory=dict)
 
-    def said(self, raw: Any) -> ParsedCell:
-        """What the cell says; the same words are read once."""
+    def parse(self, raw: Any) -> ParsedCell:
+        """Return the parsed cell, from the cache if possible."""
         reading = self.memo.get(raw)
         if reading is None:
             reading = self.read(raw)
@@ -59,16 +56,16 @@ class Column:
             self.memo[raw] = reading
         return reading
 
-    def learn(self, new: set[Any], stretch: Iterable[Any]) -> None:
-        """Read the new words of a stretch; what is doubtful is left to be asked of each line."""
-        if len(self.told) + len(new) > MAX_WORDS:
-            self.told.clear()
-            new = {*stretch}
+    def learn(self, new: set[Any], chunk: Iterable[Any]) -> None:
+        """Parse and cache a chunk's new values; doubtful ones are left to each line."""
+        if len(self.clean_values) + len(new) > MAX_WORDS:
+            self.clean_values.clear()
+            new = {*chunk}
         for raw in new:
-            if (said := self._plainly(raw)) is not None:
-                self.told[raw] = said
+            if (values := self._parse_clean(raw)) is not None:
+                self.clean_values[raw] = values
 
-    def _plainly(self, raw: Any) -> Told | None:
+    def _parse_clean(self, raw: Any) -> FieldValues | None:
         if raw == "" or raw is None:
             return ()
         if type(raw) is str and raw in ERRORS:
@@ -81,27 +78,27 @@ class Column:
         return () if reading.value is None else ((self.field.name, reading.value),)
 
 
-def columns_of(found: Match, body: Body, legend: Legend, unit: str) -> list[Column]:
-    """The line's own day is read first, last when something is due: that may run from another.
+def columns_of(match: Match, body: Body, legend: Legend, unit: str) -> list[Column]:
+    """Return the columns with the main date first, and deadlines, which may be relative, last.
 
-    ``unit`` is that of all amounts.
+    `unit` is the default unit of amounts.
     """
     columns = []
-    for name, index in found.columns.items():
-        if (field := found.kind.field(name)) is None:
+    for name, index in match.columns.items():
+        if (field := match.kind.field(name)) is None:
             continue
-        heading = found.headings[name]
+        heading = match.headings[name]
         read = legend.over(reader(field, heading.text, heading.unit or unit))
-        told = in_company(read, field, partial(body.column, index))
-        columns.append(Column(field, index, told, field.kind in (Kind.DATE, Kind.MONTH)))
-    day = found.kind.day or "due"
+        parser = in_company(read, field, partial(body.column, index))
+        columns.append(Column(field, index, parser, field.kind in (Kind.DATE, Kind.MONTH)))
+    day = match.kind.day or "due"
     return sorted(columns, key=lambda c: (c.field.name != day, is_due(c.field.heading)))
 
 
 def resolve_cell_reference(
     raw: str, row: Sequence[Any], headings: Mapping[str, Heading], at: int
 ) -> Any:
-    """同排班 under 实际到站 is what stands under 排班代表, 同左 what stands left of it."""
+    """Return the cell that `raw` refers to: 同排班 is the one under 排班代表, 同左 the left one."""
     if raw.strip() in _AS_LEFT:
         return row[at - 1] if 0 < at <= len(row) else raw
     word = raw.strip()[1:]
@@ -111,10 +108,10 @@ def resolve_cell_reference(
     return row[named[0].column]
 
 
-def find_carried(match: Match, columns: Iterable[Column], body: Body) -> TableNotice:
-    """Note in which columns an empty cell means what stands above it.
+def mark_fill_down(match: Match, columns: Iterable[Column], body: Body) -> TableNotice:
+    """Mark the columns whose blanks repeat the cell above, and return the notice.
 
-    A kind may just as well have been left out, so the clerk is told where one was carried.
+    A category may simply have been omitted, so filling it down is reported.
     """
     words = {}
     register = BY_CODE[match.kind.code]
@@ -141,8 +138,8 @@ def find_carried(match: Match, columns: Iterable[Column], body: Body) -> TableNo
 
 
 def _heads_groups(field: Field, body: Body, index: int) -> bool:
-    """Whether each kind, or each home, stands there once: beside the first line of its group."""
-    sorts = field.choices.endswith(_SORTS)
+    """Whether each category or home appears once, on the first row of its group."""
+    sorts = field.choices.endswith(_GROUPING_CHOICES)
     if not sorts and field.name != _PLACE:
         return False
     named = [str(raw) for raw in body.column(index) if raw not in ("", None)]
@@ -151,12 +148,12 @@ def _heads_groups(field: Field, body: Body, index: int) -> bool:
     return is_each_once and is_a_group and body.leaves_blanks(index)
 
 
-# no methods of a table: these would hold it, and all its rows, until Python looks for circles
+# Not methods of Table: a bound method would keep all its rows alive in a reference cycle.
 def cells_of(match: Match, body: Body, name: str) -> Iterator[Any]:
     """A field's column."""
     return (cell for _, cell in body.cells(match.columns[name]))
 
 
 def cells_by_row(match: Match, body: Body, name: str) -> Iterable[tuple[int, Any]]:
-    """The same by rows, for whoever looks sideways; nothing where the table has none."""
+    """Return a field's cells with their row indexes; nothing if it has no column."""
     return body.cells(match.columns[name]) if name in match.columns else ()

@@ -1,4 +1,4 @@
-"""What somebody noted on a cell later on: 5月30日已经书面答复，A类，代表满意 beside 办理中."""
+"""Reads later progress from cell comments: 5月30日已经书面答复，A类，代表满意 on 办理中."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from daibiao.reading.years import when
 from daibiao.registers.columns import Kind
 
 _CLAUSES = re.compile(r"[，,；;。\n]")
-_A_TIME = re.compile(r"(?:日期|时间|日|年月日)$")
+_DATE_SUFFIX = re.compile(r"(?:日期|时间|日|年月日)$")
 _DAY = re.compile(r"(?:\d{4}[年./-])?\d{1,2}[月./-]\d{1,2}[日号]?")
 
 
@@ -36,9 +36,9 @@ class CommentRule:
         return bool(self.notes)
 
     def read(self, line: Line, *_: object) -> None:
-        """Days only beside a state: of a day alone a person is asked."""
+        """Apply the row's comments; a date is taken only together with a state."""
         for text in self.notes.get(line.row - 1, ()):
-            if remarks.read(text).standing is not None:  # 作废 is said of the line itself
+            if remarks.read(text).standing is not None:  # 作废 applies to the whole line
                 continue
             if self._take(line, text, Kind.CHOICE):
                 self._take(line, text, Kind.DATE)
@@ -52,19 +52,19 @@ class CommentRule:
                 if value is None:
                     continue
                 line.values[field.name], taken = value, True
-                means = preferred_label(field.choices, value) if field.choices else clause
-                words = f"批注写的是“{clause}”，“{field.heading}”读作{means}"
+                label = preferred_label(field.choices, value) if field.choices else clause
+                words = f"批注写的是“{clause}”，“{field.heading}”读作{label}"
                 line.repair("read_as", words, field=field.name)
         return taken
 
-    def _later_value(self, field: Field, clause: str, now: Any) -> Any:
-        if field.kind is Kind.CHOICE and (now is None or is_on_the_way(field.choices, now)):
+    def _later_value(self, field: Field, clause: str, current: Any) -> Any:
+        if field.kind is Kind.CHOICE and (current is None or is_on_the_way(field.choices, current)):
             codes = choose(field.choices, _DAY.sub("", clause))
-            return codes[0] if len(codes) == 1 and codes[0] != now else None
-        if field.kind is Kind.DATE and now is None and (match := _DAY.search(clause)):
+            return codes[0] if len(codes) == 1 and codes[0] != current else None
+        if field.kind is Kind.DATE and current is None and (match := _DAY.search(clause)):
             names = {
-                _A_TIME.sub("", plain(field.heading)),
-                *(_A_TIME.sub("", w) for w in field.words),
+                _DATE_SUFFIX.sub("", plain(field.heading)),
+                *(_DATE_SUFFIX.sub("", w) for w in field.words),
             }
             days = dates.read_text(match[0]).days
             if days and any(len(name) > 1 and name in clause for name in names):

@@ -1,4 +1,4 @@
-"""One thing told in several lines: a report, and below it each opinion in a line of its own."""
+"""Joins a record that spans several rows: a report, and below it one row per opinion."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from daibiao.registers.rules import Among
 
 @dataclass
 class ContinuationRule:
-    """Joins lines that name neither their thing nor its day, only one more item of it."""
+    """Joins rows that have no title or date, only one more item, to the record above."""
 
     match: Match
     rows: Sequence[Sequence[Any]]
@@ -30,70 +30,74 @@ class ContinuationRule:
         self.items = listed if self.keys else []
         self.sums = [] if register.happening else [f.name for f in fields if f.kind is Kind.MONEY]
         self.sums += [rule.number for rule in register.rules if isinstance(rule, Among)]
-        told = (Kind.TEXT,) if register.happening else ()
-        self.told = [f.name for f in fields if f.kind in told or f.name.endswith("remark")]
+        text_kinds = (Kind.TEXT,) if register.happening else ()
+        self.text_fields = [
+            f.name for f in fields if f.kind in text_kinds or f.name.endswith("remark")
+        ]
         # 1月3日 again beside the next topic: an export repeats what a clerk leaves out
         lists_items = [f.name for f in fields if f.kind in lists] if register.happening else []
         self.listed = lists_items if register.day in columns else []
-        same = {f.name for f in fields} - {*self.listed, *self.told}
+        same = {f.name for f in fields} - {*self.listed, *self.text_fields}
         self.same = [columns[name] for name in same]
 
     def joined(self, lines: Iterable[Line]) -> Iterator[Line]:
         if not self.items:
             yield from lines
             return
-        held: Line | None = None
+        record: Line | None = None
         for line in lines:
-            if held is not None and self.listed and self._repeats_event(held, line):
-                self._list(held, line, self.listed)
+            if record is not None and self.listed and self._repeats_event(record, line):
+                self._extend_items(record, line, self.listed)
                 continue
-            if held is not None and self._goes_on(held, line):
-                self._add(held, line)
+            if record is not None and self._is_continuation(record, line):
+                self._add(record, line)
                 continue
-            if held is not None:
-                yield held
-            held = line
-        if held is not None:
-            yield held
+            if record is not None:
+                yield record
+            record = line
+        if record is not None:
+            yield record
 
-    def _goes_on(self, held: Line, line: Line) -> bool:
+    def _is_continuation(self, record: Line, line: Line) -> bool:
         row = self.rows[line.row - 1]
         for index in self.keys:
             if index < len(row) and row[index] not in ("", None):
                 return False  # as nearly every line: it names its own
-        if RowKind.SECTION in (held.kind, line.kind):
+        if RowKind.SECTION in (record.kind, line.kind):
             return False
         return any(isinstance(line.values.get(n), int | tuple) for n in self.items)
 
-    def _repeats_event(self, held: Line, line: Line) -> bool:
+    def _repeats_event(self, record: Line, line: Line) -> bool:
         """Whether the line names the same meeting once more, and another item of it."""
-        if RowKind.SECTION in (held.kind, line.kind):
+        if RowKind.SECTION in (record.kind, line.kind):
             return False
-        before, row = self.rows[held.row - 1], self.rows[line.row - 1]
+        before, row = self.rows[record.row - 1], self.rows[line.row - 1]
         width = min(len(before), len(row))
         alike = all(before[c] == row[c] for c in self.same if c < width)
-        return alike and all(held.values.get(n) != line.values.get(n) for n in self.listed)
+        return alike and all(record.values.get(n) != line.values.get(n) for n in self.listed)
 
     def _is_written(self, line: Line, name: str) -> bool:
-        """In this very line, and not over several."""
+        """Whether the value is in this row itself, and not filled down."""
         place, row = self.match.columns.get(name), self.rows[line.row - 1]
         return place is None or (place < len(row) and row[place] not in ("", None))
 
-    def _add(self, held: Line, line: Line) -> None:
-        self._list(held, line, [name for name in self.items if self._is_written(line, name)])
+    def _add(self, record: Line, line: Line) -> None:
+        self._extend_items(
+            record, line, [name for name in self.items if self._is_written(line, name)]
+        )
         for name in self.sums:
             if self._is_written(line, name) and name in line.values:
-                held.values[name] = held.values.get(name, 0) + line.values[name]
-        for name in self.told:
-            both = (held.values.get(name), line.values.get(name))
+                record.values[name] = record.values.get(name, 0) + line.values[name]
+        for name in self.text_fields:
+            both = (record.values.get(name), line.values.get(name))
             if both[1] and both[0] != both[1]:
-                held.values[name] = "；".join(str(said) for said in both if said)
-        held.beside += line.beside
+                record.values[name] = "；".join(str(text) for text in both if text)
+        record.beside += line.beside
 
     @staticmethod
-    def _list(held: Line, line: Line, names: Iterable[str]) -> None:
+    def _extend_items(record: Line, line: Line, names: Iterable[str]) -> None:
         for name in names:
             more: Any = line.values.get(name)
             if isinstance(more, int | tuple):
-                before: Any = held.values.get(name)
-                held.values[name] = before + more if before else more
+                before: Any = record.values.get(name)
+                record.values[name] = before + more if before else more

@@ -1,4 +1,4 @@
-"""3月27、28日 of what is said to go on from one day to the next: one happening."""
+"""Reads 3月27、28日 as one event if the row describes it as continuous."""
 
 from __future__ import annotations
 
@@ -13,11 +13,11 @@ from daibiao.lib.when import Span
 _RUNS_ON = re.compile(r"连[上续办开着]|接着[上办讲开]|为期|[两二三四五六七]天(?:一期|的?[班课])")
 
 
-def as_one(days: tuple[Any, ...], row: Sequence[Any]) -> Span | tuple[Any, ...]:
+def merge_consecutive_days(days: tuple[Any, ...], row: Sequence[Any]) -> Span | tuple[Any, ...]:
     """The days of a line as a span, if its row says so; else the days."""
     if not days or not all(isinstance(day, dt.date) for day in days):
         return days
-    one_by_one = all(b - a == dt.timedelta(1) for a, b in itertools.pairwise(days))
-    if one_by_one and any(_RUNS_ON.search(cell) for cell in row if isinstance(cell, str)):
+    consecutive = all(b - a == dt.timedelta(1) for a, b in itertools.pairwise(days))
+    if consecutive and any(_RUNS_ON.search(cell) for cell in row if isinstance(cell, str)):
         return Span(days[0], days[-1])
     return days

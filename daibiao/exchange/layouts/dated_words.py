@@ -23,7 +23,7 @@ MIN_CELLS = 3
 SAMPLE_ROWS = 200
 
 
-class BesideDays:
+class DatedWordsRule:
     """Fills such choices from the columns of days, and the day of the line from its answers."""
 
     def __init__(self, match: Match, body: Body, year: int) -> None:
@@ -39,7 +39,9 @@ class BesideDays:
             match.columns[name]
             for name in days
             if name in match.columns
-            and _are_told(raw for _, raw in islice(body.cells(match.columns[name]), SAMPLE_ROWS))
+            and _has_dated_words(
+                raw for _, raw in islice(body.cells(match.columns[name]), SAMPLE_ROWS)
+            )
         ]
         self.open = [f for f in match.open if f.kind is Kind.CHOICE] if self.days else []
 
@@ -58,7 +60,7 @@ class BesideDays:
                     line.values[field.name] = answer.value
                     flaws[:] = [flaw for flaw in flaws if flaw.field != field.name]
         for column in self.days:
-            words = _words_behind_a_day(row[column]) if column < len(row) else ""
+            words = _words_after_date(row[column]) if column < len(row) else ""
             chosen = {
                 f.name: codes[0] for f in self.open if len(codes := choose(f.choices, words)) == 1
             }
@@ -71,12 +73,11 @@ class BesideDays:
             line.values.setdefault(self.day, when(days[0], days[0].year or self.year))
 
 
-def _are_told(raws: Iterable[Any]) -> bool:
-    return sum(bool(_words_behind_a_day(raw)) for raw in raws) >= MIN_CELLS
+def _has_dated_words(raws: Iterable[Any]) -> bool:
+    return sum(bool(_words_after_date(raw)) for raw in raws) >= MIN_CELLS
 
 
-def _words_behind_a_day(raw: Any) -> str:
-    """What stands behind the day; nothing where no day stands."""
+def _words_after_date(raw: Any) -> str:
     if not isinstance(raw, str) or not (match := _WORDS.search(raw.strip())):
         return ""
     return match[0] if dates.read(raw[: match.start()].strip()).days else ""

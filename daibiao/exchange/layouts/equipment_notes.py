@@ -1,4 +1,4 @@
-"""What the remark of a home says of one thing in it: 电脑10月损坏，尚未修好 beside a tick."""
+"""Reads an item's condition from a home's remark: 电脑10月损坏，尚未修好 beside a tick."""
 
 from __future__ import annotations
 
@@ -29,18 +29,18 @@ _MENDED = re.compile(
 _NOT_YET = re.compile(r"[未没待](?:有|能)?(?:修|换|补|找|还|归|到)")
 
 
-def state_noted(thing: str, texts: Iterable[Any]) -> str:
-    """In a word that a list of things may hold; nothing where the texts do not speak of it."""
+def condition_from_notes(item: str, texts: Iterable[Any]) -> str:
+    """Return the item's condition as a standard word, or "" if unmentioned or repaired."""
     for text in texts:
-        clauses = _CLAUSES.split(squeezed(text)) if isinstance(text, str) and thing in text else ()
+        clauses = _CLAUSES.split(squeezed(text)) if isinstance(text, str) and item in text else ()
         for at, clause in enumerate(clauses):
-            if thing not in clause or clause == thing:
+            if item not in clause or clause == item:
                 continue
-            what = clause.replace(thing, "")
+            rest = clause.replace(item, "")
             after = "，".join(clauses[at:])
             if _MENDED.search(after) and not _NOT_YET.search(after):
                 return ""
-            state = next((word for word, sign in _STATES if sign.search(what)), "")
+            state = next((word for word, pattern in _STATES if pattern.search(rest)), "")
             if state:
                 return state
     return ""

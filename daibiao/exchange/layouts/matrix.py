@@ -11,8 +11,8 @@ from functools import cached_property
 from typing import Any
 
 from daibiao.catalogue import BY_CODE
-from daibiao.exchange.layouts.board_renewals import first_day, renewed
-from daibiao.exchange.layouts.equipment_notes import state_noted
+from daibiao.exchange.layouts.board_renewals import parse_board_cell, split_renewal
+from daibiao.exchange.layouts.equipment_notes import condition_from_notes
 from daibiao.exchange.layouts.table import Table
 from daibiao.exchange.tables.sections import split_day
 from daibiao.lib import amounts, dates
@@ -55,7 +55,7 @@ class Matrix(Table):
             for side in sides:
                 line = self._crossing(plain, side)
                 if line is not None:
-                    yield from renewed(line) if self.by_days else (line,)
+                    yield from split_renewal(line) if self.by_days else (line,)
 
     @cached_property
     def register(self) -> Register:
@@ -171,7 +171,7 @@ class Matrix(Table):
 
     def _hung(self, line: Line, raw: Any) -> Flaw:
         """Read since when a board hangs, and what came of it: 2021.7.1，2024.3.26换新."""
-        day, more = first_day(raw)
+        day, more = parse_board_cell(raw)
         line.facts |= more
         crossed = self.match.kind.field(self.register.crossed)
         flaw = self.days.read(line, crossed, day, {}) if crossed else None
@@ -210,7 +210,11 @@ class Matrix(Table):
 def _noted(line: Line, side: ColumnMeaning) -> str:
     """What the remark of a home says of the thing in this column: 电脑坏了，还没修."""
     thing = side.values.get("item")
-    return state_noted(_COUNTED_IN.sub("", thing), (line.values.get("remark"),)) if thing else ""
+    return (
+        condition_from_notes(_COUNTED_IN.sub("", thing), (line.values.get("remark"),))
+        if thing
+        else ""
+    )
 
 
 def _state(text: str) -> str:

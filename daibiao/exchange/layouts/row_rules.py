@@ -11,12 +11,12 @@ from typing import Any, Protocol
 from daibiao.catalogue import BY_CODE, HAPPENINGS, REGISTERS
 from daibiao.exchange.columns.match import Match
 from daibiao.exchange.layouts.body import Body
-from daibiao.exchange.layouts.cancellations import NotHeld, called_off
-from daibiao.exchange.layouts.clauses import ELSEWHERE, Clauses
+from daibiao.exchange.layouts.cancellations import CancellationRule, infer_cancellation
+from daibiao.exchange.layouts.clauses import ELSEWHERE, ClauseRule
 from daibiao.exchange.layouts.comments import CommentRule
-from daibiao.exchange.layouts.date_spans import as_one
-from daibiao.exchange.layouts.dated_words import BesideDays
-from daibiao.exchange.layouts.endings import tells_days
+from daibiao.exchange.layouts.date_spans import merge_consecutive_days
+from daibiao.exchange.layouts.dated_words import DatedWordsRule
+from daibiao.exchange.layouts.endings import has_dated_outcomes
 from daibiao.exchange.layouts.implied_choices import ImpliedChoiceRule
 from daibiao.exchange.layouts.item_results import DoneItem, EachItem, EachNumber
 from daibiao.exchange.layouts.ledger import is_opening
@@ -78,7 +78,7 @@ class RowRules:
 
     def __init__(self, match: Match, days: Days, body: Body, *, names_year: bool) -> None:
         self.match, self.days = match, days
-        self.second, self.clauses = SecondState(match), Clauses(match, body, days.guide.year)
+        self.second, self.clauses = SecondState(match), ClauseRule(match, body, days.guide.year)
         parts: dict[str, RowRule] = {
             "item_results": EachItem(match),
             "items_done": DoneItem(match),
@@ -86,7 +86,7 @@ class RowRules:
             "second_state": self.second,
             "withdrawals": WithdrawalRule(match),
             "implied_choice": ImpliedChoiceRule(match),
-            "dated_words": BesideDays(match, body, days.guide.year),
+            "dated_words": DatedWordsRule(match, body, days.guide.year),
             "counts_in_words": NarrativeRule(match, body),
             "progress": ProgressRule(match, body, days.guide.year),
             "comments": CommentRule(match, body.sheet, days.guide.year),
@@ -101,8 +101,8 @@ class RowRules:
         self.state, proof = _ENDS.get(match.kind.code, ("", Proof()))
         self.over, self.ended, self.needs_its_day = proof.over, proof.ended_on, proof.needs_its_day
         self.told = self._lacks_one_state(body)
-        self.says_when = self.ended in match.columns or tells_days(body, match, self.state)
-        self.came, self.not_held = self._who_came(body), NotHeld(match, body)
+        self.says_when = self.ended in match.columns or has_dated_outcomes(body, match, self.state)
+        self.came, self.not_held = self._who_came(body), CancellationRule(match, body)
         self.may_be_off = bool(self.came or self.not_held.applies) and match.rules.use("not_held")
         self.shown: dict[str, int] = {}
         dates = [f for f in match.kind.fields if f.kind is Kind.DATE and f.name in match.columns]
@@ -133,7 +133,7 @@ class RowRules:
             part.read(line, row, flaws)
         values = line.values
         if type(days := values.get(self.day)) is tuple:
-            values[self.day] = as_one(days, row)
+            values[self.day] = merge_consecutive_days(days, row)
         for name in line.facts.pop(TICKED, ()):
             self._ticked(line, name)
         asked = frozenset(map(_FIELD, flaws)) if flaws else _NOTHING
@@ -195,7 +195,7 @@ class RowRules:
         if self.not_held.applies and (taken_back := self.not_held.of(line, row)):
             return taken_back
         nobody = self.came and not any(name in line.values for name in self.came)
-        return called_off(line, self.day) if nobody else []
+        return infer_cancellation(line, self.day) if nobody else []
 
     def _who_came(self, body: Body) -> list[str]:
         """The columns of numbers of a happening, where nearly every line has at least one."""

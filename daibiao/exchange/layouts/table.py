@@ -10,13 +10,19 @@ from typing import Any
 
 from daibiao.catalogue import BY_CODE
 from daibiao.exchange.columns.match import Match
-from daibiao.exchange.layouts.balance import Balance
-from daibiao.exchange.layouts.blank_answers import OnlyTicked
+from daibiao.exchange.layouts.balance import BalanceCheck
+from daibiao.exchange.layouts.blank_answers import BlankAnswers
 from daibiao.exchange.layouts.body import Body
 from daibiao.exchange.layouts.clauses import ELSEWHERE
-from daibiao.exchange.layouts.column import Column, cells_by_row, cells_of, columns_of, find_carried
+from daibiao.exchange.layouts.column import (
+    Column,
+    cells_by_row,
+    cells_of,
+    columns_of,
+    mark_fill_down,
+)
 from daibiao.exchange.layouts.continuations import ContinuationRule
-from daibiao.exchange.layouts.endings import tells_its_end
+from daibiao.exchange.layouts.endings import is_ending_heading
 from daibiao.exchange.layouts.evidence import EvidenceCollector
 from daibiao.exchange.layouts.extras import Extras, ask_signature
 from daibiao.exchange.layouts.gaps import Gaps
@@ -79,7 +85,7 @@ class Table:
         self.columns = columns_of(self.match, self.body, self.legend, self.context.get("_unit", ""))
         self.by_index = {column.index: column.field.name for column in self.columns}
         self.nonblank_columns = (*self.by_index, *self.match.nonblank_columns)
-        carried = find_carried(self.match, self.columns, self.body)
+        carried = mark_fill_down(self.match, self.columns, self.body)
         self.days = Days(self.kind.day, guide, partial(cells_of, self.match, self.body))
         named = "_year" in self.context or str(self.book.year) in self.book.called
         self.whole = RowRules(self.match, self.days, self.body, names_year=named)
@@ -97,7 +103,7 @@ class Table:
         )
 
     def _choose_markers(self, carried: TableNotice) -> None:
-        ticked, use = OnlyTicked(self.code, self.columns, self.body), self.match.rules.use
+        ticked, use = BlankAnswers(self.code, self.columns, self.body), self.match.rules.use
         markers: dict[str, RepeatRule | Ledger | TableNotice] = {
             "repeats": RepeatRule(self.code),
             "reversals": Ledger(self.match, self.body),
@@ -154,9 +160,9 @@ class Table:
         taken |= {side.column for side in sides}
         counting = [] if sides else list(tallies(self.match, self.columns, self.body))
         taken |= {tally.column for tally in counting}
-        gaps, balance = Gaps(self.match, self.body), Balance(self.match, self.body)
+        gaps, balance = Gaps(self.match, self.body), BalanceCheck(self.match, self.body)
         rate = SameRate(self.match, self.body)
-        self.checks: list[Tally | Receipt | Gaps | Balance | SameRate] = [
+        self.checks: list[Tally | Receipt | Gaps | BalanceCheck | SameRate] = [
             *([rate] if rate.rate else []),
             *([gaps] if gaps.by_row else []),
             *([balance] if balance.moved or balance.unmoved else []),
@@ -171,7 +177,7 @@ class Table:
         parted = {source for _, source in self.header.moved}  # their answers are columns now
         self.beside.read_elsewhere(h for h in unclaimed if h.column in parted and "是否" in h.text)
         if self.witnesses.may_end:
-            self.beside.read_elsewhere(h for h in unclaimed if tells_its_end(h.text))
+            self.beside.read_elsewhere(h for h in unclaimed if is_ending_heading(h.text))
         outside = (self.has_extras, self.beside.columns, self.around, self.odd, self.is_marked)
         self.looks_outside = any(outside) or bool(self.sheet.struck)
 

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from daibiao.exchange.columns.match import Match
-from daibiao.exchange.layouts.equipment_notes import state_noted
+from daibiao.exchange.layouts.equipment_notes import condition_from_notes
 from daibiao.exchange.layouts.table import Table
 from daibiao.exchange.splitting.generated_table import as_table
 from daibiao.exchange.splitting.logbook import LOG
@@ -85,7 +85,11 @@ def _things_at(
     elif raw not in ("", None):
         number, state = _how_many(raw)
         others = (cell for cell in row if cell is not row[heading.column])
-        yield plain(heading.text), number, state_noted(plain(heading.text), others) or state
+        yield (
+            plain(heading.text),
+            number,
+            condition_from_notes(plain(heading.text), others) or state,
+        )
 
 
 def _how_many(raw: Any) -> tuple[str, str]:

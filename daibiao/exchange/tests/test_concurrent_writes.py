@@ -116,7 +116,7 @@ def test_a_batch_cut_under_an_earlier_release_is_removed_or_named(
         row = Opinion.objects.earliest("pk")
         row.remark = "已电话联系"
         save(row=row, township=town.pk, by=desk.BY)
-    interrupted.take_back_interrupted(desk.BY)
+    interrupted.revert_interrupted(desk.BY)
     assert Opinion.objects.count() == 8 * edited
     assert ["已写入 8 行" in message for message in problems()] == [True] * edited
     desk.imported(town, file)

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import datetime as dt
 
-from daibiao.exchange.explained.corners import with_corner
-from daibiao.exchange.explained.glossaries import explained_in, in_plain_words
+from daibiao.exchange.explained.corners import fill_corner_heading
+from daibiao.exchange.explained.glossaries import expand_glossaries, parse_glossary
 from daibiao.exchange.pipeline import pages
 from daibiao.exchange.tests.test_own_ways import BOOK, read
 from daibiao.lib.sheets import Sheet, Workbook
@@ -22,12 +22,12 @@ def read_book(name: str, *rows: list[object]) -> dict[str, list[Line]]:
 
 
 def test_what_a_note_says_of_the_words_of_a_column() -> None:
-    assert dict(explained_in(RESULTS)) == {
+    assert dict(parse_glossary(RESULTS)) == {
         "结果": {"成": "办成了", "释": "办不了，讲清楚了"},
         "满意": {"好": "满意", "中": "基本满意"},
     }
     note = "“交谁办”：当场答了的写“当场”；列入议题的写“列项”。"
-    assert dict(explained_in(note)) == {"交谁办": {"当场": "当场答了", "列项": "列入议题"}}
+    assert dict(parse_glossary(note)) == {"交谁办": {"当场": "当场答了", "列项": "列入议题"}}
 
 
 def test_a_note_that_names_no_column_speaks_for_the_one_that_has_such_words() -> None:
@@ -43,7 +43,7 @@ def test_a_note_that_names_no_column_speaks_for_the_one_that_has_such_words() ->
 
 def test_words_are_given_their_meaning_in_their_own_column_only() -> None:
     sheet = Sheet("意见簿", [[RESULTS, ""], ["说的什么", "结果"], ["成", "成"], ["路灯", "释"]])
-    (written,) = in_plain_words([sheet])
+    (written,) = expand_glossaries([sheet])
     assert written.rows[2:] == [["成", "办成了"], ["路灯", "办不了，讲清楚了"]]
 
 
@@ -101,4 +101,4 @@ def test_the_second_line_of_a_header_has_no_corner() -> None:
         ["书柜", 2, 2, 2, 2],
         ["电脑", 1, 1, 1, 0],
     ]
-    assert with_corner(Sheet("附表", rows)).rows == rows
+    assert fill_corner_heading(Sheet("附表", rows)).rows == rows

@@ -45,7 +45,7 @@ def quick(monkeypatch: pytest.MonkeyPatch) -> Counter[str]:
 
     def both(self: Examiner, line: Line, source: Source) -> Examined:
         own: PlainLines = self.plain
-        at_once = own.draft(line, source) if self.decisions.is_silent else None
+        at_once = own.draft(line, source) if self.decisions.is_empty else None
         self.plain = Never()  # type: ignore[assignment]
         examined = examine(self, line, source)
         self.plain = own

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import datetime as dt
 
-from daibiao.exchange.explained.abbreviations import in_full
+from daibiao.exchange.explained.abbreviations import expand_abbreviations
 from daibiao.exchange.pipeline import sheet_pages
 from daibiao.exchange.splitting.furnishings import things_in
 from daibiao.exchange.tests.test_own_ways import BOOK, read
@@ -51,7 +51,11 @@ def test_groups_pinned_to_a_wall_are_read_with_who_leads_them() -> None:
 def test_a_short_name_that_the_workbook_explains_is_written_out() -> None:
     notes = Sheet("说明", [["街上＝东街社区，其他村写名字"]])
     book = Sheet("意见", [["日期", "村"], ["1.5", "街上"], ["1.6", "西沟"]])
-    assert [row[1] for row in in_full([notes, book])[1].rows] == ["村", "东街社区", "西沟"]
+    assert [row[1] for row in expand_abbreviations([notes, book])[1].rows] == [
+        "村",
+        "东街社区",
+        "西沟",
+    ]
 
 
 def test_a_day_beside_an_answer_is_that_of_the_line() -> None:

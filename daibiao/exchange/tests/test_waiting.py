@@ -10,7 +10,7 @@ from django.utils import timezone
 
 from daibiao.exchange.actions import confirm, undo
 from daibiao.exchange.examining.verdicts import RowState
-from daibiao.exchange.importing.kept_books import REPLACED_KEPT, digest_of, sweep
+from daibiao.exchange.importing.kept_books import REPLACED_RETENTION, digest_of, sweep
 from daibiao.exchange.importing.undoing import LaterEdits
 from daibiao.exchange.models import BookBytes, ImportBatch, KeptBook
 from daibiao.matters.kinds.opinions import Opinion
@@ -88,7 +88,7 @@ def test_a_book_is_kept_until_it_is_replaced_or_holds_erased_data(tmp_path: Path
     good = ("2025.3.4", "王春生", "孙一", "东坡村", "渠道淤堵", "镇级交办", "正在办理")
     desk.imported(here, desk.opinions(tmp_path / "a.xlsx", good))
     desk.imported(here, desk.opinions(tmp_path / "b.xlsx", good, (*good[:4], "路灯不亮")))
-    ImportBatch.objects.update(made_at=timezone.now() - 2 * REPLACED_KEPT)
+    ImportBatch.objects.update(made_at=timezone.now() - 2 * REPLACED_RETENTION)
     sweep()
     assert BookBytes.objects.get().digest == digest_of(tmp_path / "b.xlsx")
     save(row=Opinion.objects.earliest("pk"), township=here.pk, by=desk.BY, verb="forget")
