@@ -16,7 +16,7 @@ from daibiao.exchange.builders.common import (
 )
 from daibiao.exchange.builders.stages import find_earlier_stage, merge_later_stage, remember_stage
 from daibiao.exchange.drafting.drafts import Draft
-from daibiao.exchange.layouts.item_results import EACH, NUMBERS
+from daibiao.exchange.layouts.item_results import ITEM_STATES, NUMBERS
 from daibiao.matters.models import Opinion
 from daibiao.money.models import FundEntry, Subsidy
 from daibiao.registers.columns import Kind
@@ -75,9 +75,14 @@ def build_opinions(resolved: ResolvedLine) -> list[Draft]:
     """A row for each opinion in the cell."""
     content = resolved.get("content")
     items = content if isinstance(content, tuple) else (content,)
-    if len(items) == 1 and items[0] and isinstance(items[0], str) and EACH not in resolved.facts:
+    if (
+        len(items) == 1
+        and items[0]
+        and isinstance(items[0], str)
+        and ITEM_STATES not in resolved.facts
+    ):
         return [merge_later_stage(resolved, resolved.draft(build_row(resolved, Opinion)))]
-    state, outcomes = resolved.facts.get(EACH, ("", ()))
+    state, outcomes = resolved.facts.get(ITEM_STATES, ("", ()))
     overrides = [{state: outcome} if outcome else {} for outcome in outcomes]
     overrides = overrides if len(overrides) == len(items) else [{}] * len(items)
     return [

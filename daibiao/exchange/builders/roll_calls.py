@@ -17,7 +17,7 @@ from daibiao.events.models import Attendance, Event, EventKind, Presence
 from daibiao.exchange.builders.common import ResolvedLine
 from daibiao.exchange.drafting.context import ImportContext, load_sources
 from daibiao.exchange.drafting.drafts import Draft
-from daibiao.exchange.layouts.matrix import HEADED
+from daibiao.exchange.layouts.matrix import FROM_MATRIX
 from daibiao.exchange.models import ImportedRow
 from daibiao.reading.choosing import choose
 from daibiao.reading.known.happenings import alike, is_congress
@@ -54,7 +54,7 @@ def get_roll_call(resolved: ResolvedLine, event: Event, draft: Draft) -> RollCal
     """Return the event's roll call, or None if it needs no session or activity row."""
     kinds = (event.kind, getattr(draft.row, "kind", ""))
     kind = next((kind for kind in kinds if kind in MODEL_BY_KIND), "")
-    if not kind or (kind == EventKind.ACTIVITY and HEADED not in resolved.facts):
+    if not kind or (kind == EventKind.ACTIVITY and FROM_MATRIX not in resolved.facts):
         return None
     calls: dict[int, RollCall] = resolved.context.roll_calls
     return calls.setdefault(resolved.context.uid(event) or 0, RollCall(event, resolved, kind))
@@ -123,7 +123,11 @@ def is_unrecorded(resolved: ResolvedLine, row: Event, known: Event | None) -> bo
 
     False if another activity is recorded on that day: it may be the same one.
     """
-    if HEADED not in resolved.facts or row.held_on is None or row.standing != Standing.CONFIRMED:
+    if (
+        FROM_MATRIX not in resolved.facts
+        or row.held_on is None
+        or row.standing != Standing.CONFIRMED
+    ):
         return False
     if (known is not None and known.kind != EventKind.OTHER) or activity_kind(row.title) is None:
         return False
@@ -134,7 +138,7 @@ def is_unrecorded(resolved: ResolvedLine, row: Event, known: Event | None) -> bo
 
 def find_earlier_event(resolved: ResolvedLine, row: Event) -> Event | None:
     """Return the activity that this heading gave earlier, even if renamed since, or None."""
-    if HEADED not in resolved.facts or row.held_on is None:
+    if FROM_MATRIX not in resolved.facts or row.held_on is None:
         return None
     calls: dict[int, RollCall] = resolved.context.roll_calls
     for call in calls.values():

@@ -29,7 +29,7 @@ class Match:
 
     `guessed` fields were inferred from their cells; `user_columns` were chosen by a user. In a
     matrix, `rest` holds the entry columns and `beside` the other unassigned ones.
-    `nonblank_columns` are not read, but a value there makes its row a record.
+    `content_columns` are not read, but a value there makes its row a record.
     """
 
     kind: BookKind
@@ -42,7 +42,7 @@ class Match:
     score: float = 0.0
     contradicted: float = 0.0
     matrix: str = ""
-    nonblank_columns: set[int] = dataclasses.field(default_factory=set)
+    content_columns: set[int] = dataclasses.field(default_factory=set)
     left_out: set[int] = dataclasses.field(default_factory=set)
     # From the plan: constants, rows forced to be records, rules, and a final hook for each line.
     constants: dict[str, Any] = dataclasses.field(default_factory=dict)

@@ -16,7 +16,7 @@ from daibiao.exchange.examining.plain_lines import PlainLines
 from daibiao.exchange.examining.questions import Questions
 from daibiao.exchange.examining.resolving import resolve
 from daibiao.exchange.examining.verdicts import RowState
-from daibiao.exchange.layouts.item_results import EACH
+from daibiao.exchange.layouts.item_results import ITEM_STATES
 from daibiao.reading.lines import Line, Problem, Severity
 
 _WAIVED_IF_CARRIED_OVER = ("missing_date", "year_typo")
@@ -87,7 +87,7 @@ class Examiner:
             line.problems = [p for p in line.problems if p.code not in _WAIVED_IF_CARRIED_OVER]
         if line.problems:
             line.problems = [p for p in line.problems if p.field not in _repaired_fields(asked)]
-        if EACH in line.facts:
+        if ITEM_STATES in line.facts:
             # what became of each is written by number too: nothing is doubtful about how many
             line.problems = [p for p in line.problems if p.code != "several_items_in_one_cell"]
         line.problems += asked

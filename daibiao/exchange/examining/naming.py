@@ -10,7 +10,7 @@ from daibiao.events.models import UNNAMED
 from daibiao.exchange.builders.common import OTHERS
 from daibiao.exchange.examining.facts import ROSTER_SLUG
 from daibiao.exchange.examining.lookup import Lookup
-from daibiao.exchange.layouts.name_columns import is_shaped_like_one
+from daibiao.exchange.layouts.name_columns import is_name_shaped
 from daibiao.lib.names import read_name
 from daibiao.lib.surnames import SURNAMES, sounds_like_a_name
 from daibiao.people.models import Person
@@ -187,7 +187,7 @@ def _match_name_with_village(lookup: Lookup, text: str) -> FoundPerson | None:
 def _is_a_name(lookup: Lookup, column: Column, name: Name) -> bool:
     if sounds_like_a_name(name.text):
         return True
-    return column.field in lookup.line.facts.get(AMONG_NAMES, ()) and is_shaped_like_one(name.text)
+    return column.field in lookup.line.facts.get(AMONG_NAMES, ()) and is_name_shaped(name.text)
 
 
 def _take_role_from_note(lookup: Lookup, name: Name) -> None:

@@ -97,7 +97,7 @@ def release_rows(pieces: Iterable[Piece]) -> None:
     ]
     used = Counter(id(table.sheet.rows) for table in tables)
     for table in tables:
-        table.lets_go = used[id(table.sheet.rows)] == 1
+        table.releases_rows = used[id(table.sheet.rows)] == 1
 
 
 def restrict_to_filling(examined: Examined, *, written: bool) -> None:

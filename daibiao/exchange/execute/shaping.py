@@ -107,7 +107,7 @@ def cut_range(sheet: Sheet, plan: TablePlan) -> Sheet:
 def _forms_as_table(source: PreparedSheet, plan: TablePlan) -> Shaped:
     sheet = cut_range(source.sheet, plan)
     labels = source.book.papers.get(sheet.name, ())
-    if not (forms := form.records(sheet.rows, plan.first_row - 1, len(sheet.rows), labels)):
+    if not (forms := form.find_forms(sheet.rows, plan.first_row - 1, len(sheet.rows), labels)):
         raise PlanError("所选范围里没有找到“栏名、内容”左右排的登记表，请修改范围或排法。")
     headings, flat, _ = form.as_table(sheet, forms)
     place = Place(flat, Header(-1, 1, tuple(headings), ()), 0, len(flat.rows), source.tab)

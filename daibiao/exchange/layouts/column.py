@@ -11,10 +11,10 @@ from typing import Any
 from daibiao.catalogue import BY_CODE
 from daibiao.exchange.columns.match import Match
 from daibiao.exchange.layouts.body import Body
-from daibiao.exchange.layouts.grouped_dates import goes_with_groups
+from daibiao.exchange.layouts.grouped_dates import is_blank_within_groups
 from daibiao.exchange.layouts.legend import Legend
 from daibiao.exchange.layouts.notice import TableNotice
-from daibiao.exchange.layouts.word_context import in_company
+from daibiao.exchange.layouts.word_context import with_column_context
 from daibiao.lib.sheets import ERRORS
 from daibiao.reading.books import Field
 from daibiao.reading.cells import ParsedCell, Reader, reader
@@ -88,8 +88,8 @@ def columns_of(match: Match, body: Body, legend: Legend, unit: str) -> list[Colu
         if (field := match.kind.field(name)) is None:
             continue
         heading = match.headings[name]
-        read = legend.over(reader(field, heading.text, heading.unit or unit))
-        parser = in_company(read, field, partial(body.column, index))
+        read = legend.wrap_reader(reader(field, heading.text, heading.unit or unit))
+        parser = with_column_context(read, field, partial(body.column, index))
         columns.append(Column(field, index, parser, field.kind in (Kind.DATE, Kind.MONTH)))
     day = match.kind.day or "due"
     return sorted(columns, key=lambda c: (c.field.name != day, is_due(c.field.heading)))
@@ -132,7 +132,7 @@ def mark_fill_down(match: Match, columns: Iterable[Column], body: Body) -> Table
         elif column.field.name == register.day:
             column.carry = body.leaves_days_blank(column.index)
         if column.is_date and column.field.name in {register.day, register.crossed}:
-            column.carry = column.carry or goes_with_groups(body, column.index, groups)
+            column.carry = column.carry or is_blank_within_groups(body, column.index, groups)
         column.carry = column.carry and match.rules.use(f"carry:{column.field.name}")
     return TableNotice({n: text for n, text in words.items() if match.rules.allows(f"carry:{n}")})
 

@@ -14,7 +14,7 @@ _RUNS_ON = re.compile(r"连[上续办开着]|接着[上办讲开]|为期|[两二
 
 
 def merge_consecutive_days(days: tuple[Any, ...], row: Sequence[Any]) -> Span | tuple[Any, ...]:
-    """The days of a line as a span, if its row says so; else the days."""
+    """Return 3月27、28日 as a span if the row calls the event continuous; else the days."""
     if not days or not all(isinstance(day, dt.date) for day in days):
         return days
     consecutive = all(b - a == dt.timedelta(1) for a, b in itertools.pairwise(days))

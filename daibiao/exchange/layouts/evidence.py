@@ -1,4 +1,4 @@
-"""What the remark, the comments and the unread columns of a line say of it."""
+"""Collects what a line's remark, cell comments and unmapped columns say about its standing."""
 
 from __future__ import annotations
 
@@ -16,13 +16,13 @@ from daibiao.exchange.layouts.endings import (
     was_returned,
 )
 from daibiao.exchange.layouts.unmapped_columns import (
-    did_not_take_place,
     extract_cancellation,
     extract_lone_note,
+    extract_not_held,
+    extract_postponement,
     extract_state,
     parse_informal_remark,
     was_not_opened,
-    was_put_off,
 )
 from daibiao.reading import remarks
 from daibiao.reading.lines import Line
@@ -34,18 +34,18 @@ STATES = ("state", "outcome", "result", "fate")
 
 
 class EvidenceCollector:
-    """Hears them for the lines of one table; ``by_index`` names the fields of its columns."""
+    """Collects evidence for one table; `by_index` maps column indexes to fields."""
 
     def __init__(self, body: Body, match: Match, by_index: dict[int, str], year: int) -> None:
         self.sheet, self.by_index, self.year = body.sheet, by_index, year
-        self.takes_back = body.mentions(VOID)
+        self.mentions_void = body.mentions(VOID)
         self.span = sorted({*match.columns.values(), *(h.column for h in match.rest)})
         self.day = match.columns.get(match.kind.day)
         self.title = match.columns.get(BY_CODE[match.kind.code].title)
         happening = HAPPENINGS.get(match.kind.slug)
-        self.is_held = happening is not None
+        self.is_event = happening is not None
         roll = happening.roll if happening else ()
-        self.heads = [name for name, _ in roll if name in match.columns]
+        self.headcount_fields = [name for name, _ in roll if name in match.columns]
         # where 处理结果 says how far a matter has come, 状态 says what became of its line
         self.ends = BY_CODE[match.kind.code].keeps_state and bool(BY_CODE[match.kind.code].over)
         self.may_end = "ended" in BY_CODE[match.kind.code].over
@@ -53,69 +53,83 @@ class EvidenceCollector:
         self.has_state = self.ends or any(field.name in STATES for field in match.kind.inferable)
         named = any(name in match.columns for name in STATES)
         self.only_asked = self.has_state and not self.ends and not named
-        asked = (self.takes_back, self.may_return, self.may_end, self.is_held, self.heads)
-        self.may_be_silent = not (any(asked) or self.sheet.comments)
-        days = {*body.column(self.day)} if self.day is not None and self.may_be_silent else ()
-        self.more_than_days = frozenset(raw for raw in days if beside_a_day([raw]))
+        needs_checks = (
+            self.mentions_void,
+            self.may_return,
+            self.may_end,
+            self.is_event,
+            self.headcount_fields,
+        )
+        self.has_fast_path = not (any(needs_checks) or self.sheet.comments)
+        days = {*body.column(self.day)} if self.day is not None and self.has_fast_path else ()
+        self.annotated_dates = frozenset(raw for raw in days if beside_a_day([raw]))
 
-    def of(self, line: Line, at: int, row: Sequence[Any], more: list[Remark]) -> Evidence:
-        """``more`` is what is known already."""
-        if self.may_be_silent and not (more or line.beside) and self._is_silent(line, row):
+    def of(self, line: Line, at: int, row: Sequence[Any], known_remarks: list[Remark]) -> Evidence:
+        """Return the line's evidence, including `known_remarks`."""
+        if (
+            self.has_fast_path
+            and not (known_remarks or line.beside)
+            and self._has_no_evidence(line, row)
+        ):
             return SILENCE
-        text = self._gone(line, row)
-        nobody = self.heads and not any(name in line.values for name in self.heads)
+        text = self._remark_with_ending(line, row)
+        no_attendees = self.headcount_fields and not any(
+            name in line.values for name in self.headcount_fields
+        )
         if line.beside:
             known = {"only_asked": self.only_asked, "has_state": self.has_state}
             states = [extract_state(note, **known) for note in line.beside]
             # with its day first: 去世 alone may stand in another cell of the line
             end = extract_ending(line.beside, self.year) if self.ends else ""
-            held = map(extract_cancellation, line.beside) if nobody else ()
+            held = map(extract_cancellation, line.beside) if no_attendees else ()
             text = "；".join(filter(None, (end, str(text), *states, *held)))
-        if self.may_return and (back := next(filter(was_returned, self._own(row)), "")):
-            text = f"{text}；{back}"
-        if self.takes_back and any(map(is_void, self._own(row))):
+        if self.may_return and (refund := next(filter(was_returned, self._table_cells(row)), "")):
+            text = f"{text}；{refund}"
+        if self.mentions_void and any(map(is_void, self._table_cells(row))):
             text = f"{text}；作废" if text else "作废"
-        if nobody and not text:
+        if no_attendees and not text:
             cells = (raw for column, raw in enumerate(row) if column != self.title)
-            said = (*map(did_not_take_place, row), *map(was_put_off, cells))
-            text = next(filter(None, said), "")
-        if self.is_held and any(map(was_not_opened, row)):
+            reasons = (*map(extract_not_held, row), *map(extract_postponement, cells))
+            text = next(filter(None, reasons), "")
+        if self.is_event and any(map(was_not_opened, row)):
             text = f"{text}；没有举行" if text else "没有举行"
         remark = parse_informal_remark(str(text)) if text else remarks.SILENT
-        own = more + (beside_a_day(row[self.day : self.day + 1]) if self.day is not None else [])
+        loose_remarks = known_remarks + (
+            beside_a_day(row[self.day : self.day + 1]) if self.day is not None else []
+        )
         if not self.sheet.comments:
-            return Evidence(remark, loose=own) if text or own else SILENCE
+            return Evidence(remark, loose=loose_remarks) if text or loose_remarks else SILENCE
         comments = {c: words for (r, c), words in self.sheet.comments.items() if r == at}
         named, loose = comments_of(comments, self.by_index)
-        return Evidence(remark, named, own + loose)
+        return Evidence(remark, named, loose_remarks + loose)
 
-    def _is_silent(self, line: Line, row: Sequence[Any]) -> bool:
-        """No remark, and beside the day nothing: as of most lines of a long book."""
+    def _has_no_evidence(self, line: Line, row: Sequence[Any]) -> bool:
+        """Whether the line has no remark and no text beside its date: the common case."""
         values = line.values
         if len(values) <= NAME_AND_REASON_CELLS and extract_lone_note(row):
             return False
         if values.get("remark") or values.get("event__remark"):
             return False
-        return not self.more_than_days or self.more_than_days.isdisjoint(row)
+        return not self.annotated_dates or self.annotated_dates.isdisjoint(row)
 
-    def _gone(self, line: Line, row: Sequence[Any]) -> str:
-        """The remark of a line, and an end that stands where a post was due."""
+    def _remark_with_ending(self, line: Line, row: Sequence[Any]) -> str:
+        """Return the line's remark, plus any ending written in another cell such as the post."""
         text = str(line.values.get("remark") or line.values.get("event__remark") or "")
         if not text and len(line.values) <= NAME_AND_REASON_CELLS:
             text = extract_lone_note(row)
         if not self.may_end:
             return text
-        gone = next(filter(is_gone, self._own(row)), "")
+        gone = next(filter(is_gone, self._table_cells(row)), "")
         for name in [name for name, value in line.values.items() if gone and value == gone]:
             if not name.endswith("remark"):
                 del line.values[name]
         return text if gone in text else f"{text}；{gone}".strip("；")
 
-    def _own(self, row: Sequence[Any]) -> Sequence[Any]:
+    def _table_cells(self, row: Sequence[Any]) -> Sequence[Any]:
         """The cells of this table: another may stand beside it."""
         return row[self.span[0] : self.span[-1] + 1] if self.span else row
 
-    def strike_out(self, at: int, row: Sequence[Any]) -> bool:
+    def is_struck_out(self, at: int, row: Sequence[Any]) -> bool:
         """Whether most of a line is struck through."""
         filled = [c for c, value in enumerate(row) if value not in ("", None)]
         struck = sum((at, c) in self.sheet.struck for c in filled)

@@ -16,16 +16,16 @@ from daibiao.reading.cells import as_text
 from daibiao.reading.headings import Heading
 from daibiao.reading.spelling import plain
 
-FEWEST_LABELS = 3
+MIN_LABELS = 3
 SECOND_ITEM = 2
-_COUNTED = re.compile(r"(.{2,}?)([一二三四五六七八九十]|\d)")
+_NUMBERED_LABEL = re.compile(r"(.{2,}?)([一二三四五六七八九十]|\d)")
 MIN_KNOWN = 2
 _REST = "没有栏目的几格"
 _GROUP_NAME = "小组名称"
 _MEETING_NAME = "会议名称"
 _MEETING = frozenset({"会议名称", "会议", "会次", "名称"})
 _A_SESSION = re.compile(r"第?[一二三四五六七八九十]+次(?:会议|人代会|代表大会)")
-_OF_THE_PAPER = re.compile(r"(?:基本)?(?:情况|登记|记录|信息|统计)*(?:表|簿|单|册)?$")
+_DOCUMENT_SUFFIX = re.compile(r"(?:基本)?(?:情况|登记|记录|信息|统计)*(?:表|簿|单|册)?$")
 _LABEL = re.compile(r"[㐀-鿿（）()、/\s]{2,12}[:：]?")
 
 
@@ -46,19 +46,19 @@ class Record:
     last: int
     cells: list[tuple[Heading, int, Any]] = field(default_factory=list)
     labels: set[str] = field(default_factory=set)
-    over: str = ""  # a line of its own right above: 第二代表小组
+    caption: str = ""  # a line of its own right above: 第二代表小组
 
     def add(self, at: int, pairs: list[LabelledValue]) -> None:
         for pair in pairs:
             self.labels.add(plain(pair.label))
-            if self._goes_on(pair):
+            if self._append_numbered(pair):
                 continue
             self.cells.append((Heading(pair.place, pair.label), at, pair.value))
         self.last = at
 
-    def _goes_on(self, pair: LabelledValue) -> bool:
+    def _append_numbered(self, pair: LabelledValue) -> bool:
         """Add a numbered label to the list that stands before it: 议题二 under 议题一."""
-        counted = _COUNTED.fullmatch(plain(pair.label))
+        counted = _NUMBERED_LABEL.fullmatch(plain(pair.label))
         if counted is None or not self.cells:
             return False
         heading, above, previous = self.cells[-1]
@@ -74,10 +74,10 @@ class Record:
             self.cells[-1] = Heading(heading.column, stem), above, previous
         return True
 
-    def run_on(self, at: int, filled: list[tuple[int, Any]]) -> None:
-        """A line without labels right under the form's last one.
+    def add_continuation(self, at: int, filled: list[tuple[int, Any]]) -> None:
+        """Add an unlabelled row directly below the form.
 
-        One text under a value goes on with it, anything else is kept under a name of its own.
+        A single text under a value continues it; anything else goes under a catch-all label.
         """
         if at != self.last + 1 or margin(squeezed(str(filled[0][1]))):
             return
@@ -93,7 +93,7 @@ class Record:
         self.last = at
 
 
-def records(
+def find_forms(
     rows: Sequence[Sequence[Any]],
     start: int,
     end: int,
@@ -105,23 +105,25 @@ def records(
     """
     forms: list[Record] = []
     current: Record | None = None
-    leads = _label_columns(rows[start:end])
+    label_columns = _label_columns(rows[start:end])
     for at in range(start, end):
         filled = [(c, value) for c, value in enumerate(rows[at]) if value not in ("", None)]
         given = [column for row, column in printed if row == at]
-        pairs = list(_beside(filled, sorted(given)) if printed else _pairs(filled, leads))
+        pairs = list(
+            _printed_pairs(filled, sorted(given)) if printed else _pairs(filled, label_columns)
+        )
         if not pairs:
             if current is not None and filled:
-                current.run_on(at, filled)
+                current.add_continuation(at, filled)
             continue
         if current is None or any(plain(pair.label) in current.labels for pair in pairs):
-            current = Record(at, at, over=_alone(rows[at - 1]) if at else "")
+            current = Record(at, at, caption=_sole_text(rows[at - 1]) if at else "")
             forms.append(current)
         current.add(at, pairs)
     return [record for record in forms if _is_filled(record)]
 
 
-def _alone(row: Sequence[Any]) -> str:
+def _sole_text(row: Sequence[Any]) -> str:
     cells = [value for value in row if value not in ("", None)]
     return as_text(cells[0]) if len(cells) == 1 else ""
 
@@ -130,9 +132,9 @@ def _is_filled(record: Record) -> bool:
     """A row of headings is no form: a form says something beside its labels."""
     filled = sum(value not in ("", None) for _, _, value in record.cells)
     known = sum(is_known(heading.text) for heading, _, _ in record.cells)
-    high = len({at for heading, at, _ in record.cells if heading.text != _REST}) > 1
-    enough = known >= MIN_KNOWN and len(record.labels) >= FEWEST_LABELS
-    return high and enough and filled * 3 >= len(record.cells)
+    is_multirow = len({at for heading, at, _ in record.cells if heading.text != _REST}) > 1
+    enough = known >= MIN_KNOWN and len(record.labels) >= MIN_LABELS
+    return is_multirow and enough and filled * 3 >= len(record.cells)
 
 
 def _label_columns(rows: Sequence[Sequence[Any]]) -> set[int]:
@@ -145,19 +147,19 @@ def _label_columns(rows: Sequence[Sequence[Any]]) -> set[int]:
     return {c for c, times in known.items() if times >= others[c]}
 
 
-def _pairs(filled: list[tuple[int, Any]], leads: set[int]) -> Iterator[LabelledValue]:
-    """The labels of one row with what follows each; a strange label is one by its place."""
+def _pairs(filled: list[tuple[int, Any]], label_columns: set[int]) -> Iterator[LabelledValue]:
+    """Yield a row's labels with their values; an unknown label is recognised by position."""
     if any(is_fill_in(str(value)) for _, value in filled) and not _any_known(filled):
         return
-    labels = list(_labels(filled, leads))
+    labels = list(_labels(filled, label_columns))
     for i, following in zip(labels, [*labels, len(filled)][1:], strict=True):
         column, label = filled[i]
         values = filled[i + 1 : following]
         place = values[0][0] if values else column + 1
-        yield LabelledValue(column, str(label), place, _joined([value for _, value in values]))
+        yield LabelledValue(column, str(label), place, _join_values([value for _, value in values]))
 
 
-def _beside(filled: list[tuple[int, Any]], labels: list[int]) -> Iterator[LabelledValue]:
+def _printed_pairs(filled: list[tuple[int, Any]], labels: list[int]) -> Iterator[LabelledValue]:
     """The printed labels of one row, with all that stands before the next."""
     texts = dict(filled)
     for column, following in zip(labels, [*labels[1:], None], strict=bool(labels)):
@@ -165,7 +167,7 @@ def _beside(filled: list[tuple[int, Any]], labels: list[int]) -> Iterator[Labell
             (c, value) for c, value in filled if c > column and (following is None or c < following)
         ]
         place = values[0][0] if values else column + 1
-        value = _joined([value for _, value in values])
+        value = _join_values([value for _, value in values])
         yield LabelledValue(column, str(texts[column]), place, value)
 
 
@@ -173,15 +175,15 @@ def _any_known(filled: list[tuple[int, Any]]) -> bool:
     return any(is_known(value) for _, value in filled)
 
 
-def _labels(filled: list[tuple[int, Any]], leads: set[int]) -> Iterator[int]:
+def _labels(filled: list[tuple[int, Any]], label_columns: set[int]) -> Iterator[int]:
     """Known labels, and short words where one is due: in a column of labels or after a value."""
     begun = valued = False
     for i, (column, value) in enumerate(filled):
-        due = (begun and valued) or column in leads
+        due = (begun and valued) or column in label_columns
         is_label = is_known(value) or (due and _may_be_label(filled, i))
-        if is_label and begun and not valued and column not in leads:
+        if is_label and begun and not valued and column not in label_columns:
             # 停用 right beside 目前状况 is its value, though it heads a column elsewhere
-            is_label = filled[i - 1][0] not in leads or column > filled[i - 1][0] + 1
+            is_label = filled[i - 1][0] not in label_columns or column > filled[i - 1][0] + 1
         begun, valued = begun or is_label, not is_label
         if is_label:
             yield i
@@ -194,7 +196,7 @@ def _may_be_label(filled: list[tuple[int, Any]], i: int) -> bool:
     return followed and isinstance(value, str) and bool(_LABEL.fullmatch(value.strip()))
 
 
-def _joined(cells: list[Any]) -> Any:
+def _join_values(cells: list[Any]) -> Any:
     """What stands beside a label: 61 | 人 is one value, 53 | 56 are two."""
     if len(cells) < 2:
         return cells[0] if cells else ""
@@ -202,20 +204,16 @@ def _joined(cells: list[Any]) -> Any:
     return ("、" if numbers > 1 else "").join(map(as_text, cells))
 
 
-def as_table(
-    sheet: Sheet, read_records: list[Record]
-) -> tuple[list[Heading], Sheet, list[list[int]]]:
+def as_table(sheet: Sheet, forms: list[Record]) -> tuple[list[Heading], Sheet, list[list[int]]]:
     """The records as rows of one table; the third part says from which row each cell came."""
-    _name_each(read_records)
-    words = {plain(h.text): h.text for record in read_records for h, _, _ in reversed(record.cells)}
-    order = {
-        word: 0 for record in read_records for word in (plain(h.text) for h, _, _ in record.cells)
-    }
+    _add_caption_names(forms)
+    words = {plain(h.text): h.text for record in forms for h, _, _ in reversed(record.cells)}
+    order = {word: 0 for record in forms for word in (plain(h.text) for h, _, _ in record.cells)}
     order = {word: at for at, word in enumerate(order)}
     headings = [Heading(at, words[word]) for word, at in order.items()]
-    flat = Sheet(sheet.name, [[""] * len(order) for _ in read_records])
-    places = [[record.first] * len(order) for record in read_records]
-    for i, record in enumerate(read_records):
+    flat = Sheet(sheet.name, [[""] * len(order) for _ in forms])
+    places = [[record.first] * len(order) for record in forms]
+    for i, record in enumerate(forms):
         for heading, at, value in record.cells:
             column = order[plain(heading.text)]
             flat.rows[i][column] = value
@@ -228,18 +226,18 @@ def as_table(
     return headings, flat, places
 
 
-def _name_each(read_records: list[Record]) -> None:
-    """What stands over each form is its name where it tells them apart: 第二代表小组."""
-    over = {record.over for record in read_records}
-    named = len(read_records) > 1 and len(over) == len(read_records) and "" not in over
-    if named and all(text.endswith("组") for text in over):
-        for record in read_records:
-            record.cells.append((Heading(0, _GROUP_NAME), record.first - 1, record.over))
+def _add_caption_names(forms: list[Record]) -> None:
+    """Add each form's caption as its group or meeting name, where it is one: 第二代表小组."""
+    captions = {record.caption for record in forms}
+    named = len(forms) > 1 and len(captions) == len(forms) and "" not in captions
+    if named and all(text.endswith("组") for text in captions):
+        for record in forms:
+            record.cells.append((Heading(0, _GROUP_NAME), record.first - 1, record.caption))
     elif (
-        over
-        and all(map(_A_SESSION.search, over))
-        and not any(_MEETING & r.labels for r in read_records)
+        captions
+        and all(map(_A_SESSION.search, captions))
+        and not any(_MEETING & r.labels for r in forms)
     ):
-        for record in read_records:
-            name = _OF_THE_PAPER.sub("", record.over)
+        for record in forms:
+            name = _DOCUMENT_SUFFIX.sub("", record.caption)
             record.cells.append((Heading(0, _MEETING_NAME), record.first - 1, name))

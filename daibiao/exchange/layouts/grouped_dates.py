@@ -11,7 +11,7 @@ MIN_BLANKS = 2
 _EMPTY = ("", None)
 
 
-def goes_with_groups(body: Body, index: int, groups: Iterable[int]) -> bool:
+def is_blank_within_groups(body: Body, index: int, groups: Iterable[int]) -> bool:
     """Whether a cell is empty just where the line above is of the same group.
 
     Single empty cells prove nothing: a board that does not hang yet has no day either.
@@ -22,7 +22,7 @@ def goes_with_groups(body: Body, index: int, groups: Iterable[int]) -> bool:
     empty = [cell in _EMPTY for cell in column]
     for group in groups:
         names = body.column(group)
-        goes_on = [False, *(a == b or b in _EMPTY for a, b in itertools.pairwise(names))]
-        if goes_on == empty and goes_on.count(False) >= MIN_BLANKS:
+        continues_group = [False, *(a == b or b in _EMPTY for a, b in itertools.pairwise(names))]
+        if continues_group == empty and continues_group.count(False) >= MIN_BLANKS:
             return True
     return False

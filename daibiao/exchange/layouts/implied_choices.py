@@ -1,7 +1,4 @@
-"""Words that speak for another column, empty or not there.
-
-不属受理范围 under 办理结果 tells the way that a matter went.
-"""
+"""Infers a choice from another column's text: 不属受理范围 under 办理结果 implies the route."""
 
 from __future__ import annotations
 
@@ -21,12 +18,12 @@ from daibiao.reading.lines import Line
 from daibiao.reading.words import plain_cell
 from daibiao.registers.columns import Kind, Proof
 
-_ASIDE = re.compile(r"[（(]([^（()）]{2,8})[）)]")
+_BRACKETED = re.compile(r"[（(]([^（()）]{2,8})[）)]")
 _UNKNOWN = "unknown_word"
 _LEVELS = frozenset({"village", "township", "county"})
 
 
-def _doubts(flaws: list[Flaw], field: Field) -> bool:
+def _has_flaw(flaws: list[Flaw], field: Field) -> bool:
     return any(flaw.field == field.name for flaw in flaws) if flaws else False
 
 
@@ -37,42 +34,50 @@ class ImpliedChoiceRule:
         register = BY_CODE[match.kind.code]
         columns = (column for column in register.columns if column.field == register.state)
         proof = next((column.proof for column in columns), Proof())
-        self.state, self.place = register.state, match.columns.get(register.state, -1)
+        self.state, self.state_column = register.state, match.columns.get(register.state, -1)
         settling = match.kind.field(proof.settled_by)
-        self.way = settling if self.place >= 0 and not match.matrix else None
-        self.ends = frozenset(end for _, end in proof.settles) if self.way else frozenset()
+        self.settling_field = settling if self.state_column >= 0 and not match.matrix else None
+        self.ends = (
+            frozenset(end for _, end in proof.settles) if self.settling_field else frozenset()
+        )
         self.ends_here = frozenset(way for way, end in proof.settles if end == "answered")
         self.route = None if "unit" in match.columns else match.headings.get("route")
         self.stage = match.kind.field(register.state or "state")
-        self.named = -1 if match.matrix else match.columns.get(register.title, -1)
+        self.title_column = -1 if match.matrix else match.columns.get(register.title, -1)
         needed = [f for f in match.open if f.name in register.needs and f.kind is Kind.CHOICE]
-        self.aside = needed if self.named >= 0 else []
+        self.bracket_fields = needed if self.title_column >= 0 else []
 
     @property
     def applies(self) -> bool:
-        return self.way is not None or self.stage is not None or bool(self.aside)
+        return (
+            self.settling_field is not None or self.stage is not None or bool(self.bracket_fields)
+        )
 
     def read(self, line: Line, row: Sequence[Any], flaws: list[Flaw]) -> None:
         self._keep_unit(line, row, self.route)
-        aside = _ASIDE.search(self._name(row)) if self.aside else None
-        if aside is not None:
-            for field in self.aside:
-                if len(codes := choose(field.choices, aside[1])) == 1:  # 丁满堂（打电话）
+        bracketed = _BRACKETED.search(self._name(row)) if self.bracket_fields else None
+        if bracketed is not None:
+            for field in self.bracket_fields:
+                if len(codes := choose(field.choices, bracketed[1])) == 1:  # 丁满堂（打电话）
                     line.values.setdefault(field.name, codes[0])
         if flaws and self.stage is not None and self.stage.name not in line.values:
-            self._not_yet(line, self.stage, flaws)
-        if self.way is None or self.way.name in line.values or _doubts(flaws, self.way):
+            self._read_stage_from_date(line, self.stage, flaws)
+        if (
+            self.settling_field is None
+            or self.settling_field.name in line.values
+            or _has_flaw(flaws, self.settling_field)
+        ):
             return
-        text = squeezed(str(row[self.place]))
-        strange = [flaw for flaw in flaws if (flaw.field, flaw.code) == (self.state, _UNKNOWN)]
-        if strange and (way := choice_words(self.way.choices).get(plain_cell(text))):
-            line.values.setdefault(self.way.name, way)  # 写成建议了 is no result
-            flaws[:] = [flaw for flaw in flaws if flaw not in strange]
-        codes = choose(self.way.choices, text)
+        text = squeezed(str(row[self.state_column]))
+        unknown = [flaw for flaw in flaws if (flaw.field, flaw.code) == (self.state, _UNKNOWN)]
+        if unknown and (way := choice_words(self.settling_field.choices).get(plain_cell(text))):
+            line.values.setdefault(self.settling_field.name, way)  # 写成建议了 is no result
+            flaws[:] = [flaw for flaw in flaws if flaw not in unknown]
+        codes = choose(self.settling_field.choices, text)
         # 写成代表建议报上去了 sounds like an end, and says where the matter went
         ended = line.values.get(self.state) in self.ends
         if len(codes) == 1 and (ended or codes[0] not in {*self.ends_here, *_LEVELS}):
-            line.values.setdefault(self.way.name, codes[0])
+            line.values.setdefault(self.settling_field.name, codes[0])
 
     @staticmethod
     def _keep_unit(line: Line, row: Sequence[Any], route: Heading | None) -> None:
@@ -82,16 +87,16 @@ class ImpliedChoiceRule:
             line.facts[OWN_WORDS] = (*line.facts.get(OWN_WORDS, ()), f"{route.text}：{text}")
 
     def _name(self, row: Sequence[Any]) -> str:
-        return str(row[self.named]) if self.named < len(row) else ""
+        return str(row[self.title_column]) if self.title_column < len(row) else ""
 
     @staticmethod
-    def _not_yet(line: Line, stage: Field, flaws: list[Flaw]) -> None:
+    def _read_stage_from_date(line: Line, stage: Field, flaws: list[Flaw]) -> None:
         """Read words in place of a day as the stage of the matter: 筹建中 under 挂牌日期."""
         for flaw in [flaw for flaw in flaws if flaw.code == "unreadable_date"]:
             codes = choose(stage.choices, flaw.note) if stage.choices else ()
             if len(codes) == 1:
                 line.values[stage.name] = codes[0]
                 flaws.remove(flaw)
-                means = preferred_label(stage.choices, codes[0])
-                words = f"写的是“{flaw.note}”，没有日子，“{stage.heading}”读作{means}"
+                label = preferred_label(stage.choices, codes[0])
+                words = f"写的是“{flaw.note}”，没有日子，“{stage.heading}”读作{label}"
                 line.repair("read_as", words, field=flaw.field)

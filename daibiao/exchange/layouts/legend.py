@@ -1,4 +1,4 @@
-"""What the signs of a table mean by its own words, over it or below: √出席 ○请假 ×缺席."""
+"""The legend written above or below a table: √出席 ○请假 ×缺席."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ class Legend:
             *rows[max(start, end - ROWS_BELOW) : end],
         ]
         texts = (cell for row in around for cell in row if isinstance(cell, str) and len(cell) > 5)
-        explanations = (dict(_explained(text)) for text in texts)
+        explanations = (dict(_parse_legend(text)) for text in texts)
         self.words: dict[str, str] = next(
             (words for words in explanations if len(words) >= MIN_ENTRIES), {}
         )
@@ -49,20 +49,20 @@ class Legend:
             return raw
         return self.words.get(plain_cell(raw), raw)
 
-    def over(self, read: Reader) -> Reader:
-        """A reader of cells that knows the signs."""
+    def wrap_reader(self, read: Reader) -> Reader:
+        """Return `read` wrapped so that it understands the legend's symbols."""
         if not self.words:
             return read
 
         def explained(raw: Any) -> ParsedCell:
-            meant = self.word_for(raw)
-            reading = read(meant)
-            return read(raw) if meant is not raw and reading.flaw else reading
+            word = self.word_for(raw)
+            reading = read(word)
+            return read(raw) if word is not raw and reading.flaw else reading
 
         return explained
 
 
-def _explained(text: str) -> Iterator[tuple[str, str]]:
+def _parse_legend(text: str) -> Iterator[tuple[str, str]]:
     bare = _PREFIX.sub("", as_text(text))
     first = next((at for at, sign in enumerate(bare) if sign in _MARKS), 0)
     if not _BEFORE.split(bare[:first])[-1]:  # …情况（√到会 ×没来）

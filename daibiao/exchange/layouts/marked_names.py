@@ -17,18 +17,18 @@ _MARKED = re.compile(
     rf"代表[^，。；]{{0,6}}?(?:加|带|标|打|画|注|有)[^，。；]{{0,3}}?([{_MARKS}])"
     rf"|([{_MARKS}])[^，。；]{{0,6}}?(?:是|为|表示|的)[^，。；]{{0,4}}?代表"
 )
-_CALLED = re.compile(
+_TITLED_NAME = re.compile(
     r"(?:^|[、,，;；\s])(?:[县区市镇乡]级?)?(?:人大)?(?:代表[:：]?[一-鿿·]{2,4}|[一-鿿·]{2,4}代表)(?=$|[、,，;；\s（(])"
 )
 MIN_CELLS = 2
-_BETWEEN = re.compile(r"[、,，;；\s]+")
+_SEPARATOR = re.compile(r"[、,，;；\s]+")
 
 
-class Starred:
+class MarkedNamesRule:
     """Fills the field of deputies that has no column of its own from the marked names."""
 
     def __init__(self, match: Match, body: Body) -> None:
-        open_ones = [
+        free_fields = [
             field.name
             for field in match.kind.inferable
             if field.kind is Kind.PERSONS
@@ -40,20 +40,21 @@ class Starred:
         named = [
             column
             for name, column in match.columns.items()
-            if (own := match.kind.field(name)) and own.kind is Kind.NAMES
+            if (assigned := match.kind.field(name)) and assigned.kind is Kind.NAMES
         ]
-        likely = [*named, *(h.column for h in match.rest)] if len(open_ones) == 1 else []
-        called = [
+        likely = [*named, *(h.column for h in match.rest)] if len(free_fields) == 1 else []
+        titled = [
             column
             for column in likely
-            if sum(bool(_CALLED.search(str(raw))) for _, raw in body.cells(column)) >= MIN_CELLS
+            if sum(bool(_TITLED_NAME.search(str(raw))) for _, raw in body.cells(column))
+            >= MIN_CELLS
         ]
-        self.field = open_ones[0] if len(open_ones) == 1 and len(marks or called) == 1 else ""
+        self.field = free_fields[0] if len(free_fields) == 1 and len(marks or titled) == 1 else ""
         if self.field and marks:
             self.column, mark = marks[0]
             self.mark = mark[1] or mark[2]
         elif self.field:
-            self.column, self.mark = called[0], "代表"
+            self.column, self.mark = titled[0], "代表"
 
     @property
     def applies(self) -> bool:
@@ -61,6 +62,6 @@ class Starred:
 
     def add(self, line: Line, row: Sequence[Any]) -> None:
         text = str(row[self.column]) if self.column < len(row) else ""
-        marked = [name.strip(_MARKS) for name in _BETWEEN.split(text) if self.mark in name]
+        marked = [name.strip(_MARKS) for name in _SEPARATOR.split(text) if self.mark in name]
         if marked:
             line.values[self.field] = read_names("、".join(marked))

@@ -34,8 +34,8 @@ _WORDS = re.compile(r"[^\W\d年月日号]")
 MAX_BLANK_SHARE = 0.05
 _BROKEN = "broken"
 _IS_BROKEN = re.compile(r"坏|故障|损|不能用|用不了")
-HEADED = "headed"  # of a line: the table names its happenings one by one, each with its day
-_COUNTED_IN = re.compile(r"[（(][套个台块张把组件只条部架]+[)）]$")  # 桌椅（套）
+FROM_MATRIX = "headed"  # key of a line's facts: it comes from an attendance matrix
+_UNIT_SUFFIX = re.compile(r"[（(][套个台块张把组件只条部架]+[)）]$")  # 桌椅（套）
 
 
 @dataclass
@@ -47,28 +47,30 @@ class ColumnMeaning:
 
 
 class Matrix(Table):
-    """One line per filled crossing; a stroke or an empty cell says nothing and gives none."""
+    """Yields one line per filled cell; a dash or an empty cell gives none."""
 
     def __iter__(self) -> Iterator[Line]:
-        sides = [ColumnMeaning(heading, self._side(heading)) for heading in self.match.rest]
-        for plain in super().__iter__():
+        sides = [
+            ColumnMeaning(heading, self._column_values(heading)) for heading in self.match.rest
+        ]
+        for row_line in super().__iter__():
             for side in sides:
-                line = self._crossing(plain, side)
+                line = self._cell_line(row_line, side)
                 if line is not None:
-                    yield from split_renewal(line) if self.by_days else (line,)
+                    yield from split_renewal(line) if self.holds_dates else (line,)
 
     @cached_property
     def register(self) -> Register:
         return BY_CODE[self.code]
 
     @cached_property
-    def by_days(self) -> bool:
-        """Whether the crossings say when: the day on which each board was put up."""
+    def holds_dates(self) -> bool:
+        """Whether the cells hold dates: when each board was put up."""
         return self.register.column(self.register.crossed).kind is Kind.DATE
 
-    def _side(self, heading: Heading) -> dict[str, Any]:
+    def _column_values(self, heading: Heading) -> dict[str, Any]:
         if not self.register.is_roll:
-            text = _COUNTED_IN.sub("", cells.as_text(heading.text))
+            text = _UNIT_SUFFIX.sub("", cells.as_text(heading.text))
             thing = self.register.title or "item"
             return {thing if "home" in self.match.columns else "home": text}
         if "event__title" in self.match.columns:
@@ -77,9 +79,9 @@ class Matrix(Table):
 
     def _event(self, heading: Heading) -> dict[str, Any]:
         """An event from its heading and the line under or over it; either may be the day."""
-        only = dates.read_text(heading.text)  # in any notation: 2024、1、18
-        is_a_day = only.days and only.days[0].day and not _WORDS.search(heading.text)
-        title, days = ("", only.days) if is_a_day else split_day(heading.text)
+        parsed = dates.read_text(heading.text)  # in any notation: 2024、1、18
+        is_a_day = parsed.days and parsed.days[0].day and not _WORDS.search(heading.text)
+        title, days = ("", parsed.days) if is_a_day else split_day(heading.text)
         for other in (heading.parent, heading.below):
             if other in ("", None):
                 continue
@@ -94,27 +96,31 @@ class Matrix(Table):
             values["event__held_on"] = when(days[0], days[0].year or self.days.guide.year)
         return values
 
-    def _crossing(self, plain: Line, side: ColumnMeaning) -> Line | None:
-        at, column = plain.row - 1, side.heading.column
+    def _cell_line(self, row_line: Line, side: ColumnMeaning) -> Line | None:
+        at, column = row_line.row - 1, side.heading.column
         row = self.sheet.rows[at]
         raw = row[column] if column < len(row) else ""
-        if not plain.values or (raw in ("", None) and not self._left_out(row, side)):
+        if not row_line.values or (raw in ("", None) and not self._is_unmarked(row, side)):
             return None
         line = Line(
             self.code,
-            plain.row,
-            {**plain.values, **side.values},
+            row_line.row,
+            {**row_line.values, **side.values},
             self.match.columns,
-            facts=plain.facts | ({HEADED: True} if self.register.is_roll else {}),
-            hidden=plain.hidden,
-            struck=plain.struck,
-            standing=plain.standing,
+            facts=row_line.facts | ({FROM_MATRIX: True} if self.register.is_roll else {}),
+            hidden=row_line.hidden,
+            struck=row_line.struck,
+            standing=row_line.standing,
         )
         if isinstance(item := line.values.get("item"), str):
-            line.values["item"] = _COUNTED_IN.sub("", item)  # 桌椅（套）
+            line.values["item"] = _UNIT_SUFFIX.sub("", item)  # 桌椅（套）
         crossed = self.register.column(self.register.crossed)
-        line.cells = {key: cell_name(plain.row, column) for key in (crossed.field, *side.values)}
-        flaw = self._entry(line, side, raw) if raw not in ("", None) else self._unmarked(column)
+        line.cells = {key: cell_name(row_line.row, column) for key in (crossed.field, *side.values)}
+        flaw = (
+            self._read_cell(line, side, raw)
+            if raw not in ("", None)
+            else self._unmarked_flaw(column)
+        )
         if flaw is None:
             return None
         if (at, column) in self.sheet.struck:
@@ -127,10 +133,10 @@ class Matrix(Table):
             self.judge.judge(line, [flaw], Evidence(remarks.SILENT, named, loose))
         return line
 
-    def _left_out(self, row: Sequence[Any], side: ColumnMeaning) -> bool:
-        """An empty crossing in a roll that is nearly full, between two that are filled.
+    def _is_unmarked(self, row: Sequence[Any], side: ColumnMeaning) -> bool:
+        """Whether an empty cell lies between filled ones in a nearly full attendance matrix.
 
-        Before the first and after the last somebody was no deputy.
+        Before the first filled cell and after the last, the person was not in office.
         """
         if not self.register.is_roll:
             return False
@@ -141,7 +147,7 @@ class Matrix(Table):
 
     @cached_property
     def usual(self) -> dict[int, str]:
-        """What most cells of each wide column say, where hardly one of them is empty."""
+        """The majority value of each entry column that is almost completely filled."""
         usual: dict[int, str] = {}
         for column in (heading.column for heading in self.match.rest):
             texts = [cells.as_text(raw) for _, raw in self.body.cells(column)]
@@ -151,33 +157,35 @@ class Matrix(Table):
                     usual[column] = word
         return usual
 
-    def _entry(self, line: Line, side: ColumnMeaning, raw: Any) -> Flaw | None:
-        """Put the crossing's own value into the line; None when it says that there is nothing."""
+    def _read_cell(self, line: Line, side: ColumnMeaning, raw: Any) -> Flaw | None:
+        """Put the cell's value into the line; return a flaw (empty if fine), or None for no
+        line.
+        """
         if self.register.is_roll:
-            return self._presence(line, raw)
+            return self._read_presence(line, raw)
         text = cells.as_text(raw)
         if is_nothing(text) or yes_no(text) is False:
             return None
-        if self.by_days:
-            return self._hung(line, raw)
+        if self.holds_dates:
+            return self._read_board_date(line, raw)
         amount = amounts.read(raw)
         if amount.value is not None:
             line.values["quantity"] = amount.value
             more = _NUMBER.sub("", text).strip("（）()，, ")  # 1（坏，待修）
-            if state := _state(more or _noted(line, side)):
+            if state := _parse_condition(more or _condition_in_remark(line, side)):
                 line.values["condition"] = state
             return Flaw("", "") if amount.value else None
-        return self._condition(line, text)
+        return self._read_condition(line, text)
 
-    def _hung(self, line: Line, raw: Any) -> Flaw:
-        """Read since when a board hangs, and what came of it: 2021.7.1，2024.3.26换新."""
+    def _read_board_date(self, line: Line, raw: Any) -> Flaw:
+        """Read when a board was put up and renewed: 2021.7.1，2024.3.26换新."""
         day, more = parse_board_cell(raw)
         line.facts |= more
         crossed = self.match.kind.field(self.register.crossed)
         flaw = self.days.read(line, crossed, day, {}) if crossed else None
         return flaw or Flaw("", "")
 
-    def _condition(self, line: Line, text: str) -> Flaw | None:
+    def _read_condition(self, line: Line, text: str) -> Flaw | None:
         codes = choose("Condition", text) or ((_BROKEN,) if _IS_BROKEN.search(text) else ())
         if codes[:1] == ("missing",):
             return None
@@ -188,7 +196,7 @@ class Matrix(Table):
         line.values["quantity"] = 1
         return Flaw("", "")
 
-    def _unmarked(self, column: int) -> Flaw:
+    def _unmarked_flaw(self, column: int) -> Flaw:
         likely = choose("Presence", cells.as_text(self.legend.word_for(self.usual[column])))
         if len(likely) != 1:
             return Flaw("presence", "not_marked")
@@ -196,7 +204,7 @@ class Matrix(Table):
             "presence", "not_marked", "", likely[0], f"这一次多数人写的是“{self.usual[column]}”"
         )
 
-    def _presence(self, line: Line, raw: Any) -> Flaw | None:
+    def _read_presence(self, line: Line, raw: Any) -> Flaw | None:
         text = cells.as_text(self.legend.word_for(raw))
         codes = choose("Presence", text)
         if codes:
@@ -207,18 +215,18 @@ class Matrix(Table):
         return Flaw("presence", "unknown_word", text)
 
 
-def _noted(line: Line, side: ColumnMeaning) -> str:
+def _condition_in_remark(line: Line, side: ColumnMeaning) -> str:
     """What the remark of a home says of the thing in this column: 电脑坏了，还没修."""
     thing = side.values.get("item")
     return (
-        condition_from_notes(_COUNTED_IN.sub("", thing), (line.values.get("remark"),))
+        condition_from_notes(_UNIT_SUFFIX.sub("", thing), (line.values.get("remark"),))
         if thing
         else ""
     )
 
 
-def _state(text: str) -> str:
-    """How a thing is, of several clauses by the first that says it: 主板坏，未修."""
+def _parse_condition(text: str) -> str:
+    """Return the condition from the first clause that has one (主板坏，未修), or ""."""
     for clause in (text, *re.split(r"[，,；;]", text)):
         if len(codes := choose("Condition", clause)) == 1:
             return codes[0]

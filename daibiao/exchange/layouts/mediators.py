@@ -1,4 +1,4 @@
-"""Deputies among those who mediated: 赵有田（人大代表）、李二梅."""
+"""Small row rules that derive a field from a name list, a title or a number."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from daibiao.lib.surnames import may_be_a_name
 from daibiao.reading.judging import Flaw
 from daibiao.reading.lines import Line, Name
 
-_ALL = "mediators"
+_MEDIATORS = "mediators"
 _DEPUTIES = "deputies"
 _TITLE = r"(?:[市县区镇乡]级?)?(?:人大)?代表"
 _BETWEEN = r"(?:^|[、，,；;/\s])"
@@ -24,14 +24,14 @@ _A_DEPUTY = re.compile(
 
 
 class MediatorRule:
-    """Reads them from their title, where the line names none in a column of their own."""
+    """Finds deputies among the mediators by their title: 赵有田（人大代表）、李二梅."""
 
     def __init__(self, match: Match) -> None:
-        self.column = match.columns.get(_ALL, -1)
+        self.column = match.columns.get(_MEDIATORS, -1)
         self.applies = self.column >= 0 and match.kind.field(_DEPUTIES) is not None
 
     def read(self, line: Line, row: Sequence[Any], flaws: list[Flaw]) -> None:
-        """They stay among the mediators as well."""
+        """Fill in the deputies if the line has none; they remain mediators too."""
         if line.values.get(_DEPUTIES) or self.column >= len(row):
             return
         names = (before or behind for before, behind in _A_DEPUTY.findall(str(row[self.column])))

@@ -10,21 +10,23 @@ from daibiao.reading.choosing import choose
 from daibiao.reading.judging import Flaw
 from daibiao.reading.lines import Line, Name
 
-_ALL = "members"
+_MEMBERS = "members"
 _LEADER = "leader"
 _VICE = "vice"
 
 
 class MemberRoleRule:
-    """Reads it from behind the names, where the table has no column for it."""
+    """Reads a group's leaders from its member list if they have no column: 计缜清（组长）."""
 
     def __init__(self, match: Match) -> None:
-        told = {_LEADER, _VICE} & match.columns.keys()
-        self.applies = _ALL in match.columns and match.kind.field(_LEADER) is not None and not told
+        role_columns = {_LEADER, _VICE} & match.columns.keys()
+        self.applies = (
+            _MEMBERS in match.columns and match.kind.field(_LEADER) is not None and not role_columns
+        )
 
     def read(self, line: Line, row: Sequence[Any], flaws: list[Flaw]) -> None:
-        """Whoever is said to lead stays a member as well."""
-        names = line.values.get(_ALL)
+        """Fill in the leader and vice leaders; they remain members too."""
+        names = line.values.get(_MEMBERS)
         parts: dict[str, list[Name]] = {_LEADER: [], _VICE: []}
         for name in names if isinstance(names, tuple) else ():
             codes = choose("GroupPart", name.note) if isinstance(name, Name) and name.note else ()

@@ -1,4 +1,4 @@
-"""Columns of persons: who stands in one among names is a person, however rare the surname."""
+"""Recognises columns of names, in which even a rare surname counts as a name."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ def columns_of_names(match: Match, body: Body) -> frozenset[str]:
 def _holds_names(body: Body, column: int) -> bool:
     texts = (raw for _, raw in islice(body.cells(column), SAMPLE_ROWS) if isinstance(raw, str))
     names = [name.text for raw in texts for name in read_names(raw)]
-    shaped, plain = sum(map(is_shaped_like_one, names)), sum(map(may_be_a_name, names))
+    shaped, plain = sum(map(is_name_shaped, names)), sum(map(may_be_a_name, names))
     return (
         len(names) >= MIN_NAMES
         and shaped >= MIN_NAME_SHARE * len(names)
@@ -40,7 +40,7 @@ def _holds_names(body: Body, column: int) -> bool:
     )
 
 
-def is_shaped_like_one(text: str) -> bool:
+def is_name_shaped(text: str) -> bool:
     """Whether it is built like a name, whatever its surname: 海建设, 阿育木呷."""
     if may_be_a_name(text) or may_be_a_name(_A_SURNAME + text[1:]):
         return True

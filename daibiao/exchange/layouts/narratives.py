@@ -20,13 +20,13 @@ from daibiao.reading.choosing import preferred_label
 from daibiao.reading.judging import Flaw
 from daibiao.reading.lines import Line
 
-OWN_WORDS = "own_words"  # of a line: sentences whose meaning went into a column of choices
+OWN_WORDS = "own_words"  # key of a line's facts: original text to keep in the remark
 _NOT_YET = re.compile(r"(?:还?没有?|未|冇|唔)(.{1,6})$")
-_BEGINS_SO = re.compile(r"[一二两三四五六七八九十](?![条个件项点]|方面)[^\d]{4,}$")
+_STARTS_WITH_NUMERAL = re.compile(r"[一二两三四五六七八九十](?![条个件项点]|方面)[^\d]{4,}$")
 _NO_NUMBER = ("not_a_number", "several_numbers")
-MIN_SENTENCE_LENGTH = 3  # signs; a single strange word is asked about
+MIN_SENTENCE_LENGTH = 3  # characters; a shorter unknown word raises a question
 _NONE = re.compile(r"(?:没有?|无|未)[^，。；]{0,3}(?:意见|建议|问题)$")
-_SO_MANY = re.compile(r"[^\d]{0,16}?(\d+)[名人位][^\d，、]{0,6}")  # 王一等12名代表
+_SINGLE_HEADCOUNT = re.compile(r"[^\d]{0,16}?(\d+)[名人位][^\d，、]{0,6}")  # 王一等12名代表
 _DEPUTIES = re.compile(r"代表(?!之家|小?组|团|联络)")
 _BETWEEN_GROUPS = re.compile(r"[、，,；;+＋/\s]+")
 _A_LABEL = re.compile(r"^[^\d]+(?=\d)")
@@ -34,7 +34,7 @@ _A_GROUP = re.compile(r"代表|群众|村民|选民|居民|党员|干部|农户|
 
 
 class NarrativeRule:
-    """Reads such words of one table's lines."""
+    """Reads counts and outcomes from free text in number and state columns."""
 
     def __init__(self, match: Match, body: Body) -> None:
         self.match = match
@@ -46,27 +46,27 @@ class NarrativeRule:
         self.state = match.kind.field(state) if state in match.columns else None
         states = {*body.column(match.columns[state])} if self.state else set()
         denied = (_NOT_YET.match(cell) for cell in states if isinstance(cell, str))
-        # 未搞掂 says of 搞掂 that it is the end, in whatever speech
-        self.over = {denial[1] for denial in denied if denial and denial[1] in states}
-        self.explains = any(isinstance(cell, str) and "，" in cell for cell in states)
+        # 未搞掂 shows that 搞掂 means finished, in any dialect
+        self.finished_words = {denial[1] for denial in denied if denial and denial[1] in states}
+        self.has_explanations = any(isinstance(cell, str) and "，" in cell for cell in states)
 
     @property
     def applies(self) -> bool:
-        return True  # of whatever a column could not read
+        return True  # any column may leave a flaw
 
     def read(self, line: Line, row: Sequence[Any], flaws: list[Flaw]) -> None:
         if "composition" in line.values:
-            self._composition(line, flaws)
-        if self.explains:
-            self._explained(line, row, flaws)
+            self._read_composition(line, flaws)
+        if self.has_explanations:
+            self._question_refusals(line, row, flaws)
         if self.listing:
-            self._written_out(line, row)
+            self._count_written_items(line, row)
         if flaws:
-            self._counted_apart(line, row, flaws)
-            self._nothing_listed(line, flaws)
+            self._read_group_counts(line, row, flaws)
+            self._count_nil_and_single(line, flaws)
             self._read_as_done(line, flaws)
 
-    def _explained(self, line: Line, row: Sequence[Any], flaws: list[Flaw]) -> None:
+    def _question_refusals(self, line: Line, row: Sequence[Any], flaws: list[Flaw]) -> None:
         """Ask about an answer that begins with a reason: 价格由市场定，跟他讲清楚了 refuses."""
         place = self.match.columns[self.state.name] if self.state else len(row)
         text = row[place] if place < len(row) else ""
@@ -78,19 +78,23 @@ class NarrativeRule:
             flaws.append(Flaw(self.state.name, "unknown_word", text))
 
     def _read_as_done(self, line: Line, flaws: list[Flaw]) -> None:
-        """Read a sentence on what was done as an end: 换了一台变压器 under 结果.
+        """Read a description of what was done as an outcome: 换了一台变压器 under 结果.
 
-        A sentence is read and shown; a single strange word is asked about.
+        A sentence is accepted with a notice; a single unknown word raises a question.
         """
         for flaw in [flaw for flaw in flaws if flaw.code == "unknown_word"]:
             field = self.match.kind.field(flaw.field)
-            is_over = field is self.state and flaw.note in self.over
-            text = "已办结" if is_over else flaw.note
+            is_finished = field is self.state and flaw.note in self.finished_words
+            text = "已办结" if is_finished else flaw.note
             code = outcomes.told(field.choices, text) if field else None
-            if field is None or code is None or self._says_otherwise(line, field, code, flaw.note):
+            if (
+                field is None
+                or code is None
+                or self._end_date_disagrees(line, field, code, flaw.note)
+            ):
                 continue
             why = f"写的是做了什么：{flaw.note}"
-            if len(flaw.note) < MIN_SENTENCE_LENGTH and not is_over:
+            if len(flaw.note) < MIN_SENTENCE_LENGTH and not is_finished:
                 flaw.likely, flaw.why = code, why
                 continue
             flaws.remove(flaw)
@@ -99,14 +103,14 @@ class NarrativeRule:
                 *line.facts.get(OWN_WORDS, ()),
                 f"{field.heading}：{flaw.note}",
             )
-            means = (
+            message = (
                 f"“{field.heading}”写的是“{flaw.note}”，读作{preferred_label(field.choices, code)}"
             )
             details = {"suggestion": code, "evidence": why, "written": flaw.note}
-            line.repair("read_as", means, field=field.name, **details)
+            line.repair("read_as", message, field=field.name, **details)
 
-    def _says_otherwise(self, line: Line, field: Field, code: str, text: str) -> bool:
-        """Whether the day of its end belies the words: 已调减 has none, 调成，没写字据 has one."""
+    def _end_date_disagrees(self, line: Line, field: Field, code: str, text: str) -> bool:
+        """Whether the end date contradicts the outcome: 已调减 has none, 调成，没写字据 has one."""
         end = BY_CODE[self.match.kind.code].column(field.name).proof.ended_on
         if end not in self.match.columns:
             return False
@@ -114,16 +118,16 @@ class NarrativeRule:
             return end in line.values
         return end not in line.values and outcomes.is_only_a_verb(text)
 
-    def _written_out(self, line: Line, row: Sequence[Any]) -> None:
+    def _count_written_items(self, line: Line, row: Sequence[Any]) -> None:
         """Count items, not the numeral with which a text begins: 三级沉淀池布局不合理 is one."""
         for field in self.listing:
             place = self.match.columns[field.name]
             raw = row[place] if place < len(row) else ""
-            if isinstance(raw, str) and _BEGINS_SO.match(squeezed(raw)):
+            if isinstance(raw, str) and _STARTS_WITH_NUMERAL.match(squeezed(raw)):
                 line.values[field.name] = len(items.split(raw))
 
-    def _nothing_listed(self, line: Line, flaws: list[Flaw]) -> None:
-        """Count words such as 没有提意见 as 0, and one strange sentence among others as 1."""
+    def _count_nil_and_single(self, line: Line, flaws: list[Flaw]) -> None:
+        """Count 没有提意见 as 0, and unparsed text in a column of sentences as 1."""
         for flaw in [f for f in flaws if f.code == "counted_items" and _NONE.match(f.note)]:
             line.values[flaw.field] = 0
             flaws.remove(flaw)
@@ -131,21 +135,21 @@ class NarrativeRule:
             flaw.code = "counted_items"  # 统一供种 among sentences is one more of them
             line.values[flaw.field] = 1
 
-    def _one_more_name(self, line: Line, flaws: list[Flaw]) -> None:
+    def _count_rare_names(self, line: Line, flaws: list[Flaw]) -> None:
         """Count names in a column of names, however rare their surname: 及建旺."""
         for flaw in [f for f in flaws if f.code in _NO_NUMBER and f.field in self.named]:
             names = read_names(flaw.note)
             if names and all(is_named_like_them(name.text) for name in names):
                 line.values[flaw.field], flaw.code = len(names), "counted_names"
 
-    def _counted_apart(self, line: Line, row: Sequence[Any], flaws: list[Flaw]) -> None:
+    def _read_group_counts(self, line: Line, row: Sequence[Any], flaws: list[Flaw]) -> None:
         """Read numbers by group out of one cell: 代表28群众22 gives both parts and their sum."""
-        self._one_more_name(line, flaws)
+        self._count_rare_names(line, flaws)
         for flaw in [flaw for flaw in flaws if flaw.code in _NO_NUMBER]:
             field, place = self.match.kind.field(flaw.field), self.match.columns.get(flaw.field)
             if field is None or not field.of_people or place is None or place >= len(row):
                 continue
-            if alone := _SO_MANY.fullmatch(squeezed(str(row[place]))):
+            if alone := _SINGLE_HEADCOUNT.fullmatch(squeezed(str(row[place]))):
                 line.values[field.name] = int(alone[1])
                 if _DEPUTIES.search(alone[0]) and field.name == "attended":
                     line.values.setdefault("deputies", int(alone[1]))  # 代表20人 are all who came
@@ -162,7 +166,7 @@ class NarrativeRule:
             flaws.remove(flaw)
 
     @staticmethod
-    def _composition(line: Line, flaws: list[Flaw]) -> None:
+    def _read_composition(line: Line, flaws: list[Flaw]) -> None:
         """Read deputies and residents out of one cell; 代表8人、群众35人左右 is asked about."""
         text = line.values.get("composition")
         if not isinstance(text, str):

@@ -1,4 +1,4 @@
-"""Lines that only say that there was nothing: no home in a village, nobody who came to speak."""
+"""Finds rows that hold no record: nil returns, empty entries, offices in a list of people."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from daibiao.reading.choosing import yes_no
 from daibiao.reading.lines import RowKind
 
 MAX_ANSWER_LENGTH = 8
-_SPOKEN = "opinions"
+_OPINIONS = "opinions"
 _NOBODY = re.compile(
     r"(?:当[天日]|全天)?(?:无|没有?)(?:人|群众|选民)?(?:来访|反映|到访|来人|来)[了者人]?"
 )
@@ -26,7 +26,7 @@ _NOTHING_FOUND = re.compile(
 _SUBJECTS = ("facts", "content", "problem", "title", "event__title")
 
 
-def nothing_happened(match: Match, body: Body) -> dict[int, RowKind]:
+def find_nil_returns(match: Match, body: Body) -> dict[int, RowKind]:
     """Return the rows whose subject is a nil return (本月未排查出矛盾纠纷) and that name nobody."""
     subjects = [match.columns[name] for name in _SUBJECTS if name in match.columns]
     if not subjects or match.matrix or BY_CODE[match.kind.code].is_roll:
@@ -42,8 +42,11 @@ def nothing_happened(match: Match, body: Body) -> dict[int, RowKind]:
     return found
 
 
-def none_there(match: Match, body: Body) -> dict[int, RowKind]:
-    """Rows without a name, where an unread column says yes beside every name and never there."""
+def find_empty_entries(match: Match, body: Body) -> dict[int, RowKind]:
+    """Return the untitled rows that report no visitors, or where a yes/no column is not yes.
+
+    That column must be unmapped, and yes in every titled row.
+    """
     title = match.columns.get(BY_CODE[match.kind.code].title, -1)
     if title < 0 or match.matrix or not body.empty(title):
         return {}
@@ -51,12 +54,12 @@ def none_there(match: Match, body: Body) -> dict[int, RowKind]:
     without = [at for at, is_named in named.items() if not is_named]
     if not without or len(without) == len(named):
         return {}
-    if match.kind.slug == _SPOKEN:
-        silent = [at for at in without if any(map(_nobody_came, body.rows[at]))]
-        return dict.fromkeys(silent, RowKind.NOTE)
+    if match.kind.slug == _OPINIONS:
+        no_visitors = [at for at in without if any(map(_nobody_came, body.rows[at]))]
+        return dict.fromkeys(no_visitors, RowKind.NOTE)
     for heading in match.rest:
-        says = {at: _says_yes(raw) for at, raw in body.cells(heading.column)}
-        if all(says[at] is is_named for at, is_named in named.items()):
+        answers = {at: _parse_yes(raw) for at, raw in body.cells(heading.column)}
+        if all(answers[at] is is_named for at, is_named in named.items()):
             return dict.fromkeys(without, RowKind.NOTE)
     return {}
 
@@ -65,7 +68,7 @@ def _nobody_came(raw: object) -> bool:
     return isinstance(raw, str) and _NOBODY.fullmatch(raw.strip()) is not None
 
 
-def _says_yes(raw: object) -> bool | None:
-    """None where nothing is said at all."""
+def _parse_yes(raw: object) -> bool | None:
+    """Return whether a short answer is yes; None for an empty or long cell."""
     text = raw.strip() if isinstance(raw, str) else ""
     return yes_no(text) is True if 0 < len(text) <= MAX_ANSWER_LENGTH else None

@@ -1,4 +1,4 @@
-"""How a whole table was read: its first line says it for all of them."""
+"""A notice about how a whole table was read, attached to its first line."""
 
 from __future__ import annotations
 
@@ -6,19 +6,19 @@ from daibiao.reading.lines import Line
 
 
 class TableNotice:
-    """``words`` of each field that they are about."""
+    """`words` holds the message for each field."""
 
     def __init__(self, words: dict[str, str]) -> None:
         self.words = words
-        self.told_at = 0
+        self.notice_row = 0
 
     @property
     def applies(self) -> bool:
         return bool(self.words)
 
     def mark(self, line: Line) -> None:
-        """The same line says it, however often the table is walked."""
-        if self.words and self.told_at in (0, line.row):
-            self.told_at = line.row
-            said = "；".join(self.words.values())
-            line.repair("usual", f"{said}。", field=next(iter(self.words)))
+        """Attach the notice to the first line, on every pass over the table."""
+        if self.words and self.notice_row in (0, line.row):
+            self.notice_row = line.row
+            message = "；".join(self.words.values())
+            line.repair("usual", f"{message}。", field=next(iter(self.words)))

@@ -17,8 +17,8 @@ _AN_OFFICE = re.compile(
 )
 
 
-def no_people(match: Match, body: Body) -> dict[int, RowKind]:
-    """Rows in whose column of names an office stands, among others that name people."""
+def find_office_rows(match: Match, body: Body) -> dict[int, RowKind]:
+    """Return the rows of a list of people that name an office: 镇人大办公室."""
     column = match.columns.get(_NAME, -1)
     if column < 0 or match.matrix:
         return {}

@@ -1,4 +1,4 @@
-"""A roll of one event: who did not sign has no day in 签到时间, and yet it was the same day."""
+"""An attendance list of one event, where absentees have no date in 签到时间."""
 
 from __future__ import annotations
 
@@ -17,8 +17,8 @@ MIN_CELLS = 2
 _TITLE = "event__title"
 
 
-class OneEvent:
-    """Gives that day to the lines without one, where all others have the same."""
+class SingleEventRule:
+    """Gives undated lines the date that all other lines share."""
 
     def __init__(self, match: Match, body: Body, year: int) -> None:
         self.day = match.kind.day

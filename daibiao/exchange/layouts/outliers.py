@@ -23,10 +23,10 @@ class OddAmount(NamedTuple):
     likely: Any = None
 
 
-def odd_amounts(headings: dict[str, Heading], body: Body, unit: str) -> dict[int, OddAmount]:
-    """Row → every amount far from the others of its column, its unit being left out.
+def find_outliers(headings: dict[str, Heading], body: Body, unit: str) -> dict[int, OddAmount]:
+    """Return, by row, the amounts without a unit that are far from the rest of their column.
 
-    ``unit`` is said over the table for columns that have none of their own.
+    `unit` is the table's default unit.
     """
     odd: dict[int, OddAmount] = {}
     for name, heading in headings.items():
@@ -34,12 +34,12 @@ def odd_amounts(headings: dict[str, Heading], body: Body, unit: str) -> dict[int
         if len(plain) < 2:
             continue
         in_myriads = "万" in (heading.unit or unit)
-        middles = _middles_of_others([value for _, value in plain])
-        for (at, value), middle in zip(plain, middles, strict=True):
-            if (in_myriads and value > middle * MIN_OUTLIER_RATIO) or (
-                not in_myriads and value < middle / MIN_OUTLIER_RATIO
+        medians = _medians_of_others([value for _, value in plain])
+        for (at, value), typical in zip(plain, medians, strict=True):
+            if (in_myriads and value > typical * MIN_OUTLIER_RATIO) or (
+                not in_myriads and value < typical / MIN_OUTLIER_RATIO
             ):
-                odd[at] = OddAmount(name, _in_yuan(value, middle, in_myriads=in_myriads))
+                odd[at] = OddAmount(name, _in_yuan(value, typical, in_myriads=in_myriads))
     return odd
 
 
@@ -53,7 +53,7 @@ def _in_yuan(value: float, middle: float, *, in_myriads: bool) -> Any:
     )
 
 
-def _middles_of_others(values: list[float]) -> list[float]:
+def _medians_of_others(values: list[float]) -> list[float]:
     """For each value the median of the others; one median serves where there are many."""
     if len(values) > 50:
         return [median(values)] * len(values)

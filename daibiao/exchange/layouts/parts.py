@@ -19,7 +19,7 @@ from daibiao.reading.lines import Line
 from daibiao.reading.spelling import plain
 from daibiao.registers.columns import Kind
 
-_WHOLE = re.compile(r"^(?:.{0,4}[小合共总]计|总.{1,2}|计)$")
+_TOTAL_HEADING = re.compile(r"^(?:.{0,4}[小合共总]计|总.{1,2}|计)$")
 _SUMS = (Kind.NUMBER, Kind.MONEY)
 _NOT_DONE = ("未", "没", "待", "尚未")
 _INCOME = "income__"
@@ -27,8 +27,8 @@ MIN_PARTS = 2
 TEN_THOUSAND = 10_000
 
 
-class Parts:
-    """Numbers whose column is only the first part of what a heading spans over."""
+class SummedParts:
+    """Adds up the columns under one parent heading, of which a field got only the first."""
 
     def __init__(self, match: Match, body: Body, unit: str = "") -> None:
         self.myriads = {
@@ -40,32 +40,36 @@ class Parts:
         self.parts: dict[str, list[int]] = {}
         self.wholes: dict[str, int] = {}
         for field in [] if match.matrix else match.kind.fields:
-            holder = match.headings.get(field.name)
-            if holder is None or field.kind not in _SUMS or not _is_a_part(match, field, holder):
+            assigned = match.headings.get(field.name)
+            if (
+                assigned is None
+                or field.kind not in _SUMS
+                or not _is_a_part(match, field, assigned)
+            ):
                 continue
-            if _WHOLE.match(plain(holder.text)):
+            if _TOTAL_HEADING.match(plain(assigned.text)):
                 continue  # it is read from 合计 itself
-            group = [h for h in match.rest if h.parent == holder.parent and not is_share(h)]
+            group = [h for h in match.rest if h.parent == assigned.parent and not is_share(h)]
             alone = not any(
-                h.parent == holder.parent for n, h in match.headings.items() if n != field.name
+                h.parent == assigned.parent for n, h in match.headings.items() if n != field.name
             )
-            wholes = [h.column for h in group if _WHOLE.match(plain(h.text))]
-            alike = [h for h in group if h.column not in wholes and _stage(h) == _stage(holder)]
+            wholes = [h.column for h in group if _TOTAL_HEADING.match(plain(h.text))]
+            alike = [h for h in group if h.column not in wholes and _stage(h) == _stage(assigned)]
             others = [h for h in alike if _is_a_part(match, field, h)]
-            if not alone or not _is_over(match, field, holder.parent):
+            if not alone or not _parent_names_field(match, field, assigned.parent):
                 # 补贴 beside 种 and 养 is income of another kind, 村干部 beside 镇代表 no deputy
                 wholes, others = [], [h for h in others if _is_alike(match, field, h)]
-            if len(twins := _written_twice([holder, *others])) == MIN_PARTS:
+            if len(twins := _words_and_figures([assigned, *others])) == MIN_PARTS:
                 self.parts[field.name], self.wholes[field.name] = twins[:1], twins[1]
                 continue
             if len(wholes) == 1:
                 self.wholes[field.name] = wholes[0]
-            if others and all(_counts(body, h.column) for h in others):
-                self.parts[field.name] = [holder.column, *(h.column for h in others)]
+            if others and all(_is_numeric_column(body, h.column) for h in others):
+                self.parts[field.name] = [assigned.column, *(h.column for h in others)]
         # what is like several numbers of a line is a part of none: 全年 beside four kinds of income
         wanted = Counter(column for parts in self.parts.values() for column in parts)
         self.parts = {n: p for n, p in self.parts.items() if all(wanted[c] == 1 for c in p)}
-        self.kinds = _kinds_of_one_sum(match)
+        self.kinds = _income_breakdown(match)
 
     @property
     def columns(self) -> set[int]:
@@ -77,7 +81,7 @@ class Parts:
         return bool(self.parts or self.wholes or self.kinds)
 
     def add(self, line: Line, row: Sequence[Any]) -> None:
-        """The whole as it is written, or else the sum; both where they differ, as a question."""
+        """Store the written total, or else the sum of the parts; ask if they differ."""
         for name in {*self.parts, *self.wholes}:
             scale = TEN_THOUSAND if name in self.myriads else 1
             numbers = [_number(row, column, scale) for column in self.parts.get(name, ())]
@@ -95,61 +99,61 @@ class Parts:
                     evidence="表里写的合计",
                 )
         if self.kinds:
-            self._nothing_else(line, row)
+            self._zero_absent_kinds(line, row)
 
-    def _nothing_else(self, line: Line, row: Sequence[Any]) -> None:
-        """Where 合计 is the sum of the kinds that a table has, of all others there was none."""
-        column, own, others = self.kinds or (-1, [], [])
+    def _zero_absent_kinds(self, line: Line, row: Sequence[Any]) -> None:
+        """Set the absent kinds of income to 0 if those present add up to 合计."""
+        column, present, others = self.kinds or (-1, [], [])
         whole = _number(row, column)
-        parts: list[Any] = [line.values.get(name) for name in own]
+        parts: list[Any] = [line.values.get(name) for name in present]
         if whole is not None and None not in parts and sum(parts) == whole:
             line.values |= dict.fromkeys(others, 0)
 
 
 def _stage(heading: Heading) -> tuple[bool, bool]:
-    """Whether it is to be, and whether it is not done: 计划, 已落实 and 未落实 have no sum."""
+    """Return (is planned, is not done): 计划, 已落实 and 未落实 must not be added up."""
     word = plain(heading.text)
     return is_due(word) or word.startswith("应"), word.startswith(_NOT_DONE)
 
 
-def _written_twice(headings: Sequence[Heading]) -> list[int]:
+def _words_and_figures(headings: Sequence[Heading]) -> list[int]:
     """The columns of one sum in words and in figures: 大写 and 小写 must agree, not add up."""
     return [h.column for way in ("大写", "小写") for h in headings if way in h.text]
 
 
-def _kinds_of_one_sum(match: Match) -> tuple[int, list[str], list[str]] | None:
+def _income_breakdown(match: Match) -> tuple[int, list[str], list[str]] | None:
     """The column of 合计 over kinds of income, the kinds that have columns, and those without."""
     kinds = [f for f in match.kind.fields if f.kind is Kind.MONEY and f.name.startswith(_INCOME)]
-    own = [field.name for field in kinds if field.name in match.columns]
+    present = [field.name for field in kinds if field.name in match.columns]
     others = [field.name for field in kinds if field.name not in match.columns]
-    over = {match.headings[name].parent for name in own}
-    wholes = [h.column for h in match.rest if _WHOLE.match(plain(h.text))]
-    if not others or len(own) < MIN_PARTS or len(over) != 1 or len(wholes) != 1:
+    parents = {match.headings[name].parent for name in present}
+    wholes = [h.column for h in match.rest if _TOTAL_HEADING.match(plain(h.text))]
+    if not others or len(present) < MIN_PARTS or len(parents) != 1 or len(wholes) != 1:
         return None
-    return wholes[0], own, others
+    return wholes[0], present, others
 
 
-def _is_over(match: Match, own: Field, parent: str) -> bool:
-    """Whether the words over a group speak for this field more than for any other."""
+def _parent_names_field(match: Match, target: Field, parent: str) -> bool:
+    """Whether the parent heading resembles this field at least as much as any other."""
     likely = fields_like(plain(parent), match.kind.code)
-    return bool(likely) and likely.get(own.name, 0.0) == max(likely.values())
+    return bool(likely) and likely.get(target.name, 0.0) == max(likely.values())
 
 
-def _is_alike(match: Match, own: Field, heading: Heading) -> bool:
+def _is_alike(match: Match, target: Field, heading: Heading) -> bool:
     """Whether the heading is one more of the same kind: 镇代表 beside 县代表, not 村干部."""
     word = plain(heading.text)
-    return word in own.words or fields_like(word, match.kind.code).get(own.name, 0.0) >= NEAR
+    return word in target.words or fields_like(word, match.kind.code).get(target.name, 0.0) >= NEAR
 
 
-def _is_a_part(match: Match, own: Field, heading: Heading) -> bool:
+def _is_a_part(match: Match, target: Field, heading: Heading) -> bool:
     """Whether only the group over a heading is known, not the heading: 上午 under 来访选民."""
     word = plain(heading.text)
     if not heading.parent or choose("Presence", word):  # 病假 and 事假 are counted as leave
         return False
-    return not any(word in field.words for field in match.kind.fields if field is not own)
+    return not any(word in field.words for field in match.kind.fields if field is not target)
 
 
-def _counts(body: Body, column: int) -> bool:
+def _is_numeric_column(body: Body, column: int) -> bool:
     cells = [raw for _, raw in body.cells(column) if raw not in ("", None)]
     return bool(cells) and all(amounts.read(raw).value is not None for raw in cells)
 

@@ -1,4 +1,4 @@
-"""How far a matter has come, told beside its state or with a day in it: 4月已修复, 2024年停用."""
+"""Reads a matter's progress from its remark or from a dated state: 4月已修复, 2024年停用."""
 
 from __future__ import annotations
 
@@ -21,64 +21,70 @@ _DAY = re.compile(
     r"|\d{1,2}\s*月\s*(?:\d{1,2}\s*[日号]?)?)(?:[初中底末]|[上中下]旬)?(?:起|以后|之后)?[）)]?"
 )
 # what was done about the paper, not about the matter
-_ONLY_WORDS = re.compile(
+_PAPERWORK = re.compile(
     r"通知|告知|转告|催|拍照|截图|发群|上传|盖章|签字|存档|归档|登记|录入|核实|了解|上报|反映|沟通|联系|回访|公示|签收|知晓|解释|说明|答复"
 )
 # 答复办不了，解释清楚了 is more than a paper: it is the end
-_IN_VAIN = re.compile(r"[办解做][决]?不了|办不[到成]|无法|没办法|不符合(?:政策|条件)")
-_STORIES = ("answer",)  # columns that tell the end where no other does
-MIN_PHRASE_LENGTH = 4  # signs; shorter words are asked about
+_CANNOT_BE_DONE = re.compile(r"[办解做][决]?不了|办不[到成]|无法|没办法|不符合(?:政策|条件)")
+_FALLBACK_FIELDS = ("answer",)  # read for the outcome if there is no state column
+MIN_PHRASE_LENGTH = 4  # characters; shorter words get no suggestion
 MIN_DISTINCT_SHARE = 0.7
 
 
 class ProgressRule:
-    """Reads them for the lines of one table; ``year`` is that of the book."""
+    """Reads progress for one table's lines; `year` is the table's year."""
 
     def __init__(self, match: Match, body: Body, year: int) -> None:
         self.match, self.year = match, year
         state = BY_CODE[match.kind.code].state
-        own = match.kind.field(state)
-        told = [name for name in (state, *_STORIES) if name in match.columns]
-        self.state = own if own and told and own.choices in outcomes.tells_states() else None
-        self.story = told[0] if self.state and told[0] != state else ""
-        said = Counter(body.column(match.columns[told[0]]) if self.state else ())
-        self.said: Counter[str] = Counter()
-        for raw, times in said.items():
+        state_field = match.kind.field(state)
+        sources = [name for name in (state, *_FALLBACK_FIELDS) if name in match.columns]
+        self.state = (
+            state_field
+            if state_field and sources and state_field.choices in outcomes.tells_states()
+            else None
+        )
+        self.fallback_field = sources[0] if self.state and sources[0] != state else ""
+        raw_counts = Counter(body.column(match.columns[sources[0]]) if self.state else ())
+        self.state_counts: Counter[str] = Counter()
+        for raw, times in raw_counts.items():
             if isinstance(raw, str) and (text := raw.strip()):
-                self.said[text] += times
-        self.notes = self._ends_beside_notes(body) if self.state else {}
+                self.state_counts[text] += times
+        self.outcomes_by_remark = self._collect_outcomes(body) if self.state else {}
 
-    def _ends_beside_notes(self, body: Body) -> dict[str, set[str]]:
-        """Of each remark that stands in several lines: how their matters ended."""
+    def _collect_outcomes(self, body: Body) -> dict[str, set[str]]:
+        """Return, for each remark, the final outcomes of the rows that have it."""
         columns, field, ends = self.match.columns, self.state, defaultdict[str, set[str]](set)
         if field is None or not {field.name, "remark"} <= columns.keys():
             return {}
-        told = (body.column(columns[name]) for name in ("remark", field.name))
-        for note, said in dict.fromkeys(zip(*told, strict=True)):  # many lines say the same
-            if isinstance(note, str) and note and isinstance(said, str) and said:
-                codes = choose(field.choices, said)
+        cell_columns = (body.column(columns[name]) for name in ("remark", field.name))
+        for note, state_text in dict.fromkeys(
+            zip(*cell_columns, strict=True)
+        ):  # many lines say the same
+            if isinstance(note, str) and note and isinstance(state_text, str) and state_text:
+                codes = choose(field.choices, state_text)
                 if len(codes) == 1 and not is_on_the_way(field.choices, codes[0]):
                     ends[squeezed(note)].add(codes[0])
         return ends
 
     @property
     def applies(self) -> bool:
-        return True  # of words that no list has
+        return True  # any column may hold an unknown word
 
     def read(self, line: Line, _: object, flaws: list[Flaw]) -> None:
         for flaw in [flaw for flaw in flaws if flaw.code == "unknown_word"] if flaws else ():
-            self._without_its_day(line, flaw, flaws)
-        if self.story:
-            self._by_its_story(line, flaws)
+            self._read_dated_state(line, flaw, flaws)
+        if self.fallback_field:
+            self._read_fallback(line, flaws)
         if self.state is None or not (flaws or line.values.get("remark")):
             return  # as nearly every line
         now = line.values.get(self.state.name)
         if now is None or is_on_the_way(self.state.choices, now):
-            self._ended_since(line, flaws)
-            self._done_unless_said(flaws)
+            self._read_remark(line, flaws)
+            self._suggest_done(flaws)
 
-    def _without_its_day(self, line: Line, flaw: Flaw, flaws: list[Flaw]) -> None:
-        """2024年停用 in a book of 2025 is 停用; 2026年完成 is not yet 完成."""
+    def _read_dated_state(self, line: Line, flaw: Flaw, flaws: list[Flaw]) -> None:
+        """Read a state without its date: in 2025, 2024年停用 is 停用 but 2026年完成 is not 完成."""
         match, field = _DAY.search(flaw.note), self.match.kind.field(flaw.field)
         if match is None or field is None or not field.choices:
             return
@@ -90,9 +96,9 @@ class ProgressRule:
             line.values[field.name] = codes[0]
             flaws.remove(flaw)
 
-    def _by_its_story(self, line: Line, flaws: list[Flaw]) -> None:
-        """合作社流转了 under 答复, in a table without a column for the result, is the result."""
-        field, text = self.state, as_text(line.values.get(self.story))
+    def _read_fallback(self, line: Line, flaws: list[Flaw]) -> None:
+        """Take the outcome from the reply if it has no column: 合作社流转了 under 答复."""
+        field, text = self.state, as_text(line.values.get(self.fallback_field))
         if field is None or not text or field.name in line.values:
             return
         codes = choose(field.choices, text)
@@ -101,44 +107,48 @@ class ProgressRule:
             flaws.append(Flaw(field.name, "unknown_word", text))
             return
         line.values[field.name] = code
-        heading = self.match.headings[self.story].text.strip()
+        heading = self.match.headings[self.fallback_field].text.strip()
         label = preferred_label(field.choices, code)
-        means = f"“{heading}”写的是“{text}”，“{field.heading}”读作{label}"
+        message = f"“{heading}”写的是“{text}”，“{field.heading}”读作{label}"
         line.repair(
-            "read_as", means, field=field.name, suggestion=code, evidence=f"{heading}：{text}"
+            "read_as", message, field=field.name, suggestion=code, evidence=f"{heading}：{text}"
         )
 
-    def _ended_since(self, line: Line, flaws: list[Flaw]) -> None:
-        """已报交通所, and under 备注 4月已修复: the later news counts."""
+    def _read_remark(self, line: Line, flaws: list[Flaw]) -> None:
+        """Let an outcome in the remark (4月已修复) replace an open state (已报交通所)."""
         field = self.state
-        told = line.values.get("remark")
-        remark = squeezed(as_text(told)) if told else ""
+        raw_remark = line.values.get("remark")
+        remark = squeezed(as_text(raw_remark)) if raw_remark else ""
         if field is None or not remark:
             return
-        if _ONLY_WORDS.search(remark) and not _IN_VAIN.search(remark):
+        if _PAPERWORK.search(remark) and not _CANNOT_BE_DONE.search(remark):
             return
         asked = [flaw for flaw in flaws if flaw.field == field.name]
         code = outcomes.told(field.choices, _DAY.sub("", remark) or remark)
         if code is None or is_on_the_way(field.choices, code):
             return
-        if self.notes.get(remark, {code}) != {code}:
+        if self.outcomes_by_remark.get(remark, {code}) != {code}:
             return  # 群里已截图 stands beside 已办结, too: it tells nothing of the end
         line.values[field.name] = code
         for flaw in asked:
             flaws.remove(flaw)
-        means = f"备注写的是“{remark}”，“{field.heading}”读作{preferred_label(field.choices, code)}"
-        line.repair("read_as", means, field=field.name, suggestion=code, evidence=f"备注：{remark}")
+        message = (
+            f"备注写的是“{remark}”，“{field.heading}”读作{preferred_label(field.choices, code)}"
+        )
+        line.repair(
+            "read_as", message, field=field.name, suggestion=code, evidence=f"备注：{remark}"
+        )
 
-    def _done_unless_said(self, flaws: list[Flaw]) -> None:
-        """镇里专项整治 among sentences tells what was done, for nothing in it says 还没 or 正在."""
+    def _suggest_done(self, flaws: list[Flaw]) -> None:
+        """Suggest "done" for a unique phrase without 还没 or 正在, such as 镇里专项整治."""
         field = self.state
         for flaw in flaws if field else ():
             if field is None or flaw.field != field.name or flaw.code != "unknown_word":
                 continue
-            of_its_own = (
-                len(self.said) >= MIN_DISTINCT_SHARE * self.said.total()
-                and self.said[flaw.note] < 2
+            is_unique = (
+                len(self.state_counts) >= MIN_DISTINCT_SHARE * self.state_counts.total()
+                and self.state_counts[flaw.note] < 2
             )
-            if flaw.likely is None and of_its_own and len(squeezed(flaw.note)) >= MIN_PHRASE_LENGTH:
+            if flaw.likely is None and is_unique and len(squeezed(flaw.note)) >= MIN_PHRASE_LENGTH:
                 flaw.likely = outcomes.told(field.choices, f"已{flaw.note}")
                 flaw.why = "写的是怎么办的，没有写还在办" if flaw.likely else ""

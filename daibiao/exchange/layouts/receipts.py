@@ -1,4 +1,4 @@
-"""Lists of payments on which each signs: who did not may not have got anything."""
+"""Asks about unsigned rows in a payment list that most payees signed."""
 
 from __future__ import annotations
 
@@ -17,10 +17,10 @@ MIN_SIGNED_SHARE = 0.6
 
 
 @dataclass(frozen=True, slots=True)
-class Receipt:
+class SignatureCheck:
     column: int
     heading: str
-    what: str
+    field: str
 
     def check(self, line: Line, row: Sequence[Any]) -> None:
         if self.column < len(row) and row[self.column] not in ("", None):
@@ -28,20 +28,22 @@ class Receipt:
         line.doubt(
             "not_signed_for",
             f"别人都在“{self.heading}”里签了字，这一行没有签，请核对领了没有",
-            field=self.what,
+            field=self.field,
             suggestion="照发放登记",
             evidence="表里写明了应发的钱",
         )
 
 
-def receipts(code: str, headings: Iterable[Heading], body: Body) -> Iterator[Receipt]:
-    """The column of signatures, where most have signed."""
-    what = BY_CODE[code].signed_for
-    if not what:
+def find_signature_checks(
+    code: str, headings: Iterable[Heading], body: Body
+) -> Iterator[SignatureCheck]:
+    """Yield a check for the signature column, if most but not all rows are signed."""
+    field = BY_CODE[code].signed_for
+    if not field:
         return
     for heading in headings:
         if _SIGNED.search(heading.spellings[-1]):
             filled = [raw not in ("", None) for _, raw in body.cells(heading.column)]
             if MIN_SIGNED_SHARE * len(filled) <= sum(filled) < len(filled):
-                yield Receipt(heading.column, heading.text.strip(), what)
+                yield SignatureCheck(heading.column, heading.text.strip(), field)
                 return

@@ -1,4 +1,4 @@
-"""What a line says as a whole where one of its cells is silent: its day, its parts, its end."""
+"""Runs the row rules, and fills in a line's missing date, year and end from its context."""
 
 from __future__ import annotations
 
@@ -18,16 +18,16 @@ from daibiao.exchange.layouts.date_spans import merge_consecutive_days
 from daibiao.exchange.layouts.dated_words import DatedWordsRule
 from daibiao.exchange.layouts.endings import has_dated_outcomes
 from daibiao.exchange.layouts.implied_choices import ImpliedChoiceRule
-from daibiao.exchange.layouts.item_results import DoneItem, EachItem, EachNumber
+from daibiao.exchange.layouts.item_results import ItemResultsRule, ItemsDoneRule, SeveralNumbersRule
 from daibiao.exchange.layouts.ledger import is_opening
 from daibiao.exchange.layouts.mediators import MediatorRule
 from daibiao.exchange.layouts.member_roles import MemberRoleRule
 from daibiao.exchange.layouts.name_columns import columns_of_names
 from daibiao.exchange.layouts.narratives import NarrativeRule
 from daibiao.exchange.layouts.progress import ProgressRule
-from daibiao.exchange.layouts.row_years import Years
-from daibiao.exchange.layouts.second_state import SecondState
-from daibiao.exchange.layouts.session_numbers import AtSession
+from daibiao.exchange.layouts.row_years import RowYears
+from daibiao.exchange.layouts.second_state import SecondStateRule
+from daibiao.exchange.layouts.session_numbers import SessionNumberRule
 from daibiao.exchange.layouts.title_places import PlaceInTitleRule
 from daibiao.exchange.layouts.withdrawals import WithdrawalRule
 from daibiao.lib.when import Month
@@ -43,7 +43,7 @@ from daibiao.reading.values import first_of
 from daibiao.reading.words import plain_cell
 from daibiao.registers.columns import Kind, Proof
 
-# of each register: what says that a matter is over, by which values, and when that was
+# by register code: the state field, and what proves that a matter is finished
 _ENDS: dict[str, tuple[str, Proof]] = {
     register.code: (column.field, column.proof)
     for register in REGISTERS
@@ -55,7 +55,7 @@ MIN_ROWS = 20
 MIN_FILLED_SHARE = 0.7
 _FIELD = attrgetter("field")
 _NOTHING = frozenset[str]()
-_BY_ITS_END = re.compile(r"月[底末]|月(?:份|底|末)?(?:之|以)?前")
+_END_OF_MONTH = re.compile(r"月[底末]|月(?:份|底|末)?(?:之|以)?前")
 _FROM_LAST_YEAR = re.compile(
     r"(?:去年|上一?年度?)(?:结转|遗留|延续|转入|转来|未完|票决|定的|没[干做完])"
 )
@@ -63,14 +63,14 @@ _YEAR = re.compile(r"((?:19|20)\d{2})年?")
 
 
 class RowRule(Protocol):
-    """Something that a line says beside its plain cells; in most tables most of them are silent."""
+    """A rule that derives values from a row beyond its plainly mapped cells."""
 
     @property
     def applies(self) -> bool:
-        """Whether any line of the table may say it."""
+        """Whether the rule can affect any line of the table."""
 
     def read(self, line: Line, row: Sequence[Any], flaws: list[Flaw]) -> None:
-        """Put into the line what its row says."""
+        """Update the line and its flaws from the row."""
 
 
 class RowRules:
@@ -78,11 +78,11 @@ class RowRules:
 
     def __init__(self, match: Match, days: Days, body: Body, *, names_year: bool) -> None:
         self.match, self.days = match, days
-        self.second, self.clauses = SecondState(match), ClauseRule(match, body, days.guide.year)
+        self.second, self.clauses = SecondStateRule(match), ClauseRule(match, body, days.guide.year)
         parts: dict[str, RowRule] = {
-            "item_results": EachItem(match),
-            "items_done": DoneItem(match),
-            "several_numbers": EachNumber(match),
+            "item_results": ItemResultsRule(match),
+            "items_done": ItemsDoneRule(match),
+            "several_numbers": SeveralNumbersRule(match),
             "second_state": self.second,
             "withdrawals": WithdrawalRule(match),
             "implied_choice": ImpliedChoiceRule(match),
@@ -94,30 +94,37 @@ class RowRules:
             "place_in_title": PlaceInTitleRule(match),
             "member_roles": MemberRoleRule(match),
             "mediating_deputies": MediatorRule(match),
-            "between_sessions": AtSession(match),
+            "between_sessions": SessionNumberRule(match),
         }
-        self.parts = [p for name, p in parts.items() if p.applies and match.rules.use(name)]
+        self.active_rules = [p for name, p in parts.items() if p.applies and match.rules.use(name)]
         self.names, self.day = columns_of_names(match, body), match.kind.day
         self.state, proof = _ENDS.get(match.kind.code, ("", Proof()))
         self.over, self.ended, self.needs_its_day = proof.over, proof.ended_on, proof.needs_its_day
-        self.told = self._lacks_one_state(body)
-        self.says_when = self.ended in match.columns or has_dated_outcomes(body, match, self.state)
-        self.came, self.not_held = self._who_came(body), CancellationRule(match, body)
-        self.may_be_off = bool(self.came or self.not_held.applies) and match.rules.use("not_held")
-        self.shown: dict[str, int] = {}
+        self.lacks_one_state = self._lacks_one_state(body)
+        self.has_end_dates = self.ended in match.columns or has_dated_outcomes(
+            body, match, self.state
+        )
+        self.headcount_fields, self.not_held = (
+            self._find_headcount_fields(body),
+            CancellationRule(match, body),
+        )
+        self.may_be_cancelled = bool(
+            self.headcount_fields or self.not_held.applies
+        ) and match.rules.use("not_held")
+        self.notice_rows: dict[str, int] = {}
         dates = [f for f in match.kind.fields if f.kind is Kind.DATE and f.name in match.columns]
-        self.deeds, dated = [f.name for f in dates if not is_due(f.heading)], bool(dates)
-        self.deeds = self.deeds or [field.name for field in dates]
+        self.step_dates, dated = [f.name for f in dates if not is_due(f.heading)], bool(dates)
+        self.step_dates = self.step_dates or [field.name for field in dates]
         alone = not dated and not match.matrix and not BY_CODE[match.kind.code].is_roll
-        self.years = Years(match, body, days.guide.year)
+        self.years = RowYears(match, body, days.guide.year)
         self.names_year = names_year and not match.matrix
         self.is_of_its_year = names_year and alone and not keeps_its_year(self.day)
 
     @property
     def headings(self) -> list[Heading]:
         """The columns without a field that the rules read."""
-        states = self.second.read_from if self.second in self.parts else []
-        return states + (self.clauses.headings if self.clauses in self.parts else [])
+        states = self.second.read_from if self.second in self.active_rules else []
+        return states + (self.clauses.headings if self.clauses in self.active_rules else [])
 
     def _lacks_one_state(self, body: Body) -> bool:
         """Whether every line but one says what became of its matter."""
@@ -129,32 +136,36 @@ class RowRules:
     def fill(self, line: Line, row: Sequence[Any], flaws: list[Flaw], section: Any) -> None:
         if self.names:
             line.facts[AMONG_NAMES] = self.names
-        for part in self.parts:
+        for part in self.active_rules:
             part.read(line, row, flaws)
         values = line.values
         if type(days := values.get(self.day)) is tuple:
             values[self.day] = merge_consecutive_days(days, row)
         for name in line.facts.pop(TICKED, ()):
-            self._ticked(line, name)
+            self._date_ticked_field(line, name)
         asked = frozenset(map(_FIELD, flaws)) if flaws else _NOTHING
         if self.day not in line.values:
-            self._find_its_day(line, row, flaws, section)
-        ends = line.values.get(self.state) in self.over or (flaws and self._likely_over(flaws, row))
+            self._fill_date(line, row, flaws, section)
+        ends = line.values.get(self.state) in self.over or (
+            flaws and self._is_likely_finished(flaws, row)
+        )
         if ends and self.ended not in line.values:
-            self._end(line, row, flaws, asked)
-        elif self.told and self.state not in line.values and self.state not in asked:
+            self._fill_end_date(line, row, flaws, asked)
+        elif self.lacks_one_state and self.state not in line.values and self.state not in asked:
             heading = self.match.headings[self.state].text.strip()
             line.repair("state_missing", f"没有写“{heading}”，先按还没有结果登记", field=self.state)
 
-    def _find_its_day(self, line: Line, row: Sequence[Any], flaws: list[Flaw], over: Any) -> None:
+    def _fill_date(
+        self, line: Line, row: Sequence[Any], flaws: list[Flaw], section_values: Any
+    ) -> None:
         if self.day in self.match.columns:
             if all(flaw.field != self.day for flaw in flaws):
-                flaws += self._undated(line, row, over)
+                flaws += self._handle_blank_date(line, row, section_values)
         elif self.day:
-            self._came_up(line)
+            self._infer_date(line)
 
-    def _likely_over(self, flaws: list[Flaw], row: Sequence[Any]) -> bool:
-        """1月7日调解成功 leaves open by which paper, and says that and when it ended."""
+    def _is_likely_finished(self, flaws: list[Flaw], row: Sequence[Any]) -> bool:
+        """Whether an unclear state still shows that the matter ended: 1月7日调解成功."""
         field = self.match.kind.field(self.state)
         asked = [flaw for flaw in flaws if flaw.field == self.state]
         if any(flaw.likely in self.over for flaw in asked) and _DAY.search(self._state_text(row)):
@@ -167,8 +178,8 @@ class RowRules:
         place = self.match.columns.get(self.state, -1)
         return str(row[place]).replace("元月", "1月") if 0 <= place < len(row) else ""
 
-    def day_of(self, line: Line, field: Field, raw: Any, section: dict[str, Any]) -> Flaw | None:
-        """2016年 is enough for what lies years back; any other day is read as it stands."""
+    def read_date(self, line: Line, field: Field, raw: Any, section: dict[str, Any]) -> Flaw | None:
+        """Read a date cell into the line; a bare 2016年 is accepted for historical fields."""
         year = None
         if field.kind is Kind.DATE and keeps_its_year(field.name) and not isinstance(raw, dt.date):
             year = _YEAR.fullmatch(cells.as_text(raw))
@@ -176,7 +187,7 @@ class RowRules:
             flaw = self.days.read(line, field, raw, section)
             month = line.values.get(field.name)
             due = field.kind is Kind.DATE and is_due(field.heading)
-            by_its_end = due or _BY_ITS_END.search(cells.as_text(raw))
+            by_its_end = due or _END_OF_MONTH.search(cells.as_text(raw))
             if isinstance(month, Month) and by_its_end:
                 line.values[field.name] = month.last  # 12月底前 is a day, and so is 限12月
             return flaw
@@ -187,18 +198,20 @@ class RowRules:
         )
         return None
 
-    def never_held(self, line: Line, row: Sequence[Any]) -> list[Remark]:
-        """No day and nobody there, where the other lines have both: it was only planned."""
-        if ELSEWHERE in line.facts and (told := line.facts.pop(ELSEWHERE)):
-            line.repair("elsewhere", f"写明“{told}”，不在这本台账里计数")
-            return [Remark(text=told, standing=Standing.VOID)]
+    def find_cancellations(self, line: Line, row: Sequence[Any]) -> list[Remark]:
+        """Return remarks that void or cancel a line: not held, or of another register."""
+        if ELSEWHERE in line.facts and (text := line.facts.pop(ELSEWHERE)):
+            line.repair("elsewhere", f"写明“{text}”，不在这本台账里计数")
+            return [Remark(text=text, standing=Standing.VOID)]
         if self.not_held.applies and (taken_back := self.not_held.of(line, row)):
             return taken_back
-        nobody = self.came and not any(name in line.values for name in self.came)
+        nobody = self.headcount_fields and not any(
+            name in line.values for name in self.headcount_fields
+        )
         return infer_cancellation(line, self.day) if nobody else []
 
-    def _who_came(self, body: Body) -> list[str]:
-        """The columns of numbers of a happening, where nearly every line has at least one."""
+    def _find_headcount_fields(self, body: Body) -> list[str]:
+        """Return an event's headcount fields, if one of them is filled in most rows."""
         columns, fields = self.match.columns, self.match.kind.fields
         if self.match.kind.slug not in HAPPENINGS or self.day not in columns:
             return []
@@ -210,8 +223,8 @@ class RowRules:
                 return names
         return []
 
-    def _ticked(self, line: Line, name: str) -> None:
-        """见 under 见面没有, √ under 征集: it took place, on the nearest day of its line."""
+    def _date_ticked_field(self, line: Line, name: str) -> None:
+        """Give a ticked date (见 under 见面没有, √ under 征集) the line's earliest step date."""
         days = {
             field.name: day
             for field in self.match.kind.fields
@@ -223,47 +236,53 @@ class RowRules:
         heading = self.match.headings[name].text.strip()
         if nearest:
             line.values[name] = days[nearest]
-            by = next(field.heading for field in self.match.kind.fields if field.name == nearest)
+            basis = next(field.heading for field in self.match.kind.fields if field.name == nearest)
         else:
             line.values[name] = own or dt.date(self.days.guide.year, 1, 1)
-            by = f"{self.days.guide.year}年"
-        line.repair("ticked", f"“{heading}”只写了有，没有写日子，按{by}登记", field=name)
+            basis = f"{self.days.guide.year}年"
+        line.repair("ticked", f"“{heading}”只写了有，没有写日子，按{basis}登记", field=name)
 
-    def _came_up(self, line: Line) -> None:
+    def _infer_date(self, line: Line) -> None:
         register = BY_CODE[self.match.kind.code]
         for name in register.came_up:
             if (day := line.values.get(name)) is not None:
                 line.values[self.day] = day
-                by = next(field.heading for field in self.match.kind.fields if field.name == name)
-                self._usual(line, by)
+                basis = next(
+                    field.heading for field in self.match.kind.fields if field.name == name
+                )
+                self._note_inferred_date(line, basis)
                 return
         if (year := self.years.of(line.row) or self.years.carried(line.row)) is not None:
             line.values[self.day] = Month(year, 1)
             line.facts[GOES_ON] = year < self.days.guide.year
-            self._usual(line, "写明的年度")
+            self._note_inferred_date(line, "写明的年度")
             return
         matter = self.match.kind.slug not in HAPPENINGS and register.state
         if self.is_of_its_year or (self.names_year and matter):
             line.values[self.day] = Month(self.days.guide.year, 1)
-            self._usual(line, "表名写明的年度")
-        elif matter and self.deeds:
-            days = (first_of(line.values.get(name)) for name in self.deeds)
+            self._note_inferred_date(line, "表名写明的年度")
+        elif matter and self.step_dates:
+            days = (first_of(line.values.get(name)) for name in self.step_dates)
             first = min(filter(None, days), default=None)
             line.values[self.day] = Month(first.year if first else self.days.guide.year, 1)
-            self._usual(line, "其他日期所在的年度")
+            self._note_inferred_date(line, "其他日期所在的年度")
         elif register.of_its_year and not line.facts.get("carried_over"):
             line.values[self.day] = dt.date(self.days.guide.year, 1, 1)
-            self._usual(line, "本年度")
+            self._note_inferred_date(line, "本年度")
 
-    def _usual(self, line: Line, by: str) -> None:
+    def _note_inferred_date(self, line: Line, basis: str) -> None:
         own = self.match.kind.field(self.day)
         heading = own.heading if own else ""
-        if self.shown.setdefault(by, line.row) != line.row:
+        if self.notice_rows.setdefault(basis, line.row) != line.row:
             return  # once for the whole table, however often it is walked
-        line.repair("usual", f"表里没有“{heading}”一栏，按{by}登记", field=self.day)
+        line.repair("usual", f"表里没有“{heading}”一栏，按{basis}登记", field=self.day)
 
-    def _undated(self, line: Line, row: Sequence[Any], section: dict[str, Any]) -> list[Flaw]:
-        """去年结转 says which year it was; else the section tells the month, or the rows around."""
+    def _handle_blank_date(
+        self, line: Line, row: Sequence[Any], section: dict[str, Any]
+    ) -> list[Flaw]:
+        """Date a line from 去年结转, or return a flaw suggesting its section's or neighbours'
+        date.
+        """
         register = BY_CODE[self.match.kind.code]
         if is_opening(self.match, row):
             line.values[self.day] = dt.date(self.days.guide.year, 1, 1)
@@ -285,14 +304,14 @@ class RowRules:
         likely = Month(month.year or self.days.guide.year, month.month)
         return [Flaw(self.day, "missing_date", "", likely, f"这一行在{month.month}月的一段里")]
 
-    def _end(self, line: Line, row: Sequence[Any], flaws: list[Flaw], asked: Any) -> None:
-        """已完成（7月7日） says the day of the end too; else the line's own day is the nearest."""
+    def _fill_end_date(self, line: Line, row: Sequence[Any], flaws: list[Flaw], asked: Any) -> None:
+        """Read the end date from the state (已完成（7月7日）), or suggest the line's own date."""
         field = self.match.kind.field(self.ended)
         text = self._state_text(row)
         if field is not None and (match := _DAY.search(text)):
             if flaw := self.days.read(line, field, match[0], {}):
                 flaws.append(flaw)
-        elif self.needs_its_day and self.says_when and self.ended not in asked:
+        elif self.needs_its_day and self.has_end_dates and self.ended not in asked:
             own = first_of(line.values.get(self.day))
             why = "写明已经办成，只是没有写哪一天" if own else ""
             flaws.append(Flaw(self.ended, "missing_date", "", own, why))

@@ -17,8 +17,8 @@ _CARRIED = re.compile(
 _LAST_YEARS = re.compile(r"(?:去年|上年度?)(?:票决|立项|确定|定下?)的")
 
 
-class Years:
-    """A column of years, where no other tells the day: 年度 over 2024 and 2025."""
+class RowYears:
+    """Finds the year of an undated row, from a 年度 column or from its text."""
 
     def __init__(self, match: Match, body: Body, year: int) -> None:
         headings = [h for h in match.rest if _A_YEARS_COLUMN.fullmatch(h.spellings[-1])]
@@ -32,7 +32,7 @@ class Years:
         return int(match[1]) if match else None
 
     def carried(self, row: int) -> int | None:
-        """The year of 2024年票决项目，结转 in any column, and of 去年票决的."""
+        """Return the year of a carried-over project (2024年票决项目，结转, 去年票决的), or None."""
         cells = [cell for cell in self.body.rows[row - 1] if isinstance(cell, str)]
         match = next(filter(None, map(_CARRIED.search, cells)), None)
         if match is None and any(map(_LAST_YEARS.search, cells)):

@@ -1,4 +1,4 @@
-"""What a line that stands alone between rows says of those below it."""
+"""Reads the values that a section title gives the rows below it."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from daibiao.catalogue import BY_CODE
 from daibiao.exchange.columns.match import Match
 from daibiao.exchange.columns.surroundings import before_labels, parse_labelled_values, village_in
 from daibiao.exchange.layouts.body import Body
-from daibiao.exchange.layouts.section_fields import are_alike, field_of
+from daibiao.exchange.layouts.section_fields import infer_section_field, may_be_field_values
 from daibiao.exchange.tables.rowkinds import ordinal
 from daibiao.exchange.tables.sections import read_section
 from daibiao.exchange.tables.title_dates import day_in
@@ -27,14 +27,16 @@ _NUMBER = re.compile(r"^[一二三四五六七八九十]+[、.．]")
 _COUNT = re.compile(r"[（(][^（(）)]*\d+[^（(）)]*[）)]$|[：:]$")
 _PLACES = frozenset({Kind.VILLAGE, Kind.HOME})
 MIN_SECTIONS = 3
-BETWEEN = "夹在各行中间的小标题"
-STRANGE = "_stage"  # of a section: what it says of its rows, in words that no list has
+SECTION_TITLES_LABEL = "夹在各行中间的小标题"
+UNKNOWN_TITLE = "_stage"  # key of a section's values: its title, if not understood
 
 
 @dataclass
-class OverRows:
-    """``stages`` are the lines that part a table by ``state``: how far its matters have come, or
-    whatever else no column says.
+class SectionValues:
+    """The values of each section of a table.
+
+    `stages` holds, by row, the titles that give the field `state`: the matter's progress, or
+    another field without a column.
     """
 
     match: Match
@@ -52,30 +54,30 @@ class OverRows:
         if not self.stages and not self.match.matrix:
             self._find_field()
         sections = (at for at, kind in self.body.kinds.items() if kind is RowKind.SECTION)
-        self.values = {at: self._planned(self._parse(at)) for at in sections}
+        self.values = {at: self._allowed_by_plan(self._parse(at)) for at in sections}
 
-    def _planned(self, values: dict[str, Any]) -> dict[str, Any]:
+    def _allowed_by_plan(self, values: dict[str, Any]) -> dict[str, Any]:
         kind, use = self.match.kind, self.match.rules.use
         return {n: v for n, v in values.items() if not kind.field(n) or use(f"sections:{n}")}
 
     def _find_field(self) -> None:
-        """Take the lines together, and each of them as a cell of the field that they speak of."""
+        """Treat the section titles as the cells of one field, if they fit one."""
         kinds = self.body.kinds
-        alone = [at for at in kinds if kinds[at] is RowKind.SECTION and at + 1 not in kinds]
-        texts = {at: self._text(at) for at in alone if at + 1 < self.body.end}
+        section_rows = [at for at in kinds if kinds[at] is RowKind.SECTION and at + 1 not in kinds]
+        texts = {at: self._text(at) for at in section_rows if at + 1 < self.body.end}
         parts = {at: _COUNT.sub("", _NUMBER.sub("", squeezed(t))) for at, t in texts.items()}
         words = [*parts.values()]
-        own = field_of(self.match, words, self.book.villages)
+        section_field = infer_section_field(self.match, words, self.book.villages)
         if (
-            own
-            and own.name not in self.match.user_columns
-            and self.match.rules.use(f"sections:{own.name}")
+            section_field
+            and section_field.name not in self.match.user_columns
+            and self.match.rules.use(f"sections:{section_field.name}")
         ):
-            if own.name in self.match.columns:
-                self.match.free(own.name)
-            self.state, self.stages = own.name, parts
-        elif are_alike(words, self.book.villages):
-            self.unread = sum(self._is_strange(texts[at], parts[at]) for at in parts)
+            if section_field.name in self.match.columns:
+                self.match.free(section_field.name)
+            self.state, self.stages = section_field.name, parts
+        elif may_be_field_values(words, self.book.villages):
+            self.unread = sum(self._is_unrecognized(texts[at], parts[at]) for at in parts)
 
     def _parse(self, at: int) -> dict[str, Any]:
         """Field → value for the rows below."""
@@ -83,21 +85,21 @@ class OverRows:
             return self._stage(self.stages[at])
         row, kind = self.body.rows[at], self.match.kind
         text = self._text(at)
-        over = dict(parse_labelled_values(self.match, [row], self.book))
-        named = before_labels(text) if over else text  # 川区小组　组长：石进成
-        values = (read_section(named, kind, self.book.year) if named else {}) | over
+        labelled_values = dict(parse_labelled_values(self.match, [row], self.book))
+        named = before_labels(text) if labelled_values else text  # 川区小组　组长：石进成
+        values = (read_section(named, kind, self.book.year) if named else {}) | labelled_values
         values = village_in(self.match, text, self.book) | values  # 西沟村联络站 stands there
         if kind.day not in {*values, ""}:  # a line below may leave its own cell empty
-            said = day_in(squeezed(text), self.book.year)
-            values |= {kind.day: said} if said else {}
+            title_date = day_in(squeezed(text), self.book.year)
+            values |= {kind.day: title_date} if title_date else {}
         day = values.get("event__held_on")
         if isinstance(day, Day):
             values["event__held_on"] = when(day, self.guide.first(day, at))
         return values
 
-    def asked(self, section: dict[str, Any]) -> list[Flaw]:
-        """The question about a stage that nobody knows."""
-        words = section.get(STRANGE)
+    def flaws_of(self, section: dict[str, Any]) -> list[Flaw]:
+        """Return a flaw if the section's title was not understood."""
+        words = section.get(UNKNOWN_TITLE)
         return [Flaw(self.state, "unknown_word", words)] if words else []
 
     def _text(self, at: int) -> str:
@@ -106,24 +108,24 @@ class OverRows:
         return f"{first.strip('（()）、.．')}、{more[0]}" if is_numbered else first
 
     def _stages(self) -> dict[int, str]:
-        """一、书面达成和解 and 二、口头和好: numbered, and most of them say nothing else."""
-        alone = [at for at, kind in self.body.kinds.items() if kind is RowKind.SECTION]
-        texts = {at: squeezed(self._text(at)) for at in alone}
+        """Return numbered titles that give a state, by row: 一、书面达成和解, 二、口头和好."""
+        section_rows = [at for at, kind in self.body.kinds.items() if kind is RowKind.SECTION]
+        texts = {at: squeezed(self._text(at)) for at in section_rows}
         parts = {at: _COUNT.sub("", _NUMBER.sub("", t)) for at, t in texts.items()}
         if len(parts) < MIN_SECTIONS or not all(map(_NUMBER.match, texts.values())):
             return {}
-        strange = sum(self._is_strange(texts[at], words) for at, words in parts.items())
-        return parts if strange * 2 > len(parts) else {}
+        unknown = sum(self._is_unrecognized(texts[at], words) for at, words in parts.items())
+        return parts if unknown * 2 > len(parts) else {}
 
-    def _is_strange(self, text: str, words: str) -> bool:
-        told = read_section(text, self.match.kind, self.book.year)
+    def _is_unrecognized(self, text: str, words: str) -> bool:
+        parsed = read_section(text, self.match.kind, self.book.year)
         places = {field.name for field in self.match.kind.fields if field.kind in _PLACES}
         is_place = any(village.startswith(words) for village in self.book.villages)
         is_place = is_place or words.endswith(("村", "社区", "之家", "站"))
-        return told.keys() <= places and not is_place and not may_be_a_name(words)
+        return parsed.keys() <= places and not is_place and not may_be_a_name(words)
 
     def _stage(self, words: str) -> dict[str, Any]:
         state = self.match.kind.field(self.state)
         read = cells.reader(state)(words) if state else cells.ParsedCell(None)
         known = read.value is not None and not read.flaw
-        return {self.state: read.value} if known else {STRANGE: words}
+        return {self.state: read.value} if known else {UNKNOWN_TITLE: words}

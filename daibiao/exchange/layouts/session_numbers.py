@@ -8,8 +8,8 @@ from daibiao.reading.lines import Line
 from daibiao.reading.paper_numbers import handed_in_at
 
 
-class AtSession:
-    """Reads such numbers of one table's lines."""
+class SessionNumberRule:
+    """Reads from a number such as 闭01 that the paper was submitted between sessions."""
 
     def __init__(self, match: Match) -> None:
         self.applies = match.kind.field(IN_SESSION) is not None

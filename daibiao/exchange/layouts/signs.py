@@ -13,7 +13,7 @@ from daibiao.reading.lines import Line, Name
 from daibiao.registers.columns import Kind
 
 ROWS_ABOVE = 8  # lines: the header, and what a table explains over it
-SIGNS = "signs"  # of a line: name → what its sign says, field by field
+SIGNS = "signs"  # key of a line's facts: name → the field values of its symbol
 _MARKS = "*＊★☆△▲▼▽●○◎◆◇■□※#＃"
 _EXPLAINED = re.compile(
     rf"(?:[“\"（(]?([{_MARKS}])[”\"）)]?|((?:没有?|无|未)[^，。；、]{{0,4}}(?:记号|符号|标记|标)[^，。；、]{{0,2}}?))"
@@ -21,8 +21,8 @@ _EXPLAINED = re.compile(
 )
 
 
-class Signs:
-    """What the signs behind names and words say of a choice that has no column of its own."""
+class SymbolRule:
+    """Fills a choice without a column from the symbols after names and words."""
 
     def __init__(self, match: Match, body: Body) -> None:
         self.meanings: dict[str, tuple[str, str]] = {}
@@ -45,11 +45,11 @@ class Signs:
         return bool(self.meanings)
 
     def add(self, line: Line, row: Sequence[Any]) -> None:
-        """The sign of a line is its own; where it lists names each has its own."""
+        """Add the values of the row's symbol, or of each name's own symbol."""
         for name, value in line.values.items():
             names = value if isinstance(value, tuple) and not isinstance(value, Name) else (value,)
             if all(isinstance(name, Name) for name in names) and any(_sign_of(n) for n in names):
-                bare = tuple(map(_bare, names))
+                bare = tuple(map(_strip_symbols, names))
                 line.values[name] = bare if names is value else bare[0]
                 meanings = [self._values_of(_sign_of(person)) for person in names]
                 line.facts[SIGNS] = {
@@ -70,5 +70,5 @@ def _sign_of(name: Name) -> str:
     return next((sign for sign in text if sign in _MARKS), "")
 
 
-def _bare(name: Name) -> Name:
+def _strip_symbols(name: Name) -> Name:
     return Name(name.text.strip(_MARKS), name.note.strip(_MARKS))

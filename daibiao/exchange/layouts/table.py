@@ -24,26 +24,26 @@ from daibiao.exchange.layouts.column import (
 from daibiao.exchange.layouts.continuations import ContinuationRule
 from daibiao.exchange.layouts.endings import is_ending_heading
 from daibiao.exchange.layouts.evidence import EvidenceCollector
-from daibiao.exchange.layouts.extras import Extras, ask_signature
-from daibiao.exchange.layouts.gaps import Gaps
-from daibiao.exchange.layouts.ledger import Ledger
+from daibiao.exchange.layouts.extras import CompositeColumns, ask_signature
+from daibiao.exchange.layouts.gaps import GapCheck
+from daibiao.exchange.layouts.ledger import LedgerRule
 from daibiao.exchange.layouts.legend import Legend
 from daibiao.exchange.layouts.narratives import OWN_WORDS
-from daibiao.exchange.layouts.nil_rows import none_there, nothing_happened
+from daibiao.exchange.layouts.nil_rows import find_empty_entries, find_nil_returns
 from daibiao.exchange.layouts.notice import TableNotice
-from daibiao.exchange.layouts.office_rows import no_people
-from daibiao.exchange.layouts.opening_balance import brought_forward
-from daibiao.exchange.layouts.outliers import odd_amounts
-from daibiao.exchange.layouts.receipts import Receipt, receipts
+from daibiao.exchange.layouts.office_rows import find_office_rows
+from daibiao.exchange.layouts.opening_balance import read_opening_balance
+from daibiao.exchange.layouts.outliers import find_outliers
+from daibiao.exchange.layouts.receipts import SignatureCheck, find_signature_checks
 from daibiao.exchange.layouts.repeats import RepeatRule
 from daibiao.exchange.layouts.row_rules import RowRules
-from daibiao.exchange.layouts.same_rate import SameRate
-from daibiao.exchange.layouts.section_values import BETWEEN, OverRows
-from daibiao.exchange.layouts.stretch import Stretch
-from daibiao.exchange.layouts.tally import Tally, tallies
-from daibiao.exchange.layouts.totals import OwnTotal
-from daibiao.exchange.layouts.uncertain_cells import marked
-from daibiao.exchange.layouts.unmapped_columns import Beside, not_counted
+from daibiao.exchange.layouts.same_rate import RateCheck
+from daibiao.exchange.layouts.section_values import SECTION_TITLES_LABEL, SectionValues
+from daibiao.exchange.layouts.stretch import ChunkReader
+from daibiao.exchange.layouts.tally import Tally, find_tallies
+from daibiao.exchange.layouts.totals import TotalCheck
+from daibiao.exchange.layouts.uncertain_cells import uncertain_cell_flaws
+from daibiao.exchange.layouts.unmapped_columns import UnmappedColumns, take_void_remarks
 from daibiao.exchange.layouts.unread_levels import flag_unread_levels
 from daibiao.exchange.tables.headers import Header
 from daibiao.lib.sheets import ERRORS, Sheet
@@ -70,7 +70,7 @@ class Table:
     book: Book
     end: int
     context: dict[str, Any] = dataclasses.field(default_factory=dict)
-    lets_go: bool = False  # what has been read is not looked at again, but for the first rows
+    releases_rows: bool = False  # free rows once read, except the first ones
 
     def __post_init__(self) -> None:
         self.kind = self.match.kind
@@ -79,12 +79,14 @@ class Table:
         self._find_records()
         year = self.context.get("_year") or self.book.year
         guide = self.body.guide(self.match.columns.get(self.kind.day), year)
-        self.over = OverRows(self.match, self.body, self.book, guide)  # it may free a column
+        self.sections = SectionValues(
+            self.match, self.body, self.book, guide
+        )  # it may free a column
         self.facts = self.context.get("_facts", {}) | flag_unread_levels(self.match, self.body)
         self.legend = Legend(self.body)
         self.columns = columns_of(self.match, self.body, self.legend, self.context.get("_unit", ""))
         self.by_index = {column.index: column.field.name for column in self.columns}
-        self.nonblank_columns = (*self.by_index, *self.match.nonblank_columns)
+        self.content_columns = (*self.by_index, *self.match.content_columns)
         carried = mark_fill_down(self.match, self.columns, self.body)
         self.days = Days(self.kind.day, guide, partial(cells_of, self.match, self.body))
         named = "_year" in self.context or str(self.book.year) in self.book.called
@@ -104,138 +106,150 @@ class Table:
 
     def _choose_markers(self, carried: TableNotice) -> None:
         ticked, use = BlankAnswers(self.code, self.columns, self.body), self.match.rules.use
-        markers: dict[str, RepeatRule | Ledger | TableNotice] = {
+        markers: dict[str, RepeatRule | LedgerRule | TableNotice] = {
             "repeats": RepeatRule(self.code),
-            "reversals": Ledger(self.match, self.body),
+            "reversals": LedgerRule(self.match, self.body),
             "blank_is_no": ticked,
         }
         self.markers = [one for name, one in markers.items() if one.applies and use(name)]
         self.markers += [carried] if carried.applies else []
         self.blanks = ticked.usual if ticked in self.markers else {}
-        self.several = ContinuationRule(self.match, self.sheet.rows)
-        self.joins = bool(self.several.items) and use("continuations")
-        self.opens = any(self._opening_balance()) and use("opening_balance")
+        self.continuations = ContinuationRule(self.match, self.sheet.rows)
+        self.joins = bool(self.continuations.items) and use("continuations")
+        self.has_opening_balance = any(self._opening_balance()) and use("opening_balance")
 
     def _opening_balance(self) -> Iterator[Line]:
         unit = self.context.get("_unit", "")
-        return brought_forward(self.match, self.body, self.days.guide.year, unit)
+        return read_opening_balance(self.match, self.body, self.days.guide.year, unit)
 
     def _find_records(self) -> None:
-        nil = none_there(self.match, self.body) | no_people(self.match, self.body)
-        nil |= nothing_happened(self.match, self.body)
+        nil = find_empty_entries(self.match, self.body) | find_office_rows(self.match, self.body)
+        nil |= find_nil_returns(self.match, self.body)
         if nil and self.match.rules.use("nil_rows"):
             self.body.kinds |= nil
         for at in self.match.records:
             self.body.kinds.pop(at, None)
 
     def _prepare_defaults(self) -> None:
-        """Where its cells stand, and what some registers need to know of their whole table."""
+        """Compute cell addresses, amount outliers and the default values of every line."""
         moved, below = dict(self.header.moved), dict(self.header.below)
         self.places = {n: moved.get(c, c) for n, c in self.match.columns.items()}
         self.below = [(n, below[c]) for n, c in self.match.columns.items() if c in below]
         sums = [c.field for c in self.columns if c.field.kind is Kind.MONEY]
         money = {f.name: self.match.headings[f.name] for f in sums if f.name != "balance"}
-        self.odd = odd_amounts(money, self.body, self.context.get("_unit", ""))
+        self.outliers = find_outliers(money, self.body, self.context.get("_unit", ""))
         register = BY_CODE[self.code]
-        no = {column.field for column in register.columns if column.empty_is_no}
-        unmarked = dict.fromkeys(no & self.match.columns.keys(), False) | self.blanks
+        blank_is_no = {column.field for column in register.columns if column.empty_is_no}
+        unmarked = dict.fromkeys(blank_is_no & self.match.columns.keys(), False) | self.blanks
         # 候选项目 over names says of each that it is a candidate
         title = self.match.headings.get(register.title)
-        over = {plain(title.text)} if title else set()
-        open_ones = [f for f in self.kind.fields if f.name not in self.match.columns]
-        listed = [f.name for f in open_ones if f.kind is Kind.YES_NO and over & f.words]
-        said = ((n, v) for n, v in self.context.items() if n[0] != "_" and n not in _HEAD_COUNTS)
+        title_words = {plain(title.text)} if title else set()
+        free_fields = [f for f in self.kind.fields if f.name not in self.match.columns]
+        listed = [f.name for f in free_fields if f.kind is Kind.YES_NO and title_words & f.words]
+        title_values = (
+            (n, v) for n, v in self.context.items() if n[0] != "_" and n not in _HEAD_COUNTS
+        )
         usual = dict.fromkeys(listed, True) | unmarked
-        self.around = [*(usual | dict(said)).items()]  # where a line does not say it itself
-        self.witnesses = EvidenceCollector(self.body, self.match, self.by_index, self.book.year)
+        self.defaults = [*(usual | dict(title_values)).items()]
+        self.evidence_collector = EvidenceCollector(
+            self.body, self.match, self.by_index, self.book.year
+        )
         self.is_marked = bool(self.sheet.unsolved or self.sheet.unclear)
 
     def _prepare_other_columns(self) -> None:
-        """The columns that no field wants: some check others, the rest stays in the remark."""
-        self.extras = Extras(self.match, self.context, self.body, self.days.guide.year)
+        """Set up the unmapped columns: some check others, the rest go into the remark."""
+        self.extras = CompositeColumns(self.match, self.context, self.body, self.days.guide.year)
         self.has_extras = self.extras.applies
         taken = {*self.match.columns.values(), *self.extras.columns}
         unclaimed = self.match.beside if self.match.matrix else self.match.rest
         sides = self.match.rest if self.match.matrix else []
         taken |= {side.column for side in sides}
-        counting = [] if sides else list(tallies(self.match, self.columns, self.body))
+        counting = [] if sides else list(find_tallies(self.match, self.columns, self.body))
         taken |= {tally.column for tally in counting}
-        gaps, balance = Gaps(self.match, self.body), BalanceCheck(self.match, self.body)
-        rate = SameRate(self.match, self.body)
-        self.checks: list[Tally | Receipt | Gaps | BalanceCheck | SameRate] = [
+        gaps, balance = GapCheck(self.match, self.body), BalanceCheck(self.match, self.body)
+        rate = RateCheck(self.match, self.body)
+        self.checks: list[Tally | SignatureCheck | GapCheck | BalanceCheck | RateCheck] = [
             *([rate] if rate.rate else []),
             *([gaps] if gaps.by_row else []),
             *([balance] if balance.moved or balance.unmoved else []),
             *counting,
-            *receipts(self.code, self.match.rest, self.body),
+            *find_signature_checks(self.code, self.match.rest, self.body),
         ]
-        self.beside = Beside(self.body, unclaimed, taken, self.kind.noted)
+        self.beside = UnmappedColumns(self.body, unclaimed, taken, self.kind.noted)
         summed = [c for c in self.columns if c.field.name not in self.extras.summed]
-        self.total = OwnTotal(self.body, [] if self.match.matrix else summed)
+        self.total = TotalCheck(self.body, [] if self.match.matrix else summed)
         self.beside.read_elsewhere(self.whole.headings)
-        self.beside.unread += [UnreadColumn(BETWEEN, self.over.unread)] * bool(self.over.unread)
+        self.beside.unread += [UnreadColumn(SECTION_TITLES_LABEL, self.sections.unread)] * bool(
+            self.sections.unread
+        )
         parted = {source for _, source in self.header.moved}  # their answers are columns now
         self.beside.read_elsewhere(h for h in unclaimed if h.column in parted and "是否" in h.text)
-        if self.witnesses.may_end:
+        if self.evidence_collector.may_end:
             self.beside.read_elsewhere(h for h in unclaimed if is_ending_heading(h.text))
-        outside = (self.has_extras, self.beside.columns, self.around, self.odd, self.is_marked)
-        self.looks_outside = any(outside) or bool(self.sheet.struck)
+        outside = (
+            self.has_extras,
+            self.beside.columns,
+            self.defaults,
+            self.outliers,
+            self.is_marked,
+        )
+        self.uses_other_cells = any(outside) or bool(self.sheet.struck)
 
     def __iter__(self) -> Iterator[Line]:
         lines = self._lines()
-        return self.total.checked(self.several.joined(lines) if self.joins else lines)
+        return self.total.checked(self.continuations.joined(lines) if self.joins else lines)
 
     def _lines(self) -> Iterator[Line]:
         month = self.context.get("_month")
         section: dict[str, Any] = {"_month": month} if month else {}
-        over_months: dict[str, Any] = {}  # a line with a year alone, and lines of months below it
-        stretch = Stretch(self.body, self.columns, self.match.headings, self.filled, self.days)
-        yield from self._opening_balance() if self.opens else ()
+        year_section: dict[str, Any] = {}  # a line with a year alone, and lines of months below it
+        chunks = ChunkReader(self.body, self.columns, self.match.headings, self.filled, self.days)
+        yield from self._opening_balance() if self.has_opening_balance else ()
         for at in range(self.body.start, self.end):
-            if self.lets_go and at % CHUNK_ROWS == 0 and at > self.body.start + RETAINED_ROWS:
+            if self.releases_rows and at % CHUNK_ROWS == 0 and at > self.body.start + RETAINED_ROWS:
                 gone = slice(max(self.body.start + RETAINED_ROWS, at - CHUNK_ROWS), at)
                 self.sheet.rows[gone] = [[]] * len(self.sheet.rows[gone])
             kind = self.body.kinds.get(at)
             if kind is None:
                 if self._has_content(at):
-                    yield self._line(at, section, stretch)
-                    over_months = over_months if "_month" in section else {}
+                    yield self._line(at, section, chunks)
+                    year_section = year_section if "_month" in section else {}
             elif kind is RowKind.SECTION:
-                section = over_months | self.over.values[at]
-                over_months = {name: section[name] for name in ("_year",) if name in section}
+                section = year_section | self.sections.values[at]
+                year_section = {name: section[name] for name in ("_year",) if name in section}
                 if "due" in section:
                     yield Line(self.code, at + 1, dict(section), {}, kind=RowKind.SECTION)
 
     def _has_content(self, at: int) -> bool:
-        """Whether a column that is read says something: ticks and formulas run on below a table."""
+        """Whether a mapped column is filled; ticks and formulas may run on below a table."""
         row = self.sheet.rows[at]
-        for place in self.nonblank_columns:  # noqa: SIM110 - of every row: any() takes twice as long
+        for place in self.content_columns:  # noqa: SIM110 - of every row: any() takes twice as long
             if place < len(row) and row[place] not in ("", None):
                 return True
         return False
 
-    def _line(self, at: int, section: dict[str, Any], stretch: Stretch) -> Line:
+    def _line(self, at: int, section: dict[str, Any], chunks: ChunkReader) -> Line:
         line = Line(self.code, at + 1, {}, self.places, hidden=at in self.sheet.hidden_rows)
         if self.facts:
             line.facts |= self.facts
         if self.below:
             line.cells = self._cells_below(line.row)
         flaws: list[Flaw] = []
-        if not self._use_cached_values(line, stretch.plain(at), section, flaws):
+        if not self._use_cached_values(line, chunks.plain(at), section, flaws):
             line.values, flaws = {}, []
-            for column, raw in stretch.cells(at):
+            for column, raw in chunks.cells(at):
                 if flaw := self._cell(line, column, raw, section):
                     flaws.append(flaw)
         self._finish(line, at, section, flaws)
         return line
 
     def _use_cached_values(
-        self, line: Line, told: dict[str, Any] | None, section: dict[str, Any], flaws: list[Flaw]
+        self, line: Line, cached: dict[str, Any] | None, section: dict[str, Any], flaws: list[Flaw]
     ) -> bool:
-        """Take what was read before, as most cells of a long book; False where one is strange."""
-        if told is None or self.sheet.half_struck:
+        """Fill the line from cached values; return False if its cells must be read one by one."""
+        if cached is None or self.sheet.half_struck:
             return False
-        line.values = values = told
+        line.values = values = cached
         days = self.days
         for name in self.dated:
             if (raw := values.get(name)) is None:
@@ -260,11 +274,11 @@ class Table:
             words = f"“{column.field.heading}”里画了删除线的部分没有读入，读作“{raw}”。"
             line.repair("half_struck", words, field=name)
         if column.is_date:
-            return self.whole.day_of(line, column.field, raw, section)
-        if (told := column.told.get(raw)) is not None:
-            line.values.update(told)
+            return self.whole.read_date(line, column.field, raw, section)
+        if (cached := column.clean_values.get(raw)) is not None:
+            line.values.update(cached)
             return None
-        reading = column.said(raw)
+        reading = column.parse(raw)
         if reading.value is not None:
             line.values[name] = reading.value
         elif reading.note and not reading.flaw:
@@ -272,19 +286,19 @@ class Table:
         return Flaw(name, reading.flaw, reading.note) if reading.flaw else None
 
     def _keep_words(self, line: Line, column: Column, reading: cells.ParsedCell) -> None:
-        """票决通过 under 到哪一步 is no percentage, and yet says something."""
-        said = f"{column.field.heading}：{reading.note}"
-        line.facts[OWN_WORDS] = (*line.facts.get(OWN_WORDS, ()), said)
+        """Keep unparsed text for the remark: 票决通过 under 到哪一步 is no percentage."""
+        text = f"{column.field.heading}：{reading.note}"
+        line.facts[OWN_WORDS] = (*line.facts.get(OWN_WORDS, ()), text)
 
     def _finish(self, line: Line, at: int, section: dict[str, Any], flaws: list[Flaw]) -> None:
         row = self.sheet.rows[at]
-        if section or self.looks_outside:
+        if section or self.uses_other_cells:
             self._apply_other_cells(line, at, section, flaws)
         self.whole.fill(line, row, flaws, section)
-        more = not_counted(flaws, self.whole.state) if flaws else []
-        if self.whole.may_be_off or ELSEWHERE in line.facts:
-            more += self.whole.never_held(line, row)
-        evidence = self.witnesses.of(line, at, row, more)
+        more = take_void_remarks(flaws, self.whole.state) if flaws else []
+        if self.whole.may_be_cancelled or ELSEWHERE in line.facts:
+            more += self.whole.find_cancellations(line, row)
+        evidence = self.evidence_collector.of(line, at, row, more)
         line.beside += line.facts.pop(OWN_WORDS, ())
         self.judge.judge(line, flaws, evidence)
         for marker in self.markers:
@@ -297,7 +311,7 @@ class Table:
             self.match.enforce(line, self.match.columns)
 
     def _apply_other_cells(self, line: Line, at: int, section: Any, flaws: list[Flaw]) -> None:
-        """What is said of the line beside the cells that are read."""
+        """Add values from composite columns, the section title and the table's defaults."""
         row = self.sheet.rows[at]
         if self.has_extras:
             self.extras.add(line, row, section)
@@ -305,28 +319,28 @@ class Table:
             line.beside = self.beside.of(row)
         if section:
             self._apply_section(line, section)
-            flaws += self.over.asked(section)
-        if self.around and (over := terms.resolve_defaults(self.around, line.values)):
-            line.values |= over
-            line.facts[SAID_OVER] = (*line.facts.get(SAID_OVER, ()), *over)
+            flaws += self.sections.flaws_of(section)
+        if self.defaults and (inherited := terms.resolve_defaults(self.defaults, line.values)):
+            line.values |= inherited
+            line.facts[SAID_OVER] = (*line.facts.get(SAID_OVER, ()), *inherited)
         if self.sheet.struck:
-            line.struck = self.witnesses.strike_out(at, row)
-        if self.odd or self.is_marked:
-            self._suspect(line, at, flaws)
+            line.struck = self.evidence_collector.is_struck_out(at, row)
+        if self.outliers or self.is_marked:
+            self._flag_suspect_cells(line, at, flaws)
 
     def _apply_section(self, line: Line, section: dict[str, Any]) -> None:
-        """What a line over the rows says comes first."""
+        """Fill empty fields from the section title, which takes precedence over defaults."""
         values = line.values
-        if over := [n for n in section if n[0] != "_" and n not in {*values, *_HEAD_COUNTS}]:
-            values |= {name: section[name] for name in over}
-            line.facts[SAID_OVER] = tuple(over)
+        if inherited := [n for n in section if n[0] != "_" and n not in {*values, *_HEAD_COUNTS}]:
+            values |= {name: section[name] for name in inherited}
+            line.facts[SAID_OVER] = tuple(inherited)
 
-    def _suspect(self, line: Line, at: int, flaws: list[Flaw]) -> None:
+    def _flag_suspect_cells(self, line: Line, at: int, flaws: list[Flaw]) -> None:
         """An amount far from its column, and a formula without its result."""
-        odd = self.odd.get(at)
+        odd = self.outliers.get(at)
         if odd and not any(flaw.field == odd.field for flaw in flaws):
             note = cells.as_text(self.sheet.rows[at][self.match.columns[odd.field]])
             why = "换成同列的单位就和其他各行相近" if odd.likely else ""
             flaws.append(Flaw(odd.field, "unit_suspect", note, odd.likely, why))
         if self.is_marked:
-            flaws += marked(self.sheet, at, self.by_index)
+            flaws += uncertain_cell_flaws(self.sheet, at, self.by_index)

@@ -35,21 +35,21 @@ class Tally:
     def check(self, line: Line, row: Sequence[Any]) -> None:
         """Ask where the two do not agree; what is listed counts."""
         name, heading, column, read = self.listed
-        number, there = _number(row, self.column), _listed(row, column, read)
-        if number is None or there is None or name not in line.values:
+        number, listed_count = _number(row, self.column), _count_listed(row, column, read)
+        if number is None or listed_count is None or name not in line.values:
             return
-        if number == there:
-            self._nameless(line, row)
+        if number == listed_count:
+            self._note_unnamed_households(line, row)
             return
         line.doubt(
             "counted_otherwise",
-            f"“{self.heading}”写的是{number}，“{heading}”里列出来的是{there}，请核对",
+            f"“{self.heading}”写的是{number}，“{heading}”里列出来的是{listed_count}，请核对",
             field=name,
-            suggestion=f"按列出来的{there}登记",
+            suggestion=f"按列出来的{listed_count}登记",
             evidence="列出来的说得清是哪些",
         )
 
-    def _nameless(self, line: Line, row: Sequence[Any]) -> None:
+    def _note_unnamed_households(self, line: Line, row: Sequence[Any]) -> None:
         """Say that households are only counted where nobody names them: 沟底5户."""
         name, heading, column, read = self.listed
         value = read(row[column]).value
@@ -62,10 +62,10 @@ class Tally:
                 line.repair("only_counted", f"“{heading}”里{words}", field=name)
 
 
-def tallies(match: Match, columns: Sequence[Column], body: Body) -> Iterator[Tally]:
+def find_tallies(match: Match, columns: Sequence[Column], body: Body) -> Iterator[Tally]:
     """Columns that count what another column lists, where most lines agree."""
     lists: list[Listed] = [
-        (c.field.name, match.headings[c.field.name].text.strip(), c.index, c.said)
+        (c.field.name, match.headings[c.field.name].text.strip(), c.index, c.parse)
         for c in columns
         if c.field.kind in _LISTS
     ]
@@ -74,12 +74,12 @@ def tallies(match: Match, columns: Sequence[Column], body: Body) -> Iterator[Tal
             continue
         for listed in lists:
             pairs = [
-                (number, there)
+                (number, listed_count)
                 for _, row in body.data()
                 if (number := _number(row, heading.column)) is not None
-                if (there := _listed(row, listed[2], listed[3])) is not None
+                if (listed_count := _count_listed(row, listed[2], listed[3])) is not None
             ]
-            agree = sum(number == there for number, there in pairs)
+            agree = sum(number == listed_count for number, listed_count in pairs)
             if len(pairs) >= MIN_PAIRS and agree >= MIN_AGREEING_SHARE * len(pairs):
                 yield Tally(heading.column, heading.text.strip(), listed)
                 break
@@ -90,8 +90,8 @@ def _number(row: Sequence[Any], index: int) -> int | None:
     return int(value) if value is not None else None
 
 
-def _listed(row: Sequence[Any], index: int, read: Callable[[Any], ParsedCell]) -> int | None:
-    """How many stand in a cell that lists; None where it only gives a number."""
+def _count_listed(row: Sequence[Any], index: int, read: Callable[[Any], ParsedCell]) -> int | None:
+    """Return the number of entries listed in a cell, or None if it is no list."""
     raw = row[index] if index < len(row) else ""
     if not isinstance(raw, str) or not raw or is_ditto(raw):
         return None

@@ -21,31 +21,33 @@ from daibiao.registers.columns import Kind
 _ONES = (1, "1")
 MIN_TICKS = 4
 _DOTS = frozenset("●★▲■◆")  # filled signs tick; empty ones may say no
-_OWN = "township"
+_TOWNSHIP_LEVEL = "township"
 Answer = tuple[int, str]  # column, value
 
 
-class Ticked:
+class TickColumns:
     """Fills the choices that have no column of their own from the columns that are ticked."""
 
-    began = "started_on"
+    start_field = "started_on"
 
     def __init__(self, match: Match, body: Body) -> None:
         self.code = match.kind.code
         self.answers: dict[str, list[Answer]] = {}
-        self.one: set[str] = set()
+        self.single_choice: set[str] = set()
         days = (field for field in match.open if field.kind is Kind.DATE)
         self.open_days = {field.name for field in days}
         for field in match.kind.fields:
             if field.name in match.columns or field.kind not in (Kind.CHOICE, Kind.CHOICES):
                 continue
-            answers = [(h.column, code) for h in match.rest if (code := _means(field, h))]
+            answers = [
+                (h.column, code) for h in match.rest if (code := _choice_of_heading(field, h))
+            ]
             if field.kind is Kind.CHOICE:  # 批假人 beside 准假 names people
                 answers = [answer for answer in answers if _holds_marks(body, answer[0])]
             if self._are_one_question(field, answers, body):
                 self.answers[field.name] = answers
             if field.kind is Kind.CHOICE:
-                self.one.add(field.name)
+                self.single_choice.add(field.name)
 
     @staticmethod
     def _are_one_question(field: Field, answers: Sequence[Answer], body: Body) -> bool:
@@ -65,28 +67,28 @@ class Ticked:
     def add(self, line: Line, row: Sequence[Any]) -> None:
         for name, answers in self.answers.items():
             marked = tuple(code for c, code in answers if c < len(row) and _is_marked(row[c]))
-            if name in self.one and len(marked) == 1:
+            if name in self.single_choice and len(marked) == 1:
                 line.values[name] = marked[0]
-            elif name in self.one and marked:
+            elif name in self.single_choice and marked:
                 line.doubt("several_ticked", "几栏都打了勾，看不出是哪一种", field=name)
             elif marked:
                 line.values[name] = marked
-                self._since(line, row, answers)
-            elif name in self.one:
-                self._ended_all_the_same(line, name)
+                self._read_start_date(line, row, answers)
+            elif name in self.single_choice:
+                self._ask_missing_tick(line, name)
 
-    def _since(self, line: Line, row: Sequence[Any], answers: list[Answer]) -> None:
+    def _read_start_date(self, line: Line, row: Sequence[Any], answers: list[Answer]) -> None:
         """Set the beginning to the day under a level: 2021.11.18 under 镇级; the town's first."""
-        if self.began not in self.open_days:
+        if self.start_field not in self.open_days:
             return
-        for column, _ in sorted(answers, key=lambda answer: answer[1] != _OWN):
+        for column, _ in sorted(answers, key=lambda answer: answer[1] != _TOWNSHIP_LEVEL):
             days = dates.read(row[column]).days if column < len(row) else ()
             if days and days[0].day:
-                line.values.setdefault(self.began, when(days[0], days[0].year or 0))
+                line.values.setdefault(self.start_field, when(days[0], days[0].year or 0))
                 return
 
-    def _ended_all_the_same(self, line: Line, name: str) -> None:
-        """A day of the end and no tick: it is over, and nobody says how."""
+    def _ask_missing_tick(self, line: Line, name: str) -> None:
+        """Ask for the outcome if the line has an end date but no tick."""
         proof = ENDS.get((self.code, name))
         if proof and proof.ended_on in line.values:
             line.doubt(
@@ -98,7 +100,7 @@ class Ticked:
             )
 
 
-def _means(field: Field, heading: Heading) -> str:
+def _choice_of_heading(field: Field, heading: Heading) -> str:
     word = heading.spellings[-1]
     if field.kind is Kind.CHOICES:
         codes = levels(word) if A_LEVEL.fullmatch(word) else ()
@@ -116,7 +118,7 @@ def _hold_ticks(body: Body, columns: Sequence[int]) -> bool:
 
 
 def _holds_marks(body: Body, column: int) -> bool:
-    """Whether nothing but ticks and ones stands there."""
+    """Whether the column holds only ticks and ones."""
     marks = [raw for _, raw in body.cells(column) if raw not in ("", None)]
     return all(raw in _ONES or (isinstance(raw, str) and _is_a_tick(raw)) for raw in marks)
 

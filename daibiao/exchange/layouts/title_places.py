@@ -13,19 +13,19 @@ from daibiao.reading.values import as_text
 
 _TITLE = "event__title"
 _PLACES = ("event__place", "event__home")
-_AT = re.compile(
+_LEADING_PLACE = re.compile(
     r"^[在到于](.{2,16}?(?:之家|联络站|工作站|村委会?|村部|会议室|礼堂|广场|活动室|小学|中学|学校|基地|合作社))"
     r"(?=[学教讲办开培宣看听帮座召组举])"
 )
 
 
 class PlaceInTitleRule:
-    """Reads it out of the title of each line, where the table has no column for it."""
+    """Reads the place from the title if it has no column: 在前窑村代表之家教果树剪枝."""
 
     def __init__(self, match: Match) -> None:
         self.applies = _TITLE in match.columns and not any(n in match.columns for n in _PLACES)
 
     def read(self, line: Line, row: Sequence[Any], flaws: list[Flaw]) -> None:
-        match = _AT.match(as_text(line.values.get(_TITLE)))
+        match = _LEADING_PLACE.match(as_text(line.values.get(_TITLE)))
         if match:
             line.values.setdefault("event__place", match[1])

@@ -1,4 +1,4 @@
-"""What a table adds up itself: 合计 below it, （7条） behind the name of a part."""
+"""Checks a table's own totals: 合计 below it, and （7条） after a section title."""
 
 from __future__ import annotations
 
@@ -39,8 +39,8 @@ class _Sums:
         return any(abs(totals[name] - total) < TOLERANCE for totals in (self.every, self.counted))
 
 
-class OwnTotal:
-    """Compares it with what was read; the last line says where the two differ."""
+class TotalCheck:
+    """Compares the written totals with the sums of the lines read."""
 
     def __init__(self, body: Body, columns: Sequence[Column]) -> None:
         totals = [at for at, kind in body.kinds.items() if kind is RowKind.TOTAL]
@@ -52,47 +52,47 @@ class OwnTotal:
             if self.at >= 0 and c.field.kind in (Kind.NUMBER, Kind.MONEY)
             if c.field.name not in _NEVER_ADDED
             if c.index < len(row) and isinstance(row[c.index], int | float)
-            if (value := c.said(row[c.index]).value)
+            if (value := c.parse(row[c.index]).value)
         }
-        self.parts = dict(_parts(body))
+        self.parts = dict(_section_counts(body))
 
     def checked(self, lines: Iterator[Line]) -> Iterator[Line]:
-        """The same lines."""
+        """Return the lines, with any differences reported on the last one."""
         return self._compared(lines) if self.totals or self.parts else lines
 
     def _compared(self, lines: Iterable[Line]) -> Iterator[Line]:
         sums = _Sums(self.totals)
-        held: Line | None = None
+        previous: Line | None = None
         for line in lines:
-            if held is not None:
-                yield held
-            held = line
+            if previous is not None:
+                yield previous
+            previous = line
             sums.add(line)
-        if held is not None:
-            self._compare(held, sums)
-            yield held
+        if previous is not None:
+            self._compare(previous, sums)
+            yield previous
 
     def _compare(self, last: Line, sums: _Sums) -> None:
         for name, (column, total) in self.totals.items():
             if name not in sums.doubted and not sums.agree(name, total):
-                self._tell(last, name, column, total, sums.counted[name])
-        for at, (written, there) in self.parts.items():
-            if written != there:
-                text = f"第{at + 1}行写明{written}条，下面读到{there}行，请核对。"
+                self._report_difference(last, name, column, total, sums.counted[name])
+        for at, (written, actual) in self.parts.items():
+            if written != actual:
+                text = f"第{at + 1}行写明{written}条，下面读到{actual}行，请核对。"
                 last.repair(DIFFERS, text, cell=cell_name(at + 1, 0))
 
-    def _tell(self, line: Line, name: str, column: int, total: float, there: float) -> None:
+    def _report_difference(
+        self, line: Line, name: str, column: int, total: float, actual: float
+    ) -> None:
         heading = next(
             (h.text.strip() for h in self.body.header.headings if h.column == column), ""
         )
-        text = (
-            f"表里“{heading}”的合计写的是{_plain(total)}，读入的各行相加是{_plain(there)}，请核对。"
-        )
+        text = f"表里“{heading}”的合计写的是{_format_number(total)}，读入的各行相加是{_format_number(actual)}，请核对。"
         line.repair(DIFFERS, text, field=name, cell=cell_name(self.at + 1, column))
 
 
-def _parts(body: Body) -> Iterator[tuple[int, tuple[int, int]]]:
-    """Row of a part's name → how many lines it announces, and how many stand below it."""
+def _section_counts(body: Body) -> Iterator[tuple[int, tuple[int, int]]]:
+    """Yield (row, (announced, actual)) for each section title with a count."""
     sections = [at for at, kind in body.kinds.items() if kind is RowKind.SECTION]
     for at, end in itertools.pairwise([*sections, body.end]):
         text = next((str(value) for value in body.rows[at] if value not in ("", None)), "")
@@ -100,5 +100,5 @@ def _parts(body: Body) -> Iterator[tuple[int, tuple[int, int]]]:
             yield at, (int(match[1]), sum(row not in body.kinds for row in range(at + 1, end)))
 
 
-def _plain(number: float) -> str:
+def _format_number(number: float) -> str:
     return f"{number:.2f}".rstrip("0").rstrip(".")

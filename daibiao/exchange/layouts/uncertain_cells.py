@@ -9,8 +9,8 @@ from daibiao.reading import cells
 from daibiao.reading.judging import Flaw
 
 
-def marked(sheet: Sheet, at: int, fields: Mapping[int, str]) -> Iterator[Flaw]:
-    """Flaws of cells that could not be read for certain; `fields` are the columns understood."""
+def uncertain_cell_flaws(sheet: Sheet, at: int, fields: Mapping[int, str]) -> Iterator[Flaw]:
+    """Yield flaws for uncomputed formulas and unclear photo cells in the mapped `fields`."""
     for spots, code in (sheet.unsolved, "unsolved_formula"), (sheet.unclear, "unclear_picture"):
         for column in (column for row, column in spots if row == at and column in fields):
             yield Flaw(fields[column], code, cells.as_text(sheet.rows[at][column]))

@@ -1,4 +1,4 @@
-"""What a table may say where nobody has understood it: then nothing usual is taken instead."""
+"""Flags rosters whose unread text mentions another level, so that no default is assumed."""
 
 from __future__ import annotations
 
@@ -15,13 +15,13 @@ SAMPLE_ROWS = 500
 
 
 def flag_unread_levels(match: Match, body: Body) -> dict[str, tuple[str, ...]]:
-    """A fact for each line of a roster in which unread words speak of the county or the city."""
+    """Return the fact for every line if unread text mentions a county or city, else {}."""
     is_open = any(field.name == _LEVEL and field.required for field in match.open)
-    speaks = is_open and any(map(_ANOTHER_LEVEL.search, _unread(match, body)))
-    return {MAY_BE_TOLD: (_LEVEL,)} if speaks else {}
+    mentions_level = is_open and any(map(_ANOTHER_LEVEL.search, _unread_texts(match, body)))
+    return {MAY_BE_TOLD: (_LEVEL,)} if mentions_level else {}
 
 
-def _unread(match: Match, body: Body) -> Iterator[str]:
+def _unread_texts(match: Match, body: Body) -> Iterator[str]:
     yield body.sheet.name
     for heading in match.rest:
         yield heading.text.strip()

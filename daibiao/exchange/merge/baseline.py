@@ -1,4 +1,4 @@
-"""What imports last said about a record, where it has been edited in the product since.
+"""The last imported values of a record, where it has been edited in the product since.
 
 This is rebuilt from the audit log, so it also exists for what earlier releases imported.
 """

@@ -11,7 +11,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
-from daibiao.exchange.layouts.name_columns import is_shaped_like_one
+from daibiao.exchange.layouts.name_columns import is_name_shaped
 from daibiao.exchange.layouts.table import Table
 from daibiao.exchange.reshaping.labelled_cells import narrowed
 from daibiao.exchange.splitting.generated_table import as_table
@@ -67,7 +67,7 @@ class GroupCard:
         members = _MEMBERS.sub("", text)
         names = [name.text for name in read_names(members)]
         # behind 组员 even 母 and 青 are surnames
-        if not may_be_names(names) and not (self.label and all(map(is_shaped_like_one, names))):
+        if not may_be_names(names) and not (self.label and all(map(is_name_shaped, names))):
             return
         if self.label in _OFFICES:
             self.offices[self.label] = "、".join(

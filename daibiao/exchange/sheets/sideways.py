@@ -7,8 +7,8 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from daibiao.exchange.columns.match import NAMED_BELOW
-from daibiao.exchange.layouts.form import FEWEST_LABELS
-from daibiao.exchange.layouts.name_columns import is_shaped_like_one
+from daibiao.exchange.layouts.form import MIN_LABELS
+from daibiao.exchange.layouts.name_columns import is_name_shaped
 from daibiao.exchange.tables.finding import first_headers, stacked
 from daibiao.exchange.tables.fitting import is_date
 from daibiao.exchange.tables.headers import Header, is_known, read_header
@@ -108,7 +108,7 @@ def _names_joined(rows: list[list[object]]) -> list[list[object]]:
 def _are_names(texts: list[str]) -> bool:
     """Whether the texts are names, some of them plain ones: 鄢 and 别 are rare surnames."""
     names = [name.text for text in texts for name in read_names(text)]  # 查  军, 陶志刚（已辞职）
-    return any(map(may_be_a_name, names)) and all(map(is_shaped_like_one, names))
+    return any(map(may_be_a_name, names)) and all(map(is_name_shaped, names))
 
 
 def _lies(every: list[list[object]]) -> bool:
@@ -116,7 +116,7 @@ def _lies(every: list[list[object]]) -> bool:
     wide = sum(
         sum(value not in ("", None) for value in row) > LABEL_AND_VALUE_CELLS for row in rows
     )
-    if not FEWEST_LABELS <= len(rows) <= MAX_ROWS or wide * 2 < len(rows):
+    if not MIN_LABELS <= len(rows) <= MAX_ROWS or wide * 2 < len(rows):
         return False
     return not any(_are_labels(rows, c) for c in range(1, max(map(len, rows))))
 

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from daibiao.exchange.columns.match import Match
-from daibiao.exchange.layouts.repeats import says_nothing
+from daibiao.exchange.layouts.repeats import is_no_opinion
 from daibiao.lib import amounts, items
 from daibiao.reading.lines import Line, Standing
 
@@ -31,7 +31,7 @@ def count_rows_as_visitors(days: Match, opinions: Match) -> Match:
         # 条数 beside each voter numbers what they said
         if index in opinions.columns.values() or not COMPANY.search(days.headings[name].text):
             del days.columns[name], days.headings[name]
-    days.nonblank_columns = {opinions.columns["speaker"], opinions.columns["content"]}
+    days.content_columns = {opinions.columns["speaker"], opinions.columns["content"]}
     return days
 
 
@@ -88,6 +88,6 @@ class OpenDays:
     def _count_items(self, line: Line) -> int:
         """Who came and had nothing to say was a visitor all the same."""
         content = self._cell(line, self.content)
-        if says_nothing(content) or (not content and not self._came(line)):
+        if is_no_opinion(content) or (not content and not self._came(line)):
             return 0
         return max(len(items.split(content)), 1)

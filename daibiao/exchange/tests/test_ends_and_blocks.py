@@ -6,7 +6,7 @@ import pytest
 
 from daibiao.exchange.builders.common import _split_election_results
 from daibiao.exchange.layouts.endings import extract_ending, is_void, was_returned
-from daibiao.exchange.layouts.form import records
+from daibiao.exchange.layouts.form import find_forms
 from daibiao.exchange.tables.finding import stacked
 from daibiao.exchange.tables.title_dates import day_in
 from daibiao.lib import dates
@@ -78,6 +78,6 @@ def test_a_part_begins_with_the_line_over_it() -> None:
 
 def test_a_form_numbers_its_list() -> None:
     rows = [["时间", "3月4日"], ["地点", "会议室"], ["议题一", "审议预算"], ["议题二", "讨论评先"]]
-    (record,) = records([*rows, ["会议决定", "通过"]], 0, 5)
+    (record,) = find_forms([*rows, ["会议决定", "通过"]], 0, 5)
     texts = {heading.text: value for heading, _, value in record.cells}
     assert texts["议题"] == "1、审议预算\n2、讨论评先"

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from daibiao.catalogue import BY_SLUG
-from daibiao.exchange.layouts.item_results import EACH
+from daibiao.exchange.layouts.item_results import ITEM_STATES
 from daibiao.exchange.pipeline import sheet_pages
 from daibiao.exchange.tests.samples import BOOK
 from daibiao.exchange.tests.test_other_offices import read, values
@@ -56,7 +56,7 @@ def test_what_became_of_each_numbered_opinion_is_its_own_end() -> None:
         ["3月16日", "槐崖村", "①下水道返臭", "已疏通", "方亚平"],
         name="院坝会意见",
     )
-    assert line.facts[EACH] == ("result", ("closed", "open", "answered"))
+    assert line.facts[ITEM_STATES] == ("result", ("closed", "open", "answered"))
 
 
 def test_names_stand_under_the_hamlet_where_they_live() -> None:

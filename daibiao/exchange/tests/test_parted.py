@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from daibiao.exchange.layouts.section_values import BETWEEN
+from daibiao.exchange.layouts.section_values import SECTION_TITLES_LABEL
 from daibiao.exchange.tests.samples import lines, page, values
 from daibiao.lib.names import Name
 from daibiao.reading import remarks
@@ -50,7 +50,9 @@ def test_the_lines_say_more_than_a_column_that_was_only_guessed() -> None:
 
 def test_lines_that_nobody_understands_are_named() -> None:
     book = parted("联系户台账", HOUSEHOLDS, ["甲等", "乙等", "丙等"], ["张三", "松坪村", 3])
-    assert [(column.heading, column.cells) for column in page(book).unread] == [(BETWEEN, 3)]
+    assert [(column.heading, column.cells) for column in page(book).unread] == [
+        (SECTION_TITLES_LABEL, 3)
+    ]
 
 
 def test_a_book_in_other_words_is_known() -> None:
