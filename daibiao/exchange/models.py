@@ -1,4 +1,4 @@
-"""What an import wrote, and from which cell of which book."""
+"""Import batches, the rows that they wrote, and the workbooks that they read."""
 
 from __future__ import annotations
 
@@ -67,11 +67,11 @@ class Did(TextChoices):
 
 
 class ImportedRow(models.Model):
-    """One row of one table that a line of a book speaks of.
+    """One row of one table that a line of a workbook added, changed or matched.
 
     `before` holds the old values of what the import changed, so that it can be undone. `restored`
     is the decision on a change that overwrote another record: True if that record was restored,
-    False if the replacement was deliberate. `stated` holds what the file said in columns that had
+    False if the replacement was deliberate. `stated` holds the file's values in columns that had
     been edited in the product and were not written: the base of the next merge.
     """
 
@@ -114,11 +114,11 @@ class BookBytes(models.Model):
 
 
 class KeptBook(models.Model):
-    """After a batch: one book of which lines still wait for another book.
+    """A workbook whose lines still wait for other data after a batch.
 
-    `origin` is the batch that brought the book; `lines` are [sheet, register, row, written];
-    `wrote` when this batch wrote something out of a book of an earlier one. What the newest
-    batch of a township and year keeps is what waits now: undoing it puts back what waited before.
+    `origin` is the batch that uploaded it, and `lines` are [sheet, register, row, written].
+    `wrote`: this batch wrote rows from an earlier batch's workbook. The entries of the newest batch
+    of a township and year are the current ones, so undoing it restores the previous state.
     """
 
     batch = models.ForeignKey(ImportBatch, on_delete=models.CASCADE, related_name="kept")

@@ -83,7 +83,9 @@ def read_workbook(
             reading.is_revised = found.given and found.fit is Fit.EXACT
         try:
             is_contents = not found and is_table_of_contents(sheet, sheets)
-            plan.tables = [unread_plan(sheet, CONTENTS)] if is_contents else _plan(source, found)
+            plan.tables = (
+                [unread_plan(sheet, CONTENTS)] if is_contents else _plan_tables(source, found)
+            )
         except (*PARSER_ERRORS, PlanError):
             log.exception("detection failed on a sheet")
             plan.tables = [unread_plan(sheet, SHEET_FAILED, ask=True)]
@@ -92,24 +94,24 @@ def read_workbook(
         yield reading
 
 
-def _plan(source: PreparedSheet, reused: Reused | None) -> list[TablePlan]:
+def _plan_tables(source: PreparedSheet, reused: Reused | None) -> list[TablePlan]:
     """Return the reused tables, and detected ones for the rest of the sheet."""
     if reused and reused.fit is Fit.EXACT and reused.plan.tables:
         return reused.plan.tables
-    detected, kept = detect(source), reused.plan.tables if reused else []
+    detected, saved = detect(source), reused.plan.tables if reused else []
     if reused and reused.fit < Fit.ROWS:
-        kept = [
+        saved = [
             t
-            for t in kept
+            for t in saved
             if all(_may_replace(t, d, source, reused.fit) for d in detected if _overlap(t, d))
         ]
-    for table in kept:
+    for table in saved:
         # A table of another register that was added below ends an open range.
         below = (d for d in detected if d.title_row > table.first_row + table.header_size)
         starts = [d.title_row - 1 for d in below if d.register not in (None, table.register)]
         table.last_row = table.last_row or min(starts, default=None)
-    rest = [plan for plan in detected if not any(_overlap(table, plan) for table in kept)]
-    return sorted([*kept, *rest], key=lambda plan: plan.first_row)
+    rest = [plan for plan in detected if not any(_overlap(table, plan) for table in saved)]
+    return sorted([*saved, *rest], key=lambda plan: plan.first_row)
 
 
 def _overlap(one: TablePlan, other: TablePlan) -> bool:

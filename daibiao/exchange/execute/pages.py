@@ -16,7 +16,7 @@ from daibiao.exchange.layouts.blocks import Blocks, unread_in
 from daibiao.exchange.layouts.matrix import Matrix
 from daibiao.exchange.layouts.table import Table
 from daibiao.exchange.plan.model import CROSS, EXTRA, PlanError, RelatedPlan, TablePlan
-from daibiao.exchange.reshaping.date_parts import as_shown
+from daibiao.exchange.reshaping.date_parts import use_displayed_dates
 from daibiao.exchange.tables.titles import context, title_kinds
 from daibiao.exchange.tables.top import top_of
 from daibiao.reading.books import by_code
@@ -74,7 +74,10 @@ class PageBuilder:
     def page(self, first: Match, feed: RelatedPlan | None = None) -> Page:
         """Return the lines of all blocks as one page; `first` is the match of the first block."""
         place, header = self.place, self.place.header
-        common, sheet = self._title_values(first), as_shown(place.sheet, first, self.book.year)
+        common, sheet = (
+            self._title_values(first),
+            use_displayed_dates(place.sheet, first, self.book.year),
+        )
         parser, tables = Matrix if first.matrix else Table, []
         for block, part in enumerate(self.parts):
             match = self.match(feed, block) if block else first

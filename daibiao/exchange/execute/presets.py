@@ -7,33 +7,33 @@ from dataclasses import replace
 from typing import Any
 
 from daibiao.exchange.reshaping.answer_columns import join_answers
-from daibiao.exchange.reshaping.colours import say_colours
-from daibiao.exchange.reshaping.combined_columns import part_columns
-from daibiao.exchange.reshaping.compact_dates import spell_days
-from daibiao.exchange.reshaping.condition_pairs import keep_good
-from daibiao.exchange.reshaping.continuation_rows import join_further
+from daibiao.exchange.reshaping.colours import add_colour_columns
+from daibiao.exchange.reshaping.combined_columns import split_combined_columns
+from daibiao.exchange.reshaping.compact_dates import expand_compact_dates
+from daibiao.exchange.reshaping.condition_pairs import keep_usable_counts
+from daibiao.exchange.reshaping.continuation_rows import join_follow_up_rows
 from daibiao.exchange.reshaping.date_parts import join_days
-from daibiao.exchange.reshaping.day_of_meeting import find_day
-from daibiao.exchange.reshaping.duty_names import name_who_came
-from daibiao.exchange.reshaping.grouped_names import name_each
+from daibiao.exchange.reshaping.day_of_meeting import extract_meeting_date
+from daibiao.exchange.reshaping.duty_names import resolve_attendee_names
+from daibiao.exchange.reshaping.grouped_names import ungroup_names
 from daibiao.exchange.reshaping.item_rows import spread_items
-from daibiao.exchange.reshaping.kind_prefixes import part_kinds
-from daibiao.exchange.reshaping.labelled_cells import part_labelled
-from daibiao.exchange.reshaping.letters import spell_out
-from daibiao.exchange.reshaping.line_numbers import name_numbers
-from daibiao.exchange.reshaping.marked_months import tell_months
-from daibiao.exchange.reshaping.measure_columns import join_done
+from daibiao.exchange.reshaping.kind_prefixes import split_kind_prefix
+from daibiao.exchange.reshaping.labelled_cells import split_labelled_cells
+from daibiao.exchange.reshaping.letters import expand_letter_codes
+from daibiao.exchange.reshaping.line_numbers import rename_serial_column
+from daibiao.exchange.reshaping.marked_months import join_month_marks
+from daibiao.exchange.reshaping.measure_columns import join_measure_columns
 from daibiao.exchange.reshaping.member_rows import count_members
-from daibiao.exchange.reshaping.money_direction import part_sums
+from daibiao.exchange.reshaping.money_direction import split_by_direction
 from daibiao.exchange.reshaping.monthly_progress import join_months
 from daibiao.exchange.reshaping.numbered_columns import join_numbered
-from daibiao.exchange.reshaping.payment_totals import add_up
+from daibiao.exchange.reshaping.payment_totals import add_payment_total
 from daibiao.exchange.reshaping.presence_columns import join_presence
-from daibiao.exchange.reshaping.signed_sums import part_signed
-from daibiao.exchange.reshaping.things_by_state import spread_things
+from daibiao.exchange.reshaping.signed_sums import split_by_sign
+from daibiao.exchange.reshaping.things_by_state import spread_equipment
 from daibiao.exchange.reshaping.ticked_group import join_ticked
-from daibiao.exchange.reshaping.total_columns import name_sums
-from daibiao.exchange.reshaping.two_row_records import join_lines
+from daibiao.exchange.reshaping.total_columns import rename_totals_by_unit
+from daibiao.exchange.reshaping.two_row_records import join_two_row_records
 from daibiao.exchange.reshaping.year_column import add_years
 from daibiao.exchange.tables.headers import Header
 from daibiao.exchange.tables.rowkinds import Classifier
@@ -44,34 +44,34 @@ Reshape = Callable[[Sheet, Header, int], tuple[Sheet, Header]]
 
 # In the order of application. The names are stored in plans.
 PRESETS: dict[str, tuple[Reshape, str]] = {
-    "name_numbers": (name_numbers, "第一列的 1、2、3 只是序号"),
-    "join_lines": (join_lines, "上下两行合为一条记录"),
+    "name_numbers": (rename_serial_column, "第一列的 1、2、3 只是序号"),
+    "join_lines": (join_two_row_records, "上下两行合为一条记录"),
     "count_members": (count_members, "一户的几名成员合为一户"),
-    "join_further": (join_further, "下面续写的行并入上一条"),
-    "spell_days": (spell_days, "0304 这样的数字读作日期"),
+    "join_further": (join_follow_up_rows, "下面续写的行并入上一条"),
+    "spell_days": (expand_compact_dates, "0304 这样的数字读作日期"),
     "join_days": (join_days, "分列写的年、月、日合为日期"),
     "add_years": (add_years, "“年度”一列补到日期上"),
     "join_months": (join_months, "逐月的进度合为一列"),
-    "join_done": (join_done, "各项措施及其落实情况分别合并"),
+    "join_done": (join_measure_columns, "各项措施及其落实情况分别合并"),
     "join_numbered": (join_numbered, "“议题一、议题二”这样的列合为一列"),
     "spread_items": (spread_items, "竖排的项目转成各列"),
     "join_presence": (join_presence, "“是否签到”“是否请假”合为到会情况"),
     "join_ticked": (join_ticked, "几个打勾的列合为一列"),
-    "keep_good": (keep_good, "“实有”“完好”两列中只取完好的数量"),
-    "part_columns": (part_columns, "一列里的两项内容拆成两列"),
-    "name_each": (name_each, "按村组写的名单拆成各人"),
-    "part_labelled": (part_labelled, "格内“组长：…；组员：…”拆成各列"),
-    "part_kinds": (part_kinds, "冒号前的类别拆成一列"),
-    "name_who_came": (name_who_came, "“都来了”读作排班的人"),
-    "find_day": (find_day, "从会议名称里取出日期"),
-    "name_sums": (name_sums, "按单位区分几个“合计”"),
-    "part_sums": (part_sums, "按“收”“支”把金额分成两列"),
-    "part_signed": (part_signed, "按正负号把金额分成收入、支出"),
-    "add_up": (add_up, "各次发放的金额相加"),
-    "spread_things": (spread_things, "格内列举的物品拆成各列"),
-    "spell_out": (spell_out, "字母代号按表内说明换成文字"),
-    "say_colours": (say_colours, "颜色按表内说明换成文字"),
-    "tell_months": (tell_months, "各月的记号读作计划和完成时间"),
+    "keep_good": (keep_usable_counts, "“实有”“完好”两列中只取完好的数量"),
+    "part_columns": (split_combined_columns, "一列里的两项内容拆成两列"),
+    "name_each": (ungroup_names, "按村组写的名单拆成各人"),
+    "part_labelled": (split_labelled_cells, "格内“组长：…；组员：…”拆成各列"),
+    "part_kinds": (split_kind_prefix, "冒号前的类别拆成一列"),
+    "name_who_came": (resolve_attendee_names, "“都来了”读作排班的人"),
+    "find_day": (extract_meeting_date, "从会议名称里取出日期"),
+    "name_sums": (rename_totals_by_unit, "按单位区分几个“合计”"),
+    "part_sums": (split_by_direction, "按“收”“支”把金额分成两列"),
+    "part_signed": (split_by_sign, "按正负号把金额分成收入、支出"),
+    "add_up": (add_payment_total, "各次发放的金额相加"),
+    "spread_things": (spread_equipment, "格内列举的物品拆成各列"),
+    "spell_out": (expand_letter_codes, "字母代号按表内说明换成文字"),
+    "say_colours": (add_colour_columns, "颜色按表内说明换成文字"),
+    "tell_months": (join_month_marks, "各月的记号读作计划和完成时间"),
     "join_answers": (join_answers, "几个表示进展的列合为一列"),
 }
 SPLIT_CLAUSES = "split_clauses"  # applied last, as the plan's `splits` say

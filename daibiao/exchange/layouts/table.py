@@ -90,7 +90,7 @@ class Table:
         carried = mark_fill_down(self.match, self.columns, self.body)
         self.days = Days(self.kind.day, guide, partial(cells_of, self.match, self.body))
         named = "_year" in self.context or str(self.book.year) in self.book.called
-        self.whole = RowRules(self.match, self.days, self.body, names_year=named)
+        self.row_rules = RowRules(self.match, self.days, self.body, names_year=named)
         self.filled = self.body.filled_down(set(self.by_index))
         self.dated = [column.field.name for column in self.columns if column.is_date]
         self._choose_markers(carried)
@@ -178,7 +178,7 @@ class Table:
         self.beside = UnmappedColumns(self.body, unclaimed, taken, self.kind.noted)
         summed = [c for c in self.columns if c.field.name not in self.extras.summed]
         self.total = TotalCheck(self.body, [] if self.match.matrix else summed)
-        self.beside.read_elsewhere(self.whole.headings)
+        self.beside.read_elsewhere(self.row_rules.headings)
         self.beside.unread += [UnreadColumn(SECTION_TITLES_LABEL, self.sections.unread)] * bool(
             self.sections.unread
         )
@@ -223,7 +223,7 @@ class Table:
     def _has_content(self, at: int) -> bool:
         """Whether a mapped column is filled; ticks and formulas may run on below a table."""
         row = self.sheet.rows[at]
-        for place in self.content_columns:  # noqa: SIM110 - of every row: any() takes twice as long
+        for place in self.content_columns:  # runs for every row: any() takes twice as long
             if place < len(row) and row[place] not in ("", None):
                 return True
         return False
@@ -274,7 +274,7 @@ class Table:
             words = f"“{column.field.heading}”里画了删除线的部分没有读入，读作“{raw}”。"
             line.repair("half_struck", words, field=name)
         if column.is_date:
-            return self.whole.read_date(line, column.field, raw, section)
+            return self.row_rules.read_date(line, column.field, raw, section)
         if (cached := column.clean_values.get(raw)) is not None:
             line.values.update(cached)
             return None
@@ -294,10 +294,10 @@ class Table:
         row = self.sheet.rows[at]
         if section or self.uses_other_cells:
             self._apply_other_cells(line, at, section, flaws)
-        self.whole.fill(line, row, flaws, section)
-        more = take_void_remarks(flaws, self.whole.state) if flaws else []
-        if self.whole.may_be_cancelled or ELSEWHERE in line.facts:
-            more += self.whole.find_cancellations(line, row)
+        self.row_rules.fill(line, row, flaws, section)
+        more = take_void_remarks(flaws, self.row_rules.state) if flaws else []
+        if self.row_rules.may_be_cancelled or ELSEWHERE in line.facts:
+            more += self.row_rules.find_cancellations(line, row)
         evidence = self.evidence_collector.of(line, at, row, more)
         line.beside += line.facts.pop(OWN_WORDS, ())
         self.judge.judge(line, flaws, evidence)

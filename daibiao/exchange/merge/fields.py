@@ -25,7 +25,7 @@ from daibiao.matters.models import Opinion, Suggestion
 from daibiao.reading.known.spelling import plain
 from daibiao.reading.lines import Problem
 
-# columns of a row that are put away where somebody asked for secrecy, and where they stand then
+# columns moved aside on a confidential row, and where they go
 HIDDEN: dict[type[Model], dict[str, str]] = {
     Opinion: {"speaker": "hidden_speaker", "phone": "hidden_phone"}
 }
@@ -49,7 +49,7 @@ class FieldMerger:
             field
             for field in known._meta.concrete_fields
             if not (field.primary_key or field.name == "township" or _is_hidden(field, known))
-            and self._takes(draft, known, field, edits)
+            and self._should_update(draft, known, field, edits)
         ]
         if draft.is_disputed:
             draft.many, draft.parts, draft.stated = {}, {}, []
@@ -58,14 +58,18 @@ class FieldMerger:
             draft.before[field.attname] = field.value_from_object(known)
             setattr(known, field.name, getattr(draft.row, field.name))
 
-    def _takes(
+    def _should_update(
         self, draft: Draft, known: Model, field: Field[Any, Any], edits: dict[str, Any]
     ) -> bool:
         new, old = self._value(draft.row, field), self._value(known, field)
         differs = new != old and _prevails(field, new, old, fills=draft.fills)
         if field.attname not in edits:
-            emptied = new != old and field.name in draft.clears and silent(field, new)
-            if emptied and not silent(field, old) and (field.blank or field.has_default()):
+            emptied = new != old and field.name in draft.clears and is_blank_or_default(field, new)
+            if (
+                emptied
+                and not is_blank_or_default(field, old)
+                and (field.blank or field.has_default())
+            ):
                 return self._may_clear(draft, field, describe_field(known, field))
             return differs
         base, label = edits[field.attname], str(field.verbose_name)
@@ -149,21 +153,20 @@ def _label(field: Any) -> str:
 
 
 def _is_hidden(field: Field[Any, Any], known: Model) -> bool:
-    """Whether a row keeps that to itself: no book brings it back into the open."""
+    """Whether the row keeps this field confidential; no import may expose it again."""
     return field.name in HIDDEN.get(type(known), ()) and getattr(known, "secret", False)
 
 
 def _prevails(field: Field[Any, Any], new: Any, old: Any, *, fills: bool) -> bool:
-    """Whether what a line says takes the place of what is stored."""
-    if silent(field, new) or _less_exact(field, new, old):
+    """Whether the file's value replaces the stored one."""
+    if is_blank_or_default(field, new) or _is_less_exact(field, new, old):
         return False
-    return not fills or (field.name not in ALWAYS_COMPARED and silent(field, old))
+    return not fills or (field.name not in ALWAYS_COMPARED and is_blank_or_default(field, old))
 
 
-def _less_exact(field: Field[Any, Any], new: Any, old: Any) -> bool:
-    """1996-03 says nothing against 1996-03-10, 0007099 against 000-7099, 5 against 2025-05.
-
-    Nor do words without the stop at their end, which a cell of several items loses.
+def _is_less_exact(field: Field[Any, Any], new: Any, old: Any) -> bool:
+    """Whether `new` is only a vaguer form of `old`. 1996-03 for 1996-03-10, 0007099 for 000-7099, 5
+    for 2025-05, or a text without the final stop, which a list cell loses.
     """
     if field.name == "birth":
         return str(old).startswith(str(new))
@@ -174,8 +177,8 @@ def _less_exact(field: Field[Any, Any], new: Any, old: Any) -> bool:
     return "phone" in field.name and bool(old) and plain(str(old)) == plain(str(new))
 
 
-def silent(field: Field[Any, Any], value: Any) -> bool:
-    """Whether a value says nothing: empty, or only what stands there unless somebody says more."""
+def is_blank_or_default(field: Field[Any, Any], value: Any) -> bool:
+    """Whether a value is empty or the field's default, and so overrides nothing."""
     if field.name in ALWAYS_COMPARED or (field.model is Event and field.name == "ended_on"):
         return False
     return value in (None, "") or (field.has_default() and value == field.get_default())

@@ -162,7 +162,7 @@ class PairFinder:
             sheet = self._sheet(table, register, draft.source[:2])
             keys = (draft.known.pk,) if draft.known else sheet.imported.by_mark.get(hash(draft.key))
             if keys:
-                sheet.kept.update(keys)
+                sheet.matched.update(keys)
                 self._present[table].update(keys)
             elif sheet.imported.origins and len(sheet.new) < MAX_NEW_ROWS:
                 values = _values(draft.row)
@@ -209,12 +209,12 @@ def _values(row: Model) -> Values:
 
 @dataclass
 class _SheetMatch:
-    """One table's rows in one sheet. `kept` are records found here, `present` in any sheet."""
+    """One table's rows in one sheet. `matched` are records found here, `present` in any sheet."""
 
     imported: _Imported
     name: SheetId
     present: set[int]
-    kept: set[int] = field(default_factory=set)
+    matched: set[int] = field(default_factory=set)
     new: dict[Any, Version] = field(default_factory=dict)
     certain: dict[int, Draft] = field(default_factory=dict)
     unsure: list[tuple[Draft, int]] = field(default_factory=list)
@@ -226,7 +226,7 @@ class _SheetMatch:
             for origin, members in self.imported.origins.items()
             if origin[1:] == self.name
             or max(len(members), len(self.new)) <= MAX_REWRITTEN_ROWS
-            or not members.isdisjoint(self.kept)
+            or not members.isdisjoint(self.matched)
         }
         for origin in rereads:
             self._pair_by_line(origin)
@@ -262,7 +262,9 @@ class _SheetMatch:
         imported = self.imported
         missing = list(imported.versions(gone))
         unchanged = (
-            () if imported.register.slug in ONE_OFF else imported.versions(filter(None, self.kept))
+            ()
+            if imported.register.slug in ONE_OFF
+            else imported.versions(filter(None, self.matched))
         )
         series = {mark for version in unchanged for mark in series_marks(version)}
         close = close_pairs(imported.table, missing, self._unpaired())
@@ -290,15 +292,15 @@ class _SheetMatch:
         Uncertain changes in one column must not outnumber the certain rows: the same visits with
         every date changed are next month's visits.
         """
-        kept, same_name = len(members & self.kept), origin[1:] == self.name
+        matched, same_name = len(members & self.matched), origin[1:] == self.name
         uncertain = Counter(p.column for p in pairs if p.similarity is Similarity.POSSIBLE)
-        certain = kept + len(pairs) - uncertain.total()
+        certain = matched + len(pairs) - uncertain.total()
         accepted = [
             p for p in pairs if p.similarity is Similarity.LIKELY or uncertain[p.column] <= certain
         ]
         found = len(members & self.present) + len(accepted)
         if found * 2 > len(members) and (
-            kept or same_name or len({p.column for p in accepted}) > 1
+            matched or same_name or len({p.column for p in accepted}) > 1
         ):
             return accepted
         edited = self.imported.baseline.edits(self.imported.table)
@@ -330,7 +332,7 @@ class _SheetMatch:
         return self.imported.register.slug in ONE_OFF or (day in old.key and same_rest and is_typo)
 
     def _is_related(self, origin: Origin, members: set[int], alike: set[int]) -> bool:
-        here = members & (self.kept | self.certain.keys())
+        here = members & (self.matched | self.certain.keys())
         found = here | (members & alike)
         if here and origin[1:] == self.name:
             return True

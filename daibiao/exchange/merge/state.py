@@ -20,7 +20,7 @@ class Merge:
     """`lineage` has each sheet's earlier versions; a `revised` sheet is read by a changed plan.
 
     `questions` hold lines back and are about the `undecided` records.
-    `seen` are the stored records that the upload speaks of.
+    `seen` are the stored records that the upload matched.
     """
 
     baseline: Baseline
@@ -32,7 +32,7 @@ class Merge:
     seen: dict[type[Model], set[int]] = field(default_factory=lambda: defaultdict(set))
 
     def owns(self, sheet: SheetId, record: Model, *, one_line: bool = True) -> bool:
-        """Return whether this sheet added the record and no other sheet has spoken of it."""
+        """Return whether this sheet added the record and no other sheet has matched it."""
         notes = list(self.baseline.notes(type(record)).filter(row=record.pk).defer("before"))
         origins = {Origin(note.batch_id, note.file, note.sheet) for note in notes}
         if one_line and len({(note.batch_id, note.line) for note in notes}) > len(origins):

@@ -1,1 +1,1 @@
-"""Tables laid out in a way of their own, made plain: a line a record, a column a fact."""
+"""Presets that turn unusual layouts into one row per record and one column per fact."""

@@ -1,4 +1,4 @@
-"""Columns that answer one question in turn: 还没动, 正在弄 and 弄好了 over √, a day or a reason."""
+"""Mutually exclusive columns, such as 还没动, 正在弄 and 弄好了, holding √, a date or a reason."""
 
 from __future__ import annotations
 
@@ -22,9 +22,9 @@ from daibiao.reading.headings import Heading
 from daibiao.reading.spelling import plain
 from daibiao.registers.columns import Kind
 
-_WHEN = "办结时间"
-_WHY = "备注"
-_OWN_WORDS = "原话"  # beside a remark of its own
+_DATE_HEADING = "办结时间"
+_REMARK_HEADING = "备注"
+_SECOND_REMARK_HEADING = "原话"  # used if the table already has a remark column
 MIN_COLUMNS = 3
 MIN_ROWS = 4
 MIN_ANSWERED_SHARE = 0.6
@@ -34,55 +34,59 @@ _DAY_AFTER = re.compile(r"(?<=\w)\s*[\d./年月-]+日?$")
 
 
 def join_answers(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
-    """Join columns that answer one question into one that says which of them is filled in.
+    """Replace such columns with one that names the filled column.
 
-    What else stands there, the day of the end or any other words, goes into columns of its own,
-    right of all others (``Header.moved``).
+    Dates and other text move to new columns on the right (`Header.moved`).
     """
     start = header.row + header.height
-    seen = sheet.rows[start : min(end, start + SAMPLE_ROWS)]
-    ticked = any(_is_a_tick(cell) for row in seen for cell in row)
+    sample = sheet.rows[start : min(end, start + SAMPLE_ROWS)]
+    ticked = any(_is_a_tick(cell) for row in sample for cell in row)
     for run, choices in _runs(header.headings) if ticked else ():
         columns = [heading.column for heading in run]
-        if not _take_turns(seen, columns):
+        if not _are_exclusive(sample, columns):
             continue
-        if choices not in _states() and not _only_ticks(seen, columns):
+        if choices not in _state_choices() and not _only_ticks(sample, columns):
             continue
         rows = list(sheet.rows)
         width = max((len(row) for row in rows[start:end]), default=0)
         width = max(width, *(h.column + 1 for h in header.headings))
         for at in range(start, min(end, len(rows))):
-            rows[at] = _joined(rows[at], run, width)
+            rows[at] = _join_row(rows[at], run, width)
         remarked = any(plain(h.text) in REMARK for h in header.headings)
-        new = (Heading(width, _WHEN), Heading(width + 1, _OWN_WORDS if remarked else _WHY))
-        first = Heading(columns[0], _asked_as(choices))
-        kept = (first if h is run[0] else h for h in header.headings if h is run[0] or h not in run)
+        new = (
+            Heading(width, _DATE_HEADING),
+            Heading(width + 1, _SECOND_REMARK_HEADING if remarked else _REMARK_HEADING),
+        )
+        first = Heading(columns[0], _heading_for_choices(choices))
+        remaining = (
+            first if h is run[0] else h for h in header.headings if h is run[0] or h not in run
+        )
         moved = (*header.moved, *((h.column, columns[0]) for h in new))
         sheet = replace(sheet, rows=rows)
-        header = replace(header, headings=(*kept, *new), moved=moved)
+        header = replace(header, headings=(*remaining, *new), moved=moved)
     return sheet, header
 
 
-def state_called(words: Sequence[str]) -> str:
-    """The heading over such words where they are states of one matter, or nothing."""
+def state_heading_for(words: Sequence[str]) -> str:
+    """Return the column heading for words that are states of one matter, or ""."""
     headings = [Heading(0, word) for word in words]
     fitting = (
-        (len({_means(c, h) for h in headings}), c)
-        for c in _states()
-        if all(_means(c, h) for h in headings)
+        (len({_code_of_heading(c, h) for h in headings}), c)
+        for c in _state_choices()
+        if all(_code_of_heading(c, h) for h in headings)
     )
     most, choices = max(fitting, default=(0, ""))
-    return _asked_as(choices) if most > 1 else ""
+    return _heading_for_choices(choices) if most > 1 else ""
 
 
-def says_states(rows: Sequence[Sequence[Any]], headings: Sequence[Heading]) -> bool:
-    """Whether one of the columns says how matters stand: 好了 1/17, 还在办, 办不成."""
+def has_state_column(rows: Sequence[Sequence[Any]], headings: Sequence[Heading]) -> bool:
+    """Whether some column holds states: 好了 1/17, 还在办, 办不成."""
     for heading in headings:
         cells = [row[heading.column] for row in rows[:SAMPLE_ROWS] if heading.column < len(row)]
         words = [_DAY_AFTER.sub("", cell) for cell in cells if isinstance(cell, str) and cell]
         answers = [word for word in words if not is_nothing(word)]
         enough = max(MIN_ROWS, MIN_ANSWERED_SHARE * len(answers))
-        for choices in _states():
+        for choices in _state_choices():
             codes = [code for word in answers if (code := _state(choices, word))]
             if len({*codes}) > 1 and len(codes) >= enough:
                 return True
@@ -90,16 +94,16 @@ def says_states(rows: Sequence[Sequence[Any]], headings: Sequence[Heading]) -> b
 
 
 def _runs(headings: Sequence[Heading]) -> Iterator[tuple[list[Heading], str]]:
-    """Neighbours whose words are states of one matter, and the choice that tells most apart."""
+    """Yield the longest run of adjacent headings that are options of one choice, and its name."""
     runs: list[tuple[int, list[Heading], str]] = []
-    for choices in _choices():
+    for choices in _all_choices():
         run: list[Heading] = []
         for heading in (*headings, None):
-            if heading is not None and _means(choices, heading):
+            if heading is not None and _code_of_heading(choices, heading):
                 run.append(heading)
                 continue
-            codes = {_means(choices, other) for other in run}
-            distinct = 1 if choices in _states() else len(run) - 1
+            codes = {_code_of_heading(choices, other) for other in run}
+            distinct = 1 if choices in _state_choices() else len(run) - 1
             if len(run) >= MIN_COLUMNS and len(codes) > distinct:
                 runs.append((len(codes), run, choices))
             run = []
@@ -108,28 +112,28 @@ def _runs(headings: Sequence[Heading]) -> Iterator[tuple[list[Heading], str]]:
         yield run, choices
 
 
-def _states() -> list[str]:
+def _state_choices() -> list[str]:
     fields = (register.column(register.state).choices for register in REGISTERS if register.state)
     names = dict.fromkeys(choices.__name__ for choices in fields if choices)
     return [name for name in names if name in outcomes.tells_states()]
 
 
 @cache
-def _choices() -> tuple[str, ...]:
+def _all_choices() -> tuple[str, ...]:
     """States first, then every other choice of a register: what sort of meeting it was."""
     columns = (column for register in REGISTERS for column in register.columns)
     others = (c.choices.__name__ for c in columns if c.choices and c.kind is Kind.CHOICE)
-    return tuple(dict.fromkeys([*_states(), *others]))
+    return tuple(dict.fromkeys([*_state_choices(), *others]))
 
 
-def _asked_as(choices: str) -> str:
-    """What the first register with such answers calls their column, one of states before others."""
+def _heading_for_choices(choices: str) -> str:
+    """Return the first register's heading for these choices, preferring state columns."""
     states = (register.column(register.state) for register in REGISTERS if register.state)
     columns = (*states, *(column for register in REGISTERS for column in register.columns))
     return next(c.heading for c in columns if c.choices and c.choices.__name__ == choices)
 
 
-def _means(choices: str, heading: Heading) -> str:
+def _code_of_heading(choices: str, heading: Heading) -> str:
     word = plain(heading.text)
     if answered(word) != word:  # 讲了什么 asks
         return ""
@@ -141,7 +145,7 @@ def _state(choices: str, word: str) -> str:
     return codes[0] if len(codes) == 1 else outcomes.told(choices, word) or ""
 
 
-def _take_turns(rows: Sequence[Sequence[Any]], columns: Sequence[int]) -> bool:
+def _are_exclusive(rows: Sequence[Sequence[Any]], columns: Sequence[int]) -> bool:
     """Whether nearly every line fills in one of them and none several, some with a tick."""
     filled_cells = [
         [row[c] for c in columns if c < len(row) and row[c] not in ("", None)] for row in rows
@@ -164,16 +168,16 @@ def _is_a_tick(cell: Any) -> bool:
     return isinstance(cell, str) and len(cell.strip()) == 1 and yes_no(cell) is True
 
 
-def _joined(row: Sequence[Any], run: Sequence[Heading], width: int) -> list[Any]:
+def _join_row(row: Sequence[Any], run: Sequence[Heading], width: int) -> list[Any]:
     filled = [h for h in run if h.column < len(row) and row[h.column] not in ("", None)]
     if len(filled) != 1:
         return [*row]
     answer = filled[0]
     cell = row[answer.column]
-    together = [*row, *[""] * (width - len(row)), "", ""]
+    new_row = [*row, *[""] * (width - len(row)), "", ""]
     for heading in run:
-        together[heading.column] = ""
-    together[run[0].column] = plain(answer.text)
+        new_row[heading.column] = ""
+    new_row[run[0].column] = plain(answer.text)
     if not _is_a_tick(cell):
-        together[width if is_date(cell) else width + 1] = cell if is_date(cell) else as_text(cell)
-    return together
+        new_row[width if is_date(cell) else width + 1] = cell if is_date(cell) else as_text(cell)
+    return new_row

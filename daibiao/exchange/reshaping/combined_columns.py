@@ -15,16 +15,16 @@ from daibiao.reading.books import REMARK
 from daibiao.reading.headings import Heading, headings_in
 from daibiao.reading.spelling import plain
 
-_BETWEEN = ("\n", "，", ",", "；", ";", "/", "／", " ", "、", "＋", "+")
+_SEPARATORS = ("\n", "，", ",", "；", ";", "/", "／", " ", "、", "＋", "+")
 _ORDINAL = re.compile(r"[（(]?(?:\d{1,2}|[一二三四五六七八九十])[.．、)）](?!\d)|[①-⑳]")
-_OF_ALL = re.compile(
+_DONE_OF_TOTAL_HEADING = re.compile(
     r"([^/／]*(?:落实|完成|办结|做)[^/／]*)[/／](?:总数|总|全部|应.{1,4}|计划.{0,2})"
 )
-_SO_MANY_OF = re.compile(r"\s*(\d+)\s*[/／]\s*\d+\s*")
-_WHY = frozenset({"事由", "原因", "理由"})
-_STROKE = re.compile(r"[/／]")
+_FRACTION = re.compile(r"\s*(\d+)\s*[/／]\s*\d+\s*")
+_REASON_HEADINGS = frozenset({"事由", "原因", "理由"})
+_SLASH = re.compile(r"[/／]")
 _NUMBERS = re.compile(r"\d+(?:\s*[/／]\s*\d+)+")
-_PARTS_OF_IT = re.compile(r".*(人数|人次)[（(]([一-鿿]{2,4}(?:[+＋/／、][一-鿿]{2,4})+)[)）]")
+_BRACKETED_GROUPS = re.compile(r".*(人数|人次)[（(]([一-鿿]{2,4}(?:[+＋/／、][一-鿿]{2,4})+)[)）]")
 _BETWEEN_PARTS = re.compile(r"[+＋/／、]")
 _BY_GROUP = re.compile(r"[一-鿿]{2,6}\d+[人名位](?:[、，,；;\s][一-鿿]{2,6}\d+[人名位])+")
 MIN_CELLS = 3
@@ -33,37 +33,43 @@ SAMPLE_ROWS = 200
 MIN_PAIRED_SHARE = 0.8
 
 
-def part_columns(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
-    """Part columns whose headings ask two things; the new ones lie right of all others."""
+def split_combined_columns(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
+    """Split columns whose heading names several things; new columns go on the right."""
     start = header.row + header.height
     for heading in header.headings:
         words = headings_in(heading.text)
-        if not words and not _OF_ALL.fullmatch(heading.text.strip()):
-            words = _in_numbers(heading, sheet.rows[start : min(end, start + SAMPLE_ROWS)])
-        if not words and (done := _OF_ALL.fullmatch(heading.text.strip())):
-            sheet, header = _first_of_two(sheet, header, end, heading, done[1])
-        words = words or _told_in_brackets(heading)
-        words = words or _in_texts(heading, sheet.rows[start : min(end, start + SAMPLE_ROWS)])
+        if not words and not _DONE_OF_TOTAL_HEADING.fullmatch(heading.text.strip()):
+            words = _split_numeric_heading(
+                heading, sheet.rows[start : min(end, start + SAMPLE_ROWS)]
+            )
+        if not words and (done := _DONE_OF_TOTAL_HEADING.fullmatch(heading.text.strip())):
+            sheet, header = _keep_numerator(sheet, header, end, heading, done[1])
+        words = words or _split_bracketed_heading(heading)
+        words = words or _split_text_heading(
+            heading, sheet.rows[start : min(end, start + SAMPLE_ROWS)]
+        )
         if not words:
             continue
-        between = _between(
+        separator = _find_separator(
             _texts(sheet.rows[start : min(end, start + SAMPLE_ROWS)], heading), len(words)
         )
-        if between:
-            sheet, header = _parted(sheet, header, end, heading, words, between)
-        elif {plain(word) for word in words[1:]} <= REMARK | _WHY:  # 进展情况、说明 is the first
+        if separator:
+            sheet, header = _split_column(sheet, header, end, heading, words, separator)
+        elif {
+            plain(word) for word in words[1:]
+        } <= REMARK | _REASON_HEADINGS:  # 进展情况、说明 is the first
             named = replace(heading, text=words[0])
-            kept = tuple(named if h is heading else h for h in header.headings)
-            header = replace(header, headings=kept)
+            new_headings = tuple(named if h is heading else h for h in header.headings)
+            header = replace(header, headings=new_headings)
     return sheet, header
 
 
-def _in_numbers(heading: Heading, rows: Sequence[Sequence[Any]]) -> list[str]:
-    """The parts of a strange heading over as many numbers: 派票/收票 over 65/63."""
-    words = [word for word in map(str.strip, _STROKE.split(heading.text)) if word]
+def _split_numeric_heading(heading: Heading, rows: Sequence[Sequence[Any]]) -> list[str]:
+    """Return the parts of an unknown heading whose cells match them: 派票/收票 with 65/63."""
+    words = [word for word in map(str.strip, _SLASH.split(heading.text)) if word]
     texts = _texts(rows, heading) if 1 < len(words) <= MAX_PARTS else []
     pairs = sum(bool(_NUMBERS.fullmatch(text)) for text in texts)
-    alike = sum(len(_STROKE.split(text)) == len(words) for text in texts)
+    alike = sum(len(_SLASH.split(text)) == len(words) for text in texts)
     return (
         words
         if len(texts) >= MIN_CELLS and min(pairs, alike) >= MIN_PAIRED_SHARE * len(texts)
@@ -71,35 +77,35 @@ def _in_numbers(heading: Heading, rows: Sequence[Sequence[Any]]) -> list[str]:
     )
 
 
-def _in_texts(heading: Heading, rows: Sequence[Sequence[Any]]) -> list[str]:
-    """The parts of a heading of which one is strange, over as many words: 领款人/因何事."""
-    words = [word for word in map(str.strip, _STROKE.split(heading.text)) if word]
+def _split_text_heading(heading: Heading, rows: Sequence[Sequence[Any]]) -> list[str]:
+    """Return the parts of a partly known heading whose cells match them: 领款人/因何事."""
+    words = [word for word in map(str.strip, _SLASH.split(heading.text)) if word]
     if not 1 < len(words) <= MAX_PARTS or not any(map(is_known, words)):
         return []
     texts = _texts(rows, heading)
-    alike = sum(len(list(filter(str.strip, _STROKE.split(text)))) == len(words) for text in texts)
+    alike = sum(len(list(filter(str.strip, _SLASH.split(text)))) == len(words) for text in texts)
     return words if len(texts) >= MIN_CELLS and alike >= MIN_PAIRED_SHARE * len(texts) else []
 
 
-def _told_in_brackets(heading: Heading) -> list[str]:
-    """The parts that a heading of people names behind it: 听课人数（代表+群众）."""
-    told = _PARTS_OF_IT.fullmatch(heading.text.strip())
-    parts = _BETWEEN_PARTS.split(told[2]) if told else []
-    return [f"{part.strip()}{told[1]}" for part in parts if part.strip()] if told else []
+def _split_bracketed_heading(heading: Heading) -> list[str]:
+    """Return a heading for each group in 听课人数（代表+群众）."""
+    match = _BRACKETED_GROUPS.fullmatch(heading.text.strip())
+    parts = _BETWEEN_PARTS.split(match[2]) if match else []
+    return [f"{part.strip()}{match[1]}" for part in parts if part.strip()] if match else []
 
 
-def _first_of_two(
+def _keep_numerator(
     sheet: Sheet, header: Header, end: int, heading: Heading, text: str
 ) -> tuple[Sheet, Header]:
-    """2/3 under 已落实/总数 says that two were done; how many there are is counted elsewhere."""
+    """Reduce 2/3 under 已落实/总数 to 2; the total is counted from the items."""
     rows, column = list(sheet.rows), heading.column
     for at in range(header.row + header.height, min(end, len(rows))):
         cell = rows[at][column] if column < len(rows[at]) else ""
-        if isinstance(cell, str) and (parts := _SO_MANY_OF.fullmatch(cell)):
+        if isinstance(cell, str) and (parts := _FRACTION.fullmatch(cell)):
             rows[at] = [*rows[at]]
             rows[at][column] = int(parts[1])
-    kept = tuple(replace(h, text=text) if h is heading else h for h in header.headings)
-    return replace(sheet, rows=rows), replace(header, headings=kept)
+    new_headings = tuple(replace(h, text=text) if h is heading else h for h in header.headings)
+    return replace(sheet, rows=rows), replace(header, headings=new_headings)
 
 
 def _texts(rows: Sequence[Sequence[Any]], heading: Heading) -> list[str]:
@@ -107,10 +113,10 @@ def _texts(rows: Sequence[Sequence[Any]], heading: Heading) -> list[str]:
     return [cell.strip() for cell in cells if isinstance(cell, str) and cell.strip()]
 
 
-def _between(texts: Sequence[str], parts: int) -> str:
-    """The sign by which nearly every cell falls into as many parts as it has headings.
+def _find_separator(texts: Sequence[str], parts: int) -> str:
+    """Return the separator that splits most cells into `parts`, or "".
 
-    1. 听取报告 is an item of a list, no 1. and a report.
+    Numbered items such as 1. 听取报告 are never split.
     """
     if sum(_ORDINAL.match(text) is not None for text in texts) * 2 > len(texts):
         return ""
@@ -118,11 +124,11 @@ def _between(texts: Sequence[str], parts: int) -> str:
         return ""  # 代表22人、村民48人 under 参训对象及人数
     if sum(map(_are_several_people, texts)) * 2 > len(texts):
         return ""  # 周国相病假、李勇事假 under 请假人员及事由
-    for sign in _BETWEEN:
-        if texts and sum(text.count(sign) >= parts - 1 for text in texts) >= MIN_PAIRED_SHARE * len(
-            texts
-        ):
-            return sign
+    for separator in _SEPARATORS:
+        if texts and sum(
+            text.count(separator) >= parts - 1 for text in texts
+        ) >= MIN_PAIRED_SHARE * len(texts):
+            return separator
     return ""
 
 
@@ -131,8 +137,8 @@ def _are_several_people(text: str) -> bool:
     return len(names) > 1 and may_be_names(names)
 
 
-def _parted(
-    sheet: Sheet, header: Header, end: int, heading: Heading, words: list[str], between: str
+def _split_column(
+    sheet: Sheet, header: Header, end: int, heading: Heading, words: list[str], separator: str
 ) -> tuple[Sheet, Header]:
     start, column = header.row + header.height, heading.column
     rows = list(sheet.rows)
@@ -140,8 +146,8 @@ def _parted(
     width = max(width, *(h.column + 1 for h in header.headings))
     for at in range(start, min(end, len(rows))):
         cell = rows[at][column] if column < len(rows[at]) else ""
-        if isinstance(cell, str) and between in cell.strip():
-            first, *others = cell.strip().split(between, len(words) - 1)
+        if isinstance(cell, str) and separator in cell.strip():
+            first, *others = cell.strip().split(separator, len(words) - 1)
             row = [*rows[at], *[""] * (width - len(rows[at]))]
             row[column] = first
             rows[at] = [*row, *(other.strip() for other in others)]

@@ -14,8 +14,8 @@ _GOOD = frozenset({"完好", "完好数", "完好数量", "可用", "能用", "�
 MIN_PAIRS = 2
 
 
-def keep_good(sheet: Sheet, header: Header, _: int) -> tuple[Sheet, Header]:
-    """Keep of columns in pairs (there, good) the good ones, called as the group over both."""
+def keep_usable_counts(sheet: Sheet, header: Header, _: int) -> tuple[Sheet, Header]:
+    """Keep the 完好 column of each pair, renamed after the pair's parent heading."""
     runs = [[*run] for _, run in itertools.groupby(header.headings, lambda heading: heading.parent)]
     pairs = [run for run in runs if run[0].parent and len(run) > 1]
     words = {tuple(plain(heading.text) for heading in run) for run in pairs}

@@ -1,4 +1,4 @@
-"""Days as a sheet shows them: month and day in columns of their own, days without their year."""
+"""Dates split over year, month and day columns, or displayed without their year."""
 
 from __future__ import annotations
 
@@ -28,71 +28,75 @@ _WITH_YEAR = re.compile(r"\s*(?:20)?(\d{2})\s*[年./-]\s*(0?[1-9]|1[0-2])\s*月?
 _OF_A_YEAR = re.compile(r"\s*(20\d\d)年")
 SAMPLE_ROWS = 50
 MAX_MONTH_LENGTH = 31
-_OWN = -1
+_INLINE_YEAR = -1
 
 
 def join_days(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
-    """Join the columns 月 and 日 into one of days; a month written once holds below."""
-    places = _parts_of_a_day(header)
+    """Join the columns 月 and 日 into one date column; a month is filled down."""
+    places = _find_date_columns(header)
     if places is None:
-        return sheet, _with_its_day(header)
-    if not _counts_days(sheet.rows[header.row + header.height : end], places[2]):
+        return sheet, _rename_day_column(header)
+    if not _holds_days_of_month(sheet.rows[header.row + header.height : end], places[2]):
         return sheet, header
     year, month, day = places
-    over = _year_over(header, month)
+    default_year = _year_in_parent_heading(header, month)
     rows = list(sheet.rows)
     above: dict[int, int | None] = {}
     for at in range(header.row + header.height, end):
-        over = _year_of_those_below(rows[at]) or over
-        above |= _said_of_month(rows[at], year, month)
-        number = above.get(day) if _says_as_above(rows[at], day) else _number(rows[at], day)
+        default_year = _section_year(rows[at]) or default_year
+        above |= _read_year_and_month(rows[at], year, month)
+        number = above.get(day) if _is_ditto_cell(rows[at], day) else _number(rows[at], day)
         above[day] = number
         if number is None or above.get(month) is None:
             continue
         text = f"{above[month]}月{number}日"
         if (
-            written := above.get(_OWN) or (above.get(year) if year is not None else over)
+            written := above.get(_INLINE_YEAR)
+            or (above.get(year) if year is not None else default_year)
         ) is not None:
             text = f"{written}年{text}"
         rows[at] = [*rows[at]]
         rows[at][month], rows[at][day] = text, ""
-    gone = {day, year}
+    removed = {day, year}
     headings = tuple(
-        Heading(month, _HEADING if over else h.parent or _HEADING) if h.column == month else h
+        Heading(month, _HEADING if default_year else h.parent or _HEADING)
+        if h.column == month
+        else h
         for h in header.headings
-        if h.column not in gone
+        if h.column not in removed
     )
     return replace(sheet, rows=rows), replace(header, headings=headings)
 
 
-def _said_of_month(row: Sequence[Any], year: int | None, month: int) -> dict[int, int | None]:
-    """Year and month of a line, where it says them anew: 1, or 23年12 in one cell."""
+def _read_year_and_month(row: Sequence[Any], year: int | None, month: int) -> dict[int, int | None]:
+    """Return the year and month that a row gives, by column: 1, or 23年12 in one cell."""
     numbers = {place: _number(row, place) for place in (year, month) if place is not None}
-    told: dict[int, int | None] = {at: told for at, told in numbers.items() if told is not None}
+    written: dict[int, int | None] = {
+        at: written for at, written in numbers.items() if written is not None
+    }
     cell = row[month] if month < len(row) else ""
     both = _WITH_YEAR.fullmatch(cell) if isinstance(cell, str) else None
     if both:
-        return told | {month: int(both[2]), _OWN: 2000 + int(both[1])}
-    return told | {_OWN: None} if month in told else told
+        return written | {month: int(both[2]), _INLINE_YEAR: 2000 + int(both[1])}
+    return written | {_INLINE_YEAR: None} if month in written else written
 
 
-def _year_of_those_below(row: Sequence[Any]) -> int | None:
-    """The year of a line that says it for those below: 2022年结转."""
+def _section_year(row: Sequence[Any]) -> int | None:
+    """Return the year of a section row such as 2022年结转, or None."""
     cells = [value for value in row if value not in ("", None)]
     match = _OF_A_YEAR.match(str(cells[0])) if len(cells) == 1 else None
     return int(match[1]) if match else None
 
 
-def _year_over(header: Header, month: int) -> int | None:
-    """The year that stands over the columns of month and day."""
+def _year_in_parent_heading(header: Header, month: int) -> int | None:
     parent = next((h.parent for h in header.headings if h.column == month), "")
-    said = dates.read_text(parent).days if parent.strip().endswith(("年", "年度")) else ()
+    parsed = dates.read_text(parent).days if parent.strip().endswith(("年", "年度")) else ()
     match = _A_YEAR.match(parent.strip())
-    return int(match[1]) if match else said[0].year if said else None  # 二〇二四年
+    return int(match[1]) if match else parsed[0].year if parsed else None  # 二〇二四年
 
 
-def _with_its_day(header: Header) -> Header:
-    """Call a column 日 the day of the line: its months stand in lines between the rows."""
+def _rename_day_column(header: Header) -> Header:
+    """Rename a lone 日 column to 日期; its months are in section rows."""
     if any(word in heading.text for heading in header.headings for word in _OTHER_DAYS):
         return header
     return replace(
@@ -103,7 +107,7 @@ def _with_its_day(header: Header) -> Header:
     )
 
 
-def _parts_of_a_day(header: Header) -> tuple[int | None, int, int] | None:
+def _find_date_columns(header: Header) -> tuple[int | None, int, int] | None:
     """The columns of year, month and day; month and day stand side by side, whichever is first."""
     words = {heading.column: plain(heading.text) for heading in header.headings}
     for month, word in words.items():
@@ -114,7 +118,7 @@ def _parts_of_a_day(header: Header) -> tuple[int | None, int, int] | None:
     return None
 
 
-def _counts_days(rows: Sequence[Sequence[Any]], column: int) -> bool:
+def _holds_days_of_month(rows: Sequence[Sequence[Any]], column: int) -> bool:
     """Whether a column holds days of a month alone: 日期 beside 月份 may be the whole day."""
     cells = [row[column] for row in rows if column < len(row) and row[column] not in ("", None)]
     filled = [value for value in cells if not is_ditto(str(value))]
@@ -123,7 +127,7 @@ def _counts_days(rows: Sequence[Sequence[Any]], column: int) -> bool:
     return days * 2 >= len(numbers)
 
 
-def _says_as_above(row: Sequence[Any], column: int) -> bool:
+def _is_ditto_cell(row: Sequence[Any], column: int) -> bool:
     return column < len(row) and isinstance(row[column], str) and is_ditto(row[column])
 
 
@@ -135,25 +139,27 @@ def _number(row: Sequence[Any], index: int) -> int | None:
     return int(value) if value and value > 0 and value == int(value) else None
 
 
-def as_shown(sheet: Sheet, match: Match, year: int) -> Sheet:
-    """The days of a table as people see them there, where the sheet holds something else.
+def use_displayed_dates(sheet: Sheet, match: Match, year: int) -> Sheet:
+    """Return the sheet with dates as displayed, where the stored value differs.
 
-    A day shown without its year was typed into this book, if only in the next January: its own
-    year counts only where it is far from the book's, or where a day of long ago is meant.
+    A date shown without a year belongs to `year`, even if typed the next January. The stored year
+    counts only if it is far from `year` or the field is historical.
     """
     if not sheet.shown:
         return sheet
-    of_days = {
+    date_fields = {
         index: field.name
         for name, index in match.columns.items()
         if (field := match.kind.field(name)) and field.kind in (Kind.DATE, Kind.MONTH)
     }
     rows = list(sheet.rows)
     for (at, index), text in sheet.shown.items():
-        if index not in of_days or at >= len(rows) or index >= len(rows[at]):
+        if index not in date_fields or at >= len(rows) or index >= len(rows[at]):
             continue
-        held = getattr(rows[at][index], "year", None)
-        if held is not None and (keeps_its_year(of_days[index]) or abs(held - year) > 1):
+        stored_year = getattr(rows[at][index], "year", None)
+        if stored_year is not None and (
+            keeps_its_year(date_fields[index]) or abs(stored_year - year) > 1
+        ):
             continue
         rows[at] = [*rows[at]]
         rows[at][index] = text

@@ -1,4 +1,4 @@
-"""第2次主席团会议（3月14日）: the only day of a line may stand with the meeting at which it was."""
+"""Extracts a row's only date from a meeting's name: 第2次主席团会议（3月14日）."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from daibiao.lib.tidy import is_ditto
 from daibiao.reading.headings import Heading
 
 _HEADING = "日期"
-_OF_TIME = re.compile(r"(?:时间|日期|日子|哪天|何时|什么时候)")
+_DATE_HEADING = re.compile(r"(?:时间|日期|日子|哪天|何时|什么时候)")
 _LATER = re.compile(r"期限|时限|截止|计划|答复|反馈|办结|落实|整改|交办|转交|完成|解决|回复|报告")
 _A_MEETING = re.compile(r"会议?(?:上|期间)?$|大会|例会|会议|活动$|培训班?$|视察$|调研$|评议$")
 MIN_DATES = 2
@@ -23,16 +23,16 @@ MIN_DATED_SHARE = 0.8
 SAMPLE_ROWS = 200
 
 
-def find_day(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
-    """Give the day a column of its own, right of all others, where no other column has it."""
+def extract_meeting_date(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
+    """Add a date column on the right, if no other column has the row's date."""
     start = header.row + header.height
     body = sheet.rows[start : min(end, start + SAMPLE_ROWS)]
     if any(_is_own_day(body, heading) for heading in header.headings):
         return sheet, header
-    told = [heading for heading in header.headings if _tells_days(body, heading)]
-    if len(told) != 1:
+    candidates = [heading for heading in header.headings if _holds_dated_meetings(body, heading)]
+    if len(candidates) != 1:
         return sheet, header
-    column, rows = told[0].column, list(sheet.rows)
+    column, rows = candidates[0].column, list(sheet.rows)
     width = max([h.column + 1 for h in header.headings] + [len(row) for row in rows[start:end]])
     for at in range(start, min(end, len(rows))):
         if day := _day_in(rows[at], column):
@@ -45,14 +45,14 @@ def find_day(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
 
 
 def _is_own_day(body: Sequence[Sequence[Any]], heading: Heading) -> bool:
-    """Whether the column may be the day of the line itself, not that of a later deed."""
+    """Whether the column may be the row's own date, not that of a later step."""
     if _LATER.search(heading.text):
         return False
     cells = [row[heading.column] for row in body if heading.column < len(row)]
-    return bool(_OF_TIME.search(heading.text)) or any(map(is_date, cells))
+    return bool(_DATE_HEADING.search(heading.text)) or any(map(is_date, cells))
 
 
-def _tells_days(body: Sequence[Sequence[Any]], heading: Heading) -> bool:
+def _holds_dated_meetings(body: Sequence[Sequence[Any]], heading: Heading) -> bool:
     cells = [row[heading.column] for row in body if heading.column < len(row)]
     filled = [cell for cell in cells if cell not in ("", None) and not is_ditto(str(cell))]
     days = sum(bool(_day_in([cell], 0)) for cell in filled)
@@ -60,7 +60,7 @@ def _tells_days(body: Sequence[Sequence[Any]], heading: Heading) -> bool:
 
 
 def _day_in(row: Sequence[Any], column: int) -> str:
-    """The day as it is written beside the words for a meeting; nothing where none stands there."""
+    """Return the date beside a meeting's name in the cell, or ""."""
     text = row[column] if column < len(row) else ""
     if not isinstance(text, str):
         return ""

@@ -1,4 +1,4 @@
-"""都来了 under 来的谁 is everybody who stands under 排的谁, 只有李世忠来了 one of them."""
+"""Resolves 都来了 and 只有李世忠来了 under 来的谁 against the names under 排的谁."""
 
 from __future__ import annotations
 
@@ -27,19 +27,21 @@ SAMPLE_ROWS = 200
 MIN_CELLS = 2
 
 
-def name_who_came(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
-    """Such a column with the names of those who were due and came."""
+def resolve_attendee_names(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
+    """Replace such phrases with the names of those who were due and came."""
     start = header.row + header.height
     body = sheet.rows[start : min(end, start + SAMPLE_ROWS)]
-    came = [h.column for h in header.headings if _speaks_of_others(body, h)]
+    came = [h.column for h in header.headings if _refers_to_duty_list(body, h)]
     if len(came) != 1:
         return sheet, header
-    before = [h.column for h in header.headings if h.column < came[0] and _names(body, h.column)]
+    before = [
+        h.column for h in header.headings if h.column < came[0] and _holds_names(body, h.column)
+    ]
     if not before:
         return sheet, header
     rows = list(sheet.rows)
     for at in range(start, min(end, len(rows))):
-        rows[at] = _named(rows[at], came[0], before[-1])
+        rows[at] = _resolve_row(rows[at], came[0], before[-1])
     return replace(sheet, rows=rows), header
 
 
@@ -48,14 +50,14 @@ def _texts(body: Sequence[Sequence[Any]], column: int) -> list[str]:
     return [squeezed(cell) for cell in cells if isinstance(cell, str) and cell.strip()]
 
 
-def _speaks_of_others(body: Sequence[Sequence[Any]], heading: Heading) -> bool:
+def _refers_to_duty_list(body: Sequence[Sequence[Any]], heading: Heading) -> bool:
     texts = _texts(body, heading.column)
     who_came = bool(_WHO_CAME.search(heading.text))
-    said = (_ALL.fullmatch(text) or (who_came and _THE_SAME.fullmatch(text)) for text in texts)
-    return sum(map(bool, said)) >= MIN_CELLS
+    matches = (_ALL.fullmatch(text) or (who_came and _THE_SAME.fullmatch(text)) for text in texts)
+    return sum(map(bool, matches)) >= MIN_CELLS
 
 
-def _names(body: Sequence[Sequence[Any]], column: int) -> bool:
+def _holds_names(body: Sequence[Sequence[Any]], column: int) -> bool:
     texts = _texts(body, column)
     return len(texts) >= MIN_CELLS and all(
         may_be_names([name.text for name in read_names(text)]) for text in texts
@@ -63,21 +65,21 @@ def _names(body: Sequence[Sequence[Any]], column: int) -> bool:
 
 
 def _people(text: str) -> list[str]:
-    """With what tells two of one name apart: 杨全德（新庄子）."""
+    """Return the names with their distinguishing notes: 杨全德（新庄子）."""
     return [f"{name.text}（{name.note}）" if name.note else name.text for name in read_names(text)]
 
 
-def _named(row: list[Any], came: int, due: int) -> list[Any]:
+def _resolve_row(row: list[Any], came: int, due: int) -> list[Any]:
     who_came = row[came] if came < len(row) else ""
     if not isinstance(who_came, str) or not isinstance(row[due], str):
         return row
     text, everybody = squeezed(who_came), _people(row[due])
     if _ALL.fullmatch(text) or _THE_SAME.fullmatch(text):
-        there = everybody
+        present = everybody
     elif (only := _ONLY.fullmatch(text)) and {*_people(only[1])} <= {*everybody}:
-        there = _people(only[1])
+        present = _people(only[1])
     elif (without := _WITHOUT.fullmatch(text)) and {*_people(without[1])} <= {*everybody}:
-        there = [name for name in everybody if name not in _people(without[1])]
+        present = [name for name in everybody if name not in _people(without[1])]
     else:
         return row
-    return [*row[:came], "、".join(there), *row[came + 1 :]]
+    return [*row[:came], "、".join(present), *row[came + 1 :]]

@@ -14,13 +14,13 @@ from daibiao.lib.surnames import may_be_a_name
 
 _HAMLET = r"[^：:，,、；;\s]{1,8}(?:组|队|屯|寨|湾|冲|村|社|片)"
 _GROUP = re.compile(rf"({_HAMLET})[：:]\s*([^：:；;]+?)(?:[；;\n]\s*|$)")
-_SO_MANY = re.compile(rf"({_HAMLET})[，,、]?\s*([来到去]了?\s*\d+户)")
+_HAMLET_WITH_COUNT = re.compile(rf"({_HAMLET})[，,、]?\s*([来到去]了?\s*\d+户)")
 SAMPLE_ROWS = 200
 MIN_GROUPED_SHARE = 0.6
 
 
-def name_each(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
-    """Write names that stand in groups one by one, each with its hamlet in brackets behind it."""
+def ungroup_names(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
+    """List grouped names one by one, each with its hamlet in brackets."""
     start = header.row + header.height
     for column in [heading.column for heading in header.headings]:
         body = sheet.rows[start : min(end, start + SAMPLE_ROWS)]
@@ -30,7 +30,7 @@ def name_each(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
         rows = list(sheet.rows)
         for at in range(start, min(end, len(rows))):
             if column < len(rows[at]) and isinstance(rows[at][column], str):
-                rows[at] = _with(rows[at], column, _named(rows[at][column]))
+                rows[at] = _replace_cell(rows[at], column, _ungroup_cell(rows[at][column]))
         sheet = replace(sheet, rows=rows)
     return sheet, header
 
@@ -42,16 +42,16 @@ def _is_grouped(raw: Any) -> bool:
     return not _GROUP.sub("", raw).strip() and all(map(may_be_a_name, names))
 
 
-def _named(text: str) -> str:
+def _ungroup_cell(text: str) -> str:
     if _is_grouped(text):
         groups = _GROUP.findall(text)
         return "、".join(
             f"{n.text}（住{where}）" for where, members in groups for n in read_names(members)
         )
-    if whole := _SO_MANY.fullmatch(text.strip()):
+    if whole := _HAMLET_WITH_COUNT.fullmatch(text.strip()):
         return f"{whole[1]}（{whole[2]}）"
     return text
 
 
-def _with(row: Sequence[Any], column: int, text: str) -> list[Any]:
+def _replace_cell(row: Sequence[Any], column: int, text: str) -> list[Any]:
     return [*row[:column], text, *row[column + 1 :]]

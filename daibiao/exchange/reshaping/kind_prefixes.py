@@ -16,33 +16,33 @@ from daibiao.reading.choosing import choose
 from daibiao.reading.headings import Heading
 from daibiao.registers.columns import Kind
 
-_BEFORE = re.compile(r"\s*([㐀-鿿]{2,8})\s*[:：]\s*(?=\S)")
+_PREFIX = re.compile(r"\s*([㐀-鿿]{2,8})\s*[:：]\s*(?=\S)")
 _HEADING = "类型"
-_SAYS_KIND = re.compile("类|形式|方式|性质")
+_KIND_HEADING = re.compile("类|形式|方式|性质")
 SAMPLE_ROWS = 200
 MIN_PREFIXED_SHARE = 0.8
 MIN_CELLS = 4
 MAX_KINDS = 10
 
 
-def part_kinds(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
-    """Give the kind a column of its own, right of all others, where no other column says it."""
-    if any(_SAYS_KIND.search(heading.text) for heading in header.headings):
+def split_kind_prefix(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
+    """Move the prefix to a new column on the right, unless a kind column exists."""
+    if any(_KIND_HEADING.search(heading.text) for heading in header.headings):
         return sheet, header
     start = header.row + header.height
     body = sheet.rows[start : min(end, start + SAMPLE_ROWS)]
     for heading in header.headings:
-        if _say_kinds([row[heading.column] for row in body if heading.column < len(row)]):
-            return _parted(sheet, header, end, heading)
+        if _have_kind_prefixes([row[heading.column] for row in body if heading.column < len(row)]):
+            return _split_column(sheet, header, end, heading)
     return sheet, header
 
 
-def _say_kinds(cells: Sequence[Any]) -> bool:
+def _have_kind_prefixes(cells: Sequence[Any]) -> bool:
     filled = [raw for raw in cells if raw not in ("", None)]
-    befores = [match[1] for raw in filled if (match := _BEFORE.match(str(raw)))]
-    words = set(befores)
+    prefixes = [match[1] for raw in filled if (match := _PREFIX.match(str(raw)))]
+    words = set(prefixes)
     if (
-        len(befores) < max(MIN_CELLS, MIN_PREFIXED_SHARE * len(filled))
+        len(prefixes) < max(MIN_CELLS, MIN_PREFIXED_SHARE * len(filled))
         or not 1 < len(words) <= MAX_KINDS
     ):
         return False
@@ -60,13 +60,13 @@ def _is_kind(word: str) -> bool:
     )
 
 
-def _parted(sheet: Sheet, header: Header, end: int, heading: Heading) -> tuple[Sheet, Header]:
+def _split_column(sheet: Sheet, header: Header, end: int, heading: Heading) -> tuple[Sheet, Header]:
     start, column = header.row + header.height, heading.column
     rows: list[list[Any]] = list(sheet.rows)
     width = max([h.column + 1 for h in header.headings] + [len(row) for row in rows[start:end]])
     for at in range(start, min(end, len(rows))):
         cell = rows[at][column] if column < len(rows[at]) else ""
-        if isinstance(cell, str) and (match := _BEFORE.match(cell)):
+        if isinstance(cell, str) and (match := _PREFIX.match(cell)):
             row = [*rows[at], *[""] * (width - len(rows[at]))]
             row[column] = cell[match.end() :]
             rows[at] = [*row, squeezed(match[1])]

@@ -21,22 +21,19 @@ MIN_LABELLED_SHARE = 0.6
 MIN_LABELS = 2
 
 
-def part_labelled(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
-    """Part columns whose cells name their parts: 组长：张三；组员：李四.
-
-    The new columns lie right of all others (``Header.moved``).
-    """
+def split_labelled_cells(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
+    """Split cells such as 组长：张三；组员：李四 into columns on the right (`Header.moved`)."""
     start = header.row + header.height
     for heading in header.headings:
         body = sheet.rows[start : min(end, start + SAMPLE_ROWS)]
         cells = [row[heading.column] for row in body if heading.column < len(row)]
         labels = _labels([raw for raw in cells if raw not in ("", None)])
         if labels:
-            sheet, header = _parted(sheet, header, end, heading, labels)
+            sheet, header = _split_column(sheet, header, end, heading, labels)
     return sheet, header
 
 
-def narrowed(text: str) -> str:
+def unpad_labels(text: str) -> str:
     """The text with 组长： for 组　长：."""
     return _WIDENED.sub(lambda label: squeezed(label[1]), text)
 
@@ -57,7 +54,7 @@ def _labels(cells: Sequence[Any]) -> list[str]:
 
 
 def _pairs(text: str) -> list[tuple[str, str]]:
-    text = narrowed(text)
+    text = unpad_labels(text)
     labels = list(_LABEL.finditer(text))
     ends = [match.start() for match in labels[1:]] + [len(text)]
     if not labels or text[: labels[0].start()].strip():
@@ -68,7 +65,7 @@ def _pairs(text: str) -> list[tuple[str, str]]:
     ]
 
 
-def _parted(
+def _split_column(
     sheet: Sheet, header: Header, end: int, heading: Heading, labels: list[str]
 ) -> tuple[Sheet, Header]:
     start, column = header.row + header.height, heading.column
@@ -82,6 +79,6 @@ def _parted(
             row[column] = ""
             rows[at] = [*row, *(pairs.get(label, "") for label in labels)]
     new = [Heading(width + i, label) for i, label in enumerate(labels)]
-    kept = (h for h in header.headings if h is not heading)
+    remaining = (h for h in header.headings if h is not heading)
     moved = (*header.moved, *((h.column, column) for h in new))
-    return replace(sheet, rows=rows), replace(header, headings=(*kept, *new), moved=moved)
+    return replace(sheet, rows=rows), replace(header, headings=(*remaining, *new), moved=moved)

@@ -14,7 +14,7 @@ from daibiao.reading.books import SEQ
 from daibiao.reading.choosing import choose
 from daibiao.reading.headings import Heading
 
-_EXPLAINED = re.compile(
+_DEFINITION = re.compile(
     r"(?<![A-Za-z\d])([A-Za-z甲乙丙丁戊①②③④⑤⑥]|\d(?![\d.年月日]))"
     r"(?:表示|代表|类?[为是指]|[:：=＝、.\-—])?([^\s，,。；;、：:（(A-Za-z\d①-⑥]{2,12})"
 )
@@ -31,10 +31,10 @@ MIN_CELLS = 3
 MAX_LEGEND_CELLS = 2
 
 
-def spell_out(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
-    """Each letter as the word for it, in columns that hold nothing else.
+def expand_letter_codes(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
+    """Replace letters with their words, in columns that hold nothing else.
 
-    A heading may explain those of its own column: 调处结果（①签订协议书②口头协议）.
+    A heading may define its own: 调处结果（①签订协议书②口头协议）.
     """
     start = header.row + header.height
     body = sheet.rows[start:end]
@@ -45,41 +45,48 @@ def spell_out(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
     legend, words = next(
         (
             (text, meanings)
-            for text in _texts(around)
+            for text in _note_texts(around)
             if len(meanings := _legend_in(text)) >= MIN_ENTRIES
         ),
         ("", {}),
     )
-    own = {
+    in_heading = {
         h.column: meanings
         for h in header.headings
         if len(meanings := _legend_in(h.text)) >= MIN_ENTRIES
     }
-    meant = {h.column: own.get(h.column, words) for h in header.headings}
-    meant = {
+    by_column = {h.column: in_heading.get(h.column, words) for h in header.headings}
+    by_column = {
         c: meanings
-        for c, meanings in meant.items()
+        for c, meanings in by_column.items()
         if meanings and _holds_letters(body, c, meanings)
     }
-    strange = [h for h in header.headings if h.column in meant and h.column not in own]
-    if len(strange) != 1 and (marks := _marks_of_a_roll(around)):
-        meant = _of_a_roll(body, header.headings, marks) | {c: meant[c] for c in meant if c in own}
-    elif all(sign.isdigit() for sign in words) and not _speaks_of(legend, strange):
-        meant = {c: meanings for c, meanings in meant.items() if c in own}  # 4 may be how many came
-    if not meant:
+    from_note = [h for h in header.headings if h.column in by_column and h.column not in in_heading]
+    if len(from_note) != 1 and (marks := _attendance_legend(around)):
+        by_column = _attendance_columns(body, header.headings, marks) | {
+            c: by_column[c] for c in by_column if c in in_heading
+        }
+    elif all(sign.isdigit() for sign in words) and not _legend_names_column(legend, from_note):
+        by_column = {
+            c: meanings for c, meanings in by_column.items() if c in in_heading
+        }  # 4 may be how many came
+    if not by_column:
         return sheet, header
     rows = list(sheet.rows)
     for at in range(start, min(end, len(rows))):
         row = [*rows[at]]
-        for column, meanings in meant.items():
+        for column, meanings in by_column.items():
             if column < len(row):
                 row[column] = meanings.get(_letter(row[column]), row[column])
         rows[at] = row
-    headings = (replace(h, text=_bare(h.text)) if h.column in own else h for h in header.headings)
+    headings = (
+        replace(h, text=_strip_legend(h.text)) if h.column in in_heading else h
+        for h in header.headings
+    )
     return replace(sheet, rows=rows), replace(header, headings=tuple(headings))
 
 
-def _speaks_of(legend: str, headings: Sequence[Heading]) -> bool:
+def _legend_names_column(legend: str, headings: Sequence[Heading]) -> bool:
     """Whether a legend of numbers names the one column that has them: 类型：1一般户."""
     label = _LABEL.match(squeezed(legend))
     return len(headings) == 1 and (
@@ -89,22 +96,22 @@ def _speaks_of(legend: str, headings: Sequence[Heading]) -> bool:
     )
 
 
-def _marks_of_a_roll(around: Sequence[Sequence[Any]]) -> dict[str, str]:
+def _attendance_legend(around: Sequence[Sequence[Any]]) -> dict[str, str]:
     """A legend whose words say who came: 1.出席 2.请假, numbered like any other notes."""
-    for text in _texts(around):
+    for text in _note_texts(around):
         words = _legend_in(_APART.sub("；", _DOTTED.sub("=", text)))
-        said = sum(
+        presence_words = sum(
             len(w) <= MAX_MARK_LENGTH and bool(choose("Presence", w)) for w in words.values()
         )
-        if said >= max(MIN_ENTRIES, len(words) - 1):
+        if presence_words >= max(MIN_ENTRIES, len(words) - 1):
             return words
     return {}
 
 
-def _of_a_roll(
+def _attendance_columns(
     rows: Sequence[Sequence[Any]], headings: Sequence[Heading], words: dict[str, str]
 ) -> dict[int, dict[str, str]]:
-    """The columns of its events: all may have come to one, and nobody counts there."""
+    """Return the legend for each event column; unlike others, one may hold a single code."""
     marked = {}
     for heading in headings:
         if heading.spellings[-1] in SEQ or _COUNTS.search(heading.spellings[-1]):
@@ -116,13 +123,12 @@ def _of_a_roll(
     return marked
 
 
-def _bare(heading: str) -> str:
-    """What stands before the explanation."""
-    return _EXPLAINED.split(squeezed(heading))[0].rstrip("（(：:") or heading
+def _strip_legend(heading: str) -> str:
+    return _DEFINITION.split(squeezed(heading))[0].rstrip("（(：:") or heading
 
 
-def _texts(rows: Sequence[Sequence[Any]]) -> Iterator[str]:
-    """What stands almost alone in its line: 1、听报告 2、审预算 in a full one explains nothing."""
+def _note_texts(rows: Sequence[Sequence[Any]]) -> Iterator[str]:
+    """Yield the texts of nearly empty rows; 1、听报告 2、审预算 in a data row is no legend."""
     for row in rows:
         cells = [cell for cell in row if cell not in ("", None)]
         if len(cells) <= MAX_LEGEND_CELLS:
@@ -130,7 +136,7 @@ def _texts(rows: Sequence[Sequence[Any]]) -> Iterator[str]:
 
 
 def _legend_in(text: str) -> dict[str, str]:
-    return dict(_EXPLAINED.findall(squeezed(text)))
+    return dict(_DEFINITION.findall(squeezed(text)))
 
 
 def _letter(raw: Any) -> str:

@@ -1,4 +1,4 @@
-"""A first column that only counts the lines, whatever stands over it: 次第, 排次."""
+"""A first column that only numbers the rows, under any heading: 次第, 排次."""
 
 from __future__ import annotations
 
@@ -12,15 +12,15 @@ from daibiao.reading.books import SEQ, fields_named
 
 _OF_TIME = re.compile(r"[年月日季周]")  # 月 over 1, 2, 3 beside 日
 _NUMBERED = frozenset({"number", "issue", "card_no", "voucher"})
-_ORDER = ("次序", "次号")  # some books of meetings number them so, most only their lines
+_ORDER = ("次序", "次号")  # occasionally meeting numbers, but mostly row numbers
 _NUMBER = "序号"
 MIN_NUMBERS = 4
 SAMPLE_ROWS = 60
 MIN_CONSECUTIVE_SHARE = 0.8
 
 
-def name_numbers(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
-    """Call such a column what it is; 会次 over 1, 2, 3 is known to say more."""
+def rename_serial_column(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
+    """Rename such a column to 序号, unless its heading is a field, such as 会次."""
     first = min(header.headings, key=lambda heading: heading.column, default=None)
     if first is None or _OF_TIME.search(first.text):
         return sheet, header
@@ -36,5 +36,5 @@ def name_numbers(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]
         len(numbers) - 1
     ):
         return sheet, header
-    kept = tuple(replace(h, text=_NUMBER) if h is first else h for h in header.headings)
-    return sheet, replace(header, headings=kept)
+    headings = tuple(replace(h, text=_NUMBER) if h is first else h for h in header.headings)
+    return sheet, replace(header, headings=headings)

@@ -22,8 +22,8 @@ _INTENDED = re.compile(r"打算|计划|预计|准备|安排|拟|要[做办干]|�
 _DONE = re.compile(r"完成|[做办搞开干]完|办结|办好|做好|落实|开展|结束|已|了$")
 _OPEN_SIGNS = frozenset("○◯〇oO△☆□◇")
 _FULL_SIGNS = frozenset("●√✓✔▲★■◆")
-_TELLS = re.compile(r"(?:状态|进度|进展|完成情况|落实情况|完成(?:时间|日期))$")
-_ASKS = re.compile(r"(?:是否|有没有|有无).{0,2}(?:完成|落实|开展|办结)")
+_STATE_HEADING = re.compile(r"(?:状态|进度|进展|完成情况|落实情况|完成(?:时间|日期))$")
+_DONE_HEADING = re.compile(r"(?:是否|有没有|有无).{0,2}(?:完成|落实|开展|办结)")
 _NAMES = ("计划时间", "完成情况", "完成时间")
 MIN_MONTHS = 3
 MIN_KNOWN_SHARE = 0.7
@@ -32,11 +32,11 @@ MIN_KNOWN_SHARE = 0.7
 class _Mark(NamedTuple):
     when: str  # the month, or the day that stands there
     done: bool
-    strange: str = ""
+    unknown: str = ""
 
 
-def tell_months(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
-    """Join months with marks into when it was planned, whether it is done, and when."""
+def join_month_marks(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
+    """Replace the month columns with planned date, state and completion date."""
     months = [h for h in header.headings if is_month(h.text)]
     others = [h for h in header.headings if h not in months]
     if len(months) < MIN_MONTHS or not any(_TO_DO.search(h.text) for h in others):
@@ -47,29 +47,29 @@ def tell_months(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
     for at, row in body.data():
         cells = [(h, row[h.column]) for h in months if h.column < len(row)]
         marks_at[at] = [
-            _mark(h.text.strip(), raw, legend) for h, raw in cells if raw not in ("", None)
+            _parse_mark(h.text.strip(), raw, legend) for h, raw in cells if raw not in ("", None)
         ]
-    known = [not mark.strange for marks in marks_at.values() for mark in marks]
+    known = [not mark.unknown for marks in marks_at.values() for mark in marks]
     if sum(known) < max(MIN_KNOWN_SHARE * len(known), 1):
         return sheet, header  # these columns say something else
     rows = list(sheet.rows)
     columns = [heading.column for heading in months]
     # beside 是否完成 a tick only says when it was planned
-    answered = any(_ASKS.search(h.text) or _TELLS.search(h.text) for h in others)
+    answered = any(_DONE_HEADING.search(h.text) or _STATE_HEADING.search(h.text) for h in others)
     names = _NAMES[:1] if answered else _NAMES
     for at, marks in marks_at.items():
         rows[at] = [*rows[at], *[""] * (max(columns) + 1 - len(rows[at]))]
         for column in columns:
             rows[at][column] = ""
-        for column, value, _ in zip(columns, _three_columns(marks), names, strict=False):
+        for column, value, _ in zip(columns, _summarize_marks(marks), names, strict=False):
             rows[at][column] = value
     new = [Heading(column, name) for column, name in zip(columns, names, strict=False)]
     headings = sorted([*others, *new], key=lambda heading: heading.column)
     return replace(sheet, rows=rows), replace(header, headings=tuple(headings))
 
 
-def _mark(month: str, raw: Any, legend: Legend) -> _Mark:
-    """``strange`` is what says neither: a number, a name."""
+def _parse_mark(month: str, raw: Any, legend: Legend) -> _Mark:
+    """Return the cell's mark; `unknown` holds text that is neither planned nor done."""
     if isinstance(raw, dt.date):
         return _Mark(f"{raw.year}年{raw.month}月{raw.day}日", done=True)
     text = str(legend.word_for(raw)).strip()
@@ -81,18 +81,19 @@ def _mark(month: str, raw: Any, legend: Legend) -> _Mark:
         day = next(iter(dates.read_text(text).days), None)
         whole = day is not None and day.month and day.day
         return _Mark(f"{day.month}月{day.day}日" if day and whole else month, done=True)
-    return _Mark(month, done=False, strange=text)
+    return _Mark(month, done=False, unknown=text)
 
 
-def _three_columns(marks: Sequence[_Mark]) -> tuple[str, str, str]:
-    """What is planned again after it was done is not done yet.
+def _summarize_marks(marks: Sequence[_Mark]) -> tuple[str, str, str]:
+    """Return (planned date, state, completion date).
 
-    Done in the very month that was planned needs no day of its own.
+    A task planned again after completion is not done. One done in its planned month gets no
+    completion date.
     """
     if not marks:
         return "", "", ""
     planned = [mark.when for mark in marks if not mark.done] or [marks[0].when]
     if not marks[-1].done:
-        return planned[-1], marks[-1].strange or "未完成", ""
+        return planned[-1], marks[-1].unknown or "未完成", ""
     done = marks[-1].when
     return planned[0], "已完成", "" if done == planned[0] or "季" in done else done

@@ -1,4 +1,4 @@
-"""措施一, 落实否, 措施二, 落实否: the things of a list, each with a mark of whether it was done."""
+"""Measures with completion marks: 措施一, 落实否, 措施二, 落实否."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ SAMPLE_ROWS = 200
 _DONE = re.compile(r"落实|完成|兑现|办成|做了")
 _DONE_ITEMS = "落实项数"
 _ALL = re.compile(r"(?:都|全部?|均)已?经?(?:落实|完成|兑现|办完|做完)了?")
-_SO_MANY = re.compile(
+_DONE_COUNT = re.compile(
     r"(?:已?经?(?:落实|完成|兑现|办成|做)了?)(\d+|[一二两三四五六七八九十])[项件条]"
 )
 _NONE = re.compile(r"(?:还|尚)?[没未](?:有?落实|有?完成|有?开始|有?动|定|做)[^，。；]{0,3}")
@@ -31,29 +31,29 @@ _TICKED = re.compile(r"([^√✓✔×✗✘]+)([√✓✔×✗✘])")
 _ALL_TICKED = re.compile(rf"(?:{_TICKED.pattern}[\s、，,；;]*)+")
 _MEASURES = re.compile(r"措施|举措|帮扶(?:内容|事项|项目|办法|做法|清单)")
 _BRACKETED = re.compile(r"(.+?)[（(【\[]([^（()）【】\[\]]{1,8})[)）】\]]")
-_OF_ANOTHER = re.compile(r"(?:人|日期?|时间|单位|部门|金额?|资金)$")  # 落实人 beside 落实没有
+_OTHER_SUBJECT = re.compile(r"(?:人|日期?|时间|单位|部门|金额?|资金)$")  # 落实人 beside 落实没有
 _WAS_DONE = re.compile(
     r"(?:已经?|都|全部?)?(?:办|做|落实|完成|兑现|实施|到位|送|发放?)(?:[好完成结妥到毕齐])?了?"
 )
-_GOES_ON = re.compile(r"(?:正?在|待|拟|将|暂缓|继续).{1,4}|.{1,4}中")
+_IN_PROGRESS = re.compile(r"(?:正?在|待|拟|将|暂缓|继续).{1,4}|.{1,4}中")
 
 
-def join_done(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
+def join_measure_columns(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
     """Join pairs of an item and its mark into a list of items and the number of those done."""
     start = header.row + header.height
     pairs = [*_pairs(header.headings)]
     marks = [mark.column for _, mark in pairs]
-    seen = sheet.rows[start : min(end, start + SAMPLE_ROWS)]
+    sample = sheet.rows[start : min(end, start + SAMPLE_ROWS)]
     mark_cells = [
-        row[c] for row in seen for c in marks if c < len(row) and row[c] not in ("", None)
+        row[c] for row in sample for c in marks if c < len(row) and row[c] not in ("", None)
     ]
     if len(pairs) < MIN_PAIRS:
-        return _each_ticked(*_each_marked(sheet, header, end), end)
+        return _count_inline_marks(*_count_from_mark_column(sheet, header, end), end)
     if not mark_cells or any(yes_no(str(raw)) is None for raw in mark_cells):
         return sheet, header
     rows = list(sheet.rows)
     for at in range(start, min(end, len(rows))):
-        rows[at] = _counted(rows[at], pairs)
+        rows[at] = _join_row(rows[at], pairs)
     (first, mark), *more = pairs
     left_out = {heading.column for pair in more for heading in pair}
     new = {
@@ -64,20 +64,27 @@ def join_done(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
     return replace(sheet, rows=rows), replace(header, headings=headings)
 
 
-def _each_marked(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
+def _count_from_mark_column(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
     """Count what was done in a column of measures beside one of marks: 措施 and 已落实."""
     start = header.row + header.height
-    things = [h for h in header.headings if _says(_MEASURES, h) and "序" not in h.text]
-    marks = [h for h in header.headings if _says(_DONE, h) and not _OF_ANOTHER.search(h.text)]
-    if len(things) != 1 or len(marks) != 1 or things == marks:
+    measures = [h for h in header.headings if _heading_matches(_MEASURES, h) and "序" not in h.text]
+    marks = [
+        h
+        for h in header.headings
+        if _heading_matches(_DONE, h) and not _OTHER_SUBJECT.search(h.text)
+    ]
+    if len(measures) != 1 or len(marks) != 1 or measures == marks:
         return sheet, header
-    thing, mark = things[0].column, marks[0]
+    measure, mark = measures[0].column, marks[0]
     rows = list(sheet.rows)
     marked_rows = [at for at in range(start, min(end, len(rows))) if _cell(rows[at], mark.column)]
-    many = [max(len(items.split(str(_cell(rows[at], thing)))), 1) for at in marked_rows]
+    totals = [max(len(items.split(str(_cell(rows[at], measure)))), 1) for at in marked_rows]
     if any(is_number(rows[at][mark.column]) for at in marked_rows):
         return sheet, header
-    done = [_how_many(rows[at][mark.column], of) for at, of in zip(marked_rows, many, strict=True)]
+    done = [
+        _parse_done_count(rows[at][mark.column], total)
+        for at, total in zip(marked_rows, totals, strict=True)
+    ]
     if len(marked_rows) < MIN_PAIRS or None in done:
         return sheet, header
     for at, number in zip(marked_rows, done, strict=True):
@@ -87,26 +94,26 @@ def _each_marked(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]
     return replace(sheet, rows=rows), replace(header, headings=tuple(headings))
 
 
-def _each_ticked(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
+def _count_inline_marks(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
     """Count the marks in a column of measures: 养鸡50只√ 教养蚕×, or 1、养鸡（已办）."""
     start, rows = header.row + header.height, list(sheet.rows)
-    things = [h for h in header.headings if _says(_MEASURES, h)]
+    measures = [h for h in header.headings if _heading_matches(_MEASURES, h)]
     marked = [
         at
         for at in range(start, min(end, len(rows)))
-        if things and _each_with_mark(_cell(rows[at], things[0].column))
+        if measures and _parse_marked_items(_cell(rows[at], measures[0].column))
     ]
     if (
-        len(things) != 1
+        len(measures) != 1
         or not marked
-        or any(_says(_DONE, h) for h in header.headings if h not in things)
+        or any(_heading_matches(_DONE, h) for h in header.headings if h not in measures)
     ):
         return sheet, header
-    column, place = things[0].column, max(map(len, rows[start:end]))
+    column, place = measures[0].column, max(map(len, rows[start:end]))
     place = max(place, *(h.column + 1 for h in header.headings))
     for at in marked:
         row = [*rows[at], *[""] * (place - len(rows[at]))]
-        parts = _each_with_mark(row[column])
+        parts = _parse_marked_items(row[column])
         row[column] = "\n".join(f"{n}、{text.strip()}" for n, (text, _) in enumerate(parts, 1))
         rows[at] = [*row, sum(done for _, done in parts)]
     headings = (*header.headings, Heading(place, _DONE_ITEMS))
@@ -114,46 +121,46 @@ def _each_ticked(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]
     return replace(sheet, rows=rows), replace(header, headings=headings, moved=moved)
 
 
-def _each_with_mark(raw: Any) -> list[tuple[str, bool]]:
+def _parse_marked_items(raw: Any) -> list[tuple[str, bool]]:
     """Each thing and whether it was done; nothing where fewer than half have such a mark."""
     if not isinstance(raw, str):
         return []
     if _ALL_TICKED.fullmatch(raw):
         return [(text, tick in _YES) for text, tick in _TICKED.findall(raw)]
-    parts = [_with_mark(item) for item in items.split(raw)]
+    parts = [_parse_marked_item(item) for item in items.split(raw)]
     marked = sum(done is not None for _, done in parts)
     return [(text, done is True) for text, done in parts] if marked * 2 >= len(parts) else []
 
 
-def _with_mark(item: str) -> tuple[str, bool | None]:
+def _parse_marked_item(item: str) -> tuple[str, bool | None]:
     part = _BRACKETED.fullmatch(item)
     done = _was_done(part[2]) if part else None
     return (item, None) if part is None or done is None else (part[1], done)
 
 
 def _was_done(mark: str) -> bool | None:
-    """What 已办, 办了, 未办 or 正在办 says; None for anything else that stands in brackets."""
+    """Return whether 已办, 办了, 未办 or 正在办 means done; None for any other text."""
     if _WAS_DONE.fullmatch(mark):
         return True
-    return False if _GOES_ON.fullmatch(mark) else yes_no(mark)
+    return False if _IN_PROGRESS.fullmatch(mark) else yes_no(mark)
 
 
-def _says(words: re.Pattern[str], heading: Heading) -> bool:
+def _heading_matches(words: re.Pattern[str], heading: Heading) -> bool:
     """Whether the heading has the words in one of its spellings: 咋帮 is 帮扶措施."""
     return any(words.search(spelling) for spelling in (heading.text, *heading.spellings))
 
 
-def _how_many(raw: Any, of: int) -> int | None:
+def _parse_done_count(raw: Any, total: int) -> int | None:
     """How many were done: 是 and 全落实了 all, 落实1项，差1项 one; None for anything else."""
     text = squeezed(str(raw))
-    if written := _SO_MANY.match(text):
+    if written := _DONE_COUNT.match(text):
         return int(amounts.read_text(written[1]).value or 0)
     if _ALL.fullmatch(text):
-        return of
+        return total
     if _NONE.fullmatch(text):
         return 0
     answer = True if _WAS_DONE.fullmatch(text) else yes_no(text)
-    return None if answer is None else of * answer
+    return None if answer is None else total * answer
 
 
 def _cell(row: Sequence[Any], column: int) -> Any:
@@ -166,7 +173,7 @@ def is_number(raw: Any) -> bool:
 
 
 def _pairs(headings: Sequence[Heading]) -> Iterator[tuple[Heading, Heading]]:
-    """Neighbours of which one goes on counting while the other says the same word again."""
+    """Yield adjacent (numbered item, mark) headings."""
     wanted, stem, word = 1, "", ""
     for heading, after in itertools.pairwise(headings):
         own, number = stem_and_number(heading)
@@ -176,19 +183,19 @@ def _pairs(headings: Sequence[Heading]) -> Iterator[tuple[Heading, Heading]]:
             yield heading, after
 
 
-def _counted(row: Sequence[Any], pairs: Sequence[tuple[Heading, Heading]]) -> list[Any]:
+def _join_row(row: Sequence[Any], pairs: Sequence[tuple[Heading, Heading]]) -> list[Any]:
     cells = [*row, *[""] * (pairs[-1][1].column + 1 - len(row))]
     listed = [
-        (str(cells[thing.column]).strip(), yes_no(str(cells[mark.column])))
-        for thing, mark in pairs
-        if cells[thing.column] not in ("", None)
+        (str(cells[measure.column]).strip(), yes_no(str(cells[mark.column])))
+        for measure, mark in pairs
+        if cells[measure.column] not in ("", None)
     ]
-    for thing, mark in pairs:
-        cells[thing.column] = cells[mark.column] = ""
+    for measure, mark in pairs:
+        cells[measure.column] = cells[mark.column] = ""
     if listed:
-        thing, mark = pairs[0]
+        measure, mark = pairs[0]
         texts = [text for text, _ in listed]
         numbered = "\n".join(f"{place}、{text}" for place, text in enumerate(texts, 1))
-        cells[thing.column] = texts[0] if len(texts) == 1 else numbered
+        cells[measure.column] = texts[0] if len(texts) == 1 else numbered
         cells[mark.column] = sum(done is True for _, done in listed)
     return cells

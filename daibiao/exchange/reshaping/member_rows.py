@@ -15,16 +15,16 @@ from daibiao.reading.spelling import plain
 
 _KIN = re.compile(r"(?:与|和|同)?(?:户主|家庭)?(?:的)?(?:家庭)?关系|称谓")
 _HEAD = re.compile(r"(?:本人|户主)(?:本人)?|(?:本人)?[（(]?户主[)）]?")
-_OF_KIN = re.compile(
+_RELATIVE = re.compile(
     r"(?:之|长|次|三|四|大|二|小|继|养|孙|外)*(?:配偶|妻子?|丈?夫|父亲?|母亲?|儿子?|子|女儿?|媳妇?|女?婿"
     r"|祖?父母|兄弟?|弟弟?|姐姐?|妹妹?|哥哥?|孙[子女]?|爷爷?|奶奶?|岳[父母]|公公|婆婆|其他(?:亲属)?|侄[子女儿]?)"
 )
-_WHO_HEADS = re.compile(r"(?:联系|结对|帮扶|帮联)?(?:户主|户)(?:姓名|名|名字|名称)?")
-_WHO_LIVES = re.compile(r"(?:家庭)?(?:成员|人员|人口)?(?:姓名|名字|成员)")
-_HOW_MANY = re.compile(r"(?:家庭|户籍)?(?:人口|人数|成员)(?:数|总数)?")
-_HEADED = "户主姓名"
-_COUNTED = "家庭人口"
-_NAMED = "家庭成员"
+_HEAD_HEADING = re.compile(r"(?:联系|结对|帮扶|帮联)?(?:户主|户)(?:姓名|名|名字|名称)?")
+_MEMBER_HEADING = re.compile(r"(?:家庭)?(?:成员|人员|人口)?(?:姓名|名字|成员)")
+_SIZE_HEADING = re.compile(r"(?:家庭|户籍)?(?:人口|人数|成员)(?:数|总数)?")
+_HEAD_LABEL = "户主姓名"
+_SIZE_LABEL = "家庭人口"
+_MEMBERS_LABEL = "家庭成员"
 MIN_KNOWN_SHARE = 0.9
 MIN_MEMBERS = 2
 
@@ -32,15 +32,15 @@ MIN_MEMBERS = 2
 def count_members(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
     """Keep the first line of each household, with the names of all its members."""
     body = range(header.row + header.height, min(end, len(sheet.rows)))
-    kin = next((h for h in header.headings if _tells_kin(sheet.rows, h, body)), None)
+    kin = next((h for h in header.headings if _is_relationship_column(sheet.rows, h, body)), None)
     if kin is None:
         return sheet, header
-    head = next((h for h in header.headings if _WHO_HEADS.fullmatch(plain(h.text))), None)
+    head = next((h for h in header.headings if _HEAD_HEADING.fullmatch(plain(h.text))), None)
     others = [h for h in header.headings if h not in (head, kin)]
-    name = next((h for h in others if _WHO_LIVES.fullmatch(plain(h.text))), None)
+    name = next((h for h in others if _MEMBER_HEADING.fullmatch(plain(h.text))), None)
     if head is None and name is None:
         return sheet, header
-    counted = any(_HOW_MANY.fullmatch(plain(h.text)) for h in others)
+    counted = any(_SIZE_HEADING.fullmatch(plain(h.text)) for h in others)
     width = max(*(len(sheet.rows[at]) for at in body), *(h.column + 1 for h in header.headings))
     place = name.column if name and head else width + 1
     rows = list(sheet.rows)
@@ -52,46 +52,48 @@ def count_members(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header
         rows[first] = row
         for at in more:
             rows[at] = []
-    new = [] if counted else [Heading(width, _COUNTED)]
+    new = [] if counted else [Heading(width, _SIZE_LABEL)]
     headings = [h for h in header.headings if h is not kin]
     if head is None:
-        headings = [replace(h, text=_HEADED) if h is name else h for h in headings]
-        new.append(Heading(width + 1, _NAMED))
+        headings = [replace(h, text=_HEAD_LABEL) if h is name else h for h in headings]
+        new.append(Heading(width + 1, _MEMBERS_LABEL))
     moved = (*header.moved, *((h.column, kin.column) for h in new))
     parted = replace(header, headings=(*headings, *new), moved=moved)
     return replace(sheet, rows=rows), parted
 
 
-def _tells_kin(rows: Sequence[Sequence[Any]], heading: Heading, body: range) -> bool:
+def _is_relationship_column(rows: Sequence[Sequence[Any]], heading: Heading, body: range) -> bool:
     if not _KIN.fullmatch(plain(heading.text)):
         return False
     cells = [_text(rows[at], heading.column) for at in body]
-    said = [cell for cell in cells if cell]
-    known = sum(bool(_HEAD.fullmatch(cell) or _OF_KIN.fullmatch(cell)) for cell in said)
-    heads = sum(bool(_HEAD.fullmatch(cell)) for cell in said)
+    relations = [cell for cell in cells if cell]
+    known = sum(bool(_HEAD.fullmatch(cell) or _RELATIVE.fullmatch(cell)) for cell in relations)
+    heads = sum(bool(_HEAD.fullmatch(cell)) for cell in relations)
     return (
         heads > 0
-        and len(said) >= MIN_MEMBERS
-        and known >= MIN_KNOWN_SHARE * len(said)
-        and heads < len(said)
+        and len(relations) >= MIN_MEMBERS
+        and known >= MIN_KNOWN_SHARE * len(relations)
+        and heads < len(relations)
     )
 
 
 def _families(
     rows: Sequence[Sequence[Any]], body: range, kin: int, head: Heading | None
 ) -> list[list[int]]:
-    """The lines of each household: it begins with its head, or with another name of one."""
+    """Return the rows of each household; one starts at a 户主 row or a new head's name."""
     families: list[list[int]] = []
-    whose = ""
+    current_head = ""
     for at in body:
-        said = _text(rows[at], kin)
-        if not said:
+        relation = _text(rows[at], kin)
+        if not relation:
             continue  # sums and notes stay where they are
-        now = _text(rows[at], head.column) if head else ""
-        begins = (now and now != whose) or (not now and _HEAD.fullmatch(said))
+        row_head = _text(rows[at], head.column) if head else ""
+        begins = (row_head and row_head != current_head) or (
+            not row_head and _HEAD.fullmatch(relation)
+        )
         if begins or not families:
             families.append([])
-        whose = now or whose
+        current_head = row_head or current_head
         families[-1].append(at)
     return families
 

@@ -44,18 +44,18 @@ def join_months(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
         if words:
             ended = f"{month}月" if _is_an_end(words) else ""
             rows[at] = [*rows[at], *[""] * (width - len(rows[at])), words, ended]
-    kept = [heading for heading in header.headings if heading not in dict(months)]
+    remaining = [heading for heading in header.headings if heading not in dict(months)]
     new = (Heading(width, _STATE), Heading(width + 1, _ENDED))
     moved = (*header.moved, *((heading.column, months[0][0].column) for heading in new))
-    return replace(sheet, rows=rows), replace(header, headings=(*kept, *new), moved=moved)
+    return replace(sheet, rows=rows), replace(header, headings=(*remaining, *new), moved=moved)
 
 
 def _latest(row: Sequence[Any], months: Sequence[tuple[Heading, int]]) -> tuple[str, int]:
-    """The last word of a line and its month; nothing where numbers or ticks stand there."""
+    """Return a row's last word and its month, or ("", 0) if it holds numbers or ticks."""
     cells = [(row[h.column], m) for h, m in months if h.column < len(row) and row[h.column]]
     words = [(word.strip(), month) for word, month in cells if isinstance(word, str)]
-    is_told = words and len(words) == len(cells) and all(len(word) > 1 for word, _ in words)
-    return words[-1] if is_told else ("", 0)
+    are_words = words and len(words) == len(cells) and all(len(word) > 1 for word, _ in words)
+    return words[-1] if are_words else ("", 0)
 
 
 @cache

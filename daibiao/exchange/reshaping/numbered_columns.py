@@ -1,4 +1,4 @@
-"""Columns that go on counting hold one list: 议题一, 议题二 and 议题三 are the topics of a line."""
+"""Numbered columns that form one list: 议题一, 议题二 and 议题三."""
 
 from __future__ import annotations
 
@@ -36,9 +36,9 @@ MIN_COLUMNS = 2
 
 
 def join_numbered(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
-    """Join numbered columns (措施一, 措施二) into one with everything that stands in them."""
+    """Join numbered columns (措施一, 措施二) into one list column."""
     start = header.row + header.height
-    spread = _spread(sheet, header)
+    spread = _merged_runs(sheet, header)
     for stem, run in [*spread, *_runs(header.headings), *_opponents(header.headings)]:
         columns = [heading.column for heading in run]
         texts = [
@@ -47,22 +47,24 @@ def join_numbered(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header
             for text in _texts(row, columns)
         ]
         names = sum(map(_is_a_name, texts)) >= MIN_MATCHING_SHARE * len(texts)
-        again = run[0].text == run[1].text and (stem, run) not in spread
-        listed = _are_things(texts) or _go_on(sheet.rows[start:end], columns)
-        if not (names and texts if again else listed):
+        repeated = run[0].text == run[1].text and (stem, run) not in spread
+        listed = _are_list_items(texts) or _are_filled_from_left(sheet.rows[start:end], columns)
+        if not (names and texts if repeated else listed):
             continue
         rows = list(sheet.rows)
         for at in range(start, min(end, len(rows))):
             if any(c < len(rows[at]) and rows[at][c] not in ("", None) for c in columns[1:]):
-                rows[at] = _joined(rows[at], columns, names=names)
+                rows[at] = _join_row(rows[at], columns, names=names)
         sheet = replace(sheet, rows=rows)
         first = replace(run[0], text=stem, parent="" if stem == run[0].parent else run[0].parent)
-        kept = (first if h is run[0] else h for h in header.headings if h is run[0] or h not in run)
-        header = replace(header, headings=tuple(kept))
+        remaining = (
+            first if h is run[0] else h for h in header.headings if h is run[0] or h not in run
+        )
+        header = replace(header, headings=tuple(remaining))
     return sheet, header
 
 
-def _spread(sheet: Sheet, header: Header) -> list[tuple[str, list[Heading]]]:
+def _merged_runs(sheet: Sheet, header: Header) -> list[tuple[str, list[Heading]]]:
     """Headings that are merged over columns without headings of their own: 议题 over three."""
     taken = {heading.column: heading for heading in header.headings}
     runs = []
@@ -77,8 +79,8 @@ def _spread(sheet: Sheet, header: Header) -> list[tuple[str, list[Heading]]]:
 def _runs(headings: Sequence[Heading]) -> Iterator[tuple[str, list[Heading]]]:
     """Neighbours that say the same word, with 1, 2, 3 … behind it or without."""
     for key, same in itertools.groupby(headings, lambda heading: (heading.parent, heading.text)):
-        if len(again := list(same)) >= MIN_COLUMNS:
-            yield key[1].strip(), again
+        if len(repeated := list(same)) >= MIN_COLUMNS:
+            yield key[1].strip(), repeated
     run: list[Heading] = []
     stem = ""
     for heading in headings:
@@ -115,25 +117,27 @@ def _texts(row: Sequence[Any], columns: Sequence[int]) -> list[str]:
     return [text for text in cells if text and not is_nothing(text)]
 
 
-def _are_things(texts: Sequence[str]) -> bool:
-    """Names or sentences, most of them said once: no ticks, numbers or grades."""
+def _are_list_items(texts: Sequence[str]) -> bool:
+    """Whether the texts are mostly distinct names or sentences, not ticks or grades."""
     words = [
         t for t in texts if not t[0].isdigit() and (len(t) >= MIN_WORD_LENGTH or yes_no(t) is None)
     ]
     return bool(texts) and len(words) == len(texts) and len(set(texts)) * 2 > len(texts)
 
 
-def _go_on(rows: Sequence[Sequence[Any]], columns: Sequence[int]) -> bool:
-    """Sentences that may come again, each line filled from the left as far as it has any.
+def _are_filled_from_left(rows: Sequence[Sequence[Any]], columns: Sequence[int]) -> bool:
+    """Whether the rows hold varying numbers of sentences, filled from the left.
 
-    Grades fill every column, and there are few of them.
+    Grades, by contrast, fill every column with a few values.
     """
     lines = [[bool(_texts(row, [c])) for c in columns] for row in rows]
     texts = [text for row in rows for text in _texts(row, columns)]
     in_order = all(line == sorted(line, reverse=True) for line in lines)
     fewer = sum(line[0] and not line[-1] for line in lines) * 2 >= sum(map(any, lines))
-    telling = all(len(text) >= MIN_SENTENCE_LENGTH and not text[0].isdigit() for text in texts)
-    return in_order and fewer and telling and len(set(texts)) >= MIN_DISTINCT_TEXTS
+    are_sentences = all(
+        len(text) >= MIN_SENTENCE_LENGTH and not text[0].isdigit() for text in texts
+    )
+    return in_order and fewer and are_sentences and len(set(texts)) >= MIN_DISTINCT_TEXTS
 
 
 def _is_a_name(text: str) -> bool:
@@ -141,12 +145,12 @@ def _is_a_name(text: str) -> bool:
     return may_be_a_name(_MARK.sub("", text))
 
 
-def _joined(row: Sequence[Any], columns: Sequence[int], *, names: bool) -> list[Any]:
+def _join_row(row: Sequence[Any], columns: Sequence[int], *, names: bool) -> list[Any]:
     texts = _texts(row, columns)
-    together = [*row]
+    new_row = [*row]
     for column in columns:
-        if column < len(together):
-            together[column] = ""
+        if column < len(new_row):
+            new_row[column] = ""
     listed = (f"{place}、{text}" for place, text in enumerate(texts, 1))
-    together[columns[0]] = "、".join(texts) if names or len(texts) == 1 else "\n".join(listed)
-    return together
+    new_row[columns[0]] = "、".join(texts) if names or len(texts) == 1 else "\n".join(listed)
+    return new_row

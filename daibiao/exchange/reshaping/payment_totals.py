@@ -14,7 +14,7 @@ from daibiao.reading.headings import Heading
 
 _TOTAL = "合计金额"
 _ALL = re.compile(r"[合总小共累]计|总[数额]|应发|实发|金额|补贴标准")
-_OF_AN_EVENT = re.compile(
+_DATED_EVENT = re.compile(
     r"(?:\d{1,2}|元)[月./-]\d{1,2}日?.*[一-鿿]{2}|[一-鿿]{2}.*(?:\d{1,2}|元)[月./-]\d"
 )
 MIN_EVENTS = 2
@@ -22,9 +22,9 @@ MIN_PAID = 20
 ROUND_AMOUNT = 5
 
 
-def add_up(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
+def add_payment_total(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
     """Add the total of such a table, right of all other columns."""
-    events = [h for h in header.headings if _OF_AN_EVENT.search(h.text)]
+    events = [h for h in header.headings if _DATED_EVENT.search(h.text)]
     if len(events) < MIN_EVENTS or any(_ALL.search(h.text) for h in header.headings):
         return sheet, header
     start = header.row + header.height

@@ -14,14 +14,14 @@ from daibiao.reading.spelling import plain
 _CAME = re.compile(r"是否已?(?:签到|出席|到会|参会|到场)")
 _EXCUSED = re.compile(r"是否已?请假")
 _PRESENCE = "出席情况"
-_MEANS = {(True, False): "出席", (False, True): "请假", (False, False): "缺席"}
+_PRESENCE_BY_ANSWERS = {(True, False): "出席", (False, True): "请假", (False, False): "缺席"}
 
 
 def join_presence(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
-    """Make one column of the two; answers that say no one thing stay words to be asked about."""
+    """Join the two columns; unclear answers become text that will raise a question."""
     came, excused = (
-        next((h for h in header.headings if sign.fullmatch(plain(h.text))), None)
-        for sign in (_CAME, _EXCUSED)
+        next((h for h in header.headings if pattern.fullmatch(plain(h.text))), None)
+        for pattern in (_CAME, _EXCUSED)
     )
     if came is None or excused is None:
         return sheet, header
@@ -32,8 +32,8 @@ def join_presence(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header
             row[came.column] = _presence(row[came.column], row[excused.column])
             row[excused.column] = ""
             rows[at] = row
-    kept = (replace(h, text=_PRESENCE) if h is came else h for h in header.headings)
-    headings = tuple(h for h in kept if h is not excused)
+    renamed = (replace(h, text=_PRESENCE) if h is came else h for h in header.headings)
+    headings = tuple(h for h in renamed if h is not excused)
     return replace(sheet, rows=rows), replace(header, headings=headings)
 
 
@@ -41,4 +41,4 @@ def _presence(came: Any, excused: Any) -> str:
     first, second = (yes_no(str(cell)) if cell else False for cell in (came, excused))
     if first is None or second is None:
         return f"{came}{excused}"
-    return _MEANS.get((first, second), "两栏都是")
+    return _PRESENCE_BY_ANSWERS.get((first, second), "两栏都是")

@@ -7,22 +7,26 @@ from dataclasses import replace
 from itertools import pairwise
 from typing import Any
 
-from daibiao.exchange.reshaping.money_direction import EXPENSE, INCOME, SUM, names
+from daibiao.exchange.reshaping.money_direction import EXPENSE, INCOME, SUM, names_fund_field
 from daibiao.exchange.tables.headers import Header
 from daibiao.lib import amounts
 from daibiao.lib.sheets import Sheet
 from daibiao.reading.headings import Heading
 
-SAMPLE_ROWS = 200
+BALANCE_SAMPLE_ROWS = 200
 MIN_BALANCED_SHARE = 0.8
 
 
-def part_signed(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
-    """Give what came and what went a column each, right of all others."""
+def split_by_sign(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
+    """Split +20000 and -1200 into income and expense columns, if the balance agrees."""
     sums = [h for h in header.headings if SUM.match(h.spellings[-1])]
-    left = [h for h in header.headings if names("balance", h)] if len(sums) == 1 else []
+    balances = (
+        [h for h in header.headings if names_fund_field("balance", h)] if len(sums) == 1 else []
+    )
     start = header.row + header.height
-    if not left or not _moves(sheet.rows[start : min(end, start + SAMPLE_ROWS)], sums[0], left[0]):
+    if not balances or not _moves_balance(
+        sheet.rows[start : min(end, start + BALANCE_SAMPLE_ROWS)], sums[0], balances[0]
+    ):
         return sheet, header
     column, rows = sums[0].column, list(sheet.rows)
     width = max([h.column + 1 for h in header.headings] + [len(row) for row in rows[start:end]])
@@ -30,22 +34,24 @@ def part_signed(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
         row = [*rows[at], *[""] * (width + 2 - len(rows[at]))]
         if row[column] not in ("", None):
             value = _signed(row, column)
-            went = value is not None and value < 0
-            row[width + went] = row[column] if value is None else float(abs(value))
+            is_expense = value is not None and value < 0
+            row[width + is_expense] = row[column] if value is None else float(abs(value))
             row[column], rows[at] = "", row
     unit = f"（{sums[0].unit}）" if sums[0].unit else ""
     new = (Heading(width, INCOME + unit), Heading(width + 1, EXPENSE + unit))
-    kept = (h for h in header.headings if h is not sums[0])
+    remaining = (h for h in header.headings if h is not sums[0])
     moved = (*header.moved, (width, column), (width + 1, column))
-    return replace(sheet, rows=rows), replace(header, headings=(*kept, *new), moved=moved)
+    return replace(sheet, rows=rows), replace(header, headings=(*remaining, *new), moved=moved)
 
 
-def _moves(rows: Sequence[Sequence[Any]], sums: Heading, balance: Heading) -> bool:
+def _moves_balance(rows: Sequence[Sequence[Any]], sums: Heading, balance: Heading) -> bool:
     """Whether the balance goes up and down by each sum as its sign says."""
     read = ((_signed(row, sums.column), _signed(row, balance.column)) for row in rows)
-    told = [pair for pair in read if None not in pair]
-    steps = [now - before == by for (_, before), (by, now) in pairwise(told)]
-    return any(by < 0 for by, _ in told[1:]) and sum(steps) >= MIN_BALANCED_SHARE * len(steps)
+    pairs = [pair for pair in read if None not in pair]
+    steps = [now - before == change for (_, before), (change, now) in pairwise(pairs)]
+    return any(change < 0 for change, _ in pairs[1:]) and sum(steps) >= MIN_BALANCED_SHARE * len(
+        steps
+    )
 
 
 def _signed(row: Sequence[Any], column: int) -> Any:

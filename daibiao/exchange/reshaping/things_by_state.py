@@ -1,4 +1,4 @@
-"""现有：桌椅11套，电脑2台 beside 损坏：打印机1台: what stands in each home, by its state."""
+"""Equipment listed by condition: 现有：桌椅11套，电脑2台 beside 损坏：打印机1台."""
 
 from __future__ import annotations
 
@@ -29,19 +29,21 @@ MIN_LIST_SHARE = 0.5
 SAMPLE_ROWS = 200
 
 
-def spread_things(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
-    """Give each thing in such a list a column of its own, right of all others."""
+def spread_equipment(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
+    """Give each listed item its own column on the right."""
     start = header.row + header.height
     body = sheet.rows[start : min(end, start + SAMPLE_ROWS)]
     if not _may_list_things(body, header):
         return sheet, header
     lists = [h for h in header.headings if _lists_things(body, h.column)]
     others = [h for h in header.headings if h not in lists]
-    more = [h for h in others if _state_over(h) is not None and _names_things(body, h.column)]
+    more = [
+        h for h in others if _condition_in_heading(h) is not None and _names_things(body, h.column)
+    ]
     left = [h for h in others if h not in more and plain(h.text) not in SEQ | REMARK]
     if not lists or len(left) != 1 or not _names_homes(left[0]):
         return sheet, header  # of a list of homes `furnishings.py` reads what stands in them
-    states = {h.column: _state_over(h) or _USABLE for h in (*lists, *more)}
+    states = {h.column: _condition_in_heading(h) or _USABLE for h in (*lists, *more)}
     rows, good = list(sheet.rows), preferred_label("Condition", "good")
     width = max([h.column + 1 for h in header.headings] + [len(row) for row in rows[start:end]])
     places: dict[tuple[int, str], int] = {}
@@ -51,15 +53,17 @@ def spread_things(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header
             raw, row[column] = row[column], ""
             if not isinstance(raw, str) or is_nothing(raw):
                 continue
-            for name, number, own in things_in(raw):
+            for name, number, item_state in things_in(raw):
                 place = places.setdefault((column, name), width + len(places))
                 row += [""] * (place + 1 - len(row))
-                row[place] = _said(number, state or ("" if own == good else own))
+                row[place] = _format_cell(
+                    number, state or ("" if item_state == good else item_state)
+                )
         rows[at] = row
     new = [Heading(place, name) for (_, name), place in places.items()]
-    kept = (h for h in header.headings if h.column not in states)
+    remaining = (h for h in header.headings if h.column not in states)
     moved = (*header.moved, *((place, column) for (column, _), place in places.items()))
-    return replace(sheet, rows=rows), replace(header, headings=(*kept, *new), moved=moved)
+    return replace(sheet, rows=rows), replace(header, headings=(*remaining, *new), moved=moved)
 
 
 def _may_list_things(rows: Sequence[Sequence[Any]], header: Header) -> bool:
@@ -68,7 +72,7 @@ def _may_list_things(rows: Sequence[Sequence[Any]], header: Header) -> bool:
     first = next((h for h in others if not _names_homes(h)), None)
     if first is None:
         return True
-    is_state = _state_over(first) is not None and _names_things(rows, first.column)
+    is_state = _condition_in_heading(first) is not None and _names_things(rows, first.column)
     return is_state or _lists_things(rows, first.column)
 
 
@@ -77,15 +81,14 @@ def _names_homes(heading: Heading) -> bool:
     return home is not None and not home.words.isdisjoint(heading.spellings)
 
 
-def _said(number: str, state: str) -> str:
-    """As a cell below the name of a thing says it."""
+def _format_cell(number: str, state: str) -> str:
     return state if state == _LACKING else f"{number}（{state}）" if state else number
 
 
-def _state_over(heading: Heading) -> str | None:
-    """What a heading says of all things below it; None where it speaks of something else."""
+def _condition_in_heading(heading: Heading) -> str | None:
+    """Return the condition that a heading gives its items, or None."""
     text = squeezed(heading.text)
-    return next((state for state, sign in _STATES if sign.search(text)), None)
+    return next((state for state, pattern in _STATES if pattern.search(text)), None)
 
 
 def _texts(rows: Sequence[Sequence[Any]], column: int) -> list[str]:

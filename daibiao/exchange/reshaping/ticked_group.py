@@ -28,19 +28,21 @@ def join_ticked(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
         columns = [heading.column for heading in run]
         if not parent or len(run) < MIN_COLUMNS:
             continue
-        if not _one_of_them(sheet.rows[start : min(end, start + SAMPLE_ROWS)], columns):
+        if not _are_exclusive_ticks(sheet.rows[start : min(end, start + SAMPLE_ROWS)], columns):
             continue
         rows = list(sheet.rows)
         for at in range(start, min(end, len(rows))):
             if ticked := [h for h in run if _is_ticked(rows[at], h.column)]:
                 rows[at] = _joined_row(rows[at], columns, ticked)
         first = Heading(columns[0], plain(parent))
-        kept = (first if h is run[0] else h for h in header.headings if h is run[0] or h not in run)
-        sheet, header = replace(sheet, rows=rows), replace(header, headings=tuple(kept))
+        remaining = (
+            first if h is run[0] else h for h in header.headings if h is run[0] or h not in run
+        )
+        sheet, header = replace(sheet, rows=rows), replace(header, headings=tuple(remaining))
     return sheet, header
 
 
-def _one_of_them(rows: Sequence[Sequence[Any]], columns: Sequence[int]) -> bool:
+def _are_exclusive_ticks(rows: Sequence[Sequence[Any]], columns: Sequence[int]) -> bool:
     """Whether the columns hold only ticks, and hardly ever two in a line."""
     filled_cells = [
         [row[c] for c in columns if c < len(row) and row[c] not in ("", None)] for row in rows

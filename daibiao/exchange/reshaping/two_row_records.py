@@ -14,10 +14,10 @@ MIN_PAIRED_SHARE = 0.8
 _EMPTY = ("", None)
 
 
-def join_lines(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
-    """Join records of several lines into one wide line each, where the first of them stands.
+def join_two_row_records(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
+    """Join the rows of each record into one wide row, in place of the first.
 
-    They are known by the cell that spans all their lines, the header's among them.
+    Records and the header are recognised by a merged cell that spans their rows.
     """
     column = header.headings[0].column
     spans = [
@@ -25,8 +25,8 @@ def join_lines(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
         for first, left, last, _ in sheet.merged
         if left == column and header.row <= first and last < end
     ]
-    own = next((span for span in spans if span[0] == header.row), None)
-    if own is None or not _are_records(sheet.rows[header.row : end], spans, own):
+    header_span = next((span for span in spans if span[0] == header.row), None)
+    if header_span is None or not _are_records(sheet.rows[header.row : end], spans, header_span):
         return sheet, header
     rows = list(sheet.rows)
     width = max(len(row) for row in rows[header.row : end])
@@ -44,10 +44,10 @@ def join_lines(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
 
 
 def _are_records(
-    rows: Sequence[Sequence[Any]], spans: Sequence[tuple[int, int]], own: tuple[int, int]
+    rows: Sequence[Sequence[Any]], spans: Sequence[tuple[int, int]], header_span: tuple[int, int]
 ) -> bool:
     """All of one height, nearly every line in one, and headings below headings."""
-    height = own[1] - own[0] + 1
+    height = header_span[1] - header_span[0] + 1
     filled = sum(any(value not in _EMPTY for value in row) for row in rows)
     alike = all(last - first + 1 == height for first, last in spans)
     if not alike or len(spans) <= MIN_RECORDS or len(spans) * height < MIN_PAIRED_SHARE * filled:

@@ -12,20 +12,20 @@ from daibiao.lib.sheets import Sheet
 from daibiao.reading.spelling import plain
 
 _YEARS = frozenset({"年", "年度", "年份", "所属年度"})
-_A_YEAR = re.compile(r"(20\d\d)(?:\.0|年度?)?")
+_YEAR_CELL = re.compile(r"(20\d\d)(?:\.0|年度?)?")
 _WITHOUT_YEAR = re.compile(r"\d{1,2}月\d{1,2}")
 
 
 def add_years(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
-    """Give the first day of each line its year; a year written once holds below."""
+    """Prefix each row's first date (3月9日) with its 年度 cell; a year is filled down."""
     columns = [heading.column for heading in header.headings if plain(heading.text) in _YEARS]
     if len(columns) != 1:
         return sheet, header
     rows, year = list(sheet.rows), ""
     for at in range(header.row + header.height, min(end, len(rows))):
-        said = str(rows[at][columns[0]]).strip() if columns[0] < len(rows[at]) else ""
-        if said:
-            year = match[1] if (match := _A_YEAR.fullmatch(said)) else ""
+        text = str(rows[at][columns[0]]).strip() if columns[0] < len(rows[at]) else ""
+        if text:
+            year = match[1] if (match := _YEAR_CELL.fullmatch(text)) else ""
         if year and (first := _first_day(rows[at])) is not None:
             rows[at] = [*rows[at]]
             rows[at][first] = f"{year}年{rows[at][first].strip()}"

@@ -1,1 +1,1 @@
-"""A workbook as pages: one for each register of each sheet, whatever shape it has there."""
+"""Parsers for whole-sheet layouts: months, sign-up chains, group cards, sideways tables."""

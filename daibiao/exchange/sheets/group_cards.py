@@ -13,7 +13,7 @@ from typing import Any
 
 from daibiao.exchange.layouts.name_columns import is_name_shaped
 from daibiao.exchange.layouts.table import Table
-from daibiao.exchange.reshaping.labelled_cells import narrowed
+from daibiao.exchange.reshaping.labelled_cells import unpad_labels
 from daibiao.exchange.splitting.generated_table import as_table
 from daibiao.lib.names import read_names
 from daibiao.lib.sheets import Sheet
@@ -120,7 +120,7 @@ def _is_named(cell: Any) -> bool:
 def _cards(rows: Sequence[Sequence[Any]]) -> Iterator[GroupCard]:
     card: GroupCard | None = None
     for at, row in enumerate(rows):
-        cells = [narrowed(str(value)) for value in row if value not in ("", None)]
+        cells = [unpad_labels(str(value)) for value in row if value not in ("", None)]
         cells = [*_BEFORE_OFFICES.split(cells[0], 1), *cells[1:]] if cells else []
         match = _NAME.fullmatch(squeezed(cells[0])) if cells else None
         if match:
