@@ -22,7 +22,7 @@ from daibiao.exchange.importing.judging import (
 )
 from daibiao.exchange.importing.undoing import undo
 from daibiao.exchange.importing.unpacking import expand_archives
-from daibiao.exchange.storing.overtaking import Overtaken, demand_first
+from daibiao.exchange.storing.overtaking import ConcurrentWrite, check_no_conflict
 from daibiao.lib.calm import calm_collector
 from daibiao.registers.author import Author
 
@@ -60,7 +60,7 @@ def _confirm(
             return _write_with_first_roster(request, files, by, also)
         try:
             return _write(judged, request, by, also)
-        except Overtaken:
+        except ConcurrentWrite:
             continue
     with transaction.atomic():  # concurrent writes keep winning, so block them
         return write_batch(evaluate_import(request, files), request, by, also)
@@ -83,7 +83,7 @@ def _write(judged: EvaluatedImport, request: ImportRequest, by: Author, also: On
     """Raises Overtaken; then nothing is written."""
 
     def write() -> Verdict:
-        demand_first(judged.prepared, request.township, judged.since)
+        check_no_conflict(judged.prepared, request.township, judged.since)
         return write_batch(judged, request, by, also)
 
     try:
@@ -91,5 +91,5 @@ def _write(judged: EvaluatedImport, request: ImportRequest, by: Author, also: On
     except (ValidationError, IntegrityError) as error:
         # a person or a home that the lines name may have been removed meanwhile
         if newest_entry() > judged.since:
-            raise Overtaken from error
+            raise ConcurrentWrite from error
         raise

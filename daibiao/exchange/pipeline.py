@@ -18,8 +18,8 @@ from daibiao.exchange.execute.rewrites import (
 from daibiao.exchange.execute.tables import execute, unread_page
 from daibiao.exchange.plan.model import PlanError, SheetPlan, TablePlan
 from daibiao.exchange.plan.reuse import Fit, PlanLibrary, Reused, take_fingerprint
-from daibiao.exchange.tables.repeated_forms import paper_down, papers_of
-from daibiao.exchange.tables.same_headings import parts_of_one
+from daibiao.exchange.tables.repeated_forms import find_form_labels, find_stacked_form_labels
+from daibiao.exchange.tables.same_headings import collect_sibling_rows
 from daibiao.lib.sheets import Sheet, Workbook
 from daibiao.reading.lines import Book, Page, UnreadColumn
 from daibiao.reading.subjects import named_by
@@ -69,9 +69,9 @@ def read_workbook(
     ]
     sheets = [apply_edits(sheet, plan.edits) for sheet, plan in zip(workbook, plans, strict=True)]
     sheets = expand_legends(sheets, plans, book)
-    others = parts_of_one(sheets, book)
-    down = {sheet.name: labels for sheet in sheets if (labels := paper_down(sheet))}
-    book = replace(book, papers=papers_of(sheets) | down)
+    others = collect_sibling_rows(sheets, book)
+    down = {sheet.name: labels for sheet in sheets if (labels := find_stacked_form_labels(sheet))}
+    book = replace(book, papers=find_form_labels(sheets) | down)
     for original, sheet, plan, found in zip(workbook, sheets, plans, reused, strict=True):
         if only not in (None, sheet.name):
             continue

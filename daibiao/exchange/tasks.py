@@ -1,4 +1,4 @@
-"""What the worker does with an import job; all that can go wrong ends in a sentence."""
+"""The worker's tasks for an import job; every failure ends in a message for the user."""
 
 from __future__ import annotations
 
@@ -34,13 +34,13 @@ BROKEN = "程序出错，没有做完，什么也没有写入。请把文件另�
 
 @task()
 def look(job: int) -> None:
-    """Read the files and keep what would be done; nothing is written."""
+    """Read the files and store the preview; no register is written."""
     import_job = ImportJob.objects.get(pk=job)
     if import_job.state in (JobState.WAITING, JobState.READING):
         ImportJob.objects.filter(pk=job).update(state=JobState.READING)
     elif not (import_job.state in (JobState.READY, JobState.ASKING) and import_job.is_stale):
         return
-    _guarded(import_job, _look)
+    _run_guarded(import_job, _preview)
 
 
 @task()
@@ -48,10 +48,10 @@ def write(job: int) -> None:
     """Write what was confirmed, all or nothing."""
     import_job = ImportJob.objects.get(pk=job)
     if import_job.state == JobState.WRITING and import_job.batch is None:
-        _guarded(import_job, _write)
+        _run_guarded(import_job, _write)
 
 
-def _guarded(job: ImportJob, work: Callable[[ImportJob], None]) -> None:
+def _run_guarded(job: ImportJob, work: Callable[[ImportJob], None]) -> None:
     try:
         work(job)
     except Interrupted:
@@ -59,30 +59,30 @@ def _guarded(job: ImportJob, work: Callable[[ImportJob], None]) -> None:
     except Stopped:
         stopped(job)
     except (Refused, NotAllowed) as error:
-        _ends(job, JobState.FAILED, str(error))
+        _end_job(job, JobState.FAILED, str(error))
     except Exception:
         log.exception("import job %s", job.pk)
-        _ends(job, JobState.FAILED, BROKEN)
+        _end_job(job, JobState.FAILED, BROKEN)
 
 
 def stopped(job: ImportJob) -> None:
-    """Somebody asked to stop: writing goes back to the preview, a look is given up."""
+    """Handle a stop request: a write returns to the preview, a preview is cancelled."""
     jobfiles.forget_stop(job.folder)
     if job.state == JobState.WRITING:
         ImportJob.objects.filter(pk=job.pk).update(
             state=JobState.READY, words="已经停下，一行也没有写入。"
         )
     else:
-        _ends(job, JobState.CANCELLED, "停止了核对，什么也没有写入。")
+        _end_job(job, JobState.CANCELLED, "停止了核对，什么也没有写入。")
 
 
-def _ends(job: ImportJob, state: JobState, words: str) -> None:
+def _end_job(job: ImportJob, state: JobState, words: str) -> None:
     ImportJob.objects.filter(pk=job.pk).update(state=state, words=words)
     clear(job)
 
 
 def clear(job: ImportJob) -> None:
-    """What was uploaded and what was found is of no more use."""
+    """Delete the job's uploads, plans and preview."""
     jobfiles.remove(job.folder)
     ImportJob.objects.filter(pk=job.pk).update(plans=[])
     JobSheet.objects.filter(job=job).delete()
@@ -109,30 +109,30 @@ def wish_of(job: ImportJob, reporter: Reporter, recorder: Recorder | None = None
     )
 
 
-def _look(job: ImportJob, *, is_settled: bool = False) -> None:
-    """``is_settled``: the year has been corrected once."""
+def _preview(job: ImportJob, *, year_corrected: bool = False) -> None:
+    """Build the preview; it restarts at most once, with a corrected year."""
     reporter = Reporter(job.folder)
     recorder = Recorder(job, reporter)
-    wish = wish_of(job, reporter, recorder)
+    request = wish_of(job, reporter, recorder)
     with calm_collector():
-        judged = evaluate_import(wish, list(wish.files))
+        judged = evaluate_import(request, list(request.files))
     verdict = judged.verdict
-    if not is_settled and (year := _year_of_first_books(job, verdict, recorder.round)):
+    if not year_corrected and (year := _year_of_first_import(job, verdict, recorder.round)):
         ImportJob.objects.filter(pk=job.pk).update(year=year)
         job.refresh_from_db()
-        _look(job, is_settled=True)
+        _preview(job, year_corrected=True)
         return
     recorder.finish(verdict)
     record_figures(job, recorder.round, judged)
-    _show(job, recorder.round, verdict, reporter.total)
+    _publish_round(job, recorder.round, verdict, reporter.total)
     forget_before(job, recorder.round)
-    again = ImportJob.objects.get(pk=job.pk)
-    if again.is_stale and again.state in (JobState.READY, JobState.ASKING):
+    current = ImportJob.objects.get(pk=job.pk)
+    if current.is_stale and current.state in (JobState.READY, JobState.ASKING):
         look.enqueue(job.pk)
 
 
-def _year_of_first_books(job: ImportJob, verdict: Verdict, number: int) -> int | None:
-    """An office without any year has said none: the page proposed one, the books say another."""
+def _year_of_first_import(job: ImportJob, verdict: Verdict, number: int) -> int | None:
+    """Return the workbooks' year if it differs and the office has no report year yet."""
     if job.round or ReportYear.objects.filter(township=job.township_id).exists():
         return None
     return _other_year(job, verdict, number)
@@ -150,7 +150,7 @@ def _other_year(job: ImportJob, verdict: Verdict, number: int) -> int | None:
 
 
 def forget_before(job: ImportJob, number: int) -> None:
-    """Earlier looks; of their sheets stays who they were, for pages that are still open."""
+    """Delete the previews before round `number`, keeping sheet stubs for open pages."""
     JobRow.objects.filter(job=job, round__lt=number).delete()
     JobQuestion.objects.filter(job=job, round__lt=number).delete()
     JobSheet.objects.filter(job=job, round__lt=number).update(
@@ -158,11 +158,11 @@ def forget_before(job: ImportJob, number: int) -> None:
     )
 
 
-def _show(job: ImportJob, number: int, verdict: Verdict, total: int) -> None:
+def _publish_round(job: ImportJob, number: int, verdict: Verdict, total: int) -> None:
     unsure = JobSheet.objects.filter(job=job, round=number, unsure=True)
     left_out = {(file, sheet) for file, sheet in job.left_out}
     asks = any((s.file, s.sheet) not in left_out for s in unsure)
-    # there a person has gone on without them
+    # the user has already continued without them
     asks = asks and job.state != JobState.READY and not jobfiles.is_deferred(job.folder)
     ImportJob.objects.filter(pk=job.pk, state__in=(JobState.READING, *SHOWN)).update(
         state=JobState.ASKING if asks else JobState.READY,
@@ -191,6 +191,6 @@ def _write(job: ImportJob) -> None:
             state=JobState.DONE, batch=verdict.batch, done=written, words=""
         )
 
-    # the rows and the word that they are written: both or neither
+    # the rows and the job's state commit together
     confirm(wish=wish_of(job, Reporter(job.folder)), by=author_of(user), also=done)
     clear(job)

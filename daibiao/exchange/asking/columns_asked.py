@@ -12,7 +12,7 @@ from daibiao.exchange.detect.scoring.matching import match_as
 from daibiao.exchange.detect.scoring.numbered_lists import holds_items
 from daibiao.exchange.detect.scoring.selection import count_missing_fields
 from daibiao.exchange.kinds.jobs import JobSheet
-from daibiao.exchange.tables.fitting import Samples, is_date, samples
+from daibiao.exchange.tables.fitting import Samples, is_date, sample_column
 from daibiao.reading.books import Field, by_code, kinds
 from daibiao.reading.choosing import yes_no
 from daibiao.reading.guessing import guess
@@ -114,7 +114,7 @@ def _ask_about_columns(
         or ((match.kind.code, f.name) in counted and not _is_free_text(f))
     ]
     for heading, cells in unread_columns.items():
-        sample = samples(body, heading.column, heading.text.strip())
+        sample = sample_column(body, heading.column, heading.text.strip())
         plausible = sorted((f for f in free_fields if _is_plausible(sample, f)), key=_is_free_text)
         if plausible:
             examples = list(dict.fromkeys(map(str, sample.cells)))[:SHOWN_SAMPLES]
@@ -175,7 +175,7 @@ def _is_plausible(sample: Samples, candidate: Field) -> bool:
     dated = sum(map(is_date, sample.cells)) >= MIN_FILLED_SHARE * len(sample.cells)
     if candidate.kind in (Kind.CHOICE, Kind.YES_NO):
         few = len({*sample.cells}) <= min(MAX_WORDS, max(len(sample.cells) // 2, 2))
-        return few and sample.says_words and not sample.names_people and not dated
+        return few and sample.has_chinese and not sample.names_people and not dated
     if candidate.kind in _NUMERIC_KINDS:
         figures = sum(any(map(str.isdigit, str(cell))) for cell in sample.cells)
         return not dated and min(sample.fit(candidate), figures / len(sample.cells)) >= MIN_FIT

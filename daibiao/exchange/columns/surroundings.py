@@ -11,14 +11,24 @@ from daibiao.catalogue import BY_CODE
 from daibiao.exchange.columns.list_titles import ROLL_WITH_EVENT, add_title_values
 from daibiao.exchange.columns.match import Match
 from daibiao.exchange.tables.fitting import is_date
-from daibiao.exchange.tables.place import Place
+from daibiao.exchange.tables.place import TableRegion
 from daibiao.exchange.tables.rowkinds import is_fill_in
-from daibiao.exchange.tables.same_headings import lines_elsewhere
-from daibiao.exchange.tables.sheet_names import only_name, state_on
+from daibiao.exchange.tables.same_headings import sibling_rows
+from daibiao.exchange.tables.sheet_names import fallback_name, state_from_tab
 from daibiao.exchange.tables.title_choices import parse_title_choices
-from daibiao.exchange.tables.title_dates import day_in, month_of_all, of_a_tab, parse_date_text
-from daibiao.exchange.tables.title_kinds import answers_over, attributes_over, kind_over, sort_over
-from daibiao.exchange.tables.titles import context
+from daibiao.exchange.tables.title_dates import (
+    date_from_tab,
+    day_in,
+    default_month,
+    parse_date_text,
+)
+from daibiao.exchange.tables.title_kinds import (
+    exact_choice_in,
+    fuzzy_choice_in,
+    yes_no_in_section,
+    yes_no_in_title,
+)
+from daibiao.exchange.tables.titles import parse_title
 from daibiao.lib.names import read_name
 from daibiao.lib.surnames import may_be_a_name
 from daibiao.lib.tidy import squeezed
@@ -63,18 +73,18 @@ _EVENT_WORD = re.compile(r"次会议|人代会|培训|视察|调研|执法检查
 _DATES = (Kind.DATE, Kind.MONTH)
 
 
-def parse_surroundings(place: Place, match: Match, book: Book) -> dict[str, Any]:
+def parse_surroundings(place: TableRegion, match: Match, book: Book) -> dict[str, Any]:
     """Return the field values that the text around a table gives every row."""
     above = place.sheet.rows[place.above : place.header.row]
-    values = context(match.kind, place.title, place.tab, book)
+    values = parse_title(match.kind, place.title, place.tab, book)
     if home := home_of_sheet(match, place):
         values |= home
-    if _SECTION.match(place.right_over):  # 一、票决通过（7项） over a header of its own
-        answers = answers_over(match.kind, place.right_over)
+    if _SECTION.match(place.subtitle):  # 一、票决通过（7项） over a header of its own
+        answers = yes_no_in_section(match.kind, place.subtitle)
         values |= {name: value for name, value in answers.items() if name not in match.columns}
     if _is_by_election_roster(match, f"{place.title} {place.tab}"):
         values["_facts"] = {"by_election": True}
-    traits = attributes_over(match.kind, place.title)
+    traits = yes_no_in_title(match.kind, place.title)
     values |= {name: value for name, value in traits.items() if name not in match.columns}
     values = parse_title_choices(match.kind, place.title, {*match.columns, *values}) | values
     book = replace(book, year=values.get("_year", book.year))  # 1月征集 under 2024年民生实事
@@ -88,8 +98,8 @@ def parse_surroundings(place: Place, match: Match, book: Book) -> dict[str, Any]
         values |= {
             name: value for name, value in parse_labelled_values(match, below, book) if name == day
         }
-    if lines_elsewhere(place.header, book):  # 水利供水 beside 电力网络: each part is of one kind
-        parts = sort_over(match.kind, squeezed(place.sheet.name))
+    if sibling_rows(place.header, book):  # 水利供水 beside 电力网络: each part is of one kind
+        parts = fuzzy_choice_in(match.kind, squeezed(place.sheet.name))
         values = {n: code for n, code in parts.items() if n not in match.columns} | values
     return values
 
@@ -107,7 +117,7 @@ def _is_by_election_roster(match: Match, title: str) -> bool:
     return match.kind.field("started_on") is not None and any(map(_BY_ELECTED.search, texts))
 
 
-def home_of_sheet(match: Match, place: Place) -> dict[str, str]:
+def home_of_sheet(match: Match, place: TableRegion) -> dict[str, str]:
     """The home that the tab and the first lines of a sheet name, for all its rows."""
     fields = [field.name for field in _unassigned_fields(match) if field.kind is Kind.HOME]
     values = [cell for row in place.sheet.rows[:TITLE_ROWS] for cell in row if cell]
@@ -127,9 +137,9 @@ def parse_text_above(
     title = _title(above)
     day = match.kind.day
     if day and day not in match.columns and day not in values:
-        if when := day_in(title, book.year) or of_a_tab(tab, book.year):
+        if when := day_in(title, book.year) or date_from_tab(tab, book.year):
             values[day] = when
-    elif day in match.columns and (month := month_of_all(squeezed(tab), title, book.year)):
+    elif day in match.columns and (month := default_month(squeezed(tab), title, book.year)):
         values["_month"] = month
     values |= {
         name: value for name, value in parse_dates_above(match, above, book) if name not in values
@@ -142,12 +152,12 @@ def parse_text_above(
     values |= person or _person_from_tab(match, _deputy_in_title(title, book))
     values = add_title_values(values, match, title, book.town)
     bare = title.split(" ", maxsplit=1)[0].removeprefix(book.town)
-    for text in (f"{title} {tab}", tab, bare, only_name(title, tab, book.called)):
-        values = kind_over(match.kind, text, {*match.columns, *values}) | values
-    values = state_on(match.kind, tab) | values
+    for text in (f"{title} {tab}", tab, bare, fallback_name(title, tab, book.called)):
+        values = exact_choice_in(match.kind, text, {*match.columns, *values}) | values
+    values = state_from_tab(match.kind, tab) | values
     last = next((str(value) for row in reversed(above) for value in row if value), "")
     if _NUMBERED.match(squeezed(last)):  # 二、群众实用技术培训 over a table of its own
-        values = sort_over(match.kind, _NUMBERED.sub("", squeezed(last))) | values
+        values = fuzzy_choice_in(match.kind, _NUMBERED.sub("", squeezed(last))) | values
     return {name: value for name, value in values.items() if name not in match.columns}
 
 

@@ -10,7 +10,7 @@ from typing import Any
 
 from daibiao.exchange.columns.match import Match
 from daibiao.exchange.tables.headers import Header
-from daibiao.exchange.tables.times import done_then
+from daibiao.exchange.tables.times import text_after_period
 from daibiao.exchange.tables.title_dates import day_in
 from daibiao.lib import dates
 from daibiao.reading.cells import as_text
@@ -78,7 +78,7 @@ def _group_by_year(
     headings: Sequence[Heading], body: Sequence[Sequence[Any]]
 ) -> list[tuple[str, list[Heading]]]:
     """Columns headed by a year, or by the first and second time, over days or ticks."""
-    times = [(h, done) for h in headings if (done := done_then(h.text)) is not None]
+    times = [(h, done) for h in headings if (done := text_after_period(h.text)) is not None]
     cells = [[as_text(row[h.column]) for row in body if h.column < len(row)] for h, _ in times]
     texts = [text for column in cells for text in column if text]
     days = [text for text in texts if re.search(r"\d", text)]

@@ -36,7 +36,7 @@ from daibiao.exchange.plan.model import (
     Step,
     TablePlan,
 )
-from daibiao.exchange.tables.same_headings import lines_elsewhere
+from daibiao.exchange.tables.same_headings import sibling_rows
 from daibiao.lib.surnames import may_be_a_name
 from daibiao.reading.books import SEQ, BookKind, by_code
 from daibiao.reading.headings import Heading
@@ -57,7 +57,7 @@ def identify(source: PreparedSheet, plan: TablePlan) -> TablePlan | None:
     plan.alternatives = [kind.code for kind in choice.nearest]
     if choice.match is None or is_event_tally(choice.match):
         plan.status, plan.reason = "unknown", unread_page(table.place, choice).why
-        return plan if table.place.says_much else None
+        return plan if table.place.has_content else None
     plan.register = choice.match.kind.code
     plan.columns = list(_column_plans(table, plan, choice.match, source.book))
     if _group_participants(table, plan, choice.match):
@@ -132,7 +132,7 @@ def _detect_presets(
 def _choose_register(table: Shaped, kind: BookKind | None, book: Book) -> tuple[Blocks, Choice]:
     written = table.before_presets
     unchanged = written.headings == table.place.header.headings
-    rows = table.place.body + (lines_elsewhere(written, book) if unchanged else [])
+    rows = table.place.body + (sibling_rows(written, book) if unchanged else [])
 
     def choose(how: Blocks) -> Choice:
         heads = (written.headings, table.parts(how)[0].headings)

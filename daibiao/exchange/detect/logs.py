@@ -7,8 +7,8 @@ from typing import Any, Literal
 
 from daibiao.exchange.columns.match import Match
 from daibiao.exchange.detect.scoring.matching import match_as
-from daibiao.exchange.splitting.logbook import COMPANY, ON_DUTY, OPINIONS, RECEPTIONS
-from daibiao.exchange.tables.fitting import samples
+from daibiao.exchange.splitting.logbook import ON_DUTY, OPINIONS, RECEPTIONS, VISITOR_COUNT_HEADING
+from daibiao.exchange.tables.fitting import sample_column
 from daibiao.lib import amounts
 from daibiao.reading.books import by_code
 from daibiao.reading.headings import Heading
@@ -54,7 +54,9 @@ def detect_log(
     # a telephone number is a number, too: only what is called so counts visitors
     words = {heading.column: heading.text for heading in headings}
     counted = receptions.columns["visitors"]
-    if counted in opinions.columns.values() or not COMPANY.search(words.get(counted, "")):
+    if counted in opinions.columns.values() or not VISITOR_COUNT_HEADING.search(
+        words.get(counted, "")
+    ):
         return None
     return other, "log"
 
@@ -67,7 +69,9 @@ def _is_only_opinions(match: Match, title: str) -> bool:
         or named_by(title) != {match.kind.slug}
     ):
         return False
-    return not any(COMPANY.search(h.text) for h in (*match.headings.values(), *match.rest))
+    return not any(
+        VISITOR_COUNT_HEADING.search(h.text) for h in (*match.headings.values(), *match.rest)
+    )
 
 
 def _is_grouped_by_day(rows: Sequence[Sequence[Any]], receptions: Match) -> bool:
@@ -82,7 +86,7 @@ def _is_grouped_by_day(rows: Sequence[Sequence[Any]], receptions: Match) -> bool
 
 def _holds_sentences(rows: Sequence[Sequence[Any]], column: int) -> bool:
     """Whether the column holds text, rather than numbers (提了几条) or names."""
-    return _is_mostly_text(rows, column) and not samples(rows, column).names_people
+    return _is_mostly_text(rows, column) and not sample_column(rows, column).names_people
 
 
 def _speakers_have_content(rows: Sequence[Sequence[Any]], opinions: Match) -> bool:

@@ -14,17 +14,22 @@ from daibiao.exchange.execute.tables import FIXED_LAYOUTS
 from daibiao.exchange.explained.code_tables import EXPLAINED, is_code_table
 from daibiao.exchange.explained.legends import is_legend
 from daibiao.exchange.plan.model import CROSS, UNWANTED, Layout, TablePlan
-from daibiao.exchange.sheets.sideways import headers_of, heads_each_line, sideways_ranges, transpose
+from daibiao.exchange.sheets.sideways import (
+    has_row_headings,
+    headers_of,
+    sideways_ranges,
+    transpose,
+)
 from daibiao.exchange.tables.election_tables import why_not
 from daibiao.exchange.tables.finding import (
     diary_header,
     end_of,
-    first_headers,
+    find_headers,
     likely_header,
     list_header,
 )
 from daibiao.exchange.tables.headers import Header
-from daibiao.exchange.tables.obsolete_sheets import out_of_use
+from daibiao.exchange.tables.obsolete_sheets import obsolete_skip_reason
 from daibiao.exchange.tables.shape import header_by_shape
 from daibiao.exchange.tables.titles import title_text
 from daibiao.exchange.tables.top import top_of
@@ -42,13 +47,15 @@ def detect(source: PreparedSheet) -> list[TablePlan]:
         return [unread_plan(sheet, reason)]
     if source.foreign:
         return [unread_plan(sheet, source.towns_note, ask=True)]
-    headers = first_headers(sheet.rows, source.book.hints)
+    headers = find_headers(sheet.rows, source.book.hints)
     title = title_text(sheet.rows, 0, headers[0].row) if headers else ""
-    if reason := why_not(title, source.tab, source.book.called) or out_of_use(title, source.tab):
+    if reason := why_not(title, source.tab, source.book.called) or obsolete_skip_reason(
+        title, source.tab
+    ):
         return [unread_plan(sheet, reason)]
     is_form = sheet.name in source.book.papers or are_forms(sheet.rows, headers)
     plans = _forms(source) if is_form else []
-    if plans := plans or (list(_sideways(source)) if heads_each_line(sheet.rows) else []):
+    if plans := plans or (list(_sideways(source)) if has_row_headings(sheet.rows) else []):
         return plans
     plans = list(_upright(source, headers))
     if any(plan.register for plan in plans):

@@ -6,9 +6,9 @@ import re
 
 from daibiao.exchange.detect.scoring.matching import Choice, choose
 from daibiao.exchange.detect.totals import TOTALS, is_summary_table
-from daibiao.exchange.tables.finding import first_headers
+from daibiao.exchange.tables.finding import find_headers
 from daibiao.exchange.tables.headers import read_header
-from daibiao.exchange.tables.place import Place
+from daibiao.exchange.tables.place import TableRegion
 from daibiao.exchange.tables.titles import title_text
 from daibiao.exchange.tables.top import top_of
 from daibiao.lib.sheets import Sheet
@@ -61,11 +61,11 @@ def is_unwanted(sheet: Sheet, book: Book) -> bool:
     """Whether somebody has said that such tables are not imported."""
     if not book.hints:
         return False
-    headers = first_headers(sheet.rows[: hints.TOP], book.hints)
+    headers = find_headers(sheet.rows[: hints.TOP], book.hints)
     return any(book.hints.register(header.headings) == hints.LEFT_OUT for header in headers)
 
 
-def unread_page(place: Place, choice: Choice) -> Page:
+def unread_page(place: TableRegion, choice: Choice) -> Page:
     """Return the page of a table that fits no register, or two."""
     names = [kind.name for kind in choice.nearest[:2]]
     adds_up = choice.match or is_summary_table(place.sheet.rows[place.above : place.end])

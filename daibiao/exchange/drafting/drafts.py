@@ -53,7 +53,7 @@ class Draft:
     new_many: bool = False
     new_parts: bool = False
     asked: bool = False
-    right: bool = False
+    is_valid: bool = False
     # For the merge: fields that the line empties on purpose, fields whose file value becomes the
     # next merge's base, and its questions and notices.
     clears: frozenset[str] = frozenset()

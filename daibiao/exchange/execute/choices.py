@@ -9,7 +9,7 @@ from typing import Any
 from daibiao.exchange.execute.shaping import Shaped
 from daibiao.exchange.layouts.body import Body
 from daibiao.exchange.plan.model import IGNORE, REMARK, USES, ColumnPlan, PlanError, TablePlan
-from daibiao.exchange.tables.place import Place
+from daibiao.exchange.tables.place import TableRegion
 from daibiao.exchange.tables.title_dates import parse_date_text
 from daibiao.reading.books import SEQ, kind_of
 from daibiao.reading.cells import as_text, reader
@@ -65,7 +65,7 @@ class Choices:
     def __bool__(self) -> bool:
         return bool(self._columns or self.constants)
 
-    def rewrite_cells(self) -> Place:
+    def rewrite_cells(self) -> TableRegion:
         """Return the table with words replaced, and withheld columns out of any parser's sight."""
         place = self._table.place
         if not self._columns:

@@ -17,7 +17,7 @@ from daibiao.exchange.layouts.matrix import Matrix
 from daibiao.exchange.layouts.table import Table
 from daibiao.exchange.plan.model import CROSS, EXTRA, PlanError, RelatedPlan, TablePlan
 from daibiao.exchange.reshaping.date_parts import use_displayed_dates
-from daibiao.exchange.tables.titles import context, title_kinds
+from daibiao.exchange.tables.titles import parse_title, title_kinds
 from daibiao.exchange.tables.top import top_of
 from daibiao.reading.books import by_code
 from daibiao.reading.lines import Page, RowKind
@@ -103,7 +103,7 @@ class PageBuilder:
     def _title_values(self, match: Match) -> dict[str, Any]:
         """Return the values that the plan takes from the text around the table."""
         if self.table.forms:
-            values = context(match.kind, "", self.source.tab, self.book)
+            values = parse_title(match.kind, "", self.source.tab, self.book)
         else:
             values = parse_surroundings(self.place, match, self.book)
         return {n: v for n, v in values.items() if self.rules.use(f"title:{n}", v)}

@@ -36,7 +36,7 @@ from daibiao.exchange.reshaping.total_columns import rename_totals_by_unit
 from daibiao.exchange.reshaping.two_row_records import join_two_row_records
 from daibiao.exchange.reshaping.year_column import add_years
 from daibiao.exchange.tables.headers import Header
-from daibiao.exchange.tables.rowkinds import Classifier
+from daibiao.exchange.tables.rowkinds import RowClassifier
 from daibiao.lib.sheets import Sheet
 from daibiao.reading.headings import Heading
 
@@ -106,7 +106,7 @@ def apply_presets(
 
 def _find_repeated_headers(sheet: Sheet, header: Header, end: int) -> dict[int, int]:
     """Return the first and end row of each repeat of the header, as on a new page."""
-    repeats = Classifier(header).repeats
+    repeats = RowClassifier(header).repeats
     body = range(header.row + header.height, min(end, len(sheet.rows)))
     return {at: min(at + header.height, end) for at in body if repeats(sheet.rows[at])}
 

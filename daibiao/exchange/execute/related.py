@@ -20,7 +20,7 @@ from daibiao.exchange.splitting.selection import (
     word_at,
 )
 from daibiao.exchange.splitting.signed_activities import with_activities
-from daibiao.exchange.splitting.splitters import each_row
+from daibiao.exchange.splitting.splitters import apply_splitters
 from daibiao.exchange.splitting.visit_days import with_visits
 from daibiao.reading.known.happenings import is_congress
 from daibiao.reading.lines import Line, Page
@@ -32,7 +32,7 @@ def build_pages(builder: PageBuilder) -> list[Page]:
     """Return one page for each register that the table feeds."""
     own, rules, name = builder.match(), builder.rules, builder.table.name
     if not builder.plan.related:
-        return [each_row(builder.page(own), own)]
+        return [apply_splitters(builder.page(own), own)]
     feeds = [feed for feed in builder.plan.feeds if rules.allows(f"related:{feed.register}")]
     if log := next((feed for feed in feeds if feed.rows in ("log", "visitor_log")), None):
         return _log_pages(builder, own, log)
@@ -44,7 +44,7 @@ def build_pages(builder: PageBuilder) -> list[Page]:
         return pages  # the events themselves have their own registers
     moved = [feed for feed in feeds if feed.rows in ("moved", "by_title")]
     pages += [_move_rows(builder, page, feed) for feed in moved]
-    pages += _derived_pages(builder, each_row(page, own), own)
+    pages += _derived_pages(builder, apply_splitters(page, own), own)
     return pages + [_copy_rows(builder, page, feed) for feed in feeds if feed not in moved]
 
 

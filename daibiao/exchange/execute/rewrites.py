@@ -14,9 +14,9 @@ from daibiao.exchange.explained.corners import fill_corner_heading
 from daibiao.exchange.explained.glossaries import expand_glossaries
 from daibiao.exchange.explained.legends import expand_legend_sheets
 from daibiao.exchange.plan.model import Edit, SheetPlan
-from daibiao.exchange.tables.other_towns import only_ours
+from daibiao.exchange.tables.other_towns import filter_by_town
 from daibiao.exchange.tables.rowkinds import without_column_marks
-from daibiao.exchange.tables.stacked_labels import beside_labels, heads_in_line
+from daibiao.exchange.tables.stacked_labels import align_header, unstack_labels
 from daibiao.lib.sheets import Sheet
 from daibiao.lib.sheets.sniff import MOST_COLUMNS
 from daibiao.reading.lines import Book
@@ -97,11 +97,11 @@ def expand_legends(sheets: list[Sheet], plans: Sequence[SheetPlan], book: Book) 
 def prepare_sheet(sheet: Sheet, plan: SheetPlan, book: Book, tab: str) -> PreparedSheet:
     """Apply the rewrites that concern one sheet alone."""
     sheet = _choose(plan, "bilingual", sheet, keep_chinese(sheet))
-    ours, note = only_ours(sheet, "" if "other_towns" in plan.disabled else book.town)
+    ours, note = filter_by_town(sheet, "" if "other_towns" in plan.disabled else book.town)
     sheet = _choose(plan, "other_towns", sheet, ours or sheet)
-    labelled, moved = (sheet, {}) if "labels" in plan.disabled else beside_labels(sheet)
+    labelled, moved = (sheet, {}) if "labels" in plan.disabled else unstack_labels(sheet)
     sheet = _choose(plan, "labels", sheet, labelled)
-    sheet = _choose(plan, "header_line", sheet, heads_in_line(sheet))
+    sheet = _choose(plan, "header_line", sheet, align_header(sheet))
     records = frozenset(edit.row for edit in plan.edits if edit.action == "record")
     return PreparedSheet(sheet, book, tab, note, ours is None, moved, records)
 

@@ -17,9 +17,9 @@ from daibiao.exchange.layouts.body import Body
 from daibiao.exchange.plan.model import PlanError, SentenceSplit, TablePlan
 from daibiao.exchange.reshaping.sentences import split_clauses
 from daibiao.exchange.sheets.sideways import transpose
-from daibiao.exchange.tables.finding import blocks, under_title, with_days_over
+from daibiao.exchange.tables.finding import blocks, infer_money_direction, with_dates_above
 from daibiao.exchange.tables.headers import Header, read_header
-from daibiao.exchange.tables.place import Place
+from daibiao.exchange.tables.place import TableRegion
 from daibiao.exchange.tables.second_line import text_of
 from daibiao.exchange.tables.titles import title_text
 from daibiao.lib.sheets import Sheet
@@ -40,7 +40,7 @@ class Shaped:
     filled forms that became its rows.
     """
 
-    place: Place
+    place: TableRegion
     before_presets: Header
     origins: Sequence[int] = ()
     offset: int = 0
@@ -60,7 +60,7 @@ class Shaped:
             return [header]
         parts = blocks(header, rows) if how == "beside" else [header]
         parts = split_timed_blocks(header, rows, self.place.end) if how == "timed" else parts
-        return [under_title(part, self.name, self.place.right_over) for part in parts]
+        return [infer_money_direction(part, self.name, self.place.subtitle) for part in parts]
 
     def columns(self, how: str) -> dict[str, Heading]:
         """Return the columns of all blocks by name, also those without a heading."""
@@ -70,7 +70,7 @@ class Shaped:
         return name_columns([*headings.values(), *unheaded_columns(self.place)])
 
 
-def unheaded_columns(place: Place) -> list[Heading]:
+def unheaded_columns(place: TableRegion) -> list[Heading]:
     header = place.header
     headed = {heading.column for heading in header.headings} | header.apart
     headed |= {at for at, text in enumerate(header.texts) if text}
@@ -92,7 +92,7 @@ def cut_table(source: PreparedSheet, plan: TablePlan) -> Shaped:
             raise PlanError("这张表行数太多，不能按一列一条记录读。")
         sheet, titles, offset = transpose(sheet, above, end)
         above, first, end = 0, offset + plan.first_column - 1, len(sheet.rows)
-    place = Place(sheet, _header(sheet.rows, first, plan.header_size), above, end, source.tab)
+    place = TableRegion(sheet, _header(sheet.rows, first, plan.header_size), above, end, source.tab)
     place, origins = _run_steps(place, plan, source.records) if plan.steps else (place, [])
     return Shaped(place, place.header, origins, offset, titles)
 
@@ -110,7 +110,7 @@ def _forms_as_table(source: PreparedSheet, plan: TablePlan) -> Shaped:
     if not (forms := form.find_forms(sheet.rows, plan.first_row - 1, len(sheet.rows), labels)):
         raise PlanError("所选范围里没有找到“栏名、内容”左右排的登记表，请修改范围或排法。")
     headings, flat, _ = form.as_table(sheet, forms)
-    place = Place(flat, Header(-1, 1, tuple(headings), ()), 0, len(flat.rows), source.tab)
+    place = TableRegion(flat, Header(-1, 1, tuple(headings), ()), 0, len(flat.rows), source.tab)
     place, origins = _run_steps(place, plan, ()) if plan.steps else (place, [])
     name = f"{title_text(sheet.rows, 0, forms[0].first)} {source.tab or sheet.name}"
     return Shaped(place, place.header, origins, name=name, forms=forms)
@@ -153,7 +153,7 @@ def shape(source: PreparedSheet, plan: TablePlan) -> Shaped:
     return split_sentences(table, plan.splits if SPLIT_CLAUSES in presets else ())
 
 
-def _table_name(place: Place, book: Book) -> str:
+def _table_name(place: TableRegion, book: Book) -> str:
     """Return the title, with the tab's and the file's name where the title names no register."""
     title = place.title
     if not (place.above and named_by(title)):  # the tab is named after the first table
@@ -177,7 +177,7 @@ def _crop(sheet: Sheet, plan: TablePlan) -> Sheet:
 def _header(rows: list[list[Any]], first: int, size: int) -> Header:
     lines = rows[first : first + size]
     if lines and any(lines[0]) and (header := read_header(rows, first)).height == size:
-        return with_days_over(header, rows)
+        return with_dates_above(header, rows)
     if size and not any(map(any, lines)):
         raise PlanError("表头所在的行是空的，请修改范围。")
     texts = tuple(map(text_of, lines[0])) if lines else ()
@@ -194,7 +194,9 @@ def _stacked_headings(lines: list[list[Any]]) -> Iterator[Heading]:
             yield Heading(at, texts[-1], group)
 
 
-def _run_steps(place: Place, plan: TablePlan, records: Collection[int]) -> tuple[Place, list[int]]:
+def _run_steps(
+    place: TableRegion, plan: TablePlan, records: Collection[int]
+) -> tuple[TableRegion, list[int]]:
     sheet, header = place.sheet, place.header
     body, width = Body(sheet, header, place.end), max(map(len, sheet.rows))
     merged, rows = body.filled_down(set(range(width))), []

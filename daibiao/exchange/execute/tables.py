@@ -12,11 +12,11 @@ from daibiao.exchange.execute.rewrites import PreparedSheet
 from daibiao.exchange.execute.shaping import Shaped, cut_range, shape
 from daibiao.exchange.layouts.form import Record
 from daibiao.exchange.plan.model import UNWANTED, PlanError, TablePlan
-from daibiao.exchange.sheets.by_the_month import by_the_month
+from daibiao.exchange.sheets.by_the_month import read_monthly_counts
 from daibiao.exchange.sheets.chains import read_chain
-from daibiao.exchange.sheets.group_cards import group_cards
-from daibiao.exchange.sheets.sideways import put_back
-from daibiao.exchange.tables.stacked_labels import InPlace
+from daibiao.exchange.sheets.group_cards import read_group_cards
+from daibiao.exchange.sheets.sideways import restore_addresses
+from daibiao.exchange.tables.stacked_labels import OriginalAddresses
 from daibiao.exchange.tables.titles import title_kinds
 from daibiao.exchange.tables.top import top_of
 from daibiao.lib.sheets import Sheet
@@ -24,9 +24,9 @@ from daibiao.reading.books import by_code
 from daibiao.reading.lines import Line, Page, RowKind, UnreadColumn, cell_name
 
 FIXED_LAYOUTS: dict[str, Callable[[PreparedSheet], Iterable[Page]]] = {
-    "cards": lambda s: group_cards(s.sheet, s.book),
+    "cards": lambda s: read_group_cards(s.sheet, s.book),
     "chain": lambda s: read_chain(s.sheet, s.book),
-    "months": lambda s: filter(None, [by_the_month(s.sheet, s.book, s.tab)]),
+    "months": lambda s: filter(None, [read_monthly_counts(s.sheet, s.book, s.tab)]),
 }
 
 
@@ -45,7 +45,7 @@ def execute(source: PreparedSheet, plan: TablePlan) -> list[Page]:
         raise PlanError("按所选的排法读不出记录，请修改读法。")
     for page in pages:
         page.why = "；".join(dict.fromkeys(filter(None, (page.why, source.towns_note))))
-        page.source = InPlace(page.source, source.moved) if source.moved else page.source
+        page.source = OriginalAddresses(page.source, source.moved) if source.moved else page.source
     return pages
 
 
@@ -85,7 +85,7 @@ def _readdress(page: Page, table: Shaped, plan: TablePlan, sheet: Sheet) -> Page
     if plan.layout == "sideways":
         page.layout = "sideways"
         page.kinds = {at + 1: RowKind.TITLE for at in table.titles}
-        page.source = [put_back(line, table.offset) for line in page.lines]
+        page.source = [restore_addresses(line, table.offset) for line in page.lines]
     if forms := table.forms:
         inside = {at for form in forms for at in range(form.first, form.last + 1)}
         titles = title_kinds(sheet.rows, 0, min(plan.last_row or len(sheet.rows), len(sheet.rows)))

@@ -24,7 +24,7 @@ from daibiao.exchange.importing.running import Listener, Run
 from daibiao.exchange.merge.state import Merge
 from daibiao.exchange.plan.model import SheetPlan
 from daibiao.exchange.plan.reuse import PlanLibrary
-from daibiao.exchange.storing.prepared import Prepared
+from daibiao.exchange.storing.prepared import PendingWrites
 from daibiao.places.models import Township
 
 
@@ -58,7 +58,7 @@ class EvaluatedImport:
 
     context: ImportContext
     decisions: Decisions
-    prepared: Prepared
+    prepared: PendingWrites
     verdict: Verdict
     along: list[RetainedWorkbook]
     waiting: list[WaitingLine]
@@ -77,7 +77,7 @@ def preview_import(request: ImportRequest) -> Verdict:
 
 def evaluate_import(request: ImportRequest, files: list[tuple[str, Path]]) -> EvaluatedImport:
     """Return the import ready for writing. Raises UnreadableFile."""
-    since, prepared = newest_entry(), Prepared()
+    since, prepared = newest_entry(), PendingWrites()
     decisions, retained = _decisions(request), _retained_workbooks(request, files)
     run = _create_run(request, decisions, retained, prepared)
     verdict = run.run(files)
@@ -101,7 +101,7 @@ def _create_run(
     request: ImportRequest,
     decisions: Decisions,
     retained: list[RetainedWorkbook],
-    prepared: Prepared | None,
+    prepared: PendingWrites | None,
 ) -> Run:
     return Run(
         ImportContext(request.township, request.year, takes_names=request.accept),

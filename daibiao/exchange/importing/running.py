@@ -47,7 +47,7 @@ from daibiao.exchange.models import Did
 from daibiao.exchange.pipeline import PARSER_ERRORS, SheetReading, read_workbook
 from daibiao.exchange.plan.model import SheetPlan
 from daibiao.exchange.plan.reuse import PlanLibrary
-from daibiao.exchange.storing.prepared import Prepared
+from daibiao.exchange.storing.prepared import PendingWrites
 from daibiao.exchange.storing.store import Store
 from daibiao.homes.queries import furniture_of
 from daibiao.lib.sheets import NotAWorkbook, UnreadableFile, read
@@ -72,7 +72,7 @@ class Run:
 
     context: ImportContext
     decisions: Decisions = field(default_factory=Decisions)
-    prepared: Prepared | None = None
+    prepared: PendingWrites | None = None
     progress: Progress = lambda _: None
     verdict: Verdict = field(default_factory=Verdict)
     heads: HeadcountIndex = field(default_factory=HeadcountIndex)

@@ -11,7 +11,7 @@ from operator import itemgetter
 from typing import Any
 
 from daibiao.exchange.tables.headers import Header
-from daibiao.exchange.tables.rowkinds import Classifier, numbers_columns
+from daibiao.exchange.tables.rowkinds import RowClassifier, is_column_numbering
 from daibiao.lib import dates
 from daibiao.lib.sheets import Sheet
 from daibiao.lib.tidy import is_ditto
@@ -93,25 +93,25 @@ class Body:
 
     def _classify(self) -> None:
         # only what is no data is kept: a table of 200,000 lines keeps a short list
-        classifier = Classifier(self.header)
-        if self.start < self.end and numbers_columns(self.rows[self.start]):
+        classifier = RowClassifier(self.header)
+        if self.start < self.end and is_column_numbering(self.rows[self.start]):
             self.kinds[self.start] = RowKind.HEADER
         # a single cell beside merged ones is one more of what they name
         covered = {at for top, _, last, _ in self.sheet.merged for at in range(top + 1, last + 1)}
         for chunk, values in self._chunks():
-            classifier.hear(values)
+            classifier.scan_for_examples(values)
             self._classify_chunk(classifier, chunk, covered)
         self._find_chapters()
         self._keep_opening_balance()
         self._mark_unlabelled_total()
         self._mark_trailing_totals()
 
-    def _classify_chunk(self, classifier: Classifier, chunk: range, covered: set[int]) -> None:
+    def _classify_chunk(self, classifier: RowClassifier, chunk: range, covered: set[int]) -> None:
         for at in chunk:
             if at in self.kinds:
                 continue
             row = self.rows[at]
-            if classifier.goes_on(row):
+            if classifier.is_surely_data(row):
                 continue
             if classifier.repeats(row):
                 last = min(at + self.header.height, self.end)

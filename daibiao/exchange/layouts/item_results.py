@@ -49,7 +49,8 @@ class ItemResultsRule:
             return
         name, choices = self.state.name, self.state.choices
         codes = [
-            outcomes.told(choices, answer) or _sole_choice(choices, answer) for answer in answers
+            outcomes.infer_outcome(choices, answer) or _sole_choice(choices, answer)
+            for answer in answers
         ]
         flaws[:] = [flaw for flaw in flaws if flaw.field != name]
         line.values.pop(name, None)

@@ -86,7 +86,7 @@ class NarrativeRule:
             field = self.match.kind.field(flaw.field)
             is_finished = field is self.state and flaw.note in self.finished_words
             text = "已办结" if is_finished else flaw.note
-            code = outcomes.told(field.choices, text) if field else None
+            code = outcomes.infer_outcome(field.choices, text) if field else None
             if (
                 field is None
                 or code is None

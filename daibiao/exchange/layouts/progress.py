@@ -41,7 +41,7 @@ class ProgressRule:
         sources = [name for name in (state, *_FALLBACK_FIELDS) if name in match.columns]
         self.state = (
             state_field
-            if state_field and sources and state_field.choices in outcomes.tells_states()
+            if state_field and sources and state_field.choices in outcomes.state_choices()
             else None
         )
         self.fallback_field = sources[0] if self.state and sources[0] != state else ""
@@ -102,7 +102,7 @@ class ProgressRule:
         if field is None or not text or field.name in line.values:
             return
         codes = choose(field.choices, text)
-        code = codes[0] if len(codes) == 1 else outcomes.told(field.choices, text)
+        code = codes[0] if len(codes) == 1 else outcomes.infer_outcome(field.choices, text)
         if code is None:
             flaws.append(Flaw(field.name, "unknown_word", text))
             return
@@ -124,7 +124,7 @@ class ProgressRule:
         if _PAPERWORK.search(remark) and not _CANNOT_BE_DONE.search(remark):
             return
         asked = [flaw for flaw in flaws if flaw.field == field.name]
-        code = outcomes.told(field.choices, _DAY.sub("", remark) or remark)
+        code = outcomes.infer_outcome(field.choices, _DAY.sub("", remark) or remark)
         if code is None or is_on_the_way(field.choices, code):
             return
         if self.outcomes_by_remark.get(remark, {code}) != {code}:
@@ -150,5 +150,5 @@ class ProgressRule:
                 and self.state_counts[flaw.note] < 2
             )
             if flaw.likely is None and is_unique and len(squeezed(flaw.note)) >= MIN_PHRASE_LENGTH:
-                flaw.likely = outcomes.told(field.choices, f"已{flaw.note}")
+                flaw.likely = outcomes.infer_outcome(field.choices, f"已{flaw.note}")
                 flaw.why = "写的是怎么办的，没有写还在办" if flaw.likely else ""

@@ -45,7 +45,7 @@ class SecondStateRule:
         methods = [h for h in match.rest if _METHOD_HEADING.search(h.spellings[-1])]
         self.method_headings = [h for h in methods if h not in self.headings]
         read = state if state and state.name in match.columns else None
-        self.state = read if read and read.choices in outcomes.tells_states() else None
+        self.state = read if read and read.choices in outcomes.state_choices() else None
         may_end = read and _CLOSED in choice_words(read.choices).values()
         self.may_close = read if may_end else None
         free_fields = [field for field in fields if field.name not in match.columns]
@@ -88,7 +88,7 @@ class SecondStateRule:
             or any(f.code != _UNKNOWN_WORD for f in asked)
         ):
             return
-        code = codes[0] if len(codes) == 1 else outcomes.told(field.choices, text)
+        code = codes[0] if len(codes) == 1 else outcomes.infer_outcome(field.choices, text)
         if asked and code is not None:  # 成了 says less than 签了协议 beside it
             flaws[:] = [flaw for flaw in flaws if flaw not in asked]
         if code is None and not asked:

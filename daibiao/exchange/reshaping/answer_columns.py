@@ -115,7 +115,7 @@ def _runs(headings: Sequence[Heading]) -> Iterator[tuple[list[Heading], str]]:
 def _state_choices() -> list[str]:
     fields = (register.column(register.state).choices for register in REGISTERS if register.state)
     names = dict.fromkeys(choices.__name__ for choices in fields if choices)
-    return [name for name in names if name in outcomes.tells_states()]
+    return [name for name in names if name in outcomes.state_choices()]
 
 
 @cache
@@ -142,7 +142,7 @@ def _code_of_heading(choices: str, heading: Heading) -> str:
 
 def _state(choices: str, word: str) -> str:
     codes = choose(choices, word)
-    return codes[0] if len(codes) == 1 else outcomes.told(choices, word) or ""
+    return codes[0] if len(codes) == 1 else outcomes.infer_outcome(choices, word) or ""
 
 
 def _are_exclusive(rows: Sequence[Sequence[Any]], columns: Sequence[int]) -> bool:

@@ -9,7 +9,7 @@ from typing import Any
 
 from daibiao.exchange.tables.fitting import is_date
 from daibiao.exchange.tables.headers import Header
-from daibiao.exchange.tables.rowkinds import Classifier
+from daibiao.exchange.tables.rowkinds import RowClassifier
 from daibiao.lib.sheets import Sheet
 from daibiao.lib.tidy import squeezed
 from daibiao.reading.headings import Heading
@@ -35,7 +35,7 @@ def join_follow_up_rows(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, 
     first = identifying[0].column
     if all(first < len(row) and row[first] not in ("", None) for row in body):
         return sheet, header  # as nearly every table: each line names its matter
-    classifier, rows = Classifier(header), list(sheet.rows)
+    classifier, rows = RowClassifier(header), list(sheet.rows)
     update_columns = {
         heading.column: heading for heading in header.headings if _is_update_column(heading)
     }

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any
 
-from daibiao.exchange.splitting.furnishings import FURNISHED, things_in
+from daibiao.exchange.splitting.furnishings import EQUIPMENT_CODE, parse_equipment
 from daibiao.exchange.tables.headers import Header
 from daibiao.lib.sheets import Sheet
 from daibiao.lib.tidy import is_nothing, squeezed
@@ -53,7 +53,7 @@ def spread_equipment(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Hea
             raw, row[column] = row[column], ""
             if not isinstance(raw, str) or is_nothing(raw):
                 continue
-            for name, number, item_state in things_in(raw):
+            for name, number, item_state in parse_equipment(raw):
                 place = places.setdefault((column, name), width + len(places))
                 row += [""] * (place + 1 - len(row))
                 row[place] = _format_cell(
@@ -77,7 +77,7 @@ def _may_list_things(rows: Sequence[Sequence[Any]], header: Header) -> bool:
 
 
 def _names_homes(heading: Heading) -> bool:
-    home = by_code()[FURNISHED].field("home")
+    home = by_code()[EQUIPMENT_CODE].field("home")
     return home is not None and not home.words.isdisjoint(heading.spellings)
 
 
@@ -99,11 +99,11 @@ def _texts(rows: Sequence[Sequence[Any]], column: int) -> list[str]:
 def _lists_things(rows: Sequence[Sequence[Any]], column: int) -> bool:
     """Whether half of the cells count several things that a home is furnished with."""
     texts = _texts(rows, column)
-    counted = [[plain(name) in EQUIPMENT for name, *_ in things_in(text)] for text in texts]
+    counted = [[plain(name) in EQUIPMENT for name, *_ in parse_equipment(text)] for text in texts]
     lists = sum(sum(known) >= MIN_ITEMS for known in counted)
     return lists >= MIN_ITEMS and lists >= MIN_LIST_SHARE * len(texts)
 
 
 def _names_things(rows: Sequence[Sequence[Any]], column: int) -> bool:
     """Whether each cell names such a thing, or none is filled."""
-    return all(any(True for _ in things_in(text)) for text in _texts(rows, column))
+    return all(any(True for _ in parse_equipment(text)) for text in _texts(rows, column))

@@ -1,4 +1,4 @@
-"""How many came to each home in each month: where the day is known each number is an open day."""
+"""Visitor counts by home and month; if the day is known, each count is one reception."""
 
 from __future__ import annotations
 
@@ -6,8 +6,8 @@ import re
 from collections.abc import Iterator, Sequence
 from typing import Any, NamedTuple
 
-from daibiao.exchange.splitting.furnishings import ListedThings
-from daibiao.exchange.splitting.generated_table import as_table
+from daibiao.exchange.splitting.furnishings import ReaddressedLines
+from daibiao.exchange.splitting.generated_table import build_table
 from daibiao.exchange.splitting.logbook import LOG
 from daibiao.exchange.tables.rowkinds import total_kind
 from daibiao.lib import dates
@@ -17,7 +17,7 @@ from daibiao.reading.books import by_code
 from daibiao.reading.lines import Book, Page
 from daibiao.reading.subjects import named_by
 
-_BOOKS = {"receptions": ("G14", "visitors", "event__home")}
+_REGISTERS = {"receptions": ("G14", "visitors", "event__home")}
 _PEOPLE = re.compile(r"人次|人数|几人|多少人|（人）|\(人\)|单位[:：]人")
 _MONTH = re.compile(r"(?:(20\d\d)年)?(1[0-2]|0?[1-9]|十[一二]?|[一二三四五六七八九])月份?")
 _EACH_MONTH = re.compile(r"每个?月(?:的)?(\d{1,2})[日号](?![、，,和及]\s*\d)")
@@ -29,7 +29,7 @@ SAMPLE_ROWS = 60
 
 
 class _MonthCell(NamedTuple):
-    """A cell, the place beside it, the time over it, and how many it says."""
+    """One count with its position, place and month."""
 
     row: int
     column: int
@@ -38,46 +38,48 @@ class _MonthCell(NamedTuple):
     number: int
 
 
-def by_the_month(sheet: Sheet, book: Book, tab: str) -> Page | None:
-    """The open days of such a table; None where it is another, or leaves open on which days."""
+def read_monthly_counts(sheet: Sheet, book: Book, tab: str) -> Page | None:
+    """Return the receptions' page; None for another table, or if their days are unclear."""
     rows = sheet.rows[:SAMPLE_ROWS]
     text = " ".join(squeezed(c) for r in rows for c in r if isinstance(c, str) and len(c) > 1)
     title = " ".join(str(c) for row in rows[:MIN_ENTRIES] for c in row if c and len(row) > 0)
-    slug = next((slug for slug in _BOOKS if slug in named_by(_title(rows) or tab)), "")
+    slug = next((slug for slug in _REGISTERS if slug in named_by(_title(rows) or tab)), "")
     if not slug or not _PEOPLE.search(title + text):
         return None
-    told = [*_across(rows)] or [_turned(one) for one in _across([*_columns(rows)])]
+    counts = [*_find_counts(rows)] or [
+        _swap_axes(count) for count in _find_counts([*_transpose(rows)])
+    ]
     days = {match[1] for match in _EACH_MONTH.finditer(text)}
-    exact = all(_has_day(one.time) for one in told)
-    if not told or not (exact or len(days) == 1 or _ONCE.search(text)):
+    exact = all(_has_day(count.time) for count in counts)
+    if not counts or not (exact or len(days) == 1 or _ONCE.search(text)):
         return None
-    if any(one.number == 0 for one in told) and not _says_what_a_stroke_is(rows):
+    if any(count.number == 0 for count in counts) and not _has_not_held_marks(rows):
         return None  # 0 may be a day on which nobody came, and one that was not held
-    code, number, place = _BOOKS[slug]
+    code, number, place = _REGISTERS[slug]
     kind = by_code()[code]
     names = (kind.day, place, number)
     headings = {name: field.heading for name in names if (field := kind.field(name))}
     day = f"{days.pop()}日" if len(days) == 1 and not exact else ""
-    lines: list[list[Any]] = [[f"{one.time}{day}", one.place, one.number] for one in told]
-    table = as_table(code, headings, lines, sheet.name, book)
+    lines: list[list[Any]] = [[f"{count.time}{day}", count.place, count.number] for count in counts]
+    table = build_table(code, headings, lines, sheet.name, book)
     return Page(
         sheet.name,
         code,
         f"逐月写的是人次，一格登记为一次，登记到“{kind.name}”",
         layout=LOG,
         headings={name: heading.text for name, heading in table.match.headings.items()},
-        source=ListedThings(table, [(one.row + 1, one.column) for one in told]),
+        source=ReaddressedLines(table, [(count.row + 1, count.column) for count in counts]),
     )
 
 
 def _title(rows: Sequence[Sequence[Any]]) -> str:
-    """The first line that stands alone."""
+    """Return the first row that has a single cell."""
     alone = ([c for c in row if c not in ("", None)] for row in rows)
     return next((str(cells[0]) for cells in alone if len(cells) == 1), "")
 
 
-def _across(rows: Sequence[Sequence[Any]]) -> Iterator[_MonthCell]:
-    """Every number that stands below a time and beside a place; nothing where other words do."""
+def _find_counts(rows: Sequence[Sequence[Any]]) -> Iterator[_MonthCell]:
+    """Yield each number under a month and beside a place; nothing if other text occurs."""
     head = next((at for at, row in enumerate(rows) if len(_times(row)) >= MIN_ENTRIES), None)
     if head is None:
         return
@@ -100,7 +102,7 @@ def _across(rows: Sequence[Sequence[Any]]) -> Iterator[_MonthCell]:
 
 
 def _times(row: Sequence[Any]) -> dict[int, str]:
-    """Column → month or day, as it can be read again."""
+    """Return the month or date of each column, as parseable text."""
     return {column: time for column, cell in enumerate(row) if (time := _time(cell))}
 
 
@@ -120,17 +122,16 @@ def _has_day(time: str) -> bool:
     return time.endswith("日")
 
 
-def _columns(rows: Sequence[Sequence[Any]]) -> Iterator[list[Any]]:
-    """The same cells with the months down and the places across."""
+def _transpose(rows: Sequence[Sequence[Any]]) -> Iterator[list[Any]]:
     for column in range(max(map(len, rows), default=0)):
         yield [row[column] if column < len(row) else "" for row in rows]
 
 
-def _turned(one: _MonthCell) -> _MonthCell:
-    return one._replace(row=one.column, column=one.row)
+def _swap_axes(cell: _MonthCell) -> _MonthCell:
+    return cell._replace(row=cell.column, column=cell.row)
 
 
-def _says_what_a_stroke_is(rows: Sequence[Sequence[Any]]) -> bool:
+def _has_not_held_marks(rows: Sequence[Sequence[Any]]) -> bool:
     return any(
         isinstance(cell, str) and _NOT_HELD.fullmatch(cell.strip()) for row in rows for cell in row
     )

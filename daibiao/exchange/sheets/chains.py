@@ -9,7 +9,7 @@ from typing import Any
 from daibiao.catalogue import BY_CODE, BY_SLUG
 from daibiao.exchange.layouts.chain import HEADINGS, Chain, chain_in
 from daibiao.exchange.layouts.table import Table
-from daibiao.exchange.splitting.generated_table import as_table
+from daibiao.exchange.splitting.generated_table import build_table
 from daibiao.exchange.splitting.logbook import LOG
 from daibiao.lib.chain import Says
 from daibiao.lib.sheets import Sheet
@@ -28,7 +28,7 @@ def read_chain(sheet: Sheet, book: Book) -> Iterator[Page]:
     chain = chain_in(sheet)
     if chain is None:
         return
-    table = as_table(
+    table = build_table(
         ATTENDANCE, HEADINGS, chain.as_rows(), sheet.name, book, chain.event(book.year)
     )
     kind, match = table.kind, table.match
@@ -44,31 +44,31 @@ def read_chain(sheet: Sheet, book: Book) -> Iterator[Page]:
     )
     event = chain.event(book.year)
     if "event__held_on" in event and not is_congress(event.get("event__title", "")):
-        yield _activity(sheet, book, chain, event)
+        yield _activity_page(sheet, book, chain, event)
 
 
-def _activity(sheet: Sheet, book: Book, chain: Chain, event: dict[str, Any]) -> Page:
-    """What they signed up for took place, where no book of its own says so."""
+def _activity_page(sheet: Sheet, book: Book, chain: Chain, event: dict[str, Any]) -> Page:
+    """Return the activity signed up for; it is used only if the upload has no activity table."""
     kind, title = by_code()[ACTIVITIES], event.get("event__title", sheet.name)
     seconds = (BY_SLUG[slug].second for slug in sorted(named_by(title)))
     second = next(filter(None, seconds), None)
     kind_label = BY_CODE[ACTIVITIES].column("kind").label(second.kind) if second else title
-    is_one = bool(choose_word("ActivityKind", kind_label))
+    is_known_kind = bool(choose_word("ActivityKind", kind_label))
     came = (
         chain.came
         if chain.came is not None
         else sum(link.says is Says.COMES for _, link in chain.links)
     )
     columns = {"event__title": "活动主题", "present": "实到", "kind": "活动类型"}
-    rows = [[], [title, came, kind_label if is_one else ""]]
+    rows = [[], [title, came, kind_label if is_known_kind else ""]]
     known = {"event__held_on": event["event__held_on"]}
-    table = as_table(ACTIVITIES, columns, rows, sheet.name, book, known)
+    table = build_table(ACTIVITIES, columns, rows, sheet.name, book, known)
     return Page(sheet.name, kind.code, f"按接龙认定为“{kind.name}”", layout=LOG, source=table)
 
 
 @dataclass
 class ChainLines:
-    """The lines of a chain, put back to the rows where its links stand."""
+    """The lines of a chain, with the row numbers of their links."""
 
     table: Table
     chain: Chain

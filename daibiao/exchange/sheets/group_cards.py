@@ -14,7 +14,7 @@ from typing import Any
 from daibiao.exchange.layouts.name_columns import is_name_shaped
 from daibiao.exchange.layouts.table import Table
 from daibiao.exchange.reshaping.labelled_cells import unpad_labels
-from daibiao.exchange.splitting.generated_table import as_table
+from daibiao.exchange.splitting.generated_table import build_table
 from daibiao.lib.names import read_names
 from daibiao.lib.sheets import Sheet
 from daibiao.lib.surnames import may_be_names
@@ -53,7 +53,7 @@ class GroupCard:
     label: str = ""  # 组员 in a cell of its own holds for the names behind and below it
 
     def add(self, cells: Sequence[str]) -> None:
-        """Who holds an office, or some members; anything else says nothing here."""
+        """Take office holders and members from the cells, and ignore other text."""
         for text in itertools.chain.from_iterable(map(_NEXT_OFFICE.split, cells)):
             if label := _LABEL.fullmatch(squeezed(text)):
                 self.label = label[1].replace("召集人", "组长")
@@ -77,14 +77,14 @@ class GroupCard:
             self.members.append(members)
 
     def line(self) -> list[str]:
-        """As a line of the register; who leads the group is named once."""
+        """Return the card as a register row, without the leaders among the members."""
         heads = {name.text for holders in self.offices.values() for name in read_names(holders)}
-        others = [_without(members, heads) for members in self.members]
+        others = [_without_leaders(members, heads) for members in self.members]
         offices = (self.offices.get(office, "") for office in ("组长", "副组长"))
         return [self.name, self.area, *offices, "、".join(filter(None, others))]
 
 
-def _without(members: str, heads: set[str]) -> str:
+def _without_leaders(members: str, heads: set[str]) -> str:
     """The names but for those who lead the group: 全组代表（含组长） repeats them."""
     names = read_names(members)
     others = [name for name in names if name.text not in heads]
@@ -93,15 +93,17 @@ def _without(members: str, heads: set[str]) -> str:
     return "、".join(f"{name.text}（{name.note}）" if name.note else name.text for name in others)
 
 
-def group_cards(sheet: Sheet, book: Book) -> Iterator[Page]:
-    """The groups of a sheet without a header, where it is such a list."""
+def read_group_cards(sheet: Sheet, book: Book) -> Iterator[Page]:
+    """Yield the page of a headerless list of groups; nothing for other sheets."""
     cards = [card for card in _cards(sheet.rows) if card.members or card.offices]
-    is_one = len(cards) == 1 and bool(cards[0].offices and cards[0].members)
-    is_one = is_one and sum(map(_is_named, itertools.chain.from_iterable(sheet.rows))) == 1
-    if not (is_one or len(cards) >= MIN_CARDS) or not any(card.offices for card in cards):
+    is_single_card = len(cards) == 1 and bool(cards[0].offices and cards[0].members)
+    is_single_card = (
+        is_single_card and sum(map(_is_group_name, itertools.chain.from_iterable(sheet.rows))) == 1
+    )
+    if not (is_single_card or len(cards) >= MIN_CARDS) or not any(card.offices for card in cards):
         return  # a table, of which nobody knows the header
     rows = [card.line() for card in cards]
-    table = as_table(GROUPS, _HEADINGS, rows, sheet.name, book)
+    table = build_table(GROUPS, _HEADINGS, rows, sheet.name, book)
     match = table.match
     yield Page(
         sheet.name,
@@ -113,7 +115,7 @@ def group_cards(sheet: Sheet, book: Book) -> Iterator[Page]:
     )
 
 
-def _is_named(cell: Any) -> bool:
+def _is_group_name(cell: Any) -> bool:
     return isinstance(cell, str) and _NAME.fullmatch(squeezed(cell)) is not None
 
 
@@ -135,7 +137,7 @@ def _cards(rows: Sequence[Sequence[Any]]) -> Iterator[GroupCard]:
 
 @dataclass(frozen=True)
 class CardLines:
-    """The groups, each put back to the row of its name."""
+    """The groups' lines, with the row numbers of their names."""
 
     table: Table
     rows: Sequence[int]

@@ -9,7 +9,7 @@ from dataclasses import replace
 from daibiao.exchange.columns.match import NAMED_BELOW
 from daibiao.exchange.layouts.form import MIN_LABELS
 from daibiao.exchange.layouts.name_columns import is_name_shaped
-from daibiao.exchange.tables.finding import first_headers, stacked
+from daibiao.exchange.tables.finding import find_headers, stacked_ranges
 from daibiao.exchange.tables.fitting import is_date
 from daibiao.exchange.tables.headers import Header, is_known, read_header
 from daibiao.exchange.tables.rowkinds import are_signatures
@@ -39,23 +39,23 @@ MAX_ROWS = 400
 def sideways_ranges(sheet: Sheet) -> Iterator[tuple[int, int]]:
     """Yield the row ranges (from 0, end excluded) that look like tables on their side."""
     rows = _tidy(sheet.rows)
-    return ((start, end) for start, end in stacked(rows) if _lies(rows[start:end]))
+    return ((start, end) for start, end in stacked_ranges(rows) if _is_sideways(rows[start:end]))
 
 
 def transpose(sheet: Sheet, start: int, end: int) -> tuple[Sheet, list[int], int]:
     """Return those rows turned upright, their title rows, and how many titles precede the table."""
     rows = [row if start <= at < end else [] for at, row in enumerate(_tidy(sheet.rows[:end]))]
-    return _turned(replace(sheet, rows=rows))
+    return _transpose_with_titles(replace(sheet, rows=rows))
 
 
 def _tidy(rows: list[list[object]]) -> list[list[object]]:
-    return _names_joined([[] if are_signatures(row) else row for row in rows])
+    return _join_stacked_names([[] if are_signatures(row) else row for row in rows])
 
 
-def heads_each_line(rows: Sequence[Sequence[object]]) -> bool:
-    """Whether headings stand down the first column: what looks like a header is one of them.
+def has_row_headings(rows: Sequence[Sequence[object]]) -> bool:
+    """Whether the first column holds the headings, so that the top row is no header.
 
-    Some may be strange where the lines beside them are each of one kind, days or numbers.
+    Fewer need be known if one row is all dates and another all numbers.
     """
     firsts = {row[0] for row in rows if row and type(row[0]) is str}
     if sum(map(is_known, firsts)) <= 1:
@@ -65,7 +65,7 @@ def heads_each_line(rows: Sequence[Sequence[object]]) -> bool:
     ]
     labelled = [row for row in wide if row[0] not in ("", None) and not are_signatures(row)]
     known = {plain(str(row[0])) for row in labelled if is_known(row[0])} - EQUIPMENT
-    typed = _are_of_one_kind(labelled)
+    typed = _has_typed_rows(labelled)
     if typed and all(_A_MEETING.search(str(value)) for value in labelled[0][1:] if value):
         return len(known) > 1  # 六次会议 and 七次会议 side by side head nothing else
     if len(known) < MIN_KNOWN:
@@ -73,21 +73,21 @@ def heads_each_line(rows: Sequence[Sequence[object]]) -> bool:
     return len(known) >= (MIN_TYPED_KNOWN_SHARE if typed else MIN_KNOWN_SHARE) * len(labelled)
 
 
-def headers_of(lying: Sheet, over: int, sheet: Sheet, hints: Hints) -> list[Header]:
-    """The headers of a table that was set up; strange ones, too, where they headed each line."""
-    found = first_headers(lying.rows, hints)
-    return found or ([read_header(lying.rows, over)] if heads_each_line(sheet.rows) else [])
+def headers_of(upright: Sheet, offset: int, sheet: Sheet, hints: Hints) -> list[Header]:
+    """Return the transposed table's headers, accepting unknown words if they headed rows."""
+    found = find_headers(upright.rows, hints)
+    return found or ([read_header(upright.rows, offset)] if has_row_headings(sheet.rows) else [])
 
 
-def _are_of_one_kind(rows: Sequence[Sequence[object]]) -> bool:
+def _has_typed_rows(rows: Sequence[Sequence[object]]) -> bool:
     """Whether one line holds nothing but days, and another nothing but numbers."""
-    told = [[value for value in row[1:] if value not in ("", None)] for row in rows]
-    return any(all(map(is_date, values)) for values in told) and any(
-        all(isinstance(value, int | float) for value in values) for values in told
+    row_values = [[value for value in row[1:] if value not in ("", None)] for row in rows]
+    return any(all(map(is_date, values)) for values in row_values) and any(
+        all(isinstance(value, int | float) for value in values) for values in row_values
     )
 
 
-def _names_joined(rows: list[list[object]]) -> list[list[object]]:
+def _join_stacked_names(rows: list[list[object]]) -> list[list[object]]:
     """Join names that stand one below another into the line of their label: 组员 and ten names."""
     joined, label = [*rows], -1
     for at, row in enumerate(rows):
@@ -111,8 +111,8 @@ def _are_names(texts: list[str]) -> bool:
     return any(map(may_be_a_name, names)) and all(map(is_name_shaped, names))
 
 
-def _lies(every: list[list[object]]) -> bool:
-    rows = [row for row in every if sum(value not in ("", None) for value in row) > 1]
+def _is_sideways(all_rows: list[list[object]]) -> bool:
+    rows = [row for row in all_rows if sum(value not in ("", None) for value in row) > 1]
     wide = sum(
         sum(value not in ("", None) for value in row) > LABEL_AND_VALUE_CELLS for row in rows
     )
@@ -128,24 +128,28 @@ def _are_labels(rows: list[list[object]], column: int) -> bool:
     return known > 1 and known >= MIN_TYPED_KNOWN_SHARE * len(filled)
 
 
-def _with_its_day(rows: list[list[object]]) -> list[list[object]]:
-    """评议日 with one day beside it, over units side by side, is the day of them all."""
+def _spread_shared_date(rows: list[list[object]]) -> list[list[object]]:
+    """Copy a single date (评议日) to every record column."""
     widest = max(rows, key=lambda row: sum(value not in ("", None) for value in row))
-    things = [c for c, value in enumerate(widest) if c and value not in ("", None)]
+    record_columns = [c for c, value in enumerate(widest) if c and value not in ("", None)]
     spread = []
     for row in rows:
         filled = [c for c, value in enumerate(row) if value not in ("", None)]
-        if filled == [0, *things[:1]] and len(things) > 1 and is_date(row[things[0]]):
-            day = row[things[0]]
-            spread.append([day if c in things else value for c, value in enumerate(row)])
+        if (
+            filled == [0, *record_columns[:1]]
+            and len(record_columns) > 1
+            and is_date(row[record_columns[0]])
+        ):
+            day = row[record_columns[0]]
+            spread.append([day if c in record_columns else value for c, value in enumerate(row)])
         else:
             spread.append(row)
     return spread
 
 
-def _turned(sheet: Sheet) -> tuple[Sheet, list[int], int]:
-    """What stands over such a table stands over it again, in as many lines."""
-    sheet = replace(sheet, rows=_with_its_day(sheet.rows))
+def _transpose_with_titles(sheet: Sheet) -> tuple[Sheet, list[int], int]:
+    """Transpose the table, keeping its titles above it."""
+    sheet = replace(sheet, rows=_spread_shared_date(sheet.rows))
     width = max(map(len, sheet.rows))
     turned = [[row[c] if c < len(row) else "" for row in sheet.rows] for c in range(width)]
     titles = [at for at, row in enumerate(sheet.rows) if sum(v not in ("", None) for v in row) == 1]
@@ -159,16 +163,16 @@ def _turned(sheet: Sheet) -> tuple[Sheet, list[int], int]:
     if squeezed(str(turned[0][first])) in _CORNERS:
         things = [str(column[first]) for column in turned[1:] if column[first] not in ("", None)]
         turned[0][first] = _GROUP if all(t.endswith("组") for t in things) else NAMED_BELOW
-    over = [sheet.rows[at] for at in titles if at < first]
-    lying = Sheet(sheet.name, [*over, *turned])
-    lying.comments = {(c + len(over), r): text for (r, c), text in sheet.comments.items()}
-    lying.struck = {(c + len(over), r) for r, c in sheet.struck}
-    return lying, titles, len(over)
+    title_rows = [sheet.rows[at] for at in titles if at < first]
+    upright = Sheet(sheet.name, [*title_rows, *turned])
+    upright.comments = {(c + len(title_rows), r): text for (r, c), text in sheet.comments.items()}
+    upright.struck = {(c + len(title_rows), r) for r, c in sheet.struck}
+    return upright, titles, len(title_rows)
 
 
-def put_back(line: Line, over: int) -> Line:
-    """Name the cells of a line as they stand in the sheet; ``over`` lines stood over its table."""
-    line.row -= over
+def restore_addresses(line: Line, offset: int) -> Line:
+    """Give a line the original sheet's cell addresses; `offset` counts the title rows."""
+    line.row -= offset
     line.cells = {name: cell_name(at + 1, line.row - 1) for name, at in line.columns.items()}
     for problem in line.problems:
         problem.cell = line.cells.get(problem.field, problem.cell)

@@ -1,1 +1,1 @@
-"""One table that tells of two books, and one line that tells of several rows."""
+"""Tables that feed a second register, and lines that hold several records or part of one."""

@@ -17,13 +17,13 @@ from daibiao.reading.years import when
 BOARDS = "wall-boards"
 _NAMED = re.compile(r"《([^》]+)》")
 _RENEWED = re.compile(r"换(?:了|成|上)?[^，。；]{0,4}新|更新|重做|新的")
-_BETWEEN = re.compile(r"[、，,]")
+_SEPARATOR = re.compile(r"[、，,]")
 _A_BOARD = re.compile(r"(?:制度|职责|名单|办法|规则|流程|流程图|简介|公约|权利|义务)$")
 MIN_BOARDS = 2
 
 
 @dataclass(frozen=True)
-class EachBoard:
+class BoardLines:
     """The lines of a table, one for each board where a cell lists as many as the line counts."""
 
     table: Table
@@ -38,7 +38,7 @@ class EachBoard:
             for at, name in enumerate(names):
                 values = line.values | {"board": name, "quantity": 1}
                 own = replace(line, values=values, problems=[] if at else line.problems)
-                yield from _renewed(own, what_changed, self.table.book.year)
+                yield from _split_renewal(own, what_changed, self.table.book.year)
 
     def _renewal_in(self, line: Line) -> str:
         row: Sequence[Any] = self.table.sheet.rows[line.row - 1]
@@ -47,16 +47,16 @@ class EachBoard:
 
 
 def _boards_in(text: str, counted: Any) -> Sequence[str]:
-    """The boards of a list: as many as are counted, or each called as boards are."""
+    """Split the text if the parts match `counted`, or all sound like boards."""
     if len(named := _NAMED.findall(text)) > 1 and counted in (None, len(named)):
         return named
-    for names in (items.split(text), [part.strip() for part in _BETWEEN.split(text)]):
+    for names in (items.split(text), [part.strip() for part in _SEPARATOR.split(text)]):
         if counted == len(names) or (counted is None and all(map(_A_BOARD.search, names))):
             return names
     return [text]
 
 
-def _renewed(line: Line, what_changed: str, year: int) -> Iterator[Line]:
+def _split_renewal(line: Line, what_changed: str, year: int) -> Iterator[Line]:
     """The board, and the one that took its place: 取下旧的《代表学习制度》，换了新的."""
     named, written = set(_NAMED.findall(what_changed)), dates.read_text(what_changed).days
     day = when(written[0], written[0].year or year) if written else None
@@ -71,12 +71,12 @@ def _renewed(line: Line, what_changed: str, year: int) -> Iterator[Line]:
     yield replace(line, values=values | {"put_up_on": day}, problems=[])
 
 
-def each_board(page: Page, match: Match) -> Page:
+def split_boards(page: Page, match: Match) -> Page:
     """The page of a table of boards with a line for each."""
     table = page.source
     if match.kind.slug != BOARDS or "board" not in match.columns or not isinstance(table, Table):
         return page
     cells = [str(raw) for _, raw in table.body.cells(match.columns["board"]) if raw]
-    if any(_BETWEEN.search(text) or len(_boards_in(text, None)) > 1 for text in cells):
-        page.source = EachBoard(table)
+    if any(_SEPARATOR.search(text) or len(_boards_in(text, None)) > 1 for text in cells):
+        page.source = BoardLines(table)
     return page

@@ -1,4 +1,4 @@
-"""What a sheet tells besides, set out as a plain table: 桌椅12套 in a list of homes is a line."""
+"""Wraps rows generated from a sheet's cells in a table, so that the usual parsers apply."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from daibiao.reading.headings import Heading
 from daibiao.reading.lines import Book
 
 
-def as_table(
+def build_table(
     code: str,
     columns: Mapping[str, str],
     rows: list[list[Any]],

@@ -22,7 +22,7 @@ _SHARED = "product_mismatch"  # 10 people got 1000 of 100 each
 
 
 @dataclass(frozen=True)
-class EachPayee:
+class PayeeLines:
     """The lines of a table, one for each name that a sum can be shared out among."""
 
     table: Table
@@ -30,25 +30,26 @@ class EachPayee:
     def __iter__(self) -> Iterator[Line]:
         for line in self.table:
             payees = line.values.get("deputy")
-            several = isinstance(payees, tuple) and not isinstance(payees, Name)  # that is one, too
+            # a Name is a tuple
+            several = isinstance(payees, tuple) and not isinstance(payees, Name)
             if payees is None or not several or len(payees) < MIN_PAYEES:
                 yield line
             else:
-                yield from _each(_who_got_it(line, payees))
+                yield from _split_line(_without_unpaid(line, payees))
 
 
-def each_payee(page: Page, match: Match) -> Page:
-    """The page with a line for each payment, where several people stand in a cell."""
+def split_payees(page: Page, match: Match) -> Page:
+    """Return the page with one line per payee, where a cell names several."""
     table = page.source
     is_paid = "deputy" in match.columns and match.kind.field("amount") and match.kind.field("rate")
     if is_paid and isinstance(table, Table):
         cells = [raw for _, raw in table.body.cells(match.columns["deputy"]) if raw]
         if any(len(read_names(str(raw))) > 1 for raw in cells):
-            page.source = EachPayee(table)
+            page.source = PayeeLines(table)
     return page
 
 
-def _each(line: Line) -> Iterator[Line]:
+def _split_line(line: Line) -> Iterator[Line]:
     share = _share(line)
     if share is None:
         yield line
@@ -59,18 +60,18 @@ def _each(line: Line) -> Iterator[Line]:
         yield replace(line, values=values, problems=[] if at else problems)
 
 
-def _who_got_it(line: Line, payees: tuple[Name, ...]) -> Line:
-    """The line without whom its remark names as unpaid; the others were."""
-    empty_handed = _without(line)
-    if not empty_handed:
+def _without_unpaid(line: Line, payees: tuple[Name, ...]) -> Line:
+    """Return the line without the payee whom its remark names as unpaid."""
+    unpaid = _unpaid_name(line)
+    if not unpaid:
         return line
     line.facts.pop("returned", None)
-    values = line.values | {"deputy": tuple(p for p in payees if p.text != empty_handed)}
+    values = line.values | {"deputy": tuple(p for p in payees if p.text != unpaid)}
     return replace(line, standing=Standing.CONFIRMED, values=values)
 
 
-def _without(line: Line) -> str:
-    """Who got nothing, by the remark, named in the list or not; nobody where it speaks of all."""
+def _unpaid_name(line: Line) -> str:
+    """Return the name that the remark reports as unpaid, or "" if it names nobody."""
     match = _GOT_NOTHING.search(str(line.values.get("remark") or ""))
     return match[1] if match and may_be_a_name(match[1]) else ""
 

@@ -18,7 +18,7 @@ _NTH = re.compile(r"\s*第?[一二三四五六七八九十\d]{1,3}次(?:会议?|
 
 
 def is_session(title: str) -> bool:
-    """Whether a title in a book of sessions names one: 十八届四次 is enough."""
+    """Whether a title in the session register names one: 十八届四次 is enough."""
     return is_congress(title) or session_number(title) is not None or bool(_NTH.fullmatch(title))
 
 
@@ -29,7 +29,7 @@ def word_at(row: Sequence[Any], column: int) -> str:
 
 @dataclass(frozen=True)
 class NamedLines:
-    """Those lines that name the thing of which the book is; the rest of the table asks its own."""
+    """The lines that fill the field `name`, without problems, which the main page reports."""
 
     lines: Iterable[Line]
     name: str

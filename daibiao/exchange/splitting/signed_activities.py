@@ -1,4 +1,4 @@
-"""A list of who signed in, with the kind of each activity: what they came to took place."""
+"""Derives activities from a sign-in list that gives each one's kind."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from typing import Any
 from daibiao.events.models import Presence
 from daibiao.exchange.columns.match import Match
 from daibiao.exchange.layouts.table import Table
-from daibiao.exchange.splitting.generated_table import as_table
+from daibiao.exchange.splitting.generated_table import build_table
 from daibiao.exchange.splitting.logbook import LOG
 from daibiao.lib.tidy import squeezed
 from daibiao.reading.choosing import choose
@@ -28,20 +28,20 @@ MIN_KNOWN_SHARE = 0.8
 
 
 def with_activities(page: Page, matched: Match) -> Iterator[Page]:
-    """The page, and the activities of which its lines say the kind."""
+    """Yield the page, then a page of the activities that it implies."""
     yield page
     roll = page.source
     known = {_TITLE, _DAY, "person"} <= matched.columns.keys() and not matched.matrix
     if matched.kind.code != ROLL or not known or not isinstance(roll, Table):
         return
-    kind = next((h for h in matched.rest if _is_a_kind(roll, h)), None)
+    kind = next((h for h in matched.rest if _is_kind_column(roll, h)), None)
     if kind is None:
         return
     roll.beside.read_elsewhere([kind])
     page.unread = roll.beside.unread
-    held = _held(roll, kind)
+    held = _collect_activities(roll, kind)
     rows: list[list[Any]] = [[title, word, came] for (title, _), (_, word, came) in held.items()]
-    table = as_table(ACTIVITIES, _HEADINGS, rows, roll.sheet.name, roll.book)
+    table = build_table(ACTIVITIES, _HEADINGS, rows, roll.sheet.name, roll.book)
     match = table.match
     yield Page(
         roll.sheet.name,
@@ -56,7 +56,7 @@ def with_activities(page: Page, matched: Match) -> Iterator[Page]:
     )
 
 
-def _is_a_kind(roll: Table, heading: Heading) -> bool:
+def _is_kind_column(roll: Table, heading: Heading) -> bool:
     """Nearly every cell is a word for a kind of activity, and there are several kinds."""
     words = [squeezed(str(raw)) for _, raw in roll.body.cells(heading.column) if raw]
     kinds = {word: len(choose("ActivityKind", word)) == 1 for word in set(words)}
@@ -64,7 +64,7 @@ def _is_a_kind(roll: Table, heading: Heading) -> bool:
     return enough and sum(kinds[word] for word in words) >= MIN_KNOWN_SHARE * len(words)
 
 
-def _held(roll: Table, kind: Heading) -> dict[tuple[str, Any], tuple[int, str, int]]:
+def _collect_activities(roll: Table, kind: Heading) -> dict[tuple[str, Any], tuple[int, str, int]]:
     """Each activity by its title and day: its first row, its kind, how many came."""
     held: dict[tuple[str, Any], tuple[int, str, int]] = {}
     for line in roll:
@@ -82,7 +82,7 @@ def _held(roll: Table, kind: Heading) -> dict[tuple[str, Any], tuple[int, str, i
 
 @dataclass(frozen=True)
 class HeldActivities:
-    """The activities, each with its day and put back to the row that names it first."""
+    """The activities' lines, each with its date and the address of its first row."""
 
     table: Table
     places: list[tuple[Any, int, int]]

@@ -1,27 +1,27 @@
-"""Tables of which a line is more or less than one row of the register."""
+"""Applies the rules that split or join a table's lines into records."""
 
 from __future__ import annotations
 
 from daibiao.exchange.columns.match import Match
-from daibiao.exchange.splitting.boards import each_board
-from daibiao.exchange.splitting.equipment_lists import each_thing
-from daibiao.exchange.splitting.payees import each_payee
-from daibiao.exchange.splitting.successors import with_successors
-from daibiao.exchange.splitting.sums_by_event import each_sum
-from daibiao.exchange.splitting.timetables import one_day
+from daibiao.exchange.splitting.boards import split_boards
+from daibiao.exchange.splitting.equipment_lists import split_equipment
+from daibiao.exchange.splitting.payees import split_payees
+from daibiao.exchange.splitting.successors import join_successors
+from daibiao.exchange.splitting.sums_by_event import split_payments
+from daibiao.exchange.splitting.timetables import join_timetable
 from daibiao.reading.lines import Page
 
 SPLITTERS = {
-    "each_sum": each_sum,
-    "each_payee": each_payee,
-    "each_board": each_board,
-    "each_thing": each_thing,
-    "successors": with_successors,
-    "one_day": one_day,
+    "each_sum": split_payments,
+    "each_payee": split_payees,
+    "each_board": split_boards,
+    "each_thing": split_equipment,
+    "successors": join_successors,
+    "one_day": join_timetable,
 }
 
 
-def each_row(page: Page, match: Match) -> Page:
+def apply_splitters(page: Page, match: Match) -> Page:
     """Return the page with one line for each record, by the rules that the plan names."""
     for name, split in SPLITTERS.items():
         before = page.source

@@ -1,4 +1,4 @@
-"""A book of changes with a line for who left and one for who was elected: 终止资格, then 补选."""
+"""Joins the row of a departure (终止资格) with that of the by-election (补选) after it."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ class Successors:
         elected = [line for line in lines if _ELECTED.search(self._row_text(line))]
         left = [line for line in lines if line not in elected]
         for line in elected:
-            before = self._before(line, left)
+            before = self._find_predecessor(line, left)
             if before is None:
                 line.standing = Standing.VOID
                 words = "写的是补选，没有写补谁的缺额；什么时候当选，请写在代表名册里"
@@ -39,9 +39,9 @@ class Successors:
         yield from sorted(left, key=lambda line: line.row)
 
     def _row_text(self, line: Line) -> str:
-        return _all_of(self.table.sheet.rows[line.row - 1])
+        return _join_cells(self.table.sheet.rows[line.row - 1])
 
-    def _before(self, line: Line, left: list[Line]) -> Line | None:
+    def _find_predecessor(self, line: Line, left: list[Line]) -> Line | None:
         """The line of who had the seat, if named (补朱广宏缺额); else the first still free."""
         free = [other for other in left if "successor" not in other.values]
         words = self._row_text(line)
@@ -49,17 +49,17 @@ class Successors:
         return next(iter(named or free), None)
 
 
-def with_successors(page: Page, match: Match) -> Page:
+def join_successors(page: Page, match: Match) -> Page:
     """The page with such lines put together, where its table has them."""
     table = page.source
     if match.kind.code != CHANGES or not isinstance(table, Table) or "successor" in match.columns:
         return page
-    if any(_ELECTED.search(_all_of(row)) for _, row in table.body.data()):
+    if any(_ELECTED.search(_join_cells(row)) for _, row in table.body.data()):
         page.source = Successors(table)
     return page
 
 
-def _all_of(row: Sequence[Any]) -> str:
+def _join_cells(row: Sequence[Any]) -> str:
     return " ".join(str(cell) for cell in row)
 
 

@@ -23,13 +23,13 @@ MIN_AGREEING_SHARE = 0.9
 _DAY = re.compile(
     r"(?<![\d.])(?:20\d\d[年./-])?(?:\d{1,2}|元)[月./-]\d{1,2}日?(?:[-—~～至](?:\d{1,2}[月./-])?\d{1,2}日?)?(?:[，,]?\d天)?"
 )
-_TAKEN_BACK = "returned"
+_RETURNED_FACT = "returned"
 _RETURNED = re.compile(r"退回|退还|未领|没领|不领|放弃")
 _IN_BRACKETS = re.compile(r"[（(][^）)]*[）)]")
 
 
 @dataclass(frozen=True)
-class EachSum:
+class PaymentLines:
     """The lines of a table, one for each sum that its columns of events hold."""
 
     table: Table
@@ -38,9 +38,9 @@ class EachSum:
 
     def __iter__(self) -> Iterator[Line]:
         for line in self.table:
-            yield from self._paid(line)
+            yield from self._split_line(line)
 
-    def _paid(self, line: Line) -> Iterator[Line]:
+    def _split_line(self, line: Line) -> Iterator[Line]:
         """Each sum of a line as a payment; the line itself where only its total is sure."""
         read = tuple(f"{' '.join(heading.text.split())}：" for heading in self.events)
         row = self.table.sheet.rows[line.row - 1]
@@ -49,13 +49,13 @@ class EachSum:
         ]
         if self.by_days and (rate := _rate(line)):
             paid = [(heading, number * rate) for heading, number in paid]
-        total, kept = line.values.get("amount"), _without_returned(paid, line)
-        if not kept or total not in (_sum(paid), _sum(kept)):
+        total, unreturned = line.values.get("amount"), _without_returned(paid, line)
+        if not unreturned or total not in (_sum(paid), _sum(unreturned)):
             yield line  # only the total is sure
             return
-        if len(kept) < len(paid):  # the others were paid all the same
-            facts = {name: value for name, value in line.facts.items() if name != _TAKEN_BACK}
-            line, paid = replace(line, standing=Standing.CONFIRMED, facts=facts), kept
+        if len(unreturned) < len(paid):  # the others were paid all the same
+            facts = {name: value for name, value in line.facts.items() if name != _RETURNED_FACT}
+            line, paid = replace(line, standing=Standing.CONFIRMED, facts=facts), unreturned
         for at, (heading, number) in enumerate(paid):
             text = squeezed(heading.text)
             written = _DAY.search(text)
@@ -72,25 +72,25 @@ class EachSum:
             )
 
 
-def each_sum(page: Page, match: Match) -> Page:
+def split_payments(page: Page, match: Match) -> Page:
     """The page with a line for each payment, where its columns add up to what a deputy got."""
     table = page.source
     days = "paid_on" in match.columns or "amount" not in match.columns
     if not all(map(match.kind.field, _PAID)) or days or not isinstance(table, Table):
         return page
-    if _in_months(table, match):
+    if _has_days_by_month(table, match):
         months = [heading for heading in match.rest if is_month(heading.text)]
         table.beside.read_elsewhere(months)
-        page.unread, page.source = table.beside.unread, EachSum(table, months, by_days=True)
+        page.unread, page.source = table.beside.unread, PaymentLines(table, months, by_days=True)
         return page
     events = [h for h in match.rest if _DAY.search(squeezed(h.text))]
-    told_over = [] if events else _columns_dated_above(table, match)
-    events = events or told_over
+    dated_above = [] if events else _columns_dated_above(table, match)
+    events = events or dated_above
     rows = [row for _, row in table.body.data()]
     whole = [_number(row, match.columns["amount"]) for row in rows]
     sums = [sum(_number(row, h.column) or 0 for h in events) for row in rows]
     agree = sum(paid == (total or 0) for paid, total in zip(sums, whole, strict=True))
-    by_days = "days" in match.columns and (bool(told_over) or sums == _days(rows, match))
+    by_days = "days" in match.columns and (bool(dated_above) or sums == _days(rows, match))
     if (
         len(events) >= MIN_EVENTS
         and any(sums)
@@ -98,7 +98,7 @@ def each_sum(page: Page, match: Match) -> Page:
     ):
         table.beside.read_elsewhere(events)
         page.unread = table.beside.unread
-        page.source = EachSum(table, events, by_days=by_days)
+        page.source = PaymentLines(table, events, by_days=by_days)
     return page
 
 
@@ -107,14 +107,14 @@ def _columns_dated_above(table: Table, match: Match) -> list[Heading]:
     counted = match.headings.get("days")
     if counted is None or not counted.parent:
         return []
-    over = " ".join(
+    text_above = " ".join(
         squeezed(str(cell)) for row in table.sheet.rows[: table.header.row] for cell in row
     )
     dated = []
     for heading in (counted, *(h for h in match.rest if h.parent == counted.parent)):
         name = re.escape(squeezed(heading.text))
-        day = re.search(rf"{name}[^\d，。；]{{0,6}}({_DAY.pattern})", over)
-        day = day or re.search(rf"({_DAY.pattern})[^\d，。；]{{0,6}}{name}", over)
+        day = re.search(rf"{name}[^\d，。；]{{0,6}}({_DAY.pattern})", text_above)
+        day = day or re.search(rf"({_DAY.pattern})[^\d，。；]{{0,6}}{name}", text_above)
         if day is None:
             return []
         dated.append(replace(heading, text=f"{heading.text}（{day[1]}）"))
@@ -138,7 +138,7 @@ def _sum(paid: list[tuple[Heading, Any]]) -> Any:
     return sum(number for _, number in paid)
 
 
-def _in_months(table: Table, match: Match) -> bool:
+def _has_days_by_month(table: Table, match: Match) -> bool:
     """Whether columns of months hold the paid days: 2 under 1月 and 1 under 3月 are three."""
     months = [heading for heading in match.rest if is_month(heading.text)]
     if len(months) < MIN_MONTHS or "days" not in match.columns:

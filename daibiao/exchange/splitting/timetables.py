@@ -1,4 +1,4 @@
-"""The timetable of one day: its stops, lessons and parts are one happening."""
+"""Joins the stops or sessions of one day's timetable into a single event."""
 
 from __future__ import annotations
 
@@ -16,18 +16,18 @@ from daibiao.reading.cells import counts_items
 from daibiao.reading.lines import Line, Page, Standing
 from daibiao.registers.columns import Kind
 
-# where those who are shown round stop: each of them is a part of the way
+# headings for the stops of a tour
 _A_STOP = re.compile(
     r"(?:视察|检查|观摩|参观|调研|停留|考察)?(?:点位?|站点|点名称)|(?:视察|观摩|参观)点.*|第几站|站次"
 )
 _TOURS = frozenset({"inspections"})
 MIN_ROWS = 2
 MAX_TEXT_LENGTH = 90
-_HOURS = "event__hours"  # of the day those of its first part: when they meet
+_HOURS = "event__hours"  # not joined: the event starts with its first part
 
 
 @dataclass(frozen=True)
-class OneDay:
+class TimetableLines:
     """The lines of a table as one; a line that did not take place is left out of it."""
 
     table: Table
@@ -45,12 +45,12 @@ class OneDay:
         values: dict[str, Any] = {}
         for part in parts:
             for name, value in part.values.items():
-                values[name] = self._with(name, values.get(name), value)
-        wheres = _listed([str(part.values.get(self.place) or "") for part in parts])
-        whats = _listed([str(part.values.get(self.title) or "") for part in parts])
-        values[self.title] = wheres or whats
-        if wheres:
-            values[self.place] = wheres
+                values[name] = self._merge_value(name, values.get(name), value)
+        places = _join_names([str(part.values.get(self.place) or "") for part in parts])
+        titles = _join_names([str(part.values.get(self.title) or "") for part in parts])
+        values[self.title] = places or titles
+        if places:
+            values[self.place] = places
         first = parts[0]
         first.repair(
             "one_day",
@@ -58,10 +58,10 @@ class OneDay:
             field=self.title,
         )
         problems = [problem for part in parts for problem in part.problems]
-        beside = tuple(words for part in parts for words in self._said(part))
+        beside = tuple(words for part in parts for words in self._remark_of(part))
         yield replace(first, values=values, problems=problems, beside=beside)
 
-    def _with(self, name: str, before: Any, value: Any) -> Any:
+    def _merge_value(self, name: str, before: Any, value: Any) -> Any:
         if name in self.items and name in self.table.match.columns and isinstance(value, int):
             return (before or 0) + value
         if isinstance(before, tuple) and isinstance(value, tuple):
@@ -70,16 +70,16 @@ class OneDay:
             return f"{before}；{value}"
         return value if before is None else before
 
-    def _said(self, part: Line) -> Iterator[str]:
-        """What the columns of its own say of a part: they are joined, and so may be cut."""
-        told = (str(part.values.get(name) or "") for name in (self.place, self.title))
-        words = "，".join(dict.fromkeys(filter(None, (*part.beside, *told))))
+    def _remark_of(self, part: Line) -> Iterator[str]:
+        """Yield the part's own text for the remark, since the joined fields may be truncated."""
+        texts = (str(part.values.get(name) or "") for name in (self.place, self.title))
+        words = "，".join(dict.fromkeys(filter(None, (*part.beside, *texts))))
         if words:
             yield words
 
 
-def one_day(page: Page, match: Match) -> Page:
-    """The page with one line, where the day stands over a timetable or over the stops of a tour."""
+def join_timetable(page: Page, match: Match) -> Page:
+    """Return the page with a single line, if it is a timetable or tour under one date."""
     table, register = page.source, BY_CODE[match.kind.code]
     happens = match.kind.slug in HAPPENINGS and not register.is_roll and not match.matrix
     if not happens or not isinstance(table, Table) or register.day in match.columns:
@@ -96,17 +96,17 @@ def one_day(page: Page, match: Match) -> Page:
         items = frozenset(f.name for f in fields if counts_items(f) or f.kind is Kind.ITEMS)
         texts = frozenset(f.name for f in fields if f.kind is Kind.TEXT) - {_HOURS}
         place = next((n for n in ("event__place",) if match.kind.field(n)), "")
-        page.source = OneDay(table, register.title, place, items, texts)
+        page.source = TimetableLines(table, register.title, place, items, texts)
     return page
 
 
-def _listed(names: list[str]) -> str:
-    """All of them, or the first ones and how many there are."""
+def _join_names(names: list[str]) -> str:
+    """Join the names; if too long, the first ones and their total number."""
     names = [*dict.fromkeys(filter(None, names))]
     text = "、".join(names)
     if len(text) <= MAX_TEXT_LENGTH:
         return text
-    kept: list[str] = []
-    while names and len("、".join([*kept, names[len(kept)]])) < MAX_TEXT_LENGTH - 10:
-        kept.append(names[len(kept)])
-    return f"{'、'.join(kept) or names[0][: MAX_TEXT_LENGTH - 10]}等{len(names)}处"
+    shown: list[str] = []
+    while names and len("、".join([*shown, names[len(shown)]])) < MAX_TEXT_LENGTH - 10:
+        shown.append(names[len(shown)])
+    return f"{'、'.join(shown) or names[0][: MAX_TEXT_LENGTH - 10]}等{len(names)}处"

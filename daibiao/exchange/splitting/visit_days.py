@@ -1,4 +1,4 @@
-"""A list of households that says in columns of its own when each was visited: visits, too."""
+"""Derives visits from the date columns of a list of households."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from typing import Any
 
 from daibiao.exchange.columns.match import PERIOD_HEADING, Match
 from daibiao.exchange.layouts.table import Table
-from daibiao.exchange.splitting.generated_table import as_table
+from daibiao.exchange.splitting.generated_table import build_table
 from daibiao.exchange.splitting.logbook import LOG
 from daibiao.lib.tidy import is_nothing
 from daibiao.reading.cells import as_text
@@ -35,18 +35,18 @@ _MONTH = re.compile(r"(?:\d{1,2}|[一二三四五六七八九十]{1,2})月")
 _BETWEEN = re.compile(r"\s*[、,，;；\n]\s*")
 MIN_CELLS = 3
 MIN_DATED_SHARE = 0.8
-# in a month; signs
+# limits of a mark under a month: its count, and its length
 MAX_VISITS = 100
 MAX_MARK_LENGTH = 4
 _TIMES = "户次"
-_NAMES = {"visited_on": "走访时间", "form": "联系方式", "head": "走访户主", "village": "村组"}
-_NAMES["deputy"] = "走访代表"
+_HEADINGS = {"visited_on": "走访时间", "form": "联系方式", "head": "走访户主", "village": "村组"}
+_HEADINGS["deputy"] = "走访代表"
 
 
 def with_visits(page: Page, match: Match, book: Book) -> Iterator[Page]:
-    """The page, and the visits that its columns tell besides."""
+    """Yield the page, unless the derived visits replace it, and then their page."""
     table = page.source
-    visits = visits_beside(table, match, book) if isinstance(table, Table) else None
+    visits = build_visits_page(table, match, book) if isinstance(table, Table) else None
     if visits and isinstance(table, Table):
         page.unread = visits.unread = table.beside.unread
     if not visits or visits.register != page.register:
@@ -55,17 +55,17 @@ def with_visits(page: Page, match: Match, book: Book) -> Iterator[Page]:
         yield visits
 
 
-def visits_beside(households: Table, matched: Match, book: Book) -> Page | None:
-    """The visits that such columns tell; None where the list has none.
+def build_visits_page(households: Table, matched: Match, book: Book) -> Page | None:
+    """Return the page of visits in such columns, or None.
 
-    A book of visits without a day of its own may be such a list, too.
+    A visit table without its own date column qualifies too.
     """
-    alone = matched.kind.code == VISITS and matched.kind.day not in matched.columns
-    if matched.matrix or not (alone or matched.kind.code == HOUSEHOLDS):
+    is_visit_table = matched.kind.code == VISITS and matched.kind.day not in matched.columns
+    if matched.matrix or not (is_visit_table or matched.kind.code == HOUSEHOLDS):
         return None
     times = [h for h in matched.rest if _is_a_time(h.spellings[-1])]
     fewest = 1 if len(times) > MIN_CELLS else MIN_CELLS
-    meaning = _reader(households, times)
+    meaning = _cell_reader(households, times)
     days = [heading for heading in times if _are_days(households, heading, fewest, meaning)]
     if days:  # what is done every month was done in the last one too
         days = [heading for heading in times if _are_days(households, heading, 1, meaning)]
@@ -74,21 +74,21 @@ def visits_beside(households: Table, matched: Match, book: Book) -> Page | None:
     households.beside.read_elsewhere(days)
     spots, rows = _collect_visits(households, days, meaning)
     year = {name: value for name, value in households.context.items() if name == "_year"}
-    table = as_table(VISITS, _NAMES, rows, households.sheet.name, book, year)
+    table = build_table(VISITS, _HEADINGS, rows, households.sheet.name, book, year)
     match = table.match
     headings = "、".join(heading.text.strip() for heading in days)
     return Page(
         households.sheet.name,
         VISITS,
         f"“{headings}”写的是走访日期，逐次登记到“{match.kind.name}”",
-        layout="matrix" if alone else LOG,
+        layout="matrix" if is_visit_table else LOG,
         headings={name: heading.text for name, heading in match.headings.items()},
-        source=Crossings(table, spots),
+        source=VisitLines(table, spots),
     )
 
 
-def _reader(households: Table, times: Sequence[Heading]) -> Callable[[Any], Any]:
-    """What a cell says: 24 and 16电 under months are the 24th and, by telephone, the 16th."""
+def _cell_reader(households: Table, times: Sequence[Heading]) -> Callable[[Any], Any]:
+    """Return a function that expands cells: under a month, 16电 is a call on the 16th."""
     months = [heading for heading in times if _MONTH.match(heading.text.strip())]
     cells = [str(raw) for h in months for _, raw in households.body.cells(h.column) if raw]
     cells = [part for raw in cells for part in _BETWEEN.split(raw.strip())]  # 3、8
@@ -109,7 +109,7 @@ def _reader(households: Table, times: Sequence[Heading]) -> Callable[[Any], Any]
 def _collect_visits(
     households: Table, days: Sequence[Heading], meaning: Callable[[Any], Any]
 ) -> tuple[list[tuple[int, int]], list[list[Any]]]:
-    """The cell of each visit, and the row that the table tells of it."""
+    """Return the source cell and the generated row of each visit."""
     spots: list[tuple[int, int]] = []
     rows: list[list[Any]] = []
     for line in households:
@@ -118,8 +118,8 @@ def _collect_visits(
             raw = row[heading.column] if heading.column < len(row) else ""
             if raw in ("", None) or is_nothing(str(raw)):
                 continue
-            for day, form, number in _visits(meaning(raw), heading):
-                head, *others = (_value_text(line, name) for name in [*_NAMES][2:])
+            for day, form, number in _parse_visits(meaning(raw), heading):
+                head, *others = (_value_text(line, name) for name in [*_HEADINGS][2:])
                 # 2 in a month: the same household twice, or as many that nobody names
                 times = int(number.removesuffix(_TIMES)) if head and number else 1
                 spots += [(line.row, heading.column)] * times
@@ -136,7 +136,7 @@ def _are_days(table: Table, heading: Heading, fewest: int, meaning: Callable[[An
     values = [raw for raw in map(meaning, cells) if raw not in ("", None)]
     in_a_month = _MONTH.match(heading.text.strip()) is not None
     days = sum(
-        (in_a_month and _mark(raw) is not None)
+        (in_a_month and _parse_mark(raw) is not None)
         or isinstance(raw, dt.date | float)
         or _is_day(raw, heading)
         for raw in values
@@ -145,11 +145,11 @@ def _are_days(table: Table, heading: Heading, fewest: int, meaning: Callable[[An
 
 
 def _is_day(raw: Any, heading: Heading) -> bool:
-    return all(_DAY.fullmatch(str(visit[0])) for visit in _visits(raw, heading))
+    return all(_DAY.fullmatch(str(visit[0])) for visit in _parse_visits(raw, heading))
 
 
-def _mark(raw: Any) -> tuple[str, int] | None:
-    """How and how often: √ is one visit, 电 one by telephone, 3 are three; None for a day."""
+def _parse_mark(raw: Any) -> tuple[str, int] | None:
+    """Return (form, count): √ is one visit, 电 one call, 3 three visits; None for a date."""
     if isinstance(raw, int | float):
         return ("", int(raw)) if raw == int(raw) and 0 <= raw < MAX_VISITS else None
     text = str(raw).strip()
@@ -161,13 +161,13 @@ def _mark(raw: Any) -> tuple[str, int] | None:
     return ("", 1) if yes_no(text) else None
 
 
-def _visits(raw: Any, heading: Heading) -> Iterator[tuple[Any, str, str]]:
-    """When, how, and how many households where nobody is named.
+def _parse_visits(raw: Any, heading: Heading) -> Iterator[tuple[Any, str, str]]:
+    """Yield (date, form, count of unnamed households). 2.3电话 is a date and a form.
 
-    2.3电话 is a day and how they spoke; 8日、20日 under 3月 are two days, √ is one in that month.
+    Under 3月, 8日、20日 are two dates and √ is one visit.
     """
     month = _MONTH.match(heading.text.strip())
-    if month and (mark := _mark(raw)) is not None:
+    if month and (mark := _parse_mark(raw)) is not None:
         if mark[1]:
             yield month[0], mark[0], f"{mark[1]}{_TIMES}"
         return
@@ -186,18 +186,18 @@ def _visits(raw: Any, heading: Heading) -> Iterator[tuple[Any, str, str]]:
 def _value_text(line: Line, name: str) -> str:
     value = line.values.get(name)
     several = value if isinstance(value, tuple) and not hasattr(value, "text") else (value,)
-    return "、".join(_in_full(part) for part in several if part)
+    return "、".join(_name_with_note(part) for part in several if part)
 
 
-def _in_full(value: Any) -> str:
-    """The name with what tells it from the other one of that name: 陈国华（上坂村）."""
+def _name_with_note(value: Any) -> str:
+    """Return the name with its distinguishing note: 陈国华（上坂村）."""
     note = getattr(value, "note", "")
     return f"{value.text}（{note}）" if note else getattr(value, "text", as_text(value))
 
 
 @dataclass
-class Crossings:
-    """The visits, each put back to the cell that tells it."""
+class VisitLines:
+    """The visits' lines, each with the address of its source cell."""
 
     table: Table
     spots: list[tuple[int, int]]
@@ -208,7 +208,7 @@ class Crossings:
             spot = line.row, column = self.spots[line.row - 1]
             times[spot] += 1
             line.facts[NTH] = times[spot]
-            line.cells = dict.fromkeys(_NAMES, cell_name(line.row, column))
+            line.cells = dict.fromkeys(_HEADINGS, cell_name(line.row, column))
             # a column for each month holds all of it
             line.problems = [p for p in line.problems if p.code != "month_only_at_cutoff"]
             for problem in line.problems:

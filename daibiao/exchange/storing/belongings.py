@@ -1,4 +1,4 @@
-"""Rows that hang on another: links to persons and villages, topics, measures, resolutions."""
+"""A row's related rows: links to persons and villages, topics, measures, resolutions."""
 
 from __future__ import annotations
 
@@ -16,8 +16,8 @@ from daibiao.registers.actions import values_of
 
 
 @dataclass(slots=True)
-class BelongingsChange:
-    """What has to be added to, and taken from, what hangs on one draft's row."""
+class RelatedChange:
+    """The rows to add to and remove from one relation of a draft."""
 
     draft: Draft
     name: str
@@ -28,67 +28,71 @@ class BelongingsChange:
         return bool(self.new or self.gone)
 
 
-def differences(table: type[Model], drafts: Sequence[Draft]) -> Iterator[BelongingsChange]:
-    """For every draft and every kind of belonging that it speaks of."""
-    lively = [draft for draft in drafts if draft.twin is None]
-    for name in sorted({name for draft in lively for name in draft.many}):
-        yield from _links(
-            table, name, [draft for draft in lively if _states(draft, draft.many, name)]
+def diff_related(table: type[Model], drafts: Sequence[Draft]) -> Iterator[RelatedChange]:
+    """Yield the change for each relation that each draft specifies."""
+    unique = [draft for draft in drafts if draft.twin is None]
+    for name in sorted({name for draft in unique for name in draft.many}):
+        yield from _diff_links(
+            table, name, [draft for draft in unique if _specifies(draft, draft.many, name)]
         )
-    for name in sorted({name for draft in lively for name in draft.parts}):
-        yield from _parts(
-            table, name, [draft for draft in lively if _states(draft, draft.parts, name)]
+    for name in sorted({name for draft in unique for name in draft.parts}):
+        yield from _diff_parts(
+            table, name, [draft for draft in unique if _specifies(draft, draft.parts, name)]
         )
 
 
-def _states(draft: Draft, lists: dict[str, Sequence[Model]], name: str) -> bool:
-    """An empty list says nothing, unless the line empties it on purpose."""
+def _specifies(draft: Draft, lists: dict[str, Sequence[Model]], name: str) -> bool:
+    """Whether the draft sets the list; an empty one counts only if cleared on purpose."""
     stored = draft.known is not None and draft.known.pk is not None
     return name in lists and bool(lists[name] or (stored and name in draft.clears))
 
 
-def _links(table: type[Model], name: str, drafts: Sequence[Draft]) -> Iterator[BelongingsChange]:
+def _diff_links(table: type[Model], name: str, drafts: Sequence[Draft]) -> Iterator[RelatedChange]:
     relation = table._meta.get_field(name)
     if not isinstance(relation, ManyToManyField) or not drafts:
         return
     through: Any = relation.remote_field.through
-    ours, theirs = relation.m2m_field_name(), relation.m2m_reverse_field_name()
-    stored = _by_owner(through, ours, drafts)
-    added: set[tuple[int, int]] = set()  # many lines may tell one row's links: a member each
+    owner_field, target_field = relation.m2m_field_name(), relation.m2m_reverse_field_name()
+    stored = _by_owner(through, owner_field, drafts)
+    added: set[tuple[int, int]] = set()  # several lines may each add a link to one row
     for draft in drafts:
         links = stored.get(draft.target.pk, [])
         wanted = {id(row): row for row in draft.many[name]}
         keys = {row.pk for row in wanted.values()}
-        had = {getattr(link, f"{theirs}_id") for link in links}
-        difference = BelongingsChange(draft, name)
+        existing = {getattr(link, f"{target_field}_id") for link in links}
+        difference = RelatedChange(draft, name)
         for row in wanted.values():
             link = (id(draft.target), row.pk or id(row))
-            if (row.pk is None or row.pk not in had) and link not in added:
+            if (row.pk is None or row.pk not in existing) and link not in added:
                 added.add(link)
-                difference.new.append(new_row(through, {ours: draft.target, theirs: row}))
+                difference.new.append(
+                    new_row(through, {owner_field: draft.target, target_field: row})
+                )
         if not draft.fills:
-            difference.gone = [link for link in links if getattr(link, f"{theirs}_id") not in keys]
+            difference.gone = [
+                link for link in links if getattr(link, f"{target_field}_id") not in keys
+            ]
         yield difference
 
 
-def _parts(table: type[Model], name: str, drafts: Sequence[Draft]) -> Iterator[BelongingsChange]:
+def _diff_parts(table: type[Model], name: str, drafts: Sequence[Draft]) -> Iterator[RelatedChange]:
     relation: Any = table._meta.get_field(name)
     owner: str = relation.field.name
     stored = _by_owner(relation.related_model, owner, drafts)
     for draft in drafts:
-        had = stored.get(draft.target.pk, [])
+        existing = stored.get(draft.target.pk, [])
         wanted = list(draft.parts[name])
         for part in wanted:
             setattr(part, owner, draft.target)
-            keep_more(part, had)
-        same = [values_of(part) for part in had] == [values_of(part) for part in wanted]
-        yield BelongingsChange(draft, name) if same else BelongingsChange(draft, name, wanted, had)
+            keep_more(part, existing)
+        same = [values_of(part) for part in existing] == [values_of(part) for part in wanted]
+        yield RelatedChange(draft, name) if same else RelatedChange(draft, name, wanted, existing)
 
 
-def keep_more(part: Model, had: Iterable[Model]) -> None:
-    """What an old part says beyond the new one of the same words stays: when it was done."""
+def keep_more(part: Model, existing: Iterable[Model]) -> None:
+    """Copy extra values, such as a completion date, from the matching stored part."""
     filled = {name: value for name, value in values_of(part).items() if value not in (None, "")}
-    for old in had:
+    for old in existing:
         values = values_of(old)
         if filled.items() <= values.items():
             for name in values.keys() - filled.keys():

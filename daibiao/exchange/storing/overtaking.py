@@ -1,4 +1,4 @@
-"""Whether somebody wrote, while an import was judged, what would have made it judge otherwise."""
+"""Detects writes made during an import's evaluation that could have changed its result."""
 
 from __future__ import annotations
 
@@ -12,29 +12,29 @@ from django.db.models import Model
 from daibiao.audit.queries import written_since
 from daibiao.events.models import Event
 from daibiao.exchange.drafting.keys import LOOKED_UP, identity_of, keys_in
-from daibiao.exchange.storing.prepared import Prepared
+from daibiao.exchange.storing.prepared import PendingWrites
 from daibiao.households.kinds.households import Household
 from daibiao.places.models import Township
 
-# rows that are found by looking them up: what two new ones share when they may be the same
-NAMES: dict[type[Model], str] = {Event: "held_on", Household: "head"}
-AT_ONCE = 5000
+# for looked-up tables, the field that possible duplicates share (default: name)
+MATCH_FIELDS: dict[type[Model], str] = {Event: "held_on", Household: "head"}
+ROWS_PER_QUERY = 5000
 
 
-class Overtaken(Exception):
-    """Somebody wrote meanwhile what the import would have judged by."""
+class ConcurrentWrite(Exception):
+    """A conflicting write happened while the import was evaluated."""
 
 
-def demand_first(prepared: Prepared, township: Township, since: int) -> None:
-    """Must stand in the transaction that writes. Raises Overtaken."""
-    if is_overtaken(prepared, township, since):
-        raise Overtaken
+def check_no_conflict(prepared: PendingWrites, township: Township, since: int) -> None:
+    """Call within the writing transaction. Raises ConcurrentWrite."""
+    if has_conflict(prepared, township, since):
+        raise ConcurrentWrite
 
 
-def is_overtaken(prepared: Prepared, township: Township, since: int) -> bool:
-    """``since`` is the newest entry of the audit log when the import began to judge.
+def has_conflict(prepared: PendingWrites, township: Township, since: int) -> bool:
+    """Whether a write after the audit entry `since` touches this import's rows.
 
-    A clerk who types in another book meanwhile disturbs nothing.
+    Writes to unrelated records do not count.
     """
     written: dict[type[Model], set[int]] = defaultdict(set)
     for label, rows in written_since(since, township.pk):
@@ -42,17 +42,17 @@ def is_overtaken(prepared: Prepared, township: Township, since: int) -> bool:
         if identity_of(table) or table in LOOKED_UP:
             written[table].update(rows)
     return any(
-        prepared.changes(table, rows) or _may_be_there(table, rows, prepared)
+        prepared.changes(table, rows) or _may_duplicate(table, rows, prepared)
         for table, rows in written.items()
     )
 
 
-def _may_be_there(table: type[Model], rows: set[int], prepared: Prepared) -> bool:
+def _may_duplicate(table: type[Model], rows: set[int], prepared: PendingWrites) -> bool:
     """Whether one of the rows just written may be a fact that the import is about to add."""
     if table in LOOKED_UP:
-        name = NAMES.get(table, "name")
-        mine = {getattr(row, name) for row in prepared.added(table)}
-        return any(value in mine for (value,) in _stored(table, rows, name))
+        name = MATCH_FIELDS.get(table, "name")
+        new_values = {getattr(row, name) for row in prepared.added(table)}
+        return any(value in new_values for (value,) in _stored(table, rows, name))
     keys = prepared.marks(table)
     return any(
         key in keys for key, _ in keys_in(table, _stored(table, rows, "pk", *identity_of(table)))
@@ -61,6 +61,6 @@ def _may_be_there(table: type[Model], rows: set[int], prepared: Prepared) -> boo
 
 def _stored(table: type[Model], rows: set[int], *names: str) -> Iterator[tuple[Any, ...]]:
     keys = sorted(rows)
-    for start in range(0, len(keys), AT_ONCE):
-        stored = table._default_manager.filter(pk__in=keys[start : start + AT_ONCE])
+    for start in range(0, len(keys), ROWS_PER_QUERY):
+        stored = table._default_manager.filter(pk__in=keys[start : start + ROWS_PER_QUERY])
         yield from stored.values_list(*names)

@@ -1,6 +1,6 @@
-"""What an import has judged and is about to write, in the order in which it must be written.
+"""The pending writes of an import, in dependency order.
 
-Reading and judging take long and need no lock; only what writes stands in a transaction.
+Reading and evaluating are slow but need no lock; only the writes run in a transaction.
 """
 
 from __future__ import annotations
@@ -21,8 +21,8 @@ from daibiao.exchange.storing.writing import Writer
 
 
 @dataclass(slots=True)
-class Prepared:
-    """Settled drafts, group by group as they were judged."""
+class PendingWrites:
+    """Compared drafts, in the groups in which they were evaluated."""
 
     groups: deque[list[Draft] | Packed] = field(default_factory=deque)
     withdrawn: list[tuple[Model, Source]] = field(default_factory=list)
@@ -37,7 +37,7 @@ class Prepared:
         self.groups += [remaining, *packed] if remaining else packed
 
     def write_next(self, writer: Writer) -> bool:
-        """Write the next group; False when there is none. Must stand in a transaction."""
+        """Write the next group, or return False if none is left. Call within a transaction."""
         while self.withdrawn:  # first: their numbers and names become free
             writer.withdraw(*self.withdrawn.pop())
         if not self.groups:
@@ -50,11 +50,11 @@ class Prepared:
         return True
 
     def settle(self, writer: Writer, context: ImportContext) -> None:
-        """After all groups: what two books say together. Must stand in a transaction."""
-        for settle in FINAL_BUILDERS:
-            last = settle(context)
-            Store(context).settle(last)  # a new one: it sees the rows just written
-            writer.write(last)
+        """Write the drafts that combine registers, after all groups. Call within a transaction."""
+        for build in FINAL_BUILDERS:
+            drafts = build(context)
+            Store(context).settle(drafts)  # a new one: it sees the rows just written
+            writer.write(drafts)
 
     def changes(self, table: type[Model], rows: Collection[int]) -> bool:
         """Whether one of these stored rows is to be written anew."""
@@ -73,7 +73,7 @@ class Prepared:
         ]
 
     def marks(self, table: type[Model]) -> set[int]:
-        """Of the keys of new rows."""
+        """Return the key hashes of the table's new rows."""
         packed = [group for group in self.groups if isinstance(group, Packed)]
         marks = {mark for group in packed if group.new.table is table for mark in group.marks}
         drafts = (draft for draft in self._drafts() if draft.did is Did.ADDED)

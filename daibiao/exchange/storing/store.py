@@ -26,7 +26,7 @@ from daibiao.exchange.merge.similarity import (
 )
 from daibiao.exchange.merge.state import Merge
 from daibiao.exchange.models import Did
-from daibiao.exchange.storing.belongings import differences
+from daibiao.exchange.storing.belongings import diff_related
 from daibiao.places.models import District
 from daibiao.registers.checking import check, check_all
 from daibiao.registers.listed import register_of
@@ -47,7 +47,7 @@ def township_path(table: type[Model]) -> str:
 
 
 class Store:
-    """What is stored for one township, and what this import has already told."""
+    """Matches drafts with a township's stored rows and with this import's earlier drafts."""
 
     def __init__(self, context: ImportContext, merge: Merge | None = None) -> None:
         self._merge = merge or Merge(Baseline(context.township.pk))
@@ -55,12 +55,12 @@ class Store:
         self._papers: dict[tuple[type[Model], int], list[Values]] = defaultdict(list)
         self._context = context
         self._stored: dict[type[Model], dict[int, int]] = {}
-        self._told: dict[type[Model], dict[int, Source]] = defaultdict(dict)
+        self._seen: dict[type[Model], dict[int, Source]] = defaultdict(dict)
         self._matched: dict[type[Model], set[int]] = defaultdict(set)
         self._namesakes: dict[tuple[type[Model], int], list[int]] = defaultdict(list)
 
     def settle(self, drafts: Iterable[Draft]) -> None:
-        """Say of each draft whether it adds, changes, or repeats; nothing is written."""
+        """Mark each draft as added, changed or the same, and validate it; nothing is written."""
         groups: dict[type[Model], list[Draft]] = defaultdict(list)
         for draft in drafts:
             groups[type(draft.row)].append(draft)
@@ -68,38 +68,38 @@ class Store:
             if table not in LOOKED_UP:
                 self._look_up(table, group)
             new = [d for d in group if d.known is None and d.twin is None and not d.parts]
-            right = _are_right(new)
-            if not (right and all(draft.right for draft in group)):
-                self._settle_each(table, group, right=right)
+            all_valid = _validate_in_bulk(new)
+            if not (all_valid and all(draft.is_valid for draft in group)):
+                self._settle_each(table, group, all_valid=all_valid)
 
-    def _settle_each(self, table: type[Model], group: list[Draft], *, right: bool) -> None:
-        """``right``: nothing is wrong with the new ones."""
+    def _settle_each(self, table: type[Model], group: list[Draft], *, all_valid: bool) -> None:
+        """With `all_valid`, the new rows have already passed validation together."""
         matched = [d for d in group if d.known is not None and d.known.pk and d.twin is None]
         for draft in matched:
             draft.did = Did.SAME
             self._merge.seen[table].add(draft.target.pk)
-        lists = [difference for difference in differences(table, matched) if difference]
+        lists = [difference for difference in diff_related(table, matched) if difference]
         for difference in lists:
             self._merger.merge_list(difference.draft, difference.name)
         for draft in group:
             self._compare(draft)
             is_new = draft.known is None and not draft.parts
-            if draft.did is not Did.SAME and not (is_new and right):
-                self._checked(draft)
+            if draft.did is not Did.SAME and not (is_new and all_valid):
+                self._validate(draft)
         for difference in lists:
             if difference.name in (*difference.draft.many, *difference.draft.parts):
                 difference.draft.did = Did.CHANGED
 
     def _look_up(self, table: type[Model], group: list[Draft]) -> None:
-        stored, told = self._stored_keys(table), self._told[table]
+        stored, seen = self._stored_keys(table), self._seen[table]
         waiting: dict[int, list[Draft]] = defaultdict(list)
         new: list[Draft] = []
         for draft in (draft for draft in group if draft.known is None):
             hashed = hash(draft.key)
-            if not self._is_another_paper(draft, hashed) and hashed in told:
-                draft.twin, draft.did = told[hashed], Did.SAME
+            if not self._is_another_paper(draft, hashed) and hashed in seen:
+                draft.twin, draft.did = seen[hashed], Did.SAME
                 continue
-            told[hashed] = draft.source
+            seen[hashed] = draft.source
             if hashed in stored:
                 waiting[stored[hashed]].append(draft)
                 self._matched[table].add(stored[hashed])
@@ -136,9 +136,9 @@ class Store:
                 first.known = row
                 continue
             others = self._namesakes.get((table, hash(first.key)), [])
-            self._share_out(drafts, [row, *table._default_manager.filter(pk__in=others)])
+            self._assign_records(drafts, [row, *table._default_manager.filter(pk__in=others)])
 
-    def _share_out(self, drafts: list[Draft], records: list[Model]) -> None:
+    def _assign_records(self, drafts: list[Draft], records: list[Model]) -> None:
         """Give each draft its own record among those sharing an identity; equal owners first."""
         table = type(records[0])
         owner, edits = distinguishing_columns(table)[0], self._merge.baseline.edits(table)
@@ -162,8 +162,8 @@ class Store:
 
     def _stored_keys(self, table: type[Model]) -> dict[int, int]:
         if table not in self._stored:
-            mine = {township_path(table): self._context.township}
-            rows = table._default_manager.filter(**mine).order_by()
+            in_township = {township_path(table): self._context.township}
+            rows = table._default_manager.filter(**in_township).order_by()
             values = rows.values_list("pk", *identity_of(table)).iterator(5000)
             stored = self._stored[table] = {}
             for mark, pk in keys_in(table, values):
@@ -171,7 +171,7 @@ class Store:
                     self._namesakes[table, mark].append(stored[mark])
                 stored[mark] = pk
             if table in HIDDEN:
-                # who asked for secrecy stood in the books that were kept before
+                # older workbooks still show the names of confidential speakers
                 names = [HIDDEN[table].get(name, name) for name in identity_of(table)]
                 secret = rows.filter(secret=True).values_list("pk", *names)
                 self._stored[table] |= dict(keys_in(table, secret))
@@ -201,7 +201,7 @@ class Store:
                 draft.did = Did.SAME
 
     @staticmethod
-    def _checked(draft: Draft) -> None:
+    def _validate(draft: Draft) -> None:
         try:
             check(draft.target)
             must_be_possible(draft.target, draft.before)
@@ -213,8 +213,8 @@ class Store:
             draft.wrong_field = next(iter(getattr(error, "error_dict", {})), "")
 
 
-def _are_right(new: Sequence[Draft]) -> bool:
-    """Whether nothing is wrong with any new row of one table; else each is asked."""
+def _validate_in_bulk(new: Sequence[Draft]) -> bool:
+    """Return whether all new rows of a table are valid; if not, each must be checked."""
     rows, asked = [draft.row for draft in new], all(draft.asked for draft in new)
     try:
         if rows:
@@ -224,7 +224,7 @@ def _are_right(new: Sequence[Draft]) -> bool:
     except ValidationError:
         return False
     for draft in new:
-        draft.right = not draft.may_grow and (asked or not _is_derived(type(draft.row)))
+        draft.is_valid = not draft.may_grow and (asked or not _is_derived(type(draft.row)))
     return True
 
 

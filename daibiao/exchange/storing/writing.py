@@ -13,7 +13,7 @@ from daibiao.exchange.drafting.context import ImportContext
 from daibiao.exchange.drafting.drafts import Draft, Source
 from daibiao.exchange.drafting.keys import LOOKED_UP
 from daibiao.exchange.models import Did, ImportBatch, ImportedRow
-from daibiao.exchange.storing.belongings import differences
+from daibiao.exchange.storing.belongings import diff_related
 from daibiao.exchange.storing.packing import Packed
 from daibiao.registers.actions import delete, save, save_columns, save_new, values_of
 from daibiao.registers.author import Author
@@ -22,31 +22,31 @@ from daibiao.registers.newrows import NewRows
 from daibiao.registers.standing import Standing
 
 ADDED = str(Did.ADDED)
-SAID = ("batch_id", "table", "row", "did", "before", "file", "sheet", "line")
+NOTE_COLUMNS = ("batch_id", "table", "row", "did", "before", "file", "sheet", "line")
 
 
 class Writer:
-    """Writes for one batch; everything stands in the transaction of whoever calls."""
+    """Writes for one batch, within the caller's transaction."""
 
     def __init__(self, context: ImportContext, batch: ImportBatch, by: Author) -> None:
         self._context = context
         self._batch = batch
-        self._by = by.asked_already()  # of every line, before it was written
-        self._here = context.township.pk
-        self._said: list[tuple[Any, ...]] = []
+        self._by = by.asked_already()  # each line's questions were asked during evaluation
+        self._township_id = context.township.pk
+        self._pending_notes: list[tuple[Any, ...]] = []
 
     def write(self, drafts: Sequence[Draft]) -> None:
-        """Who and what lines only name, then what others point at, then the rest, in order."""
+        """Write the placeholders, then the tables that others refer to, then the rest."""
         if not drafts:
             return
-        self._named(drafts[0].source)
+        self._write_placeholders(drafts[0].source)
         tables: dict[type[Model], list[Draft]] = {table: [] for table in LOOKED_UP}
         for draft in drafts:
             tables.setdefault(type(draft.row), []).append(draft)
         for table, group in tables.items():
-            self._rows(group)
-            self._belongings(table, group)
-        self._say()
+            self._write_rows(group)
+            self._write_related(table, group)
+        self._flush_notes()
         for draft in (draft for draft in drafts if draft.stated):
             self._note_stated(draft)
         for draft in (draft for draft in drafts if draft.before):
@@ -73,35 +73,38 @@ class Writer:
             self._note(row, source, Did.CHANGED, {"standing": row.standing})
             row.standing = Standing.VOID
             save(
-                row=row, township=self._here, by=self._by, why=f"《{source.file}》里已没有这条记录"
+                row=row,
+                township=self._township_id,
+                by=self._by,
+                why=f"《{source.file}》里已没有这条记录",
             )
         elif row is not None:
             self._remove([row], source)
-        self._say()
+        self._flush_notes()
 
     def write_new(self, packed: Packed) -> None:
-        """New rows of one table and what they list: what most lines of a long book are."""
-        self._named(packed.sources[0])
+        """Write a pack of new rows and their links: the bulk of a large import."""
+        self._write_placeholders(packed.sources[0])
         keys = self._add_columns(packed.linked(), packed.sources)
         for joined, sources in packed.listed(keys):
             self._add_columns(joined, sources)
-        self._say()
+        self._flush_notes()
 
-    def _say(self) -> None:
-        append(ImportedRow, SAID, self._said)
-        self._said = []
+    def _flush_notes(self) -> None:
+        append(ImportedRow, NOTE_COLUMNS, self._pending_notes)
+        self._pending_notes = []
 
-    def _named(self, source: Source) -> None:
-        named = self._context
-        for rows in (named.new_units(), named.new_by_name(), named.new_homes()):
+    def _write_placeholders(self, source: Source) -> None:
+        context = self._context
+        for rows in (context.new_units(), context.new_by_name(), context.new_homes()):
             self._add(rows, [source] * len(rows))
 
-    def _rows(self, group: list[Draft]) -> None:
+    def _write_rows(self, group: list[Draft]) -> None:
         added = [draft for draft in group if draft.did is Did.ADDED]
         self._add([draft.row for draft in added], [draft.source for draft in added])
         for draft in group:
             if draft.did is Did.CHANGED and draft.before:
-                save(row=draft.target, township=self._here, by=self._by)
+                save(row=draft.target, township=self._township_id, by=self._by)
                 self._note(draft.target, draft.source, Did.CHANGED, draft.before)
             elif draft.did is not Did.ADDED and draft.known is not None and draft.known.pk:
                 self._note(draft.known, draft.source, Did.SAME)
@@ -109,20 +112,24 @@ class Writer:
     def _add(self, rows: Sequence[Model], sources: Sequence[Source]) -> None:
         if not rows:
             return
-        save_new(rows=rows, township=self._here, by=self._by)
+        save_new(rows=rows, township=self._township_id, by=self._by)
         self._note_new(type(rows[0]), [row.pk for row in rows], sources)
 
     def _add_columns(self, new: NewRows, sources: Sequence[Source]) -> Sequence[int]:
-        keys = save_columns(new=new, township=self._here, by=self._by)
-        self._say()  # what was noted before comes before
+        keys = save_columns(new=new, township=self._township_id, by=self._by)
+        self._flush_notes()  # keep the notes in order
         same: tuple[Any, ...] = (self._batch.pk, new.table._meta.label, ADDED, {})
-        batch, label, did, before = ([said] * len(keys) for said in same)
-        store(ImportedRow, SAID, [batch, label, keys, did, before, *zip(*sources, strict=True)])
+        batch, label, did, before = ([value] * len(keys) for value in same)
+        store(
+            ImportedRow,
+            NOTE_COLUMNS,
+            [batch, label, keys, did, before, *zip(*sources, strict=True)],
+        )
         return keys
 
     def _note_new(self, table: type[Model], keys: Sequence[int], sources: Sequence[Source]) -> None:
         batch, label = self._batch.pk, table._meta.label
-        self._said += [
+        self._pending_notes += [
             (batch, label, key, ADDED, {}, *source)
             for key, source in zip(keys, sources, strict=True)
         ]
@@ -131,12 +138,12 @@ class Writer:
         self, row: Model, source: Source, did: Did, before: dict[str, Any] | None = None
     ) -> None:
         what = (self._batch.pk, row._meta.label, row.pk, did, as_json(before) if before else {})
-        self._said.append((*what, *source))
+        self._pending_notes.append((*what, *source))
 
-    def _belongings(self, table: type[Model], group: list[Draft]) -> None:
+    def _write_related(self, table: type[Model], group: list[Draft]) -> None:
         new: list[Model] = []
         sources: list[Source] = []
-        for difference in differences(table, group):
+        for difference in diff_related(table, group):
             if difference.gone:
                 self._remove(difference.gone, difference.draft.source)
             new += difference.new
@@ -149,7 +156,7 @@ class Writer:
     def _remove(self, gone: Sequence[Model], source: Source) -> None:
         for row in gone:
             self._note(row, source, Did.CHANGED, values_of(row))
-        delete(rows=gone, township=self._here, by=self._by)
+        delete(rows=gone, township=self._township_id, by=self._by)
 
 
 def as_json(values: dict[str, Any]) -> dict[str, Any]:

@@ -1,1 +1,1 @@
-"""Where the tables of a sheet lie, what heads them, and what stands over and between their rows."""
+"""Finds a sheet's tables, and parses their headers, titles and section rows."""

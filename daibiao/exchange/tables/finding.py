@@ -11,7 +11,7 @@ from typing import Any
 from daibiao.exchange.tables.fitting import is_date
 from daibiao.exchange.tables.form_labels import is_inside_form
 from daibiao.exchange.tables.headers import Header, is_header, is_known, read_header
-from daibiao.exchange.tables.rowkinds import Classifier
+from daibiao.exchange.tables.rowkinds import RowClassifier
 from daibiao.exchange.tables.second_line import text_of
 from daibiao.exchange.tables.shape import heads_numbered_lines
 from daibiao.reading.headings import Heading
@@ -27,7 +27,7 @@ PAIR_SIZE = 2
 _A_LABEL = re.compile(r"[:：]\s*\S")
 _FIGURE = re.compile(r"\d")
 _A_YEAR = re.compile(r"(?:20\d\d|二[〇○零][一二三四五六七八九〇○零]{2})\s*年度?")
-_OF_A_DAY = ["月", "日"]  # a year stands over both
+_MONTH_AND_DAY = ["月", "日"]  # a year stands over both
 _DIRECTIONS = {
     "支出": re.compile(r"支出|报账|报销|开支|花销|付款"),
     "收入": re.compile(r"收入|来款|进账|拨款|到账"),
@@ -35,23 +35,25 @@ _DIRECTIONS = {
 _SUMS = frozenset({"金额", "数额", "额度", "合计金额"})
 
 
-def first_headers(rows: Sequence[Sequence[Any]], hints: Hints = NOTHING) -> list[Header]:
+def find_headers(rows: Sequence[Sequence[Any]], hints: Hints = NOTHING) -> list[Header]:
     """Every header that begins a table: repeated ones belong to the table above."""
     headers: list[Header] = []
     skip = -1
     for at, row in enumerate(rows):
         if at <= skip:
             continue
-        is_said = hints and hints.begins(row, at)
-        if not (is_header(row) or is_said or (not headers and heads_numbered_lines(rows, at))):
+        is_hinted = hints and hints.begins(row, at)
+        if not (is_header(row) or is_hinted or (not headers and heads_numbered_lines(rows, at))):
             continue
-        if headers and Classifier(headers[-1]).repeats(row):
+        if headers and RowClassifier(headers[-1]).repeats(row):
             skip = at + headers[-1].height - 1
             continue
-        if headers and (_is_first_line(headers[-1], row, at) or _goes_on(headers[-1], rows, at)):
+        if headers and (
+            _is_first_line(headers[-1], row, at) or _continues_table(headers[-1], rows, at)
+        ):
             continue
         header = read_header(rows, at - 1 if _has_groups_over(rows, at) else at)
-        header = with_days_over(header, rows)
+        header = with_dates_above(header, rows)
         if is_inside_form(rows, header):
             continue
         headers.append(header)
@@ -59,8 +61,8 @@ def first_headers(rows: Sequence[Sequence[Any]], hints: Hints = NOTHING) -> list
     return headers
 
 
-def with_days_over(header: Header, rows: Sequence[Sequence[Any]]) -> Header:
-    """A line of days right above the names of what took place: each is the day of its column."""
+def with_dates_above(header: Header, rows: Sequence[Sequence[Any]]) -> Header:
+    """Return the header with a row of dates above it as the parents of its event columns."""
     over = rows[header.row - 1] if header.row else ()
     days = {c: value for c, value in enumerate(over) if value not in ("", None) and is_date(value)}
     words = [value for c, value in enumerate(over) if value not in ("", None) and c not in days]
@@ -94,8 +96,8 @@ def _is_first_line(above: Header, row: Sequence[Any], at: int) -> bool:
     return is_below and all(map(is_known, words)) and not all(map(is_known, cells))
 
 
-def _goes_on(above: Header, rows: Sequence[Sequence[Any]], at: int) -> bool:
-    """Known words in a row of data: 办结 and 满意 stand in the same columns of the rows above."""
+def _continues_table(above: Header, rows: Sequence[Sequence[Any]], at: int) -> bool:
+    """Whether a row of known words (办结, 满意) is data, repeating cells of the rows above."""
     body = rows[max(above.row + above.height, at - ROWS_ABOVE) : at]
     filled = [(c, value) for c, value in enumerate(rows[at]) if value not in ("", None)]
     again = sum(any(c < len(row) and row[c] == value for row in body) for c, value in filled)
@@ -103,7 +105,7 @@ def _goes_on(above: Header, rows: Sequence[Sequence[Any]], at: int) -> bool:
 
 
 def end_of(rows: Sequence[Sequence[Any]], headers: list[Header], i: int) -> int:
-    """A table ends where the next begins: with the title lines right over the next header."""
+    """Return the end of table `i`: the first title row above the next header."""
     if i + 1 == len(headers):
         return len(rows)
     end = headers[i + 1].row
@@ -119,26 +121,26 @@ def end_of(rows: Sequence[Sequence[Any]], headers: list[Header], i: int) -> int:
 
 
 def blocks(header: Header, rows: Sequence[Sequence[Any]] = ()) -> list[Header]:
-    """The headers of tables side by side: 序号 姓名 签名 | 序号 姓名 签名.
+    """Return the headers of side-by-side tables: 序号 姓名 签名 | 序号 姓名 签名.
 
-    What stands over each of them, 收入 over one and 支出 over the other, belongs to its headings.
+    A caption above each, such as 收入 or 支出, becomes the parent of its headings.
     """
     words = [plain(heading.text) for heading in header.headings]
     for times in range(MAX_BLOCKS, 1, -1):
         width, rest = divmod(len(words), times)
         if not rest and width > 1 and words == words[:width] * times:
             parts = [header.headings[i * width : (i + 1) * width] for i in range(times)]
-            return _each_named(header, parts, rows)
-    if sides := _two_sides(header, rows):
+            return _with_captions(header, parts, rows)
+    if sides := _split_income_and_expense(header, rows):
         return sides
     begins = [at for at, word in enumerate(words) if word == words[0]]
     parts = [header.headings[a:b] for a, b in itertools.pairwise([*begins, len(words)])]
-    named = _each_named(header, parts, rows)  # 日期 来源 金额 | 日期 用途 金额 凭证
+    named = _with_captions(header, parts, rows)  # 日期 来源 金额 | 日期 用途 金额 凭证
     is_parted = len(parts) > 1 and all(len(part) >= MIN_ENTRIES for part in parts)
     return named if is_parted and all(part.headings[0].parent for part in named) else [header]
 
 
-def _two_sides(header: Header, rows: Sequence[Sequence[Any]]) -> list[Header]:
+def _split_income_and_expense(header: Header, rows: Sequence[Sequence[Any]]) -> list[Header]:
     """What came in beside what went out, each side with headings of its own: 收入方 and 支出方."""
     at = header.row if any(h.parent for h in header.headings) else header.row - 1
     over = {c: str(v) for c, v in enumerate(rows[at] if 0 <= at < len(rows) else ()) if v}
@@ -155,18 +157,18 @@ def _two_sides(header: Header, rows: Sequence[Sequence[Any]]) -> list[Header]:
     ]
 
 
-def _each_named(
+def _with_captions(
     header: Header, parts: Sequence[tuple[Heading, ...]], rows: Sequence[Sequence[Any]]
 ) -> list[Header]:
-    over = _names_over(rows, header.row, [part[0].column for part in parts])
+    over = _captions_above(rows, header.row, [part[0].column for part in parts])
     return [
         replace(header, headings=tuple(replace(h, parent=name or h.parent) for h in part))
         for part, name in zip(parts, over, strict=True)
     ]
 
 
-def stacked(rows: Sequence[Sequence[Any]]) -> list[tuple[int, int]]:
-    """The parts of a sheet whose first column says the same labels again: from row, to row."""
+def stacked_ranges(rows: Sequence[Sequence[Any]]) -> list[tuple[int, int]]:
+    """Return the row ranges of the parts in which the first column's labels repeat."""
     labels = {
         at: plain(str(row[0]))
         for at, row in enumerate(rows)
@@ -182,23 +184,20 @@ def stacked(rows: Sequence[Sequence[Any]]) -> list[tuple[int, int]]:
         or any(block[:height] != blocks[0][:height] for block in blocks)
     ):
         return [(0, len(rows))]
-    starts = [_with_its_title(rows, at) for at in begins]
+    starts = [_start_with_title(rows, at) for at in begins]
     return list(zip(starts, [*starts[1:], len(rows)], strict=True))
 
 
-def _with_its_title(rows: Sequence[Sequence[Any]], at: int) -> int:
+def _start_with_title(rows: Sequence[Sequence[Any]], at: int) -> int:
     """Where a part begins, with the lines of one cell right over it: 上半年（2025年6月20日）."""
     while at > 0 and sum(value not in ("", None) for value in rows[at - 1]) == 1:
         at -= 1
     return at
 
 
-def under_title(header: Header, title: str, over: str = "") -> Header:
-    """Call bare sums income or expense as the title says: 金额 in a list of 支出明细 was spent.
-
-    What stands right ``over`` the table says it before the title does.
-    """
-    named = _directions(over) or ([] if "收支" in title else _directions(title))
+def infer_money_direction(header: Header, title: str, subtitle: str = "") -> Header:
+    """Mark a bare 金额 as income or expense from the title (支出明细); `subtitle` comes first."""
+    named = _directions(subtitle) or ([] if "收支" in title else _directions(title))
     if len(named) != 1:
         return header
     headings = (
@@ -209,10 +208,10 @@ def under_title(header: Header, title: str, over: str = "") -> Header:
 
 
 def _directions(text: str) -> list[str]:
-    return [word for word, sign in _DIRECTIONS.items() if sign.search(text)]
+    return [word for word, pattern in _DIRECTIONS.items() if pattern.search(text)]
 
 
-def _names_over(rows: Sequence[Sequence[Any]], below: int, columns: list[int]) -> list[str]:
+def _captions_above(rows: Sequence[Sequence[Any]], below: int, columns: list[int]) -> list[str]:
     """The words right over tables side by side, where each has one of its own."""
     row = rows[below - 1] if 0 < below <= len(rows) else ()
     names = {column: str(value) for column, value in enumerate(row) if value not in ("", None)}
@@ -220,9 +219,9 @@ def _names_over(rows: Sequence[Sequence[Any]], below: int, columns: list[int]) -
 
 
 def likely_header(rows: Sequence[Sequence[Any]]) -> Header | None:
-    """A row of different short words, the widest so far, over a row that says something else.
+    """Return the first widest row of distinct short words above data, or None.
 
-    So begin the tables of other systems, whose headings may all be strange.
+    This finds the exports of other systems, whose headings may all be unknown.
     """
     widest = 0
     for at, row in enumerate(rows[:TOP]):
@@ -231,7 +230,7 @@ def likely_header(rows: Sequence[Sequence[Any]]) -> Header | None:
         if len(filled) > max(widest, MIN_ENTRIES - 1) and _are_words(words):
             # a month or a village may stand between, in a line of its own
             under = (cells for cells in _filled(rows, at + 1) if len(cells) > 1)
-            below = next((cells for cells in under if cells != _OF_A_DAY), [])
+            below = next((cells for cells in under if cells != _MONTH_AND_DAY), [])
             if len(below) * 2 >= len(filled) and not _are_words(below):
                 return read_header(rows, at)
         widest = max(widest, len(filled))

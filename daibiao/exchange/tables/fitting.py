@@ -39,11 +39,11 @@ _A_GROUP = re.compile(
 )
 _NONE_OF_IT = re.compile(r"(?:本次|暂)?(?:没有?|无)([一-鿿]{2,6})")
 _NTH = re.compile(r"\s*第")  # 第三次 is no number of people
-SAMPLES = 60
+SAMPLE_SIZE = 60
 MIN_CELLS_TO_REPEAT = 8
 MIN_CELLS_TO_VARY = 6
 MIN_WORDS = 4
-# signs
+# characters
 MAX_AMOUNT_LENGTH = 20
 MAX_GROUP_LIST_LENGTH = 60
 MIN_FIT = 0.5
@@ -51,18 +51,20 @@ MIN_GOOD_FIT = 0.8
 MIN_NAME_SHARE = 0.9
 NAME_LENGTH_LIMIT = 5
 _BOX = "□"
-MAX_CELL_LINE_LENGTH = 12  # signs
-MAX_SHORT_TEXT_LENGTH = 10  # signs: longer cells describe, they do not choose
+MAX_CELL_LINE_LENGTH = 12
+MAX_SHORT_TEXT_LENGTH = 10  # characters; longer cells are descriptions, not choices
 
 
 class Samples:
-    """Some cells of a column; how many of them a kind of field could hold is reckoned once."""
+    """A sample of a column's cells, which caches how well each kind of field fits."""
 
-    def __init__(self, cells: Iterable[Any], denials: Sequence[str] = (), silent: int = 0) -> None:
+    def __init__(
+        self, cells: Iterable[Any], denials: Sequence[str] = (), blank_count: int = 0
+    ) -> None:
         self.cells = tuple(cells)
         self.denied = len(denials)  # cells that say 无, × or a stroke
         self.denials = [word for word in denials if not is_nothing(word)]
-        self.silent = silent  # empty ones among them
+        self.blank_count = blank_count
         self._fits: dict[tuple[Kind, str, bool, bool], float] = {}
 
     def fit(self, field: Field) -> float:
@@ -76,15 +78,15 @@ class Samples:
             self._fits[kind] = _fit(field, self.cells)
         return self._fits[kind]
 
-    def may_mean(self, choice: Field) -> float:
-        """As ``fit``, with words of that choice about which a person is asked: 调解成功."""
+    def loose_fit(self, choice: Field) -> float:
+        """Like `fit`, but also counting ambiguous words that raise a question: 调解成功."""
         asked = unsure_words(choice.choices)
         known = [c for c in self.cells if asked.get(plain_cell(str(c)), NO_CHOICE) == NO_CHOICE]
         others = Samples(known).fit(choice) if known else 1.0
         return 1 - (1 - others) * len(known) / max(len(self.cells), 1)
 
-    def may_be_asked(self, field: Field) -> bool:
-        """Whether strange cells are words for this field: no names for a number, no sentences."""
+    def is_plausible_for(self, field: Field) -> bool:
+        """Whether the cells could be meant for the field: not names for a number, for example."""
         if field.kind in (Kind.NUMBER, Kind.MONEY):
             return self.fit(field) > 0 or reads_words(field)
         if field.kind in (Kind.PHONE, Kind.ID_NUMBER):
@@ -92,18 +94,18 @@ class Samples:
         if field.kind is Kind.YES_NO:
             return self.fit(field) >= MIN_FIT
         if field.kind in (Kind.CHOICE, Kind.CHOICES):
-            signs = sum(len(str(cell)) for cell in self.cells if _BOX not in str(cell))
-            short = signs <= MAX_SHORT_TEXT_LENGTH * len(self.cells)  # ☑满意 □基本满意 is a choice
+            length = sum(len(str(cell)) for cell in self.cells if _BOX not in str(cell))
+            short = length <= MAX_SHORT_TEXT_LENGTH * len(self.cells)  # ☑满意 □基本满意 is a choice
             return short or self.fit(field) >= MIN_GOOD_FIT
         return True
 
     @cached_property
-    def says_words(self) -> bool:
-        """What a line is about is said in Chinese: 9920 and checked name nothing."""
+    def has_chinese(self) -> bool:
+        """Whether any cell has Chinese text; 9920 and checked cannot be a subject."""
         return any("\u4e00" <= sign <= "\u9fff" for cell in self.cells for sign in str(cell))
 
     @cached_property
-    def says_the_same(self) -> bool:
+    def is_repetitive(self) -> bool:
         """Whether a few words come again and again."""
         return len(self.cells) >= MIN_CELLS_TO_REPEAT and len(set(self.cells)) * 4 <= len(
             self.cells
@@ -111,18 +113,18 @@ class Samples:
 
     @cached_property
     def are_opposites(self) -> bool:
-        """Whether one word stands there, and its denial: 定上 and 没定上."""
+        """Whether the cells are one word and its negation: 定上 and 没定上."""
         return are_opposites({*self.cells, *self.denials})
 
     @cached_property
     def has_enough(self) -> bool:
-        """Whether its words prove anything: several, or in a short book one in every line."""
+        """Whether there are enough texts to judge: several, or one in every row."""
         words = len(self.texts.cells)
-        return words >= MIN_WORDS or words == len(self.cells) + self.silent + self.denied > 0
+        return words >= MIN_WORDS or words == len(self.cells) + self.blank_count + self.denied > 0
 
     @cached_property
     def repeats(self) -> bool:
-        """Whether its words come twice on average: a short book has no room for more."""
+        """Whether values occur twice on average, which is all that a short table can show."""
         return len(self.cells) >= MIN_CELLS_TO_VARY and len(set(self.cells)) * 2 <= len(self.cells)
 
     @cached_property
@@ -131,9 +133,9 @@ class Samples:
         return sum(map(are_people, self.cells)) * 2 >= len(self.cells) > 0
 
     @cached_property
-    def chooses(self) -> bool:
+    def looks_like_choice(self) -> bool:
         """Whether a few words that name nobody come again and again."""
-        return self.says_the_same and not self.names_people
+        return self.is_repetitive and not self.names_people
 
     @cached_property
     def texts(self) -> Samples:
@@ -141,37 +143,37 @@ class Samples:
         return Samples(cell for cell in self.cells if isinstance(cell, str))
 
 
-def samples(rows: Sequence[Sequence[Any]], column: int, heading: str = "") -> Samples:
-    """Some cells of a column that say something; its heading may stand there again."""
+def sample_column(rows: Sequence[Sequence[Any]], column: int, heading: str = "") -> Samples:
+    """Return a sample of the column's meaningful cells, skipping its repeated heading."""
     cells: list[Any] = []
     denials: list[str] = []
-    silent = 0
+    blank_count = 0
     for row in rows:
         value = row[column] if column < len(row) else ""
         if value in ("", None):
-            silent += 1
+            blank_count += 1
             continue
         if isinstance(value, str):
-            if value.strip() == heading or is_ditto(value) or _stands_alone(value, row):
+            if value.strip() == heading or is_ditto(value) or _is_footnote(value, row):
                 continue
             if value in ERRORS:  # #DIV/0! among numbers says nothing of the column
                 continue
-            if is_nothing(value) or _denies(value, heading):
+            if is_nothing(value) or _negates_heading(value, heading):
                 denials.append(value)
                 continue
         cells.append(value)
-        if len(cells) == SAMPLES:
+        if len(cells) == SAMPLE_SIZE:
             break
-    return Samples(cells, denials, silent)
+    return Samples(cells, denials, blank_count)
 
 
-def _denies(value: str, heading: str) -> bool:
+def _negates_heading(value: str, heading: str) -> bool:
     """Whether the cell says that there is none of what it is asked for: 没有选举."""
     denied = _NONE_OF_IT.fullmatch(value.strip())
     return denied is not None and set(denied[1]) <= set(heading)
 
 
-def _stands_alone(value: str, row: Sequence[Any]) -> bool:
+def _is_footnote(value: str, row: Sequence[Any]) -> bool:
     """Whether the cell is a note below the table (填表人：…), no cell of its first column."""
     return len(value) > MAX_CELL_LINE_LENGTH and sum(cell not in ("", None) for cell in row) == 1
 
@@ -209,7 +211,7 @@ def _special_fit(field: Field, cells: Sequence[Any]) -> float | None:
 
 
 def _is_chosen(choices: str, text: str) -> bool:
-    return bool(choose(choices, text)) or outcomes.told(choices, text) is not None
+    return bool(choose(choices, text)) or outcomes.infer_outcome(choices, text) is not None
 
 
 def _share(cells: Sequence[Any], test: Callable[[Any], bool]) -> float:

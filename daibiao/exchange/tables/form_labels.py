@@ -15,16 +15,15 @@ SAMPLE_ROWS = 5
 
 
 def is_inside_form(rows: Sequence[Sequence[Any]], header: Header) -> bool:
-    """A line of labels in a form: the lines below begin with labels too, each with its value.
+    """Whether the apparent header is a row of a form, like the labelled rows below it.
 
-    Between the labels of a form is room for their values; headings stand side by side. Where a
-    value stands between them too, the lines above have to look the same. 挂牌 and a day beside it
-    are a label and its value.
+    A form leaves gaps between labels, while headings are adjacent. If values fill the gaps, the
+    rows above must look the same. 挂牌 beside a date is a label and its value.
     """
     columns = [heading.column for heading in header.headings]
     start = header.row + header.height
     below = rows[start : start + SAMPLE_ROWS]
-    around = [*itertools.takewhile(lambda row: not is_header(row) or _has_room(row), below)]
+    around = [*itertools.takewhile(lambda row: not is_header(row) or _has_gaps(row), below)]
     if columns[-1] - columns[0] + 1 == len(columns):
         if not _alternates(header):
             return False
@@ -34,18 +33,18 @@ def is_inside_form(rows: Sequence[Sequence[Any]], header: Header) -> bool:
         filled = [row for row in filled if sum(value not in ("", None) for value in row) > 1]
     labels = sum(
         (is_known(row[0]) or (has_day and _is_equipment(row[0])))
-        and (not is_known(_second(row)) or _has_room(row))
+        and (not is_known(_second(row)) or _has_gaps(row))
         for row in filled
     )
     return labels > (not has_day) and labels * 2 > len(filled)
 
 
 def _is_equipment(raw: Any) -> bool:
-    """桌椅 is no heading, but stands before its value in the form of a home."""
+    """Whether the cell names equipment (桌椅), which is a label in a home's form."""
     return isinstance(raw, str) and plain(raw) in EQUIPMENT
 
 
-def _has_room(row: Sequence[Any]) -> bool:
+def _has_gaps(row: Sequence[Any]) -> bool:
     """Whether an empty cell follows each filled one, as in a form that nobody has filled in yet."""
     filled = [column for column, value in enumerate(row) if value not in ("", None)]
     return len(filled) > 1 and all(b - a > 1 for a, b in itertools.pairwise(filled))

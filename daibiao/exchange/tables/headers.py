@@ -11,13 +11,13 @@ from typing import Any
 
 from daibiao.exchange.tables.second_line import (
     are_days,
+    are_subheadings,
+    collapse_repeats,
     same_cell,
-    spanning,
     splits_days,
     text_of,
-    under_groups,
 )
-from daibiao.exchange.tables.times import beside_times, is_month
+from daibiao.exchange.tables.times import is_month, non_period_headings
 from daibiao.reading.books import EQUIPMENT, SEQ, known
 from daibiao.reading.colloquial import answered
 from daibiao.reading.headings import Heading, asked_for, corner_words, find_synonym, headings_in
@@ -25,7 +25,7 @@ from daibiao.reading.likeness import bones, known_bones
 from daibiao.reading.spelling import plain
 
 Row = Sequence[Any]
-_SIDE = re.compile(
+_MATRIX_HEADING = re.compile(
     r"之家$|联络站$|家站$|次会议$|人代会$|(培训|视察|调研|活动|检查|座谈会?|学习|述职|会议)[^\d]{0,12}$"
     r"|^\d{1,2}月\d{1,2}日[一-鿿]{2,12}$"  # 3月4日清理河道
 )
@@ -33,12 +33,11 @@ _SIDE = re.compile(
 
 @dataclass(frozen=True, slots=True)
 class Header:
-    """The header of one table: its first row, how many rows it takes, its headings.
+    """The header of one table: its first row, height and headings.
 
-    ``moved`` are columns that stand in the cells of another one: which, and whose; those ``below``
-    stand so many lines under the first of their record. Where the same
-    columns come again for each time, ``own`` are those of the ``time`` of this part, ``apart``
-    those of the others.
+    `moved` pairs each derived column with its source column, and `below` with its row offset within
+    a record. Where columns repeat for each period, `own` are those of this block's `time`, and
+    `apart` those of the other blocks.
     """
 
     row: int
@@ -62,14 +61,14 @@ _UNIT = re.compile(
 )
 _NUMBERED = re.compile(r"(?<=[一-鿿]{2})[一二三四五六1-6]$")  # 议题一, 议题2
 _ONLY_A_DAY = re.compile(r"[\d年月日号./\-—~至\s（）()]+")
-_SEEN: dict[str, bool] = {}
+_KNOWN_CACHE: dict[str, bool] = {}
 
 
 def is_known(value: Any) -> bool:
-    """Is the cell a heading that the reader knows?"""
+    """Whether the cell is a known heading."""
     if not isinstance(value, str) or not value:
         return False
-    hit = _SEEN.get(value)
+    hit = _KNOWN_CACHE.get(value)
     if hit is None:
         corner = corner_words(value)
         bare = plain(value)
@@ -81,8 +80,8 @@ def is_known(value: Any) -> bool:
             or len(headings_in(value)) > 1
             or bool(find_synonym(bare))
         )
-        if len(_SEEN) < 100_000:
-            _SEEN[value] = hit
+        if len(_KNOWN_CACHE) < 100_000:
+            _KNOWN_CACHE[value] = hit
     return hit
 
 
@@ -90,11 +89,11 @@ def is_header(row: Row) -> bool:
     """Whether most cells are headings, or 序号 begins a row of words only (a matrix)."""
     if row and isinstance(row[0], int | float):
         return False  # asked of every row: most begin with their number
-    cells = _one_block([value for value in row if value not in ("", None)])
-    others = beside_times(cells) if cells and is_known(cells[0]) else []
+    cells = _first_block([value for value in row if value not in ("", None)])
+    others = non_period_headings(cells) if cells and is_known(cells[0]) else []
     if others and all(map(is_known, others)):
         return True  # 代表 beside 2023年, 2024年 and 2025年
-    if _is_of_pairs(cells):
+    if _is_repeated_pair(cells):
         return True
     if len(cells) < 3 or any(isinstance(cell, int | float) for cell in cells):
         return False
@@ -107,7 +106,7 @@ def _heads_a_table(cells: list[Any]) -> bool:
     return _is_known_row(cells) or _heads_a_matrix(cells) or _resembles_header(cells)
 
 
-def _one_block(cells: list[Any]) -> list[Any]:
+def _first_block(cells: list[Any]) -> list[Any]:
     """The headings of the first of several tables side by side: each begins with the same one."""
     if len(cells) < 4 or cells.count(cells[0]) < 2:
         return cells
@@ -115,7 +114,7 @@ def _one_block(cells: list[Any]) -> list[Any]:
     return cells[:width] if width > 2 else cells
 
 
-def _is_of_pairs(cells: list[Any]) -> bool:
+def _is_repeated_pair(cells: list[Any]) -> bool:
     """Whether a table of two columns is printed side by side: 代表, 签到, 代表, 签到."""
     pairs = {*zip(cells[::2], cells[1::2], strict=False)}
     return len(cells) > 3 and len(cells) % 2 == 0 and len(pairs) == 1 and all(map(is_known, cells))
@@ -123,7 +122,7 @@ def _is_of_pairs(cells: list[Any]) -> bool:
 
 _A_VILLAGE = re.compile(r"[^\W\d]{1,5}(?:村|社区)")
 MIN_PLACES = 3
-MAX_PLACES = 0.7
+MIN_PLACE_SHARE = 0.7
 _LEVELS = frozenset("镇乡县市区州省")
 _YEAR = re.compile(r"(?:20\d\d|二[〇○零][一二三四五六七八九〇○零]{2})\s*年度?")
 
@@ -132,7 +131,7 @@ def _is_known_row(cells: list[Any]) -> bool:
     if isinstance(cells[0], str) and _YEAR.fullmatch(cells[0].strip()):
         cells = cells[1:]  # it spans over 月 and 日 in the line below
     months = [cell for cell in cells if isinstance(cell, str) and is_month(cell)]
-    if len(months) > 3:  # they say nothing of what is kept under them
+    if len(months) > 3:  # months do not identify a register
         cells = [cell for cell in cells if cell not in months]
     things = [cell for cell in cells if isinstance(cell, str) and plain(cell) in EQUIPMENT]
     if len(things) > 3 and len(cells) - len(things) > 3:  # behind the columns of a home
@@ -149,9 +148,9 @@ def _heads_a_matrix(cells: list[Any]) -> bool:
     if not is_known(cells[0]):
         return False
     hits = sum(map(is_known, cells))
-    sides = sum(isinstance(cell, str) and is_side(cell) for cell in cells[1:])
+    sides = sum(isinstance(cell, str) and is_matrix_heading(cell) for cell in cells[1:])
     places = sum(isinstance(cell, str) and bool(_A_VILLAGE.fullmatch(cell)) for cell in cells[1:])
-    if places >= MIN_PLACES and hits + places >= MAX_PLACES * len(cells):
+    if places >= MIN_PLACES and hits + places >= MIN_PLACE_SHARE * len(cells):
         return True  # 镇中心, 柳湾村 and 前河社区 for the homes there
     return (sides >= 2 and hits + sides >= 0.6 * len(cells)) or _names_follow(cells[1:])
 
@@ -179,7 +178,7 @@ def _resembles_header(cells: list[Any]) -> bool:
 
 @lru_cache(maxsize=8192)
 def sounds_known(word: str) -> bool:
-    """Is the end of the word a heading that the reader knows?"""
+    """Whether the word ends like a known heading, or is a question."""
     bare = bones(word)
     if plain(word) in known() or bare in _known_bones() or answered(word) != word:
         return True  # who asks 谁去的 or 哪天办的 above a column heads it
@@ -192,17 +191,21 @@ def _known_bones() -> frozenset[str]:
 
 
 @lru_cache(maxsize=8192)
-def is_side(text: str) -> bool:
-    """May this head a column of a matrix: a home, a thing, an event?"""
+def is_matrix_heading(text: str) -> bool:
+    """Whether the text may head a matrix column: a home, an item or an event."""
     lines = [line for line in text.strip().split("\n") if not _ONLY_A_DAY.fullmatch(line)]
     bare = plain("".join(lines))
     sentence = len(lines) > 1 or "；" in bare or "。" in bare
-    return len(bare) < 30 and not sentence and (bare in EQUIPMENT or bool(_SIDE.search(bare)))
+    return (
+        len(bare) < 30
+        and not sentence
+        and (bare in EQUIPMENT or bool(_MATRIX_HEADING.search(bare)))
+    )
 
 
 def read_header(rows: Sequence[Row], at: int) -> Header:
     """The header that begins in this row, with the second line when it has one."""
-    first = spanning(rows[at], rows[at + 1] if at + 1 < len(rows) else ())
+    first = collapse_repeats(rows[at], rows[at + 1] if at + 1 < len(rows) else ())
     top = [text_of(value) for value in first]
     width = max((i + 1 for i, text in enumerate(top) if text), default=0)
     low: list[Any] = []
@@ -241,7 +244,7 @@ def _third_line(top: list[str], low: Row, row: Row) -> list[Heading]:
         text_of(value) or over for value, over in itertools.zip_longest(low, top, fillvalue="")
     ]
     filled = [i for i, value in enumerate(row) if value not in ("", None)]
-    if not filled or not under_groups(above, row, filled):
+    if not filled or not are_subheadings(above, row, filled):
         return []
     headings = _two_lines(above, list(row), max(len(above), filled[-1] + 1))
     return [heading for heading in headings if heading.column in filled]
@@ -276,7 +279,7 @@ def _opens_group(top: list[str], low: list[Any], i: int) -> bool:
 def _is_second_line(top: Row, low: Row) -> bool:
     """Does the next row belong to the header: words only under gaps, or dates of a matrix?"""
     filled = [i for i, value in enumerate(low) if value not in ("", None)]
-    if filled and (under_groups(top, low, filled) or splits_days(top, low)):
+    if filled and (are_subheadings(top, low, filled) or splits_days(top, low)):
         return True
     if not filled or (
         len(filled) == len([v for v in top if v not in ("", None)]) > 3 and is_header(low)

@@ -1,4 +1,4 @@
-"""时间 over 8:30—9:10 asks for the hour: the day stands elsewhere."""
+"""Recognises columns of clock times: 时间 with 8:30—9:10 holds no date."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ MIN_HOUR_SHARE = 0.8
 
 
 def are_hours(cells: Sequence[Any]) -> bool:
-    """Whether nearly all filled cells say what o'clock it was."""
+    """Whether nearly all filled cells are clock times."""
     filled = [cell for cell in cells if cell not in ("", None)]
     if not filled or not _is_hour(filled[0]):
         return False  # as nearly every column

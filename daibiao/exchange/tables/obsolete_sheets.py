@@ -1,16 +1,16 @@
-"""Sheets whose own name says that they hold no longer: 2022年分组（停用）."""
+"""Sheets whose name marks them as obsolete: 2022年分组（停用）."""
 
 from __future__ import annotations
 
 import re
 
 OUT_OF_USE = "表名写明已停用，按旧表处理，没有读入"
-_SAYS_SO = re.compile(
+_OBSOLETE = re.compile(
     r"[（(【\[][^（）()【】\[\]]*(?:停用|停止使用|存档|归档|已届满|届满|作废|废止|不再使用|已失效)[^（）()【】\[\]]*[）)】\]]"
     r"|[-—_ ](?:停用|作废)$|^(?:停用|作废|已停用)|^上一?届代表"
 )
 
 
-def out_of_use(*names: str) -> str:
-    """Why a sheet with that title and tab is left alone; empty while none has taken its place."""
-    return OUT_OF_USE if any(_SAYS_SO.search(name.strip()) for name in names) else ""
+def obsolete_skip_reason(*names: str) -> str:
+    """Return the reason to skip a sheet with this title or tab, or ""."""
+    return OUT_OF_USE if any(_OBSOLETE.search(name.strip()) for name in names) else ""

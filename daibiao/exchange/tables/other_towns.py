@@ -1,4 +1,4 @@
-"""A list of all towns of a county: only the rows of this one are ours."""
+"""Reduces a county-wide list to the rows of the importing township."""
 
 from __future__ import annotations
 
@@ -12,10 +12,10 @@ from daibiao.lib.sheets import Sheet
 from daibiao.lib.tidy import is_ditto, squeezed
 from daibiao.reading.spelling import plain
 
-OURS = "表里有{}个乡镇，只读入{}的行"
-THEIRS = "表里写的是{}等乡镇，没有{}的行，没有读入"
+FILTERED_NOTE = "表里有{}个乡镇，只读入{}的行"
+NO_ROWS_NOTE = "表里写的是{}等乡镇，没有{}的行，没有读入"
 _A_TOWN = re.compile(r"[㐀-鿿]{1,6}(?:镇|乡|街道|苏木)")
-_OF_TOWNS = re.compile(
+_TOWN_HEADING = re.compile(
     r"(?:所在|所属|各|填报|报送|上报)?(?:乡镇|镇街|街镇|镇乡|镇|乡|街道|单位|地区|区划)"
     r"(?:[（(]街道[)）]|街道|苏木)?(?:名称?|别|单位)?"
 )
@@ -25,76 +25,75 @@ MAX_SECTION_CELLS = 2
 SAMPLE_ROWS = 40
 MIN_TOWNS = 2
 _A_COUNT = re.compile(r"[（(][^）)]*[）)]$")
-MAX_ROWS = 2000  # rows: no county has more, and a book of many years is not asked line by line
+MAX_ROWS = 2000  # no county list is longer, and large sheets are not scanned
 
 
-def only_ours(sheet: Sheet, town: str) -> tuple[Sheet | None, str]:
-    """The sheet with the rows of other towns empty, and what is said of that; none without ours.
+def filter_by_town(sheet: Sheet, town: str) -> tuple[Sheet | None, str]:
+    """Return the sheet with other towns' rows emptied (None if all are), and a note.
 
-    Towns stand in a column of their own, once for all their rows or in each of them, or in a line
-    over their rows.
+    Towns may be in a column, in every row or filled down, or in section rows.
     """
     if not town or len(sheet.rows) > MAX_ROWS:
         return sheet, ""
-    at, whose = _by_column(sheet.rows) or _by_lines(sheet.rows)
-    towns = dict.fromkeys(name for name in whose if name)
+    at, row_towns = _by_column(sheet.rows) or _by_sections(sheet.rows)
+    towns = dict.fromkeys(name for name in row_towns if name)
     if len(towns) < MIN_TOWNS:
         return sheet, ""
-    ours = next((name for name in towns if _is(name, town)), "")
+    ours = next((name for name in towns if _is_same_town(name, town)), "")
     if not ours:
-        return None, THEIRS.format(next(iter(towns)), town)
+        return None, NO_ROWS_NOTE.format(next(iter(towns)), town)
     rows = [
         row if n < at or name == ours else []
-        for n, (row, name) in enumerate(zip(sheet.rows, [""] * at + whose, strict=True))
+        for n, (row, name) in enumerate(zip(sheet.rows, [""] * at + row_towns, strict=True))
     ]
     merged = [one for one in sheet.merged if one[0] < at or rows[one[0]]]
-    return replace(sheet, rows=rows, merged=merged), OURS.format(len(towns), town)
+    return replace(sheet, rows=rows, merged=merged), FILTERED_NOTE.format(len(towns), town)
 
 
-def _is(name: str, town: str) -> bool:
+def _is_same_town(name: str, town: str) -> bool:
     return name == town or (len(name) > 1 and name == re.sub("(?:镇|乡|街道|苏木)$", "", town))
 
 
 def _by_column(rows: Sequence[Sequence[Any]]) -> tuple[int, list[str]] | None:
-    """Where the rows below the header begin, and whose each of them is."""
+    """Return the first data row and each row's town, or None without a town column."""
     for at, row in enumerate(rows[:SAMPLE_ROWS]):
         for column, cell in enumerate(row):
-            if isinstance(cell, str) and _OF_TOWNS.fullmatch(plain(cell)):
-                whose = [*_towns_by_row(rows[at + 1 :], column)]
-                if whose and len({*whose} - {""}) >= MIN_TOWNS:
-                    return at + 1, whose
+            if isinstance(cell, str) and _TOWN_HEADING.fullmatch(plain(cell)):
+                row_towns = [*_towns_by_row(rows[at + 1 :], column)]
+                if row_towns and len({*row_towns} - {""}) >= MIN_TOWNS:
+                    return at + 1, row_towns
     return None
 
 
 def _towns_by_row(rows: Sequence[Sequence[Any]], column: int) -> Iterator[str]:
     """The town of each row; nothing at all where the column holds anything else."""
-    now = ""
+    current = ""
     cells = [row[column] if column < len(row) else "" for row in rows]
     names = [_town(cell) for cell in cells]
-    said = [cell for cell in cells if cell not in ("", None) and not _adds_up(cell)]
-    if sum(map(bool, names)) < len([cell for cell in said if not is_ditto(str(cell))]):
+    filled_cells = [cell for cell in cells if cell not in ("", None) and not _is_total(cell)]
+    if sum(map(bool, names)) < len([cell for cell in filled_cells if not is_ditto(str(cell))]):
         return
     for row, cell, name in zip(rows, cells, names, strict=True):
-        now = name or ("" if any(map(_adds_up, row)) and cell not in ("", None) else now)
-        yield now
+        current = name or ("" if any(map(_is_total, row)) and cell not in ("", None) else current)
+        yield current
 
 
-def _by_lines(rows: Sequence[Sequence[Any]]) -> tuple[int, list[str]]:
-    """The same where each town stands alone in a line over its rows."""
-    now, first, whose = "", len(rows), []
+def _by_sections(rows: Sequence[Sequence[Any]]) -> tuple[int, list[str]]:
+    """Like `_by_column`, for towns named in section rows."""
+    current, first, row_towns = "", len(rows), []
     for at, row in enumerate(rows):
         filled = [cell for cell in row if cell not in ("", None)]
-        words = [cell for cell in filled if not _counts(cell)]
+        words = [cell for cell in filled if not _is_number(cell)]
         if len(filled) <= MAX_SECTION_CELLS and len(words) == 1 and (name := _town(words[0])):
-            now, first = name, min(first, at)
-        elif filled and _adds_up(filled[0]) and now and "小计" not in str(filled[0]):
-            now = ""
+            current, first = name, min(first, at)
+        elif filled and _is_total(filled[0]) and current and "小计" not in str(filled[0]):
+            current = ""
         if at >= first:
-            whose.append(now)
-    return first, whose
+            row_towns.append(current)
+    return first, row_towns
 
 
-def _counts(cell: Any) -> bool:
+def _is_number(cell: Any) -> bool:
     return isinstance(cell, int | float) or squeezed(str(cell)).rstrip("、.").isdigit()
 
 
@@ -104,5 +103,5 @@ def _town(cell: Any) -> str:
     return text if _A_TOWN.fullmatch(text) else ""
 
 
-def _adds_up(cell: Any) -> bool:
+def _is_total(cell: Any) -> bool:
     return isinstance(cell, str) and total_kind(squeezed(cell)) is not None

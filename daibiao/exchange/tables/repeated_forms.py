@@ -1,6 +1,6 @@
-"""One paper filled in many times, a sheet for each or one under another.
+"""One form filled in many times, on separate sheets or stacked on one.
 
-What stands in all of them are its labels.
+The text that all copies share is taken for the labels.
 """
 
 from __future__ import annotations
@@ -11,7 +11,7 @@ from collections.abc import Collection, Iterator, Sequence
 from daibiao.lib.sheets import Sheet
 from daibiao.lib.tidy import squeezed
 
-Place = tuple[int, int]  # row and column
+Position = tuple[int, int]  # row and column
 MIN_SHEETS = 3
 MIN_LABELS = 5
 MAX_ROWS = 60
@@ -21,8 +21,8 @@ MIN_FORM_SHARE = 0.8
 MIN_LINES = 3
 
 
-def papers_of(sheets: Sequence[Sheet]) -> dict[str, frozenset[Place]]:
-    """Of each sheet that is such a paper, by its name, where its labels stand."""
+def find_form_labels(sheets: Sequence[Sheet]) -> dict[str, frozenset[Position]]:
+    """Return the label positions of each sheet that is a copy of the form, by sheet name."""
     cells = {
         sheet.name: dict(_texts(sheet))
         for sheet in sheets
@@ -40,23 +40,23 @@ def papers_of(sheets: Sequence[Sheet]) -> dict[str, frozenset[Place]]:
     printed = {cell for cell in shared if times[cell] >= MIN_FORM_SHARE * len(alike)}
     places = {place for place, _ in printed}
     labels = frozenset(_labels(places, alike.values()))
-    said = {cell for cell in printed if cell[0] in labels}
-    papers = [name for name, texts in alike.items() if said <= texts.items()]
-    enough = len(papers) >= MIN_SHEETS and len(labels) >= MIN_LABELS
+    label_cells = {cell for cell in printed if cell[0] in labels}
+    forms = [name for name, texts in alike.items() if label_cells <= texts.items()]
+    enough = len(forms) >= MIN_SHEETS and len(labels) >= MIN_LABELS
     # 村级站 may be filled in nearly everywhere: a heading stands in all of them
-    headings = {cell[0] for cell in printed if all(cell in alike[name].items() for name in papers)}
-    is_paper = enough and _are_spread(labels) and not _has_table(headings)
-    return dict.fromkeys(papers, labels) if is_paper else {}
+    headings = {cell[0] for cell in printed if all(cell in alike[name].items() for name in forms)}
+    is_form = enough and _are_spread(labels) and not _has_table(headings)
+    return dict.fromkeys(forms, labels) if is_form else {}
 
 
-def paper_down(sheet: Sheet) -> frozenset[Place]:
-    """Where the labels stand in a sheet of such papers one under another, empty if it is none."""
+def find_stacked_form_labels(sheet: Sheet) -> frozenset[Position]:
+    """Return the label positions in a sheet of stacked copies; empty for other sheets."""
     begins = _first_lines(sheet)
     if len(begins) < MIN_SHEETS or begins[1] - begins[0] < MIN_LINES:
         return frozenset()
     ends = [*begins[1:], len(sheet.rows)]
     parts = {str(a): Sheet(str(a), sheet.rows[a:b]) for a, b in zip(begins, ends, strict=True)}
-    labels = papers_of([*parts.values()])
+    labels = find_form_labels([*parts.values()])
     if labels.keys() != parts.keys():
         return frozenset()
     return frozenset((int(a) + row, column) for a in labels for row, column in labels[a])
@@ -73,27 +73,29 @@ def _first_lines(sheet: Sheet) -> list[int]:
     return [at for at, cell in lines if first and cell == first]
 
 
-def _has_table(printed: Collection[Place]) -> bool:
+def _has_table(printed: Collection[Position]) -> bool:
     """Whether headings stand side by side: a form with a table in it is read part by part."""
     return any({(row, column + 1), (row, column + 2)} <= {*printed} for row, column in printed)
 
 
-def _are_spread(labels: Collection[Place]) -> bool:
-    """Whether they stand all over the paper: tables of each month have one line of headings."""
+def _are_spread(labels: Collection[Position]) -> bool:
+    """Whether the labels span several rows, unlike the header of monthly tables."""
     lines = Counter(row for row, _ in labels)
     return len(lines) >= MIN_LINES and max(lines.values()) * 2 <= len(labels)
 
 
-def _texts(sheet: Sheet) -> Iterator[tuple[Place, str]]:
+def _texts(sheet: Sheet) -> Iterator[tuple[Position, str]]:
     for at, row in enumerate(sheet.rows):
         for column, cell in enumerate(row):
             if cell not in ("", None):
                 yield (at, column), squeezed(str(cell))
 
 
-def _labels(printed: Collection[Place], papers: Collection[dict[Place, str]]) -> Iterator[Place]:
-    """Without the title, and without what everybody fills in alike: 周文生 beside 经办人."""
-    filled = {place for texts in papers for place in texts} - {*printed}
+def _labels(
+    printed: Collection[Position], forms: Collection[dict[Position, str]]
+) -> Iterator[Position]:
+    """Yield the shared cells except the title and constant values: 周文生 beside 经办人."""
+    filled = {place for texts in forms for place in texts} - {*printed}
     for at in sorted({row for row, _ in printed}):
         columns = sorted(column for row, column in printed if row == at)
         written = [column for row, column in filled if row == at]

@@ -50,7 +50,7 @@ _EXAMPLE = re.compile(
     r"填[写报表](示例|示范|样例|范例|样式|样本|样板|范本|参考)|[按照依]此(样式?|格式|例)填|(示例|样例|范例|示范)(行|，|,|$)|请勿删除|(填表|举例)(示例|说明)"
     r"|^[（(【\[](?:示?例|样例?|示范|范例|举例)[)）】\]]"
 )
-_FAKE = re.compile(
+_PLACEHOLDER = re.compile(
     r"[×xX＊*某○]{2}|某某|张三|（写明|（填写|^.某(?:$|[—－、/和与-].某)|^因?某[村镇乡县组站人事]"
     r"|^[年yY]+[-/.]?[月mM]+[-/.]?[日dD]+$"
 )
@@ -61,8 +61,8 @@ _ADDS_UP = re.compile(r"[以上全年镇乡本]{0,3}[合总共累计和汇加算
 _SUMS = ("合计", "总计", "共计")
 _HINT = re.compile(r"[例样勿×xX＊*某○示张写]")  # a character of all that follows, for a quick look
 LABEL_LENGTH_LIMIT = 30
-_CALLED_MARKS = ("栏次", "栏号", "列次", "列号", "栏目", "栏序", "序列")
-_FIRST_MARKS = frozenset({"甲", 1, "1", "（1）", "(1)", *_CALLED_MARKS})
+_COLUMN_MARK_LABELS = ("栏次", "栏号", "列次", "列号", "栏目", "栏序", "序列")
+_FIRST_MARKS = frozenset({"甲", 1, "1", "（1）", "(1)", *_COLUMN_MARK_LABELS})
 _STEMS = "甲乙丙丁戊己庚辛壬癸"
 MIN_COUNTED = 4
 _IN_ORDER = re.compile(r"^[（(][一二三四五六七八九十]+[)）]")
@@ -72,25 +72,25 @@ _ORDINAL = re.compile(
 
 
 @dataclass
-class Classifier:
-    """Tells the rows under one header apart."""
+class RowClassifier:
+    """Classifies the rows under one header."""
 
     header: Header
     hints: frozenset[str] = frozenset()
     words: tuple[int, ...] = ()  # where the last line of data had its first two
 
-    def hear(self, told: Iterable[Any]) -> None:
-        """Of all cells of some rows keep those that an example may have."""
-        texts = [text for text in told if type(text) is str and len(text) < LABEL_LENGTH_LIMIT]
+    def scan_for_examples(self, values: Iterable[Any]) -> None:
+        """Collect the values of a chunk that might mark an example row."""
+        texts = [text for text in values if type(text) is str and len(text) < LABEL_LENGTH_LIMIT]
         hints = filter(_HINT.search, texts)
-        self.hints = frozenset(t for t in hints if _EXAMPLE.search(t) or _FAKE.search(t))
+        self.hints = frozenset(t for t in hints if _EXAMPLE.search(t) or _PLACEHOLDER.search(t))
 
     def __post_init__(self) -> None:
         self.seq = self.header.seq
         self.first = next(((i, text) for i, text in enumerate(self.header.texts) if text), None)
 
     def repeats(self, row: Sequence[Any]) -> bool:
-        """Does the header stand here once more?"""
+        """Whether the row repeats the header."""
         if self.first is None:
             return False
         first, word = self.first
@@ -104,14 +104,14 @@ class Classifier:
         return same >= 0.8 * sum(bool(text) for text in self.header.texts)
 
     def learn(self, row: Sequence[Any]) -> None:
-        """Remember where a line of data has its words: they tell the next lines at a glance."""
+        """Remember where a data row has text, for the fast test in `is_surely_data`."""
         # a number where the header has its first word does not repeat it
         if self.seq or type(row[0]) is not float or (self.first and self.first[0]):
             return
         words = [at for at, value in enumerate(row) if type(value) is str and value[:1].isalpha()]
         self.words = tuple(words[:2]) if len(words) > 1 else ()
 
-    def goes_on(self, row: Sequence[Any]) -> bool:
+    def is_surely_data(self, row: Sequence[Any]) -> bool:
         """Whether a row is data for sure: a number, and words where the last line had them."""
         if not self.words or len(row) <= self.words[1] or type(row[0]) is not float:
             return False
@@ -131,7 +131,7 @@ class Classifier:
             return RowKind.BLANK
         text = squeezed(first) if isinstance(first, str) else ""
         if len(filled) == 1:
-            return self._alone(text, first)
+            return self._single_cell_kind(text, first)
         special = self._special(text, filled) if text else None
         if special := special or self._total_inside(filled):
             return special
@@ -142,11 +142,11 @@ class Classifier:
             return None
         if kind := total_kind(text):
             return kind
-        if _COUNTS.match(text) and all(map(_counts, filled[1:])):
+        if _COUNTS.match(text) and all(map(_is_count, filled[1:])):
             return RowKind.NOTE if _MEAN in text else RowKind.TOTAL  # nothing adds up to a mean
         if are_signatures(filled):
             return RowKind.SIGNATURE
-        return margin(text) if len(filled) <= 4 or _SIGNATURE.match(text) else None
+        return margin_kind(text) if len(filled) <= 4 or _SIGNATURE.match(text) else None
 
     def _total_inside(self, filled: list[Any]) -> RowKind | None:
         """The word may stand anywhere when there are only numbers beside it: | 5 | 合计 | 40 |.
@@ -155,7 +155,7 @@ class Classifier:
         """
         only = ""
         for value in filled:
-            if isinstance(value, str) and (value[:1].isalpha() or not _counts(value)):
+            if isinstance(value, str) and (value[:1].isalpha() or not _is_count(value)):
                 if value in _SIDES or _DAY.fullmatch(value):
                     continue
                 if only:
@@ -166,12 +166,12 @@ class Classifier:
             return total_kind(squeezed(only)) or RowKind.TOTAL  # where lines have their number
         return total_kind(squeezed(only)) if only else None
 
-    def _alone(self, text: str, value: Any) -> RowKind:
+    def _single_cell_kind(self, text: str, value: Any) -> RowKind:
         if isinstance(value, int | float) or _ORDINAL.match(text):
             return RowKind.NUMBERED_EMPTY
         if _IN_ORDER.match(text):
             return RowKind.SECTION
-        return total_kind(text) or margin(text) or RowKind.SECTION
+        return total_kind(text) or margin_kind(text) or RowKind.SECTION
 
     def _is_example(self, row: Sequence[Any], filled: list[Any]) -> bool:
         seq = self.seq
@@ -188,11 +188,11 @@ class Classifier:
         if any(map(_EXAMPLE.search, texts)):
             return True
         is_named = plain_cell(str(filled[0])) in EXAMPLES  # 填法 where others have their number
-        return sum(map(bool, map(_FAKE.search, texts))) + is_named >= 3
+        return sum(map(bool, map(_PLACEHOLDER.search, texts))) + is_named >= 3
 
 
-def margin(text: str) -> RowKind | None:
-    """A signature, a note, a fill-in line."""
+def margin_kind(text: str) -> RowKind | None:
+    """Return the kind of a signature, note or fill-in line; None for other text."""
     if _SIGNATURE.match(text):
         return RowKind.SIGNATURE
     if _NOTE.match(text) and len(text) > 3:
@@ -201,9 +201,9 @@ def margin(text: str) -> RowKind | None:
 
 
 def are_signatures(row: Sequence[Any]) -> bool:
-    """Whether a line only says who did what for the paper, and when: 造册人：马仲林 | 看过：杨生贵.
+    """Whether the row only signs and dates the document: 造册人：马仲林 | 看过：杨生贵.
 
-    What stands behind the label of a column is a fact.
+    A label that is a known heading makes it data instead.
     """
     first = next((value for value in row if value not in ("", None)), None)
     if not isinstance(first, str) or not _LABELLED.fullmatch(squeezed(first)):
@@ -221,14 +221,14 @@ def _is_day(text: str) -> bool:
     return text[-1:] in "日号" and bool(dates.read_text(text).days)
 
 
-def _counts(value: Any) -> bool:
+def _is_count(value: Any) -> bool:
     if isinstance(value, str) and value[:1].isalpha():
-        return False  # asked of every row: most words are told by their first character
+        return False  # hot path: the first character usually decides
     return isinstance(value, int | float) or bool(_COUNT.fullmatch(squeezed(str(value))))
 
 
 def total_kind(text: str) -> RowKind | None:
-    """小计 and its kin, 合计 and its kin, or neither."""
+    """Return TOTAL for words like 合计, SUBTOTAL for words like 小计, else None."""
     if _TOTAL.match(text):
         return RowKind.TOTAL
     return RowKind.SUBTOTAL if _SUBTOTAL.match(text) else None
@@ -238,22 +238,22 @@ def is_fill_in(text: str) -> bool:
     return bool(_FILL_IN.search(squeezed(text)))
 
 
-def numbers_columns(row: Sequence[Any]) -> bool:
+def is_column_numbering(row: Sequence[Any]) -> bool:
     """A line under a header that only counts its columns: 1 2 3 4, or 甲 1 2 3."""
     filled = [squeezed(str(value)).removesuffix(".0") for value in row if value not in ("", None)]
-    is_called = bool(filled) and filled[0] in _CALLED_MARKS
-    filled = filled[is_called:]
+    has_label = bool(filled) and filled[0] in _COLUMN_MARK_LABELS
+    filled = filled[has_label:]
     stems = [text for text in filled if text in _STEMS]
     counted = [text.strip("（）()") for text in filled if text not in _STEMS]
     in_order = stems == [*_STEMS[: len(stems)]]
     numbers = [str(i + 1) for i in range(len(counted))]
-    return len(filled) >= (1 if is_called else MIN_COUNTED) and in_order and counted == numbers
+    return len(filled) >= (1 if has_label else MIN_COUNTED) and in_order and counted == numbers
 
 
 def without_column_marks(sheet: Sheet) -> Sheet:
     """The sheet with such lines empty: official forms have one under each header."""
     marked = [
-        at for at, row in enumerate(sheet.rows) if _begins_marks(row) and numbers_columns(row)
+        at for at, row in enumerate(sheet.rows) if _begins_marks(row) and is_column_numbering(row)
     ]
     if not marked:
         return sheet

@@ -1,6 +1,6 @@
-"""Sheets with the very same headings are one table in parts: a village each, or a month.
+"""Sheets with identical headings are parts of one table, such as one per village or month.
 
-What a column is, a sheet with few lines cannot tell alone: 情况 over two words may be anything.
+Their rows are sampled together, since 情况 with two cells could be any field.
 """
 
 from __future__ import annotations
@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from typing import Any
 
-from daibiao.exchange.tables.finding import first_headers
+from daibiao.exchange.tables.finding import find_headers
 from daibiao.exchange.tables.headers import Header
 from daibiao.lib.sheets import Sheet
 from daibiao.reading.hints import TOP
@@ -19,8 +19,8 @@ Rows = list[list[Any]]
 SAMPLE_ROWS = 60  # lines of each
 
 
-def lines_elsewhere(header: Header, book: Book) -> Rows:
-    """What stands under the same headings in other sheets."""
+def sibling_rows(header: Header, book: Book) -> Rows:
+    """Return the sampled rows of other sheets with the same headings."""
     return book.others.get(headings_of(header), [])
 
 
@@ -28,13 +28,15 @@ def headings_of(header: Header) -> tuple[str, ...]:
     return tuple(f"{h.column} {h.parent} {h.text}" for h in header.headings)
 
 
-def parts_of_one(sheets: Sequence[Sheet], book: Book) -> dict[str, dict[tuple[str, ...], Rows]]:
+def collect_sibling_rows(
+    sheets: Sequence[Sheet], book: Book
+) -> dict[str, dict[tuple[str, ...], Rows]]:
     """Sheet → headings → some lines that other sheets have under the same ones."""
     shown = [sheet for sheet in sheets if not sheet.hidden]
     tables = [
         (sheet.name, headings_of(header), sheet.rows[below : below + SAMPLE_ROWS])
         for sheet in (shown if len(shown) > 1 else ())
-        for header in first_headers(sheet.rows[:TOP], book.hints)[:1]
+        for header in find_headers(sheet.rows[:TOP], book.hints)[:1]
         for below in [header.row + header.height]
     ]
     return {

@@ -1,4 +1,4 @@
-"""What a line below a header's first says about it: parts of groups, days, or nothing."""
+"""Tests for the second row of a header: subheadings or dates."""
 
 from __future__ import annotations
 
@@ -9,14 +9,14 @@ from typing import Any
 Row = Sequence[Any]
 
 
-def spanning(top: Row, low: Row) -> Row:
+def collapse_repeats(top: Row, low: Row) -> Row:
     """The upper line with headings that are repeated over their columns written once."""
 
-    def again(i: int) -> bool:
+    def is_repeat(i: int) -> bool:
         both = isinstance(low[i], str) and isinstance(low[i - 1], str) and low[i] and low[i - 1]
         return bool(both) and top[i] == top[i - 1] != ""
 
-    return ["" if 0 < i < len(low) and again(i) else value for i, value in enumerate(top)]
+    return ["" if 0 < i < len(low) and is_repeat(i) else value for i, value in enumerate(top)]
 
 
 def splits_days(top: Row, low: Row) -> bool:
@@ -26,7 +26,7 @@ def splits_days(top: Row, low: Row) -> bool:
     return at >= 0 and at < len(top) and (at + 1 >= len(top) or top[at + 1] in ("", None))
 
 
-def under_groups(top: Row, low: Row, filled: list[int]) -> bool:
+def are_subheadings(top: Row, low: Row, filled: list[int]) -> bool:
     """Short words that stand only under gaps, or where a heading with a gap right of it begins."""
 
     def empty(row: Row, i: int) -> bool:

@@ -1,4 +1,4 @@
-"""A line that stands alone between rows and holds for those below: a village, a level, an event."""
+"""Parses a section row, which applies to the rows below: a village, a level, an event."""
 
 from __future__ import annotations
 
@@ -8,8 +8,8 @@ from typing import Any
 
 from daibiao.catalogue import BY_CODE
 from daibiao.exchange.tables.title_dates import with_whole_years
-from daibiao.exchange.tables.title_kinds import answers_over, kind_over, sort_over
-from daibiao.exchange.tables.titles import level_named, level_of_all
+from daibiao.exchange.tables.title_kinds import exact_choice_in, fuzzy_choice_in, yes_no_in_section
+from daibiao.exchange.tables.titles import level_named, requires_level
 from daibiao.lib import amounts, dates
 from daibiao.lib.dates import Day
 from daibiao.lib.names import read_name
@@ -37,8 +37,10 @@ _FROM_A_YEAR = re.compile(r"(20\d\d)年度?(?:结转|遗留|转来|转入|未结
 _NO_PLACE = re.compile(r"[，。；]|代表团")
 _VILLAGE = re.compile(r"(村|社区|居委会|村委会)$")
 _EVENT = re.compile(r"会议|培训|视察|调研|活动|学习|检查|座谈|走访|大会|评议|人代会")
-_NOT_OF = re.compile(r"[，,、；;]?(?:不是|不兼|不含)[^，,；;]*代表$")  # 只是县代表，不是乡代表
-_ASIDE = re.compile(r"[（(][^）)]*[）)]")  # 县人大代表（2名，不兼乡代表）
+_NEGATED_LEVEL = re.compile(
+    r"[，,、；;]?(?:不是|不兼|不含)[^，,；;]*代表$"
+)  # 只是县代表，不是乡代表
+_BRACKETED = re.compile(r"[（(][^）)]*[）)]")  # 县人大代表（2名，不兼乡代表）
 _BRACKETS = re.compile(r"[（()）]")
 MAX_FRAGMENT_LENGTH = 2
 _TENS = "[一二三四五六七八九十]"
@@ -68,22 +70,26 @@ def read_section(text: str, kind: BookKind, year: int) -> dict[str, Any]:
     if _YEAR.match(bare) and (days := dates.read_text(bare).days) and days[0].year:
         return {"_year": days[0].year}
     register = BY_CODE[kind.code]
-    if register.is_roll and (_EVENT.search(bare) or _says_what_that_day(bare)):
-        return event(bare)
-    bare = _NOT_OF.sub("", _COUNT.sub("", bare))
-    if level_of_all(kind) and (level := level_named(_ASIDE.sub("", bare)) or level_named(bare)):
+    if register.is_roll and (_EVENT.search(bare) or _is_dated_event(bare)):
+        return parse_event(bare)
+    bare = _NEGATED_LEVEL.sub("", _COUNT.sub("", bare))
+    if requires_level(kind) and (
+        level := level_named(_BRACKETED.sub("", bare)) or level_named(bare)
+    ):
         return {"level": level}
     if register.is_named_above and register.name[-1] in bare:  # 第二组：
         return {register.title: re.split(r"[（(：:，,]", bare)[0]}
-    values = kind_over(kind, bare, ()) or answers_over(kind, bare)
-    values |= _clauses(kind, squeezed(text), year)
+    values = exact_choice_in(kind, bare, ()) or yes_no_in_section(kind, bare)
+    values |= _parse_clauses(kind, squeezed(text), year)
     numbered = bool(_NUMBER.match(squeezed(text))) and not _VILLAGE.search(bare)
-    values = values or (sort_over(kind, bare) if numbered else {}) or _place_and_person(text, kind)
+    values = (
+        values or (fuzzy_choice_in(kind, bare) if numbered else {}) or _place_and_person(text, kind)
+    )
     return values or _place(bare, kind)
 
 
-def _says_what_that_day(text: str) -> bool:
-    """2025年3月20日 星期四 水稻育苗技术课: whatever it is called, it took place."""
+def _is_dated_event(text: str) -> bool:
+    """Whether the text is a date and a name: 2025年3月20日 星期四 水稻育苗技术课."""
     title, days = split_day(text)
     return bool(days and _DAY.match(text) and len(title) > MAX_FRAGMENT_LENGTH)
 
@@ -104,7 +110,7 @@ def _in_digits(year: re.Match[str]) -> str:
 _EACH = re.compile(r"每[个家一]?(?:站所|单位|部门|所|站)?[都均各]{0,2}|[都均]?各(?=[一-鿿]{1,4}\d)")
 
 
-def _clauses(kind: BookKind, text: str, year: int) -> dict[str, Any]:
+def _parse_clauses(kind: BookKind, text: str, year: int) -> dict[str, Any]:
     """Days that a section sets for all its rows: 3月20日一起交办，都限6月20日前答复."""
     values: dict[str, Any] = {}
     clauses = [clause for part in _BRACKETS.split(text) for clause in clauses_of(part)]
@@ -113,22 +119,22 @@ def _clauses(kind: BookKind, text: str, year: int) -> dict[str, Any]:
         field = next((f for f in kind.fields if f.kind is Kind.DATE and asked in f.words), None)
         if field and (days := dates.read_text(answer).days):
             values[field.name] = when(days[0], days[0].year or year)
-    return values | (_each(kind, clauses) if _EACH.search(text) else {})
+    return values | (_per_row_numbers(kind, clauses) if _EACH.search(text) else {})
 
 
-def _each(kind: BookKind, clauses: Sequence[AnsweringClause]) -> dict[str, Any]:
+def _per_row_numbers(kind: BookKind, clauses: Sequence[AnsweringClause]) -> dict[str, Any]:
     """每个站所各发票49张: a number that holds for every row below."""
-    said = [pair for clause in clauses for pair in _counted(_EACH.sub("", clause.text))]
+    answers = [pair for clause in clauses for pair in _first_answers(_EACH.sub("", clause.text))]
     fields = [field for field in kind.fields if field.kind is Kind.NUMBER]
     return {
         field.name: amounts.read_text(number).value
-        for question, number in said
+        for question, number in answers
         for field in fields
         if Heading(0, question).spellings[-1] in field.words
     }
 
 
-def _counted(text: str) -> tuple[tuple[str, str], ...]:
+def _first_answers(text: str) -> tuple[tuple[str, str], ...]:
     return next((clause.answers for clause in clauses_of(text)), ())
 
 
@@ -161,7 +167,7 @@ def _month(match: re.Match[str]) -> Day:
     return Day(int(match[1]) if match[1] else None, int(month or 1))
 
 
-def event(text: str) -> dict[str, Any]:
+def parse_event(text: str) -> dict[str, Any]:
     """An event with its day and head counts: 七次会议（2024年1月12日）：应到110人，实到102人…."""
     bare = squeezed(text)
     values: dict[str, Any] = {}

@@ -18,13 +18,13 @@ MAX_NOTE_CELLS = 2
 
 
 def header_by_shape(rows: Sequence[Row]) -> Header | None:
-    """The one or two lines of words over the first such lines; no form has any."""
+    """Return the one or two text rows above the first run of uniform rows, or None."""
     at = 0
     for shape, alike in itertools.groupby(rows[:TOP], _shape):
         lines = [*alike]
         is_table = len(lines) >= MIN_ROWS and len(shape) >= MIN_COLUMNS and not _are_words(lines[0])
         if is_table and not any(is_known(line[shape[0][0]]) for line in lines):
-            return _over(rows, at)
+            return _header_above(rows, at)
         at += len(lines)
     return None
 
@@ -46,7 +46,7 @@ def heads_numbered_lines(rows: Sequence[Row], at: int) -> bool:
     return [text.removesuffix(".0") for text in below[height - 1 :]][:3] == ["1", "2", "3"]
 
 
-def _over(rows: Sequence[Row], first: int) -> Header | None:
+def _header_above(rows: Sequence[Row], first: int) -> Header | None:
     for top in range(max(first - 2, 0), first):
         if len(_shape(rows[top])) > 1 and all(map(_are_words, rows[top:first])):
             header = read_header(rows, top)

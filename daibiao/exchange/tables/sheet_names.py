@@ -11,13 +11,13 @@ from daibiao.reading.books import BookKind, choice_words
 from daibiao.reading.words import plain_cell
 
 _UNNAMED = re.compile(r"(?:[Ss]heet|工作表)\d*")
-MAX_AMBIGUOUS_LENGTH = 2  # signs; 整改 and 完成 may call the whole book
+MAX_AMBIGUOUS_LENGTH = 2  # characters; 整改 and 完成 may name the whole register
 
 
-def state_on(kind: BookKind, tab: str) -> dict[str, Any]:
-    """How far all matters of a sheet have come, where its tab is that very word: 已办结."""
+def state_from_tab(kind: BookKind, tab: str) -> dict[str, Any]:
+    """Return the state of all rows, if the tab is exactly a state word: 已办结."""
     field = kind.field(BY_CODE[kind.code].state)
-    if field is None or field.choices not in outcomes.tells_states():
+    if field is None or field.choices not in outcomes.state_choices():
         return {}
     code = (
         choice_words(field.choices).get(plain_cell(tab))
@@ -27,6 +27,6 @@ def state_on(kind: BookKind, tab: str) -> dict[str, Any]:
     return {field.name: code} if code else {}
 
 
-def only_name(title: str, tab: str, called: str) -> str:
-    """The name of the file, where neither a title nor the tab calls its table anything."""
-    return called if not title and _UNNAMED.fullmatch(tab) else ""
+def fallback_name(title: str, tab: str, file_name: str) -> str:
+    """Return the file name if the table has no title and a default tab name, else ""."""
+    return file_name if not title and _UNNAMED.fullmatch(tab) else ""

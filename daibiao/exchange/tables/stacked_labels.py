@@ -15,14 +15,11 @@ MIN_LINES = 3
 MIN_PAIRED_SHARE = 0.6
 
 
-def beside_labels(sheet: Sheet) -> tuple[Sheet, dict[str, str]]:
-    """The form with such labels set before their values, in the line of the labels.
-
-    The second part says of each value's new cell where it stands in the sheet.
-    """
+def unstack_labels(sheet: Sheet) -> tuple[Sheet, dict[str, str]]:
+    """Return the form with such values moved beside their labels, and new → old addresses."""
     rows = sheet.rows
     begun = (at for at, row in enumerate(rows) if at and row and row[0] in ("", None))
-    found = [at - 1 for at in begun if _stands_over(rows[at - 1], rows[at])]
+    found = [at - 1 for at in begun if _is_stacked_pair(rows[at - 1], rows[at])]
     if not found:
         return sheet, {}
     around = [
@@ -32,34 +29,34 @@ def beside_labels(sheet: Sheet) -> tuple[Sheet, dict[str, str]]:
     pairs = sum(len(columns) == 2 and columns[0] == 0 for columns in lines)
     if len(lines) < MIN_LINES or pairs < MIN_PAIRED_SHARE * len(lines):
         return sheet, {}
-    set_out, places = list(rows), {}
+    new_rows, places = list(rows), {}
     for at in found:
         labels = [column for column in _filled(rows[at]) if column]
-        set_out[at] = [value for c in labels for value in (rows[at][c], rows[at + 1][c])]
-        set_out[at + 1] = []
+        new_rows[at] = [value for c in labels for value in (rows[at][c], rows[at + 1][c])]
+        new_rows[at + 1] = []
         for nth, c in enumerate(labels):
             places[cell_name(at + 1, 2 * nth + 1)] = cell_name(at + 2, c)
-    return replace(sheet, rows=set_out), places
+    return replace(sheet, rows=new_rows), places
 
 
 @dataclass(frozen=True)
-class InPlace:
-    """The lines of such a form, each value named by the cell where it stands."""
+class OriginalAddresses:
+    """The lines of such a form, with the original address of each value."""
 
     lines: Iterable[Line]
     places: dict[str, str]
 
     def __iter__(self) -> Iterator[Line]:
         for line in self.lines:
-            told = line.cells or {}
-            line.cells = {name: self.places.get(cell, cell) for name, cell in told.items()}
+            cells = line.cells or {}
+            line.cells = {name: self.places.get(cell, cell) for name, cell in cells.items()}
             for problem in line.problems:
                 problem.cell = self.places.get(problem.cell, problem.cell)
             yield line
 
 
-def heads_in_line(sheet: Sheet) -> Sheet:
-    """设施名称 stands a line above the homes, which have 阵地 over all of them: now beside them."""
+def align_header(sheet: Sheet) -> Sheet:
+    """Move a first heading (设施名称) down beside the homes that a merged 阵地 spans."""
     rows = sheet.rows
     wide = {top for top, left, _, right in sheet.merged if right > left}
     for at in sorted(top for top in wide if top < len(rows) - 1):
@@ -74,14 +71,14 @@ def heads_in_line(sheet: Sheet) -> Sheet:
             and below[0] == over[1]
             and below[-1] - below[0] + 1 == len(below)
         ):
-            set_out = list(rows)
-            set_out[at + 1] = [rows[at][0], *rows[at + 1][1:]]
-            set_out[at] = []
-            return replace(sheet, rows=set_out)
+            new_rows = list(rows)
+            new_rows[at + 1] = [rows[at][0], *rows[at + 1][1:]]
+            new_rows[at] = []
+            return replace(sheet, rows=new_rows)
     return sheet
 
 
-def _stands_over(labels: Sequence[Any], values: Sequence[Any]) -> bool:
+def _is_stacked_pair(labels: Sequence[Any], values: Sequence[Any]) -> bool:
     """A label of the form, labels beside it, and below each of those what was filled in."""
     named = _filled(labels)
     below = _filled(values)

@@ -18,17 +18,17 @@ def is_month(text: str) -> bool:
     return bool(_A_MONTH.fullmatch(plain(text)))
 
 
-def done_then(text: str) -> str | None:
-    """What is said to have been done in that year, or for the second time; None for others."""
+def text_after_period(text: str) -> str | None:
+    """Return the text after a leading year or round (第二次), or None without one."""
     match = _A_YEAR.fullmatch(plain(text)) or _NTH.fullmatch(plain(text))
     return match[match.re.groups] if match else None
 
 
-def beside_times(cells: list[Any]) -> list[Any]:
-    """What else heads a table that has a column for each of several times; of others nothing."""
+def non_period_headings(cells: list[Any]) -> list[Any]:
+    """Return the other headings if several are periods; otherwise an empty list."""
     others = [cell for cell in cells if not _is_time(str(cell).removesuffix(".0"))]
     return others if len(cells) - len(others) > 1 else []
 
 
 def _is_time(text: str) -> bool:
-    return is_month(text) or done_then(text) is not None
+    return is_month(text) or text_after_period(text) is not None

@@ -45,14 +45,14 @@ def day_in(title: str, year: int) -> Any:
     return parse_date_text(match[0], year)
 
 
-def month_of_all(tab: str, title: str, year: int) -> Day | None:
+def default_month(tab: str, title: str, year: int) -> Day | None:
     """The month that holds for days without one: 12月, 去年12月, 民情记录（2023年12月）."""
     tab = _OF_LAST_YEAR.sub(f"{year - 1}年", with_whole_years(tab))
     month = _MONTH_TAB.match(tab) or _MONTH_OF_ALL.search(with_whole_years(title))
     return Day(int(month[1]) if month[1] else None, int(month[2])) if month else None
 
 
-def of_a_tab(tab: str, year: int) -> Any:
+def date_from_tab(tab: str, year: int) -> Any:
     """The day that a tab is called by, or the month with which its name begins."""
     bare = with_whole_years(squeezed(tab))
     match = _DAY_TAB.fullmatch(bare) or _MONTH_TAB.match(bare)

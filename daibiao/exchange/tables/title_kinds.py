@@ -1,4 +1,4 @@
-"""One word over many rows, on a tab, in a title or in a line between: the kind of all of them."""
+"""Choices that a title, tab, file name or section row makes for all the rows under it."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ _NUMBER = re.compile(
 )
 _COUNT = re.compile(r"[（(][^（(）)]*[)）]$|[：:]$")
 _YEAR = re.compile(r"(?:20\d{2}年?度?|本年度?|今年)")
-_A_BOOK = re.compile(
+_REGISTER_SUFFIX = re.compile(
     r"(?:活动|工作|情况|事项|问题|登记|记录|统计|汇总|明细|一览|台账|台帐|清单|名单|名册|花名|表|册|簿|本|[细底总]?[账帐]|类|方面"
     r"|受理|收集|收到|接收|听取|意见|民意|民情|诉求)+$"
 )
@@ -38,31 +38,36 @@ IN_SESSION = "in_session"
 MIN_LEAD_RATIO = 1.5
 
 
-def kind_over(kind: BookKind, text: str, has: Container[str]) -> dict[str, Any]:
-    """The one choice that words over the rows make for them: 视察 on a tab, 三、邻里纠纷类.
+def exact_choice_in(kind: BookKind, text: str, assigned: Container[str]) -> dict[str, Any]:
+    """Return the one choice that the text names: 视察 on a tab, 三、邻里纠纷类.
 
-    How far a matter has come is not said so: 已办结 in a title may be what somebody filtered.
+    States are excluded, since 已办结 in a title may only describe a filter.
     """
-    if kind.field(IN_SESSION) and IN_SESSION not in has and (when := when_raised(text)) is not None:
+    if (
+        kind.field(IN_SESSION)
+        and IN_SESSION not in assigned
+        and (when := is_raised_in_session(text)) is not None
+    ):
         return {IN_SESSION: when}
     register = BY_CODE[kind.code]
     bare = _COUNT.sub("", _NUMBER.sub("", _YEAR.sub("", squeezed(text))))
-    thing = _A_BOOK.sub("", bare)
-    words = {plain_cell(bare), plain_cell(thing), plain_cell(_OF_DEPUTIES.sub("", thing))} - {""}
+    stem = _REGISTER_SUFFIX.sub("", bare)
+    words = {plain_cell(bare), plain_cell(stem), plain_cell(_OF_DEPUTIES.sub("", stem))} - {""}
     if register.is_roll or not words:
         return {}
     answers = {
         field.name: code
         for field in kind.fields
-        if field.kind is Kind.CHOICE and field.name not in {register.state, *_in(has, kind)}
+        if field.kind is Kind.CHOICE
+        and field.name not in {register.state, *_fields_in(assigned, kind)}
         for code in {choice_words(field.choices).get(word) for word in words} - {None}
-        if not _is_the_usual(kind, field.choices, code, words)
+        if not _only_names_register(kind, field.choices, code, words)
     }
     return answers if len(answers) == 1 else {}
 
 
-def sort_over(kind: BookKind, text: str) -> dict[str, Any]:
-    """The one choice that a section makes in words that no list has: 二、惠农政策宣讲."""
+def fuzzy_choice_in(kind: BookKind, text: str) -> dict[str, Any]:
+    """Return the one choice that the text clearly resembles: 二、惠农政策宣讲."""
     state = BY_CODE[kind.code].state
     answers = {
         field.name: codes[0]
@@ -84,8 +89,8 @@ def _nearness(kind: BookKind, name: str, text: str) -> float:
     return max(rank(field.choices, text).values(), default=0.0) if field else 0.0
 
 
-def answers_over(kind: BookKind, text: str) -> dict[str, Any]:
-    """What a section answers for its rows, by field: 候选项目，没有通过."""
+def yes_no_in_section(kind: BookKind, text: str) -> dict[str, Any]:
+    """Return the yes/no fields that a section title answers: 候选项目，没有通过."""
     questions = {
         field.name: {_ASKS.sub("", word) for word in field.words}
         for field in kind.fields
@@ -94,48 +99,48 @@ def answers_over(kind: BookKind, text: str) -> dict[str, Any]:
     answers: dict[str, Any] = {}
     for clause in _CLAUSES.split(squeezed(text)):
         asked = {
-            name: min(clause.find(word) for word in there)
+            name: min(clause.find(word) for word in found)
             for name, words in questions.items()
-            if (there := [word for word in words if len(word) > 1 and word in clause])
+            if (found := [word for word in words if len(word) > 1 and word in clause])
         }
         for name, at in asked.items():
             # 列入候选未选上: what stands behind denies only the last thing that is asked
-            said = clause if name == [*asked][-1] else clause[:at]
-            answers[name] = not _DENIED.search(said)
+            scope = clause if name == [*asked][-1] else clause[:at]
+            answers[name] = not _DENIED.search(scope)
     return answers
 
 
-def attributes_over(kind: BookKind, text: str) -> dict[str, bool]:
+def yes_no_in_title(kind: BookKind, text: str) -> dict[str, bool]:
     """What a title says of all its projects, by field: 2025年人代会票决的民生实事项目."""
     asked = {
         f.name: {_ASKS.sub("", w) for w in f.words} for f in kind.fields if f.kind is Kind.YES_NO
     }
     title = squeezed(text)
-    there = {name: [w for w in words if len(w) > 1 and w in title] for name, words in asked.items()}
-    ways_said = {
+    found = {name: [w for w in words if len(w) > 1 and w in title] for name, words in asked.items()}
+    matches_by_field = {
         name: [m for word in words if (m := re.search(f"{word}{_ATTRIBUTE}", title))]
-        for name, words in there.items()
+        for name, words in found.items()
     }
     denied = {
         name
-        for name, ways in ways_said.items()
-        for m in ways
+        for name, matches in matches_by_field.items()
+        for m in matches
         if _DENIED.search(title[: m.start()][-2:])
     }
-    return {name: name not in denied for name, ways in ways_said.items() if ways}
+    return {name: name not in denied for name, matches in matches_by_field.items() if matches}
 
 
-def _is_the_usual(kind: BookKind, choices: str, code: str | None, words: set[str]) -> bool:
-    """Whether the words only name the book: 走访登记 says nothing of the kind of each visit."""
+def _only_names_register(kind: BookKind, choices: str, code: str | None, words: set[str]) -> bool:
+    """Whether the words only name the register: 走访登记 gives no kind of visit."""
     first = next(iter(choice_words(choices).values()))
     return code == first and any(word in title for title in kind.titles for word in words)
 
 
-def _in(has: Container[str], kind: BookKind) -> set[str]:
-    return {field.name for field in kind.fields if field.name in has}
+def _fields_in(assigned: Container[str], kind: BookKind) -> set[str]:
+    return {field.name for field in kind.fields if field.name in assigned}
 
 
-def when_raised(text: str) -> bool | None:
+def is_raised_in_session(text: str) -> bool | None:
     """Whether papers were handed in at a session or between two; None where both are named."""
     between, during = (
         bool(_BETWEEN.search(text)),

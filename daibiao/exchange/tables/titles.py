@@ -1,4 +1,4 @@
-"""What stands over a table and on its tab: units, years, levels, the home whose book it is."""
+"""Reads the unit, year, level and home from a table's title, tab and file name."""
 
 from __future__ import annotations
 
@@ -67,8 +67,8 @@ def title_text(rows: Sequence[Sequence[Any]], start: int, end: int) -> str:
     return " ".join(text for text in words if not _AN_OFFICE.fullmatch(text))
 
 
-def context(kind: BookKind, title: str, tab: str, book: Book) -> dict[str, Any]:
-    """What the title and the tab say for every row; names that begin with ``_`` are no fields."""
+def parse_title(kind: BookKind, title: str, tab: str, book: Book) -> dict[str, Any]:
+    """Return the values for every row; keys that begin with `_` are not fields."""
     values: dict[str, Any] = {}
     tab, title = squeezed(tab), _ANOTHER_YEAR.sub("", title)
     if re.search(r"(?:金额)?单位[:：]?[（(]?万元", title):
@@ -80,27 +80,27 @@ def context(kind: BookKind, title: str, tab: str, book: Book) -> dict[str, Any]:
         or len(years := set(_FILE_YEAR.findall(book.called))) == 1
     ):
         values["_year"] = int(years.pop())
-    if level_of_all(kind) and (
+    if requires_level(kind) and (
         named := level_named(tab) or level_named(title) or level_named(book.called)
     ):
         values["level"] = named
-    called = _NUMBERED.sub("", book.called)
-    if place := _place(kind, title, tab, book) or _home_of_a_file(kind, called, book):
+    file_name = _NUMBERED.sub("", book.called)
+    if place := _home_in_title(kind, title, tab, book) or _home_of_a_file(kind, file_name, book):
         values[next(field.name for field in kind.fields if field.kind is Kind.HOME)] = place
     return values
 
 
-def _home_of_a_file(kind: BookKind, called: str, book: Book) -> str:
+def _home_of_a_file(kind: BookKind, file_name: str, book: Book) -> str:
     """柳沟村人大代表之家制度上墙登记 is the file of one home."""
-    bare = called.removeprefix(book.town)
-    if not bare.startswith(book.villages) or not (place := _place(kind, bare, "", book)):
+    bare = file_name.removeprefix(book.town)
+    if not bare.startswith(book.villages) or not (place := _home_in_title(kind, bare, "", book)):
         return ""
     whole = _A_HOME.match(bare, len(place))
     return place + (whole[0] if whole else "")
 
 
-def level_of_all(kind: BookKind) -> bool:
-    """Whether each line must tell in which congress somebody sits: all may sit in the same."""
+def requires_level(kind: BookKind) -> bool:
+    """Whether the register requires a congress level, which a title may give all rows."""
     field = kind.field("level")
     return field is not None and field.required
 
@@ -115,8 +115,8 @@ def level_named(text: str) -> tuple[str, ...]:
     return levels(names[-1]) if names else ()
 
 
-def _place(kind: BookKind, title: str, tab: str, book: Book) -> str:
-    """The home of a book that is kept home by home."""
+def _home_in_title(kind: BookKind, title: str, tab: str, book: Book) -> str:
+    """Return the home that the title or tab names, or ""."""
     if not any(field.kind is Kind.HOME for field in kind.inferable):
         return ""
     bare = re.sub(r"20\d{2}年?度?", "", title.split(" ", maxsplit=1)[0] if title else "")

@@ -7,7 +7,7 @@ import pytest
 from daibiao.exchange.builders.common import _split_election_results
 from daibiao.exchange.layouts.endings import extract_ending, is_void, was_returned
 from daibiao.exchange.layouts.form import find_forms
-from daibiao.exchange.tables.finding import stacked
+from daibiao.exchange.tables.finding import stacked_ranges
 from daibiao.exchange.tables.title_dates import day_in
 from daibiao.lib import dates
 from daibiao.lib.dates import Day
@@ -71,7 +71,7 @@ def test_two_elected_to_one_office_are_two() -> None:
 def test_a_part_begins_with_the_line_over_it() -> None:
     labels = [["单位", "甲所"], ["发出", 9], ["收回", 9], ["满意", 9]]
     rows = [["上半年（2025年6月20日）"], *labels, [], ["下半年（2025年12月12日）"], *labels]
-    assert [start for start, _ in stacked(rows)] == [0, 6]
+    assert [start for start, _ in stacked_ranges(rows)] == [0, 6]
     assert day_in("上半年（2025年6月20日）", 2025) is not None
     assert dates.read_text("年底前").days == (Day(None, 12, 31),)
 

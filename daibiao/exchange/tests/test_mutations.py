@@ -10,7 +10,7 @@ import pytest
 from daibiao.exchange.columns.match import Match
 from daibiao.exchange.detect.scoring.matching import match
 from daibiao.exchange.pipeline import sheet_pages
-from daibiao.exchange.tables.finding import first_headers
+from daibiao.exchange.tables.finding import find_headers
 from daibiao.exchange.tables.headers import Header
 from daibiao.exchange.tests.samples import TOWNS, town
 from daibiao.lib.sheets import Sheet, read
@@ -23,7 +23,7 @@ def tables(folder: Path) -> list[tuple[Header, list[list[object]], Match]]:
     read_tables = []
     for path in sorted((folder / "registers").iterdir()):
         for sheet in read(path):
-            for header in first_headers(sheet.rows)[:1] if not sheet.hidden else ():
+            for header in find_headers(sheet.rows)[:1] if not sheet.hidden else ():
                 body = sheet.rows[header.row + header.height :][:200]
                 known = match(header.headings, body)
                 if known and not known.matrix:
@@ -66,7 +66,7 @@ def test_other_words_name_the_same_columns(name: str) -> None:
 def other_order(sheet: Sheet) -> list[int]:
     """The columns shuffled; those under one heading stay together."""
     groups: list[list[int]] = []
-    texts = first_headers(sheet.rows)[0].texts
+    texts = find_headers(sheet.rows)[0].texts
     for column in range(max(map(len, sheet.rows))):
         if column < len(texts) and not texts[column] and groups:
             groups[-1].append(column)

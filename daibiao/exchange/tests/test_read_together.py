@@ -108,7 +108,7 @@ def test_a_choice_is_told_by_what_it_says_first(
 
 def test_a_denied_word_says_no() -> None:
     assert [yes_no(word) for word in ("入选", "未入选", "未列候选")] == [True, False, False]
-    assert outcomes.told("Result", "燃气公司排期中") == "open"
+    assert outcomes.infer_outcome("Result", "燃气公司排期中") == "open"
 
 
 def test_a_village_and_a_community_of_one_name_are_two() -> None:

@@ -105,7 +105,7 @@ def test_numbers_by_month_are_visits_and_no_roll_call() -> None:
     ],
 )
 def test_an_end_may_be_told_as_what_was_done(text: str, means: str | None) -> None:
-    assert outcomes.told("Result", text) == means
+    assert outcomes.infer_outcome("Result", text) == means
 
 
 def test_how_many_came_from_each_village_are_no_opinions() -> None:

@@ -6,7 +6,7 @@ import datetime as dt
 
 from daibiao.exchange.explained.abbreviations import expand_abbreviations
 from daibiao.exchange.pipeline import sheet_pages
-from daibiao.exchange.splitting.furnishings import things_in
+from daibiao.exchange.splitting.furnishings import parse_equipment
 from daibiao.exchange.tests.test_own_ways import BOOK, read
 from daibiao.lib.sheets import Sheet
 from daibiao.reading.choosing import choose
@@ -28,8 +28,8 @@ def test_a_cell_that_lists_what_stands_in_a_home_is_a_book_of_equipment() -> Non
 
 
 def test_nothing_is_made_of_a_cell_that_lists_nothing() -> None:
-    assert list(things_in("东西搬到镇机关去了")) == []
-    assert [name for name, *_ in things_in("桌椅6套已到，其他还没买")] == ["桌椅"]
+    assert list(parse_equipment("东西搬到镇机关去了")) == []
+    assert [name for name, *_ in parse_equipment("桌椅6套已到，其他还没买")] == ["桌椅"]
 
 
 def test_groups_pinned_to_a_wall_are_read_with_who_leads_them() -> None:
@@ -91,7 +91,7 @@ def test_what_is_half_done_is_not_done_and_hung_is_not_yet_accepted() -> None:
 
 
 def test_what_is_said_of_a_thing_and_not_understood_is_passed_on_to_be_asked() -> None:
-    assert [*things_in("电脑1台老出毛病、书柜2个")] == [
+    assert [*parse_equipment("电脑1台老出毛病、书柜2个")] == [
         ("电脑", "1", "老出毛病"),
         ("书柜", "2", "完好"),
     ]

@@ -118,7 +118,7 @@ def test_a_year_in_the_column_of_months() -> None:
 )
 def test_words_that_deny_or_name_a_level(choices: str, text: str, meant: str) -> None:
     chosen = choose(choices, text)
-    assert (chosen[0] if chosen else outcomes.told(choices, text)) == meant
+    assert (chosen[0] if chosen else outcomes.infer_outcome(choices, text)) == meant
 
 
 def test_thousands_behind_ten_thousands() -> None:

@@ -6,7 +6,7 @@ import pytest
 
 from daibiao.exchange.detect.scoring.contradiction import measure_contradiction
 from daibiao.exchange.detect.scoring.matching import match_as
-from daibiao.exchange.tables.fitting import samples
+from daibiao.exchange.tables.fitting import sample_column
 from daibiao.exchange.tests.test_other_offices import values
 from daibiao.exchange.tests.test_own_ways import read
 from daibiao.reading.books import by_code
@@ -48,7 +48,7 @@ def test_words_that_a_register_does_not_have_speak_against_it(
 ) -> None:
     rows = [[word] for word in words * 4]
     match = match_as(by_code()["G17"], [Heading(0, "类型")], rows)
-    assert measure_contradiction(match, {0: samples(rows, 0)}) == strange
+    assert measure_contradiction(match, {0: sample_column(rows, 0)}) == strange
 
 
 def test_a_table_of_visits_and_talks_is_no_book_of_inspections() -> None:

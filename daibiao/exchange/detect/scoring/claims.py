@@ -150,13 +150,13 @@ def prefer_filled_date_column(match: Match, cells: dict[int, Samples]) -> None:
         if any(cells[other.column].fit(day) >= MIN_CERTAIN_FIT for other in match.rest):
             match.free(day.name)  # 会期 over 2天 says how long
         return
-    if not samples.silent:
+    if not samples.blank_count:
         return
     for other in match.rest:
         sample = cells[other.column]
         if (
             other.spellings[-1] in day.words
-            and not sample.silent
+            and not sample.blank_count
             and sample.fit(day) >= MIN_CERTAIN_FIT
         ):
             match.rest[match.rest.index(other)] = current
@@ -186,10 +186,10 @@ def _claims(
             continue
         # a remark may say anything, dates and numbers too
         is_remark = field.name.endswith("remark")
-        if field.kind is Kind.TEXT and weight <= chosen and sample.says_the_same:
+        if field.kind is Kind.TEXT and weight <= chosen and sample.is_repetitive:
             continue  # 调解成功 and 调解中 tell how it stands, not what it is about
         fitting = 1.0 if is_remark else sample.fit(field)
-        if fitting >= min_fit and (is_remark or sample.may_be_asked(field)):
+        if fitting >= min_fit and (is_remark or sample.is_plausible_for(field)):
             fitted = 0.15 + 0.85 * fitting
             # 户籍地址 is rarer than 所在村, and yet that is what the field is called
             is_field_name = heading.spellings[-1] in field.called and not is_day_of_a_group(

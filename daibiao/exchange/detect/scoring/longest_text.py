@@ -23,7 +23,7 @@ def has_varied_text(sample: Samples) -> bool:
     """Whether the words differ from line to line: 第7页 and 第11页 do not."""
     texts = {_DIGITS.sub("", str(cell)) for cell in sample.cells}
     same = len(sample.cells) >= MIN_CELLS and len(texts) * MIN_REPEATS <= len(sample.cells)
-    return sample.says_words and not same
+    return sample.has_chinese and not same
 
 
 def is_date_or_equipment(match: Match, heading: Heading) -> bool:
@@ -56,8 +56,8 @@ def subject_candidates(headings: list[Heading], cells: Cells) -> list[Heading]:
 
 def _is_full(sample: Samples) -> bool:
     filled = len(sample.cells)
-    return sample.says_words and filled >= MIN_FILLED_SHARE * (
-        filled + sample.silent + sample.denied
+    return sample.has_chinese and filled >= MIN_FILLED_SHARE * (
+        filled + sample.blank_count + sample.denied
     )
 
 

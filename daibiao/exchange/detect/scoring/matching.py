@@ -38,7 +38,7 @@ from daibiao.exchange.detect.scoring.selection import (
 )
 from daibiao.exchange.detect.scoring.unknown_columns import guess_columns
 from daibiao.exchange.detect.scoring.user_columns import restore_user_columns
-from daibiao.exchange.tables.fitting import Samples, samples
+from daibiao.exchange.tables.fitting import Samples, sample_column
 from daibiao.reading.books import EQUIPMENT, BookKind, by_code, kinds
 from daibiao.reading.cells import counts_items
 from daibiao.reading.headings import Heading, is_furniture
@@ -192,7 +192,7 @@ def _drop_item_level_matches(tried: list[Match], cells: dict[int, Samples]) -> l
 
     def share(column: int) -> float:
         sample = cells[column]
-        return len(sample.cells) / max(len(sample.cells) + sample.silent, 1)
+        return len(sample.cells) / max(len(sample.cells) + sample.blank_count, 1)
 
     joining = [
         candidate
@@ -218,7 +218,7 @@ def _frequent_word(word: str, cells: dict[int, Samples]) -> str:
 
 
 def _samples(headings: Sequence[Heading], rows: Sequence[Sequence[Any]]) -> dict[int, Samples]:
-    return {h.column: samples(rows, h.column, h.text.strip()) for h in headings}
+    return {h.column: sample_column(rows, h.column, h.text.strip()) for h in headings}
 
 
 def match_as(

@@ -35,7 +35,7 @@ def assign_places(match: Match, cells: Cells, unknown: list[Heading]) -> None:
 def _assign_home_by_heading(match: Match, cells: Cells, unknown: list[Heading]) -> None:
     """Assign the home field the column whose heading mentions homes: 哪个之家用的."""
     wanted = [field for field in match.open if field.kind is Kind.HOME]
-    named = [h for h in unknown if _A_HOME.search(h.text) and cells[h.column].says_words]
+    named = [h for h in unknown if _A_HOME.search(h.text) and cells[h.column].has_chinese]
     if len(wanted) == len(named) == 1:
         match.find(wanted[0], named[0])
 

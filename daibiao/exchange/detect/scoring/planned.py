@@ -98,7 +98,9 @@ def fix_due_and_done(match: Match, cells: dict[int, Samples]) -> None:
 
 
 def _is_always_filled(sample: Samples) -> bool:
-    return len(sample.cells) >= MIN_GOOD_FIT * (len(sample.cells) + sample.silent + sample.denied)
+    return len(sample.cells) >= MIN_GOOD_FIT * (
+        len(sample.cells) + sample.blank_count + sample.denied
+    )
 
 
 def _is_day_due(field: Field) -> bool:

@@ -14,7 +14,7 @@ from daibiao.exchange.columns.match import Match
 from daibiao.exchange.detect.scoring.first_day import comes_first, is_step_heading
 from daibiao.exchange.detect.scoring.misplaced import Cells
 from daibiao.exchange.detect.scoring.numbered_lists import are_lists
-from daibiao.exchange.tables.fitting import samples
+from daibiao.exchange.tables.fitting import sample_column
 from daibiao.reading.books import Field
 from daibiao.reading.headings import Heading
 from daibiao.reading.likeness import is_due
@@ -58,7 +58,7 @@ def assign_villages(match: Match, rows: Rows, villages: Collection[str]) -> None
     known = {name for full in villages for name in (full, _short(full))}
 
     def holds_villages(heading: Heading) -> bool:
-        sample = samples(rows, heading.column, heading.text.strip()).cells
+        sample = sample_column(rows, heading.column, heading.text.strip()).cells
         named = sum(village(str(cell)) in known for cell in sample)
         return named >= max(MIN_CELLS, MIN_MATCHING_SHARE * len(sample))
 
@@ -89,7 +89,7 @@ def _separate_choice_from_text(match: Match, cells: Cells) -> None:
     for text in [field for field in match.kind.fields if field.kind is Kind.TEXT]:
         current = match.headings.get(text.name)
         second = [h for h in match.rest if h.spellings[-1] in text.words]
-        if current is None or len(second) != 1 or not cells[current.column].chooses:
+        if current is None or len(second) != 1 or not cells[current.column].looks_like_choice:
             continue
         sample, other = cells[current.column], cells[second[0].column]
         choices = [

@@ -54,7 +54,7 @@ def _reclaim_last_column(match: Match, cells: dict[int, Samples], remark: Field)
 def _looks_like_remarks(sample: Samples) -> bool:
     """Whether few rows are filled, with text other than names and dates."""
     texts = sample.texts.cells
-    few = 0 < len(texts) == len(sample.cells) < sample.silent + sample.denied
+    few = 0 < len(texts) == len(sample.cells) < sample.blank_count + sample.denied
     if not few or sample.names_people or any(map(_is_bare_date, texts)):
         return False
     return sum(map(len, texts)) >= MIN_REMARK_LENGTH * len(texts)

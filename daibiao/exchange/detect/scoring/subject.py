@@ -25,7 +25,7 @@ def reassign_subject(match: Match, cells: Cells) -> None:
     if title is None or current is None or title.kind not in (Kind.TEXT, Kind.ITEMS):
         return
     sample = cells[current.column]
-    if not (sample.silent > len(sample.cells) or _looks_like_choice(match, sample)):
+    if not (sample.blank_count > len(sample.cells) or _looks_like_choice(match, sample)):
         return
     candidates = wordiest(
         [h for h in match.unknown_headings if _is_richer(cells[h.column], sample)], cells
@@ -47,7 +47,7 @@ def _looks_like_choice(match: Match, sample: Samples) -> bool:
     """Whether the column repeats a few words, and is sparse or fits a free choice field."""
     is_repetitive = len({*sample.cells}) * 2 <= len(sample.cells)
     return is_repetitive and (
-        sample.silent * MIN_CELLS > len(sample.cells) or bool(_choices(match, sample))
+        sample.blank_count * MIN_CELLS > len(sample.cells) or bool(_choices(match, sample))
     )
 
 
@@ -55,9 +55,9 @@ def _is_richer(sample: Samples, other: Samples) -> bool:
     """Whether nearly every line has a phrase there, and more different ones than in the other."""
     texts = sample.texts.cells
     if (
-        len(texts) < max(MIN_CELLS, MIN_FILLED_SHARE * (len(sample.cells) + sample.silent))
+        len(texts) < max(MIN_CELLS, MIN_FILLED_SHARE * (len(sample.cells) + sample.blank_count))
         or sample.names_people
     ):
         return False
-    is_long = sum(map(len, texts)) >= MIN_PHRASE_LENGTH * len(texts) and sample.says_words
+    is_long = sum(map(len, texts)) >= MIN_PHRASE_LENGTH * len(texts) and sample.has_chinese
     return is_long and len({*texts}) > len({*other.cells}) and not any(map(is_date, texts))

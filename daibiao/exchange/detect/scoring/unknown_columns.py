@@ -174,7 +174,7 @@ def _assign_choices(match: Match, cells: Cells) -> None:
         if few or is_mostly_unique(texts) or _is_only_yes_no(texts):
             continue
         choices = [field for field in match.open if field.kind in (Kind.CHOICE, Kind.CHOICES)]
-        fitting = [field for field in choices if texts.may_mean(field) >= MIN_CERTAIN_FIT]
+        fitting = [field for field in choices if texts.loose_fit(field) >= MIN_CERTAIN_FIT]
         if not fitting and (likely := best_fitting_choice(texts, choices)) is not None:
             fitting = [likely]
         if not fitting and (alike := nearest_choice(texts, choices)) is not None:
@@ -281,7 +281,7 @@ def _assign_subject(match: Match, cells: Cells) -> None:
 def _looks_like_subject(heading: Heading, sample: Samples) -> bool:
     """Whether the cells are mostly distinct texts other than people, villages or remarks."""
     word = heading.spellings[-1]
-    if word in REMARK | SEQ or is_needless(word) or is_furniture(word) or not sample.says_words:
+    if word in REMARK | SEQ or is_needless(word) or is_furniture(word) or not sample.has_chinese:
         return False
     different = len(set(sample.cells)) * 3 >= len(sample.cells) * 2
     villages = sum(bool(PLACES[Kind.VILLAGE].fullmatch(str(cell).strip())) for cell in sample.cells)
@@ -304,7 +304,9 @@ def _assign_required(match: Match, cells: Cells) -> None:
                 cells[h.column].fit(field) >= MIN_GOOD_FIT
                 or is_date_column(h, field, cells[h.column])
             )
-            and not (field.kind is Kind.PERSON and cells[h.column].chooses)  # 验收过 is nobody
+            and not (
+                field.kind is Kind.PERSON and cells[h.column].looks_like_choice
+            )  # 验收过 is nobody
         ]
         if field.kind in (Kind.TEXT, Kind.ITEMS):
             fitting = subject_candidates(fitting, cells)

@@ -58,12 +58,12 @@ def prefer_full_title_column(match: Match, cells: dict[int, Samples]) -> None:
     if title is None or current is None or title.kind not in (Kind.TEXT, Kind.ITEMS):
         return
     sample = cells[current.column]
-    if not (sample.chooses or sample.silent > len(sample.cells)):
+    if not (sample.looks_like_choice or sample.blank_count > len(sample.cells)):
         return
     for heading in match.rest:
         other = cells[heading.column]
-        full = len(other.cells) >= MIN_CELLS and other.silent * MIN_CELLS <= len(other.cells)
-        if heading.spellings[-1] in title.words and full and not other.chooses:
+        full = len(other.cells) >= MIN_CELLS and other.blank_count * MIN_CELLS <= len(other.cells)
+        if heading.spellings[-1] in title.words and full and not other.looks_like_choice:
             match.free(title.name)
             match.find(title, heading)
             return
@@ -76,8 +76,8 @@ def _take_title_from_remarks(match: Match, cells: dict[int, Samples], title: Fie
     if remark is None or current is None:
         return
     both = [current, *(h for h in match.rest if h.spellings[-1] in remark.words)]
-    full = [h for h in both if len(cells[h.column].cells) > MIN_CELLS * cells[h.column].silent]
-    if len(both) > len(full) == 1 and cells[full[0].column].says_words:
+    full = [h for h in both if len(cells[h.column].cells) > MIN_CELLS * cells[h.column].blank_count]
+    if len(both) > len(full) == 1 and cells[full[0].column].has_chinese:
         match.free(remark.name)
         match.find(title, full[0])
         match.find(remark, next(heading for heading in both if heading is not full[0]))
@@ -133,10 +133,10 @@ def find_misnamed_columns(match: Match, cells: dict[int, Samples]) -> list[Headi
     def is_misfit(heading: Heading, field: Field) -> bool:
         sample = cells[heading.column]
         if field.kind in (Kind.TEXT, Kind.ITEMS):
-            return field.name in match.columns and sample.chooses
+            return field.name in match.columns and sample.looks_like_choice
         # 调解成功 beside 协议形式 is asked about, and yet it is how a dispute ended
         return (
-            sample.may_mean(field) if field.kind is Kind.CHOICE else sample.fit(field)
+            sample.loose_fit(field) if field.kind is Kind.CHOICE else sample.fit(field)
         ) < MIN_FIT
 
     return [
