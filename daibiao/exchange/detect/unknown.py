@@ -58,7 +58,7 @@ def describe_unknown_sheet(sheet: Sheet, book: Book, tab: str) -> Page:
 
 
 def is_unwanted(sheet: Sheet, book: Book) -> bool:
-    """Whether somebody has said that such tables are not imported."""
+    """Whether a user chose never to import tables with this header."""
     if not book.hints:
         return False
     headers = find_headers(sheet.rows[: hints.TOP], book.hints)

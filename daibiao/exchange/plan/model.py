@@ -119,7 +119,7 @@ class TablePlan(_Strict):
     start at `title_row`. `presets` (with `splits`) are built-in reshapings and `rules` (with
     `feeds`) row rules; None until detected. `blocks` says whether the columns repeat, `related`
     whether the rows may feed other registers. `constants` give a field the same text in every
-    row. `confirmed`: a user said that the table is the congress's. `set_aside` keeps the choices
+    row. `confirmed`: a user vouched that it is the congress's table. `set_aside` keeps the choices
     made under other registers, for a user who goes back to one.
     """
 

@@ -1,4 +1,4 @@
-"""A table that keeps the book of another register inside it is read as both."""
+"""A table that also contains another register is read as both."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from daibiao.exchange.tests.test_own_ways import BOOK, read
 from daibiao.reading.values import as_text
 
 
-def test_a_roster_with_parts_in_groups_is_the_book_of_groups_too() -> None:
+def test_a_roster_with_group_roles_also_feeds_groups() -> None:
     books = read(
         ["代表名册"],
         ["姓名", "性别", "所在小组", "组内分工"],
@@ -26,7 +26,7 @@ def test_a_roster_with_parts_in_groups_is_the_book_of_groups_too() -> None:
     assert values(books["G06"], "part") == ["leader", "member"]
 
 
-def test_a_roster_that_only_names_the_group_is_no_book_of_groups() -> None:
+def test_a_roster_without_group_roles_does_not_feed_groups() -> None:
     books = read(
         ["代表名册"],
         ["姓名", "性别", "所在小组"],
@@ -39,7 +39,7 @@ def test_a_roster_that_only_names_the_group_is_no_book_of_groups() -> None:
 ACTIVITIES = ["活动时间", "活动主题", "活动类型", "活动地点"]
 
 
-def test_inspections_among_activities_are_read_where_more_is_told_of_them() -> None:
+def test_activities_with_inspection_details_also_feed_inspections() -> None:
     books = read(
         ["代表活动登记簿"],
         [*ACTIVITIES, "部门回复日期"],
@@ -53,7 +53,7 @@ def test_inspections_among_activities_are_read_where_more_is_told_of_them() -> N
     assert inspection.values["fed_back_on"] == dt.date(BOOK.year, 4, 2)
 
 
-def test_inspections_of_which_nothing_more_is_told_stay_activities() -> None:
+def test_inspections_without_details_stay_activities() -> None:
     books = read(
         ["代表活动登记簿"],
         ACTIVITIES,

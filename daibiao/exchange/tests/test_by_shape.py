@@ -1,4 +1,4 @@
-"""Tables of offices nobody has seen, read by how they are built."""
+"""Unfamiliar tables are recognised by their structure."""
 
 from __future__ import annotations
 
@@ -109,7 +109,7 @@ def test_the_day_beside_a_planned_month_is_when_it_was_done() -> None:
     assert [line.values.get("done_on") for line in lines] == days
 
 
-def test_how_a_line_is_to_be_filled_in_is_no_line_and_an_arrow_points_up() -> None:
+def test_an_example_row_is_skipped_and_an_arrow_is_a_ditto_mark() -> None:
     lines = read(
         ["登记号", "递交日", "第一署名", "建议名称", "说明事项"],
         ["填法", "年-月-日", "王某", "关于××村××的建议", ""],
@@ -124,7 +124,7 @@ def test_how_a_line_is_to_be_filled_in_is_no_line_and_an_arrow_points_up() -> No
     assert lines[3].facts["fate"] == "withdrawn"
 
 
-def test_a_roll_that_counts_groups_is_added_up_for_each_happening() -> None:
+def test_group_headcounts_are_summed_by_event() -> None:
     lines = read(
         ["代表分团考勤"],
         ["代表团", "应到", "实到", "准假", "未准假缺席", "未准假缺席人", "说明事项"],
@@ -161,7 +161,7 @@ def test_groups_with_their_day_in_each_line_are_added_up_too() -> None:
     assert [(line.values["due"], line.values["present"]) for line in lines] == [(22, 19), (22, 20)]
 
 
-def test_one_day_beside_units_side_by_side_is_that_of_all() -> None:
+def test_a_single_date_in_a_sideways_table_applies_to_all_units() -> None:
     lines = read(
         ["评议日", "2025-5-28"],
         ["部门", "镇水利中心", "镇卫生院", "镇派出所"],
@@ -195,7 +195,7 @@ def test_an_end_beside_a_name_and_an_amount_in_yuan_under_myriads() -> None:
     assert [problem.code for problem in projects[2].problems] == ["unit_suspect"]
 
 
-def test_whom_nobody_met_was_not_visited_and_what_was_said_stays() -> None:
+def test_a_missed_visit_does_not_count_and_keeps_its_text() -> None:
     visits = read(
         ["代表走访联系户记录"],
         ["走访日期", "走访代表", "户主", "谈话内容", "备注"],

@@ -1,4 +1,4 @@
-"""Cells that tell several things in one breath are several columns."""
+"""Cells with several facts are split into columns."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from daibiao.exchange.tests.test_own_ways import BOOK, read
 from daibiao.reading.values import as_text
 
 
-def test_who_should_come_and_who_came_stand_in_one_cell() -> None:
+def test_due_and_present_are_read_from_one_cell() -> None:
     lines = read(
         ["主席团会议登记"],
         ["会议时间", "会议名称", "到会情况"],
@@ -23,7 +23,7 @@ def test_who_should_come_and_who_came_stand_in_one_cell() -> None:
     assert values(lines, "event__remark") == [None, None, "会后看了水库"]
 
 
-def test_who_proposed_and_who_deals_with_a_suggestion_are_told_in_clauses() -> None:
+def test_proposer_and_handling_unit_are_read_from_clauses() -> None:
     first, second, third = read(
         ["代表建议登记"],
         ["编号", "建议内容", "提出情况", "办理情况"],

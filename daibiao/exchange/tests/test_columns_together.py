@@ -1,4 +1,4 @@
-"""What several columns, or several things in one cell, say together."""
+"""Fields read from several columns, or from several parts of a cell."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ def column_of(lines: list[Line], name: str) -> list[Any]:
     return [line.values.get(name) for line in lines]
 
 
-def test_columns_that_take_turns_answer_one_question() -> None:
+def test_mutually_exclusive_columns_become_one_field() -> None:
     lines = read(
         ["哪天", "村", "谁说的", "说了什么", "还没办", "在办", "办好了", "办不了"],
         ["1.5", "东沟村", "李桂英", "路灯不亮", "", "", "1.9换好", ""],
@@ -43,7 +43,7 @@ def test_a_number_in_parts_and_its_own_total() -> None:
     assert cells == ["F6"]
 
 
-def test_several_things_told_in_one_cell() -> None:
+def test_several_facts_in_one_cell() -> None:
     lines = read(
         ["2025年代表建议办理情况", "", "", "", "", ""],
         ["序号", "提建议人", "建议内容", "承办单位", "交办日期", "答复情况"],
@@ -59,7 +59,7 @@ def test_several_things_told_in_one_cell() -> None:
     assert "replied_on" not in lines[4].values
 
 
-def test_what_each_got_for_each_event() -> None:
+def test_a_payment_column_per_event() -> None:
     lines = read(
         ["2025年代表误工补贴汇总表", "", "", "", ""],
         ["序号", "姓名", "1月7日 人代会", "3月6日 视察", "合计"],
@@ -112,11 +112,11 @@ def test_votes_under_strange_headings_are_known_by_their_sums() -> None:
         ["中心校", "2025年3月6日", 53, 53, 51, 2, 47, 3, 1],
         ["供电所", "2025年3月6日", 53, 52, 52, 0, 41, 11, 0],
     )["G19"]
-    told = [column_of(lines, name)[0] for name in ("issued", "returned", "valid", "basically")]
-    assert told == [46, 45, 44, 11]
+    votes = [column_of(lines, name)[0] for name in ("issued", "returned", "valid", "basically")]
+    assert votes == [46, 45, 44, 11]
 
 
-def test_of_two_columns_the_one_that_tells_more_kinds() -> None:
+def test_the_column_with_more_kinds_is_preferred() -> None:
     lines = read(
         ["党委支持人大工作"],
         ["开会日期", "会议性质", "涉及人大事项", "议定意见"],

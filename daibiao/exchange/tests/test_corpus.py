@@ -161,7 +161,7 @@ def test_what_a_person_must_decide_is_asked_and_hardly_more(folder: Path) -> Non
         for line in page.lines
         for problem in line.problems
         # no invented identity number has a right one; that a line lacks its end or a cell, or that
-        # the total below a table is another, is only told
+        # the total below a table is another, is only reported
         if problem.code not in ("check_digit", "state_missing", "left_empty", DIFFERS)
     }
     listed = {

@@ -1,4 +1,4 @@
-"""Rows that hold several payments, and two rows that tell of one seat."""
+"""Rows that hold several payments, and two rows about one seat."""
 
 from __future__ import annotations
 
@@ -40,7 +40,7 @@ def test_a_sum_that_the_rate_does_not_explain_is_not_shared_out() -> None:
 CHANGES = ["姓名", "变动时间", "变动原因", "备注"]
 
 
-def test_who_was_elected_is_the_successor_of_who_left() -> None:
+def test_a_by_election_row_gives_the_successor() -> None:
     lines = read(
         ["代表变动登记"],
         CHANGES,
@@ -55,7 +55,7 @@ def test_who_was_elected_is_the_successor_of_who_left() -> None:
     assert values(lines, "elected_on") == [dt.date(BOOK.year, 6, day) for day in (7, 6)]
 
 
-def test_who_was_elected_for_nobody_is_no_change_and_the_clerk_is_told() -> None:
+def test_a_by_election_without_a_predecessor_is_void_with_a_notice() -> None:
     _, alone = read(
         ["代表变动登记"],
         CHANGES,

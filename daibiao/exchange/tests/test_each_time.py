@@ -1,4 +1,4 @@
-"""Tables that say when in their headings, and sheets that are one table in parts."""
+"""Tables with periods in their headings, and sheets that are parts of one table."""
 
 from __future__ import annotations
 
@@ -112,7 +112,7 @@ def test_topics_in_columns_of_their_own_that_come_again() -> None:
     assert [len(line.values["topics"]) for line in page.lines] == [1, 2, 1, 3]
 
 
-def test_an_end_where_a_post_was_due() -> None:
+def test_an_ending_in_the_post_column() -> None:
     half = ["姓名", "性别", "党派", "村、职务"]
     (page,) = read(
         [

@@ -1,4 +1,4 @@
-"""What any column says of an end, and what a block's own title says of its rows."""
+"""Endings in any column, and the titles of stacked blocks."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ def test_columns_say_an_end_as_a_remark_does(beside: tuple[str, ...], end: str) 
     assert extract_ending(beside, 2025) == end
 
 
-def test_a_word_at_the_end_of_a_cell_takes_its_line_back() -> None:
+def test_a_trailing_word_voids_its_line() -> None:
     assert is_void("视察工作餐　作废")
     assert is_void("误餐费（作废）")
     assert not is_void("清理到期作废")
@@ -51,7 +51,7 @@ def test_a_result_in_clauses(written: str, means: str) -> None:
     assert choose("Outcome", written) == (means,)
 
 
-def test_headings_as_people_speak() -> None:
+def test_colloquial_headings() -> None:
     assert [answered(heading) for heading in ("啥事", "什么事情", "研究的事情", "代表几人")] == [
         "内容",
         "内容",

@@ -1,4 +1,4 @@
-"""Nothing that stands in a table is lost: field, remark, question, or furniture."""
+"""Every cell ends in a field, a remark or a question, unless it is a serial number or the like."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ ROWS = [
 ]
 
 
-def test_a_column_that_no_field_wants_stays_in_the_remark() -> None:
+def test_an_unmapped_column_stays_in_the_remark() -> None:
     assert [line.beside for line in lines(ROWS)] == [("户口本页：第三页", "天气：晴"), ()]
     assert page(ROWS).unread == [UnreadColumn("户口本页", 1)]  # 天气 is known as needless
 

@@ -1,4 +1,4 @@
-"""Books as people keep them for themselves: spoken headings, rough days, names alone."""
+"""Informal tables: colloquial headings, impossible dates and inconsistent counts."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ ASKING = [
 
 
 @pytest.mark.parametrize(("register", "title", "head", "row"), ASKING)
-def test_headings_may_be_spoken(
+def test_headings_may_be_colloquial(
     register: str, title: list[str], head: list[str], row: list[object]
 ) -> None:
     read_page = page([title, head, row, row])

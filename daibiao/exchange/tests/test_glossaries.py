@@ -1,4 +1,4 @@
-"""Books whose clerk explains his own words, leaves corners empty and writes days under months."""
+"""Words defined in notes, empty corner headings, and days under month columns."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ def test_what_a_note_says_of_the_words_of_a_column() -> None:
     assert dict(parse_glossary(note)) == {"交谁办": {"当场": "当场答了", "列项": "列入议题"}}
 
 
-def test_a_note_that_names_no_column_speaks_for_the_one_that_has_such_words() -> None:
+def test_a_note_without_a_heading_applies_to_the_column_with_its_words() -> None:
     lines = read_book(
         "代表建议",
         ["编号", "提出日期", "领衔代表", "建议内容", "结果分类"],
@@ -47,7 +47,7 @@ def test_words_are_given_their_meaning_in_their_own_column_only() -> None:
     assert written.rows[2:] == [["成", "办成了"], ["路灯", "办不了，讲清楚了"]]
 
 
-def test_things_over_homes_without_a_word_in_the_corner() -> None:
+def test_an_equipment_matrix_with_an_empty_corner() -> None:
     lines = read_book(
         "家什点验",
         ["√　有，能用　　坏　有，不能用　　缺　没有"],
@@ -56,9 +56,11 @@ def test_things_over_homes_without_a_word_in_the_corner() -> None:
         ["书柜", "√", "坏", "√"],
         ["电脑", "√", "√", "缺"],
     )["G05"]
-    told = {(line.values["item"], line.values["home"]): line.values["condition"] for line in lines}
-    assert told["书柜", "东沟村"] == "broken"
-    assert ("电脑", "西沟村") not in told
+    conditions = {
+        (line.values["item"], line.values["home"]): line.values["condition"] for line in lines
+    }
+    assert conditions["书柜", "东沟村"] == "broken"
+    assert ("电脑", "西沟村") not in conditions
 
 
 def test_days_under_months_are_visits() -> None:

@@ -1,4 +1,4 @@
-"""Habits of single clerks: years left out, corners, names across, words between the rows."""
+"""Omitted years, matrix headers and section rows."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""One happening in two books is one event; a corrected one is moved, not doubled."""
+"""An event in two registers is stored once; a corrected one is moved, not doubled."""
 
 from __future__ import annotations
 
@@ -108,7 +108,7 @@ def test_a_line_put_before_an_event_does_not_move_it(tmp_path: Path) -> None:
     assert (verdict.counts["new"], verdict.counts["same"]) == (1, 1)
 
 
-def test_attendance_hangs_on_the_event_of_its_own_book(tmp_path: Path) -> None:
+def test_attendance_links_to_the_registered_event(tmp_path: Path) -> None:
     here = desk.office()
     roll = desk.book(
         tmp_path / "r.xlsx",
@@ -190,7 +190,7 @@ def test_a_session_is_one_event_whichever_book_comes_first(tmp_path: Path, turn:
     assert event.attendances.filter(presence=Presence.ABSENT).count() == 1
 
 
-def test_what_lies_ahead_is_a_plan_until_a_book_tells_it_after_its_day(tmp_path: Path) -> None:
+def test_a_future_event_is_planned_until_imported_after_its_date(tmp_path: Path) -> None:
     here = desk.office()
     with time_machine.travel(datetime(2025, 3, 1, 9, tzinfo=UTC), tick=False):
         verdict = desk.imported(here, trainings(tmp_path / "plan.xlsx", PRUNING))
@@ -207,7 +207,7 @@ def test_activities_over_the_ticks_of_deputies_are_registered_once(tmp_path: Pat
     rows = (("王春生", "√", "", "√"), ("李二梅", "√", "√", "√"), ("赵铁柱", "", "√", ""))
     ticks = desk.book(tmp_path / "x.xlsx", "代表参加活动情况表", headings, *rows)
 
-    def told() -> list[tuple[str, date | None, int | None, int]]:
+    def stored_activities() -> list[tuple[str, date | None, int | None, int]]:
         activities = Activity.objects.order_by("event__held_on")
         return [
             (str(a.event.title), a.event.held_on, a.present, a.event.attendances.count())
@@ -216,11 +216,11 @@ def test_activities_over_the_ticks_of_deputies_are_registered_once(tmp_path: Pat
 
     once = [("清理河道", date(2025, 3, 4), 2, 2), ("植树", date(2025, 3, 12), 2, 2)]
     desk.imported(here, ticks)
-    assert told() == once
+    assert stored_activities() == once
     desk.imported(here, ticks)
-    assert told() == once
+    assert stored_activities() == once
     book = ("2025.3.4", "河道清理义务劳动", "志愿服务", "东坡村", "第一小组", "3", "2")
     desk.imported(here, activities(tmp_path / "a.xlsx", book))
-    assert told() == [("河道清理义务劳动", date(2025, 3, 4), 2, 2), once[1]]
+    assert stored_activities() == [("河道清理义务劳动", date(2025, 3, 4), 2, 2), once[1]]
     desk.imported(here, ticks)
-    assert [activity[2:] for activity in told()] == [(2, 2), (2, 2)]
+    assert [activity[2:] for activity in stored_activities()] == [(2, 2), (2, 2)]

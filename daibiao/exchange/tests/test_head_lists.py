@@ -1,4 +1,4 @@
-"""Books of who came that name nobody, or only who stayed away."""
+"""Attendance tables with only headcounts, or only the names of absentees."""
 
 from __future__ import annotations
 
@@ -44,7 +44,7 @@ def figures(here: Township) -> list[object]:
     return [counted[f"attendance.{name}"].value for name in WHAT]
 
 
-def test_numbers_alone_are_counted_and_go_round(tmp_path: Path) -> None:
+def test_bare_headcounts_are_counted_and_survive_a_round_trip(tmp_path: Path) -> None:
     here = Township.objects.create(code="new", name="青山镇")
     book = desk.book(tmp_path / "a.xlsx", TITLE, *NUMBERS)
     for _ in range(2):  # the second time nothing is added
@@ -56,7 +56,7 @@ def test_numbers_alone_are_counted_and_go_round(tmp_path: Path) -> None:
     assert figures(there) == [141, 125, 15, 1]
 
 
-def test_who_is_not_named_as_away_came(tmp_path: Path) -> None:
+def test_deputies_not_listed_as_absent_are_present(tmp_path: Path) -> None:
     here = Township.objects.create(code="new", name="青山镇")
     title = "2025年代表参加会议活动情况"
     desk.imported(here, desk.book(tmp_path / "a.xlsx", title, *NAMES), accept=True)

@@ -1,4 +1,4 @@
-"""Headings that nobody knew, named once by a person, are known in every later book."""
+"""Headings that a user mapped once are recognised in later workbooks."""
 
 from __future__ import annotations
 
@@ -45,7 +45,7 @@ def test_an_unknown_sheet_says_so(town: Township, tmp_path: Path) -> None:
     assert "啥时候" in sheet.page.top[1]
 
 
-def test_what_a_person_said_is_read(taught: Township, tmp_path: Path) -> None:
+def test_a_users_mapping_is_followed(taught: Township, tmp_path: Path) -> None:
     verdict = desk.previewed(taught, desk.book(tmp_path / "a.xlsx", "", STRANGE, *ROWS))
     sheet = desk.only_sheet(verdict)
     assert (sheet.register, verdict.counts["new"]) == ("opinions", 2)
@@ -60,7 +60,7 @@ def test_another_years_book_is_known_by_its_words(taught: Township, tmp_path: Pa
     assert desk.only_sheet(verdict).page.places.keys() >= set(FIELDS)
 
 
-def test_one_known_heading_of_a_known_book_may_be_told(town: Township, tmp_path: Path) -> None:
+def test_one_heading_of_a_known_register_can_be_mapped(town: Township, tmp_path: Path) -> None:
     words = ("日期", "接待代表", "反映人", "所在村", "反映内容", "甲乙丙")
     rows = [("2025.3.4", "王春生", "孙一", "东坡村", "渠道淤堵", "办结")]
     learn(

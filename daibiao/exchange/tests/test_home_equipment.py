@@ -1,4 +1,4 @@
-"""A list of homes says in its own words what stands in each, and whether it was accepted."""
+"""Equipment and acceptance, read from a list of homes."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ def furnished(heading: str, *cells: str) -> list[set[str]]:
     ]
 
 
-def test_all_there_means_all_that_the_standard_wants() -> None:
+def test_fully_equipped_means_every_standard_item() -> None:
     assert furnished("设施配备情况", "齐全", "缺电脑") == [{*STANDARD}, {"桌椅", "书柜"}]
 
 

@@ -1,4 +1,4 @@
-"""Preview, confirm, again, corrected, undone: one small book of opinions."""
+"""Previewing, confirming, repeating, correcting and undoing an import of opinions."""
 
 from __future__ import annotations
 
@@ -59,9 +59,7 @@ def test_the_same_file_again_is_all_the_same(tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("name", ["a.xlsx", "b.xlsx"])
-def test_a_book_from_before_somebody_asked_for_secrecy_gives_nobody_away(
-    tmp_path: Path, name: str
-) -> None:
+def test_an_old_workbook_does_not_expose_a_confidential_speaker(tmp_path: Path, name: str) -> None:
     here = desk.office()
     desk.imported(here, desk.opinions(tmp_path / "a.xlsx", FIRST, SECOND))
     opinion = Opinion.objects.get(speaker="孙一")
@@ -224,7 +222,7 @@ def test_a_letter_among_the_books_is_named_and_left_alone(tmp_path: Path) -> Non
         desk.imported(here, letter)
 
 
-def test_a_group_told_member_by_member_has_each_village_once(tmp_path: Path) -> None:
+def test_a_group_with_a_row_per_member_has_each_village_once(tmp_path: Path) -> None:
     here = desk.office()
     heading = ("小组名称", "代表姓名", "组内职务", "活动范围")
     rows = [("上河小组", name, "组员", "上河村") for name in ("王春生", "李二梅")]
@@ -241,7 +239,7 @@ def test_days_without_a_year_take_that_of_the_files_name(tmp_path: Path) -> None
     assert verdict.years == {2024: 1}
 
 
-def test_days_of_which_nobody_says_the_year_speak_for_none(tmp_path: Path) -> None:
+def test_dates_without_a_year_do_not_determine_the_import_year(tmp_path: Path) -> None:
     here = desk.office()
     verdict = desk.imported(here, desk.opinions(tmp_path / "意见.xlsx", ("3月4日", *FIRST[1:])))
     assert Opinion.objects.get().received_on == date(2025, 3, 4)

@@ -1,4 +1,4 @@
-"""An import from upload to writing, without a browser: looked at, answered, written, stopped."""
+"""An import job without a browser: upload, preview, answer, write, stop."""
 
 from __future__ import annotations
 
@@ -81,9 +81,7 @@ def test_files_are_kept_under_random_names_for_their_owner_only(
     assert not list(place.glob("*.xlsx"))
 
 
-def test_a_look_writes_nothing_and_says_what_would_be_done(
-    town: Township, clerk: Author, tmp_path: Path
-) -> None:
+def test_a_preview_reports_without_writing(town: Township, clerk: Author, tmp_path: Path) -> None:
     job = started(town, clerk, book(tmp_path, GOOD, UNCLEAR))
     assert job.state == JobState.READY
     new, asked = rows_of(job, "new"), rows_of(job, "doubtful")
@@ -236,7 +234,7 @@ def test_what_was_given_up_is_removed(
         jobs.keep_answers(job=job, answers=[("a", "b", 1, "A1", "x")], by=clerk)
 
 
-def test_a_look_stops_when_asked_to(town: Township, clerk: Author, tmp_path: Path) -> None:
+def test_a_preview_stops_when_asked_to(town: Township, clerk: Author, tmp_path: Path) -> None:
     job = started(town, clerk, book(tmp_path, GOOD))
     ImportJob.objects.filter(pk=job.pk).update(state=JobState.READING)
     jobs.stop(job=fresh(job), by=clerk)

@@ -1,4 +1,4 @@
-"""Books whose cells say more than their headings: what was meant is read, line by line."""
+"""Rows that hold several states, people, opinions or visits."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ from tests import desk
 YEAR = BOOK.year
 
 
-def test_a_second_column_of_states_speaks_where_the_first_is_silent() -> None:
+def test_a_second_state_column_fills_gaps_in_the_first() -> None:
     page, lines = read(
         ["上报时间", "纠纷类型", "涉及金额", "处置状态", "化解方式", "化解时间"],
         ["3月1日", "邻里纠纷", 0, "已化解", "书面协议", "3月9日"],
@@ -43,7 +43,7 @@ def test_a_second_column_of_states_speaks_where_the_first_is_silent() -> None:
     assert {line.standing for line in lines} == {Standing.CONFIRMED}
 
 
-def test_what_became_of_each_numbered_opinion_is_its_own_end() -> None:
+def test_each_numbered_opinion_gets_its_own_outcome() -> None:
     _, (line, *_) = read(
         ["日期", "地点", "群众提的意见", "办得怎么样", "接待代表"],
         [
@@ -118,7 +118,7 @@ def test_members_below_one_another_belong_to_the_label_beside_the_first() -> Non
     assert [len(line.values["members"]) for line in lines] == [3, 2, 1]
 
 
-def test_lines_between_answer_what_a_column_asks() -> None:
+def test_section_rows_fill_a_field() -> None:
     _, lines = read(
         ["民生实事项目"],
         ["序号", "项目", "投资", "得票", "进展"],
@@ -168,7 +168,7 @@ def test_who_also_sits_in_the_county_has_two_seats(tmp_path: Path) -> None:
 
 
 @pytest.mark.django_db
-def test_who_stands_behind_the_first_deputy_signed_with_them(tmp_path: Path) -> None:
+def test_names_after_the_first_deputy_are_cosigners(tmp_path: Path) -> None:
     here = desk.office()
     headings = ("编号", "建议标题", "建议人", "收到日期", "建议内容")
     row = ("1", "关于装路灯的建议", "王春生、李二梅", "2025.3.4", "村口没有路灯")
@@ -203,13 +203,15 @@ def test_two_deputies_of_a_household_are_both_in_charge(tmp_path: Path) -> None:
     book = desk.book(tmp_path / "h.xlsx", "联系户登记", headings, row)
     desk.imported(here, book)
     desk.imported(here, book)
-    told = Pairing.objects.values_list("deputy__name", "beside", "since", "until")
+    pairings = Pairing.objects.values_list("deputy__name", "beside", "since", "until")
     since = dt.date(2022, 3, 1)
-    assert [*told] == [("王春生", False, since, None), ("李二梅", True, since, None)]
+    assert [*pairings] == [("王春生", False, since, None), ("李二梅", True, since, None)]
     export(BY_SLUG["households"], here, 2025, tmp_path / "out.xlsx")
     there = Township.objects.create(code="new", name="水源镇")
     desk.imported(there, tmp_path / "out.xlsx", accept=True)
-    assert [*told.filter(household__township=there)] == [*told.filter(household__township=here)]
+    assert [*pairings.filter(household__township=there)] == [
+        *pairings.filter(household__township=here)
+    ]
     counted = count(Township.objects.filter(pk=here.pk), Period.year(2025))
     assert counted["households.deputies"].value == 2
     assert counted["households.linked"].value == 1

@@ -1,4 +1,4 @@
-"""Tables whose cells, sums and order say what no known word does."""
+"""Meaning inferred from cells, sums and order where no heading is known."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ def values_of(page: Page, *names: str) -> list[tuple[Any, ...]]:
     return [tuple(line.values.get(name) for name in names) for line in page.lines]
 
 
-def test_who_keeps_a_book_does_not_say_what_it_holds() -> None:
+def test_the_owner_in_a_title_does_not_decide_the_register() -> None:
     (sessions,) = pages(
         "人民代表大会",
         ["历次人民代表大会"],
@@ -56,14 +56,14 @@ def test_things_listed_in_a_cell_are_a_line_each() -> None:
         ["松坪村代表之家", "桌椅7套；书柜1个；电脑2台；公示栏1块（已订购，未到货）", 16018],
         ["槐崖村代表之家", "桌椅8套；书柜1个；电脑1台", 11450],
     )
-    told = values_of(things, "item", "quantity", "condition")
-    assert told[:4] == [
+    equipment = values_of(things, "item", "quantity", "condition")
+    assert equipment[:4] == [
         ("桌椅", 7, "good"),
         ("书柜", 1, "good"),
         ("电脑", 2, "good"),
         ("公示栏", 1, "ordered"),
     ]
-    assert len(told) == 7
+    assert len(equipment) == 7
 
 
 def test_payments_by_event_need_no_total() -> None:

@@ -1,4 +1,4 @@
-"""What only other books tell of is known by its name until its own book comes."""
+"""Homes and sessions are created by name until their own register is imported."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Marks behind each measure, items line by line, labels over values, lists that belong together."""
+"""Lists of measures, income items, equipment and topics in various layouts."""
 
 from __future__ import annotations
 
@@ -55,7 +55,7 @@ def test_what_was_done_stands_in_brackets() -> None:
     ]
 
 
-def test_income_is_told_item_by_item() -> None:
+def test_income_with_one_row_per_item() -> None:
     (households,) = pages(
         "联系户收入核算",
         ["村", "户主", "家庭人口", "联系代表", "收入项目", "金额（元）"],
@@ -83,7 +83,7 @@ def test_numbers_stand_below_their_labels_in_a_form() -> None:
     assert [line.cells[name] for name in ("due", "present", "absent")] == ["B6", "C6", "E6"]
 
 
-def test_who_signed_in_tells_what_was_held() -> None:
+def test_a_sign_in_list_gives_its_activities() -> None:
     rows = [
         [title, kind, f"2025-0{month}-11 15:37", person, state]
         for month, (title, kind) in enumerate(
@@ -115,7 +115,7 @@ def test_a_list_of_homes_says_what_stands_in_each() -> None:
     assert values_of(homes, "state") == [("accepted",), ("built",)]
 
 
-def test_a_term_over_the_table_ends_for_each_line() -> None:
+def test_a_time_limit_above_the_table_gives_each_line_a_deadline() -> None:
     (papers,) = pages(
         "代表建议",
         ["承办单位从交办那天起，三个月内书面答复代表。"],

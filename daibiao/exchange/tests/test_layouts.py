@@ -1,4 +1,4 @@
-"""The shapes of books: stacked, sideways, matrices either way round, forms, sections."""
+"""Table layouts: stacked, sideways, matrices either way round, forms, sections."""
 
 from __future__ import annotations
 
@@ -192,7 +192,7 @@ def test_ticks_that_run_on_below_a_table_are_no_lines() -> None:
     assert [line.row for line in lines([head, line, *below])] == [2]
 
 
-def test_rows_between_the_data_are_told_apart() -> None:
+def test_non_data_rows_are_classified() -> None:
     rows: list[list[Any]] = [
         ["青山镇2023年群众意见登记簿"],
         ["填报单位：青山镇人大", "", "填报日期：2023.12.1"],

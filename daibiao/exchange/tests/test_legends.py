@@ -1,4 +1,4 @@
-"""What a workbook explains on a page of its own, and papers that are filled in many times."""
+"""Legend sheets and repeated forms."""
 
 from __future__ import annotations
 
@@ -72,7 +72,7 @@ def paper(number: int, seen_on: str = "", answer: str = "") -> Sheet:
     return Sheet(f"{number:02}", rows)
 
 
-def test_what_stands_in_every_copy_of_a_paper_is_a_label() -> None:
+def test_text_shared_by_all_copies_of_a_form_is_a_label() -> None:
     copies = [paper(1, "3月1日", "3月5日"), paper(2), paper(3, "3月3日"), paper(4, "", "3月9日")]
     pages_read = read(*copies)
     assert {page.register for page, _ in pages_read} == {"G12"}

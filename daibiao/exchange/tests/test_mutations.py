@@ -32,7 +32,7 @@ def tables(folder: Path) -> list[tuple[Header, list[list[object]], Match]]:
 
 
 def other_words(header: Header, known: Match, dice: random.Random) -> list[Heading]:
-    """Each heading said in another word that is at home in this field alone."""
+    """Each heading replaced by a synonym that only its field has."""
     field_at = {column: name for name, column in known.columns.items()}
     return [
         _other(heading, known.kind.field(field_at.get(heading.column, "")), known, dice)

@@ -1,4 +1,4 @@
-"""Books written as their clerks speak: who came, what was done and who was paid in one breath."""
+"""Attendance, votes and payments written as colloquial sentences."""
 
 from __future__ import annotations
 
@@ -61,7 +61,7 @@ def test_one_line_pays_everybody_it_names() -> None:
     assert all(line.standing is Standing.CONFIRMED and not line.problems for line in lines)
 
 
-def test_votes_told_in_a_sentence() -> None:
+def test_votes_in_a_sentence() -> None:
     sentence = "发票46张，收回45张，其中有效票{}张、废票{}张。满意34票，基本满意8票，不满意2票。"
     lines = read(
         ["日期", "评谁", "投票结果"],

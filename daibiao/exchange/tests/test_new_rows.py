@@ -54,7 +54,7 @@ def test_a_name_that_is_no_column_is_refused() -> None:
         new_row(Opinion, {"contents": "路灯不亮"})
 
 
-def test_lines_of_a_long_book_wait_as_their_values() -> None:
+def test_plain_new_rows_are_packed() -> None:
     deputy = Person(name="赵竹")
     contents = [{"content": "路灯不亮", "deputy": deputy}, {"content": "饮水不足"}]
     rows = [new_row(Opinion, given) for given in contents]
@@ -70,7 +70,7 @@ def test_lines_of_a_long_book_wait_as_their_values() -> None:
     assert {type(row) for row in again} == {Opinion}
 
 
-def test_what_more_hangs_on_waits_as_it_is() -> None:
+def test_rows_with_dependents_are_not_packed() -> None:
     row, source = new_row(Opinion, {"content": "路灯不亮"}), Source("意见.xlsx", "意见", 3)
     plain, growing = Draft(row, (1,), source), Draft(row, (2,), source, may_grow=True)
     assert pack([plain, growing]) == ([plain, growing], [])

@@ -1,4 +1,4 @@
-"""The same facts in another hand: signs around words, strokes in empty cells, only two lines."""
+"""Other notations: symbols around words, dashes for empty cells, tables of two rows."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ def test_an_apostrophe_only_keeps_a_cell_as_text() -> None:
 
 
 def test_nothing_under_the_question_of_satisfaction_is_no_complaint() -> None:
-    rows = [["2023.5.6", f"路灯坏了{n}盏", said] for n, said in enumerate(("是", "否", "无"))]
+    rows = [["2023.5.6", f"路灯坏了{n}盏", answer] for n, answer in enumerate(("是", "否", "无"))]
     book = [["群众意见登记簿"], ["反映时间", "反映内容", "是否满意"], *rows]
     assert values(book, "satisfaction") == ["satisfied", "dissatisfied", None]
 
@@ -42,7 +42,7 @@ def test_two_lines_are_enough_to_know_a_column_by_its_words() -> None:
 
 def test_a_word_of_the_choice_is_no_yes() -> None:
     rows = [
-        ["松坪村代表之家", thing, 1, said] for thing, said in (("电脑", "是"), ("书柜", "已坏"))
+        ["松坪村代表之家", thing, 1, answer] for thing, answer in (("电脑", "是"), ("书柜", "已坏"))
     ]
     book = [["设施配备"], ["代表之家", "物品名称", "数量", "是否完好"], *rows]
     assert values(book, "condition") == ["good", "broken"]

@@ -1,4 +1,4 @@
-"""The books of whole offices whose clerks write in their own ways: what is right stays right."""
+"""The workbooks of whole sample offices keep giving the right figures."""
 
 from __future__ import annotations
 

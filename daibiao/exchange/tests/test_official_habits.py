@@ -29,10 +29,10 @@ def test_levels_are_ticked_with_dots() -> None:
     assert values([["代表底册"], header, *rows], "level") == [("township",), ("township", "county")]
 
 
-@pytest.mark.parametrize(("heading", "told"), [("归口县级否", ("level",)), ("爱好", None)])
-def test_no_level_is_usual_beside_unread_words_of_another(heading: str, told: Any) -> None:
+@pytest.mark.parametrize(("heading", "flagged"), [("归口县级否", ("level",)), ("爱好", None)])
+def test_no_default_level_if_unread_text_names_another(heading: str, flagged: Any) -> None:
     (line,) = lines([ROSTER[0], [*ROSTER[1], heading], [*ROSTER[2], "甲"]])
-    assert line.facts.get(MAY_BE_TOLD) == told
+    assert line.facts.get(MAY_BE_TOLD) == flagged
 
 
 def test_a_roll_may_be_headed_by_a_day_and_its_event() -> None:
@@ -76,13 +76,13 @@ def test_a_kind_beside_the_first_line_of_its_group_holds_for_all() -> None:
     rows = [[n, kind, f"第{n}次", f"2023.5.{n}"] for n, kind in enumerate(kinds, 1)]
     book = [["代表活动登记簿"], ["序号", "活动类型", "活动主题", "活动时间"], *rows]
     assert values(book, "kind") == ["training"] * 3 + ["service"] * 3
-    told = [p.message for line in lines(book) for p in line.problems if "每组" in p.message]
-    assert len(told) == 1
+    notices = [p.message for line in lines(book) for p in line.problems if "每组" in p.message]
+    assert len(notices) == 1
 
 
 def test_a_topic_left_out_here_and_there_is_not_that_of_the_line_above() -> None:
-    said = [("用电", "变压器老跳闸"), ("", "低保没批"), ("饮水", "水管冻裂"), ("", "校车太挤")]
-    rows = [[f"2023.5.{n}", "松坪村", *one] for n, one in enumerate(said, 1)]
+    entries = [("用电", "变压器老跳闸"), ("", "低保没批"), ("饮水", "水管冻裂"), ("", "校车太挤")]
+    rows = [[f"2023.5.{n}", "松坪村", *one] for n, one in enumerate(entries, 1)]
     book = [["群众意见登记簿"], ["反映时间", "所在村", "类别", "反映内容"], *rows]
     assert values(book, "topic") == ["power", None, "water", None]
 
@@ -107,7 +107,7 @@ def test_villagers_are_counted_beside_the_deputies(header: list[str], row: list[
     assert (values(book, "deputies"), values(book, "residents")) == ([22] * 4, [48] * 4)
 
 
-def test_who_answers_for_a_list_leads_none_of_its_groups() -> None:
+def test_the_person_responsible_for_a_list_is_no_group_leader() -> None:
     rows = [
         ["果品小组", "王春生", "组长"],
         ["果品小组", "李二梅", "组员"],

@@ -1,4 +1,4 @@
-"""What any office may do to a table: a group over its headings, a column more, its own word."""
+"""Common variations of a table: parent headings, extra columns, local wording."""
 
 from __future__ import annotations
 
@@ -41,14 +41,14 @@ def test_events_in_a_second_line_head_a_roll(header: list[list[Any]]) -> None:
     assert len(read) == 12
 
 
-def test_things_stand_beside_homes_under_any_heading_and_who_checked_is_none() -> None:
+def test_an_equipment_matrix_takes_any_heading_but_the_checker() -> None:
     homes = [[n, f"{name}村代表之家", 1, 8, 2, "小邓"] for n, name in enumerate(VILLAGES[:4], 1)]
     rows = [["设施情况表"], ["序号", "平台名称", "电脑", "桌椅", "书柜", "核查人"], *homes]
     assert set(values(rows, "item")) == {"电脑", "桌椅", "书柜"}
 
 
 @pytest.mark.parametrize("heading", ["最后编辑人", "复核同志"])
-def test_who_keeps_the_record_did_not_come_along(heading: str) -> None:
+def test_the_recorder_is_not_a_participant(heading: str) -> None:
     visits = [
         [f"2023.3.{n}", name, "松坪村", f"张{name[1:]}", "郭晓燕"]
         for n, name in enumerate(NAMES, 1)
@@ -58,7 +58,7 @@ def test_who_keeps_the_record_did_not_come_along(heading: str) -> None:
     assert read[0].beside == (f"{heading}：郭晓燕",)
 
 
-def test_who_sends_the_form_does_not_say_what_it_holds() -> None:
+def test_the_sender_does_not_decide_the_register() -> None:
     rows = [
         ["镇人民代表大会会议召开情况"],
         ["填报单位（盖章）：青山镇人大主席团"],
@@ -69,7 +69,7 @@ def test_who_sends_the_form_does_not_say_what_it_holds() -> None:
     assert page(rows).register == "G08"
 
 
-def test_answers_say_themselves_what_was_asked() -> None:
+def test_answers_identify_their_field() -> None:
     words = ("大会建议", "闭会建议", "会中提出", "平时提出", "大会建议", "闭会建议")
     papers = [
         [n, f"关于第{n}件事的建议", name, "2023.3.1", words[n - 1]]
@@ -181,7 +181,7 @@ def test_one_column_tells_how_far_a_project_came() -> None:
     assert told[:3] == [(True, True), (True, False), (False, False)]
 
 
-def test_what_a_line_is_about_is_not_where_a_few_words_come_again() -> None:
+def test_a_repetitive_column_is_not_the_subject() -> None:
     kinds = ("上户慰问", "视察调研", "学习培训") * 3
     held = [[f"2023.{n}.7", kind, f"到{n}组看望困难群众", 9] for n, kind in enumerate(kinds, 1)]
     rows = [["代表活动流水"], ["日期", "名目", "摘要", "实到人数"], *held]
@@ -195,10 +195,10 @@ def test_the_end_of_a_mandate_is_not_its_beginning() -> None:
 
 
 def test_things_may_be_parted_by_spaces_and_commas() -> None:
-    said = ("桌椅 书柜 电脑", "桌椅，书柜，电脑坏了，还没修", "桌椅、书柜、电脑")
+    entries = ("桌椅 书柜 电脑", "桌椅，书柜，电脑坏了，还没修", "桌椅、书柜、电脑")
     homes = [
         [len(name), f"{name}村代表之家", things]
-        for name, things in zip(VILLAGES, said, strict=False)
+        for name, things in zip(VILLAGES, entries, strict=False)
     ]
     assert (
         values([["设施摸底表"], ["序号", "代表之家", "现有设施"], *homes], "item")
@@ -267,11 +267,11 @@ def test_a_few_remarks_make_no_log_of_open_days() -> None:
 
 def test_a_last_column_that_strikes_lines_out_is_the_remark() -> None:
     header = ["时间", "反映人", "反映内容", "办理结果", "情况"]
-    said = [
+    entries = [
         [f"2023.{n}.9", name, f"{n}组的路灯坏了", "已办结", "记错了，不算" * (n == 2)]
         for n, name in enumerate(NAMES, 1)
     ]
-    read = lines([["群众意见登记簿"], header, *said])
+    read = lines([["群众意见登记簿"], header, *entries])
     assert [line.standing for line in read[:3]] == ["confirmed", "void", "confirmed"]
 
 
@@ -282,9 +282,9 @@ def test_what_was_begun_and_not_ended_is_not_closed(word: str) -> None:
 
 def test_a_roll_that_says_who_came_is_no_list_of_those_present() -> None:
     header = ["参会代表", "会议名称", "召开日期", "签到情况", "未到原因"]
-    said = ("已到", "已请假", "无故未到")
+    entries = ("已到", "已请假", "无故未到")
     roll = [
         [name, "镇人大七次会议", "2023.1.11", how, ""]
-        for name, how in zip(NAMES, said, strict=False)
+        for name, how in zip(NAMES, entries, strict=False)
     ]
     assert values([["代表考勤表"], header, *roll], "presence") == ["present", "leave", "absent"]

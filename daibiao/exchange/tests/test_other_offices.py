@@ -1,4 +1,4 @@
-"""Tables as offices keep them that no sample shows: what is meant is read, or a person is asked."""
+"""Unusual tables are either read correctly or raise a question."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Books as their clerks keep them: headings that ask, several lines for one thing, two in one."""
+"""Informal layouts: questions as headings, multi-row records, two registers in one table."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ def read(
     return {str(page.register): list(page.lines) for page in pages}
 
 
-def test_headings_that_ask_and_states_told_by_stages() -> None:
+def test_questions_as_headings_and_stages_as_states() -> None:
     lines = read(
         ["哪天说的", "您怎么称呼？", "您是哪个村的？", "您想说点什么？", "当前环节"],
         ["3.5", "李桂英", "东沟村", "路灯不亮", "已转办，办好了"],
@@ -45,7 +45,7 @@ def test_one_report_with_an_opinion_in_each_line() -> None:
     assert [line.values["opinions"] for line in lines] == [3, 1]
 
 
-def test_a_log_of_open_days_is_two_books() -> None:
+def test_a_visitor_log_feeds_two_registers() -> None:
     books = read(
         ["接待日期", "联络站", "进站代表", "来访选民", "同来人数", "反映事项", "结果"],
         ["2025-01-15", "东沟村联络站", "秦风、朱来荣", "胡有芳", "", "机耕路塌了", "在办"],

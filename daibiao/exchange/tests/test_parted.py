@@ -1,4 +1,4 @@
-"""Lines between the rows that together are a column, and headings in other words."""
+"""Section titles that stand in for a column, and synonyms in headings and cells."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ def test_a_name_over_each_group_is_its_deputy() -> None:
     assert values(book, "deputy", "包联户") == [*map(Name, NAMES)]
 
 
-def test_villages_over_the_groups_are_nobody() -> None:
+def test_village_sections_are_not_read_as_people() -> None:
     book = parted("联系户台账", HOUSEHOLDS, ["张庄", "李家沟", "王坪"], ["张三", "", 3])
     assert values(book, "deputy") == [None] * 3
 
@@ -41,7 +41,7 @@ def test_a_strange_kind_among_known_ones_is_asked_about() -> None:
     assert [(p.field, p.written) for p in read[3].problems] == [("category", "丁字号")]
 
 
-def test_the_lines_say_more_than_a_column_that_was_only_guessed() -> None:
+def test_section_titles_beat_a_guessed_column() -> None:
     header = ["序号", "举行日期", "党委会议名称", "讨论事项"]
     over = ["党委专题研究", "党委听取汇报", "列席党委会"] * 2
     book = parted("党委重视人大工作统计表", header, over, ["2023.5.6", "镇党委会", "研究工作"])
@@ -94,7 +94,7 @@ def test_the_first_of_a_month_heads_an_event_as_any_day(form: str) -> None:
     assert {day.month for day in values(book, "event__held_on")} == {3, 8}
 
 
-def test_the_days_tell_what_is_paid_for_one_from_what_is_paid_in_all() -> None:
+def test_the_number_of_days_separates_rate_from_total() -> None:
     header = ["领款代表", "误工日期", "每天补贴额（元）", "天数", "计款（元）"]
     book = [["误工补贴发放表"], header, *([name, "2023.5.6", 120, 2, 240] for name in NAMES)]
     assert values(book, "amount") == [240] * len(NAMES)
@@ -120,7 +120,7 @@ def test_a_question_for_each_level() -> None:
     assert values([["代表信息清单"], header, *rows], "level") == [("township",), ("county",)]
 
 
-def test_of_two_remarks_the_one_in_every_line_tells_the_matter() -> None:
+def test_the_fuller_of_two_remark_columns_is_the_subject() -> None:
     header = ["记账时间", "事项说明", "收入金额", "支出金额", "补充备注"]
     rows = [[f"2023.5.{n}", f"购置书柜{n}组", "", 100, "已报" * (n == 2)] for n in range(1, 7)]
     assert values([["经费收支清单"], header, *rows], "text")[0] == "购置书柜1组"

@@ -1,4 +1,4 @@
-"""A line that is made into its row at once becomes what the general way makes of it."""
+"""The fast path gives the same drafts as the general path."""
 
 from __future__ import annotations
 

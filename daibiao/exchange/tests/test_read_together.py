@@ -1,4 +1,4 @@
-"""What no word says alone: cells, neighbours, sums and titles are read together."""
+"""Values inferred from neighbouring cells, sums and titles."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ def test_a_running_balance_tells_which_column_is_which() -> None:
     assert read_page.headings["expense"] == "出"
 
 
-def test_an_entry_and_what_writes_it_back_are_both_void() -> None:
+def test_an_entry_and_its_reversal_are_both_void() -> None:
     _, lines = read(
         ["日期", "凭证号", "摘要", "支出"],
         ["3月1日", "记1", "松坪村代表之家打印机", 1499],
@@ -100,9 +100,7 @@ def test_what_only_the_result_says_counts_as_an_end_or_as_none() -> None:
         ("Route", "村里", ("village",)),
     ],
 )
-def test_a_choice_is_told_by_what_it_says_first(
-    choices: str, text: str, means: tuple[str, ...]
-) -> None:
+def test_the_first_words_decide_a_choice(choices: str, text: str, means: tuple[str, ...]) -> None:
     assert choose(choices, text) == means
 
 
@@ -126,7 +124,7 @@ def test_homes_known_by_name_alone_are_never_taken_for_one_another() -> None:
     assert Homes([Home(name="蟹塘村代表之家")]).find("莲塘村代表之家") is None
 
 
-def test_what_nobody_came_to_and_was_taken_back_did_not_take_place() -> None:
+def test_a_withdrawn_event_without_attendees_was_not_held() -> None:
     rows = [[f"3月{n}日", "松坪村联络站", 5, 3, "已归档"] for n in range(1, 8)]
     _, lines = read(
         ["接待日期", "站点名称", "接待人次", "收集意见数", "状态"],

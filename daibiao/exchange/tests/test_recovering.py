@@ -1,4 +1,4 @@
-"""Imports that were cut off go on; those that nobody wants are removed."""
+"""Interrupted jobs are resumed, and abandoned ones removed."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ def test_a_job_that_was_cut_off_is_taken_up_again(
 
 
 @pytest.mark.today(None)
-def test_what_was_cut_because_it_did_not_hear_is_not_taken_up(
+def test_a_job_killed_after_a_stop_request_is_not_resumed(
     town: Township, clerk: Author, tmp_path: Path
 ) -> None:
     job = started(town, clerk, book(tmp_path, GOOD))
@@ -48,7 +48,9 @@ def test_what_was_cut_because_it_did_not_hear_is_not_taken_up(
     assert (fresh(job).state, Opinion.objects.count()) == (JobState.READY, 0)
 
 
-def test_what_is_cut_off_always_is_given_up(town: Township, clerk: Author, tmp_path: Path) -> None:
+def test_a_job_that_keeps_being_interrupted_fails(
+    town: Township, clerk: Author, tmp_path: Path
+) -> None:
     job = started(town, clerk, book(tmp_path, GOOD))
     ImportJob.objects.filter(pk=job.pk).update(state=JobState.READING, tries=recovering.MAX_TRIES)
     assert recovering.resume() == 0

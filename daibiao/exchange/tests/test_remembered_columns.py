@@ -1,4 +1,4 @@
-"""What a person says of one table helps that one, and never makes another a different book."""
+"""A user's column mapping applies to its table and never changes another's register."""
 
 from __future__ import annotations
 
@@ -28,10 +28,10 @@ def headings(*words: str) -> tuple[Heading, ...]:
 
 
 def test_words_of_one_book_do_not_claim_another() -> None:
-    said = dict(
+    mapping = dict(
         zip(headings(*PLANS), ("head", "village", "deputy", "approved_on", "remark"), strict=True)
     )
-    hints = Hints({("G25", words_of(h)): name for h, name in said.items()})
+    hints = Hints({("G25", words_of(h)): name for h, name in mapping.items()})
     before = choose(headings(*OPINIONS), ROWS).match
     after = choose(headings(*OPINIONS), ROWS, "", hints).match
     assert before is not None
@@ -39,7 +39,7 @@ def test_words_of_one_book_do_not_claim_another() -> None:
     assert after.kind.code == before.kind.code
 
 
-def test_a_column_stays_what_a_person_said() -> None:
+def test_a_mapped_column_keeps_its_field() -> None:
     """Even where its cells speak for another field."""
     hints = Hints({("G13", "提出人"): "answer", ("G13", "民情内容"): "content"})
     match = match_as(by_code()["G13"], headings(*OPINIONS), ROWS, hints)

@@ -1,4 +1,4 @@
-"""What clerks write in passing: the kind before the thing, the same day, who was told."""
+"""Values embedded in other text: a kind before a colon, dates within an outcome."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ def test_wages_lost_at_a_session_are_no_households() -> None:
     assert (page.register, values(lines, "amount")) == ("G33", [160, 160])
 
 
-def test_the_end_of_a_matter_is_told_in_one_breath() -> None:
+def test_outcome_and_dates_in_one_cell() -> None:
     ends = [
         "1月27日办好，当天给本人回了话，本人满意",
         "2月8日答复一时办不了，当面给本人讲明了原因，了结，本人满意",
@@ -51,12 +51,12 @@ def test_the_end_of_a_matter_is_told_in_one_breath() -> None:
     page, lines = read(["群众意见登记"], [*heads, "说了什么事", "交给哪里", "后来怎么样"], *rows)
     assert page.register == "G13"
     assert values(lines, "result") == ["closed", "cannot", "closed", "open", "closed"]
-    told = [dt.date(YEAR, 1, 27), dt.date(YEAR, 2, 8), None, None, dt.date(YEAR, 4, 28)]
-    assert values(lines, "told_on") == told
+    feedback_dates = [dt.date(YEAR, 1, 27), dt.date(YEAR, 2, 8), None, None, dt.date(YEAR, 4, 28)]
+    assert values(lines, "told_on") == feedback_dates
     assert values(lines, "channel") == ["visit"] * len(ends)
 
 
-def test_what_the_chairman_attended_is_said_by_the_meeting() -> None:
+def test_the_meeting_decides_what_the_chairman_attended() -> None:
     _, lines = read(
         ["镇党委支持人大工作记录"],
         ["日子", "什么会", "内容"],

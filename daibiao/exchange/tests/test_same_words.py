@@ -1,4 +1,4 @@
-"""What a book says in fewer signs than are stored is the same, not a change."""
+"""A less exact form of a stored value is not a change."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ from daibiao.matters.models import Opinion, Suggestion
         (Opinion, "content", "路灯不亮。", "路灯不亮", False),
     ],
 )
-def test_fewer_signs_change_nothing(
+def test_a_less_exact_value_changes_nothing(
     table: Any, name: str, new: str, old: str, *, same: bool
 ) -> None:
     assert _is_less_exact(table._meta.get_field(name), new, old) is same

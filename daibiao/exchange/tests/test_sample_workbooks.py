@@ -1,4 +1,4 @@
-"""Small books of other offices, each imported alone: every figure right, or a person is told."""
+"""Each small sample workbook gives the right figures, or a warning."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from tools.evaluate.workbooks import imported, town, tried
     "name", ["registers/forms", "everyday", pytest.param("offices", marks=pytest.mark.nightly)]
 )
 @pytest.mark.django_db
-def test_no_small_book_is_misread_without_a_word(name: str) -> None:
+def test_no_small_workbook_is_misread_silently(name: str) -> None:
     folder = SAMPLES / name
     bare, known = town(folder, "bare"), town(folder, "known")
     imported(known, folder / "00-roster-first.xlsx")

@@ -29,7 +29,7 @@ def test_ticked_columns_are_the_answers_to_one_question() -> None:
     assert [line.get("outcome") for line in disputes] == ["written", "failed", None]
 
 
-def test_columns_that_go_on_counting_hold_one_list() -> None:
+def test_numbered_columns_hold_one_list() -> None:
     head = ["次数", "开会日期", "议题一", "议题二"]
     first, second = read(
         ["主席团会议"],
@@ -104,7 +104,7 @@ def test_numbers_by_month_are_visits_and_no_roll_call() -> None:
         ("张三", None),
     ],
 )
-def test_an_end_may_be_told_as_what_was_done(text: str, means: str | None) -> None:
+def test_an_outcome_is_inferred_from_a_description(text: str, means: str | None) -> None:
     assert outcomes.infer_outcome("Result", text) == means
 
 

@@ -1,4 +1,4 @@
-"""Books of a few lines under strange headings, and what stands in them in passing."""
+"""Tables with few rows, unknown headings and abbreviated values."""
 
 from __future__ import annotations
 
@@ -18,13 +18,15 @@ NAMES = ("王春生", "李二梅", "赵有田", "孙桂兰", "周大明", "陈�
 
 
 def test_of_two_strange_columns_the_one_that_tells_more_kinds_is_the_kind() -> None:
-    said = [
+    entries = [
         ("镇党委会", "党委专题研究"),
         ("镇党委会", "向党委汇报"),
         ("镇党委会", "列席党委会"),
         ("党政联席会", "列席党政联席会"),
     ] * 2
-    rows = [[f"2023.{n}.6", body, f"研究第{n}件事", kind] for n, (body, kind) in enumerate(said, 1)]
+    rows = [
+        [f"2023.{n}.6", body, f"研究第{n}件事", kind] for n, (body, kind) in enumerate(entries, 1)
+    ]
     book = [["党委研究人大工作登记"], ["时间", "会", "内容", "算哪种"], *rows]
     assert values(book, "kind") == ["special", "hearing", "committee", "joint"] * 2
 
@@ -51,10 +53,10 @@ def test_a_dash_beside_yes_and_no_is_not_asked_about() -> None:
 
 
 def test_a_project_with_votes_stood_on_the_ballot() -> None:
-    told: list[dict[str, Any]] = [{"votes": 19}, {"votes": 0}, {"votes": 3, "candidate": False}]
-    for line in told:
+    projects: list[dict[str, Any]] = [{"votes": 19}, {"votes": 0}, {"votes": 3, "candidate": False}]
+    for line in projects:
         imply(LIVELIHOOD_PROJECTS.columns, line)
-    assert [line.get("candidate") for line in told] == [True, None, False]
+    assert [line.get("candidate") for line in projects] == [True, None, False]
 
 
 @pytest.mark.parametrize(

@@ -1,4 +1,4 @@
-"""Small books whose lines say less than they seem to: a neighbour, a number or a blank tells."""
+"""Rows whose meaning depends on a blank, a number or a neighbouring cell."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ def test_many_numbered_meetings_are_those_of_the_presidium() -> None:
     assert page([["次数", "开会日期", "议题", "备注"], *rows]).register == "G09"
 
 
-def test_an_entry_that_the_balance_passes_by_is_asked_about() -> None:
+def test_an_entry_missing_from_the_balance_is_asked_about() -> None:
     head = ["日期", "摘要", "收入", "支出", "余额"]
     entries = [["2023-1-20", "拨入", 9000, "", 9000], ["2023-2-6", "买书", "", 1000, 8000]]
     entries += [["2023-3-6", "制度牌", "", 500, ""], ["2023-4-6", "租车", "", 800, 7200]]
@@ -27,7 +27,7 @@ def test_an_entry_that_the_balance_passes_by_is_asked_about() -> None:
     assert asked == [4]
 
 
-def test_the_way_beside_it_says_which_end_a_dispute_had() -> None:
+def test_the_method_column_decides_a_disputes_outcome() -> None:
     head = ["上报时间", "事件类型", "事件描述", "涉事人员", "处置状态", "办结方式", "办结时间"]
     rows = [
         ["2023-1-15", "邻里纠纷", "院墙", "张三、李四", "已办结", way, "2023-1-16"]

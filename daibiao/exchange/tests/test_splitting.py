@@ -50,7 +50,7 @@ def test_any_order_and_any_split_give_the_same_figures(
 
 
 @pytest.mark.parametrize("town", truth.ONE_TOWN)
-def test_who_is_who_may_come_last_of_all(town: str) -> None:
+def test_the_roster_may_be_imported_last(town: str) -> None:
     here, files = truth.made(town), towns.files_of(town)
     who = ("名册", "代表之家", "阵地", "小组", "人代会")
     last = [file for file in files if any(word in file[0] for word in who)]

@@ -1,4 +1,4 @@
-"""What stands around a table belongs to its rows."""
+"""Values above and around a table apply to its rows."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Books whose clerk writes shortly: lists in a cell, own names, days beside answers."""
+"""Shorthand: lists in a cell, abbreviations, dates beside answers."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from daibiao.lib.sheets import Sheet
 from daibiao.reading.choosing import choose
 
 
-def test_a_cell_that_lists_what_stands_in_a_home_is_a_book_of_equipment() -> None:
+def test_an_equipment_list_in_a_cell_feeds_the_equipment_register() -> None:
     books = read(
         ["名称", "挂牌日期", "负责人", "里面有什么", "状态"],
         ["东沟村代表之家", "2020.5.1", "李桂英", "桌椅8套、书柜2个、电脑坏了，还没修", "已验收"],
@@ -69,7 +69,7 @@ def test_a_day_beside_an_answer_is_that_of_the_line() -> None:
     assert papers[1].values["in_session"] is False
 
 
-def test_only_ticked_means_no_where_nothing_stands() -> None:
+def test_a_blank_among_ticks_means_no() -> None:
     deputies = read(
         ["姓名", "性别", "选区", "领工资", "层级"],
         *(
@@ -90,7 +90,7 @@ def test_what_is_half_done_is_not_done_and_hung_is_not_yet_accepted() -> None:
     assert choose("HomeState", "挂了牌，县里还没来验收") == ("built",)
 
 
-def test_what_is_said_of_a_thing_and_not_understood_is_passed_on_to_be_asked() -> None:
+def test_an_unknown_condition_is_passed_on_for_a_question() -> None:
     assert [*parse_equipment("电脑1台老出毛病、书柜2个")] == [
         ("电脑", "1", "老出毛病"),
         ("书柜", "2", "完好"),

@@ -1,4 +1,4 @@
-"""Columns that only their cells speak for: what contradicts the guess is asked, not read."""
+"""Columns guessed from their cells; evidence against a guess raises a question."""
 
 from __future__ import annotations
 
@@ -46,7 +46,7 @@ def test_the_day_of_an_activity_is_that_of_an_inspection_too() -> None:
     assert line.values["event__held_on"] == dt.date(2023, 5, 6)
 
 
-def test_a_word_that_says_nothing_alone_is_settled_by_where_the_matter_went() -> None:
+def test_an_ambiguous_outcome_is_settled_by_the_route() -> None:
     head = ["反映时间", "反映人", "反映内容", "办理去向", "办理结果"]
     opinion = ["2023-05-06", "王一", "邻里官司"]
     away, here = [*opinion, "转信访", "已转"], [*opinion, "交镇政府办理", "已转"]
@@ -62,7 +62,7 @@ def test_graded_words_mean_what_known_ones_do() -> None:
     assert degrees == ["satisfied", "basically", "dissatisfied"]
 
 
-def test_what_names_a_line_elsewhere_names_it_here_and_places_are_where_it_was() -> None:
+def test_another_registers_title_heading_and_a_place_column_are_recognised() -> None:
     head = ["户名", "村", "负责帮扶人", "议定日期", "帮扶办法"]
     plan = ["王美", "松坪村", "李椿", "2023-05-06", "送化肥"]
     (line,) = lines([["代表帮扶计划"], head, plan])

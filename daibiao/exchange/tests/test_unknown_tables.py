@@ -1,4 +1,4 @@
-"""Tables under words that nobody knows: their place, their sums and neighbours tell them."""
+"""Tables with unknown headings, recognised by position, sums and neighbours."""
 
 from __future__ import annotations
 
@@ -44,7 +44,7 @@ def test_the_last_village_of_a_matrix_holds_no_remarks() -> None:
     assert {str(line.values["home"]) for line in lines} >= {"北沟村"}
 
 
-def test_what_came_in_stands_beside_what_went_out() -> None:
+def test_income_and_expense_side_by_side() -> None:
     lines = read(
         ["收入方", "", "", "支出方"],
         ["入账日", "来源说明", "入账金额", "付款日", "付款事由", "付款金额", "备考"],

@@ -85,7 +85,7 @@ def test_a_word_with_two_honest_meanings_is_never_guessed(tmp_path: Path) -> Non
     assert verdict.counts["doubtful"] == 1
 
 
-def test_what_a_book_means_without_a_word_is_taken_and_shown_once(tmp_path: Path) -> None:
+def test_a_default_is_applied_and_reported_once(tmp_path: Path) -> None:
     here = desk.office()
     visits = desk.book(
         tmp_path / "a.xlsx",
@@ -127,7 +127,7 @@ def test_words_beside_a_day_say_whether_it_was_held(tmp_path: Path) -> None:
     assert held == {"视察产业路": "confirmed", "义务植树": "cancelled", "座谈": "postponed"}
 
 
-def test_rows_that_no_figure_counts_are_told_for_the_whole_sheet(tmp_path: Path) -> None:
+def test_uncounted_rows_are_reported_once_per_sheet(tmp_path: Path) -> None:
     here = desk.office()
     heading = ("反映人", "所在村", "反映内容", "办理结果")
     rows = [heard(n, "办结")[1:5] for n in (1, 2, 3)]

@@ -1,4 +1,4 @@
-"""What one column leaves open another tells: a balance, a ticked form, the word beside it."""
+"""A value that one column leaves open is inferred from another."""
 
 from __future__ import annotations
 
@@ -41,7 +41,7 @@ def test_a_heading_filled_into_each_of_its_cells_is_one_over_two_parts() -> None
     assert (page.register, values(lines, "outcome")) == ("G22", ["written", "oral"])
 
 
-def test_yes_under_a_question_is_told_by_the_paper_beside_it() -> None:
+def test_a_yes_is_refined_by_the_agreement_column() -> None:
     _, lines = read(
         ["受理日期", "当事人", "纠纷类别", "涉及人数", "是否调解成功", "是否制作调解协议书"],
         ["1月14日", "赵甲、钱乙", "劳动", 2, "是", "是"],
@@ -57,7 +57,7 @@ def test_yes_under_a_question_is_told_by_the_paper_beside_it() -> None:
     assert values(lines, "amount") == [None] * 3
 
 
-def test_the_result_tells_the_way_where_no_column_does() -> None:
+def test_the_result_implies_a_missing_route() -> None:
     _, lines = read(
         ["收集日期", "反映人", "意见建议内容", "交办单位", "办理结果"],
         ["5月12日", "黄广义", "亲家借款不还", "—", "不属受理范围"],

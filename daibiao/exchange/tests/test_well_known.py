@@ -15,7 +15,7 @@ ROWS = [[n, name, "男", "无", "东沟村", "2021年1月8日"] for n, name in e
     ("title", "last", "others"),
     [("代表名册", "任职时间", 0), ("代表名册", "哪天当的", 2), ("活动经费", "任职时间", 2)],
 )
-def test_only_where_a_heading_is_strange_or_the_title_names_another(
+def test_an_unknown_heading_or_another_title_prevents_an_exact_match(
     title: str, last: str, others: int
 ) -> None:
     """Then those that come near are named."""

@@ -1,4 +1,4 @@
-"""Words that nobody has heard, told by what stands around them."""
+"""Unknown words are interpreted by their context."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What a word means, and which book a table is, as the other words beside it tell."""
+"""The other words in a column decide a word's meaning and the table's register."""
 
 from __future__ import annotations
 
