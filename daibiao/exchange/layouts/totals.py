@@ -82,12 +82,13 @@ class TotalCheck:
                 last.repair(DIFFERS, text, cell=cell_name(at + 1, 0))
 
     def _report_difference(
-        self, line: Line, name: str, column: int, total: float, read: float
+        self, line: Line, name: str, column: int, total: float, actual: float
     ) -> None:
         heading = next(
             (h.text.strip() for h in self.body.header.headings if h.column == column), ""
         )
-        text = f"表里“{heading}”的合计写的是{_format(total)}，读入的各行相加是{_format(read)}，请核对。"
+        written, summed = _format_number(total), _format_number(actual)
+        text = f"表里“{heading}”的合计写的是{written}，读入的各行相加是{summed}，请核对。"
         line.repair(DIFFERS, text, field=name, cell=cell_name(self.at + 1, column))
 
 
@@ -100,5 +101,5 @@ def _section_counts(body: Body) -> Iterator[tuple[int, tuple[int, int]]]:
             yield at, (int(match[1]), sum(row not in body.kinds for row in range(at + 1, end)))
 
 
-def _format(number: float) -> str:
+def _format_number(number: float) -> str:
     return f"{number:.2f}".rstrip("0").rstrip(".")

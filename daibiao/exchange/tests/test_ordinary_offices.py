@@ -174,11 +174,11 @@ def test_one_column_tells_how_far_a_project_came() -> None:
     stages = ("票决入选", "列入候选未入选", "初审未列入候选") * 2
     listed = [[f"第{n}项工程", "2023.1.6", stage, 30] for n, stage in enumerate(stages)]
     rows = [["民生实事项目票决情况"], ["项目名称", "征集时间", "结果", "投资（万元）"], *listed]
-    told = [
+    flags = [
         (bool(line.values.get("candidate")), bool(line.values.get("chosen")))
         for line in lines(rows)
     ]
-    assert told[:3] == [(True, True), (True, False), (False, False)]
+    assert flags[:3] == [(True, True), (True, False), (False, False)]
 
 
 def test_a_repetitive_column_is_not_the_subject() -> None:
