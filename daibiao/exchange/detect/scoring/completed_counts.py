@@ -1,4 +1,4 @@
-"""A strange column of numbers beside a list: never more than its items, it counts the done ones."""
+"""Finds the unknown numeric column that counts the completed items of a list."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Applies a user's choice of register and columns, whatever the cells contain."""
+"""Keeps the columns that a user mapped, whatever their cells contain."""
 
 from __future__ import annotations
 

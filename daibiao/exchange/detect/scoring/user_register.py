@@ -1,4 +1,4 @@
-"""Which register a table is: as a person said, as its sheet says, else by what stands in it."""
+"""Chooses a table's register, giving a user's earlier choice precedence."""
 
 from __future__ import annotations
 
