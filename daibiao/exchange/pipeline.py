@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field, replace
 
 from daibiao.exchange.detect.columns import complete
-from daibiao.exchange.detect.contents import CONTENTS, lists_the_others
+from daibiao.exchange.detect.contents import CONTENTS, is_table_of_contents
 from daibiao.exchange.detect.tables import detect, unread_plan
 from daibiao.exchange.execute.rewrites import (
     PreparedSheet,
@@ -18,8 +18,8 @@ from daibiao.exchange.execute.rewrites import (
 from daibiao.exchange.execute.tables import execute, unread_page
 from daibiao.exchange.plan.model import PlanError, SheetPlan, TablePlan
 from daibiao.exchange.plan.reuse import Fit, PlanLibrary, Reused, take_fingerprint
-from daibiao.exchange.tables.repeated_forms import paper_down, papers_of
-from daibiao.exchange.tables.same_headings import parts_of_one
+from daibiao.exchange.tables.repeated_forms import find_form_labels, find_stacked_form_labels
+from daibiao.exchange.tables.same_headings import collect_sibling_rows
 from daibiao.lib.sheets import Sheet, Workbook
 from daibiao.reading.lines import Book, Page, UnreadColumn
 from daibiao.reading.subjects import named_by
@@ -69,9 +69,9 @@ def read_workbook(
     ]
     sheets = [apply_edits(sheet, plan.edits) for sheet, plan in zip(workbook, plans, strict=True)]
     sheets = expand_legends(sheets, plans, book)
-    others = parts_of_one(sheets, book)
-    down = {sheet.name: labels for sheet in sheets if (labels := paper_down(sheet))}
-    book = replace(book, papers=papers_of(sheets) | down)
+    others = collect_sibling_rows(sheets, book)
+    down = {sheet.name: labels for sheet in sheets if (labels := find_stacked_form_labels(sheet))}
+    book = replace(book, papers=find_form_labels(sheets) | down)
     for original, sheet, plan, found in zip(workbook, sheets, plans, reused, strict=True):
         if only not in (None, sheet.name):
             continue
@@ -82,8 +82,10 @@ def read_workbook(
             reading.is_own = found.fit >= Fit.ROWS
             reading.is_revised = found.given and found.fit is Fit.EXACT
         try:
-            is_contents = not found and lists_the_others(sheet, sheets)
-            plan.tables = [unread_plan(sheet, CONTENTS)] if is_contents else _plan(source, found)
+            is_contents = not found and is_table_of_contents(sheet, sheets)
+            plan.tables = (
+                [unread_plan(sheet, CONTENTS)] if is_contents else _plan_tables(source, found)
+            )
         except (*PARSER_ERRORS, PlanError):
             log.exception("detection failed on a sheet")
             plan.tables = [unread_plan(sheet, SHEET_FAILED, ask=True)]
@@ -92,24 +94,24 @@ def read_workbook(
         yield reading
 
 
-def _plan(source: PreparedSheet, reused: Reused | None) -> list[TablePlan]:
+def _plan_tables(source: PreparedSheet, reused: Reused | None) -> list[TablePlan]:
     """Return the reused tables, and detected ones for the rest of the sheet."""
     if reused and reused.fit is Fit.EXACT and reused.plan.tables:
         return reused.plan.tables
-    detected, kept = detect(source), reused.plan.tables if reused else []
+    detected, saved = detect(source), reused.plan.tables if reused else []
     if reused and reused.fit < Fit.ROWS:
-        kept = [
+        saved = [
             t
-            for t in kept
+            for t in saved
             if all(_may_replace(t, d, source, reused.fit) for d in detected if _overlap(t, d))
         ]
-    for table in kept:
+    for table in saved:
         # A table of another register that was added below ends an open range.
         below = (d for d in detected if d.title_row > table.first_row + table.header_size)
         starts = [d.title_row - 1 for d in below if d.register not in (None, table.register)]
         table.last_row = table.last_row or min(starts, default=None)
-    rest = [plan for plan in detected if not any(_overlap(table, plan) for table in kept)]
-    return sorted([*kept, *rest], key=lambda plan: plan.first_row)
+    rest = [plan for plan in detected if not any(_overlap(table, plan) for table in saved)]
+    return sorted([*saved, *rest], key=lambda plan: plan.first_row)
 
 
 def _overlap(one: TablePlan, other: TablePlan) -> bool:

@@ -1,4 +1,4 @@
-"""Complete a table's plan: presets, register, columns and rules. What it settles stays."""
+"""Complete a table's plan with presets, register, columns and rules, keeping what is set."""
 
 from __future__ import annotations
 
@@ -13,10 +13,10 @@ from daibiao.exchange.columns.rules import RuleSet
 from daibiao.exchange.columns.timed_blocks import is_dated
 from daibiao.exchange.detect.related import detect_related
 from daibiao.exchange.detect.scoring.matching import Choice, match_as
-from daibiao.exchange.detect.scoring.remaining_columns import find_villages
-from daibiao.exchange.detect.scoring.user_register import choice_of
+from daibiao.exchange.detect.scoring.remaining_columns import assign_villages
+from daibiao.exchange.detect.scoring.user_register import resolve_register
 from daibiao.exchange.detect.sentences import detect_splits
-from daibiao.exchange.detect.totals import only_counts
+from daibiao.exchange.detect.totals import is_event_tally
 from daibiao.exchange.detect.unknown import unread_page
 from daibiao.exchange.execute.choices import cell_text
 from daibiao.exchange.execute.operators import COUNT_COLUMN, name_columns
@@ -36,7 +36,7 @@ from daibiao.exchange.plan.model import (
     Step,
     TablePlan,
 )
-from daibiao.exchange.tables.same_headings import lines_elsewhere
+from daibiao.exchange.tables.same_headings import sibling_rows
 from daibiao.lib.surnames import may_be_a_name
 from daibiao.reading.books import SEQ, BookKind, by_code
 from daibiao.reading.headings import Heading
@@ -55,9 +55,9 @@ def identify(source: PreparedSheet, plan: TablePlan) -> TablePlan | None:
     blocks, choice = _choose_register(table, kind, source.book)
     plan = replace(plan, blocks=blocks)
     plan.alternatives = [kind.code for kind in choice.nearest]
-    if choice.match is None or only_counts(choice.match):
+    if choice.match is None or is_event_tally(choice.match):
         plan.status, plan.reason = "unknown", unread_page(table.place, choice).why
-        return plan if table.place.says_much else None
+        return plan if table.place.has_content else None
     plan.register = choice.match.kind.code
     plan.columns = list(_column_plans(table, plan, choice.match, source.book))
     if _group_participants(table, plan, choice.match):
@@ -132,11 +132,11 @@ def _detect_presets(
 def _choose_register(table: Shaped, kind: BookKind | None, book: Book) -> tuple[Blocks, Choice]:
     written = table.before_presets
     unchanged = written.headings == table.place.header.headings
-    rows = table.place.body + (lines_elsewhere(written, book) if unchanged else [])
+    rows = table.place.body + (sibling_rows(written, book) if unchanged else [])
 
     def choose(how: Blocks) -> Choice:
         heads = (written.headings, table.parts(how)[0].headings)
-        return choice_of(kind, heads, rows, table.name, book.hints)
+        return resolve_register(kind, heads, rows, table.name, book.hints)
 
     if len(table.parts("beside")) > 1:
         return "beside", choose("beside")
@@ -151,7 +151,7 @@ def _column_plans(table: Shaped, plan: TablePlan, first: Match, book: Book) -> I
     parts, rows = table.parts(plan.blocks), table.place.body
     matches = [first, *(match_as(first.kind, p.headings, rows, book.hints) for p in parts[1:])]
     for match in matches:
-        find_villages(match, rows, book.villages)
+        assign_villages(match, rows, book.villages)
         _find_full_text(match)
     for name, heading in table.columns(plan.blocks).items():
         block = next((at for at, part in enumerate(parts) if heading in part.headings), None)

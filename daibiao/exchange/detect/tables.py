@@ -7,24 +7,29 @@ from dataclasses import replace
 from typing import Any
 
 from daibiao.exchange.detect.columns import identify
-from daibiao.exchange.detect.totals import TOTALS, only_adds_up
+from daibiao.exchange.detect.totals import TOTALS, is_summary_table
 from daibiao.exchange.detect.unknown import EMPTY, HIDDEN, describe_unknown_sheet, is_unwanted
 from daibiao.exchange.execute.rewrites import PreparedSheet
 from daibiao.exchange.execute.tables import FIXED_LAYOUTS
 from daibiao.exchange.explained.code_tables import EXPLAINED, is_code_table
 from daibiao.exchange.explained.legends import is_legend
 from daibiao.exchange.plan.model import CROSS, UNWANTED, Layout, TablePlan
-from daibiao.exchange.sheets.sideways import headers_of, heads_each_line, sideways_ranges, transpose
+from daibiao.exchange.sheets.sideways import (
+    has_row_headings,
+    headers_of,
+    sideways_ranges,
+    transpose,
+)
 from daibiao.exchange.tables.election_tables import why_not
 from daibiao.exchange.tables.finding import (
     diary_header,
     end_of,
-    first_headers,
+    find_headers,
     likely_header,
     list_header,
 )
 from daibiao.exchange.tables.headers import Header
-from daibiao.exchange.tables.obsolete_sheets import out_of_use
+from daibiao.exchange.tables.obsolete_sheets import obsolete_skip_reason
 from daibiao.exchange.tables.shape import header_by_shape
 from daibiao.exchange.tables.titles import title_text
 from daibiao.exchange.tables.top import top_of
@@ -42,13 +47,15 @@ def detect(source: PreparedSheet) -> list[TablePlan]:
         return [unread_plan(sheet, reason)]
     if source.foreign:
         return [unread_plan(sheet, source.towns_note, ask=True)]
-    headers = first_headers(sheet.rows, source.book.hints)
+    headers = find_headers(sheet.rows, source.book.hints)
     title = title_text(sheet.rows, 0, headers[0].row) if headers else ""
-    if reason := why_not(title, source.tab, source.book.called) or out_of_use(title, source.tab):
+    if reason := why_not(title, source.tab, source.book.called) or obsolete_skip_reason(
+        title, source.tab
+    ):
         return [unread_plan(sheet, reason)]
     is_form = sheet.name in source.book.papers or are_forms(sheet.rows, headers)
     plans = _forms(source) if is_form else []
-    if plans := plans or (list(_sideways(source)) if heads_each_line(sheet.rows) else []):
+    if plans := plans or (list(_sideways(source)) if has_row_headings(sheet.rows) else []):
         return plans
     plans = list(_upright(source, headers))
     if any(plan.register for plan in plans):
@@ -79,7 +86,7 @@ def _other_layouts(
     sheet, rows = source.sheet, source.sheet.rows
     if is_unwanted(sheet, source.book):
         return [unread_plan(sheet, UNWANTED)]
-    totals = only_adds_up(rows) or any(plan.reason == TOTALS for plan in unknown)
+    totals = is_summary_table(rows) or any(plan.reason == TOTALS for plan in unknown)
     plans = _fixed_layout(source, "months")
     plans = plans or ([] if totals else _fixed_layout(source, "cards") or list(_sideways(source)))
     by_shape = None if has_header else header_by_shape(rows)

@@ -16,8 +16,8 @@ from daibiao.exchange.layouts.blocks import Blocks, unread_in
 from daibiao.exchange.layouts.matrix import Matrix
 from daibiao.exchange.layouts.table import Table
 from daibiao.exchange.plan.model import CROSS, EXTRA, PlanError, RelatedPlan, TablePlan
-from daibiao.exchange.reshaping.date_parts import as_shown
-from daibiao.exchange.tables.titles import context, title_kinds
+from daibiao.exchange.reshaping.date_parts import use_displayed_dates
+from daibiao.exchange.tables.titles import parse_title, title_kinds
 from daibiao.exchange.tables.top import top_of
 from daibiao.reading.books import by_code
 from daibiao.reading.lines import Page, RowKind
@@ -47,7 +47,7 @@ class PageBuilder:
             if heading.column in self._other_blocks(block):
                 continue
             if field := match.kind.field(column.use):
-                match.give(field, heading, 0.0)
+                match.assign(field, heading, 0.0)
                 match.guessed += [field.name] if column.origin == "content" else []
                 match.user_columns |= {field.name: heading} if column.origin == "user" else {}
             elif column.use == CROSS:
@@ -74,7 +74,10 @@ class PageBuilder:
     def page(self, first: Match, feed: RelatedPlan | None = None) -> Page:
         """Return the lines of all blocks as one page; `first` is the match of the first block."""
         place, header = self.place, self.place.header
-        common, sheet = self._title_values(first), as_shown(place.sheet, first, self.book.year)
+        common, sheet = (
+            self._title_values(first),
+            use_displayed_dates(place.sheet, first, self.book.year),
+        )
         parser, tables = Matrix if first.matrix else Table, []
         for block, part in enumerate(self.parts):
             match = self.match(feed, block) if block else first
@@ -100,7 +103,7 @@ class PageBuilder:
     def _title_values(self, match: Match) -> dict[str, Any]:
         """Return the values that the plan takes from the text around the table."""
         if self.table.forms:
-            values = context(match.kind, "", self.source.tab, self.book)
+            values = parse_title(match.kind, "", self.source.tab, self.book)
         else:
             values = parse_surroundings(self.place, match, self.book)
         return {n: v for n, v in values.items() if self.rules.use(f"title:{n}", v)}

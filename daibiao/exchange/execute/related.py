@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from daibiao.exchange.columns.head_lists import BOOK as ATTENDANCE_BOOK
-from daibiao.exchange.columns.head_lists import asks_who_stayed_away, head_list
+from daibiao.exchange.columns.head_lists import ATTENDANCE as ATTENDANCE_BOOK
+from daibiao.exchange.columns.head_lists import headcount_page, is_absentee_list
 from daibiao.exchange.columns.match import Match
 from daibiao.exchange.execute.pages import PageBuilder
 from daibiao.exchange.plan.model import RelatedPlan
@@ -20,7 +20,7 @@ from daibiao.exchange.splitting.selection import (
     word_at,
 )
 from daibiao.exchange.splitting.signed_activities import with_activities
-from daibiao.exchange.splitting.splitters import each_row
+from daibiao.exchange.splitting.splitters import apply_splitters
 from daibiao.exchange.splitting.visit_days import with_visits
 from daibiao.reading.known.happenings import is_congress
 from daibiao.reading.lines import Line, Page
@@ -32,26 +32,26 @@ def build_pages(builder: PageBuilder) -> list[Page]:
     """Return one page for each register that the table feeds."""
     own, rules, name = builder.match(), builder.rules, builder.table.name
     if not builder.plan.related:
-        return [each_row(builder.page(own), own)]
+        return [apply_splitters(builder.page(own), own)]
     feeds = [feed for feed in builder.plan.feeds if rules.allows(f"related:{feed.register}")]
     if log := next((feed for feed in feeds if feed.rows in ("log", "visitor_log")), None):
         return _log_pages(builder, own, log)
     page = builder.page(own)
-    only_roll = named_by(name) == {ATTENDANCE_BOOK.slug} or asks_who_stayed_away(name)
+    only_roll = named_by(name) == {ATTENDANCE_BOOK.slug} or is_absentee_list(name)
     is_mixed = any(feed.rows == "moved" for feed in feeds)
-    pages = _roll(builder, page, own) if only_roll or not is_mixed else []
+    pages = _attendance_pages(builder, page, own) if only_roll or not is_mixed else []
     if pages and only_roll:
         return pages  # the events themselves have their own registers
     moved = [feed for feed in feeds if feed.rows in ("moved", "by_title")]
     pages += [_move_rows(builder, page, feed) for feed in moved]
-    pages += _derived_pages(builder, each_row(page, own), own)
+    pages += _derived_pages(builder, apply_splitters(page, own), own)
     return pages + [_copy_rows(builder, page, feed) for feed in feeds if feed not in moved]
 
 
-def _roll(builder: PageBuilder, page: Page, own: Match) -> list[Page]:
+def _attendance_pages(builder: PageBuilder, page: Page, own: Match) -> list[Page]:
     if builder.table.forms or not builder.rules.allows("roll"):
         return []
-    roll = head_list(page, own, builder.place.sheet.rows, builder.table.name)
+    roll = headcount_page(page, own, builder.place.sheet.rows, builder.table.name)
     return [roll] if roll and builder.rules.use("roll") else []
 
 
@@ -71,14 +71,16 @@ def _derived_pages(builder: PageBuilder, page: Page, own: Match) -> list[Page]:
 
 
 def _log_pages(builder: PageBuilder, own: Match, feed: RelatedPlan) -> list[Page]:
-    """Return the open days of a home, and what villagers said on them."""
+    """Return the pages of a home's open days and of the opinions raised on them."""
     builder.rules.use(f"related:{feed.register}")
     other = builder.match(feed)
-    spoken, held = (other, own) if feed.register == OPINIONS else (own, other)
+    opinion_match, reception_match = (other, own) if feed.register == OPINIONS else (own, other)
     if feed.rows == "visitor_log":
-        count_rows_as_visitors(held, spoken)
-    opinions, days = (builder.page(m, None if m is own else feed) for m in (spoken, held))
-    columns = (spoken.columns[name] for name in ("content", "speaker"))
+        count_rows_as_visitors(reception_match, opinion_match)
+    opinions, days = (
+        builder.page(m, None if m is own else feed) for m in (opinion_match, reception_match)
+    )
+    columns = (opinion_match.columns[name] for name in ("content", "speaker"))
     counted = days.headings.get("visitors", "")
     days.source = OpenDays(days.source, counted, builder.place.sheet.rows, *columns)
     opinions.unread = days.unread = [column for column in days.unread if column in opinions.unread]
@@ -90,7 +92,7 @@ def _related_page(builder: PageBuilder, feed: RelatedPlan) -> Page:
     builder.rules.use(f"related:{feed.register}")
     match = builder.match(feed)
     if field := match.kind.field(feed.word_field):
-        match.give(field, builder.columns[feed.column], 0.0)
+        match.assign(field, builder.columns[feed.column], 0.0)
     page = builder.page(match, feed)
     page.unread = []
     if feed.rows == "named":

@@ -1,13 +1,13 @@
-"""What any column says of an end, and what a block's own title says of its rows."""
+"""Endings in any column, and the titles of stacked blocks."""
 
 from __future__ import annotations
 
 import pytest
 
-from daibiao.exchange.builders.common import _each_elected
+from daibiao.exchange.builders.common import _split_election_results
 from daibiao.exchange.layouts.endings import extract_ending, is_void, was_returned
-from daibiao.exchange.layouts.form import records
-from daibiao.exchange.tables.finding import stacked
+from daibiao.exchange.layouts.form import find_forms
+from daibiao.exchange.tables.finding import stacked_ranges
 from daibiao.exchange.tables.title_dates import day_in
 from daibiao.lib import dates
 from daibiao.lib.dates import Day
@@ -28,7 +28,7 @@ def test_columns_say_an_end_as_a_remark_does(beside: tuple[str, ...], end: str) 
     assert extract_ending(beside, 2025) == end
 
 
-def test_a_word_at_the_end_of_a_cell_takes_its_line_back() -> None:
+def test_a_trailing_word_voids_its_line() -> None:
     assert is_void("视察工作餐　作废")
     assert is_void("误餐费（作废）")
     assert not is_void("清理到期作废")
@@ -51,7 +51,7 @@ def test_a_result_in_clauses(written: str, means: str) -> None:
     assert choose("Outcome", written) == (means,)
 
 
-def test_headings_as_people_speak() -> None:
+def test_colloquial_headings() -> None:
     assert [answered(heading) for heading in ("啥事", "什么事情", "研究的事情", "代表几人")] == [
         "内容",
         "内容",
@@ -61,20 +61,23 @@ def test_headings_as_people_speak() -> None:
 
 
 def test_two_elected_to_one_office_are_two() -> None:
-    assert _each_elected("补选王一、李二为副镇长") == ["补选王一为副镇长", "补选李二为副镇长"]
-    assert _each_elected("补选王一为副镇长") == ["补选王一为副镇长"]
+    assert _split_election_results("补选王一、李二为副镇长") == [
+        "补选王一为副镇长",
+        "补选李二为副镇长",
+    ]
+    assert _split_election_results("补选王一为副镇长") == ["补选王一为副镇长"]
 
 
 def test_a_part_begins_with_the_line_over_it() -> None:
     labels = [["单位", "甲所"], ["发出", 9], ["收回", 9], ["满意", 9]]
     rows = [["上半年（2025年6月20日）"], *labels, [], ["下半年（2025年12月12日）"], *labels]
-    assert [start for start, _ in stacked(rows)] == [0, 6]
+    assert [start for start, _ in stacked_ranges(rows)] == [0, 6]
     assert day_in("上半年（2025年6月20日）", 2025) is not None
     assert dates.read_text("年底前").days == (Day(None, 12, 31),)
 
 
 def test_a_form_numbers_its_list() -> None:
     rows = [["时间", "3月4日"], ["地点", "会议室"], ["议题一", "审议预算"], ["议题二", "讨论评先"]]
-    (record,) = records([*rows, ["会议决定", "通过"]], 0, 5)
+    (record,) = find_forms([*rows, ["会议决定", "通过"]], 0, 5)
     texts = {heading.text: value for heading, _, value in record.cells}
     assert texts["议题"] == "1、审议预算\n2、讨论评先"

@@ -1,4 +1,4 @@
-"""A line that is made into its row at once becomes what the general way makes of it."""
+"""The fast path gives the same drafts as the general path."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ def parts_of(draft: Draft) -> Any:
     held, linked = dict(vars(draft.row)), draft.row._state.fields_cache
     del held["_state"]
     named = {name: id(row) for name, row in linked.items() if row is not None}
-    more = (draft.known, draft.fills, draft.many, draft.parts, draft.grows, draft.echoes)
+    more = (draft.known, draft.fills, draft.many, draft.parts, draft.may_grow, draft.is_repeat)
     return type(draft.row), held, named, draft.key, draft.source, more
 
 
@@ -45,7 +45,7 @@ def quick(monkeypatch: pytest.MonkeyPatch) -> Counter[str]:
 
     def both(self: Examiner, line: Line, source: Source) -> Examined:
         own: PlainLines = self.plain
-        at_once = own.draft(line, source) if self.decisions.is_silent else None
+        at_once = own.draft(line, source) if self.decisions.is_empty else None
         self.plain = Never()  # type: ignore[assignment]
         examined = examine(self, line, source)
         self.plain = own

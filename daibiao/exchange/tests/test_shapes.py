@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from daibiao.exchange.detect.totals import only_adds_up
+from daibiao.exchange.detect.totals import is_summary_table
 from daibiao.exchange.tables import outcomes
 from daibiao.exchange.tests.samples import BOOK, lines, page
 from daibiao.reading.lines import Standing
@@ -29,7 +29,7 @@ def test_ticked_columns_are_the_answers_to_one_question() -> None:
     assert [line.get("outcome") for line in disputes] == ["written", "failed", None]
 
 
-def test_columns_that_go_on_counting_hold_one_list() -> None:
+def test_numbered_columns_hold_one_list() -> None:
     head = ["次数", "开会日期", "议题一", "议题二"]
     first, second = read(
         ["主席团会议"],
@@ -104,8 +104,8 @@ def test_numbers_by_month_are_visits_and_no_roll_call() -> None:
         ("张三", None),
     ],
 )
-def test_an_end_may_be_told_as_what_was_done(text: str, means: str | None) -> None:
-    assert outcomes.told("Result", text) == means
+def test_an_outcome_is_inferred_from_a_description(text: str, means: str | None) -> None:
+    assert outcomes.infer_outcome("Result", text) == means
 
 
 def test_how_many_came_from_each_village_are_no_opinions() -> None:
@@ -113,7 +113,7 @@ def test_how_many_came_from_each_village_are_no_opinions() -> None:
         ["序号", "村（社区）", "件数"],
         [[1, "东坡村", 7], [2, "上河村", 6], [3, "下河村", 9]],
     )
-    assert only_adds_up([["各村意见件数"], head, *body])
-    assert not only_adds_up(
+    assert is_summary_table([["各村意见件数"], head, *body])
+    assert not is_summary_table(
         [["各村意见"], ["序号", "村", "内容", "件数"], [1, "东坡村", "路灯不亮", 1]]
     )

@@ -1,18 +1,18 @@
-"""Books whose clerk writes shortly: lists in a cell, own names, days beside answers."""
+"""Shorthand: lists in a cell, abbreviations, dates beside answers."""
 
 from __future__ import annotations
 
 import datetime as dt
 
-from daibiao.exchange.explained.abbreviations import in_full
+from daibiao.exchange.explained.abbreviations import expand_abbreviations
 from daibiao.exchange.pipeline import sheet_pages
-from daibiao.exchange.splitting.furnishings import things_in
+from daibiao.exchange.splitting.furnishings import parse_equipment
 from daibiao.exchange.tests.test_own_ways import BOOK, read
 from daibiao.lib.sheets import Sheet
 from daibiao.reading.choosing import choose
 
 
-def test_a_cell_that_lists_what_stands_in_a_home_is_a_book_of_equipment() -> None:
+def test_an_equipment_list_in_a_cell_feeds_the_equipment_register() -> None:
     books = read(
         ["名称", "挂牌日期", "负责人", "里面有什么", "状态"],
         ["东沟村代表之家", "2020.5.1", "李桂英", "桌椅8套、书柜2个、电脑坏了，还没修", "已验收"],
@@ -28,8 +28,8 @@ def test_a_cell_that_lists_what_stands_in_a_home_is_a_book_of_equipment() -> Non
 
 
 def test_nothing_is_made_of_a_cell_that_lists_nothing() -> None:
-    assert list(things_in("东西搬到镇机关去了")) == []
-    assert [name for name, *_ in things_in("桌椅6套已到，其他还没买")] == ["桌椅"]
+    assert list(parse_equipment("东西搬到镇机关去了")) == []
+    assert [name for name, *_ in parse_equipment("桌椅6套已到，其他还没买")] == ["桌椅"]
 
 
 def test_groups_pinned_to_a_wall_are_read_with_who_leads_them() -> None:
@@ -51,7 +51,11 @@ def test_groups_pinned_to_a_wall_are_read_with_who_leads_them() -> None:
 def test_a_short_name_that_the_workbook_explains_is_written_out() -> None:
     notes = Sheet("说明", [["街上＝东街社区，其他村写名字"]])
     book = Sheet("意见", [["日期", "村"], ["1.5", "街上"], ["1.6", "西沟"]])
-    assert [row[1] for row in in_full([notes, book])[1].rows] == ["村", "东街社区", "西沟"]
+    assert [row[1] for row in expand_abbreviations([notes, book])[1].rows] == [
+        "村",
+        "东街社区",
+        "西沟",
+    ]
 
 
 def test_a_day_beside_an_answer_is_that_of_the_line() -> None:
@@ -65,7 +69,7 @@ def test_a_day_beside_an_answer_is_that_of_the_line() -> None:
     assert papers[1].values["in_session"] is False
 
 
-def test_only_ticked_means_no_where_nothing_stands() -> None:
+def test_a_blank_among_ticks_means_no() -> None:
     deputies = read(
         ["姓名", "性别", "选区", "领工资", "层级"],
         *(
@@ -86,8 +90,8 @@ def test_what_is_half_done_is_not_done_and_hung_is_not_yet_accepted() -> None:
     assert choose("HomeState", "挂了牌，县里还没来验收") == ("built",)
 
 
-def test_what_is_said_of_a_thing_and_not_understood_is_passed_on_to_be_asked() -> None:
-    assert [*things_in("电脑1台老出毛病、书柜2个")] == [
+def test_an_unknown_condition_is_passed_on_for_a_question() -> None:
+    assert [*parse_equipment("电脑1台老出毛病、书柜2个")] == [
         ("电脑", "1", "老出毛病"),
         ("书柜", "2", "完好"),
     ]
