@@ -46,6 +46,7 @@ def read_monthly_counts(sheet: Sheet, book: Book, tab: str) -> Page | None:
     slug = next((slug for slug in _REGISTERS if slug in named_by(_title(rows) or tab)), "")
     if not slug or not _PEOPLE.search(title + text):
         return None
+    rows = sheet.rows
     counts = [*_find_counts(rows)] or [
         _swap_axes(count) for count in _find_counts([*_transpose(rows)])
     ]
