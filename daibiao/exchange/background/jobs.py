@@ -23,7 +23,6 @@ from daibiao.registers.author import Author
 MOST_FILES = 200
 LARGEST_FILE = 100 * 1024 * 1024
 LARGEST_UPLOAD = 300 * 1024 * 1024
-HEARTBEAT_TIMEOUT = 60  # seconds of silence after which a job counts as dead
 
 
 class NotUploaded(Refused):
@@ -209,8 +208,7 @@ def name_several(*, job: ImportJob, said: Iterable[SheetMapping], by: Author) ->
 def of_year(*, job: ImportJob, year: int, by: Author) -> ImportJob:
     """Change the job's year and preview again. Raises NotAllowed, NotNow."""
     by.must_write(job.township_id)
-    ImportJob.objects.filter(pk=job.pk).update(year=year)
-    return _restart_preview(job)
+    return _restart_preview(job, year=year)
 
 
 def pass_over(*, sheet: JobSheet, by: Author) -> ImportJob:
@@ -247,9 +245,9 @@ def open_sheets(job: ImportJob) -> list[JobSheet]:
     return [sheet for sheet in unsure if (sheet.file, sheet.sheet) not in left_out]
 
 
-def _restart_preview(job: ImportJob) -> ImportJob:
+def _restart_preview(job: ImportJob, **changes: object) -> ImportJob:
     editable = ImportJob.objects.filter(pk=job.pk, state__in=(JobState.ASKING, JobState.READY))
-    if not editable.update(state=JobState.WAITING):
+    if not editable.update(state=JobState.WAITING, **changes):
         raise NotNow("这次导入已经不在核对了。列名已经记下，下次导入会用。")
     return enqueue(job, tasks.look)
 

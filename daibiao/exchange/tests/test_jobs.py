@@ -251,3 +251,13 @@ def test_writing_stops_when_asked_to_and_leaves_nothing(
     tasks.write.call(job.pk)
     assert (fresh(job).state, Opinion.objects.count()) == (JobState.READY, 0)
     assert jobs.write(job=fresh(job), by=clerk).state == JobState.DONE
+
+
+def test_a_refused_change_of_year_changes_nothing(
+    town: Township, clerk: Author, tmp_path: Path
+) -> None:
+    job = started(town, clerk, book(tmp_path, GOOD))
+    ImportJob.objects.update(state=JobState.WAITING)
+    with pytest.raises(NotNow):
+        jobs.of_year(job=job, year=2024, by=clerk)
+    assert fresh(job).year == 2025
