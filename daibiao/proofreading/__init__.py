@@ -1,9 +1,9 @@
-"""What is wrong with a text; start at `run.py`."""
+"""Find faults in a Chinese text. The entry point is `run.py`."""
 
 from __future__ import annotations
 
 import os
 
-# numpy reads it when it is first imported; with two cores the language model was slower on a busy
-# machine, and the other is for the pages
+# numpy reads this on first import. Two threads made the language model slower on a busy machine,
+# and the second core is needed for web requests.
 os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")

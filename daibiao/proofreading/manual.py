@@ -34,9 +34,9 @@ def _lines() -> Iterator[str]:
     yield f"共 {len(RULES)} 条规则。"
     for letter in dict.fromkeys(rule.code[0] for rule in RULES):
         yield from ("", f"## {GROUPS.get(letter, letter)}", "")
-        mine = [rule for rule in RULES if rule.code[0] == letter]
-        yield from table(HEADINGS, map(_cells, mine))
-        for rule in mine:
+        group = [rule for rule in RULES if rule.code[0] == letter]
+        yield from table(HEADINGS, map(_cells, group))
+        for rule in group:
             yield from _rule(rule)
     yield from ("", "## 已撤销的规则", "", "这些代码不再出现在校对结果里，也不会改作他用。", "")
     yield from table(("代码", "相近的规则"), RETIRED.items())
@@ -59,7 +59,7 @@ def _rule(rule: Rule) -> Iterator[str]:
 
 
 def example(text: str | Page) -> str:
-    """The example in one line; what is too long is cut, and says so."""
+    """Return the example as one line of code markup, cut with an ellipsis if too long."""
     words = text if isinstance(text, str) else text.text
     line = "⏎".join(part for part in words.split("\n") if part.strip())
     return code(line if len(line) <= LONGEST else f"{line[:LONGEST]}…")

@@ -1,4 +1,4 @@
-"""What a rule is given: a parsed document, and the facts known beside it."""
+"""The input of a rule: a parsed document and the facts known about it."""
 
 from __future__ import annotations
 
@@ -31,7 +31,9 @@ class Page:
 
     @cached_property
     def year(self) -> ReportYear | None:
-        """The year to hold others against. One that is only inferred is no ground for an alarm."""
+        """The reported year, or None if it is unknown or only inferred, which justifies no
+        alarm.
+        """
         if self.facts.year:
             return ReportYear(self.facts.year)
         year = self.document.year

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from daibiao.proofreading.checks.as_meant import as_meant
-from daibiao.proofreading.checks.echoes import DEBRIS, told_once
+from daibiao.proofreading.checks.as_meant import check_tidied
+from daibiao.proofreading.checks.echoes import DEBRIS_KINDS, merge_findings
 from daibiao.proofreading.facts import NO_FACTS, Facts, HouseStyle
 from daibiao.proofreading.rule import Finding, Rule
 from daibiao.proofreading.rules import RULES
@@ -19,14 +19,14 @@ def proofread(text: str, facts: Facts | None = None) -> tuple[Finding, ...]:
 
 def find_debris(text: str, style: HouseStyle) -> tuple[Finding, ...]:
     """Run only the rules whose findings a renewed report may be cleaned of."""
-    rules = [rule for rule in RULES if rule.kind in {*DEBRIS, "mixed_separator"}]
+    rules = [rule for rule in RULES if rule.kind in {*DEBRIS_KINDS, "mixed_separator"}]
     return _run(text, Facts(style=style), rules)
 
 
 def _run(text: str, facts: Facts, rules: Sequence[Rule]) -> tuple[Finding, ...]:
     rules = [rule for rule in rules if rule.code not in facts.style.disabled_rules]
-    found = as_meant(tidied(text), facts, rules)
-    return tuple(told_once(text, (f for f in found if not f.is_silenced(text, facts.style))))
+    found = check_tidied(tidied(text), facts, rules)
+    return tuple(merge_findings(text, (f for f in found if not f.is_silenced(text, facts.style))))
 
 
 def get_ready() -> None:

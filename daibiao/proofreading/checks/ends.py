@@ -1,7 +1,7 @@
-"""Where a marker ends that stands inside a sentence: 试读结束，下载需8金币主席团将….
+"""Find the boundaries of a web marker inside a sentence: 试读结束，下载需8金币主席团将….
 
-Such debris is cut out unasked, and the patterns that find it reach on to the next pause. So it is
-narrowed to the words of a screen, and left to people where those do not tell its ends.
+Such debris is deleted automatically, but its patterns match up to the next pause. The span is
+narrowed to web vocabulary, or left for review if that does not settle its boundaries.
 """
 
 from __future__ import annotations
@@ -12,11 +12,11 @@ from dataclasses import replace
 
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.proofreading.parts.screen_words import (
-    BETWEEN,
-    DONE_THERE,
-    OF_A_SITE,
-    ONLY_THERE,
-    SIGNS,
+    FILLER_WORDS,
+    SITE_WORDS,
+    SYMBOLS,
+    UI_ACTIONS,
+    UI_WORDS,
 )
 from daibiao.proofreading.rule import CUT_OUT, MAY_BELONG, Finding
 from daibiao.prose.spans import is_in_brackets
@@ -26,106 +26,124 @@ _BRACKETED = (
 )
 _WORD = lazy_re(
     rf"(?P<framed>{_BRACKETED})|(?P<ornament>[▼▲※★☆↓↑«»∨—…=*]+|[<>-]{{2,}})"
-    rf"|(?P<telling>{OF_A_SITE}|{ONLY_THERE}|[A-Za-z][\w./:?=&%#-]*[A-Za-z/]|(?<=\d)元)"
-    rf"|(?P<usual>{DONE_THERE}|正文|文档|材料|笔杆|每日更新|内容|结束|版本|部分|本文|(?<=\d)[页%％])|(?P<between>{BETWEEN}|{SIGNS}|“[^“”]{{1,12}}”|[。需])|.",
+    rf"|(?P<telling>{SITE_WORDS}|{UI_WORDS}|[A-Za-z][\w./:?=&%#-]*[A-Za-z/]|(?<=\d)元)"
+    rf"|(?P<usual>{UI_ACTIONS}|正文|文档|材料|笔杆|每日更新|内容|结束|版本|部分|本文|(?<=\d)[页%％])|(?P<between>{FILLER_WORDS}|{SYMBOLS}|“[^“”]{{1,12}}”|[。需])|.",
     re.ASCII,
 )
-_TELLS = frozenset({"telling", "framed"})
-_ENDS = _TELLS | {"ornament", "usual"}
-_OF_A_REPORT = lazy_re("代表|人大|主席|选民|群众|[镇乡村县]|政府|建议|会议")
-_HOLDS_MORE = lazy_re("[（(【［\\[“*]")
+_DISTINCTIVE_GROUPS = frozenset({"telling", "framed"})
+_BOUNDARY_GROUPS = _DISTINCTIVE_GROUPS | {"ornament", "usual"}
+_REPORT_WORDS = lazy_re("代表|人大|主席|选民|群众|[镇乡村县]|政府|建议|会议")
+_OPENING_MARK = lazy_re("[（(【［\\[“*]")
 _HAN = lazy_re("[\u4e00-\u9fff]")
-_LEADS_ON = lazy_re(" ?[：:>＞»|]")  # to names that no list knows
+_LABEL_SEPARATOR = lazy_re(" ?[：:>＞»|]")  # followed by names that are in no word list
 _A_HEADING = lazy_re("[（(第]?[一二三四五六七八九十\\d]+[、.．）)条]")
 _STOPS = "。！？\n"
-_REACH = 60
-_SCRAPS = 30
-_EDGE = frozenset({"", "\n"})
-_STRANGE = 3  # unknown characters in a row that may still be the marker's own
+_MAX_MARKER_REACH = 60
+_MAX_LEFTOVER_LENGTH = 30
+_LINE_EDGE = frozenset({"", "\n"})
+_MAX_UNKNOWN_RUN = 3  # unknown characters in a row that may still be the marker's own
 
 
-def within_their_ends(text: str, debris: Iterable[Finding]) -> Iterator[Finding]:
-    """Each with the ends that its words tell, or as one that nobody cuts out unread."""
-    ended = (_within_its_ends(text, f) if f.kind in CUT_OUT else f for f in debris)
+def fit_debris_spans(text: str, debris: Iterable[Finding]) -> Iterator[Finding]:
+    """Yield each finding with its span adjusted, or marked for review."""
+    fitted = (_fit_span(text, f) if f.kind in CUT_OUT else f for f in debris)
     reached = 0
-    for found in sorted(ended, key=lambda found: (found.start, -found.end)):
-        if found.end > reached:
-            reached = found.end
-            yield found
+    for finding in sorted(fitted, key=lambda finding: (finding.start, -finding.end)):
+        if finding.end > reached:
+            reached = finding.end
+            yield finding
 
 
-def _within_its_ends(text: str, found: Finding) -> Finding:
-    if is_in_brackets(text, found.start, found.end) or not _HAN.search(found.quote):
-        return found
-    start, end = _its_sentence(text, found)
+def _fit_span(text: str, finding: Finding) -> Finding:
+    if is_in_brackets(text, finding.start, finding.end) or not _HAN.search(finding.quote):
+        return finding
+    start, end = _sentence_span(text, finding)
     # brackets and quotation marks beside it may hold the report's own words
-    is_plain = not _HOLDS_MORE.search(text[start : found.start] + text[found.end : end])
+    is_plain = not _OPENING_MARK.search(text[start : finding.start] + text[finding.end : end])
     if is_plain and all(word.lastgroup for word in _WORD.finditer(text, start, end)):
-        return _between(text, found, start, end)
-    if _leaves_scraps(text, found, start, end):
-        return replace(_between(text, found, start, end), suggestion=MAY_BELONG, replacement="")
-    return _by_its_words(text, found)
+        return _with_span(text, finding, start, end)
+    if _leaves_scraps(text, finding, start, end):
+        return replace(_with_span(text, finding, start, end), suggestion=MAY_BELONG, replacement="")
+    return _narrow_by_vocabulary(text, finding)
 
 
-def _leaves_scraps(text: str, found: Finding, start: int, end: int) -> bool:
-    """本文链接已复制，快去分享给好友吧: the rest of its line would stay behind unseen."""
-    rest = text[start : found.start] + text[found.end : end]
-    is_a_line = text[start - 1 : start] in _EDGE and text[end : end + 2].lstrip("。")[:1] in _EDGE
-    if not is_a_line or not 0 < len(rest) < _SCRAPS or _A_HEADING.match(text, start):
+def _leaves_scraps(text: str, finding: Finding, start: int, end: int) -> bool:
+    """Return whether deletion would leave junk in the line: 本文链接已复制，快去分享给好友吧."""
+    rest = text[start : finding.start] + text[finding.end : end]
+    is_a_line = (
+        text[start - 1 : start] in _LINE_EDGE and text[end : end + 2].lstrip("。")[:1] in _LINE_EDGE
+    )
+    if not is_a_line or not 0 < len(rest) < _MAX_LEFTOVER_LENGTH or _A_HEADING.match(text, start):
         return False
-    tells = 3 * sum(len(w[0]) for w in _WORD.finditer(rest) if w.lastgroup in _ENDS) > len(rest)
-    return (tells or not text.startswith("。", end)) and not _OF_A_REPORT.search(rest)
+    is_web_text = 3 * sum(
+        len(w[0]) for w in _WORD.finditer(rest) if w.lastgroup in _BOUNDARY_GROUPS
+    ) > len(rest)
+    return (is_web_text or not text.startswith("。", end)) and not _REPORT_WORDS.search(rest)
 
 
-def _by_its_words(text: str, found: Finding) -> Finding:
-    begins = text[found.start - 1 : found.start] in _STOPS
-    ends = found.quote[-1] in _STOPS or text[found.end : found.end + 1] in _STOPS
+def _narrow_by_vocabulary(text: str, finding: Finding) -> Finding:
+    starts_sentence = text[finding.start - 1 : finding.start] in _STOPS
+    ends_sentence = finding.quote[-1] in _STOPS or text[finding.end : finding.end + 1] in _STOPS
     # 责任编辑：小周 at the end of its line: a sentence of the report would have its full stop
-    if begins and text[found.end : found.end + 1] in _EDGE and "。" not in found.quote:
-        return found
-    words = [*_WORD.finditer(found.quote)]
-    runs = [run for run in _runs(words) if any(word.lastgroup in _TELLS for word in run)]
-    from_its_first = bool(runs) and begins and runs[0][0] is words[0]
-    to_its_last = bool(runs) and ends and runs[-1][-1] is words[-1]
-    is_of_us = _OF_A_REPORT.search(found.quote)
-    if from_its_first and to_its_last and not is_of_us:
-        return found
-    if len(runs) != 1 or (begins and ends and not is_of_us):
-        return _asked(found)
-    own = [word for word in runs[0] if word.lastgroup in _ENDS]
-    start = found.start + (0 if from_its_first else own[0].start())
-    end = found.end if to_its_last else found.start + own[-1].end()
-    return _asked(found) if _LEADS_ON.match(text, end) else _between(text, found, start, end)
+    if (
+        starts_sentence
+        and text[finding.end : finding.end + 1] in _LINE_EDGE
+        and "。" not in finding.quote
+    ):
+        return finding
+    words = [*_WORD.finditer(finding.quote)]
+    runs = [
+        run
+        for run in _group_runs(words)
+        if any(word.lastgroup in _DISTINCTIVE_GROUPS for word in run)
+    ]
+    from_its_first = bool(runs) and starts_sentence and runs[0][0] is words[0]
+    to_its_last = bool(runs) and ends_sentence and runs[-1][-1] is words[-1]
+    has_report_words = _REPORT_WORDS.search(finding.quote)
+    if from_its_first and to_its_last and not has_report_words:
+        return finding
+    if len(runs) != 1 or (starts_sentence and ends_sentence and not has_report_words):
+        return _mark_for_review(finding)
+    marker_words = [word for word in runs[0] if word.lastgroup in _BOUNDARY_GROUPS]
+    start = finding.start + (0 if from_its_first else marker_words[0].start())
+    end = finding.end if to_its_last else finding.start + marker_words[-1].end()
+    return (
+        _mark_for_review(finding)
+        if _LABEL_SEPARATOR.match(text, end)
+        else _with_span(text, finding, start, end)
+    )
 
 
-def _its_sentence(text: str, found: Finding) -> tuple[int, int]:
-    """As far as a marker could reach on either side."""
-    before = re.split(f"[{_STOPS}]", text[max(0, found.start - _REACH) : found.start])[-1]
-    behind = re.split(f"[{_STOPS}]", text[found.end - 1 : found.end + _REACH])[0][1:]
-    return found.start - len(before.lstrip()), found.end + len(behind.rstrip())
+def _sentence_span(text: str, finding: Finding) -> tuple[int, int]:
+    """Return the widest span that the marker could have."""
+    before = re.split(
+        f"[{_STOPS}]", text[max(0, finding.start - _MAX_MARKER_REACH) : finding.start]
+    )[-1]
+    behind = re.split(f"[{_STOPS}]", text[finding.end - 1 : finding.end + _MAX_MARKER_REACH])[0][1:]
+    return finding.start - len(before.lstrip()), finding.end + len(behind.rstrip())
 
 
-def _runs(words: Sequence[re.Match[str]]) -> list[list[re.Match[str]]]:
-    """The known words, parted by what reads like a report."""
+def _group_runs(words: Sequence[re.Match[str]]) -> list[list[re.Match[str]]]:
+    """Group the known words into runs, split where the text reads like a report."""
     runs: list[list[re.Match[str]]] = [[]]
-    strange = ""
+    unknown = ""
     for word in words:
         if word.lastgroup is None:
-            strange += word[0]
+            unknown += word[0]
             continue
         is_closed = len(runs[-1]) > 1 and runs[-1][-1].lastgroup == "ornament"
         is_closed = is_closed or any(last.lastgroup == "framed" for last in runs[-1][:1])
-        if is_closed or len(strange) > _STRANGE or _OF_A_REPORT.search(strange):
+        if is_closed or len(unknown) > _MAX_UNKNOWN_RUN or _REPORT_WORDS.search(unknown):
             runs.append([])
         runs[-1].append(word)
-        strange = strange if word.lastgroup == "between" and runs[-1][:-1] else ""
+        unknown = unknown if word.lastgroup == "between" and runs[-1][:-1] else ""
     return runs
 
 
-def _between(text: str, found: Finding, start: int, end: int) -> Finding:
-    message = found.message.replace(found.quote, text[start:end], 1)
-    return replace(found, start=start, end=end, quote=text[start:end], message=message)
+def _with_span(text: str, finding: Finding, start: int, end: int) -> Finding:
+    message = finding.message.replace(finding.quote, text[start:end], 1)
+    return replace(finding, start=start, end=end, quote=text[start:end], message=message)
 
 
-def _asked(found: Finding) -> Finding:
-    return replace(found, suggestion=MAY_BELONG, replacement=None)
+def _mark_for_review(finding: Finding) -> Finding:
+    return replace(finding, suggestion=MAY_BELONG, replacement=None)

@@ -12,7 +12,7 @@ from daibiao.proofreading.rule import Check, Hit, Level
 CJK = "\u4e00-\u9fff"
 
 
-def every(pattern: str, flags: int = 0) -> Check:
+def pattern_check(pattern: str, flags: int = 0) -> Check:
     """Report every match of `pattern`, or its group `at` if it has one."""
     expression = lazy_re(pattern, flags)
 
@@ -25,7 +25,7 @@ def every(pattern: str, flags: int = 0) -> Check:
     return check
 
 
-def places(find: Callable[[str], Iterator[tuple[int, int]]]) -> Check:
+def span_check(find: Callable[[str], Iterator[tuple[int, int]]]) -> Check:
     """Report every span that `find` yields for the text."""
     return lambda page: (Hit(a, b, {"quote": page.text[a:b]}) for a, b in find(page.text))
 

@@ -1,14 +1,14 @@
 """Checks over a word list: wrong form (a pattern), right form, reason, [level], [keywords].
 
-Keywords, parted by spaces, only save time: lines that have none of them are not searched.
+Keywords, separated by spaces, only save time: lines that have none of them are not searched.
 
-The right form is what people read, and it takes the place of all that is wrong. Where it is advice,
-one of several words or only a part, the list says behind ` ⇒ ` what one press does instead:
+The right form is shown to the user and replaces the whole match. Where it is advice,
+one of several words or only a part, the automatic fix is given after ` ⇒ `:
 
-    表决、票决 ⇒ 诀>决    these signs of the quote are exchanged for those; a space parts such pairs
-    渠 ⇒ \\g<at>渠         other words take its place
-    删去 ⇒ -              it goes
-    请核对 ⇒ ?            people must think
+    表决、票决 ⇒ 诀>决    replace characters within the quote; pairs are separated by spaces
+    渠 ⇒ \\g<at>渠         replace the quote with this template
+    删去 ⇒ -              delete the quote
+    请核对 ⇒ ?            no automatic fix
 """
 
 from __future__ import annotations
@@ -22,9 +22,9 @@ from daibiao.lib.lazy_regex import lazy_re
 from daibiao.proofreading.rule import Check, Hit, Level
 from daibiao.proofreading.words import rows
 
-_PRESS = " ⇒ "
-_GOES = "-"
-_UNKNOWN = "?"
+_FIX_SEPARATOR = " ⇒ "
+_DELETE = "-"
+_NO_FIX = "?"
 
 
 @dataclass(frozen=True)
@@ -33,27 +33,27 @@ class Entry:
 
     wrong: re.Pattern[str]
     right: str
-    press: str
+    fix: str
     reason: str
     level: Level | None
     keywords: tuple[str, ...]
 
     @staticmethod
     def group(match: re.Match[str]) -> str | int:
-        """What of the match is wrong: its group `at` or `too`, where it has one."""
-        told = match.groupdict()
-        return next((name for name in ("at", "too") if told.get(name)), 0)
+        """Return the group to report: `at` or `too` if it matched, else the whole match."""
+        groups = match.groupdict()
+        return next((name for name in ("at", "too") if groups.get(name)), 0)
 
     def replacement(self, match: re.Match[str]) -> str | None:
-        if self.press in {_GOES, _UNKNOWN}:
-            return "" if self.press == _GOES else None
-        if ">" not in self.press or "\\g<" in self.press:
-            return match.expand(self.press)
-        whole = quote = match[self.group(match)]
-        for pair in self.press.split():
+        if self.fix in {_DELETE, _NO_FIX}:
+            return "" if self.fix == _DELETE else None
+        if ">" not in self.fix or "\\g<" in self.fix:
+            return match.expand(self.fix)
+        fixed = quote = match[self.group(match)]
+        for pair in self.fix.split():
             wrong, right = pair.split(">")
-            whole = whole.replace(wrong, right, 1)
-        return None if whole == quote else whole
+            fixed = fixed.replace(wrong, right, 1)
+        return None if fixed == quote else fixed
 
 
 @cache
@@ -64,8 +64,8 @@ def entries(name: str) -> tuple[Entry, ...]:
 def _parse(wrong: str, right: str, reason: str, level: str = "", keywords: str = "") -> Entry:
     return Entry(
         wrong=lazy_re(wrong),
-        right=right.partition(_PRESS)[0],
-        press=right.rpartition(_PRESS)[2],
+        right=right.partition(_FIX_SEPARATOR)[0],
+        fix=right.rpartition(_FIX_SEPARATOR)[2],
         reason=reason,
         level=Level(level) if level else None,
         keywords=tuple(keywords.split()) or (wrong if wrong.isalpha() else "",),
@@ -82,14 +82,14 @@ def entries_for(name: str, text: str) -> list[Entry]:
     return [entries(name)[n] for n in sorted({n for word, n in _keywords(name) if word in text})]
 
 
-def listed(name: str) -> Check:
+def wordlist_check(name: str) -> Check:
     """Report every wrong form of `words/<name>.tsv`; where two overlap, the earlier row wins."""
     return lambda page: _hits(page.text, entries_for(name, page.text))
 
 
-def _hits(text: str, met: Iterable[Entry]) -> Iterator[Hit]:
+def _hits(text: str, candidates: Iterable[Entry]) -> Iterator[Hit]:
     taken: set[int] = set()
-    for entry in met:
+    for entry in candidates:
         for match in entry.wrong.finditer(text):
             group = entry.group(match)
             span = match.span(group)

@@ -1,6 +1,6 @@
-"""What a finished Chinese paper has no use for: its signs, brackets and letters left by a template.
+"""Find symbols, brackets and letters left by a template.
 
-Told by what is right: which brackets it has, what stands in them, and where.
+A bracket is judged by its type, content and position, against what a finished document may have.
 """
 
 from __future__ import annotations
@@ -9,16 +9,16 @@ import re
 from collections.abc import Iterator
 
 from daibiao.lib.lazy_regex import lazy_re
-from daibiao.proofreading.parts.rows import as_row
+from daibiao.proofreading.parts.rows import split_row
 
 _HAN = "\u4e00-\u9fff"
-# the head of what a form asks for; a finished text names the thing itself
-_ASKED = (
+# How the name of a form field ends.
+_FIELD_SUFFIXES = (
     "名称|全称|简称|姓名|名字|称谓|职务|职位|职称|日期|时间|年份|月份|年月日?|地点|地址|地名|单位|部门|科室|站所|人数|数量|数字|数目|数值|数据"
     "|金额|比例|编号|文号|序号|届次|届数|次数|标题|题目|主题|号码|电话|手机号?|内容|事项|事由|原因|负责人|责任人|联系人|记录人|主持人|经办人"
     "|承办人|监票人|召集人|报告人|发言人|授课人|汇报人|填表人|签发人|申请人|责任领导|分管领导|领导|人员|名单|数额|面积|里程|单价|(?<=[镇乡村县市省校路站项目])名|(?<=[人户件亩次条处个])数"
 )
-_A_FIELD = lazy_re(rf"[{_HAN}]{{0,8}}(?:{_ASKED})[一二三四五\d]?")
+_A_FIELD = lazy_re(rf"[{_HAN}]{{0,8}}(?:{_FIELD_SUFFIXES})[一二三四五\d]?")
 # 〔2024〕3号, [1], 【第2号】, ［注］
 _A_NUMBER = lazy_re(r"[第注]?[\d一二三四五六七八九十〇○]*[年号期条]?")
 _IN_RUNNING_TEXT = lazy_re(f"[{_HAN}，、：“]")
@@ -27,14 +27,14 @@ _SQUARE = lazy_re(
     r"(?P<open>[\[［【〔「『])(?P<inside>[^\[\]［］【】〔〕「」『』\n]{1,20})[\]］】〕」』]"
 )
 _ROUND = lazy_re(rf"[（(](?P<inside>[{_HAN}\d]{{2,12}})[）)]")
-# a remark stands behind the word that it is about, a field in place of that word
+# A remark follows the word that it is about; a field replaces that word.
 _NO_WORD_BEFORE = lazy_re(
     r"(?:^|[\s，。；：、“《]|[由在于为请向和对给同与至到共约达的了是从经自以把将])$"
 )
 _A_MEASURE = lazy_re("人次|[名个件次条户起份项人元张期场]|万元")
 # 《关于修改<选举法>的决定》 is typed for 〈 〉
 _IN_A_TITLE = lazy_re(r"《[^》\n]*$")
-_PAIRS = lazy_re(
+_UNUSUAL_BRACKETS = lazy_re(
     r"[«‹❮⟨⟦⟪〖〘〚｛{≪][^\n»›❯⟩⟧⟫〗〙〛｝}≫]{0,24}[»›❯⟩⟧⟫〗〙〛｝}≫]+"
     r"|[<＜]{1,2}(?![\d\s=＝/!])[^\n，。；<>＜＞]{1,20}[>＞]{1,2}"
 )
@@ -46,29 +46,29 @@ _SIGNS = lazy_re(
     r"|(?<![一二三四五六七八九十〇○零\d])〇{2,}(?![一二三四五六七八九十〇○])"
 )
 # telephones that nobody has, a month 00
-_DIGITS = lazy_re(
+_DUMMY_DIGITS = lazy_re(
     r"(?<!\d)(?:0{3,4}[-—]?0{6,8}|0?123456789?0?1?|1[3-9]\d0{8}|1(?P<same>\d)(?P=same){9})(?!\d)"
     r"|(?<![\d.])(?:[0０]{2,4}年(?:[0０]{1,2}月)?(?:[0０]{1,2}日)?|[0０]{2}月(?:[0０]{1,2}日)?|[0０]{2}日)|(?<![\d.])[0０]{2,}(?=[镇乡村县](?!道))"
 )
-_BETWEEN = lazy_re(rf"(?P<sign>[@＠&＆~～/|｜^*＊])(?P<inside>[{_HAN}]{{2,8}})(?P=sign)")
+_DELIMITED = lazy_re(rf"(?P<sign>[@＠&＆~～/|｜^*＊])(?P<inside>[{_HAN}]{{2,8}})(?P=sign)")
 _ANGLED = lazy_re("〈(?P<inside>[^〉\\n]{2,12})〉")
 # a name has fallen out, or was never put in
-_NOBODY = lazy_re(
+_MISSING_NAME = lazy_re(
     r"(?<=[由请向到])(?:…+|\.{3,})(?=[\u4e00-\u9fff])|(?<=由)[ \u3000]+(?=同志|主持"
     r"|负责|担任|牵头|承办)"
     r"|(?:[由经请]|选举|推选|任命|补选|免去|邀请|提名)同志(?=[为主担授任牵作的讲])|由(?:主持|牵头|担任)(?=[，。；])"
 )
-_SHORT = "名人位件条起户个家处项次份元票所张批期篇部块台辆亩米吨斤场天"
-_COUNT = f"人次|户次|场次|万元|亿元|公里|平方米|[{_SHORT}]"
+_SHORT_MEASURES = "名人位件条起户个家处项次份元票所张批期篇部块台辆亩米吨斤场天"
+_MEASURE_WORDS = f"人次|户次|场次|万元|亿元|公里|平方米|[{_SHORT_MEASURES}]"
 # 意见——条, 群众N/A人: a sign holds the place of the number
-_FOR_A_NUMBER = lazy_re(
-    rf"(?<=[{_HAN}])(?<![元角斤吨克米亩人户天年月次第])(?![.．](?:[万亿元亩]|公里))(?:[!！/／\-—–_~～=·.．*＊^#＃@＠$＄&＆|｜\\⋯…]{{1,6}}|N/A|n/a|NA|nan)(?=(?:{_COUNT})(?:[，。；、）]|\n|$))"
+_NUMBER_PLACEHOLDER = lazy_re(
+    rf"(?<=[{_HAN}])(?<![元角斤吨克米亩人户天年月次第])(?![.．](?:[万亿元亩]|公里))(?:[!！/／\-—–_~～=·.．*＊^#＃@＠$＄&＆|｜\\⋯…]{{1,6}}|N/A|n/a|NA|nan)(?=(?:{_MEASURE_WORDS})(?:[，。；、）]|\n|$))"
     r"|(?<=[于在至到])[ \u3000]+月[ \u3000]+日"
     r"|[﹍﹎﹏▁ˍ‗]+|[二〇○零一三四五六七八九]{4}年[ \u3000]+月(?:[ \u3000]*日)?"
     r"|(?<=[\u4e00-\u9fff]：)(?:待补充?|待填写?|待核实?|暂缺|[Nn]|[-—/]+)(?=\n|$|[，。；])|(?:(?<=联系人：)|(?<=负责人：)|(?<=电话：)|(?<=姓名：))待定"
     r"|(?:代表|村民|选民|群众|同志|书记|主席)[A-Z](?![A-Za-z类级组片区座栋])|(?:李四|王五|赵六)(?=代表|同志|等|提出|反映|担任|（|、)"
 )
-# what a form, a slide or a text field says while it is empty
+# The default text of an empty form field, slide or text box.
 _EMPTY_FIELD = lazy_re(
     r"单击以?(?:此处)?(?:编辑|添加|输入)[^，。\n]{0,14}|Lorem ipsum[^\n]{0,60}"
     r"|选择一项。|(?:^|(?<=\n))(?:请|在此)(?:输入|键入|选择|填写"
@@ -82,7 +82,7 @@ _EMPTY_FIELD = lazy_re(
 _LETTERS = lazy_re(
     r"(?<![A-Za-z\d])(?P<letter>[A-Za-z])(?P=letter)+(?=[镇乡村县市](?!场)|同志|代表|主席|书记)"
     r"|(?<![A-Za-z\d])(?:ABC|abc)(?=[镇乡村县市])|(?<![A-Za-zＡ-Ｚａ-ｚ\d+＋.．])(?!PPP|QQ|AA制)(?P<many>[A-Za-zＡ-Ｚａ-ｚ#＃])(?:[.．,，]?(?P=many))+"
-    rf"(?=多?[万亿]?(?:{_COUNT}|[%％‰年月日])(?!目))"
+    rf"(?=多?[万亿]?(?:{_MEASURE_WORDS}|[%％‰年月日])(?!目))"
     r"|(?<![A-Za-z\d])[A-Z](?=[镇乡县](?:人|党|政|第|主))"
     r"|(?<![A-Za-z\d])[Yy]{2,4}[ ]?[-/.年][ ]?[Mm]{1,2}[ ]?[-/.月]?[ ]?[Dd]{0,2}日?"
     r"|(?<![A-Za-z\d+＋])[A-Za-z]{1,4}(?=[年月日](?:[^\w]|$|[至到起前召在\dA-Za-z]))"
@@ -92,8 +92,7 @@ _LETTERS = lazy_re(
     r"|《(?:[镇乡村县]名|姓名|标题|(?:单位|文件)名称?)》"
     r"|\[object Object\]|Invalid Date|(?<![A-Za-z])(?:None|NaT|NULL|TRUE|FALSE)(?![A-Za-z])"
 )
-# what one tells whoever fills a form in
-_TO_THE_WRITER = lazy_re(
+_WRITING_INSTRUCTION = lazy_re(
     r"[（(【\[][^（()）【】\[\]\n]{0,12}(?:[二三四]选一|选填|必填|如[有无]则?[写填删]|没有[^）)]{0,3}删|可删|删[减除去掉]|照抄"
     r"|沿用[去上]年|[复套][制用][去上]年|替换为?|填空|留空|空着|换成今年|改成今年|更新为?(?:今年|最新|实际)|自行(?:填|补|修改|添加)|酌情(?:填|增|修改)|粘贴|照实填|据实填"
     r"|(?:根据|按照?|结合|视|请|自行|酌情|需要?|可以?|应|务必|记得|注意)[^（()）【】\[\]\n]{0,8}(?:修改|填写|补充|完善|调整|增减|删改|核实|更新|替换|填报|改写))"
@@ -120,22 +119,22 @@ _TO_THE_WRITER = lazy_re(
 )
 
 
-def strange_signs(text: str) -> Iterator[tuple[int, int]]:
-    """Where a template shows."""
-    for pattern in _NEVER:
+def find_template_marks(text: str) -> Iterator[tuple[int, int]]:
+    """Yield the span of each template leftover."""
+    for pattern in _ALWAYS_WRONG:
         for match in pattern.finditer(text):
             yield match.span()
-    for pattern, is_left in _AT_TIMES:
+    for pattern, is_leftover in _WRONG_IN_CONTEXT:
         for match in pattern.finditer(text):
-            if is_left(text, match):
+            if is_leftover(text, match):
                 yield match.span()
 
 
-def _is_no_title(text: str, match: re.Match[str]) -> bool:
-    return not _IN_A_TITLE.search(text[max(0, match.start() - _REACH) : match.start()])
+def _is_outside_title(text: str, match: re.Match[str]) -> bool:
+    return not _IN_A_TITLE.search(text[max(0, match.start() - _MAX_TITLE_LENGTH) : match.start()])
 
 
-def _is_for_a_word(text: str, match: re.Match[str]) -> bool:
+def _replaces_word(text: str, match: re.Match[str]) -> bool:
     before = text[max(0, match.start() - 1) : match.start()]
     takes_its_place = _NO_WORD_BEFORE.search(before) or _A_MEASURE.match(text, match.end())
     return bool(takes_its_place and _A_FIELD.fullmatch(match["inside"]))
@@ -145,15 +144,15 @@ def _is_a_field(_text: str, match: re.Match[str]) -> bool:
     return bool(_A_FIELD.fullmatch(match["inside"]))
 
 
-def _is_no_column(text: str, match: re.Match[str]) -> bool:
-    """序号｜项目名称｜投资｜进度 is the head of a table."""
+def _is_field_outside_header(text: str, match: re.Match[str]) -> bool:
+    """Return whether the match is a field name outside a header like 序号｜项目名称｜投资｜进度."""
     line = text[text.rfind("\n", 0, match.start()) + 1 :].partition("\n")[0]
-    is_a_head = match["sign"] in "|｜" and as_row(line) and not re.search("[，。；]", line)
+    is_a_head = match["sign"] in "|｜" and split_row(line) and not re.search("[，。；]", line)
     return not is_a_head and _is_a_field(text, match)
 
 
-def _is_in_the_way(text: str, match: re.Match[str]) -> bool:
-    """A heading may stand in such brackets, the name of a field nowhere."""
+def _is_misplaced_bracket(text: str, match: re.Match[str]) -> bool:
+    """Return whether square brackets hold a placeholder rather than a heading or a note."""
     inside = match["inside"].strip()
     if _A_FIELD.fullmatch(inside):
         return True
@@ -165,12 +164,20 @@ def _is_in_the_way(text: str, match: re.Match[str]) -> bool:
     return bool(_IN_RUNNING_TEXT.match(before))
 
 
-_REACH = 40
-_NEVER = (_SIGNS, _DIGITS, _FOR_A_NUMBER, _EMPTY_FIELD, _NOBODY, _LETTERS, _TO_THE_WRITER)
-_AT_TIMES = (
-    (_PAIRS, _is_no_title),
-    (_SQUARE, _is_in_the_way),
-    (_ROUND, _is_for_a_word),
-    (_BETWEEN, _is_no_column),
+_MAX_TITLE_LENGTH = 40
+_ALWAYS_WRONG = (
+    _SIGNS,
+    _DUMMY_DIGITS,
+    _NUMBER_PLACEHOLDER,
+    _EMPTY_FIELD,
+    _MISSING_NAME,
+    _LETTERS,
+    _WRITING_INSTRUCTION,
+)
+_WRONG_IN_CONTEXT = (
+    (_UNUSUAL_BRACKETS, _is_outside_title),
+    (_SQUARE, _is_misplaced_bracket),
+    (_ROUND, _replaces_word),
+    (_DELIMITED, _is_field_outside_header),
     (_ANGLED, _is_a_field),
 )

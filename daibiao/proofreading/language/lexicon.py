@@ -8,7 +8,7 @@ from functools import cache
 
 from daibiao.proofreading.words import lines
 
-# characters that a tired eye takes for one another, whatever they sound like
+# Characters that look alike, whatever they sound like.
 _LOOK_ALIKE = (
     "持恃侍待", "己已巳", "末未", "拔拨", "准淮", "撤撒澈彻", "人入", "土士上", "侯候",
     "履覆", "晴睛情清请", "历厉", "织积", "析折拆", "析柝", "辨辩辫瓣", "竟竞", "载栽裁",
@@ -22,7 +22,7 @@ _LOOK_ALIKE = (
     "暧暖", "云去", "买卖", "治洽恰", "王主玉", "各名", "廷延庭", "曰日", "肴看",
     "埸场", "迸进", "梢稍捎",
 )  # fmt: skip
-# characters that hands mix up more often than others
+# Characters that are often mistyped for each other.
 _MIXED_UP = (
     "世事", "事势式", "事实时", "于余", "仍任", "付副", "代带", "以已", "件建间", "份分",
     "休修", "会回汇", "住注驻", "作做", "侯候", "做坐座", "像向相象", "全权", "公功工",
@@ -37,42 +37,42 @@ _MIXED_UP = (
 
 
 @cache
-def mixed_up() -> Mapping[str, str]:
-    """For each of them those that it is mixed up with."""
+def common_confusions() -> Mapping[str, str]:
+    """Map each character to those that it is often mistyped for."""
     alike: dict[str, str] = defaultdict(str)
     for group in _MIXED_UP:
-        for sign in group:
-            alike[sign] += group
+        for character in group:
+            alike[character] += group
     return alike
 
 
 @cache
-def _drawn_alike() -> Mapping[str, str]:
-    """For each character those that have its shape or its sounding part."""
+def _similar_shapes() -> Mapping[str, str]:
+    """Map each character to those with a similar shape or the same phonetic component."""
     alike: dict[str, str] = defaultdict(str)
     for group in (*_LOOK_ALIKE, *(group for line in lines("same_part") for group in line.split())):
-        for sign in group:
-            alike[sign] += group
+        for character in group:
+            alike[character] += group
     return alike
 
 
-def is_often_mixed_up(told: str, right: str) -> bool:
-    """座 for 坐, 瞻 for 赡: hands or eyes take one for the other."""
-    return right in mixed_up().get(told, "") or right in _drawn_alike().get(told, "")
+def is_often_mixed_up(typed: str, right: str) -> bool:
+    """Return whether `typed` is a common mistake for `right`: 座 for 坐, 瞻 for 赡."""
+    return right in common_confusions().get(typed, "") or right in _similar_shapes().get(typed, "")
 
 
 @cache
-def taken_for(character: str) -> frozenset[str]:
+def confusables_of(character: str) -> frozenset[str]:
     """Return the characters that sound or look like the given one."""
     return frozenset(_confusions().get(character, "")) - {character}
 
 
 @cache
 def _confusions() -> Mapping[str, str]:
-    alike = defaultdict(str, _drawn_alike())
+    alike = defaultdict(str, _similar_shapes())
     sounds: dict[str, str] = defaultdict(str)
     for sound, *characters in map(str.split, lines("same_sound")):
-        sounds[southern(sound)] += "".join(characters)
+        sounds[to_fuzzy_pinyin(sound)] += "".join(characters)
     for group in sounds.values():
         for character in group:
             alike[character] += group
@@ -83,7 +83,7 @@ def _confusions() -> Mapping[str, str]:
     return alike
 
 
-def southern(sound: str) -> str:
-    """约速 for 约束: many say, and type, su for shu and xin for xing."""
-    begin = sound[0] + sound[2:] if sound[:2] in {"zh", "ch", "sh"} else sound
-    return begin[:-1] if begin.endswith(("ing", "eng")) else begin
+def to_fuzzy_pinyin(sound: str) -> str:
+    """Merge sounds as southern accents do (shu to su, xing to xin), to catch 约速 for 约束."""
+    merged = sound[0] + sound[2:] if sound[:2] in {"zh", "ch", "sh"} else sound
+    return merged[:-1] if merged.endswith(("ing", "eng")) else merged

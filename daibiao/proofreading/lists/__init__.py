@@ -1,1 +1,1 @@
-"""Lists: as many things as were said, a numbering that follows, one separator in a row."""
+"""Checks of lists: the announced count, consecutive numbering and consistent separators."""

@@ -1,4 +1,4 @@
-"""The 政协 in a paper of the congress: there in its own right, or in the place of the deputies."""
+"""Distinguish real mentions of the 政协 (CPPCC) from its terms misused for deputies."""
 
 from __future__ import annotations
 
@@ -7,54 +7,56 @@ from collections.abc import Iterator
 
 from daibiao.lib.lazy_regex import lazy_re
 
-_NAMED = lazy_re("政协(?:委员|提案)?")
+_MENTION = lazy_re("政协(?:委员|提案)?")
 # with its level, or one of a pair: 县政协, 人大代表、政协委员, 建议和政协提案
-_BEFORE = lazy_re(
+_GENUINE_PREFIX = lazy_re(
     r"(?:[省市县区州旗国级届地]|[和与及、同或]|人大|代表|建议|议案|[在驻][镇乡]的?)(?:\d+[名件位]|部分)?$|\d[名位]$"
 )
-_BEHIND = lazy_re(r"(?:\d+[名件位人])?[和与及、或]|[^，。；]{0,4}(?:列席|工作室|联络)")
-_A_GUEST = lazy_re(
+_GENUINE_SUFFIX = lazy_re(r"(?:\d+[名件位人])?[和与及、或]|[^，。；]{0,4}(?:列席|工作室|联络)")
+_GUEST_CUE = lazy_re(
     "邀|列席|旁听|兼|也是|又是|联合|一起|一道|共同|会同|陪同|协商|两会|两代表|区别|不同"
 )
-_A_PROPOSAL_TOO = lazy_re(r"(?:建议|议案)\d*[件条]?[，、和与及][^，。；]{0,4}$")
+_PAIRED_WITH_SUGGESTIONS = lazy_re(r"(?:建议|议案)\d*[件条]?[，、和与及][^，。；]{0,4}$")
 # what only deputies do, or what one deputy has put forward
-_AS_A_DEPUTY = lazy_re(
+_DEPUTY_CUE = lazy_re(
     "过半数|所提建议|赞成票|表决|选举|审议|询问|质询|行使|选民|选区|议案|您|我提|我的|代表提|代表的|答复代表"
     "|代表职[务责]|代表[证团]|人代会|承办单位|代表建议|提出建议|各位政协委员"
     "|作为一名政协委员|(?:以上|这[些件份])政协提案|对政协提案工作|政协提案[组者]|向[县镇乡]?人大提交"
 )
-_LEAD = 12
+_CONTEXT_LENGTH = 12
 
 
-def in_the_place_of_deputies(text: str) -> Iterator[re.Match[str]]:
-    """None in a paper that anywhere tells of the conference itself."""
-    named = [*_NAMED.finditer(text)]
-    if not any(_is_itself(text, match) for match in named):
-        yield from (m for m in named if m[0] != "政协" and _AS_A_DEPUTY.search(_sentence(text, m)))
+def find_misused_cppcc_terms(text: str) -> Iterator[re.Match[str]]:
+    """Yield 政协 terms used for deputies; nothing if the text also mentions the real 政协."""
+    mentions = [*_MENTION.finditer(text)]
+    if not any(_is_genuine_mention(text, match) for match in mentions):
+        yield from (
+            m for m in mentions if m[0] != "政协" and _DEPUTY_CUE.search(_sentence(text, m))
+        )
 
 
-def tells_of_it(text: str) -> bool:
-    """Whether 提案 and 委员 may be its own."""
-    misplaced = {match.start() for match in in_the_place_of_deputies(text)}
+def mentions_cppcc(text: str) -> bool:
+    """Return whether the text mentions the real 政协, so that 提案 and 委员 may be correct."""
+    misplaced = {match.start() for match in find_misused_cppcc_terms(text)}
     return any(
         match.start() not in misplaced
         and not text.startswith(("政协委员们", "政协提案办理", "政协工作的关心"), match.start())
-        for match in _NAMED.finditer(text)
+        for match in _MENTION.finditer(text)
     )
 
 
-def _is_itself(text: str, match: re.Match[str]) -> bool:
-    lead = text[max(0, match.start() - _LEAD) : match.start()]
+def _is_genuine_mention(text: str, match: re.Match[str]) -> bool:
+    lead = text[max(0, match.start() - _CONTEXT_LENGTH) : match.start()]
     is_titled = "\n" not in text[: match.start()] and "。" not in text.partition("\n")[0]
-    is_paired = _BEFORE.search(lead) or _A_PROPOSAL_TOO.search(lead)
+    is_paired = _GENUINE_PREFIX.search(lead) or _PAIRED_WITH_SUGGESTIONS.search(lead)
     return bool(
         is_titled
         or is_paired
-        or _BEHIND.match(text, match.end())
-        or _A_GUEST.search(_sentence(text, match))
+        or _GENUINE_SUFFIX.match(text, match.end())
+        or _GUEST_CUE.search(_sentence(text, match))
     )
 
 
 def _sentence(text: str, match: re.Match[str]) -> str:
     begin = max(text.rfind(mark, 0, match.start()) for mark in "。\n") + 1
-    return re.split("[。\n]", text[begin : match.end() + 4 * _LEAD])[0]
+    return re.split("[。\n]", text[begin : match.end() + 4 * _CONTEXT_LENGTH])[0]

@@ -1,4 +1,4 @@
-"""Names of towns in a text, told from words such as 全镇 and 乡镇."""
+"""Find town names in a text, as distinct from words such as 全镇 and 乡镇."""
 
 from __future__ import annotations
 
@@ -18,19 +18,19 @@ _NO_NAME = lazy_re(
     r"|[随会今之然最事而]后$|[目日会当此]前$"
 )
 _BEFORE_A_NAME = "在受向对为由全"
-# 红川镇, but not 支持镇: what the last character of a town's own name is, as a rule
-OF_THE_LAND = frozenset(
+# The usual last characters of a town's name: 红川镇, but not 支持镇.
+TOPONYM_ENDINGS = frozenset(
     "川山水河石桥湾口沟坪岭庄堡城集营店塘湖江海泉林峪崖塬滩关阳源溪坝坡寨屯渡港州潭岩峰岗岛洲浦洞井庙寺"
     "台塔亭铺埠墩圩坑冲田园垭垣原梁峡畔岔头沙柳杨梅兰荷龙凤马羊"
 )
-_OF_TITLE = lazy_re(
+_TOWN_IN_TITLE = lazy_re(
     r"(?:在|关于|【)?(?:[\u4e00-\u9fffX×]{1,3}[省市县区旗]){0,3}?(?P<name>(?:(?![县市区])[\u4e00-\u9fff]){2,3}[镇乡])"
     r"[】：\u3000 ]?(?:人大|人民|第|\d{4}年|党委|主席团|[一二三四五六七八九十]{1,3}届)"
 )
 
 
-def named_towns(text: str, start: int = 0) -> Iterator[tuple[int, str]]:
-    """Where a town's name stands before what it has or does."""
+def find_town_names(text: str, start: int = 0) -> Iterator[tuple[int, str]]:
+    """Yield (offset, name) for each town name before a word such as 人大 or 位于."""
     for match in _TOWN.finditer(text, start):
         if may_be_a_town(match["name"]):
             yield match.start(), match["name"]
@@ -41,10 +41,10 @@ def may_be_a_town(name: str) -> bool:
 
 
 def other_towns(text: str) -> Iterator[str]:
-    """Only names that cannot be a verb and 镇 side by side."""
-    return (name for _, name in named_towns(text) if name[-2] in OF_THE_LAND)
+    """Yield only the names that cannot be a verb followed by 镇."""
+    return (name for _, name in find_town_names(text) if name[-2] in TOPONYM_ENDINGS)
 
 
 def town_of_title(title: str) -> str | None:
-    match = _OF_TITLE.match(title)
+    match = _TOWN_IN_TITLE.match(title)
     return match["name"] if match and not _NO_NAME.search(match["name"][:-1]) else None

@@ -1,27 +1,27 @@
-"""A quote in which one part is exchanged, and all else stays."""
+"""Build and compare replacements that change only part of a quote."""
 
 from __future__ import annotations
 
-_OF_A_NUMBER = frozenset("0123456789.")
+_NUMBER_CHARACTERS = frozenset("0123456789.")
 
 
-def exchanged(text: str, quote: tuple[int, int], part: tuple[int, int], words: str) -> str:
-    """The `quote` of the text with `words` in the place of its `part`."""
+def replace_part(text: str, quote: tuple[int, int], part: tuple[int, int], words: str) -> str:
+    """Return the `quote` span of the text with its `part` span replaced by `words`."""
     return text[quote[0] : part[0]] + words + text[part[1] : quote[1]]
 
 
-def difference(told: str, right: str) -> tuple[int, str, int]:
-    """How many signs stay at the beginning, what is new behind them, how many stay at the end.
+def difference(typed: str, right: str) -> tuple[int, str, int]:
+    """Return (common prefix length, new middle, common suffix length).
 
-    A number changes as a whole.
+    A number is never split.
     """
-    head, tail, most = 0, 0, min(len(told), len(right))
-    while head < most and told[head] == right[head]:
+    head, tail, shortest = 0, 0, min(len(typed), len(right))
+    while head < shortest and typed[head] == right[head]:
         head += 1
-    while tail < most - head and told[-1 - tail] == right[-1 - tail]:
+    while tail < shortest - head and typed[-1 - tail] == right[-1 - tail]:
         tail += 1
-    while head and told[head - 1] in _OF_A_NUMBER:
+    while head and typed[head - 1] in _NUMBER_CHARACTERS:
         head -= 1
-    while tail and told[-tail] in _OF_A_NUMBER:
+    while tail and typed[-tail] in _NUMBER_CHARACTERS:
         tail -= 1
     return head, right[head : len(right) - tail], tail

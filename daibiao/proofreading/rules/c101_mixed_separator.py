@@ -7,14 +7,14 @@ from collections.abc import Iterator
 
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.proofreading.checks.by_line import by_line
-from daibiao.proofreading.checks.patterns import as_hints, places
-from daibiao.proofreading.lists.separators import changed_separators, is_in_a_name
+from daibiao.proofreading.checks.patterns import as_hints, span_check
+from daibiao.proofreading.lists.separators import find_mixed_separators, is_name_dot
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
 
-_H = "\u4e00-\u9fffxX×）》”"
-_SLASH = lazy_re(rf"[{_H}]{{1,6}}[＼\\][{_H}“《（]{{1,6}}")
-_COMMA = lazy_re(
+_ITEM_CHARACTERS = "\u4e00-\u9fffxX×）》”"
+_BACKSLASH = lazy_re(rf"[{_ITEM_CHARACTERS}]{{1,6}}[＼\\][{_ITEM_CHARACTERS}“《（]{{1,6}}")
+_COMMA_AS_POINT = lazy_re(
     r"(?<![\d，、,])\d{1,3}[，,](?:\d(?=[万亿]?元|[%％]|公里|公顷|万[亩人]|[亩吨倍]|个百分点)"
     r"|(?<=[\u4e00-\u9fff]\d，)\d\d(?:\d(?:\.\d{1,2})?)?(?=万[亩人元]|亿元))"
 )
@@ -23,21 +23,21 @@ _THOUSANDS = lazy_re(
     r"(?<=[\u4e00-\u9fff])(?<![第月号年])\d{1,3}[，、]\d{3}(?=[多余]?[万亿]?元|[多余]|平方|公[里斤顷]|人次|[亩米吨斤人户名件])"
 )
 # 新栽花椒1、2万亩
-_LISTED_POINT = lazy_re(
+_LIST_COMMA_AS_POINT = lazy_re(
     r"(?<=[\u4e00-\u9fff])(?<![第月号年约])[1-9]\d?、\d{1,2}(?=万[亩元吨斤株]|亿元|公里(?!处)|[%％])"
 )
 # 2024.3-15, 2023年6.18日, 11；30
 _IN_A_DATE = lazy_re(
     r"20\d\d\.\d{1,2}[-/]\d{1,2}(?![\d.月])|20\d\d年\d{1,2}\.\d{1,2}日|(?<=:[0-5]0[至—-])\d{1,2}[；;][0-5]0(?!\d)"
 )
-_SMALL = lazy_re(r"[\u4e00-\u9fff\d]{1,6}[﹑､︑﹐﹨][\u4e00-\u9fff\d]{1,6}")
-_STROKE = lazy_re(r"[\u4e00-\u9fff]{2,6}[/／|｜·•][\u4e00-\u9fff]{2,6}")
+_SMALL_FORM_MARK = lazy_re(r"[\u4e00-\u9fff\d]{1,6}[﹑､︑﹐﹨][\u4e00-\u9fff\d]{1,6}")
+_SLASH_OR_DOT = lazy_re(r"[\u4e00-\u9fff]{2,6}[/／|｜·•][\u4e00-\u9fff]{2,6}")
 _TITLES = lazy_re(r"[》”][/／|｜．.][《“]")
 _BARS = lazy_re(r"[\u4e00-\u9fff]{2,6}(?:[｜|][\u4e00-\u9fff]{2,6}){2,}(?=等|[，。；])")
 _POINT = lazy_re(
     r"\d+(?:[·・。]|[.．]{2})[\d]+(?=[万亿]?(?:元|%|％|人|亩|公里|平方|个百分点|吨|斤|倍|米))"
 )
-_HALF = lazy_re(
+_HALF_WIDTH_COMMA = lazy_re(
     r"[\u4e00-\u9fff”》）%\d][,;](?=[\u4e00-\u9fff“《])|(?<=[\u4e00-\u9fff”》）])[,;](?=\d)"
 )
 _COLON = lazy_re(r"(?<=[\u4e00-\u9fff]{2}):(?=[\u4e00-\u9fff“《])")
@@ -52,56 +52,69 @@ _MIXED_LIST = lazy_re(
 )
 
 
-_REACH = 60
-_SIGNS = (_TITLES, _SLASH, _BARS, _POINT, _COMMA, _THOUSANDS, _LISTED_POINT, _SMALL, _MIXED_LIST)
-_IN_A_NUMBER = (_POINT, _COMMA, _THOUSANDS, _LISTED_POINT)
-_AS_A_LIST = str.maketrans(dict.fromkeys("＼\\,;；.．·•/／|｜﹑､︑﹐﹨", "、"))
+_CONTEXT_LENGTH = 60
+_PATTERNS = (
+    _TITLES,
+    _BACKSLASH,
+    _BARS,
+    _POINT,
+    _COMMA_AS_POINT,
+    _THOUSANDS,
+    _LIST_COMMA_AS_POINT,
+    _SMALL_FORM_MARK,
+    _MIXED_LIST,
+)
+_NUMBER_PATTERNS = (_POINT, _COMMA_AS_POINT, _THOUSANDS, _LIST_COMMA_AS_POINT)
+_TO_LIST_COMMA = str.maketrans(dict.fromkeys("＼\\,;；.．·•/／|｜﹑､︑﹐﹨", "、"))
 
 
-def _signs(page: Page) -> Iterator[Hit]:
+def _check_patterns(page: Page) -> Iterator[Hit]:
     for match in _IN_A_DATE.finditer(page.text):
         yield Hit(*match.span(), {"quote": match[0]})
-    for pattern in _SIGNS:
+    for pattern in _PATTERNS:
         for match in pattern.finditer(page.text):
             if pattern is not _MIXED_LIST or not _has_two_levels(page.text, match):
-                yield _hit(match, is_a_number=pattern in _IN_A_NUMBER)
+                yield _hit(match, is_a_number=pattern in _NUMBER_PATTERNS)
 
 
 def _has_two_levels(text: str, match: re.Match[str]) -> bool:
-    """东片的石桥、柳林；西片的大沟、小沟；南片三个村: ； parts the lists."""
+    """Return whether ； separates sublists: 东片的石桥、柳林；西片的大沟、小沟；南片三个村.
+
+    Without a semicolon, return whether the match has the dot of a transliterated name.
+    """
     at = next((n for n in range(*match.span()) if text[n] in "；;"), None)
     if at is None:
-        return any(is_in_a_name(text, n) for n in range(*match.span()))
+        return any(is_name_dot(text, n) for n in range(*match.span()))
     begin = max(text.rfind(mark, 0, at) for mark in "。\n") + 1
-    sentence = re.split("[。\n]", text[begin : match.end() + _REACH])[0]
+    sentence = re.split("[。\n]", text[begin : match.end() + _CONTEXT_LENGTH])[0]
     return sentence.count(text[at]) > 1 or text.startswith("第", at + 1)
 
 
-_signs_by_line = by_line(_signs)
+_check_patterns_by_line = by_line(_check_patterns)
 
 
-_changed = by_line(as_hints(places(changed_separators)))
+_check_mixed_lists = by_line(as_hints(span_check(find_mixed_separators)))
 
 
 def check(page: Page) -> Iterator[Hit]:
-    found = [*_usual(page)]
+    found = [*_check_marks(page)]
     yield from found
-    for hit in _changed(page):
-        if _is_a_border(page, hit.start, hit.end):
+    for hit in _check_mixed_lists(page):
+        if _crosses_cells(page, hit.start, hit.end):
             continue
         if not any(hit.start < other.end and other.start < hit.end for other in found):
             found.append(hit)
             yield hit
 
 
-def _usual(page: Page) -> Iterator[Hit]:
-    yield from _signs_by_line(page)
+def _check_marks(page: Page) -> Iterator[Hit]:
+    yield from _check_patterns_by_line(page)
     for sentence in page.document.sentences:
-        yield from _strokes(page, sentence.start, sentence.end)
+        yield from _check_slashes(page, sentence.start, sentence.end)
     lines = page.lines
     if lines and page.text.count("，") + 1 >= page.text.count(","):
         for line in lines:
-            yield from _half_width(page, line.start, line.end)
+            yield from _check_half_width(page, line.start, line.end)
     colons = [*_COLON.finditer(page.text)]
     if colons and page.text.count("：") + 1 >= len(colons):
         for match in colons:
@@ -110,12 +123,12 @@ def _usual(page: Page) -> Iterator[Hit]:
 
 
 def _hit(match: re.Match[str], *, is_a_number: bool = False) -> Hit:
-    quote, right = match[0], _right(match[0])
-    whole = right.replace(",", ".") if is_a_number else quote.translate(_AS_A_LIST)
-    return Hit(*match.span(), {"quote": quote}, right, replacement=whole)
+    quote, right = match[0], _suggest(match[0])
+    replacement = right.replace(",", ".") if is_a_number else quote.translate(_TO_LIST_COMMA)
+    return Hit(*match.span(), {"quote": quote}, right, replacement=replacement)
 
 
-def _right(quote: str) -> str:
+def _suggest(quote: str) -> str:
     if re.fullmatch(r"\d+[，、]\d{3}", quote):
         return re.sub("[，、]", "", quote)
     if quote[:1].isdigit():
@@ -123,33 +136,37 @@ def _right(quote: str) -> str:
     return re.sub(r"[＼\\;；.．·•/／|｜﹑､︑﹐﹨]", "、", quote)
 
 
-def _strokes(page: Page, start: int, end: int) -> Iterator[Hit]:
-    """A stroke is wrong where the same list has 、 beside it."""
-    for match in _STROKE.finditer(page.text, start, end):
+def _check_slashes(page: Page, start: int, end: int) -> Iterator[Hit]:
+    """Report a slash, bar or dot in a list that also uses 、."""
+    for match in _SLASH_OR_DOT.finditer(page.text, start, end):
         beside = page.text[max(start, match.start() - 1)] + page.text[match.end() : match.end() + 1]
         dots = (n for n in range(*match.span()) if page.text[n] in "·•")
         is_a_unit = page.text[match.start() - 1 : match.start()].isdigit()  # 30微克/立方米
-        if is_a_unit or _is_a_border(page, *match.span()):
+        if is_a_unit or _crosses_cells(page, *match.span()):
             continue
-        if "、" in beside and not any(is_in_a_name(page.text, n) for n in dots):
+        if "、" in beside and not any(is_name_dot(page.text, n) for n in dots):
             yield _hit(match)
 
 
-def _is_a_border(page: Page, start: int, end: int) -> bool:
-    """7月10日｜申玉兰、卞国栋｜医保报销: between two cells of a table."""
+def _crosses_cells(page: Page, start: int, end: int) -> bool:
+    """Return whether the span crosses a cell border: 7月10日｜申玉兰、卞国栋｜医保报销."""
     return not page.document.cell_starts.isdisjoint(range(start + 1, end))
 
 
-def _half_width(page: Page, start: int, end: int) -> Iterator[Hit]:
-    """One finding a line: such commas come in swarms."""
-    commas = [m for m in _HALF.finditer(page.text, start, end) if not _ends_an_entity(page.text, m)]
+def _check_half_width(page: Page, start: int, end: int) -> Iterator[Hit]:
+    """Report only the first half-width comma of a line, as there are usually many."""
+    commas = [
+        m
+        for m in _HALF_WIDTH_COMMA.finditer(page.text, start, end)
+        if not _ends_an_entity(page.text, m)
+    ]
     if commas:
         first, last = max(start, commas[0].start() - 2), min(end, commas[0].end() + 2)
         yield Hit(first, last, {"quote": page.text[first:last]}, level=Level.HINT)
 
 
 def _ends_an_entity(text: str, match: re.Match[str]) -> bool:
-    """&#8220; and &nbsp; are D104's."""
+    """Return whether the semicolon ends an entity such as &#8220; or &nbsp;, left to D104."""
     return bool(re.search(r"&#?\w{1,8};$", text[max(0, match.end() - 11) : match.end()]))
 
 

@@ -13,78 +13,82 @@ _PAIRS = {
     "（": "）", "(": ")", "【": "】", "《": "》", "〈": "〉", "“": "”", "‘": "’", "「": "」",
     "『": "』", "〔": "〕", "［": "］", "[": "]", "〝": "〞", "{": "}",
 }  # fmt: skip
-# not the last byte of a sign that was read in the wrong code: â€”
-_ANY = lazy_re("(?<![âã]€)[" + re.escape("".join(_PAIRS) + "".join(_PAIRS.values())) + "]")
+# Skip the last character of mojibake: â€”
+_BRACKET = lazy_re("(?<![âã]€)[" + re.escape("".join(_PAIRS) + "".join(_PAIRS.values())) + "]")
 # a list mark such as 1） or a) has no opening half
 _LIST_MARK = lazy_re(r"(?:^|[\n。；：，\s])[0-9a-zA-Z一二三四五六七八九十]{1,3}$")
-_WIDTHS = {"（": ")", "(": "）", "[": "］", "［": "]"}
-REACH = 12
+_OTHER_WIDTH_CLOSERS = {"（": ")", "(": "）", "[": "］", "［": "]"}
+QUOTE_LENGTH = 12
 # 《关于……的决议>
-_OTHERWISE = lazy_re('[《〈][^《》〈〉\\n]{1,60}[>＞]|“[^“”\\n]{1,60}["＂]')
-LINES_OPEN = 2
-NEAR = 30
+_MISMATCHED_PAIR = lazy_re('[《〈][^《》〈〉\\n]{1,60}[>＞]|“[^“”\\n]{1,60}["＂]')
+MAX_OPEN_LINES = 2
+MAX_MISMATCH_DISTANCE = 30
 
 
 def check(page: Page) -> Iterator[Hit]:
     open_marks: list[int] = []
-    for match in _ANY.finditer(page.text):
-        where, mark = match.start(), match[0]
-        yield from _forgotten(page.text, open_marks, where)
+    for match in _BRACKET.finditer(page.text):
+        offset, mark = match.start(), match[0]
+        yield from _pop_stale_openers(page.text, open_marks, offset)
         if mark in _PAIRS:
             if open_marks and mark in "“《（" and page.text[open_marks[-1]] == mark:
                 yield _hit(page.text, open_marks.pop())
-            open_marks.append(where)
-        elif open_marks and _fits(page.text[open_marks[-1]], mark):
+            open_marks.append(offset)
+        elif open_marks and _is_pair(page.text[open_marks[-1]], mark):
             opener = open_marks.pop()
-            if _WIDTHS.get(page.text[opener]) == mark:
-                says = {"quote": page.text[opener : where + 1]}
-                yield Hit(opener, where + 1, says, level=Level.HINT)
-        elif not (mark in "）)" and _LIST_MARK.search(page.text[max(0, where - 5) : where])):
-            yield from _wrong_closer(page.text, open_marks, where)
-    for where in open_marks:
-        yield _hit(page.text, where)
+            if _OTHER_WIDTH_CLOSERS.get(page.text[opener]) == mark:
+                says = {"quote": page.text[opener : offset + 1]}
+                yield Hit(opener, offset + 1, says, level=Level.HINT)
+        elif not (mark in "）)" and _LIST_MARK.search(page.text[max(0, offset - 5) : offset])):
+            yield from _check_unmatched_closer(page.text, open_marks, offset)
+    for offset in open_marks:
+        yield _hit(page.text, offset)
 
 
-def _fits(opener: str, closer: str) -> bool:
-    return _PAIRS.get(opener, "”") == closer or _WIDTHS.get(opener) == closer
+def _is_pair(opener: str, closer: str) -> bool:
+    return _PAIRS.get(opener, "”") == closer or _OTHER_WIDTH_CLOSERS.get(opener) == closer
 
 
-def _forgotten(text: str, open_marks: list[int], where: int) -> Iterator[Hit]:
-    """An opening half more than two lines back is never closed; it leaves `open_marks`."""
-    while open_marks and text.count("\n", open_marks[0], where) > LINES_OPEN:
+def _pop_stale_openers(text: str, open_marks: list[int], offset: int) -> Iterator[Hit]:
+    """Report openers more than two lines back as unclosed, and remove them from `open_marks`."""
+    while open_marks and text.count("\n", open_marks[0], offset) > MAX_OPEN_LINES:
         yield _hit(text, open_marks.pop(0))
 
 
-def _wrong_closer(text: str, open_marks: list[int], where: int) -> Iterator[Hit]:
-    """“两会〞: the half before it was opened otherwise; a lone half stands for itself."""
-    partner = next((i for i in reversed(open_marks) if _fits(text[i], text[where])), None)
+def _check_unmatched_closer(text: str, open_marks: list[int], offset: int) -> Iterator[Hit]:
+    """Report a closer together with a nearby opener of another type (“两会〞), or else alone."""
+    partner = next((i for i in reversed(open_marks) if _is_pair(text[i], text[offset])), None)
     if partner is not None:
         while open_marks[-1] != partner:
             yield _hit(text, open_marks.pop())
         open_marks.pop()
-    elif open_marks and where - open_marks[-1] <= NEAR and text[where] in "〞”’》〉":
+    elif (
+        open_marks
+        and offset - open_marks[-1] <= MAX_MISMATCH_DISTANCE
+        and text[offset] in "〞”’》〉"
+    ):
         start = open_marks.pop()
-        yield Hit(start, where + 1, {"quote": text[start : where + 1]})
-    elif _opens(text, where):
-        open_marks.append(where)
-        yield Hit(where, where + 1, {"quote": text[where : where + 1]})
+        yield Hit(start, offset + 1, {"quote": text[start : offset + 1]})
+    elif _is_reversed_opener(text, offset):
+        open_marks.append(offset)
+        yield Hit(offset, offset + 1, {"quote": text[offset : offset + 1]})
     else:
-        yield _hit(text, where, lead=True)
+        yield _hit(text, offset, is_closer=True)
 
 
-def _opens(text: str, where: int) -> bool:
-    """说：”群众的事，没有一件是小事。”: the first one should have been the other half."""
-    if text[where] != "”" or text[where - 1 : where] != "：":
+def _is_reversed_opener(text: str, offset: int) -> bool:
+    """Return whether a closing quote is used to open: 说：”群众的事，没有一件是小事。”"""
+    if text[offset] != "”" or text[offset - 1 : offset] != "：":
         return False
-    following = re.search(r"[“”\n]", text[where + 1 :])
+    following = re.search(r"[“”\n]", text[offset + 1 :])
     return following is not None and following[0] == "”"
 
 
-def _hit(text: str, where: int, *, lead: bool = False) -> Hit:
-    start = max(0, where - REACH, text.rfind("\n", 0, where) + 1) if lead else where
-    stop = text.find("\n", where)
-    end = where + 1 if lead else min(where + REACH, stop if stop >= 0 else len(text))
-    if not lead and (other := _OTHERWISE.match(text, where)):
+def _hit(text: str, offset: int, *, is_closer: bool = False) -> Hit:
+    start = max(0, offset - QUOTE_LENGTH, text.rfind("\n", 0, offset) + 1) if is_closer else offset
+    stop = text.find("\n", offset)
+    end = offset + 1 if is_closer else min(offset + QUOTE_LENGTH, stop if stop >= 0 else len(text))
+    if not is_closer and (other := _MISMATCHED_PAIR.match(text, offset)):
         end = other.end()
     return Hit(start, end, {"quote": text[start:end]})
 

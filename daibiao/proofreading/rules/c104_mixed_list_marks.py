@@ -8,7 +8,7 @@ from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
 
 _STYLES = frozenset({"headline", "digit", "bracketed"})
-_AHEAD = 6
+_QUOTE_LENGTH = 6
 
 
 def check(page: Page) -> Iterator[Hit]:
@@ -19,13 +19,13 @@ def check(page: Page) -> Iterator[Hit]:
             continue
         shape = page.text[mark.end - 1]
         number, before = last.get(mark.style, (0, shape))
-        goes_on = number and mark.number == number + 1
-        if not goes_on:
+        continues = number and mark.number == number + 1
+        if not continues:
             first[mark.style] = shape
         # after one odd mark the list may return to its own
         elif shape not in {before, first[mark.style]}:
             stop = page.text.find("\n", mark.start)
-            end = min(mark.end + _AHEAD, stop if stop >= 0 else len(page.text))
+            end = min(mark.end + _QUOTE_LENGTH, stop if stop >= 0 else len(page.text))
             yield Hit(mark.start, end, {"mark": page.text[mark.start : mark.end], "before": before})
         last[mark.style] = (mark.number, shape)
 

@@ -13,38 +13,38 @@ from daibiao.prose.segmentation import rarity
 
 _GAP = lazy_re(r"(?<=[\u4e00-\u9fff])[ \u3000](?=[\u4e00-\u9fff])")
 _ARTICLE = lazy_re(r"第[一二三四五六七八九十百\d]+[条章节]")
-_RUNNING = lazy_re("[，。；]")
+_PROSE_PUNCTUATION = lazy_re("[，。；]")
 _MEASURES = frozenset("名人位件条次个户年月日")  # 应到代表 名: P102 asks for the number
-_LONGEST = 4
-_MOST = 3
+_MAX_WORD_LENGTH = 4
+_MAX_GAPS = 3
 
 
 def check(page: Page) -> Iterator[Hit]:
-    """Only in running text: headings, tables and signatures are spaced out on purpose."""
+    """Check running text only: headings, tables and signatures are spaced out on purpose."""
     for sentence in page.document.sentences:
         gaps = list(_GAP.finditer(sentence.text))
         end = page.text[sentence.end : sentence.end + 1]
-        if len(gaps) > _MOST or not (end == "。" or _RUNNING.search(sentence.text)):
+        if len(gaps) > _MAX_GAPS or not (end == "。" or _PROSE_PUNCTUATION.search(sentence.text)):
             continue
         for gap in gaps:
             if _ARTICLE.fullmatch(sentence.text, 0, gap.start()):
                 continue
-            if word := _torn(sentence.text, gap.start()):
+            if word := _find_split_word(sentence.text, gap.start()):
                 at = sentence.start + gap.start()
                 yield Hit(at - 1, at + 2, {"quote": page.text[at - 1 : at + 2], "right": word})
 
 
-def _torn(text: str, at: int) -> str | None:
-    """The word that the space tears apart; 李 明 is a name."""
-    before = re.split("[^\u4e00-\u9fff]", text[max(0, at - _LONGEST) : at])[-1]
-    behind = re.split("[^\u4e00-\u9fff]", text[at + 1 : at + 1 + _LONGEST])[0]
+def _find_split_word(text: str, at: int) -> str | None:
+    """Return the word that the space splits, or None; 李 明 is a name."""
+    before = re.split("[^\u4e00-\u9fff]", text[max(0, at - _MAX_WORD_LENGTH) : at])[-1]
+    behind = re.split("[^\u4e00-\u9fff]", text[at + 1 : at + 1 + _MAX_WORD_LENGTH])[0]
     if before in column("surnames") or behind in _MEASURES:
         return None
     words = (
         before[-left:] + behind[:right]
         for left in range(1, len(before) + 1)
         for right in range(1, len(behind) + 1)
-        if left + right <= _LONGEST
+        if left + right <= _MAX_WORD_LENGTH
     )
     return next((word for word in words if word in rarity()), None)
 

@@ -10,42 +10,44 @@ from daibiao.proofreading.rule import Hit, Level, Rule
 from daibiao.prose.spans import Span
 
 # 一、加强学习，提高能力 is a heading and ends without a mark; an article does not
-CLOSES_A_LETTER = lazy_re("(?:此致|[敬谨恭顺遥并]?祝|[顺即]颂)$")
+LETTER_CLOSING = lazy_re("(?:此致|[敬谨恭顺遥并]?祝|[顺即]颂)$")
 _RUNNING_TEXT = lazy_re(r"^第[一二三四五六七八九十\d]{1,4}条|。|(?:[^，；]{4,120}[，；]){3}")
 _CLAUSES = lazy_re("[，。；].")
-_CLOSED = tuple("。！？；：…”）)")
+_CLOSING_MARKS = tuple("。！？；：…”）)")
 _PAUSE = tuple("，、")
-_SHORT = 12
-_FEW = 3
-_MOST = 0.75
+_MIN_PROSE_LENGTH = 12
+_MIN_CLOSED_LINES = 3
+_MIN_CLOSED_RATIO = 0.75
 _NO_PROSE = lazy_re(
     r"(?:联系|电话|地址|邮编|附件?|时间|地点|主持|出席|列席|记录|参加|缺席|请假|主送|抄送|来源|作者|备注|注)[\u4e00-\u9fff]{0,3}[：:]"
 )
-_BETWEEN_CELLS = ("\t", "|", "｜", "  ")
+_CELL_SEPARATORS = ("\t", "|", "｜", "  ")
 
 
 def check(page: Page) -> Iterator[Hit]:
-    """Lines that were broken by hand end anywhere, and are left alone."""
-    told = [line for line in page.lines if _is_prose(line)]
-    closed = sum(line.text.endswith(_CLOSED) for line in told)
-    is_only_one = len(told) - closed == 1
-    if closed < _FEW - is_only_one or (closed < _MOST * len(told) and not is_only_one):
+    """Report unclosed paragraphs only if most are closed, which excludes hard-wrapped text."""
+    paragraphs = [line for line in page.lines if _is_prose(line)]
+    closed = sum(line.text.endswith(_CLOSING_MARKS) for line in paragraphs)
+    is_only_one = len(paragraphs) - closed == 1
+    if closed < _MIN_CLOSED_LINES - is_only_one or (
+        closed < _MIN_CLOSED_RATIO * len(paragraphs) and not is_only_one
+    ):
         return
-    for line in told:
-        if not line.text.endswith(_CLOSED):
+    for line in paragraphs:
+        if not line.text.endswith(_CLOSING_MARKS):
             start = line.end - (3 if line.text.endswith(_PAUSE) else 2)
             quote = page.text[start : line.end]
-            whole = quote.rstrip("".join(_PAUSE)) + "。"
-            yield Hit(start, line.end, {"quote": quote}, suggestion="。", replacement=whole)
+            replacement = quote.rstrip("".join(_PAUSE)) + "。"
+            yield Hit(start, line.end, {"quote": quote}, suggestion="。", replacement=replacement)
 
 
 def _is_prose(line: Span) -> bool:
     text = line.text
-    if len(text) < _SHORT or CLOSES_A_LETTER.search(text[-_SHORT:]):
+    if len(text) < _MIN_PROSE_LENGTH or LETTER_CLOSING.search(text[-_MIN_PROSE_LENGTH:]):
         return False
-    if _NO_PROSE.match(text) or any(map(text.__contains__, _BETWEEN_CELLS)):
+    if _NO_PROSE.match(text) or any(map(text.__contains__, _CELL_SEPARATORS)):
         return False
-    if text.endswith((*_CLOSED, *_PAUSE)):
+    if text.endswith((*_CLOSING_MARKS, *_PAUSE)):
         return bool(_CLAUSES.search(text))
     return "\u4e00" <= text[-1] <= "\u9fff" and bool(_RUNNING_TEXT.search(text))
 

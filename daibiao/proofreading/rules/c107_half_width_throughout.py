@@ -8,15 +8,15 @@ from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
 from daibiao.prose.tidying.signs import narrow_marks
 
-_MANY = 3
+_MIN_MARKS = 3
 
 
 def check(page: Page) -> Iterator[Hit]:
-    """It is one fault, and told at the first mark; a few among full-width ones are C101's."""
+    """Report once, at the first mark. A few half-width marks among full-width ones go to C101."""
     if "," not in page.text:
         return
     narrow = sorted(narrow_marks(page.text))
-    if len(narrow) >= max(_MANY, sum(map(page.text.count, "，；："))):
+    if len(narrow) >= max(_MIN_MARKS, sum(map(page.text.count, "，；："))):
         start, end, _ = narrow[0]
         yield Hit(start, end, {"times": len(narrow)})
 

@@ -6,10 +6,10 @@ from collections.abc import Iterator
 
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.proofreading.checks.by_line import by_line
-from daibiao.proofreading.checks.patterns import every, places
-from daibiao.proofreading.debris.barred import barred
-from daibiao.proofreading.debris.offers import offers, only_sells
-from daibiao.proofreading.debris.shop_lines import shop_lines
+from daibiao.proofreading.checks.patterns import pattern_check, span_check
+from daibiao.proofreading.debris.barred import find_paywall_notices
+from daibiao.proofreading.debris.offers import find_ads, is_pure_ad
+from daibiao.proofreading.debris.shop_lines import find_shop_text
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
 
@@ -21,8 +21,8 @@ _SHOP = (
     r"(?:[\u4e00-\u9fff]{0,6}(?:文库|素材|材料|范文|公文|文秘|秘书|笔杆子|文档"
     r"|资料)[\u4e00-\u9fff]{0,4})"
 )
-_AFTER = r"(?:[ 　]*(?:每日更新|整理|汇总|提供|搜集|收集|分享|下载|原创|独家)+)?"
-_TALK = (
+_URL_TAIL = r"(?:[ 　]*(?:每日更新|整理|汇总|提供|搜集|收集|分享|下载|原创|独家)+)?"
+_PAYWALL_PHRASES = (
     r"更多(?:范文|公文|材料|资料|精彩|文章|内容)|(?:以上|本)(?:内容|文章|材料|范文|文稿|讲稿|模板|文档|资料|稿件)由[^\n，。]{2,14}(?:整理|提供|收集|上传|分享)|公众号|加入?会员|会员(?:专享|免费|下载|可见|尊享)"
     r"|登[录陆]后(?:查看|阅读|可|下载|获取)|付费(?:内容|阅读|下载|文档|后|解锁|章节|订阅)|后续章节|未完待续|开通(?:VIP|会员)"
     r"|VIP(?:专享|免费|下载|用户|会员|可)"
@@ -32,15 +32,15 @@ _TALK = (
     r"|欢迎(?:下载|收藏|关注)"
     r"|文库|素材库|扫码(?:关注|下载|阅读|查看)|(?:此文档|本文档|该文档)|解锁(?:全文|剩余)"
 )
-_SEES = r"(?:查看|阅读|下载|获取|复制|浏览|打印)"
+_READING_VERB = r"(?:查看|阅读|下载|获取|复制|浏览|打印)"
 _LOGIN = (
-    rf"登[录陆](?:之?后)?(?:才|方|再)?(?:可以?|能|继续)?{_SEES}|(?:先|请|需要?|立即|马上)登[录陆](?:再|后再|账号|会员|[，,。]|$)"
+    rf"登[录陆](?:之?后)?(?:才|方|再)?(?:可以?|能|继续)?{_READING_VERB}|(?:先|请|需要?|立即|马上)登[录陆](?:再|后再|账号|会员|[，,。]|$)"
     r"|(?:没有|尚未|未|还没)登[录陆](?:用户|会员|账号|[，,。]|$)|登[录陆][ 　]*[|/｜][ 　]*注册"
-    rf"|(?:只能|仅能?|可免费)(?:{_SEES})前?\d+[%页]"
+    rf"|(?:只能|仅能?|可免费)(?:{_READING_VERB})前?\d+[%页]"
 )
 
-_usual = by_line(
-    every(
+_check_patterns = by_line(
+    pattern_check(
         r"(?:点击|扫码|欢迎|请)?关注[^\n，。]{0,14}公众号[，,]?[^\n。，]{0,4}(?:获取|下载|领取|更多|搜索)[^\n。]{0,12}"
         r"|(?:关注|搜索)?(?:微信)?公众号[“「][^”」\n]{1,12}[”」][^\n。]{0,16}|回复[“「][^”」\n]{1,10}[”」](?:获取|领取|下载)[^\n。]{0,6}"
         r"|[^\n。，]{0,6}(?:VIP|会员|付费)(?:专享|专属)[^\n。]{0,14}|试读(?:已)?结束[^\n。]{0,16}"
@@ -59,11 +59,11 @@ _usual = by_line(
         r"|(?:以上|本)(?:内容|文章|材料|范文|文稿|讲稿|模板|文档|资料|稿件)由[^\n，。]{2,14}(?:整理|提供|收集|上传|分享)"
         r"|(?:展开|查看|阅读)剩余\d+[%％]|下载(?:文档|本文)到(?:电脑|本地|手机)[^\n。]{0,24}"
         r"|(?:点击|登[录陆])(?:展开|查看|阅读)(?:剩余|全部|余下|更多)(?:内容|全文|正文)?"
-        rf"|【[^】\n]{{0,20}}(?:{_TALK})[^】\n]{{0,20}}】"
-        rf"|（[^）\n]{{0,20}}(?:{_TALK})[^）\n]{{0,20}}）"
-        rf"|\[[^\]\n]{{0,20}}(?:{_TALK})[^\]\n]{{0,20}}\]"
-        rf"|\([^)\n]{{0,20}}(?:{_TALK})[^)\n]{{0,20}}\)"
-        rf"|{_SHOP}[^\n。；\u4e00-\u9fff]{{0,6}}{_URL}{_AFTER}"
+        rf"|【[^】\n]{{0,20}}(?:{_PAYWALL_PHRASES})[^】\n]{{0,20}}】"
+        rf"|（[^）\n]{{0,20}}(?:{_PAYWALL_PHRASES})[^）\n]{{0,20}}）"
+        rf"|\[[^\]\n]{{0,20}}(?:{_PAYWALL_PHRASES})[^\]\n]{{0,20}}\]"
+        rf"|\([^)\n]{{0,20}}(?:{_PAYWALL_PHRASES})[^)\n]{{0,20}}\)"
+        rf"|{_SHOP}[^\n。；\u4e00-\u9fff]{{0,6}}{_URL}{_URL_TAIL}"
         r"|(?:会员|VIP)[\u4e00-\u9fff]{2,6}下载[ 　]*[¥￥]?[ 　]*[\d.]*元?"
         r"|[¥￥][ 　]*\d+(?:\.\d+)?(?=\s*(?:$|\n|下载|购买|会员))"
         r"|[（(]?(?:未完，?)?(?:下转|上接|转|(?<=未完，)接)第[一二三四五六七八九十\d]+[版页][)）]?"
@@ -73,40 +73,42 @@ _usual = by_line(
         rf"|由会员分享|下面是小编)[^\n。！]{{0,30}}"
     )
 )
-_LURES = lazy_re(
+_AD_SLOGAN = lazy_re(
     r"[^。！\n]{0,20}?(?:(?:更多|海量)[^，。\n]{0,8}尽在|海量[^，。\n]{0,8}免费|找(?:范文|材料|公文|模板)，?就[上到来])"
 )
-_barred = by_line(places(barred))
-_lines = by_line(places(shop_lines))
+_check_notices = by_line(span_check(find_paywall_notices))
+_check_shop_text = by_line(span_check(find_shop_text))
 
 
 def check(page: Page) -> Iterator[Hit]:
-    """A line that sells is told as a whole, unless a part of it was."""
-    found = [*_usual(page)]
-    for hit in _lines(page):
-        if _is_of_an_offer(page.text, hit):
+    """Report paywall markers; a shop line is reported whole unless part of it already was."""
+    found = [*_check_patterns(page)]
+    for hit in _check_shop_text(page):
+        if _is_inside_ad(page.text, hit):
             continue
         if not any(hit.start < other.end and other.start < hit.end for other in found):
             found.append(hit)
-    yield from (hit for hit in (*found, *_barred(page)) if not _only_lures(page.text, hit))
+    yield from (hit for hit in (*found, *_check_notices(page)) if not _is_ad_slogan(page.text, hit))
 
 
-def _is_of_an_offer(text: str, hit: Hit) -> bool:
-    """想要同款讲话稿？扫码进群免费领取一千套模板！ is one advertisement, and told as a whole."""
+def _is_inside_ad(text: str, hit: Hit) -> bool:
+    """Return whether the hit is part of a longer ad:
+    想要同款讲话稿？扫码进群免费领取一千套模板！
+    """
     begin = text.rfind("\n", 0, hit.start) + 1
     line = text[begin:].partition("\n")[0]
     start, end = hit.start - begin, hit.end - begin
     return any(
-        first <= start and end <= last and only_sells(line[first:last])
-        for first, last in offers(line)
+        first <= start and end <= last and is_pure_ad(line[first:last])
+        for first, last in find_ads(line)
         if last - first > end - start + 1
     )
 
 
-def _only_lures(text: str, hit: Hit) -> bool:
-    """更多范文尽在某某网 bars nothing: it is an advertisement."""
+def _is_ad_slogan(text: str, hit: Hit) -> bool:
+    """Return whether the sentence advertises without restricting access: 更多范文尽在某某网."""
     begin = max(text.rfind(mark, 0, hit.start) for mark in "。！\n") + 1
-    return bool(_LURES.match(text, begin))
+    return bool(_AD_SLOGAN.match(text, begin))
 
 
 RULE = Rule(

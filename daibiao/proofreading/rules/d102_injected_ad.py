@@ -7,54 +7,54 @@ from dataclasses import replace
 
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.proofreading.checks.by_line import by_line
-from daibiao.proofreading.checks.patterns import places
-from daibiao.proofreading.debris.offers import offers, only_sells
+from daibiao.proofreading.checks.patterns import span_check
+from daibiao.proofreading.debris.offers import find_ads, is_pure_ad
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import NOTHING_LOST, Hit, Level, Rule
 from daibiao.proofreading.words import column
 from daibiao.prose.spans import stands_apart
 
 _WORDS = lazy_re("|".join(column("ads")))
-_EDGE = r"[^\n。！；，,（）()【】]"
-_BEFORE = lazy_re(rf"[（(【]?{_EDGE}*\Z")
-_AFTER = lazy_re(rf"{_EDGE}{{0,20}}[）)】]?")
-_REACH = 14
-_LONG = 24
-_FOUGHT = lazy_re(
+_CLAUSE_CHARACTER = r"[^\n。！；，,（）()【】]"
+_BEFORE = lazy_re(rf"[（(【]?{_CLAUSE_CHARACTER}*\Z")
+_AFTER = lazy_re(rf"{_CLAUSE_CHARACTER}{{0,20}}[）)】]?")
+_MAX_PREFIX_LENGTH = 14
+_CONTEXT_LENGTH = 24
+_CRACKDOWN_CUE = lazy_re(
     "(?:查处|收缴|打击|取缔|扫除|整治|销毁|举报|严禁|禁止|防范|警惕|抵制|远离|识别|捣毁|反诈)[^。；]*$"
 )
 
 
-_offers = by_line(places(offers))
+_check_sentences = by_line(span_check(find_ads))
 
 
 def check(page: Page) -> Iterator[Hit]:
-    for hit in _found(page):
+    for hit in _find_hits(page):
         is_apart = stands_apart(page.text, hit.start, hit.end)
-        is_sure = is_apart and only_sells(page.text[hit.start : hit.end])
+        is_sure = is_apart and is_pure_ad(page.text[hit.start : hit.end])
         yield replace(hit, suggestion=NOTHING_LOST, replacement="") if is_sure else hit
 
 
-def _found(page: Page) -> Iterator[Hit]:
-    """A sentence that sells is told as a whole."""
-    found = [*_offers(page)]
+def _find_hits(page: Page) -> Iterator[Hit]:
+    """Yield whole advertising sentences, then the keyword hits outside them."""
+    found = [*_check_sentences(page)]
     yield from found
-    for hit in _listed(page):
+    for hit in _check_keywords(page):
         if not any(hit.start < other.end and other.start < hit.end for other in found):
             yield hit
 
 
-def _listed(page: Page) -> Iterator[Hit]:
-    """The words first, then the clause around them: looking from every clause is slow."""
+def _check_keywords(page: Page) -> Iterator[Hit]:
+    """Find each keyword, then widen it to its clause; matching from every clause is slow."""
     text, last = page.text, 0
     for match in _WORDS.finditer(text):
         after = _AFTER.match(text, match.end())
         if match.start() < last or after is None:
             continue
-        earliest = max(last, match.start() - _REACH)
+        earliest = max(last, match.start() - _MAX_PREFIX_LENGTH)
         before = _BEFORE.search(text[earliest : match.start()])
         line = text.rfind("\n", 0, match.start()) + 1
-        if _FOUGHT.search(text, max(line, match.start() - _LONG), match.start()):
+        if _CRACKDOWN_CUE.search(text, max(line, match.start() - _CONTEXT_LENGTH), match.start()):
             continue  # 查处赌场, 宣传防范网贷诈骗
         last = after.end()
         start = match.start() - len(before[0] if before else "")

@@ -6,21 +6,23 @@ import re
 from collections.abc import Iterator
 
 from daibiao.proofreading.checks.by_line import by_line
-from daibiao.proofreading.checks.patterns import every
+from daibiao.proofreading.checks.patterns import pattern_check
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
 from daibiao.proofreading.words import column
 
-_residue = by_line(every("|".join(column("web")), re.IGNORECASE | re.MULTILINE))
-_OF_A_SITE = re.compile("首页|网站|站点|登录|注册|联系我们|收藏|返回")
+_check_patterns = by_line(pattern_check("|".join(column("web")), re.IGNORECASE | re.MULTILINE))
+_NAVIGATION_WORDS = re.compile("首页|网站|站点|登录|注册|联系我们|收藏|返回")
 
 
-def _outside_tables(page: Page) -> Iterator[Hit]:
-    """A row drawn with strokes looks like the bar of a web page: 项目|是否完成|备注."""
+def _check_outside_tables(page: Page) -> Iterator[Hit]:
+    """Skip table rows, which look like a navigation bar: 项目|是否完成|备注."""
     rows = (row for table in page.document.tables for row in (table.heads, *table.rows))
     lines = {(row[0].start, row[-1].end) for row in rows}
-    for hit in _residue(page):
-        if (hit.start, hit.end) not in lines or _OF_A_SITE.search(page.text, hit.start, hit.end):
+    for hit in _check_patterns(page):
+        if (hit.start, hit.end) not in lines or _NAVIGATION_WORDS.search(
+            page.text, hit.start, hit.end
+        ):
             yield hit
 
 
@@ -32,7 +34,7 @@ RULE = Rule(
     message="“{quote}”是网页上带下来的，应删去",
     why="从网页复制的稿子会带上按钮、来源行和代码。",
     authority="公开网页的栏目用语",
-    check=_outside_tables,
+    check=_check_outside_tables,
     bad=(
         "【字体：大 中 小】 打印本页 关闭窗口",
         "发布时间：2023-05-06 浏览次数：128",

@@ -80,7 +80,7 @@ def _signs(page: Page) -> Iterator[Hit]:
     if not _ODD.search(page.text):
         return
     for match in _TAGS.finditer(page.text):
-        yield Hit.cutting(*match.span(), {"quote": match[0]}, NOTHING_LOST)
+        yield Hit.deleting(*match.span(), {"quote": match[0]}, NOTHING_LOST)
     for match in _GARBAGE.finditer(page.text):
         asks = "?" in match[0] and _ASKING.search(
             page.text[max(0, match.start() - 20) : match.end()]

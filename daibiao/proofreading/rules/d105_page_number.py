@@ -106,7 +106,7 @@ def check(page: Page) -> Iterator[Hit]:
     yield from _inside_a_word(page.text)
     for match in _SET_APART.finditer(page.text):
         inner = match[0].strip()
-        yield Hit.cutting(*match.span(), {"quote": inner})
+        yield Hit.deleting(*match.span(), {"quote": inner})
     # these may have lost their measure, or be the mark of a list: people must look
     loose = (_OF_A_PIECE, _BEFORE_THE_TITLE, _BETWEEN_WORDS)
     for match in (match for pattern in loose for match in pattern.finditer(page.text)):
@@ -123,7 +123,7 @@ def _printed(text: str) -> Iterator[Hit]:
         if not is_cited or "共" in match[0] or _IN_DASHES.fullmatch(match[0]):
             inner = match[0].strip()
             start = match.start() + match[0].index(inner)
-            yield Hit.cutting(start, start + len(inner), {"quote": inner})
+            yield Hit.deleting(start, start + len(inner), {"quote": inner})
 
 
 def _ornamented(text: str, taken: set[int]) -> Iterator[Hit]:
@@ -133,7 +133,7 @@ def _ornamented(text: str, taken: set[int]) -> Iterator[Hit]:
         start = match.start() + match[0].find(inner)
         if inner and tells and not _A_LIST_MARK.fullmatch(inner) and start not in taken:
             taken.add(start)
-            yield Hit.cutting(start, start + len(inner), {"quote": inner})
+            yield Hit.deleting(start, start + len(inner), {"quote": inner})
 
 
 def _inside_a_word(text: str) -> Iterator[Hit]:

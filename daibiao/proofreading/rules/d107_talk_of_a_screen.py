@@ -7,15 +7,15 @@ from functools import lru_cache
 
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.proofreading.checks.by_line import by_line
-from daibiao.proofreading.checks.patterns import places
+from daibiao.proofreading.checks.patterns import span_check
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.parts.rows import is_in_a_numbered_row
-from daibiao.proofreading.parts.screen_words import BETWEEN, DONE_THERE, ONLY_THERE, SIGNS
+from daibiao.proofreading.parts.screen_words import FILLER_WORDS, SYMBOLS, UI_ACTIONS, UI_WORDS
 from daibiao.proofreading.rule import Hit, Level, Rule
 
-_ONLY = lazy_re(ONLY_THERE)
-_DOES = lazy_re(f"{ONLY_THERE}|{DONE_THERE}")
-_ALL_OF_A_PAGE = lazy_re(f"(?:{ONLY_THERE}|{DONE_THERE}|{BETWEEN}|{SIGNS})+")
+_ONLY = lazy_re(UI_WORDS)
+_DOES = lazy_re(f"{UI_WORDS}|{UI_ACTIONS}")
+_ALL_OF_A_PAGE = lazy_re(f"(?:{UI_WORDS}|{UI_ACTIONS}|{FILLER_WORDS}|{SYMBOLS})+")
 _PIECE = lazy_re(
     r"(?:^|(?<=[。！？\n]))[^。！？\n]{3,40}(?=[。！？\n]|$)|[\[【（(][^\[\]【】（()）\n]{2,24}[\]】）)]"
 )
@@ -33,7 +33,7 @@ _HEADED = lazy_re(
     r"[（(]?[一二三四五六七八九十\d]{1,3}[）)、.．]|第[一二三四五六七八九十]|附件|[\u4e00-\u9fff]{2,6}[：:]"
 )
 _APART = lazy_re(r"[\u4e00-\u9fff\d][ \u3000|｜·]+[\u4e00-\u9fff\d]|[A-Za-z]")
-_OF_A_SCREEN = lazy_re(f"{ONLY_THERE}|{DONE_THERE}|{BETWEEN}|{SIGNS}")
+_OF_A_SCREEN = lazy_re(f"{UI_WORDS}|{UI_ACTIONS}|{FILLER_WORDS}|{SYMBOLS}")
 
 
 _SURNAMED = r"[\u4e00-\u9fff]{2,4}"
@@ -70,7 +70,7 @@ def _talk(text: str) -> Iterator[tuple[int, int]]:
         yield from (piece.span() for piece in pieces if _is_of_a_page(piece[0]))
 
 
-_talk_by_line = by_line(places(_talk))
+_talk_by_line = by_line(span_check(_talk))
 
 
 def check(page: Page) -> Iterator[Hit]:

@@ -8,9 +8,9 @@ from itertools import pairwise
 
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.numerals import to_number
-from daibiao.proofreading.lists.alike import ill_told_alike
-from daibiao.proofreading.lists.below import ill_listed
-from daibiao.proofreading.lists.enumerated import ill_numbered
+from daibiao.proofreading.lists.alike import find_miscounted_parallel_items
+from daibiao.proofreading.lists.below import find_miscounted_lists
+from daibiao.proofreading.lists.enumerated import find_miscounted_ordinals
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
 from daibiao.prose.marks import Mark
@@ -65,9 +65,13 @@ _NESTED = frozenset({"first_is", "first_must", "circled", "ordinal", "item", "st
 def check(page: Page) -> Iterator[Hit]:
     found = [*_by_marks(page)]
     yield from found
-    for wrong in (*ill_numbered(page), *ill_listed(page), *ill_told_alike(page)):
+    for wrong in (
+        *find_miscounted_ordinals(page),
+        *find_miscounted_lists(page),
+        *find_miscounted_parallel_items(page),
+    ):
         if not any(hit.start < wrong.end and wrong.start < hit.end for hit in found):
-            yield Hit(wrong.start, wrong.end, {"said": wrong.said, "listed": wrong.listed})
+            yield Hit(wrong.start, wrong.end, {"said": wrong.announced, "listed": wrong.listed})
 
 
 def _by_marks(page: Page) -> Iterator[Hit]:

@@ -7,7 +7,11 @@ from collections.abc import Iterator
 
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.numerals import to_number
-from daibiao.proofreading.lists.enumerated import ill_named, is_first_of_several, is_from_its_first
+from daibiao.proofreading.lists.enumerated import (
+    find_miscounted_names,
+    is_first_of_several,
+    starts_at_first_item,
+)
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
 from daibiao.proofreading.words import column
@@ -82,9 +86,9 @@ _LEVELS = lazy_re(
 def check(page: Page) -> Iterator[Hit]:
     found = [*_usual(page)]
     yield from found
-    for wrong in ill_named(page.text):
+    for wrong in find_miscounted_names(page.text):
         if not any(hit.start < wrong.end and wrong.start < hit.end for hit in found):
-            yield Hit(wrong.start, wrong.end, {"said": wrong.said, "listed": wrong.listed})
+            yield Hit(wrong.start, wrong.end, {"said": wrong.announced, "listed": wrong.listed})
 
 
 def _usual(page: Page) -> Iterator[Hit]:
@@ -101,7 +105,7 @@ def _usual(page: Page) -> Iterator[Hit]:
         )
         if "、" in match["items"] and is_whole and not _is_of_characters(match):
             yield from _compared(match, match["items"].count("、") + 1, _joined(match))
-    for match in filter(is_from_its_first, _PLAIN_LIST.finditer(page.text)):
+    for match in filter(starts_at_first_item, _PLAIN_LIST.finditer(page.text)):
         yield from _compared(match, match["items"].count("、") + 1, _joined(match))
     yield from _named(page.text)
     yield from _and_more(page.text)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from daibiao.proofreading.lists.numbering import odd_steps
+from daibiao.proofreading.lists.numbering import find_numbering_breaks
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
 
@@ -12,7 +12,7 @@ _AHEAD = 8
 
 
 def check(page: Page) -> Iterator[Hit]:
-    for step in odd_steps(page):
+    for step in find_numbering_breaks(page):
         mark = step.mark
         if mark.number > step.before + 1 and not _opens_an_excerpt(page, step.before, mark.start):
             end = min(mark.end + _AHEAD, _line_end(page.text, mark.start))

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from daibiao.lib.lazy_regex import lazy_re
-from daibiao.proofreading.lists.numbering import odd_steps
+from daibiao.proofreading.lists.numbering import find_numbering_breaks
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
 
@@ -19,7 +19,7 @@ _IN_A_SENTENCE = lazy_re(
 
 def check(page: Page) -> Iterator[Hit]:
     yield from _again(page.text)
-    for step in odd_steps(page):
+    for step in find_numbering_breaks(page):
         mark = step.mark
         if mark.number <= step.before:
             stop = page.text.find("\n", mark.start)

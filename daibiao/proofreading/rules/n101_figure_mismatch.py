@@ -7,7 +7,7 @@ from decimal import Decimal
 
 from daibiao.proofreading.facts import BoundNumber, Facts
 from daibiao.proofreading.page import Page
-from daibiao.proofreading.parts.stated import Stated, stated
+from daibiao.proofreading.parts.stated import PrintedNumber, parse_printed_number
 from daibiao.proofreading.rule import Hit, Level, Rule
 from daibiao.proofreading.words import rows
 from daibiao.prose.quantities.values import plain
@@ -15,14 +15,14 @@ from daibiao.prose.quantities.values import plain
 
 def check(page: Page) -> Iterator[Hit]:
     for bound in page.facts.numbers:
-        number = stated(page.text, bound)
+        number = parse_printed_number(page.text, bound)
         if number and not number.agrees(Decimal(str(bound.value))):
             fact = f"{plain(Decimal(str(bound.value)))}{bound.unit}"
             says = {"name": bound.name, "fact": fact, "taken_for": _taken_for(page, bound, number)}
             yield Hit.replacing(bound.start, bound.end, says, fact)
 
 
-def _taken_for(page: Page, bound: BoundNumber, said: Stated) -> str:
+def _taken_for(page: Page, bound: BoundNumber, said: PrintedNumber) -> str:
     """已完成32项 where 32 were planned and 29 are done: whose number it is."""
     for code, other, name, _ in rows("mixed_up"):
         fact = page.facts.counted.get(other)

@@ -8,7 +8,7 @@ from dataclasses import replace
 
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.proofreading.page import Page
-from daibiao.proofreading.parts.glued import glued_ranges
+from daibiao.proofreading.parts.glued import find_glued_ranges
 from daibiao.proofreading.rule import Hit, Level, Rule
 
 # unit behind the digits -> greatest value, greatest step, what stands before
@@ -100,7 +100,7 @@ def check(page: Page) -> Iterator[Hit]:
     found = [*_each_by_itself(page)]
     found += [_hit(m, (m[0][0], m[0][1]), "分") for m in _FROM_NOUGHT.finditer(page.text)]
     taken = {hit.start for hit in found}
-    for start, end, meant in glued_ranges(page.text):
+    for start, end, meant in find_glued_ranges(page.text):
         if start not in taken:
             found.append(Hit(start, end, {"quote": page.text[start:end]}, meant, Level.HINT))
     yield from found

@@ -9,7 +9,7 @@ from itertools import pairwise
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.proofreading.facts import BoundNumber, Facts
 from daibiao.proofreading.page import Page
-from daibiao.proofreading.parts.stated import stated
+from daibiao.proofreading.parts.stated import parse_printed_number
 from daibiao.proofreading.rule import Hit, Level, Rule
 from daibiao.proofreading.words import rows
 
@@ -80,7 +80,7 @@ def _told_as_parts(page: Page) -> Iterator[Hit]:
 
 
 def _compared(page: Page, part: BoundNumber, whole: BoundNumber, why: str) -> Iterator[Hit]:
-    few, many = stated(page.text, part), stated(page.text, whole)
+    few, many = parse_printed_number(page.text, part), parse_printed_number(page.text, whole)
     if few and many and few.value > many.value + many.step:
         says = {"part": part.name, "whole": whole.name, "why": why}
         yield Hit(part.start, part.end, says)

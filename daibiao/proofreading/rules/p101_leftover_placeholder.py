@@ -8,9 +8,9 @@ from collections.abc import Iterator, Sequence
 
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.proofreading.checks.by_line import by_line
-from daibiao.proofreading.checks.patterns import places
-from daibiao.proofreading.debris.in_its_place import held_places
-from daibiao.proofreading.debris.signs import strange_signs
+from daibiao.proofreading.checks.patterns import span_check
+from daibiao.proofreading.debris.in_its_place import find_placeholders
+from daibiao.proofreading.debris.signs import find_template_marks
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
 from daibiao.proofreading.words import column
@@ -116,8 +116,8 @@ _CERTAIN = (
 )
 
 
-_signs = by_line(places(strange_signs))
-_held = by_line(places(held_places))
+_signs = by_line(span_check(find_template_marks))
+_held = by_line(span_check(find_placeholders))
 
 
 def check(page: Page) -> Iterator[Hit]:

@@ -39,7 +39,7 @@ def check(page: Page) -> Iterator[Hit]:
         if is_again:
             seen.setdefault(bare, number - 1)
         if bare in seen:
-            yield Hit.cutting(
+            yield Hit.deleting(
                 line.start,
                 line.end,
                 {"first": seen[bare]},

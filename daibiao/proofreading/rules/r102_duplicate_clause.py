@@ -124,7 +124,7 @@ def _clauses(line: Span) -> Iterator[Hit]:
     for match in _CLAUSE.finditer(line.text):
         clause = _LEADS.sub("", match[0].strip())
         if clause in seen and _stands_once(clause):
-            yield Hit.cutting(*match.span(), {"quote": clause}, _CUT, Level.HINT).moved(line.start)
+            yield Hit.deleting(*match.span(), {"quote": clause}, _CUT, Level.HINT).moved(line.start)
         seen.add(clause)
 
 

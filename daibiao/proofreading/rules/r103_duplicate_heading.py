@@ -22,7 +22,7 @@ _TWICE_IN_A_LINE = lazy_re(
 
 def check(page: Page) -> Iterator[Hit]:
     for match in _TWICE_IN_A_LINE.finditer(page.text):
-        yield Hit.cutting(*match.span("at"), {"quote": match["words"]})
+        yield Hit.deleting(*match.span("at"), {"quote": match["words"]})
     seen: set[str] = set()
     for line in page.lines:
         heading = _HEADING.match(line.text)

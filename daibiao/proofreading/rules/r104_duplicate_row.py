@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.proofreading.page import Page
-from daibiao.proofreading.parts.rows import as_row
+from daibiao.proofreading.parts.rows import split_row
 from daibiao.proofreading.rule import Hit, Level, Rule
 
 _NUMBERED = lazy_re(r"^(?:\d{1,3}[、.．](?!\d)|[一二三四五六七八九十]、(?=[^。]*：\d))")
@@ -23,7 +23,7 @@ def check(page: Page) -> Iterator[Hit]:
     item = ""
     in_a_list: list[tuple[str, ...]] = []
     for line in page.lines:
-        row = as_row(_NUMBERED.sub("", line.text))
+        row = split_row(_NUMBERED.sub("", line.text))
         # rows of blanks to be filled in are alike on purpose
         is_filled = len(row) > 1 and sum(bool(_TOLD.search(cell)) for cell in row) > 1
         is_the_same_item = line.text == item and not line.text.endswith("。")

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.proofreading.checks.by_line import by_line
-from daibiao.proofreading.checks.wordlists import listed
+from daibiao.proofreading.checks.wordlists import wordlist_check
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
 
@@ -21,7 +21,7 @@ _KINDS = lazy_re(
 _LAST = 2
 
 
-_listed = by_line(listed("unfinished"))
+_listed = by_line(wordlist_check("unfinished"))
 
 
 def check(page: Page) -> Iterator[Hit]:

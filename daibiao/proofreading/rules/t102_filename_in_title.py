@@ -34,7 +34,7 @@ def check(page: Page) -> Iterator[Hit]:
         match = _FILE.search(line.text) or (is_title and _OF_A_LIBRARY.search(line.text))
         if match:
             start = line.start + match.start()
-            yield Hit.cutting(start, start + len(match[0]), {"quote": match[0]})
+            yield Hit.deleting(start, start + len(match[0]), {"quote": match[0]})
     yield from _titles_in_the_body(page)
 
 
@@ -44,7 +44,7 @@ def _titles_in_the_body(page: Page) -> Iterator[Hit]:
         match = _ENDING.search(line.text)
         if match and "附件" not in line.text and "http" not in line.text:
             start = line.start + match.start("at")
-            yield Hit.cutting(start, start + len(match["at"]), {"quote": match["at"]})
+            yield Hit.deleting(start, start + len(match["at"]), {"quote": match["at"]})
 
 
 RULE = Rule(

@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterator
 
 from daibiao.lib.lazy_regex import lazy_re
-from daibiao.proofreading.debris.strange_titles import strange_titles
+from daibiao.proofreading.debris.strange_titles import find_unrelated_titles
 from daibiao.proofreading.names.towns import may_be_a_town
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
@@ -103,7 +103,7 @@ _IS_ANOTHER = lazy_re("(?:发言|讲话|总结|小结|汇报|报告|简报|纪�
 def check(page: Page) -> Iterator[Hit]:
     found = [*_by_their_words(page)]
     yield from found
-    for start, end in strange_titles(page):
+    for start, end in find_unrelated_titles(page):
         if not any(hit.start < end and start < hit.end for hit in found):
             yield Hit(start, end, {"quote": page.text[start:end]})
 

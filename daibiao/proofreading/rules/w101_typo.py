@@ -9,7 +9,7 @@ from daibiao.lib.lazy_regex import lazy_re
 from daibiao.proofreading.checks.by_line import by_line
 from daibiao.proofreading.checks.patterns import as_hints, first_of
 from daibiao.proofreading.checks.word_boundaries import gain, whole_words
-from daibiao.proofreading.checks.wordlists import listed
+from daibiao.proofreading.checks.wordlists import wordlist_check
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
 from daibiao.proofreading.typos.alike import one_alike
@@ -23,7 +23,7 @@ MIN_PHRASE_GAIN = 3.0
 _DOUBLED = lazy_re(r"([\u4e00-\u9fff])\1")
 _FUNCTION_WORDS = frozenset("和将有在是被由为与及并从向以就把对也都还")
 _SURNAMES_LIKE_TYPOS = frozenset("付代于时师")
-_known_forms = first_of(listed("typos"), one_slip("phrases", of_names=False), misspelt)
+_known_forms = first_of(wordlist_check("typos"), one_slip("phrases", of_names=False), misspelt)
 
 
 def _listed(page: Page) -> Iterator[Hit]:

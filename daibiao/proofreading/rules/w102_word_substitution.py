@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.proofreading.checks.by_line import by_line
-from daibiao.proofreading.checks.wordlists import listed
+from daibiao.proofreading.checks.wordlists import wordlist_check
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
 from daibiao.proofreading.words import column
@@ -15,7 +15,7 @@ from daibiao.proofreading.words import column
 _A_PAPER = 800  # characters
 _CONTEXT = 30
 _AMBIGUOUS = lazy_re("|".join(column("also_said")))
-_listed = by_line(listed("substitutions"))
+_listed = by_line(wordlist_check("substitutions"))
 
 
 def check(page: Page) -> Iterator[Hit]:

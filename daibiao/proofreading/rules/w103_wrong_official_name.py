@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from daibiao.proofreading.checks.by_line import by_line
 from daibiao.proofreading.checks.patterns import first_of
-from daibiao.proofreading.checks.wordlists import listed
+from daibiao.proofreading.checks.wordlists import wordlist_check
 from daibiao.proofreading.rule import Level, Rule
 from daibiao.proofreading.typos.slips import one_slip
 
@@ -16,7 +16,7 @@ RULE = Rule(
     message="“{quote}”应为“{right}”：{reason}",
     why="政治用语和法律名称一字不能差。",
     authority="有关文件的规范名称",
-    check=by_line(first_of(listed("official_names"), one_slip("phrases", of_names=True))),
+    check=by_line(first_of(wordlist_check("official_names"), one_slip("phrases", of_names=True))),
     bad=(
         "坚持中国特设社会主义道路。",
         "结合“学习贯彻习近平新时代中国特色社会主义主题教育”工作。",

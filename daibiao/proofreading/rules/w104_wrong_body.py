@@ -7,8 +7,8 @@ from collections.abc import Iterator
 
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.proofreading.checks.wordlists import entries_for
-from daibiao.proofreading.names.consultative import in_the_place_of_deputies, tells_of_it
-from daibiao.proofreading.names.offices import almost_offices
+from daibiao.proofreading.names.consultative import find_misused_cppcc_terms, mentions_cppcc
+from daibiao.proofreading.names.offices import find_misspelt_offices
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
 
@@ -42,7 +42,7 @@ def check(page: Page) -> Iterator[Hit]:
             why = f"{entry.reason}，{_said(match, entry.right)}"
             at = entry.group(match)
             yield Hit(*match.span(at), {"quote": match[at], "why": why})
-    for start, end, meant in almost_offices(page.text):
+    for start, end, meant in find_misspelt_offices(page.text):
         says = {"quote": page.text[start:end], "why": f"是否应为“{meant}”"}
         yield Hit.replacing(start, end, says, meant, Level.HINT)
     for match in _AS_OF_THE_CPPCC.finditer(page.text):
@@ -53,7 +53,7 @@ def check(page: Page) -> Iterator[Hit]:
     yield from _of_a_county(page)
     words = [*_of_the_cppcc(page)]
     yield from words
-    for match in in_the_place_of_deputies(page.text):
+    for match in find_misused_cppcc_terms(page.text):
         if not any(hit.start < match.end() and match.start() < hit.end for hit in words):
             yield Hit(*match.span(), {"quote": match[0], "why": _OF_THE_CPPCC})
 
@@ -76,7 +76,7 @@ def _of_the_cppcc(page: Page) -> Iterator[Hit]:
         (page.document.is_regulation and not (page.title and "代表建议" in page.title.text))
         or not _SUBJECT.search(page.text)
         or _CPPCC.search(page.text)
-        or tells_of_it(page.text)
+        or mentions_cppcc(page.text)
         or "委员会全体" in page.text
     ):
         return

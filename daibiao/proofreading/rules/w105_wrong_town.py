@@ -6,8 +6,8 @@ from collections.abc import Iterator
 
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.proofreading.facts import Facts
-from daibiao.proofreading.names.own_town import misnamed
-from daibiao.proofreading.names.towns import named_towns, town_of_title
+from daibiao.proofreading.names.own_town import find_wrong_town_names
+from daibiao.proofreading.names.towns import find_town_names, town_of_title
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
 
@@ -22,13 +22,13 @@ def check(page: Page) -> Iterator[Hit]:
         return
     body = 0 if page.facts.town or page.title is None else page.title.end
     told = set()
-    for start, name in named_towns(page.text, body):
+    for start, name in find_town_names(page.text, body):
         before = page.text[max(0, start - 6) : start]
         if _is_slip(name, own) and not _ELSEWHERE.search(before):
             end = start + len(name)
             told.add(end)
             yield Hit.replacing(start, end, {"quote": name, "own": own}, own)
-    for start, name in misnamed(page.text, own, body):
+    for start, name in find_wrong_town_names(page.text, own, body):
         end = start + len(name)
         if end not in told:
             told.add(end)

@@ -7,8 +7,8 @@ from collections.abc import Iterator
 from functools import cache
 
 from daibiao.lib.lazy_regex import lazy_re
-from daibiao.proofreading.language.lexicon import taken_for
-from daibiao.proofreading.names.one_person import told_again
+from daibiao.proofreading.language.lexicon import confusables_of
+from daibiao.proofreading.names.one_person import find_name_variants
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
 from daibiao.proofreading.words import column
@@ -47,7 +47,7 @@ def check(page: Page) -> Iterator[Hit]:
             for match in (*_names().finditer(line.text), *_RARER.finditer(line.text)):
                 named.setdefault(match["name"], line.start + match.start("name"))
     whole = {name: start for name, start in named.items() if len(name) == LENGTH}
-    for start, other, name in told_again(page.text, whole, _TITLE):
+    for start, other, name in find_name_variants(page.text, whole, _TITLE):
         yield Hit(start, start + LENGTH, {"quote": other, "other": name})
     yield from _places(page.text)
     yield from _holders(page.text)
@@ -90,7 +90,7 @@ def _is_alike(one: str, other: str) -> bool:
     if len(one) != len(other):
         return False
     off = [(a, b) for a, b in zip(one, other, strict=True) if a != b]
-    return len(off) == 1 and off[0][0] in taken_for(off[0][1])
+    return len(off) == 1 and off[0][0] in confusables_of(off[0][1])
 
 
 def _is_listed(text: str, one: str, other: str) -> bool:

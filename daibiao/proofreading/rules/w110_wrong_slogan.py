@@ -7,7 +7,7 @@ from functools import cache
 from itertools import combinations
 
 from daibiao.lib.lazy_regex import lazy_re
-from daibiao.proofreading.language.lexicon import taken_for
+from daibiao.proofreading.language.lexicon import confusables_of
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
 from daibiao.proofreading.words import column, lines
@@ -81,7 +81,7 @@ def _is_one_off(said: str, name: str) -> bool:
     if len(name) < SHORTEST:
         return False
     off = [(a, b) for a, b in zip(said, name, strict=True) if a != b]
-    return len(off) == 1 and (off[0][0] in taken_for(off[0][1]) or _is_a_number(*off[0]))
+    return len(off) == 1 and (off[0][0] in confusables_of(off[0][1]) or _is_a_number(*off[0]))
 
 
 def _is_a_number(*characters: str) -> bool:

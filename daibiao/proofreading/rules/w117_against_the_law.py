@@ -5,16 +5,16 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from daibiao.proofreading.checks.by_line import by_line
-from daibiao.proofreading.checks.wordlists import listed
-from daibiao.proofreading.names.powers import beyond_their_powers
+from daibiao.proofreading.checks.wordlists import wordlist_check
+from daibiao.proofreading.names.powers import find_violations
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
 
-_listed = by_line(listed("legal"))
+_listed = by_line(wordlist_check("legal"))
 
 
 def _beyond(page: Page) -> Iterator[Hit]:
-    for wrong in beyond_their_powers(page.text):
+    for wrong in find_violations(page.text):
         says = {"quote": page.text[wrong.start : wrong.end], "right": wrong.right}
         yield Hit(wrong.start, wrong.end, {**says, "reason": wrong.why})
 

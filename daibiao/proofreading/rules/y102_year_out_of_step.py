@@ -100,7 +100,7 @@ def _usual(page: Page) -> Iterator[Hit]:
         return
     yield from _each(page, _PLAN, _plan_years(year), "打算应写{right}年")
     for hit in _each(page, _REVIEW, _review_years(year), "报告的是{right}年的工作"):
-        if hit.says["quote"] != str(year.work + 1) or not _looks_ahead(page, hit.start):
+        if hit.params["quote"] != str(year.work + 1) or not _looks_ahead(page, hit.start):
             yield hit
     yield from _each(page, _OF_ONE_YEAR, _years_around(year), "报告的是{right}年的工作")
     yield from _said_outright(page, year)

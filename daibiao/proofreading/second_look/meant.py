@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from functools import lru_cache
 
-from daibiao.proofreading.language.homophones import ALIKE_IN_MEANING, sound_the_same
-from daibiao.proofreading.language.lexicon import mixed_up, taken_for
+from daibiao.proofreading.language.homophones import NEAR_SYNONYMS, sound_the_same
+from daibiao.proofreading.language.lexicon import common_confusions, confusables_of
 
 _MOST_WRONG = 2  # characters of one word
 # one may stand for the other, or another rule speaks of them
@@ -20,7 +20,7 @@ def may_be_meant(told: str, right: str) -> bool:
     """汇报 for 回报, 完成 for 完: as many characters that sound or look alike, or one more."""
     if len(right) == len(told):
         changed = [pair for pair in zip(told, right, strict=True) if pair[0] != pair[1]]
-        if (told, right) in ALIKE_IN_MEANING or not 0 < len(changed) <= _MOST_WRONG:
+        if (told, right) in NEAR_SYNONYMS or not 0 < len(changed) <= _MOST_WRONG:
             return False
         return all(_is_taken_for(*pair) for pair in changed)
     at = lacking(told, right) if len(right) == len(told) + 1 else None
@@ -36,5 +36,5 @@ def lacking(told: str, right: str) -> int | None:
 def _is_taken_for(told: str, right: str) -> bool:
     if (told, right) in _SAME:
         return False
-    looks_alike = right in taken_for(told) or right in mixed_up().get(told, "")
+    looks_alike = right in confusables_of(told) or right in common_confusions().get(told, "")
     return looks_alike or sound_the_same(told, right)

@@ -8,7 +8,7 @@ from functools import cache
 from operator import ne
 
 from daibiao.proofreading.language.homophones import sound_the_same
-from daibiao.proofreading.language.lexicon import is_often_mixed_up, taken_for
+from daibiao.proofreading.language.lexicon import confusables_of, is_often_mixed_up
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit
 from daibiao.proofreading.words import column
@@ -73,7 +73,7 @@ def _known() -> frozenset[str]:
 def _wrong(told: str, phrase: str, after: str) -> str:
     """What is wrong; empty for 其中视察, which is not 集中视察: it must be the rarer words."""
     wrong, right = next((a, b) for a, b in zip(told, phrase, strict=True) if a != b)
-    if wrong not in taken_for(right) or told in _known():
+    if wrong not in confusables_of(right) or told in _known():
         return ""  # 实地查看 and 实地察看 are both right
     if {wrong, right} <= _PARTICLES:  # they have a rule of their own
         return ""

@@ -7,8 +7,8 @@ from collections.abc import Iterator, Sequence
 from functools import lru_cache
 from pathlib import Path
 
-from daibiao.proofreading.language.homophones import ALIKE_IN_MEANING, homophones, sound_the_same
-from daibiao.proofreading.language.lexicon import is_often_mixed_up, taken_for
+from daibiao.proofreading.language.homophones import NEAR_SYNONYMS, homophones, sound_the_same
+from daibiao.proofreading.language.lexicon import confusables_of, is_often_mixed_up
 from daibiao.proofreading.language.names import may_be_a_name
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level
@@ -99,10 +99,10 @@ def _candidates(text: str, offset: int, word: str) -> Iterator[tuple[int, str, f
     for at, typed in enumerate(word, offset):
         if typed in _NEVER_CHANGED:
             continue
-        for start, right in _words_with(text, at, taken_for(typed) - _NEVER_CHANGED):
+        for start, right in _words_with(text, at, confusables_of(typed) - _NEVER_CHANGED):
             meant = right[at - start]
             is_close = sound_the_same(typed, meant) or is_often_mixed_up(typed, meant)
-            if (word, right) not in ALIKE_IN_MEANING:
+            if (word, right) not in NEAR_SYNONYMS:
                 yield start, right, OTHER_SOUND_PENALTY * (not is_close)
 
 

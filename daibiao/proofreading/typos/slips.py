@@ -9,7 +9,7 @@ from itertools import compress, count
 from operator import add
 
 from daibiao.lib.numerals import NUMERAL
-from daibiao.proofreading.language.lexicon import taken_for
+from daibiao.proofreading.language.lexicon import confusables_of
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Check, Hit
 from daibiao.proofreading.words import rows
@@ -113,7 +113,7 @@ def _length_told(text: str, at: int, phrase: str) -> int:
         same += 1
     rest, told = phrase[same:], at + same
     is_titled = len(rest) == 1 and text[told + 1 : told + 2] in {"》", "《"}
-    if is_titled and text[told] in taken_for(rest):
+    if is_titled and text[told] in confusables_of(rest):
         return len(phrase)
     if len(rest) <= 1 or text[told : told + 1] in _MAY_STAND or rest[0] in _MAY_STAND:
         return 0
@@ -147,7 +147,7 @@ def _is_another_word(text: str, at: int, right: str) -> bool:
         return True
     pairs = (text[at : at + 2], text[at - 1 : at + 1])
     words = {*pairs, *(pair[::-1] for pair in pairs)}
-    return sign not in taken_for(right) and not rarity().keys().isdisjoint(words)
+    return sign not in confusables_of(right) and not rarity().keys().isdisjoint(words)
 
 
 def _follows_a_fragment(page: Page, start: int) -> bool:
