@@ -40,19 +40,21 @@ _PRINTED = lazy_re(
     r"|(?:^|(?<=\n))[ 　]*(?:\d{1,3}[ 　]*/[ 　]*\d{1,3}|\d{1,2}|[Pp](?:age"
     r"|\.)?[ ]*\d{1,3}(?:[ ]*of[ ]*\d+)?)[ 　]*(?=\n|$)"
 )
-# a library numbers the pieces into which it cuts a text
-_OF_A_PIECE = lazy_re(r"(?<=[^\n]{199}[\u4e00-\u9fff]\n)(?P<at>(?:[2-9]|[1-9]\d)、)(?=[^\n]*。)")
+# Document sites number the chunks into which they split a text.
+_CHUNK_NUMBER = lazy_re(r"(?<=[^\n]{199}[\u4e00-\u9fff]\n)(?P<at>(?:[2-9]|[1-9]\d)、)(?=[^\n]*。)")
 # a line with nothing but a number, its ornaments and the words of a page
-_S = r"[ \u3000\-—–－﹣_=＝~～·•*＊<>＜＞《》〈〉\[\]［］〔〕【】()（）|｜/／,，.:：◆●■▲☆★※#＃]"
-_ORNAMENTED = lazy_re(
-    rf"(?:^|(?<=\n)){_S}*(?:(?:第|共|总|转|接|见|上|下|前|后|续|背面|反面|[Pp]age|PAGE|[Pp]|No\.?|of|/){_S}*)*"
-    rf"(?:\d{{1,3}}|[一二三四五六七八九十]{{1,3}}|[ivxIVX]{{1,5}})?{_S}*(?:(?:页码?|頁|of|/|共|之|[Pp]"
-    rf"|(?<=[/／·—－ \-])(?=\d)){_S}*\d{{0,3}}{_S}*)*(?=\n|$)"
+_ORNAMENT = (
+    r"[ \u3000\-—–－﹣_=＝~～·•*＊<>＜＞《》〈〉\[\]［］〔〕【】()（）|｜/／,，.:：◆●■▲☆★※#＃]"
 )
-_OF_A_PAGE = lazy_re(r"页|頁|背面|反面|[Pp]age|PAGE|^\W*[Pp]\W*\d|\d\W*of\W*\d")
-_ONLY_PAGES = lazy_re(
-    rf"(?:^|(?<=\n))(?=[^\n]{{0,16}}[页頁])(?:{_S}|[第共之本为转接下上见页頁码脚底]|[\d一二三四五六七八九十壹贰叁肆伍陆柒捌玖拾]|背面|反面|还有|续){{2,18}}(?=\n|$)"
-    rf"|(?:^|(?<=\n)){_S}*(?:背面|反面)(?:还有|续|有字){_S}*(?=\n|$)"
+_ORNAMENTED = lazy_re(
+    rf"(?:^|(?<=\n)){_ORNAMENT}*(?:(?:第|共|总|转|接|见|上|下|前|后|续|背面|反面|[Pp]age|PAGE|[Pp]|No\.?|of|/){_ORNAMENT}*)*"
+    rf"(?:\d{{1,3}}|[一二三四五六七八九十]{{1,3}}|[ivxIVX]{{1,5}})?{_ORNAMENT}*(?:(?:页码?|頁|of|/|共|之|[Pp]"
+    rf"|(?<=[/／·—－ \-])(?=\d)){_ORNAMENT}*\d{{0,3}}{_ORNAMENT}*)*(?=\n|$)"
+)
+_PAGE_WORD = lazy_re(r"页|頁|背面|反面|[Pp]age|PAGE|^\W*[Pp]\W*\d|\d\W*of\W*\d")
+_PAGE_WORDS_LINE = lazy_re(
+    rf"(?:^|(?<=\n))(?=[^\n]{{0,16}}[页頁])(?:{_ORNAMENT}|[第共之本为转接下上见页頁码脚底]|[\d一二三四五六七八九十壹贰叁肆伍陆柒捌玖拾]|背面|反面|还有|续){{2,18}}(?=\n|$)"
+    rf"|(?:^|(?<=\n)){_ORNAMENT}*(?:背面|反面)(?:还有|续|有字){_ORNAMENT}*(?=\n|$)"
 )
 _FRAMED = lazy_re(
     r"(?P<s>[^\w\s.,，、：:/])[\W_]*(?:\d{1,3}(?:[ \u3000]*[/／·\-－—][ \u3000]*\d{1,3})?"
@@ -60,18 +62,22 @@ _FRAMED = lazy_re(
 )
 _A_LIST_MARK = lazy_re(r"[(（][一二三四五六七八九十\d]{1,3}[)）]")
 # 八个片区都 6 开展了活动: no measure, no thing that could be counted
-_SET_APART = lazy_re(
+_ISOLATED_NUMBER = lazy_re(
     r"(?<=[\u4e00-\u9fff，])(?:\x20(?P<a>\d{1,3})\x20(?=[\u4e00-\u9fff])|[-—–](?P<b>\d{1,3})[-—–](?=[\u4e00-\u9fff，]))"
     r"(?![年月日时分点个名人位件条次户起项元份万亿亩公平米吨斤座所家处场期间盏台辆张只头多余岁周天届倍套本册村镇乡县号楼路组])"
 )
 _IN_DASHES = lazy_re(r" ?[—－–─·~～-] ?\d+ ?[—－–─·~～-] ?")
 _FRACTION = lazy_re("(?:(?:占|比[重例])[^，。；]*|[的超过近约达到足为有])$")
-_CITED = lazy_re(r"[见在到至于的《开看读写查]$")
+_CITATION_BEFORE = lazy_re(r"[见在到至于的《开看读写查]$")
 # 第7页的统计表
-_SPOKEN_OF = lazy_re("的|中|上的|所|至第|和第|[、，]第|第[一二三四五六七八九十\\d]+[行段]|倒数")
-_INSIDE = lazy_re(r"([\u4e00-\u9fff])[ ]?(\d{1,3}(?:[ ]?[/／][ ]?\d{1,3})?)[ ]?([\u4e00-\u9fff])")
+_CITATION_AFTER = lazy_re(
+    "的|中|上的|所|至第|和第|[、，]第|第[一二三四五六七八九十\\d]+[行段]|倒数"
+)
+_NUMBER_BETWEEN_HAN = lazy_re(
+    r"([\u4e00-\u9fff])[ ]?(\d{1,3}(?:[ ]?[/／][ ]?\d{1,3})?)[ ]?([\u4e00-\u9fff])"
+)
 # 单位停3/7车场, 乱P6堆的柴草: what a number can never look like, in a word that is whole without it
-_BROKEN = lazy_re(
+_PAGE_MARK_IN_WORD = lazy_re(
     r"(?P<head>[\u4e00-\u9fff])(?P<at>[ ]?"
     r"(?:\d{1,3}[ ]?[/／][ ]?(?!(?:[2-5]|10)(?!\d))\d{1,3}|(?:[Pp](?:age|\.)?|页)[ ]?\d{1,3}"
     r"|第[一二三四五六七八九十]页|[（(]\d{1,2}[）)]页"
@@ -79,13 +85,13 @@ _BROKEN = lazy_re(
     r"(?P<tail>(?![区座栋号口位层])[\u4e00-\u9fff])"
 )
 # 认2/5识, 护4栏: it might be a count, but neither half of the word stands without the other
-_HALVED = lazy_re(
+_NUMBER_IN_WORD = lazy_re(
     r"(?P<head>(?![第共近比至到或和及在于分满加减各计长宽高深])[\u4e00-\u9fff])"
     r"(?: ?\d ?[/／] ?(?:[2-5]|10) ?"
     rf"|\d{{1,2}}(?![{UNIT_INITIALS}至到]))(?P<tail>[\u4e00-\u9fff])"
 )
-_ITS_MEASURE = lazy_re("[堂晚][，。；、]")
-_A_SHARE_OF = frozenset("有近占约达超过为是仅只每余的剩另前后")
+_FINAL_MEASURE = lazy_re("[堂晚][，。；、]")
+_FRACTION_PREFIXES = frozenset("有近占约达超过为是仅只每余的剩另前后")
 # 1高坪镇人大2012年工作总结
 _BEFORE_THE_TITLE = lazy_re(
     rf"\A\s*(?P<at>[1-9])(?=(?![{UNIT_INITIALS}])[\u4e00-\u9fff]{{1,3}}(?:[镇乡县区]|街道)(?:人大|人民|第|20\d\d年))"
@@ -100,24 +106,24 @@ _BETWEEN_WORDS = lazy_re(
 
 
 def check(page: Page) -> Iterator[Hit]:
-    printed = [*_printed(page.text)]
+    printed = [*_check_printed(page.text)]
     yield from printed
-    yield from _ornamented(page.text, {hit.start for hit in printed})
-    yield from _inside_a_word(page.text)
-    for match in _SET_APART.finditer(page.text):
+    yield from _check_ornamented(page.text, {hit.start for hit in printed})
+    yield from _check_inside_words(page.text)
+    for match in _ISOLATED_NUMBER.finditer(page.text):
         inner = match[0].strip()
         yield Hit.deleting(*match.span(), {"quote": inner})
-    # these may have lost their measure, or be the mark of a list: people must look
-    loose = (_OF_A_PIECE, _BEFORE_THE_TITLE, _BETWEEN_WORDS)
-    for match in (match for pattern in loose for match in pattern.finditer(page.text)):
+    # These may be a count without its measure word or a list mark, so there is no automatic fix.
+    uncertain = (_CHUNK_NUMBER, _BEFORE_THE_TITLE, _BETWEEN_WORDS)
+    for match in (match for pattern in uncertain for match in pattern.finditer(page.text)):
         if not is_in_a_numbered_row(page.text, match.start()):
             yield Hit(match.start("at"), match.end(), {"quote": match["at"]}, suggestion="删去数字")
 
 
-def _printed(text: str) -> Iterator[Hit]:
+def _check_printed(text: str) -> Iterator[Hit]:
     for match in _PRINTED.finditer(text):
         before = text[max(0, match.start() - 1) : match.start()]
-        is_cited = _CITED.search(before) or _SPOKEN_OF.match(text, match.end())
+        is_cited = _CITATION_BEFORE.search(before) or _CITATION_AFTER.match(text, match.end())
         if "/" in match[0] and _FRACTION.search(text, max(0, match.start() - 12), match.start()):
             continue
         if not is_cited or "共" in match[0] or _IN_DASHES.fullmatch(match[0]):
@@ -126,34 +132,36 @@ def _printed(text: str) -> Iterator[Hit]:
             yield Hit.deleting(start, start + len(inner), {"quote": inner})
 
 
-def _ornamented(text: str, taken: set[int]) -> Iterator[Hit]:
-    for match in (*_ORNAMENTED.finditer(text), *_ONLY_PAGES.finditer(text)):
+def _check_ornamented(text: str, taken: set[int]) -> Iterator[Hit]:
+    for match in (*_ORNAMENTED.finditer(text), *_PAGE_WORDS_LINE.finditer(text)):
         inner = match[0].strip()
-        tells = _OF_A_PAGE.search(inner) or _FRAMED.fullmatch(inner)
+        is_page_mark = _PAGE_WORD.search(inner) or _FRAMED.fullmatch(inner)
         start = match.start() + match[0].find(inner)
-        if inner and tells and not _A_LIST_MARK.fullmatch(inner) and start not in taken:
+        if inner and is_page_mark and not _A_LIST_MARK.fullmatch(inner) and start not in taken:
             taken.add(start)
             yield Hit.deleting(start, start + len(inner), {"quote": inner})
 
 
-def _inside_a_word(text: str) -> Iterator[Hit]:
+def _check_inside_words(text: str) -> Iterator[Hit]:
     words = frozenset(column("bigrams"))
-    for match in _INSIDE.finditer(text):
+    for match in _NUMBER_BETWEEN_HAN.finditer(text):
         # 以2至3个议题为宜, 上法治课2堂
-        is_counted = match[3] == "至" or _ITS_MEASURE.match(text, match.start(3))
+        is_counted = match[3] == "至" or _FINAL_MEASURE.match(text, match.start(3))
         if match[1] + match[3] in words and not is_counted:
             says = {"quote": match[0]}
             yield Hit.replacing(match.start(), match.end(), says, match[1] + match[3])
-    halved = (match for match in _HALVED.finditer(text) if _has_loose_ends(text, match))
-    for match in (*_BROKEN.finditer(text), *halved):
-        whole = match["head"] + match["tail"]
-        is_told = whole in words and match[0][1:].strip()[0].isdigit()
-        is_told = is_told or bool(_ITS_MEASURE.match(text, match.start("tail")))
-        if match["head"] not in _A_SHARE_OF and whole in rarity() and not is_told:
-            yield Hit.replacing(*match.span(), {"quote": match[0]}, whole)
+    halved = (
+        match for match in _NUMBER_IN_WORD.finditer(text) if _are_halves_unattached(text, match)
+    )
+    for match in (*_PAGE_MARK_IN_WORD.finditer(text), *halved):
+        word = match["head"] + match["tail"]
+        should_skip = word in words and match[0][1:].strip()[0].isdigit()
+        should_skip = should_skip or bool(_FINAL_MEASURE.match(text, match.start("tail")))
+        if match["head"] not in _FRACTION_PREFIXES and word in rarity() and not should_skip:
+            yield Hit.replacing(*match.span(), {"quote": match[0]}, word)
 
 
-def _has_loose_ends(text: str, match: re.Match[str]) -> bool:
+def _are_halves_unattached(text: str, match: re.Match[str]) -> bool:
     start, end = match.span()
     return (
         rarity().keys().isdisjoint((text[max(0, start - 1) : start + 1], text[end - 1 : end + 1]))

@@ -11,33 +11,34 @@ from daibiao.proofreading.rule import Hit, Level, Rule
 from daibiao.proofreading.words import lines
 
 _LETTERS = lazy_re(r"(?<=[\u4e00-\u9fff，。；、])[a-z]{2,18}(?=[\u4e00-\u9fff，。；、])")
-_SYLLABLE = 6
-_SHORTEST = 5
-_ALSO_WORDS = frozenset({"china", "panda", "python", "manage", "banana"})
+_MAX_SYLLABLE_LENGTH = 6
+_MIN_LENGTH = 5
+_ENGLISH_WORDS = frozenset({"china", "panda", "python", "manage", "banana"})
 
 
 def check(page: Page) -> Iterator[Hit]:
     for match in _LETTERS.finditer(page.text):
         beside = page.text[match.start() - 1] + page.text[match.end()]
-        sound = _sounds().get(match[0], "")
-        is_typed = len(match[0]) >= _SHORTEST and match[0] not in _ALSO_WORDS
-        if any(sign in sound for sign in beside) or (is_typed and _is_pinyin(match[0])):
+        characters = _characters_by_sound().get(match[0], "")
+        is_candidate = len(match[0]) >= _MIN_LENGTH and match[0] not in _ENGLISH_WORDS
+        if any(character in characters for character in beside) or (
+            is_candidate and _is_pinyin(match[0])
+        ):
             yield Hit(*match.span(), {"quote": match[0]})
 
 
 def _is_pinyin(letters: str) -> bool:
-    """Whether they are syllables from end to end, two or more."""
+    """Return whether the letters split wholly into two or more syllables."""
     reached = {0}
     for at in range(len(letters)):
         if at in reached:
-            ends = range(at + 2, min(at + _SYLLABLE, len(letters)) + 1)
-            reached.update(end for end in ends if letters[at:end] in _sounds())
-    return len(letters) in reached and letters not in _sounds()
+            ends = range(at + 2, min(at + _MAX_SYLLABLE_LENGTH, len(letters)) + 1)
+            reached.update(end for end in ends if letters[at:end] in _characters_by_sound())
+    return len(letters) in reached and letters not in _characters_by_sound()
 
 
 @cache
-def _sounds() -> Mapping[str, str]:
-    """The characters of each sound."""
+def _characters_by_sound() -> Mapping[str, str]:
     rows = (line.split(" ") for line in lines("same_sound"))
     return {sound: "".join(characters) for sound, *characters in rows}
 

@@ -13,30 +13,30 @@ from daibiao.proofreading.parts.rows import is_in_a_numbered_row
 from daibiao.proofreading.parts.screen_words import FILLER_WORDS, SYMBOLS, UI_ACTIONS, UI_WORDS
 from daibiao.proofreading.rule import Hit, Level, Rule
 
-_ONLY = lazy_re(UI_WORDS)
-_DOES = lazy_re(f"{UI_WORDS}|{UI_ACTIONS}")
-_ALL_OF_A_PAGE = lazy_re(f"(?:{UI_WORDS}|{UI_ACTIONS}|{FILLER_WORDS}|{SYMBOLS})+")
+_UI_WORD = lazy_re(UI_WORDS)
+_UI_WORD_OR_ACTION = lazy_re(f"{UI_WORDS}|{UI_ACTIONS}")
+_UI_PHRASE = lazy_re(f"(?:{UI_WORDS}|{UI_ACTIONS}|{FILLER_WORDS}|{SYMBOLS})+")
 _PIECE = lazy_re(
     r"(?:^|(?<=[。！？\n]))[^。！？\n]{3,40}(?=[。！？\n]|$)|[\[【（(][^\[\]【】（()）\n]{2,24}[\]】）)]"
 )
-_FEWEST = 2
-_FEWEST_LINES = 3
-_LINES = 5_000
+_MIN_UI_WORDS = 2
+_MIN_LINES = 3
+_CACHED_LINES = 5_000
 _AN_EXPENSE = lazy_re(
     r"\S{2,12}(?:费[ \u3000\t：]+\S*\d|[｜| \u3000\t]\d{3,}元)|.*\d万元"
 )  # 报刊订阅费 8640元
-_IS_PRICED = lazy_re(r"^[\u4e00-\u9fff]{2,12}[ \u3000]+\d{3,}元?$")  # 电脑及打印机 7000
-_LONGEST = 40
-_MOST = 0.6
-_ENDED = tuple("。；：…”")
-_HEADED = lazy_re(
+_PRICED_ITEM = lazy_re(r"^[\u4e00-\u9fff]{2,12}[ \u3000]+\d{3,}元?$")  # 电脑及打印机 7000
+_MAX_LINE_LENGTH = 40
+_MIN_COVERAGE = 0.6
+_CLOSING_MARKS = tuple("。；：…”")
+_HEADING_MARK = lazy_re(
     r"[（(]?[一二三四五六七八九十\d]{1,3}[）)、.．]|第[一二三四五六七八九十]|附件|[\u4e00-\u9fff]{2,6}[：:]"
 )
-_APART = lazy_re(r"[\u4e00-\u9fff\d][ \u3000|｜·]+[\u4e00-\u9fff\d]|[A-Za-z]")
-_OF_A_SCREEN = lazy_re(f"{UI_WORDS}|{UI_ACTIONS}|{FILLER_WORDS}|{SYMBOLS}")
+_SPACED_OR_LATIN = lazy_re(r"[\u4e00-\u9fff\d][ \u3000|｜·]+[\u4e00-\u9fff\d]|[A-Za-z]")
+_UI_TOKEN = lazy_re(f"{UI_WORDS}|{UI_ACTIONS}|{FILLER_WORDS}|{SYMBOLS}")
 
 
-_SURNAMED = r"[\u4e00-\u9fff]{2,4}"
+_NAME = r"[\u4e00-\u9fff]{2,4}"
 _CHAT = lazy_re(
     r"(?:^|(?<=[。！？\n ]))[@＠][\u4e00-\u9fffA-Za-z][^\n]{0,40}|[@＠](?:所有人"
     r"|全体成员)[^\n。]{0,30}"
@@ -45,10 +45,10 @@ _CHAT = lazy_re(
     r"|[\[［【](?:图片|文件|语音|视频|链接|位置|红包|转账|名片|动画表情|表情|聊天记录|微笑|呲牙|抱拳|玫瑰|强|握手|合十|鼓掌|OK|爱心|捂脸|偷笑|流泪|庆祝|太阳|咖啡|胜利|赞)[\]］】]"
     r"|[^。，\n]{0,12}(?:撤回了一条消息|加入了?群聊|移出了?群聊|修改群名为|拍了拍|以下是?新消息|以上是打招呼的内容|你已添加了|开启了朋友验证|领取了你的红包|消息已发出)[^\n。]{0,20}"
     rf"|(?:^"
-    rf"|(?<=\n)){_SURNAMED}[ \u3000:：]+(?:\d{{4}}[-/年.]\d{{1,2}}[-/月.]\d{{1,2}}日?"
+    rf"|(?<=\n)){_NAME}[ \u3000:：]+(?:\d{{4}}[-/年.]\d{{1,2}}[-/月.]\d{{1,2}}日?"
     rf"|昨天|前天|今天|星期[一二三四五六日]|周[一二三四五六日])[ \u3000]*(?:[上下]午"
     rf"|晚上|凌晨)?[ \u3000]?\d{{1,2}}[:：]\d{{2}}(?:[:：]\d{{2}})?(?=\n|$)"
-    rf"|(?:^|(?<=\n))(?:{_SURNAMED}[ \u3000])?(?:昨天|前天|凌晨|星期[一二三四五六日]"
+    rf"|(?:^|(?<=\n))(?:{_NAME}[ \u3000])?(?:昨天|前天|凌晨|星期[一二三四五六日]"
     rf"|\d{{4}}[-/]\d{{1,2}}[-/]\d{{1,2}})[ \u3000]?\d{{1,2}}:\d{{2}}(?::\d{{2}})?(?=\n"
     rf"|$)"
     r"|(?:^|(?<=\n))[- ]*(?:原始邮件|转发邮件|原始信息)[- ]*(?=\n|$)|(?:^"
@@ -59,61 +59,65 @@ _CHAT = lazy_re(
 )
 
 
-def _talk(text: str) -> Iterator[tuple[int, int]]:
+def _find_phrases(text: str) -> Iterator[tuple[int, int]]:
     for match in _CHAT.finditer(text):
         line = text.rfind("\n", 0, match.start()) + 1
         # 老孟说：“嘛叫心疼？您看看这一地！”
         if text.count("“", line, match.start()) <= text.count("”", line, match.start()):
             yield match.span()
-    if _ONLY.search(text):
+    if _UI_WORD.search(text):
         pieces = _PIECE.finditer(text)
-        yield from (piece.span() for piece in pieces if _is_of_a_page(piece[0]))
+        yield from (piece.span() for piece in pieces if _is_ui_phrase(piece[0]))
 
 
-_talk_by_line = by_line(span_check(_talk))
+_check_phrases = by_line(span_check(_find_phrases))
 
 
 def check(page: Page) -> Iterator[Hit]:
-    told = [*_talk_by_line(page)]
-    yield from told
+    hits = [*_check_phrases(page)]
+    yield from hits
     lines = page.lines
-    if len(lines) < _FEWEST_LINES:
+    if len(lines) < _MIN_LINES:
         return
     strays = [
         line
         for _, line, _ in zip(lines, lines[1:], lines[2:], strict=False)
-        if _is_stray(line.text) and not is_in_a_numbered_row(page.text, line.start)
+        if _is_ui_line(line.text) and not is_in_a_numbered_row(page.text, line.start)
     ]
     for line in strays:
-        if any(hit.start < line.end and line.start < hit.end for hit in told):
+        if any(hit.start < line.end and line.start < hit.end for hit in hits):
             continue
         if line.text == lines[0].text:
             continue  # the title again
-        if not _IS_PRICED.search(line.text):
+        if not _PRICED_ITEM.search(line.text):
             yield Hit(line.start, line.end, {"quote": line.text})
 
 
-@lru_cache(_LINES)
-def _is_stray(text: str) -> bool:
-    """Neither a sentence nor a heading of a report, by its words."""
+@lru_cache(_CACHED_LINES)
+def _is_ui_line(text: str) -> bool:
+    """Return whether the line is mostly interface words, and neither a sentence nor a heading."""
     if (
-        len(text) > _LONGEST
-        or text.endswith(_ENDED)
-        or _HEADED.match(text)
+        len(text) > _MAX_LINE_LENGTH
+        or text.endswith(_CLOSING_MARKS)
+        or _HEADING_MARK.match(text)
         or _AN_EXPENSE.match(text)
     ):
         return False
-    tells = _ONLY.search(text) or (_APART.search(text) and _DOES.search(text))
-    if not tells:
+    has_ui_word = _UI_WORD.search(text) or (
+        _SPACED_OR_LATIN.search(text) and _UI_WORD_OR_ACTION.search(text)
+    )
+    if not has_ui_word:
         return False
-    told = sum(len(word) for word in _OF_A_SCREEN.findall(text))
-    return told >= _MOST * len(text)
+    covered = sum(len(word) for word in _UI_TOKEN.findall(text))
+    return covered >= _MIN_COVERAGE * len(text)
 
 
-def _is_of_a_page(piece: str) -> bool:
-    """Nothing but such words, and two of them that tell."""
-    is_told = _ONLY.search(piece) and len(set(_DOES.findall(piece))) >= _FEWEST
-    return bool(is_told and _ALL_OF_A_PAGE.fullmatch(piece))
+def _is_ui_phrase(piece: str) -> bool:
+    """Return whether the text has only interface words, at least two of them distinctive."""
+    has_enough = (
+        _UI_WORD.search(piece) and len(set(_UI_WORD_OR_ACTION.findall(piece))) >= _MIN_UI_WORDS
+    )
+    return bool(has_enough and _UI_PHRASE.fullmatch(piece))
 
 
 RULE = Rule(

@@ -24,7 +24,7 @@ _THINGS = (
     r"(?:方面|点|项|件|条|个|大|步|类)[\u4e00-\u9fff]{0,6}(?:事|工作|任务|意见|建议|要求"
     r"|希望|措施|打算|体会|问题|情况|方面|态度|感受|承诺|请求|看法|做法|办法|经验|点|议程)"
 )
-_PROMISE = lazy_re(
+_LIST_CUE = lazy_re(
     r"[在从就][二两三四五六七八九十\d]个方面(?:.{0,8}|(?:入手|着手|发力).{0,16})$|"
     r"(?:安排|分为|共进行|[我作]作?)[二两三四五六七八九十](?:[项点][^，]{0,4}|个阶段)$|逐[项件]报告如下$|"
     rf"(?:以下|如下|下列|下面).{{0,12}}$|(?:抓好?|做好|办好|讲|谈|表|提出?|突出|着力|从|分|做到"
@@ -35,64 +35,68 @@ _IN_STAGES = lazy_re(
     r"(?P<at>(?P<number>[二两三四五六七八九十])个?(?P<what>阶段|步骤?|批次?|轮|环节|小?组))[^。；：\n第]{0,8}[：，。](?=第一)"
 )
 # “三个到位”，做到认识到位、组织到位、措施到位
-_NAMED_BY_THEIR_END = lazy_re(
+_SHARED_SUFFIX = lazy_re(
     r"“(?P<at>(?P<number>[二两三四五六七八])个(?P<end>[\u4e00-\u9fff]{2}))”[^。；\n]{0,10}?(?P<list>"
     r"(?:[\u4e00-\u9fff]{2,10}(?P=end)[、，和及]?){2,9})(?=[。；，]|$)"
 )
 # 通过了两项决议，分别是《…》《…》《…》
-_BY_THEIR_TITLES = lazy_re(
+_LIST_OF_TITLES = lazy_re(
     r"(?<![第\d一二三四五六七八九十])(?P<at>(?P<number>[二两三四五六七八九十]|\d{1,2})[项个部份件门本篇堂])[\u4e00-\u9fff]{1,8}[，：](?:分别)?(?:是|为)?"
     r"(?P<list>(?:《[^》\n]+》[、，和及]?){2,12})(?![等以])"
 )
 # 报告两方面工作：一、过去一年；二、存在问题；三、明年打算
-_IN_A_ROW = lazy_re(
+_INLINE_LIST = lazy_re(
     r"(?<![第\d一二三四五六七八九十])(?P<at>(?P<number>[二两三四五六七八九十]|\d{1,2})(?:个|大|项|点|条|件)?(?:方面|部分|问题|工作|任务|意见|建议|事项|议程|内容|项|点|件|条)"
     r"[^。；：\n\d]{0,8})：(?P<list>一、[^\n。]*)"
 )
-# nobody counts these but to list them
-_THOUGHTS = lazy_re(
+# These are counted only in order to list them.
+_ALWAYS_LISTED = lazy_re(
     "[二两三四五六七八九](?:个?方面|件事|点(?:意见|建议|要求|希望|体会|启示|打算|不足))[^，]{0,12}$"
 )
 _REPORT_FOLLOWS = lazy_re(
     "，(?!现?逐[件项条])现?[^，]{0,8}(?:报告|汇报|[总小]结|通报|做法|情况)如下"
 )
-_SAID_OF = ("方面", "工作", "任务", "问题", "意见", "建议", "事", "措施", "特点")
-GREATEST = 15
+_LIST_NOUNS = ("方面", "工作", "任务", "问题", "意见", "建议", "事", "措施", "特点")
+MAX_COUNT = 15
 _PAUSES = "。：:；！？\n"
 _NESTED = frozenset({"first_is", "first_must", "circled", "ordinal", "item", "step", "of_them"})
 
 
 def check(page: Page) -> Iterator[Hit]:
-    found = [*_by_marks(page)]
+    found = [*_check_marked_lists(page)]
     yield from found
-    for wrong in (
+    for mismatch in (
         *find_miscounted_ordinals(page),
         *find_miscounted_lists(page),
         *find_miscounted_parallel_items(page),
     ):
-        if not any(hit.start < wrong.end and wrong.start < hit.end for hit in found):
-            yield Hit(wrong.start, wrong.end, {"said": wrong.announced, "listed": wrong.listed})
+        if not any(hit.start < mismatch.end and mismatch.start < hit.end for hit in found):
+            yield Hit(
+                mismatch.start,
+                mismatch.end,
+                {"said": mismatch.announced, "listed": mismatch.listed},
+            )
 
 
-def _by_marks(page: Page) -> Iterator[Hit]:
-    yield from _stages(page)
-    yield from _titles(page.text)
-    yield from _in_a_row(page.text)
-    for match in _NAMED_BY_THEIR_END.finditer(page.text):
+def _check_marked_lists(page: Page) -> Iterator[Hit]:
+    yield from _check_stages(page)
+    yield from _check_titles(page.text)
+    yield from _check_inline_lists(page.text)
+    for match in _SHARED_SUFFIX.finditer(page.text):
         count, listed = to_number(match["number"]), match["list"].count(match["end"])
         if count != listed:
             yield Hit(*match.span("at"), {"said": count, "listed": listed})
     for index, mark in enumerate(page.document.marks):
         if mark.number != 1:
             continue
-        announced = _announcement(page.text, mark.start)
+        announced = _find_announcement(page.text, mark.start)
         if announced is None:
             continue
         count = int(to_number(announced["number"]) or 0)
-        listed = _length(page, page.document.marks[index:])
+        listed = _count_items(page, page.document.marks[index:])
         if _is_numbered_twice(page.document.marks[index:]) and count <= listed:
-            continue  # told by its own rule
-        if count <= GREATEST and listed != count and not (listed == 1 and mark.style in _NESTED):
+            continue  # L104 reports this
+        if count <= MAX_COUNT and listed != count and not (listed == 1 and mark.style in _NESTED):
             quote = announced[0][len(announced["lead"]) :]
             start = (
                 announced.start() + len(announced[0]) - len(quote) - min(4, len(announced["lead"]))
@@ -100,15 +104,15 @@ def _by_marks(page: Page) -> Iterator[Hit]:
             yield Hit(start, announced.end(), {"said": count, "listed": listed})
 
 
-def _titles(text: str) -> Iterator[Hit]:
-    for match in _BY_THEIR_TITLES.finditer(text):
+def _check_titles(text: str) -> Iterator[Hit]:
+    for match in _LIST_OF_TITLES.finditer(text):
         count, listed = to_number(match["number"]), match["list"].count("》")
         if count != listed:
             yield Hit(*match.span("at"), {"said": count, "listed": listed})
 
 
-def _in_a_row(text: str) -> Iterator[Hit]:
-    for match in _IN_A_ROW.finditer(text):
+def _check_inline_lists(text: str) -> Iterator[Hit]:
+    for match in _INLINE_LIST.finditer(text):
         numbers = re.findall(r"(?:^|(?<=[；，]))([一二三四五六七八九十])、", match["list"])
         listed, count = len(numbers), to_number(match["number"])
         is_in_order = [to_number(number) for number in numbers] == [*range(1, listed + 1)]
@@ -116,22 +120,22 @@ def _in_a_row(text: str) -> Iterator[Hit]:
             yield Hit(*match.span("at"), {"said": count, "listed": listed})
 
 
-def _stages(page: Page) -> Iterator[Hit]:
+def _check_stages(page: Page) -> Iterator[Hit]:
     """分四个阶段进行：第一阶段…，第二阶段…，第三阶段…."""
     for match in _IN_STAGES.finditer(page.text):
         end = page.text.find("\n", match.end())
-        told = re.findall(
+        ordinals = re.findall(
             rf"第([一二三四五六七八九十])(?:{match['what']}|{match['what'][0]})",
             page.text[match.end() : end if end > 0 else None],
         )
-        numbers = [to_number(number) for number in told]
+        numbers = [to_number(number) for number in ordinals]
         count = to_number(match["number"])
         if len(numbers) > 1 and numbers == [*range(1, len(numbers) + 1)] and len(numbers) != count:
             yield Hit(*match.span("at"), {"said": count, "listed": len(numbers)})
 
 
-def _announcement(text: str, end: int) -> re.Match[str] | None:
-    """三项工作 in the last sentence before the list, with nothing but a pause between."""
+def _find_announcement(text: str, end: int) -> re.Match[str] | None:
+    """Return the count (三项工作) in the sentence directly before the list, or None."""
     before = text[max(0, end - 80) : end].rstrip(" \t\u3000\xa0\n")
     if not before or before[-1] not in _PAUSES:
         return _announcement_without_pause(text, end, before)
@@ -140,7 +144,7 @@ def _announcement(text: str, end: int) -> re.Match[str] | None:
 
 
 def _announcement_without_pause(text: str, end: int, before: str) -> re.Match[str] | None:
-    """A heading line 抓好三项工作 needs no pause; a comma neither."""
+    """Return the count in a heading (抓好三项工作) or before a comma, or None."""
     stop = max(0, end - 80) + len(before.rstrip("，,"))
     ends_line = "\n" in text[stop:end] or before.endswith(("，", ","))
     return _last_announcement(text, stop) if ends_line else None
@@ -152,13 +156,13 @@ def _last_announcement(text: str, stop: int) -> re.Match[str] | None:
     if match is None or _SECOND_NUMBER.search(match["tail"]):
         return None
     # 作了九项决议。一、建章立制: a full stop needs a word that promises a list
-    promises = text[stop : stop + 1] in "：:，," or _PROMISE.search(text, sentence, stop)
-    is_of_thoughts = _THOUGHTS.match(text, match.start("number"), stop)
-    is_another = re.match("[^，]*，", match["tail"]) and not match["tail"].startswith(_SAID_OF)
+    introduces_list = text[stop : stop + 1] in "：:，," or _LIST_CUE.search(text, sentence, stop)
+    is_always_listed = _ALWAYS_LISTED.match(text, match.start("number"), stop)
+    is_another = re.match("[^，]*，", match["tail"]) and not match["tail"].startswith(_LIST_NOUNS)
     # 对5个联络站进行了自查，现汇报如下: it is the report that follows
     if _REPORT_FOLLOWS.search(match["tail"]) or (is_another and match["lead"].endswith("了")):
         return None
-    return match if promises or is_of_thoughts else None
+    return match if introduces_list or is_always_listed else None
 
 
 def _is_numbered_twice(marks: Sequence[Mark]) -> bool:
@@ -167,13 +171,13 @@ def _is_numbered_twice(marks: Sequence[Mark]) -> bool:
     return alike[:1] == [1] and any(one == other != 1 for one, other in pairwise(alike))
 
 
-def _length(page: Page, marks: Sequence[Mark]) -> int:
-    """How many items the list that begins at the first mark has, a missing one not counted."""
+def _count_items(page: Page, marks: Sequence[Mark]) -> int:
+    """Count the items of the list that starts at the first mark; skipped numbers do not count."""
     first = marks[0]
     count, last = 1, 1
     for mark in marks[1:]:
         if mark.style != first.style:
-            if _is_above(mark, first):
+            if _is_higher_level(mark, first):
                 break
             continue
         if mark.number < last or mark.number == 1:
@@ -182,16 +186,24 @@ def _length(page: Page, marks: Sequence[Mark]) -> int:
     return count
 
 
-_ORDER = ("chapter", "section", "article", "headline", "bracketed", "digit", "digit_bracketed")
+_LEVEL_ORDER = (
+    "chapter",
+    "section",
+    "article",
+    "headline",
+    "bracketed",
+    "digit",
+    "digit_bracketed",
+)
 
 
-def _is_above(mark: Mark, first: Mark) -> bool:
-    """A heading ends the lists below it."""
-    if mark.style not in _ORDER:
+def _is_higher_level(mark: Mark, first: Mark) -> bool:
+    """Return whether `mark` is a heading that ends the list begun by `first`."""
+    if mark.style not in _LEVEL_ORDER:
         return False
-    if first.style not in _ORDER:
-        return mark.style in _ORDER[:4]
-    return _ORDER.index(mark.style) < _ORDER.index(first.style)
+    if first.style not in _LEVEL_ORDER:
+        return mark.style in _LEVEL_ORDER[:4]
+    return _LEVEL_ORDER.index(mark.style) < _LEVEL_ORDER.index(first.style)
 
 
 RULE = Rule(

@@ -32,18 +32,18 @@ _THAT_IS = lazy_re(
     r"|(?<![第一二三四五六七八九十])(?P<count>[二两三四五六七八九十]|(?<!\d)\d{1,2})[项个种大条件名位家处类次][\u4e00-\u9fff]{1,8})"
     r"(?:(?<=”)：(?=有)|(?:，|——|：)(?:即|就是|也就是|分别[是为]|分别(?:视察|调研|听取|审议|评议|检查|走访|察看|查看)了?|具体是|依次是|包括|分别[设位][在于])[：]?)(?P<items>[^：；。，（）\d\n]{4,80})[，。；\n]"
 )
-_KIND = lazy_re(
+_ADMINISTRATIVE_UNIT = lazy_re(
     "^[^、]{0,2}(?:省|市|州|区|县|旗|乡|镇|街道|村|社区|居委会|居|场|组|委|办|站|所|中心)$"
 )
 _A_NAME = lazy_re("(?!自然|行政|民族|建制)[\u4e00-\u9fff]{2}(?:[村镇乡]|社区)")
-_MIX = lazy_re(r"[和及与]|以及")
+_CONJUNCTION = lazy_re(r"[和及与]|以及")
 _VAGUE = lazy_re(r"等|…|其中|如下|\d+[名人个件]|详见|以下简称|[至最][少多长短]|不[少多]于|不超过")
 _PLAIN_LIST = lazy_re(
     r"(?<![和及与、])(?P<items>[\u4e00-\u9fff]{1,8}(?:、[\u4e00-\u9fff]{1,8}){1,6}(?:[和及与][\u4e00-\u9fff]{1,8})?)(?<!等)(?P<number>[二两三四五六七八九])(?:大|个)(?P<what>方面|环节|产业|阶段|步骤|单位|部门|站所|村(?![民组])|社区|乡镇|学校|小组)"
 )
 
 # 刘福来、马秀英、陈建国4人; 杏花村、柳树村、石桥村、大沟村5个村
-_NAMED = lazy_re(
+_NAMES_THEN_COUNT = lazy_re(
     r"(?:^|[^、\u4e00-\u9fff]|代表|党员|同志|选民|委员|主席|在|对|到|由|了|为|和)"
     r"(?P<items>[\u4e00-\u9fff]{2,6}(?:、[\u4e00-\u9fff]{2,6}){1,9}(?:[和及与][\u4e00-\u9fff]{2,6})?)"
     r"(?<!等)(?<!共)(?P<number>\d{1,2}|[两三四五六七八九十])"
@@ -54,29 +54,29 @@ _PEOPLE = lazy_re(
     r"(?<![第\d])(?P<number>\d{1,2}|[两三四五六七八九十])[名位人](?:[\u4e00-\u9fff]{0,8}?(?:是|为|有)[：，]?|[)）]：|[\u4e00-\u9fff]{0,6}：)"
     r"(?P<items>[\u4e00-\u9fff]{2,4}(?:[、和及][\u4e00-\u9fff]{2,4}){1,20})(?=[。；\n]|$)"
 )
-_AND = lazy_re("、|(?<=[\u4e00-\u9fff]{2})[和及与](?=[\u4e00-\u9fff]{2})")
+_ITEM_SEPARATOR = lazy_re("、|(?<=[\u4e00-\u9fff]{2})[和及与](?=[\u4e00-\u9fff]{2})")
 _NAME = lazy_re("[\u4e00-\u9fff]{2,3}")
 # 会议有五项议程：听取报告，审查预算，票决项目。
 _AGENDA = lazy_re(
     r"(?P<number>[二两三四五六七八九])(?P<what>[项个](?:议程|议题|任务|程序|事项|制度|内容|步骤|环节))：(?P<items>[^：；。、\d\n]{4,90})。"
 )
 # 张明、李华、王芳、赵刚等3名代表
-_AND_MORE = lazy_re(
+_OPEN_LIST = lazy_re(
     r"(?P<items>[\u4e00-\u9fff]{2,6}(?:、[\u4e00-\u9fff]{2,4}){2,9})等(?P<number>\d{1,2}|[两三四五六七八九十])"
     r"(?:[名位人]|个?(?:村|社区?|乡镇|方面|单位|部门|站所|项目|问题|领域|环节|产业|片区)|[处家项类件所条种](?![\u4e00-\u9fff]{0,3}[、]))"
 )
 # 甲、乙、丙等四个方面: nobody writes 等 to spare a single one
-_BUT_ONE = lazy_re(
+_OPEN_LIST_OF_ASPECTS = lazy_re(
     r"(?<![、\u4e00-\u9fff])(?P<items>[\u4e00-\u9fff]{2,24}(?:、[\u4e00-\u9fff]{2,12}){2,6})等(?P<number>[四五六七八])个?(?:方面|环节)"
 )
 # 两名代表张明、李华、王芳作了发言
-_BY_NAME = lazy_re(
+_COUNT_THEN_NAMES = lazy_re(
     r"(?<![第\d、])(?P<number>\d{1,2}|[两三四五六七八九])[名位](?:代表|党员|选民|委员|同志|干部)(?P<items>[\u4e00-\u9fff]{2,3}(?:、[\u4e00-\u9fff]{2,3}){1,9})"
 )
 _AMONG_OTHERS = lazy_re("[^，。；]{0,2}[等和与及、]")
 _HAN = lazy_re("[\u4e00-\u9fff]")
-_COUNTED = lazy_re(r"[\d两二三四五六七八九十](?:个|[县乡镇村组]$)")
-_CLAUSES = 16
+_INNER_COUNT = lazy_re(r"[\d两二三四五六七八九十](?:个|[县乡镇村组]$)")
+_MAX_CLAUSE_LENGTH = 16
 _LEVEL = "(?:中央|街道|社区|小组|乡镇|[省市州县区乡镇村组])"
 _LEVELS = lazy_re(
     rf"(?<![省市州县区乡镇村组、])(?P<items>{_LEVEL}(?:、{_LEVEL})+)(?P<number>[两二三四五六])级"
@@ -84,38 +84,46 @@ _LEVELS = lazy_re(
 
 
 def check(page: Page) -> Iterator[Hit]:
-    found = [*_usual(page)]
+    found = [*_check_patterns(page)]
     yield from found
-    for wrong in find_miscounted_names(page.text):
-        if not any(hit.start < wrong.end and wrong.start < hit.end for hit in found):
-            yield Hit(wrong.start, wrong.end, {"said": wrong.announced, "listed": wrong.listed})
+    for mismatch in find_miscounted_names(page.text):
+        if not any(hit.start < mismatch.end and mismatch.start < hit.end for hit in found):
+            yield Hit(
+                mismatch.start,
+                mismatch.end,
+                {"said": mismatch.announced, "listed": mismatch.listed},
+            )
 
 
-def _usual(page: Page) -> Iterator[Hit]:
+def _check_patterns(page: Page) -> Iterator[Hit]:
     for match in _BRACKET.finditer(page.text):
         items = re.split(r"[、；;]|，(?!.*、)", match["items"])
         # 17个乡（镇、街道）
-        is_kind = _KIND.search(match["what"]) and all(map(_KIND.search, items))
+        is_kind = _ADMINISTRATIVE_UNIT.search(match["what"]) and all(
+            map(_ADMINISTRATIVE_UNIT.search, items)
+        )
         is_kind = is_kind and not all(_A_NAME.fullmatch(item) for item in items)
         if len(items) > 1 and not is_kind and not _VAGUE.search(match["items"]):
-            yield from _compared(match, len(items), _joined(match))
+            yield from _compare_count(match, len(items), _count_conjunctions(match))
     for match in (*_COLON.finditer(page.text), *_THAT_IS.finditer(page.text)):
         is_whole = not _VAGUE.search(match["items"]) and not is_first_of_several(
             page.text, match.end()
         )
-        if "、" in match["items"] and is_whole and not _is_of_characters(match):
-            yield from _compared(match, match["items"].count("、") + 1, _joined(match))
+        if "、" in match["items"] and is_whole and not _counts_characters(match):
+            yield from _compare_count(
+                match, match["items"].count("、") + 1, _count_conjunctions(match)
+            )
     for match in filter(starts_at_first_item, _PLAIN_LIST.finditer(page.text)):
-        yield from _compared(match, match["items"].count("、") + 1, _joined(match))
-    yield from _named(page.text)
-    yield from _and_more(page.text)
+        yield from _compare_count(match, match["items"].count("、") + 1, _count_conjunctions(match))
+    yield from _check_names(page.text)
+    yield from _check_open_lists(page.text)
     for match in _AGENDA.finditer(page.text):
         clauses = match["items"].split("，")
-        if len(clauses) > 1 and all(len(clause) <= _CLAUSES for clause in clauses):
-            yield from _compared(match, len(clauses), 0)
+        if len(clauses) > 1 and all(len(clause) <= _MAX_CLAUSE_LENGTH for clause in clauses):
+            yield from _compare_count(match, len(clauses), 0)
 
 
-def _is_of_characters(match: re.Match[str]) -> bool:
+def _counts_characters(match: re.Match[str]) -> bool:
     """七个字：下水、上路、进校门."""
     count = to_number(match["number"] or match.groupdict()["count"])
     return (match["what"] or "").endswith(("字", "字上")) and len(
@@ -123,39 +131,39 @@ def _is_of_characters(match: re.Match[str]) -> bool:
     ) == count
 
 
-def _joined(match: re.Match[str]) -> int:
-    """How many items may hide behind 和."""
-    return len(_MIX.findall(match["items"]))
+def _count_conjunctions(match: re.Match[str]) -> int:
+    """Return how many more items there may be if each 和 separates two."""
+    return len(_CONJUNCTION.findall(match["items"]))
 
 
-def _named(text: str) -> Iterator[Hit]:
-    """People, places and levels are told one by one."""
+def _check_names(text: str) -> Iterator[Hit]:
+    """Check lists of people, places and administrative levels."""
     for match in _LEVELS.finditer(text):
-        yield from _compared(match, match["items"].count("、") + 1, 0)
+        yield from _compare_count(match, match["items"].count("、") + 1, 0)
     for match in _PEOPLE.finditer(text):
         people = re.split("[、和及]", match["items"])
         if all(map(_is_person, people)):
-            yield from _compared(match, len(people), 0)
-    for match in _NAMED.finditer(text):
-        items = _AND.split(match["items"])
+            yield from _compare_count(match, len(people), 0)
+    for match in _NAMES_THEN_COUNT.finditer(text):
+        items = _ITEM_SEPARATOR.split(match["items"])
         inner = items[1:-1] or items[1:]
         if not match["people"] or all(map(_is_person, inner)):
-            yield from _compared(match, len(items), 0)
+            yield from _compare_count(match, len(items), 0)
 
 
-def _and_more(text: str) -> Iterator[Hit]:
-    for match in _BY_NAME.finditer(text):
+def _check_open_lists(text: str) -> Iterator[Hit]:
+    for match in _COUNT_THEN_NAMES.finditer(text):
         listed = match["items"].count("、") + 1
         people = match["items"].split("、")[:-1]
-        said = int(to_number(match["number"]) or listed)
-        lacks_one = said == listed + 1 and not _AMONG_OTHERS.match(text, match.end() - 1)
-        if all(map(_is_person, people)) and (listed > said or lacks_one):
+        announced = int(to_number(match["number"]) or listed)
+        lacks_one = announced == listed + 1 and not _AMONG_OTHERS.match(text, match.end() - 1)
+        if all(map(_is_person, people)) and (listed > announced or lacks_one):
             yield Hit(match.start(), match.end(), {"said": match["number"], "listed": listed})
-    for match in _BUT_ONE.finditer(text):
+    for match in _OPEN_LIST_OF_ASPECTS.finditer(text):
         listed = match["items"].count("、") + 1
-        if listed + 1 == to_number(match["number"]) and not _MIX.search(match["items"]):
+        if listed + 1 == to_number(match["number"]) and not _CONJUNCTION.search(match["items"]):
             yield Hit(match.start(), match.end(), {"said": match["number"], "listed": listed})
-    for match in _AND_MORE.finditer(text):
+    for match in _OPEN_LIST.finditer(text):
         listed = match["items"].count("、") + 1
         if listed > int(to_number(match["number"]) or listed):
             yield Hit(match.start(), match.end(), {"said": match["number"], "listed": listed})
@@ -165,12 +173,12 @@ def _is_person(item: str) -> bool:
     return bool(_NAME.fullmatch(item)) and item[0] in column("surnames")
 
 
-def _compared(match: re.Match[str], listed: int, joined: int) -> Iterator[Hit]:
+def _compare_count(match: re.Match[str], listed: int, conjunctions: int) -> Iterator[Hit]:
     number = match["number"] or match.groupdict()["count"]
     count = to_number(number)
-    if _COUNTED.search(match["items"]):
+    if _INNER_COUNT.search(match["items"]):
         return  # 青石、白岭两个村和河湾、柳林两个社区
-    if count is not None and not listed <= count <= listed + joined:
+    if count is not None and not listed <= count <= listed + conjunctions:
         yield Hit(match.start(), match.end(), {"said": number, "listed": listed})
 
 

@@ -8,20 +8,22 @@ from daibiao.proofreading.lists.numbering import find_numbering_breaks
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
 
-_AHEAD = 8
+_QUOTE_LENGTH = 8
 
 
 def check(page: Page) -> Iterator[Hit]:
     for step in find_numbering_breaks(page):
         mark = step.mark
         if mark.number > step.before + 1 and not _opens_an_excerpt(page, step.before, mark.start):
-            end = min(mark.end + _AHEAD, _line_end(page.text, mark.start))
+            end = min(mark.end + _QUOTE_LENGTH, _line_end(page.text, mark.start))
             says = {"missing": "、".join(str(n) for n in range(step.before + 1, mark.number))}
             yield Hit(mark.start, end, says)
 
 
 def _opens_an_excerpt(page: Page, before: int, start: int) -> bool:
-    """An excerpt may begin with 第五条; so may a text whose first mark was lost with its line."""
+    """Return whether this is the text's first mark: an excerpt, or a cut text, may start at
+    第五条.
+    """
     return before == 0 and all(mark.start >= start for mark in page.document.marks)
 
 

@@ -9,29 +9,29 @@ from daibiao.proofreading.lists.numbering import find_numbering_breaks
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
 
-_AHEAD = 8
+_QUOTE_LENGTH = 8
 # 首先，代表宣读；首先，单位说明；最后
-_FIRST_AGAIN = lazy_re(r"(?:^|[。；：\n])首先，[^。\n]{2,60}[；。](?P<at>首先)，")
-_IN_A_SENTENCE = lazy_re(
+_REPEATED_FIRST = lazy_re(r"(?:^|[。；：\n])首先，[^。\n]{2,60}[；。](?P<at>首先)，")
+_REPEATED_SECOND = lazy_re(
     r"第一(?P<how>[要是靠])[^。\d\n第]{1,30}第二(?P=how)[^。\d\n第]{1,30}(?P<at>第二)(?P=how)"
 )
 
 
 def check(page: Page) -> Iterator[Hit]:
-    yield from _again(page.text)
+    yield from _check_inline_ordinals(page.text)
     for step in find_numbering_breaks(page):
         mark = step.mark
         if mark.number <= step.before:
             stop = page.text.find("\n", mark.start)
-            end = min(mark.end + _AHEAD, stop if stop >= 0 else len(page.text))
+            end = min(mark.end + _QUOTE_LENGTH, stop if stop >= 0 else len(page.text))
             yield Hit(mark.start, end, {"number": mark.number, "next": step.before + 1})
 
 
-def _again(text: str) -> Iterator[Hit]:
+def _check_inline_ordinals(text: str) -> Iterator[Hit]:
     """第一要有心，第二要有法，第二要有恒."""
-    for match in _IN_A_SENTENCE.finditer(text):
+    for match in _REPEATED_SECOND.finditer(text):
         yield Hit(*match.span("at"), {"number": 2, "next": 3})
-    for match in _FIRST_AGAIN.finditer(text):
+    for match in _REPEATED_FIRST.finditer(text):
         yield Hit(*match.span("at"), {"number": 1, "next": 2})
 
 

@@ -10,23 +10,25 @@ from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
 
 _LIST = lazy_re(r"[\u4e00-\u9fff“”]{2,20}(?:(?:、|以及|和|及|与)[\u4e00-\u9fff“”]{2,20}){2,60}")
-_PARTS = lazy_re("、|以及|(?<=[^不平温])和(?!平|谐|睦|解)|及(?!时|格)|与(?!会)")
-_JOINED = lazy_re("[和及与]")
+_ITEM_SEPARATOR = lazy_re("、|以及|(?<=[^不平温])和(?!平|谐|睦|解)|及(?!时|格)|与(?!会)")
+_CONJUNCTION = lazy_re("[和及与]")
 _TITLES = lazy_re("(?:《[^《》\n]{1,40}》[、和及]?){2,40}")
 _TITLE = lazy_re("《[^《》]+》")
 # 察看了东河村: what leads into a list
-_LEADS_IN = frozenset("了有在到对是为括于看访由向给从以过叫问")
-_LEADS_ON = frozenset("的等，。；和及共各一两三四五六七八九十")
-SHORTEST = 2
+_BEFORE_LIST = frozenset("了有在到对是为括于看访由向给从以过叫问")
+_AFTER_LIST = frozenset("的等，。；和及共各一两三四五六七八九十")
+MIN_ITEM_LENGTH = 2
 
 
 def check(page: Page) -> Iterator[Hit]:
     if page.document.is_regulation:
         return
     for match in _TITLES.finditer(page.text):
-        yield from _again([(m.start() + match.start(), m[0]) for m in _TITLE.finditer(match[0])])
+        yield from _find_repeats(
+            [(m.start() + match.start(), m[0]) for m in _TITLE.finditer(match[0])]
+        )
     for match in _LIST.finditer(page.text):
-        found = [*_again(list(_items(page.text, match)))]
+        found = [*_find_repeats(list(_split_items(page.text, match)))]
         if not all(_ends_each_part(match[0], page.text[hit.start : hit.end]) for hit in found):
             yield from found
 
@@ -34,10 +36,10 @@ def check(page: Page) -> Iterator[Hit]:
 def _ends_each_part(words: str, item: str) -> bool:
     """道路的建设和管理、水渠的建设和管理."""
     parts = [part for part in words.split("、") if item in part]
-    return len(parts) > 1 and all(_JOINED.search(part) for part in parts)
+    return len(parts) > 1 and all(_CONJUNCTION.search(part) for part in parts)
 
 
-def _again(items: list[tuple[int, str]]) -> Iterator[Hit]:
+def _find_repeats(items: list[tuple[int, str]]) -> Iterator[Hit]:
     seen: set[str] = set()
     for start, item in items:
         if item in seen:
@@ -45,32 +47,34 @@ def _again(items: list[tuple[int, str]]) -> Iterator[Hit]:
         seen.add(item)
 
 
-def _items(text: str, match: re.Match[str]) -> Iterator[tuple[int, str]]:
-    """Where each item stands; the first without its verb, the last without what follows."""
+def _split_items(text: str, match: re.Match[str]) -> Iterator[tuple[int, str]]:
+    """Yield (offset, item), trimming the verb before the first item and the words after the
+    last.
+    """
     start, parts = match.start(), list[tuple[int, str]]()
-    for part in _PARTS.split(match[0]):
+    for part in _ITEM_SEPARATOR.split(match[0]):
         at = text.index(part, start)
         parts.append((at, part))
         start = at + len(part)
     first, last = parts[0], parts[-1]
-    inner = {item for _, item in parts[1:-1] if len(item) >= SHORTEST}
-    inner |= {last[1][:size] for size in range(SHORTEST, len(last[1]) + 1)} & set(
-        _ends_of(first[1])
+    inner = {item for _, item in parts[1:-1] if len(item) >= MIN_ITEM_LENGTH}
+    inner |= {last[1][:size] for size in range(MIN_ITEM_LENGTH, len(last[1]) + 1)} & set(
+        _suffixes_of(first[1])
     )
     for item in sorted(inner, key=len):
         before = first[1].removesuffix(item)
-        if before != first[1] and before and before[-1] in _LEADS_IN:
+        if before != first[1] and before and before[-1] in _BEFORE_LIST:
             first = (first[0] + len(before), item)
     behind = text[match.end() : match.end() + 1]
     for item in inner | {first[1]}:
         rest = last[1].removeprefix(item)
-        if rest != last[1] and (rest or behind)[:1] in _LEADS_ON:
+        if rest != last[1] and (rest or behind)[:1] in _AFTER_LIST:
             last = (last[0], item)
-    yield from (first, *(part for part in parts[1:-1] if len(part[1]) >= SHORTEST), last)
+    yield from (first, *(part for part in parts[1:-1] if len(part[1]) >= MIN_ITEM_LENGTH), last)
 
 
-def _ends_of(words: str) -> Iterator[str]:
-    return (words[at:] for at in range(len(words) - SHORTEST + 1))
+def _suffixes_of(words: str) -> Iterator[str]:
+    return (words[at:] for at in range(len(words) - MIN_ITEM_LENGTH + 1))
 
 
 RULE = Rule(

@@ -10,17 +10,17 @@ from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
 from daibiao.prose.spans import Span
 
-_N = "[一二三四五六七八九十]{1,2}"
+_NUMERAL = "[一二三四五六七八九十]{1,2}"
 _HEADING = lazy_re(
-    rf"(?:(?P<part>第{_N}部分)|(?P<headline>{_N}、)|(?P<bracketed>[（(]{_N}[）)])|(?P<digit>\d{{1,2}}[.．、](?!\d)))"
+    rf"(?:(?P<part>第{_NUMERAL}部分)|(?P<headline>{_NUMERAL}、)|(?P<bracketed>[（(]{_NUMERAL}[）)])|(?P<digit>\d{{1,2}}[.．、](?!\d)))"
 )
-_ORDER = ("part", "headline", "bracketed", "digit")
+_LEVEL_ORDER = ("part", "headline", "bracketed", "digit")
 _ENDS_A_SENTENCE = tuple("。！？；：;:，,")
 # in a programme these stand over the next items, not below the last
-_OF_A_PROGRAMME = lazy_re(
-    rf"\d{{1,2}}月\d{{1,2}}日[^，。]{{0,12}}$|[上下]午[^，。]{{0,12}}$|第{_N}次(?:全体)?会议$|主持人?："
+_SCHEDULE_LABEL = lazy_re(
+    rf"\d{{1,2}}月\d{{1,2}}日[^，。]{{0,12}}$|[上下]午[^，。]{{0,12}}$|第{_NUMERAL}次(?:全体)?会议$|主持人?："
 )
-_LONGEST = 26
+_MAX_HEADING_LENGTH = 26
 
 
 @dataclass
@@ -28,14 +28,14 @@ class _Heading:
     line: Span
     level: int
     is_first: bool
-    is_told: bool = False  # whether a sentence or a heading below it follows
+    has_content: bool = False  # whether a sentence or a heading below it follows
 
 
 def check(page: Page) -> Iterator[Hit]:
-    """Only where most headings of the row have their text: an agenda has none at all."""
-    for row in [] if page.document.is_regulation else _rows([*_headings(page)]):
-        empty = [heading for heading in row if not heading.is_told]
-        if len(empty) * 2 <= len(row):
+    """Report empty headings only if at least half their siblings have text; an agenda has none."""
+    for siblings in [] if page.document.is_regulation else _group_siblings([*_headings(page)]):
+        empty = [heading for heading in siblings if not heading.has_content]
+        if len(empty) * 2 <= len(siblings):
             for heading in empty:
                 yield Hit(heading.line.start, heading.line.end, {"quote": heading.line.text})
 
@@ -44,33 +44,33 @@ def _headings(page: Page) -> Iterator[_Heading]:
     above: _Heading | None = None
     for line in page.lines:
         match = _HEADING.match(line.text)
-        if match and len(line.text) <= _LONGEST and not _is_whole(line.text):
-            if above and above.line.text == line.text and not above.is_told:
-                continue  # typed twice, which R103 tells
-            heading = _Heading(line, _ORDER.index(match.lastgroup or ""), _is_first(match[0]))
+        if match and len(line.text) <= _MAX_HEADING_LENGTH and not _is_sentence(line.text):
+            if above and above.line.text == line.text and not above.has_content:
+                continue  # typed twice; R103 reports it
+            heading = _Heading(line, _LEVEL_ORDER.index(match.lastgroup or ""), _is_first(match[0]))
             if above:
-                above.is_told = above.is_told or heading.level > above.level
+                above.has_content = above.has_content or heading.level > above.level
             yield heading
             above = heading
-        elif above and not _OF_A_PROGRAMME.match(line.text):
-            above.is_told = True
+        elif above and not _SCHEDULE_LABEL.match(line.text):
+            above.has_content = True
 
 
-def _rows(headings: Sequence[_Heading]) -> Sequence[Sequence[_Heading]]:
-    """Those that stand side by side, below the same heading."""
-    rows: list[list[_Heading]] = []
-    now: dict[int, list[_Heading]] = {}
+def _group_siblings(headings: Sequence[_Heading]) -> Sequence[Sequence[_Heading]]:
+    """Group the headings that share a level and a parent."""
+    groups: list[list[_Heading]] = []
+    current: dict[int, list[_Heading]] = {}
     for heading in headings:
-        now = {level: row for level, row in now.items() if level <= heading.level}
-        if heading.is_first or heading.level not in now:
-            now[heading.level] = []
-            rows.append(now[heading.level])
-        now[heading.level].append(heading)
-    return rows
+        current = {level: group for level, group in current.items() if level <= heading.level}
+        if heading.is_first or heading.level not in current:
+            current[heading.level] = []
+            groups.append(current[heading.level])
+        current[heading.level].append(heading)
+    return groups
 
 
-def _is_whole(told: str) -> bool:
-    return told.endswith(_ENDS_A_SENTENCE) or "：" in told or "。" in told
+def _is_sentence(text: str) -> bool:
+    return text.endswith(_ENDS_A_SENTENCE) or "：" in text or "。" in text
 
 
 def _is_first(mark: str) -> bool:

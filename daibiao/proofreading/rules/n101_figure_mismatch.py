@@ -18,26 +18,30 @@ def check(page: Page) -> Iterator[Hit]:
         number = parse_printed_number(page.text, bound)
         if number and not number.agrees(Decimal(str(bound.value))):
             fact = f"{plain(Decimal(str(bound.value)))}{bound.unit}"
-            says = {"name": bound.name, "fact": fact, "taken_for": _taken_for(page, bound, number)}
+            says = {
+                "name": bound.name,
+                "fact": fact,
+                "taken_for": _explain_mix_up(page, bound, number),
+            }
             yield Hit.replacing(bound.start, bound.end, says, fact)
 
 
-def _taken_for(page: Page, bound: BoundNumber, said: PrintedNumber) -> str:
-    """已完成32项 where 32 were planned and 29 are done: whose number it is."""
+def _explain_mix_up(page: Page, bound: BoundNumber, printed: PrintedNumber) -> str:
+    """Name the figure whose value was used instead: 已完成32项, with 32 planned and 29 done."""
     for code, other, name, _ in rows("mixed_up"):
         fact = page.facts.counted.get(other)
-        if code == bound.code and fact is not None and said.agrees(Decimal(str(fact))):
+        if code == bound.code and fact is not None and printed.agrees(Decimal(str(fact))):
             return f"（文中写的是{name}）"
     return ""
 
 
-def _planned(text: str, quote: str) -> Page:
+def _plan_example(text: str, quote: str) -> Page:
     start = text.index(quote)
     bound = BoundNumber(start, start + len(quote), "plan.done", "已完成计划事项", 29, "项")
     return Page(text, Facts(numbers=(bound,), counted={"plan.items": 32, "plan.done": 29}))
 
 
-def _page(text: str, value: float, unit: str, quote: str) -> Page:
+def _example(text: str, value: float, unit: str, quote: str) -> Page:
     start = text.index(quote)
     bound = BoundNumber(start, start + len(quote), "training.sessions", "培训场次", value, unit)
     return Page(text, Facts(numbers=(bound,)))
@@ -53,17 +57,17 @@ RULE = Rule(
     authority="本系统：数字出自台账",
     check=check,
     bad=(
-        _page("组织代表培训21场次。", 12, "场次", "21场次"),
-        _page("组织代表培训112场次。", 12, "场次", "112场次"),
-        _page("提出意见200多条。", 190, "条", "200多条"),
-        _page("开了十五次会议。", 14, "次", "十五次"),
-        _planned("年度计划已完成32项。", "32项"),
+        _example("组织代表培训21场次。", 12, "场次", "21场次"),
+        _example("组织代表培训112场次。", 12, "场次", "112场次"),
+        _example("提出意见200多条。", 190, "条", "200多条"),
+        _example("开了十五次会议。", 14, "次", "十五次"),
+        _plan_example("年度计划已完成32项。", "32项"),
     ),
     good=(
-        _page("组织代表培训12场次。", 12, "场次", "12场次"),
-        _page("提出意见190多条。", 196, "条", "190多条"),
-        _page("开了十五次会议。", 15, "次", "十五次"),
-        _page("筹资2.5万元。", 25000, "元", "2.5万元"),
-        _page("筹资2.5万元。", 2.5, "万元", "2.5万元"),
+        _example("组织代表培训12场次。", 12, "场次", "12场次"),
+        _example("提出意见190多条。", 196, "条", "190多条"),
+        _example("开了十五次会议。", 15, "次", "十五次"),
+        _example("筹资2.5万元。", 25000, "元", "2.5万元"),
+        _example("筹资2.5万元。", 2.5, "万元", "2.5万元"),
     ),
 )

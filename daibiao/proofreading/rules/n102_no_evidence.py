@@ -23,7 +23,7 @@ def check(page: Page) -> Iterator[Hit]:
             yield Hit(slot.start, slot.end, {"quote": slot.text})
 
 
-def _page(text: str) -> Page:
+def _example(text: str) -> Page:
     bound = BoundNumber(4, 6, "training.sessions", "培训场次", 12, "场次")
     return Page(text, Facts(numbers=(bound,)))
 
@@ -37,6 +37,6 @@ RULE = Rule(
     why="手填的数没有名册可查，代表问起来答不上。",
     authority="本系统：数字出自台账；人工填报须注明",
     check=check,
-    bad=(_page("组织培训12场次，带动就业300人。"),),
-    good=(_page("组织培训12场次。"), "带动就业300人。"),
+    bad=(_example("组织培训12场次，带动就业300人。"),),
+    good=(_example("组织培训12场次。"), "带动就业300人。"),
 )

@@ -13,7 +13,7 @@ from daibiao.proofreading.rule import Hit, Level, Rule
 from daibiao.prose.quantities.values import Quantity, one_kind
 
 _X = "xX\u00d7"
-_THINGS = (
+_UNITS_BY_NOUN = (
     (r"代表", "名人位"),
     # 群众意见 goes by 条, 代表建议 by 件: only the same word twice, or a part of it, is compared
     (r"(?<!意见)建议", "件条"),
@@ -24,18 +24,18 @@ _THINGS = (
     (r"(?<=[意成对权效])票", "张份"),
 )
 _NUMBER = rf"(?:\d+|[{_X}]+|[_＿*]+|[一二两三四五六七八九十百]+)(?:余|多)?"
-_SOMEBODY = "代表|[成委党人络]员|干部|主席|组长|职工|专家|教师|医生"
-_OF_THINGS = "[个处座所家项件条份期场]"
-_IS_SAID = "[已能正未尚还仍在为属被由因有没不均都可需]|存在|完[成工]|达[到标]|通过|建[成在]"
-_IS_SAID += "|位于|实现|获[得评]|列[入为]|配[备齐]|开[通工展]"
-_ONE_AFTER_THE_OTHER = (
+_PERSON = "代表|[成委党人络]员|干部|主席|组长|职工|专家|教师|医生"
+_OBJECT_UNIT = "[个处座所家项件条份期场]"
+_PREDICATE = "[已能正未尚还仍在为属被由因有没不均都可需]|存在|完[成工]|达[到标]|通过|建[成在]"
+_PREDICATE += "|位于|实现|获[得评]|列[入为]|配[备齐]|开[通工展]"
+_PAIR_PATTERNS = (
     # 主席团成员4人、镇人大代表9名; 相关部门5人 names nobody, and could not say 名
     lazy_re(
-        rf"(?:{_SOMEBODY}){_NUMBER}(?P<first>[名人位])(?=(?:[、和及与]|以及)[^，。；、\d]{{0,8}}(?:{_SOMEBODY})"
+        rf"(?:{_PERSON}){_NUMBER}(?P<first>[名人位])(?=(?:[、和及与]|以及)[^，。；、\d]{{0,8}}(?:{_PERSON})"
         rf"{_NUMBER}(?P<unit>[名人位])(?!次))"
     ),
     lazy_re(
-        rf"\d(?P<first>[名位])[^，。；、\d]{{0,8}}(?:{_SOMEBODY})(?=[、和及与]\d+(?P<unit>[名位]))"
+        rf"\d(?P<first>[名位])[^，。；、\d]{{0,8}}(?:{_PERSON})(?=[、和及与]\d+(?P<unit>[名位]))"
     ),
     lazy_re(
         r"[男女](?:性|代表)?\d+(?P<first>[名人位])[，、][男女](?:性|代表)?\d+(?P<unit>[名人位])"
@@ -44,13 +44,13 @@ _ONE_AFTER_THE_OTHER = (
     lazy_re(r"\d(?P<first>公斤|千克)[^。\n]{0,30}?\d(?!(?P=first))(?P<unit>公斤|千克)"),
     # 卫生室6所，其中4个已经开通: the part names no thing of its own
     lazy_re(
-        rf"\d(?P<first>{_OF_THINGS})(?:[\u4e00-\u9fff]{{0,6}}中，|[\u4e00-\u9fff]{{0,6}}，(?:(?:发现)?其中|目前(?=已有)))"
+        rf"\d(?P<first>{_OBJECT_UNIT})(?:[\u4e00-\u9fff]{{0,6}}中，|[\u4e00-\u9fff]{{0,6}}，(?:(?:发现)?其中|目前(?=已有)))"
         r"(?:已?有|仅有?|已经?(?:完[工成]|建成|办结))?\d+"
-        rf"(?P<unit>{_OF_THINGS})(?={_IS_SAID}|[，；]|。?$)"
+        rf"(?P<unit>{_OBJECT_UNIT})(?={_PREDICATE}|[，；]|。?$)"
     ),
     lazy_re(
-        rf"(?:隐患|问题|实事|项目|工程|任务|问卷|[选评]票|纠纷|案件)\d+(?P<first>{_OF_THINGS}|[起张])，(?:其中|目前|现)?已?经?"
-        rf"(?:整改|完成|完工|建成|开工|解决|收回|(?:调解|调处)?成功|(?:成功)?化解)\d+(?P<unit>{_OF_THINGS}|[起张])(?=[，；]|。?$)"
+        rf"(?:隐患|问题|实事|项目|工程|任务|问卷|[选评]票|纠纷|案件)\d+(?P<first>{_OBJECT_UNIT}|[起张])，(?:其中|目前|现)?已?经?"
+        rf"(?:整改|完成|完工|建成|开工|解决|收回|(?:调解|调处)?成功|(?:成功)?化解)\d+(?P<unit>{_OBJECT_UNIT}|[起张])(?=[，；]|。?$)"
     ),
     lazy_re(
         r"(?<![第\d])\d+(?P<first>[名位件条])(?P<thing>代表|选民|委员|建议|意见)[^。；\n]{0,30}?[^第\d]\d+(?P<unit>[名位件条])(?P=thing)"
@@ -88,15 +88,15 @@ _ONE_AFTER_THE_OTHER = (
     ),
     # 满族代表15名、朝鲜族代表3个; 12名镇代表、3个县代表
     lazy_re(
-        rf"\d(?P<first>[名位])[、，][^，。；、\d]{{0,6}}(?:{_SOMEBODY})\d+(?P<unit>[个件项])(?=[，。；、]|参加|$)"
+        rf"\d(?P<first>[名位])[、，][^，。；、\d]{{0,6}}(?:{_PERSON})\d+(?P<unit>[个件项])(?=[，。；、]|参加|$)"
     ),
     lazy_re(
-        rf"\d(?P<first>[名位])[^，。；、\d]{{0,6}}(?:{_SOMEBODY})[、，和]\d+(?P<unit>[个件项])[^，。；、\d]{{0,3}}"
-        rf"(?:{_SOMEBODY})(?![之小联活工建团家站接])"
+        rf"\d(?P<first>[名位])[^，。；、\d]{{0,6}}(?:{_PERSON})[、，和]\d+(?P<unit>[个件项])[^，。；、\d]{{0,3}}"
+        rf"(?:{_PERSON})(?![之小联活工建团家站接])"
     ),
     # 代表13名，工作人员3位
     lazy_re(
-        rf"(?:{_SOMEBODY})\d+(?P<first>[名位])，[^，。；、\d]{{0,6}}(?:{_SOMEBODY})\d+(?P<unit>[名位])"
+        rf"(?:{_PERSON})\d+(?P<first>[名位])，[^，。；、\d]{{0,6}}(?:{_PERSON})\d+(?P<unit>[名位])"
     ),
     # 市级采用5篇、县级采用13件; 河谷片38名、高山片26人: built alike, so counted alike
     lazy_re(
@@ -125,53 +125,53 @@ _ONE_AFTER_THE_OTHER = (
     ),
 )
 _DONE = "已经?|均已|被|[今去]年(?:收到|提出)|办结|办复|答复|解决|化解|采纳|调处成功"
-_OF_THEM = lazy_re(
+_PART_CUE = lazy_re(
     rf"[^，。；、\d]{{0,6}}(?:[，；（(]其中[，：]?|中，|：|，(?:现|目前)?(?:{_DONE}))[^，。；、\d]{{0,12}}"
 )
-_SORTED = lazy_re(r"其中|按.{1,6}分|分别|分为|涉及|：|\d[件条]、[^，。；、]{2,10}$")
+_BREAKDOWN_CUE = lazy_re(r"其中|按.{1,6}分|分别|分为|涉及|：|\d[件条]、[^，。；、]{2,10}$")
 _NEXT_PART = lazy_re(r"[、，][^，。；、\d]{2,10}")
 # 名 and 人 change with who is counted; a thing that is named may have its own measure word
-_A_THING = lazy_re(
+_NOUN_WITH_OWN_UNIT = lazy_re(
     "意见|建议|议案|诉求|问题|实事|事项|纠纷|矛盾|案件|信访|来信|线索|隐患|道路|[路渠河沟道线]$|措施|制度|信息"
     "|群众|村民|居民|选民|人员|干部|职工|学生|老人|儿童|人口|劳动力|就业|受益|惠及|涉及"
 )
-_MEASURED = rf"{_NUMBER}[名人位件条起公千户家个处座所项份期场张篇]"
-_A_MEASURED = lazy_re(_MEASURED)
-_TWO_MEASURED = lazy_re(rf"{_MEASURED}[^。\n]*{_MEASURED}")
+_QUANTITY_PATTERN = rf"{_NUMBER}[名人位件条起公千户家个处座所项份期场张篇]"
+_QUANTITY = lazy_re(_QUANTITY_PATTERN)
+_TWO_QUANTITIES = lazy_re(rf"{_QUANTITY_PATTERN}[^。\n]*{_QUANTITY_PATTERN}")
 _ATTENDANCE = lazy_re(
     rf"(?:应到|实到|请假|缺席|(?:应|实际)(?:参[训会加]|出席))(?:会)?[\u4e00-\u9fff]{{0,4}}?{_NUMBER}(?P<unit>[名人位])(?!次)"
 )
-_COUNTED = tuple(
+_COUNTED_NOUNS = tuple(
     lazy_re(
         rf"[\u4e00-\u9fff]{{0,2}}(?P<noun>{noun})(?:共?有|共|约|近)?{_NUMBER}(?P<unit>[{units}])(?!次|大|以上)"
     )
-    for noun, units in _THINGS
+    for noun, units in _UNITS_BY_NOUN
 )
-_OF_A_NOUN = (_ATTENDANCE, *_COUNTED)
+_NOUN_PATTERNS = (_ATTENDANCE, *_COUNTED_NOUNS)
 _Patterns = Sequence[re.Pattern[str]]
 
 
 def check(page: Page) -> Iterator[Hit]:
     for sentence in page.document.sentences:
-        if len(_A_MEASURED.findall(sentence.text)) <= 1:
+        if len(_QUANTITY.findall(sentence.text)) <= 1:
             continue
         findings = chain(
-            _of_one_noun(page.text, sentence.start, sentence.end, _OF_A_NOUN),
-            _neighbours(page.text, sentence.start, sentence.end, _ONE_AFTER_THE_OTHER),
-            _parts(page.text, page.document.counts_in(sentence.start, sentence.end)),
+            _check_same_noun(page.text, sentence.start, sentence.end, _NOUN_PATTERNS),
+            _check_pairs(page.text, sentence.start, sentence.end, _PAIR_PATTERNS),
+            _check_parts(page.text, page.document.counts_in(sentence.start, sentence.end)),
         )
         # 应到代表 and 实到代表 are both attendance and deputies: one finding is enough
         yield from islice(findings, 1)
 
 
-def _of_one_noun(text: str, start: int, end: int, patterns: _Patterns) -> Iterator[Hit]:
+def _check_same_noun(text: str, start: int, end: int, patterns: _Patterns) -> Iterator[Hit]:
     for pattern in patterns:
-        for hits in _by_noun(pattern.finditer(text, start, end)):
-            yield from _mixed(hits)
+        for hits in _group_by_noun(pattern.finditer(text, start, end)):
+            yield from _check_group(hits)
 
 
-def _by_noun(found: Iterable[re.Match[str]]) -> Iterable[list[re.Match[str]]]:
-    """选民18650人 and 党员39名 may stand side by side."""
+def _group_by_noun(found: Iterable[re.Match[str]]) -> Iterable[list[re.Match[str]]]:
+    """Group the matches by noun, since 选民18650人 and 党员39名 may be used together."""
     kinds: dict[str, list[re.Match[str]]] = {}
     for match in found:
         noun = match.groupdict().get("noun") or ""
@@ -179,43 +179,45 @@ def _by_noun(found: Iterable[re.Match[str]]) -> Iterable[list[re.Match[str]]]:
     return kinds.values()
 
 
-def _mixed(hits: Sequence[re.Match[str]]) -> Iterator[Hit]:
-    units = list(dict.fromkeys(hit["unit"] for hit in hits))
+def _check_group(matches: Sequence[re.Match[str]]) -> Iterator[Hit]:
+    units = list(dict.fromkeys(match["unit"] for match in matches))
     if len(units) > 1:
-        yield _hit(hits[0].start(), hits[-1].end(), units)
+        yield _hit(matches[0].start(), matches[-1].end(), units)
 
 
-def _neighbours(text: str, start: int, end: int, patterns: _Patterns) -> Iterator[Hit]:
+def _check_pairs(text: str, start: int, end: int, patterns: _Patterns) -> Iterator[Hit]:
     for pattern in patterns:
         for match in pattern.finditer(text, start, end):
             if match["first"] != match["unit"]:
                 yield _hit(match.start(), match.end("unit"), (match["first"], match["unit"]))
 
 
-def _parts(text: str, inside: Sequence[Quantity]) -> Iterator[Hit]:
-    """建议37件，其中会上29条: a part that names no thing of its own is counted like the whole."""
-    for whole, part in pairwise(inside):
+def _check_parts(text: str, quantities: Sequence[Quantity]) -> Iterator[Hit]:
+    """Check that a part with no noun of its own uses the whole's unit: 建议37件，其中会上29条."""
+    for whole, part in pairwise(quantities):
         if whole.unit == part.unit or not one_kind(whole.unit, part.unit):
             continue
         gap = text[whole.end : part.start]
-        is_part = _OF_THEM.fullmatch(gap) and part.value <= whole.value
-        is_next = _NEXT_PART.fullmatch(gap) and _is_of_a_list(text, whole)
-        if is_next and (whole.unit in "名人位" or _A_THING.search(whole.noun[-2:])):
+        is_part = _PART_CUE.fullmatch(gap) and part.value <= whole.value
+        is_next = _NEXT_PART.fullmatch(gap) and _is_in_breakdown(text, whole)
+        if is_next and (whole.unit in "名人位" or _NOUN_WITH_OWN_UNIT.search(whole.noun[-2:])):
             continue
         is_clause = (
             part.noun == "其中" and part.thing and part.unit == "人"
         )  # 58名，其中5人同时担任
-        # 236名代表中，有171人: so it is said
+        # 236名代表中，有171人 is idiomatic
         is_clause = is_clause or (part.unit == "人" and "中，" in gap and not gap.endswith("，"))
         # 其中涉及道路的15件 names what they are about
         named = ("" if part.noun.endswith(("的", "的有", "的就有")) else part.noun) + part.thing[:2]
-        if (is_part or is_next) and not (is_clause or _A_THING.search(named)):
+        if (is_part or is_next) and not (is_clause or _NOUN_WITH_OWN_UNIT.search(named)):
             yield _hit(whole.start, part.end, (whole.unit, part.unit))
 
 
-def _is_of_a_list(text: str, part: Quantity) -> bool:
+def _is_in_breakdown(text: str, part: Quantity) -> bool:
     begin = max(text.rfind(stop, 0, part.start) for stop in "。；\n") + 1
-    return part.noun.endswith(("类", "方面", "的")) or bool(_SORTED.search(text, begin, part.start))
+    return part.noun.endswith(("类", "方面", "的")) or bool(
+        _BREAKDOWN_CUE.search(text, begin, part.start)
+    )
 
 
 def _hit(start: int, end: int, units: Iterable[str]) -> Hit:

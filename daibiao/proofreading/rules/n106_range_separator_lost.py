@@ -43,17 +43,17 @@ _ODD_TERM = lazy_re(
     r"(?P<digits>1[23]|23|24|35|46|57|58|68)(?P<unit>分钟?|个工作日|小时|[天名人年])"
 )
 # 每名代表联系选民5—10户 gives 510户
-_EACH = lazy_re(
+_PER_UNIT = lazy_re(
     r"每(?:名|位|个|人|组|站|村|季度|月|周|次)[^，。；\d]{0,14}(?P<digits>\d{3,4})(?P<unit>[户人件条次名])(?!次)"
 )
 # 加35分，最高不超过5分
-_BEYOND = lazy_re(
+_ABOVE_OWN_LIMIT = lazy_re(
     r"(?<![\d.计共有])(?P<digits>\d{2,3})(?P<unit>[分天次名人件条户])[^，。；\d]{0,8}[，（(](?:[^。；\d]{0,8}\d(?P=unit)[、，])?[^。；\d]{0,10}"
     r"(?:不超过|至多|最[高多长]|上限|封顶|满分)"
     r"[^，。；\d]{0,4}(?P<most>\d{1,2})(?P=unit)"
 )
 # 每户补助300500元, 一般需要1520天: two round numbers, where one would be far too much
-_ROUND = lazy_re(
+_TWO_ROUND_NUMBERS = lazy_re(
     r"(?:每[人户亩名位月天次年]|亩产|[人户亩]均|一般|为期|名额|控制在|安排|提前|会前|工资在|收入在)[^，。；\d]{0,8}(?P<at>"
     r"(?P<low>[1-9]\d?00(?=[1-9]\d?00(?!\d))|[1-9][05](?=[1-9][05](?:天|分钟|[日名])))(?P<high>[1-9]\d{0,2}[05])"
     r"(?P<unit>公斤|分钟|[元斤天日名]))"
@@ -64,15 +64,15 @@ _TOO_LONG = lazy_re(
     r"(?P<at>(?P<low>[1-9][05])(?P<high>[1-9][05])(?P<unit>天|分钟))"
 )
 # 每隔710天巡查一遍
-_EVERY = lazy_re(
+_INTERVAL = lazy_re(
     r"(?:(?<=每)|(?<=每隔))(?P<at>(?P<low>[5-8])(?P<high>1[025])(?P<unit>[天日]|分钟))"
 )
 # 每场邀请选民3050人
-_EACH_TIME = lazy_re(
+_PER_EVENT = lazy_re(
     r"每[场次期批组][^，。；\d]{0,8}(?P<at>(?P<low>[1-9][05])(?P<high>[1-9][05])(?P<unit>[人名户]))"
 )
-# no number begins with a nought; beside one that has surely lost its dash, so has 得47分
-_FROM_NOUGHT = lazy_re(r"(?<=[得扣加计记])0[1-9](?=分)")
+# No number starts with a zero. Once one score has surely lost its dash, 得47分 is suspect too.
+_LEADING_ZERO = lazy_re(r"(?<=[得扣加计记])0[1-9](?=分)")
 _POINTS = lazy_re(r"(?<=[得扣加计记])[1-8][2-9](?=分)")
 _A_DATE = lazy_re(r"13月(?:\d|，(?![^。]*(?:共|累计|先后)))")  # rather one month too many
 _HOURS = lazy_re(r"(?<!\d)(\d{1,2}[:：][0-5]\d)(\d{1,2}[:：][0-5]\d)")
@@ -84,53 +84,63 @@ _TWO_ENDS = lazy_re(
 # 每次安排2 3名代表: a space is left of it
 _SPACED = lazy_re(r"(?<=[\u4e00-\u9fff])(\d{1,2}) (\d{1,2})(?=[名人个天次件条户分月日]|小时)")
 # nobody sits for twelve hours, or 23
-_SITTING = lazy_re(
+_SESSION_HOURS = lazy_re(
     r"(?:每[次天晚场]|值班|学习|授课|[谈聊坐]上?)[^，。；\d]{0,4}(?<!累计)(?<!不少于)(?<!不低于)(?<!达到)(?<!长达)(?<![满共达])"
     r"(?P<digits>23|34|35|45|(?<=每次集中学习|每次安排学习|每次组织学习)12|(?<=每次)12|(?<=每次学习)12|(?<=[谈聊坐]上)12)(?P<unit>个?小时)"
 )
-_ADDED = lazy_re(r"(?:总积?分|共获|合计|累计)[^\n]*$")
-_CLOSE = 10
-_LEAST = 3
-_FAR = 80
-TWO_AND_TWO = 4
+_TOTAL_CUE = lazy_re(r"(?:总积?分|共获|合计|累计)[^\n]*$")
+_MAX_RANGE_WIDTH = 10
+_MIN_LOWER_END = 3
+_MAX_RATIO = 3
+_CONTEXT_LENGTH = 80
+FOUR_DIGITS = 4
 
 
 def check(page: Page) -> Iterator[Hit]:
-    """A converter that loses one dash loses all."""
-    found = [*_each_by_itself(page)]
-    found += [_hit(m, (m[0][0], m[0][1]), "分") for m in _FROM_NOUGHT.finditer(page.text)]
+    """Report glued ranges.
+
+    One glued score implicates the others, as a converter drops every dash.
+    """
+    found = [*_check_numbers(page)]
+    found += [_hit(m, (m[0][0], m[0][1]), "分") for m in _LEADING_ZERO.finditer(page.text)]
     taken = {hit.start for hit in found}
-    for start, end, meant in find_glued_ranges(page.text):
+    for start, end, corrected in find_glued_ranges(page.text):
         if start not in taken:
-            found.append(Hit(start, end, {"quote": page.text[start:end]}, meant, Level.HINT))
+            found.append(Hit(start, end, {"quote": page.text[start:end]}, corrected, Level.HINT))
     yield from found
     if any(hit.level is None and page.text[hit.end - 1] == "分" for hit in found):
-        told = {hit.start for hit in found}
+        reported = {hit.start for hit in found}
         for match in _POINTS.finditer(page.text):
             low, high = match[0][0], match[0][1]
-            if low < high and high != "5" and match.start() not in told:
+            if low < high and high != "5" and match.start() not in reported:
                 yield replace(_hit(match, (low, high), "分"), level=Level.HINT)
 
 
-def _each_by_itself(page: Page) -> Iterator[Hit]:
+def _check_numbers(page: Page) -> Iterator[Hit]:
     for match in _YEARS.finditer(page.text):
         if int(match[1]) < int(match[2]):
             yield _hit(match, (match[1], match[2]), "年")
     for match in _DIGITS.finditer(page.text):
         unit = next(u for u in _UNITS if page.text.startswith(u, match.end()))
-        pair = _pair(match[0], unit)
-        is_added = unit == "分" and _ADDED.search(
-            page.text, max(0, match.start() - _FAR), match.start()
+        pair = _split_oversized(match[0], unit)
+        is_total = unit == "分" and _TOTAL_CUE.search(
+            page.text, max(0, match.start() - _CONTEXT_LENGTH), match.start()
         )
-        if pair and not (is_added or _A_DATE.match(page.text, match.start())):
+        if pair and not (is_total or _A_DATE.match(page.text, match.start())):
             yield _hit(match, pair, unit)
-    yield from _betrayed(page)
+    yield from _check_by_context(page)
     quotas = [(match, tuple(match["digits"])) for match in _QUOTA.finditer(page.text)]
     quotas += [(match, tuple(match["digits"])) for match in _ODD_TERM.finditer(page.text)]
-    told = {match.start("digits") for match, _ in quotas}
-    sittings = (m for m in _SITTING.finditer(page.text) if m.start("digits") not in told)
+    quota_starts = {match.start("digits") for match, _ in quotas}
+    sittings = (
+        m for m in _SESSION_HOURS.finditer(page.text) if m.start("digits") not in quota_starts
+    )
     quotas += [(match, tuple(match["digits"])) for match in sittings]
-    quotas += [(m, pair) for m in _EACH.finditer(page.text) if (pair := _ends(m["digits"]))]
+    quotas += [
+        (m, pair)
+        for m in _PER_UNIT.finditer(page.text)
+        if (pair := _split_small_range(m["digits"]))
+    ]
     for match, (low, high) in quotas:
         yield Hit.replacing(
             match.start("digits"),
@@ -141,9 +151,9 @@ def _each_by_itself(page: Page) -> Iterator[Hit]:
         )
 
 
-def _betrayed(page: Page) -> Iterator[Hit]:
-    """Numbers that could be one, but for what stands beside them."""
-    for match in _BEYOND.finditer(page.text):
+def _check_by_context(page: Page) -> Iterator[Hit]:
+    """Report numbers that are plausible alone but not in their context."""
+    for match in _ABOVE_OWN_LIMIT.finditer(page.text):
         low, high = match["digits"][0], match["digits"][1:]
         if int(low) < int(high) <= int(match["most"]) < int(match["digits"]):
             says = {"quote": match["digits"] + match["unit"]}
@@ -151,25 +161,28 @@ def _betrayed(page: Page) -> Iterator[Hit]:
                 match.start(), match.end("unit"), says, f"{low}—{high}{match['unit']}"
             )
     rounds = (
-        m for told in (_ROUND, _TOO_LONG, _EVERY, _EACH_TIME) for m in told.finditer(page.text)
+        m
+        for pattern in (_TWO_ROUND_NUMBERS, _TOO_LONG, _INTERVAL, _PER_EVENT)
+        for m in pattern.finditer(page.text)
     )
     for match in {match.span("at"): match for match in rounds}.values():
-        if int(match["low"]) < int(match["high"]) <= int(match["low"]) * _LEAST:
+        if int(match["low"]) < int(match["high"]) <= int(match["low"]) * _MAX_RATIO:
             says = {"quote": match["at"]}
             yield Hit.replacing(
                 *match.span("at"), says, f"{match['low']}—{match['high']}{match['unit']}"
             )
-    spaced = (m for m in _SPACED.finditer(page.text) if 0 < int(m[2]) - int(m[1]) <= _CLOSE)
+    spaced = (
+        m for m in _SPACED.finditer(page.text) if 0 < int(m[2]) - int(m[1]) <= _MAX_RANGE_WIDTH
+    )
     for match in (*spaced, *_HOURS.finditer(page.text), *_TWO_ENDS.finditer(page.text)):
         low, high = filter(None, match.groups())
         yield _hit(match, (low, high), "")
 
 
-def _ends(digits: str) -> tuple[str, str] | None:
-    """The two ends of a small range that stand glued together."""
+def _split_small_range(digits: str) -> tuple[str, str] | None:
     for cut in (1, 2):
         low, high = digits[:cut], digits[cut:]
-        if high[0] != "0" and _LEAST <= int(low) < int(high) <= int(low) + _CLOSE:
+        if high[0] != "0" and _MIN_LOWER_END <= int(low) < int(high) <= int(low) + _MAX_RANGE_WIDTH:
             return low, high
     return None
 
@@ -183,13 +196,13 @@ def _hit(match: re.Match[str], pair: tuple[str, str], unit: str) -> Hit:
     )
 
 
-def _pair(digits: str, unit: str) -> tuple[str, str] | None:
-    """The two ends, when the number is too great to be one value and splits into two."""
+def _split_oversized(digits: str, unit: str) -> tuple[str, str] | None:
+    """Return the two ends if the number is too large for its unit and splits well, else None."""
     greatest, step, _ = _UNITS[unit]
-    if len(digits) == TWO_AND_TWO and unit == "分":
+    if len(digits) == FOUR_DIGITS and unit == "分":
         step = greatest
     # three digits of a percentage, an age or an hour may be one plain number
-    if int(digits) <= greatest or (unit in {"岁", "周岁", "%"} and len(digits) != TWO_AND_TWO):
+    if int(digits) <= greatest or (unit in {"岁", "周岁", "%"} and len(digits) != FOUR_DIGITS):
         return None
     for cut in range(1, len(digits)):
         low, high = digits[:cut], digits[cut:]

@@ -13,42 +13,49 @@ from daibiao.proofreading.rule import Hit, Level, Rule
 from daibiao.prose.quantities.values import Quantity, one_kind, plain
 from daibiao.prose.spans import Span
 
-_AGAIN = lazy_re(
+_BACK_REFERENCE = lazy_re(
     r"(?:(?<![\u4e00-\u9fff])这|上述|以上|前述|该|(?<=[，。；的对在])这)(?P<number>\d{1,6}|[一二两三四五六七八九十百]{1,5})(?P<unit>[次件条名位个起项户处场期份所家座口间栋张本块台辆])"
     r"(?P<thing>[\u4e00-\u9fff]{2})"
 )
-# 9件实事全部完工: all that were told before
+# 9件实事全部完工 refers to all that were mentioned earlier
 _ALL_OF_THEM = lazy_re(
     r"(?:^|(?<=[，。；]))(?P<number>\d{1,6}|[二两三四五六七八九十百]{1,5})(?P<unit>[次件条名位个起项户处场期份])"
     r"(?P<thing>[\u4e00-\u9fff]{2})[\u4e00-\u9fff]{0,4}?(?P<all>全部|都|(?<![平人户])均|共)"
 )
 _COMPARED = lazy_re("[比较增减升降由]|去年|上年|其中")
-_PERSONS = frozenset("名位个人")
+_PERSON_UNITS = frozenset("名位个人")
 _GROUPS = frozenset({"选区", "小组", "片区", "单位", "部门", "站所"})
-_ANYBODY = frozenset({"同志", "人员", "成员", "同事"})
+_GENERIC_PERSON_NOUNS = frozenset({"同志", "人员", "成员", "同事"})
 
 
 def check(page: Page) -> Iterator[Hit]:
     for line in page.lines:
-        yield from _all_told(page, line)
-        yield from _turned_round(page, line)
-        for match in _AGAIN.finditer(line.text):
+        yield from _check_totals(page, line)
+        yield from _check_transposed_digits(page, line)
+        for match in _BACK_REFERENCE.finditer(line.text):
             start = line.start + match.start()
             before = page.document.counts_in(line.start, start)
-            told = [q for q in before if _is_of(q, match["unit"], match["thing"])]
+            antecedents = [
+                q for q in before if _counts_same_thing(q, match["unit"], match["thing"])
+            ]
             number = Decimal(str(to_number(match["number"]) or 0))
             # 46名代表中，住在渠边的有14名。这14名代表
-            is_told = any(q.value == number and q.unit == match["unit"] for q in before)
-            is_told |= number in _sums([q for q in before if q.unit == match["unit"]])
-            if told and not is_told and number not in _sums(told) and all(q.is_exact for q in told):
-                last = f"{plain(told[-1].value)}{told[-1].unit}"
+            is_explained = any(q.value == number and q.unit == match["unit"] for q in before)
+            is_explained |= number in _sums([q for q in before if q.unit == match["unit"]])
+            if (
+                antecedents
+                and not is_explained
+                and number not in _sums(antecedents)
+                and all(q.is_exact for q in antecedents)
+            ):
+                last = f"{plain(antecedents[-1].value)}{antecedents[-1].unit}"
                 yield Hit(start, start + len(match[0]), {"quote": match[0], "before": last})
 
 
-def _turned_round(page: Page, line: Span) -> Iterator[Hit]:
+def _check_transposed_digits(page: Page, line: Span) -> Iterator[Hit]:
     """占地1.2亩……2.1亩占地: the same digits in another order."""
-    told = [q for q in page.document.counts_in(line.start, line.end) if q.value != int(q.value)]
-    for before, again in combinations(told, 2):
+    decimals = [q for q in page.document.counts_in(line.start, line.end) if q.value != int(q.value)]
+    for before, again in combinations(decimals, 2):
         first, second = f"{before.value}", f"{again.value}"
         between = page.text[before.end : again.start]
         if (
@@ -63,42 +70,44 @@ def _turned_round(page: Page, line: Span) -> Iterator[Hit]:
             yield Hit(again.start, again.end, says)
 
 
-def _all_told(page: Page, line: Span) -> Iterator[Hit]:
-    """More than there were; or, where all together are spoken of, fewer."""
+def _check_totals(page: Page, line: Span) -> Iterator[Hit]:
+    """Report "all N" where N exceeds the sum of the earlier counts."""
     for match in _ALL_OF_THEM.finditer(line.text):
         start = line.start + match.start()
         before = page.document.counts_in(line.start, start)
-        told = [q for q in before if _is_of(q, match["unit"], match["thing"])]
+        antecedents = [q for q in before if _counts_same_thing(q, match["unit"], match["thing"])]
         number = Decimal(str(to_number(match["number"]) or 0))
         # 提出32件，闭会期间8件，共40件。40件建议全部
-        is_told = any(q.value == number and q.unit == match["unit"] for q in before)
-        is_told |= any("每" in q.noun or "各" in q.noun for q in told)  # 22个选区各配3名
+        is_explained = any(q.value == number and q.unit == match["unit"] for q in before)
+        is_explained |= any(
+            "每" in q.noun or "各" in q.noun for q in antecedents
+        )  # 22个选区各配3名
         if (
-            told
-            and not is_told
-            and number > sum((q.value for q in told), Decimal(0))
-            and all(q.is_exact for q in told)
+            antecedents
+            and not is_explained
+            and number > sum((q.value for q in antecedents), Decimal(0))
+            and all(q.is_exact for q in antecedents)
         ):
-            last = f"{plain(told[-1].value)}{told[-1].unit}"
+            last = f"{plain(antecedents[-1].value)}{antecedents[-1].unit}"
             yield Hit(start, start + len(match[0]), {"quote": match[0], "before": last})
 
 
-def _is_of(quantity: Quantity, unit: str, thing: str) -> bool:
-    """会议6次 and 6次会议 are both 这6次会议."""
-    are_people = {quantity.unit, unit} <= _PERSONS and thing not in _GROUPS
+def _counts_same_thing(quantity: Quantity, unit: str, thing: str) -> bool:
+    """Return whether the quantity counts `thing`: 会议6次 and 6次会议 both match 这6次会议."""
+    are_people = {quantity.unit, unit} <= _PERSON_UNITS and thing not in _GROUPS
     if are_people and "个" in {unit, quantity.unit} and unit != quantity.unit:
         # 每个项目明确牵头人1名 counts no projects
         return quantity.noun.endswith(thing) or quantity.thing.startswith(thing)
     is_same = one_kind(quantity.unit, unit) or are_people
-    is_anybody = unit in _PERSONS and thing in _ANYBODY
+    is_anybody = unit in _PERSON_UNITS and thing in _GENERIC_PERSON_NOUNS
     return is_same and (is_anybody or thing in quantity.noun or quantity.thing.startswith(thing))
 
 
-def _sums(told: Sequence[Quantity]) -> set[Decimal]:
-    """Any of them, or neighbours together."""
-    ends = range(1, len(told) + 1)
+def _sums(quantities: Sequence[Quantity]) -> set[Decimal]:
+    """Return the sums of all contiguous runs, including single values."""
+    ends = range(1, len(quantities) + 1)
     return {
-        sum((q.value for q in told[first:last]), Decimal(0))
+        sum((q.value for q in quantities[first:last]), Decimal(0))
         for last in ends
         for first in range(last)
     }

@@ -10,17 +10,17 @@ from daibiao.proofreading.rule import Hit, Level, Rule
 
 
 def check(page: Page) -> Iterator[Hit]:
-    """A rate or a rest of nothing is good news: 未办结0件."""
+    """Report zero activities; a zero rate or remainder is good news: 未办结0件."""
     for number in page.facts.numbers:
-        told = page.text[number.start : number.end]
-        if number.value == 0 and told[:1] == "0" and number.unit in _OF_DEEDS:
-            yield Hit(number.start, number.end, {"quote": f"{number.name}{told}"})
+        printed = page.text[number.start : number.end]
+        if number.value == 0 and printed[:1] == "0" and number.unit in _ACTIVITY_UNITS:
+            yield Hit(number.start, number.end, {"quote": f"{number.name}{printed}"})
 
 
-_OF_DEEDS = frozenset({"次", "场次", "场", "项", "个", "份", "户次", "人次"})
+_ACTIVITY_UNITS = frozenset({"次", "场次", "场", "项", "个", "份", "户次", "人次"})
 
 
-def _page(text: str, value: int) -> Page:
+def _example(text: str, value: int) -> Page:
     at = text.index(f"{value}次")
     number = BoundNumber(at, at + 2, "presidium.meetings", "主席团会议", value, "次")
     return Page(text, Facts(numbers=(number,)))
@@ -35,6 +35,6 @@ RULE = Rule(
     why="报告里说做了0次，念出来像是漏了登记。",
     authority="本系统：数字出自台账",
     check=check,
-    bad=(_page("召开主席团会议0次，研究议题6个。", 0),),
-    good=(_page("召开主席团会议4次。", 4), "没有接上台账时，召开主席团会议0次。"),
+    bad=(_example("召开主席团会议0次，研究议题6个。", 0),),
+    good=(_example("召开主席团会议4次。", 4), "没有接上台账时，召开主席团会议0次。"),
 )

@@ -18,19 +18,20 @@ from daibiao.prose.quantities.blanks import find_name_blanks
 
 _X = "xX\u00d7\uff38\uff58\u2715\u2716\u2573"
 _HAN = "\u4e00-\u9fff"
-_BY = rf"@\-—{_HAN}，。；：、“”‘’《》（）()！？—％%‰\s＼＋+…｜|"
+_NEIGHBOUR_CHARACTERS = rf"@\-—{_HAN}，。；：、“”‘’《》（）()！？—％%‰\s＼＋+…｜|"
 _UNIT = (
     r"(?:人次|户次|场次|万|亿|余|多|名|人|位|件|条|起|户|个|家|处|项|次|份|元|票|所|张|批"
     r"|期|篇|部|块|台|辆|亩|公里|米|吨|斤|场|天|分|%|％|村|镇|乡|县|年|月|日|届)"
 )
 _CROSSES = rf"(?<![A-Za-z0-9{_X}])(?:[{_X}]+(?:[.．·,][{_X}]+)*)(?![A-Za-z0-9{_X}])"
-# where any of the marks may begin: told first, so that plain words cost next to nothing
-_BEGINS = (
+# A lookahead for the first character of any placeholder, so ordinary text is skipped quickly.
+_FIRST_CHARACTER = (
     rf"(?=[〔\d{_X}*＊&_＿+＋\-?？#○◯〇△▲◇◆☆★□■◻▢二一年日某待Nnu（(\[［【「《“‘{{$TF.…请点单以希好张此"
     r" \t\u3000\xa0])"
 )
-_MARKS = lazy_re(
-    _BEGINS + rf"(?:(?:1[89]|2[01]|20)\d?[{_X}*＊○〇_＿]{{1,2}}[ ]?(?=年|[-—]|$|\D)(?:年度?)?"
+_PLACEHOLDER = lazy_re(
+    _FIRST_CHARACTER
+    + rf"(?:(?:1[89]|2[01]|20)\d?[{_X}*＊○〇_＿]{{1,2}}[ ]?(?=年|[-—]|$|\D)(?:年度?)?"
     rf"|[二一][〇○零九](?:[{_X}*＊○]{{1,2}}|[〇○零一二][{_X}*＊○])年?"
     rf"|(?:{_CROSSES})(?:\s?{_UNIT})?"
     rf"|\d+[*＊]+\d*(?={_UNIT})|(?<![*＊\d])[*＊]+(?:\.[*＊]+)?(?![*＊\d])(?:{_UNIT})?"
@@ -82,27 +83,27 @@ _MARKS = lazy_re(
 )
 _MASKED = lazy_re("(?P<surname>[\u4e00-\u9fff])某{1,2}(?![种个些次年月日天人地处位项一村镇乡县])")
 # 向某部门 is no name
-_ALSO_WORDS = frozenset("于向和时从任同应由为有是成方万")
+_AMBIGUOUS_SURNAMES = frozenset("于向和时从任同应由为有是成方万")
 _DISPUTE = lazy_re("纠纷|矛盾|争[执议吵]|冲突|赔偿|起诉|法院|派出所|欠款|醉酒|酒驾|盗窃|诈骗")
 # 【代表构成】 over its paragraph
 _A_HEADING = lazy_re("【(?:代表|单位|数据|[镇乡村])(?!姓名|名|人数|[0-9])[\u4e00-\u9fff]{2,4}】")
-_REACH = 80
+_MAX_SENTENCE_TAIL = 80
 # 登记表上只写“某村民”
-_NAMELESS = lazy_re("某(?:村民|选民|群众|居民|女士|先生)")
+_ANONYMOUS_PERSON = lazy_re("某(?:村民|选民|群众|居民|女士|先生)")
 # 路什么时候修？镇长一一作答
-_ASKS = lazy_re(
+_QUESTION = lazy_re(
     "(?:什么|谁|吗|呢|多[\u4e00-\u9fff]|怎|哪|几|何|是否|到底|难道|有没有|没有$|(?P<verb>[\u4e00-\u9fff])不(?P=verb))[^。？?！\\n]{0,20}$"
 )
-_A_QUESTION = 24  # characters of it that stand before its sign
+_LOOKBEHIND_LENGTH = 24
 # 赞成的画“○”，反对的画“×”
-_TO_BE_DRAWN = lazy_re(
+_BALLOT_INSTRUCTION = lazy_re(
     "(?:[画划打]|符号[为是]?)(?:一个|上)?“$|(?:的|内|栏|方)[画划打]$|(?:赞成|反对|弃权)（$"
 )
 # 满意（　）　不满意（　） is there to be ticked
-_TO_BE_TICKED = lazy_re(r"(?:满意|赞成|反对|弃权|同意|称职)[（(][ \u3000]*[）)]")
-_COUNTED = lazy_re(rf"第□|[{_HAN}]□{_UNIT}(?![{_HAN}]{{0,4}}□(?!{_UNIT}))")
-_TIMES = lazy_re(r"[\d元人个名天次件米套台斤%）)]\s*$")
-_BESIDE = lazy_re(f"[{_BY}]")
+_TICK_BOX = lazy_re(r"(?:满意|赞成|反对|弃权|同意|称职)[（(][ \u3000]*[）)]")
+_BOX_AS_NUMBER = lazy_re(rf"第□|[{_HAN}]□{_UNIT}(?![{_HAN}]{{0,4}}□(?!{_UNIT}))")
+_MULTIPLICAND = lazy_re(r"[\d元人个名天次件米套台斤%）)]\s*$")
+_NEIGHBOUR = lazy_re(f"[{_NEIGHBOUR_CHARACTERS}]")
 # A single sign that ends a quoted name or follows a plus: “数据要素×”, 1+X
 _IN_A_NAME = lazy_re(rf"(?<=\w)[{_X}]”|(?<=[+＋])[{_X}]")
 _NOT_A_BLANK = lazy_re(r"[xXｘＸ](?=光|射线|线|轴|染色体)")
@@ -116,16 +117,18 @@ _CERTAIN = (
 )
 
 
-_signs = by_line(span_check(find_template_marks))
-_held = by_line(span_check(find_placeholders))
+_check_template_marks = by_line(span_check(find_template_marks))
+_check_by_position = by_line(span_check(find_placeholders))
 
 
 def check(page: Page) -> Iterator[Hit]:
-    marks = [m.span() for m in _MARKS.finditer(page.text) if not _is_something_else(page.text, m)]
+    marks = [
+        m.span() for m in _PLACEHOLDER.finditer(page.text) if not _is_false_match(page.text, m)
+    ]
     for match in _MASKED.finditer(page.text):
-        if _is_a_name(match["surname"]) and not _is_a_party(page.text, match):
+        if _is_surname(match["surname"]) and not _is_anonymised_party(page.text, match):
             yield Hit(*match.span(), {"quote": match[0]}, level=Level.WARNING)
-    # what a report would leave open must be found here too
+    # Also report every blank that drafting a report would leave unfilled.
     slots = [slot for slot in page.document.slots if slot.is_placeholder]
     blanks = [(slot.start, slot.end) for slot in slots]
     blanks += [(blank.start, blank.end) for blank in find_name_blanks(page.text, slots)]
@@ -133,76 +136,76 @@ def check(page: Page) -> Iterator[Hit]:
     others = [
         (start, end)
         for start, end in blanks
-        if not _is_met(start, end, marks[max(0, bisect(starts, start) - 1) : bisect(starts, end)])
+        if not _overlaps(start, end, marks[max(0, bisect(starts, start) - 1) : bisect(starts, end)])
         and not _is_checkbox(page.text, start)
-        and not _NAMELESS.match(page.text, start)
-        and not _is_a_question(page.text, start, end)
+        and not _ANONYMOUS_PERSON.match(page.text, start)
+        and not _is_question_mark(page.text, start, end)
     ]
-    told = sorted((*marks, *others))
-    for hit in (*_signs(page), *_held(page)):
-        if not _is_met(hit.start, hit.end, told):
+    taken = sorted((*marks, *others))
+    for hit in (*_check_template_marks(page), *_check_by_position(page)):
+        if not _overlaps(hit.start, hit.end, taken):
             others.append((hit.start, hit.end))
-            told.append((hit.start, hit.end))
+            taken.append((hit.start, hit.end))
     for start, end in (*marks, *others):
-        is_a_box = _TO_BE_TICKED.fullmatch(page.text, max(0, start - len("满意")), end)
+        is_a_box = _TICK_BOX.fullmatch(page.text, max(0, start - len("满意")), end)
         is_a_name = end == start + 1 and _IN_A_NAME.match(page.text, start)
         if not (
             is_a_box
             or is_a_name
-            or _TO_BE_DRAWN.search(page.text, max(0, start - _A_QUESTION), start)
+            or _BALLOT_INSTRUCTION.search(page.text, max(0, start - _LOOKBEHIND_LENGTH), start)
         ):
             yield Hit(start, end, {"quote": page.text[start:end]})
 
 
-def _is_a_party(text: str, match: re.Match[str]) -> bool:
-    """李某与张某因宅基地发生纠纷: who is not to be named."""
+def _is_anonymised_party(text: str, match: re.Match[str]) -> bool:
+    """Return whether a name is masked on purpose: 李某与张某因宅基地发生纠纷."""
     begin = max(text.rfind(mark, 0, match.start()) for mark in "。\n") + 1
-    sentence = re.split("[。\n]", text[begin : match.end() + _REACH])[0]
+    sentence = re.split("[。\n]", text[begin : match.end() + _MAX_SENTENCE_TAIL])[0]
     return match[0].count("某") == 1 and bool(_DISPUTE.search(sentence))
 
 
-def _is_a_name(surname: str) -> bool:
-    return surname in column("surnames") and surname not in _ALSO_WORDS
+def _is_surname(surname: str) -> bool:
+    return surname in column("surnames") and surname not in _AMBIGUOUS_SURNAMES
 
 
-def _is_checkbox(text: str, where: int) -> bool:
-    """□满意 □不满意 is there to be ticked; □□镇 and 实到□名 are not."""
-    if text[where] != "□" or "□" in {text[where - 1 : where], text[where + 1 : where + 2]}:
+def _is_checkbox(text: str, offset: int) -> bool:
+    """Return True for the boxes in □满意 □不满意, but not in □□镇 or 实到□名."""
+    if text[offset] != "□" or "□" in {text[offset - 1 : offset], text[offset + 1 : offset + 2]}:
         return False
-    if _COUNTED.match(text, max(0, where - 1)):
+    if _BOX_AS_NUMBER.match(text, max(0, offset - 1)):
         return False
-    start, stop = text.rfind("\n", 0, where) + 1, text.find("\n", where)
+    start, stop = text.rfind("\n", 0, offset) + 1, text.find("\n", offset)
     line = text[start : stop if stop >= 0 else len(text)]
     return len(re.findall("[□☑☒✓✔√]", line)) > 1
 
 
-def _is_a_question(text: str, start: int, end: int) -> bool:
-    """冷库够不够用？镇长当场答复: its sign is none for a blank."""
-    is_asked = _ASKS.search(text, max(0, start - _A_QUESTION), start)
+def _is_question_mark(text: str, start: int, end: int) -> bool:
+    """Return whether the span ends a real question: 冷库够不够用？镇长当场答复."""
+    is_asked = _QUESTION.search(text, max(0, start - _LOOKBEHIND_LENGTH), start)
     return text[start:end] in {"?", "？"} and bool(is_asked)
 
 
-def _is_met(start: int, end: int, found: Sequence[tuple[int, int]]) -> bool:
-    return any(begun < end and start < ended for begun, ended in found)
+def _overlaps(start: int, end: int, spans: Sequence[tuple[int, int]]) -> bool:
+    return any(other_start < end and start < other_end for other_start, other_end in spans)
 
 
-def _is_something_else(text: str, match: re.Match[str]) -> bool:
+def _is_false_match(text: str, match: re.Match[str]) -> bool:
     start, end = match.span()
     before, after = text[max(0, start - 12) : start], text[end : end + 1]
     mark = match[0]
     if mark[0] == "【" and before[-1:] in {"", "\n"} and _A_HEADING.match(text, start):
         return True
-    if mark[0] in "×x*＊" and _TIMES.search(before) and after.isdigit():
+    if mark[0] in "×x*＊" and _MULTIPLICAND.search(before) and after.isdigit():
         return True
     if mark in {"N", "n"} and re.search(r"[+＋][Nn]", text):
         return True
-    if _is_a_question(text, start, end):
+    if _is_question_mark(text, start, end):
         return True
     if _NOT_A_BLANK.match(mark + after) or _is_checkbox(text, match.start()):
         return True
     is_bullet = mark in {"*", "＊"} and (not before or before[-1] == "\n")
-    ends_well = _BESIDE.match(after or "，") or "\u4e00" <= mark[-1] <= "\u9fff"
-    touches = ends_well and (not before or _BESIDE.match(before[-1]) or before[-1].isdecimal())
+    ends_well = _NEIGHBOUR.match(after or "，") or "\u4e00" <= mark[-1] <= "\u9fff"
+    touches = ends_well and (not before or _NEIGHBOUR.match(before[-1]) or before[-1].isdecimal())
     return is_bullet or not touches
 
 

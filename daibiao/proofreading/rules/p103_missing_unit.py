@@ -21,21 +21,21 @@ _MONEY = "资金|经费|投资|投入|[筹出捐]资|捐款|捐赠|补贴|补助
 _UNIT = "[件名人个条户次项起元票份]"
 
 # 总人口已超过3万, 点击量突破30万
-_NEEDS_NONE = lazy_re(
+_UNITLESS_NOUN = lazy_re(
     r"(?:人口|[人户次字][数次]|会员数|架次|数量|总数|(?:访问|阅读|浏览|点击|播放|下载|客流|发行|总|销售?)量)[^，。；]{0,20}$"
 )
-_ITS_OWN = lazy_re(r"[为是]0$|[人户场件次][次数][记计算][为作]\d+$")
-_LEAD = 20
-# with its mark before it, and a remark in a cell behind it
+_IMPLIED_UNIT = lazy_re(r"[为是]0$|[人户场件次][次数][记计算][为作]\d+$")
+_CONTEXT_LENGTH = 20
+# A table row, with an optional list mark before it and a remark after it.
 _ROW = lazy_re(
     r"(?![^\d]*(?:电话|邮编|编号|序号|年[份度]))(?:\d{1,2}[.、 \t\u3000｜|] ?)?"
     r"[\u4e00-\u9fff、（）]{2,14}[ \t\u3000：:｜|]+(?:[^=＝\n]{1,16}[=＝])?"
     rf"{_NUMBER}(?P<unit>万?元|{_UNIT}|人次|公里|[米亩])?(?:[；。]|[ \t\u3000｜|]+[^\d\n]{{2,20}})?"
 )
 _CELL = lazy_re(rf"{_NUMBER}(?P<unit>[\u4e00-\u9fff]{{0,2}})")
-_A_COLUMN = 3
-_TWO = 2
-_BARE = lazy_re(
+_MIN_ROWS = 3
+_ONE_UNIT_AND_BLANK = 2
+_BARE_NUMBER = lazy_re(
     r"(?<=[\u4e00-\u9fff])(?!(?:19|20)\d\d|123\d\d|1[12][09]\D|0)\d{1,6}(?:\.\d+)?"
     r"(?=[，。；、](?!\d)|用于|[并均的已由]|参加|完成|形成|重点|困难)"
 )
@@ -55,61 +55,71 @@ _MISSING = lazy_re(
 
 
 def _is_spoken_price(text: str, at: int) -> bool:
-    """“一吨蔗卖500元，砍工150，运费40”: whoever speaks names the unit once."""
+    """Return True in quoted speech that gave the unit once: “一吨蔗卖500元，砍工150，运费40”."""
     begin = max(text.rfind("\n", 0, at), text.rfind("“", 0, at))
     is_quoted = text[begin : begin + 1] == "“" and text.rfind("”", 0, at) < begin
     return is_quoted and bool(_PRICE.search(text, begin, at))
 
 
 def check(page: Page) -> Iterator[Hit]:
-    found = [*_by_line(page)]
+    found = [*_check_lines(page)]
     yield from found
-    for hit in (*_in_a_column(page), *_in_a_table(page)):
+    for hit in (*_check_rows(page), *_check_tables(page)):
         if not any(hit.start < other.end and other.start < hit.end for other in found):
             yield hit
 
 
-def _in_a_column(page: Page) -> Iterator[Hit]:
-    """误工补贴 9000, among rows that all end with 元."""
+def _check_rows(page: Page) -> Iterator[Hit]:
+    """Report 误工补贴 9000 among rows that all end with 元."""
     rows = ((line, _ROW.fullmatch(line.text)) for line in page.lines)
     for _, run in groupby(rows, key=lambda row: row[1] is not None):
-        told = [(line, match["unit"]) for line, match in run if match]
-        bare = [line for line, unit in told if not unit]
-        if len(bare) == 1 and len(told) >= _A_COLUMN and len({unit for _, unit in told}) == _TWO:
+        units = [(line, match["unit"]) for line, match in run if match]
+        bare = [line for line, unit in units if not unit]
+        if (
+            len(bare) == 1
+            and len(units) >= _MIN_ROWS
+            and len({unit for _, unit in units}) == _ONE_UNIT_AND_BLANK
+        ):
             yield Hit(bare[0].start, bare[0].end, {"quote": bare[0].text})
 
 
-def _in_a_table(page: Page) -> Iterator[Hit]:
-    """19 in a column whose other cells all say 人次."""
+def _check_tables(page: Page) -> Iterator[Hit]:
+    """Report a bare 19 in a column whose other cells all have 人次."""
     for table in page.document.tables:
         for cells in zip(*table.rows, strict=True):
-            told = [(cell, m["unit"]) for cell in cells if (m := _CELL.fullmatch(cell.text))]
-            bare = [cell for cell, unit in told if not unit and cell.text != "0"]
-            if len(bare) == 1 and len(told) > _A_COLUMN and len({u for _, u in told}) == _TWO:
+            units = [(cell, m["unit"]) for cell in cells if (m := _CELL.fullmatch(cell.text))]
+            bare = [cell for cell, unit in units if not unit and cell.text != "0"]
+            if (
+                len(bare) == 1
+                and len(units) > _MIN_ROWS
+                and len({u for _, u in units}) == _ONE_UNIT_AND_BLANK
+            ):
                 yield Hit(bare[0].start, bare[0].end, {"quote": bare[0].text})
 
 
-def _in_a_line(page: Page) -> Iterator[Hit]:
+def _check_patterns(page: Page) -> Iterator[Hit]:
     text = page.text
-    places = {match.end(): match.start() for match in _MISSING.finditer(text)}
-    for end, start in places.items():
-        lead, quote = text[max(0, start - _LEAD) : start], text[start:end]
+    starts_by_end = {match.end(): match.start() for match in _MISSING.finditer(text)}
+    for end, start in starts_by_end.items():
+        lead, quote = text[max(0, start - _CONTEXT_LENGTH) : start], text[start:end]
         is_large = quote[-1] in "万亿"
-        is_known = (is_large and _NEEDS_NONE.search(lead + quote)) or _ITS_OWN.search(quote)
-        if not is_known and not _is_spoken_price(text, start):
+        needs_no_unit = (is_large and _UNITLESS_NOUN.search(lead + quote)) or _IMPLIED_UNIT.search(
+            quote
+        )
+        if not needs_no_unit and not _is_spoken_price(text, start):
             yield Hit(start, end, {"quote": quote}, level=Level.HINT if is_large else None)
 
 
-def _bare(page: Page) -> Iterator[Hit]:
-    """Any other number without a unit may also be a name, an index or a code."""
-    for match in _BARE.finditer(page.text):
+def _check_bare_numbers(page: Page) -> Iterator[Hit]:
+    """Hint at any other number without a unit; it may be a name, an index or a code."""
+    for match in _BARE_NUMBER.finditer(page.text):
         start = match.start()
-        is_a_label = _LABELS.search(page.text, max(0, start - _LEAD), start)
+        is_a_label = _LABELS.search(page.text, max(0, start - _CONTEXT_LENGTH), start)
         if not is_a_label and not _is_spoken_price(page.text, start):
             yield Hit(*match.span(), {"quote": match[0]}, level=Level.HINT)
 
 
-_by_line = by_line(first_of(_in_a_line, _bare))
+_check_lines = by_line(first_of(_check_patterns, _check_bare_numbers))
 
 RULE = Rule(
     code="P103",

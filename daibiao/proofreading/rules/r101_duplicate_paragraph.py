@@ -8,44 +8,50 @@ from daibiao.lib.lazy_regex import lazy_re
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
 
-SHORTEST = 18
-_RIGHT_BELOW = 8
+MIN_LENGTH = 18
+_MIN_LENGTH_IF_ADJACENT = 8
 _MARK = lazy_re(
     r"^(?:第?[一二三四五六七八九十\d]+[、.．条]|[（(][一二三四五六七八九十\d]+[）)]"
     r"|[一二三四五六七八九十]是)\s*"
 )
-_LEFT_OVERS = lazy_re(r"銆€|&nbsp;|\d{1,2}/\d{1,2}(?=[\u4e00-\u9fff])")
+_DEBRIS = lazy_re(r"銆€|&nbsp;|\d{1,2}/\d{1,2}(?=[\u4e00-\u9fff])")
 _NOISE = lazy_re(r"[\s\ufffd□?，。；：、！？,.;:（）()“”\"]")
 
 
 def check(page: Page) -> Iterator[Hit]:
     seen: dict[str, int] = {}
-    said = {sentence.text: sentence.start for sentence in reversed(page.document.sentences)}
-    soiled = {*page.lines}
+    sentence_starts = {
+        sentence.text: sentence.start for sentence in reversed(page.document.sentences)
+    }
+    lines_to_clean = {*page.lines}
     for number, line in enumerate(page.lines, start=1):
-        bare = line.text[mark.end() :] if (mark := _MARK.match(line.text)) else line.text
-        bare = _NOISE.sub("", _LEFT_OVERS.sub("", bare) if line in soiled else bare)
-        is_again = number > 1 and line.text == page.lines[number - 2].text and line.text[-1] == "。"
+        normalized = line.text[mark.end() :] if (mark := _MARK.match(line.text)) else line.text
+        normalized = _NOISE.sub(
+            "", _DEBRIS.sub("", normalized) if line in lines_to_clean else normalized
+        )
+        repeats_previous = (
+            number > 1 and line.text == page.lines[number - 2].text and line.text[-1] == "。"
+        )
         if (
-            len(bare) < (_RIGHT_BELOW if is_again else SHORTEST)
+            len(normalized) < (_MIN_LENGTH_IF_ADJACENT if repeats_previous else MIN_LENGTH)
             or "\t" in line.text
             or "|" in line.text
         ):
             continue
         # a whole sentence of an earlier paragraph, once more as a paragraph
-        at = said.get(line.text.removesuffix("。"), line.start)
+        at = sentence_starts.get(line.text.removesuffix("。"), line.start)
         if at < line.start and line.text.endswith("。") and not page.document.is_regulation:
-            seen.setdefault(bare, sum(other.start <= at for other in page.lines))
-        if is_again:
-            seen.setdefault(bare, number - 1)
-        if bare in seen:
+            seen.setdefault(normalized, sum(other.start <= at for other in page.lines))
+        if repeats_previous:
+            seen.setdefault(normalized, number - 1)
+        if normalized in seen:
             yield Hit.deleting(
                 line.start,
                 line.end,
-                {"first": seen[bare]},
+                {"first": seen[normalized]},
                 "删去重复的一段",
             )
-        seen.setdefault(bare, number)
+        seen.setdefault(normalized, number)
 
 
 RULE = Rule(

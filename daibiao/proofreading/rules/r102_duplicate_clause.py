@@ -14,11 +14,13 @@ from daibiao.prose.segmentation import rarity
 from daibiao.prose.spans import Span
 
 _CLAUSE = lazy_re(r"[^，。；：！？\n、]+")
-_LEADS = lazy_re("^(?:其中|另有|共|并|和|及)")
-_LONG_SENTENCE = 12
-_LONG_CLAUSE = 8
-_SHORT_COUNT = 4
-_TWICE = lazy_re(r"(?P<once>(?!一[个件条户家次笔项户批村字步张])[\u4e00-\u9fff]{4,14})(?P=once)")
+_LEADING_CONJUNCTION = lazy_re("^(?:其中|另有|共|并|和|及)")
+_MIN_SENTENCE_LENGTH = 12
+_MIN_CLAUSE_LENGTH = 8
+_SHORT_CLAUSE_LENGTH = 4
+_PHRASE_TWICE = lazy_re(
+    r"(?P<once>(?!一[个件条户家次笔项户批村字步张])[\u4e00-\u9fff]{4,14})(?P=once)"
+)
 # 人次人次, 建议建议; 研究研究 and 一个一个 are said on purpose
 _WORD_TWICE = lazy_re(
     r"(?P<once>人次|户次|场次|件次|建议|意见|群众|选民|主席团?|会议|活动|工作(?!工作委)|人大|[镇乡县市]人大|全镇|全乡|全县|镇党委"
@@ -30,20 +32,20 @@ _WORD_TWICE = lazy_re(
     r"|(?P<deputies>代表)代表(?=们(?!发言|讲话|表态|感谢|向)|就[座坐]|入座|围绕|审议|对|到|赴|开展|视察|参加|进行|在|深入|走访|提出|听取|学习|[，。；、\d])"
 )
 # 了解了解了情况; at the end of a clause people say 大家研究研究
-_TRIED = (
+_REDUPLICATING_VERBS = (
     "研究|讨论|商量|考虑|交流|学习|锻炼|活动|走动|帮助|了解|休息|收拾|打扫|整理|合计|琢磨|沟通|体验|感受"
     "|介绍|检查|比较|说道|照顾|溜达|转悠|热闹|高兴|放松|凉快|暖和|尝试|打听|教育|批评|调查|评论|参谋|掂量|指点"
 )
 # 照顾照顾老人, 大片大片的稻田, 很多很多
-_ON_PURPOSE = (
-    f"{_TRIED}|[大小成整][片块把堆群袋筐车箱捆天夜]|[很好许]多|非常|特别|永远|多少|轻轻"
+_VALID_REDUPLICATIONS = (
+    f"{_REDUPLICATING_VERBS}|[大小成整][片块把堆群袋筐车箱捆天夜]|[很好许]多|非常|特别|永远|多少|轻轻"
     "|总结(?=总结[经教])|见识|意思|如何|老远|[\u4e00-\u9fff]着"
 )
 _ANY_TWICE = lazy_re(
-    f"(?P<once>(?!一|代表|工作|(?!了解|比较)(?:{_ON_PURPOSE}))[\u4e00-\u9fff]{{2}})(?P=once)(?=[了的\u4e00-\u9fff\\d])"
-    f"|(?P<done>{_TRIED})(?P=done)(?=了)"
+    f"(?P<once>(?!一|代表|工作|(?!了解|比较)(?:{_VALID_REDUPLICATIONS}))[\u4e00-\u9fff]{{2}})(?P=once)(?=[了的\u4e00-\u9fff\\d])"
+    f"|(?P<done>{_REDUPLICATING_VERBS})(?P=done)(?=了)"
     # 述职述职。 is a slip, 大家商量商量。 is not
-    f"|(?P<end>(?!一|{_ON_PURPOSE})[\u4e00-\u9fff]{{2}})(?P=end)(?=[，。；])"
+    f"|(?P<end>(?!一|{_VALID_REDUPLICATIONS})[\u4e00-\u9fff]{{2}})(?P=end)(?=[，。；])"
 )
 # 一年来，一年来，
 _PART_TWICE = lazy_re(
@@ -54,104 +56,109 @@ _PART_TWICE = lazy_re(
 _END_TWICE = lazy_re(
     r"(?P<once>[\u4e00-\u9fff][\u4e00-\u9fff\d、]{5,24})[，。](?P=once)(?=[，。；])"
 )
-# two ballots may come out alike
-# nor is 李明，镇第十八届人大代表；王芳，镇第十八届人大代表 said twice
-_MAY_RETURN = lazy_re(
+# Vote counts, dates and titles may repeat: 李明，镇第十八届人大代表；王芳，镇第十八届人大代表
+_REPEATABLE = lazy_re(
     r"(?:发[出放]|收回|有效|无效|赞成|反对|弃权|得)[\u4e00-\u9fff]{0,6}\d+[张票]$"
     r"|(?:中共|[县镇乡市省村区]|第|全国|原|现任?)[^\d]*(?:代表|委员|常委|书记|主任|主席|[组站局镇乡所校]长)$"
     r"|[^，]*\d[年月日][底初末]?$"
 )
-_CUT = "删去重复"
-_BETWEEN = frozenset("，、；。")
+_DELETE_SUGGESTION = "删去重复"
+_CLAUSE_SEPARATORS = frozenset("，、；。")
 _COUNT = lazy_re(r"[\u4e00-\u9fff]{2,}.*\d+(?:\.\d+)?[\u4e00-\u9fff%]")
 
 
 def check(page: Page) -> Iterator[Hit]:
-    """A repeated sentence speaks for its clauses, and clauses in a row are told together."""
-    told: list[Hit] = []
-    for hit in sorted(_repeats(page), key=lambda hit: (hit.start, -hit.end)):
-        if told and hit.end <= told[-1].end:
+    """Report repetitions, dropping nested hits and merging adjacent ones."""
+    hits: list[Hit] = []
+    for hit in sorted(_find_repeats(page), key=lambda hit: (hit.start, -hit.end)):
+        if hits and hit.end <= hits[-1].end:
             continue
-        if told and page.text[told[-1].end : hit.start] in _BETWEEN:
-            told.append(_together(page.text, told.pop(), hit))
+        if hits and page.text[hits[-1].end : hit.start] in _CLAUSE_SEPARATORS:
+            hits.append(_merge_hits(page.text, hits.pop(), hit))
         else:
-            told.append(hit)
-    yield from told
+            hits.append(hit)
+    yield from hits
 
 
-def _together(text: str, one: Hit, other: Hit) -> Hit:
-    """What is left of each stays, and the mark between them if both leave something."""
-    says, whole = {"quote": text[one.start : other.end]}, None
+def _merge_hits(text: str, one: Hit, other: Hit) -> Hit:
+    """Join two hits, keeping the punctuation between them if both replacements are non-empty."""
+    says, replacement = {"quote": text[one.start : other.end]}, None
     if one.replacement is not None and other.replacement is not None:
-        whole = text[one.end : other.start].join(filter(None, (one.replacement, other.replacement)))
-    return Hit(one.start, other.end, says, other.suggestion, replacement=whole)
+        replacement = text[one.end : other.start].join(
+            filter(None, (one.replacement, other.replacement))
+        )
+    return Hit(one.start, other.end, says, other.suggestion, replacement=replacement)
 
 
-def _repeats(page: Page) -> Iterator[Hit]:
+def _find_repeats(page: Page) -> Iterator[Hit]:
     if not page.document.is_regulation:
-        yield from chain.from_iterable(map(_clauses, page.document.sentences))
-    yield from _adjacent(page)
+        yield from chain.from_iterable(map(_check_clauses, page.document.sentences))
+    yield from _check_immediate_repeats(page)
     if not page.document.is_regulation:
-        yield from _sentences(page)
+        yield from _check_sentences(page)
 
 
-def _in_a_row(line: Span) -> Iterator[Hit]:
-    for match in (*_TWICE.finditer(line.text), *_PART_TWICE.finditer(line.text)):
-        yield _once(line, match, match["once"], _CUT)
+def _find_immediate_repeats(line: Span) -> Iterator[Hit]:
+    for match in (*_PHRASE_TWICE.finditer(line.text), *_PART_TWICE.finditer(line.text)):
+        yield _dedupe_hit(line, match, match["once"], _DELETE_SUGGESTION)
     for match in _END_TWICE.finditer(line.text):
-        if not _MAY_RETURN.match(match["once"]):
-            yield _once(line, match, match["once"], _CUT)
+        if not _REPEATABLE.match(match["once"]):
+            yield _dedupe_hit(line, match, match["once"], _DELETE_SUGGESTION)
     for match in _ANY_TWICE.finditer(line.text):
         once = match["once"] or match["done"] or match["end"]
         # 大队大队长, 小组小组长
         is_title = once + line.text[match.end() : match.end() + 1] in rarity()
         if once in rarity() and once[0] != once[1] and not (match["once"] and is_title):
-            yield _once(line, match, once, once)
+            yield _dedupe_hit(line, match, once, once)
     for match in _WORD_TWICE.finditer(line.text):
         once = match["once"] or match["deputies"]
-        yield _once(line, match, once, once)
+        yield _dedupe_hit(line, match, once, once)
 
 
-_adjacent = by_line(lambda page: chain.from_iterable(map(_in_a_row, page.lines)))
+_check_immediate_repeats = by_line(
+    lambda page: chain.from_iterable(map(_find_immediate_repeats, page.lines))
+)
 
 
-def _clauses(line: Span) -> Iterator[Hit]:
-    """Inside one sentence a long clause, or one that states a number, stands once."""
-    ends = [clause.rstrip()[-_SHORT_COUNT:] for clause in _CLAUSE.findall(line.text)]
+def _check_clauses(line: Span) -> Iterator[Hit]:
+    """Report a long clause, or one with a count, that recurs within a sentence."""
+    ends = [clause.rstrip()[-_SHORT_CLAUSE_LENGTH:] for clause in _CLAUSE.findall(line.text)]
     if len(ends) == len(set(ends)):
         return
     seen: set[str] = set()
     for match in _CLAUSE.finditer(line.text):
-        clause = _LEADS.sub("", match[0].strip())
-        if clause in seen and _stands_once(clause):
-            yield Hit.deleting(*match.span(), {"quote": clause}, _CUT, Level.HINT).moved(line.start)
+        clause = _LEADING_CONJUNCTION.sub("", match[0].strip())
+        if clause in seen and _must_be_unique(clause):
+            yield Hit.deleting(
+                *match.span(), {"quote": clause}, _DELETE_SUGGESTION, Level.HINT
+            ).moved(line.start)
         seen.add(clause)
 
 
-def _stands_once(clause: str) -> bool:
+def _must_be_unique(clause: str) -> bool:
     if (
         clause.startswith(("占", "比"))
         or clause.endswith(("%", "％", "百分点"))
-        or _MAY_RETURN.match(clause)
+        or _REPEATABLE.match(clause)
     ):
         return False
-    is_a_count = len(clause) > _SHORT_COUNT and bool(_COUNT.search(clause))
-    return is_a_count or len(clause) >= _LONG_CLAUSE
+    is_a_count = len(clause) > _SHORT_CLAUSE_LENGTH and bool(_COUNT.search(clause))
+    return is_a_count or len(clause) >= _MIN_CLAUSE_LENGTH
 
 
-def _sentences(page: Page) -> Iterator[Hit]:
-    """Across the text a whole sentence stands once; whole lines are R101's."""
+def _check_sentences(page: Page) -> Iterator[Hit]:
+    """Report a sentence that recurs anywhere; R101 handles whole lines."""
     lines = {line.text.rstrip("。！？") for line in page.lines}
     seen: set[str] = set()
     for sentence in page.document.sentences:
         if sentence.text in seen and sentence.text not in lines:
-            is_of_a_ballot = _MAY_RETURN.match(sentence.text.partition("，")[0])
-            if len(sentence.text) >= _LONG_SENTENCE and not is_of_a_ballot:
+            is_repeatable = _REPEATABLE.match(sentence.text.partition("，")[0])
+            if len(sentence.text) >= _MIN_SENTENCE_LENGTH and not is_repeatable:
                 yield Hit(sentence.start, sentence.end, {"quote": sentence.text})
         seen.add(sentence.text)
 
 
-def _once(line: Span, twice: re.Match[str], once: str, suggestion: str) -> Hit:
+def _dedupe_hit(line: Span, twice: re.Match[str], once: str, suggestion: str) -> Hit:
     return Hit(*twice.span(), {"quote": once}, suggestion, replacement=once).moved(line.start)
 
 

@@ -12,8 +12,8 @@ _HEADING = lazy_re(
     r"^(?:[一二三四五六七八九十]+、|第[一二三四五六七八九十]+章"
     r"|[（(][一二三四五六七八九十]+[）)])\s*(?P<words>[^。；：]{2,30}$|[^。；：，]{2,12}(?=。$))"
 )
-_SHORT = 4
-# a library gives the heading once more, as the beginning of its paragraph
+_MIN_LENGTH = 4
+# Document sites repeat a heading at the start of its paragraph.
 _TWICE_IN_A_LINE = lazy_re(
     r"(?P<once>(?:[一二三四五六七八九十]、|（[一二三四五六七八九十]）)"
     r"(?P<words>[^。；：\n]{4,30}?)) ?(?P<at>(?P=once))"
@@ -29,11 +29,11 @@ def check(page: Page) -> Iterator[Hit]:
         if heading is None:
             continue
         # a short one, or a sentence, may come again under another number
-        is_plain = len(heading["words"]) >= _SHORT and not line.text.endswith("。")
-        told = heading["words"] if is_plain else line.text
-        if told in seen and (is_plain or line.text[0] not in "（("):
+        is_plain = len(heading["words"]) >= _MIN_LENGTH and not line.text.endswith("。")
+        key = heading["words"] if is_plain else line.text
+        if key in seen and (is_plain or line.text[0] not in "（("):
             yield Hit(line.start, line.end, {"quote": heading["words"]})
-        seen.add(told)
+        seen.add(key)
 
 
 RULE = Rule(

@@ -11,13 +11,13 @@ from daibiao.proofreading.rule import Hit, Level, Rule
 
 _NUMBERED = lazy_re(r"^(?:\d{1,3}[、.．](?!\d)|[一二三四五六七八九十]、(?=[^。]*：\d))")
 _COUNT = lazy_re(r"[\u4e00-\u9fff：]\d+(?:\.\d+)?[^\d年月日时:：.—-]")
-_A_SUM = lazy_re(r"[： \u3000](?:每.{1,2})?\d+(?:\.\d+)?(?:万?元|[天台把件分]|$)")
-_AT_AN_HOUR = lazy_re(r"(?:[上中下]午|晚上)?\d{1,2}[:：]\d\d.{4}")
-_TOLD = lazy_re(r"\d|[\u4e00-\u9fff]{2}")
+_AMOUNT = lazy_re(r"[： \u3000](?:每.{1,2})?\d+(?:\.\d+)?(?:万?元|[天台把件分]|$)")
+_TIMED_ITEM = lazy_re(r"(?:[上中下]午|晚上)?\d{1,2}[:：]\d\d.{4}")
+_CONTENT = lazy_re(r"\d|[\u4e00-\u9fff]{2}")
 
 
 def check(page: Page) -> Iterator[Hit]:
-    """Rows with cells or several counts stand once; other entries not right below themselves."""
+    """Report repeated rows with cells or several counts; other entries only if nearby."""
     in_tables: set[tuple[str, ...]] = set()
     above: tuple[str, ...] = ()
     item = ""
@@ -25,34 +25,36 @@ def check(page: Page) -> Iterator[Hit]:
     for line in page.lines:
         row = split_row(_NUMBERED.sub("", line.text))
         # rows of blanks to be filled in are alike on purpose
-        is_filled = len(row) > 1 and sum(bool(_TOLD.search(cell)) for cell in row) > 1
+        is_filled = len(row) > 1 and sum(bool(_CONTENT.search(cell)) for cell in row) > 1
         is_the_same_item = line.text == item and not line.text.endswith("。")
-        is_listed = row in in_a_list and _A_SUM.search(line.text) and _is_one_list(in_a_list, row)
-        item = line.text if _NUMBERED.match(line.text) or _AT_AN_HOUR.match(line.text) else ""
+        is_listed = row in in_a_list and _AMOUNT.search(line.text) and _is_one_list(in_a_list, row)
+        item = line.text if _NUMBERED.match(line.text) or _TIMED_ITEM.match(line.text) else ""
         if row in in_tables or (len(row) == 1 and row == above) or is_listed or is_the_same_item:
             yield Hit(line.start, line.end, {"quote": line.text[:20]})
         if is_filled or (len(row) == 1 and len(_COUNT.findall(row[0])) > 1):
             in_tables.add(row)
         in_a_list = [*in_a_list, row] if row else []
         above = row
-    yield from _numbered_anew(page)
+    yield from _check_renumbered_rows(page)
 
 
 def _is_one_list(rows: Sequence[tuple[str, ...]], row: tuple[str, ...]) -> bool:
-    """Nothing else came twice, and each entry since has its number: no second sheet has begun."""
+    """Return whether no second list has begun: no other repeat, and every row since has an
+    amount.
+    """
     since = rows[rows.index(row) :]
-    return len(set(rows)) == len(rows) and all(_A_SUM.search(" ".join(one)) for one in since)
+    return len(set(rows)) == len(rows) and all(_AMOUNT.search(" ".join(one)) for one in since)
 
 
-def _numbered_anew(page: Page) -> Iterator[Hit]:
+def _check_renumbered_rows(page: Page) -> Iterator[Hit]:
     """3｜张明｜东山村 below 1｜张明｜东山村."""
     for table in (table for table in page.document.tables if table.is_numbered):
         seen: set[tuple[str, ...]] = set()
         for row in table.items:
-            told = tuple(cell.text for cell in row[1:])
-            if told in seen and sum(len(cell) > 1 and not cell.isdecimal() for cell in told) > 1:
-                yield Hit(row[0].start, row[-1].end, {"quote": " ".join(told)[:20]})
-            seen.add(told)
+            cells = tuple(cell.text for cell in row[1:])
+            if cells in seen and sum(len(cell) > 1 and not cell.isdecimal() for cell in cells) > 1:
+                yield Hit(row[0].start, row[-1].end, {"quote": " ".join(cells)[:20]})
+            seen.add(cells)
 
 
 RULE = Rule(

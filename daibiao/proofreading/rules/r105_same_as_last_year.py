@@ -11,20 +11,20 @@ from daibiao.proofreading.rule import Hit, Level, Rule
 
 _DAY = lazy_re(r"(?<!\d)\d{1,2}月\d{1,2}日")
 # the same every year: 宪法日, 环境日, 妇女节, 劳动节, 国庆节, 植树节, 党的生日, 禁毒日
-_EVERY_YEAR = frozenset(
+_ANNUAL_DATES = frozenset(
     ["12月4日", "6月5日", "3月8日", "5月1日", "10月1日", "3月12日", "7月1日", "6月26日"]
 )
-_SHORTEST = 30
+_MIN_LENGTH = 30
 
 
 def check(page: Page) -> Iterator[Hit]:
     if not page.facts.last_year:
         return
     before = {line.strip() for line in page.facts.last_year.splitlines()}
-    days = frozenset(_DAY.findall(page.facts.last_year)) - _EVERY_YEAR
+    days = frozenset(_DAY.findall(page.facts.last_year)) - _ANNUAL_DATES
     for line in page.lines[1:]:
         numbers = page.document.counts_in(line.start, line.end)
-        if line.text in before and len(line.text) >= _SHORTEST and numbers:
+        if line.text in before and len(line.text) >= _MIN_LENGTH and numbers:
             yield Hit(line.start, line.end, {"what": "这一段和去年的报告一字不差，数字也没有变"})
             continue
         for match in _DAY.finditer(line.text):
@@ -34,13 +34,13 @@ def check(page: Page) -> Iterator[Hit]:
                 yield Hit(start, start + len(match[0]), says)
 
 
-_LAST = (
+_EXAMPLE_LAST_YEAR = (
     "工作汇报\n全年组织代表视察重点工程3次，提出意见建议20条，已经全部落实到位。\n11月8日集中视察。"
 )
 
 
-def _page(text: str) -> Page:
-    return Page(text, Facts(last_year=_LAST))
+def _example(text: str) -> Page:
+    return Page(text, Facts(last_year=_EXAMPLE_LAST_YEAR))
 
 
 RULE = Rule(
@@ -53,12 +53,12 @@ RULE = Rule(
     authority="本系统：与上一年度定稿的报告比对",
     check=check,
     bad=(
-        _page("工作汇报\n全年组织代表视察重点工程3次，提出意见建议20条，已经全部落实到位。"),
-        _page("工作汇报\n11月8日，代表视察了两个村。"),
+        _example("工作汇报\n全年组织代表视察重点工程3次，提出意见建议20条，已经全部落实到位。"),
+        _example("工作汇报\n11月8日，代表视察了两个村。"),
     ),
     good=(
-        _page("工作汇报\n全年组织代表视察重点工程4次，提出意见建议26条，已经全部落实到位。"),
-        _page("工作汇报\n11月9日，代表视察了两个村。12月4日开展宪法宣传。"),
+        _example("工作汇报\n全年组织代表视察重点工程4次，提出意见建议26条，已经全部落实到位。"),
+        _example("工作汇报\n11月9日，代表视察了两个村。12月4日开展宪法宣传。"),
         "工作汇报\n11月8日集中视察。",
     ),
 )

@@ -8,27 +8,35 @@ from itertools import takewhile
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
 
-_FEWEST = 2
-_LONG = 20
-_CRUMBS = "?？\ufffd□"  # what a wrong encoding leaves before a line
+_MIN_LINES = 2
+_MIN_TRUNCATED_LENGTH = 20
+_GARBAGE_PREFIXES = "?？\ufffd□"  # what a wrong encoding leaves before a line
 
 
 def check(page: Page) -> Iterator[Hit]:
-    """The second copy may break off; a title over another text is a running head."""
-    lines = [line.text.lstrip(_CRUMBS) for line in page.lines]
-    if page.title is None or lines[0] not in lines[_FEWEST:]:
+    """Report a second copy, even a truncated one.
+
+    The title above other text is a running header.
+    """
+    lines = [line.text.lstrip(_GARBAGE_PREFIXES) for line in page.lines]
+    if page.title is None or lines[0] not in lines[_MIN_LINES:]:
         return
-    again = lines.index(lines[0], _FEWEST)
-    same = sum(1 for _ in takewhile(_is_a_copy, zip(lines[:again], lines[again:], strict=False)))
-    if same >= _FEWEST and same * 2 > min(again, len(lines) - again):
-        start, end = page.lines[again].start, page.lines[again + same - 1].end
+    copy_start = lines.index(lines[0], _MIN_LINES)
+    same = sum(
+        1 for _ in takewhile(_is_a_copy, zip(lines[:copy_start], lines[copy_start:], strict=False))
+    )
+    if same >= _MIN_LINES and same * 2 > min(copy_start, len(lines) - copy_start):
+        start, end = page.lines[copy_start].start, page.lines[copy_start + same - 1].end
         yield Hit(start, end, {"quote": lines[0]}, suggestion="删去重复的一遍")
 
 
 def _is_a_copy(both: tuple[str, str]) -> bool:
-    """It may break off. Letters that differ in a name or a number are no copies."""
+    """Return whether the second line equals the first or is a long prefix of it.
+
+    Form letters that differ in a name or a number are not copies.
+    """
     first, copy = both
-    return first == copy or (len(copy) > _LONG and first.startswith(copy))
+    return first == copy or (len(copy) > _MIN_TRUNCATED_LENGTH and first.startswith(copy))
 
 
 RULE = Rule(

@@ -16,21 +16,23 @@ from daibiao.proofreading.words import rows
 from daibiao.prose.segmentation import rarity
 from daibiao.prose.spans import Span
 
-_N = r"(?:\d+|[一二两三四五六七八九十百]+)"
+_NUMBER = r"(?:\d+|[一二两三四五六七八九十百]+)"
 _ALL = lazy_re(
     r"(?<!不)(?:都|(?<!平)均|全部|全都|全(?![体镇乡县市村年程面国省力员]))(?:已经?|建|实现)*(?P<what>[\u4e00-\u9fff]{2,14})|(?P<whole>全覆盖|百分之百)"
 )
-_BUT = lazy_re(
-    rf"(?:(?:还|尚|仍|另)(?:有|剩|余)(?:下)?|(?<=[，。；但])(?:但|不过|只)?有){_N}[个件名条户处起项][^，。；]{{0,12}}?(?:没有|没|未|尚未|无|不)(?P<what>[\u4e00-\u9fff]{{2,12}})"
+_EXCEPTION = lazy_re(
+    rf"(?:(?:还|尚|仍|另)(?:有|剩|余)(?:下)?|(?<=[，。；但])(?:但|不过|只)?有){_NUMBER}[个件名条户处起项][^，。；]{{0,12}}?(?:没有|没|未|尚未|无|不)(?P<what>[\u4e00-\u9fff]{{2,12}})"
 )
-_THINGS = "请假|缺席|迟到|早退|投诉|事故|上访|逾期|超期|反对|违纪|越级上访|返工|差错"
+_INCIDENTS = "请假|缺席|迟到|早退|投诉|事故|上访|逾期|超期|反对|违纪|越级上访|返工|差错"
 _NONE = lazy_re(
-    rf"(?:没有|从未|从不|从没|未|无)(?:[\u4e00-\u9fff]{{0,4}}?)(?P<what>{_THINGS}|请过[一1]?[次天]?假)|零(?P<zero>{_THINGS})"
+    rf"(?:没有|从未|从不|从没|未|无)(?:[\u4e00-\u9fff]{{0,4}}?)(?P<what>{_INCIDENTS}|请过[一1]?[次天]?假)|零(?P<zero>{_INCIDENTS})"
 )
-_SOME = lazy_re(rf"{_N}[次起件名人](?P<what>{_THINGS})|(?P<thing>{_THINGS})了?{_N}[次起件名人]")
-_OTHERS = lazy_re("去年|上年|往年|以前|过去|原来|此前|当时|年初|曾")
-_CLAIMS = lazy_re("[都均全没未零不]")
-NEAR = 2
+_SOME = lazy_re(
+    rf"{_NUMBER}[次起件名人](?P<what>{_INCIDENTS})|(?P<thing>{_INCIDENTS})了?{_NUMBER}[次起件名人]"
+)
+_OTHER_PERIOD = lazy_re("去年|上年|往年|以前|过去|原来|此前|当时|年初|曾")
+_CLAIM_PREFILTER = lazy_re("[都均全没未零不]")
+MAX_SENTENCES_AHEAD = 2
 
 
 # 没有召开过主席团会议, and later 召开的4次会议
@@ -42,58 +44,66 @@ _NEVER = lazy_re(
 _DONE = lazy_re(
     r"(?:已(?:经|于[^，。；]{1,10})?)?(?:全部|全面|全线)(?:完工|竣工|建成|通车|投用|办结|完成|到会|出席)"
 )
-_GOES_ON = lazy_re(
+_ONGOING = lazy_re(
     r"(?:目前|现在)?(?:仍在|尚在|还在)(?:施工|建设|办理)|(?:请假|缺席)\d+[名人]"
     r"|\d+[件个名起条][\u4e00-\u9fff]{0,4}?(?:正在|尚在|还在)(?:办理|施工|建设|推进)|预计[^，。；]{0,12}(?:完工|竣工|建成|通车|办结)"
 )
 _PROGRESS = lazy_re("[完竣开施]工|建成")
 _OWN_SUBJECT = lazy_re("[^，；该这]{6}")
-_THE_REST = lazy_re("其他|其余|另|二期|剩余|今年|本年|个别|部分|有的|在[^，。]{1,6}(?:村|社区)，")
+_OTHER_ITEMS = lazy_re(
+    "其他|其余|另|二期|剩余|今年|本年|个别|部分|有的|在[^，。]{1,6}(?:村|社区)，"
+)
 
 
 def check(page: Page) -> Iterator[Hit]:
-    # what is claimed is contradicted in the same line
+    # Look for the contradiction only within the claim's paragraph.
     for sentence in page.document.sentences:
-        if _CLAIMS.search(sentence.text) or _listed_claim().search(sentence.text):
+        if _CLAIM_PREFILTER.search(sentence.text) or _listed_claim().search(sentence.text):
             number = bisect_left(page.document.sentences, sentence.start, key=attrgetter("start"))
             stop = page.text.find("\n", sentence.start)
-            near = page.document.sentences[number : number + 1 + NEAR]
+            near = page.document.sentences[number : number + 1 + MAX_SENTENCES_AHEAD]
             following = [later for later in near if stop < 0 or later.start < stop]
-            for contradicted in (_not_all, _not_none, _not_never, _not_done, _excluded):
-                yield from contradicted(sentence, following)
+            for check_claims in (
+                _check_all_claims,
+                _check_none_claims,
+                _check_never_claims,
+                _check_done_claims,
+                _check_listed_pairs,
+            ):
+                yield from check_claims(sentence, following)
 
 
-def _not_all(sentence: Span, following: list[Span]) -> Iterator[Hit]:
+def _check_all_claims(sentence: Span, following: list[Span]) -> Iterator[Hit]:
     """全镇12个村都建起了代表之家。还有3个村没有代表之家."""
     for claim in _ALL.finditer(sentence.text):
         for later in following:
-            behind = claim.end() if later is sentence else 0
-            but = _BUT.search(later.text, behind)
-            if but and _share_a_word(claim["what"] or "", but["what"]):
-                yield _hit(later, but, sentence.text[claim.start() : claim.end()])
+            offset = claim.end() if later is sentence else 0
+            contrary = _EXCEPTION.search(later.text, offset)
+            if contrary and _share_a_word(claim["what"] or "", contrary["what"]):
+                yield _hit(later, contrary, sentence.text[claim.start() : claim.end()])
                 return
 
 
-def _not_none(sentence: Span, following: list[Span]) -> Iterator[Hit]:
+def _check_none_claims(sentence: Span, following: list[Span]) -> Iterator[Hit]:
     for claim in _NONE.finditer(sentence.text):
         thing = claim["what"] or claim["zero"]
         thing = "请假" if thing.startswith("请过") else thing
         for later in following:
             some = _SOME.search(later.text, claim.end() if later is sentence else 0)
-            is_other = _OTHERS.search(later.text[: some.start()] if some else "")
+            is_other = _OTHER_PERIOD.search(later.text[: some.start()] if some else "")
             if some and not is_other and thing == (some["what"] or some["thing"]):
                 yield _hit(later, some, sentence.text[claim.start() : claim.end()])
                 return
 
 
-def _not_done(sentence: Span, following: list[Span]) -> Iterator[Hit]:
+def _check_done_claims(sentence: Span, following: list[Span]) -> Iterator[Hit]:
     """已于6月完工，目前仍在施工."""
     for claim in _DONE.finditer(sentence.text):
-        for later in following[:NEAR]:
+        for later in following[:MAX_SENTENCES_AHEAD]:
             begin = claim.end() if later is sentence else 0
-            goes_on = _GOES_ON.search(later.text, begin)
-            if goes_on and not _THE_REST.search(later.text[begin : goes_on.start()]):
-                yield _hit(later, goes_on, sentence.text[claim.start() : claim.end()])
+            ongoing = _ONGOING.search(later.text, begin)
+            if ongoing and not _OTHER_ITEMS.search(later.text[begin : ongoing.start()]):
+                yield _hit(later, ongoing, sentence.text[claim.start() : claim.end()])
                 return
 
 
@@ -104,36 +114,36 @@ def _listed_claim() -> re.Pattern[str]:
 
 @cache
 def _pairs() -> list[tuple[re.Pattern[str], re.Pattern[str]]]:
-    return [(lazy_re(claim), lazy_re(but)) for claim, but in rows("contradictions")]
+    return [(lazy_re(claim), lazy_re(contrary)) for claim, contrary in rows("contradictions")]
 
 
-def _excluded(sentence: Span, following: list[Span]) -> Iterator[Hit]:
-    """晴空万里, and 冒着大雨: what cannot be true together."""
-    for pattern, but in _pairs():
+def _check_listed_pairs(sentence: Span, following: list[Span]) -> Iterator[Hit]:
+    """Report listed phrases that exclude each other: 晴空万里 and 冒着大雨."""
+    for pattern, contrary in _pairs():
         claim = pattern.search(sentence.text)
         # 对已完工的项目抓紧验收，对尚未开工的项目查明原因
         if claim and sentence.text.startswith("的", claim.end()):
             continue
         for later in following if claim else ():
-            match = claim and but.search(later.text, claim.end() if later is sentence else 0)
-            told = later.text[: match.start()] if match else ""
-            if match and _PROGRESS.search(match[0]) and _OWN_SUBJECT.search(told):
+            match = claim and contrary.search(later.text, claim.end() if later is sentence else 0)
+            lead = later.text[: match.start()] if match else ""
+            if match and _PROGRESS.search(match[0]) and _OWN_SUBJECT.search(lead):
                 continue  # another project
-            if claim and match and not _OTHERS.search(told) and not _THE_REST.search(told):
+            if claim and match and not _OTHER_PERIOD.search(lead) and not _OTHER_ITEMS.search(lead):
                 yield _hit(later, match, claim[0])
                 return
 
 
-def _not_never(sentence: Span, following: list[Span]) -> Iterator[Hit]:
+def _check_never_claims(sentence: Span, following: list[Span]) -> Iterator[Hit]:
     for claim in _NEVER.finditer(sentence.text):
         things = r"(?P<{}>[\u4e00-\u9fff]{{2,8}}?)"
         some = lazy_re(
-            rf"{claim['act']}(?:了|的)?(?:{_N}[次场起件名条]{things.format('what')}(?![\u4e00-\u9fff])"
-            rf"|{things.format('thing')}{_N}[次场起件名条])"
+            rf"{claim['act']}(?:了|的)?(?:{_NUMBER}[次场起件名条]{things.format('what')}(?![\u4e00-\u9fff])"
+            rf"|{things.format('thing')}{_NUMBER}[次场起件名条])"
         )
         for later in following[1:]:
             match = some.search(later.text)
-            is_other = _OTHERS.search(later.text[: match.start()] if match else "")
+            is_other = _OTHER_PERIOD.search(later.text[: match.start()] if match else "")
             if match and not is_other and (match["what"] or match["thing"])[:2] in claim["what"]:
                 yield _hit(later, match, sentence.text[claim.start() : claim.end()])
                 return

@@ -14,22 +14,22 @@ _ABOUT = lazy_re(
     r"(?:提出|反映|办理|审议|听取|收到|通过|讨论|研究|交办|督办|答复|撰写|形成|印发)了?[^，。；\n]{0,10}?"
     r"关于(?P<what>[^，。；：“”《》\n的]{3,60})(?P<end>[。；])"
 )
-_KINDS = lazy_re(
+_HEAD_NOUN = lazy_re(
     r"(?:建议|议案|意见|报告|决议|决定|说明|通知|方案|办法|问题|情况|工作|事项|诉求|规定|提案|汇报|批复|事|事宜|纪要|请示|函)"
     r"(?:[\d一两二三四五六七八九十]{1,3}[个项件份次])?$"
 )
-_LAST = 2
+_QUOTE_LENGTH = 2
 
 
-_listed = by_line(wordlist_check("unfinished"))
+_check_wordlist = by_line(wordlist_check("unfinished"))
 
 
 def check(page: Page) -> Iterator[Hit]:
-    yield from _listed(page)
+    yield from _check_wordlist(page)
     for match in _ABOUT.finditer(page.text):
-        if not _KINDS.search(match["what"]):
+        if not _HEAD_NOUN.search(match["what"]):
             says = {"quote": f"关于{match['what'][:10]}……", "reason": "没有说是建议还是报告"}
-            yield Hit(match.start("end") - _LAST, match.end(), says)
+            yield Hit(match.start("end") - _QUOTE_LENGTH, match.end(), says)
 
 
 RULE = Rule(

@@ -12,17 +12,17 @@ from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
 from daibiao.proofreading.words import rows
 
-# what stands before a verb that governs the clause: nothing, or how it is done
-_HOW = (
+# Adverbs and auxiliaries that may precede the main verb.
+_ADVERBS = (
     "进一步|切实|有效|不断|着力|努力|全面|充分|积极|认真|大力|持续|更好地|真正|极大地?|明显|大大|逐步|共同|有力|有效地"
     "|要|会|能|将|已|并|也|还|都|以|来"
 )
 # of somebody: 解决群众的生活条件, but 解决问题的能力
-_OF_WHOM = (
+_POSSESSOR = (
     "(?:群众|村民|居民|代表|选民|干部|人民|老百姓|农民|学生|老人|大家|全镇|全乡|全村|履职|生活)"
 )
-# these govern what stands behind them themselves
-_OWN_VERBS = lazy_re(
+# After one of these, the final noun is no longer the first verb's object.
+_INTERVENING_WORD = lazy_re(
     "解决|扩大|加强|增强|加大|加快|改善|提高|提升|发扬|发挥|履行|调动|激发|开展|建立|健全|营造|降低|减轻|落实|推动|推进|促进"
     "|服务能|问题|矛盾|困难|纠纷|方式|措施|办法|机制"
 )
@@ -30,32 +30,32 @@ _OWN_VERBS = lazy_re(
 
 @cache
 def _pattern() -> re.Pattern[str]:
-    told = (
-        rf"{verb}(?:了|着|好)?(?:(?P<of{number}>{_OF_WHOM}的)|(?!的))(?P<between{number}>[^，。；：！？、的\d\n“”《》]{{0,8}})"
+    alternatives = (
+        rf"{verb}(?:了|着|好)?(?:(?P<of{number}>{_POSSESSOR}的)|(?!的))(?P<between{number}>[^，。；：！？、的\d\n“”《》]{{0,8}})"
         rf"(?:{nouns.replace(' ', '|')})"
         for number, (verb, nouns, _) in enumerate(rows("objects"))
     )
     return lazy_re(
-        rf"(?:(?<=[，。；：！？\n])|^|(?<=\n)|(?:{_HOW}))(?P<at>{'|'.join(told)})(?=[，。；！]|$)"
+        rf"(?:(?<=[，。；：！？\n])|^|(?<=\n)|(?:{_ADVERBS}))(?P<at>{'|'.join(alternatives)})(?=[，。；！]|$)"
     )
 
 
 @cache
-def _better() -> dict[str, str]:
+def _replacement_verbs() -> dict[str, str]:
     return {verb: better for verb, _, better in rows("objects")}
 
 
 def check(page: Page) -> Iterator[Hit]:
     for match in _pattern().finditer(page.text):
         between = next(
-            told
-            for name, told in match.groupdict().items()
-            if "between" in name and told is not None
+            words
+            for name, words in match.groupdict().items()
+            if "between" in name and words is not None
         )
-        if _OWN_VERBS.search(between):
+        if _INTERVENING_WORD.search(between):
             continue
-        verb = next(verb for verb in _better() if match["at"].startswith(verb))
-        says = {"quote": match["at"], "verb": verb, "right": _better()[verb]}
+        verb = next(verb for verb in _replacement_verbs() if match["at"].startswith(verb))
+        says = {"quote": match["at"], "verb": verb, "right": _replacement_verbs()[verb]}
         yield Hit(*match.span("at"), says)
 
 

@@ -19,7 +19,7 @@ _GENRE = (
     r"|记录|名单|计划|体会|要点|通报|通知|简报|纪要|决议|主持词|[开闭]幕词|致辞|安排|意见|情况)"
 )
 
-_BY = "上传|整理|修改|供稿|撰写|起草|执笔|编辑|提供|分享|原创|定稿|[改版稿写的]"
+_CREDIT = "上传|整理|修改|供稿|撰写|起草|执笔|编辑|提供|分享|原创|定稿|[改版稿写的]"
 _AUTHOR = "(?:作者|上传者?|撰稿人?|执笔人?|整理人?|来自|by)[：: ]?"
 _BEFORE_THE_TOWN = re.compile(
     r"(?P<at>(?:(?![省市县区州旗族在于])[\u4e00-\u9fff]){3})[ \u3000]?"
@@ -33,7 +33,7 @@ def check(page: Page) -> Iterator[Hit]:
         return
     surname = "(?:" + "|".join(column("surnames")) + ")"
     name = rf"(?P<at>{surname}[\u4e00-\u9fff]{{1,2}}?|[小老]{surname})"
-    signed = rf"(?:{_AUTHOR})?{name}(?:同志|主席|主任)? ?(?:{_BY}){{0,2}}"
+    signed = rf"(?:{_AUTHOR})?{name}(?:同志|主席|主任)? ?(?:{_CREDIT}){{0,2}}"
     # at the end after the kind of paper, in brackets, or before it: …总结（王建国）, 张伟述职报告
     patterns = (
         rf"{_GENRE}[ 　（(【\[—－_·-]+{signed}[ 　]*(?:[）)】\]]|\d*(?:\.[a-z]+)?$)",
@@ -43,15 +43,15 @@ def check(page: Page) -> Iterator[Hit]:
         rf"^{name}(?<![镇乡村县区市])(?:同志)?[：: \u3000_—－·-]+.*{_GENRE}",
         rf"^(?=...[的\d]){name}(?<![镇乡村县区市道])(?:的|\d{{4}}年度?)[镇乡]?人大.*{_GENRE}",
         rf"{_GENRE}by ?{name}$",
-        rf"{_GENRE}[ 　]*[（(](?:发给?|送|报)?{name}(?:{_BY}|主[任席]|书记).{{0,10}}[）)]$",
+        rf"{_GENRE}[ 　]*[（(](?:发给?|送|报)?{name}(?:{_CREDIT}|主[任席]|书记).{{0,10}}[）)]$",
         rf"(?:^|[ 　_—－-]){name}(?:同志)?(?:述职(?:报告)?|(?:工作|履职)总结|的?发言|心得体会)",
     )
-    yield from _first(page.title, patterns)
-    yield from _before_the_town(page.title)
+    yield from _find_first_name(page.title, patterns)
+    yield from _check_name_before_town(page.title)
     paper = r"关于[^，。；\t]{2,36}的(?:建议|议案|意见|提案|报告|调研报告)(?:\.docx?)?"
     for line in page.lines[1:]:
         if len(line.text) <= MAX_TITLE_LENGTH and "关于" in line.text:
-            yield from _first(
+            yield from _find_first_name(
                 line,
                 (
                     rf"{paper}[ 　（(—－_-]+{name}[ 　）)]*$",
@@ -60,8 +60,8 @@ def check(page: Page) -> Iterator[Hit]:
             )
 
 
-def _before_the_town(title: Span) -> Iterator[Hit]:
-    """周德厚桃源镇人大工作总结: what stands before the town is no word and no county."""
+def _check_name_before_town(title: Span) -> Iterator[Hit]:
+    """Report a prefix that is neither a word nor a county: 周德厚桃源镇人大工作总结."""
     match = _BEFORE_THE_TOWN.match(title.text)
     if match and match["at"][0] in column("surnames") and match["town"][:-1] in rarity():
         name = match["at"]
@@ -69,18 +69,18 @@ def _before_the_town(title: Span) -> Iterator[Hit]:
             yield Hit(title.start, title.start + len(name), {"quote": name})
 
 
-def _is_a_word(told: str) -> bool:
-    """（全文）, （高清版）: they only begin like a name."""
-    return len(told) == len("全文") and told in rarity()
+def _is_a_word(text: str) -> bool:
+    """Return whether it is a word that only starts like a name: （全文）, （高清版）."""
+    return len(text) == len("全文") and text in rarity()
 
 
 @cache
-def _sought(pattern: str) -> re.Pattern[str]:
+def _compile(pattern: str) -> re.Pattern[str]:
     return lazy_re(pattern)
 
 
-def _first(line: Span, patterns: Iterable[str]) -> Iterator[Hit]:
-    found = (m for p in patterns if (m := next(_sought(p).finditer(line.text), None)))
+def _find_first_name(line: Span, patterns: Iterable[str]) -> Iterator[Hit]:
+    found = (m for p in patterns if (m := next(_compile(p).finditer(line.text), None)))
     match = next((m for m in found if not _is_a_word(m["at"])), None)
     if match:
         start = line.start + match.start("at")

@@ -17,31 +17,31 @@ _FILE = lazy_re(
     r"|(?<=[\u4e00-\u9fff])20\d{6}$|(?<=[\u4e00-\u9fff])_(?=[\u4e00-\u9fff])",
     re.IGNORECASE,
 )
-# what a library adds to be found: 述职报告900字, 工作总结（5篇）
-_OF_A_LIBRARY = lazy_re(r"(?<=总结|报告|汇报|范文)(?:\d{3,4}字|\d{1,2}篇|[（(]共?\d{1,2}篇[）)])$")
-_ENDING = lazy_re(
+# Added by document sites for search engines: 述职报告900字, 工作总结（5篇）
+_SEO_SUFFIX = lazy_re(r"(?<=总结|报告|汇报|范文)(?:\d{3,4}字|\d{1,2}篇|[（(]共?\d{1,2}篇[）)])$")
+_EXTENSION = lazy_re(
     r"(?:建议|议案|报告|总结|方案|通知|意见|材料"
     r"|计划)(?:[（(][^）)]{1,6}[）)])?(?P<at>\.(?:docx?|wps|pdf|txt|xlsx?))(?![a-zA-Z])"
 )
-_LINES = 2
+_HEAD_LINES = 2
 
 
 def check(page: Page) -> Iterator[Hit]:
-    for line in page.lines[:_LINES]:
+    for line in page.lines[:_HEAD_LINES]:
         if "附件" in line.text[:3] or len(line.text) > MAX_TITLE_LENGTH:
             continue
         is_title = line == page.title and "人大" in line.text
-        match = _FILE.search(line.text) or (is_title and _OF_A_LIBRARY.search(line.text))
+        match = _FILE.search(line.text) or (is_title and _SEO_SUFFIX.search(line.text))
         if match:
             start = line.start + match.start()
             yield Hit.deleting(start, start + len(match[0]), {"quote": match[0]})
-    yield from _titles_in_the_body(page)
+    yield from _check_body_titles(page)
 
 
-def _titles_in_the_body(page: Page) -> Iterator[Hit]:
+def _check_body_titles(page: Page) -> Iterator[Hit]:
     """关于…的建议.doc in a list of papers."""
-    for line in page.lines[_LINES:]:
-        match = _ENDING.search(line.text)
+    for line in page.lines[_HEAD_LINES:]:
+        match = _EXTENSION.search(line.text)
         if match and "附件" not in line.text and "http" not in line.text:
             start = line.start + match.start("at")
             yield Hit.deleting(start, start + len(match["at"]), {"quote": match["at"]})

@@ -17,12 +17,12 @@ _BROKEN = lazy_re(
     rf"|(?:关于|进一步)(?:加强|推进|开展|落实|做好|完善|召开|印发|审议|组织)(?:情况)?的(?=(?:实施|若干|工作|情况)?(?:{_KIND})))"
     rf"|人大(?:主席团)?(?P<did>开展|落实|推进|加强)(?=情况的(?:{_KIND}))"
 )
-_FIRST_TITLES = 1
+_TITLE_LINES = 1
 
 
 def check(page: Page) -> Iterator[Hit]:
     title = page.title
-    if title is None or len(page.lines) <= _FIRST_TITLES:
+    if title is None or len(page.lines) <= _TITLE_LINES:
         return
     for match in _BROKEN.finditer(title.text):
         start, end = match.span(match.lastgroup or 0)

@@ -26,7 +26,7 @@ _SURNAMES_LIKE_TYPOS = frozenset("付代于时师")
 _known_forms = first_of(wordlist_check("typos"), one_slip("phrases", of_names=False), misspelt)
 
 
-def _listed(page: Page) -> Iterator[Hit]:
+def _check_known_typos(page: Page) -> Iterator[Hit]:
     text = page.text
     for hit in _known_forms(page):
         doubled = _DOUBLED.search(text, hit.start, hit.end)
@@ -49,7 +49,7 @@ def _is_a_surname(text: str, character: str) -> bool:
     return character in _SURNAMES_LIKE_TYPOS and bool(re.search(person, text))
 
 
-def _doubled(page: Page) -> Iterator[Hit]:
+def _check_doubled(page: Page) -> Iterator[Hit]:
     for match in _DOUBLED.finditer(page.text):
         pairs = (page.text[at - 1 : at + 1] for at in match.span())
         if match[1] in _FUNCTION_WORDS and rarity().keys().isdisjoint(pairs):
@@ -57,7 +57,7 @@ def _doubled(page: Page) -> Iterator[Hit]:
             yield Hit.replacing(*match.span(), says, match[1])
 
 
-def _near_phrases(page: Page) -> Iterator[Hit]:
+def _check_near_phrases(page: Page) -> Iterator[Hit]:
     for hit in one_alike(page):
         is_of_common_words = all(
             rarity().get(half, UNKNOWN_COST) < COMMON_WORD_COST
@@ -68,7 +68,13 @@ def _near_phrases(page: Page) -> Iterator[Hit]:
 
 
 check = first_of(
-    by_line(first_of(whole_words(_listed), _doubled, as_hints(whole_words(_near_phrases)))),
+    by_line(
+        first_of(
+            whole_words(_check_known_typos),
+            _check_doubled,
+            as_hints(whole_words(_check_near_phrases)),
+        )
+    ),
     guessed_typos,
 )
 

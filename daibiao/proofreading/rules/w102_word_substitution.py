@@ -12,25 +12,29 @@ from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
 from daibiao.proofreading.words import column
 
-_A_PAPER = 800  # characters
+_MAX_CORROBORATION_DISTANCE = 800  # characters
 _CONTEXT = 30
 _AMBIGUOUS = lazy_re("|".join(column("also_said")))
-_listed = by_line(wordlist_check("substitutions"))
+_check_wordlist = by_line(wordlist_check("substitutions"))
 
 
 def check(page: Page) -> Iterator[Hit]:
     """Rewriting software changes many words, so a match on its own is only a hint."""
-    hits = [hit for hit in _apart(_listed(page)) if not _is_ambiguous(page.text, hit)]
+    hits = [
+        hit for hit in _drop_touching(_check_wordlist(page)) if not _is_ambiguous(page.text, hit)
+    ]
     for index, hit in enumerate(hits):
         near = (
-            o for o in hits[max(0, index - 2) : index + 3] if abs(o.start - hit.start) < _A_PAPER
+            o
+            for o in hits[max(0, index - 2) : index + 3]
+            if abs(o.start - hit.start) < _MAX_CORROBORATION_DISTANCE
         )
         is_corroborated = any(other.suggestion != hit.suggestion for other in near)
         yield hit if is_corroborated else replace(hit, level=Level.HINT)
 
 
-def _apart(hits: Iterable[Hit]) -> Iterator[Hit]:
-    """Of those that touch one another the first."""
+def _drop_touching(hits: Iterable[Hit]) -> Iterator[Hit]:
+    """Yield only the first of hits that touch or overlap."""
     end = -1
     for hit in sorted(hits, key=lambda hit: (hit.start, -hit.end)):
         if end < hit.start:

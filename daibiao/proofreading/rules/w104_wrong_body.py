@@ -13,20 +13,20 @@ from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
 
 _SUBJECT = lazy_re(r"人大|人民代表大会|人代会|代表建议|议案")
-# whoever is addressed as a deputy, or was chosen by voters, is of no consultative conference
-_AS_OF_THE_CPPCC = lazy_re(
+# Someone addressed as a deputy, or elected by voters, is not a 政协 member.
+_DEPUTY_AS_CPPCC_MEMBER = lazy_re(
     r"(?:^|\n)[^\n]{0,8}代表[：:]\n(?:[^政]|政(?!协))*感谢您?对(?P<at>政协工作)"
     r"|(?P<too>政协委员)们?是[^，。；]{0,4}(?:选民|人民)[^，。；]{0,6}选"
 )
 # 政协提案 stands rightly beside 代表建议; alone it has taken their place
-_CPPCC = lazy_re(
+_GENUINE_CPPCC = lazy_re(
     r"(?:建议|议案)[^。\n]{0,14}政协提案|政协提案[^。\n]{0,14}(?:建议|议案)|提案委员会|提案委(?!员)"
 )
 _CPPCC_WORDS = lazy_re(
     r"[\u4e00-\u9fff]{0,3}提案(?:人|者|委员|单位|办理|工作|\d+件)|委员(?:所提|提出的|的)?提案|(?<=[件份该此的在数分些])提案(?!权)|提(?:出|交)?提案的委员|各位委员|(?:政协)?委员们"
     r"|提出提案(?=[、，。])|(?<=[与同向请访取复])委员(?![会长])|(?<![县区市省])政协常委们|委员(?=反映|提出|满意|建议|见面)|全体委员|与会委员|(?<=感谢)委员(?=对)|(?<=人大提交了)提案|(?:本|宝贵)提案|(?<=[新老])委员(?![会长])|领衔委员|各位常委(?!会)|参政议政|政治协商|委员视察"
 )
-_OF_THE_CPPCC = "这是政协的用语，人大用“代表”“建议”"
+_CPPCC_REASON = "这是政协的用语，人大用“代表”“建议”"
 _MEMBERS = frozenset(["各位委员", "全体委员", "与会委员", "委员们", "委员"])
 _A_PRESIDIUM = lazy_re("[镇乡]人大|主席团")
 _OUR_COMMITTEE = lazy_re("(?:本级|本届|我们)(?:人大)?常委会")
@@ -39,27 +39,27 @@ _TOWN_BODY = lazy_re(
 def check(page: Page) -> Iterator[Hit]:
     for entry in entries_for("bodies", page.text):
         for match in entry.wrong.finditer(page.text):
-            why = f"{entry.reason}，{_said(match, entry.right)}"
-            at = entry.group(match)
-            yield Hit(*match.span(at), {"quote": match[at], "why": why})
-    for start, end, meant in find_misspelt_offices(page.text):
-        says = {"quote": page.text[start:end], "why": f"是否应为“{meant}”"}
-        yield Hit.replacing(start, end, says, meant, Level.HINT)
-    for match in _AS_OF_THE_CPPCC.finditer(page.text):
-        at = match.lastgroup or 0
+            why = f"{entry.reason}，{_format_advice(match, entry.right)}"
+            group = entry.group(match)
+            yield Hit(*match.span(group), {"quote": match[group], "why": why})
+    for start, end, correct in find_misspelt_offices(page.text):
+        says = {"quote": page.text[start:end], "why": f"是否应为“{correct}”"}
+        yield Hit.replacing(start, end, says, correct, Level.HINT)
+    for match in _DEPUTY_AS_CPPCC_MEMBER.finditer(page.text):
+        group = match.lastgroup or 0
         yield Hit(
-            *match.span(at), {"quote": match[at], "why": "这是政协的用语，这里说的是人大代表"}
+            *match.span(group), {"quote": match[group], "why": "这是政协的用语，这里说的是人大代表"}
         )
-    yield from _of_a_county(page)
-    words = [*_of_the_cppcc(page)]
+    yield from _check_county_bodies(page)
+    words = [*_check_cppcc_terms(page)]
     yield from words
     for match in find_misused_cppcc_terms(page.text):
         if not any(hit.start < match.end() and match.start() < hit.end for hit in words):
-            yield Hit(*match.span(), {"quote": match[0], "why": _OF_THE_CPPCC})
+            yield Hit(*match.span(), {"quote": match[0], "why": _CPPCC_REASON})
 
 
-def _of_a_county(page: Page) -> Iterator[Hit]:
-    """What only the congress of a county has."""
+def _check_county_bodies(page: Page) -> Iterator[Hit]:
+    """Report bodies and posts that only a county congress has."""
     for match in _TOWN_BODY.finditer(page.text):
         yield Hit(
             match.start(),
@@ -71,28 +71,28 @@ def _of_a_county(page: Page) -> Iterator[Hit]:
         yield Hit(*match.span(), {"quote": match[0], "why": "乡镇人大设主席团，不设常委会"})
 
 
-def _of_the_cppcc(page: Page) -> Iterator[Hit]:
+def _check_cppcc_terms(page: Page) -> Iterator[Hit]:
     if (
         (page.document.is_regulation and not (page.title and "代表建议" in page.title.text))
         or not _SUBJECT.search(page.text)
-        or _CPPCC.search(page.text)
+        or _GENUINE_CPPCC.search(page.text)
         or mentions_cppcc(page.text)
         or "委员会全体" in page.text
     ):
         return
     is_a_motion = page.title and "议案" in page.title.text
     for match in _CPPCC_WORDS.finditer(page.text):
-        # so does the law call those who put a motion forward
+        # 提案人 is also the legal term for those who move a bill.
         is_mover = is_a_motion and match[0].endswith("提案人")
         if not (is_mover or (match[0] in _MEMBERS and _has_committee(page.text))):
             yield Hit(
                 match.start(),
                 match.end(),
-                {"quote": match[0], "why": _OF_THE_CPPCC},
+                {"quote": match[0], "why": _CPPCC_REASON},
             )
 
 
-def _said(match: re.Match[str], right: str) -> str:
+def _format_advice(match: re.Match[str], right: str) -> str:
     return right if right.startswith("请") else f"应为“{match.expand(right)}”"
 
 

@@ -11,7 +11,7 @@ from daibiao.proofreading.names.towns import find_town_names, town_of_title
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
 
-_ELSEWHERE = lazy_re(
+_OTHER_TOWN_CUE = lazy_re(
     r"(?:到|赴|与|同|和|向|由|邻|学习|考察|借鉴|交流|观摩|、)[\u4e00-\u9fff]{0,4}$"
 )
 
@@ -21,22 +21,21 @@ def check(page: Page) -> Iterator[Hit]:
     if not own:
         return
     body = 0 if page.facts.town or page.title is None else page.title.end
-    told = set()
+    reported_ends = set()
     for start, name in find_town_names(page.text, body):
         before = page.text[max(0, start - 6) : start]
-        if _is_slip(name, own) and not _ELSEWHERE.search(before):
+        if _differs_by_one(name, own) and not _OTHER_TOWN_CUE.search(before):
             end = start + len(name)
-            told.add(end)
+            reported_ends.add(end)
             yield Hit.replacing(start, end, {"quote": name, "own": own}, own)
     for start, name in find_wrong_town_names(page.text, own, body):
         end = start + len(name)
-        if end not in told:
-            told.add(end)
+        if end not in reported_ends:
+            reported_ends.add(end)
             yield Hit.replacing(start, end, {"quote": name, "own": own}, own)
 
 
-def _is_slip(name: str, own: str) -> bool:
-    """One character off."""
+def _differs_by_one(name: str, own: str) -> bool:
     return len(name) == len(own) and sum(a != b for a, b in zip(name, own, strict=True)) == 1
 
 

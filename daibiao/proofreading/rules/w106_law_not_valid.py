@@ -22,25 +22,25 @@ _PAST = lazy_re(r"原$|废止|当时|旧")
 
 def check(page: Page) -> Iterator[Hit]:
     for match in _CITED.finditer(page.text):
-        day = _day(page, match.start())
+        day = _reference_date(page, match.start())
         if day is None:
             continue
         near = page.text[max(0, match.start() - 4) : match.start()]
-        why = None if _PAST.search(near) else _objection(match, day)
+        why = None if _PAST.search(near) else _explain_invalid(match, day)
         if why:
             yield Hit(match.start(), match.end(), {"quote": match[0], "why": why})
 
 
-def _day(page: Page, at: int) -> date | None:
-    """The cut-off day; of a text alone the last day of the year that it speaks of there."""
+def _reference_date(page: Page, at: int) -> date | None:
+    """Return the cut-off day, else the end of the year mentioned near `at`, else None."""
     if page.facts.cut_off:
         return page.facts.cut_off
     year = year_near(page, at)
     return date(year, 12, 31) if year else None
 
 
-def _objection(match: re.Match[str], day: date) -> str | None:
-    """Only the version that was in force on the day says how many articles there are."""
+def _explain_invalid(match: re.Match[str], day: date) -> str | None:
+    """Return why the citation is invalid under the version in force on `day`, or None."""
     for law, since, articles, source in rows("laws"):
         if re.fullmatch(law, match["law"]) and date.fromisoformat(since) <= day:
             if articles == "0":
@@ -50,7 +50,7 @@ def _objection(match: re.Match[str], day: date) -> str | None:
     return None
 
 
-def _page(text: str, day: date) -> Page:
+def _example(text: str, day: date) -> Page:
     return Page(text, Facts(year=day.year, cut_off=day))
 
 
@@ -64,18 +64,18 @@ RULE = Rule(
     authority="国家法律法规数据库所载现行文本",
     check=check,
     bad=(
-        _page("根据《代表法》第六十八条规定。", date(2025, 11, 20)),
-        _page("宣传《合同法》《民法典》。", date(2023, 11, 20)),
+        _example("根据《代表法》第六十八条规定。", date(2025, 11, 20)),
+        _example("宣传《合同法》《民法典》。", date(2023, 11, 20)),
         "某镇2023年工作总结\n宣传《婚姻法》3场次。",
-        _page("检查《环境保护法》实施情况。", date(2026, 12, 10)),
-        _page("根据《代表法》第五十八条规定。", date(2024, 11, 20)),
+        _example("检查《环境保护法》实施情况。", date(2026, 12, 10)),
+        _example("根据《代表法》第五十八条规定。", date(2024, 11, 20)),
     ),
     good=(
-        _page("根据《代表法》第五十八条规定。", date(2025, 11, 20)),
-        _page("宣传《合同法》。", date(2019, 11, 20)),
-        _page("检查《环境保护法》实施情况。", date(2025, 12, 10)),
-        _page("检查当时的《环境保护法》、《生态环境法典》第一千二百条。", date(2026, 12, 10)),
-        _page("宣传《劳动合同法》《民法典》。", date(2023, 11, 20)),
+        _example("根据《代表法》第五十八条规定。", date(2025, 11, 20)),
+        _example("宣传《合同法》。", date(2019, 11, 20)),
+        _example("检查《环境保护法》实施情况。", date(2025, 12, 10)),
+        _example("检查当时的《环境保护法》、《生态环境法典》第一千二百条。", date(2026, 12, 10)),
+        _example("宣传《劳动合同法》《民法典》。", date(2023, 11, 20)),
         "宣传《婚姻法》。",
     ),
 )

@@ -22,62 +22,67 @@ _TITLE = (
 _NO_NAME = frozenset(
     "的是说在等和带与为把对向也都就又还先后去来到有将被从给让使叫及以每两三一不了着过里上下同两各家"
 )
-LENGTH = 3
-_ONLY_ONE = "[镇乡县]?人大主席|[镇乡县]长|[镇乡县]?党委书记|[县市区]人大常委会主任|[县市区]委书记"
+NAME_LENGTH = 3
+_UNIQUE_POSTS = (
+    "[镇乡县]?人大主席|[镇乡县]长|[镇乡县]?党委书记|[县市区]人大常委会主任|[县市区]委书记"
+)
 # surnames that are words, too: only where another name stands beside them
-_RARER = lazy_re(
+_AMBIGUOUS_NAME = lazy_re(
     rf"(?:{_TITLE}|成员)(?P<name>[金常白雷齐安连于向成关时车路水][\u4e00-\u9fff]{{2}})(?!长|理|[\u4e00-\u9fff]?[村镇乡县组])"
 )
 _PLACE = lazy_re(r"(?P<name>[\u4e00-\u9fff]{2})(?<![农乡])(?=村(?![里组级干务规支头口集]))")
 # 我叫马建国 … 述职人：马建军
-_I_AM = lazy_re(r"我(?:叫|是代表)(?P<name>[\u4e00-\u9fff]{2,3})[，。]")
+_SELF_INTRODUCTION = lazy_re(r"我(?:叫|是代表)(?P<name>[\u4e00-\u9fff]{2,3})[，。]")
 _SIGNED = lazy_re(
     r"(?:述职|报告|汇报|履职|发言)人[：:][ \u3000]*(?P<name>[\u4e00-\u9fff]{2,3})[ \u3000]*(?=\n|$)"
 )
 
 
 def check(page: Page) -> Iterator[Hit]:
-    called, signed = _I_AM.search(page.text), _SIGNED.search(page.text)
-    if called and signed and called["name"] != signed["name"]:
-        yield Hit(*signed.span("name"), {"quote": signed["name"], "other": called["name"]})
-    named: dict[str, int] = {called["name"]: called.start("name")} if called else {}
+    introduced, signed = _SELF_INTRODUCTION.search(page.text), _SIGNED.search(page.text)
+    if introduced and signed and introduced["name"] != signed["name"]:
+        yield Hit(*signed.span("name"), {"quote": signed["name"], "other": introduced["name"]})
+    named: dict[str, int] = {introduced["name"]: introduced.start("name")} if introduced else {}
     for line in page.lines:
         if re.search(_TITLE, line.text):
-            yield from _in_line(line)
-            for match in (*_names().finditer(line.text), *_RARER.finditer(line.text)):
+            yield from _check_line(line)
+            for match in (
+                *_titled_name_pattern().finditer(line.text),
+                *_AMBIGUOUS_NAME.finditer(line.text),
+            ):
                 named.setdefault(match["name"], line.start + match.start("name"))
-    whole = {name: start for name, start in named.items() if len(name) == LENGTH}
-    for start, other, name in find_name_variants(page.text, whole, _TITLE):
-        yield Hit(start, start + LENGTH, {"quote": other, "other": name})
-    yield from _places(page.text)
-    yield from _holders(page.text)
+    full_names = {name: start for name, start in named.items() if len(name) == NAME_LENGTH}
+    for start, other, name in find_name_variants(page.text, full_names, _TITLE):
+        yield Hit(start, start + NAME_LENGTH, {"quote": other, "other": name})
+    yield from _check_villages(page.text)
+    yield from _check_post_holders(page.text)
 
 
-def _holders(text: str) -> Iterator[Hit]:
-    """镇人大主席刘永安, told again as 镇人大主席刘永康: one person holds the post."""
-    told: dict[str, str] = {}
-    for match in _holder().finditer(text):
-        first = told.setdefault(match["post"], match["name"])
-        if len(first) == len(match["name"]) and _is_slip(match["name"], first):
+def _check_post_holders(text: str) -> Iterator[Hit]:
+    """Report two spellings for the holder of one post: 镇人大主席刘永安, then 镇人大主席刘永康."""
+    holders: dict[str, str] = {}
+    for match in _post_holder_pattern().finditer(text):
+        first = holders.setdefault(match["post"], match["name"])
+        if len(first) == len(match["name"]) and _is_variant(match["name"], first):
             yield Hit(*match.span("name"), {"quote": match["name"], "other": first})
 
 
 @cache
-def _holder() -> re.Pattern[str]:
+def _post_holder_pattern() -> re.Pattern[str]:
     surname = "|".join(sorted(column("surnames"), key=len, reverse=True))
     return lazy_re(
-        rf"(?=[镇乡县市区人党])(?<![副原前任])(?P<post>{_ONLY_ONE})(?P<name>(?:{surname})[\u4e00-\u9fff]{{2}})"
+        rf"(?=[镇乡县市区人党])(?<![副原前任])(?P<post>{_UNIQUE_POSTS})(?P<name>(?:{surname})[\u4e00-\u9fff]{{2}})"
         rf"(?=同志|主持|[作讲致宣代出参带到在就向指强要]|[，。、；])"
     )
 
 
-def _places(text: str) -> Iterator[Hit]:
-    """双桥村, told again as 双侨村; one beside it in a list is another."""
-    told: dict[str, int] = {}
+def _check_villages(text: str) -> Iterator[Hit]:
+    """Report 双侨村 after 双桥村, unless the two are listed together."""
+    first_offsets: dict[str, int] = {}
     for match in _PLACE.finditer(text):
-        told.setdefault(match["name"], match.start("name"))
-    for name, start in told.items():
-        for other, before in told.items():
+        first_offsets.setdefault(match["name"], match.start("name"))
+    for name, start in first_offsets.items():
+        for other, before in first_offsets.items():
             if before >= start:
                 break
             shares_one = name[0] == other[0] or name[1] == other[1]
@@ -89,8 +94,8 @@ def _places(text: str) -> Iterator[Hit]:
 def _is_alike(one: str, other: str) -> bool:
     if len(one) != len(other):
         return False
-    off = [(a, b) for a, b in zip(one, other, strict=True) if a != b]
-    return len(off) == 1 and off[0][0] in confusables_of(off[0][1])
+    differences = [(a, b) for a, b in zip(one, other, strict=True) if a != b]
+    return len(differences) == 1 and differences[0][0] in confusables_of(differences[0][1])
 
 
 def _is_listed(text: str, one: str, other: str) -> bool:
@@ -98,33 +103,37 @@ def _is_listed(text: str, one: str, other: str) -> bool:
     return bool(re.search(f"{one}{beside}{other}|{other}{beside}{one}", text))
 
 
-def _in_line(line: Span) -> Iterator[Hit]:
-    """Names of three characters that share two of them, and are not told side by side."""
-    names = {match["name"]: match.start("name") for match in _names().finditer(line.text)}
+def _check_line(line: Span) -> Iterator[Hit]:
+    """Report three-character names that share two characters and are not listed together."""
+    names = {
+        match["name"]: match.start("name") for match in _titled_name_pattern().finditer(line.text)
+    }
     for name, start in names.items():
-        for match in _like(name).finditer(line.text, start + LENGTH):
+        for match in _variant_pattern(name).finditer(line.text, start + NAME_LENGTH):
             other = match[0]
-            is_slip = _is_slip(other, name) and not _is_titled_too(line.text, match, names)
-            if is_slip and not _are_two(line.text, (start, start + LENGTH), match.start()):
+            is_variant = _is_variant(other, name) and not _is_titled_too(line.text, match, names)
+            if is_variant and not _are_different_people(
+                line.text, (start, start + NAME_LENGTH), match.start()
+            ):
                 begin = line.start + match.start()
-                yield Hit(begin, begin + LENGTH, {"quote": other, "other": name})
+                yield Hit(begin, begin + NAME_LENGTH, {"quote": other, "other": name})
                 return
 
 
 def _is_titled_too(text: str, match: re.Match[str], names: dict[str, int]) -> bool:
-    """代表李春梅 and 代表李春海 are two; 副主席刘玉梅 and 刘玉海副主席 are one."""
+    """Return True for 代表李春梅 and 代表李春海 (two people), not 副主席刘玉梅 and 刘玉海副主席."""
     return match[0] in names and not re.match(_TITLE, text[match.end() :])
 
 
-def _like(name: str) -> re.Pattern[str]:
-    """The surname and one more character are the same."""
+def _variant_pattern(name: str) -> re.Pattern[str]:
+    """Return a pattern for names with the same surname and one more character in common."""
     free = "[\u4e00-\u9fff]"
     return lazy_re(f"{name[:2]}{free}|{name[0]}{free}{name[2]}")
 
 
 @cache
-def _names() -> re.Pattern[str]:
-    """Behind a title, or before one."""
+def _titled_name_pattern() -> re.Pattern[str]:
+    """Return a pattern for a name directly before or after a title."""
     surname = "|".join(sorted(column("surnames"), key=len, reverse=True))
     return lazy_re(
         rf"(?:(?:{_TITLE})|(?:^|(?<=[，。；、]))(?=[\u4e00-\u9fff]{{3}}(?:{_TITLE})))"
@@ -132,16 +141,16 @@ def _names() -> re.Pattern[str]:
     )
 
 
-def _is_slip(one: str, other: str) -> bool:
-    """The surname and one more character are the same."""
-    off = [a + b for a, b in zip(one, other, strict=True) if a != b]
-    return len(off) == 1 and _NO_NAME.isdisjoint(off[0])
+def _is_variant(one: str, other: str) -> bool:
+    """Return whether the names differ in one character that could be part of a name."""
+    differences = [a + b for a, b in zip(one, other, strict=True) if a != b]
+    return len(differences) == 1 and _NO_NAME.isdisjoint(differences[0])
 
 
-def _are_two(text: str, before: tuple[int, int], start: int) -> bool:
-    """赵国栋、赵国梁兄弟: named together, or told to be another."""
+def _are_different_people(text: str, before: tuple[int, int], start: int) -> bool:
+    """Return whether the names are listed together or marked as relatives: 赵国栋、赵国梁兄弟."""
     between = text[before[1] : start]
-    near = text[max(0, start - 6) : start + LENGTH + 16]
+    near = text[max(0, start - 6) : start + NAME_LENGTH + 16]
     return bool(re.fullmatch("[^，。；]{0,12}[、和与及][^，。；]{0,12}", between)) or bool(
         re.search(
             "兄弟|弟兄|本家|堂[兄弟哥]|姐妹|兄妹|姐弟|父子|父女|儿子|女儿|弟弟|哥哥|妹妹|姐姐|同名|两人",

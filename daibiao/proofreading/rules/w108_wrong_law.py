@@ -15,52 +15,54 @@ from daibiao.proofreading.words import lines
 _CITED = lazy_re(
     r"《(?P<state>中华人民共和国)?(?P<law>[\u4e00-\u9fff]{2,40}?(?:法典?|条例|办法))(?:（[^）]*）)?》"
 )
-# what is done with a law, and with no 工作法
-_AS_A_LAW = lazy_re(
+# Verbs that take a law, but not a method (工作法).
+_LAW_VERB = lazy_re(
     "(?:根据|依据|依照|按照|贯彻|执行|实施|落实|学习|宣传|解读|对照|讲解|违反|检查|宣讲|普及|遵守)[^，。；\n《》]{0,6}$"
 )
-_NO_LAW = lazy_re(
+_METHOD_SUFFIX = lazy_re(
     "(?:工作|学习|教学|管理|记忆|操作|种植|养殖|疗|看|做|写|说|算|方|书|语|技|心|兵)法$"
 )
 _STATE = "中华人民共和国"
-_BY_THE_STATE = lazy_re("^(?:是|系)?由?全国人(?:大|民代表大会)")
-_STATE_LAWS = ("法", "促进法", "保护法", "保障法")
-_OF_A_PLACE = lazy_re("^[\u4e00-\u9fff]{2,8}?[省市县区州](?!域)|实施")
-MOST_LEFT_OUT = 3
-SHORTEST = 4
-_WHOLE_NAME = 12
-_LONG_NAME = 8  # 村民委员会自治法
+_BY_NATIONAL_CONGRESS = lazy_re("^(?:是|系)?由?全国人(?:大|民代表大会)")
+_LAW_SUFFIXES = ("法", "促进法", "保护法", "保障法")
+_LOCAL_REGULATION = lazy_re("^[\u4e00-\u9fff]{2,8}?[省市县区州](?!域)|实施")
+MAX_LENGTH_DIFFERENCE = 3
+MIN_NAME_LENGTH = 4
+_FULL_NAME_LENGTH = 12
+_LONG_NAME_LENGTH = 8  # 村民委员会自治法
 
 
 def check(page: Page) -> Iterator[Hit]:
     for match in _CITED.finditer(page.text):
         law = match["law"]
-        meant = _meant(law) or _made_by_the_state(page.text, match)
-        if meant:
-            says = {"quote": law, "what": f"疑为《{meant}》"}
-            yield Hit.replacing(*match.span("law"), says, meant)
-        elif _is_unheard_of(page.text, match):
+        correct = _nearest_law(law) or _law_for_regulation(page.text, match)
+        if correct:
+            says = {"quote": law, "what": f"疑为《{correct}》"}
+            yield Hit.replacing(*match.span("law"), says, correct)
+        elif _is_unknown_law(page.text, match):
             yield Hit(*match.span("law"), {"quote": law, "what": "请核对名称"})
 
 
-def _made_by_the_state(text: str, match: re.Match[str]) -> str | None:
-    """《乡村振兴条例》由全国人大常委会通过: what it passes is a law."""
+def _law_for_regulation(text: str, match: re.Match[str]) -> str | None:
+    """Return the law intended by 《乡村振兴条例》由全国人大常委会通过 (it passes laws), or None."""
     stem = match["law"].removesuffix("条例")
-    if stem == match["law"] or not _BY_THE_STATE.search(text[match.end() : match.end() + 8]):
+    if stem == match["law"] or not _BY_NATIONAL_CONGRESS.search(
+        text[match.end() : match.end() + 8]
+    ):
         return None
-    return _only([stem + ending for ending in _STATE_LAWS])
+    return _only_known_law([stem + ending for ending in _LAW_SUFFIXES])
 
 
-def _is_unheard_of(text: str, match: re.Match[str]) -> bool:
-    """The list of the laws in force is complete."""
+def _is_unknown_law(text: str, match: re.Match[str]) -> bool:
+    """Return whether a cited law is missing from the list of laws in force, which is complete."""
     law = match["law"].removeprefix(_STATE)  # 宪法 and 水法 are shorter than what is looked for
     if not law.endswith("法") or law.endswith("办法") or law in _laws():
         return False
     if match["state"] or law != match["law"]:
         return True
     before = text[max(0, match.start() - 12) : match.start()]
-    is_law = _AS_A_LAW.search(before) and not _OF_A_PLACE.search(law)
-    return bool(is_law) and not _NO_LAW.search(law)
+    is_law = _LAW_VERB.search(before) and not _LOCAL_REGULATION.search(law)
+    return bool(is_law) and not _METHOD_SUFFIX.search(law)
 
 
 @cache
@@ -69,26 +71,32 @@ def _laws() -> frozenset[str]:
 
 
 @cache
-def _meant(law: str) -> str | None:
-    """The one law that its name comes from by leaving characters out or writing one wrong."""
-    if law in _laws() or _OF_A_PLACE.search(law):
+def _nearest_law(law: str) -> str | None:
+    """Return the only law that differs by omitted or mistyped characters, or None."""
+    if law in _laws() or _LOCAL_REGULATION.search(law):
         return None
     if law.endswith("条例"):
-        return _only([law.removesuffix("条例") + "法"])
+        return _only_known_law([law.removesuffix("条例") + "法"])
     if law.endswith("办法"):  # 选举办法 is a paper of the town, unless the whole name is the law's
-        return _only([law.removesuffix("办法") + "法"]) if len(law) > _WHOLE_NAME else None
-    if len(law) < SHORTEST:
+        return (
+            _only_known_law([law.removesuffix("办法") + "法"])
+            if len(law) > _FULL_NAME_LENGTH
+            else None
+        )
+    if len(law) < MIN_NAME_LENGTH:
         return None
-    return _only(name for name in _laws() if _is_shortened(law, name) or _is_one_off(law, name))
+    return _only_known_law(
+        name for name in _laws() if _is_shortened(law, name) or _is_one_off(law, name)
+    )
 
 
-def _only(names: Iterator[str] | list[str]) -> str | None:
+def _only_known_law(names: Iterator[str] | list[str]) -> str | None:
     laws = [name for name in names if name in _laws()]
     return laws[0] if len(laws) == 1 else None
 
 
 def _is_shortened(law: str, whole: str) -> bool:
-    if not 0 < abs(len(whole) - len(law)) <= MOST_LEFT_OUT:
+    if not 0 < abs(len(whole) - len(law)) <= MAX_LENGTH_DIFFERENCE:
         return False
     short, long = sorted((law, whole), key=len)
     rest = iter(long)
@@ -96,7 +104,7 @@ def _is_shortened(law: str, whole: str) -> bool:
 
 
 def _is_one_off(law: str, other: str) -> bool:
-    allowed = 2 if len(law) >= _LONG_NAME else 1
+    allowed = 2 if len(law) >= _LONG_NAME_LENGTH else 1
     return len(law) == len(other) and sum(map(ne, law, other)) <= allowed
 
 

@@ -14,74 +14,81 @@ from daibiao.proofreading.words import column, lines
 
 _QUOTED = lazy_re("“(?P<said>[^“”\\n]{3,14})”")
 # every office coins its own
-_OF_ANY_NUMBER = lazy_re(".位一体|.下基层|.五普法|(?:要我|我要).+|感党恩、听党话、跟党走")
-SHORTEST = 4
-_PART = 2
-_LONG = 12
+_FREELY_COINED = lazy_re(".位一体|.下基层|.五普法|(?:要我|我要).+|感党恩、听党话、跟党走")
+MIN_LENGTH = 4
+_WORD_LENGTH = 2
+_LONG_PHRASE_LENGTH = 12
 _HAN = lazy_re("[\u4e00-\u9fff]{2}")
 _WORD = lazy_re("[\u4e00-\u9fff]{2}")
 
 
 def check(page: Page) -> Iterator[Hit]:
-    own: dict[str, str] = {}
+    first_spellings: dict[str, str] = {}
     for match in _QUOTED.finditer(page.text):
         quote = match["said"]
-        if _OF_ANY_NUMBER.fullmatch(quote):
+        if _FREELY_COINED.fullmatch(quote):
             continue
         # the text itself calls a thing by one name
-        meant = _meant(quote) or own.setdefault("".join(sorted(quote)), quote)
-        if meant != quote and len(quote) >= SHORTEST:
-            yield Hit.replacing(*match.span("said"), {"quote": quote, "right": meant}, meant)
-    yield from _said_otherwise(page.text)
+        correct = _nearest_slogan(quote) or first_spellings.setdefault(
+            "".join(sorted(quote)), quote
+        )
+        if correct != quote and len(quote) >= MIN_LENGTH:
+            yield Hit.replacing(*match.span("said"), {"quote": quote, "right": correct}, correct)
+    yield from _check_set_phrases(page.text)
 
 
-def _said_otherwise(text: str) -> Iterator[Hit]:
-    """牢记初心、不忘使命: two parts have changed places; 有机结合: the last word is another."""
-    for wrong, right in _exchanged():
+def _check_set_phrases(text: str) -> Iterator[Hit]:
+    """Report swapped words (牢记初心、不忘使命) and a wrong last word (有机结合)."""
+    for wrong, right in _swapped_variants():
         at = text.find(wrong)
         if at >= 0:
             yield Hit.replacing(
                 at, at + len(wrong), {"quote": wrong, "right": right}, right, Level.HINT
             )
     for phrase in lines("watchwords"):
-        begins, ends = phrase[:-_PART], phrase[-_PART:]
-        at = text.find(begins) if len(phrase) >= _LONG else -1
-        told = text[at + len(begins) : at + len(phrase)]
-        if at >= 0 and told != ends and len(told) == _PART and _HAN.fullmatch(told):
+        begins, ends = phrase[:-_WORD_LENGTH], phrase[-_WORD_LENGTH:]
+        at = text.find(begins) if len(phrase) >= _LONG_PHRASE_LENGTH else -1
+        typed = text[at + len(begins) : at + len(phrase)]
+        if at >= 0 and typed != ends and len(typed) == _WORD_LENGTH and _HAN.fullmatch(typed):
             start = at + len(begins)
-            yield Hit.replacing(start, start + _PART, {"quote": told, "right": ends}, ends)
+            yield Hit.replacing(start, start + _WORD_LENGTH, {"quote": typed, "right": ends}, ends)
 
 
 @cache
-def _exchanged() -> tuple[tuple[str, str], ...]:
-    """Each phrase with two of its words, of two characters each, in each other's place."""
+def _swapped_variants() -> tuple[tuple[str, str], ...]:
+    """Return (wrong, right) for every swap of two two-character words in a phrase."""
     found: dict[str, str] = {}
     for phrase in lines("watchwords"):
         parts = [m.start() for m in _WORD.finditer(phrase)]
         for first, second in combinations(parts, 2):
-            one, other = phrase[first : first + _PART], phrase[second : second + _PART]
-            told = phrase[:first] + other + phrase[first + _PART : second] + one
-            found.setdefault(told + phrase[second + _PART :], phrase)
+            one, other = (
+                phrase[first : first + _WORD_LENGTH],
+                phrase[second : second + _WORD_LENGTH],
+            )
+            swapped = phrase[:first] + other + phrase[first + _WORD_LENGTH : second] + one
+            found.setdefault(swapped + phrase[second + _WORD_LENGTH :], phrase)
     known = {*lines("watchwords")}
     return tuple((wrong, right) for wrong, right in found.items() if wrong not in known)
 
 
 @cache
-def _meant(said: str) -> str | None:
-    """The known name that has the same characters in another order, or one that sounds alike."""
+def _nearest_slogan(quote: str) -> str | None:
+    """Return the only known slogan that is an anagram or one character off, or None."""
     names = column("slogans")
-    if said in names:
-        return said
-    alike = (name for name in names if len(name) == len(said))
-    slogans = [name for name in alike if sorted(name) == sorted(said) or _is_one_off(said, name)]
+    if quote in names:
+        return quote
+    alike = (name for name in names if len(name) == len(quote))
+    slogans = [name for name in alike if sorted(name) == sorted(quote) or _is_one_off(quote, name)]
     return slogans[0] if len(slogans) == 1 else None
 
 
-def _is_one_off(said: str, name: str) -> bool:
-    if len(name) < SHORTEST:
+def _is_one_off(quote: str, name: str) -> bool:
+    if len(name) < MIN_LENGTH:
         return False
-    off = [(a, b) for a, b in zip(said, name, strict=True) if a != b]
-    return len(off) == 1 and (off[0][0] in confusables_of(off[0][1]) or _is_a_number(*off[0]))
+    differences = [(a, b) for a, b in zip(quote, name, strict=True) if a != b]
+    return len(differences) == 1 and (
+        differences[0][0] in confusables_of(differences[0][1]) or _is_a_number(*differences[0])
+    )
 
 
 def _is_a_number(*characters: str) -> bool:

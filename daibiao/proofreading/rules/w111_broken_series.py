@@ -12,51 +12,55 @@ from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
 from daibiao.proofreading.words import rows
 
-FEW = 3
+SHORT_SERIES_LENGTH = 3
 
 
 def check(page: Page) -> Iterator[Hit]:
-    """All but one stand in their order, and where that one belongs stands another."""
+    """Report a fixed series with one wrong item, or with two neighbours swapped."""
     for items, pattern, source in _series():
         if sum(item in page.text for item in items) < len(items) - 1:
             continue
         for match in pattern.finditer(page.text):
             wrong = next(at for at, item in enumerate(items) if match[f"_{at}"] is not None)
-            told, right = match[f"_{wrong}"], items[wrong]
-            if told not in items and not (told.endswith(right) or told.startswith(right)):
-                says = {"quote": told, "right": right, "source": source}
+            typed, right = match[f"_{wrong}"], items[wrong]
+            if typed not in items and not (typed.endswith(right) or typed.startswith(right)):
+                says = {"quote": typed, "right": right, "source": source}
                 yield Hit.replacing(*match.span(f"_{wrong}"), says, right)
-    for match in _in_disorder().finditer(page.text):
+    for match in _swapped_pair_pattern().finditer(page.text):
         later, earlier = match[0].split("、")
-        if not _is_told_whole(page.text, later):
+        if not _is_order_fixed(page.text, later):
             continue
         right = f"{earlier}、{later}"
         says = {"quote": match[0], "right": right, "source": "次序颠倒"}
         yield Hit.replacing(*match.span(), says, right, Level.HINT)
 
 
-def _is_told_whole(text: str, item: str) -> bool:
-    """Whoever picks two or three of a series may put them as he likes, but for guiding thoughts."""
+def _is_order_fixed(text: str, item: str) -> bool:
+    """Return False if only two or three items are quoted, except among guiding ideologies."""
     if item.endswith(("思想", "理论", "发展观")):
         return True
     series = (items for items, *_ in _series() if item in items)
-    return any(sum(other in text for other in items) > FEW for items in series)
+    return any(sum(other in text for other in items) > SHORT_SERIES_LENGTH for items in series)
 
 
 @cache
-def _in_disorder() -> re.Pattern[str]:
-    """Two neighbours of a series, the later one first."""
-    pairs = (pair for items, *_ in _series() if len(items) > FEW for pair in pairwise(items))
+def _swapped_pair_pattern() -> re.Pattern[str]:
+    pairs = (
+        pair
+        for items, *_ in _series()
+        if len(items) > SHORT_SERIES_LENGTH
+        for pair in pairwise(items)
+    )
     return lazy_re("|".join(f"{re.escape(b)}、{re.escape(a)}" for a, b in pairs))
 
 
 @cache
 def _series() -> tuple[tuple[tuple[str, ...], re.Pattern[str], str], ...]:
-    told = ((tuple(series.split("、")), source) for series, source in rows("series"))
-    return tuple((items, _with_one_wrong(items), source) for items, source in told)
+    parsed = ((tuple(series.split("、")), source) for series, source in rows("series"))
+    return tuple((items, _one_wrong_item_pattern(items), source) for items, source in parsed)
 
 
-def _with_one_wrong(items: tuple[str, ...]) -> re.Pattern[str]:
+def _one_wrong_item_pattern(items: tuple[str, ...]) -> re.Pattern[str]:
     def one(wrong: int) -> str:
         size = len(items[wrong])
         free = rf"(?P<_{wrong}>[\u4e00-\u9fff]{{{size}}})"

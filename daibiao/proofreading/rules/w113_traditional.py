@@ -10,13 +10,15 @@ from daibiao.proofreading.rule import Hit, Level, Rule
 from daibiao.prose.tidying.script import traditional_words
 
 _HAN = lazy_re("[\u4e00-\u9fff]")
-# a text that is written so throughout means to be
-_MOST = 20
+# Beyond this count, and one in this many characters, traditional script is intentional.
+_MAX_STRAY_WORDS = 20
 
 
 def check(page: Page) -> Iterator[Hit]:
     found = list(traditional_words(page.text))
-    if len(found) > _MOST and len(found) * _MOST > len(_HAN.findall(page.text)):
+    if len(found) > _MAX_STRAY_WORDS and len(found) * _MAX_STRAY_WORDS > len(
+        _HAN.findall(page.text)
+    ):
         return
     for start, end, right in found:
         yield Hit.replacing(start, end, {"quote": page.text[start:end], "right": right}, right)

@@ -12,21 +12,21 @@ from daibiao.proofreading.rule import Hit, Level, Rule
 from daibiao.proofreading.times.years import year_near
 from daibiao.proofreading.words import rows
 
-_BACK_THEN = lazy_re(r"(?:原|时任|老|曾任|曾在|当时的?)[省市县区镇乡]?$")
+_FORMER_CUE = lazy_re(r"(?:原|时任|老|曾任|曾在|当时的?)[省市县区镇乡]?$")
 
 
 def check(page: Page) -> Iterator[Hit]:
-    for match in _renamed().finditer(page.text):
+    for match in _old_names_pattern().finditer(page.text):
         _, since, right, source = rows("renamed")[(match.lastindex or 1) - 1]
         year = year_near(page, match.start())
         before = page.text[max(0, match.start() - 4) : match.start()]
-        if year and year >= int(since) and not _BACK_THEN.search(before):
+        if year and year >= int(since) and not _FORMER_CUE.search(before):
             says = {"quote": match[0], "right": right, "source": source}
             yield Hit.replacing(*match.span(), says, right)
 
 
 @cache
-def _renamed() -> re.Pattern[str]:
+def _old_names_pattern() -> re.Pattern[str]:
     return lazy_re(
         "(?=[工质技食环国安农卫计旅文地扶法消银保劳人])(?:"
         + "|".join(f"({old})" for old, *_ in rows("renamed"))

@@ -21,7 +21,7 @@ _CITED = lazy_re(
 def check(page: Page) -> Iterator[Hit]:
     for match in _CITED.finditer(page.text):
         year = year_near(page, match.start())
-        about = [
+        candidates = [
             (articles.split(), name)
             for law, since, articles, thing, name in rows("articles")
             if year
@@ -29,9 +29,9 @@ def check(page: Page) -> Iterator[Hit]:
             and re.fullmatch(law, match["law"])
             and re.search(thing, match["about"])
         ]
-        said = str(to_number(match["article"]))
-        if about and not any(said in articles for articles, _ in about):
-            (right, *_), name = about[0]
+        cited = str(to_number(match["article"]))
+        if candidates and not any(cited in articles for articles, _ in candidates):
+            (right, *_), name = candidates[0]
             article = f"第{in_chinese(int(right))}条"
             says = {"quote": match["at"], "name": name, "right": article}
             yield Hit.replacing(*match.span("at"), says, article)

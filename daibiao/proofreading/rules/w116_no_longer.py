@@ -16,18 +16,18 @@ _STEPPED_DOWN = lazy_re(
     r"(?:^|(?<=[，。；、\n]))(?:原[\u4e00-\u9fff]{2,6}?)?(?P<old>[\u4e00-\u9fff]{2,3}?)(?:同志)?(?:已?不再(?:担任|兼任)|已?(?:卸任|调离|退休|辞去))"
 )
 _POST = "组长|主任|书记|主席|镇长|乡长|站长|所长|代表"
-_ACTS = "政府|人大|党委|党支部|村委会|委会|主席团"
+_BODIES = "政府|人大|党委|党支部|村委会|委会|主席团"
 
 
 def check(page: Page) -> Iterator[Hit]:
-    for pattern, told in (
-        (_MERGED, rf"(?<!原)(?P<at>{{old}}(?:{_ACTS}))"),
+    for pattern, template in (
+        (_MERGED, rf"(?<!原)(?P<at>{{old}}(?:{_BODIES}))"),
         (_STEPPED_DOWN, rf"(?<!原)(?<!前)(?:{_POST})(?P<at>{{old}})(?!等|的|和)"),
     ):
         for match in pattern.finditer(page.text):
             if page.text.find(match["old"], match.end()) < 0:
                 continue
-            later = lazy_re(told.format(old=re.escape(match["old"])))
+            later = lazy_re(template.format(old=re.escape(match["old"])))
             found = later.search(page.text, match.end())
             if found:
                 yield Hit(*found.span("at"), {"quote": found["at"], "old": match[0]})

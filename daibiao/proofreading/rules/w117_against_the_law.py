@@ -10,23 +10,23 @@ from daibiao.proofreading.names.powers import find_violations
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
 
-_listed = by_line(wordlist_check("legal"))
+_check_wordlist = by_line(wordlist_check("legal"))
 
 
-def _beyond(page: Page) -> Iterator[Hit]:
-    for wrong in find_violations(page.text):
-        says = {"quote": page.text[wrong.start : wrong.end], "right": wrong.right}
-        yield Hit(wrong.start, wrong.end, {**says, "reason": wrong.why})
+def _check_powers(page: Page) -> Iterator[Hit]:
+    for violation in find_violations(page.text):
+        says = {"quote": page.text[violation.start : violation.end], "right": violation.right}
+        yield Hit(violation.start, violation.end, {**says, "reason": violation.why})
 
 
-_powers = by_line(_beyond)
+_check_powers_by_line = by_line(_check_powers)
 
 
 def check(page: Page) -> Iterator[Hit]:
-    """What both have seen is told once."""
-    found = [*_listed(page)]
+    """Run both checks; the word list wins where they overlap."""
+    found = [*_check_wordlist(page)]
     yield from found
-    for hit in _powers(page):
+    for hit in _check_powers_by_line(page):
         if not any(hit.start < other.end and other.start < hit.end for other in found):
             found.append(hit)
             yield hit

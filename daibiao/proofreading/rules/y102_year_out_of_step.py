@@ -29,11 +29,11 @@ _REVIEW = lazy_re(
     rf"|全年)?工作(?:回顾|总结|情况|(?:报告|汇报|总结)如下|开展情况|完成情况|成效|(?=\n))|以来[，,]|，(?:一年来|全年"
     rf"|[镇乡]?人大(?:主席团)?|主席团|在[\u4e00-\u9fff]{{2,10}}领导下))"
 )
-_BOTH = lazy_re(
+_REVIEW_AND_PLAN = lazy_re(
     rf"{YEAR}(?:度)?[\u4e00-\u9fff]{{0,6}}(?:工作)?(?:情况|回顾|总结|完成情况|执行情况)[和及与、]"
     r"(?P<next>(?:19|20)\d\d)年(?:度)?[\u4e00-\u9fff]{0,6}(?:打算|计划|安排|思路|要点|草案|设想|预算)"
 )
-_ON_THE_BASIS = lazy_re(
+_REVIEW_THEN_PLAN = lazy_re(
     r"(?:总结|回顾)(?P<year>(?:19|20)\d\d)年[^。；\d]{0,24}(?:提出|安排|部署|谋划|做好)(?:了)?(?P<next>(?:19|20)\d\d)年(?!以来)"
 )
 # 2024年的各项任务已经完成。下一步，谋划2025年工作
@@ -41,32 +41,32 @@ _DONE_AND_NEXT = lazy_re(
     r"(?P<year>(?:19|20)\d\d)年(?:度)?[^。；，\d]{0,10}(?:任务|工作|目标)[^。；，\d]{0,8}(?:完成|结束|收官)[^\n\d]{0,40}?"
     r"(?:谋划|安排|部署|做好|抓好|打算|筹划|制定)[^。；，\d]{0,4}(?P<next>(?:19|20)\d\d)年"
 )
-# what belongs to one year is spoken of in that year, before and after it
-_OF_ONE_YEAR = lazy_re(
+# An annual item is mentioned only in its own year, the year before or the year after.
+_ANNUAL_ITEM = lazy_re(
     rf"{YEAR}度?(?=[镇乡]?(?:民生实事|为民办?实事|[十\d]+件实事|十大民生|(?:财政|部门)?预算|工作要点|工作计划|重点工作"
     r"|(?:政府|主要|目标)工作任务|目标任务|代表(?:活动|培训)计划|监督计划))"
 )
-_JUST_GONE = lazy_re(rf"(?:刚刚|即将)?过去的{YEAR}")
-_NEARLY_GONE = lazy_re(rf"即将过去的{YEAR}")
+_JUST_ENDED = lazy_re(rf"(?:刚刚|即将)?过去的{YEAR}")
+_NEARLY_ENDED = lazy_re(rf"即将过去的{YEAR}")
 _REPORTED = lazy_re(
     rf"(?:报告(?:主席团|[镇乡]人大(?:主席团)?)?|现将[^，。\d]{{0,6}}){YEAR}度?的?(?:主要)?(?:工作|履职)(?=[，。]|情况|报告如下)"
 )
 _JUST_BEGUN = lazy_re(rf"{YEAR}(?:是新的一年|即将到来)")
 _WHOLE_YEAR = lazy_re(r"^(?!.*(?:上半年|季度|\d月|计划|打算|要点)).*年度?.{0,12}(?:总结|报告)")
-_YEAR_GONE = lazy_re("过去的?一年|新的一年")
+_YEAR_END_CUE = lazy_re("过去的?一年|新的一年")
 _PART_OF_A_YEAR = lazy_re("[上下]半年")
 _PLAN_HEADING = lazy_re(
     rf"^[^，。；\d]{{0,6}}{YEAR}度?[\u4e00-\u9fff]{{0,6}}(?:打算|计划|思路|安排|要点|任务|设想|重点|建议)$"
 )
-_AHEAD = lazy_re(r"[到至前底]|计划|拟|将|预计|完成|届满|任期|起施行|起实施|建成|实现")
+_FUTURE_CUE = lazy_re(r"[到至前底]|计划|拟|将|预计|完成|届满|任期|起施行|起实施|建成|实现")
 _WILL = lazy_re("将|要|拟|计划|打算|继续")
 _ELECTIONS = lazy_re("(?:进行|迎来|举行)[^，。]{0,8}换届")  # every five years
-_RUNNING = lazy_re("[，。；]")
+_PROSE_PUNCTUATION = lazy_re("[，。；]")
 _TARGET = lazy_re(r"[到至截从自于比较]$|力争$|[—－~-]$|同期|[较比].{0,4}$")
 
 
 def check(page: Page) -> Iterator[Hit]:
-    found = [*_usual(page)]
+    found = [*_check_patterns(page)]
     yield from found
     year = page.year
     strays = [*stray_years(page, year)] if year else [*exchanged_years(page)]
@@ -80,13 +80,17 @@ def check(page: Page) -> Iterator[Hit]:
 
 
 def _hit(page: Page, start: int, end: int, says: Mapping[str, object], right: int) -> Hit:
-    """The stretch begins with the wrong year; the words behind it stay."""
-    whole = f"{right}{page.text[start + len(str(right)) : end]}"
-    return Hit(start, end, says, suggestion=f"{right}年", replacement=whole)
+    """Return a hit that replaces only the year at the start of the span."""
+    replacement = f"{right}{page.text[start + len(str(right)) : end]}"
+    return Hit(start, end, says, suggestion=f"{right}年", replacement=replacement)
 
 
-def _usual(page: Page) -> Iterator[Hit]:
-    for match in (m for p in (_BOTH, _ON_THE_BASIS, _DONE_AND_NEXT) for m in p.finditer(page.text)):
+def _check_patterns(page: Page) -> Iterator[Hit]:
+    for match in (
+        m
+        for p in (_REVIEW_AND_PLAN, _REVIEW_THEN_PLAN, _DONE_AND_NEXT)
+        for m in p.finditer(page.text)
+    ):
         right = int(match["year"]) + 1
         is_same_year = match["next"] == match["year"] and re.search(
             "半年|季度", page.text[match.start() : match.end() + 3]
@@ -98,43 +102,49 @@ def _usual(page: Page) -> Iterator[Hit]:
     year = page.year
     if year is None:
         return
-    yield from _each(page, _PLAN, _plan_years(year), "打算应写{right}年")
-    for hit in _each(page, _REVIEW, _review_years(year), "报告的是{right}年的工作"):
+    yield from _check_allowed_years(page, _PLAN, _plan_years(year), "打算应写{right}年")
+    for hit in _check_allowed_years(page, _REVIEW, _review_years(year), "报告的是{right}年的工作"):
         if hit.params["quote"] != str(year.work + 1) or not _looks_ahead(page, hit.start):
             yield hit
-    yield from _each(page, _OF_ONE_YEAR, _years_around(year), "报告的是{right}年的工作")
-    yield from _said_outright(page, year)
-    yield from _same_year(page, year)
-    yield from _delivered(page, year)
-    yield from _later_days(page, year)
+    yield from _check_allowed_years(
+        page, _ANNUAL_ITEM, _years_around(year), "报告的是{right}年的工作"
+    )
+    yield from _check_explicit_years(page, year)
+    yield from _check_plan_headings(page, year)
+    yield from _check_delivery_date(page, year)
+    yield from _check_later_dates(page, year)
     if page.facts.year and page.title:
-        yield from _title(page, page.facts.year)
+        yield from _check_title(page, page.facts.year)
 
 
-def _said_outright(page: Page, year: ReportYear) -> Iterator[Hit]:
-    """报告2020年的工作, 刚刚过去的2011年: the text itself says which year it means."""
+def _check_explicit_years(page: Page, year: ReportYear) -> Iterator[Hit]:
+    """Check phrases that identify the reported year: 报告2020年的工作, 刚刚过去的2011年."""
     if not year.is_plan and not page.facts.year:
-        yield from _each(page, _REPORTED, _review_years(year), "报告的是{right}年的工作")
+        yield from _check_allowed_years(
+            page, _REPORTED, _review_years(year), "报告的是{right}年的工作"
+        )
     if not (year.is_plan or year.delivered):
-        yield from _each(page, _NEARLY_GONE, (year.work,), "报告的是{right}年的工作")
+        yield from _check_allowed_years(
+            page, _NEARLY_ENDED, (year.work,), "报告的是{right}年的工作"
+        )
     if year.delivered:
-        yield from _each(page, _JUST_GONE, (year.work,), "报告的是{right}年的工作")
+        yield from _check_allowed_years(page, _JUST_ENDED, (year.work,), "报告的是{right}年的工作")
     if year.delivered or _WHOLE_YEAR.search(page.title.text if page.title else ""):
-        yield from _each(page, _JUST_BEGUN, (year.work + 1,), "新的一年是{right}年")
+        yield from _check_allowed_years(page, _JUST_BEGUN, (year.work + 1,), "新的一年是{right}年")
 
 
 def _looks_ahead(page: Page, start: int) -> bool:
-    """2026年，镇人大将…, or any year's beginning under 下一步工作打算."""
+    """Return True for 2026年，镇人大将…, or for any year under a heading like 下一步工作打算."""
     end = min((at for stop in "。\n" if (at := page.text.find(stop, start)) >= 0), default=None)
     if _WILL.search(page.text[start:end]):
         return True
     above = (line.text for line in reversed(page.lines) if line.end <= start)
-    heading = next((text for text in above if not _RUNNING.search(text)), "")
+    heading = next((text for text in above if not _PROSE_PUNCTUATION.search(text)), "")
     return is_plan(heading)
 
 
 def _plan_years(year: ReportYear) -> tuple[int, ...]:
-    """The year after; the same year too, in a report written before it ends."""
+    """Return the years that plans may name: the next, and the current one if it is not over."""
     return (year.work,) if year.is_plan else (year.work + 1, year.work)
 
 
@@ -147,23 +157,25 @@ def _years_around(year: ReportYear) -> tuple[int, ...]:
     return year.work, year.work - 1, year.work + 1
 
 
-def _each(page: Page, pattern: re.Pattern[str], right: tuple[int, ...], why: str) -> Iterator[Hit]:
+def _check_allowed_years(
+    page: Page, pattern: re.Pattern[str], allowed: tuple[int, ...], why: str
+) -> Iterator[Hit]:
     for match in pattern.finditer(page.text):
         start = match.start("year")
         before = page.text[max(0, start - 6) : start]
-        is_put_off = before.endswith(("列入", "纳入")) and int(match["year"]) > right[0]
-        is_put_off |= bool(_ELECTIONS.match(page.text, match.end()))
-        if int(match["year"]) not in right and not (is_put_off or _TARGET.search(before)):
-            meant = min(right) if "下半年" in match[0] else right[0]
-            says = {"quote": match["year"], "why": why.format(right=meant)}
-            yield _hit(page, start, match.end(), says, meant)
+        is_deferred = before.endswith(("列入", "纳入")) and int(match["year"]) > allowed[0]
+        is_deferred |= bool(_ELECTIONS.match(page.text, match.end()))
+        if int(match["year"]) not in allowed and not (is_deferred or _TARGET.search(before)):
+            correct = min(allowed) if "下半年" in match[0] else allowed[0]
+            says = {"quote": match["year"], "why": why.format(right=correct)}
+            yield _hit(page, start, match.end(), says, correct)
 
 
-def _same_year(page: Page, year: ReportYear) -> Iterator[Hit]:
-    """二、2023年工作打算 in a summary of the whole of 2023, or in a report heard in 2024."""
+def _check_plan_headings(page: Page, year: ReportYear) -> Iterator[Hit]:
+    """Report 二、2023年工作打算 in a summary of all 2023, or in a report delivered in 2024."""
     title = page.title.text if page.title else ""
     is_over = _WHOLE_YEAR.search(title) or (year.delivered or 0) > year.work
-    is_gone = _YEAR_GONE.search(page.text) and not _PART_OF_A_YEAR.search(page.text)
+    is_gone = _YEAR_END_CUE.search(page.text) and not _PART_OF_A_YEAR.search(page.text)
     if year.is_plan or not (is_over or is_gone) or page.facts.year:
         return
     for line in page.lines[1:]:
@@ -174,24 +186,24 @@ def _same_year(page: Page, year: ReportYear) -> Iterator[Hit]:
             yield _hit(page, start, line.end, says, year.work + 1)
 
 
-def _delivered(page: Page, year: ReportYear) -> Iterator[Hit]:
-    """A report is heard in its own year or in the next one."""
+def _check_delivery_date(page: Page, year: ReportYear) -> Iterator[Hit]:
+    """Check that the delivery date is within a year of the reported year."""
     date = next((date for date in page.document.dates if date.year == year.delivered), None)
     if date and year.delivered and not -1 <= year.delivered - year.work <= 1:
         says = {"quote": year.delivered, "why": f"报告的是{year.work}年的工作"}
         yield Hit(date.start, date.end, says)
 
 
-def _later_days(page: Page, year: ReportYear) -> Iterator[Hit]:
-    """2032年3月召开 in a report on 2023: a date in the past tense lies after the report."""
+def _check_later_dates(page: Page, year: ReportYear) -> Iterator[Hit]:
+    """Report a past event dated after the report: 2032年3月召开 in a report on 2023."""
     for start, end, named, _ in page.document.dates:
         context = f"{page.text[max(0, start - 3) : start]}|{page.text[end : end + 12]}"
-        if named > year.work + 1 and not _AHEAD.search(context):
+        if named > year.work + 1 and not _FUTURE_CUE.search(context):
             yield Hit(start, end, {"quote": named, "why": f"报告的是{year.work}年的工作"})
 
 
-def _title(page: Page, year: int) -> Iterator[Hit]:
-    """With the period known, the title's year is that year."""
+def _check_title(page: Page, year: int) -> Iterator[Hit]:
+    """Check the title's year against the known period."""
     if page.title is None or page.document.reported_year() == year:
         return
     for match in re.finditer(YEAR, page.title.text):

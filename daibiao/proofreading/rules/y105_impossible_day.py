@@ -22,7 +22,7 @@ _SPAN = lazy_re(
     r"(?:[^。；\n]{0,24}?(?:为期|历时|会期|用时)(?P<long>\d{1,3}|[一二两三四五六七八九十]{1,3})天)?"
 )
 # 公示期为7天，自5月6日至5月10日
-_SHOWN = lazy_re(
+_NOTICE_PERIOD = lazy_re(
     r"(?:公示|公告|报名|征求意见)(?:期限?|时间)(?:为|是|共)?(?P<ahead>\d{1,2}|[一二两三四五六七八九十]{1,2})天[^。；\n]{0,8}?"
     r"(?<!\d)(?P<month>1[0-2]|[1-9])月(?P<first>\d{1,2})日?(?:至|到|—|－|–|-|~|～)(?:(?P<other>1[0-2]|[1-9])月)?(?P<last>\d{1,2})日"
 )
@@ -36,50 +36,50 @@ _EACH_WEEK = lazy_re(
 
 def check(page: Page) -> Iterator[Hit]:
     year = page.year
-    told = list(_DAY.finditer(page.text))
-    near = year.work if year else None
-    for match in told:
-        near = int(match["year"]) if match["year"] else near
+    dates = list(_DAY.finditer(page.text))
+    nearest_year = year.work if year else None
+    for match in dates:
+        nearest_year = int(match["year"]) if match["year"] else nearest_year
         line = page.text.rfind("\n", 0, match.start()) + 1
-        is_told = bool(match["year"] or re.search(YEAR, page.text[line : match.start()]))
-        if is_told:
-            near = year_near(page, match.end("month")) or near
-        why = _objection(near, match, is_told=is_told) if near else None
+        has_year = bool(match["year"] or re.search(YEAR, page.text[line : match.start()]))
+        if has_year:
+            nearest_year = year_near(page, match.end("month")) or nearest_year
+        why = _explain_wrong_date(nearest_year, match, has_year=has_year) if nearest_year else None
         if why:
             yield Hit(*match.span(), {"quote": match[0], "why": why})
-    yield from _each_week(page.text)
-    for match in (*_SPAN.finditer(page.text), *_SHOWN.finditer(page.text)):
-        why = _odd_span(match)
+    yield from _check_weekly_dates(page.text)
+    for match in (*_SPAN.finditer(page.text), *_NOTICE_PERIOD.finditer(page.text)):
+        why = _explain_wrong_duration(match)
         if why:
             yield Hit(*match.span(), {"quote": match[0], "why": why})
 
 
-def _each_week(text: str) -> Iterator[Hit]:
+def _check_weekly_dates(text: str) -> Iterator[Hit]:
     for match in _EACH_WEEK.finditer(text):
         weekday = _WEEK.index(match["weekday"].replace("天", "日"))
-        for told in re.finditer(r"(\d{1,2})日", match["days"]):
+        for day_match in re.finditer(r"(\d{1,2})日", match["days"]):
             try:
-                day = date(int(match["year"]), int(match["month"]), int(told[1]))
+                day = date(int(match["year"]), int(match["month"]), int(day_match[1]))
             except ValueError:
-                continue  # told above
+                continue  # invalid dates are not this check's concern
             if day.weekday() != weekday:
-                start = match.start("days") + told.start()
-                says = {"quote": told[0], "why": f"这一天是星期{_WEEK[day.weekday()]}"}
-                yield Hit(start, start + len(told[0]), says)
+                start = match.start("days") + day_match.start()
+                says = {"quote": day_match[0], "why": f"这一天是星期{_WEEK[day.weekday()]}"}
+                yield Hit(start, start + len(day_match[0]), says)
 
 
-def _objection(year: int, match: re.Match[str], *, is_told: bool) -> str | None:
+def _explain_wrong_date(year: int, match: re.Match[str], *, has_year: bool) -> str | None:
     try:
         day = date(year, int(match["month"]), int(match["day"]))
     except ValueError:
-        # 2月30日 is wrong in any year: Y101 tells it
+        # 2月30日 is wrong in any year, and Y101 reports it.
         return f"{year}年2月没有29日" if (match["month"], match["day"]) == ("2", "29") else None
     weekday = (match["weekday"] or "").replace("天", "日")
     right = _WEEK[day.weekday()]
-    return f"这一天是星期{right}" if is_told and weekday and weekday != right else None
+    return f"这一天是星期{right}" if has_year and weekday and weekday != right else None
 
 
-def _odd_span(match: re.Match[str]) -> str | None:
+def _explain_wrong_duration(match: re.Match[str]) -> str | None:
     try:
         first = date(2024, int(match["month"]), int(match["first"]))
         last = date(2024, int(match["other"] or match["month"]), int(match["last"]))
@@ -87,8 +87,8 @@ def _odd_span(match: re.Match[str]) -> str | None:
         return None
     if last < first:
         return None if match["other"] else "后一天比前一天还早"
-    told = match.groupdict()
-    length = to_number(told.get("long") or told["ahead"] or "")
+    groups = match.groupdict()
+    length = to_number(groups.get("long") or groups["ahead"] or "")
     days = (last - first).days
     # the day of arriving may not count
     return f"前后是{days + 1}天" if length and length not in {days, days + 1} else None

@@ -37,7 +37,7 @@ _IN_A_FORM = lazy_re(
 _NEXT_YEAR = lazy_re(
     r"(?P<year>20\d\d)年[^。；\n]{0,30}?[次翌]年[，（]?即(?P<at>(?P<then>20\d\d)年)"
 )
-_LASTS = lazy_re(
+_DURATION = lazy_re(
     rf"(?:会期|为期|历时|前后)(?P<long>\d{{1,3}}|[一二两三四五六七八九十]{{1,3}})天(?!半)，[^，。；\d]{{0,6}}"
     rf"(?P<at>(?P<month>{_MONTH})月(?P<day>{_DAY})日[至到—－–-](?P<end>{_DAY})日)"
 )
@@ -59,19 +59,19 @@ _SAME_YEAR = lazy_re(
     rf"(?<!\d)(?P<month>{_MONTH})月[^。；\d]{{0,20}}，(?:同年|当年)(?P<at>(?P<end>{_MONTH})月)"
 )
 # 为期三天，从9月10日开始，到9月15日结束
-_LASTS_FROM = lazy_re(
+_DURATION_FROM_TO = lazy_re(
     rf"(?:会期|为期|历时)(?P<long>\d{{1,3}}|[一二两三四五六七八九十]{{1,3}})天，[^，。；\d]{{0,6}}"
     rf"(?P<month>{_MONTH})月(?P<day>{_DAY})日(?:开始|开幕|开班|起)?，?[到至]"
     rf"(?P<at>(?:(?P=month)月)?(?P<end>{_DAY})日)(?:结束|闭幕|结业|止)"
 )
-_PARTS = ("早上", "上午", "中午", "下午", "晚上")
+_PARTS_OF_DAY = ("早上", "上午", "中午", "下午", "晚上")
 _BEGINS_AND_ENDS = lazy_re(
-    rf"(?P<at>(?P<part>{'|'.join(_PARTS)})\d{{1,2}}[时点](?:半|\d{{1,2}}分)?)[准正]?时?(?:开始|召开|开幕|出发)，"
-    rf"(?:当[天日])?(?P<then>{'|'.join(_PARTS)})\d{{1,2}}[时点](?:半|\d{{1,2}}分)?(?:结束|闭幕|散会|返回)"
+    rf"(?P<at>(?P<part>{'|'.join(_PARTS_OF_DAY)})\d{{1,2}}[时点](?:半|\d{{1,2}}分)?)[准正]?时?(?:开始|召开|开幕|出发)，"
+    rf"(?:当[天日])?(?P<then>{'|'.join(_PARTS_OF_DAY)})\d{{1,2}}[时点](?:半|\d{{1,2}}分)?(?:结束|闭幕|散会|返回)"
 )
-_AUTUMN = 9
-_SPRING = 4
-_MORNING = 9
+_FIRST_AUTUMN_MONTH = 9
+_LAST_SPRING_MONTH = 4
+_MORNING_HOUR = 9
 # 时间为19时30分至18时
 _OPEN_FROM_TO = lazy_re(
     _CLOCK.format("hour", "minute", "half")
@@ -89,55 +89,59 @@ _LATER_STEP = lazy_re(
     r"(?!前)[^，。；\d]{0,8}(?:答复|办结|回访|回复|办理完毕)"
 )
 # 12月8日上午开幕，12月9日下午报到
-_COMES_TOO_LATE = lazy_re(
+_LATE_CHECK_IN = lazy_re(
     rf"(?<!\d)(?P<month>{_MONTH})月(?P<day>{_DAY})日[^。；\d]{{0,8}}(?:开幕|召开|开会|开始)[^。；\d]{{0,24}}"
     rf"(?P<last>(?P<to>{_MONTH})月(?P<end>{_DAY})日)[^，。；\d]{{0,16}}报到"
 )
 _AFTERNOON = lazy_re(
     r"(?:下午|晚上)(?P<hour>\d{1,2})[时点](?:半|\d{1,2}分)?[至到—－–~～-](?P<at>(?P<then>\d{1,2})[时点](?:半|\d{1,2}分)?)"
 )
-_NIGHT = 6
+_EVENING_HOUR = 6
 # 时间：7月16日上午9时 … 会议于上午8时40分结束
-_AT = r"(?P<part>上午|下午)(?P<hour>\d{1,2})(?:[:：]|[时点])(?:(?P<minute>\d{2})分?|(?P<half>半))?"
-_MET_AT = lazy_re(rf"(?:^|(?<=\n))[^\n。]{{0,4}}时间[：:][^\n。]{{0,16}}?{_AT}")
+_TIME_OF_DAY = (
+    r"(?P<part>上午|下午)(?P<hour>\d{1,2})(?:[:：]|[时点])(?:(?P<minute>\d{2})分?|(?P<half>半))?"
+)
+_STARTED_AT = lazy_re(rf"(?:^|(?<=\n))[^\n。]{{0,4}}时间[：:][^\n。]{{0,16}}?{_TIME_OF_DAY}")
 _ENDED_AT = lazy_re(
-    rf"(?:会议|活动|座谈会|大会)[于在]?(?P<at>{_AT})(?:准时)?(?:结束|散会|闭会|闭幕)"
+    rf"(?:会议|活动|座谈会|大会)[于在]?(?P<at>{_TIME_OF_DAY})(?:准时)?(?:结束|散会|闭会|闭幕)"
 )
 _NOON = 12
 _STEPS = ("提出", "收到受理登记", "交办转办转交", "答复", "办结办理完毕", "回访")
 
 
 def check(page: Page) -> Iterator[Hit]:
-    yield from _ends(page.text)
-    yield from _clocks(page.text)
-    yield from _months(page.text)
+    yield from _check_days(page.text)
+    yield from _check_clock_times(page.text)
+    yield from _check_years_and_months(page.text)
     for sentence in page.document.sentences:
-        yield from _steps(sentence)
+        yield from _check_steps(sentence)
     for match in _DUE.finditer(page.text):
         begun = int(match["year"]), int(match["month"])
         if (int(match["then"]), int(match["until"])) < begun:
             yield Hit(*match.span("at"), {"quote": match["at"], "why": "比前面说的那天还早"})
-    for match in (*_LASTS.finditer(page.text), *_LASTS_FROM.finditer(page.text)):
+    for match in (*_DURATION.finditer(page.text), *_DURATION_FROM_TO.finditer(page.text)):
         days = int(match["end"]) - int(match["day"]) + 1
         if days > 0 and to_number(match["long"]) != days:
             yield Hit(*match.span(), {"quote": match[0], "why": f"前后是{days}天"})
 
 
-def _ends(text: str) -> Iterator[Hit]:
-    """What ends before it begins, and who comes when it has begun."""
+def _check_days(text: str) -> Iterator[Hit]:
+    """Report an end before its start, and a check-in after the opening."""
     for match in (m for p in (_FROM_TO, _OPENS_AND_CLOSES, _LATER_STEP) for m in p.finditer(text)):
         if _is_backwards(match):
             yield Hit(*match.span("last"), {"quote": match["last"], "why": "比开始的那天还早"})
-    for match in _COMES_TOO_LATE.finditer(text):
+    for match in _LATE_CHECK_IN.finditer(text):
         if (int(match["to"]), int(match["end"])) > (int(match["month"]), int(match["day"])):
             yield Hit(*match.span("last"), {"quote": match["last"], "why": "会已经开始了"})
 
 
-def _months(text: str) -> Iterator[Hit]:
+def _check_years_and_months(text: str) -> Iterator[Hit]:
     for match in _NEXT_YEAR.finditer(text):
         if int(match["then"]) != int(match["year"]) + 1:
             yield Hit(*match.span("at"), {"quote": match["at"], "why": "不是前面那一年的次年"})
-    for match in (m for told in (_IN_YEARS, _WITH_YEARS, _IN_A_FORM) for m in told.finditer(text)):
+    for match in (
+        m for pattern in (_IN_YEARS, _WITH_YEARS, _IN_A_FORM) for m in pattern.finditer(text)
+    ):
         if match["then"] < match["year"] and not _DUE.match(text, match.start()):
             yield Hit(*match.span("at"), {"quote": match["at"], "why": "比前面说的那一年还早"})
     for match in _SAME_YEAR.finditer(text):
@@ -145,37 +149,41 @@ def _months(text: str) -> Iterator[Hit]:
             yield Hit(*match.span("at"), {"quote": match["at"], "why": "比前面说的那个月还早"})
 
 
-def _steps(sentence: Span) -> Iterator[Hit]:
-    """What is done later has the later day, but for a winter between."""
+def _check_steps(sentence: Span) -> Iterator[Hit]:
+    """Check that later steps have later dates, allowing for the turn of the year."""
     before: tuple[int, int, int] | None = None
     for match in _STEP.finditer(sentence.text):
-        step = next(number for number, told in enumerate(_STEPS) if match["done"] in told)
+        step = next(number for number, verbs in enumerate(_STEPS) if match["done"] in verbs)
         now = step, int(match["month"]), int(match["day"])
         is_earlier = before is not None and before[0] < step and now[1:] < before[1:]
-        if before and is_earlier and not (before[1] >= _AUTUMN and now[1] <= _SPRING):
+        if (
+            before
+            and is_earlier
+            and not (before[1] >= _FIRST_AUTUMN_MONTH and now[1] <= _LAST_SPRING_MONTH)
+        ):
             says = {"quote": match["at"], "why": "比前一步的那天还早"}
             start, end = match.span("at")
             yield Hit(sentence.start + start, sentence.start + end, says)
         before = now
 
 
-def _half_days(text: str) -> Iterator[Hit]:
+def _check_parts_of_day(text: str) -> Iterator[Hit]:
     """下午8时开始，中午12时结束."""
     for match in _BEGINS_AND_ENDS.finditer(text):
-        begin, end = (_PARTS.index(match[name]) for name in ("part", "then"))
+        begin, end = (_PARTS_OF_DAY.index(match[name]) for name in ("part", "then"))
         if end < begin:
             yield Hit(*match.span("at"), {"quote": match["at"], "why": "比结束的时间还晚"})
 
 
-def _clocks(text: str) -> Iterator[Hit]:
-    yield from _half_days(text)
-    yield from _meetings(text)
+def _check_clock_times(text: str) -> Iterator[Hit]:
+    yield from _check_parts_of_day(text)
+    yield from _check_meeting_times(text)
     for match in _OPEN_FROM_TO.finditer(text):
         begin, end = int(match["hour"]), int(match["then"])
-        if _MORNING <= end < begin:  # 22时至2时 is a night
+        if _MORNING_HOUR <= end < begin:  # 22时至2时 is a night
             yield Hit(*match.span("at"), {"quote": match["at"], "why": "比开始的时间还早"})
     for match in _AFTERNOON.finditer(text):
-        if int(match["then"]) < int(match["hour"]) < _NIGHT:
+        if int(match["then"]) < int(match["hour"]) < _EVENING_HOUR:
             yield Hit(*match.span("at"), {"quote": match["at"], "why": "比开始的时间还早"})
     for match in _MEETS_AND_LEAVES.finditer(text):
         first = int(match["hour"]), 30 if match["half"] else int(match["minute"] or 0)
@@ -184,24 +192,24 @@ def _clocks(text: str) -> Iterator[Hit]:
             yield Hit(*match.span("at"), {"quote": match["at"], "why": "比集合的时间还早"})
 
 
-def _meetings(text: str) -> Iterator[Hit]:
-    """The head of the minutes says when it began, their end when it was over."""
-    met = [*_MET_AT.finditer(text)]
-    for match in _ENDED_AT.finditer(text) if len(met) == 1 else ():
-        if _minutes(match) <= _minutes(met[0]):
+def _check_meeting_times(text: str) -> Iterator[Hit]:
+    """Compare the start time in the header of the minutes with their closing time."""
+    starts = [*_STARTED_AT.finditer(text)]
+    for match in _ENDED_AT.finditer(text) if len(starts) == 1 else ():
+        if _minutes_since_midnight(match) <= _minutes_since_midnight(starts[0]):
             yield Hit(*match.span("at"), {"quote": match["at"], "why": "比开始的时间还早"})
 
 
-def _minutes(match: re.Match[str]) -> int:
+def _minutes_since_midnight(match: re.Match[str]) -> int:
     hour = int(match["hour"]) % _NOON + _NOON * (match["part"] == "下午")
     return hour * 60 + (30 if match["half"] else int(match["minute"] or 0))
 
 
 def _is_backwards(match: re.Match[str]) -> bool:
-    """A winter lasts from December to January."""
+    """Return whether the end precedes the start; autumn to spring crosses the new year."""
     begin = int(match["month"]), int(match["day"])
     end = int(match["to"] or match["month"]), int(match["end"])
-    return end < begin and not (begin[0] >= _AUTUMN and end[0] <= _SPRING)
+    return end < begin and not (begin[0] >= _FIRST_AUTUMN_MONTH and end[0] <= _LAST_SPRING_MONTH)
 
 
 RULE = Rule(

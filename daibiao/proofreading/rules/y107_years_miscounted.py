@@ -13,7 +13,7 @@ from daibiao.proofreading.times.lasted import ill_between, ill_lasted
 from daibiao.proofreading.words import rows
 
 _YEAR = r"(?:19|20)\d\d"
-_FOR = lazy_re(
+_ELAPSED_YEARS = lazy_re(
     rf"(?P<then>{_YEAR})年[^。；\d\n]{{0,16}}?(?:到|至)(?P<now>{_YEAR})年[^。；\d\n]{{0,10}}?"
     r"(?:已经?(?:使用|运行|坚持|担任|工作|从教|从医|经营)?了?满?|已有|已达|整整|正好|刚好|刚满|年满|有|了)(?P<at>(?P<long>\d{1,3})(?P<unit>岁|年(?!级|[前代度底]|\d)))"
 )
@@ -21,20 +21,20 @@ _BORN = lazy_re(
     rf"(?P<then>{_YEAR})年(?:\d{{1,2}}月)?(?:出生|生)[^。；\d\n]{{0,20}}?(?P<now>20\d\d)年(?:\d{{1,2}}月)?[^。；\d\n]{{0,10}}?"
     r"(?P<at>(?P<long>\d{1,3})(?P<unit>岁))"
 )
-_N = r"(?:\d{1,2}|[一二两三四五六七八九十]{1,3})"
+_NUMBER = r"(?:\d{1,2}|[一二两三四五六七八九十]{1,3})"
 _MONTHS = lazy_re(
     rf"(?P<year>{_YEAR})年(?P<month>\d{{1,2}})月[^。；\d\n]{{0,12}}?[至到](?P<at>(?P<to>{_YEAR})年(?P<end>\d{{1,2}})月)(?!前)"
-    rf"(?:[^。；\d\n]{{0,10}}?(?P<lasts>(?:历时|为期|工期|用时|前后)(?P<long>{_N})个月))?"
+    rf"(?:[^。；\d\n]{{0,10}}?(?P<lasts>(?:历时|为期|工期|用时|前后)(?P<long>{_NUMBER})个月))?"
 )
 # 2024年5月开工，2024年2月竣工
-_BEGUN_AND_DONE = lazy_re(
+_START_AND_END_MONTH = lazy_re(
     rf"(?P<year>{_YEAR})年(?P<month>\d{{1,2}})月[^，。；\d\n]{{0,8}}(?:开工|动工|启动|立项|开始|交办|受理)[^，。；\d\n]{{0,4}}，[^，。；\d\n]{{0,6}}"
     rf"(?P<at>(?P<to>{_YEAR})年(?P<end>\d{{1,2}})月)[^，。；\d\n]{{0,6}}(?:完工|竣工|验收|结束|建成|投入使用|通水|通车|办结|答复)"
 )
 # 从2021年10月到2024年10月，整整四年
 _WHOLE_YEARS = lazy_re(
     rf"(?P<year>{_YEAR})年(?P<month>\d{{1,2}})月[^。；\d\n]{{0,12}}?[至到](?P<to>{_YEAR})年(?P<end>\d{{1,2}})月"
-    rf"[^。；\d\n]{{0,20}}?(?:整整|正好|刚好|历时|满|已经?|共|为期|任期)(?P<at>(?P<long>{_N})年)(?!级|[前代度底])"
+    rf"[^。；\d\n]{{0,20}}?(?:整整|正好|刚好|历时|满|已经?|共|为期|任期)(?P<at>(?P<long>{_NUMBER})年)(?!级|[前代度底])"
 )
 _QUARTER = lazy_re(
     r"第?(?P<quarter>[一二三四])季度(?:，(?:也就是|即)|[（(])(?P<at>(?P<first>\d{1,2})月?[至到—–~～-](?P<last>\d{1,2})月)"
@@ -48,46 +48,46 @@ _HOURS = lazy_re(
 # 4月1日开始，到4月30日结束，历时两个月
 _DAYS_AND_MONTHS = lazy_re(
     r"(?<!\d)(?P<month>\d{1,2})月(?P<day>\d{1,2})日[^。；\d\n]{0,12}[至到—](?P<end>\d{1,2})月(?P<last>\d{1,2})日"
-    rf"[^。；\d\n]{{0,10}}?(?P<at>(?:历时|为期|前后)(?P<long>{_N})个月)"
+    rf"[^。；\d\n]{{0,10}}?(?P<at>(?:历时|为期|前后)(?P<long>{_NUMBER})个月)"
 )
 # 上午9时开始，8时30分结束
-_BEGUN_AND_OVER = lazy_re(
+_START_AND_END_TIME = lazy_re(
     r"(?:上午|下午|早上|晚上)(?P<hour>\d{1,2})(?:时|点|:|：)(?:(?P<minute>\d{2})分?)?[^。；\d\n]{0,4}(?:开始|开会|召开|集合)，[^。；\d\n下晚次]{0,6}"
     r"(?P<at>(?P<end>\d{1,2})(?:时|点|:|：)(?:(?P<to>\d{2})分?)?)[^。；\d\n]{0,4}(?:结束|散会|闭会|完毕)"
 )
-_FEASTS = {
+_LUNAR_FESTIVALS = {
     "春节": "正月初一",
     "元宵节": "正月十五",
     "端午节": "五月初五",
     "中秋节": "八月十五",
     "重阳节": "九月初九",
 }
-_BY_THE_MOON = lazy_re(
+_LUNAR_DATE = lazy_re(
     "农历(?P<day>[正一二三四五六七八九十冬腊]{1,2}月[初十廿二三][一二三四五六七八九十])[^。；\\d]{0,3}?"
-    f"(?P<at>{'|'.join(_FEASTS)})(?![前后])"
+    f"(?P<at>{'|'.join(_LUNAR_FESTIVALS)})(?![前后])"
 )
-_LONGEST_SITTING = 10
+_MAX_MEETING_HOURS = 10
 _HALF_A_DAY = 12
-_OF_A_YEAR = 12
-_OF_A_QUARTER = 3
-_DAYS = 30
-_NEARLY = 0.8
+_MONTHS_PER_YEAR = 12
+_MONTHS_PER_QUARTER = 3
+_DAYS_PER_MONTH = 30
+_MONTH_TOLERANCE = 0.8
 
 
 def check(page: Page) -> Iterator[Hit]:
-    for told in (
-        _years,
-        _months,
-        _whole_years,
-        _begun_and_done,
-        _days_and_months,
-        _quarters,
-        _hours,
-        _begun_and_over,
-        _festivals,
-        _lunar,
+    for check_text in (
+        _check_years,
+        _check_months,
+        _check_whole_years,
+        _check_month_order,
+        _check_months_between_days,
+        _check_quarters,
+        _check_hours,
+        _check_time_order,
+        _check_festivals,
+        _check_lunar_festivals,
     ):
-        yield from told(page.text)
+        yield from check_text(page.text)
     wrong = [*ill_lasted(page.text)]
     for sentence in page.document.sentences:
         wrong += ill_between(page.text, sentence.start, sentence.end)
@@ -95,8 +95,8 @@ def check(page: Page) -> Iterator[Hit]:
         yield Hit(start, end, {"quote": page.text[start:end], "why": why})
 
 
-def _years(text: str) -> Iterator[Hit]:
-    for match in (*_FOR.finditer(text), *_BORN.finditer(text)):
+def _check_years(text: str) -> Iterator[Hit]:
+    for match in (*_ELAPSED_YEARS.finditer(text), *_BORN.finditer(text)):
         right = int(match["now"]) - int(match["then"])
         if not right - 1 <= int(match["long"]) <= right + 1:
             yield _hit(match, "at", f"两个年份相减是{right}{match['unit']}")
@@ -105,9 +105,9 @@ def _years(text: str) -> Iterator[Hit]:
             yield _hit(match, "at", "比开始的时候还早")
 
 
-def _months(text: str) -> Iterator[Hit]:
+def _check_months(text: str) -> Iterator[Hit]:
     for match in _MONTHS.finditer(text):
-        months = (int(match["to"]) - int(match["year"])) * _OF_A_YEAR
+        months = (int(match["to"]) - int(match["year"])) * _MONTHS_PER_YEAR
         months += int(match["end"]) - int(match["month"])
         if months < 0:
             yield _hit(match, "at", "比开始的时候还早")
@@ -115,76 +115,76 @@ def _months(text: str) -> Iterator[Hit]:
             yield _hit(match, "lasts", f"前后是{months}个月")
 
 
-def _begun_and_done(text: str) -> Iterator[Hit]:
-    for match in _BEGUN_AND_DONE.finditer(text):
+def _check_month_order(text: str) -> Iterator[Hit]:
+    for match in _START_AND_END_MONTH.finditer(text):
         if (int(match["to"]), int(match["end"])) < (int(match["year"]), int(match["month"])):
             yield _hit(match, "at", "比开始的时候还早")
 
 
-def _whole_years(text: str) -> Iterator[Hit]:
+def _check_whole_years(text: str) -> Iterator[Hit]:
     for match in _WHOLE_YEARS.finditer(text):
-        months = (int(match["to"]) - int(match["year"])) * _OF_A_YEAR
+        months = (int(match["to"]) - int(match["year"])) * _MONTHS_PER_YEAR
         months += int(match["end"]) - int(match["month"])
-        if abs(months - int(to_number(match["long"]) or 0) * _OF_A_YEAR) >= _OF_A_YEAR:
+        if abs(months - int(to_number(match["long"]) or 0) * _MONTHS_PER_YEAR) >= _MONTHS_PER_YEAR:
             yield _hit(match, "at", f"前后是{months}个月")
 
 
-def _days_and_months(text: str) -> Iterator[Hit]:
+def _check_months_between_days(text: str) -> Iterator[Hit]:
     for match in _DAYS_AND_MONTHS.finditer(text):
-        months = (int(match["end"]) - int(match["month"])) % _OF_A_YEAR
-        exact = months + (int(match["last"]) - int(match["day"]) + 1) / _DAYS
-        if abs(exact - int(to_number(match["long"]) or 0)) >= _NEARLY:
+        months = (int(match["end"]) - int(match["month"])) % _MONTHS_PER_YEAR
+        exact = months + (int(match["last"]) - int(match["day"]) + 1) / _DAYS_PER_MONTH
+        if abs(exact - int(to_number(match["long"]) or 0)) >= _MONTH_TOLERANCE:
             yield _hit(match, "at", f"前后约{max(1, round(exact))}个月")
 
 
-def _quarters(text: str) -> Iterator[Hit]:
+def _check_quarters(text: str) -> Iterator[Hit]:
     for match in (*_QUARTER.finditer(text), *_IN_A_QUARTER.finditer(text)):
-        last = int(to_number(match["quarter"]) or 0) * _OF_A_QUARTER
-        first = last - _OF_A_QUARTER + 1
-        told = match.groupdict()
-        if "month" in told:
-            is_right = first <= int(told["month"]) <= last
+        last = int(to_number(match["quarter"]) or 0) * _MONTHS_PER_QUARTER
+        first = last - _MONTHS_PER_QUARTER + 1
+        groups = match.groupdict()
+        if "month" in groups:
+            is_right = first <= int(groups["month"]) <= last
         else:
-            is_right = (int(told["first"]), int(told["last"])) == (first, last)
+            is_right = (int(groups["first"]), int(groups["last"])) == (first, last)
         if not is_right:
             yield _hit(match, "at", f"这个季度是{first}月至{last}月")
 
 
-def _hours(text: str) -> Iterator[Hit]:
+def _check_hours(text: str) -> Iterator[Hit]:
     for match in _HOURS.finditer(text):
         begun, end = int(match["hour"]), int(match["end"])
-        if end < begun and end + _HALF_A_DAY - begun > _LONGEST_SITTING:
+        if end < begun and end + _HALF_A_DAY - begun > _MAX_MEETING_HOURS:
             yield _hit(match, "at", "比开始的时候还早")
 
 
-def _begun_and_over(text: str) -> Iterator[Hit]:
-    for match in _BEGUN_AND_OVER.finditer(text):
+def _check_time_order(text: str) -> Iterator[Hit]:
+    for match in _START_AND_END_TIME.finditer(text):
         begun = int(match["hour"]), int(match["minute"] or 0)
         end = int(match["end"]), int(match["to"] or 0)
         # 上午9时开始，5时结束 is over in the afternoon
-        if end < begun and begun[0] - end[0] < _HALF_A_DAY - _LONGEST_SITTING + 1:
+        if end < begun and begun[0] - end[0] < _HALF_A_DAY - _MAX_MEETING_HOURS + 1:
             yield _hit(match, "at", "比开始的时候还早")
 
 
-def _festivals(text: str) -> Iterator[Hit]:
+def _check_festivals(text: str) -> Iterator[Hit]:
     """12月14日是国家宪法日."""
     for name, month, day in rows("days"):
         if name in text:
-            told = lazy_re(
+            pattern = lazy_re(
                 r"(?<!\d)(?P<at>(?P<month>\d{1,2})月(?P<day>\d{1,2})日)(?:是|恰逢|正值|适逢|，?[（(])"
                 rf"[^，。；\d）)]{{0,12}}{name}(?![前期假后来活])"
                 rf"|(?<!\d)(?P<on>(?P<in>\d{{1,2}})月(?P<the>\d{{1,2}})日)，?[^，。；\d]{{0,10}}{name}(?:当天|当日|这天)"
             )
-            for match in told.finditer(text):
-                told_day = match["month"] or match["in"], match["day"] or match["the"]
-                if told_day != (month, day):
+            for match in pattern.finditer(text):
+                written_day = match["month"] or match["in"], match["day"] or match["the"]
+                if written_day != (month, day):
                     yield _hit(match, "at" if match["at"] else "on", f"{name}是{month}月{day}日")
 
 
-def _lunar(text: str) -> Iterator[Hit]:
+def _check_lunar_festivals(text: str) -> Iterator[Hit]:
     """农历八月十五端午节."""
-    for match in _BY_THE_MOON.finditer(text):
-        if match["day"] != (right := _FEASTS[match["at"]]):
+    for match in _LUNAR_DATE.finditer(text):
+        if match["day"] != (right := _LUNAR_FESTIVALS[match["at"]]):
             yield _hit(match, "at", f"{match['at']}是农历{right}")
 
 

@@ -18,7 +18,7 @@ _HELD = lazy_re(
 )
 # 第三次会议以来的工作报告, 请第三次会议审议
 _SINCE = lazy_re(rf"第?(?P<number>{_NUMBER})次会议(?:闭幕)?以来")
-_ASKED = lazy_re(
+_SUBMITTED = lazy_re(
     rf"(?:请|提请|提交)[^，。；\n]{{0,24}}?第?(?P<at>(?P<number>{_NUMBER})次)会议(?:予以)?审议"
 )
 _REPORTED = lazy_re(rf"向[^，。\n]{{0,16}}?第?(?P<at>(?P<number>{_NUMBER})次)会议(?:作?报告|汇报)")
@@ -34,44 +34,44 @@ _LAST_TERM = lazy_re(
     rf"第(?P<number>{_NUMBER})届[^。\n]{{0,24}}?上一?届[^。，\n]{{0,4}}?(?P<at>第(?P<then>{_NUMBER})届)"
 )
 # 主席团第十二次会议于2月召开，第十一次会议于5月召开
-_NAMED = lazy_re(
+_NUMBER_THEN_MONTH = lazy_re(
     rf"(?P<body>主席团|党委|届人大|人民代表大会)?第?(?P<at>(?P<number>{_NUMBER})次会议)于(?P<month>1[0-2]|[1-9])月"
 )
 _NO_NUMBER = lazy_re(r"(?:\d|[一二三四五六七八九十])届(?:人大|人民代表大会)(?P<at>次会议)")
 _PLENUM = lazy_re(r"(?:二十|十[五六七八九])(?P<at>次)(?=[一二三四五六七]中全会)")
-_STATE = lazy_re(
+_TERM_FOR_SESSION = lazy_re(
     r"届(?:全国|[\u4e00-\u9fff]{0,4}[省市县区镇乡])?(?:人大|人民代表大会|人代会)第?(?P<at>[一二三四五六七八九十]届)(?=会议)"
 )
 _ANOTHER_TERM = lazy_re(
     rf"第(?P<term>{_NUMBER})届[^。\n]{{0,24}}主席团的?委托，向[^。，\n]{{0,8}}(?P<at>第(?!(?P=term)届)(?:{_NUMBER})届)"
     r"(?![^，。\n]{0,8}一次会议)"
 )
-_PLAIN = (
+_SIMPLE_PATTERNS = (
     (_ANOTHER_TERM, "主席团向本届代表大会报告工作"),
     (_NO_NUMBER, "漏了是第几次"),
     (_PLENUM, "“二十届三中全会”：中央委员会论届"),
-    (_STATE, "会议论次，换届才论届"),
+    (_TERM_FOR_SESSION, "会议论次，换届才论届"),
 )
 
 
 def check(page: Page) -> Iterator[Hit]:
     for line in page.lines:
-        yield from _held_twice(line)
-        yield from _against_the_months(line)
-        for pattern, why in _PLAIN:
+        yield from _check_held_twice(line)
+        yield from _check_month_order(line)
+        for pattern, why in _SIMPLE_PATTERNS:
             for match in pattern.finditer(line.text):
                 yield _hit(match, line.start, why)
         for match in _WRONG_WORD.finditer(line.text):
             yield _hit(match, line.start, "会议论次，换届才论届")
-    yield from _out_of_order(page.text)
+    yield from _check_next_and_previous(page.text)
     since = next(_SINCE.finditer(page.text), None)
-    asked = (*_ASKED.finditer(page.text), *_REPORTED.finditer(page.text)) if since else ()
-    for match in asked:
+    submissions = (*_SUBMITTED.finditer(page.text), *_REPORTED.finditer(page.text)) if since else ()
+    for match in submissions:
         if since and to_number(match["number"]) == to_number(since["number"]):
             yield _hit(match, 0, "报告的是这次会议以来的工作，应由下一次会议审议")
 
 
-def _held_twice(line: Span) -> Iterator[Hit]:
+def _check_held_twice(line: Span) -> Iterator[Hit]:
     held: dict[tuple[str, object, object], str] = {}
     for match in _HELD.finditer(line.text):
         body = match[0].rpartition("月")[2]
@@ -81,16 +81,17 @@ def _held_twice(line: Span) -> Iterator[Hit]:
             yield _hit(match, line.start, "前面已经开过这一次会议")
 
 
-def _against_the_months(line: Span) -> Iterator[Hit]:
-    """In one year a later meeting has the greater number."""
+def _check_month_order(line: Span) -> Iterator[Hit]:
+    """Check that within a year a later meeting has a higher number."""
     last: dict[str, tuple[int, int]] = {}
     body = ""
     for match in sorted(
-        (*_NAMED.finditer(line.text), *_HELD.finditer(line.text)), key=lambda m: m.start()
+        (*_NUMBER_THEN_MONTH.finditer(line.text), *_HELD.finditer(line.text)),
+        key=lambda m: m.start(),
     ):
-        told = match[0]
+        quote = match[0]
         own = next(
-            (kind for kind in ("主席团", "党委", "人大", "人民代表大会") if kind in told), ""
+            (kind for kind in ("主席团", "党委", "人大", "人民代表大会") if kind in quote), ""
         )
         body = own.replace("人民代表大会", "人大") or body
         number, month = int(to_number(match["number"]) or 0), int(match["month"])
@@ -100,12 +101,12 @@ def _against_the_months(line: Span) -> Iterator[Hit]:
         last[body] = number, month
 
 
-def _out_of_order(text: str) -> Iterator[Hit]:
+def _check_next_and_previous(text: str) -> Iterator[Hit]:
     steps = ((_NEXT, 1, "以后的会议次数更大"), (_LAST_TERM, -1, "上一届应当少一"))
     for pattern, step, why in steps:
         for match in pattern.finditer(text):
-            off = int(to_number(match["then"]) or 0) - int(to_number(match["number"]) or 0)
-            if off != step and not (step > 0 and off > 0):
+            difference = int(to_number(match["then"]) or 0) - int(to_number(match["number"]) or 0)
+            if difference != step and not (step > 0 and difference > 0):
                 yield _hit(match, 0, why)
 
 

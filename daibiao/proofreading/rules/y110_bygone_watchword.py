@@ -23,24 +23,24 @@ _DRAWN_UP = lazy_re(rf"{_PLAN}(?:发展)?规划(?:纲要)?(?:的)?(?:编制|起�
 _UNDER_WAY = lazy_re(
     rf"(?:对照|按照|落实|实施|推进|围绕|对标)[^，。；\n]{{0,6}}{_PLAN}(?:发展)?规划(?:纲要)?(?!期间|以来|完成|实施情况)"
 )
-_LAST = lazy_re(rf"{_PLAN}(?:规划)?(?:的)?(?:收官|最后一|末)之?年")
-_FIRST = lazy_re(rf"{_PLAN}(?:规划)?(?:的)?(?:开局|起步|第一|头一)之?年")
+_FINAL_YEAR = lazy_re(rf"{_PLAN}(?:规划)?(?:的)?(?:收官|最后一|末)之?年")
+_OPENING_YEAR = lazy_re(rf"{_PLAN}(?:规划)?(?:的)?(?:开局|起步|第一|头一)之?年")
 _NINETEENTH = 19
-_HELD = 2017
-_EVERY = 5
+_NINETEENTH_CONGRESS_YEAR = 2017
+_CYCLE_YEARS = 5
 _PLAN_THIRTEEN = 13
-_BEGAN = 2016
-_MANY = lazy_re("历次|以来|[一二]十[大届].{0,6}[一二]十[大届]|[和、及]")
+_PLAN_THIRTEEN_START = 2016
+_SEVERAL_CONGRESSES = lazy_re("历次|以来|[一二]十[大届].{0,6}[一二]十[大届]|[和、及]")
 
 
 def check(page: Page) -> Iterator[Hit]:
-    yield from _congresses(page)
+    yield from _check_party_congresses(page)
     for match in _UNDER_WAY.finditer(page.text):
         year = year_near(page, match.start())
         first = _first_year(match["number"])
-        if year and year >= first + _EVERY:
-            yield _hit(match, f"这个规划到{first + _EVERY - 1}年为止，文中是{year}年")
-    for pattern, offset in ((_DRAWN_UP, -1), (_FIRST, 0), (_LAST, _EVERY - 1)):
+        if year and year >= first + _CYCLE_YEARS:
+            yield _hit(match, f"这个规划到{first + _CYCLE_YEARS - 1}年为止，文中是{year}年")
+    for pattern, offset in ((_DRAWN_UP, -1), (_OPENING_YEAR, 0), (_FINAL_YEAR, _CYCLE_YEARS - 1)):
         # a plan is drawn up over two years
         around = 1 if pattern is _DRAWN_UP else 0
         for match in pattern.finditer(page.text):
@@ -50,24 +50,31 @@ def check(page: Page) -> Iterator[Hit]:
                 yield _hit(match, f"说的是{right}年的事，文中是{year}年")
 
 
-def _congresses(page: Page) -> Iterator[Hit]:
+def _check_party_congresses(page: Page) -> Iterator[Hit]:
     for match in _AWAITED.finditer(page.text):
         year = year_near(page, match.start())
-        held = _HELD + _EVERY * (int(to_number(match["number"]) or 0) - _NINETEENTH)
+        held = _NINETEENTH_CONGRESS_YEAR + _CYCLE_YEARS * (
+            int(to_number(match["number"]) or 0) - _NINETEENTH
+        )
         if year and year > held:
             yield _hit(match, f"{held}年已经召开，文中是{year}年")
     for match in _CONGRESS.finditer(page.text):
         year = year_near(page, match.start())
-        if not year or _MANY.search(match[0]):
+        if not year or _SEVERAL_CONGRESSES.search(match[0]):
             continue
-        held = _HELD + (int(to_number(match["number"]) or 0) - _NINETEENTH) * _EVERY
-        latest = _NINETEENTH + (year - 1 - _HELD) // _EVERY
-        if held + _EVERY < year:
+        held = (
+            _NINETEENTH_CONGRESS_YEAR
+            + (int(to_number(match["number"]) or 0) - _NINETEENTH) * _CYCLE_YEARS
+        )
+        latest = _NINETEENTH + (year - 1 - _NINETEENTH_CONGRESS_YEAR) // _CYCLE_YEARS
+        if held + _CYCLE_YEARS < year:
             yield _hit(match, f"{year}年应为{in_chinese(latest)}大")
 
 
 def _first_year(number: str) -> int:
-    return _BEGAN + (int(to_number(f"十{number}") or 0) - _PLAN_THIRTEEN) * _EVERY
+    return (
+        _PLAN_THIRTEEN_START + (int(to_number(f"十{number}") or 0) - _PLAN_THIRTEEN) * _CYCLE_YEARS
+    )
 
 
 def _hit(match: re.Match[str], why: str) -> Hit:

@@ -15,67 +15,69 @@ from daibiao.proofreading.words import rows
 
 _NUMBER = r"(?P<at>(?P<number>\d{1,3}|[一二三四五六七八九十百]{1,5})(?=周年))"
 _ON_THE_DAY = r"(?P<year>20[01]\d|202\d)年(?:\d{1,2}月)?(?:\d{1,2}日)?，?[^。；，\n\d]{0,10}?"
-_WHAT = r"[^。；，\n]{0,8}(?:召开|闭幕|开幕|举行|通过|表决)"
+_HELD = r"[^。；，\n]{0,8}(?:召开|闭幕|开幕|举行|通过|表决)"
 _PLENUM = lazy_re(
-    rf"{_ON_THE_DAY}(?P<at>(?P<term>十[七八九]|二十)届(?P<number>[一二三四五六七])中全会){_WHAT}"
+    rf"{_ON_THE_DAY}(?P<at>(?P<term>十[七八九]|二十)届(?P<number>[一二三四五六七])中全会){_HELD}"
 )
 _SESSION = lazy_re(
-    rf"{_ON_THE_DAY}(?P<at>(?:第)?(?P<term>十[一二三四五])届全国人(?:大|民代表大会)第?(?P<number>[一二三四五])次会议){_WHAT}"
+    rf"{_ON_THE_DAY}(?P<at>(?:第)?(?P<term>十[一二三四五])届全国人(?:大|民代表大会)第?(?P<number>[一二三四五])次会议){_HELD}"
 )
-_BEGAN = lazy_re(
+_FOUNDING_YEAR = lazy_re(
     r"(?P<at>19\d\d年)(?:\d{1,2}月)?(?:\d{1,2}日)?，?(?:(?P<in1954>第?一届全国人(?:大|民代表大会)第?一次会议)"
     r"|(?P<in1949>(?:新中国|中华人民共和国)成立)|(?P<in1921>中国共产党成立))(?![\d一二三四五六七八九十]|以?[前后]|初)"
 )
 # 十八届一中全会 to 七中全会, and so on
-_PLENA = {
+_PLENUM_YEARS = {
     17: (2007, 2008, 2008, 2009, 2010, 2011, 2012),
     18: (2012, 2013, 2013, 2014, 2015, 2016, 2017),
     19: (2017, 2018, 2018, 2019, 2020, 2021, 2022),
     20: (2022, 2023, 2024, 2025),
 }
-_AHEAD = lazy_re("迎接|喜迎|献礼|即将|将迎来|明年|前夕")
-_LEAD = 12
-_FIRST_OF_ELEVENTH = 2008
-_TERM = 5
+_FUTURE_CUE = lazy_re("迎接|喜迎|献礼|即将|将迎来|明年|前夕")
+_CONTEXT_LENGTH = 12
+_ELEVENTH_TERM_START = 2008
+_TERM_YEARS = 5
 
 
 def check(page: Page) -> Iterator[Hit]:
-    yield from _beginnings(page)
+    yield from _check_anniversaries(page)
     for match in _PLENUM.finditer(page.text):
-        held = _PLENA.get(int(to_number(match["term"]) or 0), ())
+        held = _PLENUM_YEARS.get(int(to_number(match["term"]) or 0), ())
         number = int(to_number(match["number"]) or 0)
         if number <= len(held) and held[number - 1] != int(match["year"]):
             yield _hit(match, f"这次全会是{held[number - 1]}年召开的")
     for match in _SESSION.finditer(page.text):
-        first = _FIRST_OF_ELEVENTH + (int(to_number(match["term"]) or 0) - 11) * _TERM
+        first = _ELEVENTH_TERM_START + (int(to_number(match["term"]) or 0) - 11) * _TERM_YEARS
         right = first + int(to_number(match["number"]) or 0) - 1
         if right != int(match["year"]):
             yield _hit(match, f"这次会议是{right}年召开的")
 
 
-def _beginnings(page: Page) -> Iterator[Hit]:
+def _check_anniversaries(page: Page) -> Iterator[Hit]:
     if "周年" in page.text:
-        for match in _anniversary().finditer(page.text):
+        for match in _anniversary_pattern().finditer(page.text):
             year = year_near(page, match.start())
-            began = int(rows("anniversaries")[_which(match)][1])
-            is_ahead = _AHEAD.search(page.text, max(0, match.start() - _LEAD), match.start("at"))
-            years = {year - began, year - began + bool(is_ahead)} if year else set()
+            founded = int(rows("anniversaries")[_event_index(match)][1])
+            is_ahead = _FUTURE_CUE.search(
+                page.text, max(0, match.start() - _CONTEXT_LENGTH), match.start("at")
+            )
+            years = {year - founded, year - founded + bool(is_ahead)} if year else set()
             if year and to_number(match["number"]) not in years:
-                yield _hit(match, f"{year}年是{year - began}周年")
-    for match in _BEGAN.finditer(page.text):
-        began = next(
-            int(name[2:]) for name, told in match.groupdict().items() if told and name != "at"
+                yield _hit(match, f"{year}年是{year - founded}周年")
+    for match in _FOUNDING_YEAR.finditer(page.text):
+        founded = next(
+            int(name[2:]) for name, matched in match.groupdict().items() if matched and name != "at"
         )
-        if int(match["at"][:4]) != began:
-            yield _hit(match, f"这是{began}年的事")
+        if int(match["at"][:4]) != founded:
+            yield _hit(match, f"这是{founded}年的事")
 
 
-def _which(match: re.Match[str]) -> int:
+def _event_index(match: re.Match[str]) -> int:
     return next(n for n in range(len(rows("anniversaries"))) if match[f"of{n}"])
 
 
 @cache
-def _anniversary() -> re.Pattern[str]:
+def _anniversary_pattern() -> re.Pattern[str]:
     events = "|".join(f"(?P<of{n}>{event})" for n, (event, _) in enumerate(rows("anniversaries")))
     return lazy_re(rf"(?:{events}){_NUMBER}")
 

@@ -11,22 +11,24 @@ from daibiao.proofreading.rule import Hit, Level, Rule
 
 _SIGNED = lazy_re(r"^(?P<year>20\d\d)年\d{1,2}月(?:\d{1,2}日)?$")
 _QUARTER = lazy_re(r"(?P<quarter>[一二三四]季度)[^。\n]{0,8}(?:简报|总结|小结|报告|情况)$")
-_BEGINS = lazy_re(r"^(?P<quarter>[一二三四]季度)(?:以来|，|里|中)")
+_OPENING_QUARTER = lazy_re(r"^(?P<quarter>[一二三四]季度)(?:以来|，|里|中)")
 # 2024年总结, and 2023年，在镇党委的领导下
-_LED = lazy_re(r"^(?P<year>20\d\d)年(?:以来)?，[^。\n]{0,8}在[^。\n]{2,40}(?:领导|指导|支持)下")
+_OPENING_YEAR = lazy_re(
+    r"^(?P<year>20\d\d)年(?:以来)?，[^。\n]{0,8}在[^。\n]{2,40}(?:领导|指导|支持)下"
+)
 
-_FARTHEST = 9  # months between a notice and its meeting
-_CALLS = lazy_re("(?:通知|函|公告|邀请函?|预备通知)$")
-_IS_HELD = lazy_re(
+_MAX_NOTICE_MONTHS = 9  # months between a notice and its meeting
+_NOTICE_TITLE = lazy_re("(?:通知|函|公告|邀请函?|预备通知)$")
+_MEETING_DATE = lazy_re(
     r"(?:定于|拟于|将于|时间[：:])(?P<year>20\d\d)年(?P<month>\d{1,2})月(?P<day>\d{1,2})日"
 )
-_WAS_DONE = lazy_re(
+_PAST_EVENT = lazy_re(
     r"(?<=[\n。])(?P<year>20\d\d)年\d{1,2}月[^。将拟计前\n]{0,60}(?:了|组织|召开|开展|到会|听取|举行|参加)"
 )
 _DUE = lazy_re(
     r"[于在](?P<at>(?P<year>20\d\d)年(?P<month>\d{1,2})月(?P<day>\d{1,2})日)[之以]?前(?=[将把向报送交完])"
 )
-_ITS_DAY = lazy_re(r"^(?P<year>20\d\d)年(?P<month>\d{1,2})月(?P<day>\d{1,2})日$")
+_DATE_LINE = lazy_re(r"^(?P<year>20\d\d)年(?P<month>\d{1,2})月(?P<day>\d{1,2})日$")
 
 
 def check(page: Page) -> Iterator[Hit]:
@@ -36,41 +38,45 @@ def check(page: Page) -> Iterator[Hit]:
         if year and signed and int(signed["year"]) < year.work:
             says = {"quote": line.text, "why": f"报告的是{year.work}年"}
             yield Hit(line.start, line.end, says)
-    yield from _after_the_day(page)
-    yield from _before_the_day(page)
-    yield from _due_already(page)
-    led = _LED.search(page.lines[1].text) if year and len(page.lines) > 1 else None
-    if year and led and int(led["year"]) == year.work - 1 and not year.is_plan:
+    yield from _check_notice_date(page)
+    yield from _check_past_events(page)
+    yield from _check_deadlines(page)
+    opening_year = (
+        _OPENING_YEAR.search(page.lines[1].text) if year and len(page.lines) > 1 else None
+    )
+    if year and opening_year and int(opening_year["year"]) == year.work - 1 and not year.is_plan:
         start = page.lines[1].start
-        says = {"quote": f"{led['year']}年", "why": f"报告的是{year.work}年"}
+        says = {"quote": f"{opening_year['year']}年", "why": f"报告的是{year.work}年"}
         yield Hit.replacing(start, start + len(says["quote"]), says, f"{year.work}年")
     about = _QUARTER.search(page.title.text) if page.title else None
-    begins = _BEGINS.search(page.lines[1].text) if about and len(page.lines) > 1 else None
-    if about and begins and begins["quarter"] != about["quarter"]:
+    opening_quarter = (
+        _OPENING_QUARTER.search(page.lines[1].text) if about and len(page.lines) > 1 else None
+    )
+    if about and opening_quarter and opening_quarter["quarter"] != about["quarter"]:
         start = page.lines[1].start
-        says = {"quote": begins["quarter"], "why": f"标题是{about['quarter']}"}
-        yield Hit.replacing(start, start + len(begins["quarter"]), says, about["quarter"])
+        says = {"quote": opening_quarter["quarter"], "why": f"标题是{about['quarter']}"}
+        yield Hit.replacing(start, start + len(opening_quarter["quarter"]), says, about["quarter"])
 
 
-def _after_the_day(page: Page) -> Iterator[Hit]:
-    """Who calls to a meeting signs before it."""
-    held = _IS_HELD.search(page.text)
-    if held is None or page.title is None or not _CALLS.search(page.title.text):
+def _check_notice_date(page: Page) -> Iterator[Hit]:
+    """Check that a notice is signed before its meeting, but not long before."""
+    held = _MEETING_DATE.search(page.text)
+    if held is None or page.title is None or not _NOTICE_TITLE.search(page.title.text):
         return
     for line in page.lines[-3:]:
-        signed = _ITS_DAY.search(line.text)
+        signed = _DATE_LINE.search(line.text)
         if signed and _day(signed) > _day(held):
             says = {"quote": line.text, "why": "晚于通知里说的开会日期"}
             yield Hit(line.start, line.end, says)
-        elif signed and _months(held) - _months(signed) > _FARTHEST:
+        elif signed and _months(held) - _months(signed) > _MAX_NOTICE_MONTHS:
             says = {"quote": line.text, "why": "比通知里说的开会日期早了将近一年"}
             yield Hit(line.start, line.end, says)
 
 
-def _due_already(page: Page) -> Iterator[Hit]:
-    """What a notice asks for is due after it was signed."""
-    is_a_call = page.title is not None and _CALLS.search(page.title.text)
-    signed = _ITS_DAY.search(page.lines[-1].text) if is_a_call else None
+def _check_deadlines(page: Page) -> Iterator[Hit]:
+    """Check that a notice's deadlines are not before its signature date."""
+    is_notice = page.title is not None and _NOTICE_TITLE.search(page.title.text)
+    signed = _DATE_LINE.search(page.lines[-1].text) if is_notice else None
     for due in _DUE.finditer(page.text) if signed else ():
         if signed and _day(due) < _day(signed):
             yield Hit(*due.span("at"), {"quote": due["at"], "why": f"早于落款的{signed[0]}"})
@@ -80,12 +86,12 @@ def _months(match: re.Match[str]) -> int:
     return int(match["year"]) * 12 + int(match["month"])
 
 
-def _before_the_day(page: Page) -> Iterator[Hit]:
-    """Who tells what was done on a day signs after it."""
-    signed = _ITS_DAY.search(page.lines[-1].text) if page.lines else None
+def _check_past_events(page: Page) -> Iterator[Hit]:
+    """Check that no past event is in a later year than the signature."""
+    signed = _DATE_LINE.search(page.lines[-1].text) if page.lines else None
     if signed is None:
         return
-    done = [*_WAS_DONE.finditer(page.text)]
+    done = [*_PAST_EVENT.finditer(page.text)]
     later = next((match for match in done if match["year"] > signed["year"]), None)
     last = page.lines[-1]
     if later and any(match["year"] == signed["year"] for match in done):

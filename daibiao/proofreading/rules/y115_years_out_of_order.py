@@ -12,23 +12,23 @@ from daibiao.proofreading.rule import Hit, Level, Rule
 _FIRST = r"(?<![\d—－–~～-])(?P<first>20\d\d)年度?"
 _SECOND = r"(?P<at>(?P<second>20\d\d)年)"
 _WORDS = r"[^。\n\d]"
-_TOLD = r"(?:(?!20\d\d年)[^。；\n])"
+_NO_YEAR = r"(?:(?!20\d\d年)[^。；\n])"
 
 
-def _next(second: int, first: int) -> bool:
+def _is_next_year(second: int, first: int) -> bool:
     return second == first + 1
 
 
-def _last(second: int, first: int) -> bool:
+def _is_previous_year(second: int, first: int) -> bool:
     return second == first - 1
 
 
-# the words around two years, and how the second must stand to the first
+# (pattern with two years, required relation of the second to the first, message suffix)
 _ORDERS: tuple[tuple[str, Callable[[int, int], bool], str], ...] = (
     (rf"(?:回顾|回首|告别){_FIRST}[^\n\d]{{0,40}}(?:展望|即将到来的|迎来){_SECOND}", gt, "以后"),
     (
         rf"{_FIRST}(?:已经?|即将)过去[^\n\d]{{0,20}}(?:展望|即将到来的|迎来){_SECOND}",
-        _next,
+        _is_next_year,
         "的下一年",
     ),
     (
@@ -37,7 +37,7 @@ _ORDERS: tuple[tuple[str, Callable[[int, int], bool], str], ...] = (
         "以后",
     ),
     (
-        rf"{_FIRST}{_TOLD}{{2,30}}，[比较]{_SECOND}(?:同期|[末底])?(?:提高|增[长加]|上升|下降|减少)",
+        rf"{_FIRST}{_NO_YEAR}{{2,30}}，[比较]{_SECOND}(?:同期|[末底])?(?:提高|增[长加]|上升|下降|减少)",
         lt,
         "以前",
     ),
@@ -57,17 +57,17 @@ _ORDERS: tuple[tuple[str, Callable[[int, int], bool], str], ...] = (
         eq,
         "",
     ),
-    (rf"从{_FIRST}的{_TOLD}{{1,12}}[到至]{_SECOND}的", gt, "以后"),
+    (rf"从{_FIRST}的{_NO_YEAR}{{1,12}}[到至]{_SECOND}的", gt, "以后"),
     (rf"自{_FIRST}{_WORDS}{{0,6}}以来，截?至{_SECOND}", ge, "或者以后"),
-    (rf"今年是{_FIRST}，(?:去|上)年[即是]{_SECOND}", _last, "的上一年"),
-    (rf"{_FIRST}{_TOLD}{{0,8}}开幕，于?{_SECOND}{_TOLD}{{0,8}}闭幕", ge, "或者以后"),
+    (rf"今年是{_FIRST}，(?:去|上)年[即是]{_SECOND}", _is_previous_year, "的上一年"),
+    (rf"{_FIRST}{_NO_YEAR}{{0,8}}开幕，于?{_SECOND}{_NO_YEAR}{{0,8}}闭幕", ge, "或者以后"),
     (
-        rf"经{_FIRST}{_TOLD}{{2,20}}(?:研究|决定)，{_WORDS}{{0,10}}[定拟将]于{_SECOND}",
+        rf"经{_FIRST}{_NO_YEAR}{{2,20}}(?:研究|决定)，{_WORDS}{{0,10}}[定拟将]于{_SECOND}",
         ge,
         "或者以后",
     ),
     (
-        rf"{_FIRST}民生实事{_TOLD}{{0,12}}(?:要求|确保|须)[于在]?{_SECOND}{_WORDS}{{0,8}}完[成工]",
+        rf"{_FIRST}民生实事{_NO_YEAR}{{0,12}}(?:要求|确保|须)[于在]?{_SECOND}{_WORDS}{{0,8}}完[成工]",
         ge,
         "或者以后",
     ),

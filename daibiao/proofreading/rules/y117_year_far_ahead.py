@@ -11,24 +11,28 @@ from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
 
 _YEAR = lazy_re(r"(?<![\d.—－–~～-])(?P<year>20[3-9]\d)年")
-_GOALS = frozenset({2030, 2035, 2040, 2045, 2049, 2050, 2060})  # what plans of the state aim at
-_WILL_COME = lazy_re(
+_TARGET_YEARS = frozenset(
+    {2030, 2035, 2040, 2045, 2049, 2050, 2060}
+)  # what plans of the state aim at
+_FUTURE_CUE = lazy_re(
     "[到至]§|§[^，]{0,6}[前止]|[规计]划|远景|目标|届满|期满|到期|有效期|预[计测]|合同|承包|租|退休|还清|将|建成"
 )
 # years ahead for which a township still fixes days
-_LAST_AGREED = 4
-_LEAD = 24
+_MAX_YEARS_AHEAD = 4
+_CONTEXT_LENGTH = 24
 
 
 def check(page: Page) -> Iterator[Hit]:
-    text, latest = page.text, time.localtime().tm_year + _LAST_AGREED
+    text, latest = page.text, time.localtime().tm_year + _MAX_YEARS_AHEAD
     for match in _YEAR.finditer(text):
         year = int(match["year"])
-        before = re.split("[。；\n]", text[max(0, match.start() - _LEAD) : match.start()])[-1]
-        behind = re.split("[。；\n]", text[match.end() : match.end() + _LEAD])[0]
-        is_exchanged = re.search(f"(?!{year})20{match['year'][:1:-1]}年\\d", before)
-        is_to_come = _WILL_COME.search(f"{before}§{behind}") and not is_exchanged
-        if year > latest and year not in _GOALS and not is_to_come:
+        before = re.split(
+            "[。；\n]", text[max(0, match.start() - _CONTEXT_LENGTH) : match.start()]
+        )[-1]
+        behind = re.split("[。；\n]", text[match.end() : match.end() + _CONTEXT_LENGTH])[0]
+        is_transposed = re.search(f"(?!{year})20{match['year'][:1:-1]}年\\d", before)
+        is_future = _FUTURE_CUE.search(f"{before}§{behind}") and not is_transposed
+        if year > latest and year not in _TARGET_YEARS and not is_future:
             yield Hit(*match.span(), {"quote": match[0]})
 
 

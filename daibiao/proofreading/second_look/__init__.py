@@ -1,6 +1,6 @@
-"""The second look: a language model, where one is installed, finds what only the meaning betrays.
+"""An optional language model that finds wrong words which only the meaning reveals.
 
-Nothing here is needed by the first look, and nothing is loaded before a text is given to it.
+The rules do not depend on this package, and the model is not loaded until a text is checked.
 """
 
 from __future__ import annotations

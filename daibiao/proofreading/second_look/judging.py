@@ -1,6 +1,7 @@
-"""Whether the word that the model expects at a place is what was meant there.
+"""Decide whether the model's prediction at a position is the word that was intended.
 
-The numbers were chosen on texts with known defects and on clean prose; expect less on others.
+The thresholds were tuned on texts with known defects and on clean prose; expect worse results on
+other texts.
 """
 
 from __future__ import annotations
@@ -18,68 +19,68 @@ HAN = re.compile("[\u3400-\u9fff]+")
 
 
 @dataclass(frozen=True)
-class Bounds:
-    """The least likelihood of the other word, and how much likelier than the first it must be."""
+class Thresholds:
+    """A candidate's minimum log probability, and its minimum margin over the typed word."""
 
-    likely: float
-    surer: float
+    log_prob: float
+    margin: float
 
-    def allow(self, likely: float, surer: float) -> bool:
-        return likely >= self.likely and surer >= self.surer
+    def allow(self, log_prob: float, margin: float) -> bool:
+        return log_prob >= self.log_prob and margin >= self.margin
 
 
-_LACKING = Bounds(-6.0, 7.5)  # 完 for 完成
-_WORD = Bounds(-6.0, 3.5)  # 回报 for 汇报
-_SIGN = Bounds(-3.7, 7.0)  # 等 for 灯: nearly every character sounds like a few others
-_OFFERED = Bounds(-6.0, 7.0)  # 汤 for 烫, which comes to mind at the sight of 汤伤
-_IN_A_NAME = Bounds(-0.3, 12.0)  # 路段路等不亮 looks like one, and is none
-_LEAST = min(bounds.likely for bounds in (_LACKING, _WORD, _SIGN))
+_MISSING_CHARACTER = Thresholds(-6.0, 7.5)  # 完 for 完成
+_WORD = Thresholds(-6.0, 3.5)  # 回报 for 汇报
+_CHARACTER = Thresholds(-3.7, 7.0)  # 等 for 灯: nearly every character sounds like a few others
+_SUGGESTED = Thresholds(-6.0, 7.0)  # 汤 for 烫, which the model suggests even with 汤伤 unmasked
+_IN_A_NAME = Thresholds(-0.3, 12.0)  # 路段路等不亮 looks like one, and is none
+_MIN_LOG_PROB = min(bounds.log_prob for bounds in (_MISSING_CHARACTER, _WORD, _CHARACTER))
 
 
 @dataclass(frozen=True, order=True)
 class Slip:
-    """`end` is exclusive; `surer` tells how much likelier the right word is."""
+    """A wrong word; `end` is exclusive, and `margin` is how much likelier `right` is."""
 
     start: int
     end: int
     right: str
-    surer: float = 0.0
+    margin: float = 0.0
 
 
-def judged(
-    pieces: Pieces, text: str, word: tuple[int, int], weights: Any, offered: frozenset[int]
+def choose_correction(
+    pieces: Pieces, text: str, word: tuple[int, int], log_probs: Any, suggested: frozenset[int]
 ) -> Slip | None:
-    """The likeliest word that may have been meant, where it is far likelier.
+    """Return the likeliest confusable word if it is far likelier than the typed one, else None.
 
-    `offered` are the pieces that the model thought of while the word stood there to be seen.
+    `suggested` holds the tokens that the model predicted while the word was unmasked.
     """
-    told = text[slice(*word)]
-    own = float(weights[pieces.numbers[told]])
-    others = (weights > _LEAST).nonzero()[0]
-    for other in sorted(others, key=lambda other: -weights[other]):
-        right, likely = pieces.words[other], float(weights[other])
-        if may_be_meant(told, right) and not _stands_there(text, word, right):
-            surer = likely - own
-            # 危小荷: a rare surname is no slip for a common one
-            is_offered = other in offered and right not in column("surnames")
-            bounds = _bounds(told, right, is_offered=is_offered)
-            is_sure = bounds.allow(likely, surer)
-            if is_sure and (_IN_A_NAME.allow(likely, surer) or not _may_be_a_name(text, word)):
-                return Slip(*word, right, surer)
+    typed = text[slice(*word)]
+    typed_log_prob = float(log_probs[pieces.numbers[typed]])
+    others = (log_probs > _MIN_LOG_PROB).nonzero()[0]
+    for other in sorted(others, key=lambda other: -log_probs[other]):
+        right, log_prob = pieces.words[other], float(log_probs[other])
+        if may_be_meant(typed, right) and not _is_already_adjacent(text, word, right):
+            margin = log_prob - typed_log_prob
+            # 危小荷: a rare surname is not a typo for a common one
+            is_suggested = other in suggested and right not in column("surnames")
+            thresholds = _thresholds_for(typed, right, is_suggested=is_suggested)
+            is_sure = thresholds.allow(log_prob, margin)
+            if is_sure and (_IN_A_NAME.allow(log_prob, margin) or not _may_be_a_name(text, word)):
+                return Slip(*word, right, margin)
             return None
     return None
 
 
-def _bounds(told: str, right: str, *, is_offered: bool) -> Bounds:
-    if len(right) > len(told):
-        return _LACKING
-    if len(told) > 1:
+def _thresholds_for(typed: str, right: str, *, is_suggested: bool) -> Thresholds:
+    if len(right) > len(typed):
+        return _MISSING_CHARACTER
+    if len(typed) > 1:
         return _WORD
-    return _OFFERED if is_offered else _SIGN
+    return _SUGGESTED if is_suggested else _CHARACTER
 
 
-def _stands_there(text: str, word: tuple[int, int], right: str) -> bool:
-    """镇政 before 府 lacks nothing: the character that is missed is the next one."""
+def _is_already_adjacent(text: str, word: tuple[int, int], right: str) -> bool:
+    """Return whether the supposedly missing character is next to the word: 镇政 before 府."""
     start, end = word
     at = lacking(text[start:end], right) if len(right) > end - start else None
     if at is None:

@@ -1,8 +1,7 @@
-"""Words that nobody would expect at their place, while one that is typed alike is expected there.
+"""Find improbable words for which the model expects a confusable one.
 
-First the model reads a stretch as it is: a word that it would rather read otherwise is doubtful,
-one in twelve. Then each doubtful word is covered, several in one reading, and the model says what
-it expects there.
+The first pass reads each chunk unmasked and selects the doubtful words, about one in twelve. The
+second masks them, several at a time, and compares the model's predictions.
 """
 
 from __future__ import annotations
@@ -12,90 +11,95 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
-from daibiao.proofreading.second_look.judging import HAN, Slip, judged
+from daibiao.proofreading.second_look.judging import HAN, Slip, choose_correction
 from daibiao.proofreading.second_look.meant import may_be_meant
 from daibiao.proofreading.second_look.model import Model
 from daibiao.proofreading.second_look.pieces import BEGIN, END, MASK, SPACE, Piece
 
-# how likely the word itself is, or another that was meant
-_DOUBT = -0.1
-_HINT = -10.0
-_OFFERED = -6.0  # how likely another is while the word itself can be seen
-_APART = 8  # characters between two covered words, so that each is told by true ones
-# characters that are read together
-_LONGEST = 160
-_SHORTEST = 60
-_WORTH = re.compile("[\u3400-\u9fff]{2}")
-_BEFORE = 2  # pieces that begin every row
+# Log probabilities: a word is doubtful below the first, or with a confusable above the second.
+_DOUBTFUL_BELOW = -0.1
+_CONFUSABLE_ABOVE = -10.0
+_SUGGESTED_ABOVE = -6.0  # for another token, while the word is unmasked
+_MIN_MASK_GAP = 8  # characters, so that each masked word keeps its context
+_MAX_CHUNK_LENGTH = 160
+_MIN_CHUNK_LENGTH = 60
+_CHINESE_WORD = re.compile("[\u3400-\u9fff]{2}")
+_PREFIX_TOKENS = 2
 
 Word = tuple[int, int]
-Offered = frozenset[int]
+Suggested = frozenset[int]
 
 
 @dataclass(frozen=True)
-class _Stretch:
+class _Chunk:
     paragraph: int
     start: int
     text: str
 
 
 def look(model: Model, paragraphs: Sequence[str]) -> list[tuple[Slip, ...]]:
-    """The slips of each paragraph; a few paragraphs together are read more quickly."""
-    stretches = [s for n, text in enumerate(paragraphs) for s in _stretches(n, text)]
-    doubtful = dict(zip(stretches, _doubtful(model, stretches), strict=True))
-    covered = [(s, group) for s, words in doubtful.items() for group in _in_groups(list(words))]
+    """Return the typos of each paragraph. Passing several paragraphs at once is faster."""
+    chunks = [s for n, text in enumerate(paragraphs) for s in _split_chunks(n, text)]
+    doubtful = dict(zip(chunks, _find_doubtful(model, chunks), strict=True))
+    masked = [
+        (s, group) for s, words in doubtful.items() for group in _group_for_masking(list(words))
+    ]
     found: list[list[Slip]] = [[] for _ in paragraphs]
-    for stretch, word, weights in _expected(model, covered):
-        offered = doubtful[stretch][word]
-        if slip := judged(model.pieces, stretch.text, word, weights, offered):
-            begin = stretch.start
-            moved = replace(slip, start=slip.start + begin, end=slip.end + begin)
-            found[stretch.paragraph].append(moved)
-    return [tuple(sorted(slips)) for slips in found]
+    for chunk, word, log_probs in _predict_masked(model, masked):
+        suggested = doubtful[chunk][word]
+        if typo := choose_correction(model.pieces, chunk.text, word, log_probs, suggested):
+            begin = chunk.start
+            moved = replace(typo, start=typo.start + begin, end=typo.end + begin)
+            found[chunk.paragraph].append(moved)
+    return [tuple(sorted(typos)) for typos in found]
 
 
-def _stretches(paragraph: int, text: str) -> Iterator[_Stretch]:
-    """Lines; a long one is parted where a sentence ends."""
+def _split_chunks(paragraph: int, text: str) -> Iterator[_Chunk]:
+    """Yield the lines, splitting long ones at punctuation."""
     for line in re.finditer(r"[^\n]+", text):
-        start, left = line.start(), line[0]
-        while left:
-            size = len(left)
-            if size > _LONGEST:
-                ends = (left.rfind(sign, _SHORTEST, _LONGEST) for sign in "。；！？，")
-                size = next((end + 1 for end in ends if end > 0), _LONGEST)
-            if _WORTH.search(left[:size]):
-                yield _Stretch(paragraph, start, left[:size])
-            start, left = start + size, left[size:]
+        start, rest = line.start(), line[0]
+        while rest:
+            size = len(rest)
+            if size > _MAX_CHUNK_LENGTH:
+                ends = (
+                    rest.rfind(sign, _MIN_CHUNK_LENGTH, _MAX_CHUNK_LENGTH) for sign in "。；！？，"
+                )
+                size = next((end + 1 for end in ends if end > 0), _MAX_CHUNK_LENGTH)
+            if _CHINESE_WORD.search(rest[:size]):
+                yield _Chunk(paragraph, start, rest[:size])
+            start, rest = start + size, rest[size:]
 
 
-def _doubtful(model: Model, stretches: Sequence[_Stretch]) -> Iterator[dict[Word, Offered]]:
-    """The words of each stretch that are worth a closer look, and what was read there instead."""
-    cuts = [model.pieces.cut(stretch.text) for stretch in stretches]
-    states = model.read([_row(model, cut) for cut in cuts])
-    for stretch, cut, state in zip(stretches, cuts, states, strict=True):
-        text, weights = stretch.text, model.network.weigh(state[_BEFORE:-1])
+def _find_doubtful(model: Model, chunks: Sequence[_Chunk]) -> Iterator[dict[Word, Suggested]]:
+    """Yield each chunk's doubtful words, with the tokens suggested for them."""
+    tokenized = [model.pieces.cut(chunk.text) for chunk in chunks]
+    states = model.read([_input_ids(model, tokens) for tokens in tokenized])
+    for chunk, tokens, state in zip(chunks, tokenized, states, strict=True):
+        text, log_probs = chunk.text, model.network.weigh(state[_PREFIX_TOKENS:-1])
         yield {
-            (piece.start, piece.end): frozenset((its > _OFFERED).nonzero()[0].tolist())
-            for piece, its in zip(cut, weights, strict=True)
-            if _is_doubtful(model, text[piece.start : piece.end], piece, its)
+            (token.start, token.end): frozenset(
+                (token_log_probs > _SUGGESTED_ABOVE).nonzero()[0].tolist()
+            )
+            for token, token_log_probs in zip(tokens, log_probs, strict=True)
+            if _is_doubtful(model, text[token.start : token.end], token, token_log_probs)
         }
 
 
-def _is_doubtful(model: Model, told: str, piece: Piece, weights: Any) -> bool:
-    if not HAN.fullmatch(told) or told not in model.pieces.numbers:
+def _is_doubtful(model: Model, typed: str, token: Piece, log_probs: Any) -> bool:
+    if not HAN.fullmatch(typed) or typed not in model.pieces.numbers:
         return False
-    if weights[piece.number] < _DOUBT:
+    if log_probs[token.number] < _DOUBTFUL_BELOW:
         return True
-    others = (weights > _HINT).nonzero()[0]
-    return any(may_be_meant(told, model.pieces.words[other]) for other in others)
+    others = (log_probs > _CONFUSABLE_ABOVE).nonzero()[0]
+    return any(may_be_meant(typed, model.pieces.words[other]) for other in others)
 
 
-def _in_groups(words: Sequence[Word]) -> list[list[Word]]:
-    """Words that are far enough from one another to be covered in one reading."""
+def _group_for_masking(words: Sequence[Word]) -> list[list[Word]]:
+    """Group words that are far enough apart to be masked in one pass."""
     groups: list[list[Word]] = []
     for word in words:
         for group in groups:
-            if word[0] - group[-1][1] >= _APART:
+            if word[0] - group[-1][1] >= _MIN_MASK_GAP:
                 group.append(word)
                 break
         else:
@@ -103,19 +107,21 @@ def _in_groups(words: Sequence[Word]) -> list[list[Word]]:
     return groups
 
 
-def _expected(
-    model: Model, covered: Sequence[tuple[_Stretch, list[Word]]]
-) -> Iterator[tuple[_Stretch, Word, Any]]:
-    """Each covered word, and how likely every piece is in its place."""
+def _predict_masked(
+    model: Model, masked: Sequence[tuple[_Chunk, list[Word]]]
+) -> Iterator[tuple[_Chunk, Word, Any]]:
+    """Yield each masked word with the log probability of every token in its place."""
     mask = model.pieces.numbers[MASK]
-    rows = [_row(model, _covering(model, stretch.text, words)) for stretch, words in covered]
-    for (stretch, words), row, states in zip(covered, rows, model.read(rows), strict=True):
-        weights = model.network.weigh(states[[at for at, n in enumerate(row) if n == mask]])
-        for word, its in zip(words, weights, strict=True):
-            yield stretch, word, its
+    rows = [
+        _input_ids(model, _tokenize_masked(model, chunk.text, words)) for chunk, words in masked
+    ]
+    for (chunk, words), row, states in zip(masked, rows, model.read(rows), strict=True):
+        log_probs = model.network.weigh(states[[at for at, n in enumerate(row) if n == mask]])
+        for word, token_log_probs in zip(words, log_probs, strict=True):
+            yield chunk, word, token_log_probs
 
 
-def _covering(model: Model, text: str, words: Iterable[Word]) -> Iterator[Piece]:
+def _tokenize_masked(model: Model, text: str, words: Iterable[Word]) -> Iterator[Piece]:
     end, mask = 0, model.pieces.numbers[MASK]
     for word in words:
         yield from model.pieces.cut(text[end : word[0]])
@@ -124,6 +130,6 @@ def _covering(model: Model, text: str, words: Iterable[Word]) -> Iterator[Piece]
     yield from model.pieces.cut(text[end:])
 
 
-def _row(model: Model, pieces: Iterable[Piece]) -> list[int]:
+def _input_ids(model: Model, tokens: Iterable[Piece]) -> list[int]:
     numbers = model.pieces.numbers
-    return [numbers[BEGIN], numbers[SPACE], *(piece.number for piece in pieces), numbers[END]]
+    return [numbers[BEGIN], numbers[SPACE], *(token.number for token in tokens), numbers[END]]

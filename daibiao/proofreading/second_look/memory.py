@@ -46,7 +46,7 @@ class Memory:
 
     def keep(self, said: Said) -> None:
         rows = [
-            (_digest(paragraph), json.dumps([(s.start, s.end, s.right, s.surer) for s in slips]))
+            (_digest(paragraph), json.dumps([(s.start, s.end, s.right, s.margin) for s in slips]))
             for paragraph, slips in said.items()
         ]
         with self._open() as opened:
