@@ -12,10 +12,10 @@ from daibiao.proofreading.checks.word_boundaries import gain, whole_words
 from daibiao.proofreading.checks.wordlists import wordlist_check
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.typos.alike import one_alike
+from daibiao.proofreading.typos.alike import check_idioms
 from daibiao.proofreading.typos.guesses import guessed_typos
-from daibiao.proofreading.typos.misspelt import misspelt
-from daibiao.proofreading.typos.slips import one_slip
+from daibiao.proofreading.typos.misspelt import check_misspellings
+from daibiao.proofreading.typos.slips import one_edit_check
 from daibiao.prose.segmentation import UNKNOWN_COST, rarity
 
 COMMON_WORD_COST = 10.0
@@ -23,7 +23,9 @@ MIN_PHRASE_GAIN = 3.0
 _DOUBLED = lazy_re(r"([\u4e00-\u9fff])\1")
 _FUNCTION_WORDS = frozenset("和将有在是被由为与及并从向以就把对也都还")
 _SURNAMES_LIKE_TYPOS = frozenset("付代于时师")
-_known_forms = first_of(wordlist_check("typos"), one_slip("phrases", of_names=False), misspelt)
+_known_forms = first_of(
+    wordlist_check("typos"), one_edit_check("phrases", of_names=False), check_misspellings
+)
 
 
 def _check_known_typos(page: Page) -> Iterator[Hit]:
@@ -58,7 +60,7 @@ def _check_doubled(page: Page) -> Iterator[Hit]:
 
 
 def _check_near_phrases(page: Page) -> Iterator[Hit]:
-    for hit in one_alike(page):
+    for hit in check_idioms(page):
         is_of_common_words = all(
             rarity().get(half, UNKNOWN_COST) < COMMON_WORD_COST
             for half in (page.text[hit.start : hit.start + 2], page.text[hit.end - 2 : hit.end])

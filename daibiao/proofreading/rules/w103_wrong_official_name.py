@@ -6,7 +6,7 @@ from daibiao.proofreading.checks.by_line import by_line
 from daibiao.proofreading.checks.patterns import first_of
 from daibiao.proofreading.checks.wordlists import wordlist_check
 from daibiao.proofreading.rule import Level, Rule
-from daibiao.proofreading.typos.slips import one_slip
+from daibiao.proofreading.typos.slips import one_edit_check
 
 RULE = Rule(
     code="W103",
@@ -16,7 +16,9 @@ RULE = Rule(
     message="“{quote}”应为“{right}”：{reason}",
     why="政治用语和法律名称一字不能差。",
     authority="有关文件的规范名称",
-    check=by_line(first_of(wordlist_check("official_names"), one_slip("phrases", of_names=True))),
+    check=by_line(
+        first_of(wordlist_check("official_names"), one_edit_check("phrases", of_names=True))
+    ),
     bad=(
         "坚持中国特设社会主义道路。",
         "结合“学习贯彻习近平新时代中国特色社会主义主题教育”工作。",

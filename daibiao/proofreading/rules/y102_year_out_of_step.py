@@ -10,11 +10,11 @@ from daibiao.lib.lazy_regex import lazy_re
 from daibiao.proofreading.facts import Facts
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.times.outlook import not_yet_over, out_of_the_outlook
-from daibiao.proofreading.times.signed import beside_the_signature
-from daibiao.proofreading.times.stray_years import exchanged_years, stray_years
+from daibiao.proofreading.times.outlook import find_ending_year_as_coming, find_past_years_in_plans
+from daibiao.proofreading.times.signed import find_signature_conflicts
+from daibiao.proofreading.times.stray_years import find_stray_years, find_transposed_years
 from daibiao.proofreading.times.years import YEAR
-from daibiao.proofreading.times.years_ahead import years_ahead
+from daibiao.proofreading.times.years_ahead import find_past_years_as_future
 from daibiao.prose.claims.above import is_plan
 from daibiao.prose.reported_year import ReportYear
 
@@ -69,9 +69,14 @@ def check(page: Page) -> Iterator[Hit]:
     found = [*_check_patterns(page)]
     yield from found
     year = page.year
-    strays = [*stray_years(page, year)] if year else [*exchanged_years(page)]
-    intended = [*out_of_the_outlook(page, year)] if year and not page.facts.year else []
-    others = (*years_ahead(page), *intended, *not_yet_over(page), *beside_the_signature(page))
+    strays = [*find_stray_years(page, year)] if year else [*find_transposed_years(page)]
+    intended = [*find_past_years_in_plans(page, year)] if year and not page.facts.year else []
+    others = (
+        *find_past_years_as_future(page),
+        *intended,
+        *find_ending_year_as_coming(page),
+        *find_signature_conflicts(page),
+    )
     for start, end, right in (*strays, *others):
         if not any(hit.start < end and start < hit.end for hit in found):
             says = {"quote": page.text[start : start + 4], "why": f"是否应为{right}年"}

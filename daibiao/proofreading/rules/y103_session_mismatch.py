@@ -10,8 +10,8 @@ from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.numerals import to_number
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.times.one_session import of_another_session
-from daibiao.proofreading.times.one_term import of_another_meeting, of_another_term
+from daibiao.proofreading.times.one_session import find_wrong_sessions
+from daibiao.proofreading.times.one_term import find_wrong_meeting, find_wrong_terms
 
 _NUMBER = r"[一二三四五六七八九十]+|\d+"
 _SESSION = lazy_re(
@@ -58,11 +58,11 @@ def check(page: Page) -> Iterator[Hit]:
         page.title and _SESSION.search(page.title.text)
     )
     others = (
-        (*of_another_session(page.text), *of_another_term(page.text))
+        (*find_wrong_sessions(page.text), *find_wrong_terms(page.text))
         if is_about_one_session
         else ()
     )
-    for start, end in (*others, *of_another_meeting(page)):
+    for start, end in (*others, *find_wrong_meeting(page)):
         if not any(hit.start < end and start < hit.end for hit in found):
             found.append(Hit(start, end, {"quote": page.text[start:end]}))
             yield found[-1]

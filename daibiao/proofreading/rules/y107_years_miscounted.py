@@ -9,7 +9,7 @@ from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.numerals import to_number
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.times.lasted import ill_between, ill_lasted
+from daibiao.proofreading.times.lasted import find_impossible_mean_age, find_wrong_durations
 from daibiao.proofreading.words import rows
 
 _YEAR = r"(?:19|20)\d\d"
@@ -88,9 +88,9 @@ def check(page: Page) -> Iterator[Hit]:
         _check_lunar_festivals,
     ):
         yield from check_text(page.text)
-    wrong = [*ill_lasted(page.text)]
+    wrong = [*find_wrong_durations(page.text)]
     for sentence in page.document.sentences:
-        wrong += ill_between(page.text, sentence.start, sentence.end)
+        wrong += find_impossible_mean_age(page.text, sentence.start, sentence.end)
     for start, end, why in wrong:
         yield Hit(start, end, {"quote": page.text[start:end], "why": why})
 

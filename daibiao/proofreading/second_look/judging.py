@@ -11,8 +11,8 @@ from dataclasses import dataclass
 from typing import Any
 
 from daibiao.proofreading.language.names import may_be_a_name
-from daibiao.proofreading.second_look.meant import lacking, may_be_meant
-from daibiao.proofreading.second_look.pieces import Pieces
+from daibiao.proofreading.second_look.meant import find_omitted_index, is_plausible_correction
+from daibiao.proofreading.second_look.pieces import Tokenizer
 from daibiao.proofreading.words import column
 
 HAN = re.compile("[\u3400-\u9fff]+")
@@ -48,18 +48,22 @@ class Slip:
 
 
 def choose_correction(
-    pieces: Pieces, text: str, word: tuple[int, int], log_probs: Any, suggested: frozenset[int]
+    tokenizer: Tokenizer,
+    text: str,
+    word: tuple[int, int],
+    log_probs: Any,
+    suggested: frozenset[int],
 ) -> Slip | None:
     """Return the likeliest confusable word if it is far likelier than the typed one, else None.
 
     `suggested` holds the tokens that the model predicted while the word was unmasked.
     """
     typed = text[slice(*word)]
-    typed_log_prob = float(log_probs[pieces.numbers[typed]])
+    typed_log_prob = float(log_probs[tokenizer.ids[typed]])
     others = (log_probs > _MIN_LOG_PROB).nonzero()[0]
     for other in sorted(others, key=lambda other: -log_probs[other]):
-        right, log_prob = pieces.words[other], float(log_probs[other])
-        if may_be_meant(typed, right) and not _is_already_adjacent(text, word, right):
+        right, log_prob = tokenizer.words[other], float(log_probs[other])
+        if is_plausible_correction(typed, right) and not _is_already_adjacent(text, word, right):
             margin = log_prob - typed_log_prob
             # 危小荷: a rare surname is not a typo for a common one
             is_suggested = other in suggested and right not in column("surnames")
@@ -82,7 +86,7 @@ def _thresholds_for(typed: str, right: str, *, is_suggested: bool) -> Thresholds
 def _is_already_adjacent(text: str, word: tuple[int, int], right: str) -> bool:
     """Return whether the supposedly missing character is next to the word: 镇政 before 府."""
     start, end = word
-    at = lacking(text[start:end], right) if len(right) > end - start else None
+    at = find_omitted_index(text[start:end], right) if len(right) > end - start else None
     if at is None:
         return False
     is_before = at == 0 and text[:start].endswith(right[0])

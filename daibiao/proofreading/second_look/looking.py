@@ -12,9 +12,9 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 from daibiao.proofreading.second_look.judging import HAN, Slip, choose_correction
-from daibiao.proofreading.second_look.meant import may_be_meant
+from daibiao.proofreading.second_look.meant import is_plausible_correction
 from daibiao.proofreading.second_look.model import Model
-from daibiao.proofreading.second_look.pieces import BEGIN, END, MASK, SPACE, Piece
+from daibiao.proofreading.second_look.pieces import BEGIN, END, MASK, SPACE, Token
 
 # Log probabilities: a word is doubtful below the first, or with a confusable above the second.
 _DOUBTFUL_BELOW = -0.1
@@ -47,7 +47,7 @@ def look(model: Model, paragraphs: Sequence[str]) -> list[tuple[Slip, ...]]:
     found: list[list[Slip]] = [[] for _ in paragraphs]
     for chunk, word, log_probs in _predict_masked(model, masked):
         suggested = doubtful[chunk][word]
-        if typo := choose_correction(model.pieces, chunk.text, word, log_probs, suggested):
+        if typo := choose_correction(model.tokenizer, chunk.text, word, log_probs, suggested):
             begin = chunk.start
             moved = replace(typo, start=typo.start + begin, end=typo.end + begin)
             found[chunk.paragraph].append(moved)
@@ -72,10 +72,10 @@ def _split_chunks(paragraph: int, text: str) -> Iterator[_Chunk]:
 
 def _find_doubtful(model: Model, chunks: Sequence[_Chunk]) -> Iterator[dict[Word, Suggested]]:
     """Yield each chunk's doubtful words, with the tokens suggested for them."""
-    tokenized = [model.pieces.cut(chunk.text) for chunk in chunks]
+    tokenized = [model.tokenizer.tokenize(chunk.text) for chunk in chunks]
     states = model.read([_input_ids(model, tokens) for tokens in tokenized])
     for chunk, tokens, state in zip(chunks, tokenized, states, strict=True):
-        text, log_probs = chunk.text, model.network.weigh(state[_PREFIX_TOKENS:-1])
+        text, log_probs = chunk.text, model.network.predict(state[_PREFIX_TOKENS:-1])
         yield {
             (token.start, token.end): frozenset(
                 (token_log_probs > _SUGGESTED_ABOVE).nonzero()[0].tolist()
@@ -85,13 +85,13 @@ def _find_doubtful(model: Model, chunks: Sequence[_Chunk]) -> Iterator[dict[Word
         }
 
 
-def _is_doubtful(model: Model, typed: str, token: Piece, log_probs: Any) -> bool:
-    if not HAN.fullmatch(typed) or typed not in model.pieces.numbers:
+def _is_doubtful(model: Model, typed: str, token: Token, log_probs: Any) -> bool:
+    if not HAN.fullmatch(typed) or typed not in model.tokenizer.ids:
         return False
     if log_probs[token.number] < _DOUBTFUL_BELOW:
         return True
     others = (log_probs > _CONFUSABLE_ABOVE).nonzero()[0]
-    return any(may_be_meant(typed, model.pieces.words[other]) for other in others)
+    return any(is_plausible_correction(typed, model.tokenizer.words[other]) for other in others)
 
 
 def _group_for_masking(words: Sequence[Word]) -> list[list[Word]]:
@@ -111,25 +111,25 @@ def _predict_masked(
     model: Model, masked: Sequence[tuple[_Chunk, list[Word]]]
 ) -> Iterator[tuple[_Chunk, Word, Any]]:
     """Yield each masked word with the log probability of every token in its place."""
-    mask = model.pieces.numbers[MASK]
+    mask = model.tokenizer.ids[MASK]
     rows = [
         _input_ids(model, _tokenize_masked(model, chunk.text, words)) for chunk, words in masked
     ]
     for (chunk, words), row, states in zip(masked, rows, model.read(rows), strict=True):
-        log_probs = model.network.weigh(states[[at for at, n in enumerate(row) if n == mask]])
+        log_probs = model.network.predict(states[[at for at, n in enumerate(row) if n == mask]])
         for word, token_log_probs in zip(words, log_probs, strict=True):
             yield chunk, word, token_log_probs
 
 
-def _tokenize_masked(model: Model, text: str, words: Iterable[Word]) -> Iterator[Piece]:
-    end, mask = 0, model.pieces.numbers[MASK]
+def _tokenize_masked(model: Model, text: str, words: Iterable[Word]) -> Iterator[Token]:
+    end, mask = 0, model.tokenizer.ids[MASK]
     for word in words:
-        yield from model.pieces.cut(text[end : word[0]])
-        yield Piece(*word, mask)
+        yield from model.tokenizer.tokenize(text[end : word[0]])
+        yield Token(*word, mask)
         end = word[1]
-    yield from model.pieces.cut(text[end:])
+    yield from model.tokenizer.tokenize(text[end:])
 
 
-def _input_ids(model: Model, tokens: Iterable[Piece]) -> list[int]:
-    numbers = model.pieces.numbers
+def _input_ids(model: Model, tokens: Iterable[Token]) -> list[int]:
+    numbers = model.tokenizer.ids
     return [numbers[BEGIN], numbers[SPACE], *(token.number for token in tokens), numbers[END]]

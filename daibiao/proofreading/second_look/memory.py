@@ -1,7 +1,7 @@
-"""What was said of each paragraph, and which ones wait to be read: one small file for all.
+"""One SQLite file with the results for checked paragraphs and the queue of unchecked ones.
 
-Pages ask and the worker reads, each in its own process. A paragraph is kept as a digest; its words
-lie here only until they are read.
+Web requests enqueue and the worker checks, in separate processes. Results are keyed by digest; a
+paragraph's text is stored only while it is queued.
 """
 
 from __future__ import annotations
@@ -20,66 +20,71 @@ _TABLES = """
 create table if not exists said (paragraph blob primary key, slips text not null);
 create table if not exists waiting (paragraph text primary key);
 """
-_MOST = 50_000  # paragraphs that are remembered
-_SECONDS = 10
-_AT_ONCE = 500  # that one question may name
+_MAX_CACHED_PARAGRAPHS = 50_000
+_TIMEOUT_SECONDS = 10
+_MAX_QUERY_PARAMETERS = 500
 
 Said = Mapping[str, tuple[Slip, ...]]
 
 
 @dataclass(frozen=True)
-class Memory:
+class ParagraphCache:
     path: Path
 
     def said(self, paragraphs: Sequence[str]) -> dict[str, tuple[Slip, ...]]:
-        """Of those that were read."""
+        """Return the typos of those paragraphs that have been checked."""
         by_digest = {_digest(paragraph): paragraph for paragraph in paragraphs}
         digests, found = list(by_digest), {}
-        with self._open() as opened:
-            for begin in range(0, len(digests), _AT_ONCE):
-                some = digests[begin : begin + _AT_ONCE]
-                marks = ",".join("?" * len(some))
-                asked = f"select paragraph, slips from said where paragraph in ({marks})"  # noqa: S608 - only question marks
-                for digest, slips in opened.execute(asked, some):
-                    found[by_digest[digest]] = tuple(Slip(*slip) for slip in json.loads(slips))
+        with self._open() as connection:
+            for begin in range(0, len(digests), _MAX_QUERY_PARAMETERS):
+                batch = digests[begin : begin + _MAX_QUERY_PARAMETERS]
+                placeholders = ",".join("?" * len(batch))
+                query = f"select paragraph, slips from said where paragraph in ({placeholders})"  # noqa: S608 - only question marks
+                for digest, typos in connection.execute(query, batch):
+                    found[by_digest[digest]] = tuple(Slip(*typo) for typo in json.loads(typos))
         return found
 
-    def keep(self, said: Said) -> None:
+    def keep(self, results: Said) -> None:
         rows = [
-            (_digest(paragraph), json.dumps([(s.start, s.end, s.right, s.margin) for s in slips]))
-            for paragraph, slips in said.items()
+            (_digest(paragraph), json.dumps([(s.start, s.end, s.right, s.margin) for s in typos]))
+            for paragraph, typos in results.items()
         ]
-        with self._open() as opened:
-            opened.executemany("insert or replace into said values (?, ?)", rows)
-            opened.executemany("delete from waiting where paragraph = ?", [(p,) for p in said])
-            last = "delete from said where rowid <= (select max(rowid) from said) - ?"
-            opened.execute(last, [_MOST])
+        with self._open() as connection:
+            connection.executemany("insert or replace into said values (?, ?)", rows)
+            connection.executemany(
+                "delete from waiting where paragraph = ?", [(p,) for p in results]
+            )
+            prune = "delete from said where rowid <= (select max(rowid) from said) - ?"
+            connection.execute(prune, [_MAX_CACHED_PARAGRAPHS])
 
     def ask(self, paragraphs: Sequence[str]) -> None:
-        """They are read as soon as the worker comes to it."""
-        with self._open() as opened:
+        """Queue paragraphs for the worker."""
+        with self._open() as connection:
             rows = [(paragraph,) for paragraph in paragraphs]
-            opened.executemany("insert or ignore into waiting values (?)", rows)
+            connection.executemany("insert or ignore into waiting values (?)", rows)
 
-    def waiting(self, most: int) -> list[str]:
-        """The latest first: somebody is looking at them."""
+    def waiting(self, limit: int) -> list[str]:
+        """Return queued paragraphs, newest first, since a user is waiting for those."""
         if not self.path.is_file():
             return []
-        with self._open() as opened:
-            asked = "select paragraph from waiting order by rowid desc limit ?"
-            return [paragraph for (paragraph,) in opened.execute(asked, [most])]
+        with self._open() as connection:
+            query = "select paragraph from waiting order by rowid desc limit ?"
+            return [paragraph for (paragraph,) in connection.execute(query, [limit])]
 
     def forget(self) -> None:
-        """Another model may say something else."""
+        """Clear the results and the queue; a different model may give different results."""
         if self.path.is_file():
-            with self._open() as opened:
-                opened.executescript("delete from said; delete from waiting;")
+            with self._open() as connection:
+                connection.executescript("delete from said; delete from waiting;")
 
     @contextmanager
     def _open(self) -> Iterator[sqlite3.Connection]:
-        with closing(sqlite3.connect(self.path, timeout=_SECONDS)) as opened, opened:
-            opened.executescript(_TABLES)
-            yield opened
+        with (
+            closing(sqlite3.connect(self.path, timeout=_TIMEOUT_SECONDS)) as connection,
+            connection,
+        ):
+            connection.executescript(_TABLES)
+            yield connection
 
 
 def _digest(paragraph: str) -> bytes:

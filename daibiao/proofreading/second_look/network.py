@@ -1,7 +1,8 @@
-"""The language model itself: which piece may stand at a place, told by all others around it.
+"""XLM-RoBERTa (Conneau et al., 2020) inference in plain numpy: embeddings, encoder and LM head.
 
-XLM-RoBERTa (Conneau and others, 2020) with nothing but numpy: embeddings, layers of attention and
-of two matrices each, and a head that weighs every piece.
+Keys in the model file: `pieces` and `places` are the token and position embeddings, `ask` the joint
+query, key and value projection, `tell` the attention output, `level` a layer norm and `more` a
+bias.
 """
 
 from __future__ import annotations
@@ -12,92 +13,93 @@ from typing import Any
 
 PADDING = 1
 HEAD_SIZE = 64  # of every model of this family
-FIRST_PLACE = 2  # positions are counted from here
-_NOTHING = -1e9
-_TINY = 1e-5
-# GELU by the hyperbolic tangent
-_BEND = 0.044715
-_SLOPE = 0.7978845608
+FIRST_POSITION = 2
+_MASKED_SCORE = -1e9
+_EPSILON = 1e-5
+# For the tanh approximation of GELU.
+_GELU_CUBIC = 0.044715
+_SQRT_2_OVER_PI = 0.7978845608
 
 
 @dataclass(frozen=True)
 class Network:
-    """`weights` are arrays by the names of `making.py`; matrices take a row of numbers each."""
+    """The encoder and its head. `weights` has the keys that `conversion.py` writes."""
 
     weights: Mapping[str, Any]
     layers: int
 
     def read(self, rows: Sequence[Sequence[int]]) -> Any:
-        """What the model makes of each piece of each row: rows × places × size."""
+        """Return the hidden states: rows × positions × hidden size."""
         import numpy as np  # noqa: PLC0415 - only offices with the model have it
 
         longest = max(map(len, rows))
-        numbers = np.full((len(rows), longest), PADDING)
+        ids = np.full((len(rows), longest), PADDING)
         for at, row in enumerate(rows):
-            numbers[at, : len(row)] = row
+            ids[at, : len(row)] = row
         weights = self.weights
-        places = weights["places"][FIRST_PLACE : longest + FIRST_PLACE]
-        states = self._levelled(weights["pieces"][numbers] + places, "begin")
+        positions = weights["places"][FIRST_POSITION : longest + FIRST_POSITION]
+        states = self._layer_norm(weights["pieces"][ids] + positions, "begin")
         shape, states = states.shape, states.reshape(-1, states.shape[-1])
         ends = np.array([len(row) for row in rows])[:, None]
-        hidden = np.where(np.arange(longest) < ends, 0, _NOTHING).astype(np.float32)
+        padding_mask = np.where(np.arange(longest) < ends, 0, _MASKED_SCORE).astype(np.float32)
         for layer in range(self.layers):
-            heard = self._attended(states, f"{layer}.", shape, hidden[:, None, None, :])
-            states = self._levelled(states + heard, f"{layer}.heard")
-            bent = _bent(self._through(states, f"{layer}.up"))
-            states = self._levelled(states + self._through(bent, f"{layer}.down"), f"{layer}.end")
+            attended = self._attend(states, f"{layer}.", shape, padding_mask[:, None, None, :])
+            states = self._layer_norm(states + attended, f"{layer}.heard")
+            activated = _gelu(self._linear(states, f"{layer}.up"))
+            states = self._layer_norm(
+                states + self._linear(activated, f"{layer}.down"), f"{layer}.end"
+            )
         return states.reshape(shape)
 
-    def weigh(self, states: Any) -> Any:
-        """The logarithm of each piece's likelihood at each of the places."""
+    def predict(self, states: Any) -> Any:
+        """Return the log probability of every token for each of the hidden states."""
         import numpy as np  # noqa: PLC0415
 
-        states = self._levelled(_bent(self._through(states, "head")), "head")
-        sums = states @ self.weights["pieces"].T + self.weights["pieces.more"]
-        sums -= sums.max(-1, keepdims=True)
-        sums -= np.log(np.exp(sums).sum(-1, keepdims=True))
-        return sums
+        states = self._layer_norm(_gelu(self._linear(states, "head")), "head")
+        logits = states @ self.weights["pieces"].T + self.weights["pieces.more"]
+        logits -= logits.max(-1, keepdims=True)
+        logits -= np.log(np.exp(logits).sum(-1, keepdims=True))
+        return logits
 
-    def _through(self, states: Any, name: str) -> Any:
+    def _linear(self, states: Any, name: str) -> Any:
         return states @ self.weights[name] + self.weights[f"{name}.more"]
 
-    def _attended(self, states: Any, layer: str, shape: tuple[int, ...], hidden: Any) -> Any:
-        """Each place hears the others, each head with its own ear."""
+    def _attend(self, states: Any, layer: str, shape: tuple[int, ...], padding_mask: Any) -> Any:
+        """Apply multi-head self-attention."""
         import numpy as np  # noqa: PLC0415
 
-        rows, places, size = shape
-        three = self._through(states, f"{layer}ask")
-        three = three.reshape(rows, places, 3, size // HEAD_SIZE, HEAD_SIZE)
-        asked, offered, told = three.transpose(2, 0, 3, 1, 4)
-        shares = asked @ offered.transpose(0, 1, 3, 2) * np.float32(HEAD_SIZE**-0.5) + hidden
-        shares = np.exp(shares - shares.max(-1, keepdims=True))
-        shares /= shares.sum(-1, keepdims=True)
-        heard = (shares @ told).transpose(0, 2, 1, 3).reshape(rows * places, size)
-        return self._through(heard, f"{layer}tell")
+        rows, positions, size = shape
+        projected = self._linear(states, f"{layer}ask")
+        projected = projected.reshape(rows, positions, 3, size // HEAD_SIZE, HEAD_SIZE)
+        query, key, value = projected.transpose(2, 0, 3, 1, 4)
+        attention = query @ key.transpose(0, 1, 3, 2) * np.float32(HEAD_SIZE**-0.5) + padding_mask
+        attention = np.exp(attention - attention.max(-1, keepdims=True))
+        attention /= attention.sum(-1, keepdims=True)
+        attended = (attention @ value).transpose(0, 2, 1, 3).reshape(rows * positions, size)
+        return self._linear(attended, f"{layer}tell")
 
-    def _levelled(self, states: Any, name: str) -> Any:
-        """Each place with middle 0 and width 1, then stretched as learnt."""
+    def _layer_norm(self, states: Any, name: str) -> Any:
         import numpy as np  # noqa: PLC0415
 
         states = states - states.mean(-1, keepdims=True)
-        width = np.einsum("...i,...i->...", states, states)[..., None] / states.shape[-1]
-        states /= np.sqrt(width + np.float32(_TINY))
+        variance = np.einsum("...i,...i->...", states, states)[..., None] / states.shape[-1]
+        states /= np.sqrt(variance + np.float32(_EPSILON))
         states *= self.weights[f"{name}.level"]
         states += self.weights[f"{name}.level.more"]
         return states
 
 
-def _bent(states: Any) -> Any:
-    """GELU, in place as far as it goes."""
+def _gelu(states: Any) -> Any:
+    """Return GELU of the states, using only one temporary array."""
     import numpy as np  # noqa: PLC0415
 
-    bent = states * states
-    bent *= np.float32(_BEND)
-    bent += 1
-    bent *= states
-    bent *= np.float32(_SLOPE)
-    np.tanh(bent, out=bent)
-    bent += 1
-    bent *= states
-    bent *= np.float32(0.5)
-    return bent
+    activated = states * states
+    activated *= np.float32(_GELU_CUBIC)
+    activated += 1
+    activated *= states
+    activated *= np.float32(_SQRT_2_OVER_PI)
+    np.tanh(activated, out=activated)
+    activated += 1
+    activated *= states
+    activated *= np.float32(0.5)
+    return activated

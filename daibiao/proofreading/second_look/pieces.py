@@ -1,4 +1,4 @@
-"""A text as the pieces that the model knows: 审议意见 is 审议 and 意见."""
+"""The model's unigram tokenizer: 审议意见 becomes 审议 and 意见."""
 
 from __future__ import annotations
 
@@ -13,19 +13,19 @@ END = "</s>"
 UNKNOWN = "<unk>"
 SPACE = "▁"
 MASK = "<mask>"
-MARKS = (BEGIN, "<pad>", END, UNKNOWN, MASK)
-# the rest of the world's words are left out of the converted file
-_KEPT = re.compile(r"[\u3400-\u9fff]+|[\d.,%:/()\-]+|▁|[^\w\s▁]{1,2}|[A-Za-z]")
-_NEVER = -1e9
-_WORSE = 10.0  # than the unlikeliest piece: a sign that the model has never seen
+SPECIAL_TOKENS = (BEGIN, "<pad>", END, UNKNOWN, MASK)
+# Tokens of other languages are dropped in conversion.
+_RETAINED = re.compile(r"[\u3400-\u9fff]+|[\d.,%:/()\-]+|▁|[^\w\s▁]{1,2}|[A-Za-z]")
+_UNREACHABLE = -1e9
+_UNKNOWN_PENALTY = 10.0  # an unknown character scores this much below the rarest token
 
 
-def is_kept(piece: str) -> bool:
-    return piece in MARKS or bool(_KEPT.fullmatch(piece))
+def is_retained(token: str) -> bool:
+    return token in SPECIAL_TOKENS or bool(_RETAINED.fullmatch(token))
 
 
 @dataclass(frozen=True)
-class Piece:
+class Token:
     """`end` is exclusive; `number` is its row in the model."""
 
     start: int
@@ -34,43 +34,51 @@ class Piece:
 
 
 @dataclass(frozen=True)
-class Pieces:
-    """All pieces in the order of their rows, each with how likely it is."""
+class Tokenizer:
+    """The vocabulary in embedding order, with each token's log probability."""
 
     words: tuple[str, ...]
     likelihoods: tuple[float, ...]
 
     @cached_property
-    def numbers(self) -> dict[str, int]:
+    def ids(self) -> dict[str, int]:
         return {word: number for number, word in enumerate(self.words)}
 
     @cached_property
     def _longest(self) -> int:
-        return max(len(word) for word in self.words if word not in MARKS)
+        return max(len(word) for word in self.words if word not in SPECIAL_TOKENS)
 
     @cached_property
     def _known(self) -> dict[str, tuple[int, float]]:
         rows = zip(self.words, self.likelihoods, strict=True)
-        return {word: (n, likely) for n, (word, likely) in enumerate(rows) if word not in MARKS}
+        return {
+            word: (n, log_prob)
+            for n, (word, log_prob) in enumerate(rows)
+            if word not in SPECIAL_TOKENS
+        }
 
     @cached_property
     def _unseen(self) -> tuple[int, float]:
-        return self.numbers[UNKNOWN], min(likely for _, likely in self._known.values()) - _WORSE
+        return self.ids[UNKNOWN], min(
+            log_prob for _, log_prob in self._known.values()
+        ) - _UNKNOWN_PENALTY
 
-    def cut(self, text: str) -> list[Piece]:
-        """The likeliest pieces that fill the text."""
-        told = "".join(map(_plain, text))
-        best = [0.0, *[_NEVER] * len(told)]
-        last: list[Piece] = [Piece(0, 0, 0)] * (len(told) + 1)
-        for at in range(len(told)):
-            for end in range(at + 1, min(len(told), at + self._longest) + 1):
-                row = self._known.get(told[at:end]) or (self._unseen if end == at + 1 else None)
+    def tokenize(self, text: str) -> list[Token]:
+        """Return the likeliest tokenization."""
+        normalized = "".join(map(_normalize, text))
+        best = [0.0, *[_UNREACHABLE] * len(normalized)]
+        last: list[Token] = [Token(0, 0, 0)] * (len(normalized) + 1)
+        for at in range(len(normalized)):
+            for end in range(at + 1, min(len(normalized), at + self._longest) + 1):
+                row = self._known.get(normalized[at:end]) or (
+                    self._unseen if end == at + 1 else None
+                )
                 if row and best[at] + row[1] > best[end]:
-                    best[end], last[end] = best[at] + row[1], Piece(at, end, row[0])
-        return _back(last)
+                    best[end], last[end] = best[at] + row[1], Token(at, end, row[0])
+        return _backtrack(last)
 
 
-def _back(last: Sequence[Piece]) -> list[Piece]:
+def _backtrack(last: Sequence[Token]) -> list[Token]:
     found, at = [], len(last) - 1
     while at:
         found.append(last[at])
@@ -78,7 +86,7 @@ def _back(last: Sequence[Piece]) -> list[Piece]:
     return found[::-1]
 
 
-def _plain(sign: str) -> str:
-    """，is told as a comma of half width, as the model learnt it; each sign stays one."""
-    same = normalize("NFKC", sign)
-    return same if len(same) == 1 else sign
+def _normalize(character: str) -> str:
+    """Apply NFKC as in training (， becomes ,), unless that would change the length."""
+    folded = normalize("NFKC", character)
+    return folded if len(folded) == 1 else character

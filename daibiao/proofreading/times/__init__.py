@@ -1,1 +1,1 @@
-"""Years and days: which year a paper speaks of, which have no place in it, how long things took."""
+"""Checks of years, sessions and durations."""

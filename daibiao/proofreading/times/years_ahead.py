@@ -1,6 +1,7 @@
-"""Years that a paper speaks of as still to come, though it tells of later ones as done.
+"""Find years presented as future although the text reports later ones as past.
 
-2024年，我分管联络……2015年，我将重点做好两件事: last time's intentions, or a digit that slipped.
+In 2024年，我分管联络……2015年，我将重点做好两件事 the plan is left from an old draft, or a digit is
+wrong.
 """
 
 from __future__ import annotations
@@ -11,49 +12,57 @@ from daibiao.lib.lazy_regex import lazy_re
 from daibiao.proofreading.page import Page
 
 _YEAR = lazy_re(r"(?<![\d~～.-])(?<![^—\n]—)(?P<year>20\d\d)年")
-_BEGINS = r"(?:^|(?<=[。；！\n ：\u3000]))(?P<at>(?P<year>20\d\d)年)度?"
-# 将老屋改成联络站 says what was done with it
+_OPENING_YEAR = r"(?:^|(?<=[。；！\n ：\u3000]))(?P<at>(?P<year>20\d\d)年)度?"
+# 将 as "will", not as the object marker in 将老屋改成联络站
 _WE_SHALL = lazy_re(
-    rf"{_BEGINS}，?(?:我们?|本[镇乡村组站]|[镇乡]?人大(?:主席团)?|主席团|常委会|联络站|小组)?"
+    rf"{_OPENING_YEAR}，?(?:我们?|本[镇乡村组站]|[镇乡]?人大(?:主席团)?|主席团|常委会|联络站|小组)?"
     r"(?:将|要|打算|计划|准备)(?:继续|重点|着力|进一步|做好|抓好|办好|努力|围绕|主动|认真|坚持|再接再厉)"
 )
-_BEGINNING = lazy_re(
-    rf"{_BEGINS}是(?:新一届|换届之年|换届年|本届[^，。；\n]{{0,8}}(?:开局|第一|最后))[^。\n]{{0,24}}"
+_TERM_YEAR = lazy_re(
+    rf"{_OPENING_YEAR}是(?:新一届|换届之年|换届年|本届[^，。；\n]{{0,8}}(?:开局|第一|最后))[^。\n]{{0,24}}"
 )
 _TO_DO = lazy_re(
     r"(?:做好|抓好|完成|谋划)(?P<at>(?P<year>20\d\d)年)度?的?(?:各项|全年)?(?:工作|目标|任务)"
 )
 _NO_PAST = lazy_re(r"\d{4}年|[到至]|前|《[^》]*$|(?:规划|目标|力争)")
-_A_DECADE = 8
-_TEN = 10
+_DISTANT_YEARS = 8
+_DECADE = 10
 
 
-def years_ahead(page: Page) -> Iterator[tuple[int, int, int]]:
-    """Where each stands, and the year that was meant."""
+def find_past_years_as_future(page: Page) -> Iterator[tuple[int, int, int]]:
+    """Yield (start, end, correct year) for each."""
     found = [(match, False) for match in _WE_SHALL.finditer(page.text)]
-    found += [(match, True) for told in (_BEGINNING, _TO_DO) for match in told.finditer(page.text)]
-    for match, is_told_of in found:
+    found += [
+        (match, True) for pattern in (_TERM_YEAR, _TO_DO) for match in pattern.finditer(page.text)
+    ]
+    for match, may_be_past in found:
         year, start = int(match["year"]), match.start("at")
-        now = _now(page, start)
+        now = _infer_current_year(page, start)
         if now is None or _is_quoted(page.text, start):
             continue
-        # what a year was may be told of any: then only a slip of a digit is wrong
-        is_slip = _one_digit_off(year, now + 1) and abs(now - year) >= _A_DECADE
-        if is_told_of and now - year == _TEN and not page.text.startswith("是", match.end("at")):
+        # Wording that can describe any year is reported only for a mistyped digit.
+        is_typo = _one_digit_off(year, now + 1) and abs(now - year) >= _DISTANT_YEARS
+        if (
+            may_be_past
+            and now - year == _DECADE
+            and not page.text.startswith("是", match.end("at"))
+        ):
             yield *match.span("at"), now
-        elif is_slip or (not is_told_of and not now <= year <= now + _A_DECADE):
+        elif is_typo or (not may_be_past and not now <= year <= now + _DISTANT_YEARS):
             yield *match.span("at"), now + 1
 
 
-def _now(page: Page, other: int) -> int | None:
-    """The last year of which the paper tells something at the beginning of a clause."""
-    told = [
+def _infer_current_year(page: Page, excluded: int) -> int | None:
+    """Return the latest year that comes first or recurs, ignoring targets; None if there is
+    none.
+    """
+    years = [
         int(match["year"])
         for match in _YEAR.finditer(page.text)
-        if match.start() != other
+        if match.start() != excluded
         and not _NO_PAST.search(page.text[max(0, match.start() - 4) : match.start()])
     ]
-    return max((year for year in told if told.count(year) > 1 or year == told[0]), default=None)
+    return max((year for year in years if years.count(year) > 1 or year == years[0]), default=None)
 
 
 def _is_quoted(text: str, at: int) -> bool:

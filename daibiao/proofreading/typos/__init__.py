@@ -1,1 +1,1 @@
-"""Typos: listed ones (`misspelt`), near misses of set phrases (`alike`, `slips`), and guesses."""
+"""Typos: listed misspellings, near misses of idioms and set phrases, and bigram guesses."""

@@ -12,14 +12,14 @@ from daibiao.proofreading.rule import Hit
 from daibiao.proofreading.words import lines
 from daibiao.prose.segmentation import unlikelihood
 
-_AROUND = 4
-_IDIOM = 4
-_SURELY = 1.0
+_CONTEXT_LENGTH = 4
+_IDIOM_LENGTH = 4
+_MIN_GAIN = 1.0
 
 
-def misspelt(page: Page) -> Iterator[Hit]:
-    """Every misspelling of `words/misspelt.txt` that stands for one word."""
-    text, known = page.text, _by_their_beginning()
+def check_misspellings(page: Page) -> Iterator[Hit]:
+    """Report the entries of `words/misspelt.txt` that occur as one word."""
+    text, known = page.text, _index_by_prefix()
     if known.keys().isdisjoint(map(add, text, text[1:])):
         return
     for at in range(len(text) - 1):
@@ -35,18 +35,18 @@ def misspelt(page: Page) -> Iterator[Hit]:
 
 
 def is_one_word(text: str, start: int, end: int, right: str) -> bool:
-    """相关建议 and 村里记要点 hold no 关键 and no 纪要."""
-    if end - start >= _IDIOM:
+    """Return False for matches across words: no 关键 in 相关建议, no 纪要 in 村里记要点."""
+    if end - start >= _IDIOM_LENGTH:
         return True
-    head, tail = text[max(0, start - _AROUND) : start], text[end : end + _AROUND]
-    told = unlikelihood(head + text[start:end] + tail)
-    return told - unlikelihood(head + right + tail) > _SURELY
+    head, tail = text[max(0, start - _CONTEXT_LENGTH) : start], text[end : end + _CONTEXT_LENGTH]
+    typed_cost = unlikelihood(head + text[start:end] + tail)
+    return typed_cost - unlikelihood(head + right + tail) > _MIN_GAIN
 
 
 @cache
-def _by_their_beginning() -> Mapping[str, list[tuple[str, str]]]:
-    beginning: dict[str, list[tuple[str, str]]] = defaultdict(list)
+def _index_by_prefix() -> Mapping[str, list[tuple[str, str]]]:
+    index: dict[str, list[tuple[str, str]]] = defaultdict(list)
     for right, *misspellings in (line.split() for line in lines("misspelt")):
         for wrong in misspellings:
-            beginning[wrong[:2]].append((wrong, right))
-    return dict(beginning)
+            index[wrong[:2]].append((wrong, right))
+    return dict(index)

@@ -1,4 +1,4 @@
-"""Word lists as data: one entry a line, columns parted by tabs, the last says why it is there."""
+"""Word lists: one entry per line, tab-separated, with the entry's reason in the last column."""
 
 from __future__ import annotations
 
@@ -11,13 +11,13 @@ _HERE = Path(__file__).parent
 
 @cache
 def rows(name: str) -> tuple[tuple[str, ...], ...]:
-    """The rows of `words/<name>.tsv`, cut at their tabs."""
+    """Return the rows of `words/<name>.tsv`."""
     return tuple(tuple(line.split("\t")) for line in lines(name, "tsv"))
 
 
-def lines(name: str, ending: str = "txt") -> Iterator[str]:
-    """The lines of a list; blank ones and those that begin with # are left out."""
-    text = (_HERE / f"{name}.{ending}").read_text(encoding="utf-8")
+def lines(name: str, extension: str = "txt") -> Iterator[str]:
+    """Yield a list's lines, skipping blank ones and # comments."""
+    text = (_HERE / f"{name}.{extension}").read_text(encoding="utf-8")
     return (line for line in text.splitlines() if line and not line.startswith("#"))
 
 

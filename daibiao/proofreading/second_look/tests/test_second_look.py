@@ -12,8 +12,8 @@ from daibiao.lib.refusal import Refused
 from daibiao.proofreading.second_look.judging import Slip
 from daibiao.proofreading.second_look.looking import look
 from daibiao.proofreading.second_look.making import make
-from daibiao.proofreading.second_look.meant import may_be_meant
-from daibiao.proofreading.second_look.memory import Memory
+from daibiao.proofreading.second_look.meant import is_plausible_correction
+from daibiao.proofreading.second_look.memory import ParagraphCache
 from daibiao.proofreading.second_look.model import Model, opened
 from daibiao.proofreading.second_look.pieces import MASK
 from daibiao.proofreading.second_look.seen import FILE, SecondLook, findings, paragraphs_of
@@ -36,8 +36,8 @@ def model(folder: Path) -> Model:
 
 
 def test_a_text_is_cut_into_the_likeliest_pieces(model: Model) -> None:
-    pieces = model.pieces
-    cut = [pieces.words[piece.number] for piece in pieces.cut("会议听取了汇报，龘")]
+    pieces = model.tokenizer
+    cut = [pieces.words[piece.number] for piece in pieces.tokenize("会议听取了汇报，龘")]
     assert cut == ["会议", "听取", "了", "汇报", ",", "<unk>"]
     assert "hello" not in pieces.words
 
@@ -48,7 +48,7 @@ def test_what_is_read_beside_longer_rows_says_the_same(model: Model) -> None:
     short, long = [0, 4, 7, 2], [0, 4, 7, 8, 9, 2]
     alone, beside = model.network.read([short])[0], model.network.read([short, long])[0]
     assert np.allclose(alone, beside[: len(short)], atol=1e-4)
-    assert np.allclose(np.exp(model.network.weigh(alone)).sum(-1), 1, atol=1e-4)
+    assert np.allclose(np.exp(model.network.predict(alone)).sum(-1), 1, atol=1e-4)
 
 
 def test_a_damaged_file_is_refused(folder: Path, tmp_path: Path) -> None:
@@ -74,8 +74,8 @@ class Expecting:
     rows: list[Any] = field(default_factory=list)
 
     @property
-    def pieces(self) -> Any:
-        return self.model.pieces
+    def tokenizer(self) -> Any:
+        return self.model.tokenizer
 
     @property
     def network(self) -> Any:
@@ -86,10 +86,10 @@ class Expecting:
 
         return [np.array(row) for row in rows]
 
-    def weigh(self, states: Any) -> Any:
+    def predict(self, states: Any) -> Any:
         import numpy as np  # noqa: PLC0415
 
-        numbers = self.pieces.numbers
+        numbers = self.tokenizer.ids
         weights = np.full((len(states), len(numbers)), -15.0)
         for at, number in enumerate(states):
             weights[at, number] = 0
@@ -109,11 +109,11 @@ def test_a_word_that_nobody_expects_gives_way_to_one_typed_alike(model: Model) -
     [("回报", "汇报", True), ("完", "完成", True), ("会议", "大会", False), ("做", "作", False)],
 )
 def test_what_may_have_been_meant(told: str, right: str, may: bool) -> None:  # noqa: FBT001
-    assert may_be_meant(told, right) is may
+    assert is_plausible_correction(told, right) is may
 
 
 def test_a_paragraph_is_remembered_whatever_stands_around_it(tmp_path: Path) -> None:
-    memory = Memory(tmp_path / "seen")
+    memory = ParagraphCache(tmp_path / "seen")
     assert memory.waiting(9) == []
     memory.ask([SAID, "会议。"])
     memory.keep({SAID: (Slip(5, 7, "汇报", 11.5),)})
@@ -123,7 +123,7 @@ def test_a_paragraph_is_remembered_whatever_stands_around_it(tmp_path: Path) -> 
     assert said == {SAID: (Slip(5, 7, "汇报", 11.5),)}
     (finding,) = findings(text, said)
     assert (text[finding.start : finding.end], finding.suggestion) == ("回报", "汇报")
-    assert findings(text, said, first=[finding]) == ()
+    assert findings(text, said, rule_findings=[finding]) == ()
     memory.forget()
     assert memory.said([SAID]) == {}
 
