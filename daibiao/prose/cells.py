@@ -1,4 +1,4 @@
-"""The tables of a text, cell by cell; each cell knows where it stands."""
+"""Split the tables of a text into cells with their offsets."""
 
 from __future__ import annotations
 
@@ -8,14 +8,14 @@ from dataclasses import dataclass
 from functools import lru_cache
 
 PLAIN = re.compile(r"\d{1,9}(?:\.\d{1,4})?|[xXｘＸ×_＿]{2,8}|[（(]\s*[）)]")
-# 1,234 and +5% and 3/4 and 持平: not counted anew, but never last year's without a mark
-_OTHERWISE = re.compile(
+# 1,234, +5%, 3/4, 持平: never recomputed, but must be flagged if carried over from last year.
+_OTHER_NUMBER = re.compile(
     r"(?!(?:19|20)\d\d\s?[.．/\-—年])(?=.*\d)[\d.．,，/／+＋\-－—±约近超余多↑↓▲▼\s]{1,14}[%％]?"
     "|(?:基本)?持平"
 )
 # tables drawn in plain text; 接待情况表（人次｜条数） names the columns behind the first
 _BORDERS = re.compile("[｜|]")
-_OVER_COLUMNS = re.compile(r"（([^（）\n]*[｜|][^（）\n]*)）")
+_BRACKETED_HEADERS = re.compile(r"（([^（）\n]*[｜|][^（）\n]*)）")
 # 主席团会议次数：6 is a row of two cells
 _LABELLED = re.compile(
     r"^((?!.*(?:电话|手机|邮编|编号|号码|QQ|传真|序号|页|附[件表录]))"
@@ -26,7 +26,7 @@ _LABELLED = re.compile(
 _GAP = re.compile(r"(?<=\S)(?!(?<=[合总小])\s+计)[ \u3000]+(?=\S)")
 _NO_ROW = re.compile("[。，；：\t]|电话|传真|邮编")
 _A_NUMBER = re.compile(rf"(?:{PLAIN.pattern})(?![年月日\d])[\u4e00-\u9fff%％]{{0,3}}")
-_LONGEST_CAPTION = 40
+_MAX_CAPTION_LENGTH = 40
 
 
 @dataclass(frozen=True)
@@ -41,20 +41,20 @@ class Cell:
 
 @lru_cache(4)
 def with_tabs(text: str) -> str:
-    """The text, as long as it was, with a tab between any two cells."""
-    drawn = _BORDERS.sub("\t", _OVER_COLUMNS.sub(r"\t\1 ", text))
-    return _LABELLED.sub("\\1\t", "\n".join(_set_with_spaces(drawn.split("\n"))))
+    """Return the text with tabs between cells; its length is unchanged."""
+    drawn = _BORDERS.sub("\t", _BRACKETED_HEADERS.sub(r"\t\1 ", text))
+    return _LABELLED.sub("\\1\t", "\n".join(_tabulate_spaced_lines(drawn.split("\n"))))
 
 
-def _set_with_spaces(lines: Sequence[str]) -> Iterator[str]:
-    """The lines, with tabs in those that make a table: headings, and as many cells below them."""
+def _tabulate_spaced_lines(lines: Sequence[str]) -> Iterator[str]:
+    """Yield the lines, adding tabs to a header and the equally wide numeric rows below it."""
     width = 0
     for line, below in zip(lines, [*lines[1:], ""], strict=True):
-        cells = _spaced(line)
+        cells = _split_on_spaces(line)
         if not _has_numbers(cells):
             width = (
                 len(cells)
-                if _has_numbers(under := _spaced(below)) and len(under) == len(cells)
+                if _has_numbers(under := _split_on_spaces(below)) and len(under) == len(cells)
                 else 0
             )
         yield (
@@ -62,7 +62,7 @@ def _set_with_spaces(lines: Sequence[str]) -> Iterator[str]:
         )
 
 
-def _spaced(line: str) -> list[str]:
+def _split_on_spaces(line: str) -> list[str]:
     cells = [] if _NO_ROW.search(line) else _GAP.split(line.strip())
     return cells if len(cells) > 1 else []
 
@@ -72,7 +72,7 @@ def _has_numbers(cells: Sequence[str]) -> bool:
 
 
 def tables_in(text: str) -> Iterator[list[list[Cell]]]:
-    """Lines with tabs, one below the other."""
+    """Yield the rows of each run of lines that contain tabs."""
     rows: list[list[Cell]] = []
     at = 0
     for line in [*text.split("\n"), ""]:
@@ -92,7 +92,7 @@ def _cells(line: str, at: int) -> Iterator[Cell]:
 
 
 def is_number(words: str) -> bool:
-    return bool(PLAIN.fullmatch(words) or _OTHERWISE.fullmatch(words))
+    return bool(PLAIN.fullmatch(words) or _OTHER_NUMBER.fullmatch(words))
 
 
 def words_in(cells: Sequence[Cell]) -> list[str]:
@@ -100,12 +100,14 @@ def words_in(cells: Sequence[Cell]) -> list[str]:
 
 
 def caption_of(text: str, rows: Sequence[Sequence[Cell]]) -> str:
-    """The short line over a table; empty where a paragraph stands there."""
+    """Return the short line above a table, or "" if a paragraph is there."""
     over = text[: rows[0][0].start].rstrip().rpartition("\n")[2]
-    return "" if len(over) > _LONGEST_CAPTION or over.endswith(("。", "；")) else over
+    return "" if len(over) > _MAX_CAPTION_LENGTH or over.endswith(("。", "；")) else over
 
 
 def says_over(text: str, rows: Sequence[Sequence[Cell]]) -> str:
-    """The two short lines over a table: its caption, and 单位：万元."""
+    """Return up to two short lines above a table: its caption and 单位：万元."""
     lines = text[: rows[0][0].start].rstrip().split("\n")[-2:]
-    return "\n".join(line for line in lines if len(line) <= _LONGEST_CAPTION and "。" not in line)
+    return "\n".join(
+        line for line in lines if len(line) <= _MAX_CAPTION_LENGTH and "。" not in line
+    )

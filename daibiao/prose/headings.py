@@ -25,7 +25,7 @@ _ENDS = re.compile(r"[。：:！!？?；;]")
 
 @dataclass(frozen=True, kw_only=True)
 class Heading:
-    """`mark` as written (（一）), `style` its kind, `text` the words up to the first stop."""
+    """`mark` is as written (（一）), `style` is its kind, and `text` runs to the first stop."""
 
     mark: str
     style: str

@@ -82,13 +82,13 @@ def detect_year(text: str, lines: Sequence[Span], dates: Sequence[Date]) -> Repo
     date, is_speech = _own_date(text, dates)
     delivery = date if is_speech else None
     delivered = delivery.year if delivery else None
-    if year := _stated(title, lines, delivery):
+    if year := _explicit_year(title, lines, delivery):
         is_plan = bool(re.search(_PLAN, title)) and not re.search(_REVIEW, title)
         return ReportYear(year, delivered, is_plan)
-    if year := _inferred(text, title, date):
+    if year := _inferred_year(text, title, date):
         is_annual = re.search("(?:年度|年终|全年).{0,8}(?:总结|报告|汇报)$", title)
         return ReportYear(year, delivered, basis=Basis.STATED if is_annual else Basis.INFERRED)
-    year = _mentioned(text)
+    year = _mentioned_year(text)
     return ReportYear(year, delivered, basis=Basis.MENTIONED) if year else None
 
 
@@ -121,24 +121,26 @@ def _own_date(text: str, dates: Sequence[Date]) -> tuple[Date | None, bool]:
     return None, False
 
 
-def _first(pattern: re.Pattern[str], lines: Iterable[Span]) -> int | None:
+def _first_year(pattern: re.Pattern[str], lines: Iterable[Span]) -> int | None:
     return next((parse_year(m[1]) for line in lines if (m := pattern.search(line.text))), None)
 
 
-def _stated(title: str, lines: Sequence[Span], delivery: Date | None) -> int | None:
-    reviewed = _first(_REVIEW_HEADING, lines[1:])
+def _explicit_year(title: str, lines: Sequence[Span], delivery: Date | None) -> int | None:
+    reviewed = _first_year(_REVIEW_HEADING, lines[1:])
     is_early = delivery and delivery.month <= LAST_SPRING_MONTH + 1 and "季度" not in title
-    heard_about = delivery.year - 1 if delivery and is_early and "工作报告" in title else None
+    year_before_delivery = (
+        delivery.year - 1 if delivery and is_early and "工作报告" in title else None
+    )
     named = [*filter(None, (YEAR.search(title), _BARE_YEAR.search(title)))]
     if named and _GENRE.search(title) and not _BODY.search(title):
         year = parse_year(min(named, key=lambda match: match.start())[1])
         # A report to a session is commonly titled by the year of that session.
-        return year - ("报告" in title and year - 1 in {reviewed, heard_about})
-    opening = _first(_REPORTS_ON, lines[:HEAD_LINES]) or _first(_SUBTITLE, lines[1:3])
-    return heard_about or opening or reviewed
+        return year - ("报告" in title and year - 1 in {reviewed, year_before_delivery})
+    opening = _first_year(_REPORTS_ON, lines[:HEAD_LINES]) or _first_year(_SUBTITLE, lines[1:3])
+    return year_before_delivery or opening or reviewed
 
 
-def _inferred(text: str, title: str, date: Date | None) -> int | None:
+def _inferred_year(text: str, title: str, date: Date | None) -> int | None:
     if named := SINGLE_YEAR.search(title):
         return parse_year(named[1])
     latest = max(map(parse_year, YEAR.findall(text)), default=0)
@@ -151,7 +153,7 @@ def _inferred(text: str, title: str, date: Date | None) -> int | None:
     return date.year - (date.month <= last_month)
 
 
-def _mentioned(text: str) -> int | None:
+def _mentioned_year(text: str) -> int | None:
     """Return the first year named; in a long story or a term's review, the last with a count."""
     is_term = _TERM.search(text, 0, OPENING_LENGTH)
     body = int(BODY_SHARE * len(text)) if len(text) > OPENING_LENGTH else 0

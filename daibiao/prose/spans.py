@@ -1,4 +1,4 @@
-"""A stretch of a text that remembers where it stands."""
+"""Substrings with their offsets."""
 
 from __future__ import annotations
 
@@ -13,8 +13,8 @@ class Span(NamedTuple):
 
 
 def clause_around(text: str, start: int, end: int) -> tuple[int, int]:
-    """From the last 。；！ or line end before a place to the next one behind it."""
-    # a sign that the text hardly has is looked for in this line alone
+    """Widen a span to the nearest 。, ；, ！ or line break on each side."""
+    # Find the line first, so that a rare mark is not searched for through the whole text.
     begin, stop = text.rfind("\n", 0, start) + 1, text.find("\n", end)
     stop = len(text) if stop < 0 else stop
     for mark in "。；！":
@@ -27,15 +27,15 @@ def clause_around(text: str, start: int, end: int) -> tuple[int, int]:
 _BRACKETS = frozenset(["（）", "()", "【】", "[]", "［］", "〔〕"])
 
 
-def stands_apart(text: str, start: int, end: int) -> bool:
-    """Whether the stretch is all of its line, or a pair of brackets with what they hold."""
+def is_standalone(text: str, start: int, end: int) -> bool:
+    """Return whether the span is a whole line or a whole bracketed group."""
     before = text[text.rfind("\n", 0, start) + 1 : start]
     behind = text[end:].partition("\n")[0]
     return is_in_brackets(text, start, end) or not (before + behind).strip()
 
 
 def is_in_brackets(text: str, start: int, end: int) -> bool:
-    """Whether the stretch is one pair of brackets with what they hold."""
+    """Return whether the span is exactly one bracketed group."""
     is_bracketed = text[start] + text[end - 1] in _BRACKETS
     return is_bracketed and text[end - 1] not in text[start : end - 1]
 

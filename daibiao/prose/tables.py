@@ -1,4 +1,4 @@
-"""Tables of a text whose cells are parted by tabs, strokes or spaces, under a row of headings."""
+"""Find tables: a header row and data rows, with cells separated by tabs, bars or spaces."""
 
 from __future__ import annotations
 
@@ -37,8 +37,8 @@ class Table:
 
 
 def tables_in(lines: Sequence[Span]) -> Iterator[Table]:
-    told = ((at, _cells(line)) for at, line in enumerate(lines) if not _RULED.fullmatch(line.text))
-    for size, run in groupby(told, key=lambda row: len(row[1])):
+    split = ((at, _cells(line)) for at, line in enumerate(lines) if not _RULED.fullmatch(line.text))
+    for size, run in groupby(split, key=lambda row: len(row[1])):
         (first, heads), *rows = run
         if size > 1 and rows and not any(number_in(head) is not None for head in heads):
             yield Table(lines[first - 1] if first else None, heads, [row for _, row in rows])

@@ -12,7 +12,7 @@ from daibiao.proofreading.arithmetic.relation import Formula, Operation, Relatio
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level
 from daibiao.prose.document import Document
-from daibiao.prose.quantities.values import SCALES, Quantity, plain
+from daibiao.prose.quantities.values import SCALES, Quantity, format_number
 
 EXTRACTORS = (
     sums.attendance,
@@ -126,4 +126,4 @@ def _hit(text: str, relation: Relation) -> Hit:
 
 
 def _format(value: Decimal, scale: int, decimals: int = 4) -> str:
-    return plain(Decimal(f"{value / scale:.{decimals}f}")) + _SCALE_NAMES.get(scale, "")
+    return format_number(Decimal(f"{value / scale:.{decimals}f}")) + _SCALE_NAMES.get(scale, "")

@@ -8,7 +8,7 @@ from enum import Enum, auto
 from typing import NamedTuple
 
 from daibiao.proofreading.rule import Level
-from daibiao.prose.quantities.values import Quantity, one_kind
+from daibiao.prose.quantities.values import Quantity, are_compatible_units
 
 MAX_OPERANDS = 14
 MAX_DISTANCE = 300
@@ -48,7 +48,7 @@ class Relation:
 
 
 def are_addable(unit: str, other: str) -> bool:
-    return one_kind(unit, other) or {unit, other} <= {"张", "票", "份"}
+    return are_compatible_units(unit, other) or {unit, other} <= {"张", "票", "份"}
 
 
 def same_kind(model: Quantity, quantities: Iterable[Quantity]) -> list[Quantity]:

@@ -9,7 +9,7 @@ from dataclasses import replace
 
 from daibiao.proofreading.checks.ends import fit_debris_spans
 from daibiao.proofreading.rule import MAY_BELONG, NOTHING_LOST, Finding
-from daibiao.prose.spans import stands_apart
+from daibiao.prose.spans import is_standalone
 
 # Kinds that are deleted whole, the most informative first.
 _WEB_KINDS = ("paywall_marker", "injected_ad", "web_residue")
@@ -105,7 +105,7 @@ def _merge_debris(text: str, pieces: Iterable[Finding]) -> Iterator[Finding]:
 def _is_standalone_residue(text: str, start: int, end: int, pieces: Iterable[Finding]) -> bool:
     """Return whether the span stands alone and was also reported, whole, as web residue."""
     is_whole = any((p.kind, p.start, p.end) == ("web_residue", start, end) for p in pieces)
-    return is_whole and stands_apart(text, start, end)
+    return is_whole and is_standalone(text, start, end)
 
 
 def _should_merge(text: str, last: Finding, piece: Finding) -> bool:

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.prose.tidying.signs import narrow_marks
+from daibiao.prose.tidying.signs import widen_punctuation
 
 _MIN_MARKS = 3
 
@@ -15,7 +15,7 @@ def check(page: Page) -> Iterator[Hit]:
     """Report once, at the first mark. A few half-width marks among full-width ones go to C101."""
     if "," not in page.text:
         return
-    narrow = sorted(narrow_marks(page.text))
+    narrow = sorted(widen_punctuation(page.text))
     if len(narrow) >= max(_MIN_MARKS, sum(map(page.text.count, "，；："))):
         start, end, _ = narrow[0]
         yield Hit(start, end, {"times": len(narrow)})

@@ -12,7 +12,7 @@ from daibiao.proofreading.debris.offers import find_ads, is_pure_ad
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import NOTHING_LOST, Hit, Level, Rule
 from daibiao.proofreading.words import column
-from daibiao.prose.spans import stands_apart
+from daibiao.prose.spans import is_standalone
 
 _WORDS = lazy_re("|".join(column("ads")))
 _CLAUSE_CHARACTER = r"[^\n。！；，,（）()【】]"
@@ -30,7 +30,7 @@ _check_sentences = by_line(span_check(find_ads))
 
 def check(page: Page) -> Iterator[Hit]:
     for hit in _find_hits(page):
-        is_apart = stands_apart(page.text, hit.start, hit.end)
+        is_apart = is_standalone(page.text, hit.start, hit.end)
         is_sure = is_apart and is_pure_ad(page.text[hit.start : hit.end])
         yield replace(hit, suggestion=NOTHING_LOST, replacement="") if is_sure else hit
 

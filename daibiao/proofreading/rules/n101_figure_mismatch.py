@@ -10,14 +10,14 @@ from daibiao.proofreading.page import Page
 from daibiao.proofreading.parts.stated import PrintedNumber, parse_printed_number
 from daibiao.proofreading.rule import Hit, Level, Rule
 from daibiao.proofreading.words import rows
-from daibiao.prose.quantities.values import plain
+from daibiao.prose.quantities.values import format_number
 
 
 def check(page: Page) -> Iterator[Hit]:
     for bound in page.facts.numbers:
         number = parse_printed_number(page.text, bound)
         if number and not number.agrees(Decimal(str(bound.value))):
-            fact = f"{plain(Decimal(str(bound.value)))}{bound.unit}"
+            fact = f"{format_number(Decimal(str(bound.value)))}{bound.unit}"
             says = {
                 "name": bound.name,
                 "fact": fact,

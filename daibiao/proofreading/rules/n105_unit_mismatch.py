@@ -10,7 +10,7 @@ from daibiao.lib.lazy_regex import lazy_re
 from daibiao.proofreading.checks.by_line import by_line
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.prose.quantities.values import Quantity, one_kind
+from daibiao.prose.quantities.values import Quantity, are_compatible_units
 
 _X = "xX\u00d7"
 _UNITS_BY_NOUN = (
@@ -195,7 +195,7 @@ def _check_pairs(text: str, start: int, end: int, patterns: _Patterns) -> Iterat
 def _check_parts(text: str, quantities: Sequence[Quantity]) -> Iterator[Hit]:
     """Check that a part with no noun of its own uses the whole's unit: 建议37件，其中会上29条."""
     for whole, part in pairwise(quantities):
-        if whole.unit == part.unit or not one_kind(whole.unit, part.unit):
+        if whole.unit == part.unit or not are_compatible_units(whole.unit, part.unit):
             continue
         gap = text[whole.end : part.start]
         is_part = _PART_CUE.fullmatch(gap) and part.value <= whole.value

@@ -10,7 +10,7 @@ from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.numerals import to_number
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.prose.quantities.values import Quantity, one_kind, plain
+from daibiao.prose.quantities.values import Quantity, are_compatible_units, format_number
 from daibiao.prose.spans import Span
 
 _BACK_REFERENCE = lazy_re(
@@ -48,7 +48,7 @@ def check(page: Page) -> Iterator[Hit]:
                 and number not in _sums(antecedents)
                 and all(q.is_exact for q in antecedents)
             ):
-                last = f"{plain(antecedents[-1].value)}{antecedents[-1].unit}"
+                last = f"{format_number(antecedents[-1].value)}{antecedents[-1].unit}"
                 yield Hit(start, start + len(match[0]), {"quote": match[0], "before": last})
 
 
@@ -88,7 +88,7 @@ def _check_totals(page: Page, line: Span) -> Iterator[Hit]:
             and number > sum((q.value for q in antecedents), Decimal(0))
             and all(q.is_exact for q in antecedents)
         ):
-            last = f"{plain(antecedents[-1].value)}{antecedents[-1].unit}"
+            last = f"{format_number(antecedents[-1].value)}{antecedents[-1].unit}"
             yield Hit(start, start + len(match[0]), {"quote": match[0], "before": last})
 
 
@@ -98,7 +98,7 @@ def _counts_same_thing(quantity: Quantity, unit: str, thing: str) -> bool:
     if are_people and "个" in {unit, quantity.unit} and unit != quantity.unit:
         # 每个项目明确牵头人1名 counts no projects
         return quantity.noun.endswith(thing) or quantity.thing.startswith(thing)
-    is_same = one_kind(quantity.unit, unit) or are_people
+    is_same = are_compatible_units(quantity.unit, unit) or are_people
     is_anybody = unit in _PERSON_UNITS and thing in _GENERIC_PERSON_NOUNS
     return is_same and (is_anybody or thing in quantity.noun or quantity.thing.startswith(thing))
 

@@ -1,16 +1,16 @@
-"""A quantity read as a claim (`claim.py`): what is counted, whose, when, against what.
+"""Interpret each quantity as a claim (`claim.py`): what is counted, whose, when and on what basis.
 
-Start at `reader.py`, which goes line by line (`line_reader.py`) and keeps what has been said so
-far (`scope.py`). A word that plays no part is left over, and whoever uses the claim must ask.
+`reader.py` is the entry point. It reads line by line (`line_reader.py`), carrying the context so
+far (`scope.py`). Words with no recognised role are left over, and the caller must ask the user
+about them.
 
-Over a line: headings (`above.py`, `narrowed.py`, `headed.py`), a sentence that opens the outlook
-or a term (`introductions.py`), a campaign that may be all that a number is of (`led_in.py`,
-`subjects.py`).
-In a line: `clauses.py`, who acts (`acting.py`), whether a day told of is over (`event.py`,
-`afterthoughts.py`),
-what ends with its `brackets.py`, `items.py` or `contrasts.py`, what an item is about
-(`labels.py`), 该村 (`pointing.py`), 两村分别 (`turns.py`), what the number before has said
-(`again.py`).
-At a number: what its words tell (`telling.py`) without `asides.py` and `origins.py`, what it is
-measured by (`measured.py`), what the words behind it pick (`picking.py`).
+Context above a line comes from headings (`outline.py`, `heading_subjects.py`), opening paragraphs
+(`introductions.py`) and subjects that may restrict a number (`subjects.py`, `lead_ins.py`).
+
+Within a line: `clauses.py` splits it, `actors.py` finds who acts, `trackers.py` and `occasions.py`
+end temporary scopes, `labels.py` reads list labels, `references.py` resolves 该村,
+`distribution.py` handles 两村分别, and `ellipsis.py` restores omitted words.
+
+At a number: `content.py` collects what is counted, without `asides.py` and `origins.py`; `basis.py`
+separates totals from rates and limits.
 """

@@ -1,4 +1,6 @@
-"""What stands over a line: its headings, and what the whole text is (a plan, one person's)."""
+"""Give each line the scope set by its headings and by the kind of text (a plan, a personal
+report).
+"""
 
 from __future__ import annotations
 
@@ -8,7 +10,7 @@ from dataclasses import dataclass, replace
 
 from daibiao.prose.claims.headed import subject_of
 from daibiao.prose.claims.introductions import Introductions
-from daibiao.prose.claims.narrowed import narrowed_by
+from daibiao.prose.claims.narrowed import narrow_by_heading
 from daibiao.prose.claims.origins import persons_in
 from daibiao.prose.claims.scope import ClaimScope, Mood, Time
 from daibiao.prose.claims.telling import SORTED
@@ -18,11 +20,11 @@ from daibiao.prose.lexicon.times import year_of
 from daibiao.prose.lexicon.vocabulary import NO_NAMES, Names, Role, Word, words_of
 from daibiao.prose.reported_year import SINGLE_YEAR, Basis
 
-LONGEST_HEADING = 32
+MAX_HEADING_LENGTH = 32
 MYSELF = "本人"
-_N = "[0-9〇○零一二三四五六七八九十]"
-_DATED = re.compile(rf"年{_N}{{1,3}}月")
-_ITS_DAY = re.compile(rf"\s*[（(]?{_N}{{4}}年{_N}{{1,3}}月[）)]?\s*")  # below the title
+_DIGIT = "[0-9〇○零一二三四五六七八九十]"
+_DATED = re.compile(rf"年{_DIGIT}{{1,3}}月")
+_DATE_LINE = re.compile(rf"\s*[（(]?{_DIGIT}{{4}}年{_DIGIT}{{1,3}}月[）)]?\s*")  # below the title
 _DEPUTY = "代表"
 _PLANS = re.compile(
     r"打算|下一?步|明年|来年|下一?年度|下(?:一|半)?年度?(?:工作)?(?:安排|计划|打算|思路)|今后|工作(?:安排|计划|思路|要点|目标|设想)"
@@ -40,35 +42,35 @@ _AND_PLANS = re.compile(
     r"[和及与暨、](?:下半年|第?[二三四]季度|20\d\d年|[明来]年|下一?[步年]|下一?阶段|今后|新的?一年)度?的?"
     r"(?:主要|重点)?(?:工作)?(?:安排|计划|打算|思路|要点|设想|谋划|展望|重点|任务)"
 )
-_OF_TWO_LINES = re.compile(
+_TWO_LINE_TITLE = re.compile(
     r"(\s*(?:.{1,40}\n+)?.{0,40}(?:总结|报告|情况|回顾)(?:[和及与暨]\n+|\n+(?=[和及与暨](?:20|[下明今]))))"
 )
-_ONE_DEPUTY = re.compile(
+_PERSONAL_REPORT = re.compile(
     r"我是[^，。\n]{0,14}代表|本人(?:是|作为|自|于|积极|认真)|作为一名[^，。\n]{0,10}代表，我"
     r"|\A[^\n。]{0,20}代表(?:个人)?述职(?:报告|材料)\s*\n"
 )
 _OWN_TOWN = re.compile("镇|乡|街道|主席团")
-_OTHER = re.compile("[省市县区](?=人大|人民代表大会|代表|政府)")
-_STYLE_OF_LISTS = frozenset({"一是", "——", "①"})
+_OTHER_LEVEL = re.compile("[省市县区](?=人大|人民代表大会|代表|政府)")
+_LIST_STYLES = frozenset({"一是", "——", "①"})
 # numbers, running text, and the head of a table drawn with spaces (项目　　数量)
 _A_YEAR_ALONE = re.compile(r"(?<=[望眸顾])20\d\d(?!\d)")  # 展望2025 counts nothing
 _COUNT = r"\d(?![\dxX×*_○〇＿]*年|\d?(?:月?[-—–~～至到]+\d{1,2})?(?:月(?!\d)|季度))"
-_ROW = re.compile(rf"{_COUNT}|[，。\t]|^\S+　{{2,}}\S+$")
-_RUNNING = re.compile("[。；，]")
-_EMPTY = re.compile(r"\n[ \t\r]*\n")
-_FIGURES_OF = re.compile(r"年度?(?:同期)?的?(?:主要|有关|工作)?(?:数据|数字|基数)")
+_NOT_HEADING = re.compile(rf"{_COUNT}|[，。\t]|^\S+　{{2,}}\S+$")
+_PROSE_PUNCTUATION = re.compile("[。；，]")
+_BLANK_LINE = re.compile(r"\n[ \t\r]*\n")
+_YEAR_FIGURES = re.compile(r"年度?(?:同期)?的?(?:主要|有关|工作)?(?:数据|数字|基数)")
 _SPEAKER = re.compile("主席|书记|[镇乡]长|主任|报告人|作者|执笔|（")
 _LABELLED = re.compile(r"\s*(其中)?[^，。；：:\d]{2,16}(?=[：:]\s*\d[\d.]*\D{0,4}$)")
 # 新街社区：…, 杉木村。…: the whole paragraph is of it, whether or not the registers know it
-_OF_A_PLACE = re.compile(
+_PLACE_LABEL = re.compile(
     r"\s*【?(?![各全每本该]|行政|覆盖|建制|所辖|下辖|建设|打造|.{0,4}[乡农进入驻到](?:村|社区))([\u4e00-\u9fff]{2,4}(?:村|社区|(?<!联络|工作|接待|代表|活动)站|片区))[：】。]"
 )
 _FIRST = re.compile(r"\s*一、")
-_ENDS = tuple("。；：:;，,、")
+_CLOSING_MARKS = tuple("。；：:;，,、")
 # 位置：村委会东侧 over 站长：曹粟 are a list of labels, no headings
 _LABEL = r"[ \t　]*[\u4e00-\u9fff]{2,8}[：:][ \t　]*\S[^\n]*"
 _LABELS = re.compile(rf"(?:^|(?<=\n)){_LABEL}(?:\r?\n{_LABEL})+")
-_Over = tuple[str, ClaimScope, tuple[Word, ...]]  # a heading: its style, what it says, its words
+_OpenHeading = tuple[str, ClaimScope, tuple[Word, ...]]  # style, scope, words
 
 
 @dataclass(frozen=True)
@@ -82,11 +84,11 @@ class RunningLine:
 
 
 def lines_of(text: str, names: Names = NO_NAMES) -> Iterator[RunningLine]:
-    """Every line that is no heading, under what stands over it."""
-    reader, listed = _FromTheTop(text, names), frozenset(_in_lists(text))
+    """Yield every line that is not a heading, with the scope that it inherits."""
+    reader, listed = _OutlineReader(text, names), frozenset(_label_line_starts(text))
     for line in re.finditer(r"[^\r\n]+", text):
-        style, end = ("", 0) if line.start() in listed else _heading(line[0])
-        if end or _EMPTY.search(text, max(0, line.start() - 4), line.start()):
+        style, end = ("", 0) if line.start() in listed else _parse_heading(line[0])
+        if end or _BLANK_LINE.search(text, max(0, line.start() - 4), line.start()):
             reader.announced = None
         if end and not _ends_the_title(text, line.start()):
             reader.heading(line, style, end)
@@ -94,132 +96,138 @@ def lines_of(text: str, names: Names = NO_NAMES) -> Iterator[RunningLine]:
             yield reader.running(line, end)
 
 
-class _FromTheTop:
-    """Remembers the headings, introductions and labels that stand over the next line."""
+class _OutlineReader:
+    """Tracks the headings, introductions and labels that govern the next line."""
 
     def __init__(self, text: str, names: Names) -> None:
         self.text, self.names = text, names
-        self.whole, self.year = _whole(text), parse(text).reported_year(Basis.MENTIONED)
-        self.over: list[_Over] = []
-        self.introduced = Introductions(self.year)
+        self.document_scope, self.year = (
+            _document_scope(text),
+            parse(text).reported_year(Basis.MENTIONED),
+        )
+        self.stack: list[_OpenHeading] = []
+        self.introductions = Introductions(self.year)
         self.announced: tuple[ClaimScope, tuple[Word, ...]] | None = None
         self.label: tuple[Word, ...] = ()
 
     def heading(self, line: re.Match[str], style: str, end: int) -> None:
-        if self.over and self.over[-1][1].mood is Mood.PLAN and _FIRST.match(line[0]):
-            style = self.over[-1][0] + "+" if style == self.over[-1][0] else style
-        elif f"{style}+" in (heading[0] for heading in self.over):
+        if self.stack and self.stack[-1][1].mood is Mood.PLAN and _FIRST.match(line[0]):
+            style = self.stack[-1][0] + "+" if style == self.stack[-1][0] else style
+        elif f"{style}+" in (heading[0] for heading in self.stack):
             style += "+"  # the plans are numbered anew: 二、2025年重点工作, 一、监督
-        over = self.over = _still_over(self.over, style)
-        self.introduced.at_a_heading(line[0][:end], len(over), is_numbered=bool(style))
-        above = self.introduced.over(over[-1][1] if over else self.whole, len(over))
-        above, words = self._below(above, line, end)
-        over.append((style, above, words))
+        stack = self.stack = _enclosing_headings(self.stack, style)
+        self.introductions.enter_heading(line[0][:end], len(stack), is_numbered=bool(style))
+        above = self.introductions.apply(stack[-1][1] if stack else self.document_scope, len(stack))
+        above, words = self._scope_below(above, line, end)
+        stack.append((style, above, words))
         if not style:
-            self.introduced.under_a_title(line[0], above)
+            self.introductions.add_title(line[0], above)
 
     def running(self, line: re.Match[str], start: int) -> RunningLine:
-        """`start` is where a heading that runs on into the line ends."""
-        above, heading = self.announced or (self.over[-1][1:] if self.over else (self.whole, ()))
-        self.introduced.before(line[0])
-        above = self.introduced.over(above, len(self.over))
-        self.introduced.behind(line[0][start:].lstrip("。：:"), len(self.over))
-        if place := _OF_A_PLACE.match(line[0]):
+        """Return the line with its scope; `start` is the end of any run-in heading."""
+        above, heading = self.announced or (
+            self.stack[-1][1:] if self.stack else (self.document_scope, ())
+        )
+        self.introductions.start_line(line[0])
+        above = self.introductions.apply(above, len(self.stack))
+        self.introductions.end_line(line[0][start:].lstrip("。：:"), len(self.stack))
+        if place := _PLACE_LABEL.match(line[0]):
             above = replace(above, owner=(place[1],))
         if row := _LABELLED.match(line[0]):  # 代表之家：11个, and below it 其中今年新建：3个
             self.label = self.label if row[1] else self._words(line, row.end())
             heading = self.label if row[1] else heading
         if _announces(line[0]):
-            self.announced = self._below(above, line, len(line[0]))
+            self.announced = self._scope_below(above, line, len(line[0]))
         return RunningLine(line.start() + start, line.end(), above, heading)
 
-    def _below(
+    def _scope_below(
         self, above: ClaimScope, line: re.Match[str], end: int
     ) -> tuple[ClaimScope, tuple[Word, ...]]:
         words = self._words(line, end)
-        under = _under(above, line[0][:end], words, self.names, self.year)
-        return _about(under, self.text, words), words
+        under = _apply_heading(above, line[0][:end], words, self.names, self.year)
+        return _with_subject(under, self.text, words), words
 
     def _words(self, line: re.Match[str], end: int) -> tuple[Word, ...]:
         return tuple(words_of(self.text, line.start(), line.start() + end, self.names))
 
 
 def _ends_the_title(text: str, at: int) -> bool:
-    """2024年工作总结 above 和2025年工作思路 is one title, and no plan begins with it."""
-    match = _OF_TWO_LINES.match(text)
+    """Return whether the line continues the title: 和2025年工作思路 below 2024年工作总结."""
+    match = _TWO_LINE_TITLE.match(text)
     return bool(match and match.end(1) == at)
 
 
-def _still_over(over: list[_Over], style: str) -> list[_Over]:
-    """The headings that a new one of this style does not end."""
-    inside = [heading[0] for heading in over]
-    return over[: inside.index(style)] if style in inside else over * (style != "")
+def _enclosing_headings(stack: list[_OpenHeading], style: str) -> list[_OpenHeading]:
+    """Return the headings that stay open when one of this style starts."""
+    styles = [heading[0] for heading in stack]
+    return stack[: styles.index(style)] if style in styles else stack * (style != "")
 
 
-def _in_lists(text: str) -> Iterator[int]:
-    """Where the lines of lists of labels begin."""
+def _label_line_starts(text: str) -> Iterator[int]:
     for match in _LABELS.finditer(text):
         yield from (match.start() + line.start() for line in re.finditer(r"[^\r\n]+", match[0]))
 
 
 def _announces(line: str) -> bool:
-    """Whether the line stands over those behind it, up to an empty one: 上半年工作情况如下："""
-    is_short = len(line.strip()) <= LONGEST_HEADING
+    """Return whether the line governs those up to the next blank one: 上半年工作情况如下："""
+    is_short = len(line.strip()) <= MAX_HEADING_LENGTH
     return is_short and line.rstrip().endswith(("：", ":")) and "。" not in line
 
 
 def is_plan(heading: str) -> bool:
-    """Whether what stands below it is intended, not done."""
+    """Return whether the heading introduces plans rather than completed work."""
     return bool(_PLANS.search(heading)) and not _DONE.search(heading)
 
 
-def _is_ahead(heading: str, year: int | None) -> bool:
-    """Whether it names only years behind that of the text; the day of a speech is no heading."""
+def _names_future_year(heading: str, year: int | None) -> bool:
+    """Return whether the heading has only years after the text's and is not a speech's date."""
     years = [year_of(named) for named in SINGLE_YEAR.findall(heading)]
     is_later = year is not None and bool(years) and min(years) > year
     return is_later and not _DONE.search(heading) and not _DATED.search(heading)
 
 
-def _heading(line: str) -> tuple[str, int]:
-    """The style of a heading and its length; 0 for running text and the row of a table."""
+def _parse_heading(line: str) -> tuple[str, int]:
+    """Return the heading's style and length; the length is 0 for prose and table rows."""
     line = _A_YEAR_ALONE.sub("二〇二〇", line)
     heading = heading_of(line)
-    if heading and heading.style not in _STYLE_OF_LISTS:
+    if heading and heading.style not in _LIST_STYLES:
         end = line.find(heading.text) + len(heading.text)
-        if len(heading.text) <= LONGEST_HEADING and not re.search(_COUNT, heading.text):
+        if len(heading.text) <= MAX_HEADING_LENGTH and not re.search(_COUNT, heading.text):
             return heading.style, end
         return "", 0
-    is_short = len(line.strip()) <= LONGEST_HEADING and not line.rstrip().endswith(_ENDS)
-    return "", len(line) * (is_short and not _ROW.search(line))
+    is_short = len(line.strip()) <= MAX_HEADING_LENGTH and not line.rstrip().endswith(
+        _CLOSING_MARKS
+    )
+    return "", len(line) * (is_short and not _NOT_HEADING.search(line))
 
 
-def _whole(text: str) -> ClaimScope:
-    """A title that speaks of a plan alone makes every number of the text one of a plan."""
+def _document_scope(text: str) -> ClaimScope:
+    """Return the scope of the whole text; a plan's title makes every number planned."""
     first = next((line for line in text.splitlines() if line.strip()), "")
-    title = "" if _RUNNING.search(first) else first
-    mood = Mood.PLAN if is_plan(title) and len(title) <= 2 * LONGEST_HEADING else Mood.DONE
-    other = "" if _OWN_TOWN.search(title) else "".join(_OTHER.findall(title)[:1])
-    owner = (MYSELF,) if _ONE_DEPUTY.search(text) else ()
-    time = Time.YEARS if narrowed_by(title, ClaimScope()).time is Time.YEARS else Time.YEAR
+    title = "" if _PROSE_PUNCTUATION.search(first) else first
+    mood = Mood.PLAN if is_plan(title) and len(title) <= 2 * MAX_HEADING_LENGTH else Mood.DONE
+    other = "" if _OWN_TOWN.search(title) else "".join(_OTHER_LEVEL.findall(title)[:1])
+    owner = (MYSELF,) if _PERSONAL_REPORT.search(text) else ()
+    time = Time.YEARS if narrow_by_heading(title, ClaimScope()).time is Time.YEARS else Time.YEAR
     return ClaimScope(time=time, mood=mood, body=other, owner=owner)
 
 
-def _about(above: ClaimScope, text: str, words: Sequence[Word]) -> ClaimScope:
-    """The scope under a heading that names something particular: 三、关爱留守儿童."""
+def _with_subject(above: ClaimScope, text: str, words: Sequence[Word]) -> ClaimScope:
+    """Add the heading's particular subject to the scope, if it has one: 三、关爱留守儿童."""
     subject = subject_of(text, words) if words else None
     return replace(above, subject=subject) if subject else above
 
 
-def _under(
+def _apply_heading(
     above: ClaimScope, heading: str, words: tuple[Word, ...], names: Names, year: int | None
 ) -> ClaimScope:
-    """A heading says time, plan and whose; its other words are no more than a heading.
+    """Return the scope with the heading's time, mood and owner; its other words are ignored.
 
-    青山镇人大主席 苏文海 under the title says who speaks, not whose numbers follow.
+    青山镇人大主席 苏文海 under the title names the speaker, not the owner of the numbers.
     """
     scope = above
     times = [word for word in words if word.role is Role.WHEN and word.means[0].isdigit()]
-    times = [] if _ITS_DAY.fullmatch(heading) else times
+    times = [] if _DATE_LINE.fullmatch(heading) else times
     for word in times[:-1] if _AND_PLANS.search(heading) else times:
         scope = replace(
             scope.after(word, Document(heading).reported_year(Basis.MENTIONED)), mood=scope.mood
@@ -228,22 +236,22 @@ def _under(
         scope = above
     if (
         year
-        and _FIGURES_OF.search(heading)
+        and _YEAR_FIGURES.search(heading)
         and {*map(year_of, SINGLE_YEAR.findall(heading))} == {year - 1}
     ):
         scope = replace(scope, time=Time.PAST)
-    scope = narrowed_by(heading, scope)
+    scope = narrow_by_heading(heading, scope)
     owners = [word.means for word in words if word.role is Role.NAME]
     # 人大主席 in the column of teachers is nobody's name
     owners = [
         name for name in owners if not any(named.kind in SORTED for named in names.get(name, ()))
     ]
     if _SPEAKER.search(heading):
-        # 镇党支部书记、镇人大代表何槐花 is the one of whom the text tells
+        # 镇党支部书记、镇人大代表何槐花 is the text's subject
         owners = [
             name for name in owners if name not in persons_in(owners, names) or _DEPUTY in name
         ]
     # 槐崖村 李明 over a deputy's own account is where he lives
     owner = tuple((persons_in(owners, names) or owners * (MYSELF not in scope.owner))[:1])
-    mood = Mood.PLAN if is_plan(heading) or _is_ahead(heading, year) else scope.mood
+    mood = Mood.PLAN if is_plan(heading) or _names_future_year(heading, year) else scope.mood
     return replace(scope, mood=mood, owner=owner or scope.owner, is_said=True)

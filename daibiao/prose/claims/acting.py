@@ -1,4 +1,4 @@
-"""Who acts in a clause and, until somebody else does, in the next ones."""
+"""Find who acts in a clause. The actor carries over until another is named."""
 
 from __future__ import annotations
 
@@ -11,23 +11,27 @@ from daibiao.prose.lexicon.vocabulary import Role, Word
 
 _WE = ("我们", "我镇", "我乡", "咱", "自己")
 _DEPUTIES = frozenset({"代表", "镇代表"})
-_OWN = _DEPUTIES | {"主席团", "主席", "党委", "政府"}
+_TOWN_ACTORS = _DEPUTIES | {"主席团", "主席", "党委", "政府"}
 _ELSEWHERE = frozenset({"上级", "邻镇"})
 _SITTINGS = frozenset({"会议", "会上", "人代会"})
-_THE_SAME = frozenset({"该", "这位", "这名", "该名", "此"})
-_JUDGING = frozenset({"满意", "基本满意", "不满意", "评价", "满意率"})
+_DEMONSTRATIVES = frozenset({"该", "这位", "这名", "该名", "此"})
+_RATING_WORDS = frozenset({"满意", "基本满意", "不满意", "评价", "满意率"})
 
 
-def acting(
+def apply_actor(
     text: str,
     clause: Clause,
     scope: ClaimScope,
     above: ClaimScope,
-    named: frozenset[str],
+    owner_kinds: frozenset[str],
     *,
-    is_heard: bool,
+    follows_context: bool,
 ) -> ClaimScope:
-    """`named` are the kinds of the names last spoken of; `is_heard` behind no number."""
+    """Return the scope updated for the clause's subject.
+
+    `owner_kinds` are the kinds of the current owners; `follows_context` means that the previous
+    clause had no number.
+    """
     subject = clause.subject
     if clause.words and text.startswith(_WE, clause.words[0].start):
         scope = replace(scope, body=above.body)
@@ -35,26 +39,26 @@ def acting(
         return scope
     if subject.role is Role.BODY:
         return replace(scope, body=subject.means)
-    if _has_left(text, clause, subject, named):
+    if _leaves_owner(text, clause, subject, owner_kinds):
         scope = replace(scope, owner=above.owner, is_owner_clear=True)
     # …在年中会上审议。会议应到41名
-    if subject.means in _SITTINGS and named == {KIND_WORDS["session"]}:
+    if subject.means in _SITTINGS and owner_kinds == {KIND_WORDS["session"]}:
         scope = replace(scope, is_owner_clear=True)
-    if subject.role is Role.TOWN and scope.mood is Mood.RULE and not is_heard:
+    if subject.role is Role.TOWN and scope.mood is Mood.RULE and not follows_context:
         scope = replace(scope, mood=above.mood)  # 要求不低于90%，我镇只有75.4%
-    is_own = subject.role in {Role.TOWN, Role.NAME} or subject.means in _OWN
+    is_own = subject.role in {Role.TOWN, Role.NAME} or subject.means in _TOWN_ACTORS
     # 邻镇化解63起，其中代表参与29起: its deputies
     # 全县建成代表之家148个，各级代表接待选民6200人次
-    goes_on = text.startswith("其中", clause.words[0].start)
-    goes_on |= scope.body in _ELSEWHERE and not (is_heard or clause.begins_sentence)
-    is_theirs = subject.means == "代表" and goes_on
+    continues = text.startswith("其中", clause.words[0].start)
+    continues |= scope.body in _ELSEWHERE and not (follows_context or clause.begins_sentence)
+    is_theirs = subject.means == "代表" and continues
     return replace(scope, body="") if is_own and not is_theirs else scope
 
 
-def _has_left(text: str, clause: Clause, subject: Word, named: frozenset[str]) -> bool:
+def _leaves_owner(text: str, clause: Clause, subject: Word, owner_kinds: frozenset[str]) -> bool:
     """Whether the text has left a unit or one deputy: 镇水利站答复3件。代表走访…."""
-    if subject.means in _OWN and named == {KIND_WORDS["unit"]}:
-        return not says_of(clause.words) & _JUDGING
+    if subject.means in _TOWN_ACTORS and owner_kinds == {KIND_WORDS["unit"]}:
+        return not says_of(clause.words) & _RATING_WORDS
     first = text[clause.words[0].start : clause.words[0].end]
-    is_general = subject.means in _DEPUTIES and first not in _THE_SAME
-    return clause.begins_sentence and is_general and "代表" in named
+    is_general = subject.means in _DEPUTIES and first not in _DEMONSTRATIVES
+    return clause.begins_sentence and is_general and "代表" in owner_kinds

@@ -7,36 +7,38 @@ import re
 from daibiao.prose.claims.clause import Clause
 from daibiao.prose.claims.scope import ClaimScope
 
-_Told = tuple[ClaimScope, list[frozenset[str]]]
-# what stands before （C类） is told again by it
+_Context = tuple[ClaimScope, list[frozenset[str]]]
+# （C类） is excluded because it restates the words before it.
 _A_REMARK = re.compile(r"[（(][^（()）\d类\n]{1,20}[）)][^，。；：\n]{0,20}\d")
 
 
-class Brackets:
-    """Follows the clauses of one line."""
+class BracketTracker:
+    """Restores the context after brackets that follow a number:
+    收集意见66条（上年58条），办结50条.
+    """
 
     def __init__(self, text: str) -> None:
         self.text = text
-        self._before: _Told | None = None
+        self._before: _Context | None = None
         self._reached = self._number_ends = -1
 
-    def at(self, clause: Clause, scope: ClaimScope, memory: list[frozenset[str]]) -> _Told:
-        """The scope and what was spoken of, as the clause finds them."""
+    def adjust(self, clause: Clause, scope: ClaimScope, memory: list[frozenset[str]]) -> _Context:
+        """Return the scope and the earlier topics to use for the clause."""
         spans = [(word.start, word.end) for word in clause.words]
         spans += [(part.slot.start, part.slot.end) for part in clause.parts]
         if not spans:
             return scope, memory
         between = self.text[max(self._reached, 0) : min(spans)[0]]
-        told = scope, memory
+        context = scope, memory
         if self._before and ("）" in between or ")" in between):
-            told, self._before = self._before, None
+            context, self._before = self._before, None
         elif between.startswith(("（", "(")) and self._reached == self._number_ends:
-            self._before = told
+            self._before = context
         self._reached = max(end for _, end in spans)
         self._number_ends = clause.parts[-1].slot.end if clause.parts else -1
-        return told
+        return context
 
 
-def goes_on_behind_brackets(text: str, clause: Clause) -> bool:
+def continues_after_brackets(text: str, clause: Clause) -> bool:
     """Whether the words are only the beginning of their clause: 第一小组（集镇片）有代表17名."""
     return bool(clause.words and _A_REMARK.match(text, clause.end))

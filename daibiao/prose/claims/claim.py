@@ -1,4 +1,4 @@
-"""What a number of a text claims: the words near it, each in its part."""
+"""A number together with the interpretation of the words around it."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from dataclasses import dataclass
 
 from daibiao.prose.claims.scope import Against, ClaimScope, Mood, Time
 from daibiao.prose.claims.subjects import Subject
-from daibiao.prose.lexicon.times import stretch_in_words
+from daibiao.prose.lexicon.times import format_months
 from daibiao.prose.quantities.slots import Slot
 
 WHOLE = ClaimScope()
@@ -15,15 +15,16 @@ UNCLEAR = "？"  # stands in `earlier` where words of it were left over
 
 @dataclass(frozen=True, kw_only=True)
 class Claim:
-    """One number and what is said of it.
+    """One number and what the text asserts about it.
 
-    `says` are the meanings of the words that tell what is counted, `content` those words as the
-    text has them; `near` are those further on in the clause; `earlier` what was spoken of before,
-    the nearest first (of a part its whole); `hints` words that change nothing but may tell (有,
-    累计, 全镇); `names` whose number it is; `picked` are acts that only some of what is counted
-    did (有3个代表之家接待群众); `is_part` (其中) of the number before; `passed` are words that
-    change nothing beside an act, but may be the act where no other is told (回应, 签收); `subject`
-    is what led in to the number and may be all that it is of (秸秆禁烧).
+    `meanings` identify what is counted, and `content` is the same words as written. `near` holds
+    meanings later in the clause, and `earlier` previous topics, nearest first (for a part, its
+    whole). `hints` are neutral words that may still be evidence (有, 累计, 全镇). `names` own the
+    number, and `left` lists words that were not understood.
+
+    `picked` are acts that select a subset (有3个代表之家接待群众). `is_part` marks a part (其中) of
+    the previous number. `passed` are words that are ignored beside an act but may be the act if
+    there is no other (回应, 签收). `subject` is a lead-in that may restrict the number (秸秆禁烧).
     """
 
     slot: Slot
@@ -55,7 +56,7 @@ class Claim:
     def in_words(self) -> str:
         """The claim as people read it: 柳湾村代表之家 · 上半年 · 接待选民 · 人次."""
         scope = self.scope
-        when = stretch_in_words(scope.months) if scope.time is Time.PART else scope.time.value
+        when = format_months(scope.months) if scope.time is Time.PART else scope.time.value
         how = scope.mood.value if scope.mood is not Mood.DONE else ""
         whose = "、".join(self.names) or scope.body or "全镇"
         # With words left over, the content is only fragments of the clause.
@@ -64,6 +65,6 @@ class Claim:
         return " · ".join(word for word in parts if word)
 
 
-def unread(slot: Slot) -> Claim:
-    """A number in a heading."""
+def heading_claim(slot: Slot) -> Claim:
+    """Return an uninterpreted claim for a number in a heading."""
     return Claim(slot=slot, says=frozenset(), left=("标题里的数",))

@@ -8,14 +8,16 @@ from dataclasses import dataclass, field
 from daibiao.prose.lexicon.vocabulary import Role, Word
 from daibiao.prose.quantities.slots import Slot
 
-CONTENT = frozenset({Role.THING, Role.ACT, Role.BODY})
+CONTENT_ROLES = frozenset({Role.THING, Role.ACT, Role.BODY})
 
 
 @dataclass(frozen=True)
 class ClausePart:
-    """One number of a clause: `before` and `after` are its own words, `near` what follows up to
-    the next number, `shared` what a list in front of several numbers (分别为) says before its own;
-    `is_former` of 由90%提高到95% the first, `is_of_such` of 满意率达90%的单位有4个 both.
+    """One number of a clause, with its own words `before` and `after` it.
+
+    `near` follows up to the next number; `shared` holds the earlier items of a 分别为 list.
+    `is_former` marks the first number of 由90%提高到95%, and `is_conditional` both numbers of
+    满意率达90%的单位有4个.
     """
 
     slot: Slot
@@ -25,7 +27,7 @@ class ClausePart:
     shared: tuple[Word, ...] = ()
     is_part: bool = False
     is_former: bool = False
-    is_of_such: bool = False
+    is_conditional: bool = False
 
     @property
     def own(self) -> tuple[Word, ...]:
@@ -34,8 +36,10 @@ class ClausePart:
 
 @dataclass
 class Clause:
-    """`subject` is its first word that is neither time nor idle, None where it has none; `in_turn`
-    are the names to which its numbers belong, one to each.
+    """The words between two pauses.
+
+    `subject` is the first word that is neither a time nor filler, or None. `in_turn` has one owner
+    for each number.
     """
 
     words: list[Word]
@@ -51,11 +55,11 @@ class Clause:
     def end(self) -> int:
         return self.words[-1].end if self.words else 0
 
-    def goes_by(self, names: Sequence[str]) -> bool:
+    def distributes_over(self, names: Sequence[str]) -> bool:
         """Whether there is one number for each name: 甲村、乙村分别接待20人次和15人次."""
         is_like = len(self.parts) == len(names) > 1
         return is_like and all(
             part.slot.unit == self.parts[0].slot.unit
-            and not any(word.role in CONTENT for word in part.own)
+            and not any(word.role in CONTENT_ROLES for word in part.own)
             for part in self.parts[1:]
         )

@@ -1,4 +1,4 @@
-"""A line is cut into clauses, and their words are divided among their numbers."""
+"""Split a line into clauses, and divide each clause's words among its numbers."""
 
 from __future__ import annotations
 
@@ -10,30 +10,30 @@ from itertools import accumulate, groupby
 from daibiao.prose.claims.asides import (
     is_statement,
     without_examples,
+    without_follow_up,
     without_manner,
     without_purpose,
-    without_sequel,
 )
-from daibiao.prose.claims.clause import CONTENT, Clause, ClausePart
+from daibiao.prose.claims.clause import CONTENT_ROLES, Clause, ClausePart
 from daibiao.prose.lexicon.vocabulary import Names, Role, Word
 from daibiao.prose.quantities.slots import Slot
 
-_ENDS = frozenset({Role.CLAUSE, Role.SENTENCE})
+_BOUNDARY_ROLES = frozenset({Role.CLAUSE, Role.SENTENCE})
 _AND = frozenset({"和", "及", "与", "以及", "并"})
-_LEADS = frozenset(
+_PREPOSITIONS = frozenset(
     {*"对向就与同和由经在给为从把将被", "配合", "协助", "联合", "围绕", "针对", "根据", "关于"}
 )
-_BY = frozenset({"按", "按照", "依照", "依据", "遵照", "对照", "参照"})  # 按照县人大标准
+_ACCORDING_TO = frozenset({"按", "按照", "依照", "依据", "遵照", "对照", "参照"})  # 按照县人大标准
 _FRAMES = frozenset({"在", "对", "就", "针对"})
 _FRAME_ENDS = frozenset({"时", "中", "期间", "过程中", "之后", "后", "之际", "里", "当中", "之中"})
-_HEADS = frozenset({Role.THING, Role.NAME, Role.AGAINST})
+_HEAD_ROLES = frozenset({Role.THING, Role.NAME, Role.AGAINST})
 # 7项民生实事共投入资金160万元: all there are
 _WHOLES = frozenset(
     {"代表之家", "小组", "民生实事", "主席团会议", "人代会", "接待日", "培训", "活动", "联系户"}
 )
-_HELD = frozenset({"接待日", "培训"})
-_THE_TOWNS = ("全镇", "全乡")
-_DONE_TO = frozenset({"评议", "测评", "述职"})
+_EVENTS = frozenset({"接待日", "培训"})
+_WHOLE_TOWN = ("全镇", "全乡")
+_REVIEW_ACTS = frozenset({"评议", "测评", "述职"})
 _HOME = "代表之家"
 _AMONG = frozenset({"中", "当中", "之中", "里"})
 RESPECTIVELY = "分别"
@@ -43,14 +43,14 @@ _IN_TURN = frozenset({"依次", "各为", "各是", "顺次"})
 def clauses_of(
     text: str, words: Sequence[Word], slots: Sequence[Slot], names: Names
 ) -> Iterator[Clause]:
-    """In order; the words inside a number are left out."""
+    """Yield the clauses in order, omitting words inside numbers."""
     items: list[Word | Slot] = [*slots]
-    items += _outside(words, slots)
+    items += _words_outside_slots(words, slots)
     items.sort(key=lambda item: item.start)
-    reader = _Clauses(text, names)
+    reader = _ClauseBuilder(text, names)
     begins, last = True, ""
     before: list[Word] = []
-    for ends, group in groupby(items, key=_stop):
+    for ends, group in groupby(items, key=_boundary_role):
         inside = list(group)
         if ends is None:
             clause = reader.clause(inside, [] if begins else before, begins_sentence=begins)
@@ -62,8 +62,8 @@ def clauses_of(
         begins, last = begins or ends is Role.SENTENCE, text[inside[-1].start]
 
 
-def _outside(words: Sequence[Word], slots: Sequence[Slot]) -> Iterator[Word]:
-    """A text without a line break has thousands of both: each word looks at one number."""
+def _words_outside_slots(words: Sequence[Word], slots: Sequence[Slot]) -> Iterator[Word]:
+    """Yield the words that overlap no slot, by bisection: one line can have thousands of each."""
     in_order = sorted(slots, key=lambda slot: slot.start)
     starts = [slot.start for slot in in_order]
     ends = list(accumulate((slot.end for slot in in_order), max))
@@ -73,37 +73,39 @@ def _outside(words: Sequence[Word], slots: Sequence[Slot]) -> Iterator[Word]:
             yield word
 
 
-def _stop(item: Word | Slot) -> Role | None:
-    return item.role if isinstance(item, Word) and item.role in _ENDS else None
+def _boundary_role(item: Word | Slot) -> Role | None:
+    return item.role if isinstance(item, Word) and item.role in _BOUNDARY_ROLES else None
 
 
-class _Clauses:
+class _ClauseBuilder:
     def __init__(self, text: str, names: Names) -> None:
         self.text, self.names = text, names
 
     def clause(
         self, items: Sequence[Word | Slot], before: list[Word], *, begins_sentence: bool
     ) -> Clause:
-        """`before` are the words of the clause before, where it tells no number."""
+        """Build a clause; `before` has the previous clause's words if it had no number."""
         words = [item for item in items if isinstance(item, Word)]
         if len(words) == len(items):
             words = without_examples(self.text, without_purpose(self.text, words, keeps_names=True))
         clause = Clause(words, begins_sentence, self._subject(words), self._is_frame(words))
-        stretches = self._stretches(items)
+        segments = self._segments(items)
         slots = [item for item in items if isinstance(item, Slot)]
-        is_behind = len(slots) == 1 and not self._in_turn(stretches[0], slots)  # 21件分别交办
-        if slots and not is_behind and (in_turn := self._in_turn(words, slots)):
-            clause.parts = self._respective(slots, stretches)
+        follows_number = len(slots) == 1 and not self._distributive_word(
+            segments[0], slots
+        )  # 21件分别交办
+        if slots and not follows_number and (in_turn := self._distributive_word(words, slots)):
+            clause.parts = self._pair_with_list(slots, segments)
             # 反映较多的是道路、饮水问题，分别为24条、20条: the list stands before the comma
             if not clause.parts and before:
                 listed = [word for word in before if word.role is not Role.AGAINST]
-                clause.parts = self._respective(slots, [[*listed, *stretches[0]]])
-            clause.parts = [replace(part, after=tuple(stretches[-1])) for part in clause.parts]
+                clause.parts = self._pair_with_list(slots, [[*listed, *segments[0]]])
+            clause.parts = [replace(part, after=tuple(segments[-1])) for part in clause.parts]
             clause.left = () if clause.parts else (in_turn,)
             owners = tuple(w.means for p in clause.parts for w in p.own if w.role is Role.NAME)
             clause.in_turn = owners if len(owners) == len(slots) else ()
         if slots and not clause.parts:
-            clause.parts = list(self._parts(slots, stretches))
+            clause.parts = list(self._parts(slots, segments))
         return clause
 
     def text_of(self, word: Word) -> str:
@@ -111,7 +113,7 @@ class _Clauses:
 
     def _subject(self, words: Sequence[Word]) -> Word | None:
         for word in words:
-            if self.text_of(word) in _LEADS | _BY:
+            if self.text_of(word) in _PREPOSITIONS | _ACCORDING_TO:
                 return None
             if word.role not in {Role.IDLE, Role.WHEN, Role.UNKNOWN}:
                 return word
@@ -122,57 +124,57 @@ class _Clauses:
         if not words:
             return False
         is_meeting = len(words) > 1 and self.text_of(words[-1]) == "上"  # 述职会上，…
-        is_told = is_statement(self.text, words)
-        return not is_told and (
+        is_full_statement = is_statement(self.text, words)
+        return not is_full_statement and (
             self.text_of(words[0]) in _FRAMES
             or self.text_of(words[-1]) in _FRAME_ENDS
             or (is_meeting and words[-2].role is Role.THING)
         )
 
-    def _in_turn(self, words: Sequence[Word], slots: Sequence[Slot]) -> str:
+    def _distributive_word(self, words: Sequence[Word], slots: Sequence[Slot]) -> str:
         """The word that gives one number to each of a list; 依次推进6项 has no list."""
         texts = [self.text_of(word) for word in words]
         if any(word.startswith(RESPECTIVELY) for word in (*texts, *(w.means for w in words))):
             return RESPECTIVELY
         return next((word for word in texts if word in _IN_TURN and len(slots) > 1), "")
 
-    def _stretches(self, items: Sequence[Word | Slot]) -> list[list[Word]]:
+    def _segments(self, items: Sequence[Word | Slot]) -> list[list[Word]]:
         """The words before the first number, between two, and behind the last."""
-        stretches: list[list[Word]] = [[]]
+        segments: list[list[Word]] = [[]]
         for item in items:
             if isinstance(item, Slot):
-                stretches.append([])
+                segments.append([])
             else:
-                stretches[-1].append(item)
+                segments[-1].append(item)
         return [
             without_examples(
                 self.text, without_purpose(self.text, without_manner(self.text, words))
             )
-            for words in stretches
+            for words in segments
         ]
 
-    def _parts(self, slots: Sequence[Slot], stretches: list[list[Word]]) -> Iterator[ClausePart]:
-        before = stretches[0]
-        is_part = was = False
-        for number, (slot, between) in enumerate(zip(slots, stretches[1:], strict=True)):
+    def _parts(self, slots: Sequence[Slot], segments: list[list[Word]]) -> Iterator[ClausePart]:
+        before = segments[0]
+        is_part = follows_condition = False
+        for number, (slot, between) in enumerate(zip(slots, segments[1:], strict=True)):
             is_part = is_part or any(self.text_of(word).startswith("其中") for word in before)
             following_slot = slots[number + 1] if number + 1 < len(slots) else None
-            after, near, following = self._divided(between, slot, following_slot)
-            after = without_sequel(self.text, before, after)
-            if following_slot and not after and _is_told_in_full(slot, before):
+            after, near, following = self._divide(between, slot, following_slot)
+            after = without_follow_up(self.text, before, after)
+            if following_slot and not after and _is_complete(slot, before):
                 near = []
-            if following_slot and _is_how_often(slot, [*before, *after]):
-                after = [word for word in stretches[number + 2] if word.means in _DONE_TO]
+            if following_slot and _is_leading_frequency(slot, [*before, *after]):
+                after = [word for word in segments[number + 2] if word.means in _REVIEW_ACTS]
             is_former = following_slot is not None and slot.unit == following_slot.unit
             is_former = is_former and any(w.means == "now" for w in following)
-            own = tuple(self._plain(before))
-            is_of_it = bool(between) and self.text_of(between[0]) == "的"
-            is_such = is_of_it and slot.unit.endswith(("%", "元"))
-            flags = (is_part, is_former, is_such or was)
+            own = tuple(self._expand_home_names(before))
+            is_attributive = bool(between) and self.text_of(between[0]) == "的"
+            is_condition = is_attributive and slot.unit.endswith(("%", "元"))
+            flags = (is_part, is_former, is_condition or follows_condition)
             yield ClausePart(slot, own, tuple(after), tuple(near), (), *flags)
-            before, was = following, is_such
+            before, follows_condition = following, is_condition
 
-    def _plain(self, words: Sequence[Word]) -> Iterator[Word]:
+    def _expand_home_names(self, words: Sequence[Word]) -> Iterator[Word]:
         """The words with short names of homes in full: 上滩村、下滩村代表之家 are two homes."""
         named = [word for word in words if word.role is Role.NAME]
         are_homes = any(word.means.endswith(_HOME) for word in named)
@@ -184,56 +186,60 @@ class _Clauses:
             is_short = are_homes and word.role is Role.NAME and home
             yield replace(word, means=home) if is_short else word
 
-    def _divided(
+    def _divide(
         self, between: list[Word], slot: Slot, following: Slot | None
     ) -> tuple[list[Word], list[Word], list[Word]]:
-        """What belongs to the number before, what stands near it, what to the number behind."""
-        parted = self._parted(between, is_between=following is not None)
-        if parted is not None:
-            return between[:parted], [], between[parted + 1 :]
+        """Return (the previous number's words, the words near it, the next number's words)."""
+        boundary = self._find_boundary(between, is_between=following is not None)
+        if boundary is not None:
+            return between[:boundary], [], between[boundary + 1 :]
         if following is None:
             return between, [], []
         among = next((n for n, word in enumerate(between) if self.text_of(word) in _AMONG), 0)
         if among:  # 从14条线索中筛出候选项目7项
             return between[:among], [], between[among + 1 :]
-        things = (n for n, w in enumerate(between) if w.role not in _HEADS)
+        things = (n for n, w in enumerate(between) if w.role not in _HEAD_ROLES)
         end = next(things, len(between))
         if end > 1 and following.unit == "%" and between[end - 1].means.endswith("率"):
             return between[: end - 1], [], between  # 47件建议答复率为100%
         if end > 1 and between[0].means in _WHOLES and between[1].means == "投资":
             return between[:1], [], between
-        # 6项实事已完成4项: what is said behind the whole belongs to its part
+        # 6项实事已完成4项: the words after the whole belong to its part
         is_whole = end and between[end:] and between[end].means in {"累计", "先后", "投入", "有"}
-        is_whole = is_whole or (end and self.text.endswith(_THE_TOWNS, 0, slot.start))
+        is_whole = is_whole or (end and self.text.endswith(_WHOLE_TOWN, 0, slot.start))
         is_whole = is_whole and between[end - 1].means in _WHOLES
         near = [] if slot.unit == following.unit or is_whole else between[end:]
         return between[:end], near, between
 
-    def _parted(self, words: list[Word], *, is_between: bool) -> int | None:
-        """Where the words of one number end: 4件、…, but not 在4家就甲、乙培训6次."""
+    def _find_boundary(self, words: list[Word], *, is_between: bool) -> int | None:
+        """Return where one number's words end (4件、…), or None (在4家就甲、乙培训6次)."""
         for number, word in enumerate(words):
-            if is_between and self.text_of(word) in _LEADS - _AND:
+            if is_between and self.text_of(word) in _PREPOSITIONS - _AND:
                 return None
             if word.role is Role.LIST or (is_between and self.text_of(word) in _AND):
                 return number
         return None
 
-    def _respective(self, slots: Sequence[Slot], stretches: list[list[Word]]) -> list[ClausePart]:
-        """The parts of a list with as many numbers: 收到建议、意见分别为18件、96条; else none."""
+    def _pair_with_list(
+        self, slots: Sequence[Slot], segments: list[list[Word]]
+    ) -> list[ClausePart]:
+        """Pair list items with numbers (收到建议、意见分别为18件、96条); [] if their counts
+        differ.
+        """
         listed: list[list[Word]] = [[]]
-        for word in stretches[0]:
+        for word in segments[0]:
             if word.role is Role.LIST or self.text_of(word) in _AND:
                 listed.append([])
             else:
                 listed[-1].append(word)
         if len(listed) != len(slots):
             return []
-        whole = list(self._plain([word for words in listed for word in words]))
+        whole = list(self._expand_home_names([word for words in listed for word in words]))
         names = [word for word in whole if word.role is Role.NAME]
         if len(names) == len(slots):
             common = [word for word in whole if word.role is not Role.NAME]
             return [ClausePart(s, (*common, name)) for s, name in zip(slots, names, strict=True)]
-        if len({slot.unit for slot in slots}) == 1 and (each := _in_common(listed)):
+        if len({slot.unit for slot in slots}) == 1 and (each := _share_common_words(listed)):
             return [ClausePart(slot, own) for slot, own in zip(slots, each, strict=True)]
         shared = [tuple(word for words in listed[:n] for word in words) for n in range(len(slots))]
         return [
@@ -242,15 +248,17 @@ class _Clauses:
         ]
 
 
-def _is_how_often(slot: Slot, words: Sequence[Word]) -> bool:
+def _is_leading_frequency(slot: Slot, words: Sequence[Word]) -> bool:
     """Whether the number stands before all that it counts: 分3次对9个单位进行评议."""
-    return slot.unit in {"次", "场"} and not any(word.role in CONTENT for word in words)
+    return slot.unit in {"次", "场"} and not any(word.role in CONTENT_ROLES for word in words)
 
 
-def _in_common(listed: Sequence[Sequence[Word]]) -> list[tuple[Word, ...]]:
+def _share_common_words(listed: Sequence[Sequence[Word]]) -> list[tuple[Word, ...]]:
     """Each item with the words that all share: 群众反映道路、饮水方面的意见."""
     first, last = listed[0], listed[-1]
-    content = [[n for n, word in enumerate(words) if word.role in CONTENT] for words in listed]
+    content = [
+        [n for n, word in enumerate(words) if word.role in CONTENT_ROLES] for words in listed
+    ]
     if len(listed) == 1 or not all(content) or any(len(places) > 1 for places in content[1:-1]):
         return []
     lead, trail = first[: content[0][-1]], last[content[-1][0] + 1 :]
@@ -258,6 +266,8 @@ def _in_common(listed: Sequence[Sequence[Word]]) -> list[tuple[Word, ...]]:
     return [(*lead, *words, *trail) for words in own]
 
 
-def _is_told_in_full(slot: Slot, before: Sequence[Word]) -> bool:
-    """开展接待日活动36次接待群众512人次: a comma is missing, and the next words are the next's."""
-    return bool(before) and before[-1].means in _HELD and slot.unit[:1] in "次场期"
+def _is_complete(slot: Slot, before: Sequence[Word]) -> bool:
+    """Return whether the count is complete despite a missing comma:
+    开展接待日活动36次接待群众512人次.
+    """
+    return bool(before) and before[-1].means in _EVENTS and slot.unit[:1] in "次场期"

@@ -1,4 +1,4 @@
-"""Where a sentence no longer speaks of the day that the one before it told of."""
+"""Find a clause's occasion, and detect when the text has moved on from a single event."""
 
 from __future__ import annotations
 
@@ -11,15 +11,15 @@ from daibiao.prose.lexicon.vocabulary import Word
 from daibiao.prose.quantities.slots import Slot
 
 Words = frozenset[str]
-OFTEN = 3
+MIN_REPEATED_COUNT = 3
 _WAYS = re.compile("等(?:多种)?(?:渠道|方式|形式|途径)")
-_TIMES = frozenset({"次", "场", "场次", "期", "回"})
-# what a sentence begins to speak of anew
+_FREQUENCY_UNITS = frozenset({"次", "场", "场次", "期", "回"})
+# Topics that mark a change of subject.
 _TOPICS = frozenset({"评议", "测评票", "民生实事", "述职", "执法检查", "调研", "视察", "培训"})
 _TOPICS |= {"补贴", "经费", "纠纷", "代表建议", "专项工作报告"}
-# what may hold all of it on one day
-HOLDS_ALL = frozenset({"会议", "会上", "人代会", "主席团会议", "党委会", "活动", "会议活动"})
-HOLDS_ALL |= {"接待日", "学习"}
+# Events that may include any of those topics on one day.
+UMBRELLA_EVENTS = frozenset({"会议", "会上", "人代会", "主席团会议", "党委会", "活动", "会议活动"})
+UMBRELLA_EVENTS |= {"接待日", "学习"}
 
 # 五次会议期间，代表提出建议21件; 接待日里，收集意见64条
 _OCCASIONS = frozenset(
@@ -28,22 +28,27 @@ _OCCASIONS = frozenset(
 _OCCASIONS |= {"视察", "调研", "执法检查"}
 
 
-def is_another_matter(scope: ClaimScope, begun: Words, before: Words) -> bool:
+def is_new_topic(scope: ClaimScope, opening: Words, before: Words) -> bool:
     """Whether a sentence has left the day of the one before: 6月20日，察看道路。对2个站所开展评议.
 
-    `before` are the words of the sentence before, `begun` those with which this one begins.
+    `before` are the words of the sentence before, `opening` those with which this one begins.
     """
     is_over = scope.time in {Time.EVENT, Time.UNCLEAR, Time.OUTSET} and not scope.is_said
-    return is_over and bool(begun & _TOPICS - before) and not before & HOLDS_ALL
+    return is_over and bool(opening & _TOPICS - before) and not before & UMBRELLA_EVENTS
 
 
 def is_too_often(scope: ClaimScope, slot: Slot) -> bool:
     """Whether the number is too great for the one day that was named: 列席党委会议15次."""
-    is_often = isinstance(slot.value, int | float) and slot.value >= OFTEN
-    return scope.time is Time.EVENT and not scope.is_said and slot.unit in _TIMES and is_often
+    is_often = isinstance(slot.value, int | float) and slot.value >= MIN_REPEATED_COUNT
+    return (
+        scope.time is Time.EVENT
+        and not scope.is_said
+        and slot.unit in _FREQUENCY_UNITS
+        and is_often
+    )
 
 
-def occasion(words: Words) -> Words:
+def single_occasion(words: Words) -> Words:
     """The one occasion among the words; none where there are several (通过走访、座谈)."""
     occasions = words & _OCCASIONS
     return occasions if len(occasions) == 1 else frozenset()
@@ -52,4 +57,4 @@ def occasion(words: Words) -> Words:
 def occasion_of(text: str, words: Sequence[Word]) -> Words:
     """The occasion of a clause; none where it is one way of many: 通过走访等渠道."""
     is_example = bool(words) and _WAYS.search(text, words[0].start, words[-1].end)
-    return frozenset() if is_example else occasion(says_of(words))
+    return frozenset() if is_example else single_occasion(says_of(words))

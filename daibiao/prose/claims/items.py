@@ -12,29 +12,34 @@ from daibiao.prose.claims.scope import ClaimScope, Mood, Time
 _ITEM = re.compile("[一二三四五六七八九十]是")
 
 
-class Items:
-    """Follows the sentences of one line."""
+class ListItemTracker:
+    """Ends a time or a plan with the list item that introduced it: 一是……4月……。二是……."""
 
     def __init__(self, text: str) -> None:
         self.text = text
-        self._is_begun = self._tells_deeds = False
-        self._of_all: ClaimScope | None = None
+        self._is_begun = self._has_completed_work = False
+        self._shared_scope: ClaimScope | None = None
 
-    def at(self, clause: Clause, scope: ClaimScope) -> ClaimScope:
-        """The scope as the sentence finds it. What the very first one says may hold for all."""
+    def adjust(self, clause: Clause, scope: ClaimScope) -> ClaimScope:
+        """Return the scope to use for the sentence; the first one's may apply to all items."""
         is_an_item = bool(clause.words and _ITEM.match(self.text, clause.words[0].start))
-        is_elsewhen = scope.mood is not Mood.DONE or scope.time is Time.PAST
-        if not is_an_item and self._is_begun and self._of_all is None:
-            self._of_all = scope
+        is_plan_or_past = scope.mood is not Mood.DONE or scope.time is Time.PAST
+        if not is_an_item and self._is_begun and self._shared_scope is None:
+            self._shared_scope = scope
         self._is_begun |= is_an_item
-        of_all = self._of_all
-        if not is_an_item or of_all is None or (is_elsewhen and not self._tells_deeds):
+        shared = self._shared_scope
+        if not is_an_item or shared is None or (is_plan_or_past and not self._has_completed_work):
             return scope
         return replace(
-            scope, time=of_all.time, months=of_all.months, mood=of_all.mood, is_said=of_all.is_said
+            scope, time=shared.time, months=shared.months, mood=shared.mood, is_said=shared.is_said
         )
 
-    def told(self, claim: Claim) -> Claim:
-        """Only a line that has counted deeds of the year returns to them from a plan."""
-        self._tells_deeds |= claim.scope.mood is Mood.DONE and claim.scope.time is not Time.PAST
+    def record(self, claim: Claim) -> Claim:
+        """Note and return the claim.
+
+        Only a line that has counted this year's work can leave a plan.
+        """
+        self._has_completed_work |= (
+            claim.scope.mood is Mood.DONE and claim.scope.time is not Time.PAST
+        )
         return claim

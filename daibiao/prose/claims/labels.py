@@ -6,7 +6,7 @@ from collections.abc import Sequence
 
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.prose.claims.clause import Clause
-from daibiao.prose.claims.event import occasion
+from daibiao.prose.claims.event import single_occasion
 from daibiao.prose.claims.telling import says_of
 from daibiao.prose.lexicon.vocabulary import KNOWN, Role, Word
 from daibiao.prose.words import families
@@ -18,13 +18,13 @@ _ITEM = lazy_re(
     "(?P<about>[\u4e00-\u9fff]+?)(?:的?问题|的事情?|方面|上|类)?"
 )
 # 反映最多的是路，意见19条
-_MOST = lazy_re(
+_TOP_ITEM = lazy_re(
     "(?:最|头一|排第一|第一位|首位)[^，。；]{0,6}(?:是|数|属)"
     "(?P<about>[\u4e00-\u9fff]{1,4}?)(?:的?问题|的事情?|方面)?$"
 )
 _NEXT_ITEM = lazy_re("[二三四五六七八九十]是|其[二三四五]|再次|最后")
-_OPENS = ("：", ":", "（")
-_SHORT = 2
+_LIST_OPENERS = ("：", ":", "（")
+_MAX_UNKNOWN_LENGTH = 2
 
 
 def begins_an_item(text: str, clause: Clause) -> bool:
@@ -33,39 +33,45 @@ def begins_an_item(text: str, clause: Clause) -> bool:
 
 
 def label_above(heading: Sequence[Word]) -> frozenset[str]:
-    """Under （一）道路交通 all opinions are of roads."""
+    """Return the heading's single topic, if any: under （一）道路交通 all opinions are about
+    roads.
+    """
     meanings = says_of(heading)
     return meanings if meanings <= _KINDS and len(meanings) == 1 else frozenset()
 
 
 def label_of(text: str, clause: Clause) -> tuple[frozenset[str], tuple[str, ...]]:
-    """What it says of all numbers of its item; and the words themselves where they are unknown."""
+    """Return (meanings for all the item's numbers, unknown label words)."""
     if not clause.words:
         return frozenset(), ()
     label = text[clause.words[0].start : clause.end]
-    if (most := _MOST.search(label)) and most["about"] in _TOPICS:
+    if (most := _TOP_ITEM.search(label)) and most["about"] in _TOPICS:
         return frozenset({_TOPICS[most["about"]]}), ()
     item = _ITEM.fullmatch(label)
-    begins = clause.begins_sentence or text.endswith(_OPENS, 0, clause.words[0].start)
+    begins = clause.begins_sentence or text.endswith(_LIST_OPENERS, 0, clause.words[0].start)
     if item is None or not (begins or item["number"]):
         return frozenset(), ()
     if item["number"]:
-        return _in_a_list(clause, item["about"])
-    topic, is_strange = _TOPICS.get(item["about"]), KNOWN.keys().isdisjoint((item["about"], label))
-    is_strange &= topic is None and len(item["about"]) <= _SHORT and _says_nothing(clause)
-    return frozenset({topic} if topic else ()), (item["about"],) if is_strange else ()
+        return _parse_numbered_label(clause, item["about"])
+    topic, is_unknown = _TOPICS.get(item["about"]), KNOWN.keys().isdisjoint((item["about"], label))
+    is_unknown &= (
+        topic is None and len(item["about"]) <= _MAX_UNKNOWN_LENGTH and _has_no_content(clause)
+    )
+    return frozenset({topic} if topic else ()), (item["about"],) if is_unknown else ()
 
 
-def _in_a_list(clause: Clause, about: str) -> tuple[frozenset[str], tuple[str, ...]]:
-    """What the label of a numbered item says of its numbers: 三是娃娃上学，意见6条."""
+def _parse_numbered_label(clause: Clause, about: str) -> tuple[frozenset[str], tuple[str, ...]]:
+    """Like `label_of`, for a numbered item: 三是娃娃上学，意见6条."""
     topic, role = _TOPICS.get(about), KNOWN.get(about, (None, ""))[0]
     meanings = says_of(clause.words)
     if topic or len(meanings & _KINDS) == 1:
         return frozenset({topic}) if topic else meanings & _KINDS, ()
     if role is not None and meanings:
-        return meanings if role is Role.THING else occasion(meanings), ()
-    return frozenset(), (about,) if len(about) <= _SHORT and _says_nothing(clause) else ()
+        return meanings if role is Role.THING else single_occasion(meanings), ()
+    return frozenset(), (about,) if len(about) <= _MAX_UNKNOWN_LENGTH and _has_no_content(
+        clause
+    ) else ()
 
 
-def _says_nothing(clause: Clause) -> bool:
+def _has_no_content(clause: Clause) -> bool:
     return all(word.role in {Role.UNKNOWN, Role.IDLE, Role.TOWN} for word in clause.words)

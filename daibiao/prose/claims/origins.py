@@ -1,4 +1,4 @@
-"""Where somebody comes from: 苓坡村的何槐花, 我是上滩村选出来的代表. It narrows nothing."""
+"""Ignore places that only say where someone is from: 苓坡村的何槐花, 我是上滩村选出来的代表."""
 
 from __future__ import annotations
 
@@ -9,12 +9,12 @@ from dataclasses import replace
 from daibiao.prose.lexicon.vocabulary import Names, Role, Word
 
 _PLACES = frozenset({"village", "home"})
-_ENDS = frozenset({Role.CLAUSE, Role.SENTENCE})
-_BETWEEN = frozenset({Role.THING, Role.IDLE, Role.UNKNOWN, Role.LIST})
-_THERE = ("到", "在", "赴", "为", "给", "帮")
-_FAR = 8  # signs between the village and the name
+_BOUNDARY_ROLES = frozenset({Role.CLAUSE, Role.SENTENCE})
+_LINKING_ROLES = frozenset({Role.THING, Role.IDLE, Role.UNKNOWN, Role.LIST})
+_LOCATIVE_PREFIXES = ("到", "在", "赴", "为", "给", "帮")
+_MAX_NAME_DISTANCE = 8  # characters between the village and the name
 # 魏桐垣，上滩村农资店老板，镇人大代表
-_IS = re.compile(
+_OCCUPATION = re.compile(
     r"[^，。；：！？\n\d]{0,14}(?:代表|村民|社员|农民|选民|居民|党员|干部|老板|支书|书记|主任|组长|能手"
     r"|大户|带头人|医生|教师|老师|人)(?=[，。；、！？\n]|$)"
 )
@@ -28,15 +28,18 @@ def persons_in(named: Sequence[str], names: Names) -> list[str]:
     return [name for name in named if kinds_of_name(name, names) == {"person"}]
 
 
-def of_whom(text: str, words: Sequence[Word], owner: Sequence[str], names: Names) -> Iterator[Word]:
-    """The words, less the places that only say who somebody is.
+def without_origins(
+    text: str, words: Sequence[Word], owner: Sequence[str], names: Names
+) -> Iterator[Word]:
+    """Yield the words, turning places of origin into filler.
 
-    Under 代表罗麦琴述职报告 a village at a number is where she did it: both narrow the number.
+    Under 代表罗麦琴述职报告 a village beside a number is where she acted, so both names restrict
+    it.
     """
     above = persons_in(owner, names)
     last, is_named = above[:1], False
     for number, word in enumerate(words):
-        is_named = is_named and word.role not in _ENDS
+        is_named = is_named and word.role not in _BOUNDARY_ROLES
         if word.role is Role.SENTENCE:
             last = above[:1]
         if word.role is not Role.NAME:
@@ -45,11 +48,15 @@ def of_whom(text: str, words: Sequence[Word], owner: Sequence[str], names: Names
         if persons_in([word.means], names):
             last, is_named = [word.means], True
         elif _PLACES & kinds_of_name(word.means, names):
-            if _is_origin(text, words[number:], names) or (last and _IS.match(text, word.end)):
+            if _is_origin(text, words[number:], names) or (
+                last and _OCCUPATION.match(text, word.end)
+            ):
                 yield replace(word, role=Role.IDLE, means="")
                 continue
             # 代表何槐花在甲村走访8户次，在乙村走访2户次: she in both
-            if not is_named and (above or (last and text.endswith(_THERE, 0, word.start))):
+            if not is_named and (
+                above or (last and text.endswith(_LOCATIVE_PREFIXES, 0, word.start))
+            ):
                 yield Word(word.start, word.start, Role.NAME, last[0])
         yield word
 
@@ -57,11 +64,14 @@ def of_whom(text: str, words: Sequence[Word], owner: Sequence[str], names: Names
 def _is_origin(text: str, words: Sequence[Word], names: Names) -> bool:
     """Whether the place only says where somebody is from: 上滩村代表王建国."""
     place, *others = words
-    if text.endswith(_THERE, 0, place.start):
+    if text.endswith(_LOCATIVE_PREFIXES, 0, place.start):
         return False
     for word in others:
         if word.role is Role.NAME:
-            return bool(persons_in([word.means], names)) and word.start - place.end <= _FAR
-        if word.role in _ENDS or word.role not in _BETWEEN:
+            return (
+                bool(persons_in([word.means], names))
+                and word.start - place.end <= _MAX_NAME_DISTANCE
+            )
+        if word.role in _BOUNDARY_ROLES or word.role not in _LINKING_ROLES:
             return False
     return False

@@ -1,4 +1,6 @@
-"""Places that the registers do not name so: 该村 is the one spoken of last, 柳树沟村 a stranger."""
+"""Resolve references (该村, 我村, 前者) and find owners that are not in the registers
+(柳树沟村).
+"""
 
 from __future__ import annotations
 
@@ -13,14 +15,21 @@ from daibiao.prose.claims.clause import Clause, ClausePart
 from daibiao.prose.lexicon.vocabulary import Names, Role, Word
 
 THAT = "该处"
-_KINDS = {"村": "village", "区": "village", "组": "group", "家": "home", "站": "home", "所": "unit"}
+_KIND_BY_SUFFIX = {
+    "村": "village",
+    "区": "village",
+    "组": "group",
+    "家": "home",
+    "站": "home",
+    "所": "unit",
+}
 _PLACES = frozenset({"代表之家", "小组"})
-_ITS_HOME = "之家"
+_HOME_SUFFIX = "之家"
 _HOME = "代表之家"
 _HOMES = ("代表之家", "人大代表之家")
 _THE_VILLAGE = frozenset({"村", "本村", "村里", "村上", "村里的"})
 _VILLAGE = "村"
-_OURS = re.compile("(?:[我咱俺]们?|本|全)(?:村|社区)里?$")
+_OUR_VILLAGE = re.compile("(?:[我咱俺]们?|本|全)(?:村|社区)里?$")
 _VILLAGES_DEPUTIES = lazy_re(r"(?<![^，。；：\n])村[里上](?:的|几位|各位)?(?:人大)?代表(?!之家)")
 # 青年代表发挥特长, 调解员队伍: what follows is theirs, not the town's
 _SOME_PEOPLE = lazy_re(
@@ -28,10 +37,10 @@ _SOME_PEOPLE = lazy_re(
     "|[^全各每代人镇乡个\\W\\d]{2,3}小组(?=活动最|做得|抓得|最)"
     "|(?:镇|村|各村)?(?:人民)?(?:调解|联络|信息|宣讲|监督|志愿|义务|巡逻|服务|工作|先锋|突击)(?:员|者|队|团)"
 )
-_OF_TWO = ("前者", "后者")
+_FORMER_AND_LATTER = ("前者", "后者")
 _TITLES = frozenset({"代表", "镇代表", "县代表", "市代表", "党员代表", "女代表"})
 # 按居住地编入小组, 围绕“双减”政策落实开展调研
-_HOW = (
+_MANNER_MARKERS = (
     "按",
     "按照",
     "因",
@@ -52,35 +61,38 @@ _A_GROUP = lazy_re("第[一二三四五六七八九十]{1,2}(?:[^\\W\\d]{2}小|�
 _ME = frozenset({"我", "本人"})
 _MASKED = frozenset({"某", "某某"})
 _NO_NAME = lazy_re("^[受因赶趁把让给]|[前后时]$")
-_FULL_NAME = 3
-_SHORT = 6
+_FULL_NAME_LENGTH = 3
+_CONTEXT_LENGTH = 6
 _ADVERBS = frozenset("全多常单万方时成来向")  # 全方位, 多角度
 
 
-def pointed_at(
+def resolve_demonstrative(
     text: str, words: Iterable[Word], owner: tuple[str, ...], names: Names
 ) -> tuple[str, ...]:
-    """The names meant by such a word, the word itself where nobody of its kind was named; empty
-    where there is none.
+    """Return the owners that a word like 该村 refers to.
+
+    Return the word itself if no owner is of its kind, and () if there is no such word.
     """
     for word in words:
         if word.means == THAT:
             phrase = text[word.start : word.end]
             kinds = {named.kind for name in owner for named in names.get(name, ())}
-            return owner if _KINDS.get(phrase[-1]) in kinds else (phrase,)
+            return owner if _KIND_BY_SUFFIX.get(phrase[-1]) in kinds else (phrase,)
     return ()
 
 
-def is_of_several(parts: Sequence[ClausePart]) -> bool:
+def has_several_owners(parts: Sequence[ClausePart]) -> bool:
     """Whether the parts name several places, so that what follows may be of any: 化解6起."""
     named = [{word.means for word in part.own if word.role is Role.NAME} for part in parts]
     return len({frozenset(names) for names in named if names}) > 1 and all(named)
 
 
-def told_by(text: str, owner: tuple[str, ...], words: list[Word], names: Names) -> list[Word]:
-    """Under 代表王建国履职报告 whoever says 我 is he.
+def resolve_first_person(
+    text: str, owner: tuple[str, ...], words: list[Word], names: Names
+) -> list[Word]:
+    """Drop 我 under an owner (代表王建国履职报告); otherwise turn 我村 into a name.
 
-    我村 is the village named before it, or one that nothing names; so is 村里 before 代表.
+    我村, and 村里 before 代表, mean the last village named, or an unknown one.
     """
     if owner:
         return [word for word in words if word.means not in _ME]
@@ -88,35 +100,37 @@ def told_by(text: str, owner: tuple[str, ...], words: list[Word], names: Names) 
     for word in words:
         if any(named.kind == "village" for named in names.get(word.means, ())):
             village = word.means
-        is_ours = _OURS.search(text, max(0, word.start - _SHORT), word.end)
+        is_ours = _OUR_VILLAGE.search(text, max(0, word.start - _CONTEXT_LENGTH), word.end)
         is_ours = is_ours if word.role is not Role.NAME else None
         is_one = is_ours or _VILLAGES_DEPUTIES.match(text, word.start)
         rewritten.append(replace(word, role=Role.NAME, means=village) if is_one else word)
     return rewritten
 
 
-def one_of_two(words: list[Word]) -> list[Word]:
-    """The words with 前者 and 后者 as the two names said before; unknown where none are."""
+def resolve_former_latter(words: list[Word]) -> list[Word]:
+    """Replace 前者 and 后者 with the two preceding names, or mark them unknown."""
     named, rewritten = list[str](), list[Word]()
-    is_told = False
+    was_referenced = False
     for word in words:
-        if word.means in _OF_TWO:
-            is_told = True
-            is_clear = len(named) == len(_OF_TWO)
+        if word.means in _FORMER_AND_LATTER:
+            was_referenced = True
+            is_clear = len(named) == len(_FORMER_AND_LATTER)
             role = Role.NAME if is_clear else Role.UNKNOWN
-            means = named[_OF_TWO.index(word.means)] if is_clear else word.means
-            rewritten.append(replace(word, role=role, means=means))
+            meaning = named[_FORMER_AND_LATTER.index(word.means)] if is_clear else word.means
+            rewritten.append(replace(word, role=role, means=meaning))
             continue
         if word.role is Role.NAME:
-            named = [] if is_told else [name for name in named if name != word.means]
+            named = [] if was_referenced else [name for name in named if name != word.means]
             named.append(word.means)
-            is_told = False
+            was_referenced = False
         rewritten.append(word)
     return rewritten
 
 
-def at_their_home(text: str, words: list[Word], owner: Sequence[str], names: Names) -> list[Word]:
-    """The words with 村代表之家 as the home of the one village that was spoken of."""
+def resolve_village_home(
+    text: str, words: list[Word], owner: Sequence[str], names: Names
+) -> list[Word]:
+    """Replace 村代表之家 with the home of the only village mentioned."""
     places, rewritten = {*owner}, list[Word]()
     for word in words:
         if word.role is Role.NAME:
@@ -135,50 +149,52 @@ def at_their_home(text: str, words: list[Word], owner: Sequence[str], names: Nam
     return rewritten
 
 
-def strangers(text: str, clause: Clause, owner: Sequence[str]) -> tuple[str, ...]:
-    """Whose numbers follow where the registers do not know the name: 柳树沟村, 代表马建国.
+def find_unknown_owners(text: str, clause: Clause, owner: Sequence[str]) -> tuple[str, ...]:
+    """Return at most one owner that is not in the registers: 柳树沟村, 代表马建国.
 
-    Where the clause counts, whatever stands before its verb: 志愿者队伍接待群众12人次，收集意见5条.
+    In a clause with a number, any unknown subject qualifies: 志愿者队伍接待群众12人次，收集意见5条.
     """
     words, is_counted = clause.words, bool(clause.parts)
     if any(word.role is Role.NAME for word in words):
         return ()
     if words and (some := _SOME_PEOPLE.match(text, words[0].start, clause.end)):
         return (some[0],)
-    if not owner and (that := _one_pointed_at(text, clause)):
+    if not owner and (that := _find_demonstrative(text, clause)):
         return (that,)  # 我们这个小组有9名代表，全年活动5次
-    begins = next((word for word in words if word.role is not Role.IDLE), None)
-    if begins and text[max(0, begins.start - _SHORT) : begins.start].rstrip("“‘").endswith(_HOW):
+    first = next((word for word in words if word.role is not Role.IDLE), None)
+    if first and text[max(0, first.start - _CONTEXT_LENGTH) : first.start].rstrip("“‘").endswith(
+        _MANNER_MARKERS
+    ):
         return ()
     names = [
         named
         for word, other in pairwise(words)
-        if word.end == other.start and (named := _place(text, word, other, begins))
+        if word.end == other.start and (named := _unknown_name(text, word, other, first))
     ]
     is_acting = is_counted and any(word.role is Role.ACT for word in words)
-    is_name = begins is not None and begins.role is Role.UNKNOWN and len(begins.means) > 1
-    if begins and is_name and (is_acting or _is_person(begins.means)):
-        names.append(begins.means)
+    is_name = first is not None and first.role is Role.UNKNOWN and len(first.means) > 1
+    if first and is_name and (is_acting or _is_person(first.means)):
+        names.append(first.means)
     return tuple(names[:1])
 
 
-def _one_pointed_at(text: str, clause: Clause) -> str:
-    """本家 anywhere in a clause, 该所 and 第一组 where it begins; else empty."""
+def _find_demonstrative(text: str, clause: Clause) -> str:
+    """Return 本家 from anywhere in the clause, 该所 or 第一组 from its start, or ""."""
     for word in clause.words:
-        told = text[word.start : word.end]
-        if word.means == THAT and (told.startswith(_OUR) or word is clause.words[0]):
-            return told
+        phrase = text[word.start : word.end]
+        if word.means == THAT and (phrase.startswith(_OUR) or word is clause.words[0]):
+            return phrase
     group = _A_GROUP.match(text, clause.words[0].start, clause.end) if clause.words else None
     return group[0] if group else ""
 
 
-def _place(text: str, word: Word, other: Word, begins: Word | None) -> str:
-    """Before 村 anywhere, before 代表小组 where a clause begins; a deputy behind the title."""
-    is_place = other.means == "行政村" or (other.means in _PLACES and word is begins)
+def _unknown_name(text: str, word: Word, other: Word, first: Word | None) -> str:
+    """Return the name before 村 or an opening 代表小组, or after a deputy's title; else ""."""
+    is_place = other.means == "行政村" or (other.means in _PLACES and word is first)
     if word.role is Role.UNKNOWN and is_place and len(word.means) > 1:  # 乡村 is none
         return text[word.start : other.end]
-    if other.role is Role.UNKNOWN and other.means.startswith(_ITS_HOME):  # 农机站代表之家
-        return text[word.start : other.start + len(_ITS_HOME)]
+    if other.role is Role.UNKNOWN and other.means.startswith(_HOME_SUFFIX):  # 农机站代表之家
+        return text[word.start : other.start + len(_HOME_SUFFIX)]
     if word.means not in _TITLES or other.role is not Role.UNKNOWN:
         return ""
     size = next((size for size in (3, 2) if may_be_a_name(other.means[:size])), 0)
@@ -189,10 +205,10 @@ def _is_person(name: str) -> bool:
     """Whether the text is a person's name, also where it is masked: 张建国, 王某."""
     if name[1:] in _MASKED:
         return True
-    return len(name) == _FULL_NAME and name[0] not in _ADVERBS and may_be_a_name(name)
+    return len(name) == _FULL_NAME_LENGTH and name[0] not in _ADVERBS and may_be_a_name(name)
 
 
-def is_spoken_of(text: str, clause: Clause, strange: Sequence[str]) -> bool:
-    """Whether the next sentence may still speak of it: of 该家, but not of 受政策 or 栽秧前."""
-    is_a_name = strange and clause.begins_sentence and not _NO_NAME.search(strange[0])
-    return bool(is_a_name or _one_pointed_at(text, clause))
+def may_remain_owner(text: str, clause: Clause, unknown_owners: Sequence[str]) -> bool:
+    """Return whether the owner may carry into the next sentence: 该家, but not 受政策 or 栽秧前."""
+    is_a_name = unknown_owners and clause.begins_sentence and not _NO_NAME.search(unknown_owners[0])
+    return bool(is_a_name or _find_demonstrative(text, clause))

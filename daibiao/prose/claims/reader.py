@@ -1,7 +1,7 @@
-"""A quantity read as a claim: what is counted, whose, when, against what, done or planned.
+"""Read quantities as claims: what is counted, whose, when, on what basis, and done or planned.
 
-Every word near the number plays one of these parts or changes nothing; a word that does not is
-`left` over, and whoever compares the number with a register must ask about it.
+Every word near a number fills one of these roles or is filler. Any other goes into `Claim.left`,
+and the user must be asked before the number is compared with a register.
 """
 
 from __future__ import annotations
@@ -11,11 +11,15 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from daibiao.prose.claims.above import lines_of
-from daibiao.prose.claims.claim import UNCLEAR, Claim, unread
-from daibiao.prose.claims.led_in import with_subjects
+from daibiao.prose.claims.claim import UNCLEAR, Claim, heading_claim
+from daibiao.prose.claims.led_in import attach_subjects
 from daibiao.prose.claims.line_reader import LineReader
-from daibiao.prose.claims.origins import of_whom
-from daibiao.prose.claims.pointing import at_their_home, one_of_two, told_by
+from daibiao.prose.claims.origins import without_origins
+from daibiao.prose.claims.pointing import (
+    resolve_first_person,
+    resolve_former_latter,
+    resolve_village_home,
+)
 from daibiao.prose.claims.scope import ClaimScope
 from daibiao.prose.document import parse
 from daibiao.prose.lexicon.vocabulary import NO_NAMES, NameBook, Names, Word, words_of
@@ -40,30 +44,35 @@ def read_claims(
     year = parse(text).reported_year(Basis.MENTIONED)
     names = names if isinstance(names, NameBook) else NameBook(names)
     claims: dict[int, Claim] = {}
-    told: list[frozenset[str]] = []
-    at = reached = 0
-    titled = [frozenset({"代表建议"})] if is_on_suggestions(text) else []
+    row_topics: list[frozenset[str]] = []
+    at = previous_start = 0
+    title_topics = [frozenset({"代表建议"})] if is_on_suggestions(text) else []
     for line in lines_of(text, names):
-        inside = []
+        line_slots = []
         while at < len(quantity_slots) and quantity_slots[at].start < line.end:
-            inside += [quantity_slots[at]] if quantity_slots[at].start >= line.start else []
+            line_slots += [quantity_slots[at]] if quantity_slots[at].start >= line.start else []
             at += 1
-        if inside:
-            words = told_by(
+        if line_slots:
+            words = resolve_first_person(
                 text, line.above.owner, words_of(text, line.start, line.end, names), names
             )
-            words = [*of_whom(text, words, line.above.owner, names)]
-            words = one_of_two(at_their_home(text, words, line.above.owner, names))
-            words = [_so_far(text, word, line.above) for word in words]
+            words = [*without_origins(text, words, line.above.owner, names)]
+            words = resolve_former_latter(
+                resolve_village_home(text, words, line.above.owner, names)
+            )
+            words = [_limit_to_period(text, word, line.above) for word in words]
             reader = LineReader(text, line.above, year, names, line.heading)
-            reader.memory += titled
-            if _is_next_row(text, reached, line.end):
-                reader.memory[:0] = told
-            read = list(reader.read(words, inside))
-            read = list(with_subjects(text, line, words, read))
-            claims |= {claim.slot.start: claim for claim in read}
-            told, reached = [_told_by(claim) for claim in read[-1:]], line.start
-    return tuple(claims.get(slot.start) or unread(slot) for slot in quantity_slots)
+            reader.earlier_topics += title_topics
+            if _is_next_row(text, previous_start, line.end):
+                reader.earlier_topics[:0] = row_topics
+            line_claims = list(reader.read(words, line_slots))
+            line_claims = list(attach_subjects(text, line, words, line_claims))
+            claims |= {claim.slot.start: claim for claim in line_claims}
+            row_topics, previous_start = (
+                [_row_topic(claim) for claim in line_claims[-1:]],
+                line.start,
+            )
+    return tuple(claims.get(slot.start) or heading_claim(slot) for slot in quantity_slots)
 
 
 def is_on_suggestions(text: str) -> bool:
@@ -71,8 +80,8 @@ def is_on_suggestions(text: str) -> bool:
     return _ON_SUGGESTIONS.match(text) is not None
 
 
-def _so_far(text: str, word: Word, above: ClaimScope) -> Word:
-    """In a report on three quarters, 今年以来 are these, and 目前 is no end of the year."""
+def _limit_to_period(text: str, word: Word, above: ClaimScope) -> Word:
+    """In a report on three quarters, make 今年以来 those months, and 目前 not the year's end."""
     if not above.months.startswith("1-"):
         return word
     if text.startswith("今年以来", word.start):
@@ -85,7 +94,7 @@ def _is_next_row(text: str, start: int, end: int) -> bool:
     return text.count("\n", start, end) == 1 and text.find("。", start, end) < 0
 
 
-def _told_by(row: Claim) -> frozenset[str]:
-    """What a row tells the next one, with a mark where it counts only some."""
-    is_some = row.says & _NARROWING and row.says & _COUNTED
-    return row.says if row.is_of_the_town_and_year and not is_some else row.says | {UNCLEAR}
+def _row_topic(row: Claim) -> frozenset[str]:
+    """Return the meanings that the next row inherits, marked unclear if this row is a subset."""
+    is_subset = row.says & _NARROWING and row.says & _COUNTED
+    return row.says if row.is_of_the_town_and_year and not is_subset else row.says | {UNCLEAR}

@@ -1,7 +1,7 @@
-"""What a report has said so far: whose numbers it gives, of which time, and whether they were done.
+"""The context of a number: its owner, its time, and whether it is done or planned.
 
-A sentence leaves out what the one before it, its paragraph or its heading has said. What is said
-anew takes its place; what the next sentence would have to guess is marked as unclear.
+A sentence inherits these from the previous sentence, its paragraph and its heading. New information
+replaces them, and an inherited value that would be a guess is marked as unclear.
 """
 
 from __future__ import annotations
@@ -35,7 +35,7 @@ class Mood(StrEnum):
 
 
 class Against(StrEnum):
-    """What the number is measured by, where it is no count of its own."""
+    """The basis of a number that is not a plain count."""
 
     NOTHING = ""
     EACH = "每一个的数"
@@ -65,22 +65,23 @@ _AGAINST = {
     "sum": Against.NOTHING,
 }
 _MOODS = {"plan": Mood.PLAN, "aim": Mood.AIM, "rule": Mood.RULE}
-_OF_ONE_SENTENCE = frozenset({Mood.AIM, Mood.RULE})
-_BY_THE_ONE_BEFORE = frozenset({"then", "quarter", "really", "now", "sameyear"})
-_QUARTER = 2  # from its first month to its last
-_NEARLY_ALL = frozenset({"1-10", "1-11"})  # 截至11月底 is the day of the report
+_SENTENCE_MOODS = frozenset({Mood.AIM, Mood.RULE})
+_RELATIVE_TIMES = frozenset({"then", "quarter", "really", "now", "sameyear"})
+_QUARTER_SPAN = 2  # from its first month to its last
+_NEARLY_WHOLE_YEAR = frozenset({"1-10", "1-11"})  # 截至11月底 is the day of the report
 _SEASONS = frozenset({"harvest", "season"})
-_LASTS = frozenset({Against.EACH})
+_PERSISTENT_BASES = frozenset({Against.EACH})
 _MONTHS = re.compile(r"\d{1,2}(?:-\d{1,2})?")
 _YEAR = re.compile(r"(20\d\d)(-?)")
 
 
 @dataclass(frozen=True)
 class ClaimScope:
-    """`months` says which part of the year (`1-6`); `owner` are the names last spoken of, `body`
-    another office that acts. `is_said` is false where the time was said in an earlier sentence,
-    `is_owner_clear` where the owner was, and gave its own numbers there; `subject` is what a
-    heading is about, where that is something particular.
+    """The context in force at one point of a text.
+
+    `months` is a part of the year (`1-6`), `owner` the latest names, and `body` another office that
+    acts. `is_time_clear` is false if the time comes from an earlier sentence; `is_owner_clear` is
+    false if the owner does, and had numbers there. `subject` is a heading's particular subject.
     """
 
     time: Time = Time.YEAR
@@ -94,9 +95,9 @@ class ClaimScope:
     subject: Subject | None = None
 
     def after(self, word: Word, year: int | None) -> ClaimScope:
-        """`year` is the year that the text speaks of, where that is known."""
+        """Return the scope after one word; `year` is the reported year, if known."""
         if word.role is Role.WHEN:
-            return self._timed(word.means, year)
+            return self._with_time(word.means, year)
         if word.role is Role.MOOD:
             # an aim ends with its sentence, and the plan that it is part of goes on
             return self if self.mood is Mood.PLAN else replace(self, mood=_MOODS[word.means])
@@ -107,38 +108,40 @@ class ClaimScope:
             return replace(self, owner=(), against=nothing, is_owner_clear=True)
         return self
 
-    def _timed(self, means: str, year: int | None) -> ClaimScope:
-        if _MONTHS.fullmatch(means):
-            return self._in_months(means)
-        if means in _TIMES:
-            is_known = means in _SEASONS and self._is_of_a_month
-            return self if is_known else replace(self, time=_TIMES[means], months="", is_said=True)
-        if means == "sofar":
-            return replace(self._timed("year", year), mood=Mood.DONE)
-        if means in _BY_THE_ONE_BEFORE:
-            return self._by_the_time_before(means)
-        if match := _YEAR.fullmatch(means):
+    def _with_time(self, meaning: str, year: int | None) -> ClaimScope:
+        if _MONTHS.fullmatch(meaning):
+            return self._in_months(meaning)
+        if meaning in _TIMES:
+            is_known = meaning in _SEASONS and self._has_explicit_month
+            return (
+                self if is_known else replace(self, time=_TIMES[meaning], months="", is_said=True)
+            )
+        if meaning == "sofar":
+            return replace(self._with_time("year", year), mood=Mood.DONE)
+        if meaning in _RELATIVE_TIMES:
+            return self._with_relative_time(meaning)
+        if match := _YEAR.fullmatch(meaning):
             return self._in_year(int(match[1]), year, is_since=bool(match[2]))
-        against = Against.NOTHING if self.against in _LASTS else self.against
+        against = Against.NOTHING if self.against in _PERSISTENT_BASES else self.against
         mood = Mood.DONE if self.mood is Mood.RULE else self.mood
         return replace(self, time=Time.YEAR, months="", mood=mood, against=against, is_said=True)
 
     @property
-    def _is_of_a_month(self) -> bool:
+    def _has_explicit_month(self) -> bool:
         """Whether this sentence, or the heading, says in which month."""
         return self.time is Time.PART and self.months.isdigit() and self.is_said
 
-    def _by_the_time_before(self, means: str) -> ClaimScope:
-        if means == "then":
+    def _with_relative_time(self, meaning: str) -> ClaimScope:
+        if meaning == "then":
             is_known = self.time is Time.PART and self.months.isdigit()
             return self if is_known else replace(self, time=Time.EVENT, months="", is_said=True)
-        if means == "sameyear":  # 截至三季度末，当年代表建议…
-            return self if self.time is Time.PART else self._timed("year", None)
-        if means == "quarter":
-            first, last = _ends(self.months) if self.time is Time.PART else (0, 0)
-            is_known = last - first == _QUARTER
+        if meaning == "sameyear":  # 截至三季度末，当年代表建议…
+            return self if self.time is Time.PART else self._with_time("year", None)
+        if meaning == "quarter":
+            first, last = _month_range(self.months) if self.time is Time.PART else (0, 0)
+            is_known = last - first == _QUARTER_SPAN
             return self if is_known else replace(self, time=Time.UNCLEAR, months="", is_said=True)
-        if means == "really":
+        if meaning == "really":
             time = Time.YEAR if self.time is Time.OUTSET else self.time
             return replace(self, time=time, mood=Mood.DONE)
         is_before = self.time in {Time.PAST, Time.YEARS}
@@ -150,24 +153,26 @@ class ClaimScope:
             return replace(self, is_said=True)
         return replace(self, time=Time.PART, months=months, is_said=True)
 
-    def _in_year(self, year_said: int, year: int | None, *, is_since: bool) -> ClaimScope:
+    def _in_year(self, named_year: int, year: int | None, *, is_since: bool) -> ClaimScope:
         """The scope of a year that is named; one after the report's is its outlook."""
-        if year_said == year or (year is None and not is_since):
-            return self._timed("year", year)
-        if year is not None and year_said > year:
+        if named_year == year or (year is None and not is_since):
+            return self._with_time("year", year)
+        if year is not None and named_year > year:
             return replace(self, mood=Mood.PLAN)
         return replace(self, time=Time.YEARS if is_since else Time.PAST, months="", is_said=True)
 
     def next_clause(self) -> ClaimScope:
-        """An average or a difference is said at its own number."""
-        is_kept = self.against in _LASTS or self.against is Against.NOTHING
-        return self if is_kept else replace(self, against=Against.NOTHING)
+        """Return the next clause's scope; of the bases, only "each" carries over."""
+        persists = self.against in _PERSISTENT_BASES or self.against is Against.NOTHING
+        return self if persists else replace(self, against=Against.NOTHING)
 
     def next_sentence(self, above: ClaimScope, *, keeps_owner: bool, is_clear: bool) -> ClaimScope:
-        """`above` is what the heading says. A plan lasts to the end of its paragraph, and a look
-        back under its heading (比今年实际的多) to the end of the sentence.
+        """Return the next sentence's scope; `above` is the heading's.
+
+        A plan lasts to the end of its paragraph. A look back under a plan heading (比今年实际的多)
+        ends with its sentence.
         """
-        is_over = self.mood in _OF_ONE_SENTENCE or above.mood is Mood.PLAN
+        is_over = self.mood in _SENTENCE_MOODS or above.mood is Mood.PLAN
         return replace(
             self,
             against=Against.NOTHING,
@@ -176,14 +181,14 @@ class ClaimScope:
             body=above.body,
             is_owner_clear=is_clear or not keeps_owner or self.owner == above.owner,
             is_said=(self.time, self.months) == (above.time, above.months)
-            or self.months in _NEARLY_ALL,
+            or self.months in _NEARLY_WHOLE_YEAR,
         )
 
 
-def heard(scope: ClaimScope, words: Sequence[Word], year: int | None) -> ClaimScope:
-    """The scope behind these words; 一季度和二季度 are one stretch of the year.
+def apply_words(scope: ClaimScope, words: Sequence[Word], year: int | None) -> ClaimScope:
+    """Return the scope after the words, joining 一季度和二季度 into one period.
 
-    每名代表全年走访12户次 is still the number of each.
+    A time does not end "each": 每名代表全年走访12户次.
     """
     months, is_each = "", False
     for word in words:
@@ -192,16 +197,16 @@ def heard(scope: ClaimScope, words: Sequence[Word], year: int | None) -> ClaimSc
         if is_each and word.role is Role.WHEN:
             scope = replace(scope, against=Against.EACH)
         if word.role is Role.WHEN and _MONTHS.fullmatch(word.means):
-            scope = _joined(scope, months) if months and scope.time is Time.PART else scope
+            scope = _join_periods(scope, months) if months and scope.time is Time.PART else scope
             months = scope.months
         elif word.role not in {Role.IDLE, Role.LIST}:
             months = ""
     return scope
 
 
-def _joined(scope: ClaimScope, before: str) -> ClaimScope:
-    """The scope of both stretches: 上半年6月 is June; with a gap between them it is unclear."""
-    (first, last), (start, end) = (_ends(months) for months in (before, scope.months))
+def _join_periods(scope: ClaimScope, before: str) -> ClaimScope:
+    """Combine two periods: 上半年6月 is June, and periods with a gap are unclear."""
+    (first, last), (start, end) = (_month_range(months) for months in (before, scope.months))
     if first <= start and end <= last:
         return scope
     if start == last + 1:
@@ -209,12 +214,12 @@ def _joined(scope: ClaimScope, before: str) -> ClaimScope:
     return replace(scope, time=Time.UNCLEAR, months="")
 
 
-def _ends(months: str) -> tuple[int, int]:
+def _month_range(months: str) -> tuple[int, int]:
     first, _, last = months.partition("-")
     return int(first), int(last or first)
 
 
-def with_whom(scope: ClaimScope, words: Sequence[Word]) -> ClaimScope:
-    """The scope of the body with whom it was done: 配合县人大开展视察2次、调研1次."""
+def apply_partner_body(scope: ClaimScope, words: Sequence[Word]) -> ClaimScope:
+    """Add the body that the work was done with: 配合县人大开展视察2次、调研1次."""
     bodies = [word.means for word in words if word.role is Role.BODY]
     return replace(scope, body=bodies[0]) if bodies and not scope.body else scope

@@ -1,7 +1,7 @@
-"""A particular subject in a stretch of text: a campaign, a field of work, some people, an office.
+"""Find particular subjects in a text: a campaign, a field of work, a group or an office.
 
-Reports say much before a number that changes nothing (俯下身子听民声). What names one subject may
-be all that the number is of (助力秸秆禁烧), unless it is one example among others.
+Much that precedes a number is rhetoric (俯下身子听民声). A named subject may restrict the number
+(助力秸秆禁烧), unless it is one example among several.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ CHANNELS = "channels"
 MATTERS = "matters"
 PLACES = "places"
 TIMES = "times"
-SOME = "some"  # said to be a part, whatever is counted
+SOME = "some"  # an explicit subset of whatever is counted
 _KINDS = {word: kind for word, kind in families("subjects").items() if word != kind}
 _LENGTHS = lengths_of(_KINDS)
 _CAMPAIGN = lazy_re(
@@ -27,8 +27,8 @@ _CAMPAIGN = lazy_re(
     "|[\u4e00-\u9fff]{0,4}(?:专项(?:行动|整治|治理)|[春夏秋冬]季行动|百日攻坚|攻坚[战行]|大排查|侧记)"
     "|“[^“”，。]{2,10}[月周]”|(?<=活动)期间"
 )
-# what all that deputies do is called
-_OF_ALL = lazy_re(
+# Campaigns that cover all of the deputies' work.
+_UMBRELLA_CAMPAIGN = lazy_re(
     "代表之家|联络站|代表在行动|双联|两联|五个一|三抓三促|家站|履职|代表活动|全过程|主题教育|学习教育"
 )
 # a sentence that sweeps over many things
@@ -41,7 +41,7 @@ _AS_AN_EXAMPLE = lazy_re(
     "等(?![待候])|像[^，]*[一那]样|以[^，]*为(?:抓手|载体|平台|契机|依托|牵引|突破口|切入点)|[例比]如|会同|其中|不间断|不空岗|[^，]*多[^，]*、[^，]*少|的目标|不再|不只|不仅|不光|尽管|虽然|避开|锚定|^[并还]在|^连同"
 )
 _MARK = r"[\W\d]*(?:[一二三四五六七八九十]{1,2}[是\W]+)?"
-# 南坪选区; a town only where it is told apart: 隔河相望的白杨乡
+# 南坪选区; a town only after a modifier: 隔河相望的白杨乡
 _A_PLACE = lazy_re(
     rf"{_MARK}(?P<told>[^，]{{0,10}}的)??"
     r"(?P<name>[^\W各全每个的在进我本]{2,3}?(?:村|社区|选区|片区|(?(told)[乡镇]|(?!))))"
@@ -58,18 +58,20 @@ _SOME_DEPUTIES = lazy_re(
     r"|[^\W各全每个的人大]{2,4}代表小组(?=工作情况|活动情况|的))"
 )
 _OWN_OFFICE = "人大办"
-_CALLED_SO = lazy_re("镇|乡[人第2]|街道|(?:(?<=族)|[^，。]{0,6}族)[镇乡]|(?<=[牧渔]民)群众")
+_NAME_SUFFIX = lazy_re("镇|乡[人第2]|街道|(?:(?<=族)|[^，。]{0,6}族)[镇乡]|(?<=[牧渔]民)群众")
 _IN_A_TITLE = lazy_re(r"镇(?:20\d\d年|人大|人民)")  # 双涧集镇2024年度
 _AND = lazy_re("、[^、]+[和及与]")
-_A_LIST = 2  # signs between three things
+_MIN_LIST_SEPARATORS = 2  # three items
 _CLAUSE = lazy_re("[^，,。；;：:！？\n]+")
 _BEFORE_A_BODY = lazy_re(rf"{_MARK}[我本]?[镇乡县区市村各]?[镇乡村]?")
 
 
 @dataclass(frozen=True, slots=True)
 class Subject:
-    """`kind` is the first word of its line in `words/subjects.txt`; `is_a_label` where a
-    heading says nothing else.
+    """A subject and its offset.
+
+    `kind` is the first word of its line in `words/subjects.txt`; `is_a_label` means that it is a
+    whole heading.
     """
 
     words: str
@@ -83,7 +85,7 @@ class Subject:
 
 
 def subjects_in(text: str, start: int, end: int, words: Sequence[Word]) -> list[Subject]:
-    """Those of one sentence or heading that are no examples; `words` are its words."""
+    """Return the subjects of one sentence or heading, except examples; `words` are its words."""
     is_sweeping = bool(_SWEEPING.search(text, start, end))
     found: list[Subject] = []
     for clause in _CLAUSE.finditer(text, start, end):
@@ -92,21 +94,21 @@ def subjects_in(text: str, start: int, end: int, words: Sequence[Word]) -> list[
         if is_sweeping:  # a campaign that has a clause to itself is no example
             found += () if _SWEEPING.search(clause[0]) else _campaigns(text, *clause.span())
             continue
-        named = [s for s in _named(text, *clause.span()) if _is_a_word(s, words)]
-        found += [s for s in named if _is_by_itself(text, s, *clause.span())]
+        named = [s for s in _find_listed(text, *clause.span()) if _is_a_word(s, words)]
+        found += [s for s in named if _is_standalone(text, s, *clause.span())]
         found += _campaigns(text, *clause.span())
-        found += _others(text, words, *clause.span())
+        found += _find_other_actors(text, words, *clause.span())
     return found
 
 
 def mentioned(sentence: str) -> list[Subject]:
-    """All that the list knows, examples too."""
-    named = [*_named(sentence, 0, len(sentence))]
+    """Return every listed subject in the sentence, including examples."""
+    named = [*_find_listed(sentence, 0, len(sentence))]
     words = words_of(sentence, 0, len(sentence)) if named else ()
     return [subject for subject in named if _is_a_word(subject, words)]
 
 
-def _named(text: str, start: int, end: int) -> Iterator[Subject]:
+def _find_listed(text: str, start: int, end: int) -> Iterator[Subject]:
     at = start
     while at < end:
         sizes = (size for size in _LENGTHS.get(text[at : at + 2], ()) if at + size <= end)
@@ -118,17 +120,17 @@ def _named(text: str, start: int, end: int) -> Iterator[Subject]:
 
 def _campaigns(text: str, start: int, end: int) -> Iterator[Subject]:
     for match in _CAMPAIGN.finditer(text, start, end):
-        if not _OF_ALL.search(match[0]) or match[0].endswith(("月”", "周”")):
+        if not _UMBRELLA_CAMPAIGN.search(match[0]) or match[0].endswith(("月”", "周”")):
             yield Subject(match[0], MATTERS, match.start())
 
 
-def _others(text: str, words: Sequence[Word], start: int, end: int) -> Iterator[Subject]:
-    """Who acts in a clause and is not the whole congress: 南坪选区, 市人大, 住在外岛的代表."""
+def _find_other_actors(text: str, words: Sequence[Word], start: int, end: int) -> Iterator[Subject]:
+    """Yield actors other than the whole congress: 南坪选区, 市人大, 住在外岛的代表."""
     inside = [word for word in words if start <= word.start < end]
     unknown = {word.start for word in inside if word.role is Role.UNKNOWN}
     if (match := _A_PLACE.match(text, start, end)) and match.start("name") in unknown:
         yield Subject(match["name"], BODIES, match.start("name"))
-    if (match := _A_HOME.match(text, start, end)) and _is_a_stranger(match, inside):
+    if (match := _A_HOME.match(text, start, end)) and _is_unknown_name(match, inside):
         yield Subject(match["name"], BODIES, match.start("name"))
     body = next((word for word in inside if word.role is Role.BODY), None)
     is_other = (
@@ -141,8 +143,8 @@ def _others(text: str, words: Sequence[Word], start: int, end: int) -> Iterator[
         yield Subject(match["who"], SOME, match.start("who"))
 
 
-def _is_a_stranger(match: re.Match[str], words: Sequence[Word]) -> bool:
-    """Whether its name is none of the registers, and no word that reports use."""
+def _is_unknown_name(match: re.Match[str], words: Sequence[Word]) -> bool:
+    """Return whether the name is in neither the registers nor the vocabulary."""
     first = next((word for word in words if word.end > match.start("name")), None)
     is_named = any(word.role is Role.NAME for word in words)
     is_new = match["name"].startswith("第") or (first is not None and first.role is Role.UNKNOWN)
@@ -151,19 +153,19 @@ def _is_a_stranger(match: re.Match[str], words: Sequence[Word]) -> bool:
 
 def _is_a_word(subject: Subject, words: Sequence[Word]) -> bool:
     """Whether it is no part of a name or a time, and not the ends of two other words."""
-    met = [word for word in words if word.start < subject.end and subject.start < word.end]
-    known = [word for word in met if word.role is not Role.UNKNOWN]
+    overlapping = [word for word in words if word.start < subject.end and subject.start < word.end]
+    known = [word for word in overlapping if word.role is not Role.UNKNOWN]
     if any(word.role in {Role.NAME, Role.TOWN, Role.WHEN} for word in known):
         return False
-    is_inside = len(met) == 1 and met[0].role is not Role.IDLE
+    is_inside = len(overlapping) == 1 and overlapping[0].role is not Role.IDLE
     return is_inside or all(subject.start <= w.start and w.end <= subject.end for w in known)
 
 
-def _is_by_itself(text: str, subject: Subject, start: int, end: int) -> bool:
-    """An office counts where it acts; anything else where it is no item of a list."""
+def _is_standalone(text: str, subject: Subject, start: int, end: int) -> bool:
+    """Return whether an office is the actor, or another subject is outside any list or name."""
     if subject.kind == BODIES:
         return bool(_BEFORE_A_BODY.fullmatch(text, start, subject.start))
-    if _CALLED_SO.match(text, subject.end) or _IN_A_TITLE.match(text, subject.end - 1):
+    if _NAME_SUFFIX.match(text, subject.end) or _IN_A_TITLE.match(text, subject.end - 1):
         return False  # 茶园镇, 苗族布依族乡, 牧民群众
     commas = text.count("、", start + len("十一、"), end)
-    return commas + bool(commas and _AND.search(text, start, end)) < _A_LIST
+    return commas + bool(commas and _AND.search(text, start, end)) < _MIN_LIST_SEPARATORS

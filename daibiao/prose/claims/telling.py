@@ -1,4 +1,4 @@
-"""What the words of a stretch tell: things and acts, hints, names, and what is left over."""
+"""Collect what a run of words contributes to a claim: meanings, hints, owners and unknown words."""
 
 from __future__ import annotations
 
@@ -8,15 +8,14 @@ from itertools import pairwise
 
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.prose.claims.claim import Claim
-from daibiao.prose.claims.clause import CONTENT, Clause, ClausePart
-from daibiao.prose.claims.picking import SOME
+from daibiao.prose.claims.clause import CONTENT_ROLES, Clause, ClausePart
+from daibiao.prose.claims.picking import EXISTENTIALS
 from daibiao.prose.claims.scope import ClaimScope
 from daibiao.prose.lexicon.vocabulary import Names, Role, Word
 from daibiao.prose.quantities.slots import Slot
 
 _HINTS = frozenset({"有", "累计", "合计", "安排", "金额", "和", "达到"})
-# a name says what it is the name of: 代表周明远 says 代表
-_SIGNS = {Role.TOWN: "全镇", Role.LIST: "和"}
+_ROLE_HINTS = {Role.TOWN: "全镇", Role.LIST: "和"}
 _OFFICES = lazy_re(r"[^，。；、\d]{0,4}(?:单位|部门)")
 # 11个代表之家中, 47人里: all there are
 _AMONG = lazy_re(
@@ -29,11 +28,12 @@ _AMONG = lazy_re(
 _ALL = ("全部", "均已", "都已")
 _ALREADY = lazy_re("[^，。；、\\d均都]{2,6}已(?!经?(?:全部|有)|[^，。；]*\\d)")
 # lines of `idle.txt`
-_MAY_TELL = frozenset(
+_MEANINGFUL_FILLERS = frozenset(
     {"弄", "过关", "干活", "工作调动", "请求", "做工作", "受益", "班子", "不错", "推动"}
 )
-_OF_ALL = {(Role.WHEN, "year"), (Role.IDLE, "合计"), (Role.IDLE, "累计")}
+_TOTAL_MARKERS = {(Role.WHEN, "year"), (Role.IDLE, "合计"), (Role.IDLE, "累计")}
 
+# A name implies its kind: 周明远 implies 代表.
 KIND_WORDS = {
     "person": "代表",
     "group": "小组",
@@ -42,7 +42,7 @@ KIND_WORDS = {
     "matter": "某事",
     "session": "人代会",
 }
-# what a word sorts that clerks write freely in a column: 缺劳力的22户 are 联系户
+# For each free-text column, the thing that its values classify: 缺劳力的22户 are 联系户.
 SORTED = {
     "trouble": "联系户",
     "wish": "联系户",
@@ -57,31 +57,31 @@ SORTED = {
 
 
 def says_of(words: Iterable[Word]) -> frozenset[str]:
-    return frozenset(word.means for word in words if word.role in CONTENT)
+    return frozenset(word.means for word in words if word.role in CONTENT_ROLES)
 
 
 def content_of(text: str, words: Iterable[Word]) -> str:
-    """The words themselves, less names and what changes nothing."""
-    return "".join(text[word.start : word.end] for word in words if word.role in CONTENT)
+    """Return the content words as written, without names and filler."""
+    return "".join(text[word.start : word.end] for word in words if word.role in CONTENT_ROLES)
 
 
-def kinds_named(names: Iterable[str], book: Names) -> Iterator[str]:
-    """What each of the names is the name of."""
+def kinds_of_names(names: Iterable[str], index: Names) -> Iterator[str]:
+    """Yield the word for each name's kind."""
     for name in names:
         yield from (
-            KIND_WORDS[named.kind] for named in book.get(name, ()) if named.kind in KIND_WORDS
+            KIND_WORDS[named.kind] for named in index.get(name, ()) if named.kind in KIND_WORDS
         )
 
 
-def sorted_by(names: Iterable[str], book: Names) -> frozenset[str]:
-    """What the names sort that are none, but words of a column."""
-    kinds = {named.kind for name in names for named in book.get(name, ())}
+def things_classified_by(names: Iterable[str], index: Names) -> frozenset[str]:
+    """Return the things classified by those names that are values of a free-text column."""
+    kinds = {named.kind for name in names for named in index.get(name, ())}
     return frozenset(thing for kind, thing in SORTED.items() if kind in kinds)
 
 
 def hints_of(text: str, part: ClausePart) -> Iterator[str]:
-    """Words and signs before the number that may tell whose and of when it is."""
-    yield from (_SIGNS[word.role] for word in part.before if word.role in _SIGNS)
+    """Yield evidence around the number about its owner and time."""
+    yield from (_ROLE_HINTS[word.role] for word in part.before if word.role in _ROLE_HINTS)
     hinting = (*part.before, *(word for word in part.after if word.means != "达到"))
     yield from (w.means for w in hinting if w.role is Role.IDLE and w.means in _HINTS)
     if any(word.role is Role.WHEN and word.means == "year" for word in part.before):
@@ -90,45 +90,47 @@ def hints_of(text: str, part: ClausePart) -> Iterator[str]:
         yield from ("有", "中")
 
 
-def owned_by(scope: ClaimScope, words: Sequence[Word], only: int | None = None) -> ClaimScope:
-    """Names that were said belong to the following numbers, too."""
-    names = tuple(word.means for word in words if word.role is Role.NAME)[:only]
+def apply_owners(scope: ClaimScope, words: Sequence[Word], limit: int | None = None) -> ClaimScope:
+    """Make the names among the words the owners of the following numbers."""
+    names = tuple(word.means for word in words if word.role is Role.NAME)[:limit]
     return replace(scope, owner=names, is_owner_clear=True) if names else scope
 
 
-def narrowing(words: Sequence[Word]) -> tuple[str, ...]:
-    """Unknown words that narrow the one behind them: 植树活动 is one kind of activity."""
+def unknown_modifiers(words: Sequence[Word]) -> tuple[str, ...]:
+    """Return unknown words that modify a content word: 植树活动 is one kind of activity."""
     return tuple(
         word.means
         for word, other in pairwise(words)
-        if word.role is Role.UNKNOWN and other.role is not Role.UNKNOWN and other.role in CONTENT
+        if word.role is Role.UNKNOWN
+        and other.role is not Role.UNKNOWN
+        and other.role in CONTENT_ROLES
     )
 
 
-def left_over(words: Sequence[Word]) -> tuple[str, ...]:
+def unknown_words(words: Sequence[Word]) -> tuple[str, ...]:
     return tuple(word.means for word in words if word.role is Role.UNKNOWN)
 
 
-def passed_over(text: str, part: ClausePart) -> tuple[str, ...]:
-    """Idle words that may tell what became of a thing, or which ones are meant.
+def meaningful_fillers(text: str, part: ClausePart) -> tuple[str, ...]:
+    """Return filler words that may describe an outcome or select a subset.
 
-    All may that are said of some: 有3个代表之家比较偏远.
+    After a subset's number any filler qualifies: 有3个代表之家比较偏远.
     """
-    is_some = bool(part.before) and text[part.before[-1].start : part.slot.start] in SOME
+    is_subset = bool(part.before) and text[part.before[-1].start : part.slot.start] in EXISTENTIALS
     idle = [
         word
         for word in part.own
         if word.role is Role.IDLE
         and (
-            word.means in _MAY_TELL
-            or (is_some and word.start >= part.slot.end and word.end > word.start + 1)
+            word.means in _MEANINGFUL_FILLERS
+            or (is_subset and word.start >= part.slot.end and word.end > word.start + 1)
         )
     ]
     return tuple(text[word.start : word.end] for word in idle)
 
 
-def all_of(text: str, part: ClausePart) -> Iterator[str]:
-    """Words behind the number that speak of all of them: 6件实事已全部完工."""
+def universal_quantifiers(text: str, part: ClausePart) -> Iterator[str]:
+    """Yield the words after the number that mean "all of them": 6件实事已全部完工."""
     words = [text[word.start : word.end] for word in part.after]
     is_done = any(word.role is Role.ACT and word.means != "编入" for word in part.after)
     yield from (word[:2] for word in words if is_done and word.startswith(_ALL))
@@ -147,18 +149,18 @@ def is_source(text: str, clause: Clause) -> bool:
 
 
 def is_total(part: ClausePart) -> bool:
-    """Whether the number is of all there was: 全年支出4.1万元, 共收集意见31条."""
+    """Return whether the number is a total: 全年支出4.1万元, 共收集意见31条."""
     meanings = {(word.role, word.means) for word in part.before}
-    return bool(meanings & _OF_ALL)
+    return bool(meanings & _TOTAL_MARKERS)
 
 
-def joined(text: str, last: Claim | None, slot: Slot) -> Claim | None:
-    """The last claim, where only 、 stands between its number and this one: 126人次、15120元."""
+def adjacent_claim(text: str, last: Claim | None, slot: Slot) -> Claim | None:
+    """Return the previous claim if only 、 separates it and its unit differs: 126人次、15120元."""
     between = text[last.slot.end : slot.start] if last else ""
     return last if last and between in {"、", ""} and last.slot.unit != slot.unit else None
 
 
-def offices(text: str, slot: Slot) -> frozenset[str]:
+def office_count_marker(text: str, slot: Slot) -> frozenset[str]:
     """A mark that the number counts offices, not what they handle: 交由9个承办单位办理."""
     is_one = slot.unit in {"个", "家"} and _OFFICES.match(text, slot.end)
     return frozenset({"几个单位"}) if is_one else frozenset()

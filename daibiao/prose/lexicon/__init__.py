@@ -1,7 +1,6 @@
-"""The words of a sentence and the part that each plays (`vocabulary.py`, from `words/claims/`).
+"""Split a sentence into words with roles (`vocabulary.py`, from `words/claims/`).
 
-`times.py` reads times, `its_year.py` the year of a text, `afterwards.py` one that calls it 去年.
-`endings.py` reads in full items that share an ending, `comments.py` remarks that narrow nothing,
-`officialese.py` ornate stretches that do not either (采取……的方式, 对收到的建议逐件……),
-`there.py` words that mean something else where they stand (多办了, 当场指出).
+`times.py` parses time expressions, and `relative_years.py` handles reports that call their own year
+去年. `endings.py` expands items with a shared suffix. `comments.py` and `officialese.py` find
+phrases that restrict no number (采取……的方式, 对收到的建议逐件……).
 """

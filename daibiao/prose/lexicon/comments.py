@@ -1,4 +1,4 @@
-"""What a clause remarks on its topic: 培训抓得早, 最受欢迎. It narrows nothing."""
+"""Find commentary that restricts no number: 培训抓得早, 最受欢迎."""
 
 from __future__ import annotations
 
@@ -8,8 +8,8 @@ from collections.abc import Iterator
 _VERY = "(?:最|很|更|较|比较|颇|深|广|普遍|都|也)?"
 _DONE = "[抓做办干搞开走谈推落管用学讲访活听查跟联]得"
 _PEOPLE = "(?:广大|当地)?(?:群众|选民|农户|村民|大家|代表|各方|各界)?"
-_LIKED = "(?:广泛|普遍|一致|热烈|充分)?(?:欢迎|好评|肯定|认可|称赞|赞誉)"
-_KNOWN = (
+_PRAISE = "(?:广泛|普遍|一致|热烈|充分)?(?:欢迎|好评|肯定|认可|称赞|赞誉)"
+_STOCK_PHRASES = (
     "有声有色|卓有成效|富有成效|成效明显|成效显著|成果丰硕|井然有序|从未间断|不断线|蔚然成风"
     "|丰富多彩|亮点纷呈|形式多样|内容丰富|如火如荼|全面铺开|(?:有序|稳步|扎实|持续|深入)推进|成为常态"
     "|(?:人|人数)不多|(?:很|更|十分|一直)?热闹|从无到有|从少到多|从弱到强|由少到多|由点到面|雷打不动|风雨无阻|红红火火|热热闹闹|扎实有效|取得(?:了?明显|了?较好的?)?(?:实|成)效|落到(?:了)?实处|走深走实"
@@ -22,8 +22,8 @@ _KNOWN = (
 _DEGREE = "(?:很|十分|非常|格外|更加|越来越)(?!不?满意|少|多?次)[\u4e00-\u9fff]{1,3}"
 _A_NUMBER = r"[\d两二三四五六七八九十]"
 _COMMENT = re.compile(
-    rf"(?:{_DEGREE}|{_DONE}{_VERY}[\u4e00-\u9fff]{{1,4}}|{_VERY}(?:受到?|得到|赢得){_PEOPLE}的?{_LIKED}"
-    rf"|{_KNOWN})(?=[，。；：,;\n]|$)"
+    rf"(?:{_DEGREE}|{_DONE}{_VERY}[\u4e00-\u9fff]{{1,4}}|{_VERY}(?:受到?|得到|赢得){_PEOPLE}的?{_PRAISE}"
+    rf"|{_STOCK_PHRASES})(?=[，。；：,;\n]|$)"
     # 逾期未改的2条由主席牵头督办
     r"|(?<=[条件起项个户])由[^，。；：\d]{1,10}?(?:牵头)?(?:督办|牵头|负责|包抓|领办|跟踪|盯办)[^，。；：\d]{0,4}(?=[，。；：,;\n]|$)"
     # 去年才挂牌，已收意见27条
@@ -33,7 +33,7 @@ _COMMENT = re.compile(
     # 代表之家去年冬天通了暖气。
     r"|(?:去年|上年|前年)(?:[春夏秋冬][天季]?|年?底|年?初|[上下]半年|[一二三四五六七八九十]{1,2}月)"
     r"[^，。；：\d]{1,10}了[^，。；：\d]{0,8}(?=[，。；])"
-    # 听取上半年计划执行情况报告: what was told of, not when it was heard
+    # 听取上半年计划执行情况报告: the report's period, not when it was heard
     r"|(?:[上下]半年|前三季度)(?=(?:国民经济|经济|财政|预算|计划)[^，。；、\d]{0,14}情况)"
     # 二〇二二年是换届后的第一年 speaks of that one year
     r"|(?:换届|届|任期)[^，。；\d]{0,4}的?第[一二三四五]年"
@@ -85,7 +85,7 @@ _COMMENT = re.compile(
 )
 
 
-def comments(text: str, start: int, end: int) -> Iterator[tuple[int, int]]:
-    """Where each stands in a stretch of the text."""
+def find_comments(text: str, start: int, end: int) -> Iterator[tuple[int, int]]:
+    """Yield the span of each comment in `text[start:end]`."""
     for match in _COMMENT.finditer(text, start, end):
         yield match.span()

@@ -7,13 +7,16 @@ from collections.abc import Iterator
 
 from daibiao.prose.words import rows
 
-_PATTERNS = tuple(
-    (re.compile(pattern), part, "".join(means)) for pattern, part, *means in rows("claims/there")
+_CONTEXT_PATTERNS = tuple(
+    (re.compile(pattern), role, "".join(meaning))
+    for pattern, role, *meaning in rows("claims/there")
 )
 
 
-def meant_there(text: str, start: int, end: int) -> Iterator[tuple[int, int, str, str]]:
-    """Where each such word stands in a stretch of the text, its part and its meaning."""
-    for pattern, part, means in _PATTERNS:
+def find_contextual_meanings(
+    text: str, start: int, end: int
+) -> Iterator[tuple[int, int, str, str]]:
+    """Yield (start, end, role, meaning) for words that depend on context: 多 in 培训多办了5场."""
+    for pattern, role, meaning in _CONTEXT_PATTERNS:
         for match in pattern.finditer(text, start, end):
-            yield *match.span(1), part, means
+            yield *match.span(1), role, meaning

@@ -1,6 +1,6 @@
-"""The words of a sentence and the part that each plays: thing, act, whose, when, idle …
+"""Split a sentence into words and give each a role: thing, act, owner, time, filler and so on.
 
-The words stand in `words/claims/`, one file for each part; names come from outside.
+The vocabulary is in `words/claims/`, one file per role. The caller supplies the names.
 """
 
 from __future__ import annotations
@@ -12,16 +12,16 @@ from enum import StrEnum
 from functools import cached_property
 from itertools import zip_longest
 
-from daibiao.prose.lexicon.comments import comments
-from daibiao.prose.lexicon.endings import shared_endings
-from daibiao.prose.lexicon.officialese import ornaments
-from daibiao.prose.lexicon.there import meant_there
-from daibiao.prose.lexicon.times import time_words
-from daibiao.prose.words import families, grown
+from daibiao.prose.lexicon.comments import find_comments
+from daibiao.prose.lexicon.endings import expand_shared_endings
+from daibiao.prose.lexicon.officialese import find_officialese
+from daibiao.prose.lexicon.there import find_contextual_meanings
+from daibiao.prose.lexicon.times import find_times
+from daibiao.prose.words import families, inflected_verbs
 
 
 class Role(StrEnum):
-    """What a word does to the number beside it."""
+    """How a word affects the number beside it. `IDLE` is filler."""
 
     THING = "things"
     ACT = "acts"
@@ -44,7 +44,7 @@ STOPS = {
     **dict.fromkeys("。！？!?；;\n", Role.SENTENCE),
 }
 # XX镇 is the town itself
-_SIGNS = re.compile(
+_IGNORED_CHARACTER = re.compile(
     r"[\s“”\"'‘’《》〈〉「」【】\[\]…·\-_*#＿0-9.%％]"
     r"|[xXｘＸ×](?=[xXｘＸ×]{0,9}[镇乡])"
 )
@@ -52,8 +52,8 @@ _SIGNS = re.compile(
 _SEVERAL = re.compile(
     "(?:这|上述|以上|分为?|分成)?[两二三四五六七八九十](?:个(?=(?:人大)?代表|小组)|个村|个社区|个家|个组|个站所|次|场|类|项|期|轮|批|种|大类|个方面)"
 )
-_COUNTS = frozenset("两二三四五六七八九十这上以分")
-_AGAINST_IT = (
+_SEVERAL_INITIALS = frozenset("两二三四五六七八九十这上以分")
+_COMPARISON_VERBS = (
     "接近",
     "相当于",
     "高于",
@@ -70,12 +70,12 @@ _AGAINST_IT = (
 _TITLE = re.compile("《([^《》\n]{4,40})》")
 _CLASS = re.compile("[A-D](?=(?:[、和及][A-D])+类)")
 _OBJECTS = frozenset({Role.THING, Role.NAME, Role.TOWN, Role.CLAUSE})  # 多方争取，… plans nothing
-_SORTS = "常规"  # a line of `idle.txt`
-# two more of them: where and when, as people say it
+_CLASSIFYING_FILLER = "常规"  # a line of `idle.txt`
+# Two more of its lines: colloquial places and times.
 _SETTINGS = frozenset({"院坝", "早上"})
-_PLACED = (*"在到进入用于趁往来去上下",)
-_NAMED_BY_THEM = frozenset({"培训", "接待", "接待日", "走访", "视察", "活动", "化解", "述职"})
-_FILES = (
+_LOCATIVE_PREFIXES = (*"在到进入用于趁往来去上下",)
+_CLASSIFIABLE_EVENTS = frozenset({"培训", "接待", "接待日", "走访", "视察", "活动", "化解", "述职"})
+_ROLES_WITH_FILES = (
     Role.IDLE,
     Role.MOOD,
     Role.AGAINST,
@@ -89,7 +89,7 @@ _FILES = (
 
 @dataclass(frozen=True, slots=True)
 class Word:
-    """`means` is one word for all that say the same: 群众 for 选民; of a name the name itself."""
+    """`meaning` is the canonical synonym (群众 for 选民); for a name it is the name itself."""
 
     start: int
     end: int
@@ -99,7 +99,7 @@ class Word:
 
 @dataclass(frozen=True, slots=True)
 class Named:
-    """Somebody or something that has a name: `kind` says in what it is one (village, home …)."""
+    """A named entity; `kind` is village, home and so on."""
 
     kind: str
     value: str
@@ -108,12 +108,12 @@ class Named:
 # by the name as texts write it; one name may stand for a village and for its home
 Names = Mapping[str, tuple[Named, ...]]
 NO_NAMES: Names = {}
-TOWN = "town"  # its own name says 全镇
+TOWN = "town"  # the town's own name means 全镇
 
 KNOWN: dict[str, tuple[Role, str]] = {
     word: (role, means)
-    for read in (grown, families)
-    for role in _FILES
+    for read in (inflected_verbs, families)
+    for role in _ROLES_WITH_FILES
     for word, means in read(f"claims/{role.value}").items()
 }
 # 交镇直单位 is 交乡直单位 in a 乡
@@ -127,12 +127,12 @@ Lengths = Mapping[str, tuple[int, ...]]
 
 
 def lengths_of(words: Iterable[str]) -> Lengths:
-    """How long the words are that begin with two signs, the longest first."""
+    """Map each two-character prefix to the lengths of its words, longest first."""
     lengths: dict[str, set[int]] = {}
     for word in words:
         if len(word) > 1:
             lengths.setdefault(word[:2], set()).add(len(word))
-    return {signs: tuple(sorted(sizes, reverse=True)) for signs, sizes in lengths.items()}
+    return {prefix: tuple(sorted(sizes, reverse=True)) for prefix, sizes in lengths.items()}
 
 
 _LENGTHS = lengths_of(KNOWN)
@@ -140,7 +140,7 @@ _SHORTENED = frozenset({"市人大代表", "县人大代表", "镇人大代表",
 
 
 class NameBook(dict[str, tuple[Named, ...]]):
-    """Names that are looked up at each sign of a text."""
+    """Names with a prefix index, for lookup at every offset of a text."""
 
     @cached_property
     def lengths(self) -> Lengths:
@@ -148,42 +148,43 @@ class NameBook(dict[str, tuple[Named, ...]]):
 
 
 def words_of(text: str, start: int, end: int, names: Names = NO_NAMES) -> list[Word]:
-    """The words of a stretch in order; what is not known stands together as one unknown word."""
+    """Return the words of `text[start:end]`; adjacent unknown characters form one word."""
     lengths = (names if isinstance(names, NameBook) else NameBook(names)).lengths
-    whole = {word.start: word for word in _titles(text, start, end, names, lengths)}
-    whole |= {word.start: word for word in _remarks(text, start, end)}
-    whole |= {word.start: word for word in _in_full(text, start, end, names)}
-    whole |= {word.start: word for word in _times(text, start, end)}
-    whole |= {word.start: word for word in _there(text, start, end)}
+    prematched = {word.start: word for word in _titles(text, start, end, names, lengths)}
+    prematched |= {word.start: word for word in _remarks(text, start, end)}
+    prematched |= {word.start: word for word in _expanded_names(text, start, end, names)}
+    prematched |= {word.start: word for word in _times(text, start, end)}
+    prematched |= {word.start: word for word in _contextual_words(text, start, end)}
     words: list[Word] = []
     at = start
     while at < end:
-        word = whole.get(at) or _best_at(text, at, end, names, lengths)
+        word = prematched.get(at) or _best_at(text, at, end, names, lengths)
         if word is None:
             word = Word(at, at + 1, Role.UNKNOWN, text[at])
         at = word.end
-        _add(words, word)
+        _append_word(words, word)
     known = [word for word in words if word.role is not Role.UNKNOWN or word.means]
-    known = [_held_against(text, word) for word in known]
+    known = [_ignore_compared_town(text, word) for word in known]
     # a line may hold nothing but a space
     return [
-        _by_the_next(text, word, after) for word, after in zip_longest(known, known[1:]) if word
+        _disambiguate(text, word, after) for word, after in zip_longest(known, known[1:]) if word
     ]
 
 
-def _held_against(text: str, word: Word) -> Word:
-    """The word; without a role where the town is only what something is held against."""
-    is_measure = word.role is Role.TOWN and text.endswith(_AGAINST_IT, 0, word.start)
-    return replace(word, role=Role.IDLE, means="") if is_measure else word
+def _ignore_compared_town(text: str, word: Word) -> Word:
+    """Turn the town into filler where it is only the benchmark of a comparison."""
+    is_benchmark = word.role is Role.TOWN and text.endswith(_COMPARISON_VERBS, 0, word.start)
+    return replace(word, role=Role.IDLE, means="") if is_benchmark else word
 
 
-def _by_the_next(text: str, word: Word, following: Word | None) -> Word:
-    """将 as an object's sign (将代表编为六个小组), or as a plan (将组织培训), by what follows.
+def _disambiguate(text: str, word: Word, following: Word | None) -> Word:
+    """Resolve a word by the next one: 将 marks an object (将代表编为六个小组) or a plan
+    (将组织培训).
 
-    常规 says nothing by itself, but 常规视察 are some of them, as are 夜间接待 and “院坝课堂”.
+    常规 alone is filler, but 常规视察 is a subset, as are 夜间接待 and “院坝课堂”.
     """
     is_next = following is not None and following.start == word.end
-    if is_next and following and _names_a_sort(text, word, following):
+    if is_next and following and _is_classifier(text, word, following):
         return replace(word, role=Role.UNKNOWN, means=text[word.start : word.end])
     if word.means != "will":
         return word
@@ -191,21 +192,24 @@ def _by_the_next(text: str, word: Word, following: Word | None) -> Word:
     return replace(word, role=Role.IDLE if is_object else Role.MOOD, means="plan")
 
 
-def _names_a_sort(text: str, word: Word, following: Word) -> bool:
-    if word.means == _SORTS:
+def _is_classifier(text: str, word: Word, following: Word) -> bool:
+    if word.means == _CLASSIFYING_FILLER:
         return following.role is Role.THING
-    if word.means not in _SETTINGS or following.means not in _NAMED_BY_THEM:
+    if word.means not in _SETTINGS or following.means not in _CLASSIFIABLE_EVENTS:
         return False
-    return not text.endswith(_PLACED, 0, word.start) and text[word.end - 1] not in "里上中下边"
+    return (
+        not text.endswith(_LOCATIVE_PREFIXES, 0, word.start)
+        and text[word.end - 1] not in "里上中下边"
+    )
 
 
 def _remarks(text: str, start: int, end: int) -> Iterator[Word]:
-    for first, last in (*comments(text, start, end), *ornaments(text, start, end)):
+    for first, last in (*find_comments(text, start, end), *find_officialese(text, start, end)):
         yield Word(first, last, Role.IDLE, "")
 
 
 def _titles(text: str, start: int, end: int, names: Names, lengths: Lengths) -> Iterator[Word]:
-    """Each title in 《》 as one word; a province in it does not act."""
+    """Yield each 《》 title as one word, so that a province in it is not taken for an actor."""
     for match in _TITLE.finditer(text, start, end):
         places = (
             (at, lengths.get(text[at : at + 2], ())) for at in (match.start(), match.start(1))
@@ -214,70 +218,70 @@ def _titles(text: str, start: int, end: int, names: Names, lengths: Lengths) -> 
             yield Word(match.start(), match.end(), Role.UNKNOWN, match[0])
 
 
-def _in_full(text: str, start: int, end: int, names: Names) -> Iterator[Word]:
+def _expanded_names(text: str, start: int, end: int, names: Names) -> Iterator[Word]:
     """Names in full that share their ending: 果品、蔬菜产业代表小组 are two groups."""
 
-    def knows(word: str) -> bool:
+    def is_known(word: str) -> bool:
         return word in names or word in _SHORTENED
 
     for match in _CLASS.finditer(text, start, end):  # B、C类
         yield Word(match.start(), match.end(), *KNOWN[f"{match[0]}类"])
-    for first, last, word in shared_endings(text, start, end, knows):
-        role, means = (Role.NAME, word) if word in names else KNOWN.get(word, (Role.IDLE, ""))
-        yield Word(first, last, role, means)
+    for first, last, word in expand_shared_endings(text, start, end, is_known):
+        role, meaning = (Role.NAME, word) if word in names else KNOWN.get(word, (Role.IDLE, ""))
+        yield Word(first, last, role, meaning)
 
 
 def _times(text: str, start: int, end: int) -> Iterator[Word]:
-    for first, last, means in time_words(text, start, end):
-        yield Word(first, last, *_meant(means))
+    for first, last, meaning in find_times(text, start, end):
+        yield Word(first, last, *_role_of_time(meaning))
 
 
-def _there(text: str, start: int, end: int) -> Iterator[Word]:
-    for first, last, role, means in meant_there(text, start, end):
-        yield Word(first, last, Role(role), means)
+def _contextual_words(text: str, start: int, end: int) -> Iterator[Word]:
+    for first, last, role, meaning in find_contextual_meanings(text, start, end):
+        yield Word(first, last, Role(role), meaning)
 
 
-def _meant(means: str) -> tuple[Role, str]:
-    """A numbered session is no time but the place where something was said."""
-    return (Role.THING, means) if means == "会上" else (Role.WHEN, means)
+def _role_of_time(meaning: str) -> tuple[Role, str]:
+    """Return (role, meaning); a numbered session is an occasion, not a time."""
+    return (Role.THING, meaning) if meaning == "会上" else (Role.WHEN, meaning)
 
 
-def _best_at(text: str, at: int, end: int, names: Names, of_names: Lengths) -> Word | None:
+def _best_at(text: str, at: int, end: int, names: Names, name_lengths: Lengths) -> Word | None:
     """The longest word, unless it cuts the next one in two: 已收集 is 已 and 收集, not 已收."""
-    word = _word_at(text, at, end, names, of_names)
+    word = _word_at(text, at, end, names, name_lengths)
     if word is None or word.role is Role.NAME or word.end == end:
         return word
-    if _word_at(text, word.end, end, names, of_names):
+    if _word_at(text, word.end, end, names, name_lengths):
         return word
     for cut in range(word.end - 1, at, -1):
-        following = _word_at(text, cut, end, names, of_names)
+        following = _word_at(text, cut, end, names, name_lengths)
         if following and following.end > word.end and text[at:cut] in KNOWN:
             return Word(at, cut, *KNOWN[text[at:cut]])
     return word
 
 
-def _word_at(text: str, at: int, end: int, names: Names, of_names: Lengths) -> Word | None:
-    sign, signs = text[at], text[at : at + 2]
-    for size in of_names.get(signs, ()):
+def _word_at(text: str, at: int, end: int, names: Names, name_lengths: Lengths) -> Word | None:
+    character, prefix = text[at], text[at : at + 2]
+    for size in name_lengths.get(prefix, ()):
         if at + size <= end and text[at : at + size] in names:
             name = text[at : at + size]
             is_town = names[name][0].kind == TOWN
             return Word(at, at + size, *((Role.TOWN, "") if is_town else (Role.NAME, name)))
-    for size in _LENGTHS.get(signs, ()):
+    for size in _LENGTHS.get(prefix, ()):
         known = KNOWN.get(text[at : at + size]) if at + size <= end else None
         if known:
             return Word(at, at + size, *known)
-    if known := KNOWN.get(sign):
+    if known := KNOWN.get(character):
         return Word(at, at + 1, *known)
-    if sign in _COUNTS and (counted := _SEVERAL.match(text, at, end)):
+    if character in _SEVERAL_INITIALS and (counted := _SEVERAL.match(text, at, end)):
         return Word(at, counted.end(), Role.IDLE, "")
-    if sign in STOPS:
-        return Word(at, at + 1, STOPS[sign], sign)
-    return Word(at, at + 1, Role.UNKNOWN, "") if _SIGNS.match(text, at) else None
+    if character in STOPS:
+        return Word(at, at + 1, STOPS[character], character)
+    return Word(at, at + 1, Role.UNKNOWN, "") if _IGNORED_CHARACTER.match(text, at) else None
 
 
-def _add(words: list[Word], word: Word) -> None:
-    """Unknown signs that stand together are one word."""
+def _append_word(words: list[Word], word: Word) -> None:
+    """Append the word, merging adjacent unknown characters."""
     last = words[-1] if words else None
     if last and word.role is last.role is Role.UNKNOWN and last.means and word.means:
         words[-1] = Word(last.start, word.end, Role.UNKNOWN, last.means + word.means)

@@ -1,8 +1,8 @@
-"""Where a text states a quantity. Start at `slots.py`.
+"""Find the quantities in a text. The entry point is `slots.py`.
 
-`notation.py` is how one is written (`measures.py`, `bare.py` without a measure word), `spot.py` a
-place that looks like one. Each reason why it is none is a function listed in `nonslots.py`
-(`announced.py`, `fixed.py`, `ordinals.py`, `place.py`, `thresholds.py`); in `regulations.py`
-there are none. `counted.py` says what it counts (`nouns.py`, `verbs.py`, `alone.py`).
-`blanks.py` finds the blanks that stand for names.
+`notation.py` matches them (units in `measures.py`, unitless numbers in `bare.py`), and
+`candidate.py` holds a match with its context. `nonslots.py` lists the reasons to reject one
+(`list_counts.py`, `expressions.py`, `ordinals.py`, `numerals.py`); the articles of `regulations.py`
+are skipped. `counted.py` finds what is counted (`nouns.py`, `verbs.py`, `implied_nouns.py`).
+`blanks.py` finds placeholders for names, and `values.py` gives exact values for arithmetic.
 """

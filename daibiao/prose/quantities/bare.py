@@ -18,27 +18,27 @@ _NOUN = re.compile(
 _PLUS = re.compile(
     r"(?P<number>(?P<mark>\+{2,}))(?P<measure>)(?=[\u4e00-\u9fff])(?![镇乡县区市村街年月日号届某])"
 )
-_NAMED = re.compile(
+_IDENTIFIER_LABEL = re.compile(
     r"(?:[第年月日号类图表注例附件卷册版编之其期届十百千万至到]"
     r"|电话|邮编|热线|编号|证号|号码|代码|手机|传真|文号|型号)[：:]?$"
 )
 _YEAR = re.compile(r"(?:19|20)\d\d")
 # a shorter clause is a label or a heading mark
-_SHORTEST = 4
+_MIN_CLAUSE_LENGTH = 4
 
 
-def bare_numbers(line: str) -> list[re.Match[str]]:
-    """Numbers without a measure word that still count something."""
-    sums = [m for m in _SUM.finditer(line) if _totals(line, m)]
-    nouns = [m for m in _NOUN.finditer(line) if _counts(line, m)]
+def find_bare_numbers(line: str) -> list[re.Match[str]]:
+    """Return the numbers that count something despite having no measure word."""
+    sums = [m for m in _SUM.finditer(line) if _is_total(line, m)]
+    nouns = [m for m in _NOUN.finditer(line) if _is_count(line, m)]
     return sums + nouns + list(_PLUS.finditer(line))
 
 
-def _counts(line: str, match: re.Match[str]) -> bool:
+def _is_count(line: str, match: re.Match[str]) -> bool:
     before = line[max(0, match.start() - 8) : match.start()]
-    plain = not _YEAR.fullmatch(match["number"]) and not _NAMED.search(before)
-    return plain and len(before) >= _SHORTEST
+    plain = not _YEAR.fullmatch(match["number"]) and not _IDENTIFIER_LABEL.search(before)
+    return plain and len(before) >= _MIN_CLAUSE_LENGTH
 
 
-def _totals(line: str, match: re.Match[str]) -> bool:
+def _is_total(line: str, match: re.Match[str]) -> bool:
     return bool(_SUM_WORD.search(line[max(0, match.start() - 6) : match.start()]))

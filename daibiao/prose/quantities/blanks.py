@@ -11,7 +11,7 @@ from itertools import repeat
 from daibiao.prose.quantities.notation import CROSSES, FIRST_OF_A_MARK, MARK, MARK_BEGINS
 from daibiao.prose.quantities.slots import Slot, find_slots
 
-_LONG = (
+_PLACEHOLDER = (
     rf"(?=[某oO]|{MARK_BEGINS})(?:(?!#){MARK}|(?:某[某]?)(?=[镇乡县区市村])|○{{1,20}}"
     r"|[oO0]{3,20}(?=[镇乡县区市村]))"
 )
@@ -24,19 +24,19 @@ _TERM = re.compile(
     rf"|{MARK}(?=\s?[届大次](?:会|人|三|一|二|四|中|代|$|[，。])))"
 )
 _HOMES = re.compile(
-    rf"{_LONG}(?:\s?村|社区)?(?:\s?[＼\\/／、，]\s?{_LONG}(?:村|社区)?)*"
+    rf"{_PLACEHOLDER}(?:\s?村|社区)?(?:\s?[＼\\/／、，]\s?{_PLACEHOLDER}(?:村|社区)?)*"
     r"(?=(?:等[^，。；\n]{0,8}?)?[“\"]?(?:人大)?代表(?:之家|联络站|工作站|联络室))"
 )
-_NAME = re.compile(rf"{_LONG}")
-# the first sign of all these: the text is walked through once for them; a digit only where it
-# is no plain number
+_NAME = re.compile(rf"{_PLACEHOLDER}")
+# The first character of any pattern above, so that the text is scanned only once. Digits match only
+# where they are not a plain number.
 _MAY_BEGIN = re.compile(
     rf"[某oO{FIRST_OF_A_MARK}](?:(?<!\d)|(?=\d{{0,9}}\.?[{CROSSES}*_＿○□]|0\d?年|[oO0]{{2}}))"
 )
 _TOWN = re.compile(r"\s?(?:镇|乡|街道|人大|党委|政府|党工委)")
 _VILLAGE = re.compile(r"\s?(?:村|社区|居委)")
 _OTHER_PLACE = re.compile(r"\s?[县区市省]")
-_MEANT = re.compile(r"[^0-9A-Za-z.@_*+&-]$")
+_VALID_PRECEDING = re.compile(r"[^0-9A-Za-z.@_*+&-]$")
 _RUNNING_TEXT = re.compile(r"[\u4e00-\u9fff”》、，。；）)\s：:]|$")
 
 
@@ -73,12 +73,12 @@ def _candidates(text: str) -> Iterator[NameBlank]:
         for match in _matches(pattern, text, starts):
             yield _blank(match, kind)
     for match in _matches(_NAME, text, starts):
-        if _stands_for_a_name(text, match):
+        if _is_name_placeholder(text, match):
             yield _blank(match, _kind(text, match))
 
 
 def _matches(pattern: re.Pattern[str], text: str, starts: list[int]) -> Iterator[re.Match[str]]:
-    """As `finditer`, where a match can begin at `starts` alone."""
+    """Like `finditer`, but try only the offsets in `starts`."""
     end = 0
     for match in filter(None, map(pattern.match, repeat(text), starts)):
         if match.start() >= end:
@@ -86,7 +86,7 @@ def _matches(pattern: re.Pattern[str], text: str, starts: list[int]) -> Iterator
             yield match
 
 
-def _stands_for_a_name(text: str, match: re.Match[str]) -> bool:
+def _is_name_placeholder(text: str, match: re.Match[str]) -> bool:
     before = text[max(0, match.start() - 1) : match.start()]
     after = text[match.end() : match.end() + 1]
     if match[0] in {"+", "-", "?", "？"} or set(match[0]) <= set("?？-#★☆●◆◇▲△■◻▢"):
@@ -96,7 +96,7 @@ def _stands_for_a_name(text: str, match: re.Match[str]) -> bool:
     at_start = not before or before == "\n"
     if len(match[0]) == 1 and _kind(text, match) == "name" and match[0] not in "\u00d7○□":
         return False
-    return (at_start or bool(_MEANT.search(before))) and bool(_RUNNING_TEXT.match(after))
+    return (at_start or bool(_VALID_PRECEDING.search(before))) and bool(_RUNNING_TEXT.match(after))
 
 
 def _kind(text: str, match: re.Match[str]) -> str:

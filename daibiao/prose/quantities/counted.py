@@ -1,4 +1,4 @@
-"""What a slot counts and which verb leads it; read in order, for parts lean on their whole."""
+"""Find each slot's noun and verb. Slots are read in order, since parts refer to their whole."""
 
 from __future__ import annotations
 
@@ -6,8 +6,8 @@ import re
 from dataclasses import dataclass, field
 
 from daibiao.prose.quantities import alone, nouns
-from daibiao.prose.quantities.spot import Spot
-from daibiao.prose.quantities.verbs import NOUNY, ending_verb, leading_verb, starting_verb
+from daibiao.prose.quantities.spot import Candidate
+from daibiao.prose.quantities.verbs import VERBAL_NOUNS, ending_verb, leading_verb, starting_verb
 from daibiao.prose.words import words
 
 _ADVERBS = re.compile(
@@ -17,18 +17,18 @@ _ADVERBS = re.compile(
     r"|(?:计划|拟|将|力争)(?=[走召开举组培视]))+"
 )
 _CONNECTED = re.compile(r"(?:、|和|及|以及)$")
-_PARTED = re.compile(r"[，。；：！？,;:!?、\n（）()]")
+_PUNCTUATION = re.compile(r"[，。；：！？,;:!?、\n（）()]")
 _GROWTH = frozenset(["增长", "上升", "下降", "增加", "减少", "提高", "提升", "降低"])
 _TOTALS = frozenset(["合计", "共计", "总计", "累计", "共", "计"])
-_WEAK = frozenset(
+_WEAK_VERBS = frozenset(
     ["有", "为", "达", "由", "从", "至", "共", "了", "以", "计", "争取", "累计", "到"]
 )
-_SHARES = frozenset(["%", "‰", "分", "个百分点", "百分点"])
+_SHARE_UNITS = frozenset(["%", "‰", "分", "个百分点", "百分点"])
 _LINKS = frozenset(words("links"))
 _VOTES = frozenset(["赞成", "同意", "反对", "弃权"])
 # a rate or a limit that moves: 由52%提高到71%, 延长至180天
-_MOVES = re.compile(r"^.*(?:[长高升加展大降少低短][到至]|^[由从到至增减])$")
-_STAYS = re.compile("^(?:增长|上升|下降|增加|减少|提高|提升|降低)$|[在到至]$")
+_CHANGE_TO = re.compile(r"^.*(?:[长高升加展大降少低短][到至]|^[由从到至增减])$")
+_INTRANSITIVE = re.compile("^(?:增长|上升|下降|增加|减少|提高|提升|降低)$|[在到至]$")
 _COMPARES = re.compile(r"^(?:比|较|同比|环比)")
 # 每人每天100元, 年均不足1万元: how often, not what
 _RATES = re.compile(r"(?:[每按][一]?[人天年村月场户名次个]|[年月人户]均)+$")
@@ -45,13 +45,16 @@ _LEAD_IN = re.compile(
     "(?:现场|共|累计|先后)?"
 )
 _PRAISED = re.compile(r"^(?:优秀|先进|重点)")
-_SIGNS = re.compile(r"[^\u4e00-\u9fffA-Za-z]*")
+_SYMBOLS_ONLY = re.compile(r"[^\u4e00-\u9fffA-Za-z]*")
 
 
 @dataclass(frozen=True, kw_only=True)
 class _Clause:
-    """The words before a number, less adverbs; `joined` to the last slot by 、 or 和; `touches`
-    it when nothing stands between; `earlier` is the clause before, when no slot is in it."""
+    """The words before a number, without adverbs.
+
+    `joined` means that 、 or 和 links it to the previous slot. `earlier` is the previous clause, if
+    that has no slot.
+    """
 
     words: str
     unit: str
@@ -59,8 +62,8 @@ class _Clause:
     earlier: str = ""
 
 
-def _in_short(before: str) -> str:
-    """The words with the name of suggestions in short, and without brackets but for a class."""
+def _simplify(before: str) -> str:
+    """Shorten 建议、批评和意见 to 建议, and drop a final bracket unless it names a class."""
     before = _OPINIONS.sub("建议", before)
     closed = _BRACKET.search(before)
     if not closed:
@@ -69,7 +72,7 @@ def _in_short(before: str) -> str:
     return before[: closed.start()] + (f"，{closed[1]}" if is_class else "")
 
 
-def _from_its_verb(clause: str) -> str:
+def _strip_lead_in(clause: str) -> str:
     """The clause from its verb on: 走访选民 of 各小组先后走访选民."""
     for match in _LEAD_IN.finditer(clause):
         if starting_verb(clause[match.end() :]):
@@ -84,50 +87,56 @@ class SlotReader:
 
     verb: str = ""
     label: str = ""
-    about: str = ""
+    last_topic: str = ""
     whole: str = ""
     rate: str = ""
     end: int = 0
-    timed: bool = False
-    seen: dict[str, str] = field(default_factory=dict)
+    last_was_event: bool = False
+    noun_by_unit: dict[str, str] = field(default_factory=dict)
 
-    def read(self, spot: Spot, unit: str) -> tuple[str, str]:
+    def read(self, spot: Candidate, unit: str) -> tuple[str, str]:
         """The noun counted and the verb."""
         clause = self._clause(spot, unit)
         self.end = spot.end
-        if unit in _SHARES:
+        if unit in _SHARE_UNITS:
             return self._share(spot, clause)
         noun, verb = self._noun_and_verb(spot, clause)
         self.verb = verb or self.verb
         if verb == "其中" and noun in {"党员", "妇女", "少数民族"}:
             noun += "代表"
-        full_noun = nouns.full(nouns.fitting(noun, unit, spot.sentence_before))
-        self.label = clause.words if verb == "其中" and unit not in nouns.PERSONS else full_noun
-        if verb != "其中" and not clause.joined and unit not in nouns.PERSONS:
-            self.about = nouns.topic(noun) or self.about
-        if nouns.topic(full_noun) and verb in alone.WHOLE and not full_noun.startswith("闭会"):
+        full_noun = nouns.full_form(nouns.fit_to_unit(noun, unit, spot.sentence_before))
+        self.label = (
+            clause.words if verb == "其中" and unit not in nouns.PERSON_UNITS else full_noun
+        )
+        if verb != "其中" and not clause.joined and unit not in nouns.PERSON_UNITS:
+            self.last_topic = nouns.topic_of(noun) or self.last_topic
+        if (
+            nouns.topic_of(full_noun)
+            and verb in alone.TOTAL_VERBS
+            and not full_noun.startswith("闭会")
+        ):
             self.whole = full_noun
-        self.seen[unit], self.timed = full_noun, unit in nouns.TIMES
+        self.noun_by_unit[unit], self.last_was_event = full_noun, unit in nouns.EVENT_UNITS
         return full_noun, verb
 
-    def _clause(self, spot: Spot, unit: str) -> _Clause:
-        """Back to punctuation or to the quantity before."""
+    def _clause(self, spot: Candidate, unit: str) -> _Clause:
+        """Return the words back to the last punctuation mark or quantity."""
         since = min(len(spot.before), spot.start - self.end) if self.end else len(spot.before)
-        parts = _PARTED.split(_in_short(spot.before[len(spot.before) - since :]))
+        parts = _PUNCTUATION.split(_simplify(spot.before[len(spot.before) - since :]))
         own = parts[-1]
         linked = _CONNECTED.search(spot.before[: len(spot.before) - len(own)])
         return _Clause(
-            words=_from_its_verb(_ADVERBS.sub("", own)),
+            words=_strip_lead_in(_ADVERBS.sub("", own)),
             unit=unit,
             joined=bool(linked) or own in {"", "和", "及"},
             earlier=parts[-2] if len(parts) > 1 else "",
         )
 
-    def _share(self, spot: Spot, clause: _Clause) -> tuple[str, str]:
+    def _share(self, spot: Candidate, clause: _Clause) -> tuple[str, str]:
         verb = ending_verb(spot.clause_before)
         if verb.startswith("占"):
             return f"{self.label}占比", "占"
-        named = nouns.rate(clause.words)
+        named = nouns.last_rate(clause.words)
         if verb in _GROWTH and not named:
             return "增幅", verb
         self.rate = named or self.rate
@@ -139,112 +148,128 @@ class SlotReader:
             return ("评议得分" if "评议" in spot.sentence_before else "得分"), verb or self.verb
         return self.rate, verb or self.verb
 
-    def _noun_and_verb(self, spot: Spot, clause: _Clause) -> tuple[str, str]:
-        behind = "" if spot.at_clause_end else nouns.after_number(spot.after, clause.unit)
+    def _noun_and_verb(self, spot: Candidate, clause: _Clause) -> tuple[str, str]:
+        trailing = "" if spot.at_clause_end else nouns.after_number(spot.after, clause.unit)
         if clause.unit == "票":
-            vote = (behind or clause.words)[:2]
+            vote = (trailing or clause.words)[:2]
             return (f"{vote}票", vote) if vote in _VOTES else ("得票", "获")
-        return self._told_behind(spot, clause, behind) or self._told_before(clause)
+        return self._read_following(spot, clause, trailing) or self._read_preceding(clause)
 
-    def _told_behind(self, spot: Spot, clause: _Clause, behind: str) -> tuple[str, str] | None:
-        """What the words after the number say of it."""
-        if behind and starting_verb(behind) and clause.unit in nouns.PERSONS:
-            return self._doers(clause, starting_verb(behind))
-        if done := alone.later_step(spot.after, clause.unit, self.about):
+    def _read_following(
+        self, spot: Candidate, clause: _Clause, trailing: str
+    ) -> tuple[str, str] | None:
+        """Return (noun, verb) from the words after the number, or None."""
+        if trailing and starting_verb(trailing) and clause.unit in nouns.PERSON_UNITS:
+            return self._doers(clause, starting_verb(trailing))
+        if done := alone.trailing_step(spot.after, clause.unit, self.last_topic):
             return done
-        if behind and not (clause.words.endswith("的") and clause.unit in nouns.KINDS):
-            return self._before_its_noun(spot, clause, behind)
+        if trailing and not (clause.words.endswith("的") and clause.unit in nouns.NOUN_BY_UNIT):
+            return self._with_noun_after(spot, clause, trailing)
         return None
 
-    def _told_before(self, clause: _Clause) -> tuple[str, str]:
+    def _read_preceding(self, clause: _Clause) -> tuple[str, str]:
         if clause.words.endswith(("”", "》")):
             verb = leading_verb(clause.words)[0] or self.verb
-            return nouns.quoted(clause.words, clause.unit), verb
-        if not clause.words and clause.joined and clause.unit in nouns.PERSONS and self.timed:
-            return alone.attendants(self.label), self.verb
-        return self._behind_its_noun(clause)
+            return nouns.quoted_name(clause.words, clause.unit), verb
+        if (
+            not clause.words
+            and clause.joined
+            and clause.unit in nouns.PERSON_UNITS
+            and self.last_was_event
+        ):
+            return alone.attendee_noun(self.label), self.verb
+        return self._with_noun_before(clause)
 
     def _doers(self, clause: _Clause, doing: str) -> tuple[str, str]:
         """The people who are counted: named before the number, or called by what they do."""
         verb, noun = leading_verb(clause.words)
-        if noun and verb and verb not in _WEAK:
+        if noun and verb and verb not in _WEAK_VERBS:
             return noun, verb
-        return alone.doers(doing), doing
+        return alone.actor_noun(doing), doing
 
-    def _before_its_noun(self, spot: Spot, clause: _Clause, behind: str) -> tuple[str, str]:
-        """What is counted where its noun follows: 召开3次会议; 通报一次进度 counts how often."""
-        often = ending_verb(clause.words)
-        if clause.unit in nouns.TIMES and often in NOUNY and not nouns.is_event(behind):
-            return often, often
-        if behind == "代表" and "述职" in _PARTED.split(spot.after)[0]:
-            behind = "述职代表"
-        verb = self._verb_before(spot, clause, behind)
-        return alone.object_of(verb, behind, "")[0] if behind in {"村", "单位"} else behind, verb
+    def _with_noun_after(self, spot: Candidate, clause: _Clause, trailing: str) -> tuple[str, str]:
+        """Return (noun, verb) for 召开3次会议; 通报一次进度 counts the verb instead."""
+        last_verb = ending_verb(clause.words)
+        if (
+            clause.unit in nouns.EVENT_UNITS
+            and last_verb in VERBAL_NOUNS
+            and not nouns.is_event(trailing)
+        ):
+            return last_verb, last_verb
+        if trailing == "代表" and "述职" in _PUNCTUATION.split(spot.after)[0]:
+            trailing = "述职代表"
+        verb = self._verb_before(spot, clause, trailing)
+        return alone.object_of(verb, trailing, "")[0] if trailing in {
+            "村",
+            "单位",
+        } else trailing, verb
 
-    def _verb_before(self, spot: Spot, clause: _Clause, behind: str) -> str:
+    def _verb_before(self, spot: Candidate, clause: _Clause, trailing: str) -> str:
         verb = leading_verb(clause.words)[0] or ending_verb(clause.words)
-        if verb and verb not in _WEAK:
+        if verb and verb not in _WEAK_VERBS:
             return verb
         if clause.joined and not verb and self.verb:
             return self.verb
-        later = spot.after.lstrip("“的")[len(behind) :]
-        return starting_verb(_PARTED.split(later)[0]) or verb or "有"
+        later = spot.after.lstrip("“的")[len(trailing) :]
+        return starting_verb(_PUNCTUATION.split(later)[0]) or verb or "有"
 
-    def _behind_its_noun(self, clause: _Clause) -> tuple[str, str]:
+    def _with_noun_before(self, clause: _Clause) -> tuple[str, str]:
         if clause.words.endswith("的有"):
-            return "人大代表" if clause.unit in nouns.PERSONS else self.label, "有"
+            return "人大代表" if clause.unit in nouns.PERSON_UNITS else self.label, "有"
         phrase = _TOWARDS.sub("", _RATES.sub("", clause.words).removesuffix("的"))
         verb, noun = leading_verb(phrase)
-        moved = bool(_MOVES.match(phrase)) and clause.unit in self.seen
-        if moved or _COMPARES.match(phrase) or _SIGNS.fullmatch(phrase):
-            return self._same_again(clause), ending_verb(phrase) or verb or self.verb
+        moved = bool(_CHANGE_TO.match(phrase)) and clause.unit in self.noun_by_unit
+        if moved or _COMPARES.match(phrase) or _SYMBOLS_ONLY.fullmatch(phrase):
+            return self._previous_noun(clause), ending_verb(phrase) or verb or self.verb
         if not noun and (verb or phrase) in _TOTALS:
-            return self._same_again(clause), verb or phrase
+            return self._previous_noun(clause), verb or phrase
         link = phrase[-1:] if phrase[-1:] in set("共仅达为") else verb
         links = link in _LINKS and (not noun or link != verb)
-        if links or (not noun and verb != phrase and _STAYS.search(verb)):
+        if links or (not noun and verb != phrase and _INTRANSITIVE.search(verb)):
             before = phrase.removesuffix(link).strip()
-            return (self._named(clause, before)[0] if before else self._same_again(clause)), link
-        return self._named(clause, phrase)
+            return (
+                self._parse_phrase(clause, before)[0] if before else self._previous_noun(clause)
+            ), link
+        return self._parse_phrase(clause, phrase)
 
-    def _same_again(self, clause: _Clause) -> str:
-        """What was counted in this measure before: 合计46件, 比去年增加17件."""
-        if clause.unit in nouns.KINDS and self.whole:
+    def _previous_noun(self, clause: _Clause) -> str:
+        """Return what this unit last counted: 合计46件, 比去年增加17件."""
+        if clause.unit in nouns.NOUN_BY_UNIT and self.whole:
             return self.whole
-        if not clause.unit and any(unit.endswith("元") for unit in self.seen):
+        if not clause.unit and any(unit.endswith("元") for unit in self.noun_by_unit):
             return "经费合计"
         named = leading_verb(clause.earlier)[1] if clause.earlier else ""
-        return self.seen.get(clause.unit) or named or self.label
+        return self.noun_by_unit.get(clause.unit) or named or self.label
 
-    def _named(self, clause: _Clause, phrase: str) -> tuple[str, str]:
+    def _parse_phrase(self, clause: _Clause, phrase: str) -> tuple[str, str]:
         phrase = _HANDED.sub("交办", phrase)
         verb, noun = leading_verb(phrase)
         if clause.joined and not verb and self.verb == "其中":
             return self._category(clause, phrase), "其中"
-        if clause.joined and (not verb or phrase in NOUNY):
+        if clause.joined and (not verb or phrase in VERBAL_NOUNS):
             pair = f"{clause.earlier[-2:]}、{phrase}"
-            verb = leading_verb(clause.earlier)[0] if pair in nouns.FULL else ""
-            return nouns.FULL.get(pair, phrase), verb or self.verb
+            verb = leading_verb(clause.earlier)[0] if pair in nouns.FULL_FORMS else ""
+            return nouns.FULL_FORMS.get(pair, phrase), verb or self.verb
         if not verb or _PRAISED.match(phrase):
             return self._category(clause, phrase), "其中"
         noun = "" if noun in {"为", "成", "至", "到"} else noun.strip("“”《》 ")
-        if clause.unit in nouns.TIMES and noun:
-            return alone.event(verb, noun), verb
-        if noun and not (clause.unit in nouns.KINDS and noun in alone.RECEIVERS):
+        if clause.unit in nouns.EVENT_UNITS and noun:
+            return alone.event_noun(verb, noun), verb
+        if noun and not (clause.unit in nouns.NOUN_BY_UNIT and noun in alone.RECEIVERS):
             return alone.object_of(verb, noun, phrase)
         return self._step(clause, phrase, verb), verb
 
     def _step(self, clause: _Clause, phrase: str, verb: str) -> str:
-        of_kinds = clause.unit in nouns.KINDS or clause.unit in {"类", "种"}
-        if verb in alone.WHOLE and of_kinds and "闭会" not in phrase and self.whole:
+        of_kinds = clause.unit in nouns.NOUN_BY_UNIT or clause.unit in {"类", "种"}
+        if verb in alone.TOTAL_VERBS and of_kinds and "闭会" not in phrase and self.whole:
             return self.whole
-        thing = self.about if of_kinds else self.seen.get(clause.unit, "")
-        return alone.step(phrase, verb, clause.unit, thing)
+        thing = self.last_topic if of_kinds else self.noun_by_unit.get(clause.unit, "")
+        return alone.step_noun(phrase, verb, clause.unit, thing)
 
     def _category(self, clause: _Clause, phrase: str) -> str:
         """The name of one kind of what was counted before: 农业农村16件."""
         noun, unit = phrase.rstrip("为达共约 "), clause.unit
-        if noun in nouns.FULL or unit not in nouns.KINDS or unit == "项":
+        if noun in nouns.FULL_FORMS or unit not in nouns.NOUN_BY_UNIT or unit == "项":
             return noun
-        about = self.about or nouns.KINDS[unit]
+        about = self.last_topic or nouns.NOUN_BY_UNIT[unit]
         return noun if noun.endswith((about, "议案", "提案", "单位")) else noun + about

@@ -6,7 +6,7 @@ import re
 
 from daibiao.prose.words import words
 
-PLAIN = words("measures")
+UNAMBIGUOUS = words("measures")
 # a measure word -> the words' second characters that make it another word
 GUARDED = {
     "人": "大民员事选社均才力生口工为居情心气文身道防格影体类",
@@ -81,7 +81,7 @@ GUARDED_AFTER_DIGITS = {
 }
 
 _AFTER_DIGITS = {unit: re.compile(words) for unit, words in GUARDED_AFTER_DIGITS.items()}
-WORDS = sorted({*PLAIN, *GUARDED}, key=len, reverse=True)
+WORDS = sorted({*UNAMBIGUOUS, *GUARDED}, key=len, reverse=True)
 # 20余件（套）, 94项（次）: a second measure word in brackets
 _EITHER = "(?:[（(](?:人次|[次项件条套份处个张户场期批家人名座册])[）)])?"
 MEASURE = "(?:" + "|".join(map(re.escape, WORDS)) + ")" + _EITHER

@@ -10,7 +10,7 @@ from daibiao.lib.numerals import NUMERAL
 from daibiao.prose.quantities.measures import MEASURE
 
 CROSSES = "xX\u00d7\uff58\uff38\u2715\u2716\u2573\u2a2f"
-# every run is bounded: an endless row of one sign would be read anew from each of its places
+# Every repetition is bounded, so a long run of one character does not take quadratic time.
 _CROSS = rf"[{CROSSES}]{{1,40}}(?:[.\uff0e·,][{CROSSES}]{{1,9}}){{0,2}}"
 _LINES = (
     r"_{1,99}(?:\._{1,9})?|\uff3f{1,99}|[*\uff0a]{1,40}(?:\.[*\uff0a]{1,9})?"
@@ -23,8 +23,8 @@ _BRACKETS = (("（", "）"), (r"\(", r"\)"), (r"\[", r"\]"), ("［", "］"), ("�
 EMPTY = "|".join(rf"{left}{_GAP}{{0,60}}{right}" for left, right in _BRACKETS)
 MARK = rf"(?:{_MIXED}|{_CROSS}|{_LINES}|{_SHAPES})"
 
-_D = "[0-9０-９]"
-ARABIC = rf"(?:{_D}{{1,3}}(?:,{_D}{{3}}){{1,6}}(?!{_D})|{_D}{{1,18}})(?:[.\uff0e·]{_D}{{1,9}})?"
+_DIGIT = "[0-9０-９]"
+ARABIC = rf"(?:{_DIGIT}{{1,3}}(?:,{_DIGIT}{{3}}){{1,6}}(?!{_DIGIT})|{_DIGIT}{{1,18}})(?:[.\uff0e·]{_DIGIT}{{1,9}})?"
 _SOME = r"[数几](?:[十百千]+|(?=[万亿]))|[数几]?十[几数]"
 CHINESE = rf"(?:{_SOME}|[{NUMERAL}]{{1,16}}(?:[万亿][{NUMERAL}]{{1,16}}){{0,3}}|万(?=[余多]))"
 _TO = r"(?:[-~～—–－]{1,2}|至|到)"
@@ -34,7 +34,7 @@ _BEFORE = (
     r"|(?<![签预邀相履违制节集公合条特契])约|(?<![赶高])超)"
 )
 _PERCENT_SIGN = "[%％‰]"
-# where a mark may begin: told first, so that plain words cost next to nothing
+# Lookaheads for the first character let ordinary text be skipped quickly.
 FIRST_OF_A_MARK = rf"\d{CROSSES}_\uff3f*\uff0a+&\-\uff0b□■◻▢○◯●△▲◇◆☆★?\uff1f#〇"
 MARK_BEGINS = f"(?=[{FIRST_OF_A_MARK}])"
 _BEGINS = rf"(?=[{FIRST_OF_A_MARK}{NUMERAL}数几大将接逾近上约超（(\[［【])"
@@ -59,7 +59,7 @@ GAP = re.compile(
 
 
 class Writing(Enum):
-    """What stands where the number stands."""
+    """How the number is written: digits, Chinese numerals or a placeholder."""
 
     ARABIC = "arabic"
     CHINESE = "chinese"
@@ -67,12 +67,12 @@ class Writing(Enum):
 
 
 def writing_of(groups: Mapping[str, str | None]) -> Writing:
-    """How a number is written, by the named groups of `QUANTITY` and its like."""
+    """Return the notation, given the named groups of `QUANTITY` or a similar pattern."""
     if groups.get("mark") or groups.get("empty"):
         return Writing.MARK
     return Writing.ARABIC if groups.get("arabic") else Writing.CHINESE
 
 
 def quantities(text: str) -> Iterator[re.Match[str]]:
-    """Everything written like a quantity, whether it is one or not."""
+    """Yield everything written like a quantity, whether or not it is one."""
     return QUANTITY.finditer(text)

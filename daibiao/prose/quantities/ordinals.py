@@ -6,17 +6,17 @@ import re
 
 from daibiao.lib.numerals import NUMERAL
 from daibiao.prose.quantities.notation import Writing
-from daibiao.prose.quantities.place import led_by_a_verb
-from daibiao.prose.quantities.spot import Spot
+from daibiao.prose.quantities.place import follows_verb
+from daibiao.prose.quantities.spot import Candidate
 
 _NUM = rf"[0-9０-９{NUMERAL}xX\u00d7]"
 _ORDINAL = re.compile(
     rf"(?:第|其)(?:{_NUM}+[、，至到和]第?)*(?:{_NUM}+[条项次款]?[、，至到和])*\s?$"
 )
-_POINTS_BACK = re.compile(
+_REFERENCE_PREFIX = re.compile(
     r"(?:(?<![目当会此年])前|(?:^|[，。；、：:为将对])以[上下]|上述|下列|每|这|那|逐)$"
 )
-_WHICH = re.compile(
+_DETERMINER = re.compile(
     r"(?:[同某每逐各这那哪另首头任再半整全唯统]|(?<![线网会余剩留])[上下]|(?<!先)后|(?<![目当会此])前)$"
 )
 _SESSION = re.compile(
@@ -29,18 +29,18 @@ _SECOND_OF_TWO = re.compile("(?:届|人大)第?[一二三四五六七八九十]{
 _NAMED_PHASE = re.compile(r"(?:工程|项目|建设|改造)")
 
 
-def ordinal(spot: Spot) -> bool:
+def is_ordinal(spot: Candidate) -> bool:
     """Whether the number gives a place in an order: 第三次, 前3名, 同一个."""
     if _ORDINAL.search(spot.before[-24:]):
         return True
-    if _POINTS_BACK.search(spot.before[-3:]):
+    if _REFERENCE_PREFIX.search(spot.before[-3:]):
         return not spot.measure.endswith(("元", "%", "％"))
     if spot.measure == "天" and spot.before.endswith("前"):
         return True
-    return spot.is_numeral and bool(_WHICH.search(spot.before[-2:]))
+    return spot.is_numeral and bool(_DETERMINER.search(spot.before[-2:]))
 
 
-def session(spot: Spot) -> bool:
+def is_session_number(spot: Candidate) -> bool:
     """Whether the number names a session: 十九届三次会议; 召开三次会议 is a quantity."""
     if not spot.measure.startswith("次"):
         return False
@@ -49,9 +49,9 @@ def session(spot: Spot) -> bool:
         return bool(is_named) or spot.before.endswith("届")
     named = bool(_SESSION.match(spot.after)) and spot.writing is not Writing.ARABIC
     is_counted = spot.before.endswith(("召开的", "举行的")) and spot.after.startswith("主席团")
-    return named and not (is_counted or led_by_a_verb(spot))
+    return named and not (is_counted or follows_verb(spot))
 
 
-def phase(spot: Spot) -> bool:
+def is_phase_number(spot: Candidate) -> bool:
     """Whether the number names a phase: 二期工程."""
     return spot.is_numeral and spot.measure == "期" and bool(_NAMED_PHASE.match(spot.after))

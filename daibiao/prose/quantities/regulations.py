@@ -1,4 +1,4 @@
-"""Which paragraphs are articles of a rule: their numbers are thresholds, never quantities."""
+"""Find the articles of a regulation, whose numbers are thresholds rather than counts."""
 
 from __future__ import annotations
 
@@ -13,30 +13,30 @@ _ARTICLE = re.compile(
 _LAST_ARTICLE = re.compile(r"自[^，。]{0,24}(?:起)?(?:施行|执行|实施|生效)")
 _TITLE = re.compile(r"(?:规定|办法|条例|细则|规则|决定|制度|守则)(?:[（(][^）)]*[)）])?$")
 _TITLE_LINES = 3
-_OFTEN = 5
+_MIN_OBLIGATIONS = 5
 # one line that begins so may be a quotation
-_FEWEST = 2
+_MIN_ARTICLES = 2
 
 
-def articles(paragraphs: Iterable[str]) -> list[bool]:
-    """For each paragraph, whether it stands inside the articles of a rule.
+def flag_articles(paragraphs: Iterable[str]) -> list[bool]:
+    """Return, for each paragraph, whether it is part of a regulation.
 
-    A rule begins with its first article and ends with the one that puts it in force; a rule
-    without numbered articles is told by its title and its wording, and is a rule throughout.
+    A regulation runs from its first article to the one that puts it in force. Without numbered
+    articles it is recognised by its title and wording, and covers the whole text.
     """
     lines = list(paragraphs)
-    if sum(1 for line in lines if _ARTICLE.match(line)) < _FEWEST:
-        return [_is_a_rule(lines)] * len(lines)
-    inside, answer = False, []
+    if sum(1 for line in lines if _ARTICLE.match(line)) < _MIN_ARTICLES:
+        return [_is_regulation(lines)] * len(lines)
+    inside, flags = False, []
     for line in lines:
         opens = bool(_ARTICLE.match(line))
         inside = inside or opens
-        answer.append(inside)
+        flags.append(inside)
         if opens and _LAST_ARTICLE.search(line):
             inside = False
-    return answer
+    return flags
 
 
-def _is_a_rule(lines: list[str]) -> bool:
+def _is_regulation(lines: list[str]) -> bool:
     named = any(_TITLE.search(line.strip()) for line in lines[:_TITLE_LINES])
-    return named and sum(line.count("应当") for line in lines) >= _OFTEN
+    return named and sum(line.count("应当") for line in lines) >= _MIN_OBLIGATIONS

@@ -1,4 +1,4 @@
-"""A place that is written like a quantity, with the words around it."""
+"""Text that is written like a quantity, with its context."""
 
 from __future__ import annotations
 
@@ -8,18 +8,18 @@ from functools import cached_property
 
 from daibiao.prose.quantities.notation import Writing
 
-REACH = 60
+CONTEXT_LENGTH = 60
 CLAUSE_ENDS = "，。；：！？,;:!?、\n"
 _CLAUSE_END = re.compile(f"[{CLAUSE_ENDS}]")
 _SENTENCE_END = re.compile("[。！？!?]")
 
 
 @dataclass(frozen=True, kw_only=True)
-class Spot:
-    """`before` and `after` reach no further than the paragraph; both are cut at REACH, except
-    that `after` may look into the next one.
+class Candidate:
+    """A possible quantity.
 
-    `clipped`: written with 约 余 多 or 万. `at_least`: written with 以上.
+    `before` and `after` have at most `CONTEXT_LENGTH` characters, and only `after` may cross into
+    another paragraph. `is_rounded` means written with 约, 余, 多 or 万, and `at_least` with 以上.
     """
 
     start: int
@@ -29,12 +29,12 @@ class Spot:
     writing: Writing
     before: str
     after: str
-    clipped: bool = False
+    is_rounded: bool = False
     at_least: bool = False
 
     @cached_property
     def clause_before(self) -> str:
-        """What stands between the last punctuation mark and the number."""
+        """The text between the last punctuation mark and the number."""
         return _CLAUSE_END.split(self.before)[-1]
 
     @cached_property

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 
-from daibiao.prose.quantities.spot import Spot
+from daibiao.prose.quantities.spot import Candidate
 
 _EVERY = re.compile(
     r"每[一1]?[名位个][^，。；]{0,6}(?:代表|委员)[^。；]*(?:不少于|不低于|不得[少低]于)$"
@@ -17,7 +17,7 @@ _PAYWALL = re.compile(
 )
 
 
-def threshold(spot: Spot) -> bool:
+def is_threshold(spot: Candidate) -> bool:
     """Whether the number is a limit: 每名代表不少于3次, 10人以上联名, 15天内."""
     if spot.measure == "天" and _DEADLINE.match(spot.after):
         return True
@@ -30,7 +30,7 @@ def threshold(spot: Spot) -> bool:
     return spot.measure == "岁" and spot.after.startswith(("以下", "的"))
 
 
-def paywall(spot: Spot) -> bool:
+def is_in_paywall(spot: Candidate) -> bool:
     """Whether the number belongs to an advertisement: 剩余60%, 会员专享 ¥5.00."""
     if not (_PAYWALL.search(spot.before) or _PAYWALL.search(spot.after)):
         return False

@@ -83,12 +83,12 @@ def _leading(pattern: re.Pattern[str], text: str) -> str:
     return match[0] if match else ""
 
 
-def one_kind(left: str, right: str) -> bool:
+def are_compatible_units(left: str, right: str) -> bool:
     """Whether two units may count the same things."""
     return left == right or any(left in units and right in units for units in _SAME_THINGS)
 
 
-def plain(number: Decimal) -> str:
+def format_number(number: Decimal) -> str:
     """Format a number without trailing zeros."""
     text = f"{number:f}"
     return text.rstrip("0").rstrip(".") if "." in text else text

@@ -1,5 +1,5 @@
-"""A text as its writer meant it, however it was typed or pasted. Start at `tidy.py`.
+"""Normalise typed or pasted text, keeping a map to the original offsets. Start at `tidy.py`.
 
-Each kind of `change.py` keeps the places of the original: `signs.py`, `script.py` (traditional
-characters), `spaces.py`, lines that a PDF `wrapped.py`, paragraphs that were `glued.py`.
+Each step yields `Change`s: `symbols.py`, `script.py` (traditional characters), `spaces.py`,
+`line_wraps.py` (lines broken by a PDF) and `paragraphs.py` (lost paragraph breaks).
 """

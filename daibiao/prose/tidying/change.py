@@ -1,4 +1,4 @@
-"""One thing put right in a text."""
+"""One edit to a text."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ HAN = "\u4e00-\u9fff"
 
 
 class Change(NamedTuple):
-    """`text` takes the place of `start:end`."""
+    """Replaces `start:end` with `text`."""
 
     start: int
     end: int

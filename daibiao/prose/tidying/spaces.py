@@ -1,7 +1,7 @@
-"""Spaces that say nothing: indents, and those that a converter left (接待选民 45 人次).
+"""Remove indents and the spaces that a converter left (接待选民 45 人次).
 
-Others mean something: a blank (缺席 名), the columns of a table, the end of a heading, the number
-of a page (都 6 开展了活动).
+Meaningful spaces stay: blanks (缺席 名), table columns, the end of a heading and page numbers (都 6
+开展了活动).
 """
 
 from __future__ import annotations
@@ -22,22 +22,22 @@ _SPACED = re.compile(
 )
 _BESIDE_A_NUMBER = re.compile(rf"{_SPACE}(?:\d|(?<=[\d%％].))")
 _A_SENTENCE = re.compile("[，。；]")
-_LAST = re.compile(r"\S{1,2}(?: |$)|[个次件条名]")  # a measure word, and no next column
+_FINAL_UNIT = re.compile(r"\S{1,2}(?: |$)|[个次件条名]")  # a measure word, and no next column
 # before 年 they may be a year that was left out
 _INDENT = re.compile(r"^[ \xa0\u3000]++(?![年\n\t]|[^\n]*\t)|\r(?=\n)", re.MULTILINE)
-_SPREAD = re.compile(rf" [{HAN}，。；、](?: [{HAN}，。；、]){{7}}")
+_LETTER_SPACED = re.compile(rf" [{HAN}，。；、](?: [{HAN}，。；、]){{7}}")
 # far from any other, as the ends of lines are; before a measure word it may be a blank
-_FORMER_END = re.compile(
+_WRAP_SPACE = re.compile(
     rf" (?<=\S{{12}} )(?<=[{HAN}，、] )(?=[{HAN}]\S{{11}}|[{HAN}]\S*。$)"
     "(?![名人个件条次项年月日户起场万元届])",
     re.MULTILINE,
 )
-_FEWEST = 5
+_MIN_WRAP_SPACES = 5
 
 
-def spread(text: str) -> Iterator[Change]:
-    """A line that was stretched to the edge of its page: 代 表 们 认 真."""
-    begins = {text.rfind("\n", 0, match.start()) + 1 for match in _SPREAD.finditer(text)}
+def remove_letter_spacing(text: str) -> Iterator[Change]:
+    """Close up a justified line: 代 表 们 认 真."""
+    begins = {text.rfind("\n", 0, match.start()) + 1 for match in _LETTER_SPACED.finditer(text)}
     for begin in begins:
         line = text[begin:].partition("\n")[0]
         if _A_SENTENCE.search(line):
@@ -45,30 +45,30 @@ def spread(text: str) -> Iterator[Change]:
             yield from (Change(begin + gap.start(), begin + gap.end()) for gap in gaps)
 
 
-def former_ends(text: str) -> list[Change]:
-    """What is left of the line ends of a page; a few may be meant."""
-    found = [Change(*match.span()) for match in _FORMER_END.finditer(text)]
-    return found if len(found) >= _FEWEST else []
+def remove_wrap_spaces(text: str) -> list[Change]:
+    """Remove spaces left by line wraps, unless they are few enough to be intended."""
+    found = [Change(*match.span()) for match in _WRAP_SPACE.finditer(text)]
+    return found if len(found) >= _MIN_WRAP_SPACES else []
 
 
-def indents(text: str) -> Iterator[Change]:
+def remove_indents(text: str) -> Iterator[Change]:
     return (Change(*match.span()) for match in _INDENT.finditer(text))
 
 
-def needless(text: str) -> Iterator[Change]:
-    """Those around a number whose measure word stands apart from it."""
+def remove_number_spaces(text: str) -> Iterator[Change]:
+    """Remove the spaces around a number that is separated from its measure word."""
     at = 0
     for line in text.split("\n") if _BESIDE_A_NUMBER.search(text) else ():
         if "\t" not in line and _BESIDE_A_NUMBER.search(line):
-            yield from _of_a_line(line, at)
+            yield from _number_spaces_in(line, at)
         at += len(line) + 1
 
 
-def _of_a_line(line: str, at: int) -> Iterator[Change]:
-    """Without a sentence it may be a row, whose numbers count no next word: 3 人大代表培训."""
-    is_running = bool(_A_SENTENCE.search(line))
+def _number_spaces_in(line: str, at: int) -> Iterator[Change]:
+    """Yield one line's changes, sparing what may be a table row: 3 人大代表培训."""
+    is_prose = bool(_A_SENTENCE.search(line))
     for match in _SPACED.finditer(line):
-        is_a_count = not match["share"] and match.start() and _LAST.match(line, match.end())
-        if is_running or is_a_count or line.startswith(("年", "月", "日", "届"), match.end()):
+        is_a_count = not match["share"] and match.start() and _FINAL_UNIT.match(line, match.end())
+        if is_prose or is_a_count or line.startswith(("年", "月", "日", "届"), match.end()):
             for space in re.finditer(_SPACE, match[0]):
                 yield Change(at + match.start() + space.start(), at + match.start() + space.end())
