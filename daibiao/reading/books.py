@@ -1,4 +1,4 @@
-"""All registers as the reader of sheets sees them: fields, the words above them, words in cells."""
+"""The registers as the importer sees them: their fields, heading words and cell vocabularies."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from daibiao.reading.words import plain_cell, table, words_of
 from daibiao.registers.columns import Column, Kind
 from daibiao.registers.register import Register
 
-Above = dict[str, frozenset[str]]  # of a register: column → all words that may stand above it
+HeadingWords = dict[str, frozenset[str]]  # one register's field → every heading that may name it
 COMMON = "common"
 NOTED = "noted"
 UNSURE = "?"
@@ -32,10 +32,10 @@ EXAMPLES = words_of(COMMON, "example")
 
 @dataclass(frozen=True)
 class Field:
-    """A column of a register with every word that may stand above it.
+    """A register column with every heading (`words`) that may name it.
 
-    ``called`` are the names that its register gives it. ``of_people``: a number of people, in
-    whose place their names may stand.
+    `called` are the names that the register itself declares. `of_people` marks a head count, which
+    may be written as a list of names.
     """
 
     name: str
@@ -51,10 +51,10 @@ class Field:
 
 @dataclass(frozen=True)
 class BookKind:
-    """A register, ready to be recognised.
+    """What is needed to recognise one register in a sheet.
 
-    ``noted`` are headings that everybody understands and that it has no field for: their cells
-    stand in the remark, and nobody need look at them.
+    `noted` are familiar headings for which it has no field; their cells go into the remark without
+    a question.
     """
 
     code: str
@@ -80,22 +80,22 @@ class BookKind:
 
 @cache
 def kinds() -> tuple[BookKind, ...]:
-    """Every register of the catalogue."""
-    above, _ = _headings()
-    return tuple(_kind(register, above[register.code]) for register in REGISTERS)
+    """Return the schema of every register in the catalogue."""
+    heading_words, _ = _load_headings()
+    return tuple(_build_schema(register, heading_words[register.code]) for register in REGISTERS)
 
 
 @cache
 def kind_of(code: str) -> BookKind:
-    """The headings of one register; the words of the others are not read for it."""
-    return _kind(BY_CODE[code], _above(BY_CODE[code]))
+    """Return one register's schema without loading the others' vocabularies."""
+    return _build_schema(BY_CODE[code], _heading_words(BY_CODE[code]))
 
 
-def _kind(register: Register, above: Above) -> BookKind:
-    fields = tuple(_field(column, above[column.field]) for column in register.columns)
+def _build_schema(register: Register, heading_words: HeadingWords) -> BookKind:
+    fields = tuple(_build_field(column, heading_words[column.field]) for column in register.columns)
     titles = frozenset(plain(title) for title in (register.name, *register.also))
     code, slug = register.code, register.slug
-    return BookKind(code, slug, register.name, register.day, titles, fields, above[NOTED])
+    return BookKind(code, slug, register.name, register.day, titles, fields, heading_words[NOTED])
 
 
 @cache
@@ -105,34 +105,34 @@ def by_code() -> dict[str, BookKind]:
 
 @cache
 def spread() -> Mapping[str, int]:
-    """In how many registers each heading is at home: a rare one tells more."""
-    return _headings()[1]
+    """Map each heading to the number of registers that use it; a rare one is better evidence."""
+    return _load_headings()[1]
 
 
 @cache
 def days_named(word: str) -> frozenset[str]:
-    """The fields that a heading is the day of, in whichever registers; "" for any other field."""
+    """Return the date fields that a heading names in any register, with "" for other fields."""
     fields = (field for kind in kinds() for field in kind.fields if word in field.words)
     return frozenset(field.name if field.kind is Kind.DATE else "" for field in fields)
 
 
 @cache
 def fields_named(word: str) -> frozenset[str]:
-    """The fields that a heading names, in whichever registers."""
+    """Return the fields that a heading names in any register."""
     return frozenset(f.name for kind in kinds() for f in kind.fields if word in f.words)
 
 
 @cache
 def known() -> frozenset[str]:
-    """Every heading that the reader knows, wanted or needless."""
+    """Return every known heading, including those of ignored columns."""
     return frozenset(spread()).union(SEQ, REMARK, NEEDLESS)
 
 
-def _field(column: Column, words: frozenset[str]) -> Field:
+def _build_field(column: Column, words: frozenset[str]) -> Field:
     choices = column.choices.__name__ if column.choices else ""
-    heads = column.kind is Kind.NUMBER and column.unit in ("人", "人次")
+    counts_people = column.kind is Kind.NUMBER and column.unit in ("人", "人次")
     name, heading, kind = column.field, column.heading, column.kind
-    words = words | REMARK if name.endswith("remark") else words  # kept once, not with each book
+    words = words | REMARK if name.endswith("remark") else words  # not cached per register
     return Field(
         name,
         heading,
@@ -140,76 +140,78 @@ def _field(column: Column, words: frozenset[str]) -> Field:
         words,
         choices,
         column.required,
-        heads,
-        _called(column),
+        counts_people,
+        _declared_names(column),
         column.needs_heading,
     )
 
 
-def _called(column: Column) -> frozenset[str]:
+def _declared_names(column: Column) -> frozenset[str]:
     return frozenset(map(plain, (column.heading, *column.also)))
 
 
 @cache
-def _headings() -> tuple[dict[str, Above], dict[str, int]]:
-    """Of each register by its code, and in how many of them each word is."""
-    return load_or_build("headings", declared(), _made_of_words)
+def _load_headings() -> tuple[dict[str, HeadingWords], dict[str, int]]:
+    """Return each register's heading words by code, and each word's number of registers."""
+    return load_or_build("headings", declarations_key(), _build_headings)
 
 
-def _made_of_words() -> tuple[dict[str, Above], dict[str, int]]:
-    every = {register.code: _above(register) for register in REGISTERS}
-    at_home = [
-        REMARK.union(*(words for name, words in above.items() if name != NOTED))
-        for above in every.values()
+def _build_headings() -> tuple[dict[str, HeadingWords], dict[str, int]]:
+    by_register = {register.code: _heading_words(register) for register in REGISTERS}
+    per_register = [
+        REMARK.union(*(words for name, words in heading_words.items() if name != NOTED))
+        for heading_words in by_register.values()
     ]
-    return every, dict(Counter(chain.from_iterable(at_home)))
+    return by_register, dict(Counter(chain.from_iterable(per_register)))
 
 
 @cache
-def declared() -> str:
-    """What the registers themselves say of their headings."""
+def declarations_key() -> str:
+    """Return a cache key made of the headings that the registers declare."""
     columns = ((register.slug, column) for register in REGISTERS for column in register.columns)
     return repr([(slug, column.field, column.heading, column.also) for slug, column in columns])
 
 
-def _above(register: Register) -> Above:
+def _heading_words(register: Register) -> HeadingWords:
     name = f"headings/{register.slug}"
-    above = {column.field: _words_above(name, column) for column in register.columns}
-    return above | {NOTED: words_of(name, NOTED)}
+    heading_words = {column.field: _column_headings(name, column) for column in register.columns}
+    return heading_words | {NOTED: words_of(name, NOTED)}
 
 
-def _words_above(table_name: str, column: Column) -> frozenset[str]:
+def _column_headings(table_name: str, column: Column) -> frozenset[str]:
     words = set(filter(names_a_column, words_of(table_name, column.field)))
-    words |= _called(column)
+    words |= _declared_names(column)
     words |= {word.removesuffix("期") for word in words if word.endswith("日期")}  # 办结日
     return frozenset(words)
 
 
 @cache
 def choice_words(name: str) -> dict[str, str]:
-    """What clerks write → the code, for one choice class; YES_NO has its words too."""
-    return _words_in_cells(name)[0]
+    """Map cell words to codes, for one choice class or `YES_NO`."""
+    return _load_cell_words(name)[0]
 
 
 @cache
 def unsure_words(name: str) -> dict[str, str]:
-    """Words that alone decide nothing → UNSURE, NO_CHOICE, or a likely code with UNSURE behind."""
-    return _words_in_cells(name)[1]
+    """Map inconclusive words to `UNSURE`, `NO_CHOICE`, or a likely code followed by `UNSURE`."""
+    return _load_cell_words(name)[1]
 
 
 @cache
-def _words_in_cells(name: str) -> tuple[dict[str, str], dict[str, str]]:
-    """Those that name a choice, and those that alone decide nothing."""
+def _load_cell_words(name: str) -> tuple[dict[str, str], dict[str, str]]:
+    """Return (words that name a choice, inconclusive words)."""
     own = [] if name == YES_NO else _choices()[name].choices
     choices = [(str(code), str(label)) for code, label in own]
-    return load_or_build(f"values-{name}", repr(choices), lambda: _told_apart(name, choices))
+    return load_or_build(f"values-{name}", repr(choices), lambda: _build_cell_words(name, choices))
 
 
-def _told_apart(name: str, choices: list[tuple[str, str]]) -> tuple[dict[str, str], dict[str, str]]:
+def _build_cell_words(
+    name: str, choices: list[tuple[str, str]]
+) -> tuple[dict[str, str], dict[str, str]]:
     if not choices:
         return dict(table(f"values/{name}")), {}
     codes = {code for code, _ in choices}
-    unsure = {word: means for word, means in table(f"values/{name}") if means not in codes}
+    unsure = {word: meaning for word, meaning in table(f"values/{name}") if meaning not in codes}
     words = {plain_cell(label): code for code, label in choices}
     words |= {word: code for word, code in table(f"values/{name}") if code in codes}
     return {word: code for word, code in words.items() if word not in unsure}, unsure

@@ -1,7 +1,6 @@
-"""What takes long to make of the words, kept beside them in the folder of Python's compiled files.
+"""Cache data derived from the word lists in their `__pycache__` folder.
 
-A file that is missing, broken or made of other words is made anew; where none can be written it
-takes only time.
+A missing, corrupt or stale file is rebuilt. If none can be written, only time is lost.
 """
 
 from __future__ import annotations
@@ -22,54 +21,59 @@ from daibiao.lib import tidy
 from daibiao.reading import words
 
 T = TypeVar("T")
-DIGEST_BYTES = 32  # bytes of a mark
+DIGEST_BYTES = 32
 
 
-def load_or_build(name: str, declared: str, make: Callable[[], T]) -> T:
-    """Return the cached result of `make`; rebuild it if its sources changed.
+def load_or_build(name: str, cache_key: str, build: Callable[[], T]) -> T:
+    """Return the cached result of `build`; rebuild it if its sources changed.
 
-    The result must be plain data. ``declared`` names its sources outside this package.
+    The result must be plain data. ``cache_key`` names its sources outside this package.
     """
-    path, mark = _folder() / f"{name}.{sys.implementation.cache_tag}.words", _mark_of(declared)
+    path, fingerprint = (
+        _folder() / f"{name}.{sys.implementation.cache_tag}.words",
+        _fingerprint(cache_key),
+    )
     with suppress(OSError, ValueError, EOFError, TypeError):
-        kept = path.read_bytes()
-        if kept[:DIGEST_BYTES] == _signed(mark, kept[DIGEST_BYTES:]):
-            told: T = marshal.loads(memoryview(kept)[DIGEST_BYTES:])  # noqa: S302 - as Python's own
-            return told
-    made: Any = make()
-    data = marshal.dumps(made)
-    _keep(path, _signed(mark, data) + data)
-    return cast(T, made)
+        stored = path.read_bytes()
+        if stored[:DIGEST_BYTES] == _checksum(fingerprint, stored[DIGEST_BYTES:]):
+            cached: T = marshal.loads(memoryview(stored)[DIGEST_BYTES:])  # noqa: S302 - trusted like .pyc
+            return cached
+    result: Any = build()
+    data = marshal.dumps(result)
+    _write_atomically(path, _checksum(fingerprint, data) + data)
+    return cast(T, result)
 
 
 def _folder() -> Path:
-    """Whoever copies, packs or cleans a folder knows that this one can be made again."""
+    """Return `__pycache__`, which backup and packaging tools already treat as disposable."""
     return Path(cache_from_source(words.__file__)).parent
 
 
-def _signed(mark: bytes, data: bytes) -> bytes:
-    return blake2b(data, key=mark, digest_size=DIGEST_BYTES).digest()
+def _checksum(fingerprint: bytes, data: bytes) -> bytes:
+    return blake2b(data, key=fingerprint, digest_size=DIGEST_BYTES).digest()
 
 
-def _mark_of(declared: str) -> bytes:
-    mark = _mark_of_files().copy()
-    mark.update(declared.encode())
-    return mark.digest()
+def _fingerprint(cache_key: str) -> bytes:
+    fingerprint = _hash_sources().copy()
+    fingerprint.update(cache_key.encode())
+    return fingerprint.digest()
 
 
 @cache
-def _mark_of_files() -> blake2b:
-    """Of every word, and of the code that opens them."""
-    room, mark = Path(__file__).parent, blake2b(MAGIC_NUMBER, digest_size=DIGEST_BYTES)
-    for path in sorted([*room.glob("*.py"), *room.glob("words/**/*.tsv"), Path(tidy.__file__)]):
-        mark.update(path.name.encode() + path.read_bytes())
-    return mark
+def _hash_sources() -> blake2b:
+    """Hash every word list and the code that processes them."""
+    package, fingerprint = Path(__file__).parent, blake2b(MAGIC_NUMBER, digest_size=DIGEST_BYTES)
+    for path in sorted(
+        [*package.glob("*.py"), *package.glob("words/**/*.tsv"), Path(tidy.__file__)]
+    ):
+        fingerprint.update(path.name.encode() + path.read_bytes())
+    return fingerprint
 
 
-def _keep(path: Path, data: bytes) -> None:
-    """Whole or not at all: others may read it meanwhile."""
+def _write_atomically(path: Path, data: bytes) -> None:
+    """Write through a temporary file, since other processes may be reading; ignore OS errors."""
     with suppress(OSError):
         path.parent.mkdir(parents=True, exist_ok=True)
-        begun = path.with_suffix(f".{getpid()}-{get_ident()}")
-        begun.write_bytes(data)
-        begun.replace(path)
+        temporary = path.with_suffix(f".{getpid()}-{get_ident()}")
+        temporary.write_bytes(data)
+        temporary.replace(path)

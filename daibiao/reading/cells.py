@@ -1,4 +1,4 @@
-"""One cell → a clean value, or what is wrong with it; one reader per kind of column."""
+"""Parse one cell into a clean value or a flaw, with one parser per kind of column."""
 
 from __future__ import annotations
 
@@ -12,12 +12,20 @@ from daibiao.lib.surnames import may_be_names
 from daibiao.lib.tidy import is_nothing, squeezed
 from daibiao.reading.books import Field
 from daibiao.reading.choosing import levels, yes_no
-from daibiao.reading.chosen import asked, choice
+from daibiao.reading.chosen import parse_choice_cell, question_parser
 from daibiao.reading.elected import elected_in
-from daibiao.reading.marks import NOTHING, ParsedCell, Reader, as_text, id_number, last_four, phone
-from daibiao.reading.paper_numbers import paper_number
+from daibiao.reading.marks import (
+    NOTHING,
+    ParsedCell,
+    Reader,
+    as_text,
+    parse_id_cell,
+    parse_last_four,
+    parse_phone_cell,
+)
+from daibiao.reading.paper_numbers import parse_document_number
 from daibiao.reading.village_names import village
-from daibiao.reading.yes_or_no import yes_or_no
+from daibiao.reading.yes_or_no import yes_no_parser
 from daibiao.registers.columns import Kind
 
 __all__ = [
@@ -38,50 +46,52 @@ _NTH = re.compile(r"第?\s*([\d一二三四五六七八九十百]+)\s*[次号期
 _NONE = re.compile(
     r"[没未无]有?[发印提收来到][放资料材]*|[没无]有?人(?:来访?|到|参加)?|(?:不|没|没有|未|无需)[花用要]钱?|免费|不花费"
 )
-_WITH_ITS_WAY = re.compile(
+_ROUTE_AND_UNIT = re.compile(
     r"(?:[交报转请由]{0,2}(?:[镇乡村县市组]|社区)(?:上|里|级|委)?(?:办理|办|处理|解决)?)[（(](.{3,})[）)]"
 )
-_OF_A_YEAR = re.compile(r"[〔\[(（]?20\d\d[〕\])）]?年?[-—–/.]?第?(\d{1,2})[次号期]?")
+_YEAR_AND_SERIAL = re.compile(r"[〔\[(（]?20\d\d[〕\])）]?年?[-—–/.]?第?(\d{1,2})[次号期]?")
 _YEAR_BEFORE = re.compile(r"^\D{0,12}20\d\d\s*年度?(?=\D{0,8}第)")
 _TERM = re.compile(r"^.*届(?=.*次)")
 _DONE = re.compile(
     r"(?<!未)(?:完工|竣工|完成|交付|建成|验收|投用|投入使用|办结|到位|通[车水电气]|亮灯|点火|开园|启用|[装修建铺做弄干盖搞整][好完成])"
 )
-# what must be there before a thing is done: 主体完成 is no end
+# Finishing a stage is not completion: 主体完成
 _A_STAGE = re.compile(
     r"(?:主体|土建|基础|地基|路基|垫层|招标|招投标|设计|勘察|勘测|选址|立项|征地|前期)"
     r"(?:工程|施工|工作|部分|手续|结构)?(?:已经?|基本|全部)?(?:完工|完成|竣工|建成|到位|办结|验收|[建做铺弄]好)"
 )
 _TENTHS = re.compile(r"(10|[一二三四五六七八九十\d])成")
-_AHEAD = re.compile(r"正在|预计|计划|明年|下年|即将|争取|拟|停工|停建|缓建|[还只][没差剩]")
+_UNFINISHED = re.compile(r"正在|预计|计划|明年|下年|即将|争取|拟|停工|停建|缓建|[还只][没差剩]")
 _PERCENT = re.compile(r"(\d+(?:\.\d+)?)\s*[%％]")
 _A_DAY = re.compile(r"\d{1,2}月|\d{4}[.年/-]\d|\d{1,2}[./]\d{1,2}日")
-# one of them is not one person
+# 一批 and the like do not mean one person.
 _A_CROWD = re.compile(
     r"(?:来了?|有)?[一几数]?[大小]?(?:批|群|伙|拨|帮|车|桌|屋子?|院子|堆)(?:人|群众|选民)?"
 )
-_RUNS_ON = re.compile(r"[，,：:、！!]\s*\n|[\n；;]\s*(?:请|希望|望|恳请|已经|谢谢)")
+_CONTINUATION = re.compile(r"[，,：:、！!]\s*\n|[\n；;]\s*(?:请|希望|望|恳请|已经|谢谢)")
 MIN_WORD_LENGTH = 3  # 是, 否, √; 已化解 says it itself
 MIN_SENTENCE_LENGTH = 5
 _ONLY_A_NUMBER = re.compile(r"([1-9]|[1-4]\d)\s*[项件个条名人位]?")
 
 
 def reader(field: Field, heading: str = "", unit: str = "") -> Reader:
-    """The reader of a column; ``unit`` is what the heading says in brackets."""
-    if special := _SPECIAL.get((field.name, field.heading)):
+    """Return a column's parser; `unit` is the bracketed unit of its heading."""
+    if special := _SPECIAL_PARSERS.get((field.name, field.heading)):
         return special
     match field.kind:
         case Kind.MONEY:
-            return _money(10_000 if "万" in (unit or heading) else 1)
+            return _money_parser(10_000 if "万" in (unit or heading) else 1)
         case Kind.CHOICE:
-            return asked(field.choices, heading) or (lambda raw: choice(field.choices, raw))
+            return question_parser(field.choices, heading) or (
+                lambda raw: parse_choice_cell(field.choices, raw)
+            )
         case Kind.YES_NO:
-            return yes_or_no(heading, field.name)
-    says_what = field.kind is Kind.ITEMS and field.required  # an opinion is no mere number
-    own = _matters if says_what else _READERS.get(field.kind, _text)
+            return yes_no_parser(heading, field.name)
+    needs_content = field.kind is Kind.ITEMS and field.required  # an opinion is no mere number
+    parser = _parse_matters if needs_content else _PARSERS.get(field.kind, _parse_text)
     if field.kind is Kind.NUMBER and field.name != "quantity":
-        return _number_of_people if field.of_people else _counted
-    return own
+        return _parse_head_count if field.of_people else _parse_count
+    return parser
 
 
 def are_people(raw: Any) -> bool:
@@ -91,41 +101,41 @@ def are_people(raw: Any) -> bool:
 
 
 def reads_words(field: Field) -> bool:
-    """Whether a number may be said in words here: 已完工 is a progress of 100."""
-    return (field.name, field.heading) in _SPECIAL
+    """Return whether the field has a special parser: 已完工 is a progress of 100."""
+    return (field.name, field.heading) in _SPECIAL_PARSERS
 
 
 def counts_items(field: Field) -> bool:
-    """Whether what is written out in a cell may stand here for its number."""
-    return _SPECIAL.get((field.name, field.heading)) is _number_of_items
+    """Return whether a list of items may be written in place of their number."""
+    return _SPECIAL_PARSERS.get((field.name, field.heading)) is _parse_item_count
 
 
-def _text(raw: Any) -> ParsedCell:
+def _parse_text(raw: Any) -> ParsedCell:
     text = as_text(raw)
     return NOTHING if not text or text in STROKES or is_nothing(text) else ParsedCell(text)
 
 
-def _counted(raw: Any) -> ParsedCell:
-    """A number of anything but things: 书籍一批 is there, 一批 of visitors is no number."""
+def _parse_count(raw: Any) -> ParsedCell:
+    """Parse a count; 一批 is acceptable for goods (书籍一批) but not here, for visitors."""
     if isinstance(raw, str) and _A_CROWD.fullmatch(squeezed(raw)):
         return ParsedCell(None, "not_a_number", as_text(raw))
-    return _number(raw)
+    return _parse_number(raw)
 
 
-def _number(raw: Any) -> ParsedCell:
+def _parse_number(raw: Any) -> ParsedCell:
     if isinstance(raw, str) and "届" in raw:
         raw = _TERM.sub("", raw)  # 第十八届主席团第七次会议 is the seventh
     if isinstance(raw, str) and "第" in raw:
         raw = _YEAR_BEFORE.sub("", raw)  # 2024年第3次主席团会议
-    if isinstance(raw, str) and (match := _OF_A_YEAR.fullmatch(squeezed(raw))):
+    if isinstance(raw, str) and (match := _YEAR_AND_SERIAL.fullmatch(squeezed(raw))):
         raw = match[1]  # 2025-3 is the third of that year
     amount = amounts.read(raw)
     if amount.value is None and isinstance(raw, str) and (match := _NTH.search(squeezed(raw))):
         amount = amounts.read_text(match[1])
-    return _judged(amount, amount.value, raw)
+    return _amount_to_cell(amount, amount.value, raw)
 
 
-def _judged(amount: amounts.Amount, value: Any, raw: Any) -> ParsedCell:
+def _amount_to_cell(amount: amounts.Amount, value: Any, raw: Any) -> ParsedCell:
     if value is None and isinstance(raw, str) and _NONE.fullmatch(squeezed(raw)):
         return ParsedCell(0)
     if value is None:
@@ -139,19 +149,19 @@ def _judged(amount: amounts.Amount, value: Any, raw: Any) -> ParsedCell:
     )
 
 
-def _money(scale: int) -> Reader:
+def _money_parser(scale: int) -> Reader:
     def read(raw: Any) -> ParsedCell:
         amount = amounts.read(raw)
         own_unit = amount.myriad or amount.unit.startswith(("元", "块", "圆"))
         value = amount.value
         if value is not None and scale != 1 and not own_unit:
             value = amounts.plain(Decimal(value) * scale)
-        return _judged(amount, value, raw)
+        return _amount_to_cell(amount, value, raw)
 
     return read
 
 
-def _progress(raw: Any) -> ParsedCell:
+def _parse_progress(raw: Any) -> ParsedCell:
     if isinstance(raw, float) and 0 < raw <= 1:
         return ParsedCell(amounts.plain(Decimal(repr(raw)) * 100))
     text = as_text(raw)
@@ -159,7 +169,7 @@ def _progress(raw: Any) -> ParsedCell:
         return ParsedCell(int(float(percent[1])))
     if tenths := _TENTHS.search(text):
         return ParsedCell(int(amounts.read_text(tenths[1]).value or 0) * 10)
-    if _DONE.search(_A_STAGE.sub("", text)) and not _AHEAD.search(text):
+    if _DONE.search(_A_STAGE.sub("", text)) and not _UNFINISHED.search(text):
         return ParsedCell(100)  # 9.20完工 is no 9.2 per cent
     amount = amounts.read(raw)
     if amount.value is not None and not is_nothing(text) and not _A_DAY.search(text):
@@ -167,12 +177,12 @@ def _progress(raw: Any) -> ParsedCell:
     return NOTHING if is_nothing(text) else ParsedCell(None, "", text)
 
 
-def _levels(raw: Any) -> ParsedCell:
+def _parse_levels(raw: Any) -> ParsedCell:
     codes = levels(as_text(raw))
     return ParsedCell(codes) if codes else ParsedCell(None, "unknown_word", as_text(raw))
 
 
-def _person(raw: Any) -> ParsedCell:
+def _parse_person(raw: Any) -> ParsedCell:
     text = as_text(raw) if not isinstance(raw, str) else raw
     names = read_names(text)
     if len(names) > 1:
@@ -181,25 +191,25 @@ def _person(raw: Any) -> ParsedCell:
     return ParsedCell(name) if name else NOTHING
 
 
-def _persons(raw: Any) -> ParsedCell:
+def _parse_persons(raw: Any) -> ParsedCell:
     names = read_names(raw if isinstance(raw, str) else as_text(raw))
     return ParsedCell(names) if names else NOTHING
 
 
-def _village(raw: Any) -> ParsedCell:
+def _parse_village(raw: Any) -> ParsedCell:
     text = as_text(raw)
     return NOTHING if not text or is_nothing(text) else ParsedCell(village(text))
 
 
-def _villages(raw: Any) -> ParsedCell:
+def _parse_villages(raw: Any) -> ParsedCell:
     parts = [part for part in re.split(r"[、,，;；/\s]+", as_text(raw)) if part]
     parts = [part for part in parts if part not in STROKES and not is_nothing(part)]
     return ParsedCell(tuple(village(part) for part in parts)) if parts else NOTHING
 
 
-def _number_of_items(raw: Any) -> ParsedCell:
-    """The number of what is written out where its number was to stand: 1.清理河道；2.备足物资."""
-    number = _number(raw)
+def _parse_item_count(raw: Any) -> ParsedCell:
+    """Parse a number, or count the items written in its place: 1.清理河道；2.备足物资."""
+    number = _parse_number(raw)
     if (
         not number.flaw
         or number.flaw == "approximate_number"
@@ -209,89 +219,95 @@ def _number_of_items(raw: Any) -> ParsedCell:
     return ParsedCell(len(items.split(as_text(raw))) or 1, "counted_items", as_text(raw))
 
 
-def _number_of_people(raw: Any) -> ParsedCell:
-    """A number of people, given or named: 陈立新、王秀芳、周大明 are three, 高立民等21人 are 21."""
+def _parse_head_count(raw: Any) -> ParsedCell:
+    """Parse a number or count names: 陈立新、王秀芳、周大明 is 3, and 高立民等21人 is 21."""
     if not are_people(raw):
-        return _counted(raw)
+        return _parse_count(raw)
     names = read_names(str(raw))
     if (others := names[-1].note).startswith("等"):
-        return _number(others.strip("等共") or raw)
+        return _parse_number(others.strip("等共") or raw)
     return ParsedCell(len(names), "counted_names", as_text(raw))
 
 
-def _items_or_their_number(raw: Any) -> ParsedCell:
-    """Items, or as many without names as a number says: 4 under 决议决定."""
+def _parse_items_or_count(raw: Any) -> ParsedCell:
+    """Parse items; a bare number (4 under 决议决定) gives that many unnamed ones."""
     number = _ONLY_A_NUMBER.fullmatch(as_text(raw))
     if number is None:
-        return _items(raw)
-    many = int(number[1])
+        return _parse_items(raw)
+    count = int(number[1])
     return ParsedCell(
-        tuple(f"第{n}项，名称待补" for n in range(1, many + 1)), "without_names", str(many)
+        tuple(f"第{n}项，名称待补" for n in range(1, count + 1)), "without_names", str(count)
     )
 
 
-def _items(raw: Any) -> ParsedCell:
+def _parse_items(raw: Any) -> ParsedCell:
     parts = items.split(raw if isinstance(raw, str) else as_text(raw))
     return ParsedCell(parts) if parts and parts != ("0",) else NOTHING
 
 
-def _matters(raw: Any) -> ParsedCell:
-    """Items, where each is a matter: a message that runs over two lines is one."""
-    said = _items(raw)
-    if said.value is None or len(said.value) == 1 or items.numbered(str(raw)):
-        return said
-    runs_on = _RUNS_ON.search(str(raw)) or min(map(len, said.value)) < MIN_SENTENCE_LENGTH
-    return ParsedCell((" ".join(str(raw).split()),)) if runs_on else said
+def _parse_matters(raw: Any) -> ParsedCell:
+    """Parse one matter per item, keeping a message that spans lines together."""
+    parsed = _parse_items(raw)
+    if parsed.value is None or len(parsed.value) == 1 or items.numbered(str(raw)):
+        return parsed
+    is_one_message = (
+        _CONTINUATION.search(str(raw)) or min(map(len, parsed.value)) < MIN_SENTENCE_LENGTH
+    )
+    return ParsedCell((" ".join(str(raw).split()),)) if is_one_message else parsed
 
 
-def _elected(raw: Any) -> ParsedCell:
-    answer = _items_or_their_number(raw)
-    if answer.value is None or answer.flaw:
-        return answer
+def _parse_elected(raw: Any) -> ParsedCell:
+    parsed = _parse_items_or_count(raw)
+    if parsed.value is None or parsed.flaw:
+        return parsed
     return ParsedCell(elected_in(raw if isinstance(raw, str) else as_text(raw)) or None)
 
 
-def _unit(raw: Any) -> ParsedCell:
-    """The unit in a cell that may say the way, too: 报县上（县农业农村局）."""
-    match = _WITH_ITS_WAY.fullmatch(squeezed(as_text(raw)))
-    return _text(match[1] if match else raw)
+def _parse_unit(raw: Any) -> ParsedCell:
+    """Parse a unit, dropping a route before it: 报县上（县农业农村局）."""
+    match = _ROUTE_AND_UNIT.fullmatch(squeezed(as_text(raw)))
+    return _parse_text(match[1] if match else raw)
 
 
-def _place(raw: Any) -> ParsedCell:
+def _parse_place(raw: Any) -> ParsedCell:
     text = squeezed(as_text(raw))
     return NOTHING if not text or is_nothing(text) else ParsedCell(text)
 
 
-_READERS: dict[Kind, Reader] = {
-    Kind.TEXT: _text,
-    Kind.NUMBER: _number,
-    Kind.CHOICES: _levels,
-    Kind.ITEMS: _items_or_their_number,
-    Kind.PERSON: _person,
-    Kind.PERSONS: _persons,
-    Kind.NAMES: _persons,
-    Kind.VILLAGE: _village,
-    Kind.VILLAGES: _villages,
-    Kind.HOME: _place,
-    Kind.UNIT: _unit,
-    Kind.PHONE: phone,
-    Kind.ID_NUMBER: id_number,
+_PARSERS: dict[Kind, Reader] = {
+    Kind.TEXT: _parse_text,
+    Kind.NUMBER: _parse_number,
+    Kind.CHOICES: _parse_levels,
+    Kind.ITEMS: _parse_items_or_count,
+    Kind.PERSON: _parse_person,
+    Kind.PERSONS: _parse_persons,
+    Kind.NAMES: _parse_persons,
+    Kind.VILLAGE: _parse_village,
+    Kind.VILLAGES: _parse_villages,
+    Kind.HOME: _parse_place,
+    Kind.UNIT: _parse_unit,
+    Kind.PHONE: parse_phone_cell,
+    Kind.ID_NUMBER: parse_id_cell,
 }
 
 
-def _took_part(raw: Any) -> ParsedCell:
-    """The part that deputies had; 是 under 代表参与 says that they had one, and not which."""
+def _parse_participation(raw: Any) -> ParsedCell:
+    """Parse the deputies' role; 是 under 代表参与 means only that they had one."""
     text = as_text(raw)
     answer = yes_no(text) if len(text) < MIN_WORD_LENGTH else None
-    return choice("Part", raw) if answer is None else ParsedCell("helped" if answer else None)
+    return (
+        parse_choice_cell("Part", raw)
+        if answer is None
+        else ParsedCell("helped" if answer else None)
+    )
 
 
-_SPECIAL: dict[tuple[str, str], Reader] = {
-    ("elected", "选举结果"): _elected,
-    ("number", "建议号"): paper_number,
-    ("progress", "工程进度"): _progress,
-    ("bank_last4", "银行卡后四位"): last_four,
-    ("part", "代表作用"): _took_part,
-    ("opinions", "意见建议条数"): _number_of_items,
-    ("opinions", "审议意见条数"): _number_of_items,
+_SPECIAL_PARSERS: dict[tuple[str, str], Reader] = {
+    ("elected", "选举结果"): _parse_elected,
+    ("number", "建议号"): parse_document_number,
+    ("progress", "工程进度"): _parse_progress,
+    ("bank_last4", "银行卡后四位"): parse_last_four,
+    ("part", "代表作用"): _parse_participation,
+    ("opinions", "意见建议条数"): _parse_item_count,
+    ("opinions", "审议意见条数"): _parse_item_count,
 }

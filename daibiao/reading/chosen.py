@@ -1,4 +1,4 @@
-"""What a cell chooses from the words of its column, and what 是, 否 or a year means there."""
+"""Parse the cells of a choice column, including 是, 否 or a year under a question heading."""
 
 from __future__ import annotations
 
@@ -7,62 +7,71 @@ from typing import Any
 
 from daibiao.lib.tidy import is_nothing
 from daibiao.reading.books import NO_CHOICE, choice_words, unsure_words
-from daibiao.reading.choosing import choose, undated, yes_no
+from daibiao.reading.choosing import choose, strip_dates, yes_no
 from daibiao.reading.marks import NOTHING, ParsedCell, Reader, as_text
-from daibiao.reading.spelling import plain, undressed
+from daibiao.reading.spelling import plain, strip_decoration
 from daibiao.reading.words import plain_cell
 
 _WHETHER = re.compile(r"(?:是否|有无|有没有)已?(.{2,6})$")
 MIN_WORD_LENGTH = 3  # 是, 否, √; 已化解 says it itself
 _NONE = "无"
-_SINCE = re.compile(r"(?:19|20)\d\d(?:[年./-].{0,8})?")
+_YEAR = re.compile(r"(?:19|20)\d\d(?:[年./-].{0,8})?")
 _MEMBER = "cpc"
 
 
-def choice(name: str, raw: Any) -> ParsedCell:
-    text = undressed(as_text(raw))
+def parse_choice_cell(name: str, raw: Any) -> ParsedCell:
+    text = strip_decoration(as_text(raw))
     codes = choose(name, text)
-    text = undated(text) or text
+    text = strip_dates(text) or text
     if len(codes) == 1:
         return ParsedCell(codes[0])
     if codes:
         return ParsedCell(codes[0], "category_ambiguous", text)
     if is_nothing(text):
         return NOTHING
-    says_nothing = unsure_words(name).get(plain_cell(text)) == NO_CHOICE
-    return ParsedCell(None, "says_nothing" if says_nothing else "unknown_word", text)
+    names_no_choice = unsure_words(name).get(plain_cell(text)) == NO_CHOICE
+    return ParsedCell(None, "says_nothing" if names_no_choice else "unknown_word", text)
 
 
-def asked(name: str, heading: str) -> Reader | None:
-    """Under 是否化解 a 是 means 已化解 and a 否 means 未化解, under 是否满意 it means 满意."""
+def question_parser(name: str, heading: str) -> Reader | None:
+    """Return a parser for a heading that asks a question, or None.
+
+    Under 是否化解, 是 means 已化解 and 否 means 未化解; under 是否满意, 是 means 满意.
+    """
     question = plain(heading)
     if name == "Party" and question.startswith("入党"):
-        return _joined
+        return _parse_party_entry
     words: dict[bool, tuple[str, ...]]
     if match := _WHETHER.search(question):
-        what = match[1]
-        words = {True: (what, f"已{what}"), False: (f"未{what}", f"不{what}")}
+        verb = match[1]
+        words = {True: (verb, f"已{verb}"), False: (f"未{verb}", f"不{verb}")}
     elif question in choice_words(name):  # √ under 党员
         words = {True: (question,), False: ()}
     else:
         return None
 
     def read(raw: Any) -> ParsedCell:
-        text = undressed(as_text(raw))
+        text = strip_decoration(as_text(raw))
         if text == _NONE and "是否" in question:
-            return NOTHING  # 无 under 是否满意: nobody has said
-        is_its_word = text[:1] == "已" and text in choice_words(name)  # 已坏 under 是否完好
-        answer = yes_no(text) if len(text) < MIN_WORD_LENGTH and not is_its_word else None
-        tried = (choice(name, word) for word in (words[answer] if answer is not None else ()))
+            return NOTHING  # 无 under 是否满意: no rating was given
+        is_choice_word = text[:1] == "已" and text in choice_words(name)  # 已坏 under 是否完好
+        answer = yes_no(text) if len(text) < MIN_WORD_LENGTH and not is_choice_word else None
+        tried = (
+            parse_choice_cell(name, word) for word in (words[answer] if answer is not None else ())
+        )
         if answer is False and not words[False]:
-            said = choice(name, text)  # × under 到会 is a word of its own, under 党员 it is none
-            return NOTHING if said.flaw else said
-        return next((one for one in tried if not one.flaw), None) or choice(name, text)
+            parsed = parse_choice_cell(
+                name, text
+            )  # × under 到会 is a word of its own, under 党员 it is none
+            return NOTHING if parsed.flaw else parsed
+        return next(
+            (candidate for candidate in tried if not candidate.flaw), None
+        ) or parse_choice_cell(name, text)
 
     return read
 
 
-def _joined(raw: Any) -> ParsedCell:
-    """Under 入党年份 a year says that somebody is a member, 非党 that not."""
+def _parse_party_entry(raw: Any) -> ParsedCell:
+    """Under 入党年份 a year means a party member, and 非党 a non-member."""
     text = as_text(raw)
-    return ParsedCell(_MEMBER) if _SINCE.fullmatch(text) else choice("Party", text)
+    return ParsedCell(_MEMBER) if _YEAR.fullmatch(text) else parse_choice_cell("Party", text)

@@ -1,6 +1,7 @@
-"""What a clause answers: 应到7人 says 应到几人, 5月28日书面答复 says on what day.
+"""Turn a cell's clauses into (question, answer) pairs: 应到7人 answers 应到几人.
 
-A question is worded as a heading would be, so that whoever knows headings knows its column.
+Each question is worded like a heading, so heading matching finds its column: 5月28日书面答复 gives
+the date of the reply.
 """
 
 from __future__ import annotations
@@ -14,87 +15,86 @@ from daibiao.lib.names import read_names
 from daibiao.lib.surnames import may_be_names
 from daibiao.reading.books import known
 from daibiao.reading.choosing import choose
-from daibiao.reading.spelling import undressed
+from daibiao.reading.spelling import strip_decoration
 
-Answer = tuple[str, str]  # a question, and what is said to it
+Answer = tuple[str, str]  # question, answer
 
 _SENTENCES = re.compile(r"[。\n]+")
 _CLAUSES = re.compile(r"[，,；;]+(?![^（(]*[）)])")
 _LABEL = re.compile(r"([一-鿿]{2,6})[:：](.+)")
-_LISTED = re.compile(
+_LIST_MARK = re.compile(
     r"[（(]?[\d一二三四五六七八九十]{1,2}[)）.、．]"
     r"|(?:议题|议程|事项)(?:[一二三四五六七八九十]{1,3}|\d{1,2})\s*[：:、.．]"
 )
 _DAY = r"(?:(?:20\d\d[年./-])?\d{1,2}[月./-]\d{1,2}[日号]?|元月\d{1,2}[日号]?)"
 _ON_A_DAY = re.compile(rf"[于在]?({_DAY})(?![之以]?前)(?:上午|下午|晚上?)?([^\d]+)")
 # who did it, where and with whom does not change what it was: 乡政府回了话, 大会上提的, 一起交办
-_AROUND = re.compile(
+_CIRCUMSTANCES = re.compile(
     r"^(?:[一-鿿]{0,10}?(?:政府|部门|单位|中心|公司|会上|会后|期间|[所站办局校院])(?=[一-鿿]{2}))?"
     r"(?:一起|统一|集中|正式|全部)*(?=[一-鿿]{2})"
 )
 _SAME_DAY = re.compile(r"^(?:当天|当日|同一?天|同日)[就便]?")
-_BY_A_DAY = re.compile(rf"都?(?:限|要求)[定期在于]*({_DAY})[之以]?前(?:答复|办结|办完|完成)?")
-_SO_MANY = re.compile(
+_DEADLINE = re.compile(rf"都?(?:限|要求)[定期在于]*({_DAY})[之以]?前(?:答复|办结|办完|完成)?")
+_COUNT = re.compile(
     r"([一-鿿]{0,10}?)(\d+(?:\.\d+)?|[数几]十?|若干|十[几多])(个?(?:人次|万元|人|条|件|份|票|户|元|块钱|次|张|名|位)|个)"
 )
-_SO_MANY_DID = re.compile(
+_COUNT_THEN_VERB = re.compile(
     r"(\d+)(人次|[人名位票户])((?:应|实)[到参来]会?|到会|到场|出席|参[会加]|[请准病事]假|缺席|未到|来访"
     r"|赞成|同意|反对|弃权|(?:基本|不)?满意)"
 )  # 11人应到
-# 应到62、实到57、请假4 are people, said or not
-_CAME_OR_NOT = re.compile(
+# 应到62、实到57、请假4 count people even without a unit.
+_ATTENDANCE = re.compile(
     r"((?:应|实)[到出参][席会加]?|到会|出席|[请准病事]假|缺席|未到)会?(\d{1,3})"
 )
-# as furniture is
-_MEASURED = re.compile(r"\d([套台张把组架块本只盏])(?:$|[（(])")
+_EQUIPMENT_COUNT = re.compile(r"\d([套台张把组架块本只盏])(?:$|[（(])")
 MIN_MEASURES = 2
-_SO_MANY_THINGS = re.compile(
+_COUNT_THEN_NOUN = re.compile(
     r"(?:[共总]?计?[提反带征收听说][一-鿿]{0,3}?)?(\d+)([条件个])(意见|建议|问题|诉求|民意)(?:建议)?"
 )  # 提2条意见
-_STAYED_AWAY = re.compile(
+_ABSENT = re.compile(
     r"(?:没有?(?:请假|打招呼|说一?声)[也就又]?)?没有?[来到]的?|无故(?:没来|不来|缺席)的?|缺席的?"
 )
 _A_SUM = re.compile(r"([一-鿿、]{2,8})(\d+(?:\.\d+)?)")
 _BORN = re.compile(r"((?:19|20)\d\d年?(?:\d{1,2}月)?)出?生(?:人|的)?")
-_SCHOOLED = re.compile(
+_EDUCATION = re.compile(
     r"((?:小学|初中|高中|中专|中师|大专|专科|本科|大学|研究生|硕士|博士|文盲)\w{0,2}?)"
     r"(?:文化|学历|毕业|程度)*"
 )
-_GIVEN_TO = re.compile(
+_ASSIGNED_TO = re.compile(
     r"(?:已|就)?(?:[交转]给|由|转交|交由|报[到给]|上报|[转交报])"
     r"([^，]{1,12}?(?:所|办|办公室|中心|站|局|院|校|政府|村委会?|居委会?|公司|队|科|社区))(?:去)?(?:办理|处理|解决|承办)?"
 )
-_BEHIND_NAMES = (
+_ROLE_SUFFIXES = (
     (re.compile(r"(?:领头|牵头|带头|领衔)(?:提的?)?"), "领衔代表"),
     (re.compile(r"签名|附议|附名|联名|一起[签提]的?"), "附议人"),
     (re.compile(r"请了?假"), "请假"),
     (re.compile(r"(?:没有?请假[也就]?)?没有?[来到]|缺席"), "缺席"),
     (re.compile(r"[来主]?讲课?的?"), "授课人"),
 )
-LED_BY = frozenset({"领衔代表", "接待代表"})  # who is named alone where others have a part
-_HEARD_BY = re.compile(r"(.+?)((?:在.{2,6})?(?:坐班|值班|接待|下乡|入户|走访|接电话|接访))")
+LED_BY = frozenset({"领衔代表", "接待代表"})  # the role of a name that is given without one
+_RECEIVED_BY = re.compile(r"(.+?)((?:在.{2,6})?(?:坐班|值班|接待|下乡|入户|走访|接电话|接访))")
 _ELECTED = re.compile(r"(?:补选|选举|选出|选)(.{2,4})(?:为|当|任)(.{2,10})")
 # 2月21日解释说明后结案 says when, and how
 _ENDED = re.compile(
     r"已?(?:解释|说明|解释说明|答复)[^\d]{0,4}(?:结案|办结)|(?:已|已经)?办[结好完妥成]了?"
     r"|(?:答复)?(?:一时|暂时|目前|现在|暂)?还?(?:办不了|解决不了|(?:无法|不能)(?:解决|办理))"
 )
-_TOLD_ON = "哪天反馈本人"
+_FEEDBACK_DATE = "哪天反馈本人"
 _SPEAKER = "(?:本人|群众|反映人|[他她]本?人?|人家)"
-_TOLD = re.compile(
+_FEEDBACK = re.compile(
     rf"(?:当面|上门|打?电话)?[给向跟对]?{_SPEAKER}(?:回了?话|反馈了?|回复了?|回访了?|回了?音)"
     rf"|(?:反馈|回复|回访|告诉|告知)了?(?:给)?{_SPEAKER}"
 )
 _FACE_TO_FACE = re.compile(
     rf"当面[给向跟对]{_SPEAKER}(?:讲|说|解释|答复)[明清]?(?:楚|白)?了?(?:原因|情况|理由|政策)?"
 )
-_ON_ITS_WAY = re.compile(
+_HANDLING_STATUS = re.compile(
     r"(?:当场|当面)(?:答复|解决|解释)了?|(?:还|正)在办理?|办理中|不属于?(?:人大)?受理(?:的)?范围|不予受理"
     r"|(?:已)?列入.{0,8}(?:议题|实事)(?:项目)?|(?:已)?(?:由代表|由主席团)?(?:写成|转为|形成)(?:了)?(?:代表)?建议"
 )
 _CANDIDATE = "是否候选"
 _CHOSEN = "是否票决确定"
-_STATED = (
+_BALLOT_PATTERNS = (
     (
         re.compile(
             r"(?:初[审选筛]|[筛审]选|审[核查])?(没有?|未)?(?:上|列[入为]?|进入?|入|成为?|当上?|[作定]为)了?(?:选票|候选|票决|围)(?:项目|名单)?"
@@ -113,7 +113,7 @@ _LOST = re.compile(
     r"(?:[列作]?[入为]?候选(?:项目)?)?[，,]?(?:但|票决|投票|表决)?"
     r"(?:落选|[未没]中|未?[中入]选失败|未(?:获|被)?(?:票决)?(?:通过|选中|选上|中选|[当入]选(?<=候选未.选))|没(?:有)?(?:通过|中选|选中))了?"
 )
-_WORDS = (
+_CHOICE_PATTERNS = (
     ("性别", re.compile(r"([男女])性?")),
     (
         "政治面貌",
@@ -131,7 +131,7 @@ _WORDS = (
 
 @dataclass(frozen=True)
 class AnsweringClause:
-    """As it is written, and its answers; none where it answers nothing that is asked of books."""
+    """A clause as written, with its answers; there are none if it fits no register column."""
 
     text: str
     answers: tuple[Answer, ...] = ()
@@ -140,88 +140,108 @@ class AnsweringClause:
 @lru_cache(maxsize=8192)
 def clauses_of(text: str) -> tuple[AnsweringClause, ...]:
     """The clauses of a cell in their order."""
-    return () if _lists_things(text) else tuple(_clauses(undressed(text)))
+    return () if _is_inventory(text) else tuple(_clauses(strip_decoration(text)))
 
 
-def _lists_things(text: str) -> bool:
+def _is_inventory(text: str) -> bool:
     """Whether it counts things by measures of their own: 桌椅7套；书柜1个；电脑2台."""
-    measures = [found[1] for part in _CLAUSES.split(text) if (found := _MEASURED.search(part))]
+    measures = [
+        found[1] for part in _CLAUSES.split(text) if (found := _EQUIPMENT_COUNT.search(part))
+    ]
     return len({*measures}) >= MIN_MEASURES
 
 
 def _clauses(text: str) -> Iterator[AnsweringClause]:
     day = ""  # 1月27日办好，当天给本人回了话
     for sentence in filter(None, map(str.strip, _SENTENCES.split(text))):
-        if _LISTED.match(sentence):
+        if _LIST_MARK.match(sentence):
             yield AnsweringClause(sentence)
         elif label := _LABEL.fullmatch(sentence):
-            yield AnsweringClause(sentence, _labelled(label[1], label[2]))
+            yield AnsweringClause(sentence, _parse_label(label[1], label[2]))
         else:
             for clause in filter(None, map(str.strip, _CLAUSES.split(sentence))):
-                for part in _counts_in(clause):
-                    told = _SAME_DAY.sub(day, part) if day else part
-                    day = match[1] if (match := _ON_A_DAY.fullmatch(told)) else day
+                for part in _split_counts(clause):
+                    dated = _SAME_DAY.sub(day, part) if day else part
+                    day = match[1] if (match := _ON_A_DAY.fullmatch(dated)) else day
                     face_to_face = bool(day) and _FACE_TO_FACE.fullmatch(part)
-                    answers = ((_TOLD_ON, day),) if face_to_face else _answers(told)
+                    answers = ((_FEEDBACK_DATE, day),) if face_to_face else _answers(dated)
                     yield AnsweringClause(part, answers)
 
 
-def _counts_in(clause: str) -> list[str]:
-    """The counts of a clause that holds several: 其中有效票44张、废票1张; else the clause."""
-    if _CAME_OR_NOT.match(clause):
+def _split_counts(clause: str) -> list[str]:
+    """Split a clause with several counts (其中有效票44张、废票1张); otherwise return it whole."""
+    if _ATTENDANCE.match(clause):
         return clause.split("、")
     if not clause.startswith("其中") and not clause.endswith("票"):
         return [clause]  # 代表24人、群众16人 is how a column of its own is filled
     parts = clause.removeprefix("其中").split("、")
-    return parts if len(parts) > 1 and all(map(_SO_MANY.fullmatch, parts)) else [clause]
+    return parts if len(parts) > 1 and all(map(_COUNT.fullmatch, parts)) else [clause]
 
 
-def _labelled(label: str, answer: str) -> tuple[Answer, ...]:
-    """The answers of a label and what follows it: 上门：白二小、张拴柱 says how, and who."""
+def _parse_label(label: str, answer: str) -> tuple[Answer, ...]:
+    """Parse a label and its value; 上门：白二小、张拴柱 gives both the form of visit and the
+    people.
+    """
     if choose("VisitForm", label) and are_names(answer):
         return ("联系形式", label), ("户主", answer)
     return ((label, answer),)
 
 
 def _answers(clause: str) -> tuple[Answer, ...]:
-    """What the first reading gives that knows such a clause."""
-    ways = (_came, _given, _done, _counted, _on_its_way, _named, _stated, _chosen)
-    return next(filter(None, (way(clause) for way in ways)), ())
+    """Return the answers of the first parser that recognises the clause."""
+    parsers = (
+        _parse_attendance,
+        _parse_single_value,
+        _parse_dated_action,
+        _parse_count,
+        _parse_status,
+        _parse_role,
+        _parse_ballot_result,
+        _parse_choice,
+    )
+    return next(filter(None, (parse(clause) for parse in parsers)), ())
 
 
-def _came(clause: str) -> tuple[Answer, ...]:
-    heads = _CAME_OR_NOT.fullmatch(clause)
-    return ((f"{heads[1]}几人", f"{heads[2]}人"),) if heads else ()
+def _parse_attendance(clause: str) -> tuple[Answer, ...]:
+    attendance = _ATTENDANCE.fullmatch(clause)
+    return ((f"{attendance[1]}几人", f"{attendance[2]}人"),) if attendance else ()
 
 
-def _given(clause: str) -> tuple[Answer, ...]:
+def _parse_single_value(clause: str) -> tuple[Answer, ...]:
     for pattern, question in (
-        (_BY_A_DAY, "答复期限"),
+        (_DEADLINE, "答复期限"),
         (_BORN, "出生年月"),
-        (_GIVEN_TO, "办理单位"),
+        (_ASSIGNED_TO, "办理单位"),
     ):
         if match := pattern.fullmatch(clause):
             return ((question, match[1]),)
     return ()
 
 
-def _done(clause: str) -> tuple[Answer, ...]:
-    """On which day, and how it ended if that is said."""
-    deed = _ON_A_DAY.fullmatch(clause)
-    if deed and _ENDED.fullmatch(deed[2]):
-        return ("哪天办结", deed[1]), ("办理结果", deed[2].removeprefix("答复") or deed[2])
-    if deed and _TOLD.fullmatch(deed[2]):
-        return ((_TOLD_ON, deed[1]),)
-    return ((f"哪天{_AROUND.sub('', deed[2])}", deed[1]),) if deed else ()
+def _parse_dated_action(clause: str) -> tuple[Answer, ...]:
+    """Return the action's date, and its outcome if one is given."""
+    dated_action = _ON_A_DAY.fullmatch(clause)
+    if dated_action and _ENDED.fullmatch(dated_action[2]):
+        return ("哪天办结", dated_action[1]), (
+            "办理结果",
+            dated_action[2].removeprefix("答复") or dated_action[2],
+        )
+    if dated_action and _FEEDBACK.fullmatch(dated_action[2]):
+        return ((_FEEDBACK_DATE, dated_action[1]),)
+    return (
+        ((f"哪天{_CIRCUMSTANCES.sub('', dated_action[2])}", dated_action[1]),)
+        if dated_action
+        else ()
+    )
 
 
-def _counted(clause: str) -> tuple[Answer, ...]:
-    if did := _SO_MANY_DID.fullmatch(clause):
+def _parse_count(clause: str) -> tuple[Answer, ...]:
+    if did := _COUNT_THEN_VERB.fullmatch(clause):
         return ((f"{did[3]}几{did[2]}", f"{did[1]}{did[2]}"),)
-    if things := _SO_MANY_THINGS.fullmatch(clause):
+    if things := _COUNT_THEN_NOUN.fullmatch(clause):
         return ((f"{things[3]}几{things[2]}", f"{things[1]}{things[2]}"),)
-    if count := _SO_MANY.fullmatch(clause.removeprefix("其中")):
-        if _STAYED_AWAY.fullmatch(count[1]):
+    if count := _COUNT.fullmatch(clause.removeprefix("其中")):
+        if _ABSENT.fullmatch(count[1]):
             return (("缺席几人", f"{count[2]}{count[3]}"),)
         return ((f"{count[1]}几{count[3]}", f"{count[2]}{count[3]}"),)
     if (chosen := _ELECTED.fullmatch(clause)) and are_names(chosen[1]):
@@ -230,23 +250,23 @@ def _counted(clause: str) -> tuple[Answer, ...]:
     return ((total[1], total[2]),) if total else ()
 
 
-def _on_its_way(clause: str) -> tuple[Answer, ...]:
-    return (("办理结果", clause),) if _ON_ITS_WAY.fullmatch(clause) else ()
+def _parse_status(clause: str) -> tuple[Answer, ...]:
+    return (("办理结果", clause),) if _HANDLING_STATUS.fullmatch(clause) else ()
 
 
-def _named(clause: str) -> tuple[Answer, ...]:
-    """The answer of a clause that joins a role and names: 组长张全喜, 张全喜领头."""
+def _parse_role(clause: str) -> tuple[Answer, ...]:
+    """Parse a role with names: 组长张全喜, 张全喜领头."""
     for size in (4, 3, 2):
         word, names = clause[:size], clause[size:].lstrip(":：是为")
         if names and word in known() and are_names(names):
             return ((word, names),)
-    for ending, question in _BEHIND_NAMES:
+    for ending, question in _ROLE_SUFFIXES:
         match = ending.search(clause)
         if match and match.end() == len(clause) and are_names(clause[: match.start()]):
             return ((question, clause[: match.start()]),)
-    heard = _HEARD_BY.fullmatch(clause)
-    if heard and are_names(heard[1]):
-        return ("接待代表", heard[1]), ("收集方式", heard[2])
+    reception = _RECEIVED_BY.fullmatch(clause)
+    if reception and are_names(reception[1]):
+        return ("接待代表", reception[1]), ("收集方式", reception[2])
     return ()
 
 
@@ -255,13 +275,13 @@ def are_names(text: str) -> bool:
     return bool(text) and may_be_names([name.text for name in read_names(text)])
 
 
-def _stated(clause: str) -> tuple[Answer, ...]:
-    """The yes or no of a clause that says it in words: 没选上; 落选 was on the ballot."""
+def _parse_ballot_result(clause: str) -> tuple[Answer, ...]:
+    """Turn words such as 没选上 into yes or no; 落选 also implies being on the ballot."""
     if _LOST.fullmatch(clause):
         return (_CANDIDATE, "是"), (_CHOSEN, "否")
     if _ON_THE_BALLOT.fullmatch(clause):
         return ((_CANDIDATE, "是"),)
-    for pattern, question in _STATED:
+    for pattern, question in _BALLOT_PATTERNS:
         if match := pattern.fullmatch(clause):
             if question == _CHOSEN and not match[1]:
                 return (question, "是"), (_CANDIDATE, "是")  # only what was on the ballot
@@ -269,8 +289,15 @@ def _stated(clause: str) -> tuple[Answer, ...]:
     return ()
 
 
-def _chosen(clause: str) -> tuple[Answer, ...]:
-    """The answer of a clause that is a choice by itself: 男, 党员, 大专文化, 代表基本满意."""
-    if schooled := _SCHOOLED.fullmatch(clause):
+def _parse_choice(clause: str) -> tuple[Answer, ...]:
+    """Parse a clause that is itself a choice: 男, 党员, 大专文化, 代表基本满意."""
+    if schooled := _EDUCATION.fullmatch(clause):
         return (("文化程度", schooled[1]),)
-    return next((((q, match[1]),) for q, sign in _WORDS if (match := sign.fullmatch(clause))), ())
+    return next(
+        (
+            ((q, match[1]),)
+            for q, pattern in _CHOICE_PATTERNS
+            if (match := pattern.fullmatch(clause))
+        ),
+        (),
+    )

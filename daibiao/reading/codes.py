@@ -1,4 +1,4 @@
-"""The codes of an office: 村码 01 is 上坂村, D12 is a deputy wherever it stands."""
+"""An office's own codes: 01 under 村码 is 上坂村, and D12 is a deputy in any column."""
 
 from __future__ import annotations
 
@@ -10,15 +10,15 @@ from daibiao.reading.spelling import plain
 
 Names = dict[str, str]
 _HOME = "代表之家"
-_TELLING = re.compile(r"[A-Za-z]{1,4}[-－]?\d{1,6}")
-_TWIN = re.compile(r"(.+)（(.+)）")
+_DISTINCTIVE_CODE = re.compile(r"[A-Za-z]{1,4}[-－]?\d{1,6}")
+_QUALIFIED_NAME = re.compile(r"(.+)（(.+)）")
 
 
 @dataclass
 class Codes:
-    """``by_heading``: what the codes under a heading mean, called by their ``titles``.
+    """Code tables by heading; `titles` says what each table names.
 
-    ``anywhere`` are those with a letter, which mean nothing else.
+    `anywhere` has the codes with a letter, which are unambiguous in any column.
     """
 
     by_heading: dict[str, Names] = field(default_factory=dict)
@@ -26,26 +26,32 @@ class Codes:
     anywhere: Names = field(default_factory=dict)
 
     def heading_of(self, text: str) -> str:
-        """The known heading of codes that the text is, or asks for: 家号 of 用在哪个家."""
+        """Return the code heading that the text is or asks for (家号 for 用在哪个家), or ""."""
         if (heading := plain(text)) in self.by_heading:
             return heading
-        asked = answered(heading)
-        return next((h for h, title in self.titles.items() if title == asked == _HOME), "")
+        formal = answered(heading)
+        return next((h for h, title in self.titles.items() if title == formal == _HOME), "")
 
     def learn(self, heading: str, title: str, names: Names) -> None:
-        """What was learned first holds, but for namesakes who are told apart now."""
-        telling = {code: name for code, name in names.items() if _TELLING.fullmatch(code)}
+        """Add a code table. Earlier meanings win, unless a new one distinguishes namesakes."""
+        distinctive = {
+            code: name for code, name in names.items() if _DISTINCTIVE_CODE.fullmatch(code)
+        }
         self.titles.setdefault(heading, title)
         for known, new in (
             (self.by_heading.setdefault(heading, {}), names),
-            (self.anywhere, telling),
+            (self.anywhere, distinctive),
         ):
-            known |= {c: n for c, n in new.items() if c not in known or _TWIN.fullmatch(n)}
+            known |= {
+                c: n for c, n in new.items() if c not in known or _QUALIFIED_NAME.fullmatch(n)
+            }
 
     def tell_apart(self) -> None:
-        """Tell namesakes apart by village, not by its code: 陈国华（02） is 陈国华（上坂村）."""
+        """Expand the village codes that qualify namesakes: 陈国华（02） becomes
+        陈国华（上坂村）.
+        """
         known = {c: n for names in self.by_heading.values() for c, n in names.items()}
         for names in (*self.by_heading.values(), self.anywhere):
             for code, name in names.items():
-                if (twin := _TWIN.fullmatch(name)) and twin[2] in known:
-                    names[code] = f"{twin[1]}（{known[twin[2]]}）"
+                if (qualified := _QUALIFIED_NAME.fullmatch(name)) and qualified[2] in known:
+                    names[code] = f"{qualified[1]}（{known[qualified[2]]}）"

@@ -1,4 +1,4 @@
-"""Headings as people speak: 什么时候改完, 谁来讲, 去了几位代表 are 改完时间, 讲人, 代表人数."""
+"""Rewrite colloquial headings: 什么时候改完, 谁来讲, 去了几位代表 → 改完时间, 讲人, 代表人数."""
 
 from __future__ import annotations
 
@@ -6,24 +6,23 @@ import re
 from collections.abc import Callable
 from functools import lru_cache
 
-from daibiao.reading.dialect import WRITTEN, written
-from daibiao.reading.phrases import shortened
+from daibiao.reading.dialect import STANDARD_WORDS, standardize_dialect
+from daibiao.reading.phrases import shorten_heading
 
-_ASKS = re.compile(
+_COLLOQUIAL = re.compile(
     r"^当家的|^(?:国家|政府|上头)补的|^(?:种|养|做生意).{0,4}的钱$|^[带领]头的|^定[了没]|^[领拿]钱的|^大家提的|^排的|^算哪|^[拿上修改建整选了]|^把|^给|^该[来到]|^应该?来|^来了|^管|清楚|明白|描述|[谁哪几何没]|什么|多|怎|如何|还是|[吗不]$|(.)不\1|[交转派]给|称呼|贵姓"
 )
-_QUESTION = re.compile(
+_POLITE_FRAME = re.compile(
     r"^请(?:填写?|输入|选择?|提供|留下)一?下?[您你]?的?|^请(?=把|具体|详细|简|描述|说说|写下|填写)|^(?:请问)?[您你]们?(?:觉得|认为)?(?:的|家的?|是|在|住在?)?|[？?]+$"
 )
 _WHO = re.compile(r"哪个(?=[讲说提问来去接管办带开反调负])")  # in the south-west
-# without one of these signs none of that is there: most headings are written ones
-_SIGNS = frozenset(
+# A fast test: most headings are formal and have none of these characters.
+_TRIGGER_CHARACTERS = frozenset(
     "当补钱带领算排拿选了改修现最应您你请？?谁哪几何没什多怎如还吗不交转派称贵事该来"
-).union(*WRITTEN)
+).union(*STANDARD_WORDS)
 _PEOPLE = frozenset({"代表", "群众"})
 _AFFAIRS = re.compile(r"(?<=的)事情?$")
-# one sign for what a heading says in two
-_VERBS = {
+_FORMAL_VERBS = {
     "选上": "当选",
     "提": "提出",
     "写来": "提出",
@@ -44,11 +43,11 @@ _VERBS = {
 }
 
 
-def _when(match: re.Match[str]) -> str:
-    return f"{_VERBS.get(match[1], match[1])}时间"
+def _date_heading(match: re.Match[str]) -> str:
+    return f"{_FORMAL_VERBS.get(match[1], match[1])}时间"
 
 
-_ANSWERS: tuple[tuple[re.Pattern[str], str | Callable[[re.Match[str]], str]], ...] = (
+_REWRITES: tuple[tuple[re.Pattern[str], str | Callable[[re.Match[str]], str]], ...] = (
     (re.compile(r"^定没定$|^定了没有?$"), "是否确定"),
     (re.compile(r"^管家的$"), "负责人"),
     (re.compile(r"^[设住]在哪$"), "地点"),
@@ -229,7 +228,7 @@ _ANSWERS: tuple[tuple[re.Pattern[str], str | Callable[[re.Match[str]], str]], ..
         "户主",
     ),
     (re.compile(r"^(?:什么时候|何时|哪一?[天年]|几号)[来到去办开搞]?的?$"), "时间"),
-    (re.compile(r"(?:什么时候|何时|哪一?[天年]|几时|几号)(.*?)的?$"), _when),
+    (re.compile(r"(?:什么时候|何时|哪一?[天年]|几时|几号)(.*?)的?$"), _date_heading),
     (re.compile(r"^(?:由|是|在)?哪[一]?个(?=.)"), ""),
     (re.compile(r"^从?哪(?:里|儿)(?:[来提发转]来?的|[听收得]来的?)$"), "来源"),
     (
@@ -246,29 +245,30 @@ _ANSWERS: tuple[tuple[re.Pattern[str], str | Callable[[re.Match[str]], str]], ..
     (re.compile(r"了?(?:些|点)?什么(?:事情?|问题|内容)?$"), "内容"),
     (re.compile(r"^(.{1,4}?)了?没有?\1?$"), r"\1情况"),
 )
-# what none of them fits is told by one look; a word said twice may be any word here
-_ANY = re.compile("|".join(asked.pattern.replace(r"\1", ".*") for asked, _ in _ANSWERS))
+# One search rules out all rewrites; backreferences are loosened so the patterns can be joined.
+_ANY_REWRITE = re.compile("|".join(rule.pattern.replace(r"\1", ".*") for rule, _ in _REWRITES))
 
 
 def asks(heading: str) -> bool:
-    """Whether a heading is put as people speak."""
-    return not _SIGNS.isdisjoint(heading) and bool(_ASKS.search(written(heading)))
+    return not _TRIGGER_CHARACTERS.isdisjoint(heading) and bool(
+        _COLLOQUIAL.search(standardize_dialect(heading))
+    )
 
 
 @lru_cache(maxsize=65536)
 def answered(heading: str) -> str:
-    """The heading that the words stand for; any other heading as it is."""
-    if _SIGNS.isdisjoint(heading) and heading[:2] not in _PEOPLE:
+    """Return the formal equivalent of a colloquial heading; any other is returned unchanged."""
+    if _TRIGGER_CHARACTERS.isdisjoint(heading) and heading[:2] not in _PEOPLE:
         return heading
-    if heading == "哪样":  # alone it asks of which kind, in the south-west of what
+    if heading == "哪样":  # alone it means "which kind", not the south-western "what"
         return "类型"
-    heading = shortened(written(heading))
+    heading = shorten_heading(standardize_dialect(heading))
     if heading[:1] in "您你请" or heading[-1:] in "？?":
-        heading = _QUESTION.sub("", heading) or heading
-    if _ASKS.search(heading):
+        heading = _POLITE_FRAME.sub("", heading) or heading
+    if _COLLOQUIAL.search(heading):
         heading = _WHO.sub("谁", heading)
-        for pattern, meant in _ANSWERS if _ANY.search(heading) else ():
-            reworded, times = pattern.subn(meant, heading, count=1)
+        for pattern, replacement in _REWRITES if _ANY_REWRITE.search(heading) else ():
+            reworded, times = pattern.subn(replacement, heading, count=1)
             if times and reworded:
                 return reworded
     return _AFFAIRS.sub("事项", heading)

@@ -1,4 +1,6 @@
-"""Cells of one line that cannot all be true: a sum of money, a day before its beginning."""
+"""Find cells of one line that contradict each other: a wrong product, or an end before its
+start.
+"""
 
 from __future__ import annotations
 
@@ -6,21 +8,21 @@ import datetime as dt
 from decimal import Decimal
 
 from daibiao.reading.lines import Line
-from daibiao.reading.wording import spoken
+from daibiao.reading.wording import format_for_message
 from daibiao.registers.register import Register
 
 
-def contradictions(register: Register, line: Line, names: dict[str, str]) -> None:
-    """Ask about each, with what the other cells say."""
+def check_contradictions(register: Register, line: Line, names: dict[str, str]) -> None:
+    """Add a question for each contradiction, suggesting the value that the other cells imply."""
     doubted = {problem.field for problem in line.problems}
     if register.product and doubted.isdisjoint(register.product):
-        _product(line, names, *register.product)
+        _check_product(line, names, *register.product)
     if register.in_order and doubted.isdisjoint(register.in_order):
-        _order(line, names, *register.in_order)
+        _check_date_order(line, names, *register.in_order)
 
 
-def _product(line: Line, names: dict[str, str], total: str, many: str, each: str) -> None:
-    amount, number, rate = (line.values.get(name) for name in (total, many, each))
+def _check_product(line: Line, names: dict[str, str], total: str, quantity: str, each: str) -> None:
+    amount, number, rate = (line.values.get(name) for name in (total, quantity, each))
     if amount is None or number is None or rate is None:
         return
     if amount and not (number and rate):
@@ -35,17 +37,18 @@ def _product(line: Line, names: dict[str, str], total: str, many: str, each: str
             f"“{names[total]}”写的是{amount}，{number}×{rate}是{right.normalize():f}，对不上",
             field=total,
             suggestion=int(right) if right == int(right) else right,
-            # what stands over the table says nothing of this line: days or money may be wrong
-            evidence=f"{names[many]}{number}，{names[each]}{rate}" if each in names else None,
+            # A rate from above the table is no evidence: either the days or the amount may be
+            # wrong.
+            evidence=f"{names[quantity]}{number}，{names[each]}{rate}" if each in names else None,
         )
 
 
-def _order(line: Line, names: dict[str, str], first: str, later: str) -> None:
+def _check_date_order(line: Line, names: dict[str, str], first: str, later: str) -> None:
     begun, ended = line.values.get(first), line.values.get(later)
     if isinstance(begun, dt.date) and isinstance(ended, dt.date) and ended < begun:
         line.doubt(
             "before_its_beginning",
-            f"“{names[later]}”写的是{spoken(ended)}，比“{names[first]}”{spoken(begun)}还早",
+            f"“{names[later]}”写的是{format_for_message(ended)}，比“{names[first]}”{format_for_message(begun)}还早",
             field=later,
             suggestion=begun,
             evidence=f"不会早于{names[first]}",

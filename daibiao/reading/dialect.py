@@ -1,11 +1,10 @@
-"""Words of home in headings, and what stands for them in books: 啥子 is 什么, 日子 时间."""
+"""Replace dialect words in headings with standard ones: 啥子 → 什么, 日子 → 时间."""
 
 from __future__ import annotations
 
 import re
 
-# what is said at home for what stands in books
-_SPOKEN = (
+_DIALECT_PAIRS = (
     ("啥子", "什么"),
     ("啥", "什么"),
     ("哪样", "什么"),
@@ -48,15 +47,16 @@ _SPOKEN = (
     ("整完", "完成"),
     ("整成", "办成"),
 )
-WRITTEN = dict(_SPOKEN)
-# 什么事 is written already, though 么事 is not; first a sign, by which the search is quick
-_IS_SPOKEN = re.compile(
+STANDARD_WORDS = dict(_DIALECT_PAIRS)
+# The lookbehind spares 么事 in 什么事. It follows the first character to keep the search fast.
+_DIALECT_WORD = re.compile(
     "|".join(
-        rf"{word[0]}(?<!什{word[0]}){word[1:]}" for word in sorted(WRITTEN, key=len, reverse=True)
+        rf"{word[0]}(?<!什{word[0]}){word[1:]}"
+        for word in sorted(STANDARD_WORDS, key=len, reverse=True)
     )
 )
 
 
-def written(heading: str) -> str:
-    """The heading as books would word it."""
-    return _IS_SPOKEN.sub(lambda match: WRITTEN[match[0]], heading)
+def standardize_dialect(heading: str) -> str:
+    """Return the heading in standard wording."""
+    return _DIALECT_WORD.sub(lambda match: STANDARD_WORDS[match[0]], heading)

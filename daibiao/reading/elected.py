@@ -17,25 +17,25 @@ _ONE_POST = r"(?:[^、，]{0,10}?(?:长|主席|主任|书记|委员|代表))[㐀
 _POSTS = re.compile(rf"(?:选举产生|选举|选出|补选|当选)了?({_ONE_POST}(?:[、，和]{_ONE_POST})*)")
 _POST_FIRST = re.compile(r"([^、，]{0,10}?(?:长|主席|主任|书记|委员|代表))([㐀-鿿·]{2,4})")
 _BECOMES = "当选"
-_BETWEEN = re.compile(r"[、，,](?=[^、，,]{2,12}当选)")
-_THE_NEXT = re.compile(r"(?<=[长席任员表])[、，,](?=[^，,为]{2,12}(?:为|担任))")
+_RESULT_SEPARATOR = re.compile(r"[、，,](?=[^、，,]{2,12}当选)")
+_POST_SEPARATOR = re.compile(r"(?<=[长席任员表])[、，,](?=[^，,为]{2,12}(?:为|担任))")
 _AFTER_A_POST = re.compile(r"(?<=[）)])[\s、，,/]+(?=[㐀-鿿·]{2,6}[（(])")
 _NAME = re.compile(r"[㐀-鿿·]{2,6}")
 _NOBODY = re.compile(r"(?:没有?|无|未)(?:选举|补选|人事|任免)?.{0,4}")
 
 
 def elected_in(text: str) -> tuple[str, ...]:
-    """Each as 姓名（职务）; what is worded otherwise stays as it is written."""
+    """Return each person as 姓名（职务）; unrecognised wording is returned as written."""
     parts = items.split(_AFTER_A_POST.sub("；", text))
     if any(part.count(_BECOMES) > 1 for part in parts):  # 农燕玲当选乡长、覃志勇当选副乡长
-        parts = tuple(one for part in parts for one in _BETWEEN.split(part))
-    parts = tuple(one for part in parts for one in _as_sentences(part))
-    return tuple(_each(parts))
+        parts = tuple(one for part in parts for one in _RESULT_SEPARATOR.split(part))
+    parts = tuple(one for part in parts for one in _repeat_shared_verb(part))
+    return tuple(_parse_results(parts))
 
 
-def _as_sentences(part: str) -> list[str]:
-    """选举王立新为镇长，陈晓东为副镇长 says 选举 once for both."""
-    first, *others = _THE_NEXT.split(part)
+def _repeat_shared_verb(part: str) -> list[str]:
+    """Split 选举王立新为镇长，陈晓东为副镇长, giving each part its own 选举."""
+    first, *others = _POST_SEPARATOR.split(part)
     if not _ELECTED.fullmatch(first):
         return [part]
     return [first, *(other if _ELECTED.match(other) else f"选举{other}" for other in others)]
@@ -45,7 +45,7 @@ def _posts(text: str) -> Iterator[str]:
     yield from (f"{match[2]}（{match[1]}）" for match in _POST_FIRST.finditer(text))
 
 
-def _each(parts: tuple[str, ...]) -> Iterator[str]:
+def _parse_results(parts: tuple[str, ...]) -> Iterator[str]:
     for part in parts:
         if several := _POSTS.fullmatch(part.strip("。 ")):
             yield from _posts(several[1])

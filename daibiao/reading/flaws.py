@@ -1,4 +1,4 @@
-"""What can be wrong with a cell, in words for the person who is asked."""
+"""The flaws that a cell can have, their messages, and whether they hold back the row."""
 
 from __future__ import annotations
 
@@ -35,8 +35,8 @@ MESSAGES = {
     "date_as_number": "“{name}”写的是“{note}”，末尾可能丢了一个0",
 }
 
-# what a remark may correct by a number, a word, a day
-OF_NUMBERS = frozenset(
+# Flaws that a remark can correct with a number, a word or a date.
+NUMBER_FLAWS = frozenset(
     {
         "not_a_number",
         "approximate_number",
@@ -45,8 +45,8 @@ OF_NUMBERS = frozenset(
         "broken_formula",
     }
 )
-OF_WORDS = frozenset({"category_ambiguous", "unknown_word"})
-OF_DATES = frozenset(
+WORD_FLAWS = frozenset({"category_ambiguous", "unknown_word"})
+DATE_FLAWS = frozenset(
     {
         "impossible_date",
         "unreadable_date",
@@ -58,10 +58,10 @@ OF_DATES = frozenset(
 )
 
 # the same word means the same in every row of its column: it is asked about once
-ONE_ANSWER = frozenset({"unknown_word", "says_nothing", "category_ambiguous"})
+ASKED_ONCE_FLAWS = frozenset({"unknown_word", "says_nothing", "category_ambiguous"})
 
-# the row is written all the same, with this one cell left empty: a person is told
 DIFFERS = "total_differs"  # 合计 under a table is not the sum of what was read
+# The row is still imported, with this cell empty and a notice.
 EMPTIED = frozenset(
     [
         "says_nothing",
@@ -73,7 +73,7 @@ EMPTIED = frozenset(
         "village_unknown",
     ]
 )
-# … or with its value, and this is said of it
+# The row is imported as parsed, and the message ends with this.
 KEPT = {
     "counted_items": "，按条数登记，原文留在备注里。",
     "without_names": "，按这个数登记，名称可以补上。",
@@ -82,12 +82,12 @@ KEPT = {
     "no_fixed_day": "，这一栏空着，原文留在备注里。",
     "still_to_come": "，这一栏空着，原文留在备注里。",
 }
-# … and its own words stay readable in the remark
-REMEMBERED = frozenset({"counted_items", "counted_names", "no_fixed_day", "still_to_come"})
+# The cell's text is also copied to the remark.
+COPIED_TO_REMARK = frozenset({"counted_items", "counted_names", "no_fixed_day", "still_to_come"})
 
 
-def spared(register: str, field: str, code: str) -> str:
-    """How the sentence ends where a flaw does not hold back its row; empty where it does."""
+def non_blocking_notice(register: str, field: str, code: str) -> str:
+    """Return the end of the message if the flaw does not hold back its row, else ""."""
     if code in KEPT:
         return KEPT[code]
     harmless = code in EMPTIED and (

@@ -1,7 +1,7 @@
-"""Which choice a word means that is on no list, by its likeness to the words that are.
+"""Guess the choice for an unlisted word from its similarity to listed ones.
 
-吃水 is not listed, but 水 stands in 饮水 and in most words of that topic. What comes out is a
-suggestion for a person, never an answer.
+吃水 is not listed, but 水 occurs in 饮水 and in most words of that topic. The result is a
+suggestion for the user.
 """
 
 from __future__ import annotations
@@ -16,96 +16,96 @@ from functools import lru_cache
 from daibiao.lib.tidy import squeezed
 from daibiao.reading.books import choice_words
 
-ENOUGH = 0.2  # so alike must a word be to one that is known
-CLEAR = 1.5  # and so many times more than to a word of any other choice
-# so alike that a person need not be asked, only told
-SURELY = 0.4
-BY_FAR = 5
+MIN_SCORE = 0.2
+MIN_LEAD = 1.5  # ratio of the best score to the second
+# Above these the user is notified rather than asked.
+CONFIDENT_SCORE = 0.4
+CONFIDENT_LEAD = 5
 MAX_WORD_LENGTH = 16
 SMOOTHING = 0.04
-_NOT = re.compile(r"[未不没无非]")
+_NEGATION = re.compile(r"[未不没无非]")
 Ranks = dict[str, float]
 
 
 @lru_cache(maxsize=4096)
 def guess(name: str, text: str) -> str | None:
-    """The code that the word most likely means, when it stands out clearly."""
-    return clearest(rank(name, text))
+    """Return the word's likeliest code, or None if none clearly leads."""
+    return leading_code(rank(name, text))
 
 
-def clearest(ranks: Ranks) -> str | None:
-    """The first of all, if it is far enough from nothing and from the second."""
+def leading_code(ranks: Ranks) -> str | None:
+    """Return the best code if its score and its lead over the second suffice, else None."""
     first, second = (*sorted(ranks.values(), reverse=True)[:2], 0.0, 0.0)[:2]
-    if first < ENOUGH or first < CLEAR * second:
+    if first < MIN_SCORE or first < MIN_LEAD * second:
         return None
     return max(ranks, key=lambda code: ranks[code])
 
 
-def stands_out(ranks: Ranks) -> bool:
-    """Whether the first choice is clear: 998 in 1,000 known words that stand out so are right."""
+def has_confident_lead(ranks: Ranks) -> bool:
+    """Return whether the best code is near certain: 998 in 1,000 such known words are right."""
     first, second = (*sorted(ranks.values(), reverse=True)[:2], 0.0, 0.0)[:2]
-    return first >= SURELY and first >= BY_FAR * second
+    return first >= CONFIDENT_SCORE and first >= CONFIDENT_LEAD * second
 
 
 @lru_cache(maxsize=4096)
 def rank(name: str, text: str, without: str = "") -> Ranks:
-    """How alike the word is to each choice, 0 to 1.
+    """Score the word against each choice, from 0 to 1.
 
-    It counts how near the nearest word comes, and how much the signs belong to that choice alone.
-    ``without`` leaves out one word of the list and those that hold it or are held by it.
+    The score combines the nearest word's similarity with how specific the n-grams are to the
+    choice. `without` excludes one listed word and those that contain it or are contained in it.
     """
     bare = squeezed(text)
     if not bare or len(bare) > MAX_WORD_LENGTH:
         return {}
-    known = _learned(name)
-    left_out = {w for w in known.words if without and (without in w or w in without)}
-    near = known.near(bare, left_out)
-    shares = known.shares(bare, left_out)
+    index = _build_index(name)
+    excluded = {w for w in index.words if without and (without in w or w in without)}
+    near = index.near(bare, excluded)
+    shares = index.shares(bare, excluded)
     return {code: near.get(code, 0.0) * math.sqrt(share) for code, share in shares.items()}
 
 
 @dataclass(frozen=True)
-class _Known:
-    """The words of one choice class by their signs: characters, and two beside each other."""
+class _NgramIndex:
+    """The words of one choice class, indexed by characters and character pairs."""
 
     words: dict[str, str]
-    signs: dict[str, frozenset[str]]
-    holders: dict[str, list[str]]
+    ngrams: dict[str, frozenset[str]]
+    words_by_ngram: dict[str, list[str]]
     weights: dict[str, float]
 
-    def near(self, bare: str, left_out: set[str]) -> Ranks:
-        """The likeness of the nearest word of each choice."""
-        signs, shared = _signs(bare), Counter[str]()
-        for sign in signs:
-            for word in self.holders.get(sign, ()):
-                shared[word] += self.weights[sign]  # type: ignore[assignment]
+    def near(self, bare: str, excluded: set[str]) -> Ranks:
+        """Return the similarity of each choice's nearest word."""
+        ngrams, shared = _ngrams(bare), Counter[str]()
+        for ngram in ngrams:
+            for word in self.words_by_ngram.get(ngram, ()):
+                shared[word] += self.weights[ngram]  # type: ignore[assignment]
         rare = math.log(len(set(self.words.values())) + 1)
-        own = sum(self.weights.get(sign, rare) for sign in signs)
+        own = sum(self.weights.get(ngram, rare) for ngram in ngrams)
         ranks: Ranks = {}
-        for word, alike in shared.items():
-            if word in left_out:
+        for word, overlap in shared.items():
+            if word in excluded:
                 continue
-            more = sum(self.weights[sign] for sign in self.signs[word]) - alike
-            likeness = alike / (own + more / 2)
-            if bool(_NOT.search(bare)) != bool(_NOT.search(word)):
+            more = sum(self.weights[ngram] for ngram in self.ngrams[word]) - overlap
+            likeness = overlap / (own + more / 2)
+            if bool(_NEGATION.search(bare)) != bool(_NEGATION.search(word)):
                 likeness *= 0.4
             ranks[self.words[word]] = max(ranks.get(self.words[word], 0.0), likeness)
         return ranks
 
-    def shares(self, bare: str, left_out: set[str]) -> Ranks:
-        """To which choice the signs belong, all choices together 1."""
+    def shares(self, bare: str, excluded: set[str]) -> Ranks:
+        """Return each choice's probability given the n-grams; they sum to 1."""
         counts: dict[str, Counter[str]] = defaultdict(Counter)
-        signs = _signs(bare)
-        for sign in signs:
-            for word in self.holders.get(sign, ()):
-                if word not in left_out:
-                    counts[sign][self.words[word]] += 1
-        sizes = Counter(code for word, code in self.words.items() if word not in left_out)
+        ngrams = _ngrams(bare)
+        for ngram in ngrams:
+            for word in self.words_by_ngram.get(ngram, ()):
+                if word not in excluded:
+                    counts[ngram][self.words[word]] += 1
+        sizes = Counter(code for word, code in self.words.items() if word not in excluded)
         scores = {
             code: sum(
-                (1.0 if len(sign) > 1 else 0.6)
-                * math.log((held[code] + SMOOTHING * (sizes[code] + 1)) / (sizes[code] + 1))
-                for sign, held in counts.items()
+                (1.0 if len(ngram) > 1 else 0.6)
+                * math.log((by_code[code] + SMOOTHING * (sizes[code] + 1)) / (sizes[code] + 1))
+                for ngram, by_code in counts.items()
             )
             for code in dict.fromkeys(self.words.values())
         }
@@ -115,21 +115,21 @@ class _Known:
         return {code: part / total for code, part in parts.items()}
 
 
-def _signs(text: str) -> frozenset[str]:
+def _ngrams(text: str) -> frozenset[str]:
     return frozenset(text) | {a + b for a, b in itertools.pairwise(f"^{text}$")}
 
 
 @lru_cache(maxsize=64)
-def _learned(name: str) -> _Known:
+def _build_index(name: str) -> _NgramIndex:
     words = choice_words(name)
-    signs = {word: _signs(word) for word in words}
-    holders: dict[str, list[str]] = defaultdict(list)
-    for word, own in signs.items():
-        for sign in own:
-            holders[sign].append(word)
+    ngrams = {word: _ngrams(word) for word in words}
+    words_by_ngram: dict[str, list[str]] = defaultdict(list)
+    for word, own in ngrams.items():
+        for ngram in own:
+            words_by_ngram[ngram].append(word)
     choices = len(set(words.values()))
     weights = {
-        sign: math.log((choices + 1) / (len({words[word] for word in held}) + 0.3))
-        for sign, held in holders.items()
+        ngram: math.log((choices + 1) / (len({words[word] for word in containing}) + 0.3))
+        for ngram, containing in words_by_ngram.items()
     }
-    return _Known(words, signs, dict(holders), weights)
+    return _NgramIndex(words, ngrams, dict(words_by_ngram), weights)

@@ -13,8 +13,8 @@ from daibiao.reading.likeness import is_due
 from daibiao.reading.spelling import plain, unit_of
 from daibiao.reading.synonyms import known_as
 
-# what only numbers, signs or adds up the other columns
-_FURNITURE = re.compile(
+# Columns that only number, sign or total the others.
+_AUXILIARY = re.compile(
     r"(签字|签名|盖章|签章|签收|签领|领讫)$|(?<!概)率$|百分比|占比|比例|^(合计|小计|总计|累计|排名|名次)"
     r"|(?:档案|装盒|卷宗|存放柜)(?:编?号|位置)?$"
 )
@@ -22,14 +22,14 @@ A_LEVEL = re.compile(
     r"(?:是否(?:[是为]|担任|兼任?)?)?本?(?:乡镇|[镇乡县区市州省])(?:[一本]?级)?(?:人大)?(?:代表)?"
 )
 _CORNER = re.compile(r"[\\／/|]")
-_EXPORTED = re.compile(r"(?:名称|描述)$")
+_EXPORT_SUFFIX = re.compile(r"(?:名称|描述)$")
 MIN_FRAGMENT_LENGTH = 3
-_OF_A_GROUP = re.compile(r"(?<=..)(?:情况|信息|过程|记录)$")
+_GROUP_SUFFIX = re.compile(r"(?<=..)(?:情况|信息|过程|记录)$")
 _SHARE = re.compile(r"(?:占比|比例|百分比|比率|[^效功]率)(?:[（(][%％][)）])?$")
 MIN_COMPOUND_LENGTH = 4
-_OF_PEOPLE = ("人", "人次", "名")  # 当天来访（人） counts them
-MAX_REGISTERS_PER_WORD = 2  # registers; a word that stands in more of them explains nothing
-_OF_A_PERSON = frozenset(["姓名", "性别", "民族", "学历", "党派", "年龄", "籍贯"])
+_PERSON_UNITS = ("人", "人次", "名")  # 当天来访（人） counts them
+MAX_REGISTERS_PER_WORD = 2  # a more widespread word is no evidence
+_PERSONAL_HEADINGS = frozenset(["姓名", "性别", "民族", "学历", "党派", "年龄", "籍贯"])
 _AND = re.compile(r"[、，,；;/／及和与＋+\n]")
 
 
@@ -41,7 +41,7 @@ def corner_words(text: str) -> tuple[str, ...]:
 
 @dataclass(frozen=True, slots=True)
 class Heading:
-    """One column's heading; ``parent`` is what spans over it in the line above."""
+    """One column's heading; `parent` is the spanning heading in the row above."""
 
     column: int
     text: str
@@ -56,7 +56,7 @@ class Heading:
     @property
     def counts(self) -> bool:
         """Whether its brackets say that people are counted there: 编组（人）."""
-        return unit_of(self.text) in _OF_PEOPLE
+        return unit_of(self.text) in _PERSON_UNITS
 
     @property
     def unit(self) -> str:
@@ -65,14 +65,17 @@ class Heading:
 
 @lru_cache(maxsize=8192)
 def _spellings(text: str, parent: str) -> tuple[str, ...]:
-    """A strange word stays the last of them: its synonym may be at home in another book only."""
-    *longer, own = _as_written(text, parent)
-    people = f"{own}人数" if unit_of(text) in _OF_PEOPLE and own not in known() else ""
+    """Return the lookup keys.
+
+    An unknown word stays last, as its synonym may fit another register.
+    """
+    *longer, own = _literal_spellings(text, parent)
+    people = f"{own}人数" if unit_of(text) in _PERSON_UNITS and own not in known() else ""
     return (*longer, *filter(None, [find_synonym(own), people]), own)
 
 
 def find_synonym(word: str) -> str:
-    """The known heading that a strange one stands for: 走访日期 for 探访日期."""
+    """Return the known heading for an unknown one (走访日期 for 探访日期), or ""."""
     if word in known():
         return ""
     whether = f"是否{word}"
@@ -83,43 +86,43 @@ def find_synonym(word: str) -> str:
     )
 
 
-def _as_written(text: str, parent: str) -> tuple[str, ...]:
-    bare, over = plain(text), plain(parent)
+def _literal_spellings(text: str, parent: str) -> tuple[str, ...]:
+    bare, group = plain(text), plain(parent)
     own = bare if bare in known() else asked_for(bare)
     if "的" in own and own not in known() and (short := own.replace("的", "")) in known():
         own = short  # 接待的代表
     if (
         own not in known()
-        and (said := plain(unit_of(text)))
-        and 0 < spread().get(said, 0) <= MAX_REGISTERS_PER_WORD
+        and (bracketed := plain(unit_of(text)))
+        and 0 < spread().get(bracketed, 0) <= MAX_REGISTERS_PER_WORD
     ):
-        own = said  # 协助人（副组长）
+        own = bracketed  # 协助人（副组长）
     corner = tuple(part for part in corner_words(text) if part not in (own, unit_of(text)))
-    asked = asked_for(bare) if own == bare and asks(bare) else own
-    same = asked in known() and is_due(asked) is is_due(own)  # 最晚哪天改完 is no 改完时间
-    if asked != own and same and not (over or corner):
-        return own, asked  # 咋帮 may head a column here and be a question there
-    if not over or over == own:
+    formal = asked_for(bare) if own == bare and asks(bare) else own
+    same = formal in known() and is_due(formal) is is_due(own)  # 最晚哪天改完 is no 改完时间
+    if formal != own and same and not (group or corner):
+        return own, formal  # 咋帮 may head a column here and be a question there
+    if not group or group == own:
         return (own, *corner)
-    joined = _OF_A_GROUP.sub("", over) + own  # 时间 under 当选情况 is 当选时间
-    return (joined if over + own not in known() and joined in known() else over + own, own)
+    joined = _GROUP_SUFFIX.sub("", group) + own  # 时间 under 当选情况 is 当选时间
+    return (joined if group + own not in known() and joined in known() else group + own, own)
 
 
 def asked_for(bare: str) -> str:
-    """The heading that the words stand for, as `answered` tells it, or in an export.
+    """Return the standard form of a colloquial or system-exported heading.
 
-    代表产生方式名称 is 产生方式 there, 当前办理状态名称 is 办理状态.
+    代表产生方式名称 becomes 产生方式, and 当前办理状态名称 becomes 办理状态.
     """
     own = answered(bare)
-    if own in known() or not (of_a_system := _EXPORTED.sub("", own)) or of_a_system == own:
+    if own in known() or not (stem := _EXPORT_SUFFIX.sub("", own)) or stem == own:
         return own
-    shorter = (of_a_system[at:] for at in range(len(of_a_system) - MIN_FRAGMENT_LENGTH + 1))
+    shorter = (stem[at:] for at in range(len(stem) - MIN_FRAGMENT_LENGTH + 1))
     return next((word for word in shorter if word in known()), own)
 
 
 def is_furniture(word: str) -> bool:
-    """Does the column say nothing that its line does not say already?"""
-    return word in SEQ or bool(_FURNITURE.search(word))
+    """Return whether the column adds no data: a serial number, signature, total or rate."""
+    return word in SEQ or bool(_AUXILIARY.search(word))
 
 
 def is_share(heading: Heading) -> bool:
@@ -128,17 +131,17 @@ def is_share(heading: Heading) -> bool:
 
 
 def is_day_of_a_group(spellings: tuple[str, ...]) -> bool:
-    """Whether only the words over it say which day is meant: 日期 under 回访农户."""
+    """Return whether only the parent heading says which date it is: 日期 under 回访农户."""
     return len(spellings) > 1 and spellings[-1] in ("日期", "时间")
 
 
 def headings_in(text: str) -> list[str]:
-    """The headings that are joined in one (时间、地点); none where it is one known word."""
+    """Split a combined heading (时间、地点); return [] if it is one known word."""
     words = [word.strip() for word in _AND.split(text) if word.strip()]
     if plain(text) in known():
         return []
     if len(words) < 2:
-        return _halves(plain(text))
+        return _split_compound(plain(text))
     return words if all(map(_is_known, words)) else []
 
 
@@ -147,14 +150,14 @@ def _is_known(word: str) -> bool:
     return bare in known() or answered(bare) in known()
 
 
-def _halves(word: str) -> list[str]:
-    """Two headings written as one word: 性别 and 民族 of 性别民族."""
+def _split_compound(word: str) -> list[str]:
+    """Split two headings written as one word: 性别民族."""
     if word in ("时间地点", "日期地点"):
         return [word[:2], word[2:]]
     if (
         len(word) != MIN_COMPOUND_LENGTH
-        or word[:2] not in _OF_A_PERSON
-        or word[2:] not in _OF_A_PERSON
+        or word[:2] not in _PERSONAL_HEADINGS
+        or word[2:] not in _PERSONAL_HEADINGS
     ):
         return []
     return [word[:2], word[2:]]

@@ -1,6 +1,6 @@
-"""What people have said of headings that nobody knew: which register, which column.
+"""Users' earlier answers about unknown headings: which register and which column.
 
-A heading is known again by its words, in whatever book of the same township it stands.
+A heading is recognised by its words in any workbook of the same township.
 """
 
 from __future__ import annotations
@@ -14,14 +14,14 @@ from typing import Any
 from daibiao.reading.headings import Heading
 from daibiao.reading.spelling import plain
 
-LEFT_OUT = ""  # said of a heading or of a whole sheet: not read
-TOP = 50  # a header that only a person knows is looked for in so many rows
-FEWEST = 2
+LEFT_OUT = ""  # the user chose to skip a heading or a sheet
+TOP = 50
+MIN_HINTED_HEADINGS = 2
 
 
 @dataclass(frozen=True)
 class Hints:
-    """``fields``: (register code, heading) → field; ``sheets``: mark of a header → register."""
+    """`fields` maps (register code, heading) to a field, `sheets` a header's hash to a register."""
 
     fields: Mapping[tuple[str, str], str] = field(default_factory=dict)
     sheets: Mapping[str, str] = field(default_factory=dict)
@@ -30,20 +30,22 @@ class Hints:
         return bool(self.fields or self.sheets)
 
     def field(self, code: str, heading: Heading) -> str | None:
-        """The field under that heading; None when nobody has said."""
+        """Return the field chosen for the heading, or None if the user has not chosen one."""
         return self.fields.get((code, words_of(heading)))
 
     def register(self, headings: Sequence[Heading]) -> str | None:
-        """The register of a table with these headings; None when nobody has said."""
+        """Return the register chosen for these headings, or None if the user has not chosen one."""
         return self.sheets.get(mark_of_header(headings)) if self.sheets else None
 
     def begins(self, row: Sequence[Any], at: int) -> bool:
-        """Whether a person has named most of the words of this row, so that a table begins here."""
+        """Return whether the user has mapped at least half of the row's cells, making it a
+        header.
+        """
         if at >= TOP or not self.fields:
             return False
         texts = [plain(value) for value in row if isinstance(value, str) and value.strip()]
         hits = sum(text in self._words for text in texts if text)
-        return hits >= FEWEST and hits * 2 >= len(texts)
+        return hits >= MIN_HINTED_HEADINGS and hits * 2 >= len(texts)
 
     @cached_property
     def _words(self) -> Collection[str]:
@@ -54,12 +56,12 @@ NOTHING = Hints()
 
 
 def words_of(heading: Heading) -> str:
-    """A heading as it is remembered: what spans over it, then its own words."""
-    over, own = plain(heading.parent), plain(heading.text)
-    return f"{over} {own}" if over and over != own else own
+    """Return the key under which a heading is stored: its parent, then its own words."""
+    parent, own = plain(heading.parent), plain(heading.text)
+    return f"{parent} {own}" if parent and parent != own else own
 
 
 def mark_of_header(headings: Sequence[Heading]) -> str:
-    """Tells headers apart by their words alone: neither order nor place counts."""
+    """Hash a header's words, ignoring their order and position."""
     words = sorted({words_of(heading) for heading in headings} - {""})
     return hashlib.blake2b("|".join(words).encode(), digest_size=12).hexdigest()

@@ -1,6 +1,6 @@
-"""Columns about the record, not about its matter: who typed it, where it is filed, its photographs.
+"""Recognise columns about the record itself: who typed it, where it is filed, its photographs.
 
-They hold names, days, numbers and ticks like any other, so their cells would pass for a field's.
+They hold names, dates, numbers and ticks, so their cells alone would be mistaken for a field's.
 """
 
 from __future__ import annotations
@@ -11,7 +11,7 @@ from functools import lru_cache
 from daibiao.reading.books import EQUIPMENT, NEEDLESS, spread
 
 _WHO = "(?:人员?|员|者|同志|账号)"
-_OF_THE_RECORD = re.compile(
+_HOUSEKEEPING = re.compile(
     rf"(?:录入|编辑|修改|更新|上传|导入|导出|誊[写抄]|制表|校对|复核|核[对查]|盘点|清点|归档){_WHO}$"
     r"|(?:录入|上传|同步|推送|导入)(?:到|至)?(?:平台|系统|网上)"
     r"|^(?:最后|最近|末次)(?:一次)?(?:修改|编辑|更新|操作|登录)"
@@ -23,6 +23,6 @@ _OF_THE_RECORD = re.compile(
 
 @lru_cache(maxsize=8192)
 def is_needless(word: str) -> bool:
-    """Whether a heading is on the list of such words, or is like them and no register's own."""
-    is_strange = word not in spread() and word not in EQUIPMENT
-    return word in NEEDLESS or (is_strange and bool(_OF_THE_RECORD.search(word)))
+    """Return whether a heading is listed as needless, or looks so and belongs to no register."""
+    is_unknown = word not in spread() and word not in EQUIPMENT
+    return word in NEEDLESS or (is_unknown and bool(_HOUSEKEEPING.search(word)))

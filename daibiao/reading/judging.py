@@ -1,4 +1,6 @@
-"""What is doubtful about a line, and what its remark and cell comments say about that."""
+"""Validate a parsed line, using its remark and cell comments to set its status and suggest
+fixes.
+"""
 
 from __future__ import annotations
 
@@ -10,36 +12,36 @@ from daibiao.catalogue import BY_CODE
 from daibiao.lib.when import Month, Span
 from daibiao.reading.books import BookKind
 from daibiao.reading.choosing import choose
-from daibiao.reading.contradictions import contradictions
-from daibiao.reading.departed import drop_gone, holds
+from daibiao.reading.contradictions import check_contradictions
+from daibiao.reading.departed import drop_departed, has_value_of_type
 from daibiao.reading.endings import infer_from_line
 from daibiao.reading.flaws import (
+    ASKED_ONCE_FLAWS,
+    COPIED_TO_REMARK,
+    DATE_FLAWS,
     EMPTIED,
     MESSAGES,
-    OF_DATES,
-    OF_NUMBERS,
-    OF_WORDS,
-    ONE_ANSWER,
-    REMEMBERED,
-    spared,
+    NUMBER_FLAWS,
+    WORD_FLAWS,
+    non_blocking_notice,
 )
 from daibiao.reading.lines import Book, Line, Standing
-from daibiao.reading.multiple_entries import several_on_one
+from daibiao.reading.multiple_entries import check_multiple_entries
 from daibiao.reading.neighbours import Neighbours
 from daibiao.reading.remarks import Remark
 from daibiao.reading.sums import check_sums
-from daibiao.reading.unclear_remarks import ask_about
-from daibiao.reading.usual import Habits
+from daibiao.reading.unclear_remarks import check_unclear_remark
+from daibiao.reading.usual import DefaultFiller
 from daibiao.reading.witness import SILENCE, Evidence
-from daibiao.reading.wording import labels_of, spoken
-from daibiao.reading.year_corrected import correct_year
+from daibiao.reading.wording import format_for_message, labels_of
+from daibiao.reading.year_corrected import check_year_correction
 from daibiao.reading.years import later, when
 from daibiao.registers.columns import Kind
 from daibiao.registers.rules import Sum
 
-OF_PEOPLE = (Kind.PERSON, Kind.PERSONS, Kind.NAMES)
-_ENDS_AS = {"returned": Standing.RETURNED, "met_nobody": Standing.CANCELLED}
-_WHO_CAME = ("visitors", "attended", "present", "deputies", "residents")
+NAME_COLUMN_KINDS = (Kind.PERSON, Kind.PERSONS, Kind.NAMES)
+_STANDING_BY_FACT = {"returned": Standing.RETURNED, "met_nobody": Standing.CANCELLED}
+_ATTENDANCE_FIELDS = ("visitors", "attended", "present", "deputies", "residents")
 
 
 @dataclass
@@ -53,21 +55,21 @@ class Flaw:
     why: str = ""
 
 
-def _over(over: tuple[str, ...], facts: dict[str, Any]) -> Standing | None:
-    """A mandate, pairing or group that has ended, money given back, a visit that met nobody."""
-    said = next((fact for fact in over if facts.get(fact)), "")
-    if not said:
+def _ended_standing(ending_facts: tuple[str, ...], facts: dict[str, Any]) -> Standing | None:
+    """Return the standing of an ended mandate, pairing or group, a refund or a failed visit."""
+    ending = next((fact for fact in ending_facts if facts.get(fact)), "")
+    if not ending:
         return None
-    return _ENDS_AS.get(said, Standing.ENDED)
+    return _STANDING_BY_FACT.get(ending, Standing.ENDED)
 
 
-def _came_some(line: Line) -> bool:
-    return any(isinstance(n := line.values.get(name), int) and n > 0 for name in _WHO_CAME)
+def _has_attendance(line: Line) -> bool:
+    return any(isinstance(n := line.values.get(name), int) and n > 0 for name in _ATTENDANCE_FIELDS)
 
 
 @dataclass
 class Judge:
-    """Judges the lines of one table."""
+    """Validates the lines of one table."""
 
     kind: BookKind
     book: Book
@@ -76,34 +78,34 @@ class Judge:
 
     def __post_init__(self) -> None:
         self.register = BY_CODE[self.kind.code]
-        self.habits = Habits(self.kind.code, self.book)
+        self.defaults = DefaultFiller(self.kind.code, self.book)
         self.sums = [rule for rule in self.register.rules if isinstance(rule, Sum)]
-        self.lists = [field.name for field in self.kind.fields if field.kind in OF_PEOPLE]
+        self.lists = [field.name for field in self.kind.fields if field.kind in NAME_COLUMN_KINDS]
 
     def judge(self, line: Line, flaws: list[Flaw], evidence: Evidence) -> None:
         """Set the line's standing and facts, and add its problems."""
-        self._stand(line, evidence)
+        self._set_standing(line, evidence)
         for flaw in flaws:
             if line.standing is Standing.CONFIRMED or flaw.code in EMPTIED:
-                self._add(line, flaw, evidence)
+                self._report_flaw(line, flaw, evidence)
         if line.standing is Standing.CONFIRMED:
-            correct_year(line, self.kind.day, self._called, evidence.remark)
+            check_year_correction(line, self.kind.day, self._heading_of, evidence.remark)
             self._check_dates(line, evidence)
             if self.sums:
                 check_sums(line, self.sums, evidence)
-            several_on_one(line, self.kind.day, self.register, evidence.remark.text)
+            check_multiple_entries(line, self.kind.day, self.register, evidence.remark.text)
             if self.register.product or self.register.in_order:
-                contradictions(self.register, line, self.names)
-        self.habits.fill(line)
+                check_contradictions(self.register, line, self.names)
+        self.defaults.fill(line)
         if line.hidden:
             line.repair("hidden_row", "这一行在表里被隐藏了，仍是真实的记录，照常登记")
-        drop_gone(line, self.lists)
+        drop_departed(line, self.lists)
 
-    def _stand(self, line: Line, evidence: Evidence) -> None:
+    def _set_standing(self, line: Line, evidence: Evidence) -> None:
         if evidence is SILENCE or not evidence.says_something:
             line.standing = self._standing(line, None)
         else:
-            self._hear(line, evidence)
+            self._apply_evidence(line, evidence)
         if line.struck and line.standing is Standing.CONFIRMED:
             line.doubt(
                 "strikethrough",
@@ -112,7 +114,7 @@ class Judge:
                 evidence="单元格的删除线",
             )
 
-    def _hear(self, line: Line, evidence: Evidence) -> None:
+    def _apply_evidence(self, line: Line, evidence: Evidence) -> None:
         remark = evidence.remark
         line.facts.update(remark.facts)
         for comment in (*evidence.comments.values(), *evidence.loose):
@@ -120,17 +122,17 @@ class Judge:
                 line.facts.setdefault(key, value)
         line.standing = self._standing(line, evidence.standing(of_a_plan=self.register.drafted))
         moved = next((words for words in (remark, *evidence.loose) if words.held_after_all), None)
-        if line.standing is Standing.POSTPONED and remark.day and _came_some(line):
+        if line.standing is Standing.POSTPONED and remark.day and _has_attendance(line):
             line.standing, moved = Standing.CONFIRMED, remark  # 改到3月26日, and three came
         if moved and line.standing is Standing.CONFIRMED:
-            self._moved(line, moved)
+            self._ask_about_new_date(line, moved)
         elif line.standing is Standing.CONFIRMED:
-            ask_about(line, remark, self.register)
+            check_unclear_remark(line, remark, self.register)
 
     def _standing(self, line: Line, standing: Standing | None) -> Standing:
-        """`standing` is what the words beside the line say of it."""
-        if line.facts and (over := _over(self.register.over, line.facts)):
-            return over
+        """Return the line's final standing; `standing` is the one that its remarks imply."""
+        if line.facts and (ended := _ended_standing(self.register.over, line.facts)):
+            return ended
         if standing is Standing.VOID:
             return standing
         if standing:
@@ -138,16 +140,16 @@ class Judge:
             draft_elsewhere = standing is Standing.DRAFT and not self.register.drafted
             if not keeps and not draft_elsewhere:
                 return standing
-        # 未入户 calls off a day on which something was to be done, and no matter
+        # 未入户 cancels a dated activity, but not a matter with its own state.
         undone = "not_done" in line.facts and self.register.day and not self.register.state
-        is_off = undone or line.values.get("state") == "cancelled"
-        return Standing.CANCELLED if is_off else Standing.CONFIRMED
+        is_cancelled = undone or line.values.get("state") == "cancelled"
+        return Standing.CANCELLED if is_cancelled else Standing.CONFIRMED
 
-    def _moved(self, line: Line, remark: Remark) -> None:
+    def _ask_about_new_date(self, line: Line, remark: Remark) -> None:
         name = self.kind.day
         old = line.values.get(name)
         after = old if isinstance(old, dt.date) else None
-        new = self._dated(remark, after) if remark.day else None
+        new = self._date_from(remark, after) if remark.day else None
         if new is not None and new == (old.first if isinstance(old, Span) else old):
             return
         line.doubt(
@@ -158,31 +160,35 @@ class Judge:
             evidence=f"备注：{remark.text}" if new else None,
         )
 
-    def _add(self, line: Line, flaw: Flaw, evidence: Evidence) -> None:
-        suggestion, source = self._answer(line, flaw, evidence)
+    def _report_flaw(self, line: Line, flaw: Flaw, evidence: Evidence) -> None:
+        suggestion, source = self._find_correction(line, flaw, evidence)
         if suggestion is None and flaw.likely is not None:
             suggestion, source = flaw.likely, flaw.why
-        if suggestion is None and flaw.code in OF_WORDS:
-            suggestion, source = self._by_its_line(line, flaw)
+        if suggestion is None and flaw.code in WORD_FLAWS:
+            suggestion, source = self._infer_from_line(line, flaw)
         if suggestion is None and flaw.code == "unknown_word":
             suggestion, source, sure = self.neighbours.guess(flaw.field, flaw.note)
             if sure:
-                self._read_as(line, flaw, suggestion, source)
+                self._accept_guess(line, flaw, suggestion, source)
                 return
         if suggestion is None and flaw.code == "category_ambiguous":  # 电话、微信
             suggestion, source = line.values.get(flaw.field), "写在前面的一类"
-        text = MESSAGES[flaw.code].format(name=self._called(flaw.field), note=flaw.note)
-        written = flaw.note if flaw.code in ONE_ANSWER else ""
-        end = spared(self.kind.code, flaw.field, flaw.code)
-        if end and not source:
-            line.repair(flaw.code, text + end, field=flaw.field, written=written)
-            if flaw.code in REMEMBERED:
-                self._remember(line, flaw.note)
+        text = MESSAGES[flaw.code].format(name=self._heading_of(flaw.field), note=flaw.note)
+        written = flaw.note if flaw.code in ASKED_ONCE_FLAWS else ""
+        notice = non_blocking_notice(self.kind.code, flaw.field, flaw.code)
+        if notice and not source:
+            line.repair(flaw.code, text + notice, field=flaw.field, written=written)
+            if flaw.code in COPIED_TO_REMARK:
+                self._append_to_remark(line, flaw.note)
             return
         line.doubt(
             flaw.code,
             text
-            + ("。" if suggestion is None else f"，建议改为{self._said(flaw.field, suggestion)}。"),
+            + (
+                "。"
+                if suggestion is None
+                else f"，建议改为{self._label_of(flaw.field, suggestion)}。"
+            ),
             field=flaw.field,
             suggestion=suggestion,
             evidence=source or None,
@@ -190,83 +196,83 @@ class Judge:
             text=flaw.note,
         )
 
-    def _read_as(self, line: Line, flaw: Flaw, value: Any, why: str) -> None:
-        """A word of which nothing is doubtful but that no list has it: shown, not asked."""
+    def _accept_guess(self, line: Line, flaw: Flaw, value: Any, why: str) -> None:
+        """Accept a confident guess for an unlisted word, with a notice instead of a question."""
         line.values[flaw.field] = value
         text = MESSAGES["read_as"].format(
-            name=self._called(flaw.field),
+            name=self._heading_of(flaw.field),
             note=flaw.note,
-            means=self._said(flaw.field, value),
+            means=self._label_of(flaw.field, value),
         )
-        told = {"suggestion": value, "evidence": why, "written": flaw.note}
-        line.repair("read_as", text, field=flaw.field, **told)
+        details = {"suggestion": value, "evidence": why, "written": flaw.note}
+        line.repair("read_as", text, field=flaw.field, **details)
 
-    def _called(self, name: str) -> str:
-        """A field as the table heads it, or as its register does."""
+    def _heading_of(self, name: str) -> str:
+        """Return the field's heading in this table, or else in its register."""
         own = self.kind.field(name)
         return self.names.get(name) or (own.heading if own else name)
 
-    def _by_its_line(self, line: Line, flaw: Flaw) -> tuple[Any, str]:
+    def _infer_from_line(self, line: Line, flaw: Flaw) -> tuple[Any, str]:
         field = self.kind.field(flaw.field)
         choices = field.choices if field else ""
         return infer_from_line(self.kind.code, flaw.field, flaw.note, line, choices)
 
-    def _remember(self, line: Line, words: str) -> None:
-        """Words of which only the number has a column stay readable in the remark."""
+    def _append_to_remark(self, line: Line, words: str) -> None:
+        """Preserve text of which only the count has a column."""
         name = next((field.name for field in self.kind.fields if field.name.endswith("remark")), "")
         line.values[name] = "；".join(filter(None, (line.values.get(name), words)))
 
-    def _said(self, name: str, value: Any) -> str:
-        return labels_of(self.kind.code, name).get(value) or spoken(value)
+    def _label_of(self, name: str, value: Any) -> str:
+        return labels_of(self.kind.code, name).get(value) or format_for_message(value)
 
-    def _answer(self, line: Line, flaw: Flaw, evidence: Evidence) -> tuple[Any, str]:
+    def _find_correction(self, line: Line, flaw: Flaw, evidence: Evidence) -> tuple[Any, str]:
         for words, where in evidence.on(flaw.field):
-            answer = self._from_words(line, flaw, words)
+            answer = self._correction_from(line, flaw, words)
             if answer is not None:
                 return answer, f"{where}：{words.text}"
         return None, ""
 
-    def _from_words(self, line: Line, flaw: Flaw, words: Remark) -> Any:
+    def _correction_from(self, line: Line, flaw: Flaw, remark: Remark) -> Any:
         code = flaw.code
-        if code in OF_NUMBERS:
-            return words.heads if words.heads is not None else words.number
+        if code in NUMBER_FLAWS:
+            return remark.heads if remark.heads is not None else remark.number
         if code == "unit_suspect":
-            return words.number
-        if code in OF_WORDS:
-            return self._choice(flaw.field, words)
-        if code == "year_typo" and words.year and isinstance(flaw.likely, dt.date):
-            return flaw.likely.replace(year=words.year)
-        if code in OF_DATES and words.day:
-            return self._dated(words, self._anchor(line, flaw.field))
+            return remark.number
+        if code in WORD_FLAWS:
+            return self._choice(flaw.field, remark)
+        if code == "year_typo" and remark.year and isinstance(flaw.likely, dt.date):
+            return flaw.likely.replace(year=remark.year)
+        if code in DATE_FLAWS and remark.day:
+            return self._date_from(remark, self._anchor(line, flaw.field))
         return None
 
-    def _choice(self, name: str, words: Remark) -> str | None:
+    def _choice(self, name: str, remark: Remark) -> str | None:
         field = self.kind.field(name)
-        codes = choose(field.choices, words.category) if field and field.choices else ()
-        return codes[0] if words.category and len(codes) == 1 else None
+        codes = choose(field.choices, remark.category) if field and field.choices else ()
+        return codes[0] if remark.category and len(codes) == 1 else None
 
     def _anchor(self, line: Line, name: str) -> dt.date | None:
         first = line.values.get(self.kind.day)
         return first if name != self.kind.day and isinstance(first, dt.date) else None
 
-    def _dated(self, words: Remark, after: dt.date | None) -> dt.date | Month | None:
-        if words.day is None:
+    def _date_from(self, remark: Remark, after: dt.date | None) -> dt.date | Month | None:
+        if remark.day is None:
             return None
-        year = words.day.year or later(words.day, after, self.book.year)
-        return when(words.day, year)
+        year = remark.day.year or later(remark.day, after, self.book.year)
+        return when(remark.day, year)
 
     def _check_dates(self, line: Line, evidence: Evidence) -> None:
-        if not holds(line, Month):
+        if not has_value_of_type(line, Month):
             return
         for name, value in list(line.values.items()):
             own = self.kind.field(name)
             if isinstance(value, Month) and name in self.names and own and own.kind is Kind.DATE:
-                self._month_only(line, name, value, evidence)
+                self._report_month_only(line, name, value, evidence)
 
-    def _month_only(self, line: Line, name: str, month: Month, evidence: Evidence) -> None:
+    def _report_month_only(self, line: Line, name: str, month: Month, evidence: Evidence) -> None:
         cutoff = self.book.cutoff
         whole = month if cutoff == month.last else None  # all of it counts
-        days = (self._dated(w, None) for w, _ in evidence.on(name) if w.day and w.day.day)
+        days = (self._date_from(w, None) for w, _ in evidence.on(name) if w.day and w.day.day)
         exact = next((day for day in days if isinstance(day, dt.date)), None)
         text = f"“{self.names[name]}”只写了{month.year}年{month.month}月，没有写哪一天"
         if cutoff and month.first <= cutoff <= month.last:

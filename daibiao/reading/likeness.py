@@ -1,6 +1,6 @@
-"""How alike two headings are that are not the same: by their bones, by what one adds to the other.
+"""Score the similarity of headings by their skeletons, the forms with synonyms unified.
 
-A Chinese heading has its head at the end: 与代表沟通日期 is a 沟通日期, 所到地点 a 地点.
+A Chinese heading ends with its head noun: 与代表沟通日期 is a 沟通日期, and 所到地点 a 地点.
 """
 
 from __future__ import annotations
@@ -11,18 +11,18 @@ from functools import cache, lru_cache
 
 from rapidfuzz import fuzz, process
 
-from daibiao.reading.books import Field, by_code, declared, known
+from daibiao.reading.books import Field, by_code, declarations_key, known
 from daibiao.reading.cache import load_or_build
 from daibiao.reading.colloquial import answered, asks
 from daibiao.reading.spelling import plain
 from daibiao.registers.columns import Kind
 
 NEAR = 0.72
-_TO_BE = re.compile(
+_DUE_CUE = re.compile(
     r"要求|规定|目标|[底月]前|该[到来出参]|应[与到来该当出参办答结反回改整交完报]|限|计划|预计|拟|截止|到期|承诺|最[迟晚]"
 )
-_OF_DAYS = "时间"
-_SAME = tuple(
+_DATE_SUFFIX = "时间"
+_SYNONYM_REWRITES = tuple(
     (re.compile(pattern, re.MULTILINE), same)
     for pattern, same in (
         (r"(?:年月日|日期|年月|时点|年度时间|节点)", "时间"),
@@ -52,119 +52,129 @@ _SAME = tuple(
 
 @lru_cache(maxsize=65536)
 def bones(word: str) -> str:
-    """A heading with its synonyms made one: 转办日期 and 转办时间 are the same."""
-    return bones_of([word])[0]
+    """Return the heading with synonyms unified, so that 转办日期 equals 转办时间."""
+    return heading_skeletons([word])[0]
 
 
-def bones_of(words: Sequence[str]) -> list[str]:
-    """The bones of each word: all of them are one text, a line each, so that many cost little."""
-    return _made_one([answered(plain(word)) for word in words])
+def heading_skeletons(words: Sequence[str]) -> list[str]:
+    """Return each word's skeleton; they are rewritten as one text for speed."""
+    return _unify_synonyms([answered(plain(word)) for word in words])
 
 
-def _made_one(words: Sequence[str]) -> list[str]:
+def _unify_synonyms(words: Sequence[str]) -> list[str]:
     text = "\n".join(words)
-    for pattern, same in _SAME:
-        text = pattern.sub(same, text)
+    for pattern, replacement in _SYNONYM_REWRITES:
+        text = pattern.sub(replacement, text)
     return [bare or word for bare, word in zip(text.split("\n"), words, strict=True)]
 
 
 @lru_cache(maxsize=4096)
-def skeletons(words: frozenset[str]) -> tuple[str, ...]:
-    """The bones of many words, the longest first."""
-    return tuple(sorted(set(bones_of([*words])), key=lambda shape: (-len(shape), shape)))
+def sorted_skeletons(words: frozenset[str]) -> tuple[str, ...]:
+    """Return the distinct skeletons, longest first."""
+    return tuple(sorted(set(heading_skeletons([*words])), key=lambda shape: (-len(shape), shape)))
 
 
 @cache
 def known_bones() -> dict[str, str]:
-    """The bones of every heading that the house knows."""
-    return load_or_build("bones", declared(), _bones_of_all)
+    """Map every known heading to its skeleton."""
+    return load_or_build("bones", declarations_key(), _build_known_skeletons)
 
 
-def _bones_of_all() -> dict[str, str]:
-    """They are plain already, and made at once."""
+def _build_known_skeletons() -> dict[str, str]:
+    """Build the map in one batch; known headings are already normalised."""
     words = sorted(known())
-    answers = [answered(word) if asks(word) else word for word in words]
-    return dict(zip(words, _made_one(answers), strict=True))
+    formal = [answered(word) if asks(word) else word for word in words]
+    return dict(zip(words, _unify_synonyms(formal), strict=True))
 
 
 @cache
-def _homes(code: str) -> tuple[dict[str, list[str]], dict[str, list[str]]]:
-    """The fields by the bones of their headings, of what was and of what is due."""
+def _fields_by_skeleton(code: str) -> tuple[dict[str, list[str]], dict[str, list[str]]]:
+    """Return two indexes of a register's fields: for actual values and for due ones."""
     # a remark may be about anything: nothing is like its headings
     fields = [field for field in by_code()[code].fields if not field.name.endswith("remark")]
-    over = [(word, field) for field in fields for word in field.words]
-    was: dict[str, list[str]] = {}
-    to_be: dict[str, list[str]] = {}
-    every = known_bones()
-    # 拟销号时间 is due, though its bones are 销号时间
-    told = ((every[word], field.name, is_due(word) or _is_a_limit(field)) for word, field in over)
-    for bare, name, due in dict.fromkeys(told):
-        (to_be if due else was).setdefault(bare, []).append(name)
-    return was, to_be
+    pairs = [(word, field) for field in fields for word in field.words]
+    actual: dict[str, list[str]] = {}
+    planned: dict[str, list[str]] = {}
+    known_shapes = known_bones()
+    # 拟销号时间 is due, although its skeleton is 销号时间
+    entries = (
+        (known_shapes[word], field.name, is_due(word) or _is_deadline(field))
+        for word, field in pairs
+    )
+    for bare, name, due in dict.fromkeys(entries):
+        (planned if due else actual).setdefault(bare, []).append(name)
+    return actual, planned
 
 
-def _is_a_limit(field: Field) -> bool:
-    """Whether all headings of the field say by when, however they put it: 定的回音日子."""
+def _is_deadline(field: Field) -> bool:
+    """Return whether the field is a deadline, however its heading is worded: 定的回音日子."""
     return field.kind is Kind.DATE and is_due(field.heading)
 
 
 @lru_cache(maxsize=65536)
 def fields_like(word: str, code: str) -> dict[str, float]:
-    """Fields of a register over which a heading much like this one stands.
+    """Score the register's fields that have a similar heading.
 
-    1 the same bones · over 0.8 one is the tail of the other · less where only signs are shared.
+    The score is 1 for the same skeleton, over 0.8 if one ends with the other, and lower if they
+    only share characters.
     """
-    bare, homes = bones(word), _homes(code)[is_due(word)]
-    written = process.extract(bare, list(homes), scorer=fuzz.ratio, score_cutoff=78, limit=None)
-    held = (
-        (heading, _alike(bare, heading)) for heading in homes if heading in bare or bare in heading
+    bare, index = bones(word), _fields_by_skeleton(code)[is_due(word)]
+    fuzzy = process.extract(bare, list(index), scorer=fuzz.ratio, score_cutoff=78, limit=None)
+    nested = (
+        (heading, _containment_score(bare, heading))
+        for heading in index
+        if heading in bare or bare in heading
     )
-    fields = _best(homes, ((heading, score / 100 - 0.05) for heading, score, _ in written))
-    return fields | _best(homes, ((heading, score) for heading, score in held if score >= NEAR))
+    fields = _best(index, ((heading, score / 100 - 0.05) for heading, score, _ in fuzzy))
+    return fields | _best(index, ((heading, score) for heading, score in nested if score >= NEAR))
 
 
-def _best(homes: dict[str, list[str]], scores: Iterable[tuple[str, float]]) -> dict[str, float]:
+def _best(index: dict[str, list[str]], scores: Iterable[tuple[str, float]]) -> dict[str, float]:
     fields: dict[str, float] = {}
     for heading, score in scores:
-        for name in homes[heading]:
+        for name in index[heading]:
             fields[name] = max(fields.get(name, 0.0), score)
     return fields
 
 
 @lru_cache(maxsize=65536)
 def is_due(word: str) -> bool:
-    """Whether a heading speaks of what is to be, not of what was: 要求办结时间, 应到人数."""
-    return bool(_TO_BE.search(word))
+    """Return whether a heading is about what is required, not what happened: 要求办结时间,
+    应到人数.
+    """
+    return bool(_DUE_CUE.search(word))
 
 
 def kinship(word: str, words: frozenset[str]) -> float:
-    """The share of signs that two headings with the same head have in common, at its best.
+    """Return the best character similarity to any of `words` with the same head.
 
-    All days end in 时间: of them the rest is compared.
+    All date headings end in 时间, so only the rest is compared.
     """
     bare = bones(word)
     due = is_due(word)
-    heads = [head for head in skeletons(words) if head[-1:] == bare[-1:] and is_due(head) is due]
-    if bare.endswith(_OF_DAYS):
-        bare = bare.removesuffix(_OF_DAYS)
-        heads = [head.removesuffix(_OF_DAYS) for head in heads]
+    heads = [
+        head for head in sorted_skeletons(words) if head[-1:] == bare[-1:] and is_due(head) is due
+    ]
+    if bare.endswith(_DATE_SUFFIX):
+        bare = bare.removesuffix(_DATE_SUFFIX)
+        heads = [head.removesuffix(_DATE_SUFFIX) for head in heads]
     return max((fuzz.ratio(bare, head) for head in heads if head and bare), default=0.0) / 100
 
 
-def _alike(a: str, b: str) -> float:
+def _containment_score(a: str, b: str) -> float:
     short, long = sorted((a, b), key=len)
     if short == long:
         return 1.0
-    if len(short) < 2 or short in _MUTE:
+    if len(short) < 2 or short in _GENERIC_HEADS:
         return 0.0
-    if short in _VAGUE:
+    if short in _WEAK_HEADS:
         return NEAR if long.endswith(short) else 0.0
     share = len(short) / len(long)
     return 0.2 * share + (0.78 if long.endswith(short) else 0.66)
 
 
-# Heads that many columns of one book share, and heads that say a little.
-_MUTE = frozenset(
+# Head nouns that are no evidence of a column, and those that are weak evidence.
+_GENERIC_HEADS = frozenset(
     [
         "合计",
         "小计",
@@ -185,4 +195,4 @@ _MUTE = frozenset(
         "情况",
     ]
 )
-_VAGUE = frozenset(["地点", "单位", "内容", "项目", "编号", "结果", "类别", "方式"])
+_WEAK_HEADS = frozenset(["地点", "单位", "内容", "项目", "编号", "结果", "类别", "方式"])

@@ -1,9 +1,7 @@
-"""What a clerk's workbook says, line by line, before anybody is looked up.
+"""The parsed contents of a workbook, line by line, before any name is resolved.
 
-Use: ``for page in pages(read(path), book): for line in page.lines: ...`` where ``book`` is a
-:class:`Book` (year, town, villages, period). A ``Page`` is one register in one sheet; a sheet with
-two registers under each other gives two pages, a sheet nobody needs gives one with
-``register=None`` and ``why``.
+A ``Page`` is one register's table in one sheet. A sheet with two registers gives two pages, and an
+unused sheet gives one with ``register=None`` and ``why``.
 
 A ``Line`` is one fact as written (or, where a cell holds several, the line they stand on).
 ``line.values[field]`` is the clean value, ``line.cell(field)`` the cell (``"C5"``), field names are
@@ -11,7 +9,7 @@ those of the register's columns. An empty cell has no entry. Clean values by kin
 
 ======== =============================================================================
 date     ``datetime.date``; ``Month`` (no day written); ``Span`` (10日至11日); a tuple of
-         dates when one cell holds several happenings
+         dates when one cell holds several events
 number   ``int`` or ``Decimal`` (whole numbers are always ``int``); money in yuan
 name     ``Name(text, note)``: 杜松（双峪村） → ``Name("杜松", "双峪村")``
 names    tuple of ``Name``
@@ -22,7 +20,7 @@ items    tuple of texts: numbered items of one cell
 text, village, home, id   ``str``; tidied, not resolved
 ======== =============================================================================
 
-``line.problems`` tells what is doubtful, wrong or repaired: each names its field, its code (the
+``line.problems`` lists what is doubtful, wrong or repaired: each names its field, its code (the
 ``reason`` words of the samples' README where one fits), a Chinese sentence, and, when the files
 hold evidence, a clean ``suggestion`` (same type as the value) with the ``evidence`` in words. The
 value of a doubtful field is what stands there when it can be used (an approximate number: its
@@ -64,10 +62,10 @@ class Severity(StrEnum):
 
 
 class Standing(StrEnum):
-    """Does the line count? Everything but CONFIRMED is written with its state, and not counted.
+    """A line's status. Any but CONFIRMED is stored but not counted.
 
-    The first five are those of ``registers.standing``; RETURNED (money given back), ENDED (a
-    mandate, group or pairing that is over) and DRAFT belong to single registers.
+    The first five are those of `registers.standing`. RETURNED (a refund), ENDED (a mandate, group
+    or pairing) and DRAFT apply only to some registers.
     """
 
     CONFIRMED = "confirmed"
@@ -87,7 +85,7 @@ class RowKind(StrEnum):
     REPEATED_HEADER = "repeat_header"
     SECTION = "section"
     DATA = "data"
-    NUMBERS = "numbers"  # data that says how many, and names nobody
+    NUMBERS = "numbers"  # a row with counts but no names
     EXAMPLE = "template"
     NUMBERED_EMPTY = "seqonly"
     SUBTOTAL = "subtotal"
@@ -99,11 +97,11 @@ class RowKind(StrEnum):
 
 @dataclass(slots=True)
 class Problem:
-    """What is doubtful, wrong or repaired in a line.
+    """Something doubtful, wrong or repaired in a line.
 
-    ``written`` is the word as it stands, where one answer holds for all rows that say it: problems
-    with the same ``question`` are asked once. Without it the line has a question of its own.
-    ``text`` is what stands in the cell, either way.
+    `written` is set to the cell's word if one answer applies to every row that has it; problems
+    with the same `question` are asked once. Without it the line gets its own question. `text` is
+    the cell's content either way.
     """
 
     kind: Severity
@@ -120,17 +118,17 @@ class Problem:
 
     @property
     def question(self) -> tuple[str, str, str] | None:
-        """Field, code and word; with the register they tell questions apart."""
+        """(field, code, word), which identifies a shared question within a register, or None."""
         return (self.field, self.code, self.written) if self.written else None
 
 
 @dataclass(frozen=True)
 class Book:
-    """What is known before reading: whose book of which year it is, and what its file is called.
+    """What is known before a workbook is read: its town, year and file name (`called`).
 
-    ``others`` are lines that other sheets have under the same headings, by these; ``furniture`` is
-    what must stand in each of the office's homes, ``codes`` what all books of one import explain,
-    ``papers`` the places of the labels in sheets that are one paper filled in many times.
+    `others` maps headings to the rows that other sheets have under them. `furniture` is the
+    equipment required in each home, `codes` the code tables shared by one import, and `papers` the
+    label positions in sheets that repeat one form.
     """
 
     year: int
@@ -146,15 +144,15 @@ class Book:
     papers: dict[str, frozenset[tuple[int, int]]] = field(default_factory=dict, compare=False)
 
 
-MAY_BE_TOLD = "may_be_told"  # a fact: these fields may stand in cells that were not understood
-SAID_OVER = "said_over"  # of a line: the fields that a line above it fills
-AMONG_NAMES = "among_names"  # of a line: the fields whose columns hold nothing but names
-NTH = "nth"  # of a line: which of those that its cell tells
+MAY_BE_TOLD = "may_be_told"  # fields that may be in cells that were not understood
+SAID_OVER = "said_over"  # fields filled from a row above
+AMONG_NAMES = "among_names"  # fields whose columns hold only names
+NTH = "nth"  # which of its cell's items the line is
 
 
 @dataclass(slots=True)
 class Line:
-    """One fact as written; ``beside`` is what stands under headings that no field wants."""
+    """One record as written; `beside` holds the cells under headings that match no field."""
 
     register: str
     row: int
@@ -170,7 +168,7 @@ class Line:
     beside: tuple[str, ...] = ()
 
     def cell(self, name: str) -> str:
-        """The cell a value stands in; the row's first cell when it comes from a title."""
+        """Return a value's cell name, or the row's first cell if the value comes from a title."""
         if self.cells and name in self.cells:
             return self.cells[name]
         return cell_name(self.row, self.columns.get(name, 0))
@@ -202,7 +200,7 @@ class UnreadColumn:
 
 @dataclass(frozen=True, slots=True)
 class Shown:
-    """What a person sees of a sheet who says which column is which."""
+    """What the column-mapping page shows of a sheet."""
 
     header: int | None = None
     places: dict[str, int] = field(default_factory=dict)
@@ -214,12 +212,12 @@ class Shown:
 
 @dataclass
 class Page:
-    """One register in one sheet, its rows told apart; ``lines`` may be walked once or again.
+    """One register's table in one sheet, with its rows classified; `lines` can be iterated again.
 
-    A page without a register names the ``nearest`` ones, by code, for a person to choose from.
-    ``headings`` are the columns read (field → heading), ``unread`` the headings nobody knows;
-    ``places`` are the columns by number (field → column) and ``header`` is the header's first row,
-    both from 0 and only of a plain table; ``top`` shows people what stands in the sheet's head.
+    A page without a register lists the `nearest` register codes for the user to choose from.
+    `headings` maps fields to their headings, and `unread` has the unknown ones. `places` maps
+    fields to columns and `header` is the first header row; both count from 0 and are set only for
+    plain tables. `top` holds the sheet's first rows for display.
     """
 
     sheet: str
@@ -245,7 +243,7 @@ class Page:
 
 
 def cell_name(row: int, column: int) -> str:
-    """Row from 1, column from 0: (5, 2) is C5."""
+    """Return the A1 name for a 1-based row and a 0-based column: (5, 2) is C5."""
     letters = ""
     column += 1
     while column:

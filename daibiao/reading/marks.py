@@ -1,6 +1,6 @@
-"""What a cell says, and the numbers that name somebody: telephone, identity card, account.
+"""`ParsedCell`, and the parsers for phone, identity card and account numbers.
 
-Spreadsheets cut and round such numbers; what they have spoiled is left out and told.
+Spreadsheets truncate and round such numbers; a damaged one is dropped and reported.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ def is_id_number(words: str) -> bool:
 
 
 class ParsedCell(NamedTuple):
-    """What a cell says; ``flaw`` is a problem's code, ``note`` words for its message."""
+    """A cell's value; `flaw` is a problem code, and `note` the text for its message."""
 
     value: Any
     flaw: str = ""
@@ -29,7 +29,7 @@ class ParsedCell(NamedTuple):
 NOTHING = ParsedCell(None)
 Reader = Callable[[Any], ParsedCell]
 _DIGITS = re.compile(r"\d+")
-_IN_PHONES = re.compile(r"[\s\-—–]")
+_PHONE_SEPARATOR = re.compile(r"[\s\-—–]")
 MAX_NUMBER_LENGTH = 15
 _WEIGHTS = (7, 9, 10, 5, 8, 4, 2, 1, 6, 3, 7, 9, 10, 5, 8, 4, 2)
 _PHONE_LENGTHS = (7, 8, 10, 11, 12)  # without an area code, with one, a mobile telephone
@@ -39,18 +39,18 @@ _ROUNDED = re.compile(r"\d(?:\.\d*)?E\+?\d+$", re.IGNORECASE)
 
 
 def as_text(raw: Any) -> str:
-    """Numbers without their empty decimals, everything else tidied."""
+    """Return a cell as tidied text, writing whole floats without decimals."""
     if isinstance(raw, float) and raw.is_integer():
         return str(int(raw))
     return tidy(raw) if isinstance(raw, str) else str(raw)
 
 
-def phone(raw: Any) -> ParsedCell:
+def parse_phone_cell(raw: Any) -> ParsedCell:
     if isinstance(raw, str):
         digits = raw.replace("-", "").replace(" ", "")
         if digits.isascii() and digits.isdigit() and len(digits) in _PHONE_LENGTHS:
-            return ParsedCell(digits)  # most are: nothing else to tidy
-    text = _IN_PHONES.sub("", _whole(raw))
+            return ParsedCell(digits)  # fast path
+    text = _PHONE_SEPARATOR.sub("", _restore_digits(raw))
     if not text or is_nothing(text):
         return NOTHING
     if _ROUNDED.search(text) or (text.isdigit() and len(text) not in _PHONE_LENGTHS):
@@ -58,27 +58,29 @@ def phone(raw: Any) -> ParsedCell:
     return ParsedCell(text)
 
 
-def id_number(raw: Any) -> ParsedCell:
-    """Whose number it is nobody can tell once a spreadsheet has rounded or cut it."""
-    text = squeezed(_whole(raw)).upper()
+def parse_id_cell(raw: Any) -> ParsedCell:
+    """Parse an identity number; a rounded or truncated one identifies nobody and is dropped."""
+    text = squeezed(_restore_digits(raw)).upper()
     if not text or is_nothing(text) or text == CLOSED:
         return NOTHING
     if (isinstance(raw, int | float) and len(text) > MAX_NUMBER_LENGTH) or _ROUNDED.search(text):
         return ParsedCell(None, "rounded_id", text)
     if not _ID.fullmatch(text):
         return ParsedCell(None, "spoiled_id", text)
-    return ParsedCell(text) if _checks(text) else ParsedCell(text, "check_digit", text)
+    return (
+        ParsedCell(text) if _has_valid_check_digit(text) else ParsedCell(text, "check_digit", text)
+    )
 
 
-def _checks(number: str) -> bool:
-    """Whether the last sign of an identity number follows from the others, as GB 11643 has it."""
+def _has_valid_check_digit(number: str) -> bool:
+    """Verify the last character according to GB 11643."""
     if len(number) <= len(_WEIGHTS):
         return True  # the old number has none
     total = sum(int(digit) * weight for digit, weight in zip(number, _WEIGHTS, strict=False))
     return "10X98765432"[total % 11] == number[-1]
 
 
-def _whole(raw: Any) -> str:
+def _restore_digits(raw: Any) -> str:
     """The digits of a number that a system wrote with a point or an exponent: 13800000001.0."""
     text = as_text(raw)
     if isinstance(raw, str) and _EXACT.fullmatch(text.strip()):
@@ -88,9 +90,9 @@ def _whole(raw: Any) -> str:
     return text
 
 
-def last_four(raw: Any) -> ParsedCell:
+def parse_last_four(raw: Any) -> ParsedCell:
     """The last four digits of an account, however much of it was written."""
-    text = _whole(raw)
+    text = _restore_digits(raw)
     digits = "".join(_DIGITS.findall(text))
     if isinstance(raw, int | float) and len(digits) > MAX_NUMBER_LENGTH:
         return ParsedCell(None, "rounded_account", f"{digits[:4]}…")

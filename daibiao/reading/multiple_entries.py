@@ -1,4 +1,4 @@
-"""Several happenings or opinions on one line: counted apart, or asked about."""
+"""Handle lines that hold several events or opinions: split them, or ask."""
 
 from __future__ import annotations
 
@@ -11,15 +11,15 @@ from daibiao.registers.register import Register
 OPINIONS = "G13"
 
 
-def several_on_one(line: Line, day: str, register: Register, remark: str) -> None:
-    """`day` is the field of the line's own date."""
+def check_multiple_entries(line: Line, day: str, register: Register, remark: str) -> None:
+    """Flag several dates or opinions in one line; `day` is the field of its main date."""
     days, content = line.values.get(day), line.values.get("content")
     if type(days) is dt.date and (type(content) is not tuple or len(content) == 1):
-        return  # as nearly every line
+        return  # fast path
     if register.happening == "session" and in_a_row(days):
         line.values[day] = days = days[0]  # one session of two days
     if isinstance(days, tuple) and len(days) > 1:
-        _several_days(line, day, len(days), register, remark)
+        _report_several_days(line, day, len(days), register, remark)
     if register.code == OPINIONS and isinstance(content, tuple) and len(content) > 1:
         line.doubt(
             "several_items_in_one_cell",
@@ -30,7 +30,7 @@ def several_on_one(line: Line, day: str, register: Register, remark: str) -> Non
         )
 
 
-def _several_days(line: Line, day: str, times: int, register: Register, remark: str) -> None:
+def _report_several_days(line: Line, day: str, times: int, register: Register, remark: str) -> None:
     without_numbers = day == "event__held_on" and int not in map(type, line.values.values())
     if without_numbers or register.each_day:
         line.repair("several_days", f"一行写了{times}个日期，按{times}次分别登记", field=day)

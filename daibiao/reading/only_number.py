@@ -7,33 +7,33 @@ from typing import Any
 
 from daibiao.registers.rules import Proposed, Sum
 
-WHY = "只有改这个数，各项才都对得上"
+ONLY_FIX_REASON = "只有改这个数，各项才都对得上"
 
 
-def only_number(rule: Sum, values: dict[str, Any], sums: Iterable[Sum]) -> int | None:
-    """What the first field of a broken sum must be; None where another number may be wrong.
+def find_only_fix(rule: Sum, values: dict[str, Any], sums: Iterable[Sum]) -> int | None:
+    """Return the value for the rule's first field if only that fixes every sum, else None.
 
-    52票 came back of 52, 52 were valid and 1 void: then none was void.
+    With 52 of 52 ballots returned, 52 valid and 1 void, the void count must be 0.
     """
     names = (rule.total, *rule.parts)
     if not rule.exactly or not all(isinstance(values.get(name), int) for name in names):
         return None
-    mended = {name: _meant(rule, values, name) for name in names}
+    fixes = {name: _implied_value(rule, values, name) for name in names}
     possible = [
         name
-        for name, value in mended.items()
-        if value >= 0 and all(_fits(one, values | {name: value}) for one in sums)
+        for name, value in fixes.items()
+        if value >= 0 and all(_is_satisfied(one, values | {name: value}) for one in sums)
     ]
-    return mended[rule.fields[0]] if possible == [rule.fields[0]] else None
+    return fixes[rule.fields[0]] if possible == [rule.fields[0]] else None
 
 
-def _meant(rule: Sum, values: dict[str, Any], name: str) -> int:
+def _implied_value(rule: Sum, values: dict[str, Any], name: str) -> int:
     """The number that this field would have, if the others are right."""
     parts = sum(values[part] for part in rule.parts)
     return int(parts if name == rule.total else values[rule.total] - parts + values[name])
 
 
-def _fits(rule: Sum, values: dict[str, Any]) -> bool:
+def _is_satisfied(rule: Sum, values: dict[str, Any]) -> bool:
     most, total = values.get(rule.at_most), values.get(rule.total)
     is_within = most is None or total is None or total <= most
     return is_within and rule.holds(Proposed(values))

@@ -1,4 +1,4 @@
-"""Headings written out as whole phrases: 交给哪个单位办理 is 办理单位, 家里一共几口人 is 几口人."""
+"""Shorten headings written as phrases: 交给哪个单位办理 → 办理单位, 家里一共几口人 → 几口人."""
 
 from __future__ import annotations
 
@@ -52,18 +52,18 @@ _PHRASES: tuple[tuple[re.Pattern[str], str], ...] = (
     (re.compile(r"^钱?从哪里来.{0,2}用在什么地方$"), "摘要"),
 )
 
-_ANY = re.compile("|".join(pattern.pattern for pattern, _ in _PHRASES))
+_ANY_PHRASE = re.compile("|".join(pattern.pattern for pattern, _ in _PHRASES))
 
 
-def shortened(heading: str) -> str:
-    """The heading in a few words; a short one as it is."""
+def shorten_heading(heading: str) -> str:
+    """Return the heading's short form; a short heading is returned unchanged."""
     if len(heading) < MIN_PHRASE_LENGTH:
         return heading
     heading = _FILLERS.sub("", heading)
-    if not _ANY.search(heading):
-        return heading  # as nearly all: one look instead of thirty
-    for pattern, meant in _PHRASES:
-        reworded, times = pattern.subn(meant, heading, count=1)
+    if not _ANY_PHRASE.search(heading):
+        return heading  # the usual case: one search instead of thirty
+    for pattern, replacement in _PHRASES:
+        reworded, times = pattern.subn(replacement, heading, count=1)
         if times and reworded:
-            return reworded if meant else shortened(reworded)
+            return reworded if replacement else shorten_heading(reworded)
     return heading

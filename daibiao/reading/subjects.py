@@ -1,4 +1,4 @@
-"""What a title or the headings of a table speak of: the register that they name."""
+"""Find the registers that a table's title or headings name."""
 
 from __future__ import annotations
 
@@ -12,28 +12,30 @@ from daibiao.reading.spelling import plain
 from daibiao.reading.synonyms import in_usual_words
 from daibiao.reading.words import table
 
-# 填报：镇人大主席团, 经手：张干事 say who keeps the book; 会议名称：主席团会议 says what it holds
+# 填报：镇人大主席团 and 经手：张干事 name the author; 会议名称：主席团会议 names the content.
 _SENDER = re.compile(
     r"(?<![一-鿿])(?![一-鿿]*(?:名称|主题|内容|会议|活动|类[别型])[:：])[一-鿿]{2,8}"
     r"(?:[（(][一-鿿]{1,4}[）)])?[:：]\S*"
 )
-_ANY = "活动"  # whatever takes place is called so
+_GENERIC_EVENT = "活动"
 MIN_MENTIONS = 2  # one heading that begins with 活动 says little, two say what the table is about
 
 
 @lru_cache(maxsize=1024)
 def named_by(title: str) -> frozenset[str]:
-    """The registers that a title names; the head of a Chinese title stands at its end.
+    """Return the registers named by a title's head noun, which comes last in Chinese.
 
-    代表活动计划 is a plan, 活动经费 money; 视察活动 is a book of inspections.
+    代表活动计划 is a plan and 活动经费 is money, but 视察活动 lists inspections.
     """
     bare = plain(_SENDER.sub("", title)) if title else ""
-    bare = _as_named(bare)
+    bare = _normalize_subject(bare)
     ends = {(bare.rfind(word) + len(word), slug) for word, slug in _subjects() if word in bare}
     last = max((end for end, _ in ends), default=0)
-    if bare.startswith(_ANY, last - len(_ANY)):
+    if bare.startswith(_GENERIC_EVENT, last - len(_GENERIC_EVENT)):
         # 小组活动 is what groups did, and no list of them
-        before = frozenset(s for end, s in ends if end == last - len(_ANY) and s in HAPPENINGS)
+        before = frozenset(
+            s for end, s in ends if end == last - len(_GENERIC_EVENT) and s in HAPPENINGS
+        )
         if before:
             return before
     named = {word: slug for word, slug in _subjects() if bare[:last].endswith(word)}
@@ -42,21 +44,21 @@ def named_by(title: str) -> frozenset[str]:
 
 
 def mentioned_in(title: str) -> frozenset[str]:
-    """Every register of which a title says a word, wherever it stands: 误工补贴 元月人代会."""
+    """Return every register mentioned anywhere in a title: 误工补贴 元月人代会."""
     bare = plain(title)
     return frozenset(slug for word, slug in _subjects() if word in bare)
 
 
 def count_subjects(headings: Iterable[str]) -> Counter[str]:
-    """How many headings begin with the subject of each register: 活动时间, 活动地点 …."""
+    """Count, per register, the headings that start with its subject: 活动时间, 活动地点."""
     counts: Counter[str] = Counter()
-    for heading in map(_as_named, headings):
+    for heading in map(_normalize_subject, headings):
         counts.update({slug for word, slug in _subjects() if heading.startswith(word)})
     return Counter({slug: times for slug, times in counts.items() if times >= MIN_MENTIONS})
 
 
 @lru_cache(maxsize=4096)
-def _as_named(words: str) -> str:
+def _normalize_subject(words: str) -> str:
     """The words themselves where they name a register, else in their usual synonyms."""
     return words if not words or mentioned_in(words) else in_usual_words(words)
 

@@ -1,11 +1,11 @@
-"""Numbers of one line that must add up, and which of them was meant where they do not."""
+"""Check the numbers of a line that must add up, and suggest a correction."""
 
 from __future__ import annotations
 
 from typing import Any
 
 from daibiao.reading.lines import Line
-from daibiao.reading.only_number import WHY, only_number
+from daibiao.reading.only_number import ONLY_FIX_REASON, find_only_fix
 from daibiao.reading.witness import Evidence
 from daibiao.registers.rules import Proposed, Sum
 
@@ -16,7 +16,7 @@ def check_sums(line: Line, sums: list[Sum], evidence: Evidence) -> None:
     row = Proposed(line.values)
     for rule in sums:
         if doubted.isdisjoint(rule.fields) and not rule.holds(row):
-            answer, source = _corrected(line, rule, sums, evidence)
+            answer, source = _find_correction(line, rule, sums, evidence)
             line.doubt(
                 rule.code,
                 rule.words(row),
@@ -26,9 +26,9 @@ def check_sums(line: Line, sums: list[Sum], evidence: Evidence) -> None:
             )
 
 
-def _corrected(line: Line, rule: Sum, sums: list[Sum], evidence: Evidence) -> tuple[Any, str]:
-    for words, where in evidence.on(rule.fields[0]):
-        if words.number is not None:
-            return words.number, f"{where}：{words.text}"
-    only = only_number(rule, line.values, sums)
-    return (only, WHY) if only is not None else (None, "")
+def _find_correction(line: Line, rule: Sum, sums: list[Sum], evidence: Evidence) -> tuple[Any, str]:
+    for remark, source in evidence.on(rule.fields[0]):
+        if remark.number is not None:
+            return remark.number, f"{source}：{remark.text}"
+    only = find_only_fix(rule, line.values, sums)
+    return (only, ONLY_FIX_REASON) if only is not None else (None, "")

@@ -1,4 +1,4 @@
-"""Terms that run from another day of the line: 3个月 under 答复期限."""
+"""Resolve deadlines that run from another date of the line: 3个月 under 答复期限."""
 
 from __future__ import annotations
 
@@ -23,36 +23,38 @@ _LIMIT = re.compile(
     r"(?:期限|时限|限期)[:：为是]{0,2}[^，。；\d一二两三四五六七八九十]{0,12}"
     r"(\d{1,3}|[一二两三四五六七八九十]{1,3})(个月|[天日])(?!之?以?前)"
 )
-_FROM = ("handed_over_on", "received_on")  # the first that the line has
+_START_FIELDS = ("handed_over_on", "received_on")  # the first that the line has
 
 
-def end_of(heading: str, text: str, values: Mapping[str, Any]) -> dt.date | None:
-    """When it ends, where such a term stands there and the line says from which day it runs."""
+def resolve_deadline(heading: str, text: str, values: Mapping[str, Any]) -> dt.date | None:
+    """Return the deadline, or None unless the cell has a period and the line a start date."""
     term = _TERM.fullmatch(text.strip()) if is_due(heading) else None
-    return _after(term, values)
+    return _add_period(term, values)
 
 
 def within(text: str) -> re.Match[str] | None:
-    """The term that words over a table set for its lines: 从交办那天起，三个月内书面答复."""
+    """Match the period that a note sets for a whole table: 从交办那天起，三个月内书面答复."""
     return _WITHIN.search(text) or _LIMIT.search(text)
 
 
 def resolve_defaults(
-    around: Iterable[tuple[str, Any]], values: Mapping[str, Any]
+    defaults: Iterable[tuple[str, Any]], values: Mapping[str, Any]
 ) -> dict[str, Any]:
-    """What is said over a table and not in the line; a term ends on a day of its own."""
-    facts = {name: value for name, value in around if name not in values}
+    """Return the table-wide values that the line lacks, with periods resolved to dates."""
+    facts = {name: value for name, value in defaults if name not in values}
     for name, value in [*facts.items()]:
         if isinstance(value, re.Match):
-            facts[name] = _after(value, {**facts, **values})  # 交办时间 may stand there too
+            facts[name] = _add_period(value, {**facts, **values})  # 交办时间 may stand there too
             if facts[name] is None:
                 del facts[name]
     return facts
 
 
-def _after(term: re.Match[str] | None, values: Mapping[str, Any]) -> dt.date | None:
-    start = next((day for name in _FROM if isinstance(day := values.get(name), dt.date)), None)
+def _add_period(term: re.Match[str] | None, values: Mapping[str, Any]) -> dt.date | None:
+    start = next(
+        (day for name in _START_FIELDS if isinstance(day := values.get(name), dt.date)), None
+    )
     if term is None or start is None:
         return None
-    many = int(to_number(term[1]) or 0)
-    return months_after(start, many) if term[2] == "个月" else start + dt.timedelta(days=many)
+    length = int(to_number(term[1]) or 0)
+    return months_after(start, length) if term[2] == "个月" else start + dt.timedelta(days=length)

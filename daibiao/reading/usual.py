@@ -1,4 +1,4 @@
-"""What a book means where a column says nothing: taken, and shown once for the whole table."""
+"""Fill empty fields with a register's defaults (`Register.usual`), with one notice per table."""
 
 from __future__ import annotations
 
@@ -19,13 +19,13 @@ from daibiao.reading.lines import Book, Line, Standing
 from daibiao.reading.values import as_text
 from daibiao.reading.words import plain_cell, table
 
-_ONLY_SHOWN = ("read_as", "usual")  # a habit may build on another: in use, and accepted
-_DENIED = re.compile(r"(?:没有?|未|不)[^，。；]{0,6}$")
+_NOTICE_CODES = ("read_as", "usual")  # these do not block a default, so one may build on another
+_NEGATION = re.compile(r"(?:没有?|未|不)[^，。；]{0,6}$")
 
 
-@dataclass(slots=True)  # one is made for many a line: frozen it would take longer
-class LineSoFar:
-    """What the habits of a book ask of a line, see `registers.usual.Told`."""
+@dataclass(slots=True)  # not frozen, which is slower to construct for every line
+class LineView:
+    """The view of a line that default rules query; its protocol is in `registers.usual`."""
 
     line: Line
     book: Book
@@ -60,13 +60,15 @@ class LineSoFar:
 
     def speaks_of(self, choices: type[TextChoices], field: str) -> str | None:
         text, known = self.words(field), choice_words(choices.__name__)
-        said = [word for word in known if len(word) > 1 and word in text]
-        said = [word for word in said if not _DENIED.search(text.partition(word)[0])]
-        codes = {known[w] for w in said if not any(w != more and w in more for more in said)}
+        mentioned = [word for word in known if len(word) > 1 and word in text]
+        mentioned = [word for word in mentioned if not _NEGATION.search(text.partition(word)[0])]
+        codes = {
+            known[w] for w in mentioned if not any(w != other and w in other for other in mentioned)
+        }
         return codes.pop() if len(codes) == 1 else None
 
     def is_about(self, choices: Sequence[TextChoices], field: str) -> str | None:
-        # where it was says nothing of what it was about
+        # The venue is no evidence of the topic.
         of, place = type(choices[0]).__name__, self.words("event__place")
         title = plain_cell(self.words(field).replace(place, "") if place else self.words(field))
         codes = {word.means for word in table(f"titles/{of}") if word.text in title}
@@ -80,42 +82,42 @@ class LineSoFar:
 
 
 @dataclass
-class Habits:
-    """Fills the empty fields of one table's lines as their book means them.
+class DefaultFiller:
+    """Fills the empty fields of one table's lines.
 
-    The first line that needs a habit says so for all of them, however often the table is walked.
+    The first line that needs a default carries its notice, however often the table is iterated.
     """
 
     code: str
     book: Book
-    said: dict[str, int] = field(default_factory=dict)
+    notice_rows: dict[str, int] = field(default_factory=dict)
 
     def __post_init__(self) -> None:
         self.usual = [(usual.field, usual.instead, usual) for usual in BY_CODE[self.code].usual]
 
     def fill(self, line: Line) -> None:
-        """What is doubted is left alone."""
+        """Fill a confirmed line's defaults, except for fields with an open question."""
         if line.standing is not Standing.CONFIRMED:
             return
         values = line.values
-        if said := values.get("remark"):
-            self._from_the_remark(line, said)
+        if remark := values.get("remark"):
+            self._fill_state_from_remark(line, remark)
         for name, instead, usual in self.usual:
             if values.get(name) != instead:
                 continue
-            asked = line.problems and any(
-                problem.field == usual.field and problem.code not in _ONLY_SHOWN
+            is_questioned = line.problems and any(
+                problem.field == usual.field and problem.code not in _NOTICE_CODES
                 for problem in line.problems
             )
-            value = None if asked else usual.value(LineSoFar(line, self.book))
+            value = None if is_questioned else usual.value(LineView(line, self.book))
             if value is not None:
                 line.values[usual.field] = str(value) if isinstance(value, TextChoices) else value
-                if self.said.setdefault(usual.field, line.row) == line.row:
+                if self.notice_rows.setdefault(usual.field, line.row) == line.row:
                     line.repair("usual", f"{usual.words}。", field=usual.field)
 
-    def _from_the_remark(self, line: Line, said: Any) -> None:
-        """已完成 under 备注 is the state of a line whose table has no column for it."""
-        remark = plain_cell(str(said))
+    def _fill_state_from_remark(self, line: Line, raw: Any) -> None:
+        """Take 已完成 under 备注 as the state if the table has no state column."""
+        remark = plain_cell(str(raw))
         for column in by_code()[self.code].fields if remark else ():
             if (
                 column.name in _STATES

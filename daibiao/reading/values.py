@@ -1,4 +1,4 @@
-"""A clean value as a field of a table takes it: text, day, number."""
+"""Convert parsed values to the types of model fields: text, date and number."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ Convert = Callable[[Any], Any]
 
 
 def as_text(value: Any) -> str:
-    """A value in a column of text."""
+    """Return a parsed value as text."""
     if type(value) is tuple and len(value) == 1:
         value = value[0]
     if type(value) is str:
@@ -30,8 +30,8 @@ def as_text(value: Any) -> str:
     if isinstance(value, tuple | list):
         if len(value) == 1:
             return as_text(value[0])
-        joint = "、" if all(isinstance(part, Name) for part in value) else "；"
-        return joint.join(as_text(part) for part in value)
+        separator = "、" if all(isinstance(part, Name) for part in value) else "；"
+        return separator.join(as_text(part) for part in value)
     return str(value)
 
 
@@ -54,7 +54,7 @@ def last_of(value: Any) -> dt.date | None:
 
 
 def day_in(month: Month) -> dt.date:
-    """The day by which a month without a day is kept."""
+    """Return the date under which a month without a day is stored."""
     if month.part in LAST_DAYS:
         return month.last
     return month.first.replace(day=PARTS_OF_A_MONTH.get(month.part, 1))
@@ -69,7 +69,7 @@ def as_decimal(value: Any) -> Any:
 
 
 def converter(field_: Any) -> Convert:
-    """How a value becomes one of the table's field."""
+    """Return the function that converts a parsed value for a model field."""
     if isinstance(field_, DateField):
         return first_of
     if isinstance(field_, CharField | TextField):

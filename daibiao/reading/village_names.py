@@ -1,4 +1,4 @@
-"""The name of a village in what clerks write: 第2选区（柏岭村）, 柏岭村委会."""
+"""Extract the village's name from forms such as 第2选区（柏岭村） and 柏岭村委会."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ _IN_BRACKETS = re.compile(r"[（(]([^）)]*(?:村|社区|居委会))[）)]")
 
 
 def village(text: str) -> str:
-    """A village's name without committee, group or district: 第2选区（柏岭村） → 柏岭村."""
+    """Drop the committee, group or district: 第2选区（柏岭村） → 柏岭村."""
     bare = squeezed(text)
     if inside := _IN_BRACKETS.search(bare):
         bare = inside[1]

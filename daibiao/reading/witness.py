@@ -1,4 +1,4 @@
-"""The words beside a line: its remark and the comments of its cells."""
+"""Collect a line's remark and cell comments as evidence."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from daibiao.reading import remarks
 from daibiao.reading.lines import Standing
 from daibiao.reading.remarks import SILENT, Remark
 
-_OF_A_DAY = re.compile(
+_DATE_TOKEN = re.compile(
     r"(?:星期|礼拜|周)[一二三四五六日天]|"
     r"[\d\s年月日号时点分旬.．/\-—–~～至到、,，:：（()）〇一二三四五六七八九十上中下午晚早]"
 )
@@ -20,7 +20,7 @@ _OF_A_DAY = re.compile(
 
 @dataclass(frozen=True)
 class Evidence:
-    """The words beside a line: its remark, and the comments of its cells by field."""
+    """A line's remark, its cell comments by field, and `loose` ones that belong to no field."""
 
     remark: Remark = SILENT
     comments: Mapping[str, Remark] = field(default_factory=dict)
@@ -31,13 +31,13 @@ class Evidence:
         return self.remark is not SILENT or bool(self.loose or self.comments)
 
     def standing(self, *, of_a_plan: bool = False) -> Standing | None:
-        """What the words say about the standing of the line, the remark first."""
-        said = (self.remark, *self.loose)
-        standings = (remark.of_a_plan if of_a_plan else remark.standing for remark in said)
+        """Return the first standing that the remark or a loose comment implies, or None."""
+        sources = (self.remark, *self.loose)
+        standings = (remark.of_a_plan if of_a_plan else remark.standing for remark in sources)
         return next((standing for standing in standings if standing), None)
 
     def on(self, name: str) -> Iterable[tuple[Remark, str]]:
-        """What may speak about a field, the nearest first."""
+        """Yield (remark, source label) for all that may concern a field, most specific first."""
         if name in self.comments:
             yield self.comments[name], "单元格批注"
         if self.remark is not SILENT:
@@ -46,7 +46,7 @@ class Evidence:
             yield comment, "单元格批注"
 
 
-SILENCE = Evidence()  # most lines have no word beside them
+SILENCE = Evidence()  # shared by most lines
 
 
 def comments_of(
@@ -59,16 +59,17 @@ def comments_of(
 
 
 def beside_a_day(cells: Iterable[Any]) -> list[Remark]:
-    """What cells of dates say besides the day, as far as it tells whether the line counts.
-
-    5月6日（因雨取消） is a day on which nothing was held.
-    """
-    return [said for raw in cells if type(raw) is str and (said := _beside(raw)) is not None]
+    """Return the notes in date cells that affect the line's standing: 5月6日（因雨取消）."""
+    return [
+        remark
+        for raw in cells
+        if type(raw) is str and (remark := _parse_date_note(raw)) is not None
+    ]
 
 
 @lru_cache(maxsize=4096)
-def _beside(text: str) -> Remark | None:
-    if len(_OF_A_DAY.sub("", text)) <= 1:
+def _parse_date_note(text: str) -> Remark | None:
+    if len(_DATE_TOKEN.sub("", text)) <= 1:
         return None
     remark = remarks.read(text)
     return remark if remark.standing or remark.held_after_all else None

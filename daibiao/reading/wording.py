@@ -1,4 +1,4 @@
-"""A value of a line as people read it: words, never codes."""
+"""Format a line's values for people: labels, never codes."""
 
 from __future__ import annotations
 
@@ -24,26 +24,26 @@ FLAGS = {"in_session": ("闭会期间", "会议期间")}  # its heading is no qu
 
 
 def in_words(register: str, field: str, value: Any) -> str:
-    """A suggestion for that field of a register (its code), as a person would write it."""
+    """Format a value of a field as a person would write it; `register` is a register code."""
     if isinstance(value, Standing):
         return STANDINGS[value]
     if isinstance(value, bool):
         return FLAGS.get(field, ("否", "是"))[value]
     labels = labels_of(register, field)
     if isinstance(value, tuple) and labels:
-        return "、".join(labels.get(part, spoken(part).strip("“”")) for part in value)
-    return labels.get(value) or spoken(value).strip("“”")
+        return "、".join(labels.get(part, format_for_message(part).strip("“”")) for part in value)
+    return labels.get(value) or format_for_message(value).strip("“”")
 
 
 def labels_of(register: str, field: str) -> dict[Any, str]:
-    """Code → label of a column that is chosen from a list; empty for any other."""
+    """Map codes to labels for a choice column; empty for any other."""
     columns = BY_CODE[register].columns if register in BY_CODE else ()
     choices = next((column.choices for column in columns if column.field == field), None)
     return {code: str(label) for code, label in choices.choices} if choices else {}
 
 
-def spoken(value: Any) -> str:
-    """A value as a sentence says it."""
+def format_for_message(value: Any) -> str:
+    """Format a value for use in a sentence."""
     if isinstance(value, bool):
         return "“是”" if value else "“否”"
     if isinstance(value, dt.date):
@@ -51,7 +51,7 @@ def spoken(value: Any) -> str:
     if isinstance(value, Month):
         return f"{value.year}年{value.month}月"
     if isinstance(value, Span):
-        return f"{spoken(value.first)}至{spoken(value.last)}"
+        return f"{format_for_message(value.first)}至{format_for_message(value.last)}"
     if isinstance(value, Name):
         return f"{value.text}（{value.note}）" if value.note else value.text
     return f"“{value}”"

@@ -11,15 +11,17 @@ from daibiao.reading.remarks import Remark
 from daibiao.reading.years import made
 
 
-def correct_year(line: Line, name: str, called: Callable[[str], str], remark: Remark) -> None:
-    """Ask about a day that nothing else makes doubtful; ``called`` names its column."""
+def check_year_correction(
+    line: Line, name: str, heading_of: Callable[[str], str], remark: Remark
+) -> None:
+    """Ask about an otherwise valid date whose year the remark corrects: 年份有误，更正为2025年."""
     year, day = remark.year, line.values.get(name)
-    asked = any(problem.field == name for problem in line.problems)
-    if year is None or asked or not isinstance(day, dt.date) or day.year == year:
+    has_problem = any(problem.field == name for problem in line.problems)
+    if year is None or has_problem or not isinstance(day, dt.date) or day.year == year:
         return
     line.doubt(
         "year_typo",
-        f"“{called(name)}”写的是{day.year}年，备注更正为{year}年",
+        f"“{heading_of(name)}”写的是{day.year}年，备注更正为{year}年",
         field=name,
         suggestion=made(Day(year, day.month, day.day), year),
         evidence=f"备注：{remark.text}",

@@ -1,4 +1,4 @@
-"""The year of a date that was written without one, and years written wrong."""
+"""Infer the year of a date written without one, and detect mistyped years."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from daibiao.lib.dates import Day
 from daibiao.lib.when import Month
 
 MAX_DAYS_LATER = 330
-_SLACK = dt.timedelta(days=31)
+_ORDER_TOLERANCE = dt.timedelta(days=31)
 _TURN_OF_YEAR = dt.timedelta(days=92)
 MIN_DATES = 5
 FIRST_AUTUMN_MONTH = 10
@@ -24,7 +24,7 @@ _NEARLY_A_YEAR = dt.timedelta(days=300)
 
 @dataclass
 class YearGuide:
-    """The dates of a table's first date column, row by row, as far as their years are written."""
+    """The dates with explicit years in a table's first date column, by row."""
 
     year: int
     rows: list[int] = field(default_factory=list)
@@ -39,7 +39,9 @@ class YearGuide:
         written: Sequence[tuple[int, dt.date]],
         every: Sequence[tuple[int, dt.date]] = (),
     ) -> YearGuide:
-        """From (row, date) pairs by row; ``every`` has also those without a written year."""
+        """Build from sorted (row, date) pairs; `every` also includes dates without a written
+        year.
+        """
         rows = [row for row, _ in written]
         days = [day for _, day in written]
         rising = sum(a <= b for a, b in itertools.pairwise(days))
@@ -47,7 +49,7 @@ class YearGuide:
 
     @cached_property
     def believed(self) -> YearGuide:
-        """The same dates, of which those with a wrong year have the right one."""
+        """This guide with mistyped years corrected."""
         days = [self.typo(day, row) or day for row, day in zip(self.rows, self.days, strict=True)]
         return replace(self, days=days) if days != self.days else self
 
@@ -59,7 +61,7 @@ class YearGuide:
         return above, self.days[at] if at < len(self.rows) else None
 
     def near(self, row: int) -> tuple[Month, str] | None:
-        """The month between the dates above and below, if these lie in one year; and why."""
+        """Return (the adjacent rows' month, reason), or None unless they are in one year."""
         at = bisect_left(self.every, row, key=itemgetter(0))
         above = self.every[at - 1][1] if at else None
         at += at < len(self.every) and self.every[at][0] == row
@@ -71,7 +73,7 @@ class YearGuide:
         return Month(neighbour.year, neighbour.month), f"相邻的行是{neighbour.year}年{days}"
 
     def in_order(self, row: int, day: dt.date, text: str) -> dt.date | None:
-        """The day that follows the rows, of two that 3.1 may be: 3月1日, 3月10日."""
+        """Return the only reading of 3.1 (3月1日 or 3月10日) that fits the row order, or None."""
         at = bisect_left(self.every, row, key=itemgetter(0))
         above = self.every[at - 1][1] if at else None
         at += at < len(self.every) and self.every[at][0] == row
@@ -91,12 +93,14 @@ class YearGuide:
         return not self.rows or row <= self.rows[0]
 
     def first(self, day: Day, row: int) -> int:
-        """The year of the row's own date: the book's, unless the neighbours say another."""
+        """Return the year of the row's main date: the workbook's, unless its neighbours imply
+        another.
+        """
         if not self.ordered:
             return self.year
         above, below = self.believed.around(row)
         own = made(day, self.year)
-        if own and any(near and abs(own - near) <= _SLACK for near in (above, below)):
+        if own and any(near and abs(own - near) <= _ORDER_TOLERANCE for near in (above, below)):
             return self.year  # a few days out of order
         for year in (self.year, self.year - 1, self.year + 1):
             date = made(day, year)
@@ -106,51 +110,54 @@ class YearGuide:
         return self.year
 
     def typo(self, date: dt.date, row: int) -> dt.date | None:
-        """The same day in the neighbours' year, when this year stands alone between them."""
+        """Return the date in its neighbours' year if its own year is an outlier, else None."""
         if not self.ordered or date.year == self.year:
             return None
         above, below = self.around(row)
         if above is None or below is None:
             likely = self._typo_at_the_edge(date, above, below)
-            return None if likely and self._only_in_order_so(date, likely, row) else likely
+            return (
+                None if likely and self._is_ordered_only_as_written(date, likely, row) else likely
+            )
         if above.year != below.year or above.year == date.year or above <= date <= below:
             return None
         likely = made(Day(above.year, date.month, date.day), above.year)
-        fits = likely and above - _SLACK <= likely <= below + _SLACK
+        fits = likely and above - _ORDER_TOLERANCE <= likely <= below + _ORDER_TOLERANCE
         return likely if fits else None
 
-    def _only_in_order_so(self, date: dt.date, likely: dt.date, row: int) -> bool:
+    def _is_ordered_only_as_written(self, date: dt.date, likely: dt.date, row: int) -> bool:
         """Whether the next line, which has no year, follows the day only as it is written."""
         at = bisect_left(self.every, row + 1, key=itemgetter(0))
         following = self.every[at][1] if at < len(self.every) else None
-        return following is not None and date <= following < likely - _SLACK
+        return following is not None and date <= following < likely - _ORDER_TOLERANCE
 
     def _typo_at_the_edge(
         self, date: dt.date, above: dt.date | None, below: dt.date | None
     ) -> dt.date | None:
-        """The first or the last line of a book, nearly a year from the only line beside it.
+        """Correct a first or last row that is nearly a year from its only neighbour, or return
+        None.
 
-        A day in order with that line is only doubted for another that is in order too.
+        A date that is in order is corrected only to one that is also in order.
         """
         next_to = above or below
         if next_to is None or next_to.year != self.year or abs(next_to - date) < _NEARLY_A_YEAR:
             return None
         likely = made(Day(self.year, date.month, date.day), self.year)
-        if likely is None or abs(next_to - likely) > _SLACK:
+        if likely is None or abs(next_to - likely) > _ORDER_TOLERANCE:
             return None
         better = _in_order(above, likely, below) or not _in_order(above, date, below)
         return likely if better else None
 
 
 def with_turn_of_year(days: list[tuple[int, dt.date]], year: int) -> list[tuple[int, dt.date]]:
-    """Days of a book that writes no year at all, where they pass from one year into the next.
+    """Adjust the years of yearless dates that cross New Year.
 
-    12月4日, 12月28日, 1月3日 … 11月2日: the longer part is the book's own year.
+    In 12月4日, 12月28日, 1月3日 … 11月2日 the longer part belongs to the workbook's year.
     """
     drops = [
         at
         for at, ((_, above), (_, below)) in enumerate(itertools.pairwise(days), 1)
-        if above - below > _SLACK
+        if above - below > _ORDER_TOLERANCE
     ]
     if len(drops) != 1 or len(days) < MIN_DATES:
         return days
@@ -177,13 +184,13 @@ def _in_order(above: dt.date | None, date: dt.date, below: dt.date | None) -> bo
 
 
 def later(day: Day, after: dt.date | None, year: int, *, carried: bool = False) -> int:
-    """The year of a date that follows another: the book's when that comes soon enough after."""
+    """Return the year of a date that follows `after`, preferring the workbook's if it fits."""
     if after is None:
         return year
     own = made(day, year)
     soon = own is not None and 0 <= (own - after).days <= MAX_DAYS_LATER
-    same_book = own is not None and after.year == year and own >= after
-    if own and (carried or soon or same_book):
+    is_same_year = own is not None and after.year == year and own >= after
+    if own and (carried or soon or is_same_year):
         return year
     return min(
         (y for y in (after.year, after.year + 1, after.year - 1) if made(day, y)),

@@ -1,0 +1,1 @@
+"""Resolve names in cells to a township's existing deputies, villages, homes and events."""

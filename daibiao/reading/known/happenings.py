@@ -1,4 +1,4 @@
-"""Which happening a line speaks of: two books often tell of the same one."""
+"""Find the event that a line refers to; two workbooks often record the same one."""
 
 from __future__ import annotations
 
@@ -15,19 +15,19 @@ _FILLERS = re.compile(
     r"(组织|开展|举办|召开|进行|关于|代表|人大|活动|集中|专题|执法|视察|检查|调研|培训班|培训|学习|讲座|宣讲|情况|工作|的)"
 )
 _CONGRESS = re.compile(r"(人大|人代会|人民代表大会).*(会议|次)|人代会")
-_ITS_NUMBER = re.compile(rf"第?(?:[{NUMERAL}]+|\d+)届第?(?:[{NUMERAL}]+|\d+)次(?:会议?)?")
+_BARE_SESSION_NUMBER = re.compile(rf"第?(?:[{NUMERAL}]+|\d+)届第?(?:[{NUMERAL}]+|\d+)次(?:会议?)?")
 _NUMBER = re.compile(rf"([{NUMERAL}]+|\d+)届.*?([{NUMERAL}]+|\d+)次")
-LONGEST = timedelta(days=14)
+MAX_EVENT_DURATION = timedelta(days=14)
 
 
 def gist(title: str) -> str:
-    """What is left of a title when the words that any title has are gone."""
+    """Return the title without the words that any title has."""
     bare = plain(title)
     return _FILLERS.sub("", bare) or bare
 
 
 def alike(title: str, other: str) -> bool:
-    """Whether two titles may name the same happening."""
+    """Return whether two titles may name the same event."""
     a, b = gist(title), gist(other)
     return bool(a and b) and (a in b or b in a)
 
@@ -35,11 +35,14 @@ def alike(title: str, other: str) -> bool:
 def is_congress(title: str) -> bool:
     """Whether the title is that of a session of the congress."""
     bare = plain(title)
-    return bool(_CONGRESS.search(bare) or _ITS_NUMBER.fullmatch(bare)) and "主席团" not in title
+    return (
+        bool(_CONGRESS.search(bare) or _BARE_SESSION_NUMBER.fullmatch(bare))
+        and "主席团" not in title
+    )
 
 
 def session_number(title: str) -> tuple[int, int] | None:
-    """Term and number of a session, which no other has: 第十九届人民代表大会第五次会议 → 19, 5."""
+    """Return (term, number), or None: 第十九届人民代表大会第五次会议 → (19, 5)."""
     match = None if "主席团" in title else _NUMBER.search(plain(title))
     return (int(to_number(match[1]) or 0), int(to_number(match[2]) or 0)) if match else None
 
@@ -61,7 +64,7 @@ class Happenings:
             self._by_number[number].append(event)
 
     def also_on(self, day: date | None, event: Event) -> None:
-        """The event has been moved to another day."""
+        """Index a rescheduled event under its new day as well."""
         self._by_day[day].append(event)
 
     def remove(self, event: Event) -> None:
@@ -74,27 +77,27 @@ class Happenings:
     def _days(event: Event) -> list[date | None]:
         if event.held_on is None or event.ended_on is None:
             return [event.held_on]
-        length = min(event.ended_on - event.held_on, LONGEST).days
+        length = min(event.ended_on - event.held_on, MAX_EVENT_DURATION).days
         return [event.held_on + timedelta(days=step) for step in range(length + 1)]
 
     def on(self, day: date | None, *kinds: EventKind) -> list[Event]:
         return [e for e in self._by_day.get(day, ()) if not kinds or e.kind in kinds]
 
     def titled(self, day: date | None, title: str, *kinds: EventKind) -> Event | None:
-        """The one happening of that day whose title means the same."""
+        """Return the day's event with a similar title, preferring an exact match, or None."""
         same = [event for event in self.on(day, *kinds) if alike(event.title, title)]
         exact = [event for event in same if plain(event.title) == plain(title)]
         events = exact or same
         return events[0] if events else None
 
     def numbered(self, title: str, kind: EventKind) -> Event | None:
-        """The one session of the congress with this number, whatever its day."""
+        """Return the only session with the title's number, on any day, or None."""
         number = session_number(title)
         same = [e for e in self._by_number.get(number, ()) if e.kind == kind] if number else []
         return same[0] if len(same) == 1 else None
 
     def attended(self, day: date | None, title: str) -> Event | None:
-        """The happening of which an attendance book or a payroll speaks."""
+        """Return the event that an attendance sheet or payroll refers to, or None."""
         session = self.numbered(title, EventKind.SESSION)
         if session is not None and (day is None or session in self.on(day)):
             return session  # 十二届四次会议

@@ -1,4 +1,4 @@
-"""Which deputies' home a cell means, however the clerk calls it."""
+"""Find the deputies' home (代表之家) that a cell refers to, by any of its usual names."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from daibiao.places.models import Home, HomeLevel
 from daibiao.reading.known.spelling import Near, plain
 from daibiao.reading.known.villages import core as village_core
 
-_KIND = re.compile(
+_GENERIC_WORDS = re.compile(
     r"(人民代表大会|(?:人大)?代表家(?!站)|人大代表|人大|代表|党员|联络站|联络点|联络室|工作站|工作室|活动室|活动中心|之家|家站|中心站|分站|站点)"
 )
 _OFFICE = frozenset(
@@ -22,10 +22,10 @@ MAX_BARE_NAME_LENGTH = 2
 MIN_PARTIAL_NAME_LENGTH = 4
 
 
-def _are_signs_of(name: str, short: str) -> bool:
-    """Whether the short name keeps some signs of the other, in their order."""
+def _is_abbreviation(name: str, short: str) -> bool:
+    """Return whether `short` is a subsequence of `name`."""
     rest = iter(name)
-    return all(sign in rest for sign in short)
+    return all(character in rest for character in short)
 
 
 class Homes:
@@ -38,79 +38,79 @@ class Homes:
         self._town = plain(town)
         self._villages = frozenset(map(village_core, villages))
         self._by_name: dict[str, Home] = {}
-        self._has_book = False  # until then homes are known by their names alone
+        self._has_register = False  # until then homes are known by their names alone
         self._by_core: dict[str, Home] = {}
-        self._by_whole: dict[str, Home] = {}
-        self._asked: dict[str, Home | None] = {}
+        self._by_place: dict[str, Home] = {}
+        self._cache: dict[str, Home | None] = {}
         for home in homes:
             self.add(home)
 
     def add(self, home: Home) -> None:
         self.all.append(home)
         self._by_name[plain(home.name)] = home
-        self._has_book |= bool(home.opened_on or home.state or home.level)
-        self._by_whole[self._whole(home.name)] = home
+        self._has_register |= bool(home.opened_on or home.state or home.level)
+        self._by_place[self._place_name(home.name)] = home
         self._by_core.setdefault(self.core(home.name), home)
-        self._asked.clear()
+        self._cache.clear()
 
     def remove(self, home: Home) -> None:
         self.all = [other for other in self.all if other is not home]
         self._by_name = {plain(other.name): other for other in self.all}
-        for names in (self._by_core, self._by_whole):
+        for names in (self._by_core, self._by_place):
             for name in [name for name, other in names.items() if other is home]:
                 del names[name]
-        self._asked.clear()
+        self._cache.clear()
 
     def core(self, text: str) -> str:
-        """What tells the home from others: 双峪 of 双峪村人大代表之家."""
-        return village_core(self._whole(text))
+        """Return the distinctive part of a name: 双峪 for 双峪村人大代表之家."""
+        return village_core(self._place_name(text))
 
-    def _whole(self, text: str) -> str:
-        """With its end: 沙坪村 and 沙坪社区 have a home each."""
+    def _place_name(self, text: str) -> str:
+        """Return the place with its suffix, since 沙坪村 and 沙坪社区 each have a home."""
         bare = plain(text)
         if self._town and bare.startswith(self._town) and bare != self._town:
             bare = bare.removeprefix(self._town)
-        bare = _KIND.sub("", bare)
+        bare = _GENERIC_WORDS.sub("", bare)
         bare = bare.removesuffix("站") if len(bare) > MAX_BARE_NAME_LENGTH else bare  # 方岗站
         return "机关" if not bare or bare in _OFFICE else bare
 
     def named(self, name: str) -> Home | None:
-        """The home of exactly that name, or of a name that means the same."""
-        whole, core = self._whole(name), self.core(name)
-        if whole in self._by_whole:
-            return self._by_whole[whole]
+        """Return the home with this name or an equivalent one, or None."""
+        whole, core = self._place_name(name), self.core(name)
+        if whole in self._by_place:
+            return self._by_place[whole]
         known = self._by_core.get(core)
-        other = known is not None and core not in (whole, self._whole(known.name))
+        other = known is not None and core not in (whole, self._place_name(known.name))
         return None if other else known
 
     def find(self, text: str) -> Home | None:
-        """None when no home is meant, or none can be told for certain."""
-        if text not in self._asked:
-            self._asked[text] = self._find(text)
-        return self._asked[text]
+        """Return the home that the text means, or None if there is no certain match."""
+        if text not in self._cache:
+            self._cache[text] = self._find(text)
+        return self._cache[text]
 
     def _find(self, text: str) -> Home | None:
         bare = self.core(text)
         if (known := self.named(text)) is not None:
             return known
         if bare == "机关":
-            return self._of_the_town()
-        if not self._has_book:
-            return None  # 莲塘 and 蟹塘 are two: nothing tells that one of them is written wrong
+            return self._township_home()
+        if not self._has_register:
+            return None  # without a register, 莲塘 and 蟹塘 may both be correct
         within = [h for c, h in self._by_core.items() if c in bare or bare in c]
         if not within and len(bare) >= MIN_PARTIAL_NAME_LENGTH:  # 恒泉合作社 is 恒泉果品合作社
-            within = [h for core, h in self._by_core.items() if _are_signs_of(core, bare)]
+            within = [h for core, h in self._by_core.items() if _is_abbreviation(core, bare)]
         if not within and bare not in self._villages:
             near = Near(self._by_core).to(bare)
             within = [self._by_core[c] for c in near]
         return within[0] if len(within) == 1 else None
 
-    def _of_the_town(self) -> Home | None:
+    def _township_home(self) -> Home | None:
         own = [h for h in self.all if h.level == HomeLevel.TOWNSHIP]
         return own[0] if len(own) == 1 else None
 
-    def _only(self, text: str) -> Home | None:
-        """The one home whose name ends so, where all others are called otherwise."""
+    def _only_with_suffix(self, text: str) -> Home | None:
+        """Return the only one of several homes whose name ends with `text`, or None."""
         called = [home for home in self.all if home.name.endswith(text)]
         return called[0] if len(called) == 1 and len(self.all) > 1 else None
 
@@ -121,13 +121,17 @@ class Homes:
         return self._by_core.get(bare) if plain(text) in names else None
 
     def as_place(self, text: str) -> Home | None:
-        """The home that is the place of a happening: where the text says that it is a home.
+        """Return the home that an event's venue explicitly names, or None.
 
-        A firm or office that has a home of its own is meant by the bare name of that home too.
+        The bare name of a firm or office with its own home counts too.
         """
         rooms = "活动室" in text and any(home.name.endswith("活动室") for home in self.all)
         if rooms or any(word in text for word in _HOMES):
-            return self.find(text) if _KIND.sub("", plain(text)) else self._only(text)
+            return (
+                self.find(text)
+                if _GENERIC_WORDS.sub("", plain(text))
+                else self._only_with_suffix(text)
+            )
         if (named := self._by_name.get(plain(text))) is not None:
             return named  # 上坂村代表活动室
         bare = self._by_core.get(self.core(text))

@@ -1,4 +1,4 @@
-"""Which deputy a name means."""
+"""Find the deputy that a name refers to."""
 
 from __future__ import annotations
 
@@ -15,10 +15,10 @@ from daibiao.reading.known.spelling import Near, plain
 
 @dataclass(frozen=True, slots=True)
 class PersonHints:
-    """What the line says beside the name.
+    """Other details in the line that may identify a person.
 
-    ``own`` are villages that the line says are the person's; ``near`` are villages that only stand
-    in the same line (a place, the speaker's village): evidence, but no proof.
+    `own` are villages given as the person's. `near` merely occur in the line (a venue, the
+    speaker's village): evidence, but not proof.
     """
 
     own: tuple[Village, ...] = ()
@@ -47,7 +47,7 @@ _ELDER = re.compile(r"年?[大长老]者?的?|年[纪龄]大[的者]?")
 _YOUNGER = re.compile(r"年?[小幼少]者?的?|年轻[的者]?|年[纪龄][小轻][的者]?")
 
 
-def _another(a: Person, b: Person) -> bool:
+def _are_different(a: Person, b: Person) -> bool:
     """Whether two of one name are two people, by month of birth or sex."""
     births = (
         a.birth and b.birth and not (a.birth.startswith(b.birth) or b.birth.startswith(a.birth))
@@ -63,7 +63,7 @@ def _is_namesake(a: Person, b: Person) -> bool:
 
 
 def tells_age(note: str) -> bool:
-    """Whether what stands behind a name says which of two is meant: 王丽娟（大）."""
+    """Return whether a name's note distinguishes namesakes by age: 王丽娟（大）."""
     return bool(_ELDER.fullmatch(note) or _YOUNGER.fullmatch(note))
 
 
@@ -125,25 +125,25 @@ class People:
         return len(self._by_name.get(name, ())) > 1
 
     def same(self, name: str, village: Village | None, phone: str, id_number: str) -> Person | None:
-        """The person of whom somebody says that much, if it is a known one."""
+        """Return the known person who matches these details, or None."""
         described = Person(name=name, village=village, phone=phone, id_number=id_number)
         return next(iter(self.meant_by(described)), None)
 
     def meant_by(self, described: Person) -> tuple[Person, ...]:
-        """Whom a roster line speaks of; several where it does not say which of the name."""
+        """Return the people that a roster line may describe; several if namesakes remain."""
         if described.id_number and described.id_number in self._by_id_number:
             return (self._by_id_number[described.id_number],)
         named = self._by_name.get(described.name, ())
         named = [p for p in named if not (described.id_number and p.id_number)]
         named = [p for p in named if not _is_namesake(described, p)]
-        for kept in (
+        for matches in (
             [p for p in named if described.phone and described.phone == p.phone],
             [p for p in named if described.village and described.village == p.village],
         ):
-            if kept:
-                return (kept[0],)
-        open_ones = [p for p in named if described.village is None or p.village is None]
-        return tuple(p for p in open_ones if not _another(described, p))
+            if matches:
+                return (matches[0],)
+        compatible = [p for p in named if described.village is None or p.village is None]
+        return tuple(p for p in compatible if not _are_different(described, p))
 
     def only(self, name: str) -> FoundPerson | None:
         """The one person of exactly that name, without looking any further."""
@@ -155,27 +155,27 @@ class People:
         if len(named) == 1:
             return FoundPerson(named[0])
         if named:
-            return self._told_apart(named, hints)
+            return self._disambiguate(named, hints)
         near = self._near.to(name)
         persons = [person for other in near for person in self._by_name[other]]
         if len(persons) == 1:
             return FoundPerson(persons[0], repaired=True)
         if not persons:
             return NOBODY
-        nearest = self._told_apart(persons, hints)
+        nearest = self._disambiguate(persons, hints)
         best = nearest.person or nearest.likely
         return FoundPerson(best, repaired=True) if best else nearest
 
-    def _told_apart(self, persons: list[Person], hints: PersonHints) -> FoundPerson:
+    def _disambiguate(self, persons: list[Person], hints: PersonHints) -> FoundPerson:
         group = plain(hints.group)
-        for kept in (
+        for matches in (
             _by_age(persons, hints.note),
             [p for p in persons if p.village in hints.own],
             [p for p in persons if hints.phone and p.phone == hints.phone],
             [p for p in persons if group and group in self.groups[id(p)]],
             [p for p in persons if hints.sex and p.sex == hints.sex],
         ):
-            if len(kept) == 1:
-                return FoundPerson(kept[0])
+            if len(matches) == 1:
+                return FoundPerson(matches[0])
         near = [p for p in persons if p.village in hints.near]
         return FoundPerson(several=tuple(persons), likely=near[0] if len(near) == 1 else None)

@@ -1,4 +1,4 @@
-"""Names as people write them, made comparable; names that are one character apart."""
+"""Normalise names, and find those that differ by one character."""
 
 from __future__ import annotations
 
@@ -17,8 +17,8 @@ def plain(text: str) -> str:
     return (bare if bare.isalnum() else _NOT_WORD.sub("", bare)).lower()
 
 
-def gaps(name: str) -> Iterator[str]:
-    """The name with each of its characters left open in turn: 沈早牧 → ?早牧 沈?牧 沈早?."""
+def wildcard_variants(name: str) -> Iterator[str]:
+    """Yield the name with each character masked in turn: 沈早牧 → ?早牧, 沈?牧, 沈早?."""
     for place in range(len(name)):
         yield f"{name[:place]}?{name[place + 1 :]}"
 
@@ -32,14 +32,14 @@ class Near:
             self.add(name)
 
     def add(self, name: str) -> None:
-        for gap in gaps(name):
+        for gap in wildcard_variants(name):
             self._by_gap[gap].add(name)
 
     def to(self, name: str) -> list[str]:
-        """In a fixed order, without the name itself."""
+        """Return the similar names, sorted, without `name` itself."""
         if len(name) < 2:
             return []
         names: set[str] = set()
-        for gap in gaps(name):
+        for gap in wildcard_variants(name):
             names |= self._by_gap.get(gap, set())
         return sorted(names - {name})

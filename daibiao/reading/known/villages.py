@@ -1,4 +1,4 @@
-"""Which village a cell means."""
+"""Find the village that a cell refers to."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ NOTHING = FoundVillage()
 
 
 def core(text: str) -> str:
-    """What tells villages apart: 上滩村委会 and 上滩村3组 are 上滩."""
+    """Return the distinctive part of a name: 上滩 for 上滩村委会 and 上滩村3组."""
     bare = plain(_GROUP.sub("", text))
     return _TAIL.sub("", bare) or bare
 
@@ -42,19 +42,19 @@ class Villages:
     def __init__(self, villages: Iterable[Village], town: str = "") -> None:
         self.all = list(villages)
         self._town = town
-        # 沙坪村 and 沙坪社区 are two: what only their ends tell apart is known by its whole name
+        # Villages that differ only in suffix (沙坪村, 沙坪社区) are indexed by their full names.
         cores = Counter(core(village.name) for village in self.all)
         self._by_core = {
             short if cores[short := core(v.name)] == 1 else plain(v.name): v for v in self.all
         }
         self._communities = [v for v in self.all if v.name.endswith(_COMMUNITY)]
         self._near = Near(self._by_core)
-        self._asked: dict[str, FoundVillage] = {}
+        self._cache: dict[str, FoundVillage] = {}
 
     def find(self, text: str) -> FoundVillage:
-        if text not in self._asked:
-            self._asked[text] = self._find(text)
-        return self._asked[text]
+        if text not in self._cache:
+            self._cache[text] = self._find(text)
+        return self._cache[text]
 
     def _find(self, text: str) -> FoundVillage:
         inner = _BRACKET.findall(text)
@@ -80,13 +80,13 @@ class Villages:
         return self._by_part(bare) if not within else NOTHING
 
     def _by_part(self, bare: str) -> FoundVillage:
-        around = [v for c, v in self._by_core.items() if bare in c]
-        if len(around) > 1:
-            return FoundVillage(several=tuple(around))
-        if around:
-            return FoundVillage(around[0], repaired=True)
-        turned = [c for c in self._by_core if c != bare and sorted(c) == sorted(bare)]
-        near = [self._by_core[c] for c in self._near.to(bare) or turned]
+        containing = [v for c, v in self._by_core.items() if bare in c]
+        if len(containing) > 1:
+            return FoundVillage(several=tuple(containing))
+        if containing:
+            return FoundVillage(containing[0], repaired=True)
+        anagrams = [c for c in self._by_core if c != bare and sorted(c) == sorted(bare)]
+        near = [self._by_core[c] for c in self._near.to(bare) or anagrams]
         if len(near) == 1:
             return FoundVillage(near[0], repaired=True)
         return FoundVillage(several=tuple(near)) if near else NOTHING
@@ -98,11 +98,11 @@ class Villages:
         named = [v for c, v in self._by_core.items() if (c if len(c) > 1 else v.name) in text]
         if not named and text.startswith(_COMMUNITY):  # 社区代表之家
             return self._communities[:1] if len(self._communities) == 1 else []
-        return self._in_full(named, text) if len(named) > 1 else named
+        return self._drop_nested(named, text) if len(named) > 1 else named
 
     @staticmethod
-    def _in_full(named: list[Village], text: str) -> list[Village]:
-        """The villages that the text names by themselves: 菱畈街社区 does not name 菱畈村 too."""
+    def _drop_nested(named: list[Village], text: str) -> list[Village]:
+        """Drop villages named only inside a longer name: 菱畈街社区 does not also name 菱畈村."""
         in_text = []
         for village in sorted(named, key=lambda village: -len(village.name)):
             core = village.name.removesuffix("村").removesuffix("社区")

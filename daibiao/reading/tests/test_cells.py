@@ -6,8 +6,8 @@ import datetime as dt
 
 from daibiao.reading.books import by_code
 from daibiao.reading.cells import reader
-from daibiao.reading.terms import end_of
-from daibiao.reading.yes_or_no import yes_or_no
+from daibiao.reading.terms import resolve_deadline
+from daibiao.reading.yes_or_no import yes_no_parser
 
 
 def test_a_number_of_resolutions_is_that_many_without_names() -> None:
@@ -32,16 +32,16 @@ def test_an_opinion_is_no_number() -> None:
 
 def test_a_term_runs_from_the_day_of_handing_over() -> None:
     values = {"received_on": dt.date(2025, 2, 20), "handed_over_on": dt.date(2025, 3, 4)}
-    assert end_of("应答复时间", "3个月", values) == dt.date(2025, 6, 4)
-    assert end_of("应答复时间", "三十日内", values) == dt.date(2025, 4, 3)
-    assert end_of("答复日期", "3个月", values) is None
+    assert resolve_deadline("应答复时间", "3个月", values) == dt.date(2025, 6, 4)
+    assert resolve_deadline("应答复时间", "三十日内", values) == dt.date(2025, 4, 3)
+    assert resolve_deadline("答复日期", "3个月", values) is None
 
 
 def test_only_who_pays_says_that_there_is_a_wage() -> None:
-    read = yes_or_no("工资关系")
+    read = yes_no_parser("工资关系")
     assert [read(text).value for text in ("财政", "企业", "无")] == [True, True, False]
     assert read("亲戚").flaw == "unknown_word"
-    read = yes_or_no("收入情形", "person__has_fixed_wage")
+    read = yes_no_parser("收入情形", "person__has_fixed_wage")
     assert [read(text).value for text in ("单位按月发薪", "无固定收入")] == [True, False]
 
 

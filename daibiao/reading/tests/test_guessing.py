@@ -8,7 +8,7 @@ import pytest
 
 from daibiao.reading import words
 from daibiao.reading.choosing import choose, yes_no
-from daibiao.reading.guessing import clearest, guess, rank
+from daibiao.reading.guessing import guess, leading_code, rank
 
 
 def test_of_seen_words_left_out_one_by_one_few_are_guessed_wrong() -> None:
@@ -18,7 +18,7 @@ def test_of_seen_words_left_out_one_by_one_few_are_guessed_wrong() -> None:
         for line in path.read_text(encoding="utf-8").splitlines()[1:]:
             code, word, seen = line.split("\t")
             if path.stem != "YesNo" and "{" not in word and seen != "usual" and len(word) > 1:
-                guessed = clearest(rank(path.stem, word, without=words.plain_cell(word)))
+                guessed = leading_code(rank(path.stem, word, without=words.plain_cell(word)))
                 right += guessed == code
                 wrong += guessed not in (code, None)
     assert wrong <= 0.03 * (right + wrong)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from daibiao.reading.phrases import shortened
+from daibiao.reading.phrases import shorten_heading
 
 
 @pytest.mark.parametrize(
@@ -29,9 +29,9 @@ from daibiao.reading.phrases import shortened
     ],
 )
 def test_a_phrase_is_shortened(phrase: str, meant: str) -> None:
-    assert shortened(phrase) == meant
+    assert shorten_heading(phrase) == meant
 
 
 @pytest.mark.parametrize("heading", ["姓名", "办理单位", "群众满意度", "是否党员"])
 def test_a_short_heading_stays_as_it_is(heading: str) -> None:
-    assert shortened(heading) == heading
+    assert shorten_heading(heading) == heading

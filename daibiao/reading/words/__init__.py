@@ -1,4 +1,4 @@
-"""The words of clerks as data: what each means, and where it was seen. See README.md beside."""
+"""Load the vocabulary tables: each word, its meaning and its source. See README.md here."""
 
 from __future__ import annotations
 
@@ -7,15 +7,15 @@ from functools import cache
 from pathlib import Path
 from typing import NamedTuple
 
-from daibiao.reading.spelling import plain, spelled
+from daibiao.reading.spelling import expand_word_patterns, plain
 
 _HERE = Path(__file__).parent
-# one tick, one cross and one ring, however a font or a person draws them
+# Unify the variants of tick, cross and circle.
 _MARKS = str.maketrans("✓✔☑✅✗✘✖╳☓❌✕◯⭕", "√√√√×××××××○○")
 
 
 class Word(NamedTuple):
-    """A word as it is compared; ``means`` is the field or the value of its table."""
+    """A normalised word; `meaning` is the field or value that it stands for."""
 
     text: str
     means: str
@@ -23,34 +23,36 @@ class Word(NamedTuple):
 
 @cache
 def table(name: str) -> tuple[Word, ...]:
-    """All words of ``words/<name>.tsv``: patterns first, so that a line of its own decides."""
+    """Return the words of `words/<name>.tsv`, patterns first so that explicit rows override
+    them.
+    """
     lines = list(_lines(name))
-    several = [
-        Word(word, means)
-        for means, pattern, _ in lines
+    expanded = [
+        Word(word, meaning)
+        for meaning, pattern, _ in lines
         if "{" in pattern
-        for word in sorted(spelled(pattern))
+        for word in sorted(expand_word_patterns(pattern))
     ]
-    alone = [Word(plain_cell(word), means) for means, word, _ in lines if "{" not in word]
-    return (*several, *alone)
+    literal = [Word(plain_cell(word), meaning) for meaning, word, _ in lines if "{" not in word]
+    return (*expanded, *literal)
 
 
-def words_of(name: str, means: str) -> frozenset[str]:
-    """All words of one table with that meaning."""
-    return _by_meaning(name).get(means, frozenset())
+def words_of(name: str, meaning: str) -> frozenset[str]:
+    """Return the words of one table that have this meaning."""
+    return _by_meaning(name).get(meaning, frozenset())
 
 
 @cache
 def _by_meaning(name: str) -> dict[str, frozenset[str]]:
     texts: dict[str, set[str]] = {}
-    for means, words, _ in _lines(name):
-        own = spelled(words) if "{" in words else {plain_cell(words)}
-        texts.setdefault(means, set()).update(own)
-    return {means: frozenset(words) for means, words in texts.items()}
+    for meaning, words, _ in _lines(name):
+        own = expand_word_patterns(words) if "{" in words else {plain_cell(words)}
+        texts.setdefault(meaning, set()).update(own)
+    return {meaning: frozenset(words) for meaning, words in texts.items()}
 
 
 def _lines(name: str) -> Iterator[list[str]]:
-    """Meaning, word, where it was seen."""
+    """Yield [meaning, word, source] rows; a missing table has none."""
     path = _HERE / f"{name}.tsv"
     if path.exists():
         for line in path.read_text(encoding="utf-8").splitlines()[1:]:
@@ -58,6 +60,6 @@ def _lines(name: str) -> Iterator[list[str]]:
 
 
 def plain_cell(text: str) -> str:
-    """A word of a cell as it is compared."""
+    """Normalise a cell's word for comparison."""
     bare = plain(text) or text.strip()
     return bare if bare.isalnum() else bare.translate(_MARKS)
