@@ -25,7 +25,7 @@ _LABELLED = re.compile(
 # copied from a web page or a PDF, a table has only spaces; 合 计 is one cell
 _GAP = re.compile(r"(?<=\S)(?!(?<=[合总小])\s+计)[ \u3000]+(?=\S)")
 _NO_ROW = re.compile("[。，；：\t]|电话|传真|邮编")
-_A_NUMBER = re.compile(rf"(?:{PLAIN.pattern})(?![年月日\d])[\u4e00-\u9fff%％]{{0,3}}")
+_NUMBER = re.compile(rf"(?:{PLAIN.pattern})(?![年月日\d])[\u4e00-\u9fff%％]{{0,3}}")
 _MAX_CAPTION_LENGTH = 40
 
 
@@ -68,7 +68,7 @@ def _split_on_spaces(line: str) -> list[str]:
 
 
 def _has_numbers(cells: Sequence[str]) -> bool:
-    return any(map(_A_NUMBER.fullmatch, cells[1:]))
+    return any(map(_NUMBER.fullmatch, cells[1:]))
 
 
 def tables_in(text: str) -> Iterator[list[list[Cell]]]:

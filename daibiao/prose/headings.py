@@ -33,7 +33,7 @@ class Heading:
 
 
 def heading_of(paragraph: str) -> Heading | None:
-    """The heading that a paragraph is or begins with, or None."""
+    """Return the heading that a paragraph is or begins with, or None."""
     line = paragraph.strip().lstrip("\ufeff#* ")
     for style, pattern in _STYLES:
         match = pattern.match(line)

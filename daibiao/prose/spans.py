@@ -30,8 +30,8 @@ _BRACKETS = frozenset(["（）", "()", "【】", "[]", "［］", "〔〕"])
 def is_standalone(text: str, start: int, end: int) -> bool:
     """Return whether the span is a whole line or a whole bracketed group."""
     before = text[text.rfind("\n", 0, start) + 1 : start]
-    behind = text[end:].partition("\n")[0]
-    return is_in_brackets(text, start, end) or not (before + behind).strip()
+    after = text[end:].partition("\n")[0]
+    return is_in_brackets(text, start, end) or not (before + after).strip()
 
 
 def is_in_brackets(text: str, start: int, end: int) -> bool:

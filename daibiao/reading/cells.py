@@ -56,16 +56,16 @@ _DONE = re.compile(
     r"(?<!未)(?:完工|竣工|完成|交付|建成|验收|投用|投入使用|办结|到位|通[车水电气]|亮灯|点火|开园|启用|[装修建铺做弄干盖搞整][好完成])"
 )
 # Finishing a stage is not completion: 主体完成
-_A_STAGE = re.compile(
+_STAGE = re.compile(
     r"(?:主体|土建|基础|地基|路基|垫层|招标|招投标|设计|勘察|勘测|选址|立项|征地|前期)"
     r"(?:工程|施工|工作|部分|手续|结构)?(?:已经?|基本|全部)?(?:完工|完成|竣工|建成|到位|办结|验收|[建做铺弄]好)"
 )
 _TENTHS = re.compile(r"(10|[一二三四五六七八九十\d])成")
 _UNFINISHED = re.compile(r"正在|预计|计划|明年|下年|即将|争取|拟|停工|停建|缓建|[还只][没差剩]")
 _PERCENT = re.compile(r"(\d+(?:\.\d+)?)\s*[%％]")
-_A_DAY = re.compile(r"\d{1,2}月|\d{4}[.年/-]\d|\d{1,2}[./]\d{1,2}日")
+_DAY = re.compile(r"\d{1,2}月|\d{4}[.年/-]\d|\d{1,2}[./]\d{1,2}日")
 # 一批 and the like do not mean one person.
-_A_CROWD = re.compile(
+_CROWD = re.compile(
     r"(?:来了?|有)?[一几数]?[大小]?(?:批|群|伙|拨|帮|车|桌|屋子?|院子|堆)(?:人|群众|选民)?"
 )
 _CONTINUATION = re.compile(r"[，,：:、！!]\s*\n|[\n；;]\s*(?:请|希望|望|恳请|已经|谢谢)")
@@ -95,7 +95,7 @@ def reader(field: Field, heading: str = "", unit: str = "") -> Reader:
 
 
 def are_people(raw: Any) -> bool:
-    """Whether a cell holds nothing but names of persons."""
+    """Return whether a cell holds nothing but names of persons."""
     names = read_names(raw) if isinstance(raw, str) else ()
     return may_be_names([name.text for name in names])
 
@@ -117,7 +117,7 @@ def _parse_text(raw: Any) -> ParsedCell:
 
 def _parse_count(raw: Any) -> ParsedCell:
     """Parse a count; 一批 is acceptable for goods (书籍一批) but not here, for visitors."""
-    if isinstance(raw, str) and _A_CROWD.fullmatch(squeezed(raw)):
+    if isinstance(raw, str) and _CROWD.fullmatch(squeezed(raw)):
         return ParsedCell(None, "not_a_number", as_text(raw))
     return _parse_number(raw)
 
@@ -169,10 +169,10 @@ def _parse_progress(raw: Any) -> ParsedCell:
         return ParsedCell(int(float(percent[1])))
     if tenths := _TENTHS.search(text):
         return ParsedCell(int(amounts.read_text(tenths[1]).value or 0) * 10)
-    if _DONE.search(_A_STAGE.sub("", text)) and not _UNFINISHED.search(text):
+    if _DONE.search(_STAGE.sub("", text)) and not _UNFINISHED.search(text):
         return ParsedCell(100)  # 9.20完工 is no 9.2 per cent
     amount = amounts.read(raw)
-    if amount.value is not None and not is_nothing(text) and not _A_DAY.search(text):
+    if amount.value is not None and not is_nothing(text) and not _DAY.search(text):
         return ParsedCell(amount.value)
     return NOTHING if is_nothing(text) else ParsedCell(None, "", text)
 

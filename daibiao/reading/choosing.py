@@ -18,7 +18,7 @@ _LIST_SEPARATOR = re.compile(r"\s*[、/|┋＋+和及与兼]\s*")
 _DATED_ACTION = re.compile(r"\d{1,2}月\d{1,2}日?[一-鿿]{1,4}了")  # 11月19日催过了
 # C类-所提问题列入计划解决
 _LEADING_CLASS = re.compile(r"([A-Da-d甲乙丙丁][类等级件])\s*[-—－:：、（(]")
-_A_LETTER = re.compile(r"(?<![A-Za-z\d])[A-D](?![A-Za-z\d])")
+_LETTER = re.compile(r"(?<![A-Za-z\d])[A-D](?![A-Za-z\d])")
 _MODIFIER = re.compile(r"^[^未没不无]{3,}的(?=[^的]{2,}$)")  # 在工厂做工的工人
 _BY_SOMEBODY = re.compile(r"^由(?:代表)?[一-鿿]{2,3}(?=[写提])")  # 由张三写成建议交来
 _BRACKETS = re.compile(r"[（）()\[\]【】“”\"]")
@@ -74,10 +74,10 @@ _TO_COURT = re.compile(
     r"[请让移转送交告建引][^未不没]{0,6}(?:法院|法庭|仲裁|信访|司法途径|诉讼)"
     r"(?:委|[办局]|部门|机关|机构|渠道|途径)?(?:处理|办理|解决)?"
 )
-_A_UNIT = re.compile(
+_UNIT = re.compile(
     r".{1,10}(?:所|办|办公室|中心|站|局|院|学校|小学|中学|政府|村委|委员会|村委会|居委会|公司|队|科|厂|社区)"
 )
-_A_LEVEL = re.compile(r"(?:[省市州县区旗镇乡村组]|社区|街道|乡镇|村组)(?:本?级|里|上)?")
+_LEVEL = re.compile(r"(?:[省市州县区旗镇乡村组]|社区|街道|乡镇|村组)(?:本?级|里|上)?")
 _LEVEL_PATTERNS = (
     ("county", re.compile(r"^[县区市旗州省]|[县区市旗]\w*局$")),
     (
@@ -180,7 +180,7 @@ def _match_subcategory(name: str, text: str) -> str | None:
 
 def _match_letter(name: str, text: str) -> str | None:
     """Return the choice named by the text's only class letter (列了计划（C）), or None."""
-    letters = _A_LETTER.findall(text)
+    letters = _LETTER.findall(text)
     return choice_words(name).get(f"{letters[0]}类") if len(letters) == 1 else None
 
 
@@ -216,13 +216,13 @@ def _match_route(name: str, text: str) -> str:
     if _TO_COURT.fullmatch(text):
         return "petition"
     match = _SENT.fullmatch(text)
-    names_one = match or _A_UNIT.fullmatch(text) or _A_LEVEL.fullmatch(text)
+    names_one = match or _UNIT.fullmatch(text) or _LEVEL.fullmatch(text)
     return level_of(match[1] if match else text) if names_one else ""
 
 
 def names_unit(text: str) -> bool:
     """Return whether a cell under 处理方式 names a unit (水利站), not just a way (镇级交办)."""
-    return bool(_A_UNIT.fullmatch(text)) and not re.search(r"[交转承自督协阅级里村镇乡县]办$", text)
+    return bool(_UNIT.fullmatch(text)) and not re.search(r"[交转承自督协阅级里村镇乡县]办$", text)
 
 
 def level_of(unit: str) -> str:
@@ -273,7 +273,7 @@ def _match_final_state(name: str, text: str) -> str | None:
 
 
 def is_on_the_way(name: str, code: str) -> bool:
-    """Whether a matter in that state has not ended."""
+    """Return whether a matter in that state has not ended."""
     return code in _INTERIM_STATES.get(name, frozenset())
 
 

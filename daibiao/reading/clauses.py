@@ -54,7 +54,7 @@ _COUNT_THEN_NOUN = re.compile(
 _ABSENT = re.compile(
     r"(?:没有?(?:请假|打招呼|说一?声)[也就又]?)?没有?[来到]的?|无故(?:没来|不来|缺席)的?|缺席的?"
 )
-_A_SUM = re.compile(r"([一-鿿、]{2,8})(\d+(?:\.\d+)?)")
+_SUM = re.compile(r"([一-鿿、]{2,8})(\d+(?:\.\d+)?)")
 _BORN = re.compile(r"((?:19|20)\d\d年?(?:\d{1,2}月)?)出?生(?:人|的)?")
 _EDUCATION = re.compile(
     r"((?:小学|初中|高中|中专|中师|大专|专科|本科|大学|研究生|硕士|博士|文盲)\w{0,2}?)"
@@ -139,12 +139,12 @@ class AnsweringClause:
 
 @lru_cache(maxsize=8192)
 def clauses_of(text: str) -> tuple[AnsweringClause, ...]:
-    """The clauses of a cell in their order."""
+    """Return the clauses of a cell in their order."""
     return () if _is_inventory(text) else tuple(_clauses(strip_decoration(text)))
 
 
 def _is_inventory(text: str) -> bool:
-    """Whether it counts things by measures of their own: 桌椅7套；书柜1个；电脑2台."""
+    """Return whether it counts things by measures of their own: 桌椅7套；书柜1个；电脑2台."""
     measures = [
         found[1] for part in _CLAUSES.split(text) if (found := _EQUIPMENT_COUNT.search(part))
     ]
@@ -246,7 +246,7 @@ def _parse_count(clause: str) -> tuple[Answer, ...]:
         return ((f"{count[1]}几{count[3]}", f"{count[2]}{count[3]}"),)
     if (chosen := _ELECTED.fullmatch(clause)) and are_names(chosen[1]):
         return (("选举结果", f"{chosen[1]}（{chosen[2]}）"),)
-    total = _A_SUM.fullmatch(clause)
+    total = _SUM.fullmatch(clause)
     return ((total[1], total[2]),) if total else ()
 
 
@@ -271,7 +271,7 @@ def _parse_role(clause: str) -> tuple[Answer, ...]:
 
 
 def are_names(text: str) -> bool:
-    """Whether the words name people and nothing else."""
+    """Return whether the words name people and nothing else."""
     return bool(text) and may_be_names([name.text for name in read_names(text)])
 
 

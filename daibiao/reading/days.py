@@ -34,7 +34,7 @@ MAX_ACTION_LENGTH = 8
 _ACTION = re.compile(r"[一-鿿]{3,8}")
 _INFORMED = re.compile(r"(?:说|讲|告诉|通知|打过?电话)过?了?$")
 _NOT_DONE = re.compile(r"[未没不待无]")
-_A_MONTH = re.compile(r"1[0-2]|0?[1-9]")
+_MONTH = re.compile(r"1[0-2]|0?[1-9]")
 _TIME_SUFFIX = re.compile(r"(?:时间|日期|日)$")
 _ACTION_AND_DATE = re.compile(
     r"([一-鿿]{1,6})[:：，,]?\s*((?:\d{4}[年./-]|去年|今年)?(?:\d{1,2}[月./]|元月)\d{1,2}[日号]?)"
@@ -247,7 +247,7 @@ class Days:
 
     def _month(self, column: Field, text: str) -> str:
         """Read 1 under 计划月份 as January of the workbook's year; a birth gets no default year."""
-        is_month = _A_MONTH.fullmatch(text) and not keeps_its_year(column.name)
+        is_month = _MONTH.fullmatch(text) and not keeps_its_year(column.name)
         return f"{self.guide.year}-{int(text):02}" if is_month else text
 
     def _year(self, line: Line, name: str, day: Day, section: dict[str, Any]) -> int:

@@ -34,7 +34,7 @@ _AND = re.compile(r"[、，,；;/／及和与＋+\n]")
 
 
 def corner_words(text: str) -> tuple[str, ...]:
-    """The two words in the corner of a matrix: 设施\\代表之家; the lower left one comes first."""
+    """Split a matrix's corner cell: 设施\\代表之家; the lower left one comes first."""
     parts = [plain(part) for part in _CORNER.split(text)] if _CORNER.search(text) else []
     return tuple(parts) if len(parts) == 2 and all(parts) else ()
 
@@ -126,7 +126,7 @@ def is_furniture(word: str) -> bool:
 
 
 def is_share(heading: Heading) -> bool:
-    """Whether the heading asks for a share (占比, 满意率), which counts nothing."""
+    """Return whether the heading asks for a share (占比, 满意率), which counts nothing."""
     return bool(_SHARE.search(heading.spellings[-1]))
 
 

@@ -102,7 +102,7 @@ class Judge:
         drop_departed(line, self.lists)
 
     def _set_standing(self, line: Line, evidence: Evidence) -> None:
-        if evidence is SILENCE or not evidence.says_something:
+        if evidence is SILENCE or not evidence.has_remarks:
             line.standing = self._standing(line, None)
         else:
             self._apply_evidence(line, evidence)

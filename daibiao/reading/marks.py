@@ -81,7 +81,9 @@ def _has_valid_check_digit(number: str) -> bool:
 
 
 def _restore_digits(raw: Any) -> str:
-    """The digits of a number that a system wrote with a point or an exponent: 13800000001.0."""
+    """Return the digits of a number that a system wrote with a point or an exponent:
+    13800000001.0.
+    """
     text = as_text(raw)
     if isinstance(raw, str) and _EXACT.fullmatch(text.strip()):
         number = Decimal(text.strip())
@@ -91,7 +93,7 @@ def _restore_digits(raw: Any) -> str:
 
 
 def parse_last_four(raw: Any) -> ParsedCell:
-    """The last four digits of an account, however much of it was written."""
+    """Return the last four digits of an account, however much of it was written."""
     text = _restore_digits(raw)
     digits = "".join(_DIGITS.findall(text))
     if isinstance(raw, int | float) and len(digits) > MAX_NUMBER_LENGTH:

@@ -76,7 +76,7 @@ class Neighbours:
     _guessed: dict[tuple[str, str], Guess] = field(default_factory=dict)
 
     def guess(self, name: str, word: str) -> Guess:
-        """The likeliest meaning of an unknown word in that column."""
+        """Return the likeliest meaning of an unknown word in that column."""
         if (name, word) not in self._guessed:
             self._guessed[name, word] = self._guess(name, word)
         return self._guessed[name, word]
@@ -265,7 +265,7 @@ def _confident_code(choices: str, text: str) -> str:
 
 
 def _agrees(code: str, fits: Ranks) -> bool:
-    """Whether no other choice goes better with the other columns."""
+    """Return whether no other choice goes better with the other columns."""
     return not fits or fits[code] >= MIN_RELATIVE_FIT * max(fits.values())
 
 

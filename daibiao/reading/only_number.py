@@ -28,7 +28,7 @@ def find_only_fix(rule: Sum, values: dict[str, Any], sums: Iterable[Sum]) -> int
 
 
 def _implied_value(rule: Sum, values: dict[str, Any], name: str) -> int:
-    """The number that this field would have, if the others are right."""
+    """Return the number that this field would have, if the others are right."""
     parts = sum(values[part] for part in rule.parts)
     return int(parts if name == rule.total else values[rule.total] - parts + values[name])
 

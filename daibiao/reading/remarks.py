@@ -252,7 +252,7 @@ def _facts(bare: str) -> dict[str, Any]:
 
 
 def _end_date(bare: str) -> Day | None:
-    """The day on which something ended: 户口迁出本镇，2023.12.21代表资格终止."""
+    """Return the day on which something ended: 户口迁出本镇，2023.12.21代表资格终止."""
     offset = 0
     for match in _ENDED.finditer(bare):
         before = re.split(r"[，,；;。]", bare[offset : match.start()])

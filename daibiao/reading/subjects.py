@@ -59,7 +59,7 @@ def count_subjects(headings: Iterable[str]) -> Counter[str]:
 
 @lru_cache(maxsize=4096)
 def _normalize_subject(words: str) -> str:
-    """The words themselves where they name a register, else in their usual synonyms."""
+    """Return the words themselves where they name a register, else in their usual synonyms."""
     return words if not words or mentioned_in(words) else in_usual_words(words)
 
 

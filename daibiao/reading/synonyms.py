@@ -12,7 +12,9 @@ MAX_TEXT_LENGTH = 12  # longer texts are sentences, not headings
 
 
 def known_as(text: str, known: Container[str]) -> str:
-    """The known word that differs from the text by one or two synonyms; empty where none does."""
+    """Return the known word that differs from the text by one or two synonyms; empty where none
+    does.
+    """
     return next((other for other in synonym_variants(text) if other in known), "")
 
 

@@ -133,7 +133,7 @@ _STATES = frozenset({"state", "outcome", "result"})
 
 
 def last_day(value: Any) -> dt.date | None:
-    """The last day of whatever a cell of dates holds."""
+    """Return the last day of whatever a cell of dates holds."""
     if isinstance(value, Span | Month):
         return value.last
     if isinstance(value, tuple) and value:

@@ -36,7 +36,7 @@ def as_text(value: Any) -> str:
 
 
 def first_of(value: Any) -> dt.date | None:
-    """The first day of a day, a month, a span, several days."""
+    """Return the first day of a day, a month, a span, several days."""
     if isinstance(value, dt.date):
         return value
     if isinstance(value, Span):
@@ -49,7 +49,7 @@ def first_of(value: Any) -> dt.date | None:
 
 
 def last_of(value: Any) -> dt.date | None:
-    """The last day of a span; None for one day."""
+    """Return the last day of a span; None for one day."""
     return value.last if isinstance(value, Span) and value.last != value.first else None
 
 

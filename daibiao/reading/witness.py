@@ -27,7 +27,7 @@ class Evidence:
     loose: Sequence[Remark] = ()
 
     @property
-    def says_something(self) -> bool:
+    def has_remarks(self) -> bool:
         return self.remark is not SILENT or bool(self.loose or self.comments)
 
     def standing(self, *, of_a_plan: bool = False) -> Standing | None:
@@ -52,7 +52,7 @@ SILENCE = Evidence()  # shared by most lines
 def comments_of(
     found: dict[int, str], fields: dict[int, str]
 ) -> tuple[dict[str, Remark], list[Remark]]:
-    """The comments of one row: by field, and those on cells that no field claims."""
+    """Return the comments of one row: by field, and those on cells that no field claims."""
     named = {fields[c]: remarks.read(text) for c, text in found.items() if c in fields}
     loose = [remarks.read(text) for c, text in found.items() if c not in fields]
     return named, loose

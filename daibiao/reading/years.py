@@ -54,7 +54,7 @@ class YearGuide:
         return replace(self, days=days) if days != self.days else self
 
     def around(self, row: int) -> tuple[dt.date | None, dt.date | None]:
-        """The nearest written dates above and below a row."""
+        """Return the nearest written dates above and below a row."""
         at = bisect_left(self.rows, row)
         above = self.days[at - 1] if at else None
         at += at < len(self.rows) and self.rows[at] == row
@@ -89,7 +89,7 @@ class YearGuide:
         return fitting[0] if len(fitting) == 1 else None
 
     def begins(self, row: int) -> bool:
-        """Whether no date is written above the row."""
+        """Return whether no date is written above the row."""
         return not self.rows or row <= self.rows[0]
 
     def first(self, day: Day, row: int) -> int:
@@ -126,7 +126,9 @@ class YearGuide:
         return likely if fits else None
 
     def _is_ordered_only_as_written(self, date: dt.date, likely: dt.date, row: int) -> bool:
-        """Whether the next line, which has no year, follows the day only as it is written."""
+        """Return whether the next line, which has no year, follows the day only as it is
+        written.
+        """
         at = bisect_left(self.every, row + 1, key=itemgetter(0))
         following = self.every[at][1] if at < len(self.every) else None
         return following is not None and date <= following < likely - _ORDER_TOLERANCE
@@ -205,7 +207,7 @@ def _distance(date: dt.date | None, after: dt.date) -> int:
 
 
 def made(day: Day, year: int) -> dt.date | None:
-    """The calendar day, or None when it does not exist."""
+    """Return the calendar day, or None when it does not exist."""
     try:
         return dt.date(day.year or year, day.month or 1, day.day or 1)
     except ValueError:
@@ -213,7 +215,7 @@ def made(day: Day, year: int) -> dt.date | None:
 
 
 def when(day: Day, year: int) -> dt.date | Month | None:
-    """The day, or the month where no day is written; None for what does not exist."""
+    """Return the day, or the month where no day is written; None for what does not exist."""
     if day.month is None:
         return None
     if day.day is None:

@@ -18,7 +18,7 @@ _PAID_BY = re.compile(
 _NO_WAGE = re.compile(
     r"(?:无|没有?|不[领拿发是]|非)[一-鿿]{0,4}(?:固定|稳定|工资|薪|财政)|自[谋由]|务农"
 )
-_A_WAGE = re.compile(
+_WAGE = re.compile(
     r"固定|按月|财政|退休金|[发领拿有][月年]?薪|[发领拿][一-鿿]{0,3}工资|在编|公务员|事业"
 )
 _PAYER = re.compile(
@@ -39,14 +39,14 @@ def yes_no_parser(heading: str, name: str = "") -> Reader:
 
 
 def are_opposites(words: Collection[Any]) -> bool:
-    """Whether they are one word and its denial: 纳入 and 未纳入."""
+    """Return whether they are one word and its denial: 纳入 and 未纳入."""
     negated = [_NEGATION.sub("", word) for word in map(str, words) if _NEGATION.match(word)]
     affirmed = [word.removeprefix("已") for word in map(str, words) if not _NEGATION.match(word)]
     return len(affirmed) == 1 and affirmed == negated
 
 
 def is_payer(raw: Any) -> bool:
-    """Whether the word names somebody who pays a wage, or nobody: 财政, 企业, 无."""
+    """Return whether the word names somebody who pays a wage, or nobody: 财政, 企业, 无."""
     return _PAYER.fullmatch(as_text(raw)) is not None or _is_paid(as_text(raw)) is not None
 
 
@@ -54,7 +54,7 @@ def _is_paid(text: str) -> bool | None:
     """Return False for 无固定薪酬, True for 按月领固定工资, and None if wages are not mentioned."""
     if _NO_WAGE.search(text):
         return False
-    return True if _A_WAGE.search(text) else None
+    return True if _WAGE.search(text) else None
 
 
 def _payer_parser(otherwise: Reader) -> Reader:

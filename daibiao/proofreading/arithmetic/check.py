@@ -65,7 +65,9 @@ def holds(relation: Relation) -> bool:
 
 
 def _gives(formula: Formula, stated: Quantity) -> bool:
-    """Whether the formula gives the number, allowing for the rounding of all that are printed."""
+    """Return whether the formula gives the number, allowing for the rounding of all that are
+    printed.
+    """
     if formula.operation is Operation.AT_MOST:
         return stated.value <= _sum(formula.left)
     if formula.operation is Operation.QUORUM:
@@ -112,17 +114,17 @@ def _hit(text: str, relation: Relation) -> Hit:
         result=result,
     )
     quote = text[stated.start : stated.end]
-    says = {"quote": quote, "calculation": explanation}
+    params = {"quote": quote, "calculation": explanation}
     if (right or operation is Operation.PRODUCT) and _evaluate(relation.formula) >= 0:
         unit = stated.unit or quote.lstrip("0123456789.")
         is_truncated = abs(_evaluate(relation.formula) - stated.value) < stated.step
         level = Level.HINT if is_truncated else relation.level
-        return Hit.replacing(stated.start, stated.end, says, result + unit, level)
+        return Hit.replacing(stated.start, stated.end, params, result + unit, level)
     # Any number of a sum may be the wrong one: all are marked, and none is replaced.
     numbers = (stated, *left, *right)
     start, end = min(q.start for q in numbers), max(q.end for q in numbers)
     span = (stated.start, stated.end) if "\n" in text[start:end] else (start, end)
-    return Hit(*span, says, level=relation.level)
+    return Hit(*span, params, level=relation.level)
 
 
 def _format(value: Decimal, scale: int, decimals: int = 4) -> str:

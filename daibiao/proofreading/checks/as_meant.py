@@ -79,5 +79,5 @@ def _restore_context(finding: Finding, replacement: str, tidy: Tidied) -> str:
     """Return the replacement with its unchanged head and tail as they were typed."""
     head, new, tail = difference(finding.quote, replacement)
     before = tidy.back(finding.start, finding.start + head)
-    behind = tidy.back(finding.end - tail, finding.end)
-    return tidy.given[slice(*before)] + new + tidy.given[slice(*behind)]
+    after = tidy.back(finding.end - tail, finding.end)
+    return tidy.given[slice(*before)] + new + tidy.given[slice(*after)]

@@ -218,7 +218,7 @@ def _is_same_fault(text: str, before: Finding, finding: Finding) -> bool:
         is_one_year = finding.kind == "wrong_year" and finding.start == before.start
         return is_one_year or (finding.kind in _TWO_ENDED_KINDS and finding.start < before.end)
     if finding.kind == "wrong_year" and finding.start - before.end < _CLAUSE_LENGTH:
-        # 2022年是“十四五”开局之年: the year, or what is said of it
+        # 2022年是“十四五”开局之年: either the year or its description is wrong, not both
         return _PAUSES.isdisjoint(text[before.end : finding.start])
     return finding.start < before.end
 

@@ -36,7 +36,7 @@ _REPORT_WORDS = lazy_re("代表|人大|主席|选民|群众|[镇乡村县]|政�
 _OPENING_MARK = lazy_re("[（(【［\\[“*]")
 _HAN = lazy_re("[\u4e00-\u9fff]")
 _LABEL_SEPARATOR = lazy_re(" ?[：:>＞»|]")  # followed by names that are in no word list
-_A_HEADING = lazy_re("[（(第]?[一二三四五六七八九十\\d]+[、.．）)条]")
+_HEADING = lazy_re("[（(第]?[一二三四五六七八九十\\d]+[、.．）)条]")
 _STOPS = "。！？\n"
 _MAX_MARKER_REACH = 60
 _MAX_LEFTOVER_LENGTH = 30
@@ -73,7 +73,7 @@ def _leaves_scraps(text: str, finding: Finding, start: int, end: int) -> bool:
     is_a_line = (
         text[start - 1 : start] in _LINE_EDGE and text[end : end + 2].lstrip("。")[:1] in _LINE_EDGE
     )
-    if not is_a_line or not 0 < len(rest) < _MAX_LEFTOVER_LENGTH or _A_HEADING.match(text, start):
+    if not is_a_line or not 0 < len(rest) < _MAX_LEFTOVER_LENGTH or _HEADING.match(text, start):
         return False
     is_web_text = 3 * sum(
         len(w[0]) for w in _WORD.finditer(rest) if w.lastgroup in _BOUNDARY_GROUPS
@@ -119,8 +119,8 @@ def _sentence_span(text: str, finding: Finding) -> tuple[int, int]:
     before = re.split(
         f"[{_STOPS}]", text[max(0, finding.start - _MAX_MARKER_REACH) : finding.start]
     )[-1]
-    behind = re.split(f"[{_STOPS}]", text[finding.end - 1 : finding.end + _MAX_MARKER_REACH])[0][1:]
-    return finding.start - len(before.lstrip()), finding.end + len(behind.rstrip())
+    after = re.split(f"[{_STOPS}]", text[finding.end - 1 : finding.end + _MAX_MARKER_REACH])[0][1:]
+    return finding.start - len(before.lstrip()), finding.end + len(after.rstrip())
 
 
 def _group_runs(words: Sequence[re.Match[str]]) -> list[list[re.Match[str]]]:

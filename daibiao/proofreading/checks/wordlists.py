@@ -97,5 +97,5 @@ def _hits(text: str, candidates: Iterable[Entry]) -> Iterator[Hit]:
                 taken.update(range(*span))
                 quote = match[group]
                 right = match.expand(entry.right)
-                says = {"quote": quote, "right": right, "reason": entry.reason}
-                yield Hit(*span, says, right, entry.level, entry.replacement(match))
+                params = {"quote": quote, "right": right, "reason": entry.reason}
+                yield Hit(*span, params, right, entry.level, entry.replacement(match))

@@ -53,6 +53,6 @@ def _span(piece: str, found: tuple[re.Match[str], ...]) -> tuple[int, int]:
     if piece[0] in "（(【[{<" and piece[-1] in "）)】]}>":
         return 0, len(piece)
     start, end = min(match.start() for match in found), max(match.end() for match in found)
-    before, behind = _LEADING_FILLER.search(piece[:start]), _TRAILING_FILLER.match(piece, end)
-    start, end = before.start() if before else start, behind.end() if behind else end
+    before, after = _LEADING_FILLER.search(piece[:start]), _TRAILING_FILLER.match(piece, end)
+    start, end = before.start() if before else start, after.end() if after else end
     return start, len(piece) if not start and piece[end:] in "。！" else end

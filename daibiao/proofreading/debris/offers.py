@@ -52,7 +52,7 @@ _REPORT_WORDS = lazy_re(
 )
 _WEAK_REPORT_WORDS = lazy_re("[了县]|老人|提供")
 _LIST_MARK = lazy_re(r"[（(]?[一二三四五六七八九十\d]{1,3}[）)、.．是]")
-_A_PAGE_NUMBER = lazy_re(r"[—-] ?\d{1,3} ?[—-]")
+_PAGE_NUMBER = lazy_re(r"[—-] ?\d{1,3} ?[—-]")
 _ADDRESSES_READER = lazy_re("[！!？你]")
 _MIN_SCORE = 3
 _MAX_WORD_LENGTH = 4
@@ -62,7 +62,7 @@ def find_ads(text: str) -> Iterator[tuple[int, int]]:
     """Yield the span of each advertisement."""
     for piece in _PIECE.finditer(text) if _PREFILTER.search(text) else ():
         if not _REPORT_WORDS.search(piece[0]) and _score(piece[0]) >= _MIN_SCORE:
-            page_number = _A_PAGE_NUMBER.match(piece[0])
+            page_number = _PAGE_NUMBER.match(piece[0])
             yield piece.start() + (page_number.end() if page_number else 0), piece.end()
 
 

@@ -18,11 +18,11 @@ _FIELD_SUFFIXES = (
     "|金额|比例|编号|文号|序号|届次|届数|次数|标题|题目|主题|号码|电话|手机号?|内容|事项|事由|原因|负责人|责任人|联系人|记录人|主持人|经办人"
     "|承办人|监票人|召集人|报告人|发言人|授课人|汇报人|填表人|签发人|申请人|责任领导|分管领导|领导|人员|名单|数额|面积|里程|单价|(?<=[镇乡村县市省校路站项目])名|(?<=[人户件亩次条处个])数"
 )
-_A_FIELD = lazy_re(rf"[{_HAN}]{{0,8}}(?:{_FIELD_SUFFIXES})[一二三四五\d]?")
+_FIELD = lazy_re(rf"[{_HAN}]{{0,8}}(?:{_FIELD_SUFFIXES})[一二三四五\d]?")
 # 〔2024〕3号, [1], 【第2号】, ［注］
-_A_NUMBER = lazy_re(r"[第注]?[\d一二三四五六七八九十〇○]*[年号期条]?")
+_NUMBER = lazy_re(r"[第注]?[\d一二三四五六七八九十〇○]*[年号期条]?")
 _IN_RUNNING_TEXT = lazy_re(f"[{_HAN}，、：“]")
-_A_NOTE = lazy_re("注|摘要|关键词|图|表|例|案例|附|[A-Za-z\\d]")
+_NOTE = lazy_re("注|摘要|关键词|图|表|例|案例|附|[A-Za-z\\d]")
 _SQUARE = lazy_re(
     r"(?P<open>[\[［【〔「『])(?P<inside>[^\[\]［］【】〔〕「」『』\n]{1,20})[\]］】〕」』]"
 )
@@ -31,7 +31,7 @@ _ROUND = lazy_re(rf"[（(](?P<inside>[{_HAN}\d]{{2,12}})[）)]")
 _NO_WORD_BEFORE = lazy_re(
     r"(?:^|[\s，。；：、“《]|[由在于为请向和对给同与至到共约达的了是从经自以把将])$"
 )
-_A_MEASURE = lazy_re("人次|[名个件次条户起份项人元张期场]|万元")
+_MEASURE = lazy_re("人次|[名个件次条户起份项人元张期场]|万元")
 # 《关于修改<选举法>的决定》 is typed for 〈 〉
 _IN_A_TITLE = lazy_re(r"《[^》\n]*$")
 _UNUSUAL_BRACKETS = lazy_re(
@@ -136,12 +136,12 @@ def _is_outside_title(text: str, match: re.Match[str]) -> bool:
 
 def _replaces_word(text: str, match: re.Match[str]) -> bool:
     before = text[max(0, match.start() - 1) : match.start()]
-    takes_its_place = _NO_WORD_BEFORE.search(before) or _A_MEASURE.match(text, match.end())
-    return bool(takes_its_place and _A_FIELD.fullmatch(match["inside"]))
+    takes_its_place = _NO_WORD_BEFORE.search(before) or _MEASURE.match(text, match.end())
+    return bool(takes_its_place and _FIELD.fullmatch(match["inside"]))
 
 
 def _is_a_field(_text: str, match: re.Match[str]) -> bool:
-    return bool(_A_FIELD.fullmatch(match["inside"]))
+    return bool(_FIELD.fullmatch(match["inside"]))
 
 
 def _is_field_outside_header(text: str, match: re.Match[str]) -> bool:
@@ -154,12 +154,12 @@ def _is_field_outside_header(text: str, match: re.Match[str]) -> bool:
 def _is_misplaced_bracket(text: str, match: re.Match[str]) -> bool:
     """Return whether square brackets hold a placeholder rather than a heading or a note."""
     inside = match["inside"].strip()
-    if _A_FIELD.fullmatch(inside):
+    if _FIELD.fullmatch(inside):
         return True
-    if _A_NUMBER.fullmatch(inside) or match["open"] in "「『":
+    if _NUMBER.fullmatch(inside) or match["open"] in "「『":
         return False
     if match["open"] in "[［":
-        return not _A_NOTE.match(inside)
+        return not _NOTE.match(inside)
     before = text[max(0, match.start() - 1) : match.start()]
     return bool(_IN_RUNNING_TEXT.match(before))
 

@@ -17,7 +17,7 @@ _COUNT_PATTERN = (
     r"(?<![第每\d.一二两三四五六七八九十百届])(?P<at>(?P<n>[二两三四五六七八九十]|[2-9])"
     "(?:[个项件位名次场种条期门道档家类点]|阶段|方面|部分))(?![月年小工]|以[上下内]|会议|性|之和)"
 )
-_A_COUNT = lazy_re(_COUNT_PATTERN)
+_COUNT = lazy_re(_COUNT_PATTERN)
 _NUMBERS = lazy_re(rf"\d+(?:\.\d+)?|{_NUMERAL}+")
 # how a line of a list begins, each number being 0
 _ITEM_PREFIX = lazy_re(
@@ -112,7 +112,7 @@ def _find_opening_count(above: Sequence[Span]) -> Iterator[tuple[re.Match[str], 
     """Yield the count in the sentence before the list, if it has exactly one."""
     for line in above:
         sentence = line.text.rfind("。", 0, -1) + 1
-        counts = [*_A_COUNT.finditer(line.text, sentence)]
+        counts = [*_COUNT.finditer(line.text, sentence)]
         if len(counts) == 1:
             start, end = counts[0].span()
             if _ANNOUNCEMENT.search(f"{line.text[sentence:start]}§{line.text[end:]}"):

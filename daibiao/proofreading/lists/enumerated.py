@@ -89,7 +89,7 @@ _SHARED_SUFFIX = lazy_re(
 _KINDS = lazy_re(
     rf"分[为成]?(?P<at>{_NUMBER}大?类)：(?P<list>(?:[{_HAN}A-D]{{1,10}}类\d+[件条项个](?:，占[\d.]+%)?[；，、。]){{2,12}})(?<=。)"
 )
-_A_KIND = lazy_re(r"类\d")
+_KIND = lazy_re(r"类\d")
 _PREDICATE_CUE = lazy_re("[都着了上]")
 _DOCUMENT_NOUNS = ("材料", "资料", "表格", "证件")
 _MAX_DISTANCE = 400
@@ -162,7 +162,7 @@ def _check_separated_items(text: str) -> Iterator[CountMismatch]:
         if len(clauses) > 1 and len(clauses) < _parse_count(match):
             yield from _compare_count(match, len(clauses))
     for match in _KINDS.finditer(text):
-        yield from _compare_count(match, len(_A_KIND.findall(match["list"])))
+        yield from _compare_count(match, len(_KIND.findall(match["list"])))
     for match in (*_DAYS.finditer(text), *_SHARED_SUFFIX.finditer(text)):
         yield from _compare_count(match, len(re.split("[、和]", match["list"])))
 

@@ -36,7 +36,7 @@ def _nearest_office(typed: str) -> str:
 
 
 def _is_near(typed: str, name: str) -> bool:
-    """Whether they differ in one character, or in order only."""
+    """Return whether they differ in one character, or in order only."""
     if sorted(typed) == sorted(name):
         return True
     prefix = _common_prefix_length(typed, name)

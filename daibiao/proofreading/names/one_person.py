@@ -13,7 +13,7 @@ _CONTEXT_LENGTH = 12
 _TWO_PEOPLE_CUE = re.compile(
     "兄弟|弟兄|本家|堂[兄弟哥]|姐妹|兄妹|姐弟|父子|父女|儿子|女儿|弟弟|哥哥|妹妹|姐姐|同名|两人|同姓"
 )
-_A_PLACE = re.compile("[\u4e00-\u9fff]?[村镇乡县组路店桥]")
+_PLACE = re.compile("[\u4e00-\u9fff]?[村镇乡县组路店桥]")
 
 
 def find_name_variants(
@@ -35,7 +35,7 @@ def find_name_variants(
             begin = max(text.rfind(mark, 0, start) for mark in "。\n") + 1
             near = text[begin : start + _NAME_LENGTH + _CONTEXT_LENGTH]
             if (
-                not _A_PLACE.match(text, start + _NAME_LENGTH)
+                not _PLACE.match(text, start + _NAME_LENGTH)
                 and not _TWO_PEOPLE_CUE.search(near)
                 and name not in near
             ):
@@ -65,5 +65,5 @@ def _differs_at(other: str, name: str, position: int) -> bool:
 
 def _title(text: str, start: int, titles: tuple[re.Pattern[str], re.Pattern[str]]) -> str:
     before = titles[0].search(text[max(0, start - _CONTEXT_LENGTH) : start])
-    behind = titles[1].match(text, start + _NAME_LENGTH)
-    return before[0] if before else behind[0] if behind else ""
+    after = titles[1].match(text, start + _NAME_LENGTH)
+    return before[0] if before else after[0] if after else ""

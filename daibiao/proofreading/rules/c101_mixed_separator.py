@@ -118,8 +118,8 @@ def _check_marks(page: Page) -> Iterator[Hit]:
     colons = [*_COLON.finditer(page.text)]
     if colons and page.text.count("：") + 1 >= len(colons):
         for match in colons:
-            says = {"quote": page.text[match.start() - 2 : match.end()]}
-            yield Hit.replacing(*match.span(), says, "：", level=Level.HINT)
+            params = {"quote": page.text[match.start() - 2 : match.end()]}
+            yield Hit.replacing(*match.span(), params, "：", level=Level.HINT)
 
 
 def _hit(match: re.Match[str], *, is_a_number: bool = False) -> Hit:

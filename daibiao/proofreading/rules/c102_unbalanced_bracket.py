@@ -37,8 +37,8 @@ def check(page: Page) -> Iterator[Hit]:
         elif open_marks and _is_pair(page.text[open_marks[-1]], mark):
             opener = open_marks.pop()
             if _OTHER_WIDTH_CLOSERS.get(page.text[opener]) == mark:
-                says = {"quote": page.text[opener : offset + 1]}
-                yield Hit(opener, offset + 1, says, level=Level.HINT)
+                params = {"quote": page.text[opener : offset + 1]}
+                yield Hit(opener, offset + 1, params, level=Level.HINT)
         elif not (mark in "）)" and _LIST_MARK.search(page.text[max(0, offset - 5) : offset])):
             yield from _check_unmatched_closer(page.text, open_marks, offset)
     for offset in open_marks:

@@ -37,13 +37,13 @@ def check(page: Page) -> Iterator[Hit]:
 def _find_split_word(text: str, at: int) -> str | None:
     """Return the word that the space splits, or None; 李 明 is a name."""
     before = re.split("[^\u4e00-\u9fff]", text[max(0, at - _MAX_WORD_LENGTH) : at])[-1]
-    behind = re.split("[^\u4e00-\u9fff]", text[at + 1 : at + 1 + _MAX_WORD_LENGTH])[0]
-    if before in column("surnames") or behind in _MEASURES:
+    after = re.split("[^\u4e00-\u9fff]", text[at + 1 : at + 1 + _MAX_WORD_LENGTH])[0]
+    if before in column("surnames") or after in _MEASURES:
         return None
     words = (
-        before[-left:] + behind[:right]
+        before[-left:] + after[:right]
         for left in range(1, len(before) + 1)
-        for right in range(1, len(behind) + 1)
+        for right in range(1, len(after) + 1)
         if left + right <= _MAX_WORD_LENGTH
     )
     return next((word for word in words if word in rarity()), None)

@@ -60,7 +60,7 @@ _FRAMED = lazy_re(
     r"(?P<s>[^\w\s.,，、：:/])[\W_]*(?:\d{1,3}(?:[ \u3000]*[/／·\-－—][ \u3000]*\d{1,3})?"
     r"|[一二三四五六七八九十]{1,3})[\W_]*[^\w\s.,，、：:/]"
 )
-_A_LIST_MARK = lazy_re(r"[(（][一二三四五六七八九十\d]{1,3}[)）]")
+_LIST_MARK = lazy_re(r"[(（][一二三四五六七八九十\d]{1,3}[)）]")
 # 八个片区都 6 开展了活动: no measure, no thing that could be counted
 _ISOLATED_NUMBER = lazy_re(
     r"(?<=[\u4e00-\u9fff，])(?:\x20(?P<a>\d{1,3})\x20(?=[\u4e00-\u9fff])|[-—–](?P<b>\d{1,3})[-—–](?=[\u4e00-\u9fff，]))"
@@ -137,7 +137,7 @@ def _check_ornamented(text: str, taken: set[int]) -> Iterator[Hit]:
         inner = match[0].strip()
         is_page_mark = _PAGE_WORD.search(inner) or _FRAMED.fullmatch(inner)
         start = match.start() + match[0].find(inner)
-        if inner and is_page_mark and not _A_LIST_MARK.fullmatch(inner) and start not in taken:
+        if inner and is_page_mark and not _LIST_MARK.fullmatch(inner) and start not in taken:
             taken.add(start)
             yield Hit.deleting(start, start + len(inner), {"quote": inner})
 
@@ -148,8 +148,8 @@ def _check_inside_words(text: str) -> Iterator[Hit]:
         # 以2至3个议题为宜, 上法治课2堂
         is_counted = match[3] == "至" or _FINAL_MEASURE.match(text, match.start(3))
         if match[1] + match[3] in words and not is_counted:
-            says = {"quote": match[0]}
-            yield Hit.replacing(match.start(), match.end(), says, match[1] + match[3])
+            params = {"quote": match[0]}
+            yield Hit.replacing(match.start(), match.end(), params, match[1] + match[3])
     halved = (
         match for match in _NUMBER_IN_WORD.finditer(text) if _are_halves_unattached(text, match)
     )

@@ -22,7 +22,7 @@ _PIECE = lazy_re(
 _MIN_UI_WORDS = 2
 _MIN_LINES = 3
 _CACHED_LINES = 5_000
-_AN_EXPENSE = lazy_re(
+_EXPENSE = lazy_re(
     r"\S{2,12}(?:费[ \u3000\t：]+\S*\d|[｜| \u3000\t]\d{3,}元)|.*\d万元"
 )  # 报刊订阅费 8640元
 _PRICED_ITEM = lazy_re(r"^[\u4e00-\u9fff]{2,12}[ \u3000]+\d{3,}元?$")  # 电脑及打印机 7000
@@ -100,7 +100,7 @@ def _is_ui_line(text: str) -> bool:
         len(text) > _MAX_LINE_LENGTH
         or text.endswith(_CLOSING_MARKS)
         or _HEADING_MARK.match(text)
-        or _AN_EXPENSE.match(text)
+        or _EXPENSE.match(text)
     ):
         return False
     has_ui_word = _UI_WORD.search(text) or (

@@ -121,7 +121,7 @@ def _check_inline_lists(text: str) -> Iterator[Hit]:
 
 
 def _check_stages(page: Page) -> Iterator[Hit]:
-    """分四个阶段进行：第一阶段…，第二阶段…，第三阶段…."""
+    """Report cases like 分四个阶段进行：第一阶段…，第二阶段…，第三阶段…."""
     for match in _IN_STAGES.finditer(page.text):
         end = page.text.find("\n", match.end())
         ordinals = re.findall(
@@ -166,7 +166,7 @@ def _last_announcement(text: str, stop: int) -> re.Match[str] | None:
 
 
 def _is_numbered_twice(marks: Sequence[Mark]) -> bool:
-    """一是…，二是…，二是…"""
+    """Return True for 一是…，二是…，二是…"""
     alike = [mark.number for mark in marks if mark.style == marks[0].style]
     return alike[:1] == [1] and any(one == other != 1 for one, other in pairwise(alike))
 

@@ -124,7 +124,7 @@ def _check_patterns(page: Page) -> Iterator[Hit]:
 
 
 def _counts_characters(match: re.Match[str]) -> bool:
-    """七个字：下水、上路、进校门."""
+    """Return True for 七个字：下水、上路、进校门."""
     count = to_number(match["number"] or match.groupdict()["count"])
     return (match["what"] or "").endswith(("字", "字上")) and len(
         _HAN.findall(match["items"])

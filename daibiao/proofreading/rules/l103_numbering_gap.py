@@ -16,8 +16,8 @@ def check(page: Page) -> Iterator[Hit]:
         mark = step.mark
         if mark.number > step.before + 1 and not _opens_an_excerpt(page, step.before, mark.start):
             end = min(mark.end + _QUOTE_LENGTH, _line_end(page.text, mark.start))
-            says = {"missing": "、".join(str(n) for n in range(step.before + 1, mark.number))}
-            yield Hit(mark.start, end, says)
+            params = {"missing": "、".join(str(n) for n in range(step.before + 1, mark.number))}
+            yield Hit(mark.start, end, params)
 
 
 def _opens_an_excerpt(page: Page, before: int, start: int) -> bool:

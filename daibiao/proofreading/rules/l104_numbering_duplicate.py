@@ -28,7 +28,7 @@ def check(page: Page) -> Iterator[Hit]:
 
 
 def _check_inline_ordinals(text: str) -> Iterator[Hit]:
-    """第一要有心，第二要有法，第二要有恒."""
+    """Report cases like 第一要有心，第二要有法，第二要有恒."""
     for match in _REPEATED_SECOND.finditer(text):
         yield Hit(*match.span("at"), {"number": 2, "next": 3})
     for match in _REPEATED_FIRST.finditer(text):

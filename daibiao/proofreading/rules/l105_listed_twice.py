@@ -34,7 +34,7 @@ def check(page: Page) -> Iterator[Hit]:
 
 
 def _ends_each_part(words: str, item: str) -> bool:
-    """道路的建设和管理、水渠的建设和管理."""
+    """Return True for 道路的建设和管理、水渠的建设和管理."""
     parts = [part for part in words.split("、") if item in part]
     return len(parts) > 1 and all(_CONJUNCTION.search(part) for part in parts)
 
@@ -65,10 +65,10 @@ def _split_items(text: str, match: re.Match[str]) -> Iterator[tuple[int, str]]:
         before = first[1].removesuffix(item)
         if before != first[1] and before and before[-1] in _BEFORE_LIST:
             first = (first[0] + len(before), item)
-    behind = text[match.end() : match.end() + 1]
+    after = text[match.end() : match.end() + 1]
     for item in inner | {first[1]}:
         rest = last[1].removeprefix(item)
-        if rest != last[1] and (rest or behind)[:1] in _AFTER_LIST:
+        if rest != last[1] and (rest or after)[:1] in _AFTER_LIST:
             last = (last[0], item)
     yield from (first, *(part for part in parts[1:-1] if len(part[1]) >= MIN_ITEM_LENGTH), last)
 

@@ -18,12 +18,12 @@ def check(page: Page) -> Iterator[Hit]:
         number = parse_printed_number(page.text, bound)
         if number and not number.agrees(Decimal(str(bound.value))):
             fact = f"{format_number(Decimal(str(bound.value)))}{bound.unit}"
-            says = {
+            params = {
                 "name": bound.name,
                 "fact": fact,
                 "taken_for": _explain_mix_up(page, bound, number),
             }
-            yield Hit.replacing(bound.start, bound.end, says, fact)
+            yield Hit.replacing(bound.start, bound.end, params, fact)
 
 
 def _explain_mix_up(page: Page, bound: BoundNumber, printed: PrintedNumber) -> str:

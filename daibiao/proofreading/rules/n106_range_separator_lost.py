@@ -74,7 +74,7 @@ _PER_EVENT = lazy_re(
 # No number starts with a zero. Once one score has surely lost its dash, 得47分 is suspect too.
 _LEADING_ZERO = lazy_re(r"(?<=[得扣加计记])0[1-9](?=分)")
 _POINTS = lazy_re(r"(?<=[得扣加计记])[1-8][2-9](?=分)")
-_A_DATE = lazy_re(r"13月(?:\d|，(?![^。]*(?:共|累计|先后)))")  # rather one month too many
+_DATE = lazy_re(r"13月(?:\d|，(?![^。]*(?:共|累计|先后)))")  # rather one month too many
 _HOURS = lazy_re(r"(?<!\d)(\d{1,2}[:：][0-5]\d)(\d{1,2}[:：][0-5]\d)")
 # 20%30%, 9月10日10月5日: both ends are whole
 _TWO_ENDS = lazy_re(
@@ -126,7 +126,7 @@ def _check_numbers(page: Page) -> Iterator[Hit]:
         is_total = unit == "分" and _TOTAL_CUE.search(
             page.text, max(0, match.start() - _CONTEXT_LENGTH), match.start()
         )
-        if pair and not (is_total or _A_DATE.match(page.text, match.start())):
+        if pair and not (is_total or _DATE.match(page.text, match.start())):
             yield _hit(match, pair, unit)
     yield from _check_by_context(page)
     quotas = [(match, tuple(match["digits"])) for match in _QUOTA.finditer(page.text)]
@@ -156,9 +156,9 @@ def _check_by_context(page: Page) -> Iterator[Hit]:
     for match in _ABOVE_OWN_LIMIT.finditer(page.text):
         low, high = match["digits"][0], match["digits"][1:]
         if int(low) < int(high) <= int(match["most"]) < int(match["digits"]):
-            says = {"quote": match["digits"] + match["unit"]}
+            params = {"quote": match["digits"] + match["unit"]}
             yield Hit.replacing(
-                match.start(), match.end("unit"), says, f"{low}—{high}{match['unit']}"
+                match.start(), match.end("unit"), params, f"{low}—{high}{match['unit']}"
             )
     rounds = (
         m
@@ -167,9 +167,9 @@ def _check_by_context(page: Page) -> Iterator[Hit]:
     )
     for match in {match.span("at"): match for match in rounds}.values():
         if int(match["low"]) < int(match["high"]) <= int(match["low"]) * _MAX_RATIO:
-            says = {"quote": match["at"]}
+            params = {"quote": match["at"]}
             yield Hit.replacing(
-                *match.span("at"), says, f"{match['low']}—{match['high']}{match['unit']}"
+                *match.span("at"), params, f"{match['low']}—{match['high']}{match['unit']}"
             )
     spaced = (
         m for m in _SPACED.finditer(page.text) if 0 < int(m[2]) - int(m[1]) <= _MAX_RANGE_WIDTH

@@ -42,8 +42,8 @@ def _check_votes(page: Page) -> Iterator[Hit]:
             for count in re.finditer(r"\d+", votes["some"]) if returned else ():
                 if int(count[0]) > max(returned):
                     start = line.start + votes.start("some") + count.start()
-                    says = {"part": count[0], "whole": f"收回{max(returned)}", "why": "一人一票"}
-                    yield Hit(start, start + len(count[0]), says)
+                    params = {"part": count[0], "whole": f"收回{max(returned)}", "why": "一人一票"}
+                    yield Hit(start, start + len(count[0]), params)
 
 
 def check(page: Page) -> Iterator[Hit]:
@@ -51,8 +51,8 @@ def check(page: Page) -> Iterator[Hit]:
     for match in _AMONG.finditer(page.text):
         if int(match["some"]) > int(match["all"]):
             whole, part = (f"{match[name]}{match['unit']}" for name in ("all", "some"))
-            says = {"part": part, "whole": whole, "why": "部分不会多于全部"}
-            yield Hit(*match.span("some"), says)
+            params = {"part": part, "whole": whole, "why": "部分不会多于全部"}
+            yield Hit(*match.span("some"), params)
     yield from _check_adjacent_counts(page)
     yield from _check_votes(page)
     by_code: dict[str, BoundNumber] = {}
@@ -64,7 +64,7 @@ def check(page: Page) -> Iterator[Hit]:
 
 
 def _check_adjacent_counts(page: Page) -> Iterator[Hit]:
-    """代表49名，其中中共党员52名."""
+    """Report cases like 代表49名，其中中共党员52名."""
     for whole, part in pairwise(page.document.counts):
         if whole.unit != part.unit or part.value <= whole.value:
             continue
@@ -79,8 +79,8 @@ def _check_adjacent_counts(page: Page) -> Iterator[Hit]:
         is_part = is_part and not _CHANGE_OR_RATE.search(whole.noun)
         if is_part and whole.is_exact:
             quotes = [page.text[q.start : q.end] for q in (part, whole)]
-            says = {"part": quotes[0], "whole": quotes[1], "why": "部分不会多于全部"}
-            yield Hit(part.start, part.end, says)
+            params = {"part": quotes[0], "whole": quotes[1], "why": "部分不会多于全部"}
+            yield Hit(part.start, part.end, params)
 
 
 def _compare_figures(page: Page, part: BoundNumber, whole: BoundNumber, why: str) -> Iterator[Hit]:
@@ -89,8 +89,8 @@ def _compare_figures(page: Page, part: BoundNumber, whole: BoundNumber, why: str
         parse_printed_number(page.text, whole),
     )
     if part_number and whole_number and part_number.value > whole_number.value + whole_number.step:
-        says = {"part": part.name, "whole": whole.name, "why": why}
-        yield Hit(part.start, part.end, says)
+        params = {"part": part.name, "whole": whole.name, "why": why}
+        yield Hit(part.start, part.end, params)
 
 
 def _example(text: str, built: str, equipped: str) -> Page:

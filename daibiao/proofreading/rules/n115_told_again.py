@@ -53,7 +53,7 @@ def check(page: Page) -> Iterator[Hit]:
 
 
 def _check_transposed_digits(page: Page, line: Span) -> Iterator[Hit]:
-    """占地1.2亩……2.1亩占地: the same digits in another order."""
+    """Report cases like 占地1.2亩……2.1亩占地: the same digits in another order."""
     decimals = [q for q in page.document.counts_in(line.start, line.end) if q.value != int(q.value)]
     for before, again in combinations(decimals, 2):
         first, second = f"{before.value}", f"{again.value}"
@@ -66,8 +66,8 @@ def _check_transposed_digits(page: Page, line: Span) -> Iterator[Hit]:
             and again.thing[:2] in before.noun
             and not _COMPARED.search(between)
         ):
-            says = {"quote": f"{second}{again.unit}", "before": f"{first}{before.unit}"}
-            yield Hit(again.start, again.end, says)
+            params = {"quote": f"{second}{again.unit}", "before": f"{first}{before.unit}"}
+            yield Hit(again.start, again.end, params)
 
 
 def _check_totals(page: Page, line: Span) -> Iterator[Hit]:

@@ -86,7 +86,7 @@ _MASKED = lazy_re("(?P<surname>[\u4e00-\u9fff])某{1,2}(?![种个些次年月日
 _AMBIGUOUS_SURNAMES = frozenset("于向和时从任同应由为有是成方万")
 _DISPUTE = lazy_re("纠纷|矛盾|争[执议吵]|冲突|赔偿|起诉|法院|派出所|欠款|醉酒|酒驾|盗窃|诈骗")
 # 【代表构成】 over its paragraph
-_A_HEADING = lazy_re("【(?:代表|单位|数据|[镇乡村])(?!姓名|名|人数|[0-9])[\u4e00-\u9fff]{2,4}】")
+_HEADING = lazy_re("【(?:代表|单位|数据|[镇乡村])(?!姓名|名|人数|[0-9])[\u4e00-\u9fff]{2,4}】")
 _MAX_SENTENCE_TAIL = 80
 # 登记表上只写“某村民”
 _ANONYMOUS_PERSON = lazy_re("某(?:村民|选民|群众|居民|女士|先生)")
@@ -193,7 +193,7 @@ def _is_false_match(text: str, match: re.Match[str]) -> bool:
     start, end = match.span()
     before, after = text[max(0, start - 12) : start], text[end : end + 1]
     mark = match[0]
-    if mark[0] == "【" and before[-1:] in {"", "\n"} and _A_HEADING.match(text, start):
+    if mark[0] == "【" and before[-1:] in {"", "\n"} and _HEADING.match(text, start):
         return True
     if mark[0] in "×x*＊" and _MULTIPLICAND.search(before) and after.isdigit():
         return True

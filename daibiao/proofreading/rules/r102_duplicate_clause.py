@@ -21,7 +21,7 @@ _SHORT_CLAUSE_LENGTH = 4
 _PHRASE_TWICE = lazy_re(
     r"(?P<once>(?!一[个件条户家次笔项户批村字步张])[\u4e00-\u9fff]{4,14})(?P=once)"
 )
-# 人次人次, 建议建议; 研究研究 and 一个一个 are said on purpose
+# 人次人次, 建议建议; 研究研究 and 一个一个 are intentional
 _WORD_TWICE = lazy_re(
     r"(?P<once>人次|户次|场次|件次|建议|意见|群众|选民|主席团?|会议|活动|工作(?!工作委)|人大|[镇乡县市]人大|全镇|全乡|全县|镇党委"
     r"|镇政府|委员|纠纷|矛盾|视察|调研|议案|报告|培训|满意|办理|办结|答复|组织|开展|召开|进行|提出|收到|收集"
@@ -82,12 +82,12 @@ def check(page: Page) -> Iterator[Hit]:
 
 def _merge_hits(text: str, one: Hit, other: Hit) -> Hit:
     """Join two hits, keeping the punctuation between them if both replacements are non-empty."""
-    says, replacement = {"quote": text[one.start : other.end]}, None
+    params, replacement = {"quote": text[one.start : other.end]}, None
     if one.replacement is not None and other.replacement is not None:
         replacement = text[one.end : other.start].join(
             filter(None, (one.replacement, other.replacement))
         )
-    return Hit(one.start, other.end, says, other.suggestion, replacement=replacement)
+    return Hit(one.start, other.end, params, other.suggestion, replacement=replacement)
 
 
 def _find_repeats(page: Page) -> Iterator[Hit]:

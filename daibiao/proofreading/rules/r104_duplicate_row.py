@@ -47,7 +47,7 @@ def _is_one_list(rows: Sequence[tuple[str, ...]], row: tuple[str, ...]) -> bool:
 
 
 def _check_renumbered_rows(page: Page) -> Iterator[Hit]:
-    """3｜张明｜东山村 below 1｜张明｜东山村."""
+    """Report cases like 3｜张明｜东山村 below 1｜张明｜东山村."""
     for table in (table for table in page.document.tables if table.is_numbered):
         seen: set[tuple[str, ...]] = set()
         for row in table.items:

@@ -30,8 +30,8 @@ def check(page: Page) -> Iterator[Hit]:
         for match in _DAY.finditer(line.text):
             if match[0] in days:
                 start = line.start + match.start()
-                says = {"what": f"去年的报告里也是{match[0]}"}
-                yield Hit(start, start + len(match[0]), says)
+                params = {"what": f"去年的报告里也是{match[0]}"}
+                yield Hit(start, start + len(match[0]), params)
 
 
 _EXAMPLE_LAST_YEAR = (

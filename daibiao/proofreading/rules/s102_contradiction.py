@@ -74,7 +74,7 @@ def check(page: Page) -> Iterator[Hit]:
 
 
 def _check_all_claims(sentence: Span, following: list[Span]) -> Iterator[Hit]:
-    """全镇12个村都建起了代表之家。还有3个村没有代表之家."""
+    """Report cases like 全镇12个村都建起了代表之家。还有3个村没有代表之家."""
     for claim in _ALL.finditer(sentence.text):
         for later in following:
             offset = claim.end() if later is sentence else 0
@@ -97,7 +97,7 @@ def _check_none_claims(sentence: Span, following: list[Span]) -> Iterator[Hit]:
 
 
 def _check_done_claims(sentence: Span, following: list[Span]) -> Iterator[Hit]:
-    """已于6月完工，目前仍在施工."""
+    """Report cases like 已于6月完工，目前仍在施工."""
     for claim in _DONE.finditer(sentence.text):
         for later in following[:MAX_SENTENCES_AHEAD]:
             begin = claim.end() if later is sentence else 0

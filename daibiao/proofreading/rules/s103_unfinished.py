@@ -28,8 +28,8 @@ def check(page: Page) -> Iterator[Hit]:
     yield from _check_wordlist(page)
     for match in _ABOUT.finditer(page.text):
         if not _HEAD_NOUN.search(match["what"]):
-            says = {"quote": f"关于{match['what'][:10]}……", "reason": "没有说是建议还是报告"}
-            yield Hit(match.start("end") - _QUOTE_LENGTH, match.end(), says)
+            params = {"quote": f"关于{match['what'][:10]}……", "reason": "没有说是建议还是报告"}
+            yield Hit(match.start("end") - _QUOTE_LENGTH, match.end(), params)
 
 
 RULE = Rule(

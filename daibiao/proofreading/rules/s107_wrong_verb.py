@@ -55,8 +55,8 @@ def check(page: Page) -> Iterator[Hit]:
         if _INTERVENING_WORD.search(between):
             continue
         verb = next(verb for verb in _replacement_verbs() if match["at"].startswith(verb))
-        says = {"quote": match["at"], "verb": verb, "right": _replacement_verbs()[verb]}
-        yield Hit(*match.span("at"), says)
+        params = {"quote": match["at"], "verb": verb, "right": _replacement_verbs()[verb]}
+        yield Hit(*match.span("at"), params)
 
 
 RULE = Rule(

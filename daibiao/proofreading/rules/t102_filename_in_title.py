@@ -39,7 +39,7 @@ def check(page: Page) -> Iterator[Hit]:
 
 
 def _check_body_titles(page: Page) -> Iterator[Hit]:
-    """关于…的建议.doc in a list of papers."""
+    """Report cases like 关于…的建议.doc in a list of papers."""
     for line in page.lines[_HEAD_LINES:]:
         match = _EXTENSION.search(line.text)
         if match and "附件" not in line.text and "http" not in line.text:

@@ -26,8 +26,8 @@ def check(page: Page) -> Iterator[Hit]:
         return
     for match in _BROKEN.finditer(title.text):
         start, end = match.span(match.lastgroup or 0)
-        says = {"quote": title.text[start:end]}
-        yield Hit(title.start + start, title.start + end, says)
+        params = {"quote": title.text[start:end]}
+        yield Hit(title.start + start, title.start + end, params)
 
 
 RULE = Rule(

@@ -38,7 +38,7 @@ def _check_known_typos(page: Page) -> Iterator[Hit]:
 
 
 def _in_words(text: str, at: int) -> tuple[bool, bool]:
-    """Whether a word ends with the character at `at`, and whether one begins after it."""
+    """Return whether a word ends with the character at `at`, and whether one begins after it."""
     return (
         any(text[max(0, at - size) : at + 1] in rarity() for size in (1, 2) if at),
         any(text[at + 1 : at + size] in rarity() for size in (3, 4)),
@@ -46,7 +46,9 @@ def _in_words(text: str, at: int) -> tuple[bool, bool]:
 
 
 def _is_a_surname(text: str, character: str) -> bool:
-    """付主席 is right in a paragraph that introduces 付国强同志."""
+    """Return whether the text uses the character as a surname: 付主席 is right beside
+    付国强同志.
+    """
     person = character + "(?!主[席任]|书记|.长).{1,2}(?:同志|任|当选)"
     return character in _SURNAMES_LIKE_TYPOS and bool(re.search(person, text))
 
@@ -55,8 +57,8 @@ def _check_doubled(page: Page) -> Iterator[Hit]:
     for match in _DOUBLED.finditer(page.text):
         pairs = (page.text[at - 1 : at + 1] for at in match.span())
         if match[1] in _FUNCTION_WORDS and rarity().keys().isdisjoint(pairs):
-            says = {"quote": match[0], "right": match[1], "reason": "多了一个字"}
-            yield Hit.replacing(*match.span(), says, match[1])
+            params = {"quote": match[0], "right": match[1], "reason": "多了一个字"}
+            yield Hit.replacing(*match.span(), params, match[1])
 
 
 def _check_near_phrases(page: Page) -> Iterator[Hit]:

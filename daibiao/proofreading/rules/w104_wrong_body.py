@@ -28,7 +28,7 @@ _CPPCC_WORDS = lazy_re(
 )
 _CPPCC_REASON = "这是政协的用语，人大用“代表”“建议”"
 _MEMBERS = frozenset(["各位委员", "全体委员", "与会委员", "委员们", "委员"])
-_A_PRESIDIUM = lazy_re("[镇乡]人大|主席团")
+_PRESIDIUM = lazy_re("[镇乡]人大|主席团")
 _OUR_COMMITTEE = lazy_re("(?:本级|本届|我们)(?:人大)?常委会")
 _TOWN_BODY = lazy_re(
     r"(?<![县区市、和及乡])[镇乡](?:人大常委会|人大常务委员会|人民代表大会常务委员会|人大(?:副)?主任(?!会议)"
@@ -43,8 +43,8 @@ def check(page: Page) -> Iterator[Hit]:
             group = entry.group(match)
             yield Hit(*match.span(group), {"quote": match[group], "why": why})
     for start, end, correct in find_misspelt_offices(page.text):
-        says = {"quote": page.text[start:end], "why": f"是否应为“{correct}”"}
-        yield Hit.replacing(start, end, says, correct, Level.HINT)
+        params = {"quote": page.text[start:end], "why": f"是否应为“{correct}”"}
+        yield Hit.replacing(start, end, params, correct, Level.HINT)
     for match in _DEPUTY_AS_CPPCC_MEMBER.finditer(page.text):
         group = match.lastgroup or 0
         yield Hit(
@@ -66,7 +66,7 @@ def _check_county_bodies(page: Page) -> Iterator[Hit]:
             match.end(),
             {"quote": match[0], "why": "乡镇人大设主席、主席团，不设常委会、主任"},
         )
-    is_of_a_town = page.title is not None and _A_PRESIDIUM.search(page.title.text)
+    is_of_a_town = page.title is not None and _PRESIDIUM.search(page.title.text)
     for match in _OUR_COMMITTEE.finditer(page.text) if is_of_a_town else ():
         yield Hit(*match.span(), {"quote": match[0], "why": "乡镇人大设主席团，不设常委会"})
 

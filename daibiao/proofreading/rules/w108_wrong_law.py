@@ -37,8 +37,8 @@ def check(page: Page) -> Iterator[Hit]:
         law = match["law"]
         correct = _nearest_law(law) or _law_for_regulation(page.text, match)
         if correct:
-            says = {"quote": law, "what": f"疑为《{correct}》"}
-            yield Hit.replacing(*match.span("law"), says, correct)
+            params = {"quote": law, "what": f"疑为《{correct}》"}
+            yield Hit.replacing(*match.span("law"), params, correct)
         elif _is_unknown_law(page.text, match):
             yield Hit(*match.span("law"), {"quote": law, "what": "请核对名称"})
 

@@ -121,13 +121,13 @@ def _check_manner_and_degree(text: str) -> Iterator[Hit]:
 
 
 def _is_doubled(modifier: str) -> bool:
-    """踏踏实实, 认认真真."""
+    """Return True for 踏踏实实, 认认真真."""
     return modifier[0] == modifier[1] and modifier[2] == modifier[3]
 
 
 def _hit(match: re.Match[str], group: str, right: str, reason: str) -> Hit:
-    says = {"quote": match[0], "right": right, "reason": reason}
-    return Hit.replacing(*match.span(group), says, right)
+    params = {"quote": match[0], "right": right, "reason": reason}
+    return Hit.replacing(*match.span(group), params, right)
 
 
 RULE = Rule(

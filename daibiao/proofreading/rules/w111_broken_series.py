@@ -24,15 +24,15 @@ def check(page: Page) -> Iterator[Hit]:
             wrong = next(at for at, item in enumerate(items) if match[f"_{at}"] is not None)
             typed, right = match[f"_{wrong}"], items[wrong]
             if typed not in items and not (typed.endswith(right) or typed.startswith(right)):
-                says = {"quote": typed, "right": right, "source": source}
-                yield Hit.replacing(*match.span(f"_{wrong}"), says, right)
+                params = {"quote": typed, "right": right, "source": source}
+                yield Hit.replacing(*match.span(f"_{wrong}"), params, right)
     for match in _swapped_pair_pattern().finditer(page.text):
         later, earlier = match[0].split("、")
         if not _is_order_fixed(page.text, later):
             continue
         right = f"{earlier}、{later}"
-        says = {"quote": match[0], "right": right, "source": "次序颠倒"}
-        yield Hit.replacing(*match.span(), says, right, Level.HINT)
+        params = {"quote": match[0], "right": right, "source": "次序颠倒"}
+        yield Hit.replacing(*match.span(), params, right, Level.HINT)
 
 
 def _is_order_fixed(text: str, item: str) -> bool:

@@ -21,8 +21,8 @@ def check(page: Page) -> Iterator[Hit]:
         year = year_near(page, match.start())
         before = page.text[max(0, match.start() - 4) : match.start()]
         if year and year >= int(since) and not _FORMER_CUE.search(before):
-            says = {"quote": match[0], "right": right, "source": source}
-            yield Hit.replacing(*match.span(), says, right)
+            params = {"quote": match[0], "right": right, "source": source}
+            yield Hit.replacing(*match.span(), params, right)
 
 
 @cache

@@ -33,8 +33,8 @@ def check(page: Page) -> Iterator[Hit]:
         if candidates and not any(cited in articles for articles, _ in candidates):
             (right, *_), name = candidates[0]
             article = f"第{in_chinese(int(right))}条"
-            says = {"quote": match["at"], "name": name, "right": article}
-            yield Hit.replacing(*match.span("at"), says, article)
+            params = {"quote": match["at"], "name": name, "right": article}
+            yield Hit.replacing(*match.span("at"), params, article)
 
 
 RULE = Rule(

@@ -15,8 +15,8 @@ _check_wordlist = by_line(wordlist_check("legal"))
 
 def _check_powers(page: Page) -> Iterator[Hit]:
     for violation in find_violations(page.text):
-        says = {"quote": page.text[violation.start : violation.end], "right": violation.right}
-        yield Hit(violation.start, violation.end, {**says, "reason": violation.why})
+        params = {"quote": page.text[violation.start : violation.end], "right": violation.right}
+        yield Hit(violation.start, violation.end, {**params, "reason": violation.why})
 
 
 _check_powers_by_line = by_line(_check_powers)

@@ -79,15 +79,15 @@ def check(page: Page) -> Iterator[Hit]:
     )
     for start, end, right in (*strays, *others):
         if not any(hit.start < end and start < hit.end for hit in found):
-            says = {"quote": page.text[start : start + 4], "why": f"是否应为{right}年"}
-            found.append(replace(_hit(page, start, end, says, right), level=Level.HINT))
+            params = {"quote": page.text[start : start + 4], "why": f"是否应为{right}年"}
+            found.append(replace(_hit(page, start, end, params, right), level=Level.HINT))
             yield found[-1]
 
 
-def _hit(page: Page, start: int, end: int, says: Mapping[str, object], right: int) -> Hit:
+def _hit(page: Page, start: int, end: int, params: Mapping[str, object], right: int) -> Hit:
     """Return a hit that replaces only the year at the start of the span."""
     replacement = f"{right}{page.text[start + len(str(right)) : end]}"
-    return Hit(start, end, says, suggestion=f"{right}年", replacement=replacement)
+    return Hit(start, end, params, suggestion=f"{right}年", replacement=replacement)
 
 
 def _check_patterns(page: Page) -> Iterator[Hit]:
@@ -101,9 +101,9 @@ def _check_patterns(page: Page) -> Iterator[Hit]:
             "半年|季度", page.text[match.start() : match.end() + 3]
         )
         if int(match["next"]) != right and not is_same_year:
-            says = {"quote": match["next"], "why": f"打算应写{right}年"}
+            params = {"quote": match["next"], "why": f"打算应写{right}年"}
             start = match.start("next")
-            yield _hit(page, start, start + len(f"{right}年"), says, right)
+            yield _hit(page, start, start + len(f"{right}年"), params, right)
     year = page.year
     if year is None:
         return
@@ -172,8 +172,8 @@ def _check_allowed_years(
         is_deferred |= bool(_ELECTIONS.match(page.text, match.end()))
         if int(match["year"]) not in allowed and not (is_deferred or _TARGET.search(before)):
             correct = min(allowed) if "下半年" in match[0] else allowed[0]
-            says = {"quote": match["year"], "why": why.format(right=correct)}
-            yield _hit(page, start, match.end(), says, correct)
+            params = {"quote": match["year"], "why": why.format(right=correct)}
+            yield _hit(page, start, match.end(), params, correct)
 
 
 def _check_plan_headings(page: Page, year: ReportYear) -> Iterator[Hit]:
@@ -186,17 +186,17 @@ def _check_plan_headings(page: Page, year: ReportYear) -> Iterator[Hit]:
     for line in page.lines[1:]:
         match = _PLAN_HEADING.search(line.text)
         if match and int(match["year"]) == year.work and "下半年" not in line.text:
-            says = {"quote": match["year"], "why": f"打算应写{year.work + 1}年"}
+            params = {"quote": match["year"], "why": f"打算应写{year.work + 1}年"}
             start = line.start + match.start("year")
-            yield _hit(page, start, line.end, says, year.work + 1)
+            yield _hit(page, start, line.end, params, year.work + 1)
 
 
 def _check_delivery_date(page: Page, year: ReportYear) -> Iterator[Hit]:
     """Check that the delivery date is within a year of the reported year."""
     date = next((date for date in page.document.dates if date.year == year.delivered), None)
     if date and year.delivered and not -1 <= year.delivered - year.work <= 1:
-        says = {"quote": year.delivered, "why": f"报告的是{year.work}年的工作"}
-        yield Hit(date.start, date.end, says)
+        params = {"quote": year.delivered, "why": f"报告的是{year.work}年的工作"}
+        yield Hit(date.start, date.end, params)
 
 
 def _check_later_dates(page: Page, year: ReportYear) -> Iterator[Hit]:
@@ -215,8 +215,8 @@ def _check_title(page: Page, year: int) -> Iterator[Hit]:
         is_outlook = int(match["year"]) == year + 1 and "年" in page.title.text[: match.start()]
         if int(match["year"]) != year and not is_outlook:
             start = page.title.start + match.start()
-            says = {"quote": match["year"], "why": f"本期为{year}年"}
-            yield _hit(page, start, start + len(match[0]), says, year)
+            params = {"quote": match["year"], "why": f"本期为{year}年"}
+            yield _hit(page, start, start + len(match[0]), params, year)
 
 
 RULE = Rule(

@@ -74,7 +74,9 @@ def _may_report(presidium_term: int, term: int, session: int) -> bool:
 
 
 def _check_term_below_title(page: Page) -> Iterator[Hit]:
-    """第十六届…第二十次会议 in the title, 第十五届…第二十次会议 right below it."""
+    """Report cases like 第十六届…第二十次会议 in the title, 第十五届…第二十次会议 right below
+    it.
+    """
     mentions = [*_SESSION.finditer(page.text, 0, 2 * _HEAD_LENGTH)]
     if page.title is None or not mentions or mentions[0].start() > page.title.end:
         return
@@ -157,7 +159,7 @@ def _level(match: re.Match[str]) -> str:
 
 
 def _town_before(text: str, match: re.Match[str]) -> str:
-    """The 镇 of 龙潭镇召开第十八届…会议."""
+    """Return the 镇 of 龙潭镇召开第十八届…会议."""
     held = _HELD.search(text, 0, match.start())
     return text[held.start() - 1 : held.start()] if held else ""
 

@@ -78,8 +78,8 @@ def check(page: Page) -> Iterator[Hit]:
                 and not _FUTURE_CUE.search(after)
             ):
                 start = line.start + match.start()
-                says = {"quote": match[0], "cut_off": f"{cut_off.month}月{cut_off.day}日"}
-                yield Hit(start, start + len(match[0]), says)
+                params = {"quote": match[0], "cut_off": f"{cut_off.month}月{cut_off.day}日"}
+                yield Hit(start, start + len(match[0]), params)
 
 
 def _check_as_of_dates(line: Span, cut_off: date, until: int) -> Iterator[Hit]:
@@ -88,8 +88,8 @@ def _check_as_of_dates(line: Span, cut_off: date, until: int) -> Iterator[Hit]:
         month = int(match["month"] or MONTHS)
         day = _end_of(cut_off.year, month, int(match["day"] or 0))
         if day and day > cut_off:
-            says = {"quote": match[0], "cut_off": f"{cut_off.month}月{cut_off.day}日"}
-            yield Hit(line.start + match.start(), line.start + match.end(), says)
+            params = {"quote": match[0], "cut_off": f"{cut_off.month}月{cut_off.day}日"}
+            yield Hit(line.start + match.start(), line.start + match.end(), params)
 
 
 def _check_sentences(page: Page) -> Iterator[Hit]:
@@ -112,8 +112,8 @@ def _check_sentences(page: Page) -> Iterator[Hit]:
                 after = page.text[match.end() : match.end() + 8]
                 is_ahead = _FUTURE_CUE.search(near) or _FUTURE_CUE.search(after)
                 if cut_off and day and day > cut_off and not is_ahead:
-                    says = {"quote": match[0], "cut_off": f"{cut_off.month}月{cut_off.day}日"}
-                    yield Hit(*match.span(), says)
+                    params = {"quote": match[0], "cut_off": f"{cut_off.month}月{cut_off.day}日"}
+                    yield Hit(*match.span(), params)
 
 
 def _find_cut_off(page: Page) -> date | None:
@@ -149,7 +149,7 @@ _DECLARED_PERIOD = lazy_re(
 
 
 def _find_declared_cut_off(page: Page, year: int) -> date | None:
-    """本报告统计时间为1月1日至10月31日; 现将上半年工作汇报如下."""
+    """Find cases like 本报告统计时间为1月1日至10月31日; 现将上半年工作汇报如下."""
     days = next(_DECLARED_CUT_OFF.finditer(page.text), None)
     if days:
         years = re.findall(r"(20\d\d)年", days[0])

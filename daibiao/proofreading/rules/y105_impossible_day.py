@@ -64,8 +64,8 @@ def _check_weekly_dates(text: str) -> Iterator[Hit]:
                 continue  # invalid dates are not this check's concern
             if day.weekday() != weekday:
                 start = match.start("days") + day_match.start()
-                says = {"quote": day_match[0], "why": f"这一天是星期{_WEEK[day.weekday()]}"}
-                yield Hit(start, start + len(day_match[0]), says)
+                params = {"quote": day_match[0], "why": f"这一天是星期{_WEEK[day.weekday()]}"}
+                yield Hit(start, start + len(day_match[0]), params)
 
 
 def _explain_wrong_date(year: int, match: re.Match[str], *, has_year: bool) -> str | None:

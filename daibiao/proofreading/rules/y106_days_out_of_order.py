@@ -161,14 +161,14 @@ def _check_steps(sentence: Span) -> Iterator[Hit]:
             and is_earlier
             and not (before[1] >= _FIRST_AUTUMN_MONTH and now[1] <= _LAST_SPRING_MONTH)
         ):
-            says = {"quote": match["at"], "why": "比前一步的那天还早"}
+            params = {"quote": match["at"], "why": "比前一步的那天还早"}
             start, end = match.span("at")
-            yield Hit(sentence.start + start, sentence.start + end, says)
+            yield Hit(sentence.start + start, sentence.start + end, params)
         before = now
 
 
 def _check_parts_of_day(text: str) -> Iterator[Hit]:
-    """下午8时开始，中午12时结束."""
+    """Report cases like 下午8时开始，中午12时结束."""
     for match in _BEGINS_AND_ENDS.finditer(text):
         begin, end = (_PARTS_OF_DAY.index(match[name]) for name in ("part", "then"))
         if end < begin:

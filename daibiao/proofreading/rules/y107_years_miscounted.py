@@ -167,7 +167,7 @@ def _check_time_order(text: str) -> Iterator[Hit]:
 
 
 def _check_festivals(text: str) -> Iterator[Hit]:
-    """12月14日是国家宪法日."""
+    """Report cases like 12月14日是国家宪法日."""
     for name, month, day in rows("days"):
         if name in text:
             pattern = lazy_re(
@@ -182,7 +182,7 @@ def _check_festivals(text: str) -> Iterator[Hit]:
 
 
 def _check_lunar_festivals(text: str) -> Iterator[Hit]:
-    """农历八月十五端午节."""
+    """Report cases like 农历八月十五端午节."""
     for match in _LUNAR_DATE.finditer(text):
         if match["day"] != (right := _LUNAR_FESTIVALS[match["at"]]):
             yield _hit(match, "at", f"{match['at']}是农历{right}")

@@ -70,14 +70,14 @@ def check(page: Page) -> Iterator[Hit]:
     for match in _PAST_YEAR_AS_FUTURE.finditer(page.text):
         group = "at" if match["at"] else "too"
         right = f"{int(match['gone']) + 1}年"
-        says = {"quote": match[group], "why": f"这一年已经过去，应为{right}"}
-        yield Hit.replacing(*match.span(group), says, right)
+        params = {"quote": match[group], "why": f"这一年已经过去，应为{right}"}
+        yield Hit.replacing(*match.span(group), params, right)
     for match in _PERIOD_WITH_MONTHS.finditer(page.text):
         first, last = _MONTHS[match["part"].removeprefix("第")]
         # a report may end before its period does
         if int(match["first"]) < first or int(match["last"]) > last:
-            says = {"quote": match["at"], "why": f"{match['part']}是{first}月至{last}月"}
-            yield Hit(*match.span("at"), says)
+            params = {"quote": match["at"], "why": f"{match['part']}是{first}月至{last}月"}
+            yield Hit(*match.span("at"), params)
     yield from _check_half_year_title(page)
     yield from _check_years(page.text)
     for match in _PLAN.finditer(page.text):
@@ -89,8 +89,8 @@ def check(page: Page) -> Iterator[Hit]:
         gone = match["year"] or match["past"]
         if match["next"] == gone:
             right = f"{int(gone) + 1}年"
-            says = {"quote": match["at"], "why": f"这一年已经过去，应为{right}"}
-            yield Hit.replacing(*match.span("at"), says, right)
+            params = {"quote": match["at"], "why": f"这一年已经过去，应为{right}"}
+            yield Hit.replacing(*match.span("at"), params, right)
 
 
 def _check_half_year_title(page: Page) -> Iterator[Hit]:
@@ -105,23 +105,23 @@ def _check_years(text: str) -> Iterator[Hit]:
         first = _TENTH_PLAN_START + int(to_number(match["plan"]) or 0) * _PLAN_YEARS
         last = first + _PLAN_YEARS - 1
         if (int(match["first"]), int(match["last"])) != (first, last):
-            says = {"quote": match["at"], "why": f"这个五年是{first}年至{last}年"}
-            yield Hit.replacing(*match.span("at"), says, f"{first}—{last}年")
+            params = {"quote": match["at"], "why": f"这个五年是{first}年至{last}年"}
+            yield Hit.replacing(*match.span("at"), params, f"{first}—{last}年")
     for match in _SELF_COMPARISON.finditer(text):
-        says = {"quote": match["at"], "why": "和自己比，应为上一年"}
-        yield Hit.replacing(*match.span("at"), says, f"{int(match['year']) - 1}年")
+        params = {"quote": match["at"], "why": "和自己比，应为上一年"}
+        yield Hit.replacing(*match.span("at"), params, f"{int(match['year']) - 1}年")
     for match in _PLANNED_TOO_LATE.finditer(text):
         if match["then"] < match["year"]:
-            says = {"quote": match["at"], "why": "这一年已经过去，不再部署"}
-            yield Hit.replacing(*match.span("at"), says, f"{match['year']}年")
+            params = {"quote": match["at"], "why": "这一年已经过去，不再部署"}
+            yield Hit.replacing(*match.span("at"), params, f"{match['year']}年")
     for match in _PAST_WHEN_SIGNED.finditer(text):
         right = int(match["signed"]) - 1
         if int(match["month"]) <= _LAST_SPRING_MONTH and int(match["gone"]) != right:
-            says = {
+            params = {
                 "quote": match["at"],
                 "why": f"落款是{match['signed']}年，过去的一年是{right}年",
             }
-            yield Hit.replacing(*match.span("at"), says, f"{right}年")
+            yield Hit.replacing(*match.span("at"), params, f"{right}年")
 
 
 def _explain_wrong_plan_year(match: re.Match[str]) -> str | None:

@@ -36,8 +36,8 @@ def check(page: Page) -> Iterator[Hit]:
     for line in page.lines[1:] if year and not year.is_plan else ():
         signed = _SIGNED.search(line.text)
         if year and signed and int(signed["year"]) < year.work:
-            says = {"quote": line.text, "why": f"报告的是{year.work}年"}
-            yield Hit(line.start, line.end, says)
+            params = {"quote": line.text, "why": f"报告的是{year.work}年"}
+            yield Hit(line.start, line.end, params)
     yield from _check_notice_date(page)
     yield from _check_past_events(page)
     yield from _check_deadlines(page)
@@ -46,16 +46,18 @@ def check(page: Page) -> Iterator[Hit]:
     )
     if year and opening_year and int(opening_year["year"]) == year.work - 1 and not year.is_plan:
         start = page.lines[1].start
-        says = {"quote": f"{opening_year['year']}年", "why": f"报告的是{year.work}年"}
-        yield Hit.replacing(start, start + len(says["quote"]), says, f"{year.work}年")
+        params = {"quote": f"{opening_year['year']}年", "why": f"报告的是{year.work}年"}
+        yield Hit.replacing(start, start + len(params["quote"]), params, f"{year.work}年")
     about = _QUARTER.search(page.title.text) if page.title else None
     opening_quarter = (
         _OPENING_QUARTER.search(page.lines[1].text) if about and len(page.lines) > 1 else None
     )
     if about and opening_quarter and opening_quarter["quarter"] != about["quarter"]:
         start = page.lines[1].start
-        says = {"quote": opening_quarter["quarter"], "why": f"标题是{about['quarter']}"}
-        yield Hit.replacing(start, start + len(opening_quarter["quarter"]), says, about["quarter"])
+        params = {"quote": opening_quarter["quarter"], "why": f"标题是{about['quarter']}"}
+        yield Hit.replacing(
+            start, start + len(opening_quarter["quarter"]), params, about["quarter"]
+        )
 
 
 def _check_notice_date(page: Page) -> Iterator[Hit]:
@@ -66,11 +68,11 @@ def _check_notice_date(page: Page) -> Iterator[Hit]:
     for line in page.lines[-3:]:
         signed = _DATE_LINE.search(line.text)
         if signed and _day(signed) > _day(held):
-            says = {"quote": line.text, "why": "晚于通知里说的开会日期"}
-            yield Hit(line.start, line.end, says)
+            params = {"quote": line.text, "why": "晚于通知里说的开会日期"}
+            yield Hit(line.start, line.end, params)
         elif signed and _months(held) - _months(signed) > _MAX_NOTICE_MONTHS:
-            says = {"quote": line.text, "why": "比通知里说的开会日期早了将近一年"}
-            yield Hit(line.start, line.end, says)
+            params = {"quote": line.text, "why": "比通知里说的开会日期早了将近一年"}
+            yield Hit(line.start, line.end, params)
 
 
 def _check_deadlines(page: Page) -> Iterator[Hit]:
@@ -95,11 +97,11 @@ def _check_past_events(page: Page) -> Iterator[Hit]:
     later = next((match for match in done if match["year"] > signed["year"]), None)
     last = page.lines[-1]
     if later and any(match["year"] == signed["year"] for match in done):
-        says = {"quote": f"{later['year']}年", "why": f"落款是{signed['year']}年"}
-        yield Hit(later.start(), later.end("year") + 1, says)
+        params = {"quote": f"{later['year']}年", "why": f"落款是{signed['year']}年"}
+        yield Hit(later.start(), later.end("year") + 1, params)
     elif later:
-        says = {"quote": last.text, "why": f"文中说的是{later['year']}年的事"}
-        yield Hit(last.start, last.end, says)
+        params = {"quote": last.text, "why": f"文中说的是{later['year']}年的事"}
+        yield Hit(last.start, last.end, params)
 
 
 def _day(match: re.Match[str]) -> tuple[int, ...]:

@@ -46,8 +46,8 @@ _DATED_AHEAD = lazy_re(
 )
 _TITLED = lazy_re(rf"(?P<year>{_YEAR})年(?:\d{{1,2}}月|第[一二三四]季度|[镇乡]人大工作总结)")
 # under a heading of a scheme for 2019: 2018年12月，对完成情况进行测评
-_A_SCHEME = lazy_re(rf"(?P<year>{_YEAR})年[^，。\d\n]{{0,16}}(?:方案|安排|计划|要点)$")
-_A_STEP = lazy_re(
+_SCHEME = lazy_re(rf"(?P<year>{_YEAR})年[^，。\d\n]{{0,16}}(?:方案|安排|计划|要点)$")
+_STEP = lazy_re(
     rf"(?<=\n)(?P<at>(?P<due>{_YEAR})年)\d{{1,2}}月[上中下旬底初前]{{0,2}}，(?![^。]*[了已])[^。]*(?:完成情况|年终|总结|验收|测评)"
 )
 _MONTH = lazy_re(r"年(\d{1,2})月")
@@ -70,20 +70,20 @@ def _find_past_deadlines(page: Page) -> Iterator[Hit]:
         (_DOCUMENT_PERIOD.search(opening), _NEXT, "正文说的是{}年的事"),
         (_DOCUMENT_PERIOD.search(opening), _NEW, "正文说的是{}年的事"),
         (_TITLED.search(opening), _DATED_AHEAD, "正文说的是{}年的事"),
-        (_A_SCHEME.search(page.title.text) if page.title else None, _A_STEP, "安排的是{}年的事"),
+        (_SCHEME.search(page.title.text) if page.title else None, _STEP, "安排的是{}年的事"),
         (report_title, _INTENDS, "报告的是{}年，打算的是以后的事"),
     ):
         for match in pattern.finditer(page.text) if reference else ():
             if reference and (
                 match["due"] < reference["year"] or _is_months_overdue(match, reference, event)
             ):
-                says = {"quote": match["at"], "why": why.format(reference["year"])}
-                yield Hit(*match.span("at"), says)
+                params = {"quote": match["at"], "why": why.format(reference["year"])}
+                yield Hit(*match.span("at"), params)
     reviewed = _REVIEWED_YEAR.search(page.text)
     for match in _OUTLOOK_YEAR.finditer(page.text, reviewed.end()) if reviewed else ():
         if reviewed and match["due"] <= reviewed["year"]:
-            says = {"quote": match["at"], "why": f"前面已经回顾了{reviewed['year']}年"}
-            yield Hit(*match.span("at"), says)
+            params = {"quote": match["at"], "why": f"前面已经回顾了{reviewed['year']}年"}
+            yield Hit(*match.span("at"), params)
 
 
 def _is_months_overdue(

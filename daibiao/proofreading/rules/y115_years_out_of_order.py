@@ -84,8 +84,8 @@ def check(page: Page) -> Iterator[Hit]:
     for pattern, holds, when in _PATTERNS:
         for match in pattern.finditer(page.text):
             if not holds(int(match["second"]), int(match["first"])):
-                says = {"quote": match["at"], "right": f"{match['first']}年{when}"}
-                yield Hit(*match.span("at"), says)
+                params = {"quote": match["at"], "right": f"{match['first']}年{when}"}
+                yield Hit(*match.span("at"), params)
 
 
 RULE = Rule(

@@ -29,9 +29,9 @@ def check(page: Page) -> Iterator[Hit]:
         before = re.split(
             "[。；\n]", text[max(0, match.start() - _CONTEXT_LENGTH) : match.start()]
         )[-1]
-        behind = re.split("[。；\n]", text[match.end() : match.end() + _CONTEXT_LENGTH])[0]
+        after = re.split("[。；\n]", text[match.end() : match.end() + _CONTEXT_LENGTH])[0]
         is_transposed = re.search(f"(?!{year})20{match['year'][:1:-1]}年\\d", before)
-        is_future = _FUTURE_CUE.search(f"{before}§{behind}") and not is_transposed
+        is_future = _FUTURE_CUE.search(f"{before}§{after}") and not is_transposed
         if year > latest and year not in _TARGET_YEARS and not is_future:
             yield Hit(*match.span(), {"quote": match[0]})
 

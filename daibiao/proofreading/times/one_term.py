@@ -14,7 +14,7 @@ _TERM = lazy_re(
     rf"(?P<at>第(?P<term>{_NUMBER})届)(?=[镇乡]?(?:人民代表大会|人大(?!常)|代表任期|任期))"
 )
 _OTHER_LEVEL = lazy_re("(?:[县市区省州旗盟]|全国|政协)[^镇乡，。]{0,2}$")
-_A_CAREER = lazy_re(
+_CAREER = lazy_re(
     r"曾|历[任届]|连[任续]|先后|以来|[从自][^，]{0,8}届|届[^，]{0,12}[至到起]|届[、和]|[上前]一?届|\d{4}年|当年|那"
 )
 # the term before or the next one is named often; these words say that the same is meant
@@ -65,5 +65,5 @@ def _before(match: re.Match[str], reach: int) -> str:
 
 
 def _is_career_history(match: re.Match[str]) -> bool:
-    behind = re.split("[。，\n]", match.string[match.start() : match.end() + _CONTEXT_LENGTH])[0]
-    return bool(_A_CAREER.search(_before(match, _CAREER_CONTEXT_LENGTH) + behind))
+    after = re.split("[。，\n]", match.string[match.start() : match.end() + _CONTEXT_LENGTH])[0]
+    return bool(_CAREER.search(_before(match, _CAREER_CONTEXT_LENGTH) + after))

@@ -59,7 +59,7 @@ def find_past_years_in_plans(page: Page, report_year: ReportYear) -> Iterator[tu
 
 
 def find_ending_year_as_coming(page: Page) -> Iterator[tuple[int, int, int]]:
-    """2021年只剩下一个月了。即将到来的2021年…."""
+    """Find cases like 2021年只剩下一个月了。即将到来的2021年…."""
     for match in _COMING.finditer(page.text):
         if re.search(f"{match['at']}(?:只剩|即将过去|就要过去|已)", page.text[: match.start()]):
             yield *match.span("at"), int(match["year"]) + 1

@@ -28,8 +28,8 @@ def check_idioms(page: Page) -> Iterator[Hit]:
     for line in page.lines:
         for start, typed, phrase, reason in _find_typos(line.text):
             begin = line.start + start
-            says = {"quote": typed, "right": phrase, "reason": reason}
-            yield Hit.replacing(begin, begin + len(typed), says, phrase)
+            params = {"quote": typed, "right": phrase, "reason": reason}
+            yield Hit.replacing(begin, begin + len(typed), params, phrase)
 
 
 def _find_typos(text: str) -> Iterator[tuple[int, str, str, str]]:

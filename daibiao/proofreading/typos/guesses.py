@@ -37,12 +37,12 @@ def guessed_typos(page: Page) -> Iterator[Hit]:
             start, end = run.start() + offset, run.start() + offset + len(right)
             if page.text.count(page.text[start:end]) >= MIN_USES_OF_A_TERM:
                 continue
-            says = {
+            params = {
                 "quote": page.text[start:end],
                 "right": right,
                 "reason": "读音或字形相近，请核对",
             }
-            yield Hit(start, end, says, right, Level.HINT)
+            yield Hit(start, end, params, right, Level.HINT)
 
 
 @lru_cache(20_000)
@@ -77,7 +77,7 @@ def _cost(model: bigrams.Bigrams, text: str) -> float:
 
 
 def _fits(model: bigrams.Bigrams, words: Sequence[str], index: int) -> bool:
-    """Whether a word is long, or is known to occur beside its neighbours."""
+    """Return whether a word is long, or is known to occur beside its neighbours."""
     pairs = [words[at : at + PAIR] for at in (index - 1, index) if 0 <= at < len(words) - 1]
     attested = [pair for pair in pairs if model.is_attested(*pair)]
     is_collocation = any(min(map(len, pair)) > 1 for pair in attested)
@@ -85,7 +85,10 @@ def _fits(model: bigrams.Bigrams, words: Sequence[str], index: int) -> bool:
 
 
 def _has_support(model: bigrams.Bigrams, before: str, word: str, after: str) -> bool:
-    """Whether the word is known beside a neighbour. Otherwise every coinage would be a typo."""
+    """Return whether the word is known beside a neighbour.
+
+    Otherwise every coinage would be a typo.
+    """
     return len(word) == bigrams.MAX_WORD_LENGTH or any(
         (len(before) >= size and model.is_attested(before[-size:], word))
         or (len(after) >= size and model.is_attested(word, after[:size]))

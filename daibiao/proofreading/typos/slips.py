@@ -51,8 +51,8 @@ def one_edit_check(name: str, *, of_names: bool) -> Check:
             is_new &= typed != phrase[0] + phrase[2:] or not _follows_a_fragment(page, start)
             if is_new and not _is_inside_longer_name(text, start, typed, sources):
                 taken.update(range(start, start + size))
-                says = {"quote": typed, "right": phrase, "reason": sources[phrase]}
-                yield Hit.replacing(start, start + size, says, phrase)
+                params = {"quote": typed, "right": phrase, "reason": sources[phrase]}
+                yield Hit.replacing(start, start + size, params, phrase)
 
     return check
 
@@ -63,7 +63,7 @@ def _sources(name: str) -> Mapping[str, str]:
 
 
 def _is_inside_longer_name(text: str, start: int, typed: str, names: Mapping[str, str]) -> bool:
-    """农村综合服务中心 stands rightly at the end of 农业农村综合服务中心."""
+    """Return True for 农村综合服务中心 at the end of 农业农村综合服务中心."""
     return any(
         text.startswith(name, start - name.index(typed)) for name in names if typed in name != typed
     )
@@ -99,7 +99,7 @@ def _find_partial_matches(
 
 @cache
 def _build_anchor_index(name: str, *, of_names: bool) -> AnchorIndex:
-    """The phrases by their first and by their last characters, the longest first."""
+    """Return the phrases by their first and by their last characters, the longest first."""
     index: dict[str, list[tuple[str, bool]]] = defaultdict(list)
     phrases = [
         phrase
@@ -141,7 +141,7 @@ def _edited_length(text: str, at: int, phrase: str) -> int:
 
 
 def _is_harmless_insertion(text: str, at: int) -> bool:
-    """农村饮用水安全 has no character too many, 农村饮饮水安全 has."""
+    """Return True for the extra character of 农村饮用水安全, but not of 农村饮饮水安全."""
     character = text[at : at + 1]
     is_twice = character in {text[at - 1 : at], text[at + 1 : at + 2]}
     three = text[at - 1 : at + 2]

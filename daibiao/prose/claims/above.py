@@ -53,7 +53,7 @@ _OWN_TOWN = re.compile("镇|乡|街道|主席团")
 _OTHER_LEVEL = re.compile("[省市县区](?=人大|人民代表大会|代表|政府)")
 _LIST_STYLES = frozenset({"一是", "——", "①"})
 # numbers, running text, and the head of a table drawn with spaces (项目　　数量)
-_A_YEAR_ALONE = re.compile(r"(?<=[望眸顾])20\d\d(?!\d)")  # 展望2025 counts nothing
+_YEAR_ALONE = re.compile(r"(?<=[望眸顾])20\d\d(?!\d)")  # 展望2025 counts nothing
 _COUNT = r"\d(?![\dxX×*_○〇＿]*年|\d?(?:月?[-—–~～至到]+\d{1,2})?(?:月(?!\d)|季度))"
 _NOT_HEADING = re.compile(rf"{_COUNT}|[，。\t]|^\S+　{{2,}}\S+$")
 _PROSE_PUNCTUATION = re.compile("[。；，]")
@@ -188,7 +188,7 @@ def _names_future_year(heading: str, year: int | None) -> bool:
 
 def _parse_heading(line: str) -> tuple[str, int]:
     """Return the heading's style and length; the length is 0 for prose and table rows."""
-    line = _A_YEAR_ALONE.sub("二〇二〇", line)
+    line = _YEAR_ALONE.sub("二〇二〇", line)
     heading = heading_of(line)
     if heading and heading.style not in _LIST_STYLES:
         end = line.find(heading.text) + len(heading.text)

@@ -56,7 +56,7 @@ def apply_actor(
 
 
 def _leaves_owner(text: str, clause: Clause, subject: Word, owner_kinds: frozenset[str]) -> bool:
-    """Whether the text has left a unit or one deputy: 镇水利站答复3件。代表走访…."""
+    """Return whether the text has left a unit or one deputy: 镇水利站答复3件。代表走访…."""
     if subject.means in _TOWN_ACTORS and owner_kinds == {KIND_WORDS["unit"]}:
         return not says_of(clause.words) & _RATING_WORDS
     first = text[clause.words[0].start : clause.words[0].end]

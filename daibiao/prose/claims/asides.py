@@ -143,15 +143,15 @@ def without_purpose(text: str, words: list[Word], *, keeps_names: bool = False) 
 
 
 def _kinds_of_course(text: str, purpose: list[Word]) -> list[Word]:
-    """The kind that a course is of: 围绕果树修剪、肉牛育肥等实用技术开课8场."""
+    """Return the kind that a course is of: 围绕果树修剪、肉牛育肥等实用技术开课8场."""
     markers = [n for n, word in enumerate(purpose) if text[word.start : word.end] in _EXAMPLES]
-    behind = purpose[markers[-1] :] if markers else purpose
-    kinds = [word for word in behind if word.means in COURSE_KINDS or word.role is Role.LIST]
+    after = purpose[markers[-1] :] if markers else purpose
+    kinds = [word for word in after if word.means in COURSE_KINDS or word.role is Role.LIST]
     return kinds if any(word.role is not Role.LIST for word in kinds) else []
 
 
 def without_examples(text: str, words: list[Word]) -> list[Word]:
-    """The words without examples before 等: 果树管理、肉牛养殖等实用技术培训."""
+    """Return the words without examples before 等: 果树管理、肉牛养殖等实用技术培训."""
     at = next((n for n, word in enumerate(words) if text[word.start : word.end] in _EXAMPLES), -1)
     items: list[list[Word]] = [[]]
     for word in words[: max(at, 0)]:
@@ -192,7 +192,9 @@ def _is_example(word: Word) -> bool:
 
 
 def _before_examples(words: Sequence[Word]) -> list[Word]:
-    """The words up to the last verb, and those behind it that name nothing: 大会通过了政府报告."""
+    """Return the words up to the last verb, and those behind it that name nothing:
+    大会通过了政府报告.
+    """
     verb = max((n for n, word in enumerate(words) if word.role is Role.ACT), default=len(words))
     return [
         word

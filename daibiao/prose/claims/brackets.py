@@ -9,7 +9,7 @@ from daibiao.prose.claims.scope import ClaimScope
 
 _Context = tuple[ClaimScope, list[frozenset[str]]]
 # （C类） is excluded because it restates the words before it.
-_A_REMARK = re.compile(r"[（(][^（()）\d类\n]{1,20}[）)][^，。；：\n]{0,20}\d")
+_REMARK = re.compile(r"[（(][^（()）\d类\n]{1,20}[）)][^，。；：\n]{0,20}\d")
 
 
 class BracketTracker:
@@ -40,5 +40,7 @@ class BracketTracker:
 
 
 def continues_after_brackets(text: str, clause: Clause) -> bool:
-    """Whether the words are only the beginning of their clause: 第一小组（集镇片）有代表17名."""
-    return bool(clause.words and _A_REMARK.match(text, clause.end))
+    """Return whether the words are only the beginning of their clause:
+    第一小组（集镇片）有代表17名.
+    """
+    return bool(clause.words and _REMARK.match(text, clause.end))

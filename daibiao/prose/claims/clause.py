@@ -56,7 +56,7 @@ class Clause:
         return self.words[-1].end if self.words else 0
 
     def distributes_over(self, names: Sequence[str]) -> bool:
-        """Whether there is one number for each name: 甲村、乙村分别接待20人次和15人次."""
+        """Return whether there is one number for each name: 甲村、乙村分别接待20人次和15人次."""
         is_like = len(self.parts) == len(names) > 1
         return is_like and all(
             part.slot.unit == self.parts[0].slot.unit

@@ -120,7 +120,7 @@ class _ClauseBuilder:
         return None
 
     def _is_frame(self, words: Sequence[Word]) -> bool:
-        """Whether the words narrow the clauses behind them: 在视察学校食堂时，…."""
+        """Return whether the words narrow the clauses behind them: 在视察学校食堂时，…."""
         if not words:
             return False
         is_meeting = len(words) > 1 and self.text_of(words[-1]) == "上"  # 述职会上，…
@@ -132,14 +132,14 @@ class _ClauseBuilder:
         )
 
     def _distributive_word(self, words: Sequence[Word], slots: Sequence[Slot]) -> str:
-        """The word that gives one number to each of a list; 依次推进6项 has no list."""
+        """Return the word that gives one number to each of a list; 依次推进6项 has no list."""
         texts = [self.text_of(word) for word in words]
         if any(word.startswith(RESPECTIVELY) for word in (*texts, *(w.means for w in words))):
             return RESPECTIVELY
         return next((word for word in texts if word in _IN_TURN and len(slots) > 1), "")
 
     def _segments(self, items: Sequence[Word | Slot]) -> list[list[Word]]:
-        """The words before the first number, between two, and behind the last."""
+        """Return the words before the first number, between two, and behind the last."""
         segments: list[list[Word]] = [[]]
         for item in items:
             if isinstance(item, Slot):
@@ -175,7 +175,9 @@ class _ClauseBuilder:
             before, follows_condition = following, is_condition
 
     def _expand_home_names(self, words: Sequence[Word]) -> Iterator[Word]:
-        """The words with short names of homes in full: 上滩村、下滩村代表之家 are two homes."""
+        """Yield the words with short names of homes in full: 上滩村、下滩村代表之家 are two
+        homes.
+        """
         named = [word for word in words if word.role is Role.NAME]
         are_homes = any(word.means.endswith(_HOME) for word in named)
         for word in words:
@@ -249,7 +251,7 @@ class _ClauseBuilder:
 
 
 def _is_leading_frequency(slot: Slot, words: Sequence[Word]) -> bool:
-    """Whether the number stands before all that it counts: 分3次对9个单位进行评议."""
+    """Return whether the number stands before all that it counts: 分3次对9个单位进行评议."""
     return slot.unit in {"次", "场"} and not any(word.role in CONTENT_ROLES for word in words)
 
 

@@ -29,7 +29,8 @@ _OCCASIONS |= {"视察", "调研", "执法检查"}
 
 
 def is_new_topic(scope: ClaimScope, opening: Words, before: Words) -> bool:
-    """Whether a sentence has left the day of the one before: 6月20日，察看道路。对2个站所开展评议.
+    """Return whether a sentence has left the day of the one before:
+    6月20日，察看道路。对2个站所开展评议.
 
     `before` are the words of the sentence before, `opening` those with which this one begins.
     """
@@ -38,7 +39,7 @@ def is_new_topic(scope: ClaimScope, opening: Words, before: Words) -> bool:
 
 
 def is_too_often(scope: ClaimScope, slot: Slot) -> bool:
-    """Whether the number is too great for the one day that was named: 列席党委会议15次."""
+    """Return whether the number is too great for the one day that was named: 列席党委会议15次."""
     is_often = isinstance(slot.value, int | float) and slot.value >= MIN_REPEATED_COUNT
     return (
         scope.time is Time.EVENT
@@ -49,12 +50,12 @@ def is_too_often(scope: ClaimScope, slot: Slot) -> bool:
 
 
 def single_occasion(words: Words) -> Words:
-    """The one occasion among the words; none where there are several (通过走访、座谈)."""
+    """Return the one occasion among the words; none where there are several (通过走访、座谈)."""
     occasions = words & _OCCASIONS
     return occasions if len(occasions) == 1 else frozenset()
 
 
 def occasion_of(text: str, words: Sequence[Word]) -> Words:
-    """The occasion of a clause; none where it is one way of many: 通过走访等渠道."""
+    """Return the occasion of a clause; none where it is one way of many: 通过走访等渠道."""
     is_example = bool(words) and _WAYS.search(text, words[0].start, words[-1].end)
     return frozenset() if is_example else single_occasion(says_of(words))

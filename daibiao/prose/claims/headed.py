@@ -12,7 +12,7 @@ from dataclasses import replace
 from daibiao.prose.claims.subjects import BODIES, CHANNELS, PLACES, SOME, Subject, subjects_in
 from daibiao.prose.lexicon.vocabulary import Role, Word
 
-_A_PART = re.compile(
+_PART = re.compile(
     "(?P<some>[一二三四五六七八九十]次会议(?=代表建议|建议|议案)|(?<=[、）])第[一二三四五六七八九十]{1,2}次会议$"
     "|(?<![和及与])(?<![会间]、)(?:闭会|大会|会议)期间(?=(?:代表|提出|收到|的){0,3}建议)|(?<=[、）.])重点(?:督办)?建议(?![^，]*，)"
     "|配合(?:上级|[省市县区]{1,3})人大(?![^，]*，)|[县市区](?:人大)?代表(?:小组|履职|活动|回[乡镇村选])(?![^，]*，))"
@@ -61,7 +61,7 @@ def subject_of(text: str, words: Sequence[Word]) -> Subject | None:
     named = subjects_in(text, start, end, words)
     subject = next((s for s in named if not county or s.start >= county.end()), None)
     if subject is None:
-        part = _A_PART.search(text, start, end)
+        part = _PART.search(text, start, end)
         return part and Subject(part[part.lastgroup or 0], part.lastgroup or SOME, part.start())
     if subject.kind == BODIES and _ADDRESSED.match(text, start):
         return None

@@ -39,7 +39,7 @@ _REVIEW_START = lazy_re(
 _REVIEW_HEADING = lazy_re(
     "总结|回顾|汇报|报告|情况|成效|附[件表录]|[计览细总]表|一年来|过去|的账|做了"
 )
-_A_TITLE = lazy_re("[总小]结|报告|汇报|回顾|工作情况")
+_TITLE = lazy_re("[总小]结|报告|汇报|回顾|工作情况")
 _PERIOD = lazy_re(
     "(?P<years>(?:过去的?|这)[三四五]年|(?<![〇○零一二\\d近])[三四五]年(?:来|间)|本届(?:以来|任期|工作)"
     "|换届以来|任期(?:以来|内))|(?P<unclear>(?<![上下前后])半年(?:以?来|工作))"
@@ -47,7 +47,7 @@ _PERIOD = lazy_re(
     rf"|(?<![上下前后])一年(?:以?来|的?工作)|过去的?一年|全年|今年以来|本年度|(?P<year>{_YEAR})年(?![上下]半|以来|\d|第)"
 )
 _SENTENCE_OPENER = lazy_re(rf"{_ADDRESS}(?:(?:今年|{_YEAR}年)|在|回顾|自)?")
-_A_COUNT = lazy_re(r"\d[余多]?[次件条名个人场期项户起%]")
+_COUNT = lazy_re(r"\d[余多]?[次件条名个人场期项户起%]")
 _FIRST = lazy_re(r"\W*第?(?:[一1](?![一二三四五六七八九十\d])|[①⑴])")
 
 
@@ -97,7 +97,7 @@ class Introductions:
         """Carry an unnumbered heading's plan or period over to later unnumbered headings."""
         if scope.mood is Mood.PLAN:
             self.active.append(Introduction(0))
-        elif scope.time is Time.YEARS or (scope.time is not Time.YEAR and _A_TITLE.search(heading)):
+        elif scope.time is Time.YEARS or (scope.time is not Time.YEAR and _TITLE.search(heading)):
             self.active.append(Introduction(0, scope.time, scope.months))
 
     def start_line(self, line: str) -> None:
@@ -120,7 +120,7 @@ class Introductions:
                 intro for intro in self.active if intro.time is None or intro.depth < depth
             ]
             self.active = remaining + [Introduction(depth, *time)] * (time[0] is not Time.YEAR)
-        self.is_opening &= not _A_COUNT.search(line)
+        self.is_opening &= not _COUNT.search(line)
 
     def _end_plans(self) -> None:
         self.active = [intro for intro in self.active if intro.time is not None]
@@ -148,7 +148,7 @@ class Introductions:
         """Return the period of all that follows if the line opens the report or a list, else
         None.
         """
-        if not (announces or (self.is_opening and not _A_COUNT.search(line))):
+        if not (announces or (self.is_opening and not _COUNT.search(line))):
             return None
         period = None
         for sentence in re.findall("[^。！？]+", line):

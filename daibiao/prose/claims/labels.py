@@ -28,7 +28,7 @@ _MAX_UNKNOWN_LENGTH = 2
 
 
 def begins_an_item(text: str, clause: Clause) -> bool:
-    """Whether the clause begins a new item of a list: 二是建议办理有拖延."""
+    """Return whether the clause begins a new item of a list: 二是建议办理有拖延."""
     return bool(clause.words and _NEXT_ITEM.match(text, clause.words[0].start))
 
 

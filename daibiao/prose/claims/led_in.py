@@ -49,7 +49,7 @@ _GOVERNMENT = lazy_re(
 def attach_subjects(
     text: str, line: RunningLine, words: Sequence[Word], claims: Sequence[Claim]
 ) -> Iterator[Claim]:
-    """The claims of a line, each with the subject that led in to it."""
+    """Yield the claims of a line, each with the subject that led in to it."""
     carried: Subject | None = None
     previous: tuple[Subject | None, Sequence[Claim]] = (None, ())
     distance, is_begun, is_a_lead = 0, False, True

@@ -304,7 +304,9 @@ class LineReader:
         )
 
     def _content_words(self, part: ClausePart) -> Sequence[Word]:
-        """The words that say what is counted, from the clause before where the part has none."""
+        """Return the words that say what is counted, from the clause before where the part has
+        none.
+        """
         is_bare = all(word.role in _CONTENTLESS_ROLES for word in part.own)
         is_bare &= not things_classified_by(
             (w.means for w in part.own if w.role is Role.NAME), self.names

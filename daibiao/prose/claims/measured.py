@@ -47,7 +47,7 @@ def scope_at_number(scope: ClaimScope, part: ClausePart, year: int | None) -> Cl
 
 
 def names_top_performer(text: str, clause: Clause) -> bool:
-    """Whether the clause speaks of whoever has most: 最远的杏峪村走了19户次."""
+    """Return whether the clause speaks of whoever has most: 最远的杏峪村走了19户次."""
     is_singled_out = not clause.parts and text.endswith(_SUPERLATIVES, 0, clause.end)
     is_singled_out |= bool(clause.words and _ONLY_ONE.match(text, clause.words[0].start))
     return is_singled_out or any(word.means == "top" for word in clause.words)
@@ -74,7 +74,7 @@ def _is_comparison_target(part: ClausePart) -> bool:
 
 
 def _is_unnamed_maximum(part: ClausePart, scope: ClaimScope) -> bool:
-    """Whether the number is the greatest of some that nobody names: 走访最多的达36户次."""
+    """Return whether the number is the greatest of some that nobody names: 走访最多的达36户次."""
     is_named = scope.owner or any(word.role is Role.NAME for word in part.own)
     is_top = any(word.means == "top" for word in part.before if word.role is Role.AGAINST)
     return is_top and not is_named and part.slot.unit not in _CATEGORY_UNITS

@@ -62,7 +62,7 @@ def without_origins(
 
 
 def _is_origin(text: str, words: Sequence[Word], names: Names) -> bool:
-    """Whether the place only says where somebody is from: 上滩村代表王建国."""
+    """Return whether the place only says where somebody is from: 上滩村代表王建国."""
     place, *others = words
     if text.endswith(_LOCATIVE_PREFIXES, 0, place.start):
         return False

@@ -14,7 +14,7 @@ EXISTENTIALS = frozenset({"有", "已有", "还有", "只有", "仅有", "共有
 
 
 def words_from_verb(text: str, words: Sequence[Word]) -> Sequence[Word]:
-    """The words from the verb on: 在3个代表之家举办各类培训 counts courses, not homes."""
+    """Return the words from the verb on: 在3个代表之家举办各类培训 counts courses, not homes."""
     doing = (n for n, word in enumerate(words) if text[word.start : word.end] in _HOLDING_VERBS)
     return words[next(doing, len(words)) :]
 

@@ -57,7 +57,7 @@ _MANNER_MARKERS = (
 )
 _OUR = ("我", "咱", "本", "这个")
 # 第一组负责3项; not 第一组织生活
-_A_GROUP = lazy_re("第[一二三四五六七八九十]{1,2}(?:[^\\W\\d]{2}小|小)?组(?![织成建])")
+_GROUP = lazy_re("第[一二三四五六七八九十]{1,2}(?:[^\\W\\d]{2}小|小)?组(?![织成建])")
 _ME = frozenset({"我", "本人"})
 _MASKED = frozenset({"某", "某某"})
 _NO_NAME = lazy_re("^[受因赶趁把让给]|[前后时]$")
@@ -82,7 +82,7 @@ def resolve_demonstrative(
 
 
 def has_several_owners(parts: Sequence[ClausePart]) -> bool:
-    """Whether the parts name several places, so that what follows may be of any: 化解6起."""
+    """Return whether the parts name several places, so that what follows may be of any: 化解6起."""
     named = [{word.means for word in part.own if word.role is Role.NAME} for part in parts]
     return len({frozenset(names) for names in named if names}) > 1 and all(named)
 
@@ -184,7 +184,7 @@ def _find_demonstrative(text: str, clause: Clause) -> str:
         phrase = text[word.start : word.end]
         if word.means == THAT and (phrase.startswith(_OUR) or word is clause.words[0]):
             return phrase
-    group = _A_GROUP.match(text, clause.words[0].start, clause.end) if clause.words else None
+    group = _GROUP.match(text, clause.words[0].start, clause.end) if clause.words else None
     return group[0] if group else ""
 
 
@@ -202,7 +202,7 @@ def _unknown_name(text: str, word: Word, other: Word, first: Word | None) -> str
 
 
 def _is_person(name: str) -> bool:
-    """Whether the text is a person's name, also where it is masked: 张建国, 王某."""
+    """Return whether the text is a person's name, also where it is masked: 张建国, 王某."""
     if name[1:] in _MASKED:
         return True
     return len(name) == _FULL_NAME_LENGTH and name[0] not in _ADVERBS and may_be_a_name(name)

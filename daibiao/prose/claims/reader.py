@@ -39,7 +39,9 @@ _COUNTED = frozenset({"意见", "建议", "代表建议", "问题", "纠纷"})
 def read_claims(
     text: str, slots: Sequence[Slot] | None = None, names: Names = NO_NAMES
 ) -> tuple[Claim, ...]:
-    """The claim of each slot, in order; `names` are those of the town's places and people."""
+    """Return the claim of each slot, in order; `names` are those of the town's places and
+    people.
+    """
     quantity_slots = parse(text).slots if slots is None else slots
     year = parse(text).reported_year(Basis.MENTIONED)
     names = names if isinstance(names, NameBook) else NameBook(names)
@@ -76,7 +78,9 @@ def read_claims(
 
 
 def is_on_suggestions(text: str) -> bool:
-    """Whether its title says that the paper is on how the deputies' suggestions were handled."""
+    """Return whether its title says that the paper is on how the deputies' suggestions were
+    handled.
+    """
     return _ON_SUGGESTIONS.match(text) is not None
 
 
@@ -90,7 +94,7 @@ def _limit_to_period(text: str, word: Word, above: ClaimScope) -> Word:
 
 
 def _is_next_row(text: str, start: int, end: int) -> bool:
-    """Whether two lines are rows of one table, so that 办结｜150条 are of the row above."""
+    """Return whether two lines are rows of one table, so that 办结｜150条 are of the row above."""
     return text.count("\n", start, end) == 1 and text.find("。", start, end) < 0
 
 

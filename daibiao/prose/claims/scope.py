@@ -148,13 +148,13 @@ class ClaimScope:
         return replace(self, time=Time.YEAR, months="") if is_before else self
 
     def _in_months(self, months: str) -> ClaimScope:
-        """The scope narrowed to these months; 去年上半年 is no part of this year."""
+        """Return the scope narrowed to these months; 去年上半年 is no part of this year."""
         if self.time is Time.PAST:
             return replace(self, is_said=True)
         return replace(self, time=Time.PART, months=months, is_said=True)
 
     def _in_year(self, named_year: int, year: int | None, *, is_since: bool) -> ClaimScope:
-        """The scope of a year that is named; one after the report's is its outlook."""
+        """Return the scope of a year that is named; one after the report's is its outlook."""
         if named_year == year or (year is None and not is_since):
             return self._with_time("year", year)
         if year is not None and named_year > year:

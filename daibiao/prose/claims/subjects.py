@@ -42,13 +42,13 @@ _AS_AN_EXAMPLE = lazy_re(
 )
 _MARK = r"[\W\d]*(?:[一二三四五六七八九十]{1,2}[是\W]+)?"
 # 南坪选区; a town only after a modifier: 隔河相望的白杨乡
-_A_PLACE = lazy_re(
+_PLACE = lazy_re(
     rf"{_MARK}(?P<told>[^，]{{0,10}}的)??"
     r"(?P<name>[^\W各全每个的在进我本]{2,3}?(?:村|社区|选区|片区|(?(told)[乡镇]|(?!))))"
     "(?![村镇乡亲])(?<![城下家返侨水山茶]乡)(?<![城集乡村小强大业]镇)(?<![农乡入到行山]村)"
 )
 # （三）樟溪站, 第二小组: all that a heading says
-_A_HOME = lazy_re(
+_HOME = lazy_re(
     rf"{_MARK}(?P<name>(?:第[一二三四五六七八九十]{{1,2}}|(?![各全每建办用管抓]|打造)[^\W的好强实活]{{2,3}}?)"
     "(?:人大)?(?:代表)?(?:中心站|联络站|工作站|站|之家|小组))(?:的?(?:工作|活动|运行|接待|履职)?情况)?$"
 )
@@ -128,9 +128,9 @@ def _find_other_actors(text: str, words: Sequence[Word], start: int, end: int) -
     """Yield actors other than the whole congress: 南坪选区, 市人大, 住在外岛的代表."""
     inside = [word for word in words if start <= word.start < end]
     unknown = {word.start for word in inside if word.role is Role.UNKNOWN}
-    if (match := _A_PLACE.match(text, start, end)) and match.start("name") in unknown:
+    if (match := _PLACE.match(text, start, end)) and match.start("name") in unknown:
         yield Subject(match["name"], BODIES, match.start("name"))
-    if (match := _A_HOME.match(text, start, end)) and _is_unknown_name(match, inside):
+    if (match := _HOME.match(text, start, end)) and _is_unknown_name(match, inside):
         yield Subject(match["name"], BODIES, match.start("name"))
     body = next((word for word in inside if word.role is Role.BODY), None)
     is_other = (
@@ -152,7 +152,7 @@ def _is_unknown_name(match: re.Match[str], words: Sequence[Word]) -> bool:
 
 
 def _is_a_word(subject: Subject, words: Sequence[Word]) -> bool:
-    """Whether it is no part of a name or a time, and not the ends of two other words."""
+    """Return whether it is no part of a name or a time, and not the ends of two other words."""
     overlapping = [word for word in words if word.start < subject.end and subject.start < word.end]
     known = [word for word in overlapping if word.role is not Role.UNKNOWN]
     if any(word.role in {Role.NAME, Role.TOWN, Role.WHEN} for word in known):

@@ -141,7 +141,9 @@ def universal_quantifiers(text: str, part: ClausePart) -> Iterator[str]:
 
 
 def is_source(text: str, clause: Clause) -> bool:
-    """Whether a body only gave what is counted, and does not act in what follows: 上级点出的5条."""
+    """Return whether a body only gave what is counted, and does not act in what follows:
+    上级点出的5条.
+    """
     if clause.subject is None or clause.subject.role is not Role.BODY or not clause.parts:
         return False
     slot = clause.parts[-1].slot

@@ -20,7 +20,7 @@ _STOCK_PHRASES = (
 )
 # 内容很实在, 效果十分明显; 很不满意 is an answer that is counted
 _DEGREE = "(?:很|十分|非常|格外|更加|越来越)(?!不?满意|少|多?次)[\u4e00-\u9fff]{1,3}"
-_A_NUMBER = r"[\d两二三四五六七八九十]"
+_NUMBER = r"[\d两二三四五六七八九十]"
 _COMMENT = re.compile(
     rf"(?:{_DEGREE}|{_DONE}{_VERY}[\u4e00-\u9fff]{{1,4}}|{_VERY}(?:受到?|得到|赢得){_PEOPLE}的?{_PRAISE}"
     rf"|{_STOCK_PHRASES})(?=[，。；：,;\n]|$)"
@@ -75,7 +75,7 @@ _COMMENT = re.compile(
     r"|像这样的|线上线下(?=共?收集|累计)"
     # 对安全生产法、水污染防治条例实施情况开展执法检查2次: all that were checked are named
     r"|(?:[对就]|开展)[^，。；\d]{2,16}(?:法|条例)》?[、和][^，。；\d]{2,30}?"
-    rf"(?=(?:开展|进行)了?执法检查{_A_NUMBER}|(?<=[法例规》])执法检查{_A_NUMBER})"
+    rf"(?=(?:开展|进行)了?执法检查{_NUMBER}|(?<=[法例规》])执法检查{_NUMBER})"
     # 地处县境西北: where the town lies is nobody who acts
     r"|(?:地处|位于|坐落[于在])[^，。；：\d]{2,16}(?=[，。；])"
     # 边看边议, 随到随办

@@ -72,7 +72,7 @@ _IN_WORDS = {months: words for words, months in reversed(_SPANS.items())}
 
 
 def format_months(months: str) -> str:
-    """The months in words: 上半年 for 1-6, 3月 for 3."""
+    """Return the months in words: 上半年 for 1-6, 3月 for 3."""
     return _IN_WORDS.get(months) or f"{months.replace('-', '至')}月"
 
 
@@ -89,7 +89,7 @@ def _constant(code: str) -> Meaning:
 
 
 def year_of(text: str) -> int:
-    """The year that a text begins with: 2024 for 2024年 and for 二〇二四年."""
+    """Return the year that a text begins with: 2024 for 2024年 and for 二〇二四年."""
     return int(text[:4].translate(_DIGITS))
 
 

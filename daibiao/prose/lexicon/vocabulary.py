@@ -247,7 +247,9 @@ def _role_of_time(meaning: str) -> tuple[Role, str]:
 
 
 def _best_at(text: str, at: int, end: int, names: Names, name_lengths: Lengths) -> Word | None:
-    """The longest word, unless it cuts the next one in two: 已收集 is 已 and 收集, not 已收."""
+    """Return the longest word, unless it cuts the next one in two: 已收集 is 已 and 收集, not
+    已收.
+    """
     word = _word_at(text, at, end, names, name_lengths)
     if word is None or word.role is Role.NAME or word.end == end:
         return word

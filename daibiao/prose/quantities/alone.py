@@ -102,7 +102,7 @@ def step_noun(phrase: str, verb: str, unit: str, thing: str) -> str:
 
 
 def _part(phrase: str, verb: str, thing: str) -> str:
-    """The name of a part of what was counted: 按期答复建议, 报县意见, 整改隐患."""
+    """Return the name of a part of what was counted: 按期答复建议, 报县意见, 整改隐患."""
     short = nouns.topic_of(thing) or thing[-2:]
     if "闭会" in phrase:
         return "闭会" + short

@@ -34,44 +34,54 @@ _AND = re.compile("、|和|及|与")
 _COLLECTED_NOUN = re.compile("的?(?:问题|意见|建议)")
 
 
-def counts_the_list_before(spot: Candidate) -> bool:
-    """Whether the number only counts the list before it: 上滩村、杏墩村两个代表之家."""
-    if not spot.is_numeral or spot.measure not in {"个", "家", "类"} or spot.at_clause_end:
+def counts_the_list_before(candidate: Candidate) -> bool:
+    """Return whether the number only counts the list before it: 上滩村、杏墩村两个代表之家."""
+    if (
+        not candidate.is_numeral
+        or candidate.measure not in {"个", "家", "类"}
+        or candidate.at_clause_end
+    ):
         return False
-    items = _AND.split(_BOUNDARY.split(spot.before)[-1])
-    return len(items) > 1 and len(items) == to_number(spot.number) and all(items)
+    items = _AND.split(_BOUNDARY.split(candidate.before)[-1])
+    return len(items) > 1 and len(items) == to_number(candidate.number) and all(items)
 
 
-def announces_a_list(spot: Candidate) -> bool:
-    """Whether the number only says how many items the text goes on to list."""
-    if spot.measure.endswith("方面"):
-        if re.match(r"\d", spot.after):
+def announces_a_list(candidate: Candidate) -> bool:
+    """Return whether the number only says how many items the text goes on to list."""
+    if candidate.measure.endswith("方面"):
+        if re.match(r"\d", candidate.after):
             return False
-        return not (_COLLECTING_VERB.search(spot.before) and _COLLECTED_NOUN.match(spot.after))
-    if not spot.measure.startswith(tuple("个项条本种类件")):
+        return not (
+            _COLLECTING_VERB.search(candidate.before) and _COLLECTED_NOUN.match(candidate.after)
+        )
+    if not candidate.measure.startswith(tuple("个项条本种类件")):
         return False
-    if spot.measure == "个" and _SLOGAN_NOUNS.match(spot.after):
+    if candidate.measure == "个" and _SLOGAN_NOUNS.match(candidate.after):
         return True
-    if spot.measure == "件" and re.match("事(?![项业故件])", spot.after):
-        return spot.is_numeral or len(spot.number) < _TWO_DIGITS  # nobody lists 19件事
-    return bool(_LIST_CUE.search(spot.before)) or _list_follows(spot)
+    if candidate.measure == "件" and re.match("事(?![项业故件])", candidate.after):
+        return candidate.is_numeral or len(candidate.number) < _TWO_DIGITS  # nobody lists 19件事
+    return bool(_LIST_CUE.search(candidate.before)) or _list_follows(candidate)
 
 
-def _list_follows(spot: Candidate) -> bool:
-    noun, opening, rest = _split_at_opening(spot.after)
+def _list_follows(candidate: Candidate) -> bool:
+    noun, opening, rest = _split_at_opening(candidate.after)
     if opening == "：":
-        return _items_follow(spot, noun, rest)
-    if opening == "（" and spot.writing is not Writing.MARK:
-        announced = spot.is_numeral or _ITEMS.match(spot.after)
+        return _items_follow(candidate, noun, rest)
+    if opening == "（" and candidate.writing is not Writing.MARK:
+        announced = candidate.is_numeral or _ITEMS.match(candidate.after)
         return bool(announced) and _is_listing(re.split("[）)]", rest)[0])
-    return spot.is_numeral and bool(_LIST_VERBS.search(spot.before) and _ITEMS.match(spot.after))
+    return candidate.is_numeral and bool(
+        _LIST_VERBS.search(candidate.before) and _ITEMS.match(candidate.after)
+    )
 
 
-def _items_follow(spot: Candidate, noun: str, rest: str) -> bool:
+def _items_follow(candidate: Candidate, noun: str, rest: str) -> bool:
     if _FIRST_ITEM.match(rest):
-        return bool(noun) or spot.is_numeral
+        return bool(noun) or candidate.is_numeral
     ends_here = not rest.partition("\n")[0].strip()
-    return spot.is_numeral and (ends_here or _matches_item_count(spot, re.split("[。；]", rest)[0]))
+    return candidate.is_numeral and (
+        ends_here or _matches_item_count(candidate, re.split("[。；]", rest)[0])
+    )
 
 
 def _split_at_opening(after: str) -> tuple[str, str, str]:
@@ -81,8 +91,8 @@ def _split_at_opening(after: str) -> tuple[str, str, str]:
     return match[1], "：" if match[2] in "：:" else "（", after[match.end() :]
 
 
-def _matches_item_count(spot: Candidate, listing: str) -> bool:
-    return not re.search(r"\d", listing) and listing.count("、") + 1 == to_number(spot.number)
+def _matches_item_count(candidate: Candidate, listing: str) -> bool:
+    return not re.search(r"\d", listing) and listing.count("、") + 1 == to_number(candidate.number)
 
 
 def _is_listing(text: str) -> bool:

@@ -51,7 +51,7 @@ class NameBlank:
 
 
 def find_name_blanks(text: str, slots: Iterable[Slot] | None = None) -> tuple[NameBlank, ...]:
-    """The placeholders of `text` that no quantity slot takes, in order.
+    """Return the placeholders of `text` that no quantity slot takes, in order.
 
     `slots` are those of `text`, where they are known already.
     """

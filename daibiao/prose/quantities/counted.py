@@ -73,7 +73,7 @@ def _simplify(before: str) -> str:
 
 
 def _strip_lead_in(clause: str) -> str:
-    """The clause from its verb on: 走访选民 of 各小组先后走访选民."""
+    """Return the clause from its verb on: 走访选民 of 各小组先后走访选民."""
     for match in _LEAD_IN.finditer(clause):
         if starting_verb(clause[match.end() :]):
             clause = clause[match.end() :]
@@ -94,17 +94,17 @@ class SlotReader:
     last_was_event: bool = False
     noun_by_unit: dict[str, str] = field(default_factory=dict)
 
-    def read(self, spot: Candidate, unit: str) -> tuple[str, str]:
-        """The noun counted and the verb."""
-        clause = self._clause(spot, unit)
-        self.end = spot.end
+    def read(self, candidate: Candidate, unit: str) -> tuple[str, str]:
+        """Return the noun counted and the verb."""
+        clause = self._clause(candidate, unit)
+        self.end = candidate.end
         if unit in _SHARE_UNITS:
-            return self._share(spot, clause)
-        noun, verb = self._noun_and_verb(spot, clause)
+            return self._share(candidate, clause)
+        noun, verb = self._noun_and_verb(candidate, clause)
         self.verb = verb or self.verb
         if verb == "其中" and noun in {"党员", "妇女", "少数民族"}:
             noun += "代表"
-        full_noun = nouns.full_form(nouns.fit_to_unit(noun, unit, spot.sentence_before))
+        full_noun = nouns.full_form(nouns.fit_to_unit(noun, unit, candidate.sentence_before))
         self.label = (
             clause.words if verb == "其中" and unit not in nouns.PERSON_UNITS else full_noun
         )
@@ -119,12 +119,16 @@ class SlotReader:
         self.noun_by_unit[unit], self.last_was_event = full_noun, unit in nouns.EVENT_UNITS
         return full_noun, verb
 
-    def _clause(self, spot: Candidate, unit: str) -> _Clause:
+    def _clause(self, candidate: Candidate, unit: str) -> _Clause:
         """Return the words back to the last punctuation mark or quantity."""
-        since = min(len(spot.before), spot.start - self.end) if self.end else len(spot.before)
-        parts = _PUNCTUATION.split(_simplify(spot.before[len(spot.before) - since :]))
+        since = (
+            min(len(candidate.before), candidate.start - self.end)
+            if self.end
+            else len(candidate.before)
+        )
+        parts = _PUNCTUATION.split(_simplify(candidate.before[len(candidate.before) - since :]))
         own = parts[-1]
-        linked = _CONNECTED.search(spot.before[: len(spot.before) - len(own)])
+        linked = _CONNECTED.search(candidate.before[: len(candidate.before) - len(own)])
         return _Clause(
             words=_strip_lead_in(_ADVERBS.sub("", own)),
             unit=unit,
@@ -132,8 +136,8 @@ class SlotReader:
             earlier=parts[-2] if len(parts) > 1 else "",
         )
 
-    def _share(self, spot: Candidate, clause: _Clause) -> tuple[str, str]:
-        verb = ending_verb(spot.clause_before)
+    def _share(self, candidate: Candidate, clause: _Clause) -> tuple[str, str]:
+        verb = ending_verb(candidate.clause_before)
         if verb.startswith("占"):
             return f"{self.label}占比", "占"
         named = nouns.last_rate(clause.words)
@@ -145,26 +149,30 @@ class SlotReader:
         if "占" in clause.words:
             return "占比", "占"
         if not self.rate and clause.unit == "分":
-            return ("评议得分" if "评议" in spot.sentence_before else "得分"), verb or self.verb
+            return (
+                "评议得分" if "评议" in candidate.sentence_before else "得分"
+            ), verb or self.verb
         return self.rate, verb or self.verb
 
-    def _noun_and_verb(self, spot: Candidate, clause: _Clause) -> tuple[str, str]:
-        trailing = "" if spot.at_clause_end else nouns.after_number(spot.after, clause.unit)
+    def _noun_and_verb(self, candidate: Candidate, clause: _Clause) -> tuple[str, str]:
+        trailing = (
+            "" if candidate.at_clause_end else nouns.after_number(candidate.after, clause.unit)
+        )
         if clause.unit == "票":
             vote = (trailing or clause.words)[:2]
             return (f"{vote}票", vote) if vote in _VOTES else ("得票", "获")
-        return self._read_following(spot, clause, trailing) or self._read_preceding(clause)
+        return self._read_following(candidate, clause, trailing) or self._read_preceding(clause)
 
     def _read_following(
-        self, spot: Candidate, clause: _Clause, trailing: str
+        self, candidate: Candidate, clause: _Clause, trailing: str
     ) -> tuple[str, str] | None:
         """Return (noun, verb) from the words after the number, or None."""
         if trailing and starting_verb(trailing) and clause.unit in nouns.PERSON_UNITS:
             return self._doers(clause, starting_verb(trailing))
-        if done := alone.trailing_step(spot.after, clause.unit, self.last_topic):
+        if done := alone.trailing_step(candidate.after, clause.unit, self.last_topic):
             return done
         if trailing and not (clause.words.endswith("的") and clause.unit in nouns.NOUN_BY_UNIT):
-            return self._with_noun_after(spot, clause, trailing)
+            return self._with_noun_after(candidate, clause, trailing)
         return None
 
     def _read_preceding(self, clause: _Clause) -> tuple[str, str]:
@@ -181,13 +189,15 @@ class SlotReader:
         return self._with_noun_before(clause)
 
     def _doers(self, clause: _Clause, doing: str) -> tuple[str, str]:
-        """The people who are counted: named before the number, or called by what they do."""
+        """Return the people who are counted: named before the number, or called by what they do."""
         verb, noun = leading_verb(clause.words)
         if noun and verb and verb not in _WEAK_VERBS:
             return noun, verb
         return alone.actor_noun(doing), doing
 
-    def _with_noun_after(self, spot: Candidate, clause: _Clause, trailing: str) -> tuple[str, str]:
+    def _with_noun_after(
+        self, candidate: Candidate, clause: _Clause, trailing: str
+    ) -> tuple[str, str]:
         """Return (noun, verb) for 召开3次会议; 通报一次进度 counts the verb instead."""
         last_verb = ending_verb(clause.words)
         if (
@@ -196,21 +206,21 @@ class SlotReader:
             and not nouns.is_event(trailing)
         ):
             return last_verb, last_verb
-        if trailing == "代表" and "述职" in _PUNCTUATION.split(spot.after)[0]:
+        if trailing == "代表" and "述职" in _PUNCTUATION.split(candidate.after)[0]:
             trailing = "述职代表"
-        verb = self._verb_before(spot, clause, trailing)
+        verb = self._verb_before(candidate, clause, trailing)
         return alone.object_of(verb, trailing, "")[0] if trailing in {
             "村",
             "单位",
         } else trailing, verb
 
-    def _verb_before(self, spot: Candidate, clause: _Clause, trailing: str) -> str:
+    def _verb_before(self, candidate: Candidate, clause: _Clause, trailing: str) -> str:
         verb = leading_verb(clause.words)[0] or ending_verb(clause.words)
         if verb and verb not in _WEAK_VERBS:
             return verb
         if clause.joined and not verb and self.verb:
             return self.verb
-        later = spot.after.lstrip("“的")[len(trailing) :]
+        later = candidate.after.lstrip("“的")[len(trailing) :]
         return starting_verb(_PUNCTUATION.split(later)[0]) or verb or "有"
 
     def _with_noun_before(self, clause: _Clause) -> tuple[str, str]:
@@ -267,7 +277,7 @@ class SlotReader:
         return alone.step_noun(phrase, verb, clause.unit, thing)
 
     def _category(self, clause: _Clause, phrase: str) -> str:
-        """The name of one kind of what was counted before: 农业农村16件."""
+        """Return the name of one kind of what was counted before: 农业农村16件."""
         noun, unit = phrase.rstrip("为达共约 "), clause.unit
         if noun in nouns.FULL_FORMS or unit not in nouns.NOUN_BY_UNIT or unit == "项":
             return noun

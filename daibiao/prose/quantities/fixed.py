@@ -22,55 +22,61 @@ _MAX_NAME_LENGTH = 14
 _CLOSES = re.compile("[”》〉」’]")
 
 
-def starts_another_word(spot: Candidate) -> bool:
+def starts_another_word(candidate: Candidate) -> bool:
     """Return whether the measure word is the start of another word: XX个体户, 三条例."""
-    digits = spot.writing is Writing.ARABIC
-    named = spot.writing is Writing.MARK and spot.measure in NOT_AFTER_A_MARK
-    return named or is_another_word(spot.measure, spot.after[:3], digits=digits)
+    digits = candidate.writing is Writing.ARABIC
+    named = candidate.writing is Writing.MARK and candidate.measure in NOT_AFTER_A_MARK
+    return named or is_another_word(candidate.measure, candidate.after[:3], digits=digits)
 
 
-def is_in_code(spot: Candidate) -> bool:
+def is_in_code(candidate: Candidate) -> bool:
     """Return whether the number is part of a code, a price or a longer number."""
-    return bool(_GLUED.search(spot.before[-3:]))
+    return bool(_GLUED.search(candidate.before[-3:]))
 
 
-def is_non_score_fen(spot: Candidate) -> bool:
+def is_non_score_fen(candidate: Candidate) -> bool:
     """Return whether 分 means something other than points: 十分重要, 三分之二, 九时三十分."""
-    if not spot.measure.startswith("分"):
+    if not candidate.measure.startswith("分"):
         return False
-    if spot.before.endswith(("时", "点", ":")):
+    if candidate.before.endswith(("时", "点", ":")):
         return True
-    scored = spot.before.endswith(tuple("得扣加计达高低满共"))
-    return spot.is_numeral and not scored
+    scored = candidate.before.endswith(tuple("得扣加计达高低满共"))
+    return candidate.is_numeral and not scored
 
 
-def is_in_idiom(spot: Candidate) -> bool:
-    """Whether the numeral belongs to an idiom: 一件件, 一事一议, 千家万户."""
-    if not spot.is_numeral:
+def is_in_idiom(candidate: Candidate) -> bool:
+    """Return whether the numeral belongs to an idiom: 一件件, 一事一议, 千家万户."""
+    if not candidate.is_numeral:
         return False
-    if spot.measure == "字" and spot.before.endswith("”"):
+    if candidate.measure == "字" and candidate.before.endswith("”"):
         return True  # 突出“规范”二字
-    if spot.after.startswith(("一", "百分之")) or spot.after.startswith(spot.measure):
+    if candidate.after.startswith(("一", "百分之")) or candidate.after.startswith(
+        candidate.measure
+    ):
         return True
-    if spot.number == "一" and (_ONE_NEXT.match(spot.after) or _ONE_BEFORE.search(spot.before)):
+    if candidate.number == "一" and (
+        _ONE_NEXT.match(candidate.after) or _ONE_BEFORE.search(candidate.before)
+    ):
         return True
-    parallel = re.match("[一两三五千万百]([\u4e00-\u9fff])", spot.after)
-    return bool(parallel and spot.number in _REPEATED and parallel[1] not in "名人次位")
+    parallel = re.match("[一两三五千万百]([\u4e00-\u9fff])", candidate.after)
+    return bool(parallel and candidate.number in _REPEATED and parallel[1] not in "名人次位")
 
 
-def is_in_slogan(spot: Candidate) -> bool:
-    """Whether the number belongs to a name that everybody knows: 八项规定, 三个代表."""
-    return spot.is_numeral and bool(_FAMOUS.match(spot.number + spot.measure + spot.after[:4]))
+def is_in_slogan(candidate: Candidate) -> bool:
+    """Return whether the number belongs to a name that everybody knows: 八项规定, 三个代表."""
+    return candidate.is_numeral and bool(
+        _FAMOUS.match(candidate.number + candidate.measure + candidate.after[:4])
+    )
 
 
-def is_in_quoted_name(spot: Candidate) -> bool:
-    """Whether the number stands in a quoted name: “十有”, “5个一”, 《三项规定》."""
-    if not _CLOSES.search(spot.after[: _MAX_NAME_LENGTH + 1]):
+def is_in_quoted_name(candidate: Candidate) -> bool:
+    """Return whether the number stands in a quoted name: “十有”, “5个一”, 《三项规定》."""
+    if not _CLOSES.search(candidate.after[: _MAX_NAME_LENGTH + 1]):
         return False
     for opening, closing in _QUOTE_PAIRS:
-        inside = spot.before.rfind(opening)
-        if inside > spot.before.rfind(closing):
-            reach = spot.after.find(closing)
-            near = 0 <= reach <= _MAX_NAME_LENGTH >= len(spot.before) - inside
-            return near and (spot.writing is not Writing.MARK or opening == "《")
+        inside = candidate.before.rfind(opening)
+        if inside > candidate.before.rfind(closing):
+            reach = candidate.after.find(closing)
+            near = 0 <= reach <= _MAX_NAME_LENGTH >= len(candidate.before) - inside
+            return near and (candidate.writing is not Writing.MARK or opening == "《")
     return False

@@ -88,7 +88,7 @@ MEASURE = "(?:" + "|".join(map(re.escape, WORDS)) + ")" + _EITHER
 
 
 def is_another_word(measure: str, after: str, *, digits: bool) -> bool:
-    """Whether `measure` with what follows is no measure word: XX个体, 三条例, 2个月."""
+    """Return whether `measure` with what follows is no measure word: XX个体, 三条例, 2个月."""
     loose = _AFTER_DIGITS.get(measure)
     if loose and loose.match(after):
         return True

@@ -37,9 +37,9 @@ REASONS: tuple[tuple[str, Callable[[Candidate], bool]], ...] = (
 )
 
 
-def rejection_reason(spot: Candidate) -> str | None:
+def rejection_reason(candidate: Candidate) -> str | None:
     """Return why the candidate is not a quantity slot, or None if it is one."""
     for name, applies in REASONS:
-        if applies(spot):
+        if applies(candidate):
             return name
     return None

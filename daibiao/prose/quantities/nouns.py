@@ -45,7 +45,7 @@ _MAX_FEE_NAME_LENGTH = 5
 
 
 def after_number(text: str, unit: str = "") -> str:
-    """The noun that begins `text`, up to punctuation, a verb, or a word that ends it."""
+    """Return the noun that begins `text`, up to punctuation, a verb, or a word that ends it."""
     match = _HAN.match(text.lstrip("“的"))
     phrase = match[0] if match else ""
     if _PREDICATE_START.match(phrase):
@@ -66,12 +66,12 @@ def after_number(text: str, unit: str = "") -> str:
 
 
 def is_event(noun: str) -> bool:
-    """Whether `noun` names something that happens: 协调会, 执法检查."""
+    """Return whether `noun` names something that happens: 协调会, 执法检查."""
     return bool(_EVENT.search(noun))
 
 
 def quoted_name(words: str, unit: str) -> str:
-    """The name that ends `words`: 《人民日报》 is a newspaper, “代表夜访” itself."""
+    """Return the name that ends `words`: 《人民日报》 is a newspaper, “代表夜访” itself."""
     name = re.split("[“《]", words)[-1].strip("”》")
     if unit in {"场", "场次"} and words.endswith("”") and not is_event(name):
         return name.removeprefix("代表") + "活动"
@@ -79,7 +79,7 @@ def quoted_name(words: str, unit: str) -> str:
 
 
 def last_rate(clause: str) -> str:
-    """The last rate that the clause names: 办结率, 满意度."""
+    """Return the last rate that the clause names: 办结率, 满意度."""
     rates = _RATE.findall(clause)
     return rates[-1] if rates else ""
 

@@ -29,29 +29,35 @@ _SECOND_OF_TWO = re.compile("(?:届|人大)第?[一二三四五六七八九十]{
 _NAMED_PHASE = re.compile(r"(?:工程|项目|建设|改造)")
 
 
-def is_ordinal(spot: Candidate) -> bool:
-    """Whether the number gives a place in an order: 第三次, 前3名, 同一个."""
-    if _ORDINAL.search(spot.before[-24:]):
+def is_ordinal(candidate: Candidate) -> bool:
+    """Return whether the number gives a place in an order: 第三次, 前3名, 同一个."""
+    if _ORDINAL.search(candidate.before[-24:]):
         return True
-    if _REFERENCE_PREFIX.search(spot.before[-3:]):
-        return not spot.measure.endswith(("元", "%", "％"))
-    if spot.measure == "天" and spot.before.endswith("前"):
+    if _REFERENCE_PREFIX.search(candidate.before[-3:]):
+        return not candidate.measure.endswith(("元", "%", "％"))
+    if candidate.measure == "天" and candidate.before.endswith("前"):
         return True
-    return spot.is_numeral and bool(_DETERMINER.search(spot.before[-2:]))
+    return candidate.is_numeral and bool(_DETERMINER.search(candidate.before[-2:]))
 
 
-def is_session_number(spot: Candidate) -> bool:
-    """Whether the number names a session: 十九届三次会议; 召开三次会议 is a quantity."""
-    if not spot.measure.startswith("次"):
+def is_session_number(candidate: Candidate) -> bool:
+    """Return whether the number names a session: 十九届三次会议; 召开三次会议 is a quantity."""
+    if not candidate.measure.startswith("次"):
         return False
-    if _TERM.search(spot.before[-20:]) or _SECOND_OF_TWO.search(spot.before[-20:]):
-        is_named = _SESSION.match(spot.after) or _FIRST_OF_TWO.match(spot.after)
-        return bool(is_named) or spot.before.endswith("届")
-    named = bool(_SESSION.match(spot.after)) and spot.writing is not Writing.ARABIC
-    is_counted = spot.before.endswith(("召开的", "举行的")) and spot.after.startswith("主席团")
-    return named and not (is_counted or follows_verb(spot))
+    if _TERM.search(candidate.before[-20:]) or _SECOND_OF_TWO.search(candidate.before[-20:]):
+        is_named = _SESSION.match(candidate.after) or _FIRST_OF_TWO.match(candidate.after)
+        return bool(is_named) or candidate.before.endswith("届")
+    named = bool(_SESSION.match(candidate.after)) and candidate.writing is not Writing.ARABIC
+    is_counted = candidate.before.endswith(("召开的", "举行的")) and candidate.after.startswith(
+        "主席团"
+    )
+    return named and not (is_counted or follows_verb(candidate))
 
 
-def is_phase_number(spot: Candidate) -> bool:
-    """Whether the number names a phase: 二期工程."""
-    return spot.is_numeral and spot.measure == "期" and bool(_NAMED_PHASE.match(spot.after))
+def is_phase_number(candidate: Candidate) -> bool:
+    """Return whether the number names a phase: 二期工程."""
+    return (
+        candidate.is_numeral
+        and candidate.measure == "期"
+        and bool(_NAMED_PHASE.match(candidate.after))
+    )

@@ -30,7 +30,7 @@ _COUNTED = re.compile(
     "|个(?:固定|村级|镇级)?(?:代表(?:小组|联络[站点]|之家)|候选项目|承办单位)"
 )
 _REGISTER_UNITS = frozenset("次期场件")
-_A_THING = re.compile("(?:会议?|培训|辅导|视察|调研|检查|建议)$")
+_THING = re.compile("(?:会议?|培训|辅导|视察|调研|检查|建议)$")
 _LISTED = re.compile(rf"(?:[\u4e00-\u9fff]：|[{NUMERAL}][次期场件]、)$")
 _ENDS = re.compile("[，。；、和\n]|$")
 _HOMES = ("之家", "联络站", "联络点")
@@ -42,72 +42,97 @@ _DESCRIPTION = re.compile("[就是]|重要|主要|关键|工作|任务|内容")
 _WEAK_VERBS = frozenset("为由从至到作看走打出带")
 
 
-def follows_verb(spot: Candidate) -> bool:
+def follows_verb(candidate: Candidate) -> bool:
     """Return whether the number follows a verb, directly or in a list: 召开三次."""
-    return spot.is_rounded or _continues_list(spot) or bool(ending_verb(spot.before))
+    return candidate.is_rounded or _continues_list(candidate) or bool(ending_verb(candidate.before))
 
 
-def _continues_list(spot: Candidate) -> bool:
-    return bool(_PREVIOUS_ITEM.search(spot.before[-16:]))
+def _continues_list(candidate: Candidate) -> bool:
+    return bool(_PREVIOUS_ITEM.search(candidate.before[-16:]))
 
 
-def is_adverbial_frequency(spot: Candidate) -> bool:
-    """Whether the number says how often the verb behind it happens: 代表三次协调."""
-    return spot.is_numeral and spot.measure == "次" and not _is_in_count_position(spot)
+def is_adverbial_frequency(candidate: Candidate) -> bool:
+    """Return whether the number says how often the verb behind it happens: 代表三次协调."""
+    return (
+        candidate.is_numeral and candidate.measure == "次" and not _is_in_count_position(candidate)
+    )
 
 
-def is_indefinite(spot: Candidate) -> bool:
-    """Whether a small numeral stands where nothing is counted: 一种, 两个文明."""
-    if not spot.is_numeral or spot.is_rounded or spot.measure.startswith(("%", "％")):
+def is_indefinite(candidate: Candidate) -> bool:
+    """Return whether a small numeral stands where nothing is counted: 一种, 两个文明."""
+    if (
+        not candidate.is_numeral
+        or candidate.is_rounded
+        or candidate.measure.startswith(("%", "％"))
+    ):
         return False
-    if spot.number == "一":
-        is_a_home = spot.measure == "个" and spot.at_clause_end and spot.before.endswith(_HOMES)
-        return not (is_a_home or _one_is_counted(spot))
-    if spot.number in {"百", "千", "万"}:
+    if candidate.number == "一":
+        is_a_home = (
+            candidate.measure == "个"
+            and candidate.at_clause_end
+            and candidate.before.endswith(_HOMES)
+        )
+        return not (is_a_home or _one_is_counted(candidate))
+    if candidate.number in {"百", "千", "万"}:
         return True
-    return not _is_in_count_position(spot)
+    return not _is_in_count_position(candidate)
 
 
-def _is_in_count_position(spot: Candidate) -> bool:
-    if len(spot.number) >= _LONG_NUMERAL or follows_verb(spot):
+def _is_in_count_position(candidate: Candidate) -> bool:
+    if len(candidate.number) >= _LONG_NUMERAL or follows_verb(candidate):
         return True
-    if spot.measure == "次" and spot.number != "一" and _HELD.match(spot.after):
+    if candidate.measure == "次" and candidate.number != "一" and _HELD.match(candidate.after):
         return True  # 两次组织代表视察
-    if spot.measure in {"项", "件"} and spot.before.endswith(_SUBJECTS):
+    if candidate.measure in {"项", "件"} and candidate.before.endswith(_SUBJECTS):
         return True  # 对十项实事开展视察
-    if _COUNTED.match(spot.measure + spot.after) or _is_in_list(spot):
+    if _COUNTED.match(candidate.measure + candidate.after) or _is_in_list(candidate):
         return True
-    if spot.measure in _PERSONS or (spot.measure in {"个", "家"} and _PLACES.match(spot.after)):
+    if candidate.measure in _PERSONS or (
+        candidate.measure in {"个", "家"} and _PLACES.match(candidate.after)
+    ):
         return True
-    return spot.at_clause_end and bool(spot.clause_before)
+    return candidate.at_clause_end and bool(candidate.clause_before)
 
 
-def _is_in_list(spot: Candidate) -> bool:
-    """会议两次和主席团会议七次, 正在办理：六件, 分别为七次、三次."""
-    if spot.measure not in _REGISTER_UNITS:
+def _is_in_list(candidate: Candidate) -> bool:
+    """Return True for 会议两次和主席团会议七次, 正在办理：六件, 分别为七次、三次."""
+    if candidate.measure not in _REGISTER_UNITS:
         return False
-    continues = spot.after.startswith((*"和及并就对共",)) and _A_THING.search(spot.before)
-    return bool(continues or (_LISTED.search(spot.before) and _ENDS.match(spot.after)))
+    continues = candidate.after.startswith((*"和及并就对共",)) and _THING.search(candidate.before)
+    return bool(continues or (_LISTED.search(candidate.before) and _ENDS.match(candidate.after)))
 
 
-def _one_is_counted(spot: Candidate) -> bool:
-    """Whether 一 counts: 设主席一名, 组织一次视察; but not 是一项重要工作."""
-    if spot.measure in _VAGUE_MEASURES:
+def _one_is_counted(candidate: Candidate) -> bool:
+    """Return whether 一 counts: 设主席一名, 组织一次视察; but not 是一项重要工作."""
+    if candidate.measure in _VAGUE_MEASURES:
         return False
-    if spot.before.endswith("其中") and spot.measure in _SINGLE:
-        return not _DESCRIPTION.match(spot.after)
-    if spot.measure in {"名", "次"} and _continues_list(spot):
+    if candidate.before.endswith("其中") and candidate.measure in _SINGLE:
+        return not _DESCRIPTION.match(candidate.after)
+    if candidate.measure in {"名", "次"} and _continues_list(candidate):
         return True
-    if spot.measure == "次" and spot.at_clause_end and leading_verb(spot.clause_before)[0]:
+    if (
+        candidate.measure == "次"
+        and candidate.at_clause_end
+        and leading_verb(candidate.clause_before)[0]
+    ):
         return True
-    if spot.at_clause_end and spot.measure not in {"次", "个", "起", "块", "片", "对"}:
-        return bool(spot.clause_before) and not spot.before.endswith("是")
-    verb = ending_verb(spot.before)
-    strong = verb not in _WEAK_VERBS or spot.before.endswith("了")
-    return bool(verb) and strong and _is_countable(spot)
+    if candidate.at_clause_end and candidate.measure not in {"次", "个", "起", "块", "片", "对"}:
+        return bool(candidate.clause_before) and not candidate.before.endswith("是")
+    verb = ending_verb(candidate.before)
+    strong = verb not in _WEAK_VERBS or candidate.before.endswith("了")
+    return bool(verb) and strong and _is_countable(candidate)
 
 
-def _is_countable(spot: Candidate) -> bool:
-    if spot.at_clause_end or spot.measure not in {"个", "项", "条", "件", "场", "套", "支", "部"}:
+def _is_countable(candidate: Candidate) -> bool:
+    if candidate.at_clause_end or candidate.measure not in {
+        "个",
+        "项",
+        "条",
+        "件",
+        "场",
+        "套",
+        "支",
+        "部",
+    }:
         return True
-    return bool(_THINGS.match(spot.after))
+    return bool(_THINGS.match(candidate.after))

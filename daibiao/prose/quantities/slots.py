@@ -50,7 +50,7 @@ class NoQuantity:
 
 
 def find_slots(text: str) -> tuple[Slot, ...]:
-    """The quantity slots of `text`, in order."""
+    """Return the quantity slots of `text`, in order."""
     return tuple(slot for slot in _scan(text) if isinstance(slot, Slot))
 
 
@@ -73,13 +73,13 @@ def _scan_paragraph(text: str, start: int, end: int) -> Iterator[Slot | NoQuanti
         if start + match.start() < taken:
             continue
         groups = _groups(match)
-        spot = _build_candidate(text, match, start, groups)
-        reason = rejection_reason(spot)
+        candidate = _build_candidate(text, match, start, groups)
+        reason = rejection_reason(candidate)
         if reason is None:
-            taken = spot.end
-            yield _build_slot(text, spot, groups, reader)
+            taken = candidate.end
+            yield _build_slot(text, candidate, groups, reader)
         else:
-            yield NoQuantity(start=spot.start, end=spot.end, text=match[0], reason=reason)
+            yield NoQuantity(start=candidate.start, end=candidate.end, text=match[0], reason=reason)
 
 
 def _matches(line: str) -> list[re.Match[str]]:
@@ -116,16 +116,16 @@ def _measure(groups: Groups) -> str:
     return groups.get("measure") or groups.get("bare") or ""
 
 
-def _build_slot(text: str, spot: Candidate, groups: Groups, reader: SlotReader) -> Slot:
-    unit = ((groups.get("myriad") or "") + spot.measure).replace("％", "%")
-    counted, verb = reader.read(spot, unit)
-    marked = spot.writing is Writing.MARK
+def _build_slot(text: str, candidate: Candidate, groups: Groups, reader: SlotReader) -> Slot:
+    unit = ((groups.get("myriad") or "") + candidate.measure).replace("％", "%")
+    counted, verb = reader.read(candidate, unit)
+    marked = candidate.writing is Writing.MARK
     return Slot(
-        start=spot.start,
-        end=spot.end,
-        text=text[spot.start : spot.end],
-        value=spot.number if marked else value_of(spot.number),
-        approx=_is_approximate(groups, spot.number),
+        start=candidate.start,
+        end=candidate.end,
+        text=text[candidate.start : candidate.end],
+        value=candidate.number if marked else value_of(candidate.number),
+        approx=_is_approximate(groups, candidate.number),
         unit=unit,
         counted=counted,
         is_placeholder=marked,
@@ -138,7 +138,7 @@ def _is_approximate(groups: Groups, number: str) -> bool:
 
 
 def value_of(number: str) -> Value:
-    """The number, [4, 5] for a range, or the text itself when it names none (数十)."""
+    """Return the number, [4, 5] for a range, or the text itself when it names none (数十)."""
     near = _ADJACENT_NUMERALS.fullmatch(number)
     if near:
         return [_parse_number(near[1] + near[3]), _parse_number(near[2] + near[3])]

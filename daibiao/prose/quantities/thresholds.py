@@ -17,23 +17,23 @@ _PAYWALL = re.compile(
 )
 
 
-def is_threshold(spot: Candidate) -> bool:
-    """Whether the number is a limit: 每名代表不少于3次, 10人以上联名, 15天内."""
-    if spot.measure == "天" and _DEADLINE.match(spot.after):
+def is_threshold(candidate: Candidate) -> bool:
+    """Return whether the number is a limit: 每名代表不少于3次, 10人以上联名, 15天内."""
+    if candidate.measure == "天" and _DEADLINE.match(candidate.after):
         return True
-    if _EVERY.search(spot.sentence_before) and not spot.measure.endswith("元"):
+    if _EVERY.search(candidate.sentence_before) and not candidate.measure.endswith("元"):
         return True
-    if _FEWER.search(spot.before) and re.match(r"(?:以上)?的", spot.after):
+    if _FEWER.search(candidate.before) and re.match(r"(?:以上)?的", candidate.after):
         return True
-    if spot.at_least and (_JOINT.match(spot.after) or spot.measure == "岁"):
+    if candidate.at_least and (_JOINT.match(candidate.after) or candidate.measure == "岁"):
         return True
-    return spot.measure == "岁" and spot.after.startswith(("以下", "的"))
+    return candidate.measure == "岁" and candidate.after.startswith(("以下", "的"))
 
 
-def is_in_paywall(spot: Candidate) -> bool:
-    """Whether the number belongs to an advertisement: 剩余60%, 会员专享 ¥5.00."""
-    if not (_PAYWALL.search(spot.before) or _PAYWALL.search(spot.after)):
+def is_in_paywall(candidate: Candidate) -> bool:
+    """Return whether the number belongs to an advertisement: 剩余60%, 会员专享 ¥5.00."""
+    if not (_PAYWALL.search(candidate.before) or _PAYWALL.search(candidate.after)):
         return False
-    before = re.split(r"[）)】，]", spot.sentence_before)[-1][-24:]
-    after = re.split(r"[，。；（(【】\n]", spot.after)[0][:16]
+    before = re.split(r"[）)】，]", candidate.sentence_before)[-1][-24:]
+    after = re.split(r"[，。；（(【】\n]", candidate.after)[0][:16]
     return bool(_PAYWALL.search(before) or _PAYWALL.search(after))

@@ -84,7 +84,7 @@ def _leading(pattern: re.Pattern[str], text: str) -> str:
 
 
 def are_compatible_units(left: str, right: str) -> bool:
-    """Whether two units may count the same things."""
+    """Return whether two units may count the same things."""
     return left == right or any(left in units and right in units for units in _SAME_THINGS)
 
 

@@ -29,7 +29,7 @@ _SINGLE = re.compile("(?<=[\u4e00-\u9fff])(?:设(?![施备计])|辖|获|有(?![�
 
 
 def ending_verb(before: str) -> str:
-    """The longest verb that `before` ends with, without 了; empty when there is none."""
+    """Return the longest verb that `before` ends with, without 了; empty when there is none."""
     bare = before.rstrip("了过")
     for size in range(min(MAX_VERB_LENGTH, len(bare)), 0, -1):
         if bare[-size:] in VERBS:
@@ -38,7 +38,7 @@ def ending_verb(before: str) -> str:
 
 
 def starting_verb(clause: str) -> str:
-    """The longest verb that `clause` begins with; empty when there is none."""
+    """Return the longest verb that `clause` begins with; empty when there is none."""
     for size in range(min(MAX_VERB_LENGTH, len(clause)), 0, -1):
         if clause[:size] in VERBS and clause[:2] not in _NOT_ALONE:
             return clause[:size]
@@ -47,7 +47,9 @@ def starting_verb(clause: str) -> str:
 
 @lru_cache(maxsize=1024)
 def leading_verb(clause: str) -> tuple[str, str]:
-    """The verb that governs the end of `clause`, and its object: 镇人大组织视察 → 组织, 视察."""
+    """Return the verb that governs the end of `clause`, and its object: 镇人大组织视察 → 组织,
+    视察.
+    """
     clause = _ABOUT.sub("", clause)
     verbs = _verbs_in(clause)
     for n in range(len(verbs) - 1, -1, -1):

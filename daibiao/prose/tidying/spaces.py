@@ -21,7 +21,7 @@ _SPACED = re.compile(
     rf"(?:(?P<share>{_SPACE}?[%％](?:{_SPACE}(?=[{HAN}，。；、）]))?)|{_SPACE}(?={_UNIT}))"
 )
 _BESIDE_A_NUMBER = re.compile(rf"{_SPACE}(?:\d|(?<=[\d%％].))")
-_A_SENTENCE = re.compile("[，。；]")
+_SENTENCE = re.compile("[，。；]")
 _FINAL_UNIT = re.compile(r"\S{1,2}(?: |$)|[个次件条名]")  # a measure word, and no next column
 # before 年 they may be a year that was left out
 _INDENT = re.compile(r"^[ \xa0\u3000]++(?![年\n\t]|[^\n]*\t)|\r(?=\n)", re.MULTILINE)
@@ -40,7 +40,7 @@ def remove_letter_spacing(text: str) -> Iterator[Change]:
     begins = {text.rfind("\n", 0, match.start()) + 1 for match in _LETTER_SPACED.finditer(text)}
     for begin in begins:
         line = text[begin:].partition("\n")[0]
-        if _A_SENTENCE.search(line):
+        if _SENTENCE.search(line):
             gaps = re.finditer(r"(?<=\S) (?=\S)", line)
             yield from (Change(begin + gap.start(), begin + gap.end()) for gap in gaps)
 
@@ -66,7 +66,7 @@ def remove_number_spaces(text: str) -> Iterator[Change]:
 
 def _number_spaces_in(line: str, at: int) -> Iterator[Change]:
     """Yield one line's changes, sparing what may be a table row: 3 人大代表培训."""
-    is_prose = bool(_A_SENTENCE.search(line))
+    is_prose = bool(_SENTENCE.search(line))
     for match in _SPACED.finditer(line):
         is_a_count = not match["share"] and match.start() and _FINAL_UNIT.match(line, match.end())
         if is_prose or is_a_count or line.startswith(("年", "月", "日", "届"), match.end()):

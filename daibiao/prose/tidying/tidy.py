@@ -59,7 +59,9 @@ class Tidied:
         return bisect_left(self.places, offset)
 
     def differs(self, start: int, end: int) -> bool:
-        """Whether more than spaces and line ends was changed in `start:end` of the given text."""
+        """Return whether more than spaces and line ends was changed in `start:end` of the given
+        text.
+        """
         now = self.text[self.forth(start) : self.forth(end)]
         return "".join(self.given[start:end].split()) != "".join(now.split())
 

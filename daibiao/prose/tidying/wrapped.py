@@ -36,8 +36,8 @@ _INLINE_STYLE = "一是"
 _HEADING_STYLES = frozenset({"chapter", "一、", "（一）", "——"})
 _ENDS_SOON = re.compile("[^，。]{0,12}。|[^。]{1,12}$")
 _QUANTITY_PATTERN = r"\d[余多万]?(?:[人户场]次|[件条次名个户起场项元%％人])"
-_A_QUANTITY = re.compile(_QUANTITY_PATTERN)
-_A_LAST_QUANTITY = re.compile(f"{_QUANTITY_PATTERN}$")
+_QUANTITY = re.compile(_QUANTITY_PATTERN)
+_LAST_QUANTITY = re.compile(f"{_QUANTITY_PATTERN}$")
 _IN_WORDS = re.compile(f"[{HAN}，、]")
 _NUMBER = re.compile(r"[\d.]+%?")
 _TRAILING_COMMA = re.compile(rf"[{HAN}\d][，、,]$")
@@ -113,15 +113,17 @@ def _infer_page(
 
 
 def _cuts_a_count(line: Line) -> bool:
-    """Whether the line ends among words that count, and is no item of a list without stops."""
+    """Return whether the line ends among words that count, and is no item of a list without
+    stops.
+    """
     around = line.string[line.start() : line.end() + _MAX_PAGE_WIDTH // 2]
-    ends_in_words = _IN_WORDS.search(line[2][-1:]) and not _A_LAST_QUANTITY.search(line[2])
-    ends_in_one = _A_QUANTITY.match(line.string[line.end() - 1 : line.end() + 4].replace("\n", ""))
-    return bool(ends_in_one or (ends_in_words and _A_QUANTITY.search(around)))
+    ends_in_words = _IN_WORDS.search(line[2][-1:]) and not _LAST_QUANTITY.search(line[2])
+    ends_in_one = _QUANTITY.match(line.string[line.end() - 1 : line.end() + 4].replace("\n", ""))
+    return bool(ends_in_one or (ends_in_words and _QUANTITY.search(around)))
 
 
 def _is_unfinished(words: str) -> bool:
-    """Whether it is running text without an end, and no heading or item of a list."""
+    """Return whether it is running text without an end, and no heading or item of a list."""
     is_open = (
         not _CLOSED.search(words[-2:])
         and _PROSE_PUNCTUATION.search(words)
@@ -155,7 +157,7 @@ def _is_impossible_break(line: Line, below: Line) -> bool:
 
 
 def _is_at_the_edge(line: Line, below: Line, page: _Page) -> bool:
-    """Whether the line is full, and is no paragraph or heading that happens to fill it."""
+    """Return whether the line is full, and is no paragraph or heading that happens to fill it."""
     number = _NUMBER.match(below[2])  # a number wraps as a whole
     # justification stretches and squeezes punctuation
     tolerance = (

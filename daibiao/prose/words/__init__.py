@@ -45,7 +45,7 @@ _VERB_SUFFIXES += tuple(f"{end}了" for end in _COMPLEMENTS)
 
 
 def words(name: str) -> tuple[str, ...]:
-    """The words of `name`.txt, in the order of the file."""
+    """Return the words of `name`.txt, in the order of the file."""
     return tuple(word for line in _lines(name) for word in line.split())
 
 

@@ -33,7 +33,7 @@ def alike(title: str, other: str) -> bool:
 
 
 def is_congress(title: str) -> bool:
-    """Whether the title is that of a session of the congress."""
+    """Return whether the title is that of a session of the congress."""
     bare = plain(title)
     return (
         bool(_CONGRESS.search(bare) or _BARE_SESSION_NUMBER.fullmatch(bare))

@@ -115,7 +115,7 @@ class Homes:
         return called[0] if len(called) == 1 and len(self.all) > 1 else None
 
     def of_village(self, text: str) -> Home | None:
-        """The home of a village, where only the village's name is written."""
+        """Return the home of a village, where only the village's name is written."""
         bare = self.core(text)
         names = {bare, f"{bare}村", f"{bare}社区"}
         return self._by_core.get(bare) if plain(text) in names else None

@@ -48,7 +48,7 @@ _YOUNGER = re.compile(r"年?[小幼少]者?的?|年轻[的者]?|年[纪龄][小�
 
 
 def _are_different(a: Person, b: Person) -> bool:
-    """Whether two of one name are two people, by month of birth or sex."""
+    """Return whether two of one name are two people, by month of birth or sex."""
     births = (
         a.birth and b.birth and not (a.birth.startswith(b.birth) or b.birth.startswith(a.birth))
     )
@@ -68,7 +68,7 @@ def tells_age(note: str) -> bool:
 
 
 def _by_age(persons: list[Person], note: str) -> list[Person]:
-    """The elder or the younger of one name, where the roster says when each was born."""
+    """Return the elder or the younger of one name, where the roster says when each was born."""
     if not tells_age(note):
         return []
     first, *others = sorted(persons, key=lambda person: person.birth)
@@ -146,7 +146,7 @@ class People:
         return tuple(p for p in compatible if not _are_different(described, p))
 
     def only(self, name: str) -> FoundPerson | None:
-        """The one person of exactly that name, without looking any further."""
+        """Return the one person of exactly that name, without looking any further."""
         named = self._by_name.get(name)
         return FoundPerson(named[0]) if named and len(named) == 1 else None
 

@@ -12,7 +12,7 @@ _NOT_WORD = re.compile(r"[\W_]+")
 
 @lru_cache(maxsize=16384)
 def plain(text: str) -> str:
-    """The text without spaces and punctuation, in lower case."""
+    """Return the text without spaces and punctuation, in lower case."""
     bare = text.replace("，", "").replace("。", "")  # most have no other, and the pattern is slow
     return (bare if bare.isalnum() else _NOT_WORD.sub("", bare)).lower()
 

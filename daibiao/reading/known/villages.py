@@ -92,7 +92,7 @@ class Villages:
         return FoundVillage(several=tuple(near)) if near else NOTHING
 
     def named_in(self, text: str) -> list[Village]:
-        """The villages whose names stand in a longer text."""
+        """Return the villages whose names stand in a longer text."""
         if not text:
             return []
         named = [v for c, v in self._by_core.items() if (c if len(c) > 1 else v.name) in text]
