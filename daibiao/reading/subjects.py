@@ -65,4 +65,4 @@ def _normalize_subject(words: str) -> str:
 
 @cache
 def _subjects() -> tuple[tuple[str, str], ...]:
-    return tuple((word.text, word.means) for word in table("registers"))
+    return tuple((word.text, word.meaning) for word in table("registers"))

@@ -71,7 +71,7 @@ class LineView:
         # The venue is no evidence of the topic.
         of, place = type(choices[0]).__name__, self.words("event__place")
         title = plain_cell(self.words(field).replace(place, "") if place else self.words(field))
-        codes = {word.means for word in table(f"titles/{of}") if word.text in title}
+        codes = {word.meaning for word in table(f"titles/{of}") if word.text in title}
         return next((code for code in choices if code in codes), None) or guess(of, title)
 
     def is_in_a_village(self, field: str) -> bool:

@@ -44,7 +44,7 @@ class ParagraphCache:
                     found[by_digest[digest]] = tuple(Slip(*typo) for typo in json.loads(typos))
         return found
 
-    def keep(self, results: Said) -> None:
+    def store(self, results: Said) -> None:
         rows = [
             (_digest(paragraph), json.dumps([(s.start, s.end, s.right, s.margin) for s in typos]))
             for paragraph, typos in results.items()

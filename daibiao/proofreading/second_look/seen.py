@@ -46,7 +46,7 @@ class SecondLook:
         """
         for begin in range(0, len(paragraphs), _BATCH_PARAGRAPHS):
             batch = paragraphs[begin : begin + _BATCH_PARAGRAPHS]
-            self.memory.keep(dict(zip(batch, look(self._model, batch), strict=True)))
+            self.memory.store(dict(zip(batch, look(self._model, batch), strict=True)))
             on_progress(begin + len(batch))
 
 

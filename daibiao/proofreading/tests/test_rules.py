@@ -1,4 +1,4 @@
-"""Each rule proves itself on the examples it carries."""
+"""Every rule is tested on its own examples."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ def _page(example: str | Page) -> Page:
     return example if isinstance(example, Page) else Page(example)
 
 
-def _mended(page: Page, found: Finding, words: str) -> Page:
+def _apply_fixes(page: Page, found: Finding, words: str) -> Page:
     """The numbers of its facts move with the text."""
     by = len(words) - len(found.quote)
     numbers = tuple(
@@ -55,7 +55,7 @@ class TestRule:
         for page in map(_page, rule.bad):
             for found in rule.findings(page):
                 if (words := found.replacement) is not None:
-                    left = rule.findings(_mended(page, found, words))
+                    left = rule.findings(_apply_fixes(page, found, words))
                     end = found.start + max(len(words), 1)
                     assert [f for f in left if f.start < end and found.start < f.end] == [], found
 

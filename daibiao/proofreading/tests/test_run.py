@@ -46,7 +46,7 @@ def test_inside_debris_nothing_else_is_reported() -> None:
     assert [finding.kind for finding in found] == ["paywall_marker"]
 
 
-def test_a_bound_number_is_held_against_its_figure() -> None:
+def test_a_bound_number_is_compared_with_its_figure() -> None:
     text = "组织培训21场次。"
     bound = BoundNumber(4, 8, "training.sessions", "培训场次", 12, "场次")
     (finding,) = proofread(text, Facts(numbers=(bound,)))
@@ -75,7 +75,7 @@ def test_the_towns_name_and_the_period_come_from_the_facts() -> None:
     assert proofread(text, Facts(town="青石镇", year=2022)) == ()
 
 
-def test_ten_thousand_characters_take_less_than_a_blink() -> None:
+def test_ten_thousand_characters_are_checked_quickly() -> None:
     text = (CLEAN * 10)[:10_000]
     # Patterns and word lists load on first use, so warm up with all the wording. The lines differ,
     # which keeps the measured ones out of the per-line cache.
@@ -112,13 +112,13 @@ def _seconds(text: str) -> float:
 
 
 @pytest.mark.parametrize("mark", "，。？！")
-def test_a_marker_inside_a_line_leaves_the_marks_of_the_sentence(mark: str) -> None:
+def test_an_inline_marker_excludes_the_sentences_punctuation(mark: str) -> None:
     text = f"代表走访了选民{mark}开通专栏打包下载完整版{mark}代表们提出了意见。"
     markers = [found.quote for found in proofread(text) if found.kind == "paywall_marker"]
     assert markers == ["开通专栏打包下载完整版"]
 
 
-def test_a_sentence_that_sells_is_told_as_a_whole() -> None:
+def test_an_advertisement_is_reported_as_one_finding() -> None:
     offer = "想要同款讲话稿？扫码进群免费领取一千套模板！"
     found = proofread(f"评议工作到此结束。\n{offer}")
     assert [(one.kind, one.quote) for one in found] == [("injected_ad", offer)]

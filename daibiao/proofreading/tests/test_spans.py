@@ -15,7 +15,7 @@ from daibiao.prose.spans import clause_around
         ("办结占9成", "办结占9成"),
     ],
 )
-def test_a_clause_ends_at_its_sign_or_its_line(text: str, clause: str) -> None:
+def test_a_clause_ends_at_punctuation_or_a_line_break(text: str, clause: str) -> None:
     at = text.index("9成")
     begin, end = clause_around(text, at, at + 2)
     assert text[begin:end] == clause

@@ -1,4 +1,4 @@
-"""Texts of every style beside the labelled corpus: own sentences, so that rules fit the kind."""
+"""Each kind of defect in varied wordings outside the labelled corpus, and clean texts."""
 
 from __future__ import annotations
 
@@ -23,14 +23,14 @@ WORDINGS = [
 CLEAN = sorted((HERE / "clean").glob("*.txt"))
 
 
-@pytest.mark.parametrize(("kind", "said"), DEFECTS)
-def test_a_defect_is_found_wherever_it_stands(kind: str, said: str) -> None:
-    assert kind in {finding.kind for finding in proofread(said.replace("\\n", "\n"))}
+@pytest.mark.parametrize(("kind", "text"), DEFECTS)
+def test_a_defect_is_found_in_any_wording(kind: str, text: str) -> None:
+    assert kind in {finding.kind for finding in proofread(text.replace("\\n", "\n"))}
 
 
-@pytest.mark.parametrize(("kind", "said"), WORDINGS)
-def test_a_fault_is_told_once_and_its_look_alike_never(kind: str, said: str) -> None:
-    found = proofread(said.replace("\\n", "\n"))
+@pytest.mark.parametrize(("kind", "text"), WORDINGS)
+def test_a_fault_is_reported_once_and_a_look_alike_never(kind: str, text: str) -> None:
+    found = proofread(text.replace("\\n", "\n"))
     kinds = [f.kind for f in found if f.level != "hint" or f.kind == kind]
     assert kinds == ([] if kind == "-" else [kind])
 
@@ -40,5 +40,5 @@ def test_every_kind_has_several_examples() -> None:
 
 
 @pytest.mark.parametrize("path", CLEAN, ids=lambda path: path.stem)
-def test_a_clean_paper_is_left_alone(path: Path) -> None:
+def test_a_clean_text_is_not_flagged(path: Path) -> None:
     assert [f for f in proofread(path.read_text(encoding="utf-8")) if f.level != "hint"] == []

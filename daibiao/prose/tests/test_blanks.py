@@ -45,7 +45,7 @@ def test_a_blank_is_found_with_its_kind(text: str, blank: str, kind: str) -> Non
         "2023年工作——回顾",
     ],
 )
-def test_what_is_no_name_is_left_alone(text: str) -> None:
+def test_other_symbols_are_not_name_blanks(text: str) -> None:
     assert find_name_blanks(text) == ()
 
 

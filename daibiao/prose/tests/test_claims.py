@@ -23,7 +23,7 @@ def in_words_of(claim: Claim) -> str:
     return claim.in_words + (f" ？{'、'.join(claim.left)}" if claim.left else "")
 
 
-def test_each_sentence_claims_what_the_file_says() -> None:
+def test_each_example_gives_its_expected_claims() -> None:
     lines = (Path(__file__).parent / "claims.txt").read_text("utf-8").splitlines()
     for line in lines:
         if not line.startswith("#"):
@@ -36,13 +36,13 @@ def test_no_word_has_two_meanings() -> None:
     assert [word for word, times in counted.items() if times > 1] == []
 
 
-def test_only_what_is_understood_is_the_towns_number_of_the_year() -> None:
+def test_only_a_fully_understood_claim_is_an_annual_total() -> None:
     texts = ("收到建议6件。", "上半年收到建议6件。", "收到建议6件以上。", "收到某某建议6件。")
     claims = [read_claims(text)[0] for text in texts]
     assert [claim.is_of_the_town_and_year for claim in claims] == [True, False, False, False]
 
 
-def test_a_heading_and_a_plan_carry_over_what_stands_below() -> None:
+def test_headings_and_plans_set_the_scope_of_later_lines() -> None:
     text = "一、上半年工作\n收到建议6件。\n二、下一步打算\n收到建议8件。"
     assert [claim.in_words for claim in read_claims(text)] == [
         "全镇 · 上半年 · 收到建议 · 件",
@@ -50,12 +50,12 @@ def test_a_heading_and_a_plan_carry_over_what_stands_below() -> None:
     ]
 
 
-def test_who_speaks_is_not_whose_numbers_follow() -> None:
+def test_the_speaker_does_not_own_the_numbers() -> None:
     names = {"苏文海": (Named("person", "苏文海"),)}
     text = "工作报告\n青山镇人大主席 苏文海\n各位代表：\n全年走访联系户540户次。"
     assert [claim.names for claim in read_claims(text, None, names)] == [()]
 
 
-def test_a_line_that_holds_only_a_space_says_nothing() -> None:
+def test_a_whitespace_line_is_ignored() -> None:
     (claim,) = read_claims("收到建议6件。\n \n　\n")
     assert claim.is_of_the_town_and_year

@@ -1,4 +1,4 @@
-"""The slots of the labelled reports, held against their labels."""
+"""The slots of the labelled reports, compared with their labels."""
 
 from __future__ import annotations
 
@@ -87,7 +87,7 @@ def test_slots_are_found_where_the_labels_have_them() -> None:
     assert total.recall >= LEAST, str(total)
 
 
-def test_what_a_slot_says_agrees_with_its_label() -> None:
+def test_slot_fields_agree_with_the_labels() -> None:
     total = score()
     for name, least in AGREEING.items():
         assert total.agreeing[name] / total.right >= least, f"{name}\n{total}"

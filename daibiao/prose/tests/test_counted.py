@@ -1,4 +1,4 @@
-"""What the slots of whole sentences count (counted.txt): nouns lean on what came before."""
+"""The counted nouns of whole sentences (counted.txt), which depend on earlier slots."""
 
 from __future__ import annotations
 
@@ -14,6 +14,6 @@ LINES = (Path(__file__).parent / "counted.txt").read_text(encoding="utf-8").spli
 
 
 @pytest.mark.parametrize("line", [line for line in LINES if not line.startswith("#")])
-def test_every_slot_counts_what_the_sentence_says(line: str) -> None:
+def test_every_slot_has_its_expected_noun(line: str) -> None:
     slots = find_slots(MARKED.sub(r"\1", line))
     assert [(slot.text, slot.counted) for slot in slots] == MARKED.findall(line)

@@ -25,7 +25,7 @@ from daibiao.prose.headings import heading_of
         ("二 宣传到位", "一 ", "宣传到位"),
     ],
 )
-def test_a_heading_is_told_by_its_mark(line: str, style: str, text: str) -> None:
+def test_a_heading_is_recognised_by_its_mark(line: str, style: str, text: str) -> None:
     heading = heading_of(line)
     assert heading is not None
     assert (heading.style, heading.text) == (style, text)

@@ -22,7 +22,7 @@ def test_exactly_the_marked_slots_are_found(phrase: str) -> None:
 
 
 @pytest.mark.parametrize("phrase", PHRASES)
-def test_every_slot_stands_where_it_says(phrase: str) -> None:
+def test_slot_offsets_match_their_text(phrase: str) -> None:
     text = MARKED.sub(r"\1", phrase)
     for slot in find_slots(text):
         assert text[slot.start : slot.end] == slot.text

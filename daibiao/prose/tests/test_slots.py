@@ -1,4 +1,4 @@
-"""What a slot says about itself."""
+"""A slot's value, unit, noun and verb, and the candidates that are rejected."""
 
 from __future__ import annotations
 
@@ -72,18 +72,18 @@ def test_the_noun_and_the_verb_are_read(text: str, counted: str, verb: str) -> N
     assert (slot.counted, slot.verb) == (counted, verb)
 
 
-def test_a_later_item_leans_on_the_first_verb() -> None:
+def test_a_later_item_inherits_the_first_verb() -> None:
     first, second = find_slots("推选确定组长XX名、副组长XX名。")
     assert first.verb == second.verb == "确定"
     assert (first.counted, second.counted) == ("组长", "副组长")
 
 
-def test_what_is_left_out_has_a_reason() -> None:
+def test_a_rejected_candidate_has_a_reason() -> None:
     (refusal,) = find_refusals("在第三次会议上发言。")
     assert (refusal.text, refusal.reason) == ("三次", "ordinal")
 
 
-def test_an_article_of_a_rule_has_no_slots_but_the_news_behind_it_has() -> None:
+def test_articles_have_no_slots_but_the_text_after_them_does() -> None:
     text = (
         "第一条 十人以上联名。\n提前30天通知。\n第二条 本办法自2020年1月1日起施行。\n交办建议17件。"
     )
@@ -109,7 +109,7 @@ def test_any_text_gives_slots_in_order_that_do_not_overlap(text: str) -> None:
     assert all(a.end <= b.start for a, b in pairwise(slots))
 
 
-def test_a_long_report_in_one_paragraph_takes_time_by_its_length_only() -> None:
+def test_one_long_paragraph_takes_linear_time() -> None:
     sentence = "召开会议12次，收集意见XX条，走访农户三百余户，满意率98.5%；"
     short, long = (min(_seconds(sentence * n) for _ in range(3)) for n in (300, 1200))
     assert long < 12 * short

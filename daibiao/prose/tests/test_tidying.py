@@ -1,4 +1,4 @@
-"""Tidying by example: what is put right, what must stay, and where everything stood."""
+"""Tidying by example: repairs, text that must not change, and the offset map."""
 
 from __future__ import annotations
 
@@ -55,13 +55,13 @@ STAY = [
 
 
 @pytest.mark.parametrize(("given", "meant"), PUT_RIGHT, ids=range(len(PUT_RIGHT)))
-def test_what_is_put_right_is_put_right_once(given: str, meant: str) -> None:
+def test_repairs_are_idempotent(given: str, meant: str) -> None:
     assert tidied(given).text == meant
     assert tidied(meant).is_as_given
 
 
 @pytest.mark.parametrize("given", STAY, ids=range(len(STAY)))
-def test_what_means_something_stays(given: str) -> None:
+def test_meaningful_formatting_is_preserved(given: str) -> None:
     assert tidied(given).text == given
 
 
@@ -70,7 +70,7 @@ def test_a_heading_that_fills_its_line_stays_one() -> None:
     assert tidied(f"{heading}\n{PAGE}和建议。").text == f"{heading}\n{FULL * 3}和建议。"
 
 
-def test_places_are_told_in_both_texts() -> None:
+def test_offsets_map_in_both_directions() -> None:
     given = "　　会上, 接待选民 45\n人次。\n视察２次。"
     tidy = tidied(given)
     for meant, typed in (("45人次", "45\n人次"), ("2次", "２次"), ("会上", "会上")):
@@ -80,6 +80,6 @@ def test_places_are_told_in_both_texts() -> None:
         assert (tidy.forth(first), tidy.forth(last)) == (start, start + len(meant))
 
 
-def test_the_clerk_is_told_of_all_but_indents() -> None:
+def test_every_change_but_indents_gets_a_notice() -> None:
     assert tidied("　　开会4次,视察 2 次。").done == ("半角标点改为全角1处", "删去多余的空格2处")
     assert tidied("　　开会4次。").done == ()

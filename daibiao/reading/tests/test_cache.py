@@ -1,4 +1,4 @@
-"""What the words open to is kept, and never taken for that of others."""
+"""The vocabulary cache is reused only while it is valid."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from daibiao.reading import cache as module
 from daibiao.reading.cache import load_or_build
 
 
-def test_a_kept_file_is_used_only_if_it_is_whole_and_of_the_same(
+def test_a_corrupt_or_stale_cache_file_is_rebuilt(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(module, "_folder", lambda: tmp_path)

@@ -1,4 +1,4 @@
-"""What a cell says where its column holds something else."""
+"""Cells whose content is not of their column's kind."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from daibiao.reading.terms import resolve_deadline
 from daibiao.reading.yes_or_no import yes_no_parser
 
 
-def test_a_number_of_resolutions_is_that_many_without_names() -> None:
+def test_a_count_of_resolutions_gives_unnamed_items() -> None:
     field = by_code()["G08"].field("resolutions")
     assert field is not None
     read = reader(field)
@@ -24,20 +24,20 @@ def test_a_number_of_resolutions_is_that_many_without_names() -> None:
     assert read("0").value is None
 
 
-def test_an_opinion_is_no_number() -> None:
+def test_an_opinion_is_not_read_as_a_count() -> None:
     field = by_code()["G13"].field("content")
     assert field is not None
     assert reader(field)("3").flaw == ""
 
 
-def test_a_term_runs_from_the_day_of_handing_over() -> None:
+def test_a_deadline_runs_from_the_handover_date() -> None:
     values = {"received_on": dt.date(2025, 2, 20), "handed_over_on": dt.date(2025, 3, 4)}
     assert resolve_deadline("应答复时间", "3个月", values) == dt.date(2025, 6, 4)
     assert resolve_deadline("应答复时间", "三十日内", values) == dt.date(2025, 4, 3)
     assert resolve_deadline("答复日期", "3个月", values) is None
 
 
-def test_only_who_pays_says_that_there_is_a_wage() -> None:
+def test_only_a_known_payer_implies_a_wage() -> None:
     read = yes_no_parser("工资关系")
     assert [read(text).value for text in ("财政", "企业", "无")] == [True, True, False]
     assert read("亲戚").flaw == "unknown_word"
@@ -45,10 +45,10 @@ def test_only_who_pays_says_that_there_is_a_wage() -> None:
     assert [read(text).value for text in ("单位按月发薪", "无固定收入")] == [True, False]
 
 
-def test_a_stage_that_is_done_is_no_end() -> None:
+def test_a_finished_stage_is_not_full_progress() -> None:
     field = by_code()["G21"].field("progress")
     assert field is not None
-    said = [
+    values = [
         reader(field)(text).value for text in ("主体完成", "招标工作已完成", "主体完成，已竣工")
     ]
-    assert said == [None, None, 100]
+    assert values == [None, None, 100]

@@ -38,7 +38,7 @@ def test_some_clauses_answer_two_questions() -> None:
     assert heard.answers == (("接待代表", "李椿"), ("收集方式", "坐班"))
 
 
-def test_a_cell_is_parted_at_its_commas_but_not_inside_brackets() -> None:
+def test_a_cell_is_split_at_commas_outside_brackets() -> None:
     assert [clause.text for clause in clauses_of("男，党员；听完报告（讨论，表决）")] == [
         "男",
         "党员",
@@ -46,6 +46,6 @@ def test_a_cell_is_parted_at_its_commas_but_not_inside_brackets() -> None:
     ]
 
 
-def test_what_no_book_asks_for_and_items_of_a_list_answer_nothing() -> None:
+def test_unrecognised_clauses_and_list_items_have_no_answers() -> None:
     for text in ("大家说好", "一、应到7人"):
         assert [clause.answers for clause in clauses_of(text)] == [()]

@@ -1,4 +1,4 @@
-"""What an office's own codes mean, learnt from one book and known in all others."""
+"""An office's own codes, learnt from one workbook and applied to the others."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ def test_a_code_with_a_letter_is_known_under_any_heading() -> None:
     assert codes.anywhere == {"D01": "李椿"}
 
 
-def test_what_was_learnt_first_holds() -> None:
+def test_the_first_meaning_of_a_code_wins() -> None:
     codes = Codes()
     codes.learn("村码", "村", {"01": "松坪村"})
     codes.learn("村码", "所在村", {"01": "槐崖村", "02": "上滩村"})
@@ -22,7 +22,7 @@ def test_what_was_learnt_first_holds() -> None:
     assert codes.titles["村码"] == "村"
 
 
-def test_namesakes_are_told_apart_by_the_names_of_their_villages() -> None:
+def test_namesakes_are_qualified_by_village_name() -> None:
     codes = Codes()
     codes.learn("代表码", "姓名", {"D01": "李椿", "D03": "李椿"})
     codes.learn("代表码", "姓名", {"D01": "李椿（01）", "D03": "李椿（02）"})

@@ -1,4 +1,4 @@
-"""A date means the same however often it stands in a column."""
+"""A cached date cell gives the same result as a fresh one."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from daibiao.reading.years import YearGuide
 
 @pytest.mark.parametrize("raw", ["3月5日", "2025.3.5", "2月29日", "3月", date(2025, 3, 5), "待定"])
 @pytest.mark.parametrize("name", ["received_on", "resulted_on"])
-def test_a_cell_that_was_read_before(name: str, raw: object) -> None:
+def test_a_repeated_cell_gives_the_same_date(name: str, raw: object) -> None:
     days, field = Days("received_on", YearGuide(2025)), kind_of("G13").field(name)
     assert field is not None
     first, second = Line("G13", 4, {}, {}), Line("G13", 5, {}, {})

@@ -1,4 +1,4 @@
-"""Words of choice that are on no list: suggested where the signs are clear, else asked."""
+"""Unlisted choice words are suggested if their characters are clear evidence, else asked about."""
 
 from __future__ import annotations
 
@@ -11,8 +11,8 @@ from daibiao.reading.choosing import choose, yes_no
 from daibiao.reading.guessing import guess, leading_code, rank
 
 
-def test_of_seen_words_left_out_one_by_one_few_are_guessed_wrong() -> None:
-    """Words that real books hold; those that hold them or are held by them are left out too."""
+def test_leave_one_out_guesses_are_rarely_wrong() -> None:
+    """Uses words from sample workbooks, also leaving out their substrings and superstrings."""
     right = wrong = 0
     for path in (Path(words.__file__).parent / "values").glob("*.tsv"):
         for line in path.read_text(encoding="utf-8").splitlines()[1:]:
@@ -33,32 +33,32 @@ def test_of_seen_words_left_out_one_by_one_few_are_guessed_wrong() -> None:
         ("VisitForm", "电话微信", "phone"),
     ],
 )
-def test_clear_signs_are_followed(name: str, word: str, code: str) -> None:
+def test_a_clearly_similar_word_is_guessed(name: str, word: str, code: str) -> None:
     assert guess(name, word) == code
 
 
 @pytest.mark.parametrize("word", ["", "甲乙丙丁", "一" * 40])
-def test_without_signs_nothing_is_guessed(word: str) -> None:
+def test_a_dissimilar_word_is_not_guessed(word: str) -> None:
     assert guess("Route", word) is None
 
 
-def test_two_words_inside_that_disagree_are_told_apart() -> None:
+def test_conflicting_embedded_words_are_resolved() -> None:
     assert choose("Topic", "卫生医疗") == ("health",)
     assert choose("Topic", "环境卫生类") == ("environment",)
 
 
-def test_what_stands_in_brackets_counts() -> None:
+def test_bracketed_text_is_matched() -> None:
     assert choose("Outcome", "已化解（书面）") == ("written",)
     assert choose("Outcome", "调解成功（口头协议）") == ("oral",)
 
 
-def test_the_contrary_of_a_word_is_not_that_word() -> None:
+def test_a_negated_word_does_not_match() -> None:
     for text in ("未能解决", "无法全部解决到位", "已解决资金问题，正在施工"):
         assert choose("Result", text) != ("closed",), text
     assert choose("HomeState", "尚未启用") == ("planned",)
 
 
-def test_settled_is_not_being_settled() -> None:
+def test_finished_differs_from_in_progress() -> None:
     assert choose("Outcome", "正在化解") == ("open",)
     assert choose("Outcome", "已化解") == ()
 

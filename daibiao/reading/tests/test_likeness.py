@@ -1,4 +1,4 @@
-"""Headings that are on no list are known by what they are made of."""
+"""Unlisted headings are matched by similarity."""
 
 from __future__ import annotations
 
@@ -19,33 +19,33 @@ from daibiao.reading.likeness import NEAR, bones, fields_like
         ("挂牌年月日", "挂牌时间"),
     ],
 )
-def test_synonyms_have_the_same_bones(word: str, other: str) -> None:
+def test_synonyms_have_the_same_skeleton(word: str, other: str) -> None:
     assert bones(word) == bones(other)
 
 
-def test_the_tail_of_a_heading_tells_more_than_its_beginning() -> None:
+def test_a_shared_suffix_scores_above_a_shared_prefix() -> None:
     whole, begun = (fields_like(word, "G12") for word in ("与代表面商日期", "面商日期记载"))
     assert whole["consulted_on"] > begun["consulted_on"] > 0
     assert whole.get("replied_on", 0) < NEAR
 
 
 @pytest.mark.parametrize("heading", ["天气", "备用", "颜色"])
-def test_what_is_alike_to_nothing_is_nothing(heading: str) -> None:
+def test_an_unrelated_heading_matches_no_field(heading: str) -> None:
     assert not any(fields_like(heading, kind.code) for kind in kinds())
 
 
-def test_a_head_that_every_column_shares_says_nothing() -> None:
+def test_a_generic_head_noun_is_no_evidence() -> None:
     assert not any(fields_like("涨潮时间", kind.code) for kind in kinds())
     assert fields_like("所到地点", "G15")["event__place"] >= NEAR
 
 
-def test_a_day_on_which_something_is_due_is_never_one_on_which_it_was_done() -> None:
+def test_a_due_date_never_matches_a_completion_date() -> None:
     assert fields_like("实际答复日期", "G12")["replied_on"] >= NEAR
     assert "replied_on" not in fields_like("要求答复日期", "G12")
     assert fields_like("要求答复日期", "G12").get("due_on", 0) >= NEAR
 
 
-def test_a_heading_may_ask() -> None:
+def test_a_heading_may_be_a_question() -> None:
     asked = [
         "什么时候改完",
         "去了谁家",

@@ -1,4 +1,4 @@
-"""Who and what a cell means: deputies, villages, homes."""
+"""Resolving names to deputies, villages, homes and events."""
 
 from __future__ import annotations
 
@@ -50,7 +50,7 @@ def test_half_a_name_that_fits_two_villages_is_asked() -> None:
 
 
 @pytest.mark.parametrize("text", ["镇政府", "外县", "", "县委党校", "—"])
-def test_what_is_no_village_is_none(text: str) -> None:
+def test_other_text_matches_no_village(text: str) -> None:
     assert VILLAGES.find(text).village is None
 
 
@@ -122,7 +122,7 @@ def test_their_age_tells_namesakes_apart() -> None:
     assert PEOPLE.find("陈小满", PersonHints(note="大")).person is None  # no births
 
 
-def test_a_village_that_only_stands_beside_is_evidence_and_no_proof() -> None:
+def test_a_nearby_village_only_suggests_a_namesake() -> None:
     match = PEOPLE.find("陈小满", PersonHints(near=(LOWER,)))
     assert (match.person, match.likely) == (None, CHEN_LOWER)
 
@@ -133,7 +133,7 @@ def test_a_name_one_character_off_is_repaired() -> None:
 
 
 @pytest.mark.parametrize("name", ["张三丰", "王", "王春", "王椿升"])
-def test_a_name_that_is_not_near_is_nobody(name: str) -> None:
+def test_a_dissimilar_name_matches_nobody(name: str) -> None:
     assert PEOPLE.find(name).person is None
 
 
@@ -150,12 +150,12 @@ def test_the_same_name_in_another_village_is_another_person() -> None:
         ("视察易地搬迁后续产业", "易地搬迁后续产业"),
     ],
 )
-def test_two_books_name_one_happening_in_their_own_words(title: str, other: str) -> None:
+def test_differently_worded_titles_match_one_event(title: str, other: str) -> None:
     assert alike(title, other)
     assert not alike(title, "拱棚辣椒栽培")
 
 
-def test_a_session_is_told_from_a_presidium_meeting() -> None:
+def test_a_presidium_meeting_is_not_a_session() -> None:
     assert is_congress("镇十八届人大五次会议")
     assert is_congress("青山镇第十九届人民代表大会第六次会议")
     assert not is_congress("镇人大主席团第三次会议")

@@ -1,4 +1,4 @@
-"""Headings written out as phrases mean the few words that books use."""
+"""Headings written as phrases are shortened to their standard form."""
 
 from __future__ import annotations
 

@@ -50,12 +50,12 @@ def test_choice_classes_have_names_of_their_own() -> None:
     assert len({choices_class.__name__ for choices_class in choice_classes}) == len(choice_classes)
 
 
-def test_a_line_of_its_own_is_stronger_than_a_pattern() -> None:
+def test_an_explicit_row_overrides_a_pattern() -> None:
     assert choice_words("Result")["不予受理"] == "referred"
     assert choice_words("Route")["转村委会办理"] == "village"
 
 
-def test_a_form_does_not_read_the_words_of_the_import() -> None:
+def test_a_form_does_not_load_the_import_vocabularies() -> None:
     program = """
 import os, django
 os.environ.setdefault("DJANGO_SETTINGS_MODULE", "daibiao.settings")

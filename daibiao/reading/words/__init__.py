@@ -18,7 +18,7 @@ class Word(NamedTuple):
     """A normalised word; `meaning` is the field or value that it stands for."""
 
     text: str
-    means: str
+    meaning: str
 
 
 @cache

@@ -1,4 +1,4 @@
-"""The mechanics, with a tiny model of random numbers; what the real one finds is asked nightly."""
+"""The mechanics, with a tiny random model; the real model is tested nightly."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from daibiao.proofreading.second_look.pieces import MASK
 from daibiao.proofreading.second_look.seen import FILE, SecondLook, findings, paragraphs_of
 from daibiao.proofreading.second_look.tests.tiny import publish
 
-SAID = "会议听取了回报。"
+WITH_TYPO = "会议听取了回报。"
 
 
 @pytest.fixture(scope="module")
@@ -35,14 +35,14 @@ def model(folder: Path) -> Model:
     return opened(folder / FILE)
 
 
-def test_a_text_is_cut_into_the_likeliest_pieces(model: Model) -> None:
+def test_the_tokenizer_picks_the_likeliest_tokens(model: Model) -> None:
     pieces = model.tokenizer
     cut = [pieces.words[piece.number] for piece in pieces.tokenize("会议听取了汇报，龘")]
     assert cut == ["会议", "听取", "了", "汇报", ",", "<unk>"]
     assert "hello" not in pieces.words
 
 
-def test_what_is_read_beside_longer_rows_says_the_same(model: Model) -> None:
+def test_padding_does_not_change_a_rows_states(model: Model) -> None:
     import numpy as np  # noqa: PLC0415
 
     short, long = [0, 4, 7, 2], [0, 4, 7, 8, 9, 2]
@@ -66,7 +66,7 @@ def test_a_damaged_file_is_refused(folder: Path, tmp_path: Path) -> None:
 
 
 @dataclass
-class Expecting:
+class StubModel:
     """Finds every word likely, but for 回报, where it expects 汇报."""
 
     model: Model
@@ -98,46 +98,46 @@ class Expecting:
         return weights
 
 
-def test_a_word_that_nobody_expects_gives_way_to_one_typed_alike(model: Model) -> None:
-    found = look(Expecting(model), ["会议。", f"会议听取了汇报。{SAID}"])  # type: ignore[arg-type]
-    assert [(slip.start, slip.end, slip.right) for slip in found[1]] == [(13, 15, "汇报")]
+def test_an_improbable_word_is_corrected_to_a_homophone(model: Model) -> None:
+    found = look(StubModel(model), ["会议。", f"会议听取了汇报。{WITH_TYPO}"])  # type: ignore[arg-type]
+    assert [(typo.start, typo.end, typo.right) for typo in found[1]] == [(13, 15, "汇报")]
     assert found[0] == ()
 
 
 @pytest.mark.parametrize(
-    ("told", "right", "may"),
+    ("typed", "right", "may"),
     [("回报", "汇报", True), ("完", "完成", True), ("会议", "大会", False), ("做", "作", False)],
 )
-def test_what_may_have_been_meant(told: str, right: str, may: bool) -> None:  # noqa: FBT001
-    assert is_plausible_correction(told, right) is may
+def test_plausible_corrections(typed: str, right: str, may: bool) -> None:  # noqa: FBT001
+    assert is_plausible_correction(typed, right) is may
 
 
-def test_a_paragraph_is_remembered_whatever_stands_around_it(tmp_path: Path) -> None:
+def test_results_are_cached_per_paragraph(tmp_path: Path) -> None:
     memory = ParagraphCache(tmp_path / "seen")
     assert memory.waiting(9) == []
-    memory.ask([SAID, "会议。"])
-    memory.keep({SAID: (Slip(5, 7, "汇报", 11.5),)})
+    memory.ask([WITH_TYPO, "会议。"])
+    memory.store({WITH_TYPO: (Slip(5, 7, "汇报", 11.5),)})
     assert memory.waiting(9) == ["会议。"]
-    text = f"关于会议的情况\n{SAID}\n会议。"
-    said = memory.said(paragraphs_of(text))
-    assert said == {SAID: (Slip(5, 7, "汇报", 11.5),)}
-    (finding,) = findings(text, said)
+    text = f"关于会议的情况\n{WITH_TYPO}\n会议。"
+    results = memory.said(paragraphs_of(text))
+    assert results == {WITH_TYPO: (Slip(5, 7, "汇报", 11.5),)}
+    (finding,) = findings(text, results)
     assert (text[finding.start : finding.end], finding.suggestion) == ("回报", "汇报")
-    assert findings(text, said, rule_findings=[finding]) == ()
+    assert findings(text, results, rule_findings=[finding]) == ()
     memory.forget()
-    assert memory.said([SAID]) == {}
+    assert memory.said([WITH_TYPO]) == {}
 
 
-def test_the_second_look_reads_what_it_is_given(folder: Path) -> None:
+def test_the_proofreader_checks_the_given_paragraphs(folder: Path) -> None:
     second, done = SecondLook(folder), []
     assert second.is_ready
-    second.read([SAID] + ["会议。"] * 8, done.append)
+    second.read([WITH_TYPO] + ["会议。"] * 8, done.append)
     assert done == [8, 9]
-    assert set(second.memory.said([SAID, "会议。", "了"])) == {SAID, "会议。"}
+    assert set(second.memory.said([WITH_TYPO, "会议。", "了"])) == {WITH_TYPO, "会议。"}
 
 
 @pytest.mark.nightly
-def test_the_real_model_finds_what_only_the_meaning_betrays(tmp_path: Path) -> None:
+def test_the_real_model_finds_context_dependent_typos(tmp_path: Path) -> None:
     """The published files are fetched by their name, or taken from the cache of the hub."""
     hub = pytest.importorskip("huggingface_hub")
     for name in ("tokenizer.json", "model.safetensors"):
@@ -149,11 +149,11 @@ def test_the_real_model_finds_what_only_the_meaning_betrays(tmp_path: Path) -> N
         "建有卫生室16所，有乡村{}21名，平均年龄54岁。": ("一生", "医生"),
     }
     second = SecondLook(tmp_path)
-    wrong = {line.format(told): right for line, (told, right) in pairs.items()}
+    wrong = {line.format(typed): right for line, (typed, right) in pairs.items()}
     good = [line.format(right) for line, (_, right) in pairs.items()]
     second.read([*wrong, *good])
-    said = second.memory.said([*wrong, *good])
-    assert {line: [slip.right for slip in said[line]] for line in wrong} == {
+    results = second.memory.said([*wrong, *good])
+    assert {line: [typo.right for typo in results[line]] for line in wrong} == {
         line: [right] for line, right in wrong.items()
     }
-    assert [line for line in good if said[line]] == []
+    assert [line for line in good if results[line]] == []

@@ -1,4 +1,4 @@
-"""A language model of a few pieces with random numbers, published as the real one is."""
+"""A tiny language model with random weights, in the real model's file format."""
 
 from __future__ import annotations
 
@@ -12,15 +12,15 @@ WORDS = ("▁", ",", "。", "会议", "听取", "了", "的", "汇报", "回报"
 
 
 def publish(folder: Path) -> None:
-    """`model.safetensors` and `tokenizer.json`, as the hub has them."""
+    """Write `model.safetensors` and `tokenizer.json` in the hub's format."""
     import numpy as np  # noqa: PLC0415 - the tests that use it are skipped without
 
     folder.mkdir(parents=True, exist_ok=True)
     words = [*((mark, 0.0) for mark in MARKS), *((word, -5.0 - len(word)) for word in WORDS)]
     marks = [{"id": at, "content": mark} for at, mark in enumerate(MARKS)]
     marks.append({"id": len(words), "content": "<mask>"})
-    told = {"model": {"vocab": words}, "added_tokens": marks}
-    (folder / "tokenizer.json").write_text(json.dumps(told), encoding="utf-8")
+    config = {"model": {"vocab": words}, "added_tokens": marks}
+    (folder / "tokenizer.json").write_text(json.dumps(config), encoding="utf-8")
     chance = np.random.default_rng(1)
     shapes = dict(_shapes(len(words) + 1))
     matrices = {name: chance.normal(0, 0.2, shape).astype("<f4") for name, shape in shapes.items()}
