@@ -25,14 +25,14 @@ _BRACKETS = re.compile(r"[（）()\[\]【】“”\"]")
 _NOT_YET = re.compile(r"^(?:[还尚暂仍]?没有?|[还尚暂仍]未)(?=..)")  # 还没验收 is 未验收
 _PERFECTIVE = re.compile(r"(?<=[^\W不])了(?=[^\W了])|了$")  # 挂了牌 is 挂牌
 _TRAILING_DATE = re.compile(r"(?<=.{2})\s*20\d{2}[./年-]\d{1,2}[./月-]\d{1,2}日?$")  # 书面 2026/1/6
-# 书面 10/21; behind 完成 the same may be a share
+# 书面 10/21; after 完成 it may be a fraction
 _TRAILING_SHORT_DATE = re.compile(r"(?<=[一-鿿]{2})\s*\d{1,2}[./月-]\d{1,2}日?$")
 _LEADING_DATE = re.compile(
     r"^(?:(?:20\d{2}[./年-])?\d{1,2}[./月-]\d{1,2}日?|20\d{2}年(?:\d{1,2}月)?)\s*(?=[^\d\s])"
 )
 _SUBCATEGORY = re.compile(r"(?<=[一-鿿]{2})[-－—·:：][一-鿿]{2,8}$")  # 培训-惠民政策
 _TYPE_INFIX = re.compile(r"(?<=..)[性式型](?=..)|(?<=.)本(?=级)")  # 专题性调研, 村本级
-# 事假未出席 is leave, whatever follows from it; 未请假缺席 is none
+# 事假未出席 counts as leave; 未请假缺席 does not.
 _ON_LEAVE = re.compile(
     r"([^未没不无]{0,4}假)[，,、]?(?:(?:未能?|没有?|不能?)(?:出席|到[会场]?|来|参[加会])|缺[席会勤])"
 )

@@ -60,9 +60,7 @@ def question_parser(name: str, heading: str) -> Reader | None:
             parse_choice_cell(name, word) for word in (words[answer] if answer is not None else ())
         )
         if answer is False and not words[False]:
-            parsed = parse_choice_cell(
-                name, text
-            )  # × under 到会 is a word of its own, under 党员 it is none
+            parsed = parse_choice_cell(name, text)  # × is a choice under 到会, but not under 党员
             return NOTHING if parsed.flaw else parsed
         return next(
             (candidate for candidate in tried if not candidate.flaw), None

@@ -28,7 +28,7 @@ _LIST_MARK = re.compile(
 )
 _DAY = r"(?:(?:20\d\d[年./-])?\d{1,2}[月./-]\d{1,2}[日号]?|元月\d{1,2}[日号]?)"
 _ON_A_DAY = re.compile(rf"[于在]?({_DAY})(?![之以]?前)(?:上午|下午|晚上?)?([^\d]+)")
-# who did it, where and with whom does not change what it was: 乡政府回了话, 大会上提的, 一起交办
+# The actor, place and manner are dropped: 乡政府回了话, 大会上提的, 一起交办
 _CIRCUMSTANCES = re.compile(
     r"^(?:[一-鿿]{0,10}?(?:政府|部门|单位|中心|公司|会上|会后|期间|[所站办局校院])(?=[一-鿿]{2}))?"
     r"(?:一起|统一|集中|正式|全部)*(?=[一-鿿]{2})"

@@ -45,7 +45,7 @@ _SIGNS = lazy_re(
     rf"|(?P<twice>[●◎⊙※◇◆◈▽▼△▲☆★♢♦◌▢▣☐✱✲✳❋#＃^＾~～=＝|｜\\])(?P=twice)+(?=[{_HAN}])"
     r"|(?<![一二三四五六七八九十〇○零\d])〇{2,}(?![一二三四五六七八九十〇○])"
 )
-# telephones that nobody has, a month 00
+# Dummy phone numbers and dates such as 00月.
 _DUMMY_DIGITS = lazy_re(
     r"(?<!\d)(?:0{3,4}[-—]?0{6,8}|0?123456789?0?1?|1[3-9]\d0{8}|1(?P<same>\d)(?P=same){9})(?!\d)"
     r"|(?<![\d.])(?:[0０]{2,4}年(?:[0０]{1,2}月)?(?:[0０]{1,2}日)?|[0０]{2}月(?:[0０]{1,2}日)?|[0０]{2}日)|(?<![\d.])[0０]{2,}(?=[镇乡村县](?!道))"
@@ -60,7 +60,7 @@ _MISSING_NAME = lazy_re(
 )
 _SHORT_MEASURES = "名人位件条起户个家处项次份元票所张批期篇部块台辆亩米吨斤场天"
 _MEASURE_WORDS = f"人次|户次|场次|万元|亿元|公里|平方米|[{_SHORT_MEASURES}]"
-# 意见——条, 群众N/A人: a sign holds the place of the number
+# 意见——条, 群众N/A人: a symbol replaces the number
 _NUMBER_PLACEHOLDER = lazy_re(
     rf"(?<=[{_HAN}])(?<![元角斤吨克米亩人户天年月次第])(?![.．](?:[万亿元亩]|公里))(?:[!！/／\-—–_~～=·.．*＊^#＃@＠$＄&＆|｜\\⋯…]{{1,6}}|N/A|n/a|NA|nan)(?=(?:{_MEASURE_WORDS})(?:[，。；、）]|\n|$))"
     r"|(?<=[于在至到])[ \u3000]+月[ \u3000]+日"

@@ -54,7 +54,7 @@ def _check_lines_below(page: Page, line: Span, below: Sequence[Span]) -> Iterato
     elif match := _COUNT_OF_ITEMS.search(line.text):
         table = next((t for t in page.document.tables if t.above == line and t.is_numbered), None)
         dashed = takewhile(lambda row: row.text.startswith("——"), below)
-        is_bracketed = not line.text.endswith("：")  # behind a colon L101 counts marks itself
+        is_bracketed = not line.text.endswith("：")  # after a colon L101 counts marks itself
         marked = takewhile(lambda row: _NUMBERED.match(row.text), below if is_bracketed else ())
         items = [*dashed, *marked]
         rest = below[len(items) :]

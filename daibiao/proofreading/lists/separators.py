@@ -43,7 +43,7 @@ _FOUR_CHARACTER_ITEMS = lazy_re(
     rf"(?:围绕|[就对在])[{_HAN}]{{4}}、[{_HAN}]{{4}}(?P<at>[，；])(?![就对在围以还也并])[{_HAN}]{{4}}、[{_HAN}]{{4}}等"
     rf"|[\u4e00-\u9fff]》、《[^》\n]{{2,20}}》(?P<too>[，；])(?=《[^》\n]{{2,20}}》[等、])"
 )
-# 张伟、李强，王芳三名代表: the number counts what stands behind the comma, too
+# 张伟、李强，王芳三名代表: the number includes the names after the comma
 _COUNTED_LIST = lazy_re(
     rf"(?P<items>[{_HAN}]{{1,16}}(?:[、，,;][{_HAN}]{{1,5}}?){{1,8}})(?<![一二两三四五六七八九十\d])(?P<n>{_NUMBER})(?=个(?!月)|[名位项件条种处所]|方面)"
 )

@@ -17,7 +17,7 @@ _GUEST_CUE = lazy_re(
     "邀|列席|旁听|兼|也是|又是|联合|一起|一道|共同|会同|陪同|协商|两会|两代表|区别|不同"
 )
 _PAIRED_WITH_SUGGESTIONS = lazy_re(r"(?:建议|议案)\d*[件条]?[，、和与及][^，。；]{0,4}$")
-# what only deputies do, or what one deputy has put forward
+# Acts that only deputies perform, and references to a deputy's submissions.
 _DEPUTY_CUE = lazy_re(
     "过半数|所提建议|赞成票|表决|选举|审议|询问|质询|行使|选民|选区|议案|您|我提|我的|代表提|代表的|答复代表"
     "|代表职[务责]|代表[证团]|人代会|承办单位|代表建议|提出建议|各位政协委员"

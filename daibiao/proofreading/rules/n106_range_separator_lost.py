@@ -11,7 +11,7 @@ from daibiao.proofreading.page import Page
 from daibiao.proofreading.parts.glued import find_glued_ranges
 from daibiao.proofreading.rule import Hit, Level, Rule
 
-# unit behind the digits -> greatest value, greatest step, what stands before
+# unit -> (maximum value, maximum range width, lookbehind)
 _UNITS = {
     "日": (31, 30, r"(?<=[月于在])"),
     "号": (31, 30, r"(?<=月)"),

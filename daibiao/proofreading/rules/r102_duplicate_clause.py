@@ -44,7 +44,7 @@ _VALID_REDUPLICATIONS = (
 _ANY_TWICE = lazy_re(
     f"(?P<once>(?!一|代表|工作|(?!了解|比较)(?:{_VALID_REDUPLICATIONS}))[\u4e00-\u9fff]{{2}})(?P=once)(?=[了的\u4e00-\u9fff\\d])"
     f"|(?P<done>{_REDUPLICATING_VERBS})(?P=done)(?=了)"
-    # 述职述职。 is a slip, 大家商量商量。 is not
+    # 述职述职。 is a typo, 大家商量商量。 is not
     f"|(?P<end>(?!一|{_VALID_REDUPLICATIONS})[\u4e00-\u9fff]{{2}})(?P=end)(?=[，。；])"
 )
 # 一年来，一年来，

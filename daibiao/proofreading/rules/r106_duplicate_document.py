@@ -10,7 +10,7 @@ from daibiao.proofreading.rule import Hit, Level, Rule
 
 _MIN_LINES = 2
 _MIN_TRUNCATED_LENGTH = 20
-_GARBAGE_PREFIXES = "?？\ufffd□"  # what a wrong encoding leaves before a line
+_GARBAGE_PREFIXES = "?？\ufffd□"  # left by a wrong encoding
 
 
 def check(page: Page) -> Iterator[Hit]:

@@ -25,7 +25,7 @@ _OTHER_TOWN_TITLE = lazy_re(
     rf"^(?P<place>{_PLACE})(?:人大|党委|人民政府|人民代表大会|学校"
     rf"|中心小学)[\u4e00-\u9fff\d]{{0,30}}{_GENRE}$"
 )
-# a report may speak of a labour contract; a heading that ends with one is of another paper
+# A report may mention a labour contract, but such a heading comes from another document.
 _OTHER_FIELD = lazy_re(
     r"甲方[：:]|乙方[：:]|(?<!发言)(?<!意见)摘要[：:]|关键词[：:](?![^\n；;，, ]{1,6}\n)"
     r"|(?:^|(?<=\n))[^，。；：\n]{0,24}(?P<at>教学(?:大纲|设计|反思)|课程标准|(?:租赁|劳动)合同|实习报告"
@@ -84,7 +84,6 @@ _SUBJECT = lazy_re(
 )
 
 
-# what only a request, a reply, a letter or a notice ends with
 _CLOSINGS_BY_GENRE = {
     "请示": lazy_re(r"(?:^|(?<=[。\n]))(?:以上请示|特此请示)[^\n]{0,24}"),
     "批复": lazy_re(r"(?:^|(?<=[。\n]))(?:特此批复|此复)。?(?=\n|$)"),

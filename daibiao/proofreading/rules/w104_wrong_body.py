@@ -97,7 +97,7 @@ def _format_advice(match: re.Match[str], right: str) -> str:
 
 
 def _has_committee(text: str) -> bool:
-    """A standing committee has members of its own (委员)."""
+    """Return whether the text mentions a committee, whose members are rightly called 委员."""
     return bool(re.search(r"常委会|常务委员会|委员会|副主任[、，]", text))
 
 

@@ -11,9 +11,7 @@ from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
 
 _YEAR = lazy_re(r"(?<![\d.—－–~～-])(?P<year>20[3-9]\d)年")
-_TARGET_YEARS = frozenset(
-    {2030, 2035, 2040, 2045, 2049, 2050, 2060}
-)  # what plans of the state aim at
+_TARGET_YEARS = frozenset({2030, 2035, 2040, 2045, 2049, 2050, 2060})  # of national plans
 _FUTURE_CUE = lazy_re(
     "[到至]§|§[^，]{0,6}[前止]|[规计]划|远景|目标|届满|期满|到期|有效期|预[计测]|合同|承包|租|退休|还清|将|建成"
 )

@@ -33,7 +33,7 @@ _MISSING_CHARACTER = Thresholds(-6.0, 7.5)  # 完 for 完成
 _WORD = Thresholds(-6.0, 3.5)  # 回报 for 汇报
 _CHARACTER = Thresholds(-3.7, 7.0)  # 等 for 灯: nearly every character sounds like a few others
 _SUGGESTED = Thresholds(-6.0, 7.0)  # 汤 for 烫, which the model suggests even with 汤伤 unmasked
-_IN_A_NAME = Thresholds(-0.3, 12.0)  # 路段路等不亮 looks like one, and is none
+_IN_A_NAME = Thresholds(-0.3, 12.0)  # 路段路等不亮 only looks like a name
 _MIN_LOG_PROB = min(bounds.log_prob for bounds in (_MISSING_CHARACTER, _WORD, _CHARACTER))
 
 

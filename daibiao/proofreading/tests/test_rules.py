@@ -15,12 +15,14 @@ def _page(example: str | Page) -> Page:
     return example if isinstance(example, Page) else Page(example)
 
 
-def _apply_fixes(page: Page, found: Finding, words: str) -> Page:
-    """The numbers of its facts move with the text."""
-    by = len(words) - len(found.quote)
+def _apply_fix(page: Page, found: Finding, words: str) -> Page:
+    """Return the page with the quote replaced and its bound numbers shifted."""
+    shift = len(words) - len(found.quote)
     numbers = tuple(
         replace(
-            n, start=n.start + by * (n.start >= found.end), end=n.end + by * (n.end >= found.end)
+            n,
+            start=n.start + shift * (n.start >= found.end),
+            end=n.end + shift * (n.end >= found.end),
         )
         for n in page.facts.numbers
     )
@@ -55,7 +57,7 @@ class TestRule:
         for page in map(_page, rule.bad):
             for found in rule.findings(page):
                 if (words := found.replacement) is not None:
-                    left = rule.findings(_apply_fixes(page, found, words))
+                    left = rule.findings(_apply_fix(page, found, words))
                     end = found.start + max(len(words), 1)
                     assert [f for f in left if f.start < end and found.start < f.end] == [], found
 

@@ -61,7 +61,7 @@ _BLANK_LINE = re.compile(r"\n[ \t\r]*\n")
 _YEAR_FIGURES = re.compile(r"年度?(?:同期)?的?(?:主要|有关|工作)?(?:数据|数字|基数)")
 _SPEAKER = re.compile("主席|书记|[镇乡]长|主任|报告人|作者|执笔|（")
 _LABELLED = re.compile(r"\s*(其中)?[^，。；：:\d]{2,16}(?=[：:]\s*\d[\d.]*\D{0,4}$)")
-# 新街社区：…, 杉木村。…: the whole paragraph is of it, whether or not the registers know it
+# 新街社区：…, 杉木村。…: the place owns the whole paragraph, even if it is not in the registers.
 _PLACE_LABEL = re.compile(
     r"\s*【?(?![各全每本该]|行政|覆盖|建制|所辖|下辖|建设|打造|.{0,4}[乡农进入驻到](?:村|社区))([\u4e00-\u9fff]{2,4}(?:村|社区|(?<!联络|工作|接待|代表|活动)站|片区))[：】。]"
 )
@@ -242,7 +242,7 @@ def _apply_heading(
         scope = replace(scope, time=Time.PAST)
     scope = narrow_by_heading(heading, scope)
     owners = [word.means for word in words if word.role is Role.NAME]
-    # 人大主席 in the column of teachers is nobody's name
+    # Values of free-text columns (人大主席 as a teacher) are not owners.
     owners = [
         name for name in owners if not any(named.kind in SORTED for named in names.get(name, ()))
     ]

@@ -256,7 +256,7 @@ def _is_leading_frequency(slot: Slot, words: Sequence[Word]) -> bool:
 
 
 def _share_common_words(listed: Sequence[Sequence[Word]]) -> list[tuple[Word, ...]]:
-    """Each item with the words that all share: 群众反映道路、饮水方面的意见."""
+    """Return each item with the words that all share: 群众反映道路、饮水方面的意见."""
     first, last = listed[0], listed[-1]
     content = [
         [n for n, word in enumerate(words) if word.role in CONTENT_ROLES] for words in listed

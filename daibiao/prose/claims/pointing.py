@@ -191,7 +191,7 @@ def _find_demonstrative(text: str, clause: Clause) -> str:
 def _unknown_name(text: str, word: Word, other: Word, first: Word | None) -> str:
     """Return the name before 村 or an opening 代表小组, or after a deputy's title; else ""."""
     is_place = other.means == "行政村" or (other.means in _PLACES and word is first)
-    if word.role is Role.UNKNOWN and is_place and len(word.means) > 1:  # 乡村 is none
+    if word.role is Role.UNKNOWN and is_place and len(word.means) > 1:  # excludes 乡村
         return text[word.start : other.end]
     if other.role is Role.UNKNOWN and other.means.startswith(_HOME_SUFFIX):  # 农机站代表之家
         return text[word.start : other.start + len(_HOME_SUFFIX)]

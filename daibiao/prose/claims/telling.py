@@ -163,6 +163,6 @@ def adjacent_claim(text: str, last: Claim | None, slot: Slot) -> Claim | None:
 
 
 def office_count_marker(text: str, slot: Slot) -> frozenset[str]:
-    """A mark that the number counts offices, not what they handle: 交由9个承办单位办理."""
+    """Return a marker if the number counts offices, not their work: 交由9个承办单位办理."""
     is_one = slot.unit in {"个", "家"} and _OFFICES.match(text, slot.end)
     return frozenset({"几个单位"}) if is_one else frozenset()

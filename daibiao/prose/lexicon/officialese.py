@@ -58,14 +58,14 @@ _PHRASES = (
     rf"((?:{_ANY}在{_ANY}{{2,4}}[上中处里]、){{1,4}}{_ANY}在{_ANY}{{2,4}}[上中处里]){_ENDS}",
     # 对不满意的一律退回重办
     rf"(对{_ANY}{{2,16}}的(?:一律|坚决|均|及时)?(?:退回|责成|责令){_ANY}{{2,14}}){_ENDS}",
-    # what it was about, by examples
+    # topics given by example
     rf"((?:紧紧)?(?:围绕|聚焦|紧扣|紧盯|针对){_EXAMPLES})(?:{_BEFORE_ACTIVITY}|{_ENDS})",
     rf"((?<![成造迁])就{_ANY}{{2,30}}?等重[大点](?:事项|问题|工作)){_BEFORE_ACTIVITY}",
     # several laws are all that were checked
     rf"([对就]{_ANY}{{2,24}}(?:法|条例)(?:》《|等法|、){_ANY}{{2,40}}?)(?=(?:开展|进行)了?执法检查{_NUMBER})",
     # generic attributes of opinions
     rf"(涉及{_ANY}{{0,8}}(?:方方面面|各个?方面)的|具?有{_ANY}{{2,3}}性[和、]{_ANY}{{2,3}}性的)(?=意见|建议)",
-    # what follows a number that is the whole
+    # text after a total
     rf"{_RECEIVED_TOTAL}{_OF_ALL_OF_THEM}({_ANY}{_ANY_RUN}){_ENDS}",
     rf"(?:全年|今年|年内|先后)(?:召开|举行)的{_NUMBER}次主席团会议(上?[均都]{_ANY}{_ANY_RUN}){_ENDS}",
     rf"依托全[镇乡]{_NUMBER}个(?:代表)?(?:联络站|之家)([和及]{_ANY}{_ANY_RUN}){_ENDS}",

@@ -219,7 +219,7 @@ def _titles(text: str, start: int, end: int, names: Names, lengths: Lengths) -> 
 
 
 def _expanded_names(text: str, start: int, end: int, names: Names) -> Iterator[Word]:
-    """Names in full that share their ending: 果品、蔬菜产业代表小组 are two groups."""
+    """Yield the full names that share an ending: 果品、蔬菜产业代表小组 are two groups."""
 
     def is_known(word: str) -> bool:
         return word in names or word in _SHORTENED

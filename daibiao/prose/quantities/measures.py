@@ -60,11 +60,11 @@ GUARDED = {
     "句": "",
     "字": "",
 }
-# only behind a numeral: behind XX these end a name (XX组, XX班, XX口)
+# After a placeholder these end a name instead: XX组, XX班, XX口
 NOT_AFTER_A_MARK = frozenset("组班口头道面把讲片对环节间层只支段")
 
 
-# behind Arabic digits little else can be meant: 3名单位负责人, 12人为党员, 3项目标
+# After Arabic digits little else can be meant: 3名单位负责人, 12人为党员, 3项目标
 GUARDED_AFTER_DIGITS = {
     "个": r"月|年|季度|半|小时|工作日|星期|世纪|多月|学期|人次",
     "人": "民|均|大代表",
