@@ -25,7 +25,7 @@ _ENDS = re.compile(r"[。：:！!？?；;]")
 
 @dataclass(frozen=True, kw_only=True)
 class Heading:
-    """`mark` as written (（一）), `style` its kind, `text` the words up to the first stop."""
+    """`mark` is as written (（一）), `style` is its kind, and `text` runs to the first stop."""
 
     mark: str
     style: str
@@ -33,7 +33,7 @@ class Heading:
 
 
 def heading_of(paragraph: str) -> Heading | None:
-    """The heading that a paragraph is or begins with, or None."""
+    """Return the heading that a paragraph is or begins with, or None."""
     line = paragraph.strip().lstrip("\ufeff#* ")
     for style, pattern in _STYLES:
         match = pattern.match(line)

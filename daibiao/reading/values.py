@@ -1,4 +1,4 @@
-"""A clean value as a field of a table takes it: text, day, number."""
+"""Convert parsed values to the types of model fields: text, date and number."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ Convert = Callable[[Any], Any]
 
 
 def as_text(value: Any) -> str:
-    """A value in a column of text."""
+    """Return a parsed value as text."""
     if type(value) is tuple and len(value) == 1:
         value = value[0]
     if type(value) is str:
@@ -30,13 +30,13 @@ def as_text(value: Any) -> str:
     if isinstance(value, tuple | list):
         if len(value) == 1:
             return as_text(value[0])
-        joint = "、" if all(isinstance(part, Name) for part in value) else "；"
-        return joint.join(as_text(part) for part in value)
+        separator = "、" if all(isinstance(part, Name) for part in value) else "；"
+        return separator.join(as_text(part) for part in value)
     return str(value)
 
 
 def first_of(value: Any) -> dt.date | None:
-    """The first day of a day, a month, a span, several days."""
+    """Return the first day of a day, a month, a span, several days."""
     if isinstance(value, dt.date):
         return value
     if isinstance(value, Span):
@@ -49,12 +49,12 @@ def first_of(value: Any) -> dt.date | None:
 
 
 def last_of(value: Any) -> dt.date | None:
-    """The last day of a span; None for one day."""
+    """Return the last day of a span; None for one day."""
     return value.last if isinstance(value, Span) and value.last != value.first else None
 
 
 def day_in(month: Month) -> dt.date:
-    """The day by which a month without a day is kept."""
+    """Return the date under which a month without a day is stored."""
     if month.part in LAST_DAYS:
         return month.last
     return month.first.replace(day=PARTS_OF_A_MONTH.get(month.part, 1))
@@ -69,7 +69,7 @@ def as_decimal(value: Any) -> Any:
 
 
 def converter(field_: Any) -> Convert:
-    """How a value becomes one of the table's field."""
+    """Return the function that converts a parsed value for a model field."""
     if isinstance(field_, DateField):
         return first_of
     if isinstance(field_, CharField | TextField):

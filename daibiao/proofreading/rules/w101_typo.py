@@ -9,13 +9,13 @@ from daibiao.lib.lazy_regex import lazy_re
 from daibiao.proofreading.checks.by_line import by_line
 from daibiao.proofreading.checks.patterns import as_hints, first_of
 from daibiao.proofreading.checks.word_boundaries import gain, whole_words
-from daibiao.proofreading.checks.wordlists import listed
+from daibiao.proofreading.checks.wordlists import wordlist_check
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.typos.alike import one_alike
+from daibiao.proofreading.typos.alike import check_idioms
 from daibiao.proofreading.typos.guesses import guessed_typos
-from daibiao.proofreading.typos.misspelt import misspelt
-from daibiao.proofreading.typos.slips import one_slip
+from daibiao.proofreading.typos.misspelt import check_misspellings
+from daibiao.proofreading.typos.slips import one_edit_check
 from daibiao.prose.segmentation import UNKNOWN_COST, rarity
 
 COMMON_WORD_COST = 10.0
@@ -23,10 +23,12 @@ MIN_PHRASE_GAIN = 3.0
 _DOUBLED = lazy_re(r"([\u4e00-\u9fff])\1")
 _FUNCTION_WORDS = frozenset("和将有在是被由为与及并从向以就把对也都还")
 _SURNAMES_LIKE_TYPOS = frozenset("付代于时师")
-_known_forms = first_of(listed("typos"), one_slip("phrases", of_names=False), misspelt)
+_known_forms = first_of(
+    wordlist_check("typos"), one_edit_check("phrases", of_names=False), check_misspellings
+)
 
 
-def _listed(page: Page) -> Iterator[Hit]:
+def _check_known_typos(page: Page) -> Iterator[Hit]:
     text = page.text
     for hit in _known_forms(page):
         doubled = _DOUBLED.search(text, hit.start, hit.end)
@@ -36,7 +38,7 @@ def _listed(page: Page) -> Iterator[Hit]:
 
 
 def _in_words(text: str, at: int) -> tuple[bool, bool]:
-    """Whether a word ends with the character at `at`, and whether one begins after it."""
+    """Return whether a word ends with the character at `at`, and whether one begins after it."""
     return (
         any(text[max(0, at - size) : at + 1] in rarity() for size in (1, 2) if at),
         any(text[at + 1 : at + size] in rarity() for size in (3, 4)),
@@ -44,21 +46,23 @@ def _in_words(text: str, at: int) -> tuple[bool, bool]:
 
 
 def _is_a_surname(text: str, character: str) -> bool:
-    """付主席 is right in a paragraph that introduces 付国强同志."""
+    """Return whether the text uses the character as a surname: 付主席 is right beside
+    付国强同志.
+    """
     person = character + "(?!主[席任]|书记|.长).{1,2}(?:同志|任|当选)"
     return character in _SURNAMES_LIKE_TYPOS and bool(re.search(person, text))
 
 
-def _doubled(page: Page) -> Iterator[Hit]:
+def _check_doubled(page: Page) -> Iterator[Hit]:
     for match in _DOUBLED.finditer(page.text):
         pairs = (page.text[at - 1 : at + 1] for at in match.span())
         if match[1] in _FUNCTION_WORDS and rarity().keys().isdisjoint(pairs):
-            says = {"quote": match[0], "right": match[1], "reason": "多了一个字"}
-            yield Hit.replacing(*match.span(), says, match[1])
+            params = {"quote": match[0], "right": match[1], "reason": "多了一个字"}
+            yield Hit.replacing(*match.span(), params, match[1])
 
 
-def _near_phrases(page: Page) -> Iterator[Hit]:
-    for hit in one_alike(page):
+def _check_near_phrases(page: Page) -> Iterator[Hit]:
+    for hit in check_idioms(page):
         is_of_common_words = all(
             rarity().get(half, UNKNOWN_COST) < COMMON_WORD_COST
             for half in (page.text[hit.start : hit.start + 2], page.text[hit.end - 2 : hit.end])
@@ -68,7 +72,13 @@ def _near_phrases(page: Page) -> Iterator[Hit]:
 
 
 check = first_of(
-    by_line(first_of(whole_words(_listed), _doubled, as_hints(whole_words(_near_phrases)))),
+    by_line(
+        first_of(
+            whole_words(_check_known_typos),
+            _check_doubled,
+            as_hints(whole_words(_check_near_phrases)),
+        )
+    ),
     guessed_typos,
 )
 

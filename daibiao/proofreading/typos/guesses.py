@@ -7,8 +7,8 @@ from collections.abc import Iterator, Sequence
 from functools import lru_cache
 from pathlib import Path
 
-from daibiao.proofreading.language.homophones import ALIKE_IN_MEANING, homophones, sound_the_same
-from daibiao.proofreading.language.lexicon import is_often_mixed_up, taken_for
+from daibiao.proofreading.language.homophones import NEAR_SYNONYMS, homophones, sound_the_same
+from daibiao.proofreading.language.lexicon import confusables_of, is_often_mixed_up
 from daibiao.proofreading.language.names import may_be_a_name
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level
@@ -37,12 +37,12 @@ def guessed_typos(page: Page) -> Iterator[Hit]:
             start, end = run.start() + offset, run.start() + offset + len(right)
             if page.text.count(page.text[start:end]) >= MIN_USES_OF_A_TERM:
                 continue
-            says = {
+            params = {
                 "quote": page.text[start:end],
                 "right": right,
                 "reason": "读音或字形相近，请核对",
             }
-            yield Hit(start, end, says, right, Level.HINT)
+            yield Hit(start, end, params, right, Level.HINT)
 
 
 @lru_cache(20_000)
@@ -77,7 +77,7 @@ def _cost(model: bigrams.Bigrams, text: str) -> float:
 
 
 def _fits(model: bigrams.Bigrams, words: Sequence[str], index: int) -> bool:
-    """Whether a word is long, or is known to occur beside its neighbours."""
+    """Return whether a word is long, or is known to occur beside its neighbours."""
     pairs = [words[at : at + PAIR] for at in (index - 1, index) if 0 <= at < len(words) - 1]
     attested = [pair for pair in pairs if model.is_attested(*pair)]
     is_collocation = any(min(map(len, pair)) > 1 for pair in attested)
@@ -85,7 +85,10 @@ def _fits(model: bigrams.Bigrams, words: Sequence[str], index: int) -> bool:
 
 
 def _has_support(model: bigrams.Bigrams, before: str, word: str, after: str) -> bool:
-    """Whether the word is known beside a neighbour. Otherwise every coinage would be a typo."""
+    """Return whether the word is known beside a neighbour.
+
+    Otherwise every coinage would be a typo.
+    """
     return len(word) == bigrams.MAX_WORD_LENGTH or any(
         (len(before) >= size and model.is_attested(before[-size:], word))
         or (len(after) >= size and model.is_attested(word, after[:size]))
@@ -99,10 +102,10 @@ def _candidates(text: str, offset: int, word: str) -> Iterator[tuple[int, str, f
     for at, typed in enumerate(word, offset):
         if typed in _NEVER_CHANGED:
             continue
-        for start, right in _words_with(text, at, taken_for(typed) - _NEVER_CHANGED):
+        for start, right in _words_with(text, at, confusables_of(typed) - _NEVER_CHANGED):
             meant = right[at - start]
             is_close = sound_the_same(typed, meant) or is_often_mixed_up(typed, meant)
-            if (word, right) not in ALIKE_IN_MEANING:
+            if (word, right) not in NEAR_SYNONYMS:
                 yield start, right, OTHER_SOUND_PENALTY * (not is_close)
 
 

@@ -1,4 +1,4 @@
-"""What a clause remarks on its topic: 培训抓得早, 最受欢迎. It narrows nothing."""
+"""Find commentary that restricts no number: 培训抓得早, 最受欢迎."""
 
 from __future__ import annotations
 
@@ -8,8 +8,8 @@ from collections.abc import Iterator
 _VERY = "(?:最|很|更|较|比较|颇|深|广|普遍|都|也)?"
 _DONE = "[抓做办干搞开走谈推落管用学讲访活听查跟联]得"
 _PEOPLE = "(?:广大|当地)?(?:群众|选民|农户|村民|大家|代表|各方|各界)?"
-_LIKED = "(?:广泛|普遍|一致|热烈|充分)?(?:欢迎|好评|肯定|认可|称赞|赞誉)"
-_KNOWN = (
+_PRAISE = "(?:广泛|普遍|一致|热烈|充分)?(?:欢迎|好评|肯定|认可|称赞|赞誉)"
+_STOCK_PHRASES = (
     "有声有色|卓有成效|富有成效|成效明显|成效显著|成果丰硕|井然有序|从未间断|不断线|蔚然成风"
     "|丰富多彩|亮点纷呈|形式多样|内容丰富|如火如荼|全面铺开|(?:有序|稳步|扎实|持续|深入)推进|成为常态"
     "|(?:人|人数)不多|(?:很|更|十分|一直)?热闹|从无到有|从少到多|从弱到强|由少到多|由点到面|雷打不动|风雨无阻|红红火火|热热闹闹|扎实有效|取得(?:了?明显|了?较好的?)?(?:实|成)效|落到(?:了)?实处|走深走实"
@@ -20,10 +20,10 @@ _KNOWN = (
 )
 # 内容很实在, 效果十分明显; 很不满意 is an answer that is counted
 _DEGREE = "(?:很|十分|非常|格外|更加|越来越)(?!不?满意|少|多?次)[\u4e00-\u9fff]{1,3}"
-_A_NUMBER = r"[\d两二三四五六七八九十]"
+_NUMBER = r"[\d两二三四五六七八九十]"
 _COMMENT = re.compile(
-    rf"(?:{_DEGREE}|{_DONE}{_VERY}[\u4e00-\u9fff]{{1,4}}|{_VERY}(?:受到?|得到|赢得){_PEOPLE}的?{_LIKED}"
-    rf"|{_KNOWN})(?=[，。；：,;\n]|$)"
+    rf"(?:{_DEGREE}|{_DONE}{_VERY}[\u4e00-\u9fff]{{1,4}}|{_VERY}(?:受到?|得到|赢得){_PEOPLE}的?{_PRAISE}"
+    rf"|{_STOCK_PHRASES})(?=[，。；：,;\n]|$)"
     # 逾期未改的2条由主席牵头督办
     r"|(?<=[条件起项个户])由[^，。；：\d]{1,10}?(?:牵头)?(?:督办|牵头|负责|包抓|领办|跟踪|盯办)[^，。；：\d]{0,4}(?=[，。；：,;\n]|$)"
     # 去年才挂牌，已收意见27条
@@ -33,7 +33,7 @@ _COMMENT = re.compile(
     # 代表之家去年冬天通了暖气。
     r"|(?:去年|上年|前年)(?:[春夏秋冬][天季]?|年?底|年?初|[上下]半年|[一二三四五六七八九十]{1,2}月)"
     r"[^，。；：\d]{1,10}了[^，。；：\d]{0,8}(?=[，。；])"
-    # 听取上半年计划执行情况报告: what was told of, not when it was heard
+    # 听取上半年计划执行情况报告: the report's period, not when it was heard
     r"|(?:[上下]半年|前三季度)(?=(?:国民经济|经济|财政|预算|计划)[^，。；、\d]{0,14}情况)"
     # 二〇二二年是换届后的第一年 speaks of that one year
     r"|(?:换届|届|任期)[^，。；\d]{0,4}的?第[一二三四五]年"
@@ -47,7 +47,7 @@ _COMMENT = re.compile(
     r"|(?<![成造迁])(?<![次；]，)就[^，。；\d村]{2,14}、[^，。；\d村]{2,30}?(?=(?:开展|进行)了?(?:集中|专题)?(?:视察|调研)(?![^。]*[，；]就))"
     # 年底前已完成 looks back
     r"|年底前(?=[均都]?已)"
-    # 报送年度工作要点 is of one day, not of the year
+    # 报送年度工作要点 is one event, not a whole-year period
     r"|年度(?=工作要点)"
     # 以“百名代表进百家”活动为抓手，开展活动31次
     r"|以[^，。；：\d]{2,40}为(?:抓手|载体|平台|契机|重点|主线|主题|依托|牵引|导向|核心|突破口|着力点|切入点)(?=，)"
@@ -75,8 +75,8 @@ _COMMENT = re.compile(
     r"|像这样的|线上线下(?=共?收集|累计)"
     # 对安全生产法、水污染防治条例实施情况开展执法检查2次: all that were checked are named
     r"|(?:[对就]|开展)[^，。；\d]{2,16}(?:法|条例)》?[、和][^，。；\d]{2,30}?"
-    rf"(?=(?:开展|进行)了?执法检查{_A_NUMBER}|(?<=[法例规》])执法检查{_A_NUMBER})"
-    # 地处县境西北: where the town lies is nobody who acts
+    rf"(?=(?:开展|进行)了?执法检查{_NUMBER}|(?<=[法例规》])执法检查{_NUMBER})"
+    # 地处县境西北: a location, not an actor
     r"|(?:地处|位于|坐落[于在])[^，。；：\d]{2,16}(?=[，。；])"
     # 边看边议, 随到随办
     r"|(?P<while>[边随])[\u4e00-\u9fff](?P=while)[\u4e00-\u9fff]"
@@ -85,7 +85,7 @@ _COMMENT = re.compile(
 )
 
 
-def comments(text: str, start: int, end: int) -> Iterator[tuple[int, int]]:
-    """Where each stands in a stretch of the text."""
+def find_comments(text: str, start: int, end: int) -> Iterator[tuple[int, int]]:
+    """Yield the span of each comment in `text[start:end]`."""
     for match in _COMMENT.finditer(text, start, end):
         yield match.span()

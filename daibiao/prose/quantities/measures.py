@@ -6,7 +6,7 @@ import re
 
 from daibiao.prose.words import words
 
-PLAIN = words("measures")
+UNAMBIGUOUS = words("measures")
 # a measure word -> the words' second characters that make it another word
 GUARDED = {
     "人": "大民员事选社均才力生口工为居情心气文身道防格影体类",
@@ -60,11 +60,11 @@ GUARDED = {
     "句": "",
     "字": "",
 }
-# only behind a numeral: behind XX these end a name (XX组, XX班, XX口)
+# After a placeholder these end a name instead: XX组, XX班, XX口
 NOT_AFTER_A_MARK = frozenset("组班口头道面把讲片对环节间层只支段")
 
 
-# behind Arabic digits little else can be meant: 3名单位负责人, 12人为党员, 3项目标
+# After Arabic digits little else can be meant: 3名单位负责人, 12人为党员, 3项目标
 GUARDED_AFTER_DIGITS = {
     "个": r"月|年|季度|半|小时|工作日|星期|世纪|多月|学期|人次",
     "人": "民|均|大代表",
@@ -81,14 +81,14 @@ GUARDED_AFTER_DIGITS = {
 }
 
 _AFTER_DIGITS = {unit: re.compile(words) for unit, words in GUARDED_AFTER_DIGITS.items()}
-WORDS = sorted({*PLAIN, *GUARDED}, key=len, reverse=True)
+WORDS = sorted({*UNAMBIGUOUS, *GUARDED}, key=len, reverse=True)
 # 20余件（套）, 94项（次）: a second measure word in brackets
 _EITHER = "(?:[（(](?:人次|[次项件条套份处个张户场期批家人名座册])[）)])?"
 MEASURE = "(?:" + "|".join(map(re.escape, WORDS)) + ")" + _EITHER
 
 
 def is_another_word(measure: str, after: str, *, digits: bool) -> bool:
-    """Whether `measure` with what follows is no measure word: XX个体, 三条例, 2个月."""
+    """Return whether `measure` with what follows is no measure word: XX个体, 三条例, 2个月."""
     loose = _AFTER_DIGITS.get(measure)
     if loose and loose.match(after):
         return True

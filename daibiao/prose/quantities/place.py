@@ -1,17 +1,19 @@
-"""Where a Chinese numeral counts: behind a verb, or at the end of its clause."""
+"""Decide from its position whether a Chinese numeral is a count: after a verb, or ending a
+clause.
+"""
 
 from __future__ import annotations
 
 import re
 
 from daibiao.lib.numerals import NUMERAL
-from daibiao.prose.quantities.spot import Spot
+from daibiao.prose.quantities.spot import Candidate
 from daibiao.prose.quantities.verbs import ending_verb, leading_verb
 
-_NEXT_KIND = re.compile(
+_PREVIOUS_ITEM = re.compile(
     rf"[{NUMERAL}][余多]?[次名个项场件条期份家户处篇台位][\u4e00-\u9fff]{{2,10}}[、和]$"
 )
-_LOOSE = frozenset(["种", "批", "类", "方面", "个方面", *"段层道面把头口本分"])
+_VAGUE_MEASURES = frozenset(["种", "批", "类", "方面", "个方面", *"段层道面把头口本分"])
 _THINGS = re.compile(
     r"[^，。；：\n]{0,8}?(?:站|点|家|室|组|队|村|区|社|厂|园|所|会|校|库|桥|企业|项目|议案|建议"
     r"|决议|决定|活动|报告|实事|好事|提案)"
@@ -27,8 +29,8 @@ _COUNTED = re.compile(
     "|[次期场](?:主席团会|代表(?:培训|视察)|培训|执法检查)"
     "|个(?:固定|村级|镇级)?(?:代表(?:小组|联络[站点]|之家)|候选项目|承办单位)"
 )
-_OF_THE_BOOKS = frozenset("次期场件")
-_A_THING = re.compile("(?:会议?|培训|辅导|视察|调研|检查|建议)$")
+_REGISTER_UNITS = frozenset("次期场件")
+_THING = re.compile("(?:会议?|培训|辅导|视察|调研|检查|建议)$")
 _LISTED = re.compile(rf"(?:[\u4e00-\u9fff]：|[{NUMERAL}][次期场件]、)$")
 _ENDS = re.compile("[，。；、和\n]|$")
 _HOMES = ("之家", "联络站", "联络点")
@@ -36,76 +38,101 @@ _HELD = re.compile("组织|召开|举办|举行|开展|听取|集中")
 _SUBJECTS = ("对", "就")
 _LONG_NUMERAL = 3
 _SINGLE = frozenset("项件条名起户")  # 已就其中一项作了报告, but not 其中一项重要工作
-_SAID_OF_IT = re.compile("[就是]|重要|主要|关键|工作|任务|内容")
-_WEAK = frozenset("为由从至到作看走打出带")
+_DESCRIPTION = re.compile("[就是]|重要|主要|关键|工作|任务|内容")
+_WEAK_VERBS = frozenset("为由从至到作看走打出带")
 
 
-def led_by_a_verb(spot: Spot) -> bool:
-    """Whether the number stands behind a verb, or in a row that does: 召开三次."""
-    return spot.clipped or _is_next_of_a_row(spot) or bool(ending_verb(spot.before))
+def follows_verb(candidate: Candidate) -> bool:
+    """Return whether the number follows a verb, directly or in a list: 召开三次."""
+    return candidate.is_rounded or _continues_list(candidate) or bool(ending_verb(candidate.before))
 
 
-def _is_next_of_a_row(spot: Spot) -> bool:
-    return bool(_NEXT_KIND.search(spot.before[-16:]))
+def _continues_list(candidate: Candidate) -> bool:
+    return bool(_PREVIOUS_ITEM.search(candidate.before[-16:]))
 
 
-def occurrence(spot: Spot) -> bool:
-    """Whether the number says how often the verb behind it happens: 代表三次协调."""
-    return spot.is_numeral and spot.measure == "次" and not _in_quantity_place(spot)
+def is_adverbial_frequency(candidate: Candidate) -> bool:
+    """Return whether the number says how often the verb behind it happens: 代表三次协调."""
+    return (
+        candidate.is_numeral and candidate.measure == "次" and not _is_in_count_position(candidate)
+    )
 
 
-def without_a_place(spot: Spot) -> bool:
-    """Whether a small numeral stands where nothing is counted: 一种, 两个文明."""
-    if not spot.is_numeral or spot.clipped or spot.measure.startswith(("%", "％")):
+def is_indefinite(candidate: Candidate) -> bool:
+    """Return whether a small numeral stands where nothing is counted: 一种, 两个文明."""
+    if (
+        not candidate.is_numeral
+        or candidate.is_rounded
+        or candidate.measure.startswith(("%", "％"))
+    ):
         return False
-    if spot.number == "一":
-        is_a_home = spot.measure == "个" and spot.at_clause_end and spot.before.endswith(_HOMES)
-        return not (is_a_home or _one_is_counted(spot))
-    if spot.number in {"百", "千", "万"}:
+    if candidate.number == "一":
+        is_a_home = (
+            candidate.measure == "个"
+            and candidate.at_clause_end
+            and candidate.before.endswith(_HOMES)
+        )
+        return not (is_a_home or _one_is_counted(candidate))
+    if candidate.number in {"百", "千", "万"}:
         return True
-    return not _in_quantity_place(spot)
+    return not _is_in_count_position(candidate)
 
 
-def _in_quantity_place(spot: Spot) -> bool:
-    if len(spot.number) >= _LONG_NUMERAL or led_by_a_verb(spot):
+def _is_in_count_position(candidate: Candidate) -> bool:
+    if len(candidate.number) >= _LONG_NUMERAL or follows_verb(candidate):
         return True
-    if spot.measure == "次" and spot.number != "一" and _HELD.match(spot.after):
+    if candidate.measure == "次" and candidate.number != "一" and _HELD.match(candidate.after):
         return True  # 两次组织代表视察
-    if spot.measure in {"项", "件"} and spot.before.endswith(_SUBJECTS):
+    if candidate.measure in {"项", "件"} and candidate.before.endswith(_SUBJECTS):
         return True  # 对十项实事开展视察
-    if _COUNTED.match(spot.measure + spot.after) or _is_one_of_a_row(spot):
+    if _COUNTED.match(candidate.measure + candidate.after) or _is_in_list(candidate):
         return True
-    if spot.measure in _PERSONS or (spot.measure in {"个", "家"} and _PLACES.match(spot.after)):
+    if candidate.measure in _PERSONS or (
+        candidate.measure in {"个", "家"} and _PLACES.match(candidate.after)
+    ):
         return True
-    return spot.at_clause_end and bool(spot.clause_before)
+    return candidate.at_clause_end and bool(candidate.clause_before)
 
 
-def _is_one_of_a_row(spot: Spot) -> bool:
-    """会议两次和主席团会议七次, 正在办理：六件, 分别为七次、三次."""
-    if spot.measure not in _OF_THE_BOOKS:
+def _is_in_list(candidate: Candidate) -> bool:
+    """Return True for 会议两次和主席团会议七次, 正在办理：六件, 分别为七次、三次."""
+    if candidate.measure not in _REGISTER_UNITS:
         return False
-    goes_on = spot.after.startswith((*"和及并就对共",)) and _A_THING.search(spot.before)
-    return bool(goes_on or (_LISTED.search(spot.before) and _ENDS.match(spot.after)))
+    continues = candidate.after.startswith((*"和及并就对共",)) and _THING.search(candidate.before)
+    return bool(continues or (_LISTED.search(candidate.before) and _ENDS.match(candidate.after)))
 
 
-def _one_is_counted(spot: Spot) -> bool:
-    """Whether 一 counts: 设主席一名, 组织一次视察; but not 是一项重要工作."""
-    if spot.measure in _LOOSE:
+def _one_is_counted(candidate: Candidate) -> bool:
+    """Return whether 一 counts: 设主席一名, 组织一次视察; but not 是一项重要工作."""
+    if candidate.measure in _VAGUE_MEASURES:
         return False
-    if spot.before.endswith("其中") and spot.measure in _SINGLE:
-        return not _SAID_OF_IT.match(spot.after)
-    if spot.measure in {"名", "次"} and _is_next_of_a_row(spot):
+    if candidate.before.endswith("其中") and candidate.measure in _SINGLE:
+        return not _DESCRIPTION.match(candidate.after)
+    if candidate.measure in {"名", "次"} and _continues_list(candidate):
         return True
-    if spot.measure == "次" and spot.at_clause_end and leading_verb(spot.clause_before)[0]:
+    if (
+        candidate.measure == "次"
+        and candidate.at_clause_end
+        and leading_verb(candidate.clause_before)[0]
+    ):
         return True
-    if spot.at_clause_end and spot.measure not in {"次", "个", "起", "块", "片", "对"}:
-        return bool(spot.clause_before) and not spot.before.endswith("是")
-    verb = ending_verb(spot.before)
-    strong = verb not in _WEAK or spot.before.endswith("了")
-    return bool(verb) and strong and _countable(spot)
+    if candidate.at_clause_end and candidate.measure not in {"次", "个", "起", "块", "片", "对"}:
+        return bool(candidate.clause_before) and not candidate.before.endswith("是")
+    verb = ending_verb(candidate.before)
+    strong = verb not in _WEAK_VERBS or candidate.before.endswith("了")
+    return bool(verb) and strong and _is_countable(candidate)
 
 
-def _countable(spot: Spot) -> bool:
-    if spot.at_clause_end or spot.measure not in {"个", "项", "条", "件", "场", "套", "支", "部"}:
+def _is_countable(candidate: Candidate) -> bool:
+    if candidate.at_clause_end or candidate.measure not in {
+        "个",
+        "项",
+        "条",
+        "件",
+        "场",
+        "套",
+        "支",
+        "部",
+    }:
         return True
-    return bool(_THINGS.match(spot.after))
+    return bool(_THINGS.match(candidate.after))

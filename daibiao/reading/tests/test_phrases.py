@@ -1,10 +1,10 @@
-"""Headings written out as phrases mean the few words that books use."""
+"""Headings written as phrases are shortened to their standard form."""
 
 from __future__ import annotations
 
 import pytest
 
-from daibiao.reading.phrases import shortened
+from daibiao.reading.phrases import shorten_heading
 
 
 @pytest.mark.parametrize(
@@ -29,9 +29,9 @@ from daibiao.reading.phrases import shortened
     ],
 )
 def test_a_phrase_is_shortened(phrase: str, meant: str) -> None:
-    assert shortened(phrase) == meant
+    assert shorten_heading(phrase) == meant
 
 
 @pytest.mark.parametrize("heading", ["姓名", "办理单位", "群众满意度", "是否党员"])
 def test_a_short_heading_stays_as_it_is(heading: str) -> None:
-    assert shortened(heading) == heading
+    assert shorten_heading(heading) == heading
