@@ -7,7 +7,7 @@ from datetime import date
 from pathlib import Path
 
 from daibiao.exchange.actions import ImportRequest, confirm, preview
-from daibiao.exchange.examining.verdicts import Asked, SheetVerdict, Verdict
+from daibiao.exchange.examining.verdicts import RowProblem, SheetVerdict, Verdict
 from daibiao.lib.sheets.table import SheetColumn, SheetRow, SheetTable, write
 from daibiao.people.models import Mandate, Person
 from daibiao.places.models import Home, Township, Village
@@ -69,7 +69,7 @@ def only_sheet(verdict: Verdict) -> SheetVerdict:
     return verdict.files[0].sheets[0]
 
 
-def problems(verdict: Verdict) -> list[Asked]:
+def problems(verdict: Verdict) -> list[RowProblem]:
     return [asked for file in verdict.files for sheet in file.sheets for asked in sheet.problems]
 
 

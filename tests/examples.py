@@ -33,11 +33,11 @@ from daibiao.registers.actions import save
 from daibiao.registers.author import Author
 from daibiao.registers.recording import record
 from daibiao.registers.standing import Standing
-from daibiao.reports.brought.bringing import Brought as Past
-from daibiao.reports.for_above.filling import keep_table
+from daibiao.reports.brought.bringing import UploadedReport as Past
+from daibiao.reports.for_above.filling import create_table
 from daibiao.reports.models import CountyTable, Edition, Template
 from daibiao.reports.signing.sign_off import SignOff, sign_off
-from daibiao.reports.templates import give_template
+from daibiao.reports.templates import save_county_template
 
 OPERATOR = Author.operator()
 
@@ -94,7 +94,7 @@ def a_template_of_the_county(town: Township) -> Template:
     """The same whenever it is asked for."""
     assert town.county is not None
     known = Template.objects.filter(county=town.county).first()
-    return known or give_template(
+    return known or save_county_template(
         county=town.county, name="小结", past=Past("培训XX场次。"), by=OPERATOR
     )
 
@@ -221,7 +221,7 @@ def a_plan_item(town: Township) -> Model:
 
 def a_county_table(town: Township) -> Model:
     known = CountyTable.objects.filter(township=town).first()
-    return known or keep_table(township=town, name="县统计表", data=county_book(), by=OPERATOR)
+    return known or create_table(township=town, name="县统计表", data=county_book(), by=OPERATOR)
 
 
 def a_village(town: Township) -> Village:

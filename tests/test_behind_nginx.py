@@ -18,7 +18,7 @@ import pytest
 from pytest_django import Settings
 from pytest_django.live_server_helper import LiveServer
 
-from daibiao.exchange.background.jobs import LARGEST_UPLOAD
+from daibiao.exchange.background.jobs import MAX_UPLOAD_BYTES
 from daibiao.people.models import FailedLogin
 from tests.nginx import HOST, PACKAGE, nginx
 
@@ -118,5 +118,5 @@ def test_the_package_gives_a_server_that_works(ports: tuple[int, int]) -> None:
     assert answer.status == 200
     assert [failed.address for failed in FailedLogin.objects.all()] == ["127.0.0.1"]
 
-    assert status_of_a_body(secure, LARGEST_UPLOAD) is None
-    assert status_of_a_body(secure, LARGEST_UPLOAD + 20_000_000) == 413
+    assert status_of_a_body(secure, MAX_UPLOAD_BYTES) is None
+    assert status_of_a_body(secure, MAX_UPLOAD_BYTES + 20_000_000) == 413

@@ -18,7 +18,7 @@ from daibiao.people.models import Person, Role
 from daibiao.places.actions import hang_code
 from daibiao.places.models import Home, Township
 from daibiao.reports.queries import wanted
-from daibiao.reports.renewal import renewed
+from daibiao.reports.renewal import renew_text
 from daibiao.reports.renewing.compose import compose
 
 pytestmark = pytest.mark.django_db
@@ -84,7 +84,7 @@ def test_who_is_not_satisfied_is_in_hand_again_at_every_door() -> None:
         report = f"收集群众意见建议4条，办结{done}条，正在办理{in_hand}条。"
         assert report in compose(BLANKS, wanted(town, 2026, period, text=BLANKS)).text
         assert town.county is not None
-        assert report in renewed(town.county, 2026, period, BLANKS)[0].text
+        assert report in renew_text(town.county, 2026, period, BLANKS)[0].text
 
     check(3, 1)  # a rating alone changes nothing
     word = Feedback(on=date(2026, 4, 1), satisfaction="dissatisfied", why="又坏了")

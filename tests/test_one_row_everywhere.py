@@ -32,7 +32,7 @@ from daibiao.people.models import User
 from daibiao.places.models import Township
 from daibiao.places.queries import period_of
 from daibiao.registers.author import Author
-from daibiao.registers.masking import masked
+from daibiao.registers.masking import mask_value
 from daibiao.web.desk.rows.counting import Moves, moves_of
 from tests.walk import written
 
@@ -85,7 +85,7 @@ def must_be_on_its_page(entry: BookRow, known: Known) -> None:
     came = next((blank for blank in blanks_of(entry.slug) if blank.column is CAME), None)
     for blank in blanks_of(entry.slug):
         words = spoken(entry, blank, texts[blank.name])
-        words = masked(words, blank.column) if blank.column.restricted else words
+        words = mask_value(words, blank.column) if blank.column.restricted else words
         lines = words.split("、") if blank is came else words.splitlines()
         assert all(line in page for line in lines), blank.name
 

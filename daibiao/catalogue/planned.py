@@ -14,12 +14,12 @@ PLANNED: tuple[Register, ...] = tuple(
 )
 
 
-def book_of(content: str) -> str:
+def match_register(content: str) -> str:
     """Return the slug of the first register with a keyword in `content`, or ""."""
     return next((b.slug for b in PLANNED if any(word in content for word in b.planned)), "")
 
 
 def candidate_registers(content: str) -> tuple[Register, ...]:
     """Return the matching register, or all that can be planned if none matches."""
-    slug = book_of(content)
+    slug = match_register(content)
     return tuple(register for register in PLANNED if not slug or register.slug == slug)

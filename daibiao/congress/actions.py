@@ -27,7 +27,7 @@ from daibiao.lib.refusal import Refused
 from daibiao.registers.actions import delete, save, save_new
 from daibiao.registers.author import Author
 from daibiao.registers.standing import Standing
-from daibiao.registers.voiding import Move, stand
+from daibiao.registers.voiding import StandingChange, set_standing
 
 Three = tuple[int, int, int]  # for, against, abstained
 
@@ -249,7 +249,12 @@ def withdraw_vote(*, vote: Vote, reason: str, by: Author) -> None:
 
 def _void(vote: Vote, reason: str, by: Author) -> None:
     event = vote.item.event
-    stand(row=vote, move=Move(Standing.VOID, "void", reason), township=event.township_id, by=by)
+    set_standing(
+        row=vote,
+        move=StandingChange(Standing.VOID, "void", reason),
+        township=event.township_id,
+        by=by,
+    )
     note_correction(event, str(vote), old=_summary(vote), new="作废", reason=reason, by=by)
 
 

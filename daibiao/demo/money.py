@@ -7,7 +7,7 @@ from daibiao.demo.tale import Tale
 from daibiao.money.models import FundEntry, Subsidy
 from daibiao.registers.recording import record_all
 from daibiao.registers.standing import Standing
-from daibiao.registers.voiding import Move, stand
+from daibiao.registers.voiding import StandingChange, set_standing
 
 RATE = 100
 PURPOSES = ("活动用品", "培训资料印制", "展板制作", "会议茶水", "代表学习用书")
@@ -69,5 +69,5 @@ def tell_subsidies(tale: Tale, year: int) -> None:
         if row.presence == "present" and row.person.has_fixed_wage is False
     ]
     record_all(rows=payments, township=tale.town.pk, by=tale.by)
-    came_back = Move(Standing.CANCELLED, "return", "银行卡号有误，已退回")
-    stand(row=payments[-1], move=came_back, township=tale.town.pk, by=tale.by)
+    came_back = StandingChange(Standing.CANCELLED, "return", "银行卡号有误，已退回")
+    set_standing(row=payments[-1], move=came_back, township=tale.town.pk, by=tale.by)

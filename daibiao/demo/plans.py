@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from daibiao.catalogue import BY_SLUG
-from daibiao.catalogue.planned import book_of
+from daibiao.catalogue.planned import match_register
 from daibiao.demo import words
 from daibiao.demo.days import book_year, month_of, on
 from daibiao.demo.scale import Scale
@@ -81,7 +81,7 @@ def tell_what_was_done(tale: Tale, year: int) -> None:
     """The rows of the cut-off day at the latest, so that the figures count the same items."""
     items = PlanItem.objects.filter(township=tale.town, year=book_year(year), state=PlanState.DONE)
     for item in items:
-        slug = book_of(item.content)
+        slug = match_register(item.content)
         likely = deeds(item, [BY_SLUG[slug]]) if slug else []
         if likely and likely[0].day <= on(year, 11, 18):
             fulfil(item=item, deed=likely[0], by=tale.by)

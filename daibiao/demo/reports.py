@@ -7,7 +7,7 @@ from daibiao.demo.tale import Tale
 from daibiao.lib.sheets.table import CellFormat, SheetColumn, SheetRow, SheetTable, write
 from daibiao.places.queries import period_of
 from daibiao.reports.actions import add_chart, dress_report, save_text
-from daibiao.reports.for_above.filling import keep_table
+from daibiao.reports.for_above.filling import create_table
 from daibiao.reports.paper.dress import Dress
 from daibiao.reports.queries import draft_of_report, spans
 from daibiao.reports.starting import Start, start_report
@@ -61,7 +61,7 @@ def tell_report(tale: Tale, written: int) -> None:
     )
     dress_report(report=report, dress=dress, by=tale.by)
     name = "县人大乡镇工作统计表"
-    keep_table(township=tale.town, name=name, data=county_book(), by=tale.by)
+    create_table(township=tale.town, name=name, data=county_book(), by=tale.by)
 
 
 def county_book() -> bytes:

@@ -9,8 +9,8 @@ from daibiao.homes.models import HomeStandard
 from daibiao.places.local import Wanted, set_parameter
 from daibiao.places.models import County
 from daibiao.registers.author import Author
-from daibiao.reports.brought.bringing import Brought
-from daibiao.reports.templates import give_template
+from daibiao.reports.brought.bringing import UploadedReport
+from daibiao.reports.templates import save_county_template
 
 OFFICER = Author(name="高敏", townships=None)
 PAPER = "云川县人大常委会云人发〔2025〕3号（演示）"
@@ -34,5 +34,5 @@ def tell_rules(county: County, year: int) -> None:
         set_parameter(place=county, wanted=wanted, by=OFFICER)
     standard = HomeStandard(county=county, name="村级联络站五有")
     keep_standard(standard=standard, wanted=read_items(OFFERED), by=OFFICER)
-    past = Brought(TEMPLATE)
-    give_template(county=county, name="上半年工作小结（县里的样子）", past=past, by=OFFICER)
+    past = UploadedReport(TEMPLATE)
+    save_county_template(county=county, name="上半年工作小结（县里的样子）", past=past, by=OFFICER)

@@ -7,7 +7,7 @@ from collections.abc import Iterable
 from dataclasses import asdict, dataclass
 from enum import Enum
 
-from daibiao.documents.pdf import available, picture, system_fonts, typeset
+from daibiao.documents.pdf import available_families, picture, system_fonts, typeset
 from daibiao.documents.pdf_data import Json
 from daibiao.lib.qr import drawing
 
@@ -80,7 +80,7 @@ def _data(board: Board, size: Size) -> dict[str, Json]:
         "height": height,
         "scope": SCOPE,
         "code": drawing(board.address) if board.address else "",
-        "fonts": available(system_fonts()),
+        "fonts": available_families(system_fonts()),
     }
 
 
@@ -105,7 +105,7 @@ class Label:
     address: str
 
 
-def labels(items: Iterable[Label]) -> bytes:
+def write_labels(items: Iterable[Label]) -> bytes:
     """Six to a sheet of A4, with lines to cut along."""
     drawn = [{**asdict(label), "code": drawing(label.address)} for label in items]
-    return typeset("labels.typ", {"labels": drawn, "fonts": available(system_fonts())})
+    return typeset("labels.typ", {"labels": drawn, "fonts": available_families(system_fonts())})

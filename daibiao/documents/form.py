@@ -55,7 +55,7 @@ class PrintedForm:
     signs: tuple[str, ...] = ()
 
 
-def filled(form: PrintedForm) -> PrintedForm:
+def stretch_to_page(form: PrintedForm) -> PrintedForm:
     """The same form over the whole page: room to write by hand, and larger words where they fit."""
     scale = min(MAX_ROW_SCALE, TABLE_HEIGHT / sum(row.points for row in form.rows))
     return replace(form, rows=tuple(_scale_row(row, max(1.0, scale)) for row in form.rows))
@@ -69,31 +69,31 @@ def _scale_row(row: FormRow, scale: float) -> FormRow:
 def _enlarge_font(cell: FormCell, lines: int) -> FormCell:
     usable = WIDTH * cell.wide / COLUMNS - 2 * INSET
     wide = LARGE_SIZE * MM_PER_POINT
-    needed = sum(max(1, -(-characters(words) * wide // usable)) for words in cell.text.split("\n"))
+    needed = sum(max(1, -(-text_width(words) * wide // usable)) for words in cell.text.split("\n"))
     fits = needed * LARGE_SIZE * 1.6 <= lines * PITCH + GAP
     return replace(cell, size=LARGE_SIZE) if cell.size == SIZE and fits else cell
 
 
-def characters(text: str) -> float:
+def text_width(text: str) -> float:
     """How wide the words are, in Chinese characters."""
     return sum(1.0 if ord(sign) > 0x2000 else LATIN_WIDTH for sign in text)  # noqa: PLR2004 - Latin ends
 
 
-def room(wide: int, lines: int) -> float:
+def cell_capacity(wide: int, lines: int) -> float:
     """How many characters surely fit: each line may lose two where a word is not broken."""
     usable = WIDTH * wide / COLUMNS - 2 * INSET
     return (int(usable / (SIZE * MM_PER_POINT)) - 1.5) * lines
 
 
-def fitted(lead: str, items: Iterable[str], wide: int, lines: int) -> str:
+def fit_items(lead: str, items: Iterable[str], wide: int, lines: int) -> str:
     """Return `lead` and as many items as fit the cell, with a count of the rest."""
     listed = list(items)
-    capacity = room(wide, lines)
+    capacity = cell_capacity(wide, lines)
     for count in range(len(listed), 0, -1):
         text = "；".join(_first_items(listed, count))
-        if characters(lead + text) <= capacity:
+        if text_width(lead + text) <= capacity:
             return lead + text
-    return cut(lead, capacity)
+    return truncate(lead, capacity)
 
 
 def _first_items(items: list[str], count: int) -> Iterator[str]:
@@ -102,10 +102,10 @@ def _first_items(items: list[str], count: int) -> Iterator[str]:
         yield f"另有{len(items) - count}条，见台账"
 
 
-def cut(text: str, most: float) -> str:
+def truncate(text: str, most: float) -> str:
     """Return the text, shortened with … if it is wider than `most`."""
-    if characters(text) <= most:
+    if text_width(text) <= most:
         return text
-    while text and characters(text) > most - 1:
+    while text and text_width(text) > most - 1:
         text = text[:-1]
     return f"{text}…"

@@ -6,7 +6,7 @@ from dataclasses import asdict
 
 from daibiao.documents import form
 from daibiao.documents.form import PrintedForm
-from daibiao.documents.pdf import available, system_fonts, typeset
+from daibiao.documents.pdf import available_families, system_fonts, typeset
 from daibiao.documents.pdf_data import Json
 
 
@@ -24,7 +24,7 @@ def write(*forms: PrintedForm) -> bytes:
     data = {
         "pages": [_page(printed) for printed in forms],
         "sheet": sheet,
-        "fonts": available(fonts),
+        "fonts": available_families(fonts),
     }
     return typeset("form.typ", {"form": data}, fonts)
 

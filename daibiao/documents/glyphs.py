@@ -2,15 +2,15 @@
 
 from __future__ import annotations
 
-from daibiao.documents.pdf import available, pictures, system_fonts
+from daibiao.documents.pdf import available_families, pictures, system_fonts
 
 UNDRAWABLE = "\U0010fffd"  # no font draws it: what looks like it is missing too
 
 
-def missing(words: str) -> list[str]:
+def missing_glyphs(words: str) -> list[str]:
     """The characters of the words that cannot be printed, each once. Raises NoChineseFont."""
     characters = [character for character in dict.fromkeys(words) if not character.isspace()]
-    fonts = available(system_fonts())["song"]
+    fonts = available_families(system_fonts())["song"]
     images = pictures(
         "glyphs.typ", {"glyphs": {"signs": [*characters, UNDRAWABLE], "fonts": fonts}}, ppi=72
     )

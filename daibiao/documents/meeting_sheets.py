@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import asdict, dataclass
 
-from daibiao.documents.pdf import available, system_fonts, typeset
+from daibiao.documents.pdf import available_families, system_fonts, typeset
 
 MAX_SEATS_PER_ROW = 12
 
@@ -21,7 +21,7 @@ class SeatingPlan:
     guests: Sequence[str] = ()
 
 
-def in_rows(names: Sequence[str], across: int) -> list[list[str]]:
+def split_into_rows(names: Sequence[str], across: int) -> list[list[str]]:
     """Seats from the front to the back, as many in a row as the hall has."""
     across = min(max(across, 1), MAX_SEATS_PER_ROW)
     return [list(names[at : at + across]) for at in range(0, len(names), across)]
@@ -30,10 +30,14 @@ def in_rows(names: Sequence[str], across: int) -> list[list[str]]:
 def write_seating(plan: SeatingPlan) -> bytes:
     """Raises NoChineseFont."""
     fonts = system_fonts()
-    return typeset("seating.typ", {"plan": {**asdict(plan), "fonts": available(fonts)}}, fonts)
+    return typeset(
+        "seating.typ", {"plan": {**asdict(plan), "fonts": available_families(fonts)}}, fonts
+    )
 
 
 def write_cards(names: Sequence[str]) -> bytes:
     """Two cards a page, each printed twice so that it stands folded. Raises NoChineseFont."""
     fonts = system_fonts()
-    return typeset("cards.typ", {"cards": {"names": list(names), "fonts": available(fonts)}}, fonts)
+    return typeset(
+        "cards.typ", {"cards": {"names": list(names), "fonts": available_families(fonts)}}, fonts
+    )

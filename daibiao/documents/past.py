@@ -31,7 +31,7 @@ class Inset:
 
 
 @dataclass(frozen=True)
-class Past:
+class ParsedDocument:
     """`headings` are the levels that Word gave to lines, `notes` the lines that are footnotes;
 
     lines are counted from 0. The title is no heading, whatever its style.
@@ -51,11 +51,11 @@ class Past:
         return any(lost.is_body for lost in self.lost)
 
 
-def document_from_lines(lines: Sequence[str], collector: InsetCollector) -> Past:
+def document_from_lines(lines: Sequence[str], collector: InsetCollector) -> ParsedDocument:
     text = "".join(f"{line}\n" for line in lines)
     bare = [line.replace(INSET_MARK, "") for line in lines]
     first = next((number for number, line in enumerate(bare) if line.strip()), 0)
-    return Past(
+    return ParsedDocument(
         text=text.replace(INSET_MARK, ""),
         headings={
             number: line.level
@@ -76,7 +76,7 @@ def _insets(text: str, items: Sequence[EmbeddedPicture | Join | None]) -> Iterat
         yield Inset(at, None, item) if isinstance(item, Join) else Inset(at, item)
 
 
-def told(lost: Iterable[Omission]) -> tuple[str, ...]:
+def describe_omissions(lost: Iterable[Omission]) -> tuple[str, ...]:
     """Return one phrase per kind, with locations: 图表1个（在“一、主要工作”处）."""
     kinds = groupby(sorted(lost, key=_kind), key=_kind)
     return tuple(_describe_kind(kind, list(items)) for kind, items in kinds)

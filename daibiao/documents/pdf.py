@@ -41,14 +41,14 @@ class NoChineseFont(Refused):
 
 def write(paper: Paper, fonts: typst.Fonts | None = None) -> bytes:
     fonts = fonts or system_fonts()
-    data = {**data_of(paper), "fonts": available(fonts)}
+    data = {**data_of(paper), "fonts": available_families(fonts)}
     return typeset("paper.typ", {"paper": data}, fonts)
 
 
 def write_book(book: PrintedBook, fonts: typst.Fonts | None = None) -> bytes:
     """Write a register as a ruled table on landscape A4."""
     fonts = fonts or system_fonts()
-    data = {**book_data.data_of(book), "fonts": available(fonts)}
+    data = {**book_data.data_of(book), "fonts": available_families(fonts)}
     return typeset("book.typ", {"book": data}, fonts)
 
 
@@ -99,7 +99,7 @@ def found_fonts() -> typst.Fonts:
     return typst.Fonts(font_paths=[folder for folder in FONT_FOLDERS if folder.is_dir()])
 
 
-def available(fonts: typst.Fonts) -> dict[str, list[Json]]:
+def available_families(fonts: typst.Fonts) -> dict[str, list[Json]]:
     """For each use the families that are really there, best first; digits may have their own."""
     installed = set(fonts.families())
     by_use = {

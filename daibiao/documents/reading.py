@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from pathlib import Path
 
-from daibiao.documents.past import Past, document_from_lines
+from daibiao.documents.past import ParsedDocument, document_from_lines
 from daibiao.documents.reading_doc import convert_to_docx, read_plain_doc
 from daibiao.documents.reading_docx import docx_lines
 from daibiao.documents.reading_html import html_lines, is_html
@@ -13,8 +13,8 @@ from daibiao.documents.reading_pdf import read_pdf
 from daibiao.documents.reading_text import plain_text
 from daibiao.documents.unreadable import Unreadable
 
-LARGEST_FILE = 30_000_000
-LONGEST_TEXT = 100_000  # characters: two hundred pages
+MAX_FILE_BYTES = 30_000_000
+MAX_TEXT_CHARS = 100_000  # characters: two hundred pages
 _OLE = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"
 _OLE_KINDS = (
     (
@@ -37,22 +37,22 @@ _FOREIGN = (
 
 def read(source: Path | bytes) -> str:
     """The words of the file, one paragraph a line."""
-    return past(source).text
+    return parse_document(source).text
 
 
-def past(source: Path | bytes) -> Past:
+def parse_document(source: Path | bytes) -> ParsedDocument:
     """Return a file's text and structure. Raises Unreadable."""
     data = source if isinstance(source, bytes) else _bytes(source)
-    if len(data) > LARGEST_FILE:
+    if len(data) > MAX_FILE_BYTES:
         raise Unreadable("文件超过30兆，太大了。请删去图片另存后再试。")
     if not data.strip(b"\0 \t\r\n"):
         raise Unreadable("文件是空的，没有内容。请检查是否选对了文件。")
     document = _parse_by_signature(data)
     if not document.text.strip():
         raise Unreadable("文件里没有文字（可能只有图片）。请换成有文字的 .docx 或 .txt 文件。")
-    if len(document.text) > LONGEST_TEXT:
+    if len(document.text) > MAX_TEXT_CHARS:
         raise Unreadable(
-            f"文字有{len(document.text)}个，最多{LONGEST_TEXT}个。请检查是否选对了文件，或者拆开再试。"
+            f"文字有{len(document.text)}个，最多{MAX_TEXT_CHARS}个。请检查是否选对了文件，或者拆开再试。"
         )
     return document
 
@@ -60,7 +60,7 @@ def past(source: Path | bytes) -> Past:
 def _bytes(path: Path) -> bytes:
     try:
         with path.open("rb") as file:
-            return file.read(LARGEST_FILE + 1)
+            return file.read(MAX_FILE_BYTES + 1)
     except FileNotFoundError as error:
         raise Unreadable(f"找不到文件：{path.name}。请检查路径和文件名。") from error
     except OSError as error:
@@ -69,7 +69,7 @@ def _bytes(path: Path) -> bytes:
         ) from error
 
 
-def _parse_by_signature(data: bytes) -> Past:
+def _parse_by_signature(data: bytes) -> ParsedDocument:
     if data.startswith(b"PK"):
         return _docx(data)
     if data.startswith(_OLE):
@@ -81,17 +81,17 @@ def _parse_by_signature(data: bytes) -> Past:
             raise Unreadable(message)
     if is_html(data):
         lines, lost = html_lines(data)
-        return Past("".join(f"{line}\n" for line in lines), lost=tuple(lost))
+        return ParsedDocument("".join(f"{line}\n" for line in lines), lost=tuple(lost))
     if data[:200].lstrip(b"\xef\xbb\xbf \t\r\n").startswith(b"<?xml"):
         raise Unreadable("这是 XML 文件。请用 Word 或 WPS 打开，另存为 .docx 后再试。")
-    return Past(plain_text(data))
+    return ParsedDocument(plain_text(data))
 
 
-def _docx(data: bytes) -> Past:
+def _docx(data: bytes) -> ParsedDocument:
     return replace(document_from_lines(*docx_lines(data)), package=data)
 
 
-def _ole(data: bytes) -> Past:
+def _ole(data: bytes) -> ParsedDocument:
     if "WordDocument".encode("utf-16-le") not in data:
         raise Unreadable(_ole_error_message(data))
     converted = convert_to_docx(data)

@@ -10,7 +10,7 @@ from tempfile import TemporaryDirectory
 
 from legacy_doc import extract_text
 
-from daibiao.documents.past import Past
+from daibiao.documents.past import ParsedDocument
 from daibiao.documents.unreadable import Unreadable
 
 TIMEOUT_SECONDS = 60
@@ -57,9 +57,9 @@ def convert_to_docx(data: bytes) -> bytes | None:
             return None
 
 
-def read_plain_doc(data: bytes) -> Past:
+def read_plain_doc(data: bytes) -> ParsedDocument:
     """Return the body text, with a notice of what that leaves out. Raises Unreadable."""
     try:
-        return Past(extract_text(data).text + "\n", notice=NOTICE)
+        return ParsedDocument(extract_text(data).text + "\n", notice=NOTICE)
     except Exception as error:  # a damaged file also raises struct and index errors
         raise Unreadable(_DAMAGED) from error

@@ -8,7 +8,7 @@ import unicodedata
 from io import BytesIO
 
 from daibiao.documents.between import Omission
-from daibiao.documents.past import Past
+from daibiao.documents.past import ParsedDocument
 from daibiao.documents.unreadable import Unreadable
 
 MAX_PAGES = 300
@@ -28,7 +28,7 @@ _RADICALS |= str.maketrans(
 )
 
 
-def read_pdf(data: bytes) -> Past:
+def read_pdf(data: bytes) -> ParsedDocument:
     """Return the text, naming each page that is only a picture. Raises Unreadable."""
     from pypdf import PdfReader  # noqa: PLC0415 - slow to import, and seldom needed
 
@@ -48,4 +48,4 @@ def read_pdf(data: bytes) -> Past:
         kinds = ["读不出文字的页面"] if is_scan else ["图片"] * pictures
         lost += [Omission(kind, near=f"第{number}页", is_body=bool(is_scan)) for kind in kinds]
     text = "".join(f"{text}\n" for text, _ in contents if text).translate(_RADICALS)
-    return Past(_GAP_AT_DIGIT.sub("", text), lost=tuple(lost), notice=NOTICE)
+    return ParsedDocument(_GAP_AT_DIGIT.sub("", text), lost=tuple(lost), notice=NOTICE)

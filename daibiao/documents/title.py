@@ -11,7 +11,7 @@ from daibiao.documents.sheet import COLUMNS
 from daibiao.documents.signature import width
 
 # 20 characters of 22 pt fit on a line; two are left free so that the title does not touch the edge
-WIDEST = 18
+MAX_LINE_CHARS = 18
 _MAX_LINES = 3
 _FORBIDDEN = 1000
 _GOOD_AFTER = re.compile(
@@ -46,7 +46,7 @@ def unbreak_subtitle(text: str) -> str:
     The opening 在 and closing 上 identify it even after its date or session has been edited.
     """
     joined = text.replace("\n", "")
-    if joined == text or len(joined) > WIDEST * _MAX_LINES:
+    if joined == text or len(joined) > MAX_LINE_CHARS * _MAX_LINES:
         return text
     as_written = "\n".join(map(text_of, subtitle_lines((Run(text=joined),))))
     return joined if text == as_written or _OCCASION.fullmatch(joined) else text
@@ -54,7 +54,7 @@ def unbreak_subtitle(text: str) -> str:
 
 def breaks(text: str) -> list[int]:
     """Where to break the text so that every line fits, with as few lines as can be."""
-    fewest = -(-len(text) // WIDEST)
+    fewest = -(-len(text) // MAX_LINE_CHARS)
     if fewest <= 1:
         return []
     costs = {i: _cost_at(text, i) for i in range(2, len(text) - 1)}
@@ -64,9 +64,9 @@ def breaks(text: str) -> list[int]:
         for lines in range(fewest, _MAX_LINES + 1)
         for split in combinations(places, lines - 1)
     ]
-    fitting = [split for split in splits if max(_lengths(split)) <= WIDEST]
+    fitting = [split for split in splits if max(_lengths(split)) <= MAX_LINE_CHARS]
     if not fitting:
-        return list(range(WIDEST, len(text), WIDEST))
+        return list(range(MAX_LINE_CHARS, len(text), MAX_LINE_CHARS))
     best = min(
         fitting, key=lambda split: _shape_cost(_lengths(split)) + sum(costs[i] for i in split[1:-1])
     )
@@ -96,7 +96,7 @@ def _cost_at(text: str, place: int) -> float:
 
 def _is_inside(text: str, place: int) -> bool:
     """Within a number with its unit, a fixed term, or a title in angle quotes."""
-    quoted = (m for m in _QUOTED.finditer(text) if len(m.group()) <= WIDEST)
+    quoted = (m for m in _QUOTED.finditer(text) if len(m.group()) <= MAX_LINE_CHARS)
     return any(m.start() < place < m.end() for m in (*_UNBREAKABLE.finditer(text), *quoted))
 
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from daibiao.documents.paper import Paper
-from daibiao.documents.pdf import available, system_fonts, typeset
+from daibiao.documents.pdf import available_families, system_fonts, typeset
 from daibiao.documents.pdf_data import data_of
 
 A4_TO_A3 = 2**0.5
@@ -21,5 +21,5 @@ def write(paper: Paper) -> bytes:
     }
     sheet |= {"inner": MARGIN, "outer": MARGIN, "table_size": NAME_SIZE, "table_pitch": NAME_PITCH}
     return typeset(
-        "paper.typ", {"paper": {**data, "sheet": sheet, "fonts": available(fonts)}}, fonts
+        "paper.typ", {"paper": {**data, "sheet": sheet, "fonts": available_families(fonts)}}, fonts
     )

@@ -14,7 +14,7 @@ from daibiao.documents import sheet
 from daibiao.documents.bars import Bar, bars_of
 from daibiao.documents.paper import Block
 from daibiao.documents.word_xml import Element, clean, el, paragraph, run, val
-from daibiao.lib.sheets.small import small_book
+from daibiao.lib.sheets.small import write_plain_workbook
 
 _OFFICE = "http://schemas.openxmlformats.org"
 _A = f"{_OFFICE}/drawingml/2006/main"
@@ -70,7 +70,10 @@ def _part(bars: list[Bar], document: Part, number: int) -> Part:
     rows: list[list[str | float]] = [["", "数量"]]
     rows += [[clean(bar.name), bar.value] for bar in bars]
     workbook = Part(
-        PackURI(f"/word/embeddings/chart{number}.xlsx"), _WORKBOOK, small_book(rows), package
+        PackURI(f"/word/embeddings/chart{number}.xlsx"),
+        _WORKBOOK,
+        write_plain_workbook(rows),
+        package,
     )
     chart_part = Part(PackURI(f"/word/charts/chart{number}.xml"), _CHART, b"", package)
     key = chart_part.relate_to(workbook, f"{_R}/package")

@@ -8,7 +8,7 @@ from pathlib import PurePath
 
 from django.db import transaction
 
-from daibiao.documents.reading import past
+from daibiao.documents.reading import parse_document
 from daibiao.documents.unreadable import Unreadable
 from daibiao.dossier.models import Acknowledgement, Announcement, Handout
 from daibiao.events.models import Event
@@ -34,7 +34,7 @@ def hand_out(*, town: Township, file: Brought, event: Event | None, by: Author) 
     """Store a file for deputies, with its text if that can be read. Raises NotTaken."""
     row = Handout(township=town, title=PurePath(file.name).stem[:200], event=event)
     with suppress(Unreadable):  # a scan or a slide show can still be downloaded
-        document = past(file.content)
+        document = parse_document(file.content)
         row.text = "" if document.notice or document.lacks_text else document.text
     save(row=row, township=town.pk, by=by)
     try:

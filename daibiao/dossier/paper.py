@@ -5,7 +5,14 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from datetime import date
 
-from daibiao.documents.form import FormCell, FormRow, PrintedForm, cut, fitted, room
+from daibiao.documents.form import (
+    FormCell,
+    FormRow,
+    PrintedForm,
+    cell_capacity,
+    fit_items,
+    truncate,
+)
 from daibiao.dossier.parts import Basics, Deed, Dossier
 from daibiao.dossier.queries import AROUND
 
@@ -66,7 +73,7 @@ def _part(label: str, typed: str, deeds: Sequence[Deed], lines: int) -> FormRow:
     years = {deed.day.year for deed in deeds if deed.day}
     shown = [deed for deed in deeds if deed.register != "visits"]
     listed = [_deed_in_words(deed, with_year=len(years) > 1) for deed in shown]
-    text = fitted(typed, listed, WORDS, lines)
+    text = fit_items(typed, listed, WORDS, lines)
     return FormRow((FormCell(label, LABEL, is_label=True), FormCell(text, WORDS)), lines)
 
 
@@ -99,7 +106,7 @@ def _pairs(*pairs: tuple[str, str]) -> FormRow:
     wide = 24 // len(pairs) - LABEL
     cells = []
     for label, words in pairs:
-        value = cut(words or "—", room(wide, 1))
+        value = truncate(words or "—", cell_capacity(wide, 1))
         cells += [FormCell(label, LABEL, is_label=True), FormCell(value, wide)]
     return FormRow(tuple(cells))
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 
 from daibiao.documents.form import PrintedForm
-from daibiao.documents.glyphs import missing
+from daibiao.documents.glyphs import missing_glyphs
 from daibiao.election_papers.forms_voting import ballot, digest_of, next_vote, vote_of
 from daibiao.election_papers.template import Occasion
 from daibiao.elections.models import Contest, Poll
@@ -34,7 +34,7 @@ def proofed(occasion: Occasion, poll: Poll) -> Proofed:
     digest = digest_of(form)
     readers = tuple(proof.name for proof in poll.proofs.all() if proof.digest == digest)
     names = "".join(str(candidate) for candidate in poll.candidates.all())
-    return Proofed(form, digest, readers, tuple(missing(names)))
+    return Proofed(form, digest, readers, tuple(missing_glyphs(names)))
 
 
 def ballots_to_print(occasion: Occasion) -> tuple[PrintedForm, ...]:

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 
 from daibiao.documents.book import BookColumn
 from daibiao.documents.book import PrintedBook as Roll
-from daibiao.documents.form import FormCell, FormRow, PrintedForm, filled
+from daibiao.documents.form import FormCell, FormRow, PrintedForm, stretch_to_page
 from daibiao.documents.paper import Paper, line
 from daibiao.election_papers.template import Occasion
 from daibiao.election_papers.words import (
@@ -30,7 +30,7 @@ SIGNED = ("登记员：", "登记人：", "　　年　　月　　日")
 
 def registration(occasion: Occasion) -> tuple[PrintedForm, ...]:
     """A page for each district, its head filled in; the voter's facts are written by hand."""
-    return tuple(filled(_registration(occasion, contest)) for contest in occasion.contests)
+    return tuple(stretch_to_page(_registration(occasion, contest)) for contest in occasion.contests)
 
 
 def _registration(occasion: Occasion, contest: Contest) -> PrintedForm:
@@ -160,7 +160,7 @@ def decision(occasion: Occasion) -> tuple[PrintedForm, ...]:
         )
         for objection in decided
     ] or [("", "", "", "", "", day(None))]
-    return tuple(filled(_decision(occasion, *cells)) for cells in rows)
+    return tuple(stretch_to_page(_decision(occasion, *cells)) for cells in rows)
 
 
 def _decision(occasion: Occasion, *cells: str) -> PrintedForm:
@@ -192,7 +192,9 @@ def proxies(occasion: Occasion) -> tuple[PrintedForm, ...]:
         for proxy in occasion.book.proxies.get(contest.pk, [])
     ]
     forms = [_proxy(occasion, str(contest), proxy) for contest, proxy in entered]
-    return tuple(map(filled, (*forms, _proxy(occasion, str(occasion.contest or ""), None))))
+    return tuple(
+        map(stretch_to_page, (*forms, _proxy(occasion, str(occasion.contest or ""), None)))
+    )
 
 
 def _proxy(occasion: Occasion, district: str, proxy: Proxy | None) -> PrintedForm:
@@ -230,7 +232,7 @@ def mobile(occasion: Occasion) -> tuple[PrintedForm, ...]:
         for station in occasion.book.stations_of(contest)
         if station.kind == "mobile"
     ] or [(str(occasion.contest or ""), "", "")]
-    return tuple(filled(_mobile(occasion, *cells)) for cells in boxes)
+    return tuple(stretch_to_page(_mobile(occasion, *cells)) for cells in boxes)
 
 
 def _mobile(occasion: Occasion, district: str, route: str, watching: str) -> PrintedForm:

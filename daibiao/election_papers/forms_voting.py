@@ -8,7 +8,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import asdict, dataclass, replace
 from math import ceil
 
-from daibiao.documents.form import COLUMNS, FormCell, FormRow, PrintedForm, filled
+from daibiao.documents.form import COLUMNS, FormCell, FormRow, PrintedForm, stretch_to_page
 from daibiao.documents.paper import Block, Paper, line
 from daibiao.election_papers.template import Occasion
 from daibiao.election_papers.words import (
@@ -59,7 +59,7 @@ def recommendations(occasion: Occasion) -> tuple[PrintedForm, ...]:
         _recommendation(occasion, str(contest), candidate) for contest, candidate in proposed
     )
     empty = _recommendation(occasion, str(occasion.contest or ""), Candidate())
-    return tuple(map(filled, (*pages, empty)))
+    return tuple(map(stretch_to_page, (*pages, empty)))
 
 
 def _recommendation(occasion: Occasion, district: str, candidate: Candidate) -> PrintedForm:
@@ -105,7 +105,7 @@ def facts(occasion: Occasion) -> tuple[PrintedForm, ...]:
     every = [
         (str(c), candidate) for c in occasion.contests for candidate in occasion.book.proposed(c)
     ]
-    return tuple(filled(_facts(occasion, *pair)) for pair in every or [("", Candidate())])
+    return tuple(stretch_to_page(_facts(occasion, *pair)) for pair in every or [("", Candidate())])
 
 
 def _facts(occasion: Occasion, district: str, candidate: Candidate) -> PrintedForm:
@@ -261,7 +261,9 @@ def reports(occasion: Occasion) -> tuple[PrintedForm, ...]:
         for result in occasion.book.results[contest.pk]
         if result.total.issued
     ]
-    return tuple(filled(_report(occasion, result)) for result in every) or (_no_report(occasion),)
+    return tuple(stretch_to_page(_report(occasion, result)) for result in every) or (
+        _no_report(occasion),
+    )
 
 
 def _report(occasion: Occasion, result: PollResult) -> PrintedForm:

@@ -55,7 +55,7 @@ class Layout:
     @cached_property
     def readers(self) -> Mapping[str, Callable[[Any], cells.ParsedCell]]:
         return {
-            name: cells.reader(
+            name: cells.cell_parser_for(
                 Field(
                     name, heading.words[0], heading.kind, frozenset(heading.words), heading.choices
                 )

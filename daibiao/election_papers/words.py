@@ -6,7 +6,7 @@ from collections.abc import Iterable, Sequence
 from datetime import date
 from itertools import zip_longest
 
-from daibiao.documents.form import COLUMNS, SIZE, FormCell, FormRow, characters
+from daibiao.documents.form import COLUMNS, SIZE, FormCell, FormRow, text_width
 from daibiao.documents.paper import Block, Kind, Paper, Run, line
 from daibiao.election_papers.template import Occasion
 from daibiao.elections.kinds.candidates import ProposedBy
@@ -105,7 +105,7 @@ def _unbroken(text: str) -> float:
     parts = text.split("·")
     # a stand-in font may have wider digits, and Word puts a gap beside them
     gap = any(map(str.isdecimal, text)) and not text.isascii()
-    return max(map(characters, parts)) + (len(parts) > 1) + gap * 0.6
+    return max(map(text_width, parts)) + (len(parts) > 1) + gap * 0.6
 
 
 def notice(occasion: Occasion, subject: str, blocks: Iterable[Block], issuer: str = "") -> Paper:

@@ -30,11 +30,11 @@ from daibiao.entries.versions import differs, plain, same
 from daibiao.matters.coming import date_changes
 from daibiao.registers.actions import save_new
 from daibiao.registers.author import ONLY_THE_PRESIDIUM, Author
-from daibiao.registers.columns import imply
-from daibiao.registers.right import enforce_rules, must_fit_lists
+from daibiao.registers.columns import fill_implied_values
+from daibiao.registers.right import enforce_rules, validate_list_counts
 from daibiao.registers.rules import Doubtful, Question
 from daibiao.registers.standing import Standing
-from daibiao.registers.voiding import Move, stand
+from daibiao.registers.voiding import StandingChange, set_standing
 
 NON_FIELD = ""  # the key of errors that concern the whole row
 
@@ -82,7 +82,7 @@ def register_row(*, form: SentForm, known: Known, by: Author) -> BookRow:
     by.must_write(known.township.pk)
     by = by.confirming(form.confirmed)
     typed = clean(form.slug, form.texts, known, form.today)
-    imply(BY_SLUG[form.slug].columns, typed.values)
+    fill_implied_values(BY_SLUG[form.slug].columns, typed.values)
     _check_required(form.slug, typed)
     if not by.decides(known.township.pk):
         _check_presidium_fields(
@@ -170,9 +170,9 @@ def restore_row(*, entry: BookRow, reason: str, by: Author) -> None:
 @transaction.atomic
 def _change_standing(entry: BookRow, standing: str, verb: str, reason: str, by: Author) -> None:
     by.must_write(entry.township.pk)
-    move = Move(standing, verb, reason)
+    move = StandingChange(standing, verb, reason)
     row = lock(entry).standing_row
-    stand(row=row, move=move, township=entry.township.pk, by=by)
+    set_standing(row=row, move=move, township=entry.township.pk, by=by)
     update_posts(row, by)
 
 
@@ -233,7 +233,7 @@ def write(entry: BookRow, typed: Typed, known: Known, by: Author, today: date) -
             enter_in_second_book(entry, before, by)
             write_parts(entry, typed.values, by)
             write_joined(entry, typed.values, by)
-            must_fit_lists(entry.row)
+            validate_list_counts(entry.row)
     except Doubtful as error:
         typed.questions = error.questions
         raise NotRight(typed) from error

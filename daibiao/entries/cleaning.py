@@ -26,9 +26,9 @@ from daibiao.lib.typed_dates import (
 )
 from daibiao.lib.when import Month, Span
 from daibiao.reading import cells
-from daibiao.reading.books import Field, kind_of
-from daibiao.reading.days import Days
-from daibiao.reading.flaws import KEPT, MESSAGES
+from daibiao.reading.books import Field, register_schema
+from daibiao.reading.days import DateCellReader
+from daibiao.reading.flaws import ACCEPTED_FLAW_NOTICES, MESSAGES
 from daibiao.reading.lines import Line, Name
 from daibiao.reading.values import as_text, first_of
 from daibiao.reading.years import YearGuide
@@ -135,15 +135,15 @@ def _fits(reading: FormReading, blank: Blank, value: Any) -> None:
 def _cell(reading: FormReading, blank: Blank, text: str) -> Any:
     """As the cell of an imported sheet is read. Raises Unknown with what is wrong."""
     column = _field(reading.slug, blank)
-    cell = cells.reader(column, blank.column.heading)(text)
-    if cell.flaw and cell.flaw not in KEPT:
+    cell = cells.cell_parser_for(column, blank.column.heading)(text)
+    if cell.flaw and cell.flaw not in ACCEPTED_FLAW_NOTICES:
         words = MESSAGES[cell.flaw].format(name=blank.column.heading, note=cell.note)
         raise Unknown(words, _likely(blank, cell.value))
     return cell.value
 
 
 def _field(slug: str, blank: Blank) -> Field:
-    field = kind_of(BY_SLUG[slug].code).field(blank.name)
+    field = register_schema(BY_SLUG[slug].code).field(blank.name)
     if field is not None:
         return field
     return Field(blank.name, blank.column.heading, blank.column.kind, frozenset())
@@ -250,7 +250,7 @@ def _day(reading: FormReading, blank: Blank, text: str) -> Any:
 
 def _parse_date_cell(reading: FormReading, blank: Blank, text: str, context: DateContext) -> Any:
     """Read the text as an imported cell is read, but with the year of a typed date."""
-    kind = kind_of(BY_SLUG[reading.slug].code)
+    kind = register_schema(BY_SLUG[reading.slug].code)
     expanded = expand_shorthand(text, reading.today)
     written = dates.read_text(expanded)
     year = reading.today.year
@@ -259,7 +259,7 @@ def _parse_date_cell(reading: FormReading, blank: Blank, text: str, context: Dat
         # without the other dates, from which the cell reader would guess a year of its own
         year, others = infer_year(text, written.days[0], context), {}
     line = Line(kind.code, 1, others, {})
-    days = Days(kind.day, YearGuide.of(year, []))
+    days = DateCellReader(kind.day, YearGuide.of(year, []))
     flaw = days.read(line, _field(reading.slug, blank), expanded, {})
     value = line.values.get(blank.name)
     if flaw is not None and flaw.code == "impossible_date":

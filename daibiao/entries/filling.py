@@ -13,7 +13,7 @@ from daibiao.entries.book_row import BookRow
 from daibiao.entries.known import Known
 from daibiao.entries.second_book import event_kind
 from daibiao.events.models import Event, EventKind
-from daibiao.exchange.storing.belongings import keep_more
+from daibiao.exchange.storing.belongings import inherit_details
 from daibiao.lib.when import Month
 from daibiao.matters.numbering import next_number
 from daibiao.people.models import HandlingUnit
@@ -90,7 +90,7 @@ def _replace(entry: BookRow, owner: Any, name: str, texts: Iterable[str], by: Au
     wanted = [make(as_text(text)) for text in texts]
     for part in wanted:
         setattr(part, link, owner)
-        keep_more(part, had)
+        inherit_details(part, had)
     same = 0
     while same < min(len(had), len(wanted)) and str(had[same]) == str(wanted[same]):
         same += 1

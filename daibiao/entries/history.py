@@ -15,7 +15,7 @@ from daibiao.entries.blanks import Blank, blanks_of
 from daibiao.entries.book_row import BookRow
 from daibiao.exports.showing import in_chinese, spelled
 from daibiao.registers.columns import Column, Kind
-from daibiao.registers.masking import masked
+from daibiao.registers.masking import mask_value
 from daibiao.registers.standing import Standing
 
 VERBS = {
@@ -189,7 +189,7 @@ def _two(value: Any, before: Any) -> tuple[Any, Any]:
 def _change(column: Column, field: Any, two: tuple[Any, Any], named: Named) -> ColumnChange:
     texts = [in_words(column, field, value, named) for value in two]
     if column.restricted:
-        texts = [masked(words, column) for words in texts]
+        texts = [mask_value(words, column) for words in texts]
     return ColumnChange(column.heading, *texts)
 
 

@@ -19,10 +19,10 @@ from daibiao.lib.names import Name
 from daibiao.people.models import Group, GroupRole, HandlingUnit, Person
 from daibiao.people.queries import mandates_in_office
 from daibiao.places.models import Home, Township, Village
-from daibiao.reading.known.happenings import Happenings
+from daibiao.reading.known.happenings import EventLookup
 from daibiao.reading.known.homes import Homes
 from daibiao.reading.known.people import People, PersonHints
-from daibiao.reading.known.spelling import Near, plain
+from daibiao.reading.known.spelling import SimilarNames, plain
 from daibiao.reading.known.villages import Villages
 from daibiao.registers.standing import Standing
 
@@ -163,7 +163,7 @@ class Known:
     def _near(self, name: Name) -> list[str]:
         match = People(self.persons).find(name.text, PersonHints())
         persons = [match.person] if match.person else list(match.several)
-        near = Near(person.name for person in self.persons).to(name.text)
+        near = SimilarNames(person.name for person in self.persons).to(name.text)
         persons += [person for person in self.persons if person.name in near]
         return [self.called(person) for person in persons]
 
@@ -190,7 +190,7 @@ class Known:
         for unit in self.units:
             if plain(unit.name) == plain(text):
                 return unit
-        near = Near(unit.name for unit in self.units).to(text)
+        near = SimilarNames(unit.name for unit in self.units).to(text)
         if near:
             raise Unknown(f"没有登记过“{text}”这个单位，有相近的", near)
         return HandlingUnit(township=self.township, name=text)
@@ -212,13 +212,13 @@ class Known:
     def attended(self, day: date, occasion: str) -> Event | None:
         """The happening of that day of which a payroll speaks."""
         same_day = Event.objects.filter(township=self.township, held_on=day)
-        return Happenings(same_day).attended(day, occasion)
+        return EventLookup(same_day).attended(day, occasion)
 
     def group(self, text: str) -> Group:
         for group in self.groups:
             if plain(group.name) == plain(text):
                 return group
-        near = Near(group.name for group in self.groups).to(text)
+        near = SimilarNames(group.name for group in self.groups).to(text)
         words = f"没有登记过“{text}”这个小组"
         raise Unknown(words, [*near, *_within(text, self.groups)])
 

@@ -14,7 +14,7 @@ from daibiao.audit.queries import newest_about
 from daibiao.entries.blanks import Blank, How, blanks_of
 from daibiao.entries.book_row import BookRow
 from daibiao.exchange.models import ImportedRow
-from daibiao.registers.masking import masked
+from daibiao.registers.masking import mask_value
 from daibiao.registers.standing import Standing
 
 
@@ -35,7 +35,7 @@ def _note_of(entry: BookRow, blank: Blank, text: str, opened: bool) -> RowNote: 
     instead = blank.column.instead
     words = instead(entry.row) if instead and not text else spoken(entry, blank, text)
     hidden = blank.column.restricted and bool(words) and not opened
-    return RowNote(blank, masked(words, blank.column) if hidden else words, hidden)
+    return RowNote(blank, mask_value(words, blank.column) if hidden else words, hidden)
 
 
 def spoken(entry: BookRow, blank: Blank, text: str) -> str:

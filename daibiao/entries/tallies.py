@@ -16,7 +16,7 @@ from daibiao.events.models import Event, EventKind
 from daibiao.places.models import Township
 from daibiao.registers.actions import save
 from daibiao.registers.author import Author
-from daibiao.registers.right import must_be_possible
+from daibiao.registers.right import enforce_hard_rules
 from daibiao.registers.standing import Standing
 
 MOST_NEAR = 12
@@ -110,7 +110,7 @@ def _apply(row: Any, changes: dict[str, int]) -> bool:
 def _is_possible(row: Any) -> bool:
     """Whether the row's numbers agree with each other, some typed and some from the roll."""
     try:
-        must_be_possible(row)
+        enforce_hard_rules(row)
     except ValidationError:
         return False
     return True

@@ -21,8 +21,8 @@ from daibiao.exchange.plan.reuse import Fit, PlanLibrary, Reused, take_fingerpri
 from daibiao.exchange.tables.repeated_forms import find_form_labels, find_stacked_form_labels
 from daibiao.exchange.tables.same_headings import collect_sibling_rows
 from daibiao.lib.sheets import Sheet, Workbook
-from daibiao.reading.lines import Book, Page, UnreadColumn
-from daibiao.reading.subjects import named_by
+from daibiao.reading.lines import Page, UnreadColumn, WorkbookContext
+from daibiao.reading.subjects import registers_named_by
 
 log = logging.getLogger(__name__)
 PARSER_ERRORS = (LookupError, ValueError, TypeError, AttributeError, ArithmeticError)
@@ -49,7 +49,7 @@ class SheetReading:
 
 def read_workbook(
     workbook: Workbook,
-    book: Book,
+    book: WorkbookContext,
     library: PlanLibrary,
     file: str = "",
     digest: str = "",
@@ -125,8 +125,8 @@ def _may_replace(saved: TablePlan, detected: TablePlan, source: PreparedSheet, f
     if fit is Fit.TITLE or detected.register in (None, saved.register):
         return True
     title = take_fingerprint(detected, source.sheet).title
-    return named_by(title) == named_by(saved.fingerprint.title) and bool(
-        title or not named_by(f"{source.book.called} {source.tab}")
+    return registers_named_by(title) == registers_named_by(saved.fingerprint.title) and bool(
+        title or not registers_named_by(f"{source.book.called} {source.tab}")
     )
 
 
@@ -168,14 +168,14 @@ def _cells_outside(reading: SheetReading) -> Iterator[int]:
         yield len(rest) - rest.count("") - rest.count(None)
 
 
-def pages(workbook: Workbook, book: Book) -> Iterator[Page]:
+def pages(workbook: Workbook, book: WorkbookContext) -> Iterator[Page]:
     """Yield every page of a workbook as detection alone reads it."""
     for reading in read_workbook(workbook, book, PlanLibrary()):
         for table_pages in reading.pages:
             yield from table_pages
 
 
-def sheet_pages(sheet: Sheet, book: Book, *, named: bool = True) -> Iterator[Page]:
+def sheet_pages(sheet: Sheet, book: WorkbookContext, *, named: bool = True) -> Iterator[Page]:
     """Yield the pages of a single sheet, without the legends of a workbook."""
     source = prepare_sheet(sheet, SheetPlan(sheet.name), book, sheet.name if named else "")
     for plan in detect(source):

@@ -17,7 +17,7 @@ from daibiao.lib.masks import mask_phones
 from daibiao.lib.sheets.table import Cell
 from daibiao.places.models import Township
 from daibiao.registers.columns import Column
-from daibiao.registers.masking import masked
+from daibiao.registers.masking import mask_value
 from daibiao.registers.register import Register
 
 _ONLY_ONE = re.compile(r"^1、(?!(?s:.)*\n2、)")  # the number of the only thing says nothing
@@ -64,7 +64,7 @@ def in_words(value: Cell, year: int | None) -> str:
 
 def _masked(columns: Sequence[Column], cells: Sequence[str]) -> list[str]:
     return [
-        masked(words, column) if column.restricted and words else mask_phones(words)
+        mask_value(words, column) if column.restricted and words else mask_phones(words)
         for column, words in zip(columns, cells, strict=True)
     ]
 

@@ -16,7 +16,7 @@ from django.db.models import QuerySet
 
 from daibiao.figures.cut_off import same_days_last_year
 from daibiao.figures.figure import Figure, Formula, Kind
-from daibiao.figures.measure import Number, plain
+from daibiao.figures.measure import Number, normalize_number
 from daibiao.figures.source import Rows
 from daibiao.figures.when import When
 from daibiao.lib.periods import Period
@@ -115,11 +115,11 @@ def _change_figure(figure: Figure, comparison: str) -> Figure:
 
 def _more(now: Number, before: Number) -> Number | None:
     """The difference, negative where there are fewer; None where last year's number is 0."""
-    return plain(Decimal(now) - Decimal(before)) if before else None
+    return normalize_number(Decimal(now) - Decimal(before)) if before else None
 
 
 def _fewer(before: Number, now: Number) -> Number | None:
-    return plain(Decimal(before) - Decimal(now)) if before else None
+    return normalize_number(Decimal(before) - Decimal(now)) if before else None
 
 
 def _growth(now: Number, before: Number) -> Number | None:
@@ -131,7 +131,9 @@ def _drop(before: Number, now: Number) -> Number | None:
 
 
 def _percent(change: Decimal, before: Number) -> Number | None:
-    return plain((change * 100 / before).quantize(TENTH, ROUND_HALF_UP)) if before else None
+    return (
+        normalize_number((change * 100 / before).quantize(TENTH, ROUND_HALF_UP)) if before else None
+    )
 
 
 _FORMULAS = {MORE: _more, FEWER: _fewer, GROWTH: _growth, DROP: _drop}

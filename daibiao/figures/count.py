@@ -15,7 +15,7 @@ from daibiao.audit.versions import Versions
 from daibiao.figures import kept
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.figure import Figure, Kind
-from daibiao.figures.measure import COUNT, How, Number, plain
+from daibiao.figures.measure import COUNT, Aggregation, Number, normalize_number
 from daibiao.figures.narrowing import the_figure
 from daibiao.figures.prepared import PLACEHOLDERS, CountScope, Prepared, Values, prepare
 from daibiao.figures.source import Source
@@ -140,7 +140,7 @@ def _query_source(
         keys = {"pk__gte": PLACEHOLDERS[0], "pk__lt": PLACEHOLDERS[1]}
         return prepare(("count in part", codes), scope, lambda: build_query(**keys))
 
-    adds_up = all(figure.measure.how is not How.DISTINCT for figure in figures)
+    adds_up = all(figure.measure.how is not Aggregation.DISTINCT for figure in figures)
     whole = prepare(("count", codes), scope, build_query)
     rows = kept.read_cached(whole, prepare_range if adds_up else None, versions)
     empty: dict[int, Mapping[str, Any]] = {n: {} for n, _ in enumerate(scope.periods)}
@@ -166,7 +166,7 @@ def _counts_from_row(figures: Sequence[Figure], values: Mapping[str, Any]) -> Co
     names = _conditions(figures)
     for n, figure in enumerate(figures):
         rows = values.get(names[figure.where]) or 0
-        value = rows if figure.measure is COUNT else plain(values.get(f"value{n}"))
+        value = rows if figure.measure is COUNT else normalize_number(values.get(f"value{n}"))
         has_no_value = bool(figure.without_rows) and not rows
         counts[figure.code] = Counted(figure, None if has_no_value else value, rows)
     return counts

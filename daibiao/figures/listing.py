@@ -14,8 +14,8 @@ from django.db.models import DateField, F, QuerySet
 from django.db.models import Value as Constant
 
 from daibiao.figures.figure import Figure, Kind
-from daibiao.figures.measure import COUNT, How
-from daibiao.figures.series import month_of
+from daibiao.figures.measure import COUNT, Aggregation
+from daibiao.figures.series import date_path_of
 from daibiao.figures.source import Rows
 from daibiao.lib.periods import Period
 from daibiao.places.models import Township
@@ -31,7 +31,7 @@ def forms_of(figure: Figure) -> set[str]:
         return set()
     supported = {
         NAMES: _has_listable_names(figure),
-        DAYS: month_of(figure) != "" and figure.measure is COUNT,
+        DAYS: date_path_of(figure) != "" and figure.measure is COUNT,
     }
     return {form for form, is_supported in supported.items() if is_supported}
 
@@ -39,7 +39,7 @@ def forms_of(figure: Figure) -> set[str]:
 def _has_listable_names(figure: Figure) -> bool:
     """Whether the names of its rows are the names of what it counts."""
     thing = figure.measure.of
-    if figure.measure.how is How.DISTINCT and isinstance(thing, F):
+    if figure.measure.how is Aggregation.DISTINCT and isinstance(thing, F):
         return figure.source.title.startswith(f"{thing.name}__")  # type: ignore[attr-defined]
     return figure.measure is COUNT
 
@@ -63,7 +63,7 @@ def list_figure(figure: Figure, form: str) -> Figure:
 
 def _annotated(figure: Figure) -> Rows:
     """The source's rows with what a list says of them."""
-    source, day = figure.source, month_of(figure) or figure.source.day
+    source, day = figure.source, date_path_of(figure) or figure.source.day
 
     def rows(townships: QuerySet[Township], period: Period) -> QuerySet[Any]:
         rows: QuerySet[Any] = source.rows(townships, period).annotate(

@@ -18,7 +18,7 @@ from daibiao.figures.several import KEY_SEPARATOR, CountDistinctKeys, person_key
 Number = int | Decimal
 
 
-class How(Enum):
+class Aggregation(Enum):
     COUNT = "count"
     SUM = "sum"
     DISTINCT = "distinct"
@@ -31,7 +31,7 @@ class Measure:
     With `has_several` it is a list of keys.
     """
 
-    how: How
+    how: Aggregation
     of: Combinable
     has_several: bool = False
 
@@ -42,51 +42,51 @@ class Measure:
             return CountDistinctKeys(
                 self.of, filter=only, distinct=True, output_field=IntegerField()
             )
-        if self.how is How.SUM:
+        if self.how is Aggregation.SUM:
             return Sum(self.of, filter=only)
-        return Count(self.of, filter=only, distinct=self.how is How.DISTINCT)
+        return Count(self.of, filter=only, distinct=self.how is Aggregation.DISTINCT)
 
     def of_rows(self, contributions: Iterable[object]) -> Number:
         """Compute the same number in Python from the rows' contributions, as a check."""
         values = [value for value in contributions if value is not None]
         if self.has_several:
             return len({key for value in values for key in str(value).split(KEY_SEPARATOR)})
-        if self.how is How.SUM:
-            return plain(sum((Decimal(str(value)) for value in values), Decimal(0)))
-        return len(set(values)) if self.how is How.DISTINCT else len(values)
+        if self.how is Aggregation.SUM:
+            return normalize_number(sum((Decimal(str(value)) for value in values), Decimal(0)))
+        return len(set(values)) if self.how is Aggregation.DISTINCT else len(values)
 
 
-COUNT = Measure(How.COUNT, F("pk"))
+COUNT = Measure(Aggregation.COUNT, F("pk"))
 
 
 def total(*fields: str) -> Measure:
     """The sum of one field or of two over the rows; an empty field gives nothing."""
     if len(fields) == 1:
-        return Measure(How.SUM, F(fields[0]))
+        return Measure(Aggregation.SUM, F(fields[0]))
     first, second = (Coalesce(F(field), 0) for field in fields)
-    return Measure(How.SUM, first + second)
+    return Measure(Aggregation.SUM, first + second)
 
 
 def total_of(expression: Combinable) -> Measure:
-    return Measure(How.SUM, expression)
+    return Measure(Aggregation.SUM, expression)
 
 
 def distinct(*fields: str) -> Measure:
     """Each thing once; several fields name the thing together."""
     if len(fields) == 1:
-        return Measure(How.DISTINCT, F(fields[0]))
+        return Measure(Aggregation.DISTINCT, F(fields[0]))
     parts: list[Combinable] = []
     for field in fields:
         parts += [Cast(field, CharField()), Value("\u241f")]  # a sign that no name holds
-    return Measure(How.DISTINCT, Concat(*parts))
+    return Measure(Aggregation.DISTINCT, Concat(*parts))
 
 
 def distinct_persons(first: str, others: Any) -> Measure:
     """Each person once, whether a row names them first or among the others."""
-    return Measure(How.DISTINCT, person_keys(first, others), has_several=True)
+    return Measure(Aggregation.DISTINCT, person_keys(first, others), has_several=True)
 
 
-def plain(number: Number | None) -> Number:
+def normalize_number(number: Number | None) -> Number:
     """Return whole numbers as int, and None as 0."""
     if number is None:
         return 0

@@ -22,7 +22,7 @@ from daibiao.figures.against import AGAINST, comparison_figure
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.listing import forms_of, list_figure
-from daibiao.figures.series import LINK_KINDS, PERSON_KINDS, columns_of, month_of
+from daibiao.figures.series import LINK_KINDS, PERSON_KINDS, columns_of, date_path_of
 from daibiao.figures.stretches import TIME, within
 from daibiao.figures.when import When, has
 from daibiao.registers.columns import Column
@@ -103,15 +103,17 @@ class Filter:
         return has(pk__in=theirs)
 
 
-def narrows_by(figure: Figure) -> list[Column]:
+def filter_columns(figure: Figure) -> list[Column]:
     """Return the columns that can filter the figure; for a rate, those of both parts."""
     if figure.kind is Kind.RATE:
         above, below = (BY_CODE[code] for code in (figure.numerator, figure.denominator))
-        return [c for c in narrows_by(above) if c in narrows_by(below) or _keeps_base(figure, c)]
+        return [
+            c for c in filter_columns(above) if c in filter_columns(below) or _keeps_base(figure, c)
+        ]
     columns = (column for column in columns_of(figure) if column.kind in FILTERABLE_KINDS)
     own = [c for c in columns if not c.restricted and c.field not in MUTABLE_FIELDS]
     own += _name_columns(figure)
-    return [*own, TIME] if month_of(figure) else own
+    return [*own, TIME] if date_path_of(figure) else own
 
 
 def _keeps_base(rate: Figure, column: Column) -> bool:
@@ -158,7 +160,7 @@ def figure_of(code: str) -> Figure | None:
     addends = parts_of(code)
     if len(addends) > 1:
         return _sum_figure(code, [figure_of(part) for part in addends])
-    figure, filters = BY_CODE.get(base_of(code)), only_of(code)
+    figure, filters = BY_CODE.get(base_of(code)), filters_of(code)
     if figure is None or code_of(figure.code, filters) != number:
         return None
     part = _filtered_figure(figure, filters) if filters else figure
@@ -205,7 +207,7 @@ def as_number(code: str) -> str:
     return code.partition(AS)[0]
 
 
-def only_of(code: str) -> list[Filter]:
+def filters_of(code: str) -> list[Filter]:
     """Return the code's filters; for a sum, those common to all addends."""
     first, *others = (_parse_filters(part) for part in parts_of(code))
     return [condition for condition in first if all(condition in other for other in others)]
@@ -216,7 +218,7 @@ def _parse_filters(part: str) -> list[Filter]:
     return _build_filters(base_of(part), {field: unquote(value) for field, _, value in pairs})
 
 
-def narrowed(code: str, values: Mapping[str, str]) -> str:
+def filtered_code(code: str, values: Mapping[str, str]) -> str:
     """Return the code with these filters, ignoring empty values and unknown columns."""
     _, sign, form = code.partition(AS)
     return code_of(base_of(code), _build_filters(base_of(code), values)) + sign + form
@@ -235,7 +237,7 @@ def _build_filters(base: str, values: Mapping[str, str]) -> list[Filter]:
     """In the order of the register's columns, so that a part has one code."""
     if not values or base not in BY_CODE:
         return []
-    pairs = ((column, values.get(column.field, "")) for column in narrows_by(BY_CODE[base]))
+    pairs = ((column, values.get(column.field, "")) for column in filter_columns(BY_CODE[base]))
     return [
         Filter(column, value) for column, value in pairs if value and _is_valid_value(column, value)
     ]
@@ -266,7 +268,7 @@ def _filtered_figure(figure: Figure, filters: Sequence[Filter]) -> Figure:
 
 def _dated_within(figure: Figure, stretch: str) -> When:
     """As in `series.py`, a step without a date takes that of its row."""
-    path, own = month_of(figure), figure.source.day
+    path, own = date_path_of(figure), figure.source.day
     if own in ("", path):
         return within(path, stretch)
     return within(path, stretch) | (has(**{path: None}) & within(own, stretch))

@@ -121,7 +121,7 @@ def prepare(name: Hashable, scope: CountScope, build_query: Callable[[], Values]
     return cached
 
 
-def read(
+def read_prepared(
     name: Hashable,
     townships: QuerySet[Township],
     periods: Sequence[Period],

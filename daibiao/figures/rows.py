@@ -56,7 +56,7 @@ def rows_behind(
         yield _build_row(source, row)
 
 
-def adds_up(figure: Figure, rows: Iterable[RowBehind]) -> Number:
+def recount_rows(figure: Figure, rows: Iterable[RowBehind]) -> Number:
     """Recompute the figure, or a rate's numerator, from its rows in Python."""
     return counted_by(figure).measure.of_rows(row.gives for row in rows)
 

@@ -15,8 +15,8 @@ from django.db.models import F, Model, QuerySet, Value
 from django.db.models.functions import Coalesce, TruncMonth
 
 from daibiao.figures.figure import Figure, Kind
-from daibiao.figures.measure import How, Number, plain
-from daibiao.figures.prepared import Values, read
+from daibiao.figures.measure import Aggregation, Number, normalize_number
+from daibiao.figures.prepared import Values, read_prepared
 from daibiao.figures.source import Source
 from daibiao.lib.months import months_after
 from daibiao.lib.periods import Period
@@ -48,13 +48,13 @@ class Share:
     value: Number
 
 
-def month_of(figure: Figure) -> str:
+def date_path_of(figure: Figure) -> str:
     """Return the lookup path of the date that assigns a flow to a month, or ""."""
     return (figure.day or figure.source.day) if figure.kind is Kind.FLOW else ""
 
 
 def parts_add_up(figure: Figure) -> bool:
-    return figure.measure.how is not How.DISTINCT
+    return figure.measure.how is not Aggregation.DISTINCT
 
 
 def by_month(
@@ -70,8 +70,8 @@ def by_months(
     """The months of each period, in as many queries as one period takes."""
     together: dict[tuple[Source, str], list[Figure]] = {}
     for figure in figures:
-        if month_of(figure):
-            together.setdefault((figure.source, month_of(figure)), []).append(figure)
+        if date_path_of(figure):
+            together.setdefault((figure.source, date_path_of(figure)), []).append(figure)
     by_period: list[dict[str, list[Point]]] = [{} for _ in periods]
     for (_, path), of_source in together.items():
         rows = _daily(of_source, path, townships, periods)
@@ -93,7 +93,7 @@ def _daily(
         return first.union(*others, all=True) if others else first
 
     codes = tuple(figure.code for figure in figures)
-    return read(("by day", codes), townships, periods, build_query)
+    return read_prepared(("by day", codes), townships, periods, build_query)
 
 
 def _by_day(
@@ -127,7 +127,8 @@ def _points(
 ) -> dict[str, list[Point]]:
     return {
         figure.code: [
-            Point(month, plain(counts.get(month, {}).get(f"value{n}"))) for month in months(period)
+            Point(month, normalize_number(counts.get(month, {}).get(f"value{n}")))
+            for month in months(period)
         ]
         for n, figure in enumerate(figures)
     }
@@ -170,7 +171,7 @@ def by_part(
     # must not collide with any register's fields.
     by_value = rows.values(of_part=F(column.field))
     grouped = by_value.annotate(of_all=figure.measure.over(figure.where(period)))
-    pairs = [(row["of_part"], plain(row["of_all"])) for row in grouped]
+    pairs = [(row["of_part"], normalize_number(row["of_all"])) for row in grouped]
     names = (
         _names(rows.model, column, [key for key, _ in pairs])
         if column.kind in (*LINK_KINDS, *PERSON_KINDS)
@@ -189,7 +190,9 @@ def by_two(
     read = {"of_one": F(columns[0].field), "of_other": F(columns[1].field)}
     grouped = rows.values(**read).annotate(of_all=figure.measure.over(figure.where(period)))
     return {
-        tuple(_label(c, row[at]) for c, at in zip(columns, read, strict=True)): plain(row["of_all"])  # type: ignore[misc]
+        tuple(_label(c, row[at]) for c, at in zip(columns, read, strict=True)): normalize_number(
+            row["of_all"]
+        )  # type: ignore[misc]
         for row in grouped
     }
 
@@ -221,4 +224,4 @@ def _merge_blanks(parts: Iterable[Share]) -> list[Share]:
     known = [part for part in parts if part.key is not None]
     if not blanks:
         return known
-    return [*known, Share(None, BLANK_LABEL, plain(sum(part.value for part in blanks)))]
+    return [*known, Share(None, BLANK_LABEL, normalize_number(sum(part.value for part in blanks)))]

@@ -11,7 +11,7 @@ from django.db.models import Value
 from daibiao.figures.against import AGAINST, SHARE_OF
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.figure import Figure, Kind
-from daibiao.figures.measure import Number, plain
+from daibiao.figures.measure import Number, normalize_number
 from daibiao.figures.narrowing import base_of, figure_of
 from daibiao.figures.prepared import PLACEHOLDERS, CountScope, Values, prepare
 from daibiao.figures.source import Source
@@ -106,5 +106,7 @@ def _in_source(
         return whole
 
     row = next(prepare(("share", source.name, path), scope, build_query).read(key), {})
-    contributions = [(figure, plain(row.get(f"value{n}"))) for n, figure in enumerate(figures)]
+    contributions = [
+        (figure, normalize_number(row.get(f"value{n}"))) for n, figure in enumerate(figures)
+    ]
     return [Share(figure, number) for figure, number in contributions if number]

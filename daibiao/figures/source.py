@@ -77,7 +77,7 @@ def _confirmed(register: Register) -> Rows:
     return rows
 
 
-def event_book(register: Register) -> Source:
+def event_source(register: Register) -> Source:
     """Return the source of an event register, whose origin may be recorded on the event."""
     return register_source(register, also=(("events.Event", "event__pk"),))
 

@@ -15,7 +15,7 @@ from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.catalogue.suggestions import PAPERS
 from daibiao.figures.count import Counted
 from daibiao.figures.figure import Figure, Kind
-from daibiao.figures.narrowing import CACHE_SIZE, only_of, the_figure
+from daibiao.figures.narrowing import CACHE_SIZE, filters_of, the_figure
 from daibiao.figures.source import Source
 from daibiao.lib.periods import Period
 from daibiao.places.models import Township
@@ -34,7 +34,7 @@ EMPTY_MEANS_NONE = frozenset(
 _ANY_YEAR = Period.year(2000)
 
 
-def unfilled(
+def unfilled_warnings(
     counts: Iterable[Counted], townships: QuerySet[Township], period: Period
 ) -> dict[str, str]:
     """Map the code of each unreliable 0 to a warning; one query per register that has a 0."""
@@ -63,7 +63,7 @@ def _unconfirmed_topics(
         counted.figure.code
         for counted in counts
         if counted.figure.source is PAPERS
-        and any(only.column.field == "topic" for only in only_of(counted.figure.code))
+        and any(only.column.field == "topic" for only in filters_of(counted.figure.code))
     ]
     missing = PAPERS.rows(townships, period).filter(topic="").count() if codes else 0
     return dict.fromkeys(codes, f"还有{missing}件代表建议没有确认领域") if missing else {}

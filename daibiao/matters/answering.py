@@ -12,7 +12,7 @@ from daibiao.lib.months import months_after
 from daibiao.matters.deadlines import REHANDLE_MONTHS
 from daibiao.matters.former import capture_value
 from daibiao.matters.handling import find_handling, handlings_of
-from daibiao.matters.kinds.rounds import FIRST, Contact, ContactKind
+from daibiao.matters.kinds.rounds import FIRST_ROUND, Contact, ContactKind
 from daibiao.matters.kinds.satisfaction import Satisfaction
 from daibiao.matters.kinds.suggestions import ResultClass
 from daibiao.matters.models import Commitment, Handling, Letter, Rating, Round, Suggestion
@@ -96,7 +96,7 @@ def record_reply(
     if last is not None:
         save(row=last, township=paper.township_id, by=by, verb="reply")
     save(row=paper, township=paper.township_id, by=by, verb="reply")
-    number = last.number if last else FIRST
+    number = last.number if last else FIRST_ROUND
     letter = paper.letters.filter(round=number).first() or Letter(suggestion=paper, round=number)
     letter.words, letter.signer, letter.contact = reply.words, reply.signer, reply.contact
     letter.number, letter.obstacle = reply.number, reply.obstacle
@@ -153,7 +153,7 @@ def rate_reply(*, paper: Suggestion, marks: ReplyRating, on: date, by: Author) -
         raise ValidationError({"on": "评价不能早于答复。"})
     if Satisfaction.DISSATISFIED in {marks.result, marks.attitude} and not marks.reason.strip():
         raise ValidationError({"reason": "不满意的，请写明理由：承办单位要照着重新办。"})
-    number = last.number if last else FIRST
+    number = last.number if last else FIRST_ROUND
     rating = paper.ratings.filter(round=number).first() or Rating(suggestion=paper, round=number)
     if rating.pk and rating.said_on < on:
         save(row=capture_value(rating, "result", on), township=paper.township_id, by=by)
@@ -185,7 +185,7 @@ def handle_again(*, paper: Suggestion, on: date, due: date | None = None, by: Au
     last: Round | None = paper.last_round()
     row = Round(
         suggestion=paper,
-        number=(last.number if last else FIRST) + 1,
+        number=(last.number if last else FIRST_ROUND) + 1,
         why=rating.reason if rating and rating.reason else "代表不满意",
         handed_over_on=on,
         due_on=due,

@@ -21,7 +21,7 @@ from daibiao.registers.actions import save, save_new
 from daibiao.registers.author import Author
 from daibiao.registers.sealed import ClosedNumber
 from daibiao.registers.standing import Standing
-from daibiao.registers.voiding import Move, stand
+from daibiao.registers.voiding import StandingChange, set_standing
 
 LAST = 4  # digits of a card that the book shows
 
@@ -121,8 +121,8 @@ def _describe(row: Subsidy) -> str:
 @transaction.atomic
 def take_off_list(*, row: Subsidy, by: Author) -> None:
     """A payment that was not made yet is not to be made. Raises NotAllowed."""
-    move = Move(Standing.VOID, "void", "不在本次发放")
-    stand(row=row, move=move, township=row.township_id, by=by)
+    move = StandingChange(Standing.VOID, "void", "不在本次发放")
+    set_standing(row=row, move=move, township=row.township_id, by=by)
 
 
 @transaction.atomic
@@ -131,7 +131,12 @@ def come_back(*, row: Subsidy, why: str, by: Author) -> Subsidy:
 
     Raises NeedsReason, NotAllowed.
     """
-    stand(row=row, move=Move(Standing.CANCELLED, "return", why), township=row.township_id, by=by)
+    set_standing(
+        row=row,
+        move=StandingChange(Standing.CANCELLED, "return", why),
+        township=row.township_id,
+        by=by,
+    )
     again = Subsidy(
         township=row.township,
         deputy=row.deputy,

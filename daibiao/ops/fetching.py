@@ -16,7 +16,7 @@ from daibiao.lib.whole_file import write_whole
 from daibiao.ops.idle import activity
 from daibiao.ops.language_model import COMING, fetch
 from daibiao.ops.sentences import sentence
-from daibiao.proofreading.second_look.seen import FILE, SecondLook
+from daibiao.proofreading.second_look.seen import MODEL_FILE, ModelProofreader
 
 FAILED = "proofreading.failed"  # in the data folder: why the last time was not done
 SILENT = 900  # seconds without a new byte: the server was stopped
@@ -35,9 +35,9 @@ def state() -> State:
     data, failed = Path(settings.CONFIGURATION.data), ""
     if (data / FAILED).is_file():
         failed = (data / FAILED).read_text(encoding="utf-8")
-    file = data / FILE
+    file = data / MODEL_FILE
     return State(
-        is_ready=SecondLook(data).is_ready,
+        is_ready=ModelProofreader(data).is_ready,
         is_coming=not failed and _is_growing(data / COMING),
         failed=failed,
         size=file.stat().st_size if file.is_file() else 0,

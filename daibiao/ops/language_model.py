@@ -8,9 +8,9 @@ from pathlib import Path
 
 from daibiao.lib.refusal import Refused
 from daibiao.lib.whole_file import copy_whole
-from daibiao.proofreading.second_look.making import NEEDED, make
-from daibiao.proofreading.second_look.model import opened
-from daibiao.proofreading.second_look.seen import FILE, SecondLook
+from daibiao.proofreading.second_look.making import SOURCE_FILES, convert_model
+from daibiao.proofreading.second_look.model import load_model
+from daibiao.proofreading.second_look.seen import MODEL_FILE, ModelProofreader
 
 NAME = "FacebookAI/xlm-roberta-base"
 REVISION = "e73636d4f797dec63c3081bb6ed5c7b0bb3f2089"
@@ -28,18 +28,18 @@ ProgressCallback = Callable[[str], None]
 
 def take(path: Path, data: Path) -> None:
     """A folder with the published files, or the file that another office made. Raises Refused."""
-    if path.is_dir() and (path / FILE).is_file():
-        path /= FILE
+    if path.is_dir() and (path / MODEL_FILE).is_file():
+        path /= MODEL_FILE
     if not path.exists():
         raise Refused(f"没有找到 {path}。")
     data.mkdir(parents=True, exist_ok=True)
     if path.is_dir():
-        make(path, data / FILE)
+        convert_model(path, data / MODEL_FILE)
     else:
-        opened(path)  # what is damaged does not take the place of what works
+        load_model(path)  # what is damaged does not take the place of what works
         with path.open("rb") as stream:
-            copy_whole(stream, data / FILE)
-    SecondLook(data).memory.forget()
+            copy_whole(stream, data / MODEL_FILE)
+    ModelProofreader(data).memory.forget()
 
 
 def fetch(data: Path, on_progress: ProgressCallback) -> None:
@@ -52,7 +52,7 @@ def fetch(data: Path, on_progress: ProgressCallback) -> None:
     coming.mkdir(parents=True, exist_ok=True)
     on_progress(f"正在下载 {NAME}（约 {DOWNLOAD}），请稍等……")
     try:
-        for name in NEEDED:
+        for name in SOURCE_FILES:
             hf_hub_download(NAME, name, revision=REVISION, local_dir=coming)
     except Exception as error:  # each way of not reaching a hub has an error of its own
         raise Refused(NOT_FETCHED) from error
@@ -62,6 +62,6 @@ def fetch(data: Path, on_progress: ProgressCallback) -> None:
 
 
 def remove(data: Path) -> None:
-    (data / FILE).unlink(missing_ok=True)
-    SecondLook(data).memory.path.unlink(missing_ok=True)
+    (data / MODEL_FILE).unlink(missing_ok=True)
+    ModelProofreader(data).memory.path.unlink(missing_ok=True)
     shutil.rmtree(data / COMING, ignore_errors=True)

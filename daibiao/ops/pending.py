@@ -9,12 +9,12 @@ from django.db import DatabaseError, connections
 from django_tasks_db.models import DBTaskResult
 
 from daibiao.exchange.kinds.jobs import RUNNING, ImportJob
-from daibiao.proofreading.second_look import MEMORY
+from daibiao.proofreading.second_look import CACHE_FILE
 
 
 def has_pending_work(since: float) -> bool:
     """A task is queued, an import was cut off, or proofreading was asked for after `since`."""
-    paragraphs: Path = settings.CONFIGURATION.data / MEMORY
+    paragraphs: Path = settings.CONFIGURATION.data / CACHE_FILE
     try:
         return (
             DBTaskResult.objects.ready().exists()

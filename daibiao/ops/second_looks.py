@@ -9,7 +9,7 @@ from pathlib import Path
 from django.conf import settings
 
 from daibiao.ops.idle import activity
-from daibiao.proofreading.second_look.seen import FILE, SecondLook
+from daibiao.proofreading.second_look.seen import MODEL_FILE, ModelProofreader
 
 SECONDS = 2.0  # between two looks for work
 IDLE_SECONDS = 600  # then the memory that the model takes is given back
@@ -23,7 +23,7 @@ def look_now_and_then() -> None:
         time.sleep(SECONDS)
         try:
             if second is None or made != _made(data):  # another model was installed meanwhile
-                second, made = SecondLook(data), _made(data)
+                second, made = ModelProofreader(data), _made(data)
             while read_some(second):
                 worked = time.monotonic()
         except Exception:  # a mistake here must not end the worker's other duties
@@ -33,7 +33,7 @@ def look_now_and_then() -> None:
             second = None
 
 
-def read_some(second: SecondLook) -> bool:
+def read_some(second: ModelProofreader) -> bool:
     """Whether anything was waiting."""
     waiting = second.memory.waiting(_AT_ONCE) if second.is_ready else []
     if waiting:
@@ -44,5 +44,5 @@ def read_some(second: SecondLook) -> bool:
 
 
 def _made(data: Path) -> float:
-    file = data / FILE
+    file = data / MODEL_FILE
     return file.stat().st_mtime if file.is_file() else 0.0

@@ -45,17 +45,19 @@ def _set_one_paper() -> None:
 
 
 def _get_proofreading_ready() -> None:
-    from daibiao.proofreading.run import get_ready  # noqa: PLC0415 - it takes a third of a second
+    from daibiao.proofreading.run import warm_up  # noqa: PLC0415 - it takes a third of a second
 
-    get_ready()
+    warm_up()
 
 
 def open_words() -> None:
     """Leave the words opened beside them, for whoever may only read that folder."""
     # the registers can be read only after Django is set up, and a server loads this file before
-    from daibiao.reading.books import choice_words, kinds  # noqa: PLC0415
-    from daibiao.reading.likeness import known_bones  # noqa: PLC0415
+    from daibiao.reading.books import choice_words, register_schemas  # noqa: PLC0415
+    from daibiao.reading.likeness import known_skeletons  # noqa: PLC0415
 
-    known_bones()
-    for name in {field.choices for kind in kinds() for field in kind.fields if field.choices}:
+    known_skeletons()
+    for name in {
+        field.choices for kind in register_schemas() for field in kind.fields if field.choices
+    }:
         choice_words(name)

@@ -9,7 +9,7 @@ from daibiao.proofreading.checks.echoes import DEBRIS_KINDS, merge_findings
 from daibiao.proofreading.facts import NO_FACTS, Facts, HouseStyle
 from daibiao.proofreading.rule import Finding, Rule
 from daibiao.proofreading.rules import RULES
-from daibiao.prose.tidying.tidy import tidied
+from daibiao.prose.tidying.tidy import tidy_text
 
 
 def proofread(text: str, facts: Facts | None = None) -> tuple[Finding, ...]:
@@ -25,10 +25,10 @@ def find_debris(text: str, style: HouseStyle) -> tuple[Finding, ...]:
 
 def _run(text: str, facts: Facts, rules: Sequence[Rule]) -> tuple[Finding, ...]:
     rules = [rule for rule in rules if rule.code not in facts.style.disabled_rules]
-    found = check_tidied(tidied(text), facts, rules)
+    found = check_tidied(tidy_text(text), facts, rules)
     return tuple(merge_findings(text, (f for f in found if not f.is_silenced(text, facts.style))))
 
 
-def get_ready() -> None:
+def warm_up() -> None:
     """Load the word lists and compile the patterns, so that the first request need not."""
     proofread("\n".join(rule.bad[0] for rule in RULES if isinstance(rule.bad[0], str)))

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from functools import lru_cache
 
-PLAIN = re.compile(r"\d{1,9}(?:\.\d{1,4})?|[xXｘＸ×_＿]{2,8}|[（(]\s*[）)]")
+PLAIN_NUMBER = re.compile(r"\d{1,9}(?:\.\d{1,4})?|[xXｘＸ×_＿]{2,8}|[（(]\s*[）)]")
 # 1,234, +5%, 3/4, 持平: never recomputed, but must be flagged if carried over from last year.
 _OTHER_NUMBER = re.compile(
     r"(?!(?:19|20)\d\d\s?[.．/\-—年])(?=.*\d)[\d.．,，/／+＋\-－—±约近超余多↑↓▲▼\s]{1,14}[%％]?"
@@ -25,7 +25,7 @@ _LABELLED = re.compile(
 # copied from a web page or a PDF, a table has only spaces; 合 计 is one cell
 _GAP = re.compile(r"(?<=\S)(?!(?<=[合总小])\s+计)[ \u3000]+(?=\S)")
 _NO_ROW = re.compile("[。，；：\t]|电话|传真|邮编")
-_NUMBER = re.compile(rf"(?:{PLAIN.pattern})(?![年月日\d])[\u4e00-\u9fff%％]{{0,3}}")
+_NUMBER = re.compile(rf"(?:{PLAIN_NUMBER.pattern})(?![年月日\d])[\u4e00-\u9fff%％]{{0,3}}")
 _MAX_CAPTION_LENGTH = 40
 
 
@@ -92,7 +92,7 @@ def _cells(line: str, at: int) -> Iterator[Cell]:
 
 
 def is_number(words: str) -> bool:
-    return bool(PLAIN.fullmatch(words) or _OTHER_NUMBER.fullmatch(words))
+    return bool(PLAIN_NUMBER.fullmatch(words) or _OTHER_NUMBER.fullmatch(words))
 
 
 def words_in(cells: Sequence[Cell]) -> list[str]:
@@ -105,7 +105,7 @@ def caption_of(text: str, rows: Sequence[Sequence[Cell]]) -> str:
     return "" if len(over) > _MAX_CAPTION_LENGTH or over.endswith(("。", "；")) else over
 
 
-def says_over(text: str, rows: Sequence[Sequence[Cell]]) -> str:
+def lines_above_table(text: str, rows: Sequence[Sequence[Cell]]) -> str:
     """Return up to two short lines above a table: its caption and 单位：万元."""
     lines = text[: rows[0][0].start].rstrip().split("\n")[-2:]
     return "\n".join(

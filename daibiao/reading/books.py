@@ -50,7 +50,7 @@ class Field:
 
 
 @dataclass(frozen=True)
-class BookKind:
+class RegisterSchema:
     """What is needed to recognise one register in a sheet.
 
     `noted` are familiar headings for which it has no field; their cells go into the remark without
@@ -79,53 +79,55 @@ class BookKind:
 
 
 @cache
-def kinds() -> tuple[BookKind, ...]:
+def register_schemas() -> tuple[RegisterSchema, ...]:
     """Return the schema of every register in the catalogue."""
     heading_words, _ = _load_headings()
     return tuple(_build_schema(register, heading_words[register.code]) for register in REGISTERS)
 
 
 @cache
-def kind_of(code: str) -> BookKind:
+def register_schema(code: str) -> RegisterSchema:
     """Return one register's schema without loading the others' vocabularies."""
     return _build_schema(BY_CODE[code], _heading_words(BY_CODE[code]))
 
 
-def _build_schema(register: Register, heading_words: HeadingWords) -> BookKind:
+def _build_schema(register: Register, heading_words: HeadingWords) -> RegisterSchema:
     fields = tuple(_build_field(column, heading_words[column.field]) for column in register.columns)
     titles = frozenset(plain(title) for title in (register.name, *register.also))
     code, slug = register.code, register.slug
-    return BookKind(code, slug, register.name, register.day, titles, fields, heading_words[NOTED])
+    return RegisterSchema(
+        code, slug, register.name, register.day, titles, fields, heading_words[NOTED]
+    )
 
 
 @cache
-def by_code() -> dict[str, BookKind]:
-    return {kind.code: kind for kind in kinds()}
+def schemas_by_code() -> dict[str, RegisterSchema]:
+    return {kind.code: kind for kind in register_schemas()}
 
 
 @cache
-def spread() -> Mapping[str, int]:
+def heading_frequencies() -> Mapping[str, int]:
     """Map each heading to the number of registers that use it; a rare one is better evidence."""
     return _load_headings()[1]
 
 
 @cache
-def days_named(word: str) -> frozenset[str]:
+def date_fields_named(word: str) -> frozenset[str]:
     """Return the date fields that a heading names in any register, with "" for other fields."""
-    fields = (field for kind in kinds() for field in kind.fields if word in field.words)
+    fields = (field for kind in register_schemas() for field in kind.fields if word in field.words)
     return frozenset(field.name if field.kind is Kind.DATE else "" for field in fields)
 
 
 @cache
 def fields_named(word: str) -> frozenset[str]:
     """Return the fields that a heading names in any register."""
-    return frozenset(f.name for kind in kinds() for f in kind.fields if word in f.words)
+    return frozenset(f.name for kind in register_schemas() for f in kind.fields if word in f.words)
 
 
 @cache
-def known() -> frozenset[str]:
+def all_known_headings() -> frozenset[str]:
     """Return every known heading, including those of ignored columns."""
-    return frozenset(spread()).union(SEQ, REMARK, NEEDLESS)
+    return frozenset(heading_frequencies()).union(SEQ, REMARK, NEEDLESS)
 
 
 def _build_field(column: Column, words: frozenset[str]) -> Field:

@@ -11,36 +11,36 @@ from daibiao.lib.names import read_name, read_names
 from daibiao.lib.surnames import may_be_names
 from daibiao.lib.tidy import is_nothing, squeezed
 from daibiao.reading.books import Field
-from daibiao.reading.choosing import levels, yes_no
+from daibiao.reading.choosing import parse_congress_levels, parse_yes_no
 from daibiao.reading.chosen import parse_choice_cell, question_parser
 from daibiao.reading.elected import elected_in
 from daibiao.reading.marks import (
     NOTHING,
+    CellParser,
     ParsedCell,
-    Reader,
     as_text,
     parse_id_cell,
     parse_last_four,
     parse_phone_cell,
 )
 from daibiao.reading.paper_numbers import parse_document_number
-from daibiao.reading.village_names import village
+from daibiao.reading.village_names import normalize_village_name
 from daibiao.reading.yes_or_no import yes_no_parser
 from daibiao.registers.columns import Kind
 
 __all__ = [
+    "EMPTY_MARKS",
     "NOTHING",
-    "STROKES",
+    "CellParser",
     "ParsedCell",
-    "Reader",
+    "accepts_words",
     "are_people",
     "as_text",
+    "cell_parser_for",
     "counts_items",
-    "reader",
-    "reads_words",
-    "village",
+    "normalize_village_name",
 ]
-STROKES = frozenset(["/", "//", "\\", "—", "——", "-", "--", "―", "、", "…", "……"])
+EMPTY_MARKS = frozenset(["/", "//", "\\", "—", "——", "-", "--", "―", "、", "…", "……"])
 _NTH = re.compile(r"第?\s*([\d一二三四五六七八九十百]+)\s*[次号期届]")
 # 没发 are no papers, 没人来 no visitors and 不花钱 no money
 _NONE = re.compile(
@@ -74,7 +74,7 @@ MIN_SENTENCE_LENGTH = 5
 _ONLY_A_NUMBER = re.compile(r"([1-9]|[1-4]\d)\s*[项件个条名人位]?")
 
 
-def reader(field: Field, heading: str = "", unit: str = "") -> Reader:
+def cell_parser_for(field: Field, heading: str = "", unit: str = "") -> CellParser:
     """Return a column's parser; `unit` is the bracketed unit of its heading."""
     if special := _SPECIAL_PARSERS.get((field.name, field.heading)):
         return special
@@ -100,7 +100,7 @@ def are_people(raw: Any) -> bool:
     return may_be_names([name.text for name in names])
 
 
-def reads_words(field: Field) -> bool:
+def accepts_words(field: Field) -> bool:
     """Return whether the field has a special parser: 已完工 is a progress of 100."""
     return (field.name, field.heading) in _SPECIAL_PARSERS
 
@@ -112,7 +112,7 @@ def counts_items(field: Field) -> bool:
 
 def _parse_text(raw: Any) -> ParsedCell:
     text = as_text(raw)
-    return NOTHING if not text or text in STROKES or is_nothing(text) else ParsedCell(text)
+    return NOTHING if not text or text in EMPTY_MARKS or is_nothing(text) else ParsedCell(text)
 
 
 def _parse_count(raw: Any) -> ParsedCell:
@@ -145,11 +145,13 @@ def _amount_to_cell(amount: amounts.Amount, value: Any, raw: Any) -> ParsedCell:
     if amount.several:
         return ParsedCell(value, "several_numbers", as_text(raw))
     return (
-        ParsedCell(None) if isinstance(raw, str) and squeezed(raw) in STROKES else ParsedCell(value)
+        ParsedCell(None)
+        if isinstance(raw, str) and squeezed(raw) in EMPTY_MARKS
+        else ParsedCell(value)
     )
 
 
-def _money_parser(scale: int) -> Reader:
+def _money_parser(scale: int) -> CellParser:
     def read(raw: Any) -> ParsedCell:
         amount = amounts.read(raw)
         own_unit = amount.myriad or amount.unit.startswith(("元", "块", "圆"))
@@ -178,7 +180,7 @@ def _parse_progress(raw: Any) -> ParsedCell:
 
 
 def _parse_levels(raw: Any) -> ParsedCell:
-    codes = levels(as_text(raw))
+    codes = parse_congress_levels(as_text(raw))
     return ParsedCell(codes) if codes else ParsedCell(None, "unknown_word", as_text(raw))
 
 
@@ -198,13 +200,13 @@ def _parse_persons(raw: Any) -> ParsedCell:
 
 def _parse_village(raw: Any) -> ParsedCell:
     text = as_text(raw)
-    return NOTHING if not text or is_nothing(text) else ParsedCell(village(text))
+    return NOTHING if not text or is_nothing(text) else ParsedCell(normalize_village_name(text))
 
 
 def _parse_villages(raw: Any) -> ParsedCell:
     parts = [part for part in re.split(r"[、,，;；/\s]+", as_text(raw)) if part]
-    parts = [part for part in parts if part not in STROKES and not is_nothing(part)]
-    return ParsedCell(tuple(village(part) for part in parts)) if parts else NOTHING
+    parts = [part for part in parts if part not in EMPTY_MARKS and not is_nothing(part)]
+    return ParsedCell(tuple(normalize_village_name(part) for part in parts)) if parts else NOTHING
 
 
 def _parse_item_count(raw: Any) -> ParsedCell:
@@ -274,7 +276,7 @@ def _parse_place(raw: Any) -> ParsedCell:
     return NOTHING if not text or is_nothing(text) else ParsedCell(text)
 
 
-_PARSERS: dict[Kind, Reader] = {
+_PARSERS: dict[Kind, CellParser] = {
     Kind.TEXT: _parse_text,
     Kind.NUMBER: _parse_number,
     Kind.CHOICES: _parse_levels,
@@ -294,7 +296,7 @@ _PARSERS: dict[Kind, Reader] = {
 def _parse_participation(raw: Any) -> ParsedCell:
     """Parse the deputies' role; 是 under 代表参与 means only that they had one."""
     text = as_text(raw)
-    answer = yes_no(text) if len(text) < MIN_WORD_LENGTH else None
+    answer = parse_yes_no(text) if len(text) < MIN_WORD_LENGTH else None
     return (
         parse_choice_cell("Part", raw)
         if answer is None
@@ -302,7 +304,7 @@ def _parse_participation(raw: Any) -> ParsedCell:
     )
 
 
-_SPECIAL_PARSERS: dict[tuple[str, str], Reader] = {
+_SPECIAL_PARSERS: dict[tuple[str, str], CellParser] = {
     ("elected", "选举结果"): _parse_elected,
     ("number", "建议号"): parse_document_number,
     ("progress", "工程进度"): _parse_progress,

@@ -10,7 +10,7 @@ from daibiao.reading.books import choice_words, unsure_words
 from daibiao.reading.embedded_choices import find_embedded_choice, negated_codes
 from daibiao.reading.filler import strip_filler
 from daibiao.reading.spelling import strip_decoration
-from daibiao.reading.synonyms import known_as
+from daibiao.reading.synonyms import find_known_variant
 from daibiao.reading.words import plain_cell, words_of
 
 _SEPARATOR = re.compile(r"[、,，;；/|┋＋+\s和及与兼]+")
@@ -100,7 +100,7 @@ _PROVINCE = re.compile(
 
 
 @lru_cache(maxsize=8192)
-def choose(name: str, text: str) -> tuple[str, ...]:
+def match_choice_codes(name: str, text: str) -> tuple[str, ...]:
     """Return the codes that a cell names: none if it is unknown, several if it names several."""
     text = strip_decoration(text)
     if name == "Presence" and (leave := _ON_LEAVE.fullmatch(text)):
@@ -166,7 +166,9 @@ def _match_codes(name: str, text: str) -> tuple[str, ...]:
 def _choose_by_synonym(name: str, bare: str) -> str | None:
     """Return the state that is worded with a synonym (调处未成), or None."""
     is_a_state = name in _INTERIM_STATES and bare not in unsure_words(name)
-    return choice_words(name).get(known_as(bare, choice_words(name))) if is_a_state else None
+    return (
+        choice_words(name).get(find_known_variant(bare, choice_words(name))) if is_a_state else None
+    )
 
 
 def _match_subcategory(name: str, text: str) -> str | None:
@@ -272,7 +274,7 @@ def _match_final_state(name: str, text: str) -> str | None:
     return last if last and last not in interim and set(before) <= interim else None
 
 
-def is_on_the_way(name: str, code: str) -> bool:
+def is_interim_state(name: str, code: str) -> bool:
     """Return whether a matter in that state has not ended."""
     return code in _INTERIM_STATES.get(name, frozenset())
 
@@ -280,7 +282,7 @@ def is_on_the_way(name: str, code: str) -> bool:
 def excluded_codes(name: str, text: str) -> tuple[str, ...]:
     """Return the codes that a negated word rules out: 还没验收 cannot be 验收合格."""
     match = _NEGATED_WORD.match(plain_cell(text))
-    return choose(name, match[1]) if match else ()
+    return match_choice_codes(name, match[1]) if match else ()
 
 
 def preferred_label(name: str, code: str) -> str:
@@ -289,7 +291,7 @@ def preferred_label(name: str, code: str) -> str:
 
 
 @lru_cache(maxsize=1024)
-def levels(text: str) -> tuple[str, ...]:
+def parse_congress_levels(text: str) -> tuple[str, ...]:
     """Return the levels that the text names, lowest first: 镇、县, 镇县两级, 县级."""
     bare = (
         _NEGATED_LEVEL.sub("", squeezed(text))
@@ -312,7 +314,7 @@ def levels(text: str) -> tuple[str, ...]:
 
 
 @lru_cache(maxsize=4096)
-def yes_no(text: str) -> bool | None:
+def parse_yes_no(text: str) -> bool | None:
     """Return True for √, 是 or 有, False for ×, 否 or 无, and None if the text is neither."""
     text = strip_decoration(text)
     bare = plain_cell(ticked_options(text) if "□" in text or "☐" in text else text)
@@ -330,4 +332,4 @@ def yes_no(text: str) -> bool | None:
     if re.match(r"[已是有√✓]", bare):
         return True
     last = _CLAUSES.split(text.strip())[-1]  # 票不够，没选上
-    return yes_no(last) if last and last != text.strip() else None
+    return parse_yes_no(last) if last and last != text.strip() else None

@@ -7,8 +7,8 @@ from typing import Any
 
 from daibiao.lib.tidy import is_nothing
 from daibiao.reading.books import NO_CHOICE, choice_words, unsure_words
-from daibiao.reading.choosing import choose, strip_dates, yes_no
-from daibiao.reading.marks import NOTHING, ParsedCell, Reader, as_text
+from daibiao.reading.choosing import match_choice_codes, parse_yes_no, strip_dates
+from daibiao.reading.marks import NOTHING, CellParser, ParsedCell, as_text
 from daibiao.reading.spelling import plain, strip_decoration
 from daibiao.reading.words import plain_cell
 
@@ -21,7 +21,7 @@ _MEMBER = "cpc"
 
 def parse_choice_cell(name: str, raw: Any) -> ParsedCell:
     text = strip_decoration(as_text(raw))
-    codes = choose(name, text)
+    codes = match_choice_codes(name, text)
     text = strip_dates(text) or text
     if len(codes) == 1:
         return ParsedCell(codes[0])
@@ -33,7 +33,7 @@ def parse_choice_cell(name: str, raw: Any) -> ParsedCell:
     return ParsedCell(None, "says_nothing" if names_no_choice else "unknown_word", text)
 
 
-def question_parser(name: str, heading: str) -> Reader | None:
+def question_parser(name: str, heading: str) -> CellParser | None:
     """Return a parser for a heading that asks a question, or None.
 
     Under 是否化解, 是 means 已化解 and 否 means 未化解; under 是否满意, 是 means 满意.
@@ -55,7 +55,7 @@ def question_parser(name: str, heading: str) -> Reader | None:
         if text == _NONE and "是否" in question:
             return NOTHING  # 无 under 是否满意: no rating was given
         is_choice_word = text[:1] == "已" and text in choice_words(name)  # 已坏 under 是否完好
-        answer = yes_no(text) if len(text) < MIN_WORD_LENGTH and not is_choice_word else None
+        answer = parse_yes_no(text) if len(text) < MIN_WORD_LENGTH and not is_choice_word else None
         tried = (
             parse_choice_cell(name, word) for word in (words[answer] if answer is not None else ())
         )

@@ -13,8 +13,8 @@ from functools import lru_cache
 
 from daibiao.lib.names import read_names
 from daibiao.lib.surnames import may_be_names
-from daibiao.reading.books import known
-from daibiao.reading.choosing import choose
+from daibiao.reading.books import all_known_headings
+from daibiao.reading.choosing import match_choice_codes
 from daibiao.reading.spelling import strip_decoration
 
 Answer = tuple[str, str]  # question, answer
@@ -71,7 +71,7 @@ _ROLE_SUFFIXES = (
     (re.compile(r"(?:没有?请假[也就]?)?没有?[来到]|缺席"), "缺席"),
     (re.compile(r"[来主]?讲课?的?"), "授课人"),
 )
-LED_BY = frozenset({"领衔代表", "接待代表"})  # the role of a name that is given without one
+LEAD_ROLES = frozenset({"领衔代表", "接待代表"})  # the role of a name that is given without one
 _RECEIVED_BY = re.compile(r"(.+?)((?:在.{2,6})?(?:坐班|值班|接待|下乡|入户|走访|接电话|接访))")
 _ELECTED = re.compile(r"(?:补选|选举|选出|选)(.{2,4})(?:为|当|任)(.{2,10})")
 # 2月21日解释说明后结案 says when, and how
@@ -182,7 +182,7 @@ def _parse_label(label: str, answer: str) -> tuple[Answer, ...]:
     """Parse a label and its value; 上门：白二小、张拴柱 gives both the form of visit and the
     people.
     """
-    if choose("VisitForm", label) and are_names(answer):
+    if match_choice_codes("VisitForm", label) and are_names(answer):
         return ("联系形式", label), ("户主", answer)
     return ((label, answer),)
 
@@ -258,7 +258,7 @@ def _parse_role(clause: str) -> tuple[Answer, ...]:
     """Parse a role with names: 组长张全喜, 张全喜领头."""
     for size in (4, 3, 2):
         word, names = clause[:size], clause[size:].lstrip(":：是为")
-        if names and word in known() and are_names(names):
+        if names and word in all_known_headings() and are_names(names):
             return ((word, names),)
     for ending, question in _ROLE_SUFFIXES:
         match = ending.search(clause)

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from dataclasses import dataclass, field
 
-from daibiao.reading.colloquial import answered
+from daibiao.reading.colloquial import formalize_heading
 from daibiao.reading.spelling import plain
 
 Names = dict[str, str]
@@ -29,7 +29,7 @@ class Codes:
         """Return the code heading that the text is or asks for (家号 for 用在哪个家), or ""."""
         if (heading := plain(text)) in self.by_heading:
             return heading
-        formal = answered(heading)
+        formal = formalize_heading(heading)
         return next((h for h, title in self.titles.items() if title == formal == _HOME), "")
 
     def learn(self, heading: str, title: str, names: Names) -> None:

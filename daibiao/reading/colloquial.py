@@ -249,14 +249,14 @@ _REWRITES: tuple[tuple[re.Pattern[str], str | Callable[[re.Match[str]], str]], .
 _ANY_REWRITE = re.compile("|".join(rule.pattern.replace(r"\1", ".*") for rule, _ in _REWRITES))
 
 
-def asks(heading: str) -> bool:
+def is_colloquial(heading: str) -> bool:
     return not _TRIGGER_CHARACTERS.isdisjoint(heading) and bool(
         _COLLOQUIAL.search(standardize_dialect(heading))
     )
 
 
 @lru_cache(maxsize=65536)
-def answered(heading: str) -> str:
+def formalize_heading(heading: str) -> str:
     """Return the formal equivalent of a colloquial heading; any other is returned unchanged."""
     if _TRIGGER_CHARACTERS.isdisjoint(heading) and heading[:2] not in _PEOPLE:
         return heading

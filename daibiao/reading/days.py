@@ -15,19 +15,24 @@ from daibiao.lib.tidy import is_nothing
 from daibiao.lib.when import Month, Span
 from daibiao.reading import cells
 from daibiao.reading.books import Field
-from daibiao.reading.choosing import yes_no
+from daibiao.reading.choosing import parse_yes_no
 from daibiao.reading.judging import Flaw
 from daibiao.reading.likeness import is_due
 from daibiao.reading.lines import Line
 from daibiao.reading.terms import resolve_deadline
-from daibiao.reading.years import YearGuide, later, made, when
+from daibiao.reading.years import (
+    YearGuide,
+    infer_following_year,
+    to_calendar_date,
+    to_date_or_month,
+)
 from daibiao.registers.columns import Kind
 
 _DAY_ALONE = re.compile(r"^(\d{1,2})\s*[日号]?$")
 _DAYS_ALONE = re.compile(r"^\d{1,2}\s*[日号]?\s*[-—–~～至到、，,/和]+\s*\d{1,2}\s*[日号]$")
 _YEAR_AND_MONTH = re.compile(r"['’]?(\d{2})\s*[.年/、-]\s*(0?[1-9]|1[0-2])月?(?:生|出生)?")
 MONTHS_PER_YEAR = 12
-GOES_ON = "goes_on"  # line fact: begun in an earlier year, with this year's progress
+CONTINUED_FACT = "goes_on"  # line fact: begun in an earlier year, with this year's progress
 TICKED = "ticked"  # line fact: date fields that have only a tick
 MAX_TICK_LENGTH = 4
 MAX_ACTION_LENGTH = 8
@@ -56,7 +61,7 @@ _PREVIOUS_YEAR_FIELDS = frozenset(
 
 
 @dataclass
-class Days:
+class DateCellReader:
     """Reads one table's dates; `day` is the field of a line's main date.
 
     `column` yields all cells of a field, for resolving ambiguous ones.
@@ -120,7 +125,7 @@ class Days:
             return
         if not day.year:
             self.bare[raw] = day
-        elif (whole := made(day, day.year)) is not None:
+        elif (whole := to_calendar_date(day, day.year)) is not None:
             self.whole[raw] = whole
 
     def again(self, line: Line, name: str, raw: Any, flaws: list[Flaw]) -> bool:
@@ -130,7 +135,7 @@ class Days:
         """
         day = self.whole.get(raw)
         if day is None and (bare := self.bare.get(raw)) is not None:
-            day = made(bare, self._year(line, name, bare, {}))
+            day = to_calendar_date(bare, self._year(line, name, bare, {}))
         elif day is not None and name == self.day and day.year != self.guide.year:
             flaws += filter(None, [self.typo(line, raw, day)])
         if day is not None:
@@ -166,7 +171,7 @@ class Days:
         if month and month.month and isinstance(raw, str) and _DAYS_ALONE.match(raw.strip()):
             year = f"{month.year}年" if month.year else ""
             raw = f"{year}{month.month}月{raw.strip()}"  # 15日—16日 below 4月份
-        if keeps_its_year(name) and (born := _YEAR_AND_MONTH.fullmatch(str(raw).strip())):
+        if is_historic_field(name) and (born := _YEAR_AND_MONTH.fullmatch(str(raw).strip())):
             century = 19 if int(born[1]) > self.guide.year % 100 else 20
             return Written((Day(int(f"{century}{born[1]}"), int(born[2])),))  # 71.9 of a birth
         written = dates.read(raw)
@@ -235,7 +240,7 @@ class Days:
         elif _is_tick(column, cells.as_text(raw)):
             line.facts[TICKED] = (*line.facts.get(TICKED, ()), column.name)
         elif column.kind is Kind.MONTH:
-            year = written.days[0].year if written.days and keeps_its_year(column.name) else None
+            year = written.days[0].year if written.days and is_historic_field(column.name) else None
             line.values[column.name] = str(
                 year or self._month(column, cells.as_text(raw))
             )  # 1972年生
@@ -247,7 +252,7 @@ class Days:
 
     def _month(self, column: Field, text: str) -> str:
         """Read 1 under 计划月份 as January of the workbook's year; a birth gets no default year."""
-        is_month = _MONTH.fullmatch(text) and not keeps_its_year(column.name)
+        is_month = _MONTH.fullmatch(text) and not is_historic_field(column.name)
         return f"{self.guide.year}-{int(text):02}" if is_month else text
 
     def _year(self, line: Line, name: str, day: Day, section: dict[str, Any]) -> int:
@@ -256,12 +261,14 @@ class Days:
         if name == self.day:
             written = getattr(section.get("_month"), "year", None) or section.get("_year")
             return int(written) if written else self.guide.first(day, line.row - 1)
-        if keeps_its_year(name) or not self.day or line.facts.get(GOES_ON):
+        if is_historic_field(name) or not self.day or line.facts.get(CONTINUED_FACT):
             return self.guide.year
         first = line.values.get(self.day)
         first = first.first if isinstance(first, Month | Span) else first
         first = self.likely.get(line.row - 1, first)
-        return later(day, first if isinstance(first, dt.date) else None, self.guide.year)
+        return infer_following_year(
+            day, first if isinstance(first, dt.date) else None, self.guide.year
+        )
 
 
 def _begins_long_ago(column: Field, text: str) -> bool:
@@ -288,11 +295,11 @@ def _is_tick(column: Field, text: str) -> bool:
         return True  # 当面说了
     if len(text) > MAX_TICK_LENGTH:
         return False
-    return yes_no(text) is True or any(word.startswith(text) for word in column.words)
+    return parse_yes_no(text) is True or any(word.startswith(text) for word in column.words)
 
 
 @cache
-def keeps_its_year(name: str) -> bool:
+def is_historic_field(name: str) -> bool:
     """Return whether the field's dates may be years back, like a birth or taking office."""
     return name.rsplit("__", 1)[-1] in _HISTORIC_FIELDS
 
@@ -300,14 +307,14 @@ def keeps_its_year(name: str) -> bool:
 def as_value(written: Written, year: int) -> Any:
     """Return a date, a month, a span, a tuple of dates, or None if the date does not exist."""
     if len(written.days) == 1:
-        return when(written.days[0], year)
-    whens = [when(day, day.year or year) for day in written.days]
+        return to_date_or_month(written.days[0], year)
+    whens = [to_date_or_month(day, day.year or year) for day in written.days]
     first, last = whens[0], whens[-1]
     if first is None:
         return first
     if written.span and isinstance(first, dt.date) and isinstance(last, dt.date):
         if last < first:
-            last = made(Day(None, last.month, last.day), last.year + 1) or last
+            last = to_calendar_date(Day(None, last.month, last.day), last.year + 1) or last
         return Span(first, last)
     days = tuple(day for day in whens if isinstance(day, dt.date))
     return days if len(days) == len(whens) else first

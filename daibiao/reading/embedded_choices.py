@@ -7,7 +7,7 @@ from functools import cache
 
 from daibiao.reading.books import choice_words
 from daibiao.reading.future_tense import is_still_to_come
-from daibiao.reading.guessing import guess
+from daibiao.reading.guessing import guess_choice
 
 _NEGATION_BEFORE = re.compile(
     r"(?:[未不没无非难拒]|[未没][能曾予经有]|不[能予宜再够]|无[法力从]|难以)"
@@ -51,7 +51,7 @@ def find_embedded_choice(name: str, bare: str) -> str | None:
         return _OPEN if is_open else None
     longest = max(map(len, within))
     codes = {words[word] for word in within if len(word) == longest}
-    guessed = guess(name, bare)
+    guessed = guess_choice(name, bare)
     if len(codes) > 1:
         return guessed if guessed in codes else None
     code = codes.pop()

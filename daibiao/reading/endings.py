@@ -7,14 +7,14 @@ from typing import Any
 
 from daibiao.catalogue import REGISTERS
 from daibiao.reading.books import UNSURE, unsure_words
-from daibiao.reading.choosing import choose, yes_no
-from daibiao.reading.guessing import rank
+from daibiao.reading.choosing import match_choice_codes, parse_yes_no
+from daibiao.reading.guessing import rank_choices
 from daibiao.reading.lines import Line
 from daibiao.reading.values import as_text
-from daibiao.registers.columns import Proof
+from daibiao.registers.columns import ChoiceEvidence
 
 _NUMBERED = re.compile(r"\d+\s*号$|字[〔\[（(第]")
-ENDS: dict[tuple[str, str], Proof] = {
+OUTCOME_PROOFS: dict[tuple[str, str], ChoiceEvidence] = {
     (register.code, column.field): proof
     for register in REGISTERS
     for column in register.columns
@@ -24,15 +24,17 @@ ENDS: dict[tuple[str, str], Proof] = {
 
 def infer_from_line(code: str, name: str, word: str, line: Line, choices: str) -> tuple[Any, str]:
     """Return (value, reason) for an unknown word, or (None, "") if the line has no evidence."""
-    proof = ENDS.get((code, name), Proof())
+    proof = OUTCOME_PROOFS.get((code, name), ChoiceEvidence())
     final_codes = [str(choice) for choice in proof.over]
     column, with_it, without = proof.paper or ("", "", "")
     agreement = as_text(line.values.get(column))
     if agreement and final_codes:
-        kind, answer = choose(choices, agreement), yes_no(agreement)
+        kind, answer = match_choice_codes(choices, agreement), parse_yes_no(agreement)
         if len(kind) == 1 and kind[0] in final_codes:  # 书面 under 协议
             return kind[0], f"协议一栏写的是“{agreement}”"
-        settled = yes_no(word) or str(unsure_words(choices).get(word)).rstrip("?") in final_codes
+        settled = (
+            parse_yes_no(word) or str(unsure_words(choices).get(word)).rstrip("?") in final_codes
+        )
         if len(agreement) == 1 and answer is not None and settled:
             return (with_it if answer else without), f"协议一栏写的是“{agreement}”"
     is_numbered = _NUMBERED.search(agreement)  # a document number implies a written agreement
@@ -40,9 +42,9 @@ def infer_from_line(code: str, name: str, word: str, line: Line, choices: str) -
     if not final_codes or not ended or unsure_words(choices).get(word) == UNSURE:
         return None, ""
     if agreement:
-        has_agreement = is_numbered or ("签" in agreement and yes_no(agreement) is not False)
+        has_agreement = is_numbered or ("签" in agreement and parse_yes_no(agreement) is not False)
         return (with_it if has_agreement else without), f"有化解的日子，协议一栏写的是“{agreement}”"
-    ranks = rank(choices, word)
+    ranks = rank_choices(choices, word)
     best = max(ranks, key=lambda choice: ranks[choice], default="")
     if (
         best

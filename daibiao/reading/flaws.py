@@ -60,9 +60,9 @@ DATE_FLAWS = frozenset(
 # the same word means the same in every row of its column: it is asked about once
 ASKED_ONCE_FLAWS = frozenset({"unknown_word", "says_nothing", "category_ambiguous"})
 
-DIFFERS = "total_differs"  # 合计 under a table is not the sum of what was read
+TOTAL_DIFFERS = "total_differs"  # 合计 under a table is not the sum of what was read
 # The row is still imported, with this cell empty and a notice.
-EMPTIED = frozenset(
+EMPTIED_FLAWS = frozenset(
     [
         "says_nothing",
         "spoiled_id",
@@ -74,7 +74,7 @@ EMPTIED = frozenset(
     ]
 )
 # The row is imported as parsed, and the message ends with this.
-KEPT = {
+ACCEPTED_FLAW_NOTICES = {
     "counted_items": "，按条数登记，原文留在备注里。",
     "without_names": "，按这个数登记，名称可以补上。",
     "counted_names": "，按人数登记，姓名留在备注里。",
@@ -88,9 +88,9 @@ COPIED_TO_REMARK = frozenset({"counted_items", "counted_names", "no_fixed_day", 
 
 def non_blocking_notice(register: str, field: str, code: str) -> str:
     """Return the end of the message if the flaw does not hold back its row, else ""."""
-    if code in KEPT:
-        return KEPT[code]
-    harmless = code in EMPTIED and (
+    if code in ACCEPTED_FLAW_NOTICES:
+        return ACCEPTED_FLAW_NOTICES[code]
+    harmless = code in EMPTIED_FLAWS and (
         code != "unknown_word" or BY_CODE[register].column(field).describes
     )
     return "，这一栏先空着，其余照常登记。" if harmless else ""

@@ -28,9 +28,9 @@ Ranks = dict[str, float]
 
 
 @lru_cache(maxsize=4096)
-def guess(name: str, text: str) -> str | None:
+def guess_choice(name: str, text: str) -> str | None:
     """Return the word's likeliest code, or None if none clearly leads."""
-    return leading_code(rank(name, text))
+    return leading_code(rank_choices(name, text))
 
 
 def leading_code(ranks: Ranks) -> str | None:
@@ -48,7 +48,7 @@ def has_confident_lead(ranks: Ranks) -> bool:
 
 
 @lru_cache(maxsize=4096)
-def rank(name: str, text: str, without: str = "") -> Ranks:
+def rank_choices(name: str, text: str, without: str = "") -> Ranks:
     """Score the word against each choice, from 0 to 1.
 
     The score combines the nearest word's similarity with how specific the n-grams are to the

@@ -7,18 +7,18 @@ from dataclasses import dataclass
 from functools import lru_cache
 from typing import Any
 
-from daibiao.reading.books import SEQ, known, spread
-from daibiao.reading.colloquial import answered, asks
+from daibiao.reading.books import SEQ, all_known_headings, heading_frequencies
+from daibiao.reading.colloquial import formalize_heading, is_colloquial
 from daibiao.reading.likeness import is_due
 from daibiao.reading.spelling import plain, unit_of
-from daibiao.reading.synonyms import known_as
+from daibiao.reading.synonyms import find_known_variant
 
 # Columns that only number, sign or total the others.
 _AUXILIARY = re.compile(
     r"(签字|签名|盖章|签章|签收|签领|领讫)$|(?<!概)率$|百分比|占比|比例|^(合计|小计|总计|累计|排名|名次)"
     r"|(?:档案|装盒|卷宗|存放柜)(?:编?号|位置)?$"
 )
-A_LEVEL = re.compile(
+LEVEL_HEADING = re.compile(
     r"(?:是否(?:[是为]|担任|兼任?)?)?本?(?:乡镇|[镇乡县区市州省])(?:[一本]?级)?(?:人大)?(?:代表)?"
 )
 _CORNER = re.compile(r"[\\／/|]")
@@ -70,57 +70,70 @@ def _spellings(text: str, parent: str) -> tuple[str, ...]:
     An unknown word stays last, as its synonym may fit another register.
     """
     *longer, own = _literal_spellings(text, parent)
-    people = f"{own}人数" if unit_of(text) in _PERSON_UNITS and own not in known() else ""
+    people = (
+        f"{own}人数" if unit_of(text) in _PERSON_UNITS and own not in all_known_headings() else ""
+    )
     return (*longer, *filter(None, [find_synonym(own), people]), own)
 
 
 def find_synonym(word: str) -> str:
     """Return the known heading for an unknown one (走访日期 for 探访日期), or ""."""
-    if word in known():
+    if word in all_known_headings():
         return ""
     whether = f"是否{word}"
     return (
         whether
-        if len(word) >= MIN_COMPOUND_LENGTH and whether in known()
-        else known_as(word, known())
+        if len(word) >= MIN_COMPOUND_LENGTH and whether in all_known_headings()
+        else find_known_variant(word, all_known_headings())
     )
 
 
 def _literal_spellings(text: str, parent: str) -> tuple[str, ...]:
     bare, group = plain(text), plain(parent)
-    own = bare if bare in known() else asked_for(bare)
-    if "的" in own and own not in known() and (short := own.replace("的", "")) in known():
+    own = bare if bare in all_known_headings() else canonical_heading(bare)
+    if (
+        "的" in own
+        and own not in all_known_headings()
+        and (short := own.replace("的", "")) in all_known_headings()
+    ):
         own = short  # 接待的代表
     if (
-        own not in known()
+        own not in all_known_headings()
         and (bracketed := plain(unit_of(text)))
-        and 0 < spread().get(bracketed, 0) <= MAX_REGISTERS_PER_WORD
+        and 0 < heading_frequencies().get(bracketed, 0) <= MAX_REGISTERS_PER_WORD
     ):
         own = bracketed  # 协助人（副组长）
     corner = tuple(part for part in corner_words(text) if part not in (own, unit_of(text)))
-    formal = asked_for(bare) if own == bare and asks(bare) else own
-    same = formal in known() and is_due(formal) is is_due(own)  # 最晚哪天改完 is no 改完时间
+    formal = canonical_heading(bare) if own == bare and is_colloquial(bare) else own
+    same = formal in all_known_headings() and is_due(formal) is is_due(
+        own
+    )  # 最晚哪天改完 is no 改完时间
     if formal != own and same and not (group or corner):
         return own, formal  # 咋帮 may head a column here and be a question there
     if not group or group == own:
         return (own, *corner)
     joined = _GROUP_SUFFIX.sub("", group) + own  # 时间 under 当选情况 is 当选时间
-    return (joined if group + own not in known() and joined in known() else group + own, own)
+    return (
+        joined
+        if group + own not in all_known_headings() and joined in all_known_headings()
+        else group + own,
+        own,
+    )
 
 
-def asked_for(bare: str) -> str:
+def canonical_heading(bare: str) -> str:
     """Return the standard form of a colloquial or system-exported heading.
 
     代表产生方式名称 becomes 产生方式, and 当前办理状态名称 becomes 办理状态.
     """
-    own = answered(bare)
-    if own in known() or not (stem := _EXPORT_SUFFIX.sub("", own)) or stem == own:
+    own = formalize_heading(bare)
+    if own in all_known_headings() or not (stem := _EXPORT_SUFFIX.sub("", own)) or stem == own:
         return own
     shorter = (stem[at:] for at in range(len(stem) - MIN_FRAGMENT_LENGTH + 1))
-    return next((word for word in shorter if word in known()), own)
+    return next((word for word in shorter if word in all_known_headings()), own)
 
 
-def is_furniture(word: str) -> bool:
+def is_auxiliary_heading(word: str) -> bool:
     """Return whether the column adds no data: a serial number, signature, total or rate."""
     return word in SEQ or bool(_AUXILIARY.search(word))
 
@@ -130,7 +143,7 @@ def is_share(heading: Heading) -> bool:
     return bool(_SHARE.search(heading.spellings[-1]))
 
 
-def is_day_of_a_group(spellings: tuple[str, ...]) -> bool:
+def is_grouped_date(spellings: tuple[str, ...]) -> bool:
     """Return whether only the parent heading says which date it is: 日期 under 回访农户."""
     return len(spellings) > 1 and spellings[-1] in ("日期", "时间")
 
@@ -138,7 +151,7 @@ def is_day_of_a_group(spellings: tuple[str, ...]) -> bool:
 def headings_in(text: str) -> list[str]:
     """Split a combined heading (时间、地点); return [] if it is one known word."""
     words = [word.strip() for word in _AND.split(text) if word.strip()]
-    if plain(text) in known():
+    if plain(text) in all_known_headings():
         return []
     if len(words) < 2:
         return _split_compound(plain(text))
@@ -147,7 +160,7 @@ def headings_in(text: str) -> list[str]:
 
 def _is_known(word: str) -> bool:
     bare = plain(word)
-    return bare in known() or answered(bare) in known()
+    return bare in all_known_headings() or formalize_heading(bare) in all_known_headings()
 
 
 def _split_compound(word: str) -> list[str]:

@@ -15,7 +15,7 @@ from daibiao.reading.headings import Heading
 from daibiao.reading.spelling import plain
 
 LEFT_OUT = ""  # the user chose to skip a heading or a sheet
-TOP = 50
+MAX_HINTED_HEADER_ROW = 50
 MIN_HINTED_HEADINGS = 2
 
 
@@ -31,17 +31,17 @@ class Hints:
 
     def field(self, code: str, heading: Heading) -> str | None:
         """Return the field chosen for the heading, or None if the user has not chosen one."""
-        return self.fields.get((code, words_of(heading)))
+        return self.fields.get((code, hint_key(heading)))
 
     def register(self, headings: Sequence[Heading]) -> str | None:
         """Return the register chosen for these headings, or None if the user has not chosen one."""
-        return self.sheets.get(mark_of_header(headings)) if self.sheets else None
+        return self.sheets.get(header_fingerprint(headings)) if self.sheets else None
 
     def begins(self, row: Sequence[Any], at: int) -> bool:
         """Return whether the user has mapped at least half of the row's cells, making it a
         header.
         """
-        if at >= TOP or not self.fields:
+        if at >= MAX_HINTED_HEADER_ROW or not self.fields:
             return False
         texts = [plain(value) for value in row if isinstance(value, str) and value.strip()]
         hits = sum(text in self._words for text in texts if text)
@@ -52,16 +52,16 @@ class Hints:
         return frozenset(word for _, words in self.fields for word in words.split(" "))
 
 
-NOTHING = Hints()
+NO_HEADING_HINTS = Hints()
 
 
-def words_of(heading: Heading) -> str:
+def hint_key(heading: Heading) -> str:
     """Return the key under which a heading is stored: its parent, then its own words."""
     parent, own = plain(heading.parent), plain(heading.text)
     return f"{parent} {own}" if parent and parent != own else own
 
 
-def mark_of_header(headings: Sequence[Heading]) -> str:
+def header_fingerprint(headings: Sequence[Heading]) -> str:
     """Hash a header's words, ignoring their order and position."""
-    words = sorted({words_of(heading) for heading in headings} - {""})
+    words = sorted({hint_key(heading) for heading in headings} - {""})
     return hashlib.blake2b("|".join(words).encode(), digest_size=12).hexdigest()

@@ -8,7 +8,7 @@ from __future__ import annotations
 import re
 from functools import lru_cache
 
-from daibiao.reading.books import EQUIPMENT, NEEDLESS, spread
+from daibiao.reading.books import EQUIPMENT, NEEDLESS, heading_frequencies
 
 _WHO = "(?:人员?|员|者|同志|账号)"
 _HOUSEKEEPING = re.compile(
@@ -24,5 +24,5 @@ _HOUSEKEEPING = re.compile(
 @lru_cache(maxsize=8192)
 def is_needless(word: str) -> bool:
     """Return whether a heading is listed as needless, or looks so and belongs to no register."""
-    is_unknown = word not in spread() and word not in EQUIPMENT
+    is_unknown = word not in heading_frequencies() and word not in EQUIPMENT
     return word in NEEDLESS or (is_unknown and bool(_HOUSEKEEPING.search(word)))

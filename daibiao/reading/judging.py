@@ -10,8 +10,8 @@ from typing import Any
 
 from daibiao.catalogue import BY_CODE
 from daibiao.lib.when import Month, Span
-from daibiao.reading.books import BookKind
-from daibiao.reading.choosing import choose
+from daibiao.reading.books import RegisterSchema
+from daibiao.reading.choosing import match_choice_codes
 from daibiao.reading.contradictions import check_contradictions
 from daibiao.reading.departed import drop_departed, has_value_of_type
 from daibiao.reading.endings import infer_from_line
@@ -19,23 +19,23 @@ from daibiao.reading.flaws import (
     ASKED_ONCE_FLAWS,
     COPIED_TO_REMARK,
     DATE_FLAWS,
-    EMPTIED,
+    EMPTIED_FLAWS,
     MESSAGES,
     NUMBER_FLAWS,
     WORD_FLAWS,
     non_blocking_notice,
 )
-from daibiao.reading.lines import Book, Line, Standing
+from daibiao.reading.lines import Line, Standing, WorkbookContext
 from daibiao.reading.multiple_entries import check_multiple_entries
-from daibiao.reading.neighbours import Neighbours
+from daibiao.reading.neighbours import ContextGuesser
 from daibiao.reading.remarks import Remark
 from daibiao.reading.sums import check_sums
 from daibiao.reading.unclear_remarks import check_unclear_remark
 from daibiao.reading.usual import DefaultFiller
-from daibiao.reading.witness import SILENCE, Evidence
+from daibiao.reading.witness import NO_EVIDENCE, Evidence
 from daibiao.reading.wording import format_for_message, labels_of
 from daibiao.reading.year_corrected import check_year_correction
-from daibiao.reading.years import later, when
+from daibiao.reading.years import infer_following_year, to_date_or_month
 from daibiao.registers.columns import Kind
 from daibiao.registers.rules import Sum
 
@@ -68,13 +68,13 @@ def _has_attendance(line: Line) -> bool:
 
 
 @dataclass
-class Judge:
+class LineValidator:
     """Validates the lines of one table."""
 
-    kind: BookKind
-    book: Book
+    kind: RegisterSchema
+    book: WorkbookContext
     names: dict[str, str]
-    neighbours: Neighbours
+    neighbours: ContextGuesser
 
     def __post_init__(self) -> None:
         self.register = BY_CODE[self.kind.code]
@@ -86,7 +86,7 @@ class Judge:
         """Set the line's standing and facts, and add its problems."""
         self._set_standing(line, evidence)
         for flaw in flaws:
-            if line.standing is Standing.CONFIRMED or flaw.code in EMPTIED:
+            if line.standing is Standing.CONFIRMED or flaw.code in EMPTIED_FLAWS:
                 self._report_flaw(line, flaw, evidence)
         if line.standing is Standing.CONFIRMED:
             check_year_correction(line, self.kind.day, self._heading_of, evidence.remark)
@@ -102,7 +102,7 @@ class Judge:
         drop_departed(line, self.lists)
 
     def _set_standing(self, line: Line, evidence: Evidence) -> None:
-        if evidence is SILENCE or not evidence.has_remarks:
+        if evidence is NO_EVIDENCE or not evidence.has_remarks:
             line.standing = self._standing(line, None)
         else:
             self._apply_evidence(line, evidence)
@@ -248,7 +248,9 @@ class Judge:
 
     def _choice(self, name: str, remark: Remark) -> str | None:
         field = self.kind.field(name)
-        codes = choose(field.choices, remark.category) if field and field.choices else ()
+        codes = (
+            match_choice_codes(field.choices, remark.category) if field and field.choices else ()
+        )
         return codes[0] if remark.category and len(codes) == 1 else None
 
     def _anchor(self, line: Line, name: str) -> dt.date | None:
@@ -258,8 +260,8 @@ class Judge:
     def _date_from(self, remark: Remark, after: dt.date | None) -> dt.date | Month | None:
         if remark.day is None:
             return None
-        year = remark.day.year or later(remark.day, after, self.book.year)
-        return when(remark.day, year)
+        year = remark.day.year or infer_following_year(remark.day, after, self.book.year)
+        return to_date_or_month(remark.day, year)
 
     def _check_dates(self, line: Line, evidence: Evidence) -> None:
         if not has_value_of_type(line, Month):

@@ -11,13 +11,13 @@ from functools import cache, lru_cache
 
 from rapidfuzz import fuzz, process
 
-from daibiao.reading.books import Field, by_code, declarations_key, known
+from daibiao.reading.books import Field, all_known_headings, declarations_key, schemas_by_code
 from daibiao.reading.cache import load_or_build
-from daibiao.reading.colloquial import answered, asks
+from daibiao.reading.colloquial import formalize_heading, is_colloquial
 from daibiao.reading.spelling import plain
 from daibiao.registers.columns import Kind
 
-NEAR = 0.72
+MIN_HEADING_SIMILARITY = 0.72
 _DUE_CUE = re.compile(
     r"要求|规定|目标|[底月]前|该[到来出参]|应[与到来该当出参办答结反回改整交完报]|限|计划|预计|拟|截止|到期|承诺|最[迟晚]"
 )
@@ -51,14 +51,14 @@ _SYNONYM_REWRITES = tuple(
 
 
 @lru_cache(maxsize=65536)
-def bones(word: str) -> str:
+def heading_skeleton(word: str) -> str:
     """Return the heading with synonyms unified, so that 转办日期 equals 转办时间."""
     return heading_skeletons([word])[0]
 
 
 def heading_skeletons(words: Sequence[str]) -> list[str]:
     """Return each word's skeleton; they are rewritten as one text for speed."""
-    return _unify_synonyms([answered(plain(word)) for word in words])
+    return _unify_synonyms([formalize_heading(plain(word)) for word in words])
 
 
 def _unify_synonyms(words: Sequence[str]) -> list[str]:
@@ -75,15 +75,15 @@ def sorted_skeletons(words: frozenset[str]) -> tuple[str, ...]:
 
 
 @cache
-def known_bones() -> dict[str, str]:
+def known_skeletons() -> dict[str, str]:
     """Map every known heading to its skeleton."""
     return load_or_build("bones", declarations_key(), _build_known_skeletons)
 
 
 def _build_known_skeletons() -> dict[str, str]:
     """Build the map in one batch; known headings are already normalised."""
-    words = sorted(known())
-    formal = [answered(word) if asks(word) else word for word in words]
+    words = sorted(all_known_headings())
+    formal = [formalize_heading(word) if is_colloquial(word) else word for word in words]
     return dict(zip(words, _unify_synonyms(formal), strict=True))
 
 
@@ -91,11 +91,13 @@ def _build_known_skeletons() -> dict[str, str]:
 def _fields_by_skeleton(code: str) -> tuple[dict[str, list[str]], dict[str, list[str]]]:
     """Return two indexes of a register's fields: for actual values and for due ones."""
     # a remark may be about anything: nothing is like its headings
-    fields = [field for field in by_code()[code].fields if not field.name.endswith("remark")]
+    fields = [
+        field for field in schemas_by_code()[code].fields if not field.name.endswith("remark")
+    ]
     pairs = [(word, field) for field in fields for word in field.words]
     actual: dict[str, list[str]] = {}
     planned: dict[str, list[str]] = {}
-    known_shapes = known_bones()
+    known_shapes = known_skeletons()
     # 拟销号时间 is due, although its skeleton is 销号时间
     entries = (
         (known_shapes[word], field.name, is_due(word) or _is_deadline(field))
@@ -118,7 +120,7 @@ def fields_like(word: str, code: str) -> dict[str, float]:
     The score is 1 for the same skeleton, over 0.8 if one ends with the other, and lower if they
     only share characters.
     """
-    bare, index = bones(word), _fields_by_skeleton(code)[is_due(word)]
+    bare, index = heading_skeleton(word), _fields_by_skeleton(code)[is_due(word)]
     fuzzy = process.extract(bare, list(index), scorer=fuzz.ratio, score_cutoff=78, limit=None)
     nested = (
         (heading, _containment_score(bare, heading))
@@ -126,7 +128,9 @@ def fields_like(word: str, code: str) -> dict[str, float]:
         if heading in bare or bare in heading
     )
     fields = _best(index, ((heading, score / 100 - 0.05) for heading, score, _ in fuzzy))
-    return fields | _best(index, ((heading, score) for heading, score in nested if score >= NEAR))
+    return fields | _best(
+        index, ((heading, score) for heading, score in nested if score >= MIN_HEADING_SIMILARITY)
+    )
 
 
 def _best(index: dict[str, list[str]], scores: Iterable[tuple[str, float]]) -> dict[str, float]:
@@ -145,12 +149,12 @@ def is_due(word: str) -> bool:
     return bool(_DUE_CUE.search(word))
 
 
-def kinship(word: str, words: frozenset[str]) -> float:
+def same_head_similarity(word: str, words: frozenset[str]) -> float:
     """Return the best character similarity to any of `words` with the same head.
 
     All date headings end in 时间, so only the rest is compared.
     """
-    bare = bones(word)
+    bare = heading_skeleton(word)
     due = is_due(word)
     heads = [
         head for head in sorted_skeletons(words) if head[-1:] == bare[-1:] and is_due(head) is due
@@ -168,7 +172,7 @@ def _containment_score(a: str, b: str) -> float:
     if len(short) < 2 or short in _GENERIC_HEADS:
         return 0.0
     if short in _WEAK_HEADS:
-        return NEAR if long.endswith(short) else 0.0
+        return MIN_HEADING_SIMILARITY if long.endswith(short) else 0.0
     share = len(short) / len(long)
     return 0.2 * share + (0.78 if long.endswith(short) else 0.66)
 

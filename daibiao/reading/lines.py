@@ -40,10 +40,9 @@ from typing import Any
 
 from daibiao.lib.names import Name
 from daibiao.reading.codes import Codes
-from daibiao.reading.hints import NOTHING, Hints
+from daibiao.reading.hints import NO_HEADING_HINTS, Hints
 
 __all__ = [
-    "Book",
     "Line",
     "Name",
     "Page",
@@ -51,6 +50,7 @@ __all__ = [
     "RowKind",
     "Severity",
     "Standing",
+    "WorkbookContext",
     "cell_name",
 ]
 
@@ -123,7 +123,7 @@ class Problem:
 
 
 @dataclass(frozen=True)
-class Book:
+class WorkbookContext:
     """What is known before a workbook is read: its town, year and file name (`called`).
 
     `others` maps headings to the rows that other sheets have under them. `furniture` is the
@@ -136,7 +136,7 @@ class Book:
     villages: tuple[str, ...] = ()
     first: dt.date | None = None
     cutoff: dt.date | None = None
-    hints: Hints = NOTHING
+    hints: Hints = NO_HEADING_HINTS
     called: str = ""
     furniture: tuple[str, ...] = ()
     codes: Codes = field(default_factory=Codes, compare=False)
@@ -144,10 +144,10 @@ class Book:
     papers: dict[str, frozenset[tuple[int, int]]] = field(default_factory=dict, compare=False)
 
 
-MAY_BE_TOLD = "may_be_told"  # fields that may be in cells that were not understood
-SAID_OVER = "said_over"  # fields filled from a row above
-AMONG_NAMES = "among_names"  # fields whose columns hold only names
-NTH = "nth"  # which of its cell's items the line is
+POSSIBLY_UNREAD_FACT = "may_be_told"  # fields that may be in cells that were not understood
+INHERITED_FIELDS_FACT = "said_over"  # fields filled from a row above
+NAME_COLUMNS_FACT = "among_names"  # fields whose columns hold only names
+ITEM_INDEX_FACT = "nth"  # which of its cell's items the line is
 
 
 @dataclass(slots=True)
@@ -199,7 +199,7 @@ class UnreadColumn:
 
 
 @dataclass(frozen=True, slots=True)
-class Shown:
+class SheetOverview:
     """What the column-mapping page shows of a sheet."""
 
     header: int | None = None
@@ -233,9 +233,11 @@ class Page:
     top: list[list[str]] = field(default_factory=list)
     nearest: tuple[str, ...] = ()
 
-    def shown(self) -> Shown:
+    def shown(self) -> SheetOverview:
         top = tuple(map(tuple, self.top))
-        return Shown(self.header, self.places, tuple(self.unread), top, self.layout, self.nearest)
+        return SheetOverview(
+            self.header, self.places, tuple(self.unread), top, self.layout, self.nearest
+        )
 
     @property
     def lines(self) -> Iterator[Line]:

@@ -11,7 +11,7 @@ from decimal import Decimal
 from typing import Any, NamedTuple
 
 from daibiao.lib.tidy import is_nothing, squeezed, tidy
-from daibiao.registers.sealed import CLOSED
+from daibiao.registers.sealed import ENCRYPTED_LABEL
 
 
 def is_id_number(words: str) -> bool:
@@ -27,7 +27,7 @@ class ParsedCell(NamedTuple):
 
 
 NOTHING = ParsedCell(None)
-Reader = Callable[[Any], ParsedCell]
+CellParser = Callable[[Any], ParsedCell]
 _DIGITS = re.compile(r"\d+")
 _PHONE_SEPARATOR = re.compile(r"[\s\-—–]")
 MAX_NUMBER_LENGTH = 15
@@ -61,7 +61,7 @@ def parse_phone_cell(raw: Any) -> ParsedCell:
 def parse_id_cell(raw: Any) -> ParsedCell:
     """Parse an identity number; a rounded or truncated one identifies nobody and is dropped."""
     text = squeezed(_restore_digits(raw)).upper()
-    if not text or is_nothing(text) or text == CLOSED:
+    if not text or is_nothing(text) or text == ENCRYPTED_LABEL:
         return NOTHING
     if (isinstance(raw, int | float) and len(text) > MAX_NUMBER_LENGTH) or _ROUNDED.search(text):
         return ParsedCell(None, "rounded_id", text)

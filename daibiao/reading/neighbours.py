@@ -14,10 +14,15 @@ from typing import Any, NamedTuple
 
 from daibiao.catalogue import REGISTERS
 from daibiao.lib.tidy import squeezed
-from daibiao.reading.books import UNSURE, YES_NO, BookKind, choice_words, unsure_words
-from daibiao.reading.choosing import choose, excluded_codes, preferred_label, yes_no
+from daibiao.reading.books import UNSURE, YES_NO, RegisterSchema, choice_words, unsure_words
+from daibiao.reading.choosing import (
+    excluded_codes,
+    match_choice_codes,
+    parse_yes_no,
+    preferred_label,
+)
 from daibiao.reading.degrees import match_by_degree
-from daibiao.reading.guessing import Ranks, has_confident_lead, leading_code, rank
+from daibiao.reading.guessing import Ranks, has_confident_lead, leading_code, rank_choices
 from daibiao.reading.words import plain_cell
 from daibiao.registers.columns import Kind
 
@@ -42,7 +47,7 @@ DECIDING_COLUMNS = {
     at: (p.settled_by, dict(p.settles)) for at, p in _PROOFS.items() if p.settled_by
 }
 # category column → the text column that it classifies
-SUBJECTS = {at: proof.sorts for at, proof in _PROOFS.items() if proof.sorts}
+CONTENT_COLUMNS = {at: proof.sorts for at, proof in _PROOFS.items() if proof.sorts}
 MAX_NAMED_WORDS = 2
 MAX_WORDS = 40
 MIN_VOTE_SHARE = 0.7
@@ -65,12 +70,12 @@ NO_GUESS = Guess(None)
 
 
 @dataclass
-class Neighbours:
+class ContextGuesser:
     """Guesses for one table; `cells` yields a field's (row, value) pairs, or nothing without a
     column.
     """
 
-    kind: BookKind
+    kind: RegisterSchema
     cells: Cells
     _rows: dict[str, list[tuple[str, Features]]] = field(default_factory=dict)
     _guessed: dict[tuple[str, str], Guess] = field(default_factory=dict)
@@ -110,12 +115,12 @@ class Neighbours:
     def _opposite(self, name: str, word: str) -> Guess:
         """Guess the opposite answer if all other words of the column give the same one."""
         others = {str(raw).strip() for _, raw in self.cells(name) if raw not in ("", None)} - {word}
-        answers = {yes_no(other) for other in others}
+        answers = {parse_yes_no(other) for other in others}
         if len(answers) == 1 and (answer := answers.pop()) is not None:
             written = "、".join(f"“{other}”" for other in sorted(others)[:MAX_NAMED_WORDS])
             return Guess(not answer, f"这一栏除了“{word}”，只有{written}")
         # Opposites share characters (闭会, 大会), so similarity is displayed but never applied.
-        similar = leading_code(rank(YES_NO, word))
+        similar = leading_code(rank_choices(YES_NO, word))
         return Guess(similar == "yes") if similar else NO_GUESS
 
     def _choice(self, name: str, choices: str, word: str) -> Guess:
@@ -125,7 +130,11 @@ class Neighbours:
                 return Guess(likely, f"“{word}”多指{preferred_label(choices, likely)}")
             return self._by_deciding_column(name, word)
         excluded = excluded_codes(choices, word)
-        ranks = {code: score for code, score in rank(choices, word).items() if code not in excluded}
+        ranks = {
+            code: score
+            for code, score in rank_choices(choices, word).items()
+            if code not in excluded
+        }
         settled = NO_GUESS if has_confident_lead(ranks) else self._by_deciding_column(name, word)
         if settled.value not in (None, *excluded):
             return settled
@@ -155,11 +164,11 @@ class Neighbours:
             return None
         parts = {word[at : at + 2] for at in range(len(word) - 1)}
         related = [o for o in others if word not in o and any(part in o for part in parts)]
-        related_codes = {other: choose(choices, other) for other in related}
+        related_codes = {other: match_choice_codes(choices, other) for other in related}
         codes = {codes for codes in related_codes.values() if codes}
         if len(codes) != 1 or len(code := codes.pop()) > 1:
             return None
-        ranks = rank(choices, word)
+        ranks = rank_choices(choices, word)
         if code[0] != max(ranks, key=lambda one: ranks[one], default="") or has_confident_lead(
             ranks
         ):
@@ -169,8 +178,10 @@ class Neighbours:
 
     def _by_subject(self, name: str, choices: str, word: str) -> Guess | None:
         """Guess from the content of the word's rows: 牲畜和收入 beside loans and machines."""
-        content_field = SUBJECTS.get((self.kind.code, name))
-        clear = has_confident_lead(rank(choices, word)) or plain_cell(word) in unsure_words(choices)
+        content_field = CONTENT_COLUMNS.get((self.kind.code, name))
+        clear = has_confident_lead(rank_choices(choices, word)) or plain_cell(word) in unsure_words(
+            choices
+        )
         if content_field is None or clear:
             return None
         rows = {at for at, raw in self.cells(name) if str(raw).strip() == word}
@@ -211,7 +222,7 @@ class Neighbours:
             return {}
         known: dict[str, list[Features]] = defaultdict(list)
         for cell, row_features in rows:
-            codes = choose(choices, cell)
+            codes = match_choice_codes(choices, cell)
             if cell != word and len(codes) == 1:
                 known[codes[0]].append(row_features)
         evidence_fields, undated = EVIDENCE_COLUMNS[self.kind.code, name]
@@ -251,7 +262,9 @@ class Neighbours:
             return "-"
         if field.choices:
             return (
-                " ".join(choose(field.choices, text)) or _confident_code(field.choices, text) or "?"
+                " ".join(match_choice_codes(field.choices, text))
+                or _confident_code(field.choices, text)
+                or "?"
             )
         if field.kind is Kind.UNIT:
             return next((level for level, initials in LEVELS if text[0] in initials), "+")
@@ -260,7 +273,7 @@ class Neighbours:
 
 def _confident_code(choices: str, text: str) -> str:
     """Return the code that an unlisted word almost surely means (即问即答), or ""."""
-    ranks = rank(choices, text)
+    ranks = rank_choices(choices, text)
     return (leading_code(ranks) or "") if has_confident_lead(ranks) else ""
 
 

@@ -38,7 +38,7 @@ def parse_document_number(raw: Any) -> ParsedCell:
     return ParsedCell(str(chinese)) if chinese else NOTHING
 
 
-def handed_in_at(number: Any) -> bool | None:
+def was_submitted_in_session(number: Any) -> bool | None:
     """Return True for 会1, False for 闭1, and None if the number does not show it."""
     match = _SESSION_PHASE_PREFIX.fullmatch(str(number))
     return (

@@ -160,15 +160,15 @@ class Remark:
         return None if undone or self.standing is Standing.PLANNED else self.standing
 
 
-SILENT = Remark()
+EMPTY_REMARK = Remark()
 
 
 @lru_cache(maxsize=16384)
-def read(text: str) -> Remark:
+def parse_remark(text: str) -> Remark:
     """Parse one remark or comment; a blank or very long one gives `EMPTY_REMARK`."""
     bare = squeezed(text)
     if not bare or len(bare) > 300:
-        return SILENT
+        return EMPTY_REMARK
     moved = bool(_RESCHEDULED.search(bare))
     standing = _standing(bare, moved=moved)
     year = _YEAR.search(bare)

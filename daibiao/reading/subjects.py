@@ -9,7 +9,7 @@ from functools import cache, lru_cache
 
 from daibiao.catalogue import HAPPENINGS
 from daibiao.reading.spelling import plain
-from daibiao.reading.synonyms import in_usual_words
+from daibiao.reading.synonyms import with_standard_synonyms
 from daibiao.reading.words import table
 
 # 填报：镇人大主席团 and 经手：张干事 name the author; 会议名称：主席团会议 names the content.
@@ -22,7 +22,7 @@ MIN_MENTIONS = 2  # one heading that begins with 活动 says little, two say wha
 
 
 @lru_cache(maxsize=1024)
-def named_by(title: str) -> frozenset[str]:
+def registers_named_by(title: str) -> frozenset[str]:
     """Return the registers named by a title's head noun, which comes last in Chinese.
 
     代表活动计划 is a plan and 活动经费 is money, but 视察活动 lists inspections.
@@ -43,7 +43,7 @@ def named_by(title: str) -> frozenset[str]:
     return frozenset(slug for word, slug in _subjects() if word in named and len(word) == longest)
 
 
-def mentioned_in(title: str) -> frozenset[str]:
+def registers_mentioned_in(title: str) -> frozenset[str]:
     """Return every register mentioned anywhere in a title: 误工补贴 元月人代会."""
     bare = plain(title)
     return frozenset(slug for word, slug in _subjects() if word in bare)
@@ -60,7 +60,7 @@ def count_subjects(headings: Iterable[str]) -> Counter[str]:
 @lru_cache(maxsize=4096)
 def _normalize_subject(words: str) -> str:
     """Return the words themselves where they name a register, else in their usual synonyms."""
-    return words if not words or mentioned_in(words) else in_usual_words(words)
+    return words if not words or registers_mentioned_in(words) else with_standard_synonyms(words)
 
 
 @cache

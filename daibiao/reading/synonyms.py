@@ -11,14 +11,14 @@ from daibiao.reading.words import table
 MAX_TEXT_LENGTH = 12  # longer texts are sentences, not headings
 
 
-def known_as(text: str, known: Container[str]) -> str:
+def find_known_variant(text: str, known: Container[str]) -> str:
     """Return the known word that differs from the text by one or two synonyms; empty where none
     does.
     """
     return next((other for other in synonym_variants(text) if other in known), "")
 
 
-def in_usual_words(text: str) -> str:
+def with_standard_synonyms(text: str) -> str:
     """Replace each word with the first of its synonym group: 探访记录 → 走访记录."""
     return _synonym_pattern().sub(lambda word: _synonym_groups()[word[0]][0], text)
 

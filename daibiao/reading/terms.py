@@ -32,7 +32,7 @@ def resolve_deadline(heading: str, text: str, values: Mapping[str, Any]) -> dt.d
     return _add_period(term, values)
 
 
-def within(text: str) -> re.Match[str] | None:
+def find_reply_period(text: str) -> re.Match[str] | None:
     """Match the period that a note sets for a whole table: 从交办那天起，三个月内书面答复."""
     return _WITHIN.search(text) or _LIMIT.search(text)
 

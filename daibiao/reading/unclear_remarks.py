@@ -8,7 +8,7 @@ from __future__ import annotations
 import re
 
 from daibiao.reading.lines import Line, Standing
-from daibiao.reading.remarks import Remark, read
+from daibiao.reading.remarks import Remark, parse_remark
 from daibiao.registers.register import Register
 
 UNCLEAR = "remark_unclear"
@@ -49,10 +49,12 @@ def _may_end(remark: Remark, register: Register) -> bool:
     return bool(has_cue) and "ended" in register.over and not (remark.facts or remark.standing)
 
 
-def strikes_out(text: str) -> bool:
+def may_retract_line(text: str) -> bool:
     """Return whether the words mean, or may mean, that their line does not count."""
     return (
-        read(text).standing is not None or _is_retraction(text) or bool(_DID_NOT_HAPPEN.match(text))
+        parse_remark(text).standing is not None
+        or _is_retraction(text)
+        or bool(_DID_NOT_HAPPEN.match(text))
     )
 
 

@@ -12,10 +12,10 @@ from django.db.models import TextChoices
 
 from daibiao.catalogue import BY_CODE
 from daibiao.lib.when import Month, Span
-from daibiao.reading.books import by_code, choice_words
-from daibiao.reading.choosing import choose, level_of
-from daibiao.reading.guessing import guess
-from daibiao.reading.lines import Book, Line, Standing
+from daibiao.reading.books import choice_words, schemas_by_code
+from daibiao.reading.choosing import level_of, match_choice_codes
+from daibiao.reading.guessing import guess_choice
+from daibiao.reading.lines import Line, Standing, WorkbookContext
 from daibiao.reading.values import as_text
 from daibiao.reading.words import plain_cell, table
 
@@ -28,7 +28,7 @@ class LineView:
     """The view of a line that default rules query; its protocol is in `registers.usual`."""
 
     line: Line
-    book: Book
+    book: WorkbookContext
 
     @property
     def until(self) -> dt.date:
@@ -55,7 +55,7 @@ class LineView:
         return last_day(self.line.values.get(field))
 
     def names(self, choices: type[TextChoices], field: str) -> str | None:
-        codes = choose(choices.__name__, self.words(field))
+        codes = match_choice_codes(choices.__name__, self.words(field))
         return codes[0] if len(codes) == 1 else None
 
     def speaks_of(self, choices: type[TextChoices], field: str) -> str | None:
@@ -72,7 +72,7 @@ class LineView:
         of, place = type(choices[0]).__name__, self.words("event__place")
         title = plain_cell(self.words(field).replace(place, "") if place else self.words(field))
         codes = {word.meaning for word in table(f"titles/{of}") if word.text in title}
-        return next((code for code in choices if code in codes), None) or guess(of, title)
+        return next((code for code in choices if code in codes), None) or guess_choice(of, title)
 
     def is_in_a_village(self, field: str) -> bool:
         return any(village in self.words(field) for village in self.book.villages)
@@ -89,7 +89,7 @@ class DefaultFiller:
     """
 
     code: str
-    book: Book
+    book: WorkbookContext
     notice_rows: dict[str, int] = field(default_factory=dict)
 
     def __post_init__(self) -> None:
@@ -118,7 +118,7 @@ class DefaultFiller:
     def _fill_state_from_remark(self, line: Line, raw: Any) -> None:
         """Take 已完成 under 备注 as the state if the table has no state column."""
         remark = plain_cell(str(raw))
-        for column in by_code()[self.code].fields if remark else ():
+        for column in schemas_by_code()[self.code].fields if remark else ():
             if (
                 column.name in _STATES
                 and column.name not in line.columns

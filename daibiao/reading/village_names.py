@@ -12,7 +12,7 @@ _DISTRICT = re.compile(r"^第?[\d一二三四五六七八九十]+选区[:：]?(?
 _IN_BRACKETS = re.compile(r"[（(]([^）)]*(?:村|社区|居委会))[）)]")
 
 
-def village(text: str) -> str:
+def normalize_village_name(text: str) -> str:
     """Drop the committee, group or district: 第2选区（柏岭村） → 柏岭村."""
     bare = squeezed(text)
     if inside := _IN_BRACKETS.search(bare):

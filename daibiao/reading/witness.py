@@ -10,7 +10,7 @@ from typing import Any
 
 from daibiao.reading import remarks
 from daibiao.reading.lines import Standing
-from daibiao.reading.remarks import SILENT, Remark
+from daibiao.reading.remarks import EMPTY_REMARK, Remark
 
 _DATE_TOKEN = re.compile(
     r"(?:星期|礼拜|周)[一二三四五六日天]|"
@@ -22,13 +22,13 @@ _DATE_TOKEN = re.compile(
 class Evidence:
     """A line's remark, its cell comments by field, and `loose` ones that belong to no field."""
 
-    remark: Remark = SILENT
+    remark: Remark = EMPTY_REMARK
     comments: Mapping[str, Remark] = field(default_factory=dict)
     loose: Sequence[Remark] = ()
 
     @property
     def has_remarks(self) -> bool:
-        return self.remark is not SILENT or bool(self.loose or self.comments)
+        return self.remark is not EMPTY_REMARK or bool(self.loose or self.comments)
 
     def standing(self, *, of_a_plan: bool = False) -> Standing | None:
         """Return the first standing that the remark or a loose comment implies, or None."""
@@ -40,25 +40,25 @@ class Evidence:
         """Yield (remark, source label) for all that may concern a field, most specific first."""
         if name in self.comments:
             yield self.comments[name], "单元格批注"
-        if self.remark is not SILENT:
+        if self.remark is not EMPTY_REMARK:
             yield self.remark, "备注"
         for comment in self.loose:
             yield comment, "单元格批注"
 
 
-SILENCE = Evidence()  # shared by most lines
+NO_EVIDENCE = Evidence()  # shared by most lines
 
 
 def comments_of(
     found: dict[int, str], fields: dict[int, str]
 ) -> tuple[dict[str, Remark], list[Remark]]:
     """Return the comments of one row: by field, and those on cells that no field claims."""
-    named = {fields[c]: remarks.read(text) for c, text in found.items() if c in fields}
-    loose = [remarks.read(text) for c, text in found.items() if c not in fields]
+    named = {fields[c]: remarks.parse_remark(text) for c, text in found.items() if c in fields}
+    loose = [remarks.parse_remark(text) for c, text in found.items() if c not in fields]
     return named, loose
 
 
-def beside_a_day(cells: Iterable[Any]) -> list[Remark]:
+def remarks_in_date_cells(cells: Iterable[Any]) -> list[Remark]:
     """Return the notes in date cells that affect the line's standing: 5月6日（因雨取消）."""
     return [
         remark
@@ -71,5 +71,5 @@ def beside_a_day(cells: Iterable[Any]) -> list[Remark]:
 def _parse_date_note(text: str) -> Remark | None:
     if len(_DATE_TOKEN.sub("", text)) <= 1:
         return None
-    remark = remarks.read(text)
+    remark = remarks.parse_remark(text)
     return remark if remark.standing or remark.held_after_all else None

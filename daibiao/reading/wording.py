@@ -23,7 +23,7 @@ STANDINGS = {
 FLAGS = {"in_session": ("闭会期间", "会议期间")}  # its heading is no question
 
 
-def in_words(register: str, field: str, value: Any) -> str:
+def format_suggestion(register: str, field: str, value: Any) -> str:
     """Format a value of a field as a person would write it; `register` is a register code."""
     if isinstance(value, Standing):
         return STANDINGS[value]

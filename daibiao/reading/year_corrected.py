@@ -8,7 +8,7 @@ from collections.abc import Callable
 from daibiao.lib.dates import Day
 from daibiao.reading.lines import Line
 from daibiao.reading.remarks import Remark
-from daibiao.reading.years import made
+from daibiao.reading.years import to_calendar_date
 
 
 def check_year_correction(
@@ -23,6 +23,6 @@ def check_year_correction(
         "year_typo",
         f"“{heading_of(name)}”写的是{day.year}年，备注更正为{year}年",
         field=name,
-        suggestion=made(Day(year, day.month, day.day), year),
+        suggestion=to_calendar_date(Day(year, day.month, day.day), year),
         evidence=f"备注：{remark.text}",
     )

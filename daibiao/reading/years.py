@@ -80,7 +80,7 @@ class YearGuide:
         below = self.every[at][1] if at < len(self.every) else None
         if (above is None and below is None) or not text[-1:].isdigit():
             return None
-        ten = made(Day(day.year, day.month, day.day * 10), day.year)
+        ten = to_calendar_date(Day(day.year, day.month, day.day * 10), day.year)
         fitting = [
             date
             for date in (day, ten)
@@ -99,11 +99,11 @@ class YearGuide:
         if not self.ordered:
             return self.year
         above, below = self.believed.around(row)
-        own = made(day, self.year)
+        own = to_calendar_date(day, self.year)
         if own and any(near and abs(own - near) <= _ORDER_TOLERANCE for near in (above, below)):
             return self.year  # a few days out of order
         for year in (self.year, self.year - 1, self.year + 1):
-            date = made(day, year)
+            date = to_calendar_date(day, year)
             if date and (above is None or above <= date) and (below is None or date <= below):
                 far = year > self.year and above is not None and date - above > _TURN_OF_YEAR
                 return year if (above or below) and not far else self.year
@@ -121,7 +121,7 @@ class YearGuide:
             )
         if above.year != below.year or above.year == date.year or above <= date <= below:
             return None
-        likely = made(Day(above.year, date.month, date.day), above.year)
+        likely = to_calendar_date(Day(above.year, date.month, date.day), above.year)
         fits = likely and above - _ORDER_TOLERANCE <= likely <= below + _ORDER_TOLERANCE
         return likely if fits else None
 
@@ -144,7 +144,7 @@ class YearGuide:
         next_to = above or below
         if next_to is None or next_to.year != self.year or abs(next_to - date) < _NEARLY_A_YEAR:
             return None
-        likely = made(Day(self.year, date.month, date.day), self.year)
+        likely = to_calendar_date(Day(self.year, date.month, date.day), self.year)
         if likely is None or abs(next_to - likely) > _ORDER_TOLERANCE:
             return None
         better = _in_order(above, likely, below) or not _in_order(above, date, below)
@@ -174,7 +174,9 @@ def with_turn_of_year(days: list[tuple[int, dt.date]], year: int) -> list[tuple[
 
 
 def _in_year(days: list[tuple[int, dt.date]], year: int) -> list[tuple[int, dt.date]]:
-    return [(row, made(Day(year, day.month, day.day), year) or day) for row, day in days]
+    return [
+        (row, to_calendar_date(Day(year, day.month, day.day), year) or day) for row, day in days
+    ]
 
 
 def _order(day: dt.date) -> tuple[int, int]:
@@ -185,18 +187,20 @@ def _in_order(above: dt.date | None, date: dt.date, below: dt.date | None) -> bo
     return (above or date) <= date <= (below or date)
 
 
-def later(day: Day, after: dt.date | None, year: int, *, carried: bool = False) -> int:
+def infer_following_year(
+    day: Day, after: dt.date | None, year: int, *, carried: bool = False
+) -> int:
     """Return the year of a date that follows `after`, preferring the workbook's if it fits."""
     if after is None:
         return year
-    own = made(day, year)
+    own = to_calendar_date(day, year)
     soon = own is not None and 0 <= (own - after).days <= MAX_DAYS_LATER
     is_same_year = own is not None and after.year == year and own >= after
     if own and (carried or soon or is_same_year):
         return year
     return min(
-        (y for y in (after.year, after.year + 1, after.year - 1) if made(day, y)),
-        key=lambda y: _distance(made(day, y), after),
+        (y for y in (after.year, after.year + 1, after.year - 1) if to_calendar_date(day, y)),
+        key=lambda y: _distance(to_calendar_date(day, y), after),
         default=year,
     )
 
@@ -206,7 +210,7 @@ def _distance(date: dt.date | None, after: dt.date) -> int:
     return delta if delta >= 0 else -3 * delta
 
 
-def made(day: Day, year: int) -> dt.date | None:
+def to_calendar_date(day: Day, year: int) -> dt.date | None:
     """Return the calendar day, or None when it does not exist."""
     try:
         return dt.date(day.year or year, day.month or 1, day.day or 1)
@@ -214,10 +218,10 @@ def made(day: Day, year: int) -> dt.date | None:
         return None
 
 
-def when(day: Day, year: int) -> dt.date | Month | None:
+def to_date_or_month(day: Day, year: int) -> dt.date | Month | None:
     """Return the day, or the month where no day is written; None for what does not exist."""
     if day.month is None:
         return None
     if day.day is None:
         return Month(day.year or year, day.month, day.part) if 1 <= day.month <= 12 else None
-    return made(day, year)
+    return to_calendar_date(day, year)

@@ -7,8 +7,8 @@ from collections.abc import Collection
 from typing import Any
 
 from daibiao.lib.tidy import is_nothing, squeezed
-from daibiao.reading.choosing import yes_no
-from daibiao.reading.marks import NOTHING, ParsedCell, Reader, as_text
+from daibiao.reading.choosing import parse_yes_no
+from daibiao.reading.marks import NOTHING, CellParser, ParsedCell, as_text
 
 _NEGATION = re.compile(r"^(?:[未不非]|没有?)")
 _VERB_TWICE = re.compile(r"(.)[不没]\1")
@@ -24,18 +24,20 @@ _WAGE = re.compile(
 _PAYER = re.compile(
     r"财政.{0,2}|企业|公司|国企|(?:事业)?单位|机关|事业|学校|医院|[村镇县]里|无|没有"
 )
-WAGE = frozenset({"person__has_fixed_wage"})  # whatever their heading
+WAGE_FIELDS = frozenset({"person__has_fixed_wage"})  # whatever their heading
 _NEGATIVE_HEADING = re.compile(r"(?<![有/／])(?:无|没有|非)(?:固定|稳定|工资)")  # not 有无固定工资
 
 
-def yes_no_parser(heading: str, name: str = "") -> Reader:
+def yes_no_parser(heading: str, name: str = "") -> CellParser:
     """Return the parser for a yes/no column; `name` is its field."""
     if _NEGATIVE_HEADING.search(squeezed(heading).replace("有没有", "有无")):
         return _parse_inverted
     if _PAID_BY.search(squeezed(heading)):
         return _payer_parser(_parse_answer)
     parser = _repeated_verb_parser(heading) or _echo_parser(heading)
-    return _payer_parser(parser) if name in WAGE and not _VERB_TWICE.search(heading) else parser
+    return (
+        _payer_parser(parser) if name in WAGE_FIELDS and not _VERB_TWICE.search(heading) else parser
+    )
 
 
 def are_opposites(words: Collection[Any]) -> bool:
@@ -57,7 +59,7 @@ def _is_paid(text: str) -> bool | None:
     return True if _WAGE.search(text) else None
 
 
-def _payer_parser(otherwise: Reader) -> Reader:
+def _payer_parser(otherwise: CellParser) -> CellParser:
     """Return a parser that takes the name of a payer as yes: 财政 under 工资关系."""
 
     def read(raw: Any) -> ParsedCell:
@@ -73,13 +75,13 @@ def _payer_parser(otherwise: Reader) -> Reader:
 
 def _parse_answer(raw: Any) -> ParsedCell:
     text = as_text(raw)
-    answer = yes_no(text)
+    answer = parse_yes_no(text)
     if answer is None and is_nothing(text):
         return NOTHING  # a dash beside 是 and 否: the question does not arise
     return ParsedCell(answer) if answer is not None else ParsedCell(None, "unknown_word", text)
 
 
-def _repeated_verb_parser(heading: str) -> Reader | None:
+def _repeated_verb_parser(heading: str) -> CellParser | None:
     """Return a parser that takes the verb of 拿不拿工资 as yes, or None for other headings."""
     match = _VERB_TWICE.search(squeezed(heading))
     if not match:
@@ -92,7 +94,7 @@ def _repeated_verb_parser(heading: str) -> Reader | None:
     return read
 
 
-def _echo_parser(heading: str) -> Reader:
+def _echo_parser(heading: str) -> CellParser:
     """Return a parser that takes a word of the heading as yes: 领 under 按月领工资."""
     question = squeezed(heading)
 

@@ -19,14 +19,14 @@ from daibiao.registers.belonging import (
     validate_column_references,
     validate_references,
 )
-from daibiao.registers.checking import are_columns_valid, check_all, constraints_of
+from daibiao.registers.checking import are_columns_valid, constraints_of, validate_rows
 from daibiao.registers.dependents import HasDependents, dependents_of
 from daibiao.registers.inserting import insert, insert_columns, timestamp_fields
 from daibiao.registers.newrows import NewRows
-from daibiao.registers.right import derive, enforce_rules, refusing
+from daibiao.registers.right import derive, enforce_rules, hard_rules_of
 
 DELETE_BATCH_SIZE = 500
-CLOSED = "（不记入日志）"
+REDACTED = "（不记入日志）"
 
 
 class StillUsed(Refused):
@@ -41,7 +41,9 @@ def closed_columns(table: type[models.Model]) -> frozenset[str]:
 def noted(row: models.Model, change: dict[str, Any]) -> dict[str, Any]:
     """Return `change` with the values of unlogged columns redacted."""
     unlogged = closed_columns(type(row))
-    return {name: CLOSED if name in unlogged and value else value for name, value in change.items()}
+    return {
+        name: REDACTED if name in unlogged and value else value for name, value in change.items()
+    }
 
 
 def values_of(row: models.Model) -> dict[str, Any]:
@@ -109,7 +111,7 @@ def save_new(*, rows: Sequence[models.Model], township: int, by: Author) -> None
     fill_foreign_keys(rows)
     derive(rows)
     validate_references(rows, township)
-    check_all(rows)
+    validate_rows(rows)
     enforce_rules(rows, township, by)
     _insert(rows)
     indexing.add(rows, township)
@@ -152,7 +154,7 @@ def _can_insert_directly(new: NewRows) -> bool:
         return True
     if not are_columns_valid(table, new.columns):
         return False
-    rules, constraints = refusing(table), constraints_of(table)
+    rules, constraints = hard_rules_of(table), constraints_of(table)
     for row in new.in_turn() if rules or constraints else ():
         for constraint in constraints:
             constraint(row)

@@ -13,13 +13,13 @@ from django.db import connections, models, router
 BATCH_SIZE = 500
 
 
-def links_of(table: type[models.Model]) -> list[models.ForeignKey[Any, Any]]:
+def foreign_keys_of(table: type[models.Model]) -> list[models.ForeignKey[Any, Any]]:
     return [field for field in table._meta.concrete_fields if isinstance(field, models.ForeignKey)]
 
 
 def fill_foreign_keys(rows: Sequence[models.Model]) -> None:
     """Fill in the keys of related objects that were saved after they were assigned."""
-    links = links_of(type(rows[0]))
+    links = foreign_keys_of(type(rows[0]))
     for link, keys in zip(links, _keys_of(rows, links), strict=True):
         if None not in keys:
             continue
@@ -35,7 +35,7 @@ def validate_references(rows: Sequence[models.Model], township: int) -> None:
 
     Costs one query for each foreign key and 500 distinct related rows.
     """
-    links = links_of(type(rows[0]))
+    links = foreign_keys_of(type(rows[0]))
     names = [link.attname for link in links]
     validate_column_references(
         type(rows[0]), dict(zip(names, _keys_of(rows, links), strict=True)), township
@@ -46,7 +46,7 @@ def validate_column_references(
     table: type[models.Model], columns: Mapping[str, Sequence[Any]], township: int
 ) -> None:
     """Do as `validate_references` for rows given as columns."""
-    for field in links_of(table):
+    for field in foreign_keys_of(table):
         keys = set(columns[field.attname])
         if None in keys and not field.null:
             raise ValidationError({field.name: f"{field.verbose_name}不能为空"})

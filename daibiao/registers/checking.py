@@ -43,7 +43,7 @@ MAX_VALUE_BY_FIELD: dict[Any, int] = {
 }
 
 
-def check(row: Model) -> None:
+def validate_row(row: Model) -> None:
     """Raise ValidationError for an invalid field or a violated check constraint.
 
     Required foreign keys must be set; the database checks that their rows exist.
@@ -58,7 +58,7 @@ def check(row: Model) -> None:
         constraint(row)
 
 
-def check_all(rows: Sequence[Model]) -> None:
+def validate_rows(rows: Sequence[Model]) -> None:
     """Do as `validate_row` for rows of one model, testing each distinct value once."""
     fields, constraints = _checks(type(rows[0]))
     names = [name for name, *_ in fields]
@@ -76,7 +76,7 @@ def check_all(rows: Sequence[Model]) -> None:
         _check_constraints(constraints, rows)
     except ValidationError:
         for row in rows:  # report the first invalid row
-            check(row)
+            validate_row(row)
 
 
 def _check_constraints(constraints: Iterable[Constraint], rows: Sequence[Model]) -> None:

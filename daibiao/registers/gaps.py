@@ -16,7 +16,7 @@ from daibiao.registers.standing import Standing
 
 
 @dataclass(frozen=True)
-class Counting:
+class CountedFields:
     """Fields of which a row needs at least one to be included in certain figures."""
 
     register: Register
@@ -39,7 +39,7 @@ def is_empty(model: type[Model], path: str) -> Q:
     return missing | Q(**{path: ""}) if _is_text(model, path) else missing
 
 
-def lacking(register: Register, row: Any) -> tuple[str, ...]:
+def find_missing_headings(register: Register, row: Any) -> tuple[str, ...]:
     """Return the headings of empty columns that keep a confirmed row out of all figures."""
     needed = (register.day, *register.needs) if register.day else register.needs
     own = vars(row)
@@ -54,9 +54,9 @@ def lacking(register: Register, row: Any) -> tuple[str, ...]:
     return tuple(register.column(name).heading for name in empty) if empty else ()
 
 
-def gaps(requirements: Sequence[Counting], township: int, period: Period) -> list[Due]:
+def find_gaps(requirements: Sequence[CountedFields], township: int, period: Period) -> list[Due]:
     """Return a work item for each kind of gap, linked to its first row; one query a register."""
-    by_register: dict[str, list[Counting]] = {}
+    by_register: dict[str, list[CountedFields]] = {}
     for requirement in requirements:
         by_register.setdefault(requirement.register.slug, []).append(requirement)
     return [
@@ -67,7 +67,7 @@ def gaps(requirements: Sequence[Counting], township: int, period: Period) -> lis
 
 
 def _find_register_gaps(
-    requirements: Sequence[Counting], township: int, period: Period
+    requirements: Sequence[CountedFields], township: int, period: Period
 ) -> Iterator[Due]:
     register = requirements[0].register
     condition: dict[str, Any] = {
@@ -87,7 +87,7 @@ def _find_register_gaps(
             yield _due(requirement, numbers[f"n{n}"], numbers[f"first{n}"])
 
 
-def _due(requirement: Counting, number: int, first: int) -> Due:
+def _due(requirement: CountedFields, number: int, first: int) -> Due:
     headings = "、".join(
         f"“{requirement.register.column(name).heading}”" for name in requirement.fields
     )

@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from daibiao.lib.masks import mask_name, mask_number, mask_words
 from daibiao.registers.columns import Column, Kind
-from daibiao.registers.sealed import CLOSED
+from daibiao.registers.sealed import ENCRYPTED_LABEL
 
 ANONYMOUS = "匿名"  # starts the placeholder for a removed or confidential name
 
 
-def masked(text: str, column: Column) -> str:
+def mask_value(text: str, column: Column) -> str:
     """Return the text of a restricted column, masked according to its kind."""
-    if text.startswith((ANONYMOUS, CLOSED)):
+    if text.startswith((ANONYMOUS, ENCRYPTED_LABEL)):
         return text
     if column.kind is Kind.NAMES:
         return mask_name(text)

@@ -10,10 +10,10 @@ from django.db.models import Model
 
 from daibiao.registers.actions import save, save_new
 from daibiao.registers.author import Author
-from daibiao.registers.belonging import links_of
+from daibiao.registers.belonging import foreign_keys_of
 from daibiao.registers.linking import relink
 from daibiao.registers.listed import register_of
-from daibiao.registers.right import must_fit_lists, value_at
+from daibiao.registers.right import validate_list_counts, value_at
 
 R = TypeVar("R", bound=Model)
 More = Model | Iterable[Any]
@@ -46,7 +46,7 @@ def record(*, row: R, by: Author, **more: More) -> R:
             for part in rows
         ]
         save_new(rows=rows, township=township, by=by)
-    must_fit_lists(row)
+    validate_list_counts(row)
     return row
 
 
@@ -60,7 +60,7 @@ def record_all(*, rows: Sequence[Model], township: int, by: Author) -> None:
 
 def _unsaved_related(rows: Sequence[Model]) -> list[Model]:
     new: dict[int, Model] = {}
-    for field in links_of(type(rows[0])) if rows else ():
+    for field in foreign_keys_of(type(rows[0])) if rows else ():
         for row in rows:
             linked = field.get_cached_value(row, default=None)
             if linked is not None and linked.pk is None:

@@ -37,22 +37,22 @@ def derive(rows: Sequence[Model]) -> None:
 
 
 @cache
-def refusing(table: type[Model]) -> tuple[Check | Sum, ...]:
+def hard_rules_of(table: type[Model]) -> tuple[Check | Sum, ...]:
     """Return the single-row rules whose violation refuses a write."""
     register = register_of(table)
     rules = of_level(register.rules, Level.REFUSE) if register else ()
     return tuple(rule for rule in rules if isinstance(rule, Check | Sum))
 
 
-def must_all_be_possible(rows: Sequence[Model]) -> None:
+def enforce_hard_rules_on_all(rows: Sequence[Model]) -> None:
     """Raise ValidationError if any of these new rows breaks a hard rule."""
-    if all(all(map(rule.holds, rows)) for rule in refusing(type(rows[0]))):
+    if all(all(map(rule.holds, rows)) for rule in hard_rules_of(type(rows[0]))):
         return
     for row in rows:  # unconfirmed rows are exempt, so check each
-        must_be_possible(row)
+        enforce_hard_rules(row)
 
 
-def must_be_possible(row: Model, before: Mapping[str, Any] | None = None) -> None:
+def enforce_hard_rules(row: Model, before: Mapping[str, Any] | None = None) -> None:
     """Raise ValidationError if a confirmed row breaks a hard rule.
 
     With `before`, the previous values, only rules about changed fields apply.
@@ -68,7 +68,7 @@ def must_be_possible(row: Model, before: Mapping[str, Any] | None = None) -> Non
         raise ValidationError(errors)
 
 
-def must_fit_lists(row: Model, lines: Mapping[str, int] | None = None) -> None:
+def validate_list_counts(row: Model, lines: Mapping[str, int] | None = None) -> None:
     """Raise ValidationError if a count exceeds the length of its list.
 
     `lines` gives the lengths of lists that are not saved yet.
@@ -94,9 +94,9 @@ def enforce_rules(
     if register is None or not register.rules:
         return
     if before:
-        must_be_possible(rows[0], before)
+        enforce_hard_rules(rows[0], before)
     else:
-        must_all_be_possible(rows)
+        enforce_hard_rules_on_all(rows)
     if by.confirmed is None:
         return
     confirmed = [row for row in rows if value_at(row, register.standing) == Standing.CONFIRMED]

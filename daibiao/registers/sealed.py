@@ -32,7 +32,7 @@ if TYPE_CHECKING:
 else:  # the classes take no parameter when the program runs
     Text, Bytes, Json = CharField, BinaryField, JSONField
 
-CLOSED = "已加密"
+ENCRYPTED_LABEL = "已加密"
 NO_MATCH = f"{SEALED_PREFIX}nowhere."  # no row holds it
 LOOKUPS = frozenset({"exact", "in", "isnull"})
 _NUMBER = re.compile(r"(?<!\d)\d{14}(?:\d{3})?[\dXx](?!\d)")
@@ -45,7 +45,7 @@ class ClosedNumber(str):
     stored: str
 
     def __new__(cls, stored: str) -> ClosedNumber:
-        closed = super().__new__(cls, CLOSED)
+        closed = super().__new__(cls, ENCRYPTED_LABEL)
         closed.stored = stored
         return closed
 

@@ -19,7 +19,7 @@ class NeedsReason(Exception):
 
 
 @dataclass(frozen=True)
-class Move:
+class StandingChange:
     """The new standing, with the verb and reason for the audit log."""
 
     standing: str
@@ -27,7 +27,7 @@ class Move:
     reason: str
 
 
-def stand(*, row: Any, move: Move, township: int, by: Author) -> bool:
+def set_standing(*, row: Any, move: StandingChange, township: int, by: Author) -> bool:
     """Save the new standing; return whether it changed. Raises NeedsReason or NotAllowed."""
     by.must_write(township)
     if not move.reason.strip():
@@ -50,7 +50,7 @@ def void_all(
     Raises NeedsReason or NotAllowed.
     """
     by.must_write(township)
-    move = Move(Standing.VOID, "void", reason)
+    move = StandingChange(Standing.VOID, "void", reason)
     if not reason.strip():
         raise NeedsReason(NeedsReason.__doc__)
     *path, _ = register.standing.split("__")
@@ -60,5 +60,5 @@ def void_all(
         owner = row
         for name in path:
             owner = getattr(owner, name)
-        done += stand(row=owner, move=move, township=township, by=by)
+        done += set_standing(row=owner, move=move, township=township, by=by)
     return done

@@ -20,7 +20,7 @@ from daibiao.places.models import Township
 from daibiao.places.queries import calendar, period_of
 from daibiao.plans.queries import Planned, carried_over, due_of, year_plan
 from daibiao.registers.due import SOON, Due, Limits
-from daibiao.registers.gaps import gaps
+from daibiao.registers.gaps import find_gaps
 from daibiao.registers.status import Party, Status
 from daibiao.reminders.models import Urging
 from daibiao.reminders.worklists import open_in_town
@@ -59,7 +59,7 @@ def dues_of(
         *elections.due(town, today),
         *activities.due(town, today),
         *leaves_to_approve(town, today),
-        *gaps(COUNTING, town.pk, Period(period.first, max(period.first, today))),
+        *find_gaps(COUNTING, town.pk, Period(period.first, max(period.first, today))),
     ]
 
 

@@ -12,7 +12,7 @@ from daibiao.figures.narrowing import figure_of
 from daibiao.lib.refusal import Refused
 from daibiao.registers.author import Author
 from daibiao.reports.drafts.beginning import chip_and_unit
-from daibiao.reports.drafts.charts import CHARTS_BY_SLUG, shown, with_chart
+from daibiao.reports.drafts.charts import CHARTS_BY_SLUG, nonzero_bars, with_chart
 from daibiao.reports.drafts.draft import Chip, Draft, Piece, chip
 from daibiao.reports.drafts.regrouping import reassign_recipes
 from daibiao.reports.drafts.remarks import Remark
@@ -31,7 +31,7 @@ from daibiao.reports.renewing.phrases import phrase_at
 from daibiao.reports.sentences.catalogue import subjects
 from daibiao.reports.steering import rewrite_generated, with_added_subjects
 from daibiao.reports.values import FigureValue, format_for_slot
-from daibiao.reports.writing import UndoableAction, note, write_draft
+from daibiao.reports.writing import UndoableAction, log_report_event, write_draft
 
 MAX_FINDING_CHARS = 300
 _CHIP_MARKUP = re.compile("[【】#\\s]")
@@ -227,7 +227,7 @@ def keep_finding(*, report: Report, identity: str, reason: str, by: Author) -> K
     )
     dismissal.full_clean()
     dismissal.save()
-    note(report, "keep", by, {"quote": dismissal.quote, "reason": dismissal.reason})
+    log_report_event(report, "keep", by, {"quote": dismissal.quote, "reason": dismissal.reason})
     return dismissal
 
 
@@ -237,7 +237,7 @@ def heed_finding(*, report: Report, identity: str, by: Author) -> None:
     report.must_be_written_by(by)
     for dismissal in KeptFinding.objects.filter(report=report, identity=identity):
         dismissal.delete()
-        note(report, "heed", by, {"quote": dismissal.quote})
+        log_report_event(report, "heed", by, {"quote": dismissal.quote})
 
 
 @transaction.atomic
@@ -246,7 +246,7 @@ def add_chart(*, report: Report, version: int, slug: str, after: int, by: Author
     chart, counted = CHARTS_BY_SLUG.get(slug), wanted_of(report)
     if chart is None:
         raise Gone
-    if not shown(chart, counted):
+    if not nonzero_bars(chart, counted):
         raise NoNumber(f"“{chart.name}”在这段时间没有数，没有加图。")
     changed = with_chart(draft_of_report(report), chart, after, counted)
     write_draft(report, version, changed, by, UndoableAction(words=f"加了图“{chart.name}”"))
@@ -259,9 +259,11 @@ def dress_report(*, report: Report, dress: Dress, by: Author) -> None:
     report.dress = asdict(dress)
     report.full_clean()
     Report.objects.filter(pk=report.pk).update(dress=report.dress)
-    note(report, "change", by, {"dress": report.dress})
+    log_report_event(report, "change", by, {"dress": report.dress})
 
 
 def note_export(*, report: Report, ending: str, by: Author) -> None:
     """Log an export. Anyone who may read the report may export it."""
-    note(report, "export", by, {"file": report.name + ending, "version": report.version})
+    log_report_event(
+        report, "export", by, {"file": report.name + ending, "version": report.version}
+    )

@@ -14,7 +14,7 @@ from django.utils.module_loading import import_string
 
 from daibiao.figures.count import Counted, Counts, Value, count, count_each, rate
 from daibiao.figures.figure import Figure, Kind, RollUp
-from daibiao.figures.measure import Number, plain
+from daibiao.figures.measure import Number, normalize_number
 from daibiao.figures.source import register_source
 from daibiao.lib.periods import Period
 from daibiao.places.models import County, Township
@@ -37,7 +37,7 @@ def counts_of(place: Township | County, period: Period, figures: Sequence[Figure
     )
 
 
-def each_of(county: County, period: Period, figure: Figure) -> list[tuple[Township, Value]]:
+def values_by_town(county: County, period: Period, figure: Figure) -> list[tuple[Township, Value]]:
     """Return the figure's value for each town, in official order."""
     towns, remote = towns_of(county), _remote_counts(county, period)
     counts = count_each(towns, period, [figure])
@@ -94,4 +94,4 @@ def _combine(local: Counted, remote: Iterable[Mapping[str, Counted]]) -> Counted
 
 
 def _sum(values: Iterable[Value]) -> Number:
-    return plain(sum(value for value in values if isinstance(value, int | Decimal)))
+    return normalize_number(sum(value for value in values if isinstance(value, int | Decimal)))

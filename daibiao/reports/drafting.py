@@ -45,7 +45,7 @@ class NoSuchRecord(Refused):
 
 
 @dataclass(frozen=True)
-class Drafted:
+class DraftedPaper:
     draft: Draft
     facts: Facts
     pictures: list[Attachment] = field(default_factory=list)
@@ -58,15 +58,15 @@ class EventChoice:
     label: str
 
 
-def draft_paper(form: ReportForm, scope: Scope, length: Length = Length.USUAL) -> Drafted:
+def draft_paper(form: ReportForm, scope: Scope, length: Length = Length.USUAL) -> DraftedPaper:
     """Write the paper; `facts.scope` is what it turned out to cover. Raises NoSuchRecord."""
     scope = _with_record(form, replace(scope, period=period_for(form, scope)))
     facts = Facts(scope)
     if form.books and not scope.book:
-        return Drafted(compose_paper(_DIGEST, facts, length), facts)
+        return DraftedPaper(compose_paper(_DIGEST, facts, length), facts)
     pictures = _pictures(scope)[:1] if any(line.photo for line in form.lines) else []
     photo = [paragraph for file in pictures for paragraph in _photo(file, facts)]
-    return Drafted(compose_paper(form, facts, length, photo), facts, pictures)
+    return DraftedPaper(compose_paper(form, facts, length, photo), facts, pictures)
 
 
 def period_for(form: ReportForm, scope: Scope) -> Period:

@@ -34,7 +34,7 @@ def holder_of(report: Report, by: Author) -> Holder | None:
     return Holder(report.held_by, report.held_at)
 
 
-def hold(*, report: Report, by: Author, is_taken: bool = False) -> Holder | None:
+def acquire_lock(*, report: Report, by: Author, is_taken: bool = False) -> Holder | None:
     """Take the lock, or return its holder. `is_taken` overrides them. Raises NotAllowed."""
     report.must_be_written_by(by)
     now = timezone.now()
@@ -47,6 +47,6 @@ def hold(*, report: Report, by: Author, is_taken: bool = False) -> Holder | None
     return holder_of(report, by)
 
 
-def let_go(*, report: Report, by: Author) -> None:
+def release_lock(*, report: Report, by: Author) -> None:
     """Release the lock if this user holds it."""
     Report.objects.filter(pk=report.pk, held_user=by.user).update(held_user=None, held_at=None)

@@ -37,7 +37,7 @@ class Photo:
 
 
 @transaction.atomic
-def illustrate(*, report: Report, version: int, photo: Photo, by: Author) -> None:
+def add_photo(*, report: Report, version: int, photo: Photo, by: Author) -> None:
     """Store and place a photo. Raises NotTaken for a non-image, Refused, NotAllowed or Conflict."""
     report.must_be_written_by(by)
     kind_of(photo.content)  # refuses videos and HEIC files with advice

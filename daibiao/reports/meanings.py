@@ -16,7 +16,7 @@ from daibiao.reports.models import Meaning
 from daibiao.reports.renewing.phrases import ChoiceSource, RememberedFigures
 
 
-def meant_in(township: Township) -> RememberedFigures:
+def remembered_figures(township: Township) -> RememberedFigures:
     """Return the figures chosen per phrase: the town's own first, then the newest."""
     scope = Q(township=township)
     if township.county_id:

@@ -15,7 +15,7 @@ from daibiao.figures.against import AGAINST, YEAR_COMPARISONS
 from daibiao.figures.catalogue import BY_CODE, FIGURES
 from daibiao.figures.count import Counted
 from daibiao.figures.narrowing import figure_of
-from daibiao.figures.unfilled import unfilled
+from daibiao.figures.unfilled import unfilled_warnings
 from daibiao.lib.periods import Period
 from daibiao.people.models import Person
 from daibiao.people.new_term import terms_until
@@ -23,7 +23,7 @@ from daibiao.places.models import County, Home, ReportYear, Township, Village
 from daibiao.proofreading.facts import HouseStyle
 from daibiao.prose.document import parse
 from daibiao.prose.lexicon.vocabulary import Names
-from daibiao.prose.tidying.tidy import tidied
+from daibiao.prose.tidying.tidy import tidy_text
 from daibiao.registers.columns import Kind as Holds
 from daibiao.registers.standing import Standing
 from daibiao.reports.binding.bind import bind
@@ -31,17 +31,17 @@ from daibiao.reports.counting import counts_of
 from daibiao.reports.drafts.draft import Draft, chip
 from daibiao.reports.drafts.earlier import EarlierReport
 from daibiao.reports.drafts.review import Review, needs_binding, review
-from daibiao.reports.drafts.second_look import said_of
+from daibiao.reports.drafts.second_look import cached_model_results
 from daibiao.reports.drafts.stored import from_stored
 from daibiao.reports.facts.name_check import unrecorded_names
 from daibiao.reports.facts.scope import Scope
 from daibiao.reports.facts.store import Facts
 from daibiao.reports.forms.sections import outlook_start
 from daibiao.reports.house_style import house_style
-from daibiao.reports.meanings import meant_in
+from daibiao.reports.meanings import remembered_figures
 from daibiao.reports.models import Edition, KeptFinding, Report, Template, towns_of
-from daibiao.reports.naming.hearing import as_a_town
-from daibiao.reports.naming.town_names import names_in
+from daibiao.reports.naming.hearing import to_town_wording
+from daibiao.reports.naming.town_names import load_town_names
 from daibiao.reports.paper.dress import Dress
 from daibiao.reports.proving.parts import all_named_parts
 from daibiao.reports.renewing.names import HOMES_FIGURE, KnownNames
@@ -50,10 +50,10 @@ from daibiao.reports.renewing.phrases import RememberedFigures, phrases_of
 from daibiao.reports.renewing.sessions import parse_sittings
 from daibiao.reports.renewing.settled import NONE_LISTED
 from daibiao.reports.renewing.tables.numbers import cell_bindings
-from daibiao.reports.renewing.wanted import Wanted
+from daibiao.reports.renewing.wanted import ReportContext
 from daibiao.reports.spans import Span, spans_of, term_span
-from daibiao.reports.values import FigureValue, Values, in_words
-from daibiao.reports.weighing.verdict import weighed
+from daibiao.reports.values import FigureValue, Values, format_value
+from daibiao.reports.weighing.verdict import apply_classifier
 
 MAX_SIGNED_TEXTS = 24
 _A_SESSION = re.compile("次(?:会议|人代会)")
@@ -61,16 +61,16 @@ _A_SESSION = re.compile("次(?:会议|人代会)")
 
 def wanted(
     place: Township | County, year: int, period: Period, codes: Iterable[str] = (), text: str = ""
-) -> Wanted:
+) -> ReportContext:
     """The values of one place and year, with the parts of figures that `text` speaks of.
 
     `codes` may name parts, sums and lists. A county's are those of all its towns together; its
     text names no village or person by which a figure could be narrowed.
     """
-    text = tidied(text).text
+    text = tidy_text(text).text
     town, towns = (place if isinstance(place, Township) else None), towns_of(place)
-    names = names_in(town, period) if text and town else {}
-    meant, normalize = (meant_in(town), str) if town else ({}, as_a_town)
+    names = load_town_names(town, period) if text and town else {}
+    meant, normalize = (remembered_figures(town), str) if town else ({}, to_town_wording)
     needed = dict.fromkeys([*codes, *asked_in(normalize(text), names, meant)])
     sessions = _session_titles_and_days(town) if town and _A_SESSION.search(text) else []
     months = [day.month for _, day in sessions if day in period]
@@ -86,11 +86,11 @@ def wanted(
         sittings=tuple(parse_sittings(sessions)),
         session_months=months,
     )
-    return Wanted(
+    return ReportContext(
         known=known,
         year=year,
         cut_off=period.last,
-        values=values_of(figures, unfilled(mentioned, towns, period)),
+        values=values_of(figures, unfilled_warnings(mentioned, towns, period)),
         last_year=_last_years_text(place, year),
         lists={f.code: listed(figures[f.code]) for f in parts if f.read},
         meant=meant,
@@ -116,7 +116,10 @@ def _countable_codes(codes: Iterable[str], towns: QuerySet[Township], year: int)
 def asked_in(text: str, names: Names, meant: RememberedFigures) -> Iterator[str]:
     """Yield the codes that a text needs: bound figures, alternatives and the parts of rates."""
     slots = parse(text).slots
-    for binding in (*weighed(text, bind(text, slots, names)), *cell_bindings(text, slots, names)):
+    for binding in (
+        *apply_classifier(text, bind(text, slots, names)),
+        *cell_bindings(text, slots, names),
+    ):
         yield from (code for code in (binding.figure, *binding.beside) if code)
         rate = figure_of(binding.figure or "")
         yield from (part for part in (rate.numerator, rate.denominator) if part) if rate else ()
@@ -127,7 +130,7 @@ def asked_in(text: str, names: Names, meant: RememberedFigures) -> Iterator[str]
 
 def listed(figure: Counted) -> str:
     """Return a list of names or days as the text of a chip."""
-    return chip(figure.figure.code, in_words(figure.value)).text or NONE_LISTED
+    return chip(figure.figure.code, format_value(figure.value)).text or NONE_LISTED
 
 
 def _last_years_text(place: Township | County, year: int) -> str:
@@ -212,13 +215,17 @@ def earlier_of(report: Report) -> EarlierReport:
     return EarlierReport(draft_of_report(report), period_of(report))
 
 
-def wanted_of(report: Report, codes: Iterable[str] = (), facts: Facts | None = None) -> Wanted:
+def wanted_of(
+    report: Report, codes: Iterable[str] = (), facts: Facts | None = None
+) -> ReportContext:
     """Every figure, and the parts of figures and the records that the report or `codes` name."""
     facts = facts or Facts(Scope.of_report(report))
     return wanted_for_draft(draft_of_report(report), facts, report.year, codes)
 
 
-def wanted_for_draft(draft: Draft, facts: Facts, year: int, codes: Iterable[str] = ()) -> Wanted:
+def wanted_for_draft(
+    draft: Draft, facts: Facts, year: int, codes: Iterable[str] = ()
+) -> ReportContext:
     """The same for a draft that need not be stored."""
     named = [*(placed.chip.code for placed in draft.chips), *codes]
     text = draft.text if needs_binding(draft) else ""
@@ -236,10 +243,12 @@ def kept_of(report: Report) -> dict[str, KeptFinding]:
     return {row.identity: row for row in KeptFinding.objects.filter(report=report)}
 
 
-def review_of(report: Report, counted: Wanted | None = None) -> Review:
+def review_of(report: Report, counted: ReportContext | None = None) -> Review:
     """Review the stored report against the current registers."""
     draft = draft_of_report(report)
-    return review(draft, counted or wanted_of(report), kept_of(report), said_of(draft.text))
+    return review(
+        draft, counted or wanted_of(report), kept_of(report), cached_model_results(draft.text)
+    )
 
 
 def spans(township: Township, year: int, office: Period) -> list[Span]:

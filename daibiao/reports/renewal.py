@@ -12,14 +12,14 @@ from daibiao.reports.drafts.draft import Draft
 from daibiao.reports.drafts.earlier import EarlierReport, recognize_sentences
 from daibiao.reports.queries import signed_texts, wanted
 from daibiao.reports.renewing.compose import Composed, compose
-from daibiao.reports.renewing.wanted import Wanted
+from daibiao.reports.renewing.wanted import ReportContext
 
 Place = Township | County
 
 
-def renewed(
+def renew_text(
     place: Place, year: int, period: Period, text: str, pictures: Sequence[int] = ()
-) -> tuple[Composed, Wanted]:
+) -> tuple[Composed, ReportContext]:
     """Renew an uploaded text. Sentences from signed editions keep their figures."""
     settled = recognize_sentences(text, signed_texts(place, year), period)
     counted = wanted(place, year, period, (chosen.code for chosen in settled.chosen), text)

@@ -8,7 +8,7 @@ from django.db import transaction
 from rapidfuzz import fuzz
 
 from daibiao.documents import docx
-from daibiao.documents.reading import past
+from daibiao.documents.reading import parse_document
 from daibiao.lib.refusal import Refused
 from daibiao.registers.author import Author
 from daibiao.reports.drafts.regrouping import reassign_recipes
@@ -33,7 +33,7 @@ class NotThisReport(Refused):
 
 def remember_export(report: Report, word_file: bytes) -> None:
     """Keep the file's lines, so that later only the other person's changes are shown."""
-    lines, exports = lines_of(past(word_file).text), list(report.word_exports.all())
+    lines, exports = lines_of(parse_document(word_file).text), list(report.word_exports.all())
     if all(export.lines != lines for export in exports):
         WordExport.objects.create(report=report, lines=lines)
         report.word_exports.filter(
@@ -43,7 +43,7 @@ def remember_export(report: Report, word_file: bytes) -> None:
 
 def compare_returned(report: Report, file: bytes) -> Comparison:
     """Return the changes in a file against the export most like it. Raises Refused."""
-    document, draft = past(file), draft_of_report(report)
+    document, draft = parse_document(file), draft_of_report(report)
     if document.notice or document.lacks_text:  # what was not read would look deleted
         raise NotThisReport("这个文件不能完整读取。请用 Word 或 WPS 另存为 .docx 后再比对。")
     returned = lines_of(document.text)
@@ -64,7 +64,7 @@ def _as_exported(report: Report) -> list[str]:
     """Earlier releases kept no exports; today's text is the best guess at theirs."""
     draft = draft_of_report(report)
     paper = paper_of(draft, (), dress_of(report), pictures_of(report, draft))
-    return lines_of(past(docx.write(paper)).text)
+    return lines_of(parse_document(docx.write(paper)).text)
 
 
 @transaction.atomic

@@ -66,7 +66,7 @@ def format_day(when: date) -> str:
     return f"{when.year}年{when.month}月{when.day}日"
 
 
-def own(first: date, last: date) -> Span:
+def custom_span(first: date, last: date) -> Span:
     return Span(
         key="own",
         name="自己定",

@@ -15,8 +15,8 @@ from daibiao.lib.periods import Period
 from daibiao.places.models import County, Township
 from daibiao.prose.document import parse
 from daibiao.registers.author import Author, NotAllowed
-from daibiao.reports.brought.carried import Carried
-from daibiao.reports.drafting import Drafted, draft_paper, period_for
+from daibiao.reports.brought.carried import SourceStructure
+from daibiao.reports.drafting import DraftedPaper, draft_paper, period_for
 from daibiao.reports.drafts.beginning import NO_STRUCTURE, draft_of
 from daibiao.reports.drafts.draft import MARKS, Draft, Paragraph, chip
 from daibiao.reports.drafts.recipe import Length
@@ -30,11 +30,11 @@ from daibiao.reports.forms.outline import with_current_occasion
 from daibiao.reports.models import Report
 from daibiao.reports.pictures import picture_files
 from daibiao.reports.queries import earlier_of
-from daibiao.reports.renewal import renew_report, renewed
+from daibiao.reports.renewal import renew_report, renew_text
 from daibiao.reports.renewing.last_years import MARK
 from daibiao.reports.renewing.names import TOWN_FIGURE
-from daibiao.reports.spans import Span, own
-from daibiao.reports.writing import MAX_NAME_CHARS, note
+from daibiao.reports.spans import Span, custom_span
+from daibiao.reports.writing import MAX_NAME_CHARS, log_report_event
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -53,7 +53,7 @@ class Start:
     period: Period
     earlier: Report | None = None
     words: str = ""
-    carried: Carried = NO_STRUCTURE
+    carried: SourceStructure = NO_STRUCTURE
     pictures: Iterable[Attachment] = ()
     brought: Mapping[str, Picture] = field(default_factory=dict)
     form: str = ""
@@ -89,7 +89,9 @@ def start_report(*, start: Start, by: Author) -> Report:
     report.name, report.paragraphs = name[:MAX_NAME_CHARS], as_stored(draft)
     report.full_clean()
     report.save()
-    note(report, "add", by, {"name": report.name, "first": report.first, "last": report.last})
+    log_report_event(
+        report, "add", by, {"name": report.name, "first": report.first, "last": report.last}
+    )
     shown = picture_files(start.earlier).items() if start.earlier else ()
     pictures = [
         *start.pictures,
@@ -104,28 +106,30 @@ def start_report(*, start: Start, by: Author) -> Report:
     return report
 
 
-def _initial_draft(start: Start, place: Township | County) -> Drafted:
+def _initial_draft(start: Start, place: Township | County) -> DraftedPaper:
     scope = Scope(place, start.period, start.book, start.row)
     facts = Facts(scope)
     if start.earlier:
         return _from_earlier(start.earlier, start.year, scope)
     if start.words:
-        composed, _ = renewed(place, start.year, start.period, start.words, start.carried.pictures)
+        composed, _ = renew_text(
+            place, start.year, start.period, start.words, start.carried.pictures
+        )
         draft = draft_of(composed, start.carried)
         is_past = (
             parse(composed.template).reported_year() or start.year
         ) < start.year or MARK in draft.text
         if is_past:
             draft = with_shortcomings_marked(with_current_occasion(draft, facts))
-        return Drafted(draft, facts)
+        return DraftedPaper(draft, facts)
     if start.form in BY_SLUG:
         return draft_paper(BY_SLUG[start.form], scope, start.length)
-    span = start.span or own(start.period.first, start.period.last)
+    span = start.span or custom_span(start.period.first, start.period.last)
     title = (chip(TOWN_FIGURE, place.name), start.name or f"{span.title}报告")
-    return Drafted(Draft((Paragraph("title", title),)), facts)
+    return DraftedPaper(Draft((Paragraph("title", title),)), facts)
 
 
-def _from_earlier(report: Report, year: int, scope: Scope) -> Drafted:
+def _from_earlier(report: Report, year: int, scope: Scope) -> DraftedPaper:
     form, earlier = BY_SLUG.get(report.form), earlier_of(report)
     if form and report.book:
         # Nothing of a paper on one record holds for another time.
@@ -133,4 +137,4 @@ def _from_earlier(report: Report, year: int, scope: Scope) -> Drafted:
     facts = Facts(replace(scope, period=period_for(form, scope)) if form else scope)
     draft = renew_report(scope.place, year, facts.scope.period, earlier)
     draft = carry_over(earlier, draft, facts, None if form and form.books else form)
-    return Drafted(with_shortcomings_marked(draft) if report.year < year else draft, facts)
+    return DraftedPaper(with_shortcomings_marked(draft) if report.year < year else draft, facts)

@@ -10,12 +10,14 @@ from daibiao.places.models import County, Township
 from daibiao.places.shared import as_shared, save_shared
 from daibiao.registers.actions import delete, save
 from daibiao.registers.author import Author
-from daibiao.reports.brought.bringing import Brought
+from daibiao.reports.brought.bringing import UploadedReport
 from daibiao.reports.models import Template
 
 
 @transaction.atomic
-def keep_template(*, township: Township, name: str, past: Brought, by: Author) -> Template:
+def save_town_template(
+    *, township: Township, name: str, past: UploadedReport, by: Author
+) -> Template:
     """Store a template, replacing one of the same name. Raises ValidationError or NotAllowed."""
     existing = Template.objects.filter(township=township, name=name).first()
     template = existing or Template(township=township, name=name)
@@ -32,7 +34,9 @@ def keep_template(*, township: Township, name: str, past: Brought, by: Author) -
 
 
 @transaction.atomic
-def give_template(*, county: County, name: str, past: Brought, by: Author) -> Template:
+def save_county_template(
+    *, county: County, name: str, past: UploadedReport, by: Author
+) -> Template:
     """Every township of the county may begin a report from it; one of the same name is replaced.
 
     Raises ValidationError, NotAllowed; then nothing is written.
@@ -51,13 +55,13 @@ def give_template(*, county: County, name: str, past: Brought, by: Author) -> Te
     return template
 
 
-def _fill(template: Template, past: Brought) -> None:
+def _fill(template: Template, past: UploadedReport) -> None:
     template.text, template.beside = past.text, past.carried.as_json
     template.headings = dict(past.carried.headings)
 
 
 @transaction.atomic
-def take_template_back(*, template: Template, by: Author) -> None:
+def withdraw_template(*, template: Template, by: Author) -> None:
     """Withdraw a template; reports that began from it keep their words. Raises NotAllowed."""
     by.must_write_county(template.county_id or 0)
     whole = Template.objects.filter(pk=template.pk)  # the log keeps all of it

@@ -37,7 +37,9 @@ def format_for_slot(slot: Slot, counted: FigureValue, per: str = "") -> str | No
     if counted.value is None:
         return None
     unit = "".join(sign for sign in slot.unit if sign not in _ABOUT)
-    return plain(scale_amount(counted.value, dict(MULTIPLES).get(per, factor_of(slot)))) + unit
+    return (
+        format_number(scale_amount(counted.value, dict(MULTIPLES).get(per, factor_of(slot)))) + unit
+    )
 
 
 def factor_of(slot: Slot) -> int:
@@ -45,17 +47,17 @@ def factor_of(slot: Slot) -> int:
     return next((times for word, times in MULTIPLES if slot.unit.lstrip(_ABOUT)[:1] == word), 1)
 
 
-def plain(value: Number) -> str:
+def format_number(value: Number) -> str:
     """Digits without exponent, separator or trailing zeros: 58, 12.5, 0.3."""
     text = format(Decimal(value).normalize(), "f")
     return text.rstrip("0").rstrip(".") if "." in text else text
 
 
-def in_words(value: Number | str | list[str] | None) -> str:
+def format_value(value: Number | str | list[str] | None) -> str:
     """Digits, or names; empty where there is none."""
     if value is None or isinstance(value, str | list):
         return "、".join(value) if isinstance(value, list) else value or ""
-    return plain(value)
+    return format_number(value)
 
 
 def as_json(value: Number | None) -> int | float | None:

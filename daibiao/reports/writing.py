@@ -76,7 +76,7 @@ def write_draft(
     if not wrote:
         raise Conflict(Report.objects.get(pk=report.pk))
     words = action.words if action else "改正文"
-    note(report, "change", by, {"version": report.version, "did": words})
+    log_report_event(report, "change", by, {"version": report.version, "did": words})
 
 
 def _undo_record(action: UndoableAction | None, before: Draft, version: int) -> dict[str, Any]:
@@ -103,7 +103,7 @@ def _verify_draft(report: Report, draft: Draft, stored: Draft) -> Draft:
     return verify_chips(draft, stored, wanted_of(report, [chip.code for chip in new]))
 
 
-def note(report: Report, verb: str, by: Author, change: dict[str, Any]) -> None:
+def log_report_event(report: Report, verb: str, by: Author, change: dict[str, Any]) -> None:
     entry = Note(
         verb=verb,
         table=report._meta.label,

@@ -11,7 +11,7 @@ from django.utils import timezone
 from daibiao.audit.actions import Note, note
 from daibiao.lib.refusal import Refused
 from daibiao.lib.sheets import Workbook, read_bytes
-from daibiao.lib.sheets.filling import fill
+from daibiao.lib.sheets.filling import fill_cells
 from daibiao.lib.sheets.table import SheetColumn, SheetRow, SheetTable, write
 from daibiao.registers.author import Author
 from daibiao.rollup.models import Circular, Enclosure, Receipt, Returned
@@ -134,7 +134,7 @@ def added_up(circular: Circular) -> Added:
         }
         for name, totals in sheets.items()
     }
-    in_form = fill(bytes(form.content), sums) if all(sums.values()) else b""
+    in_form = fill_cells(bytes(form.content), sums) if all(sums.values()) else b""
     return Added(f"汇总-{form.name}", write(*tables), len(back), tuple(left_out), in_form)
 
 

@@ -11,7 +11,7 @@ from django.db.models import Count, DateField, F, Max, Q, QuerySet, Value
 from django.db.models.functions import Cast
 
 from daibiao.catalogue import REGISTERS
-from daibiao.figures.prepared import Values, read
+from daibiao.figures.prepared import Values, read_prepared
 from daibiao.lib.periods import Period
 from daibiao.places.models import Township
 from daibiao.registers.register import Register
@@ -46,7 +46,7 @@ def books_kept(
 
     by_town: dict[int, Books] = {}
     slugs = tuple(register.slug for register in registers)
-    for row in read(("books", slugs), townships, [period], asked) if registers else ():
+    for row in read_prepared(("books", slugs), townships, [period], asked) if registers else ():
         kept = BookCount(row["kept_rows"], row["kept_last"])
         by_town.setdefault(row["kept_by"], {})[row["kept_book"]] = kept
     return by_town

@@ -18,7 +18,7 @@ from daibiao.entries.stepping import take
 from daibiao.entries.versions import seal
 from daibiao.lib.refusal import Refused
 from daibiao.matters.kinds.opinion_words import Route
-from daibiao.matters.kinds.reworks import in_hand_anew
+from daibiao.matters.kinds.reworks import keys_in_rework
 from daibiao.matters.models import Opinion, Rework
 from daibiao.matters.papers import handled_alone
 from daibiao.matters.reworking import finish_rework
@@ -54,7 +54,7 @@ def escalated_to(county: County) -> QuerySet[Opinion]:
     linked = sent.select_related("township", "village", "unit").prefetch_related(
         "reworks", "requests__unit"
     )
-    reopened = linked.alias(reopened=Q(pk__in=in_hand_anew(date.max)))
+    reopened = linked.alias(reopened=Q(pk__in=keys_in_rework(date.max)))
     return reopened.order_by(
         "-reopened", F("resulted_on").desc(nulls_first=True), "handed_over_on", "pk"
     )
@@ -69,7 +69,7 @@ def with_status(opinions: Iterable[Opinion]) -> list[tuple[Opinion, Status]]:
 
 def held_by(county: County) -> QuerySet[Opinion]:
     """Return what waits for the county's answer: reopened ones first, then the newest."""
-    rows = escalated_to(county).filter(Q(result="open") | Q(pk__in=in_hand_anew(date.max)))
+    rows = escalated_to(county).filter(Q(result="open") | Q(pk__in=keys_in_rework(date.max)))
     return rows.order_by(F("reopened").desc(), "-handed_over_on", "-pk")
 
 

@@ -11,7 +11,7 @@ from django.db.models import QuerySet
 
 from daibiao.figures.count import Counted, Counts, Value, count_each, rate
 from daibiao.figures.figure import Figure, Kind, RollUp
-from daibiao.figures.measure import Number, plain
+from daibiao.figures.measure import Number, normalize_number
 from daibiao.lib.periods import Period
 from daibiao.places.models import Township
 from daibiao.registers.register import Register
@@ -141,4 +141,4 @@ def _total(figure: Figure, cells: Iterable[TownCell]) -> Total:
 
 
 def _sum(values: Iterable[Value]) -> Number:
-    return plain(sum(value for value in values if isinstance(value, int | Decimal)))
+    return normalize_number(sum(value for value in values if isinstance(value, int | Decimal)))

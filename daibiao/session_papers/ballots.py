@@ -12,7 +12,15 @@ from daibiao.congress.nominations import nominators_of
 from daibiao.congress.results import NextVote, VoteResult, round_after
 from daibiao.congress.rules import Turn
 from daibiao.congress.vote_text import CHOICES, describe_outcome
-from daibiao.documents.form import COLUMNS, SIZE, FormCell, FormRow, PrintedForm, characters, room
+from daibiao.documents.form import (
+    COLUMNS,
+    SIZE,
+    FormCell,
+    FormRow,
+    PrintedForm,
+    cell_capacity,
+    text_width,
+)
 from daibiao.lib.strokes import by_strokes
 from daibiao.session_papers.drafts import (
     BLANK,
@@ -35,7 +43,10 @@ def _row(
     """A row of (text, width) cells, high enough for the longest text."""
     scale = size / SIZE
     needed = max(
-        sum(ceil(characters(part) * scale / room(wide, 1)) for part in str(text).split("\n"))
+        sum(
+            ceil(text_width(part) * scale / cell_capacity(wide, 1))
+            for part in str(text).split("\n")
+        )
         for text, wide in cells
     )
     made = tuple(FormCell(str(text), wide, is_label, size) for text, wide in cells)

@@ -6,7 +6,7 @@ from daibiao.congress.kinds.agenda import Deciding
 from daibiao.congress.models import Candidate
 from daibiao.congress.results import VoteResult
 from daibiao.congress.vote_text import describe_outcome
-from daibiao.documents.title import WIDEST
+from daibiao.documents.title import MAX_LINE_CHARS
 from daibiao.session_papers.drafts import (
     BLANK,
     Draft,
@@ -31,7 +31,7 @@ def resolution(facts: Facts, result: VoteResult) -> Draft:
     item = result.item
     subject = (
         item.decision.replace("情况和", "情况和\n")
-        if len(item.decision) > WIDEST
+        if len(item.decision) > MAX_LINE_CHARS
         else item.decision
     )
     is_numbered = result.passed and item.number

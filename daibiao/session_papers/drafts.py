@@ -9,7 +9,7 @@ from itertools import groupby, zip_longest
 
 from django.utils import timezone
 
-from daibiao.documents.form import characters
+from daibiao.documents.form import text_width
 from daibiao.documents.outline import numbering
 from daibiao.documents.paper import Block, Header, Kind, Paper, line
 
@@ -69,7 +69,7 @@ def _paragraph(text: str) -> Block:
 
 def _table(rows: Sequence[Sequence[str]]) -> Block:
     widths = tuple(
-        round(min(max(map(characters, column)), MAX_COLUMN)) + CELL_PADDING
+        round(min(max(map(text_width, column)), MAX_COLUMN)) + CELL_PADDING
         for column in zip_longest(*rows, fillvalue="")
     )
     return Block(Kind.TABLE, rows=tuple(tuple(map(line, row)) for row in rows), widths=widths)

@@ -18,7 +18,7 @@ from daibiao.matters.reworking import Feedback, record_feedback
 from daibiao.matters.steps.opinions import OpinionState, state_of_opinion
 from daibiao.registers.actions import save
 from daibiao.registers.standing import Standing
-from daibiao.registers.voiding import Move, stand
+from daibiao.registers.voiding import StandingChange, set_standing
 from daibiao.slips.actions import somebody
 from daibiao.slips.models import Slip
 from daibiao.slips.rules import MAX_ADDITION_LENGTH, MAX_TEXT_LENGTH, MAX_VOICE_BYTES
@@ -83,8 +83,8 @@ def withdraw_opinion(*, slip: Slip) -> None:
     opinion = _lock_opinion(slip)
     if state_of_opinion(opinion) not in WITHDRAWABLE:
         raise SlipActionRefused("已交承办单位办理。需要撤回的，请打代表之家电话。")
-    move = Move(Standing.VOID, "void", "本人在回执上撤回")
-    stand(row=opinion, move=move, township=slip.township_id, by=somebody(slip.township_id))
+    move = StandingChange(Standing.VOID, "void", "本人在回执上撤回")
+    set_standing(row=opinion, move=move, township=slip.township_id, by=somebody(slip.township_id))
 
 
 def unpublish_opinion(*, slip: Slip, on: date) -> None:

@@ -11,7 +11,7 @@ from daibiao.consents.models import Part
 from daibiao.consents.queries import Consented
 from daibiao.matters.forgetting import anonymize_text
 from daibiao.matters.kinds.opinion_words import Result
-from daibiao.matters.kinds.reworks import in_hand_anew
+from daibiao.matters.kinds.reworks import keys_in_rework
 from daibiao.matters.models import Opinion
 from daibiao.places.models import Township
 from daibiao.registers.standing import Standing
@@ -43,7 +43,7 @@ def latest_settled(
         resulted_on__lte=today,
         secret=False,
     )
-    classified = rows.exclude(topic="").exclude(village=None).exclude(pk__in=in_hand_anew(today))
+    classified = rows.exclude(topic="").exclude(village=None).exclude(pk__in=keys_in_rework(today))
     latest = classified.select_related("village").order_by("-resulted_on", "-pk")[:MAX_LATEST]
     return tuple(_summarize(row, public) for row in latest)
 
@@ -65,5 +65,5 @@ def published_words(scope: Q, today: date, public: Consented) -> list[str]:
     rows = Opinion.objects.filter(
         scope, pk__in=public.keys(Part.WORDS, Opinion), standing=Standing.CONFIRMED, secret=False
     )
-    finished = rows.exclude(result=Result.OPEN).exclude(pk__in=in_hand_anew(today))
+    finished = rows.exclude(result=Result.OPEN).exclude(pk__in=keys_in_rework(today))
     return [anonymize_text(row, row.content) for row in finished.order_by("-pk")[:MAX_PUBLISHED]]

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from daibiao.documents.boards import Label, labels
+from daibiao.documents.boards import Label, write_labels
 from daibiao.people.models import DeputyDoor
 from daibiao.places.models import Door, Home
 
@@ -16,12 +16,12 @@ def codes_of(homes: Iterable[Home], site: str) -> bytes | None:
         Label(town=str(door.home.township), home=door.home.name, address=f"{site}{door.path}")
         for door in doors.order_by("home", "pk")
     ]
-    return labels(codes) if codes else None
+    return write_labels(codes) if codes else None
 
 
 def codes_of_deputies(doors: Iterable[DeputyDoor], site: str) -> bytes:
     """The deputies' own codes."""
-    return labels(
+    return write_labels(
         Label(
             town=str(door.person.township),
             home=f"{door.person}代表",

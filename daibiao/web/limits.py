@@ -6,13 +6,13 @@ from collections.abc import Iterator
 
 from django.conf import settings
 
-from daibiao.documents.reading import LARGEST_FILE as LARGEST_REPORT
-from daibiao.documents.reading import LONGEST_TEXT
-from daibiao.exchange.background.jobs import LARGEST_FILE, LARGEST_UPLOAD, MOST_FILES
+from daibiao.documents.reading import MAX_FILE_BYTES as LARGEST_REPORT
+from daibiao.documents.reading import MAX_TEXT_CHARS
+from daibiao.exchange.background.jobs import MAX_FILE_BYTES, MAX_FILES, MAX_UPLOAD_BYTES
 from daibiao.files.pictures import MOST_BY_A_CAMERA, MOST_PIXELS
 from daibiao.files.rules import LARGEST, MOST_IN_A_ROW
 from daibiao.lib.markdown import table
-from daibiao.lib.sheets.sniff import MOST_COLUMNS
+from daibiao.lib.sheets.sniff import MAX_COLUMNS
 from daibiao.lib.sheets.zipped import MAX_CELLS
 from daibiao.messages.rules import MAX_ATTEMPTS, SMS_LENGTH, SMS_SEGMENT_LENGTH
 from daibiao.people.rules import FAILURES, GUESSES, LOCKED, WRONG_CODES
@@ -42,11 +42,15 @@ def _lines() -> Iterator[tuple[str, str, str]]:
     longest_form = settings.DATA_UPLOAD_MAX_MEMORY_SIZE // A_CHARACTER // TEN_THOUSAND
     yield "一张表单里的文字", f"{longest_form} 万字", again
     yield "一张表单里的格子和勾", f"{settings.DATA_UPLOAD_MAX_NUMBER_FIELDS} 个", "说明原因"
-    yield "一次导入", f"{MOST_FILES} 个文件，共 {LARGEST_UPLOAD // MEBI} MB", "不导入，说明原因"
-    yield "导入的一个文件", f"{LARGEST_FILE // MEBI} MB", "不导入，请拆开"
-    yield "一张工作表的栏", f"{MOST_COLUMNS} 栏", "不导入，说明原因"
+    yield "一次导入", f"{MAX_FILES} 个文件，共 {MAX_UPLOAD_BYTES // MEBI} MB", "不导入，说明原因"
+    yield "导入的一个文件", f"{MAX_FILE_BYTES // MEBI} MB", "不导入，请拆开"
+    yield "一张工作表的栏", f"{MAX_COLUMNS} 栏", "不导入，说明原因"
     yield "一本工作簿的格", f"{MAX_CELLS // TEN_THOUSAND} 万格", "不导入，请拆开"
-    yield "一份文稿", f"{LARGEST_REPORT // MEGA} MB，{LONGEST_TEXT // TEN_THOUSAND} 万字", "请拆开"
+    yield (
+        "一份文稿",
+        f"{LARGEST_REPORT // MEGA} MB，{MAX_TEXT_CHARS // TEN_THOUSAND} 万字",
+        "请拆开",
+    )
     yield "一个附件", f"{LARGEST // MEGA} MB", "不加，说明原因"
     yield "一条登记的照片和附件", f"{MOST_IN_A_ROW} 个", "先移除不要的"
     yield "手机、相机直接拍的 JPG", f"{MOST_BY_A_CAMERA // TEN_THOUSAND} 万像素", "请先缩小"

@@ -7,18 +7,18 @@ from django.http import HttpRequest
 
 from daibiao.proofreading.facts import HouseStyle
 from daibiao.proofreading.run import find_debris
-from daibiao.prose.tidying.tidy import tidied
-from daibiao.reports.brought.bringing import Brought
+from daibiao.prose.tidying.tidy import tidy_text
+from daibiao.reports.brought.bringing import UploadedReport
 from daibiao.reports.house_style import house_style
 from daibiao.reports.queries import period_of
 from daibiao.reports.renewing.cleaning import is_cut_out
 from daibiao.reports.starting import Start
 
 
-def tell_of_the_past(request: HttpRequest, start: Start, past: Brought) -> None:
+def tell_of_the_past(request: HttpRequest, start: Start, past: UploadedReport) -> None:
     if start.earlier and not period_of(start.earlier).is_about_as_long_as(start.period):
         messages.warning(request, "原来那份写的时间长短不同，请核对标题和正文里说时间的话。")
-    tidy = tidied(start.words)
+    tidy = tidy_text(start.words)
     if done := tidy.done:
         messages.info(request, f"原稿的格式已经整理：{'，'.join(done)}。请留意分段是否正确。")
     if removed := _removed_debris(start, tidy.text):

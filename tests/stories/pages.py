@@ -21,7 +21,7 @@ from daibiao.matters.models import Opinion, Suggestion
 from daibiao.people.models import HandlingUnit, Term, User
 from daibiao.places.models import District, Door, ReportYear, Township, Village, VillageGroup
 from daibiao.reports.models import Publication
-from daibiao.reports.signing.editions import frozen_in
+from daibiao.reports.signing.editions import frozen_figures_of
 from daibiao.rollup.models import Receipt
 from daibiao.slips.models import Slip
 from tests.desk import book, opinions
@@ -154,7 +154,7 @@ class StoryOffice:
         yield f"/report/tables/{a_county_table(self.town).pk}/"
         edition = an_edition(self.town)
         signed = f"/report/{edition.report_id}/editions/{edition.number}/"
-        yield from (signed, f"{signed}figures/{frozen_in(edition)[0].code}/")
+        yield from (signed, f"{signed}figures/{frozen_figures_of(edition)[0].code}/")
 
     def with_photos(self) -> Iterator[str]:
         """An opinion whose lamp was mended, and its photograph large."""

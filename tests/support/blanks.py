@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 from daibiao.prose.quantities.slots import find_slots
-from daibiao.reports.binding.bind import bind, offers
+from daibiao.reports.binding.bind import bind, suggest_for_slots
 
 LINES = (Path(__file__).parent / "blanks.txt").read_text(encoding="utf-8").splitlines()
 _MARKED = re.compile(r"\{([^{}=]*)=([^{}=]*)\}")
@@ -42,7 +42,7 @@ def _read(line: str, tally: BlankTally) -> None:
     slots = find_slots(text)
     if [slot.text for slot in slots] != [marked for marked, _ in wanted]:
         raise ValueError(f"other blanks than marked: {line}")
-    bindings, offered = bind(text, slots), offers(text, slots, range(len(slots)))
+    bindings, offered = bind(text, slots), suggest_for_slots(text, slots, range(len(slots)))
     for number, (_, codes) in enumerate(wanted):
         right = codes.replace("~", "=").split("|")
         slot, bound = slots[number], bindings[number].figure

@@ -16,7 +16,7 @@ from pathlib import Path
 from sklearn.feature_extraction.text import CountVectorizer
 from sklearn.linear_model import LogisticRegression
 
-from daibiao.reports.renewing.one_year import CLAUSE, CLAUSE_WEIGHTS, TENTHS, WEIGHTS, clues
+from daibiao.reports.renewing.one_year import CLAUSE, CLAUSE_WEIGHTS, TENTHS, WEIGHTS, text_features
 
 ROOT = Path(__file__).resolve().parents[2]
 
@@ -47,7 +47,7 @@ def clauses(labelled: str) -> Iterator[tuple[str, bool]]:
 
 def learn(path: Path, what: str, told: Iterable[tuple[str, bool]]) -> None:
     texts, answers = zip(*told, strict=True)
-    columns = CountVectorizer(analyzer=clues, min_df=3)
+    columns = CountVectorizer(analyzer=text_features, min_df=3)
     model = LogisticRegression(C=0.3, solver="liblinear", fit_intercept=False, random_state=0)
     model.fit(columns.fit_transform(texts), answers)
     tenths = (round(weight * TENTHS) for weight in model.coef_[0])

@@ -32,21 +32,21 @@ from daibiao.prose.quantities.slots import find_slots
 from daibiao.reports.binding.bind import bind
 from daibiao.reports.weighing import odds, which
 from daibiao.reports.weighing import weights as stored
-from daibiao.reports.weighing.around import NO_FIGURE, Around, arounds, first_read
-from daibiao.reports.weighing.whole import PIECES, WholeClues
+from daibiao.reports.weighing.around import NO_FIGURE, NumberContext, number_contexts, rule_figure
+from daibiao.reports.weighing.whole import NGRAM_PREFIXES, ScopeFeatures
 from tests.support.labelled import Label, Labelled, labelled_in
 
 TAUGHT = ROOT / "tests" / "samples" / "reading" / "taught"
 FILES = ("contrasts.txt", "papers.txt")
 HEADER = "# {what}, in hundredths. By tools/train/weigh.py from model-labelled texts.\n"
 FOLDS, STEPS, SHRINK, LEAST = 3, 40, 0.5, 0.04
-WIDE = which.OF_A_BOOK | {"v", "c"}  # so many that one sighting says nothing
+WIDE = which.REGISTER_FEATURES | {"v", "c"}  # so many that one sighting says nothing
 Rows = dict[str, dict[str, float]]
 
 
 class Read(NamedTuple):
     text: str
-    around: list[Around]
+    around: list[NumberContext]
     labels: list[Label | None]
 
 
@@ -77,14 +77,16 @@ EXAMPLES: list[Example] = []
 
 def read(one: Labelled) -> Read:
     bindings = bind(one.text, find_slots(one.text))
-    return Read(one.text, [*arounds(one.text, bindings)], [one.at(b.slot) for b in bindings])
+    return Read(
+        one.text, [*number_contexts(one.text, bindings)], [one.at(b.slot) for b in bindings]
+    )
 
 
 def meant_by(label: Label) -> set[str]:
-    return {code if which.is_a_figure(code) else NO_FIGURE for code in label.codes}
+    return {code if which.is_base_figure(code) else NO_FIGURE for code in label.codes}
 
 
-def labelled_numbers() -> Iterator[tuple[Around, Label]]:
+def labelled_numbers() -> Iterator[tuple[NumberContext, Label]]:
     return ((a, x) for one in TEXTS for a, x in zip(one.around, one.labels, strict=True) if x)
 
 
@@ -97,11 +99,13 @@ def examples() -> Iterator[Example]:
         for number, (around, label) in enumerate(zip(one.around, one.labels, strict=True)):
             if label:
                 likeness, unit = which.Likeness(around, before, taken), around.binding.slot.unit
-                codes = sorted({*likeness.suspected, *which.counted_so(unit), *by_unit[unit]})
-                clues = which.clues(around, before, odds.following(one.around, number))
+                codes = sorted({*likeness.suspected, *which.figures_for_unit(unit), *by_unit[unit]})
+                clues = which.extract_features(
+                    around, before, odds.next_rule_figure(one.around, number)
+                )
                 alike = np.array([*map(likeness.of, codes)], np.float32)
                 yield Example(count % FOLDS, clues, codes, alike, meant_by(label))
-            code = min(meant_by(label)) if label else first_read(around.binding)
+            code = min(meant_by(label)) if label else rule_figure(around.binding)
             before = before if code in {"", NO_FIGURE} else code
 
 
@@ -111,8 +115,10 @@ def pairs_in(taught: Sequence[Example]) -> list[tuple[str, str]]:
     for one in taught:
         for code, book, name in map(which.keys_of, one.meant):
             pairs.update((clue, book) for clue in one.clues)
-            pairs.update((clue, code) for clue in one.clues if clue[0] not in which.OF_A_BOOK)
-            pairs.update((clue, name) for clue in one.clues if clue[0] in which.OF_A_NAME)
+            pairs.update(
+                (clue, code) for clue in one.clues if clue[0] not in which.REGISTER_FEATURES
+            )
+            pairs.update((clue, name) for clue in one.clues if clue[0] in which.SUFFIX_FEATURES)
     return sorted(p for p, n in pairs.items() if seen[p[0]] > 1 and (n > 1 or p[0][0] not in WIDE))
 
 
@@ -173,9 +179,9 @@ def usual_sizes() -> dict[str, float]:
 def learn_whole(apart: Sequence[Rows], usual: dict[str, float]) -> dict[str, float]:
     clues, wholes = [], []
     for count, one in enumerate(TEXTS):
-        figures = odds.figures_of(one.around, stored.Weights(apart[count % FOLDS], {}))
-        meant = [*map(odds.in_question, (around.binding for around in one.around), figures)]
-        seen, was_whole = WholeClues(one.text, one.around, meant, usual), False
+        figures = odds.predict_figures(one.around, stored.Weights(apart[count % FOLDS], {}))
+        meant = [*map(odds.figure_to_judge, (around.binding for around in one.around), figures)]
+        seen, was_whole = ScopeFeatures(one.text, one.around, meant, usual), False
         for number, (label, (code, _)) in enumerate(zip(one.labels, meant, strict=True)):
             either = one.around[number].binding.either
             if label and code != NO_FIGURE:
@@ -184,7 +190,7 @@ def learn_whole(apart: Sequence[Rows], usual: dict[str, float]) -> dict[str, flo
             was_whole = label is not None and label.is_whole
     columns = CountVectorizer(analyzer=list, min_df=3)
     table, names = columns.fit_transform(clues), columns.get_feature_names_out()
-    scale = np.array([0.4 if clue[0] in PIECES else 1.0 for clue in names])
+    scale = np.array([0.4 if clue[0] in NGRAM_PREFIXES else 1.0 for clue in names])
     model = LogisticRegression(C=0.3, solver="liblinear", fit_intercept=False, random_state=0)
     weights = model.fit(table @ diags(scale), wholes).coef_[0] * scale
     return {clue: w for clue, w in zip(names, weights, strict=True) if abs(w) >= LEAST / 4}

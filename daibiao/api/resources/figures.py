@@ -15,7 +15,7 @@ from daibiao.api.models import Scope
 from daibiao.figures.catalogue import BY_CODE, FIGURES
 from daibiao.figures.count import count
 from daibiao.figures.rows import rows_behind
-from daibiao.figures.unfilled import unfilled
+from daibiao.figures.unfilled import unfilled_warnings
 from daibiao.lib.periods import Period
 from daibiao.ops.commands.figures import as_json, document
 from daibiao.ops.commands.rows import weight
@@ -85,7 +85,7 @@ def figures(request: HttpRequest, year: Year, as_of: date | None = None) -> dict
     period = _period(town, year, as_of)
     alone = Township.objects.filter(pk=town.pk)
     counts = count(alone, period, FIGURES).values()
-    return document(town, year, period, counts, unfilled(counts, alone, period))
+    return document(town, year, period, counts, unfilled_warnings(counts, alone, period))
 
 
 @router.get(

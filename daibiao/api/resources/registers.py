@@ -19,7 +19,7 @@ from daibiao.exports.showing import Showing
 from daibiao.lib.sheets.table import Cell
 from daibiao.ops.commands.registers import document
 from daibiao.registers.columns import Column
-from daibiao.registers.masking import masked
+from daibiao.registers.masking import mask_value
 from daibiao.registers.register import Register
 
 router = Router(tags=["registers"])
@@ -113,7 +113,7 @@ def _plain(column: Column, cell: Cell) -> int | float | str | None:
     if cell is None:
         return None
     if column.restricted:
-        return masked(str(cell), column)
+        return mask_value(str(cell), column)
     if isinstance(cell, Decimal):
         return float(cell)
     if isinstance(cell, date | datetime):

@@ -7,7 +7,7 @@ import re
 from daibiao.events.models import Attendance, Presence, Way
 from daibiao.lib.tidy import is_nothing
 from daibiao.lib.typed_dates import Timing
-from daibiao.registers.columns import Column, Kind, Proof
+from daibiao.registers.columns import ChoiceEvidence, Column, Kind
 from daibiao.registers.register import Register, Stage
 from daibiao.registers.usual import ImportDefault, ParsedLineView
 
@@ -94,7 +94,7 @@ REGISTER = Register(
         ),
         Column(
             field="presence",
-            proof=Proof(witnesses=("reason",), undated=("present", "absent")),
+            proof=ChoiceEvidence(witnesses=("reason",), undated=("present", "absent")),
             heading="到会情况",
             kind=Kind.CHOICE,
             choices=Presence,

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 from PIL import Image
 
-from daibiao.documents.boards import Board, Deputy, Label, Size, labels, preview, write
+from daibiao.documents.boards import Board, Deputy, Label, Size, preview, write, write_labels
 from daibiao.documents.tests.conftest import program, run
 
 Words = Callable[[bytes], str]
@@ -74,7 +74,7 @@ def test_a_photo_is_shown_where_there_is_one() -> None:
 
 
 def test_seven_labels_take_two_sheets(words_of: Words, tmp_path: Path) -> None:
-    made = labels(
+    made = write_labels(
         Label(town="青山镇", home=f"第{n}代表之家", address=f"https://a.cn/d/{n}/")
         for n in range(7)
     )

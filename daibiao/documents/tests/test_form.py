@@ -14,11 +14,11 @@ from daibiao.documents.form import (
     FormCell,
     FormRow,
     PrintedForm,
-    characters,
-    cut,
-    filled,
-    fitted,
-    room,
+    cell_capacity,
+    fit_items,
+    stretch_to_page,
+    text_width,
+    truncate,
 )
 from daibiao.documents.tests.conftest import program, run
 
@@ -30,20 +30,20 @@ def a_form(words: str) -> PrintedForm:
 
 @pytest.mark.parametrize("count", [0, 1, 7, 300])
 def test_as_many_items_as_fit_and_the_rest_is_counted(count: int) -> None:
-    text = fitted("参加3次。", [f"{n}月1日果树修剪" for n in range(count)], 20, 3)
-    assert characters(text) <= room(20, 3)
+    text = fit_items("参加3次。", [f"{n}月1日果树修剪" for n in range(count)], 20, 3)
+    assert text_width(text) <= cell_capacity(20, 3)
     assert ("另有" in text) == (count == 300)
 
 
 def test_a_long_word_is_cut_with_a_sign() -> None:
-    assert cut("果树修剪技术", 4) == "果树修…"
-    assert cut("果树", 4) == "果树"
+    assert truncate("果树修剪技术", 4) == "果树修…"
+    assert truncate("果树", 4) == "果树"
 
 
 @pytest.mark.parametrize("sign", ["国", "1", "W"])
 def test_the_pdf_has_one_page(sign: str, tmp_path: Path) -> None:
     file = tmp_path / "form.pdf"
-    file.write_bytes(form_pdf.write(a_form(cut(sign * 900, room(20, 5)))))
+    file.write_bytes(form_pdf.write(a_form(truncate(sign * 900, cell_capacity(20, 5)))))
     assert run(program("pdftotext"), "-bbox", file, "-").count("<page ") == 1
 
 
@@ -58,7 +58,7 @@ def test_a_short_form_is_stretched_over_its_page() -> None:
     short = PrintedForm(
         title="表", under=("", ""), rows=(FormRow((FormCell("姓名", 4), FormCell("", 20))),) * 12
     )
-    grown = filled(short)
+    grown = stretch_to_page(short)
     assert TABLE_HEIGHT * 0.6 < sum(row.points for row in grown.rows) <= TABLE_HEIGHT
     assert grown.rows[0].cells[0].size > short.rows[0].cells[0].size
-    assert filled(grown).rows[0].lines >= grown.rows[0].lines
+    assert stretch_to_page(grown).rows[0].lines >= grown.rows[0].lines

@@ -11,8 +11,8 @@ from pypdf import PdfWriter
 
 from daibiao.documents import pdf
 from daibiao.documents.paper import Paper, line
-from daibiao.documents.past import told
-from daibiao.documents.reading import past, read
+from daibiao.documents.past import describe_omissions
+from daibiao.documents.reading import parse_document, read
 from daibiao.documents.reading_doc import find_converter
 from daibiao.documents.unreadable import Unreadable
 from tests.shared_samples import shared
@@ -22,7 +22,7 @@ FOLDER = shared() / "documents"
 
 @pytest.mark.parametrize("name", sorted(path.name for path in FOLDER.iterdir()))
 def test_every_format_gives_the_same_paragraphs(name: str) -> None:
-    document = past(FOLDER / name)
+    document = parse_document(FOLDER / name)
     assert document.text.split() == read(FOLDER / "plain.docx").split()
     assert len(document.text.strip().splitlines()) == 13
     is_text_only = name == "report.pdf" or (name == "word-97.doc" and not find_converter())
@@ -31,7 +31,7 @@ def test_every_format_gives_the_same_paragraphs(name: str) -> None:
 
 def test_without_an_office_suite_a_doc_gives_its_text(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("PATH", "")
-    document = past(FOLDER / "word-97.doc")
+    document = parse_document(FOLDER / "word-97.doc")
     assert document.text == read(FOLDER / "plain.docx")
     assert "没有读取" in document.notice
 
@@ -41,30 +41,32 @@ def test_embedded_text_in_another_format_is_named() -> None:
     with ZipFile(FOLDER / "body-as-embedded-html.docx") as old, ZipFile(changed, "w") as new:
         for name in old.namelist():
             new.writestr(name, b"{\\rtf1 text}" if name.endswith(".html") else old.read(name))
-    document = past(changed.getvalue())
+    document = parse_document(changed.getvalue())
     assert document.lacks_text
-    assert told(document.lost) == ("嵌入的正文1处（在“青山镇2024年人大工作总结”处）",)
+    assert describe_omissions(document.lost) == ("嵌入的正文1处（在“青山镇2024年人大工作总结”处）",)
 
 
 def test_a_pdf_page_without_text_is_named() -> None:
     writer, mixed, empty = PdfWriter(clone_from=FOLDER / "report.pdf"), BytesIO(), BytesIO()
     writer.add_blank_page()
     writer.write(mixed)
-    assert told(past(mixed.getvalue()).lost) == ("读不出文字的页面1个（在“第2页”处）",)
+    assert describe_omissions(parse_document(mixed.getvalue()).lost) == (
+        "读不出文字的页面1个（在“第2页”处）",
+    )
     writer.remove_page(0)
     writer.write(empty)
     with pytest.raises(Unreadable, match="扫描件"):
-        past(empty.getvalue())
+        parse_document(empty.getvalue())
 
 
 def test_radicals_in_a_pdf_are_read_as_characters() -> None:
     printed = pdf.write(Paper(title=line("\u2ed8\u2f2d镇（\u2f08\u2ea0）"), blocks=()))
-    assert "青山镇（人民）" in past(printed).text
+    assert "青山镇（人民）" in parse_document(printed).text
 
 
 def test_a_damaged_pdf_gives_one_message(caplog: pytest.LogCaptureFixture) -> None:
     with pytest.raises(Unreadable, match="已损坏"):
-        past((FOLDER / "report.pdf").read_bytes()[:900])
+        parse_document((FOLDER / "report.pdf").read_bytes()[:900])
     assert not caplog.records
 
 
@@ -77,6 +79,6 @@ def test_html_keeps_table_columns_and_names_pictures() -> None:
     archive = EmailMessage()
     archive.set_content(page, subtype="html", cte="quoted-printable")
     for data in (page.encode("gb18030"), page.encode("utf-16"), archive.as_bytes()):
-        document = past(data)
+        document = parse_document(data)
         assert document.text == "建议办理情况\n建议\t收到\t8\n\t办结\t7\n附后\n"
-        assert told(document.lost) == ("图片1张",)
+        assert describe_omissions(document.lost) == ("图片1张",)

@@ -12,8 +12,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from daibiao.documents.past import Inset, told
-from daibiao.documents.reading import past, read
+from daibiao.documents.past import Inset, describe_omissions
+from daibiao.documents.reading import parse_document, read
 from daibiao.documents.unreadable import Unreadable
 
 REPORT = "青石镇人大工作汇报\n一、主要工作\n全年开会12次，代表参加146人次。\n"
@@ -135,7 +135,7 @@ def test_hidden_words_are_not_read() -> None:
     shown = hidden.format(' w:val="0"', "开会4次")
     body = f"<w:p>{hidden.format('', '草稿：')}{shown}</w:p>"
     assert read(package(body)) == "开会4次\n"
-    assert told(past(package(body)).lost) == ("隐藏文字1处（“草稿：”）",)
+    assert describe_omissions(parse_document(package(body)).lost) == ("隐藏文字1处（“草稿：”）",)
     styles = (
         f'<w:styles {_W}><w:style w:styleId="a"><w:rPr><w:vanish/></w:rPr></w:style>'
         '<w:style w:styleId="b"><w:basedOn w:val="a"/></w:style></w:styles>'
@@ -157,11 +157,11 @@ def test_boxes_and_notes_come_behind_their_paragraph_and_what_is_lost_is_named()
         "</w:footnote></w:footnotes>"
     )
     data = package(body, **{"word/footnotes.xml": notes})
-    document = past(data)
+    document = parse_document(data)
     assert document.text == "开会4次\n联系电话\n其中女代表14名\n"
     assert (document.notes, document.insets) == ((2,), (Inset(4, None),))
-    assert told(past(data).lost) == ("图片1张（在“开会4次”处）",)
-    assert told(past(REPORT.encode()).lost) == ()
+    assert describe_omissions(parse_document(data).lost) == ("图片1张（在“开会4次”处）",)
+    assert describe_omissions(parse_document(REPORT.encode()).lost) == ()
 
 
 def test_numbers_that_word_counts_are_read() -> None:

@@ -7,7 +7,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from daibiao.documents.paper import Run, line, text_of
-from daibiao.documents.title import WIDEST, title_lines
+from daibiao.documents.title import MAX_LINE_CHARS, title_lines
 
 
 def lines_of(title: str) -> list[str]:
@@ -44,4 +44,4 @@ def test_an_open_blank_stays_marked_in_its_line() -> None:
 def test_every_line_fits_and_nothing_is_lost(title: str) -> None:
     lines = lines_of(title)
     assert "".join(lines) == title
-    assert all(len(words) <= WIDEST for words in lines)
+    assert all(len(words) <= MAX_LINE_CHARS for words in lines)

@@ -19,7 +19,7 @@ from daibiao.election_papers.district_lists import (
 )
 from daibiao.election_papers.questions import found_in, is_skipped, unanswered
 from daibiao.elections.models import Candidate, Tally
-from daibiao.exchange.tables.election_tables import why_not
+from daibiao.exchange.tables.election_tables import election_skip_reason
 from daibiao.lib.sheets.table import SheetColumn, SheetRow, SheetTable, write
 
 pytestmark = pytest.mark.django_db
@@ -114,4 +114,4 @@ def test_a_table_of_counts_is_one_of_two_entries() -> None:
 )
 def test_the_import_of_books_leaves_an_election_alone(name: str, left: bool) -> None:  # noqa: FBT001
     """A list of voters looks like a roster: thousands would be deputies."""
-    assert bool(why_not(name)) is left
+    assert bool(election_skip_reason(name)) is left

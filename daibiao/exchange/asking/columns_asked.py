@@ -6,18 +6,18 @@ from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 
 from daibiao.catalogue import BY_CODE
-from daibiao.exchange.asking.headtable import guessed_header
+from daibiao.exchange.asking.headtable import guess_header
 from daibiao.exchange.columns.match import Match
 from daibiao.exchange.detect.scoring.matching import match_as
 from daibiao.exchange.detect.scoring.numbered_lists import holds_items
 from daibiao.exchange.detect.scoring.selection import count_missing_fields
 from daibiao.exchange.kinds.jobs import JobSheet
 from daibiao.exchange.tables.fitting import Samples, is_date, sample_column
-from daibiao.reading.books import Field, by_code, kinds
-from daibiao.reading.choosing import yes_no
-from daibiao.reading.guessing import guess
+from daibiao.reading.books import Field, register_schemas, schemas_by_code
+from daibiao.reading.choosing import parse_yes_no
+from daibiao.reading.guessing import guess_choice
 from daibiao.reading.headings import Heading
-from daibiao.reading.hints import LEFT_OUT, NOTHING, Hints, words_of
+from daibiao.reading.hints import LEFT_OUT, NO_HEADING_HINTS, Hints, hint_key
 from daibiao.registers.columns import Kind
 
 Counted = frozenset[tuple[str, str]]  # register code and field
@@ -49,7 +49,7 @@ class ColumnQuestion:
 
 
 @dataclass(frozen=True)
-class SheetAsked:
+class SheetQuestions:
     """A sheet's column questions; `others` holds (code, name) of better-fitting registers."""
 
     sheet: JobSheet
@@ -58,14 +58,14 @@ class SheetAsked:
     others: list[tuple[str, str]]
 
 
-def columns_asked(
+def find_column_questions(
     sheets: Iterable[JobSheet], hints: Hints, counted: Counted = frozenset()
-) -> list[SheetAsked]:
+) -> list[SheetQuestions]:
     """Return the questions by sheet; a heading repeated within a register is asked once.
 
     `counted` holds the fields that figures use.
     """
-    questions: list[SheetAsked] = []
+    questions: list[SheetQuestions] = []
     by_key: dict[tuple[str, str], ColumnQuestion] = {}
     for sheet in sheets:
         if not sheet.unread or sheet.layout != "table" or sheet.register not in BY_CODE:
@@ -74,21 +74,21 @@ def columns_asked(
         match, unread_columns = _find_unread_columns(sheet, hints)
         others = _find_better_registers(sheet, match, unread_columns)
         for question in () if others else _ask_about_columns(sheet, match, unread_columns, counted):
-            key = sheet.register, words_of(question.heading)
+            key = sheet.register, hint_key(question.heading)
             if key not in by_key:
                 by_key[key] = question
                 columns.append(question)
             by_key[key].sheets.append(sheet)
         if columns or others:
-            questions.append(SheetAsked(sheet, BY_CODE[sheet.register].name, columns, others))
+            questions.append(SheetQuestions(sheet, BY_CODE[sheet.register].name, columns, others))
     return questions
 
 
 def _find_unread_columns(sheet: JobSheet, hints: Hints) -> tuple[Match, dict[Heading, int]]:
     """Return the sheet's match and the cell count of each well-filled unread column."""
-    header = guessed_header(sheet.top, sheet.header)
+    header = guess_header(sheet.top, sheet.header)
     body = sheet.top[header.row + header.height :]
-    match = match_as(by_code()[sheet.register], header.headings, body, hints)
+    match = match_as(schemas_by_code()[sheet.register], header.headings, body, hints)
     rows = sum(n for state, n in sheet.counts.items() if state != "ignored")
     unread = {words: cells for words, cells in sheet.unread if cells >= MIN_FILLED_SHARE * rows}
     unread_columns = {
@@ -104,7 +104,7 @@ def _find_unread_columns(sheet: JobSheet, hints: Hints) -> tuple[Match, dict[Hea
 def _ask_about_columns(
     sheet: JobSheet, match: Match, unread_columns: Mapping[Heading, int], counted: Counted
 ) -> Iterator[ColumnQuestion]:
-    header = guessed_header(sheet.top, sheet.header)
+    header = guess_header(sheet.top, sheet.header)
     body = sheet.top[header.row + header.height :]
     free_fields = [
         f
@@ -141,10 +141,10 @@ def _resembles_choice(sample: Samples, candidate: Field) -> bool:
     """Whether one of its words at least sounds like that choice."""
     if candidate.kind is not Kind.CHOICE:
         return candidate.kind is not Kind.YES_NO
-    words = {str(cell) for cell in sample.cells if yes_no(str(cell)) is None}
+    words = {str(cell) for cell in sample.cells if parse_yes_no(str(cell)) is None}
     if not words:
         return False  # 是 and 否 answer any question
-    return any(guess(candidate.choices, word) for word in words) or sample.fit(candidate) > 0
+    return any(guess_choice(candidate.choices, word) for word in words) or sample.fit(candidate) > 0
 
 
 def _is_free_text(candidate: Field) -> bool:
@@ -197,9 +197,9 @@ def _find_better_registers(
     """Return registers that map more columns and lack no field, if many columns are unread."""
     if len(unread_columns) < MIN_UNREAD_COLUMNS or len(unread_columns) < len(match.columns) - 1:
         return []
-    header = guessed_header(sheet.top, sheet.header)
+    header = guess_header(sheet.top, sheet.header)
     body = sheet.top[header.row + header.height :]
-    tried = (match_as(kind, header.headings, body, NOTHING) for kind in kinds())
+    tried = (match_as(kind, header.headings, body, NO_HEADING_HINTS) for kind in register_schemas())
     better = [
         m for m in tried if not count_missing_fields(m) and len(m.columns) > len(match.columns)
     ]

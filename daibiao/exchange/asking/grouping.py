@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from daibiao.exchange.examining.alike import written_in
-from daibiao.exchange.examining.verdicts import Asked, Verdict
+from daibiao.exchange.examining.verdicts import RowProblem, Verdict
 from daibiao.reading.lines import Severity
 
 MAX_LISTED_SUGGESTIONS = 4  # suggestions that are named where each row has its own
@@ -19,7 +19,7 @@ PER_ROW_LABEL = "按各行的建议"
 class GroupedQuestion:
     """``first`` is the first row that asks, in that file and sheet."""
 
-    first: Asked
+    first: RowProblem
     file: str
     sheet: str
     rows: int = 0
@@ -32,7 +32,7 @@ class GroupedQuestion:
     def mark(self) -> str:
         return self.first.question
 
-    def add(self, asked: Asked) -> None:
+    def add(self, asked: RowProblem) -> None:
         self.rows += 1
         self.answered += asked.answered
         if asked.suggestion is not None:
@@ -76,7 +76,7 @@ class GroupedQuestions:
     def __init__(self) -> None:
         self._by_mark: dict[str, GroupedQuestion] = {}
 
-    def add(self, file: str, sheet: str, asked: Asked) -> None:
+    def add(self, file: str, sheet: str, asked: RowProblem) -> None:
         mark = asked.question
         if mark not in self._by_mark:
             self._by_mark[mark] = GroupedQuestion(asked, file, sheet)
@@ -87,7 +87,7 @@ class GroupedQuestions:
         return iter(sorted(self._by_mark.values(), key=lambda question: -question.rows))
 
 
-def questions_in(verdict: Verdict) -> GroupedQuestions:
+def group_questions(verdict: Verdict) -> GroupedQuestions:
     questions = GroupedQuestions()
     for file in (*verdict.files, *verdict.along):
         for sheet in file.sheets:

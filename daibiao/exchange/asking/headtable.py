@@ -9,14 +9,14 @@ from daibiao.exchange.detect.scoring.matching import match_as
 from daibiao.exchange.importing.learning import hints_of
 from daibiao.exchange.models import JobSheet
 from daibiao.exchange.tables.headers import Header, read_header
-from daibiao.reading.books import by_code
+from daibiao.reading.books import schemas_by_code
 
 
 def header_at(top: Sequence[Sequence[str]], row: int) -> Header:
     return read_header(top, row)
 
 
-def guessed_header(top: Sequence[Sequence[str]], known: int | None) -> Header:
+def guess_header(top: Sequence[Sequence[str]], known: int | None) -> Header:
     """The known header, else the first of the rows in which the most cells hold words."""
     if known is not None and known < len(top):
         return read_header(top, known)
@@ -24,13 +24,13 @@ def guessed_header(top: Sequence[Sequence[str]], known: int | None) -> Header:
     return read_header(top, filled.index(max(filled)) if filled else 0)
 
 
-def suggested(sheet: JobSheet, header: Header, register: str) -> dict[int, str]:
+def suggest_fields(sheet: JobSheet, header: Header, register: str) -> dict[int, str]:
     """Return the field that the import would give each column of that register."""
     if sheet.register == register and sheet.places and sheet.header == header.row:
         return {column: field for field, column in sheet.places.items()}
     body = sheet.top[header.row + header.height :]
     hints = hints_of(sheet.job.township)
-    match = match_as(by_code()[register], header.headings, body, hints)
+    match = match_as(schemas_by_code()[register], header.headings, body, hints)
     return {column: field for field, column in match.columns.items()}
 
 

@@ -20,13 +20,13 @@ from daibiao.exchange.examining.alike import question_of, written_in
 from daibiao.exchange.examining.deciding import NO_VALUE
 from daibiao.exchange.examining.line import Examined
 from daibiao.exchange.examining.piece import Piece
-from daibiao.exchange.examining.verdicts import Asked, RowState, SheetVerdict, Verdict
+from daibiao.exchange.examining.verdicts import RowProblem, RowState, SheetVerdict, Verdict
 from daibiao.exchange.importing.jobfiles import Reporter
 from daibiao.exchange.models import Did, ImportJob, JobQuestion, JobRow, JobSheet
 from daibiao.lib import dates
 from daibiao.reading.lines import Line, Problem, Severity
-from daibiao.reading.wording import in_words, labels_of
-from daibiao.reading.years import made
+from daibiao.reading.wording import format_suggestion, labels_of
+from daibiao.reading.years import to_calendar_date
 from daibiao.registers.columns import Kind
 
 RANKS = {
@@ -74,7 +74,9 @@ class Recorder:
         for examined in lines:
             for problem, answered in examined.problems:
                 heading = piece.page.headings.get(problem.field, "")
-                asked = Asked(examined.line.row, heading, problem, answered, examined.line.register)
+                asked = RowProblem(
+                    examined.line.row, heading, problem, answered, examined.line.register
+                )
                 self._questions.add(piece.file, piece.page.sheet, asked)
                 if problem.kind is not Severity.REPAIRED and asked.question not in self._first_rows:
                     self._first_rows[asked.question] = describe_line(examined.line)
@@ -185,8 +187,8 @@ def format_cell_value(register: str, name: str, value: Any) -> str:
     if value is None or value == "":
         return ""
     if type(value) in (tuple, list):  # exact types: a name is a named tuple
-        return "、".join(in_words(register, name, part) for part in value)
-    return in_words(register, name, value)
+        return "、".join(format_suggestion(register, name, part) for part in value)
+    return format_suggestion(register, name, value)
 
 
 def columns_of(code: str, headings: dict[str, str]) -> list[list[Any]]:
@@ -203,7 +205,7 @@ def columns_of(code: str, headings: dict[str, str]) -> list[list[Any]]:
 def serialize_problem(register: str, problem: Problem, *, answered: bool) -> dict[str, Any]:
     labels = {} if problem.key else labels_of(register, problem.field)
     suggested = problem.suggestion is not None and problem.code not in NO_VALUE
-    words = in_words(register, problem.field, problem.suggestion) if suggested else ""
+    words = format_suggestion(register, problem.field, problem.suggestion) if suggested else ""
     as_written = written_in(problem)
     choices = [*problem.choices, *(str(label) for label in labels.values())]
     if problem.code == "impossible_date":
@@ -244,8 +246,8 @@ def _may_stay_empty(register: str, name: str) -> bool:
 def both_days(written: str) -> list[str]:
     """Both days that a date may mean: 1/8/2021 is 8 January or 1 August."""
     read = dates.read(written)
-    days = [made(reading.days[0], 0) for reading in (read, dates.day_first(read))]
-    return [in_words("", "", day) for day in days]
+    days = [to_calendar_date(reading.days[0], 0) for reading in (read, dates.day_first(read))]
+    return [format_suggestion("", "", day) for day in days]
 
 
 def near_days(written: str) -> list[str]:
@@ -255,7 +257,7 @@ def near_days(written: str) -> list[str]:
     if not 1 <= month <= LAST_MONTH or year < dt.MINYEAR:
         return []
     last = dt.date(year, month, calendar.monthrange(year, month)[1])
-    return [in_words("", "", day) for day in (last, last + dt.timedelta(days=1))]
+    return [format_suggestion("", "", day) for day in (last, last + dt.timedelta(days=1))]
 
 
 def open_problems(row: JobRow) -> Iterator[dict[str, Any]]:
@@ -294,4 +296,4 @@ def format_field_value(field: Any, value: Any) -> str:
         row: Model | None = table._default_manager.filter(pk=value).first()
         return str(row) if row is not None else "—"
     labels = dict(field.flatchoices)
-    return str(labels[value]) if value in labels else in_words("", "", value)
+    return str(labels[value]) if value in labels else format_suggestion("", "", value)

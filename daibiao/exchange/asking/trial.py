@@ -17,7 +17,7 @@ from daibiao.exchange.models import ImportBatch, ImportJob, JobRow, JobSheet
 from daibiao.exchange.storing.writing import Writer
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.figure import Figure, Kind
-from daibiao.figures.measure import plain
+from daibiao.figures.measure import normalize_number
 from daibiao.figures.source import Source
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
@@ -108,5 +108,5 @@ def _count_figures(batch: ImportBatch, sheet: JobSheet, period: Period) -> Itera
         measures = {f"n{at}": f.measure.over(f.where(period)) for at, f in enumerate(figures)}
         values: dict[str, Any] = next(iter(whole.annotate(**measures)), {})
         for at, figure in enumerate(figures):
-            value = str(plain(values.get(f"n{at}")))
+            value = str(normalize_number(values.get(f"n{at}")))
             yield {"code": figure.code, "name": figure.name, "unit": figure.unit, "value": value}

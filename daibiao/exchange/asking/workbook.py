@@ -9,9 +9,9 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path
 
-from daibiao.exchange.asking.grouping import GroupedQuestion, questions_in
-from daibiao.exchange.examining.deciding import Place, everywhere
-from daibiao.exchange.examining.verdicts import Asked, Verdict
+from daibiao.exchange.asking.grouping import GroupedQuestion, group_questions
+from daibiao.exchange.examining.deciding import Place, all_rows_place
+from daibiao.exchange.examining.verdicts import RowProblem, Verdict
 from daibiao.lib.refusal import Refused
 from daibiao.lib.sheets import read
 from daibiao.lib.sheets.table import SheetColumn, SheetRow, SheetTable, write
@@ -50,7 +50,9 @@ def write_questions(verdict: Verdict, path: Path) -> None:
         for sheet in file.sheets
         for asked in sheet.problems
     )
-    write_whole(path, build_question_workbook(map(question_line, questions_in(verdict)), per_row))
+    write_whole(
+        path, build_question_workbook(map(question_line, group_questions(verdict)), per_row)
+    )
 
 
 def build_question_workbook(questions: Iterable[Row], per_row: Iterable[Row]) -> bytes:
@@ -72,7 +74,7 @@ def with_choices(message: str, choices: Sequence[str]) -> str:
     return f"{message}（请答复“{'”或“'.join(choices)}”）" if choices else message
 
 
-def line_of(file: str, sheet: str, asked: Asked, reply: str = "") -> Row:
+def line_of(file: str, sheet: str, asked: RowProblem, reply: str = "") -> Row:
     """The cells of one row's question, in the order of ``PER_ROW_HEADINGS``."""
     problem = asked.problem
     details = (
@@ -128,7 +130,7 @@ def _parse_answers(
         if not values[ANSWER] or not values[ROW].isdigit():
             continue
         if mark := values.get(MARK):
-            yield everywhere(mark), values[ANSWER]
+            yield all_rows_place(mark), values[ANSWER]
         else:
             yield (values[FILE], values[SHEET], int(values[ROW]), values[CELL]), values[ANSWER]
 

@@ -9,11 +9,11 @@ from django.db import transaction
 
 from daibiao.catalogue import BY_CODE
 from daibiao.exchange.asking.workbook import SEVERITY_LABELS, build_question_workbook, with_choices
-from daibiao.exchange.background.jobs import keep_answers
+from daibiao.exchange.background.jobs import save_answers
 from daibiao.exchange.examining.deciding import (
     WHOLE_ROW,
     DecisionKind,
-    everywhere,
+    all_rows_place,
     parse_reply,
     read_value,
 )
@@ -53,7 +53,7 @@ def answer_everywhere(*, job: ImportJob, question: str, reply: str, by: Author) 
     if reply != SKIPPED or asked.told.get("only_choices"):
         day = BY_CODE[asked.register].day
         validate_reply(asked.register, asked.told, reply, {day: _YearOnly(job.year)})
-    keep_answers(job=job, answers=[(*everywhere(question), reply)], by=by)
+    save_answers(job=job, answers=[(*all_rows_place(question), reply)], by=by)
     _questions(job).filter(mark=question).update(said=reply)
     return int(asked.rows)
 
@@ -63,8 +63,8 @@ def take_suggestions(*, job: ImportJob, by: Author) -> tuple[int, int]:
     """Accept every suggestion that has evidence; return the numbers of questions and rows."""
     by.must_write(job.township_id)
     backed = [question for question in open_questions(job) if question.is_backed]
-    answers = [(*everywhere(question.mark), AS_SUGGESTED) for question in backed]
-    keep_answers(job=job, answers=answers, by=by)
+    answers = [(*all_rows_place(question.mark), AS_SUGGESTED) for question in backed]
+    save_answers(job=job, answers=answers, by=by)
     _questions(job).filter(pk__in=[question.pk for question in backed]).update(said=AS_SUGGESTED)
     return len(backed), sum(question.rows for question in backed)
 
@@ -74,7 +74,7 @@ def answer_missing(*, job: ImportJob, question: str, void: bool, by: Author) -> 
     listed = (one for sheet in job.sheets.filter(round=job.round) for one in sheet.missing)
     marks = [one["question"] for one in listed if question in ("", one["question"])]
     reply = VOID_RECORD if void else KEEP_RECORD
-    return keep_answers(job=job, answers=[(*everywhere(mark), reply) for mark in marks], by=by)
+    return save_answers(job=job, answers=[(*all_rows_place(mark), reply) for mark in marks], by=by)
 
 
 def open_questions(job: ImportJob) -> list[JobQuestion]:
@@ -95,7 +95,7 @@ def answer(*, row: JobRow, cell: str, reply: str, alike: bool, by: Author) -> in
     by.must_write(row.job.township_id)
     reply = reply.strip()[:MAX_REPLY_CHARS]
     if cell == WHOLE_ROW:
-        keep_answers(job=row.job, answers=[(*_place(row), WHOLE_ROW, reply)], by=by)
+        save_answers(job=row.job, answers=[(*_place(row), WHOLE_ROW, reply)], by=by)
         return 1
     problem = next((p for p in row.problems if p["cell"] == cell), None)
     if problem is None:
@@ -103,7 +103,7 @@ def answer(*, row: JobRow, cell: str, reply: str, alike: bool, by: Author) -> in
     if alike:
         return answer_everywhere(job=row.job, question=problem["question"], reply=reply, by=by)
     validate_reply(row.sheet.register, problem, reply, _years_by_field(row))
-    keep_answers(job=row.job, answers=[(*_place(row), cell, reply)], by=by)
+    save_answers(job=row.job, answers=[(*_place(row), cell, reply)], by=by)
     return 1
 
 

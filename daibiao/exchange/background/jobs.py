@@ -20,9 +20,9 @@ from daibiao.places.models import Township
 from daibiao.reading.headings import Heading
 from daibiao.registers.author import Author
 
-MOST_FILES = 200
-LARGEST_FILE = 100 * 1024 * 1024
-LARGEST_UPLOAD = 300 * 1024 * 1024
+MAX_FILES = 200
+MAX_FILE_BYTES = 100 * 1024 * 1024
+MAX_UPLOAD_BYTES = 300 * 1024 * 1024
 
 
 class NotUploaded(Refused):
@@ -79,12 +79,12 @@ def start(
 def check_upload_limits(uploads: Sequence[Upload]) -> None:
     if not uploads:
         raise NotUploaded("还没有选文件。请选一个或几个表格，或者整个文件夹。")
-    if len(uploads) > MOST_FILES:
-        raise NotUploaded(f"一次最多 {MOST_FILES} 个文件，这次选了 {len(uploads)} 个，请分几次。")
-    large = [upload.name for upload in uploads if upload.size > LARGEST_FILE]
+    if len(uploads) > MAX_FILES:
+        raise NotUploaded(f"一次最多 {MAX_FILES} 个文件，这次选了 {len(uploads)} 个，请分几次。")
+    large = [upload.name for upload in uploads if upload.size > MAX_FILE_BYTES]
     if large:
         raise NotUploaded(f"{'、'.join(large)} 超过 100 MB。请拆成几个文件，别的文件可以照常导入。")
-    if sum(upload.size for upload in uploads) > LARGEST_UPLOAD:
+    if sum(upload.size for upload in uploads) > MAX_UPLOAD_BYTES:
         raise NotUploaded("这些文件合起来超过 300 MB，请分几次导入。")
 
 
@@ -96,7 +96,7 @@ def _store_uploads(name: str, uploads: Sequence[Upload]) -> list[list[Any]]:
             continue
         shown = _unique_name(upload.name[-200:], taken)
         taken.add(shown)
-        stored.append((shown, folder / jobfiles.keep(name, upload.chunks())[0]))
+        stored.append((shown, folder / jobfiles.store_upload(name, upload.chunks())[0]))
     return [
         [shown, path.name, path.stat().st_size] for shown, path in expand_archives(stored, folder)
     ]
@@ -118,7 +118,7 @@ def enqueue(job: ImportJob, work: Task[[int], None]) -> ImportJob:
     return job
 
 
-def look_again(*, job: ImportJob, by: Author) -> ImportJob:
+def refresh_preview(*, job: ImportJob, by: Author) -> ImportJob:
     """Queue a new preview, which covers all answers given until it runs."""
     by.must_write(job.township_id)
     return enqueue(job, tasks.look)
@@ -160,7 +160,7 @@ def stop(*, job: ImportJob, by: Author) -> ImportJob:
 
 
 @transaction.atomic
-def keep_answers(*, job: ImportJob, answers: Iterable[Sequence[Any]], by: Author) -> int:
+def save_answers(*, job: ImportJob, answers: Iterable[Sequence[Any]], by: Author) -> int:
     """Store answers as [file, sheet, row, cell, reply]; a later one for a cell wins."""
     by.must_write(job.township_id)
     locked = ImportJob.objects.select_for_update().get(pk=job.pk)
@@ -192,9 +192,9 @@ class SheetMapping:
     others: Sequence[Heading] = ()
 
 
-def name_several(*, job: ImportJob, said: Iterable[SheetMapping], by: Author) -> ImportJob:
+def map_sheets(*, job: ImportJob, mappings: Iterable[SheetMapping], by: Author) -> ImportJob:
     """Remember the mappings of several sheets, and preview again once."""
-    for mapping in said:
+    for mapping in mappings:
         learn(
             township=job.township,
             register=mapping.register,
@@ -205,13 +205,13 @@ def name_several(*, job: ImportJob, said: Iterable[SheetMapping], by: Author) ->
     return _restart_preview(job)
 
 
-def of_year(*, job: ImportJob, year: int, by: Author) -> ImportJob:
+def change_year(*, job: ImportJob, year: int, by: Author) -> ImportJob:
     """Change the job's year and preview again. Raises NotAllowed, NotNow."""
     by.must_write(job.township_id)
     return _restart_preview(job, year=year)
 
 
-def pass_over(*, sheet: JobSheet, by: Author) -> ImportJob:
+def skip_sheet(*, sheet: JobSheet, by: Author) -> ImportJob:
     """Leave a sheet out of this import."""
     by.must_write(sheet.job.township_id)
     job = sheet.job
@@ -225,17 +225,17 @@ def pass_over(*, sheet: JobSheet, by: Author) -> ImportJob:
     return job
 
 
-def go_on(*, job: ImportJob, by: Author) -> None:
+def defer_unknown_sheets(*, job: ImportJob, by: Author) -> None:
     """Continue without the unrecognised sheets. Raises NotAllowed."""
     by.must_write(job.township_id)
     jobfiles.mark_deferred(job.folder)
     ImportJob.objects.filter(pk=job.pk, state=JobState.ASKING).update(state=JobState.READY)
 
 
-def pass_over_for_ever(*, sheet: JobSheet, headings: list[Heading], by: Author) -> ImportJob:
+def skip_sheet_always(*, sheet: JobSheet, headings: list[Heading], by: Author) -> ImportJob:
     """Import neither this sheet nor others with its headings, until somebody says otherwise."""
     leave_out(township=sheet.job.township, headings=headings, by=by)
-    return pass_over(sheet=sheet, by=by)
+    return skip_sheet(sheet=sheet, by=by)
 
 
 def open_sheets(job: ImportJob) -> list[JobSheet]:

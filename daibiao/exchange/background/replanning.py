@@ -9,7 +9,7 @@ from contextlib import suppress
 from django.db import transaction
 from django.db.models import F
 
-from daibiao.exchange.background.jobs import NotNow, Upload, look_again, start
+from daibiao.exchange.background.jobs import NotNow, Upload, refresh_preview, start
 from daibiao.exchange.drafting.context import ImportContext
 from daibiao.exchange.editing.changes import PlanEditor
 from daibiao.exchange.explained.code_tables import expand_codes, may_define_codes
@@ -70,7 +70,7 @@ def change_plan(
         others = [p for p in locked.plans if (p["file"], p["sheet"]) != (plan.file, plan.sheet)]
         plans = [*dump_plans([plan]), *others]
         ImportJob.objects.filter(pk=job.pk).update(plans=plans, answered=F("answered") + 1)
-    look_again(job=job, by=by)
+    refresh_preview(job=job, by=by)
     return next((at for at, one in enumerate(plan.tables) if one is editor.table), 0)
 
 

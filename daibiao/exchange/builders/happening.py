@@ -25,7 +25,12 @@ from daibiao.exchange.builders.roll_calls import (
 )
 from daibiao.exchange.drafting.drafts import Draft
 from daibiao.people.models import Person
-from daibiao.reading.known.happenings import Happenings, alike, is_congress, session_number
+from daibiao.reading.known.happenings import (
+    EventLookup,
+    are_similar_titles,
+    is_congress,
+    session_number,
+)
 from daibiao.reading.known.spelling import plain
 from daibiao.reading.values import as_text, last_of
 from daibiao.registers.standing import Standing
@@ -138,7 +143,7 @@ def activity_event(resolved: ResolvedLine) -> tuple[Event, Draft, bool]:
     )
     existing = existing or find_roll_call_event(resolved, row)
     event, draft = _draft_event(resolved, row, existing, fills=other is not None)
-    happenings.already_told.add((id(event), "activity"))
+    happenings.already_recorded.add((id(event), "activity"))
     resolved.context.organisers.setdefault(
         resolved.context.uid(event) or 0, resolved.text("organiser")
     )
@@ -182,7 +187,7 @@ def build_event(resolved: ResolvedLine, kind: EventKind, title: str) -> Event:
 
 
 def _find_duplicate(
-    happenings: Happenings, row: Event, resolved: ResolvedLine, deputy: Person | None
+    happenings: EventLookup, row: Event, resolved: ResolvedLine, deputy: Person | None
 ) -> Event | None:
     """An event of the same kind that this line repeats."""
     for event in happenings.on(row.held_on, EventKind(row.kind)):
@@ -222,7 +227,7 @@ def _same_place(event: Event, row: Event) -> bool:
     return plain(event.place) == plain(row.place)
 
 
-def _find_activity(happenings: Happenings, row: Event) -> Event | None:
+def _find_activity(happenings: EventLookup, row: Event) -> Event | None:
     """Return an unclaimed activity that records this training or inspection, or None."""
     event = happenings.titled(row.held_on, row.title, EventKind.ACTIVITY)
     if event is None or event.standing != row.standing:
@@ -230,11 +235,13 @@ def _find_activity(happenings: Happenings, row: Event) -> Event | None:
     return event
 
 
-def _find_attendance_event(happenings: Happenings, row: Event) -> Event | None:
+def _find_attendance_event(happenings: EventLookup, row: Event) -> Event | None:
     """Return an event known so far only from an attendance list, or None."""
     also = (EventKind.SESSION,) if row.kind == EventKind.SESSION else ()
     for event in happenings.on(row.held_on, EventKind.OTHER, *also):
-        if alike(event.title, row.title) or (is_congress(event.title) and is_congress(row.title)):
+        if are_similar_titles(event.title, row.title) or (
+            is_congress(event.title) and is_congress(row.title)
+        ):
             return event
     undated = happenings.numbered(row.title, EventKind.OTHER)
     if undated is None and also:
@@ -251,7 +258,7 @@ def has_no_day(event: Event) -> bool:
     return day is None or (event.month_only and (day.month, day.day) == (1, 1))
 
 
-def _find_training_or_inspection(happenings: Happenings, row: Event, kind: str) -> Event | None:
+def _find_training_or_inspection(happenings: EventLookup, row: Event, kind: str) -> Event | None:
     """The training or inspection of that day that has no activity yet."""
     free = [
         event
@@ -262,7 +269,7 @@ def _find_training_or_inspection(happenings: Happenings, row: Event, kind: str) 
     if titled is not None and titled in free:
         return titled
     placed = [event for event in free if _same_place(event, row)]
-    free = [e for e in placed if (id(e), "activity") not in happenings.already_told]
+    free = [e for e in placed if (id(e), "activity") not in happenings.already_recorded]
     return free[0] if len(free) == 1 and row.standing == Standing.CONFIRMED else None
 
 

@@ -22,7 +22,7 @@ from daibiao.households.kinds.pairings import Pairing
 from daibiao.households.kinds.visits import Visit
 from daibiao.lib import amounts
 from daibiao.lib.names import households_in
-from daibiao.reading.lines import NTH
+from daibiao.reading.lines import ITEM_INDEX_FACT
 from daibiao.reading.values import as_text
 from daibiao.registers.standing import Standing
 
@@ -74,7 +74,7 @@ def build_visits(resolved: ResolvedLine) -> list[Draft]:
 def _build_visit(resolved: ResolvedLine, head: str) -> Visit:
     """Return a visit; undated visits within one month get distinct days."""
     row = cast(Visit, build_linked_row(resolved, Visit, head=head))
-    nth = resolved.facts.get(NTH, 1)
+    nth = resolved.facts.get(ITEM_INDEX_FACT, 1)
     if row.month_only and row.visited_on and 1 < nth <= SHORTEST_MONTH_DAYS:
         row.visited_on = row.visited_on.replace(day=nth)
     return row

@@ -11,7 +11,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from daibiao.activities.models import Activity
-from daibiao.catalogue.planned import book_of
+from daibiao.catalogue.planned import match_register
 from daibiao.congress.models import Session
 from daibiao.events.models import Attendance, Event, EventKind, Presence
 from daibiao.exchange.builders.common import ResolvedLine
@@ -19,8 +19,8 @@ from daibiao.exchange.drafting.context import ImportContext, load_sources
 from daibiao.exchange.drafting.drafts import Draft
 from daibiao.exchange.layouts.matrix import FROM_MATRIX
 from daibiao.exchange.models import ImportedRow
-from daibiao.reading.choosing import choose
-from daibiao.reading.known.happenings import alike, is_congress
+from daibiao.reading.choosing import match_choice_codes
+from daibiao.reading.known.happenings import are_similar_titles, is_congress
 from daibiao.registers.standing import Standing
 
 COUNT_FIELD_BY_PRESENCE = {Presence.PRESENT: "present", Presence.ABSENT: "absent"}
@@ -105,14 +105,14 @@ def _owns_event(call: RollCall, context: ImportContext) -> bool:
 
 def activity_kind(title: str) -> str | None:
     """The kind of activity that a heading names; None where it names a meeting, or nothing."""
-    slug = book_of(title)
+    slug = match_register(title)
     if (
         slug not in ACTIVITY_KIND_BY_REGISTER
         or is_congress(title)
         or (not slug and _MEETING.search(title))
     ):
         return None
-    codes = choose("ActivityKind", title)
+    codes = match_choice_codes("ActivityKind", title)
     return ACTIVITY_KIND_BY_REGISTER[slug] or (
         codes[0] if len(codes) == 1 else "" if slug else None
     )
@@ -166,9 +166,9 @@ def find_roll_call_event(resolved: ResolvedLine, row: Event) -> Event | None:
     unclaimed = [
         event
         for event in happenings.on(row.held_on, EventKind.ACTIVITY)
-        if (id(event), "activity") not in happenings.already_told and _is_from_roll_call(event)
+        if (id(event), "activity") not in happenings.already_recorded and _is_from_roll_call(event)
     ]
-    same = [event for event in unclaimed if alike(event.title, row.title)]
+    same = [event for event in unclaimed if are_similar_titles(event.title, row.title)]
     return next(iter(same or (unclaimed if len(unclaimed) == 1 else ())), None)
 
 

@@ -11,8 +11,8 @@ from daibiao.exchange.drafting.drafts import Draft
 from daibiao.lib.when import Month
 from daibiao.people.kinds.mandates import Level, Sex
 from daibiao.people.models import Mandate, MandateChange, Person
-from daibiao.reading.choosing import levels as levels_in
-from daibiao.reading.lines import SAID_OVER, Name, Page
+from daibiao.reading.choosing import parse_congress_levels as levels_in
+from daibiao.reading.lines import INHERITED_FIELDS_FACT, Name, Page
 from daibiao.reading.values import first_of
 
 _SEX = re.compile(r"(?<![^，,、；;\s])[男女](?![^，,、；;\s])")  # 谭凤霞（女，苗族）
@@ -49,7 +49,7 @@ def _draft_person(resolved: ResolvedLine) -> tuple[Person, Draft]:
     name = resolved.get("person__name")
     values["name"] = name.text if isinstance(name, Name) else str(name)
     # （女） after a name overrides 未注明者均为男性 above the table
-    from_title = "person__sex" in resolved.facts.get(SAID_OVER, ())
+    from_title = "person__sex" in resolved.facts.get(INHERITED_FIELDS_FACT, ())
     may_override = from_title or not values.get("sex")
     if isinstance(name, Name) and may_override and (sex := _SEX.search(name.note)):
         values["sex"] = Sex.FEMALE if sex[0] == "女" else Sex.MALE

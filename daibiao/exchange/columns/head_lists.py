@@ -18,8 +18,8 @@ from daibiao.lib.names import read_names
 from daibiao.lib.surnames import is_named_like_them, may_be_names
 from daibiao.lib.tidy import is_nothing, squeezed
 from daibiao.reading.headings import Heading
-from daibiao.reading.lines import AMONG_NAMES, Line, Page, RowKind, Standing
-from daibiao.reading.subjects import named_by
+from daibiao.reading.lines import NAME_COLUMNS_FACT, Line, Page, RowKind, Standing
+from daibiao.reading.subjects import registers_named_by
 
 ATTENDANCE = BY_SLUG["attendance"]
 DUE = "due"
@@ -86,7 +86,7 @@ class HeadcountTable:
                     row[column] if column < len(row) else "", presence
                 ):
                     values = event | {"person": person, "presence": how}
-                    facts = {AMONG_NAMES: frozenset({"person"})}
+                    facts = {NAME_COLUMNS_FACT: frozenset({"person"})}
                     yield Line(ATTENDANCE.code, line.row, values, places, facts=facts)
 
     def _cells(self, row: Sequence[Any]) -> dict[str, list[Any]]:
@@ -177,7 +177,7 @@ def headcount_page(
     """Return the attendance page that the table yields, or None for any other table."""
     if match.kind.slug == ATTENDANCE.slug and not match.matrix:
         return _group_counts_page(page, match, rows) or _named_attendance_page(page, match, rows)
-    is_about = _ATTENDANCE_TITLE.search(title) or ATTENDANCE.slug in named_by(title)
+    is_about = _ATTENDANCE_TITLE.search(title) or ATTENDANCE.slug in registers_named_by(title)
     if match.kind.slug not in HAPPENINGS or match.matrix or not is_about:
         return None
     columns: dict[str, list[int]] = {name: [] for name, _ in _ROLE_PATTERNS}

@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from daibiao.exchange.columns.rules import RuleSet
-from daibiao.reading.books import REMARK, SEQ, BookKind, Field
+from daibiao.reading.books import REMARK, SEQ, Field, RegisterSchema
 from daibiao.reading.headings import Heading
 from daibiao.reading.housekeeping import is_needless
 from daibiao.reading.lines import Line
@@ -32,7 +32,7 @@ class Match:
     `content_columns` are not read, but a value there makes its row a record.
     """
 
-    kind: BookKind
+    kind: RegisterSchema
     columns: dict[str, int] = dataclasses.field(default_factory=dict)
     headings: dict[str, Heading] = dataclasses.field(default_factory=dict)
     rest: list[Heading] = dataclasses.field(default_factory=list)

@@ -35,13 +35,13 @@ from daibiao.lib.tidy import squeezed
 from daibiao.reading import cells
 from daibiao.reading.books import Field
 from daibiao.reading.clauses import clauses_of
-from daibiao.reading.colloquial import answered
+from daibiao.reading.colloquial import formalize_heading
 from daibiao.reading.likeness import is_due
-from daibiao.reading.lines import Book
+from daibiao.reading.lines import WorkbookContext
 from daibiao.reading.spelling import plain
-from daibiao.reading.subjects import mentioned_in
-from daibiao.reading.synonyms import in_usual_words
-from daibiao.reading.terms import within
+from daibiao.reading.subjects import registers_mentioned_in
+from daibiao.reading.synonyms import with_standard_synonyms
+from daibiao.reading.terms import find_reply_period
 from daibiao.registers.columns import Kind
 
 _SECTION = re.compile(r"[（(]?[一二三四五六七八九十]+[、)）.．]")
@@ -73,7 +73,7 @@ _EVENT_WORD = re.compile(r"次会议|人代会|培训|视察|调研|执法检查
 _DATES = (Kind.DATE, Kind.MONTH)
 
 
-def parse_surroundings(place: TableRegion, match: Match, book: Book) -> dict[str, Any]:
+def parse_surroundings(place: TableRegion, match: Match, book: WorkbookContext) -> dict[str, Any]:
     """Return the field values that the text around a table gives every row."""
     above = place.sheet.rows[place.above : place.header.row]
     values = parse_title(match.kind, place.title, place.tab, book)
@@ -130,7 +130,7 @@ def home_of_sheet(match: Match, place: TableRegion) -> dict[str, str]:
 
 
 def parse_text_above(
-    match: Match, above: Sequence[Sequence[Any]], tab: str, book: Book
+    match: Match, above: Sequence[Sequence[Any]], tab: str, book: WorkbookContext
 ) -> dict[str, Any]:
     """Return values for the fields without a column, and `_month` if the title names one."""
     values = dict(parse_labelled_values(match, above, book))
@@ -163,28 +163,28 @@ def parse_text_above(
 
 def _deadlines_above(match: Match, above: Sequence[Sequence[Any]]) -> Iterator[tuple[str, Any]]:
     texts = [squeezed(cell) for row in above for cell in row if isinstance(cell, str)]
-    term = next(filter(None, map(within, texts)), None)
+    term = next(filter(None, map(find_reply_period, texts)), None)
     due = [f.name for f in _unassigned_fields(match) if f.kind is Kind.DATE and is_due(f.heading)]
     if term and len(due) == 1:
         yield due[0], term
 
 
 def parse_dates_above(
-    match: Match, above: Sequence[Sequence[Any]], book: Book
+    match: Match, above: Sequence[Sequence[Any]], book: WorkbookContext
 ) -> Iterator[tuple[str, Any]]:
     """Yield (field, date) for steps dated above the table: 1月22日统一交办."""
     texts = [cell for row in above for cell in row if isinstance(cell, str)]
     days = [field for field in _unassigned_fields(match) if field.kind is Kind.DATE]
     for clause in (part for text in texts for part in clauses_of(_BRACKETED.sub("", text))):
         for question, answer in clause.answers:
-            labels = {plain(question), answered(plain(question))}
+            labels = {plain(question), formalize_heading(plain(question))}
             field = next((field for field in days if labels & field.words), None)
             if field is not None and (day := parse_date_text(answer, book.year)) is not None:
                 yield field.name, day
 
 
 def parse_labelled_values(
-    match: Match, above: Sequence[Sequence[Any]], book: Book
+    match: Match, above: Sequence[Sequence[Any]], book: WorkbookContext
 ) -> Iterator[tuple[str, Any]]:
     """Values that labels over a table give every row: 发放时间：2025年1月10日, not 填报时间."""
     days = []  # 开会日期 over who was paid for it
@@ -255,7 +255,7 @@ def _parse_value(field: Field, label: str, text: Any, year: int) -> Any:
         return parse_date_text(text, year)
     if field.kind is Kind.MONEY and isinstance(text, str):
         text = _RATE_WORDS.sub("", text)  # 标准：每人每天80元
-    reading = cells.reader(field, label)(text)
+    reading = cells.cell_parser_for(field, label)(text)
     return None if reading.flaw else reading.value
 
 
@@ -279,7 +279,7 @@ def _texts_without_filing_date(row: Sequence[Any]) -> Iterator[str]:
         label = plain(value)
 
 
-def village_in(match: Match, text: str, book: Book) -> dict[str, Any]:
+def village_in(match: Match, text: str, book: WorkbookContext) -> dict[str, Any]:
     """The village whose sheet it is, where the rows have no column for it."""
     fields = [field.name for field in _unassigned_fields(match) if field.kind is Kind.VILLAGE]
     words = text.split()
@@ -290,11 +290,15 @@ def village_in(match: Match, text: str, book: Book) -> dict[str, Any]:
 def _person_from_tab(match: Match, tab: str) -> dict[str, Any]:
     """The deputy after whom a sheet is named, where its rows have no column for one."""
     fields = [field.name for field in _unassigned_fields(match) if field.kind is Kind.PERSON]
-    name = read_name(tab) if fields and not mentioned_in(in_usual_words(tab)) else None
+    name = (
+        read_name(tab)
+        if fields and not registers_mentioned_in(with_standard_synonyms(tab))
+        else None
+    )
     return {fields[0]: name} if name and len(fields) == 1 and may_be_a_name(name.text) else {}
 
 
-def _deputy_in_title(title: str, book: Book) -> str:
+def _deputy_in_title(title: str, book: WorkbookContext) -> str:
     """Return the deputy's name in 石盘村代表罗秀兰2025年走访记录, or ""."""
     bare = squeezed(title).removeprefix(book.town)
     village = next((name for name in book.villages if bare.startswith(name)), "")

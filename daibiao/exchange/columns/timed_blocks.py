@@ -14,7 +14,7 @@ from daibiao.exchange.tables.times import text_after_period
 from daibiao.exchange.tables.title_dates import day_in
 from daibiao.lib import dates
 from daibiao.reading.cells import as_text
-from daibiao.reading.choosing import yes_no
+from daibiao.reading.choosing import parse_yes_no
 from daibiao.reading.headings import Heading
 from daibiao.reading.spelling import plain
 
@@ -87,7 +87,7 @@ def _group_by_year(
     ):
         return []
     dated = sum(bool(dates.read(text).days) for text in days) >= MIN_DATED_SHARE * len(days)
-    if not texts or not (dated if days else all(map(yes_no, texts))):
+    if not texts or not (dated if days else all(map(parse_yes_no, texts))):
         return []
     return [(h.text, [replace(h, text=_DAY, parent="")]) for h, _ in times]
 

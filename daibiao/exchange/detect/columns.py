@@ -38,9 +38,9 @@ from daibiao.exchange.plan.model import (
 )
 from daibiao.exchange.tables.same_headings import sibling_rows
 from daibiao.lib.surnames import may_be_a_name
-from daibiao.reading.books import SEQ, BookKind, by_code
+from daibiao.reading.books import SEQ, RegisterSchema, schemas_by_code
 from daibiao.reading.headings import Heading
-from daibiao.reading.lines import Book
+from daibiao.reading.lines import WorkbookContext
 from daibiao.reading.spelling import plain
 
 Blocks = Literal["none", "beside", "timed"]
@@ -69,7 +69,7 @@ def complete(source: PreparedSheet, plan: TablePlan) -> TablePlan:
     """Return the plan with all that it leaves open detected. Raises PlanError."""
     if plan.status != "read" or not plan.has_columns or not plan.register:
         return plan
-    kind = by_code()[plan.register]
+    kind = schemas_by_code()[plan.register]
     if plan.presets is None:
         plan, table, _ = _detect_presets(source, plan)
     else:
@@ -109,7 +109,7 @@ def _detect_rules(source: PreparedSheet, plan: TablePlan, table: Shaped) -> Tabl
 
 def _detect_presets(
     source: PreparedSheet, plan: TablePlan
-) -> tuple[TablePlan, Shaped, BookKind | None]:
+) -> tuple[TablePlan, Shaped, RegisterSchema | None]:
     """Return the plan with its presets, the reshaped table, and the register of its splits."""
     table, hints = cut_table(source, plan), source.book.hints
     headings = table.place.header.headings
@@ -121,7 +121,7 @@ def _detect_presets(
     presets = PRESET_LABELS.keys() - {*plan.disabled}
     protected = list(headings) if plan.steps else protected
     table = reshape(table, source.book, presets, protected)
-    splits, kind = detect_splits(table, hints, by_code().get(register))
+    splits, kind = detect_splits(table, hints, schemas_by_code().get(register))
     split = split_sentences(table, splits)
     allowed = SPLIT_CLAUSES in presets and plan.header_size
     if allowed and all(heading in split.place.header.headings for heading in protected):
@@ -129,7 +129,9 @@ def _detect_presets(
     return replace(plan, presets=table.presets, splits=splits), table, None
 
 
-def _choose_register(table: Shaped, kind: BookKind | None, book: Book) -> tuple[Blocks, Choice]:
+def _choose_register(
+    table: Shaped, kind: RegisterSchema | None, book: WorkbookContext
+) -> tuple[Blocks, Choice]:
     written = table.before_presets
     unchanged = written.headings == table.place.header.headings
     rows = table.place.body + (sibling_rows(written, book) if unchanged else [])
@@ -146,7 +148,9 @@ def _choose_register(table: Shaped, kind: BookKind | None, book: Book) -> tuple[
     return "none", choose("none")
 
 
-def _column_plans(table: Shaped, plan: TablePlan, first: Match, book: Book) -> Iterator[ColumnPlan]:
+def _column_plans(
+    table: Shaped, plan: TablePlan, first: Match, book: WorkbookContext
+) -> Iterator[ColumnPlan]:
     """Yield the use of every column; `first` is the match of the first block."""
     parts, rows = table.parts(plan.blocks), table.place.body
     matches = [first, *(match_as(first.kind, p.headings, rows, book.hints) for p in parts[1:])]

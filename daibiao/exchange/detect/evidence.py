@@ -10,10 +10,10 @@ from itertools import islice
 from daibiao.catalogue import BY_CODE
 from daibiao.exchange.execute.rewrites import PreparedSheet
 from daibiao.exchange.plan.model import TablePlan
-from daibiao.reading.books import kind_of
+from daibiao.reading.books import register_schema
 from daibiao.reading.lines import Line, Name, Page
 from daibiao.reading.spelling import plain
-from daibiao.reading.subjects import count_subjects, named_by
+from daibiao.reading.subjects import count_subjects, registers_named_by
 from daibiao.registers.columns import Kind
 
 IMPORT_IT = "是人大的台账，导入"
@@ -114,7 +114,7 @@ def _ownership_doubts(
 
 def _has_support(source: PreparedSheet, plan: TablePlan, around: str, roster: Roster) -> bool:
     """Return whether the cells, an earlier answer or the wording support the register."""
-    kind = kind_of(plan.register or "")
+    kind = register_schema(plan.register or "")
     body = source.sheet.rows[plan.first_row - 1 : plan.last_row][:SAMPLE_LINES]
     texts = {cell for row in body for cell in row if isinstance(cell, str)}
     if _names_congress(" ".join(texts)) or any(c.origin == "user" for c in plan.columns):
@@ -125,7 +125,7 @@ def _has_support(source: PreparedSheet, plan: TablePlan, around: str, roster: Ro
         return True
     subjects = count_subjects(plain(column.name) for column in plan.columns)
     by_headings = not plan.fingerprint.title and subjects[kind.slug] > 1
-    return kind.slug not in GENERIC or kind.slug in named_by(around) or by_headings
+    return kind.slug not in GENERIC or kind.slug in registers_named_by(around) or by_headings
 
 
 def _names_congress(text: str) -> bool:
@@ -159,7 +159,7 @@ def is_minor(line: Line, year: int) -> bool:
 
 
 def _overruled_headings(plan: TablePlan) -> Iterator[str]:
-    kind = kind_of(plan.register or "")
+    kind = register_schema(plan.register or "")
     by_heading = {field.heading: field for field in kind.fields}
     for column in plan.columns:
         named, used = by_heading.get(column.name), kind.field(column.use)

@@ -10,10 +10,10 @@ from daibiao.exchange.detect.scoring.matching import match_as
 from daibiao.exchange.splitting.logbook import ON_DUTY, OPINIONS, RECEPTIONS, VISITOR_COUNT_HEADING
 from daibiao.exchange.tables.fitting import sample_column
 from daibiao.lib import amounts
-from daibiao.reading.books import by_code
+from daibiao.reading.books import schemas_by_code
 from daibiao.reading.headings import Heading
 from daibiao.reading.hints import Hints
-from daibiao.reading.subjects import named_by
+from daibiao.reading.subjects import registers_named_by
 
 _DAY = "event__held_on"
 _OPINION_FIELDS = {"received_on", "speaker", "content"}
@@ -32,7 +32,9 @@ def detect_log(
     if match.kind.code not in (OPINIONS, RECEPTIONS) or _is_only_opinions(match, title):
         return None
     is_receptions = match.kind.code == RECEPTIONS
-    other = match_as(by_code()[OPINIONS if is_receptions else RECEPTIONS], headings, rows, hints)
+    other = match_as(
+        schemas_by_code()[OPINIONS if is_receptions else RECEPTIONS], headings, rows, hints
+    )
     opinions, receptions = (other, match) if is_receptions else (match, other)
     has_fields = opinions.columns.keys() >= _OPINION_FIELDS and _DAY in receptions.columns
     if (
@@ -43,7 +45,7 @@ def detect_log(
         return None
     of_open_days = (
         match.kind.code == RECEPTIONS
-        or receptions.kind.slug in named_by(title)
+        or receptions.kind.slug in registers_named_by(title)
         or _is_grouped_by_day(rows, receptions)
     )
     on_duty = of_open_days and ON_DUTY & receptions.columns.keys()
@@ -66,7 +68,7 @@ def _is_only_opinions(match: Match, title: str) -> bool:
     if (
         match.kind.code != OPINIONS
         or match.unknown_headings
-        or named_by(title) != {match.kind.slug}
+        or registers_named_by(title) != {match.kind.slug}
     ):
         return False
     return not any(

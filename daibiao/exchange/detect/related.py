@@ -13,11 +13,11 @@ from daibiao.exchange.detect.scoring.matching import match_as
 from daibiao.exchange.execute.pages import PageBuilder
 from daibiao.exchange.plan.model import RelatedPlan
 from daibiao.exchange.splitting.selection import ACTIVITIES, SESSIONS, TITLE, is_session, word_at
-from daibiao.reading.books import by_code
-from daibiao.reading.choosing import choose
+from daibiao.reading.books import schemas_by_code
+from daibiao.reading.choosing import match_choice_codes
 from daibiao.reading.headings import Heading
 from daibiao.reading.known.happenings import is_congress
-from daibiao.reading.subjects import named_by
+from daibiao.reading.subjects import registers_named_by
 from daibiao.registers.columns import Kind
 
 ROSTER = "G01"
@@ -42,11 +42,11 @@ def detect_related(builder: PageBuilder) -> Iterator[tuple[RelatedPlan, Match]]:
     column, registers = _registers_by_word(primary, rows)
     for code in sorted(registers.keys() - {primary.kind.code}):
         plan = RelatedPlan(code, "moved", column=names[column], words=sorted(registers[code]))
-        yield plan, match_as(by_code()[code], headings, rows, hints)
+        yield plan, match_as(schemas_by_code()[code], headings, rows, hints)
     if registers:
         return
     if code := _other_events(builder, primary, rows):
-        other = match_as(by_code()[code], headings, rows, hints)
+        other = match_as(schemas_by_code()[code], headings, rows, hints)
         yield RelatedPlan(code, "by_title"), _share_columns(primary, other)
     for match, words in embedded_registers(primary, headings, rows):
         plan = RelatedPlan(match.kind.code, "copied" if words else "named", words=sorted(words))
@@ -85,7 +85,7 @@ def _registers_by_word(
             continue
         words_by_slug: dict[str, set[str]] = {}
         for word in set(words):
-            slugs = {"sessions"} if is_congress(word) else named_by(word) & _MIXED
+            slugs = {"sessions"} if is_congress(word) else registers_named_by(word) & _MIXED
             words_by_slug.setdefault(min(slugs) if len(slugs) == 1 else "", set()).add(word)
         unnamed = sum(words.count(word) for word in words_by_slug.pop("", ()))
         if (
@@ -120,7 +120,7 @@ def embedded_registers(
         return
     if outer.kind.code == ROSTER and "group" in outer.columns:
         groups = _without_mandate_end(
-            _without_guesses(match_as(by_code()[GROUPS], headings, rows), outer)
+            _without_guesses(match_as(schemas_by_code()[GROUPS], headings, rows), outer)
         )
         if groups.columns.get("part", -1) not in {-1, *outer.columns.values()}:
             yield groups, frozenset()
@@ -133,9 +133,11 @@ def embedded_registers(
             words = {
                 word
                 for word in words_there
-                if choose(field.choices, word) == (register.second.kind,)
+                if match_choice_codes(field.choices, word) == (register.second.kind,)
             }
-            secondary = match_as(by_code()[register.code], headings, rows) if words else None
+            secondary = (
+                match_as(schemas_by_code()[register.code], headings, rows) if words else None
+            )
             match = _without_guesses(secondary, outer) if secondary else None
             if (
                 match
@@ -168,6 +170,8 @@ def _reads_more_columns(match: Match, outer: Match) -> bool:
 def _assign_kind_column(match: Match, heading: Heading, words: set[str]) -> None:
     """Assign the kind column to the first free choice field that knows all its words."""
     for field in match.open:
-        if field.kind is Kind.CHOICE and all(choose(field.choices, word) for word in words):
+        if field.kind is Kind.CHOICE and all(
+            match_choice_codes(field.choices, word) for word in words
+        ):
             match.assign(field, heading, 0.0)
             return

@@ -16,9 +16,9 @@ from daibiao.exchange.execute.shaping import Shaped, split_sentences
 from daibiao.exchange.plan.model import SentenceSplit
 from daibiao.exchange.reshaping.sentences import HOW_MANY, RESULT, WHETHER
 from daibiao.exchange.tables.headers import is_known
-from daibiao.reading.books import REMARK, BookKind, fields_named
+from daibiao.reading.books import REMARK, RegisterSchema, fields_named
 from daibiao.reading.clauses import AnsweringClause, clauses_of
-from daibiao.reading.colloquial import asks
+from daibiao.reading.colloquial import is_colloquial
 from daibiao.reading.headings import Heading
 from daibiao.reading.hints import Hints
 from daibiao.reading.spelling import plain
@@ -36,8 +36,8 @@ _WHEN = "哪天"
 
 
 def detect_splits(
-    table: Shaped, hints: Hints, kind: BookKind | None
-) -> tuple[list[SentenceSplit], BookKind | None]:
+    table: Shaped, hints: Hints, kind: RegisterSchema | None
+) -> tuple[list[SentenceSplit], RegisterSchema | None]:
     """Return the splits and the register for which they were chosen; `kind`, if that is given."""
     if not (splits := _candidates(table)):
         return [], None
@@ -143,7 +143,7 @@ def _is_narrative(rows: Sequence[Sequence[Any]], heading: Heading) -> bool:
     multi_answer = sum(
         len({q for c in clauses_of(text) for q, _ in c.answers}) > 1 for text in texts
     )
-    return asks(plain(heading.text)) and multi_answer * 2 >= len(texts) > 0
+    return is_colloquial(plain(heading.text)) and multi_answer * 2 >= len(texts) > 0
 
 
 def _pick_narrative(rows: Sequence[Sequence[Any]], headings: Sequence[Heading]) -> Heading | None:

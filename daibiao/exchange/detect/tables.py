@@ -20,7 +20,7 @@ from daibiao.exchange.sheets.sideways import (
     sideways_ranges,
     transpose,
 )
-from daibiao.exchange.tables.election_tables import why_not
+from daibiao.exchange.tables.election_tables import election_skip_reason
 from daibiao.exchange.tables.finding import (
     diary_header,
     end_of,
@@ -49,9 +49,9 @@ def detect(source: PreparedSheet) -> list[TablePlan]:
         return [unread_plan(sheet, source.towns_note, ask=True)]
     headers = find_headers(sheet.rows, source.book.hints)
     title = title_text(sheet.rows, 0, headers[0].row) if headers else ""
-    if reason := why_not(title, source.tab, source.book.called) or obsolete_skip_reason(
-        title, source.tab
-    ):
+    if reason := election_skip_reason(
+        title, source.tab, source.book.called
+    ) or obsolete_skip_reason(title, source.tab):
         return [unread_plan(sheet, reason)]
     is_form = sheet.name in source.book.papers or are_forms(sheet.rows, headers)
     plans = _forms(source) if is_form else []

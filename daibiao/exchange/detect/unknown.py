@@ -13,7 +13,7 @@ from daibiao.exchange.tables.titles import title_text
 from daibiao.exchange.tables.top import top_of
 from daibiao.lib.sheets import Sheet
 from daibiao.reading import hints
-from daibiao.reading.lines import Book, Page
+from daibiao.reading.lines import Page, WorkbookContext
 
 EMPTY = "空表，没有内容"
 HIDDEN = "隐藏的工作表，按旧表处理，没有读入"
@@ -43,11 +43,11 @@ def explain_non_table(sheet: Sheet) -> str:
     return OPTIONS if _OPTION_SHEET_NAME.fullmatch(sheet.name.strip()) and is_short else ""
 
 
-def describe_unknown_sheet(sheet: Sheet, book: Book, tab: str) -> Page:
+def describe_unknown_sheet(sheet: Sheet, book: WorkbookContext, tab: str) -> Page:
     """Return the page of a sheet without a known header, trying its widest row as one."""
     if why := explain_non_table(sheet):
         return Page(sheet.name, None, why)
-    rows = sheet.rows[: hints.TOP]
+    rows = sheet.rows[: hints.MAX_HINTED_HEADER_ROW]
     widest = max(range(len(rows)), key=lambda at: sum(v not in ("", None) for v in rows[at]))
     header = read_header(sheet.rows, widest)
     title = f"{title_text(sheet.rows, 0, widest)} {tab or sheet.name}"
@@ -57,11 +57,11 @@ def describe_unknown_sheet(sheet: Sheet, book: Book, tab: str) -> Page:
     return Page(sheet.name, None, why, top=top_of(sheet), nearest=codes)
 
 
-def is_unwanted(sheet: Sheet, book: Book) -> bool:
+def is_unwanted(sheet: Sheet, book: WorkbookContext) -> bool:
     """Whether a user chose never to import tables with this header."""
     if not book.hints:
         return False
-    headers = find_headers(sheet.rows[: hints.TOP], book.hints)
+    headers = find_headers(sheet.rows[: hints.MAX_HINTED_HEADER_ROW], book.hints)
     return any(book.hints.register(header.headings) == hints.LEFT_OUT for header in headers)
 
 

@@ -21,7 +21,7 @@ from daibiao.people.kinds.mandates import Level
 from daibiao.people.models import Group, HandlingUnit, Mandate, Person
 from daibiao.places.models import Home, Township, Village
 from daibiao.places.queries import period_of
-from daibiao.reading.known.happenings import Happenings
+from daibiao.reading.known.happenings import EventLookup
 from daibiao.reading.known.homes import Homes
 from daibiao.reading.known.people import People
 from daibiao.reading.known.spelling import plain
@@ -96,7 +96,7 @@ class ImportContext:
 
     def _load_events(self) -> None:
         events = list(Event.objects.filter(township=self.township).select_related("home"))
-        self.happenings = Happenings(events)
+        self.happenings = EventLookup(events)
         reports = DeputyReport.objects.filter(event__township=self.township)
         self.reporters: dict[int, int] = dict(reports.values_list("event", "deputy"))
         held_by = Activity.objects.filter(event__township=self.township)

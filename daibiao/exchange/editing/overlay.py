@@ -32,10 +32,10 @@ from daibiao.exchange.plan.model import (
     PlanError,
     TablePlan,
 )
-from daibiao.reading.books import kind_of
+from daibiao.reading.books import register_schema
 from daibiao.reading.lines import Line, RowKind, cell_name
 from daibiao.reading.spelling import plain
-from daibiao.reading.wording import in_words, labels_of
+from daibiao.reading.wording import format_suggestion, labels_of
 from daibiao.registers.columns import Kind
 
 MAX_WORDS = 80
@@ -180,7 +180,7 @@ class Overlay:
         if subject in BY_CODE:
             return BY_CODE[subject].name
         for code in (self.plan.register, *(feed.register for feed in self.plan.feeds)):
-            if code and (own := kind_of(code).field(subject)):
+            if code and (own := register_schema(code).field(subject)):
                 shown = "" if value is None else f"（{format_cell_value(code, subject, value)}）"
                 return f"“{own.heading}”{shown}"
         shown = f"（{value}）" if type(value) in (int, str) else ""
@@ -215,7 +215,7 @@ class Overlay:
             return
         kind, labels = register.column(name).kind, labels_of(register.code, name)
         view.options = (
-            [in_words("", name, flag) for flag in (True, False)]
+            [format_suggestion("", name, flag) for flag in (True, False)]
             if kind is Kind.YES_NO
             else [*labels.values()]
         )

@@ -18,11 +18,11 @@ from daibiao.exchange.merge.questions import KEEP_RECORD
 from daibiao.lib import dates
 from daibiao.lib.tidy import squeezed
 from daibiao.reading import cells
-from daibiao.reading.books import by_code
+from daibiao.reading.books import schemas_by_code
 from daibiao.reading.lines import Line, Name, Problem, Severity, Standing
-from daibiao.reading.neighbours import SUBJECTS
+from daibiao.reading.neighbours import CONTENT_COLUMNS
 from daibiao.reading.wording import FLAGS, labels_of
-from daibiao.reading.years import made, when
+from daibiao.reading.years import to_calendar_date, to_date_or_month
 from daibiao.registers.columns import Kind
 from daibiao.registers.rules import Level
 
@@ -74,7 +74,7 @@ Place = tuple[str, str, int, str]
 WHOLE_ROW = ""  # the cell of an answer that is about the row
 
 
-def everywhere(question: str) -> Place:
+def all_rows_place(question: str) -> Place:
     """The place of an answer that holds for every row with that question."""
     return "", "", 0, question
 
@@ -185,7 +185,12 @@ class Decisions:
         answer = answer or next(
             filter(None, map(self.remembered.get, (mark, word_mark, cell_mark))), ""
         )
-        if not answer and self.accept and word_mark and (line.register, problem.field) in SUBJECTS:
+        if (
+            not answer
+            and self.accept
+            and word_mark
+            and (line.register, problem.field) in CONTENT_COLUMNS
+        ):
             answer = self.fresh.get(word_mark, "")  # a town's own kind is the same in every line
         if not answer and self.accept and problem.suggestion is not None and problem.evidence:
             answer = "按建议"
@@ -243,7 +248,7 @@ _TOTAL_ATTENDED = "attended"
 
 def read_value(reply: str, line: Line, problem: Problem) -> Any:
     """The value that an answer names, read like a cell of its column; None if it cannot be."""
-    kind = by_code()[line.register]
+    kind = schemas_by_code()[line.register]
     column = kind.field(problem.field)
     if column is None:
         return None
@@ -253,10 +258,12 @@ def read_value(reply: str, line: Line, problem: Problem) -> Any:
         year = getattr(first, "year", None)
         if not days or (days[0].year or year) is None:
             return None
-        return when(days[0], days[0].year or int(year or 0)) or made(days[0], 0)
+        return to_date_or_month(days[0], days[0].year or int(year or 0)) or to_calendar_date(
+            days[0], 0
+        )
     if reply in labels_of(line.register, column.name):
         return reply
-    read = cells.reader(column)(
+    read = cells.cell_parser_for(column)(
         dict(zip(FLAGS.get(column.name, ()), "否是", strict=False)).get(reply, reply)
     )
     return None if read.flaw else read.value

@@ -8,8 +8,8 @@ from typing import Any
 from daibiao.exchange.builders.common import ResolvedLine
 from daibiao.lib.dates import Day
 from daibiao.people.kinds.mandates import EndReason
-from daibiao.reading.lines import SAID_OVER
-from daibiao.reading.years import when
+from daibiao.reading.lines import INHERITED_FIELDS_FACT
+from daibiao.reading.years import to_date_or_month
 from daibiao.registers.standing import Standing
 
 ROSTER_SLUG = "deputies"
@@ -62,7 +62,9 @@ def _apply_end_reason(resolved: ResolvedLine, value: Any) -> None:
 def _apply_fate(resolved: ResolvedLine, value: Any) -> None:
     if resolved.register == "suggestions":
         resolved.values.setdefault("fate", value)
-        for name in resolved.facts.get(SAID_OVER, ()):  # 都是3月20日交办的: not what was sent back
+        for name in resolved.facts.get(
+            INHERITED_FIELDS_FACT, ()
+        ):  # 都是3月20日交办的: not what was sent back
             if name in _HANDLING_DATES:
                 resolved.values.pop(name, None)
 
@@ -78,7 +80,7 @@ def complete_date(value: Any, year: int) -> Any:
     """Return a remark's date, in `year` if it names none; None without a month."""
     if not isinstance(value, Day) or value.month is None:
         return None
-    return when(value, value.year or year)
+    return to_date_or_month(value, value.year or year)
 
 
 def _apply_extension(resolved: ResolvedLine, value: Any) -> None:

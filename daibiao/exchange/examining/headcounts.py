@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from daibiao.catalogue import BY_CODE, HAPPENINGS
-from daibiao.reading.known.happenings import alike, is_congress
+from daibiao.reading.known.happenings import are_similar_titles, is_congress
 from daibiao.reading.lines import Line, Severity
 from daibiao.reading.values import as_text, first_of, last_of
 
@@ -102,4 +102,4 @@ class HeadcountIndex:
 
 
 def _is_same_event(title: str, other: str) -> bool:
-    return alike(title, other) or (is_congress(title) and is_congress(other))
+    return are_similar_titles(title, other) or (is_congress(title) and is_congress(other))

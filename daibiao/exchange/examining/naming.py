@@ -15,10 +15,10 @@ from daibiao.lib.names import read_name
 from daibiao.lib.surnames import SURNAMES, sounds_like_a_name
 from daibiao.people.models import Person
 from daibiao.places.models import Village
-from daibiao.reading.choosing import choose
+from daibiao.reading.choosing import match_choice_codes
 from daibiao.reading.departed import DIED
-from daibiao.reading.known.people import NOBODY, FoundPerson, PersonHints, tells_age
-from daibiao.reading.lines import AMONG_NAMES, Name, Severity
+from daibiao.reading.known.people import NOBODY, FoundPerson, PersonHints, is_age_note
+from daibiao.reading.lines import NAME_COLUMNS_FACT, Name, Severity
 from daibiao.reading.values import as_text
 from daibiao.registers.columns import Column
 
@@ -187,7 +187,9 @@ def _match_name_with_village(lookup: Lookup, text: str) -> FoundPerson | None:
 def _is_a_name(lookup: Lookup, column: Column, name: Name) -> bool:
     if sounds_like_a_name(name.text):
         return True
-    return column.field in lookup.line.facts.get(AMONG_NAMES, ()) and is_name_shaped(name.text)
+    return column.field in lookup.line.facts.get(NAME_COLUMNS_FACT, ()) and is_name_shaped(
+        name.text
+    )
 
 
 def _take_role_from_note(lookup: Lookup, name: Name) -> None:
@@ -196,7 +198,7 @@ def _take_role_from_note(lookup: Lookup, name: Name) -> None:
         listed = lookup.line.values.get("members")
         if isinstance(listed, tuple) and len(listed) > 1:
             return  # one member's role does not apply to the whole list
-        codes = choose("GroupPart", name.note)
+        codes = match_choice_codes("GroupPart", name.note)
         if len(codes) == 1:
             lookup.values["part"] = codes[0]
 
@@ -223,7 +225,7 @@ def _must_be_known(lookup: Lookup, column: Column) -> bool:
 
 def _hints(lookup: Lookup, name: Name) -> PersonHints:
     line, villages = lookup.line, lookup.context.villages
-    if tells_age(name.note):
+    if is_age_note(name.note):
         return PersonHints(note=name.note)
     if name.note and (named_village := villages.find(name.note).village):  # 李建设（大李庄）
         return PersonHints(own=(named_village,))
@@ -241,7 +243,7 @@ def _hints(lookup: Lookup, name: Name) -> PersonHints:
         near=tuple(near),
         phone=as_text(line.values.get("member_phone")),
         group=as_text(line.values.get("name")) if lookup.slug == "groups" else "",
-        sex="".join(choose("Sex", name.note)) if name.note else "",  # 火莜砚（男）
+        sex="".join(match_choice_codes("Sex", name.note)) if name.note else "",  # 火莜砚（男）
     )
 
 

@@ -27,11 +27,11 @@ from daibiao.exchange.drafting.keys import key_of
 from daibiao.exchange.examining.questions import NOTHING, import_rules, required_fields
 from daibiao.exchange.examining.resolving import reference_columns
 from daibiao.lib.names import Name, households_in
-from daibiao.reading.lines import AMONG_NAMES, Line, RowKind
+from daibiao.reading.lines import NAME_COLUMNS_FACT, Line, RowKind
 from daibiao.reading.lines import Standing as LineStanding
 from daibiao.reading.values import Convert, as_text, first_of
 from daibiao.registers.columns import Kind
-from daibiao.registers.right import refusing
+from daibiao.registers.right import hard_rules_of
 from daibiao.registers.rules import Check
 from daibiao.registers.standing import Standing
 
@@ -42,7 +42,7 @@ SINGLE_ROW_BUILDERS = (
 )
 SCALAR_TYPES = frozenset({int, float, bool, Decimal, dt.date})
 MAX_JOINED_ITEMS = {Kind.ITEMS: 1, Kind.NAMES: 1000}  # how many things in a cell are still one text
-IGNORABLE_FACTS = {AMONG_NAMES}  # only matters for unknown names
+IGNORABLE_FACTS = {NAME_COLUMNS_FACT}  # only matters for unknown names
 
 
 class Known(dict[Any, tuple[Model, Any] | None]):
@@ -230,7 +230,7 @@ class PlainLines:
             required=required,
             rules=checks,
             derive=register.derive,
-            asks_all=all(rule in checks for rule in refusing(table)),
+            asks_all=all(rule in checks for rule in hard_rules_of(table)),
             lists=dict.fromkeys(lists, find_people),
             connect=register.connect,
             household=register.title if BUILDERS.get(register.slug) is build_visits else "",

@@ -16,9 +16,9 @@ from daibiao.exchange.examining.headcounts import PRESENT_FIELD_BY_SLUG, Headcou
 from daibiao.exchange.merge.baseline import Baseline
 from daibiao.exchange.merge.similarity import Similarity, compare_text
 from daibiao.reading.known.spelling import plain
-from daibiao.reading.lines import MAY_BE_TOLD, Line, Problem, RowKind, Severity
+from daibiao.reading.lines import POSSIBLY_UNREAD_FACT, Line, Problem, RowKind, Severity
 from daibiao.reading.values import as_text
-from daibiao.reading.wording import in_words
+from daibiao.reading.wording import format_suggestion
 from daibiao.registers.columns import Kind
 from daibiao.registers.register import Register
 from daibiao.registers.right import value_at
@@ -203,10 +203,10 @@ def _check_required(line: Line, resolved: ResolvedLine) -> list[Problem]:
 
 def _missing_value_problem(line: Line, register: str, name: str) -> Problem:
     suggestion, why = BY_SLUG[register].column(name).suggested
-    why = "" if name in line.facts.get(MAY_BE_TOLD, ()) else why
+    why = "" if name in line.facts.get(POSSIBLY_UNREAD_FACT, ()) else why
     words = f"没有写{_heading(line, name)}"
     if BY_SLUG[register].is_roll and (day := line.values.get("event__held_on")):
-        words += f"（{in_words(register, name, day)}）"  # each day had an event of its own
+        words += f"（{format_suggestion(register, name, day)}）"  # each day had an event of its own
     return Problem(
         Severity.DOUBTFUL, "missing_value", words, name, line.cell(name), suggestion, why
     )

@@ -17,7 +17,7 @@ from daibiao.places.models import Home, Village
 from daibiao.reading.lines import Line, Problem, Severity
 from daibiao.reading.lines import Standing as LineStanding
 from daibiao.reading.values import as_text, first_of
-from daibiao.registers.columns import Column, Kind, imply
+from daibiao.registers.columns import Column, Kind, fill_implied_values
 from daibiao.registers.register import Register
 from daibiao.registers.standing import Standing
 
@@ -64,7 +64,7 @@ def resolve(
         _keep_in_remark(lookup, remark)
     if slug in context.stages and register.day not in line.columns:
         lookup.facts["undated"] = True
-    imply(_implied_columns(line.register), lookup.values)
+    fill_implied_values(_implied_columns(line.register), lookup.values)
     standing = _standing(register, line)
     resolved = ResolvedLine(
         context, slug, source, lookup.values, standing, lookup.facts, bool(lookup.lost)

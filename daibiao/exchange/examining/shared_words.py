@@ -10,9 +10,9 @@ from django.db import transaction
 from daibiao.audit.actions import Note, note
 from daibiao.exchange.models import CountyWord, ImportBatch
 from daibiao.places.models import County, Township
-from daibiao.reading.books import kind_of
+from daibiao.reading.books import register_schema
 from daibiao.reading.lines import Problem
-from daibiao.reading.wording import in_words
+from daibiao.reading.wording import format_suggestion
 from daibiao.registers.author import Author
 
 MARK = "word"
@@ -33,13 +33,13 @@ class WordMeaning(NamedTuple):
 
     def in_words(self) -> dict[str, str]:
         """Return the register, column, word and meaning for display."""
-        kind = kind_of(self.register)
+        kind = register_schema(self.register)
         column = kind.field(self.field)
         return {
             "register": kind.name,
             "column": column.heading if column else self.field,
             "written": self.written,
-            "means": in_words(self.register, self.field, self.value),
+            "means": format_suggestion(self.register, self.field, self.value),
         }
 
 
@@ -94,7 +94,7 @@ def handed_down(county: County) -> dict[int, WordMeaning]:
 
 
 @transaction.atomic
-def take_back(*, county: County, word: int, by: Author) -> None:
+def withdraw_county_word(*, county: County, word: int, by: Author) -> None:
     """Remove a county-wide meaning. Raises NotAllowed."""
     by.must_write_county(county.pk)
     stored = CountyWord.objects.filter(county=county, pk=word).first()

@@ -8,7 +8,7 @@ from collections.abc import Iterable
 from daibiao.catalogue import BY_SLUG
 from daibiao.exchange.drafting.drafts import Draft
 from daibiao.exchange.examining.verdicts import Uncounted
-from daibiao.registers.gaps import lacking
+from daibiao.registers.gaps import find_missing_headings
 
 
 def describe_lacking(slug: str, drafts: Iterable[Draft]) -> str:
@@ -17,7 +17,7 @@ def describe_lacking(slug: str, drafts: Iterable[Draft]) -> str:
     headings: tuple[str, ...] = ()
     for draft in drafts:
         if type(draft.row) is register.model:
-            if not (lacks := lacking(register, draft.target)):
+            if not (lacks := find_missing_headings(register, draft.target)):
                 return ""  # as nearly every line
             headings = headings or lacks
     return "、".join(f"“{heading}”" for heading in headings)

@@ -11,10 +11,10 @@ from typing import Any
 from daibiao.exchange.examining.alike import question_of
 from daibiao.exchange.merge.missing import Missing
 from daibiao.exchange.plan.model import UNWANTED, SheetPlan
-from daibiao.lib.sheets.model import Cuts
-from daibiao.reading.flaws import DIFFERS, EMPTIED
-from daibiao.reading.lines import Problem, Severity, Shown
-from daibiao.reading.wording import in_words
+from daibiao.lib.sheets.model import GridLines
+from daibiao.reading.flaws import EMPTIED_FLAWS, TOTAL_DIFFERS
+from daibiao.reading.lines import Problem, Severity, SheetOverview
+from daibiao.reading.wording import format_suggestion
 
 
 class RowState(StrEnum):
@@ -32,7 +32,7 @@ STATE_RANK = {state: rank for rank, state in enumerate(RowState)}
 
 
 @dataclass(slots=True)
-class Asked:
+class RowProblem:
     """One problem of one row; ``answered`` when somebody has already decided it."""
 
     row: int
@@ -45,7 +45,9 @@ class Asked:
     def suggestion(self) -> str | None:
         """What is suggested, in words."""
         value = self.problem.suggestion
-        return None if value is None else in_words(self.register, self.problem.field, value)
+        return (
+            None if value is None else format_suggestion(self.register, self.problem.field, value)
+        )
 
     @property
     def question(self) -> str:
@@ -92,12 +94,12 @@ class SheetVerdict:
     why: str
     states: dict[int, RowState] = field(default_factory=dict)
     ignored: int = 0
-    problems: list[Asked] = field(default_factory=list)
-    page: Shown = field(default_factory=Shown)
+    problems: list[RowProblem] = field(default_factory=list)
+    page: SheetOverview = field(default_factory=SheetOverview)
     lacking: Counter[str] = field(default_factory=Counter)
     uncounted: Uncounted | None = None
     left_out: bool = False
-    cuts: Cuts | None = None
+    cuts: GridLines | None = None
     table: int = 0  # its place in the sheet's plan
     doubt: str = ""  # why a user must confirm the table
     missing: list[Missing] = field(default_factory=list)
@@ -114,16 +116,16 @@ class SheetVerdict:
         return [(column.heading, column.cells) for column in self.page.unread]
 
     @property
-    def emptied(self) -> list[Asked]:
+    def emptied(self) -> list[RowProblem]:
         """Cells that could not be read and were left empty, though their rows are written."""
         repaired = [asked for asked in self.problems if asked.problem.kind is Severity.REPAIRED]
-        lost = EMPTIED - {"says_nothing"} | {"not_a_number"}
+        lost = EMPTIED_FLAWS - {"says_nothing"} | {"not_a_number"}
         return [asked for asked in repaired if asked.problem.code in lost]
 
     @property
-    def differing(self) -> list[Asked]:
+    def differing(self) -> list[RowProblem]:
         """Totals of the table itself that are not the sum of what was read."""
-        return [asked for asked in self.problems if asked.problem.code == DIFFERS]
+        return [asked for asked in self.problems if asked.problem.code == TOTAL_DIFFERS]
 
     def state(self, row: int, state: RowState) -> None:
         before = self.states.get(row)

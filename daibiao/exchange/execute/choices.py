@@ -11,8 +11,8 @@ from daibiao.exchange.layouts.body import Body
 from daibiao.exchange.plan.model import IGNORE, REMARK, USES, ColumnPlan, PlanError, TablePlan
 from daibiao.exchange.tables.place import TableRegion
 from daibiao.exchange.tables.title_dates import parse_date_text
-from daibiao.reading.books import SEQ, kind_of
-from daibiao.reading.cells import as_text, reader
+from daibiao.reading.books import SEQ, register_schema
+from daibiao.reading.cells import as_text, cell_parser_for
 from daibiao.reading.lines import Line
 from daibiao.reading.spelling import plain
 from daibiao.reading.wording import FLAGS, labels_of
@@ -21,7 +21,7 @@ from daibiao.registers.columns import Kind
 
 def parse_value(register: str, name: str, text: str, year: int) -> Any:
     """Return the value that a user's text gives a field; None for no text. Raises PlanError."""
-    field = kind_of(register).field(name)
+    field = register_schema(register).field(name)
     if field is None or not text:
         return None
     codes = [code for code, label in labels_of(register, name).items() if text in (code, label)]
@@ -32,7 +32,7 @@ def parse_value(register: str, name: str, text: str, year: int) -> Any:
     if field.kind in (Kind.DATE, Kind.MONTH):
         value = parse_date_text(text, year)
     else:
-        reading = reader(field)(text)
+        reading = cell_parser_for(field)(text)
         value = None if reading.flaw else reading.value
     if value is None:
         raise PlanError(f"“{text}”不能填入“{field.heading}”，请改正。")

@@ -11,7 +11,7 @@ from typing import Any, NamedTuple
 
 from daibiao.exchange.plan.model import PlanError, Step
 from daibiao.lib import amounts
-from daibiao.lib.sheets.sniff import MOST_COLUMNS
+from daibiao.lib.sheets.sniff import MAX_COLUMNS
 from daibiao.lib.tidy import is_nothing
 from daibiao.reading.cells import as_text
 from daibiao.reading.headings import Heading
@@ -49,8 +49,8 @@ class Grid:
         return [row for row in self.rows if row.is_record]
 
     def add_column(self, name: str, source: int) -> int:
-        if self.width >= MOST_COLUMNS:
-            raise PlanError(f"整理后超过 {MOST_COLUMNS} 列，请核对所选的列。")
+        if self.width >= MAX_COLUMNS:
+            raise PlanError(f"整理后超过 {MAX_COLUMNS} 列，请核对所选的列。")
         self.headings.append(Heading(self.width, name))
         self.sources[self.width] = self.sources.get(source, source)
         self.width += 1

@@ -19,7 +19,7 @@ from daibiao.exchange.plan.model import CROSS, EXTRA, PlanError, RelatedPlan, Ta
 from daibiao.exchange.reshaping.date_parts import use_displayed_dates
 from daibiao.exchange.tables.titles import parse_title, title_kinds
 from daibiao.exchange.tables.top import top_of
-from daibiao.reading.books import by_code
+from daibiao.reading.books import schemas_by_code
 from daibiao.reading.lines import Page, RowKind
 
 
@@ -38,7 +38,7 @@ class PageBuilder:
     def match(self, feed: RelatedPlan | None = None, block: int = 0) -> Match:
         """Return the columns of one block, for the table's own register or a related one."""
         plan = feed or self.plan
-        match, crossed = Match(by_code()[plan.register or ""], rules=self.rules), []
+        match, crossed = Match(schemas_by_code()[plan.register or ""], rules=self.rules), []
         planned = {column.name: column for column in plan.columns}
         headed = {heading.column for heading in self.parts[block].headings}
         for name, heading in self.columns.items():

@@ -24,7 +24,7 @@ from daibiao.exchange.splitting.splitters import apply_splitters
 from daibiao.exchange.splitting.visit_days import with_visits
 from daibiao.reading.known.happenings import is_congress
 from daibiao.reading.lines import Line, Page
-from daibiao.reading.subjects import named_by
+from daibiao.reading.subjects import registers_named_by
 from daibiao.reading.values import as_text
 
 
@@ -37,7 +37,7 @@ def build_pages(builder: PageBuilder) -> list[Page]:
     if log := next((feed for feed in feeds if feed.rows in ("log", "visitor_log")), None):
         return _log_pages(builder, own, log)
     page = builder.page(own)
-    only_roll = named_by(name) == {ATTENDANCE_BOOK.slug} or is_absentee_list(name)
+    only_roll = registers_named_by(name) == {ATTENDANCE_BOOK.slug} or is_absentee_list(name)
     is_mixed = any(feed.rows == "moved" for feed in feeds)
     pages = _attendance_pages(builder, page, own) if only_roll or not is_mixed else []
     if pages and only_roll:

@@ -18,8 +18,8 @@ from daibiao.exchange.tables.other_towns import filter_by_town
 from daibiao.exchange.tables.rowkinds import without_column_marks
 from daibiao.exchange.tables.stacked_labels import align_header, unstack_labels
 from daibiao.lib.sheets import Sheet
-from daibiao.lib.sheets.sniff import MOST_COLUMNS
-from daibiao.reading.lines import Book
+from daibiao.lib.sheets.sniff import MAX_COLUMNS
+from daibiao.reading.lines import WorkbookContext
 
 REWRITE_LABELS = {
     "column_marks": "去掉栏次记号",
@@ -45,7 +45,7 @@ class PreparedSheet:
     """
 
     sheet: Sheet
-    book: Book
+    book: WorkbookContext
     tab: str
     towns_note: str = ""
     foreign: bool = False
@@ -58,7 +58,7 @@ def apply_edits(sheet: Sheet, edits: Sequence[Edit]) -> Sheet:
     if not edits:
         return sheet
     rows, spots = list(sheet.rows), set()
-    inside = (e for e in edits if 0 < e.row <= len(rows) and 0 < e.column <= MOST_COLUMNS)
+    inside = (e for e in edits if 0 < e.row <= len(rows) and 0 < e.column <= MAX_COLUMNS)
     for edit in sorted(inside, key=lambda edit: edit.action == "skip"):
         row = rows[edit.row - 1]
         if edit.action == "skip":
@@ -77,7 +77,9 @@ def apply_edits(sheet: Sheet, edits: Sequence[Edit]) -> Sheet:
     )
 
 
-def expand_legends(sheets: list[Sheet], plans: Sequence[SheetPlan], book: Book) -> list[Sheet]:
+def expand_legends(
+    sheets: list[Sheet], plans: Sequence[SheetPlan], book: WorkbookContext
+) -> list[Sheet]:
     """Write out what the workbook explains itself, and note in each plan what took effect."""
     rewrites: dict[str, Callable[[Sequence[Sheet]], Iterable[Sheet]]] = {
         "column_marks": lambda every: map(without_column_marks, every),
@@ -94,7 +96,7 @@ def expand_legends(sheets: list[Sheet], plans: Sequence[SheetPlan], book: Book) 
     return sheets
 
 
-def prepare_sheet(sheet: Sheet, plan: SheetPlan, book: Book, tab: str) -> PreparedSheet:
+def prepare_sheet(sheet: Sheet, plan: SheetPlan, book: WorkbookContext, tab: str) -> PreparedSheet:
     """Apply the rewrites that concern one sheet alone."""
     sheet = _choose(plan, "bilingual", sheet, keep_chinese(sheet))
     ours, note = filter_by_town(sheet, "" if "other_towns" in plan.disabled else book.town)

@@ -17,16 +17,16 @@ from daibiao.exchange.layouts.body import Body
 from daibiao.exchange.plan.model import PlanError, SentenceSplit, TablePlan
 from daibiao.exchange.reshaping.sentences import split_clauses
 from daibiao.exchange.sheets.sideways import transpose
-from daibiao.exchange.tables.finding import blocks, infer_money_direction, with_dates_above
+from daibiao.exchange.tables.finding import infer_money_direction, split_blocks, with_dates_above
 from daibiao.exchange.tables.headers import Header, read_header
 from daibiao.exchange.tables.place import TableRegion
 from daibiao.exchange.tables.second_line import text_of
 from daibiao.exchange.tables.titles import title_text
 from daibiao.lib.sheets import Sheet
-from daibiao.lib.sheets.sniff import MOST_COLUMNS
+from daibiao.lib.sheets.sniff import MAX_COLUMNS
 from daibiao.reading.headings import Heading
-from daibiao.reading.lines import Book, RowKind
-from daibiao.reading.subjects import mentioned_in, named_by
+from daibiao.reading.lines import RowKind, WorkbookContext
+from daibiao.reading.subjects import registers_mentioned_in, registers_named_by
 
 _TWO_SUBJECTS = re.compile(r"[一-鿿]{2}[和及、][一-鿿]{2}")  # 全年任务和整改
 
@@ -58,7 +58,7 @@ class Shaped:
         header, rows = self.place.header, self.place.sheet.rows
         if self.forms:
             return [header]
-        parts = blocks(header, rows) if how == "beside" else [header]
+        parts = split_blocks(header, rows) if how == "beside" else [header]
         parts = split_timed_blocks(header, rows, self.place.end) if how == "timed" else parts
         return [infer_money_direction(part, self.name, self.place.subtitle) for part in parts]
 
@@ -88,7 +88,7 @@ def cut_table(source: PreparedSheet, plan: TablePlan) -> Shaped:
     if plan.layout == "forms":
         return _forms_as_table(source, plan)
     if plan.layout == "sideways":
-        if end > MOST_COLUMNS * 4:
+        if end > MAX_COLUMNS * 4:
             raise PlanError("这张表行数太多，不能按一列一条记录读。")
         sheet, titles, offset = transpose(sheet, above, end)
         above, first, end = 0, offset + plan.first_column - 1, len(sheet.rows)
@@ -117,7 +117,10 @@ def _forms_as_table(source: PreparedSheet, plan: TablePlan) -> Shaped:
 
 
 def reshape(
-    table: Shaped, book: Book, presets: Collection[str], protected: Collection[Heading] = ()
+    table: Shaped,
+    book: WorkbookContext,
+    presets: Collection[str],
+    protected: Collection[Heading] = (),
 ) -> Shaped:
     """Apply the named presets; the result lists those that had an effect."""
     if table.forms:
@@ -153,15 +156,15 @@ def shape(source: PreparedSheet, plan: TablePlan) -> Shaped:
     return split_sentences(table, plan.splits if SPLIT_CLAUSES in presets else ())
 
 
-def _table_name(place: TableRegion, book: Book) -> str:
+def _table_name(place: TableRegion, book: WorkbookContext) -> str:
     """Return the title, with the tab's and the file's name where the title names no register."""
     title = place.title
-    if not (place.above and named_by(title)):  # the tab is named after the first table
+    if not (place.above and registers_named_by(title)):  # the tab is named after the first table
         title = f"{title} {place.tab or place.sheet.name}"
     if roll := ROLL_WITH_EVENT.match(title):
         return roll[1]  # 签到册：农机培训 is no register of trainings
-    mixed_file = _TWO_SUBJECTS.search(book.called) and len(mentioned_in(book.called)) == 1
-    return title if named_by(title) or mixed_file else f"{book.called} {title}"
+    mixed_file = _TWO_SUBJECTS.search(book.called) and len(registers_mentioned_in(book.called)) == 1
+    return title if registers_named_by(title) or mixed_file else f"{book.called} {title}"
 
 
 def _crop(sheet: Sheet, plan: TablePlan) -> Sheet:

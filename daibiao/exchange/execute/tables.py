@@ -20,7 +20,7 @@ from daibiao.exchange.tables.stacked_labels import OriginalAddresses
 from daibiao.exchange.tables.titles import title_kinds
 from daibiao.exchange.tables.top import top_of
 from daibiao.lib.sheets import Sheet
-from daibiao.reading.books import by_code
+from daibiao.reading.books import schemas_by_code
 from daibiao.reading.lines import Line, Page, RowKind, UnreadColumn, cell_name
 
 FIXED_LAYOUTS: dict[str, Callable[[PreparedSheet], Iterable[Page]]] = {
@@ -64,7 +64,7 @@ def read_shaped(builder: PageBuilder) -> list[Page]:
     for page in pages[:1]:
         page.unread = [*page.unread, *_discarded(builder.table)]
     for page in pages if builder.plan.edited else ():
-        page.why = f"按您确定的读法读作“{by_code()[page.register or ''].name}”"
+        page.why = f"按您确定的读法读作“{schemas_by_code()[page.register or ''].name}”"
     return pages
 
 

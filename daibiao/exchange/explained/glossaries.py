@@ -10,9 +10,9 @@ from typing import Any
 
 from daibiao.lib.sheets import Sheet
 from daibiao.lib.tidy import squeezed
-from daibiao.reading.books import by_code, choice_words
-from daibiao.reading.choosing import yes_no
-from daibiao.reading.colloquial import answered
+from daibiao.reading.books import choice_words, schemas_by_code
+from daibiao.reading.choosing import parse_yes_no
+from daibiao.reading.colloquial import formalize_heading
 from daibiao.reading.spelling import plain
 from daibiao.reading.words import plain_cell
 
@@ -58,7 +58,7 @@ def _find_column_by_meaning(sheet: Sheet, text: str) -> Iterator[tuple[str, Word
             continue
         first = next(at for at, cell in enumerate(cells) if cell in words)
         over = [plain(cell) for cell in cells[: min(first, TOP_ROWS)] if cell]
-        headings = [cell for cell in over if _choice_lists_for(answered(cell))] or over
+        headings = [cell for cell in over if _choice_lists_for(formalize_heading(cell))] or over
         if headings and _choice_lists_covering(headings[-1], words):
             yield headings[-1], words
 
@@ -143,11 +143,11 @@ def drop_known_words(heading: str, words: Words) -> Words:
     """Return `words` without those that the column's parser knows: 有, 无, a home's 验收."""
     # 办成 is a known word, but the note decides its class
     matching = _choice_lists_covering(heading, words)
-    lists = matching or _choice_lists_for(answered(heading))
+    lists = matching or _choice_lists_for(formalize_heading(heading))
     return {
         word: definition
         for word, definition in words.items()
-        if (matching or yes_no(word) is None)
+        if (matching or parse_yes_no(word) is None)
         and not any(plain_cell(word) in choice_words(choices) for choices in lists)
     }
 
@@ -155,16 +155,18 @@ def drop_known_words(heading: str, words: Words) -> Words:
 def _choice_lists_covering(heading: str, words: Words) -> list[str]:
     """Return the heading's choice lists (any, if it is unknown) that have every meaning."""
     definition = {plain_cell(meaning) for meaning in words.values()}
-    lists = _choice_lists_for(answered(heading)) or _all_choice_lists()
+    lists = _choice_lists_for(formalize_heading(heading)) or _all_choice_lists()
     return [choices for choices in lists if definition <= choice_words(choices).keys()]
 
 
 @cache
 def _all_choice_lists() -> frozenset[str]:
-    return frozenset(f.choices for kind in by_code().values() for f in kind.fields if f.choices)
+    return frozenset(
+        f.choices for kind in schemas_by_code().values() for f in kind.fields if f.choices
+    )
 
 
 @cache
 def _choice_lists_for(heading: str) -> frozenset[str]:
-    fields = (field for kind in by_code().values() for field in kind.fields)
+    fields = (field for kind in schemas_by_code().values() for field in kind.fields)
     return frozenset(f.choices for f in fields if f.choices and heading in f.words)

@@ -11,7 +11,7 @@ from typing import Any, NamedTuple
 from daibiao.exchange.tables.headers import is_known
 from daibiao.lib.sheets import Sheet
 from daibiao.lib.tidy import squeezed
-from daibiao.reading.choosing import yes_no
+from daibiao.reading.choosing import parse_yes_no
 from daibiao.reading.spelling import plain
 
 MAX_SIGN_LENGTH = 4
@@ -126,7 +126,8 @@ def _useful_entries(words: dict[str, str]) -> dict[str, str]:
     return {
         sign: _COUNTING_NOTE.sub("", meaning)
         for sign, meaning in words.items()
-        if sign not in _EMPTY and (yes_no(sign) is None or yes_no(sign) != yes_no(meaning))
+        if sign not in _EMPTY
+        and (parse_yes_no(sign) is None or parse_yes_no(sign) != parse_yes_no(meaning))
     }
 
 

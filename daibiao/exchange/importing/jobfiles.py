@@ -53,7 +53,7 @@ def folder(name: str) -> Path:
     return Path(settings.MEDIA_ROOT) / "imports" / name
 
 
-def keep(name: str, chunks: Iterable[bytes]) -> tuple[str, int]:
+def store_upload(name: str, chunks: Iterable[bytes]) -> tuple[str, int]:
     """Store one upload in that folder; returns its random name and its size."""
     directory = folder(name)
     directory.mkdir(mode=OWNER_ONLY_FOLDER, parents=True, exist_ok=True)

@@ -11,7 +11,7 @@ from daibiao.exchange.detect.scoring.user_columns import index_by_heading
 from daibiao.exchange.models import KnownHeading, KnownSheet
 from daibiao.places.models import Township
 from daibiao.reading.headings import Heading
-from daibiao.reading.hints import LEFT_OUT, Hints, mark_of_header
+from daibiao.reading.hints import LEFT_OUT, Hints, header_fingerprint
 from daibiao.registers.author import Author
 
 
@@ -39,14 +39,14 @@ def learn(
     by.must_write(township.pk)
     for words, field in index_by_heading(columns).items():
         _learn_heading(township, register, words, field)
-    _learn_sheet(township, mark_of_header([*columns, *others]), register, by)
+    _learn_sheet(township, header_fingerprint([*columns, *others]), register, by)
 
 
 @transaction.atomic
 def leave_out(*, township: Township, headings: list[Heading], by: Author) -> None:
     """From now on a table with these headings is not read. Raises NotAllowed."""
     by.must_write(township.pk)
-    _learn_sheet(township, mark_of_header(headings), LEFT_OUT, by)
+    _learn_sheet(township, header_fingerprint(headings), LEFT_OUT, by)
 
 
 def _learn_heading(township: Township, register: str, words: str, field: str) -> None:

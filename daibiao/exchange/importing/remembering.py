@@ -17,7 +17,7 @@ from daibiao.exchange.models import CountyPlan, ImportBatch, KnownHeading, Known
 from daibiao.exchange.plan.files import load_plans
 from daibiao.exchange.plan.model import SheetPlan
 from daibiao.places.models import County, Township
-from daibiao.reading.books import kind_of
+from daibiao.reading.books import register_schema
 from daibiao.reading.wording import labels_of
 from daibiao.registers.author import Author
 
@@ -64,7 +64,7 @@ def list_remembered(township: Township) -> Iterator[Remembered]:
     for heading in KnownHeading.objects.filter(township=township, register__in=BY_CODE).order_by(
         "pk"
     ):
-        kind = kind_of(heading.register)
+        kind = register_schema(heading.register)
         use = f"是{field.heading}" if (field := kind.field(heading.field)) else "不导入"
         yield Remembered(f"heading:{heading.pk}", "列名", f"{kind.name}：“{heading.words}”{use}")
     yield from _answers(township)

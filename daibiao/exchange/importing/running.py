@@ -30,7 +30,13 @@ from daibiao.exchange.examining.piece import (
 )
 from daibiao.exchange.examining.questions import Questions
 from daibiao.exchange.examining.uncounted import describe_lacking, summarize_uncounted
-from daibiao.exchange.examining.verdicts import Asked, FileVerdict, RowState, SheetVerdict, Verdict
+from daibiao.exchange.examining.verdicts import (
+    FileVerdict,
+    RowProblem,
+    RowState,
+    SheetVerdict,
+    Verdict,
+)
 from daibiao.exchange.examining.waiting import MAY_WAIT, WaitingTracker
 from daibiao.exchange.explained.code_tables import may_define_codes
 from daibiao.exchange.importing.first_pass import find_pairings, settle_pairings
@@ -52,7 +58,7 @@ from daibiao.exchange.storing.store import Store
 from daibiao.homes.queries import furniture_of
 from daibiao.lib.sheets import NotAWorkbook, UnreadableFile, read
 from daibiao.lib.sheets.archives import is_archive
-from daibiao.reading.lines import Book, RowKind
+from daibiao.reading.lines import RowKind, WorkbookContext
 from daibiao.reading.usual import last_day
 
 log = logging.getLogger(__name__)
@@ -258,7 +264,7 @@ class Run:
             for problem, answered in examined.problems:
                 column = piece.page.headings.get(problem.field, "")
                 piece.verdict.problems.append(
-                    Asked(examined.line.row, column, problem, answered, examined.line.register)
+                    RowProblem(examined.line.row, column, problem, answered, examined.line.register)
                 )
         # Re-reading a kept copy must not record its rows as seen in this batch's upload.
         self._prepare(
@@ -307,9 +313,9 @@ class Run:
             self.prepared.add(drafts)
 
 
-def book_of(context: ImportContext) -> Book:
+def book_of(context: ImportContext) -> WorkbookContext:
     """Return the township's settings that the parsers need."""
-    return Book(
+    return WorkbookContext(
         year=context.year,
         town=context.township.name,
         villages=tuple(village.name for village in context.villages.all),
@@ -320,7 +326,7 @@ def book_of(context: ImportContext) -> Book:
     )
 
 
-def with_file_name(book: Book, file: str) -> Book:
+def with_file_name(book: WorkbookContext, file: str) -> WorkbookContext:
     """Return `book` with the file's name, which may hold what no sheet does."""
     return replace(book, called=Path(file).stem)
 

@@ -21,7 +21,7 @@ from daibiao.exchange.drafting.drafts import Source
 from daibiao.exchange.examining.deciding import Decisions
 from daibiao.exchange.examining.facts import ROSTER_SLUG
 from daibiao.exchange.examining.piece import Piece
-from daibiao.exchange.examining.verdicts import Asked, FileVerdict, SheetVerdict
+from daibiao.exchange.examining.verdicts import FileVerdict, RowProblem, SheetVerdict
 from daibiao.exchange.execute.tables import unread_page
 from daibiao.exchange.pipeline import PARSER_ERRORS, SHEET_FAILED, SheetReading
 from daibiao.exchange.plan.model import UNWANTED
@@ -70,7 +70,7 @@ def _roster_pages(pages: list[Page]) -> list[Page]:
 
 def _hold_back(
     file: FileVerdict, reading: SheetReading, at: int, roster: Roster, decisions: Decisions
-) -> Asked | None:
+) -> RowProblem | None:
     """Replace the pages of a doubted table, and return the question unless it is answered."""
     plan, code = reading.plan.tables[at], reading.plan.tables[at].register or ""
     doubts = find_doubts(reading.source, plan, reading.pages[at], roster)
@@ -97,4 +97,4 @@ def _hold_back(
             plan if answer else replace(plan, status="unknown", reason=message, alternatives=[code])
         )
         reading.pages[at] = [unread_page(reading.source, held)]
-    return None if answer else Asked(plan.first_row, "", problem, register=code)
+    return None if answer else RowProblem(plan.first_row, "", problem, register=code)

@@ -9,7 +9,7 @@ from typing import Any
 
 from daibiao.lib import dates
 from daibiao.reading.lines import Line
-from daibiao.reading.years import when
+from daibiao.reading.years import to_date_or_month
 
 _DAY = r"(?:20\d\d[年./-])?\d{1,2}[月./-]\d{1,2}日?"
 _RENEWED = re.compile(
@@ -39,6 +39,6 @@ def split_renewal(line: Line) -> Iterator[Line]:
     if not days or not (put_up := line.values.get("put_up_on")):
         yield line
         return
-    day = when(days[0], days[0].year or put_up.year)
+    day = to_date_or_month(days[0], days[0].year or put_up.year)
     yield replace(line, values=line.values | {"taken_down_on": day})
     yield replace(line, values=line.values | {"put_up_on": day}, problems=[])

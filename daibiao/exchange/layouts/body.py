@@ -16,7 +16,7 @@ from daibiao.lib import dates
 from daibiao.lib.sheets import Sheet
 from daibiao.lib.tidy import is_ditto
 from daibiao.reading.lines import RowKind
-from daibiao.reading.years import YearGuide, made, with_turn_of_year
+from daibiao.reading.years import YearGuide, to_calendar_date, with_turn_of_year
 
 MAX_STRAY_BLANKS = 3
 MIN_SUMS = 2
@@ -231,7 +231,7 @@ class Body:
         for at, raw in self.cells(index) if index is not None else ():
             if raw not in cache:  # the same day stands in many rows
                 days = dates.read(raw).days if raw != "" else ()
-                day = made(days[0], year) if days and days[0].month else None
+                day = to_calendar_date(days[0], year) if days and days[0].month else None
                 cache[raw] = (written if days and days[0].year else bare), day
             bucket, day = cache[raw]
             if day:

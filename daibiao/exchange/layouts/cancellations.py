@@ -14,7 +14,7 @@ from daibiao.lib import amounts
 from daibiao.lib.tidy import is_nothing, squeezed
 from daibiao.lib.when import Month
 from daibiao.reading.lines import Line, Standing
-from daibiao.reading.remarks import Remark, read
+from daibiao.reading.remarks import Remark, parse_remark
 from daibiao.reading.unclear_remarks import ask_whether_it_counts
 from daibiao.registers.columns import Kind
 
@@ -131,7 +131,7 @@ def infer_cancellation(line: Line, day: str) -> list[Remark]:
         line.repair("not_held", "没有写日子，也没有写人数，按没有举行登记", field=day)
         return [Remark(standing=Standing.PLANNED)]
     text = next((str(line.values[name]) for name in line.values if name.endswith("remark")), "")
-    remark = read(text)
+    remark = parse_remark(text)
     if not text or _TOOK_PLACE.search(text) or remark.heads:
         return []
     if line.register == _RECEPTIONS and _NOBODY_CAME.fullmatch(text):

@@ -10,7 +10,7 @@ from typing import Any
 from daibiao.exchange.tables.sections import split_day
 from daibiao.lib.chain import Link, Says, read_chain
 from daibiao.lib.sheets import Sheet
-from daibiao.reading.years import when
+from daibiao.reading.years import to_date_or_month
 
 HEADINGS = {"person": "姓名", "presence": "到会情况", "reason": "事由"}
 _CALL = "接龙"
@@ -40,7 +40,9 @@ class Chain:
         title, days = split_day(_CLOCK.sub("", _INVITES.sub("", call)))
         title = _CLOCK.sub("", title).strip(" ，,。")
         values: dict[str, Any] = {"event__title": title} if title else {}
-        return values | ({"event__held_on": when(days[0], days[0].year or year)} if days else {})
+        return values | (
+            {"event__held_on": to_date_or_month(days[0], days[0].year or year)} if days else {}
+        )
 
     def as_rows(self) -> list[list[str]]:
         """Return the links as rows under `HEADINGS`."""

@@ -12,14 +12,14 @@ from daibiao.exchange.layouts.body import Body
 from daibiao.lib import dates
 from daibiao.reading import remarks
 from daibiao.reading.books import Field
-from daibiao.reading.choosing import choose
+from daibiao.reading.choosing import match_choice_codes
 from daibiao.reading.headings import Heading
 from daibiao.reading.judging import Flaw
 from daibiao.reading.likeness import is_due
 from daibiao.reading.lines import Line
 from daibiao.reading.spelling import plain
 from daibiao.reading.values import first_of
-from daibiao.reading.years import later, when
+from daibiao.reading.years import infer_following_year, to_date_or_month
 from daibiao.registers.columns import Kind
 
 _CLAUSES = re.compile(r"[，,；;。（）()\n]+")
@@ -67,7 +67,9 @@ class ClauseRule:
             value = _answer_in(field, text)
             if isinstance(value, dates.Day):
                 first = first_of(line.values.get(self.match.kind.day))
-                value = when(value, value.year or later(value, first, self.year))
+                value = to_date_or_month(
+                    value, value.year or infer_following_year(value, first, self.year)
+                )
             if value is not None:
                 line.values[field.name] = value
                 self._add_notice(line, column)
@@ -75,7 +77,7 @@ class ClauseRule:
             text = row[column] if column < len(row) else ""
             if isinstance(text, str) and _OTHER_REGISTER.search(text):
                 line.facts[ELSEWHERE] = text
-            fate = remarks.read(text).facts.get(FATE) if isinstance(text, str) else None
+            fate = remarks.parse_remark(text).facts.get(FATE) if isinstance(text, str) else None
             if fate and self.match.kind.field(FATE):
                 line.values.setdefault(FATE, fate)
 
@@ -103,7 +105,7 @@ def _answer_in(field: Field, text: str) -> Any:
     for clause in reversed([clause for clause in _CLAUSES.split(text) if clause.strip()]):
         match = _DAY.search(clause)
         if field.kind is Kind.CHOICE:
-            codes = choose(field.choices, _DAY.sub("", clause))
+            codes = match_choice_codes(field.choices, _DAY.sub("", clause))
             if len(codes) == 1:
                 return codes[0]
         elif match and (days := dates.read_text(match[0]).days):

@@ -17,7 +17,7 @@ from daibiao.exchange.layouts.notice import TableNotice
 from daibiao.exchange.layouts.word_context import with_column_context
 from daibiao.lib.sheets import ERRORS
 from daibiao.reading.books import Field
-from daibiao.reading.cells import ParsedCell, Reader, reader
+from daibiao.reading.cells import CellParser, ParsedCell, cell_parser_for
 from daibiao.reading.headings import Heading
 from daibiao.reading.likeness import is_due
 from daibiao.registers.columns import Kind
@@ -40,7 +40,7 @@ class Column:
 
     field: Field
     index: int
-    read: Reader
+    read: CellParser
     is_date: bool
     carry: bool = False
     memo: dict[Any, ParsedCell] = dataclasses.field(default_factory=dict)
@@ -88,7 +88,7 @@ def columns_of(match: Match, body: Body, legend: Legend, unit: str) -> list[Colu
         if (field := match.kind.field(name)) is None:
             continue
         heading = match.headings[name]
-        read = legend.wrap_reader(reader(field, heading.text, heading.unit or unit))
+        read = legend.wrap_reader(cell_parser_for(field, heading.text, heading.unit or unit))
         parser = with_column_context(read, field, partial(body.column, index))
         columns.append(Column(field, index, parser, field.kind in (Kind.DATE, Kind.MONTH)))
     day = match.kind.day or "due"

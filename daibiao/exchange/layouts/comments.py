@@ -10,10 +10,10 @@ from daibiao.lib import dates
 from daibiao.lib.sheets import Sheet
 from daibiao.reading import remarks
 from daibiao.reading.books import Field
-from daibiao.reading.choosing import choose, is_on_the_way, preferred_label
+from daibiao.reading.choosing import is_interim_state, match_choice_codes, preferred_label
 from daibiao.reading.lines import Line
 from daibiao.reading.spelling import plain
-from daibiao.reading.years import when
+from daibiao.reading.years import to_date_or_month
 from daibiao.registers.columns import Kind
 
 _CLAUSES = re.compile(r"[，,；;。\n]")
@@ -38,7 +38,7 @@ class CommentRule:
     def read(self, line: Line, *_: object) -> None:
         """Apply the row's comments; a date is taken only together with a state."""
         for text in self.notes.get(line.row - 1, ()):
-            if remarks.read(text).standing is not None:  # 作废 applies to the whole line
+            if remarks.parse_remark(text).standing is not None:  # 作废 applies to the whole line
                 continue
             if self._take(line, text, Kind.CHOICE):
                 self._take(line, text, Kind.DATE)
@@ -58,8 +58,10 @@ class CommentRule:
         return taken
 
     def _later_value(self, field: Field, clause: str, current: Any) -> Any:
-        if field.kind is Kind.CHOICE and (current is None or is_on_the_way(field.choices, current)):
-            codes = choose(field.choices, _DAY.sub("", clause))
+        if field.kind is Kind.CHOICE and (
+            current is None or is_interim_state(field.choices, current)
+        ):
+            codes = match_choice_codes(field.choices, _DAY.sub("", clause))
             return codes[0] if len(codes) == 1 and codes[0] != current else None
         if field.kind is Kind.DATE and current is None and (match := _DAY.search(clause)):
             names = {
@@ -68,5 +70,5 @@ class CommentRule:
             }
             days = dates.read_text(match[0]).days
             if days and any(len(name) > 1 and name in clause for name in names):
-                return when(days[0], self.year)
+                return to_date_or_month(days[0], self.year)
         return None

@@ -11,10 +11,10 @@ from daibiao.exchange.columns.match import Match
 from daibiao.exchange.layouts.body import Body
 from daibiao.lib import dates
 from daibiao.reading import cells
-from daibiao.reading.choosing import choose
+from daibiao.reading.choosing import match_choice_codes
 from daibiao.reading.judging import Flaw
 from daibiao.reading.lines import Line
-from daibiao.reading.years import when
+from daibiao.reading.years import to_date_or_month
 from daibiao.registers.columns import Kind
 
 _WORDS = re.compile(r"[一-鿿]{2,8}$")
@@ -29,7 +29,11 @@ class DatedWordsRule:
     def __init__(self, match: Match, body: Body, year: int) -> None:
         self.day, self.year = match.kind.day, year
         self.answers = [
-            (field, match.columns[field.name], cells.reader(field, match.headings[field.name].text))
+            (
+                field,
+                match.columns[field.name],
+                cells.cell_parser_for(field, match.headings[field.name].text),
+            )
             for field in match.kind.fields
             if field.name in match.columns and field.kind in (Kind.CHOICE, Kind.YES_NO)
             if self.day and self.day not in match.columns
@@ -62,7 +66,9 @@ class DatedWordsRule:
         for column in self.days:
             words = _words_after_date(row[column]) if column < len(row) else ""
             chosen = {
-                f.name: codes[0] for f in self.open if len(codes := choose(f.choices, words)) == 1
+                f.name: codes[0]
+                for f in self.open
+                if len(codes := match_choice_codes(f.choices, words)) == 1
             }
             if words and len(chosen) == 1:
                 line.values |= chosen
@@ -70,7 +76,7 @@ class DatedWordsRule:
 
     def _set_day(self, line: Line, text: str) -> None:
         if days := dates.read_text(text).days:
-            line.values.setdefault(self.day, when(days[0], days[0].year or self.year))
+            line.values.setdefault(self.day, to_date_or_month(days[0], days[0].year or self.year))
 
 
 def _has_dated_words(raws: Iterable[Any]) -> bool:

@@ -60,7 +60,7 @@ def extract_ending(beside: Iterable[str], year: int) -> str:
             or (day and heading in _BARE_REASON_HEADINGS)
             or _is_ended_state(heading, text)
         ):
-            reason = text if "ended" in remarks.read(text).facts else f"终止（{text}）"
+            reason = text if "ended" in remarks.parse_remark(text).facts else f"终止（{text}）"
             day = day or before
         elif _BY_ELECTION.fullmatch(text) or (
             _ELECTION_METHOD_HEADING.search(heading) and "补选" in text
@@ -81,14 +81,14 @@ def is_ending_heading(heading: str) -> bool:
 
 def _is_ended_state(heading: str, text: str) -> bool:
     """Whether a column of states names an end: 已减少（辞职） under 当前状态."""
-    return heading.endswith("状态") and "ended" in remarks.read(text).facts
+    return heading.endswith("状态") and "ended" in remarks.parse_remark(text).facts
 
 
 def is_gone(raw: Any) -> bool:
     """Whether the cell says that somebody has left: 2025年6月25日辞去代表 under 职务."""
     if not isinstance(raw, str) or not _GONE.match(raw.strip()):
         return False
-    return "ended" in remarks.read(raw).facts
+    return "ended" in remarks.parse_remark(raw).facts
 
 
 def is_void(raw: Any) -> bool:

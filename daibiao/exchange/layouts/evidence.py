@@ -27,7 +27,7 @@ from daibiao.exchange.layouts.unmapped_columns import (
 from daibiao.reading import remarks
 from daibiao.reading.lines import Line
 from daibiao.reading.remarks import Remark
-from daibiao.reading.witness import SILENCE, Evidence, beside_a_day, comments_of
+from daibiao.reading.witness import NO_EVIDENCE, Evidence, comments_of, remarks_in_date_cells
 
 NAME_AND_REASON_CELLS = 2  # values
 STATES = ("state", "outcome", "result", "fate")
@@ -62,7 +62,7 @@ class EvidenceCollector:
         )
         self.has_fast_path = not (any(needs_checks) or self.sheet.comments)
         days = {*body.column(self.day)} if self.day is not None and self.has_fast_path else ()
-        self.annotated_dates = frozenset(raw for raw in days if beside_a_day([raw]))
+        self.annotated_dates = frozenset(raw for raw in days if remarks_in_date_cells([raw]))
 
     def of(self, line: Line, at: int, row: Sequence[Any], known_remarks: list[Remark]) -> Evidence:
         """Return the line's evidence, including `known_remarks`."""
@@ -71,7 +71,7 @@ class EvidenceCollector:
             and not (known_remarks or line.beside)
             and self._has_no_evidence(line, row)
         ):
-            return SILENCE
+            return NO_EVIDENCE
         text = self._remark_with_ending(line, row)
         no_attendees = self.headcount_fields and not any(
             name in line.values for name in self.headcount_fields
@@ -93,12 +93,12 @@ class EvidenceCollector:
             text = next(filter(None, reasons), "")
         if self.is_event and any(map(was_not_opened, row)):
             text = f"{text}；没有举行" if text else "没有举行"
-        remark = parse_informal_remark(str(text)) if text else remarks.SILENT
+        remark = parse_informal_remark(str(text)) if text else remarks.EMPTY_REMARK
         loose_remarks = known_remarks + (
-            beside_a_day(row[self.day : self.day + 1]) if self.day is not None else []
+            remarks_in_date_cells(row[self.day : self.day + 1]) if self.day is not None else []
         )
         if not self.sheet.comments:
-            return Evidence(remark, loose=loose_remarks) if text or loose_remarks else SILENCE
+            return Evidence(remark, loose=loose_remarks) if text or loose_remarks else NO_EVIDENCE
         comments = {c: words for (r, c), words in self.sheet.comments.items() if r == at}
         named, loose = comments_of(comments, self.by_index)
         return Evidence(remark, named, loose_remarks + loose)

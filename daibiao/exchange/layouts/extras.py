@@ -16,7 +16,7 @@ from daibiao.exchange.layouts.signs import SymbolRule
 from daibiao.exchange.layouts.tick_columns import TickColumns
 from daibiao.lib import amounts
 from daibiao.reading import cells
-from daibiao.reading.choosing import choose
+from daibiao.reading.choosing import match_choice_codes
 from daibiao.reading.lines import Line
 from daibiao.registers.columns import Kind
 
@@ -85,7 +85,7 @@ class CompositeColumns:
     @staticmethod
     def _read_signature(line: Line, raw: Any) -> None:
         if raw not in ("", None):
-            codes = choose("Presence", cells.as_text(raw))  # 请假 where a name was due
+            codes = match_choice_codes("Presence", cells.as_text(raw))  # 请假 where a name was due
             line.values["presence"] = codes[0] if len(codes) == 1 else "present"
 
 
@@ -94,14 +94,14 @@ def _extra_leave_columns(match: Match) -> tuple[int, ...]:
     leave = match.kind.field("leave")
     if leave is None or match.matrix or leave.name not in match.columns:
         return ()
-    words = ((h.column, choose("Presence", h.spellings[-1])) for h in match.rest)
+    words = ((h.column, match_choice_codes("Presence", h.spellings[-1])) for h in match.rest)
     return tuple(column for column, codes in words if codes and codes[0] in ON_LEAVE)
 
 
 def ask_signature(line: Line) -> None:
     """Ask whether somebody came who has not signed a list that everybody signs."""
     if "presence" not in line.values:
-        codes = choose("Presence", cells.as_text(line.values.get("remark") or ""))
+        codes = match_choice_codes("Presence", cells.as_text(line.values.get("remark") or ""))
         if len(codes) == 1:
             line.values["presence"] = codes[0]  # 请假 in the remark says why there is none
             return

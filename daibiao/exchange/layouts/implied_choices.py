@@ -11,12 +11,12 @@ from daibiao.exchange.columns.match import Match
 from daibiao.exchange.layouts.narratives import OWN_WORDS
 from daibiao.lib.tidy import squeezed
 from daibiao.reading.books import Field, choice_words
-from daibiao.reading.choosing import choose, names_unit, preferred_label
+from daibiao.reading.choosing import match_choice_codes, names_unit, preferred_label
 from daibiao.reading.headings import Heading
 from daibiao.reading.judging import Flaw
 from daibiao.reading.lines import Line
 from daibiao.reading.words import plain_cell
-from daibiao.registers.columns import Kind, Proof
+from daibiao.registers.columns import ChoiceEvidence, Kind
 
 _BRACKETED = re.compile(r"[（(]([^（()）]{2,8})[）)]")
 _UNKNOWN = "unknown_word"
@@ -33,7 +33,7 @@ class ImpliedChoiceRule:
     def __init__(self, match: Match) -> None:
         register = BY_CODE[match.kind.code]
         columns = (column for column in register.columns if column.field == register.state)
-        proof = next((column.proof for column in columns), Proof())
+        proof = next((column.proof for column in columns), ChoiceEvidence())
         self.state, self.state_column = register.state, match.columns.get(register.state, -1)
         settling = match.kind.field(proof.settled_by)
         self.settling_field = settling if self.state_column >= 0 and not match.matrix else None
@@ -58,7 +58,9 @@ class ImpliedChoiceRule:
         bracketed = _BRACKETED.search(self._name(row)) if self.bracket_fields else None
         if bracketed is not None:
             for field in self.bracket_fields:
-                if len(codes := choose(field.choices, bracketed[1])) == 1:  # 丁满堂（打电话）
+                if (
+                    len(codes := match_choice_codes(field.choices, bracketed[1])) == 1
+                ):  # 丁满堂（打电话）
                     line.values.setdefault(field.name, codes[0])
         if flaws and self.stage is not None and self.stage.name not in line.values:
             self._read_stage_from_date(line, self.stage, flaws)
@@ -73,7 +75,7 @@ class ImpliedChoiceRule:
         if unknown and (way := choice_words(self.settling_field.choices).get(plain_cell(text))):
             line.values.setdefault(self.settling_field.name, way)  # 写成建议了 is no result
             flaws[:] = [flaw for flaw in flaws if flaw not in unknown]
-        codes = choose(self.settling_field.choices, text)
+        codes = match_choice_codes(self.settling_field.choices, text)
         # 写成代表建议报上去了 sounds like an end, and says where the matter went
         ended = line.values.get(self.state) in self.ends
         if len(codes) == 1 and (ended or codes[0] not in {*self.ends_here, *_LEVELS}):
@@ -93,7 +95,7 @@ class ImpliedChoiceRule:
     def _read_stage_from_date(line: Line, stage: Field, flaws: list[Flaw]) -> None:
         """Read words in place of a day as the stage of the matter: 筹建中 under 挂牌日期."""
         for flaw in [flaw for flaw in flaws if flaw.code == "unreadable_date"]:
-            codes = choose(stage.choices, flaw.note) if stage.choices else ()
+            codes = match_choice_codes(stage.choices, flaw.note) if stage.choices else ()
             if len(codes) == 1:
                 line.values[stage.name] = codes[0]
                 flaws.remove(flaw)

@@ -10,7 +10,7 @@ from daibiao.catalogue import BY_CODE
 from daibiao.exchange.columns.match import Match
 from daibiao.exchange.tables import outcomes
 from daibiao.lib import items
-from daibiao.reading.choosing import choose, yes_no
+from daibiao.reading.choosing import match_choice_codes, parse_yes_no
 from daibiao.reading.judging import Flaw
 from daibiao.reading.lines import Line
 from daibiao.registers.columns import Kind
@@ -80,7 +80,7 @@ class ItemsDoneRule:
             if self.column_index is not None and self.column_index < len(row)
             else ""
         )
-        done = yes_no(cell) if isinstance(cell, str) else None
+        done = parse_yes_no(cell) if isinstance(cell, str) else None
         if done is not None:
             line.values[self.number] = len(line.values.get(self.listed) or ()) if done else 0
 
@@ -107,5 +107,5 @@ class SeveralNumbersRule:
 
 
 def _sole_choice(choices: str, text: str) -> str | None:
-    codes = choose(choices, text)
+    codes = match_choice_codes(choices, text)
     return codes[0] if len(codes) == 1 else None

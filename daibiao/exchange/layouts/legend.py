@@ -8,7 +8,7 @@ from typing import Any
 
 from daibiao.exchange.layouts.body import Body
 from daibiao.lib.tidy import squeezed
-from daibiao.reading.cells import ParsedCell, Reader, as_text
+from daibiao.reading.cells import CellParser, ParsedCell, as_text
 from daibiao.reading.words import plain_cell
 
 _MARKS = "√✓✔×✗✘╳xX○◯〇△▲▽▼◇◆□■☆★●◎⊙※#＃*＊+＋/／\\—-"
@@ -49,7 +49,7 @@ class Legend:
             return raw
         return self.words.get(plain_cell(raw), raw)
 
-    def wrap_reader(self, read: Reader) -> Reader:
+    def wrap_reader(self, read: CellParser) -> CellParser:
         """Return `read` wrapped so that it understands the legend's symbols."""
         if not self.words:
             return read

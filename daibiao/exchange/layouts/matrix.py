@@ -19,12 +19,12 @@ from daibiao.lib import amounts, dates
 from daibiao.lib.names import read_name
 from daibiao.lib.tidy import is_nothing
 from daibiao.reading import cells, remarks
-from daibiao.reading.choosing import choose, yes_no
+from daibiao.reading.choosing import match_choice_codes, parse_yes_no
 from daibiao.reading.headings import Heading
 from daibiao.reading.judging import Flaw
 from daibiao.reading.lines import Line, cell_name
 from daibiao.reading.witness import Evidence, comments_of
-from daibiao.reading.years import when
+from daibiao.reading.years import to_date_or_month
 from daibiao.registers.columns import Kind
 from daibiao.registers.register import Register
 
@@ -93,7 +93,9 @@ class Matrix(Table):
             title = heading.parent
         values: dict[str, Any] = {"event__title": title}
         if days:
-            values["event__held_on"] = when(days[0], days[0].year or self.days.guide.year)
+            values["event__held_on"] = to_date_or_month(
+                days[0], days[0].year or self.days.guide.year
+            )
         return values
 
     def _cell_line(self, row_line: Line, side: ColumnMeaning) -> Line | None:
@@ -130,7 +132,7 @@ class Matrix(Table):
         )
         if flaw.code:
             self.judge.names.setdefault(flaw.field, crossed.heading)
-            self.judge.judge(line, [flaw], Evidence(remarks.SILENT, named, loose))
+            self.judge.judge(line, [flaw], Evidence(remarks.EMPTY_REMARK, named, loose))
         return line
 
     def _is_unmarked(self, row: Sequence[Any], side: ColumnMeaning) -> bool:
@@ -164,7 +166,7 @@ class Matrix(Table):
         if self.register.is_roll:
             return self._read_presence(line, raw)
         text = cells.as_text(raw)
-        if is_nothing(text) or yes_no(text) is False:
+        if is_nothing(text) or parse_yes_no(text) is False:
             return None
         if self.holds_dates:
             return self._read_board_date(line, raw)
@@ -186,18 +188,22 @@ class Matrix(Table):
         return flaw or Flaw("", "")
 
     def _read_condition(self, line: Line, text: str) -> Flaw | None:
-        codes = choose("Condition", text) or ((_BROKEN,) if _IS_BROKEN.search(text) else ())
+        codes = match_choice_codes("Condition", text) or (
+            (_BROKEN,) if _IS_BROKEN.search(text) else ()
+        )
         if codes[:1] == ("missing",):
             return None
         if codes:
             line.values["condition"] = codes[0]
-        elif not yes_no(text):  # 有 says that it is there
+        elif not parse_yes_no(text):  # 有 says that it is there
             return Flaw("quantity", "not_a_number", text)
         line.values["quantity"] = 1
         return Flaw("", "")
 
     def _unmarked_flaw(self, column: int) -> Flaw:
-        likely = choose("Presence", cells.as_text(self.legend.word_for(self.usual[column])))
+        likely = match_choice_codes(
+            "Presence", cells.as_text(self.legend.word_for(self.usual[column]))
+        )
         if len(likely) != 1:
             return Flaw("presence", "not_marked")
         return Flaw(
@@ -206,7 +212,7 @@ class Matrix(Table):
 
     def _read_presence(self, line: Line, raw: Any) -> Flaw | None:
         text = cells.as_text(self.legend.word_for(raw))
-        codes = choose("Presence", text)
+        codes = match_choice_codes("Presence", text)
         if codes:
             line.values["presence"] = codes[0]
             return Flaw("", "")
@@ -228,6 +234,6 @@ def _condition_in_remark(line: Line, side: ColumnMeaning) -> str:
 def _parse_condition(text: str) -> str:
     """Return the condition from the first clause that has one (主板坏，未修), or ""."""
     for clause in (text, *re.split(r"[，,；;]", text)):
-        if len(codes := choose("Condition", clause)) == 1:
+        if len(codes := match_choice_codes("Condition", clause)) == 1:
             return codes[0]
     return _BROKEN if _IS_BROKEN.search(text) else ""

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from daibiao.exchange.columns.match import Match
-from daibiao.reading.choosing import choose
+from daibiao.reading.choosing import match_choice_codes
 from daibiao.reading.judging import Flaw
 from daibiao.reading.lines import Line, Name
 
@@ -29,7 +29,11 @@ class MemberRoleRule:
         names = line.values.get(_MEMBERS)
         parts: dict[str, list[Name]] = {_LEADER: [], _VICE: []}
         for name in names if isinstance(names, tuple) else ():
-            codes = choose("GroupPart", name.note) if isinstance(name, Name) and name.note else ()
+            codes = (
+                match_choice_codes("GroupPart", name.note)
+                if isinstance(name, Name) and name.note
+                else ()
+            )
             if len(codes) == 1 and codes[0] in parts:
                 parts[codes[0]].append(Name(name.text))
         if len(parts[_LEADER]) == 1:

@@ -8,7 +8,7 @@ from daibiao.catalogue import BY_CODE
 from daibiao.exchange.columns.match import Match
 from daibiao.exchange.layouts.body import Body
 from daibiao.lib.tidy import is_nothing
-from daibiao.reading.choosing import yes_no
+from daibiao.reading.choosing import parse_yes_no
 from daibiao.reading.lines import RowKind
 
 MAX_ANSWER_LENGTH = 8
@@ -71,4 +71,4 @@ def _nobody_came(raw: object) -> bool:
 def _parse_yes(raw: object) -> bool | None:
     """Return whether a short answer is yes; None for an empty or long cell."""
     text = raw.strip() if isinstance(raw, str) else ""
-    return yes_no(text) is True if 0 < len(text) <= MAX_ANSWER_LENGTH else None
+    return parse_yes_no(text) is True if 0 < len(text) <= MAX_ANSWER_LENGTH else None

@@ -11,7 +11,7 @@ from daibiao.exchange.columns.match import Match
 from daibiao.exchange.layouts.body import Body
 from daibiao.lib import dates
 from daibiao.reading.lines import Line
-from daibiao.reading.years import made
+from daibiao.reading.years import to_calendar_date
 
 MIN_CELLS = 2
 _TITLE = "event__title"
@@ -45,4 +45,4 @@ def _day_of(raw: Any, year: int) -> dt.date | None:
     if isinstance(raw, dt.datetime):
         return raw.date()
     written = dates.read(raw).days
-    return made(written[0], written[0].year or year) if len(written) == 1 else None
+    return to_calendar_date(written[0], written[0].year or year) if len(written) == 1 else None

@@ -25,7 +25,7 @@ def read_opening_balance(match: Match, body: Body, year: int, unit: str) -> Iter
     for at in range(max(body.header.row - ROWS_ABOVE, 0), body.header.row):
         words = " ".join(cells.as_text(cell) for cell in body.rows[at] if cell not in ("", None))
         for label, amount in _LABELLED_AMOUNT.findall(words):
-            parsed = cells.reader(income, unit=unit)(amount)
+            parsed = cells.cell_parser_for(income, unit=unit)(amount)
             if is_carried_over(label) and parsed.value and not parsed.flaw:
                 values = {"text": label, income.name: parsed.value}
                 yield Line(

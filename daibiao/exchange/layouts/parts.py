@@ -12,9 +12,9 @@ from daibiao.exchange.columns.match import Match
 from daibiao.exchange.layouts.body import Body
 from daibiao.lib import amounts
 from daibiao.reading.books import Field
-from daibiao.reading.choosing import choose
+from daibiao.reading.choosing import match_choice_codes
 from daibiao.reading.headings import Heading, is_share
-from daibiao.reading.likeness import NEAR, fields_like, is_due
+from daibiao.reading.likeness import MIN_HEADING_SIMILARITY, fields_like, is_due
 from daibiao.reading.lines import Line
 from daibiao.reading.spelling import plain
 from daibiao.registers.columns import Kind
@@ -142,13 +142,18 @@ def _parent_names_field(match: Match, target: Field, parent: str) -> bool:
 def _is_alike(match: Match, target: Field, heading: Heading) -> bool:
     """Whether the heading is one more of the same kind: 镇代表 beside 县代表, not 村干部."""
     word = plain(heading.text)
-    return word in target.words or fields_like(word, match.kind.code).get(target.name, 0.0) >= NEAR
+    return (
+        word in target.words
+        or fields_like(word, match.kind.code).get(target.name, 0.0) >= MIN_HEADING_SIMILARITY
+    )
 
 
 def _is_a_part(match: Match, target: Field, heading: Heading) -> bool:
     """Whether only the group over a heading is known, not the heading: 上午 under 来访选民."""
     word = plain(heading.text)
-    if not heading.parent or choose("Presence", word):  # 病假 and 事假 are counted as leave
+    if not heading.parent or match_choice_codes(
+        "Presence", word
+    ):  # 病假 and 事假 are counted as leave
         return False
     return not any(word in field.words for field in match.kind.fields if field is not target)
 

@@ -11,7 +11,7 @@ from daibiao.exchange.layouts.body import Body
 from daibiao.exchange.tables import outcomes
 from daibiao.lib import dates
 from daibiao.lib.tidy import squeezed
-from daibiao.reading.choosing import choose, is_on_the_way, preferred_label
+from daibiao.reading.choosing import is_interim_state, match_choice_codes, preferred_label
 from daibiao.reading.judging import Flaw
 from daibiao.reading.lines import Line
 from daibiao.reading.values import as_text
@@ -62,8 +62,8 @@ class ProgressRule:
             zip(*cell_columns, strict=True)
         ):  # many lines say the same
             if isinstance(note, str) and note and isinstance(state_text, str) and state_text:
-                codes = choose(field.choices, state_text)
-                if len(codes) == 1 and not is_on_the_way(field.choices, codes[0]):
+                codes = match_choice_codes(field.choices, state_text)
+                if len(codes) == 1 and not is_interim_state(field.choices, codes[0]):
                     ends[squeezed(note)].add(codes[0])
         return ends
 
@@ -79,7 +79,7 @@ class ProgressRule:
         if self.state is None or not (flaws or line.values.get("remark")):
             return  # as nearly every line
         now = line.values.get(self.state.name)
-        if now is None or is_on_the_way(self.state.choices, now):
+        if now is None or is_interim_state(self.state.choices, now):
             self._read_remark(line, flaws)
             self._suggest_done(flaws)
 
@@ -91,7 +91,7 @@ class ProgressRule:
         days = dates.read_text(match[0].strip("（）()于在从自至到截起以后之")).days
         if days and days[0].year and days[0].year > self.year:
             return
-        codes = choose(field.choices, _DAY.sub("", flaw.note))
+        codes = match_choice_codes(field.choices, _DAY.sub("", flaw.note))
         if len(codes) == 1:
             line.values[field.name] = codes[0]
             flaws.remove(flaw)
@@ -101,7 +101,7 @@ class ProgressRule:
         field, text = self.state, as_text(line.values.get(self.fallback_field))
         if field is None or not text or field.name in line.values:
             return
-        codes = choose(field.choices, text)
+        codes = match_choice_codes(field.choices, text)
         code = codes[0] if len(codes) == 1 else outcomes.infer_outcome(field.choices, text)
         if code is None:
             flaws.append(Flaw(field.name, "unknown_word", text))
@@ -125,7 +125,7 @@ class ProgressRule:
             return
         asked = [flaw for flaw in flaws if flaw.field == field.name]
         code = outcomes.infer_outcome(field.choices, _DAY.sub("", remark) or remark)
-        if code is None or is_on_the_way(field.choices, code):
+        if code is None or is_interim_state(field.choices, code):
             return
         if self.outcomes_by_remark.get(remark, {code}) != {code}:
             return  # 群里已截图 stands beside 已办结, too: it tells nothing of the end

@@ -33,18 +33,18 @@ from daibiao.exchange.layouts.withdrawals import WithdrawalRule
 from daibiao.lib.when import Month
 from daibiao.reading import cells
 from daibiao.reading.books import UNSURE, Field, unsure_words
-from daibiao.reading.days import GOES_ON, TICKED, Days, keeps_its_year
+from daibiao.reading.days import CONTINUED_FACT, TICKED, DateCellReader, is_historic_field
 from daibiao.reading.headings import Heading
 from daibiao.reading.judging import Flaw
 from daibiao.reading.likeness import is_due
-from daibiao.reading.lines import AMONG_NAMES, Line, Standing
+from daibiao.reading.lines import NAME_COLUMNS_FACT, Line, Standing
 from daibiao.reading.remarks import Remark
 from daibiao.reading.values import first_of
 from daibiao.reading.words import plain_cell
-from daibiao.registers.columns import Kind, Proof
+from daibiao.registers.columns import ChoiceEvidence, Kind
 
 # by register code: the state field, and what proves that a matter is finished
-_ENDS: dict[str, tuple[str, Proof]] = {
+_ENDS: dict[str, tuple[str, ChoiceEvidence]] = {
     register.code: (column.field, column.proof)
     for register in REGISTERS
     for column in register.columns
@@ -76,7 +76,7 @@ class RowRule(Protocol):
 class RowRules:
     """Fills and doubts the lines of one table."""
 
-    def __init__(self, match: Match, days: Days, body: Body, *, names_year: bool) -> None:
+    def __init__(self, match: Match, days: DateCellReader, body: Body, *, names_year: bool) -> None:
         self.match, self.days = match, days
         self.second, self.clauses = SecondStateRule(match), ClauseRule(match, body, days.guide.year)
         parts: dict[str, RowRule] = {
@@ -98,7 +98,7 @@ class RowRules:
         }
         self.active_rules = [p for name, p in parts.items() if p.applies and match.rules.use(name)]
         self.names, self.day = columns_of_names(match, body), match.kind.day
-        self.state, proof = _ENDS.get(match.kind.code, ("", Proof()))
+        self.state, proof = _ENDS.get(match.kind.code, ("", ChoiceEvidence()))
         self.over, self.ended, self.needs_its_day = proof.over, proof.ended_on, proof.needs_its_day
         self.lacks_one_state = self._lacks_one_state(body)
         self.has_end_dates = self.ended in match.columns or has_dated_outcomes(
@@ -118,7 +118,7 @@ class RowRules:
         alone = not dated and not match.matrix and not BY_CODE[match.kind.code].is_roll
         self.years = RowYears(match, body, days.guide.year)
         self.names_year = names_year and not match.matrix
-        self.is_of_its_year = names_year and alone and not keeps_its_year(self.day)
+        self.is_of_its_year = names_year and alone and not is_historic_field(self.day)
 
     @property
     def headings(self) -> list[Heading]:
@@ -135,7 +135,7 @@ class RowRules:
 
     def fill(self, line: Line, row: Sequence[Any], flaws: list[Flaw], section: Any) -> None:
         if self.names:
-            line.facts[AMONG_NAMES] = self.names
+            line.facts[NAME_COLUMNS_FACT] = self.names
         for part in self.active_rules:
             part.read(line, row, flaws)
         values = line.values
@@ -181,7 +181,11 @@ class RowRules:
     def read_date(self, line: Line, field: Field, raw: Any, section: dict[str, Any]) -> Flaw | None:
         """Read a date cell into the line; a bare 2016年 is accepted for historical fields."""
         year = None
-        if field.kind is Kind.DATE and keeps_its_year(field.name) and not isinstance(raw, dt.date):
+        if (
+            field.kind is Kind.DATE
+            and is_historic_field(field.name)
+            and not isinstance(raw, dt.date)
+        ):
             year = _YEAR.fullmatch(cells.as_text(raw))
         if year is None:
             flaw = self.days.read(line, field, raw, section)
@@ -254,7 +258,7 @@ class RowRules:
                 return
         if (year := self.years.of(line.row) or self.years.carried(line.row)) is not None:
             line.values[self.day] = Month(year, 1)
-            line.facts[GOES_ON] = year < self.days.guide.year
+            line.facts[CONTINUED_FACT] = year < self.days.guide.year
             self._note_inferred_date(line, "写明的年度")
             return
         matter = self.match.kind.slug not in HAPPENINGS and register.state

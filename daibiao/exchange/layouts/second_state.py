@@ -11,7 +11,7 @@ from daibiao.exchange.columns.match import Match
 from daibiao.exchange.tables import outcomes
 from daibiao.lib.tidy import is_nothing, squeezed
 from daibiao.reading.books import choice_words
-from daibiao.reading.choosing import choose
+from daibiao.reading.choosing import match_choice_codes
 from daibiao.reading.headings import Heading
 from daibiao.reading.judging import Flaw
 from daibiao.reading.likeness import is_due
@@ -73,7 +73,9 @@ class SecondStateRule:
             text = squeezed(raw) if isinstance(raw, str) else ""
             if text and not is_nothing(text):
                 self._read_state(line, text, flaws)
-                if self.may_close and choose(self.may_close.choices, text) == (_CLOSED,):
+                if self.may_close and match_choice_codes(self.may_close.choices, text) == (
+                    _CLOSED,
+                ):
                     line.values[self.may_close.name] = _CLOSED  # 已停用 beside 验收合格
                 self._read_fate(line, text)
                 self._read_step_date(line, text, heading.text.strip())
@@ -81,7 +83,7 @@ class SecondStateRule:
     def _read_state(self, line: Line, text: str, flaws: list[Flaw]) -> None:
         field = self.state
         asked = [flaw for flaw in flaws if field and flaw.field == field.name]
-        codes = choose(field.choices, text) if field else ()
+        codes = match_choice_codes(field.choices, text) if field else ()
         if (
             field is None
             or field.name in line.values
@@ -97,7 +99,7 @@ class SecondStateRule:
             line.values[field.name] = code
 
     def _read_fate(self, line: Line, text: str) -> None:
-        codes = choose(self.fate.choices, text) if self.fate else ()
+        codes = match_choice_codes(self.fate.choices, text) if self.fate else ()
         if len(codes) == 1:
             line.values.setdefault(FATE, codes[0])
 

@@ -10,8 +10,8 @@ from daibiao.exchange.columns.match import Match
 from daibiao.lib.surnames import is_named_like_them, may_be_a_name
 from daibiao.reading.books import Field
 from daibiao.reading.cells import are_people
-from daibiao.reading.choosing import choose
-from daibiao.reading.guessing import guess
+from daibiao.reading.choosing import match_choice_codes
+from daibiao.reading.guessing import guess_choice
 from daibiao.registers.columns import Kind
 
 _A_PLACE = re.compile(r".+(?:[村庄屯沟湾寨坝坪堡岭塬峪洼滩营店组站家]|社区)")
@@ -62,6 +62,6 @@ def _are_names(words: Sequence[str]) -> bool:
 
 def _score_choices(field: Field, words: Sequence[str]) -> float:
     """Return the number of choices that the words name; a near match counts half."""
-    known = {code for word in words for code in choose(field.choices, word)[:1]}
-    alike = {guess(field.choices, word) for word in words} - {None, *known}
+    known = {code for word in words for code in match_choice_codes(field.choices, word)[:1]}
+    alike = {guess_choice(field.choices, word) for word in words} - {None, *known}
     return len(known) + len(alike) / 2 if len(known) + len(alike) >= MIN_SECTIONS else 0.0

@@ -19,8 +19,8 @@ from daibiao.lib.surnames import may_be_a_name
 from daibiao.lib.tidy import squeezed
 from daibiao.reading import cells
 from daibiao.reading.judging import Flaw
-from daibiao.reading.lines import Book, RowKind
-from daibiao.reading.years import YearGuide, when
+from daibiao.reading.lines import RowKind, WorkbookContext
+from daibiao.reading.years import YearGuide, to_date_or_month
 from daibiao.registers.columns import Kind
 
 _NUMBER = re.compile(r"^[一二三四五六七八九十]+[、.．]")
@@ -41,7 +41,7 @@ class SectionValues:
 
     match: Match
     body: Body
-    book: Book
+    book: WorkbookContext
     guide: YearGuide
     stages: dict[int, str] = field(init=False)
 
@@ -94,7 +94,7 @@ class SectionValues:
             values |= {kind.day: title_date} if title_date else {}
         day = values.get("event__held_on")
         if isinstance(day, Day):
-            values["event__held_on"] = when(day, self.guide.first(day, at))
+            values["event__held_on"] = to_date_or_month(day, self.guide.first(day, at))
         return values
 
     def flaws_of(self, section: dict[str, Any]) -> list[Flaw]:
@@ -126,6 +126,6 @@ class SectionValues:
 
     def _stage(self, words: str) -> dict[str, Any]:
         state = self.match.kind.field(self.state)
-        read = cells.reader(state)(words) if state else cells.ParsedCell(None)
+        read = cells.cell_parser_for(state)(words) if state else cells.ParsedCell(None)
         known = read.value is not None and not read.flaw
         return {self.state: read.value} if known else {UNKNOWN_TITLE: words}

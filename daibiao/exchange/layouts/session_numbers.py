@@ -5,7 +5,7 @@ from __future__ import annotations
 from daibiao.exchange.columns.match import Match
 from daibiao.exchange.tables.title_kinds import IN_SESSION
 from daibiao.reading.lines import Line
-from daibiao.reading.paper_numbers import handed_in_at
+from daibiao.reading.paper_numbers import was_submitted_in_session
 
 
 class SessionNumberRule:
@@ -16,6 +16,6 @@ class SessionNumberRule:
 
     def read(self, line: Line, _row: object, _flaws: object) -> None:
         number = line.values.get("number")
-        at_session = None if number is None else handed_in_at(number)
+        at_session = None if number is None else was_submitted_in_session(number)
         if at_session is not None:
             line.values[IN_SESSION] = at_session

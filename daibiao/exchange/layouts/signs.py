@@ -8,7 +8,7 @@ from typing import Any
 
 from daibiao.exchange.columns.match import Match
 from daibiao.exchange.layouts.body import Body
-from daibiao.reading.choosing import choose
+from daibiao.reading.choosing import match_choice_codes
 from daibiao.reading.lines import Line, Name
 from daibiao.registers.columns import Kind
 
@@ -35,7 +35,9 @@ class SymbolRule:
             f for f in match.kind.fields if f.kind is Kind.CHOICE and f.name not in match.columns
         ]
         for field in fields if explained else ():
-            codes = {sign or "": choose(field.choices, word) for sign, _, word in explained}
+            codes = {
+                sign or "": match_choice_codes(field.choices, word) for sign, _, word in explained
+            }
             if all(len(code) == 1 for code in codes.values()):
                 self.meanings = {sign: (field.name, code[0]) for sign, code in codes.items()}
                 return

@@ -11,7 +11,7 @@ from daibiao.exchange.layouts.body import Body
 from daibiao.exchange.layouts.column import Column, resolve_cell_reference
 from daibiao.lib.sheets import ERRORS
 from daibiao.lib.tidy import is_ditto, may_be_ditto
-from daibiao.reading.days import Days
+from daibiao.reading.days import DateCellReader
 from daibiao.reading.headings import Heading
 
 CHUNK_ROWS = 1000  # rows
@@ -28,7 +28,7 @@ class ChunkReader:
         columns: Sequence[Column],
         headings: Mapping[str, Heading],
         filled: Mapping[tuple[int, int], Any],
-        days: Days,
+        days: DateCellReader,
     ) -> None:
         self.body, self.columns, self.headings, self.filled = body, columns, headings, filled
         self.days = days

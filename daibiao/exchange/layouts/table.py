@@ -48,10 +48,18 @@ from daibiao.exchange.layouts.unread_levels import flag_unread_levels
 from daibiao.exchange.tables.headers import Header
 from daibiao.lib.sheets import ERRORS, Sheet
 from daibiao.reading import cells, terms
-from daibiao.reading.days import Days
-from daibiao.reading.judging import Flaw, Judge
-from daibiao.reading.lines import SAID_OVER, Book, Line, RowKind, Standing, UnreadColumn, cell_name
-from daibiao.reading.neighbours import Neighbours
+from daibiao.reading.days import DateCellReader
+from daibiao.reading.judging import Flaw, LineValidator
+from daibiao.reading.lines import (
+    INHERITED_FIELDS_FACT,
+    Line,
+    RowKind,
+    Standing,
+    UnreadColumn,
+    WorkbookContext,
+    cell_name,
+)
+from daibiao.reading.neighbours import ContextGuesser
 from daibiao.reading.spelling import plain
 from daibiao.registers.columns import Kind
 
@@ -67,7 +75,7 @@ class Table:
     sheet: Sheet
     header: Header
     match: Match
-    book: Book
+    book: WorkbookContext
     end: int
     context: dict[str, Any] = dataclasses.field(default_factory=dict)
     releases_rows: bool = False  # free rows once read, except the first ones
@@ -88,7 +96,7 @@ class Table:
         self.by_index = {column.index: column.field.name for column in self.columns}
         self.content_columns = (*self.by_index, *self.match.content_columns)
         carried = mark_fill_down(self.match, self.columns, self.body)
-        self.days = Days(self.kind.day, guide, partial(cells_of, self.match, self.body))
+        self.days = DateCellReader(self.kind.day, guide, partial(cells_of, self.match, self.body))
         named = "_year" in self.context or str(self.book.year) in self.book.called
         self.row_rules = RowRules(self.match, self.days, self.body, names_year=named)
         self.filled = self.body.filled_down(set(self.by_index))
@@ -97,11 +105,11 @@ class Table:
         self._prepare_defaults()
         self._prepare_other_columns()
         names = {c.field.name: c.field.heading for c in self.columns}
-        self.judge = Judge(
+        self.judge = LineValidator(
             self.kind,
             self.book,
             names,
-            Neighbours(self.kind, partial(cells_by_row, self.match, self.body)),
+            ContextGuesser(self.kind, partial(cells_by_row, self.match, self.body)),
         )
 
     def _choose_markers(self, carried: TableNotice) -> None:
@@ -322,7 +330,10 @@ class Table:
             flaws += self.sections.flaws_of(section)
         if self.defaults and (inherited := terms.resolve_defaults(self.defaults, line.values)):
             line.values |= inherited
-            line.facts[SAID_OVER] = (*line.facts.get(SAID_OVER, ()), *inherited)
+            line.facts[INHERITED_FIELDS_FACT] = (
+                *line.facts.get(INHERITED_FIELDS_FACT, ()),
+                *inherited,
+            )
         if self.sheet.struck:
             line.struck = self.evidence_collector.is_struck_out(at, row)
         if self.outliers or self.is_marked:
@@ -333,7 +344,7 @@ class Table:
         values = line.values
         if inherited := [n for n in section if n[0] != "_" and n not in {*values, *_HEAD_COUNTS}]:
             values |= {name: section[name] for name in inherited}
-            line.facts[SAID_OVER] = tuple(inherited)
+            line.facts[INHERITED_FIELDS_FACT] = tuple(inherited)
 
     def _flag_suspect_cells(self, line: Line, at: int, flaws: list[Flaw]) -> None:
         """An amount far from its column, and a formula without its result."""

@@ -11,11 +11,11 @@ from daibiao.lib import dates
 from daibiao.lib.tidy import is_nothing
 from daibiao.reading import cells
 from daibiao.reading.books import Field
-from daibiao.reading.choosing import choose, levels, yes_no
-from daibiao.reading.endings import ENDS
-from daibiao.reading.headings import A_LEVEL, Heading
+from daibiao.reading.choosing import match_choice_codes, parse_congress_levels, parse_yes_no
+from daibiao.reading.endings import OUTCOME_PROOFS
+from daibiao.reading.headings import LEVEL_HEADING, Heading
 from daibiao.reading.lines import Line
-from daibiao.reading.years import when
+from daibiao.reading.years import to_date_or_month
 from daibiao.registers.columns import Kind
 
 _ONES = (1, "1")
@@ -84,12 +84,14 @@ class TickColumns:
         for column, _ in sorted(answers, key=lambda answer: answer[1] != _TOWNSHIP_LEVEL):
             days = dates.read(row[column]).days if column < len(row) else ()
             if days and days[0].day:
-                line.values.setdefault(self.start_field, when(days[0], days[0].year or 0))
+                line.values.setdefault(
+                    self.start_field, to_date_or_month(days[0], days[0].year or 0)
+                )
                 return
 
     def _ask_missing_tick(self, line: Line, name: str) -> None:
         """Ask for the outcome if the line has an end date but no tick."""
-        proof = ENDS.get((self.code, name))
+        proof = OUTCOME_PROOFS.get((self.code, name))
         if proof and proof.ended_on in line.values:
             line.doubt(
                 "not_ticked",
@@ -103,9 +105,9 @@ class TickColumns:
 def _choice_of_heading(field: Field, heading: Heading) -> str:
     word = heading.spellings[-1]
     if field.kind is Kind.CHOICES:
-        codes = levels(word) if A_LEVEL.fullmatch(word) else ()
+        codes = parse_congress_levels(word) if LEVEL_HEADING.fullmatch(word) else ()
     else:
-        codes = choose(field.choices, word)
+        codes = match_choice_codes(field.choices, word)
     return codes[0] if len(codes) == 1 else ""
 
 
@@ -125,7 +127,7 @@ def _holds_marks(body: Body, column: int) -> bool:
 
 def _is_a_tick(text: str) -> bool:
     return len(text.strip()) == 1 and (
-        yes_no(text) is not None or is_nothing(text) or text.strip() in _DOTS
+        parse_yes_no(text) is not None or is_nothing(text) or text.strip() in _DOTS
     )
 
 
@@ -134,7 +136,10 @@ def _is_marked(value: Any) -> bool:
     if value in ("", None):
         return False
     return (
-        value in _ONES or value in _DOTS or yes_no(cells.as_text(value)) is True or _is_a_day(value)
+        value in _ONES
+        or value in _DOTS
+        or parse_yes_no(cells.as_text(value)) is True
+        or _is_a_day(value)
     )
 
 

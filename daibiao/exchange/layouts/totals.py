@@ -10,7 +10,7 @@ from typing import Any
 
 from daibiao.exchange.layouts.body import Body
 from daibiao.exchange.layouts.column import Column
-from daibiao.reading.flaws import DIFFERS
+from daibiao.reading.flaws import TOTAL_DIFFERS
 from daibiao.reading.lines import Line, RowKind, Standing, cell_name
 from daibiao.registers.columns import Kind
 
@@ -79,7 +79,7 @@ class TotalCheck:
         for at, (written, actual) in self.parts.items():
             if written != actual:
                 text = f"第{at + 1}行写明{written}条，下面读到{actual}行，请核对。"
-                last.repair(DIFFERS, text, cell=cell_name(at + 1, 0))
+                last.repair(TOTAL_DIFFERS, text, cell=cell_name(at + 1, 0))
 
     def _report_difference(
         self, line: Line, name: str, column: int, total: float, actual: float
@@ -89,7 +89,7 @@ class TotalCheck:
         )
         written, summed = _format_number(total), _format_number(actual)
         text = f"表里“{heading}”的合计写的是{written}，读入的各行相加是{summed}，请核对。"
-        line.repair(DIFFERS, text, field=name, cell=cell_name(self.at + 1, column))
+        line.repair(TOTAL_DIFFERS, text, field=name, cell=cell_name(self.at + 1, column))
 
 
 def _section_counts(body: Body) -> Iterator[tuple[int, tuple[int, int]]]:

@@ -11,8 +11,8 @@ from typing import Any
 from daibiao.exchange.layouts.body import Body
 from daibiao.lib.tidy import is_nothing
 from daibiao.reading import cells, remarks
-from daibiao.reading.choosing import yes_no
-from daibiao.reading.headings import Heading, is_furniture
+from daibiao.reading.choosing import parse_yes_no
+from daibiao.reading.headings import Heading, is_auxiliary_heading
 from daibiao.reading.housekeeping import is_needless
 from daibiao.reading.judging import Flaw
 from daibiao.reading.lines import Standing, UnreadColumn, cell_name
@@ -68,7 +68,7 @@ class UnmappedColumns:
         for index in sorted({*named, *_unheaded_columns(body, taken)}):
             heading = named.get(index)
             word = heading.spellings[-1] if heading else ""
-            if heading and is_furniture(word):
+            if heading and is_auxiliary_heading(word):
                 continue
             text = " ".join(heading.text.split()) if heading else f"{cell_name(0, index)[:-1]}列"
             filled = sum(raw not in ("", None) for _, raw in body.cells(index))
@@ -107,17 +107,19 @@ def extract_state(note: str, *, only_asked: bool, has_state: bool = True) -> str
         failed = not has_state and _FAILED.search(state)
         return "取消" if failed or _STAYED_AWAY.search(state) else state
     if asked := _WHETHER.fullmatch(note):
-        is_undone = not has_state and yes_no(asked[2]) is False and _ACTION.fullmatch(asked[1])
-        return asked[1] if yes_no(asked[2]) else "没有举行" if is_undone else ""
+        is_undone = (
+            not has_state and parse_yes_no(asked[2]) is False and _ACTION.fullmatch(asked[1])
+        )
+        return asked[1] if parse_yes_no(asked[2]) else "没有举行" if is_undone else ""
     return _state_from_checkbox(note)
 
 
 def _state_from_checkbox(note: str) -> str:
     """已移出名单：True and 开成了吗：False, which an online sheet asks with boxes to tick."""
     heading, _, tick = note.partition("：")
-    if (len(tick) <= MAX_TICK_LENGTH or _EXAMINED.search(heading)) and "fate" in remarks.read(
-        tick
-    ).facts:
+    if (
+        len(tick) <= MAX_TICK_LENGTH or _EXAMINED.search(heading)
+    ) and "fate" in remarks.parse_remark(tick).facts:
         return tick  # 流程节点：代表撤回
     if tick == "True" and (out := _REMOVED.search(heading)):
         return "已退出" if out[1] in _LEFT else out[0]
@@ -128,7 +130,7 @@ def take_void_remarks(flaws: list[Flaw], state: str) -> list[Remark]:
     """Remove the flaws for voiding words (无效, 重复件) in the state column; return remarks."""
     void = []
     for flaw in [flaw for flaw in flaws if flaw.field == state and flaw.note]:
-        if (remark := remarks.read(flaw.note)).standing is Standing.VOID:
+        if (remark := remarks.parse_remark(flaw.note)).standing is Standing.VOID:
             void.append(remark)
             flaws.remove(flaw)
     return void
@@ -137,7 +139,7 @@ def take_void_remarks(flaws: list[Flaw], state: str) -> list[Remark]:
 def extract_cancellation(note: str) -> str:
     """Words that call an event off, of a line that says nobody came: 照片编号：下雨没搞，取消."""
     text = note.partition("：")[2]
-    return text if remarks.read(text).standing in _NOT_HELD else ""
+    return text if remarks.parse_remark(text).standing in _NOT_HELD else ""
 
 
 def extract_not_held(raw: Any) -> str:
@@ -150,7 +152,7 @@ def extract_postponement(raw: Any) -> str:
     """Return the cell if it postpones or cancels an event (因暴雨预警改期), or ""."""
     if not isinstance(raw, str):
         return ""
-    put_off = len(raw) <= MAX_REASON_LENGTH and remarks.read(raw).standing in _PUT_OFF
+    put_off = len(raw) <= MAX_REASON_LENGTH and remarks.parse_remark(raw).standing in _PUT_OFF
     return raw if put_off else ""
 
 
@@ -158,7 +160,7 @@ def extract_lone_note(row: Sequence[Any]) -> str:
     """Return a cancellation that is the only text beside a name: 机关组 | 去年底取消."""
     filled = [cell for cell in row if cell not in ("", None)]
     alone = len(filled) == NAME_AND_REASON_CELLS < len(row) - 1 and isinstance(filled[-1], str)
-    return filled[-1] if alone and remarks.read(filled[-1]).standing in _PUT_OFF else ""
+    return filled[-1] if alone and remarks.parse_remark(filled[-1]).standing in _PUT_OFF else ""
 
 
 def was_not_opened(raw: Any) -> bool:
@@ -172,7 +174,7 @@ def parse_informal_remark(text: str) -> Remark:
     written = text
     for pattern, word in _INFORMAL_WORDS:
         written = pattern.sub(word, written)
-    remark = remarks.read(written)
+    remark = remarks.parse_remark(written)
     return remark if written == text else replace(remark, text=text.strip())
 
 

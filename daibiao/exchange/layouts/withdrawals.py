@@ -15,7 +15,7 @@ from daibiao.lib.tidy import squeezed
 from daibiao.reading import remarks
 from daibiao.reading.judging import Flaw
 from daibiao.reading.lines import Line
-from daibiao.reading.years import when
+from daibiao.reading.years import to_date_or_month
 
 _BY_NO_DEPUTY = re.compile(
     r"(?:提出人|提的人|本人|领衔人?)[^。；]{0,20}不是(?:人大)?代表"
@@ -61,11 +61,11 @@ class WithdrawalRule:
         if (
             text
             and isinstance(text, str)
-            and (dissolved := remarks.read(text).facts.get(_DISSOLVED))
+            and (dissolved := remarks.parse_remark(text).facts.get(_DISSOLVED))
         ):
             line.facts[_DISSOLVED] = dissolved
         if self.may_dissolve and (cell_text := next(filter(_is_dissolution, row), "")):
-            line.facts[_DISSOLVED] = remarks.read(cell_text).facts.get(_DISSOLVED, True)
+            line.facts[_DISSOLVED] = remarks.parse_remark(cell_text).facts.get(_DISSOLVED, True)
         if 0 <= self.began < len(row) and _BY_ELECTION in str(row[self.began]):
             line.facts["by_election"] = True  # 2024.6.26补选
 
@@ -75,7 +75,7 @@ class WithdrawalRule:
             if _BY_NO_DEPUTY.search(flaw.note):  # 退回：提交人不是人大代表
                 line.facts[ELSEWHERE] = flaw.note
                 flaws.remove(flaw)
-            elif fate := remarks.read(flaw.note).facts.get(FATE):
+            elif fate := remarks.parse_remark(flaw.note).facts.get(FATE):
                 line.values.setdefault(FATE, fate)
                 flaws.remove(flaw)
         for flaw in [flaw for flaw in flaws if flaw.code == _OTHER_YEAR]:
@@ -97,7 +97,7 @@ def _confirm_written_year(line: Line, flaw: Flaw) -> dt.date | None:
     likely = flaw.likely
     if not written or written[0].year is None or not isinstance(likely, dt.date):
         return None
-    day = when(written[0], written[0].year)
+    day = to_date_or_month(written[0], written[0].year)
     year = f"{written[0].year}年"
     if any(isinstance(cell_text, str) and year in cell_text for cell_text in line.values.values()):
         return day if isinstance(day, dt.date) else None  # 山塘加固（2023年项目，结转）

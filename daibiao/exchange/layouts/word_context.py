@@ -6,8 +6,8 @@ from collections.abc import Callable, Iterable, Mapping
 from typing import Any
 
 from daibiao.reading.books import Field, choice_words
-from daibiao.reading.cells import ParsedCell, Reader
-from daibiao.reading.choosing import choose, preferred_label
+from daibiao.reading.cells import CellParser, ParsedCell
+from daibiao.reading.choosing import match_choice_codes, preferred_label
 
 # (choices, word) → its meaning if another word of the column has the usual one
 _SECOND_MEANINGS = {("Topic", "卫生"): "environment"}
@@ -15,7 +15,9 @@ MAX_WORD_LENGTH = 8
 MAX_WORDS = 40
 
 
-def with_column_context(read: Reader, field: Field, cells: Callable[[], Iterable[Any]]) -> Reader:
+def with_column_context(
+    read: CellParser, field: Field, cells: Callable[[], Iterable[Any]]
+) -> CellParser:
     """Return `read` wrapped with the meanings that the column's other words imply."""
     if not field.choices:
         return read
@@ -35,11 +37,11 @@ def with_column_context(read: Reader, field: Field, cells: Callable[[], Iterable
 def _second_meanings(choices: str, others: set[str]) -> Mapping[str, str]:
     """Return the second meanings that apply: none if 环境 is there besides 看病 and 卫生."""
     words = {word: code for (own, word), code in _SECOND_MEANINGS.items() if own == choices}
-    taken = {code for word in others - words.keys() for code in choose(choices, word)}
+    taken = {code for word in others - words.keys() for code in match_choice_codes(choices, word)}
     return {
         word: code
         for word, code in words.items()
-        if {*choose(choices, word)} <= taken and code not in taken
+        if {*match_choice_codes(choices, word)} <= taken and code not in taken
     }
 
 

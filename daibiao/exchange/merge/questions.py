@@ -12,7 +12,7 @@ from django.db.models import ForeignKey, Model
 from daibiao.exchange.drafting.drafts import Source
 from daibiao.exchange.merge.similarity import key_columns
 from daibiao.reading.lines import Problem, Severity
-from daibiao.reading.wording import in_words
+from daibiao.reading.wording import format_suggestion
 
 SAME_RECORD = "是同一条，更正原记录"
 OTHER_RECORD = "是另一条，新增记录"
@@ -91,4 +91,4 @@ def describe_field(row: Model, field: Any) -> str:
         return f"尾号{value[-4:]}"
     if isinstance(field, ForeignKey):
         return str(value)
-    return str(dict(field.flatchoices).get(value) or in_words("", "", value))
+    return str(dict(field.flatchoices).get(value) or format_suggestion("", "", value))

@@ -22,8 +22,8 @@ from daibiao.exchange.plan.model import (
     SheetPlan,
     TablePlan,
 )
-from daibiao.lib.sheets.sniff import MOST_COLUMNS
-from daibiao.reading.books import kind_of
+from daibiao.lib.sheets.sniff import MAX_COLUMNS
+from daibiao.reading.books import register_schema
 
 MAX_HEADER_SIZE = 5
 
@@ -74,7 +74,7 @@ def read_plan_file(path: Path) -> list[SheetPlan]:
 def validate(plan: TablePlan) -> None:
     """Raise PlanError for an impossible range, an unknown register or a field used twice."""
     rows = 1 <= plan.title_row <= plan.first_row <= (plan.last_row or plan.first_row)
-    columns = 1 <= plan.first_column <= (plan.last_column or plan.first_column) <= MOST_COLUMNS
+    columns = 1 <= plan.first_column <= (plan.last_column or plan.first_column) <= MAX_COLUMNS
     if not (rows and columns and 0 <= plan.header_size <= MAX_HEADER_SIZE):
         raise PlanError(f"范围有误：起点不能在终点之后，表头最多 {MAX_HEADER_SIZE} 行。")
     if plan.status != "read":
@@ -92,7 +92,7 @@ def _validate_columns(
 ) -> None:
     if register not in BY_CODE:
         raise PlanError("请先选这张表是哪一本台账。")
-    kind = kind_of(register)
+    kind = register_schema(register)
     if any(c.use == CROSS for c in columns) and not BY_CODE[register].crossed:
         raise PlanError(f"{kind.name}不能按每格一条记录读，请改用“多列转成多行”。")
     used = [(column.use, column.block) for column in columns if column.use not in USES]

@@ -28,7 +28,7 @@ from daibiao.exchange.recovery.timeline import Moment, Timeline, decode
 from daibiao.exchange.storing.store import township_path
 from daibiao.households.models import Household
 from daibiao.registers.listed import register_of
-from daibiao.registers.masking import masked
+from daibiao.registers.masking import mask_value
 from daibiao.registers.register import Register
 
 SUMMARY_LENGTH = 40
@@ -65,7 +65,7 @@ class Overwrite:
             value, column = getattr(row, name, None), columns.get(name)
             if value not in BLANK:
                 text = str(column.choices(value).label if column and column.choices else value)
-                parts.append(masked(text, column) if column and column.restricted else text)
+                parts.append(mask_value(text, column) if column and column.restricted else text)
         return " · ".join(part[:SUMMARY_LENGTH] for part in dict.fromkeys(parts))
 
 

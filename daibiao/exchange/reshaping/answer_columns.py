@@ -16,8 +16,8 @@ from daibiao.lib.sheets import Sheet
 from daibiao.lib.tidy import is_nothing
 from daibiao.reading.books import REMARK
 from daibiao.reading.cells import as_text
-from daibiao.reading.choosing import choose, yes_no
-from daibiao.reading.colloquial import answered
+from daibiao.reading.choosing import match_choice_codes, parse_yes_no
+from daibiao.reading.colloquial import formalize_heading
 from daibiao.reading.headings import Heading
 from daibiao.reading.spelling import plain
 from daibiao.registers.columns import Kind
@@ -135,13 +135,13 @@ def _heading_for_choices(choices: str) -> str:
 
 def _code_of_heading(choices: str, heading: Heading) -> str:
     word = plain(heading.text)
-    if answered(word) != word:  # 讲了什么 asks
+    if formalize_heading(word) != word:  # 讲了什么 asks
         return ""
     return _state(choices, word)
 
 
 def _state(choices: str, word: str) -> str:
-    codes = choose(choices, word)
+    codes = match_choice_codes(choices, word)
     return codes[0] if len(codes) == 1 else outcomes.infer_outcome(choices, word) or ""
 
 
@@ -165,7 +165,7 @@ def _only_ticks(rows: Sequence[Sequence[Any]], columns: Sequence[int]) -> bool:
 
 
 def _is_a_tick(cell: Any) -> bool:
-    return isinstance(cell, str) and len(cell.strip()) == 1 and yes_no(cell) is True
+    return isinstance(cell, str) and len(cell.strip()) == 1 and parse_yes_no(cell) is True
 
 
 def _join_row(row: Sequence[Any], run: Sequence[Heading], width: int) -> list[Any]:

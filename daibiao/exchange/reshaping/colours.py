@@ -40,7 +40,7 @@ def add_colour_columns(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, H
         else []
     )
     words = {colour: word.removesuffix("的") for colour, word in explanations}
-    cancelling = {colour for colour, word in words.items() if remarks.read(word).standing}
+    cancelling = {colour for colour, word in words.items() if remarks.parse_remark(word).standing}
     if words and has_state_column(sheet.rows[start:end], header.headings):
         # the table has a state column, so only colours that cancel a row matter
         words = {colour: word for colour, word in words.items() if colour in cancelling}

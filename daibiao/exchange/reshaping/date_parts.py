@@ -12,7 +12,7 @@ from daibiao.exchange.tables.headers import Header
 from daibiao.lib import amounts, dates
 from daibiao.lib.sheets import Sheet
 from daibiao.lib.tidy import is_ditto
-from daibiao.reading.days import keeps_its_year
+from daibiao.reading.days import is_historic_field
 from daibiao.reading.headings import Heading
 from daibiao.reading.spelling import plain
 from daibiao.registers.columns import Kind
@@ -158,7 +158,7 @@ def use_displayed_dates(sheet: Sheet, match: Match, year: int) -> Sheet:
             continue
         stored_year = getattr(rows[at][index], "year", None)
         if stored_year is not None and (
-            keeps_its_year(date_fields[index]) or abs(stored_year - year) > 1
+            is_historic_field(date_fields[index]) or abs(stored_year - year) > 1
         ):
             continue
         rows[at] = [*rows[at]]

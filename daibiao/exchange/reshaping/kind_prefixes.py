@@ -11,8 +11,8 @@ from typing import Any
 from daibiao.exchange.tables.headers import Header
 from daibiao.lib.sheets import Sheet
 from daibiao.lib.tidy import squeezed
-from daibiao.reading.books import kinds
-from daibiao.reading.choosing import choose
+from daibiao.reading.books import register_schemas
+from daibiao.reading.choosing import match_choice_codes
 from daibiao.reading.headings import Heading
 from daibiao.registers.columns import Kind
 
@@ -53,8 +53,8 @@ def _have_kind_prefixes(cells: Sequence[Any]) -> bool:
 def _is_kind(word: str) -> bool:
     """Whether some register knows the word as the kind of its rows."""
     return any(
-        choose(field.choices, word)
-        for kind in kinds()
+        match_choice_codes(field.choices, word)
+        for kind in register_schemas()
         for field in kind.fields
         if field.kind is Kind.CHOICE and field.name == "kind"
     )

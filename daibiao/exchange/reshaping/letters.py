@@ -11,7 +11,7 @@ from daibiao.exchange.tables.headers import Header
 from daibiao.lib.sheets import Sheet
 from daibiao.lib.tidy import is_nothing, squeezed
 from daibiao.reading.books import SEQ
-from daibiao.reading.choosing import choose
+from daibiao.reading.choosing import match_choice_codes
 from daibiao.reading.headings import Heading
 
 _DEFINITION = re.compile(
@@ -101,7 +101,8 @@ def _attendance_legend(around: Sequence[Sequence[Any]]) -> dict[str, str]:
     for text in _note_texts(around):
         words = _legend_in(_APART.sub("；", _DOTTED.sub("=", text)))
         presence_words = sum(
-            len(w) <= MAX_MARK_LENGTH and bool(choose("Presence", w)) for w in words.values()
+            len(w) <= MAX_MARK_LENGTH and bool(match_choice_codes("Presence", w))
+            for w in words.values()
         )
         if presence_words >= max(MIN_ENTRIES, len(words) - 1):
             return words

@@ -13,7 +13,7 @@ from daibiao.exchange.tables.headers import Header
 from daibiao.lib import amounts, items
 from daibiao.lib.sheets import Sheet
 from daibiao.lib.tidy import squeezed
-from daibiao.reading.choosing import yes_no
+from daibiao.reading.choosing import parse_yes_no
 from daibiao.reading.headings import Heading
 from daibiao.reading.spelling import plain
 
@@ -49,7 +49,7 @@ def join_measure_columns(sheet: Sheet, header: Header, end: int) -> tuple[Sheet,
     ]
     if len(pairs) < MIN_PAIRS:
         return _count_inline_marks(*_count_from_mark_column(sheet, header, end), end)
-    if not mark_cells or any(yes_no(str(raw)) is None for raw in mark_cells):
+    if not mark_cells or any(parse_yes_no(str(raw)) is None for raw in mark_cells):
         return sheet, header
     rows = list(sheet.rows)
     for at in range(start, min(end, len(rows))):
@@ -142,7 +142,7 @@ def _was_done(mark: str) -> bool | None:
     """Return whether 已办, 办了, 未办 or 正在办 means done; None for any other text."""
     if _WAS_DONE.fullmatch(mark):
         return True
-    return False if _IN_PROGRESS.fullmatch(mark) else yes_no(mark)
+    return False if _IN_PROGRESS.fullmatch(mark) else parse_yes_no(mark)
 
 
 def _heading_matches(words: re.Pattern[str], heading: Heading) -> bool:
@@ -159,7 +159,7 @@ def _parse_done_count(raw: Any, total: int) -> int | None:
         return total
     if _NONE.fullmatch(text):
         return 0
-    answer = True if _WAS_DONE.fullmatch(text) else yes_no(text)
+    answer = True if _WAS_DONE.fullmatch(text) else parse_yes_no(text)
     return None if answer is None else total * answer
 
 
@@ -186,7 +186,7 @@ def _pairs(headings: Sequence[Heading]) -> Iterator[tuple[Heading, Heading]]:
 def _join_row(row: Sequence[Any], pairs: Sequence[tuple[Heading, Heading]]) -> list[Any]:
     cells = [*row, *[""] * (pairs[-1][1].column + 1 - len(row))]
     listed = [
-        (str(cells[measure.column]).strip(), yes_no(str(cells[mark.column])))
+        (str(cells[measure.column]).strip(), parse_yes_no(str(cells[mark.column])))
         for measure, mark in pairs
         if cells[measure.column] not in ("", None)
     ]

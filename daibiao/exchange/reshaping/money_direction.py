@@ -12,7 +12,7 @@ from daibiao.exchange.tables.headers import Header
 from daibiao.lib import amounts
 from daibiao.lib.sheets import Sheet
 from daibiao.money.kinds.funds import is_carried_over
-from daibiao.reading.books import Field, by_code
+from daibiao.reading.books import Field, schemas_by_code
 from daibiao.reading.headings import Heading
 from daibiao.reading.spelling import plain
 
@@ -111,5 +111,5 @@ def _is_sum(heading: Heading, direction: int, rows: Sequence[Sequence[Any]]) -> 
 
 def names_fund_field(name: str, heading: Heading) -> bool:
     """Whether the heading is a word for this field of an account book."""
-    field: Field | None = by_code()[FUNDS].field(name)
+    field: Field | None = schemas_by_code()[FUNDS].field(name)
     return field is not None and heading.spellings[-1] in field.words

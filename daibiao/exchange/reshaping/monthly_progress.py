@@ -11,7 +11,7 @@ from typing import Any
 from daibiao.catalogue import REGISTERS
 from daibiao.exchange.tables.headers import Header
 from daibiao.lib.sheets import Sheet
-from daibiao.reading.choosing import choose
+from daibiao.reading.choosing import match_choice_codes
 from daibiao.reading.headings import Heading
 
 _MONTH = re.compile(r"(?:\d{4}年)?(\d{1,2})月份?")
@@ -62,7 +62,7 @@ def _latest(row: Sequence[Any], months: Sequence[tuple[Heading, int]]) -> tuple[
 def _is_an_end(word: str) -> bool:
     """Whether some register knows the word for a matter that is over; 完成60% is none."""
     return not _IN_PART.search(word) and any(
-        set(choose(column.choices.__name__, word)) & set(column.proof.over)
+        set(match_choice_codes(column.choices.__name__, word)) & set(column.proof.over)
         for register in REGISTERS
         for column in register.columns
         if column.choices and column.proof.over

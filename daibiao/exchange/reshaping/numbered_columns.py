@@ -14,7 +14,7 @@ from daibiao.lib.sheets import Sheet
 from daibiao.lib.surnames import may_be_a_name
 from daibiao.lib.tidy import is_nothing
 from daibiao.reading.cells import as_text
-from daibiao.reading.choosing import yes_no
+from daibiao.reading.choosing import parse_yes_no
 from daibiao.reading.headings import Heading
 from daibiao.reading.spelling import plain
 
@@ -120,7 +120,9 @@ def _texts(row: Sequence[Any], columns: Sequence[int]) -> list[str]:
 def _are_list_items(texts: Sequence[str]) -> bool:
     """Whether the texts are mostly distinct names or sentences, not ticks or grades."""
     words = [
-        t for t in texts if not t[0].isdigit() and (len(t) >= MIN_WORD_LENGTH or yes_no(t) is None)
+        t
+        for t in texts
+        if not t[0].isdigit() and (len(t) >= MIN_WORD_LENGTH or parse_yes_no(t) is None)
     ]
     return bool(texts) and len(words) == len(texts) and len(set(texts)) * 2 > len(texts)
 

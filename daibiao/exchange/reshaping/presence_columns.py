@@ -8,7 +8,7 @@ from typing import Any
 
 from daibiao.exchange.tables.headers import Header
 from daibiao.lib.sheets import Sheet
-from daibiao.reading.choosing import yes_no
+from daibiao.reading.choosing import parse_yes_no
 from daibiao.reading.spelling import plain
 
 _CAME = re.compile(r"是否已?(?:签到|出席|到会|参会|到场)")
@@ -38,7 +38,7 @@ def join_presence(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header
 
 
 def _presence(came: Any, excused: Any) -> str:
-    first, second = (yes_no(str(cell)) if cell else False for cell in (came, excused))
+    first, second = (parse_yes_no(str(cell)) if cell else False for cell in (came, excused))
     if first is None or second is None:
         return f"{came}{excused}"
     return _PRESENCE_BY_ANSWERS.get((first, second), "两栏都是")

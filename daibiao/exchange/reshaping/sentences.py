@@ -13,7 +13,7 @@ from typing import Any
 
 from daibiao.exchange.tables.headers import Header
 from daibiao.lib.sheets import Sheet
-from daibiao.reading.clauses import LED_BY, Answer, are_names, clauses_of
+from daibiao.reading.clauses import LEAD_ROLES, Answer, are_names, clauses_of
 from daibiao.reading.headings import Heading
 
 _NOTHING = "—"
@@ -121,5 +121,5 @@ def _yes_no_answers(answers: Iterable[Answer], targets: dict[str, int]) -> list[
 
 def _bare_name_answer(text: str, asked: Iterable[str]) -> tuple[Answer, ...]:
     """The answer of a clause that is only a name: 杨爱花 where others write 杨贵生领头."""
-    who = next((question for question in asked if question in LED_BY), "")
+    who = next((question for question in asked if question in LEAD_ROLES), "")
     return ((who, text),) if who and are_names(text) else ()

@@ -11,7 +11,7 @@ from daibiao.exchange.splitting.furnishings import EQUIPMENT_CODE, parse_equipme
 from daibiao.exchange.tables.headers import Header
 from daibiao.lib.sheets import Sheet
 from daibiao.lib.tidy import is_nothing, squeezed
-from daibiao.reading.books import EQUIPMENT, REMARK, SEQ, by_code
+from daibiao.reading.books import EQUIPMENT, REMARK, SEQ, schemas_by_code
 from daibiao.reading.choosing import preferred_label
 from daibiao.reading.headings import Heading
 from daibiao.reading.spelling import plain
@@ -77,7 +77,7 @@ def _may_list_things(rows: Sequence[Sequence[Any]], header: Header) -> bool:
 
 
 def _names_homes(heading: Heading) -> bool:
-    home = by_code()[EQUIPMENT_CODE].field("home")
+    home = schemas_by_code()[EQUIPMENT_CODE].field("home")
     return home is not None and not home.words.isdisjoint(heading.spellings)
 
 

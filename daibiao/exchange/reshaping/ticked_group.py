@@ -9,7 +9,7 @@ from typing import Any
 
 from daibiao.exchange.tables.headers import Header
 from daibiao.lib.sheets import Sheet
-from daibiao.reading.choosing import yes_no
+from daibiao.reading.choosing import parse_yes_no
 from daibiao.reading.headings import Heading
 from daibiao.reading.spelling import plain
 
@@ -60,7 +60,7 @@ def _is_ticked(row: Sequence[Any], column: int) -> bool:
 
 
 def _is_a_tick(cell: Any) -> bool:
-    return isinstance(cell, str) and len(cell.strip()) == 1 and yes_no(cell) is True
+    return isinstance(cell, str) and len(cell.strip()) == 1 and parse_yes_no(cell) is True
 
 
 def _joined_row(row: Sequence[Any], columns: Sequence[int], ticked: Sequence[Heading]) -> list[Any]:

@@ -13,9 +13,9 @@ from daibiao.exchange.tables.rowkinds import total_kind
 from daibiao.lib import dates
 from daibiao.lib.sheets import Sheet
 from daibiao.lib.tidy import squeezed
-from daibiao.reading.books import by_code
-from daibiao.reading.lines import Book, Page
-from daibiao.reading.subjects import named_by
+from daibiao.reading.books import schemas_by_code
+from daibiao.reading.lines import Page, WorkbookContext
+from daibiao.reading.subjects import registers_named_by
 
 _REGISTERS = {"receptions": ("G14", "visitors", "event__home")}
 _PEOPLE = re.compile(r"人次|人数|几人|多少人|（人）|\(人\)|单位[:：]人")
@@ -38,12 +38,14 @@ class _MonthCell(NamedTuple):
     number: int
 
 
-def read_monthly_counts(sheet: Sheet, book: Book, tab: str) -> Page | None:
+def read_monthly_counts(sheet: Sheet, book: WorkbookContext, tab: str) -> Page | None:
     """Return the receptions' page; None for another table, or if their days are unclear."""
     rows = sheet.rows[:SAMPLE_ROWS]
     text = " ".join(squeezed(c) for r in rows for c in r if isinstance(c, str) and len(c) > 1)
     title = " ".join(str(c) for row in rows[:MIN_ENTRIES] for c in row if c and len(row) > 0)
-    slug = next((slug for slug in _REGISTERS if slug in named_by(_title(rows) or tab)), "")
+    slug = next(
+        (slug for slug in _REGISTERS if slug in registers_named_by(_title(rows) or tab)), ""
+    )
     if not slug or not _PEOPLE.search(title + text):
         return None
     rows = sheet.rows
@@ -57,7 +59,7 @@ def read_monthly_counts(sheet: Sheet, book: Book, tab: str) -> Page | None:
     if any(count.number == 0 for count in counts) and not _has_not_held_marks(rows):
         return None  # 0 may be a day on which nobody came, and one that was not held
     code, number, place = _REGISTERS[slug]
-    kind = by_code()[code]
+    kind = schemas_by_code()[code]
     names = (kind.day, place, number)
     headings = {name: field.heading for name in names if (field := kind.field(name))}
     day = f"{days.pop()}日" if len(days) == 1 and not exact else ""

@@ -13,17 +13,17 @@ from daibiao.exchange.splitting.generated_table import build_table
 from daibiao.exchange.splitting.logbook import LOG
 from daibiao.lib.chain import Says
 from daibiao.lib.sheets import Sheet
-from daibiao.reading.books import by_code
-from daibiao.reading.choosing import choose as choose_word
+from daibiao.reading.books import schemas_by_code
+from daibiao.reading.choosing import match_choice_codes as choose_word
 from daibiao.reading.known.happenings import is_congress
-from daibiao.reading.lines import Book, Line, Page, RowKind, cell_name
-from daibiao.reading.subjects import named_by
+from daibiao.reading.lines import Line, Page, RowKind, WorkbookContext, cell_name
+from daibiao.reading.subjects import registers_named_by
 
 ATTENDANCE = "G10"
 ACTIVITIES = "G15"
 
 
-def read_chain(sheet: Sheet, book: Book) -> Iterator[Page]:
+def read_chain(sheet: Sheet, book: WorkbookContext) -> Iterator[Page]:
     """Yield the attendance and its activity; nothing if the sheet is no chain."""
     chain = chain_in(sheet)
     if chain is None:
@@ -47,10 +47,12 @@ def read_chain(sheet: Sheet, book: Book) -> Iterator[Page]:
         yield _activity_page(sheet, book, chain, event)
 
 
-def _activity_page(sheet: Sheet, book: Book, chain: Chain, event: dict[str, Any]) -> Page:
+def _activity_page(
+    sheet: Sheet, book: WorkbookContext, chain: Chain, event: dict[str, Any]
+) -> Page:
     """Return the activity signed up for; it is used only if the upload has no activity table."""
-    kind, title = by_code()[ACTIVITIES], event.get("event__title", sheet.name)
-    seconds = (BY_SLUG[slug].second for slug in sorted(named_by(title)))
+    kind, title = schemas_by_code()[ACTIVITIES], event.get("event__title", sheet.name)
+    seconds = (BY_SLUG[slug].second for slug in sorted(registers_named_by(title)))
     second = next(filter(None, seconds), None)
     kind_label = BY_CODE[ACTIVITIES].column("kind").label(second.kind) if second else title
     is_known_kind = bool(choose_word("ActivityKind", kind_label))

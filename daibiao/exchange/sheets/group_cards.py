@@ -19,7 +19,7 @@ from daibiao.lib.names import read_names
 from daibiao.lib.sheets import Sheet
 from daibiao.lib.surnames import may_be_names
 from daibiao.lib.tidy import squeezed
-from daibiao.reading.lines import Book, Line, Page, cell_name
+from daibiao.reading.lines import Line, Page, WorkbookContext, cell_name
 
 GROUPS = "G06"
 _HEADINGS = {
@@ -93,7 +93,7 @@ def _without_leaders(members: str, heads: set[str]) -> str:
     return "、".join(f"{name.text}（{name.note}）" if name.note else name.text for name in others)
 
 
-def read_group_cards(sheet: Sheet, book: Book) -> Iterator[Page]:
+def read_group_cards(sheet: Sheet, book: WorkbookContext) -> Iterator[Page]:
     """Yield the page of a headerless list of groups; nothing for other sheets."""
     cards = [card for card in _cards(sheet.rows) if card.members or card.offices]
     is_single_card = len(cards) == 1 and bool(cards[0].offices and cards[0].members)

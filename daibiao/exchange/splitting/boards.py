@@ -12,7 +12,7 @@ from daibiao.exchange.columns.match import Match
 from daibiao.exchange.layouts.table import Table
 from daibiao.lib import dates, items
 from daibiao.reading.lines import Line, Page
-from daibiao.reading.years import when
+from daibiao.reading.years import to_date_or_month
 
 BOARDS = "wall-boards"
 _NAMED = re.compile(r"《([^》]+)》")
@@ -59,7 +59,7 @@ def _boards_in(text: str, counted: Any) -> Sequence[str]:
 def _split_renewal(line: Line, what_changed: str, year: int) -> Iterator[Line]:
     """The board, and the one that took its place: 取下旧的《代表学习制度》，换了新的."""
     named, written = set(_NAMED.findall(what_changed)), dates.read_text(what_changed).days
-    day = when(written[0], written[0].year or year) if written else None
+    day = to_date_or_month(written[0], written[0].year or year) if written else None
     if named:
         line.values.pop("taken_down_on", None)
     if line.values["board"] not in named or not isinstance(day, dt.date):

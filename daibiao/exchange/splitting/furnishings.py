@@ -15,7 +15,7 @@ from daibiao.exchange.splitting.logbook import LOG
 from daibiao.lib import amounts
 from daibiao.lib.tidy import squeezed
 from daibiao.reading.books import EQUIPMENT
-from daibiao.reading.choosing import preferred_label, yes_no
+from daibiao.reading.choosing import parse_yes_no, preferred_label
 from daibiao.reading.headings import Heading
 from daibiao.reading.lines import Line, Page, cell_name
 from daibiao.reading.spelling import plain
@@ -102,7 +102,7 @@ def _parse_quantity(raw: Any) -> tuple[str, str]:
     if ordered := _ORDERED.match(first):
         return "1", ordered[0]
     number = amounts.read(first if more else raw).value
-    if number is None and not yes_no(first):
+    if number is None and not parse_yes_no(first):
         return "1", first
     good = preferred_label("Condition", "good" if number != 0 else "missing")
     return str(number or 1), more[0] if more else good

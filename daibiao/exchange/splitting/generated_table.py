@@ -9,9 +9,9 @@ from daibiao.exchange.columns.match import Match
 from daibiao.exchange.layouts.table import Table
 from daibiao.exchange.tables.headers import Header
 from daibiao.lib.sheets import Sheet
-from daibiao.reading.books import by_code
+from daibiao.reading.books import schemas_by_code
 from daibiao.reading.headings import Heading
-from daibiao.reading.lines import Book
+from daibiao.reading.lines import WorkbookContext
 
 
 def build_table(
@@ -19,12 +19,12 @@ def build_table(
     columns: Mapping[str, str],
     rows: list[list[Any]],
     name: str,
-    book: Book,
+    book: WorkbookContext,
     known: dict[str, Any] | None = None,
 ) -> Table:
     """Return generated rows as a table; `columns` maps each field to its heading, in order."""
     headings = tuple(Heading(at, text) for at, text in enumerate(columns.values()))
-    match = Match(by_code()[code], headings=dict(zip(columns, headings, strict=True)))
+    match = Match(schemas_by_code()[code], headings=dict(zip(columns, headings, strict=True)))
     match.columns = {name: at for at, name in enumerate(columns)}
     return Table(
         Sheet(name, rows), Header(-1, 1, headings, ()), match, book, len(rows), known or {}

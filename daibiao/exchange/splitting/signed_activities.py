@@ -12,7 +12,7 @@ from daibiao.exchange.layouts.table import Table
 from daibiao.exchange.splitting.generated_table import build_table
 from daibiao.exchange.splitting.logbook import LOG
 from daibiao.lib.tidy import squeezed
-from daibiao.reading.choosing import choose
+from daibiao.reading.choosing import match_choice_codes
 from daibiao.reading.headings import Heading
 from daibiao.reading.known.happenings import is_congress
 from daibiao.reading.lines import Line, Page, cell_name
@@ -59,7 +59,7 @@ def with_activities(page: Page, matched: Match) -> Iterator[Page]:
 def _is_kind_column(roll: Table, heading: Heading) -> bool:
     """Nearly every cell is a word for a kind of activity, and there are several kinds."""
     words = [squeezed(str(raw)) for _, raw in roll.body.cells(heading.column) if raw]
-    kinds = {word: len(choose("ActivityKind", word)) == 1 for word in set(words)}
+    kinds = {word: len(match_choice_codes("ActivityKind", word)) == 1 for word in set(words)}
     enough = sum(kinds.values()) >= MIN_KINDS
     return enough and sum(kinds[word] for word in words) >= MIN_KNOWN_SHARE * len(words)
 

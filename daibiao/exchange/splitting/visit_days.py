@@ -15,9 +15,9 @@ from daibiao.exchange.splitting.generated_table import build_table
 from daibiao.exchange.splitting.logbook import LOG
 from daibiao.lib.tidy import is_nothing
 from daibiao.reading.cells import as_text
-from daibiao.reading.choosing import choose, preferred_label, yes_no
+from daibiao.reading.choosing import match_choice_codes, parse_yes_no, preferred_label
 from daibiao.reading.headings import Heading
-from daibiao.reading.lines import NTH, Book, Line, Page, cell_name
+from daibiao.reading.lines import ITEM_INDEX_FACT, Line, Page, WorkbookContext, cell_name
 
 HOUSEHOLDS = "G24"
 VISITS = "G23"
@@ -43,7 +43,7 @@ _HEADINGS = {"visited_on": "走访时间", "form": "联系方式", "head": "走�
 _HEADINGS["deputy"] = "走访代表"
 
 
-def with_visits(page: Page, match: Match, book: Book) -> Iterator[Page]:
+def with_visits(page: Page, match: Match, book: WorkbookContext) -> Iterator[Page]:
     """Yield the page, unless the derived visits replace it, and then their page."""
     table = page.source
     visits = build_visits_page(table, match, book) if isinstance(table, Table) else None
@@ -55,7 +55,7 @@ def with_visits(page: Page, match: Match, book: Book) -> Iterator[Page]:
         yield visits
 
 
-def build_visits_page(households: Table, matched: Match, book: Book) -> Page | None:
+def build_visits_page(households: Table, matched: Match, book: WorkbookContext) -> Page | None:
     """Return the page of visits in such columns, or None.
 
     A visit table without its own date column qualifies too.
@@ -155,10 +155,12 @@ def _parse_mark(raw: Any) -> tuple[str, int] | None:
     text = str(raw).strip()
     if len(text) > MAX_MARK_LENGTH or text[:1].isdigit():
         return None
-    forms = choose("VisitForm", text) or (choose("VisitForm", f"{text}话") if text == "电" else ())
+    forms = match_choice_codes("VisitForm", text) or (
+        match_choice_codes("VisitForm", f"{text}话") if text == "电" else ()
+    )
     if len(forms) == 1:
         return preferred_label("VisitForm", forms[0]), 1
-    return ("", 1) if yes_no(text) else None
+    return ("", 1) if parse_yes_no(text) else None
 
 
 def _parse_visits(raw: Any, heading: Heading) -> Iterator[tuple[Any, str, str]]:
@@ -207,7 +209,7 @@ class VisitLines:
         for line in self.table:
             spot = line.row, column = self.spots[line.row - 1]
             times[spot] += 1
-            line.facts[NTH] = times[spot]
+            line.facts[ITEM_INDEX_FACT] = times[spot]
             line.cells = dict.fromkeys(_HEADINGS, cell_name(line.row, column))
             # a column for each month holds all of it
             line.problems = [p for p in line.problems if p.code != "month_only_at_cutoff"]

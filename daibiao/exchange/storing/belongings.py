@@ -84,12 +84,12 @@ def _diff_parts(table: type[Model], name: str, drafts: Sequence[Draft]) -> Itera
         wanted = list(draft.parts[name])
         for part in wanted:
             setattr(part, owner, draft.target)
-            keep_more(part, existing)
+            inherit_details(part, existing)
         same = [values_of(part) for part in existing] == [values_of(part) for part in wanted]
         yield RelatedChange(draft, name) if same else RelatedChange(draft, name, wanted, existing)
 
 
-def keep_more(part: Model, existing: Iterable[Model]) -> None:
+def inherit_details(part: Model, existing: Iterable[Model]) -> None:
     """Copy extra values, such as a completion date, from the matching stored part."""
     filled = {name: value for name, value in values_of(part).items() if value not in (None, "")}
     for old in existing:

@@ -14,7 +14,7 @@ from daibiao.exchange.drafting.drafts import Draft, Source
 from daibiao.exchange.drafting.keys import LOOKED_UP, identity_of
 from daibiao.exchange.models import Did
 from daibiao.matters.models import Suggestion
-from daibiao.registers.belonging import links_of
+from daibiao.registers.belonging import foreign_keys_of
 from daibiao.registers.newrows import NewRows
 from daibiao.registers.right import derive
 
@@ -89,7 +89,7 @@ def _packed(group: Sequence[Draft]) -> Packed:
         derive(rows)
     new = NewRows.of(rows)
     new.right = all_valid
-    unresolved = [link for link in links_of(new.table) if None in new.columns[link.attname]]
+    unresolved = [link for link in foreign_keys_of(new.table) if None in new.columns[link.attname]]
     known = [row._state.fields_cache for row in rows]
     links = {
         link.attname: _unsaved_links(new.columns[link.attname], known, link.name)

@@ -28,9 +28,13 @@ from daibiao.exchange.merge.state import Merge
 from daibiao.exchange.models import Did
 from daibiao.exchange.storing.belongings import diff_related
 from daibiao.places.models import District
-from daibiao.registers.checking import check, check_all
+from daibiao.registers.checking import validate_row, validate_rows
 from daibiao.registers.listed import register_of
-from daibiao.registers.right import must_all_be_possible, must_be_possible, must_fit_lists
+from daibiao.registers.right import (
+    enforce_hard_rules,
+    enforce_hard_rules_on_all,
+    validate_list_counts,
+)
 
 PATHS: dict[type[Model], str] = {register.model: register.township for register in REGISTERS}
 OTHER_PATHS = {
@@ -203,11 +207,11 @@ class Store:
     @staticmethod
     def _validate(draft: Draft) -> None:
         try:
-            check(draft.target)
-            must_be_possible(draft.target, draft.before)
+            validate_row(draft.target)
+            enforce_hard_rules(draft.target, draft.before)
             if draft.parts:
                 lines = {name: len(parts) for name, parts in draft.parts.items()}
-                must_fit_lists(draft.target, lines)
+                validate_list_counts(draft.target, lines)
         except ValidationError as error:
             draft.wrong = "；".join(error.messages)
             draft.wrong_field = next(iter(getattr(error, "error_dict", {})), "")
@@ -218,9 +222,9 @@ def _validate_in_bulk(new: Sequence[Draft]) -> bool:
     rows, asked = [draft.row for draft in new], all(draft.asked for draft in new)
     try:
         if rows:
-            check_all(rows)
+            validate_rows(rows)
             if not asked:
-                must_all_be_possible(rows)
+                enforce_hard_rules_on_all(rows)
     except ValidationError:
         return False
     for draft in new:

@@ -16,7 +16,7 @@ _APPRAISAL = re.compile(r"评议|测评|满意度")  # their votes are counted, 
 SKIP_REASON = "这是{}，要在“换届选举”里核对写入"
 
 
-def why_not(*names: str) -> str:
+def election_skip_reason(*names: str) -> str:
     """Return the reason to skip a sheet with this title, tab or file name, or ""."""
     text = " ".join(names)
     if _APPRAISAL.search(text):
@@ -25,6 +25,6 @@ def why_not(*names: str) -> str:
     return next((SKIP_REASON.format(name) for name in matching), "")
 
 
-def what_of(why: str) -> str:
+def election_table_kind(why: str) -> str:
     """Return the kind of election table that a skip reason names, or ""."""
     return next((what for what, name, _ in _KINDS if why == SKIP_REASON.format(name)), "")

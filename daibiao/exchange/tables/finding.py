@@ -15,7 +15,7 @@ from daibiao.exchange.tables.rowkinds import RowClassifier
 from daibiao.exchange.tables.second_line import text_of
 from daibiao.exchange.tables.shape import heads_numbered_lines
 from daibiao.reading.headings import Heading
-from daibiao.reading.hints import NOTHING, TOP, Hints
+from daibiao.reading.hints import MAX_HINTED_HEADER_ROW, NO_HEADING_HINTS, Hints
 from daibiao.reading.spelling import plain
 
 MAX_BLOCKS = 4
@@ -35,7 +35,7 @@ _DIRECTIONS = {
 _SUMS = frozenset({"金额", "数额", "额度", "合计金额"})
 
 
-def find_headers(rows: Sequence[Sequence[Any]], hints: Hints = NOTHING) -> list[Header]:
+def find_headers(rows: Sequence[Sequence[Any]], hints: Hints = NO_HEADING_HINTS) -> list[Header]:
     """Every header that begins a table: repeated ones belong to the table above."""
     headers: list[Header] = []
     skip = -1
@@ -120,7 +120,7 @@ def end_of(rows: Sequence[Sequence[Any]], headers: list[Header], i: int) -> int:
     return end
 
 
-def blocks(header: Header, rows: Sequence[Sequence[Any]] = ()) -> list[Header]:
+def split_blocks(header: Header, rows: Sequence[Sequence[Any]] = ()) -> list[Header]:
     """Return the headers of side-by-side tables: 序号 姓名 签名 | 序号 姓名 签名.
 
     A caption above each, such as 收入 or 支出, becomes the parent of its headings.
@@ -224,7 +224,7 @@ def likely_header(rows: Sequence[Sequence[Any]]) -> Header | None:
     This finds the exports of other systems, whose headings may all be unknown.
     """
     widest = 0
-    for at, row in enumerate(rows[:TOP]):
+    for at, row in enumerate(rows[:MAX_HINTED_HEADER_ROW]):
         filled = [value for value in row if value not in ("", None)]
         words = filled[1:] if filled and _A_YEAR.fullmatch(str(filled[0]).strip()) else filled
         if len(filled) > max(widest, MIN_ENTRIES - 1) and _are_words(words):
@@ -239,7 +239,7 @@ def likely_header(rows: Sequence[Sequence[Any]]) -> Header | None:
 
 def diary_header(rows: Sequence[Sequence[Any]]) -> Header | None:
     """The header of a table of two columns: days, and what was done on them (时间, 什么事)."""
-    for at, row in enumerate(rows[:TOP]):
+    for at, row in enumerate(rows[:MAX_HINTED_HEADER_ROW]):
         filled = [value for value in row if value not in ("", None)]
         if len(filled) != PAIR_SIZE or not _are_words(filled) or not all(map(is_known, filled)):
             continue
@@ -252,7 +252,7 @@ def diary_header(rows: Sequence[Sequence[Any]]) -> Header | None:
 
 def list_header(rows: Sequence[Sequence[Any]]) -> Header | None:
     """The header of a list of different names, of which most headings are known: 名称, 建设情况."""
-    for at, row in enumerate(rows[:TOP]):
+    for at, row in enumerate(rows[:MAX_HINTED_HEADER_ROW]):
         filled = [value for value in row if value not in ("", None)]
         if len(filled) < PAIR_SIZE:
             continue

@@ -15,10 +15,10 @@ from daibiao.lib.sheets import ERRORS
 from daibiao.lib.surnames import may_be_a_name
 from daibiao.lib.tidy import is_ditto, is_nothing, squeezed
 from daibiao.reading.books import NO_CHOICE, Field, unsure_words
-from daibiao.reading.cells import are_people, as_text, reader, reads_words
-from daibiao.reading.choosing import choose, levels, yes_no
+from daibiao.reading.cells import accepts_words, are_people, as_text, cell_parser_for
+from daibiao.reading.choosing import match_choice_codes, parse_congress_levels, parse_yes_no
 from daibiao.reading.words import plain_cell
-from daibiao.reading.yes_or_no import WAGE, are_opposites, is_payer
+from daibiao.reading.yes_or_no import WAGE_FIELDS, are_opposites, is_payer
 from daibiao.registers.columns import Kind
 
 _NAME = re.compile(r"[一-鿿㐀-䶿·]{2,4}")
@@ -69,11 +69,11 @@ class Samples:
 
     def fit(self, field: Field) -> float:
         """The share of cells that this field could hold; 0.7 when there is nothing to see."""
-        if field.name in WAGE and self.cells and all(map(is_payer, self.cells)):
+        if field.name in WAGE_FIELDS and self.cells and all(map(is_payer, self.cells)):
             return 1.0  # under 工资关系 stands who pays
         if field.kind is Kind.YES_NO and self.are_opposites:
             return 1.0
-        kind = field.kind, field.choices, field.of_people, reads_words(field)
+        kind = field.kind, field.choices, field.of_people, accepts_words(field)
         if kind not in self._fits:
             self._fits[kind] = _fit(field, self.cells)
         return self._fits[kind]
@@ -88,7 +88,7 @@ class Samples:
     def is_plausible_for(self, field: Field) -> bool:
         """Whether the cells could be meant for the field: not names for a number, for example."""
         if field.kind in (Kind.NUMBER, Kind.MONEY):
-            return self.fit(field) > 0 or reads_words(field)
+            return self.fit(field) > 0 or accepts_words(field)
         if field.kind in (Kind.PHONE, Kind.ID_NUMBER):
             return self.fit(field) > 0  # 上门 under 怎么联系的 is no telephone
         if field.kind is Kind.YES_NO:
@@ -195,8 +195,8 @@ def _special_fit(field: Field, cells: Sequence[Any]) -> float | None:
     """The share of cells that fit, for kinds that are judged by all cells; None for other kinds."""
     if field.kind is Kind.CHOICE:
         return _share(cells, lambda cell: _is_chosen(field.choices, as_text(cell)))
-    if reads_words(field) and any(isinstance(cell, str) for cell in cells):
-        read = reader(field)
+    if accepts_words(field) and any(isinstance(cell, str) for cell in cells):
+        read = cell_parser_for(field)
         return _share(cells, lambda cell: read(cell).value is not None)
     fewest = 1 if field.name in _AWAY else 2  # 没请假没来的: 何金水
     if field.of_people and any(
@@ -211,7 +211,9 @@ def _special_fit(field: Field, cells: Sequence[Any]) -> float | None:
 
 
 def _is_chosen(choices: str, text: str) -> bool:
-    return bool(choose(choices, text)) or outcomes.infer_outcome(choices, text) is not None
+    return (
+        bool(match_choice_codes(choices, text)) or outcomes.infer_outcome(choices, text) is not None
+    )
 
 
 def _share(cells: Sequence[Any], test: Callable[[Any], bool]) -> float:
@@ -294,6 +296,8 @@ _TESTS: dict[Kind, Callable[[Any], bool]] = {
     Kind.UNIT: lambda cell: isinstance(cell, str) and bool(_UNIT.search(squeezed(cell))),
     Kind.PHONE: _is_phone,
     Kind.ID_NUMBER: lambda cell: len(squeezed(str(cell))) in range(15, 20),
-    Kind.YES_NO: lambda cell: yes_no(str(cell).removesuffix(".0")) is not None,
-    Kind.CHOICES: lambda cell: bool(levels(str(cell))) and not _A_TOWN.fullmatch(str(cell)),
+    Kind.YES_NO: lambda cell: parse_yes_no(str(cell).removesuffix(".0")) is not None,
+    Kind.CHOICES: lambda cell: (
+        bool(parse_congress_levels(str(cell))) and not _A_TOWN.fullmatch(str(cell))
+    ),
 }

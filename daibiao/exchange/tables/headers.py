@@ -18,10 +18,16 @@ from daibiao.exchange.tables.second_line import (
     text_of,
 )
 from daibiao.exchange.tables.times import is_month, non_period_headings
-from daibiao.reading.books import EQUIPMENT, SEQ, known
-from daibiao.reading.colloquial import answered
-from daibiao.reading.headings import Heading, asked_for, corner_words, find_synonym, headings_in
-from daibiao.reading.likeness import bones, known_bones
+from daibiao.reading.books import EQUIPMENT, SEQ, all_known_headings
+from daibiao.reading.colloquial import formalize_heading
+from daibiao.reading.headings import (
+    Heading,
+    canonical_heading,
+    corner_words,
+    find_synonym,
+    headings_in,
+)
+from daibiao.reading.likeness import heading_skeleton, known_skeletons
 from daibiao.reading.spelling import plain
 
 Row = Sequence[Any]
@@ -73,10 +79,10 @@ def is_known(value: Any) -> bool:
         corner = corner_words(value)
         bare = plain(value)
         hit = len(value) < 40 and (
-            bare in known()
-            or _NUMBERED.sub("", bare) in known()
-            or asked_for(bare).replace("的", "") in known()
-            or (len(corner) > 1 and all(w in known() for w in corner))
+            bare in all_known_headings()
+            or _NUMBERED.sub("", bare) in all_known_headings()
+            or canonical_heading(bare).replace("的", "") in all_known_headings()
+            or (len(corner) > 1 and all(w in all_known_headings() for w in corner))
             or len(headings_in(value)) > 1
             or bool(find_synonym(bare))
         )
@@ -179,15 +185,19 @@ def _resembles_header(cells: list[Any]) -> bool:
 @lru_cache(maxsize=8192)
 def sounds_known(word: str) -> bool:
     """Whether the word ends like a known heading, or is a question."""
-    bare = bones(word)
-    if plain(word) in known() or bare in _known_bones() or answered(word) != word:
+    bare = heading_skeleton(word)
+    if (
+        plain(word) in all_known_headings()
+        or bare in _known_bones()
+        or formalize_heading(word) != word
+    ):
         return True  # who asks 谁去的 or 哪天办的 above a column heads it
     return any(bare[i:] in _known_bones() for i in range(1, len(bare) - 1))
 
 
 @cache
 def _known_bones() -> frozenset[str]:
-    return frozenset(known_bones().values())
+    return frozenset(known_skeletons().values())
 
 
 @lru_cache(maxsize=8192)

@@ -11,7 +11,7 @@ from functools import cache, lru_cache
 from daibiao.catalogue import REGISTERS
 from daibiao.lib.tidy import is_nothing, squeezed
 from daibiao.reading.books import unsure_words
-from daibiao.reading.choosing import choose
+from daibiao.reading.choosing import match_choice_codes
 from daibiao.reading.words import plain_cell
 
 _ON_THE_SPOT = re.compile(r"当场|当面|现场|群里|电话里|当时就?[答回说讲]")
@@ -64,7 +64,7 @@ def infer_outcome(choices: str, text: str) -> str | None:
     if choices not in state_choices() or plain_cell(text) in unsure_words(choices):
         return None
     outcome = _classify(squeezed(text))
-    codes = (choose(choices, word) for word in _WORDS_BY_OUTCOME.get(outcome, ()))
+    codes = (match_choice_codes(choices, word) for word in _WORDS_BY_OUTCOME.get(outcome, ()))
     return next((code[0] for code in codes if len(code) == 1), None)
 
 
@@ -79,7 +79,7 @@ def is_only_a_verb(text: str) -> bool:
 
 def is_refused(choices: str, text: str, read_as: str) -> bool:
     """Whether a sentence that was read as an answer explains why something cannot be done."""
-    answered = choose(choices, _WORDS_BY_OUTCOME["answered"][0])
+    answered = match_choice_codes(choices, _WORDS_BY_OUTCOME["answered"][0])
     return answered == (read_as,) and infer_outcome(choices, text) not in (None, read_as)
 
 

@@ -14,7 +14,7 @@ from daibiao.lib.sheets import Sheet
 from daibiao.lib.surnames import may_be_a_name
 from daibiao.lib.tidy import squeezed
 from daibiao.reading.books import EXAMPLES
-from daibiao.reading.cells import STROKES
+from daibiao.reading.cells import EMPTY_MARKS
 from daibiao.reading.lines import RowKind
 from daibiao.reading.spelling import plain
 from daibiao.reading.words import plain_cell
@@ -127,7 +127,7 @@ class RowClassifier:
         if not filled:
             return RowKind.BLANK
         first = filled[0]
-        if first in STROKES and STROKES.issuperset(filled):
+        if first in EMPTY_MARKS and EMPTY_MARKS.issuperset(filled):
             return RowKind.BLANK
         text = squeezed(first) if isinstance(first, str) else ""
         if len(filled) == 1:

@@ -11,15 +11,15 @@ from typing import Any
 from daibiao.exchange.tables.finding import find_headers
 from daibiao.exchange.tables.headers import Header
 from daibiao.lib.sheets import Sheet
-from daibiao.reading.hints import TOP
-from daibiao.reading.lines import Book
+from daibiao.reading.hints import MAX_HINTED_HEADER_ROW
+from daibiao.reading.lines import WorkbookContext
 
 Rows = list[list[Any]]
 
 SAMPLE_ROWS = 60  # lines of each
 
 
-def sibling_rows(header: Header, book: Book) -> Rows:
+def sibling_rows(header: Header, book: WorkbookContext) -> Rows:
     """Return the sampled rows of other sheets with the same headings."""
     return book.others.get(headings_of(header), [])
 
@@ -29,14 +29,14 @@ def headings_of(header: Header) -> tuple[str, ...]:
 
 
 def collect_sibling_rows(
-    sheets: Sequence[Sheet], book: Book
+    sheets: Sequence[Sheet], book: WorkbookContext
 ) -> dict[str, dict[tuple[str, ...], Rows]]:
     """Sheet → headings → some lines that other sheets have under the same ones."""
     shown = [sheet for sheet in sheets if not sheet.hidden]
     tables = [
         (sheet.name, headings_of(header), sheet.rows[below : below + SAMPLE_ROWS])
         for sheet in (shown if len(shown) > 1 else ())
-        for header in find_headers(sheet.rows[:TOP], book.hints)[:1]
+        for header in find_headers(sheet.rows[:MAX_HINTED_HEADER_ROW], book.hints)[:1]
         for below in [header.row + header.height]
     ]
     return {

@@ -15,11 +15,11 @@ from daibiao.lib.dates import Day
 from daibiao.lib.names import read_name
 from daibiao.lib.surnames import is_named_like_them
 from daibiao.lib.tidy import squeezed
-from daibiao.reading.books import BookKind
-from daibiao.reading.cells import village
+from daibiao.reading.books import RegisterSchema
+from daibiao.reading.cells import normalize_village_name
 from daibiao.reading.clauses import AnsweringClause, clauses_of
 from daibiao.reading.headings import Heading
-from daibiao.reading.years import when
+from daibiao.reading.years import to_date_or_month
 from daibiao.registers.columns import Kind
 
 _NUMBER = re.compile(
@@ -60,7 +60,7 @@ _FIGURES = {
 }
 
 
-def read_section(text: str, kind: BookKind, year: int) -> dict[str, Any]:
+def read_section(text: str, kind: RegisterSchema, year: int) -> dict[str, Any]:
     """What holds for the rows below: field → value; ``_month`` for a month."""
     bare = _LAST_YEAR.sub(f"{year - 1}年", _NUMBER.sub("", squeezed(text)))
     bare = _CHINESE_YEAR.sub(_in_digits, with_whole_years(bare))
@@ -110,7 +110,7 @@ def _in_digits(year: re.Match[str]) -> str:
 _EACH = re.compile(r"每[个家一]?(?:站所|单位|部门|所|站)?[都均各]{0,2}|[都均]?各(?=[一-鿿]{1,4}\d)")
 
 
-def _parse_clauses(kind: BookKind, text: str, year: int) -> dict[str, Any]:
+def _parse_clauses(kind: RegisterSchema, text: str, year: int) -> dict[str, Any]:
     """Days that a section sets for all its rows: 3月20日一起交办，都限6月20日前答复."""
     values: dict[str, Any] = {}
     clauses = [clause for part in _BRACKETS.split(text) for clause in clauses_of(part)]
@@ -118,11 +118,11 @@ def _parse_clauses(kind: BookKind, text: str, year: int) -> dict[str, Any]:
         asked = Heading(0, question).spellings[-1]
         field = next((f for f in kind.fields if f.kind is Kind.DATE and asked in f.words), None)
         if field and (days := dates.read_text(answer).days):
-            values[field.name] = when(days[0], days[0].year or year)
+            values[field.name] = to_date_or_month(days[0], days[0].year or year)
     return values | (_per_row_numbers(kind, clauses) if _EACH.search(text) else {})
 
 
-def _per_row_numbers(kind: BookKind, clauses: Sequence[AnsweringClause]) -> dict[str, Any]:
+def _per_row_numbers(kind: RegisterSchema, clauses: Sequence[AnsweringClause]) -> dict[str, Any]:
     """每个站所各发票49张: a number that holds for every row below."""
     answers = [pair for clause in clauses for pair in _first_answers(_EACH.sub("", clause.text))]
     fields = [field for field in kind.fields if field.kind is Kind.NUMBER]
@@ -138,7 +138,7 @@ def _first_answers(text: str) -> tuple[tuple[str, str], ...]:
     return next((clause.answers for clause in clauses_of(text)), ())
 
 
-def _place_and_person(text: str, kind: BookKind) -> dict[str, Any]:
+def _place_and_person(text: str, kind: RegisterSchema) -> dict[str, Any]:
     """The village and the deputy that a section names: 茶花社区 毕美仙."""
     place, *names = text.split()
     villages = [field.name for field in kind.fields if field.kind is Kind.VILLAGE]
@@ -146,10 +146,10 @@ def _place_and_person(text: str, kind: BookKind) -> dict[str, Any]:
     both = villages and people and len(names) == 1 and _VILLAGE.search(place)
     if not both or not is_named_like_them(names[0]):
         return {}
-    return {villages[0]: village(place), people[0]: read_name(names[0])}
+    return {villages[0]: normalize_village_name(place), people[0]: read_name(names[0])}
 
 
-def _place(bare: str, kind: BookKind) -> dict[str, Any]:
+def _place(bare: str, kind: RegisterSchema) -> dict[str, Any]:
     if _NO_PLACE.search(bare):
         return {}
     homes = [field.name for field in kind.inferable if field.kind is Kind.HOME]
@@ -157,7 +157,7 @@ def _place(bare: str, kind: BookKind) -> dict[str, Any]:
     if homes and (not villages or not _VILLAGE.search(bare)) and len(bare) < 25:
         return {homes[0]: bare}
     if villages and len(bare) < 15:
-        return {villages[0]: village(bare)}
+        return {villages[0]: normalize_village_name(bare)}
     return {}
 
 

@@ -8,7 +8,7 @@ from typing import Any
 
 from daibiao.exchange.tables.headers import Header, is_known, read_header, sounds_known
 from daibiao.reading.books import SEQ
-from daibiao.reading.hints import TOP
+from daibiao.reading.hints import MAX_HINTED_HEADER_ROW
 from daibiao.reading.spelling import plain
 
 Row = Sequence[Any]
@@ -20,7 +20,7 @@ MAX_NOTE_CELLS = 2
 def header_by_shape(rows: Sequence[Row]) -> Header | None:
     """Return the one or two text rows above the first run of uniform rows, or None."""
     at = 0
-    for shape, alike in itertools.groupby(rows[:TOP], _shape):
+    for shape, alike in itertools.groupby(rows[:MAX_HINTED_HEADER_ROW], _shape):
         lines = [*alike]
         is_table = len(lines) >= MIN_ROWS and len(shape) >= MIN_COLUMNS and not _are_words(lines[0])
         if is_table and not any(is_known(line[shape[0][0]]) for line in lines):
@@ -31,7 +31,11 @@ def header_by_shape(rows: Sequence[Row]) -> Header | None:
 
 def heads_numbered_lines(rows: Sequence[Row], at: int) -> bool:
     """Whether different words, some of them known, stand over lines that begin with 1, 2 and 3."""
-    if at >= TOP or len(_shape(rows[at])) <= MAX_NOTE_CELLS or not _are_words(rows[at]):
+    if (
+        at >= MAX_HINTED_HEADER_ROW
+        or len(_shape(rows[at])) <= MAX_NOTE_CELLS
+        or not _are_words(rows[at])
+    ):
         return False
     first = _shape(rows[at])[0][0]
     filled = [row for row in rows[at + 1 : at + 7] if len(_shape(row)) > 1]

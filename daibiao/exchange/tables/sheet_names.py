@@ -7,14 +7,14 @@ from typing import Any
 
 from daibiao.catalogue import BY_CODE
 from daibiao.exchange.tables import outcomes
-from daibiao.reading.books import BookKind, choice_words
+from daibiao.reading.books import RegisterSchema, choice_words
 from daibiao.reading.words import plain_cell
 
 _UNNAMED = re.compile(r"(?:[Ss]heet|工作表)\d*")
 MAX_AMBIGUOUS_LENGTH = 2  # characters; 整改 and 完成 may name the whole register
 
 
-def state_from_tab(kind: BookKind, tab: str) -> dict[str, Any]:
+def state_from_tab(kind: RegisterSchema, tab: str) -> dict[str, Any]:
     """Return the state of all rows, if the tab is exactly a state word: 已办结."""
     field = kind.field(BY_CODE[kind.code].state)
     if field is None or field.choices not in outcomes.state_choices():

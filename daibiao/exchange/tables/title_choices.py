@@ -7,8 +7,8 @@ from collections.abc import Container
 from typing import Any
 
 from daibiao.lib.tidy import squeezed
-from daibiao.reading.books import BookKind
-from daibiao.reading.choosing import choose
+from daibiao.reading.books import RegisterSchema
+from daibiao.reading.choosing import match_choice_codes
 from daibiao.registers.columns import Kind
 
 _TITLE_CLAUSES = re.compile(r"[，,；;。：:（）()\s]+")
@@ -18,7 +18,9 @@ _FOR_ALL_ROWS = re.compile(
 _NEGATION = re.compile(r"[未没不无非]")
 
 
-def parse_title_choices(kind: BookKind, title: str, assigned: Container[str]) -> dict[str, Any]:
+def parse_title_choices(
+    kind: RegisterSchema, title: str, assigned: Container[str]
+) -> dict[str, Any]:
     """Return the choices that a title makes for all rows: 代表均表示满意, 全部为入户.
 
     A clause counts only if it fits exactly one unassigned field.
@@ -32,7 +34,7 @@ def parse_title_choices(kind: BookKind, title: str, assigned: Container[str]) ->
             field.name: codes[0]
             for field in kind.fields
             if field.kind is Kind.CHOICE and field.name not in assigned
-            if len(codes := choose(field.choices, clause[1])) == 1
+            if len(codes := match_choice_codes(field.choices, clause[1])) == 1
         }
         if len(answers) == 1:
             values |= answers

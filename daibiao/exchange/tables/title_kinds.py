@@ -8,9 +8,9 @@ from typing import Any
 
 from daibiao.catalogue import BY_CODE
 from daibiao.lib.tidy import squeezed
-from daibiao.reading.books import BookKind, choice_words
-from daibiao.reading.choosing import choose
-from daibiao.reading.guessing import guess, rank
+from daibiao.reading.books import RegisterSchema, choice_words
+from daibiao.reading.choosing import match_choice_codes
+from daibiao.reading.guessing import guess_choice, rank_choices
 from daibiao.reading.words import plain_cell
 from daibiao.registers.columns import Kind
 
@@ -38,7 +38,7 @@ IN_SESSION = "in_session"
 MIN_LEAD_RATIO = 1.5
 
 
-def exact_choice_in(kind: BookKind, text: str, assigned: Container[str]) -> dict[str, Any]:
+def exact_choice_in(kind: RegisterSchema, text: str, assigned: Container[str]) -> dict[str, Any]:
     """Return the one choice that the text names: 视察 on a tab, 三、邻里纠纷类.
 
     States are excluded, since 已办结 in a title may only describe a filter.
@@ -66,15 +66,15 @@ def exact_choice_in(kind: BookKind, text: str, assigned: Container[str]) -> dict
     return answers if len(answers) == 1 else {}
 
 
-def fuzzy_choice_in(kind: BookKind, text: str) -> dict[str, Any]:
+def fuzzy_choice_in(kind: RegisterSchema, text: str) -> dict[str, Any]:
     """Return the one choice that the text clearly resembles: 二、惠农政策宣讲."""
     state = BY_CODE[kind.code].state
     answers = {
         field.name: codes[0]
         for field in kind.fields
         if field.kind is Kind.CHOICE and field.name != state
-        if len(codes := choose(field.choices, text)) == 1
-        if guess(field.choices, text) == codes[0]
+        if len(codes := match_choice_codes(field.choices, text)) == 1
+        if guess_choice(field.choices, text) == codes[0]
     }
     if len(answers) < 2:
         return answers
@@ -84,12 +84,12 @@ def fuzzy_choice_in(kind: BookKind, text: str) -> dict[str, Any]:
     return {best: answers[best]} if near[best] > MIN_LEAD_RATIO * near[second] else {}
 
 
-def _nearness(kind: BookKind, name: str, text: str) -> float:
+def _nearness(kind: RegisterSchema, name: str, text: str) -> float:
     field = kind.field(name)
-    return max(rank(field.choices, text).values(), default=0.0) if field else 0.0
+    return max(rank_choices(field.choices, text).values(), default=0.0) if field else 0.0
 
 
-def yes_no_in_section(kind: BookKind, text: str) -> dict[str, Any]:
+def yes_no_in_section(kind: RegisterSchema, text: str) -> dict[str, Any]:
     """Return the yes/no fields that a section title answers: 候选项目，没有通过."""
     questions = {
         field.name: {_ASKS.sub("", word) for word in field.words}
@@ -110,7 +110,7 @@ def yes_no_in_section(kind: BookKind, text: str) -> dict[str, Any]:
     return answers
 
 
-def yes_no_in_title(kind: BookKind, text: str) -> dict[str, bool]:
+def yes_no_in_title(kind: RegisterSchema, text: str) -> dict[str, bool]:
     """What a title says of all its projects, by field: 2025年人代会票决的民生实事项目."""
     asked = {
         f.name: {_ASKS.sub("", w) for w in f.words} for f in kind.fields if f.kind is Kind.YES_NO
@@ -130,13 +130,15 @@ def yes_no_in_title(kind: BookKind, text: str) -> dict[str, bool]:
     return {name: name not in denied for name, matches in matches_by_field.items() if matches}
 
 
-def _only_names_register(kind: BookKind, choices: str, code: str | None, words: set[str]) -> bool:
+def _only_names_register(
+    kind: RegisterSchema, choices: str, code: str | None, words: set[str]
+) -> bool:
     """Whether the words only name the register: 走访登记 gives no kind of visit."""
     first = next(iter(choice_words(choices).values()))
     return code == first and any(word in title for title in kind.titles for word in words)
 
 
-def _fields_in(assigned: Container[str], kind: BookKind) -> set[str]:
+def _fields_in(assigned: Container[str], kind: RegisterSchema) -> set[str]:
     return {field.name for field in kind.fields if field.name in assigned}
 
 

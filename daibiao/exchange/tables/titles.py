@@ -8,9 +8,9 @@ from typing import Any
 
 from daibiao.exchange.tables.rowkinds import is_fill_in
 from daibiao.lib.tidy import squeezed
-from daibiao.reading.books import BookKind
-from daibiao.reading.choosing import levels
-from daibiao.reading.lines import Book, RowKind
+from daibiao.reading.books import RegisterSchema
+from daibiao.reading.choosing import parse_congress_levels
+from daibiao.reading.lines import RowKind, WorkbookContext
 from daibiao.reading.spelling import plain
 from daibiao.registers.columns import Kind
 
@@ -67,7 +67,9 @@ def title_text(rows: Sequence[Sequence[Any]], start: int, end: int) -> str:
     return " ".join(text for text in words if not _AN_OFFICE.fullmatch(text))
 
 
-def parse_title(kind: BookKind, title: str, tab: str, book: Book) -> dict[str, Any]:
+def parse_title(
+    kind: RegisterSchema, title: str, tab: str, book: WorkbookContext
+) -> dict[str, Any]:
     """Return the values for every row; keys that begin with `_` are not fields."""
     values: dict[str, Any] = {}
     tab, title = squeezed(tab), _ANOTHER_YEAR.sub("", title)
@@ -90,7 +92,7 @@ def parse_title(kind: BookKind, title: str, tab: str, book: Book) -> dict[str, A
     return values
 
 
-def _home_of_a_file(kind: BookKind, file_name: str, book: Book) -> str:
+def _home_of_a_file(kind: RegisterSchema, file_name: str, book: WorkbookContext) -> str:
     """柳沟村人大代表之家制度上墙登记 is the file of one home."""
     bare = file_name.removeprefix(book.town)
     if not bare.startswith(book.villages) or not (place := _home_in_title(kind, bare, "", book)):
@@ -99,7 +101,7 @@ def _home_of_a_file(kind: BookKind, file_name: str, book: Book) -> str:
     return place + (whole[0] if whole else "")
 
 
-def requires_level(kind: BookKind) -> bool:
+def requires_level(kind: RegisterSchema) -> bool:
     """Whether the register requires a congress level, which a title may give all rows."""
     field = kind.field("level")
     return field is not None and field.required
@@ -112,10 +114,10 @@ def level_named(text: str) -> tuple[str, ...]:
     names = [a or b for a, b in _LEVEL.findall(text.replace("苏木", "乡"))]
     if short := _LEVEL_ALONE.search(text):
         names = [short[1]]
-    return levels(names[-1]) if names else ()
+    return parse_congress_levels(names[-1]) if names else ()
 
 
-def _home_in_title(kind: BookKind, title: str, tab: str, book: Book) -> str:
+def _home_in_title(kind: RegisterSchema, title: str, tab: str, book: WorkbookContext) -> str:
     """Return the home that the title or tab names, or ""."""
     if not any(field.kind is Kind.HOME for field in kind.inferable):
         return ""

@@ -12,8 +12,8 @@ from django.db.models import Model
 from daibiao.exchange.actions import confirm, preview
 from daibiao.exchange.drafting.context import ImportContext
 from daibiao.exchange.editing.changes import PlanEditor
-from daibiao.exchange.examining.deciding import everywhere
-from daibiao.exchange.examining.verdicts import Asked, Verdict
+from daibiao.exchange.examining.deciding import all_rows_place
+from daibiao.exchange.examining.verdicts import RowProblem, Verdict
 from daibiao.exchange.importing.kept_books import digest_of
 from daibiao.exchange.importing.remembering import plans_for
 from daibiao.exchange.importing.running import book_of, with_file_name
@@ -44,7 +44,7 @@ class Clerk:
         plans = edited_plans(self.town, 2025, file, None, *changes)
         wish = replace(desk.wish(self.town, file), **{"plans": plans, **more})
         asked = questions(preview(wish=wish)) if answer else []
-        answers = wish.answers | {everywhere(one.question): answer for one in asked}
+        answers = wish.answers | {all_rows_place(one.question): answer for one in asked}
         return confirm(wish=replace(wish, answers=answers), by=desk.BY)
 
     def edit(self, row: Model, **values: Any) -> None:
@@ -81,6 +81,6 @@ def counts(verdict: Verdict) -> dict[str, int]:
     return {state: count for state, count in verdict.counts.items() if count and state != "ignored"}
 
 
-def questions(verdict: Verdict) -> list[Asked]:
+def questions(verdict: Verdict) -> list[RowProblem]:
     every = (asked for file in verdict.files for sheet in file.sheets for asked in sheet.problems)
     return [asked for asked in every if asked.problem.kind == "doubtful" and not asked.answered]

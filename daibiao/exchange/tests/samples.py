@@ -10,9 +10,9 @@ from typing import Any
 
 from daibiao.exchange.pipeline import sheet_pages
 from daibiao.lib.sheets import Sheet
-from daibiao.reading.lines import Book, Line, Page
+from daibiao.reading.lines import Line, Page, WorkbookContext
 
-BOOK = Book(
+BOOK = WorkbookContext(
     2023,
     "青山镇",
     ("松坪村", "槐崖村", "上滩村", "下滩村"),
@@ -121,9 +121,11 @@ def values(rows: Sequence[Sequence[Any]], name: str, tab: str = "Sheet1") -> lis
     return [line.values.get(name) for line in lines(rows, tab)]
 
 
-def town(folder: Path) -> tuple[Book, Any]:
+def town(folder: Path) -> tuple[WorkbookContext, Any]:
     """A sample town's book and its manifest."""
     facts = json.loads((folder / "town.json").read_text("utf-8"))
     first, last = (dt.date.fromisoformat(day) for day in facts["period"])
     manifest = json.loads((folder / "MANIFEST.json").read_text("utf-8"))
-    return Book(facts["year"], facts["town"], tuple(facts["villages"]), first, last), manifest
+    return WorkbookContext(
+        facts["year"], facts["town"], tuple(facts["villages"]), first, last
+    ), manifest

@@ -8,7 +8,7 @@ from typing import Any
 from daibiao.exchange.pipeline import sheet_pages
 from daibiao.exchange.tests.test_own_ways import BOOK, read
 from daibiao.lib.sheets import Sheet
-from daibiao.reading.flaws import DIFFERS
+from daibiao.reading.flaws import TOTAL_DIFFERS
 from daibiao.reading.lines import Line, Standing
 
 
@@ -39,7 +39,7 @@ def test_a_number_in_parts_and_its_own_total() -> None:
         ["合计", "", "", 8, 3, 9],
     )["G14"]
     assert column_of(lines, "visitors") == [5, 4, 2]
-    cells = [p.cell for line in lines for p in line.problems if p.code == DIFFERS]
+    cells = [p.cell for line in lines for p in line.problems if p.code == TOTAL_DIFFERS]
     assert cells == ["F6"]
 
 

@@ -18,7 +18,7 @@ from daibiao.exchange.splitting.logbook import LOG
 from daibiao.exchange.tests.samples import NAMES, TOWNS, town
 from daibiao.lib.sheets import read
 from daibiao.lib.when import Month, Span
-from daibiao.reading.flaws import DIFFERS
+from daibiao.reading.flaws import TOTAL_DIFFERS
 from daibiao.reading.lines import Line, Name, Page
 from tests.shared_samples import shared
 
@@ -162,7 +162,7 @@ def test_what_a_person_must_decide_is_asked_and_hardly_more(folder: Path) -> Non
         for problem in line.problems
         # no invented identity number has a right one; that a line lacks its end or a cell, or that
         # the total below a table is another, is only reported
-        if problem.code not in ("check_digit", "state_missing", "left_empty", DIFFERS)
+        if problem.code not in ("check_digit", "state_missing", "left_empty", TOTAL_DIFFERS)
     }
     listed = {
         (*entry["at"][:2], _first(entry["at"][2]), entry["reason"])

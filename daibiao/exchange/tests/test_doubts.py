@@ -206,12 +206,12 @@ def test_two_kinds_in_one_cell_are_asked_and_the_comment_decides() -> None:
     ],
 )
 def test_facts_of_a_remark(remark: str, fact: str, value: object) -> None:
-    assert remarks.read(remark).facts[fact] == value
+    assert remarks.parse_remark(remark).facts[fact] == value
 
 
 @pytest.mark.parametrize("remark", ["填写示例，请勿删除", "2023年提升改造", "已更换", "表现良好"])
 def test_other_remarks_change_nothing(remark: str) -> None:
-    assert remarks.read(remark).standing is None
+    assert remarks.parse_remark(remark).standing is None
 
 
 def test_a_strange_word_about_a_deputy_leaves_its_own_cell_empty_and_is_shown() -> None:

@@ -8,9 +8,9 @@ import pytest
 
 from daibiao.exchange.pipeline import pages
 from daibiao.lib.sheets import Sheet, Workbook
-from daibiao.reading.lines import Book, Line, Page, Standing
+from daibiao.reading.lines import Line, Page, Standing, WorkbookContext
 
-BOOK = Book(town="云台镇", year=2025, villages=("东沟村", "西沟村"))
+BOOK = WorkbookContext(town="云台镇", year=2025, villages=("东沟村", "西沟村"))
 VOTES = ["满意", "基本满意", "不满意"]
 
 

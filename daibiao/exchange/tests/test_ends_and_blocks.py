@@ -11,8 +11,8 @@ from daibiao.exchange.tables.finding import stacked_ranges
 from daibiao.exchange.tables.title_dates import day_in
 from daibiao.lib import dates
 from daibiao.lib.dates import Day
-from daibiao.reading.choosing import choose
-from daibiao.reading.colloquial import answered
+from daibiao.reading.choosing import match_choice_codes
+from daibiao.reading.colloquial import formalize_heading
 
 
 @pytest.mark.parametrize(
@@ -48,11 +48,13 @@ def test_a_trailing_word_voids_its_line() -> None:
     ],
 )
 def test_a_result_in_clauses(written: str, means: str) -> None:
-    assert choose("Outcome", written) == (means,)
+    assert match_choice_codes("Outcome", written) == (means,)
 
 
 def test_colloquial_headings() -> None:
-    assert [answered(heading) for heading in ("啥事", "什么事情", "研究的事情", "代表几人")] == [
+    assert [
+        formalize_heading(heading) for heading in ("啥事", "什么事情", "研究的事情", "代表几人")
+    ] == [
         "内容",
         "内容",
         "研究的事项",

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from daibiao.exchange.layouts.unmapped_columns import is_furniture
+from daibiao.exchange.layouts.unmapped_columns import is_auxiliary_heading
 from daibiao.exchange.pipeline import pages
 from daibiao.exchange.tests.samples import TOWNS, lines, page, town
 from daibiao.lib.sheets import read
@@ -53,7 +53,7 @@ def _lost(read_page: Page, rows: list[list[Any]]) -> Iterator[tuple[int, str, An
             heading = headings.get(column)
             word = heading.spellings[-1] if heading else ""
             kept = _ends(line, fields[column]) if column in fields else _stays(line, value)
-            if not (kept or is_furniture(word)):
+            if not (kept or is_auxiliary_heading(word)):
                 yield line.row, word, value
 
 
@@ -72,5 +72,5 @@ def _stays(line: Line, value: Any) -> bool:
 
 def test_furniture_only_numbers_signs_or_adds_up() -> None:
     words = ["序号", "领取人签名", "满意率", "合计收入"]
-    assert all(map(is_furniture, words))
-    assert not any(map(is_furniture, ["联系电话", "天气", "经办人", "概率"]))
+    assert all(map(is_auxiliary_heading, words))
+    assert not any(map(is_auxiliary_heading, ["联系电话", "天气", "经办人", "概率"]))

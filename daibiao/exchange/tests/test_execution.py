@@ -16,9 +16,9 @@ from daibiao.exchange.plan.model import IGNORE, REMARK
 from daibiao.exchange.plan.reuse import PlanLibrary
 from daibiao.exchange.tests.clerk import Change
 from daibiao.lib.sheets import Sheet, Workbook
-from daibiao.reading.lines import Book
+from daibiao.reading.lines import WorkbookContext
 
-BOOK = Book(2025, villages=("东坡村", "西沟村"))
+BOOK = WorkbookContext(2025, villages=("东坡村", "西沟村"))
 TITLED = (
     "东坡村群众意见登记表 日期|反映人|反映内容|办理结果 "
     "3.1|高田|水窖漏水|已办结 3.2|何苗|路灯不亮|已办结"

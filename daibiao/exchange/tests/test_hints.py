@@ -11,7 +11,7 @@ from daibiao.exchange.models import KnownSheet
 from daibiao.exchange.plan.model import UNWANTED
 from daibiao.places.models import Township
 from daibiao.reading.headings import Heading
-from daibiao.reading.hints import mark_of_header
+from daibiao.reading.hints import header_fingerprint
 from daibiao.registers.author import Author, NotAllowed
 from tests import desk
 
@@ -103,5 +103,7 @@ def test_nobody_teaches_a_town_that_is_not_theirs(town: Township) -> None:
 
 
 def test_a_header_is_known_in_any_order() -> None:
-    assert mark_of_header(headings("甲乙", "丙丁")) == mark_of_header(headings("丙丁", "甲乙"))
-    assert mark_of_header(headings("甲乙")) != mark_of_header(headings("甲乙", "丙丁"))
+    assert header_fingerprint(headings("甲乙", "丙丁")) == header_fingerprint(
+        headings("丙丁", "甲乙")
+    )
+    assert header_fingerprint(headings("甲乙")) != header_fingerprint(headings("甲乙", "丙丁"))

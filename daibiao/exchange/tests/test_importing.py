@@ -18,7 +18,7 @@ from daibiao.exchange.pipeline import SheetReading, read_workbook
 from daibiao.lib.sheets import UnreadableFile, Workbook
 from daibiao.matters.kinds.opinions import Opinion
 from daibiao.people.models import Group
-from daibiao.reading.lines import Book
+from daibiao.reading.lines import WorkbookContext
 from daibiao.registers.actions import save
 from daibiao.registers.author import Author, NotAllowed
 from tests import desk, towns
@@ -249,7 +249,7 @@ def test_dates_without_a_year_do_not_determine_the_import_year(tmp_path: Path) -
 def test_a_fault_in_one_book_leaves_the_others(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    def faulty(workbook: Workbook, book: Book, *more: Any) -> Iterator[SheetReading]:
+    def faulty(workbook: Workbook, book: WorkbookContext, *more: Any) -> Iterator[SheetReading]:
         yield from read_workbook(workbook, book, *more)
         if book.called == "a":
             raise KeyError(book.called)

@@ -97,7 +97,7 @@ def test_an_answer_is_counted_and_written_by_who_confirmed(
     row = rows_of(job, "doubtful")[0]
     answer(row=row, cell=row.problems[0]["cell"], reply="上河村", alike=False, by=clerk)
     assert fresh(job).is_stale
-    job = jobs.look_again(job=job, by=clerk)
+    job = jobs.refresh_preview(job=job, by=clerk)
     assert (len(rows_of(job, "new")), job.is_stale) == (2, False)
     job = jobs.write(job=job, by=clerk)
     assert (job.state, job.done) == (JobState.DONE, 2)
@@ -114,7 +114,7 @@ def test_an_answer_given_once_is_remembered_for_the_next_import(
     job = started(town, clerk, file)
     row = rows_of(job, "doubtful")[0]
     answer(row=row, cell=row.problems[0]["cell"], reply="上河村", alike=False, by=clerk)
-    jobs.write(job=jobs.look_again(job=job, by=clerk), by=clerk)
+    jobs.write(job=jobs.refresh_preview(job=job, by=clerk), by=clerk)
     again = started(town, clerk, file, ticket="t2")
     assert (len(rows_of(again, "same")), len(rows_of(again, "doubtful"))) == (1, 0)
 
@@ -125,7 +125,7 @@ def test_one_answer_serves_all_that_ask_the_same(
     job = started(town, clerk, book(tmp_path, UNCLEAR, GOOD, ALIKE))
     row = rows_of(job, "doubtful")[0]
     assert answer(row=row, cell=row.problems[0]["cell"], reply="下河村", alike=True, by=clerk) == 2
-    job = jobs.look_again(job=job, by=clerk)
+    job = jobs.refresh_preview(job=job, by=clerk)
     assert len(rows_of(job, "new")) == 3
 
 
@@ -134,7 +134,7 @@ def test_a_wrong_cell_is_mended_in_place(town: Township, clerk: Author, tmp_path
     job = started(town, clerk, desk.book(tmp_path / "a.xlsx", "代表建议办理台账", PAPERS, *papers))
     row = rows_of(job, "wrong")[0]
     answer(row=row, cell=row.problems[0]["cell"], reply="王春生", alike=False, by=clerk)
-    job = jobs.write(job=jobs.look_again(job=job, by=clerk), by=clerk)
+    job = jobs.write(job=jobs.refresh_preview(job=job, by=clerk), by=clerk)
     assert job.state == JobState.DONE
     assert str(Suggestion.objects.get().lead) == "王春生"
 
@@ -145,14 +145,14 @@ def test_a_mended_cell_is_remembered_too(town: Township, clerk: Author, tmp_path
     job = started(town, clerk, file)
     row = rows_of(job, "wrong")[0]
     answer(row=row, cell=row.problems[0]["cell"], reply="王春生", alike=False, by=clerk)
-    jobs.write(job=jobs.look_again(job=job, by=clerk), by=clerk)
+    jobs.write(job=jobs.refresh_preview(job=job, by=clerk), by=clerk)
     assert len(rows_of(started(town, clerk, file, ticket="t2"), "same")) == 1
 
 
 def test_a_row_may_be_left_out(town: Township, clerk: Author, tmp_path: Path) -> None:
     job = started(town, clerk, book(tmp_path, GOOD, UNCLEAR))
     answer(row=rows_of(job, "new")[0], cell="", reply="不登记", alike=False, by=clerk)
-    job = jobs.look_again(job=job, by=clerk)
+    job = jobs.refresh_preview(job=job, by=clerk)
     assert (len(rows_of(job, "ignored")), len(rows_of(job, "new"))) == (1, 0)
 
 
@@ -193,8 +193,8 @@ def test_two_clerks_with_one_book_write_it_once(
 
 def test_too_many_too_large_and_nothing_are_refused(town: Township, clerk: Author) -> None:
     small = Upload("a.xlsx", 1, lambda: [b"x"])
-    large = Upload("b.xlsx", jobs.LARGEST_FILE + 1, list)
-    for uploads in ([], [small] * (jobs.MOST_FILES + 1), [small, large]):
+    large = Upload("b.xlsx", jobs.MAX_FILE_BYTES + 1, list)
+    for uploads in ([], [small] * (jobs.MAX_FILES + 1), [small, large]):
         with pytest.raises(NotUploaded):
             jobs.start(township=town, year=2025, uploads=uploads, ticket="t", by=clerk)
     assert not ImportJob.objects.exists()
@@ -210,7 +210,7 @@ def test_a_stranger_may_not_upload_answer_write_or_stop(
     row = rows_of(job, "doubtful")[0]
     with pytest.raises(NotAllowed):
         answer(row=row, cell=row.problems[0]["cell"], reply="上河村", alike=False, by=stranger)
-    for act in (jobs.write, jobs.stop, jobs.look_again):
+    for act in (jobs.write, jobs.stop, jobs.refresh_preview):
         with pytest.raises(NotAllowed):
             act(job=job, by=stranger)
 
@@ -231,7 +231,7 @@ def test_what_was_given_up_is_removed(
     assert job.state == JobState.CANCELLED
     assert not list((uploads / "imports").iterdir())
     with pytest.raises(NotNow):
-        jobs.keep_answers(job=job, answers=[("a", "b", 1, "A1", "x")], by=clerk)
+        jobs.save_answers(job=job, answers=[("a", "b", 1, "A1", "x")], by=clerk)
 
 
 def test_a_preview_stops_when_asked_to(town: Township, clerk: Author, tmp_path: Path) -> None:
@@ -259,5 +259,5 @@ def test_a_refused_change_of_year_changes_nothing(
     job = started(town, clerk, book(tmp_path, GOOD))
     ImportJob.objects.update(state=JobState.WAITING)
     with pytest.raises(NotNow):
-        jobs.of_year(job=job, year=2024, by=clerk)
+        jobs.change_year(job=job, year=2024, by=clerk)
     assert fresh(job).year == 2025

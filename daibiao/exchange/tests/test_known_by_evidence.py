@@ -10,7 +10,7 @@ import pytest
 from daibiao.exchange.pipeline import sheet_pages
 from daibiao.exchange.tests.samples import BOOK
 from daibiao.lib.sheets import Sheet
-from daibiao.reading.choosing import choose
+from daibiao.reading.choosing import match_choice_codes
 from daibiao.reading.lines import Page
 
 
@@ -131,4 +131,4 @@ def test_a_day_that_is_due_says_so_itself() -> None:
     ],
 )
 def test_what_is_only_wanted_has_not_ended(choices: str, text: str, meant: str) -> None:
-    assert choose(choices, text) == (meant,)
+    assert match_choice_codes(choices, text) == (meant,)

@@ -6,7 +6,7 @@ from datetime import date, timedelta
 
 from daibiao.exchange.pipeline import pages
 from daibiao.lib.sheets import Sheet, Workbook
-from daibiao.reading.lines import Book
+from daibiao.reading.lines import WorkbookContext
 
 
 def test_counts_beyond_the_sampled_rows_are_read() -> None:
@@ -16,6 +16,8 @@ def test_counts_beyond_the_sampled_rows_are_read() -> None:
         ["日期", "东坡村联络站", "上河村联络站"],
         *([f"{day.month}月{day.day}日", 3, 4] for day in days),
     ]
-    book = Book(2025, "青山镇", ("东坡村", "上河村"), date(2025, 1, 1), date(2025, 12, 31))
+    book = WorkbookContext(
+        2025, "青山镇", ("东坡村", "上河村"), date(2025, 1, 1), date(2025, 12, 31)
+    )
     parsed = pages(Workbook([Sheet("接待", rows)], "xlsx"), book)
     assert sum(line.values["visitors"] for page in parsed for line in page.lines) == 700

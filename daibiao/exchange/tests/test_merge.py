@@ -10,7 +10,7 @@ import pytest
 
 from daibiao.events.models import Event
 from daibiao.exchange.actions import preview, undo
-from daibiao.exchange.examining.deciding import everywhere
+from daibiao.exchange.examining.deciding import all_rows_place
 from daibiao.exchange.merge.questions import (
     KEEP_RECORD,
     OTHER_RECORD,
@@ -206,8 +206,8 @@ class Ledger:
                 record = Opinion.objects.filter(pk=self.keys.get(order[one.row - 2], 0)).first()
                 is_same = record and f"导入的“{summarize(record)}”" in one.problem.message
                 pairing = SAME_RECORD if is_same else OTHER_RECORD
-                assert everywhere(one.question) not in answers
-                answers[everywhere(one.question)] = TAKE_FILE if one.problem.field else pairing
+                assert all_rows_place(one.question) not in answers
+                answers[all_rows_place(one.question)] = TAKE_FILE if one.problem.field else pairing
         clerk.load(file, answers=answers)
 
 

@@ -13,8 +13,8 @@ from daibiao.exchange.pipeline import pages
 from daibiao.exchange.tables.finding import first_headers
 from daibiao.lib.sheets import Sheet, Workbook, read
 from daibiao.lib.sheets.model import trim_rows
-from daibiao.reading.books import by_code
-from daibiao.reading.lines import Book, Page, RowKind
+from daibiao.reading.books import schemas_by_code
+from daibiao.reading.lines import Page, RowKind, WorkbookContext
 from tests import truth
 from tests.support.table_variants import VARIANTS, Rows, Table
 
@@ -22,7 +22,7 @@ SAMPLE_ROWS = 24
 MIN_RECORDS = 3
 
 
-def parse(name: str, rows: Rows, book: Book) -> list[Page]:
+def parse(name: str, rows: Rows, book: WorkbookContext) -> list[Page]:
     return list(pages(Workbook([Sheet(name, trim_rows(rows))], "xlsx"), book))
 
 
@@ -36,7 +36,7 @@ def count_values(parsed: list[Page]) -> Counter[tuple[str, str, str]]:
     )
 
 
-def sample_table(sheet: Sheet, book: Book) -> Table | None:
+def sample_table(sheet: Sheet, book: WorkbookContext) -> Table | None:
     """Return the top of a sheet that starts with a single table, or None."""
     top = sheet.rows[:SAMPLE_ROWS]
     headers = [] if sheet.hidden else first_headers(top)
@@ -49,16 +49,20 @@ def sample_table(sheet: Sheet, book: Book) -> Table | None:
     records = tuple(sorted({line.row - 1 for line in lines if line.kind is RowKind.DATA}))
     if len(records) < MIN_RECORDS:
         return None
-    kinds = {page.places.get(f.name, width): f.kind for f in by_code()[page.register].fields}
+    kinds = {
+        page.places.get(f.name, width): f.kind for f in schemas_by_code()[page.register].fields
+    }
     return Table(rows, headers[0], records, {c: kind for c, kind in kinds.items() if c < width})
 
 
-def distinct_tables(town: str) -> Iterator[tuple[str, Table, Book]]:
+def distinct_tables(town: str) -> Iterator[tuple[str, Table, WorkbookContext]]:
     about = truth.read(town, "town.json")
     first, last = map(date.fromisoformat, about["period"])
     villages, seen = tuple(about["villages"]), set()
     for path in sorted((truth.folder(town) / "registers").rglob("*.*")):
-        book = Book(about["year"], about["town"], villages, first, last, called=path.stem)
+        book = WorkbookContext(
+            about["year"], about["town"], villages, first, last, called=path.stem
+        )
         for sheet in read(path):
             if (table := sample_table(sheet, book)) and table.header.texts not in seen:
                 seen.add(table.header.texts)

@@ -10,7 +10,7 @@ import pytest
 
 from daibiao.exchange.actions import ImportRequest, confirm, preview
 from daibiao.exchange.editing.changes import Frame
-from daibiao.exchange.examining.deciding import everywhere
+from daibiao.exchange.examining.deciding import all_rows_place
 from daibiao.exchange.plan.model import IGNORE, Edit, Step
 from daibiao.exchange.tests.clerk import edited_plans, questions
 from tests import desk, towns, truth
@@ -125,7 +125,7 @@ def test_an_office_is_right_after_its_corrections(town: str) -> None:
     # Which of two namesakes or villages is meant moves none of the figures.
     asked = [one for one in questions(preview(wish=wish)) if one.problem.choices]
     answers = {
-        everywhere(one.question): one.problem.choices[0]
+        all_rows_place(one.question): one.problem.choices[0]
         for one in asked
         if one.problem.code in ("same_name_deputies", "village_ambiguous")
     }

@@ -13,7 +13,7 @@ from daibiao.lib.dates import Day
 from daibiao.lib.sheets import Sheet, Workbook
 from daibiao.reading import remarks
 from daibiao.reading.elected import elected_in
-from daibiao.reading.lines import MAY_BE_TOLD, Standing
+from daibiao.reading.lines import POSSIBLY_UNREAD_FACT, Standing
 
 ROSTER = [["代表底册"], ["姓名", "性别", "所在村"], ["王春生", "男", "松坪村"]]
 
@@ -32,7 +32,7 @@ def test_levels_are_ticked_with_dots() -> None:
 @pytest.mark.parametrize(("heading", "flagged"), [("归口县级否", ("level",)), ("爱好", None)])
 def test_no_default_level_if_unread_text_names_another(heading: str, flagged: Any) -> None:
     (line,) = lines([ROSTER[0], [*ROSTER[1], heading], [*ROSTER[2], "甲"]])
-    assert line.facts.get(MAY_BE_TOLD) == flagged
+    assert line.facts.get(POSSIBLY_UNREAD_FACT) == flagged
 
 
 def test_a_roll_may_be_headed_by_a_day_and_its_event() -> None:
@@ -57,7 +57,9 @@ def test_numbered_lists_are_measures_under_a_heading_like_that_of_the_goal() -> 
 
 
 def test_the_day_of_an_end_may_stand_inside_its_sentence() -> None:
-    assert remarks.read("代表资格于2024年7月8日终止，原因：辞职").facts["ended"] == Day(2024, 7, 8)
+    assert remarks.parse_remark("代表资格于2024年7月8日终止，原因：辞职").facts["ended"] == Day(
+        2024, 7, 8
+    )
 
 
 @pytest.mark.parametrize("between", ["\u3000", "|", "、"])

@@ -10,7 +10,7 @@ import pytest
 from daibiao.exchange.pipeline import pages
 from daibiao.exchange.tests.samples import BOOK, lines, page, values
 from daibiao.lib.sheets import Sheet, Workbook
-from daibiao.reading.choosing import choose
+from daibiao.reading.choosing import match_choice_codes
 from daibiao.reading.lines import Severity
 
 NAMES = ("王春生", "李二梅", "赵有田", "孙桂兰", "周大明", "陈立新")
@@ -277,7 +277,7 @@ def test_a_last_column_that_strikes_lines_out_is_the_remark() -> None:
 
 @pytest.mark.parametrize("word", ["办理未毕", "处理未果", "落实尚未完"])
 def test_what_was_begun_and_not_ended_is_not_closed(word: str) -> None:
-    assert "closed" not in choose("Result", word)
+    assert "closed" not in match_choice_codes("Result", word)
 
 
 def test_a_roll_that_says_who_came_is_no_list_of_those_present() -> None:

@@ -10,9 +10,9 @@ from daibiao.exchange.layouts.section_values import SECTION_TITLES_LABEL
 from daibiao.exchange.tests.samples import lines, page, values
 from daibiao.lib.names import Name
 from daibiao.reading import remarks
-from daibiao.reading.choosing import choose
+from daibiao.reading.choosing import match_choice_codes
 from daibiao.reading.lines import Severity, Standing
-from daibiao.reading.synonyms import known_as
+from daibiao.reading.synonyms import find_known_variant
 
 NAMES = ("王春生", "李二梅", "赵有田", "孙桂兰")
 HOUSEHOLDS = ["序号", "户主", "所在村", "家庭人口"]
@@ -62,19 +62,22 @@ def test_a_book_in_other_words_is_known() -> None:
 
 
 def test_a_synonym_alone_is_no_heading() -> None:
-    assert (known_as("经办机关", {"办理单位"}), known_as("机关", {"单位"})) == ("办理单位", "")
+    assert (find_known_variant("经办机关", {"办理单位"}), find_known_variant("机关", {"单位"})) == (
+        "办理单位",
+        "",
+    )
 
 
 @pytest.mark.parametrize(
     ("word", "code"), [("调处未成", "failed"), ("当事人要求撤回", "withdrawn")]
 )
 def test_a_dispute_ends_in_other_words(word: str, code: str) -> None:
-    assert choose("Outcome", word) == (code,)
+    assert match_choice_codes("Outcome", word) == (code,)
 
 
 @pytest.mark.parametrize("text", ["经审查不作立案", "未准立案", "不作立案处理", "未获准立案"])
 def test_a_suggestion_is_refused_in_other_words(text: str) -> None:
-    assert remarks.read(text).facts["fate"] == "not_accepted"
+    assert remarks.parse_remark(text).facts["fate"] == "not_accepted"
 
 
 def test_a_remark_that_may_end_a_pairing_is_asked_about() -> None:
@@ -143,12 +146,12 @@ def test_the_first_session_may_be_one_of_last_year() -> None:
     ],
 )
 def test_leave_is_leave_though_somebody_stayed_away(word: str, code: str) -> None:
-    assert choose("Presence", word) == (code,)
+    assert match_choice_codes("Presence", word) == (code,)
 
 
 @pytest.mark.parametrize("word", ["放假未到", "虚假缺席"])
 def test_what_only_looks_like_leave_is_not_known(word: str) -> None:
-    assert choose("Presence", word) == ()
+    assert match_choice_codes("Presence", word) == ()
 
 
 @pytest.mark.parametrize(
@@ -156,7 +159,7 @@ def test_what_only_looks_like_leave_is_not_known(word: str) -> None:
     [("取消，不再补办", Standing.CANCELLED), ("延期，还没补办", Standing.POSTPONED)],
 )
 def test_what_is_not_made_up_for_was_not_held(text: str, standing: Standing) -> None:
-    assert remarks.read(text).standing is standing
+    assert remarks.parse_remark(text).standing is standing
 
 
 @pytest.mark.parametrize(

@@ -8,10 +8,10 @@ from pathlib import Path
 import pytest
 
 from daibiao.exchange.actions import confirm
-from daibiao.exchange.asking.grouping import questions_in
+from daibiao.exchange.asking.grouping import group_questions
 from daibiao.exchange.asking.workbook import HEADING, NotOurQuestions, read_answers, write_questions
-from daibiao.exchange.examining.deciding import everywhere, parse_reply
-from daibiao.exchange.examining.verdicts import Asked
+from daibiao.exchange.examining.deciding import all_rows_place, parse_reply
+from daibiao.exchange.examining.verdicts import RowProblem
 from daibiao.lib.sheets import read
 from daibiao.matters.kinds.opinions import Opinion
 from daibiao.matters.kinds.suggestions import Suggestion
@@ -81,7 +81,7 @@ def test_a_choice_is_suggested_and_answered_in_its_words_or_by_its_code() -> Non
     )
     for code, label in words.items():
         suggesting = replace(problem, suggestion=code)
-        assert Asked(3, "培训类别", suggesting, register="G16").suggestion == label
+        assert RowProblem(3, "培训类别", suggesting, register="G16").suggestion == label
         assert parse_reply(label, line, problem).value == code
         assert parse_reply(code, line, problem).value == code
     assert words["practical"] == "实用技术"
@@ -89,7 +89,7 @@ def test_a_choice_is_suggested_and_answered_in_its_words_or_by_its_code() -> Non
 
 def test_a_standing_is_suggested_in_words() -> None:
     struck = Problem(Severity.DOUBTFUL, "strikethrough", "", "", "A3", Standing.VOID)
-    assert Asked(3, "", struck, register="G13").suggestion == "作废"
+    assert RowProblem(3, "", struck, register="G13").suggestion == "作废"
 
 
 def test_two_of_one_name_are_asked(tmp_path: Path) -> None:
@@ -106,11 +106,13 @@ def test_a_roster_line_without_a_village_is_asked_of_whom_it_speaks(tmp_path: Pa
     rows = [("陈小满", "", level) for level in ("县", "市")]
     file = desk.book(tmp_path / "a.xlsx", "人大代表名册", heading, *rows)
     verdict = desk.imported(here, file, accept=True)
-    (question,) = questions_in(verdict)
+    (question,) = group_questions(verdict)
     assert (question.rows, question.first.problem.code) == (2, "same_name_deputies")
     assert question.first.problem.choices == ("陈小满（东坡村）", "陈小满（下河村）")
     assert Mandate.objects.filter(level="county").count() == 0
-    wish = replace(desk.wish(here, file), answers={everywhere(question.mark): "陈小满（下河村）"})
+    wish = replace(
+        desk.wish(here, file), answers={all_rows_place(question.mark): "陈小满（下河村）"}
+    )
     confirm(wish=wish, by=desk.BY)
     seats = Mandate.objects.filter(level__in=("county", "city"))
     assert {str(seat.person.village) for seat in seats} == {"下河村"}

@@ -12,7 +12,7 @@ from daibiao.exchange.tests.samples import BOOK, page
 from daibiao.exchange.tests.test_other_offices import read, values
 from daibiao.lib.sheets import Sheet
 from daibiao.places.models import Home, HomeLevel, Village
-from daibiao.reading.choosing import choose, yes_no
+from daibiao.reading.choosing import match_choice_codes, parse_yes_no
 from daibiao.reading.known.homes import Homes
 from daibiao.reading.known.villages import Villages
 from daibiao.reading.lines import Standing
@@ -101,11 +101,11 @@ def test_what_only_the_result_says_counts_as_an_end_or_as_none() -> None:
     ],
 )
 def test_the_first_words_decide_a_choice(choices: str, text: str, means: tuple[str, ...]) -> None:
-    assert choose(choices, text) == means
+    assert match_choice_codes(choices, text) == means
 
 
 def test_a_denied_word_says_no() -> None:
-    assert [yes_no(word) for word in ("入选", "未入选", "未列候选")] == [True, False, False]
+    assert [parse_yes_no(word) for word in ("入选", "未入选", "未列候选")] == [True, False, False]
     assert outcomes.infer_outcome("Result", "燃气公司排期中") == "open"
 
 

@@ -4,14 +4,14 @@ from __future__ import annotations
 
 import pytest
 
-from daibiao.exchange.asking.columns_asked import columns_asked
+from daibiao.exchange.asking.columns_asked import find_column_questions
 from daibiao.exchange.detect.scoring.matching import choose, match_as
 from daibiao.exchange.importing.learning import hints_of, learn
 from daibiao.exchange.kinds.jobs import JobSheet
 from daibiao.figures.unfilled import counted_by_figures
-from daibiao.reading.books import by_code
+from daibiao.reading.books import schemas_by_code
 from daibiao.reading.headings import Heading
-from daibiao.reading.hints import Hints, words_of
+from daibiao.reading.hints import Hints, hint_key
 from tests import desk
 
 pytestmark = pytest.mark.django_db
@@ -31,7 +31,7 @@ def test_words_of_one_book_do_not_claim_another() -> None:
     mapping = dict(
         zip(headings(*PLANS), ("head", "village", "deputy", "approved_on", "remark"), strict=True)
     )
-    hints = Hints({("G25", words_of(h)): name for h, name in mapping.items()})
+    hints = Hints({("G25", hint_key(h)): name for h, name in mapping.items()})
     before = choose(headings(*OPINIONS), ROWS).match
     after = choose(headings(*OPINIONS), ROWS, "", hints).match
     assert before is not None
@@ -42,7 +42,7 @@ def test_words_of_one_book_do_not_claim_another() -> None:
 def test_a_mapped_column_keeps_its_field() -> None:
     """Even where its cells speak for another field."""
     hints = Hints({("G13", "提出人"): "answer", ("G13", "民情内容"): "content"})
-    match = match_as(by_code()["G13"], headings(*OPINIONS), ROWS, hints)
+    match = match_as(schemas_by_code()["G13"], headings(*OPINIONS), ROWS, hints)
     assert (match.columns["answer"], match.columns["content"]) == (1, 3)
 
 
@@ -66,7 +66,7 @@ def test_a_column_left_aside_is_asked_about() -> None:
         unread=[["审议提出（件）", 3]],
         places={"body": 0, "topic": 1, "heard_on": 2},
     )
-    (asked,) = columns_asked([sheet], Hints())
+    (asked,) = find_column_questions([sheet], Hints())
     assert [column.likely for column in asked.columns] == ["opinions"]
 
 
@@ -82,7 +82,7 @@ def test_a_day_on_which_a_figure_rests_is_asked_for_and_not_chosen() -> None:
         unread=[["了账", 4]],
         counts={"new": 4},
     )
-    assert columns_asked([sheet], Hints()) == []
-    (asked,) = columns_asked([sheet], Hints(), counted_by_figures())
+    assert find_column_questions([sheet], Hints()) == []
+    (asked,) = find_column_questions([sheet], Hints(), counted_by_figures())
     assert "concluded_on" in dict(asked.columns[0].fields)
     assert asked.columns[0].likely == ""

@@ -10,8 +10,8 @@ import pytest
 from daibiao.exchange.tests.samples import lines, page, values
 from daibiao.lib.names import Name
 from daibiao.money.kinds.funds import FundEntry
-from daibiao.reading.choosing import choose
-from daibiao.registers.columns import imply
+from daibiao.reading.choosing import match_choice_codes
+from daibiao.registers.columns import fill_implied_values
 from daibiao.supervision.kinds.livelihood_projects import REGISTER as LIVELIHOOD_PROJECTS
 
 NAMES = ("王春生", "李二梅", "赵有田", "孙桂兰", "周大明", "陈立新")
@@ -55,7 +55,7 @@ def test_a_dash_beside_yes_and_no_is_not_asked_about() -> None:
 def test_a_project_with_votes_stood_on_the_ballot() -> None:
     projects: list[dict[str, Any]] = [{"votes": 19}, {"votes": 0}, {"votes": 3, "candidate": False}]
     for line in projects:
-        imply(LIVELIHOOD_PROJECTS.columns, line)
+        fill_implied_values(LIVELIHOOD_PROJECTS.columns, line)
     assert [line.get("candidate") for line in projects] == [True, None, False]
 
 
@@ -124,11 +124,11 @@ def test_strange_words_over_numbered_lines_are_a_header() -> None:
     [("专题性调研", ("study",)), ("专题性视察", ("special",)), ("专题类调研", ("study",))],
 )
 def test_the_last_word_says_what_kind_it_is(word: str, kind: tuple[str, ...]) -> None:
-    assert choose("InspectionKind", word) == kind
+    assert match_choice_codes("InspectionKind", word) == kind
 
 
 def test_what_follows_a_dash_may_make_it_another_kind() -> None:
-    assert choose("SupportKind", "列席-党政联席会") == ("joint",)
+    assert match_choice_codes("SupportKind", "列席-党政联席会") == ("joint",)
 
 
 def test_a_word_and_its_denial_answer_their_heading() -> None:

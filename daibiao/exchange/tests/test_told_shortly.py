@@ -9,7 +9,7 @@ from daibiao.exchange.pipeline import sheet_pages
 from daibiao.exchange.splitting.furnishings import parse_equipment
 from daibiao.exchange.tests.test_own_ways import BOOK, read
 from daibiao.lib.sheets import Sheet
-from daibiao.reading.choosing import choose
+from daibiao.reading.choosing import match_choice_codes
 
 
 def test_an_equipment_list_in_a_cell_feeds_the_equipment_register() -> None:
@@ -86,8 +86,8 @@ def test_a_blank_among_ticks_means_no() -> None:
 
 
 def test_what_is_half_done_is_not_done_and_hung_is_not_yet_accepted() -> None:
-    assert choose("Result", "办了一半") == ("open",)
-    assert choose("HomeState", "挂了牌，县里还没来验收") == ("built",)
+    assert match_choice_codes("Result", "办了一半") == ("open",)
+    assert match_choice_codes("HomeState", "挂了牌，县里还没来验收") == ("built",)
 
 
 def test_an_unknown_condition_is_passed_on_for_a_question() -> None:

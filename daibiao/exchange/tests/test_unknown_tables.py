@@ -6,9 +6,9 @@ from typing import Any
 
 from daibiao.exchange.pipeline import pages
 from daibiao.lib.sheets import Sheet, Workbook
-from daibiao.reading.lines import Book, Line, Standing
+from daibiao.reading.lines import Line, Standing, WorkbookContext
 
-BOOK = Book(town="云台镇", year=2025, villages=("东沟村", "西沟村", "南沟村", "北沟村"))
+BOOK = WorkbookContext(town="云台镇", year=2025, villages=("东沟村", "西沟村", "南沟村", "北沟村"))
 
 
 def read(*rows: list[Any], title: str = "Sheet1") -> dict[str, list[Line]]:

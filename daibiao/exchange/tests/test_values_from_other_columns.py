@@ -106,5 +106,6 @@ def test_rare_surnames_are_names_among_names_only() -> None:
 
 def test_who_died_is_gone_in_whatever_words() -> None:
     assert all(
-        remarks.read(f"5月{word}").facts["why"] == "died" for word in ("病逝", "过世", "去世")
+        remarks.parse_remark(f"5月{word}").facts["why"] == "died"
+        for word in ("病逝", "过世", "去世")
     )

@@ -11,7 +11,7 @@ from daibiao.exchange.tables import outcomes
 from daibiao.exchange.tests.test_own_ways import read
 from daibiao.lib import amounts
 from daibiao.places.models import Home, HomeState
-from daibiao.reading.choosing import choose
+from daibiao.reading.choosing import match_choice_codes
 from daibiao.reading.known.homes import Homes
 from daibiao.reading.lines import Line, Standing
 
@@ -117,7 +117,7 @@ def test_a_year_in_the_column_of_months() -> None:
     ],
 )
 def test_words_that_deny_or_name_a_level(choices: str, text: str, meant: str) -> None:
-    chosen = choose(choices, text)
+    chosen = match_choice_codes(choices, text)
     assert (chosen[0] if chosen else outcomes.infer_outcome(choices, text)) == meant
 
 

@@ -9,7 +9,7 @@ from daibiao.exchange.detect.scoring.matching import match_as
 from daibiao.exchange.tables.fitting import sample_column
 from daibiao.exchange.tests.test_other_offices import values
 from daibiao.exchange.tests.test_own_ways import read
-from daibiao.reading.books import by_code
+from daibiao.reading.books import schemas_by_code
 from daibiao.reading.headings import Heading
 
 
@@ -47,7 +47,7 @@ def test_words_that_a_register_does_not_have_speak_against_it(
     words: tuple[str, str], strange: float
 ) -> None:
     rows = [[word] for word in words * 4]
-    match = match_as(by_code()["G17"], [Heading(0, "类型")], rows)
+    match = match_as(schemas_by_code()["G17"], [Heading(0, "类型")], rows)
     assert measure_contradiction(match, {0: sample_column(rows, 0)}) == strange
 
 

@@ -25,7 +25,7 @@ from daibiao.figures.cut_off import counted_until
 from daibiao.figures.when import When
 from daibiao.lib.periods import Period
 from daibiao.matters.former import FormerWord
-from daibiao.matters.kinds.rounds import FIRST, Rating, Round
+from daibiao.matters.kinds.rounds import FIRST_ROUND, Rating, Round
 from daibiao.matters.kinds.satisfaction import Satisfaction
 
 
@@ -34,7 +34,7 @@ def rated(*accepted: str) -> When:
     ratings = Rating.objects.filter(suggestion=OuterRef("pk")).order_by("-round")
     # Rework implies a 不满意, even if the date of that rating was not recorded.
     first = Case(
-        Where(Exists(ratings.filter(round=FIRST)), then=Value("")),
+        Where(Exists(ratings.filter(round=FIRST_ROUND)), then=Value("")),
         default=Value(Satisfaction.DISSATISFIED.value),
     )
 

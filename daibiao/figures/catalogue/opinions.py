@@ -16,7 +16,7 @@ from daibiao.figures.when import When, after_cut_off, by_cut_off, has
 from daibiao.lib.periods import Period
 from daibiao.matters.kinds.opinion_words import Channel, Result, Route, Topic
 from daibiao.matters.kinds.opinions import REGISTER
-from daibiao.matters.kinds.reworks import asked_anew, in_hand_anew, last_ended
+from daibiao.matters.kinds.reworks import keys_by_last_rework, keys_in_rework, keys_reopened
 from daibiao.matters.kinds.satisfaction import Satisfaction
 
 ITEMS = register_source(REGISTER)
@@ -42,9 +42,9 @@ REFERRED = has(result=Result.REFERRED) & ~ROUTED_LATER & ~after_cut_off("resulte
 # The cheapest condition comes first, since the database short-circuits.
 NORMAL_ROUTE = ~_routed(Route.ON_SPOT, *TRANSFER_ROUTES)
 # After 不满意 an opinion is reworked, and is open until the rework has a result.
-IN_REWORK = When(lambda period: Q(pk__in=in_hand_anew(counted_until(period))))
-REWORK_ENDED = When(lambda period: Q(pk__in=last_ended(counted_until(period))))
-REWORK_REQUESTED = When(lambda period: Q(pk__in=asked_anew(counted_until(period))))
+IN_REWORK = When(lambda period: Q(pk__in=keys_in_rework(counted_until(period))))
+REWORK_ENDED = When(lambda period: Q(pk__in=keys_by_last_rework(counted_until(period))))
+REWORK_REQUESTED = When(lambda period: Q(pk__in=keys_reopened(counted_until(period))))
 ON_SPOT = ~REWORK_REQUESTED & ANSWERED_ORALLY
 NEEDS_HANDLING = (~ANSWERED & ~REFERRED & NORMAL_ROUTE) | (REWORK_REQUESTED & ANSWERED_ORALLY)
 RESULTED = (
@@ -54,14 +54,18 @@ RESULTED = (
     & ~IN_REWORK
 ) | (REWORK_ENDED & ~IN_REWORK & ANSWERED_ORALLY)
 REWORK_FED_BACK = When(
-    lambda period: Q(pk__in=last_ended(counted_until(period), told_on__lte=counted_until(period)))
+    lambda period: Q(
+        pk__in=keys_by_last_rework(counted_until(period), told_on__lte=counted_until(period))
+    )
 )
 FED_BACK = RESULTED & ((by_cut_off("told_on") & ~REWORK_ENDED) | REWORK_FED_BACK)
 
 
 def _latest_handling(first: When, **rework_lookups: Any) -> When:
     """Test the latest handling: `first` without a finished rework, else `rework_lookups`."""
-    again = When(lambda period: Q(pk__in=last_ended(counted_until(period), **rework_lookups)))
+    again = When(
+        lambda period: Q(pk__in=keys_by_last_rework(counted_until(period), **rework_lookups))
+    )
     return (first & ~REWORK_ENDED) | again
 
 

@@ -6,10 +6,10 @@ from functools import partial
 
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import distinct, total
-from daibiao.figures.source import child_source, event_book
+from daibiao.figures.source import child_source, event_source
 from daibiao.homes.kinds.receptions import REGISTER, Reception
 
-DAYS = event_book(REGISTER)
+DAYS = event_source(REGISTER)
 RECEIVED = child_source(
     REGISTER,
     Reception.received_by.through,

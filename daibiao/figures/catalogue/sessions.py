@@ -9,10 +9,10 @@ from daibiao.congress.kinds.presidium_meetings import PresidiumTopic
 from daibiao.congress.kinds.sessions import ElectionResult, Official, Resolution
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import total
-from daibiao.figures.source import child_source, event_book
+from daibiao.figures.source import child_source, event_source
 from daibiao.figures.when import has
 
-SESSIONS = event_book(sessions.REGISTER)
+SESSIONS = event_source(sessions.REGISTER)
 RESOLUTIONS = child_source(
     sessions.REGISTER, Resolution, name="resolutions", parent="session", title="title", by_name=True
 )
@@ -22,7 +22,7 @@ ELECTED = child_source(
 OFFICIALS = child_source(
     sessions.REGISTER, Official, name="officials", parent="session", title="name", by_name=True
 )
-MEETINGS = event_book(presidium_meetings.REGISTER)
+MEETINGS = event_source(presidium_meetings.REGISTER)
 TOPICS = child_source(
     presidium_meetings.REGISTER,
     PresidiumTopic,

@@ -6,12 +6,12 @@ from functools import partial
 
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import total
-from daibiao.figures.source import event_book, register_source
+from daibiao.figures.source import event_source, register_source
 from daibiao.figures.when import by_cut_off, has
 from daibiao.supervision.kinds import inspections, special_reports
 from daibiao.supervision.kinds.inspections import TOURS, InspectionKind
 
-INSPECTIONS = event_book(inspections.REGISTER)
+INSPECTIONS = event_source(inspections.REGISTER)
 REPORTS = register_source(special_reports.REGISTER)
 FED_BACK = "期内视察调研中，单位反馈日期不晚于截至日的"
 

@@ -8,7 +8,7 @@ import pytest
 
 from daibiao.figures.count import count
 from daibiao.figures.narrowing import figure_of, the_figure
-from daibiao.figures.rows import adds_up, rows_behind
+from daibiao.figures.rows import recount_rows, rows_behind
 from daibiao.figures.tests.office import YEAR, Office
 from daibiao.matters.models import Opinion
 
@@ -43,7 +43,7 @@ def test_the_same_rule_is_asked_of_last_year_and_of_the_difference(heard: Office
     for result in counted.values():
         shown = list(rows_behind(result.figure, heard.alone, YEAR))
         expected = result.value if result.numerator is None else result.numerator
-        assert adds_up(result.figure, shown) == expected
+        assert recount_rows(result.figure, shown) == expected
 
 
 def test_an_empty_year_gives_no_difference(office: Office) -> None:

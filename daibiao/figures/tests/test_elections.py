@@ -15,7 +15,7 @@ from daibiao.elections.rules.counting import TurnoutReading
 from daibiao.elections.voting import begin_round, next_round
 from daibiao.figures.catalogue import elections
 from daibiao.figures.count import Counts, count
-from daibiao.figures.rows import adds_up, rows_behind
+from daibiao.figures.rows import recount_rows, rows_behind
 from daibiao.lib.periods import Period
 from daibiao.places.models import Township
 from daibiao.registers.actions import save
@@ -74,7 +74,7 @@ def test_every_figure_is_what_the_table_of_statistics_counts() -> None:
     here = Township.objects.filter(pk=town.pk)
     for number in counted.values():
         rows = list(rows_behind(number.figure, here, YEAR))
-        assert adds_up(number.figure, rows) == number.of_rows
+        assert recount_rows(number.figure, rows) == number.of_rows
         assert rows[0].title == "第1选区"
 
 

@@ -18,7 +18,7 @@ from daibiao.events.models import Attendance, EventKind
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.count import count, count_each, rate
 from daibiao.figures.narrowing import the_figure
-from daibiao.figures.rows import adds_up, rows_behind
+from daibiao.figures.rows import recount_rows, rows_behind
 from daibiao.figures.tests.office import YEAR, Office
 from daibiao.homes.models import Reception
 from daibiao.households.models import Visit
@@ -114,7 +114,7 @@ def test_all_who_went_together_have_visited_and_each_once(office: Office) -> Non
     figure = BY_CODE["visits.deputies"]
     counted = count_each(office.alone, YEAR, [figure])[office.township.pk][figure.code]
     rows = list(rows_behind(figure, office.alone, YEAR))
-    assert (counted.value, counted.rows, adds_up(figure, rows)) == (3, 3, 3)
+    assert (counted.value, counted.rows, recount_rows(figure, rows)) == (3, 3, 3)
     theirs = the_figure("visits.household_visits@deputy=李三")
     assert count(office.alone, YEAR, [theirs])[theirs.code].value == 1
     assert office.value("visits.deputies") == 3

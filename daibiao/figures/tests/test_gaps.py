@@ -7,7 +7,7 @@ from daibiao.demo.builders import a_township, a_training, some_opinions
 from daibiao.figures.gaps import COUNTING
 from daibiao.lib.periods import Period
 from daibiao.matters.models import Opinion
-from daibiao.registers.gaps import gaps
+from daibiao.registers.gaps import find_gaps
 
 pytestmark = pytest.mark.django_db
 
@@ -18,16 +18,16 @@ def test_a_full_register_has_no_gaps() -> None:
     town = a_township()
     a_training(town)
     some_opinions(town, 2)
-    assert gaps(COUNTING, town.pk, YEAR) == []
+    assert find_gaps(COUNTING, town.pk, YEAR) == []
 
 
 def test_empty_counting_column_is_reported_with_its_first_row() -> None:
     town = a_township()
     training = a_training(town)
     Training.objects.update(deputies=None)
-    assert gaps(COUNTING, town.pk, YEAR) == []  # the residents are there
+    assert find_gaps(COUNTING, town.pk, YEAR) == []  # the residents are there
     Training.objects.update(residents=None)
-    (gap,) = gaps(COUNTING, town.pk, YEAR)
+    (gap,) = find_gaps(COUNTING, town.pk, YEAR)
     assert gap.title == "1 场培训没有参训人数"
     assert gap.row == training.pk
 
@@ -36,9 +36,9 @@ def test_empty_words_are_empty_too_and_other_years_are_left_alone() -> None:
     town = a_township()
     rows = some_opinions(town, 3)
     Opinion.objects.update(topic="")
-    (gap,) = gaps(COUNTING, town.pk, YEAR)
+    (gap,) = find_gaps(COUNTING, town.pk, YEAR)
     assert (gap.title, gap.row) == ("3 条意见没有类别", rows[0].pk)
-    assert gaps(COUNTING, town.pk, Period.year(2024)) == []
+    assert find_gaps(COUNTING, town.pk, Period.year(2024)) == []
 
 
 def test_every_declared_column_is_a_column_of_its_register() -> None:

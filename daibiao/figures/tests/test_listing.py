@@ -11,7 +11,7 @@ from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.count import count
 from daibiao.figures.figure import Kind
 from daibiao.figures.listing import FORMS, forms_of
-from daibiao.figures.narrowing import as_number, figure_of, narrowed, the_figure
+from daibiao.figures.narrowing import as_number, figure_of, filtered_code, the_figure
 from daibiao.figures.rows import rows_behind
 from daibiao.figures.tests.office import YEAR, Office
 from daibiao.lib.periods import Period
@@ -65,7 +65,7 @@ def test_persons_are_called_by_their_names(office: Office) -> None:
 
 
 def test_a_list_is_narrowed_like_its_number() -> None:
-    code = narrowed(f"{HELD}@as=days", {"category": "law"})
+    code = filtered_code(f"{HELD}@as=days", {"category": "law"})
     assert code == f"{HELD}@category=law@as=days"
     assert as_number(code) == f"{HELD}@category=law"
     assert the_figure(code).name == "举办培训（法律法规）的日期"

@@ -14,12 +14,12 @@ from daibiao.figures.figure import Kind
 from daibiao.figures.narrowing import (
     MUTABLE_FIELDS,
     figure_of,
-    narrowed,
-    narrows_by,
-    only_of,
+    filter_columns,
+    filtered_code,
+    filters_of,
     the_figure,
 )
-from daibiao.figures.rows import adds_up, rows_behind
+from daibiao.figures.rows import recount_rows, rows_behind
 from daibiao.figures.series import by_part
 from daibiao.figures.stretches import TIME, days_of
 from daibiao.figures.tests.office import YEAR, Office
@@ -78,14 +78,14 @@ def test_a_part_of_the_year_is_that_of_the_periods_own_year(heard: Office) -> No
 
 
 def test_stock_has_no_time_filter() -> None:
-    assert TIME not in narrows_by(the_figure("homes.built"))
-    assert TIME in narrows_by(the_figure("opinions.conclusion_rate"))
+    assert TIME not in filter_columns(the_figure("homes.built"))
+    assert TIME in filter_columns(the_figure("opinions.conclusion_rate"))
 
 
 def test_the_rows_behind_it_are_those_that_were_counted(heard: Office) -> None:
     part = the_figure(f"{HEARD}@village=上滩村")
     rows = list(rows_behind(part, heard.alone, YEAR))
-    assert adds_up(part, rows) == len(rows) == 2
+    assert recount_rows(part, rows) == len(rows) == 2
 
 
 def test_a_rate_is_narrowed_on_both_sides(heard: Office) -> None:
@@ -107,9 +107,9 @@ def test_the_parts_are_counted_with_the_whole_in_one_query(
 
 def test_every_column_that_is_offered_can_be_asked_for(heard: Office) -> None:
     codes = [
-        narrowed(figure.code, {column.field: _something(column)})
+        filtered_code(figure.code, {column.field: _something(column)})
         for figure in FIGURES
-        for column in narrows_by(figure)
+        for column in filter_columns(figure)
     ]
     counted = count(heard.alone, YEAR, [the_figure(code) for code in codes])
     assert len(counted) == len(set(codes)) == len(codes) > len(FIGURES)
@@ -120,7 +120,7 @@ def _something(column: Column) -> str:
 
 
 def test_parts_by_village_are_what_the_village_alone_counts(heard: Office) -> None:
-    column = next(c for c in narrows_by(the_figure(HEARD)) if c.field == "village")
+    column = next(c for c in filter_columns(the_figure(HEARD)) if c.field == "village")
     parts = by_part(the_figure(HEARD), heard.alone, YEAR, column)
     by_village = {part.label: part.value for part in parts if part.key is not None}
     assert by_village == {"上滩村": 2, "下滩村": 1}
@@ -156,12 +156,14 @@ def test_filtered_figure_describes_its_filter() -> None:
 
 
 def test_a_part_has_one_code_however_it_was_asked_for() -> None:
-    code = narrowed(HEARD, {"topic": "roads", "village": "清水村", "result": "closed", "home": ""})
+    code = filtered_code(
+        HEARD, {"topic": "roads", "village": "清水村", "result": "closed", "home": ""}
+    )
     assert code == f"{HEARD}@village=清水村@topic=roads"
-    assert narrowed(code, {}) == HEARD
-    strange = narrowed(HEARD, {"village": "清 水/村#1"})
+    assert filtered_code(code, {}) == HEARD
+    strange = filtered_code(HEARD, {"village": "清 水/村#1"})
     assert not {" ", "/", "#"} & set(strange)
-    assert only_of(strange)[0].value == "清 水/村#1"
+    assert filters_of(strange)[0].value == "清 水/村#1"
     assert the_figure(strange).code == strange
 
 
@@ -190,7 +192,7 @@ def test_columns_that_are_left_out_exist() -> None:
 
 
 def test_a_number_with_one_kind_of_row_only_is_narrowed_by_its_village() -> None:
-    named = {figure.code: {c.field for c in narrows_by(figure)} for figure in FIGURES}
+    named = {figure.code: {c.field for c in filter_columns(figure)} for figure in FIGURES}
     assert named[HEARD] >= {"village", "home", "topic"}
     assert "level" in named["homes.built"]
     assert named["town.name"] == set()

@@ -16,8 +16,15 @@ from daibiao.events.models import Attendance, EventKind
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.count import Value, count, count_each, count_periods
 from daibiao.figures.figure import Kind, RollUp
-from daibiao.figures.rows import adds_up, rows_behind
-from daibiao.figures.series import by_month, by_months, by_part, columns_of, month_of, parts_add_up
+from daibiao.figures.rows import recount_rows, rows_behind
+from daibiao.figures.series import (
+    by_month,
+    by_months,
+    by_part,
+    columns_of,
+    date_path_of,
+    parts_add_up,
+)
 from daibiao.figures.sums import CONTROL_SUMS
 from daibiao.figures.tests.office import YEAR, Office, an_office
 from daibiao.homes.models import Reception
@@ -174,7 +181,7 @@ class TestWhateverStandsInTheBooks(TestCase):
             rows = list(rows_behind(counted.figure, office.alone, YEAR))
             assert len(rows) == counted.rows, code
             if counted.figure.kind is not Kind.NAME:
-                assert adds_up(counted.figure, rows) == counted.of_rows, code
+                assert recount_rows(counted.figure, rows) == counted.of_rows, code
 
     @settings(settings.get_profile("slow"))
     @given(books=books, data=st.data())
@@ -219,7 +226,7 @@ class TestWhateverStandsInTheBooks(TestCase):
     @given(books=books)
     def test_the_months_of_a_flow_add_up_to_it(self, books: list[Fact]) -> None:
         office = written("qinghe", books)
-        flows = [figure for figure in FIGURES if month_of(figure) and parts_add_up(figure)]
+        flows = [figure for figure in FIGURES if date_path_of(figure) and parts_add_up(figure)]
         figures, series = count(office.alone, YEAR, flows), by_month(flows, office.alone, YEAR)
         for figure in flows:
             months = sum(point.value for point in series[figure.code])
@@ -231,7 +238,7 @@ class TestWhateverStandsInTheBooks(TestCase):
         office = written("qinghe", books)
         years = [YEAR, BEFORE]
         assert count_periods(office.alone, years) == [count(office.alone, year) for year in years]
-        flows = [figure for figure in FIGURES if month_of(figure)]
+        flows = [figure for figure in FIGURES if date_path_of(figure)]
         alone = [by_month(flows, office.alone, year) for year in years]
         assert by_months(flows, office.alone, years) == alone
 

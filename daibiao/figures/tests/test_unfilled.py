@@ -7,7 +7,7 @@ from daibiao.demo.builders import OPERATOR, a_township, an_account, some_opinion
 from daibiao.figures.catalogue import BY_CODE, FIGURES
 from daibiao.figures.count import count
 from daibiao.figures.narrowing import the_figure
-from daibiao.figures.unfilled import EMPTY_MEANS_NONE, input_columns, unfilled
+from daibiao.figures.unfilled import EMPTY_MEANS_NONE, input_columns, unfilled_warnings
 from daibiao.lib.periods import Period
 from daibiao.matters.models import Opinion
 from daibiao.people.models import Role
@@ -25,7 +25,7 @@ EMPTY = "群众意见登记簿的“意见类别”每一行都空着"
 
 def doubts(town: Township, *codes: str) -> dict[str, str]:
     alone = Township.objects.filter(pk=town.pk)
-    return unfilled(count(alone, YEAR, [*map(the_figure, codes)]).values(), alone, YEAR)
+    return unfilled_warnings(count(alone, YEAR, [*map(the_figure, codes)]).values(), alone, YEAR)
 
 
 @pytest.fixture

@@ -6,7 +6,7 @@ import re
 
 from daibiao.lib.typed_dates import Timing
 from daibiao.places.models import Home, HomeLevel, HomeState
-from daibiao.registers.columns import Column, Kind, Proof
+from daibiao.registers.columns import ChoiceEvidence, Column, Kind
 from daibiao.registers.register import Register, Stage
 from daibiao.registers.usual import ImportDefault, ParsedLineView
 
@@ -84,7 +84,7 @@ REGISTER = Register(
             kind=Kind.CHOICE,
             choices=HomeLevel,
             also=("级别",),
-            proof=Proof(sorts="name"),
+            proof=ChoiceEvidence(sorts="name"),
         ),
         Column(field="village", heading="所属村", kind=Kind.VILLAGE, also=("所在村",)),
         Column(field="address", heading="具体位置", also=("地址",), example="村党群服务中心一楼"),
@@ -101,7 +101,7 @@ REGISTER = Register(
             heading="建设情况",
             kind=Kind.CHOICE,
             choices=HomeState,
-            proof=Proof(witnesses=("opened_on",), undated=(HomeState.PLANNED,)),
+            proof=ChoiceEvidence(witnesses=("opened_on",), undated=(HomeState.PLANNED,)),
             also=("状态",),
         ),
         Column(field="head", heading="负责人", kind=Kind.NAMES, also=("站长", "家长")),

@@ -24,7 +24,7 @@ _CHAIN = "xl/calcChain.xml"
 _PLACE = re.compile(r"([A-Z]{1,3})([1-9]\d{0,6})")
 
 
-def fill(data: bytes, sheets: Mapping[str, Cells]) -> bytes:
+def fill_cells(data: bytes, sheets: Mapping[str, Cells]) -> bytes:
     """Return the workbook with these cells set, by sheet name. Raises UnreadableFile."""
     try:
         with zipfile.ZipFile(BytesIO(data)) as archive:

@@ -29,7 +29,7 @@ class NotAWorkbook(UnreadableFile):
 
 
 @dataclass(frozen=True)
-class Cuts:
+class GridLines:
     """The cell borders of a photographed table, in pixels of a `width` × `height` picture.
 
     Column 0 lies between the first two values of `across`, row 0 between those of `down`.
@@ -63,7 +63,7 @@ class Sheet:
     unsolved: dict[Spot, str] = field(default_factory=dict)
     shown: dict[Spot, str] = field(default_factory=dict)
     unclear: set[Spot] = field(default_factory=set)
-    cuts: Cuts | None = None
+    cuts: GridLines | None = None
     pictures: set[Spot] = field(default_factory=set)  # cells whose picture was not read
 
 
@@ -78,7 +78,7 @@ class Workbook:
     def __iter__(self) -> Iterator[Sheet]:
         return iter(self.sheets)
 
-    def cuts_of(self, name: str) -> Cuts | None:
+    def cuts_of(self, name: str) -> GridLines | None:
         """Where the cells of a sheet lie on its photograph; None for other sheets."""
         return next((sheet.cuts for sheet in self.sheets if sheet.name == name), None)
 

@@ -14,7 +14,7 @@ from statistics import median
 from typing import Any
 
 from daibiao.lib.sheets.model import (
-    Cuts,
+    GridLines,
     NotAWorkbook,
     Sheet,
     Spot,
@@ -174,7 +174,7 @@ def build_sheet(
     width = max(column for _, column in cells) - left + 1
     rows: list[list[Any]] = [[""] * width for _ in range(max(row for row, _ in cells) + 1)]
     sides = [[0, *map(int, lines), end] for lines, end in zip((across, down), size, strict=True)]
-    sheet = Sheet(name, rows, cuts=Cuts(tuple(sides[0][left:]), tuple(sides[1]), *size))
+    sheet = Sheet(name, rows, cuts=GridLines(tuple(sides[0][left:]), tuple(sides[1]), *size))
     cells_per_row = Counter(row for row, _ in cells)
     for (row, column), content in cells.items():
         rows[row][column - left] = "".join(word.text for word in _sort_in_reading_order(content))

@@ -8,7 +8,7 @@ from io import BytesIO
 import xlsxwriter
 
 
-def small_book(rows: Iterable[Sequence[str | float]]) -> bytes:
+def write_plain_workbook(rows: Iterable[Sequence[str | float]]) -> bytes:
     """Return an unformatted workbook of these rows, such as the data of a Word chart."""
     buffer = BytesIO()
     options = {"in_memory": True, "strings_to_formulas": False, "strings_to_urls": False}

@@ -10,7 +10,7 @@ from daibiao.lib.sheets import archives, old, picture, plain, zipped
 from daibiao.lib.sheets.model import NotAWorkbook, Sheet, UnreadableFile, Workbook
 
 MAX_FILE_BYTES = 300 * 1024 * 1024
-MOST_COLUMNS = 500
+MAX_COLUMNS = 500
 OLE = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"
 UNSUPPORTED_FORMATS = (
     (b"%PDF", "这是 PDF 文件，不是表格。请用原来的 Excel 或 WPS 表格导入。"),
@@ -71,11 +71,11 @@ def _clear_placeholders(sheet: Sheet) -> None:
 
 def _check_column_count(sheet: Sheet) -> None:
     """Raise UnreadableFile if the first over-wide row has more than MAX_COLUMNS values."""
-    wide = next((row for row in sheet.rows if len(row) > MOST_COLUMNS), ())
+    wide = next((row for row in sheet.rows if len(row) > MAX_COLUMNS), ())
     used = sum(cell not in {"", None} for cell in wide)
-    if used > MOST_COLUMNS:
+    if used > MAX_COLUMNS:
         raise UnreadableFile(
-            f"表“{sheet.name}”有 {used} 栏，最多 {MOST_COLUMNS} 栏。"
+            f"表“{sheet.name}”有 {used} 栏，最多 {MAX_COLUMNS} 栏。"
             "请检查行和列是不是颠倒了，或者拆成几张表再导入。"
         )
 

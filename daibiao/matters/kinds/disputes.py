@@ -12,7 +12,7 @@ from daibiao.matters.coming import DatedField
 from daibiao.matters.rules import not_before
 from daibiao.people.models import Person
 from daibiao.places.models import Township, Village
-from daibiao.registers.columns import Column, Kind, Proof
+from daibiao.registers.columns import ChoiceEvidence, Column, Kind
 from daibiao.registers.register import Register
 from daibiao.registers.standing import Row
 from daibiao.registers.usual import ImportDefault, ParsedLineView
@@ -189,7 +189,7 @@ REGISTER = Register(
         ),
         Column(
             field="kind",
-            proof=Proof(sorts="facts"),
+            proof=ChoiceEvidence(sorts="facts"),
             heading="纠纷类型",
             kind=Kind.CHOICE,
             choices=DisputeKind,
@@ -215,7 +215,7 @@ REGISTER = Register(
         Column(field="amount", heading="涉及金额", kind=Kind.MONEY, also=("金额",), unit="元"),
         Column(
             field="outcome",
-            proof=Proof(
+            proof=ChoiceEvidence(
                 over=("written", "oral"),
                 ended_on="settled_on",
                 usually="oral",

@@ -6,15 +6,15 @@ from datetime import date
 
 from daibiao.lib.tidy import is_nothing
 from daibiao.matters.kinds.opinion_words import Channel, Result, Route
-from daibiao.registers.columns import Proof
+from daibiao.registers.columns import ChoiceEvidence
 from daibiao.registers.usual import ImportDefault, ParsedLineView
 
-ROUTE_EVIDENCE = Proof(
+ROUTE_EVIDENCE = ChoiceEvidence(
     witnesses=("unit", "result"),
     settled_by="unit",
     settles=tuple((level, level) for level in ("county", "township", "village")),
 )
-RESULT_EVIDENCE = Proof(
+RESULT_EVIDENCE = ChoiceEvidence(
     over=("answered", "closed", "cannot"),
     ended_on="resulted_on",
     usually="closed",

@@ -26,7 +26,7 @@ from daibiao.matters.kinds.satisfaction import Satisfaction
 from daibiao.matters.rules import none_before
 from daibiao.people.models import HandlingUnit, Person
 from daibiao.places.models import Home, Township, Village
-from daibiao.registers.columns import Column, Kind, Proof
+from daibiao.registers.columns import ChoiceEvidence, Column, Kind
 from daibiao.registers.masking import ANONYMOUS
 from daibiao.registers.register import Register
 from daibiao.registers.rules import Once
@@ -271,7 +271,7 @@ REGISTER = Register(
         Column(field="village", heading="所在村", kind=Kind.VILLAGE, also=("村别",)),
         Column(
             field="topic",
-            proof=Proof(sorts="content"),
+            proof=ChoiceEvidence(sorts="content"),
             heading="意见类别",
             kind=Kind.CHOICE,
             choices=Topic,

@@ -52,18 +52,18 @@ class Rework(models.Model):
         return f"第{self.number}次办理"
 
 
-def in_hand_anew(day: date) -> QuerySet[Rework, Any]:
+def keys_in_rework(day: date) -> QuerySet[Rework, Any]:
     """Return the keys of opinions with a rework open on `day`."""
     asked = Rework.objects.filter(asked_on__lte=day).exclude(resulted_on__lte=day)
     return asked.values("opinion")
 
 
-def asked_anew(day: date) -> QuerySet[Rework, Any]:
+def keys_reopened(day: date) -> QuerySet[Rework, Any]:
     """Return the keys of opinions reopened by `day`, whether or not the rework has ended."""
     return Rework.objects.filter(asked_on__lte=day).values("opinion")
 
 
-def last_ended(day: date, **conditions: Any) -> QuerySet[Rework, Any]:
+def keys_by_last_rework(day: date, **conditions: Any) -> QuerySet[Rework, Any]:
     """Return the keys of opinions whose last rework finished by `day` meets `conditions`."""
     ended = Rework.objects.filter(resulted_on__lte=day)
     later = ended.filter(opinion=OuterRef("opinion"), number__gt=OuterRef("number"))

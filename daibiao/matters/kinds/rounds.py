@@ -8,7 +8,7 @@ from django.db.models import Q
 from daibiao.matters.kinds.satisfaction import Satisfaction
 from daibiao.matters.kinds.suggestions import ResultClass, Suggestion
 
-FIRST = 1  # stored on the suggestion itself
+FIRST_ROUND = 1  # stored on the suggestion itself
 
 
 class Round(models.Model):
@@ -49,7 +49,7 @@ class Letter(models.Model):
     suggestion = models.ForeignKey(
         Suggestion, verbose_name="代表建议", on_delete=models.CASCADE, related_name="letters"
     )
-    round = models.PositiveSmallIntegerField("第几次办理", default=FIRST)
+    round = models.PositiveSmallIntegerField("第几次办理", default=FIRST_ROUND)
     words = models.TextField("答复内容", blank=True)
     number = models.CharField("答复文号", max_length=40, blank=True)
     obstacle = models.CharField("不能解决的原因", max_length=300, blank=True)
@@ -77,7 +77,7 @@ class Rating(models.Model):
     suggestion = models.ForeignKey(
         Suggestion, verbose_name="代表建议", on_delete=models.CASCADE, related_name="ratings"
     )
-    round = models.PositiveSmallIntegerField("第几次办理", default=FIRST)
+    round = models.PositiveSmallIntegerField("第几次办理", default=FIRST_ROUND)
     said_on = models.DateField("评价日期")
     result = models.CharField("对办理结果", max_length=12, choices=Satisfaction)
     attitude = models.CharField("对办理态度", max_length=12, choices=Satisfaction)

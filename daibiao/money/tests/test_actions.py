@@ -10,7 +10,7 @@ from daibiao.demo.builders import OPERATOR, a_deputy, a_township
 from daibiao.money.models import FundEntry, Subsidy
 from daibiao.registers.recording import record, record_all
 from daibiao.registers.standing import Standing
-from daibiao.registers.voiding import Move, stand
+from daibiao.registers.voiding import StandingChange, set_standing
 
 pytestmark = pytest.mark.django_db
 
@@ -31,8 +31,8 @@ def test_the_amount_is_days_times_rate() -> None:
 def test_what_came_back_stays_in_the_book() -> None:
     payment = a_payment()
     record_all(rows=[payment], township=payment.township_id, by=OPERATOR)
-    move = Move(Standing.CANCELLED, "return", "卡号有误")
-    assert stand(row=payment, move=move, township=payment.township_id, by=OPERATOR)
+    move = StandingChange(Standing.CANCELLED, "return", "卡号有误")
+    assert set_standing(row=payment, move=move, township=payment.township_id, by=OPERATOR)
     assert Subsidy.objects.get().standing == Standing.CANCELLED
 
 

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.count import count
 from daibiao.figures.figure import Kind
-from daibiao.figures.rows import adds_up, rows_behind
+from daibiao.figures.rows import recount_rows, rows_behind
 from daibiao.lib.periods import Period
 from daibiao.places.models import ReportYear, Township
 
@@ -25,7 +25,7 @@ def _of(year: ReportYear) -> Iterator[str]:
     counts = count(town, period, COUNTED)
     for figure in COUNTED:
         counted = counts[figure.code]
-        by_hand = adds_up(figure, rows_behind(figure, town, period))
+        by_hand = recount_rows(figure, rows_behind(figure, town, period))
         number = counted.of_rows
         if by_hand != number:
             yield f"{year}“{figure.name}”是 {number}，逐行加起来是 {by_hand}。请告诉维护人员。"

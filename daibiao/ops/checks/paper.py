@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from daibiao.documents.pdf import NoChineseFont, available, system_fonts
+from daibiao.documents.pdf import NoChineseFont, available_families, system_fonts
 
 
 def problems() -> Iterator[str]:
     try:
-        available(system_fonts())
+        available_families(system_fonts())
     except NoChineseFont as error:
         yield str(error)

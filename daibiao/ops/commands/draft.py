@@ -15,7 +15,7 @@ from daibiao.ops.output import answer, progress, say
 from daibiao.ops.town import add_town_year, period, town_of
 from daibiao.people.models import Person
 from daibiao.places.models import Township
-from daibiao.reports.drafting import Drafted, draft_paper
+from daibiao.reports.drafting import DraftedPaper, draft_paper
 from daibiao.reports.drafts.recipe import Length
 from daibiao.reports.drafts.review import review
 from daibiao.reports.drafts.splitting import chips_of, plain_text, split_sentences
@@ -115,7 +115,7 @@ def _deputy(town: Township, name: str) -> int:
     return keys[0]
 
 
-def _sentences(drafted: Drafted) -> Iterator[dict[str, Any]]:
+def _sentences(drafted: DraftedPaper) -> Iterator[dict[str, Any]]:
     for paragraph in drafted.draft.paragraphs:
         for sentence in filter(plain_text, split_sentences(paragraph.pieces)):
             chips = chips_of(sentence)

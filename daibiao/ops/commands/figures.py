@@ -11,7 +11,7 @@ from daibiao.exchange.importing.left_over import Left, left_in
 from daibiao.figures.catalogue import BY_CODE, FIGURES
 from daibiao.figures.count import Counted, Value, count
 from daibiao.figures.figure import Figure, Kind
-from daibiao.figures.unfilled import unfilled
+from daibiao.figures.unfilled import unfilled_warnings
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
 from daibiao.ops.aligned import aligned
@@ -42,7 +42,7 @@ def run(args: argparse.Namespace) -> int:
     days = period(town, args)
     here = Township.objects.filter(pk=town.pk)
     counts = count(here, days, wanted).values()
-    empty = unfilled(counts, here, days)
+    empty = unfilled_warnings(counts, here, days)
     unwritten = left_in(town, args.year)
     if args.json:
         answer(document(town, args.year, days, counts, empty) | {"unwritten": unwritten.as_json()})

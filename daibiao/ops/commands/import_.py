@@ -8,7 +8,7 @@ from collections.abc import Callable
 from pathlib import Path
 
 from daibiao.exchange.actions import ImportRequest, confirm, preview
-from daibiao.exchange.asking.grouping import GroupedQuestion, GroupedQuestions, questions_in
+from daibiao.exchange.asking.grouping import GroupedQuestion, GroupedQuestions, group_questions
 from daibiao.exchange.asking.workbook import read_answers, write_questions
 from daibiao.exchange.examining.verdicts import SheetVerdict, Verdict
 from daibiao.exchange.importing.running import walk
@@ -16,7 +16,7 @@ from daibiao.exchange.plan.files import read_plan_file, write_plan_file
 from daibiao.lib.refusal import Refused
 from daibiao.ops.output import answer, progress, say
 from daibiao.ops.town import town_of, year
-from daibiao.reading.flaws import DIFFERS
+from daibiao.reading.flaws import TOTAL_DIFFERS
 from daibiao.reading.lines import Severity
 from daibiao.registers.author import Author
 
@@ -80,7 +80,7 @@ def run(args: argparse.Namespace) -> int:
     if args.problems:
         write_questions(verdict, args.problems)
     if args.json:
-        questions = [question.as_json() for question in questions_in(verdict)]
+        questions = [question.as_json() for question in group_questions(verdict)]
         answer(verdict.as_json() | {"questions": questions})
     else:
         tell(verdict)
@@ -151,7 +151,7 @@ def _tell_more(file: str, sheet: SheetVerdict) -> None:
 def _line(question: GroupedQuestion) -> str:
     problem = question.first.problem
     word = {Severity.DOUBTFUL: "存疑", Severity.WRONG: "有错"}.get(problem.kind, "已更正")
-    word = "请核对" if problem.code == DIFFERS else word
+    word = "请核对" if problem.code == TOTAL_DIFFERS else word
     rows = f"等{question.rows}行" if question.rows > 1 else ""
     evidence = f"（依据：{question.evidence}）" if question.evidence else ""
     return f"第{question.first.row}行 {problem.cell}{rows} {word}：{problem.message}{evidence}"

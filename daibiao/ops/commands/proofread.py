@@ -7,15 +7,15 @@ import sys
 from dataclasses import asdict, replace
 from pathlib import Path
 
-from daibiao.documents.past import Past, told
-from daibiao.documents.reading import past
+from daibiao.documents.past import ParsedDocument, describe_omissions
+from daibiao.documents.reading import parse_document
 from daibiao.lib.refusal import Refused
 from daibiao.ops.output import answer, progress, say
 from daibiao.proofreading.facts import Facts, HouseStyle
 from daibiao.proofreading.rule import Finding
 from daibiao.proofreading.rules import CODES
 from daibiao.proofreading.run import proofread
-from daibiao.proofreading.second_look.seen import CODE, SecondLook, findings, paragraphs_of
+from daibiao.proofreading.second_look.seen import CODE, ModelProofreader, findings, paragraphs_of
 from daibiao.proofreading.typos.bigrams import reduced_notice
 from daibiao.settings import CONFIGURATION
 
@@ -41,15 +41,18 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def run(args: argparse.Namespace) -> int:
-    return check(past(args.file), Facts(), args)
+    return check(parse_document(args.file), Facts(), args)
 
 
-def check(document: Past, facts: Facts, args: argparse.Namespace) -> int:
+def check(document: ParsedDocument, facts: Facts, args: argparse.Namespace) -> int:
     """Print the findings. Return 1 if there are any or a part of the body was not read, else 0."""
     text, style = document.text, _with_options(facts.style, args)
     everything = with_second_look(text, proofread(text, replace(facts, style=style)))
     found = [finding for finding in everything if not finding.is_silenced(text, style)]
-    left_out, notices = told(document.lost), [*filter(None, (document.notice, reduced_notice()))]
+    left_out, notices = (
+        describe_omissions(document.lost),
+        [*filter(None, (document.notice, reduced_notice()))],
+    )
     if args.json:
         answer({"findings": [*map(asdict, found)], "left_out": left_out, "notices": notices})
     else:
@@ -76,7 +79,7 @@ def _with_options(style: HouseStyle, args: argparse.Namespace) -> HouseStyle:
 
 def with_second_look(text: str, first: tuple[Finding, ...]) -> tuple[Finding, ...]:
     """The same, and what the language model finds, where one is installed."""
-    second = SecondLook(CONFIGURATION.data)
+    second = ModelProofreader(CONFIGURATION.data)
     if not second.is_ready:
         return first
     try:
@@ -86,12 +89,12 @@ def with_second_look(text: str, first: tuple[Finding, ...]) -> tuple[Finding, ..
         return first
 
 
-def _second(text: str, second: SecondLook, first: tuple[Finding, ...]) -> tuple[Finding, ...]:
+def _second(text: str, second: ModelProofreader, first: tuple[Finding, ...]) -> tuple[Finding, ...]:
     paragraphs = paragraphs_of(text)
-    cached = second.memory.said(paragraphs)
+    cached = second.memory.get_typos(paragraphs)
     unread = [paragraph for paragraph in paragraphs if paragraph not in cached]
     second.read(unread, lambda done: _progress(done, len(unread)))
-    return findings(text, second.memory.said(paragraphs), first)
+    return findings(text, second.memory.get_typos(paragraphs), first)
 
 
 def _progress(done: int, whole: int) -> None:

@@ -6,7 +6,7 @@ import argparse
 
 from django.utils import timezone
 
-from daibiao.documents.reading import past
+from daibiao.documents.reading import parse_document
 from daibiao.ops.commands import proofread as without_town
 from daibiao.ops.town import day, period, town_of, year
 from daibiao.prose.document import parse
@@ -22,7 +22,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def run(args: argparse.Namespace) -> int:
-    document = past(args.file)
+    document = parse_document(args.file)
     text = document.text
     town = town_of(args.town)
     args.year = args.year or parse(text).reported_year() or timezone.localdate().year

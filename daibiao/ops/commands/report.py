@@ -11,24 +11,24 @@ from typing import Any
 from daibiao.documents.paper import Paper
 from daibiao.events.columns import CAMPAIGN
 from daibiao.exchange.importing.left_over import left_in
-from daibiao.figures.narrowing import base_of, only_of
+from daibiao.figures.narrowing import base_of, filters_of
 from daibiao.ops.commands.figures import warn_of_unwritten
 from daibiao.ops.output import answer, progress, say
 from daibiao.ops.town import add_town_year, period, town_of
 from daibiao.ops.warming import warm
 from daibiao.proofreading.typos.bigrams import reduced_notice
-from daibiao.reports.brought.bringing import Brought, brought
+from daibiao.reports.brought.bringing import UploadedReport, read_uploaded_report
 from daibiao.reports.drafts.beginning import draft_of
 from daibiao.reports.drafts.review import open_places
 from daibiao.reports.fitting.bound import Binding
 from daibiao.reports.paper.exporting import export, writer_for
 from daibiao.reports.paper.typeset import paper_of
-from daibiao.reports.proving.effects import Effect, effects
-from daibiao.reports.proving.proofs import Ground, Sentence, sentences
-from daibiao.reports.renewal import renewed
+from daibiao.reports.proving.effects import Effect, find_effects
+from daibiao.reports.proving.proofs import Ground, Sentence, assess_sentences
+from daibiao.reports.renewal import renew_text
 from daibiao.reports.renewing.compose import Composed
-from daibiao.reports.renewing.wanted import Wanted
-from daibiao.reports.values import as_json, plain
+from daibiao.reports.renewing.wanted import ReportContext
+from daibiao.reports.values import as_json, format_number
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
@@ -52,8 +52,10 @@ def run(args: argparse.Namespace) -> int:
     if args.out.suffix.lower() == ".pdf":
         warm()  # reads the fonts while the figures are counted
     town = town_of(args.town)
-    past = brought(args.file)
-    report, asked = renewed(town, args.year, period(town, args), past.text, past.carried.pictures)
+    past = read_uploaded_report(args.file)
+    report, asked = renew_text(
+        town, args.year, period(town, args), past.text, past.carried.pictures
+    )
     export(paper(report, past), args.out)
     notices = [*filter(None, (past.notice, reduced_notice()))]
     left = left_in(town, args.year)
@@ -70,14 +72,14 @@ def run(args: argparse.Namespace) -> int:
     return 1 if report.open or report.findings or left or past.lacks_text else 0
 
 
-def paper(report: Composed, past: Brought) -> Paper:
+def paper(report: Composed, past: UploadedReport) -> Paper:
     """As the browser writes it, with what the past report had beside its words."""
     draft = draft_of(report, past.carried)
     opens = [(place.start, place.end) for place in open_places(draft)]
     return paper_of(draft, opens, pictures=past.shown)
 
 
-def document(report: Composed, asked: Wanted, out: Path) -> dict[str, Any]:
+def document(report: Composed, asked: ReportContext, out: Path) -> dict[str, Any]:
     def given(start: int, end: int) -> dict[str, Any]:
         return dict(zip(("start", "end"), report.tidy.back(start, end), strict=True))
 
@@ -88,30 +90,30 @@ def document(report: Composed, asked: Wanted, out: Path) -> dict[str, Any]:
             given(o.start, o.end) | {"text": o.text, "why": o.why, "beside": list(o.beside)}
             for o in report.open
         ],
-        "effects": [_effect(effect, asked) for effect in effects(report.text)],
+        "effects": [_effect(effect, asked) for effect in find_effects(report.text)],
         "sentences": [_sentence(sentence, asked) for sentence in proofs(report, asked)],
         "findings": [asdict(f) | given(f.start, f.end) for f in report.findings],
         "tidied": report.tidy.done,
     }
 
 
-def _effect(effect: Effect, asked: Wanted) -> dict[str, Any]:
+def _effect(effect: Effect, asked: ReportContext) -> dict[str, Any]:
     values = asked.values
     near = {code: as_json(values[code].value) for code in effect.near if code in values}
     return {"start": effect.start, "end": effect.end, "quote": effect.quote, "near": near}
 
 
-def proofs(report: Composed, asked: Wanted) -> list[Sentence]:
+def proofs(report: Composed, asked: ReportContext) -> list[Sentence]:
     """Each sentence of the new text with what the registers say of it."""
     placed = (
         (piece.start, piece.edit.figure)
         for piece in report.edited.pieces
         if piece.edit and piece.edit.figure and not piece.edit.is_open
     )
-    return list(sentences(report.text, placed, asked.values, asked.names))
+    return list(assess_sentences(report.text, placed, asked.values, asked.names))
 
 
-def _sentence(sentence: Sentence, asked: Wanted) -> dict[str, Any]:
+def _sentence(sentence: Sentence, asked: ReportContext) -> dict[str, Any]:
     # Programs read a total by its code, also where a part of it is now given first.
     totals = (base_of(code) for code in sentence.figures if CAMPAIGN.field not in code)
     codes = (code for code in (*sentence.figures, *totals) if code in asked.values)
@@ -125,7 +127,7 @@ def _sentence(sentence: Sentence, asked: Wanted) -> dict[str, Any]:
     return quoted | {"figures": figures, "claims": list(sentence.claims), "note": sentence.note}
 
 
-def _bound(binding: Binding, asked: Wanted) -> dict[str, Any]:
+def _bound(binding: Binding, asked: ReportContext) -> dict[str, Any]:
     counted = asked.values[str(binding.figure)]
     is_multiple = binding.slot.unit[:1] in {"万", "亿"}  # 5.6万元 is the value 56000 in 元
     return {
@@ -135,7 +137,7 @@ def _bound(binding: Binding, asked: Wanted) -> dict[str, Any]:
         "sure": binding.sure,
         "claim": binding.claim.in_words if binding.claim else "",
         "filter": {
-            condition.column.field: condition.value for condition in only_of(str(binding.figure))
+            condition.column.field: condition.value for condition in filters_of(str(binding.figure))
         },
         "beside": [
             {"figure": code, "value": as_json(asked.values[code].value)}
@@ -145,13 +147,13 @@ def _bound(binding: Binding, asked: Wanted) -> dict[str, Any]:
     }
 
 
-def _offered(codes: tuple[str, ...], asked: Wanted) -> str:
+def _offered(codes: tuple[str, ...], asked: ReportContext) -> str:
     values = (asked.values[code] for code in codes[:3] if code in asked.values)
-    offers = [f"{v.name}{plain(v.value)}{v.unit}" for v in values if v.value is not None]
+    offers = [f"{v.name}{format_number(v.value)}{v.unit}" for v in values if v.value is not None]
     return f"（可能是：{'、'.join(offers)}）" if offers else ""
 
 
-def tell(report: Composed, asked: Wanted, out: Path) -> None:
+def tell(report: Composed, asked: ReportContext, out: Path) -> None:
     say(f"已写好：{out}")
     say(f"取自台账的数字 {len(report.bound)} 处，还空着 {len(report.open)} 处")
     say(f"要看的 {len(report.findings)} 处")
@@ -165,7 +167,7 @@ def tell(report: Composed, asked: Wanted, out: Path) -> None:
     for sentence in proved:
         numbers = (asked.values[code] for code in sentence.figures)
         figures = "，".join(
-            f"{n.name}{plain(n.value)}{n.unit}" for n in numbers if n.value is not None
+            f"{n.name}{format_number(n.value)}{n.unit}" for n in numbers if n.value is not None
         )
         progress(f"{sentence.ground.label}  {sentence.quote[:40]}  {sentence.note or figures}")
     for finding in report.findings:

@@ -9,8 +9,8 @@ from typing import Any
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.count import Counted, count
 from daibiao.figures.figure import Figure, Kind
-from daibiao.figures.measure import How
-from daibiao.figures.rows import RowBehind, adds_up, counted_by, rows_behind
+from daibiao.figures.measure import Aggregation
+from daibiao.figures.rows import RowBehind, counted_by, recount_rows, rows_behind
 from daibiao.ops.aligned import aligned
 from daibiao.ops.commands.figures import as_json, figure_of, in_words
 from daibiao.ops.origins import Origin, origins
@@ -51,7 +51,7 @@ def proves(counted: Counted, rows: Sequence[RowBehind]) -> bool:
     """The figure measured again over its rows by hand is the figure."""
     if counted.figure.kind is Kind.NAME:
         return len(rows) == counted.rows
-    return adds_up(counted.figure, rows) == counted.of_rows
+    return recount_rows(counted.figure, rows) == counted.of_rows
 
 
 def document(
@@ -80,7 +80,7 @@ def _entry(row: RowBehind, figure: Figure, origin: Origin | None) -> dict[str, A
 
 def weight(row: RowBehind, figure: Figure) -> Any:
     """What the row adds; of things counted once the thing it stands for."""
-    if counted_by(figure).measure.how is How.COUNT:
+    if counted_by(figure).measure.how is Aggregation.COUNT:
         return 1
     return as_json(row.gives)
 
@@ -92,7 +92,7 @@ def tell(counted: Counted, rows: Sequence[RowBehind], came_from: Mapping[int, Or
     if figure.kind is Kind.RATE:
         base = BY_CODE[figure.denominator].name
         say(f"{counted_by(figure).name} {counted.numerator}，{base} {counted.denominator}")
-    if counted_by(figure).measure.how is How.DISTINCT:
+    if counted_by(figure).measure.how is Aggregation.DISTINCT:
         say(f"共 {len(rows)} 行，“计入”相同的只算一次")
     shown = [_line(row, figure, came_from.get(row.id)) for row in rows]
     for line in aligned([HEADINGS, *shown], right=RIGHT):

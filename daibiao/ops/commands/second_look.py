@@ -7,7 +7,7 @@ from pathlib import Path
 
 from daibiao.ops.language_model import DOWNLOAD, SIZE, fetch, remove, take
 from daibiao.ops.output import answer, progress, say
-from daibiao.proofreading.second_look.seen import FILE, SecondLook
+from daibiao.proofreading.second_look.seen import MODEL_FILE, ModelProofreader
 from daibiao.settings import CONFIGURATION
 
 WHAT = "语义校对按上下文找错别字，例如“听取财政所的回报”应为“汇报”。计算在本机完成，文稿不上网。"
@@ -38,7 +38,7 @@ def run(args: argparse.Namespace) -> int:
         take(args.path, data)
     elif args.remove:
         remove(data)
-    ready, file = SecondLook(data).is_ready, data / FILE
+    ready, file = ModelProofreader(data).is_ready, data / MODEL_FILE
     if args.json:
         answer({"ready": ready, "file": str(file) if file.is_file() else None})
     elif ready:

@@ -11,7 +11,7 @@ from typing import Any
 from daibiao.documents.reading import read
 from daibiao.ops.output import answer, say
 from daibiao.prose.quantities.slots import Slot
-from daibiao.reports.binding.as_typed import bound_in
+from daibiao.reports.binding.as_typed import bind_original
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
@@ -22,7 +22,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def run(args: argparse.Namespace) -> int:
-    bindings = bound_in(read(args.file))
+    bindings = bind_original(read(args.file))
     slots = [binding.slot for binding in bindings]
     figures = [binding.figure for binding in bindings]
     if args.json:

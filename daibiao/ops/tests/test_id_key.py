@@ -30,7 +30,7 @@ from daibiao.places.models import Township
 from daibiao.registers.actions import save, save_new
 from daibiao.registers.id_keys import get_key_ring
 from daibiao.registers.resealing import for_migration
-from daibiao.registers.sealed import CLOSED
+from daibiao.registers.sealed import ENCRYPTED_LABEL
 
 pytestmark = pytest.mark.django_db(transaction=True)
 NUMBER = "622701197805120019"
@@ -110,7 +110,7 @@ def test_elsewhere_all_else_works_and_the_code_opens_the_numbers(
     here.unlink()
     settle()
     person.refresh_from_db()
-    assert str(person.id_number) == CLOSED
+    assert str(person.id_number) == ENCRYPTED_LABEL
     person.post = "支部书记"
     save(row=person, township=town.pk, by=OPERATOR)
     with pytest.raises(ValidationError, match="请先录入恢复码"):

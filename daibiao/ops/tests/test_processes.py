@@ -25,7 +25,7 @@ from daibiao.ops.tests.test_serving import daibiao, environ, serving, status, wa
 from daibiao.ops.tests.test_windows import is_alive
 from daibiao.ops.tests.test_worker import until
 from daibiao.places.models import Township
-from daibiao.proofreading.second_look.seen import SecondLook
+from daibiao.proofreading.second_look.seen import ModelProofreader
 
 __all__ = ["environ"]
 WITHOUT_CONSOLE = """
@@ -101,7 +101,7 @@ def test_only_a_used_process_without_work_retires() -> None:
 @pytest.mark.django_db
 def test_a_paragraph_to_proofread_calls_the_worker(data: Path) -> None:
     assert not has_pending_work(since=0)
-    memory = SecondLook(data).memory
+    memory = ModelProofreader(data).memory
     memory.ask(["听取财政所的回报"])
     assert has_pending_work(since=0)
     assert not has_pending_work(since=memory.path.stat().st_mtime)
@@ -118,7 +118,7 @@ def test_idle_processes_end_while_pages_go_on(environ: dict[str, str], tmp_path:
         wait_for(port)
         assert status(port, "/healthz", "localhost") == 200
 
-        SecondLook(tmp_path / "data").memory.ask(["听取财政所的回报"])
+        ModelProofreader(tmp_path / "data").memory.ask(["听取财政所的回报"])
         pid = tmp_path / "data/worker.pid"
         until(lambda: pid.is_file() and bool(pid.read_text()))
         worker = int(pid.read_text())

@@ -9,7 +9,7 @@ import pytest
 
 from daibiao.ops import cli
 from daibiao.ops.commands import proofread, second_look
-from daibiao.proofreading.second_look.seen import FILE
+from daibiao.proofreading.second_look.seen import MODEL_FILE
 from daibiao.proofreading.second_look.tests.tiny import publish
 
 
@@ -37,17 +37,17 @@ def test_a_model_on_a_stick_is_installed_handed_on_and_removed(
     publish(tmp_path / "stick")
     assert cli.main(["second-look", "--from", str(tmp_path / "stick")]) == 0
     assert "已安装" in capsys.readouterr().out
-    handed_on = (data / FILE).rename(tmp_path / "handed_on.model")
+    handed_on = (data / MODEL_FILE).rename(tmp_path / "handed_on.model")
     assert cli.main(["second-look", "--from", str(handed_on)]) == 0
-    assert (data / FILE).read_bytes() == handed_on.read_bytes()
+    assert (data / MODEL_FILE).read_bytes() == handed_on.read_bytes()
     assert cli.main(["second-look", "--remove"]) == 0
-    assert not (data / FILE).exists()
+    assert not (data / MODEL_FILE).exists()
 
 
 def test_a_damaged_model_leaves_the_first_look(
     data: Path, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    (data / FILE).write_bytes(b"x" * 99)
+    (data / MODEL_FILE).write_bytes(b"x" * 99)
     draft = tmp_path / "draft.txt"
     draft.write_text("布署全年工作。\n", encoding="utf-8")
     assert cli.main(["proofread", str(draft)]) == 1

@@ -14,7 +14,7 @@ from daibiao.registers.actions import delete, save, save_new
 from daibiao.registers.author import Author
 from daibiao.registers.rules import Doubtful
 from daibiao.registers.standing import Standing
-from daibiao.registers.voiding import Move, stand
+from daibiao.registers.voiding import StandingChange, set_standing
 
 pytestmark = pytest.mark.django_db
 GONE, ELECTED = date(2025, 3, 12), date(2025, 6, 20)
@@ -38,8 +38,8 @@ def ended() -> tuple[date | None, str]:
 
 
 def void(row: MandateChange, *, standing: str = Standing.VOID) -> None:
-    move = Move(standing, "void", "登记错了")
-    stand(row=row, move=move, township=row.township_id, by=OPERATOR)
+    move = StandingChange(standing, "void", "登记错了")
+    set_standing(row=row, move=move, township=row.township_id, by=OPERATOR)
 
 
 def a_newcomer(town: Township) -> Person:

@@ -12,7 +12,7 @@ from daibiao.events.models import Event
 from daibiao.lib.typed_dates import Timing
 from daibiao.people.models import Group
 from daibiao.places.models import Home, Township
-from daibiao.registers.columns import Column, Kind, Proof
+from daibiao.registers.columns import ChoiceEvidence, Column, Kind
 from daibiao.registers.register import Register
 from daibiao.registers.standing import Row
 from daibiao.registers.usual import ImportDefault, ParsedLineView
@@ -127,7 +127,7 @@ REGISTER = Register(
         Column(field="person_in_charge", heading="责任人", also=("负责人",)),
         Column(
             field="state",
-            proof=Proof(
+            proof=ChoiceEvidence(
                 over=("done",),
                 ended_on="done_on",
                 usually="done",

@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 
 from daibiao.activities.kinds.trainings import REGISTER
-from daibiao.catalogue.planned import book_of
+from daibiao.catalogue.planned import match_register
 from daibiao.demo.builders import OPERATOR, a_township, a_training
 from daibiao.people.models import Group
 from daibiao.places.models import Township
@@ -14,7 +14,7 @@ from daibiao.plans.fitting import beside, deed_of, deeds
 from daibiao.plans.models import PlanItem
 from daibiao.plans.queries import Progress, again, not_yet, year_plan
 from daibiao.registers.standing import Standing
-from daibiao.registers.voiding import Move, stand
+from daibiao.registers.voiding import StandingChange, set_standing
 
 pytestmark = pytest.mark.django_db
 TODAY = date(2025, 11, 20)
@@ -38,7 +38,7 @@ def planned(town: Township, content: str, due: str = "4月", **more: object) -> 
     ],
 )
 def test_the_words_of_an_item_name_its_book(words: str, slug: str) -> None:
-    assert book_of(words) == slug
+    assert match_register(words) == slug
 
 
 def test_the_training_of_that_month_with_those_words_comes_first() -> None:
@@ -57,9 +57,9 @@ def test_a_row_is_matched_once_and_asked_about_no_more() -> None:
     town = a_township()
     first, second = planned(town, "春季培训"), planned(town, "农技培训")
     deed = deed_of(a_training(town), REGISTER)
-    assert set(beside(deed, town.pk, book_of).may_fulfil) == {first, second}
+    assert set(beside(deed, town.pk, match_register).may_fulfil) == {first, second}
     fulfil(item=first, deed=deed, by=OPERATOR)
-    matched = beside(deed, town.pk, book_of)
+    matched = beside(deed, town.pk, match_register)
     assert (matched.fulfilled, matched.may_fulfil) == ((first,), ())
     assert deeds(second, [REGISTER]) == []
 
@@ -68,7 +68,7 @@ def test_the_item_of_another_group_is_not_asked_about() -> None:
     town = a_township()
     group = Group.objects.create(township=town, name="果业组")
     planned(town, "小组培训", group=group)
-    assert beside(deed_of(a_training(town), REGISTER), town.pk, book_of).may_fulfil == ()
+    assert beside(deed_of(a_training(town), REGISTER), town.pk, match_register).may_fulfil == ()
 
 
 def test_an_item_is_open_again_when_its_happening_is_made_void() -> None:
@@ -77,8 +77,8 @@ def test_an_item_is_open_again_when_its_happening_is_made_void() -> None:
     training = a_training(town)
     fulfil(item=item, deed=deed_of(training, REGISTER), by=OPERATOR)
     assert [entry.progress for entry in year_plan(town, TODAY)] == [Progress.DONE]
-    void = Move(Standing.VOID, "void", "重复")
-    stand(row=training.event, move=void, township=town.pk, by=OPERATOR)
+    void = StandingChange(Standing.VOID, "void", "重复")
+    set_standing(row=training.event, move=void, township=town.pk, by=OPERATOR)
     assert [entry.progress for entry in year_plan(town, TODAY)] == [Progress.LATE]
 
 
@@ -87,7 +87,7 @@ def test_what_was_matched_by_mistake_is_open_again() -> None:
     item = planned(town, "培训")
     deed = deed_of(a_training(town), REGISTER)
     reopen(item=fulfil(item=item, deed=deed, by=OPERATOR), by=OPERATOR)
-    assert beside(deed, town.pk, book_of).may_fulfil == (item,)
+    assert beside(deed, town.pk, match_register).may_fulfil == (item,)
 
 
 def test_last_years_plan_is_a_start_and_is_not_taken_twice() -> None:

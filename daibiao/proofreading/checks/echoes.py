@@ -8,7 +8,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
 from daibiao.proofreading.checks.ends import fit_debris_spans
-from daibiao.proofreading.rule import MAY_BELONG, NOTHING_LOST, Finding
+from daibiao.proofreading.rule import DELETE_AFTER_REVIEW, SAFE_TO_DELETE, Finding
 from daibiao.prose.spans import is_standalone
 
 # Kinds that are deleted whole, the most informative first.
@@ -54,7 +54,7 @@ _CLAUSE_LENGTH = 12
 def merge_findings(text: str, found: Iterable[Finding]) -> list[Finding]:
     """Return the findings in reading order, without those that follow from another."""
     unique = sorted(set(found))
-    findings = [f for f in unique if f.suggestion != MAY_BELONG]
+    findings = [f for f in unique if f.suggestion != DELETE_AFTER_REVIEW]
     pieces = _merge_debris(text, (f for f in findings if f.kind in DEBRIS_KINDS))
     debris = [*fit_debris_spans(text, pieces)]
     others = (
@@ -66,11 +66,15 @@ def merge_findings(text: str, found: Iterable[Finding]) -> list[Finding]:
 
 def _unexplained_guesses(findings: Sequence[Finding]) -> Iterator[Finding]:
     """Yield the findings of suspected debris that no certain finding touches."""
-    sure = (f for f in findings if f.kind in _FOREIGN_TEXT_KINDS and f.suggestion != MAY_BELONG)
+    sure = (
+        f for f in findings if f.kind in _FOREIGN_TEXT_KINDS and f.suggestion != DELETE_AFTER_REVIEW
+    )
     known = {at for finding in sure for at in range(finding.start - 1, finding.end + 1)}
     # Later rules score the words, so they classify the sentence better.
     for guess in sorted(findings, key=lambda finding: finding.code, reverse=True):
-        if guess.suggestion == MAY_BELONG and known.isdisjoint(range(guess.start, guess.end)):
+        if guess.suggestion == DELETE_AFTER_REVIEW and known.isdisjoint(
+            range(guess.start, guess.end)
+        ):
             known.update(range(guess.start, guess.end))
             yield guess
 
@@ -92,7 +96,7 @@ def _merge_debris(text: str, pieces: Iterable[Finding]) -> Iterator[Finding]:
             if best.kind == "injected_ad" and _is_standalone_residue(
                 text, start, end, (last, piece)
             ):
-                best = replace(best, suggestion=NOTHING_LOST, replacement="")
+                best = replace(best, suggestion=SAFE_TO_DELETE, replacement="")
             last = replace(best, start=start, end=end, quote=text[start:end], message=message)
             continue
         if last:
@@ -120,7 +124,7 @@ def _should_merge(text: str, last: Finding, piece: Finding) -> bool:
         and len(between) <= _MAX_GARBAGE_GAP
     ):
         # A tag is deleted automatically; the garbage beside it is not.
-        return "\n" not in between and NOTHING_LOST not in {last.suggestion, piece.suggestion}
+        return "\n" not in between and SAFE_TO_DELETE not in {last.suggestion, piece.suggestion}
     if piece.kind == last.kind == "web_residue" and _is_toolbar(text, last, piece):
         return True
     if between in {"", "，", "？", "！", "：", "；"}:

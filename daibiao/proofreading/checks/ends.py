@@ -18,7 +18,7 @@ from daibiao.proofreading.parts.screen_words import (
     UI_ACTIONS,
     UI_WORDS,
 )
-from daibiao.proofreading.rule import CUT_OUT, MAY_BELONG, Finding
+from daibiao.proofreading.rule import AUTO_DELETED_KINDS, DELETE_AFTER_REVIEW, Finding
 from daibiao.prose.spans import is_in_brackets
 
 _BRACKETED = (
@@ -46,7 +46,7 @@ _MAX_UNKNOWN_RUN = 3  # unknown characters in a row that may still be the marker
 
 def fit_debris_spans(text: str, debris: Iterable[Finding]) -> Iterator[Finding]:
     """Yield each finding with its span adjusted, or marked for review."""
-    fitted = (_fit_span(text, f) if f.kind in CUT_OUT else f for f in debris)
+    fitted = (_fit_span(text, f) if f.kind in AUTO_DELETED_KINDS else f for f in debris)
     reached = 0
     for finding in sorted(fitted, key=lambda finding: (finding.start, -finding.end)):
         if finding.end > reached:
@@ -63,7 +63,9 @@ def _fit_span(text: str, finding: Finding) -> Finding:
     if is_plain and all(word.lastgroup for word in _WORD.finditer(text, start, end)):
         return _with_span(text, finding, start, end)
     if _leaves_scraps(text, finding, start, end):
-        return replace(_with_span(text, finding, start, end), suggestion=MAY_BELONG, replacement="")
+        return replace(
+            _with_span(text, finding, start, end), suggestion=DELETE_AFTER_REVIEW, replacement=""
+        )
     return _narrow_by_vocabulary(text, finding)
 
 
@@ -146,4 +148,4 @@ def _with_span(text: str, finding: Finding, start: int, end: int) -> Finding:
 
 
 def _mark_for_review(finding: Finding) -> Finding:
-    return replace(finding, suggestion=MAY_BELONG, replacement=None)
+    return replace(finding, suggestion=DELETE_AFTER_REVIEW, replacement=None)

@@ -40,7 +40,7 @@ def may_be_a_town(name: str) -> bool:
     return not _NO_NAME.search(name[:-1]) and name[0] not in _BEFORE_A_NAME
 
 
-def other_towns(text: str) -> Iterator[str]:
+def find_certain_town_names(text: str) -> Iterator[str]:
     """Yield only the names that cannot be a verb followed by 镇."""
     return (name for _, name in find_town_names(text) if name[-2] in TOPONYM_ENDINGS)
 

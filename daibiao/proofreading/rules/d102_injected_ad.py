@@ -10,7 +10,7 @@ from daibiao.proofreading.checks.by_line import by_line
 from daibiao.proofreading.checks.patterns import span_check
 from daibiao.proofreading.debris.offers import find_ads, is_pure_ad
 from daibiao.proofreading.page import Page
-from daibiao.proofreading.rule import NOTHING_LOST, Hit, Level, Rule
+from daibiao.proofreading.rule import SAFE_TO_DELETE, Hit, Level, Rule
 from daibiao.proofreading.words import column
 from daibiao.prose.spans import is_standalone
 
@@ -32,7 +32,7 @@ def check(page: Page) -> Iterator[Hit]:
     for hit in _find_hits(page):
         is_apart = is_standalone(page.text, hit.start, hit.end)
         is_sure = is_apart and is_pure_ad(page.text[hit.start : hit.end])
-        yield replace(hit, suggestion=NOTHING_LOST, replacement="") if is_sure else hit
+        yield replace(hit, suggestion=SAFE_TO_DELETE, replacement="") if is_sure else hit
 
 
 def _find_hits(page: Page) -> Iterator[Hit]:

@@ -10,7 +10,7 @@ from itertools import filterfalse
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.proofreading.checks.by_line import by_line
 from daibiao.proofreading.page import Page
-from daibiao.proofreading.rule import NOTHING_LOST, Hit, Level, Rule
+from daibiao.proofreading.rule import SAFE_TO_DELETE, Hit, Level, Rule
 from daibiao.prose.segmentation import rarity
 
 _ENTITY = (
@@ -82,7 +82,7 @@ def _check_patterns(page: Page) -> Iterator[Hit]:
     if not _PREFILTER.search(page.text):
         return
     for match in _TAGS.finditer(page.text):
-        yield Hit.deleting(*match.span(), {"quote": match[0]}, NOTHING_LOST)
+        yield Hit.deleting(*match.span(), {"quote": match[0]}, SAFE_TO_DELETE)
     for match in _GARBAGE.finditer(page.text):
         is_question = "?" in match[0] and _QUESTION.search(
             page.text[max(0, match.start() - 20) : match.end()]

@@ -5,4 +5,4 @@ The rules do not depend on this package, and the model is not loaded until a tex
 
 from __future__ import annotations
 
-MEMORY = "proofreading.seen"  # in the data folder
+CACHE_FILE = "proofreading.seen"  # in the data folder

@@ -38,7 +38,7 @@ _MIN_LOG_PROB = min(bounds.log_prob for bounds in (_MISSING_CHARACTER, _WORD, _C
 
 
 @dataclass(frozen=True, order=True)
-class Slip:
+class Typo:
     """A wrong word; `end` is exclusive, and `margin` is how much likelier `right` is."""
 
     start: int
@@ -53,7 +53,7 @@ def choose_correction(
     word: tuple[int, int],
     log_probs: Any,
     suggested: frozenset[int],
-) -> Slip | None:
+) -> Typo | None:
     """Return the likeliest confusable word if it is far likelier than the typed one, else None.
 
     `suggested` holds the tokens that the model predicted while the word was unmasked.
@@ -70,7 +70,7 @@ def choose_correction(
             thresholds = _thresholds_for(typed, right, is_suggested=is_suggested)
             is_sure = thresholds.allow(log_prob, margin)
             if is_sure and (_IN_A_NAME.allow(log_prob, margin) or not _may_be_a_name(text, word)):
-                return Slip(*word, right, margin)
+                return Typo(*word, right, margin)
             return None
     return None
 

@@ -11,7 +11,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
-from daibiao.proofreading.second_look.judging import HAN, Slip, choose_correction
+from daibiao.proofreading.second_look.judging import HAN, Typo, choose_correction
 from daibiao.proofreading.second_look.meant import is_plausible_correction
 from daibiao.proofreading.second_look.model import Model
 from daibiao.proofreading.second_look.pieces import BEGIN, END, MASK, SPACE, Token
@@ -37,14 +37,14 @@ class _Chunk:
     text: str
 
 
-def look(model: Model, paragraphs: Sequence[str]) -> list[tuple[Slip, ...]]:
+def find_typos(model: Model, paragraphs: Sequence[str]) -> list[tuple[Typo, ...]]:
     """Return the typos of each paragraph. Passing several paragraphs at once is faster."""
     chunks = [s for n, text in enumerate(paragraphs) for s in _split_chunks(n, text)]
     doubtful = dict(zip(chunks, _find_doubtful(model, chunks), strict=True))
     masked = [
         (s, group) for s, words in doubtful.items() for group in _group_for_masking(list(words))
     ]
-    found: list[list[Slip]] = [[] for _ in paragraphs]
+    found: list[list[Typo]] = [[] for _ in paragraphs]
     for chunk, word, log_probs in _predict_masked(model, masked):
         suggested = doubtful[chunk][word]
         if typo := choose_correction(model.tokenizer, chunk.text, word, log_probs, suggested):

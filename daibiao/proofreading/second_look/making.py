@@ -17,7 +17,7 @@ from daibiao.proofreading.second_look.pieces import SPECIAL_TOKENS, Tokenizer, i
 
 WEIGHTS_FILE = "model.safetensors"
 TOKENIZER_FILE = "tokenizer.json"
-NEEDED = (WEIGHTS_FILE, TOKENIZER_FILE)
+SOURCE_FILES = (WEIGHTS_FILE, TOKENIZER_FILE)
 SCALE_SUFFIX = ".scale"
 _INT8_MAX = 127
 _DTYPES = {"F32": "<f4", "F16": "<f2"}
@@ -25,11 +25,11 @@ _HEADER_SIZE_BYTES = 8  # a safetensors file starts with the length of its JSON 
 WRONG_MODEL = "这个文件夹里的模型不能用。需要的是 FacebookAI/xlm-roberta-base，请重新下载。"
 
 
-def make(folder: Path, path: Path) -> None:
+def convert_model(folder: Path, path: Path) -> None:
     """Convert the published files in `folder`, writing `path` atomically. Raises Refused."""
     import numpy as np  # noqa: PLC0415 - only offices with the model have it
 
-    if missing := [name for name in NEEDED if not (folder / name).is_file()]:
+    if missing := [name for name in SOURCE_FILES if not (folder / name).is_file()]:
         raise Refused(f"{folder} 里没有 {'、'.join(missing)}，请把这个文件也复制进来。")
     try:
         rows, tokenizer = _prune_vocabulary(

@@ -14,7 +14,7 @@ from dataclasses import dataclass
 from hashlib import sha256
 from pathlib import Path
 
-from daibiao.proofreading.second_look.judging import Slip
+from daibiao.proofreading.second_look.judging import Typo
 
 _TABLES = """
 create table if not exists said (paragraph blob primary key, slips text not null);
@@ -24,14 +24,14 @@ _MAX_CACHED_PARAGRAPHS = 50_000
 _TIMEOUT_SECONDS = 10
 _MAX_QUERY_PARAMETERS = 500
 
-Said = Mapping[str, tuple[Slip, ...]]
+TyposByParagraph = Mapping[str, tuple[Typo, ...]]
 
 
 @dataclass(frozen=True)
 class ParagraphCache:
     path: Path
 
-    def said(self, paragraphs: Sequence[str]) -> dict[str, tuple[Slip, ...]]:
+    def get_typos(self, paragraphs: Sequence[str]) -> dict[str, tuple[Typo, ...]]:
         """Return the typos of those paragraphs that have been checked."""
         by_digest = {_digest(paragraph): paragraph for paragraph in paragraphs}
         digests, found = list(by_digest), {}
@@ -41,10 +41,10 @@ class ParagraphCache:
                 placeholders = ",".join("?" * len(batch))
                 query = f"select paragraph, slips from said where paragraph in ({placeholders})"  # noqa: S608 - only question marks
                 for digest, typos in connection.execute(query, batch):
-                    found[by_digest[digest]] = tuple(Slip(*typo) for typo in json.loads(typos))
+                    found[by_digest[digest]] = tuple(Typo(*typo) for typo in json.loads(typos))
         return found
 
-    def store(self, results: Said) -> None:
+    def store(self, results: TyposByParagraph) -> None:
         rows = [
             (_digest(paragraph), json.dumps([(s.start, s.end, s.right, s.margin) for s in typos]))
             for paragraph, typos in results.items()

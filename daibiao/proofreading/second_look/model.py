@@ -36,7 +36,7 @@ class Model:
         return found
 
 
-def opened(path: Path) -> Model:
+def load_model(path: Path) -> Model:
     """Return the model stored at `path`. Raises Refused if the file is not one."""
     try:
         with path.open("rb") as stream, np.load(stream, allow_pickle=False) as stored:

@@ -8,13 +8,13 @@ from functools import cached_property
 from pathlib import Path
 
 from daibiao.proofreading.rule import Finding, Level
-from daibiao.proofreading.second_look import MEMORY
-from daibiao.proofreading.second_look.judging import Slip
-from daibiao.proofreading.second_look.looking import look
-from daibiao.proofreading.second_look.memory import ParagraphCache, Said
-from daibiao.proofreading.second_look.model import Model, opened
+from daibiao.proofreading.second_look import CACHE_FILE
+from daibiao.proofreading.second_look.judging import Typo
+from daibiao.proofreading.second_look.looking import find_typos
+from daibiao.proofreading.second_look.memory import ParagraphCache, TyposByParagraph
+from daibiao.proofreading.second_look.model import Model, load_model
 
-FILE = "proofreading.model"  # in the data folder
+MODEL_FILE = "proofreading.model"  # in the data folder
 CODE = "W201"
 KIND = "typo"
 MESSAGE = "“{quote}”疑为“{right}”，请结合上下文核对"
@@ -22,20 +22,20 @@ _BATCH_PARAGRAPHS = 8  # checked before results are stored and progress is repor
 
 
 @dataclass(frozen=True)
-class SecondLook:
+class ModelProofreader:
     data: Path
 
     @property
     def is_ready(self) -> bool:
-        return (self.data / FILE).is_file()
+        return (self.data / MODEL_FILE).is_file()
 
     @cached_property
     def memory(self) -> ParagraphCache:
-        return ParagraphCache(self.data / MEMORY)
+        return ParagraphCache(self.data / CACHE_FILE)
 
     @cached_property
     def _model(self) -> Model:
-        return opened(self.data / FILE)
+        return load_model(self.data / MODEL_FILE)
 
     def read(
         self, paragraphs: Sequence[str], on_progress: Callable[[int], None] = lambda _: None
@@ -46,7 +46,7 @@ class SecondLook:
         """
         for begin in range(0, len(paragraphs), _BATCH_PARAGRAPHS):
             batch = paragraphs[begin : begin + _BATCH_PARAGRAPHS]
-            self.memory.store(dict(zip(batch, look(self._model, batch), strict=True)))
+            self.memory.store(dict(zip(batch, find_typos(self._model, batch), strict=True)))
             on_progress(begin + len(batch))
 
 
@@ -55,7 +55,9 @@ def paragraphs_of(text: str) -> list[str]:
     return [line for line in dict.fromkeys(text.split("\n")) if line.strip()]
 
 
-def findings(text: str, typos: Said, rule_findings: Iterable[Finding] = ()) -> tuple[Finding, ...]:
+def findings(
+    text: str, typos: TyposByParagraph, rule_findings: Iterable[Finding] = ()
+) -> tuple[Finding, ...]:
     """Return the model's findings, except for words that a rule has already reported."""
     covered = [(f.start, f.end) for f in rule_findings if f.suggestion or f.code.startswith("W")]
     return tuple(
@@ -65,7 +67,7 @@ def findings(text: str, typos: Said, rule_findings: Iterable[Finding] = ()) -> t
     )
 
 
-def _findings(text: str, typos: Said) -> Iterator[Finding]:
+def _findings(text: str, typos: TyposByParagraph) -> Iterator[Finding]:
     begin = 0
     for line in text.split("\n"):
         for typo in typos.get(line, ()):
@@ -73,7 +75,7 @@ def _findings(text: str, typos: Said) -> Iterator[Finding]:
         begin += len(line) + 1
 
 
-def _finding(line: str, begin: int, typo: Slip) -> Finding:
+def _finding(line: str, begin: int, typo: Typo) -> Finding:
     quote = line[typo.start : typo.end]
     return Finding(
         start=begin + typo.start,

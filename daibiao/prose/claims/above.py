@@ -13,7 +13,7 @@ from daibiao.prose.claims.introductions import Introductions
 from daibiao.prose.claims.narrowed import narrow_by_heading
 from daibiao.prose.claims.origins import persons_in
 from daibiao.prose.claims.scope import ClaimScope, Mood, Time
-from daibiao.prose.claims.telling import SORTED
+from daibiao.prose.claims.telling import THING_BY_COLUMN
 from daibiao.prose.document import Document, parse
 from daibiao.prose.headings import heading_of
 from daibiao.prose.lexicon.times import year_of
@@ -226,7 +226,7 @@ def _apply_heading(
     青山镇人大主席 苏文海 under the title names the speaker, not the owner of the numbers.
     """
     scope = above
-    times = [word for word in words if word.role is Role.WHEN and word.means[0].isdigit()]
+    times = [word for word in words if word.role is Role.WHEN and word.meaning[0].isdigit()]
     times = [] if _DATE_LINE.fullmatch(heading) else times
     for word in times[:-1] if _AND_PLANS.search(heading) else times:
         scope = replace(
@@ -241,10 +241,12 @@ def _apply_heading(
     ):
         scope = replace(scope, time=Time.PAST)
     scope = narrow_by_heading(heading, scope)
-    owners = [word.means for word in words if word.role is Role.NAME]
+    owners = [word.meaning for word in words if word.role is Role.NAME]
     # Values of free-text columns (人大主席 as a teacher) are not owners.
     owners = [
-        name for name in owners if not any(named.kind in SORTED for named in names.get(name, ()))
+        name
+        for name in owners
+        if not any(named.kind in THING_BY_COLUMN for named in names.get(name, ()))
     ]
     if _SPEAKER.search(heading):
         # 镇党支部书记、镇人大代表何槐花 is the text's subject
@@ -254,4 +256,4 @@ def _apply_heading(
     # 槐崖村 李明 over a deputy's own account is where he lives
     owner = tuple((persons_in(owners, names) or owners * (MYSELF not in scope.owner))[:1])
     mood = Mood.PLAN if is_plan(heading) or _names_future_year(heading, year) else scope.mood
-    return replace(scope, mood=mood, owner=owner or scope.owner, is_said=True)
+    return replace(scope, mood=mood, owner=owner or scope.owner, is_time_clear=True)

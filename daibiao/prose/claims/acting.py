@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from daibiao.prose.claims.clause import Clause
 from daibiao.prose.claims.scope import ClaimScope, Mood
-from daibiao.prose.claims.telling import KIND_WORDS, says_of
+from daibiao.prose.claims.telling import KIND_WORDS, meanings_of
 from daibiao.prose.lexicon.vocabulary import Role, Word
 
 _WE = ("我们", "我镇", "我乡", "咱", "自己")
@@ -38,27 +38,27 @@ def apply_actor(
     if subject is None:
         return scope
     if subject.role is Role.BODY:
-        return replace(scope, body=subject.means)
+        return replace(scope, body=subject.meaning)
     if _leaves_owner(text, clause, subject, owner_kinds):
         scope = replace(scope, owner=above.owner, is_owner_clear=True)
     # …在年中会上审议。会议应到41名
-    if subject.means in _SITTINGS and owner_kinds == {KIND_WORDS["session"]}:
+    if subject.meaning in _SITTINGS and owner_kinds == {KIND_WORDS["session"]}:
         scope = replace(scope, is_owner_clear=True)
     if subject.role is Role.TOWN and scope.mood is Mood.RULE and not follows_context:
         scope = replace(scope, mood=above.mood)  # 要求不低于90%，我镇只有75.4%
-    is_own = subject.role in {Role.TOWN, Role.NAME} or subject.means in _TOWN_ACTORS
+    is_own = subject.role in {Role.TOWN, Role.NAME} or subject.meaning in _TOWN_ACTORS
     # 邻镇化解63起，其中代表参与29起: its deputies
     # 全县建成代表之家148个，各级代表接待选民6200人次
     continues = text.startswith("其中", clause.words[0].start)
     continues |= scope.body in _ELSEWHERE and not (follows_context or clause.begins_sentence)
-    is_theirs = subject.means == "代表" and continues
+    is_theirs = subject.meaning == "代表" and continues
     return replace(scope, body="") if is_own and not is_theirs else scope
 
 
 def _leaves_owner(text: str, clause: Clause, subject: Word, owner_kinds: frozenset[str]) -> bool:
     """Return whether the text has left a unit or one deputy: 镇水利站答复3件。代表走访…."""
-    if subject.means in _TOWN_ACTORS and owner_kinds == {KIND_WORDS["unit"]}:
-        return not says_of(clause.words) & _RATING_WORDS
+    if subject.meaning in _TOWN_ACTORS and owner_kinds == {KIND_WORDS["unit"]}:
+        return not meanings_of(clause.words) & _RATING_WORDS
     first = text[clause.words[0].start : clause.words[0].end]
-    is_general = subject.means in _DEPUTIES and first not in _DEMONSTRATIVES
+    is_general = subject.meaning in _DEPUTIES and first not in _DEMONSTRATIVES
     return clause.begins_sentence and is_general and "代表" in owner_kinds

@@ -8,7 +8,7 @@ from daibiao.prose.claims.claim import Claim
 from daibiao.prose.claims.clause import Clause
 from daibiao.prose.claims.event import UMBRELLA_EVENTS
 from daibiao.prose.claims.scope import ClaimScope, Time
-from daibiao.prose.claims.telling import says_of
+from daibiao.prose.claims.telling import meanings_of
 from daibiao.prose.lexicon.vocabulary import THINGS
 
 _BETWEEN_SESSIONS = "闭会"
@@ -28,7 +28,7 @@ class TrailingTimeTracker:
 
     def adjust(self, clause: Clause, scope: ClaimScope) -> ClaimScope:
         """Return the scope to use for the clause."""
-        meanings = says_of(clause.words)
+        meanings = meanings_of(clause.words)
         if not clause.begins_sentence:
             self._before |= meanings
             self._since = meanings if self._is_base_time(scope) else self._since | meanings
@@ -46,11 +46,13 @@ class TrailingTimeTracker:
         self._began_in_base_time, self._before, self._since = None, meanings, meanings
         if not (is_over and (is_new or scope.time is Time.PAST)):
             return scope
-        return replace(scope, time=self._base_time[0], months=self._base_time[1], is_said=True)
+        return replace(
+            scope, time=self._base_time[0], months=self._base_time[1], is_time_clear=True
+        )
 
     def record(self, claim: Claim) -> None:
         if self._began_in_base_time is None:
-            self._began_in_base_time = claim.scope.is_said and self._is_base_time(claim.scope)
+            self._began_in_base_time = claim.scope.is_time_clear and self._is_base_time(claim.scope)
 
     def _is_base_time(self, scope: ClaimScope) -> bool:
         return (scope.time, scope.months) == self._base_time

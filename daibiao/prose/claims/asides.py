@@ -95,14 +95,14 @@ def without_manner(text: str, words: list[Word]) -> list[Word]:
             is_manner = not any(text[w.start : w.end] in _CAUSES for w in words[number:])
         elif word.role not in {Role.UNKNOWN, Role.IDLE}:
             is_manner = False
-        if not (is_manner and word.role is Role.UNKNOWN) or _NEGATION.search(word.means):
+        if not (is_manner and word.role is Role.UNKNOWN) or _NEGATION.search(word.meaning):
             remaining.append(word)
     return remaining
 
 
 def without_follow_up(text: str, before: Sequence[Word], after: list[Word]) -> list[Word]:
     """Drop the words after a number that say what happens next: 未办完的46条继续挂账督办."""
-    acts = [word.means for word in before if word.role is Role.ACT]
+    acts = [word.meaning for word in before if word.role is Role.ACT]
     if not (
         acts and acts[-1] in _UNSETTLED and text[before[-1].start : before[-1].end][-1] == "的"
     ):
@@ -124,11 +124,11 @@ def without_purpose(text: str, words: list[Word], *, keeps_names: bool = False) 
     doing = (
         n
         for n, w in enumerate(words)
-        if n > begins and (text[w.start : w.end] in ACTION_VERBS or w.means in _EVENTS)
+        if n > begins and (text[w.start : w.end] in ACTION_VERBS or w.meaning in _EVENTS)
     )
     ends = next(doing, len(words))
     purpose = words[begins:ends]
-    event = next((word.means for word in words[ends:] if word.role is Role.THING), "")
+    event = next((word.meaning for word in words[ends:] if word.role is Role.THING), "")
     if event == "培训" and (kinds := _kinds_of_course(text, purpose)):
         return words[:begins] + kinds + words[ends:]
     # 围绕产业发展、村集体经济等课题: of several things some are named, all are examples
@@ -146,7 +146,7 @@ def _kinds_of_course(text: str, purpose: list[Word]) -> list[Word]:
     """Return the kind that a course is of: 围绕果树修剪、肉牛育肥等实用技术开课8场."""
     markers = [n for n, word in enumerate(purpose) if text[word.start : word.end] in _EXAMPLES]
     after = purpose[markers[-1] :] if markers else purpose
-    kinds = [word for word in after if word.means in COURSE_KINDS or word.role is Role.LIST]
+    kinds = [word for word in after if word.meaning in COURSE_KINDS or word.role is Role.LIST]
     return kinds if any(word.role is not Role.LIST for word in kinds) else []
 
 
@@ -161,10 +161,10 @@ def without_examples(text: str, words: list[Word]) -> list[Word]:
     first, *others = items
     if context := _leading_times_and_names(text, first):
         return context + without_examples(text, [word for word in words if word not in context])
-    following = next((w.means for w in words[max(at, 0) :] if w.role is not Role.IDLE), "")
+    following = next((w.meaning for w in words[max(at, 0) :] if w.role is not Role.IDLE), "")
     if (
         following == "活动"
-        and {w.means for w in words[:at] if w.role is Role.THING} <= _ACTIVITY_KINDS
+        and {w.meaning for w in words[:at] if w.role is Role.THING} <= _ACTIVITY_KINDS
     ):
         return [w for w in words[:at] if w.role in {Role.NAME, Role.WHEN}] + words[at:]
     if at > 0 and following in _UMBRELLA_NOUNS:
@@ -188,7 +188,7 @@ def _leading_times_and_names(text: str, words: Sequence[Word]) -> list[Word]:
 
 
 def _is_example(word: Word) -> bool:
-    return word.role in {Role.UNKNOWN, Role.BODY, Role.NAME, Role.WHEN} or word.means in _PLACES
+    return word.role in {Role.UNKNOWN, Role.BODY, Role.NAME, Role.WHEN} or word.meaning in _PLACES
 
 
 def _before_examples(words: Sequence[Word]) -> list[Word]:

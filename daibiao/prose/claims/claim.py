@@ -28,7 +28,7 @@ class Claim:
     """
 
     slot: Slot
-    says: frozenset[str]
+    meanings: frozenset[str]
     near: frozenset[str] = frozenset()
     hints: frozenset[str] = frozenset()
     earlier: tuple[frozenset[str], ...] = ()
@@ -50,7 +50,7 @@ class Claim:
             Mood.DONE,
             Against.NOTHING,
         )
-        return is_whole and scope.is_said and not (self.names or scope.body or self.left)
+        return is_whole and scope.is_time_clear and not (self.names or scope.body or self.left)
 
     @property
     def in_words(self) -> str:
@@ -67,4 +67,4 @@ class Claim:
 
 def heading_claim(slot: Slot) -> Claim:
     """Return an uninterpreted claim for a number in a heading."""
-    return Claim(slot=slot, says=frozenset(), left=("标题里的数",))
+    return Claim(slot=slot, meanings=frozenset(), left=("标题里的数",))

@@ -102,7 +102,7 @@ class _ClauseBuilder:
                 clause.parts = self._pair_with_list(slots, [[*listed, *segments[0]]])
             clause.parts = [replace(part, after=tuple(segments[-1])) for part in clause.parts]
             clause.left = () if clause.parts else (in_turn,)
-            owners = tuple(w.means for p in clause.parts for w in p.own if w.role is Role.NAME)
+            owners = tuple(w.meaning for p in clause.parts for w in p.own if w.role is Role.NAME)
             clause.in_turn = owners if len(owners) == len(slots) else ()
         if slots and not clause.parts:
             clause.parts = list(self._parts(slots, segments))
@@ -134,7 +134,7 @@ class _ClauseBuilder:
     def _distributive_word(self, words: Sequence[Word], slots: Sequence[Slot]) -> str:
         """Return the word that gives one number to each of a list; 依次推进6项 has no list."""
         texts = [self.text_of(word) for word in words]
-        if any(word.startswith(RESPECTIVELY) for word in (*texts, *(w.means for w in words))):
+        if any(word.startswith(RESPECTIVELY) for word in (*texts, *(w.meaning for w in words))):
             return RESPECTIVELY
         return next((word for word in texts if word in _IN_TURN and len(slots) > 1), "")
 
@@ -164,9 +164,9 @@ class _ClauseBuilder:
             if following_slot and not after and _is_complete(slot, before):
                 near = []
             if following_slot and _is_leading_frequency(slot, [*before, *after]):
-                after = [word for word in segments[number + 2] if word.means in _REVIEW_ACTS]
+                after = [word for word in segments[number + 2] if word.meaning in _REVIEW_ACTS]
             is_former = following_slot is not None and slot.unit == following_slot.unit
-            is_former = is_former and any(w.means == "now" for w in following)
+            is_former = is_former and any(w.meaning == "now" for w in following)
             own = tuple(self._expand_home_names(before))
             is_attributive = bool(between) and self.text_of(between[0]) == "的"
             is_condition = is_attributive and slot.unit.endswith(("%", "元"))
@@ -179,14 +179,18 @@ class _ClauseBuilder:
         homes.
         """
         named = [word for word in words if word.role is Role.NAME]
-        are_homes = any(word.means.endswith(_HOME) for word in named)
+        are_homes = any(word.meaning.endswith(_HOME) for word in named)
         for word in words:
             home = next(
-                (word.means + h for h in ("人大代表之家", _HOME) if word.means + h in self.names),
+                (
+                    word.meaning + h
+                    for h in ("人大代表之家", _HOME)
+                    if word.meaning + h in self.names
+                ),
                 "",
             )
             is_short = are_homes and word.role is Role.NAME and home
-            yield replace(word, means=home) if is_short else word
+            yield replace(word, meaning=home) if is_short else word
 
     def _divide(
         self, between: list[Word], slot: Slot, following: Slot | None
@@ -202,14 +206,14 @@ class _ClauseBuilder:
             return between[:among], [], between[among + 1 :]
         things = (n for n, w in enumerate(between) if w.role not in _HEAD_ROLES)
         end = next(things, len(between))
-        if end > 1 and following.unit == "%" and between[end - 1].means.endswith("率"):
+        if end > 1 and following.unit == "%" and between[end - 1].meaning.endswith("率"):
             return between[: end - 1], [], between  # 47件建议答复率为100%
-        if end > 1 and between[0].means in _WHOLES and between[1].means == "投资":
+        if end > 1 and between[0].meaning in _WHOLES and between[1].meaning == "投资":
             return between[:1], [], between
         # 6项实事已完成4项: the words after the whole belong to its part
-        is_whole = end and between[end:] and between[end].means in {"累计", "先后", "投入", "有"}
+        is_whole = end and between[end:] and between[end].meaning in {"累计", "先后", "投入", "有"}
         is_whole = is_whole or (end and self.text.endswith(_WHOLE_TOWN, 0, slot.start))
-        is_whole = is_whole and between[end - 1].means in _WHOLES
+        is_whole = is_whole and between[end - 1].meaning in _WHOLES
         near = [] if slot.unit == following.unit or is_whole else between[end:]
         return between[:end], near, between
 
@@ -272,4 +276,4 @@ def _is_complete(slot: Slot, before: Sequence[Word]) -> bool:
     """Return whether the count is complete despite a missing comma:
     开展接待日活动36次接待群众512人次.
     """
-    return bool(before) and before[-1].means in _EVENTS and slot.unit[:1] in "次场期"
+    return bool(before) and before[-1].meaning in _EVENTS and slot.unit[:1] in "次场期"

@@ -30,7 +30,10 @@ class ComparisonTracker:
         )
         if previous and scope.time is Time.PAST and (is_new or self._compares):
             scope = replace(
-                scope, time=previous.time, months=previous.months, is_said=previous.is_said
+                scope,
+                time=previous.time,
+                months=previous.months,
+                is_time_clear=previous.is_time_clear,
             )
         self._last_scope = None if is_new else previous
         self._compares = any(self.text.startswith(_COMPARING, w.start) for w in clause.words[:1])

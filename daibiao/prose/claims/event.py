@@ -6,7 +6,7 @@ import re
 from collections.abc import Sequence
 
 from daibiao.prose.claims.scope import ClaimScope, Time
-from daibiao.prose.claims.telling import says_of
+from daibiao.prose.claims.telling import meanings_of
 from daibiao.prose.lexicon.vocabulary import Word
 from daibiao.prose.quantities.slots import Slot
 
@@ -34,7 +34,7 @@ def is_new_topic(scope: ClaimScope, opening: Words, before: Words) -> bool:
 
     `before` are the words of the sentence before, `opening` those with which this one begins.
     """
-    is_over = scope.time in {Time.EVENT, Time.UNCLEAR, Time.OUTSET} and not scope.is_said
+    is_over = scope.time in {Time.EVENT, Time.UNCLEAR, Time.OUTSET} and not scope.is_time_clear
     return is_over and bool(opening & _TOPICS - before) and not before & UMBRELLA_EVENTS
 
 
@@ -43,7 +43,7 @@ def is_too_often(scope: ClaimScope, slot: Slot) -> bool:
     is_often = isinstance(slot.value, int | float) and slot.value >= MIN_REPEATED_COUNT
     return (
         scope.time is Time.EVENT
-        and not scope.is_said
+        and not scope.is_time_clear
         and slot.unit in _FREQUENCY_UNITS
         and is_often
     )
@@ -58,4 +58,4 @@ def single_occasion(words: Words) -> Words:
 def occasion_of(text: str, words: Sequence[Word]) -> Words:
     """Return the occasion of a clause; none where it is one way of many: 通过走访等渠道."""
     is_example = bool(words) and _WAYS.search(text, words[0].start, words[-1].end)
-    return frozenset() if is_example else single_occasion(says_of(words))
+    return frozenset() if is_example else single_occasion(meanings_of(words))

@@ -31,7 +31,11 @@ class ListItemTracker:
         if not is_an_item or shared is None or (is_plan_or_past and not self._has_completed_work):
             return scope
         return replace(
-            scope, time=shared.time, months=shared.months, mood=shared.mood, is_said=shared.is_said
+            scope,
+            time=shared.time,
+            months=shared.months,
+            mood=shared.mood,
+            is_time_clear=shared.is_time_clear,
         )
 
     def record(self, claim: Claim) -> Claim:

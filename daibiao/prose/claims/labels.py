@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.prose.claims.clause import Clause
 from daibiao.prose.claims.event import single_occasion
-from daibiao.prose.claims.telling import says_of
+from daibiao.prose.claims.telling import meanings_of
 from daibiao.prose.lexicon.vocabulary import KNOWN, Role, Word
 from daibiao.prose.words import families
 
@@ -36,7 +36,7 @@ def label_above(heading: Sequence[Word]) -> frozenset[str]:
     """Return the heading's single topic, if any: under （一）道路交通 all opinions are about
     roads.
     """
-    meanings = says_of(heading)
+    meanings = meanings_of(heading)
     return meanings if meanings <= _KINDS and len(meanings) == 1 else frozenset()
 
 
@@ -63,7 +63,7 @@ def label_of(text: str, clause: Clause) -> tuple[frozenset[str], tuple[str, ...]
 def _parse_numbered_label(clause: Clause, about: str) -> tuple[frozenset[str], tuple[str, ...]]:
     """Like `label_of`, for a numbered item: 三是娃娃上学，意见6条."""
     topic, role = _TOPICS.get(about), KNOWN.get(about, (None, ""))[0]
-    meanings = says_of(clause.words)
+    meanings = meanings_of(clause.words)
     if topic or len(meanings & _KINDS) == 1:
         return frozenset({topic}) if topic else meanings & _KINDS, ()
     if role is not None and meanings:

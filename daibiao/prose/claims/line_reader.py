@@ -37,8 +37,8 @@ from daibiao.prose.claims.telling import (
     is_total,
     kinds_of_names,
     meaningful_fillers,
+    meanings_of,
     office_count_marker,
-    says_of,
     things_classified_by,
     universal_quantifiers,
     unknown_modifiers,
@@ -74,7 +74,9 @@ class LineReader:
     ) -> None:
         self.text, self.above, self.year, self.names = text, above, year, names
         self.scope = above
-        self.earlier_topics: list[frozenset[str]] = [says_of(heading)] if says_of(heading) else []
+        self.earlier_topics: list[frozenset[str]] = (
+            [meanings_of(heading)] if meanings_of(heading) else []
+        )
         self.whole: frozenset[str] = frozenset()
         self.frame: tuple[str, ...] = ()
         self.last: Claim | None = None
@@ -113,7 +115,7 @@ class LineReader:
             self.scope = trailing_times.adjust(clause, self.scope)
             self.scope = self._update_actor(self._next_clause(), clause)
             self._update_owner(clause)
-            self.sentence |= says_of(clause.words)
+            self.sentence |= meanings_of(clause.words)
             self.list_hints = frozenset()
             self.is_labelled = self.is_announced and self.follows_context  # 代表之家：11个
             if not clause.parts:
@@ -166,9 +168,9 @@ class LineReader:
         self.scope = replace(self.scope, body=body)  # 县人大组织视察5次；举办培训3期
         if clause.words and self.text.startswith(_REVIEW_OPENERS, clause.words[0].start):
             self.scope = replace(self.scope, mood=self.above.mood)
-        if is_new_topic(self.scope, says_of(clause.words), self.sentence):
+        if is_new_topic(self.scope, meanings_of(clause.words), self.sentence):
             time, months = self.above.time, self.above.months
-            self.scope = replace(self.scope, time=time, months=months, is_said=True)
+            self.scope = replace(self.scope, time=time, months=months, is_time_clear=True)
         self.sentence = frozenset()
         self.has_numbers = self.has_numbers and continues
         self.whole, self.frame, self.occasion = frozenset(), (), self.heading_label
@@ -195,9 +197,9 @@ class LineReader:
         self._announce(clause, words)
         if words and self.text[words[0].start : words[0].end] not in _EXCLUDING:
             self._remember(
-                says_of(words), unknown_modifiers(words) if says_of(words) & _EVENTS else ()
+                meanings_of(words), unknown_modifiers(words) if meanings_of(words) & _EVENTS else ()
             )
-        if says_of(words) or unknown_words(words) or clause.begins_sentence:
+        if meanings_of(words) or unknown_words(words) or clause.begins_sentence:
             self.topic = words  # 群众的意见，一条条记在账上，共312条
         self.follows_context = True
         self.is_circumstance = {word.role for word in words} <= _CIRCUMSTANCE_ROLES
@@ -218,14 +220,16 @@ class LineReader:
     def _scope_at(self, part: ClausePart) -> ClaimScope:
         scope = scope_at_number(self.scope, part, self.year)
         if is_too_often(scope, part.slot):
-            scope = replace(scope, time=self.above.time, months=self.above.months, is_said=True)
+            scope = replace(
+                scope, time=self.above.time, months=self.above.months, is_time_clear=True
+            )
         return scope
 
     def _claim(self, part: ClausePart, clause: Clause) -> Claim:
         scope = self._scope_at(part)
         if part.is_part and not self.whole and self.earlier_topics:
             self.whole = self.earlier_topics[0]
-        own_names = tuple(word.means for word in part.own if word.role is Role.NAME)
+        own_names = tuple(word.meaning for word in part.own if word.role is Role.NAME)
         own_names = own_names or resolve_demonstrative(self.text, part.own, scope.owner, self.names)
         if not own_names and self._ends_single_matter(part, scope):
             scope = replace(scope, owner=self.above.owner, is_owner_clear=True)
@@ -243,14 +247,14 @@ class LineReader:
         if not meanings and (
             parallel := self._find_parallel(part) or adjacent_claim(self.text, self.last, part.slot)
         ):
-            meanings = parallel.says - {parallel.scope.body} | frozenset(
+            meanings = parallel.meanings - {parallel.scope.body} | frozenset(
                 [UNCLEAR] * bool(parallel.left)
             )
             hints, content = hints | parallel.hints, parallel.content
         claim = Claim(
             slot=part.slot,
-            says=meanings | self.occasion | things_classified_by(names, self.names),
-            near=says_of(part.near),
+            meanings=meanings | self.occasion | things_classified_by(names, self.names),
+            near=meanings_of(part.near),
             hints=hints,
             earlier=self._earlier(part),
             names=names,
@@ -281,7 +285,7 @@ class LineReader:
             self.text[: word.end].endswith(_CATEGORY_SUFFIXES) for word in part.own
         )
         self._remember(
-            claim.says,
+            claim.meanings,
             () if is_category else {*claim.left} - {*universal_quantifiers(self.text, part)},
         )
 
@@ -291,7 +295,7 @@ class LineReader:
         """
         single_kinds = ({KIND_WORDS["matter"]}, {KIND_WORDS["session"]})
         if things_classified_by(scope.owner, self.names):
-            return any(w.role is Role.WHEN and w.means == "year" for w in part.before)
+            return any(w.role is Role.WHEN and w.meaning == "year" for w in part.before)
         return is_total(part) and self._kinds_of(scope.owner) in single_kinds
 
     def _kinds_of(self, names: Sequence[str]) -> frozenset[str]:
@@ -309,18 +313,18 @@ class LineReader:
         """
         is_bare = all(word.role in _CONTENTLESS_ROLES for word in part.own)
         is_bare &= not things_classified_by(
-            (w.means for w in part.own if w.role is Role.NAME), self.names
+            (w.meaning for w in part.own if w.role is Role.NAME), self.names
         )
         return self.topic if is_bare else part.own
 
     def _meanings(self, part: ClausePart, content_words: Sequence[Word]) -> frozenset[str]:
         is_unclear = content_words is self.topic and unknown_modifiers(content_words)
-        meanings = says_of(content_words) | office_count_marker(self.text, part.slot)
+        meanings = meanings_of(content_words) | office_count_marker(self.text, part.slot)
         meanings |= frozenset([UNCLEAR] * bool(is_unclear))
         return inherit_list_verb(self.text, part, self.last, meanings)
 
     def _earlier(self, part: ClausePart) -> tuple[frozenset[str], ...]:
-        shared = (says_of(part.shared),) if part.shared else ()
+        shared = (meanings_of(part.shared),) if part.shared else ()
         whole = (self.whole,) if self.whole else ()
         return (*shared, *whole, *self.earlier_topics)
 

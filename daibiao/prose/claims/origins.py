@@ -45,13 +45,13 @@ def without_origins(
         if word.role is not Role.NAME:
             yield word
             continue
-        if persons_in([word.means], names):
-            last, is_named = [word.means], True
-        elif _PLACES & kinds_of_name(word.means, names):
+        if persons_in([word.meaning], names):
+            last, is_named = [word.meaning], True
+        elif _PLACES & kinds_of_name(word.meaning, names):
             if _is_origin(text, words[number:], names) or (
                 last and _OCCUPATION.match(text, word.end)
             ):
-                yield replace(word, role=Role.IDLE, means="")
+                yield replace(word, role=Role.IDLE, meaning="")
                 continue
             # 代表何槐花在甲村走访8户次，在乙村走访2户次: she in both
             if not is_named and (
@@ -69,7 +69,7 @@ def _is_origin(text: str, words: Sequence[Word], names: Names) -> bool:
     for word in others:
         if word.role is Role.NAME:
             return (
-                bool(persons_in([word.means], names))
+                bool(persons_in([word.meaning], names))
                 and word.start - place.end <= _MAX_NAME_DISTANCE
             )
         if word.role in _BOUNDARY_ROLES or word.role not in _LINKING_ROLES:

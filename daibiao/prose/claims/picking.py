@@ -28,7 +28,7 @@ def selecting_acts(text: str, part: ClausePart) -> frozenset[str]:
     # 有2条查摆问题: all of them were
     first = next((n for n, word in enumerate(words) if word.role is Role.THING), 0)
     return frozenset(
-        w.means
+        w.meaning
         for w in words[first:]
-        if is_some and w.role is Role.ACT and w.means not in _ATTENDANCE_ACTS
+        if is_some and w.role is Role.ACT and w.meaning not in _ATTENDANCE_ACTS
     )

@@ -74,7 +74,7 @@ def resolve_demonstrative(
     Return the word itself if no owner is of its kind, and () if there is no such word.
     """
     for word in words:
-        if word.means == THAT:
+        if word.meaning == THAT:
             phrase = text[word.start : word.end]
             kinds = {named.kind for name in owner for named in names.get(name, ())}
             return owner if _KIND_BY_SUFFIX.get(phrase[-1]) in kinds else (phrase,)
@@ -83,7 +83,7 @@ def resolve_demonstrative(
 
 def has_several_owners(parts: Sequence[ClausePart]) -> bool:
     """Return whether the parts name several places, so that what follows may be of any: 化解6起."""
-    named = [{word.means for word in part.own if word.role is Role.NAME} for part in parts]
+    named = [{word.meaning for word in part.own if word.role is Role.NAME} for part in parts]
     return len({frozenset(names) for names in named if names}) > 1 and all(named)
 
 
@@ -95,15 +95,15 @@ def resolve_first_person(
     我村, and 村里 before 代表, mean the last village named, or an unknown one.
     """
     if owner:
-        return [word for word in words if word.means not in _ME]
+        return [word for word in words if word.meaning not in _ME]
     rewritten, village = list[Word](), f"我{_VILLAGE}"
     for word in words:
-        if any(named.kind == "village" for named in names.get(word.means, ())):
-            village = word.means
+        if any(named.kind == "village" for named in names.get(word.meaning, ())):
+            village = word.meaning
         is_ours = _OUR_VILLAGE.search(text, max(0, word.start - _CONTEXT_LENGTH), word.end)
         is_ours = is_ours if word.role is not Role.NAME else None
         is_one = is_ours or _VILLAGES_DEPUTIES.match(text, word.start)
-        rewritten.append(replace(word, role=Role.NAME, means=village) if is_one else word)
+        rewritten.append(replace(word, role=Role.NAME, meaning=village) if is_one else word)
     return rewritten
 
 
@@ -112,16 +112,16 @@ def resolve_former_latter(words: list[Word]) -> list[Word]:
     named, rewritten = list[str](), list[Word]()
     was_referenced = False
     for word in words:
-        if word.means in _FORMER_AND_LATTER:
+        if word.meaning in _FORMER_AND_LATTER:
             was_referenced = True
             is_clear = len(named) == len(_FORMER_AND_LATTER)
             role = Role.NAME if is_clear else Role.UNKNOWN
-            meaning = named[_FORMER_AND_LATTER.index(word.means)] if is_clear else word.means
-            rewritten.append(replace(word, role=role, means=meaning))
+            meaning = named[_FORMER_AND_LATTER.index(word.meaning)] if is_clear else word.meaning
+            rewritten.append(replace(word, role=role, meaning=meaning))
             continue
         if word.role is Role.NAME:
-            named = [] if was_referenced else [name for name in named if name != word.means]
-            named.append(word.means)
+            named = [] if was_referenced else [name for name in named if name != word.meaning]
+            named.append(word.meaning)
             was_referenced = False
         rewritten.append(word)
     return rewritten
@@ -134,12 +134,12 @@ def resolve_village_home(
     places, rewritten = {*owner}, list[Word]()
     for word in words:
         if word.role is Role.NAME:
-            places.add(word.means)
+            places.add(word.meaning)
         last = rewritten[-1] if rewritten else None
         is_short = last is not None and text[last.start : last.end] in _THE_VILLAGE
         is_named = last is not None and last.role is Role.NAME  # 上滩村家站
-        near = {last.means} if last is not None and is_named else places
-        if (is_short or is_named) and last is not None and word.means == _HOME and len(near) == 1:
+        near = {last.meaning} if last is not None and is_named else places
+        if (is_short or is_named) and last is not None and word.meaning == _HOME and len(near) == 1:
             home = next((p + of for p in near for of in _HOMES if p + of in names), "")
             is_village = any(named.kind == "village" for p in near for named in names.get(p, ()))
             if home and is_village and last.end == word.start:
@@ -172,9 +172,9 @@ def find_unknown_owners(text: str, clause: Clause, owner: Sequence[str]) -> tupl
         if word.end == other.start and (named := _unknown_name(text, word, other, first))
     ]
     is_acting = is_counted and any(word.role is Role.ACT for word in words)
-    is_name = first is not None and first.role is Role.UNKNOWN and len(first.means) > 1
-    if first and is_name and (is_acting or _is_person(first.means)):
-        names.append(first.means)
+    is_name = first is not None and first.role is Role.UNKNOWN and len(first.meaning) > 1
+    if first and is_name and (is_acting or _is_person(first.meaning)):
+        names.append(first.meaning)
     return tuple(names[:1])
 
 
@@ -182,7 +182,7 @@ def _find_demonstrative(text: str, clause: Clause) -> str:
     """Return 本家 from anywhere in the clause, 该所 or 第一组 from its start, or ""."""
     for word in clause.words:
         phrase = text[word.start : word.end]
-        if word.means == THAT and (phrase.startswith(_OUR) or word is clause.words[0]):
+        if word.meaning == THAT and (phrase.startswith(_OUR) or word is clause.words[0]):
             return phrase
     group = _GROUP.match(text, clause.words[0].start, clause.end) if clause.words else None
     return group[0] if group else ""
@@ -190,14 +190,14 @@ def _find_demonstrative(text: str, clause: Clause) -> str:
 
 def _unknown_name(text: str, word: Word, other: Word, first: Word | None) -> str:
     """Return the name before 村 or an opening 代表小组, or after a deputy's title; else ""."""
-    is_place = other.means == "行政村" or (other.means in _PLACES and word is first)
-    if word.role is Role.UNKNOWN and is_place and len(word.means) > 1:  # excludes 乡村
+    is_place = other.meaning == "行政村" or (other.meaning in _PLACES and word is first)
+    if word.role is Role.UNKNOWN and is_place and len(word.meaning) > 1:  # excludes 乡村
         return text[word.start : other.end]
-    if other.role is Role.UNKNOWN and other.means.startswith(_HOME_SUFFIX):  # 农机站代表之家
+    if other.role is Role.UNKNOWN and other.meaning.startswith(_HOME_SUFFIX):  # 农机站代表之家
         return text[word.start : other.start + len(_HOME_SUFFIX)]
-    if word.means not in _TITLES or other.role is not Role.UNKNOWN:
+    if word.meaning not in _TITLES or other.role is not Role.UNKNOWN:
         return ""
-    size = next((size for size in (3, 2) if may_be_a_name(other.means[:size])), 0)
+    size = next((size for size in (3, 2) if may_be_a_name(other.meaning[:size])), 0)
     return text[word.start : other.start + size] if size else ""
 
 

@@ -22,7 +22,7 @@ from daibiao.prose.claims.pointing import (
 )
 from daibiao.prose.claims.scope import ClaimScope
 from daibiao.prose.document import parse
-from daibiao.prose.lexicon.vocabulary import NO_NAMES, NameBook, Names, Word, words_of
+from daibiao.prose.lexicon.vocabulary import NO_NAMES, NameIndex, Names, Word, words_of
 from daibiao.prose.quantities.slots import Slot
 from daibiao.prose.reported_year import Basis
 
@@ -44,7 +44,7 @@ def read_claims(
     """
     quantity_slots = parse(text).slots if slots is None else slots
     year = parse(text).reported_year(Basis.MENTIONED)
-    names = names if isinstance(names, NameBook) else NameBook(names)
+    names = names if isinstance(names, NameIndex) else NameIndex(names)
     claims: dict[int, Claim] = {}
     row_topics: list[frozenset[str]] = []
     at = previous_start = 0
@@ -89,8 +89,8 @@ def _limit_to_period(text: str, word: Word, above: ClaimScope) -> Word:
     if not above.months.startswith("1-"):
         return word
     if text.startswith("今年以来", word.start):
-        return replace(word, means=above.months)
-    return replace(word, means="unclear") if word.means == "sofar" else word
+        return replace(word, meaning=above.months)
+    return replace(word, meaning="unclear") if word.meaning == "sofar" else word
 
 
 def _is_next_row(text: str, start: int, end: int) -> bool:
@@ -100,5 +100,7 @@ def _is_next_row(text: str, start: int, end: int) -> bool:
 
 def _row_topic(row: Claim) -> frozenset[str]:
     """Return the meanings that the next row inherits, marked unclear if this row is a subset."""
-    is_subset = row.says & _NARROWING and row.says & _COUNTED
-    return row.says if row.is_of_the_town_and_year and not is_subset else row.says | {UNCLEAR}
+    is_subset = row.meanings & _NARROWING and row.meanings & _COUNTED
+    return (
+        row.meanings if row.is_of_the_town_and_year and not is_subset else row.meanings | {UNCLEAR}
+    )

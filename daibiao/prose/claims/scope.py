@@ -90,19 +90,19 @@ class ClaimScope:
     against: Against = Against.NOTHING
     owner: tuple[str, ...] = ()
     body: str = ""
-    is_said: bool = True
+    is_time_clear: bool = True
     is_owner_clear: bool = True
     subject: Subject | None = None
 
     def after(self, word: Word, year: int | None) -> ClaimScope:
         """Return the scope after one word; `year` is the reported year, if known."""
         if word.role is Role.WHEN:
-            return self._with_time(word.means, year)
+            return self._with_time(word.meaning, year)
         if word.role is Role.MOOD:
             # an aim ends with its sentence, and the plan that it is part of goes on
-            return self if self.mood is Mood.PLAN else replace(self, mood=_MOODS[word.means])
-        if word.role is Role.AGAINST and word.means in _AGAINST:
-            return replace(self, against=_AGAINST[word.means])
+            return self if self.mood is Mood.PLAN else replace(self, mood=_MOODS[word.meaning])
+        if word.role is Role.AGAINST and word.meaning in _AGAINST:
+            return replace(self, against=_AGAINST[word.meaning])
         if word.role is Role.TOWN:
             nothing = Against.NOTHING
             return replace(self, owner=(), against=nothing, is_owner_clear=True)
@@ -114,7 +114,9 @@ class ClaimScope:
         if meaning in _TIMES:
             is_known = meaning in _SEASONS and self._has_explicit_month
             return (
-                self if is_known else replace(self, time=_TIMES[meaning], months="", is_said=True)
+                self
+                if is_known
+                else replace(self, time=_TIMES[meaning], months="", is_time_clear=True)
             )
         if meaning == "sofar":
             return replace(self._with_time("year", year), mood=Mood.DONE)
@@ -124,23 +126,31 @@ class ClaimScope:
             return self._in_year(int(match[1]), year, is_since=bool(match[2]))
         against = Against.NOTHING if self.against in _PERSISTENT_BASES else self.against
         mood = Mood.DONE if self.mood is Mood.RULE else self.mood
-        return replace(self, time=Time.YEAR, months="", mood=mood, against=against, is_said=True)
+        return replace(
+            self, time=Time.YEAR, months="", mood=mood, against=against, is_time_clear=True
+        )
 
     @property
     def _has_explicit_month(self) -> bool:
         """Whether this sentence, or the heading, says in which month."""
-        return self.time is Time.PART and self.months.isdigit() and self.is_said
+        return self.time is Time.PART and self.months.isdigit() and self.is_time_clear
 
     def _with_relative_time(self, meaning: str) -> ClaimScope:
         if meaning == "then":
             is_known = self.time is Time.PART and self.months.isdigit()
-            return self if is_known else replace(self, time=Time.EVENT, months="", is_said=True)
+            return (
+                self if is_known else replace(self, time=Time.EVENT, months="", is_time_clear=True)
+            )
         if meaning == "sameyear":  # 截至三季度末，当年代表建议…
             return self if self.time is Time.PART else self._with_time("year", None)
         if meaning == "quarter":
             first, last = _month_range(self.months) if self.time is Time.PART else (0, 0)
             is_known = last - first == _QUARTER_SPAN
-            return self if is_known else replace(self, time=Time.UNCLEAR, months="", is_said=True)
+            return (
+                self
+                if is_known
+                else replace(self, time=Time.UNCLEAR, months="", is_time_clear=True)
+            )
         if meaning == "really":
             time = Time.YEAR if self.time is Time.OUTSET else self.time
             return replace(self, time=time, mood=Mood.DONE)
@@ -150,8 +160,8 @@ class ClaimScope:
     def _in_months(self, months: str) -> ClaimScope:
         """Return the scope narrowed to these months; 去年上半年 is no part of this year."""
         if self.time is Time.PAST:
-            return replace(self, is_said=True)
-        return replace(self, time=Time.PART, months=months, is_said=True)
+            return replace(self, is_time_clear=True)
+        return replace(self, time=Time.PART, months=months, is_time_clear=True)
 
     def _in_year(self, named_year: int, year: int | None, *, is_since: bool) -> ClaimScope:
         """Return the scope of a year that is named; one after the report's is its outlook."""
@@ -159,7 +169,9 @@ class ClaimScope:
             return self._with_time("year", year)
         if year is not None and named_year > year:
             return replace(self, mood=Mood.PLAN)
-        return replace(self, time=Time.YEARS if is_since else Time.PAST, months="", is_said=True)
+        return replace(
+            self, time=Time.YEARS if is_since else Time.PAST, months="", is_time_clear=True
+        )
 
     def next_clause(self) -> ClaimScope:
         """Return the next clause's scope; of the bases, only "each" carries over."""
@@ -180,7 +192,7 @@ class ClaimScope:
             owner=self.owner if keeps_owner else above.owner,
             body=above.body,
             is_owner_clear=is_clear or not keeps_owner or self.owner == above.owner,
-            is_said=(self.time, self.months) == (above.time, above.months)
+            is_time_clear=(self.time, self.months) == (above.time, above.months)
             or self.months in _NEARLY_WHOLE_YEAR,
         )
 
@@ -196,7 +208,7 @@ def apply_words(scope: ClaimScope, words: Sequence[Word], year: int | None) -> C
         is_each = is_each or (word.role is Role.AGAINST and scope.against is Against.EACH)
         if is_each and word.role is Role.WHEN:
             scope = replace(scope, against=Against.EACH)
-        if word.role is Role.WHEN and _MONTHS.fullmatch(word.means):
+        if word.role is Role.WHEN and _MONTHS.fullmatch(word.meaning):
             scope = _join_periods(scope, months) if months and scope.time is Time.PART else scope
             months = scope.months
         elif word.role not in {Role.IDLE, Role.LIST}:
@@ -221,5 +233,5 @@ def _month_range(months: str) -> tuple[int, int]:
 
 def apply_partner_body(scope: ClaimScope, words: Sequence[Word]) -> ClaimScope:
     """Add the body that the work was done with: 配合县人大开展视察2次、调研1次."""
-    bodies = [word.means for word in words if word.role is Role.BODY]
+    bodies = [word.meaning for word in words if word.role is Role.BODY]
     return replace(scope, body=bodies[0]) if bodies and not scope.body else scope

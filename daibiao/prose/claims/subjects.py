@@ -101,7 +101,7 @@ def subjects_in(text: str, start: int, end: int, words: Sequence[Word]) -> list[
     return found
 
 
-def mentioned(sentence: str) -> list[Subject]:
+def mentioned_subjects(sentence: str) -> list[Subject]:
     """Return every listed subject in the sentence, including examples."""
     named = [*_find_listed(sentence, 0, len(sentence))]
     words = words_of(sentence, 0, len(sentence)) if named else ()
@@ -134,7 +134,7 @@ def _find_other_actors(text: str, words: Sequence[Word], start: int, end: int) -
         yield Subject(match["name"], BODIES, match.start("name"))
     body = next((word for word in inside if word.role is Role.BODY), None)
     is_other = (
-        body is not None and body.means != _OWN_OFFICE and text[body.end : body.end + 1] != "、"
+        body is not None and body.meaning != _OWN_OFFICE and text[body.end : body.end + 1] != "、"
     )
     if body and is_other and _BEFORE_A_BODY.fullmatch(text, start, body.start):
         yield Subject(text[body.start : body.end], BODIES, body.start)

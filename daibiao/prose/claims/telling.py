@@ -43,7 +43,7 @@ KIND_WORDS = {
     "session": "人代会",
 }
 # For each free-text column, the thing that its values classify: 缺劳力的22户 are 联系户.
-SORTED = {
+THING_BY_COLUMN = {
     "trouble": "联系户",
     "wish": "联系户",
     "teacher": "培训",
@@ -56,8 +56,8 @@ SORTED = {
 }
 
 
-def says_of(words: Iterable[Word]) -> frozenset[str]:
-    return frozenset(word.means for word in words if word.role in CONTENT_ROLES)
+def meanings_of(words: Iterable[Word]) -> frozenset[str]:
+    return frozenset(word.meaning for word in words if word.role in CONTENT_ROLES)
 
 
 def content_of(text: str, words: Iterable[Word]) -> str:
@@ -76,15 +76,15 @@ def kinds_of_names(names: Iterable[str], index: Names) -> Iterator[str]:
 def things_classified_by(names: Iterable[str], index: Names) -> frozenset[str]:
     """Return the things classified by those names that are values of a free-text column."""
     kinds = {named.kind for name in names for named in index.get(name, ())}
-    return frozenset(thing for kind, thing in SORTED.items() if kind in kinds)
+    return frozenset(thing for kind, thing in THING_BY_COLUMN.items() if kind in kinds)
 
 
 def hints_of(text: str, part: ClausePart) -> Iterator[str]:
     """Yield evidence around the number about its owner and time."""
     yield from (_ROLE_HINTS[word.role] for word in part.before if word.role in _ROLE_HINTS)
-    hinting = (*part.before, *(word for word in part.after if word.means != "达到"))
-    yield from (w.means for w in hinting if w.role is Role.IDLE and w.means in _HINTS)
-    if any(word.role is Role.WHEN and word.means == "year" for word in part.before):
+    hinting = (*part.before, *(word for word in part.after if word.meaning != "达到"))
+    yield from (w.meaning for w in hinting if w.role is Role.IDLE and w.meaning in _HINTS)
+    if any(word.role is Role.WHEN and word.meaning == "year" for word in part.before):
         yield "今年"
     if _AMONG.match(text, part.slot.end):
         yield from ("有", "中")
@@ -92,14 +92,14 @@ def hints_of(text: str, part: ClausePart) -> Iterator[str]:
 
 def apply_owners(scope: ClaimScope, words: Sequence[Word], limit: int | None = None) -> ClaimScope:
     """Make the names among the words the owners of the following numbers."""
-    names = tuple(word.means for word in words if word.role is Role.NAME)[:limit]
+    names = tuple(word.meaning for word in words if word.role is Role.NAME)[:limit]
     return replace(scope, owner=names, is_owner_clear=True) if names else scope
 
 
 def unknown_modifiers(words: Sequence[Word]) -> tuple[str, ...]:
     """Return unknown words that modify a content word: 植树活动 is one kind of activity."""
     return tuple(
-        word.means
+        word.meaning
         for word, other in pairwise(words)
         if word.role is Role.UNKNOWN
         and other.role is not Role.UNKNOWN
@@ -108,7 +108,7 @@ def unknown_modifiers(words: Sequence[Word]) -> tuple[str, ...]:
 
 
 def unknown_words(words: Sequence[Word]) -> tuple[str, ...]:
-    return tuple(word.means for word in words if word.role is Role.UNKNOWN)
+    return tuple(word.meaning for word in words if word.role is Role.UNKNOWN)
 
 
 def meaningful_fillers(text: str, part: ClausePart) -> tuple[str, ...]:
@@ -122,7 +122,7 @@ def meaningful_fillers(text: str, part: ClausePart) -> tuple[str, ...]:
         for word in part.own
         if word.role is Role.IDLE
         and (
-            word.means in _MEANINGFUL_FILLERS
+            word.meaning in _MEANINGFUL_FILLERS
             or (is_subset and word.start >= part.slot.end and word.end > word.start + 1)
         )
     ]
@@ -132,7 +132,7 @@ def meaningful_fillers(text: str, part: ClausePart) -> tuple[str, ...]:
 def universal_quantifiers(text: str, part: ClausePart) -> Iterator[str]:
     """Yield the words after the number that mean "all of them": 6件实事已全部完工."""
     words = [text[word.start : word.end] for word in part.after]
-    is_done = any(word.role is Role.ACT and word.means != "编入" for word in part.after)
+    is_done = any(word.role is Role.ACT and word.meaning != "编入" for word in part.after)
     yield from (word[:2] for word in words if is_done and word.startswith(_ALL))
     # 查摆的10个问题已整改到位
     is_of_all = text.endswith("的", 0, part.slot.start) and _ALREADY.match(text, part.slot.end)
@@ -152,7 +152,7 @@ def is_source(text: str, clause: Clause) -> bool:
 
 def is_total(part: ClausePart) -> bool:
     """Return whether the number is a total: 全年支出4.1万元, 共收集意见31条."""
-    meanings = {(word.role, word.means) for word in part.before}
+    meanings = {(word.role, word.meaning) for word in part.before}
     return bool(meanings & _TOTAL_MARKERS)
 
 

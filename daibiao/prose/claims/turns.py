@@ -18,7 +18,7 @@ _COLLECTIVE_REFERENCE = re.compile(
 
 def latest_names(clause: Clause, before: tuple[str, ...]) -> tuple[str, ...]:
     """Return the clause's names, or `before` if it has none."""
-    named = tuple(dict.fromkeys(w.means for w in clause.words if w.role is Role.NAME))
+    named = tuple(dict.fromkeys(w.meaning for w in clause.words if w.role is Role.NAME))
     return named or before
 
 

@@ -45,7 +45,7 @@ _YEARS = re.compile("(?<![比较与同])去年|今年|(?<![比较与同提以之
 _SHIFTED = {"前年": "去年", "去年": "今年", "今年": "明年"}
 
 
-def as_in_its_year(text: str) -> str:
+def shift_relative_years(text: str) -> str:
     """Return the text as if written within the reported year; offsets are unchanged."""
     if not _is_written_next_year(text):
         return text

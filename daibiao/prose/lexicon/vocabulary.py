@@ -94,7 +94,7 @@ class Word:
     start: int
     end: int
     role: Role
-    means: str
+    meaning: str
 
 
 @dataclass(frozen=True, slots=True)
@@ -139,7 +139,7 @@ _LENGTHS = lengths_of(KNOWN)
 _SHORTENED = frozenset({"市人大代表", "县人大代表", "镇人大代表", "乡人大代表"})
 
 
-class NameBook(dict[str, tuple[Named, ...]]):
+class NameIndex(dict[str, tuple[Named, ...]]):
     """Names with a prefix index, for lookup at every offset of a text."""
 
     @cached_property
@@ -149,7 +149,7 @@ class NameBook(dict[str, tuple[Named, ...]]):
 
 def words_of(text: str, start: int, end: int, names: Names = NO_NAMES) -> list[Word]:
     """Return the words of `text[start:end]`; adjacent unknown characters form one word."""
-    lengths = (names if isinstance(names, NameBook) else NameBook(names)).lengths
+    lengths = (names if isinstance(names, NameIndex) else NameIndex(names)).lengths
     prematched = {word.start: word for word in _titles(text, start, end, names, lengths)}
     prematched |= {word.start: word for word in _remarks(text, start, end)}
     prematched |= {word.start: word for word in _expanded_names(text, start, end, names)}
@@ -163,7 +163,7 @@ def words_of(text: str, start: int, end: int, names: Names = NO_NAMES) -> list[W
             word = Word(at, at + 1, Role.UNKNOWN, text[at])
         at = word.end
         _append_word(words, word)
-    known = [word for word in words if word.role is not Role.UNKNOWN or word.means]
+    known = [word for word in words if word.role is not Role.UNKNOWN or word.meaning]
     known = [_ignore_compared_town(text, word) for word in known]
     # a line may hold nothing but a space
     return [
@@ -174,7 +174,7 @@ def words_of(text: str, start: int, end: int, names: Names = NO_NAMES) -> list[W
 def _ignore_compared_town(text: str, word: Word) -> Word:
     """Turn the town into filler where it is only the benchmark of a comparison."""
     is_benchmark = word.role is Role.TOWN and text.endswith(_COMPARISON_VERBS, 0, word.start)
-    return replace(word, role=Role.IDLE, means="") if is_benchmark else word
+    return replace(word, role=Role.IDLE, meaning="") if is_benchmark else word
 
 
 def _disambiguate(text: str, word: Word, following: Word | None) -> Word:
@@ -185,17 +185,17 @@ def _disambiguate(text: str, word: Word, following: Word | None) -> Word:
     """
     is_next = following is not None and following.start == word.end
     if is_next and following and _is_classifier(text, word, following):
-        return replace(word, role=Role.UNKNOWN, means=text[word.start : word.end])
-    if word.means != "will":
+        return replace(word, role=Role.UNKNOWN, meaning=text[word.start : word.end])
+    if word.meaning != "will":
         return word
     is_object = following is not None and following.role in _OBJECTS
-    return replace(word, role=Role.IDLE if is_object else Role.MOOD, means="plan")
+    return replace(word, role=Role.IDLE if is_object else Role.MOOD, meaning="plan")
 
 
 def _is_classifier(text: str, word: Word, following: Word) -> bool:
-    if word.means == _CLASSIFYING_FILLER:
+    if word.meaning == _CLASSIFYING_FILLER:
         return following.role is Role.THING
-    if word.means not in _SETTINGS or following.means not in _CLASSIFIABLE_EVENTS:
+    if word.meaning not in _SETTINGS or following.meaning not in _CLASSIFIABLE_EVENTS:
         return False
     return (
         not text.endswith(_LOCATIVE_PREFIXES, 0, word.start)
@@ -285,7 +285,7 @@ def _word_at(text: str, at: int, end: int, names: Names, name_lengths: Lengths) 
 def _append_word(words: list[Word], word: Word) -> None:
     """Append the word, merging adjacent unknown characters."""
     last = words[-1] if words else None
-    if last and word.role is last.role is Role.UNKNOWN and last.means and word.means:
-        words[-1] = Word(last.start, word.end, Role.UNKNOWN, last.means + word.means)
+    if last and word.role is last.role is Role.UNKNOWN and last.meaning and word.meaning:
+        words[-1] = Word(last.start, word.end, Role.UNKNOWN, last.meaning + word.meaning)
     else:
         words.append(word)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from daibiao.prose.tidying.tidy import tidied
+from daibiao.prose.tidying.tidy import tidy_text
 
 FULL = "镇人大主席团组织代表深入选区，听取群众的意见"
 PAGE = f"{FULL}\n{FULL}\n{FULL}\n"
@@ -56,23 +56,23 @@ STAY = [
 
 @pytest.mark.parametrize(("given", "meant"), PUT_RIGHT, ids=range(len(PUT_RIGHT)))
 def test_repairs_are_idempotent(given: str, meant: str) -> None:
-    assert tidied(given).text == meant
-    assert tidied(meant).is_as_given
+    assert tidy_text(given).text == meant
+    assert tidy_text(meant).is_as_given
 
 
 @pytest.mark.parametrize("given", STAY, ids=range(len(STAY)))
 def test_meaningful_formatting_is_preserved(given: str) -> None:
-    assert tidied(given).text == given
+    assert tidy_text(given).text == given
 
 
 def test_a_heading_that_fills_its_line_stays_one() -> None:
     heading = "（二）盯住群众关切的事情，在跟踪问效上下功夫"
-    assert tidied(f"{heading}\n{PAGE}和建议。").text == f"{heading}\n{FULL * 3}和建议。"
+    assert tidy_text(f"{heading}\n{PAGE}和建议。").text == f"{heading}\n{FULL * 3}和建议。"
 
 
 def test_offsets_map_in_both_directions() -> None:
     given = "　　会上, 接待选民 45\n人次。\n视察２次。"
-    tidy = tidied(given)
+    tidy = tidy_text(given)
     for meant, typed in (("45人次", "45\n人次"), ("2次", "２次"), ("会上", "会上")):
         start = tidy.text.index(meant)
         first, last = tidy.back(start, start + len(meant))
@@ -81,5 +81,5 @@ def test_offsets_map_in_both_directions() -> None:
 
 
 def test_every_change_but_indents_gets_a_notice() -> None:
-    assert tidied("　　开会4次,视察 2 次。").done == ("半角标点改为全角1处", "删去多余的空格2处")
-    assert tidied("　　开会4次。").done == ()
+    assert tidy_text("　　开会4次,视察 2 次。").done == ("半角标点改为全角1处", "删去多余的空格2处")
+    assert tidy_text("　　开会4次。").done == ()

@@ -67,7 +67,7 @@ class Tidied:
 
 
 @lru_cache(4)
-def tidied(given: str) -> Tidied:
+def tidy_text(given: str) -> Tidied:
     text, counts = given, Counter[str]()
     offsets: Sequence[int] = range(len(given))
     for step, notice in _STEPS:

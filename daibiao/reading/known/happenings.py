@@ -26,7 +26,7 @@ def gist(title: str) -> str:
     return _FILLERS.sub("", bare) or bare
 
 
-def alike(title: str, other: str) -> bool:
+def are_similar_titles(title: str, other: str) -> bool:
     """Return whether two titles may name the same event."""
     a, b = gist(title), gist(other)
     return bool(a and b) and (a in b or b in a)
@@ -47,13 +47,13 @@ def session_number(title: str) -> tuple[int, int] | None:
     return (int(to_number(match[1]) or 0), int(to_number(match[2]) or 0)) if match else None
 
 
-class Happenings:
+class EventLookup:
     """The events of one township, new ones of this import included."""
 
     def __init__(self, events: Iterable[Event] = ()) -> None:
         self._by_day: dict[date | None, list[Event]] = defaultdict(list)
         self._by_number: dict[tuple[int, int], list[Event]] = defaultdict(list)
-        self.already_told: set[tuple[int, str]] = set()
+        self.already_recorded: set[tuple[int, str]] = set()
         for event in events:
             self.add(event)
 
@@ -85,7 +85,7 @@ class Happenings:
 
     def titled(self, day: date | None, title: str, *kinds: EventKind) -> Event | None:
         """Return the day's event with a similar title, preferring an exact match, or None."""
-        same = [event for event in self.on(day, *kinds) if alike(event.title, title)]
+        same = [event for event in self.on(day, *kinds) if are_similar_titles(event.title, title)]
         exact = [event for event in same if plain(event.title) == plain(title)]
         events = exact or same
         return events[0] if events else None

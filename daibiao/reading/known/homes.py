@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterable
 
 from daibiao.places.models import Home, HomeLevel
-from daibiao.reading.known.spelling import Near, plain
+from daibiao.reading.known.spelling import SimilarNames, plain
 from daibiao.reading.known.villages import core as village_core
 
 _GENERIC_WORDS = re.compile(
@@ -101,7 +101,7 @@ class Homes:
         if not within and len(bare) >= MIN_PARTIAL_NAME_LENGTH:  # 恒泉合作社 is 恒泉果品合作社
             within = [h for core, h in self._by_core.items() if _is_abbreviation(core, bare)]
         if not within and bare not in self._villages:
-            near = Near(self._by_core).to(bare)
+            near = SimilarNames(self._by_core).to(bare)
             within = [self._by_core[c] for c in near]
         return within[0] if len(within) == 1 else None
 

@@ -10,7 +10,7 @@ from dataclasses import dataclass
 
 from daibiao.people.models import Person
 from daibiao.places.models import Village
-from daibiao.reading.known.spelling import Near, plain
+from daibiao.reading.known.spelling import SimilarNames, plain
 
 
 @dataclass(frozen=True, slots=True)
@@ -62,14 +62,14 @@ def _is_namesake(a: Person, b: Person) -> bool:
     return birth and (sex or phone)
 
 
-def tells_age(note: str) -> bool:
+def is_age_note(note: str) -> bool:
     """Return whether a name's note distinguishes namesakes by age: 王丽娟（大）."""
     return bool(_ELDER.fullmatch(note) or _YOUNGER.fullmatch(note))
 
 
 def _by_age(persons: list[Person], note: str) -> list[Person]:
     """Return the elder or the younger of one name, where the roster says when each was born."""
-    if not tells_age(note):
+    if not is_age_note(note):
         return []
     first, *others = sorted(persons, key=lambda person: person.birth)
     births = [first.birth, *(person.birth for person in others)]
@@ -84,7 +84,7 @@ class People:
     def __init__(self, persons: Iterable[Person] = ()) -> None:
         self._by_name: dict[str, list[Person]] = defaultdict(list)
         self._by_id_number: dict[str, Person] = {}
-        self._near = Near()
+        self._near = SimilarNames()
         self.groups: dict[int, set[str]] = defaultdict(set)
         for person in persons:
             self.add(person)

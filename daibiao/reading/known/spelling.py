@@ -23,7 +23,7 @@ def wildcard_variants(name: str) -> Iterator[str]:
         yield f"{name[:place]}?{name[place + 1 :]}"
 
 
-class Near:
+class SimilarNames:
     """Finds the names that differ from a given one in exactly one character."""
 
     def __init__(self, names: Iterable[str] = ()) -> None:

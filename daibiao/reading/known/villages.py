@@ -8,7 +8,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 
 from daibiao.places.models import Village
-from daibiao.reading.known.spelling import Near, plain
+from daibiao.reading.known.spelling import SimilarNames, plain
 
 _TAIL = re.compile(
     r"(村民委员会|村委会|居民委员会|居委会|党支部|党总支|党群服务中心|行政村|社区|村)+$"
@@ -48,7 +48,7 @@ class Villages:
             short if cores[short := core(v.name)] == 1 else plain(v.name): v for v in self.all
         }
         self._communities = [v for v in self.all if v.name.endswith(_COMMUNITY)]
-        self._near = Near(self._by_core)
+        self._near = SimilarNames(self._by_core)
         self._cache: dict[str, FoundVillage] = {}
 
     def find(self, text: str) -> FoundVillage:

@@ -4,16 +4,16 @@ from __future__ import annotations
 
 import datetime as dt
 
-from daibiao.reading.books import by_code
-from daibiao.reading.cells import reader
+from daibiao.reading.books import schemas_by_code
+from daibiao.reading.cells import cell_parser_for
 from daibiao.reading.terms import resolve_deadline
 from daibiao.reading.yes_or_no import yes_no_parser
 
 
 def test_a_count_of_resolutions_gives_unnamed_items() -> None:
-    field = by_code()["G08"].field("resolutions")
+    field = schemas_by_code()["G08"].field("resolutions")
     assert field is not None
-    read = reader(field)
+    read = cell_parser_for(field)
     answer = read("3")
     assert len(answer.value) == 3
     assert answer.flaw == "without_names"
@@ -25,9 +25,9 @@ def test_a_count_of_resolutions_gives_unnamed_items() -> None:
 
 
 def test_an_opinion_is_not_read_as_a_count() -> None:
-    field = by_code()["G13"].field("content")
+    field = schemas_by_code()["G13"].field("content")
     assert field is not None
-    assert reader(field)("3").flaw == ""
+    assert cell_parser_for(field)("3").flaw == ""
 
 
 def test_a_deadline_runs_from_the_handover_date() -> None:
@@ -46,9 +46,10 @@ def test_only_a_known_payer_implies_a_wage() -> None:
 
 
 def test_a_finished_stage_is_not_full_progress() -> None:
-    field = by_code()["G21"].field("progress")
+    field = schemas_by_code()["G21"].field("progress")
     assert field is not None
     values = [
-        reader(field)(text).value for text in ("主体完成", "招标工作已完成", "主体完成，已竣工")
+        cell_parser_for(field)(text).value
+        for text in ("主体完成", "招标工作已完成", "主体完成，已竣工")
     ]
     assert values == [None, None, 100]

@@ -6,8 +6,8 @@ from datetime import date
 
 import pytest
 
-from daibiao.reading.books import kind_of
-from daibiao.reading.days import Days
+from daibiao.reading.books import register_schema
+from daibiao.reading.days import DateCellReader
 from daibiao.reading.judging import Flaw
 from daibiao.reading.lines import Line
 from daibiao.reading.years import YearGuide
@@ -16,7 +16,7 @@ from daibiao.reading.years import YearGuide
 @pytest.mark.parametrize("raw", ["3月5日", "2025.3.5", "2月29日", "3月", date(2025, 3, 5), "待定"])
 @pytest.mark.parametrize("name", ["received_on", "resulted_on"])
 def test_a_repeated_cell_gives_the_same_date(name: str, raw: object) -> None:
-    days, field = Days("received_on", YearGuide(2025)), kind_of("G13").field(name)
+    days, field = DateCellReader("received_on", YearGuide(2025)), register_schema("G13").field(name)
     assert field is not None
     first, second = Line("G13", 4, {}, {}), Line("G13", 5, {}, {})
     flaw = days.read(first, field, raw, {})

@@ -7,8 +7,8 @@ from pathlib import Path
 import pytest
 
 from daibiao.reading import words
-from daibiao.reading.choosing import choose, yes_no
-from daibiao.reading.guessing import guess, leading_code, rank
+from daibiao.reading.choosing import match_choice_codes, parse_yes_no
+from daibiao.reading.guessing import guess_choice, leading_code, rank_choices
 
 
 def test_leave_one_out_guesses_are_rarely_wrong() -> None:
@@ -18,7 +18,9 @@ def test_leave_one_out_guesses_are_rarely_wrong() -> None:
         for line in path.read_text(encoding="utf-8").splitlines()[1:]:
             code, word, seen = line.split("\t")
             if path.stem != "YesNo" and "{" not in word and seen != "usual" and len(word) > 1:
-                guessed = leading_code(rank(path.stem, word, without=words.plain_cell(word)))
+                guessed = leading_code(
+                    rank_choices(path.stem, word, without=words.plain_cell(word))
+                )
                 right += guessed == code
                 wrong += guessed not in (code, None)
     assert wrong <= 0.03 * (right + wrong)
@@ -34,33 +36,33 @@ def test_leave_one_out_guesses_are_rarely_wrong() -> None:
     ],
 )
 def test_a_clearly_similar_word_is_guessed(name: str, word: str, code: str) -> None:
-    assert guess(name, word) == code
+    assert guess_choice(name, word) == code
 
 
 @pytest.mark.parametrize("word", ["", "甲乙丙丁", "一" * 40])
 def test_a_dissimilar_word_is_not_guessed(word: str) -> None:
-    assert guess("Route", word) is None
+    assert guess_choice("Route", word) is None
 
 
 def test_conflicting_embedded_words_are_resolved() -> None:
-    assert choose("Topic", "卫生医疗") == ("health",)
-    assert choose("Topic", "环境卫生类") == ("environment",)
+    assert match_choice_codes("Topic", "卫生医疗") == ("health",)
+    assert match_choice_codes("Topic", "环境卫生类") == ("environment",)
 
 
 def test_bracketed_text_is_matched() -> None:
-    assert choose("Outcome", "已化解（书面）") == ("written",)
-    assert choose("Outcome", "调解成功（口头协议）") == ("oral",)
+    assert match_choice_codes("Outcome", "已化解（书面）") == ("written",)
+    assert match_choice_codes("Outcome", "调解成功（口头协议）") == ("oral",)
 
 
 def test_a_negated_word_does_not_match() -> None:
     for text in ("未能解决", "无法全部解决到位", "已解决资金问题，正在施工"):
-        assert choose("Result", text) != ("closed",), text
-    assert choose("HomeState", "尚未启用") == ("planned",)
+        assert match_choice_codes("Result", text) != ("closed",), text
+    assert match_choice_codes("HomeState", "尚未启用") == ("planned",)
 
 
 def test_finished_differs_from_in_progress() -> None:
-    assert choose("Outcome", "正在化解") == ("open",)
-    assert choose("Outcome", "已化解") == ()
+    assert match_choice_codes("Outcome", "正在化解") == ("open",)
+    assert match_choice_codes("Outcome", "已化解") == ()
 
 
 @pytest.mark.parametrize(
@@ -68,4 +70,4 @@ def test_finished_differs_from_in_progress() -> None:
     [("闭会期间提出", False), ("会议期间", True), ("未入围", False), ("？", None)],
 )
 def test_yes_and_no_are_known_inside_longer_words(word: str, answer: bool | None) -> None:  # noqa: FBT001
-    assert yes_no(word) is answer
+    assert parse_yes_no(word) is answer

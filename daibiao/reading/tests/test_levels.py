@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from daibiao.reading.choosing import levels
+from daibiao.reading.choosing import parse_congress_levels
 
 
 @pytest.mark.parametrize(
@@ -23,4 +23,4 @@ from daibiao.reading.choosing import levels
     ],
 )
 def test_the_province_is_a_level_only_where_it_names_a_seat(text: str, codes: str) -> None:
-    assert levels(text) == tuple(codes.split())
+    assert parse_congress_levels(text) == tuple(codes.split())

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from daibiao.reading.books import kinds
-from daibiao.reading.colloquial import answered
-from daibiao.reading.likeness import NEAR, bones, fields_like
+from daibiao.reading.books import register_schemas
+from daibiao.reading.colloquial import formalize_heading
+from daibiao.reading.likeness import MIN_HEADING_SIMILARITY, fields_like, heading_skeleton
 
 
 @pytest.mark.parametrize(
@@ -20,29 +20,29 @@ from daibiao.reading.likeness import NEAR, bones, fields_like
     ],
 )
 def test_synonyms_have_the_same_skeleton(word: str, other: str) -> None:
-    assert bones(word) == bones(other)
+    assert heading_skeleton(word) == heading_skeleton(other)
 
 
 def test_a_shared_suffix_scores_above_a_shared_prefix() -> None:
     whole, begun = (fields_like(word, "G12") for word in ("与代表面商日期", "面商日期记载"))
     assert whole["consulted_on"] > begun["consulted_on"] > 0
-    assert whole.get("replied_on", 0) < NEAR
+    assert whole.get("replied_on", 0) < MIN_HEADING_SIMILARITY
 
 
 @pytest.mark.parametrize("heading", ["天气", "备用", "颜色"])
 def test_an_unrelated_heading_matches_no_field(heading: str) -> None:
-    assert not any(fields_like(heading, kind.code) for kind in kinds())
+    assert not any(fields_like(heading, kind.code) for kind in register_schemas())
 
 
 def test_a_generic_head_noun_is_no_evidence() -> None:
-    assert not any(fields_like("涨潮时间", kind.code) for kind in kinds())
-    assert fields_like("所到地点", "G15")["event__place"] >= NEAR
+    assert not any(fields_like("涨潮时间", kind.code) for kind in register_schemas())
+    assert fields_like("所到地点", "G15")["event__place"] >= MIN_HEADING_SIMILARITY
 
 
 def test_a_due_date_never_matches_a_completion_date() -> None:
-    assert fields_like("实际答复日期", "G12")["replied_on"] >= NEAR
+    assert fields_like("实际答复日期", "G12")["replied_on"] >= MIN_HEADING_SIMILARITY
     assert "replied_on" not in fields_like("要求答复日期", "G12")
-    assert fields_like("要求答复日期", "G12").get("due_on", 0) >= NEAR
+    assert fields_like("要求答复日期", "G12").get("due_on", 0) >= MIN_HEADING_SIMILARITY
 
 
 def test_a_heading_may_be_a_question() -> None:
@@ -57,5 +57,5 @@ def test_a_heading_may_be_a_question() -> None:
         "交给谁办",
     ]
     meant = ["改完时间", "户主", "研究内容", "人数", "地点", "牵头人", "完成情况", "办理单位"]
-    assert [answered(word) for word in asked] == meant
-    assert answered("没有") == "没有"
+    assert [formalize_heading(word) for word in asked] == meant
+    assert formalize_heading("没有") == "没有"

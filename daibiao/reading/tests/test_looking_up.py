@@ -9,7 +9,7 @@ import pytest
 from daibiao.events.models import Event, EventKind
 from daibiao.people.models import Person
 from daibiao.places.models import Home, HomeLevel, Village
-from daibiao.reading.known.happenings import Happenings, alike, is_congress
+from daibiao.reading.known.happenings import EventLookup, are_similar_titles, is_congress
 from daibiao.reading.known.homes import Homes
 from daibiao.reading.known.people import People, PersonHints
 from daibiao.reading.known.villages import Villages
@@ -151,8 +151,8 @@ def test_the_same_name_in_another_village_is_another_person() -> None:
     ],
 )
 def test_differently_worded_titles_match_one_event(title: str, other: str) -> None:
-    assert alike(title, other)
-    assert not alike(title, "拱棚辣椒栽培")
+    assert are_similar_titles(title, other)
+    assert not are_similar_titles(title, "拱棚辣椒栽培")
 
 
 def test_a_presidium_meeting_is_not_a_session() -> None:
@@ -167,7 +167,7 @@ def test_a_session_is_known_by_its_number_where_nobody_wrote_the_day() -> None:
         title="青山镇第十九届人民代表大会第五次会议",
         held_on=date(2025, 1, 15),
     )
-    known = Happenings([held])
+    known = EventLookup([held])
     assert known.attended(None, "十九届人大5次会议") is held
     assert known.attended(None, "第十九届人大第六次会议") is None
     assert known.attended(None, "第十九届人大主席团第五次会议") is None

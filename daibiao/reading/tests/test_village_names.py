@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from daibiao.reading.village_names import village
+from daibiao.reading.village_names import normalize_village_name
 
 
 @pytest.mark.parametrize(
@@ -22,13 +22,13 @@ from daibiao.reading.village_names import village
     ],
 )
 def test_committee_group_and_district_are_no_part_of_the_name(written: str) -> None:
-    assert village(written) == "柏岭村"
+    assert normalize_village_name(written) == "柏岭村"
 
 
 def test_a_residents_committee_leaves_the_name_of_its_community() -> None:
-    assert village("东街社区居委会") == "东街社区"
-    assert village("东街居民委员会") == "东街"
+    assert normalize_village_name("东街社区居委会") == "东街社区"
+    assert normalize_village_name("东街居民委员会") == "东街"
 
 
 def test_a_district_that_names_no_village_stays() -> None:
-    assert village("第2选区") == "第2选区"
+    assert normalize_village_name("第2选区") == "第2选区"

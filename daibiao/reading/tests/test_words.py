@@ -61,9 +61,9 @@ import os, django
 os.environ.setdefault("DJANGO_SETTINGS_MODULE", "daibiao.settings")
 django.setup()
 import daibiao.entries.cleaning
-from daibiao.reading.books import kind_of
+from daibiao.reading.books import register_schema
 from daibiao.reading import words
-kind_of("G13")
+register_schema("G13")
 assert words.table.cache_info().currsize <= 2, words.table.cache_info()
 """
     subprocess.run([sys.executable, "-c", program], check=True)  # noqa: S603

@@ -15,7 +15,7 @@ from daibiao.people.models import Mandate, Person
 from daibiao.places.models import Township, Village
 from daibiao.registers.actions import save_new
 from daibiao.registers.author import Author, NotAllowed
-from daibiao.registers.checking import check
+from daibiao.registers.checking import validate_row
 from daibiao.supervision.kinds.appraisals import Appraisal
 
 HERE = Township(pk=1, code="here", name="青山镇")
@@ -35,7 +35,7 @@ def appraisal(**more: object) -> Appraisal:
     ],
 )
 def test_a_right_row_passes(row: Appraisal) -> None:
-    check(row)
+    validate_row(row)
 
 
 @pytest.mark.parametrize(
@@ -53,17 +53,17 @@ def test_a_right_row_passes(row: Appraisal) -> None:
 )
 def test_a_wrong_row_is_refused_with_a_reason(row: Appraisal, word: str) -> None:
     with pytest.raises(ValidationError, match=word):
-        check(row)
+        validate_row(row)
 
 
 def test_a_mandate_does_not_end_before_it_starts() -> None:
     person = Person(pk=1, township=HERE, name="王春生")
     row = Mandate(person=person, level="township", started_on=date(2025, 1, 2))
     row.ended_on = date(2025, 1, 2)
-    check(row)
+    validate_row(row)
     row.ended_on = date(2025, 1, 1)
     with pytest.raises(ValidationError, match="终止时间不能早于任职时间"):
-        check(row)
+        validate_row(row)
 
 
 @pytest.mark.django_db

@@ -8,7 +8,7 @@ from __future__ import annotations
 import re
 from dataclasses import replace
 
-from daibiao.prose.claims.telling import says_of
+from daibiao.prose.claims.telling import meanings_of
 from daibiao.prose.lexicon.vocabulary import THINGS, Names, words_of
 from daibiao.reports.fitting.bound import Binding
 from daibiao.reports.fitting.one_claim import bind_claim
@@ -26,10 +26,10 @@ def bind_all_done(text: str, binding: Binding, names: Names, before: Binding | N
     match = match or (_ALREADY.match(text, binding.slot.end) if claim and claim.left else None)
     if claim is None or match is None or not _ALL_WORDS.issuperset(claim.left):
         return binding
-    acts = says_of(words_of(text, *match.span("done"), names)) - THINGS
+    acts = meanings_of(words_of(text, *match.span("done"), names)) - THINGS
     plain = replace(claim, left=())
-    whole = bind_claim(replace(plain, says=claim.says - acts), names, before)
-    done = bind_claim(replace(plain, says=claim.says & THINGS | acts), names, before)
+    whole = bind_claim(replace(plain, meanings=claim.meanings - acts), names, before)
+    done = bind_claim(replace(plain, meanings=claim.meanings & THINGS | acts), names, before)
     codes = whole.figure or "", done.figure or ""
     registers = {code.partition(".")[0] for code in codes}
     if all(codes) and codes[0] != codes[1] and len(registers) == 1 and "@" not in "".join(codes):

@@ -15,7 +15,7 @@ _TARGET_MOODS = frozenset({Mood.RULE, Mood.AIM, Mood.PLAN})
 def inherit_target_terms(claim: Claim, last: Binding | None) -> Claim:
     """Give a bare 完成 claim the terms of the target before it."""
     target = last.claim if last else None
-    if target is None or claim.says != _DONE or target.slot.unit != claim.slot.unit:
+    if target is None or claim.meanings != _DONE or target.slot.unit != claim.slot.unit:
         return claim
     is_target = target.scope.mood in _TARGET_MOODS or target.scope.against is Against.LEAST
-    return replace(claim, says=target.says) if is_target and not target.left else claim
+    return replace(claim, meanings=target.meanings) if is_target and not target.left else claim

@@ -7,16 +7,16 @@ from dataclasses import replace
 
 from daibiao.prose.document import parse
 from daibiao.prose.lexicon.vocabulary import NO_NAMES, Names
-from daibiao.prose.tidying.tidy import Tidied, tidied
+from daibiao.prose.tidying.tidy import Tidied, tidy_text
 from daibiao.reports.binding.bind import bind
 from daibiao.reports.fitting.bound import Binding
 
 
-def bound_in(
+def bind_original(
     text: str, names: Names = NO_NAMES, normalize: Callable[[str], str] = str
 ) -> tuple[Binding, ...]:
     """Return one binding per slot, with offsets into `text`."""
-    tidy = tidied(text)
+    tidy = tidy_text(text)
     normalized = normalize(tidy.text)
     bindings = bind(normalized, parse(normalized).slots, names)
     return (

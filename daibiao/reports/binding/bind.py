@@ -15,7 +15,7 @@ from daibiao.lib.lazy_regex import lazy_re
 from daibiao.prose.claims.claim import Claim
 from daibiao.prose.claims.reader import read_claims
 from daibiao.prose.claims.scope import Against, Mood
-from daibiao.prose.lexicon.afterwards import as_in_its_year
+from daibiao.prose.lexicon.afterwards import shift_relative_years
 from daibiao.prose.lexicon.vocabulary import NO_NAMES, THINGS, Names
 from daibiao.prose.quantities.slots import Slot
 from daibiao.prose.segmentation import strokes_to_stops
@@ -73,7 +73,7 @@ def bind(text: str, slots: Sequence[Slot], names: Names = NO_NAMES) -> tuple[Bin
     `names` are the town's places and people; its own category words are tried only for slots that
     stay open without them.
     """
-    names, text = as_town_names(names), as_in_its_year(strokes_to_stops(text))
+    names, text = as_town_names(names), shift_relative_years(strokes_to_stops(text))
     bindings = _run_passes(text, slots, names.plain)
     lines = list(_lines_with(text, names.sorting))
     near = [slot for slot in slots if any(start <= slot.start < end for start, end in lines)]
@@ -163,7 +163,7 @@ def _narrow_to_earlier_kind(
     if is_course and len({other.slot.unit for other in same_register}) < len(same_register):
         objection = Evidence(Reason.NARROWED_EARLIER, "前面说了几类培训，没有说清是哪几类的")
         return binding.rejected(objection, beside=(binding.figure or "",))
-    narrowed = bind_claim(replace(claim, says=claim.says | kinds), names, same_register[-1])
+    narrowed = bind_claim(replace(claim, meanings=claim.meanings | kinds), names, same_register[-1])
     if narrowed.figure or is_same:
         return narrowed if narrowed.figure else binding
     objection = Evidence(
@@ -173,34 +173,41 @@ def _narrow_to_earlier_kind(
 
 
 def _has_own_scope(claim: Claim) -> bool:
-    return bool(claim.hints & TOTAL_HINTS or kinds_of(claim) or claim.says & TRAITS)
+    return bool(claim.hints & TOTAL_HINTS or kinds_of(claim) or claim.meanings & TRAITS)
 
 
 def _may_be_part(claim: Claim, before: Claim) -> bool:
     """Whether the claim may be a part or a share of the earlier number."""
     value, whole = claim.slot.value, before.slot.value
     is_less = isinstance(value, int | float) and isinstance(whole, int | float) and value <= whole
-    repeats_noun = bool(claim.says & before.says & THINGS)  # 接待日收集意见130条，有结果的意见95条
+    repeats_noun = bool(
+        claim.meanings & before.meanings & THINGS
+    )  # 接待日收集意见130条，有结果的意见95条
     return claim.slot.unit != before.slot.unit or (is_less and not repeats_noun)
 
 
 def _inherit_kind(text: str, claim: Claim, before: Binding | None) -> Claim:
     """Add the preceding number's kind to the claim: 邻里纠纷23起调成20起."""
     kinds = kinds_of(before.claim) if before and before.claim else frozenset[str]()
-    if before is None or not (kinds and claim.says) or kinds_of(claim) or claim.says & _OWN_KIND:
+    if (
+        before is None
+        or not (kinds and claim.meanings)
+        or kinds_of(claim)
+        or claim.meanings & _OWN_KIND
+    ):
         return claim
-    if kinds & LEFT_OVER and claim.says & LEFT_OVER:
+    if kinds & LEFT_OVER and claim.meanings & LEFT_OVER:
         return claim  # 电话联系17户次，座谈联系9户次
     between = text[before.slot.end : claim.slot.start]
     inherits = not _CLAUSE_END.search(between) or _is_next_step(claim, before, between)
-    return replace(claim, says=claim.says | kinds) if inherits else claim
+    return replace(claim, meanings=claim.meanings | kinds) if inherits else claim
 
 
 def _is_next_step(claim: Claim, before: Binding, between: str) -> bool:
     """Whether the claim is an outcome of the previous number: no larger, and with no new noun."""
     value, whole = claim.slot.value, before.slot.value
     is_less = isinstance(value, int | float) and isinstance(whole, int | float) and value <= whole
-    is_step = not claim.says & THINGS and claim.slot.unit == before.slot.unit
+    is_step = not claim.meanings & THINGS and claim.slot.unit == before.slot.unit
     is_part = before.claim is not None and before.claim.is_part
     return is_step and is_less and not is_part and not _ITEM_END.search(between)
 
@@ -209,21 +216,21 @@ def _drop_following_step(text: str, claim: Claim, following: Claim | None) -> Cl
     """Drop inherited verbs that belong to the next number: …调成20起，征地纠纷调成4起."""
     if following is None or following.slot.unit != claim.slot.unit:
         return claim
-    done = following.says - THINGS - claim.says
+    done = following.meanings - THINGS - claim.meanings
     if not done or _CLAUSE_END.search(text, claim.slot.end, following.slot.start):
         return claim
     return replace(claim, earlier=tuple(words - done for words in claim.earlier))
 
 
-def offers(
+def suggest_for_slots(
     text: str, slots: Sequence[Slot], wanted: Iterable[int], names: Names = NO_NAMES
 ) -> dict[int, tuple[str, ...]]:
     """Return the candidate figure codes, best first, for each slot index in `wanted`."""
     claims = read_claims(text, slots, names)
-    return {number: offered(claims[number]) for number in wanted}
+    return {number: suggest_figures(claims[number]) for number in wanted}
 
 
-def offered(claim: Claim) -> tuple[str, ...]:
+def suggest_figures(claim: Claim) -> tuple[str, ...]:
     """Return the codes of all figures that might match the claim, best first."""
     fits = sorted(fits_of(claim), reverse=True)
     codes = (code for fit in fits for code in (fit.code, *RELATED_FIGURES.get(fit.code, ())))
@@ -255,7 +262,7 @@ def _is_additional_count(binding: Binding) -> bool:
     claim = binding.claim
     if claim is None or not binding.beside or claim.scope.mood is not Mood.DONE:
         return False
-    return claim.scope.against is Against.REST and bool(claim.says & THINGS) and not claim.left
+    return claim.scope.against is Against.REST and bool(claim.meanings & THINGS) and not claim.left
 
 
 def _reject_after_campaign(text: str, bindings: Iterable[Binding]) -> Iterator[Binding]:

@@ -12,7 +12,7 @@ from dataclasses import dataclass, replace
 from functools import cache
 from pathlib import Path
 
-from daibiao.figures.narrowing import narrowed, narrows_by, the_figure
+from daibiao.figures.narrowing import filter_columns, filtered_code, the_figure
 from daibiao.prose.claims.claim import Claim
 from daibiao.prose.document import MAX_LOOKBACK
 from daibiao.prose.lexicon.vocabulary import Names
@@ -43,7 +43,7 @@ def clause_patterns() -> tuple[ClausePattern, ...]:
 
 
 def _parse(code: str, pattern: str) -> ClausePattern:
-    columns = {column.field: column for column in narrows_by(the_figure(code))}
+    columns = {column.field: column for column in filter_columns(the_figure(code))}
     field = _COLUMN.search(pattern)
     expression = re.compile(_LEAD + _COLUMN.sub("(?P<value>[^，、：]+?)", pattern) + "$")
     return ClausePattern(code, expression, columns[field[1]] if field else None)
@@ -74,7 +74,7 @@ def _matches(words: str, names: Names) -> Iterator[tuple[str, str]]:
         if pattern.column is None:
             yield pattern.code, match[0]
         elif value := column_values(pattern.column, names).get(match["value"]):
-            yield narrowed(pattern.code, {pattern.column.field: value}), match[0]
+            yield filtered_code(pattern.code, {pattern.column.field: value}), match[0]
 
 
 def column_values(column: Column, names: Names) -> dict[str, str]:

@@ -30,7 +30,7 @@ from daibiao.prose.reported_year import Basis
 from daibiao.reports.fitting.bound import Binding
 from daibiao.reports.fitting.doubts import claim_objection
 from daibiao.reports.fitting.reasons import Evidence, Reason
-from daibiao.reports.values import Values, plain
+from daibiao.reports.values import Values, format_number
 
 ClaimBinder = Callable[[Claim], Binding]
 _STOPS = "。！？；;\n"
@@ -102,7 +102,7 @@ def comparison_problem(binding: Binding, values: Values) -> str:
     ):
         return "旧报告里没有写上年的总数，台账是不是齐全说不准，请核对"
     if old_slot and not old_slot.is_placeholder and old_slot.value != before.value:
-        recorded = f"{plain(before.value)}{binding.slot.unit}"
+        recorded = f"{format_number(before.value)}{binding.slot.unit}"
         return f"旧报告写的是{old_slot.text}，上年台账里是{recorded}，请核对"
     now = values.get(binding.figure or "")
     has_same_direction = now is not None and now.value is not None and now.value > 0
@@ -157,7 +157,7 @@ def _bind_change(
     comparison = (
         (GROWTH if in_percent else MORE) if match["more"] else (DROP if in_percent else FEWER)
     )
-    if claim.says or claim.near:
+    if claim.meanings or claim.near:
         base = bind_one(_claim_with_scope(binding, against=Against.NOTHING))
         if in_percent and not base.figure:
             base = _bind_implied_count(binding, bind_one)

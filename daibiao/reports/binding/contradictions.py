@@ -77,7 +77,7 @@ def _exceeds_part(text: str, binding: Binding, part: Binding) -> bool:
     if not (narrowed and claim and (binding.figure or "").endswith(f"@{narrowed}")):
         return False
     is_more = isinstance(value, int | float) and isinstance(whole, int | float) and value > whole
-    is_step = binding.slot.unit == part.slot.unit and not claim.says & THINGS
+    is_step = binding.slot.unit == part.slot.unit and not claim.meanings & THINGS
     is_near = sentence_boundary(text, binding.slot) == sentence_boundary(text, part.slot)
     return is_more and is_step and is_near and bool(part.claim and part.claim.is_part)
 

@@ -31,16 +31,16 @@ def without_examples(text: str, claim: Claim) -> Claim:
     examples = _find_examples(text, claim.slot.start, claim.slot.end)
     if examples is None:
         return claim
-    claimed_kinds = KINDS & (claim.says | claim.near)
-    kinds = claimed_kinds & {word.means for word in words_of(text, *examples.span())}
-    kinds -= {word.means for word in words_of(text, examples.end(), claim.slot.start)}
+    claimed_kinds = KINDS & (claim.meanings | claim.near)
+    kinds = claimed_kinds & {word.meaning for word in words_of(text, *examples.span())}
+    kinds -= {word.meaning for word in words_of(text, examples.end(), claim.slot.start)}
     if not kinds or kinds != claimed_kinds:
         return claim  # 惠农政策、果树管理等实用技术培训 has a kind of its own
     is_alone = examples.re is _AND_OTHERS and not _AND.search(examples[0])
     is_alone &= examples.end() != claim.slot.start  # 农技站等3个站所 says how many there are
     if claim.is_part or is_alone:
         return replace(claim, left=(*claim.left, "等" if examples[0][-1] == "等" else "其他"))
-    return replace(claim, says=claim.says - kinds, near=claim.near - kinds)
+    return replace(claim, meanings=claim.meanings - kinds, near=claim.near - kinds)
 
 
 def _find_examples(text: str, start: int, end: int) -> re.Match[str] | None:

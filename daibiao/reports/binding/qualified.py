@@ -162,7 +162,7 @@ def _find_exception(before: str, names: Names) -> str:
     what = match["what"] or match["too"]
     words = words_of(what, 0, len(what), names)
     is_a_part = _THE_USUAL.search(what) or any(
-        w.role in NARROWING or w.means in KINDS for w in words
+        w.role in NARROWING or w.meaning in KINDS for w in words
     )
     return match[0].rstrip("，") if is_a_part or not _ALSO.search(before, match.end()) else ""
 

@@ -80,7 +80,7 @@ def find_remark(after: str, names: Names, *, includes_carried: bool, has_time_fi
     if _INCLUDING.match(remark):
         return remark if _OF_ELSEWHERE.search(remark) and not includes_carried else ""
     words = [
-        word for word in words_of(remark, 0, len(remark), names) if word.means not in _ALL_YEAR
+        word for word in words_of(remark, 0, len(remark), names) if word.meaning not in _ALL_YEAR
     ]
     words = [word for word in words if not (has_time_filter and word.role is Role.WHEN)]
     if _LIMITS.search(remark) or any(word.role in NARROWING for word in words):

@@ -43,7 +43,12 @@ def reject_unclear_steps(text: str, bindings: Sequence[Binding]) -> Iterator[Bin
 def _find_objection(text: str, step: Binding, earlier: Sequence[Binding]) -> Evidence | None:
     """`earlier` are the numbers of its paragraph, the nearest first."""
     claim = step.claim
-    if not step.figure or claim is None or claim.names or claim.says & THINGS - _DOERS - _ANY_RATE:
+    if (
+        not step.figure
+        or claim is None
+        or claim.names
+        or claim.meanings & THINGS - _DOERS - _ANY_RATE
+    ):
         return None
     is_of_a_part = earlier and _is_a_part(earlier[0]) and _is_step_of(step, earlier[0])
     if is_of_a_part or (earlier and _follows_single_part(text, step, earlier)):
@@ -77,10 +82,10 @@ def _objection_after_open(text: str, step: Binding, whole: Binding) -> Evidence 
 def _is_a_part(binding: Binding) -> bool:
     """向县人代会提交建议6件, 上年结转建议3件, 闭会期间收到建议5件; not one of a list of parts."""
     claim = binding.claim
-    if claim is None or claim.is_part or not claim.says & _COUNTED:
+    if claim is None or claim.is_part or not claim.meanings & _COUNTED:
         return False
-    is_of_both = "闭会" in claim.says and claim.says & _WITH_THE_OTHERS
-    return bool(claim.says & _PARTS) and not is_of_both
+    is_of_both = "闭会" in claim.meanings and claim.meanings & _WITH_THE_OTHERS
+    return bool(claim.meanings & _PARTS) and not is_of_both
 
 
 def _follows_single_part(text: str, step: Binding, earlier: Sequence[Binding]) -> bool:
@@ -95,12 +100,12 @@ def _follows_single_part(text: str, step: Binding, earlier: Sequence[Binding]) -
     if step.slot.unit == "%":
         return not part.figure and bool(_SINGLED_OUT.search(between))
     is_a_kind = not part.figure or ".category." in part.figure
-    is_step = "、" not in text[part.slot.end : step.slot.start] and step.claim.says & _STEPS
+    is_step = "、" not in text[part.slot.end : step.slot.start] and step.claim.meanings & _STEPS
     return bool(is_part and is_a_kind and is_step) and _may_contain(part, step)
 
 
 def _is_step_of(step: Binding, part: Binding) -> bool:
-    is_step = step.claim and not step.claim.says & _PARTS and step.slot.unit == part.slot.unit
+    is_step = step.claim and not step.claim.meanings & _PARTS and step.slot.unit == part.slot.unit
     return bool(is_step) and "@" not in (step.figure or "") and _may_contain(part, step)
 
 
@@ -116,7 +121,7 @@ def _objection_after_unknown(text: str, step: Binding, last: Binding) -> Evidenc
 
 def _matches_after(step: Binding, whole: Binding | None) -> bool:
     """Whether the step matches the same register with `whole` as its only context."""
-    earlier = (whole.claim.says,) if whole and whole.claim else ()
+    earlier = (whole.claim.meanings,) if whole and whole.claim else ()
     fits = candidates(replace(step.claim, earlier=earlier), None) if step.claim else []
     return any(_register_of(fit.code) == _register_of(step.figure) for fit in fits)
 

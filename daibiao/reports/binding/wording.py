@@ -10,12 +10,12 @@ from itertools import pairwise
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.listing import DAYS, NAMES, forms_of
-from daibiao.figures.narrowing import AS, narrowed, narrows_by, the_figure
+from daibiao.figures.narrowing import AS, filter_columns, filtered_code, the_figure
 from daibiao.figures.stretches import TIME, Stretch
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.prose.document import parse
 from daibiao.registers.columns import Kind as Holds
-from daibiao.reports.binding.bind import offers
+from daibiao.reports.binding.bind import suggest_for_slots
 
 MAX_RESULTS = 8
 MAX_QUERY_CHARS = 60
@@ -31,7 +31,7 @@ _FORMS = {
 Names = Mapping[Holds, Sequence[str]]
 
 
-def figures_called(words: str, names: Names | None = None) -> list[Figure]:
+def search_figures(words: str, names: Names | None = None) -> list[Figure]:
     """Return the figures that match a question, best first.
 
     `names` are the town's villages and homes. If the question names one, the filtered figure
@@ -86,15 +86,17 @@ def _extract_subperiod(words: str) -> tuple[str, str]:
 
 
 def _filtered_code(figure: Figure, filters: Mapping[Holds, str], stretch: str) -> str:
-    by_field = {c.field: filters[c.kind] for c in reversed(narrows_by(figure)) if c.kind in filters}
-    return narrowed(figure.code, {**by_field, TIME.field: stretch})
+    by_field = {
+        c.field: filters[c.kind] for c in reversed(filter_columns(figure)) if c.kind in filters
+    }
+    return filtered_code(figure.code, {**by_field, TIME.field: stretch})
 
 
 def _search_as_sentence(words: str) -> list[str]:
     """The figures that words ask for as a sentence with a blank: 培训多少场次."""
     text = f"{_HOW_MANY.sub('XX', words)}。"
     slots = parse(text).slots
-    by_slot = offers(text, slots, range(len(slots)))
+    by_slot = suggest_for_slots(text, slots, range(len(slots)))
     return [code for number in sorted(by_slot) for code in by_slot[number][:3]]
 
 

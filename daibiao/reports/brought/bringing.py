@@ -9,23 +9,23 @@ from pathlib import Path
 
 from daibiao.documents.between import EmbeddedPicture, Omission
 from daibiao.documents.paper import Picture as PaperPicture
-from daibiao.documents.past import told
-from daibiao.documents.reading import past
+from daibiao.documents.past import describe_omissions
+from daibiao.documents.reading import parse_document
 from daibiao.documents.reading_docx import read_picture_part
 from daibiao.files.pictures import Picture, of_a_paper
 from daibiao.files.rules import MOST_IN_A_ROW, NotTaken
-from daibiao.reports.brought.carried import Carried, SourceInset
+from daibiao.reports.brought.carried import SourceInset, SourceStructure
 from daibiao.reports.brought.contents import without_contents
 
 PICTURE_KEY_CHARS = 16  # a digest prefix, unique within one report
 
 
 @dataclass(frozen=True)
-class Brought:
+class UploadedReport:
     """A parsed upload. `pictures` is keyed by digest; `left_out` says what was lost and where."""
 
     text: str
-    carried: Carried = field(default_factory=Carried)
+    carried: SourceStructure = field(default_factory=SourceStructure)
     pictures: Mapping[str, Picture] = field(default_factory=dict)
     left_out: tuple[str, ...] = ()
     notice: str = ""
@@ -40,9 +40,9 @@ class Brought:
         }
 
 
-def brought(source: Path | bytes) -> Brought:
+def read_uploaded_report(source: Path | bytes) -> UploadedReport:
     """Parse a file or its bytes. Raises Unreadable."""
-    past_report = past(source)
+    past_report = parse_document(source)
     pictures: dict[str, Picture] = {}
     insets, lost = [], [*past_report.lost]
     for inset in past_report.insets:
@@ -55,13 +55,13 @@ def brought(source: Path | bytes) -> Brought:
             insets.append(SourceInset(inset.at, digest[:PICTURE_KEY_CHARS], picture.width))
         else:
             lost.append(Omission("图片", near=picture.near))
-    structure = Carried(past_report.headings, frozenset(past_report.notes), tuple(insets))
+    structure = SourceStructure(past_report.headings, frozenset(past_report.notes), tuple(insets))
     text, contents = without_contents(past_report.text)
-    return Brought(
+    return UploadedReport(
         text,
         structure,
         pictures,
-        told([*lost, *[Omission("目录")] * contents]),
+        describe_omissions([*lost, *[Omission("目录")] * contents]),
         past_report.notice,
         past_report.lacks_text,
     )

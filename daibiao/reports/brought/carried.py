@@ -18,7 +18,7 @@ class SourceInset:
 
 
 @dataclass(frozen=True)
-class Carried:
+class SourceStructure:
     """`headings` are the levels that Word gave to lines, `notes` the lines that are footnotes."""
 
     headings: Mapping[int, int] = field(default_factory=dict)
@@ -39,9 +39,9 @@ class Carried:
         return {"notes": sorted(self.notes), "held": held} if self.notes or held else {}
 
 
-def carried(headings: Mapping[str, int], stored: Mapping[str, Any]) -> Carried:
+def load_structure(headings: Mapping[str, int], stored: Mapping[str, Any]) -> SourceStructure:
     """Rebuild the structure from a template's stored fields."""
-    return Carried(
+    return SourceStructure(
         headings={int(line): level for line, level in headings.items()},
         notes=frozenset(stored.get("notes", ())),
         held=tuple(SourceInset(*fields) for fields in stored.get("held", ())),

@@ -10,7 +10,7 @@ from dataclasses import replace
 from daibiao.documents.parts import classify_lines
 from daibiao.figures.narrowing import AS
 from daibiao.prose.document import parse
-from daibiao.reports.brought.carried import Carried, SourceInset
+from daibiao.reports.brought.carried import SourceInset, SourceStructure
 from daibiao.reports.drafts.draft import (
     BODY,
     NOTE,
@@ -29,11 +29,11 @@ from daibiao.reports.renewing.names import HOMES_FIGURE, TOWN_FIGURE
 
 _WHITESPACE = " \u3000\xa0\r"
 _NUMBER = re.compile(r"\d+(?:\.\d+)?")
-NO_STRUCTURE = Carried()
-NAMES = frozenset({TOWN_FIGURE, HOMES_FIGURE})
+NO_STRUCTURE = SourceStructure()
+NAME_FIGURES = frozenset({TOWN_FIGURE, HOMES_FIGURE})
 
 
-def draft_of(composed: Composed, structure: Carried = NO_STRUCTURE) -> Draft:
+def draft_of(composed: Composed, structure: SourceStructure = NO_STRUCTURE) -> Draft:
     """Convert a composed text. `structure` holds the template's headings, notes and insets."""
     insets = [replace(inset, at=composed.tidy.forth(inset.at)) for inset in structure.held]
     lines = list(_lines(composed, insets))
@@ -79,7 +79,7 @@ def _is_text(kind: str) -> bool:
     return kind == BODY or kind.startswith("heading")
 
 
-def _kind_of(kind: str | None, line_text: str, number: int, structure: Carried) -> str:
+def _kind_of(kind: str | None, line_text: str, number: int, structure: SourceStructure) -> str:
     """Return the paragraph kind, preferring Word's heading level. Pictures in cells are a row."""
     if kind is None:
         is_note = number in structure.notes and line_text.strip()
@@ -134,7 +134,7 @@ def _pieces_of_edit(stretch: TextPiece, stretch_text: str) -> Iterator[Piece]:
     edit = stretch.edit
     if edit is None or edit.figure is None or edit.is_open:
         yield stretch_text
-    elif edit.figure in NAMES or AS in edit.figure:
+    elif edit.figure in NAME_FIGURES or AS in edit.figure:
         yield chip(edit.figure, stretch_text)
     elif edit.per:
         yield chip(edit.figure, stretch_text, edit.per)

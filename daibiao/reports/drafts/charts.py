@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 
 from daibiao.reports.drafts.draft import Draft, Paragraph, chip
 from daibiao.reports.drafts.said import number_of
-from daibiao.reports.renewing.wanted import Wanted
+from daibiao.reports.renewing.wanted import ReportContext
 
 BAR = "bar"
 
@@ -68,22 +68,22 @@ CHARTS = (
 CHARTS_BY_SLUG = {chart.slug: chart for chart in CHARTS}
 
 
-def shown(chart: ReportChart, context: Wanted) -> list[tuple[str, str, str]]:
+def nonzero_bars(chart: ReportChart, context: ReportContext) -> list[tuple[str, str, str]]:
     """Return (label, figure code, number) for each bar with a value other than 0."""
     bars = [(name, code, number_of(code, "", context)) for name, code in chart.bars]
     return [(name, code, number) for name, code, number in bars if number and number != "0"]
 
 
-def with_chart(draft: Draft, chart: ReportChart, after: int, context: Wanted) -> Draft:
+def with_chart(draft: Draft, chart: ReportChart, after: int, context: ReportContext) -> Draft:
     """Insert the chart at the end of the section that starts at paragraph `after`."""
     at = end_of_section(draft, after)
     inserted = tuple(_paragraphs(chart, context))
     return replace(draft, paragraphs=draft.paragraphs[:at] + inserted + draft.paragraphs[at:])
 
 
-def redraw_charts(draft: Draft, context: Wanted) -> Draft:
+def redraw_charts(draft: Draft, context: ReportContext) -> Draft:
     """Rebuild each chart from current values; a bar omitted as 0 may reappear."""
-    titles = {_title(chart): chart for chart in CHARTS if shown(chart, context)}
+    titles = {_title(chart): chart for chart in CHARTS if nonzero_bars(chart, context)}
     paragraphs: list[Paragraph] = []
     chart = None
     for paragraph in draft.paragraphs:
@@ -105,9 +105,9 @@ def _ends_a_section(paragraph: Paragraph) -> bool:
     return paragraph.level is not None or paragraph.kind in back_matter
 
 
-def _paragraphs(chart: ReportChart, context: Wanted) -> Iterator[Paragraph]:
+def _paragraphs(chart: ReportChart, context: ReportContext) -> Iterator[Paragraph]:
     yield Paragraph(BAR, (_title(chart),))
-    for name, code, number in shown(chart, context):
+    for name, code, number in nonzero_bars(chart, context):
         yield Paragraph(BAR, (f"{name}\t", chip(code, number)))
 
 

@@ -22,7 +22,7 @@ class ComparedText:
 Side = list[list[ComparedText]]  # paragraphs, each of its parts
 
 
-def differing(earlier: Draft, later: Draft) -> list[tuple[Side, Side]]:
+def diff_drafts(earlier: Draft, later: Draft) -> list[tuple[Side, Side]]:
     """Return the paragraphs that differ, in pairs."""
     old, new = ([paragraph.text for paragraph in draft.paragraphs] for draft in (earlier, later))
     opcodes = SequenceMatcher(None, old, new, autojunk=False).get_opcodes()

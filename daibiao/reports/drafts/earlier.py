@@ -12,7 +12,7 @@ from typing import NamedTuple
 
 from daibiao.lib.periods import Period
 from daibiao.prose.document import parse
-from daibiao.reports.brought.carried import Carried, SourceInset
+from daibiao.reports.brought.carried import SourceInset, SourceStructure
 from daibiao.reports.drafts.draft import MARKS, NOTE, Draft, Paragraph
 from daibiao.reports.renewing.names import TOWN_FIGURE
 from daibiao.reports.renewing.other_time import find_stale_times, is_same_part_of_year, time_edits
@@ -37,9 +37,9 @@ class EarlierReport:
     period: Period
 
     @property
-    def carried(self) -> Carried:
+    def carried(self) -> SourceStructure:
         paragraphs = list(enumerate(self.draft.paragraphs))
-        return Carried(
+        return SourceStructure(
             {number: p.level for number, p in paragraphs if p.level},
             frozenset(number for number, p in paragraphs if p.kind == NOTE),
             tuple(SourceInset(at, i.key, i.width, i.joins) for at, i in self.draft.insets),

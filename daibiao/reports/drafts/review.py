@@ -11,12 +11,12 @@ from daibiao.documents.paper import Part
 from daibiao.proofreading.facts import BoundNumber
 from daibiao.proofreading.rule import Finding
 from daibiao.proofreading.run import proofread
-from daibiao.proofreading.second_look.memory import Said
+from daibiao.proofreading.second_look.memory import TyposByParagraph
 from daibiao.proofreading.second_look.seen import findings as second_look
 from daibiao.prose.document import parse
 from daibiao.prose.quantities.blanks import find_name_blanks
 from daibiao.prose.quantities.slots import Slot
-from daibiao.reports.binding.as_typed import bound_in
+from daibiao.reports.binding.as_typed import bind_original
 from daibiao.reports.drafts.draft import MARKS, Chip, Draft, Placed
 from daibiao.reports.drafts.marked_words import explain_mark
 from daibiao.reports.drafts.mending import apply_fix, remove_marks
@@ -35,15 +35,15 @@ from daibiao.reports.renewing.tables.doubts import doubts_in_tables
 from daibiao.reports.renewing.tables.numbers import cell_bindings
 from daibiao.reports.renewing.told_once import drop_redundant_findings
 from daibiao.reports.renewing.typed import pair_with_counts
-from daibiao.reports.renewing.wanted import Wanted
+from daibiao.reports.renewing.wanted import ReportContext
 from daibiao.reports.renewing.years import other_years
-from daibiao.reports.weighing.verdict import weighed
+from daibiao.reports.weighing.verdict import apply_classifier
 
 MAX_OFFERS = 6
 _STATED = "record.stated."
 _TYPED_BY_THE_CLERK = ("record.note.", _STATED)
 _SOURCE_FINDING_KINDS = frozenset({"no_evidence", "other_year"})
-NO_MODEL_RESULTS: Said = {}
+NO_MODEL_RESULTS: TyposByParagraph = {}
 _MISSING_NAME = "台账里没有这个名称、日期或届次，请填写"
 _STILL_OLD = "这还是原来的数，请核对；可以用台账里的数"
 _UNCHECKED = "没有自动对上台账里的数，请核对后按“填上”"
@@ -125,9 +125,9 @@ class Review:
 
 def review(
     draft: Draft,
-    context: Wanted,
+    context: ReportContext,
     dismissed: Collection[str] = (),
-    model_results: Said = NO_MODEL_RESULTS,
+    model_results: TyposByParagraph = NO_MODEL_RESULTS,
 ) -> Review:
     """Review a draft. `dismissed` holds the identities of dismissed findings."""
     text = draft.text
@@ -186,14 +186,18 @@ def _is_written(draft: Draft, start: int, end: int) -> bool:
     return any(first <= start and end <= last for first, last in written_spans(draft))
 
 
-def _with_objection(binding: Binding, context: Wanted, outliers: Mapping[int, str]) -> Binding:
+def _with_objection(
+    binding: Binding, context: ReportContext, outliers: Mapping[int, str]
+) -> Binding:
     """The binding with the reason for which its figure was not filled in."""
     why = withholding_reason(binding, context) if binding.figure in context.values else ""
     why = why or outliers.get(binding.slot.start, "")
     return replace(binding, objection=Evidence(Reason.AGAINST_REGISTERS, why)) if why else binding
 
 
-def _current_chips(draft: Draft, context: Wanted, slots: Sequence[Slot]) -> Iterator[ShownChip]:
+def _current_chips(
+    draft: Draft, context: ReportContext, slots: Sequence[Slot]
+) -> Iterator[ShownChip]:
     units = {slot.start: slot for slot in slots}
     for placed in draft.chips:
         slot = units.get(placed.start)
@@ -203,7 +207,9 @@ def _current_chips(draft: Draft, context: Wanted, slots: Sequence[Slot]) -> Iter
 
 def open_places(draft: Draft) -> tuple[OpenPlace, ...]:
     """Return the unfilled places, without counting or proofreading."""
-    bindings = weighed(draft.text, bound_in(draft.text)) if needs_binding(draft) else ()
+    bindings = (
+        apply_classifier(draft.text, bind_original(draft.text)) if needs_binding(draft) else ()
+    )
     return _open_and_loose_places(
         draft, bindings, _unbound_slots(draft, [b.slot for b in bindings]), {}
     )[0]
@@ -254,9 +260,9 @@ def _open_and_loose_places(
     return tuple(sorted(blanks, key=_start)), tuple(sorted(loose, key=_start))
 
 
-def _bind_text(text: str, context: Wanted) -> tuple[list[Binding], list[Binding]]:
+def _bind_text(text: str, context: ReportContext) -> tuple[list[Binding], list[Binding]]:
     """Return the bindings of numbers with a unit, and of marked table cells without one."""
-    bindings = weighed(text, bound_in(text, context.names, context.hears))
+    bindings = apply_classifier(text, bind_original(text, context.names, context.hears))
     by_start = {b.slot.start: b for b in narrow_to_sessions(text, bindings, context)}
     bare = text.replace(UNCHECKED, " " * len(UNCHECKED))
     cells = [*cell_bindings(bare, parse(bare).slots, context.names)]
@@ -304,7 +310,7 @@ def _mark_place(draft: Draft, mark: re.Match[str]) -> OpenPlace:
     return OpenPlace(mark.start(), mark.end(), mark[0], _UNCHECKED, (), paragraph)
 
 
-def _chip_numbers(chips: Sequence[ShownChip], context: Wanted) -> Iterator[BoundNumber]:
+def _chip_numbers(chips: Sequence[ShownChip], context: ReportContext) -> Iterator[BoundNumber]:
     """Yield each numeric chip for proofreading, with the value that it displays."""
     for shown in chips:
         counted, placed = context.values.get(shown.placed.chip.code), shown.placed

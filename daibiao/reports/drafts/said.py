@@ -18,8 +18,8 @@ from daibiao.reports.drafts.draft import (
     piece_text,
 )
 from daibiao.reports.renewing.names import HOMES_FIGURE, TOWN_FIGURE
-from daibiao.reports.renewing.wanted import Wanted
-from daibiao.reports.values import MULTIPLES, plain
+from daibiao.reports.renewing.wanted import ReportContext
+from daibiao.reports.values import MULTIPLES, format_number
 
 _MULTIPLIERS = dict(MULTIPLES)
 _HOME_LOOKBACK = 12
@@ -37,7 +37,7 @@ class ChipChange:
     paragraph: int
 
 
-def current_text(draft: Draft, placed: Placed, context: Wanted) -> str | None:
+def current_text(draft: Draft, placed: Placed, context: ReportContext) -> str | None:
     """Return the chip's text by today's registers, or None if they have no value."""
     if placed.chip.code == TOWN_FIGURE:
         return context.known.town
@@ -48,25 +48,25 @@ def current_text(draft: Draft, placed: Placed, context: Wanted) -> str | None:
     return number_of(placed.chip.code, placed.chip.per, context)
 
 
-def _is_exact_amount(stored: Chip, context: Wanted) -> bool:
+def _is_exact_amount(stored: Chip, context: ReportContext) -> bool:
     """A stored 3.031万 is still right, and must not be flagged as changed."""
     counted = context.values.get(stored.code)
     if counted is None or counted.value is None or stored.per not in _MULTIPLIERS:
         return False
-    return stored.text == plain(Decimal(counted.value) / _MULTIPLIERS[stored.per])
+    return stored.text == format_number(Decimal(counted.value) / _MULTIPLIERS[stored.per])
 
 
-def number_of(code: str, per: str, context: Wanted) -> str | None:
+def number_of(code: str, per: str, context: ReportContext) -> str | None:
     """Return the figure's list, or its number divided by `per` (万, 亿); None if unknown."""
     if code in context.lists:
         return context.lists[code]
     counted = context.values.get(code)
     if counted is None or counted.value is None:
         return None
-    return plain(scale_amount(counted.value, _MULTIPLIERS.get(per, 1)))
+    return format_number(scale_amount(counted.value, _MULTIPLIERS.get(per, 1)))
 
 
-def _home_names(draft: Draft, placed: Placed, context: Wanted) -> str | None:
+def _home_names(draft: Draft, placed: Placed, context: ReportContext) -> str | None:
     """As many names as before; the town-level home is left out where the words name it."""
     before = draft.text[max(0, placed.start - _HOME_LOOKBACK) : placed.start]
     homes = list(context.known.homes)
@@ -76,7 +76,7 @@ def _home_names(draft: Draft, placed: Placed, context: Wanted) -> str | None:
     return chip(HOMES_FIGURE, "、".join(names)).text or None
 
 
-def refresh_chips(draft: Draft, context: Wanted) -> tuple[Draft, tuple[ChipChange, ...]]:
+def refresh_chips(draft: Draft, context: ReportContext) -> tuple[Draft, tuple[ChipChange, ...]]:
     """Return the draft with current values in its chips, and the changes."""
     current = {placed.start: current_text(draft, placed, context) for placed in draft.chips}
     changes: list[ChipChange] = []
@@ -104,7 +104,7 @@ def _refresh_pieces(
 
 
 def _changes(
-    old: tuple[Piece, ...], new: tuple[Piece, ...], paragraph: int, context: Wanted
+    old: tuple[Piece, ...], new: tuple[Piece, ...], paragraph: int, context: ReportContext
 ) -> Iterator[ChipChange]:
     for before, after in zip(old, new, strict=True):
         if isinstance(before, Chip) and isinstance(after, Chip) and before != after:
@@ -114,7 +114,7 @@ def _changes(
             yield ChipChange(before.code, name, before.text, after.text, unit, paragraph)
 
 
-def verify_chips(draft: Draft, known: Draft, context: Wanted) -> Draft:
+def verify_chips(draft: Draft, known: Draft, context: ReportContext) -> Draft:
     """Recount each chip that is not in `known`, so that a page cannot forge a value."""
     before = {p.chip for p in known.chips}
     texts = {p.start: current_text(draft, p, context) for p in draft.chips if p.chip not in before}

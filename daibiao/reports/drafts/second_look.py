@@ -8,20 +8,20 @@ from collections.abc import Sequence
 
 from django.conf import settings
 
-from daibiao.proofreading.second_look.memory import Said
-from daibiao.proofreading.second_look.seen import SecondLook, paragraphs_of
+from daibiao.proofreading.second_look.memory import TyposByParagraph
+from daibiao.proofreading.second_look.seen import ModelProofreader, paragraphs_of
 
 log = logging.getLogger(__name__)
 
 
-def said_of(text: str) -> Said:
+def cached_model_results(text: str) -> TyposByParagraph:
     """Return the results for paragraphs already checked; none if no model is installed."""
-    return _read_cache(SecondLook(settings.CONFIGURATION.data), paragraphs_of(text))
+    return _read_cache(ModelProofreader(settings.CONFIGURATION.data), paragraphs_of(text))
 
 
-def ask_for(text: str) -> int:
+def queue_model_check(text: str) -> int:
     """Queue the unchecked paragraphs for the worker and return their number."""
-    checker, paragraphs = SecondLook(settings.CONFIGURATION.data), paragraphs_of(text)
+    checker, paragraphs = ModelProofreader(settings.CONFIGURATION.data), paragraphs_of(text)
     if not checker.is_ready:
         return 0
     results = _read_cache(checker, paragraphs)
@@ -34,9 +34,9 @@ def ask_for(text: str) -> int:
     return len(unread)
 
 
-def _read_cache(checker: SecondLook, paragraphs: Sequence[str]) -> Said:
+def _read_cache(checker: ModelProofreader, paragraphs: Sequence[str]) -> TyposByParagraph:
     try:
-        return checker.memory.said(paragraphs) if checker.is_ready else {}
+        return checker.memory.get_typos(paragraphs) if checker.is_ready else {}
     except sqlite3.Error:
         log.exception("second look")
         return {}

@@ -16,7 +16,7 @@ from daibiao.figures.rounding import scale_amount
 from daibiao.registers.standing import Standing
 from daibiao.reports.facts import phrases
 from daibiao.reports.facts.scope import Scope
-from daibiao.reports.values import plain
+from daibiao.reports.values import format_number
 
 MYRIAD = 10_000
 MAX_LISTED = 3
@@ -51,7 +51,9 @@ def person(path: str) -> Detail:
 
 def number(path: str) -> Detail:
     """A numeric column; zero is omitted."""
-    return Detail(path, lambda row, _: plain(value) if (value := value_at(row, path)) else "")
+    return Detail(
+        path, lambda row, _: format_number(value) if (value := value_at(row, path)) else ""
+    )
 
 
 def money(path: str) -> Detail:
@@ -60,8 +62,8 @@ def money(path: str) -> Detail:
 
 def _yuan(amount: Decimal | None) -> str:
     if amount and amount >= MYRIAD:
-        return f"{plain(scale_amount(amount, MYRIAD))}万元"
-    return f"{plain(amount)}元" if amount else ""
+        return f"{format_number(scale_amount(amount, MYRIAD))}万元"
+    return f"{format_number(amount)}元" if amount else ""
 
 
 def budget_total(stage: str) -> Detail:

@@ -13,7 +13,7 @@ from django.db.models import F
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.count import Counts
 from daibiao.figures.narrowing import figure_of, the_figure
-from daibiao.figures.unfilled import unfilled
+from daibiao.figures.unfilled import unfilled_warnings
 from daibiao.reports.counting import counts_of
 from daibiao.reports.drafts.draft import Chip, chip
 from daibiao.reports.facts.citations import COUNT, Citation
@@ -107,7 +107,7 @@ class Facts:
 
     def is_unconfirmed(self, code: str) -> bool:
         """Whether a counted figure rests on a column that still has to be filled in."""
-        return bool(unfilled([self._counts[code]], self.scope.towns, self.scope.period))
+        return bool(unfilled_warnings([self._counts[code]], self.scope.towns, self.scope.period))
 
     def rows(self, name: str) -> Rows:
         """Return all rows of a kind within the scope, the weightiest first."""

@@ -34,7 +34,7 @@ def prefer_filterable(fits: Sequence[Fit], claim: Claim, names: Names) -> Sequen
 
 def drop_joint_body(claim: Claim, code: str) -> Claim:
     """Remove the claim's other body if it acted together with the presidium."""
-    body, word_sets = claim.scope.body, (claim.says, *claim.earlier)
+    body, word_sets = claim.scope.body, (claim.meanings, *claim.earlier)
     is_ours = code.startswith("findings.") and any(
         {_PRESIDIUM, body} <= words for words in word_sets
     )
@@ -58,4 +58,4 @@ def widen_period(claim: Claim, code: str, names: Names) -> Claim:
 
 
 def _whole_year_scope(scope: ClaimScope) -> ClaimScope:
-    return replace(scope, time=Time.YEAR, months="", is_said=True)
+    return replace(scope, time=Time.YEAR, months="", is_time_clear=True)

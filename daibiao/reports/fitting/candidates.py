@@ -44,8 +44,8 @@ def candidates(claim: Claim, before: Binding | None) -> list[Fit]:
 
 def _without_weak_verbs(claim: Claim, before: Binding | None) -> list[Fit]:
     """Match again without verbs that only lead up to the main one: 研究确定后交办21件."""
-    plain = replace(claim, says=claim.says - WEAK_VERBS, near=claim.near - WEAK_VERBS)
-    has_other_verb = plain != claim and plain.says - THINGS and UNCLEAR not in claim.says
+    plain = replace(claim, meanings=claim.meanings - WEAK_VERBS, near=claim.near - WEAK_VERBS)
+    has_other_verb = plain != claim and plain.meanings - THINGS and UNCLEAR not in claim.meanings
     return _candidates(plain, before) if has_other_verb else []
 
 
@@ -62,7 +62,7 @@ def _candidates(claim: Claim, before: Binding | None) -> list[Fit]:
         # 有代表146人次参加 may be of courses or of inspections: no other word decides it
         context = claim.earlier[0] if claim.earlier else frozenset[str]()
         is_clear = not matches_several_registers(claim) or any(
-            word in claim.says and synonym in context for word, synonym in SYNONYMS
+            word in claim.meanings and synonym in context for word, synonym in SYNONYMS
         )
         alike = _synonym_fits(
             claim,
@@ -91,7 +91,7 @@ def _candidates(claim: Claim, before: Binding | None) -> list[Fit]:
 
 def _is_at_a_session(claim: Claim) -> bool:
     return bool(
-        claim.says.union(claim.hints, *claim.earlier[:RECENT_CONTEXTS]) & {"人代会", "会上"}
+        claim.meanings.union(claim.hints, *claim.earlier[:RECENT_CONTEXTS]) & {"人代会", "会上"}
     )
 
 
@@ -105,17 +105,20 @@ def _near_fits(claim: Claim, before: Binding | None) -> list[Fit]:
 
 def figures_of_two_verbs(claim: Claim) -> tuple[str, ...]:
     """The figures of both acts, where two are named for one number: 接收和交办代表建议44件."""
-    verbs = sorted(claim.says - THINGS)
+    verbs = sorted(claim.meanings - THINGS)
     if len(verbs) != MIN_ADDENDS:
         return ()
-    each = (_exact_fits(replace(claim, says=claim.says - {other}))[:1] for other in reversed(verbs))
+    each = (
+        _exact_fits(replace(claim, meanings=claim.meanings - {other}))[:1]
+        for other in reversed(verbs)
+    )
     codes = tuple(dict.fromkeys(fit.code for fits in each for fit in fits))
     return codes if len(codes) == MIN_ADDENDS else ()
 
 
 def _exact_fits(claim: Claim) -> list[Fit]:
     """Return the exact matches, except counts of homes if the claim only names a village."""
-    only_named = not claim.says and bool(claim.names)
+    only_named = not claim.meanings and bool(claim.names)
     whole = (fit for fit in fits_of(claim) if fit.is_whole)
     return sorted(
         (f for f in whole if not (only_named and f.code.startswith("homes."))), reverse=True
@@ -126,17 +129,21 @@ def _synonym_fits(
     claim: Claim, find_fits: Callable[[Claim], list[Fit]], *, is_near: bool = True
 ) -> list[Fit]:
     """Match through a synonym (发出去 for 发放), if that gives exactly one figure."""
-    words = claim.says if is_near else claim.says - THINGS
+    words = claim.meanings if is_near else claim.meanings - THINGS
     synonyms = [
-        (word, synonym) for word, synonym in SYNONYMS if word in words and synonym not in claim.says
+        (word, synonym)
+        for word, synonym in SYNONYMS
+        if word in words and synonym not in claim.meanings
     ]
     context = claim.earlier[0] if claim.earlier else frozenset[str]()
     if UNCLEAR in context:
         return []
     synonyms = [both for both in synonyms if both[1] in context] or synonyms
-    others = (replace(claim, says=claim.says - {word} | {synonym}) for word, synonym in synonyms)
+    others = (
+        replace(claim, meanings=claim.meanings - {word} | {synonym}) for word, synonym in synonyms
+    )
     fits = {fit.code: fit for other in others for fit in find_fits(other)[:1]}
-    is_taught = _COURSES & claim.says.union(*claim.earlier[:RECENT_CONTEXTS])
+    is_taught = _COURSES & claim.meanings.union(*claim.earlier[:RECENT_CONTEXTS])
     is_guessed = not is_taught and any(code.startswith("training.") for code in fits)
     return list(fits.values()) if len(fits) == 1 and not is_guessed else []
 
@@ -144,7 +151,7 @@ def _synonym_fits(
 def _fits_in_previous_register(claim: Claim, before: Binding) -> list[Fit]:
     claim_before = before.claim
     things = (
-        claim_before.says.union(*claim_before.earlier[:RECENT_CONTEXTS]) & THINGS
+        claim_before.meanings.union(*claim_before.earlier[:RECENT_CONTEXTS]) & THINGS
         if claim_before
         else frozenset[str]()
     )
@@ -153,7 +160,7 @@ def _fits_in_previous_register(claim: Claim, before: Binding) -> list[Fit]:
 
 def _sum_fits(claim: Claim) -> list[Fit]:
     """The sum of the figures that its words name: 视察、调研和执法检查共9次."""
-    are_classes = claim.says <= _CLASSES  # 正在解决或列入计划解决的（B、C类）8件
+    are_classes = claim.meanings <= _CLASSES  # 正在解决或列入计划解决的（B、C类）8件
     if not (claim.hints & {*SUM_HINTS, _AND} or _BOTH.search(claim.content) or are_classes):
         return []
     single = (
@@ -161,17 +168,17 @@ def _sum_fits(claim: Claim) -> list[Fit]:
         for wording in WORDINGS
         if len(wording.near) == 1 and _has_matching_unit(claim.slot.unit, wording.units)
     )
-    parts = {wording.code: wording for wording in single if wording.near[0] & claim.says}
+    parts = {wording.code: wording for wording in single if wording.near[0] & claim.meanings}
     if len(parts) > MIN_ADDENDS:  # 道路和饮水问题共117条 adds up two kinds, not all there are
         parts = {code: wording for code, wording in parts.items() if code not in TOTAL_CODES}
     registers = {code.partition(".")[0] for code in parts}
     known = frozenset[str]().union(*(wording.allowed for wording in parts.values()))
     are_disjoint = parts.keys() <= _DISJOINT_CODES
-    named = (wording.near[0] & claim.says for wording in parts.values())
+    named = (wording.near[0] & claim.meanings for wording in parts.values())
     words = frozenset[str]().union(
         *(near_words if are_disjoint else near_words & THINGS for near_words in named)
     )
-    if min(len(parts), len(words)) < MIN_ADDENDS or len(registers) > 1 or claim.says - known:
+    if min(len(parts), len(words)) < MIN_ADDENDS or len(registers) > 1 or claim.meanings - known:
         return []
     if not (claim.hints & SUM_HINTS or are_disjoint):
         return []

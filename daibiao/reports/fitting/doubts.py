@@ -46,12 +46,12 @@ def body_label(meaning: str) -> str:
 def claim_objection(claim: Claim) -> Evidence | None:
     """Return the objection raised by the claim's scope or unknown words, or None."""
     scope = claim.scope
-    is_whole = claim.says & LEFT_OVER or is_of_another_kind(claim)
+    is_whole = claim.meanings & LEFT_OVER or is_of_another_kind(claim)
     against = "" if is_whole and scope.against is Against.REST else scope.against
     objection = _MOODS.get(scope.mood) or _TIMES.get(scope.time) or _AGAINST.get(Against(against))
     if objection:
         return objection
-    if not scope.is_said:
+    if not scope.is_time_clear:
         return Evidence(Reason.INHERITED_PERIOD, "前一句说的不是全年，这一句没有说清是哪段时间")
     if not scope.is_owner_clear:
         return Evidence(
@@ -59,6 +59,6 @@ def claim_objection(claim: Claim) -> Evidence | None:
         )
     if MYSELF in claim.names:
         return Evidence(Reason.PART_ONLY, "说的是一位代表自己的数，没有说是谁")
-    if scope.body and scope.body not in claim.says:
+    if scope.body and scope.body not in claim.meanings:
         return Evidence(Reason.OTHER_BODY, f"做这件事的是{body_label(scope.body)}，不是本镇人大")
     return UNKNOWN_WORDS if claim.left else None

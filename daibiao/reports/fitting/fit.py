@@ -83,7 +83,7 @@ class Fit:
 class ClaimWords:
     """The words of a claim, as `Claim` has them."""
 
-    says: Words
+    meanings: Words
     near: Words
     hints: Words
     earlier: tuple[Words, ...]
@@ -102,8 +102,8 @@ def fits_without_context(claim: Claim) -> list[Fit]:
     """
     claim_words = _words_of(claim)
     is_unclear = UNCLEAR in frozenset[str]().union(*claim_words.earlier[:1])
-    is_vague = (claim_words.says - _ACTORS or claim_words.says) <= _VAGUE
-    if is_unclear or (is_vague and not (claim.names and claim_words.says - THINGS)):
+    is_vague = (claim_words.meanings - _ACTORS or claim_words.meanings) <= _VAGUE
+    if is_unclear or (is_vague and not (claim.names and claim_words.meanings - THINGS)):
         return []
     codes = _codes_by_own_terms(claim)
     if codes and codes[0].startswith("deputies.") and "代表" not in claim.content:
@@ -122,14 +122,14 @@ def _registers(codes: Sequence[str]) -> set[str]:
 
 def _codes_by_own_terms(claim: Claim) -> list[str]:
     claim_words = _words_of(claim)
-    recent = claim_words.says.union(*claim_words.earlier[:RECENT_CONTEXTS])
+    recent = claim_words.meanings.union(*claim_words.earlier[:RECENT_CONTEXTS])
     return [
         wording.code
         for wording, measure in wordings_for_unit(claim.slot.unit)
         if measure == EXACT_UNIT_SCORE
         and wording.near
         and all(words & recent for words in wording.recent)
-        and all(words & claim_words.says for words in wording.near)
+        and all(words & claim_words.meanings for words in wording.near)
         and not _last_subject(claim_words, wording)
         and not _unexpected_terms(wording, claim_words, frozenset())
     ]
@@ -141,10 +141,10 @@ def fits_in_register(claim: Claim, register: str, context: Words) -> list[Fit]:
     `context` holds the nouns of that number.
     """
     claim_words = _words_of(claim)
-    here = claim_words.says | claim_words.hints
-    recent = claim_words.says.union(*claim_words.earlier[:RECENT_CONTEXTS])
+    here = claim_words.meanings | claim_words.hints
+    recent = claim_words.meanings.union(*claim_words.earlier[:RECENT_CONTEXTS])
     hits_by_code: dict[str, int] = {}
-    never = {other.code for other in WORDINGS if other.never & claim_words.says}
+    never = {other.code for other in WORDINGS if other.never & claim_words.meanings}
     for wording, measure in wordings_for_unit(claim.slot.unit):
         is_known = all(words & (here | context) for words in wording.near)
         hits = sum(bool(words & here) for words in wording.near)
@@ -154,7 +154,7 @@ def fits_in_register(claim: Claim, register: str, context: Words) -> list[Fit]:
             and measure == EXACT_UNIT_SCORE
             and is_known
             and all(words & recent for words in wording.recent)
-            and (hits >= max(1, len(wording.near) - 1) or not claim_words.says)
+            and (hits >= max(1, len(wording.near) - 1) or not claim_words.meanings)
             and not any(words & KINDS and not words & context for words in wording.context)
             and not _unexpected_terms(wording, claim_words, frozenset())
         ):
@@ -164,12 +164,12 @@ def fits_in_register(claim: Claim, register: str, context: Words) -> list[Fit]:
 
 
 def _words_of(claim: Claim) -> ClaimWords:
-    return ClaimWords(claim.says, claim.near, claim.hints, claim.earlier, claim.picked)
+    return ClaimWords(claim.meanings, claim.near, claim.hints, claim.earlier, claim.picked)
 
 
 @lru_cache(CACHE_SIZE)
 def _fits_of(unit: str, claim_words: ClaimWords) -> tuple[Fit, ...]:
-    here = claim_words.says | claim_words.near | claim_words.hints
+    here = claim_words.meanings | claim_words.near | claim_words.hints
     near = (both for both in wordings_for_unit(unit) if both[0].required & here)
     fits = ((_fit(wording, claim_words, measure), measure) for wording, measure in near)
     return tuple(fit for fit, measure in fits if fit.score > measure)
@@ -181,10 +181,10 @@ def _fit(wording: Wording, claim_words: ClaimWords, measure: float) -> Fit:
     scores += [
         _term_score(w, claim_words) or CONTEXT_SCORE * bool(w & context) for w in wording.context
     ]
-    recent = claim_words.says.union(*claim_words.earlier[:RECENT_CONTEXTS])
+    recent = claim_words.meanings.union(*claim_words.earlier[:RECENT_CONTEXTS])
     scores += [CONTEXT_SCORE * bool(words & recent) for words in wording.recent]
     lacks_own_term = not any(
-        words & (claim_words.says | claim_words.hints) for words in wording.near
+        words & (claim_words.meanings | claim_words.hints) for words in wording.near
     )
     missing = scores.count(0) + lacks_own_term
     unexpected = _unexpected_terms(wording, claim_words, context)
@@ -199,14 +199,14 @@ def _unexpected_terms(wording: Wording, claim_words: ClaimWords, context: Words)
 
     Behind 实用技术培训9期, 参训560人次 are those of that kind of course alone.
     """
-    unexpected = (claim_words.says | claim_words.near) - wording.allowed
-    unexpected |= (claim_words.says | claim_words.hints) & wording.never
+    unexpected = (claim_words.meanings | claim_words.near) - wording.allowed
+    unexpected |= (claim_words.meanings | claim_words.hints) & wording.never
     required = wording.required.union(*wording.context, *wording.recent)
     unexpected |= frozenset[str]() if claim_words.picked & required else claim_words.picked
-    is_carried = any(not words & claim_words.says for words in wording.context)
+    is_carried = any(not words & claim_words.meanings for words in wording.context)
     is_of_all = "全镇" in claim_words.hints  # 今年全镇化解21起 is no longer of those before
     if (is_carried or context in claim_words.earlier[:1]) and not (
-        claim_words.says & KINDS or is_of_all
+        claim_words.meanings & KINDS or is_of_all
     ):
         unexpected |= (context & KINDS) - wording.allowed
     return unexpected | (context & {UNCLEAR} if is_carried else frozenset())
@@ -214,7 +214,7 @@ def _unexpected_terms(wording: Wording, claim_words: ClaimWords, context: Words)
 
 def _term_score(words: Words, claim_words: ClaimWords) -> float:
     weights = (
-        (claim_words.says, OWN_TERM_SCORE),
+        (claim_words.meanings, OWN_TERM_SCORE),
         (claim_words.near, NEAR_TERM_SCORE),
         (claim_words.hints, HINT_SCORE),
     )

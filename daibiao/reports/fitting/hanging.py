@@ -65,7 +65,7 @@ def depends_on_previous(text: str, claim: Claim, last: Binding, code: str) -> bo
     is_event_outcome = is_event_outcome or (code.startswith("opinions.") and "@" not in code)
     if is_near and not last.figure and last.slot.unit in _EVENT_UNITS and is_event_outcome:
         return not claim.hints & TOTAL_HINTS  # 约见负责人2次，提出意见7条
-    is_dependent = not claim.says & _LEADERS  # 向乡党委请示4次，乡党委研究人大工作3次
+    is_dependent = not claim.meanings & _LEADERS  # 向乡党委请示4次，乡党委研究人大工作3次
     is_dependent &= not code.startswith(_PARALLEL_PREFIXES)  # 少数民族代表38名、妇女代表16名
     is_dependent &= _is_of_some_deputies(last) or _is_of_unknown_place(last, claim)
     if is_near and is_dependent and not claim.hints & TOTAL_HINTS:
@@ -84,7 +84,7 @@ def depends_on_previous(text: str, claim: Claim, last: Binding, code: str) -> bo
         return _is_a_step_of(last, claim)
     units = {unit for wording in WORDINGS if wording.code == code for unit in wording.units}
     alone = candidates(replace(claim, earlier=()), None)
-    has_own_subject = claim.says & THINGS or last.slot.unit != claim.slot.unit
+    has_own_subject = claim.meanings & THINGS or last.slot.unit != claim.slot.unit
     is_alone = any(code.startswith(fit.code.partition(".")[0]) for fit in alone)
     return not (has_own_subject and is_alone and unit_score(claim.slot.unit, tuple(units)))
 
@@ -99,7 +99,7 @@ def _is_a_step_of(last: Binding, claim: Claim) -> bool:
         and isinstance(value, int | float)
         and value <= previous_value
     )
-    has_its_own = (claim.says - previous.says) & THINGS or claim.names != previous.names
+    has_its_own = (claim.meanings - previous.meanings) & THINGS or claim.names != previous.names
     return is_less and last.slot.unit == claim.slot.unit and not has_its_own
 
 
@@ -110,7 +110,9 @@ def _is_rate_of_all(last: Binding, claim: Claim, code: str) -> bool:
         last_claim.left or last_claim.names or last_claim.is_part
     )
     is_same = (
-        last_claim is not None and "代表建议" in last_claim.says and code.startswith("suggestions.")
+        last_claim is not None
+        and "代表建议" in last_claim.meanings
+        and code.startswith("suggestions.")
     )
     return claim.slot.unit == "%" and is_all and is_same
 
@@ -125,14 +127,14 @@ def _is_of_unknown_place(last: Binding, claim: Claim) -> bool:
 def _is_of_some_deputies(last: Binding) -> bool:
     """Whether the last number is of some deputies only: 党员代表联系群众86户，走访210户次."""
     last_claim = last.claim
-    if last_claim is not None and last_claim.says & _LEADERS and not last.figure:
+    if last_claim is not None and last_claim.meanings & _LEADERS and not last.figure:
         return True  # 镇党委书记到代表之家接待群众3次，现场解决问题7个
     if last_claim is not None and "主席团成员" in last_claim.content and not last.figure:
         return True
     is_some = (
         last_claim is not None
         and "代表" in last_claim.content
-        and bool(last_claim.says & _SOME_DEPUTIES)
+        and bool(last_claim.meanings & _SOME_DEPUTIES)
     )
     return is_some and not last.figure
 
@@ -141,9 +143,9 @@ def _is_neutral(text: str, last: Binding) -> bool:
     """Whether the last number narrows nothing: 上年结转纠纷6起; 调研报告4篇; 全镇55名代表."""
     if _ALL_DEPUTIES.match(text, max(0, last.slot.start - len("全镇"))):
         return True
-    says = last.claim.says if last.claim else frozenset[str]()
+    says = last.claim.meanings if last.claim else frozenset[str]()
     is_carried = CARRIED_OVER in says or "席位" in says or says == {"正在办理"}
-    is_apart = last.claim is not None and _GOOD_DEEDS in last.claim.says and not last.claim.left
+    is_apart = last.claim is not None and _GOOD_DEEDS in last.claim.meanings and not last.claim.left
     return is_carried or is_apart or not wordings_for_unit(last.slot.unit)
 
 

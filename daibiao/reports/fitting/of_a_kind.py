@@ -12,7 +12,7 @@ from dataclasses import replace
 from functools import lru_cache
 from itertools import takewhile
 
-from daibiao.figures.narrowing import figure_of, narrowed, narrows_by, the_figure
+from daibiao.figures.narrowing import figure_of, filter_columns, filtered_code, the_figure
 from daibiao.prose.claims.claim import UNCLEAR, Claim
 from daibiao.prose.claims.scope import Against
 from daibiao.prose.lexicon.vocabulary import KNOWN, THINGS, Names, Role
@@ -42,20 +42,20 @@ CACHE_SIZE = 2000
 
 def kinds_of(claim: Claim) -> Words:
     """Return the claim's terms that name a value of a choice column."""
-    return (claim.says | claim.near) & _KIND_TERMS
+    return (claim.meanings | claim.near) & _KIND_TERMS
 
 
 def is_of_another_kind(claim: Claim) -> bool:
     """Whether the claim names a kind not mentioned recently: 另举办法律法规培训3场."""
     recent = Words().union(*claim.earlier[:RECENT_CONTEXTS])
-    kinds = claim.says & (_KIND_TERMS | APART)
+    kinds = claim.meanings & (_KIND_TERMS | APART)
     return bool(kinds) and not kinds & recent
 
 
 def expand_deputy_category(text: str, claim: Claim, before: Binding | None) -> Claim:
     """Read a bare category as one of deputies: 全镇108名镇人大代表，工人5名."""
-    if "占" in claim.says and not claim.slot.unit.endswith("%"):
-        claim = replace(claim, says=claim.says - {"占"})  # 联系户里脱贫户占64户
+    if "占" in claim.meanings and not claim.slot.unit.endswith("%"):
+        claim = replace(claim, meanings=claim.meanings - {"占"})  # 联系户里脱贫户占64户
     if claim.slot.unit not in _PERSONS:
         return claim
     start = text.rfind("。", 0, claim.slot.start) + 1
@@ -66,7 +66,7 @@ def expand_deputy_category(text: str, claim: Claim, before: Binding | None) -> C
     role, means = KNOWN.get(_AROUND.sub("", words_before) + "代表", (None, ""))
     if role is not Role.THING or means not in _KIND_TERMS:
         return claim
-    return replace(claim, says=frozenset({means}), left=(), scope=replace(claim.scope, body=""))
+    return replace(claim, meanings=frozenset({means}), left=(), scope=replace(claim.scope, body=""))
 
 
 def has_trait(claim: Claim, names: Names) -> bool:
@@ -81,7 +81,7 @@ def drop_inherited_traits(text: str, claim: Claim, names: Names) -> Claim:
     comma = text.rfind("，", 0, claim.slot.start) + 1
     is_theirs = _OF_THOSE.match(text, comma) or _OF_WOMEN.search(text, comma, claim.slot.start)
     if has_trait(claim, names) and not is_theirs:
-        claim = replace(claim, says=claim.says - TRAITS)
+        claim = replace(claim, meanings=claim.meanings - TRAITS)
     if not context & TRAITS or _OF_THOSE.match(text, comma):
         return claim
     return replace(claim, earlier=tuple(words for words in claim.earlier if not words & TRAITS))
@@ -92,13 +92,13 @@ def fits_by_kind(claim: Claim, find_fits: Callable[[Claim], Iterable[Fit]]) -> l
     kinds = kinds_of(claim)
     if not kinds:
         return []
-    plain = replace(claim, says=claim.says - kinds, near=claim.near - kinds)
-    if not plain.says:  # 群众反映问题：打电话的7条 says of the whole list what was done
+    plain = replace(claim, meanings=claim.meanings - kinds, near=claim.near - kinds)
+    if not plain.meanings:  # 群众反映问题：打电话的7条 says of the whole list what was done
         subjects = (words - _KIND_TERMS - TRAITS for words in claim.earlier)
         before = next(filter(None, subjects), Words())
         if not before or UNCLEAR in before:
             return []
-        plain = replace(plain, says=before)
+        plain = replace(plain, meanings=before)
     named = (
         (fit, filter_by_kinds(fit.code, kinds)) for fit in find_fits(plain) or total_fits(plain)
     )
@@ -110,7 +110,7 @@ def total_fits(claim: Claim) -> list[Fit]:
     codes = (
         code
         for code, units, things in TOTALS
-        if claim.slot.unit in units and claim.says and claim.says <= things
+        if claim.slot.unit in units and claim.meanings and claim.meanings <= things
     )
     return [Fit(1, code) for code in codes]
 
@@ -119,7 +119,7 @@ def total_fits(claim: Claim) -> list[Fit]:
 def filter_by_kinds(code: str, kinds: Words) -> str:
     """Return the filtered code, or "" if the register has no such filter."""
     base, _, filters = code.partition("@")
-    columns = {column.field: column for column in narrows_by(the_figure(base))}
+    columns = {column.field: column for column in filter_columns(the_figure(base))}
     fields = dict(pair.split("=") for pair in filters.split("@") if pair)
     for kind in kinds:
         choices = [
@@ -133,7 +133,7 @@ def filter_by_kinds(code: str, kinds: Words) -> str:
         if len(choices) != 1 or choices[0][0] in fields:
             return ""
         fields[choices[0][0]] = choices[0][1]
-    part = narrowed(base, fields)
+    part = filtered_code(base, fields)
     return part if figure_of(part) else ""
 
 
@@ -143,12 +143,12 @@ def continue_list_figure(code: str, claim: Claim, earlier: Sequence[Binding]) ->
     `earlier` are the numbers before it in the same sentence or list.
     """
     base, sign, kind = code.partition("@")
-    if not sign or claim.says - _KIND_TERMS - THINGS or not earlier:
+    if not sign or claim.meanings - _KIND_TERMS - THINGS or not earlier:
         return code
     before = (earlier[-1].figure or "").partition("@")
     last = earlier[-1].claim
     is_next = before[2] != kind and before[2].partition("=")[0] == kind.partition("=")[0]
-    if is_next and last is not None and not last.says - _KIND_TERMS - THINGS:
+    if is_next and last is not None and not last.meanings - _KIND_TERMS - THINGS:
         # 化解72起。从类型看，婚姻家庭类15起，宅基地类10起: all of them of those 72
         part = code.replace(base, before[0], 1)
         is_alike = before[0].partition(".")[0] == base.partition(".")[0]
@@ -178,4 +178,4 @@ def resolve_kind_reference(text: str, claim: Claim) -> Claim:
         is_explicit = reference[0].startswith(_THAT)  # 群众盼的就是路。这方面意见19条
         return replace(claim, left=(*claim.left, reference[0][:2])) if is_explicit else claim
     scope = replace(claim.scope, against=Against.NOTHING)
-    return replace(claim, says=claim.says | kinds, scope=scope)
+    return replace(claim, meanings=claim.meanings | kinds, scope=scope)

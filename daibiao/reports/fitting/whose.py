@@ -9,7 +9,14 @@ from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
 from daibiao.figures.figure import Figure, Kind
-from daibiao.figures.narrowing import AND, figure_of, name_kind_of, narrowed, narrows_by, the_figure
+from daibiao.figures.narrowing import (
+    AND,
+    figure_of,
+    filter_columns,
+    filtered_code,
+    name_kind_of,
+    the_figure,
+)
 from daibiao.figures.stretches import TIME, Stretch
 from daibiao.prose.claims.claim import Claim
 from daibiao.prose.claims.scope import Time
@@ -74,7 +81,7 @@ def _filter_figure(code: str, claim: Claim, names: Names) -> tuple[str, Evidence
     figure = the_figure(code.partition("@")[0])
     filters = dict(pair.split("=") for pair in code.split("@")[1:])
     if claim.scope.time is Time.PART:
-        if TIME not in narrows_by(figure) or claim.scope.months not in Stretch.values:
+        if TIME not in filter_columns(figure) or claim.scope.months not in Stretch.values:
             return "", Evidence(Reason.CANNOT_NARROW, "这个指标不能只算这一段时间")
         filters[TIME.field] = claim.scope.months
     for name in claim.names:
@@ -89,12 +96,12 @@ def _filter_figure(code: str, claim: Claim, names: Names) -> tuple[str, Evidence
         if fields[0][0] in filters:
             return "", Evidence(Reason.CANNOT_NARROW, "一个数说了几处，各处的数不一样")
         filters[fields[0][0]] = fields[0][1]
-    return narrowed(figure.code, filters), None
+    return filtered_code(figure.code, filters), None
 
 
 def _filters_for_name(figure: Figure, options: Iterable[Named]) -> Iterator[tuple[str, str]]:
     """Yield (column, value) for each meaning of a name; a session filters by its month."""
-    columns = narrows_by(figure)
+    columns = filter_columns(figure)
     for option in options:
         if option.kind == SESSION and TIME in columns and figure.code.startswith(_SESSION_PREFIXES):
             yield TIME.field, option.value

@@ -18,15 +18,15 @@ from daibiao.files.queries import content_of, files_of
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
 from daibiao.lib.sheets import Workbook, read_bytes
-from daibiao.lib.sheets.filling import fill
+from daibiao.lib.sheets.filling import fill_cells
 from daibiao.places.models import Township
 from daibiao.registers.actions import delete, save
 from daibiao.registers.author import Author
 from daibiao.reports.for_above.tables import grid_of
 from daibiao.reports.models import CountyTable
 
-LARGEST = 5_000_000
-Spot = tuple[str, str]  # sheet and place
+MAX_WORKBOOK_BYTES = 5_000_000
+CellAddress = tuple[str, str]  # sheet and place
 Number = int | Decimal
 
 
@@ -35,40 +35,42 @@ class NotATable(Refused):
 
 
 @dataclass(frozen=True)
-class Filled:
+class FilledCell:
     """A bound cell's value in a period; None if the base of a rate is 0."""
 
     code: str
     number: Number | None
 
 
-def book_of(table: CountyTable) -> bytes:
+def workbook_of(table: CountyTable) -> bytes:
     """Return the workbook as uploaded."""
     return content_of(files_of(table)[0])
 
 
-def bound_cells(table: CountyTable) -> dict[Spot, str]:
+def bound_cells(table: CountyTable) -> dict[CellAddress, str]:
     return {(sheet, place): code for sheet, place, code in table.cells if figure_of(code)}
 
 
-def numbers(table: CountyTable, period: Period) -> dict[Spot, Filled]:
+def count_cells(table: CountyTable, period: Period) -> dict[CellAddress, FilledCell]:
     """Every bound cell, counted in one pass."""
     cells = bound_cells(table)
     towns = Township.objects.filter(pk=table.township_id)
     counted = count(towns, period, [the_figure(code) for code in dict.fromkeys(cells.values())])
     values = {code: result.value for code, result in counted.items()}
     return {
-        address: Filled(code, value if isinstance(value := values[code], int | Decimal) else None)
+        address: FilledCell(
+            code, value if isinstance(value := values[code], int | Decimal) else None
+        )
         for address, code in cells.items()
     }
 
 
-def filled(table: CountyTable, period: Period, by: Author) -> bytes:
+def fill_workbook(table: CountyTable, period: Period, by: Author) -> bytes:
     """Return the filled workbook and log the export. Raises UnreadableFile."""
     sheets: dict[str, dict[str, Number | None]] = {}
-    for (sheet, place), cell in numbers(table, period).items():
+    for (sheet, place), cell in count_cells(table, period).items():
         sheets.setdefault(sheet, {})[place] = cell.number
-    content = fill(book_of(table), sheets)
+    content = fill_cells(workbook_of(table), sheets)
     change = {"name": table.name, "first": str(period.first), "last": str(period.last)}
     note = Note(
         verb="export",
@@ -82,13 +84,13 @@ def filled(table: CountyTable, period: Period, by: Author) -> bytes:
 
 
 @transaction.atomic
-def keep_table(*, township: Township, name: str, data: bytes, by: Author) -> CountyTable:
+def create_table(*, township: Township, name: str, data: bytes, by: Author) -> CountyTable:
     """Store a workbook and bind the cells whose headings are unambiguous.
 
     Raises NotATable, UnreadableFile, ValidationError or NotAllowed.
     """
     by.must_write(township.pk)
-    if len(data) > LARGEST:
+    if len(data) > MAX_WORKBOOK_BYTES:
         raise NotATable("表格超过 5 MB，请删去图片和用不着的工作表后再放。")
     workbook = read_bytes(data, name=name)
     if workbook.form != "xlsx":
@@ -113,7 +115,7 @@ def _suggest_bindings(workbook: Workbook, town: str) -> list[list[str]]:
 
 
 @transaction.atomic
-def bind_cells(*, table: CountyTable, cells: Mapping[Spot, str], by: Author) -> None:
+def bind_cells(*, table: CountyTable, cells: Mapping[CellAddress, str], by: Author) -> None:
     """Bind cells to figures; an empty code unbinds. Raises NotATable or NotAllowed."""
     if any(code and figure_of(code) is None for code in cells.values()):
         raise NotATable("没有这个指标，没有连上。请从列表里选一个。")

@@ -20,7 +20,7 @@ TOWN_TO_COUNTY = (("全镇", "全县"), ("本镇", "乡镇"))
 _QUANTITY = re.compile(r"(?:\d|[XxＸ×＿_]{2,})\s?(?![\s年月日\d.XxＸ×＿_])")
 
 
-def as_a_town(text: str) -> str:
+def to_town_wording(text: str) -> str:
     """The text of a county as a town would write it: 全镇 for 全县.
 
     What the standing committee itself has counted is no sum of its towns: a sentence with such a
@@ -39,7 +39,7 @@ def _replace_committee(match: re.Match[str]) -> str:
     return sentence
 
 
-def as_the_county(sentence: str) -> str:
+def to_county_wording(sentence: str) -> str:
     """Turn a rewritten sentence back into the county's wording, for display."""
     for town, county in TOWN_TO_COUNTY:
         sentence = sentence.replace(town, county)

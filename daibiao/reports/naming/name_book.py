@@ -4,17 +4,21 @@ from __future__ import annotations
 
 from functools import cached_property
 
-from daibiao.prose.claims.telling import SORTED
-from daibiao.prose.lexicon.vocabulary import NameBook, Names
+from daibiao.prose.claims.telling import THING_BY_COLUMN
+from daibiao.prose.lexicon.vocabulary import NameIndex, Names
 
 
-class TownNames(NameBook):
+class TownNames(NameIndex):
     """`plain` are those of places, people and matters, `sorting` words of freely filled columns."""
 
     @cached_property
-    def plain(self) -> NameBook:
-        return NameBook(
-            {name: options for name, options in self.items() if options[0].kind not in SORTED}
+    def plain(self) -> NameIndex:
+        return NameIndex(
+            {
+                name: options
+                for name, options in self.items()
+                if options[0].kind not in THING_BY_COLUMN
+            }
         )
 
     @cached_property

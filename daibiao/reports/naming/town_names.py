@@ -50,7 +50,7 @@ _ADDED_SUFFIXES = ("费", "工程")  # 代表活动误餐费, 河堤加固工程
 _DROPPED_SUFFIXES = ("项目", "工程", "情况", "工作")
 
 
-def names_in(township: Township, period: Period) -> TownNames:
+def load_town_names(township: Township, period: Period) -> TownNames:
     """Map each alias to what it names. Two people of one name give two entries."""
     by_name: dict[str, list[Named]] = {}
     for name, named in _all_aliases(township, period):

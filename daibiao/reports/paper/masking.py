@@ -16,7 +16,7 @@ NO_PICTURE = "（图略）"
 _PLACE_SUFFIX = re.compile(r"(?:镇|乡|街道|村|社区|县|区|市)$")
 
 
-def masked(draft: Draft, names: Iterable[str]) -> Draft:
+def mask_draft(draft: Draft, names: Iterable[str]) -> Draft:
     """Mask the numbers and the `names` of the town, its villages, homes and people.
 
     Units, years, heading numbers and the names of laws stay. Pictures are removed, since they may

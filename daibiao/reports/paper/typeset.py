@@ -123,11 +123,11 @@ def _block(paragraph: Paragraph, line: Line) -> Block:
         return Block(Kind.PICTURE, line)
     if paragraph.level is None:
         return Block(Kind.BODY, line)
-    head, tail = split_line(line, lead(paragraph))
+    head, tail = split_line(line, heading_length(paragraph))
     return Block(Kind(paragraph.kind), head, tail)
 
 
-def lead(paragraph: Paragraph) -> int:
+def heading_length(paragraph: Paragraph) -> int:
     """How many characters of a heading's paragraph are the heading; the rest is plain text."""
     text = paragraph.text
     length = heading(text)[1]

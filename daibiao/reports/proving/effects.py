@@ -39,7 +39,7 @@ def _subjects() -> tuple[tuple[re.Pattern[str], tuple[str, ...]], ...]:
     return tuple((re.compile(words), tuple(codes.split())) for words, codes in rows)
 
 
-def effects(text: str) -> Iterator[Effect]:
+def find_effects(text: str) -> Iterator[Effect]:
     """Yield the claimed effects that precede the outlook section."""
     outlook = OUTLOOK.search(text)
     for sentence in STATEMENT.finditer(text, 0, outlook.start() if outlook else len(text)):

@@ -15,7 +15,7 @@ from daibiao.events.columns import CAMPAIGN
 from daibiao.figures.narrowing import base_of
 from daibiao.prose.lexicon.vocabulary import NO_NAMES, Names
 from daibiao.prose.segmentation import SENTENCE
-from daibiao.reports.proving.effects import OUTLOOK, effects
+from daibiao.reports.proving.effects import OUTLOOK, find_effects
 from daibiao.reports.proving.parts import NARROWED_BY, named_parts
 from daibiao.reports.renewing.names import TOWN_FIGURE
 from daibiao.reports.values import Values
@@ -68,7 +68,7 @@ def _subjects() -> tuple[tuple[re.Pattern[str], tuple[str, ...], bool], ...]:
     )
 
 
-def sentences(
+def assess_sentences(
     text: str, bound: Iterable[tuple[int, str]], values: Values, names: Names = NO_NAMES
 ) -> Iterator[Sentence]:
     """Yield each sentence, headings aside. `bound` are the places of the text's own figures.
@@ -76,7 +76,7 @@ def sentences(
     A sentence is proved only by figures that stand in it. Figures on its subject are related.
     """
     placed = sorted(bound)
-    claimed = list(effects(text))
+    claimed = list(find_effects(text))
     outlook = OUTLOOK.search(text)
     outlook_start = outlook.start() if outlook else len(text)
     for match in (m for m in SENTENCE.finditer(text) if re.search("[。！？]", m[0])):

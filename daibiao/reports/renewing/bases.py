@@ -10,7 +10,7 @@ from daibiao.figures.figure import Kind
 from daibiao.figures.narrowing import figure_of
 from daibiao.reports.fitting.bound import Binding
 from daibiao.reports.renewing.edits import Edit
-from daibiao.reports.values import FigureValue, Values, plain
+from daibiao.reports.values import FigureValue, Values, format_number
 
 _NAMES = {
     "opinions.concluded": "共办结",
@@ -66,7 +66,9 @@ def _is_derivable(neighbours: Sequence[FigureValue], parts: Sequence[FigureValue
 def _in_brackets(at: int, parts: Sequence[FigureValue]) -> Iterator[Edit]:
     for before, part in zip("（，", parts, strict=False):
         yield Edit(start=at, end=at, text=before + _name(part))
-        yield Edit(start=at, end=at, text=f"{plain(part.value or 0)}{part.unit}", figure=part.code)
+        yield Edit(
+            start=at, end=at, text=f"{format_number(part.value or 0)}{part.unit}", figure=part.code
+        )
     yield Edit(start=at, end=at, text="）")
 
 

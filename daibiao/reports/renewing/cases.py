@@ -8,7 +8,7 @@ from __future__ import annotations
 import re
 
 from daibiao.lib.lazy_regex import lazy_re
-from daibiao.prose.claims.subjects import BODIES, mentioned
+from daibiao.prose.claims.subjects import BODIES, mentioned_subjects
 
 _MIN_SENTENCE_CHARS = 14  # 一是盯住“水缸子”。 is a heading
 # 岭脚村, 小河口便民桥
@@ -49,7 +49,7 @@ def find_case(sentence: str) -> str:
         return ""
     if not _HAPPENED.search(sentence) or _ALWAYS.search(sentence):
         return ""
-    named = [subject.words for subject in mentioned(sentence) if subject.kind != BODIES]
+    named = [subject.words for subject in mentioned_subjects(sentence) if subject.kind != BODIES]
     if not named and (place := _A_PLACE.search(sentence)):
         return sentence[max(0, place.start() - 1) : place.end()]
     return named[0] if named else "接着前面的事说的" * bool(_NEXT_STEP.search(sentence))

@@ -5,7 +5,12 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator, Sequence
 
-from daibiao.proofreading.rule import CUT_OUT, MAY_BELONG, NOTHING_LOST, Finding
+from daibiao.proofreading.rule import (
+    AUTO_DELETED_KINDS,
+    DELETE_AFTER_REVIEW,
+    SAFE_TO_DELETE,
+    Finding,
+)
 from daibiao.reports.renewing.edits import Edit
 
 SEPARATORS = "mixed_separator"
@@ -30,8 +35,8 @@ def cleaning_edits(findings: Iterable[Finding], other_edits: Sequence[Edit]) -> 
 
 def is_cut_out(finding: Finding) -> bool:
     """Whether the finding is safe to delete; an uncertain one may span real text."""
-    is_sure = finding.kind in CUT_OUT and finding.suggestion != MAY_BELONG
-    return is_sure or finding.suggestion == NOTHING_LOST
+    is_sure = finding.kind in AUTO_DELETED_KINDS and finding.suggestion != DELETE_AFTER_REVIEW
+    return is_sure or finding.suggestion == SAFE_TO_DELETE
 
 
 def _separators(finding: Finding, other_edits: Sequence[Edit]) -> Iterator[Edit]:

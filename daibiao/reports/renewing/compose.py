@@ -18,7 +18,7 @@ from daibiao.proofreading.rule import Finding
 from daibiao.proofreading.run import find_debris, proofread
 from daibiao.prose.document import parse
 from daibiao.prose.quantities.blanks import NameBlank, find_name_blanks
-from daibiao.prose.tidying.tidy import Tidied, tidied
+from daibiao.prose.tidying.tidy import Tidied, tidy_text
 from daibiao.reports.fitting.bound import Binding
 from daibiao.reports.renewing.bases import base_edits
 from daibiao.reports.renewing.captions import caption_edits
@@ -39,7 +39,7 @@ from daibiao.reports.renewing.sessions import day_before, session_edits
 from daibiao.reports.renewing.settled import NO_PRIOR_BINDINGS, PriorBindings, word_edits
 from daibiao.reports.renewing.tables.loose import flag_unread_numbers
 from daibiao.reports.renewing.told_once import drop_redundant_findings
-from daibiao.reports.renewing.wanted import Wanted
+from daibiao.reports.renewing.wanted import ReportContext
 from daibiao.reports.renewing.writer import flag_third_towns, kind_edits, town_edits
 from daibiao.reports.renewing.years import (
     NO_YEAR,
@@ -103,7 +103,7 @@ class Composed:
 
 def compose(
     past: str,
-    context: Wanted,
+    context: ReportContext,
     pictures: Sequence[int] = (),
     settled: PriorBindings = NO_PRIOR_BINDINGS,
 ) -> Composed:
@@ -112,7 +112,7 @@ def compose(
     `pictures` are the offsets of its pictures; `settled` holds the bindings that users made in it
     before.
     """
-    tidy = tidied(past)
+    tidy = tidy_text(past)
     template, pictures = tidy.text, [*map(tidy.forth, pictures)]
     settled = settled.moved(tidy.forth)
     bindings = bindings_of(template, context, settled)
@@ -172,7 +172,7 @@ def _other_blanks(blanks: Sequence[NameBlank], edits: Sequence[Edit]) -> Iterato
             yield Edit(start=blank.start, end=blank.end, text=blank.text, is_open=True, why=why)
 
 
-def _proofread(edited: Edited, context: Wanted) -> Iterator[Finding]:
+def _proofread(edited: Edited, context: ReportContext) -> Iterator[Finding]:
     """Proofread the new text, with offsets mapped back to the template."""
     facts = context.facts(_filled_numbers(edited, context))
     for finding in proofread(edited.text, facts):
@@ -180,7 +180,7 @@ def _proofread(edited: Edited, context: Wanted) -> Iterator[Finding]:
         yield replace(finding, start=start, end=end)
 
 
-def _filled_numbers(edited: Edited, context: Wanted) -> Iterator[BoundNumber]:
+def _filled_numbers(edited: Edited, context: ReportContext) -> Iterator[BoundNumber]:
     for piece in edited.pieces:
         counted = context.values.get(piece.edit.figure or "") if piece.edit else None
         if counted and counted.value is not None:

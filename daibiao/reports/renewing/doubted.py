@@ -10,12 +10,12 @@ from daibiao.reports.fitting.bound import Binding
 from daibiao.reports.renewing.far_off import are_close_to_current, find_outliers
 from daibiao.reports.renewing.tables.doubts import doubts_in_tables
 from daibiao.reports.renewing.tables.loose import find_unaligned_numbers
-from daibiao.reports.renewing.wanted import Wanted
+from daibiao.reports.renewing.wanted import ReportContext
 from daibiao.reports.values import empty_register_message
 from daibiao.reports.weighing.verdict import UNUSUAL_SIZE, propagate_doubts
 
 
-def find_doubts(text: str, bindings: Sequence[Binding], context: Wanted) -> dict[int, str]:
+def find_doubts(text: str, bindings: Sequence[Binding], context: ReportContext) -> dict[int, str]:
     """Map offsets to doubts raised by the table, last year's number or the classifier."""
     settled = {binding.slot.start for binding in bindings if binding.is_settled}
     doubts = {
@@ -30,7 +30,7 @@ def find_doubts(text: str, bindings: Sequence[Binding], context: Wanted) -> dict
     return {**from_classifier, **find_outliers(text, others, context.values), **in_tables}
 
 
-def _doubt_message(binding: Binding, context: Wanted) -> str:
+def _doubt_message(binding: Binding, context: ReportContext) -> str:
     """Mention an unfilled column first: confirming the figure would otherwise give a false 0."""
     doubt = binding.doubt.message if binding.doubt else ""
     counted = context.values.get(binding.figure or "")
@@ -39,7 +39,9 @@ def _doubt_message(binding: Binding, context: Wanted) -> str:
     return f"{empty_register_message(counted, context.values)}。{doubt}"
 
 
-def _drop_size_doubts(text: str, bindings: Sequence[Binding], context: Wanted) -> Iterator[Binding]:
+def _drop_size_doubts(
+    text: str, bindings: Sequence[Binding], context: ReportContext
+) -> Iterator[Binding]:
     """Drop "unusual size" doubts where this town's counts are of that size too."""
     for _, of_a_line in groupby(bindings, lambda binding: text.rfind("\n", 0, binding.slot.start)):
         line = [*of_a_line]

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from daibiao.reports.binding.all_done import NOT_VERIFIABLE
 from daibiao.reports.fitting.bound import Binding
-from daibiao.reports.values import Values, plain
+from daibiao.reports.values import Values, format_number
 
 
 def ambiguity_message(binding: Binding, values: Values) -> str:
@@ -15,7 +15,7 @@ def ambiguity_message(binding: Binding, values: Values) -> str:
     if counted.value == other.value:
         return ""
     both = "，".join(
-        f"{count.name}{plain(count.value or 0)}{count.unit}" for count in (counted, other)
+        f"{count.name}{format_number(count.value or 0)}{count.unit}" for count in (counted, other)
     )
     if binding.is_all_done:
         return f"写的是全部都做到了，台账里是{both}，请改写"

@@ -93,7 +93,7 @@ def _depends_on(binding: Binding, doubted: Binding | None) -> bool:
     """Whether it is reckoned from that number, or is what became of it: 收集150个，解决140个."""
     if doubted is None:
         return False
-    is_step = binding.claim is not None and not binding.claim.says & THINGS
+    is_step = binding.claim is not None and not binding.claim.meanings & THINGS
     return _is_derived(binding) or (is_step and binding.slot.start > doubted.slot.start)
 
 

@@ -13,7 +13,7 @@ from functools import cache
 from importlib.resources import files
 
 from daibiao.lib.lazy_regex import lazy_re
-from daibiao.proofreading.names.towns import other_towns
+from daibiao.proofreading.names.towns import find_certain_town_names
 from daibiao.proofreading.rule import Finding
 from daibiao.proofreading.words import column
 from daibiao.prose.lexicon.vocabulary import NO_NAMES, Names
@@ -206,7 +206,7 @@ def _detect_by_cues(
     for pattern, years, name in _campaigns():
         if str(about) not in years and pattern.search(sentence):
             named[name] = True
-    named |= {name: True for name in other_towns(sentence) if name not in own}
+    named |= {name: True for name in find_certain_town_names(sentence) if name not in own}
     named = dict(local_names) | named
     if not named:
         return None

@@ -19,18 +19,20 @@ from daibiao.reports.renewing.said_again import bind_repeats
 from daibiao.reports.renewing.settled import PriorBindings, apply_prior_bindings
 from daibiao.reports.renewing.standing_rules import is_standing_rule
 from daibiao.reports.renewing.tables.numbers import with_cells
-from daibiao.reports.renewing.wanted import Wanted
+from daibiao.reports.renewing.wanted import ReportContext
 from daibiao.reports.values import FigureValue, empty_register_message, format_for_slot
-from daibiao.reports.weighing.verdict import weighed
+from daibiao.reports.weighing.verdict import apply_classifier
 
 _ONE_MONTH = re.compile(r"@in=\d{1,2}(?![\d-])")
 
 
-def bindings_of(template: str, context: Wanted, settled: PriorBindings) -> tuple[Binding, ...]:
+def bindings_of(
+    template: str, context: ReportContext, settled: PriorBindings
+) -> tuple[Binding, ...]:
     """Bind each number, preferring what users chose earlier to what its words suggest."""
     normalized = context.hears(template)
     slots = parse(normalized).slots
-    bindings = weighed(
+    bindings = apply_classifier(
         normalized, with_cells(normalized, bind(normalized, slots, context.names), context.names)
     )
     bindings = (*narrow_to_sessions(template, bindings, context),)
@@ -42,7 +44,7 @@ def bindings_of(template: str, context: Wanted, settled: PriorBindings) -> tuple
 
 
 def _reject_doubted(
-    template: str, bindings: Sequence[Binding], context: Wanted
+    template: str, bindings: Sequence[Binding], context: ReportContext
 ) -> Iterator[Binding]:
     doubts = {**find_doubts(template, bindings, context), **_incomplete_sums(bindings, context)}
     for binding in bindings:
@@ -55,7 +57,7 @@ def _reject_doubted(
         )
 
 
-def _incomplete_sums(bindings: Sequence[Binding], context: Wanted) -> dict[int, str]:
+def _incomplete_sums(bindings: Sequence[Binding], context: ReportContext) -> dict[int, str]:
     """Sums of rows of which one stays open."""
     values = (context.values.get(binding.figure or "") for binding in bindings)
     empty = {counted.code for counted in values if counted and _has_no_rows(counted)}
@@ -64,7 +66,7 @@ def _incomplete_sums(bindings: Sequence[Binding], context: Wanted) -> dict[int, 
     return {b.slot.start: why for b in sums if empty & {*(b.figure or "").split("+")}}
 
 
-def number_edit(binding: Binding, context: Wanted) -> Edit:
+def number_edit(binding: Binding, context: ReportContext) -> Edit:
     """The number as it is counted now, or the old one marked, with the reason."""
     slot = binding.slot
     if last_years_text := past_report_value(binding, context.values):
@@ -82,7 +84,7 @@ def number_edit(binding: Binding, context: Wanted) -> Edit:
     return Edit(start=slot.start, end=slot.end, text=text, is_open=True, why=binding.why or problem)
 
 
-def withholding_reason(binding: Binding, context: Wanted) -> str:
+def withholding_reason(binding: Binding, context: ReportContext) -> str:
     """Return why the figure's value is not filled in, or "" if it is."""
     counted = context.values.get(binding.figure or "")
     problem = (
@@ -99,7 +101,7 @@ def withholding_reason(binding: Binding, context: Wanted) -> str:
     return f"{counted.name if counted else binding.figure}没有数：分母为零或还没有登记"
 
 
-def _which_session_message(slot: Slot, counted: FigureValue | None, context: Wanted) -> str:
+def _which_session_message(slot: Slot, counted: FigureValue | None, context: ReportContext) -> str:
     """Why people due cannot be filled in: 应到代表58名 is of one session, of several held."""
     if counted is None or counted.unit != "人次" or slot.unit not in {"名", "位"}:
         return ""

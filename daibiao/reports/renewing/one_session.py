@@ -15,7 +15,7 @@ from daibiao.prose.lexicon.times import SESSION
 from daibiao.reports.fitting.bound import Binding
 from daibiao.reports.fitting.reasons import Evidence, Reason
 from daibiao.reports.renewing.sessions import resolve_sitting
-from daibiao.reports.renewing.wanted import Wanted
+from daibiao.reports.renewing.wanted import ReportContext
 from daibiao.reports.weighing.verdict import UNLIKELY_WHOLE, UNUSUAL_SIZE
 
 WHICH_SESSION = Evidence(Reason.AMBIGUOUS, "本年开了几次人代会，这里说的是其中一次，请选定")
@@ -43,7 +43,7 @@ def parts_by_session(codes: Iterable[str], months: Sequence[int]) -> Iterator[st
 
 
 def narrow_to_sessions(
-    text: str, bindings: Iterable[Binding], context: Wanted
+    text: str, bindings: Iterable[Binding], context: ReportContext
 ) -> Iterator[Binding]:
     for binding in bindings:
         is_of_several = len(context.known.session_months) > 1 and _is_of_sessions(binding.figure)
@@ -74,7 +74,7 @@ def _session_before(text: str, at: int) -> re.Match[str] | None:
     return None if (is_listed and not is_ours) or _AS_A_TIME.match(text, last.end()) else last
 
 
-def _month_of(named: re.Match[str], context: Wanted) -> int | None:
+def _month_of(named: re.Match[str], context: ReportContext) -> int | None:
     """None where the registers do not know the session, or another one sat in its month."""
     sitting = (
         resolve_sitting(named, context.known.sittings, context.cut_off) if named["term"] else None
@@ -84,7 +84,7 @@ def _month_of(named: re.Match[str], context: Wanted) -> int | None:
     return sitting.day.month if context.known.session_months.count(sitting.day.month) == 1 else None
 
 
-def _narrowed(binding: Binding, month: int | None, context: Wanted) -> Binding:
+def _narrowed(binding: Binding, month: int | None, context: ReportContext) -> Binding:
     """A figure stays as it is where all of it belongs to that session."""
     code, counted = binding.figure or "", context.counted
     parts = _parts(code, context.known.session_months)

@@ -38,7 +38,7 @@ _MARK = lazy_re("【[^【】]*】")
 def is_dated_sentence(sentence: str, threshold: float = SENTENCE_THRESHOLD) -> bool:
     return (
         _is_full_sentence(sentence)
-        and log_odds(WEIGHTS, clues(_MARK.sub("", sentence))) > threshold
+        and log_odds(WEIGHTS, text_features(_MARK.sub("", sentence))) > threshold
     )
 
 
@@ -54,7 +54,9 @@ def find_dated_clause(
         _MARK.sub("", clause[0]) for clause in clauses if not is_confirmed(*clause.span())
     )
     scored = (
-        (log_odds(CLAUSE_WEIGHTS, clues(c)), c) for c in unconfirmed if not _ANY_YEARS.search(c)
+        (log_odds(CLAUSE_WEIGHTS, text_features(c)), c)
+        for c in unconfirmed
+        if not _ANY_YEARS.search(c)
     )
     odds, clause = max(scored, default=(0.0, ""))
     return excerpt(clause, _MAX_QUOTE_CHARS) if odds > threshold else ""
@@ -66,7 +68,7 @@ def _is_full_sentence(sentence: str) -> bool:
     return is_ended and len(plain) >= _MIN_SENTENCE_CHARS and not _A_BLANK.search(plain)
 
 
-def clues(text: str) -> set[str]:
+def text_features(text: str) -> set[str]:
     """Return the classifier's features: a bias, the length, the characters and their pairs."""
     text = re.sub(r"\s+", "_", re.sub(r"\d+", "0", text)).replace("#", "＃")
     return {"=is", f"=of{len(text) // LENGTH_BUCKET}", *text, *map(add, f"^{text}", f"{text}$")}

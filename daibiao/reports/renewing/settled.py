@@ -18,7 +18,7 @@ from daibiao.reports.fitting.bound import Binding
 from daibiao.reports.fitting.reasons import Evidence, Reason
 from daibiao.reports.renewing.edits import UNCHECKED, Edit
 from daibiao.reports.renewing.names import HOMES_FIGURE, TOWN_FIGURE, name_edits
-from daibiao.reports.renewing.wanted import Wanted
+from daibiao.reports.renewing.wanted import ReportContext
 from daibiao.reports.values import factor_of
 
 TYPED = "上次是人工填报的，请核对今年的数"
@@ -140,7 +140,7 @@ def _slot(text: str, chosen: ChosenFigure) -> Slot:
     )
 
 
-def word_edits(text: str, settled: PriorBindings, context: Wanted) -> Iterator[Edit]:
+def word_edits(text: str, settled: PriorBindings, context: ReportContext) -> Iterator[Edit]:
     """Yield edits that update the names, lists and dates taken from the registers."""
     yield from settled.times
     for chosen in (chosen for chosen in settled.chosen if not chosen.is_number):

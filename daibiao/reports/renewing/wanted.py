@@ -15,7 +15,7 @@ from daibiao.reports.values import Values
 
 
 @dataclass(frozen=True, kw_only=True)
-class Wanted:
+class ReportContext:
     """A report's year, names and counted values.
 
     Stocks are taken on `cut_off`. `last_year` is last year's signed text. `lists` maps codes to

@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterator
 
 from daibiao.lib.lazy_regex import lazy_re
-from daibiao.proofreading.names.towns import may_be_a_town, other_towns, town_of_title
+from daibiao.proofreading.names.towns import find_certain_town_names, may_be_a_town, town_of_title
 from daibiao.reports.renewing.edits import Edit
 from daibiao.reports.renewing.names import TOWN_FIGURE
 
@@ -70,7 +70,9 @@ def kind_edits(text: str, town: str) -> Iterator[Edit]:
     theirs, ours = (source_town_of(text, town) or town)[-1:], town[-1:]
     for match in _OUR_KIND.finditer(text) if {theirs, ours} == {"乡", "镇"} else ():
         start = match.start()
-        named = other_towns(text[max(0, start - _CONTEXT_CHARS) : start + _CONTEXT_CHARS])
+        named = find_certain_town_names(
+            text[max(0, start - _CONTEXT_CHARS) : start + _CONTEXT_CHARS]
+        )
         if match[0] == theirs and not text.endswith(tuple(named), 0, match.end()):
             yield Edit(start=start, end=match.end(), text=ours)
 

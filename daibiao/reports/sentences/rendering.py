@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from decimal import Decimal
 from typing import Any, ClassVar
 
-from daibiao.figures.narrowing import narrowed, narrows_by, the_figure
+from daibiao.figures.narrowing import filter_columns, filtered_code, the_figure
 from daibiao.figures.rounding import scale_amount
 from daibiao.figures.share import share_code
 from daibiao.reports.drafts.draft import Chip, Piece, chip, merge_text
@@ -23,7 +23,7 @@ from daibiao.reports.facts.store import NOTE, STATED, Facts, Record
 from daibiao.reports.renewing.names import TOWN_FIGURE
 from daibiao.reports.sentences.patterns import Group, Node, Placeholder, parse
 from daibiao.reports.sentences.time_words import scope_words
-from daibiao.reports.values import plain
+from daibiao.reports.values import format_number
 
 Filled = Sequence[Piece] | None  # None: the fact is not known
 LISTED_ITEMS = {Length.SHORT: 2, Length.USUAL: 3, Length.LONG: 4, Length.FULL: 6}
@@ -106,8 +106,8 @@ class Renderer:
         if code in self.facts.stated:
             return self._stated("value", code)
         if unit == "元" and value >= MYRIAD:
-            return [Chip(code, plain(scale_amount(value, MYRIAD)), "万"), "万"]
-        return [Chip(code, plain(value))]
+            return [Chip(code, format_number(scale_amount(value, MYRIAD)), "万"), "万"]
+        return [Chip(code, format_number(value))]
 
     def _cell(self, code: str) -> Filled:
         """A figure in a table: zero is written if its register is kept at all."""
@@ -117,21 +117,21 @@ class Renderer:
         if value == 0 and register:
             ever = {f"{register.township}__in": self.facts.scope.towns}
             value = value if register.model._default_manager.filter(**ever).exists() else None
-        return None if value is None else [Chip(code, plain(value))]
+        return None if value is None else [Chip(code, format_number(value))]
 
     def _share(self, part: str, whole: str) -> Filled:
         return self._figure(str(share_code(part, whole)))
 
     def _figure_of_case(self, code: str, column: str, detail: str) -> Filled:
         name = self.facts.words(self.case, detail) if self.case else ""
-        part = narrowed(code, {column: name})
+        part = filtered_code(code, {column: name})
         return self._figure(part) if part != code else None
 
     def _largest_groups(self, code: str, field: str) -> Filled:
         figure, total = the_figure(code), self.facts.number(code)
-        column = next(column for column in narrows_by(figure) if column.field == field)
+        column = next(column for column in filter_columns(figure) if column.field == field)
         values = column.choices.values if column.choices else []
-        parts = {narrowed(code, {field: value}): value for value in values}
+        parts = {filtered_code(code, {field: value}): value for value in values}
         self.facts.count_figures(parts)
         sizes = {part: self.facts.number(part) or 0 for part in parts}
         if not total or sum(sizes.values()) < total * MIN_SORTED_SHARE:
@@ -142,7 +142,11 @@ class Renderer:
             return None
         return _enumerate(
             [
-                [f"{column.label(parts[p])}（", Chip(p, plain(sizes[p])), f"{figure.unit}）"]
+                [
+                    f"{column.label(parts[p])}（",
+                    Chip(p, format_number(sizes[p])),
+                    f"{figure.unit}）",
+                ]
                 for p in largest
             ]
         )

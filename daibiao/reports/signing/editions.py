@@ -15,7 +15,7 @@ from daibiao.reports.drafts.draft import Draft
 from daibiao.reports.drafts.review import Review
 from daibiao.reports.models import Edition, Report, towns_of
 from daibiao.reports.signing.frozen_figures import FrozenFigure, freeze_figure, seal
-from daibiao.reports.values import in_words
+from daibiao.reports.values import format_value
 
 SEALED_FIELDS = (
     "number",
@@ -61,7 +61,7 @@ class FrozenRows:
     is_corrected: bool
 
 
-def lacking(review: Review) -> SignOffBlockers:
+def sign_off_blockers(review: Review) -> SignOffBlockers:
     errors = sum(remark.finding.level == "error" for remark in review.heeded)
     return SignOffBlockers(len(review.open), len(review.changed), errors, len(review.proposals))
 
@@ -81,25 +81,25 @@ def freeze_figures(draft: Draft, place: Township | County, period: Period) -> li
             code=figure.code,
             name=figure.name,
             unit=figure.unit,
-            value=in_words(counted[figure.code].value),
+            value=format_value(counted[figure.code].value),
             contributions={row.id: row.gives for row in rows_behind(figure, towns, period)},
         )
         for figure in figures
     ]
 
 
-def frozen_in(edition: Edition) -> list[FrozenFigure]:
+def frozen_figures_of(edition: Edition) -> list[FrozenFigure]:
     return [FrozenFigure(**figure) for figure in edition.figures]
 
 
-def drifts(edition: Edition) -> list[Drift]:
+def find_drifts(edition: Edition) -> list[Drift]:
     """Return the frozen figures whose value has changed, counted in one pass."""
-    figures = [figure for figure in frozen_in(edition) if figure_of(figure.code)]
+    figures = [figure for figure in frozen_figures_of(edition) if figure_of(figure.code)]
     period = Period(edition.first, edition.last)
     counted = counts_of(
         edition.report.place, period, [the_figure(figure.code) for figure in figures]
     )
-    now = {code: in_words(count.value) for code, count in counted.items()}
+    now = {code: format_value(count.value) for code, count in counted.items()}
     return [
         Drift(figure, now[figure.code]) for figure in figures if now[figure.code] != figure.value
     ]
@@ -116,7 +116,7 @@ def rows_since(edition: Edition, figure: FrozenFigure) -> FrozenRows:
     return FrozenRows(added, removed, not added and not removed and now.digest != figure.digest)
 
 
-def is_whole(edition: Edition) -> bool:
+def is_seal_intact(edition: Edition) -> bool:
     """Whether the edition is still what was sealed."""
     return edition.seal == seal_of(edition)
 

@@ -10,7 +10,7 @@ from django.db.models import Q, QuerySet
 from daibiao.places.models import Township
 from daibiao.registers.author import Author
 from daibiao.reports.models import Edition, Publication
-from daibiao.reports.writing import note
+from daibiao.reports.writing import log_report_event
 
 
 @transaction.atomic
@@ -21,16 +21,16 @@ def publish(*, edition: Edition, on: date, by: Author) -> Publication:
     Publication.objects.filter(edition__report=report).exclude(edition=edition).delete()
     row, is_new = Publication.objects.get_or_create(edition=edition, defaults={"published_on": on})
     if is_new:
-        note(report, "publish", by, {"edition": edition.number})
+        log_report_event(report, "publish", by, {"edition": edition.number})
     return row
 
 
 @transaction.atomic
-def take_back(*, edition: Edition, by: Author) -> None:
+def unpublish(*, edition: Edition, by: Author) -> None:
     """Remove the edition from the public pages."""
     edition.report.must_be_written_by(by)
     if Publication.objects.filter(edition=edition).delete()[0]:
-        note(edition.report, "unpublish", by, {"edition": edition.number})
+        log_report_event(edition.report, "unpublish", by, {"edition": edition.number})
 
 
 def published_reports(township: Township, today: date) -> QuerySet[Publication]:

@@ -25,11 +25,11 @@ from daibiao.reports.signing.editions import (
     SignOffBlockers,
     dump_figures,
     freeze_figures,
-    lacking,
     seal_of,
+    sign_off_blockers,
 )
 from daibiao.reports.signing.typed_numbers import numbers_needing_source
-from daibiao.reports.writing import Conflict, note
+from daibiao.reports.writing import Conflict, log_report_event
 
 SIGNERS_LIMIT = "report.signers"
 MAX_NOTE_CHARS = 200
@@ -95,7 +95,7 @@ def sign_off(*, report: Report, wish: SignOff, by: Author) -> Edition:
         raise AlreadySigned(AlreadySigned.__doc__)
     _require_second_signer(stored, by)
     review = review_of(stored)
-    if blockers := lacking(review):
+    if blockers := sign_off_blockers(review):
         raise NotReady(blockers)
     if before and not wish.why.strip():
         raise NoReason("这是改过的一版，请写一句改了什么、为什么改。")
@@ -105,7 +105,7 @@ def sign_off(*, report: Report, wish: SignOff, by: Author) -> Edition:
     # a report whose numbers were all typed has no figures
     edition.full_clean(exclude=() if edition.figures else ("figures",))
     edition.save()
-    note(stored, "sign_off", by, {"edition": edition.number, "seal": edition.seal})
+    log_report_event(stored, "sign_off", by, {"edition": edition.number, "seal": edition.seal})
     return edition
 
 

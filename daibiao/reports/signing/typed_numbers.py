@@ -6,7 +6,7 @@ import re
 from dataclasses import dataclass
 
 from daibiao.prose.claims.scope import Mood
-from daibiao.reports.binding.as_typed import bound_in
+from daibiao.reports.binding.as_typed import bind_original
 from daibiao.reports.drafts.review import OpenPlace, Review
 from daibiao.reports.renewing.standing_rules import is_standing_rule
 
@@ -30,7 +30,7 @@ def numbers_needing_source(review: Review) -> list[TypedNumber]:
     text = review.draft.text
     exempt = {
         binding.slot.start
-        for binding in bound_in(text)
+        for binding in bind_original(text)
         if is_standing_rule(text, binding.slot)
         or (binding.claim and binding.claim.scope.mood is not Mood.DONE)
     }

@@ -27,8 +27,8 @@ def reject_shared_verb(place: NumberInPlace) -> Binding | None:
     if not (before and before.claim and claim and place.base.startswith(_ROLLS)):
         return None
     between = place.text[before.slot.end : place.binding.slot.start]
-    acts = before.claim.says - THINGS - _BEING_THERE
-    is_listed = "、" in between and not {"，", "；"} & {*between} and claim.says <= THINGS
+    acts = before.claim.meanings - THINGS - _BEING_THERE
+    is_listed = "、" in between and not {"，", "；"} & {*between} and claim.meanings <= THINGS
     if not (is_listed and acts) or (before.figure or "").startswith(_ROLLS):
         return None
     return place.reject(

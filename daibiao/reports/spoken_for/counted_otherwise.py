@@ -70,7 +70,7 @@ def rebind_chosen_projects(place: NumberInPlace) -> Binding | None:
 def rebind_project_proposals(place: NumberInPlace) -> Binding | None:
     """Proposals for projects, not opinions: 民生实事从群众中来：先征集46条建议."""
     claim = place.binding.claim
-    if place.binding.figure != OPINIONS or claim is None or not claim.says & _ASKED_FOR:
+    if place.binding.figure != OPINIONS or claim is None or not claim.meanings & _ASKED_FOR:
         return None
     context = frozenset[str]().union(*claim.earlier[:1])
     if not (context & _PROJECTS or _IS_CHOSEN.search(place.rest)):
@@ -100,7 +100,7 @@ def reject_possible_suggestions(place: NumberInPlace) -> Binding | None:
 def rebind_deputy_suggestions(place: NumberInPlace) -> Binding | None:
     """Suggestions, though counted in 条: 代表的建议我们很重视。今年共收到建议20条."""
     binding, claim = place.binding, place.binding.claim
-    if binding.figure != OPINIONS or claim is None or claim.says != {"建议", "收到"}:
+    if binding.figure != OPINIONS or claim is None or claim.meanings != {"建议", "收到"}:
         return None
     is_theirs = any("代表建议" in words and "群众" not in words for words in claim.earlier[:1])
     return replace(binding, figure=RECEIVED, beside=(OPINIONS,)) if is_theirs else None
@@ -123,7 +123,7 @@ def reject_deputy_rating(place: NumberInPlace) -> Binding | None:
     binding = place.binding
     last = place.previous.figure if place.previous else None
     is_behind = (last or "").startswith("deputy_reports.") or _REPORTING.search(place.lead)
-    is_of_an_office = binding.claim is not None and binding.claim.says & _OFFICES
+    is_of_an_office = binding.claim is not None and binding.claim.meanings & _OFFICES
     if not (binding.figure or "").startswith("appraisals.") or not is_behind or is_of_an_office:
         return None
     objection = Evidence(Reason.DIFFERENT_MEASURE, "说的像是对代表述职的测评，不是对站所的评议")
@@ -150,7 +150,7 @@ def rebind_unit_assignments(place: NumberInPlace) -> Binding | None:
     """Read a unit's suggestions as assigned ones, or allow either: 镇林业站承办建议4件."""
     binding = place.binding
     base, sign, unit = (binding.figure or "").partition("@lead_unit")
-    applies = base == RECEIVED and sign and binding.claim and _HANDLED & binding.claim.says
+    applies = base == RECEIVED and sign and binding.claim and _HANDLED & binding.claim.meanings
     if not applies:
         return None
     assigned, whole = f"{ASSIGNED}{sign}{unit}", binding.figure or ""

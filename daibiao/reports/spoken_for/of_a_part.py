@@ -116,7 +116,7 @@ def reject_after_topic(place: NumberInPlace) -> Binding | None:
         for binding in place.bindings
         if binding.slot.start >= place.sentence and binding.claim
     ]
-    if claim is None or "+" in code or any(other.says & TOPICS for other in claims):
+    if claim is None or "+" in code or any(other.meanings & TOPICS for other in claims):
         return None
     topics = frozenset[str]().union(*claim.earlier[len(claims) - 1 : len(claims)]) & TOPICS
     kinds = frozenset(kind for kind in topics if _is_mentioned(kind, place.lead))

@@ -44,7 +44,7 @@ def reject_other_meeting(place: NumberInPlace) -> Binding | None:
     binding, claim = place.binding, place.binding.claim
     if binding.figure != _IN_SESSION or claim is None or not claim.earlier:
         return None
-    if _THERE not in claim.says or claim.earlier[0] & _SITTINGS:
+    if _THERE not in claim.meanings or claim.earlier[0] & _SITTINGS:
         return None
     return _reject(binding, "") if claim.earlier[0] & _OTHER_MEETINGS else None
 
@@ -83,7 +83,7 @@ def resolve_after_occasion(place: NumberInPlace) -> Binding | None:
             return _reject(binding, "")
         if _is_of_all(claim) or (figure and not figure.startswith(_RAISED)):
             break
-        is_by_people |= claim is not None and _PEOPLE in claim.says
+        is_by_people |= claim is not None and _PEOPLE in claim.meanings
     return None
 
 
@@ -138,8 +138,8 @@ def _antecedents(place: NumberInPlace) -> Iterator[Binding]:
 
 
 def _is_gathered(binding: Binding) -> bool:
-    return binding.claim is None or bool(binding.claim.says & _GATHERED)
+    return binding.claim is None or bool(binding.claim.meanings & _GATHERED)
 
 
 def _has_own_noun(binding: Binding) -> bool:
-    return binding.claim is None or bool(binding.claim.says & THINGS)
+    return binding.claim is None or bool(binding.claim.meanings & THINGS)

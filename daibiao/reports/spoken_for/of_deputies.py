@@ -64,7 +64,7 @@ def _is_township_counted(place: NumberInPlace) -> bool:
     if place.lead.startswith("其中"):
         start = max(place.text.rfind(stop, 0, start - 1) for stop in "。\n") + 1
     claims = (binding.claim for binding in place.bindings if binding.slot.start >= start)
-    return any(TOWNSHIP in claim.says for claim in claims if claim)
+    return any(TOWNSHIP in claim.meanings for claim in claims if claim)
 
 
 def _is_part_of_participants(place: NumberInPlace) -> bool:
@@ -73,7 +73,7 @@ def _is_part_of_participants(place: NumberInPlace) -> bool:
     wholes = (b for b in reversed(place.bindings) if place.sentence <= b.slot.start < at)
     whole = next(wholes, None)
     is_roll = whole and (whole.figure or "").startswith(("deputies.", "groups.members"))
-    return bool(whole and whole.claim and not is_roll and whole.claim.says & _DONE_BY_SOME)
+    return bool(whole and whole.claim and not is_roll and whole.claim.meanings & _DONE_BY_SOME)
 
 
 def _has_total_hint(place: NumberInPlace) -> bool:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
-from daibiao.figures.narrowing import narrowed, only_of
+from daibiao.figures.narrowing import filtered_code, filters_of
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.prose.document import MAX_LOOKBACK
 from daibiao.reports.fitting.bound import Binding
@@ -43,6 +43,6 @@ def may_be_duty_courses(binding: Binding) -> bool:
 
 def _add_duty_alternative(binding: Binding) -> Binding:
     code = binding.figure or ""
-    filters = {only.column.field: only.value for only in only_of(code)}
-    part = narrowed(code, filters | {"category": _KIND})
+    filters = {only.column.field: only.value for only in filters_of(code)}
+    part = filtered_code(code, filters | {"category": _KIND})
     return replace(binding, either=part, beside=(part,))

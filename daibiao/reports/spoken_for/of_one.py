@@ -183,7 +183,7 @@ def _is_bare(binding: Binding) -> bool:
     """Whether it was matched to a total only because it has no verb."""
     claim, base = binding.claim, (binding.figure or "").partition("@")[0]
     is_whole = base in _WHOLES or base.startswith(_TOPICS)
-    return claim is not None and claim.says <= THINGS and is_whole
+    return claim is not None and claim.meanings <= THINGS and is_whole
 
 
 def _ignored_words(binding: Binding) -> tuple[str, ...]:

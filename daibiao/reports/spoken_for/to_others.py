@@ -153,7 +153,7 @@ def _reject_opinions_in_jian(place: NumberInPlace) -> Binding | None:
     is_opinions = base == OPINIONS or base.startswith("opinions.category.")
     if not is_counted_in_jian or claim is None or not (is_opinions or base == AT_INSPECTIONS):
         return None
-    if is_opinions and PEOPLE in claim.says.union(*claim.earlier[:2]):
+    if is_opinions and PEOPLE in claim.meanings.union(*claim.earlier[:2]):
         return None
     rejected = place.reject(Evidence(Reason.WHICH_REGISTER, "没有说清是代表建议还是其他意见"))
     return replace(rejected, beside=(RECEIVED, base))
@@ -210,4 +210,4 @@ def _leader(code: str, claim: Claim) -> str:
         *(wording.allowed for wording in WORDINGS if wording.code == code.partition("@")[0])
     )
     leaders = (before & LEADERS) - known
-    return min(leaders, default="") if claim.says & before or before & _BY_ONE else ""
+    return min(leaders, default="") if claim.meanings & before or before & _BY_ONE else ""

@@ -13,8 +13,8 @@ from daibiao.documents import pdf
 from daibiao.documents.plain import paper_from_text
 from daibiao.proofreading.run import proofread
 from daibiao.prose.lexicon.vocabulary import Names
-from daibiao.reports.binding.as_typed import bound_in
-from daibiao.reports.brought.carried import Carried, SourceInset
+from daibiao.reports.binding.as_typed import bind_original
+from daibiao.reports.brought.carried import SourceInset, SourceStructure
 from daibiao.reports.drafts.beginning import draft_of
 from daibiao.reports.drafts.draft import Inset
 from daibiao.reports.proving.evidence import facts_of
@@ -66,9 +66,9 @@ def report() -> tuple[str, Names]:
 @pytest.mark.parametrize("way", WAYS)
 def test_each_number_gets_the_same_figure(way: str, report: tuple[str, Names]) -> None:
     text, known = report
-    figures = [binding.figure for binding in bound_in(text, known)]
+    figures = [binding.figure for binding in bind_original(text, known)]
     assert len([*filter(None, figures)]) >= FEWEST_FILLED
-    assert [binding.figure for binding in bound_in(WAYS[way](text), known)] == figures
+    assert [binding.figure for binding in bind_original(WAYS[way](text), known)] == figures
 
 
 def test_wrong_sum_across_lines_is_reported_at_its_original_offset() -> None:
@@ -89,7 +89,7 @@ def test_a_number_with_spaces_is_held_against_its_figure() -> None:
 
 def test_pictures_and_headings_of_word_keep_their_places() -> None:
     text = f"{TITLE}　　全年召开主席团会议 4\n次, 都有记录。\n监督\n视察很认真。"
-    carried = Carried(headings={3: 1}, held=(SourceInset(text.index("都有"), "key", 80),))
+    carried = SourceStructure(headings={3: 1}, held=(SourceInset(text.index("都有"), "key", 80),))
     _, body, heading, _ = draft_of(compose(text, wanted(), carried.pictures), carried).paragraphs
     assert (heading.kind, heading.text) == ("heading1", "监督")
     before = body.pieces[body.pieces.index(Inset("key", 80)) - 1]

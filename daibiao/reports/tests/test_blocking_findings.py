@@ -6,7 +6,7 @@ import pytest
 
 from daibiao.reports.drafts.draft import Draft, Paragraph
 from daibiao.reports.drafts.review import review
-from daibiao.reports.signing.editions import lacking
+from daibiao.reports.signing.editions import sign_off_blockers
 from daibiao.reports.tests.test_review import wanted
 
 
@@ -25,4 +25,4 @@ from daibiao.reports.tests.test_review import wanted
 def test_only_a_proven_fault_blocks_a_sign_off(code: str, text: str, *, blocks: bool) -> None:
     reviewed = review(Draft((Paragraph("body", (text,)),)), wanted())
     assert code in {remark.finding.code for remark in reviewed.heeded}
-    assert bool(lacking(reviewed)) is blocks
+    assert bool(sign_off_blockers(reviewed)) is blocks

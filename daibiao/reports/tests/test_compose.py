@@ -10,8 +10,8 @@ from daibiao.prose.lexicon.vocabulary import Named
 from daibiao.reports.renewing.compose import Composed, compose
 from daibiao.reports.renewing.edits import UNCHECKED
 from daibiao.reports.renewing.names import KnownNames
-from daibiao.reports.renewing.wanted import Wanted
-from daibiao.reports.values import FigureValue, plain
+from daibiao.reports.renewing.wanted import ReportContext
+from daibiao.reports.values import FigureValue, format_number
 
 VALUES = {
     "homes.built": 7,
@@ -30,13 +30,13 @@ VALUES = {
 }
 
 
-def wanted() -> Wanted:
+def wanted() -> ReportContext:
     values = {
         code: FigureValue(code=code, name=code, unit="", value=v if v is None else Decimal(v))
         for code, v in VALUES.items()
     }
     known = KnownNames(town="青山镇", homes=("镇机关", "柳树村", "石桥村"))
-    return Wanted(known=known, year=2025, cut_off=date(2025, 12, 31), values=values)
+    return ReportContext(known=known, year=2025, cut_off=date(2025, 12, 31), values=values)
 
 
 def written(text: str) -> Composed:
@@ -136,7 +136,7 @@ def test_an_empty_text_is_an_empty_report() -> None:
 
 
 def test_digits_are_plain() -> None:
-    assert [plain(Decimal(v)) for v in ("58", "12.50", "0.3", "100", "1E+2")] == [
+    assert [format_number(Decimal(v)) for v in ("58", "12.50", "0.3", "100", "1E+2")] == [
         "58",
         "12.5",
         "0.3",

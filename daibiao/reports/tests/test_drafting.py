@@ -35,7 +35,7 @@ from daibiao.reports.gaps import missing_towns
 from daibiao.reports.material import NamesResident, save_note
 from daibiao.reports.models import RecordNote, Report
 from daibiao.reports.offers import last_years_words
-from daibiao.reports.paper.masking import masked
+from daibiao.reports.paper.masking import mask_draft
 from daibiao.reports.queries import draft_of_report, review_of
 from daibiao.reports.renewing.last_years import MARK
 from daibiao.reports.sentences.paragraphs import unused_sentences
@@ -123,7 +123,7 @@ def test_session_day_and_speaker_come_from_the_records(town: Township) -> None:
         "——2026年1月20日在青山镇第十九届人民代表大会第九次会议上\n青山镇人大主席　高岚"
         in refreshed(report)
     )
-    assert "高岚" not in masked(draft_of_report(report), []).text
+    assert "高岚" not in mask_draft(draft_of_report(report), []).text
 
 
 def test_budget_inquiries_and_appraised_projects_are_included(town: Township) -> None:

@@ -16,7 +16,7 @@ from daibiao.reports.drafts.stored import from_lines
 from daibiao.reports.forms import BY_SLUG
 from daibiao.reports.models import Report
 from daibiao.reports.queries import draft_of_report, review_of
-from daibiao.reports.renewal import renewed
+from daibiao.reports.renewal import renew_text
 from daibiao.reports.signing.sign_off import SignOff, sign_off
 from daibiao.reports.spans import quarter
 from daibiao.reports.starting import Start, start_report
@@ -177,11 +177,11 @@ def test_another_towns_report_cannot_be_reused(town: Township) -> None:
 def test_a_file_keeps_the_figures_of_the_sentences_that_were_signed(town: Township) -> None:
     old = written(town, TITLE, "一、学习", CHOSEN + "举办培训2场次，效果良好。")
     text = draft_of_report(old).text
-    assert "开讲3回" not in renewed(town, 2026, THIS, text)[0].text
+    assert "开讲3回" not in renew_text(town, 2026, THIS, text)[0].text
     sign_off(report=old, wish=SignOff(version=old.version, source="会议记录"), by=OPERATOR)
     changed = text.replace("“红土", "　　“红土") + "“庭院课堂”开讲2回。"
-    assert renewed(town, 2026, THIS, changed)[0].text.splitlines()[2] == (
+    assert renew_text(town, 2026, THIS, changed)[0].text.splitlines()[2] == (
         "“红土课堂”开讲3回。举办培训2场次【待核】，效果良好。“庭院课堂”开讲2回【待核】。"
     )
     for other, period in ((text.replace("一、学习", "一、柳湾村"), THIS), (text, quarter(2026, 1))):
-        assert "回【待核】" in renewed(town, 2026, period, other)[0].text
+        assert "回【待核】" in renew_text(town, 2026, period, other)[0].text

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from daibiao.figures.catalogue import BY_CODE
-from daibiao.reports.proving.effects import _subjects, effects
+from daibiao.reports.proving.effects import _subjects, find_effects
 
 TEXT = """一、工作情况
 通过查摆问题、整改提高，代表工作责任感明显增强。组织培训12场次。
@@ -14,7 +14,7 @@ TEXT = """一、工作情况
 
 
 def test_only_achievements_are_claims() -> None:
-    claims = list(effects(TEXT))
+    claims = list(find_effects(TEXT))
     assert [claim.quote[:4] for claim in claims] == ["通过查摆", "蔬菜、畜"]
     assert [claim.near[0] for claim in claims] == ["findings.listed", "leaders.deputies"]
     assert TEXT[claims[0].start : claims[0].end].strip() == claims[0].quote

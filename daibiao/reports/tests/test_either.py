@@ -12,7 +12,7 @@ from daibiao.reports.drafts.draft import Draft, Paragraph
 from daibiao.reports.drafts.review import review
 from daibiao.reports.proving.evidence import facts_of
 from daibiao.reports.renewing.compose import compose
-from daibiao.reports.renewing.wanted import Wanted
+from daibiao.reports.renewing.wanted import ReportContext
 from daibiao.reports.tests.test_compose import wanted
 from daibiao.reports.values import FigureValue
 
@@ -21,7 +21,7 @@ COURSES, PEOPLE, DUTIES = "training.sessions", "training.attendances_deputies", 
 SENTENCE = "举办代表履职培训班3期，培训代表120人次。"
 
 
-def counting(counted: dict[str, int]) -> Wanted:
+def counting(counted: dict[str, int]) -> ReportContext:
     values = {c: FigureValue(code=c, name=c, unit="", value=Decimal(v)) for c, v in counted.items()}
     return replace(wanted(), values=values)
 

@@ -8,7 +8,7 @@ from decimal import Decimal
 from daibiao.reports.drafts.beginning import draft_of
 from daibiao.reports.drafts.review import review
 from daibiao.reports.renewing.compose import Composed, compose
-from daibiao.reports.renewing.wanted import Wanted
+from daibiao.reports.renewing.wanted import ReportContext
 from daibiao.reports.tests.test_compose import wanted
 from daibiao.reports.values import FigureValue
 from daibiao.reports.weighing.verdict import UNUSUAL_SIZE
@@ -32,7 +32,7 @@ OWN = (
 )
 
 
-def asked() -> Wanted:
+def asked() -> ReportContext:
     values = {
         code: FigureValue(code=code, name=code, unit="", value=Decimal(value))
         for code, value in VALUES.items()

@@ -4,7 +4,7 @@ import pytest
 
 from daibiao.prose.quantities.slots import find_slots
 from daibiao.reports.binding.bind import bind
-from daibiao.reports.naming.hearing import as_a_town
+from daibiao.reports.naming.hearing import to_town_wording
 
 OPENING = (
     "云川县人大常委会2026年工作报告\n一年来，县人大常委会在县委领导下，加强对乡镇人大工作的指导。\n"
@@ -21,6 +21,6 @@ OPENING = (
     ],
 )
 def test_a_countys_numbers_are_those_of_all_its_towns(sentence: str, figure: str | None) -> None:
-    heard = as_a_town(OPENING + sentence)
+    heard = to_town_wording(OPENING + sentence)
     assert len(heard) == len(OPENING + sentence)
     assert bind(heard, find_slots(heard), {})[-1].figure == figure

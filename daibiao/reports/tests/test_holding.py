@@ -7,7 +7,7 @@ from django.utils import timezone
 
 from daibiao.demo.builders import a_report, a_township
 from daibiao.registers.author import Author, NotAllowed
-from daibiao.reports.editing_lock import LOCK_TIMEOUT, hold, holder_of, let_go
+from daibiao.reports.editing_lock import LOCK_TIMEOUT, acquire_lock, holder_of, release_lock
 from daibiao.reports.models import Report
 
 pytestmark = pytest.mark.django_db
@@ -24,11 +24,11 @@ def writer(report: Report, user: int, name: str) -> Author:
 
 def test_second_editor_sees_the_holder_and_may_take_over(report: Report) -> None:
     first, second = writer(report, 1, "马晓芸"), writer(report, 2, "何强")
-    assert hold(report=report, by=first) is None
-    held = hold(report=report, by=second)
+    assert acquire_lock(report=report, by=first) is None
+    held = acquire_lock(report=report, by=second)
     assert held is not None
     assert held.name == "马晓芸"
-    assert hold(report=report, by=second, is_taken=True) is None
+    assert acquire_lock(report=report, by=second, is_taken=True) is None
     report.refresh_from_db()
     holder = holder_of(report, first)
     assert holder is not None
@@ -37,15 +37,15 @@ def test_second_editor_sees_the_holder_and_may_take_over(report: Report) -> None
 
 def test_lock_is_released_or_expires(report: Report) -> None:
     first, second = writer(report, 1, "马晓芸"), writer(report, 2, "何强")
-    hold(report=report, by=first)
-    let_go(report=report, by=second)
-    assert hold(report=report, by=second) is not None
-    let_go(report=report, by=first)
-    assert hold(report=report, by=second) is None
+    acquire_lock(report=report, by=first)
+    release_lock(report=report, by=second)
+    assert acquire_lock(report=report, by=second) is not None
+    release_lock(report=report, by=first)
+    assert acquire_lock(report=report, by=second) is None
     Report.objects.update(held_at=timezone.now() - LOCK_TIMEOUT - timedelta(seconds=1))
-    assert hold(report=report, by=first) is None
+    assert acquire_lock(report=report, by=first) is None
 
 
 def test_reader_cannot_take_the_lock(report: Report) -> None:
     with pytest.raises(NotAllowed):
-        hold(report=report, by=Author(user=7, name="邻镇"))
+        acquire_lock(report=report, by=Author(user=7, name="邻镇"))

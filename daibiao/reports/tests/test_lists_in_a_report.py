@@ -12,10 +12,10 @@ from daibiao.places.models import Township
 from daibiao.reports.actions import refresh, save_text
 from daibiao.reports.drafts.draft import Chip, Draft, Paragraph
 from daibiao.reports.models import Report
-from daibiao.reports.paper.masking import masked
+from daibiao.reports.paper.masking import mask_draft
 from daibiao.reports.queries import draft_of_report, review_of
 from daibiao.reports.renewing.settled import NONE_LISTED
-from daibiao.reports.signing.editions import drifts, frozen_in, rows_since
+from daibiao.reports.signing.editions import find_drifts, frozen_figures_of, rows_since
 from daibiao.reports.signing.sign_off import SignOff, sign_off
 
 NAMES, DAYS = "training.sessions@as=names", "training.sessions@as=days"
@@ -67,12 +67,12 @@ def test_a_list_of_nothing_any_more_says_so(report: Report) -> None:
 
 def test_list_chip_is_frozen_with_its_rows(report: Report, town: Township) -> None:
     edition = sign_off(report=report, wish=SignOff(version=report.version), by=OPERATOR)
-    frozen = {figure.code: figure for figure in frozen_in(edition)}
+    frozen = {figure.code: figure for figure in frozen_figures_of(edition)}
     assert frozen[DAYS].value == "3月12日、5月6日"
     assert frozen[NAMES].keys == set(Training.objects.values_list("pk", flat=True))
-    assert not drifts(edition)
+    assert not find_drifts(edition)
     new = a_training(town, date(2025, 6, 1), "档案管理")
-    assert [drift.now for drift in drifts(edition)] == [
+    assert [drift.now for drift in find_drifts(edition)] == [
         "3月12日、5月6日、6月1日",
         "宪法学习、果树修剪、档案管理",
     ]
@@ -80,5 +80,5 @@ def test_list_chip_is_frozen_with_its_rows(report: Report, town: Township) -> No
 
 
 def test_a_copy_for_publication_keeps_days(report: Report) -> None:
-    copy = masked(draft_of_report(report), ["果树修剪"])
+    copy = mask_draft(draft_of_report(report), ["果树修剪"])
     assert copy.paragraphs[-1].text == "先后在3月12日、5月6日举办宪法学习、XXX培训。"

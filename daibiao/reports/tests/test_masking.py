@@ -1,13 +1,13 @@
 from __future__ import annotations
 
 from daibiao.reports.drafts.draft import Chip, Draft, Paragraph
-from daibiao.reports.paper.masking import masked
+from daibiao.reports.paper.masking import mask_draft
 
 NAMES = ("青山镇", "云川县", "柳湾村", "马小云", "王平")
 
 
 def copy(*pieces: str | Chip, kind: str = "body") -> str:
-    return masked(Draft((Paragraph(kind, pieces),)), NAMES).text
+    return mask_draft(Draft((Paragraph(kind, pieces),)), NAMES).text
 
 
 def test_names_and_numbers_become_blanks_and_the_words_stay() -> None:
@@ -26,8 +26,8 @@ def test_years_headings_and_laws_stay() -> None:
 def test_no_number_of_the_registers_is_left_in_a_copy() -> None:
     chips = [Chip("training.sessions", "14"), Chip("funds.spent", "2.5", "万")]
     assert copy("培训", chips[0], "场次，支出", chips[1], "万元。") == "培训XX场次，支出XX万元。"
-    assert masked(Draft((Paragraph("body", tuple(chips)),)), NAMES).chips == ()
+    assert mask_draft(Draft((Paragraph("body", tuple(chips)),)), NAMES).chips == ()
 
 
 def test_a_town_without_names_is_masked_too() -> None:
-    assert masked(Draft((Paragraph("body", ("培训14场次。",)),)), ()).text == "培训XX场次。"
+    assert mask_draft(Draft((Paragraph("body", ("培训14场次。",)),)), ()).text == "培训XX场次。"

@@ -12,10 +12,10 @@ from daibiao.documents import html, pdf
 from daibiao.documents.grid import grid_of
 from daibiao.documents.paper import Paper
 from daibiao.documents.word_xml import val
-from daibiao.reports.brought.carried import carried
+from daibiao.reports.brought.carried import load_structure
 from daibiao.reports.drafts.draft import MARKS
 from daibiao.reports.drafts.stored import as_stored, from_page, from_stored
-from daibiao.reports.paper.masking import masked
+from daibiao.reports.paper.masking import mask_draft
 from daibiao.reports.paper.typeset import paper_of
 from daibiao.reports.tests.word_files import (
     TITLE,
@@ -70,13 +70,15 @@ def test_both_rows_of_a_heading_stand_on_every_page() -> None:
 
 def test_merges_are_kept_by_a_template_a_stored_draft_and_the_page() -> None:
     past, draft = read(with_two_heads()), drafted(with_two_heads())
-    assert carried({}, json.loads(json.dumps(past.carried.as_json))) == past.carried
+    assert load_structure({}, json.loads(json.dumps(past.carried.as_json))) == past.carried
     assert from_stored(json.loads(json.dumps(as_stored(draft)))) == draft
     assert from_page(json.dumps([[p.kind, p.tokens] for p in draft.paragraphs])) == draft
 
 
 def test_the_copy_for_publication_keeps_its_merges() -> None:
-    assert cells_of(paper_of(masked(drafted(with_two_heads()), ())))[-1].startswith("合计|合计|")
+    assert cells_of(paper_of(mask_draft(drafted(with_two_heads()), ())))[-1].startswith(
+        "合计|合计|"
+    )
 
 
 def test_words_typed_into_a_merged_place_are_not_lost() -> None:

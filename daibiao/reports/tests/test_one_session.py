@@ -15,7 +15,7 @@ from daibiao.reports.renewing.edits import UNCHECKED
 from daibiao.reports.renewing.last_years import MARK
 from daibiao.reports.renewing.one_session import WHICH_SESSION, parts_by_session
 from daibiao.reports.renewing.sessions import Sitting
-from daibiao.reports.renewing.wanted import Wanted
+from daibiao.reports.renewing.wanted import ReportContext
 from daibiao.reports.tests.test_compose import wanted
 from daibiao.reports.values import FigureValue
 
@@ -31,7 +31,7 @@ COUNTED = {
 }
 
 
-def of_two_sessions() -> Wanted:
+def of_two_sessions() -> ReportContext:
     values = {
         code + part: FigureValue(
             code=code + part, name=code, unit="人次" * code.endswith("due"), value=Decimal(value)

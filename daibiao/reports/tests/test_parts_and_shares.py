@@ -7,13 +7,13 @@ from dataclasses import replace
 import pytest
 
 from daibiao.prose.lexicon.vocabulary import Named
-from daibiao.reports.binding.wording import figures_called
+from daibiao.reports.binding.wording import search_figures
 from daibiao.reports.drafts.beginning import draft_of
 from daibiao.reports.drafts.draft import Chip, Draft
 from daibiao.reports.drafts.review import review
-from daibiao.reports.proving.proofs import Ground, sentences
+from daibiao.reports.proving.proofs import Ground, assess_sentences
 from daibiao.reports.renewing.compose import compose
-from daibiao.reports.renewing.wanted import Wanted
+from daibiao.reports.renewing.wanted import ReportContext
 from daibiao.reports.signing.typed_numbers import numbers_needing_source
 from daibiao.reports.tests.test_compose import wanted, written
 from daibiao.reports.values import FigureValue
@@ -24,7 +24,7 @@ NAMES = {CAMPAIGN: (Named("campaign", CAMPAIGN),), "苹果": (Named("industry", 
 RECEIVED = "suggestions.received"
 
 
-def with_values(numbers: dict[str, int], unit: str = "") -> Wanted:
+def with_values(numbers: dict[str, int], unit: str = "") -> ReportContext:
     values = {c: FigureValue(code=c, name=c, unit=unit, value=n) for c, n in numbers.items()}
     return replace(wanted(), values=values, names=NAMES)
 
@@ -85,8 +85,8 @@ def test_the_figure_of_the_last_number(text: str, code: str | None) -> None:
 
 
 def test_the_insert_box_finds_bills_and_bulletins() -> None:
-    assert figures_called("议案多少件")[0].code == "bills.received"
-    assert figures_called("简报多少期")[0].code == "bulletins.issued"
+    assert search_figures("议案多少件")[0].code == "bills.received"
+    assert search_figures("简报多少期")[0].code == "bulletins.issued"
 
 
 def test_a_reason_quotes_no_fragments() -> None:
@@ -122,7 +122,7 @@ def test_sources_are_asked_for_facts_only_and_with_their_sentence() -> None:
 
 def test_an_invented_event_is_not_proved() -> None:
     values = with_values({"training.sessions": 12}).values
-    (sentence,) = sentences("组织代表赴深圳学习考察，举办无人机驾驶培训。", [], values)
+    (sentence,) = assess_sentences("组织代表赴深圳学习考察，举办无人机驾驶培训。", [], values)
     assert sentence.ground is Ground.RELATED
 
 
@@ -130,12 +130,12 @@ def test_an_invented_event_is_not_proved() -> None:
 def test_all_deputies_visited_only_if_the_register_says_so(visitors: int, ground: Ground) -> None:
     values = with_values({"deputies.persons": 71, "visits.deputies": visitors}).values
     text = "全镇71名人大代表立足自身实际，通过走村入户，了解情况。"
-    (sentence,) = sentences(text, [(2, "deputies.persons")], values)
+    (sentence,) = assess_sentences(text, [(2, "deputies.persons")], values)
     assert (sentence.ground, "65名" in sentence.note) == (ground, ground is Ground.CLAIM)
 
 
 def test_a_campaign_is_offered_its_own_participation() -> None:
     own = f"attendance.participation{IN_CAMPAIGN}"
     values = with_values({"attendance.participation": 91, own: 78}).values
-    known, unknown = sentences(f"开展{CAMPAIGN}。开展“代表护河”活动。", [], values, NAMES)
+    known, unknown = assess_sentences(f"开展{CAMPAIGN}。开展“代表护河”活动。", [], values, NAMES)
     assert (known.figures, unknown.figures) == ((own,), ())

@@ -11,12 +11,12 @@ from daibiao.matters.models import Opinion
 from daibiao.places.models import Township, Village
 from daibiao.registers.columns import Kind as Holds
 from daibiao.reports.actions import Gone, VersionedSpan, bind_place, refresh, save_text
-from daibiao.reports.binding.wording import figures_called
+from daibiao.reports.binding.wording import search_figures
 from daibiao.reports.drafts.draft import Chip, Draft, Paragraph, read_line
 from daibiao.reports.drafts.stored import NoDraft, from_lines
 from daibiao.reports.models import Report
 from daibiao.reports.queries import draft_of_report, review_of
-from daibiao.reports.signing.editions import drifts, frozen_in, rows_since
+from daibiao.reports.signing.editions import find_drifts, frozen_figures_of, rows_since
 from daibiao.reports.signing.sign_off import SignOff, sign_off
 
 HEARD = "opinions.received"
@@ -65,13 +65,13 @@ def test_filtered_chip_is_stored_and_refreshed(report: Report, town: Township) -
 
 def test_filtered_chip_is_frozen_with_its_rows(report: Report, town: Township) -> None:
     edition = sign_off(report=report, wish=SignOff(version=report.version), by=OPERATOR)
-    (frozen,) = [figure for figure in frozen_in(edition) if figure.code == PART]
+    (frozen,) = [figure for figure in frozen_figures_of(edition) if figure.code == PART]
     assert (frozen.name, frozen.value) == ("收集群众意见建议（柳湾村）", "1")
     assert frozen.keys == {Opinion.objects.get(village__name="柳湾村").pk}
     heard(town, None)
-    assert not drifts(edition)
+    assert not find_drifts(edition)
     new = heard(town, Village.objects.get(name="柳湾村"))
-    assert [(drift.figure.code, drift.now) for drift in drifts(edition)] == [(PART, "2")]
+    assert [(drift.figure.code, drift.now) for drift in find_drifts(edition)] == [(PART, "2")]
     assert rows_since(edition, frozen).come == {new.pk}
 
 
@@ -107,8 +107,8 @@ def test_a_token_with_a_part_is_one_chip() -> None:
 
 def test_words_that_name_a_village_ask_for_its_part_first() -> None:
     names = {Holds.VILLAGE: ["柳湾村", "上堡村"], Holds.HOME: ["柳湾村代表之家"]}
-    codes = [figure.code for figure in figures_called("柳湾村收集了多少条群众意见", names)]
+    codes = [figure.code for figure in search_figures("柳湾村收集了多少条群众意见", names)]
     assert codes[:2] == [PART, HEARD]
-    at_home = figures_called("柳湾村代表之家收集群众意见多少条", names)[0]
+    at_home = search_figures("柳湾村代表之家收集群众意见多少条", names)[0]
     assert at_home.code == f"{HEARD}@home=柳湾村代表之家"
-    assert figures_called("收集了多少条群众意见", names)[0].code == HEARD
+    assert search_figures("收集了多少条群众意见", names)[0].code == HEARD

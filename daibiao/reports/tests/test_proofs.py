@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from daibiao.figures.catalogue import BY_CODE
-from daibiao.reports.proving.proofs import Ground, _subjects, sentences
+from daibiao.reports.proving.proofs import Ground, _subjects, assess_sentences
 from daibiao.reports.values import FigureValue
 
 TEXT = """一、工作情况
@@ -19,7 +19,7 @@ VALUES = {
 
 
 def test_a_sentence_is_proved_or_marked() -> None:
-    proved = list(sentences(TEXT, [(TEXT.index("12"), "training.sessions")], VALUES))
+    proved = list(assess_sentences(TEXT, [(TEXT.index("12"), "training.sessions")], VALUES))
     assert [(sentence.quote[:4], sentence.ground, sentence.figures) for sentence in proved] == [
         ("党委召开", Ground.RELATED, ("party.special_meetings",)),
         ("组织培训", Ground.PROVED, ("training.sessions",)),

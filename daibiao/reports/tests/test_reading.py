@@ -8,7 +8,7 @@ from collections import Counter, defaultdict
 from typing import Any
 
 from daibiao.figures.against import AGAINST
-from daibiao.prose.lexicon.vocabulary import NameBook, Named
+from daibiao.prose.lexicon.vocabulary import Named, NameIndex
 from daibiao.prose.quantities.slots import find_slots
 from daibiao.reports.binding.bind import bind
 from daibiao.reports.tests.test_compose import written
@@ -44,9 +44,9 @@ def passages() -> list[dict[str, Any]]:
     return [json.loads(line) for line in lines]
 
 
-def names(labelled: list[dict[str, Any]]) -> dict[str, NameBook]:
+def names(labelled: list[dict[str, Any]]) -> dict[str, NameIndex]:
     """Of each town, what the labels name."""
-    books: defaultdict[str, NameBook] = defaultdict(NameBook)
+    books: defaultdict[str, NameIndex] = defaultdict(NameIndex)
     for passage in labelled:
         for blank in passage["blanks"]:
             for field, value in (blank.get("filter") or {}).items():

@@ -6,13 +6,13 @@ from dataclasses import replace
 
 import pytest
 
-from daibiao.reports.binding.as_typed import bound_in
+from daibiao.reports.binding.as_typed import bind_original
 from daibiao.reports.fitting.bound import Binding
 from daibiao.reports.fitting.reasons import Evidence, Reason
 from daibiao.reports.renewing.compose import compose
 from daibiao.reports.renewing.last_years import MARK
 from daibiao.reports.tests.test_either import counting
-from daibiao.reports.weighing.verdict import weighed
+from daibiao.reports.weighing.verdict import apply_classifier
 from daibiao.reports.weighing.weights import load_weights
 from tests.shared_samples import shared
 from tests.support.labelled import labelled_in
@@ -22,7 +22,7 @@ WANTED = replace(counting({"presidium.meetings": 4, "reception.visitors": 298}),
 
 
 def bindings(text: str) -> tuple[Binding, ...]:
-    return weighed(text, bound_in(text))
+    return apply_classifier(text, bind_original(text))
 
 
 def test_rewording_every_message_changes_no_binding(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -12,7 +12,7 @@ from daibiao.reports.paper.typeset import paper_of
 from daibiao.reports.renewing.compose import compose
 from daibiao.reports.renewing.edits import UNCHECKED
 from daibiao.reports.renewing.names import KnownNames
-from daibiao.reports.renewing.wanted import Wanted
+from daibiao.reports.renewing.wanted import ReportContext
 from daibiao.reports.values import FigureValue
 
 PAST = """\
@@ -34,7 +34,7 @@ def figure(code: str, name: str, unit: str, value: int | Decimal | None) -> Figu
     return FigureValue(code=code, name=name, unit=unit, value=value)
 
 
-def wanted(trainings: int | None = 14) -> Wanted:
+def wanted(trainings: int | None = 14) -> ReportContext:
     figures = (
         figure("training.sessions", "举办培训", "场次", trainings),
         figure("funds.spent", "支出活动经费", "元", Decimal("25000.00")),
@@ -42,7 +42,7 @@ def wanted(trainings: int | None = 14) -> Wanted:
         figure("homes.built", "建成代表之家", "个", 7),
     )
     known = KnownNames(town="青山镇", homes=("镇机关之家", "柳湾村", "上堡村"))
-    return Wanted(
+    return ReportContext(
         known=known, year=2025, cut_off=date(2025, 11, 20), values={f.code: f for f in figures}
     )
 

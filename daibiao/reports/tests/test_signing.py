@@ -13,7 +13,7 @@ from daibiao.places.models import Township
 from daibiao.proofreading.run import proofread
 from daibiao.registers.author import Author, NotAllowed
 from daibiao.registers.standing import Standing
-from daibiao.registers.voiding import Move, stand
+from daibiao.registers.voiding import StandingChange, set_standing
 from daibiao.reports.actions import refresh, save_text
 from daibiao.reports.drafts.stored import from_lines
 from daibiao.reports.models import Edition, Report
@@ -22,9 +22,9 @@ from daibiao.reports.queries import draft_of_report, wanted
 from daibiao.reports.renewing.edits import UNCHECKED
 from daibiao.reports.signing.editions import (
     changed_figures,
-    drifts,
-    frozen_in,
-    is_whole,
+    find_drifts,
+    frozen_figures_of,
+    is_seal_intact,
     rows_since,
 )
 from daibiao.reports.signing.frozen_figures import format_ranges, parse_ranges
@@ -75,16 +75,16 @@ def rewrite(report: Report, old: str, new: str) -> None:
 
 def test_an_edition_holds_the_figures_with_their_rows(report: Report, town: Township) -> None:
     edition = sign(report)
-    (figure,) = [f for f in frozen_in(edition) if f.code == "training.sessions"]
+    (figure,) = [f for f in frozen_figures_of(edition) if f.code == "training.sessions"]
     assert (edition.number, figure.value, len(figure.keys)) == (1, "2", 2)
-    assert is_whole(edition)
-    assert not drifts(edition)
+    assert is_seal_intact(edition)
+    assert not find_drifts(edition)
 
 
 def test_who_changes_the_stored_text_breaks_the_seal(report: Report) -> None:
     edition = sign(report)
     edition.paragraphs[1]["pieces"][0] = "组织培训很多"
-    assert not is_whole(edition)
+    assert not is_seal_intact(edition)
 
 
 def test_a_row_that_comes_later_shows_as_drift_and_changes_nothing(
@@ -92,13 +92,13 @@ def test_a_row_that_comes_later_shows_as_drift_and_changes_nothing(
 ) -> None:
     edition = sign(report)
     new = a_training(town, date(2025, 6, 1), "安全生产")
-    (drift,) = drifts(edition)
+    (drift,) = find_drifts(edition)
     assert (drift.figure.value, drift.now) == ("2", "3")
     since = rows_since(edition, drift.figure)
     assert (len(since.come), since.gone) == (1, set())
-    move = Move(Standing.VOID, "void", "重复")
-    stand(row=new.event, move=move, township=town.pk, by=OPERATOR)
-    assert not drifts(edition)
+    move = StandingChange(Standing.VOID, "void", "重复")
+    set_standing(row=new.event, move=move, township=town.pk, by=OPERATOR)
+    assert not find_drifts(edition)
 
 
 def test_a_corrected_report_is_the_next_edition_and_says_what_changed(
@@ -113,7 +113,7 @@ def test_a_corrected_report_is_the_next_edition_and_says_what_changed(
     with pytest.raises(NoReason, match="改了什么"):
         sign(report)
     second = sign(report, why="补记六月的培训")
-    changes = list(changed_figures(frozen_in(first), frozen_in(second)))
+    changes = list(changed_figures(frozen_figures_of(first), frozen_figures_of(second)))
     assert (second.number, [change[2:] for change in changes]) == (2, [("2", "3")])
 
 

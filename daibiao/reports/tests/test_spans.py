@@ -9,7 +9,7 @@ from daibiao.lib.periods import Period
 from daibiao.places.models import Township
 from daibiao.reports.facts.scope import Scope
 from daibiao.reports.sentences.time_words import scope_words
-from daibiao.reports.spans import own, spans_of, term_span
+from daibiao.reports.spans import custom_span, spans_of, term_span
 from daibiao.web.desk.numbers.term import years_in
 
 OFFICE = Period(date(2025, 1, 1), date(2025, 11, 20))
@@ -32,7 +32,7 @@ def test_a_calendar_year_is_not_offered_twice() -> None:
 
 
 def test_a_cut_off_day_ends_the_span_and_dates_the_report() -> None:
-    span = own(date(2025, 3, 1), date(2025, 8, 31)).cut(date(2025, 8, 20))
+    span = custom_span(date(2025, 3, 1), date(2025, 8, 31)).cut(date(2025, 8, 20))
     time_words = scope_words(Scope(Township(name="青山镇"), span.period))
     assert (time_words["since"], time_words["day"]) == ("2025年3月1日以来", "2025年8月20日")
     assert time_words["stretch"] == "2025年3月1日至2025年8月20日"

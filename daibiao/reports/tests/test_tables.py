@@ -13,7 +13,13 @@ from daibiao.lib.periods import Period
 from daibiao.lib.sheets import Sheet, read_bytes
 from daibiao.places.models import Township
 from daibiao.registers.author import Author, NotAllowed
-from daibiao.reports.for_above.filling import NotATable, bind_cells, bound_cells, filled, keep_table
+from daibiao.reports.for_above.filling import (
+    NotATable,
+    bind_cells,
+    bound_cells,
+    create_table,
+    fill_workbook,
+)
 from daibiao.reports.for_above.tables import column_letters, grid_of
 from daibiao.reports.models import CountyTable
 
@@ -80,7 +86,7 @@ def town() -> Township:
 
 @pytest.fixture
 def table(town: Township) -> CountyTable:
-    return keep_table(township=town, name="县统计表", data=county_book(), by=OPERATOR)
+    return create_table(township=town, name="县统计表", data=county_book(), by=OPERATOR)
 
 
 @pytest.mark.django_db
@@ -93,7 +99,7 @@ def test_every_cell_of_the_demos_table_is_bound_at_once(table: CountyTable) -> N
 def test_workbook_is_filled_for_each_period(table: CountyTable) -> None:
     second = Period(date(2025, 4, 1), date(2025, 6, 30))
     numbers = [
-        read_bytes(filled(table, period, OPERATOR)).sheets[0].rows[10][3]
+        read_bytes(fill_workbook(table, period, OPERATOR)).sheets[0].rows[10][3]
         for period in (YEAR, second)
     ]
     assert numbers == [2, 1]
@@ -116,5 +122,5 @@ def test_binding_a_cell_needs_write_permission(table: CountyTable) -> None:
 @pytest.mark.django_db
 def test_what_cannot_be_filled_is_not_kept(town: Township) -> None:
     with pytest.raises(NotATable, match="另存为"):
-        keep_table(township=town, name="旧表", data="项目,数量\n培训,\n".encode(), by=OPERATOR)
+        create_table(township=town, name="旧表", data="项目,数量\n培训,\n".encode(), by=OPERATOR)
     assert not CountyTable.objects.exists()

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from daibiao.reports.binding.as_typed import bound_in
+from daibiao.reports.binding.as_typed import bind_original
 from daibiao.reports.drafts.beginning import draft_of
 from daibiao.reports.drafts.draft import Draft, Paragraph
 from daibiao.reports.drafts.review import review
@@ -16,7 +16,7 @@ from daibiao.reports.fitting.bound import Binding
 from daibiao.reports.proving.evidence import facts_of
 from daibiao.reports.renewing.compose import compose
 from daibiao.reports.renewing.edits import UNCHECKED
-from daibiao.reports.renewing.wanted import Wanted
+from daibiao.reports.renewing.wanted import ReportContext
 from daibiao.reports.tests.test_compose import wanted
 from daibiao.reports.values import FigureValue
 from daibiao.reports.weighing import verdict, which
@@ -39,16 +39,16 @@ OF_SOME = (
 
 
 def read(words: str) -> tuple[Binding, ...]:
-    return verdict.weighed(TITLE + words, bound_in(TITLE + words))
+    return verdict.apply_classifier(TITLE + words, bind_original(TITLE + words))
 
 
-def counting(code: str, value: int) -> Wanted:
+def counting(code: str, value: int) -> ReportContext:
     counted = FigureValue(code=code, name=code, unit="", value=Decimal(value))
     return replace(wanted(), values={code: counted})
 
 
 def test_a_month_does_not_reach_over_a_sentence_that_has_gone_on() -> None:
-    assert "presidium.meetings" not in {b.figure for b in bound_in(TITLE + GONE_ON)}
+    assert "presidium.meetings" not in {b.figure for b in bind_original(TITLE + GONE_ON)}
     report = compose(TITLE + GONE_ON, counting("presidium.meetings", 8))
     assert "碰头开会8次，" in report.text
     (binding,) = report.bound
@@ -89,7 +89,7 @@ def test_rival_number_or_earlier_year_vetoes_the_classifier(words: str) -> None:
 
 
 def test_doubted_number_is_open_with_its_figure_offered() -> None:
-    assert bound_in(TITLE + OF_SOME)[-1].figure == "training.practical"
+    assert bind_original(TITLE + OF_SOME)[-1].figure == "training.practical"
     asked = counting("training.practical", 4)
     report = compose(TITLE + OF_SOME, asked)
     (place,) = review(draft_of(report), asked).open
@@ -103,7 +103,12 @@ def test_classifier_fills_no_part_with_the_total(rest: str) -> None:
     lines = (Path(__file__).parent / "led_in.tsv").read_text("utf-8").splitlines()
     parts = [line.removeprefix("some\t") for line in lines if line.startswith("some\t")]
     texts = [TITLE + part.replace("\\n", "\n") + rest for part in parts]
-    filled = [b for text in texts for b in verdict.weighed(text, bound_in(text)) if b.is_weighed]
+    filled = [
+        b
+        for text in texts
+        for b in verdict.apply_classifier(text, bind_original(text))
+        if b.is_weighed
+    ]
     assert parts
     assert {binding.figure for binding in filled} <= {"suggestions.intersession"}
 
@@ -114,7 +119,7 @@ def test_uncounted_subject_gets_no_offers() -> None:
 
 def test_weights_name_only_existing_figures_and_measures() -> None:
     assert tuple(load_weights().which[LIKENESS]) == which.LIKENESSES
-    assert all(which.is_a_figure(code) for code in load_weights().which[USUAL] if code != "-")
+    assert all(which.is_base_figure(code) for code in load_weights().which[USUAL] if code != "-")
 
 
 def test_a_typed_number_that_it_doubts_is_still_held_against_the_register() -> None:

@@ -10,8 +10,8 @@ from collections.abc import Iterator
 
 import pytest
 
-from daibiao.reports.binding.as_typed import bound_in
-from daibiao.reports.weighing.verdict import weighed
+from daibiao.reports.binding.as_typed import bind_original
+from daibiao.reports.weighing.verdict import apply_classifier
 from tests.shared_samples import shared
 from tests.support.labelled import Labelled, labelled_in
 
@@ -19,7 +19,7 @@ from tests.support.labelled import Labelled, labelled_in
 def tally(paper: Labelled) -> Iterator[str]:
     """A part of a figure (`@`) is left out: the labels do not say which part."""
     yield from ("answerable" for label in paper.labels if label.is_whole)
-    for binding in weighed(paper.text, bound_in(paper.text)):
+    for binding in apply_classifier(paper.text, bind_original(paper.text)):
         label = paper.at(binding.slot)
         if label and binding.figure and not binding.doubt:
             is_right = label.allows(binding.figure) or label.allows(binding.either)

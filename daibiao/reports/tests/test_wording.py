@@ -2,7 +2,7 @@ from __future__ import annotations
 
 import pytest
 
-from daibiao.reports.binding.wording import MAX_QUERY_CHARS, figures_called
+from daibiao.reports.binding.wording import MAX_QUERY_CHARS, search_figures
 
 
 @pytest.mark.parametrize(
@@ -19,7 +19,7 @@ from daibiao.reports.binding.wording import MAX_QUERY_CHARS, figures_called
     ],
 )
 def test_the_first_figure_is_the_one_that_was_meant(words: str, code: str) -> None:
-    assert figures_called(words)[0].code == code
+    assert search_figures(words)[0].code == code
 
 
 @pytest.mark.parametrize(
@@ -33,7 +33,7 @@ def test_the_first_figure_is_the_one_that_was_meant(words: str, code: str) -> No
     ],
 )
 def test_names_and_days_are_asked_for_like_numbers(words: str, code: str) -> None:
-    assert figures_called(words)[0].code == code
+    assert search_figures(words)[0].code == code
 
 
 @pytest.mark.parametrize(
@@ -46,19 +46,19 @@ def test_names_and_days_are_asked_for_like_numbers(words: str, code: str) -> Non
     ],
 )
 def test_a_part_of_the_year_is_asked_for_by_its_name(words: str, code: str) -> None:
-    assert figures_called(words)[0].code == code
+    assert search_figures(words)[0].code == code
 
 
 def test_where_nothing_has_names_the_numbers_are_offered() -> None:
-    codes = [figure.code for figure in figures_called("化解了哪些纠纷")]
+    codes = [figure.code for figure in search_figures("化解了哪些纠纷")]
     assert codes[0] == "disputes.settled"
     assert not any("@" in code for code in codes)
 
 
 @pytest.mark.parametrize("words", ["", "  ", "天气", "x", "？？？", "\n", "名单", "哪天"])
 def test_words_that_say_nothing_find_nothing(words: str) -> None:
-    assert figures_called(words) == []
+    assert search_figures(words) == []
 
 
 def test_a_long_question_is_cut() -> None:
-    assert figures_called("天" * MAX_QUERY_CHARS + "培训") == []
+    assert search_figures("天" * MAX_QUERY_CHARS + "培训") == []

@@ -8,7 +8,7 @@ from decimal import Decimal
 from typing import Any
 
 from daibiao.reports.renewing.names import KnownNames
-from daibiao.reports.renewing.wanted import Wanted
+from daibiao.reports.renewing.wanted import ReportContext
 from daibiao.reports.values import FigureValue
 from tests.shared_samples import shared
 
@@ -21,11 +21,11 @@ def truth(town: str) -> dict[str, Any]:
     return loaded
 
 
-def wanted(town: str) -> Wanted:
+def wanted(town: str) -> ReportContext:
     known_truth = truth(town)
     figures = {figure["code"]: figure for figure in known_truth["figures"]}
     cut_off = date.fromisoformat(known_truth["period"][1])
-    return Wanted(
+    return ReportContext(
         known=KnownNames(town=figures["town.name"]["value"], homes=figures["homes.names"]["value"]),
         year=cut_off.year,
         cut_off=cut_off,

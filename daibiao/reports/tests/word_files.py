@@ -11,7 +11,7 @@ from docx.table import Table
 
 from daibiao.documents import docx as word
 from daibiao.documents.paper import Paper
-from daibiao.reports.brought.bringing import Brought, brought
+from daibiao.reports.brought.bringing import UploadedReport, read_uploaded_report
 from daibiao.reports.drafts.beginning import draft_of
 from daibiao.reports.drafts.draft import Draft
 from daibiao.reports.paper.typeset import paper_of
@@ -40,13 +40,13 @@ def add_table(document: Document, text: str, *merges: tuple[int, int, int, int])
     return table
 
 
-def read(source: Document | str) -> Brought:
+def read(source: Document | str) -> UploadedReport:
     """A text is read as a .txt file."""
     if isinstance(source, str):
-        return brought(source.encode())
+        return read_uploaded_report(source.encode())
     buffer = BytesIO()
     source.save(buffer)
-    return brought(buffer.getvalue())
+    return read_uploaded_report(buffer.getvalue())
 
 
 def drafted(source: Document | str) -> Draft:

@@ -27,7 +27,7 @@ _LINES_UP = 12
 
 
 @dataclass(frozen=True, kw_only=True)
-class Around:
+class NumberContext:
     """`own` is what stands before the number in its clause and behind the number before it.
 
     `link` says what parts it from that number; `after` ends with the clause, `rest` with the
@@ -57,7 +57,7 @@ class Around:
         return log1p(max(0, value)) if isinstance(value, int | float) else None
 
 
-def arounds(text: str, bindings: Sequence[Binding]) -> Iterator[Around]:
+def number_contexts(text: str, bindings: Sequence[Binding]) -> Iterator[NumberContext]:
     title, reached = _normalize(text.lstrip()[:CONTEXT_CHARS].partition("\n")[0][:40]), 0
     for binding in bindings:
         start, end = binding.slot.start, binding.slot.end
@@ -68,7 +68,7 @@ def arounds(text: str, bindings: Sequence[Binding]) -> Iterator[Around]:
         *_, clause_before, clause = "", *_PAUSE.split(sentences[-1])
         after = _normalize(text[end : end + 40])
         further = _STOP.split(_normalize(text[end : end + CONTEXT_CHARS].partition("\n")[0]))
-        yield Around(
+        yield NumberContext(
             binding=binding,
             link=_link(since) if reached > line else NEW_LINE,
             title=title if line else "",
@@ -116,7 +116,7 @@ def register_prefix(code: str) -> str:
     return code.partition(".")[0]
 
 
-def first_read(binding: Binding) -> str:
+def rule_figure(binding: Binding) -> str:
     """Return the unfiltered figure that the rules found or suggested; NO_FIGURE for a sum."""
     code = binding.figure or "".join(binding.beside[:1])
     return NO_FIGURE if "+" in code else base_code(code)

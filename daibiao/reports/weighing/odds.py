@@ -11,9 +11,15 @@ from operator import mul
 
 from daibiao.reports.fitting.bound import Binding
 from daibiao.reports.weighing import which
-from daibiao.reports.weighing.around import NEW_LINE, NO_FIGURE, Around, arounds, first_read
+from daibiao.reports.weighing.around import (
+    NEW_LINE,
+    NO_FIGURE,
+    NumberContext,
+    number_contexts,
+    rule_figure,
+)
 from daibiao.reports.weighing.weights import LIKENESS, USUAL, Weights
-from daibiao.reports.weighing.whole import SIZE, WholeClues
+from daibiao.reports.weighing.whole import SIZE, ScopeFeatures
 
 Figures = dict[str, float]
 _MAX_CANDIDATES = 10  # similarity would not lift a lower-ranked figure to the top
@@ -35,10 +41,14 @@ class Odds:
 
 def odds_of(text: str, bindings: Sequence[Binding], weights: Weights) -> Iterator[Odds]:
     """Yield the odds of each number. Whether it is a total depends on the previous one."""
-    contexts = [*arounds(text, bindings)]
-    figures = [*figures_of(contexts, weights)]
-    predicted = [*map(in_question, bindings, figures)]
-    features, whole, usual = WholeClues(text, contexts, predicted, weights.which[USUAL]), 0.0, 0.0
+    contexts = [*number_contexts(text, bindings)]
+    figures = [*predict_figures(contexts, weights)]
+    predicted = [*map(figure_to_judge, bindings, figures)]
+    features, whole, usual = (
+        ScopeFeatures(text, contexts, predicted, weights.which[USUAL]),
+        0.0,
+        0.0,
+    )
     for number, (code, _) in enumerate(predicted):
         if code == NO_FIGURE:
             whole = usual = 0.0
@@ -62,25 +72,25 @@ def _chained(before: float, own: float, if_so: float, if_not: float) -> float:
     return before / (1 + exp(-own - if_so)) + (1 - before) / (1 + exp(-own - if_not))
 
 
-def in_question(binding: Binding, figures: Figures) -> tuple[str, float]:
+def figure_to_judge(binding: Binding, figures: Figures) -> tuple[str, float]:
     """Return the rules' figure, or else the likeliest, with its probability."""
-    code = first_read(binding) if binding.figure else next(iter(figures))
+    code = rule_figure(binding) if binding.figure else next(iter(figures))
     return code, figures.get(code, 0.0)
 
 
-def figures_of(contexts: Sequence[Around], weights: Weights) -> Iterator[Figures]:
+def predict_figures(contexts: Sequence[NumberContext], weights: Weights) -> Iterator[Figures]:
     taken, before = {context.binding.figure for context in contexts}, ""
     for number, context in enumerate(contexts):
-        features = which.clues(context, before, following(contexts, number))
+        features = which.extract_features(context, before, next_rule_figure(contexts, number))
         figures = _figure_probabilities(features, which.Likeness(context, before, taken), weights)
         before = before if (code := next(iter(figures))) == NO_FIGURE else code
         yield figures
 
 
-def following(contexts: Sequence[Around], number: int) -> str:
+def next_rule_figure(contexts: Sequence[NumberContext], number: int) -> str:
     """Return the rules' figure for the next number in the line, or ""."""
     after = contexts[number + 1 : number + 2]
-    return "".join(first_read(context.binding) for context in after if context.link != NEW_LINE)
+    return "".join(rule_figure(context.binding) for context in after if context.link != NEW_LINE)
 
 
 def _figure_probabilities(
@@ -91,8 +101,8 @@ def _figure_probabilities(
         for key, weight in weights.which[feature].items():
             by_key[key] += weight
     unit, suspected = likeness.context.binding.slot.unit, likeness.suspected
-    seen = filter(which.is_a_figure, weights.which[which.UNIT + unit])
-    codes = sorted({*suspected, *which.counted_so(unit), *seen})
+    seen = filter(which.is_base_figure, weights.which[which.UNIT + unit])
+    codes = sorted({*suspected, *which.figures_for_unit(unit), *seen})
     scores = {code: sum(by_key[key] for key in which.keys_of(code)) for code in codes}
     similarity_weights = [weights.which[LIKENESS][name] for name in which.LIKENESSES]
     odds = {

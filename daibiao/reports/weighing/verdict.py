@@ -29,7 +29,7 @@ from daibiao.reports.spoken_for.to_others import apply_scope_rules
 from daibiao.reports.weighing.around import NO_FIGURE, register_prefix
 from daibiao.reports.weighing.odds import Odds, odds_of
 from daibiao.reports.weighing.weights import load_weights
-from daibiao.reports.weighing.which import SAYS, is_a_figure
+from daibiao.reports.weighing.which import SAYS, is_base_figure
 
 # asking costs a look, a wrong number more: a whole that is barely likelier than not is doubted
 CERTAIN_THRESHOLD = 0.9
@@ -56,7 +56,7 @@ _ONE_OFFICE = "某个职务"
 _NO_COUNT = frozenset({Against.LEAST, Against.CHANGE})
 
 
-def weighed(text: str, bindings: Sequence[Binding]) -> tuple[Binding, ...]:
+def apply_classifier(text: str, bindings: Sequence[Binding]) -> tuple[Binding, ...]:
     """Return the rules' bindings as revised by the classifier. Table rows are unchanged."""
     tabbed = with_tabs(text)
     by_rules = [b for b in bindings if b.claim and "\t" not in _line_of(tabbed, b)]
@@ -103,7 +103,7 @@ def _propose(text: str, rivalled: Container[int], binding: Binding, odds: Odds) 
     is_eligible = _is_in_training_range(binding) and binding.slot.start not in rivalled
     if not is_eligible or not _is_clear(text, claim, odds):
         return binding
-    either = "" if claim.says & _RECEIVING else _EITHER.get(odds.code, "")
+    either = "" if claim.meanings & _RECEIVING else _EITHER.get(odds.code, "")
     return replace(
         binding,
         figure=odds.code,
@@ -127,7 +127,7 @@ def _doubt(slot: Slot, odds: Odds) -> Evidence:
 
 def _is_doubtful(binding: Binding, odds: Odds) -> bool:
     """Parts and sums were not learnt, and where two figures fit, their values decide."""
-    is_learnt = is_a_figure(binding.figure or "") and not is_a_figure(binding.either)
+    is_learnt = is_base_figure(binding.figure or "") and not is_base_figure(binding.either)
     is_learnt &= _is_in_training_range(binding)
     return (
         is_learnt and odds.is_whole < DOUBT_THRESHOLD and binding.slot.start >= _MIN_PRECEDING_CHARS
@@ -161,9 +161,9 @@ def _is_a_plain_count(claim: Claim) -> bool:
     """Whether every word of its clause is understood, and none narrows, plans or compares."""
     scope = claim.scope
     is_of_one = bool(claim.names) and scope.is_owner_clear
-    is_of_months = scope.is_said and scope.time not in {Time.YEAR, Time.OUTSET}
+    is_of_months = scope.is_time_clear and scope.time not in {Time.YEAR, Time.OUTSET}
     is_done = scope.mood is Mood.DONE and scope.against is Against.NOTHING
-    is_of_some = _ONE_OFFICE in claim.says  # 选举副乡长1名: others may have been elected, too
+    is_of_some = _ONE_OFFICE in claim.meanings  # 选举副乡长1名: others may have been elected, too
     return is_done and not (claim.left or scope.body or is_of_one or is_of_months or is_of_some)
 
 
@@ -171,7 +171,9 @@ def _has_other_words(claim: Claim, code: str) -> bool:
     """Whether a word near the number is neither the figure's own nor learnt to speak for it."""
     fit = max((fit for fit in fits_of(claim) if fit.code == code), default=None)
     words = (
-        (claim.says | claim.near).intersection(fit.unexpected) if fit else claim.says | claim.near
+        (claim.meanings | claim.near).intersection(fit.unexpected)
+        if fit
+        else claim.meanings | claim.near
     )
     return any(load_weights().which[SAYS + word].get(code, 0) <= 0 for word in words - {UNCLEAR})
 
@@ -186,7 +188,7 @@ def _offers(binding: Binding, odds: Odds) -> tuple[str, ...]:
     if binding.claim and binding.claim.scope.against in _NO_COUNT:
         return binding.beside
     is_shown_by_numbers = binding.reason is Reason.CONFLICTING_NUMBERS
-    parts = (code for code in binding.beside if is_shown_by_numbers or not is_a_figure(code))
+    parts = (code for code in binding.beside if is_shown_by_numbers or not is_base_figure(code))
     likely = (c for c, p in odds.figures.items() if p > OFFER_THRESHOLD and c != NO_FIGURE)
     return tuple(dict.fromkeys((*parts, *likely, *binding.beside)))
 

@@ -18,18 +18,18 @@ from daibiao.reports.weighing.around import (
     NEW_LINE,
     NO_FIGURE,
     SAME_CLAUSE,
-    Around,
+    NumberContext,
     base_code,
-    first_read,
     ngram_features,
     register_prefix,
+    rule_figure,
 )
 
 UNIT = "u"
 SAYS = "s"
 # Features that count only for a register, and those that also count for a suffix.
-OF_A_BOOK = frozenset("SHRTqN2")
-OF_A_NAME = frozenset("bsaeEf")
+REGISTER_FEATURES = frozenset("SHRTqN2")
+SUFFIX_FEATURES = frozenset("bsaeEf")
 # what `Likeness.of` measures
 LIKENESSES = (
     *("measure", "asked_words", "fits", "behind_the_best", "lacks", "strange", "fits_wholly"),
@@ -39,7 +39,7 @@ LIKENESSES = (
 )
 
 
-def clues(context: Around, before: str, following: str) -> list[str]:
+def extract_features(context: NumberContext, before: str, following: str) -> list[str]:
     """`before` is the figure last spoken of, `following` that of the next number in the line."""
     binding, own, after = context.binding, context.own, context.after
     unit, claim, size = binding.slot.unit, binding.claim, context.size
@@ -62,7 +62,7 @@ def clues(context: Around, before: str, following: str) -> list[str]:
     ]
     if claim:
         features += [f"L{bool(claim.left)}", f"Q{claim.is_part}"]
-        features += sorted(SAYS + word for word in claim.says | claim.near)
+        features += sorted(SAYS + word for word in claim.meanings | claim.near)
         features += sorted("h" + word for word in claim.hints)
         features += sorted("1" + word for words in claim.earlier[:1] for word in words)
         features += sorted("2" + word for words in claim.earlier[:5] for word in words)
@@ -78,31 +78,31 @@ def keys_of(code: str) -> tuple[str, str, str]:
 class Likeness:
     """How like each figure a number is, by measures that are the same for all figures."""
 
-    def __init__(self, context: Around, before: str, taken: AbstractSet[str | None]) -> None:
+    def __init__(self, context: NumberContext, before: str, taken: AbstractSet[str | None]) -> None:
         self.context, self.before, self.taken = context, before, taken
         claim = context.binding.claim
-        self.says = claim.says if claim else frozenset[str]()
+        self.meanings = claim.meanings if claim else frozenset[str]()
         self.fits = {base_code(fit.code): fit for fit in sorted(fits_of(claim))} if claim else {}
         self.best = max((fit.score for fit in self.fits.values()), default=0.0)
 
     @property
     def suspected(self) -> set[str]:
         """The rules' candidates, and NO_FIGURE."""
-        codes = {*self.fits, first_read(self.context.binding)}
-        return {NO_FIGURE, *filter(is_a_figure, codes)}
+        codes = {*self.fits, rule_figure(self.context.binding)}
+        return {NO_FIGURE, *filter(is_base_figure, codes)}
 
     def of(self, code: str) -> tuple[float, ...]:
         """In the order of `LIKENESSES`."""
         if code == NO_FIGURE:
             return (0.0,) * len(LIKENESSES)
         context, binding, fit = self.context, self.context.binding, self.fits.get(code)
-        measure, words = counted_so(binding.slot.unit).get(code, (0.0, frozenset()))
+        measure, words = figures_for_unit(binding.slot.unit).get(code, (0.0, frozenset()))
         characters, bigrams = _name_ngrams(code)
         is_same_register = register_prefix(code) == register_prefix(self.before)
         alternatives = [*map(base_code, binding.beside)]
         return (
             measure / 3,
-            len(words & self.says),
+            len(words & self.meanings),
             fit is not None,
             (fit.score - self.best) / 3 if fit else 0,
             fit.missing if fit else 0,
@@ -128,17 +128,17 @@ class Likeness:
 
 
 @cache
-def is_a_figure(code: str) -> bool:
+def is_base_figure(code: str) -> bool:
     """Whether the code is a catalogue figure, not a sum, filter or comparison."""
     return code.replace(".", "").replace("_", "").isalpha() and figure_of(code) is not None
 
 
 @cache
-def counted_so(unit: str) -> dict[str, tuple[float, frozenset[str]]]:
+def figures_for_unit(unit: str) -> dict[str, tuple[float, frozenset[str]]]:
     """Map each figure that accepts the unit to its unit score and required terms."""
     figures: dict[str, tuple[float, frozenset[str]]] = {}
     for wording, measure in wordings_for_unit(unit):
-        if is_a_figure(wording.code):
+        if is_base_figure(wording.code):
             best, words = figures.get(wording.code, (0.0, frozenset()))
             figures[wording.code] = max(best, measure), words | wording.required
     return figures

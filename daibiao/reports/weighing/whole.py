@@ -22,15 +22,15 @@ from daibiao.reports.weighing.around import (
     NEW_CLAUSE,
     NO_FIGURE,
     SAME_CLAUSE,
-    Around,
+    NumberContext,
     base_code,
-    first_read,
     ngram_features,
     register_prefix,
+    rule_figure,
 )
 from daibiao.reports.weighing.whose import owner_features
 
-PIECES = frozenset("bkasvhrtfgn")  # numerous, and individually weak
+NGRAM_PREFIXES = frozenset("bkasvhrtfgn")  # numerous, and individually weak
 SIZE = "m"  # then how far the number is from what towns usually count; 0 is as usual
 _OF_ALL = re.compile("全年|一年来|今年|年内|本年|全[镇乡]")
 _CUE = re.compile(
@@ -49,13 +49,13 @@ def reason_code(binding: Binding) -> str:
     return binding.reason.value if binding.reason and not binding.figure else ""
 
 
-class WholeClues:
+class ScopeFeatures:
     """Extracts the features of one text. `predicted` has each number's figure and probability."""
 
     def __init__(
         self,
         text: str,
-        contexts: Sequence[Around],
+        contexts: Sequence[NumberContext],
         predicted: Sequence[tuple[str, float]],
         usual: Mapping[str, float],
     ) -> None:
@@ -73,7 +73,7 @@ class WholeClues:
         features = [
             *("=", "R" + doubt, "c" + code, "B" + register, f"D{doubt}{register}"),
             f"p{min(12, int(-2 * log(1 - probability + 1e-9)))}",
-            f"G{first_read(binding) == code}{bool(binding.figure)}{is_part}",
+            f"G{rule_figure(binding) == code}{bool(binding.figure)}{is_part}",
             f"u{binding.slot.unit}{code}",
             f"X{min(3, len(self.text) // CONTEXT_CHARS)}",
             *_wording_features(context),
@@ -113,7 +113,7 @@ class WholeClues:
         first, last = (bisect_left(self._narrowing, p, key=lambda w: w.start) for p in (start, at))
         for word in self._narrowing[first:last]:
             where = f"{_distance_code(self.text, word.start, at)}{int(word.start < turned)}"
-            means = "" if word.role is Role.NAME else re.sub(r"^\d\d?$|\d{4}", "0", word.means)
+            means = "" if word.role is Role.NAME else re.sub(r"^\d\d?$|\d{4}", "0", word.meaning)
             yield from (f"W{word.role.name}{means}:{where}", f"W{word.role.name}{where}")
         if subject := binding.claim and binding.claim.subject:
             far = _distance_code(self.text, subject.start, at)
@@ -167,12 +167,12 @@ class WholeClues:
         return size - self.usual[code] if is_known and size is not None else None
 
 
-def _cues(context: Around) -> list[str]:
+def _cues(context: NumberContext) -> list[str]:
     own = ["o" + cue for cue in _CUE.findall(context.clause)]
     return own + ["w" + cue for cue in _CUE.findall(context.sentence)] or ["-"]
 
 
-def _wording_features(context: Around) -> list[str]:
+def _wording_features(context: NumberContext) -> list[str]:
     return [
         *ngram_features("b", context.own[-14:], 1, 2),
         *ngram_features("k", context.clause[-24:], 2),
@@ -191,7 +191,7 @@ def _wording_features(context: Around) -> list[str]:
 def _claim_features(claim: Claim, code: str) -> Iterator[str]:
     scope = claim.scope
     for feature in (
-        f"T{scope.time.name}{scope.is_said}",
+        f"T{scope.time.name}{scope.is_time_clear}",
         f"M{scope.mood.name}",
         f"A{scope.against.name}",
         f"N{bool(claim.names)}{scope.is_owner_clear}",
@@ -200,7 +200,7 @@ def _claim_features(claim: Claim, code: str) -> Iterator[str]:
         f"Q{claim.is_part}",
     ):
         yield from ("z" + feature, f"z{feature}{register_prefix(code)}")
-    yield from sorted(f"y{word}{code}" for word in claim.says)
+    yield from sorted(f"y{word}{code}" for word in claim.meanings)
     fit = max((fit for fit in fits_of(claim) if base_code(fit.code) == code), default=None)
     yield f"F{fit.missing}{min(2, len(fit.unexpected))}" if fit else "F"
 

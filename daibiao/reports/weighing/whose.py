@@ -8,7 +8,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from daibiao.reports.weighing.around import Around, ngram_features
+from daibiao.reports.weighing.around import NumberContext, ngram_features
 
 _DOER = re.compile("主席团|[全我][镇乡]|[镇乡]人大|我们|各")
 _BACK = re.compile("[^，]{0,3}(?:这|以上|上述|该|他|她)")
@@ -32,7 +32,7 @@ _NARROWER = {
 }
 
 
-def owner_features(context: Around) -> Iterator[str]:
+def owner_features(context: NumberContext) -> Iterator[str]:
     """The wording of other sentences counts only where the number's own names no doer."""
     lacks_actor = not _DOER.search(context.sentence)
     earlier = context.paragraph.removesuffix(context.sentence)

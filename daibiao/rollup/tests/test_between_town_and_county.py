@@ -27,7 +27,7 @@ from daibiao.people.queries import author_of
 from daibiao.places.models import County, Township
 from daibiao.registers.author import NotAllowed
 from daibiao.registers.voiding import void_all
-from daibiao.reports.counting import counts_of, each_of
+from daibiao.reports.counting import counts_of, values_by_town
 from daibiao.rollup.actions import accept_key, forget_key, send_back, take_in
 from daibiao.rollup.comparing import figures_beside, rows_since
 from daibiao.rollup.models import Sender, TakenIn, TownKey
@@ -246,4 +246,4 @@ def test_a_report_of_the_county_counts_a_town_by_its_file(county: County, town: 
     trusted(county, a_handed_up(town))
     a_training(town, date(2025, 6, 1), "写在这里的，不是那里的台账")
     assert counts_of(county, YEAR, [figure])[figure.code].value == 2
-    assert [value for _, value in each_of(county, YEAR, figure)] == [1, 1]
+    assert [value for _, value in values_by_town(county, YEAR, figure)] == [1, 1]

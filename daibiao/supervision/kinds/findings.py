@@ -9,7 +9,7 @@ from django.db.models import TextChoices
 
 from daibiao.lib.typed_dates import Timing
 from daibiao.places.models import Township
-from daibiao.registers.columns import Column, Kind, Proof
+from daibiao.registers.columns import ChoiceEvidence, Column, Kind
 from daibiao.registers.register import Register
 from daibiao.registers.standing import Row
 from daibiao.registers.usual import ImportDefault, ParsedLineView
@@ -91,7 +91,7 @@ REGISTER = Register(
         Column(field="due_on", heading="整改时限", kind=Kind.DATE, timing=Timing.FUTURE),
         Column(
             field="state",
-            proof=Proof(
+            proof=ChoiceEvidence(
                 over=("done",),
                 ended_on="closed_on",
                 usually="done",

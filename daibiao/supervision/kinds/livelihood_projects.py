@@ -11,7 +11,7 @@ from django.db.models import Q
 
 from daibiao.people.models import Person
 from daibiao.places.models import Township, Village
-from daibiao.registers.columns import Column, Kind, Proof
+from daibiao.registers.columns import ChoiceEvidence, Column, Kind
 from daibiao.registers.register import Register
 from daibiao.registers.rules import Check, Level
 from daibiao.registers.standing import Row
@@ -205,7 +205,7 @@ REGISTER = Register(
         Column(field="unit", in_words=True, heading="实施单位", kind=Kind.UNIT, also=("责任单位",)),
         Column(
             field="progress",
-            proof=Proof(over=(_WHOLE,), ended_on="completed_on"),
+            proof=ChoiceEvidence(over=(_WHOLE,), ended_on="completed_on"),
             heading="工程进度",
             kind=Kind.NUMBER,
             also=("进度",),

@@ -11,12 +11,12 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.views.decorators.http import require_http_methods
 
-from daibiao.documents.reading import LARGEST_FILE
+from daibiao.documents.reading import MAX_FILE_BYTES
 from daibiao.files.pictures import Picture
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
-from daibiao.reports.brought.bringing import Brought, brought
-from daibiao.reports.brought.carried import Carried
+from daibiao.reports.brought.bringing import UploadedReport, read_uploaded_report
+from daibiao.reports.brought.carried import SourceStructure
 from daibiao.reports.models import Report
 from daibiao.reports.queries import reports_of, reports_of_other_years
 from daibiao.reports.starting import Start, start_report
@@ -44,7 +44,7 @@ class NewReport(forms.Form):
     def __init__(self, *given: Any, here: CountyOffice, **more: Any) -> None:
         more["initial"] = {"first": here.period.first, "last": here.period.last}
         super().__init__(*given, **more)
-        self.here, self.past = here, Brought("")
+        self.here, self.past = here, UploadedReport("")
         self.earlier: Report | None = None
         self.form = ""
         self.brought: Mapping[str, Picture] = {}
@@ -61,26 +61,26 @@ class NewReport(forms.Form):
             self.add_error("file", str(error))
         return typed
 
-    def _begun(self, source: str, file: Any) -> tuple[str, Carried]:
+    def _begun(self, source: str, file: Any) -> tuple[str, SourceStructure]:
         """The words to begin with and what stood beside them. Raises Refused."""
         if file:
-            data = file.read(LARGEST_FILE + 1)
-            if len(data) > LARGEST_FILE:
+            data = file.read(MAX_FILE_BYTES + 1)
+            if len(data) > MAX_FILE_BYTES:
                 raise Refused(TOO_LARGE)
-            old_report = brought(data)
+            old_report = read_uploaded_report(data)
             self.past, self.brought = old_report, old_report.pictures
             return old_report.text, old_report.carried
         if source == FILE:
             raise Refused("请选择以前的报告（Word、WPS、PDF 或文本文件），或者改选其他起点。")
         if source == BLANK:
-            return "", Carried()
+            return "", SourceStructure()
         if source.isdecimal():
             self.earlier = Report.objects.filter(county=self.here.county, pk=int(source)).first()
             if self.earlier is None:
                 raise Refused("这份报告已经不在了，请重新选择。")
-            return "", Carried()
+            return "", SourceStructure()
         self.form = "county"
-        return "", Carried()
+        return "", SourceStructure()
 
     def start(self) -> Start:
         typed = self.cleaned_data

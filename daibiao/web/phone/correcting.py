@@ -15,7 +15,7 @@ from daibiao.jottings.correcting import own_entries
 from daibiao.matters.models import Opinion
 from daibiao.registers.actions import save
 from daibiao.registers.standing import Standing
-from daibiao.registers.voiding import Move, stand
+from daibiao.registers.voiding import StandingChange, set_standing
 from daibiao.web.days import DayField
 from daibiao.web.kept import sent_or_typed
 from daibiao.web.phone.access import seat_of
@@ -35,9 +35,9 @@ def entry(request: HttpRequest, pk: int) -> HttpResponse:
     if row is None:
         raise Http404
     if "withdraw" in request.POST:
-        stand(
+        set_standing(
             row=row,
-            move=Move(Standing.VOID, "void", "代表本人撤回"),
+            move=StandingChange(Standing.VOID, "void", "代表本人撤回"),
             township=seat.town.pk,
             by=seat.author,
         )

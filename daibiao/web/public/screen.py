@@ -18,7 +18,7 @@ from django.views.decorators.http import require_safe
 
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.figure import Figure
-from daibiao.figures.measure import Number, plain
+from daibiao.figures.measure import Number, normalize_number
 from daibiao.figures.series import Point, by_months, by_part
 from daibiao.lib.months import months_after
 from daibiao.lib.periods import Period
@@ -141,7 +141,9 @@ def _count_by_month(towns: QuerySet[Township], period: Period) -> Months:
 
 
 def _build_total(code: str, name: str, months: Months) -> Total:
-    now, last_year = (plain(sum(point.value for point in by_code[code])) for by_code in months)
+    now, last_year = (
+        normalize_number(sum(point.value for point in by_code[code])) for by_code in months
+    )
     had_records = any(point.value for points in months[1].values() for point in points)
     return Total(name, BY_CODE[code], now, last_year if had_records else None)
 
@@ -173,7 +175,7 @@ def _build_village_bars(towns: QuerySet[Township], period: Period) -> list[Villa
 
 
 def _sum(numbers: Mapping[object, Number], keys: Sequence[int]) -> Number:
-    return plain(sum(numbers.get(key, 0) for key in keys))
+    return normalize_number(sum(numbers.get(key, 0) for key in keys))
 
 
 def _max_value(*points: Sequence[Point]) -> float:

@@ -17,7 +17,7 @@ from daibiao.demo.an_election import a_first_round, an_election
 from daibiao.demo.builders import OPERATOR, a_township, an_account
 from daibiao.election_papers.candidate_lists import blank
 from daibiao.elections.models import Candidate, Election, Tally
-from daibiao.exchange.importing.jobfiles import keep, new_name
+from daibiao.exchange.importing.jobfiles import new_name, store_upload
 from daibiao.exchange.models import ImportJob, JobState
 from daibiao.files.models import Attachment
 from daibiao.files.tests.samples import a_photo
@@ -41,7 +41,7 @@ def test_the_import_of_books_hands_a_list_of_candidates_over() -> None:
     place, table = new_name(), blank(election)
     cells = ["王䶮", "第2选区", *[""] * (len(table.columns) - 2)]
     data = write(type(table)(**{**vars(table), "rows": [SheetRow(cells=cells)], "room": 0}))
-    files = [["候选人.xlsx", *keep(place, [data])]]
+    files = [["候选人.xlsx", *store_upload(place, [data])]]
     job = ImportJob.objects.create(
         township=town, year=2027, ticket="x", folder=place, files=files, state=JobState.READY
     )

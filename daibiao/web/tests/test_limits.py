@@ -10,7 +10,7 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client, RequestFactory
 
 from daibiao.demo.builders import a_home, a_township, an_account, some_opinions
-from daibiao.documents.reading import LONGEST_TEXT, Unreadable, read
+from daibiao.documents.reading import MAX_TEXT_CHARS, Unreadable, read
 from daibiao.files import pictures
 from daibiao.files.actions import Brought, kept
 from daibiao.files.rules import LARGEST, NotTaken
@@ -85,7 +85,7 @@ def test_a_workbook_of_too_many_cells_is_refused(monkeypatch: pytest.MonkeyPatch
 
 def test_a_text_of_a_whole_shelf_is_refused() -> None:
     with pytest.raises(Unreadable, match="最多100000个"):
-        read(("话" * (LONGEST_TEXT + 1)).encode())
+        read(("话" * (MAX_TEXT_CHARS + 1)).encode())
 
 
 def test_a_file_that_is_too_large_is_refused() -> None:

@@ -17,16 +17,16 @@ from pytest_django import Settings
 from daibiao.demo.builders import a_township, an_account
 from daibiao.documents.docx import write as as_word
 from daibiao.documents.paper import Block, Kind, Line, Paper, Picture, Run, line
-from daibiao.documents.reading import past
+from daibiao.documents.reading import parse_document
 from daibiao.files.queries import files_of
 from daibiao.ops.archive import papers
 from daibiao.people.models import Role
 from daibiao.places.models import County, Township
 from daibiao.registers.author import Author
-from daibiao.reports.brought.bringing import Brought
+from daibiao.reports.brought.bringing import UploadedReport
 from daibiao.reports.models import Report
 from daibiao.reports.queries import draft_of_report
-from daibiao.reports.templates import give_template
+from daibiao.reports.templates import save_county_template
 from daibiao.web.tests.reporting import TIMES
 
 pytestmark = pytest.mark.django_db
@@ -90,7 +90,7 @@ def test_they_stay_where_they_stood_and_notes_are_read_like_other_words(
         ("row", "\t"),
         ("row", "视察水渠\t走访选民"),
     ]
-    written = past(clerk.get(f"/report/{report.pk}/export/docx/?anyway=1").content)
+    written = parse_document(clerk.get(f"/report/{report.pk}/export/docx/?anyway=1").content)
     widths = [inset.picture and inset.picture.width for inset in written.insets]
     assert widths == [None, 90, 74, 74]  # no wider than their cells
     assert written.text.splitlines()[2] == "组织培训1场次。"
@@ -107,7 +107,7 @@ def test_whoever_sees_the_report_sees_them_and_nobody_else(
     assert stranger.get(address).status_code == 302
     stranger.force_login(an_account(Role.CLERK, a_township("bieshan", "别山镇")))
     assert stranger.get(address).status_code == 403
-    public = past(clerk.get(f"/report/{report.pk}/export/docx/?copy=public").content)
+    public = parse_document(clerk.get(f"/report/{report.pk}/export/docx/?copy=public").content)
     assert "（图略）" in public.text
     assert not any(inset.picture for inset in public.insets)
     named = {paper.name: paper for paper in papers(town, [2025], Author.operator())}
@@ -168,6 +168,6 @@ def test_this_years_photograph_takes_the_place_of_last_years(clerk: Client, repo
 def test_a_replaced_county_template_loses_its_old_pictures() -> None:
     county, by = County.objects.create(name="安远县"), Author.operator()
     for digest, colour in (("a", "red"), ("b", "blue")):
-        upload = Brought("工作小结", pictures={digest: a_photo(colour).picture})
-        template = give_template(county=county, name="小结", past=upload, by=by)
+        upload = UploadedReport("工作小结", pictures={digest: a_photo(colour).picture})
+        template = save_county_template(county=county, name="小结", past=upload, by=by)
     assert [file.brought for file in files_of(template)] == ["b"]

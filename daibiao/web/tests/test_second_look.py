@@ -16,8 +16,8 @@ from daibiao.ops.second_looks import read_some
 from daibiao.people.models import Role
 from daibiao.places.models import Township
 from daibiao.proofreading.second_look import seen
-from daibiao.proofreading.second_look.judging import Slip
-from daibiao.proofreading.second_look.seen import FILE, SecondLook
+from daibiao.proofreading.second_look.judging import Typo
+from daibiao.proofreading.second_look.seen import MODEL_FILE, ModelProofreader
 from daibiao.reports.queries import review_of
 
 pytestmark = pytest.mark.django_db
@@ -57,7 +57,7 @@ def test_the_page_tells_what_it_costs_before_anything_is_fetched(
 def test_a_file_that_is_no_model_is_refused(data: Path, keeper: Client) -> None:
     answer = keeper.post(PAGE, {"file": SimpleUploadedFile("a.model", b"x" * 99)}, follow=True)
     assert "没有安装。" in answer.content.decode()
-    assert not (data / FILE).exists()
+    assert not (data / MODEL_FILE).exists()
 
 
 def test_only_who_keeps_the_backups_may_install_it(data: Path, town: Township) -> None:
@@ -73,13 +73,13 @@ def test_what_the_worker_has_read_stands_beside_the_report(
     report = a_report(town, f"情况报告\n{LINE}")
     side = f"/report/{report.pk}/side/"
     assert "语义校对" not in shown(clerk, side)
-    (data / FILE).touch()
+    (data / MODEL_FILE).touch()
     assert "语义校对正在进行，还有 2 段" in shown(clerk, side)
 
-    slips = {LINE: (Slip(10, 12, "汇报", 14.0),)}
-    monkeypatch.setattr(seen, "opened", lambda _: None)
-    monkeypatch.setattr(seen, "look", lambda _, some: [slips.get(line, ()) for line in some])
-    second = SecondLook(data)
+    slips = {LINE: (Typo(10, 12, "汇报", 14.0),)}
+    monkeypatch.setattr(seen, "load_model", lambda _: None)
+    monkeypatch.setattr(seen, "find_typos", lambda _, some: [slips.get(line, ()) for line in some])
+    second = ModelProofreader(data)
     assert read_some(second)
     assert not read_some(second)
     page = shown(clerk, side)

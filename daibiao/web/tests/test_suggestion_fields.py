@@ -13,7 +13,7 @@ from daibiao.lib.periods import Period
 from daibiao.matters.models import Suggestion
 from daibiao.people.models import Role
 from daibiao.places.models import Township
-from daibiao.reports.renewal import renewed
+from daibiao.reports.renewal import renew_text
 from tests.desk import book, imported
 
 pytestmark = pytest.mark.django_db
@@ -37,7 +37,7 @@ def topics() -> list[str]:
 
 def report(town: Township) -> str:
     text = "收到代表建议XX件，其中道路交通方面XX件，占XX%，其他方面XX件。"
-    return renewed(town, 2025, Period.year(2025), text)[0].text
+    return renew_text(town, 2025, Period.year(2025), text)[0].text
 
 
 def test_fields_reach_the_report_once_all_are_confirmed(client: Client, town: Township) -> None:

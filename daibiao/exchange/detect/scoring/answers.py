@@ -6,7 +6,7 @@ from daibiao.exchange.columns.match import Match
 from daibiao.exchange.detect.scoring.misplaced import Cells
 from daibiao.exchange.tables.fitting import Samples
 from daibiao.reading.books import Field
-from daibiao.reading.choosing import yes_no
+from daibiao.reading.choosing import parse_yes_no
 from daibiao.reading.headings import Heading
 from daibiao.registers.columns import Kind
 
@@ -37,7 +37,7 @@ def shares_character(heading: Heading, field: Field) -> bool:
 
 
 def _is_yes_no_column(sample: Samples) -> bool:
-    answers = {yes_no(str(cell).removesuffix(".0")) for cell in sample.cells}
+    answers = {parse_yes_no(str(cell).removesuffix(".0")) for cell in sample.cells}
     both = (
         sample.are_opposites
         or answers == {True, False}
@@ -48,7 +48,7 @@ def _is_yes_no_column(sample: Samples) -> bool:
 
 def _answers_name_field(match: Match, field: Field, sample: Samples) -> bool:
     """Whether the answers repeat a distinctive word of the field: 闭会, but not 建议."""
-    answers = [yes_no(cell) for cell in sample.texts.cells if len(cell) <= MAX_ANSWER_LENGTH]
+    answers = [parse_yes_no(cell) for cell in sample.texts.cells if len(cell) <= MAX_ANSWER_LENGTH]
     answer_count = len(answers) - answers.count(None)
     if not {True, False} <= {*answers} or answer_count < max(
         MIN_CELLS, MIN_ANSWER_SHARE * len(sample.cells)

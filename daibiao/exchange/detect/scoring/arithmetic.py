@@ -11,7 +11,7 @@ from typing import Any
 from daibiao.catalogue import BY_CODE
 from daibiao.exchange.columns.match import MONEY_FIELDS, Match
 from daibiao.lib import amounts
-from daibiao.reading.headings import Heading, is_furniture
+from daibiao.reading.headings import Heading, is_auxiliary_heading
 from daibiao.registers.columns import Kind
 from daibiao.registers.rules import Sum
 
@@ -26,7 +26,7 @@ _TOTAL = re.compile(r"[合累小总]\s*计\s*$")  # such a row repeats sums and 
 def assign_by_arithmetic(match: Match, rows: Sequence[Row]) -> None:
     """Assign to free fields the columns whose numbers add up in nearly every row."""
     _fix_income_and_expense(match, rows)
-    free = [h for h in match.unknown_headings if not is_furniture(h.spellings[-1])]
+    free = [h for h in match.unknown_headings if not is_auxiliary_heading(h.spellings[-1])]
     numbers = [h for h in free if _is_numeric_column(rows, h)][:MAX_COLUMNS]
     if not numbers:
         return

@@ -10,12 +10,20 @@ from functools import cache, lru_cache
 from daibiao.exchange.columns.match import SIGNATURE, Match
 from daibiao.exchange.tables.fitting import Samples
 from daibiao.exchange.tables.hours import are_hours
-from daibiao.reading.books import NEEDLESS, REMARK, SEQ, BookKind, Field, by_code, spread
-from daibiao.reading.choosing import choose, yes_no
-from daibiao.reading.headings import Heading, is_day_of_a_group, is_share
+from daibiao.reading.books import (
+    NEEDLESS,
+    REMARK,
+    SEQ,
+    Field,
+    RegisterSchema,
+    heading_frequencies,
+    schemas_by_code,
+)
+from daibiao.reading.choosing import match_choice_codes, parse_yes_no
+from daibiao.reading.headings import Heading, is_grouped_date, is_share
 from daibiao.reading.hints import LEFT_OUT, Hints
 from daibiao.reading.housekeeping import is_needless
-from daibiao.reading.likeness import NEAR, bones, fields_like, is_due
+from daibiao.reading.likeness import MIN_HEADING_SIMILARITY, fields_like, heading_skeleton, is_due
 from daibiao.reading.spelling import plain
 from daibiao.registers.columns import Kind
 
@@ -61,7 +69,7 @@ class _Claim:
 
 
 def match_headings(
-    kind: BookKind, headings: Sequence[Heading], cells: dict[int, Samples], hints: Hints
+    kind: RegisterSchema, headings: Sequence[Heading], cells: dict[int, Samples], hints: Hints
 ) -> Match:
     """Return the match of a table's headings against one register."""
     hinted = {h.column: hints.field(kind.code, h) for h in headings} if hints.fields else {}
@@ -112,9 +120,12 @@ def unassign_tick_columns(match: Match, cells: dict[int, Samples]) -> None:
     for field in match.kind.fields if ticked else ():
         if field.kind is Kind.CHOICE and field.name not in match.columns:
             words = [h.spellings[-1] for h in (*match.rest, *(h for _, h in ticked))]
-            if len({code for word in words for code in choose(field.choices, word)}) > 1:
+            if (
+                len({code for word in words for code in match_choice_codes(field.choices, word)})
+                > 1
+            ):
                 for name, heading in ticked:
-                    if choose(field.choices, heading.spellings[-1]):
+                    if match_choice_codes(field.choices, heading.spellings[-1]):
                         match.free(name)
                 return
 
@@ -126,7 +137,7 @@ def _unassign_first_option(match: Match, cells: dict[int, Samples]) -> None:
         current = match.headings.get(field.name)
         if current is None or field.kind is not Kind.CHOICE:
             continue
-        answers = [choose(field.choices, h.spellings[-1]) for h in (current, *beside)]
+        answers = [match_choice_codes(field.choices, h.spellings[-1]) for h in (current, *beside)]
         if answers[0] and len(set(answers) - {()}) > 1 and _are_ticks(cells[current.column].cells):
             match.free(field.name)
 
@@ -165,7 +176,11 @@ def prefer_filled_date_column(match: Match, cells: dict[int, Samples]) -> None:
 
 
 def _claims(
-    kind: BookKind, heading: Heading, cells: dict[int, Samples], hinted: str | None, share: float
+    kind: RegisterSchema,
+    heading: Heading,
+    cells: dict[int, Samples],
+    hinted: str | None,
+    share: float,
 ) -> list[_Claim]:
     """Return the bids for a heading; users mapped `share` of the headings to this register."""
     claims = []
@@ -178,7 +193,7 @@ def _claims(
         return [_Claim(max(alike, UNIQUE_HEADING_WEIGHT * share**2), heading, hinted_field)]
     chosen = max((weight for f, weight, _ in candidates if f.kind is Kind.CHOICE), default=0.0)
     # √ under 组长 is no name: who is ticked is one
-    ticked = _are_ticks(sample.cells) and all(yes_no(str(cell)) for cell in sample.cells)
+    ticked = _are_ticks(sample.cells) and all(parse_yes_no(str(cell)) for cell in sample.cells)
     for field, weight, min_fit in candidates:
         if (ticked and field.kind in _NEVER_TICKED) or _is_false_friend(
             heading, field, weight, min_fit
@@ -192,7 +207,7 @@ def _claims(
         if fitting >= min_fit and (is_remark or sample.is_plausible_for(field)):
             fitted = 0.15 + 0.85 * fitting
             # 户籍地址 is rarer than 所在村, and yet that is what the field is called
-            is_field_name = heading.spellings[-1] in field.called and not is_day_of_a_group(
+            is_field_name = heading.spellings[-1] in field.called and not is_grouped_date(
                 heading.spellings
             )
             rank = max(weight, UNIQUE_HEADING_WEIGHT) if is_field_name else weight
@@ -228,9 +243,9 @@ def _candidate_fields(
     """Return (field, weight, minimum fit of the cells) for each field a heading may mean."""
     # an exact heading is not also matched loosely: 责任人 and 验收责任人
     known = spellings[-1] in known_headings(code) or is_needless(spellings[-1])
-    known = known and not is_day_of_a_group(spellings)
+    known = known and not is_grouped_date(spellings)
     fields = []
-    for field in by_code()[code].fields:
+    for field in schemas_by_code()[code].fields:
         if field.needs_heading and field.words.isdisjoint(spellings):
             continue
         if weight := _exact_weight(field, spellings):
@@ -242,14 +257,18 @@ def _candidate_fields(
 
 @cache
 def known_headings(code: str) -> frozenset[str]:
-    return NEEDLESS | SEQ | frozenset().union(*(field.words for field in by_code()[code].fields))
+    return (
+        NEEDLESS
+        | SEQ
+        | frozenset().union(*(field.words for field in schemas_by_code()[code].fields))
+    )
 
 
 def _fuzzy_weight(code: str, field: Field, spellings: tuple[str, ...]) -> float:
     if field.name.endswith("remark"):
-        return 0.3 if _REMARKS.search(bones(spellings[-1])) else 0.0
+        return 0.3 if _REMARKS.search(heading_skeleton(spellings[-1])) else 0.0
     best = max(fields_like(word, code).get(field.name, 0.0) for word in spellings)
-    return 0.3 + 1.5 * (best - NEAR) if best >= NEAR else 0.0
+    return 0.3 + 1.5 * (best - MIN_HEADING_SIMILARITY) if best >= MIN_HEADING_SIMILARITY else 0.0
 
 
 def _exact_weight(field: Field, spellings: tuple[str, ...]) -> float:
@@ -258,6 +277,6 @@ def _exact_weight(field: Field, spellings: tuple[str, ...]) -> float:
         if word in field.words:
             if word in REMARK or word in SEQ:
                 return 0.3
-            weight = 0.6 + 2.4 / spread()[word] - 0.2 * rank
+            weight = 0.6 + 2.4 / heading_frequencies()[word] - 0.2 * rank
             return weight + (0.05 if word == plain(field.heading) else 0)
     return 0.0

@@ -7,10 +7,10 @@ from collections.abc import Sequence
 from daibiao.exchange.columns.match import Match
 from daibiao.exchange.detect.scoring.claims import match_headings
 from daibiao.exchange.tables.fitting import Samples
-from daibiao.reading.books import NEEDLESS, REMARK, SEQ, BookKind, kinds
-from daibiao.reading.headings import Heading, is_furniture
+from daibiao.reading.books import NEEDLESS, REMARK, SEQ, RegisterSchema, register_schemas
+from daibiao.reading.headings import Heading, is_auxiliary_heading
 from daibiao.reading.hints import Hints
-from daibiao.reading.subjects import named_by
+from daibiao.reading.subjects import registers_named_by
 
 MIN_EXACT_COLUMNS = 5  # fewer headings fit many registers
 MIN_EXACT_FIT = 0.9
@@ -23,7 +23,7 @@ def find_exact_match(
 
     Return None otherwise. Required fields may be missing if the title names the register.
     """
-    kind, named = _sole_register_for(headings), named_by(title)
+    kind, named = _sole_register_for(headings), registers_named_by(title)
     if kind is None or named - {kind.slug}:
         return None
     matched = match_headings(kind, headings, cells, hints)
@@ -40,9 +40,11 @@ def find_exact_match(
     return matched if enough and not lacks and not has_misfit else None
 
 
-def _sole_register_for(headings: Sequence[Heading]) -> BookKind | None:
+def _sole_register_for(headings: Sequence[Heading]) -> RegisterSchema | None:
     words = {heading.spellings[-1] for heading in headings}
-    words = {word for word in words if not is_furniture(word)} - REMARK
+    words = {word for word in words if not is_auxiliary_heading(word)} - REMARK
     words -= NEEDLESS | SEQ
-    knowing = [k for k in kinds() if all(any(w in f.words for f in k.fields) for w in words)]
+    knowing = [
+        k for k in register_schemas() if all(any(w in f.words for f in k.fields) for w in words)
+    ]
     return knowing[0] if len(knowing) == 1 else None

@@ -10,8 +10,8 @@ from daibiao.catalogue import BY_CODE
 from daibiao.exchange.columns.match import Match
 from daibiao.exchange.tables.fitting import is_date
 from daibiao.lib import dates
-from daibiao.reading.days import keeps_its_year
-from daibiao.reading.headings import Heading, is_furniture
+from daibiao.reading.days import is_historic_field
+from daibiao.reading.headings import Heading, is_auxiliary_heading
 from daibiao.reading.likeness import is_due
 from daibiao.registers.columns import Kind
 
@@ -27,7 +27,7 @@ def assign_first_date(match: Match, rows: Sequence[Row]) -> None:
     """Use the leftmost, earliest date column as the row's date if no heading names one."""
     day_field = match.kind.day or next(iter(BY_CODE[match.kind.code].in_order), "")
     day = next((f for f in match.open if f.name == day_field), None)
-    if day is None or day.kind is not Kind.DATE or keeps_its_year(day.name):
+    if day is None or day.kind is not Kind.DATE or is_historic_field(day.name):
         return
     unknown = [
         h
@@ -47,7 +47,7 @@ def assign_first_date(match: Match, rows: Sequence[Row]) -> None:
 def is_step_heading(heading: Heading) -> bool:
     """Whether dates under the heading may be those of a step in handling the matter."""
     word = heading.spellings[-1]
-    return not (is_due(word) or is_furniture(word) or _NON_STEP_DATE.search(word))
+    return not (is_due(word) or is_auxiliary_heading(word) or _NON_STEP_DATE.search(word))
 
 
 def _is_assigned_step_date(match: Match, field: Any) -> bool:

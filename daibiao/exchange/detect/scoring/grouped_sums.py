@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from daibiao.exchange.columns.match import Match
 from daibiao.exchange.detect.scoring.misplaced import Cells
-from daibiao.reading.headings import Heading, is_furniture
+from daibiao.reading.headings import Heading, is_auxiliary_heading
 from daibiao.reading.spelling import plain
 from daibiao.registers.columns import Kind
 
@@ -15,7 +15,7 @@ MIN_FIT = 0.95
 def assign_grouped_sums(match: Match, cells: Cells) -> None:
     """Assign a group's columns in order, if it has as many as there are free money fields."""
     groups: dict[str, list[Heading]] = {}
-    for heading in [h for h in match.rest if h.parent and not is_furniture(plain(h.text))]:
+    for heading in [h for h in match.rest if h.parent and not is_auxiliary_heading(plain(h.text))]:
         groups.setdefault(plain(heading.parent)[-2:], []).append(heading)
     for parent, unknown in groups.items():
         sums = [

@@ -39,12 +39,12 @@ from daibiao.exchange.detect.scoring.selection import (
 from daibiao.exchange.detect.scoring.unknown_columns import guess_columns
 from daibiao.exchange.detect.scoring.user_columns import restore_user_columns
 from daibiao.exchange.tables.fitting import Samples, sample_column
-from daibiao.reading.books import EQUIPMENT, BookKind, by_code, kinds
+from daibiao.reading.books import EQUIPMENT, RegisterSchema, register_schemas, schemas_by_code
 from daibiao.reading.cells import counts_items
-from daibiao.reading.headings import Heading, is_furniture
-from daibiao.reading.hints import LEFT_OUT, NOTHING, Hints
+from daibiao.reading.headings import Heading, is_auxiliary_heading
+from daibiao.reading.hints import LEFT_OUT, NO_HEADING_HINTS, Hints
 from daibiao.reading.spelling import plain
-from daibiao.reading.subjects import count_subjects, named_by
+from daibiao.reading.subjects import count_subjects, registers_named_by
 
 SHORTLIST_SIZE = 5
 ACTIVITIES_CODE = "G15"
@@ -70,7 +70,7 @@ def match(
     headings: Sequence[Heading],
     rows: Sequence[Sequence[Any]],
     title: str = "",
-    hints: Hints = NOTHING,
+    hints: Hints = NO_HEADING_HINTS,
 ) -> Match | None:
     """The register that explains the table best, or None when none does."""
     return choose(headings, rows, title, hints).match
@@ -80,12 +80,14 @@ def choose(
     headings: Sequence[Heading],
     rows: Sequence[Sequence[Any]],
     title: str = "",
-    hints: Hints = NOTHING,
+    hints: Hints = NO_HEADING_HINTS,
 ) -> Choice:
     """The register that explains the table best, and those that come near."""
     if (code := hints.register(headings)) is not None:
         left_out = code == LEFT_OUT
-        return Choice(None if left_out else match_as(by_code()[code], headings, rows, hints))
+        return Choice(
+            None if left_out else match_as(schemas_by_code()[code], headings, rows, hints)
+        )
     if (visited := _match_monthly_visits(headings, rows, title)) is not None:
         return Choice(visited)
     cells = _samples(headings, rows)
@@ -93,7 +95,8 @@ def choose(
         _refine_match(known, cells, rows)
         return Choice(known)
     tried = sorted(
-        (match_headings(kind, headings, cells, hints) for kind in kinds()), key=lambda m: -m.score
+        (match_headings(kind, headings, cells, hints) for kind in register_schemas()),
+        key=lambda m: -m.score,
     )
     candidates = tried[:SHORTLIST_SIZE] + [
         m for m in tried[SHORTLIST_SIZE:] if BY_CODE[m.kind.code].crossed
@@ -104,7 +107,7 @@ def choose(
         candidate.score += _bonus(candidate.kind, title, subjects)
     candidates = _drop_item_level_matches(candidates, cells)
     bill = BILL if any(h.text.startswith(BILL) for h in headings) else _frequent_word(BILL, cells)
-    name = title if named_by(title) else bill
+    name = title if registers_named_by(title) else bill
     ranked = sorted(candidates, key=lambda m: -m.score)
     best = select_register(
         ranked, name, _frequent_word(PRESIDIUM, cells) or _infer_presidium(ranked, name, cells)
@@ -121,17 +124,21 @@ def _infer_presidium(ranked: Sequence[Match], name: str, cells: dict[int, Sample
     """Return 主席团 if only their frequency separates the meetings from sessions, else ""."""
     first, second = (match.kind.slug for match in ranked[:2])
     is_either = second == BY_SLUG[first].twin or first == BY_SLUG[second].twin
-    return PRESIDIUM if is_either and not named_by(name) and meets_often(cells.values()) else ""
+    return (
+        PRESIDIUM
+        if is_either and not registers_named_by(name) and meets_often(cells.values())
+        else ""
+    )
 
 
 def _match_by_title(
     title: str, headings: Sequence[Heading], rows: Sequence[Sequence[Any]]
 ) -> Match | None:
     """Return the match of the one register that the title names, or None if incomplete."""
-    slugs = named_by(title)
+    slugs = registers_named_by(title)
     if len(slugs) != 1:
         return None
-    kind = by_code()[BY_SLUG[min(slugs)].code]
+    kind = schemas_by_code()[BY_SLUG[min(slugs)].code]
     matched = match_as(kind, headings, rows)
     # 1月16日的五次会议 and 7月26日的六次会议 over sums say themselves for what
     lacks = count_missing_fields(matched) > (_dated_columns(matched) > 1)
@@ -145,7 +152,7 @@ def _is_headcount_table(
     """Whether an attendance table has a row of numbers per event, and none per deputy."""
     is_roll = BY_CODE[roll.kind.code].is_roll and not roll.matrix
     lacks = is_roll and "presence" not in roll.columns and not counts_groups(headings, rows)
-    held = match_as(by_code()[ACTIVITIES_CODE], headings, rows).columns if lacks else {}
+    held = match_as(schemas_by_code()[ACTIVITIES_CODE], headings, rows).columns if lacks else {}
     return "due" in held and "present" in held
 
 
@@ -153,12 +160,12 @@ def _match_headcount_table(
     title: str, headings: Sequence[Heading], rows: Sequence[Sequence[Any]]
 ) -> Match | None:
     """Match an attendance summary (签到汇总) as group counts or as a list of events."""
-    named = [BY_SLUG[slug] for slug in named_by(title)]
+    named = [BY_SLUG[slug] for slug in registers_named_by(title)]
     if len(named) != 1 or not named[0].is_roll:
         return None
     if counts_groups(headings, rows):
-        return adapt_to_group_counts(match_as(by_code()[named[0].code], headings, rows))
-    matched = match_as(by_code()[ACTIVITIES_CODE], headings, rows)
+        return adapt_to_group_counts(match_as(schemas_by_code()[named[0].code], headings, rows))
+    matched = match_as(schemas_by_code()[ACTIVITIES_CODE], headings, rows)
     return (
         matched
         if not count_missing_fields(matched) and matched.kind.day in matched.columns
@@ -171,10 +178,10 @@ def _match_monthly_visits(
 ) -> Match | None:
     """Match a table with a column for each month under a title about visits, or return None."""
     months = sum(bool(_MONTH_HEADING.match(heading.text.strip())) for heading in headings)
-    if months < MIN_MONTH_COLUMNS or not named_by(title) & _VISITED:
+    if months < MIN_MONTH_COLUMNS or not registers_named_by(title) & _VISITED:
         return None
     for code in ("G24", "G23"):  # who is visited month after month is a household of theirs
-        matched = match_as(by_code()[code], headings, rows)
+        matched = match_as(schemas_by_code()[code], headings, rows)
         if "deputy" in matched.columns and (code == "G23" or not count_missing_fields(matched)):
             return matched
     return None
@@ -222,10 +229,10 @@ def _samples(headings: Sequence[Heading], rows: Sequence[Sequence[Any]]) -> dict
 
 
 def match_as(
-    kind: BookKind,
+    kind: RegisterSchema,
     headings: Sequence[Heading],
     rows: Sequence[Sequence[Any]],
-    hints: Hints = NOTHING,
+    hints: Hints = NO_HEADING_HINTS,
 ) -> Match:
     """The columns of a table whose register is known."""
     cells = _samples(headings, rows)
@@ -275,7 +282,7 @@ def _penalty(result: Match) -> float:
         if _TIME_HEADING.match(h.text.strip())
         else h.parent or (h.spellings[-1] in EQUIPMENT) or h
         for h in result.unknown_headings
-        if not is_furniture(h.spellings[-1])
+        if not is_auxiliary_heading(h.spellings[-1])
     }
     unknown_count = min(len(unknown), MAX_PENALIZED_COLUMNS)
     # each column has its day
@@ -289,7 +296,7 @@ def _dated_columns(result: Match) -> int:
     )
 
 
-def _bonus(kind: BookKind, title: str, subjects: Counter[str]) -> float:
+def _bonus(kind: RegisterSchema, title: str, subjects: Counter[str]) -> float:
     """Return the score that the title and the headings' subjects add for a register."""
     bare = plain(title) if title else ""
     named = 0.8 if any(word in bare for word in kind.titles) else 0.0

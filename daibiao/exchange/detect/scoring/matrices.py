@@ -10,10 +10,10 @@ from daibiao.catalogue import BY_CODE
 from daibiao.exchange.columns.match import Match
 from daibiao.exchange.tables.fitting import Samples
 from daibiao.exchange.tables.times import is_month
-from daibiao.reading.books import EQUIPMENT, Field, choice_words, known
+from daibiao.reading.books import EQUIPMENT, Field, all_known_headings, choice_words
 from daibiao.reading.cells import are_people
-from daibiao.reading.choosing import yes_no
-from daibiao.reading.headings import A_LEVEL, Heading
+from daibiao.reading.choosing import parse_yes_no
+from daibiao.reading.headings import LEVEL_HEADING, Heading
 from daibiao.reading.housekeeping import is_needless
 from daibiao.reading.spelling import plain
 from daibiao.registers.columns import Kind
@@ -88,7 +88,7 @@ def _unassign_mark_columns(
     return [
         match.free(name)
         for name, heading in [*match.headings.items()]
-        if name in texts and heading.spellings[-1] not in known()
+        if name in texts and heading.spellings[-1] not in all_known_headings()
         if _columns_fitting(crossed, [heading], cells)
     ]
 
@@ -101,7 +101,7 @@ def _detect_attendance_matrix(
     answers = choice_words(crossed.choices) if crossed and crossed.choices else {}
     # 书柜 is there or not; 事假 and 病假 over ticks are no events
     events = [h for h in entries if h.spellings[-1] not in EQUIPMENT | answers.keys()]
-    events = [h for h in events if not A_LEVEL.fullmatch(h.spellings[-1])]
+    events = [h for h in events if not LEVEL_HEADING.fullmatch(h.spellings[-1])]
     marked = _columns_fitting(crossed, events, cells)
     if _are_counted(marked, cells):
         return ""
@@ -142,7 +142,9 @@ def _detect_equipment_matrix(
             match.find(home, current)  # 名称 over 乡工作站 and 大平掌活动室
     if furnished and "item" in match.columns and "home" not in match.columns:
         return ""  # things beside the name of a home tell how it is furnished
-    things = [h for h in entries if h.spellings[-1] not in known()]  # 称职 heads no thing
+    things = [
+        h for h in entries if h.spellings[-1] not in all_known_headings()
+    ]  # 称职 heads no thing
     counted = (
         entries if named else [h for h in things if _holds_equipment_values(match, cells[h.column])]
     )
@@ -171,7 +173,10 @@ def _detect_board_matrix(match: Match, entries: list[Heading], cells: dict[int, 
 
 def _are_days(sample: Samples, day: Field) -> bool:
     """Whether the cells are days, or say that there is none: 未上墙."""
-    return Samples(cell for cell in sample.cells if yes_no(str(cell)) is not False).fit(day) > 0.7
+    return (
+        Samples(cell for cell in sample.cells if parse_yes_no(str(cell)) is not False).fit(day)
+        > 0.7
+    )
 
 
 def _is_numeric(sample: Samples) -> bool:

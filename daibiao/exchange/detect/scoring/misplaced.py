@@ -14,8 +14,8 @@ from daibiao.exchange.detect.scoring.vague_headings import (
 from daibiao.exchange.tables.fitting import Samples
 from daibiao.lib.names import read_names
 from daibiao.reading.books import EQUIPMENT, Field, choice_words
-from daibiao.reading.choosing import yes_no
-from daibiao.reading.guessing import guess
+from daibiao.reading.choosing import parse_yes_no
+from daibiao.reading.guessing import guess_choice
 from daibiao.reading.headings import Heading
 from daibiao.reading.words import plain_cell
 from daibiao.registers.columns import Kind
@@ -87,7 +87,9 @@ def _unassign_equipment(match: Match, cells: Cells) -> None:
 
 
 def _is_quantity_or_tick(cell: object) -> bool:
-    return isinstance(cell, int | float) or str(cell).isdigit() or yes_no(str(cell)) is not None
+    return (
+        isinstance(cell, int | float) or str(cell).isdigit() or parse_yes_no(str(cell)) is not None
+    )
 
 
 def _reassign_ambiguous_choice(match: Match, cells: Cells) -> None:
@@ -190,7 +192,7 @@ def _reassign_non_dates(match: Match, cells: Cells) -> None:
 
 def _are_ticks(sample: Samples) -> bool:
     """Whether the cells only say that it took place: 见, √ or 是, but not 满意."""
-    return all(len(str(cell)) == 1 or yes_no(str(cell)) is not None for cell in sample.cells)
+    return all(len(str(cell)) == 1 or parse_yes_no(str(cell)) is not None for cell in sample.cells)
 
 
 def _reassign_names(match: Match, cells: Cells) -> None:
@@ -302,7 +304,7 @@ def nearest_choice(texts: Samples, among: list[Field]) -> Field | None:
         return None
     near = {
         field.name: sum(
-            word in choice_words(field.choices) or guess(field.choices, word) is not None
+            word in choice_words(field.choices) or guess_choice(field.choices, word) is not None
             for word in words
         )
         / len(words)

@@ -18,7 +18,7 @@ from daibiao.exchange.tables.fitting import sample_column
 from daibiao.reading.books import Field
 from daibiao.reading.headings import Heading
 from daibiao.reading.likeness import is_due
-from daibiao.reading.village_names import village
+from daibiao.reading.village_names import normalize_village_name
 from daibiao.registers.columns import Kind
 
 Rows = Sequence[Sequence[Any]]
@@ -59,7 +59,7 @@ def assign_villages(match: Match, rows: Rows, villages: Collection[str]) -> None
 
     def holds_villages(heading: Heading) -> bool:
         sample = sample_column(rows, heading.column, heading.text.strip()).cells
-        named = sum(village(str(cell)) in known for cell in sample)
+        named = sum(normalize_village_name(str(cell)) in known for cell in sample)
         return named >= max(MIN_CELLS, MIN_MATCHING_SHARE * len(sample))
 
     places = [field for field in match.kind.fields if field.kind is Kind.VILLAGE]

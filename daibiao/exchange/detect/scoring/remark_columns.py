@@ -9,8 +9,8 @@ from daibiao.exchange.detect.scoring.matrices import names_home_or_thing
 from daibiao.exchange.tables.fitting import Samples, is_date
 from daibiao.lib import dates
 from daibiao.reading.books import Field
-from daibiao.reading.headings import Heading, is_furniture
-from daibiao.reading.unclear_remarks import strikes_out
+from daibiao.reading.headings import Heading, is_auxiliary_heading
+from daibiao.reading.unclear_remarks import may_retract_line
 from daibiao.registers.columns import Kind
 
 MIN_REMARK_LENGTH = 4  # characters on average
@@ -26,7 +26,7 @@ def assign_remark(match: Match, cells: dict[int, Samples], unknown: Sequence[Hea
     remarks = [
         heading
         for heading in unknown
-        if heading.column > middle and not is_furniture(heading.spellings[-1])
+        if heading.column > middle and not is_auxiliary_heading(heading.spellings[-1])
         if not heading.spellings[-1].endswith(("时间", "日期"))  # 部门回复日期
         if _looks_like_remarks(cells[heading.column]) and not names_home_or_thing(heading)
     ]
@@ -46,7 +46,7 @@ def _reclaim_last_column(match: Match, cells: dict[int, Samples], remark: Field)
         if heading.spellings[-1] in field.words or field.name in match.user_columns:
             continue
         sample = cells[last]
-        if _looks_like_remarks(sample) and all(map(strikes_out, sample.texts.cells)):
+        if _looks_like_remarks(sample) and all(map(may_retract_line, sample.texts.cells)):
             match.find(remark, match.free(field.name))
             return
 

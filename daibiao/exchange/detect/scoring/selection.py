@@ -7,8 +7,8 @@ from typing import NamedTuple
 
 from daibiao.catalogue import BY_CODE, BY_SLUG
 from daibiao.exchange.columns.match import Match, is_signature_heading
-from daibiao.reading.books import BookKind, kinds
-from daibiao.reading.subjects import mentioned_in, named_by
+from daibiao.reading.books import RegisterSchema, register_schemas
+from daibiao.reading.subjects import registers_mentioned_in, registers_named_by
 
 MIN_SCORE = 3.0
 MIN_SCORE_IF_NAMED = 1.5  # a title that names the register may also supply missing fields
@@ -26,15 +26,19 @@ class Choice(NamedTuple):
     """``match`` is None where none fits or two fit; ``nearest`` are the registers to offer."""
 
     match: Match | None
-    nearest: tuple[BookKind, ...] = ()
+    nearest: tuple[RegisterSchema, ...] = ()
     even: bool = False
 
 
 def select_register(ranked: list[Match], title: str, cell_hint: str) -> Choice:
     """Return the choice among `ranked`; `cell_hint` breaks ties, but only the title excludes."""
-    excluded = set() if _is_clear_winner(ranked) else {BY_SLUG[s].twin for s in named_by(title)}
-    slugs = named_by(f"{title} {cell_hint}")
-    named_first = [kind for kind in kinds() if kind.slug in slugs] + [m.kind for m in ranked]
+    excluded = (
+        set() if _is_clear_winner(ranked) else {BY_SLUG[s].twin for s in registers_named_by(title)}
+    )
+    slugs = registers_named_by(f"{title} {cell_hint}")
+    named_first = [kind for kind in register_schemas() if kind.slug in slugs] + [
+        m.kind for m in ranked
+    ]
     nearest = tuple(dict.fromkeys(named_first))[:MAX_ALTERNATIVES]
     eligible = [
         m
@@ -45,7 +49,7 @@ def select_register(ranked: list[Match], title: str, cell_hint: str) -> Choice:
     ]
     if not eligible:
         return Choice(_far_ahead(ranked, slugs), nearest)
-    names_one = len(named_by(title)) == 1  # 视察登记表 names a single register
+    names_one = len(registers_named_by(title)) == 1  # 视察登记表 names a single register
     near = [
         m
         for m in eligible
@@ -57,11 +61,13 @@ def select_register(ranked: list[Match], title: str, cell_hint: str) -> Choice:
         near += [
             m for m in eligible if m not in near and not (m.contradicted or count_missing_fields(m))
         ]
-    if names_one and eligible[0].kind.slug not in mentioned_in(
+    if names_one and eligible[0].kind.slug not in registers_mentioned_in(
         title
     ):  # 走访记录 that also lists opinions and their outcomes
         far = [
-            m for m in eligible if m.kind.slug in named_by(title) and not count_missing_fields(m)
+            m
+            for m in eligible
+            if m.kind.slug in registers_named_by(title) and not count_missing_fields(m)
         ]
         near += [
             m for m in far if m not in near and m.score > eligible[0].score - COMPLETE_MATCH_MARGIN
@@ -69,7 +75,7 @@ def select_register(ranked: list[Match], title: str, cell_hint: str) -> Choice:
     near += [m for m in _named_and_sure(eligible, slugs) if m not in near]
     if named := [m for m in near if m.kind.slug in slugs]:
         return Choice(named[0], nearest)
-    mentioned = [m for m in near if slugs and m.kind.slug in mentioned_in(title)]
+    mentioned = [m for m in near if slugs and m.kind.slug in registers_mentioned_in(title)]
     if mentioned and not BY_SLUG[eligible[0].kind.slug].happening:
         return Choice(mentioned[0], nearest)
     if slugs and is_guesswork(eligible[0]):
@@ -110,7 +116,9 @@ def _find_ties(near: list[Match], first: Match) -> list[Match]:
 
 def _is_named_in_headings(matched: Match) -> bool:
     """Whether a heading mentions the register, as 走访对象 does that of visits."""
-    return any(matched.kind.slug in mentioned_in(h.text) for h in matched.headings.values())
+    return any(
+        matched.kind.slug in registers_mentioned_in(h.text) for h in matched.headings.values()
+    )
 
 
 def _is_clear_winner(ranked: list[Match]) -> bool:

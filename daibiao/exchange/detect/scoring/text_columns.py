@@ -9,7 +9,7 @@ from daibiao.exchange.tables.fitting import Samples
 from daibiao.lib.surnames import may_be_a_name
 from daibiao.reading.books import Field
 from daibiao.reading.headings import Heading
-from daibiao.reading.likeness import kinship
+from daibiao.reading.likeness import same_head_similarity
 from daibiao.registers.columns import Kind
 
 _PLACE = re.compile(r"(?:^|_)(?:place|address)$")
@@ -44,7 +44,9 @@ def assign_texts(match: Match, cells: dict[int, Samples], unknown: list[Heading]
     )
     for field in [field for field in texts if field in match.open]:
         similar = [
-            h for h in text_headings if kinship(h.spellings[-1], field.words) >= MIN_SIMILARITY
+            h
+            for h in text_headings
+            if same_head_similarity(h.spellings[-1], field.words) >= MIN_SIMILARITY
         ]
         _assign_if_unique(match, [field], [h for h in similar if not h.text.endswith("状态")])
 

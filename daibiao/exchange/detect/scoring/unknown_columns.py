@@ -42,11 +42,18 @@ from daibiao.exchange.detect.scoring.vague_headings import (
     has_exact_choice_words,
 )
 from daibiao.exchange.tables.fitting import Samples
-from daibiao.reading.books import REMARK, SEQ, Field, days_named, fields_named, known
-from daibiao.reading.choosing import choose, yes_no
-from daibiao.reading.headings import Heading, is_furniture
+from daibiao.reading.books import (
+    REMARK,
+    SEQ,
+    Field,
+    all_known_headings,
+    date_fields_named,
+    fields_named,
+)
+from daibiao.reading.choosing import match_choice_codes, parse_yes_no
+from daibiao.reading.headings import Heading, is_auxiliary_heading
 from daibiao.reading.housekeeping import is_needless
-from daibiao.reading.likeness import is_due, kinship
+from daibiao.reading.likeness import is_due, same_head_similarity
 from daibiao.registers.columns import Kind
 
 MIN_SIMILARITY = 0.5  # share of characters that two headings have in common
@@ -199,12 +206,17 @@ def _count_choices(match: Match, sample: Samples) -> int:
     """Return the most values of one free choice field that a repetitive column holds."""
     words = {*sample.texts.cells} if sample.repeats and not sample.names_people else ()
     choices = (field.choices for field in match.open if field.kind is Kind.CHOICE)
-    return max((len({choose(name, word) for word in words} - {()}) for name in choices), default=0)
+    return max(
+        (len({match_choice_codes(name, word) for word in words} - {()}) for name in choices),
+        default=0,
+    )
 
 
 def _is_only_yes_no(texts: Samples) -> bool:
     """Whether the cells only say yes or no, as many choices do."""
-    return all(len(cell) < MIN_WORD_LENGTH and yes_no(cell) is not None for cell in texts.cells)
+    return all(
+        len(cell) < MIN_WORD_LENGTH and parse_yes_no(cell) is not None for cell in texts.cells
+    )
 
 
 def _assign_by_similarity(match: Match, cells: Cells) -> None:
@@ -214,7 +226,7 @@ def _assign_by_similarity(match: Match, cells: Cells) -> None:
     A tie between fields or columns assigns nothing.
     """
     pairs = [
-        (kinship(heading.spellings[-1], field.words), heading, field)
+        (same_head_similarity(heading.spellings[-1], field.words), heading, field)
         for heading in _unrecognized_headings(match)
         for field in match.open
         if not (_counts_others(heading, field) or is_opposite_date(heading.spellings[-1], field))
@@ -254,7 +266,7 @@ def _assign_money(match: Match, cells: Cells) -> None:
     sums = [
         h
         for h in _unrecognized_headings(match)
-        if "元" in h.unit and not is_furniture(h.spellings[-1])
+        if "元" in h.unit and not is_auxiliary_heading(h.spellings[-1])
     ]
     if len(wanted) == len(sums) == 1 and cells[sums[0].column].fit(wanted[0]) >= MIN_CERTAIN_FIT:
         match.find(wanted[0], sums[0])
@@ -281,7 +293,12 @@ def _assign_subject(match: Match, cells: Cells) -> None:
 def _looks_like_subject(heading: Heading, sample: Samples) -> bool:
     """Whether the cells are mostly distinct texts other than people, villages or remarks."""
     word = heading.spellings[-1]
-    if word in REMARK | SEQ or is_needless(word) or is_furniture(word) or not sample.has_chinese:
+    if (
+        word in REMARK | SEQ
+        or is_needless(word)
+        or is_auxiliary_heading(word)
+        or not sample.has_chinese
+    ):
         return False
     different = len(set(sample.cells)) * 3 >= len(sample.cells) * 2
     villages = sum(bool(PLACES[Kind.VILLAGE].fullmatch(str(cell).strip())) for cell in sample.cells)
@@ -321,7 +338,7 @@ def _may_assign(match: Match, heading: Heading, field: Field) -> bool:
     names the row's subject.
     """
     word = heading.spellings[-1]
-    if PERIOD_HEADING.search(word) or (field.kind is Kind.DATE and is_furniture(word)):
+    if PERIOD_HEADING.search(word) or (field.kind is Kind.DATE and is_auxiliary_heading(word)):
         return False
     if field.kind is Kind.TEXT and is_date_or_equipment(match, heading):
         return False
@@ -341,4 +358,8 @@ def _may_assign(match: Match, heading: Heading, field: Field) -> bool:
     own_day = field.name == match.kind.day and field.required and not _CLERICAL_WORD.search(word)
     if field.required and field.kind is not Kind.DATE:
         own_day = fields_named(word) & {other.name for other in match.open} == {field.name}
-    return not (word in known() or is_needless(word)) or own_day or days_named(word) == {field.name}
+    return (
+        not (word in all_known_headings() or is_needless(word))
+        or own_day
+        or date_fields_named(word) == {field.name}
+    )

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 
 from daibiao.exchange.columns.match import Match
 from daibiao.reading.headings import Heading
-from daibiao.reading.hints import LEFT_OUT, words_of
+from daibiao.reading.hints import LEFT_OUT, hint_key
 
 
 def restore_user_columns(match: Match) -> None:
@@ -26,7 +26,7 @@ def index_by_heading(columns: Mapping[Heading, str]) -> dict[str, str]:
     """Return the fields by heading key; of two equal headings the imported one wins."""
     fields: dict[str, str] = {}
     for heading, field in columns.items():
-        words = words_of(heading)
+        words = hint_key(heading)
         if words and fields.get(words, LEFT_OUT) == LEFT_OUT:
             fields[words] = field
     return fields

@@ -6,13 +6,13 @@ from collections.abc import Sequence
 from typing import Any
 
 from daibiao.exchange.detect.scoring.matching import Choice, choose, match_as
-from daibiao.reading.books import BookKind, by_code
+from daibiao.reading.books import RegisterSchema, schemas_by_code
 from daibiao.reading.headings import Heading
 from daibiao.reading.hints import LEFT_OUT, Hints
 
 
 def resolve_register(
-    kind: BookKind | None,
+    kind: RegisterSchema | None,
     heads: Sequence[Sequence[Heading]],
     rows: Sequence[Sequence[Any]],
     name: str,
@@ -26,7 +26,7 @@ def resolve_register(
     user_code = next((code for head in heads if (code := hints.register(head)) is not None), None)
     if user_code == LEFT_OUT:
         return Choice(None)
-    kind = by_code()[user_code] if user_code else kind
+    kind = schemas_by_code()[user_code] if user_code else kind
     if kind is None:
         return choose(heads[-1], rows, name, hints)
     return Choice(match_as(kind, heads[-1], rows, hints))

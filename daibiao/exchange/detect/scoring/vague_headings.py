@@ -8,7 +8,7 @@ from daibiao.catalogue import BY_CODE
 from daibiao.exchange.columns.match import Match
 from daibiao.exchange.tables.fitting import Samples
 from daibiao.reading.books import Field, choice_words
-from daibiao.reading.choosing import choose
+from daibiao.reading.choosing import match_choice_codes
 from daibiao.reading.headings import Heading
 from daibiao.reading.likeness import fields_like
 from daibiao.reading.words import plain_cell
@@ -120,7 +120,9 @@ def has_several_choices(sample: Samples, field: Field) -> bool:
 
 def _codes(sample: Samples, field: Field) -> set[str]:
     """The kinds that the cells of a column name."""
-    return {code for cell in {*sample.texts.cells} for code in choose(field.choices, cell)}
+    return {
+        code for cell in {*sample.texts.cells} for code in match_choice_codes(field.choices, cell)
+    }
 
 
 def find_misnamed_columns(match: Match, cells: dict[int, Samples]) -> list[Heading]:

@@ -12,7 +12,7 @@ from openpyxl.styles import Font, PatternFill
 from openpyxl.worksheet.worksheet import Worksheet
 
 from daibiao.lib.sheets import UnreadableFile
-from daibiao.lib.sheets.filling import fill
+from daibiao.lib.sheets.filling import fill_cells
 
 
 @pytest.fixture
@@ -45,7 +45,9 @@ def page_of(data: bytes) -> Worksheet:
 
 
 def test_the_numbers_stand_in_their_cells_and_the_look_stays(theirs: bytes) -> None:
-    page = page_of(fill(theirs, {"附表1": {"B3": 14, "B4": Decimal("2.5"), "D9": 7, "A3": None}}))
+    page = page_of(
+        fill_cells(theirs, {"附表1": {"B3": 14, "B4": Decimal("2.5"), "D9": 7, "A3": None}})
+    )
     assert [page[place].value for place in ("B3", "B4", "D9", "A3")] == [14, 2.5, 7, None]
     assert page["B3"].number_format == '0"场次"'
     assert page["B3"].fill.fgColor.rgb.endswith("FFEE00")
@@ -56,14 +58,14 @@ def test_the_numbers_stand_in_their_cells_and_the_look_stays(theirs: bytes) -> N
 
 
 def test_a_total_is_counted_anew_by_whoever_opens_the_book(theirs: bytes) -> None:
-    made = fill(theirs, {"附表1": {"B3": 14}})
+    made = fill_cells(theirs, {"附表1": {"B3": 14}})
     assert page_of(made)["B5"].value == "=SUM(B3:B4)"
     assert openpyxl.load_workbook(BytesIO(made), data_only=True)["附表1"]["B5"].value is None
     assert b'fullCalcOnLoad="1"' in ZipFile(BytesIO(made)).read("xl/workbook.xml")
 
 
 def test_parts_that_hold_no_cells_are_byte_for_byte_the_same(theirs: bytes) -> None:
-    before, after = (ZipFile(BytesIO(data)) for data in (theirs, fill(theirs, {})))
+    before, after = (ZipFile(BytesIO(data)) for data in (theirs, fill_cells(theirs, {})))
     for name in before.namelist():
         if "theme" in name or "styles" in name or "sharedStrings" in name:
             assert after.read(name) == before.read(name)
@@ -72,4 +74,4 @@ def test_parts_that_hold_no_cells_are_byte_for_byte_the_same(theirs: bytes) -> N
 @pytest.mark.parametrize("data", [b"", b"PK\x03\x04nothing", b"no workbook"])
 def test_what_is_no_workbook_says_so(data: bytes) -> None:
     with pytest.raises(UnreadableFile, match="另存为"):
-        fill(data, {})
+        fill_cells(data, {})

@@ -9,14 +9,19 @@ from typing import Any
 import pytest
 
 from daibiao.lib.refusal import Refused
-from daibiao.proofreading.second_look.judging import Slip
-from daibiao.proofreading.second_look.looking import look
-from daibiao.proofreading.second_look.making import make
+from daibiao.proofreading.second_look.judging import Typo
+from daibiao.proofreading.second_look.looking import find_typos
+from daibiao.proofreading.second_look.making import convert_model
 from daibiao.proofreading.second_look.meant import is_plausible_correction
 from daibiao.proofreading.second_look.memory import ParagraphCache
-from daibiao.proofreading.second_look.model import Model, opened
+from daibiao.proofreading.second_look.model import Model, load_model
 from daibiao.proofreading.second_look.pieces import MASK
-from daibiao.proofreading.second_look.seen import FILE, SecondLook, findings, paragraphs_of
+from daibiao.proofreading.second_look.seen import (
+    MODEL_FILE,
+    ModelProofreader,
+    findings,
+    paragraphs_of,
+)
 from daibiao.proofreading.second_look.tests.tiny import publish
 
 WITH_TYPO = "会议听取了回报。"
@@ -26,13 +31,13 @@ WITH_TYPO = "会议听取了回报。"
 def folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
     folder = tmp_path_factory.mktemp("model")
     publish(folder / "published")
-    make(folder / "published", folder / FILE)
+    convert_model(folder / "published", folder / MODEL_FILE)
     return folder
 
 
 @pytest.fixture
 def model(folder: Path) -> Model:
-    return opened(folder / FILE)
+    return load_model(folder / MODEL_FILE)
 
 
 def test_the_tokenizer_picks_the_likeliest_tokens(model: Model) -> None:
@@ -52,16 +57,16 @@ def test_padding_does_not_change_a_rows_states(model: Model) -> None:
 
 
 def test_a_damaged_file_is_refused(folder: Path, tmp_path: Path) -> None:
-    broken = tmp_path / FILE
-    broken.write_bytes((folder / FILE).read_bytes()[:5000])
+    broken = tmp_path / MODEL_FILE
+    broken.write_bytes((folder / MODEL_FILE).read_bytes()[:5000])
     with pytest.raises(Refused, match="没有复制完整"):
-        opened(broken)
+        load_model(broken)
     with pytest.raises(Refused, match="复制进来"):
-        make(tmp_path, tmp_path / "made")
+        convert_model(tmp_path, tmp_path / "made")
     (tmp_path / "tokenizer.json").write_text("{}")
     (tmp_path / "model.safetensors").write_bytes(b"x" * 100)
     with pytest.raises(Refused, match="不能用"):
-        make(tmp_path, tmp_path / "made")
+        convert_model(tmp_path, tmp_path / "made")
     assert not (tmp_path / "made").exists()
 
 
@@ -99,7 +104,7 @@ class StubModel:
 
 
 def test_an_improbable_word_is_corrected_to_a_homophone(model: Model) -> None:
-    found = look(StubModel(model), ["会议。", f"会议听取了汇报。{WITH_TYPO}"])  # type: ignore[arg-type]
+    found = find_typos(StubModel(model), ["会议。", f"会议听取了汇报。{WITH_TYPO}"])  # type: ignore[arg-type]
     assert [(typo.start, typo.end, typo.right) for typo in found[1]] == [(13, 15, "汇报")]
     assert found[0] == ()
 
@@ -116,24 +121,24 @@ def test_results_are_cached_per_paragraph(tmp_path: Path) -> None:
     memory = ParagraphCache(tmp_path / "seen")
     assert memory.waiting(9) == []
     memory.ask([WITH_TYPO, "会议。"])
-    memory.store({WITH_TYPO: (Slip(5, 7, "汇报", 11.5),)})
+    memory.store({WITH_TYPO: (Typo(5, 7, "汇报", 11.5),)})
     assert memory.waiting(9) == ["会议。"]
     text = f"关于会议的情况\n{WITH_TYPO}\n会议。"
-    results = memory.said(paragraphs_of(text))
-    assert results == {WITH_TYPO: (Slip(5, 7, "汇报", 11.5),)}
+    results = memory.get_typos(paragraphs_of(text))
+    assert results == {WITH_TYPO: (Typo(5, 7, "汇报", 11.5),)}
     (finding,) = findings(text, results)
     assert (text[finding.start : finding.end], finding.suggestion) == ("回报", "汇报")
     assert findings(text, results, rule_findings=[finding]) == ()
     memory.forget()
-    assert memory.said([WITH_TYPO]) == {}
+    assert memory.get_typos([WITH_TYPO]) == {}
 
 
 def test_the_proofreader_checks_the_given_paragraphs(folder: Path) -> None:
-    second, done = SecondLook(folder), []
+    second, done = ModelProofreader(folder), []
     assert second.is_ready
     second.read([WITH_TYPO] + ["会议。"] * 8, done.append)
     assert done == [8, 9]
-    assert set(second.memory.said([WITH_TYPO, "会议。", "了"])) == {WITH_TYPO, "会议。"}
+    assert set(second.memory.get_typos([WITH_TYPO, "会议。", "了"])) == {WITH_TYPO, "会议。"}
 
 
 @pytest.mark.nightly
@@ -142,17 +147,17 @@ def test_the_real_model_finds_context_dependent_typos(tmp_path: Path) -> None:
     hub = pytest.importorskip("huggingface_hub")
     for name in ("tokenizer.json", "model.safetensors"):
         path = Path(hub.hf_hub_download("FacebookAI/xlm-roberta-base", name))
-    make(path.parent, tmp_path / FILE)
+    convert_model(path.parent, tmp_path / MODEL_FILE)
     pairs = {
         "会议听取了乡财政所的{}，认为收支总体平稳。": ("回报", "汇报"),
         "现将审议意见{}给你们，请认真研究处理。": ("引发", "印发"),
         "建有卫生室16所，有乡村{}21名，平均年龄54岁。": ("一生", "医生"),
     }
-    second = SecondLook(tmp_path)
+    second = ModelProofreader(tmp_path)
     wrong = {line.format(typed): right for line, (typed, right) in pairs.items()}
     good = [line.format(right) for line, (_, right) in pairs.items()]
     second.read([*wrong, *good])
-    results = second.memory.said([*wrong, *good])
+    results = second.memory.get_typos([*wrong, *good])
     assert {line: [typo.right for typo in results[line]] for line in wrong} == {
         line: [right] for line, right in wrong.items()
     }

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
 from daibiao.figures.narrowing import figure_of
-from daibiao.prose.cells import PLAIN, tables_in
+from daibiao.prose.cells import PLAIN_NUMBER, tables_in
 from daibiao.prose.quantities.slots import Slot
 from daibiao.reports.fitting.bound import Binding
 from daibiao.reports.fitting.reasons import Evidence, Reason
@@ -23,7 +23,7 @@ def measured_cells(text: str, slots: Sequence[Slot]) -> Iterator[Slot]:
 
     Under 数量 a row is read as a sentence instead, unless its label is only 代表之家.
     """
-    by_span = {(slot.start, slot.text): slot for slot in slots if PLAIN.match(slot.text)}
+    by_span = {(slot.start, slot.text): slot for slot in slots if PLAIN_NUMBER.match(slot.text)}
     for heads, *rows in tables_in(text):
         if any((head.start, head.text) in by_span for head in heads):
             continue
@@ -41,7 +41,7 @@ def measured_cells(text: str, slots: Sequence[Slot]) -> Iterator[Slot]:
 
 def without_measures(text: str, slots: Iterable[Slot]) -> str:
     """Return the text with the slots' units replaced by spaces, keeping offsets."""
-    numbers = ((slot, PLAIN.match(slot.text)) for slot in slots)
+    numbers = ((slot, PLAIN_NUMBER.match(slot.text)) for slot in slots)
     edits = [
         Edit(start=slot.start, end=slot.end, text=number[0].ljust(len(slot.text)))
         for slot, number in numbers

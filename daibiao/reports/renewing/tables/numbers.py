@@ -13,11 +13,11 @@ from operator import itemgetter
 
 from daibiao.figures.against import AGAINST, MORE
 from daibiao.prose.cells import (
-    PLAIN,
+    PLAIN_NUMBER,
     Cell,
     caption_of,
     is_number,
-    says_over,
+    lines_above_table,
     tables_in,
     with_tabs,
 )
@@ -85,7 +85,7 @@ def _cell_bindings(text: str, slots: Sequence[Slot], names: Names) -> Iterator[B
         subject, figures, text_above = (
             _table_subject(text, rows),
             dict[int, str](),
-            says_over(text, rows),
+            lines_above_table(text, rows),
         )
         numbers = [
             read for read in labelled_numbers(rows, names) if taken.isdisjoint(read[0].places)
@@ -151,7 +151,7 @@ def _cell_binding(cell: Cell, match: tuple[str, str]) -> Binding:
         else cell.text
     )
     words = "0" if words in NIL_MARKS else words
-    is_plain = PLAIN.fullmatch(words)
+    is_plain = PLAIN_NUMBER.fullmatch(words)
     is_blank = is_plain is not None and not words[0].isdigit()
     slot = Slot(
         start=cell.start,

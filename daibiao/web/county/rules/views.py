@@ -13,14 +13,14 @@ from django.utils import timezone
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST
 
-from daibiao.documents.reading import LARGEST_FILE
+from daibiao.documents.reading import MAX_FILE_BYTES
 from daibiao.homes.queries import standards_given_by
 from daibiao.lib.refusal import Refused
 from daibiao.places.parameters import PARAMETERS
 from daibiao.places.queries import set_by
-from daibiao.reports.brought.bringing import brought
+from daibiao.reports.brought.bringing import read_uploaded_report
 from daibiao.reports.queries import templates_given_by
-from daibiao.reports.templates import give_template, take_template_back
+from daibiao.reports.templates import save_county_template, withdraw_template
 from daibiao.web.county.access import CountyOffice, county_of
 
 
@@ -36,9 +36,9 @@ class TemplateForm(forms.Form):
 
     def clean_file(self) -> Any:
         file = self.cleaned_data["file"]
-        data = file.read(LARGEST_FILE + 1)
+        data = file.read(MAX_FILE_BYTES + 1)
         try:
-            self.past = brought(data)
+            self.past = read_uploaded_report(data)
         except Refused as error:
             raise forms.ValidationError(str(error)) from error
         return file
@@ -70,7 +70,7 @@ def rules(request: HttpRequest) -> HttpResponse:
 
 def _given(here: CountyOffice, form: TemplateForm) -> str:
     name = PurePath(form.cleaned_data["file"].name).stem[:100] or "报告模板"
-    template = give_template(county=here.county, name=name, past=form.past, by=here.author)
+    template = save_county_template(county=here.county, name=name, past=form.past, by=here.author)
     return template.name
 
 
@@ -79,6 +79,6 @@ def drop(request: HttpRequest, pk: int) -> HttpResponse:
     here = county_of(request)
     template = get_object_or_404(templates_given_by(here.county), pk=pk)
     name = template.name
-    take_template_back(template=template, by=here.author)
+    withdraw_template(template=template, by=here.author)
     messages.success(request, f"《{name}》已收回。已经用它写起的报告不受影响。")
     return redirect("county-rules")

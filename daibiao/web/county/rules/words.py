@@ -12,7 +12,7 @@ from daibiao.exchange.examining.shared_words import (
     collect_county_answers,
     hand_down,
     handed_down,
-    take_back,
+    withdraw_county_word,
 )
 from daibiao.exchange.importing.remembering import newest_plans, share_plan, unshare_plan
 from daibiao.exchange.models import CountyPlan
@@ -39,7 +39,7 @@ def _words(request: HttpRequest, here: CountyOffice) -> HttpResponse:
     if request.method == "POST":
         gone = request.POST.get("gone", "")
         if gone.isdecimal():
-            take_back(county=here.county, word=int(gone), by=here.author)
+            withdraw_county_word(county=here.county, word=int(gone), by=here.author)
             messages.success(request, "收回了，各乡镇以后自己认。")
             return redirect("county-words")
         chosen = [open_ones[key] for key in request.POST.getlist("word") if key in open_ones]

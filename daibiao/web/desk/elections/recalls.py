@@ -15,7 +15,7 @@ from daibiao.elections.recalling import FEWEST, end_mandate, is_carried, keep_re
 from daibiao.people.models import Mandate
 from daibiao.people.queries import mandates_in_office
 from daibiao.registers.standing import Standing
-from daibiao.registers.voiding import Move, NeedsReason, stand
+from daibiao.registers.voiding import NeedsReason, StandingChange, set_standing
 from daibiao.web.desk.access import Desk, desk_of
 from daibiao.web.desk.elections.forms import form_for, laid_out
 from daibiao.web.desk.settings.history import history, version_of
@@ -101,8 +101,8 @@ def end(request: HttpRequest, pk: int) -> HttpResponse:
     row = _row(desk, pk)
     try:
         if "void" in request.POST:
-            move = Move(Standing.VOID, "void", request.POST.get("reason", ""))
-            stand(row=row, move=move, township=desk.town.pk, by=desk.author)
+            move = StandingChange(Standing.VOID, "void", request.POST.get("reason", ""))
+            set_standing(row=row, move=move, township=desk.town.pk, by=desk.author)
             messages.success(request, f"{row}：已作废。")
             return redirect("elections")
         end_mandate(recall=row, by=desk.author)

@@ -15,7 +15,7 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 from daibiao.elections.actions import keep_row
 from daibiao.elections.models import Candidate
 from daibiao.registers.standing import Standing
-from daibiao.registers.voiding import Move, NeedsReason, stand
+from daibiao.registers.voiding import NeedsReason, StandingChange, set_standing
 from daibiao.web.desk.elections.access import ElectionAccess, here, here_to_write
 from daibiao.web.desk.elections.books import BY_SLUG, Rows
 from daibiao.web.desk.elections.forms import form_for, laid_out, only_of
@@ -102,9 +102,11 @@ def void(request: HttpRequest, election: int, slug: str, pk: int) -> HttpRespons
     """It leaves the list and stays in the history, with the reason."""
     access, kept = here_to_write(request, election), rows_called(slug)
     row = get_object_or_404(kept.of(access.election), pk=pk)
-    move = Move(Standing.VOID, "void", request.POST.get("reason", ""))
+    move = StandingChange(Standing.VOID, "void", request.POST.get("reason", ""))
     try:
-        stand(row=row, move=move, township=access.election.township_id, by=access.desk.author)
+        set_standing(
+            row=row, move=move, township=access.election.township_id, by=access.desk.author
+        )
     except ValidationError as error:
         messages.error(request, "".join(error.messages))
         return redirect("election-row", election, slug, pk)

@@ -9,7 +9,7 @@ from decimal import Decimal
 
 from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.figure import Figure
-from daibiao.figures.measure import Number, plain
+from daibiao.figures.measure import Number, normalize_number
 from daibiao.figures.series import Point, by_months
 from daibiao.lib.periods import Period
 from daibiao.places.models import Township
@@ -50,7 +50,9 @@ class YearLine:
 
     @property
     def more(self) -> Number:
-        return 0 if self.before is None else plain(abs(Decimal(self.value) - self.before))
+        return (
+            0 if self.before is None else normalize_number(abs(Decimal(self.value) - self.before))
+        )
 
     @property
     def way(self) -> str:
@@ -82,7 +84,7 @@ def _line(figure: Figure, name: str, now: Points, then: Points | None) -> YearLi
 
 
 def _sum(points: Sequence[Point]) -> Number:
-    return plain(sum(point.value for point in points))
+    return normalize_number(sum(point.value for point in points))
 
 
 @dataclass(frozen=True)

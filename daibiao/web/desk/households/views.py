@@ -17,7 +17,7 @@ from daibiao.entries.known import Known
 from daibiao.entries.queries import standing_of
 from daibiao.households.models import Household, IncomeSurvey, Visit
 from daibiao.households.queries import HouseholdHistory, kept_of, total_of
-from daibiao.registers.masking import ANONYMOUS, masked
+from daibiao.registers.masking import ANONYMOUS, mask_value
 from daibiao.registers.standing import Standing
 from daibiao.web.desk.access import Desk, desk_of
 from daibiao.web.desk.households.forms import DoneForm, IncomeForm, PairingForm, VisitForm
@@ -45,7 +45,7 @@ class Home:
         """Village and head, as whoever looks may see them."""
         head = self.row.head
         if not self.opened:
-            head = masked(head, self.entry.register.column("head"))
+            head = mask_value(head, self.entry.register.column("head"))
         return f"{self.row.village or ''} {head}".strip()
 
 

@@ -10,8 +10,8 @@ from django.http import HttpRequest, HttpResponse, QueryDict
 from django.shortcuts import redirect
 from django.views.decorators.http import require_POST
 
-from daibiao.exchange.asking.columns_asked import SheetAsked, columns_asked
-from daibiao.exchange.asking.headtable import guessed_header, suggested
+from daibiao.exchange.asking.columns_asked import SheetQuestions, find_column_questions
+from daibiao.exchange.asking.headtable import guess_header, suggest_fields
 from daibiao.exchange.background import jobs
 from daibiao.exchange.importing.learning import hints_of
 from daibiao.exchange.models import ImportJob, JobSheet
@@ -22,16 +22,16 @@ from daibiao.web.desk.imports.access import job_of
 NONE_OF_THEM = "-"
 
 
-def asked_of(job: ImportJob, sheets: Iterable[JobSheet]) -> list[SheetAsked]:
+def asked_of(job: ImportJob, sheets: Iterable[JobSheet]) -> list[SheetQuestions]:
     return _asked(job.folder, job.round) if any(sheet.unread for sheet in sheets) else []
 
 
 @lru_cache(maxsize=16)
-def _asked(folder: str, number: int) -> list[SheetAsked]:
+def _asked(folder: str, number: int) -> list[SheetQuestions]:
     """The same as long as the files are not looked at again; every answer asks for the page."""
     job = ImportJob.objects.select_related("township").get(folder=folder)
     sheets = job.sheets.filter(round=number)
-    return columns_asked(sheets, hints_of(job.township), counted_by_figures())
+    return find_column_questions(sheets, hints_of(job.township), counted_by_figures())
 
 
 @require_POST
@@ -43,7 +43,7 @@ def name_columns(request: HttpRequest, pk: int) -> HttpResponse:
     try:
         if not mappings:
             raise Refused("还没有选。请至少说明一列或一张表。")
-        jobs.name_several(job=job, said=mappings, by=by)
+        jobs.map_sheets(job=job, mappings=mappings, by=by)
     except Refused as error:
         messages.error(request, str(error))
         return redirect("import-job", pk=pk)
@@ -52,14 +52,14 @@ def name_columns(request: HttpRequest, pk: int) -> HttpResponse:
 
 
 def _parse_mappings(
-    asked: SheetAsked, job: ImportJob, given: QueryDict
+    asked: SheetQuestions, job: ImportJob, given: QueryDict
 ) -> Iterator[jobs.SheetMapping]:
     sheet = asked.sheet
     sheet.job = job
-    header = guessed_header(sheet.top, sheet.header)
+    header = guess_header(sheet.top, sheet.header)
     register = given.get(f"r{sheet.place}", "")
     if register in {code for code, _ in asked.others}:
-        fields = suggested(sheet, header, register)
+        fields = suggest_fields(sheet, header, register)
         yield jobs.SheetMapping(register, {h: fields.get(h.column, "") for h in header.headings})
         return
     columns = {}

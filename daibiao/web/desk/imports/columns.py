@@ -11,10 +11,10 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
 from daibiao.catalogue import BY_CODE, REGISTERS
-from daibiao.exchange.asking.headtable import choices_of, guessed_header, header_at, suggested
+from daibiao.exchange.asking.headtable import choices_of, guess_header, header_at, suggest_fields
 from daibiao.exchange.background import jobs
 from daibiao.exchange.models import ImportJob, JobSheet
-from daibiao.exchange.tables.finding import blocks
+from daibiao.exchange.tables.finding import split_blocks
 from daibiao.exchange.tables.headers import Header
 from daibiao.lib.refusal import Refused
 from daibiao.reading.headings import Heading
@@ -84,8 +84,10 @@ def newest_of(job: ImportJob, opened: JobSheet) -> JobSheet | None:
 def _header(request: HttpRequest, asked: JobSheet) -> Header:
     number = request.POST.get("header") or request.GET.get("header", "")
     if number.isdecimal() and 1 <= int(number) <= len(asked.top):
-        return blocks(header_at(asked.top, int(number) - 1))[0]
-    return blocks(guessed_header(asked.top, asked.header))[0]  # of tables side by side one is asked
+        return split_blocks(header_at(asked.top, int(number) - 1))[0]
+    return split_blocks(guess_header(asked.top, asked.header))[
+        0
+    ]  # of tables side by side one is asked
 
 
 def _register(code: str) -> Register | None:
@@ -98,7 +100,7 @@ def _choices(
     """``given`` is what was chosen before and could not be taken."""
     if register is None:
         return []
-    fields = suggested(asked, header, register.code)
+    fields = suggest_fields(asked, header, register.code)
     fields |= {
         h.column: str(given[f"c{h.column}"]) for h in header.headings if f"c{h.column}" in given
     }
@@ -113,10 +115,10 @@ def _taken(request: HttpRequest, asked: JobSheet, header: Header) -> HttpRespons
     _, job, by = job_of(request, asked.job_id)
     headings = list(header.headings)
     if "never" in request.POST:
-        jobs.pass_over_for_ever(sheet=asked, headings=headings, by=by)
+        jobs.skip_sheet_always(sheet=asked, headings=headings, by=by)
         messages.info(request, f"“{asked.sheet}”不导入，以后同样的表也不再问。")
     elif "skip" in request.POST:
-        jobs.pass_over(sheet=asked, by=by)
+        jobs.skip_sheet(sheet=asked, by=by)
         messages.info(request, f"“{asked.sheet}”这次不导入。")
     else:
         register = request.POST.get("register", "")

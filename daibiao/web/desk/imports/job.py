@@ -31,16 +31,16 @@ from daibiao.exchange.explained.code_tables import EXPLAINED
 from daibiao.exchange.importing import jobfiles
 from daibiao.exchange.importing.jobfiles import (
     folder,
-    keep,
     new_name,
     progress_of,
     remove,
     silent_for,
+    store_upload,
 )
 from daibiao.exchange.importing.kept_books import digest_of
 from daibiao.exchange.importing.sources import superseded_digests
 from daibiao.exchange.models import ImportBatch, ImportJob, JobRow, JobSheet, JobState
-from daibiao.exchange.tables.election_tables import what_of
+from daibiao.exchange.tables.election_tables import election_table_kind
 from daibiao.lib.refusal import Refused
 from daibiao.web.desk.access import desk_of
 from daibiao.web.desk.imports.access import job_of
@@ -154,7 +154,7 @@ def _add_cuts(asked: Iterable[Any], sheets: Iterable[JobSheet]) -> None:
 
 def _elsewhere(job: ImportJob, sheet: JobSheet) -> str:
     """Where a table of an election is read: the newest election takes the file over."""
-    what = what_of(sheet.why)
+    what = election_table_kind(sheet.why)
     if not what:
         return ""
     election = elections_of(job.township).first()
@@ -214,9 +214,9 @@ def go_on(request: HttpRequest, pk: int) -> HttpResponse:
     """Go on while some questions are open, or look at the books again as those of another year."""
     _, job, by = job_of(request, pk)
     if "year" in request.POST and job.likely_year:
-        jobs.of_year(job=job, year=job.likely_year, by=by)
+        jobs.change_year(job=job, year=job.likely_year, by=by)
     else:
-        jobs.go_on(job=job, by=by)
+        jobs.defer_unknown_sheets(job=job, by=by)
     return redirect("import-job", pk=pk)
 
 
@@ -244,7 +244,7 @@ def reply(request: HttpRequest, pk: int, row: int) -> HttpResponse:
         return redirect(_back(request, pk))
     rows = f"{many} 行" if many > 1 else f"第{asked.line}行"
     messages.success(request, f"{rows}{'不登记' if skip else f'记下“{reply}”'}。")
-    jobs.look_again(job=job, by=by)
+    jobs.refresh_preview(job=job, by=by)
     return redirect(_back(request, pk))
 
 
@@ -286,7 +286,7 @@ def reply_all(request: HttpRequest, pk: int) -> HttpResponse:
         messages.error(request, str(error))
         return redirect(_back(request, pk))
     messages.success(request, words)
-    jobs.look_again(job=job, by=by)
+    jobs.refresh_preview(job=job, by=by)
     return redirect(_back(request, pk))
 
 
@@ -319,15 +319,15 @@ def answers(request: HttpRequest, pk: int) -> HttpResponse:
         return redirect("import-job", pk=pk)
     place = new_name()
     try:
-        stored, _ = keep(place, sent.chunks())
+        stored, _ = store_upload(place, sent.chunks())
         given = read_answers(folder(place) / stored)
         taken = [[*where, reply] for where, reply in given.items()]
-        jobs.keep_answers(job=job, answers=taken, by=by)
+        jobs.save_answers(job=job, answers=taken, by=by)
     except Refused as error:
         messages.error(request, str(error).replace(stored, sent.name or ""))
         return redirect("import-job", pk=pk)
     finally:
         remove(place)
     messages.success(request, f"收下了 {len(given)} 条答复，正在重新核对。")
-    jobs.look_again(job=job, by=by)
+    jobs.refresh_preview(job=job, by=by)
     return redirect("import-job", pk=pk)

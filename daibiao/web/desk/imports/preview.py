@@ -13,7 +13,7 @@ from django.http import HttpRequest
 
 from daibiao.catalogue import BY_CODE
 from daibiao.exchange.background.answering import collect_answers
-from daibiao.exchange.examining.deciding import WHOLE_ROW, everywhere
+from daibiao.exchange.examining.deciding import WHOLE_ROW, all_rows_place
 from daibiao.exchange.models import ImportJob, JobRow, JobSheet
 from daibiao.web.desk.imports.cuts import Cut, cut_of
 from daibiao.web.paging import Page
@@ -189,5 +189,5 @@ def _answer(answers: AnswerLabels, row: tuple[str, str, int], problem: dict[str,
     """What somebody has answered since the files were looked at; old answers are known already."""
     if problem["answered"]:
         return ""
-    places = ((*row, problem["cell"]), (*row, WHOLE_ROW), everywhere(problem["question"]))
+    places = ((*row, problem["cell"]), (*row, WHOLE_ROW), all_rows_place(problem["question"]))
     return next((answers[place] for place in places if place in answers), "")

@@ -53,7 +53,7 @@ def imports(request: HttpRequest) -> HttpResponse:
         "steps": STEPS,
         "ticket": secrets.token_urlsafe(24),
         "year": (typed_before(request) or QueryDict()).get("year") or desk.year,
-        "limits": (jobs.MOST_FILES, jobs.LARGEST_FILE >> 20, jobs.LARGEST_UPLOAD >> 20),
+        "limits": (jobs.MAX_FILES, jobs.MAX_FILE_BYTES >> 20, jobs.MAX_UPLOAD_BYTES >> 20),
         "unsettled": unsettled(desk.town) if desk.may_write else [],
         "lefts": left_by_year(desk.town),
         "given_up": given_up(desk.town) if desk.may_write else [],

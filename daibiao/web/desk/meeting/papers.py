@@ -14,7 +14,12 @@ from django.views.decorators.http import require_http_methods, require_safe
 
 from daibiao.congress.actions import sitting_of
 from daibiao.congress.kinds.sessions import Official, without_answer_mark
-from daibiao.documents.meeting_sheets import SeatingPlan, in_rows, write_cards, write_seating
+from daibiao.documents.meeting_sheets import (
+    SeatingPlan,
+    split_into_rows,
+    write_cards,
+    write_seating,
+)
 from daibiao.documents.pdf import NoChineseFont
 from daibiao.entries.roll import roll_of
 from daibiao.events.models import Event, Presence
@@ -158,7 +163,7 @@ def _seating(desk: Desk, event: Event, across: int) -> bytes:
         title=facts.name,
         day=facts.span,
         front=front,
-        rows=in_rows(names, across),
+        rows=split_into_rows(names, across),
         guests=_guests(event),
     )
     return write_seating(plan)

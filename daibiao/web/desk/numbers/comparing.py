@@ -11,7 +11,7 @@ from daibiao.audit.versions import Versions
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.count import Counted, count_periods
 from daibiao.figures.figure import Figure, Kind
-from daibiao.figures.measure import Number, plain
+from daibiao.figures.measure import Number, normalize_number
 from daibiao.lib.periods import Period
 from daibiao.places.models import Township
 from daibiao.web.subjects import KIND_WORDS, SUBJECTS, subject_of
@@ -97,4 +97,4 @@ def speaks_of(line: Compared, words: str) -> bool:
 
 
 def _exact(number: Decimal, kind: Kind) -> Number:
-    return number if kind is Kind.RATE else plain(number)
+    return number if kind is Kind.RATE else normalize_number(number)

@@ -12,14 +12,14 @@ from django.db.models import Q, QuerySet
 from daibiao.catalogue import BY_SLUG
 from daibiao.exchange.models import ImportedRow
 from daibiao.figures.figure import Figure
-from daibiao.figures.measure import How
+from daibiao.figures.measure import Aggregation
 from daibiao.figures.rows import RowBehind, counted_by, rows_behind
 from daibiao.figures.source import Source
 from daibiao.lib.periods import Period
 from daibiao.places.models import Township
 from daibiao.registers.columns import Column
 from daibiao.registers.due import ActionPage
-from daibiao.registers.masking import masked
+from daibiao.registers.masking import mask_value
 from daibiao.web.desk.leading import address
 
 
@@ -54,11 +54,11 @@ def _shown(row: RowBehind, figure: Figure, sources: dict[tuple[str, int], Import
     register = BY_SLUG.get(row.register)
     return Evidence(
         date=row.date,
-        title=masked(row.title, column) if column and column.restricted else row.title,
+        title=mask_value(row.title, column) if column and column.restricted else row.title,
         register=row.register,
         register_name=register.name if register else "",
         gives=row.gives,
-        weighs=figure.measure.how is How.SUM,
+        weighs=figure.measure.how is Aggregation.SUM,
         page=_page(row, figure.source),
         source=next((sources[key] for key in row.noted_as if key in sources), None),
     )

@@ -11,7 +11,7 @@ from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.count import Counted, count
 from daibiao.figures.figure import Figure
 from daibiao.figures.measure import Number
-from daibiao.figures.series import Share, by_month, by_part, columns_of, month_of, parts_add_up
+from daibiao.figures.series import Share, by_month, by_part, columns_of, date_path_of, parts_add_up
 from daibiao.figures.sums import CONTROL_SUMS
 from daibiao.lib.periods import Period
 from daibiao.places.models import Township
@@ -85,7 +85,7 @@ def _bars(counts: Sequence[tuple[str, Number]]) -> list[PartBar]:
 
 
 def _day_heading(figure: Figure) -> str:
-    register, path = figure.source.register, month_of(figure)
+    register, path = figure.source.register, date_path_of(figure)
     columns = register.columns if register else ()
     own = path.rpartition("__")[2]
     return next((c.heading for c in columns if c.field.rpartition("__")[2] == own), "日期")

@@ -14,7 +14,7 @@ from daibiao.audit.versions import versions
 from daibiao.figures.figure import Figure
 from daibiao.figures.narrowing import figure_of, the_figure
 from daibiao.figures.rows import ALL, counted_by
-from daibiao.figures.unfilled import unfilled
+from daibiao.figures.unfilled import unfilled_warnings
 from daibiao.lib.periods import Period
 from daibiao.places.models import Township
 from daibiao.walls.queries import first_door
@@ -94,7 +94,7 @@ def rows(request: HttpRequest, code: str) -> HttpResponse:
         "kind": KIND_WORDS[figure.kind],
         "subject": subject_of(figure),
         "sum": control_sum(figure, line.now, towns, desk.period),
-        "unfilled": unfilled([line.now], towns, desk.period).get(figure.code),
+        "unfilled": unfilled_warnings([line.now], towns, desk.period).get(figure.code),
         "months": months_of(figure, towns, desk.period),
         "parted": parts_of(figure, towns, desk.period),
         "page": page,

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from daibiao.catalogue.planned import book_of
+from daibiao.catalogue.planned import match_register
 from daibiao.entries.book_row import BookRow
 from daibiao.entries.queries import standing_of
 from daibiao.plans.fitting import Beside, beside, deed_of
@@ -15,4 +15,4 @@ def plan_beside(entry: BookRow) -> Beside | None:
         return None
     if entry.value(entry.register.day) is None:
         return None
-    return beside(deed_of(entry.row, entry.register), entry.township.pk, book_of)
+    return beside(deed_of(entry.row, entry.register), entry.township.pk, match_register)

@@ -12,7 +12,7 @@ from django.utils import timezone
 from django.views.decorators.http import require_safe
 
 from daibiao.catalogue import BY_SLUG
-from daibiao.catalogue.planned import book_of
+from daibiao.catalogue.planned import match_register
 from daibiao.plans.kinds.plan_items import PRESIDIUM, PlanItem
 from daibiao.plans.queries import Planned, Progress, year_plan
 from daibiao.web.desk.access import Desk, desk_of
@@ -99,6 +99,6 @@ def _quarter(planned: Planned) -> str:
 
 def line(planned: Planned) -> PlanLine:
     looks = {progress: (icon, look, words) for progress, words, icon, look in PROGRESS}
-    slug = book_of(planned.item.content)
+    slug = match_register(planned.item.content)
     book = BY_SLUG[slug].name if slug else ""
     return PlanLine(planned.item, *looks[planned.progress], planned.progress is Progress.DONE, book)

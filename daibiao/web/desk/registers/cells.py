@@ -14,7 +14,7 @@ from daibiao.exports.showing import in_chinese, yes_or_no
 from daibiao.lib.masks import mask_phones
 from daibiao.registers.columns import Column, Kind
 from daibiao.registers.joined import FormerMember
-from daibiao.registers.masking import masked
+from daibiao.registers.masking import mask_value
 
 
 def joined(things: Iterable[object]) -> str:
@@ -47,7 +47,7 @@ def cell(row: Model, column: Column, year: int | None = None) -> str:
     if value is None and column.instead is not None:
         return column.instead(row)
     words = in_words(value, column, year)
-    return masked(words, column) if column.restricted else mask_phones(words)
+    return mask_value(words, column) if column.restricted else mask_phones(words)
 
 
 def _follow(row: Any, field: str) -> object:

@@ -15,8 +15,8 @@ from django.utils import timezone
 from django.views.decorators.http import require_POST
 
 from daibiao.catalogue import BY_SLUG
-from daibiao.documents.past import told
-from daibiao.documents.reading import LARGEST_FILE, past
+from daibiao.documents.past import describe_omissions
+from daibiao.documents.reading import MAX_FILE_BYTES, parse_document
 from daibiao.entries.actions import NotRight, SentForm, load, register_row
 from daibiao.entries.book_row import BookRow
 from daibiao.lib.periods import Period
@@ -129,14 +129,15 @@ def _proposals(request: HttpRequest) -> Iterator[dict[str, str]]:
         return
     for file in files:
         try:
-            document = past(file.read(LARGEST_FILE + 1))
+            document = parse_document(file.read(MAX_FILE_BYTES + 1))
         except Refused as error:
             messages.error(request, f"《{file.name}》没有读入：{error}")
             continue
         text = document.text.strip()
         if document.lacks_text:
             messages.warning(
-                request, f"《{file.name}》中有{'、'.join(told(document.lost))}没有读入。"
+                request,
+                f"《{file.name}》中有{'、'.join(describe_omissions(document.lost))}没有读入。",
             )
         elif document.notice:
             messages.warning(request, f"《{file.name}》：{document.notice}")

@@ -15,8 +15,8 @@ from django.views.decorators.http import require_http_methods
 from daibiao.files.rules import LARGEST, NotTaken
 from daibiao.lib.refusal import Refused
 from daibiao.reports.actions import add_chart, dress_report
-from daibiao.reports.drafts.charts import CHARTS, shown
-from daibiao.reports.illustrating import Photo, illustrate
+from daibiao.reports.drafts.charts import CHARTS, nonzero_bars
+from daibiao.reports.illustrating import Photo, add_photo
 from daibiao.reports.models import Report
 from daibiao.reports.paper.dress import Dress
 from daibiao.reports.queries import draft_of_report, dress_of, wanted_of
@@ -90,7 +90,7 @@ def chart(request: HttpRequest, report: int) -> HttpResponse:
         try:
             if "words" in request.POST:
                 photo = _photo(request, after)
-                illustrate(report=row, version=version, photo=photo, by=desk.author)
+                add_photo(report=row, version=version, photo=photo, by=desk.author)
             else:
                 add_chart(report=row, version=version, slug=slug, after=after, by=desk.author)
         except NotTaken as error:
@@ -113,7 +113,7 @@ def _photo(request: HttpRequest, after: int) -> Photo:
 
 def _choose(request: HttpRequest, desk: Desk, report: Report, trouble: str = "") -> HttpResponse:
     counted = wanted_of(report)
-    charts = [(chart, shown(chart, counted)) for chart in CHARTS]
+    charts = [(chart, nonzero_bars(chart, counted)) for chart in CHARTS]
     paragraphs = enumerate(draft_of_report(report).paragraphs)
     context = {
         "desk": desk,

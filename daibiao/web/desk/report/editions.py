@@ -10,7 +10,7 @@ from django.views.decorators.http import require_safe
 from daibiao.figures.narrowing import figure_of
 from daibiao.people.queries import author_of
 from daibiao.reports.actions import note_export
-from daibiao.reports.drafts.differing import differing
+from daibiao.reports.drafts.differing import diff_drafts
 from daibiao.reports.drafts.draft import Draft, Placed
 from daibiao.reports.drafts.review import Review, ShownChip
 from daibiao.reports.drafts.stored import from_stored
@@ -24,9 +24,9 @@ from daibiao.reports.queries import dress_of
 from daibiao.reports.revising import remember_export
 from daibiao.reports.signing.editions import (
     changed_figures,
-    drifts,
-    frozen_in,
-    is_whole,
+    find_drifts,
+    frozen_figures_of,
+    is_seal_intact,
     rows_since,
 )
 from daibiao.web.desk.access import Desk
@@ -53,22 +53,24 @@ def edition_at(request: HttpRequest, report: int, edition: int) -> tuple[Desk, E
 def edition(request: HttpRequest, report: int, edition: int) -> HttpResponse:
     desk, row = edition_at(request, report, edition)
     before = row.report.editions.filter(number=row.number - 1).first()
-    draft, figures = from_stored(row.paragraphs), frozen_in(row)
-    now = {drift.figure.code: drift.now for drift in drifts(row)} | _changed_records(row, draft)
+    draft, figures = from_stored(row.paragraphs), frozen_figures_of(row)
+    now = {drift.figure.code: drift.now for drift in find_drifts(row)} | _changed_records(
+        row, draft
+    )
     context = {
         "desk": desk,
         "report": row.report,
         "edition": row,
         "editions": row.report.editions.only("number", "signed_at"),
-        "is_whole": is_whole(row),
+        "is_whole": is_seal_intact(row),
         "publication": Publication.objects.filter(edition=row).first(),
         "sheet": _sheet(row, draft, now),
         "figures": [(figure, now.get(figure.code)) for figure in figures],
         "now": now,
         "kinds": NAMES.items(),
         "before": before,
-        "changes": list(changed_figures(frozen_in(before), figures)) if before else [],
-        "words": differing(from_stored(before.paragraphs), draft) if before else [],
+        "changes": list(changed_figures(frozen_figures_of(before), figures)) if before else [],
+        "words": diff_drafts(from_stored(before.paragraphs), draft) if before else [],
     }
     return render(request, "desk/report/edition.html", context)
 
@@ -104,7 +106,7 @@ def figure(request: HttpRequest, report: int, edition: int, code: str) -> HttpRe
             "citation",
             cited | {"desk": desk, "report": row.report, "written": signed[code]},
         )
-    frozen = next((figure for figure in frozen_in(row) if figure.code == code), None)
+    frozen = next((figure for figure in frozen_figures_of(row) if figure.code == code), None)
     known = figure_of(code)
     if frozen is None or known is None:
         raise Http404

@@ -15,28 +15,28 @@ from daibiao.figures.against import AGAINST
 from daibiao.figures.count import Counted
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import Number
-from daibiao.figures.narrowing import figure_of, narrowed, only_of, the_figure
-from daibiao.figures.rows import adds_up, rows_behind
+from daibiao.figures.narrowing import figure_of, filtered_code, filters_of, the_figure
+from daibiao.figures.rows import recount_rows, rows_behind
 from daibiao.lib.periods import Period
 from daibiao.places.models import County, Township
 from daibiao.prose.lexicon.vocabulary import Names
-from daibiao.reports.binding.as_typed import bound_in
-from daibiao.reports.binding.bind import offered
+from daibiao.reports.binding.as_typed import bind_original
+from daibiao.reports.binding.bind import suggest_figures
 from daibiao.reports.counting import counts_of
-from daibiao.reports.drafts.beginning import NAMES
+from daibiao.reports.drafts.beginning import NAME_FIGURES
 from daibiao.reports.drafts.draft import Draft, Placed
 from daibiao.reports.drafts.splitting import written_spans
 from daibiao.reports.facts.citations import Citation
 from daibiao.reports.facts.scope import Scope
 from daibiao.reports.facts.store import Facts, valid_citation
 from daibiao.reports.fitting.bound import Binding
-from daibiao.reports.meanings import meant_in
+from daibiao.reports.meanings import remembered_figures
 from daibiao.reports.models import Report, towns_of
-from daibiao.reports.naming.hearing import as_a_town, as_the_county
-from daibiao.reports.naming.town_names import names_in
+from daibiao.reports.naming.hearing import to_county_wording, to_town_wording
+from daibiao.reports.naming.town_names import load_town_names
 from daibiao.reports.queries import draft_of_report, listed, period_of
 from daibiao.reports.renewing.phrases import phrase_at
-from daibiao.reports.weighing.verdict import weighed
+from daibiao.reports.weighing.verdict import apply_classifier
 from daibiao.web.desk.access import Desk, desk_of
 from daibiao.web.desk.numbers.evidence import page_of_rows
 from daibiao.web.desk.report.access import desk_and_report, number, span_of
@@ -78,7 +78,7 @@ def evidence(request: HttpRequest, code: str) -> HttpResponse:
         "report": report,
         "period": period,
         "counted": counted,
-        "only": only_of(code),
+        "only": filters_of(code),
         "by_town": each,
         "rows": [] if each else page_of_rows(figure, towns, period, slice(0, FIRST_ROWS)),
         "more": max(0, counted.rows - FIRST_ROWS),
@@ -126,7 +126,7 @@ def _sums(
     """The rows added up once more by hand, and whether that gives the same."""
     if figure.kind is Kind.NAME or counted.rows > MOST_ADDED:
         return None
-    again = adds_up(figure, rows_behind(figure, towns, period))
+    again = recount_rows(figure, rows_behind(figure, towns, period))
     return again == counted.of_rows, again
 
 
@@ -163,22 +163,22 @@ def _of_report(
     placed, period = _pressed(request, draft, figure.code), period_of(report)
     may_write = report.is_written_by(desk.author)
     asked: dict[str, object] = {"placed": placed, "may_write": may_write}
-    if placed is None or figure.code in NAMES:
+    if placed is None or figure.code in NAME_FIGURES:
         return asked
-    names = names_in(town, period).plain if town else {}
+    names = load_town_names(town, period).plain if town else {}
     # A sentence written from the records was not read, so there is no reading to show.
     is_written = any(start <= placed.start < end for start, end in written_spans(draft))
-    text = draft.text if town else as_a_town(draft.text)
+    text = draft.text if town else to_town_wording(draft.text)
     read = None if is_written else _read(text, placed.start, names)
     claim = read.claim.in_words if read and read.claim else ""
-    asked["claim"] = claim if town else as_the_county(claim)
+    asked["claim"] = claim if town else to_county_wording(claim)
     asked["is_old"] = not placed.chip.per and placed.chip.text != listed(counted)
     if not may_write:
         return asked
     asked["narrows"] = narrows_of(figure, report.towns, period)
     if figure.kind is Kind.NAME:
         return asked
-    meant = meant_in(town).get(phrase_at(draft.text, placed.start), {}) if town else {}
+    meant = remembered_figures(town).get(phrase_at(draft.text, placed.start), {}) if town else {}
     counts = counts_of(report.place, period, _others(read, figure.code, meant))
     return asked | {
         "others": [(c, meant.get(code)) for code, c in counts.items() if c.value is not None],
@@ -188,7 +188,7 @@ def _of_report(
 
 def _read(text: str, start: int, names: Names) -> Binding | None:
     """How the number of the chip was read."""
-    read = weighed(text, bound_in(text, names))
+    read = apply_classifier(text, bind_original(text, names))
     return next((b for b in read if b.slot.start <= start < b.slot.end), None)
 
 
@@ -201,8 +201,8 @@ def _pressed(request: HttpRequest, draft: Draft, code: str) -> Placed | None:
 
 def _others(read: Binding | None, code: str, meant: Iterable[str]) -> list[Figure]:
     """The likeliest first; each is narrowed as the chip is, unless it names a part itself."""
-    offers = (*read.offers, *offered(read.claim)) if read and read.claim else ()
-    only = {part.column.field: part.value for part in only_of(code)}
-    fitting = [*meant, *(c if only_of(c) else narrowed(c, only) for c in offers)]
+    offers = (*read.offers, *suggest_figures(read.claim)) if read and read.claim else ()
+    only = {part.column.field: part.value for part in filters_of(code)}
+    fitting = [*meant, *(c if filters_of(c) else filtered_code(c, only) for c in offers)]
     figures = (the_figure(c) for c in dict.fromkeys(fitting) if c != code)
     return [figure for figure in figures if figure.kind is not Kind.NAME][:MOST_OFFERS]

@@ -15,7 +15,7 @@ from daibiao.people.queries import author_of
 from daibiao.reports.actions import note_export
 from daibiao.reports.drafts.review import open_places
 from daibiao.reports.paper.exporting import WRITERS
-from daibiao.reports.paper.masking import masked
+from daibiao.reports.paper.masking import mask_draft
 from daibiao.reports.paper.typeset import paper_of
 from daibiao.reports.pictures import pictures_of
 from daibiao.reports.queries import draft_of_report, dress_of, names_of
@@ -45,7 +45,10 @@ def export(request: HttpRequest, report: int, ending: str) -> HttpResponse:
         context = {"desk": desk, "report": row, "places": places, "kind": NAMES[ending]}
         return render(request, "desk/report/export.html", context)
     if is_public:
-        paper, name = paper_of(masked(draft, names_of(row.place))), f"{row.year}年报告（公开稿）"
+        paper, name = (
+            paper_of(mask_draft(draft, names_of(row.place))),
+            f"{row.year}年报告（公开稿）",
+        )
     else:
         opens = [(place.start, place.end) for place in places]
         paper, name = paper_of(draft, opens, dress_of(row), pictures_of(row, draft)), row.name

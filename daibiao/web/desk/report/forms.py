@@ -10,21 +10,21 @@ from typing import Any
 from django import forms
 from django.utils import timezone
 
-from daibiao.documents.reading import LARGEST_FILE
+from daibiao.documents.reading import MAX_FILE_BYTES
 from daibiao.files.queries import files_of
 from daibiao.lib.refusal import Refused
 from daibiao.registers.author import Author
-from daibiao.reports.brought.bringing import Brought, brought
-from daibiao.reports.brought.carried import carried
+from daibiao.reports.brought.bringing import UploadedReport, read_uploaded_report
+from daibiao.reports.brought.carried import load_structure
 from daibiao.reports.drafting import EventChoice, events_for
 from daibiao.reports.drafts.recipe import Length
 from daibiao.reports.facts.scope import Scope
 from daibiao.reports.forms import BY_SLUG
 from daibiao.reports.models import Report, Template
 from daibiao.reports.queries import period_of, reports_until, spans, templates_of
-from daibiao.reports.spans import Span, own
+from daibiao.reports.spans import Span, custom_span
 from daibiao.reports.starting import Start
-from daibiao.reports.templates import keep_template
+from daibiao.reports.templates import save_town_template
 from daibiao.web.days import DayField, fix_year
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.report.access import number
@@ -57,7 +57,7 @@ class NewReport(forms.Form):
     ) -> None:
         super().__init__(*given, **named)
         self.reports = {f"{REPORT}{report.pk}": report for report in _earlier(desk, asked)}
-        self.desk, self.past = desk, Brought("")
+        self.desk, self.past = desk, UploadedReport("")
         self.templates = {str(template.pk): template for template in templates}
         self.spans = {span.key: span for span in spans(desk.town, desk.year, desk.period)}
         built_in = [slug for slug, form in BY_SLUG.items() if form.scope != "county"]
@@ -109,7 +109,7 @@ class NewReport(forms.Form):
             if first > last:
                 self.add_error("last", "截止日早于期初，请改一改。")
                 return None
-            span = own(first, last)
+            span = custom_span(first, last)
         if cut_off and cut_off not in span.period:
             self.add_error("cut_off", "这一天不在所选的时间里，请改一改，或者空着。")
             return None
@@ -122,9 +122,9 @@ class NewReport(forms.Form):
                 "file", "请选择以前的报告（Word、WPS、PDF 或文本文件），或者改选其他起点。"
             )
             return
-        data = file.read(LARGEST_FILE + 1)
+        data = file.read(MAX_FILE_BYTES + 1)
         try:
-            self.past = brought(data)
+            self.past = read_uploaded_report(data)
         except Refused as error:
             self.add_error("file", str(error))
 
@@ -153,7 +153,7 @@ class NewReport(forms.Form):
         if typed["source"] in self.reports:
             return replace(start, earlier=self.reports[typed["source"]])
         template = self._kept(by)
-        beside = carried(template.headings, template.beside)
+        beside = load_structure(template.headings, template.beside)
         pictures = files_of(template) if beside.pictures else ()
         return replace(start, words=template.text, carried=beside, pictures=pictures)
 
@@ -162,7 +162,7 @@ class NewReport(forms.Form):
         if typed["source"] != FILE:
             return templates_of(town).defer(None).get(pk=typed["source"])
         name = PurePath(typed["file"].name).stem[:100] or "往年报告"
-        return keep_template(township=town, name=name, past=self.past, by=by)
+        return save_town_template(township=town, name=name, past=self.past, by=by)
 
 
 def _earlier(desk: Desk, asked: str) -> list[Report]:

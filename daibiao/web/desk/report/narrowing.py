@@ -15,9 +15,9 @@ from daibiao.figures.measure import Number
 from daibiao.figures.narrowing import (
     as_number,
     base_of,
-    narrowed,
-    narrows_by,
-    only_of,
+    filter_columns,
+    filtered_code,
+    filters_of,
     parts_of,
     the_figure,
 )
@@ -57,8 +57,8 @@ def narrows_of(figure: Figure, towns: QuerySet[Township], period: Period) -> lis
     figure = the_figure(as_number(figure.code))
     whole = the_figure(base_of(figure.code))
     kinds = [*FIRST, *Holds]
-    columns = sorted(narrows_by(whole), key=lambda c: (c != TIME, kinds.index(c.kind)))
-    chosen = [only.column for only in only_of(figure.code)]
+    columns = sorted(filter_columns(whole), key=lambda c: (c != TIME, kinds.index(c.kind)))
+    chosen = [only.column for only in filters_of(figure.code)]
     shown = [
         c
         for n, c in enumerate(columns)
@@ -76,15 +76,17 @@ def _choices(
     figure: Figure, column: Column, towns: QuerySet[Township], period: Period
 ) -> Iterator[PartChoice]:
     """Counted within what the other columns already ask for."""
-    asked = {only.column.field: only for only in only_of(figure.code)}
+    asked = {only.column.field: only for only in filters_of(figure.code)}
     chosen = asked.pop(column.field, None)
-    within = the_figure(narrowed(figure.code, {name: only.value for name, only in asked.items()}))
+    within = the_figure(
+        filtered_code(figure.code, {name: only.value for name, only in asked.items()})
+    )
     if column == TIME:
         yield from _stretches(within, chosen.value if chosen else "", towns, period)
         return
     is_rate = within.kind is Kind.RATE
     sides = map(the_figure, (within.denominator, within.numerator)) if is_rate else [within]
-    side = next(side for side in sides if column in narrows_by(side))
+    side = next(side for side in sides if column in filter_columns(side))
     parts = by_part(side, towns, period, column)
     by_value = {_value(column, part): part for part in parts if part.key is not None}
     if chosen and chosen.value not in by_value:
@@ -98,7 +100,7 @@ def _stretches(
     within: Figure, chosen: str, towns: QuerySet[Township], period: Period
 ) -> Iterator[PartChoice]:
     """Those in which something was counted."""
-    asked = {value: narrowed(within.code, _with(within, value)) for value in Stretch.values}
+    asked = {value: filtered_code(within.code, _with(within, value)) for value in Stretch.values}
     counted = count(towns, period, [the_figure(code) for code in asked.values()])
     for value, code in asked.items():
         part = counted[code]
@@ -109,7 +111,9 @@ def _stretches(
 
 
 def _with(within: Figure, stretch: str) -> dict[str, str]:
-    return {only.column.field: only.value for only in only_of(within.code)} | {TIME.field: stretch}
+    return {only.column.field: only.value for only in filters_of(within.code)} | {
+        TIME.field: stretch
+    }
 
 
 def _value(column: Column, part: Share) -> str:

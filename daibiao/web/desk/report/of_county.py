@@ -13,7 +13,7 @@ from daibiao.figures.count import Value
 from daibiao.figures.figure import Figure, Kind
 from daibiao.people.models import Role
 from daibiao.places.models import County
-from daibiao.reports.counting import each_of
+from daibiao.reports.counting import values_by_town
 from daibiao.reports.models import Report
 from daibiao.reports.queries import period_of
 from daibiao.web.desk.access import Desk
@@ -64,6 +64,6 @@ def by_town(report: Report, figure: Figure) -> Iterator[OfTown]:
         return
     period = period_of(report)
     days = {"year": report.year, "from": period.first, "until": period.last}
-    for town, value in each_of(report.county, period, figure):
+    for town, value in values_by_town(report.county, period, figure):
         page = f"{reverse('figure', args=[figure.code])}?{urlencode({'town': town.code, **days})}"
         yield OfTown(town.name, value, page)

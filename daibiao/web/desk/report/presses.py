@@ -12,7 +12,7 @@ from django.template.loader import render_to_string
 from django.urls import reverse
 from django.views.decorators.http import require_POST
 
-from daibiao.figures.narrowing import narrowed, the_figure
+from daibiao.figures.narrowing import filtered_code, the_figure
 from daibiao.lib.refusal import Refused
 from daibiao.people.queries import author_of
 from daibiao.registers.author import Author, NotAllowed
@@ -122,9 +122,9 @@ def _wanted_code(query: QueryDict) -> str:
     """The figure, or the part of it that the columns (`only.village`) ask for."""
     code = query.get("code", "")
     if "whole" in query:
-        return narrowed(code, {})
+        return filtered_code(code, {})
     only = {name[5:]: str(value) for name, value in query.dict().items() if name[:5] == ONLY}
-    return narrowed(code, only) if only else code
+    return filtered_code(code, only) if only else code
 
 
 @require_POST

@@ -8,9 +8,9 @@ from dataclasses import dataclass
 from daibiao.lib.excerpts import excerpt
 from daibiao.reports.drafts.draft import Draft
 from daibiao.reports.drafts.splitting import written_spans
-from daibiao.reports.proving.proofs import Ground, Sentence, sentences
-from daibiao.reports.renewing.wanted import Wanted
-from daibiao.reports.values import plain
+from daibiao.reports.proving.proofs import Ground, Sentence, assess_sentences
+from daibiao.reports.renewing.wanted import ReportContext
+from daibiao.reports.values import format_number
 
 LONGEST = 60
 LOOKS = {
@@ -39,7 +39,7 @@ class Proved:
     lines: list[ProvedSentence]
 
 
-def proved_in(draft: Draft, wanted: Wanted) -> list[Proved]:
+def proved_in(draft: Draft, wanted: ReportContext) -> list[Proved]:
     """By their ground, the claims first: they are what somebody has to answer for."""
     placed = ((place.start, place.chip.code) for place in draft.chips)
     # What was written from the records, or quotes one, needs no search for figures behind it.
@@ -49,7 +49,7 @@ def proved_in(draft: Draft, wanted: Wanted) -> list[Proved]:
     ]
     grounded = [
         sentence
-        for sentence in sentences(draft.text, placed, wanted.values, wanted.names)
+        for sentence in assess_sentences(draft.text, placed, wanted.values, wanted.names)
         if not any(sentence.start <= start < sentence.end for start in backed)
     ]
     tally = Counter(sentence.ground for sentence in grounded)
@@ -64,10 +64,10 @@ def proved_in(draft: Draft, wanted: Wanted) -> list[Proved]:
     ]
 
 
-def _line(sentence: Sentence, draft: Draft, wanted: Wanted) -> ProvedSentence:
+def _line(sentence: Sentence, draft: Draft, wanted: ReportContext) -> ProvedSentence:
     counted = ((code, wanted.values[code]) for code in sentence.figures)
     figures = tuple(
-        (code, figure.name, f"{plain(figure.value)}{figure.unit}")
+        (code, figure.name, f"{format_number(figure.value)}{figure.unit}")
         for code, figure in counted
         if figure.value is not None
     )

@@ -10,7 +10,7 @@ from django.utils import timezone
 from django.views.decorators.http import require_POST
 
 from daibiao.registers.author import NotAllowed
-from daibiao.reports.signing.publishing import publish, take_back
+from daibiao.reports.signing.publishing import publish, unpublish
 from daibiao.web.desk.report.editions import edition_at
 
 
@@ -20,7 +20,7 @@ def show(request: HttpRequest, report: int, edition: int) -> HttpResponse:
     is_back = request.POST.get("do") == "back"
     try:
         if is_back:
-            take_back(edition=row, by=desk.author)
+            unpublish(edition=row, by=desk.author)
         else:
             publish(edition=row, on=timezone.localdate(), by=desk.author)
     except NotAllowed as refused:

@@ -11,7 +11,7 @@ from django.http import HttpRequest, HttpResponse
 from django.views.decorators.http import require_http_methods, require_POST
 from pydantic import ValidationError
 
-from daibiao.documents.reading import LARGEST_FILE
+from daibiao.documents.reading import MAX_FILE_BYTES
 from daibiao.lib.refusal import Refused
 from daibiao.people.queries import author_of
 from daibiao.registers.author import Author
@@ -25,7 +25,7 @@ from daibiao.reports.revisions import polishing
 from daibiao.reports.revisions.comparing import Change, Comparison, lines_of
 from daibiao.reports.revisions.relinking import relink
 from daibiao.reports.steering import NOT_THERE
-from daibiao.reports.writing import Conflict, note
+from daibiao.reports.writing import Conflict, log_report_event
 from daibiao.web.desk.report.access import desk_and_report, number
 from daibiao.web.desk.report.paragraphs import render_part
 from daibiao.web.desk.report.presses import handle_press
@@ -65,7 +65,7 @@ def word_file(request: HttpRequest, report: int) -> HttpResponse:
 def _uploaded(request: HttpRequest, report: Report) -> Context:
     if (file := request.FILES.get("file")) is None:
         raise Refused("请选择修改后的 Word 文件（.docx）。")
-    return _preview(report, compare_returned(report, file.read(LARGEST_FILE + 1)))
+    return _preview(report, compare_returned(report, file.read(MAX_FILE_BYTES + 1)))
 
 
 @require_POST
@@ -114,7 +114,9 @@ def _polished(request: HttpRequest, report: Report) -> Context:
             "service": service,
             "index": index,
         }
-    note(report, "export", author_of(request.user), {"file": f"第{index + 1}段（发送润色）"})
+    log_report_event(
+        report, "export", author_of(request.user), {"file": f"第{index + 1}段（发送润色）"}
+    )
     return _rewritten(report, index, old, polishing.polish(masked, service))
 
 

@@ -22,7 +22,7 @@ from daibiao.reports.facts.kinds import KINDS
 from daibiao.reports.facts.store import valid_citation
 from daibiao.reports.models import Report
 from daibiao.reports.paper.noting import may_be_caption
-from daibiao.reports.paper.typeset import lead
+from daibiao.reports.paper.typeset import heading_length
 
 _TAGS = {"title": "h1", "heading1": "h2", "heading2": "h3", "heading3": "h4", "heading4": "h5"}
 _CLASSES = {
@@ -85,7 +85,7 @@ class _Writer:
     def _paragraph(self, number: int, paragraph: Paragraph) -> str:
         at, length = self.draft.starts[number], len(paragraph.text)
         attributes = f'id="p{number}" data-kind="{paragraph.kind}"'
-        if paragraph.level and (cut := lead(paragraph)) < length:
+        if paragraph.level and (cut := heading_length(paragraph)) < length:
             head, tail = self._stretch(at, at + cut), self._stretch(at + cut, at + length)
             role = f'role="heading" aria-level="{paragraph.level + 1}"'
             return (

@@ -15,8 +15,8 @@ from daibiao.reports.drafts.review import OpenPlace, Review
 from daibiao.reports.forms.sections import is_prose
 from daibiao.reports.models import KeptFinding
 from daibiao.reports.renewing.last_years import MARK
-from daibiao.reports.renewing.wanted import Wanted
-from daibiao.reports.values import plain
+from daibiao.reports.renewing.wanted import ReportContext
+from daibiao.reports.values import format_number
 
 MATTERS = ("去年的事", "is-soon", "calendar", "标题、表格和图片，请逐项选择")
 LEVELS = (
@@ -104,7 +104,7 @@ class Side:
 
 
 def side_of(
-    review: Review, anchors: dict[str, str], wanted: Wanted, kept: dict[str, KeptFinding]
+    review: Review, anchors: dict[str, str], wanted: ReportContext, kept: dict[str, KeptFinding]
 ) -> Side:
     items = [_item(remark, anchors[f"f{n}"], review) for n, remark in enumerate(review.heeded)]
     paragraphs = review.draft.paragraphs
@@ -153,7 +153,7 @@ def _vacancies(
     places: Sequence[OpenPlace],
     review: Review,
     anchors: dict[str, str],
-    wanted: Wanted,
+    wanted: ReportContext,
 ) -> tuple[Vacancy, ...]:
     text = review.draft.text
     return tuple(
@@ -173,14 +173,14 @@ def _bare(words: str) -> str:
     return _CUT_MARKS.sub("", MARKS.sub("", words))
 
 
-def offers(place: OpenPlace, wanted: Wanted) -> Iterator[Offer]:
+def offers(place: OpenPlace, wanted: ReportContext) -> Iterator[Offer]:
     """Those among them that have a number in this period."""
     for code in place.offers:
         counted = wanted.values.get(code)
         if counted and counted.value is not None:
             unit = "" if counted.unit == "—" else counted.unit
             chosen = place.meant.get(code, "")
-            yield Offer(code, counted.name, plain(counted.value), unit, chosen)
+            yield Offer(code, counted.name, format_number(counted.value), unit, chosen)
 
 
 def _outline(review: Review) -> Iterator[OutlineLine]:

@@ -14,7 +14,7 @@ from daibiao.lib.refusal import Refused
 from daibiao.people.queries import author_of
 from daibiao.reports.models import Report
 from daibiao.reports.queries import review_of
-from daibiao.reports.signing.editions import lacking
+from daibiao.reports.signing.editions import sign_off_blockers
 from daibiao.reports.signing.sign_off import AlreadySigned, SignOff, sign_off
 from daibiao.reports.signing.typed_numbers import numbers_needing_source
 from daibiao.web.desk.access import Desk
@@ -63,7 +63,7 @@ def _page(
         "report": report,
         "before": report.editions.defer("paragraphs", "figures").first(),
         "reviewed": reviewed,
-        "lacking": lacking(reviewed),
+        "lacking": sign_off_blockers(reviewed),
         "typed": [
             (p, own[n] if n < len(own) else "")
             for n, p in enumerate(numbers_needing_source(reviewed))

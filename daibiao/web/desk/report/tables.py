@@ -19,21 +19,21 @@ from daibiao.files.rules import MEDIA, FileKind
 from daibiao.lib.refusal import Refused
 from daibiao.lib.sheets import read_bytes
 from daibiao.reports.for_above.filling import (
-    LARGEST,
-    Filled,
-    Spot,
+    MAX_WORKBOOK_BYTES,
+    CellAddress,
+    FilledCell,
     bind_cells,
-    book_of,
-    filled,
-    keep_table,
-    numbers,
+    count_cells,
+    create_table,
+    fill_workbook,
     tables_of,
+    workbook_of,
 )
 from daibiao.reports.for_above.tables import TableCell, grid_of
 from daibiao.reports.models import CountyTable
 from daibiao.reports.queries import spans
 from daibiao.reports.spans import Span
-from daibiao.reports.values import plain
+from daibiao.reports.values import format_number
 from daibiao.web.desk.access import Desk, desk_of
 from daibiao.web.desk.report.access import span_of
 from daibiao.web.desk.report.views import choices
@@ -76,8 +76,8 @@ def _kept(request: HttpRequest, desk: Desk) -> CountyTable:
     if brought is None:
         raise Refused("请先选择上级发来的表（.xlsx）。")
     name = request.POST.get("name", "").strip() or PurePath(brought.name or "").stem
-    data = brought.read(LARGEST + 1)
-    return keep_table(township=desk.town, name=name[:100], data=data, by=desk.author)
+    data = brought.read(MAX_WORKBOOK_BYTES + 1)
+    return create_table(township=desk.town, name=name[:100], data=data, by=desk.author)
 
 
 @require_http_methods(["GET", "POST"])
@@ -98,9 +98,9 @@ def table(request: HttpRequest, pk: int) -> HttpResponse:
             done = f"填“{the_figure(code).name}”" if code else "不再自动填"
             messages.success(request, f"{place} 格{done}。")
         return redirect(f"{reverse('report-table', args=[row.pk])}?span={span.key}")
-    counted = numbers(row, span.period)
+    counted = count_cells(row, span.period)
     sheets = [(sheet.name, list(_shown(sheet.name, grid_of(sheet, desk.town.name), counted)))
-              for sheet in read_bytes(book_of(row)) if not sheet.hidden]  # fmt: skip
+              for sheet in read_bytes(workbook_of(row)) if not sheet.hidden]  # fmt: skip
     cells = {cell.spot: cell for _, rows in sheets for line in rows for cell in line}
     context = {
         "desk": desk,
@@ -116,17 +116,17 @@ def table(request: HttpRequest, pk: int) -> HttpResponse:
 
 
 def _shown(
-    sheet: str, rows: list[list[TableCell]], counted: dict[Spot, Filled]
+    sheet: str, rows: list[list[TableCell]], counted: dict[CellAddress, FilledCell]
 ) -> Iterator[list[ShownCell]]:
     for line in rows:
         yield [_cell(sheet, cell, counted.get((sheet, cell.place))) for cell in line]
 
 
-def _cell(sheet: str, cell: TableCell, filled_with: Filled | None) -> ShownCell:
+def _cell(sheet: str, cell: TableCell, filled_with: FilledCell | None) -> ShownCell:
     spot = f"{sheet}!{cell.place}"
     if filled_with is None:
         return ShownCell(cell, spot)
-    number = "—" if filled_with.number is None else plain(filled_with.number)
+    number = "—" if filled_with.number is None else format_number(filled_with.number)
     return ShownCell(cell, spot, filled_with.code, the_figure(filled_with.code).name, number)
 
 
@@ -139,7 +139,7 @@ def file(request: HttpRequest, pk: int) -> FileResponse:
     """The same workbook with its numbers."""
     desk, row = table_at(request, pk)
     span = span_of(desk, request.GET.get("span", ""))
-    data = filled(row, span.period, desk.author)
+    data = fill_workbook(row, span.period, desk.author)
     name = f"{row.name}（{desk.town}{span.title}）.xlsx"
     sheet = MEDIA[FileKind.SHEET]
     return FileResponse(BytesIO(data), as_attachment=True, filename=name, content_type=sheet)

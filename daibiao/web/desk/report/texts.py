@@ -14,11 +14,11 @@ from daibiao.lib.refusal import Refused
 from daibiao.people.queries import author_of
 from daibiao.registers.author import NotAllowed
 from daibiao.reports.actions import save_text
-from daibiao.reports.drafts.differing import differing
+from daibiao.reports.drafts.differing import diff_drafts
 from daibiao.reports.drafts.draft import Draft
 from daibiao.reports.drafts.stored import from_lines, from_page
-from daibiao.reports.editing_lock import hold as take_hold
-from daibiao.reports.editing_lock import let_go
+from daibiao.reports.editing_lock import acquire_lock as take_hold
+from daibiao.reports.editing_lock import release_lock
 from daibiao.reports.models import Report
 from daibiao.reports.queries import draft_of_report
 from daibiao.reports.writing import Conflict
@@ -49,7 +49,7 @@ def hold(request: HttpRequest, report: int) -> JsonResponse:
     by = author_of(request.user)
     try:
         if "leave" in request.POST:
-            let_go(report=row, by=by)
+            release_lock(report=row, by=by)
             return JsonResponse({"who": ""})
         other = take_hold(report=row, by=by, is_taken="take" in request.POST)
     except NotAllowed as error:
@@ -109,7 +109,7 @@ def _both(request: HttpRequest, desk: Desk, error: Conflict, mine: Draft) -> Htt
         "desk": desk,
         "report": error.report,
         "why": str(error),
-        "pairs": differing(theirs, mine),
+        "pairs": diff_drafts(theirs, mine),
         "lines": "\n".join(paragraph.tokens for paragraph in mine.paragraphs),
     }
     return render(request, "desk/report/both.html", context, status=409)

@@ -14,12 +14,12 @@ from django.views.decorators.http import require_http_methods, require_safe
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.figure import Figure
 from daibiao.people.queries import author_of
-from daibiao.reports.binding.wording import figures_called
+from daibiao.reports.binding.wording import search_figures
 from daibiao.reports.counting import counts_of
 from daibiao.reports.drafting import NoSuchRecord
 from daibiao.reports.drafts.draft import chip
 from daibiao.reports.drafts.review import OpenPlace, review
-from daibiao.reports.drafts.second_look import ask_for, said_of
+from daibiao.reports.drafts.second_look import cached_model_results, queue_model_check
 from daibiao.reports.drafts.stored import from_stored
 from daibiao.reports.editing_lock import holder_of
 from daibiao.reports.facts.scope import Scope
@@ -39,7 +39,7 @@ from daibiao.reports.queries import (
     wanted_of,
 )
 from daibiao.reports.starting import start_report
-from daibiao.reports.values import in_words
+from daibiao.reports.values import format_value
 from daibiao.web.desk.access import Desk, desk_of
 from daibiao.web.desk.report.access import desk_and_report, number
 from daibiao.web.desk.report.document import document_of
@@ -121,8 +121,8 @@ def _beside(desk: Desk, report: Report) -> dict[str, Any]:
     facts = Facts(Scope.of_report(report))
     counted, kept = wanted_of(report, facts=facts), kept_of(report)
     draft = from_stored(report.paragraphs)
-    unread = ask_for(draft.text)  # first: what is read meanwhile is shown the next time
-    reviewed = review(draft, counted, kept, said_of(draft.text))
+    unread = queue_model_check(draft.text)  # first: what is read meanwhile is shown the next time
+    reviewed = review(draft, counted, kept, cached_model_results(draft.text))
     sheet = sheet_of(report, evidence_in(report), reviewed)
     pressed = report.pressed if report.pressed.get("version") == report.version else None
     return {
@@ -171,9 +171,9 @@ def place(request: HttpRequest, report: int) -> HttpResponse:
 def find(request: HttpRequest, report: int) -> HttpResponse:
     """What plain words ask for, each with what it says: for the box over the sheet."""
     _, row = desk_and_report(request, report)
-    fitting = figures_called(request.GET.get("words", ""), places_of(row.place))
+    fitting = search_figures(request.GET.get("words", ""), places_of(row.place))
     counted = counts_of(row.place, period_of(row), fitting)
-    values = {figure: in_words(counted[figure.code].value) for figure in fitting}
+    values = {figure: format_value(counted[figure.code].value) for figure in fitting}
     figures = [_offer(figure, words) for figure, words in values.items() if words]
     offered = sentences_for(
         request.GET.get("words", "").strip(), draft_of_report(row), Facts(Scope.of_report(row))

@@ -23,7 +23,7 @@ from daibiao.places.models import Township
 from daibiao.places.queries import period_of
 from daibiao.reading.values import first_of
 from daibiao.registers.author import Author
-from daibiao.registers.gaps import lacking
+from daibiao.registers.gaps import find_missing_headings
 from daibiao.web.desk.access import Desk
 
 
@@ -70,7 +70,7 @@ def counted_of(entry: BookRow, desk: Desk) -> tuple[Period, list[Share]]:
 
 def lacked_by(entry: BookRow) -> tuple[str, ...]:
     """The headings whose empty columns keep the row out of every figure."""
-    return lacking(entry.register, entry.row)
+    return find_missing_headings(entry.register, entry.row)
 
 
 def year_of(entry: BookRow) -> int:

@@ -21,9 +21,9 @@ from daibiao.entries.known import Known
 from daibiao.entries.queries import newest_entry_of, spoken
 from daibiao.entries.showing import texts_of
 from daibiao.entries.versions import differs, seal
-from daibiao.registers.masking import masked
+from daibiao.registers.masking import mask_value
 from daibiao.registers.register import Register
-from daibiao.registers.sealed import CLOSED
+from daibiao.registers.sealed import ENCRYPTED_LABEL
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.rows.asking import draft_written, may_open, title_of
 from daibiao.web.desk.rows.counting import Moves
@@ -82,8 +82,8 @@ def with_proposal(form: SentForm, sent: QueryDict) -> dict[str, str]:
 def hidden_of(entry: BookRow, texts: Mapping[str, str], *, opened: bool) -> dict[str, str]:
     """The masked words of the blanks that are not shown."""
     private = (b for b in blanks_of(entry.slug) if b.column.restricted and texts[b.name])
-    closed = (b for b in private if not opened or texts[b.name].startswith(CLOSED))
-    return {b.name: masked(texts[b.name], b.column) for b in closed}
+    closed = (b for b in private if not opened or texts[b.name].startswith(ENCRYPTED_LABEL))
+    return {b.name: mask_value(texts[b.name], b.column) for b in closed}
 
 
 def stored_form(entry: BookRow, known: Known, *, opened: bool) -> ShownForm:
@@ -143,7 +143,7 @@ def _clash(entry: BookRow, name: str, text: str, meanwhile: list[PastAct]) -> Cl
     blank = blank_of(entry.slug, name)
     words = spoken(entry, blank, text) or "（空）"
     if blank.column.restricted:
-        words = masked(words, blank.column)
+        words = mask_value(words, blank.column)
     heading = blank.column.heading
     who = [p.who for p in meanwhile if any(c.heading == heading for c in p.changes)]
     return Clash(words, "" if blank.column.restricted else text, who[0] if who else "别人")

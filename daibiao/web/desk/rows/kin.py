@@ -13,7 +13,7 @@ from daibiao.congress.models import AgendaItem
 from daibiao.congress.results import result_of
 from daibiao.entries.book_row import BookRow
 from daibiao.events.columns import CAMPAIGN
-from daibiao.figures.narrowing import narrowed
+from daibiao.figures.narrowing import filtered_code
 from daibiao.matters.models import Bill, Opinion, Suggestion
 from daibiao.places.models import Home
 from daibiao.registers.standing import Standing
@@ -78,7 +78,7 @@ def _campaign_records(campaign: Campaign) -> list[Kin]:
             Kin(str(day or "日期未填"), title, reverse("row", args=[register.slug, pk]))
             for pk, day, title in latest[:MAX_EVENTS]
         ]
-    rate = narrowed("attendance.participation", {CAMPAIGN.field: campaign.name})
+    rate = filtered_code("attendance.participation", {CAMPAIGN.field: campaign.name})
     return (
         [Kin("统计", "本专项的代表参与率", reverse("figure", args=[rate])), *links] if links else []
     )

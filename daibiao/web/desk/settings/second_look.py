@@ -16,7 +16,7 @@ from django.views.decorators.http import require_http_methods, require_safe
 from daibiao.lib.refusal import Refused
 from daibiao.lib.whole_file import ENDING
 from daibiao.ops import fetching, language_model
-from daibiao.proofreading.second_look.seen import FILE
+from daibiao.proofreading.second_look.seen import MODEL_FILE
 from daibiao.web.desk.access import desk_of, keeps_backups
 
 NOT_YOURS = "只有系统管理员可以安装语义校对。"
@@ -59,7 +59,7 @@ def _press(request: HttpRequest) -> None:
 
 def _take(brought: UploadedFile[Any], data: Path) -> None:
     """Raises Refused."""
-    path = data / f".{FILE}.brought{ENDING}"
+    path = data / f".{MODEL_FILE}.brought{ENDING}"
     try:
         with path.open("wb") as file:
             file.writelines(brought.chunks())
@@ -71,12 +71,12 @@ def _take(brought: UploadedFile[Any], data: Path) -> None:
 @require_safe
 def file(request: HttpRequest) -> FileResponse:
     """The converted model, for an office that has no network."""
-    path = _data() / FILE
+    path = _data() / MODEL_FILE
     if not keeps_backups(desk_of(request)):
         raise PermissionDenied(NOT_YOURS)
     if not path.is_file():
         raise Http404
-    return FileResponse(path.open("rb"), as_attachment=True, filename=FILE)
+    return FileResponse(path.open("rb"), as_attachment=True, filename=MODEL_FILE)
 
 
 def _data() -> Path:
