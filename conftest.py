@@ -109,7 +109,7 @@ def kept_by_the_file(django_db_setup: None, django_db_blocker: DjangoDbBlocker) 
 @pytest.fixture(scope="module")
 def story(django_db_setup: None, django_db_blocker: DjangoDbBlocker) -> Iterator[None]:
     """Give a module a disposable copy of the demo town in its first year."""
-    from tests.told import in_a_county  # noqa: PLC0415 - the applications are ready only now
+    from tests.support.databases import in_a_county  # noqa: PLC0415 - the applications are ready only now
 
     with django_db_blocker.unblock(), in_a_county(towns=1, years=1):
         yield
@@ -118,7 +118,7 @@ def story(django_db_setup: None, django_db_blocker: DjangoDbBlocker) -> Iterator
 @pytest.fixture(scope="module")
 def sample_towns(django_db_setup: None, django_db_blocker: DjangoDbBlocker) -> Iterator[Any]:
     """Give a module a disposable copy of the imported sample towns; yield them by name."""
-    from tests.told import in_the_sample_towns  # noqa: PLC0415 - as above
+    from tests.support.databases import in_the_sample_towns  # noqa: PLC0415 - as above
 
     with django_db_blocker.unblock(), in_the_sample_towns() as towns:
         yield towns
@@ -144,13 +144,13 @@ def django_db_setup(
     django_db_blocker: DjangoDbBlocker,
 ) -> Iterator[None]:
     """Create the tables directly, as `init` does, because migrating takes a minute."""
-    from tests import told  # noqa: PLC0415 - the applications are ready only now
+    from tests.support import databases  # noqa: PLC0415 - the applications are ready only now
 
     connection = connections["default"]
-    if connection.vendor == "sqlite" and (kept := told.cached_path(told.EMPTY)).exists():
+    if connection.vendor == "sqlite" and (kept := databases.cached_path(databases.EMPTY)).exists():
         mine = str(connection.settings_dict["TEST"]["NAME"])
-        told.copy(str(kept), mine)
-        with told.use_database(mine), reset_by_copying(mine):
+        databases.copy(str(kept), mine)
+        with databases.use_database(mine), reset_by_copying(mine):
             yield
         return
     with django_db_blocker.unblock():
@@ -158,22 +158,22 @@ def django_db_setup(
         make(connection)
         call_command("migrate", fake=True, interactive=False, verbosity=0)
         if connection.vendor == "sqlite":
-            told.store_in_cache(told.EMPTY, str(connection.settings_dict["NAME"]))
+            databases.store_in_cache(databases.EMPTY, str(connection.settings_dict["NAME"]))
     mine = str(connection.settings_dict["NAME"])
     with reset_by_copying(mine) if connection.vendor == "sqlite" else nullcontext():
         yield
     with django_db_blocker.unblock():
         if connection.vendor == "postgresql":
-            told.drop_templates()
+            databases.drop_templates()
         teardown_databases(made, verbosity=0)
 
 
 def reset_by_copying(name: str) -> AbstractContextManager[object]:
     """Reset the database after a committing test from a copy, which is faster than a flush."""
-    from tests import told  # noqa: PLC0415 - as above
+    from tests.support import databases  # noqa: PLC0415 - as above
 
-    told.copy(name, f"{name}-empty")
-    empty = partial(told.restore_from, f"{name}-empty")
+    databases.copy(name, f"{name}-empty")
+    empty = partial(databases.restore_from, f"{name}-empty")
     return patch.object(TransactionTestCase, "_fixture_teardown", lambda _: empty())
 
 

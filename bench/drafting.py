@@ -21,7 +21,7 @@ from django.db import connection
 from django.http.response import HttpResponseBase
 from django.test import Client
 
-from bench.house import FOLDER
+from tests.support.standalone import FOLDER
 from bench.lists import log_in
 from daibiao.demo.county import WishedCounty, tell
 from daibiao.ops.tables import make_tables

@@ -27,7 +27,7 @@ from django.db.models import Q, QuerySet
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
-from bench.house import FOLDER
+from tests.support.standalone import FOLDER
 from bench.town_year import FIRST, LAST, fill
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.count import count

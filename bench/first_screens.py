@@ -17,7 +17,7 @@ from django.core.management import call_command
 from django.test import Client
 from django.utils import timezone
 
-from bench.house import FOLDER  # first: it sets Django up
+from tests.support.standalone import FOLDER  # first: it sets Django up
 from bench.lists import log_in
 from daibiao.demo.builders import a_county, a_township, an_account
 from daibiao.matters.models import Opinion

@@ -30,16 +30,16 @@ from django.core.management import call_command
 from django.db import connection, transaction
 from django.test import Client
 
-from bench.house import FOLDER  # first: it sets Django up
+from tests.support.standalone import FOLDER  # first: it sets Django up
 from daibiao.activities.models import Training
 from daibiao.demo.builders import a_deputy, a_home, a_township, an_account
 from daibiao.events.models import Event
 from daibiao.files.models import Attachment
-from daibiao.matters.kinds.opinion_words import Channel, Result, Topic
+from daibiao.matters.kinds.opinion_choices import Channel, Result, Topic
 from daibiao.matters.kinds.opinions import Opinion
 from daibiao.people.models import HandlingUnit, Role, User
 from daibiao.places.models import ReportYear, Township, Village
-from daibiao.registers.inserting import insert
+from daibiao.registers.bulk_insert import insert
 from daibiao.registers.search import build
 from tests.support.ledger import MATTERS, ROUTES, UNITS, VILLAGES
 

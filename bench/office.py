@@ -32,10 +32,10 @@ from django.core.management import call_command
 from django.db import connection, connections
 from django.test import Client
 
-from bench.house import FOLDER
+from tests.support.standalone import FOLDER
+from bench.crash_safety import free_port
 from bench.lists import fill, log_in, middle_and_95
 from bench.public import spent
-from bench.words import free_port
 from daibiao.demo.builders import an_account
 from daibiao.ops.commands.serve import THREADS
 from daibiao.ops.tables import make_tables

@@ -87,7 +87,7 @@ def measure(python: str, data: Path, *, after_use: bool) -> dict[str, float]:
         **memory(data, "idle"),
     }
     if after_use:
-        day = [sys.executable, "-m", "tests.strangers_day", addresses[-1], SAMPLE]
+        day = [sys.executable, "-m", "tests.support.first_day_walk", addresses[-1], SAMPLE]
         subprocess.run(day, cwd=data, env={**os.environ, "PYTHONPATH": str(PROJECT)}, check=True)
         figures |= memory(data, "right after use")
         time.sleep(IDLE_AFTER_USE_SECONDS)

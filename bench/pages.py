@@ -22,7 +22,7 @@ from django.db import connection
 from django.test import Client
 from django.test.utils import CaptureQueriesContext
 
-from bench.house import FOLDER  # first: it sets Django up
+from tests.support.standalone import FOLDER  # first: it sets Django up
 from bench.lists import fill, log_in, middle_and_95, timed
 from daibiao.demo.builders import a_report, an_account
 from daibiao.demo.county import WishedCounty, tell

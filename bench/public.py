@@ -25,8 +25,8 @@ sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
 from PIL import Image
 
-from bench.words import free_port
-from tests.crowd import FOUND, PROJECT, TOKEN, Crowd, daibiao
+from bench.crash_safety import free_port
+from tests.support.crowd import FOUND, PROJECT, TOKEN, Crowd, daibiao
 
 STATIC = re.compile(r'(?:href|src|data-worker)="(/static/[^"]+)"')
 

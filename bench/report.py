@@ -21,7 +21,7 @@ sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
 from django.db import connection
 
-from bench.house import FOLDER
+from tests.support.standalone import FOLDER
 from daibiao.demo.county import WishedCounty, tell
 from daibiao.documents import docx, html, pdf, txt
 from daibiao.documents.reading import read

@@ -21,7 +21,7 @@ sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 import docx
 from django.db import connection
 
-from bench.house import FOLDER
+from tests.support.standalone import FOLDER
 from bench.report import daibiao
 from daibiao.demo.builders import a_township
 from daibiao.demo.first_session import hold_session, prepare_session

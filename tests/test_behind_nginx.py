@@ -20,9 +20,9 @@ from pytest_django.live_server_helper import LiveServer
 
 from daibiao.exchange.background.jobs import MAX_UPLOAD_BYTES
 from daibiao.people.models import FailedLogin
-from tests.nginx import HOST, PACKAGE, nginx
+from tests.support.nginx import HOST, PACKAGE, nginx
 
-HOUSE = Path(__file__).parent.parent
+PROJECT = Path(__file__).parent.parent
 STRANGER = "9.9.9.9"
 PATIENCE = 240  # seconds: a busy machine starts slowly
 
@@ -47,7 +47,7 @@ def ports(transactional_db: None, settings: Settings, tmp_path: Path) -> Iterato
 def settings_of(environ: Mapping[str, str]) -> dict[str, Any]:
     """What a server with these variables says of hosts, cookies and its proxy."""
     with patch.dict(os.environ, environ):
-        made = runpy.run_path(str(HOUSE / "daibiao/settings.py"))
+        made = runpy.run_path(str(PROJECT / "daibiao/settings.py"))
     ours = ("ALLOWED_HOSTS", "CSRF_", "SECURE_", "SESSION_")
     return {name: value for name, value in made.items() if name.startswith(ours)}
 

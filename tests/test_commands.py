@@ -28,7 +28,7 @@ from openpyxl import load_workbook
 
 from daibiao.documents.reading import read
 from daibiao.ops.commands import COMMANDS
-from tests.begun import empty_office, told_office
+from tests.support.data_folders import empty_office, told_office
 
 PROJECT = Path(__file__).parent.parent
 PROGRAM = (sys.executable, "-m", "daibiao")
@@ -132,7 +132,8 @@ def readme(tmp_path_factory: pytest.TempPathFactory) -> Walkthrough:
     """Run the block in one shell, in a stand-in for a clone that is already installed."""
     clone = tmp_path_factory.mktemp("clone")
     (clone / ".venv").symlink_to(sys.prefix)
-    (clone / "tests").symlink_to(PROJECT / "tests")
+    for folder in ("tests", "tools"):
+        (clone / folder).symlink_to(PROJECT / folder)
     (clone / "script").mkdir()
     (clone / "script/server").symlink_to("/bin/true")  # installing takes minutes
     lines = readme_lines("README.md")

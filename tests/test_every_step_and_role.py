@@ -14,9 +14,9 @@ from daibiao.matters.models import Bill
 from daibiao.matters.steps import WORKFLOWS
 from daibiao.people.models import Role
 from daibiao.registers.recording import record
-from tests.examples import a_case, a_suggestion
-from tests.office import ROLES, WRITERS, TwoTowns
-from tests.walk import client_of, without_words, written
+from tests.support.office import ROLES, WRITERS, TwoTowns
+from tests.support.permission_walk import client_of, without_words, written
+from tests.support.url_examples import a_case, a_suggestion
 
 pytestmark = pytest.mark.django_db
 

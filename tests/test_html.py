@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from tests.html import complaints
+from tests.support.html import complaints
 
 HEAD = "<!doctype html><html lang=zh><head><meta charset=utf-8><title>页</title></head><body>"
 

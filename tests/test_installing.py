@@ -8,7 +8,7 @@ import sys
 import zipfile
 from pathlib import Path
 
-HOUSE = Path(__file__).parent.parent
+PROJECT = Path(__file__).parent.parent
 
 
 def a_wheel(folder: Path, name: str, version: str, needs: str = "") -> str:
@@ -41,7 +41,7 @@ def test_a_release_newer_than_the_pinned_one_does_not_stop_the_installation(tmp_
     subprocess.run([sys.executable, "-m", "venv", tmp_path / ".venv"], check=True)  # noqa: S603
 
     done = subprocess.run(  # noqa: S603
-        ["/bin/bash", "-c", f'. "{HOUSE}/script/lib.sh" && install base'],
+        ["/bin/bash", "-c", f'. "{PROJECT}/script/lib.sh" && install base'],
         cwd=tmp_path,
         env={
             "PATH": "/usr/bin:/bin",

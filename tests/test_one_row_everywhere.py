@@ -24,7 +24,7 @@ from daibiao.entries.queries import spoken
 from daibiao.entries.second_book import numbers_of
 from daibiao.entries.showing import texts_of
 from daibiao.entries.tallies import books_of
-from daibiao.entries.tests.test_every_book import made_new
+from daibiao.entries.tests.test_form_round_trip import made_new
 from daibiao.events.models import Event
 from daibiao.exports.sheet import sheet_of
 from daibiao.figures.count import count
@@ -34,7 +34,7 @@ from daibiao.places.queries import period_of
 from daibiao.registers.author import Author
 from daibiao.registers.masking import mask_value
 from daibiao.web.desk.rows.counting import Moves, moves_of
-from tests.walk import written
+from tests.support.permission_walk import written
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("story")]
 BY = Author.operator()

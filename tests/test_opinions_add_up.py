@@ -21,11 +21,11 @@ from daibiao.figures.count import count
 from daibiao.figures.sums import CONTROL_SUMS
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
-from daibiao.matters.kinds.opinion_words import Result
+from daibiao.matters.feedback import Feedback, finish_rework, record_feedback
+from daibiao.matters.kinds.opinion_choices import Result
 from daibiao.matters.kinds.opinions import SHARED_FIELDS
 from daibiao.matters.merging import merge, unmerge
 from daibiao.matters.models import Opinion
-from daibiao.matters.reworking import Feedback, finish_rework, record_feedback
 from daibiao.matters.steps import WORKFLOWS, step_of
 from daibiao.places.models import Township
 from daibiao.registers.recording import record

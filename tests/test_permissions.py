@@ -1,4 +1,4 @@
-"""Every address × every role, from the list of addresses itself; who may is in who_may.py."""
+"""Request every route as every role, and compare with `permissions/routes.py`."""
 
 from __future__ import annotations
 
@@ -17,8 +17,10 @@ from daibiao.audit.models import Entry
 from daibiao.people.models import User
 from daibiao.places.models import Township
 from daibiao.registers.author import Author
-from tests.office import INSIDE, READERS, ROLES, STRANGERS, TwoTowns
-from tests.walk import (
+from tests.permissions.interfaces import FOR_PROGRAMS, OPEN
+from tests.permissions.routes import WHO
+from tests.support.office import INSIDE, READERS, ROLES, STRANGERS, TwoTowns
+from tests.support.permission_walk import (
     ADDRESSES,
     SHOWN_OF_THE_TOWN,
     Walk,
@@ -27,8 +29,6 @@ from tests.walk import (
     known_by_sight,
     written,
 )
-from tests.who_doors import FOR_PROGRAMS, OPEN
-from tests.who_may import WHO
 
 pytestmark = pytest.mark.django_db
 

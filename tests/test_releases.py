@@ -28,11 +28,11 @@ from daibiao.figures.catalogue import FIGURES
 from daibiao.ops.cli import main
 from daibiao.ops.commands import COMMANDS
 from daibiao.people.models import Person
-from tests.corrected import CORRECTED
-from tests.shared_samples import SAMPLES
-from tests.surface import commands, keys_of, offered_to_programs, python_name_exists
-from tests.told import use_database
-from tests.walk import ADDRESSES
+from tests.support.corrected_figures import CORRECTED
+from tests.support.databases import use_database
+from tests.support.permission_walk import ADDRESSES
+from tests.support.shared_samples import SAMPLES
+from tests.support.surface import commands, keys_of, offered_to_programs, python_name_exists
 
 pytestmark = pytest.mark.only_on("sqlite")
 RELEASES = sorted(path for path in (SAMPLES / "releases").iterdir() if path.is_dir())

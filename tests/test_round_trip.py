@@ -10,8 +10,8 @@ from daibiao.catalogue import REGISTERS
 from daibiao.exchange.examining.verdicts import RowState, Verdict
 from daibiao.exports.sheet import export
 from daibiao.places.models import Township
-from tests import towns, truth
-from tests.towns import Imported
+from tests.support import towns, truth
+from tests.support.towns import Imported
 
 pytestmark = pytest.mark.django_db
 

@@ -16,19 +16,19 @@ import pytest
 
 import hatch_build
 
-HOUSE = Path(__file__).parent.parent
-ASSETS = HOUSE / "daibiao/web/assets"
+PROJECT = Path(__file__).parent.parent
+ASSETS = PROJECT / "daibiao/web/assets"
 PINNED = ("base", "build", "dev")
 NAME = re.compile(r"[A-Za-z0-9._-]+")
 
 
 def project() -> dict[str, Any]:
-    return tomllib.loads((HOUSE / "pyproject.toml").read_text(encoding="utf-8"))
+    return tomllib.loads((PROJECT / "pyproject.toml").read_text(encoding="utf-8"))
 
 
 def pins(name: str) -> dict[str, str]:
     """Each pinned package of a list, with the lines that belong to it."""
-    text = (HOUSE / f"requirements/{name}.txt").read_text(encoding="utf-8")
+    text = (PROJECT / f"requirements/{name}.txt").read_text(encoding="utf-8")
     entries = re.split(r"^(?=[a-z0-9])", text, flags=re.MULTILINE)[1:]
     return {entry.partition("==")[0].partition("[")[0]: entry for entry in entries}
 
@@ -53,7 +53,7 @@ def test_the_build_is_pinned_as_it_is_said() -> None:
 @pytest.mark.parametrize("name", PINNED)
 def test_every_pin_has_its_hashes_and_no_address(name: str) -> None:
     assert [package for package, entry in pins(name).items() if "--hash=sha256:" not in entry] == []
-    assert "://" not in (HOUSE / f"requirements/{name}.txt").read_text(encoding="utf-8")
+    assert "://" not in (PROJECT / f"requirements/{name}.txt").read_text(encoding="utf-8")
 
 
 def test_no_two_lists_pin_different_versions() -> None:
@@ -64,7 +64,7 @@ def test_no_two_lists_pin_different_versions() -> None:
     assert {package: pinned for package, pinned in versions.items() if len(pinned) > 1} == {}
 
 
-@pytest.mark.parametrize("folder", [ASSETS, HOUSE / "tests/browsers"], ids=lambda p: p.name)
+@pytest.mark.parametrize("folder", [ASSETS, PROJECT / "tests/browsers"], ids=lambda p: p.name)
 def test_an_npm_lock_has_hashes_and_no_download_address(folder: Path) -> None:
     packages = json.loads((folder / "package-lock.json").read_text(encoding="utf-8"))["packages"]
     outside = {name: entry for name, entry in packages.items() if name}
@@ -78,7 +78,7 @@ def built(tmp_path_factory: pytest.TempPathFactory) -> Path:
     folder = tmp_path_factory.mktemp("wheel")
     subprocess.run(  # noqa: S603
         [sys.executable, "-m", "hatchling", "build", "--target", "wheel", "--directory", folder],
-        cwd=HOUSE,
+        cwd=PROJECT,
         check=True,
         capture_output=True,
     )
@@ -137,7 +137,7 @@ def data_files() -> set[str]:
     """What git knows below `daibiao/` and the program reads while it runs."""
     known = subprocess.run(
         ["git", "ls-files", "-z", "daibiao"],  # noqa: S607
-        cwd=HOUSE,
+        cwd=PROJECT,
         check=True,
         capture_output=True,
         text=True,

@@ -22,12 +22,12 @@ import requests
 
 from daibiao.configuration import POOL_SIZE
 from daibiao.ops.running import answers
-from daibiao.ops.tests.test_serving import HOUSE, SILENT, daibiao
+from daibiao.ops.tests.test_serving import PROJECT, SILENT, daibiao
 from daibiao.ops.tests.test_worker import act, until
 from daibiao.people.rules import FAILURES
 from daibiao.slips.rules import LIMIT_WITHOUT_PROOF
-from tests import desk
-from tests.nginx import HOST, free_ports, nginx
+from tests.support import desk
+from tests.support.nginx import HOST, free_ports, nginx
 
 pytestmark = [pytest.mark.nightly, pytest.mark.today(None)]
 PATIENCE = 240
@@ -36,7 +36,7 @@ import django; django.setup()
 from daibiao.demo.builders import a_home
 from daibiao.people.models import Identity, Role, User
 from daibiao.places.models import Door, Village
-from tests import desk
+from tests.support import desk
 town = desk.office()
 Village.objects.create(township=town, name="柳湾村")
 Door.objects.create(home=a_home(town), token="liuwan")
@@ -141,7 +141,7 @@ def county() -> Iterator[County]:
     with ExitStack() as stack:
         folder = Path(stack.enter_context(tempfile.TemporaryDirectory()))
         folder.chmod(0o755)  # PostgreSQL runs as another user
-        script, cluster = HOUSE / "script/postgresql", folder / "cluster"
+        script, cluster = PROJECT / "script/postgresql", folder / "cluster"
         url = subprocess.check_output([script, "start", cluster], text=True).strip()  # noqa: S603
         stack.callback(subprocess.call, [script, "stop", cluster])
         environ = {name: value for name, value in os.environ.items() if name not in SILENT} | {
@@ -150,7 +150,7 @@ def county() -> Iterator[County]:
             "DAIBIAO_ADDRESS": f"https://{HOST}",
             "DAIBIAO_HTTPS": "1",
             "DAIBIAO_WORKERS": "1",
-            "PYTHONPATH": str(HOUSE),
+            "PYTHONPATH": str(PROJECT),
         }
         ports = free_ports(2)
         county = County(folder, environ, ports, stack.enter_context(nginx(folder, ports))[0])

@@ -10,7 +10,7 @@ from daibiao.events.models import Event, EventKind
 from daibiao.households.kinds.visits import VisitForm
 from daibiao.households.models import Visit
 from daibiao.lib.periods import Period
-from daibiao.matters.kinds.opinion_words import Route, Topic
+from daibiao.matters.kinds.opinion_choices import Route, Topic
 from daibiao.matters.models import Opinion
 from daibiao.people.actions import grant, open_account
 from daibiao.people.kinds.mandates import EndReason, Level

@@ -10,7 +10,19 @@ from daibiao.demo import words
 from daibiao.demo.accounts import UNIT
 from daibiao.demo.days import on
 from daibiao.demo.tale import Tale
-from daibiao.matters.answering import (
+from daibiao.matters.assignments import (
+    Assignment,
+    RequestDetails,
+    accept,
+    reassign,
+    submit_unit_request,
+)
+from daibiao.matters.drafts import cosign
+from daibiao.matters.kinds.opinion_choices import Result, Route
+from daibiao.matters.kinds.suggestions import Fate, ResultClass
+from daibiao.matters.models import Letter, Opinion, Suggestion
+from daibiao.matters.opinion_requests import submit_request
+from daibiao.matters.replies import (
     Promise,
     ReplyRating,
     add_commitment,
@@ -18,18 +30,6 @@ from daibiao.matters.answering import (
     handle_again,
     rate_reply,
 )
-from daibiao.matters.asking_back import submit_request
-from daibiao.matters.drafting import cosign
-from daibiao.matters.handling import (
-    Assignment,
-    RequestDetails,
-    accept,
-    reassign,
-    submit_unit_request,
-)
-from daibiao.matters.kinds.opinion_words import Result, Route
-from daibiao.matters.kinds.suggestions import Fate, ResultClass
-from daibiao.matters.models import Letter, Opinion, Suggestion
 from daibiao.people.models import HandlingUnit
 from daibiao.registers.actions import save, save_new
 from daibiao.registers.recording import record

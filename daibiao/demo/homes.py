@@ -23,7 +23,7 @@ from daibiao.homes.models import (
     WallBoard,
 )
 from daibiao.homes.receiving import record_receptions
-from daibiao.matters.kinds.opinion_words import Channel
+from daibiao.matters.kinds.opinion_choices import Channel
 from daibiao.matters.models import Opinion
 from daibiao.people.models import Person
 from daibiao.places.models import Home

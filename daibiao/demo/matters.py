@@ -19,7 +19,7 @@ from daibiao.matters.kinds.disputes import (
     Performed,
     Source,
 )
-from daibiao.matters.kinds.opinion_words import Channel, Result, Route, Topic
+from daibiao.matters.kinds.opinion_choices import Channel, Result, Route, Topic
 from daibiao.matters.kinds.satisfaction import Satisfaction
 from daibiao.matters.kinds.suggestions import Fate, ResultClass
 from daibiao.matters.models import Dispute, Opinion, Suggestion

@@ -7,8 +7,8 @@ from daibiao.demo.tale import Tale
 from daibiao.lib.sheets.table import CellFormat, SheetColumn, SheetRow, SheetTable, write
 from daibiao.places.queries import period_of
 from daibiao.reports.actions import add_chart, dress_report, save_text
-from daibiao.reports.for_above.filling import create_table
-from daibiao.reports.paper.dress import Dress
+from daibiao.reports.county_tables.workbooks import create_table
+from daibiao.reports.paper.letterhead import Dress
 from daibiao.reports.queries import draft_of_report, spans
 from daibiao.reports.starting import Start, start_report
 from daibiao.reports.steering import Decision, decide

@@ -9,8 +9,8 @@ from daibiao.homes.models import HomeStandard
 from daibiao.places.local import Wanted, set_parameter
 from daibiao.places.models import County
 from daibiao.registers.author import Author
-from daibiao.reports.brought.bringing import UploadedReport
 from daibiao.reports.templates import save_county_template
+from daibiao.reports.uploads.reader import UploadedReport
 
 OFFICER = Author(name="高敏", townships=None)
 PAPER = "云川县人大常委会云人发〔2025〕3号（演示）"

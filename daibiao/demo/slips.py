@@ -7,10 +7,10 @@ from django.utils import timezone
 from daibiao.demo.photos import PICTURES
 from daibiao.demo.tale import Tale
 from daibiao.files.actions import Brought
-from daibiao.matters.kinds.opinion_words import Result
+from daibiao.matters.feedback import Feedback, record_feedback
+from daibiao.matters.kinds.opinion_choices import Result
 from daibiao.matters.kinds.opinions import Opinion
 from daibiao.matters.merging import merge
-from daibiao.matters.reworking import Feedback, record_feedback
 from daibiao.slips.actions import Sending, SpokenWord, issue, say
 
 SUBMISSIONS = (

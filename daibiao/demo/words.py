@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from daibiao.matters.kinds.opinion_words import Topic
+from daibiao.matters.kinds.opinion_choices import Topic
 from daibiao.places.queries import STORY_COUNTY
 
 COUNTY = STORY_COUNTY

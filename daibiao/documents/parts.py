@@ -5,8 +5,8 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Sequence
 
-from daibiao.documents.back import classify_back_matter, find_annexes, find_imprint
-from daibiao.documents.front import classify_front_matter, classify_head
+from daibiao.documents.back_matter import classify_back_matter, find_annexes, find_imprint
+from daibiao.documents.front_matter import classify_front_matter, classify_head
 from daibiao.documents.outline import heading
 from daibiao.documents.paper import Kind, Part
 

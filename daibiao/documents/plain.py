@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from itertools import groupby
 
-from daibiao.documents.assembling import ClassifiedLine, assemble_paper
+from daibiao.documents.assembly import ClassifiedLine, assemble_paper
 from daibiao.documents.outline import heading
 from daibiao.documents.paper import (
     Block,

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from pathlib import Path
 
-from daibiao.documents.past import ParsedDocument, document_from_lines
+from daibiao.documents.parsed_document import ParsedDocument, document_from_lines
 from daibiao.documents.reading_doc import convert_to_docx, read_plain_doc
 from daibiao.documents.reading_docx import docx_lines
 from daibiao.documents.reading_html import html_lines, is_html

@@ -10,7 +10,7 @@ from tempfile import TemporaryDirectory
 
 from legacy_doc import extract_text
 
-from daibiao.documents.past import ParsedDocument
+from daibiao.documents.parsed_document import ParsedDocument
 from daibiao.documents.unreadable import Unreadable
 
 TIMEOUT_SECONDS = 60

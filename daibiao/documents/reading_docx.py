@@ -11,13 +11,13 @@ from posixpath import normpath
 
 from lxml import etree
 
-from daibiao.documents.between import InsetCollector, Omission
 from daibiao.documents.ooxml import Node, attribute, children, local_name
+from daibiao.documents.reading_insets import InsetCollector, Omission
 from daibiao.documents.reading_margins import KINDS, margin_omissions
 from daibiao.documents.reading_numbers import ListNumbering
+from daibiao.documents.reading_paragraphs import lines
 from daibiao.documents.reading_runs import RunStyles
 from daibiao.documents.unreadable import Unreadable
-from daibiao.documents.word_text import lines
 
 MAX_PART_BYTES = 60_000_000
 MAX_PICTURE_BYTES = 30_000_000

@@ -8,8 +8,8 @@ from email import message_from_bytes
 
 from lxml import etree
 
-from daibiao.documents.between import INSET_MARK, Omission
 from daibiao.documents.ooxml import Node
+from daibiao.documents.reading_insets import INSET_MARK, Omission
 from daibiao.documents.reading_tables import is_layout
 from daibiao.documents.reading_text import plain_text
 from daibiao.documents.unreadable import Unreadable

@@ -5,8 +5,8 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from daibiao.documents.between import Omission
 from daibiao.documents.ooxml import Node, attribute, local_name
+from daibiao.documents.reading_insets import Omission
 
 KINDS = {"hdr": "页眉文字", "ftr": "页脚文字"}
 _PAGE = "\ue000"  # stands for what a field that counts pages shows

@@ -7,8 +7,8 @@ import re
 import unicodedata
 from io import BytesIO
 
-from daibiao.documents.between import Omission
-from daibiao.documents.past import ParsedDocument
+from daibiao.documents.parsed_document import ParsedDocument
+from daibiao.documents.reading_insets import Omission
 from daibiao.documents.unreadable import Unreadable
 
 MAX_PAGES = 300

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
 
-from daibiao.documents.between import InsetCollector
 from daibiao.documents.ooxml import Node, attribute, child, children, local_name, value
 from daibiao.documents.paper import Join
+from daibiao.documents.reading_insets import InsetCollector
 from daibiao.documents.reading_runs import HIDDEN
 
 MAX_COLUMNS = 64  # Word has no more

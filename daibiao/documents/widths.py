@@ -4,10 +4,11 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterator, Sequence
+from dataclasses import replace
 
 from daibiao.documents import sheet
-from daibiao.documents.grid import Cell, Grid
-from daibiao.documents.paper import text_of
+from daibiao.documents.grid import Cell, Grid, grid_of
+from daibiao.documents.paper import Block, Kind, Paper, text_of
 
 PORTRAIT_CHARS = sheet.TEXT_WIDTH.points / sheet.TABLE_SIZE.points
 LANDSCAPE_CHARS = sheet.TEXT_HEIGHT.points / sheet.TABLE_SIZE.points
@@ -21,6 +22,8 @@ _UNBROKEN = re.compile(r"[!-~％]+")
 _MARK = re.compile("【[^【】]*】")
 _AT_A_NUMBER = re.compile("(?<=[!-~％])【[^【】]*】")  # no line is broken between the two
 _SHARES = 100  # of a character
+
+MAX_LANDSCAPE_TEXT = 300  # characters beside its tables: 填报单位, 注, a signature
 
 
 def column_shares(grid: Grid, available: float = PORTRAIT_CHARS) -> tuple[int, ...]:
@@ -92,3 +95,27 @@ def _text_width(text: str) -> float:
 
 def _shares(widths: Sequence[float]) -> tuple[int, ...]:
     return tuple(round(width * _SHARES) for width in widths)
+
+
+def choose_orientation(paper: Paper) -> Paper:
+    """Turn the paper, or an annex, to landscape if it is mostly a table that is too wide."""
+    return replace(_orient(paper), annexes=tuple(map(_orient, paper.annexes)))
+
+
+def _orient(paper: Paper) -> Paper:
+    """A 版头 and pictures are measured for the upright page."""
+    words = sum(len(block.text) for block in paper.blocks if block.kind is not Kind.TABLE)
+    has_pictures = any(run.picture for line in replace(paper, annexes=()).lines() for run in line)
+    if paper.header or has_pictures or words > MAX_LANDSCAPE_TEXT:
+        return paper
+    if not any(block.widths and is_too_wide(grid_of(block)) for block in paper.blocks):
+        return paper
+    return replace(paper, is_landscape=True, blocks=tuple(map(_widen_table, paper.blocks)))
+
+
+def _widen_table(block: Block) -> Block:
+    return (
+        replace(block, widths=column_shares(grid_of(block), LANDSCAPE_CHARS))
+        if block.widths
+        else block
+    )

@@ -14,7 +14,7 @@ from daibiao.documents import sheet
 from daibiao.documents.bars import Bar, bars_of
 from daibiao.documents.paper import Block
 from daibiao.documents.word_xml import Element, clean, el, paragraph, run, val
-from daibiao.lib.sheets.small import write_plain_workbook
+from daibiao.lib.sheets.table import write_plain_workbook
 
 _OFFICE = "http://schemas.openxmlformats.org"
 _A = f"{_OFFICE}/drawingml/2006/main"

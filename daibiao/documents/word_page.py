@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
+from copy import deepcopy
 from functools import lru_cache
 from io import BytesIO
 
@@ -9,6 +11,7 @@ import docx
 from docx.document import Document
 from docx.opc.constants import RELATIONSHIP_TYPE as RT
 from docx.opc.rel import Relationships
+from docx.oxml.ns import qn
 from docx.oxml.section import CT_SectPr
 from docx.section import Section
 
@@ -97,3 +100,33 @@ def _folio(side: str) -> Element:
     dashes = [run(Run("— "), sheet.SONG_FONT), run(Run(" —"), sheet.SONG_FONT)]
     place = (off("snapToGrid"), el("ind", **blank), val("jc", side))
     return paragraph("Footer", dashes[0], *field, dashes[1], properties=place)
+
+
+class Sections:
+    """Writes before `end`, the body's last child, which describes the last section."""
+
+    def __init__(self, end: Element, *, is_landscape: bool) -> None:
+        self.end = end
+        self._set(is_landscape=is_landscape)
+
+    def add(self, elements: Iterable[Element]) -> None:
+        for element in elements:
+            self.end.addprevious(element)
+
+    def turn(self, *, is_landscape: bool) -> bool:
+        """Start a section if the orientation changes, and return whether it did."""
+        if is_landscape == self.is_landscape:
+            return False
+        # the last paragraph carries its section: one more could make an empty page
+        last = self.end.getprevious()
+        if last is None or last.tag != qn("w:p"):
+            last = paragraph("Salutation", properties=(el("spacing", line=20, lineRule="exact"),))
+            self.add([last])
+        last[0].append(deepcopy(self.end))
+        self._set(is_landscape=is_landscape)
+        return True
+
+    def _set(self, *, is_landscape: bool) -> None:
+        self.is_landscape = is_landscape
+        for new in page(is_landscape=is_landscape):
+            self.end.replace(next(self.end.iterchildren(new.tag)), new)

@@ -16,8 +16,8 @@ from daibiao.lib import dates
 from daibiao.lib.sheets import read_bytes
 from daibiao.places.models import Village
 from daibiao.reading import cells
-from daibiao.reading.books import Field
 from daibiao.reading.flaws import MESSAGES
+from daibiao.reading.schemas import Field
 from daibiao.reading.spelling import plain
 from daibiao.registers.columns import Kind
 

@@ -27,11 +27,11 @@ from daibiao.entries.newcomers import begun, seat_is_taken
 from daibiao.entries.second_book import enter_in_second_book, numbers_of
 from daibiao.entries.showing import texts_of
 from daibiao.entries.versions import differs, plain, same
-from daibiao.matters.coming import date_changes
+from daibiao.matters.history import date_changes
 from daibiao.registers.actions import save_new
 from daibiao.registers.author import ONLY_THE_PRESIDIUM, Author
 from daibiao.registers.columns import fill_implied_values
-from daibiao.registers.right import enforce_rules, validate_list_counts
+from daibiao.registers.rule_validation import enforce_rules, validate_list_counts
 from daibiao.registers.rules import Doubtful, Question
 from daibiao.registers.standing import Standing
 from daibiao.registers.voiding import StandingChange, set_standing

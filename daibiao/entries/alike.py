@@ -9,7 +9,7 @@ from daibiao.entries.actions import SentForm
 from daibiao.entries.blanks import Blank, How, blanks_of
 from daibiao.entries.cleaning import Typed, clean
 from daibiao.entries.known import Known
-from daibiao.matters.alike import SimilarityQuery
+from daibiao.matters.similarity import SimilarityQuery
 from daibiao.places.models import Village
 from daibiao.reading.values import first_of
 from daibiao.registers.standing import Standing

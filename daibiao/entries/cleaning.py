@@ -26,10 +26,10 @@ from daibiao.lib.typed_dates import (
 )
 from daibiao.lib.when import Month, Span
 from daibiao.reading import cells
-from daibiao.reading.books import Field, register_schema
-from daibiao.reading.days import DateCellReader
+from daibiao.reading.date_cells import DateCellReader
 from daibiao.reading.flaws import ACCEPTED_FLAW_NOTICES, MESSAGES
 from daibiao.reading.lines import Line, Name
+from daibiao.reading.schemas import Field, register_schema
 from daibiao.reading.values import as_text, first_of
 from daibiao.reading.years import YearGuide
 from daibiao.registers.columns import Kind

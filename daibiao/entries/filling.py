@@ -13,7 +13,7 @@ from daibiao.entries.book_row import BookRow
 from daibiao.entries.known import Known
 from daibiao.entries.second_book import event_kind
 from daibiao.events.models import Event, EventKind
-from daibiao.exchange.storing.belongings import inherit_details
+from daibiao.exchange.storing.related_rows import inherit_details
 from daibiao.lib.when import Month
 from daibiao.matters.numbering import next_number
 from daibiao.people.models import HandlingUnit

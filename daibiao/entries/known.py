@@ -19,7 +19,7 @@ from daibiao.lib.names import Name
 from daibiao.people.models import Group, GroupRole, HandlingUnit, Person
 from daibiao.people.queries import mandates_in_office
 from daibiao.places.models import Home, Township, Village
-from daibiao.reading.known.happenings import EventLookup
+from daibiao.reading.known.events import EventLookup
 from daibiao.reading.known.homes import Homes
 from daibiao.reading.known.people import People, PersonHints
 from daibiao.reading.known.spelling import SimilarNames, plain

@@ -26,9 +26,9 @@ from daibiao.entries.filling import write_parts
 from daibiao.entries.roll_call import is_closed
 from daibiao.entries.tallies import books_of
 from daibiao.events.models import Event, EventKind
-from daibiao.matters.in_session import mark_in_session
 from daibiao.matters.kinds.bills import BillResult
 from daibiao.matters.models import Bill, Suggestion
+from daibiao.matters.session_suggestions import mark_in_session
 from daibiao.places.models import Township
 from daibiao.registers.actions import delete
 from daibiao.registers.author import Author

@@ -11,15 +11,13 @@ from daibiao.entries.blanks import blank_of
 from daibiao.entries.book_row import BookRow
 from daibiao.entries.cleaning import Typed, Wrong
 from daibiao.entries.known import Known
+from daibiao.matters.feedback import reopen_opinion
 from daibiao.matters.kinds.bills import too_few_signers
 from daibiao.matters.kinds.satisfaction import Satisfaction
 from daibiao.matters.models import Opinion
-from daibiao.matters.notifying import notify_holder
-from daibiao.matters.reworking import reopen_opinion
+from daibiao.matters.notifications import notify_holder, notify_of_result, notify_unit_of_opinion
 from daibiao.matters.steps import WORKFLOWS
 from daibiao.matters.steps.step import Step, StepGone
-from daibiao.matters.telling_deputies import notify_of_result
-from daibiao.matters.telling_units import notify_unit_of_opinion
 from daibiao.registers.author import Author
 
 TO_A_UNIT = "to-unit"

@@ -16,7 +16,7 @@ from daibiao.events.models import Event, EventKind
 from daibiao.places.models import Township
 from daibiao.registers.actions import save
 from daibiao.registers.author import Author
-from daibiao.registers.right import enforce_hard_rules
+from daibiao.registers.rule_validation import enforce_hard_rules
 from daibiao.registers.standing import Standing
 
 MOST_NEAR = 12

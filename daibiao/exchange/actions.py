@@ -13,16 +13,16 @@ from daibiao.audit.queries import newest_entry
 from daibiao.exchange.examining.verdicts import Verdict
 from daibiao.exchange.importing.before_roster import is_first_roster, undo_pre_roster_imports
 from daibiao.exchange.importing.committing import OnWritten, run_with_lock_retry, write_batch
-from daibiao.exchange.importing.interrupted import revert_interrupted
-from daibiao.exchange.importing.judging import (
+from daibiao.exchange.importing.evaluation import (
     EvaluatedImport,
     ImportRequest,
     evaluate_import,
     preview_import,
 )
+from daibiao.exchange.importing.interrupted import revert_interrupted
 from daibiao.exchange.importing.undoing import undo
 from daibiao.exchange.importing.unpacking import expand_archives
-from daibiao.exchange.storing.overtaking import ConcurrentWrite, check_no_conflict
+from daibiao.exchange.storing.conflicts import ConcurrentWrite, check_no_conflict
 from daibiao.lib.calm import calm_collector
 from daibiao.registers.author import Author
 

@@ -16,9 +16,9 @@ from daibiao.exchange.examining.piece import Piece
 from daibiao.exchange.examining.verdicts import Verdict
 from daibiao.exchange.importing import jobfiles
 from daibiao.exchange.importing.committing import summarise_batch
+from daibiao.exchange.importing.evaluation import evaluate_import
 from daibiao.exchange.importing.jobfiles import Interrupted, Reporter, Stopped
-from daibiao.exchange.importing.judging import evaluate_import
-from daibiao.exchange.importing.opening import find_main_years, sets_year, year_named
+from daibiao.exchange.importing.report_years import find_main_years, sets_year, year_named
 from daibiao.exchange.kinds.jobs import ImportJob, JobQuestion, JobRow, JobSheet, JobState
 from daibiao.exchange.plan.files import load_plans
 from daibiao.lib.calm import calm_collector

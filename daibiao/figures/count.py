@@ -12,14 +12,14 @@ from django.db.models import Value as Constant
 from django.db.models.aggregates import Aggregate
 
 from daibiao.audit.versions import Versions
-from daibiao.figures import kept
+from daibiao.figures import count_cache
 from daibiao.figures.catalogue import FIGURES
+from daibiao.figures.conditions import When
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import COUNT, Aggregation, Number, normalize_number
 from daibiao.figures.narrowing import the_figure
 from daibiao.figures.prepared import PLACEHOLDERS, CountScope, Prepared, Values, prepare
 from daibiao.figures.source import Source
-from daibiao.figures.when import When
 from daibiao.lib.periods import Period
 from daibiao.places.models import Township
 
@@ -130,7 +130,7 @@ def _query_source(
             .filter(**lookups)
             .order_by()
             .values(in_period=Constant(n))
-            .annotate(**_aggregates(figures, period), **{kept.LAST_KEY: Max("pk")})
+            .annotate(**_aggregates(figures, period), **{count_cache.LAST_KEY: Max("pk")})
             for n, period in enumerate(scope.periods)
         ]
         together: Values = first.union(*others, all=True) if others else first
@@ -142,7 +142,7 @@ def _query_source(
 
     adds_up = all(figure.measure.how is not Aggregation.DISTINCT for figure in figures)
     whole = prepare(("count", codes), scope, build_query)
-    rows = kept.read_cached(whole, prepare_range if adds_up else None, versions)
+    rows = count_cache.read_cached(whole, prepare_range if adds_up else None, versions)
     empty: dict[int, Mapping[str, Any]] = {n: {} for n, _ in enumerate(scope.periods)}
     return empty | {row["in_period"]: row for row in rows}
 

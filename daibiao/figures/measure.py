@@ -13,7 +13,7 @@ from django.db.models.aggregates import Aggregate
 from django.db.models.expressions import Combinable
 from django.db.models.functions import Cast, Coalesce, Concat
 
-from daibiao.figures.several import KEY_SEPARATOR, CountDistinctKeys, person_keys
+from daibiao.figures.distinct_keys import KEY_SEPARATOR, CountDistinctKeys, person_keys
 
 Number = int | Decimal
 

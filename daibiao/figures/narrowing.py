@@ -18,13 +18,13 @@ from django.db.models import Model
 
 from daibiao.events.columns import CAMPAIGN
 from daibiao.events.models import Attendance
-from daibiao.figures.against import AGAINST, comparison_figure
 from daibiao.figures.catalogue import BY_CODE
+from daibiao.figures.comparisons import AGAINST, comparison_figure
+from daibiao.figures.conditions import When, has
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.listing import forms_of, list_figure
 from daibiao.figures.series import LINK_KINDS, PERSON_KINDS, columns_of, date_path_of
-from daibiao.figures.stretches import TIME, within
-from daibiao.figures.when import When, has
+from daibiao.figures.subperiods import TIME, within
 from daibiao.registers.columns import Column
 from daibiao.registers.columns import Kind as Holds
 

@@ -8,14 +8,14 @@ from functools import lru_cache
 
 from django.db.models import Value
 
-from daibiao.figures.against import AGAINST, SHARE_OF
 from daibiao.figures.catalogue import FIGURES
+from daibiao.figures.comparisons import AGAINST, SHARE_OF
+from daibiao.figures.conditions import ALWAYS
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import Number, normalize_number
 from daibiao.figures.narrowing import base_of, figure_of
 from daibiao.figures.prepared import PLACEHOLDERS, CountScope, Values, prepare
 from daibiao.figures.source import Source
-from daibiao.figures.when import ALWAYS
 from daibiao.lib.periods import Period
 from daibiao.places.models import Township
 

@@ -15,7 +15,7 @@ from daibiao.files.rules import FileKind, NotTaken, kind_of
 from daibiao.households.models import Visit
 from daibiao.jottings.models import Jotting
 from daibiao.matters.models import Opinion
-from daibiao.matters.notifying import notify_holder
+from daibiao.matters.notifications import notify_holder
 from daibiao.people.models import Person
 from daibiao.registers.author import Author
 from daibiao.registers.recording import record

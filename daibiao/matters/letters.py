@@ -6,11 +6,11 @@ from datetime import date
 
 from django.db import transaction
 
-from daibiao.matters.coming import date_changes
-from daibiao.matters.kinds.opinion_words import Result, Route
+from daibiao.matters.feedback import StepRefused, finish_rework
+from daibiao.matters.history import date_changes
+from daibiao.matters.kinds.opinion_choices import Result, Route
 from daibiao.matters.models import Opinion
-from daibiao.matters.notifying import notify_holder
-from daibiao.matters.reworking import StepRefused, finish_rework
+from daibiao.matters.notifications import notify_holder
 from daibiao.matters.status import Terms, status_of
 from daibiao.registers.actions import save, save_new
 from daibiao.registers.author import Author

@@ -8,7 +8,7 @@ from django.db import transaction
 from django.utils import timezone
 
 from daibiao.lib.refusal import Refused
-from daibiao.matters.former import capture_value
+from daibiao.matters.history import capture_value
 from daibiao.matters.models import Opinion
 from daibiao.matters.steps.opinions import OpinionState, state_of_opinion
 from daibiao.registers.actions import save

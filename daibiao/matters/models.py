@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from daibiao.matters.former import FormerWord
+from daibiao.matters.history import FormerWord
 from daibiao.matters.kinds.bills import Bill
 from daibiao.matters.kinds.disputes import Dispute
 from daibiao.matters.kinds.handlings import Handling, OpinionRequest, UnitRequest

@@ -10,7 +10,7 @@ from django.db.models import Q, QuerySet
 
 from daibiao.matters import deadlines
 from daibiao.matters.kinds import opinions
-from daibiao.matters.kinds.opinion_words import Result, Route
+from daibiao.matters.kinds.opinion_choices import Result, Route
 from daibiao.matters.kinds.opinions import Opinion
 from daibiao.matters.steps.opinions import OpinionState, state_of_opinion
 from daibiao.places.models import Township

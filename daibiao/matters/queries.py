@@ -21,7 +21,8 @@ from daibiao.matters.opinions_due import (
     next_opinion_deadline,
     not_yet,
 )
-from daibiao.matters.papers import find_follow_ups_due, rating_due, round_due
+from daibiao.matters.pending_feedback import find_reworks_due
+from daibiao.matters.selectors import find_follow_ups_due, rating_due, round_due
 from daibiao.matters.steps.disputes import DisputeState, state_of_dispute
 from daibiao.matters.steps.suggestions import (
     AWAITING_HAND_OVER,
@@ -30,7 +31,6 @@ from daibiao.matters.steps.suggestions import (
     SuggestionState,
     state_of_suggestion,
 )
-from daibiao.matters.telling import find_reworks_due
 from daibiao.places.models import Township
 from daibiao.registers.due import (
     MAX_ITEMS_PER_KIND,

@@ -8,13 +8,14 @@ from datetime import date
 from django.db.models import Q, QuerySet
 
 from daibiao.lib.workdays import Calendar
-from daibiao.matters import papers
-from daibiao.matters.cases import next_dispute_deadline
+from daibiao.matters import selectors
 from daibiao.matters.deadlines import USUAL_DAYS
+from daibiao.matters.disputes_due import next_dispute_deadline
 from daibiao.matters.kinds.disputes import SETTLED, Outcome
-from daibiao.matters.kinds.opinion_words import Result, Route
+from daibiao.matters.kinds.opinion_choices import Result, Route
 from daibiao.matters.kinds.suggestions import Fate
 from daibiao.matters.models import Commitment, Dispute, Opinion, Rework, Suggestion
+from daibiao.matters.pending_feedback import rework_due
 from daibiao.matters.queries import due_next
 from daibiao.matters.steps import WORKFLOWS
 from daibiao.matters.steps.disputes import DisputeState, state_of_dispute
@@ -25,8 +26,7 @@ from daibiao.matters.steps.opinions import (
     state_of_opinion,
 )
 from daibiao.matters.steps.suggestions import SuggestionState, state_of_suggestion
-from daibiao.matters.telling import rework_due
-from daibiao.matters.waiting import next_workday_deadline
+from daibiao.matters.workday_deadlines import next_workday_deadline
 from daibiao.people.models import HandlingUnit, Person
 from daibiao.places.limits import limits_of
 from daibiao.places.models import Township
@@ -98,12 +98,12 @@ def open_opinions(rows: QuerySet[Opinion]) -> QuerySet[Opinion]:
     rows = rows.filter(
         first_round & ~Q(route__in=FINAL_STATE_BY_ROUTE) | later_round, standing=Standing.CONFIRMED
     )
-    return papers.with_state_relations(rows)
+    return selectors.with_state_relations(rows)
 
 
 def open_suggestions(rows: QuerySet[Suggestion]) -> QuerySet[Suggestion]:
     rows = rows.filter(standing=Standing.CONFIRMED, fate=Fate.ACCEPTED, concluded_on=None)
-    return rows.select_related("lead", "lead_unit").prefetch_related(*papers.STATE_RELATIONS)
+    return rows.select_related("lead", "lead_unit").prefetch_related(*selectors.STATE_RELATIONS)
 
 
 def open_disputes(rows: QuerySet[Dispute]) -> QuerySet[Dispute]:
@@ -161,7 +161,7 @@ def _opinion_status(row: Opinion, terms: Terms) -> Status:
     )
     if request and state is OpinionState.HANDLED:
         due = with_deadline(
-            papers.opinion_request_due(request), request.asked_on, DECIDING_DAYS, today
+            selectors.opinion_request_due(request), request.asked_on, DECIDING_DAYS, today
         )
         return Status(OpinionState.ASKED, today, PRESIDIUM, due)
     holder, start, days = _opinion_turn(row, state)
@@ -211,7 +211,7 @@ def _suggestion_status(row: Suggestion, terms: Terms) -> Status:
         return Status(state, today)
     if state is SuggestionState.ASKED:
         request = row.open_request()
-        due = with_deadline(papers.request_due(request), request.asked_on, DECIDING_DAYS, today)
+        due = with_deadline(selectors.request_due(request), request.asked_on, DECIDING_DAYS, today)
         return Status(state, today, PRESIDIUM, due)
     holder = {
         SuggestionState.HANDLED: _unit_holder(row.lead_unit),
@@ -259,5 +259,5 @@ def _dispute_status(row: Dispute, terms: Terms) -> Status:
 def _promise_status(row: Commitment, terms: Terms) -> Status:
     if row.done_on:
         return Status("承诺已兑现", terms.today)
-    due = with_deadline(papers.promise_due(row), None, HANDLING_DAYS, terms.today)
+    due = with_deadline(selectors.promise_due(row), None, HANDLING_DAYS, terms.today)
     return Status("承诺待兑现", terms.today, _unit_holder(row.suggestion.lead_unit), due)

@@ -20,7 +20,7 @@ import requests
 from django.core.mail import EmailMessage, get_connection
 
 from daibiao.lib.refusal import Refused
-from daibiao.messages import answers
+from daibiao.messages import error_codes
 from daibiao.messages.addresses import is_internal_address
 from daibiao.messages.gateway_reply import is_accepted
 from daibiao.messages.kinds.channels import INSIDE, Channel, Means
@@ -94,7 +94,7 @@ def _post_to_robot(channel: Channel, address: str, values: dict[str, Any], *code
     )
     if code != 0:
         _log_refusal(channel, reply)
-        raise NotSent(f"机器人没有收下：{answers.describe_code(answers.ROBOTS, code)}")
+        raise NotSent(f"机器人没有收下：{error_codes.describe_code(error_codes.ROBOTS, code)}")
 
 
 def _is_object(reply: object) -> bool:
@@ -174,13 +174,13 @@ def _mail_refusal(error: Exception) -> NotSent:
         return PerhapsSent(PERHAPS)
     if isinstance(error, SMTPRecipientsRefused):
         refusals = [
-            f"{who}（{answers.describe_code(answers.MAIL, why[0])}）"
+            f"{who}（{error_codes.describe_code(error_codes.MAIL, why[0])}）"
             for who, why in error.recipients.items()
         ]
         return NotSent(f"邮件服务器没有收下：{'；'.join(refusals)}")
     if isinstance(error, SMTPResponseException):
         return NotSent(
-            f"邮件服务器没有收下：{answers.describe_code(answers.MAIL, error.smtp_code)}"
+            f"邮件服务器没有收下：{error_codes.describe_code(error_codes.MAIL, error.smtp_code)}"
         )
     return NotSent("连不上邮件服务器，请检查地址、端口和网络")
 

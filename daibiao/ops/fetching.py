@@ -16,7 +16,7 @@ from daibiao.lib.whole_file import write_whole
 from daibiao.ops.idle import activity
 from daibiao.ops.language_model import COMING, fetch
 from daibiao.ops.sentences import sentence
-from daibiao.proofreading.second_look.seen import MODEL_FILE, ModelProofreader
+from daibiao.proofreading.language_model.proofreader import MODEL_FILE, ModelProofreader
 
 FAILED = "proofreading.failed"  # in the data folder: why the last time was not done
 SILENT = 900  # seconds without a new byte: the server was stopped

@@ -9,7 +9,7 @@ from django.db import DatabaseError, connections
 from django_tasks_db.models import DBTaskResult
 
 from daibiao.exchange.kinds.jobs import RUNNING, ImportJob
-from daibiao.proofreading.second_look import CACHE_FILE
+from daibiao.proofreading.language_model import CACHE_FILE
 
 
 def has_pending_work(since: float) -> bool:

@@ -19,7 +19,7 @@ from daibiao.elections.models import Election, Voter
 from daibiao.households.forgetting import forget
 from daibiao.households.models import Household, Pairing
 from daibiao.lib.refusal import Refused
-from daibiao.matters.forgetting import forget_speaker
+from daibiao.matters.anonymization import forget_speaker
 from daibiao.matters.kinds.opinions import Opinion
 from daibiao.money.actions import forget_card
 from daibiao.money.models import BankCard

@@ -9,7 +9,7 @@ from pathlib import Path
 from django.conf import settings
 
 from daibiao.ops.idle import activity
-from daibiao.proofreading.second_look.seen import MODEL_FILE, ModelProofreader
+from daibiao.proofreading.language_model.proofreader import MODEL_FILE, ModelProofreader
 
 SECONDS = 2.0  # between two looks for work
 IDLE_SECONDS = 600  # then the memory that the model takes is given back

@@ -53,8 +53,8 @@ def _get_proofreading_ready() -> None:
 def open_words() -> None:
     """Leave the words opened beside them, for whoever may only read that folder."""
     # the registers can be read only after Django is set up, and a server loads this file before
-    from daibiao.reading.books import choice_words, register_schemas  # noqa: PLC0415
-    from daibiao.reading.likeness import known_skeletons  # noqa: PLC0415
+    from daibiao.reading.schemas import choice_words, register_schemas  # noqa: PLC0415
+    from daibiao.reading.similarity import known_skeletons  # noqa: PLC0415
 
     known_skeletons()
     for name in {

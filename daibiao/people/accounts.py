@@ -18,7 +18,7 @@ from daibiao.people.passwords import first_password
 from daibiao.people.rules import GIVES
 from daibiao.places.models import Township
 from daibiao.registers.author import Author, NotAllowed
-from daibiao.registers.belonging import fill_foreign_keys
+from daibiao.registers.references import fill_foreign_keys
 
 NO_KEEPER = "您现在的身份不能管理账号。"
 NOT_YOURS = "这个账号或身份不归您管，请找系统管理员。"

@@ -10,11 +10,11 @@ from daibiao.lib import amounts, items
 from daibiao.lib.names import read_name, read_names
 from daibiao.lib.surnames import may_be_names
 from daibiao.lib.tidy import is_nothing, squeezed
-from daibiao.reading.books import Field
-from daibiao.reading.choosing import parse_congress_levels, parse_yes_no
-from daibiao.reading.chosen import parse_choice_cell, question_parser
-from daibiao.reading.elected import elected_in
-from daibiao.reading.marks import (
+from daibiao.reading.choice_cells import parse_choice_cell, question_parser
+from daibiao.reading.choice_matching import parse_congress_levels, parse_yes_no
+from daibiao.reading.document_numbers import parse_document_number
+from daibiao.reading.election_results import elected_in
+from daibiao.reading.identifiers import (
     NOTHING,
     CellParser,
     ParsedCell,
@@ -23,7 +23,7 @@ from daibiao.reading.marks import (
     parse_last_four,
     parse_phone_cell,
 )
-from daibiao.reading.paper_numbers import parse_document_number
+from daibiao.reading.schemas import Field
 from daibiao.reading.village_names import normalize_village_name
 from daibiao.reading.yes_or_no import yes_no_parser
 from daibiao.registers.columns import Kind

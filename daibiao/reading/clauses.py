@@ -13,8 +13,8 @@ from functools import lru_cache
 
 from daibiao.lib.names import read_names
 from daibiao.lib.surnames import may_be_names
-from daibiao.reading.books import all_known_headings
-from daibiao.reading.choosing import match_choice_codes
+from daibiao.reading.choice_matching import match_choice_codes
+from daibiao.reading.schemas import all_known_headings
 from daibiao.reading.spelling import strip_decoration
 
 Answer = tuple[str, str]  # question, answer

@@ -7,8 +7,8 @@ from __future__ import annotations
 import datetime as dt
 from decimal import Decimal
 
+from daibiao.reading.formatting import format_for_message
 from daibiao.reading.lines import Line
-from daibiao.reading.wording import format_for_message
 from daibiao.registers.register import Register
 
 

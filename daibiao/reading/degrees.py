@@ -6,7 +6,7 @@ import re
 from collections.abc import Collection, Mapping
 from functools import lru_cache
 
-from daibiao.reading.books import choice_words
+from daibiao.reading.schemas import choice_words
 
 _DEGREE = re.compile(r"(很|非常|十分|特别|基本|比较|较为?|不太|不)?([一-鿿]{2,4})")
 # 很满意 is as good as 满意 where the register has no better

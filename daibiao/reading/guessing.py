@@ -14,7 +14,7 @@ from dataclasses import dataclass
 from functools import lru_cache
 
 from daibiao.lib.tidy import squeezed
-from daibiao.reading.books import choice_words
+from daibiao.reading.schemas import choice_words
 
 MIN_SCORE = 0.2
 MIN_LEAD = 1.5  # ratio of the best score to the second

@@ -7,9 +7,9 @@ from dataclasses import dataclass
 from functools import lru_cache
 from typing import Any
 
-from daibiao.reading.books import SEQ, all_known_headings, heading_frequencies
 from daibiao.reading.colloquial import formalize_heading, is_colloquial
-from daibiao.reading.likeness import is_due
+from daibiao.reading.schemas import SEQ, all_known_headings, heading_frequencies
+from daibiao.reading.similarity import is_due
 from daibiao.reading.spelling import plain, unit_of
 from daibiao.reading.synonyms import find_known_variant
 

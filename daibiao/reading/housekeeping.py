@@ -8,7 +8,7 @@ from __future__ import annotations
 import re
 from functools import lru_cache
 
-from daibiao.reading.books import EQUIPMENT, NEEDLESS, heading_frequencies
+from daibiao.reading.schemas import EQUIPMENT, NEEDLESS, heading_frequencies
 
 _WHO = "(?:人员?|员|者|同志|账号)"
 _HOUSEKEEPING = re.compile(

@@ -2,12 +2,43 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from typing import Any
 
+from daibiao.reading.evidence import Evidence
 from daibiao.reading.lines import Line
-from daibiao.reading.only_number import ONLY_FIX_REASON, find_only_fix
-from daibiao.reading.witness import Evidence
 from daibiao.registers.rules import Proposed, Sum
+
+ONLY_FIX_REASON = "只有改这个数，各项才都对得上"
+
+
+def find_only_fix(rule: Sum, values: dict[str, Any], sums: Iterable[Sum]) -> int | None:
+    """Return the value for the rule's first field if only that fixes every sum, else None.
+
+    With 52 of 52 ballots returned, 52 valid and 1 void, the void count must be 0.
+    """
+    names = (rule.total, *rule.parts)
+    if not rule.exactly or not all(isinstance(values.get(name), int) for name in names):
+        return None
+    fixes = {name: _implied_value(rule, values, name) for name in names}
+    possible = [
+        name
+        for name, value in fixes.items()
+        if value >= 0 and all(_is_satisfied(one, values | {name: value}) for one in sums)
+    ]
+    return fixes[rule.fields[0]] if possible == [rule.fields[0]] else None
+
+
+def _implied_value(rule: Sum, values: dict[str, Any], name: str) -> int:
+    """Return the number that this field would have, if the others are right."""
+    parts = sum(values[part] for part in rule.parts)
+    return int(parts if name == rule.total else values[rule.total] - parts + values[name])
+
+
+def _is_satisfied(rule: Sum, values: dict[str, Any]) -> bool:
+    most, total = values.get(rule.at_most), values.get(rule.total)
+    is_within = most is None or total is None or total <= most
+    return is_within and rule.holds(Proposed(values))
 
 
 def check_sums(line: Line, sums: list[Sum], evidence: Evidence) -> None:

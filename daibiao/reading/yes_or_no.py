@@ -7,8 +7,8 @@ from collections.abc import Collection
 from typing import Any
 
 from daibiao.lib.tidy import is_nothing, squeezed
-from daibiao.reading.choosing import parse_yes_no
-from daibiao.reading.marks import NOTHING, CellParser, ParsedCell, as_text
+from daibiao.reading.choice_matching import parse_yes_no
+from daibiao.reading.identifiers import NOTHING, CellParser, ParsedCell, as_text
 
 _NEGATION = re.compile(r"^(?:[未不非]|没有?)")
 _VERB_TWICE = re.compile(r"(.)[不没]\1")

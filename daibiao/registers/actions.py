@@ -14,16 +14,16 @@ from daibiao.audit.actions import note as note_in_audit
 from daibiao.lib.refusal import Refused
 from daibiao.registers import indexing
 from daibiao.registers.author import Author
-from daibiao.registers.belonging import (
+from daibiao.registers.bulk_insert import insert, insert_columns, timestamp_fields
+from daibiao.registers.dependents import HasDependents, dependents_of
+from daibiao.registers.field_validation import are_columns_valid, constraints_of, validate_rows
+from daibiao.registers.newrows import NewRows
+from daibiao.registers.references import (
     fill_foreign_keys,
     validate_column_references,
     validate_references,
 )
-from daibiao.registers.checking import are_columns_valid, constraints_of, validate_rows
-from daibiao.registers.dependents import HasDependents, dependents_of
-from daibiao.registers.inserting import insert, insert_columns, timestamp_fields
-from daibiao.registers.newrows import NewRows
-from daibiao.registers.right import derive, enforce_rules, hard_rules_of
+from daibiao.registers.rule_validation import derive, enforce_rules, hard_rules_of
 
 DELETE_BATCH_SIZE = 500
 REDACTED = "（不记入日志）"

@@ -11,7 +11,7 @@ from django.db.models import Count, Field, Min, Model, Q
 from daibiao.lib.periods import Period
 from daibiao.registers.due import ActionPage, Due
 from daibiao.registers.register import Register
-from daibiao.registers.right import value_at
+from daibiao.registers.rule_validation import value_at
 from daibiao.registers.standing import Standing
 
 

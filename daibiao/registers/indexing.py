@@ -10,9 +10,9 @@ from django.db.models import Model
 
 from daibiao.lib.bigrams import tokens
 from daibiao.registers import wordtable
-from daibiao.registers.inserting import values_in
+from daibiao.registers.bulk_insert import values_in
 from daibiao.registers.newrows import NewRows
-from daibiao.registers.searched import document_of, indexed_fields, scope_token
+from daibiao.registers.search_schema import document_of, indexed_fields, scope_token
 from daibiao.registers.wordtable import Document
 
 RowTexts = tuple[int, tuple[str, ...]]  # the key of a row and its texts

@@ -10,10 +10,10 @@ from django.db.models import Model
 
 from daibiao.registers.actions import save, save_new
 from daibiao.registers.author import Author
-from daibiao.registers.belonging import foreign_keys_of
 from daibiao.registers.linking import relink
-from daibiao.registers.listed import register_of
-from daibiao.registers.right import validate_list_counts, value_at
+from daibiao.registers.references import foreign_keys_of
+from daibiao.registers.registry import register_of
+from daibiao.registers.rule_validation import validate_list_counts, value_at
 
 R = TypeVar("R", bound=Model)
 More = Model | Iterable[Any]

@@ -13,7 +13,7 @@ from django.db.models import Model
 from daibiao.lib.bigrams import asked
 from daibiao.registers import wordtable
 from daibiao.registers.indexing import RowTexts, documents
-from daibiao.registers.searched import (
+from daibiao.registers.search_schema import (
     MAX_KEY,
     document_of,
     indexed_fields,

@@ -9,10 +9,10 @@ from django.db import transaction
 
 from daibiao.catalogue import BY_SLUG
 from daibiao.lib.refusal import Refused
-from daibiao.matters.answering import keep_promise
 from daibiao.matters.kinds.disputes import SETTLED, Outcome
-from daibiao.matters.kinds.opinion_words import Result
+from daibiao.matters.kinds.opinion_choices import Result
 from daibiao.matters.models import Commitment
+from daibiao.matters.replies import keep_promise
 from daibiao.matters.status import Terms
 from daibiao.places.models import Township
 from daibiao.registers.actions import save

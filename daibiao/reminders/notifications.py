@@ -12,7 +12,7 @@ from django.db.models import QuerySet
 from daibiao.lib.masks import mask_phones
 from daibiao.matters.kinds import opinions, suggestions
 from daibiao.matters.models import Opinion, Suggestion
-from daibiao.matters.notifying import link_for
+from daibiao.matters.notifications import link_for
 from daibiao.messages.actions import send_out, tell
 from daibiao.messages.models import Notice
 from daibiao.people.models import Identity, Role, User

@@ -13,7 +13,7 @@ from daibiao.people.models import HandlingUnit, Person
 from daibiao.places.models import Village
 from daibiao.registers.due import Due
 from daibiao.registers.register import Register
-from daibiao.registers.searched import resolve_column
+from daibiao.registers.search_schema import resolve_column
 
 PARTY_MODELS: dict[str, type[Model]] = {"unit": HandlingUnit, "village": Village, "deputy": Person}
 Row = tuple[str, int]  # register slug, primary key

@@ -13,7 +13,7 @@ from daibiao.figures.gaps import COUNTING
 from daibiao.homes import queries as homes
 from daibiao.households import queries as households
 from daibiao.lib.periods import Period
-from daibiao.matters.papers import PROMISE_NOTICE
+from daibiao.matters.selectors import PROMISE_NOTICE
 from daibiao.matters.status import Terms
 from daibiao.places.limits import limits_of
 from daibiao.places.models import Township

@@ -10,7 +10,7 @@ from django.db.models import QuerySet
 
 from daibiao.catalogue import BY_SLUG
 from daibiao.matters.models import Dispute, Opinion, Suggestion
-from daibiao.matters.papers import opinions_of_unit, promises_of, suggestions_of_unit
+from daibiao.matters.selectors import opinions_of_unit, promises_of, suggestions_of_unit
 from daibiao.matters.status import (
     Matter,
     Terms,

@@ -11,20 +11,20 @@ from django.db import transaction
 from daibiao.figures.narrowing import figure_of
 from daibiao.lib.refusal import Refused
 from daibiao.registers.author import Author
-from daibiao.reports.drafts.beginning import chip_and_unit
 from daibiao.reports.drafts.charts import CHARTS_BY_SLUG, nonzero_bars, with_chart
+from daibiao.reports.drafts.chip_values import number_of, refresh_chips
+from daibiao.reports.drafts.conversion import chip_and_unit
 from daibiao.reports.drafts.draft import Chip, Draft, Piece, chip
 from daibiao.reports.drafts.regrouping import reassign_recipes
 from daibiao.reports.drafts.remarks import Remark
-from daibiao.reports.drafts.said import number_of, refresh_chips
-from daibiao.reports.drafts.stored import from_stored
+from daibiao.reports.drafts.serialization import from_stored
 from daibiao.reports.facts.queries import confirmed
 from daibiao.reports.facts.scope import DEPUTY, Scope
 from daibiao.reports.facts.store import Facts
 from daibiao.reports.forms.marks import with_edits_unmarked
 from daibiao.reports.meanings import remember_figure
 from daibiao.reports.models import KeptFinding, Report
-from daibiao.reports.paper.dress import Dress
+from daibiao.reports.paper.letterhead import Dress
 from daibiao.reports.queries import draft_of_report, review_of, wanted_of
 from daibiao.reports.renewing.edits import UNCHECKED
 from daibiao.reports.renewing.phrases import phrase_at

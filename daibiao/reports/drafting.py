@@ -12,7 +12,6 @@ from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
 from daibiao.people.models import Person
 from daibiao.people.new_term import terms_until
-from daibiao.reports.brought.bringing import PICTURE_KEY_CHARS
 from daibiao.reports.drafts.draft import BODY, Draft, Inset, Paragraph
 from daibiao.reports.drafts.recipe import Length
 from daibiao.reports.facts.details import value_at
@@ -25,6 +24,7 @@ from daibiao.reports.forms.form import OutlineLine, ReportForm
 from daibiao.reports.illustrating import LANDSCAPE_WIDTH_MM, PORTRAIT_WIDTH_MM
 from daibiao.reports.material import main_record
 from daibiao.reports.spans import first_half
+from daibiao.reports.uploads.reader import PICTURE_KEY_CHARS
 
 YEARS_OF_A_TERM = 5
 MAX_EVENTS_OFFERED = 20  # of each register

@@ -12,13 +12,13 @@ from daibiao.files.actions import hang_picture
 from daibiao.files.pictures import Picture, of_a_paper
 from daibiao.files.rules import kind_of
 from daibiao.registers.author import Author
-from daibiao.reports.brought.bringing import PICTURE_KEY_CHARS
 from daibiao.reports.drafts.charts import end_of_section
 from daibiao.reports.drafts.draft import BODY, Draft, Inset, Paragraph, Piece, merge_text
 from daibiao.reports.models import Report
 from daibiao.reports.pictures import picture_files
 from daibiao.reports.queries import draft_of_report
 from daibiao.reports.renewing.last_years import MARK
+from daibiao.reports.uploads.reader import PICTURE_KEY_CHARS
 from daibiao.reports.writing import UndoableAction, write_draft
 
 LANDSCAPE_WIDTH_MM = 130

@@ -8,9 +8,9 @@ from contextlib import suppress
 from daibiao.documents.paper import Picture
 from daibiao.files.models import Attachment
 from daibiao.files.queries import content_of, files_of
-from daibiao.reports.brought.bringing import PICTURE_KEY_CHARS
 from daibiao.reports.drafts.draft import Draft
 from daibiao.reports.models import Report
+from daibiao.reports.uploads.reader import PICTURE_KEY_CHARS
 
 
 def picture_files(report: Report) -> dict[str, Attachment]:

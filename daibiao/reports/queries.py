@@ -11,8 +11,8 @@ from decimal import Decimal
 from django.db.models import Exists, F, Max, OuterRef, Q, QuerySet
 
 from daibiao.events.models import Event, EventKind
-from daibiao.figures.against import AGAINST, YEAR_COMPARISONS
 from daibiao.figures.catalogue import BY_CODE, FIGURES
+from daibiao.figures.comparisons import AGAINST, YEAR_COMPARISONS
 from daibiao.figures.count import Counted
 from daibiao.figures.narrowing import figure_of
 from daibiao.figures.unfilled import unfilled_warnings
@@ -27,33 +27,33 @@ from daibiao.prose.tidying.tidy import tidy_text
 from daibiao.registers.columns import Kind as Holds
 from daibiao.registers.standing import Standing
 from daibiao.reports.binding.bind import bind
+from daibiao.reports.classifier.decision import apply_classifier
 from daibiao.reports.counting import counts_of
 from daibiao.reports.drafts.draft import Draft, chip
 from daibiao.reports.drafts.earlier import EarlierReport
+from daibiao.reports.drafts.language_model import cached_model_results
 from daibiao.reports.drafts.review import Review, needs_binding, review
-from daibiao.reports.drafts.second_look import cached_model_results
-from daibiao.reports.drafts.stored import from_stored
+from daibiao.reports.drafts.serialization import from_stored
+from daibiao.reports.evidence.parts import all_named_parts
 from daibiao.reports.facts.name_check import unrecorded_names
 from daibiao.reports.facts.scope import Scope
 from daibiao.reports.facts.store import Facts
 from daibiao.reports.forms.sections import outlook_start
+from daibiao.reports.gazetteer.county_wording import to_town_wording
+from daibiao.reports.gazetteer.town_names import load_town_names
 from daibiao.reports.house_style import house_style
 from daibiao.reports.meanings import remembered_figures
 from daibiao.reports.models import Edition, KeptFinding, Report, Template, towns_of
-from daibiao.reports.naming.hearing import to_town_wording
-from daibiao.reports.naming.town_names import load_town_names
-from daibiao.reports.paper.dress import Dress
-from daibiao.reports.proving.parts import all_named_parts
+from daibiao.reports.paper.letterhead import Dress
 from daibiao.reports.renewing.names import HOMES_FIGURE, KnownNames
 from daibiao.reports.renewing.one_session import parts_by_session
 from daibiao.reports.renewing.phrases import RememberedFigures, phrases_of
+from daibiao.reports.renewing.prior_bindings import NONE_LISTED
+from daibiao.reports.renewing.report_context import ReportContext
 from daibiao.reports.renewing.sessions import parse_sittings
-from daibiao.reports.renewing.settled import NONE_LISTED
 from daibiao.reports.renewing.tables.numbers import cell_bindings
-from daibiao.reports.renewing.wanted import ReportContext
 from daibiao.reports.spans import Span, spans_of, term_span
 from daibiao.reports.values import FigureValue, Values, format_value
-from daibiao.reports.weighing.verdict import apply_classifier
 
 MAX_SIGNED_TEXTS = 24
 _A_SESSION = re.compile("次(?:会议|人代会)")

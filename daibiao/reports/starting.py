@@ -15,12 +15,11 @@ from daibiao.lib.periods import Period
 from daibiao.places.models import County, Township
 from daibiao.prose.document import parse
 from daibiao.registers.author import Author, NotAllowed
-from daibiao.reports.brought.carried import SourceStructure
 from daibiao.reports.drafting import DraftedPaper, draft_paper, period_for
-from daibiao.reports.drafts.beginning import NO_STRUCTURE, draft_of
+from daibiao.reports.drafts.conversion import NO_STRUCTURE, draft_of
 from daibiao.reports.drafts.draft import MARKS, Draft, Paragraph, chip
 from daibiao.reports.drafts.recipe import Length
-from daibiao.reports.drafts.stored import as_stored
+from daibiao.reports.drafts.serialization import as_stored
 from daibiao.reports.facts.scope import Scope
 from daibiao.reports.facts.store import Facts
 from daibiao.reports.forms import BY_SLUG
@@ -34,6 +33,7 @@ from daibiao.reports.renewal import renew_report, renew_text
 from daibiao.reports.renewing.last_years import MARK
 from daibiao.reports.renewing.names import TOWN_FIGURE
 from daibiao.reports.spans import Span, custom_span
+from daibiao.reports.uploads.structure import SourceStructure
 from daibiao.reports.writing import MAX_NAME_CHARS, log_report_event
 
 

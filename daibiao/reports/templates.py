@@ -10,8 +10,8 @@ from daibiao.places.models import County, Township
 from daibiao.places.shared import as_shared, save_shared
 from daibiao.registers.actions import delete, save
 from daibiao.registers.author import Author
-from daibiao.reports.brought.bringing import UploadedReport
 from daibiao.reports.models import Template
+from daibiao.reports.uploads.reader import UploadedReport
 
 
 @transaction.atomic

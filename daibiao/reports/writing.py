@@ -12,9 +12,9 @@ from daibiao.audit.actions import note as note_in_audit
 from daibiao.figures.narrowing import figure_of
 from daibiao.lib.refusal import Refused
 from daibiao.registers.author import Author
+from daibiao.reports.drafts.chip_values import ChipChange, verify_chips
 from daibiao.reports.drafts.draft import Draft
-from daibiao.reports.drafts.said import ChipChange, verify_chips
-from daibiao.reports.drafts.stored import NoDraft, as_stored
+from daibiao.reports.drafts.serialization import NoDraft, as_stored
 from daibiao.reports.facts.store import valid_citation
 from daibiao.reports.models import Report
 from daibiao.reports.pictures import picture_files

@@ -13,7 +13,7 @@ from daibiao.exports.showing import spelled
 from daibiao.lib.refusal import Refused
 from daibiao.lib.sheets import read_bytes
 from daibiao.lib.sheets.table import CellFormat, SheetColumn, SheetRow, SheetTable, write
-from daibiao.matters.kinds.opinion_words import Result, Route
+from daibiao.matters.kinds.opinion_choices import Result, Route
 from daibiao.matters.models import Opinion
 from daibiao.places.models import Township
 from daibiao.registers.author import Author

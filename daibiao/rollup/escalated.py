@@ -17,11 +17,11 @@ from daibiao.entries.showing import texts_of
 from daibiao.entries.stepping import take
 from daibiao.entries.versions import seal
 from daibiao.lib.refusal import Refused
-from daibiao.matters.kinds.opinion_words import Route
+from daibiao.matters.feedback import finish_rework
+from daibiao.matters.kinds.opinion_choices import Route
 from daibiao.matters.kinds.reworks import keys_in_rework
 from daibiao.matters.models import Opinion, Rework
-from daibiao.matters.papers import handled_alone
-from daibiao.matters.reworking import finish_rework
+from daibiao.matters.selectors import handled_alone
 from daibiao.matters.status import Terms, status_of
 from daibiao.matters.steps import step_of
 from daibiao.matters.steps.step import StepGone

@@ -16,7 +16,7 @@ from daibiao.exports.showing import Showing, spelled
 from daibiao.figures.count import Counted, count
 from daibiao.lib.masks import mask_number
 from daibiao.lib.periods import Period
-from daibiao.matters.forgetting import anonymize_text
+from daibiao.matters.anonymization import anonymize_text
 from daibiao.matters.models import Opinion, Rework
 from daibiao.places.models import Township
 from daibiao.registers.register import Register

@@ -15,9 +15,9 @@ from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.count import count
 from daibiao.lib.periods import Period
 from daibiao.lib.strokes import by_strokes
-from daibiao.matters.in_session import suggestions_of_session
 from daibiao.matters.kinds.bills import BillKind
 from daibiao.matters.models import Bill
+from daibiao.matters.session_suggestions import suggestions_of_session
 from daibiao.people.kinds.mandates import EndReason, Level
 from daibiao.people.models import Mandate
 from daibiao.places.models import Township

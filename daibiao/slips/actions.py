@@ -20,9 +20,9 @@ from daibiao.files.pictures import PHONE_SIDE
 from daibiao.files.queries import files_of
 from daibiao.files.rules import FileKind, NotTaken, kind_of
 from daibiao.lib.refusal import Refused
-from daibiao.matters.kinds.opinion_words import Channel
+from daibiao.matters.kinds.opinion_choices import Channel
 from daibiao.matters.kinds.opinions import Opinion
-from daibiao.matters.notifying import notify_holder
+from daibiao.matters.notifications import notify_holder
 from daibiao.people.models import Person
 from daibiao.places.models import Home, Village
 from daibiao.registers.author import Author

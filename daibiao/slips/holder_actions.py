@@ -11,10 +11,10 @@ from daibiao.consents.actions import take_back
 from daibiao.files.actions import Brought, attach
 from daibiao.files.rules import FileKind, kind_of
 from daibiao.lib.refusal import Refused
-from daibiao.matters.kinds.opinion_words import Told
+from daibiao.matters.feedback import Feedback, record_feedback
+from daibiao.matters.kinds.opinion_choices import Told
 from daibiao.matters.kinds.satisfaction import Satisfaction
 from daibiao.matters.models import Opinion
-from daibiao.matters.reworking import Feedback, record_feedback
 from daibiao.matters.steps.opinions import OpinionState, state_of_opinion
 from daibiao.registers.actions import save
 from daibiao.registers.standing import Standing

@@ -9,8 +9,8 @@ from django.db.models import Q
 
 from daibiao.consents.models import Part
 from daibiao.consents.queries import Consented
-from daibiao.matters.forgetting import anonymize_text
-from daibiao.matters.kinds.opinion_words import Result
+from daibiao.matters.anonymization import anonymize_text
+from daibiao.matters.kinds.opinion_choices import Result
 from daibiao.matters.kinds.reworks import keys_in_rework
 from daibiao.matters.models import Opinion
 from daibiao.places.models import Township

@@ -8,7 +8,7 @@ from datetime import date, timedelta
 from django.db.models import QuerySet
 
 from daibiao.matters.kinds import opinions
-from daibiao.matters.kinds.opinion_words import Result
+from daibiao.matters.kinds.opinion_choices import Result
 from daibiao.matters.kinds.opinions import Opinion
 from daibiao.places.models import Township
 from daibiao.registers.due import (

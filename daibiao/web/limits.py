@@ -12,7 +12,7 @@ from daibiao.exchange.background.jobs import MAX_FILE_BYTES, MAX_FILES, MAX_UPLO
 from daibiao.files.pictures import MOST_BY_A_CAMERA, MOST_PIXELS
 from daibiao.files.rules import LARGEST, MOST_IN_A_ROW
 from daibiao.lib.markdown import table
-from daibiao.lib.sheets.sniff import MAX_COLUMNS
+from daibiao.lib.sheets.detection import MAX_COLUMNS
 from daibiao.lib.sheets.zipped import MAX_CELLS
 from daibiao.messages.rules import MAX_ATTEMPTS, SMS_LENGTH, SMS_SEGMENT_LENGTH
 from daibiao.people.rules import FAILURES, GUESSES, LOCKED, WRONG_CODES

@@ -8,11 +8,11 @@ from django.http import HttpRequest
 from daibiao.proofreading.facts import HouseStyle
 from daibiao.proofreading.run import find_debris
 from daibiao.prose.tidying.tidy import tidy_text
-from daibiao.reports.brought.bringing import UploadedReport
 from daibiao.reports.house_style import house_style
 from daibiao.reports.queries import period_of
 from daibiao.reports.renewing.cleaning import is_cut_out
 from daibiao.reports.starting import Start
+from daibiao.reports.uploads.reader import UploadedReport
 
 
 def tell_of_the_past(request: HttpRequest, start: Start, past: UploadedReport) -> None:

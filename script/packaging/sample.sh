@@ -31,7 +31,7 @@ expect_same_figures() {
 # first_day ADDRESS: in a browser, from the first page through an import to Word and PDF
 first_day() {
     local project=$PWD
-    (cd "$DAIBIAO_ALONE" && PYTHONPATH=$project "$project/.venv/bin/python" -m tests.strangers_day "$1" "$sample") || {
+    (cd "$DAIBIAO_ALONE" && PYTHONPATH=$project "$project/.venv/bin/python" -m tests.support.first_day_walk "$1" "$sample") || {
         cp "$DAIBIAO_ALONE/stuck.png" "${TMPDIR:-/tmp}/stuck.png" 2>/dev/null
         stop "第一天没有走完，停在 ${TMPDIR:-/tmp}/stuck.png。(The first day was not finished.)"
     }

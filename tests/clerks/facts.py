@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import Any
 
 from daibiao.lib.sheets import Sheet, read
-from tests.shared_samples import shared
+from tests.support.shared_samples import shared
 
 
 @dataclass(slots=True)

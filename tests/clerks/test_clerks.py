@@ -7,10 +7,10 @@ from pathlib import Path
 import pytest
 
 from daibiao.exchange.importing.running import walk
-from tests import towns, truth
 from tests.clerks.hand import Hand
 from tests.clerks.hands import HANDS
 from tests.clerks.writing import write
+from tests.support import towns, truth
 
 BY_NAME = {hand.name: hand for hand in HANDS}
 LATER = pytest.mark.nightly

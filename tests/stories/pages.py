@@ -24,8 +24,11 @@ from daibiao.reports.models import Publication
 from daibiao.reports.signing.editions import frozen_figures_of
 from daibiao.rollup.models import Receipt
 from daibiao.slips.models import Slip
-from tests.desk import book, opinions
-from tests.examples import (
+from tests.permissions.elections import a_recall, a_small_election, one_elected
+from tests.permissions.meetings import a_meeting, a_report_heard, an_inspection
+from tests.stories.unwalked import BY_POST, NO_PAGE
+from tests.support.desk import book, opinions
+from tests.support.url_examples import (
     a_channel,
     a_county_table,
     a_group,
@@ -34,9 +37,6 @@ from tests.examples import (
     an_edition,
     an_objection,
 )
-from tests.stories.unwalked import BY_POST, NO_PAGE
-from tests.who_elections import a_recall, a_small_election, one_elected
-from tests.who_meetings import a_meeting, a_report_heard, an_inspection
 
 # states that a list of addresses does not know
 MORE = (

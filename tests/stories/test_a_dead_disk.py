@@ -17,8 +17,8 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.begun import told_office
 from tests.stories.conftest import Desk
+from tests.support.data_folders import told_office
 from tests.test_commands import PROGRAM, TIMEOUT, Installation
 
 FIGURES = ("figures", "--town", "qingshan", "--year", "2026")

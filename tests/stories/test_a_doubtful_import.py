@@ -10,8 +10,8 @@ from playwright.sync_api import expect
 from pytest_django import Settings
 
 from daibiao.places.models import Township, Village
-from tests.desk import opinions
 from tests.stories.conftest import Desk
+from tests.support.desk import opinions
 
 
 def doubtful(folder: Path) -> Path:

@@ -13,8 +13,8 @@ from daibiao.figures.count import count
 from daibiao.lib.periods import Period
 from daibiao.people.models import Role
 from daibiao.places.models import Township
-from tests.desk import OPINIONS, book
 from tests.stories.conftest import Desk
+from tests.support.desk import OPINIONS, book
 
 ROSTER = ("姓名", "性别", "所在村", "任职时间")
 DEPUTIES = (("王春生", "男", "柳湾村", "2021.12.8"), ("李二梅", "女", "上堡村", "2021.12.8"))

@@ -10,8 +10,8 @@ from pytest_django import Settings
 
 from daibiao.matters.models import Opinion
 from daibiao.places.models import Village
-from tests.desk import book
 from tests.stories.conftest import Desk
+from tests.support.desk import book
 
 HEADING = ("日期", "反映人", "所在村", "反映内容", "办理结果", "丙栏")
 

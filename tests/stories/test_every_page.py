@@ -12,10 +12,10 @@ from pytest_django.live_server_helper import LiveServer
 
 from daibiao.people.models import User
 from daibiao.places.models import Township
-from tests.html import complaints
 from tests.stories import looks
 from tests.stories.conftest import Desk
 from tests.stories.pages import pages
+from tests.support.html import complaints
 
 FOR_THUMBS = ("/m/", "/d/", "/slip/", "/unit/", "/login/")
 REFUSED = {"/nix/": 404, "/registers/nix/": 404}

@@ -19,10 +19,10 @@ from daibiao.ops.entrance import Entrance, open_entrance
 from daibiao.ops.parser import Parser
 from daibiao.places.models import Township
 from daibiao.places.queries import period_of
-from tests.desk import book, opinions
-from tests.shared_samples import shared
 from tests.stories.conftest import Desk
-from tests.strangers_day import MOST_PRESSES, walk
+from tests.support.desk import book, opinions
+from tests.support.first_day_walk import MOST_PRESSES, walk
+from tests.support.shared_samples import shared
 
 ROSTER = ("姓名", "性别", "出生年月", "代表层级", "选区", "所在村", "当选时间")
 DEPUTIES = (

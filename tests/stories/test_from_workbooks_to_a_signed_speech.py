@@ -8,13 +8,13 @@ from playwright.sync_api import expect
 
 from daibiao.demo.builders import PASSWORD, an_account
 from daibiao.people.models import Role
-from daibiao.reports.drafts.stored import from_stored
+from daibiao.reports.drafts.serialization import from_stored
 from daibiao.reports.models import Edition
 from daibiao.reports.tests.word_files import edited_in_word
 from daibiao.supervision.models import Inspection
-from tests import towns, truth
 from tests.stories.conftest import Desk
 from tests.stories.report_sheet import decide, saved, sheet, type_after
+from tests.support import towns, truth
 
 OUTCOME = "供水管网已在入冬前完成改造"
 OWN_WORDS = "这是代表们一步步走出来的。"

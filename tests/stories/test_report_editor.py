@@ -6,7 +6,7 @@ from pathlib import Path
 
 from playwright.sync_api import expect
 
-from daibiao.reports.drafts.stored import for_page
+from daibiao.reports.drafts.serialization import for_page
 from daibiao.reports.models import Report
 from daibiao.reports.queries import draft_of_report
 from daibiao.reports.tests.drafting import LAST_YEARS_SPEECH

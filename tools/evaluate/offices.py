@@ -35,9 +35,9 @@ def main() -> None:
 
 
 def measure(town: str, *, show: bool) -> None:
-    from bench.house import FOLDER  # noqa: PLC0415 - sets Django up
+    from tests.support.standalone import FOLDER  # noqa: PLC0415 - sets Django up
     from daibiao.ops.tables import make_tables  # noqa: PLC0415
-    from tests import towns, truth  # noqa: PLC0415
+    from tests.support import towns, truth  # noqa: PLC0415
 
     make_tables()
     here = truth.made(town)
@@ -93,7 +93,7 @@ def _questions(verdict) -> Counter[str]:  # type: ignore[no-untyped-def]
 
 def _is_waited_for(town: str, code: str, waits: set[tuple[str, str, int | None]]) -> bool:
     """Whether a row or a sheet behind the figure waits."""
-    from tests import truth  # noqa: PLC0415
+    from tests.support import truth  # noqa: PLC0415
 
     if not (truth.folder(town) / "rows.json").exists():
         return False  # its truth does not say which rows those are

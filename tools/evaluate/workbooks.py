@@ -27,7 +27,7 @@ def main() -> None:
     parser.add_argument("files", nargs="*", metavar="FILE", help="beginnings of names")
     parser.add_argument("--show", action="store_true")
     args = parser.parse_args()
-    from bench.house import FOLDER  # noqa: PLC0415 - sets Django up
+    from tests.support.standalone import FOLDER  # noqa: PLC0415 - sets Django up
     from daibiao.ops.tables import make_tables  # noqa: PLC0415
 
     make_tables()

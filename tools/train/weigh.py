@@ -1,4 +1,4 @@
-"""Learns the weights of `daibiao/reports/weighing` from `tests/samples/reading/taught`.
+"""Learns the weights of `daibiao/reports/classifier` from `tests/samples/reading/taught`.
 
     just train
 
@@ -30,17 +30,22 @@ django.setup()
 
 from daibiao.prose.quantities.slots import find_slots
 from daibiao.reports.binding.bind import bind
-from daibiao.reports.weighing import odds, which
-from daibiao.reports.weighing import weights as stored
-from daibiao.reports.weighing.around import NO_FIGURE, NumberContext, number_contexts, rule_figure
-from daibiao.reports.weighing.whole import NGRAM_PREFIXES, ScopeFeatures
+from daibiao.reports.classifier import figure_features, odds
+from daibiao.reports.classifier import weights as stored
+from daibiao.reports.classifier.context import (
+    NO_FIGURE,
+    NumberContext,
+    number_contexts,
+    rule_figure,
+)
+from daibiao.reports.classifier.scope_features import NGRAM_PREFIXES, ScopeFeatures
 from tests.support.labelled import Label, Labelled, labelled_in
 
 TAUGHT = ROOT / "tests" / "samples" / "reading" / "taught"
 FILES = ("contrasts.txt", "papers.txt")
 HEADER = "# {what}, in hundredths. By tools/train/weigh.py from model-labelled texts.\n"
 FOLDS, STEPS, SHRINK, LEAST = 3, 40, 0.5, 0.04
-WIDE = which.REGISTER_FEATURES | {"v", "c"}  # so many that one sighting says nothing
+WIDE = figure_features.REGISTER_FEATURES | {"v", "c"}  # so many that one sighting says nothing
 Rows = dict[str, dict[str, float]]
 
 
@@ -83,7 +88,7 @@ def read(one: Labelled) -> Read:
 
 
 def meant_by(label: Label) -> set[str]:
-    return {code if which.is_base_figure(code) else NO_FIGURE for code in label.codes}
+    return {code if figure_features.is_base_figure(code) else NO_FIGURE for code in label.codes}
 
 
 def labelled_numbers() -> Iterator[tuple[NumberContext, Label]]:
@@ -98,9 +103,14 @@ def examples() -> Iterator[Example]:
         taken, before = {around.binding.figure for around in one.around}, ""
         for number, (around, label) in enumerate(zip(one.around, one.labels, strict=True)):
             if label:
-                likeness, unit = which.Likeness(around, before, taken), around.binding.slot.unit
-                codes = sorted({*likeness.suspected, *which.figures_for_unit(unit), *by_unit[unit]})
-                clues = which.extract_features(
+                likeness, unit = (
+                    figure_features.Likeness(around, before, taken),
+                    around.binding.slot.unit,
+                )
+                codes = sorted(
+                    {*likeness.suspected, *figure_features.figures_for_unit(unit), *by_unit[unit]}
+                )
+                clues = figure_features.extract_features(
                     around, before, odds.next_rule_figure(one.around, number)
                 )
                 alike = np.array([*map(likeness.of, codes)], np.float32)
@@ -113,26 +123,37 @@ def pairs_in(taught: Sequence[Example]) -> list[tuple[str, str]]:
     """A clue gets a weight only for the figures with which it was seen."""
     seen, pairs = Counter(clue for one in taught for clue in one.clues), Counter[tuple[str, str]]()
     for one in taught:
-        for code, book, name in map(which.keys_of, one.meant):
+        for code, book, name in map(figure_features.keys_of, one.meant):
             pairs.update((clue, book) for clue in one.clues)
             pairs.update(
-                (clue, code) for clue in one.clues if clue[0] not in which.REGISTER_FEATURES
+                (clue, code)
+                for clue in one.clues
+                if clue[0] not in figure_features.REGISTER_FEATURES
             )
-            pairs.update((clue, name) for clue in one.clues if clue[0] in which.SUFFIX_FEATURES)
+            pairs.update(
+                (clue, name) for clue in one.clues if clue[0] in figure_features.SUFFIX_FEATURES
+            )
     return sorted(p for p, n in pairs.items() if seen[p[0]] > 1 and (n > 1 or p[0][0] not in WIDE))
 
 
 def learn_which(without: int) -> Rows:
-    taught, count = [one for one in EXAMPLES if one.fold != without], len(which.LIKENESSES)
+    taught, count = (
+        [one for one in EXAMPLES if one.fold != without],
+        len(figure_features.LIKENESSES),
+    )
     pairs = pairs_in(taught)
     clues = {clue: at for at, clue in enumerate(dict.fromkeys(clue for clue, _ in pairs))}
-    names = sorted({key for one in taught for code in one.codes for key in which.keys_of(code)})
+    names = sorted(
+        {key for one in taught for code in one.codes for key in figure_features.keys_of(code)}
+    )
     keys = {key: at for at, key in enumerate(names)}
     where = tuple(np.array([(clues[clue], keys[key]) for clue, key in pairs]).T)
     columns = CountVectorizer(analyzer=list, vocabulary=clues, dtype=np.float32)
     seen = columns.transform(one.clues for one in taught)
     number = np.repeat(np.arange(len(taught)), [len(one.codes) for one in taught])
-    own = [[keys[key] for key in which.keys_of(code)] for one in taught for code in one.codes]
+    own = [
+        [keys[key] for key in figure_features.keys_of(code)] for one in taught for code in one.codes
+    ]
     cells = number[:, None] * len(keys) + np.array(own)
     alike = np.concatenate([one.likeness for one in taught]).astype(float)
     is_meant = np.array([code in one.meant for one in taught for code in one.codes])
@@ -161,7 +182,7 @@ def learn_which(without: int) -> Rows:
 
 def as_rows(pairs: Sequence[tuple[str, str]], alike: list[float], weights: list[float]) -> Rows:
     rows: Rows = defaultdict(dict)
-    rows[stored.LIKENESS] = dict(zip(which.LIKENESSES, alike, strict=True))
+    rows[stored.LIKENESS] = dict(zip(figure_features.LIKENESSES, alike, strict=True))
     for (clue, key), weight in zip(pairs, weights, strict=True):
         if abs(weight) >= LEAST:
             rows[clue][key] = weight

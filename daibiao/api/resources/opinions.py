@@ -15,7 +15,7 @@ from daibiao.api.asking import NO, Confirmed, words
 from daibiao.api.dates import SentDate, resolve_date
 from daibiao.api.models import Scope, Token
 from daibiao.lib.typed_dates import Timing
-from daibiao.matters.kinds.opinion_words import Channel, Topic
+from daibiao.matters.kinds.opinion_choices import Channel, Topic
 from daibiao.matters.models import Opinion
 from daibiao.registers.recording import record
 

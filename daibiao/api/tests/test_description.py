@@ -14,7 +14,7 @@ from django.utils import timezone
 from hypothesis import HealthCheck, given, settings
 
 from daibiao.api.actions import issue
-from daibiao.api.door import api
+from daibiao.api.app import api
 from daibiao.api.models import Scope
 from daibiao.demo.builders import a_county, a_township, some_opinions
 from daibiao.registers.author import Author

@@ -8,8 +8,8 @@ from daibiao.events.models import Attendance, Presence, Way
 from daibiao.lib.tidy import is_nothing
 from daibiao.lib.typed_dates import Timing
 from daibiao.registers.columns import ChoiceEvidence, Column, Kind
+from daibiao.registers.import_defaults import ImportDefault, ParsedLineView
 from daibiao.registers.register import Register, Stage
-from daibiao.registers.usual import ImportDefault, ParsedLineView
 
 
 def _excused(line: ParsedLineView) -> str | None:

@@ -9,9 +9,9 @@ from django.db.models import TextChoices
 
 from daibiao.places.models import Township
 from daibiao.registers.columns import Column, Kind
+from daibiao.registers.import_defaults import ImportDefault, ParsedLineView
 from daibiao.registers.register import Register
 from daibiao.registers.standing import Row
-from daibiao.registers.usual import ImportDefault, ParsedLineView
 
 
 class SupportKind(TextChoices):

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 import pytest
 from pytest_django import DjangoDbBlocker
 
-from tests.told import in_a_county
+from tests.support.databases import in_a_county
 
 
 @pytest.fixture(scope="module")

@@ -7,7 +7,7 @@ import pytest
 from django.db import connection, transaction
 
 from daibiao.demo.county import WishedCounty, tell
-from tests.told import demo_database
+from tests.support.databases import demo_database
 
 pytestmark = [pytest.mark.django_db, pytest.mark.only_on("sqlite")]
 ASK = (

@@ -22,7 +22,7 @@ from daibiao.documents.posters import write_poster
 from daibiao.documents.tests.conftest import Papers, Printed, program, run
 from daibiao.documents.tests.sample import NUMBER, SAMPLE
 from daibiao.documents.tests.test_posters import POSTER
-from tests.browser import BROWSER
+from tests.support.browser import BROWSER
 
 APPROVED = Path(__file__).parent / "approved"
 ACROSS = 210  # pixels: one a millimetre

@@ -11,11 +11,11 @@ from pypdf import PdfWriter
 
 from daibiao.documents import pdf
 from daibiao.documents.paper import Paper, line
-from daibiao.documents.past import describe_omissions
+from daibiao.documents.parsed_document import describe_omissions
 from daibiao.documents.reading import parse_document, read
 from daibiao.documents.reading_doc import find_converter
 from daibiao.documents.unreadable import Unreadable
-from tests.shared_samples import shared
+from tests.support.shared_samples import shared
 
 FOLDER = shared() / "documents"
 

@@ -12,7 +12,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from daibiao.documents.past import Inset, describe_omissions
+from daibiao.documents.parsed_document import Inset, describe_omissions
 from daibiao.documents.reading import parse_document, read
 from daibiao.documents.unreadable import Unreadable
 

@@ -41,7 +41,7 @@ from daibiao.people.queries import mandates_in_office
 from daibiao.places.local import Wanted, set_parameter
 from daibiao.places.models import District, Township
 from daibiao.registers.actions import save
-from daibiao.registers.searched import indexed_fields
+from daibiao.registers.search_schema import indexed_fields
 
 pytestmark = pytest.mark.django_db
 FIRST_SESSION = date(2027, 3, 1)

@@ -6,7 +6,7 @@ import pytest
 
 from daibiao.entries.chains import Recognised, recognise
 from daibiao.entries.known import Known
-from tests.desk import office
+from tests.support.desk import office
 
 pytestmark = pytest.mark.django_db
 

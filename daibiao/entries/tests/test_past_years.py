@@ -15,14 +15,14 @@ from daibiao.entries.tests.test_stepping import BEGUN, BY, TODAY, a_matter, a_st
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.count import Value, count
 from daibiao.lib.periods import Period
-from daibiao.matters.answering import rate_reply
-from daibiao.matters.handling import assign_units, extend
+from daibiao.matters.assignments import assign_units, extend
 from daibiao.matters.merging import merge
+from daibiao.matters.replies import rate_reply
 from daibiao.matters.steps import WORKFLOWS
 from daibiao.matters.steps.suggestions import SuggestionState
 from daibiao.places.models import Township
 from daibiao.registers.actions import save
-from tests import papers
+from tests.support import step_inputs
 
 YEAR = Period(date(2025, 1, 1), date(2025, 12, 31))
 NEXT_YEAR = date(2026, 1, 15)
@@ -75,21 +75,21 @@ def test_a_suggestion_that_goes_on_in_the_new_year_leaves_the_old_one(
     known: Known, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     for step in WORKFLOWS["suggestions"].steps:
-        for at in (at for at in step.after if at in papers.WAYS):
+        for at in (at for at in step.after if at in step_inputs.WAYS):
             with transaction.atomic(), monkeypatch.context() as clock:
                 entry = a_matter("suggestions", known)
-                for verb in papers.WAYS[at]:
+                for verb in step_inputs.WAYS[at]:
                     act(entry, verb, known, TODAY)
                 before = figures(known)
-                clock.setattr(papers, "TODAY", NEXT_YEAR)
+                clock.setattr(step_inputs, "TODAY", NEXT_YEAR)
                 act(entry, step.verb, known, NEXT_YEAR)
                 assert figures(known) == before, (at, step.verb)
                 transaction.set_rollback(True)
 
 
 def act(entry: BookRow, verb: str, known: Known, on: date) -> None:
-    if verb in papers.ACTS:
-        papers.ACTS[verb](entry.row)
+    if verb in step_inputs.ACTS:
+        step_inputs.ACTS[verb](entry.row)
         entry.row.refresh_from_db()
     else:
         go(entry, a_step("suggestions", verb), known, on=on)
@@ -119,7 +119,7 @@ def test_more_time_given_later_makes_no_late_reply_a_timely_one(known: Known) ->
     texts = BEGUN["suggestions"] | {"received_on": EARLY.isoformat()}
     form = SentForm(slug="suggestions", texts=texts, today=TODAY)
     paper = register_row(form=form, known=known, by=BY).row
-    assign_units(paper=paper, hands=papers.hands(paper), on=EARLY, by=BY)
+    assign_units(paper=paper, hands=step_inputs.hands(paper), on=EARLY, by=BY)
     before = figures(known)
     assert before["suggestions.overdue"] == 1
     extend(paper=paper, until=date(2025, 9, 1), on=NEXT_YEAR, by=BY)
@@ -129,11 +129,13 @@ def test_more_time_given_later_makes_no_late_reply_a_timely_one(known: Known) ->
 @pytest.mark.django_db
 def test_a_word_that_is_changed_twice_is_still_the_first_of_the_old_year(known: Known) -> None:
     entry = a_matter("suggestions", known)
-    for verb in papers.WAYS[SuggestionState.RATED]:
+    for verb in step_inputs.WAYS[SuggestionState.RATED]:
         act(entry, verb, known, TODAY)
     before = figures(known)
     assert before["suggestions.satisfied"] == 1
-    for month, marks in enumerate((papers.DISSATISFIED, papers.SATISFIED, papers.DISSATISFIED), 1):
+    for month, marks in enumerate(
+        (step_inputs.DISSATISFIED, step_inputs.SATISFIED, step_inputs.DISSATISFIED), 1
+    ):
         rate_reply(paper=entry.row, marks=marks, on=date(2026, month, 9), by=BY)
         entry.row.refresh_from_db()
         assert figures(known) == before, month

@@ -18,7 +18,7 @@ from daibiao.matters.steps import WORKFLOWS, step_of
 from daibiao.matters.steps.step import Step, StepGone
 from daibiao.matters.steps.suggestions import SuggestionState
 from daibiao.registers.author import Author, NotAllowed
-from tests.papers import ACTS, OF_AN_OPINION, WAYS
+from tests.support.step_inputs import ACTS, OF_AN_OPINION, WAYS
 
 pytestmark = pytest.mark.django_db
 TODAY = date(2025, 11, 20)

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 from typing import Any
 
-from daibiao.exchange.examining.alike import written_in
+from daibiao.exchange.examining.question_keys import written_in
 from daibiao.exchange.examining.verdicts import RowProblem, Verdict
 from daibiao.reading.lines import Severity
 

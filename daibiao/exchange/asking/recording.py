@@ -16,16 +16,16 @@ from django.db.models import ForeignKey, Model
 from daibiao.catalogue import BY_CODE
 from daibiao.exchange.asking.grouping import GroupedQuestion, GroupedQuestions
 from daibiao.exchange.drafting.drafts import Draft
-from daibiao.exchange.examining.alike import question_of, written_in
-from daibiao.exchange.examining.deciding import NO_VALUE
+from daibiao.exchange.examining.decisions import NO_VALUE
 from daibiao.exchange.examining.line import Examined
 from daibiao.exchange.examining.piece import Piece
+from daibiao.exchange.examining.question_keys import question_of, written_in
 from daibiao.exchange.examining.verdicts import RowProblem, RowState, SheetVerdict, Verdict
 from daibiao.exchange.importing.jobfiles import Reporter
 from daibiao.exchange.models import Did, ImportJob, JobQuestion, JobRow, JobSheet
 from daibiao.lib import dates
+from daibiao.reading.formatting import format_suggestion, labels_of
 from daibiao.reading.lines import Line, Problem, Severity
-from daibiao.reading.wording import format_suggestion, labels_of
 from daibiao.reading.years import to_calendar_date
 from daibiao.registers.columns import Kind
 

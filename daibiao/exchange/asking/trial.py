@@ -12,7 +12,7 @@ from django.core.exceptions import ValidationError
 from django.db import DatabaseError, transaction
 from django.db.models import Q, Value
 
-from daibiao.exchange.importing.judging import EvaluatedImport
+from daibiao.exchange.importing.evaluation import EvaluatedImport
 from daibiao.exchange.models import ImportBatch, ImportJob, JobRow, JobSheet
 from daibiao.exchange.storing.writing import Writer
 from daibiao.figures.catalogue import FIGURES

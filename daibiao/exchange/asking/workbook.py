@@ -10,7 +10,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path
 
 from daibiao.exchange.asking.grouping import GroupedQuestion, group_questions
-from daibiao.exchange.examining.deciding import Place, all_rows_place
+from daibiao.exchange.examining.decisions import Place, all_rows_place
 from daibiao.exchange.examining.verdicts import RowProblem, Verdict
 from daibiao.lib.refusal import Refused
 from daibiao.lib.sheets import read

@@ -10,7 +10,7 @@ from django.db import transaction
 from daibiao.catalogue import BY_CODE
 from daibiao.exchange.asking.workbook import SEVERITY_LABELS, build_question_workbook, with_choices
 from daibiao.exchange.background.jobs import save_answers
-from daibiao.exchange.examining.deciding import (
+from daibiao.exchange.examining.decisions import (
     WHOLE_ROW,
     DecisionKind,
     all_rows_place,

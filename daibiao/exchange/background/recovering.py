@@ -10,7 +10,7 @@ from django_tasks_db.models import DBTaskResult
 
 from daibiao.exchange import tasks
 from daibiao.exchange.background.jobs import enqueue
-from daibiao.exchange.importing import kept_books
+from daibiao.exchange.importing import retained_workbooks
 from daibiao.exchange.importing.interrupted import revert_interrupted
 from daibiao.exchange.importing.jobfiles import wants_to_stop
 from daibiao.exchange.kinds.jobs import OPEN, RUNNING, ImportJob, JobState
@@ -58,7 +58,7 @@ def sweep() -> int:
         ImportJob.objects.filter(pk=job.pk).update(state=JobState.CANCELLED, words=TOO_OLD)
         tasks.clear(job)
     revert_interrupted(Author.operator())
-    kept_books.sweep()
+    retained_workbooks.sweep()
     done = DBTaskResult.objects.filter(finished_at__lt=cutoff)
     done.delete()
     return len(old)

@@ -14,8 +14,8 @@ from daibiao.exchange.drafting.context import ImportContext
 from daibiao.exchange.editing.changes import PlanEditor
 from daibiao.exchange.explained.code_tables import expand_codes, may_define_codes
 from daibiao.exchange.importing import jobfiles
-from daibiao.exchange.importing.kept_books import digest_of
 from daibiao.exchange.importing.remembering import plans_for
+from daibiao.exchange.importing.retained_workbooks import digest_of
 from daibiao.exchange.importing.running import book_of, with_file_name
 from daibiao.exchange.importing.sources import content_of
 from daibiao.exchange.models import ImportJob, ImportSource, JobState

@@ -11,7 +11,7 @@ from collections.abc import Callable
 from daibiao.catalogue import BY_SLUG, REGISTERS
 from daibiao.exchange.builders import attendance, groups, households, places, plain, roster
 from daibiao.exchange.builders.common import ResolvedLine
-from daibiao.exchange.builders.happening import build_activities, build_event_rows
+from daibiao.exchange.builders.events import build_activities, build_event_rows
 from daibiao.exchange.drafting.context import ImportContext
 from daibiao.exchange.drafting.drafts import Draft
 

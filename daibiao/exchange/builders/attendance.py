@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from daibiao.events.models import Attendance, Presence
 from daibiao.exchange.builders.common import ResolvedLine, field_values
-from daibiao.exchange.builders.happening import attendance_event, has_no_day
+from daibiao.exchange.builders.events import attendance_event, has_no_day
 from daibiao.exchange.builders.roll_calls import (
     COUNT_FIELD_BY_PRESENCE,
     count_presence,

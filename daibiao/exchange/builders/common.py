@@ -20,7 +20,7 @@ from daibiao.exchange.merge.pairing import correction_key
 from daibiao.lib.surnames import sounds_like_a_name
 from daibiao.lib.when import Month
 from daibiao.reading.values import Convert, as_text, converter, first_of, same
-from daibiao.registers.right import derive
+from daibiao.registers.rule_validation import derive
 from daibiao.registers.standing import Standing
 
 # 选举王一为副主席，补选李二为副镇长 are two results

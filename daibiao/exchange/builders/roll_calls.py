@@ -19,8 +19,8 @@ from daibiao.exchange.drafting.context import ImportContext, load_sources
 from daibiao.exchange.drafting.drafts import Draft
 from daibiao.exchange.layouts.matrix import FROM_MATRIX
 from daibiao.exchange.models import ImportedRow
-from daibiao.reading.choosing import match_choice_codes
-from daibiao.reading.known.happenings import are_similar_titles, is_congress
+from daibiao.reading.choice_matching import match_choice_codes
+from daibiao.reading.known.events import are_similar_titles, is_congress
 from daibiao.registers.standing import Standing
 
 COUNT_FIELD_BY_PRESENCE = {Presence.PRESENT: "present", Presence.ABSENT: "absent"}

@@ -11,7 +11,7 @@ from daibiao.exchange.drafting.drafts import Draft
 from daibiao.lib.when import Month
 from daibiao.people.kinds.mandates import Level, Sex
 from daibiao.people.models import Mandate, MandateChange, Person
-from daibiao.reading.choosing import parse_congress_levels as levels_in
+from daibiao.reading.choice_matching import parse_congress_levels as levels_in
 from daibiao.reading.lines import INHERITED_FIELDS_FACT, Name, Page
 from daibiao.reading.values import first_of
 

@@ -9,10 +9,10 @@ from dataclasses import dataclass
 from typing import Any
 
 from daibiao.exchange.columns.rules import RuleSet
-from daibiao.reading.books import REMARK, SEQ, Field, RegisterSchema
 from daibiao.reading.headings import Heading
 from daibiao.reading.housekeeping import is_needless
 from daibiao.reading.lines import Line
+from daibiao.reading.schemas import REMARK, SEQ, Field, RegisterSchema
 
 CONTENT_WEIGHT = 0.4
 MONEY_FIELDS = ("income", "expense")

@@ -11,11 +11,9 @@ from daibiao.catalogue import BY_CODE
 from daibiao.exchange.columns.list_titles import ROLL_WITH_EVENT, add_title_values
 from daibiao.exchange.columns.match import Match
 from daibiao.exchange.tables.fitting import is_date
-from daibiao.exchange.tables.place import TableRegion
+from daibiao.exchange.tables.region import TableRegion
 from daibiao.exchange.tables.rowkinds import is_fill_in
 from daibiao.exchange.tables.same_headings import sibling_rows
-from daibiao.exchange.tables.sheet_names import fallback_name, state_from_tab
-from daibiao.exchange.tables.title_choices import parse_title_choices
 from daibiao.exchange.tables.title_dates import (
     date_from_tab,
     day_in,
@@ -24,7 +22,10 @@ from daibiao.exchange.tables.title_dates import (
 )
 from daibiao.exchange.tables.title_kinds import (
     exact_choice_in,
+    fallback_name,
     fuzzy_choice_in,
+    parse_title_choices,
+    state_from_tab,
     yes_no_in_section,
     yes_no_in_title,
 )
@@ -33,15 +34,15 @@ from daibiao.lib.names import read_name
 from daibiao.lib.surnames import may_be_a_name
 from daibiao.lib.tidy import squeezed
 from daibiao.reading import cells
-from daibiao.reading.books import Field
 from daibiao.reading.clauses import clauses_of
 from daibiao.reading.colloquial import formalize_heading
-from daibiao.reading.likeness import is_due
+from daibiao.reading.deadlines import find_reply_period
 from daibiao.reading.lines import WorkbookContext
+from daibiao.reading.schemas import Field
+from daibiao.reading.similarity import is_due
 from daibiao.reading.spelling import plain
 from daibiao.reading.subjects import registers_mentioned_in
 from daibiao.reading.synonyms import with_standard_synonyms
-from daibiao.reading.terms import find_reply_period
 from daibiao.registers.columns import Kind
 
 _SECTION = re.compile(r"[（(]?[一二三四五六七八九十]+[、)）.．]")

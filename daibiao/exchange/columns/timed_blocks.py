@@ -14,7 +14,7 @@ from daibiao.exchange.tables.times import text_after_period
 from daibiao.exchange.tables.title_dates import day_in
 from daibiao.lib import dates
 from daibiao.reading.cells import as_text
-from daibiao.reading.choosing import parse_yes_no
+from daibiao.reading.choice_matching import parse_yes_no
 from daibiao.reading.headings import Heading
 from daibiao.reading.spelling import plain
 

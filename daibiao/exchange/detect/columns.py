@@ -38,9 +38,9 @@ from daibiao.exchange.plan.model import (
 )
 from daibiao.exchange.tables.same_headings import sibling_rows
 from daibiao.lib.surnames import may_be_a_name
-from daibiao.reading.books import SEQ, RegisterSchema, schemas_by_code
 from daibiao.reading.headings import Heading
 from daibiao.reading.lines import WorkbookContext
+from daibiao.reading.schemas import SEQ, RegisterSchema, schemas_by_code
 from daibiao.reading.spelling import plain
 
 Blocks = Literal["none", "beside", "timed"]

@@ -10,8 +10,8 @@ from itertools import islice
 from daibiao.catalogue import BY_CODE
 from daibiao.exchange.execute.rewrites import PreparedSheet
 from daibiao.exchange.plan.model import TablePlan
-from daibiao.reading.books import register_schema
 from daibiao.reading.lines import Line, Name, Page
+from daibiao.reading.schemas import register_schema
 from daibiao.reading.spelling import plain
 from daibiao.reading.subjects import count_subjects, registers_named_by
 from daibiao.registers.columns import Kind

@@ -10,9 +10,9 @@ from daibiao.exchange.detect.scoring.matching import match_as
 from daibiao.exchange.splitting.logbook import ON_DUTY, OPINIONS, RECEPTIONS, VISITOR_COUNT_HEADING
 from daibiao.exchange.tables.fitting import sample_column
 from daibiao.lib import amounts
-from daibiao.reading.books import schemas_by_code
 from daibiao.reading.headings import Heading
 from daibiao.reading.hints import Hints
+from daibiao.reading.schemas import schemas_by_code
 from daibiao.reading.subjects import registers_named_by
 
 _DAY = "event__held_on"

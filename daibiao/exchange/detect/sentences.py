@@ -16,11 +16,11 @@ from daibiao.exchange.execute.shaping import Shaped, split_sentences
 from daibiao.exchange.plan.model import SentenceSplit
 from daibiao.exchange.reshaping.sentences import HOW_MANY, RESULT, WHETHER
 from daibiao.exchange.tables.headers import is_known
-from daibiao.reading.books import REMARK, RegisterSchema, fields_named
 from daibiao.reading.clauses import AnsweringClause, clauses_of
 from daibiao.reading.colloquial import is_colloquial
 from daibiao.reading.headings import Heading
 from daibiao.reading.hints import Hints
+from daibiao.reading.schemas import REMARK, RegisterSchema, fields_named
 from daibiao.reading.spelling import plain
 
 SAMPLE_ROWS = 150

@@ -8,7 +8,7 @@ from daibiao.exchange.detect.scoring.matching import Choice, choose
 from daibiao.exchange.detect.totals import TOTALS, is_summary_table
 from daibiao.exchange.tables.finding import find_headers
 from daibiao.exchange.tables.headers import read_header
-from daibiao.exchange.tables.place import TableRegion
+from daibiao.exchange.tables.region import TableRegion
 from daibiao.exchange.tables.titles import title_text
 from daibiao.exchange.tables.top import top_of
 from daibiao.lib.sheets import Sheet

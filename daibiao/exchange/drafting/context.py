@@ -21,7 +21,7 @@ from daibiao.people.kinds.mandates import Level
 from daibiao.people.models import Group, HandlingUnit, Mandate, Person
 from daibiao.places.models import Home, Township, Village
 from daibiao.places.queries import period_of
-from daibiao.reading.known.happenings import EventLookup
+from daibiao.reading.known.events import EventLookup
 from daibiao.reading.known.homes import Homes
 from daibiao.reading.known.people import People
 from daibiao.reading.known.spelling import plain

@@ -16,7 +16,7 @@ from daibiao.households.models import Household, IncomeSurvey, Pairing
 from daibiao.people.models import Group, GroupRole, HandlingUnit, Person
 from daibiao.places.models import Home
 from daibiao.reading.known.spelling import plain
-from daibiao.registers.listed import register_of
+from daibiao.registers.registry import register_of
 from daibiao.registers.standing import Standing
 
 # rows that other rows point at: found by looking them up, never by their values

@@ -32,10 +32,10 @@ from daibiao.exchange.plan.model import (
     PlanError,
     TablePlan,
 )
-from daibiao.reading.books import register_schema
+from daibiao.reading.formatting import format_suggestion, labels_of
 from daibiao.reading.lines import Line, RowKind, cell_name
+from daibiao.reading.schemas import register_schema
 from daibiao.reading.spelling import plain
-from daibiao.reading.wording import format_suggestion, labels_of
 from daibiao.registers.columns import Kind
 
 MAX_WORDS = 80

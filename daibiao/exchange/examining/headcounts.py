@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from daibiao.catalogue import BY_CODE, HAPPENINGS
-from daibiao.reading.known.happenings import are_similar_titles, is_congress
+from daibiao.reading.known.events import are_similar_titles, is_congress
 from daibiao.reading.lines import Line, Severity
 from daibiao.reading.values import as_text, first_of, last_of
 

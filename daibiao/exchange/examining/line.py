@@ -9,10 +9,10 @@ from daibiao.exchange.builders import build
 from daibiao.exchange.builders.common import ResolvedLine
 from daibiao.exchange.drafting.context import ImportContext
 from daibiao.exchange.drafting.drafts import Draft, Source
-from daibiao.exchange.examining.deciding import Decision, DecisionKind, Decisions, apply_decision
+from daibiao.exchange.examining.decisions import Decision, DecisionKind, Decisions, apply_decision
 from daibiao.exchange.examining.details import is_a_detail, move_to_remark
-from daibiao.exchange.examining.naming import BY_NAME
-from daibiao.exchange.examining.plain_lines import PlainLines
+from daibiao.exchange.examining.fast_path import PlainLines
+from daibiao.exchange.examining.people import BY_NAME
 from daibiao.exchange.examining.questions import Questions
 from daibiao.exchange.examining.resolving import resolve
 from daibiao.exchange.examining.verdicts import RowState

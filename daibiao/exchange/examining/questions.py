@@ -15,13 +15,13 @@ from daibiao.exchange.drafting.drafts import Source
 from daibiao.exchange.examining.headcounts import PRESENT_FIELD_BY_SLUG, HeadcountIndex
 from daibiao.exchange.merge.baseline import Baseline
 from daibiao.exchange.merge.similarity import Similarity, compare_text
+from daibiao.reading.formatting import format_suggestion
 from daibiao.reading.known.spelling import plain
 from daibiao.reading.lines import POSSIBLY_UNREAD_FACT, Line, Problem, RowKind, Severity
 from daibiao.reading.values import as_text
-from daibiao.reading.wording import format_suggestion
 from daibiao.registers.columns import Kind
 from daibiao.registers.register import Register
-from daibiao.registers.right import value_at
+from daibiao.registers.rule_validation import value_at
 from daibiao.registers.rules import Among, Check, Once, Rule
 from daibiao.registers.standing import Standing
 

@@ -12,7 +12,7 @@ from daibiao.exchange.drafting.context import ImportContext
 from daibiao.exchange.drafting.drafts import Source
 from daibiao.exchange.examining.facts import add_facts
 from daibiao.exchange.examining.lookup import REMARKS, Lookup
-from daibiao.exchange.examining.naming import find_person, find_persons
+from daibiao.exchange.examining.people import find_person, find_persons
 from daibiao.places.models import Home, Village
 from daibiao.reading.lines import Line, Problem, Severity
 from daibiao.reading.lines import Standing as LineStanding

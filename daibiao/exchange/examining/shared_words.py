@@ -10,9 +10,9 @@ from django.db import transaction
 from daibiao.audit.actions import Note, note
 from daibiao.exchange.models import CountyWord, ImportBatch
 from daibiao.places.models import County, Township
-from daibiao.reading.books import register_schema
+from daibiao.reading.formatting import format_suggestion
 from daibiao.reading.lines import Problem
-from daibiao.reading.wording import format_suggestion
+from daibiao.reading.schemas import register_schema
 from daibiao.registers.author import Author
 
 MARK = "word"

@@ -8,13 +8,13 @@ from enum import StrEnum
 from pathlib import PurePath
 from typing import Any
 
-from daibiao.exchange.examining.alike import question_of
+from daibiao.exchange.examining.question_keys import question_of
 from daibiao.exchange.merge.missing import Missing
 from daibiao.exchange.plan.model import UNWANTED, SheetPlan
 from daibiao.lib.sheets.model import GridLines
 from daibiao.reading.flaws import EMPTIED_FLAWS, TOTAL_DIFFERS
+from daibiao.reading.formatting import format_suggestion
 from daibiao.reading.lines import Problem, Severity, SheetOverview
-from daibiao.reading.wording import format_suggestion
 
 
 class RowState(StrEnum):

@@ -9,13 +9,13 @@ from typing import Any
 from daibiao.exchange.execute.shaping import Shaped
 from daibiao.exchange.layouts.body import Body
 from daibiao.exchange.plan.model import IGNORE, REMARK, USES, ColumnPlan, PlanError, TablePlan
-from daibiao.exchange.tables.place import TableRegion
+from daibiao.exchange.tables.region import TableRegion
 from daibiao.exchange.tables.title_dates import parse_date_text
-from daibiao.reading.books import SEQ, register_schema
 from daibiao.reading.cells import as_text, cell_parser_for
+from daibiao.reading.formatting import FLAGS, labels_of
 from daibiao.reading.lines import Line
+from daibiao.reading.schemas import SEQ, register_schema
 from daibiao.reading.spelling import plain
-from daibiao.reading.wording import FLAGS, labels_of
 from daibiao.registers.columns import Kind
 
 

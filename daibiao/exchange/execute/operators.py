@@ -11,7 +11,7 @@ from typing import Any, NamedTuple
 
 from daibiao.exchange.plan.model import PlanError, Step
 from daibiao.lib import amounts
-from daibiao.lib.sheets.sniff import MAX_COLUMNS
+from daibiao.lib.sheets.detection import MAX_COLUMNS
 from daibiao.lib.tidy import is_nothing
 from daibiao.reading.cells import as_text
 from daibiao.reading.headings import Heading

@@ -19,8 +19,8 @@ from daibiao.exchange.plan.model import CROSS, EXTRA, PlanError, RelatedPlan, Ta
 from daibiao.exchange.reshaping.date_parts import use_displayed_dates
 from daibiao.exchange.tables.titles import parse_title, title_kinds
 from daibiao.exchange.tables.top import top_of
-from daibiao.reading.books import schemas_by_code
 from daibiao.reading.lines import Page, RowKind
+from daibiao.reading.schemas import schemas_by_code
 
 
 class PageBuilder:

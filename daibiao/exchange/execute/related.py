@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from daibiao.exchange.columns.head_lists import ATTENDANCE as ATTENDANCE_BOOK
-from daibiao.exchange.columns.head_lists import headcount_page, is_absentee_list
+from daibiao.exchange.columns.headcounts import ATTENDANCE as ATTENDANCE_BOOK
+from daibiao.exchange.columns.headcounts import headcount_page, is_absentee_list
 from daibiao.exchange.columns.match import Match
 from daibiao.exchange.execute.pages import PageBuilder
 from daibiao.exchange.plan.model import RelatedPlan
@@ -22,7 +22,7 @@ from daibiao.exchange.splitting.selection import (
 from daibiao.exchange.splitting.signed_activities import with_activities
 from daibiao.exchange.splitting.splitters import apply_splitters
 from daibiao.exchange.splitting.visit_days import with_visits
-from daibiao.reading.known.happenings import is_congress
+from daibiao.reading.known.events import is_congress
 from daibiao.reading.lines import Line, Page
 from daibiao.reading.subjects import registers_named_by
 from daibiao.reading.values import as_text

@@ -18,7 +18,7 @@ from daibiao.exchange.tables.other_towns import filter_by_town
 from daibiao.exchange.tables.rowkinds import without_column_marks
 from daibiao.exchange.tables.stacked_labels import align_header, unstack_labels
 from daibiao.lib.sheets import Sheet
-from daibiao.lib.sheets.sniff import MAX_COLUMNS
+from daibiao.lib.sheets.detection import MAX_COLUMNS
 from daibiao.reading.lines import WorkbookContext
 
 REWRITE_LABELS = {

@@ -19,11 +19,11 @@ from daibiao.exchange.reshaping.sentences import split_clauses
 from daibiao.exchange.sheets.sideways import transpose
 from daibiao.exchange.tables.finding import infer_money_direction, split_blocks, with_dates_above
 from daibiao.exchange.tables.headers import Header, read_header
-from daibiao.exchange.tables.place import TableRegion
+from daibiao.exchange.tables.region import TableRegion
 from daibiao.exchange.tables.second_line import text_of
 from daibiao.exchange.tables.titles import title_text
 from daibiao.lib.sheets import Sheet
-from daibiao.lib.sheets.sniff import MAX_COLUMNS
+from daibiao.lib.sheets.detection import MAX_COLUMNS
 from daibiao.reading.headings import Heading
 from daibiao.reading.lines import RowKind, WorkbookContext
 from daibiao.reading.subjects import registers_mentioned_in, registers_named_by

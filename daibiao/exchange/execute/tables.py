@@ -12,16 +12,16 @@ from daibiao.exchange.execute.rewrites import PreparedSheet
 from daibiao.exchange.execute.shaping import Shaped, cut_range, shape
 from daibiao.exchange.layouts.form import Record
 from daibiao.exchange.plan.model import UNWANTED, PlanError, TablePlan
-from daibiao.exchange.sheets.by_the_month import read_monthly_counts
 from daibiao.exchange.sheets.chains import read_chain
 from daibiao.exchange.sheets.group_cards import read_group_cards
+from daibiao.exchange.sheets.monthly_counts import read_monthly_counts
 from daibiao.exchange.sheets.sideways import restore_addresses
 from daibiao.exchange.tables.stacked_labels import OriginalAddresses
 from daibiao.exchange.tables.titles import title_kinds
 from daibiao.exchange.tables.top import top_of
 from daibiao.lib.sheets import Sheet
-from daibiao.reading.books import schemas_by_code
 from daibiao.reading.lines import Line, Page, RowKind, UnreadColumn, cell_name
+from daibiao.reading.schemas import schemas_by_code
 
 FIXED_LAYOUTS: dict[str, Callable[[PreparedSheet], Iterable[Page]]] = {
     "cards": lambda s: read_group_cards(s.sheet, s.book),

@@ -8,8 +8,8 @@ from dataclasses import replace
 from typing import Any
 
 from daibiao.lib.sheets import Sheet
-from daibiao.reading.books import EQUIPMENT
 from daibiao.reading.cells import are_people
+from daibiao.reading.schemas import EQUIPMENT
 from daibiao.reading.spelling import plain
 
 TOP_ROWS = 8

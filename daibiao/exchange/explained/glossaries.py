@@ -10,9 +10,9 @@ from typing import Any
 
 from daibiao.lib.sheets import Sheet
 from daibiao.lib.tidy import squeezed
-from daibiao.reading.books import choice_words, schemas_by_code
-from daibiao.reading.choosing import parse_yes_no
+from daibiao.reading.choice_matching import parse_yes_no
 from daibiao.reading.colloquial import formalize_heading
+from daibiao.reading.schemas import choice_words, schemas_by_code
 from daibiao.reading.spelling import plain
 from daibiao.reading.words import plain_cell
 

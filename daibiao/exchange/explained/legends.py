@@ -11,7 +11,7 @@ from typing import Any, NamedTuple
 from daibiao.exchange.tables.headers import is_known
 from daibiao.lib.sheets import Sheet
 from daibiao.lib.tidy import squeezed
-from daibiao.reading.choosing import parse_yes_no
+from daibiao.reading.choice_matching import parse_yes_no
 from daibiao.reading.spelling import plain
 
 MAX_SIGN_LENGTH = 4

@@ -15,8 +15,8 @@ from typing import Any
 from django.db import transaction
 
 from daibiao.exchange.drafting.context import ImportContext
-from daibiao.exchange.importing.kept_books import BY_NAME, PackedFile, store_bytes, sweep
 from daibiao.exchange.importing.left_over import NotKept
+from daibiao.exchange.importing.retained_workbooks import BY_NAME, PackedFile, store_bytes, sweep
 from daibiao.exchange.importing.undoing import undo
 from daibiao.exchange.models import BookBytes, ImportBatch, SavedPlan
 from daibiao.exchange.plan.files import load_plans

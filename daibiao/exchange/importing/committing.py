@@ -13,11 +13,11 @@ from django_tasks_db.utils import is_locked_database_exception
 from daibiao.audit.queries import newest_entry
 from daibiao.exchange.examining.verdicts import Verdict
 from daibiao.exchange.importing.before_roster import retain_until_roster
-from daibiao.exchange.importing.judging import EvaluatedImport, ImportRequest
-from daibiao.exchange.importing.kept_books import record_waiting
+from daibiao.exchange.importing.evaluation import EvaluatedImport, ImportRequest
 from daibiao.exchange.importing.left_over import record_leftovers
-from daibiao.exchange.importing.opening import find_main_years, open_years
 from daibiao.exchange.importing.remembering import save_plans
+from daibiao.exchange.importing.report_years import find_main_years, open_years
+from daibiao.exchange.importing.retained_workbooks import record_waiting
 from daibiao.exchange.importing.sources import record_sources
 from daibiao.exchange.models import ImportBatch
 from daibiao.exchange.storing.writing import Writer

@@ -12,7 +12,7 @@ from dataclasses import replace
 from daibiao.catalogue import BY_CODE, BY_SLUG
 from daibiao.exchange.drafting.context import ImportContext
 from daibiao.exchange.drafting.drafts import Draft
-from daibiao.exchange.examining.deciding import Decisions
+from daibiao.exchange.examining.decisions import Decisions
 from daibiao.exchange.examining.headcounts import HeadcountIndex
 from daibiao.exchange.examining.line import Examiner
 from daibiao.exchange.examining.piece import Piece

@@ -12,7 +12,12 @@ from django.utils import timezone
 
 from daibiao.audit.actions import Note, note
 from daibiao.exchange.examining.verdicts import FileVerdict, RowState, Verdict
-from daibiao.exchange.importing.kept_books import PackedFile, RetainedWorkbook, store_bytes, sweep
+from daibiao.exchange.importing.retained_workbooks import (
+    PackedFile,
+    RetainedWorkbook,
+    store_bytes,
+    sweep,
+)
 from daibiao.exchange.kinds.left import OPEN, LeftBook
 from daibiao.exchange.models import BookBytes, ImportBatch, ImportSource
 from daibiao.lib.refusal import Refused

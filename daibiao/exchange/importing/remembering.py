@@ -17,8 +17,8 @@ from daibiao.exchange.models import CountyPlan, ImportBatch, KnownHeading, Known
 from daibiao.exchange.plan.files import load_plans
 from daibiao.exchange.plan.model import SheetPlan
 from daibiao.places.models import County, Township
-from daibiao.reading.books import register_schema
-from daibiao.reading.wording import labels_of
+from daibiao.reading.formatting import labels_of
+from daibiao.reading.schemas import register_schema
 from daibiao.registers.author import Author
 
 

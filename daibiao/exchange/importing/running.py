@@ -15,7 +15,7 @@ from daibiao.exchange.builders.roster import levels_listed
 from daibiao.exchange.builders.stages import detect_stages
 from daibiao.exchange.drafting.context import ImportContext
 from daibiao.exchange.drafting.drafts import Draft
-from daibiao.exchange.examining.deciding import Decisions
+from daibiao.exchange.examining.decisions import Decisions
 from daibiao.exchange.examining.facts import ROSTER_SLUG
 from daibiao.exchange.examining.headcounts import HEAD_COUNTS, HeadcountIndex
 from daibiao.exchange.examining.line import Examined, Examiner
@@ -40,9 +40,9 @@ from daibiao.exchange.examining.verdicts import (
 from daibiao.exchange.examining.waiting import MAY_WAIT, WaitingTracker
 from daibiao.exchange.explained.code_tables import may_define_codes
 from daibiao.exchange.importing.first_pass import find_pairings, settle_pairings
-from daibiao.exchange.importing.kept_books import RetainedWorkbook, digest_of
 from daibiao.exchange.importing.learning import hints_of
-from daibiao.exchange.importing.opening import sets_year
+from daibiao.exchange.importing.report_years import sets_year
+from daibiao.exchange.importing.retained_workbooks import RetainedWorkbook, digest_of
 from daibiao.exchange.importing.screening import screen
 from daibiao.exchange.importing.sources import Reread, find_rereads
 from daibiao.exchange.importing.withdrawing import Withdrawals
@@ -58,8 +58,8 @@ from daibiao.exchange.storing.store import Store
 from daibiao.homes.queries import furniture_of
 from daibiao.lib.sheets import NotAWorkbook, UnreadableFile, read
 from daibiao.lib.sheets.archives import is_archive
+from daibiao.reading.defaults import last_day
 from daibiao.reading.lines import RowKind, WorkbookContext
-from daibiao.reading.usual import last_day
 
 log = logging.getLogger(__name__)
 NOT_READ = "程序读这个文件时出了错，整个文件没有读入。请把各张表分开另存后再导入，并告诉管理员。"

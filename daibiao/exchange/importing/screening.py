@@ -18,7 +18,7 @@ from daibiao.exchange.detect.evidence import (
 )
 from daibiao.exchange.drafting.context import ImportContext
 from daibiao.exchange.drafting.drafts import Source
-from daibiao.exchange.examining.deciding import Decisions
+from daibiao.exchange.examining.decisions import Decisions
 from daibiao.exchange.examining.facts import ROSTER_SLUG
 from daibiao.exchange.examining.piece import Piece
 from daibiao.exchange.examining.verdicts import FileVerdict, RowProblem, SheetVerdict

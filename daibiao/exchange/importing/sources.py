@@ -10,8 +10,8 @@ from typing import Any
 from django.db.models import QuerySet
 
 from daibiao.exchange.examining.verdicts import FileVerdict, Verdict
-from daibiao.exchange.importing.kept_books import PackedFile, store_bytes, sweep
 from daibiao.exchange.importing.left_over import NotKept
+from daibiao.exchange.importing.retained_workbooks import PackedFile, store_bytes, sweep
 from daibiao.exchange.merge.pairing import Origin, SheetId
 from daibiao.exchange.merge.state import Merge
 from daibiao.exchange.models import BookBytes, ImportBatch, ImportedRow, ImportSource

@@ -13,7 +13,7 @@ from django.db.models import Max, Model
 from django.utils import timezone
 
 from daibiao.audit.queries import changed_since
-from daibiao.exchange.importing.kept_books import release_batch, written_later
+from daibiao.exchange.importing.retained_workbooks import release_batch, written_later
 from daibiao.exchange.models import Did, ImportBatch, ImportedRow
 from daibiao.lib.refusal import Refused
 from daibiao.registers.actions import StillUsed, delete, save

@@ -11,7 +11,7 @@ from django.db.models import Model
 
 from daibiao.catalogue import BY_CODE
 from daibiao.exchange.drafting.drafts import Source
-from daibiao.exchange.examining.deciding import Decisions
+from daibiao.exchange.examining.decisions import Decisions
 from daibiao.exchange.examining.line import Examined
 from daibiao.exchange.examining.verdicts import SheetVerdict
 from daibiao.exchange.importing.sources import Reread

@@ -11,13 +11,13 @@ from daibiao.exchange.columns.match import Match
 from daibiao.exchange.layouts.body import Body
 from daibiao.lib import dates
 from daibiao.reading import remarks
-from daibiao.reading.books import Field
-from daibiao.reading.choosing import match_choice_codes
+from daibiao.reading.choice_matching import match_choice_codes
 from daibiao.reading.headings import Heading
-from daibiao.reading.judging import Flaw
-from daibiao.reading.likeness import is_due
 from daibiao.reading.lines import Line
+from daibiao.reading.schemas import Field
+from daibiao.reading.similarity import is_due
 from daibiao.reading.spelling import plain
+from daibiao.reading.validation import Flaw
 from daibiao.reading.values import first_of
 from daibiao.reading.years import infer_following_year, to_date_or_month
 from daibiao.registers.columns import Kind

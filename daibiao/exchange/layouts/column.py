@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import dataclasses
+import itertools
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from functools import partial
@@ -11,16 +12,18 @@ from typing import Any
 from daibiao.catalogue import BY_CODE
 from daibiao.exchange.columns.match import Match
 from daibiao.exchange.layouts.body import Body
-from daibiao.exchange.layouts.grouped_dates import is_blank_within_groups
 from daibiao.exchange.layouts.legend import Legend
 from daibiao.exchange.layouts.notice import TableNotice
 from daibiao.exchange.layouts.word_context import with_column_context
 from daibiao.lib.sheets import ERRORS
-from daibiao.reading.books import Field
 from daibiao.reading.cells import CellParser, ParsedCell, cell_parser_for
 from daibiao.reading.headings import Heading
-from daibiao.reading.likeness import is_due
+from daibiao.reading.schemas import Field
+from daibiao.reading.similarity import is_due
 from daibiao.registers.columns import Kind
+
+MIN_BLANKS = 2
+_EMPTY = ("", None)
 
 MAX_WORDS = 10_000
 FieldValues = tuple[tuple[str, Any], ...]
@@ -32,6 +35,23 @@ _GROUPING_CHOICES = ("Kind", "Category", "Level", "Topic", "Channel", "Form", "S
 MIN_BLANKS_PER_GROUP = 2  # empty cells to a filled one; fewer are cells that somebody did not fill
 _AS_ABOVE = "“{}”只写在每组的第一行，下面空着的按同一组登记"
 _CARRIED = frozenset({Kind.VILLAGE, Kind.HOME, Kind.PERSON})
+
+
+def is_blank_within_groups(body: Body, index: int, groups: Iterable[int]) -> bool:
+    """Whether a cell is empty just where the line above is of the same group.
+
+    Single empty cells prove nothing: a board that does not hang yet has no day either.
+    """
+    column = body.column(index)
+    if not column or column[0] in _EMPTY or column.count("") + column.count(None) < MIN_BLANKS:
+        return False
+    empty = [cell in _EMPTY for cell in column]
+    for group in groups:
+        names = body.column(group)
+        continues_group = [False, *(a == b or b in _EMPTY for a, b in itertools.pairwise(names))]
+        if continues_group == empty and continues_group.count(False) >= MIN_BLANKS:
+            return True
+    return False
 
 
 @dataclass(slots=True)

@@ -9,9 +9,9 @@ from daibiao.exchange.columns.match import Match
 from daibiao.lib import dates
 from daibiao.lib.sheets import Sheet
 from daibiao.reading import remarks
-from daibiao.reading.books import Field
-from daibiao.reading.choosing import is_interim_state, match_choice_codes, preferred_label
+from daibiao.reading.choice_matching import is_interim_state, match_choice_codes, preferred_label
 from daibiao.reading.lines import Line
+from daibiao.reading.schemas import Field
 from daibiao.reading.spelling import plain
 from daibiao.reading.years import to_date_or_month
 from daibiao.registers.columns import Kind

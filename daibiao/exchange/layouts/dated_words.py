@@ -11,9 +11,9 @@ from daibiao.exchange.columns.match import Match
 from daibiao.exchange.layouts.body import Body
 from daibiao.lib import dates
 from daibiao.reading import cells
-from daibiao.reading.choosing import match_choice_codes
-from daibiao.reading.judging import Flaw
+from daibiao.reading.choice_matching import match_choice_codes
 from daibiao.reading.lines import Line
+from daibiao.reading.validation import Flaw
 from daibiao.reading.years import to_date_or_month
 from daibiao.registers.columns import Kind
 

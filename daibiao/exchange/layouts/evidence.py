@@ -25,9 +25,9 @@ from daibiao.exchange.layouts.unmapped_columns import (
     was_not_opened,
 )
 from daibiao.reading import remarks
+from daibiao.reading.evidence import NO_EVIDENCE, Evidence, comments_of, remarks_in_date_cells
 from daibiao.reading.lines import Line
 from daibiao.reading.remarks import Remark
-from daibiao.reading.witness import NO_EVIDENCE, Evidence, comments_of, remarks_in_date_cells
 
 NAME_AND_REASON_CELLS = 2  # values
 STATES = ("state", "outcome", "result", "fate")

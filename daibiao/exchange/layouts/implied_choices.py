@@ -10,11 +10,11 @@ from daibiao.catalogue import BY_CODE
 from daibiao.exchange.columns.match import Match
 from daibiao.exchange.layouts.narratives import OWN_WORDS
 from daibiao.lib.tidy import squeezed
-from daibiao.reading.books import Field, choice_words
-from daibiao.reading.choosing import match_choice_codes, names_unit, preferred_label
+from daibiao.reading.choice_matching import match_choice_codes, names_unit, preferred_label
 from daibiao.reading.headings import Heading
-from daibiao.reading.judging import Flaw
 from daibiao.reading.lines import Line
+from daibiao.reading.schemas import Field, choice_words
+from daibiao.reading.validation import Flaw
 from daibiao.reading.words import plain_cell
 from daibiao.registers.columns import ChoiceEvidence, Kind
 

@@ -10,9 +10,9 @@ from daibiao.catalogue import BY_CODE
 from daibiao.exchange.columns.match import Match
 from daibiao.exchange.tables import outcomes
 from daibiao.lib import items
-from daibiao.reading.choosing import match_choice_codes, parse_yes_no
-from daibiao.reading.judging import Flaw
+from daibiao.reading.choice_matching import match_choice_codes, parse_yes_no
 from daibiao.reading.lines import Line
+from daibiao.reading.validation import Flaw
 from daibiao.registers.columns import Kind
 from daibiao.registers.rules import Among
 

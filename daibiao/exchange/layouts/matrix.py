@@ -19,11 +19,11 @@ from daibiao.lib import amounts, dates
 from daibiao.lib.names import read_name
 from daibiao.lib.tidy import is_nothing
 from daibiao.reading import cells, remarks
-from daibiao.reading.choosing import match_choice_codes, parse_yes_no
+from daibiao.reading.choice_matching import match_choice_codes, parse_yes_no
+from daibiao.reading.evidence import Evidence, comments_of
 from daibiao.reading.headings import Heading
-from daibiao.reading.judging import Flaw
 from daibiao.reading.lines import Line, cell_name
-from daibiao.reading.witness import Evidence, comments_of
+from daibiao.reading.validation import Flaw
 from daibiao.reading.years import to_date_or_month
 from daibiao.registers.columns import Kind
 from daibiao.registers.register import Register

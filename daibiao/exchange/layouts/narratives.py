@@ -14,11 +14,11 @@ from daibiao.lib import amounts, items
 from daibiao.lib.names import read_names
 from daibiao.lib.surnames import is_named_like_them
 from daibiao.lib.tidy import squeezed
-from daibiao.reading.books import Field
 from daibiao.reading.cells import are_people, counts_items
-from daibiao.reading.choosing import preferred_label
-from daibiao.reading.judging import Flaw
+from daibiao.reading.choice_matching import preferred_label
 from daibiao.reading.lines import Line
+from daibiao.reading.schemas import Field
+from daibiao.reading.validation import Flaw
 
 OWN_WORDS = "own_words"  # key of a line's facts: original text to keep in the remark
 _NOT_YET = re.compile(r"(?:还?没有?|未|冇|唔)(.{1,6})$")

@@ -7,8 +7,9 @@ import re
 from daibiao.catalogue import BY_CODE
 from daibiao.exchange.columns.match import Match
 from daibiao.exchange.layouts.body import Body
-from daibiao.lib.tidy import is_nothing
-from daibiao.reading.choosing import parse_yes_no
+from daibiao.lib.surnames import may_be_a_name
+from daibiao.lib.tidy import is_nothing, squeezed
+from daibiao.reading.choice_matching import parse_yes_no
 from daibiao.reading.lines import RowKind
 
 MAX_ANSWER_LENGTH = 8
@@ -24,6 +25,12 @@ _NOTHING_FOUND = re.compile(
     r"(?:新增|新的|任何|群众|代表)*(?:矛盾|纠纷|隐患|问题|意见|建议|来访|信访|事项|诉求|活动|培训|会议)*|零报告)。?"
 )
 _SUBJECTS = ("facts", "content", "problem", "title", "event__title")
+
+_NAME = "person__name"
+_AN_OFFICE = re.compile(
+    r".{2,}(?:办公室|[党政综]办|值班室|传达室|主席团|委员会|政府|党委|人大|[村居]委会?|派出所|卫生院|中心|服务站|服务厅)"
+    r"|.*(?:电话|热线|传真|邮箱|值班)"
+)
 
 
 def find_nil_returns(match: Match, body: Body) -> dict[int, RowKind]:
@@ -72,3 +79,14 @@ def _parse_yes(raw: object) -> bool | None:
     """Return whether a short answer is yes; None for an empty or long cell."""
     text = raw.strip() if isinstance(raw, str) else ""
     return parse_yes_no(text) is True if 0 < len(text) <= MAX_ANSWER_LENGTH else None
+
+
+def find_office_rows(match: Match, body: Body) -> dict[int, RowKind]:
+    """Return the rows of a list of people that name an office: 镇人大办公室."""
+    column = match.columns.get(_NAME, -1)
+    if column < 0 or match.matrix:
+        return {}
+    names = {at: squeezed(raw) for at, raw in body.cells(column) if isinstance(raw, str) and raw}
+    offices = [at for at, name in names.items() if _AN_OFFICE.fullmatch(name)]
+    people = sum(map(may_be_a_name, names.values()))
+    return dict.fromkeys(offices, RowKind.NOTE) if people > len(offices) else {}

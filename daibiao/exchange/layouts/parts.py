@@ -11,11 +11,11 @@ from typing import Any
 from daibiao.exchange.columns.match import Match
 from daibiao.exchange.layouts.body import Body
 from daibiao.lib import amounts
-from daibiao.reading.books import Field
-from daibiao.reading.choosing import match_choice_codes
+from daibiao.reading.choice_matching import match_choice_codes
 from daibiao.reading.headings import Heading, is_share
-from daibiao.reading.likeness import MIN_HEADING_SIMILARITY, fields_like, is_due
 from daibiao.reading.lines import Line
+from daibiao.reading.schemas import Field
+from daibiao.reading.similarity import MIN_HEADING_SIMILARITY, fields_like, is_due
 from daibiao.reading.spelling import plain
 from daibiao.registers.columns import Kind
 

@@ -11,9 +11,9 @@ from daibiao.exchange.layouts.body import Body
 from daibiao.exchange.tables import outcomes
 from daibiao.lib import dates
 from daibiao.lib.tidy import squeezed
-from daibiao.reading.choosing import is_interim_state, match_choice_codes, preferred_label
-from daibiao.reading.judging import Flaw
+from daibiao.reading.choice_matching import is_interim_state, match_choice_codes, preferred_label
 from daibiao.reading.lines import Line
+from daibiao.reading.validation import Flaw
 from daibiao.reading.values import as_text
 
 _DAY = re.compile(

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import datetime as dt
+import itertools
 import re
 from collections.abc import Sequence
 from operator import attrgetter
@@ -14,34 +15,37 @@ from daibiao.exchange.layouts.body import Body
 from daibiao.exchange.layouts.cancellations import CancellationRule, infer_cancellation
 from daibiao.exchange.layouts.clauses import ELSEWHERE, ClauseRule
 from daibiao.exchange.layouts.comments import CommentRule
-from daibiao.exchange.layouts.date_spans import merge_consecutive_days
 from daibiao.exchange.layouts.dated_words import DatedWordsRule
+from daibiao.exchange.layouts.derived_fields import (
+    MediatorRule,
+    MemberRoleRule,
+    PlaceInTitleRule,
+    SessionNumberRule,
+)
 from daibiao.exchange.layouts.endings import has_dated_outcomes
 from daibiao.exchange.layouts.implied_choices import ImpliedChoiceRule
 from daibiao.exchange.layouts.item_results import ItemResultsRule, ItemsDoneRule, SeveralNumbersRule
 from daibiao.exchange.layouts.ledger import is_opening
-from daibiao.exchange.layouts.mediators import MediatorRule
-from daibiao.exchange.layouts.member_roles import MemberRoleRule
 from daibiao.exchange.layouts.name_columns import columns_of_names
 from daibiao.exchange.layouts.narratives import NarrativeRule
 from daibiao.exchange.layouts.progress import ProgressRule
 from daibiao.exchange.layouts.row_years import RowYears
 from daibiao.exchange.layouts.second_state import SecondStateRule
-from daibiao.exchange.layouts.session_numbers import SessionNumberRule
-from daibiao.exchange.layouts.title_places import PlaceInTitleRule
 from daibiao.exchange.layouts.withdrawals import WithdrawalRule
-from daibiao.lib.when import Month
+from daibiao.lib.when import Month, Span
 from daibiao.reading import cells
-from daibiao.reading.books import UNSURE, Field, unsure_words
-from daibiao.reading.days import CONTINUED_FACT, TICKED, DateCellReader, is_historic_field
+from daibiao.reading.date_cells import CONTINUED_FACT, TICKED, DateCellReader, is_historic_field
 from daibiao.reading.headings import Heading
-from daibiao.reading.judging import Flaw
-from daibiao.reading.likeness import is_due
 from daibiao.reading.lines import NAME_COLUMNS_FACT, Line, Standing
 from daibiao.reading.remarks import Remark
+from daibiao.reading.schemas import UNSURE, Field, unsure_words
+from daibiao.reading.similarity import is_due
+from daibiao.reading.validation import Flaw
 from daibiao.reading.values import first_of
 from daibiao.reading.words import plain_cell
 from daibiao.registers.columns import ChoiceEvidence, Kind
+
+_RUNS_ON = re.compile(r"连[上续办开着]|接着[上办讲开]|为期|[两二三四五六七]天(?:一期|的?[班课])")
 
 # by register code: the state field, and what proves that a matter is finished
 _ENDS: dict[str, tuple[str, ChoiceEvidence]] = {
@@ -60,6 +64,16 @@ _FROM_LAST_YEAR = re.compile(
     r"(?:去年|上一?年度?)(?:结转|遗留|延续|转入|转来|未完|票决|定的|没[干做完])"
 )
 _YEAR = re.compile(r"((?:19|20)\d{2})年?")
+
+
+def merge_consecutive_days(days: tuple[Any, ...], row: Sequence[Any]) -> Span | tuple[Any, ...]:
+    """Return 3月27、28日 as a span if the row calls the event continuous; else the days."""
+    if not days or not all(isinstance(day, dt.date) for day in days):
+        return days
+    consecutive = all(b - a == dt.timedelta(1) for a, b in itertools.pairwise(days))
+    if consecutive and any(_RUNS_ON.search(cell) for cell in row if isinstance(cell, str)):
+        return Span(days[0], days[-1])
+    return days
 
 
 class RowRule(Protocol):

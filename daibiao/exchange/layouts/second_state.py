@@ -10,12 +10,12 @@ from daibiao.catalogue import BY_CODE
 from daibiao.exchange.columns.match import Match
 from daibiao.exchange.tables import outcomes
 from daibiao.lib.tidy import is_nothing, squeezed
-from daibiao.reading.books import choice_words
-from daibiao.reading.choosing import match_choice_codes
+from daibiao.reading.choice_matching import match_choice_codes
 from daibiao.reading.headings import Heading
-from daibiao.reading.judging import Flaw
-from daibiao.reading.likeness import is_due
 from daibiao.reading.lines import Line
+from daibiao.reading.schemas import choice_words
+from daibiao.reading.similarity import is_due
+from daibiao.reading.validation import Flaw
 from daibiao.reading.values import first_of
 from daibiao.registers.columns import Kind
 

@@ -8,10 +8,10 @@ from collections.abc import Collection, Sequence
 from daibiao.catalogue import BY_CODE
 from daibiao.exchange.columns.match import Match
 from daibiao.lib.surnames import is_named_like_them, may_be_a_name
-from daibiao.reading.books import Field
 from daibiao.reading.cells import are_people
-from daibiao.reading.choosing import match_choice_codes
+from daibiao.reading.choice_matching import match_choice_codes
 from daibiao.reading.guessing import guess_choice
+from daibiao.reading.schemas import Field
 from daibiao.registers.columns import Kind
 
 _A_PLACE = re.compile(r".+(?:[村庄屯沟湾寨坝坪堡岭塬峪洼滩营店组站家]|社区)")

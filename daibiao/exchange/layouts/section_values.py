@@ -18,8 +18,8 @@ from daibiao.lib.dates import Day
 from daibiao.lib.surnames import may_be_a_name
 from daibiao.lib.tidy import squeezed
 from daibiao.reading import cells
-from daibiao.reading.judging import Flaw
 from daibiao.reading.lines import RowKind, WorkbookContext
+from daibiao.reading.validation import Flaw
 from daibiao.reading.years import YearGuide, to_date_or_month
 from daibiao.registers.columns import Kind
 

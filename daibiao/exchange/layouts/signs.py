@@ -8,7 +8,7 @@ from typing import Any
 
 from daibiao.exchange.columns.match import Match
 from daibiao.exchange.layouts.body import Body
-from daibiao.reading.choosing import match_choice_codes
+from daibiao.reading.choice_matching import match_choice_codes
 from daibiao.reading.lines import Line, Name
 from daibiao.registers.columns import Kind
 

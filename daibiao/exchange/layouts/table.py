@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import dataclasses
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from functools import partial
 from typing import Any
@@ -13,6 +13,7 @@ from daibiao.exchange.columns.match import Match
 from daibiao.exchange.layouts.balance import BalanceCheck
 from daibiao.exchange.layouts.blank_answers import BlankAnswers
 from daibiao.exchange.layouts.body import Body
+from daibiao.exchange.layouts.chunk_reader import ChunkReader
 from daibiao.exchange.layouts.clauses import ELSEWHERE
 from daibiao.exchange.layouts.column import (
     Column,
@@ -21,35 +22,31 @@ from daibiao.exchange.layouts.column import (
     columns_of,
     mark_fill_down,
 )
+from daibiao.exchange.layouts.composite_columns import CompositeColumns, ask_signature
 from daibiao.exchange.layouts.continuations import ContinuationRule
 from daibiao.exchange.layouts.endings import is_ending_heading
 from daibiao.exchange.layouts.evidence import EvidenceCollector
-from daibiao.exchange.layouts.extras import CompositeColumns, ask_signature
 from daibiao.exchange.layouts.gaps import GapCheck
-from daibiao.exchange.layouts.ledger import LedgerRule
+from daibiao.exchange.layouts.ledger import LedgerRule, read_opening_balance
 from daibiao.exchange.layouts.legend import Legend
 from daibiao.exchange.layouts.narratives import OWN_WORDS
-from daibiao.exchange.layouts.nil_rows import find_empty_entries, find_nil_returns
+from daibiao.exchange.layouts.nil_rows import find_empty_entries, find_nil_returns, find_office_rows
 from daibiao.exchange.layouts.notice import TableNotice
-from daibiao.exchange.layouts.office_rows import find_office_rows
-from daibiao.exchange.layouts.opening_balance import read_opening_balance
 from daibiao.exchange.layouts.outliers import find_outliers
 from daibiao.exchange.layouts.receipts import SignatureCheck, find_signature_checks
 from daibiao.exchange.layouts.repeats import RepeatRule
 from daibiao.exchange.layouts.row_rules import RowRules
 from daibiao.exchange.layouts.same_rate import RateCheck
 from daibiao.exchange.layouts.section_values import SECTION_TITLES_LABEL, SectionValues
-from daibiao.exchange.layouts.stretch import ChunkReader
 from daibiao.exchange.layouts.tally import Tally, find_tallies
 from daibiao.exchange.layouts.totals import TotalCheck
-from daibiao.exchange.layouts.uncertain_cells import uncertain_cell_flaws
 from daibiao.exchange.layouts.unmapped_columns import UnmappedColumns, take_void_remarks
 from daibiao.exchange.layouts.unread_levels import flag_unread_levels
 from daibiao.exchange.tables.headers import Header
 from daibiao.lib.sheets import ERRORS, Sheet
-from daibiao.reading import cells, terms
-from daibiao.reading.days import DateCellReader
-from daibiao.reading.judging import Flaw, LineValidator
+from daibiao.reading import cells, deadlines
+from daibiao.reading.context_guessing import ContextGuesser
+from daibiao.reading.date_cells import DateCellReader
 from daibiao.reading.lines import (
     INHERITED_FIELDS_FACT,
     Line,
@@ -59,13 +56,20 @@ from daibiao.reading.lines import (
     WorkbookContext,
     cell_name,
 )
-from daibiao.reading.neighbours import ContextGuesser
 from daibiao.reading.spelling import plain
+from daibiao.reading.validation import Flaw, LineValidator
 from daibiao.registers.columns import Kind
 
 CHUNK_ROWS = 1000
 RETAINED_ROWS = 5000
 _HEAD_COUNTS = frozenset({"due", "present", "leave", "absent"})
+
+
+def uncertain_cell_flaws(sheet: Sheet, at: int, fields: Mapping[int, str]) -> Iterator[Flaw]:
+    """Yield flaws for uncomputed formulas and unclear photo cells in the mapped `fields`."""
+    for spots, code in (sheet.unsolved, "unsolved_formula"), (sheet.unclear, "unclear_picture"):
+        for column in (column for row, column in spots if row == at and column in fields):
+            yield Flaw(fields[column], code, cells.as_text(sheet.rows[at][column]))
 
 
 @dataclass
@@ -328,7 +332,7 @@ class Table:
         if section:
             self._apply_section(line, section)
             flaws += self.sections.flaws_of(section)
-        if self.defaults and (inherited := terms.resolve_defaults(self.defaults, line.values)):
+        if self.defaults and (inherited := deadlines.resolve_defaults(self.defaults, line.values)):
             line.values |= inherited
             line.facts[INHERITED_FIELDS_FACT] = (
                 *line.facts.get(INHERITED_FIELDS_FACT, ()),

@@ -10,11 +10,11 @@ from daibiao.exchange.layouts.body import Body
 from daibiao.lib import dates
 from daibiao.lib.tidy import is_nothing
 from daibiao.reading import cells
-from daibiao.reading.books import Field
-from daibiao.reading.choosing import match_choice_codes, parse_congress_levels, parse_yes_no
-from daibiao.reading.endings import OUTCOME_PROOFS
+from daibiao.reading.choice_matching import match_choice_codes, parse_congress_levels, parse_yes_no
 from daibiao.reading.headings import LEVEL_HEADING, Heading
 from daibiao.reading.lines import Line
+from daibiao.reading.outcomes import OUTCOME_PROOFS
+from daibiao.reading.schemas import Field
 from daibiao.reading.years import to_date_or_month
 from daibiao.registers.columns import Kind
 

@@ -11,12 +11,12 @@ from typing import Any
 from daibiao.exchange.layouts.body import Body
 from daibiao.lib.tidy import is_nothing
 from daibiao.reading import cells, remarks
-from daibiao.reading.choosing import parse_yes_no
+from daibiao.reading.choice_matching import parse_yes_no
 from daibiao.reading.headings import Heading, is_auxiliary_heading
 from daibiao.reading.housekeeping import is_needless
-from daibiao.reading.judging import Flaw
 from daibiao.reading.lines import Standing, UnreadColumn, cell_name
 from daibiao.reading.remarks import Remark
+from daibiao.reading.validation import Flaw
 
 MAX_COLUMNS = 60
 MAX_REASON_LENGTH = 24  # characters

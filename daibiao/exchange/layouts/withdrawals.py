@@ -13,8 +13,8 @@ from daibiao.exchange.layouts.second_state import FATE
 from daibiao.lib import dates
 from daibiao.lib.tidy import squeezed
 from daibiao.reading import remarks
-from daibiao.reading.judging import Flaw
 from daibiao.reading.lines import Line
+from daibiao.reading.validation import Flaw
 from daibiao.reading.years import to_date_or_month
 
 _BY_NO_DEPUTY = re.compile(

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Mapping
 from typing import Any
 
-from daibiao.reading.books import Field, choice_words
 from daibiao.reading.cells import CellParser, ParsedCell
-from daibiao.reading.choosing import match_choice_codes, preferred_label
+from daibiao.reading.choice_matching import match_choice_codes, preferred_label
+from daibiao.reading.schemas import Field, choice_words
 
 # (choices, word) → its meaning if another word of the column has the usual one
 _SECOND_MEANINGS = {("Topic", "卫生"): "environment"}

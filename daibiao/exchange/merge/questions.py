@@ -11,8 +11,8 @@ from django.db.models import ForeignKey, Model
 
 from daibiao.exchange.drafting.drafts import Source
 from daibiao.exchange.merge.similarity import key_columns
+from daibiao.reading.formatting import format_suggestion
 from daibiao.reading.lines import Problem, Severity
-from daibiao.reading.wording import format_suggestion
 
 SAME_RECORD = "是同一条，更正原记录"
 OTHER_RECORD = "是另一条，新增记录"

@@ -18,7 +18,7 @@ from daibiao.households.models import Household
 from daibiao.people.models import Group, Person
 from daibiao.places.models import Home
 from daibiao.reading.known.spelling import plain
-from daibiao.registers.listed import register_of
+from daibiao.registers.registry import register_of
 
 Values = Mapping[str, Any]  # by column name (Django's attname)
 BLANK = (None, "")

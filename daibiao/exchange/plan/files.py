@@ -22,8 +22,8 @@ from daibiao.exchange.plan.model import (
     SheetPlan,
     TablePlan,
 )
-from daibiao.lib.sheets.sniff import MAX_COLUMNS
-from daibiao.reading.books import register_schema
+from daibiao.lib.sheets.detection import MAX_COLUMNS
+from daibiao.reading.schemas import register_schema
 
 MAX_HEADER_SIZE = 5
 

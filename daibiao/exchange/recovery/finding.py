@@ -27,9 +27,9 @@ from daibiao.exchange.models import Did, ImportedRow
 from daibiao.exchange.recovery.timeline import Moment, Timeline, decode
 from daibiao.exchange.storing.store import township_path
 from daibiao.households.models import Household
-from daibiao.registers.listed import register_of
 from daibiao.registers.masking import mask_value
 from daibiao.registers.register import Register
+from daibiao.registers.registry import register_of
 
 SUMMARY_LENGTH = 40
 BY_EVENT_KIND = {register.happening: register for register in REGISTERS if register.happening}

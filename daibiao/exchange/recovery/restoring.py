@@ -24,7 +24,7 @@ from daibiao.exchange.recovery.timeline import START, Timeline, decode
 from daibiao.lib.refusal import Refused
 from daibiao.registers.actions import save, values_of
 from daibiao.registers.author import Author
-from daibiao.registers.listed import register_of
+from daibiao.registers.registry import register_of
 
 # Tables that refer to a record by `row` and this column instead of by a foreign key. Given by
 # label because some belong to higher layers.

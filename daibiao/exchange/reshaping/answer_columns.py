@@ -14,11 +14,11 @@ from daibiao.exchange.tables.fitting import is_date
 from daibiao.exchange.tables.headers import Header
 from daibiao.lib.sheets import Sheet
 from daibiao.lib.tidy import is_nothing
-from daibiao.reading.books import REMARK
 from daibiao.reading.cells import as_text
-from daibiao.reading.choosing import match_choice_codes, parse_yes_no
+from daibiao.reading.choice_matching import match_choice_codes, parse_yes_no
 from daibiao.reading.colloquial import formalize_heading
 from daibiao.reading.headings import Heading
+from daibiao.reading.schemas import REMARK
 from daibiao.reading.spelling import plain
 from daibiao.registers.columns import Kind
 

@@ -11,8 +11,8 @@ from daibiao.exchange.tables.headers import Header, is_known
 from daibiao.lib.names import read_names
 from daibiao.lib.sheets import Sheet
 from daibiao.lib.surnames import may_be_names
-from daibiao.reading.books import REMARK
 from daibiao.reading.headings import Heading, headings_in
+from daibiao.reading.schemas import REMARK
 from daibiao.reading.spelling import plain
 
 _SEPARATORS = ("\n", "，", ",", "；", ";", "/", "／", " ", "、", "＋", "+")

@@ -11,9 +11,9 @@ from typing import Any
 from daibiao.exchange.tables.headers import Header
 from daibiao.lib.sheets import Sheet
 from daibiao.lib.tidy import squeezed
-from daibiao.reading.books import register_schemas
-from daibiao.reading.choosing import match_choice_codes
+from daibiao.reading.choice_matching import match_choice_codes
 from daibiao.reading.headings import Heading
+from daibiao.reading.schemas import register_schemas
 from daibiao.registers.columns import Kind
 
 _PREFIX = re.compile(r"\s*([㐀-鿿]{2,8})\s*[:：]\s*(?=\S)")

@@ -10,9 +10,9 @@ from typing import Any
 from daibiao.exchange.tables.headers import Header
 from daibiao.lib.sheets import Sheet
 from daibiao.lib.tidy import is_nothing, squeezed
-from daibiao.reading.books import SEQ
-from daibiao.reading.choosing import match_choice_codes
+from daibiao.reading.choice_matching import match_choice_codes
 from daibiao.reading.headings import Heading
+from daibiao.reading.schemas import SEQ
 
 _DEFINITION = re.compile(
     r"(?<![A-Za-z\d])([A-Za-z甲乙丙丁戊①②③④⑤⑥]|\d(?![\d.年月日]))"

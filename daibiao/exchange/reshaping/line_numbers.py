@@ -8,7 +8,7 @@ from itertools import pairwise
 
 from daibiao.exchange.tables.headers import Header
 from daibiao.lib.sheets import Sheet
-from daibiao.reading.books import SEQ, fields_named
+from daibiao.reading.schemas import SEQ, fields_named
 
 _OF_TIME = re.compile(r"[年月日季周]")  # 月 over 1, 2, 3 beside 日
 _NUMBERED = frozenset({"number", "issue", "card_no", "voucher"})

@@ -13,7 +13,7 @@ from daibiao.exchange.tables.headers import Header
 from daibiao.lib import amounts, items
 from daibiao.lib.sheets import Sheet
 from daibiao.lib.tidy import squeezed
-from daibiao.reading.choosing import parse_yes_no
+from daibiao.reading.choice_matching import parse_yes_no
 from daibiao.reading.headings import Heading
 from daibiao.reading.spelling import plain
 

@@ -6,14 +6,15 @@ import re
 from collections import Counter
 from collections.abc import Sequence
 from dataclasses import replace
+from itertools import pairwise
 from typing import Any
 
 from daibiao.exchange.tables.headers import Header
 from daibiao.lib import amounts
 from daibiao.lib.sheets import Sheet
 from daibiao.money.kinds.funds import is_carried_over
-from daibiao.reading.books import Field, schemas_by_code
 from daibiao.reading.headings import Heading
+from daibiao.reading.schemas import Field, schemas_by_code
 from daibiao.reading.spelling import plain
 
 FUNDS = "G32"
@@ -32,6 +33,9 @@ SAMPLE_ROWS = 200
 MAX_WORD_LENGTH = 8
 MIN_MATCHING_SHARE = 0.9
 MAX_OTHER_WORD_SHARE = 0.1  # 上转 of the first line
+
+BALANCE_SAMPLE_ROWS = 200
+MIN_BALANCED_SHARE = 0.8
 
 
 def split_by_direction(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
@@ -113,3 +117,46 @@ def names_fund_field(name: str, heading: Heading) -> bool:
     """Whether the heading is a word for this field of an account book."""
     field: Field | None = schemas_by_code()[FUNDS].field(name)
     return field is not None and heading.spellings[-1] in field.words
+
+
+def split_by_sign(sheet: Sheet, header: Header, end: int) -> tuple[Sheet, Header]:
+    """Split +20000 and -1200 into income and expense columns, if the balance agrees."""
+    sums = [h for h in header.headings if SUM.match(h.spellings[-1])]
+    balances = (
+        [h for h in header.headings if names_fund_field("balance", h)] if len(sums) == 1 else []
+    )
+    start = header.row + header.height
+    if not balances or not _moves_balance(
+        sheet.rows[start : min(end, start + BALANCE_SAMPLE_ROWS)], sums[0], balances[0]
+    ):
+        return sheet, header
+    column, rows = sums[0].column, list(sheet.rows)
+    width = max([h.column + 1 for h in header.headings] + [len(row) for row in rows[start:end]])
+    for at in range(start, min(end, len(rows))):
+        row = [*rows[at], *[""] * (width + 2 - len(rows[at]))]
+        if row[column] not in ("", None):
+            value = _signed(row, column)
+            is_expense = value is not None and value < 0
+            row[width + is_expense] = row[column] if value is None else float(abs(value))
+            row[column], rows[at] = "", row
+    unit = f"（{sums[0].unit}）" if sums[0].unit else ""
+    new = (Heading(width, INCOME + unit), Heading(width + 1, EXPENSE + unit))
+    remaining = (h for h in header.headings if h is not sums[0])
+    moved = (*header.moved, (width, column), (width + 1, column))
+    return replace(sheet, rows=rows), replace(header, headings=(*remaining, *new), moved=moved)
+
+
+def _moves_balance(rows: Sequence[Sequence[Any]], sums: Heading, balance: Heading) -> bool:
+    """Whether the balance goes up and down by each sum as its sign says."""
+    read = ((_signed(row, sums.column), _signed(row, balance.column)) for row in rows)
+    pairs = [pair for pair in read if None not in pair]
+    steps = [now - before == change for (_, before), (change, now) in pairwise(pairs)]
+    return any(change < 0 for change, _ in pairs[1:]) and sum(steps) >= MIN_BALANCED_SHARE * len(
+        steps
+    )
+
+
+def _signed(row: Sequence[Any], column: int) -> Any:
+    cell = row[column] if column < len(row) else ""
+    amount = amounts.read(cell.lstrip("+＋") if isinstance(cell, str) else cell)
+    return None if amount.myriad else amount.value

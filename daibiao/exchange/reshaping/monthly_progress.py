@@ -11,7 +11,7 @@ from typing import Any
 from daibiao.catalogue import REGISTERS
 from daibiao.exchange.tables.headers import Header
 from daibiao.lib.sheets import Sheet
-from daibiao.reading.choosing import match_choice_codes
+from daibiao.reading.choice_matching import match_choice_codes
 from daibiao.reading.headings import Heading
 
 _MONTH = re.compile(r"(?:\d{4}年)?(\d{1,2})月份?")

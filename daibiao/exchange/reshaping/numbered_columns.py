@@ -14,7 +14,7 @@ from daibiao.lib.sheets import Sheet
 from daibiao.lib.surnames import may_be_a_name
 from daibiao.lib.tidy import is_nothing
 from daibiao.reading.cells import as_text
-from daibiao.reading.choosing import parse_yes_no
+from daibiao.reading.choice_matching import parse_yes_no
 from daibiao.reading.headings import Heading
 from daibiao.reading.spelling import plain
 

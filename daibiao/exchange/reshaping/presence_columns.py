@@ -8,7 +8,7 @@ from typing import Any
 
 from daibiao.exchange.tables.headers import Header
 from daibiao.lib.sheets import Sheet
-from daibiao.reading.choosing import parse_yes_no
+from daibiao.reading.choice_matching import parse_yes_no
 from daibiao.reading.spelling import plain
 
 _CAME = re.compile(r"是否已?(?:签到|出席|到会|参会|到场)")

@@ -9,7 +9,7 @@ from typing import Any
 
 from daibiao.exchange.tables.headers import Header
 from daibiao.lib.sheets import Sheet
-from daibiao.reading.choosing import parse_yes_no
+from daibiao.reading.choice_matching import parse_yes_no
 from daibiao.reading.headings import Heading
 from daibiao.reading.spelling import plain
 

@@ -13,10 +13,10 @@ from daibiao.exchange.splitting.generated_table import build_table
 from daibiao.exchange.splitting.logbook import LOG
 from daibiao.lib.chain import Says
 from daibiao.lib.sheets import Sheet
-from daibiao.reading.books import schemas_by_code
-from daibiao.reading.choosing import match_choice_codes as choose_word
-from daibiao.reading.known.happenings import is_congress
+from daibiao.reading.choice_matching import match_choice_codes as choose_word
+from daibiao.reading.known.events import is_congress
 from daibiao.reading.lines import Line, Page, RowKind, WorkbookContext, cell_name
+from daibiao.reading.schemas import schemas_by_code
 from daibiao.reading.subjects import registers_named_by
 
 ATTENDANCE = "G10"

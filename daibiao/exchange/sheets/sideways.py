@@ -17,9 +17,9 @@ from daibiao.lib.names import read_names
 from daibiao.lib.sheets import Sheet
 from daibiao.lib.surnames import may_be_a_name
 from daibiao.lib.tidy import squeezed
-from daibiao.reading.books import EQUIPMENT
 from daibiao.reading.hints import Hints
 from daibiao.reading.lines import Line, cell_name
+from daibiao.reading.schemas import EQUIPMENT
 from daibiao.reading.spelling import plain
 
 LABEL_AND_VALUE_CELLS = 2

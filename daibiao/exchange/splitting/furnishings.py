@@ -14,10 +14,10 @@ from daibiao.exchange.splitting.generated_table import build_table
 from daibiao.exchange.splitting.logbook import LOG
 from daibiao.lib import amounts
 from daibiao.lib.tidy import squeezed
-from daibiao.reading.books import EQUIPMENT
-from daibiao.reading.choosing import parse_yes_no, preferred_label
+from daibiao.reading.choice_matching import parse_yes_no, preferred_label
 from daibiao.reading.headings import Heading
 from daibiao.reading.lines import Line, Page, cell_name
+from daibiao.reading.schemas import EQUIPMENT
 from daibiao.reading.spelling import plain
 
 HOMES = "G04"

@@ -9,9 +9,9 @@ from daibiao.exchange.columns.match import Match
 from daibiao.exchange.layouts.table import Table
 from daibiao.exchange.tables.headers import Header
 from daibiao.lib.sheets import Sheet
-from daibiao.reading.books import schemas_by_code
 from daibiao.reading.headings import Heading
 from daibiao.reading.lines import WorkbookContext
+from daibiao.reading.schemas import schemas_by_code
 
 
 def build_table(

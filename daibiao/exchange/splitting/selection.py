@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from daibiao.lib.tidy import squeezed
-from daibiao.reading.known.happenings import is_congress, session_number
+from daibiao.reading.known.events import is_congress, session_number
 from daibiao.reading.lines import Line
 
 SESSIONS = "G08"

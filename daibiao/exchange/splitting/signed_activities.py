@@ -12,9 +12,9 @@ from daibiao.exchange.layouts.table import Table
 from daibiao.exchange.splitting.generated_table import build_table
 from daibiao.exchange.splitting.logbook import LOG
 from daibiao.lib.tidy import squeezed
-from daibiao.reading.choosing import match_choice_codes
+from daibiao.reading.choice_matching import match_choice_codes
 from daibiao.reading.headings import Heading
-from daibiao.reading.known.happenings import is_congress
+from daibiao.reading.known.events import is_congress
 from daibiao.reading.lines import Line, Page, cell_name
 from daibiao.reading.values import as_text
 

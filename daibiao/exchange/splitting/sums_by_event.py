@@ -12,7 +12,7 @@ from daibiao.exchange.layouts.table import Table
 from daibiao.exchange.tables.times import is_month
 from daibiao.lib import amounts, dates
 from daibiao.lib.tidy import squeezed
-from daibiao.reading.days import as_value
+from daibiao.reading.date_cells import as_value
 from daibiao.reading.headings import Heading
 from daibiao.reading.lines import Line, Page, Standing
 

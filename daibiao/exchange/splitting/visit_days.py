@@ -15,7 +15,7 @@ from daibiao.exchange.splitting.generated_table import build_table
 from daibiao.exchange.splitting.logbook import LOG
 from daibiao.lib.tidy import is_nothing
 from daibiao.reading.cells import as_text
-from daibiao.reading.choosing import match_choice_codes, parse_yes_no, preferred_label
+from daibiao.reading.choice_matching import match_choice_codes, parse_yes_no, preferred_label
 from daibiao.reading.headings import Heading
 from daibiao.reading.lines import ITEM_INDEX_FACT, Line, Page, WorkbookContext, cell_name
 

@@ -14,9 +14,9 @@ from daibiao.exchange.drafting.drafts import Draft, Source
 from daibiao.exchange.drafting.keys import LOOKED_UP, identity_of
 from daibiao.exchange.models import Did
 from daibiao.matters.models import Suggestion
-from daibiao.registers.belonging import foreign_keys_of
 from daibiao.registers.newrows import NewRows
-from daibiao.registers.right import derive
+from daibiao.registers.references import foreign_keys_of
+from daibiao.registers.rule_validation import derive
 
 # only users link a suggestion to an opinion
 NEVER_IMPORTED_LINKS = {(Suggestion, "opinion")}

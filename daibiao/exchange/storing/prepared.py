@@ -11,7 +11,7 @@ from dataclasses import dataclass, field
 
 from django.db.models import Model
 
-from daibiao.exchange.builders.afterwards import FINAL_BUILDERS
+from daibiao.exchange.builders.final_drafts import FINAL_BUILDERS
 from daibiao.exchange.drafting.context import ImportContext
 from daibiao.exchange.drafting.drafts import Draft, Source
 from daibiao.exchange.models import Did

@@ -26,11 +26,11 @@ from daibiao.exchange.merge.similarity import (
 )
 from daibiao.exchange.merge.state import Merge
 from daibiao.exchange.models import Did
-from daibiao.exchange.storing.belongings import diff_related
+from daibiao.exchange.storing.related_rows import diff_related
 from daibiao.places.models import District
-from daibiao.registers.checking import validate_row, validate_rows
-from daibiao.registers.listed import register_of
-from daibiao.registers.right import (
+from daibiao.registers.field_validation import validate_row, validate_rows
+from daibiao.registers.registry import register_of
+from daibiao.registers.rule_validation import (
     enforce_hard_rules,
     enforce_hard_rules_on_all,
     validate_list_counts,

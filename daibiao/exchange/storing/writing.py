@@ -13,11 +13,11 @@ from daibiao.exchange.drafting.context import ImportContext
 from daibiao.exchange.drafting.drafts import Draft, Source
 from daibiao.exchange.drafting.keys import LOOKED_UP
 from daibiao.exchange.models import Did, ImportBatch, ImportedRow
-from daibiao.exchange.storing.belongings import diff_related
 from daibiao.exchange.storing.packing import Packed
+from daibiao.exchange.storing.related_rows import diff_related
 from daibiao.registers.actions import delete, save, save_columns, save_new, values_of
 from daibiao.registers.author import Author
-from daibiao.registers.inserting import append, store
+from daibiao.registers.bulk_insert import append, store
 from daibiao.registers.newrows import NewRows
 from daibiao.registers.standing import Standing
 

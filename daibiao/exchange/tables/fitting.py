@@ -14,9 +14,9 @@ from daibiao.lib.names import read_name, read_names
 from daibiao.lib.sheets import ERRORS
 from daibiao.lib.surnames import may_be_a_name
 from daibiao.lib.tidy import is_ditto, is_nothing, squeezed
-from daibiao.reading.books import NO_CHOICE, Field, unsure_words
 from daibiao.reading.cells import accepts_words, are_people, as_text, cell_parser_for
-from daibiao.reading.choosing import match_choice_codes, parse_congress_levels, parse_yes_no
+from daibiao.reading.choice_matching import match_choice_codes, parse_congress_levels, parse_yes_no
+from daibiao.reading.schemas import NO_CHOICE, Field, unsure_words
 from daibiao.reading.words import plain_cell
 from daibiao.reading.yes_or_no import WAGE_FIELDS, are_opposites, is_payer
 from daibiao.registers.columns import Kind

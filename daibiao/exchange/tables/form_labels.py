@@ -8,7 +8,7 @@ from typing import Any
 
 from daibiao.exchange.tables.fitting import is_date
 from daibiao.exchange.tables.headers import Header, is_header, is_known
-from daibiao.reading.books import EQUIPMENT
+from daibiao.reading.schemas import EQUIPMENT
 from daibiao.reading.spelling import plain
 
 SAMPLE_ROWS = 5

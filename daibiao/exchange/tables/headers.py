@@ -18,7 +18,6 @@ from daibiao.exchange.tables.second_line import (
     text_of,
 )
 from daibiao.exchange.tables.times import is_month, non_period_headings
-from daibiao.reading.books import EQUIPMENT, SEQ, all_known_headings
 from daibiao.reading.colloquial import formalize_heading
 from daibiao.reading.headings import (
     Heading,
@@ -27,7 +26,8 @@ from daibiao.reading.headings import (
     find_synonym,
     headings_in,
 )
-from daibiao.reading.likeness import heading_skeleton, known_skeletons
+from daibiao.reading.schemas import EQUIPMENT, SEQ, all_known_headings
+from daibiao.reading.similarity import heading_skeleton, known_skeletons
 from daibiao.reading.spelling import plain
 
 Row = Sequence[Any]

@@ -10,8 +10,8 @@ from functools import cache, lru_cache
 
 from daibiao.catalogue import REGISTERS
 from daibiao.lib.tidy import is_nothing, squeezed
-from daibiao.reading.books import unsure_words
-from daibiao.reading.choosing import match_choice_codes
+from daibiao.reading.choice_matching import match_choice_codes
+from daibiao.reading.schemas import unsure_words
 from daibiao.reading.words import plain_cell
 
 _ON_THE_SPOT = re.compile(r"当场|当面|现场|群里|电话里|当时就?[答回说讲]")

@@ -13,9 +13,9 @@ from daibiao.lib.numerals import to_chinese
 from daibiao.lib.sheets import Sheet
 from daibiao.lib.surnames import may_be_a_name
 from daibiao.lib.tidy import squeezed
-from daibiao.reading.books import EXAMPLES
 from daibiao.reading.cells import EMPTY_MARKS
 from daibiao.reading.lines import RowKind
+from daibiao.reading.schemas import EXAMPLES
 from daibiao.reading.spelling import plain
 from daibiao.reading.words import plain_cell
 

@@ -15,10 +15,10 @@ from daibiao.lib.dates import Day
 from daibiao.lib.names import read_name
 from daibiao.lib.surnames import is_named_like_them
 from daibiao.lib.tidy import squeezed
-from daibiao.reading.books import RegisterSchema
 from daibiao.reading.cells import normalize_village_name
 from daibiao.reading.clauses import AnsweringClause, clauses_of
 from daibiao.reading.headings import Heading
+from daibiao.reading.schemas import RegisterSchema
 from daibiao.reading.years import to_date_or_month
 from daibiao.registers.columns import Kind
 

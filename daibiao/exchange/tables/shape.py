@@ -7,8 +7,8 @@ from collections.abc import Sequence
 from typing import Any
 
 from daibiao.exchange.tables.headers import Header, is_known, read_header, sounds_known
-from daibiao.reading.books import SEQ
 from daibiao.reading.hints import MAX_HINTED_HEADER_ROW
+from daibiao.reading.schemas import SEQ
 from daibiao.reading.spelling import plain
 
 Row = Sequence[Any]

@@ -8,7 +8,7 @@ from typing import Any
 from daibiao.lib import dates
 from daibiao.lib.dates import Day
 from daibiao.lib.tidy import squeezed
-from daibiao.reading.days import as_value
+from daibiao.reading.date_cells import as_value
 
 _RANGE = re.compile(r"[-—–~～至到]\s*\d{1,2}\s*月|季度|半年|截至|截止")
 _BY_THEN = re.compile(r"[底末]?(?:之|以)?前")  # 均于3月底前答复 is when something else was done

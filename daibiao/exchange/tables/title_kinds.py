@@ -7,10 +7,11 @@ from collections.abc import Container
 from typing import Any
 
 from daibiao.catalogue import BY_CODE
+from daibiao.exchange.tables import outcomes
 from daibiao.lib.tidy import squeezed
-from daibiao.reading.books import RegisterSchema, choice_words
-from daibiao.reading.choosing import match_choice_codes
+from daibiao.reading.choice_matching import match_choice_codes
 from daibiao.reading.guessing import guess_choice, rank_choices
+from daibiao.reading.schemas import RegisterSchema, choice_words
 from daibiao.reading.words import plain_cell
 from daibiao.registers.columns import Kind
 
@@ -36,6 +37,15 @@ _DENIED = re.compile(r"[未没不无]|落选")
 _ATTRIBUTE = r"(?:通过|确定|产生|出来)?的(?=[^，。；]{0,8}项目)"
 IN_SESSION = "in_session"
 MIN_LEAD_RATIO = 1.5
+
+_UNNAMED = re.compile(r"(?:[Ss]heet|工作表)\d*")
+MAX_AMBIGUOUS_LENGTH = 2  # characters; 整改 and 完成 may name the whole register
+
+_TITLE_CLAUSES = re.compile(r"[，,；;。：:（）()\s]+")
+_FOR_ALL_ROWS = re.compile(
+    r"(?:均|全部|全都|都|一律|皆)(?:已经?|为|是|系|属于?|表示|采[用取])?(.{2,12})$"
+)
+_NEGATION = re.compile(r"[未没不无非]")
 
 
 def exact_choice_in(kind: RegisterSchema, text: str, assigned: Container[str]) -> dict[str, Any]:
@@ -151,3 +161,44 @@ def is_raised_in_session(text: str) -> bool | None:
     if between or during:
         return None if between and during else during
     return True if _MEETING.search(text) else None
+
+
+def state_from_tab(kind: RegisterSchema, tab: str) -> dict[str, Any]:
+    """Return the state of all rows, if the tab is exactly a state word: 已办结."""
+    field = kind.field(BY_CODE[kind.code].state)
+    if field is None or field.choices not in outcomes.state_choices():
+        return {}
+    code = (
+        choice_words(field.choices).get(plain_cell(tab))
+        if len(tab) > MAX_AMBIGUOUS_LENGTH
+        else None
+    )
+    return {field.name: code} if code else {}
+
+
+def fallback_name(title: str, tab: str, file_name: str) -> str:
+    """Return the file name if the table has no title and a default tab name, else ""."""
+    return file_name if not title and _UNNAMED.fullmatch(tab) else ""
+
+
+def parse_title_choices(
+    kind: RegisterSchema, title: str, assigned: Container[str]
+) -> dict[str, Any]:
+    """Return the choices that a title makes for all rows: 代表均表示满意, 全部为入户.
+
+    A clause counts only if it fits exactly one unassigned field.
+    """
+    values: dict[str, Any] = {}
+    clauses = (_FOR_ALL_ROWS.search(squeezed(clause)) for clause in _TITLE_CLAUSES.split(title))
+    for clause in clauses:
+        if clause is None or _NEGATION.search(clause[0]):
+            continue
+        answers = {
+            field.name: codes[0]
+            for field in kind.fields
+            if field.kind is Kind.CHOICE and field.name not in assigned
+            if len(codes := match_choice_codes(field.choices, clause[1])) == 1
+        }
+        if len(answers) == 1:
+            values |= answers
+    return values

@@ -8,9 +8,9 @@ from typing import Any
 
 from daibiao.exchange.tables.rowkinds import is_fill_in
 from daibiao.lib.tidy import squeezed
-from daibiao.reading.books import RegisterSchema
-from daibiao.reading.choosing import parse_congress_levels
+from daibiao.reading.choice_matching import parse_congress_levels
 from daibiao.reading.lines import RowKind, WorkbookContext
+from daibiao.reading.schemas import RegisterSchema
 from daibiao.reading.spelling import plain
 from daibiao.registers.columns import Kind
 

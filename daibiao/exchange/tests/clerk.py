@@ -12,10 +12,10 @@ from django.db.models import Model
 from daibiao.exchange.actions import confirm, preview
 from daibiao.exchange.drafting.context import ImportContext
 from daibiao.exchange.editing.changes import PlanEditor
-from daibiao.exchange.examining.deciding import all_rows_place
+from daibiao.exchange.examining.decisions import all_rows_place
 from daibiao.exchange.examining.verdicts import RowProblem, Verdict
-from daibiao.exchange.importing.kept_books import digest_of
 from daibiao.exchange.importing.remembering import plans_for
+from daibiao.exchange.importing.retained_workbooks import digest_of
 from daibiao.exchange.importing.running import book_of, with_file_name
 from daibiao.exchange.pipeline import read_workbook
 from daibiao.exchange.plan.files import dump_plans, load_plans
@@ -24,7 +24,7 @@ from daibiao.exchange.plan.reuse import PlanLibrary
 from daibiao.lib.sheets import read
 from daibiao.places.models import Township
 from daibiao.registers.actions import save
-from tests import desk
+from tests.support import desk
 
 Change = Callable[[PlanEditor], None]
 

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from daibiao.exchange.tests.clerk import Clerk
-from tests import desk
+from tests.support import desk
 
 
 @pytest.fixture

@@ -20,7 +20,7 @@ from daibiao.matters.models import Opinion
 from daibiao.ops.checks.interrupted import problems
 from daibiao.places.models import Township
 from daibiao.registers.actions import save
-from tests import desk
+from tests.support import desk
 
 pytestmark = pytest.mark.django_db(transaction=True)
 ROWS = [

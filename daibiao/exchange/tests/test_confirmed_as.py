@@ -14,7 +14,7 @@ from daibiao.matters.kinds.opinions import Opinion
 from daibiao.people.models import Identity, Role, User
 from daibiao.people.queries import author_of, scope_of
 from daibiao.places.models import Township
-from tests import desk
+from tests.support import desk
 
 pytestmark = pytest.mark.django_db
 

@@ -20,7 +20,7 @@ from daibiao.lib.sheets import read
 from daibiao.lib.when import Month, Span
 from daibiao.reading.flaws import TOTAL_DIFFERS
 from daibiao.reading.lines import Line, Name, Page
-from tests.shared_samples import shared
+from tests.support.shared_samples import shared
 
 RESOLVED_LATER = re.compile(r"village|home")
 WORDS = {"yes": True, "no": False, "landtaking": "land_taking", "refused": "petition"}

@@ -13,7 +13,7 @@ from daibiao.exchange.recovery.finding import find_overwrites
 from daibiao.households.models import Visit
 from daibiao.matters.models import Opinion
 from daibiao.places.models import District, Township
-from tests import desk
+from tests.support import desk
 
 pytestmark = pytest.mark.django_db
 

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from daibiao.matters.models import Opinion
-from tests.desk import codes, imported, office, opinions
+from tests.support.desk import codes, imported, office, opinions
 
 pytestmark = pytest.mark.django_db
 ROWS = (

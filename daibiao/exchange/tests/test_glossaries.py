@@ -7,7 +7,7 @@ import datetime as dt
 from daibiao.exchange.explained.corners import fill_corner_heading
 from daibiao.exchange.explained.glossaries import expand_glossaries, parse_glossary
 from daibiao.exchange.pipeline import pages
-from daibiao.exchange.tests.test_own_ways import BOOK, read
+from daibiao.exchange.tests.test_informal_layouts import BOOK, read
 from daibiao.lib.sheets import Sheet, Workbook
 from daibiao.reading.lines import Line
 

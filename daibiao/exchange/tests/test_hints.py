@@ -13,7 +13,7 @@ from daibiao.places.models import Township
 from daibiao.reading.headings import Heading
 from daibiao.reading.hints import header_fingerprint
 from daibiao.registers.author import Author, NotAllowed
-from tests import desk
+from tests.support import desk
 
 pytestmark = pytest.mark.django_db
 STRANGE = ("啥时候", "哪家", "咋说的", "谁接的")

@@ -5,8 +5,8 @@ from __future__ import annotations
 from dataclasses import replace
 
 from daibiao.exchange.pipeline import sheet_pages
-from daibiao.exchange.tests.test_other_offices import values
-from daibiao.exchange.tests.test_own_ways import BOOK, read
+from daibiao.exchange.tests.test_informal_layouts import BOOK, read
+from daibiao.exchange.tests.test_unusual_tables import values
 from daibiao.lib.sheets import Sheet
 
 STANDARD = ("桌椅", "书柜", "电脑")

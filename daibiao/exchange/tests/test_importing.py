@@ -21,7 +21,7 @@ from daibiao.people.models import Group
 from daibiao.reading.lines import WorkbookContext
 from daibiao.registers.actions import save
 from daibiao.registers.author import Author, NotAllowed
-from tests import desk, towns
+from tests.support import desk, towns
 
 pytestmark = pytest.mark.django_db
 

@@ -21,7 +21,7 @@ from daibiao.people.models import Identity, Role, User
 from daibiao.people.queries import author_of
 from daibiao.places.models import Township
 from daibiao.registers.author import Author, NotAllowed
-from tests import desk
+from tests.support import desk
 
 pytestmark = pytest.mark.django_db
 GOOD = ("2025.3.4", "王春生", "孙一", "东坡村", "渠道淤堵，浇不上水", "镇级交办", "正在办理")

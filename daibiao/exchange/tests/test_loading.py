@@ -7,7 +7,7 @@ import pytest
 from daibiao.exchange.models import Did, ImportedRow
 from daibiao.exchange.storing.loading import load
 from daibiao.registers.author import Author
-from tests import towns, truth
+from tests.support import towns, truth
 
 # what these count stands in lines between the rows, which rows.json does not give
 BETWEEN_THE_ROWS = {

@@ -10,7 +10,7 @@ import pytest
 
 from daibiao.events.models import Event
 from daibiao.exchange.actions import preview, undo
-from daibiao.exchange.examining.deciding import all_rows_place
+from daibiao.exchange.examining.decisions import all_rows_place
 from daibiao.exchange.merge.questions import (
     KEEP_RECORD,
     OTHER_RECORD,
@@ -24,7 +24,7 @@ from daibiao.exchange.tests.clerk import Clerk, counts, questions
 from daibiao.matters.models import Opinion, Suggestion
 from daibiao.people.models import HandlingUnit, Mandate, Person
 from daibiao.registers.actions import delete
-from tests import desk
+from tests.support import desk
 
 HEAD = "日期,反映人,所在村,反映内容,办理单位,办理结果"
 ROWS = (

@@ -14,9 +14,9 @@ from daibiao.exchange.tables.finding import find_headers
 from daibiao.exchange.tables.headers import Header
 from daibiao.exchange.tests.samples import TOWNS, town
 from daibiao.lib.sheets import Sheet, read
-from daibiao.reading.books import Field
 from daibiao.reading.headings import Heading
-from tests.shared_samples import shared
+from daibiao.reading.schemas import Field
+from tests.support.shared_samples import shared
 
 
 def tables(folder: Path) -> list[tuple[Header, list[list[object]], Match]]:

@@ -6,7 +6,7 @@ import datetime as dt
 
 from daibiao.exchange.detect.unknown import LETTER
 from daibiao.exchange.pipeline import sheet_pages
-from daibiao.exchange.tests.test_own_ways import BOOK, read
+from daibiao.exchange.tests.test_informal_layouts import BOOK, read
 from daibiao.lib.sheets import Sheet
 from daibiao.reading.lines import Standing
 

@@ -10,12 +10,12 @@ from random import Random
 import pytest
 
 from daibiao.exchange.pipeline import pages
-from daibiao.exchange.tables.finding import first_headers
+from daibiao.exchange.tables.finding import find_headers
 from daibiao.lib.sheets import Sheet, Workbook, read
 from daibiao.lib.sheets.model import trim_rows
-from daibiao.reading.books import schemas_by_code
 from daibiao.reading.lines import Page, RowKind, WorkbookContext
-from tests import truth
+from daibiao.reading.schemas import schemas_by_code
+from tests.support import truth
 from tests.support.table_variants import VARIANTS, Rows, Table
 
 SAMPLE_ROWS = 24
@@ -39,7 +39,7 @@ def count_values(parsed: list[Page]) -> Counter[tuple[str, str, str]]:
 def sample_table(sheet: Sheet, book: WorkbookContext) -> Table | None:
     """Return the top of a sheet that starts with a single table, or None."""
     top = sheet.rows[:SAMPLE_ROWS]
-    headers = [] if sheet.hidden else first_headers(top)
+    headers = [] if sheet.hidden else find_headers(top)
     if len(headers) != 1:
         return None
     width = max(map(len, top))

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from tests import towns, truth
+from tests.support import towns, truth
 
 pytestmark = [pytest.mark.django_db, pytest.mark.only_on("sqlite")]
 LATER = pytest.mark.nightly

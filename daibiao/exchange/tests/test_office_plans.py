@@ -10,10 +10,10 @@ import pytest
 
 from daibiao.exchange.actions import ImportRequest, confirm, preview
 from daibiao.exchange.editing.changes import Frame
-from daibiao.exchange.examining.deciding import all_rows_place
+from daibiao.exchange.examining.decisions import all_rows_place
 from daibiao.exchange.plan.model import IGNORE, Edit, Step
 from daibiao.exchange.tests.clerk import edited_plans, questions
-from tests import desk, towns, truth
+from tests.support import desk, towns, truth
 
 pytestmark = [pytest.mark.django_db, pytest.mark.only_on("sqlite"), pytest.mark.nightly]
 MONTHS = [f"{month}月" for month in range(1, 13)]

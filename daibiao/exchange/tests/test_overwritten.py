@@ -31,7 +31,7 @@ from daibiao.people.models import Person
 from daibiao.places.models import Township
 from daibiao.registers.actions import save
 from daibiao.registers.author import Author, NotAllowed
-from tests import desk
+from tests.support import desk
 
 pytestmark = pytest.mark.django_db
 OTHER = "2025.12.8,马兰,东坡村,垃圾乱倒"

@@ -33,8 +33,8 @@ from daibiao.ops.commands import import_
 from daibiao.people.models import GroupRole, Person
 from daibiao.places.models import County, Township, Village
 from daibiao.reading.headings import Heading
-from tests import desk
-from tests.shared_samples import SAMPLES
+from tests.support import desk
+from tests.support.shared_samples import SAMPLES
 
 OPINIONS = (
     "日期,反映人,所在村,反映内容,办理结果",

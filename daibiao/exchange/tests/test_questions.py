@@ -10,16 +10,16 @@ import pytest
 from daibiao.exchange.actions import confirm
 from daibiao.exchange.asking.grouping import group_questions
 from daibiao.exchange.asking.workbook import HEADING, NotOurQuestions, read_answers, write_questions
-from daibiao.exchange.examining.deciding import all_rows_place, parse_reply
+from daibiao.exchange.examining.decisions import all_rows_place, parse_reply
 from daibiao.exchange.examining.verdicts import RowProblem
 from daibiao.lib.sheets import read
 from daibiao.matters.kinds.opinions import Opinion
 from daibiao.matters.kinds.suggestions import Suggestion
 from daibiao.money.kinds.subsidies import Subsidy
 from daibiao.people.models import Mandate, Person
+from daibiao.reading.formatting import labels_of
 from daibiao.reading.lines import Line, Problem, Severity, Standing
-from daibiao.reading.wording import labels_of
-from tests import desk
+from tests.support import desk
 
 pytestmark = pytest.mark.django_db
 

@@ -4,15 +4,15 @@ from __future__ import annotations
 
 import pytest
 
-from daibiao.exchange.asking.columns_asked import find_column_questions
+from daibiao.exchange.asking.column_questions import find_column_questions
 from daibiao.exchange.detect.scoring.matching import choose, match_as
 from daibiao.exchange.importing.learning import hints_of, learn
 from daibiao.exchange.kinds.jobs import JobSheet
 from daibiao.figures.unfilled import counted_by_figures
-from daibiao.reading.books import schemas_by_code
 from daibiao.reading.headings import Heading
 from daibiao.reading.hints import Hints, hint_key
-from tests import desk
+from daibiao.reading.schemas import schemas_by_code
+from tests.support import desk
 
 pytestmark = pytest.mark.django_db
 PLANS = ("户代表人", "村庄", "包户代表", "批准日", "备考")

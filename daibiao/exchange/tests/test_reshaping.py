@@ -6,7 +6,7 @@ from typing import Any
 
 from daibiao.exchange.pipeline import sheet_pages
 from daibiao.exchange.tests.samples import BOOK
-from daibiao.exchange.tests.test_other_offices import read
+from daibiao.exchange.tests.test_unusual_tables import read
 from daibiao.lib.sheets import Sheet
 from daibiao.reading.lines import Line
 

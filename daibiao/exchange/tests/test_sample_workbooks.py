@@ -6,7 +6,7 @@ import json
 
 import pytest
 
-from tests.shared_samples import SAMPLES
+from tests.support.shared_samples import SAMPLES
 from tools.evaluate.workbooks import imported, town, tried
 
 

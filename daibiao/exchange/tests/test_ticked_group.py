@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import Any
 
-from daibiao.exchange.tests.test_other_offices import values
-from daibiao.exchange.tests.test_own_ways import read
+from daibiao.exchange.tests.test_informal_layouts import read
+from daibiao.exchange.tests.test_unusual_tables import values
 from daibiao.reading.lines import Line
 
 

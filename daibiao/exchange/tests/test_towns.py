@@ -9,8 +9,8 @@ from daibiao.exchange.examining.verdicts import RowState
 from daibiao.exchange.models import KeptBook
 from daibiao.reading.lines import Severity
 from daibiao.registers.author import Author
-from tests import towns, truth
-from tests.towns import Imported
+from tests.support import towns, truth
+from tests.support.towns import Imported
 
 pytestmark = pytest.mark.django_db
 EVERY_TOWN = pytest.mark.parametrize("town", truth.TOWNS)

@@ -10,7 +10,7 @@ import pytest
 
 from daibiao.events.models import Event
 from daibiao.exchange.actions import confirm
-from daibiao.exchange.examining.alike import question_of
+from daibiao.exchange.examining.question_keys import question_of
 from daibiao.exchange.examining.shared_words import hand_down, meanings
 from daibiao.exchange.examining.verdicts import Verdict
 from daibiao.households.kinds.visits import Visit
@@ -19,7 +19,7 @@ from daibiao.places.models import County, ReportYear, Township
 from daibiao.plans.kinds.plan_items import PlanItem
 from daibiao.reading.lines import Problem, Severity
 from daibiao.registers.author import Author
-from tests import desk
+from tests.support import desk
 
 pytestmark = pytest.mark.django_db
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import datetime as dt
 
-from daibiao.exchange.tests.test_other_offices import YEAR, read, values
+from daibiao.exchange.tests.test_unusual_tables import YEAR, read, values
 from daibiao.lib.surnames import may_be_names
 from daibiao.reading import remarks
 from daibiao.reading.lines import Standing

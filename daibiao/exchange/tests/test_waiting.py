@@ -10,7 +10,7 @@ from django.utils import timezone
 
 from daibiao.exchange.actions import confirm, undo
 from daibiao.exchange.examining.verdicts import RowState
-from daibiao.exchange.importing.kept_books import REPLACED_RETENTION, digest_of, sweep
+from daibiao.exchange.importing.retained_workbooks import REPLACED_RETENTION, digest_of, sweep
 from daibiao.exchange.importing.undoing import LaterEdits
 from daibiao.exchange.models import BookBytes, ImportBatch, KeptBook
 from daibiao.matters.kinds.opinions import Opinion
@@ -18,7 +18,7 @@ from daibiao.matters.kinds.suggestions import Suggestion
 from daibiao.people.models import Person
 from daibiao.places.models import Township, Village
 from daibiao.registers.actions import save
-from tests import desk
+from tests.support import desk
 
 pytestmark = pytest.mark.django_db
 PAPERS = ("建议号", "领衔代表", "标题", "提出时间", "承办单位")

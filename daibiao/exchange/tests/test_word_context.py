@@ -8,10 +8,10 @@ from typing import Any
 import pytest
 
 from daibiao.exchange.tables import outcomes
-from daibiao.exchange.tests.test_own_ways import read
+from daibiao.exchange.tests.test_informal_layouts import read
 from daibiao.lib import amounts
 from daibiao.places.models import Home, HomeState
-from daibiao.reading.choosing import match_choice_codes
+from daibiao.reading.choice_matching import match_choice_codes
 from daibiao.reading.known.homes import Homes
 from daibiao.reading.lines import Line, Standing
 

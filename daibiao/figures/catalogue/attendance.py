@@ -7,11 +7,11 @@ from functools import partial
 from daibiao.activities.kinds.trainings import TrainingCategory
 from daibiao.congress.kinds.attendance import REGISTER
 from daibiao.events.models import ON_LEAVE, EventKind, Presence
+from daibiao.figures.conditions import When, has
 from daibiao.figures.cut_off import counted_until
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import distinct, total
 from daibiao.figures.source import register_source
-from daibiao.figures.when import When, has
 from daibiao.people.kinds.mandates import Party
 from daibiao.people.queries import still_in_office
 from daibiao.registers.standing import Standing

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from functools import partial
 
+from daibiao.figures.conditions import has
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.source import register_source
-from daibiao.figures.when import has
 from daibiao.matters.kinds.bills import REGISTER, BillKind
 
 bills = partial(Figure, source=register_source(REGISTER), kind=Kind.FLOW)

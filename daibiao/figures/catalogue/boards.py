@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from functools import partial
 
+from daibiao.figures.conditions import begun, inside, not_ended
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import distinct, total
 from daibiao.figures.source import register_source
-from daibiao.figures.when import begun, inside, not_ended
 from daibiao.homes.kinds.boards import REGISTER
 
 WALLS = register_source(REGISTER, day="put_up_on")

@@ -5,10 +5,10 @@ from __future__ import annotations
 from functools import partial
 
 from daibiao.activities.kinds.bulletins import REGISTER, BulletinGenre
+from daibiao.figures.conditions import has
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import distinct
 from daibiao.figures.source import register_source
-from daibiao.figures.when import has
 
 bulletins = partial(Figure, source=register_source(REGISTER), kind=Kind.FLOW)
 

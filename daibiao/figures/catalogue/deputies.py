@@ -6,11 +6,11 @@ from functools import partial
 
 from django.db.models import Exists, OuterRef
 
+from daibiao.figures.conditions import When, begun, exists, has, inside, not_ended
 from daibiao.figures.cut_off import counted_until
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import distinct
 from daibiao.figures.source import register_source
-from daibiao.figures.when import When, begun, exists, has, inside, not_ended
 from daibiao.lib.periods import Period
 from daibiao.people.kinds.mandates import (
     GRASSROOTS,

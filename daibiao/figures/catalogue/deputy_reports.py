@@ -7,11 +7,11 @@ from functools import partial
 from django.db.models import Exists, OuterRef
 
 from daibiao.congress.kinds.deputy_reports import REGISTER
+from daibiao.figures.conditions import exists
 from daibiao.figures.cut_off import counted_until
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import distinct, total
 from daibiao.figures.source import event_source
-from daibiao.figures.when import exists
 from daibiao.lib.periods import Period
 from daibiao.people.kinds.mandates import Level
 from daibiao.people.models import Term

@@ -7,10 +7,10 @@ from typing import Any
 
 from django.db.models import Exists, OuterRef, Q, QuerySet
 
+from daibiao.figures.conditions import after_cut_off, before, exists, has, inside
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import total
 from daibiao.figures.source import Source, table
-from daibiao.figures.when import after_cut_off, before, exists, has, inside
 from daibiao.lib.periods import Period
 from daibiao.matters.kinds.disputes import REGISTER, SETTLED, Dispute, Outcome, Part
 from daibiao.places.models import Township

@@ -29,11 +29,11 @@ from daibiao.elections.kinds.candidates import CandidateState
 from daibiao.elections.kinds.elections import ElectionKind
 from daibiao.elections.models import Candidate, Contest, Poll, Tally
 from daibiao.elections.rules.counting import TurnoutReading
+from daibiao.figures.conditions import exists, has
 from daibiao.figures.cut_off import counted_until
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import total, total_of
 from daibiao.figures.source import Source, table
-from daibiao.figures.when import exists, has
 from daibiao.lib.periods import Period
 from daibiao.people.kinds.mandates import GRASSROOTS, Level, Party, Sex
 from daibiao.places.models import Township

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from functools import partial
 
+from daibiao.figures.conditions import by_cut_off
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.source import register_source
-from daibiao.figures.when import by_cut_off
 from daibiao.supervision.kinds.findings import REGISTER
 
 LISTED = register_source(REGISTER)

@@ -7,10 +7,10 @@ from functools import partial
 from django.db.models import DecimalField, F
 from django.db.models.functions import Coalesce
 
+from daibiao.figures.conditions import has
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import distinct, total, total_of
 from daibiao.figures.source import register_source
-from daibiao.figures.when import has
 from daibiao.money.kinds import budgets, funds, subsidies
 
 ENTRIES = register_source(funds.REGISTER)

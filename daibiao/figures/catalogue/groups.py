@@ -7,11 +7,11 @@ from functools import partial
 from django.db.models import Exists, OuterRef, Q
 
 from daibiao.figures.catalogue.deputies import IN_OFFICE, MANDATES
+from daibiao.figures.conditions import When, begun, exists, has, not_ended
 from daibiao.figures.cut_off import counted_until
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import distinct
 from daibiao.figures.source import child_source, register_source
-from daibiao.figures.when import When, begun, exists, has, not_ended
 from daibiao.lib.periods import Period
 from daibiao.people.kinds.groups import REGISTER, GroupPart, GroupRole
 from daibiao.people.queries import still_in_office

@@ -8,11 +8,11 @@ from functools import partial
 
 from django.db.models import Exists, OuterRef, Q, QuerySet
 
+from daibiao.figures.conditions import ALWAYS, When, after_cut_off, by_cut_off, exists, has, inside
 from daibiao.figures.cut_off import counted_until
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import distinct
 from daibiao.figures.source import register_source
-from daibiao.figures.when import ALWAYS, When, after_cut_off, by_cut_off, exists, has, inside
 from daibiao.homes.kinds.equipment import Condition, Equipment
 from daibiao.homes.kinds.homes import REGISTER
 from daibiao.homes.kinds.standards import Evidence, StandardItem

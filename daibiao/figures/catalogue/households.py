@@ -7,10 +7,10 @@ from typing import Any
 
 from django.db.models import F, QuerySet
 
+from daibiao.figures.conditions import begun, has, not_ended
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import distinct, total, total_of
 from daibiao.figures.source import Source, child_source, register_source, table
-from daibiao.figures.when import begun, has, not_ended
 from daibiao.households.kinds.households import (
     REGISTER,
     Household,

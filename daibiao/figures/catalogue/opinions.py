@@ -8,13 +8,13 @@ from typing import Any
 from django.db.models import F, Q
 from django.db.models.lookups import In
 
-from daibiao.figures.catalogue.latest_words import value_at_cut_off
+from daibiao.figures.catalogue.history import value_at_cut_off
+from daibiao.figures.conditions import When, after_cut_off, by_cut_off, has
 from daibiao.figures.cut_off import counted_until
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.source import register_source
-from daibiao.figures.when import When, after_cut_off, by_cut_off, has
 from daibiao.lib.periods import Period
-from daibiao.matters.kinds.opinion_words import Channel, Result, Route, Topic
+from daibiao.matters.kinds.opinion_choices import Channel, Result, Route, Topic
 from daibiao.matters.kinds.opinions import REGISTER
 from daibiao.matters.kinds.reworks import keys_by_last_rework, keys_in_rework, keys_reopened
 from daibiao.matters.kinds.satisfaction import Satisfaction

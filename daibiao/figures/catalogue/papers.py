@@ -5,9 +5,9 @@ from __future__ import annotations
 from functools import partial
 
 from daibiao.activities.kinds import campaigns, received_papers
+from daibiao.figures.conditions import before, begun, by_cut_off
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.source import register_source
-from daibiao.figures.when import before, begun, by_cut_off
 
 CAMPAIGNS = register_source(campaigns.REGISTER, day="began_on")
 PAPERS = register_source(received_papers.REGISTER)

@@ -7,9 +7,9 @@ from typing import Any
 
 from django.db.models import QuerySet
 
+from daibiao.figures.conditions import by_cut_off, has
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.source import Source, table
-from daibiao.figures.when import by_cut_off, has
 from daibiao.lib.periods import Period
 from daibiao.places.models import Township
 from daibiao.plans.kinds.plan_items import REGISTER, PlanItem, PlanState

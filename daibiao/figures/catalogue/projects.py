@@ -7,10 +7,10 @@ from functools import partial
 from django.db.models import F, Value
 from django.db.models.functions import Coalesce
 
+from daibiao.figures.conditions import by_cut_off, has
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import distinct, total_of
 from daibiao.figures.source import register_source
-from daibiao.figures.when import by_cut_off, has
 from daibiao.supervision.kinds.projects import REGISTER
 
 VISITS = register_source(REGISTER)

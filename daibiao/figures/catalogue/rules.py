@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from functools import partial
 
+from daibiao.figures.conditions import inside
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import distinct
 from daibiao.figures.source import register_source
-from daibiao.figures.when import inside
 from daibiao.homes.kinds.house_rules import REGISTER
 
 rules = partial(Figure, source=register_source(REGISTER, day="valid_from"), kind=Kind.FLOW)

@@ -7,10 +7,10 @@ from functools import partial
 from daibiao.congress.kinds import presidium_meetings, sessions
 from daibiao.congress.kinds.presidium_meetings import PresidiumTopic
 from daibiao.congress.kinds.sessions import ElectionResult, Official, Resolution
+from daibiao.figures.conditions import has
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import total
 from daibiao.figures.source import child_source, event_source
-from daibiao.figures.when import has
 
 SESSIONS = event_source(sessions.REGISTER)
 RESOLUTIONS = child_source(

@@ -8,11 +8,11 @@ from django.db.models import CharField, DateField, F, Q
 from django.db.models.functions import Cast
 from django.db.models.lookups import LessThanOrEqual
 
-from daibiao.figures.catalogue.latest_words import rated, value_at_cut_off, with_result
+from daibiao.figures.catalogue.history import rated, value_at_cut_off, with_result
+from daibiao.figures.conditions import When, after_cut_off, by_cut_off, has
 from daibiao.figures.cut_off import counted_until
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.source import register_source
-from daibiao.figures.when import When, after_cut_off, by_cut_off, has
 from daibiao.lib.periods import Period
 from daibiao.matters.kinds.satisfaction import Satisfaction
 from daibiao.matters.kinds.suggestions import REGISTER, Fate, ResultClass, Suggestion

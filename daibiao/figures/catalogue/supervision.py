@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from functools import partial
 
+from daibiao.figures.conditions import by_cut_off, has
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import total
 from daibiao.figures.source import event_source, register_source
-from daibiao.figures.when import by_cut_off, has
 from daibiao.supervision.kinds import inspections, special_reports
 from daibiao.supervision.kinds.inspections import TOURS, InspectionKind
 

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from functools import partial
 
+from daibiao.figures.conditions import has
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import distinct, distinct_persons
 from daibiao.figures.source import register_source
-from daibiao.figures.when import has
 from daibiao.households.kinds.visits import REGISTER, Visit, VisitForm
 
 CONTACTS = register_source(REGISTER)

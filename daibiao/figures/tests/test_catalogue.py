@@ -13,7 +13,7 @@ from daibiao.figures.figure import Figure, Kind, RollUp
 from daibiao.figures.series import by_part, columns_of
 from daibiao.lib.periods import Period
 from daibiao.places.models import Township
-from tests.shared_samples import shared
+from tests.support.shared_samples import shared
 
 
 def test_every_code_stands_once() -> None:

@@ -21,7 +21,7 @@ from daibiao.figures.narrowing import (
 )
 from daibiao.figures.rows import recount_rows, rows_behind
 from daibiao.figures.series import by_part
-from daibiao.figures.stretches import TIME, days_of
+from daibiao.figures.subperiods import TIME, days_of
 from daibiao.figures.tests.office import YEAR, Office
 from daibiao.lib.periods import Period
 from daibiao.matters.models import Dispute, Opinion

@@ -31,7 +31,7 @@ from daibiao.homes.models import Reception
 from daibiao.households.models import Visit
 from daibiao.lib.periods import Period
 from daibiao.matters.kinds.disputes import Outcome
-from daibiao.matters.kinds.opinion_words import Result, Route
+from daibiao.matters.kinds.opinion_choices import Result, Route
 from daibiao.matters.models import Dispute, Opinion, Suggestion
 from daibiao.money.models import FundEntry
 from daibiao.places.models import Township

@@ -19,12 +19,12 @@ from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.gaps import COUNTING
 from daibiao.lib.periods import Period
 from daibiao.matters.kinds.disputes import Outcome
-from daibiao.matters.kinds.opinion_words import Result, Route
+from daibiao.matters.kinds.opinion_choices import Result, Route
 from daibiao.matters.kinds.suggestions import Fate
 from daibiao.matters.status import Terms, status_of
 from daibiao.registers.recording import record
-from tests.counted_states import COUNTED_STATES
-from tests.five_roles import Roles
+from tests.support.counted_states import COUNTED_STATES
+from tests.support.five_roles import Roles
 
 DAY = date(2026, 3, 2)
 TODAY = date(2026, 12, 28)

@@ -7,8 +7,8 @@ import re
 from daibiao.lib.typed_dates import Timing
 from daibiao.places.models import Home, HomeLevel, HomeState
 from daibiao.registers.columns import ChoiceEvidence, Column, Kind
+from daibiao.registers.import_defaults import ImportDefault, ParsedLineView
 from daibiao.registers.register import Register, Stage
-from daibiao.registers.usual import ImportDefault, ParsedLineView
 
 # 通过, or the day on which it was
 _PASSED = re.compile(

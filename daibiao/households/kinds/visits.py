@@ -9,9 +9,9 @@ from daibiao.households.kinds.households import Household, connect
 from daibiao.people.models import Person
 from daibiao.places.models import Township, Village
 from daibiao.registers.columns import Column, Kind
+from daibiao.registers.import_defaults import ImportDefault
 from daibiao.registers.register import Register
 from daibiao.registers.standing import Row
-from daibiao.registers.usual import ImportDefault
 
 
 class VisitForm(TextChoices):

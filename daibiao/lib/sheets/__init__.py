@@ -6,8 +6,8 @@ package imports calamine and xlrd.
 
 from __future__ import annotations
 
+from daibiao.lib.sheets.detection import read, read_bytes
 from daibiao.lib.sheets.formats import ERRORS
 from daibiao.lib.sheets.model import NotAWorkbook, Sheet, UnreadableFile, Workbook
-from daibiao.lib.sheets.sniff import read, read_bytes
 
 __all__ = ["ERRORS", "NotAWorkbook", "Sheet", "UnreadableFile", "Workbook", "read", "read_bytes"]

@@ -12,7 +12,7 @@ from daibiao.lib.sheets.formulas import column_of
 from daibiao.lib.sheets.model import Sheet, Spot
 
 if TYPE_CHECKING:
-    from daibiao.lib.sheets.parts import Package
+    from daibiao.lib.sheets.xlsx_package import Package
 
 LEGEND_PATTERN = re.compile(r"[红橙黄绿蓝紫粉灰](?:色|底|字|\s*[=＝])|标[红橙黄绿蓝紫灰]")
 _STYLED = re.compile(rb'<c r="([A-Z]+)(\d+)"[^>]*?\bs="(\d+)"')

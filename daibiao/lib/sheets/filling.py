@@ -16,7 +16,7 @@ from lxml import etree
 from daibiao.lib.sheets.engine import DAMAGED
 from daibiao.lib.sheets.formulas import column_of
 from daibiao.lib.sheets.model import UnreadableFile
-from daibiao.lib.sheets.parts import Package
+from daibiao.lib.sheets.xlsx_package import Package
 
 Number = int | Decimal
 Cells = Mapping[str, Number | None]  # by place: B4; None empties the cell

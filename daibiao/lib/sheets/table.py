@@ -11,6 +11,7 @@ from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
 from enum import StrEnum
+from io import BytesIO
 from typing import Any
 
 import xlsxwriter
@@ -222,3 +223,14 @@ class _Writer:
 
 def _digits(value: int | Decimal) -> int:
     return len(str(value).strip("-").replace(".", ""))
+
+
+def write_plain_workbook(rows: Iterable[Sequence[str | float]]) -> bytes:
+    """Return an unformatted workbook of these rows, such as the data of a Word chart."""
+    buffer = BytesIO()
+    options = {"in_memory": True, "strings_to_formulas": False, "strings_to_urls": False}
+    with xlsxwriter.Workbook(buffer, options) as book:
+        sheet = book.add_worksheet("Sheet1")
+        for number, row in enumerate(rows):
+            sheet.write_row(number, 0, row)
+    return buffer.getvalue()

@@ -14,7 +14,7 @@ from daibiao.lib.sheets.colours import has_colour_legend, is_legend_sheet, read_
 from daibiao.lib.sheets.formats import apply_display_style
 from daibiao.lib.sheets.formulas import evaluate_formula
 from daibiao.lib.sheets.model import NotAWorkbook, Sheet, UnreadableFile, Workbook
-from daibiao.lib.sheets.parts import Package, Scan
+from daibiao.lib.sheets.xlsx_package import Package, Scan
 
 TOO_LARGE = (
     "文件解开后太大（可能是压缩炸弹或整列填满了格式），没有读取。请删去空白的行列后另存，再导入。"

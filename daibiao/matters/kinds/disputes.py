@@ -8,14 +8,14 @@ from django.db import models
 from django.db.models import TextChoices
 
 from daibiao.lib.typed_dates import Timing
-from daibiao.matters.coming import DatedField
+from daibiao.matters.history import DatedField
 from daibiao.matters.rules import not_before
 from daibiao.people.models import Person
 from daibiao.places.models import Township, Village
 from daibiao.registers.columns import ChoiceEvidence, Column, Kind
+from daibiao.registers.import_defaults import ImportDefault, ParsedLineView
 from daibiao.registers.register import Register
 from daibiao.registers.standing import Row
-from daibiao.registers.usual import ImportDefault, ParsedLineView
 
 
 class DisputeKind(TextChoices):

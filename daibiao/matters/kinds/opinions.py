@@ -10,10 +10,8 @@ from django.db import models
 
 from daibiao.lib.masks import mask_phones
 from daibiao.lib.typed_dates import Timing
-from daibiao.matters.coming import DatedField
-from daibiao.matters.former import FormerWord, capture_value
-from daibiao.matters.kinds.opinion_proofs import IMPORT_DEFAULTS, RESULT_EVIDENCE, ROUTE_EVIDENCE
-from daibiao.matters.kinds.opinion_words import (
+from daibiao.matters.history import DatedField, FormerWord, capture_value
+from daibiao.matters.kinds.opinion_choices import (
     SHARED_FIELDS,
     Channel,
     Result,
@@ -22,6 +20,7 @@ from daibiao.matters.kinds.opinion_words import (
     Topic,
     current_result_label,
 )
+from daibiao.matters.kinds.opinion_inference import IMPORT_DEFAULTS, RESULT_EVIDENCE, ROUTE_EVIDENCE
 from daibiao.matters.kinds.satisfaction import Satisfaction
 from daibiao.matters.rules import none_before
 from daibiao.people.models import HandlingUnit, Person

@@ -8,7 +8,7 @@ from typing import Any
 from django.db import models
 from django.db.models import Exists, OuterRef, Q, QuerySet
 
-from daibiao.matters.kinds.opinion_words import Result, Told
+from daibiao.matters.kinds.opinion_choices import Result, Told
 from daibiao.matters.kinds.opinions import Opinion
 from daibiao.matters.kinds.satisfaction import Satisfaction
 

@@ -8,7 +8,7 @@ from django.db import models
 from django.db.models import TextChoices
 
 from daibiao.lib.typed_dates import Timing
-from daibiao.matters.coming import DatedField
+from daibiao.matters.history import DatedField
 from daibiao.matters.kinds.satisfaction import Satisfaction
 from daibiao.matters.rules import none_before, warn_of_several_matters
 from daibiao.people.models import HandlingUnit, Person

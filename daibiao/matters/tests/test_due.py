@@ -12,7 +12,7 @@ from django.test.utils import CaptureQueriesContext
 from daibiao.demo.builders import OPERATOR, a_deputy, a_township, some_opinions
 from daibiao.matters.deadlines import HAND_OVER_DAYS, STANDARD, TOLD_BACK_DAYS
 from daibiao.matters.kinds.disputes import Outcome
-from daibiao.matters.kinds.opinion_words import Result, Route
+from daibiao.matters.kinds.opinion_choices import Result, Route
 from daibiao.matters.kinds.suggestions import Fate
 from daibiao.matters.models import Dispute, Opinion, Suggestion
 from daibiao.matters.queries import due

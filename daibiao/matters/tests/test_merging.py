@@ -7,7 +7,7 @@ from datetime import date
 import pytest
 
 from daibiao.demo.builders import OPERATOR, a_township, some_opinions
-from daibiao.matters.kinds.opinion_words import Result, Route
+from daibiao.matters.kinds.opinion_choices import Result, Route
 from daibiao.matters.merging import NotMerged, merge, unmerge
 from daibiao.matters.models import Opinion
 from daibiao.matters.queries import due

@@ -15,7 +15,7 @@ from daibiao.audit.models import Entry
 from daibiao.demo.builders import OPERATOR, a_township
 from daibiao.messages import sending
 from daibiao.messages.actions import keep_channel, send_again, send_out, try_out
-from daibiao.messages.answers import ROBOTS, describe_code
+from daibiao.messages.error_codes import ROBOTS, describe_code
 from daibiao.messages.gateway_reply import is_accepted
 from daibiao.messages.models import Channel, Delivery, Means, Notice, State
 from daibiao.messages.tasks import send_waiting

@@ -7,15 +7,20 @@ import sys
 from dataclasses import asdict, replace
 from pathlib import Path
 
-from daibiao.documents.past import ParsedDocument, describe_omissions
+from daibiao.documents.parsed_document import ParsedDocument, describe_omissions
 from daibiao.documents.reading import parse_document
 from daibiao.lib.refusal import Refused
 from daibiao.ops.output import answer, progress, say
 from daibiao.proofreading.facts import Facts, HouseStyle
+from daibiao.proofreading.language_model.proofreader import (
+    CODE,
+    ModelProofreader,
+    findings,
+    paragraphs_of,
+)
 from daibiao.proofreading.rule import Finding
 from daibiao.proofreading.rules import CODES
 from daibiao.proofreading.run import proofread
-from daibiao.proofreading.second_look.seen import CODE, ModelProofreader, findings, paragraphs_of
 from daibiao.proofreading.typos.bigrams import reduced_notice
 from daibiao.settings import CONFIGURATION
 

@@ -10,7 +10,7 @@ from daibiao.documents.reading import parse_document
 from daibiao.ops.commands import proofread as without_town
 from daibiao.ops.town import day, period, town_of, year
 from daibiao.prose.document import parse
-from daibiao.reports.proving.evidence import facts_of
+from daibiao.reports.evidence.outside_text import facts_of
 from daibiao.reports.queries import wanted
 
 

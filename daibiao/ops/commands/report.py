@@ -17,17 +17,17 @@ from daibiao.ops.output import answer, progress, say
 from daibiao.ops.town import add_town_year, period, town_of
 from daibiao.ops.warming import warm
 from daibiao.proofreading.typos.bigrams import reduced_notice
-from daibiao.reports.brought.bringing import UploadedReport, read_uploaded_report
-from daibiao.reports.drafts.beginning import draft_of
+from daibiao.reports.drafts.conversion import draft_of
 from daibiao.reports.drafts.review import open_places
-from daibiao.reports.fitting.bound import Binding
+from daibiao.reports.evidence.effects import Effect, find_effects
+from daibiao.reports.evidence.proofs import Ground, Sentence, assess_sentences
+from daibiao.reports.matching.result import Binding
 from daibiao.reports.paper.exporting import export, writer_for
 from daibiao.reports.paper.typeset import paper_of
-from daibiao.reports.proving.effects import Effect, find_effects
-from daibiao.reports.proving.proofs import Ground, Sentence, assess_sentences
 from daibiao.reports.renewal import renew_text
 from daibiao.reports.renewing.compose import Composed
-from daibiao.reports.renewing.wanted import ReportContext
+from daibiao.reports.renewing.report_context import ReportContext
+from daibiao.reports.uploads.reader import UploadedReport, read_uploaded_report
 from daibiao.reports.values import as_json, format_number
 
 

@@ -7,7 +7,7 @@ from pathlib import Path
 
 from daibiao.ops.language_model import DOWNLOAD, SIZE, fetch, remove, take
 from daibiao.ops.output import answer, progress, say
-from daibiao.proofreading.second_look.seen import MODEL_FILE, ModelProofreader
+from daibiao.proofreading.language_model.proofreader import MODEL_FILE, ModelProofreader
 from daibiao.settings import CONFIGURATION
 
 WHAT = "语义校对按上下文找错别字，例如“听取财政所的回报”应为“汇报”。计算在本机完成，文稿不上网。"

@@ -11,7 +11,7 @@ from typing import Any
 from daibiao.documents.reading import read
 from daibiao.ops.output import answer, say
 from daibiao.prose.quantities.slots import Slot
-from daibiao.reports.binding.as_typed import bind_original
+from daibiao.reports.binding.original_text import bind_original
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:

@@ -19,9 +19,9 @@ from django.db import connection
 
 from daibiao.ops.backup.archive import read_manifest
 from daibiao.ops.backup.unfinished import MARK
-from tests.begun import empty_office, told_office
-from tests.corrected import CORRECTED
-from tests.shared_samples import SAMPLES
+from tests.support.corrected_figures import CORRECTED
+from tests.support.data_folders import empty_office, told_office
+from tests.support.shared_samples import SAMPLES
 
 LONGEST = 240
 

@@ -22,7 +22,7 @@ from daibiao.ops.parser import Parser
 from daibiao.ops.tests.test_archive import a_backup
 from daibiao.places.models import Township
 from daibiao.registers import wordtable
-from tests import desk
+from tests.support import desk
 
 pytestmark = pytest.mark.django_db
 

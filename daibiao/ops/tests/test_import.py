@@ -14,7 +14,7 @@ from daibiao.matters.kinds.opinions import Opinion
 from daibiao.ops.commands import import_, town, undo_import
 from daibiao.ops.parser import Parser
 from daibiao.places.models import ReportYear, Township
-from tests import desk
+from tests.support import desk
 
 pytestmark = pytest.mark.django_db
 

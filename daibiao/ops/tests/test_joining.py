@@ -35,7 +35,7 @@ from daibiao.places.models import County, Township
 from daibiao.reports.models import Report
 from daibiao.reports.queries import review_of
 from daibiao.reports.tests.drafting import drafted
-from tests.told import copy, drop, use_database
+from tests.support.databases import copy, drop, use_database
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

@@ -25,7 +25,7 @@ from daibiao.ops.tests.test_serving import daibiao, environ, serving, status, wa
 from daibiao.ops.tests.test_windows import is_alive
 from daibiao.ops.tests.test_worker import until
 from daibiao.places.models import Township
-from daibiao.proofreading.second_look.seen import ModelProofreader
+from daibiao.proofreading.language_model.proofreader import ModelProofreader
 
 __all__ = ["environ"]
 WITHOUT_CONSOLE = """

@@ -17,14 +17,14 @@ from urllib.error import HTTPError
 
 import pytest
 
-HOUSE = Path(__file__).parents[3]
+PROJECT = Path(__file__).parents[3]
 SILENT = ("DATABASE_URL", "DAIBIAO_SECRET_KEY", "DAIBIAO_ALLOWED_HOSTS", "DAIBIAO_COLLECTED")
 
 
 @pytest.fixture
 def environ(tmp_path: Path) -> dict[str, str]:
     kept = {name: value for name, value in os.environ.items() if name not in SILENT}
-    return {**kept, "DAIBIAO_DATA": str(tmp_path / "data"), "PYTHONPATH": str(HOUSE)}
+    return {**kept, "DAIBIAO_DATA": str(tmp_path / "data"), "PYTHONPATH": str(PROJECT)}
 
 
 def daibiao(environ: dict[str, str], *argv: str) -> subprocess.CompletedProcess[str]:

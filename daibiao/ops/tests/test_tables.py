@@ -23,9 +23,9 @@ from django.db.migrations.loader import MigrationLoader
 
 from daibiao.ops.tables import all_or_nothing, make_tables, migrate
 from daibiao.ops.tests.test_backup import Installation
-from tests.begun import told_office
+from tests.support.data_folders import told_office
 
-HOUSE = Path(__file__).parents[3]
+PROJECT = Path(__file__).parents[3]
 MIGRATE = """
 import os; os.environ["DJANGO_SETTINGS_MODULE"] = "daibiao.settings"
 import django; django.setup()
@@ -76,7 +76,7 @@ def test_a_new_file_has_the_tables_of_a_migrated_one(tmp_path: Path) -> None:
     new, old = Installation(tmp_path / "new"), Installation(tmp_path / "old")
     new.run("init")
     old.data.mkdir()
-    place = {"DAIBIAO_DATA": str(old.data), "DATABASE_URL": "", "PYTHONPATH": str(HOUSE)}
+    place = {"DAIBIAO_DATA": str(old.data), "DATABASE_URL": "", "PYTHONPATH": str(PROJECT)}
     subprocess.run([sys.executable, "-c", MIGRATE], env={**os.environ, **place}, check=True)  # noqa: S603
     migrated = shape_of_file(old.data / "daibiao.sqlite3")
     assert len(migrated) > 1000

@@ -11,14 +11,14 @@ from django.test import Client
 
 from daibiao.demo.builders import an_account
 from daibiao.exchange.actions import confirm
-from daibiao.exchange.examining.alike import question_of
+from daibiao.exchange.examining.question_keys import question_of
 from daibiao.exchange.models import CountyWord
 from daibiao.lib.refusal import Refused
 from daibiao.ops.commands import words
 from daibiao.ops.parser import Parser
 from daibiao.people.models import Role
 from daibiao.places.models import County, Township
-from tests import desk
+from tests.support import desk
 
 pytestmark = pytest.mark.django_db
 HEARD = ("日期", "反映人", "所在村", "反映内容", "处理方式", "办理结果")

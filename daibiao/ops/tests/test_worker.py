@@ -14,7 +14,7 @@ from pathlib import Path
 
 import pytest
 
-from daibiao.ops.tests.test_serving import HOUSE, SILENT, daibiao, serving, status
+from daibiao.ops.tests.test_serving import PROJECT, SILENT, daibiao, serving, status
 
 ROWS = 13_000  # so many that their writing can be seen, and cut short
 BUILD = f"""
@@ -23,7 +23,7 @@ from pathlib import Path
 from daibiao.exchange.background.jobs import Upload, start
 from daibiao.people.models import Identity, Role, User
 from daibiao.people.queries import author_of
-from tests import desk
+from tests.support import desk
 town = desk.office()
 user = User.objects.create(username="ma", name="马晓芸")
 Identity.objects.create(user=user, role=Role.CLERK, township=town)
@@ -65,7 +65,7 @@ os.kill(int((settings.CONFIGURATION.data / "worker.pid").read_text()), signal.SI
 @pytest.fixture
 def environ(tmp_path: Path) -> dict[str, str]:
     kept = {name: value for name, value in os.environ.items() if name not in SILENT}
-    own = {"DAIBIAO_DATA": str(tmp_path / "data"), "PYTHONPATH": str(HOUSE)}
+    own = {"DAIBIAO_DATA": str(tmp_path / "data"), "PYTHONPATH": str(PROJECT)}
     return {**kept, **own, "DJANGO_SETTINGS_MODULE": "daibiao.settings"}
 
 

@@ -13,9 +13,9 @@ from daibiao.lib.typed_dates import Timing
 from daibiao.people.models import Group
 from daibiao.places.models import Home, Township
 from daibiao.registers.columns import ChoiceEvidence, Column, Kind
+from daibiao.registers.import_defaults import ImportDefault, ParsedLineView
 from daibiao.registers.register import Register
 from daibiao.registers.standing import Row
-from daibiao.registers.usual import ImportDefault, ParsedLineView
 
 PRESIDIUM = "主席团"
 

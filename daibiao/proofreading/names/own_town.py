@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from daibiao.lib.lazy_regex import lazy_re
-from daibiao.proofreading.language.lexicon import confusables_of
+from daibiao.proofreading.language.confusables import confusables_of
 from daibiao.proofreading.names.towns import TOPONYM_ENDINGS
 
 _NAME = r"(?P<{}>[\u4e00-\u9fff]{{2,3}}[镇乡])"

@@ -7,8 +7,8 @@ from collections.abc import Iterator
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.proofreading.checks.by_line import by_line
 from daibiao.proofreading.checks.patterns import pattern_check, span_check
-from daibiao.proofreading.debris.barred import find_paywall_notices
-from daibiao.proofreading.debris.offers import find_ads, is_pure_ad
+from daibiao.proofreading.debris.ads import find_ads, is_pure_ad
+from daibiao.proofreading.debris.paywalls import find_paywall_notices
 from daibiao.proofreading.debris.shop_lines import find_shop_text
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule

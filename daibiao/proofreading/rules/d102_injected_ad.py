@@ -8,7 +8,7 @@ from dataclasses import replace
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.proofreading.checks.by_line import by_line
 from daibiao.proofreading.checks.patterns import span_check
-from daibiao.proofreading.debris.offers import find_ads, is_pure_ad
+from daibiao.proofreading.debris.ads import find_ads, is_pure_ad
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import SAFE_TO_DELETE, Hit, Level, Rule
 from daibiao.proofreading.words import column

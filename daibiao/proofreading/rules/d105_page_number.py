@@ -6,8 +6,8 @@ import re
 from collections.abc import Iterator
 
 from daibiao.lib.lazy_regex import lazy_re
+from daibiao.proofreading.helpers.rows import is_in_a_numbered_row
 from daibiao.proofreading.page import Page
-from daibiao.proofreading.parts.rows import is_in_a_numbered_row
 from daibiao.proofreading.rule import Hit, Level, Rule
 from daibiao.proofreading.words import column
 from daibiao.prose.quantities.measures import UNIT_INITIALS

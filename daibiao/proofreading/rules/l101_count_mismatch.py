@@ -8,9 +8,9 @@ from itertools import pairwise
 
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.numerals import to_number
-from daibiao.proofreading.lists.alike import find_miscounted_parallel_items
-from daibiao.proofreading.lists.below import find_miscounted_lists
-from daibiao.proofreading.lists.enumerated import find_miscounted_ordinals
+from daibiao.proofreading.lists.announced_lists import find_miscounted_lists
+from daibiao.proofreading.lists.enumerations import find_miscounted_ordinals
+from daibiao.proofreading.lists.parallel_items import find_miscounted_parallel_items
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
 from daibiao.prose.marks import Mark

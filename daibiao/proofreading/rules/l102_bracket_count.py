@@ -7,7 +7,7 @@ from collections.abc import Iterator
 
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.numerals import to_number
-from daibiao.proofreading.lists.enumerated import (
+from daibiao.proofreading.lists.enumerations import (
     find_miscounted_names,
     is_first_of_several,
     starts_at_first_item,

@@ -6,8 +6,8 @@ from collections.abc import Iterator
 from decimal import Decimal
 
 from daibiao.proofreading.facts import BoundNumber, Facts
+from daibiao.proofreading.helpers.printed_numbers import PrintedNumber, parse_printed_number
 from daibiao.proofreading.page import Page
-from daibiao.proofreading.parts.stated import PrintedNumber, parse_printed_number
 from daibiao.proofreading.rule import Hit, Level, Rule
 from daibiao.proofreading.words import rows
 from daibiao.prose.quantities.values import format_number

@@ -7,8 +7,8 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from daibiao.lib.lazy_regex import lazy_re
+from daibiao.proofreading.helpers.glued_ranges import find_glued_ranges
 from daibiao.proofreading.page import Page
-from daibiao.proofreading.parts.glued import find_glued_ranges
 from daibiao.proofreading.rule import Hit, Level, Rule
 
 # unit -> (maximum value, maximum range width, lookbehind)

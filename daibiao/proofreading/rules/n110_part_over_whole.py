@@ -8,8 +8,8 @@ from itertools import pairwise
 
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.proofreading.facts import BoundNumber, Facts
+from daibiao.proofreading.helpers.printed_numbers import parse_printed_number
 from daibiao.proofreading.page import Page
-from daibiao.proofreading.parts.stated import parse_printed_number
 from daibiao.proofreading.rule import Hit, Level, Rule
 from daibiao.proofreading.words import rows
 

@@ -9,8 +9,8 @@ from collections.abc import Iterator, Sequence
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.proofreading.checks.by_line import by_line
 from daibiao.proofreading.checks.patterns import span_check
-from daibiao.proofreading.debris.in_its_place import find_placeholders
-from daibiao.proofreading.debris.signs import find_template_marks
+from daibiao.proofreading.debris.placeholders import find_placeholders
+from daibiao.proofreading.debris.template_marks import find_template_marks
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
 from daibiao.proofreading.words import column

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from daibiao.lib.lazy_regex import lazy_re
+from daibiao.proofreading.helpers.rows import split_row
 from daibiao.proofreading.page import Page
-from daibiao.proofreading.parts.rows import split_row
 from daibiao.proofreading.rule import Hit, Level, Rule
 
 _NUMBERED = lazy_re(r"^(?:\d{1,3}[、.．](?!\d)|[一二三四五六七八九十]、(?=[^。]*：\d))")

@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterator
 
 from daibiao.lib.lazy_regex import lazy_re
-from daibiao.proofreading.debris.strange_titles import find_unrelated_titles
+from daibiao.proofreading.debris.unrelated_titles import find_unrelated_titles
 from daibiao.proofreading.names.towns import may_be_a_town
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule

@@ -12,10 +12,10 @@ from daibiao.proofreading.checks.word_boundaries import gain, whole_words
 from daibiao.proofreading.checks.wordlists import wordlist_check
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.typos.alike import check_idioms
 from daibiao.proofreading.typos.guesses import guessed_typos
-from daibiao.proofreading.typos.misspelt import check_misspellings
-from daibiao.proofreading.typos.slips import one_edit_check
+from daibiao.proofreading.typos.idioms import check_idioms
+from daibiao.proofreading.typos.misspellings import check_misspellings
+from daibiao.proofreading.typos.set_phrases import one_edit_check
 from daibiao.prose.segmentation import UNKNOWN_COST, rarity
 
 COMMON_WORD_COST = 10.0

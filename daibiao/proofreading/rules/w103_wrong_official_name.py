@@ -6,7 +6,7 @@ from daibiao.proofreading.checks.by_line import by_line
 from daibiao.proofreading.checks.patterns import first_of
 from daibiao.proofreading.checks.wordlists import wordlist_check
 from daibiao.proofreading.rule import Level, Rule
-from daibiao.proofreading.typos.slips import one_edit_check
+from daibiao.proofreading.typos.set_phrases import one_edit_check
 
 RULE = Rule(
     code="W103",

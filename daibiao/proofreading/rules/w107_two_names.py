@@ -7,8 +7,8 @@ from collections.abc import Iterator
 from functools import cache
 
 from daibiao.lib.lazy_regex import lazy_re
-from daibiao.proofreading.language.lexicon import confusables_of
-from daibiao.proofreading.names.one_person import find_name_variants
+from daibiao.proofreading.language.confusables import confusables_of
+from daibiao.proofreading.names.name_variants import find_name_variants
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
 from daibiao.proofreading.words import column

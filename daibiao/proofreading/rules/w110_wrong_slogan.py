@@ -7,7 +7,7 @@ from functools import cache
 from itertools import combinations
 
 from daibiao.lib.lazy_regex import lazy_re
-from daibiao.proofreading.language.lexicon import confusables_of
+from daibiao.proofreading.language.confusables import confusables_of
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
 from daibiao.proofreading.words import column, lines

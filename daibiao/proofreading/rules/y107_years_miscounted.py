@@ -9,7 +9,7 @@ from daibiao.lib.lazy_regex import lazy_re
 from daibiao.lib.numerals import to_number
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level, Rule
-from daibiao.proofreading.times.lasted import find_impossible_mean_age, find_wrong_durations
+from daibiao.proofreading.times.durations import find_impossible_mean_age, find_wrong_durations
 from daibiao.proofreading.words import rows
 
 _YEAR = r"(?:19|20)\d\d"

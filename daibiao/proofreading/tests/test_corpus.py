@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 
 from daibiao.proofreading.run import proofread
-from tests.shared_samples import shared
 from tests.support.scoring import Score, score, seen
+from tests.support.shared_samples import shared
 
 CLEAN = ("101", "106", "111", "115", "119", "121", "131", "138", "143")
 

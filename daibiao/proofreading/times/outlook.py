@@ -11,7 +11,7 @@ from collections.abc import Iterator
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.times.years import YEAR, is_a_heading
-from daibiao.prose.claims.above import is_plan
+from daibiao.prose.claims.outline import is_plan
 from daibiao.prose.reported_year import ReportYear
 from daibiao.prose.spans import Span
 

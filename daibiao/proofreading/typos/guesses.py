@@ -7,8 +7,8 @@ from collections.abc import Iterator, Sequence
 from functools import lru_cache
 from pathlib import Path
 
+from daibiao.proofreading.language.confusables import confusables_of, is_often_mixed_up
 from daibiao.proofreading.language.homophones import NEAR_SYNONYMS, homophones, sound_the_same
-from daibiao.proofreading.language.lexicon import confusables_of, is_often_mixed_up
 from daibiao.proofreading.language.names import may_be_a_name
 from daibiao.proofreading.page import Page
 from daibiao.proofreading.rule import Hit, Level

@@ -6,8 +6,8 @@ from collections.abc import Sequence
 
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.prose.claims.clause import Clause
-from daibiao.prose.claims.event import single_occasion
-from daibiao.prose.claims.telling import meanings_of
+from daibiao.prose.claims.content import meanings_of
+from daibiao.prose.claims.occasions import single_occasion
 from daibiao.prose.lexicon.vocabulary import KNOWN, Role, Word
 from daibiao.prose.words import families
 

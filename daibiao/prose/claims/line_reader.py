@@ -5,29 +5,12 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 
-from daibiao.prose.claims.above import is_plan
-from daibiao.prose.claims.acting import apply_actor
-from daibiao.prose.claims.afterthoughts import TrailingTimeTracker
-from daibiao.prose.claims.again import find_parallel_claim, inherit_list_verb
-from daibiao.prose.claims.brackets import BracketTracker, continues_after_brackets
+from daibiao.prose.claims.actors import apply_actor
+from daibiao.prose.claims.basis import names_top_performer, scope_after_rate, scope_at_number
 from daibiao.prose.claims.claim import UNCLEAR, Claim
 from daibiao.prose.claims.clause import Clause, ClausePart
 from daibiao.prose.claims.clauses import clauses_of
-from daibiao.prose.claims.contrasts import ComparisonTracker
-from daibiao.prose.claims.event import is_new_topic, is_too_often, occasion_of
-from daibiao.prose.claims.in_passing import PlanMentionTracker
-from daibiao.prose.claims.items import ListItemTracker
-from daibiao.prose.claims.labels import begins_an_item, label_above, label_of
-from daibiao.prose.claims.measured import names_top_performer, scope_after_rate, scope_at_number
-from daibiao.prose.claims.picking import selecting_acts, words_from_verb
-from daibiao.prose.claims.pointing import (
-    find_unknown_owners,
-    has_several_owners,
-    may_remain_owner,
-    resolve_demonstrative,
-)
-from daibiao.prose.claims.scope import Against, ClaimScope, Mood, apply_partner_body, apply_words
-from daibiao.prose.claims.telling import (
+from daibiao.prose.claims.content import (
     KIND_WORDS,
     adjacent_claim,
     apply_owners,
@@ -39,12 +22,33 @@ from daibiao.prose.claims.telling import (
     meaningful_fillers,
     meanings_of,
     office_count_marker,
+    selecting_acts,
     things_classified_by,
     universal_quantifiers,
     unknown_modifiers,
     unknown_words,
+    words_from_verb,
 )
-from daibiao.prose.claims.turns import distribute, latest_names
+from daibiao.prose.claims.distribution import distribute, latest_names
+from daibiao.prose.claims.ellipsis import find_parallel_claim, inherit_list_verb
+from daibiao.prose.claims.labels import begins_an_item, label_above, label_of
+from daibiao.prose.claims.occasions import is_new_topic, is_too_often, occasion_of
+from daibiao.prose.claims.outline import is_plan
+from daibiao.prose.claims.references import (
+    find_unknown_owners,
+    has_several_owners,
+    may_remain_owner,
+    resolve_demonstrative,
+)
+from daibiao.prose.claims.scope import Against, ClaimScope, Mood, apply_partner_body, apply_words
+from daibiao.prose.claims.trackers import (
+    BracketTracker,
+    ComparisonTracker,
+    ListItemTracker,
+    PlanMentionTracker,
+    TrailingTimeTracker,
+    continues_after_brackets,
+)
 from daibiao.prose.lexicon.vocabulary import Names, Role, Word
 from daibiao.prose.quantities.slots import Slot
 

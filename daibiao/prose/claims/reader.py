@@ -10,12 +10,12 @@ import re
 from collections.abc import Sequence
 from dataclasses import replace
 
-from daibiao.prose.claims.above import lines_of
 from daibiao.prose.claims.claim import UNCLEAR, Claim, heading_claim
-from daibiao.prose.claims.led_in import attach_subjects
+from daibiao.prose.claims.lead_ins import attach_subjects
 from daibiao.prose.claims.line_reader import LineReader
 from daibiao.prose.claims.origins import without_origins
-from daibiao.prose.claims.pointing import (
+from daibiao.prose.claims.outline import lines_of
+from daibiao.prose.claims.references import (
     resolve_first_person,
     resolve_former_latter,
     resolve_village_home,

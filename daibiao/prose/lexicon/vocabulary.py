@@ -15,9 +15,22 @@ from itertools import zip_longest
 from daibiao.prose.lexicon.comments import find_comments
 from daibiao.prose.lexicon.endings import expand_shared_endings
 from daibiao.prose.lexicon.officialese import find_officialese
-from daibiao.prose.lexicon.there import find_contextual_meanings
 from daibiao.prose.lexicon.times import find_times
-from daibiao.prose.words import families, inflected_verbs
+from daibiao.prose.words import families, inflected_verbs, rows
+
+_CONTEXT_PATTERNS = tuple(
+    (re.compile(pattern), role, "".join(meaning))
+    for pattern, role, *meaning in rows("claims/there")
+)
+
+
+def find_contextual_meanings(
+    text: str, start: int, end: int
+) -> Iterator[tuple[int, int, str, str]]:
+    """Yield (start, end, role, meaning) for words that depend on context: 多 in 培训多办了5场."""
+    for pattern, role, meaning in _CONTEXT_PATTERNS:
+        for match in pattern.finditer(text, start, end):
+            yield *match.span(1), role, meaning
 
 
 class Role(StrEnum):

@@ -5,8 +5,8 @@ from __future__ import annotations
 import re
 from dataclasses import dataclass, field
 
-from daibiao.prose.quantities import alone, nouns
-from daibiao.prose.quantities.spot import Candidate
+from daibiao.prose.quantities import implied_nouns, nouns
+from daibiao.prose.quantities.candidate import Candidate
 from daibiao.prose.quantities.verbs import VERBAL_NOUNS, ending_verb, leading_verb, starting_verb
 from daibiao.prose.words import words
 
@@ -112,7 +112,7 @@ class SlotReader:
             self.last_topic = nouns.topic_of(noun) or self.last_topic
         if (
             nouns.topic_of(full_noun)
-            and verb in alone.TOTAL_VERBS
+            and verb in implied_nouns.TOTAL_VERBS
             and not full_noun.startswith("闭会")
         ):
             self.whole = full_noun
@@ -169,7 +169,7 @@ class SlotReader:
         """Return (noun, verb) from the words after the number, or None."""
         if trailing and starting_verb(trailing) and clause.unit in nouns.PERSON_UNITS:
             return self._doers(clause, starting_verb(trailing))
-        if done := alone.trailing_step(candidate.after, clause.unit, self.last_topic):
+        if done := implied_nouns.trailing_step(candidate.after, clause.unit, self.last_topic):
             return done
         if trailing and not (clause.words.endswith("的") and clause.unit in nouns.NOUN_BY_UNIT):
             return self._with_noun_after(candidate, clause, trailing)
@@ -185,7 +185,7 @@ class SlotReader:
             and clause.unit in nouns.PERSON_UNITS
             and self.last_was_event
         ):
-            return alone.attendee_noun(self.label), self.verb
+            return implied_nouns.attendee_noun(self.label), self.verb
         return self._with_noun_before(clause)
 
     def _doers(self, clause: _Clause, doing: str) -> tuple[str, str]:
@@ -193,7 +193,7 @@ class SlotReader:
         verb, noun = leading_verb(clause.words)
         if noun and verb and verb not in _WEAK_VERBS:
             return noun, verb
-        return alone.actor_noun(doing), doing
+        return implied_nouns.actor_noun(doing), doing
 
     def _with_noun_after(
         self, candidate: Candidate, clause: _Clause, trailing: str
@@ -209,7 +209,7 @@ class SlotReader:
         if trailing == "代表" and "述职" in _PUNCTUATION.split(candidate.after)[0]:
             trailing = "述职代表"
         verb = self._verb_before(candidate, clause, trailing)
-        return alone.object_of(verb, trailing, "")[0] if trailing in {
+        return implied_nouns.object_of(verb, trailing, "")[0] if trailing in {
             "村",
             "单位",
         } else trailing, verb
@@ -264,17 +264,17 @@ class SlotReader:
             return self._category(clause, phrase), "其中"
         noun = "" if noun in {"为", "成", "至", "到"} else noun.strip("“”《》 ")
         if clause.unit in nouns.EVENT_UNITS and noun:
-            return alone.event_noun(verb, noun), verb
-        if noun and not (clause.unit in nouns.NOUN_BY_UNIT and noun in alone.RECEIVERS):
-            return alone.object_of(verb, noun, phrase)
+            return implied_nouns.event_noun(verb, noun), verb
+        if noun and not (clause.unit in nouns.NOUN_BY_UNIT and noun in implied_nouns.RECEIVERS):
+            return implied_nouns.object_of(verb, noun, phrase)
         return self._step(clause, phrase, verb), verb
 
     def _step(self, clause: _Clause, phrase: str, verb: str) -> str:
         of_kinds = clause.unit in nouns.NOUN_BY_UNIT or clause.unit in {"类", "种"}
-        if verb in alone.TOTAL_VERBS and of_kinds and "闭会" not in phrase and self.whole:
+        if verb in implied_nouns.TOTAL_VERBS and of_kinds and "闭会" not in phrase and self.whole:
             return self.whole
         thing = self.last_topic if of_kinds else self.noun_by_unit.get(clause.unit, "")
-        return alone.step_noun(phrase, verb, clause.unit, thing)
+        return implied_nouns.step_noun(phrase, verb, clause.unit, thing)
 
     def _category(self, clause: _Clause, phrase: str) -> str:
         """Return the name of one kind of what was counted before: 农业农村16件."""

@@ -5,9 +5,9 @@ from __future__ import annotations
 import re
 
 from daibiao.lib.numerals import NUMERAL
+from daibiao.prose.quantities.candidate import Candidate
 from daibiao.prose.quantities.notation import Writing
-from daibiao.prose.quantities.place import follows_verb
-from daibiao.prose.quantities.spot import Candidate
+from daibiao.prose.quantities.numerals import follows_verb
 
 _NUM = rf"[0-9０-９{NUMERAL}xX\u00d7]"
 _ORDINAL = re.compile(

@@ -8,11 +8,11 @@ from dataclasses import dataclass
 
 from daibiao.lib.numerals import to_number
 from daibiao.prose.quantities.bare import find_bare_numbers
+from daibiao.prose.quantities.candidate import CONTEXT_LENGTH, Candidate
 from daibiao.prose.quantities.counted import SlotReader
 from daibiao.prose.quantities.nonslots import rejection_reason
 from daibiao.prose.quantities.notation import GAP, PERCENT_IN_WORDS, Writing, quantities, writing_of
 from daibiao.prose.quantities.regulations import flag_articles
-from daibiao.prose.quantities.spot import CONTEXT_LENGTH, Candidate
 
 # 七八十 is a range; 1-2, 3至5 are written as one
 _ADJACENT_NUMERALS = re.compile("([二三四五六七八])([三四五六七八九])([十百千]?)")

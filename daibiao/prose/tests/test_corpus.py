@@ -10,7 +10,7 @@ from pathlib import Path
 
 from daibiao.prose.quantities.blanks import find_name_blanks
 from daibiao.prose.quantities.slots import Slot, find_slots
-from tests.shared_samples import shared
+from tests.support.shared_samples import shared
 
 LEAST = 0.95
 AGREEING = {"value": 0.98, "approx": 0.98, "is_placeholder": 0.98, "verb": 0.84, "counted": 0.92}

@@ -12,22 +12,22 @@ from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
 from functools import lru_cache
 
-from daibiao.prose.tidying import glued, script, signs, spaces, wrapped
+from daibiao.prose.tidying import line_wraps, paragraphs, script, spaces, symbols
 from daibiao.prose.tidying.change import Change
 
 _SPACES = "删去多余的空格{}处"
 # (step, notice for the clerk). Later steps rely on earlier ones.
 _STEPS: tuple[tuple[Callable[[str], Iterable[Change]], str], ...] = (
-    (signs.remove_invisible, "删去看不见的字符{}处"),
-    (signs.remove_bold, "删去加粗用的星号{}处"),
+    (symbols.remove_invisible, "删去看不见的字符{}处"),
+    (symbols.remove_bold, "删去加粗用的星号{}处"),
     (script.remove_pinyin, "删去网页加的注音{}处"),
     (script.simplify_characters, "繁体字改为简体{}处"),
-    (signs.narrow_digits, "全角数字改为半角{}处"),
+    (symbols.narrow_digits, "全角数字改为半角{}处"),
     (spaces.remove_letter_spacing, _SPACES),
-    (wrapped.join_lines, "删去句子中间的换行{}处"),
+    (line_wraps.join_lines, "删去句子中间的换行{}处"),
     (spaces.remove_indents, ""),
-    (signs.widen_punctuation, "半角标点改为全角{}处"),
-    (glued.restore_breaks, "连在正文里的小标题另起一行{}处"),
+    (symbols.widen_punctuation, "半角标点改为全角{}处"),
+    (paragraphs.restore_breaks, "连在正文里的小标题另起一行{}处"),
     (spaces.remove_wrap_spaces, _SPACES),
     (spaces.remove_number_spaces, _SPACES),
 )

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import datetime as dt
 
-from daibiao.reading.books import schemas_by_code
 from daibiao.reading.cells import cell_parser_for
-from daibiao.reading.terms import resolve_deadline
+from daibiao.reading.deadlines import resolve_deadline
+from daibiao.reading.schemas import schemas_by_code
 from daibiao.reading.yes_or_no import yes_no_parser
 
 

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from daibiao.reading import words
-from daibiao.reading.choosing import match_choice_codes, parse_yes_no
+from daibiao.reading.choice_matching import match_choice_codes, parse_yes_no
 from daibiao.reading.guessing import guess_choice, leading_code, rank_choices
 
 

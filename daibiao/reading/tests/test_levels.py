@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from daibiao.reading.choosing import parse_congress_levels
+from daibiao.reading.choice_matching import parse_congress_levels
 
 
 @pytest.mark.parametrize(

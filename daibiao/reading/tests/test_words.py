@@ -8,7 +8,7 @@ from pathlib import Path
 
 from daibiao.catalogue import REGISTERS
 from daibiao.reading import words
-from daibiao.reading.books import NOTED, choice_words
+from daibiao.reading.schemas import NOTED, choice_words
 
 FOLDER = Path(words.__file__).parent
 SEEN = frozenset(
@@ -61,7 +61,7 @@ import os, django
 os.environ.setdefault("DJANGO_SETTINGS_MODULE", "daibiao.settings")
 django.setup()
 import daibiao.entries.cleaning
-from daibiao.reading.books import register_schema
+from daibiao.reading.schemas import register_schema
 from daibiao.reading import words
 register_schema("G13")
 assert words.table.cache_info().currsize <= 2, words.table.cache_info()

@@ -12,7 +12,7 @@ from daibiao.audit.models import Entry
 from daibiao.audit.queries import first_broken, head_matches, one_by_one
 from daibiao.registers.actions import DELETE_BATCH_SIZE, save_new, values_of
 from daibiao.registers.author import Author, NotAllowed
-from daibiao.registers.inserting import MIN_ROWS_TO_INLINE
+from daibiao.registers.bulk_insert import MIN_ROWS_TO_INLINE
 from daibiao.registers.tests.office import OPERATOR, a_town, an_opinion, clerk_of, opinions
 
 

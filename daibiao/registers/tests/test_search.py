@@ -11,7 +11,7 @@ from hypothesis.extra.django import TestCase
 
 from daibiao.registers.actions import delete, save, save_new
 from daibiao.registers.search import build, build_if_lost, compare, find_candidates, find_newest
-from daibiao.registers.searched import indexed_fields, number_of
+from daibiao.registers.search_schema import indexed_fields, number_of
 from daibiao.registers.tests.office import OPERATOR, a_town, an_opinion, table
 
 WORDS = st.text(st.sampled_from("路灯桥江水aB1， %_'\"*"), min_size=1, max_size=6)

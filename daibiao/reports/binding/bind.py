@@ -15,14 +15,13 @@ from daibiao.lib.lazy_regex import lazy_re
 from daibiao.prose.claims.claim import Claim
 from daibiao.prose.claims.reader import read_claims
 from daibiao.prose.claims.scope import Against, Mood
-from daibiao.prose.lexicon.afterwards import shift_relative_years
+from daibiao.prose.lexicon.relative_years import shift_relative_years
 from daibiao.prose.lexicon.vocabulary import NO_NAMES, THINGS, Names
 from daibiao.prose.quantities.slots import Slot
 from daibiao.prose.segmentation import strokes_to_stops
-from daibiao.reports.binding.all_done import bind_all_done
-from daibiao.reports.binding.as_asked import inherit_target_terms
 from daibiao.reports.binding.clause_patterns import bind_by_pattern
 from daibiao.reports.binding.comparisons import bind_comparisons
+from daibiao.reports.binding.completion import bind_all_done, inherit_target_terms
 from daibiao.reports.binding.contradictions import (
     reject_contradicted,
     reject_foreign_parts,
@@ -30,20 +29,19 @@ from daibiao.reports.binding.contradictions import (
 )
 from daibiao.reports.binding.examples import without_examples
 from daibiao.reports.binding.own_activities import bind_own_activities
-from daibiao.reports.binding.qualified import reject_qualified
+from daibiao.reports.binding.qualifiers import reject_qualified
 from daibiao.reports.binding.steps import reject_unclear_steps
 from daibiao.reports.binding.sums import bind_sums
-from daibiao.reports.fitting.bound import Binding
-from daibiao.reports.fitting.figure_words import CHOICE_TERMS, LEFT_OVER, RELATED_FIGURES
-from daibiao.reports.fitting.fit import fits_of
-from daibiao.reports.fitting.hanging import (
+from daibiao.reports.gazetteer.index import as_town_names
+from daibiao.reports.matching.antecedents import (
     OF_THAT,
     TOTAL_HINTS,
     depends_on_previous,
     is_of_an_event,
     sentence_boundary,
 )
-from daibiao.reports.fitting.of_a_kind import (
+from daibiao.reports.matching.figure_words import CHOICE_TERMS, LEFT_OVER, RELATED_FIGURES
+from daibiao.reports.matching.kind_filters import (
     TRAITS,
     continue_list_figure,
     drop_inherited_traits,
@@ -52,11 +50,12 @@ from daibiao.reports.fitting.of_a_kind import (
     kinds_of,
     resolve_kind_reference,
 )
-from daibiao.reports.fitting.one_claim import as_town_wide, bind_claim
-from daibiao.reports.fitting.reasons import Evidence, Reason
-from daibiao.reports.naming.name_book import as_town_names
-from daibiao.reports.spoken_for.of_duties import flag_duty_courses
-from daibiao.reports.spoken_for.to_others import apply_scope_rules
+from daibiao.reports.matching.matcher import as_town_wide, bind_claim
+from daibiao.reports.matching.reasons import Evidence, Reason
+from daibiao.reports.matching.result import Binding
+from daibiao.reports.matching.scoring import fits_of
+from daibiao.reports.scope_rules.duty_courses import flag_duty_courses
+from daibiao.reports.scope_rules.registry import apply_scope_rules
 
 # a name in quotation marks that has a number of its own
 _CAMPAIGN = lazy_re("[”’](?:主题|实践|专项|系列)*(?:活动|行动)(?:共|累计)?$")

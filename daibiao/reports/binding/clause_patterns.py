@@ -17,8 +17,8 @@ from daibiao.prose.claims.claim import Claim
 from daibiao.prose.document import MAX_LOOKBACK
 from daibiao.prose.lexicon.vocabulary import Names
 from daibiao.registers.columns import Column
-from daibiao.reports.fitting.bound import Binding
-from daibiao.reports.fitting.hanging import sentence_boundary
+from daibiao.reports.matching.antecedents import sentence_boundary
+from daibiao.reports.matching.result import Binding
 
 _LEAD = "(?:^|[，、：])(?:全年|今年|一年来|全[镇乡]|[镇乡]?人大|主席团|共|累计|先后|并|还)*"
 _SHORT_LABELS = {"经济": "经济发展", "民生": "群众利益", "稳定": "社会稳定"}

@@ -11,7 +11,7 @@ from dataclasses import replace
 from functools import cache
 from pathlib import Path
 
-from daibiao.figures.against import (
+from daibiao.figures.comparisons import (
     AGAINST,
     DROP,
     FEWER,
@@ -27,9 +27,9 @@ from daibiao.prose.claims.claim import WHOLE, Claim
 from daibiao.prose.claims.scope import Against, Time
 from daibiao.prose.document import parse
 from daibiao.prose.reported_year import Basis
-from daibiao.reports.fitting.bound import Binding
-from daibiao.reports.fitting.doubts import claim_objection
-from daibiao.reports.fitting.reasons import Evidence, Reason
+from daibiao.reports.matching.objections import claim_objection
+from daibiao.reports.matching.reasons import Evidence, Reason
+from daibiao.reports.matching.result import Binding
 from daibiao.reports.values import Values, format_number
 
 ClaimBinder = Callable[[Claim], Binding]

@@ -9,12 +9,12 @@ import re
 from bisect import bisect
 from collections.abc import Iterable, Iterator, Sequence
 
-from daibiao.figures.against import AGAINST
+from daibiao.figures.comparisons import AGAINST
 from daibiao.prose.claims.scope import Against
 from daibiao.prose.lexicon.vocabulary import THINGS
-from daibiao.reports.fitting.bound import Binding
-from daibiao.reports.fitting.hanging import OF_THAT, sentence_boundary
-from daibiao.reports.fitting.reasons import Evidence, Reason
+from daibiao.reports.matching.antecedents import OF_THAT, sentence_boundary
+from daibiao.reports.matching.reasons import Evidence, Reason
+from daibiao.reports.matching.result import Binding
 
 SMALLER_THAN_PART = Evidence(
     Reason.CONFLICTING_NUMBERS, "旧报告里这个数比它的一部分还小，可能只数了其中一种，请核对"

@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from daibiao.prose.claims.claim import Claim
 from daibiao.prose.lexicon.vocabulary import words_of
-from daibiao.reports.fitting.figure_words import CHOICE_TERMS
+from daibiao.reports.matching.figure_words import CHOICE_TERMS
 
 # 执法检查等监督活动 are more than the checks
 KINDS = frozenset({*(word for sort in CHOICE_TERMS.values() for word in sort.values()), "执法检查"})

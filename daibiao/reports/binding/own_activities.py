@@ -10,7 +10,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
 from daibiao.reports.binding.remarks import qualifier_objection
-from daibiao.reports.fitting.bound import Binding
+from daibiao.reports.matching.result import Binding
 
 _OWN = {"activities.held": "activities.own", "activities.attendances": "activities.own_attendances"}
 _TOTAL_CODE = re.compile(r"activities\.(?:held|attendances)\b")

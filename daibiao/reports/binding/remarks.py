@@ -8,7 +8,7 @@ from functools import lru_cache
 
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.prose.lexicon.vocabulary import Names, Role, words_of
-from daibiao.reports.fitting.reasons import Evidence, Reason
+from daibiao.reports.matching.reasons import Evidence, Reason
 
 _BRACKET = lazy_re(r"(?P<thing>[\u4e00-\u9fff]{0,6})（(?P<what>(?:20\d\d年)?[^（）\d]*)）")
 _LIMITS = lazy_re("^[仅只限]|预计|计划|目标|..(?:村|社区)$")

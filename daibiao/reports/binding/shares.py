@@ -9,7 +9,7 @@ from itertools import takewhile
 
 from daibiao.figures.narrowing import EXCEPT, figure_of
 from daibiao.figures.share import share_code
-from daibiao.reports.fitting.bound import Binding
+from daibiao.reports.matching.result import Binding
 
 _SHARE = re.compile("(?:【待核】)?[，,（(]?约?占(?:比|到|(?:代表|建议|意见)?总数的?)?[为达]?")
 _OTHER_TOPICS = re.compile("(?:【待核】)?[，、；]其[他它](?:方面|领域|类)?的?(?:建议)?")

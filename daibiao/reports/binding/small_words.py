@@ -7,7 +7,7 @@ from functools import cache
 from importlib.resources import files
 
 from daibiao.prose.quantities.slots import Slot
-from daibiao.reports.fitting.reasons import Evidence, Reason
+from daibiao.reports.matching.reasons import Evidence, Reason
 
 # the number's own clause may take it back: 只要有事就上门，全年走访200户
 _IN_ALL = re.compile("全年(?!只)|今年|本年|年内|一年[下来]|共|(?<![年期])累计")

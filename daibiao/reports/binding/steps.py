@@ -11,11 +11,11 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from daibiao.prose.lexicon.vocabulary import THINGS
-from daibiao.reports.fitting.bound import Binding
-from daibiao.reports.fitting.candidates import candidates
-from daibiao.reports.fitting.figure_words import unit_score
-from daibiao.reports.fitting.hanging import OF_A_PART, OF_THAT, TOTAL_HINTS, sentence_boundary
-from daibiao.reports.fitting.reasons import Evidence, Reason
+from daibiao.reports.matching.antecedents import OF_A_PART, OF_THAT, TOTAL_HINTS, sentence_boundary
+from daibiao.reports.matching.candidates import candidates
+from daibiao.reports.matching.figure_words import unit_score
+from daibiao.reports.matching.reasons import Evidence, Reason
+from daibiao.reports.matching.result import Binding
 
 UNCLEAR_ANTECEDENT = Evidence(Reason.AMBIGUOUS, "没有说清是前面哪一件事的，请选定")
 _COUNTED = frozenset({"代表建议", "建议", "意见"})

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from daibiao.figures.narrowing import figure_of
-from daibiao.reports.fitting.bound import Binding
+from daibiao.reports.matching.result import Binding
 
 _TOGETHER = re.compile(
     r"^[，,、（(；;]?(?:(?:以上|上述)[^，。；、\d]{0,6}|这)?(?:[两二三四五六七八九十2-9][类项个种样头者家村组处]?(?:意见|问题|相加|加起来)?)?"

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
+from daibiao.reports.drafts.chip_values import number_of
 from daibiao.reports.drafts.draft import Draft, Paragraph, chip
-from daibiao.reports.drafts.said import number_of
-from daibiao.reports.renewing.wanted import ReportContext
+from daibiao.reports.renewing.report_context import ReportContext
 
 BAR = "bar"
 

@@ -12,11 +12,11 @@ from typing import NamedTuple
 
 from daibiao.lib.periods import Period
 from daibiao.prose.document import parse
-from daibiao.reports.brought.carried import SourceInset, SourceStructure
 from daibiao.reports.drafts.draft import MARKS, NOTE, Draft, Paragraph
 from daibiao.reports.renewing.names import TOWN_FIGURE
-from daibiao.reports.renewing.other_time import find_stale_times, is_same_part_of_year, time_edits
-from daibiao.reports.renewing.settled import ChosenFigure, PriorBindings
+from daibiao.reports.renewing.period_words import find_stale_times, is_same_part_of_year, time_edits
+from daibiao.reports.renewing.prior_bindings import ChosenFigure, PriorBindings
+from daibiao.reports.uploads.structure import SourceInset, SourceStructure
 
 _REPEATED_MARK = re.compile(f"({MARKS.pattern})\\1+")
 

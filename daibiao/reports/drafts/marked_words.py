@@ -5,10 +5,10 @@ from __future__ import annotations
 import re
 
 from daibiao.prose.lexicon.times import SESSION
-from daibiao.reports.renewing.other_time import ANY_TIME
+from daibiao.reports.renewing.period_words import ANY_TIME
 from daibiao.reports.renewing.rough_shares import ROUGH_SHARE, ROUGH_SHARE_MESSAGE
-from daibiao.reports.renewing.tables.loose import BARE_NUMBER, NO_MEASURE
-from daibiao.reports.renewing.writer import NOT_OURS
+from daibiao.reports.renewing.source_town import NOT_OURS
+from daibiao.reports.renewing.tables.unstructured import BARE_NUMBER, NO_MEASURE
 
 _N = "[0-9一二三四五六七八九十]{1,3}"
 _WHO = "请写明由谁报告"

@@ -9,35 +9,35 @@ from functools import lru_cache
 
 from daibiao.documents.paper import Part
 from daibiao.proofreading.facts import BoundNumber
+from daibiao.proofreading.language_model.cache import TyposByParagraph
+from daibiao.proofreading.language_model.proofreader import findings as second_look
 from daibiao.proofreading.rule import Finding
 from daibiao.proofreading.run import proofread
-from daibiao.proofreading.second_look.memory import TyposByParagraph
-from daibiao.proofreading.second_look.seen import findings as second_look
 from daibiao.prose.document import parse
 from daibiao.prose.quantities.blanks import find_name_blanks
 from daibiao.prose.quantities.slots import Slot
-from daibiao.reports.binding.as_typed import bind_original
+from daibiao.reports.binding.original_text import bind_original
+from daibiao.reports.classifier.decision import apply_classifier
+from daibiao.reports.drafts.chip_values import current_text
 from daibiao.reports.drafts.draft import MARKS, Chip, Draft, Placed
+from daibiao.reports.drafts.fixes import apply_fix, remove_marks
 from daibiao.reports.drafts.marked_words import explain_mark
-from daibiao.reports.drafts.mending import apply_fix, remove_marks
 from daibiao.reports.drafts.remarks import Remark, remark_of
-from daibiao.reports.drafts.said import current_text
 from daibiao.reports.drafts.splitting import written_spans
-from daibiao.reports.fitting.bound import Binding
-from daibiao.reports.fitting.reasons import Evidence, Reason
-from daibiao.reports.renewing.doubted import find_doubts
+from daibiao.reports.matching.reasons import Evidence, Reason
+from daibiao.reports.matching.result import Binding
+from daibiao.reports.renewing.doubts import find_doubts
 from daibiao.reports.renewing.edits import UNCHECKED
 from daibiao.reports.renewing.last_years import remaining_mark_findings
 from daibiao.reports.renewing.numbers import withholding_reason
 from daibiao.reports.renewing.one_session import narrow_to_sessions
 from daibiao.reports.renewing.phrases import ChoiceSource, RememberedFigures, phrases_of
+from daibiao.reports.renewing.redundant_findings import drop_redundant_findings
+from daibiao.reports.renewing.report_context import ReportContext
 from daibiao.reports.renewing.tables.doubts import doubts_in_tables
 from daibiao.reports.renewing.tables.numbers import cell_bindings
-from daibiao.reports.renewing.told_once import drop_redundant_findings
-from daibiao.reports.renewing.typed import pair_with_counts
-from daibiao.reports.renewing.wanted import ReportContext
+from daibiao.reports.renewing.typed_numbers import pair_with_counts
 from daibiao.reports.renewing.years import other_years
-from daibiao.reports.weighing.verdict import apply_classifier
 
 MAX_OFFERS = 6
 _STATED = "record.stated."

@@ -6,12 +6,11 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from itertools import groupby, pairwise
 
-from daibiao.documents.assembling import assemble_paper
+from daibiao.documents.assembly import assemble_paper
 from daibiao.documents.grid import grid_of
 from daibiao.documents.outline import heading
 from daibiao.documents.paper import Block, Kind, Line, Paper, Picture, Run, cells_of, split_line
-from daibiao.documents.turning import choose_orientation
-from daibiao.documents.widths import column_shares
+from daibiao.documents.widths import choose_orientation, column_shares
 from daibiao.reports.drafts.draft import (
     BODY,
     MARKS,
@@ -22,8 +21,7 @@ from daibiao.reports.drafts.draft import (
     Paragraph,
     piece_text,
 )
-from daibiao.reports.paper.dress import Dress
-from daibiao.reports.paper.noting import (
+from daibiao.reports.paper.insets import (
     NO_PICTURES,
     Pair,
     fit_pictures,
@@ -32,6 +30,7 @@ from daibiao.reports.paper.noting import (
     mark_table_captions,
     with_notes,
 )
+from daibiao.reports.paper.letterhead import Dress
 
 TextRange = tuple[int, int]
 

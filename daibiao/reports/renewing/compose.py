@@ -19,8 +19,7 @@ from daibiao.proofreading.run import find_debris, proofread
 from daibiao.prose.document import parse
 from daibiao.prose.quantities.blanks import NameBlank, find_name_blanks
 from daibiao.prose.tidying.tidy import Tidied, tidy_text
-from daibiao.reports.fitting.bound import Binding
-from daibiao.reports.renewing.bases import base_edits
+from daibiao.reports.matching.result import Binding
 from daibiao.reports.renewing.captions import caption_edits
 from daibiao.reports.renewing.cleaning import cleaning_edits, is_cleaned
 from daibiao.reports.renewing.edits import UNCHECKED, Edit, Edited, apply_edits, mask_edited
@@ -34,13 +33,14 @@ from daibiao.reports.renewing.last_years import (
 from daibiao.reports.renewing.names import TOWN_FIGURE, name_edits
 from daibiao.reports.renewing.numbers import bindings_of, number_edit
 from daibiao.reports.renewing.opening import opening_edits
+from daibiao.reports.renewing.prior_bindings import NO_PRIOR_BINDINGS, PriorBindings, word_edits
+from daibiao.reports.renewing.rate_bases import base_edits
+from daibiao.reports.renewing.redundant_findings import drop_redundant_findings
+from daibiao.reports.renewing.report_context import ReportContext
 from daibiao.reports.renewing.rough_shares import rough_share_edits
 from daibiao.reports.renewing.sessions import day_before, session_edits
-from daibiao.reports.renewing.settled import NO_PRIOR_BINDINGS, PriorBindings, word_edits
-from daibiao.reports.renewing.tables.loose import flag_unread_numbers
-from daibiao.reports.renewing.told_once import drop_redundant_findings
-from daibiao.reports.renewing.wanted import ReportContext
-from daibiao.reports.renewing.writer import flag_third_towns, kind_edits, town_edits
+from daibiao.reports.renewing.source_town import flag_third_towns, kind_edits, town_edits
+from daibiao.reports.renewing.tables.unstructured import flag_unread_numbers
 from daibiao.reports.renewing.years import (
     NO_YEAR,
     OtherYear,

@@ -19,9 +19,8 @@ from daibiao.proofreading.words import column
 from daibiao.prose.lexicon.vocabulary import NO_NAMES, Names
 from daibiao.prose.segmentation import SENTENCE
 from daibiao.reports.renewing.cases import end_of_account, find_case
+from daibiao.reports.renewing.dated_rows import find_dated_rows
 from daibiao.reports.renewing.edits import Edit
-from daibiao.reports.renewing.listed import find_dated_rows
-from daibiao.reports.renewing.named_there import NameChecker
 from daibiao.reports.renewing.names import TOWN_FIGURE
 from daibiao.reports.renewing.one_year import (
     CLASSIFIER_CUE,
@@ -32,7 +31,8 @@ from daibiao.reports.renewing.one_year import (
     find_dated_clause,
     is_dated_sentence,
 )
-from daibiao.reports.renewing.writer import short_name_pattern, source_town_of
+from daibiao.reports.renewing.source_town import short_name_pattern, source_town_of
+from daibiao.reports.renewing.unconfirmed_names import NameChecker
 
 KIND = "last_years_matter"
 MARK = "【去年的事，请核】"

@@ -9,21 +9,42 @@ from daibiao.prose.document import parse
 from daibiao.prose.quantities.slots import Slot
 from daibiao.reports.binding.bind import bind
 from daibiao.reports.binding.comparisons import comparison_problem, past_report_value
-from daibiao.reports.fitting.bound import Binding
-from daibiao.reports.fitting.reasons import Evidence, Reason
-from daibiao.reports.renewing.doubted import find_doubts
+from daibiao.reports.binding.completion import NOT_VERIFIABLE
+from daibiao.reports.classifier.decision import apply_classifier
+from daibiao.reports.matching.reasons import Evidence, Reason
+from daibiao.reports.matching.result import Binding
+from daibiao.reports.renewing.doubts import find_doubts
 from daibiao.reports.renewing.edits import UNCHECKED, Edit
-from daibiao.reports.renewing.either import ambiguity_message
 from daibiao.reports.renewing.one_session import narrow_to_sessions
-from daibiao.reports.renewing.said_again import bind_repeats
-from daibiao.reports.renewing.settled import PriorBindings, apply_prior_bindings
+from daibiao.reports.renewing.prior_bindings import PriorBindings, apply_prior_bindings
+from daibiao.reports.renewing.repeats import bind_repeats
+from daibiao.reports.renewing.report_context import ReportContext
 from daibiao.reports.renewing.standing_rules import is_standing_rule
 from daibiao.reports.renewing.tables.numbers import with_cells
-from daibiao.reports.renewing.wanted import ReportContext
-from daibiao.reports.values import FigureValue, empty_register_message, format_for_slot
-from daibiao.reports.weighing.verdict import apply_classifier
+from daibiao.reports.values import (
+    FigureValue,
+    Values,
+    empty_register_message,
+    format_for_slot,
+    format_number,
+)
 
 _ONE_MONTH = re.compile(r"@in=\d{1,2}(?![\d-])")
+
+
+def ambiguity_message(binding: Binding, values: Values) -> str:
+    """Return a question if the number stands for two figures that differ, otherwise ""."""
+    counted, other = values.get(binding.figure or ""), values.get(binding.either)
+    if counted is None or other is None:
+        return NOT_VERIFIABLE.message if counted and binding.is_all_done else ""
+    if counted.value == other.value:
+        return ""
+    both = "，".join(
+        f"{count.name}{format_number(count.value or 0)}{count.unit}" for count in (counted, other)
+    )
+    if binding.is_all_done:
+        return f"写的是全部都做到了，台账里是{both}，请改写"
+    return f"两个指标都说得通：{both}，请选定"
 
 
 def bindings_of(

@@ -12,11 +12,11 @@ from dataclasses import replace
 
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.prose.lexicon.times import SESSION
-from daibiao.reports.fitting.bound import Binding
-from daibiao.reports.fitting.reasons import Evidence, Reason
+from daibiao.reports.classifier.decision import UNLIKELY_WHOLE, UNUSUAL_SIZE
+from daibiao.reports.matching.reasons import Evidence, Reason
+from daibiao.reports.matching.result import Binding
+from daibiao.reports.renewing.report_context import ReportContext
 from daibiao.reports.renewing.sessions import resolve_sitting
-from daibiao.reports.renewing.wanted import ReportContext
-from daibiao.reports.weighing.verdict import UNLIKELY_WHOLE, UNUSUAL_SIZE
 
 WHICH_SESSION = Evidence(Reason.AMBIGUOUS, "本年开了几次人代会，这里说的是其中一次，请选定")
 SESSIONS_HELD = "sessions.held"

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from daibiao.prose.claims.above import lines_of
+from daibiao.prose.claims.outline import lines_of
 from daibiao.prose.claims.scope import Mood
 from daibiao.reports.renewing.edits import Edit
 

@@ -12,8 +12,8 @@ from daibiao.prose.document import parse
 from daibiao.prose.lexicon.times import SESSION, year_of
 from daibiao.prose.quantities.blanks import NameBlank
 from daibiao.prose.reported_year import YEAR, Basis, bare_title_year, title_lines
+from daibiao.reports.renewing.dated_rows import is_permanent_date
 from daibiao.reports.renewing.edits import Edit
-from daibiao.reports.renewing.listed import is_permanent_date
 
 _SPAN = re.compile(r"(?<!\d)(20\d\d)年?[—－–~～至到-]{1,2}(20\d\d)(?=年)")
 _SPAN_CHARS = 9

@@ -6,7 +6,7 @@ import re
 from dataclasses import dataclass
 
 from daibiao.prose.claims.scope import Mood
-from daibiao.reports.binding.as_typed import bind_original
+from daibiao.reports.binding.original_text import bind_original
 from daibiao.reports.drafts.review import OpenPlace, Review
 from daibiao.reports.renewing.standing_rules import is_standing_rule
 

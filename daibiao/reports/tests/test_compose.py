@@ -10,7 +10,7 @@ from daibiao.prose.lexicon.vocabulary import Named
 from daibiao.reports.renewing.compose import Composed, compose
 from daibiao.reports.renewing.edits import UNCHECKED
 from daibiao.reports.renewing.names import KnownNames
-from daibiao.reports.renewing.wanted import ReportContext
+from daibiao.reports.renewing.report_context import ReportContext
 from daibiao.reports.values import FigureValue, format_number
 
 VALUES = {

@@ -16,7 +16,13 @@ from daibiao.reports.drafts.draft import (
     merge_text,
     read_line,
 )
-from daibiao.reports.drafts.stored import NoDraft, as_stored, from_lines, from_page, from_stored
+from daibiao.reports.drafts.serialization import (
+    NoDraft,
+    as_stored,
+    from_lines,
+    from_page,
+    from_stored,
+)
 
 TRAINING = Chip("training.sessions", "14")
 WORDS = st.text(

@@ -12,7 +12,7 @@ from daibiao.matters.models import Opinion
 from daibiao.places.models import Township
 from daibiao.registers.author import NotAllowed
 from daibiao.reports.actions import add_chart, save_text
-from daibiao.reports.drafts.stored import from_lines
+from daibiao.reports.drafts.serialization import from_lines
 from daibiao.reports.forms import BY_SLUG
 from daibiao.reports.models import Report
 from daibiao.reports.queries import draft_of_report, review_of

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from daibiao.figures.catalogue import BY_CODE
-from daibiao.reports.proving.effects import _subjects, find_effects
+from daibiao.reports.evidence.effects import _subjects, find_effects
 
 TEXT = """一、工作情况
 通过查摆问题、整改提高，代表工作责任感明显增强。组织培训12场次。

@@ -6,13 +6,13 @@ from dataclasses import replace
 from datetime import date
 
 from daibiao.prose.lexicon.vocabulary import Named
-from daibiao.reports.drafts.beginning import draft_of
+from daibiao.reports.drafts.conversion import draft_of
 from daibiao.reports.drafts.draft import Draft, Paragraph
-from daibiao.reports.drafts.mending import apply_fix, remove_marks
+from daibiao.reports.drafts.fixes import apply_fix, remove_marks
 from daibiao.reports.drafts.review import review
 from daibiao.reports.renewing.compose import Composed, compose
 from daibiao.reports.renewing.last_years import KIND, MARK
-from daibiao.reports.renewing.writer import NOT_OURS
+from daibiao.reports.renewing.source_town import NOT_OURS
 from daibiao.reports.tests.test_review import wanted
 
 TITLE = "青山镇2024年人大工作总结\n"

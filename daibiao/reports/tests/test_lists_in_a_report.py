@@ -14,7 +14,7 @@ from daibiao.reports.drafts.draft import Chip, Draft, Paragraph
 from daibiao.reports.models import Report
 from daibiao.reports.paper.masking import mask_draft
 from daibiao.reports.queries import draft_of_report, review_of
-from daibiao.reports.renewing.settled import NONE_LISTED
+from daibiao.reports.renewing.prior_bindings import NONE_LISTED
 from daibiao.reports.signing.editions import find_drifts, frozen_figures_of, rows_since
 from daibiao.reports.signing.sign_off import SignOff, sign_off
 

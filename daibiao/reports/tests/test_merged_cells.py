@@ -12,9 +12,8 @@ from daibiao.documents import html, pdf
 from daibiao.documents.grid import grid_of
 from daibiao.documents.paper import Paper
 from daibiao.documents.word_xml import val
-from daibiao.reports.brought.carried import load_structure
 from daibiao.reports.drafts.draft import MARKS
-from daibiao.reports.drafts.stored import as_stored, from_page, from_stored
+from daibiao.reports.drafts.serialization import as_stored, from_page, from_stored
 from daibiao.reports.paper.masking import mask_draft
 from daibiao.reports.paper.typeset import paper_of
 from daibiao.reports.tests.word_files import (
@@ -26,6 +25,7 @@ from daibiao.reports.tests.word_files import (
     read,
     renewed,
 )
+from daibiao.reports.uploads.structure import load_structure
 
 
 def with_two_heads(rows: int = 1) -> Document:

@@ -8,14 +8,14 @@ from decimal import Decimal
 
 import pytest
 
-from daibiao.reports.drafts.beginning import draft_of
+from daibiao.reports.drafts.conversion import draft_of
 from daibiao.reports.drafts.review import review
 from daibiao.reports.renewing.compose import Composed, compose
 from daibiao.reports.renewing.edits import UNCHECKED
 from daibiao.reports.renewing.last_years import MARK
 from daibiao.reports.renewing.one_session import WHICH_SESSION, parts_by_session
+from daibiao.reports.renewing.report_context import ReportContext
 from daibiao.reports.renewing.sessions import Sitting
-from daibiao.reports.renewing.wanted import ReportContext
 from daibiao.reports.tests.test_compose import wanted
 from daibiao.reports.values import FigureValue
 

@@ -9,7 +9,7 @@ import pytest
 
 from daibiao.reports.renewing.edits import Edit
 from daibiao.reports.renewing.last_years import find_dated_sentences
-from tests.shared_samples import shared
+from tests.support.shared_samples import shared
 
 LABEL = "◆"
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from daibiao.figures.catalogue import BY_CODE
-from daibiao.reports.proving.proofs import Ground, _subjects, assess_sentences
+from daibiao.reports.evidence.proofs import Ground, _subjects, assess_sentences
 from daibiao.reports.values import FigureValue
 
 TEXT = """一、工作情况

@@ -7,12 +7,12 @@ import re
 from collections import Counter, defaultdict
 from typing import Any
 
-from daibiao.figures.against import AGAINST
+from daibiao.figures.comparisons import AGAINST
 from daibiao.prose.lexicon.vocabulary import Named, NameIndex
 from daibiao.prose.quantities.slots import find_slots
 from daibiao.reports.binding.bind import bind
 from daibiao.reports.tests.test_compose import written
-from tests.shared_samples import shared
+from tests.support.shared_samples import shared
 
 # what a filter of the labels names, as `town_names.py` has it
 KINDS = {

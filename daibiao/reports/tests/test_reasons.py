@@ -6,16 +6,16 @@ from dataclasses import replace
 
 import pytest
 
-from daibiao.reports.binding.as_typed import bind_original
-from daibiao.reports.fitting.bound import Binding
-from daibiao.reports.fitting.reasons import Evidence, Reason
+from daibiao.reports.binding.original_text import bind_original
+from daibiao.reports.classifier.decision import apply_classifier
+from daibiao.reports.classifier.weights import load_weights
+from daibiao.reports.matching.reasons import Evidence, Reason
+from daibiao.reports.matching.result import Binding
 from daibiao.reports.renewing.compose import compose
 from daibiao.reports.renewing.last_years import MARK
-from daibiao.reports.tests.test_either import counting
-from daibiao.reports.weighing.verdict import apply_classifier
-from daibiao.reports.weighing.weights import load_weights
-from tests.shared_samples import shared
+from daibiao.reports.tests.test_ambiguous_figures import counting
 from tests.support.labelled import labelled_in
+from tests.support.shared_samples import shared
 
 TITLE = "青山镇2025年人大工作总结\n"
 WANTED = replace(counting({"presidium.meetings": 4, "reception.visitors": 298}), year=2026)

@@ -13,7 +13,7 @@ from daibiao.registers.author import Author, NotAllowed
 from daibiao.reports import actions
 from daibiao.reports.actions import Gone, NoNumber, VersionedSpan
 from daibiao.reports.drafts.draft import Chip, Draft, Paragraph
-from daibiao.reports.drafts.stored import NoDraft
+from daibiao.reports.drafts.serialization import NoDraft
 from daibiao.reports.models import KeptFinding, Report
 from daibiao.reports.queries import draft_of_report, review_of
 from daibiao.reports.starting import Start, start_report

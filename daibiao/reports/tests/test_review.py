@@ -3,16 +3,16 @@ from __future__ import annotations
 from datetime import date
 from decimal import Decimal
 
-from daibiao.reports.drafts.beginning import chip_and_unit, draft_of
+from daibiao.reports.drafts.chip_values import refresh_chips, verify_chips
+from daibiao.reports.drafts.conversion import chip_and_unit, draft_of
 from daibiao.reports.drafts.draft import Chip, Draft, Paragraph
-from daibiao.reports.drafts.mending import apply_fix
+from daibiao.reports.drafts.fixes import apply_fix
 from daibiao.reports.drafts.review import Review, open_places, review
-from daibiao.reports.drafts.said import refresh_chips, verify_chips
 from daibiao.reports.paper.typeset import paper_of
 from daibiao.reports.renewing.compose import compose
 from daibiao.reports.renewing.edits import UNCHECKED
 from daibiao.reports.renewing.names import KnownNames
-from daibiao.reports.renewing.wanted import ReportContext
+from daibiao.reports.renewing.report_context import ReportContext
 from daibiao.reports.values import FigureValue
 
 PAST = """\

@@ -15,9 +15,9 @@ from daibiao.registers.author import Author, NotAllowed
 from daibiao.registers.standing import Standing
 from daibiao.registers.voiding import StandingChange, set_standing
 from daibiao.reports.actions import refresh, save_text
-from daibiao.reports.drafts.stored import from_lines
+from daibiao.reports.drafts.serialization import from_lines
+from daibiao.reports.evidence.outside_text import facts_of
 from daibiao.reports.models import Edition, Report
-from daibiao.reports.proving.evidence import facts_of
 from daibiao.reports.queries import draft_of_report, wanted
 from daibiao.reports.renewing.edits import UNCHECKED
 from daibiao.reports.signing.editions import (

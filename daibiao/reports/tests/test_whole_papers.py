@@ -10,10 +10,10 @@ from collections.abc import Iterator
 
 import pytest
 
-from daibiao.reports.binding.as_typed import bind_original
-from daibiao.reports.weighing.verdict import apply_classifier
-from tests.shared_samples import shared
+from daibiao.reports.binding.original_text import bind_original
+from daibiao.reports.classifier.decision import apply_classifier
 from tests.support.labelled import Labelled, labelled_in
+from tests.support.shared_samples import shared
 
 
 def tally(paper: Labelled) -> Iterator[str]:

@@ -6,7 +6,7 @@ import pytest
 
 from daibiao.prose.lexicon.vocabulary import Named
 from daibiao.prose.quantities.slots import find_slots
-from daibiao.reports.drafts.beginning import draft_of
+from daibiao.reports.drafts.conversion import draft_of
 from daibiao.reports.renewing.tables.numbers import cell_bindings
 from daibiao.reports.tests.test_compose import written
 

@@ -8,9 +8,9 @@ from decimal import Decimal
 from typing import Any
 
 from daibiao.reports.renewing.names import KnownNames
-from daibiao.reports.renewing.wanted import ReportContext
+from daibiao.reports.renewing.report_context import ReportContext
 from daibiao.reports.values import FigureValue
-from tests.shared_samples import shared
+from tests.support.shared_samples import shared
 
 TOWNS = ("qingsui", "wanglong", "shimochuan")
 

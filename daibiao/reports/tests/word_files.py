@@ -11,11 +11,11 @@ from docx.table import Table
 
 from daibiao.documents import docx as word
 from daibiao.documents.paper import Paper
-from daibiao.reports.brought.bringing import UploadedReport, read_uploaded_report
-from daibiao.reports.drafts.beginning import draft_of
+from daibiao.reports.drafts.conversion import draft_of
 from daibiao.reports.drafts.draft import Draft
 from daibiao.reports.paper.typeset import paper_of
 from daibiao.reports.tests.test_compose import written
+from daibiao.reports.uploads.reader import UploadedReport, read_uploaded_report
 
 TITLE = "青山镇2024年人大工作总结"
 

@@ -16,8 +16,8 @@ from daibiao.demo.builders import (
     an_account,
     some_opinions,
 )
+from daibiao.matters.feedback import reopen_opinion
 from daibiao.matters.models import Opinion
-from daibiao.matters.reworking import reopen_opinion
 from daibiao.messages.queries import inbox
 from daibiao.people.models import Identity, Role
 from daibiao.people.queries import author_of
@@ -25,7 +25,7 @@ from daibiao.places.models import Township
 from daibiao.registers.author import NotAllowed
 from daibiao.rollup.answer_sheets import NotAnAnswer, sheet_for, take_answers
 from daibiao.rollup.escalated import Reply, answer, escalated_to
-from tests.who_above import a_taken_file
+from tests.permissions.county import a_taken_file
 
 pytestmark = pytest.mark.django_db
 REPLY = Reply(verb="explain", on="2025年12月1日", words="已列入明年养护计划")

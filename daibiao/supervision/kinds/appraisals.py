@@ -7,10 +7,10 @@ from django.db.models import F, Q
 
 from daibiao.places.models import Township
 from daibiao.registers.columns import Column, Kind
+from daibiao.registers.import_defaults import ImportDefault, ParsedLineView
 from daibiao.registers.register import Register
 from daibiao.registers.rules import Sum
 from daibiao.registers.standing import Row
-from daibiao.registers.usual import ImportDefault, ParsedLineView
 
 _GRADES = (
     *("satisfied", "basically", "dissatisfied"),

@@ -10,9 +10,9 @@ from django.db.models import TextChoices
 from daibiao.lib.typed_dates import Timing
 from daibiao.places.models import Township
 from daibiao.registers.columns import ChoiceEvidence, Column, Kind
+from daibiao.registers.import_defaults import ImportDefault, ParsedLineView
 from daibiao.registers.register import Register
 from daibiao.registers.standing import Row
-from daibiao.registers.usual import ImportDefault, ParsedLineView
 
 
 class FindingState(TextChoices):

@@ -9,8 +9,8 @@ from daibiao.events.columns import CAMPAIGN, HOURS, INDUSTRY, REMARK
 from daibiao.events.models import Event
 from daibiao.lib.typed_dates import Timing
 from daibiao.registers.columns import Column, Kind
+from daibiao.registers.import_defaults import ImportDefault, ParsedLineView
 from daibiao.registers.register import GeneralRegister, Register, Stage
-from daibiao.registers.usual import ImportDefault, ParsedLineView
 from daibiao.supervision.areas import Area
 
 

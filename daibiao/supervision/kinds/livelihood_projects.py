@@ -12,10 +12,10 @@ from django.db.models import Q
 from daibiao.people.models import Person
 from daibiao.places.models import Township, Village
 from daibiao.registers.columns import ChoiceEvidence, Column, Kind
+from daibiao.registers.import_defaults import ImportDefault, ParsedLineView
 from daibiao.registers.register import Register
 from daibiao.registers.rules import Check, Level
 from daibiao.registers.standing import Row
-from daibiao.registers.usual import ImportDefault, ParsedLineView
 
 _WHOLE = 100  # per cent
 

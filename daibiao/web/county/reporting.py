@@ -15,11 +15,11 @@ from daibiao.documents.reading import MAX_FILE_BYTES
 from daibiao.files.pictures import Picture
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
-from daibiao.reports.brought.bringing import UploadedReport, read_uploaded_report
-from daibiao.reports.brought.carried import SourceStructure
 from daibiao.reports.models import Report
 from daibiao.reports.queries import reports_of, reports_of_other_years
 from daibiao.reports.starting import Start, start_report
+from daibiao.reports.uploads.reader import UploadedReport, read_uploaded_report
+from daibiao.reports.uploads.structure import SourceStructure
 from daibiao.web.county.access import CountyOffice, county_of
 from daibiao.web.days import DayField, fix_year
 from daibiao.web.past_report import tell_of_the_past

@@ -10,10 +10,10 @@ from django import forms
 
 from daibiao.entries.known import Known
 from daibiao.lib.typed_dates import Timing
-from daibiao.matters import drafting, handling
+from daibiao.matters import assignments, drafts
 from daibiao.matters.kinds.handlings import Wish
 from daibiao.matters.models import Suggestion
-from daibiao.matters.papers import open_requests
+from daibiao.matters.selectors import open_requests
 from daibiao.people.models import HandlingUnit
 from daibiao.registers.author import Author
 from daibiao.web.days import DayField, set_start
@@ -71,7 +71,7 @@ class CosignForm(StepForm):
 
     def act(self, by: Author) -> object:
         typed, here = self.cleaned_data, self.here
-        return drafting.cosign(
+        return drafts.cosign(
             paper=here.paper, persons=typed["persons"], until=typed["until"], on=here.today, by=by
         )
 
@@ -81,7 +81,7 @@ class SubmitForm(StepForm):
     signed = forms.BooleanField(label="代表本人看过（听过）全文，并签了名")
 
     def act(self, by: Author) -> object:
-        return drafting.submit(paper=self.here.paper, on=self.cleaned_data["on"], by=by)
+        return drafts.submit(paper=self.here.paper, on=self.cleaned_data["on"], by=by)
 
 
 class HandsForm(StepForm):
@@ -102,9 +102,9 @@ class HandsForm(StepForm):
         )
         self.order_fields(["lead", "assisting"])
 
-    def hands(self) -> handling.Assignment:
+    def hands(self) -> assignments.Assignment:
         typed = self.cleaned_data
-        return handling.Assignment(lead=typed["lead"], assisting=typed["assisting"])
+        return assignments.Assignment(lead=typed["lead"], assisting=typed["assisting"])
 
 
 class HandOverForm(HandsForm):
@@ -118,7 +118,7 @@ class HandOverForm(HandsForm):
 
     def act(self, by: Author) -> object:
         typed = self.cleaned_data
-        return handling.assign_units(
+        return assignments.assign_units(
             paper=self.here.paper,
             hands=self.hands(),
             on=typed["on"],
@@ -132,7 +132,7 @@ class ReassignForm(HandsForm):
 
     def act(self, by: Author) -> object:
         on = self.cleaned_data["on"]
-        return handling.reassign(paper=self.here.paper, hands=self.hands(), on=on, by=by)
+        return assignments.reassign(paper=self.here.paper, hands=self.hands(), on=on, by=by)
 
 
 class ExtendForm(StepForm):
@@ -146,7 +146,9 @@ class ExtendForm(StepForm):
 
     def act(self, by: Author) -> object:
         typed = self.cleaned_data
-        return handling.extend(paper=self.here.paper, until=typed["until"], on=typed["on"], by=by)
+        return assignments.extend(
+            paper=self.here.paper, until=typed["until"], on=typed["on"], by=by
+        )
 
 
 class RefuseForm(StepForm):
@@ -157,4 +159,6 @@ class RefuseForm(StepForm):
 
     def act(self, by: Author) -> object:
         typed = self.cleaned_data
-        return handling.refuse(paper=self.here.paper, words=typed["words"], on=typed["on"], by=by)
+        return assignments.refuse(
+            paper=self.here.paper, words=typed["words"], on=typed["on"], by=by
+        )

@@ -14,7 +14,7 @@ from daibiao.files.rules import MEDIA, FileKind
 from daibiao.matters.deadlines import REPLY_MONTHS, reply_due
 from daibiao.matters.kinds.suggestions import ResultClass
 from daibiao.matters.models import Suggestion
-from daibiao.matters.papers import assisting_units
+from daibiao.matters.selectors import assisting_units
 from daibiao.matters.steps.suggestions import SuggestionState, state_of_suggestion
 from daibiao.places.limits import limits_of
 from daibiao.registers.due import Limits

@@ -10,11 +10,11 @@ from django import forms
 
 from daibiao.entries.known import Known
 from daibiao.lib.typed_dates import Timing
-from daibiao.matters import asking_back
-from daibiao.matters.handling import RequestDetails
+from daibiao.matters import opinion_requests
+from daibiao.matters.assignments import RequestDetails
 from daibiao.matters.kinds.handlings import Wish
 from daibiao.matters.models import Opinion
-from daibiao.matters.papers import open_opinion_requests
+from daibiao.matters.selectors import open_opinion_requests
 from daibiao.people.models import HandlingUnit
 from daibiao.registers.author import Author
 from daibiao.web.days import DayField, set_start
@@ -62,7 +62,7 @@ class ReturnForm(OpinionForm):
         if unit is None:
             raise forms.ValidationError("这条意见没有写明办理单位，请先登记办理单位。")
         asked = RequestDetails(reason=typed["reason"], on=typed["on"], until=typed.get("until"))
-        return asking_back.submit_request(opinion=here.opinion, unit=unit, asked=asked, by=by)
+        return opinion_requests.submit_request(opinion=here.opinion, unit=unit, asked=asked, by=by)
 
 
 class LongerForm(ReturnForm):
@@ -84,7 +84,7 @@ class ExtendForm(OpinionForm):
 
     def act(self, by: Author) -> object:
         typed = self.cleaned_data
-        return asking_back.extend(
+        return opinion_requests.extend(
             opinion=self.here.opinion, until=typed["until"], on=typed["on"], by=by
         )
 
@@ -99,7 +99,7 @@ class ReassignForm(OpinionForm):
 
     def act(self, by: Author) -> object:
         typed = self.cleaned_data
-        return asking_back.reassign(
+        return opinion_requests.reassign(
             opinion=self.here.opinion, unit=typed["unit"], on=typed["on"], by=by
         )
 
@@ -110,7 +110,7 @@ class RefuseForm(OpinionForm):
 
     def act(self, by: Author) -> object:
         typed = self.cleaned_data
-        return asking_back.refuse(
+        return opinion_requests.refuse(
             opinion=self.here.opinion, words=typed["words"], on=typed["on"], by=by
         )
 

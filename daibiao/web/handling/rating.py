@@ -7,7 +7,7 @@ from typing import Any
 from django import forms
 
 from daibiao.lib.typed_dates import Timing
-from daibiao.matters import answering
+from daibiao.matters import replies
 from daibiao.matters.kinds.satisfaction import Satisfaction
 from daibiao.registers.author import Author
 from daibiao.web.days import DayField
@@ -32,10 +32,10 @@ class RateForm(StepForm):
 
     def act(self, by: Author) -> object:
         cells = self.cleaned_data
-        marks = answering.ReplyRating(
+        marks = replies.ReplyRating(
             result=cells["result"], attitude=cells["attitude"], reason=cells["reason"]
         )
-        return answering.rate_reply(paper=self.here.paper, marks=marks, on=cells["on"], by=by)
+        return replies.rate_reply(paper=self.here.paper, marks=marks, on=cells["on"], by=by)
 
 
 class AgainForm(StepForm):
@@ -49,6 +49,4 @@ class AgainForm(StepForm):
 
     def act(self, by: Author) -> Any:
         cells = self.cleaned_data
-        return answering.handle_again(
-            paper=self.here.paper, on=cells["on"], due=cells["due"], by=by
-        )
+        return replies.handle_again(paper=self.here.paper, on=cells["on"], due=cells["due"], by=by)

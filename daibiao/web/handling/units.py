@@ -7,9 +7,9 @@ from typing import Any
 from django import forms
 
 from daibiao.lib.typed_dates import Timing
-from daibiao.matters import answering, handling
+from daibiao.matters import assignments, replies
 from daibiao.matters.kinds.suggestions import ResultClass
-from daibiao.matters.papers import assisting_units
+from daibiao.matters.selectors import assisting_units
 from daibiao.registers.author import Author
 from daibiao.web.days import DayField
 from daibiao.web.handling.forms import StepContext, StepForm
@@ -17,7 +17,7 @@ from daibiao.web.handling.forms import StepContext, StepForm
 MET = "同代表当面沟通、听取意见的日子（代表法第五十一条第二款）"
 LINES = forms.Textarea(attrs={"rows": 3})
 LETTER = forms.Textarea(attrs={"rows": 8})
-PROMISING = {str(word) for word in answering.CLASSES_WITH_COMMITMENT}
+PROMISING = {str(word) for word in replies.CLASSES_WITH_COMMITMENT}
 # the beginnings of a letter; what stands in 【】 is for the unit to write
 PATTERNS: dict[str, str] = {
     "A": "您反映的问题已解决。我单位于【日期】【采取的措施】，目前【办理结果】。",
@@ -33,7 +33,7 @@ class AcceptForm(StepForm):
 
     def act(self, by: Author) -> object:
         here, typed = self.here, self.cleaned_data
-        return handling.accept(
+        return assignments.accept(
             paper=here.paper, unit=here.unit, on=typed["on"], handler=typed["handler"], by=by
         )
 
@@ -49,10 +49,10 @@ class ReturnForm(StepForm):
 
     def act(self, by: Author) -> object:
         here, typed = self.here, self.cleaned_data
-        asked = handling.RequestDetails(
+        asked = assignments.RequestDetails(
             reason=typed["reason"], on=typed["on"], until=typed.get("until")
         )
-        return handling.submit_unit_request(paper=here.paper, unit=here.unit, asked=asked, by=by)
+        return assignments.submit_unit_request(paper=here.paper, unit=here.unit, asked=asked, by=by)
 
 
 class LongerForm(ReturnForm):
@@ -68,7 +68,7 @@ class ConsultForm(StepForm):
 
     def act(self, by: Author) -> object:
         here, on = self.here, self.cleaned_data["on"]
-        return answering.consult(
+        return replies.consult(
             paper=here.paper, unit=here.unit, on=on, notes=self.cleaned_data["notes"], by=by
         )
 
@@ -88,7 +88,7 @@ class AssistForm(StepForm):
 
     def act(self, by: Author) -> object:
         here, typed = self.here, self.cleaned_data
-        return answering.record_assisting_reply(
+        return replies.record_assisting_reply(
             paper=here.paper,
             unit=here.unit or self.units[typed["unit"]],
             on=typed["on"],
@@ -151,8 +151,8 @@ class ReplyForm(StepForm):
         typed = self.cleaned_data
         promise = None
         if typed["promise"]:
-            promise = answering.Promise(content=typed["promise"], due_on=typed["promise_due"])
-        letter = answering.Reply(
+            promise = replies.Promise(content=typed["promise"], due_on=typed["promise_due"])
+        letter = replies.Reply(
             on=typed["on"],
             met_on=typed["met_on"],
             result_class=typed["result_class"],
@@ -164,4 +164,4 @@ class ReplyForm(StepForm):
             obstacle=typed["obstacle"],
         )
         here = self.here
-        return answering.record_reply(paper=here.paper, unit=here.unit, reply=letter, by=by)
+        return replies.record_reply(paper=here.paper, unit=here.unit, reply=letter, by=by)

@@ -14,7 +14,7 @@ from daibiao.entries.roll_call import NoLeaveNow, ask_leave
 from daibiao.entries.upcoming import upcoming_for
 from daibiao.events.actions import Mark
 from daibiao.events.models import Event, Presence
-from daibiao.matters.papers import opinions_of_deputy, suggestions_for_deputy
+from daibiao.matters.selectors import opinions_of_deputy, suggestions_for_deputy
 from daibiao.messages.queries import unread
 from daibiao.web.phone.access import Seat, seat_of
 from daibiao.web.phone.me import counts_of, year_of

@@ -12,7 +12,7 @@ from daibiao.activities.models import Activity
 from daibiao.events.models import Event, EventKind
 from daibiao.households.kinds.visits import VisitForm as Way
 from daibiao.households.models import Household, Pairing, Visit
-from daibiao.matters.kinds.opinion_words import Channel
+from daibiao.matters.kinds.opinion_choices import Channel
 from daibiao.matters.models import Opinion
 from daibiao.people.models import GroupRole, Person
 from daibiao.people.queries import mandates_in_office

@@ -21,7 +21,7 @@ from daibiao.households.models import Visit
 from daibiao.jottings.correcting import own_entries
 from daibiao.lib.periods import Period
 from daibiao.matters.models import Opinion
-from daibiao.matters.papers import opinions_of_deputy
+from daibiao.matters.selectors import opinions_of_deputy
 from daibiao.people.logins import open_logins
 from daibiao.registers.due import shorten
 from daibiao.web.kept import sent_or_typed

@@ -15,11 +15,11 @@ from django.urls import reverse
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from daibiao.entries.known import Known
-from daibiao.matters.drafting import save_draft, toggle_signature
-from daibiao.matters.kinds.opinion_words import Topic
+from daibiao.matters.drafts import save_draft, toggle_signature
+from daibiao.matters.kinds.opinion_choices import Topic
 from daibiao.matters.models import Opinion, Suggestion
-from daibiao.matters.papers import load_rounds, opinions_of_deputy, suggestions_for_deputy
 from daibiao.matters.rules import warn_of_several_matters
+from daibiao.matters.selectors import load_rounds, opinions_of_deputy, suggestions_for_deputy
 from daibiao.matters.status import status_of
 from daibiao.matters.steps.step import StepGone
 from daibiao.matters.steps.suggestions import (

@@ -14,7 +14,7 @@ from daibiao.files.queries import files_of
 from daibiao.lib.refusal import Refused
 from daibiao.matters.letters import answer_letter, pass_letter_on
 from daibiao.matters.models import Opinion
-from daibiao.matters.papers import opinions_of_deputy
+from daibiao.matters.selectors import opinions_of_deputy
 from daibiao.matters.status import status_of
 from daibiao.registers.status import Party, Status
 from daibiao.web.attached import with_file

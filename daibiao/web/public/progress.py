@@ -8,9 +8,9 @@ from dataclasses import dataclass
 from datetime import date
 
 from daibiao.lib.masks import mask_number
-from daibiao.matters.kinds.opinion_words import Route
+from daibiao.matters.feedback import STATES_WITH_RESULT
+from daibiao.matters.kinds.opinion_choices import Route
 from daibiao.matters.models import Opinion
-from daibiao.matters.reworking import STATES_WITH_RESULT
 from daibiao.matters.steps.opinions import OpinionState, state_of_opinion
 from daibiao.registers.standing import Standing
 from daibiao.registers.status import Status

@@ -23,7 +23,7 @@ from daibiao.figures.series import Point, by_months, by_part
 from daibiao.lib.months import months_after
 from daibiao.lib.periods import Period
 from daibiao.matters.kinds.opinions import REGISTER as OPINIONS
-from daibiao.matters.papers import published_suggestions, suggestions_awaiting_reply
+from daibiao.matters.selectors import published_suggestions, suggestions_awaiting_reply
 from daibiao.places.models import Township, Village
 from daibiao.places.queries import year_so_far
 from daibiao.plans.agenda import Dated, happenings

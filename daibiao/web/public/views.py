@@ -20,12 +20,12 @@ from daibiao.homes.belonging import Member, members_of
 from daibiao.homes.queries import coming_days, receptions_of
 from daibiao.lib.periods import Period
 from daibiao.matters.models import Letter, Suggestion
-from daibiao.matters.papers import published_suggestions
+from daibiao.matters.selectors import published_suggestions
 from daibiao.people.models import Person
 from daibiao.people.queries import mandates_in_office
 from daibiao.places.models import Home
 from daibiao.registers.standing import Standing
-from daibiao.reports.drafts.stored import from_stored
+from daibiao.reports.drafts.serialization import from_stored
 from daibiao.reports.models import Publication
 from daibiao.reports.paper.typeset import paper_of
 from daibiao.reports.signing.publishing import published_reports

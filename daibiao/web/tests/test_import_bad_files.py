@@ -17,7 +17,7 @@ from daibiao.exchange.background import jobs
 from daibiao.exchange.models import ImportJob, JobState
 from daibiao.matters.kinds.opinions import Opinion
 from daibiao.people.models import Role
-from tests import desk
+from tests.support import desk
 
 pytestmark = pytest.mark.django_db
 GOOD = ("2025.3.4", "", "孙一", "柳湾村", "渠道淤堵，浇不上水", "镇级交办", "正在办理")

@@ -24,7 +24,7 @@ from daibiao.exchange.tests.test_overwritten import an_overwritten_opinion
 from daibiao.matters.kinds.opinions import Opinion
 from daibiao.people.models import Role
 from daibiao.places.models import ReportYear, Township
-from tests import desk
+from tests.support import desk
 
 pytestmark = pytest.mark.django_db
 GOOD = ("2025.3.4", "", "孙一", "柳湾村", "渠道淤堵，浇不上水", "镇级交办", "正在办理")

@@ -22,16 +22,16 @@ from daibiao.people.models import Role
 from daibiao.places.models import Home
 from daibiao.slips.actions import NothingSaid, SpokenWord, say
 from daibiao.slips.rules import MAX_TEXT_LENGTH, MAX_VOICE_BYTES
-from daibiao.slips.tests.test_saying import sent
+from daibiao.slips.tests.test_submission import sent
 from daibiao.web.desk.registers import handing, printing
 from daibiao.web.limits import page
 from daibiao.web.phone import jotting
 
-HOUSE = Path(__file__).parents[3]
+PROJECT = Path(__file__).parents[3]
 HERE = "daibiao/web/tests/test_limits.py"
 UPLOADS = "daibiao/exchange/tests/test_jobs.py"
 MESSAGES = "daibiao/messages/tests/test_sending.py"
-PICTURES = "daibiao/files/tests/test_taking.py"
+PICTURES = "daibiao/files/tests/test_file_types.py"
 ACCOUNT = "daibiao/web/tests/test_account.py"
 TRIED = {
     "一张表单里的文字": ("daibiao/web/tests/test_errors.py", "more_than_one_form_holds"),
@@ -45,19 +45,22 @@ TRIED = {
     "一条登记的照片和附件": ("daibiao/files/tests/test_attaching.py", "one_too_many"),
     "手机、相机直接拍的 JPG": (HERE, "a_camera_has_a_limit_too"),
     "其他图片（PNG、WebP、渐进式 JPG）": (
-        "daibiao/files/tests/test_taking.py",
+        "daibiao/files/tests/test_file_types.py",
         "judged_by_its_head",
     ),
     "一次打印": (HERE, "more_rows_than_anybody_reads"),
     "一次作废": (HERE, "more_rows_than_anybody_reads"),
     "扫码说的一句话": (HERE, "more_than_one_sentence"),
     "扫码说的录音": (HERE, "more_than_one_sentence"),
-    "同一地址一小时的扫码留言": ("daibiao/slips/tests/test_saying.py", "one_address_does_not_fill"),
+    "同一地址一小时的扫码留言": (
+        "daibiao/slips/tests/test_submission.py",
+        "one_address_does_not_fill",
+    ),
     "手机上记一件的照片": (HERE, "a_fourth_photo"),
     "一条短信": (MESSAGES, "a_long_text_counts_for_all_its_parts"),
     "发消息": (MESSAGES, "it_is_tried_three_times"),
     "同一地址输错密码": (ACCOUNT, "one_line_of_ipv6_is_one_guesser"),
-    "同一地址输错登录码": ("daibiao/web/tests/test_by_code.py", "guessing_ends_soon"),
+    "同一地址输错登录码": ("daibiao/web/tests/test_login_by_code.py", "guessing_ends_soon"),
     "各处一天输错同一账号": (ACCOUNT, "guessed_from_everywhere"),
 }
 
@@ -66,7 +69,7 @@ def test_every_line_of_the_table_is_tried() -> None:
     lines = [line.split("|")[1].strip() for line in page().splitlines()[2:]]
     assert lines == list(TRIED)
     for path, name in TRIED.values():
-        assert re.search(rf"^def test_\w*{name}", (HOUSE / path).read_text("utf-8"), re.MULTILINE)
+        assert re.search(rf"^def test_\w*{name}", (PROJECT / path).read_text("utf-8"), re.MULTILINE)
 
 
 def test_a_workbook_of_too_many_cells_is_refused(monkeypatch: pytest.MonkeyPatch) -> None:

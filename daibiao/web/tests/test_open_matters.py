@@ -46,7 +46,7 @@ from daibiao.reminders.worklists import open_in_town
 from daibiao.session_papers.actions import issue_paper
 from daibiao.session_papers.facts import facts_of
 from daibiao.supervision.models import LivelihoodProject, SpecialReport
-from tests.five_roles import Roles, read, submit
+from tests.support.five_roles import Roles, read, submit
 
 pytestmark = pytest.mark.django_db
 TODAY = date(2025, 11, 20)

@@ -26,15 +26,15 @@ from daibiao.figures.catalogue import BY_CODE
 from daibiao.figures.count import count
 from daibiao.lib.periods import Period
 from daibiao.matters.models import Dispute
-from daibiao.matters.notifying import LINKS, link_for
+from daibiao.matters.notifications import LINKS, link_for
 from daibiao.matters.status import REOPENED, Terms, status_of
 from daibiao.matters.steps import WORKFLOWS
 from daibiao.places.models import Township
 from daibiao.registers.recording import record
 from daibiao.registers.status import Party, Status
 from daibiao.reminders.worklists import open_in_town
-from tests.counted_states import COUNTED_STATES
-from tests.five_roles import Roles, read, submit
+from tests.support.counted_states import COUNTED_STATES
+from tests.support.five_roles import Roles, read, submit
 
 TODAY = "2025-11-20"
 DATES = (

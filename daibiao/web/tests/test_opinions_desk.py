@@ -9,7 +9,7 @@ from django.test import Client
 
 from daibiao.audit.models import Entry
 from daibiao.demo.builders import OPERATOR, a_township, an_account, some_opinions
-from daibiao.matters.kinds.opinion_words import Result
+from daibiao.matters.kinds.opinion_choices import Result
 from daibiao.matters.models import Opinion, Rework
 from daibiao.people.models import Role
 from daibiao.places.models import Township

@@ -11,7 +11,7 @@ from django.test import Client
 
 from daibiao.demo.builders import OPERATOR, a_township, an_account
 from daibiao.matters.models import Opinion
-from daibiao.matters.waiting import SCREEN
+from daibiao.matters.workday_deadlines import SCREEN
 from daibiao.messages.models import Notice
 from daibiao.people.models import Role
 from daibiao.places.calendars import take_notice

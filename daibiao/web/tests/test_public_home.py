@@ -10,14 +10,14 @@ from django.utils import timezone
 
 from daibiao.consents.queries import shown_in
 from daibiao.demo.builders import OPERATOR, a_home, a_township, a_village, an_account
-from daibiao.matters.kinds.opinion_words import Result, Route, Topic
+from daibiao.matters.kinds.opinion_choices import Result, Route, Topic
 from daibiao.matters.models import Opinion
 from daibiao.people.models import Role
 from daibiao.places.models import Door, Township
 from daibiao.registers.recording import record
 from daibiao.reports.models import Publication
 from daibiao.web.public.summary import summarize_opinions
-from tests.examples import an_edition
+from tests.support.url_examples import an_edition
 
 pytestmark = pytest.mark.django_db
 HERE = "/d/liuwan/"

@@ -14,10 +14,10 @@ from daibiao.demo.builders import some_opinions
 from daibiao.documents import docx
 from daibiao.documents.plain import paper_from_text
 from daibiao.places.models import Township
-from daibiao.reports.brought.bulletins import propose_event
 from daibiao.reports.models import RecordNote, Report, StatedFact
 from daibiao.reports.queries import draft_of_report
 from daibiao.reports.tests.drafting import a_suggestion, an_inspection, drafted, index_of, text_of
+from daibiao.reports.uploads.bulletins import propose_event
 from daibiao.supervision.models import Inspection
 
 pytestmark = pytest.mark.django_db

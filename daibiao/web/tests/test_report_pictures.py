@@ -23,10 +23,10 @@ from daibiao.ops.archive import papers
 from daibiao.people.models import Role
 from daibiao.places.models import County, Township
 from daibiao.registers.author import Author
-from daibiao.reports.brought.bringing import UploadedReport
 from daibiao.reports.models import Report
 from daibiao.reports.queries import draft_of_report
 from daibiao.reports.templates import save_county_template
+from daibiao.reports.uploads.reader import UploadedReport
 from daibiao.web.tests.reporting import TIMES
 
 pytestmark = pytest.mark.django_db

@@ -12,7 +12,7 @@ from daibiao.congress.models import AgendaItem
 from daibiao.demo.builders import OPERATOR, a_deputy, a_session, a_township, a_unit, an_account
 from daibiao.entries.meeting_books import write_books
 from daibiao.events.models import Event
-from daibiao.matters.drafting import save_draft, submit
+from daibiao.matters.drafts import save_draft, submit
 from daibiao.matters.models import Bill, Suggestion
 from daibiao.people.models import Role
 from daibiao.places.models import Township

@@ -14,7 +14,7 @@ from daibiao.matters.models import Suggestion
 from daibiao.people.models import Role
 from daibiao.places.models import Township
 from daibiao.reports.renewal import renew_text
-from tests.desk import book, imported
+from tests.support.desk import book, imported
 
 pytestmark = pytest.mark.django_db
 PAGE = "/registers/suggestions/fields/"

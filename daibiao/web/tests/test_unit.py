@@ -9,9 +9,9 @@ from django.test import Client
 
 from daibiao.demo.builders import OPERATOR, PASSWORD, a_county, a_deputy, a_township, an_account
 from daibiao.documents.reading import read
-from daibiao.matters.handling import Assignment, assign_units
+from daibiao.matters.assignments import Assignment, assign_units
+from daibiao.matters.feedback import reopen_opinion
 from daibiao.matters.models import Opinion, Suggestion
-from daibiao.matters.reworking import reopen_opinion
 from daibiao.people.models import HandlingUnit, Role
 from daibiao.places.models import Township
 from daibiao.registers.recording import record

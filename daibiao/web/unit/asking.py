@@ -12,9 +12,9 @@ from django.shortcuts import redirect, render
 from django.views.decorators.http import require_http_methods
 
 from daibiao.lib.typed_dates import Timing
-from daibiao.matters.asking_back import submit_request
-from daibiao.matters.handling import RequestDetails
+from daibiao.matters.assignments import RequestDetails
 from daibiao.matters.models import Opinion
+from daibiao.matters.opinion_requests import submit_request
 from daibiao.matters.steps.step import StepGone
 from daibiao.web.days import DayField
 from daibiao.web.kept import sent_or_typed

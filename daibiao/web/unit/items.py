@@ -13,10 +13,10 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.views.decorators.http import require_http_methods
 
-from daibiao.matters.answering import keep_promise
 from daibiao.matters.models import Commitment
-from daibiao.matters.notifying import link_for
-from daibiao.matters.papers import promises_of
+from daibiao.matters.notifications import link_for
+from daibiao.matters.replies import keep_promise
+from daibiao.matters.selectors import promises_of
 from daibiao.messages.actions import tell
 from daibiao.messages.models import Notice
 from daibiao.registers.actions import save

@@ -24,10 +24,10 @@ from daibiao.files.models import Attachment
 from daibiao.files.queries import files_of
 from daibiao.lib.masks import mask_phones
 from daibiao.lib.refusal import Refused
-from daibiao.matters.forgetting import anonymize_text
+from daibiao.matters.anonymization import anonymize_text
+from daibiao.matters.feedback import ANSWERS, finish_rework
 from daibiao.matters.models import Opinion, Rework
-from daibiao.matters.papers import opinions_of_unit
-from daibiao.matters.reworking import ANSWERS, finish_rework
+from daibiao.matters.selectors import opinions_of_unit
 from daibiao.matters.status import Terms, status_of
 from daibiao.matters.steps import WORKFLOWS
 from daibiao.matters.steps.step import Actor, Step, StepGone

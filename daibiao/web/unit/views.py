@@ -19,8 +19,8 @@ from daibiao.files.rules import NotTaken
 from daibiao.lib.masks import mask_phones
 from daibiao.matters.kinds.handlings import Part
 from daibiao.matters.models import Handling, Suggestion
-from daibiao.matters.papers import load_rounds, opinions_of_unit, suggestions_of_unit
 from daibiao.matters.queries import due_next
+from daibiao.matters.selectors import load_rounds, opinions_of_unit, suggestions_of_unit
 from daibiao.matters.status import Terms, status_of
 from daibiao.matters.steps import WORKFLOWS
 from daibiao.matters.steps.step import Actor, Step, StepGone

@@ -10,7 +10,11 @@ from functools import cache, lru_cache
 from daibiao.exchange.columns.match import SIGNATURE, Match
 from daibiao.exchange.tables.fitting import Samples
 from daibiao.exchange.tables.hours import are_hours
-from daibiao.reading.books import (
+from daibiao.reading.choice_matching import match_choice_codes, parse_yes_no
+from daibiao.reading.headings import Heading, is_grouped_date, is_share
+from daibiao.reading.hints import LEFT_OUT, Hints
+from daibiao.reading.housekeeping import is_needless
+from daibiao.reading.schemas import (
     NEEDLESS,
     REMARK,
     SEQ,
@@ -19,11 +23,7 @@ from daibiao.reading.books import (
     heading_frequencies,
     schemas_by_code,
 )
-from daibiao.reading.choosing import match_choice_codes, parse_yes_no
-from daibiao.reading.headings import Heading, is_grouped_date, is_share
-from daibiao.reading.hints import LEFT_OUT, Hints
-from daibiao.reading.housekeeping import is_needless
-from daibiao.reading.likeness import MIN_HEADING_SIMILARITY, fields_like, heading_skeleton, is_due
+from daibiao.reading.similarity import MIN_HEADING_SIMILARITY, fields_like, heading_skeleton, is_due
 from daibiao.reading.spelling import plain
 from daibiao.registers.columns import Kind
 

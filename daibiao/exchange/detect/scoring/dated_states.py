@@ -9,9 +9,9 @@ from daibiao.exchange.columns.match import Match
 from daibiao.exchange.tables.fitting import Samples
 from daibiao.lib import dates
 from daibiao.lib.tidy import squeezed
-from daibiao.reading.books import Field
 from daibiao.reading.headings import Heading
-from daibiao.reading.likeness import is_due
+from daibiao.reading.schemas import Field
+from daibiao.reading.similarity import is_due
 from daibiao.registers.columns import Kind
 
 _DAY = re.compile(r"(?:\d{4}[年./-])?\d{1,2}[月./-]\d{1,2}[日号]?")

@@ -10,9 +10,9 @@ from daibiao.catalogue import BY_CODE
 from daibiao.exchange.columns.match import Match
 from daibiao.exchange.tables.fitting import is_date
 from daibiao.lib import dates
-from daibiao.reading.days import is_historic_field
+from daibiao.reading.date_cells import is_historic_field
 from daibiao.reading.headings import Heading, is_auxiliary_heading
-from daibiao.reading.likeness import is_due
+from daibiao.reading.similarity import is_due
 from daibiao.registers.columns import Kind
 
 Row = Sequence[Any]

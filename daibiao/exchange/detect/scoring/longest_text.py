@@ -7,8 +7,8 @@ import re
 from daibiao.exchange.columns.match import Match
 from daibiao.exchange.detect.scoring.misplaced import Cells
 from daibiao.exchange.tables.fitting import Samples
-from daibiao.reading.books import EQUIPMENT
 from daibiao.reading.headings import Heading
+from daibiao.reading.schemas import EQUIPMENT
 
 MIN_PHRASE_LENGTH = 5  # characters on average
 MIN_CELLS = 8

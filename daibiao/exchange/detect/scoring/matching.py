@@ -7,11 +7,11 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from typing import Any
 
 from daibiao.catalogue import BY_CODE, BY_SLUG
-from daibiao.exchange.columns.head_lists import adapt_to_group_counts, counts_groups
+from daibiao.exchange.columns.headcounts import adapt_to_group_counts, counts_groups
 from daibiao.exchange.columns.match import Match
 from daibiao.exchange.detect.scoring.arithmetic import assign_by_arithmetic, fix_rate_and_total
 from daibiao.exchange.detect.scoring.claims import (
@@ -19,14 +19,13 @@ from daibiao.exchange.detect.scoring.claims import (
     prefer_filled_date_column,
     unassign_tick_columns,
 )
-from daibiao.exchange.detect.scoring.completed_counts import assign_completed_count
-from daibiao.exchange.detect.scoring.contradiction import measure_contradiction
-from daibiao.exchange.detect.scoring.exact_match import find_exact_match
+from daibiao.exchange.detect.scoring.due_dates import assign_due_and_done
 from daibiao.exchange.detect.scoring.first_day import assign_first_date
 from daibiao.exchange.detect.scoring.matrices import detect_matrix
-from daibiao.exchange.detect.scoring.meeting_frequency import meets_often
-from daibiao.exchange.detect.scoring.numbered_lists import assign_numbered_lists
-from daibiao.exchange.detect.scoring.planned import assign_due_and_done
+from daibiao.exchange.detect.scoring.numbered_lists import (
+    assign_completed_count,
+    assign_numbered_lists,
+)
 from daibiao.exchange.detect.scoring.remaining_columns import assign_remaining
 from daibiao.exchange.detect.scoring.selection import (
     Choice,
@@ -39,12 +38,35 @@ from daibiao.exchange.detect.scoring.selection import (
 from daibiao.exchange.detect.scoring.unknown_columns import guess_columns
 from daibiao.exchange.detect.scoring.user_columns import restore_user_columns
 from daibiao.exchange.tables.fitting import Samples, sample_column
-from daibiao.reading.books import EQUIPMENT, RegisterSchema, register_schemas, schemas_by_code
+from daibiao.lib import amounts, dates
 from daibiao.reading.cells import counts_items
 from daibiao.reading.headings import Heading, is_auxiliary_heading
 from daibiao.reading.hints import LEFT_OUT, NO_HEADING_HINTS, Hints
+from daibiao.reading.schemas import (
+    EQUIPMENT,
+    NEEDLESS,
+    REMARK,
+    SEQ,
+    RegisterSchema,
+    register_schemas,
+    schemas_by_code,
+)
 from daibiao.reading.spelling import plain
 from daibiao.reading.subjects import count_subjects, registers_named_by
+from daibiao.registers.columns import Kind
+
+_NUMBERED_MEETING = re.compile(r"第?([\d一二三四五六七八九十百]{1,4})次(?:会议?|例会)?")
+# no township congress meets more often
+MAX_SESSIONS_PER_YEAR = 4
+MAX_SESSIONS_PER_TERM = 15
+
+MIN_EXACT_COLUMNS = 5  # fewer headings fit many registers
+MIN_EXACT_FIT = 0.9
+
+# shares of unknown words in a choice column
+FULL_PENALTY_SHARE = 0.8
+PARTIAL_PENALTY_SHARE = 0.4
+MIN_CONTRADICTION_CELLS = 8
 
 SHORTLIST_SIZE = 5
 ACTIVITIES_CODE = "G15"
@@ -64,6 +86,81 @@ _VISITED = frozenset({"visits", "households"})
 SIGNED_ROLL_BONUS = 1.5
 CONTRADICTION_PENALTY = 1.5
 MAX_PENALIZED_COLUMNS = 6  # other systems export many columns that no register has
+
+
+def meets_often(cells: Iterable[Samples]) -> bool:
+    """Whether meetings are numbered, and there are too many of them for a congress."""
+    columns = [[str(cell).strip() for cell in column.cells] for column in cells]
+    for column in columns:
+        numbers = [
+            amounts.read_text(m[1]).value or 0
+            for m in map(_NUMBERED_MEETING.fullmatch, column)
+            if m
+        ]
+        if len(numbers) * 2 > len(column):
+            return max(numbers) > MAX_SESSIONS_PER_TERM or any(
+                _max_dates_per_year(other) > MAX_SESSIONS_PER_YEAR for other in columns
+            )
+    return False
+
+
+def _max_dates_per_year(column: Iterable[str]) -> int:
+    days = {day for text in column for day in dates.read_text(text).days[:1]}
+    return max(Counter(day.year for day in days).values(), default=0)
+
+
+def find_exact_match(
+    headings: Sequence[Heading], cells: dict[int, Samples], title: str, hints: Hints
+) -> Match | None:
+    """Return the match of the only register that knows every heading and fits the cells.
+
+    Return None otherwise. Required fields may be missing if the title names the register.
+    """
+    kind, named = _sole_register_for(headings), registers_named_by(title)
+    if kind is None or named - {kind.slug}:
+        return None
+    matched = match_headings(kind, headings, cells, hints)
+    lacks = not named and any(field.required for field in matched.open)
+    assigned = (
+        (f, cells[matched.columns[f.name]]) for f in kind.fields if f.name in matched.columns
+    )
+    has_misfit = any(
+        sample.cells and sample.fit(field) < MIN_EXACT_FIT
+        for field, sample in assigned
+        if not field.name.endswith("remark")
+    )
+    enough = len(matched.columns) >= MIN_EXACT_COLUMNS and not matched.unknown_headings
+    return matched if enough and not lacks and not has_misfit else None
+
+
+def _sole_register_for(headings: Sequence[Heading]) -> RegisterSchema | None:
+    words = {heading.spellings[-1] for heading in headings}
+    words = {word for word in words if not is_auxiliary_heading(word)} - REMARK
+    words -= NEEDLESS | SEQ
+    knowing = [
+        k for k in register_schemas() if all(any(w in f.words for f in k.fields) for w in words)
+    ]
+    return knowing[0] if len(knowing) == 1 else None
+
+
+def measure_contradiction(match: Match, cells: dict[int, Samples]) -> float:
+    """Return how far choice columns contradict the register: 走访慰问 is no training type."""
+    worst = 0.0
+    for field in [field for field in match.kind.fields if field.kind is Kind.CHOICE]:
+        sample = cells[match.columns[field.name]].texts if field.name in match.columns else None
+        if sample is not None and _has_few_distinct_values(sample):
+            share = 1 - sample.fit(field)
+            worst = max(
+                worst,
+                1.0 if share > FULL_PENALTY_SHARE else 2 * share * (share > PARTIAL_PENALTY_SHARE),
+            )
+    return worst
+
+
+def _has_few_distinct_values(sample: Samples) -> bool:
+    return len(sample.cells) >= MIN_CONTRADICTION_CELLS and len(set(sample.cells)) * 2 <= len(
+        sample.cells
+    )
 
 
 def match(

@@ -10,11 +10,11 @@ from daibiao.catalogue import BY_CODE
 from daibiao.exchange.columns.match import Match
 from daibiao.exchange.tables.fitting import Samples
 from daibiao.exchange.tables.times import is_month
-from daibiao.reading.books import EQUIPMENT, Field, all_known_headings, choice_words
 from daibiao.reading.cells import are_people
-from daibiao.reading.choosing import parse_yes_no
+from daibiao.reading.choice_matching import parse_yes_no
 from daibiao.reading.headings import LEVEL_HEADING, Heading
 from daibiao.reading.housekeeping import is_needless
+from daibiao.reading.schemas import EQUIPMENT, Field, all_known_headings, choice_words
 from daibiao.reading.spelling import plain
 from daibiao.registers.columns import Kind
 

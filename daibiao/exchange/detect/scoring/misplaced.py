@@ -13,10 +13,10 @@ from daibiao.exchange.detect.scoring.vague_headings import (
 )
 from daibiao.exchange.tables.fitting import Samples
 from daibiao.lib.names import read_names
-from daibiao.reading.books import EQUIPMENT, Field, choice_words
-from daibiao.reading.choosing import parse_yes_no
+from daibiao.reading.choice_matching import parse_yes_no
 from daibiao.reading.guessing import guess_choice
 from daibiao.reading.headings import Heading
+from daibiao.reading.schemas import EQUIPMENT, Field, choice_words
 from daibiao.reading.words import plain_cell
 from daibiao.registers.columns import Kind
 

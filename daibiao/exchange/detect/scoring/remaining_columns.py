@@ -15,9 +15,9 @@ from daibiao.exchange.detect.scoring.first_day import comes_first, is_step_headi
 from daibiao.exchange.detect.scoring.misplaced import Cells
 from daibiao.exchange.detect.scoring.numbered_lists import are_lists
 from daibiao.exchange.tables.fitting import sample_column
-from daibiao.reading.books import Field
 from daibiao.reading.headings import Heading
-from daibiao.reading.likeness import is_due
+from daibiao.reading.schemas import Field
+from daibiao.reading.similarity import is_due
 from daibiao.reading.village_names import normalize_village_name
 from daibiao.registers.columns import Kind
 

@@ -8,8 +8,8 @@ from daibiao.exchange.columns.match import Match
 from daibiao.exchange.detect.scoring.matrices import names_home_or_thing
 from daibiao.exchange.tables.fitting import Samples, is_date
 from daibiao.lib import dates
-from daibiao.reading.books import Field
 from daibiao.reading.headings import Heading, is_auxiliary_heading
+from daibiao.reading.schemas import Field
 from daibiao.reading.unclear_remarks import may_retract_line
 from daibiao.registers.columns import Kind
 

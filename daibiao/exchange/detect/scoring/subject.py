@@ -7,7 +7,7 @@ from daibiao.exchange.columns.match import Match
 from daibiao.exchange.detect.scoring.longest_text import wordiest
 from daibiao.exchange.detect.scoring.misplaced import Cells
 from daibiao.exchange.tables.fitting import Samples, is_date
-from daibiao.reading.books import Field
+from daibiao.reading.schemas import Field
 from daibiao.registers.columns import Kind
 
 MIN_CELLS = 4

@@ -7,9 +7,9 @@ import re
 from daibiao.exchange.columns.match import Match
 from daibiao.exchange.tables.fitting import Samples
 from daibiao.lib.surnames import may_be_a_name
-from daibiao.reading.books import Field
 from daibiao.reading.headings import Heading
-from daibiao.reading.likeness import same_head_similarity
+from daibiao.reading.schemas import Field
+from daibiao.reading.similarity import same_head_similarity
 from daibiao.registers.columns import Kind
 
 _PLACE = re.compile(r"(?:^|_)(?:place|address)$")

@@ -6,12 +6,16 @@ import re
 
 from daibiao.catalogue import BY_CODE
 from daibiao.exchange.columns.match import NAMED_BELOW, PERIOD_HEADING, Match
-from daibiao.exchange.detect.scoring.answers import assign_yes_no, shares_character
 from daibiao.exchange.detect.scoring.claims import is_opposite_date
 from daibiao.exchange.detect.scoring.dated_states import (
     assign_step_dates,
     assign_submission_date,
     is_date_column,
+)
+from daibiao.exchange.detect.scoring.due_dates import (
+    assign_end_date,
+    assign_months,
+    fix_due_and_done,
 )
 from daibiao.exchange.detect.scoring.group_counts import assign_composition
 from daibiao.exchange.detect.scoring.grouped_sums import assign_grouped_sums
@@ -32,7 +36,6 @@ from daibiao.exchange.detect.scoring.misplaced import (
 )
 from daibiao.exchange.detect.scoring.name_columns import assign_people
 from daibiao.exchange.detect.scoring.place_columns import PLACES, assign_places
-from daibiao.exchange.detect.scoring.planned import assign_end_date, assign_months, fix_due_and_done
 from daibiao.exchange.detect.scoring.remark_columns import assign_remark
 from daibiao.exchange.detect.scoring.session_columns import assign_session_title
 from daibiao.exchange.detect.scoring.subject import reassign_subject
@@ -41,8 +44,12 @@ from daibiao.exchange.detect.scoring.vague_headings import (
     find_misnamed_columns,
     has_exact_choice_words,
 )
+from daibiao.exchange.detect.scoring.yes_no_columns import assign_yes_no, shares_character
 from daibiao.exchange.tables.fitting import Samples
-from daibiao.reading.books import (
+from daibiao.reading.choice_matching import match_choice_codes, parse_yes_no
+from daibiao.reading.headings import Heading, is_auxiliary_heading
+from daibiao.reading.housekeeping import is_needless
+from daibiao.reading.schemas import (
     REMARK,
     SEQ,
     Field,
@@ -50,10 +57,7 @@ from daibiao.reading.books import (
     date_fields_named,
     fields_named,
 )
-from daibiao.reading.choosing import match_choice_codes, parse_yes_no
-from daibiao.reading.headings import Heading, is_auxiliary_heading
-from daibiao.reading.housekeeping import is_needless
-from daibiao.reading.likeness import is_due, same_head_similarity
+from daibiao.reading.similarity import is_due, same_head_similarity
 from daibiao.registers.columns import Kind
 
 MIN_SIMILARITY = 0.5  # share of characters that two headings have in common

@@ -6,9 +6,9 @@ from collections.abc import Sequence
 from typing import Any
 
 from daibiao.exchange.detect.scoring.matching import Choice, choose, match_as
-from daibiao.reading.books import RegisterSchema, schemas_by_code
 from daibiao.reading.headings import Heading
 from daibiao.reading.hints import LEFT_OUT, Hints
+from daibiao.reading.schemas import RegisterSchema, schemas_by_code
 
 
 def resolve_register(

@@ -7,10 +7,10 @@ import re
 from daibiao.catalogue import BY_CODE
 from daibiao.exchange.columns.match import Match
 from daibiao.exchange.tables.fitting import Samples
-from daibiao.reading.books import Field, choice_words
-from daibiao.reading.choosing import match_choice_codes
+from daibiao.reading.choice_matching import match_choice_codes
 from daibiao.reading.headings import Heading
-from daibiao.reading.likeness import fields_like
+from daibiao.reading.schemas import Field, choice_words
+from daibiao.reading.similarity import fields_like
 from daibiao.reading.words import plain_cell
 from daibiao.registers.columns import Kind
 

@@ -10,8 +10,8 @@ import docx
 import pytest
 
 from daibiao.lib.sheets import NotAWorkbook, UnreadableFile, archives, read, read_bytes
-from daibiao.lib.sheets.sniff import OLE
-from tests.shared_samples import SAMPLES
+from daibiao.lib.sheets.detection import OLE
+from tests.support.shared_samples import SAMPLES
 
 FORMS = SAMPLES / "registers" / "forms"
 

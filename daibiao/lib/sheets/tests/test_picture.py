@@ -6,8 +6,8 @@ import pytest
 
 from daibiao.lib.sheets import NotAWorkbook, read_bytes
 from daibiao.lib.sheets.model import Sheet
-from daibiao.lib.sheets.picture import Word, build_sheet
-from daibiao.lib.sheets.signed import find_signatures
+from daibiao.lib.sheets.ocr import Word, build_sheet
+from daibiao.lib.sheets.sign_in import find_signatures
 
 
 def word(left: float, top: float, text: str, sure: float = 0.99, width: float = 0) -> Word:

@@ -6,15 +6,15 @@ import re
 from collections.abc import Sequence
 from dataclasses import replace
 
-from daibiao.figures.against import AGAINST, GROWTH, LAST_YEAR, MORE
+from daibiao.figures.comparisons import AGAINST, GROWTH, LAST_YEAR, MORE
 from daibiao.figures.narrowing import figure_of
 from daibiao.lib.lazy_regex import lazy_re
 from daibiao.prose.document import parse
 from daibiao.prose.lexicon.vocabulary import NO_NAMES, Names, Role, words_of
 from daibiao.reports.binding.bind import bind
-from daibiao.reports.fitting.bound import Binding
-from daibiao.reports.fitting.reasons import Evidence, Reason
-from daibiao.reports.spoken_for.of_duties import may_be_duty_courses
+from daibiao.reports.matching.reasons import Evidence, Reason
+from daibiao.reports.matching.result import Binding
+from daibiao.reports.scope_rules.duty_courses import may_be_duty_courses
 
 _OTHER_TIME = lazy_re(r"去年|上年|往年|同期|增减|增长|累计|计划|目标|20\d\d年")
 # a column that holds the same number of last year, or what changed since

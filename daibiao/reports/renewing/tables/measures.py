@@ -9,8 +9,8 @@ from dataclasses import replace
 from daibiao.figures.narrowing import figure_of
 from daibiao.prose.cells import PLAIN_NUMBER, tables_in
 from daibiao.prose.quantities.slots import Slot
-from daibiao.reports.fitting.bound import Binding
-from daibiao.reports.fitting.reasons import Evidence, Reason
+from daibiao.reports.matching.reasons import Evidence, Reason
+from daibiao.reports.matching.result import Binding
 from daibiao.reports.renewing.edits import Edit, apply_edits
 from daibiao.reports.renewing.tables.headings import HOMES_LABEL, is_informative
 

@@ -11,7 +11,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from operator import itemgetter
 
-from daibiao.figures.against import AGAINST, MORE
+from daibiao.figures.comparisons import AGAINST, MORE
 from daibiao.prose.cells import (
     PLAIN_NUMBER,
     Cell,
@@ -21,16 +21,16 @@ from daibiao.prose.cells import (
     tables_in,
     with_tabs,
 )
-from daibiao.prose.claims.above import lines_of
+from daibiao.prose.claims.outline import lines_of
 from daibiao.prose.claims.scope import ClaimScope, Mood, Time
 from daibiao.prose.document import parse
 from daibiao.prose.lexicon.vocabulary import NO_NAMES, Names
 from daibiao.prose.quantities.slots import Slot
-from daibiao.reports.fitting.bound import Binding
-from daibiao.reports.fitting.reasons import Evidence, Reason
-from daibiao.reports.naming.name_book import as_town_names
+from daibiao.reports.gazetteer.index import as_town_names
+from daibiao.reports.matching.reasons import Evidence, Reason
+from daibiao.reports.matching.result import Binding
 from daibiao.reports.renewing.tables.headings import MEASURES, figure_for_headings, nouns_in
-from daibiao.reports.renewing.tables.labelled import NIL_MARKS, is_among_numbers, labelled_numbers
+from daibiao.reports.renewing.tables.labels import NIL_MARKS, is_among_numbers, labelled_numbers
 from daibiao.reports.renewing.tables.measures import (
     apply_money_scale,
     in_yuan,

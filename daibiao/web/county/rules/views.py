@@ -18,9 +18,9 @@ from daibiao.homes.queries import standards_given_by
 from daibiao.lib.refusal import Refused
 from daibiao.places.parameters import PARAMETERS
 from daibiao.places.queries import set_by
-from daibiao.reports.brought.bringing import read_uploaded_report
 from daibiao.reports.queries import templates_given_by
 from daibiao.reports.templates import save_county_template, withdraw_template
+from daibiao.reports.uploads.reader import read_uploaded_report
 from daibiao.web.county.access import CountyOffice, county_of
 
 

@@ -18,7 +18,7 @@ from django.views.decorators.http import require_POST
 from daibiao.entries.roll_call import approve_leave
 from daibiao.entries.upcoming import LEAVE
 from daibiao.events.models import ON_LEAVE, Attendance
-from daibiao.matters.granting import grant_extension
+from daibiao.matters.extensions import grant_extension
 from daibiao.matters.models import Opinion, Suggestion
 from daibiao.matters.steps import step_of
 from daibiao.matters.steps.step import Actor, StepGone

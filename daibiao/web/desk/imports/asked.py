@@ -10,8 +10,8 @@ from django.http import HttpRequest, HttpResponse, QueryDict
 from django.shortcuts import redirect
 from django.views.decorators.http import require_POST
 
-from daibiao.exchange.asking.columns_asked import SheetQuestions, find_column_questions
-from daibiao.exchange.asking.headtable import guess_header, suggest_fields
+from daibiao.exchange.asking.column_mapping import guess_header, suggest_fields
+from daibiao.exchange.asking.column_questions import SheetQuestions, find_column_questions
 from daibiao.exchange.background import jobs
 from daibiao.exchange.importing.learning import hints_of
 from daibiao.exchange.models import ImportJob, JobSheet

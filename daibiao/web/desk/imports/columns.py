@@ -11,7 +11,12 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
 from daibiao.catalogue import BY_CODE, REGISTERS
-from daibiao.exchange.asking.headtable import choices_of, guess_header, header_at, suggest_fields
+from daibiao.exchange.asking.column_mapping import (
+    choices_of,
+    guess_header,
+    header_at,
+    suggest_fields,
+)
 from daibiao.exchange.background import jobs
 from daibiao.exchange.models import ImportJob, JobSheet
 from daibiao.exchange.tables.finding import split_blocks

@@ -26,7 +26,7 @@ from daibiao.exchange.background.answering import (
 )
 from daibiao.exchange.detect.contents import CONTENTS
 from daibiao.exchange.detect.unknown import EMPTY
-from daibiao.exchange.examining.deciding import WHOLE_ROW
+from daibiao.exchange.examining.decisions import WHOLE_ROW
 from daibiao.exchange.explained.code_tables import EXPLAINED
 from daibiao.exchange.importing import jobfiles
 from daibiao.exchange.importing.jobfiles import (
@@ -37,7 +37,7 @@ from daibiao.exchange.importing.jobfiles import (
     silent_for,
     store_upload,
 )
-from daibiao.exchange.importing.kept_books import digest_of
+from daibiao.exchange.importing.retained_workbooks import digest_of
 from daibiao.exchange.importing.sources import superseded_digests
 from daibiao.exchange.models import ImportBatch, ImportJob, JobRow, JobSheet, JobState
 from daibiao.exchange.tables.election_tables import election_table_kind

@@ -13,7 +13,7 @@ from django.http import HttpRequest
 
 from daibiao.catalogue import BY_CODE
 from daibiao.exchange.background.answering import collect_answers
-from daibiao.exchange.examining.deciding import WHOLE_ROW, all_rows_place
+from daibiao.exchange.examining.decisions import WHOLE_ROW, all_rows_place
 from daibiao.exchange.models import ImportJob, JobRow, JobSheet
 from daibiao.web.desk.imports.cuts import Cut, cut_of
 from daibiao.web.paging import Page

@@ -22,10 +22,10 @@ from daibiao.entries.meeting_books import decisions, write_books
 from daibiao.events.models import Attendance, Event, Presence
 from daibiao.files.queries import content_of, files_of
 from daibiao.lib.refusal import Refused
-from daibiao.matters.in_session import suggestions_of_session
 from daibiao.matters.kinds.bills import BillDecision
 from daibiao.matters.kinds.suggestions import Fate
 from daibiao.matters.models import Bill
+from daibiao.matters.session_suggestions import suggestions_of_session
 from daibiao.registers.actions import save
 from daibiao.registers.standing import Standing
 from daibiao.session_papers.actions import issue_paper, save_minutes

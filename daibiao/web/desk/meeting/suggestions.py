@@ -13,9 +13,9 @@ from django.views.decorators.http import require_http_methods
 
 from daibiao.congress.actions import sitting_of
 from daibiao.entries.known import Known, Unknown
-from daibiao.matters.handling import Assignment, assign_units
-from daibiao.matters.in_session import suggestions_of_session
+from daibiao.matters.assignments import Assignment, assign_units
 from daibiao.matters.models import Suggestion
+from daibiao.matters.session_suggestions import suggestions_of_session
 from daibiao.matters.steps.step import StepGone
 from daibiao.matters.steps.suggestions import AWAITING_HAND_OVER, state_of_suggestion
 from daibiao.registers.author import Author

@@ -12,10 +12,7 @@ from django.shortcuts import redirect, render
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods
 
-from daibiao.matters.kinds.opinion_words import Result, Route, Told
-from daibiao.matters.kinds.satisfaction import Satisfaction
-from daibiao.matters.models import Opinion, Rework
-from daibiao.matters.reworking import (
+from daibiao.matters.feedback import (
     ANSWERS,
     Feedback,
     StepRefused,
@@ -24,6 +21,9 @@ from daibiao.matters.reworking import (
     record_feedback,
     reopen_opinion,
 )
+from daibiao.matters.kinds.opinion_choices import Result, Route, Told
+from daibiao.matters.kinds.satisfaction import Satisfaction
+from daibiao.matters.models import Opinion, Rework
 from daibiao.people.models import HandlingUnit
 from daibiao.registers.author import Author
 from daibiao.web.days import DayField

@@ -11,7 +11,7 @@ from django.views.decorators.http import require_http_methods, require_POST
 
 from daibiao.lib.months import months_after
 from daibiao.matters.kinds import opinions
-from daibiao.matters.kinds.opinion_words import Route
+from daibiao.matters.kinds.opinion_choices import Route
 from daibiao.matters.merging import NotMerged, merge, unmerge
 from daibiao.matters.models import Opinion
 from daibiao.registers.standing import Standing

@@ -11,9 +11,9 @@ from django.shortcuts import redirect, render
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods
 
-from daibiao.matters.kinds.opinion_words import Told
+from daibiao.matters.kinds.opinion_choices import Told
 from daibiao.matters.models import Opinion
-from daibiao.matters.telling import find_awaiting_feedback, mark_informed
+from daibiao.matters.pending_feedback import find_awaiting_feedback, mark_informed
 from daibiao.places.models import Village
 from daibiao.web.desk.access import desk_of
 from daibiao.web.desk.rows.asking import must_write

@@ -9,8 +9,8 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.utils import timezone
 from django.views.decorators.http import require_http_methods, require_safe
 
-from daibiao.matters.answering import keep_promise
-from daibiao.matters.papers import promises_of
+from daibiao.matters.replies import keep_promise
+from daibiao.matters.selectors import promises_of
 from daibiao.web.days import DayField
 from daibiao.web.desk.access import desk_of
 from daibiao.web.desk.rows.asking import must_write

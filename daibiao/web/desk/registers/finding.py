@@ -15,11 +15,11 @@ from typing import Any
 from django.db.models import ForeignKey, Model, Q
 
 from daibiao.places.models import Township
-from daibiao.reading.marks import is_id_number
+from daibiao.reading.identifiers import is_id_number
 from daibiao.registers.columns import Kind
 from daibiao.registers.register import Register
 from daibiao.registers.search import find_candidates
-from daibiao.registers.searched import indexed_fields, is_free_text, is_private
+from daibiao.registers.search_schema import indexed_fields, is_free_text, is_private
 from daibiao.web.desk.registers.cells import path_of
 from daibiao.web.desk.registers.facets import Names
 

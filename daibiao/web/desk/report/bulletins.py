@@ -15,16 +15,16 @@ from django.utils import timezone
 from django.views.decorators.http import require_POST
 
 from daibiao.catalogue import BY_SLUG
-from daibiao.documents.past import describe_omissions
+from daibiao.documents.parsed_document import describe_omissions
 from daibiao.documents.reading import MAX_FILE_BYTES, parse_document
 from daibiao.entries.actions import NotRight, SentForm, load, register_row
 from daibiao.entries.book_row import BookRow
 from daibiao.lib.periods import Period
 from daibiao.lib.refusal import Refused
-from daibiao.reports.brought.bulletins import EVENT_TYPES, propose_event
 from daibiao.reports.facts.queries import confirmed
 from daibiao.reports.facts.scope import Scope
 from daibiao.reports.material import note_of, save_note
+from daibiao.reports.uploads.bulletins import EVENT_TYPES, propose_event
 from daibiao.web.days import DayField, fix_year
 from daibiao.web.desk.access import Desk, desk_of
 from daibiao.web.desk.rows.asking import known_to, must_write

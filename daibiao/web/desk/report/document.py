@@ -7,7 +7,7 @@ from typing import Any
 from django.http import HttpRequest
 from django.utils import timezone
 
-from daibiao.reports.drafts.stored import for_page
+from daibiao.reports.drafts.serialization import for_page
 from daibiao.reports.models import Report
 from daibiao.reports.queries import draft_of_report
 from daibiao.web.desk.report.screen import name_of_fact

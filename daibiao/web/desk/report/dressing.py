@@ -18,7 +18,7 @@ from daibiao.reports.actions import add_chart, dress_report
 from daibiao.reports.drafts.charts import CHARTS, nonzero_bars
 from daibiao.reports.illustrating import Photo, add_photo
 from daibiao.reports.models import Report
-from daibiao.reports.paper.dress import Dress
+from daibiao.reports.paper.letterhead import Dress
 from daibiao.reports.queries import draft_of_report, dress_of, wanted_of
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.report.access import desk_and_report, number

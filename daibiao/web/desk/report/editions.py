@@ -10,10 +10,10 @@ from django.views.decorators.http import require_safe
 from daibiao.figures.narrowing import figure_of
 from daibiao.people.queries import author_of
 from daibiao.reports.actions import note_export
-from daibiao.reports.drafts.differing import diff_drafts
+from daibiao.reports.drafts.diff import diff_drafts
 from daibiao.reports.drafts.draft import Draft, Placed
 from daibiao.reports.drafts.review import Review, ShownChip
-from daibiao.reports.drafts.stored import from_stored
+from daibiao.reports.drafts.serialization import from_stored
 from daibiao.reports.facts.scope import Scope
 from daibiao.reports.facts.store import Facts, valid_citation
 from daibiao.reports.models import Edition, Publication

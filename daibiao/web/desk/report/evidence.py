@@ -11,7 +11,7 @@ from django.shortcuts import render
 from django.urls import reverse
 from django.views.decorators.http import require_safe
 
-from daibiao.figures.against import AGAINST
+from daibiao.figures.comparisons import AGAINST
 from daibiao.figures.count import Counted
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import Number
@@ -20,23 +20,23 @@ from daibiao.figures.rows import recount_rows, rows_behind
 from daibiao.lib.periods import Period
 from daibiao.places.models import County, Township
 from daibiao.prose.lexicon.vocabulary import Names
-from daibiao.reports.binding.as_typed import bind_original
 from daibiao.reports.binding.bind import suggest_figures
+from daibiao.reports.binding.original_text import bind_original
+from daibiao.reports.classifier.decision import apply_classifier
 from daibiao.reports.counting import counts_of
-from daibiao.reports.drafts.beginning import NAME_FIGURES
+from daibiao.reports.drafts.conversion import NAME_FIGURES
 from daibiao.reports.drafts.draft import Draft, Placed
 from daibiao.reports.drafts.splitting import written_spans
 from daibiao.reports.facts.citations import Citation
 from daibiao.reports.facts.scope import Scope
 from daibiao.reports.facts.store import Facts, valid_citation
-from daibiao.reports.fitting.bound import Binding
+from daibiao.reports.gazetteer.county_wording import to_county_wording, to_town_wording
+from daibiao.reports.gazetteer.town_names import load_town_names
+from daibiao.reports.matching.result import Binding
 from daibiao.reports.meanings import remembered_figures
 from daibiao.reports.models import Report, towns_of
-from daibiao.reports.naming.hearing import to_county_wording, to_town_wording
-from daibiao.reports.naming.town_names import load_town_names
 from daibiao.reports.queries import draft_of_report, listed, period_of
 from daibiao.reports.renewing.phrases import phrase_at
-from daibiao.reports.weighing.verdict import apply_classifier
 from daibiao.web.desk.access import Desk, desk_of
 from daibiao.web.desk.numbers.evidence import page_of_rows
 from daibiao.web.desk.report.access import desk_and_report, number, span_of

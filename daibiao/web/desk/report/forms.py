@@ -14,8 +14,6 @@ from daibiao.documents.reading import MAX_FILE_BYTES
 from daibiao.files.queries import files_of
 from daibiao.lib.refusal import Refused
 from daibiao.registers.author import Author
-from daibiao.reports.brought.bringing import UploadedReport, read_uploaded_report
-from daibiao.reports.brought.carried import load_structure
 from daibiao.reports.drafting import EventChoice, events_for
 from daibiao.reports.drafts.recipe import Length
 from daibiao.reports.facts.scope import Scope
@@ -25,6 +23,8 @@ from daibiao.reports.queries import period_of, reports_until, spans, templates_o
 from daibiao.reports.spans import Span, custom_span
 from daibiao.reports.starting import Start
 from daibiao.reports.templates import save_town_template
+from daibiao.reports.uploads.reader import UploadedReport, read_uploaded_report
+from daibiao.reports.uploads.structure import load_structure
 from daibiao.web.days import DayField, fix_year
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.report.access import number

@@ -8,7 +8,7 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect
 from django.views.decorators.http import require_POST
 
-from daibiao.reports.for_above.filling import delete_table, rename_table
+from daibiao.reports.county_tables.workbooks import delete_table, rename_table
 from daibiao.web.desk.report.tables import must_write, table_at
 
 

@@ -8,7 +8,7 @@ from decimal import Decimal
 
 from django.db.models import QuerySet
 
-from daibiao.figures.against import AGAINST
+from daibiao.figures.comparisons import AGAINST
 from daibiao.figures.count import count
 from daibiao.figures.figure import Figure, Kind
 from daibiao.figures.measure import Number
@@ -22,7 +22,7 @@ from daibiao.figures.narrowing import (
     the_figure,
 )
 from daibiao.figures.series import Share, by_part
-from daibiao.figures.stretches import TIME, Stretch
+from daibiao.figures.subperiods import TIME, Stretch
 from daibiao.lib.periods import Period
 from daibiao.places.models import Township
 from daibiao.registers.columns import Column

@@ -8,8 +8,8 @@ from dataclasses import dataclass
 from daibiao.lib.excerpts import excerpt
 from daibiao.reports.drafts.draft import Draft
 from daibiao.reports.drafts.splitting import written_spans
-from daibiao.reports.proving.proofs import Ground, Sentence, assess_sentences
-from daibiao.reports.renewing.wanted import ReportContext
+from daibiao.reports.evidence.proofs import Ground, Sentence, assess_sentences
+from daibiao.reports.renewing.report_context import ReportContext
 from daibiao.reports.values import format_number
 
 LONGEST = 60

@@ -15,7 +15,7 @@ from daibiao.documents.reading import MAX_FILE_BYTES
 from daibiao.lib.refusal import Refused
 from daibiao.people.queries import author_of
 from daibiao.registers.author import Author
-from daibiao.reports.drafts.differing import compared_words
+from daibiao.reports.drafts.diff import compared_words
 from daibiao.reports.drafts.draft import Paragraph
 from daibiao.reports.facts.privacy import ResidentNames
 from daibiao.reports.models import Report

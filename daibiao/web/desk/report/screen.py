@@ -21,7 +21,7 @@ from daibiao.reports.drafts.review import Review, ShownChip
 from daibiao.reports.facts.kinds import KINDS
 from daibiao.reports.facts.store import valid_citation
 from daibiao.reports.models import Report
-from daibiao.reports.paper.noting import may_be_caption
+from daibiao.reports.paper.insets import may_be_caption
 from daibiao.reports.paper.typeset import heading_length
 
 _TAGS = {"title": "h1", "heading1": "h2", "heading2": "h3", "heading3": "h4", "heading4": "h5"}

@@ -15,7 +15,7 @@ from daibiao.reports.drafts.review import OpenPlace, Review
 from daibiao.reports.forms.sections import is_prose
 from daibiao.reports.models import KeptFinding
 from daibiao.reports.renewing.last_years import MARK
-from daibiao.reports.renewing.wanted import ReportContext
+from daibiao.reports.renewing.report_context import ReportContext
 from daibiao.reports.values import format_number
 
 MATTERS = ("去年的事", "is-soon", "calendar", "标题、表格和图片，请逐项选择")

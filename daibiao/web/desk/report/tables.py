@@ -18,7 +18,8 @@ from daibiao.figures.narrowing import the_figure
 from daibiao.files.rules import MEDIA, FileKind
 from daibiao.lib.refusal import Refused
 from daibiao.lib.sheets import read_bytes
-from daibiao.reports.for_above.filling import (
+from daibiao.reports.county_tables.grid import TableCell, grid_of
+from daibiao.reports.county_tables.workbooks import (
     MAX_WORKBOOK_BYTES,
     CellAddress,
     FilledCell,
@@ -29,7 +30,6 @@ from daibiao.reports.for_above.filling import (
     tables_of,
     workbook_of,
 )
-from daibiao.reports.for_above.tables import TableCell, grid_of
 from daibiao.reports.models import CountyTable
 from daibiao.reports.queries import spans
 from daibiao.reports.spans import Span

@@ -14,9 +14,9 @@ from daibiao.lib.refusal import Refused
 from daibiao.people.queries import author_of
 from daibiao.registers.author import NotAllowed
 from daibiao.reports.actions import save_text
-from daibiao.reports.drafts.differing import diff_drafts
+from daibiao.reports.drafts.diff import diff_drafts
 from daibiao.reports.drafts.draft import Draft
-from daibiao.reports.drafts.stored import from_lines, from_page
+from daibiao.reports.drafts.serialization import from_lines, from_page
 from daibiao.reports.editing_lock import acquire_lock as take_hold
 from daibiao.reports.editing_lock import release_lock
 from daibiao.reports.models import Report

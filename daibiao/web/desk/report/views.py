@@ -14,13 +14,13 @@ from django.views.decorators.http import require_http_methods, require_safe
 from daibiao.figures.catalogue import FIGURES
 from daibiao.figures.figure import Figure
 from daibiao.people.queries import author_of
-from daibiao.reports.binding.wording import search_figures
+from daibiao.reports.binding.search import search_figures
 from daibiao.reports.counting import counts_of
 from daibiao.reports.drafting import NoSuchRecord
 from daibiao.reports.drafts.draft import chip
+from daibiao.reports.drafts.language_model import cached_model_results, queue_model_check
 from daibiao.reports.drafts.review import OpenPlace, review
-from daibiao.reports.drafts.second_look import cached_model_results, queue_model_check
-from daibiao.reports.drafts.stored import from_stored
+from daibiao.reports.drafts.serialization import from_stored
 from daibiao.reports.editing_lock import holder_of
 from daibiao.reports.facts.scope import Scope
 from daibiao.reports.facts.store import Facts

@@ -10,7 +10,7 @@ from django.views.decorators.http import require_POST
 
 from daibiao.files.straighten import straightened
 from daibiao.lib.sheets.model import UnreadableFile
-from daibiao.lib.sheets.signed import read_signed_names
+from daibiao.lib.sheets.sign_in import read_signed_names
 from daibiao.web.desk.access import desk_of
 from daibiao.web.desk.roll.asking import happening_of
 from daibiao.web.desk.rows.asking import CHAIN, must_write

@@ -10,7 +10,7 @@ from django.utils import timezone
 from daibiao.entries.book_row import BookRow
 from daibiao.matters.kinds.handlings import Request
 from daibiao.matters.models import Opinion
-from daibiao.matters.papers import open_opinion_requests, open_requests
+from daibiao.matters.selectors import open_opinion_requests, open_requests
 from daibiao.matters.steps import WORKFLOWS
 from daibiao.matters.steps.step import Step, StepGone
 from daibiao.web.desk.access import Desk

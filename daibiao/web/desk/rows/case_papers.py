@@ -8,7 +8,7 @@ from datetime import date
 from typing import Any
 
 from daibiao.documents.paper import Block, Kind, Line, Paper, Run, line
-from daibiao.matters.cases import CONFIRM_DAYS, confirmation_deadline
+from daibiao.matters.disputes_due import CONFIRM_DAYS, confirmation_deadline
 from daibiao.matters.kinds.disputes import Outcome
 from daibiao.matters.models import Dispute
 from daibiao.web.wording import chinese_day

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 
 from daibiao.entries.book_row import BookRow
 from daibiao.matters.models import Commitment, Handling, Suggestion
-from daibiao.matters.papers import RoundRecord, load_handlings, load_rounds
+from daibiao.matters.selectors import RoundRecord, load_handlings, load_rounds
 
 
 @dataclass(frozen=True)

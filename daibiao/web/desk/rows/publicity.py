@@ -21,7 +21,7 @@ from daibiao.consents.queries import consents_of
 from daibiao.entries.book_row import BookRow
 from daibiao.events.models import Event
 from daibiao.files.queries import files_of
-from daibiao.matters.forgetting import forget_speaker
+from daibiao.matters.anonymization import forget_speaker
 from daibiao.matters.models import Opinion
 from daibiao.people.models import Person
 from daibiao.places.models import Home

@@ -24,8 +24,8 @@ from daibiao.events.models import Attendance, Event
 from daibiao.events.queries import CALLED
 from daibiao.lib.laws import cited
 from daibiao.lib.masks import mask_phones
-from daibiao.matters.alike import TABLES as COMPARED
 from daibiao.matters.models import Opinion, Suggestion
+from daibiao.matters.similarity import TABLES as COMPARED
 from daibiao.people.kinds.mandates import EndReason
 from daibiao.people.models import MandateChange
 from daibiao.people.queries import author_of

@@ -6,9 +6,9 @@ from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.views.decorators.http import require_safe
 
-from daibiao.matters.alike import TABLES, find_duplicates, find_similar, query_for
 from daibiao.matters.merging import OPEN_STATES
 from daibiao.matters.models import Opinion
+from daibiao.matters.similarity import TABLES, find_duplicates, find_similar, query_for
 from daibiao.matters.steps.opinions import state_of_opinion
 from daibiao.web.desk.access import desk_of
 from daibiao.web.desk.rows.asking import book_of, row_of, title_of

@@ -8,9 +8,9 @@ from dataclasses import dataclass
 from django.http import HttpRequest
 
 from daibiao.entries.book_row import BookRow
+from daibiao.matters.feedback import STATES_WITH_RESULT
 from daibiao.matters.merging import OPEN_STATES
 from daibiao.matters.models import Opinion, OpinionRequest, Rework
-from daibiao.matters.reworking import STATES_WITH_RESULT
 from daibiao.matters.steps.opinions import state_of_opinion
 from daibiao.people.models import Role
 from daibiao.registers.standing import Standing

@@ -31,10 +31,10 @@ from daibiao.entries.queries import standing_of
 from daibiao.entries.showing import texts_of
 from daibiao.entries.warning import warning_of_form
 from daibiao.lib.typed_dates import collect_completed_dates
-from daibiao.matters.alike import find_similar as same_as
+from daibiao.matters.escalation import raise_to_suggestion
 from daibiao.matters.models import Opinion, Suggestion
-from daibiao.matters.notifying import notifying_new_holder
-from daibiao.matters.raising import raise_to_suggestion
+from daibiao.matters.notifications import notifying_new_holder
+from daibiao.matters.similarity import find_similar as same_as
 from daibiao.people.models import MandateChange
 from daibiao.people.queries import author_of
 from daibiao.registers.standing import Standing

@@ -19,10 +19,10 @@ from daibiao.files.models import Attachment
 from daibiao.lib.pinyin import spells
 from daibiao.people.models import Mandate, Person
 from daibiao.places.models import Home, Township, Village
-from daibiao.reading.marks import is_id_number
+from daibiao.reading.identifiers import is_id_number
 from daibiao.registers.register import Register
 from daibiao.registers.search import find_newest
-from daibiao.registers.searched import indexed_fields
+from daibiao.registers.search_schema import indexed_fields
 from daibiao.web.desk.menu import MENU
 from daibiao.web.desk.registers.cells import cell
 from daibiao.web.desk.registers.facets import names_of

@@ -11,7 +11,7 @@ from django.db.models import Model
 
 from daibiao.catalogue import REGISTERS
 from daibiao.registers.register import Register
-from daibiao.registers.searched import indexed_fields
+from daibiao.registers.search_schema import indexed_fields
 
 SHOWN = 5
 

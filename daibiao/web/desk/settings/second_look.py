@@ -16,7 +16,7 @@ from django.views.decorators.http import require_http_methods, require_safe
 from daibiao.lib.refusal import Refused
 from daibiao.lib.whole_file import ENDING
 from daibiao.ops import fetching, language_model
-from daibiao.proofreading.second_look.seen import MODEL_FILE
+from daibiao.proofreading.language_model.proofreader import MODEL_FILE
 from daibiao.web.desk.access import desk_of, keeps_backups
 
 NOT_YOURS = "只有系统管理员可以安装语义校对。"

@@ -1,0 +1,41 @@
+"""Who approved a leave, on which day, and how somebody signed in: out to Excel and back."""
+
+from __future__ import annotations
+
+from datetime import date
+from pathlib import Path
+
+import pytest
+
+from daibiao.catalogue import BY_SLUG
+from daibiao.demo.builders import OPERATOR, a_training
+from daibiao.events.actions import Mark, call_roll
+from daibiao.events.models import Attendance
+from daibiao.exchange.examining.verdicts import RowState
+from daibiao.exports.sheet import export
+from daibiao.people.models import Person
+from tests.support.desk import imported, office
+
+pytestmark = pytest.mark.django_db
+
+
+def test_an_attendance_book_comes_back_as_it_left(tmp_path: Path) -> None:
+    here = office()
+    first, second = Person.objects.filter(township=here).order_by("pk")[:2]
+    leave = Mark(presence="sick", reason="住院", approver="主席团", approved_on=date(2025, 3, 30))
+    marks = {first.pk: Mark(presence="present", way="paper"), second.pk: leave}
+    call_roll(event=a_training(here).event, marks=marks, by=OPERATOR)
+    before = list(Attendance.objects.values())
+    book = tmp_path / "attendance.xlsx"
+    assert export(BY_SLUG["attendance"], here, 2025, book)
+    verdict = imported(here, book, accept=True)
+    states = [state for f in verdict.files for sheet in f.sheets for state in sheet.states.values()]
+    assert states == [RowState.SAME, RowState.SAME]
+    assert list(Attendance.objects.values()) == before
+    Attendance.objects.all().delete()
+    imported(here, book, accept=True)
+    columns = ("person", "presence", "reason", "approver", "approved_on", "way")
+    assert list(Attendance.objects.values_list(*columns)) == [
+        (first.pk, "present", "", "", None, "paper"),
+        (second.pk, "sick", "住院", "主席团", date(2025, 3, 30), ""),
+    ]

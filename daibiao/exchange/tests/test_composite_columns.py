@@ -1,0 +1,128 @@
+"""Fields read from several columns, or from several parts of a cell."""
+
+from __future__ import annotations
+
+import datetime as dt
+from typing import Any
+
+from daibiao.exchange.pipeline import sheet_pages
+from daibiao.exchange.tests.test_informal_layouts import BOOK, read
+from daibiao.lib.sheets import Sheet
+from daibiao.reading.flaws import TOTAL_DIFFERS
+from daibiao.reading.lines import Line, Standing
+
+
+def column_of(lines: list[Line], name: str) -> list[Any]:
+    return [line.values.get(name) for line in lines]
+
+
+def test_mutually_exclusive_columns_become_one_field() -> None:
+    lines = read(
+        ["哪天", "村", "谁说的", "说了什么", "还没办", "在办", "办好了", "办不了"],
+        ["1.5", "东沟村", "李桂英", "路灯不亮", "", "", "1.9换好", ""],
+        ["2.6", "西沟村", "王大山", "垃圾没人拉", "", "√", "", ""],
+        ["3.7", "西沟村", "赵有田", "要修桥", "", "", "", "县里没有立项"],
+        ["4.8", "东沟村", "孙小梅", "水压低", "√", "", "", ""],
+    )["G13"]
+    assert column_of(lines, "result") == ["closed", "open", "cannot", "open"]
+    assert lines[0].values["resulted_on"] == dt.date(2025, 1, 9)
+    assert lines[2].values["remark"] == "县里没有立项"
+
+
+def test_a_number_in_parts_and_its_own_total() -> None:
+    lines = read(
+        ["接待日期", "接待地点", "接待代表", "来访选民", "", "收到意见"],
+        ["", "", "", "上午", "下午", ""],
+        ["2025-01-15", "东沟村联络站", "秦风", 3, 2, 4],
+        ["2025-02-15", "西沟村联络站", "秦风", 4, 0, 1],
+        ["2025-03-15", "西沟村联络站", "秦风", 1, 1, 2],
+        ["合计", "", "", 8, 3, 9],
+    )["G14"]
+    assert column_of(lines, "visitors") == [5, 4, 2]
+    cells = [p.cell for line in lines for p in line.problems if p.code == TOTAL_DIFFERS]
+    assert cells == ["F6"]
+
+
+def test_several_facts_in_one_cell() -> None:
+    lines = read(
+        ["2025年代表建议办理情况", "", "", "", "", ""],
+        ["序号", "提建议人", "建议内容", "承办单位", "交办日期", "答复情况"],
+        [1, "秦风", "修河堤", "水利站", "3.12", "5.20书面答复，已解决（A类）"],
+        [2, "赵有田", "增加班车", "交管站", "3.12", "5.27书面答复，列入明年计划（C类）"],
+        [3, "孙小梅", "清理淤泥", "水利站", "3.12", "6.3书面答复，正在施工（B类）"],
+        [4, "王大山", "暖气漏水", "水利站", "3.12", "不是代表提的，转到群众意见办"],
+        [5, "李桂英", "改造食堂", "中心校", "3.12", "还没答复"],
+    )["G12"]
+    assert column_of(lines, "result_class")[:3] == ["A", "C", "B"]
+    assert lines[1].values["replied_on"] == dt.date(2025, 5, 27)
+    assert lines[3].standing is Standing.VOID
+    assert "replied_on" not in lines[4].values
+
+
+def test_a_payment_column_per_event() -> None:
+    lines = read(
+        ["2025年代表误工补贴汇总表", "", "", "", ""],
+        ["序号", "姓名", "1月7日 人代会", "3月6日 视察", "合计"],
+        [1, "秦风", 200, 100, 300],
+        [2, "赵有田", "", 100, 100],
+        [3, "孙小梅", 200, "", 200],
+    )["G33"]
+    assert column_of(lines, "amount") == [200, 100, 100, 200]
+    assert lines[1].values["paid_on"] == dt.date(2025, 3, 6)
+
+
+def test_letters_and_colours_mean_what_the_table_says() -> None:
+    rows = [
+        ["包联代表", "户主", "村", "类型", "人口"],
+        ["秦风", "李桂英", "东沟村", "A", 3],
+        ["秦风", "王大山", "西沟村", "C", 2],
+        ["秦风", "孙小梅", "西沟村", "B", 4],
+        ["类型：A一般户；B脱贫户；C监测户。", "", "", "", ""],
+    ]
+    assert column_of(read(*rows)["G24"], "status") == ["general", "monitored", "lifted"]
+    coloured_rows = [
+        ["日期", "村", "反映人", "反映的问题"],
+        ["2025-01-15", "东沟村", "李桂英", "路灯不亮"],
+        ["2025-01-16", "西沟村", "王大山", "垃圾没人拉"],
+        ["绿色：已经办好", "", "", ""],
+        ["黄色：正在办", "", "", ""],
+    ]
+    coloured = Sheet("Sheet1", coloured_rows, colours={(1, 3): "绿", (2, 3): "黄", (3, 0): "绿"})
+    (page,) = sheet_pages(coloured, BOOK)
+    assert column_of(list(page.lines), "result") == ["closed", "open"]
+
+
+def test_a_diary_of_two_columns_under_a_title_that_names_its_book() -> None:
+    lines = read(
+        ["2025年党委重视人大工作情况", ""],
+        ["时间", "什么事"],
+        ["1月10日", "人大主席列席镇党委会，研究防火"],
+        ["2月18日", "镇党委听取人大主席团工作汇报"],
+        ["3月5日、3月19日", "人大主席列席党政联席会"],
+        ["4月2日", "人大主席请假，没有列席党政联席会"],
+    )["G34"]
+    assert column_of(lines, "kind") == ["committee", "hearing", "joint", None]
+
+
+def test_votes_under_strange_headings_are_known_by_their_sums() -> None:
+    lines = read(
+        ["站所", "投票日期", "分发", "收取", "计入", "作废", "满意", "尚可", "不满"],
+        ["水利站", "2025年3月5日", 46, 45, 44, 1, 31, 11, 2],
+        ["卫生院", "2025年3月5日", 46, 44, 44, 0, 38, 4, 2],
+        ["中心校", "2025年3月6日", 53, 53, 51, 2, 47, 3, 1],
+        ["供电所", "2025年3月6日", 53, 52, 52, 0, 41, 11, 0],
+    )["G19"]
+    votes = [column_of(lines, name)[0] for name in ("issued", "returned", "valid", "basically")]
+    assert votes == [46, 45, 44, 11]
+
+
+def test_the_column_with_more_kinds_is_preferred() -> None:
+    lines = read(
+        ["党委支持人大工作"],
+        ["开会日期", "会议性质", "涉及人大事项", "议定意见"],
+        ["2025-01-14", "镇党委会", "人大主席列席党委会议", "同意"],
+        ["2025-02-12", "镇党委会", "向党委汇报人大工作", "同意"],
+        ["2025-02-20", "党政联席会议", "人大主席列席党政联席会", "同意"],
+        ["2025-04-08", "镇党委会", "党委专题研究人大工作", "同意"],
+    )["G34"]
+    assert column_of(lines, "kind") == ["committee", "hearing", "joint", "special"]

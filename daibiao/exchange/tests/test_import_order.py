@@ -1,0 +1,59 @@
+"""However the files of a town are split into imports, and in whatever order: the same figures."""
+
+from __future__ import annotations
+
+import random
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+
+from tests.support import towns, truth
+
+pytestmark = pytest.mark.django_db
+LATER = pytest.mark.nightly
+Files = list[tuple[str, Path]]
+
+
+def parts(files: Files, luck: random.Random) -> Iterator[Files]:
+    """The files in pieces of one to six."""
+    rest = list(files)
+    while rest:
+        many = luck.randint(1, 6)
+        yield rest[:many]
+        rest = rest[many:]
+
+
+@pytest.mark.parametrize(
+    ("town", "seed", "renamed"),
+    [
+        ("qingsui", 1, False),
+        ("wanglong", 2, True),
+        pytest.param("qingsui", 2, True, marks=LATER),
+        pytest.param("wanglong", 1, False, marks=LATER),
+        pytest.param("shimochuan", 1, False, marks=LATER),
+        pytest.param("shimochuan", 2, True, marks=LATER),
+    ],
+)
+def test_any_order_and_any_split_give_the_same_figures(
+    town: str, seed: int, *, renamed: bool
+) -> None:
+    """Nor do the names of the files matter."""
+    here, files = truth.made(town), towns.files_of(town)
+    luck = random.Random(seed)  # noqa: S311 - an order, no secret
+    luck.shuffle(files)
+    if renamed:
+        files = [(f"{n:03}{path.suffix}", path) for n, (_, path) in enumerate(files)]
+    for part in parts(files, luck):
+        towns.imported(here, town, part)
+    assert towns.untrue(here, town) == {}
+
+
+@pytest.mark.parametrize("town", truth.ONE_TOWN)
+def test_the_roster_may_be_imported_last(town: str) -> None:
+    here, files = truth.made(town), towns.files_of(town)
+    who = ("名册", "代表之家", "阵地", "小组", "人代会")
+    last = [file for file in files if any(word in file[0] for word in who)]
+    for part in ([file for file in files if file not in last], last):
+        towns.imported(here, town, part)
+    assert towns.untrue(here, town) == {}

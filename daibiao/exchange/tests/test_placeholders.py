@@ -1,0 +1,82 @@
+"""Homes and sessions are created by name until their own register is imported."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+
+from daibiao.activities.kinds.trainings import Training
+from daibiao.congress.models import Session
+from daibiao.exchange.tests.samples import lines
+from daibiao.matters.kinds.opinions import Opinion
+from daibiao.places.models import Home, Township, Village
+from tests.support import desk
+
+pytestmark = pytest.mark.django_db
+
+
+@pytest.fixture
+def here() -> Township:
+    """A town of which nothing is known but its villages."""
+    town = Township.objects.create(code="t", name="青山镇")
+    Village.objects.create(township=town, name="东坡村")
+    return town
+
+
+def test_a_home_is_known_by_name_until_the_book_of_homes_comes(
+    here: Township, tmp_path: Path
+) -> None:
+    taught = desk.book(
+        tmp_path / "a.xlsx",
+        "学习培训登记",
+        ("日期", "培训题目", "地点", "代表人数"),
+        ("2025.3.5", "种菜技术", "东坡村代表之家", "9"),
+        ("2025.4.5", "普法", "田间地头", "8"),
+    )
+    homes = desk.book(
+        tmp_path / "b.xlsx",
+        "代表之家登记",
+        ("名称", "所在村", "挂牌时间", "建设情况"),
+        ("东坡村人大代表之家", "东坡村", "2019年", "已建"),
+    )
+    desk.imported(here, taught)
+    desk.imported(here, homes)
+    assert [str(home.opened_on) for home in Home.objects.all()] == ["2019-01-01"]
+    assert Training.objects.filter(event__home__isnull=False).count() == 1
+
+
+def test_a_session_is_known_by_who_was_there(here: Township, tmp_path: Path) -> None:
+    roll = desk.book(
+        tmp_path / "a.xlsx",
+        "代表出勤表",
+        ("姓名", "会议名称", "会议日期", "到会情况"),
+        ("王春生", "第五次人代会", "2025.1.9", "到"),
+        ("李红梅", "第五次人代会", "2025.1.9", "请假"),
+    )
+    for _ in range(2):
+        desk.imported(here, roll, accept=True)
+    assert [(session.present, session.leave) for session in Session.objects.all()] == [(1, 1)]
+
+
+def test_a_strange_kind_does_not_hold_back_an_opinion(here: Township, tmp_path: Path) -> None:
+    heard = desk.book(
+        tmp_path / "a.xlsx",
+        "群众意见登记簿",
+        ("日期", "反映人", "意见类别", "反映内容", "办理结果"),
+        ("2025.3.5", "张三", "乾坤", "请来看一看", "已办结"),
+    )
+    desk.imported(here, heard, accept=True)
+    assert ["乾坤" in opinion.remark for opinion in Opinion.objects.all()] == [True]
+
+
+def test_who_did_not_come_is_no_visitor() -> None:
+    head = ["联络站", "接待日期", "接待代表", "预约人", "想反映的事", "状态", "处理结果"]
+    rows = [
+        ["东站", "2023.5.6", "王春生", "张三", "路灯不亮", "已接待", "当场答复"],
+        ["东站", "2023.5.6", "王春生", "李四", "桥没护栏", "已取消", ""],
+        ["东站", "2023.5.6", "李红梅", "赵六", "水压低", "已接待", "办理中"],
+    ]
+    day, *heard = lines([["代表接待预约单"], head, *rows])
+    assert (day.values["visitors"], len(day.values["received_by"])) == (2, 2)
+    assert [str(line.standing) for line in heard] == ["confirmed", "cancelled", "confirmed"]

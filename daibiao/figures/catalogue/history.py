@@ -1,0 +1,87 @@
+"""Conditions on what a column held on the cut-off day, for rows that changed afterwards."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from django.db.models import (
+    Case,
+    CharField,
+    Exists,
+    F,
+    Model,
+    OuterRef,
+    Q,
+    QuerySet,
+    Subquery,
+    Value,
+)
+from django.db.models import When as Where
+from django.db.models.expressions import Combinable
+from django.db.models.functions import Coalesce, NullIf
+from django.db.models.lookups import In
+
+from daibiao.figures.conditions import When
+from daibiao.figures.cut_off import counted_until
+from daibiao.lib.periods import Period
+from daibiao.matters.history import FormerWord
+from daibiao.matters.kinds.rounds import FIRST_ROUND, Rating, Round
+from daibiao.matters.kinds.satisfaction import Satisfaction
+
+
+def rated(*accepted: str) -> When:
+    """Match suggestions whose rating on the cut-off day is among `accepted`; "" is unrated."""
+    ratings = Rating.objects.filter(suggestion=OuterRef("pk")).order_by("-round")
+    # Rework implies a 不满意, even if the date of that rating was not recorded.
+    first = Case(
+        Where(Exists(ratings.filter(round=FIRST_ROUND)), then=Value("")),
+        default=Value(Satisfaction.DISSATISFIED.value),
+    )
+
+    def condition(period: Period) -> Q:
+        by_then = Q(said_on__lte=counted_until(period))
+        before = value_at_cut_off(Rating, "result", period, F("result_before"))
+        value = Case(Where(by_then, then=F("result")), default=before)
+        then = ratings.filter(by_then | Q(first_said_on__lte=counted_until(period))).values(
+            word=value
+        )
+        return _latest_value_in(accepted, "satisfaction", ratings.exclude(by_then), then, first)
+
+    return When(condition)
+
+
+def with_result(*classes: str) -> When:
+    """The class of the latest reply."""
+    rounds = Round.objects.filter(suggestion=OuterRef("pk")).order_by("-number")
+    # Older rows have no first class, only the latest.
+    first = Coalesce(NullIf(F("first_result_class"), Value("")), F("result_class"))
+
+    def condition(period: Period) -> Q:
+        later = rounds.filter(replied_on__gt=counted_until(period))
+        then = rounds.filter(replied_on__lte=counted_until(period))
+        return _latest_value_in(classes, "result_class", later, then.values("result_class"), first)
+
+    return When(condition)
+
+
+def value_at_cut_off(
+    table: type[Model], column: str, period: Period, default: Combinable
+) -> Coalesce:
+    """Return the column's value on the cut-off day if it has changed since, else `default`."""
+    later = FormerWord.objects.filter(
+        table=table._meta.label, row=OuterRef("pk"), column=column, until__gt=counted_until(period)
+    )
+    return Coalesce(Subquery(later.values("value")[:1]), default, output_field=CharField())
+
+
+def _latest_value_in(
+    accepted: tuple[str, ...],
+    column: str,
+    later: QuerySet[Any],
+    then: QuerySet[Any, Any],
+    first: Combinable,
+) -> Q:
+    """Test the value on the cut-off day: the column, or the history if there are `later` rows."""
+    by_then = Coalesce(Subquery(then[:1]), first)
+    value = Case(Where(Exists(later), then=by_then), default=F(column), output_field=CharField())
+    return Q(In(value, list(accepted)))

@@ -1,0 +1,95 @@
+"""Choose a file's reader by its leading bytes."""
+
+from __future__ import annotations
+
+from collections import deque
+from itertools import chain
+from pathlib import Path
+
+from daibiao.lib.sheets import archives, ocr, text_files, xls, zipped
+from daibiao.lib.sheets.model import NotAWorkbook, Sheet, UnreadableFile, Workbook
+
+MAX_FILE_BYTES = 300 * 1024 * 1024
+MAX_COLUMNS = 500
+OLE = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"
+UNSUPPORTED_FORMATS = (
+    (b"%PDF", "这是 PDF 文件，不是表格。请用原来的 Excel 或 WPS 表格导入。"),
+    (b"GIF8", "这是图片，不是表格。请用原来的 Excel 或 WPS 表格导入。"),
+    (b"BM", "这是图片，不是表格。请用原来的 Excel 或 WPS 表格导入。"),
+    (b"Rar!", "这是 RAR 压缩包。请先解压，再导入里面的表格。"),
+    (b"7z\xbc\xaf", "这是 7z 压缩包。请先解压，再导入里面的表格。"),
+    (b"\x1f\x8b", "这是压缩包。请先解压，再导入里面的表格。"),
+    (b"{\\rtf", "这是 Word 文档（RTF），不是表格。请把表格另存为 .xlsx 后导入。"),
+    (b"MZ", "这是程序，不是表格，没有打开。"),
+    (b"SQLite format 3", "这是数据库文件，不是表格。"),
+)
+
+
+def read(path: str | Path, called: str = "") -> Workbook:
+    """Return the workbook in a file. Raises UnreadableFile.
+
+    `called` is the original name of an upload that is stored under another.
+    """
+    path = Path(path)
+    try:
+        size = path.stat().st_size
+        if size > MAX_FILE_BYTES:
+            raise UnreadableFile("文件超过 300 MB，太大了。请拆成几个文件后再导入。")
+        data = path.read_bytes()
+    except OSError as error:
+        raise UnreadableFile(f"打不开文件：{error.strerror or '读取失败'}。") from error
+    if archives.is_archive(path):
+        deque(archives.unpack(path), maxlen=0)  # raises if the archive cannot be unpacked
+    return read_bytes(data, name=Path(called).stem or path.stem)
+
+
+def read_bytes(data: bytes, *, name: str = "表") -> Workbook:
+    """Read a file's content; ``name`` serves only as the sheet name of a .csv."""
+    if not data.strip(b"\x00 \r\n\t"):
+        raise UnreadableFile("文件是空的，里面没有任何内容。请检查是否选错了文件。")
+    book = _read(data, name)
+    for sheet in book.sheets:
+        _check_column_count(sheet)
+        _clear_placeholders(sheet)
+    return book
+
+
+def _clear_placeholders(sheet: Sheet) -> None:
+    """Empty the cells that hold only white space, or the formula of a WPS picture."""
+    for spot in [spot for spot, formula in sheet.unsolved.items() if "DISPIMG(" in formula]:
+        del sheet.unsolved[spot]
+        sheet.pictures.add(spot)
+    texts = (cell for cell in set(chain.from_iterable(sheet.rows)) if type(cell) is str)
+    found = {text for text in texts if text.isspace() or 'DISPIMG("' in text}
+    for at, row in enumerate(sheet.rows) if found else ():
+        for column, cell in enumerate(row):
+            if cell in found:
+                row[column] = ""
+                if not cell.isspace():
+                    sheet.pictures.add((at, column))
+
+
+def _check_column_count(sheet: Sheet) -> None:
+    """Raise UnreadableFile if the first over-wide row has more than MAX_COLUMNS values."""
+    wide = next((row for row in sheet.rows if len(row) > MAX_COLUMNS), ())
+    used = sum(cell not in {"", None} for cell in wide)
+    if used > MAX_COLUMNS:
+        raise UnreadableFile(
+            f"表“{sheet.name}”有 {used} 栏，最多 {MAX_COLUMNS} 栏。"
+            "请检查行和列是不是颠倒了，或者拆成几张表再导入。"
+        )
+
+
+def _read(data: bytes, name: str) -> Workbook:
+    if data.startswith(OLE):
+        return xls.read(data)
+    if data.startswith((b"PK\x03\x04", b"PK\x05\x06")):
+        return zipped.read(data)
+    if data[:2] == b"\x09\x08" or data[:2] == b"\x09\x04":
+        return xls.read(data)
+    if data.startswith(ocr.PICTURES):
+        return ocr.read(data, name)
+    for magic, sentence in UNSUPPORTED_FORMATS:
+        if data.startswith(magic) and not (magic in (b"BM", b"MZ") and data[:200].isascii()):
+            raise NotAWorkbook(sentence)
+    return text_files.read(data, name)

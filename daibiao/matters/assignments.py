@@ -1,0 +1,216 @@
+"""Assign a suggestion to units, and decide their requests (代表法 51)."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import date
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+
+from daibiao.lib.months import months_after
+from daibiao.matters.deadlines import DIFFICULT_MONTHS, REPLY_MONTHS
+from daibiao.matters.history import capture_value
+from daibiao.matters.kinds.handlings import Answer, Part, Wish
+from daibiao.matters.locks import lock_for_step
+from daibiao.matters.models import Handling, Suggestion, UnitRequest
+from daibiao.matters.notifications import (
+    notify_holder,
+    notify_unit_of_decision,
+    notify_units_of_suggestion,
+)
+from daibiao.matters.selectors import open_requests
+from daibiao.people.models import HandlingUnit
+from daibiao.places.limits import limits_of
+from daibiao.registers.actions import save
+from daibiao.registers.author import Author
+
+
+@dataclass(frozen=True, kw_only=True)
+class Assignment:
+    """The lead and assisting units; unsaved ones are created."""
+
+    lead: HandlingUnit
+    assisting: Sequence[HandlingUnit] = ()
+
+
+@transaction.atomic
+def assign_units(
+    *, paper: Suggestion, hands: Assignment, on: date, is_difficult: bool = False, by: Author
+) -> Suggestion:
+    """Hand the suggestion over and return it; the term of three or six months starts on `on`."""
+    paper = lock_for_step(paper, "hand-over", by)
+    if paper.received_on is not None and on < paper.received_on:
+        raise ValidationError({"on": "交办日期不能早于收到时间。"})
+    code = DIFFICULT_MONTHS if is_difficult else REPLY_MONTHS
+    paper.due_on = months_after(on, limits_of(paper.township, on)[code].number)
+    paper.handed_over_on = on
+    _update_handlings(paper, hands, on, by)
+    save(row=paper, township=paper.township_id, by=by, verb="hand-over")
+    return paper
+
+
+@transaction.atomic
+def reassign(*, paper: Suggestion, hands: Assignment, on: date, by: Author) -> Suggestion:
+    """Replace the units and return the suggestion; the deadline does not restart."""
+    paper = lock_for_step(paper, "reassign", by)
+    _check_after_hand_over(paper, on)
+    _answer_requests(paper, Wish.RETURN, PresidiumAnswer(on), by)
+    _update_handlings(paper, hands, on, by)
+    save(row=paper, township=paper.township_id, by=by, verb="reassign")
+    return paper
+
+
+def _update_handlings(paper: Suggestion, assignment: Assignment, on: date, by: Author) -> None:
+    """Keep, end or create a `Handling` for each unit, and notify the new units."""
+    units = [_ensure_saved(unit, paper, by) for unit in (assignment.lead, *assignment.assisting)]
+    if len({unit.pk for unit in units}) < len(units):
+        raise ValidationError({"assisting": "主办、协办里同一个单位写了两次。"})
+    parts = {unit.pk: Part.ASSIST if index else Part.LEAD for index, unit in enumerate(units)}
+    for handling in handlings_of(paper, by):
+        part = parts.pop(handling.unit_id, None)
+        if part is None:
+            handling.ended_on = on
+        elif part == handling.part:
+            continue
+        else:
+            handling.part = part
+        save(row=handling, township=paper.township_id, by=by)
+    notify_units_of_suggestion(paper, [unit for unit in units if unit.pk in parts])
+    for unit in units:
+        if unit.pk in parts:
+            new = Handling(suggestion=paper, unit=unit, part=parts[unit.pk], handed_over_on=on)
+            save(row=new, township=paper.township_id, by=by)
+    paper.lead_unit, paper.assist_unit = units[0], units[1] if len(units) > 1 else None
+
+
+def _ensure_saved(unit: HandlingUnit, paper: Suggestion, by: Author) -> HandlingUnit:
+    if not unit.pk:
+        save(row=unit, township=paper.township_id, by=by)
+    return unit
+
+
+def handlings_of(paper: Suggestion, by: Author) -> list[Handling]:
+    """Return the active handlings, creating those of units that only the suggestion names."""
+    rows = list(paper.handlings.filter(ended_on=None).select_related("unit"))
+    known = {row.unit_id for row in rows}
+    for unit, part in (
+        (paper.lead_unit, Part.LEAD),
+        (paper.assist_unit, Part.ASSIST),
+    ):
+        if unit is not None and unit.pk not in known and paper.handed_over_on:
+            row = Handling(
+                suggestion=paper, unit=unit, part=part, handed_over_on=paper.handed_over_on
+            )
+            save(row=row, township=paper.township_id, by=by)
+            rows.append(row)
+            known.add(unit.pk)
+    return rows
+
+
+def find_handling(paper: Suggestion, unit: HandlingUnit | None, by: Author) -> Handling:
+    """Return the handling of `unit`, or of the lead unit for None. Raises ValidationError."""
+    for row in handlings_of(paper, by):
+        if row.unit == unit or (unit is None and row.part == Part.LEAD):
+            return row
+    raise ValidationError("这件建议没有交给这个单位，或者已经改交别处。")
+
+
+@transaction.atomic
+def accept(
+    *, paper: Suggestion, unit: HandlingUnit | None = None, on: date, handler: str, by: Author
+) -> Handling:
+    part = find_handling(lock_for_step(paper, "accept", by), unit, by)
+    part.accepted_on, part.handler = on, handler
+    save(row=part, township=paper.township_id, by=by, verb="accept")
+    return part
+
+
+@dataclass(frozen=True, kw_only=True)
+class RequestDetails:
+    """A unit's request: for an extension if `until` is set, otherwise to return the matter."""
+
+    reason: str
+    on: date
+    until: date | None = None
+
+
+@transaction.atomic
+def submit_unit_request(
+    *, paper: Suggestion, unit: HandlingUnit | None = None, asked: RequestDetails, by: Author
+) -> UnitRequest:
+    """Store and return a unit's request; an extension must be requested before the deadline."""
+    wish = Wish.LONGER if asked.until else Wish.RETURN
+    paper = lock_for_step(paper, "ask-longer" if asked.until else "ask-return", by)
+    if asked.until:
+        _check_extension(paper, asked.until)
+        if paper.due_on and asked.on > paper.due_on:
+            raise ValidationError({"until": "已经过了答复期限，不能再申请延期，请尽快答复。"})
+    request = UnitRequest(
+        handling=find_handling(paper, unit, by),
+        wish=wish,
+        reason=asked.reason,
+        asked_on=asked.on,
+        until=asked.until,
+    )
+    save(row=request, township=paper.township_id, by=by, verb=f"ask-{wish}")
+    notify_holder(paper, by)
+    return request
+
+
+def _check_extension(paper: Suggestion, until: date) -> None:
+    """Raise ValidationError unless `until` lies after the deadline and within the legal maximum."""
+    handed = paper.handed_over_on or until
+    limit = limits_of(paper.township, handed)[DIFFICULT_MONTHS]
+    last = months_after(handed, limit.number)
+    if until > last:
+        words = f"最晚只能延到{last.year}年{last.month}月{last.day}日：交办后{limit.number}个月内"
+        raise ValidationError({"until": f"{words}（{limit.source}）。"})
+    if paper.due_on and until <= paper.due_on:
+        raise ValidationError({"until": "要晚于现在的答复期限。"})
+
+
+@transaction.atomic
+def extend(*, paper: Suggestion, until: date, on: date, by: Author) -> Suggestion:
+    """Move the deadline, with or without a request, and return the suggestion."""
+    paper = lock_for_step(paper, "extend", by)
+    _check_after_hand_over(paper, on)
+    _check_extension(paper, until)
+    save(row=capture_value(paper, "due_on", on), township=paper.township_id, by=by)
+    paper.due_on = until
+    save(row=paper, township=paper.township_id, by=by, verb="extend")
+    _answer_requests(paper, Wish.LONGER, PresidiumAnswer(on), by)
+    return paper
+
+
+@transaction.atomic
+def refuse(*, paper: Suggestion, words: str, on: date, by: Author) -> None:
+    """Refuse all open requests, with `words` as the reason."""
+    paper = lock_for_step(paper, "refuse", by)
+    _check_after_hand_over(paper, on)
+    _answer_requests(paper, None, PresidiumAnswer(on, words), by)
+
+
+def _check_after_hand_over(paper: Suggestion, on: date) -> None:
+    if paper.handed_over_on and on < paper.handed_over_on:
+        raise ValidationError({"on": "主席团决定的日期不能早于交办日期。"})
+
+
+@dataclass(frozen=True)
+class PresidiumAnswer:
+    """The date and explanation of the presidium's decision."""
+
+    on: date
+    words: str = ""
+
+
+def _answer_requests(
+    paper: Suggestion, granted: Wish | None, decision: PresidiumAnswer, by: Author
+) -> None:
+    """Grant the open requests of the kind `granted`, and refuse the others."""
+    for request in open_requests(paper):
+        request.answer = Answer.GRANTED if request.wish == granted else Answer.REFUSED
+        request.answered_on, request.words = decision.on, decision.words
+        save(row=request, township=paper.township_id, by=by, verb="answer")
+        notify_unit_of_decision(paper, request.handling.unit, request)

@@ -1,0 +1,142 @@
+"""Record feedback to an opinion's speaker, and reopen the opinion after 不满意."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import date
+
+from django.db import transaction
+
+from daibiao.lib.refusal import Refused
+from daibiao.matters import deadlines
+from daibiao.matters.history import date_changes
+from daibiao.matters.kinds.opinion_choices import Result, Route, Told
+from daibiao.matters.kinds.reworks import FIRST_REWORK_NUMBER, Rework
+from daibiao.matters.kinds.satisfaction import Satisfaction
+from daibiao.matters.models import Opinion
+from daibiao.matters.notifications import notify_holder, notify_of_result
+from daibiao.matters.status import OFFICE
+from daibiao.matters.steps.opinions import OpinionState, state_of_opinion
+from daibiao.people.models import HandlingUnit
+from daibiao.places.limits import limits_of
+from daibiao.registers.actions import save, save_new
+from daibiao.registers.author import Author
+from daibiao.registers.standing import Standing
+
+STATES_WITH_RESULT = frozenset(
+    {OpinionState.RESULTED, OpinionState.CLOSED, OpinionState.EXPLAINED, OpinionState.ANSWERED}
+)
+ANSWERS = (Result.CLOSED, Result.CANNOT)
+
+
+class StepRefused(Refused):
+    """The input is incomplete, or the matter's state does not allow the step."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class Feedback:
+    """When and how (`by`) the speaker was informed, and their rating; 不满意 needs `why`."""
+
+    on: date
+    by: str = Told.SLIP
+    satisfaction: str = ""
+    why: str = ""
+
+
+@transaction.atomic
+def record_feedback(*, opinion: Opinion, feedback: Feedback, by: Author) -> Rework | None:
+    """Store the feedback on the latest round. Return the new rework after 不满意, otherwise None.
+
+    Raises StepRefused or NotAllowed.
+    """
+    by.must_write(opinion.township_id)
+    stored = Opinion.objects.select_for_update().get(pk=opinion.pk)
+    last = stored.reworks.last()
+    rated = last or stored
+    _require_result(stored, last)
+    if rated.satisfaction:
+        raise StepRefused("已经评过了，谢谢您。")
+    if feedback.satisfaction == Satisfaction.DISSATISFIED and not feedback.why:
+        raise StepRefused("请写哪里不满意，以便重新办理。")
+    rated.told_on, rated.told_by = rated.told_on or feedback.on, rated.told_by or feedback.by
+    rated.satisfaction = feedback.satisfaction
+    if last is None and feedback.satisfaction:
+        stored.rated_on = feedback.on
+    save(row=rated, township=stored.township_id, by=by, verb="tell")
+    if feedback.satisfaction != Satisfaction.DISSATISFIED:
+        return None
+    return _open_rework(stored, last, feedback, by)
+
+
+def _require_result(opinion: Opinion, last: Rework | None) -> None:
+    is_resulted = last.resulted_on if last else state_of_opinion(opinion) in STATES_WITH_RESULT
+    if opinion.standing != Standing.CONFIRMED or not is_resulted:
+        raise StepRefused("还没有结果，有了结果再评。")
+
+
+def _open_rework(opinion: Opinion, last: Rework | None, feedback: Feedback, by: Author) -> Rework:
+    limits = limits_of(opinion.township, feedback.on)
+    rework = Rework(
+        opinion=opinion,
+        number=last.number + 1 if last else FIRST_REWORK_NUMBER,
+        asked_on=feedback.on,
+        why=feedback.why,
+        due_on=deadlines.days_after(feedback.on, deadlines.REWORK_DAYS, limits),
+    )
+    save(row=rework, township=opinion.township_id, by=by, verb="rework")
+    notify_holder(opinion, by, also=OFFICE)
+    return rework
+
+
+@transaction.atomic
+def reopen_opinion(*, opinion: Opinion, why: str, on: date, by: Author) -> Rework:
+    """Open and return a rework of an opinion that has a result.
+
+    Raises StepRefused or NotAllowed.
+    """
+    by.must_write(opinion.township_id)
+    stored = Opinion.objects.select_for_update().get(pk=opinion.pk)
+    last = stored.reworks.last()
+    _require_result(stored, last)
+    if not why:
+        raise StepRefused("请写哪里不满意，以便重新办理。")
+    return _open_rework(stored, last, Feedback(on=on, why=why), by)
+
+
+@transaction.atomic
+def finish_rework(*, rework: Rework, result: str, answer: str, on: date, by: Author) -> None:
+    """Store the rework's result and answer. Raises StepRefused, ValidationError or NotAllowed."""
+    by.must_write(rework.opinion.township_id)
+    stored = Rework.objects.select_for_update().get(pk=rework.pk)
+    if stored.resulted_on:
+        raise StepRefused("这一次的结果已经登记过了。")
+    if result not in ANSWERS or not answer:
+        raise StepRefused("请写结果，以及告诉反映人的话。")
+    if on < stored.asked_on:
+        raise StepRefused("办结日期不能早于退回重办的日期。")
+    stored.result, stored.answer, stored.resulted_on = result, answer, on
+    save(row=stored, township=rework.opinion.township_id, by=by, verb="close")
+    notify_of_result(stored.opinion)
+    notify_holder(stored.opinion, by)
+
+
+@transaction.atomic
+def reassign_rework(
+    *, opinion: Opinion, route: Route, unit: HandlingUnit | None, on: date, by: Author
+) -> None:
+    """Give the open round to another handler. The date promised to the resident stays.
+
+    Raises StepRefused, NotAllowed.
+    """
+    by.must_write(opinion.township_id)
+    row = Opinion.objects.select_for_update().get(pk=opinion.pk)
+    if row.standing != Standing.CONFIRMED or not row.reworks.filter(resulted_on=None).exists():
+        raise StepRefused("这条意见目前不在重新办理中，不能改交。")
+    if row.merged_into_id:
+        raise StepRefused("这条意见已并入同一件事，请先分出来再改交。")
+    if (row.route, row.unit) == (route, unit):
+        raise StepRefused("承办方没有变化，请另选。")
+    save_new(rows=date_changes(row, {"route": route}, on), township=row.township_id, by=by)
+    row.route, row.unit = route, unit
+    save(row=row, township=row.township_id, by=by, why="重新办理时改交")
+    notify_holder(row, by)

@@ -1,0 +1,85 @@
+"""How an import infers an opinion's missing values from the other cells of its row."""
+
+from __future__ import annotations
+
+from datetime import date
+
+from daibiao.lib.tidy import is_nothing
+from daibiao.matters.kinds.opinion_choices import Channel, Result, Route
+from daibiao.registers.columns import ChoiceEvidence
+from daibiao.registers.import_defaults import ImportDefault, ParsedLineView
+
+ROUTE_EVIDENCE = ChoiceEvidence(
+    witnesses=("unit", "result"),
+    settled_by="unit",
+    settles=tuple((level, level) for level in ("county", "township", "village")),
+)
+RESULT_EVIDENCE = ChoiceEvidence(
+    over=("answered", "closed", "cannot"),
+    ended_on="resulted_on",
+    usually="closed",
+    witnesses=("resulted_on", "told_on", "route", "satisfaction"),
+    undated=("open",),
+    settled_by="route",
+    settles=(
+        ("petition", "referred"),
+        ("suggestion", "referred"),
+        ("topic", "referred"),
+        ("on_spot", "answered"),
+    ),
+)
+
+
+def _infer_feedback_date(line: ParsedLineView) -> date | None:
+    """Return the result date for a rated opinion, if the table has no feedback column."""
+    if line.has("told_on") or not line.value("satisfaction"):
+        return None
+    return line.last_day("resulted_on") or line.last_day("received_on")
+
+
+def _infer_result(line: ParsedLineView) -> str | None:
+    """Return a final result if the row has a result or feedback date but no result."""
+    written = line.words("result")
+    if line.value("result") or not (is_nothing(written) or not written):
+        return None
+    if not (line.value("resulted_on") or line.value("told_on")):
+        return None
+    return Result.ANSWERED if line.value("route") == Route.ON_SPOT else Result.CLOSED
+
+
+def _infer_answered(line: ParsedLineView) -> str | None:
+    """Return 当场答复 if that is the route: 把政策讲明白了 then describes the answer."""
+    return Result.ANSWERED if line.value("route") == Route.ON_SPOT else None
+
+
+def _infer_route(line: ParsedLineView) -> str | None:
+    """Return the route that the unit cell implies, if the table has no route column.
+
+    村委会 means the village. The cell may also name a route: 代表当场答复, 转为代表建议.
+    """
+    unit = line.words("unit")
+    if line.has("route") or is_nothing(unit):
+        return None
+    if route := line.names(Route, "unit"):
+        return route  # 报县里
+    return line.level("unit") if unit and line.value("result") != Result.ANSWERED else None
+
+
+def _infer_channel(line: ParsedLineView) -> str | None:
+    """Return the channel named in the place cell: 走访时, or 接待日，双河口村代表之家."""
+    if line.has("channel"):
+        return None
+    return line.names(Channel, "home") or line.speaks_of(Channel, "home")
+
+
+IMPORT_DEFAULTS = (
+    ImportDefault("channel", _infer_channel, "没有写收集渠道的，按收集地点认定"),
+    ImportDefault("result", _infer_result, "写了办结或反馈时间、没有写结果的，按办结登记"),
+    ImportDefault(
+        "told_on", _infer_feedback_date, "写了群众评价、没有反馈时间一栏的，按办结时间登记"
+    ),
+    ImportDefault("route", _infer_route, "没有写处理方式的，按办理单位认定"),
+    ImportDefault(
+        "result", _infer_answered, "写了当场答复的，按当场答复登记", instead=Result.CANNOT
+    ),
+)

@@ -1,0 +1,148 @@
+"""A suggestion in the hands of units: who decides, what is asked, how long it may take."""
+
+from __future__ import annotations
+
+from datetime import date
+
+import pytest
+from django.core.exceptions import ValidationError
+
+from daibiao.demo.builders import OPERATOR, a_county, a_deputy, a_township
+from daibiao.matters.assignments import (
+    RequestDetails,
+    accept,
+    assign_units,
+    extend,
+    reassign,
+    refuse,
+    submit_unit_request,
+)
+from daibiao.matters.models import Suggestion, UnitRequest
+from daibiao.matters.selectors import load_handlings, suggestions_of_unit
+from daibiao.matters.steps.step import StepGone
+from daibiao.matters.steps.suggestions import SuggestionState, state_of_suggestion
+from daibiao.registers.author import Author, NotAllowed
+from daibiao.registers.recording import record
+from tests.support.step_inputs import hands, unit_of
+
+pytestmark = pytest.mark.django_db
+HANDED = date(2025, 8, 31)
+
+
+@pytest.fixture
+def paper() -> Suggestion:
+    town = a_township(county=a_county())
+    row = Suggestion(
+        township=town, title="修西沟桥", lead=a_deputy(town), received_on=date(2025, 8, 1)
+    )
+    return record(row=row, by=OPERATOR)
+
+
+def given(paper: Suggestion, *, is_difficult: bool = False) -> Suggestion:
+    to = hands(paper, "村镇建设办", "水利站", "财政所")
+    return assign_units(paper=paper, hands=to, on=HANDED, is_difficult=is_difficult, by=OPERATOR)
+
+
+def test_the_clock_begins_on_the_day_of_the_hand_over(paper: Suggestion) -> None:
+    assert given(paper).due_on == date(2025, 11, 30)
+
+
+def test_a_difficult_one_has_six_months(paper: Suggestion) -> None:
+    assert given(paper, is_difficult=True).due_on == date(2026, 2, 28)
+
+
+def test_each_assisting_unit_has_a_part_of_its_own(paper: Suggestion) -> None:
+    parts = load_handlings(given(paper))
+    assert [str(part) for part in parts] == [
+        "村镇建设办（主办）",
+        "水利站（协办）",
+        "财政所（协办）",
+    ]
+
+
+def test_it_is_not_handed_over_before_it_came(paper: Suggestion) -> None:
+    to = hands(paper, "村镇建设办")
+    with pytest.raises(ValidationError, match="交办日期不能早于收到时间"):
+        assign_units(paper=paper, hands=to, on=date(2025, 7, 31), by=OPERATOR)
+
+
+def test_the_presidium_alone_hands_over(paper: Suggestion) -> None:
+    here, to = frozenset({paper.township_id}), hands(paper, "村镇建设办")
+    clerk = Author(user=7, townships=here)
+    elsewhere = Author(user=8, townships=frozenset(), presidiums=frozenset())
+    for author in (clerk, elsewhere):
+        with pytest.raises(NotAllowed):
+            assign_units(paper=paper, hands=to, on=HANDED, by=author)
+    paper.refresh_from_db()
+    assert (paper.handed_over_on, paper.lead_unit) == (None, None)
+    chair = Author(user=9, townships=here, presidiums=here)
+    assert assign_units(paper=paper, hands=to, on=HANDED, by=chair).handed_over_on == HANDED
+
+
+def test_it_is_handed_over_once(paper: Suggestion) -> None:
+    given(paper)
+    with pytest.raises(StepGone):
+        given(paper)
+
+
+def test_a_unit_that_gives_it_back_waits_for_the_presidium(paper: Suggestion) -> None:
+    paper = given(paper)
+    asked = RequestDetails(reason="桥归交通部门管", on=date(2025, 9, 5))
+    submit_unit_request(paper=paper, asked=asked, by=OPERATOR)
+    assert state_of_suggestion(paper) is SuggestionState.ASKED
+    with pytest.raises(StepGone):
+        submit_unit_request(paper=paper, asked=asked, by=OPERATOR)
+    moved = reassign(
+        paper=paper, hands=hands(paper, "交通站", "水利站"), on=date(2025, 9, 8), by=OPERATOR
+    )
+    assert state_of_suggestion(moved) is SuggestionState.HANDLED
+    assert UnitRequest.objects.get().answer == "granted"
+    assert (moved.handed_over_on, moved.due_on) == (HANDED, date(2025, 11, 30))
+    here = [part.unit.name for part in load_handlings(moved) if part.ended_on is None]
+    assert here == ["交通站", "水利站"]
+    assert list(suggestions_of_unit(unit_of(paper, "村镇建设办"))) == []
+    assert list(suggestions_of_unit(unit_of(paper, "交通站"))) == [paper]
+
+
+def test_more_time_ends_with_the_sixth_month(paper: Suggestion) -> None:
+    paper = given(paper)
+    for until in (date(2026, 3, 1), date(2025, 11, 30)):
+        with pytest.raises(ValidationError):
+            extend(paper=paper, until=until, on=date(2025, 11, 1), by=OPERATOR)
+    longer = extend(paper=paper, until=date(2026, 2, 28), on=date(2025, 11, 1), by=OPERATOR)
+    assert longer.due_on == date(2026, 2, 28)
+
+
+def test_more_time_is_asked_before_it_is_due(paper: Suggestion) -> None:
+    late = RequestDetails(reason="等款", on=date(2025, 12, 1), until=date(2026, 1, 31))
+    with pytest.raises(ValidationError, match="已经过了答复期限"):
+        submit_unit_request(paper=given(paper), asked=late, by=OPERATOR)
+
+
+def test_what_was_refused_may_be_asked_again(paper: Suggestion) -> None:
+    paper = given(paper)
+    asked = RequestDetails(reason="等款", on=date(2025, 11, 1), until=date(2026, 1, 31))
+    submit_unit_request(paper=paper, asked=asked, by=OPERATOR)
+    refuse(paper=paper, words="款已到位", on=date(2025, 11, 3), by=OPERATOR)
+    submit_unit_request(paper=paper, asked=asked, by=OPERATOR)
+    assert [request.answer for request in UnitRequest.objects.all()] == ["refused", ""]
+    paper.refresh_from_db()
+    assert paper.due_on == date(2025, 11, 30)
+
+
+def test_a_unit_without_a_part_does_nothing_here(paper: Suggestion) -> None:
+    stranger = unit_of(paper, "派出所")
+    stranger.save()
+    with pytest.raises(ValidationError, match="没有交给这个单位"):
+        accept(paper=given(paper), unit=stranger, on=HANDED, handler="某人", by=OPERATOR)
+
+
+def test_a_unit_that_only_the_book_names_has_its_part(paper: Suggestion) -> None:
+    """From a workbook: nobody pressed anything when it was handed over."""
+    unit = unit_of(paper, "水利站")
+    unit.save()
+    paper.lead_unit, paper.handed_over_on = unit, HANDED
+    paper.save()
+    assert list(suggestions_of_unit(unit)) == [paper]
+    accept(paper=paper, unit=unit, on=HANDED, handler="周勇", by=OPERATOR)
+    assert [part.handler for part in load_handlings(paper)] == ["周勇"]

@@ -1,0 +1,85 @@
+"""What others said of the same matter is found; another village's is not, nor what is void."""
+
+from __future__ import annotations
+
+from datetime import date
+from typing import Any
+
+import pytest
+from django.db import connection
+from django.test.utils import CaptureQueriesContext
+
+from daibiao.demo.builders import OPERATOR, a_deputy, a_township, a_village, some_opinions
+from daibiao.matters.models import Opinion, Suggestion
+from daibiao.matters.similarity import find_duplicates, find_similar, query_for
+from daibiao.places.models import Township
+from daibiao.registers.recording import record
+
+pytestmark = pytest.mark.django_db
+
+
+@pytest.fixture
+def town() -> Township:
+    return a_township()
+
+
+def an_opinion(town: Township, content: str, village: str = "柳湾村", **more: Any) -> Opinion:
+    fields = {"received_on": date(2026, 3, 5)} | more
+    opinion = Opinion(township=town, village=a_village(town, village), content=content, **fields)
+    return record(row=opinion, by=OPERATOR)
+
+
+def suggested(town: Township, title: str, year: int) -> Suggestion:
+    lead = town.person_set.first() or a_deputy(town)
+    paper = Suggestion(township=town, title=title, lead=lead, received_on=date(year, 1, 16))
+    return record(row=paper, by=OPERATOR)
+
+
+def alike_rows(row: Opinion | Suggestion) -> list[tuple[str, int]]:
+    return [(like.register, like.row) for like in find_similar(query_for(row))]
+
+
+def test_the_same_lamp_is_found_in_other_words(town: Township) -> None:
+    first = an_opinion(town, "村口路灯坏了，晚上走黑路")
+    an_opinion(town, "旧灌渠淤了，浇地要等到半夜")
+    assert alike_rows(an_opinion(town, "灯不亮，学生放学摸黑")) == [("opinions", first.pk)]
+
+
+def test_the_same_words_of_another_village_are_another_matter(town: Township) -> None:
+    an_opinion(town, "村口路灯坏了，晚上走黑路", "上堡村")
+    assert alike_rows(an_opinion(town, "村口路灯坏了，晚上走黑路")) == []
+
+
+def test_what_is_void_is_like_nothing(town: Township) -> None:
+    an_opinion(town, "村口路灯坏了", standing="void")
+    assert alike_rows(an_opinion(town, "村口路灯坏了")) == []
+
+
+def test_a_suggestion_finds_its_like_of_an_earlier_year_and_of_its_own_village(
+    town: Township,
+) -> None:
+    before = suggested(town, "关于增设柳湾村路灯的建议", 2024)
+    suggested(town, "关于增设上堡村路灯的建议", 2024)
+    now = suggested(town, "关于给柳湾村安装路灯的建议", 2026)
+    assert alike_rows(now) == [("suggestions", before.pk)]
+    ((new, old),) = find_duplicates(town, "suggestions")
+    assert (new.row, old.row) == (now.pk, before.pk)
+
+
+def test_the_list_of_opinions_leaves_out_what_is_done(town: Township) -> None:
+    an_opinion(town, "村口路灯坏了，晚上走黑路", result="closed")
+    an_opinion(town, "村口路灯坏了，走黑路")
+    assert find_duplicates(town, "opinions") == []
+
+
+def test_it_takes_as_many_queries_among_a_thousand_as_among_ten(town: Township) -> None:
+    opinion = an_opinion(town, "村口路灯坏了，晚上走黑路")
+    counts = []
+    for rows in (10, 990):
+        some_opinions(town, rows)
+        with CaptureQueriesContext(
+            connection,
+        ) as queries:
+            find_similar(query_for(opinion))
+        counts.append(len(queries))
+    assert counts[0] == counts[1] <= 5

@@ -1,0 +1,103 @@
+"""Terms in working days: over holidays, and provisional where a year's days off are not known."""
+
+from __future__ import annotations
+
+from datetime import date
+from typing import Any
+
+import pytest
+
+from daibiao.demo.builders import OPERATOR, a_deputy, a_township
+from daibiao.matters.deadlines import STANDARD
+from daibiao.matters.models import Opinion, Suggestion
+from daibiao.matters.status import Terms
+from daibiao.matters.workday_deadlines import (
+    CONSULT,
+    FEEDBACK,
+    REVIEW,
+    SCREEN,
+    next_workday_deadline,
+)
+from daibiao.places.calendars import fill_known_holidays
+from daibiao.places.models import Township
+from daibiao.places.queries import calendar
+from daibiao.registers.due import Due, Limit, Limits, Urgency
+from daibiao.registers.recording import record
+from daibiao.reminders.worklists import open_in_town
+
+pytestmark = pytest.mark.django_db
+
+LIMITS: Limits = {code: Limit(10, "县里的文件") for code in (REVIEW, CONSULT, FEEDBACK, SCREEN)}
+BEFORE_THE_HOLIDAY = date(2025, 9, 26)
+
+
+@pytest.fixture
+def town() -> Township:
+    fill_known_holidays(by=OPERATOR)
+    return a_township()
+
+
+def waiting(town: Township, today: date, limits: Limits) -> list[Due]:
+    statuses = open_in_town(town, Terms(today, {**STANDARD, **limits}, calendar()))
+    return [status.due for status in statuses if status.due and status.due.workdays]
+
+
+def a_paper(town: Township, **fields: Any) -> Suggestion:
+    fields = {"received_on": date(2025, 9, 1), "handed_over_on": BEFORE_THE_HOLIDAY} | fields
+    paper = Suggestion(township=town, title="硬化西沟产业路", lead=a_deputy(town), **fields)
+    return record(row=paper, by=OPERATOR)
+
+
+def test_nothing_waits_where_the_place_has_set_no_number(town: Township) -> None:
+    a_paper(town)
+    assert waiting(town, date(2025, 12, 1), {}) == []
+
+
+def test_ten_working_days_step_over_the_national_day_and_count_the_days_on_duty(
+    town: Township,
+) -> None:
+    a_paper(town)
+    (task,) = waiting(town, date(2025, 10, 10), LIMITS)
+    # 28 September and 11 October are Sundays and Saturdays on duty, 1 to 8 October are off
+    assert (task.kind, task.ends) == ("suggestion.consult", date(2025, 10, 16))
+
+
+def test_a_deadline_in_a_year_without_a_notice_is_provisional(town: Township) -> None:
+    handed = date(2026, 12, 24)
+    a_paper(town, received_on=handed, handed_over_on=handed)
+    (task,) = waiting(town, date(2027, 1, 4), LIMITS)
+    assert (task.ends, task.unknown_year) == (date(2027, 1, 8), 2027)
+    assert task.urgency(date(2027, 1, 9)) is Urgency.LATE
+
+
+def test_a_reply_waits_for_the_deputys_word_and_no_longer_for_a_talk(town: Township) -> None:
+    paper = a_paper(town, replied_on=date(2025, 10, 10))
+    (task,) = waiting(town, date(2025, 10, 20), LIMITS)
+    assert (task.kind, task.ends) == ("suggestion.feedback", date(2025, 10, 23))
+    assert next_workday_deadline(paper, LIMITS) == task
+    paper.satisfaction = "satisfied"
+    assert next_workday_deadline(paper, LIMITS) is None
+
+
+def test_only_the_clock_that_is_set_runs(town: Township) -> None:
+    a_paper(town)
+    only_feedback = {FEEDBACK: LIMITS[FEEDBACK]}
+    assert waiting(town, date(2025, 12, 1), only_feedback) == []
+
+
+def test_an_opinion_waits_until_somebody_says_who_handles_it(town: Township) -> None:
+    received = date(2025, 10, 9)
+    opinion = Opinion(township=town, received_on=received, content="井坏了")
+    record(row=opinion, by=OPERATOR)
+    (task,) = waiting(town, date(2025, 10, 20), LIMITS)
+    assert (task.kind, task.ends) == ("opinion.screen", date(2025, 10, 22))
+    opinion.route = "village"
+    assert next_workday_deadline(opinion, LIMITS) is None
+
+
+def test_a_paper_is_reviewed_in_time_before_it_is_handed_over(town: Township) -> None:
+    received = date(2025, 10, 9)
+    paper = a_paper(town, received_on=received, handed_over_on=None)
+    (task,) = waiting(town, date(2025, 10, 20), LIMITS)
+    assert (task.kind, task.ends) == ("suggestion.review", date(2025, 10, 22))
+    assert next_workday_deadline(paper, LIMITS) == task

@@ -1,0 +1,141 @@
+"""Fill empty fields with a register's defaults (`Register.usual`), with one notice per table."""
+
+from __future__ import annotations
+
+import datetime as dt
+import re
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+from typing import Any
+
+from django.db.models import TextChoices
+
+from daibiao.catalogue import BY_CODE
+from daibiao.lib.when import Month, Span
+from daibiao.reading.choice_matching import level_of, match_choice_codes
+from daibiao.reading.guessing import guess_choice
+from daibiao.reading.lines import Line, Standing, WorkbookContext
+from daibiao.reading.schemas import choice_words, schemas_by_code
+from daibiao.reading.values import as_text
+from daibiao.reading.words import plain_cell, table
+
+_NOTICE_CODES = ("read_as", "usual")  # these do not block a default, so one may build on another
+_NEGATION = re.compile(r"(?:没有?|未|不)[^，。；]{0,6}$")
+
+
+@dataclass(slots=True)  # not frozen, which is slower to construct for every line
+class LineView:
+    """A line as read by default rules; implements the protocol in `registers.import_defaults`."""
+
+    line: Line
+    book: WorkbookContext
+
+    @property
+    def until(self) -> dt.date:
+        return self.book.cutoff or dt.date(self.book.year, 12, 31)
+
+    @property
+    def beside(self) -> tuple[str, ...]:
+        return self.line.beside
+
+    def has(self, field: str) -> bool:
+        return field in self.line.columns
+
+    def value(self, field: str) -> Any:
+        return self.line.values.get(field)
+
+    def likely(self, field: str) -> Any:
+        suggested = (p.suggestion for p in self.line.problems if p.field == field)
+        return self.line.values.get(field) or next(suggested, None)
+
+    def words(self, field: str) -> str:
+        return as_text(self.line.values.get(field))
+
+    def last_day(self, field: str) -> dt.date | None:
+        return last_day(self.line.values.get(field))
+
+    def names(self, choices: type[TextChoices], field: str) -> str | None:
+        codes = match_choice_codes(choices.__name__, self.words(field))
+        return codes[0] if len(codes) == 1 else None
+
+    def speaks_of(self, choices: type[TextChoices], field: str) -> str | None:
+        text, known = self.words(field), choice_words(choices.__name__)
+        mentioned = [word for word in known if len(word) > 1 and word in text]
+        mentioned = [word for word in mentioned if not _NEGATION.search(text.partition(word)[0])]
+        codes = {
+            known[w] for w in mentioned if not any(w != other and w in other for other in mentioned)
+        }
+        return codes.pop() if len(codes) == 1 else None
+
+    def is_about(self, choices: Sequence[TextChoices], field: str) -> str | None:
+        # The venue is no evidence of the topic.
+        of, place = type(choices[0]).__name__, self.words("event__place")
+        title = plain_cell(self.words(field).replace(place, "") if place else self.words(field))
+        codes = {word.meaning for word in table(f"titles/{of}") if word.text in title}
+        return next((code for code in choices if code in codes), None) or guess_choice(of, title)
+
+    def is_in_a_village(self, field: str) -> bool:
+        return any(village in self.words(field) for village in self.book.villages)
+
+    def level(self, field: str) -> str:
+        return level_of(self.words(field))
+
+
+@dataclass
+class DefaultFiller:
+    """Fills the empty fields of one table's lines.
+
+    The first line that needs a default carries its notice, however often the table is iterated.
+    """
+
+    code: str
+    book: WorkbookContext
+    notice_rows: dict[str, int] = field(default_factory=dict)
+
+    def __post_init__(self) -> None:
+        self.usual = [(usual.field, usual.instead, usual) for usual in BY_CODE[self.code].usual]
+
+    def fill(self, line: Line) -> None:
+        """Fill a confirmed line's defaults, except for fields with an open question."""
+        if line.standing is not Standing.CONFIRMED:
+            return
+        values = line.values
+        if remark := values.get("remark"):
+            self._fill_state_from_remark(line, remark)
+        for name, instead, usual in self.usual:
+            if values.get(name) != instead:
+                continue
+            is_questioned = line.problems and any(
+                problem.field == usual.field and problem.code not in _NOTICE_CODES
+                for problem in line.problems
+            )
+            value = None if is_questioned else usual.value(LineView(line, self.book))
+            if value is not None:
+                line.values[usual.field] = str(value) if isinstance(value, TextChoices) else value
+                if self.notice_rows.setdefault(usual.field, line.row) == line.row:
+                    line.repair("usual", f"{usual.words}。", field=usual.field)
+
+    def _fill_state_from_remark(self, line: Line, raw: Any) -> None:
+        """Take 已完成 under 备注 as the state if the table has no state column."""
+        remark = plain_cell(str(raw))
+        for column in schemas_by_code()[self.code].fields if remark else ():
+            if (
+                column.name in _STATES
+                and column.name not in line.columns
+                and column.name not in line.values
+            ):
+                code = choice_words(column.choices).get(remark) if column.choices else None
+                if code is not None:
+                    line.values[column.name] = code
+
+
+_STATES = frozenset({"state", "outcome", "result"})
+
+
+def last_day(value: Any) -> dt.date | None:
+    """Return the last day of whatever a cell of dates holds."""
+    if isinstance(value, Span | Month):
+        return value.last
+    if isinstance(value, tuple) and value:
+        return last_day(value[-1])
+    return value if isinstance(value, dt.date) else None

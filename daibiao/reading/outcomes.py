@@ -1,0 +1,56 @@
+"""Infer an unknown outcome word from the rest of its line: a matter with an end date is over."""
+
+from __future__ import annotations
+
+import re
+from typing import Any
+
+from daibiao.catalogue import REGISTERS
+from daibiao.reading.choice_matching import match_choice_codes, parse_yes_no
+from daibiao.reading.guessing import rank_choices
+from daibiao.reading.lines import Line
+from daibiao.reading.schemas import UNSURE, unsure_words
+from daibiao.reading.values import as_text
+from daibiao.registers.columns import ChoiceEvidence
+
+_NUMBERED = re.compile(r"\d+\s*号$|字[〔\[（(第]")
+OUTCOME_PROOFS: dict[tuple[str, str], ChoiceEvidence] = {
+    (register.code, column.field): proof
+    for register in REGISTERS
+    for column in register.columns
+    if (proof := column.proof).over and column.choices
+}
+
+
+def infer_from_line(code: str, name: str, word: str, line: Line, choices: str) -> tuple[Any, str]:
+    """Return (value, reason) for an unknown word, or (None, "") if the line has no evidence."""
+    proof = OUTCOME_PROOFS.get((code, name), ChoiceEvidence())
+    final_codes = [str(choice) for choice in proof.over]
+    column, with_it, without = proof.paper or ("", "", "")
+    agreement = as_text(line.values.get(column))
+    if agreement and final_codes:
+        kind, answer = match_choice_codes(choices, agreement), parse_yes_no(agreement)
+        if len(kind) == 1 and kind[0] in final_codes:  # 书面 under 协议
+            return kind[0], f"协议一栏写的是“{agreement}”"
+        settled = (
+            parse_yes_no(word) or str(unsure_words(choices).get(word)).rstrip("?") in final_codes
+        )
+        if len(agreement) == 1 and answer is not None and settled:
+            return (with_it if answer else without), f"协议一栏写的是“{agreement}”"
+    is_numbered = _NUMBERED.search(agreement)  # a document number implies a written agreement
+    ended = line.values.get(proof.ended_on) is not None or is_numbered
+    if not final_codes or not ended or unsure_words(choices).get(word) == UNSURE:
+        return None, ""
+    if agreement:
+        has_agreement = is_numbered or ("签" in agreement and parse_yes_no(agreement) is not False)
+        return (with_it if has_agreement else without), f"有化解的日子，协议一栏写的是“{agreement}”"
+    ranks = rank_choices(choices, word)
+    best = max(ranks, key=lambda choice: ranks[choice], default="")
+    if (
+        best
+        and best not in final_codes
+        and ranks[best] > sum(ranks.get(choice, 0.0) for choice in final_codes)
+    ):
+        return None, ""  # the word itself says something else
+    nearest = max(final_codes, key=lambda choice: ranks.get(choice, 0.0))
+    return (nearest if ranks.get(nearest) else proof.usually), "这一行写了办结的日子"

@@ -1,0 +1,142 @@
+"""Store a county's form, bind its cells once, and fill it for any period."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from decimal import Decimal
+
+from django.db import transaction
+from django.db.models import QuerySet
+
+from daibiao.audit.actions import Note
+from daibiao.audit.actions import note as note_in_audit
+from daibiao.figures.count import count
+from daibiao.figures.narrowing import figure_of, the_figure
+from daibiao.files.actions import Brought, attach
+from daibiao.files.queries import content_of, files_of
+from daibiao.lib.periods import Period
+from daibiao.lib.refusal import Refused
+from daibiao.lib.sheets import Workbook, read_bytes
+from daibiao.lib.sheets.filling import fill_cells
+from daibiao.places.models import Township
+from daibiao.registers.actions import delete, save
+from daibiao.registers.author import Author
+from daibiao.reports.county_tables.grid import grid_of
+from daibiao.reports.models import CountyTable
+
+MAX_WORKBOOK_BYTES = 5_000_000
+CellAddress = tuple[str, str]  # sheet and place
+Number = int | Decimal
+
+
+class NotATable(Refused):
+    """The file cannot be filled by us."""
+
+
+@dataclass(frozen=True)
+class FilledCell:
+    """A bound cell's value in a period; None if the base of a rate is 0."""
+
+    code: str
+    number: Number | None
+
+
+def workbook_of(table: CountyTable) -> bytes:
+    """Return the workbook as uploaded."""
+    return content_of(files_of(table)[0])
+
+
+def bound_cells(table: CountyTable) -> dict[CellAddress, str]:
+    return {(sheet, place): code for sheet, place, code in table.cells if figure_of(code)}
+
+
+def count_cells(table: CountyTable, period: Period) -> dict[CellAddress, FilledCell]:
+    """Every bound cell, counted in one pass."""
+    cells = bound_cells(table)
+    towns = Township.objects.filter(pk=table.township_id)
+    counted = count(towns, period, [the_figure(code) for code in dict.fromkeys(cells.values())])
+    values = {code: result.value for code, result in counted.items()}
+    return {
+        address: FilledCell(
+            code, value if isinstance(value := values[code], int | Decimal) else None
+        )
+        for address, code in cells.items()
+    }
+
+
+def fill_workbook(table: CountyTable, period: Period, by: Author) -> bytes:
+    """Return the filled workbook and log the export. Raises UnreadableFile."""
+    sheets: dict[str, dict[str, Number | None]] = {}
+    for (sheet, place), cell in count_cells(table, period).items():
+        sheets.setdefault(sheet, {})[place] = cell.number
+    content = fill_cells(workbook_of(table), sheets)
+    change = {"name": table.name, "first": str(period.first), "last": str(period.last)}
+    note = Note(
+        verb="export",
+        table=table._meta.label,
+        row=table.pk,
+        township=table.township_id,
+        change=change,
+    )
+    note_in_audit(actor=by.user, actor_name=by.name, notes=[note])
+    return content
+
+
+@transaction.atomic
+def create_table(*, township: Township, name: str, data: bytes, by: Author) -> CountyTable:
+    """Store a workbook and bind the cells whose headings are unambiguous.
+
+    Raises NotATable, UnreadableFile, ValidationError or NotAllowed.
+    """
+    by.must_write(township.pk)
+    if len(data) > MAX_WORKBOOK_BYTES:
+        raise NotATable("表格超过 5 MB，请删去图片和用不着的工作表后再放。")
+    workbook = read_bytes(data, name=name)
+    if workbook.form != "xlsx":
+        raise NotATable("请用 Excel 或 WPS 打开，另存为 .xlsx 再放，这样样子才能原样留住。")
+    table = CountyTable(
+        township=township, name=name, cells=_suggest_bindings(workbook, township.name)
+    )
+    save(row=table, township=township.pk, by=by)
+    attach(row=table, township=township.pk, file=Brought(f"{name}.xlsx", data), by=by)
+    return table
+
+
+def _suggest_bindings(workbook: Workbook, town: str) -> list[list[str]]:
+    return [
+        [sheet.name, cell.place, cell.suggestion]
+        for sheet in workbook
+        if not sheet.hidden
+        for row in grid_of(sheet, town)
+        for cell in row
+        if cell.suggestion
+    ]
+
+
+@transaction.atomic
+def bind_cells(*, table: CountyTable, cells: Mapping[CellAddress, str], by: Author) -> None:
+    """Bind cells to figures; an empty code unbinds. Raises NotATable or NotAllowed."""
+    if any(code and figure_of(code) is None for code in cells.values()):
+        raise NotATable("没有这个指标，没有连上。请从列表里选一个。")
+    known = bound_cells(table) | dict(cells)
+    table.cells = [[sheet, place, code] for (sheet, place), code in known.items() if code]
+    save(row=table, township=table.township_id, by=by)
+
+
+@transaction.atomic
+def rename_table(*, table: CountyTable, name: str, by: Author) -> None:
+    """Raises ValidationError, NotAllowed; then nothing is written."""
+    table.name = " ".join(name.split())
+    save(row=table, township=table.township_id, by=by)
+
+
+@transaction.atomic
+def delete_table(*, table: CountyTable, by: Author) -> None:
+    """Delete the table and its workbook; the log keeps its bindings. Raises NotAllowed."""
+    delete(rows=files_of(table), township=table.township_id, by=by, verb="detach")
+    delete(rows=[table], township=table.township_id, by=by, verb="delete")
+
+
+def tables_of(township: Township) -> QuerySet[CountyTable]:
+    return CountyTable.objects.filter(township=township)

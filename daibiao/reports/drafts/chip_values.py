@@ -1,0 +1,138 @@
+"""Recount the chips of a draft."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from decimal import Decimal
+
+from daibiao.figures.rounding import scale_amount
+from daibiao.reports.drafts.draft import (
+    Chip,
+    Draft,
+    Inset,
+    Paragraph,
+    Piece,
+    Placed,
+    chip,
+    piece_text,
+)
+from daibiao.reports.renewing.names import HOMES_FIGURE, TOWN_FIGURE
+from daibiao.reports.renewing.report_context import ReportContext
+from daibiao.reports.values import MULTIPLES, format_number
+
+_MULTIPLIERS = dict(MULTIPLES)
+_HOME_LOOKBACK = 12
+
+
+@dataclass(frozen=True)
+class ChipChange:
+    """One chip that was counted anew."""
+
+    code: str
+    name: str
+    old: str
+    new: str
+    unit: str
+    paragraph: int
+
+
+def current_text(draft: Draft, placed: Placed, context: ReportContext) -> str | None:
+    """Return the chip's text by today's registers, or None if they have no value."""
+    if placed.chip.code == TOWN_FIGURE:
+        return context.known.town
+    if placed.chip.code == HOMES_FIGURE:
+        return _home_names(draft, placed, context)
+    if _is_exact_amount(placed.chip, context):
+        return placed.chip.text
+    return number_of(placed.chip.code, placed.chip.per, context)
+
+
+def _is_exact_amount(stored: Chip, context: ReportContext) -> bool:
+    """A stored 3.031万 is still right, and must not be flagged as changed."""
+    counted = context.values.get(stored.code)
+    if counted is None or counted.value is None or stored.per not in _MULTIPLIERS:
+        return False
+    return stored.text == format_number(Decimal(counted.value) / _MULTIPLIERS[stored.per])
+
+
+def number_of(code: str, per: str, context: ReportContext) -> str | None:
+    """Return the figure's list, or its number divided by `per` (万, 亿); None if unknown."""
+    if code in context.lists:
+        return context.lists[code]
+    counted = context.values.get(code)
+    if counted is None or counted.value is None:
+        return None
+    return format_number(scale_amount(counted.value, _MULTIPLIERS.get(per, 1)))
+
+
+def _home_names(draft: Draft, placed: Placed, context: ReportContext) -> str | None:
+    """As many names as before; the town-level home is left out where the words name it."""
+    before = draft.text[max(0, placed.start - _HOME_LOOKBACK) : placed.start]
+    homes = list(context.known.homes)
+    if "机关" in before or "政府" in before:
+        homes = homes[1:]
+    names = homes[: placed.chip.text.count("、") + 1]
+    return chip(HOMES_FIGURE, "、".join(names)).text or None
+
+
+def refresh_chips(draft: Draft, context: ReportContext) -> tuple[Draft, tuple[ChipChange, ...]]:
+    """Return the draft with current values in its chips, and the changes."""
+    current = {placed.start: current_text(draft, placed, context) for placed in draft.chips}
+    changes: list[ChipChange] = []
+    paragraphs = []
+    for number, paragraph in enumerate(draft.paragraphs):
+        pieces = tuple(_refresh_pieces(draft.starts[number], paragraph, current))
+        changes += _changes(paragraph.pieces, pieces, number, context)
+        paragraphs.append(Paragraph(paragraph.kind, pieces, paragraph.recipe))
+    return Draft(tuple(paragraphs)), tuple(changes)
+
+
+def _refresh_pieces(
+    at: int, paragraph: Paragraph, current: dict[int, str | None]
+) -> Iterator[Piece]:
+    for piece in paragraph.pieces:
+        if isinstance(piece, str):
+            at += len(piece)
+            yield piece
+        elif isinstance(piece, Inset):
+            yield piece
+        else:
+            text = current[at]
+            at += len(piece.text)
+            yield piece if text is None else Chip(piece.code, text, piece.per)
+
+
+def _changes(
+    old: tuple[Piece, ...], new: tuple[Piece, ...], paragraph: int, context: ReportContext
+) -> Iterator[ChipChange]:
+    for before, after in zip(old, new, strict=True):
+        if isinstance(before, Chip) and isinstance(after, Chip) and before != after:
+            counted = context.values.get(before.code)
+            name = counted.name if counted else "台账记录"
+            unit = before.per + (counted.unit if counted and counted.unit != "—" else "")
+            yield ChipChange(before.code, name, before.text, after.text, unit, paragraph)
+
+
+def verify_chips(draft: Draft, known: Draft, context: ReportContext) -> Draft:
+    """Recount each chip that is not in `known`, so that a page cannot forge a value."""
+    before = {p.chip for p in known.chips}
+    texts = {p.start: current_text(draft, p, context) for p in draft.chips if p.chip not in before}
+    paragraphs = [
+        Paragraph(p.kind, tuple(_verify_pieces(at, p, texts)), p.recipe)
+        for at, p in zip(draft.starts, draft.paragraphs, strict=True)
+    ]
+    return Draft(tuple(paragraphs))
+
+
+def _verify_pieces(
+    at: int, paragraph: Paragraph, current: dict[int, str | None]
+) -> Iterator[Piece]:
+    """Yield the pieces with recounted chips; one without a value becomes a blank."""
+    for piece in paragraph.pieces:
+        start, at = at, at + len(piece_text(piece))
+        if not isinstance(piece, Chip) or start not in current:
+            yield piece
+        else:
+            text = current[start]
+            yield "XX" if text is None else Chip(piece.code, text, piece.per)

@@ -1,0 +1,13 @@
+"""What the registers say about a text that somebody else wrote."""
+
+from __future__ import annotations
+
+from daibiao.proofreading.facts import Facts
+from daibiao.reports.binding.original_text import bind_original
+from daibiao.reports.renewing.report_context import ReportContext
+from daibiao.reports.renewing.typed_numbers import pair_with_counts
+
+
+def facts_of(text: str, context: ReportContext) -> Facts:
+    """Return proofreading facts that pair each bound number with its counted value."""
+    return context.facts(pair_with_counts(bind_original(text, context.names), context.values))

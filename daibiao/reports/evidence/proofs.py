@@ -1,0 +1,142 @@
+"""Classify each sentence of a report by whether the registers back it."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
+from functools import cache
+from importlib.resources import files
+from itertools import zip_longest
+
+from django.db.models import TextChoices
+
+from daibiao.events.columns import CAMPAIGN
+from daibiao.figures.narrowing import base_of
+from daibiao.prose.lexicon.vocabulary import NO_NAMES, Names
+from daibiao.prose.segmentation import SENTENCE
+from daibiao.reports.evidence.effects import OUTLOOK, find_effects
+from daibiao.reports.evidence.parts import NARROWED_BY, named_parts
+from daibiao.reports.renewing.names import TOWN_FIGURE
+from daibiao.reports.values import Values
+
+_NAMED_CAMPAIGN = re.compile("”(?:创建|主题|专项)?(?:活动|行动)|代表在行动")
+_ALL_VISITED = re.compile(r"\d名[镇乡]?(?:人大)?代表[^；\d]{0,20}(?:入户|走访)")
+VISITORS = "visits.deputies"
+ALL_DEPUTIES = frozenset({"deputies.persons", "deputies.township"})
+MAX_FIGURES = 6
+FALLBACK_PREFIX = "~"  # marks a line that is used only if no other matches
+
+
+class Ground(TextChoices):
+    """What a reader may take a sentence for."""
+
+    PROVED = "proved", "有台账数字"
+    RELATED = "related", "只有相关数字"
+    CLAIM = "claim", "台账不能证明"
+    PLAN = "plan", "问题和打算"
+
+
+@dataclass(frozen=True)
+class Sentence:
+    """`figures` are codes: those that stand in it, then those that say something of it.
+
+    `claims` are its parts that say what no register knows: that something grew, or got better.
+    `note` says where the registers contradict it.
+    """
+
+    start: int
+    end: int
+    quote: str
+    ground: Ground
+    figures: tuple[str, ...]
+    claims: tuple[str, ...] = ()
+    note: str = ""
+
+
+@cache
+def _subjects() -> tuple[tuple[re.Pattern[str], tuple[str, ...], bool], ...]:
+    lines = files(__package__).joinpath("proofs.tsv").read_text("utf-8").splitlines()
+    rows = (line.split("\t") for line in lines if line and not line.startswith("#"))
+    return tuple(
+        (
+            re.compile(words.lstrip(FALLBACK_PREFIX)),
+            tuple(codes.split()),
+            words.startswith(FALLBACK_PREFIX),
+        )
+        for words, codes in rows
+    )
+
+
+def assess_sentences(
+    text: str, bound: Iterable[tuple[int, str]], values: Values, names: Names = NO_NAMES
+) -> Iterator[Sentence]:
+    """Yield each sentence, headings aside. `bound` are the places of the text's own figures.
+
+    A sentence is proved only by figures that stand in it. Figures on its subject are related.
+    """
+    placed = sorted(bound)
+    claimed = list(find_effects(text))
+    outlook = OUTLOOK.search(text)
+    outlook_start = outlook.start() if outlook else len(text)
+    for match in (m for m in SENTENCE.finditer(text) if re.search("[。！？]", m[0])):
+        start, end, quote = match.start(), match.end(), match[0].strip()
+        own = [code for at, code in placed if start <= at < end]
+        claims = [effect for effect in claimed if start <= effect.start < end]
+        near = (code for effect in claims for code in effect.near)
+        own_bases = {base_of(code) for code in own}
+        others = (code for code in (*near, *_related_figures(quote)) if code not in own_bases)
+        note = _overstated_visits(quote, own, values)
+        codes = dict.fromkeys([*own, *([VISITORS] if note else []), *_narrow(others, quote, names)])
+        known = [code for code in codes if code in values and values[code].value is not None]
+        shown = tuple(known[: max(MAX_FIGURES, len(own) + 1)])
+        if not note and set(own) - {TOWN_FIGURE}:
+            ground = Ground.PROVED
+        elif not (note or claims) and any(values[code].value for code in shown):
+            ground = Ground.RELATED
+        else:
+            ground = Ground.CLAIM
+        yield Sentence(
+            start,
+            end,
+            quote,
+            Ground.PLAN if start > outlook_start else ground,
+            shown,
+            tuple(effect.quote for effect in claims),
+            note,
+        )
+
+
+def _narrow(codes: Iterable[str], quote: str, names: Names) -> Iterator[str]:
+    """Replace each figure by the parts named; the town's attendance says nothing of a campaign."""
+    for code in codes:
+        if parts := named_parts(code, quote, names):
+            yield from parts
+        elif not (NARROWED_BY.get(code) == CAMPAIGN.field and _NAMED_CAMPAIGN.search(quote)):
+            yield code
+
+
+def _overstated_visits(quote: str, own: Iterable[str], values: Values) -> str:
+    """Return a warning if all deputies are said to have visited households and fewer did."""
+    visitors = values[VISITORS].value if VISITORS in values else None
+    stated = [values[code].value or 0 for code in own if code in ALL_DEPUTIES and code in values]
+    if visitors is None or not _ALL_VISITED.search(quote) or visitors >= max(stated, default=0):
+        return ""
+    return f"台账里入户走访过的代表是{visitors}名，不是{max(stated)}名"
+
+
+def _related_figures(quote: str) -> Iterator[str]:
+    """Yield the first figure of each subject in the sentence, then their further figures."""
+    lists_of_codes = [
+        codes
+        for words, codes, is_fallback in _subjects()
+        if not is_fallback and words.search(quote)
+    ]
+    if not lists_of_codes:
+        lists_of_codes = [
+            codes
+            for words, codes, is_fallback in _subjects()
+            if is_fallback and words.search(quote)
+        ][:1]
+    for codes in zip_longest(*lists_of_codes):
+        yield from filter(None, codes)

@@ -1,0 +1,53 @@
+"""Numbers that match a figure but still need the clerk's confirmation."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from itertools import groupby
+
+from daibiao.reports.classifier.decision import UNUSUAL_SIZE, propagate_doubts
+from daibiao.reports.matching.result import Binding
+from daibiao.reports.renewing.outliers import are_close_to_current, find_outliers
+from daibiao.reports.renewing.report_context import ReportContext
+from daibiao.reports.renewing.tables.doubts import doubts_in_tables
+from daibiao.reports.renewing.tables.unstructured import find_unaligned_numbers
+from daibiao.reports.values import empty_register_message
+
+
+def find_doubts(text: str, bindings: Sequence[Binding], context: ReportContext) -> dict[int, str]:
+    """Map offsets to doubts raised by the table, last year's number or the classifier."""
+    settled = {binding.slot.start for binding in bindings if binding.is_settled}
+    doubts = {
+        **find_unaligned_numbers(text, bindings),
+        **doubts_in_tables(text, bindings, context.names),
+    }
+    in_tables = {start: why for start, why in doubts.items() if start not in settled}
+    others = [binding for binding in bindings if binding.slot.start not in in_tables]
+    propagated = propagate_doubts(text, [*_drop_size_doubts(text, others, context)])
+    doubtful = (b for b in propagated if b.doubt and b.figure and not b.is_settled)
+    from_classifier = {b.slot.start: _doubt_message(b, context) for b in doubtful}
+    return {**from_classifier, **find_outliers(text, others, context.values), **in_tables}
+
+
+def _doubt_message(binding: Binding, context: ReportContext) -> str:
+    """Mention an unfilled column first: confirming the figure would otherwise give a false 0."""
+    doubt = binding.doubt.message if binding.doubt else ""
+    counted = context.values.get(binding.figure or "")
+    if counted is None or not counted.unfilled:
+        return doubt
+    return f"{empty_register_message(counted, context.values)}。{doubt}"
+
+
+def _drop_size_doubts(
+    text: str, bindings: Sequence[Binding], context: ReportContext
+) -> Iterator[Binding]:
+    """Drop "unusual size" doubts where this town's counts are of that size too."""
+    for _, of_a_line in groupby(bindings, lambda binding: text.rfind("\n", 0, binding.slot.start)):
+        line = [*of_a_line]
+        is_usual = are_close_to_current(
+            [b for b in line if b.doubt == UNUSUAL_SIZE], context.values
+        )
+        yield from (
+            replace(b, doubt=None) if is_usual and b.doubt == UNUSUAL_SIZE else b for b in line
+        )

@@ -1,0 +1,29 @@
+"""Numbers that somebody typed, each beside the counted value that proofreading holds it against."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+
+from daibiao.figures.comparisons import AGAINST
+from daibiao.proofreading.facts import BoundNumber
+from daibiao.reports.matching.result import Binding
+from daibiao.reports.values import MULTIPLES, Values
+
+
+def pair_with_counts(bindings: Iterable[Binding], values: Values) -> Iterator[BoundNumber]:
+    """Yield each bound number with its counted value.
+
+    Comparisons are skipped, since last year's registers may be incomplete, and so are bindings made
+    only by the classifier.
+    """
+    for binding in bindings:
+        code, slot = binding.figure or "", binding.slot
+        if binding.is_weighed or slot.is_placeholder or AGAINST in code:
+            continue
+        other = values.get(binding.either)
+        is_the_other = other and other.value == slot.value and not binding.is_all_done
+        counted = other if is_the_other else values.get(code)
+        if counted and counted.value is not None:
+            factor = next((by for word, by in MULTIPLES if slot.unit.startswith(word)), 1)
+            value = counted.value / factor if factor > 1 else counted.value
+            yield BoundNumber(slot.start, slot.end, counted.code, counted.name, value, slot.unit)

@@ -1,0 +1,62 @@
+"""A number with two possible figures is filled only if their values agree."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from decimal import Decimal
+
+import pytest
+
+from daibiao.proofreading.run import proofread
+from daibiao.reports.drafts.draft import Draft, Paragraph
+from daibiao.reports.drafts.review import review
+from daibiao.reports.evidence.outside_text import facts_of
+from daibiao.reports.renewing.compose import compose
+from daibiao.reports.renewing.report_context import ReportContext
+from daibiao.reports.tests.test_compose import wanted
+from daibiao.reports.values import FigureValue
+
+TITLE = "青山镇2024年人大工作总结\n"
+COURSES, PEOPLE, DUTIES = "training.sessions", "training.attendances_deputies", "@category=duties"
+SENTENCE = "举办代表履职培训班3期，培训代表120人次。"
+
+
+def counting(counted: dict[str, int]) -> ReportContext:
+    values = {c: FigureValue(code=c, name=c, unit="", value=Decimal(v)) for c, v in counted.items()}
+    return replace(wanted(), values=values)
+
+
+def test_duty_courses_are_filled_if_there_are_no_others() -> None:
+    both = counting({COURSES: 4, COURSES + DUTIES: 4, PEOPLE: 150, PEOPLE + DUTIES: 150})
+    assert compose(TITLE + SENTENCE, both).text.endswith("培训班4期，培训代表150人次。")
+
+
+@pytest.mark.parametrize(
+    "words", [SENTENCE, "全年举办3期履职能力提升培训班。", "一、情况\n项目\t数量\n履职培训\t3期"]
+)
+def test_duty_courses_stay_open_if_there_are_others(words: str) -> None:
+    some = counting({COURSES: 5, COURSES + DUTIES: 2, PEOPLE: 150, PEOPLE + DUTIES: 90})
+    report = compose(TITLE + words, some)
+    assert not report.bound
+    assert report.open
+
+
+def test_other_courses_in_the_sentence_are_not_on_duties() -> None:
+    words = "为提高代表履职能力，举办培训3期。"
+    assert "培训5期。" in compose(TITLE + words, counting({COURSES: 5, COURSES + DUTIES: 2})).text
+
+
+@pytest.mark.parametrize(("typed", "is_wrong"), [(5, False), (2, False), (3, True)])
+def test_a_typed_number_is_right_by_either_figure(typed: int, *, is_wrong: bool) -> None:
+    text, some = f"举办履职培训班{typed}期。", counting({COURSES: 5, COURSES + DUTIES: 2})
+    of_a_file = proofread(text, facts_of(text, some))
+    of_a_draft = [
+        remark.finding for remark in review(Draft((Paragraph("body", (text,)),)), some).remarks
+    ]
+    for findings in (of_a_file, of_a_draft):
+        assert any(finding.code == "N101" for finding in findings) is is_wrong
+
+
+def test_a_row_that_only_names_the_homes_says_how_many_there_are() -> None:
+    table = "一、情况\n项目\t数量\n代表之家\t3个"
+    assert compose(TITLE + table, counting({"homes.built": 4, "homes.new": 1})).text.endswith("4个")

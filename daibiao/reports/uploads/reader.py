@@ -1,0 +1,125 @@
+"""Read an uploaded report into text, pictures and a list of what was lost."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from hashlib import sha256
+from itertools import groupby
+from pathlib import Path
+
+from daibiao.documents.paper import Picture as PaperPicture
+from daibiao.documents.parsed_document import describe_omissions
+from daibiao.documents.reading import parse_document
+from daibiao.documents.reading_docx import read_picture_part
+from daibiao.documents.reading_insets import EmbeddedPicture, Omission
+from daibiao.files.pictures import Picture, of_a_paper
+from daibiao.files.rules import MOST_IN_A_ROW, NotTaken
+from daibiao.reports.uploads.structure import SourceInset, SourceStructure
+
+MAX_ENTRY_CHARS = 200  # characters of a line, with its dots
+_HEADING = re.compile(r"目[录次]")
+_ENTRY = re.compile(
+    r"(?P<words>[^\t]+?(?:\t[^\t]+?)?)(?:\t|…|[.．·—_-]{3})[\s….．·—_-]*[（(]?\d{1,3}[）)\s—-]*"
+)
+
+PICTURE_KEY_CHARS = 16  # a digest prefix, unique within one report
+
+
+def without_contents(text: str) -> tuple[str, int]:
+    """Return the text with tables of contents blanked, offsets intact, and their count.
+
+    Their page numbers are those of the old paper.
+    """
+    lines = text.split("\n")
+    filled = [number for number, line in enumerate(lines) if line.strip()]
+    tables = list(_find_tables([lines[number].strip() for number in filled]))
+    for number in (filled[at] for table in tables for at in table):
+        lines[number] = " " * len(lines[number])
+    return "\n".join(lines), len(tables)
+
+
+def _find_tables(lines: Sequence[str]) -> Iterator[range]:
+    """Lines that lead to a page: below the word 目录, or named like headings further down."""
+    entries = [_ENTRY.fullmatch(line) if len(line) <= MAX_ENTRY_CHARS else None for line in lines]
+    for is_entry, group in groupby(range(len(lines)), key=lambda at: entries[at] is not None):
+        numbers = list(group)
+        if not is_entry:
+            continue
+        first, end = numbers[0], numbers[-1] + 1
+        above = lines[first - 1] if first else ""
+        if _HEADING.fullmatch(_strip_spaces(above)):
+            yield range(first - 1, end)
+        elif numbers[1:] and "\t" not in above:
+            below = set(map(_strip_spaces, lines[end:]))
+            known = sum(
+                _strip_spaces(entry["words"]) in below for entry in entries[first:end] if entry
+            )
+            if known * 2 > len(numbers):
+                yield range(first, end)
+
+
+def _strip_spaces(words: str) -> str:
+    return "".join(words.split())
+
+
+@dataclass(frozen=True)
+class UploadedReport:
+    """A parsed upload. `pictures` is keyed by digest; `left_out` says what was lost and where."""
+
+    text: str
+    carried: SourceStructure = field(default_factory=SourceStructure)
+    pictures: Mapping[str, Picture] = field(default_factory=dict)
+    left_out: tuple[str, ...] = ()
+    notice: str = ""
+    lacks_text: bool = False
+
+    @property
+    def shown(self) -> dict[str, PaperPicture]:
+        """The pictures by their key in the text, with sizes in pixels."""
+        return {
+            digest[:PICTURE_KEY_CHARS]: PaperPicture(picture.content, picture.width, picture.height)
+            for digest, picture in self.pictures.items()
+        }
+
+
+def read_uploaded_report(source: Path | bytes) -> UploadedReport:
+    """Parse a file or its bytes. Raises Unreadable."""
+    past_report = parse_document(source)
+    pictures: dict[str, Picture] = {}
+    insets, lost = [], [*past_report.lost]
+    for inset in past_report.insets:
+        picture = inset.picture
+        if picture is None:
+            insets.append(SourceInset(inset.at, joins=inset.joins or ""))
+            continue
+        digest = _collect_picture(past_report.package, picture, pictures)
+        if digest:
+            insets.append(SourceInset(inset.at, digest[:PICTURE_KEY_CHARS], picture.width))
+        else:
+            lost.append(Omission("图片", near=picture.near))
+    structure = SourceStructure(past_report.headings, frozenset(past_report.notes), tuple(insets))
+    text, contents = without_contents(past_report.text)
+    return UploadedReport(
+        text,
+        structure,
+        pictures,
+        describe_omissions([*lost, *[Omission("目录")] * contents]),
+        past_report.notice,
+        past_report.lacks_text,
+    )
+
+
+def _collect_picture(data: bytes, picture: EmbeddedPicture, pictures: dict[str, Picture]) -> str:
+    """Add the cropped picture to `pictures` and return its digest, or "" if it is refused."""
+    content = read_picture_part(data, picture.part)
+    digest = sha256(content + repr(picture.cut).encode() * any(picture.cut)).hexdigest()
+    if digest not in pictures:
+        if not content or len(pictures) >= MOST_IN_A_ROW:
+            return ""
+        try:
+            pictures[digest] = of_a_paper(content, picture.cut)
+        except NotTaken:
+            return ""
+    return digest

@@ -1,0 +1,92 @@
+"""The second look in the browser: its page in the settings, its findings beside a report."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+from django.conf import settings
+from django.core.files.uploadedfile import SimpleUploadedFile
+from django.test import Client
+
+from daibiao.demo.builders import a_report, an_account
+from daibiao.ops.second_looks import read_some
+from daibiao.people.models import Role
+from daibiao.places.models import Township
+from daibiao.proofreading.language_model import proofreader
+from daibiao.proofreading.language_model.corrections import Typo
+from daibiao.proofreading.language_model.proofreader import MODEL_FILE, ModelProofreader
+from daibiao.reports.queries import review_of
+
+pytestmark = pytest.mark.django_db
+PAGE = "/settings/second-look/"
+LINE = "会议听取了镇财政所的回报。"
+
+
+@pytest.fixture
+def data(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Path]:
+    """A data folder of its own."""
+    monkeypatch.setattr(settings, "CONFIGURATION", replace(settings.CONFIGURATION, data=tmp_path))
+    return tmp_path
+
+
+@pytest.fixture
+def keeper(town: Township) -> Client:
+    client = Client()
+    client.force_login(an_account(Role.SYSTEM, town))
+    return client
+
+
+def shown(client: Client, address: str) -> str:
+    answer = client.get(address)
+    assert answer.status_code == 200
+    return answer.content.decode()
+
+
+def test_the_page_tells_what_it_costs_before_anything_is_fetched(
+    data: Path, keeper: Client
+) -> None:
+    page = shown(keeper, PAGE)
+    assert "1.1 GB" in page
+    assert "下载并安装" in page
+    assert list(data.iterdir()) == []
+
+
+def test_a_file_that_is_no_model_is_refused(data: Path, keeper: Client) -> None:
+    answer = keeper.post(PAGE, {"file": SimpleUploadedFile("a.model", b"x" * 99)}, follow=True)
+    assert "没有安装。" in answer.content.decode()
+    assert not (data / MODEL_FILE).exists()
+
+
+def test_only_who_keeps_the_backups_may_install_it(data: Path, town: Township) -> None:
+    reader = Client()
+    reader.force_login(an_account(Role.PRESIDIUM, town))
+    assert reader.get(PAGE).status_code == 403
+    assert reader.get(f"{PAGE}file/").status_code == 403
+
+
+def test_what_the_worker_has_read_stands_beside_the_report(
+    data: Path, clerk: Client, town: Township, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    report = a_report(town, f"情况报告\n{LINE}")
+    side = f"/report/{report.pk}/side/"
+    assert "语义校对" not in shown(clerk, side)
+    (data / MODEL_FILE).touch()
+    assert "语义校对正在进行，还有 2 段" in shown(clerk, side)
+
+    slips = {LINE: (Typo(10, 12, "汇报", 14.0),)}
+    monkeypatch.setattr(proofreader, "load_model", lambda _: None)
+    monkeypatch.setattr(
+        proofreader, "find_typos", lambda _, some: [slips.get(line, ()) for line in some]
+    )
+    second = ModelProofreader(data)
+    assert read_some(second)
+    assert not read_some(second)
+    page = shown(clerk, side)
+    assert "“回报”疑为“汇报”" in page
+    assert "语义校对正在进行" not in page
+    (remark,) = (r for r in review_of(report).remarks if r.finding.code == proofreader.CODE)
+    assert remark.mended
+    assert "听取了镇财政所的汇报。" in remark.mended.text

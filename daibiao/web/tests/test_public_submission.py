@@ -1,0 +1,229 @@
+"""有话要说 and its slip: no login, no script, no cookie, and nobody's name."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import date
+from pathlib import Path
+
+import pytest
+from django.core.files.uploadedfile import SimpleUploadedFile
+from django.test import Client
+from django.utils import timezone
+from pytest_django import Settings
+
+from daibiao.demo.builders import OPERATOR, a_home, a_township, a_unit
+from daibiao.figures.count import count
+from daibiao.files.tests.samples import A_PDF, A_VOICE, a_photo
+from daibiao.lib.periods import Period
+from daibiao.matters.feedback import finish_rework, reopen_opinion
+from daibiao.matters.kinds.opinion_choices import Result, Route
+from daibiao.matters.models import Letter, Opinion, Rework
+from daibiao.places.models import Door, HomeState, Township
+from daibiao.registers.actions import save
+from daibiao.registers.standing import Standing
+from daibiao.slips import queries
+from daibiao.slips.models import Slip
+from daibiao.slips.rules import LIMIT_WITHOUT_PROOF
+from tests.support.url_examples import a_suggestion
+
+pytestmark = pytest.mark.django_db
+SAY = "/d/liuwan/say/"
+JSON = {"Accept": "application/json"}
+WORDS = "2社到学校的路灯有四盏不亮，找赵金锁，电话 09005550123"
+
+
+@pytest.fixture
+def villager(settings: Settings, tmp_path: Path) -> Client:
+    settings.MEDIA_ROOT = tmp_path
+    Door.objects.create(home=a_home(a_township()), token="liuwan")  # noqa: S106 - stands on a wall
+    return Client(enforce_csrf_checks=True)
+
+
+def say(villager: Client, **typed: object) -> Slip:
+    answer = villager.post(SAY, {"words": WORDS, "phone": "09005550123"} | typed)
+    assert answer.status_code == 302
+    return Slip.objects.get(code=answer["Location"].strip("/").rpartition("/")[2])
+
+
+def shown(villager: Client, slip: Slip) -> str:
+    return villager.get(f"/slip/{slip.code}/").content.decode()
+
+
+def write(slip: Slip, **values: object) -> None:
+    opinion = Opinion.objects.get(pk=slip.opinion_id)
+    for name, value in values.items():
+        setattr(opinion, name, value)
+    save(row=opinion, township=slip.township_id, by=OPERATOR)
+
+
+def close(slip: Slip) -> None:
+    day = slip.opinion.received_on
+    write(slip, route=Route.VILLAGE, handed_over_on=day)
+    write(slip, result=Result.CLOSED, resulted_on=day, answer="灯泡都换了")
+
+
+def counted(slip: Slip, *figures: str) -> list[object]:
+    town, today = Township.objects.filter(pk=slip.township_id), timezone.localdate()
+    values = count(town, Period(date(today.year, 1, 1), today))
+    return [values[f"opinions.{figure}"].value for figure in figures]
+
+
+def test_a_program_gets_the_slip_as_json(villager: Client) -> None:
+    answer = villager.post(SAY, {"words": WORDS}, headers=JSON)
+    slip = Slip.objects.get()
+    assert answer.json() == {"slip": slip.code, "follow": f"/slip/{slip.code}/"}
+    assert villager.get(answer.json()["follow"]).status_code == 200
+    assert villager.post(SAY, {"words": WORDS}, headers=JSON).json() == answer.json()
+
+
+def test_nobody_is_followed_by_a_cookie(villager: Client) -> None:
+    slip = say(villager)
+    for page in ("/d/liuwan/", SAY, f"/slip/{slip.code}/", "/slip/"):
+        assert not villager.get(page).cookies
+    assert not villager.cookies
+
+
+def test_photo_and_voice_come_along(villager: Client) -> None:
+    photo = SimpleUploadedFile("灯.jpg", a_photo(), "image/jpeg")
+    voice = SimpleUploadedFile("a.m4a", A_VOICE, "audio/mp4")
+    answer = villager.post(SAY, {"words": "", "photo": photo, "voice": voice}, headers=JSON)
+    assert answer.status_code == 200
+
+
+def test_what_is_wrong_is_said_and_the_words_stay(villager: Client) -> None:
+    paper = SimpleUploadedFile("a.pdf", A_PDF, "application/pdf")
+    form = {"words": WORDS, "form": "kept-number", "photo": paper}
+    answer = villager.post(SAY, form)
+    page = answer.content.decode()
+    assert answer.status_code == 422
+    assert "不是照片或录音" in page
+    assert WORDS in page
+    assert 'value="kept-number"' in page
+    assert "请写一句话" in villager.post(SAY, {"words": " "}, headers=JSON).json()["error"]
+    assert not Opinion.objects.exists()
+
+
+def test_a_heap_of_bytes_is_refused_unread(villager: Client) -> None:
+    answer = villager.post(SAY, {"words": WORDS}, headers=JSON, CONTENT_LENGTH="99000000")
+    assert answer.status_code == 413
+
+
+def test_a_closed_home_hears_nothing_more(villager: Client) -> None:
+    home = Door.objects.get().home
+    home.state = HomeState.CLOSED
+    home.save()
+    assert villager.get(SAY)["Location"] == "/d/liuwan/"
+    assert villager.post(SAY, {"words": WORDS}, headers=JSON).status_code == 410
+    assert villager.get("/d/nix/say/").status_code == 404
+
+
+def test_until_the_office_has_looked_no_word_is_shown(villager: Client) -> None:
+    slip = say(villager)
+    assert "路灯" not in shown(villager, slip)
+    write(slip, route=Route.VILLAGE)
+    assert "路灯" in shown(villager, slip)
+
+
+def test_the_slip_tells_no_name_and_no_number(villager: Client) -> None:
+    slip = say(villager, name="赵金锁")
+    assert slip.opinion.speaker == "赵金锁"
+    write(slip, route=Route.VILLAGE)
+    page = shown(villager, slip)
+    assert "赵金锁" not in page
+    assert "09005550123" not in page
+    write(slip, secret=True)
+    assert "路灯" not in shown(villager, slip)
+
+
+def test_the_number_is_found_as_it_was_copied_from_paper(villager: Client) -> None:
+    slip = say(villager)
+    copied = str(slip).translate(str.maketrans("0123456789", "０１２３４５６７８９"))
+    assert villager.get("/slip/", {"code": copied})["Location"] == f"/slip/{slip.code}/"
+    wrong = villager.get("/slip/0000000000000000/")
+    assert wrong.status_code == 404
+    assert "没有这个回执号" in wrong.content.decode()
+
+
+def test_a_lawsuit_is_kept_and_told_where_to_go(villager: Client) -> None:
+    slip = say(villager, words="法院判决了三年还没执行")
+    assert "12348" in shown(villager, slip)
+
+
+def test_the_villager_rates_and_it_is_handled_anew(villager: Client) -> None:
+    slip = say(villager)
+    here = f"/slip/{slip.code}/"
+    assert villager.post(here, {"rating": "satisfied"}).status_code == 422  # nothing to rate yet
+    close(slip)
+    assert "灯泡都换了" in shown(villager, slip)
+    assert villager.post(here, {"rating": "dissatisfied"}).status_code == 422  # why?
+    villager.post(here, {"rating": "dissatisfied", "why": "还有一盏不亮"})
+    opinion, anew = Opinion.objects.get(), Rework.objects.get()
+    assert (opinion.satisfaction, opinion.told_by, opinion.result) == (
+        "dissatisfied",
+        "slip",
+        "closed",
+    )
+    assert "还有一盏不亮" in shown(villager, slip)
+    finish_rework(rework=anew, result="closed", answer="都亮了", on=anew.asked_on, by=OPERATOR)
+    villager.post(here, {"rating": "satisfied"})
+    anew.refresh_from_db()
+    assert anew.satisfaction == "satisfied"
+    assert villager.post(here, {"rating": "satisfied"}).status_code == 422
+
+
+def test_an_answer_on_the_spot_is_rated_and_counted_as_the_others(villager: Client) -> None:
+    slip = say(villager)
+    write(slip, route=Route.ON_SPOT, result=Result.ANSWERED, answer="明天就换")
+    assert "您对办理结果满意吗" in shown(villager, slip)
+    villager.post(f"/slip/{slip.code}/", {"rating": "basically"})
+    assert counted(slip, "on_spot", "basically", "open") == [1, 1, 0]
+    reopen_opinion(opinion=slip.opinion, why="还没有换", on=timezone.localdate(), by=OPERATOR)
+    assert "正在重新办理" in shown(villager, slip)
+    assert counted(slip, "on_spot", "basically", "open") == [0, 0, 1]
+
+
+def test_the_villager_adds_and_withdraws_until_somebody_works_on_it(villager: Client) -> None:
+    slip = say(villager)
+    here = f"/slip/{slip.code}/"
+    villager.post(here, {"act": "add", "words": "桥头那盏也不亮"})
+    assert "本人补充：桥头那盏也不亮" in Opinion.objects.get().remark
+    villager.post(here, {"act": "withdraw"})
+    assert Opinion.objects.get().standing == Standing.VOID
+    assert "已撤回" in shown(villager, slip)
+    assert villager.post(here, {"act": "add", "words": "x"}).status_code == 422
+
+
+def test_what_is_being_handled_is_not_withdrawn_by_a_click(villager: Client) -> None:
+    slip = say(villager)
+    today = str(timezone.localdate())
+    write(slip, route=Route.TOWNSHIP, unit=a_unit(slip.township), handed_over_on=today)
+    assert villager.post(f"/slip/{slip.code}/", {"act": "withdraw"}).status_code == 422
+    assert "村镇建设办" in shown(villager, slip)
+
+
+def test_an_answer_is_shown_from_the_day_on_which_it_is_made_public(villager: Client) -> None:
+    paper = a_suggestion(Door.objects.get().home.township)
+    Letter.objects.create(suggestion=paper, words="路灯已经装好。")
+    assert "还没有公开的答复" in villager.get("/d/liuwan/answers/").content.decode()
+    paper.published_on = date(2025, 11, 20)
+    save(row=paper, township=paper.township_id, by=OPERATOR)
+    page = villager.get("/d/liuwan/answers/").content.decode()
+    assert paper.title in page
+    assert "路灯已经装好。" in page
+
+
+def test_behind_our_own_proxy_each_sender_has_a_limit_of_their_own(
+    villager: Client, settings: Settings, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    settings.CONFIGURATION = replace(settings.CONFIGURATION, https=True)
+    monkeypatch.setattr(queries, "LIMIT_WITHOUT_PROOF", replace(LIMIT_WITHOUT_PROOF, address=2))
+
+    def status(address: str, number: int) -> int:
+        """As nginx passes it on; what the sender wrote down stands before it."""
+        headers = JSON | {"X-Forwarded-For": f"1.1.1.{number}, {address}"}
+        return villager.post(SAY, {"words": f"第{number}件\0"}, headers=headers).status_code
+
+    answers = [status("10.0.0.7", number) for number in range(3)]
+    assert answers == [200, 200, 429]
+    assert status("10.0.0.8", 4) == 200

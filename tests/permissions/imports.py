@@ -1,0 +1,57 @@
+"""Who may read and write the addresses of an import."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from daibiao.exchange.background.jobs import Upload, start, write
+from daibiao.exchange.models import ImportJob
+from daibiao.people.queries import author_of
+from tests.permissions.access import Example, Who
+from tests.support.desk import OPINIONS
+from tests.support.office import WRITERS, TwoTowns
+
+
+def an_import(office: TwoTowns) -> ImportJob:
+    """One book, looked at and not written yet; the same one whenever it is asked for."""
+    content = f"{','.join(OPINIONS)}\n2025.3.4,,孙一,柳湾村,路灯不亮,镇级交办,正在办理,\n".encode()
+    book = Upload("意见.csv", len(content), lambda: [content])
+    by = author_of(office.user("clerk"))
+    return start(township=office.town, year=2025, uploads=[book], ticket="example", by=by)
+
+
+def a_written_import(office: TwoTowns) -> object:
+    return write(job=an_import(office), by=author_of(office.user("clerk"))).batch
+
+
+IMPORT: dict[str, Example] = {
+    "<int:pk>": lambda office: an_import(office).pk,
+    "<int:row>": lambda office: an_import(office).rows.latest("pk").pk,
+    "<int:sheet>": lambda office: an_import(office).sheets.latest("pk").pk,
+}
+IMPORTED = Who(reads=WRITERS, examples=IMPORT)
+IMPORTED_BY_POST = Who(reads=WRITERS, writes=WRITERS, answer=405, examples=IMPORT)
+IMPORTS: dict[str, Who] = {
+    "import/": Who(writes=WRITERS),
+    "import/sources/": Who(reads=WRITERS, writes=WRITERS),
+    "import/left/": Who(reads=WRITERS, writes=WRITERS, answer=405),
+    "import/overwritten/": Who(reads=WRITERS, writes=WRITERS, answer=405),
+    "import/<int:pk>/": IMPORTED,
+    "import/<int:pk>/progress/": replace(IMPORTED, answer=204),
+    "import/<int:pk>/stop/": IMPORTED_BY_POST,
+    "import/<int:pk>/write/": IMPORTED_BY_POST,
+    "import/<int:pk>/aside/": IMPORTED_BY_POST,
+    "import/<int:pk>/rows/<int:row>/": IMPORTED_BY_POST,
+    "import/<int:pk>/reply/": IMPORTED_BY_POST,
+    "import/<int:pk>/columns/": IMPORTED_BY_POST,
+    "import/<int:pk>/go-on/": IMPORTED_BY_POST,
+    "import/<int:pk>/questions/": IMPORTED,
+    "import/<int:pk>/answers/": IMPORTED_BY_POST,
+    "import/<int:pk>/sheets/<int:sheet>/": replace(IMPORTED, writes=WRITERS),
+    "import/<int:pk>/sheets/<int:sheet>/grid/": replace(IMPORTED, writes=WRITERS),
+    # a workbook is no photograph
+    "import/<int:pk>/sheets/<int:sheet>/picture/": replace(IMPORTED, answer=404),
+    "import/batches/<int:pk>/undo/": Who(
+        reads=WRITERS, writes=WRITERS, examples={"<int:pk>": a_written_import}
+    ),
+}

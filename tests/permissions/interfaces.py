@@ -1,0 +1,185 @@
+"""Who may read and write behind the doors beside the desk, and what is open to everybody."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import date
+
+from daibiao.demo.builders import a_session, a_training
+from daibiao.dossier.models import Acknowledgement, Announcement, Handout
+from daibiao.jottings.models import Jotting
+from daibiao.matters.models import Opinion
+from daibiao.people.models import HandlingUnit, Person
+from daibiao.supervision.models import FollowUp
+from tests.permissions.access import Example, Who
+from tests.support.office import TwoTowns
+from tests.support.url_examples import (
+    a_draft_of,
+    a_file,
+    a_suggestion_of,
+    a_word_of,
+    an_opinion_for,
+    handed_to,
+)
+
+
+def own_unit(office: TwoTowns) -> HandlingUnit:
+    unit = office.user("unit").identities.get().unit
+    assert unit is not None
+    return unit
+
+
+def own_deputy(office: TwoTowns) -> Person:
+    person = office.user("deputy").identities.get().person
+    assert person is not None
+    return person
+
+
+def a_follow_up(office: TwoTowns) -> int:
+    return FollowUp.objects.create(
+        township=office.town,
+        book="special-reports",
+        row=1,
+        text="公开账目",
+        unit=own_unit(office).name,
+    ).pk
+
+
+def an_acknowledgement(office: TwoTowns) -> int:
+    notice = Announcement.objects.create(
+        township=office.town, text="开会", sent_on=date(2025, 1, 1)
+    )
+    return Acknowledgement.objects.create(announcement=notice, deputy=own_deputy(office)).pk
+
+
+def a_jotting(office: TwoTowns) -> int:
+    deputy = own_deputy(office)
+    row = Opinion.objects.create(township=office.town, deputy=deputy, content="路灯不亮")
+    return Jotting.objects.create(
+        person=deputy, key=str(row.pk), table=row._meta.label, row=row.pk
+    ).pk
+
+
+A_TASK: dict[str, Example] = {
+    "<int:pk>": lambda office: handed_to(own_unit(office)).pk,
+    "<slug:verb>": "consult",
+}
+A_WORD: dict[str, Example] = {
+    "<int:pk>": lambda office: an_opinion_for(own_unit(office)).pk,
+    "<int:file>": lambda office: a_file(an_opinion_for(own_unit(office)).pk).pk,
+    "<slug:verb>": "close",
+}
+OF_UNIT = Who(reads=("unit",), examples=A_TASK, town=False)
+UNITS: dict[str, Who] = {
+    "unit/": OF_UNIT,
+    "unit/items/<slug:kind>/<int:pk>/": replace(
+        OF_UNIT, writes=("unit",), examples={"<slug:kind>": "follow-up", "<int:pk>": a_follow_up}
+    ),
+    "unit/suggestions/<int:pk>/": OF_UNIT,
+    "unit/suggestions/<int:pk>/letter/": OF_UNIT,
+    "unit/suggestions/<int:pk>/<slug:verb>/": replace(OF_UNIT, writes=("unit",)),
+    "unit/opinions/<int:pk>/": replace(OF_UNIT, examples=A_WORD),
+    "unit/opinions/<int:pk>/files/<int:file>/": replace(OF_UNIT, examples=A_WORD),
+    "unit/suggestions/<int:pk>/files/<int:file>/": replace(
+        OF_UNIT, examples=A_TASK | {"<int:file>": "1"}, answer=404
+    ),
+    "unit/opinions/<int:pk>/ask/": replace(OF_UNIT, writes=("unit",), examples=A_WORD),
+    "unit/opinions/<int:pk>/anew/": replace(OF_UNIT, answer=302, writes=("unit",), examples=A_WORD),
+    "unit/opinions/<int:pk>/<slug:verb>/": replace(OF_UNIT, writes=("unit",), examples=A_WORD),
+}
+A_DRAFT: dict[str, Example] = {
+    "<int:pk>": lambda office: a_draft_of(office.user("deputy").identities.get().person).pk,
+    "<slug:verb>": "submit",
+}
+MY_DEED: dict[str, Example] = {
+    "<slug:slug>": "suggestions",
+    "<int:row>": lambda office: a_suggestion_of(office.user("deputy").identities.get().person).pk,
+}
+OWN_PAPER = Who(reads=("deputy",), writes=("deputy",), examples=A_DRAFT, town=False)
+MY_WORD: dict[str, Example] = {
+    "<int:pk>": lambda office: a_word_of(own_deputy(office)).pk,
+    "<int:file>": lambda office: a_file(a_word_of(own_deputy(office)).pk).pk,
+}
+DEPUTIES: dict[str, Who] = {
+    "m/": Who(reads=("deputy",), town=False),
+    "m/papers/": Who(reads=("deputy",), town=False),
+    "m/me/": Who(reads=("deputy",), town=False),
+    "m/library/": Who(reads=("deputy",), town=False),
+    "m/library/<int:pk>/": replace(
+        OWN_PAPER,
+        writes=(),
+        examples={"<int:pk>": lambda o: Handout.objects.create(township=o.town, title="代表法").pk},
+    ),
+    "m/sessions/<int:pk>/": replace(
+        OWN_PAPER, writes=(), examples={"<int:pk>": lambda o: a_session(o.town).event_id}
+    ),
+    "m/notices/<int:pk>/": replace(
+        OWN_PAPER, answer=405, examples={"<int:pk>": an_acknowledgement}
+    ),
+    "m/entries/<int:pk>/": replace(OWN_PAPER, examples={"<int:pk>": a_jotting}),
+    "m/words/<int:pk>/": replace(OWN_PAPER, examples=MY_WORD),
+    "m/words/<int:pk>/files/<int:file>/": replace(OWN_PAPER, writes=(), examples=MY_WORD),
+    "m/me/<slug:slug>/<int:row>/": replace(OWN_PAPER, examples=MY_DEED),
+    "m/leave/<int:event>/": replace(
+        OWN_PAPER,
+        answer=405,
+        posts={"why": "sick"},
+        examples={"<int:event>": lambda o: a_training(o.town).event_id},
+    ),
+    "m/opinions/new/": replace(OWN_PAPER, posts={"end": "yes", "content": "路灯不亮"}),
+    "m/visits/new/": replace(OWN_PAPER, posts={"end": "yes", "head": "赵金锁", "when": "today"}),
+    "m/activities/new/": replace(
+        OWN_PAPER, posts={"end": "yes", "matter": "清理河道", "when": "today"}
+    ),
+    "m/vote/": Who(reads=("deputy",), writes=("deputy",), town=False),
+    "m/waiting/": Who(reads=("deputy",), town=False),
+    "m/suggestions/new/": OWN_PAPER,
+    "m/suggestions/<int:pk>/": replace(OWN_PAPER, writes=()),
+    "m/suggestions/<int:pk>/edit/": OWN_PAPER,
+    "m/suggestions/<int:pk>/cosign/": replace(OWN_PAPER, answer=405),
+    "m/suggestions/<int:pk>/<slug:verb>/": OWN_PAPER,
+}
+# an officer of another county sees the townships of that one
+OF_COUNTY = Who(reads=("county", "county of others"), town=False)
+COUNTY: dict[str, Who] = {
+    "county/": OF_COUNTY,
+    "county/export/": OF_COUNTY,
+    "county/figures/<str:code>/": OF_COUNTY,
+    "county/missing/": OF_COUNTY,
+    "county/report/": replace(OF_COUNTY, writes=OF_COUNTY.reads),
+    "county/elections/": OF_COUNTY,
+    "county/elections/export/": OF_COUNTY,
+    "county/order/": replace(OF_COUNTY, writes=OF_COUNTY.reads),
+}
+# these have walks of their own in test_permissions.py and web/tests/test_calendar.py
+CALENDAR = "calendar/feed/<str:word>/"  # opened by its secret word alone
+BEHIND_CODES = (
+    "q/<str:code>/",
+    "d/<str:token>/",
+    "d/<str:token>/say/",
+    "d/<str:token>/answers/",
+    "d/<str:token>/screen/",
+    "d/<str:token>/reports/<int:pk>/",
+    "d/<str:token>/photos/<str:digest>/",
+    "slip/",
+    "slip/<str:code>/",
+)
+COME_IN = ("login/", "login/code/", "in/", "in/<str:code>/")
+# opened by a one-time code of whoever started the program: web/tests/test_first_setup.py
+AT_THE_MACHINE = ("begin/<str:code>/", "begin/<str:code>/restore/", "forgotten/<str:code>/")
+# names of files and pages; whether somebody is logged in here
+OF_TELEPHONES = ("m/worker.js", "m/sending/", "meetings/worker.js", "meetings/sending/")
+OPEN = frozenset(
+    {
+        "healthz",
+        "reached/",
+        *COME_IN,
+        *AT_THE_MACHINE,
+        *OF_TELEPHONES,
+        "logout/",
+        "typed/",
+        CALENDAR,
+        *BEHIND_CODES,
+    }
+)
+FOR_PROGRAMS = "api/v1/"

@@ -1,0 +1,30 @@
+"""The screen in the town hall: one size, one look, nobody at a keyboard."""
+
+from __future__ import annotations
+
+from daibiao.places.models import Door
+from tests.stories import looks
+from tests.stories.conftest import Desk
+from tests.support.html import complaints
+
+# parts whose words or bars reach below their frame
+CUT = """all => all.filter(part => {
+  const end = part.getBoundingClientRect().bottom;
+  const inside = [...part.querySelectorAll('b, span, li, rect')];
+  return inside.some(one => one.getBoundingClientRect().bottom > end);
+}).map(part => part.className)"""
+
+
+def test_the_screen_is_whole_and_readable(desk: Desk) -> None:
+    door = Door.objects.filter(home__township__code="qingshan", closed_on=None).earliest("pk")
+    looks.window(desk.page, 1920, 1080)
+    desk.page.clock.install()
+    answer = desk.page.goto(f"{desk.address}/d/{door.token}/screen/")
+    assert answer is not None
+    assert complaints(answer.text()) == []
+    looks.with_axe(desk.page)
+    assert looks.axe(desk.page) + looks.wider(desk.page) == []
+    assert desk.complaints == []
+    with desk.page.expect_navigation():
+        desk.page.clock.run_for(301_000)
+    assert desk.page.eval_on_selector_all(".s-grid > section", CUT) == []

@@ -1,0 +1,87 @@
+"""The pages of a suggestion's steps, and those of a unit, in every look."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from daibiao.households.models import Visit
+from daibiao.matters.models import Opinion, Suggestion
+from daibiao.matters.selectors import suggestions_of_unit
+from daibiao.matters.steps.suggestions import SuggestionState, state_of_suggestion
+from daibiao.people.models import HandlingUnit, Identity
+from tests.stories import looks
+from tests.stories.conftest import Desk
+from tests.stories.test_every_page import visit
+from tests.support.url_examples import a_draft_of
+
+AT = {
+    SuggestionState.DRAFT: ("cosign", "submit"),
+    SuggestionState.RECEIVED: ("hand-over",),
+    SuggestionState.ASKED: ("extend", "reassign", "refuse"),
+    SuggestionState.REPLIED: ("rate",),
+}
+
+
+def all_well(desk: Desk, paths: Iterator[str]) -> None:
+    looks.window(desk.page, 1440, 900)
+    seen = {path: visit(desk, path) for path in paths}
+    assert seen
+    wrong = {path: text for path, looked in seen.items() if (text := looks.as_text(looked)) != "{}"}
+    assert wrong == {}
+
+
+def at_the_desk() -> Iterator[str]:
+    """One paper at each turn, and the forms that lead on from there."""
+    papers = Suggestion.objects.filter(township__code="qingshan").order_by("-pk")
+    turns = {state_of_suggestion(paper): paper.pk for paper in papers}
+    for state, verbs in AT.items():
+        here = f"/registers/suggestions/{turns[state]}/"
+        yield here
+        yield from (f"{here}step/{verb}/" for verb in verbs)
+    yield f"/registers/suggestions/{turns[SuggestionState.AGAIN]}/"
+
+
+def test_the_steps_of_a_suggestion_in_every_look(desk: Desk) -> None:
+    desk.open("/promises/")
+    desk.log_in("zhuxi")
+    all_well(desk, at_the_desk())
+
+
+def at_the_unit() -> Iterator[str]:
+    unit = HandlingUnit.objects.get(township__code="qingshan", name="村镇建设办")
+    paper = suggestions_of_unit(unit).filter(replied_on=None).earliest("pk").pk
+    opinion = Opinion.objects.filter(unit=unit, resulted_on=None).earliest("pk").pk
+    yield "/unit/"
+    yield from (
+        f"/unit/suggestions/{paper}/{more}" for more in ("", "reply/?like=B", "ask-return/")
+    )
+    yield from (f"/unit/opinions/{opinion}/{more}" for more in ("", "close/"))
+
+
+def test_the_pages_of_a_unit_in_every_look(desk: Desk) -> None:
+    desk.open("/unit/")
+    desk.log_in("jianshe")
+    all_well(desk, at_the_unit())
+
+
+def test_the_pages_of_a_deputy_in_every_look(desk: Desk) -> None:
+    deputy = Identity.objects.get(user__username="wangjianguo").person
+    draft = a_draft_of(deputy).pk
+    others = Suggestion.objects.filter(standing="planned").exclude(lead=deputy).earliest("pk").pk
+    desk.open("/m/")
+    desk.log_in("wangjianguo")
+    here = "/m/suggestions/"
+    paths = ("new/", f"{draft}/", f"{draft}/edit/", f"{draft}/submit/", f"{others}/")
+    went = Visit.objects.filter(deputy=deputy, visited_on__year=2025).earliest("pk").pk
+    own = (
+        "",
+        "me/",
+        "papers/",
+        "opinions/new/",
+        "visits/new/",
+        "activities/new/",
+        "waiting/",
+        "vote/",
+        f"me/visits/{went}/",
+    )
+    all_well(desk, iter([*(f"/m/{path}" for path in own), *(here + path for path in paths)]))

@@ -1,0 +1,54 @@
+"""Data folders as the command line leaves them, made once and then copied."""
+
+from __future__ import annotations
+
+import fcntl
+import os
+import shutil
+import subprocess
+import sys
+from pathlib import Path
+
+from tests.clock import DEFAULT_DAY, clock_on
+from tests.support.databases import CACHE_DIR, source_digest
+
+COMMANDS = {
+    "empty": (("init",),),
+    "told": (("init",), ("demo", "--towns", "1", "--years", "1")),
+}
+
+
+def empty_office(folder: Path) -> Path:
+    """What `init` makes."""
+    return _copied("empty", folder)
+
+
+def told_office(folder: Path) -> Path:
+    """The same with the story town in its first year."""
+    return _copied("told", folder)
+
+
+def _copied(kind: str, folder: Path) -> Path:
+    kept = CACHE_DIR / f"{source_digest()}-office-{kind}"
+    CACHE_DIR.mkdir(parents=True, exist_ok=True)
+    with (CACHE_DIR / "lock").open("w") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)  # others wait for it instead of making it too
+        if not kept.exists():
+            half = kept.with_name(f"half-office-{os.getpid()}")
+            with clock_on(DEFAULT_DAY):
+                _make(kind, half)
+            half.replace(kept)  # whole, or not at all
+    shutil.copytree(kept, folder, dirs_exist_ok=True)
+    return folder
+
+
+def _make(kind: str, data: Path) -> None:
+    environment = {name: value for name, value in os.environ.items() if "DAIBIAO" not in name}
+    environment |= {"DAIBIAO_DATA": str(data), "DATABASE_URL": ""}
+    for command in COMMANDS[kind]:
+        subprocess.run(  # noqa: S603 - our own program
+            [sys.executable, "-m", "daibiao", *command],
+            env=environment,
+            check=True,
+            capture_output=True,
+        )

@@ -1,0 +1,12 @@
+"""Where the samples lie that several tests read."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+SAMPLES = Path(__file__).parents[1] / "samples"
+
+
+def shared() -> Path:
+    """The folder of the samples; its README says what is in it."""
+    return SAMPLES

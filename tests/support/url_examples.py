@@ -1,0 +1,257 @@
+"""Rows of a town for the blanks of the addresses: a token, rows of the settings."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from datetime import date
+from typing import Any
+
+from django.db.models import Model
+from django.utils import timezone
+
+from daibiao.api.actions import issue
+from daibiao.api.models import Scope
+from daibiao.demo.builders import a_deputy, a_report, a_training
+from daibiao.demo.reports import county_book
+from daibiao.dossier.models import Objection
+from daibiao.events.actions import Mark, call_roll
+from daibiao.events.models import Attendance
+from daibiao.files.actions import Brought, attach
+from daibiao.files.models import Attachment
+from daibiao.homes.actions import set_standard
+from daibiao.homes.kinds.standards import HomeStandard
+from daibiao.households.models import AssistancePlan, Household, Pairing, PlanMeasure
+from daibiao.matters.drafts import save_draft
+from daibiao.matters.models import Commitment, Dispute, Opinion, Suggestion
+from daibiao.matters.replies import Promise, add_commitment
+from daibiao.messages.actions import keep_channel
+from daibiao.messages.models import Channel, Delivery, Means, Notice, State
+from daibiao.people.models import Group, HandlingUnit, Person, Term
+from daibiao.places.models import District, ReportYear, Township, Village, VillageGroup
+from daibiao.plans.models import PlanItem
+from daibiao.registers.actions import save
+from daibiao.registers.author import Author
+from daibiao.registers.recording import record
+from daibiao.registers.standing import Standing
+from daibiao.reports.county_tables.workbooks import create_table
+from daibiao.reports.models import CountyTable, Edition, Template
+from daibiao.reports.signing.sign_off import SignOff, sign_off
+from daibiao.reports.templates import save_county_template
+from daibiao.reports.uploads.reader import UploadedReport as Past
+
+OPERATOR = Author.operator()
+
+
+def a_token(town: Township) -> Model:
+    today = timezone.localdate()
+    name, scopes = "热线", [Scope.READ]
+    return issue(township=town, name=name, scopes=scopes, days=30, today=today, by=OPERATOR)[0]
+
+
+def a_file(opinion: Any) -> Attachment:
+    """A paper on an opinion; the same one whenever it is asked for."""
+    row = Opinion.objects.get(pk=opinion)
+    file = Brought("纪要.pdf", b"%PDF-1.7")
+    known = Attachment.objects.filter(row=row.pk).first()
+    return known or attach(row=row, township=row.township_id, file=file, by=OPERATOR)
+
+
+def a_leave(town: Township) -> Attendance:
+    """Asked for by a deputy, approved by nobody."""
+    event, who = a_training(town).event, a_deputy(town, "请假代表")
+    call_roll(event=event, marks={who.pk: Mark(presence="sick", reason="住院")}, by=OPERATOR)
+    return Attendance.objects.get(event=event, person=who)
+
+
+def a_measure(town: Township) -> PlanMeasure:
+    """Of a plan for a household; the same one whenever it is asked for."""
+    known = PlanMeasure.objects.filter(plan__township=town).first()
+    if known is not None:
+        return known
+    household = Household(township=town, head="赵金锁")
+    pairing = Pairing(household=household, deputy=a_deputy(town, "联系代表"))
+    record(row=household, pairings=pairing, by=OPERATOR)
+    plan = AssistancePlan(township=town, household=household, head="赵金锁")
+    record(row=plan, measures=["教剪枝"], by=OPERATOR)
+    return PlanMeasure.objects.get(plan=plan)
+
+
+def a_standard(town: Township) -> HomeStandard:
+    standard = HomeStandard(township=town, name="十有")
+    return set_standard(standard=standard, items=[], by=OPERATOR)
+
+
+def a_standard_of_the_county(town: Township) -> HomeStandard:
+    """The same whenever it is asked for."""
+    known = HomeStandard.objects.filter(county=town.county, county__isnull=False).first()
+    if known:
+        return known
+    standard = HomeStandard(county=town.county, name="全县十有", is_fixed=True)
+    return set_standard(standard=standard, items=[], by=OPERATOR)
+
+
+def a_template_of_the_county(town: Township) -> Template:
+    """The same whenever it is asked for."""
+    assert town.county is not None
+    known = Template.objects.filter(county=town.county).first()
+    return known or save_county_template(
+        county=town.county, name="小结", past=Past("培训XX场次。"), by=OPERATOR
+    )
+
+
+def a_suggestion(town: Township) -> Suggestion:
+    """One that a deputy leads; the same whenever it is asked for."""
+    known = Suggestion.objects.filter(township=town, lead__isnull=False).first()
+    if known:
+        return known
+    paper = Suggestion(
+        township=town, title="修渠", lead=a_deputy(town, "领衔代表"), received_on=date(2025, 2, 1)
+    )
+    return record(row=paper, by=OPERATOR)
+
+
+def a_case(town: Township) -> Dispute:
+    """One that is being mediated; the same whenever it is asked for."""
+    known = Dispute.objects.filter(township=town, outcome="open").first()
+    case = Dispute(township=town, found_on=date(2025, 11, 1), kind="neighbour", parties="甲、乙")
+    return known or record(row=case, by=OPERATOR)
+
+
+def a_channel(town: Township) -> Channel:
+    """A group's robot at an address where nobody listens; the same whenever it is asked for."""
+    known = Channel.objects.filter(township=town).first()
+    here = "http://127.0.0.1:9/"
+    channel = Channel(township=town, means=Means.WECOM, name="工作群", address=here)
+    return known or keep_channel(channel=channel, by=OPERATOR)
+
+
+def a_delivery(town: Township) -> Delivery:
+    """One that was not sent."""
+    notice = Notice.objects.create(township=town, words="第12号建议还有3天到期")
+    return Delivery.objects.create(notice=notice, channel=a_channel(town), state=State.FAILED)
+
+
+def a_paper_in_hand(town: Township) -> Suggestion:
+    """One that waits for its unit's answer."""
+    handed = Suggestion(
+        township=town,
+        title="修桥",
+        lead=a_deputy(town, "修桥代表"),
+        received_on=date(2025, 2, 1),
+        handed_over_on=date(2025, 2, 10),
+    )
+    return record(row=handed, by=OPERATOR)
+
+
+def a_draft_of(deputy: Person | None) -> Suggestion:
+    """One that waits for its deputy's signature; the same whenever it is asked for."""
+    assert deputy is not None
+    known = Suggestion.objects.filter(lead=deputy, standing=Standing.PLANNED).first()
+    row = Suggestion(township=deputy.township, title="修塘", lead=deputy)
+    return known or save_draft(paper=row, on=date(2025, 2, 1), by=OPERATOR)
+
+
+def a_suggestion_of(deputy: Person | None) -> Suggestion:
+    """One that stands in this year's dossier; the same whenever it is asked for."""
+    assert deputy is not None
+    today = timezone.localdate()
+    known = Suggestion.objects.filter(lead=deputy, received_on=today).first()
+    row = Suggestion(township=deputy.township, title="修桥", lead=deputy, received_on=today)
+    return known or record(row=row, by=OPERATOR)
+
+
+def handed_to(unit: HandlingUnit) -> Suggestion:
+    """One that this unit has in hand; the same whenever it is asked for."""
+    known = Suggestion.objects.filter(lead_unit=unit).first()
+    if known:
+        return known
+    paper = a_paper_in_hand(unit.township)
+    paper.lead_unit = unit
+    save(row=paper, township=unit.township_id, by=OPERATOR)
+    return paper
+
+
+def a_word_of(deputy: Person) -> Opinion:
+    """What a resident said to that deputy; the same one whenever it is asked for."""
+    known = Opinion.objects.filter(deputy=deputy).first()
+    opinion = known or Opinion(
+        township=deputy.township, deputy=deputy, content="水渠漏水", received_on=date(2025, 3, 1)
+    )
+    return opinion if known else record(row=opinion, by=OPERATOR)
+
+
+def an_opinion_for(unit: HandlingUnit) -> Opinion:
+    known = Opinion.objects.filter(unit=unit).first()
+    opinion = known or Opinion(
+        township=unit.township,
+        content="涵洞堵了",
+        received_on=date(2025, 2, 1),
+        route="township",
+        unit=unit,
+        handed_over_on=date(2025, 2, 3),
+    )
+    return opinion if known else record(row=opinion, by=OPERATOR)
+
+
+def a_promise(town: Township) -> Commitment:
+    known = Commitment.objects.filter(suggestion__township=town).first()
+    promised = Promise(content="重建西沟桥", due_on=date(2027, 6, 30))
+    return known or add_commitment(paper=a_suggestion(town), promised=promised, by=OPERATOR)
+
+
+def an_objection(town: Township) -> Model:
+    paper = a_suggestion(town)
+    assert paper.lead
+    known = Objection.objects.filter(township=town).first()
+    return known or Objection.objects.create(
+        township=town,
+        deputy=paper.lead,
+        register="suggestions",
+        row=paper.pk,
+        about="修渠",
+        said="是我和李二梅一起提的",
+        said_on=date(2025, 3, 1),
+    )
+
+
+def a_plan_item(town: Township) -> Model:
+    known = PlanItem.objects.filter(township=town).first()
+    return known or PlanItem.objects.create(township=town, year=2025, content="组织代表视察")
+
+
+def a_county_table(town: Township) -> Model:
+    known = CountyTable.objects.filter(township=town).first()
+    return known or create_table(township=town, name="县统计表", data=county_book(), by=OPERATOR)
+
+
+def a_village(town: Township) -> Village:
+    return Village.objects.filter(township=town).earliest("pk")
+
+
+# what the lists of the settings hold, by the word in their address
+OF_SETTINGS: dict[str, Callable[[Township], Model]] = {
+    "term": lambda town: Term.objects.create(township=town, number=11, began_on=date(2021, 12, 8)),
+    "villages": a_village,
+    "groups": lambda town: VillageGroup.objects.create(village=a_village(town), name="一组"),
+    "districts": lambda town: District.objects.create(township=town, number=1, seats=3),
+    "units": lambda town: HandlingUnit.objects.create(township=town, name="农业办"),
+    "years": lambda town: ReportYear.objects.create(
+        township=town, year=2024, first=date(2024, 1, 1), cut_off=date(2024, 12, 31)
+    ),
+}
+
+
+def an_edition(town: Township) -> Edition:
+    """Of a report whose one number comes from the registers; the same one whenever asked for."""
+    known = Edition.objects.filter(report__township=town).first()
+    if known is not None:
+        return known
+    a_training(town, date(2025, 4, 2))
+    report = a_report(town, f"{town}2025年工作报告\n组织培训XX场次。")
+    return sign_off(report=report, wish=SignOff(version=report.version), by=OPERATOR)
+
+
+def a_group(town: Township) -> Group:
+    """The same one whenever it is asked for."""
+    known = Group.objects.filter(township=town).first()
+    return known or record(row=Group(township=town, name="第一代表小组"), by=OPERATOR)

@@ -1,0 +1,172 @@
+"""The same facts told by the demo, read from workbooks, typed into forms: the same figures."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from datetime import date
+from pathlib import Path
+from typing import Any
+
+import pytest
+from django.db import transaction
+from hypothesis import given, settings
+from hypothesis import strategies as st
+
+from daibiao.catalogue import BY_SLUG, REGISTERS
+from daibiao.entries.actions import SentForm, load, register_row
+from daibiao.entries.known import Known
+from daibiao.entries.showing import texts_of
+from daibiao.exchange.examining.verdicts import RowState, Verdict
+from daibiao.exports.rows import rows_of
+from daibiao.exports.sheet import SheetPart, export, part_of
+from daibiao.figures.count import count
+from daibiao.homes.kinds.standards import HomeStandard, StandardItem
+from daibiao.lib.sheets.table import write
+from daibiao.matters.models import Rework
+from daibiao.places.models import ReportYear, Township, Village
+from daibiao.places.queries import period_of
+from daibiao.registers.author import Author
+from daibiao.registers.standing import Standing
+from tests.support.desk import imported
+
+pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("story")]
+YEAR, TODAY = 2025, date(2025, 11, 20)
+# who and where: the other books name them; the roll hangs on a happening that must stand first
+FIRST = ("deputies", "districts", "homes", "groups", "households")
+TWICE = ("trainings", "inspections", "activities")
+TOLD = [r.slug for r in REGISTERS if r.slug not in (*FIRST, "attendance")]
+
+
+def story_town() -> Township:
+    return Township.objects.get(code="qingshan")
+
+
+def books(here: Township, folder: Path) -> dict[str, Path]:
+    """Every register of the town as a workbook."""
+    files = {register.slug: folder / f"{register.slug}.xlsx" for register in REGISTERS}
+    for slug, path in files.items():
+        assert export(BY_SLUG[slug], here, YEAR, path), slug
+    return files
+
+
+def empty_office(like: Township) -> Township:
+    """A town of the same name, villages, year and standard, without a row in its books."""
+    number = Township.objects.count()  # another test of the file may have founded one before
+    Township.objects.filter(pk=like.pk).update(name=f"从前的镇{number}")
+    here = Township.objects.create(code=f"elsewhere{number}", name=like.name, county=like.county)
+    names = Village.objects.filter(township=like).values_list("name", flat=True)
+    Village.objects.bulk_create(Village(township=here, name=name) for name in names)
+    period = period_of(like, YEAR)
+    ReportYear.objects.create(township=here, year=YEAR, first=period.first, cut_off=period.last)
+    for standard in HomeStandard.objects.filter(township=like):
+        copy = HomeStandard.objects.create(township=here, name=standard.name)
+        StandardItem.objects.bulk_create(
+            StandardItem(standard=copy, text=item.text, evidence=item.evidence)
+            for item in standard.items.all()
+        )
+    return here
+
+
+def figures(here: Township) -> dict[str, Any]:
+    """All that the books say; an election has lists of its own, and none of the books."""
+    counted = count(Township.objects.filter(pk=here.pk), period_of(here, YEAR))
+    return {
+        code: figure.value for code, figure in counted.items() if not code.startswith("elections.")
+    }
+
+
+def unlike(first: dict[str, Any], other: dict[str, Any]) -> dict[str, tuple[Any, Any]]:
+    return {code: (value, other[code]) for code, value in first.items() if value != other[code]}
+
+
+def changed(verdict: Verdict) -> dict[str, list[str]]:
+    """Every row that is not as it was, and what is said of it."""
+    return {
+        f"{file.path}: {state} {row}": [a.problem.message for a in sheet.problems if a.row == row]
+        for file in verdict.files
+        for sheet in file.sheets
+        for row, state in sheet.states.items()
+        if state is not RowState.SAME
+    }
+
+
+def test_every_register_comes_back_unchanged(tmp_path: Path) -> None:
+    here = story_town()
+    verdict = imported(here, *books(here, tmp_path).values())
+    assert changed(verdict) == {}
+
+
+def test_the_books_of_the_demo_fill_an_empty_office_with_its_figures(tmp_path: Path) -> None:
+    here = story_town()
+    files = books(here, tmp_path)
+    with transaction.atomic():  # a paper book has no column for what is handled anew
+        Rework.objects.filter(resulted_on=None).delete()
+        expected = figures(here)
+        transaction.set_rollback(True)
+    there = empty_office(here)
+    imported(there, *files.values(), accept=True)
+    assert unlike(expected, figures(there)) == {}
+
+
+@pytest.fixture(scope="module")
+def begun(story: None, tmp_path_factory: pytest.TempPathFactory) -> tuple[Township, Township, Path]:
+    """The story town, and an office that knows its people and places and nothing else."""
+    here, folder = story_town(), tmp_path_factory.mktemp("books")
+    files = books(here, folder)
+    there = empty_office(here)
+    imported(there, *(files[slug] for slug in FIRST), accept=True)
+    return here, there, folder
+
+
+def counted(slug: str, here: Township) -> list[int]:
+    """The rows of the book's year; what is void or planned is typed otherwise.
+
+    A training is an activity too, but typed into its own book, which asks more of it.
+    """
+    book = BY_SLUG[slug]
+    mine = rows_of(book, here, YEAR).filter(**{book.standing: Standing.CONFIRMED})
+    for fuller in TWICE if slug == "activities" else ():
+        if fuller != slug:
+            mine = mine.exclude(event__in=BY_SLUG[fuller].model._default_manager.values("event"))
+    return sorted(mine.values_list("pk", flat=True))
+
+
+def workbooks(slug: str, rows: list[int], here: Township, folder: Path) -> Iterator[Path]:
+    """Those rows; on paper a happening of two books stands in both."""
+    wanted = {slug: set(rows)}
+    if slug in TWICE:
+        events = BY_SLUG[slug].model._default_manager.filter(pk__in=rows).values("event")
+        for book in TWICE:
+            same = BY_SLUG[book].model._default_manager.filter(event__in=events)
+            wanted[book] = set(same.values_list("pk", flat=True))
+    for book, keys in wanted.items():
+        part = SheetPart(keys=frozenset(keys), year=YEAR, unmasked=True)
+        path = folder / f"{book}.xlsx"
+        path.write_bytes(write(part_of(BY_SLUG[book], here, part, YEAR).table))
+        yield path
+
+
+def typed(slug: str, row: int, here: Township, there: Township) -> None:
+    stored = texts_of(load(slug, row, Known(here, YEAR)), Known(here, YEAR))
+    texts = stored | {name: "" for name in stored if name == "attendances"}
+    form = SentForm(slug=slug, texts=texts, today=TODAY)
+    register_row(form=form, known=Known(there, YEAR), by=Author.operator())
+
+
+@settings(settings.get_profile("slow"))
+@given(slug=st.sampled_from(TOLD), picks=st.sets(st.integers(0, 999), min_size=1, max_size=4))
+def test_typed_or_read_from_a_workbook_a_row_counts_the_same(
+    begun: tuple[Township, Township, Path], slug: str, picks: set[int]
+) -> None:
+    here, there, folder = begun
+    stored = counted(slug, here)
+    rows = sorted({stored[pick % len(stored)] for pick in picks})
+    with transaction.atomic():
+        for row in rows:
+            typed(slug, row, here, there)
+        by_hand = figures(there)
+        transaction.set_rollback(True)
+    with transaction.atomic():
+        imported(there, *workbooks(slug, rows, here, folder), accept=True)
+        assert unlike(by_hand, figures(there)) == {}
+        transaction.set_rollback(True)

@@ -1,0 +1,58 @@
+"""Whatever somebody without a login types or sends is answered, on both databases."""
+
+from __future__ import annotations
+
+import re
+from urllib.parse import quote
+
+import pytest
+from django.test import Client
+
+from daibiao.demo.builders import a_home, a_township, a_training, an_account
+from daibiao.people.models import Role
+from daibiao.places.models import Door
+from daibiao.slips.actions import SpokenWord, say
+from daibiao.slips.tests.test_submission import sent
+from tests.permissions.interfaces import BEHIND_CODES, COME_IN
+
+pytestmark = pytest.mark.django_db
+ODD = ("长" * 300, "9" * 300, "a\0b", "\u202e😀'\"%s{{ 1 }}")
+FIELDS = (
+    *("username", "password", "next", "kept", "otp", "code"),
+    *("words", "phone", "village", "form", "proof", "secret"),
+    *("act", "why", "rating", "person", "q"),
+)
+
+
+@pytest.fixture
+def right() -> dict[str, str]:
+    """What opens each address, by its blank."""
+    home = a_home(a_township())
+    Door.objects.create(home=home, token="liuwan")  # noqa: S106 - stands on a wall
+    an_account(Role.CLERK, home.township, login="maxiaoyun")
+    a_training(home.township)
+    return {
+        "token": "liuwan",
+        "code": say(home=home, word=SpokenWord(words="灯"), sending=sent()).code,
+    }
+
+
+@pytest.mark.parametrize("address", [*BEHIND_CODES, *COME_IN])
+def test_no_word_breaks_a_page_that_everybody_may_open(address: str, right: dict[str, str]) -> None:
+    client = Client(raise_request_exception=False)
+    opened = re.sub(r"<\w+:(\w+)>", lambda blank: right.get(blank[1], "1"), address)
+    broken = []
+    for odd in ODD:
+        paths = {
+            re.sub(r"<str:\w+>", quote(odd, safe=""), address).replace("<int:pk>", "1"),
+            opened,
+        }
+        for path in sorted(paths):
+            fields = dict.fromkeys(FIELDS, odd)
+            answers = (
+                client.get(f"/{path}"),
+                client.get(f"/{path}", fields),
+                client.post(f"/{path}", fields),
+            )
+            broken += [(odd[:9], path[:40]) for answer in answers if answer.status_code >= 500]
+    assert broken == []

@@ -1,0 +1,137 @@
+"""Only `actions.py` modules and the writers listed here save, create or delete rows."""
+
+from __future__ import annotations
+
+import ast
+from collections.abc import Iterator
+from functools import cache
+from pathlib import Path
+
+import pytest
+
+PROJECT = Path(__file__).parent.parent
+PACKAGE = PROJECT / "daibiao"
+# `create` and `update` are words of other things too: only on a manager they write rows
+ALWAYS = frozenset(
+    {"save", "bulk_create", "bulk_update", "delete", "get_or_create", "update_or_create"}
+)
+ON_A_MANAGER = frozenset({"create", "update", "insert", "add", "set", "remove", "clear"})
+BULK = frozenset({"insert", "append"})  # registers.inserting: many rows with one statement
+MANAGERS = frozenset({"objects", "_default_manager", "_base_manager"})
+
+# beside every actions.py: what each of them writes, and why it does not go through one
+WRITERS = {
+    "congress/polls.py": "a secret ballot: the order of audit entries would show who chose what",
+    "documents/docx.py": "a Word file, no row",
+    "files/pictures.py": "a picture, no row",
+    "files/straighten.py": "a picture, no row",
+    "documents/word_page.py": "a part of a Word file, no row",
+    "documents/form_docx.py": "a Word file, no row",
+    "documents/word_book.py": "a Word file, no row",
+    "lib/qr.py": "a picture, no row",
+    "ops/serving.py": "static files, no row",
+    "messages/tasks.py": "keeps what was sent and what was not, no register row",
+    "ops/nightly/sessions.py": "clears logins that have ended, no register row",
+    "people/accounts.py": "accounts and identities, each noted in the log without their secrets",
+    "people/factors.py": "second factors, whose secrets never stand in the log",
+    "people/entry_codes.py": "a code of a slip and the account it opens, noted in the log",
+    "people/lockout.py": "counts wrong codes of an address, no register row",
+    "people/logins.py": "where an account is logged in, no register row",
+    "registers/bulk_insert.py": "stores what registers.actions and exchange.writing have checked",
+    "reports/editing_lock.py": "who has a report open just now; no text is changed",
+    "reports/revising.py": "keeps the lines of exported Word files, no register row",
+    "reports/signing/publishing.py": "shows an edition to everybody, noted in the log",
+    "reports/signing/sign_off.py": "freezes a report as an edition, noted in the log by its seal",
+    "reports/starting.py": "begins a report for whoever may write it, noted in the log",
+    "reports/writing.py": "takes a report's version only once; the text is noted in the log",
+    "rollup/asking_tables.py": "keeps files of notices and tables that came back, noted in the log",
+    "rollup/circulars.py": "a notice to many townships and their receipts, noted in the log",
+    "entries/actions.py": "tears off a form; the row goes through registers.actions",
+    "exchange/recovery/restoring.py": "import notes only; records go through the actions",
+    "exchange/importing/before_roster.py": "notes which books wait for the roster, no register row",
+    "exchange/importing/retained_workbooks.py": "keeps the bytes of workbooks, no register row",
+    "exchange/storing/loading.py": "opens the batch that an import belongs to",
+    "exchange/background/jobs.py": "keeps how far an import is, no register row",
+    "exchange/importing/left_over.py": "keeps which lines wait for an answer, no register row",
+    "exchange/examining/shared_words.py": "keeps what words mean for a county, noted in the log",
+    "exchange/importing/remembering.py": "keeps plans and answers, no register row",
+    "exchange/importing/sources.py": "keeps workbooks with their plans, no register row",
+    "exchange/asking/trial.py": "opens a batch that is rolled back",
+    "exchange/background/replanning.py": "keeps the plans of a job, no register row",
+    "exchange/importing/learning.py": "keeps what headings mean, noted in the log",
+    "exchange/asking/recording.py": "keeps a preview, no register row",
+    "exchange/background/recovering.py": "takes up or gives up imports, no register row",
+    "exchange/importing/interrupted.py": "closes cut batches; the rows go through actions",
+    "exchange/importing/committing.py": "opens and closes a batch; the rows go through actions",
+    "exchange/importing/undoing.py": "marks a batch as taken back; the rows go through actions",
+    "ops/id_key.py": "empties numbers that nobody can open any more, noted in the log",
+    "ops/joining/join.py": "a county and towns that come with a backup, each with its log",
+    "exchange/tasks.py": "keeps how far an import is; the rows go through actions",
+    "exchange/storing/writing.py": "notes the cell a row came from; the rows go through actions",
+}
+
+
+def calls(source: str) -> Iterator[tuple[int, str]]:
+    """Every call that writes rows: its line and its name."""
+    for node in ast.walk(ast.parse(source)):
+        if isinstance(node, ast.Call) and isinstance(node.func, ast.Name):
+            if node.func.id in BULK:
+                yield node.lineno, node.func.id
+        elif isinstance(node, ast.Call) and isinstance(node.func, ast.Attribute):
+            name = node.func.attr
+            if name in ALWAYS or (name in ON_A_MANAGER and _on_a_manager(node.func.value)):
+                yield node.lineno, name
+
+
+def _on_a_manager(node: ast.expr) -> bool:
+    """Whether the call hangs on `Model.objects`, however many filters stand between."""
+    return any(isinstance(part, ast.Attribute) and part.attr in MANAGERS for part in ast.walk(node))
+
+
+@cache
+def writers() -> dict[str, list[str]]:
+    by_file = {}
+    for path in sorted(PACKAGE.rglob("*.py")):
+        if {"tests", "migrations"} & set(path.parts):
+            continue
+        written = [f"{line}: .{name}(" for line, name in calls(path.read_text(encoding="utf-8"))]
+        if written:
+            by_file[str(path.relative_to(PACKAGE))] = written
+    return by_file
+
+
+def test_nobody_but_the_actions_writes_rows() -> None:
+    others = {
+        path: lines
+        for path, lines in writers().items()
+        if not path.endswith("/actions.py") and path not in WRITERS
+    }
+    assert others == {}, "write through registers.actions, or name the writer and its reason here"
+
+
+def test_no_named_writer_is_forgotten_here() -> None:
+    assert set(WRITERS) <= set(writers())
+
+
+@pytest.mark.parametrize(
+    "source",
+    [
+        "row.save()",
+        "Opinion.objects.create(content='x')",
+        "Opinion.objects.filter(pk=1).update(content='x')",
+        "Opinion._default_manager.bulk_create(rows)",
+        "insert(rows)",
+        "append(ImportedRow, names, values)",
+        "for row in rows:\n    row.delete()",
+        "Head.objects.select_for_update().get_or_create(pk=1)",
+    ],
+)
+def test_a_write_is_seen(source: str) -> None:
+    assert len(list(calls(source))) == 1
+
+
+@pytest.mark.parametrize(
+    "source", ["seen.add(row)", "values.update(more)", "save(row=row)", "Opinion.objects.filter()"]
+)
+def test_what_is_no_write_is_not_taken_for_one(source: str) -> None:
+    assert list(calls(source)) == []
