@@ -1,6 +1,6 @@
 """A stranger's first day: from the first page to the report, with every press counted.
 
-`python -m tests.support.first_day_walk ADDRESS FOLDER` walks it on a server that is running already, where
+`python -m tests.support.first_day_walk ADDRESS FOLDER` walks it on a running server, where
 FOLDER is a sample town; it prints the presses and leaves the report in `report.docx`
 and `report.pdf`. A click, Tab and Enter are one press each; to choose a file takes three: open,
 mark, confirm.
