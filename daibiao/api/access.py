@@ -1,4 +1,4 @@
-"""The first line of every answer: which program asks, of which town, and may it."""
+"""Authenticate a bearer token and check its scope."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from daibiao.api.models import Scope, Token
 
 
 class NotInScope(Exception):
-    """The token is good, but not for this."""
+    """The token is valid but lacks the required scope."""
 
     def __init__(self, scope: Scope) -> None:
         super().__init__(f"这个令牌不能{scope.label}。需要的话请人大办公室重新发放。")
@@ -21,7 +21,7 @@ class NotInScope(Exception):
 
 class Bearer(HttpBearer):
     def authenticate(self, request: HttpRequest, token: str) -> Token | None:
-        """The token behind a key that holds today; None is answered with 401."""
+        """Return the token if it is valid today; None results in 401."""
         issued_token = (
             Token.objects.select_related("township").filter(digest=digest_of(token)).first()
         )
@@ -31,7 +31,7 @@ class Bearer(HttpBearer):
 
 
 def token_of(request: HttpRequest, scope: Scope) -> Token:
-    """Raises NotInScope where the token was not given that right."""
+    """Return the request's token. Raises NotInScope."""
     token = cast(Token, request.auth)  # type: ignore[attr-defined]
     if scope not in token.scopes:
         raise NotInScope(scope)

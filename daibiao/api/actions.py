@@ -1,4 +1,4 @@
-"""Named writes: a program's key is handed out and taken back; what it sends is written once."""
+"""Issue and revoke API tokens, and make writes idempotent."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from daibiao.places.models import Township
 from daibiao.registers.author import Author
 
 PREFIX = "dbj_"
-LONGEST_DAYS = 3 * 366
+MAX_TOKEN_DAYS = 3 * 366
 
 
 @transaction.atomic
@@ -28,8 +28,8 @@ def issue(
     unknown = set(scopes) - set(Scope.values)
     if not scopes or unknown:
         raise ValidationError({"scopes": f"请从这些里选：{'、'.join(Scope.values)}。"})
-    if not 1 <= days <= LONGEST_DAYS:
-        raise ValidationError({"ends_on": f"有效天数要在 1 到 {LONGEST_DAYS} 之间。"})
+    if not 1 <= days <= MAX_TOKEN_DAYS:
+        raise ValidationError({"ends_on": f"有效天数要在 1 到 {MAX_TOKEN_DAYS} 之间。"})
     key = PREFIX + secrets.token_urlsafe(32)
     token = Token(
         township=township,
@@ -62,7 +62,9 @@ def revoke(*, token: Token, today: date, by: Author) -> Token:
 def write_once(
     *, token: Token, reference: str, write: Callable[[], models.Model]
 ) -> tuple[int, bool]:
-    """The key of the row and whether it is new: under a known reference nothing is written."""
+    """Call `write` unless `reference` was seen before; return the row's key and whether it is
+    new.
+    """
     if reference:
         # the token's row is the lock: two sendings of one reference come one after the other
         Token.objects.select_for_update().get(pk=token.pk)
@@ -76,7 +78,7 @@ def write_once(
 
 
 def author_of(token: Token, confirmed: Iterable[str] = ()) -> Author:
-    """Writes stand in the log under the program's name and the account that let it in."""
+    """Return the author of API writes: the token's name, with the account that issued it."""
     return Author(
         user=token.maker, name=f"接口：{token.name}"[:60], townships=frozenset({token.township_id})
     ).confirming(confirmed)

@@ -1,4 +1,4 @@
-"""`/api/v1`: its description, its resources, and how it says no."""
+"""The `/api/v1` application: its routers and error responses."""
 
 from __future__ import annotations
 
@@ -13,10 +13,10 @@ from daibiao.api.resources import archive, events, figures, opinions, registers
 from daibiao.registers.author import NotAllowed
 from daibiao.registers.rules import Doubtful
 
-UNKNOWN = 401
+UNAUTHORIZED = 401
 FORBIDDEN = 403
-UNFIT = 409
-WRONG = 422
+CONFLICT = 409
+UNPROCESSABLE = 422
 
 api = NinjaAPI(
     title="代表之家",
@@ -30,7 +30,9 @@ for resource in (registers, figures, opinions, events, archive):
     api.add_router("", resource.router)
 
 
-def no(request: HttpRequest, status: int, error: str, fields: object = None) -> HttpResponse:
+def error_response(
+    request: HttpRequest, status: int, error: str, fields: object = None
+) -> HttpResponse:
     return api.create_response(request, {"error": error, "fields": fields or {}}, status=status)
 
 
@@ -38,7 +40,7 @@ def no(request: HttpRequest, status: int, error: str, fields: object = None) -> 
 def unknown(request: HttpRequest, error: AuthenticationError) -> HttpResponse:
     del error
     message = "没有带令牌，或者令牌不对、已过期、已收回。请带上 Authorization: Bearer 令牌。"
-    answer = no(request, UNKNOWN, message)
+    answer = error_response(request, UNAUTHORIZED, message)
     answer["WWW-Authenticate"] = "Bearer"
     return answer
 
@@ -46,12 +48,12 @@ def unknown(request: HttpRequest, error: AuthenticationError) -> HttpResponse:
 @api.exception_handler(NotInScope)
 @api.exception_handler(NotAllowed)
 def forbidden(request: HttpRequest, error: Exception) -> HttpResponse:
-    return no(request, FORBIDDEN, str(error))
+    return error_response(request, FORBIDDEN, str(error))
 
 
 @api.exception_handler(HttpError)
 def refused(request: HttpRequest, error: HttpError) -> HttpResponse:
-    return no(request, error.status_code, str(error))
+    return error_response(request, error.status_code, str(error))
 
 
 @api.exception_handler(WrongShape)
@@ -59,7 +61,7 @@ def wrong_shape(request: HttpRequest, error: WrongShape) -> HttpResponse:
     fields: dict[str, list[str]] = {}
     for problem in error.errors:
         fields.setdefault(str(problem["loc"][-1]), []).append(str(problem["msg"]))
-    return no(request, WRONG, f"这些内容不对：{'、'.join(fields)}。", fields)
+    return error_response(request, UNPROCESSABLE, f"这些内容不对：{'、'.join(fields)}。", fields)
 
 
 @api.exception_handler(Doubtful)
@@ -73,11 +75,11 @@ def doubtful(request: HttpRequest, error: Doubtful) -> HttpResponse:
             for question in error.questions
         ],
     }
-    return api.create_response(request, body, status=UNFIT)
+    return api.create_response(request, body, status=CONFLICT)
 
 
 @api.exception_handler(ValidationError)
 def unfit(request: HttpRequest, error: ValidationError) -> HttpResponse:
     """The values are well formed but do not fit what is registered; the answer names the fields."""
     fields = error.message_dict if hasattr(error, "error_dict") else {}
-    return no(request, UNFIT, "；".join(error.messages), fields)
+    return error_response(request, CONFLICT, "；".join(error.messages), fields)

@@ -1,4 +1,4 @@
-"""The keys with which programs come in, and what they have already sent."""
+"""API tokens, and the references of requests that were already processed."""
 
 from __future__ import annotations
 

@@ -190,9 +190,9 @@ def by_two(
     read = {"of_one": F(columns[0].field), "of_other": F(columns[1].field)}
     grouped = rows.values(**read).annotate(of_all=figure.measure.over(figure.where(period)))
     return {
-        tuple(_label(c, row[at]) for c, at in zip(columns, read, strict=True)): normalize_number(
+        (_label(columns[0], row["of_one"]), _label(columns[1], row["of_other"])): normalize_number(
             row["of_all"]
-        )  # type: ignore[misc]
+        )
         for row in grouped
     }
 

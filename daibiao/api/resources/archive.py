@@ -9,8 +9,8 @@ from ninja import Field, Query, Router, Schema
 
 from daibiao.api.access import token_of
 from daibiao.api.actions import author_of
-from daibiao.api.asking import NO, Year, missing
 from daibiao.api.models import Scope
+from daibiao.api.schemas import ERROR_RESPONSES, Year, not_found
 from daibiao.ops.archive import archive_to_send, years_of
 
 router = Router(tags=["archive"])
@@ -28,7 +28,7 @@ class Stretch(Schema):
 
 @router.get(
     "/archive",
-    response=NO,
+    response=ERROR_RESPONSES,
     operation_id="download_archive",
     summary="The full export: all registers and reports, with photos if asked for",
     openapi_extra={"responses": {200: ZIP}},
@@ -39,6 +39,6 @@ def archive(request: HttpRequest, wanted: Query[Stretch]) -> FileResponse:
     town, known = token.township, years_of(token.township)
     years = [year for year in known if (wanted.first or year) <= year <= (wanted.last or year)]
     if not years:
-        raise missing("这几年没有台账。")
+        raise not_found("这几年没有台账。")
     made = archive_to_send(town, years, author_of(token), with_files=wanted.files)
     return FileResponse(made, as_attachment=True, filename=f"{town.code}.zip")

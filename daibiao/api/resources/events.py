@@ -15,10 +15,10 @@ from daibiao.activities.models import Activity, Training
 from daibiao.api import names
 from daibiao.api.access import token_of
 from daibiao.api.actions import author_of, write_once
-from daibiao.api.asking import NO, Confirmed, words
 from daibiao.api.dates import SentDate, resolve_date
 from daibiao.api.models import Scope, Token
 from daibiao.api.resources.opinions import KNOWN, NEW, Written
+from daibiao.api.schemas import ERROR_RESPONSES, Confirmed, text_field
 from daibiao.catalogue import HAPPENINGS
 from daibiao.entries.book_row import book_row_of
 from daibiao.entries.second_book import enter_in_second_book, event_kind
@@ -35,33 +35,33 @@ router = Router(tags=["events"])
 class AttendanceIn(Schema):
     """`village` tells two deputies of one name apart."""
 
-    name: str = words(40, least=1)
-    village: str = words(40)
+    name: str = text_field(40, least=1)
+    village: str = text_field(40)
     presence: Presence = Presence.PRESENT
-    reason: str = words(100)
+    reason: str = text_field(100)
 
 
 class EventIn(Schema):
     """`reference` is the sender's own number: sent again, the event is not written again."""
 
     kind: Literal["activity", "training"]
-    title: str = words(200, least=1)
+    title: str = text_field(200, least=1)
     held_on: SentDate
     ended_on: SentDate | None = None
-    place: str = words(100)
-    home: str = words(60)
+    place: str = text_field(100)
+    home: str = text_field(60)
     activity_kind: ActivityKind = ActivityKind.OTHER
     category: TrainingCategory = TrainingCategory.OTHER
-    trainer: str = words(60)
+    trainer: str = text_field(60)
     residents: int | None = Field(None, ge=0, le=100_000)
     attendances: list[AttendanceIn] = Field([], max_length=500)
-    reference: str = words(100)
+    reference: str = text_field(100)
     confirmed: Confirmed
 
 
 @router.post(
     "/events",
-    response={NEW: Written, KNOWN: Written, **NO},
+    response={NEW: Written, KNOWN: Written, **ERROR_RESPONSES},
     exclude_unset=True,
     operation_id="create_event",
     summary="Record an activity or a training",

@@ -10,8 +10,8 @@ from django.http import HttpRequest
 from ninja import Query, Router, Schema
 
 from daibiao.api.access import token_of
-from daibiao.api.asking import NO, Paging, Year, missing
 from daibiao.api.models import Scope
+from daibiao.api.schemas import ERROR_RESPONSES, Paging, Year, not_found
 from daibiao.figures.catalogue import BY_CODE, FIGURES
 from daibiao.figures.count import count
 from daibiao.figures.rows import rows_behind
@@ -72,7 +72,7 @@ class FigureRows(Schema):
 
 @router.get(
     "/figures",
-    response={200: FiguresOut, **NO},
+    response={200: FiguresOut, **ERROR_RESPONSES},
     operation_id="list_figures",
     summary="All figures of a year",
 )
@@ -90,7 +90,7 @@ def figures(request: HttpRequest, year: Year, as_of: date | None = None) -> dict
 
 @router.get(
     "/figures/{code}/rows",
-    response={200: FigureRows, **NO},
+    response={200: FigureRows, **ERROR_RESPONSES},
     operation_id="list_figure_rows",
     summary="The rows behind a figure",
 )
@@ -100,7 +100,7 @@ def rows(
     """每行的编号、台账、日期、计入多少和出处；内容用 /registers/{slug}/rows 读。"""
     town = token_of(request, Scope.READ).township
     if code not in BY_CODE:
-        raise missing(f"没有代码为“{code}”的指标。")
+        raise not_found(f"没有代码为“{code}”的指标。")
     figure, alone = BY_CODE[code], Township.objects.filter(pk=town.pk)
     period = _period(town, year, as_of)
     counted = count(alone, period, [figure])[code]

@@ -11,9 +11,9 @@ from ninja import Router, Schema, Status
 from daibiao.api import names
 from daibiao.api.access import token_of
 from daibiao.api.actions import author_of, write_once
-from daibiao.api.asking import NO, Confirmed, words
 from daibiao.api.dates import SentDate, resolve_date
 from daibiao.api.models import Scope, Token
+from daibiao.api.schemas import ERROR_RESPONSES, Confirmed, text_field
 from daibiao.lib.typed_dates import Timing
 from daibiao.matters.kinds.opinion_choices import Channel, Topic
 from daibiao.matters.models import Opinion
@@ -27,17 +27,17 @@ KNOWN = 200
 class OpinionIn(Schema):
     """`reference` is the sender's own number: sent again, the words are not written again."""
 
-    content: str = words(2000, least=1)
+    content: str = text_field(2000, least=1)
     received_on: SentDate
     channel: Channel = Channel.PHONE
     topic: Topic | None = None
-    village: str = words(40)
-    home: str = words(60)
-    deputy: str = words(40)
-    speaker: str = words(60)
-    phone: str = words(40)
+    village: str = text_field(40)
+    home: str = text_field(60)
+    deputy: str = text_field(40)
+    speaker: str = text_field(60)
+    phone: str = text_field(40)
     secret: bool = False
-    reference: str = words(100)
+    reference: str = text_field(100)
     confirmed: Confirmed
 
 
@@ -51,7 +51,7 @@ class Written(Schema):
 
 @router.post(
     "/opinions",
-    response={NEW: Written, KNOWN: Written, **NO},
+    response={NEW: Written, KNOWN: Written, **ERROR_RESPONSES},
     exclude_unset=True,
     operation_id="create_opinion",
     summary="Record what a resident said",

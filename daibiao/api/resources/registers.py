@@ -10,8 +10,8 @@ from django.http import HttpRequest
 from ninja import Query, Router, Schema
 
 from daibiao.api.access import token_of
-from daibiao.api.asking import NO, Paging, Year, missing
 from daibiao.api.models import Scope
+from daibiao.api.schemas import ERROR_RESPONSES, Paging, Year, not_found
 from daibiao.catalogue import BY_SLUG, REGISTERS
 from daibiao.exports.cells import Reader, reader, shown_columns, walk
 from daibiao.exports.rows import namesakes, rows_of
@@ -67,7 +67,7 @@ class RegisterRows(Schema):
 
 @router.get(
     "/registers",
-    response={200: RegistersOut, **NO},
+    response={200: RegistersOut, **ERROR_RESPONSES},
     operation_id="list_registers",
     summary="All registers and their columns",
 )
@@ -78,7 +78,7 @@ def registers(request: HttpRequest) -> dict[str, Any]:
 
 @router.get(
     "/registers/{slug}/rows",
-    response={200: RegisterRows, **NO},
+    response={200: RegisterRows, **ERROR_RESPONSES},
     operation_id="list_register_rows",
     summary="The rows of a register in a year",
 )
@@ -86,7 +86,7 @@ def rows(request: HttpRequest, slug: str, year: Year, paging: Query[Paging]) -> 
     """`cells` 以栏目的 field 为键，个人信息只露一部分；standing 不是 confirmed 的行不计数。"""
     town = token_of(request, Scope.READ).township
     if slug not in BY_SLUG:
-        raise missing(f"没有台账“{slug}”。")
+        raise not_found(f"没有台账“{slug}”。")
     register = BY_SLUG[slug]
     rows = rows_of(register, town, year)
     showing = Showing(year=year, namesakes=namesakes(town))

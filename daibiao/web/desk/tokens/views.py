@@ -11,7 +11,7 @@ from django.utils import timezone
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST
 
-from daibiao.api.actions import LONGEST_DAYS, issue, revoke
+from daibiao.api.actions import MAX_TOKEN_DAYS, issue, revoke
 from daibiao.api.models import Scope, Token
 from daibiao.people.queries import author_of
 from daibiao.web.desk.access import Desk, desk_of
@@ -32,7 +32,7 @@ class TokenForm(forms.Form):
         widget=forms.CheckboxSelectMultiple,
     )
     days = forms.IntegerField(
-        label="有效天数", initial=USUAL_DAYS, min_value=1, max_value=LONGEST_DAYS
+        label="有效天数", initial=USUAL_DAYS, min_value=1, max_value=MAX_TOKEN_DAYS
     )
 
 

@@ -1,4 +1,4 @@
-"""What several questions have in common: the year, the page, the answer that says no."""
+"""Schema parts that several endpoints share: year, paging, text fields and errors."""
 
 from __future__ import annotations
 
@@ -40,13 +40,12 @@ class Refusal(Schema):
     questions: list[Open] = []
 
 
-# what every address may answer beside what was asked for
-NO: dict[int | frozenset[int], type[Schema]] = {
+ERROR_RESPONSES: dict[int | frozenset[int], type[Schema]] = {
     frozenset({401, 403, 404, 409, 422}): Refusal,
 }
 
 
-def words(longest: int, *, least: int = 0) -> Any:
+def text_field(longest: int, *, least: int = 0) -> Any:
     """A text without the NUL character, which no database keeps; optional unless `least` is 1."""
     given: dict[str, Any] = {"max_length": longest, "min_length": least, "pattern": "^[^\\x00]*$"}
     return Field(**given) if least else Field("", **given)
@@ -57,5 +56,5 @@ Confirmed = Annotated[
 ]
 
 
-def missing(sentence: str) -> HttpError:
+def not_found(sentence: str) -> HttpError:
     return HttpError(NOT_FOUND, sentence)
