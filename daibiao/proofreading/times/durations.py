@@ -40,6 +40,7 @@ _DURATION_THEN_YEARS = lazy_re(
 _AGES_AGO = lazy_re(
     rf"(?:今年|现年|现在|如今)(?P<now>\d{{2,3}})岁[^。；\d\n]{{0,12}}?(?P<long>{_NUMBER})年前[^。；\d\n]{{0,16}}?(?:那年|当时|那时|才|刚)[^。；\d\n]{{0,5}}(?P<at>(?P<then>\d{{1,3}})岁)"
 )
+FEBRUARY = 2
 _OLDEST = lazy_re(r"(?:最大|最老|最年长|年龄?最高)的?[^，。；\d\n]{0,6}(\d{2,3})岁")
 _YOUNGEST = lazy_re(r"(?:最小|最年轻|年龄?最低)的?[^，。；\d\n]{0,6}(\d{1,3})岁")
 MEAN_AGE = lazy_re(r"平均(?:年龄)?[^，。；\d\n]{0,4}?(\d{1,3}(?:\.\d)?)岁")
@@ -51,7 +52,7 @@ def find_wrong_durations(text: str) -> Iterator[tuple[int, int, str]]:
         days = _count_days(match)
         duration = _number(match["long"]) + (0.5 if match["half"] else 0)
         # the first day or the last may not count
-        if days and not days - 2 < duration <= days:
+        if days and not days - 2 < duration <= days + _may_include_leap_day(match):
             yield *match.span("at"), f"首尾都算是{days}天"
     for match in (*_YEARS_THEN_DURATION.finditer(text), *_DURATION_THEN_YEARS.finditer(text)):
         years = int(match["now"]) - int(match["then"]) if match["now"] else None
@@ -84,6 +85,11 @@ def _count_days(match: re.Match[str]) -> int:
     except ValueError:
         return 0
     return max(0, (over - begun).days + 1)
+
+
+def _may_include_leap_day(match: re.Match[str]) -> bool:
+    first, last = int(match["month"]), int(match["end"] or match["month"])
+    return (FEBRUARY - first) % 12 < (last - first) % 12
 
 
 def _number(numeral: str) -> int:
