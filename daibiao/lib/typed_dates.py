@@ -72,7 +72,7 @@ def parse_day(text: str, context: DateContext) -> date:
     day = written.days[0] if len(written.days) == 1 else None
     if day is None or day.month is None or day.day is None:
         raise InvalidDate(f"“{text}”看不出是哪一天，请写成 {context.today.year}-11-18 这样。")
-    if written.impossible:
+    if written.impossible or day.day == 0:
         raise _no_such_day(text)
     parsed = date(day.year or infer_year(text, day, context), day.month, day.day)
     validate_day(parsed, context)
@@ -107,6 +107,8 @@ def infer_year(text: str, day: Day, context: DateContext) -> int:
 
     Raises InvalidDate, with the choices where more than one year is plausible.
     """
+    if context.start and context.start.year == date.max.year:
+        raise InvalidDate(f"起算日期{_format(context.start)}的年份有误，请核对。")
     years = sorted(year for year in _candidate_years(day, context) if _exists(day, year))
     years = [year for year in years if _is_allowed(day, year, context)] or years[:1]
     if not years:

@@ -94,7 +94,9 @@ def test_every_address_is_described_and_nothing_else(db: None) -> None:
 def test_every_address_keeps_to_its_description(address: str, key: str) -> None:
     operation = operations()[address]
 
-    @settings(settings.get_profile("database"), suppress_health_check=list(HealthCheck))
+    profile = "slow" if address == "GET /api/v1/figures" else "database"
+
+    @settings(settings.get_profile(profile), suppress_health_check=list(HealthCheck))
     @given(case=operation.as_strategy())
     def keeps(case: Any) -> None:
         case.call_and_validate(headers={"Authorization": f"Bearer {key}"})

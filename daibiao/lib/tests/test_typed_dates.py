@@ -35,6 +35,8 @@ def years(text: str, context: DateContext) -> list[int]:
         (JANUARY, PAST, "明天", []),
         (JANUARY, PAST, "2月29日", []),
         (JANUARY, PAST, "13月1日", []),
+        (JANUARY, PAST, "12月0日", []),
+        (JANUARY, PAST, "2026-12-00", []),
         (DECEMBER, FUTURE, "1月20日", [2027]),
         (DECEMBER, FUTURE, "12月29日", [2026]),
         (DECEMBER, FUTURE, "12月28日", [2026, 2027]),
@@ -118,3 +120,7 @@ def test_a_happening_is_the_latest_such_day_and_a_deadline_the_next(today, typed
     latest, coming = max(d for d in days if d <= today), min(d for d in days if d >= today)
     assert years(text, DateContext(today=today, timing=PAST))[0] == latest.year
     assert years(text, DateContext(today=today, timing=FUTURE))[-1] == coming.year
+
+
+def test_no_year_is_inferred_after_the_last_possible_start() -> None:
+    assert years("1月5日", DateContext(today=JANUARY, timing=EITHER, start=date.max)) == []
