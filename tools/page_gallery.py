@@ -29,18 +29,18 @@ ENDS = ("/logout/", "/static/", "/export/", "/design/")
 
 
 def main() -> None:
-    wanted = argparse.ArgumentParser(description=__doc__)
-    wanted.add_argument("address")
-    wanted.add_argument("told", type=Path, help="what `daibiao demo --json` said")
-    wanted.add_argument("folder", type=Path)
-    asked = wanted.parse_args()
-    demo = json.loads(asked.told.read_text(encoding="utf-8"))
-    asked.folder.mkdir(parents=True, exist_ok=True)
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("address")
+    parser.add_argument("demo", type=Path, help="the output of `daibiao demo --json`")
+    parser.add_argument("folder", type=Path)
+    args = parser.parse_args()
+    demo = json.loads(args.demo.read_text(encoding="utf-8"))
+    args.folder.mkdir(parents=True, exist_ok=True)
     with sync_playwright() as playwright:
         browser = playwright.chromium.launch(
             executable_path=BROWSER, args=["--no-sandbox", "--disable-gpu"]
         )
-        make_book(browser, asked.address, demo, asked.folder)
+        make_book(browser, args.address, demo, args.folder)
         browser.close()
 
 

@@ -1,4 +1,4 @@
-"""Takes the pictures of README from a running demo: `script/pictures` starts one and calls this."""
+"""Take the screenshots of the README and the guide from the demo that `script/pictures` runs."""
 
 from __future__ import annotations
 
@@ -12,7 +12,6 @@ from playwright.sync_api import Page, ViewportSize, sync_playwright
 
 from tests.support.browser import BROWSER
 
-PAGES = {"home": "/", "figures": "/figures/"}
 REPORT = "report"  # an open one, drafted through the pages
 # the manual's pictures: name, address, what of the page is shown
 GUIDE = (
@@ -23,6 +22,10 @@ GUIDE = (
     ("homes", "/homes/2/", "main"),
     ("dossier", "/dossier/1/", "main"),
     ("roll", "/registers/trainings/14/roll/", "main"),
+    ("due", "/due/", "main"),
+    ("suggestion", "/registers/suggestions/1/", "main"),
+    ("meeting", "/meetings/1/", "main"),
+    ("election", "/elections/1/", "main"),
     ("plans", "/plans/", "main"),
     ("household", "/households/1/", "main"),
     ("accounts", "/settings/accounts/", "main"),
@@ -31,6 +34,7 @@ GUIDE = (
     ("holidays", "/settings/holidays/?of=2026", "main"),
 )
 GUIDE_SIZE: ViewportSize = {"width": 1200, "height": 760}
+PHONE_SIZE: ViewportSize = {"width": 390, "height": 640}
 DOUBTFUL = (
     "日期,接待代表,反映人,所在村,反映内容,处理方式,办理结果",
     "2025.9.31,王建国,孙一,柳湾村,村口路灯不亮,镇级交办,正在办理",
@@ -42,47 +46,58 @@ COLOURS = 128  # text on plain paper needs no more, and the file is a third as l
 
 
 def main() -> None:
-    wanted = argparse.ArgumentParser(description=__doc__)
-    wanted.add_argument("address")
-    wanted.add_argument("told", type=Path, help="what `daibiao demo --json` said")
-    wanted.add_argument("folder", type=Path)
-    wanted.add_argument("guide", type=Path, help="where the manual's pictures are kept")
-    asked = wanted.parse_args()
-    accounts = json.loads(asked.told.read_text(encoding="utf-8"))["accounts"]
-    clerk = next(account for account in accounts if account["role"] == "clerk")
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("address")
+    parser.add_argument("demo", type=Path, help="the output of `daibiao demo --json`")
+    parser.add_argument("folder", type=Path)
+    parser.add_argument("guide", type=Path, help="where the manual's pictures are kept")
+    args = parser.parse_args()
+    demo = json.loads(args.demo.read_text(encoding="utf-8"))
+    accounts = {account["role"]: account for account in reversed(demo["accounts"])}
     with sync_playwright() as playwright:
         browser = playwright.chromium.launch(
             executable_path=BROWSER,
             args=["--no-sandbox", "--disable-gpu"],
         )
-        page = browser.new_page(viewport=SIZE)
-        log_in(page, asked.address, clerk)
-        page.goto(an_open_report(page, asked.address))
-        page.locator("[data-code^='record.inspection.topic']").first.click()
-        page.locator("#ev .kv").wait_for()
-        for path in (asked.folder / f"{REPORT}.png", asked.guide / "report-page.png"):
-            keep(page.screenshot(), path)
-        for name, path in PAGES.items():
-            page.goto(asked.address + path, wait_until="networkidle")
-            keep(page.screenshot(), asked.folder / f"{name}.png")
-        page.set_viewport_size(GUIDE_SIZE)
-        look_over(page, asked.address, asked.told.with_name("群众意见登记簿.csv"))
-        keep(cropped(page, "main"), asked.guide / "import.png")
-        for name, path, shown in GUIDE:
-            page.goto(asked.address + path, wait_until="networkidle")
-            keep(cropped(page, shown), asked.guide / f"{name}.png")
+        for name, role, path, size in (
+            ("county", "county", "/county/", GUIDE_SIZE),
+            ("phone", "deputy", "/m/", PHONE_SIZE),
+            ("submission", "", f"/d/{demo['tokens'][0]}/say/", PHONE_SIZE),
+        ):
+            page = browser.new_page(viewport=size)
+            if role:
+                log_in(page, args.address, accounts[role])
+            page.goto(args.address + path, wait_until="networkidle")
+            save_png(page.screenshot(), args.guide / f"{name}.png")
+        capture_clerk_pages(browser.new_page(viewport=SIZE), accounts["clerk"], args)
         browser.close()
 
 
+def capture_clerk_pages(page: Page, clerk: dict[str, str], args: argparse.Namespace) -> None:
+    log_in(page, args.address, clerk)
+    page.goto(draft_report(page, args.address))
+    page.locator("[data-code^='record.inspection.topic']").first.click()
+    page.locator("#ev .kv").wait_for()
+    for path in (args.folder / f"{REPORT}.png", args.guide / "report-page.png"):
+        save_png(page.screenshot(), path)
+    page.set_viewport_size(GUIDE_SIZE)
+    preview_import(page, args.address, args.demo.with_name("群众意见登记簿.csv"))
+    save_png(cropped(page, "main"), args.guide / "import.png")
+    for name, path, selector in GUIDE:
+        page.goto(args.address + path, wait_until="networkidle")
+        save_png(cropped(page, selector), args.guide / f"{name}.png")
+
+
 def log_in(page: Page, address: str, account: dict[str, str]) -> None:
+    page.set_default_timeout(180_000)  # the first report and import start cold
     page.goto(f"{address}/login/")
     page.get_by_label("账号").fill(account["login"])
     page.get_by_label("密码").fill(account["password"])
     page.get_by_role("button", name="登录").click()
 
 
-def an_open_report(page: Page, address: str) -> str:
-    """Its address: the built-in form, drafted from the books of the demo."""
+def draft_report(page: Page, address: str) -> str:
+    """Draft the presidium's report and return its URL."""
     page.goto(f"{address}/report/new/")
     page.locator("[name=source][value=presidium]").check()
     page.get_by_role("button", name="起草").click()
@@ -90,8 +105,8 @@ def an_open_report(page: Page, address: str) -> str:
     return page.url
 
 
-def look_over(page: Page, address: str, book: Path) -> None:
-    """The preview of a book with a day that there is not; nothing is written."""
+def preview_import(page: Page, address: str, book: Path) -> None:
+    """Open the preview of a workbook with an impossible date."""
     book.write_text("\n".join(DOUBTFUL), encoding="utf-8")
     page.goto(f"{address}/import/")
     page.get_by_label("选文件（可以一次选多个）").set_input_files(book)
@@ -100,18 +115,18 @@ def look_over(page: Page, address: str, book: Path) -> None:
     page.get_by_role("button", name="写入 1 行").wait_for()
 
 
-def cropped(page: Page, shown: str) -> bytes:
+def cropped(page: Page, selector: str) -> bytes:
     """The part of the window that the element takes up."""
-    box = page.locator(shown).first.bounding_box()
+    box = page.locator(selector).first.bounding_box()
     if box is None:
-        raise SystemExit(f"{page.url}: nothing is shown at {shown}")
+        raise SystemExit(f"{page.url}: nothing is shown at {selector}")
     height = min(box["height"], GUIDE_SIZE["height"] - box["y"])
     return page.screenshot(
         clip={"x": box["x"], "y": box["y"], "width": box["width"], "height": height}
     )
 
 
-def keep(picture: bytes, path: Path) -> None:
+def save_png(picture: bytes, path: Path) -> None:
     few = Image.open(BytesIO(picture)).convert("RGB").quantize(COLOURS, dither=Image.Dither.NONE)
     few.save(path, optimize=True)
 
