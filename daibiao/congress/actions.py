@@ -1,4 +1,4 @@
-"""Named writes of a meeting: opened, voted, closed. What follows from a vote is in `results.py`."""
+"""Open and close a meeting, and record its votes. `results.py` derives the outcomes."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ Three = tuple[int, int, int]  # for, against, abstained
 
 @dataclass(frozen=True)
 class Moment:
-    """All who belong to the meeting, and how many of them are in the room."""
+    """The number of members of the meeting, and how many are present at one time."""
 
     deputies: int
     present: int
@@ -42,10 +42,10 @@ class Moment:
 
 @dataclass(frozen=True, kw_only=True)
 class CountedVote:
-    """One vote as it was counted: of a question `voices` has None, else each candidate's key.
+    """The count of one vote. `voices` is keyed by candidate, or by None for a motion.
 
-    `others` are names that were written in. `voted_again`: whoever types it has seen that more
-    ballots came back than were given out, so that the vote is void.
+    `others` holds write-in names. `voted_again` confirms that more ballots were returned than
+    issued, which voids the vote. `asked` is the (turn, places) that the count was entered for.
     """
 
     key: str
@@ -62,11 +62,11 @@ class CountedVote:
 
 
 class NotYet(Refused):
-    """The meeting is not so far."""
+    """The meeting or item is not in a state that allows the action."""
 
 
 class Impossible(Refused):
-    """Numbers that no count can have; the message says which."""
+    """The numbers of a count are inconsistent; the message says which."""
 
 
 class VoidsLaterRounds(Refused):
@@ -80,13 +80,13 @@ def require_no_poll(*items: AgendaItem) -> None:
 
 
 def sitting_of(event: Event) -> Sitting:
-    """What is known of the day; not stored while there is nothing."""
+    """Return the meeting's proceedings record, or an unsaved one if it has none."""
     return Sitting.objects.filter(event=event).first() or Sitting(event=event)
 
 
 @transaction.atomic
 def open_meeting(*, event: Event, at: datetime, there: Moment, by: Author) -> Sitting:
-    """宣布开会: from now on the base of every majority is fixed. Raises NotYet, NotAllowed."""
+    """Open the meeting (宣布开会), fixing the base of every majority. Raises NotYet, NotAllowed."""
     by.must_write(event.township_id)
     Event.objects.select_for_update().get(pk=event.pk)
     sitting = sitting_of(event)
@@ -116,57 +116,59 @@ def close_meeting(*, event: Event, at: datetime, by: Author) -> Sitting:
 
 @transaction.atomic
 def record_vote(*, item: AgendaItem, counted: CountedVote, there: Moment, by: Author) -> Vote:
-    """Write what was counted; sent twice it is written once.
+    """Store and return a counted vote. A repeated `counted.key` returns the stored vote.
 
     Raises NotYet, Impossible, NotAllowed; then nothing is written.
     """
     by.must_write(item.event.township_id)
     AgendaItem.objects.select_for_update().get(pk=item.pk)
-    if known := Vote.objects.filter(key=counted.key, item=item).first():
-        return known
+    if existing := Vote.objects.filter(key=counted.key, item=item).first():
+        return existing
     require_no_poll(item)
     sitting = sitting_of(item.event)
     if sitting.opened_at is None:
         raise NotYet("还没有宣布开会，不能表决。")
     there = Moment(sitting.deputies or there.deputies, there.present)
-    then = next_round(item)
-    if counted.asked not in {None, (then.turn, then.places)}:
-        due = _round(then.turn, then.places)
+    current_round = next_round(item)
+    if counted.asked not in {None, (current_round.turn, current_round.places)}:
+        expected = _format_round(current_round.turn, current_round.places)
         raise NotYet(
-            f"这是{_round(*counted.asked)}的票数，按已登记的结果，现在应是{due}。请核对前一次的票数。"
+            f"这是{_format_round(*counted.asked)}的票数，按已登记的结果，现在应是{expected}。请核对前一次的票数。"
         )
-    vote = _vote(item, counted, there, then)
-    validate_count(vote.ballots, counted, then)
+    vote = _build_vote(item, counted, there, current_round)
+    validate_count(vote.ballots, counted, current_round)
     save(row=vote, township=item.event.township_id, by=by, verb="vote")
     if item.chooses:
-        _write_voices(vote, counted, by)
+        _save_candidate_counts(vote, counted, by)
     return vote
 
 
 def next_round(item: AgendaItem) -> NextVote:
-    """What is voted on now. Raises NotYet where everything is decided."""
+    """Return the item's next round of voting. Raises NotYet if the item is decided."""
     result = result_of(item)
     if not item.chooses and result.passed is None:
         return NextVote(Turn.FIRST, 1, ())
     if result.next is None:
-        done = "已经选满，不用再投票" if item.chooses else "已经表决过"
-        raise NotYet(f"这一项{done}。要改票数，请点“登记有误”。")
+        reason = "已经选满，不用再投票" if item.chooses else "已经表决过"
+        raise NotYet(f"这一项{reason}。要改票数，请点“登记有误”。")
     return result.next
 
 
-def _round(turn: str, places: int) -> str:
+def _format_round(turn: str, places: int) -> str:
     return f"“{TurnName(turn).label}，选{places}”"
 
 
-def _vote(item: AgendaItem, counted: CountedVote, there: Moment, then: NextVote) -> Vote:
+def _build_vote(
+    item: AgendaItem, counted: CountedVote, headcount: Moment, current_round: NextVote
+) -> Vote:
     yes, no, abstain = counted.voices.get(None, (None, None, None))
     return Vote(
         item=item,
         key=counted.key,
-        turn=then.turn,
-        places=then.places,
-        deputies=there.deputies,
-        present=there.present,
+        turn=current_round.turn,
+        places=current_round.places,
+        deputies=headcount.deputies,
+        present=headcount.present,
         issued=counted.issued,
         returned=counted.returned,
         void=counted.void,
@@ -180,54 +182,66 @@ def _vote(item: AgendaItem, counted: CountedVote, there: Moment, then: NextVote)
 
 def validate_count(ballots: Ballots, counted: CountedVote, then: NextVote) -> None:
     """Raise Impossible if these ballots cannot give this count in the round `then`."""
-    if wrong := "".join(_wrong(ballots, counted, then)):
-        raise Impossible(wrong)
+    if errors := "".join(_find_count_errors(ballots, counted, then)):
+        raise Impossible(errors)
 
 
-def _wrong(ballots: Ballots, counted: CountedVote, then: NextVote) -> Iterator[str]:
-    names = {candidate.pk: candidate.name for candidate in then.candidates}
+def _find_count_errors(
+    ballots: Ballots, counted: CountedVote, current_round: NextVote
+) -> Iterator[str]:
+    names = {candidate.pk: candidate.name for candidate in current_round.candidates}
     yield from impossible_ballots(ballots)
     if ballots.is_void:
         if not counted.voted_again:
             yield f"收回{ballots.returned}张，多于发出的{ballots.issued}张，投票无效，要重新投票。"
         return
-    every = {names.get(key or 0, ""): three for key, three in counted.voices.items()} | {
+    counts_by_name = {names.get(key or 0, ""): counts for key, counts in counted.voices.items()} | {
         **counted.others
     }
-    yield from _wrong_names(counted, then, every.keys())
-    for name, three in every.items():
-        if wrong := impossible_voices(ballots, *three):
-            yield f"{name}：{wrong}" if name else wrong
+    yield from _find_name_errors(counted, current_round, counts_by_name.keys())
+    for name, counts in counts_by_name.items():
+        if error := impossible_voices(ballots, *counts):
+            yield f"{name}：{error}" if name else error
     if names:
-        yield impossible_sum(ballots, sum(three[0] for three in every.values()), then.places)
+        yield impossible_sum(
+            ballots, sum(counts[0] for counts in counts_by_name.values()), current_round.places
+        )
 
 
-def _wrong_names(counted: CountedVote, then: NextVote, every: Set[str]) -> Iterator[str]:
-    """Sentences about names that are not on this ballot, and about names on it that got no
-    numbers."""
-    if unknown := set(counted.voices) - {None, *(candidate.pk for candidate in then.candidates)}:
+def _find_name_errors(
+    counted: CountedVote, current_round: NextVote, counted_names: Set[str]
+) -> Iterator[str]:
+    """Yield messages about names that are not on this ballot, are counted twice or have no
+    count.
+    """
+    if unknown := set(counted.voices) - {
+        None,
+        *(candidate.pk for candidate in current_round.candidates),
+    }:
         yield f"有{len(unknown)}名候选人不在这一次的选票上，请刷新后再填。"
-    names = [candidate.name for candidate in then.candidates]
+    names = [candidate.name for candidate in current_round.candidates]
     if twice := [
-        c.name for c in then.candidates if c.name in counted.others and c.pk in counted.voices
+        c.name
+        for c in current_round.candidates
+        if c.name in counted.others and c.pk in counted.voices
     ]:
         yield f"{'、'.join(twice)}是候选人，请把票填在候选人一栏。"
-    if then.turn is Turn.TIE and every - {"", *names}:
+    if current_round.turn is Turn.TIE and counted_names - {"", *names}:
         yield "再次投票只投得票相等的人，不能另选他人。"
-    if counted.asked and (missing := [name for name in names if name not in every]):
+    if counted.asked and (missing := [name for name in names if name not in counted_names]):
         yield f"选票上还有{'、'.join(missing)}，请刷新后再填。"
 
 
-def _write_voices(vote: Vote, counted: CountedVote, by: Author) -> None:
-    """Whoever was written in is one more candidate of this item."""
+def _save_candidate_counts(vote: Vote, counted: CountedVote, by: Author) -> None:
+    """Store each candidate's count, adding write-in names to the item as candidates."""
     item, township = vote.item, vote.item.event.township_id
-    voices = {key: three for key, three in counted.voices.items() if key is not None}
-    for name, three in counted.others.items():
-        other = Candidate.objects.filter(item=item, name=name).first()
-        if other is None:
-            other = Candidate(item=item, name=name, written_in=True)
-            save(row=other, township=township, by=by)
-        voices[other.pk] = three
+    voices = {key: counts for key, counts in counted.voices.items() if key is not None}
+    for name, counts in counted.others.items():
+        write_in = Candidate.objects.filter(item=item, name=name).first()
+        if write_in is None:
+            write_in = Candidate(item=item, name=name, written_in=True)
+            save(row=write_in, township=township, by=by)
+        voices[write_in.pk] = counts
     rows = [
         Voices(vote=vote, candidate_id=key, yes=yes, no=no, abstain=abstain)
         for key, (yes, no, abstain) in voices.items()
@@ -237,17 +251,14 @@ def _write_voices(vote: Vote, counted: CountedVote, by: Author) -> None:
 
 @transaction.atomic
 def withdraw_vote(*, vote: Vote, reason: str, by: Author) -> None:
-    """A vote that was typed wrongly no longer counts, nor do those after it on the same places.
-
-    Raises NeedsReason, NotAllowed.
-    """
+    """Void a mistyped vote and all later votes on its item. Raises NeedsReason, NotAllowed."""
     require_no_poll(vote.item)
     later = vote.item.votes.filter(standing=Standing.CONFIRMED, voted_at__gte=vote.voted_at)
     for later_vote in later.exclude(voted_at=vote.voted_at, pk__lt=vote.pk):
-        _void(later_vote, reason, by)
+        _void_vote(later_vote, reason, by)
 
 
-def _void(vote: Vote, reason: str, by: Author) -> None:
+def _void_vote(vote: Vote, reason: str, by: Author) -> None:
     event = vote.item.event
     set_standing(
         row=vote,
@@ -255,10 +266,10 @@ def _void(vote: Vote, reason: str, by: Author) -> None:
         township=event.township_id,
         by=by,
     )
-    note_correction(event, str(vote), old=_summary(vote), new="作废", reason=reason, by=by)
+    note_correction(event, str(vote), old=_summarize_vote(vote), new="作废", reason=reason, by=by)
 
 
-def _summary(vote: Vote) -> str:
+def _summarize_vote(vote: Vote) -> str:
     return f"在场{vote.present}人。{describe_vote(vote)}"
 
 
@@ -267,8 +278,8 @@ def split_rounds(vote: Vote) -> tuple[list[Vote], list[Vote]]:
     votes = list(Vote.objects.filter(item=vote.item_id, standing=Standing.CONFIRMED))
     if vote not in votes:
         raise NotYet("这次表决已经作废，请刷新页面。")
-    at = votes.index(vote)
-    return votes[:at], votes[at + 1 :]
+    index = votes.index(vote)
+    return votes[:index], votes[index + 1 :]
 
 
 def round_of(vote: Vote) -> NextVote:
@@ -296,7 +307,7 @@ def correct_vote(
     township, vote = item.event.township_id, Vote.objects.get(pk=vote.pk)
     require_no_poll(item)
     earlier, later = split_rounds(vote)
-    old, due = _summary(vote), round_of(vote)
+    old, due = _summarize_vote(vote), round_of(vote)
     vote.present = vote.present if present is None else present
     vote.issued, vote.returned, vote.void = counted.issued, counted.returned, counted.void
     vote.yes, vote.no, vote.abstain = counted.voices.get(None, (None, None, None))
@@ -308,29 +319,29 @@ def correct_vote(
     save(row=vote, township=township, by=by, why=reason)
     if item.chooses:
         delete(rows=vote.voices.all(), township=township, by=by, verb="drop")
-        _write_voices(vote, counted, by)
-    note_correction(item.event, str(vote), old=old, new=_summary(vote), reason=reason, by=by)
-    for stale in _no_longer_due(item, [*earlier, vote], later):
+        _save_candidate_counts(vote, counted, by)
+    note_correction(item.event, str(vote), old=old, new=_summarize_vote(vote), reason=reason, by=by)
+    for stale in _find_stale_rounds(item, [*earlier, vote], later):
         if not void_later:
             raise VoidsLaterRounds(VoidsLaterRounds.__doc__)
-        _void(stale, reason, by)
+        _void_vote(stale, reason, by)
     return vote
 
 
-def _no_longer_due(
+def _find_stale_rounds(
     item: AgendaItem, earlier: Sequence[Vote], later: Sequence[Vote]
 ) -> Sequence[Vote]:
     """The `later` votes from the first one that does not follow from those before it."""
-    for at, vote in enumerate(later):
-        before = [*earlier, *later[:at]]
+    for index, vote in enumerate(later):
+        before = [*earlier, *later[:index]]
         due = round_after(item, before)
         if due is None or (due.turn, due.places) != (vote.turn, vote.places):
-            return later[at:]
-        stood = {row.candidate for row in vote.voices.all()}
+            return later[index:]
+        on_ballot = {row.candidate for row in vote.voices.all()}
         known = {row.candidate for past in before for row in past.voices.all()}
-        is_other_tie = due.turn is Turn.TIE and stood != set(due.candidates)
-        if is_other_tie or (stood & known) - set(due.candidates):
-            return later[at:]
+        is_other_tie = due.turn is Turn.TIE and on_ballot != set(due.candidates)
+        if is_other_tie or (on_ballot & known) - set(due.candidates):
+            return later[index:]
     return ()
 
 
@@ -352,13 +363,13 @@ def dispose_of_open_items(*, event: Event, answers: Mapping[int, str], by: Autho
 
 
 def note_said(*, item: AgendaItem, words: str, by: Author) -> None:
-    """What was said on an item, in substance, for the minutes. Raises NotAllowed."""
+    """Store a summary of the item's discussion for the minutes. Raises NotAllowed."""
     item.said = words
     save(row=item, township=item.event.township_id, by=by, verb="note")
 
 
 @transaction.atomic
 def begin_item(*, item: AgendaItem, at: datetime, by: Author) -> None:
-    """The meeting has come to this item: the large view shows it. Raises NotAllowed."""
+    """Mark the item as begun, so that the large screen shows it. Raises NotAllowed."""
     item.begun_at = at
     save(row=item, township=item.event.township_id, by=by, verb="begin")

@@ -1,4 +1,4 @@
-"""Agendas and timetables to begin with (地方组织法 12, 19, 37, 42); every line can be changed."""
+"""Templates for agendas and timetables (地方组织法 12, 19, 37, 42); every line can be changed."""
 
 from __future__ import annotations
 
@@ -43,16 +43,16 @@ class AgendaLine:
     post: str = ""
     places: int | None = None
 
-    def item(self, **around: object) -> AgendaItem:
+    def item(self, **placeholders: object) -> AgendaItem:
         ways = {Deciding.NOTHING: "", Deciding.QUESTION: VoteWay.HANDS}
         return AgendaItem(
-            title=self.title.format(**around),
-            speaker=self.speaker.format(**around),
+            title=self.title.format(**placeholders),
+            speaker=self.speaker.format(**placeholders),
             topic=self.topic,
-            decision=self.decision.format(**around),
+            decision=self.decision.format(**placeholders),
             deciding=self.deciding,
             way=ways.get(self.deciding, VoteWay.PAPER),
-            post=self.post.format(**around),
+            post=self.post.format(**placeholders),
             places=self.places,
         )
 

@@ -1,4 +1,4 @@
-"""Who is called to a meeting, delegation by delegation: read, and written as a whole."""
+"""Read and replace the division of a meeting's members into delegations."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ Posts = Mapping[int, str]  # a person and their post in a delegation, mostly non
 
 
 def divided(event: Event) -> dict[str, Posts]:
-    """The delegations in order, each with its members; one query."""
+    """Return the members of each delegation, by name and in order; one query."""
     rows = Delegate.objects.filter(delegation__event=event).order_by("delegation__position", "pk")
     delegations: dict[str, dict[int, str]] = {}
     for name, person, post in rows.values_list("delegation__name", "person", "post"):
@@ -27,18 +27,21 @@ def divided(event: Event) -> dict[str, Posts]:
 
 @transaction.atomic
 def divide(*, event: Event, parts: Mapping[str, Posts], by: Author) -> None:
-    """These delegations and no others. Raises ValidationError, NotAllowed."""
+    """Replace the meeting's delegations with `parts`. Raises ValidationError, NotAllowed."""
     by.must_write(event.township_id)
     Event.objects.select_for_update().get(pk=event.pk)
-    if [(name, dict(who)) for name, who in divided(event).items()] == [
-        (name, dict(who)) for name, who in parts.items()
+    if [(name, dict(members)) for name, members in divided(event).items()] == [
+        (name, dict(members)) for name, members in parts.items()
     ]:
         return
     town = event.township_id
     old = Delegate.objects.filter(delegation__event=event)
     delete(rows=old, township=town, by=by, verb="drop")
     delete(rows=event.delegations.all(), township=town, by=by, verb="drop")
-    new = [Delegation(event=event, name=name, position=at) for at, name in enumerate(parts, 1)]
+    new = [
+        Delegation(event=event, name=name, position=position)
+        for position, name in enumerate(parts, 1)
+    ]
     save_new(rows=new, township=town, by=by)
     rows = [
         Delegate(delegation=delegation, person_id=person, post=post)
@@ -49,7 +52,7 @@ def divide(*, event: Event, parts: Mapping[str, Posts], by: Author) -> None:
 
 
 def divided_before(event: Event) -> dict[str, Posts]:
-    """As the last meeting of the same kind was; empty where none was divided by then."""
+    """Return the delegations of the latest earlier meeting of this kind that had any, or {}."""
     before = Event.objects.filter(
         township=event.township_id, kind=event.kind, delegations__isnull=False
     ).exclude(pk=event.pk)
@@ -60,7 +63,7 @@ def divided_before(event: Event) -> dict[str, Posts]:
 
 
 def by_village(persons: Sequence[Person]) -> dict[str, Posts]:
-    """One delegation for each village that has deputies; who is of none is left over."""
+    """Return one delegation per village. Deputies without a village are left out."""
     delegations: dict[str, dict[int, str]] = {}
     for person in persons:
         if person.village is not None:

@@ -27,7 +27,7 @@ def nominators_of(candidate: Candidate) -> list[str]:
     return list(dict.fromkeys(re.findall(r"[^\s、，,；;]+", candidate.nominators)))
 
 
-def _bare(name: str) -> str:
+def _strip_brackets(name: str) -> str:
     return re.split(r"[（(]", name)[0].strip()
 
 
@@ -47,12 +47,15 @@ def check_nominations(
     for result in results:
         item = result.item
         people = dict.fromkeys([*_nominees(item), *result.elected])
-        found = [text for row in people for text in _eligibility(row, roster, posts)]
+        item_problems = [text for row in people for text in _check_eligibility(row, roster, posts)]
         if item.deciding == Deciding.ELECTION and people:
-            found += [*_numbers(item), *_nominators(item, roster.keys())]
+            item_problems += [
+                *_check_candidate_count(item),
+                *_check_nominators(item, roster.keys()),
+            ]
         elif item.chooses and 0 < len(people) < (item.places or 1):
-            found.append(f"要选出{item.places}项，候选项目只有{len(people)}项。")
-        problems[item.pk] = found
+            item_problems.append(f"要选出{item.places}项，候选项目只有{len(people)}项。")
+        problems[item.pk] = item_problems
     return problems
 
 
@@ -71,12 +74,12 @@ def _nominees(item: AgendaItem) -> list[Candidate]:
     return [row for row in item.candidates.all() if not row.written_in]
 
 
-def _eligibility(
+def _check_eligibility(
     row: Candidate, roster: Mapping[str, str], posts: Set[tuple[str, str]]
 ) -> Iterator[str]:
     post = row.item.post
     others = sorted(other for name, other in posts if name == row.name)
-    if _bare(row.name) not in roster:
+    if _strip_brackets(row.name) not in roster:
         if is_chair(post):
             yield f"{row}不是本级人大代表，{post}须从代表中选出{CHAIR_LAW}。"
         elif row.item.topic in SLATE_POSTS:
@@ -89,11 +92,11 @@ def _eligibility(
         yield f"{row}担任或者被提名为{other}，不能同时担任{post}{CHAIR_LAW}。"
 
 
-def _numbers(item: AgendaItem) -> Iterator[str]:
+def _check_candidate_count(item: AgendaItem) -> Iterator[str]:
     places, count = item.places or 1, len(_nominees(item))
-    most = MAX_VICE_CHAIRS if "副" in item.post else 1
-    if is_chair(item.post) and places > most:
-        yield f"{item.post}最多设{most}名{CHAIR_LAW}。"
+    max_places = MAX_VICE_CHAIRS if "副" in item.post else 1
+    if is_chair(item.post) and places > max_places:
+        yield f"{item.post}最多设{max_places}名{CHAIR_LAW}。"
     allowed = may_stand(item.post, places, by_election=item.is_by_election)
     if count < places:
         yield f"应选{places}名，候选人只有{count}名。"
@@ -105,7 +108,7 @@ def _numbers(item: AgendaItem) -> Iterator[str]:
         )
 
 
-def _nominators(item: AgendaItem, roster: Set[str]) -> Iterator[str]:
+def _check_nominators(item: AgendaItem, roster: Set[str]) -> Iterator[str]:
     places, nominees = item.places or 1, _nominees(item)
     counts = Counter(name for row in nominees for name in nominators_of(row))
     counts["主席团"] = sum("主席团" in row.proposed_by for row in nominees)
@@ -113,15 +116,17 @@ def _nominators(item: AgendaItem, roster: Set[str]) -> Iterator[str]:
         yield f"{'、'.join(over)}提名的人数超过应选名额{places}名{NOMINATION_LAW}。"
     for row in nominees:
         if "主席团" not in row.proposed_by:
-            yield from _signatures(row, roster)
+            yield from _check_signatures(row, roster)
 
 
-def _signatures(row: Candidate, roster: Set[str]) -> Iterator[str]:
-    names, stated = nominators_of(row), re.search(r"\d+", row.proposed_by)
-    strangers = [name for name in names if _bare(name) not in roster]
-    if strangers:
-        yield f"联名提名{row}的{'、'.join(strangers)}不是本级人大代表。"
-    count = len(names) - len(strangers) if names else int(stated[0]) if stated else None
+def _check_signatures(row: Candidate, roster: Set[str]) -> Iterator[str]:
+    names, count_match = nominators_of(row), re.search(r"\d+", row.proposed_by)
+    non_deputies = [name for name in names if _strip_brackets(name) not in roster]
+    if non_deputies:
+        yield f"联名提名{row}的{'、'.join(non_deputies)}不是本级人大代表。"
+    count = (
+        len(names) - len(non_deputies) if names else int(count_match[0]) if count_match else None
+    )
     if count is None:
         yield f"{row}：请写明由主席团提名，或者登记联名代表。"
     elif count < MIN_NOMINATORS:

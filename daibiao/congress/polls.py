@@ -175,8 +175,8 @@ def count_poll(*, poll: PhonePoll, paper: CountedVote, by: Author) -> Vote:
     _discard(poll, by)
     item.way = VoteWay.PAPER  # it was a secret ballot, whatever had been planned
     save(row=item, township=item.event.township_id, by=by)
-    there = Moment(sitting_of(item.event).deputies or poll.present, poll.present)
-    vote = record_vote(item=item, counted=merged, there=there, by=by)
+    headcount = Moment(sitting_of(item.event).deputies or poll.present, poll.present)
+    vote = record_vote(item=item, counted=merged, there=headcount, by=by)
     vote.phone_ballots, vote.remark = poll.phone_ballots, "；".join(lines)
     save(row=vote, township=item.event.township_id, by=by)
     return vote

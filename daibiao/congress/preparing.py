@@ -1,4 +1,4 @@
-"""Named writes before a meeting: its agenda from a template, one item, their order, its day."""
+"""Prepare a meeting: create and edit its agenda, sittings and candidates."""
 
 from __future__ import annotations
 
@@ -29,12 +29,12 @@ from daibiao.registers.author import Author
 from daibiao.registers.linking import save_if_changed
 from daibiao.registers.standing import Standing
 
-NUMBERED = re.compile(
+LEADING_NUMBER = re.compile(
     r"^\s*(?:[\d一二三四五六七八九十]{1,3}[、.．)）]|[（(][\d一二三四五六七八九十]{1,3}[)）])\s*"
 )
-LONGEST = 200
+MAX_TITLE_LENGTH = 200
 NOT_IN_PLENARY = "大会的表决和选举要安排在预备会议或者全体会议上。"
-PROPOSED = re.compile(r"(.+?)[（(]([^（）()]*(?:主席团|联名|提名)[^（）()]*)[）)]$")
+NAME_WITH_NOMINATOR = re.compile(r"(.+?)[（(]([^（）()]*(?:主席团|联名|提名)[^（）()]*)[）)]$")
 
 
 class HasVotes(Refused):
@@ -43,7 +43,7 @@ class HasVotes(Refused):
 
 @transaction.atomic
 def begin_agenda(*, event: Event, template: str, by: Author) -> int:
-    """Add the lines of a template below what is there. Returns how many. Raises NotAllowed."""
+    """Append a template's items to the agenda and return how many. Raises NotAllowed."""
     by.must_write(event.township_id)
     last = event.agenda.count()
     year = event.held_on.year if event.held_on else 0
@@ -52,7 +52,7 @@ def begin_agenda(*, event: Event, template: str, by: Author) -> int:
     lines = TEMPLATES[template][1]
     items = [line.item(year=year, last=year - 1, town=town, head=head) for line in lines]
     slots = dict.fromkeys(line.slot for line in lines)
-    sittings = {slot: _sitting_for(event, slot, by) for slot in slots if slot}
+    sittings = {slot: _get_or_create_sitting(event, slot, by) for slot in slots if slot}
     for number, (line, item) in enumerate(zip(lines, items, strict=True), last + 1):
         item.event, item.position = event, number
         item.sitting = sittings[line.slot] if line.slot else None
@@ -66,7 +66,7 @@ def last_day(event: Event) -> int:
     return (event.ended_on - event.held_on).days if event.held_on and event.ended_on else 0
 
 
-def _sitting_for(event: Event, slot: Slot, by: Author) -> SessionSitting:
+def _get_or_create_sitting(event: Event, slot: Slot, by: Author) -> SessionSitting:
     sitting = event.sittings.filter(name=slot.name).first()
     if sitting is None:
         sitting = SessionSitting(event=event, name=slot.name, kind=slot.kind)
@@ -127,25 +127,25 @@ def drop_session_sitting(*, sitting: SessionSitting, by: Author) -> None:
 
 
 def typed_agenda(event: Event) -> list[str]:
-    """What the book of the meeting says of its agenda, line by line, without numbers."""
+    """Return the agenda lines typed in the meeting's register row, without numbering."""
     session = Session.objects.filter(event=event).first()
     if session:
         lines = session.agenda.splitlines()
     else:
         topics = PresidiumTopic.objects.filter(meeting__event=event)
         lines = list(topics.values_list("text", flat=True))
-    bare = (NUMBERED.sub("", line).strip(" ；;。") for line in lines)
+    bare = (LEADING_NUMBER.sub("", line).strip(" ；;。") for line in lines)
     return [line for line in bare if line]
 
 
 @transaction.atomic
 def agenda_as_typed(*, event: Event, by: Author) -> int:
-    """The lines of the book become items, each to be completed. Returns how many."""
+    """Create an item, with a title only, for each line of `typed_agenda`. Return how many."""
     by.must_write(event.township_id)
     last = event.agenda.count()
     sitting = _default_sitting(event, by)
     items = [
-        AgendaItem(event=event, sitting=sitting, title=line[:LONGEST], position=number)
+        AgendaItem(event=event, sitting=sitting, title=line[:MAX_TITLE_LENGTH], position=number)
         for number, line in enumerate(typed_agenda(event), last + 1)
     ]
     save_new(rows=items, township=event.township_id, by=by)
@@ -156,10 +156,10 @@ def agenda_as_typed(*, event: Event, by: Author) -> int:
 def keep_item(
     *, item: AgendaItem, names: str, by: Author, rows: Mapping[str, int] | None = None
 ) -> AgendaItem:
-    """A new item comes last. `names` are its candidates, one a line: 张三（代表联名）.
+    """Save an item with its candidates and return it. A new item comes last.
 
-    `rows` gives projects that have an entry of their own, by name.
-    Raises ValidationError, NotAllowed.
+    `names` has one candidate per line: 张三（代表联名）. `rows` maps project names to their
+    register keys. Raises Refused, ValidationError, NotAllowed.
     """
     event, is_new = item.event, item._state.adding
     stored = AgendaItem.objects.filter(pk=item.pk).first()
@@ -217,7 +217,7 @@ def _parse_names(item: AgendaItem, names: str) -> dict[str, str]:
     known = {candidate_line(row): (row.name, row.proposed_by) for row in item.candidates.all()}
     parsed: dict[str, str] = {}
     for line in filter(None, map(str.strip, names.splitlines())):
-        match = PROPOSED.fullmatch(line) if item.deciding == Deciding.ELECTION else None
+        match = NAME_WITH_NOMINATOR.fullmatch(line) if item.deciding == Deciding.ELECTION else None
         name, proposer = known.get(line) or ((match[1].strip(), match[2]) if match else (line, ""))
         if name in parsed:
             raise Refused(f"“{name}”写了两次。同名的请在括号里加上村名或单位。")
@@ -226,19 +226,21 @@ def _parse_names(item: AgendaItem, names: str) -> dict[str, str]:
 
 
 def _write_candidates(
-    item: AgendaItem, wanted: Mapping[str, str], rows: Mapping[str, int], by: Author
+    item: AgendaItem, proposers: Mapping[str, str], rows: Mapping[str, int], by: Author
 ) -> None:
     township = item.event.township_id
-    known = {candidate.name: candidate for candidate in item.candidates.all()}
-    gone = [row for name, row in known.items() if name not in wanted and not row.written_in]
-    voices = Voices.objects.filter(candidate__in=gone)
+    existing = {candidate.name: candidate for candidate in item.candidates.all()}
+    removed = [
+        row for name, row in existing.items() if name not in proposers and not row.written_in
+    ]
+    voices = Voices.objects.filter(candidate__in=removed)
     if voices.filter(vote__standing=Standing.CONFIRMED).exists():
         raise HasVotes("有得票的候选人不能去掉。名字写错的，请点名单里的“更正”，票数不变。")
     delete(rows=voices, township=township, by=by)
-    delete(rows=Tenure.objects.filter(candidate__in=gone), township=township, by=by)
-    delete(rows=gone, township=township, by=by)
-    for name, proposer in wanted.items():
-        candidate = known.get(name) or Candidate(item=item, name=name, row=rows.get(name))
+    delete(rows=Tenure.objects.filter(candidate__in=removed), township=township, by=by)
+    delete(rows=removed, township=township, by=by)
+    for name, proposer in proposers.items():
+        candidate = existing.get(name) or Candidate(item=item, name=name, row=rows.get(name))
         candidate.proposed_by, candidate.written_in = proposer, False
         save_if_changed(candidate, township, by)
 
@@ -259,13 +261,13 @@ def save_candidate(*, candidate: Candidate, reason: str, by: Author) -> None:
 
 @transaction.atomic
 def move_item(*, item: AgendaItem, by_places: int, by: Author) -> None:
-    """One place up (-1) or down (+1) within its sitting. Raises Refused, NotAllowed."""
+    """Move an item up (-1) or down (+1) within its sitting. Raises Refused, NotAllowed."""
     items = list(AgendaItem.objects.select_for_update().filter(event=item.event))
-    at = items.index(item)
-    to = min(max(at + by_places, 0), len(items) - 1)
-    if items[to].sitting_id != item.sitting_id:
+    index = items.index(item)
+    target = min(max(index + by_places, 0), len(items) - 1)
+    if items[target].sitting_id != item.sitting_id:
         raise Refused("要改到另一场，请打开这一项选择场次。")
-    items.insert(to, items.pop(at))
+    items.insert(target, items.pop(index))
     _renumber(item.event, items, by)
 
 
@@ -281,5 +283,5 @@ def drop_item(*, item: AgendaItem, by: Author) -> None:
 
 
 def keep_sitting(*, sitting: Sitting, by: Author) -> None:
-    """When it begins, who is invited without a vote, who counts. Raises NotAllowed."""
+    """Save the meeting's start time, guests and vote counters. Raises NotAllowed."""
     save(row=sitting, township=sitting.event.township_id, by=by)

@@ -1,4 +1,4 @@
-"""What is due of sessions and of the presidium, and who was away without leave."""
+"""Deadlines for sessions and presidium meetings, and absences without leave."""
 
 from __future__ import annotations
 
@@ -38,19 +38,19 @@ STANDARD = standard((MEETINGS_PER_YEAR,))  # the law fixes no number of presidiu
 QUARTERLY = 4
 PUBLISH_DAYS = 20
 PUBLISH_LAW = "预算法第十四条：经批准的预算、决算，批准后二十日内公开"
-MONEY = ("预算", "决算")
+BUDGET_WORDS = ("预算", "决算")
 ABSENCES_THAT_END = 2  # 代表法 62(1)(3): of all sessions of the term, not one after the other
 ABSENCE_LAW = "代表法第六十二条：未经批准两次不出席人代会的，代表资格终止"
 SESSION_LAW = "地方组织法第十四条第一款：每年至少举行一次"
-LATE_IN_THE_YEAR = 10
+SESSION_REMINDER_MONTH = 10
 NOTICE_DAYS = "session.notice_days"
 
 
 def due(township: Township, today: date, limits: Limits = STANDARD) -> list[Due]:
-    """A fixed number of queries, whatever stands in the books."""
+    """Return the township's meeting deadlines and absence warnings in a fixed number of queries."""
     held = _last_held(township, today)
-    dues = [*_session(held, today), *_presidium(held, today, limits)]
-    dues += [*_absent(township, today), *_to_publish(township, today)]
+    dues = [*_find_session_due(held, today), *_find_presidium_meeting_due(held, today, limits)]
+    dues += [*_find_absence_warnings(township, today), *_find_publications_due(township, today)]
     notice = limits.get(NOTICE_DAYS, Limit(0, ""))
     planned = (
         Announced(sessions.REGISTER, "人代会", "登记会议", notice.number, notice.source),
@@ -60,7 +60,7 @@ def due(township: Township, today: date, limits: Limits = STANDARD) -> list[Due]
 
 
 def _last_held(township: Township, today: date) -> dict[str, date]:
-    """The last session and the last presidium meeting, by their kind."""
+    """Return the dates of the last session and the last presidium meeting, by event kind."""
     kinds = (EventKind.SESSION, EventKind.PRESIDIUM)
     rows = Event.objects.filter(
         township=township, standing=Standing.CONFIRMED, kind__in=kinds, held_on__lte=today
@@ -69,18 +69,18 @@ def _last_held(township: Township, today: date) -> dict[str, date]:
     return {row["kind"]: row["last"] for row in last}
 
 
-def _session(held: dict[str, date], today: date) -> Iterator[Due]:
-    """A year without a session is a breach; it is said in the last quarter."""
+def _find_session_due(held: dict[str, date], today: date) -> Iterator[Due]:
+    """Yield a reminder in the last quarter if the year's obligatory session has not been held."""
     last = held.get(EventKind.SESSION)
-    if today.month < LATE_IN_THE_YEAR or (last and last.year == today.year):
+    if today.month < SESSION_REMINDER_MONTH or (last and last.year == today.year):
         return
-    before = f"上次{last.year}年{format_month_day(last)}" if last else "台账里还没有人代会"
+    previous = f"上次{last.year}年{format_month_day(last)}" if last else "台账里还没有人代会"
     yield Due(
         kind="session.year",
         register=sessions.REGISTER.slug,
         row=None,
         title=f"{today.year}年还没有开人代会",
-        detail=f"人代会 · {before}",
+        detail=f"人代会 · {previous}",
         authority=SESSION_LAW,
         verb="登记会议",
         address_of=ActionPage.NEW,
@@ -90,19 +90,21 @@ def _session(held: dict[str, date], today: date) -> Iterator[Due]:
     )
 
 
-def _presidium(held: dict[str, date], today: date, limits: Limits) -> Iterator[Due]:
-    """Only where the place has said that the presidium meets every quarter."""
+def _find_presidium_meeting_due(
+    held: dict[str, date], today: date, limits: Limits
+) -> Iterator[Due]:
+    """Yield a reminder for this quarter, if local rules require quarterly meetings."""
     limit, last = limits.get(MEETINGS_PER_YEAR), held.get(EventKind.PRESIDIUM)
     first, end = quarter_of(today)
     if limit is None or limit.number < QUARTERLY or (last and last >= first):
         return
-    before = f"上次{format_month_day(last)}" if last else "台账里还没有主席团会议"
+    previous = f"上次{format_month_day(last)}" if last else "台账里还没有主席团会议"
     yield Due(
         kind="presidium.quarter",
         register=presidium_meetings.REGISTER.slug,
         row=None,
         title="本季度主席团会议还没有登记",
-        detail=f"主席团会议 · {before} · {format_month_day(end)}前",
+        detail=f"主席团会议 · {previous} · {format_month_day(end)}前",
         authority=f"一年{limit.number}次（{limit.source}）",
         verb="登记会议",
         address_of=ActionPage.NEW,
@@ -136,8 +138,8 @@ def missed_before(event: Event) -> dict[int, int]:
     return {row["person"]: row["times"] for row in counted}
 
 
-def _absent(township: Township, today: date) -> Iterator[Due]:
-    """One absence warns, the second asks for a look; nothing follows by itself."""
+def _find_absence_warnings(township: Township, today: date) -> Iterator[Due]:
+    """Yield a warning for one absence, a call for review for two. No seat ends automatically."""
     counted = (
         absences(township, today)
         .order_by()
@@ -145,24 +147,24 @@ def _absent(township: Township, today: date) -> Iterator[Due]:
         .annotate(times=Count("event", distinct=True), last=Max("event__held_on"), row=Max("pk"))
     )
     for row in counted.order_by("-times", "person")[:MAX_ITEMS_PER_KIND]:
-        yield _warning(row)
+        yield _build_absence_warning(row)
 
 
-def _warning(row: Mapping[str, Any]) -> Due:
+def _build_absence_warning(row: Mapping[str, Any]) -> Due:
     times = row["times"]
-    over = times >= ABSENCES_THAT_END
+    is_at_limit = times >= ABSENCES_THAT_END
     last = f"最近一次{row['last'].year}年{format_month_day(row['last'])}"
-    then = "已到两次，请提请代表资格审查委员会审查" if over else "再有一次就是两次"
+    advice = "已到两次，请提请代表资格审查委员会审查" if is_at_limit else "再有一次就是两次"
     return Due(
         kind="deputy.absent",
         register=attendance.REGISTER.slug,
         row=row["row"],
         title=f"{row['person__name']}代表有{times}次未经批准缺席人代会",
-        detail=f"出席请假 · {last} · {then}",
+        detail=f"出席请假 · {last} · {advice}",
         authority=ABSENCE_LAW,
         verb="看缺席",
         address_of=ActionPage.ROW,
-        words="提请审查" if over else "提醒",
+        words="提请审查" if is_at_limit else "提醒",
     )
 
 
@@ -177,14 +179,14 @@ def office_holders(township: Township, on: date) -> QuerySet[Tenure]:
 
 
 def must_be_public(item: AgendaItem) -> bool:
-    """An approved budget or final account."""
-    return any(word in item.decision for word in MONEY)
+    """Return whether the item's decision concerns a budget or final account."""
+    return any(word in item.decision for word in BUDGET_WORDS)
 
 
-def _to_publish(township: Township, today: date) -> Iterator[Due]:
-    """By the number that a decision is given when it is adopted."""
+def _find_publications_due(township: Township, today: date) -> Iterator[Due]:
+    """Yield unpublished budget decisions. A decision has a number once it is adopted."""
     items = AgendaItem.objects.filter(
-        Q(decision__contains=MONEY[0]) | Q(decision__contains=MONEY[1]),
+        Q(decision__contains=BUDGET_WORDS[0]) | Q(decision__contains=BUDGET_WORDS[1]),
         event__township=township,
         event__kind=EventKind.SESSION,
         event__standing=Standing.CONFIRMED,

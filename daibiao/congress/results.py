@@ -1,4 +1,4 @@
-"""How far each item of an agenda has come: it follows from its votes and is stored nowhere."""
+"""The state of each agenda item, derived from its votes and never stored."""
 
 from __future__ import annotations
 
@@ -25,9 +25,10 @@ class NextVote:
 
 @dataclass(frozen=True)
 class VoteResult:
-    """`passed` is None while nothing was voted; `next` None where nothing is left to vote on.
+    """The outcome of an item's votes so far.
 
-    `chosen` holds who was chosen in which of the votes.
+    `passed` is None before the first vote, and `next` is None if nothing is left to vote on.
+    `chosen` holds the winners of each vote.
     """
 
     item: AgendaItem
@@ -43,19 +44,19 @@ class VoteResult:
 
     @property
     def empty(self) -> int:
-        """Places for which nobody has been chosen."""
+        """The number of places not yet filled."""
         return (self.item.places or 1) - len(self.elected) if self.item.chooses else 0
 
     @property
     def beside(self) -> list[Candidate]:
         """The candidates who are neither elected nor on the next ballot; a later vote may include
         them."""
-        on_it = {*self.elected, *(self.next.candidates if self.next else ())}
-        return [candidate for candidate in self.item.candidates.all() if candidate not in on_it]
+        excluded = {*self.elected, *(self.next.candidates if self.next else ())}
+        return [candidate for candidate in self.item.candidates.all() if candidate not in excluded]
 
     @property
     def key(self) -> str:
-        """As a part of an address."""
+        """The item's key, for use in URLs."""
         return str(self.item.pk)
 
     @property
@@ -71,7 +72,7 @@ class VoteResult:
 
 
 def results_of(event: Event) -> list[VoteResult]:
-    """Every item in order; four queries, however many votes there were."""
+    """Return each item's result in agenda order, in a fixed number of queries."""
     counted = Vote.objects.filter(standing=Standing.CONFIRMED)
     votes = Prefetch("votes", counted.prefetch_related("voices__candidate"))
     items = (
@@ -85,7 +86,7 @@ def results_of(event: Event) -> list[VoteResult]:
 def result_of(item: AgendaItem) -> VoteResult:
     votes = tuple(vote for vote in item.votes.all() if vote.standing == Standing.CONFIRMED)
     if item.chooses:
-        return _chosen(item, votes)
+        return _evaluate_rounds(item, votes)
     valid = [vote for vote in votes if not vote.ballots.is_void]
     passed = passes(valid[-1].yes or 0, valid[-1].deputies) if valid else None
     return VoteResult(item, votes, passed)
@@ -94,17 +95,17 @@ def result_of(item: AgendaItem) -> VoteResult:
 def round_after(item: AgendaItem, votes: Sequence[Vote]) -> NextVote | None:
     """The round that is due after these votes on the item; None if it is decided."""
     if item.chooses:
-        return _chosen(item, votes).next
+        return _evaluate_rounds(item, votes).next
     return NextVote(Turn.FIRST, 1, ()) if all(vote.ballots.is_void for vote in votes) else None
 
 
-def _chosen(item: AgendaItem, votes: Sequence[Vote]) -> VoteResult:
-    """One vote after the other: the elected stay, a tie is voted on again, the rest stays open."""
+def _evaluate_rounds(item: AgendaItem, votes: Sequence[Vote]) -> VoteResult:
+    """Replay the votes: winners stay elected, ties are voted on again, other places stay open."""
     places = item.places or 1
-    standing = tuple(candidate for candidate in item.candidates.all() if not candidate.written_in)
+    candidates = tuple(candidate for candidate in item.candidates.all() if not candidate.written_in)
     elected: list[Candidate] = []
     chosen: list[tuple[Candidate, ...]] = []
-    after: NextVote | None = NextVote(Turn.FIRST, places, standing)
+    next_vote: NextVote | None = NextVote(Turn.FIRST, places, candidates)
     for vote in votes:
         if vote.ballots.is_void:
             chosen.append(())
@@ -112,19 +113,19 @@ def _chosen(item: AgendaItem, votes: Sequence[Vote]) -> VoteResult:
         voices = {row.candidate: row.yes for row in vote.voices.all()}
         outcome = elect(voices, vote.places, vote.deputies, Turn(vote.turn))
         elected += outcome.elected
-        standing += tuple(candidate for candidate in voices if candidate not in standing)
+        candidates += tuple(candidate for candidate in voices if candidate not in candidates)
         chosen.append(outcome.elected)
         if outcome.tied:
-            left = vote.places - len(outcome.elected)
-            after = NextVote(Turn.TIE, left, outcome.tied)
+            places_left = vote.places - len(outcome.elected)
+            next_vote = NextVote(Turn.TIE, places_left, outcome.tied)
         else:
-            after = _further(places - len(elected), standing, elected)
-    done = bool(elected) if votes else None
-    return VoteResult(item, tuple(votes), done, tuple(elected), after, tuple(chosen))
+            next_vote = _further_round(places - len(elected), candidates, elected)
+    passed = bool(elected) if votes else None
+    return VoteResult(item, tuple(votes), passed, tuple(elected), next_vote, tuple(chosen))
 
 
-def _further(
-    empty: int, candidates: Iterable[Candidate], elected: Sequence[Candidate]
+def _further_round(
+    vacancies: int, candidates: Iterable[Candidate], elected: Sequence[Candidate]
 ) -> NextVote | None:
-    left = tuple(candidate for candidate in candidates if candidate not in elected)
-    return NextVote(Turn.FURTHER, empty, left) if empty > 0 and left else None
+    remaining = tuple(candidate for candidate in candidates if candidate not in elected)
+    return NextVote(Turn.FURTHER, vacancies, remaining) if vacancies > 0 and remaining else None

@@ -1,4 +1,4 @@
-"""What the law makes of the numbers of a session: opened, passed, elected; pure.
+"""Pure rules for quorum, majority and election at a session.
 
 The base of every majority is all deputies, never those present (地方组织法 14, 25, 29).
 """
@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from enum import StrEnum
 from typing import Generic, TypeVar
 
-Who = TypeVar("Who", bound=Hashable)
+CandidateT = TypeVar("CandidateT", bound=Hashable)
 
 
 def quorum(deputies: int) -> int:
@@ -29,7 +29,7 @@ def passes(yes: int, deputies: int) -> bool:
 
 
 class Turn(StrEnum):
-    """Which vote it is on the same places."""
+    """The kind of voting round for one set of places."""
 
     FIRST = "first"
     TIE = "tie"  # only those equal at the last place; the most votes win
@@ -37,27 +37,32 @@ class Turn(StrEnum):
 
 
 @dataclass(frozen=True)
-class VoteOutcome(Generic[Who]):
+class VoteOutcome(Generic[CandidateT]):
     """`tied` are voted on again for the places that are neither filled nor `empty`."""
 
-    elected: tuple[Who, ...] = ()
-    tied: tuple[Who, ...] = ()
+    elected: tuple[CandidateT, ...] = ()
+    tied: tuple[CandidateT, ...] = ()
     empty: int = 0
 
 
 def elect(
-    votes: Mapping[Who, int], places: int, deputies: int, turn: Turn = Turn.FIRST
-) -> VoteOutcome[Who]:
-    """Who fills the places: officials and projects are chosen alike."""
+    votes: Mapping[CandidateT, int], places: int, deputies: int, turn: Turn = Turn.FIRST
+) -> VoteOutcome[CandidateT]:
+    """Return who fills the places and who is tied. Officials and projects follow the same rule."""
     needed = 1 if turn is Turn.TIE else majority(deputies)
-    fit = sorted((who for who in votes if votes[who] >= needed), key=lambda who: -votes[who])
-    if len(fit) <= places:
-        return VoteOutcome(tuple(fit), (), places - len(fit))
-    last = votes[fit[places - 1]]
-    if votes[fit[places]] < last:
-        return VoteOutcome(tuple(fit[:places]))
-    above = tuple(who for who in fit if votes[who] > last)
-    return VoteOutcome(above, tuple(who for who in fit if votes[who] == last))
+    qualified = sorted(
+        (candidate for candidate in votes if votes[candidate] >= needed),
+        key=lambda candidate: -votes[candidate],
+    )
+    if len(qualified) <= places:
+        return VoteOutcome(tuple(qualified), (), places - len(qualified))
+    cutoff = votes[qualified[places - 1]]
+    if votes[qualified[places]] < cutoff:
+        return VoteOutcome(tuple(qualified[:places]))
+    above = tuple(candidate for candidate in qualified if votes[candidate] > cutoff)
+    return VoteOutcome(
+        above, tuple(candidate for candidate in qualified if votes[candidate] == cutoff)
+    )
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -76,12 +81,12 @@ class Ballots:
 
     @property
     def valid(self) -> int:
-        """How many voices there are at most."""
+        """The number of valid ballots or, without paper, of deputies present."""
         return self.present if self.returned is None else self.returned - self.void
 
 
 def impossible_ballots(ballots: Ballots) -> Iterator[str]:
-    """Why such a count cannot be; nothing where it can."""
+    """Yield a message for each inconsistency in the ballot numbers."""
     if ballots.issued is None or ballots.returned is None:
         return
     if ballots.issued > ballots.present:
@@ -91,16 +96,21 @@ def impossible_ballots(ballots: Ballots) -> Iterator[str]:
 
 
 def impossible_voices(ballots: Ballots, yes: int, no: int, abstain: int) -> str:
-    """Of one question, one candidate or one project; empty where it can be."""
+    """Return an error if one motion or candidate has more votes than valid ballots, else ""."""
     total = yes + no + abstain
     if total <= ballots.valid:
         return ""
-    of = f"在场的{ballots.valid}人" if ballots.returned is None else f"有效票{ballots.valid}张"
-    return f"赞成、反对、弃权相加{total}票，多于{of}。请核对。"
+    limit_text = (
+        f"在场的{ballots.valid}人" if ballots.returned is None else f"有效票{ballots.valid}张"
+    )
+    return f"赞成、反对、弃权相加{total}票，多于{limit_text}。请核对。"
 
 
 def impossible_sum(ballots: Ballots, votes: int, places: int) -> str:
-    """A ballot that names more than the places is void, so there are only so many votes."""
+    """Return an error if the votes exceed `places` per valid ballot, else "".
+
+    A ballot that marks more names than places is void, hence the limit.
+    """
     if votes <= places * ballots.valid:
         return ""
     return (

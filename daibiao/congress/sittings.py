@@ -62,10 +62,10 @@ class Timetable:
         """The roll that a sitting starts with, given the `rolls` of those before it."""
         if not sitting.is_for_all:
             return frozenset()
-        at = self.general.index(sitting)
-        if at == 0:
+        index = self.general.index(sitting)
+        if index == 0:
             return self.came
-        previous = self.general[at - 1]
+        previous = self.general[index - 1]
         return rolls[previous.pk] if previous.held_on == sitting.held_on else frozenset()
 
     def current(self, day: date) -> SessionSitting | None:
@@ -111,10 +111,10 @@ class Timetable:
         first, sitting = self.event.held_on, result.item.sitting
         vote = next((vote for vote, chosen in result.rounds if winner in chosen), result.last)
         if first and vote:
-            typed = timezone.localdate(vote.voted_at)
-            is_scheduled = any(other.held_on == typed for other in self.sittings)
-            if first <= typed <= (self.event.ended_on or first) and not is_scheduled:
-                return typed
+            entered_on = timezone.localdate(vote.voted_at)
+            is_scheduled = any(other.held_on == entered_on for other in self.sittings)
+            if first <= entered_on <= (self.event.ended_on or first) and not is_scheduled:
+                return entered_on
         return sitting.held_on if sitting else first
 
 

@@ -1,4 +1,4 @@
-"""What a session or a presidium meeting deals with, in order, and who stands to be chosen."""
+"""The agenda items of a session or presidium meeting, and their candidates."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ class Deciding(TextChoices):
 
 
 class VoteWay(TextChoices):
-    """Only votes on paper are secret; of those no more than the numbers is ever known."""
+    """The voting method. Only paper votes are secret; nothing but their totals is known."""
 
     HANDS = "hands", "举手"
     PAPER = "paper", "无记名投票"
@@ -87,9 +87,10 @@ class Sitting(models.Model):
 
 
 class AgendaItem(models.Model):
-    """`decision` is the title of what is adopted, `book` and `row` the entry that it decides on.
+    """One agenda item. `book` and `row` identify the register row that it decides on.
 
-    `text` is the wording of the decision, `said` what was said, in substance.
+    `decision` and `text` are the title and wording of what is adopted; `said` summarises the
+    discussion.
     """
 
     event = models.ForeignKey(
@@ -154,9 +155,9 @@ class AgendaItem(models.Model):
 
 
 class Candidate(models.Model):
-    """Who stands for a post, or a project on the ballot; as text, for no ballot leads to a person.
+    """A person or project on a ballot, stored as text so that no ballot links to a `Person`.
 
-    `row` is the project's entry in its book.
+    `row` is the key of a project in its register.
     """
 
     item = models.ForeignKey(

@@ -1,4 +1,4 @@
-"""G10 出席请假. The table itself stands in events: every book of a happening shares it."""
+"""G10 出席请假. The model is in `events`, because all event registers share it."""
 
 from __future__ import annotations
 
@@ -12,24 +12,24 @@ from daibiao.registers.import_defaults import ImportDefault, ParsedLineView
 from daibiao.registers.register import Register, Stage
 
 
-def _excused(line: ParsedLineView) -> str | None:
-    """○ is a tick in one book and 请假 in the next: who gives a reason for leave was not there."""
+def _infer_leave_from_reason(line: ParsedLineView) -> str | None:
+    """Return LEAVE if a row read as present gives a reason: ○ can mean either a tick or 请假."""
     reason = line.words("reason")
     present = line.value("presence") == Presence.PRESENT
     return Presence.LEAVE if present and reason and not is_nothing(reason) else None
 
 
 _ON_LEAVE = re.compile(r"(?<![未没无不])(?<!没有)(?:请|告|准|批)[过了]?[病事公产]?假")
-_WAS_THERE = re.compile(
+_ATTENDED = re.compile(
     r"(?<![未没不])(?:本人|实际|已经?|也|人)(?:到会|到场|参会|出席|参加|来了|到了|在场)"
     r"|(?<![未没])补签|纸[质上面][^，。；]{0,6}签|(?:手写|人工|现场)签[到名字]"
 )
 
 
-def _signed_otherwise(line: ParsedLineView) -> str | None:
-    """未签到 beside 手机没电，已在纸上签名 was there, beside 住院，已请假 it was on leave."""
+def _infer_presence_from_notes(line: ParsedLineView) -> str | None:
+    """Reinterpret 未签到 by its notes: 手机没电，已在纸上签名 is present; 住院，已请假 is leave."""
     notes = "；".join((line.words("reason"), line.words("remark"), *line.beside))
-    if _WAS_THERE.search(notes):
+    if _ATTENDED.search(notes):
         return Presence.PRESENT
     if _ON_LEAVE.search(notes):
         return Presence.LEAVE
@@ -52,9 +52,17 @@ REGISTER = Register(
     crossed="presence",
     derive=Attendance.count_heads,
     usual=(
-        ImportDefault("presence", _excused, "写了请假事由的，按请假登记", instead=Presence.PRESENT),
         ImportDefault(
-            "presence", _signed_otherwise, "没有签到的，按备注登记", instead=Presence.ABSENT
+            "presence",
+            _infer_leave_from_reason,
+            "写了请假事由的，按请假登记",
+            instead=Presence.PRESENT,
+        ),
+        ImportDefault(
+            "presence",
+            _infer_presence_from_notes,
+            "没有签到的，按备注登记",
+            instead=Presence.ABSENT,
         ),
     ),
     columns=(

@@ -1,4 +1,4 @@
-"""Who is called to a meeting, in parts: the 代表团 of a session, the members of the presidium."""
+"""The members of a meeting in groups: a session's 代表团, or the presidium."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from daibiao.people.models import Person
 
 
 class Delegation(models.Model):
-    """A presidium meeting has one: its members."""
+    """A 代表团. A presidium meeting has a single one, holding all its members."""
 
     event = models.ForeignKey(
         Event, verbose_name="会议", on_delete=models.CASCADE, related_name="delegations"
@@ -33,7 +33,7 @@ class Delegation(models.Model):
 
 
 class Delegate(models.Model):
-    """`post` is what they are in it: 团长, 副团长, 召集人."""
+    """A member of a delegation. `post` is 团长, 副团长, 召集人 or empty."""
 
     delegation = models.ForeignKey(
         Delegation, verbose_name="代表团", on_delete=models.CASCADE, related_name="members"

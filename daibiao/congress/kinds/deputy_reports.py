@@ -39,7 +39,7 @@ class DeputyReport(models.Model):
         return f"{self.event.held_on} {self.deputy}述职"
 
 
-def entitled(read: Read) -> str:
+def build_title(read: Read) -> str:
     deputy = read("deputy")
     return f"{deputy.name if deputy else ''}述职"
 
@@ -58,7 +58,7 @@ REGISTER = Register(
     by_name=True,
     identity=("event", "deputy"),
     happening="deputy_report",
-    entitled=entitled,
+    entitled=build_title,
     followed_by=("opinions", "bulletins"),
     rules=(
         Sum(

@@ -82,20 +82,20 @@ class Budget:
 
     def problems(self) -> list[str]:
         """Totals that differ from their lines, and spending above revenue."""
-        found = []
+        problems = []
         for stage, label in STAGES.items():
             if all(getattr(line, stage) is None for line in self.lines):
                 continue
             for side in Side:
                 total, summed = self.total(side, stage), self.summed(side, stage)
                 if summed is not None and total != summed:
-                    found.append(
+                    problems.append(
                         f"{self.year}年{side.label}{label}：合计{total:,}元，各科目相加{summed:,}元。"
                     )
             revenue, spending = (self.total(side, stage) for side in Side)
             if revenue is not None and spending is not None and spending > revenue:
-                found.append(f"{self.year}年{label}：支出比收入多{spending - revenue:,}元。")
-        return found
+                problems.append(f"{self.year}年{label}：支出比收入多{spending - revenue:,}元。")
+        return problems
 
 
 def budget_of(township: Township | int, year: int) -> Budget:

@@ -39,47 +39,47 @@ class PartySupport(Row):
         return f"{self.held_on} {self.topic}"
 
 
-_NOT_THERE = re.compile(r"列席[^：]*：(?:否|未|没|不|×|✘|无)")
-_OF_THE_CONGRESS = re.compile(r"人大|代表|人代会|主席团")
+_DID_NOT_ATTEND = re.compile(r"列席[^：]*：(?:否|未|没|不|×|✘|无)")
+_CONGRESS_TOPIC = re.compile(r"人大|代表|人代会|主席团")
 
 # a meeting of the government, or of party and government together; 党委 alone has another
-_OF_BOTH = re.compile(r"联席|党政|政府|[镇乡区]长|办公会|常务会")
-_WHAT_WAS_DONE = re.compile("列席|听取|汇报|专题|研究")
+_JOINT_MEETING = re.compile(r"联席|党政|政府|[镇乡区]长|办公会|常务会")
+_SUPPORT_VERB = re.compile("列席|听取|汇报|专题|研究")
 
 
-def _by_its_words(line: ParsedLineView) -> str | None:
-    if _WHAT_WAS_DONE.search(line.words("body")):  # 人大主席列席党委会, whatever was discussed
+def _infer_kind(line: ParsedLineView) -> str | None:
+    if _SUPPORT_VERB.search(line.words("body")):  # 人大主席列席党委会, whatever was discussed
         kind = line.names(SupportKind, "body") or line.speaks_of(SupportKind, "body")
         if kind:
             return kind
     kind = line.names(SupportKind, "topic") or line.names(SupportKind, "body")
     kind = kind or line.speaks_of(SupportKind, "topic")
     words = line.words("topic") + line.words("body")
-    if kind == SupportKind.SPECIAL and not _OF_THE_CONGRESS.search(words):
+    if kind == SupportKind.SPECIAL and not _CONGRESS_TOPIC.search(words):
         # 研究防汛，人大主席列席
-        return line.names(SupportKind, "decision") or _sat_in(line)
+        return line.names(SupportKind, "decision") or _infer_kind_from_attendee(line)
     return kind
 
 
-def _sat_in(line: ParsedLineView) -> str | None:
-    """The meeting, where a column names who sat in on it."""
+def _infer_kind_from_attendee(line: ParsedLineView) -> str | None:
+    """Return the kind that the meeting's name implies, if a 列席 column is filled; else None."""
     is_named = any(note.startswith("列席") for note in line.beside)
     return line.names(SupportKind, "body") if is_named else None
 
 
-def _joint(line: ParsedLineView) -> str | None:
-    """列席 alone does not say which meeting it was."""
-    return SupportKind.JOINT if _OF_BOTH.search(line.words("body")) else None
+def _infer_joint_meeting(line: ParsedLineView) -> str | None:
+    """Return JOINT if the meeting's name implies it; 列席 alone does not identify the meeting."""
+    return SupportKind.JOINT if _JOINT_MEETING.search(line.words("body")) else None
 
 
-def _special(line: ParsedLineView) -> str | None:
+def _infer_special_meeting(line: ParsedLineView) -> str | None:
     words = line.words("body") + line.words("topic")
     return SupportKind.SPECIAL if "专题" in words and "听取" not in words else None
 
 
-def _stayed_away(line: ParsedLineView) -> str | None:
-    """人大主席是否列席：否 says that the meeting is none of those attended."""
-    return "" if any(map(_NOT_THERE.search, line.beside)) else None
+def _clear_kind_if_absent(line: ParsedLineView) -> str | None:
+    """Return an empty kind for 人大主席是否列席：否, so that it is not counted; else None."""
+    return "" if any(map(_DID_NOT_ATTEND.search, line.beside)) else None
 
 
 REGISTER = Register(
@@ -96,19 +96,24 @@ REGISTER = Register(
     identity=("held_on", "kind", "topic", "standing"),
     needs=("kind",),
     usual=(
-        ImportDefault("kind", _by_its_words, "没有写类型的，按议题认定"),
-        ImportDefault("kind", _joint, "列席的按会议名称认定", instead=SupportKind.COMMITTEE),
+        ImportDefault("kind", _infer_kind, "没有写类型的，按议题认定"),
+        ImportDefault(
+            "kind", _infer_joint_meeting, "列席的按会议名称认定", instead=SupportKind.COMMITTEE
+        ),
         ImportDefault(
             "kind",
-            _special,
+            _infer_special_meeting,
             "专题研究人大工作的会，按专题研究登记",
             instead=SupportKind.HEARING,
         ),
         ImportDefault(
-            "kind", _stayed_away, "写明主席没有列席的，不计入", instead=SupportKind.COMMITTEE
+            "kind",
+            _clear_kind_if_absent,
+            "写明主席没有列席的，不计入",
+            instead=SupportKind.COMMITTEE,
         ),
         ImportDefault(
-            "kind", _stayed_away, "写明主席没有列席的，不计入", instead=SupportKind.JOINT
+            "kind", _clear_kind_if_absent, "写明主席没有列席的，不计入", instead=SupportKind.JOINT
         ),
     ),
     columns=(

@@ -45,13 +45,13 @@ class PresidiumTopic(models.Model):
         return cls(text=text)
 
 
-def entitled(read: Read) -> str:
+def build_title(read: Read) -> str:
     number = read("number")
     return f"第{number}次主席团会议" if number else "主席团会议"
 
 
-def _settled(line: ParsedLineView) -> tuple[str, ...] | None:
-    """What was settled, one by one, where the book has no column of topics."""
+def _topics_from_decisions(line: ParsedLineView) -> tuple[str, ...] | None:
+    """Return the decisions as topics if the sheet has no topic column; else None."""
     return None if line.has("topics") else items.split(line.words("decision")) or None
 
 
@@ -70,13 +70,15 @@ REGISTER = Register(
     by_name=True,
     related=("topics",),
     happening="presidium",
-    entitled=entitled,
+    entitled=build_title,
     stage=Stage.HAPPENING,
     roll=(("due", "expected"), ("present", "present")),
     parts=(("topics", PresidiumTopic.from_text),),
     followed_by=("special-reports", "appraisals", "materials", "bulletins"),
     planned=("主席团会",),
-    usual=(ImportDefault("topics", _settled, "表里没有议题一栏，按议定事项逐项登记议题"),),
+    usual=(
+        ImportDefault("topics", _topics_from_decisions, "表里没有议题一栏，按议定事项逐项登记议题"),
+    ),
     columns=(
         Column(field="number", heading="会议次序", kind=Kind.NUMBER, also=("会次", "次数")),
         Column(

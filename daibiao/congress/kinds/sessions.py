@@ -15,7 +15,7 @@ from daibiao.registers.columns import Column, Kind
 from daibiao.registers.register import Register, Stage
 from daibiao.registers.rules import Advice, Sum
 
-LONG_OVER = timedelta(days=240)
+MIN_SUSPICIOUS_AGE = timedelta(days=240)
 
 ANSWERED = "答复询问"
 _ANSWERED = re.compile(r"[，,、；;\s]*(?:到会)?(?:答复|回答|解答|应询)(?:代表)?(?:询问|提问|问题)?")
@@ -44,10 +44,14 @@ class Session(models.Model):
 
 
 def is_of_next_year(row: Any, today: date) -> str:
-    """A question where 1月20日 was read as long past: in December it means the session of next
-    year."""
+    """Return a warning if the date probably means next year (1月20日 typed in December), or ""."""
     day = row.event.held_on if isinstance(row, Session) else row.event__held_on
-    if day is None or day.year != today.year or today - day < LONG_OVER or row.present is not None:
+    if (
+        day is None
+        or day.year != today.year
+        or today - day < MIN_SUSPICIOUS_AGE
+        or row.present is not None
+    ):
         return ""
     return (
         f"会议时间是{day.year}年{day.month}月{day.day}日，早已过去，也没有到会人数。"
@@ -85,7 +89,7 @@ class ElectionResult(models.Model):
 
     @classmethod
     def from_text(cls, text: str) -> ElectionResult:
-        """张三（副镇长）."""
+        """Parse 张三（副镇长）."""
         if namesake := re.fullmatch(r"(.+[）)])（([^（）]+)）", text):  # 张三（柳湾村）（副镇长）
             return cls(name=namesake[1], post=namesake[2])
         name, _, post = text.replace("(", "（").partition("（")
@@ -93,7 +97,7 @@ class ElectionResult(models.Model):
 
 
 class Official(models.Model):
-    """Somebody of the government who came to listen; `answered`: to the deputies' questions."""
+    """A government official at the session; `answered` means they answered deputies' questions."""
 
     session = models.ForeignKey(Session, on_delete=models.CASCADE, related_name="officials")
     name = models.CharField("姓名", max_length=40)
@@ -110,7 +114,7 @@ class Official(models.Model):
 
     @classmethod
     def from_text(cls, text: str) -> Official:
-        """张三（镇长，答复询问）, or 镇长 张三 as a list of guests has it."""
+        """Parse 张三（镇长，答复询问）, or the guest-list form 镇长 张三."""
         cleaned = _ANSWERED.sub("", text).replace("(", "（").replace(")", "）")
         name, _, post = cleaned.partition("（")
         *before, last = name.split() or [""]

@@ -17,10 +17,10 @@ class TurnName(TextChoices):
 
 
 class Vote(Row):
-    """`deputies` and `present` are those of its own moment; later changes of the roll leave them.
+    """One round of voting. `deputies` and `present` do not follow later changes to the roll.
 
-    `key` is made where the numbers are typed: sent twice, the vote is written once.
-    All numbers include the `phone_ballots`, whose totals `remark` states for a recount.
+    `key` is generated with the form, so that a vote submitted twice is stored once. All numbers
+    include the `phone_ballots`, whose totals `remark` states for a recount.
     """
 
     item = models.ForeignKey(
@@ -56,7 +56,7 @@ class Vote(Row):
 
 
 class Voices(models.Model):
-    """What one candidate or project got in one vote."""
+    """The count for one candidate or project in one vote."""
 
     vote = models.ForeignKey(
         Vote, verbose_name="表决", on_delete=models.CASCADE, related_name="voices"
