@@ -1,4 +1,4 @@
-"""Named writes: an election begins or moves, a step is done, a notice goes out, rows are kept."""
+"""Save an election and its rows, record completed steps, and publish notices."""
 
 from __future__ import annotations
 
@@ -25,14 +25,14 @@ from daibiao.registers.linking import relink
 
 @transaction.atomic
 def keep_election(*, election: Election, by: Author) -> Election:
-    """An election is entered, or its facts are corrected. Its day is moved by `move_election`."""
+    """Create or correct an election. Use `move_election` to change its day."""
     save(row=election, township=election.township_id, by=by)
     return election
 
 
 @transaction.atomic
 def move_election(*, election: Election, day: date, by: Author) -> Election:
-    """Days that are not done yet follow; notices that are out keep theirs and are issued again."""
+    """Change the election day. Pending deadlines follow; published notices must be reissued."""
     election.day = day
     save(row=election, township=election.township_id, by=by, verb="move")
     return election
@@ -47,9 +47,9 @@ def keep_row(
     links: dict[str, Iterable[Model]] | None = None,
     reason: str = "",
 ) -> None:
-    """One row of an election: a member, a district, a candidate … `links` are its lists.
+    """Save a row of an election (member, district, candidate …) with its many-to-many `links`.
 
-    Raises ValidationError where it belongs to another election.
+    Raises ValidationError if it belongs to another election.
     """
     must_be_of(row, election)
     if isinstance(row, Candidate):
@@ -89,8 +89,11 @@ def must_be_of(row: Any, election: Election) -> None:
 
 @dataclass(frozen=True, kw_only=True)
 class Published:
-    """`words` are what the notice says, kept so that later changes are seen; `blanks` are places in
-    it that nobody has filled."""
+    """A notice to publish.
+
+    `words` is its text, stored so that later changes can be detected. `blanks` names its unfilled
+    placeholders.
+    """
 
     notice: str
     on: date
@@ -101,20 +104,20 @@ class Published:
 
 @transaction.atomic
 def publish(*, book: ElectionBook, notice: Published, by: Author) -> Done:
-    """The notice gets its number and goes out, for the first time or again.
+    """Number and publish a notice, for the first time or as a reissue.
 
-    Raises ValidationError where something stands against it: then it says what, and for a day that
-    is too late the first election day that would be lawful.
+    Raises ValidationError listing what blocks it. If it is too late, the message names the earliest
+    lawful election day.
     """
-    election, is_again = book.election, notice.notice in book.done
-    wrong = blocking(book, notice.notice)
-    if not is_again and (late := too_late(book, notice.notice, notice.on)):
-        wrong.append(late)
+    election, is_reissue = book.election, notice.notice in book.done
+    errors = blocking(book, notice.notice)
+    if not is_reissue and (late := too_late(book, notice.notice, notice.on)):
+        errors.append(late)
     if notice.blanks:
-        open_ones = "、".join(dict.fromkeys(notice.blanks))
-        wrong.append(f"还有空白：{open_ones}。请先登记，或者按“修改文字”填上")
-    if wrong:
-        raise ValidationError(wrong)
+        blanks = "、".join(dict.fromkeys(notice.blanks))
+        errors.append(f"还有空白：{blanks}。请先登记，或者按“修改文字”填上")
+    if errors:
+        raise ValidationError(errors)
     row = Done(
         election=election,
         what=notice.notice,
@@ -128,7 +131,7 @@ def publish(*, book: ElectionBook, notice: Published, by: Author) -> Done:
 
 
 def too_late(book: ElectionBook, notice: str, on: date) -> str:
-    """Why a first notice may not come out on that day; empty where it may."""
+    """Return an error if `on` is past the notice's deadline for first publication, else ""."""
     for due in days_of(book):
         if due.step.code == notice and due.last and on > due.last:
             day = book.election.day + (on - due.last)
@@ -146,7 +149,7 @@ def _next_number(election: Election, issuer: str) -> int:
 
 @transaction.atomic
 def note_done(*, election: Election, what: str, on: date, document: str, by: Author) -> Done:
-    """A step that was done without a notice of this program. Raises ValidationError."""
+    """Record a step completed without a generated notice. Raises ValidationError."""
     if what not in BY_CODE:
         raise ValidationError("没有这一步。")
     row = Done(election=election, what=what, on=on, document=document)
@@ -156,22 +159,22 @@ def note_done(*, election: Election, what: str, on: date, document: str, by: Aut
 
 @transaction.atomic
 def take_back(*, done: Done, by: Author) -> None:
-    """What was noted by mistake; the log keeps it."""
+    """Delete a step recorded by mistake; the audit log retains it."""
     delete(rows=[done], township=done.election.township_id, by=by)
 
 
 @transaction.atomic
 def reword(*, election: Election, paper: str, texts: Mapping[str, str], by: Author) -> int:
-    """What a paper is to say in place of its own paragraphs; the same words take a change back.
+    """Store replacements for a paper's paragraphs and return how many are now reworded.
 
-    Returns how many paragraphs are said otherwise now.
+    `texts` maps original to new text; equal text removes a replacement.
     """
-    known = {row.before: row for row in election.wordings.filter(paper=paper)}
-    gone = [row for before, row in known.items() if texts.get(before, before) == before]
-    delete(rows=gone, township=election.township_id, by=by, verb="reword")
+    existing = {row.before: row for row in election.wordings.filter(paper=paper)}
+    reverted = [row for before, row in existing.items() if texts.get(before, before) == before]
+    delete(rows=reverted, township=election.township_id, by=by, verb="reword")
     changed = {before: after for before, after in texts.items() if after != before}
     for before, after in changed.items():
-        row = known.get(before, Wording(election=election, paper=paper, before=before))
+        row = existing.get(before, Wording(election=election, paper=paper, before=before))
         if row._state.adding or row.after != after:
             row.after = after
             save(row=row, township=election.township_id, by=by, verb="reword")

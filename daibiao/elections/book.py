@@ -1,4 +1,4 @@
-"""Everything that stands about one election, read once for page, checks and paper."""
+"""All records of one election, loaded once for its pages, checks and papers."""
 
 from __future__ import annotations
 
@@ -37,19 +37,19 @@ from daibiao.registers.due import Limits
 from daibiao.registers.standing import Standing
 
 Row = TypeVar("Row", Candidate, Station, Proxy, Poll)
-STANDS = {"standing": Standing.CONFIRMED}
+CONFIRMED = {"standing": Standing.CONFIRMED}
 PROPOSED = tuple(state for state in CandidateState if state is not CandidateState.WRITTEN_IN)
 
 
 @dataclass(frozen=True)
 class ElectionBook:
-    """A fixed number of queries, however many districts there are; each is asked when needed."""
+    """Lazy, cached access to an election; the query count does not grow with its districts."""
 
     election: Election
 
     @cached_property
     def done(self) -> dict[str, list[Done]]:
-        """By step or notice, the first time first."""
+        """The completions of each step or notice, oldest first."""
         by_step = defaultdict(list)
         for row in self.election.done.order_by("on", "pk"):
             by_step[row.what].append(row)
@@ -57,7 +57,7 @@ class ElectionBook:
 
     @cached_property
     def limits(self) -> Limits:
-        """What the province leaves open and somebody has set."""
+        """The local settings in force on election day."""
         return limits_of(self.election.township, self.election.day)
 
     def number(self, code: str) -> int | None:
@@ -66,13 +66,13 @@ class ElectionBook:
 
     @property
     def last_day(self) -> date:
-        """Of the vote: the province may allow several days."""
+        """The last day of voting; the province may allow several days."""
         days = self.number("election.days") or 1
         return self.election.day + timedelta(days=days - 1)
 
     @cached_property
     def rewritten(self) -> dict[str, dict[str, str]]:
-        """By paper: what people want said in place of a paragraph."""
+        """The replacement for each reworded paragraph, by paper."""
         by_paper: dict[str, dict[str, str]] = defaultdict(dict)
         for row in self.election.wordings.order_by("pk"):
             by_paper[row.paper][row.before] = row.after
@@ -80,33 +80,35 @@ class ElectionBook:
 
     @cached_property
     def committee(self) -> list[CommitteeMember]:
-        return list(self.election.committee.filter(**STANDS).order_by("pk"))
+        return list(self.election.committee.filter(**CONFIRMED).order_by("pk"))
 
     @cached_property
     def contests(self) -> list[Contest]:
-        rows = self.election.contests.filter(**STANDS).order_by("number")
+        rows = self.election.contests.filter(**CONFIRMED).order_by("number")
         return list(rows.prefetch_related("villages"))
 
     @cached_property
     def candidates(self) -> dict[int, list[Candidate]]:
-        """By district, in the order of the ballot; whom voters wrote in stands last."""
-        rows = Candidate.objects.filter(contest__election=self.election, **STANDS)
+        """The candidates by district, in ballot order, with write-ins last."""
+        rows = Candidate.objects.filter(contest__election=self.election, **CONFIRMED)
         ordered = sorted(rows, key=lambda candidate: (candidate.position or 999, candidate.pk))
         return _by_contest(ordered)
 
     @cached_property
     def stations(self) -> dict[int, list[Station]]:
-        rows = Station.objects.filter(contest__election=self.election, **STANDS)
+        rows = Station.objects.filter(contest__election=self.election, **CONFIRMED)
         return _by_contest(rows.order_by("pk"))
 
     @cached_property
     def proxies(self) -> dict[int, list[Proxy]]:
-        rows = Proxy.objects.filter(contest__election=self.election, is_withdrawn=False, **STANDS)
+        rows = Proxy.objects.filter(
+            contest__election=self.election, is_withdrawn=False, **CONFIRMED
+        )
         return _by_contest(rows.order_by("number"))
 
     @cached_property
     def objections(self) -> list[Objection]:
-        return list(self.election.objections.filter(**STANDS).order_by("received_on", "pk"))
+        return list(self.election.objections.filter(**CONFIRMED).order_by("received_on", "pk"))
 
     @cached_property
     def polls(self) -> dict[int, list[Poll]]:
@@ -115,7 +117,7 @@ class ElectionBook:
 
     @cached_property
     def tallies(self) -> dict[int, list[Tally]]:
-        """By poll."""
+        """The current count sheet entries, by poll key."""
         by_poll = defaultdict(list)
         rows = Tally.objects.filter(poll__contest__election=self.election, is_replaced=False)
         for row in rows.select_related("station").order_by("station", "entry"):
@@ -135,23 +137,23 @@ class ElectionBook:
 
     @cached_property
     def credentials(self) -> dict[int, Credential]:
-        """By candidate."""
+        """The credentials, by candidate key."""
         rows = Credential.objects.filter(candidate__contest__election=self.election)
         return {row.candidate_id: row for row in rows}
 
     @cached_property
     def sitting_before(self) -> frozenset[int]:
-        """The deputies of the term before: who of the elected goes on."""
-        here = Mandate.objects.filter(
+        """The person keys of the deputies in office on election day, to count re-elections."""
+        mandates = Mandate.objects.filter(
             in_office(self.election.day),
             level=self.election.level,
             person__township=self.election.township_id,
         )
-        return frozenset(here.values_list("person", flat=True))
+        return frozenset(mandates.values_list("person", flat=True))
 
     @cached_property
     def voters_before(self) -> int | None:
-        """On the map of the term before; None where that says it of no district, or not of all."""
+        """The previous term's total of voters, or None unless known for every district."""
         election = self.election
         if election.level != Level.TOWNSHIP or election.kind != ElectionKind.GENERAL:
             return None
@@ -190,7 +192,7 @@ class ElectionBook:
         return self.stations.get(contest.pk, [])
 
     def proposed(self, contest: Contest) -> list[Candidate]:
-        """Everybody who was proposed, whatever became of it."""
+        """Return the district's nominees in any state, without write-ins."""
         return [
             candidate
             for candidate in self.candidates.get(contest.pk, [])
@@ -202,11 +204,11 @@ class ElectionBook:
         return [candidate for candidate in rows if candidate.state == CandidateState.FINAL]
 
     def elected(self, contest: Contest) -> list[Candidate]:
-        """Whom the committee has declared, over all rounds."""
-        won = [
+        """Return the district's declared winners from all rounds."""
+        winners = [
             candidate for poll in self.polls.get(contest.pk, []) for candidate in poll.elected.all()
         ]
-        return sorted(won, key=lambda candidate: (candidate.position or 999, candidate.pk))
+        return sorted(winners, key=lambda candidate: (candidate.position or 999, candidate.pk))
 
     @property
     def every_elected(self) -> list[tuple[Contest, Candidate]]:

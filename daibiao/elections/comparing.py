@@ -1,4 +1,4 @@
-"""This list of voters beside an earlier one: who is new, who is gone, who has moved."""
+"""Compare a voter list with an earlier one: who is new, gone or has moved."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ Key = Callable[["ListedVoter"], Hashable]
 
 @dataclass(frozen=True, slots=True)
 class ListedVoter:
-    """One line of a list, as far as two lists can be compared."""
+    """The fields of a voter that two lists are compared on."""
 
     name: str
     id_number: str = ""
@@ -30,7 +30,7 @@ class ListedVoter:
 
 @dataclass
 class ListDifference:
-    """`moved` are pairs: how somebody stood there before, and now."""
+    """The result of a comparison. `moved` holds (before, now) pairs."""
 
     new: list[ListedVoter] = field(default_factory=list)
     gone: list[ListedVoter] = field(default_factory=list)
@@ -39,8 +39,7 @@ class ListDifference:
 
 
 def differences(before: Sequence[ListedVoter], now: Sequence[ListedVoter]) -> ListDifference:
-    """Somebody is known again by the identity number; where one of the lists has none, by name and
-    birthday; where it has neither, by the name in a village."""
+    """Compare two lists, matching by identity number, then name and birth, then name and place."""
     difference = ListDifference()
     keys: tuple[Key, ...] = (
         lambda voter: voter.id_number or None,
@@ -48,55 +47,55 @@ def differences(before: Sequence[ListedVoter], now: Sequence[ListedVoter]) -> Li
         lambda voter: (voter.name, voter.village or voter.district),
     )
     for key in keys:
-        before, now = _matched(before, now, key, difference)
-    difference.gone, difference.new = sorted(before, key=_place), sorted(now, key=_place)
+        before, now = _match_by_key(before, now, key, difference)
+    difference.gone, difference.new = sorted(before, key=_sort_key), sorted(now, key=_sort_key)
     return difference
 
 
-def _place(listed: ListedVoter) -> tuple[int, str, str]:
+def _sort_key(listed: ListedVoter) -> tuple[int, str, str]:
     return listed.district or 0, listed.village, listed.name
 
 
-def _matched(
+def _match_by_key(
     before: Sequence[ListedVoter], now: Sequence[ListedVoter], key: Key, difference: ListDifference
 ) -> tuple[Sequence[ListedVoter], Sequence[ListedVoter]]:
-    """Pair the voters of both lists by this key; returned are those of each list without a
-    partner."""
-    known: dict[Hashable, list[ListedVoter]] = defaultdict(list)
+    """Record the pairs that this key matches, and return the unmatched voters of each list."""
+    earlier_by_key: dict[Hashable, list[ListedVoter]] = defaultdict(list)
     for voter in before:
-        known[key(voter)].append(voter)
-    left = []
+        earlier_by_key[key(voter)].append(voter)
+    unmatched = []
     for voter in now:
-        mark = key(voter)
-        same = known.get(mark) if mark is not None else None
-        other = next((other for other in same or () if _may_be(voter, other)), None)
-        if same is None or other is None:
-            left.append(voter)
+        voter_key = key(voter)
+        candidates = earlier_by_key.get(voter_key) if voter_key is not None else None
+        other = next(
+            (other for other in candidates or () if _may_be_same_person(voter, other)), None
+        )
+        if candidates is None or other is None:
+            unmatched.append(voter)
             continue
-        same.remove(other)
+        candidates.remove(other)
         if _has_moved(other, voter):
             difference.moved.append((other, voter))
         else:
             difference.same += 1
-    return [voter for ones in known.values() for voter in ones], left
+    return [voter for voters in earlier_by_key.values() for voter in voters], unmatched
 
 
-def _may_be(listed: ListedVoter, other: ListedVoter) -> bool:
-    """Whether two lines may be one person: neither their numbers nor their birthdays differ."""
+def _may_be_same_person(listed: ListedVoter, other: ListedVoter) -> bool:
     numbers = {listed.id_number, other.id_number} - {""}
     births = {listed.birth, other.birth} - {None}
     return len(numbers) < 2 and len(births) < 2  # noqa: PLR2004 - two people
 
 
 def _has_moved(before: ListedVoter, now: ListedVoter) -> bool:
-    """By the village where both say one: a new map gives the districts other numbers."""
+    """Compare villages if both have one, because redrawn districts get new numbers."""
     if before.village and now.village:
         return before.village != now.village
     return None not in {before.district, now.district} and before.district != now.district
 
 
 def listed(election: Election, *, every_state: bool = False) -> list[ListedVoter]:
-    """The list as it stands; or everybody who was looked at, whoever was left out included."""
+    """Return the listed voters or, with `every_state`, also those left off the list."""
     rows = Voter.objects.filter(election=election).order_by("pk")
     rows = rows if every_state else rows.filter(state=VoterState.LISTED)
     columns = ("name", "id_number", "birth", "contest__number", "village__name")
@@ -107,7 +106,7 @@ def listed(election: Election, *, every_state: bool = False) -> list[ListedVoter
 
 
 def election_before(election: Election) -> Election | None:
-    """The last one whose list by name is still kept: after the first session it goes."""
+    """Return the latest earlier election whose voter list has not been deleted yet, or None."""
     earlier = Election.objects.filter(
         township=election.township_id, day__lt=election.day, by_name=True
     )

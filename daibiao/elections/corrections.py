@@ -24,13 +24,13 @@ def note_correction(
     log_correction(row, reason=reason, township=contest.election.township_id, by=by)
 
 
-def _describe(tally: Tally, names: Mapping[str, str]) -> str:
+def _describe_tally(tally: Tally, names: Mapping[str, str]) -> str:
     sheet = sheet_of(tally)
     votes = "、".join(f"{names.get(key, key)}{count}票" for key, count in sheet.votes.items())
     return f"发出{sheet.issued}张，收回{sheet.returned}张，废票{sheet.void}张；{votes}。"
 
 
-def _must_be_undeclared(poll: Poll) -> None:
+def _require_undeclared(poll: Poll) -> None:
     if Poll.objects.select_for_update().get(pk=poll.pk).declared_on:
         raise ValidationError("结果已经宣布，请先撤回宣布。")
 
@@ -42,7 +42,7 @@ def reopen_sheet(*, result: PollResult, station: Station, reason: str, by: Autho
     Raises ValidationError, MissingReason, NotAllowed.
     """
     poll = result.poll
-    _must_be_undeclared(poll)
+    _require_undeclared(poll)
     entries = list(poll.tallies.filter(station=station, is_replaced=False).order_by("entry"))
     if not entries:
         raise ValidationError("这张计票单还没有录入。")
@@ -52,7 +52,7 @@ def reopen_sheet(*, result: PollResult, station: Station, reason: str, by: Autho
     note_correction(
         result.contest,
         f"第{poll.number}次投票{station}计票单",
-        old=_describe(entries[-1], result.names),
+        old=_describe_tally(entries[-1], result.names),
         new="重新录入",
         reason=reason,
         by=by,
@@ -97,11 +97,11 @@ def cancel_round(*, result: PollResult, reason: str, by: Author) -> None:
     Raises ValidationError, MissingReason, NotAllowed.
     """
     poll, township = result.poll, result.contest.election.township_id
-    _must_be_undeclared(poll)
+    _require_undeclared(poll)
     if result.contest.polls.filter(number__gt=poll.number).exists():
         raise ValidationError("请先取消后面的投票。")
     sheets = "".join(
-        f"{box.station}{_describe(box.entries[-1], result.names)}"
+        f"{box.station}{_describe_tally(box.entries[-1], result.names)}"
         for box in result.boxes
         if box.entries
     )

@@ -1,4 +1,4 @@
-"""What a check of an election says."""
+"""The result type of election checks."""
 
 from __future__ import annotations
 

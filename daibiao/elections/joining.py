@@ -1,4 +1,4 @@
-"""Named write: deputies of a new term come into the groups of their villages."""
+"""Assign the deputies of a new term to the groups of their villages."""
 
 from __future__ import annotations
 
@@ -28,22 +28,25 @@ def without_group(election: Election) -> QuerySet[Mandate]:
 
 @transaction.atomic
 def join_groups(*, election: Election, by: Author) -> int:
-    """Where one group alone has a village of the district; the others are placed by people."""
+    """Add each deputy whose district's villages have exactly one group; return how many.
+
+    The others are left for the clerk to assign.
+    """
     groups = Group.objects.filter(township=election.township, dissolved_on=None)
-    of_village: dict[int, set[int]] = {}
+    groups_by_village: dict[int, set[int]] = {}
     for group in groups.prefetch_related("villages"):
         for village in group.villages.all():
-            of_village.setdefault(village.pk, set()).add(group.pk)
+            groups_by_village.setdefault(village.pk, set()).add(group.pk)
     rows = []
-    waiting = without_group(election).select_related("person", "district")
-    for mandate in waiting.prefetch_related("district__villages"):
+    unassigned = without_group(election).select_related("person", "district")
+    for mandate in unassigned.prefetch_related("district__villages"):
         villages = (
             [village.pk for village in mandate.district.villages.all()] if mandate.district else []
         )
-        fitting = {group for village in villages for group in of_village.get(village, ())}
-        if len(fitting) == 1:
+        matching = {group for village in villages for group in groups_by_village.get(village, ())}
+        if len(matching) == 1:
             role = GroupRole(
-                group=groups.get(pk=fitting.pop()), person=mandate.person, part="member"
+                group=groups.get(pk=matching.pop()), person=mandate.person, part="member"
             )
             role.since = mandate.started_on
             rows.append(role)

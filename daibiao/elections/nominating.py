@@ -1,4 +1,4 @@
-"""Named writes on candidates: who stands at last, in which order, and whose name was checked."""
+"""Choose the final candidates, order them, and record the check of their names."""
 
 from __future__ import annotations
 
@@ -16,32 +16,33 @@ from daibiao.registers.actions import save
 from daibiao.registers.author import Author
 
 BY_VOTES = 2  # the second choice of election.order
-OPEN = (CandidateState.FIRST, CandidateState.FINAL, CandidateState.LEFT_OUT)
+SELECTABLE_STATES = (CandidateState.FIRST, CandidateState.FINAL, CandidateState.LEFT_OUT)
 
 
 @transaction.atomic
 def settle(*, contest: Contest, chosen: Collection[int], by: Author) -> list[Candidate]:
-    """The chosen are the final candidates, ordered by the strokes of their names, or by the votes
-    of a pre-election where the province wants that; whoever else was proposed is left out after
-    the discussion."""
+    """Make the `chosen` final candidates, mark the others left out, and return the ballot order.
+
+    The order is by strokes, or by pre-election votes where the province requires it.
+    """
     town = contest.election.township_id
-    standing = []
-    for candidate in contest.candidates.filter(standing="confirmed", state__in=OPEN):
+    finalists = []
+    for candidate in contest.candidates.filter(standing="confirmed", state__in=SELECTABLE_STATES):
         is_chosen = candidate.pk in chosen
         candidate.state = CandidateState.FINAL if is_chosen else CandidateState.LEFT_OUT
         candidate.position = None
-        standing += [candidate] if is_chosen else []
+        finalists += [candidate] if is_chosen else []
         save(row=candidate, township=town, by=by, verb="settle")
     order = limits_of(contest.election.township, contest.election.day).get("election.order")
     by_votes = order is not None and order.number == BY_VOTES
-    in_order = sorted(standing, key=lambda candidate: order_of(candidate.name))
-    if by_votes and all(candidate.pre_votes is not None for candidate in standing):
+    in_order = sorted(finalists, key=lambda candidate: order_of(candidate.name))
+    if by_votes and all(candidate.pre_votes is not None for candidate in finalists):
         in_order.sort(key=lambda candidate: -(candidate.pre_votes or 0))
     return put_in_order(in_order, town, by)
 
 
 def put_in_order(ordered: list[Candidate], town: int, by: Author) -> list[Candidate]:
-    """One order for notice, ballot and count sheet."""
+    """Store the positions that notice, ballot and count sheet all use."""
     for position, candidate in enumerate(ordered, start=1):
         candidate.position = position
         save(row=candidate, township=town, by=by, verb="order")
@@ -50,23 +51,22 @@ def put_in_order(ordered: list[Candidate], town: int, by: Author) -> list[Candid
 
 @transaction.atomic
 def move_up(*, candidate: Candidate, by: Author) -> None:
-    """Swap the candidate with the one above: people decide the order of names with equal
-    strokes."""
+    """Swap the candidate with the one above; users order names with equal strokes."""
     contest = candidate.contest
     ordered = list(
         contest.candidates.filter(standing="confirmed", state=CandidateState.FINAL).order_by(
             "position", "pk"
         )
     )
-    place = ordered.index(candidate)
-    if place:
-        ordered[place - 1 : place + 1] = [ordered[place], ordered[place - 1]]
+    index = ordered.index(candidate)
+    if index:
+        ordered[index - 1 : index + 1] = [ordered[index], ordered[index - 1]]
         put_in_order(ordered, contest.election.township_id, by)
 
 
 @transaction.atomic
 def check_name(*, candidate: Candidate, on: date, by: Author) -> None:
-    """The name was held against the identity card, character by character."""
+    """Record that the name was compared with the identity card, character by character."""
     if candidate.agrees is False:
         raise ValidationError("本人不接受推荐。")
     candidate.checked_by, candidate.checked_on = by.name, on

@@ -1,4 +1,4 @@
-"""The numbers of one election, by district and together: for its table, its summary, its report."""
+"""An election's statistics, by district and in total."""
 
 from __future__ import annotations
 
@@ -14,12 +14,12 @@ from daibiao.elections.results import PollResult
 from daibiao.elections.rules.counting import Round
 from daibiao.people.kinds.mandates import GRASSROOTS, Party, Sex
 
-YOUNG = 35
+MAX_YOUNG_AGE = 35
 
 
 @dataclass(frozen=True, kw_only=True)
 class Numbers:
-    """Everything here is added up over districts; a rate is made of two sums, never of rates."""
+    """Counts that add up over districts. Rates are computed from sums, never from other rates."""
 
     districts: int = 0
     population: int = 0
@@ -43,7 +43,7 @@ class Numbers:
     seats: int = 0
     elected: int = 0
     again: int = 0
-    unmatched: int = 0  # elected people of whom nobody has said yet who they are in the roster
+    unmatched: int = 0  # winners not yet linked to a person in the roster
     women: int = 0
     grassroots: int = 0
     party_members: int = 0
@@ -57,7 +57,7 @@ class Numbers:
 
     @property
     def re_elected(self) -> int | None:
-        """None until the elected stand in the roster: a name alone says nothing."""
+        """None until every winner is linked to the roster, since names do not identify people."""
         return None if self.unmatched else self.again
 
     @property
@@ -75,30 +75,31 @@ def share(part: int, whole: int) -> Decimal | None:
 
 
 def numbers_of(book: ElectionBook) -> dict[int, Numbers]:
-    """By district."""
-    return {contest.pk: _of(book, contest) for contest in book.contests}
+    """Return the statistics of each district, by key."""
+    return {contest.pk: _count_district(book, contest) for contest in book.contests}
 
 
 def together(parts: Iterable[Numbers]) -> Numbers:
-    every = list(parts)
+    """Return the field-by-field sum of `parts`."""
+    districts = list(parts)
     names = [field.name for field in fields(Numbers)]
-    return Numbers(**{name: sum(getattr(part, name) for part in every) for name in names})
+    return Numbers(**{name: sum(getattr(part, name) for part in districts) for name in names})
 
 
-def _of(book: ElectionBook, contest: Contest) -> Numbers:
+def _count_district(book: ElectionBook, contest: Contest) -> Numbers:
     proposed, elected = book.proposed(contest), book.elected(contest)
     results = book.results.get(contest.pk, [])
-    by = [candidate.proposed_by for candidate in proposed]
+    proposers = [candidate.proposed_by for candidate in proposed]
     return Numbers(
         districts=1,
         population=contest.population or 0,
         voters=contest.on_the_day or 0,
         came_of_age=contest.came_of_age or 0,
-        **_vote(results),
+        **_count_ballots(results),
         first_candidates=len(proposed),
-        by_parties=by.count(ProposedBy.PARTY),
-        by_organisations=by.count(ProposedBy.ORGANISATION),
-        by_voters=by.count(ProposedBy.VOTERS),
+        by_parties=proposers.count(ProposedBy.PARTY),
+        by_organisations=proposers.count(ProposedBy.ORGANISATION),
+        by_voters=proposers.count(ProposedBy.VOTERS),
         final_candidates=sum(candidate.state == CandidateState.FINAL for candidate in proposed),
         pre_elections=int(was_pre_elected(contest, proposed)),
         pre_voters=contest.on_the_day or 0 if contest.pre_took_part is not None else 0,
@@ -107,7 +108,7 @@ def _of(book: ElectionBook, contest: Contest) -> Numbers:
         repeated=sum(result.poll.is_valid is False for result in results),
         seats=contest.seats,
         elected=len(elected),
-        **_people(book, elected),
+        **_count_winners(book, elected),
     )
 
 
@@ -117,7 +118,7 @@ def was_pre_elected(contest: Contest, proposed: Iterable[Candidate]) -> bool:
     )
 
 
-def _vote(results: list[PollResult]) -> dict[str, int]:
+def _count_ballots(results: list[PollResult]) -> dict[str, int]:
     """The numbers of the first valid round; an invalid one is counted only as repeated."""
     valid = next((result for result in results if result.poll.is_valid), None)
     if valid is None:
@@ -132,7 +133,7 @@ def _vote(results: list[PollResult]) -> dict[str, int]:
     }
 
 
-def _people(book: ElectionBook, elected: list[Candidate]) -> dict[str, int]:
+def _count_winners(book: ElectionBook, elected: list[Candidate]) -> dict[str, int]:
     credentials = [book.credentials.get(candidate.pk) for candidate in elected]
     return {
         "again": sum(
@@ -156,9 +157,9 @@ def _people(book: ElectionBook, elected: list[Candidate]) -> dict[str, int]:
 
 
 def is_young(birth: str, on: date) -> bool:
-    """35 or younger; of somebody whose month alone is known, by that month."""
+    """Return whether the person is 35 or younger, judged by year and month of birth."""
     year, _, rest = birth.partition("-")
     if not year.isdecimal():
         return False
     month = int(rest[:2]) if rest[:2].isdecimal() else 1
-    return on.year - int(year) - (on.month < month) <= YOUNG
+    return on.year - int(year) - (on.month < month) <= MAX_YOUNG_AGE

@@ -12,12 +12,12 @@ from daibiao.elections.models import Contest
 from daibiao.elections.voting import next_round
 from daibiao.people.kinds.mandates import Level
 
-MOST_NAMED = 5
+MAX_DISTRICTS_NAMED = 5
 
 
 @dataclass(frozen=True)
 class Lack:
-    """`until` is the day on which it should have been there; empty where no day is named."""
+    """An outstanding step. `until` is its deadline, or None if it has none."""
 
     code: str
     words: str
@@ -32,21 +32,23 @@ def lacking(book: ElectionBook, today: date) -> Iterator[Lack]:
         return
     by_state = defaultdict(list)
     for contest in book.contests:
-        by_state[_state(book, contest, today)].append(contest)
+        by_state[_pending_step(book, contest, today)].append(contest)
     if uncounted := by_state["count"]:
-        words = f"{named(uncounted)}的计票单还没有录入"
-        yield Lack("count", words, ("选举法", "43"), book.last_day, book.last_day)
+        title = f"{format_districts(uncounted)}的计票单还没有录入"
+        yield Lack("count", title, ("选举法", "43"), book.last_day, book.last_day)
     if undeclared := by_state["declare"]:
-        yield Lack("declare", f"{named(undeclared)}的选举结果还没有宣布", ("选举法", "46"))
-    yield from _coming(book, by_state["coming"])
+        yield Lack(
+            "declare", f"{format_districts(undeclared)}的选举结果还没有宣布", ("选举法", "46")
+        )
+    yield from _scheduled_rounds(book, by_state["coming"])
     if again := by_state["again"]:
-        yield Lack("again", f"{named(again)}还要再次投票或者另行选举", ("选举法", "45"))
+        yield Lack("again", f"{format_districts(again)}还要再次投票或者另行选举", ("选举法", "45"))
     if book.completed_on is not None:
-        yield from _unpublished(book)
+        yield from _unpublished_notices(book)
 
 
-def _state(book: ElectionBook, contest: Contest, today: date) -> str:
-    """What the district waits for; empty where it waits for nothing."""
+def _pending_step(book: ElectionBook, contest: Contest, today: date) -> str:
+    """Return the code of the step that the district waits for, or ""."""
     results = book.results[contest.pk]
     if not results:
         return "count"
@@ -58,24 +60,24 @@ def _state(book: ElectionBook, contest: Contest, today: date) -> str:
     return "again" if next_round(results) else ""
 
 
-def _coming(book: ElectionBook, contests: list[Contest]) -> Iterator[Lack]:
-    """Further rounds whose day is fixed, by that day."""
+def _scheduled_rounds(book: ElectionBook, contests: list[Contest]) -> Iterator[Lack]:
+    """Yield one item for each day on which further rounds are scheduled."""
     by_day = defaultdict(list)
     for contest in contests:
         by_day[book.results[contest.pk][-1].poll.held_on].append(contest)
     for held_on, voting in sorted(by_day.items()):
-        yield Lack("coming", f"{named(voting)}再次投票", ("选举法", "45"), until=held_on)
+        yield Lack("coming", f"{format_districts(voting)}再次投票", ("选举法", "45"), until=held_on)
 
 
-def _unpublished(book: ElectionBook) -> Iterator[Lack]:
+def _unpublished_notices(book: ElectionBook) -> Iterator[Lack]:
     if not book.first_done("result"):
         yield Lack("result", "选举结果还没有公布", ("选举法", "46"))
     elif not book.first_done("credentials") and book.election.level == Level.TOWNSHIP:
         yield Lack("credentials", "当选代表还没有审查资格、公布名单", ("选举法", "47"))
 
 
-def named(contests: list[Contest]) -> str:
-    """第1、3、5选区, and how many there are where they are many."""
-    numbers = "、".join(str(contest.number) for contest in contests[:MOST_NAMED])
-    more = f"等{len(contests)}个" if len(contests) > MOST_NAMED else ""
-    return f"第{numbers}{more}选区"
+def format_districts(contests: list[Contest]) -> str:
+    """Return 第1、3、5选区; a long list is cut short and gives the total."""
+    numbers = "、".join(str(contest.number) for contest in contests[:MAX_DISTRICTS_NAMED])
+    suffix = f"等{len(contests)}个" if len(contests) > MAX_DISTRICTS_NAMED else ""
+    return f"第{numbers}{suffix}选区"

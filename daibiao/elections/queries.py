@@ -1,4 +1,4 @@
-"""Which elections a town has, and where each of them stands."""
+"""A town's elections, and the calendar and progress of each."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ ONLY_GENERAL = frozenset({"decided", "committee", "districts", "session", "filed
 # the county's own committee and standing committee do these for its deputies
 BY_THE_COUNTY = frozenset({"decided", "committee", "credentials", "session", "filed"})
 
-# nobody does these: they are over when their day is
+# Cut-off dates: these steps need no action and end when their day has passed.
 ENDING = frozenset({"late", "suits", "introduced"})
 
 
@@ -49,8 +49,10 @@ OPEN = frozenset({StepState.NOW, StepState.LATE})
 
 @dataclass(frozen=True)
 class ContestLine:
-    """One step as it stands. `allowed` is the first election day that a notice which came out too
-    late would be lawful for."""
+    """The state of one step.
+
+    If its notice came out late, `allowed` is the earliest election day that makes it lawful.
+    """
 
     due: Due
     state: StepState
@@ -69,24 +71,24 @@ def elections_of(town: Township) -> QuerySet[Election]:
 
 def own_days(book: ElectionBook) -> Mapping[str, int | None]:
     """How many days before the vote a step is due, where the province sets that itself."""
-    own: dict[str, int | None] = {}
+    overrides: dict[str, int | None] = {}
     if (late := book.number("election.late_days")) is not None:
-        own["late"] = late
+        overrides["late"] = late
     if book.election.kind != ElectionKind.BY_ELECTION:
-        return own
+        return overrides
     for step, code in (("list", "election.by_list"), ("final", "election.by_final")):
         if (days := book.number(code)) is not None:
-            own[step] = days
+            overrides[step] = days
     # the law's 15 days for the first list do not fit before a shorter term of the province
-    return {**own, "first": None} if "final" in own else own
+    return {**overrides, "first": None} if "final" in overrides else overrides
 
 
 def days_of(book: ElectionBook, day: date | None = None) -> tuple[Due, ...]:
-    """The calendar, of another election day too: what moving it would do."""
+    """Return the election's calendar, or what it would be if the vote were on `day`."""
     election = book.election
-    own = own_days(book)
-    days = calendar(day or election.day, election.margin, book.completed_on, own)
-    left_out = set() if "late" in own else {"late"}
+    overrides = own_days(book)
+    days = calendar(day or election.day, election.margin, book.completed_on, overrides)
+    left_out = set() if "late" in overrides else {"late"}
     if election.kind == ElectionKind.BY_ELECTION:
         left_out |= ONLY_GENERAL
     if election.level == Level.COUNTY:
@@ -104,15 +106,17 @@ def lines_of(book: ElectionBook, today: date) -> list[ContestLine]:
             late = bool(due.step.notice and due.last and done_on > due.last)
             allowed = earliest_election({due.step.code: done_on}, days) if late else None
             lines.append(
-                ContestLine(due, StepState.DONE, done_on, allowed, _more(book, due, done_on))
+                ContestLine(
+                    due, StepState.DONE, done_on, allowed, _objection_note(book, due, done_on)
+                )
             )
             continue
-        over = due.last or due.planned
-        ended = due.step.code in ENDING and over is not None and over < today
+        deadline = due.last or due.planned
+        ended = due.step.code in ENDING and deadline is not None and deadline < today
         if ended or is_prepared(book, due.step):
             lines.append(ContestLine(due, StepState.DONE))
             continue
-        is_late = over is not None and over < today
+        is_late = deadline is not None and deadline < today
         waits = due.step.code in ENDING or any(line.state in OPEN for line in lines)
         state = StepState.LATE if is_late else StepState.NEXT if waits else StepState.NOW
         lines.append(ContestLine(due, state))
@@ -120,7 +124,7 @@ def lines_of(book: ElectionBook, today: date) -> list[ContestLine]:
 
 
 def done_day(book: ElectionBook, code: str) -> date | None:
-    """From the rows themselves where they say it, else from the day that somebody wrote down."""
+    """Return when a step was done, or None: from the election's data, else its `Done` row."""
     if code == "vote":
         held = [poll.held_on for polls in book.polls.values() for poll in polls]
         counted = [result.is_counted for results in book.results.values() for result in results[:1]]
@@ -133,7 +137,7 @@ def done_day(book: ElectionBook, code: str) -> date | None:
 
 
 def is_prepared(book: ElectionBook, step: ElectionStep) -> bool:
-    """Whether the step was done, told by the data it fills in or by a later step that needs it."""
+    """Return whether the step's data, or a later step that needs it, shows it to be done."""
     if step.code == "decided":  # the document is known, its day may not be
         return bool(book.election.decision and book.election.seats)
     if step.code not in PREPARING:
@@ -155,28 +159,28 @@ def _is_ready(book: ElectionBook, code: str, contest: Contest, allowed: range) -
     return bool(book.polls.get(contest.pk))
 
 
-def _more(book: ElectionBook, due: Due, done_on: date) -> str:
+def _objection_note(book: ElectionBook, due: Due, done_on: date) -> str:
     if due.step.code != "list":
         return ""
-    until, open_ones = objections_until(done_on), _undecided(book)
-    words = f"申诉截至{until.month}月{until.day}日"
-    return f"{words}，{open_ones}件申诉还没有决定" if open_ones else words
+    until, undecided = objections_until(done_on), _count_undecided(book)
+    note = f"申诉截至{until.month}月{until.day}日"
+    return f"{note}，{undecided}件申诉还没有决定" if undecided else note
 
 
-def _undecided(book: ElectionBook) -> int:
+def _count_undecided(book: ElectionBook) -> int:
     return sum(objection.decided_on is None for objection in book.objections)
 
 
 def objection_clocks(book: ElectionBook, today: date) -> list[tuple[date, bool]]:
-    """Until when each open objection must be decided, and whether that day has gone by."""
-    open_ones = [objection for objection in book.objections if objection.decided_on is None]
-    ends = [decision_until(objection.received_on) for objection in open_ones]
+    """Return (deadline, is overdue) for each undecided objection."""
+    undecided = [objection for objection in book.objections if objection.decided_on is None]
+    ends = [decision_until(objection.received_on) for objection in undecided]
     return [(day, day < today) for day in ends]
 
 
 @dataclass(frozen=True)
 class StepMove:
-    """What another election day does to a step: it moves, or it was published already."""
+    """How a new election day shifts a step, and whether a published notice stays lawful."""
 
     step: ElectionStep
     before: date | None

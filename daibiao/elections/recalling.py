@@ -1,4 +1,4 @@
-"""Named writes of a recall: what came in, the vote, and the end of the mandate."""
+"""Record a recall: the demand, the vote and the end of the mandate."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ class RecallStage:
 
 
 def stages(recall: Recall) -> list[RecallStage]:
-    """What the law asks for, in its order."""
+    """Return the legal steps of the recall, in order."""
     fewest = FEWEST[Level(recall.mandate.level)]
     needed = (
         f"须经{recall.voters // 2 + 1}人赞成" if recall.voters else "须经原选区过半数的选民赞成"
@@ -54,7 +54,7 @@ def stages(recall: Recall) -> list[RecallStage]:
 
 
 def is_carried(recall: Recall) -> bool:
-    """By more than half of all voters of the district, whoever came."""
+    """Return whether more than half of all the district's voters, present or not, voted for it."""
     if recall.voted_on is None or recall.votes_for is None or recall.voters is None:
         return False
     return is_recalled(recall.votes_for, recall.voters)
@@ -71,17 +71,17 @@ def outcome(recall: Recall) -> str:
 
 @transaction.atomic
 def keep_recall(*, recall: Recall, by: Author) -> Recall:
-    """Raises ValidationError for a demand or a vote that the law does not know."""
+    """Save a recall. Raises ValidationError if the demand or the vote is not lawful."""
     level = recall.mandate.level
     if level not in FEWEST:
         raise ValidationError({"mandate": "选民直接选举的只有镇、县两级代表。"})
     fewest = FEWEST[Level(level)]
     if recall.signers < fewest:
-        words = f"联名选民{recall.signers}人，不足{fewest}人（选举法第五十条）。"
-        raise ValidationError({"signers": words})
+        message = f"联名选民{recall.signers}人，不足{fewest}人（选举法第五十条）。"
+        raise ValidationError({"signers": message})
     if recall.voted_on and (recall.sent_on is None or recall.sent_on > recall.voted_on):
-        words = "表决以前，要先把罢免要求和申辩意见印发原选区选民（选举法第五十条）。"
-        raise ValidationError({"sent_on": words})
+        message = "表决以前，要先把罢免要求和申辩意见印发原选区选民（选举法第五十条）。"
+        raise ValidationError({"sent_on": message})
     if recall.voted_on and (recall.votes_for is None or recall.voters is None):
         raise ValidationError({"votes_for": "请填原选区全体选民人数和赞成罢免的人数。"})
     save(row=recall, township=recall.township_id, by=by)
@@ -90,7 +90,7 @@ def keep_recall(*, recall: Recall, by: Author) -> Recall:
 
 @transaction.atomic
 def end_mandate(*, recall: Recall, by: Author) -> MandateChange:
-    """The book of changes gets its row, and the roster follows. Raises ValidationError."""
+    """End the mandate by adding a `MandateChange`. Raises ValidationError."""
     if not is_carried(recall):
         raise ValidationError("罢免没有通过，代表资格不变。")
     if recall.mandate.ended_on is not None:

@@ -1,4 +1,4 @@
-"""The list of voters by name: written, searched for people who stand on it twice, told apart."""
+"""Maintain the voter list by name, and find and resolve possible duplicates."""
 
 from __future__ import annotations
 
@@ -21,9 +21,9 @@ from daibiao.registers.author import Author
 from daibiao.registers.resealing import as_stored
 from daibiao.registers.standing import Standing
 
-MOST_SHOWN = 200
+MAX_PAIRS_SHOWN = 200
 LEFT_OUT = (VoterState.STRUCK, VoterState.EXCLUDED)
-TWICE = "这个身份证号在名单里不止一次"
+DUPLICATE_ID_MESSAGE = "这个身份证号在名单里不止一次"
 
 
 @dataclass(frozen=True)
@@ -37,25 +37,25 @@ class Pair:
 
 @transaction.atomic
 def add_voters(*, election: Election, voters: Sequence[Voter], by: Author) -> int:
-    """All of them, or none; who has no number gets the next one of the district.
+    """Add all the voters or none, numbering those without a number, and return how many.
 
-    Identity numbers are compared as they are stored: none of the list is opened for it.
-    Raises ValidationError where an identity number stands twice, in the list or among them.
+    Identity numbers are compared in stored form, without decrypting the list. Raises
+    ValidationError if one is repeated among them or already listed.
     """
     column = Voter._meta.get_field("id_number")
     numbers = [column.get_prep_value(voter.id_number) for voter in voters if voter.id_number]
     listed = Voter.objects.filter(election=election, state=VoterState.LISTED)
-    known = set(listed.exclude(id_number="").values_list(as_stored(column), flat=True))
-    if len(set(numbers)) < len(numbers) or not known.isdisjoint(numbers):
-        raise ValidationError(f"{TWICE}，没有写入。")
-    _number(election, voters)
+    stored = set(listed.exclude(id_number="").values_list(as_stored(column), flat=True))
+    if len(set(numbers)) < len(numbers) or not stored.isdisjoint(numbers):
+        raise ValidationError(f"{DUPLICATE_ID_MESSAGE}，没有写入。")
+    _assign_numbers(election, voters)
     save_new(rows=voters, township=election.township_id, by=by)
     count_again(election=election, by=by)
     return len(voters)
 
 
-def _number(election: Election, voters: Sequence[Voter]) -> None:
-    """Who has no number gets the next one of the district."""
+def _assign_numbers(election: Election, voters: Sequence[Voter]) -> None:
+    """Give each unnumbered voter the next number of their district."""
     last = dict(
         Voter.objects.filter(election=election)
         .values_list("contest")
@@ -71,7 +71,7 @@ def _number(election: Election, voters: Sequence[Voter]) -> None:
 
 @transaction.atomic
 def keep_voter(*, voter: Voter, by: Author) -> Voter:
-    """One voter typed by hand. Raises ValidationError, for somebody listed who is too young too."""
+    """Save one voter from a form. Raises ValidationError, for example for a listed minor."""
     election = voter.election
     is_listed = voter.state == VoterState.LISTED
     if is_listed and voter.birth and not is_of_age(voter.birth, election.day):
@@ -80,31 +80,33 @@ def keep_voter(*, voter: Voter, by: Author) -> Voter:
         raise ValidationError({"reason": "除名、不列入的，请选择原因。"})
     if voter.state not in LEFT_OUT:
         voter.reason = ""
-    _number(election, [voter])
+    _assign_numbers(election, [voter])
     save(row=voter, township=election.township_id, by=by)
     count_again(election=election, by=by)
     return voter
 
 
 def count_again(*, election: Election, by: Author) -> None:
-    """The number of each district follows from the list, until the list is out; then it is the
-    number on the day of the vote that follows. What a declared vote was judged by stays."""
+    """Recount each district's voters from the list, except after a declared vote.
+
+    The count goes to `listed` until the list is published, and to `voters` afterwards.
+    """
     voted = Exists(Poll.objects.filter(contest=OuterRef("pk"), declared_on__isnull=False))
     counted = Voter.objects.filter(election=election, state=VoterState.LISTED).order_by()
     numbers = dict(counted.values_list("contest").annotate(number=Count("pk")))
-    came = counted.filter(birth__gt=latest_birth(day_before(election)))
-    came_of_age = dict(came.values_list("contest").annotate(number=Count("pk")))
+    new_adults = counted.filter(birth__gt=latest_birth(previous_election_day(election)))
+    came_of_age = dict(new_adults.values_list("contest").annotate(number=Count("pk")))
     name = "voters" if election.done.filter(what="list").exists() else "listed"
     for contest in Contest.objects.filter(election=election).exclude(voted):
-        now = {name: numbers.get(contest.pk, 0), "came_of_age": came_of_age.get(contest.pk, 0)}
-        if any(getattr(contest, field) != number for field, number in now.items()):
-            for field, number in now.items():
+        counts = {name: numbers.get(contest.pk, 0), "came_of_age": came_of_age.get(contest.pk, 0)}
+        if any(getattr(contest, field) != number for field, number in counts.items()):
+            for field, number in counts.items():
                 setattr(contest, field, number)
             save(row=contest, township=election.township_id, by=by, verb="count")
 
 
-def day_before(election: Election) -> date:
-    """Of the general election before; where it is not kept here, as long ago as a term is."""
+def previous_election_day(election: Election) -> date:
+    """Return the day of the previous general election or, if not stored, one term earlier."""
     earlier = Election.objects.filter(
         township=election.township_id,
         level=election.level,
@@ -116,26 +118,31 @@ def day_before(election: Election) -> date:
 
 
 def doubles(election: Election) -> list[Pair]:
-    """Same name and same birthday, or one birthday unknown: asked, never merged.
+    """Return possible duplicates: same name, and the same or an unknown birthday.
 
-    One query for all lines and one for those that are shown.
+    They are shown for review, never merged. Only the pairs shown are loaded in full.
     """
     listed = Voter.objects.filter(election=election, state=VoterState.LISTED).order_by("pk")
     by_name: dict[str, list[tuple[int, date | None]]] = defaultdict(list)
     for pk, name, birth in listed.values_list("pk", "name", "birth"):
         by_name[name].append((pk, birth))
-    apart = set(ToldApart.objects.filter(election=election).values_list("first", "second"))
-    pairs = (pair for same in by_name.values() if len(same) > 1 for pair in _alike(same))
-    shown = list(islice((pair for pair in pairs if pair not in apart), MOST_SHOWN))
+    dismissed = set(ToldApart.objects.filter(election=election).values_list("first", "second"))
+    pairs = (
+        pair
+        for namesakes in by_name.values()
+        if len(namesakes) > 1
+        for pair in _pair_by_birthday(namesakes)
+    )
+    shown = list(islice((pair for pair in pairs if pair not in dismissed), MAX_PAIRS_SHOWN))
     keys = {pk for pair in shown for pk in pair}
     rows = Voter.objects.select_related("contest", "village").in_bulk(keys)
-    return [Pair(rows[a], rows[b], _why(rows[a], rows[b])) for a, b in shown]
+    return [Pair(rows[a], rows[b], _describe_match(rows[a], rows[b])) for a, b in shown]
 
 
-def _alike(same: Sequence[tuple[int, date | None]]) -> Iterator[tuple[int, int]]:
-    """Pairs of keys, the lower first; common names have hundreds of bearers, few of one day."""
+def _pair_by_birthday(namesakes: Sequence[tuple[int, date | None]]) -> Iterator[tuple[int, int]]:
+    """Yield key pairs, lower first. Grouping by birthday keeps this cheap for common names."""
     by_birth: dict[date | None, list[int]] = defaultdict(list)
-    for pk, birth in same:
+    for pk, birth in namesakes:
         by_birth[birth].append(pk)
     unknown = by_birth.pop(None, [])
     for keys in (*by_birth.values(), unknown):
@@ -145,7 +152,7 @@ def _alike(same: Sequence[tuple[int, date | None]]) -> Iterator[tuple[int, int]]
             yield min(pk, other), max(pk, other)
 
 
-def _why(first: Voter, second: Voter) -> str:
+def _describe_match(first: Voter, second: Voter) -> str:
     if first.birth is None or second.birth is None:
         return "姓名相同，有一人没有填出生日期"
     if first.id_number and second.id_number:
@@ -154,7 +161,7 @@ def _why(first: Voter, second: Voter) -> str:
 
 
 def too_young(election: Election) -> list[Voter]:
-    """On the list, and not eighteen on the day of the vote."""
+    """Return the listed voters who are under eighteen on election day."""
     year = election.day.year
     listed = Voter.objects.filter(election=election, state=VoterState.LISTED)
     near = listed.filter(birth__year__gte=year - 18).select_related("contest")
@@ -163,7 +170,7 @@ def too_young(election: Election) -> list[Voter]:
 
 @transaction.atomic
 def tell_apart(*, pair: tuple[Voter, Voter], by: Author) -> None:
-    """Somebody has looked: they are two people. Taken back by `ask_again`."""
+    """Record that the two voters are different people; `ask_again` undoes it."""
     first, second = sorted(pair, key=lambda voter: voter.pk)
     if ToldApart.objects.filter(first=first, second=second).exists():
         return
@@ -173,6 +180,7 @@ def tell_apart(*, pair: tuple[Voter, Voter], by: Author) -> None:
 
 @transaction.atomic
 def ask_again(*, election: Election, by: Author) -> int:
+    """Delete all of the election's `tell_apart` decisions and return how many."""
     rows = list(ToldApart.objects.filter(election=election).order_by("pk"))
     delete(rows=rows, township=election.township_id, by=by)
     return len(rows)
@@ -180,9 +188,9 @@ def ask_again(*, election: Election, by: Author) -> int:
 
 @transaction.atomic
 def strike(*, voter: Voter, reason: str, by: Author) -> None:
-    """Off the list, with a reason that stays inside; `relist` takes it back.
+    """Remove a voter from the list; `relist` undoes it.
 
-    Raises ValidationError without one.
+    The reason is never published. Raises ValidationError without one.
     """
     voter.state, voter.reason = VoterState.STRUCK, reason
     if reason not in Exclusion.values:

@@ -1,4 +1,4 @@
-"""What the count sheets of one round say together, and what the law makes of it."""
+"""The combined count sheets of one round, and its legal outcome."""
 
 from __future__ import annotations
 
@@ -25,8 +25,10 @@ FOR, AGAINST, ABSTAINED = range(3)
 
 @dataclass(frozen=True)
 class Box:
-    """The signed sheet of one box as it was entered. `sheet` is what counts of it; None while it
-    has not been entered twice alike, or looked at a third time."""
+    """The entries of one box's signed count sheet.
+
+    `sheet` is the accepted count; None until two entries agree or a third decides.
+    """
 
     station: Station
     entries: tuple[Tally, ...]
@@ -39,7 +41,7 @@ class Box:
 
     @property
     def is_alarming(self) -> bool:
-        """More ballots than were issued for one box: explained before the count goes on."""
+        """Whether more ballots were returned than issued, with no remark to explain it."""
         if self.sheet is None or self.sheet.returned <= self.sheet.issued:
             return False
         return not self.entries[-1].remark
@@ -47,7 +49,7 @@ class Box:
 
 @dataclass(frozen=True)
 class PollResult:
-    """`names` are the words for each key under which votes are counted."""
+    """The count of one round. `names` maps each vote key to the candidate's name."""
 
     poll: Poll
     contest: Contest
@@ -61,7 +63,7 @@ class PollResult:
 
     @property
     def is_counted(self) -> bool:
-        """Every box that was begun has its sheet; in the first round every box there is."""
+        """Whether every box with an entry is settled; the first round needs all boxes."""
         begun = [box for box in self.boxes if box.entries]
         settled = all(box.sheet is not None and not box.is_alarming for box in begun)
         return bool(begun) and settled and (self.poll.number > 1 or len(begun) == len(self.boxes))
@@ -99,17 +101,17 @@ class PollResult:
 
     @property
     def lines(self) -> list[tuple[str, str, int, int, int]]:
-        """Of each person: key, name, votes for, against, abstained; the most votes first."""
-        every = dict.fromkeys([*self.names, *self.total.votes], 0) | dict(self.total.votes)
+        """(key, name, for, against, abstained) for each person, most votes first."""
+        votes = dict.fromkeys([*self.names, *self.total.votes], 0) | dict(self.total.votes)
         return [
             (
                 key,
                 self.names.get(key, key),
-                every[key],
+                votes[key],
                 self.total.against.get(key, 0),
                 self.total.abstained.get(key, 0),
             )
-            for key in ranked(every)
+            for key in ranked(votes)
         ]
 
     @property
@@ -119,12 +121,12 @@ class PollResult:
 
     @property
     def seats_left(self) -> int:
-        """What the declared result leaves empty."""
+        """The number of seats that the declared result leaves empty."""
         return self.poll.seats - len(self.poll.elected.all())
 
     @property
     def is_over(self) -> bool:
-        """Nothing more is voted on in the district."""
+        """Whether the district needs no further round."""
         declared = self.poll.declared_on is not None
         return declared and (self.poll.is_last or not self.seats_left)
 
@@ -172,29 +174,33 @@ def sheet_of(tally: Tally) -> CountSheet:
 
 
 def in_words(result: PollResult) -> str:
-    """What the law makes of the numbers, in a sentence for the committee."""
-    came_out = result.outcome
-    if came_out is None:
+    """Describe the legal outcome for the committee, or return "" if the count is incomplete."""
+    count_outcome = result.outcome
+    if count_outcome is None:
         return ""
-    if came_out.verdict is Verdict.MORE_THAN_ISSUED:
+    if count_outcome.verdict is Verdict.MORE_THAN_ISSUED:
         total = result.total
         return (
             f"收回选票{total.returned}张，多于发出的{total.issued}张，这次选举无效，应当重新投票"
             "（选举法第四十四条第一款）。"
         )
-    if came_out.verdict is Verdict.TOO_FEW_VOTERS:
+    if count_outcome.verdict is Verdict.TOO_FEW_VOTERS:
         return (
             f"参加投票{result.took_part}人，没有超过选民{result.contest.on_the_day}人的半数，"
             "这次选举无效，应当重新投票（选举法第四十五条第一款）。"
         )
     is_tie = result.poll.round == Round.AGAIN
-    words = ["选举有效，得票多的当选。" if is_tie else f"选举有效，得{came_out.needed}票即可当选。"]
-    words.append(
-        f"{result.names_of(came_out.elected)}当选。" if came_out.elected else "没有人当选。"
+    sentences = [
+        "选举有效，得票多的当选。" if is_tie else f"选举有效，得{count_outcome.needed}票即可当选。"
+    ]
+    sentences.append(
+        f"{result.names_of(count_outcome.elected)}当选。"
+        if count_outcome.elected
+        else "没有人当选。"
     )
-    if came_out.tied:
-        names = result.names_of(came_out.tied)
-        words.append(f"{names}票数相等，就这几人再次投票，选{came_out.tied_seats}名。")
-    if came_out.open_seats:
-        words.append(f"还有{came_out.open_seats}个名额没有选出。")
-    return "".join(words)
+    if count_outcome.tied:
+        names = result.names_of(count_outcome.tied)
+        sentences.append(f"{names}票数相等，就这几人再次投票，选{count_outcome.tied_seats}名。")
+    if count_outcome.open_seats:
+        sentences.append(f"还有{count_outcome.open_seats}个名额没有选出。")
+    return "".join(sentences)

@@ -1,4 +1,4 @@
-"""Named writes after the vote: credentials, and the elected become deputies of the new term."""
+"""After the vote: record credentials, and seat the winners as deputies of the new term."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ from daibiao.registers.linking import relink
 
 @transaction.atomic
 def examine(*, credential: Credential, by: Author) -> Credential:
-    """What the credentials committee found, and the day on which the presidium confirmed it."""
+    """Save the credentials committee's finding and the date of the presidium's confirmation."""
     if credential.confirmed_on and not credential.opinion:
         raise ValidationError({"opinion": "先写审查意见，再登记主席团确认日期。"})
     town = credential.candidate.contest.election.township_id
@@ -53,7 +53,7 @@ def _is_confirmed(book: ElectionBook, candidate: Candidate) -> bool:
 
 @dataclass(frozen=True, kw_only=True)
 class Seats:
-    """`known` says which of the elected stand in the roster already: by candidate, the person."""
+    """The input for seating. `known` maps candidate keys to persons already in the roster."""
 
     began_on: date
     known: Mapping[int, Person]
@@ -63,34 +63,36 @@ class Seats:
 
 @transaction.atomic
 def take_seats(*, book: ElectionBook, seats: Seats, by: Author) -> Turned:
-    """The old term ends on the day of the first session; the confirmed are the deputies of the new
-    one, each in the district of the new map. Old mandates and districts say what they said.
+    """End the old term on the first session's day, and seat the confirmed winners.
 
-    Raises ValidationError where somebody's credentials are still open, NotAllowed.
+    They get new districts; old mandates keep theirs. Raises ValidationError if a winner's
+    credentials are unexamined, and NotAllowed.
     """
     election = book.election
-    _must_be_ready(book)
-    districts = _new_map(book, by) if election.level == Level.TOWNSHIP else {}
+    _require_ready(book)
+    districts = _create_districts(book, by) if election.level == Level.TOWNSHIP else {}
     elected = tuple(
-        Elected(person=_person(candidate, contest, seats, by), district=districts.get(contest.pk))
+        Elected(
+            person=_link_person(candidate, contest, seats, by), district=districts.get(contest.pk)
+        )
         for contest, candidate in confirmed(book)
     )
-    wanted = NextTerm(
+    next_term = NextTerm(
         township=election.township,
         number=election.term,
         began_on=seats.began_on,
         elected=elected,
         level=Level(election.level),
     )
-    turned = change_term(wanted=wanted, by=by)
+    result = change_term(wanted=next_term, by=by)
     election.session_on = seats.began_on
-    met = Done(election=election, what="session", on=seats.began_on)
-    for row in (election, met):
+    session_step = Done(election=election, what="session", on=seats.began_on)
+    for row in (election, session_step):
         save(row=row, township=election.township_id, by=by)
-    return turned
+    return result
 
 
-def _must_be_ready(book: ElectionBook) -> None:
+def _require_ready(book: ElectionBook) -> None:
     if book.election.kind == ElectionKind.BY_ELECTION:
         raise ValidationError("补选的代表在主席团确认以后逐名登记任职。")
     if not confirmed(book):
@@ -104,39 +106,42 @@ def _must_be_ready(book: ElectionBook) -> None:
         raise ValidationError(f"还有{len(waiting)}名当选人没有审查意见：{'、'.join(waiting[:5])}。")
 
 
-def _new_map(book: ElectionBook, by: Author) -> dict[int, District]:
-    """A district of the new term for each one of the election; those of before keep their own."""
-    here, term = book.election.township, book.election.term
-    old = last_term(here)
-    for district in District.objects.filter(township=here, term=None):
-        district.term = old.number if old else max(1, term - 1)
-        save(row=district, township=here.pk, by=by)
-    drawn: dict[int, District] = {}
+def _create_districts(book: ElectionBook, by: Author) -> dict[int, District]:
+    """Create the new term's districts, by contest key. Existing ones stay with the old term."""
+    township, term = book.election.township, book.election.term
+    previous_term = last_term(township)
+    for district in District.objects.filter(township=township, term=None):
+        district.term = previous_term.number if previous_term else max(1, term - 1)
+        save(row=district, township=township.pk, by=by)
+    districts: dict[int, District] = {}
     for contest in book.contests:
         district = District(
-            township=here,
+            township=township,
             term=term,
             number=contest.number,
             population=contest.population,
             voters=contest.on_the_day,
             seats=contest.seats,
         )
-        save(row=district, township=here.pk, by=by)
-        relink(district, "villages", contest.villages.all(), here.pk, by)
+        save(row=district, township=township.pk, by=by)
+        relink(district, "villages", contest.villages.all(), township.pk, by)
         contest.district = district
-        save(row=contest, township=here.pk, by=by)
-        drawn[contest.pk] = district
-    return drawn
+        save(row=contest, township=township.pk, by=by)
+        districts[contest.pk] = district
+    return districts
 
 
-def _person(candidate: Candidate, contest: Contest, seats: Seats, by: Author) -> Person:
-    """Who is in the roster keeps the facts that stand there: figures of past years count them."""
-    here = contest.election.township
+def _link_person(candidate: Candidate, contest: Contest, seats: Seats, by: Author) -> Person:
+    """Link the candidate to a known or new person, and return the person.
+
+    A known person keeps their details, because past years' figures count them.
+    """
+    township = contest.election.township
     person = seats.known.get(candidate.pk)
     if person is None:
         villages = list(contest.villages.all())
         person = Person(
-            township=here,
+            township=township,
             name=candidate.name,
             sex=candidate.sex,
             birth=candidate.birth,
@@ -148,25 +153,24 @@ def _person(candidate: Candidate, contest: Contest, seats: Seats, by: Author) ->
             phone=candidate.phone,
             village=villages[0] if len(villages) == 1 else None,
         )
-        save(row=person, township=here.pk, by=by)
+        save(row=person, township=township.pk, by=by)
     if (has_wage := seats.fixed_wage.get(candidate.pk)) is not None:
         person.has_fixed_wage = has_wage
-        save(row=person, township=here.pk, by=by)
+        save(row=person, township=township.pk, by=by)
     candidate.person = person
-    save(row=candidate, township=here.pk, by=by)
+    save(row=candidate, township=township.pk, by=by)
     return person
 
 
 @transaction.atomic
 def seat_after_by_election(*, book: ElectionBook, seats: Seats, by: Author) -> int:
-    """A deputy elected in between serves for the rest of the term, from the day of the presidium's
-    confirmation."""
-    here = book.election.township
-    by_number = {district.number: district for district in districts_now(here)}
-    term = last_term(here, Level(book.election.level))
+    """Seat the winners from their confirmation to the end of the term; return how many."""
+    township = book.election.township
+    by_number = {district.number: district for district in districts_now(township)}
+    term = last_term(township, Level(book.election.level))
     rows = [
         Mandate(
-            person=_person(candidate, contest, seats, by),
+            person=_link_person(candidate, contest, seats, by),
             level=book.election.level,
             term=term,
             district=by_number.get(contest.number),
@@ -176,13 +180,13 @@ def seat_after_by_election(*, book: ElectionBook, seats: Seats, by: Author) -> i
         for contest, candidate in confirmed(book)
         if candidate.person_id is None
     ]
-    save_new(rows=rows, township=here.pk, by=by)
+    save_new(rows=rows, township=township.pk, by=by)
     return len(rows)
 
 
 @transaction.atomic
 def forget_voters(*, book: ElectionBook, by: Author) -> int:
-    """After the first session the list by name is no longer needed; its numbers stay."""
+    """Delete the voter list after the first session and return its size. The counts stay."""
     election = book.election
     if election.session_on is None:
         raise ValidationError("第一次会议召开以后才能清理选民名单。")

@@ -1,7 +1,6 @@
-"""Two levels elected by the same voters on one day: each has its own candidates, ballots, count.
+"""Copy districts from the other level's election on the same day, or from the previous term.
 
-Districts with their voters, and the places of the vote, can be taken over from the other; or the
-districts from the map of the term before.
+The two levels share voters and polling places; each has its own candidates, ballots and count.
 """
 
 from __future__ import annotations
@@ -22,11 +21,20 @@ from daibiao.registers.linking import relink
 from daibiao.registers.standing import Standing
 
 MAX_SEATS = 3
-OWN = ("id", "election", "contest", "villages", "parts", "district", "standing", "remark")
+UNCOPIED_FIELDS = (
+    "id",
+    "election",
+    "contest",
+    "villages",
+    "parts",
+    "district",
+    "standing",
+    "remark",
+)
 
 
 def beside(election: Election) -> Election | None:
-    """The election of the other level on the same day."""
+    """Return the other level's election on the same day, or None."""
     rows = Election.objects.filter(township=election.township_id, day=election.day)
     others = rows.exclude(level=election.level).exclude(standing=Standing.VOID)
     return others.order_by("pk").first()
@@ -49,12 +57,14 @@ def take_over(*, election: Election, by: Author, numbers: Mapping[int, int] | No
     seats = min(election.seats or 1, MAX_SEATS) if len(groups) == 1 else 1
     for number, parts in groups.items():
         units = "、".join(part.units for part in parts if part.units)
-        facts = _facts(parts[0]) if len(parts) == 1 else {"units": units}
-        _join(Contest(election=election, **facts | {"number": number, "seats": seats}), parts, by)
+        facts = _copy_fields(parts[0]) if len(parts) == 1 else {"units": units}
+        _save_joined_district(
+            Contest(election=election, **facts | {"number": number, "seats": seats}), parts, by
+        )
     return len(groups)
 
 
-def _join(row: Contest, parts: Sequence[Contest], by: Author) -> None:
+def _save_joined_district(row: Contest, parts: Sequence[Contest], by: Author) -> None:
     town = row.election.township_id
     save(row=row, township=town, by=by)
     relink(
@@ -66,18 +76,23 @@ def _join(row: Contest, parts: Sequence[Contest], by: Author) -> None:
             save(row=row, township=town, by=by, verb="count")
     stations = Station.objects.filter(contest__in=parts, standing=Standing.CONFIRMED)
     save_new(
-        rows=[Station(contest=row, **_facts(station)) for station in stations], township=town, by=by
+        rows=[Station(contest=row, **_copy_fields(station)) for station in stations],
+        township=town,
+        by=by,
     )
 
 
 @transaction.atomic
 def draw_again(*, election: Election, by: Author) -> int:
-    """The districts of the map that holds now are the beginning of the new one; people, voters and
-    seats are looked at anew. Raises ValidationError where there are districts already."""
-    known = districts_now(election.township).prefetch_related("villages")
-    if not known or election.contests.filter(standing=Standing.CONFIRMED).exists():
+    """Copy the current districts as a starting point and return how many.
+
+    Population, voters and seats still need review. Raises ValidationError if the election has
+    districts already, or there are none to copy.
+    """
+    districts = districts_now(election.township).prefetch_related("villages")
+    if not districts or election.contests.filter(standing=Standing.CONFIRMED).exists():
         raise ValidationError("已经有选区，没有沿用。")
-    for district in known:
+    for district in districts:
         row = Contest(
             election=election,
             number=district.number,
@@ -86,8 +101,8 @@ def draw_again(*, election: Election, by: Author) -> int:
         )
         save(row=row, township=election.township_id, by=by)
         relink(row, "villages", district.villages.all(), election.township_id, by)
-    return len(known)
+    return len(districts)
 
 
-def _facts(row: Contest | Station) -> dict[str, object]:
-    return model_to_dict(row, exclude=OWN)
+def _copy_fields(row: Contest | Station) -> dict[str, object]:
+    return model_to_dict(row, exclude=UNCOPIED_FIELDS)

@@ -1,4 +1,4 @@
-"""Grown-ups whom the office or a register of residents knows and the list of voters does not."""
+"""Find adults known to the office or a residents' register who are not on the voter list."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from daibiao.elections.rules.days import latest_birth
 
 @dataclass(frozen=True)
 class KnownPerson:
-    """`born` is a day, a month or a year as it was written; `source` the book that says it."""
+    """A person from the register named by `source`. `born` is a day, month or year."""
 
     name: str
     source: str
@@ -23,10 +23,12 @@ class KnownPerson:
 
 
 def unlisted(election: Election, known: Iterable[KnownPerson]) -> list[KnownPerson]:
-    """Whoever stands on the list in any state has been looked at. Each is named once; a namesake
-    of another village or another year is somebody else. Two queries at most."""
-    grown_up = [person for person in known if is_grown_up(person.born, election.day)]
-    names = {person.name for person in grown_up}
+    """Return the adults who have no voter row in any state, each once; two queries at most.
+
+    A namesake of another village or year of birth is a different person.
+    """
+    adults = [person for person in known if may_be_adult(person.born, election.day)]
+    names = {person.name for person in adults}
     listed: dict[str, list[tuple[str, date | None]]] = defaultdict(list)
     rows = (
         Voter.objects.filter(election=election, name__in=names) if names else Voter.objects.none()
@@ -35,18 +37,18 @@ def unlisted(election: Election, known: Iterable[KnownPerson]) -> list[KnownPers
         listed[name].append((village or "", birth))
     missing = {
         (person.name, person.village): person
-        for person in grown_up
-        if not any(_may_be(person, *other) for other in listed[person.name])
+        for person in adults
+        if not any(_may_be_same_person(person, *other) for other in listed[person.name])
     }
     return sorted(missing.values(), key=lambda person: (person.village, person.name))
 
 
-def is_grown_up(born: str, election_day: date) -> bool:
-    """Of somebody whose birthday is not written nothing speaks against it."""
+def may_be_adult(born: str, election_day: date) -> bool:
+    """Return whether the person may be of age; an unknown birthday counts as yes."""
     return not born or born <= latest_birth(election_day).isoformat()[: len(born)]
 
 
-def _may_be(known: KnownPerson, village: str, birth: date | None) -> bool:
+def _may_be_same_person(known: KnownPerson, village: str, birth: date | None) -> bool:
     same_place = not known.village or not village or known.village == village
     same_birth = not known.born or birth is None or birth.isoformat().startswith(known.born)
     return same_place and same_birth

@@ -1,4 +1,4 @@
-"""Named writes of the vote: a round begins, count sheets are entered, the committee declares."""
+"""Begin rounds of voting, enter count sheets and declare results."""
 
 from __future__ import annotations
 
@@ -21,14 +21,14 @@ from daibiao.registers.author import Author
 from daibiao.registers.linking import relink
 
 PROOF_READERS = 2
-FROM_A_TABLE = "（Excel）"
+IMPORTED_MARK = "（Excel）"
 VACANT = 1  # the first choice of election.after_further
-FROM_THE_BEGINNING = (Round.FIRST, Round.REPEATED)
+FULL_ROUNDS = (Round.FIRST, Round.REPEATED)
 
 
 @dataclass(frozen=True, kw_only=True)
 class NextRound:
-    """What follows from a declared round: who stands, for how many seats."""
+    """The kind, seats and candidates of a round to be held."""
 
     round: Round
     seats: int
@@ -41,25 +41,23 @@ def first_round(contest: Contest, final: Collection[Candidate]) -> NextRound:
 
 
 def next_round(results: Sequence[PollResult]) -> NextRound | None:
-    """What follows in a district whose rounds so far are these; None where nothing is left."""
+    """Return the round that follows a district's `results`, or None if none is due."""
     last = results[-1]
-    poll, came_out = last.poll, last.outcome
-    if poll.declared_on is None or last.is_over or came_out is None:
+    poll, outcome = last.poll, last.outcome
+    if poll.declared_on is None or last.is_over or outcome is None:
         return None
     if not poll.is_valid:
-        again = Round.REPEATED if poll.round == Round.FIRST else Round(poll.round)
-        standing = tuple(str(candidate.pk) for candidate in poll.candidates.all())
-        return NextRound(round=again, seats=poll.seats, slate=Slate(standing))
-    if came_out.tied and last.seats_left == came_out.tied_seats:
-        slate = Slate(tuple(came_out.tied))
-        return NextRound(round=Round.AGAIN, seats=came_out.tied_seats, slate=slate)
-    won = {str(candidate.pk) for result in results for candidate in result.poll.elected.all()}
-    whole = [
-        result
-        for result in results
-        if result.poll.round in FROM_THE_BEGINNING and result.poll.is_valid
+        kind = Round.REPEATED if poll.round == Round.FIRST else Round(poll.round)
+        keys = tuple(str(candidate.pk) for candidate in poll.candidates.all())
+        return NextRound(round=kind, seats=poll.seats, slate=Slate(keys))
+    if outcome.tied and last.seats_left == outcome.tied_seats:
+        slate = Slate(tuple(outcome.tied))
+        return NextRound(round=Round.AGAIN, seats=outcome.tied_seats, slate=slate)
+    winners = {str(candidate.pk) for result in results for candidate in result.poll.elected.all()}
+    full_rounds = [
+        result for result in results if result.poll.round in FULL_ROUNDS and result.poll.is_valid
     ]
-    slate = further_slate(whole[-1].total.votes, won, last.seats_left)
+    slate = further_slate(full_rounds[-1].total.votes, winners, last.seats_left)
     return NextRound(round=Round.FURTHER, seats=last.seats_left, slate=slate)
 
 
@@ -73,10 +71,9 @@ def begin_round(
     by: Author,
     printed: int | None = None,
 ) -> Poll:
-    """`keys` are who stands: of candidates with equal votes at the last place people choose.
-    `printed` is how many ballots there are, the spare ones included.
+    """Create a round with the candidates in `keys`; users choose among those tied for last.
 
-    Raises ValidationError where somebody stands who may not.
+    `printed` counts all ballots, spares included. Raises ValidationError for an unlawful slate.
     """
     chosen = list(dict.fromkeys(keys))
     allowed = {*wanted.slate.certain, *wanted.slate.doubtful}
@@ -95,19 +92,19 @@ def begin_round(
         printed=printed,
     )
     save(row=poll, township=town, by=by, verb="begin")
-    relink(poll, "candidates", [_standing(contest, key, by) for key in chosen], town, by)
+    relink(poll, "candidates", [_resolve_candidate(contest, key, by) for key in chosen], town, by)
     return poll
 
 
-def _standing(contest: Contest, key: str, by: Author) -> Candidate:
-    """The candidate of that key; whom voters wrote in gets a row of their own."""
+def _resolve_candidate(contest: Contest, key: str, by: Author) -> Candidate:
+    """Return the candidate for a vote key, creating a row for a write-in name."""
     if key.isdecimal():
         return contest.candidates.get(pk=int(key))
-    known = contest.candidates.filter(name=key, state=CandidateState.WRITTEN_IN).first()
-    if known is None:
-        known = Candidate(contest=contest, name=key, state=CandidateState.WRITTEN_IN)
-        save(row=known, township=contest.election.township_id, by=by)
-    return known
+    write_in = contest.candidates.filter(name=key, state=CandidateState.WRITTEN_IN).first()
+    if write_in is None:
+        write_in = Candidate(contest=contest, name=key, state=CandidateState.WRITTEN_IN)
+        save(row=write_in, township=contest.election.township_id, by=by)
+    return write_in
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -122,7 +119,7 @@ class Entered:
 
 @transaction.atomic
 def enter_sheet(*, poll: Poll, station: Station, entered: Entered, by: Author) -> Tally:
-    """The next entry of a box's signed sheet. Raises ValidationError for what cannot be."""
+    """Store the next entry of a box's signed sheet. Raises ValidationError if it is impossible."""
     if poll.declared_on:
         raise ValidationError("结果已经宣布，计票单不能再改。确需更正的，请先撤回宣布。")
     if station.contest_id != poll.contest_id:
@@ -131,39 +128,39 @@ def enter_sheet(*, poll: Poll, station: Station, entered: Entered, by: Author) -
     names = {str(candidate.pk): str(candidate) for candidate in poll.candidates.all()}
     if twice := sorted(set(names.values()) & sheet.votes.keys()):
         raise ValidationError(f"{'、'.join(twice)}是候选人，请把票填在候选人一栏。")
-    if wrong := impossible(named(sheet, names), poll.seats):
-        raise ValidationError(wrong)
-    over = station.ballots is not None and sheet.issued > station.ballots
-    if over and poll.number == 1 and not entered.remark.strip():
-        words = (
+    if errors := impossible(named(sheet, names), poll.seats):
+        raise ValidationError(errors)
+    exceeds_stock = station.ballots is not None and sheet.issued > station.ballots
+    if exceeds_stock and poll.number == 1 and not entered.remark.strip():
+        message = (
             f"发出选票{sheet.issued}张，多于这个票箱领到的{station.ballots}张，请核对或者写明原因。"
         )
-        raise ValidationError({"remark": words})
-    every = list(Tally.objects.filter(poll=poll, station=station).order_by("entry"))
-    there = [tally for tally in every if not tally.is_replaced]
-    if len(there) > ENTRIES or box_of(station, there).sheet is not None:
+        raise ValidationError({"remark": message})
+    tallies = list(Tally.objects.filter(poll=poll, station=station).order_by("entry"))
+    current = [tally for tally in tallies if not tally.is_replaced]
+    if len(current) > ENTRIES or box_of(station, current).sheet is not None:
         raise ValidationError("这张计票单已经核对一致，不用再录。数字有误的，请点“重新录入”。")
-    if entered.is_from_a_table and any(FROM_A_TABLE in tally.typed_by for tally in there):
+    if entered.is_from_a_table and any(IMPORTED_MARK in tally.typed_by for tally in current):
         raise ValidationError(f"{station}已经从表格读过一次，另一次请对照签字的原件录入。")
     row = Tally(
         poll=poll,
         station=station,
-        entry=len(every) + 1,
+        entry=len(tallies) + 1,
         in_person=sheet.in_person,
         by_proxy=sheet.by_proxy,
         returned=sheet.returned,
         void=sheet.void,
-        votes=_marks(sheet),
+        votes=_votes_as_json(sheet),
         remark=entered.remark,
         signed_by=entered.signed_by,
-        typed_by=f"{by.name}{FROM_A_TABLE if entered.is_from_a_table else ''}",
+        typed_by=f"{by.name}{IMPORTED_MARK if entered.is_from_a_table else ''}",
     )
     save(row=row, township=poll.contest.election.township_id, by=by, verb="count")
     return row
 
 
 def named(sheet: CountSheet, names: Mapping[str, str]) -> CountSheet:
-    """The same numbers under the words that people read."""
+    """Return the sheet with its votes keyed by name instead of candidate key."""
 
     def by_name(votes: Mapping[str, int]) -> dict[str, int]:
         return {names.get(key, key): number for key, number in votes.items()}
@@ -176,7 +173,7 @@ def named(sheet: CountSheet, names: Mapping[str, str]) -> CountSheet:
     )
 
 
-def _marks(sheet: CountSheet) -> dict[str, list[int]]:
+def _votes_as_json(sheet: CountSheet) -> dict[str, list[int]]:
     kinds = (sheet.votes, sheet.against, sheet.abstained)
     keys = dict.fromkeys(key for votes in kinds for key in votes)
     return {key: [votes.get(key, 0) for votes in kinds] for key in keys}
@@ -184,8 +181,11 @@ def _marks(sheet: CountSheet) -> dict[str, list[int]]:
 
 @dataclass(frozen=True, kw_only=True)
 class Declared:
-    """The committee's word. `elected` are keys of the count; `why` is needed where they are not
-    what the law makes of the numbers. `is_last`: seats left over stay empty."""
+    """The committee's declaration. `elected` holds vote keys.
+
+    `why` is required if it differs from the computed outcome. With `is_last`, unfilled seats stay
+    empty.
+    """
 
     on: date
     name: str
@@ -206,23 +206,25 @@ def choose_reading(*, poll: Poll, reading: TurnoutReading, why: str, by: Author)
 
 @transaction.atomic
 def declare(*, result: PollResult, declared: Declared, by: Author) -> Poll:
-    """Raises ValidationError where numbers are missing, or the reason for another outcome is."""
-    _must_be_in_order(result.poll)
-    poll, came_out = result.poll, result.outcome
-    if came_out is None:
+    """Store the declaration. Raises ValidationError if numbers or a required reason are missing."""
+    _require_next_in_order(result.poll)
+    poll, outcome = result.poll, result.outcome
+    if outcome is None:
         raise ValidationError("计票单还没有录齐、核对一致，不能宣布结果。")
     if result.is_asked and not poll.reading:
         raise ValidationError("先由选举委员会确定参加投票人数怎么算：两种算法结果不同。")
     if poll.printed and result.total.issued > poll.printed and not declared.why.strip():
-        words = f"发出选票{result.total.issued}张，多于印制的{poll.printed}张，请核对或者写明理由。"
-        raise ValidationError({"why": words})
+        message = (
+            f"发出选票{result.total.issued}张，多于印制的{poll.printed}张，请核对或者写明理由。"
+        )
+        raise ValidationError({"why": message})
     voters = result.contest.on_the_day
     if voters is not None and result.total.issued > voters and not declared.why.strip():
-        words = f"发出选票{result.total.issued}张，多于选民{voters}人，请核对选民数或者写明理由。"
-        raise ValidationError({"why": words})
+        message = f"发出选票{result.total.issued}张，多于选民{voters}人，请核对选民数或者写明理由。"
+        raise ValidationError({"why": message})
     if len(set(declared.elected)) > poll.seats:
         raise ValidationError(f"应选{poll.seats}名，不能宣布更多的人当选。")
-    counted = (set(came_out.elected), came_out.verdict is Verdict.VALID)
+    counted = (set(outcome.elected), outcome.verdict is Verdict.VALID)
     if (set(declared.elected), declared.is_valid) != counted and not declared.why.strip():
         raise ValidationError({"why": "宣布的结果与计算的不同，请写明理由。"})
     return _store_declaration(poll, declared, by)
@@ -232,14 +234,16 @@ def _store_declaration(poll: Poll, declared: Declared, by: Author) -> Poll:
     town = poll.contest.election.township_id
     poll.declared_on, poll.declared_by = declared.on, declared.name
     poll.is_valid, poll.why = declared.is_valid, declared.why.strip()
-    poll.is_last = _is_last(poll, declared)
+    poll.is_last = _is_final_round(poll, declared)
     save(row=poll, township=town, by=by, verb="declare")
-    won = [_standing(poll.contest, key, by) for key in declared.elected if declared.is_valid]
-    relink(poll, "elected", won, town, by)
+    winners = [
+        _resolve_candidate(poll.contest, key, by) for key in declared.elected if declared.is_valid
+    ]
+    relink(poll, "elected", winners, town, by)
     return poll
 
 
-def _must_be_in_order(poll: Poll) -> None:
+def _require_next_in_order(poll: Poll) -> None:
     """Rounds are declared once each, in order, and only if they follow from those before."""
     if Poll.objects.select_for_update().get(pk=poll.pk).declared_on:
         raise ValidationError("结果已经宣布。确需更正的，请先撤回宣布。")
@@ -254,33 +258,41 @@ def follows(poll: Poll, results: Sequence[PollResult]) -> bool:
     earlier = [result for result in results if result.poll.number < poll.number]
     if not earlier:
         return True
-    wanted = next_round(earlier)
-    if wanted is None or (wanted.round, wanted.seats) != (poll.round, poll.seats):
+    expected = next_round(earlier)
+    if expected is None or (expected.round, expected.seats) != (poll.round, poll.seats):
         return False
-    allowed = {*wanted.slate.certain, *wanted.slate.doubtful}
-    stood = {row.name if row.name in allowed else str(row.pk) for row in poll.candidates.all()}
-    return set(wanted.slate.certain) <= stood <= allowed
+    allowed = {*expected.slate.certain, *expected.slate.doubtful}
+    on_ballot = {row.name if row.name in allowed else str(row.pk) for row in poll.candidates.all()}
+    return set(expected.slate.certain) <= on_ballot <= allowed
 
 
-def _is_last(poll: Poll, declared: Declared) -> bool:
-    """Whether seats that a further election left empty stay so: the province says it, or else the
-    committee, with its reason (选举法 45 leaves it open)."""
-    left = declared.is_valid and len(set(declared.elected)) < poll.seats
-    if poll.round != Round.FURTHER or not left:
+def _is_final_round(poll: Poll, declared: Declared) -> bool:
+    """Return whether unfilled seats stay empty.
+
+    After a further election 选举法 45 leaves this open: the province decides, or else the
+    committee, with a reason.
+    """
+    has_vacancies = declared.is_valid and len(set(declared.elected)) < poll.seats
+    if poll.round != Round.FURTHER or not has_vacancies:
         return declared.is_last
     election = poll.contest.election
     rule = limits_of(election.township, election.day).get("election.after_further")
     if rule is not None and rule.number == VACANT:
         return True
     if declared.is_last and not declared.why.strip():
-        words = f"{rule.source}规定再次另行选举" if rule else "另行选举仍选不足，本省没有规定怎么办"
-        raise ValidationError({"why": f"{words}；名额暂缺的，请写明理由。"})
+        message = (
+            f"{rule.source}规定再次另行选举" if rule else "另行选举仍选不足，本省没有规定怎么办"
+        )
+        raise ValidationError({"why": f"{message}；名额暂缺的，请写明理由。"})
     return declared.is_last
 
 
 @transaction.atomic
 def read_proof(*, poll: Poll, digest: str, on: date, by: Author) -> Proof:
-    """Two people read the ballot; nobody counts for two. Raises ValidationError."""
+    """Record one proofreading.
+
+    Raises ValidationError if this person has read the ballot already.
+    """
     if Proof.objects.filter(poll=poll, digest=digest, name=by.name).exists():
         raise ValidationError("您已经校对过这张选票，请另一个人再看一遍。")
     proof = Proof(poll=poll, digest=digest, user=by.user, name=by.name, on=on)

@@ -27,10 +27,10 @@ class CandidateState(TextChoices):
 
 
 class Candidate(Row):
-    """`name` stands as on the identity card; `apart` tells two of one name in a district apart.
+    """A candidate. `name` is as on the identity card; `apart` distinguishes namesakes.
 
-    `proposers` has a line for each voter who signed: name and number on the list. `relatives` are
-    those of the family who work for the election; 无 says that somebody asked.
+    `proposers` has a line per signing voter, with name and voter number. `relatives` lists family
+    members who work for the election; 无 records that there are none.
     """
 
     NOT_LOGGED = frozenset({"phone", "relatives"})
@@ -81,7 +81,7 @@ class Candidate(Row):
         return f"{self.name}（{self.apart}）" if self.apart else self.name
 
     def clean(self) -> None:
-        """Who stood in a declared round stays valid and in their district."""
+        """Refuse to void or move a candidate who stood in a declared round."""
         if self._state.adding:
             return
         polls = (self.polls.all() | self.won.all()).filter(declared_on__isnull=False)

@@ -1,4 +1,4 @@
-"""选举委员会: who runs the election, from a day until a day."""
+"""选举委员会: the members of the election committee, with their dates of service."""
 
 from __future__ import annotations
 

@@ -14,16 +14,19 @@ from daibiao.registers.corrections import Correction
 from daibiao.registers.standing import Row, Standing
 
 DECLARED = "已宣布的结果以它为依据。确需更正的，请先在选区页撤回宣布。"
-SUMMED = ("population", "listed", "voters", "came_of_age")
+SUMMED_FIELDS = ("population", "listed", "voters", "came_of_age")
 
 
 class Contest(Row):
-    """`listed` are the voters on the list as it was published, `voters` those on the day of the
-    vote, `came_of_age` those of them who were too young at the election before. `district` is the
-    one on the map of the term, once its deputies have taken their seats. A county district
-    may be the union of township districts, its `parts`, and shares their voters."""
+    """One district in one election.
 
-    DECIDING = frozenset({*SUMMED, "standing"})
+    `listed` counts the voters on the published list, `voters` those on election day, and
+    `came_of_age` those who were too young at the previous election. `district` is set once the
+    deputies are seated. A county district may be the union of township districts, its `parts`, and
+    shares their voters.
+    """
+
+    DECIDING = frozenset({*SUMMED_FIELDS, "standing"})
     DECIDES_WHEN_NEW = False
 
     election = models.ForeignKey(Election, on_delete=models.CASCADE, related_name="contests")
@@ -99,11 +102,11 @@ class Contest(Row):
     def add_up_parts(self) -> bool:
         """Take the sums of the parts, unknown if one is; returns whether a number changed."""
         parts = list(self.parts.filter(standing=Standing.CONFIRMED))
-        before = [getattr(self, name) for name in SUMMED]
-        for name in SUMMED if parts else ():
+        before = [getattr(self, name) for name in SUMMED_FIELDS]
+        for name in SUMMED_FIELDS if parts else ():
             values = [getattr(part, "on_the_day" if name == "voters" else name) for part in parts]
             setattr(self, name, None if None in values else sum(values))
-        return before != [getattr(self, name) for name in SUMMED]
+        return before != [getattr(self, name) for name in SUMMED_FIELDS]
 
     @property
     def on_the_day(self) -> int | None:

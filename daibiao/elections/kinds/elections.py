@@ -23,10 +23,10 @@ class Issuer(TextChoices):
 
 
 class Election(Row):
-    """Every day of it follows from `day`; where it stands follows from its rows.
+    """An election. Its deadlines derive from `day`, and its progress from its related rows.
 
-    `margin` is how many days before the last lawful one things are planned. `by_name`: the town
-    keeps its own list of voters; otherwise only their number in each district.
+    `margin` is how many days before each legal deadline a step is planned. With `by_name` the town
+    stores its voter list; otherwise only the number in each district.
     """
 
     township = models.ForeignKey(Township, verbose_name="乡镇", on_delete=models.PROTECT)
@@ -75,9 +75,9 @@ class Election(Row):
 
 
 class Done(models.Model):
-    """One step that was done, on its day: with the words of its notice, where there is one.
+    """A completed step, with the text of its notice if it has one.
 
-    The notice may be issued again: each time is a row, and the first one's day is the lawful one.
+    Each reissue of a notice is another row; the first one's date counts for the deadline.
     """
 
     election = models.ForeignKey(Election, on_delete=models.CASCADE, related_name="done")
@@ -104,10 +104,10 @@ class Done(models.Model):
 
 
 class Wording(models.Model):
-    """What people want a paper of this election to say in place of one of its paragraphs.
+    """A user's replacement for one paragraph of an election paper.
 
-    It holds as long as the paragraph says `before`: where the facts in it have changed, the words
-    of the program stand again. An empty `after` leaves the paragraph out.
+    It applies while the generated paragraph equals `before`, so it lapses when the facts change. An
+    empty `after` omits the paragraph.
     """
 
     election = models.ForeignKey(Election, on_delete=models.CASCADE, related_name="wordings")

@@ -1,6 +1,6 @@
-"""Where people vote, who votes for whom, and what was counted in each box and round.
+"""Polling places, proxies, rounds of voting and the count of each box.
 
-No table here knows a voter: proxies are lines of numbers on the list, ballots are only counted.
+No model here links to a `Voter`: proxies hold voter numbers, and ballots are only counted.
 """
 
 from __future__ import annotations
@@ -172,8 +172,10 @@ class Tally(models.Model):
 
 
 class Proof(models.Model):
-    """Somebody has read the ballot and found the names as on the identity cards. `digest` names
-    what was read: where the ballot says something else now, the proof no longer holds."""
+    """One person's check of a ballot's names against the identity cards.
+
+    `digest` is the hash of the ballot that they read, so the check lapses if it changes.
+    """
 
     poll = models.ForeignKey(Poll, on_delete=models.CASCADE, related_name="proofs")
     digest = models.CharField("校样", max_length=64)

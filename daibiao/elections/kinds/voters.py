@@ -114,7 +114,7 @@ class Voter(models.Model):
 
 
 class ToldApart(models.Model):
-    """Two voters of one name and birthday whom somebody has looked at: they are two people."""
+    """Two possible duplicates on the voter list, confirmed to be different people."""
 
     election = models.ForeignKey(Election, on_delete=models.CASCADE)
     first = models.ForeignKey(Voter, on_delete=models.CASCADE, related_name="+")

@@ -1,1 +1,1 @@
-"""What the election law makes of days, numbers and ballots: pure, without a table."""
+"""The election law's rules for dates, numbers and ballots, without database access."""

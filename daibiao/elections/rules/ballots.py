@@ -1,4 +1,4 @@
-"""One ballot: is it valid, and whom does it name; and the sheets on which ballots are added up."""
+"""The validity of single ballots, count sheets and proxies."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from enum import StrEnum
 
-MOST_PROXIES = 3  # 选举法 42
+MAX_PROXIES = 3  # 选举法 42
 
 
 class BallotMark(StrEnum):
@@ -17,18 +17,22 @@ class BallotMark(StrEnum):
 
 
 @dataclass(frozen=True)
-class Read:
+class BallotReading:
     is_valid: bool
     names: tuple[str, ...]
 
 
-def read_ballot(marks: Mapping[str, BallotMark], written: Sequence[str], seats: int) -> Read:
-    """Fewer names than seats are good, none too; a name that stands twice counts once; more names
-    than seats make the whole ballot void (选举法 44)."""
+def read_ballot(
+    marks: Mapping[str, BallotMark], written: Sequence[str], seats: int
+) -> BallotReading:
+    """Return whether a ballot is valid and whom it votes for.
+
+    More names than seats void it (选举法 44); fewer or none do not. A repeated name counts once.
+    """
     marked = [name for name, mark in marks.items() if mark is BallotMark.FOR]
     names = tuple(dict.fromkeys([*marked, *written]))
     is_valid = len(names) <= seats
-    return Read(is_valid=is_valid, names=names if is_valid else ())
+    return BallotReading(is_valid=is_valid, names=names if is_valid else ())
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -53,20 +57,20 @@ class CountSheet:
 
 
 def together(sheets: Iterable[CountSheet]) -> CountSheet:
-    """All boxes of a district are judged as one."""
-    every = list(sheets)
+    """Return the sum of the sheets: a district's boxes are judged as one."""
+    all_sheets = list(sheets)
     return CountSheet(
-        in_person=sum(sheet.in_person for sheet in every),
-        by_proxy=sum(sheet.by_proxy for sheet in every),
-        returned=sum(sheet.returned for sheet in every),
-        void=sum(sheet.void for sheet in every),
-        votes=_added(sheet.votes for sheet in every),
-        against=_added(sheet.against for sheet in every),
-        abstained=_added(sheet.abstained for sheet in every),
+        in_person=sum(sheet.in_person for sheet in all_sheets),
+        by_proxy=sum(sheet.by_proxy for sheet in all_sheets),
+        returned=sum(sheet.returned for sheet in all_sheets),
+        void=sum(sheet.void for sheet in all_sheets),
+        votes=_sum_by_name(sheet.votes for sheet in all_sheets),
+        against=_sum_by_name(sheet.against for sheet in all_sheets),
+        abstained=_sum_by_name(sheet.abstained for sheet in all_sheets),
     )
 
 
-def _added(numbers: Iterable[Mapping[str, int]]) -> dict[str, int]:
+def _sum_by_name(numbers: Iterable[Mapping[str, int]]) -> dict[str, int]:
     total: Counter[str] = Counter()
     for by_name in numbers:
         total.update(by_name)
@@ -74,65 +78,64 @@ def _added(numbers: Iterable[Mapping[str, int]]) -> dict[str, int]:
 
 
 def impossible(sheet: CountSheet, seats: int) -> list[str]:
-    """What cannot be so, whatever the paper says: each a sentence for the one who types."""
-    wrong = []
+    """Return a message for each arithmetic impossibility in the sheet."""
+    errors = []
     if sheet.void > sheet.returned:
-        wrong.append(f"废票{sheet.void}张，多于收回的{sheet.returned}张")
+        errors.append(f"废票{sheet.void}张，多于收回的{sheet.returned}张")
     for name in {**sheet.votes, **sheet.against, **sheet.abstained}:
         marks = (sheet.votes, sheet.against, sheet.abstained)
         total = sum(by_name.get(name, 0) for by_name in marks)
         if total > max(0, sheet.valid):
-            wrong.append(f"{name}的票合计{total}张，多于有效票{max(0, sheet.valid)}张")
+            errors.append(f"{name}的票合计{total}张，多于有效票{max(0, sheet.valid)}张")
     if sum(sheet.votes.values()) > seats * max(0, sheet.valid):
-        most = seats * max(0, sheet.valid)
-        wrong.append(
-            f"赞成票合计{sum(sheet.votes.values())}，最多只能是{most}（每张票最多选{seats}人）"
+        max_votes = seats * max(0, sheet.valid)
+        errors.append(
+            f"赞成票合计{sum(sheet.votes.values())}，最多只能是{max_votes}（每张票最多选{seats}人）"
         )
-    return wrong
+    return errors
 
 
 def differences(first: CountSheet, second: CountSheet) -> list[tuple[str, int, int]]:
-    """Where two entries of one signed sheet differ: what, the first number, the second."""
+    """Return (label, first, second) for each number in which two entries of a sheet differ."""
     numbers = [
-        (words, getattr(first, name), getattr(second, name))
-        for name, words in (
+        (label, getattr(first, name), getattr(second, name))
+        for name, label in (
             ("in_person", "本人领票"),
             ("by_proxy", "代投领票"),
             ("returned", "收回选票"),
             ("void", "废票"),
         )
     ]
-    for name, words in (("votes", "赞成"), ("against", "反对"), ("abstained", "弃权")):
+    for name, label in (("votes", "赞成"), ("against", "反对"), ("abstained", "弃权")):
         before, after = getattr(first, name), getattr(second, name)
         people = dict.fromkeys([*before, *after])
         numbers += [
-            (f"{person}{words}", before.get(person, 0), after.get(person, 0)) for person in people
+            (f"{person}{label}", before.get(person, 0), after.get(person, 0)) for person in people
         ]
-    return [(words, old, new) for words, old, new in numbers if old != new]
+    return [(label, old, new) for label, old, new in numbers if old != new]
 
 
 def most_by_proxy(proxies: int) -> int:
-    """How many ballots so many proxies may be given beside their own."""
-    return MOST_PROXIES * proxies
+    """Return how many ballots this many proxy holders may collect besides their own."""
+    return MAX_PROXIES * proxies
 
 
 def wrong_proxies(given: Iterable[tuple[int, int]]) -> list[tuple[int, str]]:
-    """`given` are the numbers on the list of who is away and who votes for them; the answer is the
-    place of each that may not be, with the reason."""
+    """Return (index, reason) for each unlawful pair of voter numbers (absent voter, proxy)."""
     pairs = list(given)
     held = Counter[int]()
     away = {principal for principal, _ in pairs}
     seen: set[int] = set()
-    wrong = []
-    for place, (principal, proxy) in enumerate(pairs):
+    errors = []
+    for index, (principal, proxy) in enumerate(pairs):
         held[proxy] += 1
         if principal == proxy:
-            wrong.append((place, "不能委托自己"))
+            errors.append((index, "不能委托自己"))
         elif principal in seen:
-            wrong.append((place, "这位选民已经委托过别人"))
+            errors.append((index, "这位选民已经委托过别人"))
         elif proxy in away:
-            wrong.append((place, "受委托人自己也委托了别人投票，不能转委托"))
-        elif held[proxy] > MOST_PROXIES:
-            wrong.append((place, f"每人接受委托不得超过{MOST_PROXIES}人（选举法第四十二条）"))
+            errors.append((index, "受委托人自己也委托了别人投票，不能转委托"))
+        elif held[proxy] > MAX_PROXIES:
+            errors.append((index, f"每人接受委托不得超过{MAX_PROXIES}人（选举法第四十二条）"))
         seen.add(principal)
-    return wrong
+    return errors

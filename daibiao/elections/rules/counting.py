@@ -1,6 +1,6 @@
-"""What the votes of a district come to: deputies elected by voters (选举法 44 to 46).
+"""The outcome of a district's direct election of deputies (选举法 44 to 46).
 
-Officials elected by the congress need more than half of all deputies; that is not decided here.
+Officials elected by the congress need more than half of all deputies; see `congress.rules`.
 """
 
 from __future__ import annotations
@@ -68,8 +68,8 @@ def outcome(count: Count, reading: TurnoutReading = TurnoutReading.RETURNED) -> 
     if 2 * took_part <= count.voters:
         return CountOutcome(verdict=Verdict.TOO_FEW_VOTERS)
     needed = votes_needed(count.round, took_part, count.returned)
-    enough = ranked({name: votes for name, votes in count.votes.items() if votes >= needed})
-    elected, tied = _seated(enough, count.votes, count.seats)
+    qualified = ranked({name: votes for name, votes in count.votes.items() if votes >= needed})
+    elected, tied = _split_elected_and_tied(qualified, count.votes, count.seats)
     tied_seats = count.seats - len(elected) if tied else 0
     return CountOutcome(
         verdict=Verdict.VALID,
@@ -82,8 +82,11 @@ def outcome(count: Count, reading: TurnoutReading = TurnoutReading.RETURNED) -> 
 
 
 def votes_needed(kind: Round, took_part: int, returned: int) -> int:
-    """More than half of those who took part; a third of the ballots in a further election; among
-    equal ones the most votes are enough."""
+    """Return the fewest votes that can win a seat.
+
+    That is more than half of those who took part, or a third of the ballots in a further election.
+    A tie-break needs only the most votes.
+    """
     if kind is Round.AGAIN:
         return 1
     if kind is Round.FURTHER:
@@ -95,17 +98,16 @@ def ranked(votes: Mapping[str, int]) -> list[str]:
     return sorted(votes, key=lambda name: (-votes[name], name))
 
 
-def _seated(
-    enough: Sequence[str], votes: Mapping[str, int], seats: int
+def _split_elected_and_tied(
+    qualified: Sequence[str], votes: Mapping[str, int], seats: int
 ) -> tuple[tuple[str, ...], tuple[str, ...]]:
-    """Who has a seat, and who shares the last one with somebody left outside."""
-    if len(enough) <= seats:
-        return tuple(enough), ()
-    last = votes[enough[seats - 1]]
-    if votes[enough[seats]] < last:
-        return tuple(enough[:seats]), ()
-    tied = tuple(name for name in enough if votes[name] == last)
-    return tuple(name for name in enough if votes[name] > last), tied
+    if len(qualified) <= seats:
+        return tuple(qualified), ()
+    cutoff = votes[qualified[seats - 1]]
+    if votes[qualified[seats]] < cutoff:
+        return tuple(qualified[:seats]), ()
+    tied = tuple(name for name in qualified if votes[name] == cutoff)
+    return tuple(name for name in qualified if votes[name] > cutoff), tied
 
 
 def is_asked(count: Count) -> bool:
@@ -122,8 +124,10 @@ def on_the_ballot(seats: int, *, by_election: bool = False) -> range:
 
 @dataclass(frozen=True)
 class Slate:
-    """Candidates of a further election in the order of their votes; `doubtful` are equal at the
-    last place, so that people decide who of them stands."""
+    """The candidates of a further election, most votes first.
+
+    The `doubtful` are tied for the last place, and users choose among them.
+    """
 
     certain: tuple[str, ...]
     doubtful: tuple[str, ...] = ()
@@ -131,14 +135,14 @@ class Slate:
 
 def further_slate(votes: Mapping[str, int], elected: Iterable[str], seats: int) -> Slate:
     """Who stands for the seats that are left: as many as the law allows, the most votes first."""
-    gone = set(elected)
-    names = [name for name in ranked(votes) if name not in gone]
-    most = on_the_ballot(seats)[-1]
-    if len(names) <= most or votes[names[most]] < votes[names[most - 1]]:
-        return Slate(tuple(names[:most]))
-    last = votes[names[most]]
-    equal = tuple(name for name in names if votes[name] == last)
-    return Slate(tuple(name for name in names if votes[name] > last), equal)
+    winners = set(elected)
+    names = [name for name in ranked(votes) if name not in winners]
+    limit = on_the_ballot(seats)[-1]
+    if len(names) <= limit or votes[names[limit]] < votes[names[limit - 1]]:
+        return Slate(tuple(names[:limit]))
+    cutoff = votes[names[limit]]
+    tied = tuple(name for name in names if votes[name] == cutoff)
+    return Slate(tuple(name for name in names if votes[name] > cutoff), tied)
 
 
 def is_recalled(votes_for: int, voters: int) -> bool:

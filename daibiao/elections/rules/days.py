@@ -24,10 +24,11 @@ PRESIDIUM = "主席团"
 
 @dataclass(frozen=True, kw_only=True)
 class ElectionStep:
-    """`before` is how many days before the election day the law wants it done at the latest.
+    """One step of the calendar.
 
-    `notice` is the number of the notice that does the step; `wish` holds where no law names a day.
-    `prepares` is the step that cannot be done without this one: both have the same day.
+    `before` is its legal deadline in days before the election, and `wish` the recommended one if
+    the law sets none. `notice` is the number of the notice that completes it. `prepares` is the
+    step that depends on this one.
     """
 
     code: str
@@ -148,7 +149,7 @@ STEPS: tuple[ElectionStep, ...] = (
     ElectionStep(code="session", name="新一届第一次会议", who=PRESIDIUM, law=(ORGANIC_LAW, "20")),
     ElectionStep(code="filed", name="选举材料移交主席团，立卷归档", who=COMMITTEE),
 )
-NOTHING_OWN: Mapping[str, int | None] = {}
+NO_OVERRIDES: Mapping[str, int | None] = {}
 BY_CODE = {step.code: step for step in STEPS}
 PREPARING = frozenset(step.code for step in STEPS if step.prepares)
 
@@ -166,21 +167,23 @@ def calendar(
     election_day: date,
     margin: int = 1,
     completed: date | None = None,
-    own: Mapping[str, int | None] = NOTHING_OWN,
+    own: Mapping[str, int | None] = NO_OVERRIDES,
 ) -> tuple[Due, ...]:
-    """`completed` is the day on which the last district was declared: the first session counts
-    from there, and until then from the election day. `own` are the days before a by-election that
-    the province names in place of the law's, by step."""
+    """Return the deadline of every step.
+
+    The first session counts from `completed`, the day the last district was declared, or else from
+    election day. `own` holds the province's overrides of `ElectionStep.before`, by step.
+    """
     last = months_after(completed or election_day, SESSION_MONTHS)
     return tuple(
         Due(step, last, last - timedelta(days=margin))
         if step.code == "session"
-        else _due(step, election_day, margin, own.get(step.code, step.before))
+        else _schedule_step(step, election_day, margin, own.get(step.code, step.before))
         for step in STEPS
     )
 
 
-def _due(step: ElectionStep, election_day: date, margin: int, before: int | None) -> Due:
+def _schedule_step(step: ElectionStep, election_day: date, margin: int, before: int | None) -> Due:
     if before is not None:
         last = election_day - timedelta(days=before)
         # the day of the vote itself, and days on which something ends, are not put earlier
@@ -201,8 +204,10 @@ def decision_until(objected: date) -> date:
 
 
 def earliest_election(published: Mapping[str, date], days: Sequence[Due]) -> date | None:
-    """The first election day that the notices already out allow, by their steps; `days` are a
-    calendar."""
+    """Return the earliest election day that the notices allow, or None if none limits it.
+
+    `published` maps step codes to publication dates; `days` is a calendar.
+    """
     vote = next(due.last for due in days if due.step.code == "vote")
     allowed = [
         published[due.step.code] + (vote - due.last)
@@ -226,12 +231,12 @@ def is_of_age(birth: date, election_day: date) -> bool:
 
 
 def latest_birth(election_day: date) -> date:
-    """Who was born on that day or before it may vote."""
+    """Return the latest date of birth that entitles a person to vote."""
     return years_before(election_day, COMING_OF_AGE)
 
 
 def years_before(day: date, years: int) -> date:
-    """The same day so many years ago; of 29 February the 28th where there is none."""
+    """Return the same date `years` earlier; 29 February becomes the 28th if necessary."""
     try:
         return day.replace(year=day.year - years)
     except ValueError:

@@ -1,4 +1,4 @@
-"""Who signed for a candidate: one voter a line, name and number on the list."""
+"""Parse the voters who signed a nomination: one per line, with name and voter number."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from collections import Counter
 from dataclasses import dataclass
 
 FEWEST = 10  # 选举法 30
-_PARTED = re.compile(r"[\n、；;]+")
+_SEPARATOR = re.compile(r"[\n、；;]+")
 _SIGNER = re.compile(
     r"\s*(?:\d+\s*[.．)）]\s*)?(?P<name>[^\d\s,，]+(?:\s[^\d\s,，]+)*)[\s,，]*(?:第?\s*(?P<number>\d+)\s*号?)?\s*"
 )
@@ -22,7 +22,7 @@ class Signer:
 
     @property
     def key(self) -> int | str:
-        """By what one voter is told from another."""
+        """The voter's identity: their number or, failing that, their name."""
         return self.name if self.number is None else self.number
 
     def __str__(self) -> str:
@@ -30,7 +30,7 @@ class Signer:
 
 
 def read_signers(text: str) -> list[Signer]:
-    matches = (_SIGNER.fullmatch(part) for part in _PARTED.split(text))
+    matches = (_SIGNER.fullmatch(part) for part in _SEPARATOR.split(text))
     return [
         Signer(match["name"].replace(" ", ""), int(match["number"]) if match["number"] else None)
         for match in matches
@@ -39,7 +39,7 @@ def read_signers(text: str) -> list[Signer]:
 
 
 def signed_twice(signers: list[Signer]) -> list[Signer]:
-    """Each once, however often the voter stands there."""
-    often = Counter(signer.key for signer in signers)
+    """Return the signers who appear more than once, each once."""
+    counts = Counter(signer.key for signer in signers)
     first = {signer.key: signer for signer in reversed(signers)}
-    return [first[key] for key, number in often.items() if number > 1]
+    return [first[key] for key, number in counts.items() if number > 1]
