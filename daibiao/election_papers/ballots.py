@@ -1,4 +1,4 @@
-"""The ballots that may be printed: read by two people, with no character that a font lacks."""
+"""Ballots for printing, which need two proofreaders and no glyph missing from the fonts."""
 
 from __future__ import annotations
 
@@ -11,12 +11,12 @@ from daibiao.election_papers.template import Occasion
 from daibiao.elections.models import Contest, Poll
 from daibiao.elections.voting import may_print
 
-PROOF = "（校样，不得使用）"
+PROOF_SUFFIX = "（校样，不得使用）"
 
 
 @dataclass(frozen=True)
 class Proofed:
-    """A ballot with what stands in the way of printing it."""
+    """A ballot with its proofreaders and the characters that the fonts lack."""
 
     form: PrintedForm
     digest: str
@@ -29,7 +29,7 @@ class Proofed:
 
 
 def proofed(occasion: Occasion, poll: Poll) -> Proofed:
-    """The ballot with its readers; who read it before its words changed does not count."""
+    """Return the ballot with those proofreaders who confirmed its current text."""
     form = ballot(occasion, vote_of(occasion, poll))
     digest = digest_of(form)
     readers = tuple(proof.name for proof in poll.proofs.all() if proof.digest == digest)
@@ -39,14 +39,14 @@ def proofed(occasion: Occasion, poll: Poll) -> Proofed:
 
 def ballots_to_print(occasion: Occasion) -> tuple[PrintedForm, ...]:
     """Until two people have confirmed the names, a ballot is marked as a proof."""
-    return tuple(_printed(occasion, contest) for contest in occasion.contests)
+    return tuple(_ballot_or_proof(occasion, contest) for contest in occasion.contests)
 
 
-def _printed(occasion: Occasion, contest: Contest) -> PrintedForm:
+def _ballot_or_proof(occasion: Occasion, contest: Contest) -> PrintedForm:
     form = ballot(occasion, next_vote(occasion, contest))
     upcoming = [
         poll for poll in occasion.book.polls.get(contest.pk, []) if poll.declared_on is None
     ]
     if upcoming and may_print(upcoming[0], digest_of(form)):
         return form
-    return replace(form, title=f"{form.title}{PROOF}")
+    return replace(form, title=f"{form.title}{PROOF_SUFFIX}")

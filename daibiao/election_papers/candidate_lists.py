@@ -1,4 +1,4 @@
-"""A workbook of candidates becomes rows; what it leaves open is asked about, never guessed."""
+"""Import candidates from a workbook. Anything unclear becomes a question, never a guess."""
 
 from __future__ import annotations
 
@@ -45,44 +45,48 @@ LAYOUT = Layout(
     must=("name",),
 )
 CHOICES = {"sex": Sex, "party": Party, "category": Category}
-PLAIN = ("ethnicity", "education", "post", "phone", "proposers")
-GROUPS = ("工会", "团委", "共青团", "妇联", "商会", "工商联", "残联", "科协", "团体")
-PARTIES = ("中共", "党委", "党组织", "支部", "政党", "党总支", "民主党派")
+TEXT_FIELDS = ("ethnicity", "education", "post", "phone", "proposers")
+ORGANISATION_WORDS = ("工会", "团委", "共青团", "妇联", "商会", "工商联", "残联", "科协", "团体")
+PARTY_WORDS = ("中共", "党委", "党组织", "支部", "政党", "党总支", "民主党派")
 NEW = "new"
-DAYS = ("contest", "received_on")  # no words on a row that is only shown
+UNSUMMARIZED_FIELDS = ("contest", "received_on")  # not set on the preview's Candidate
 
 
 def read_candidates(data: bytes, name: str, election: Election) -> list[Found]:
-    """Raises UnreadableFile."""
-    here = ListContext(election)
+    """Return a preview entry for each row of the workbook. Raises UnreadableFile."""
+    context = ListContext(election)
     rows = Candidate.objects.filter(contest__election=election, standing="confirmed")
-    known = {(candidate.contest_id, candidate.name): candidate for candidate in rows}
-    return [_read_line(line, here, known) for line in LAYOUT.lines(data, name)]
+    existing = {(candidate.contest_id, candidate.name): candidate for candidate in rows}
+    return [_read_line(line, context, existing) for line in LAYOUT.lines(data, name)]
 
 
 def _read_line(
-    line: ListLine, here: ListContext, known: Mapping[tuple[int, str], Candidate]
+    line: ListLine, context: ListContext, existing: Mapping[tuple[int, str], Candidate]
 ) -> Found:
-    cells, wrong = LAYOUT.values_of(line)
-    values = {name: str(cells[name] or "") for name in (*PLAIN, *CHOICES)}
+    cells, flaws = LAYOUT.values_of(line)
+    values = {name: str(cells[name] or "") for name in (*TEXT_FIELDS, *CHOICES)}
     values["name"] = str(cells["name"]).strip()
     values["birth"] = month_in(line.raw.get("birth", ""))
     day = day_in(line.raw.get("received_on", ""))
     values["received_on"] = day.isoformat() if day else ""
-    values["proposed_by"], values["proposer"] = by_whom(str(cells["proposed_by"] or ""))
-    contest = here.contest(cells["contest"], here.villages.get(str(cells["village"] or "")))
+    values["proposed_by"], values["proposer"] = parse_proposer(str(cells["proposed_by"] or ""))
+    contest = context.contest(cells["contest"], context.villages.get(str(cells["village"] or "")))
     values["contest"] = str(contest.pk) if contest else ""
-    questions = [*_questions(values, contest, here, known)]
-    notes = [f"{words}，这一栏先空着" for flaw, words in wrong if flaw != "check_digit"]
+    questions = [*_iter_questions(values, contest, context, existing)]
+    notes = [f"{words}，这一栏先空着" for flaw, words in flaws if flaw != "check_digit"]
     if line.raw.get("birth") and not values["birth"]:
         notes.append(f"“出生年月”写的是“{line.raw['birth']}”，看不出是哪年哪月，这一栏先空着")
-    words = _in_words(values, contest)
+    words = _summarize_candidate(values, contest)
     return Found(line.sheet, line.number, values["name"], words, values, questions, notes)
 
 
-def _in_words(values: Mapping[str, str], contest: Contest | None) -> str:
+def _summarize_candidate(values: Mapping[str, str], contest: Contest | None) -> str:
     candidate = Candidate(
-        **{name: value for name, value in values.items() if value and name not in DAYS}
+        **{
+            name: value
+            for name, value in values.items()
+            if value and name not in UNSUMMARIZED_FIELDS
+        }
     )
     parts = (
         str(contest or ""),
@@ -97,51 +101,55 @@ def _in_words(values: Mapping[str, str], contest: Contest | None) -> str:
     return " ".join(filter(None, parts))
 
 
-def _questions(
+def _iter_questions(
     values: Mapping[str, str],
     contest: Contest | None,
-    here: ListContext,
-    known: Mapping[tuple[int, str], Candidate],
+    context: ListContext,
+    existing: Mapping[tuple[int, str], Candidate],
 ) -> Iterator[ListQuestion]:
     if values["proposer"] and not values["proposed_by"]:
         ways = tuple((str(way), str(way.label)) for way in ProposedBy)
         yield ListQuestion("proposed_by", f"“{values['proposer']}”属于哪一种推荐", (*ways, SKIP))
     if contest is None:
-        every = tuple((str(district.pk), str(district)) for district in here.contests.values())
-        yield ListQuestion("contest", "看不出在哪个选区", (*every, SKIP))
+        districts = tuple(
+            (str(district.pk), str(district)) for district in context.contests.values()
+        )
+        yield ListQuestion("contest", "看不出在哪个选区", (*districts, SKIP))
         return
-    same = known.get((contest.pk, values["name"]))
-    if same is not None:
-        words = f"{contest}已经登记过{same}"
-        choices = ((str(same.pk), "是同一个人，更新资料"), (NEW, "是另一个人"), SKIP)
-        likely = str(same.pk) if same.birth and same.birth[:7] == values["birth"] else ""
-        yield ListQuestion("known", words, choices, likely)
+    namesake = existing.get((contest.pk, values["name"]))
+    if namesake is not None:
+        question = f"{contest}已经登记过{namesake}"
+        choices = ((str(namesake.pk), "是同一个人，更新资料"), (NEW, "是另一个人"), SKIP)
+        likely = (
+            str(namesake.pk) if namesake.birth and namesake.birth[:7] == values["birth"] else ""
+        )
+        yield ListQuestion("known", question, choices, likely)
 
 
-def by_whom(words: str) -> tuple[str, str]:
-    """How somebody was proposed, and the party or organisation by its name."""
-    if any(sign in words for sign in ("联名", "选民")):
+def parse_proposer(text: str) -> tuple[str, str]:
+    """Return (`ProposedBy` value or "", name of the party or organisation)."""
+    if any(keyword in text for keyword in ("联名", "选民")):
         return ProposedBy.VOTERS, ""
-    if any(sign in words for sign in GROUPS):
-        return ProposedBy.ORGANISATION, words
-    if any(sign in words for sign in PARTIES):
-        return ProposedBy.PARTY, words
-    return "", words
+    if any(keyword in text for keyword in ORGANISATION_WORDS):
+        return ProposedBy.ORGANISATION, text
+    if any(keyword in text for keyword in PARTY_WORDS):
+        return ProposedBy.PARTY, text
+    return "", text
 
 
 def write_candidate(
     *, election: Election, values: Mapping[str, Any], answers: Mapping[str, str], by: Author
 ) -> Candidate:
-    """Raises ValidationError. What the workbook does not say stays as it was."""
-    same = answers.get("known", "")
+    """Create or update a candidate; empty cells keep stored values. Raises ValidationError."""
+    match_answer = answers.get("known", "")
     candidate = (
-        Candidate.objects.get(pk=same, contest__election=election)
-        if same.isdecimal()
+        Candidate.objects.get(pk=match_answer, contest__election=election)
+        if match_answer.isdecimal()
         else Candidate()
     )
     contest = answers.get("contest") or values["contest"]
     candidate.contest = election.contests.get(pk=contest)
-    if same == NEW:
+    if match_answer == NEW:
         candidate.apart = values["post"][:20] or values["birth"]
     for name, value in values.items():
         if value and name != "contest":
@@ -152,7 +160,7 @@ def write_candidate(
 
 
 def blank(election: Election) -> SheetTable:
-    """An empty list with the columns that are read."""
+    """Return an empty import template."""
     columns = tuple(SheetColumn(heading=heading.words[0]) for heading in LAYOUT.headings.values())
     return SheetTable(
         tab="候选人", title=f"{election}代表候选人名单", columns=columns, rows=(), room=20

@@ -17,12 +17,14 @@ DISTRICT = PaperScope.DISTRICT
 PRESIDIUM = Issuer.PRESIDIUM
 
 
-def notice(number: int, code: str, name: str, **more: object) -> PaperTemplate:
-    return PaperTemplate(code=code, number=number, name=name, is_notice=True, is_text=True, **more)  # type: ignore[arg-type]
+def notice(number: int, code: str, name: str, **options: object) -> PaperTemplate:
+    return PaperTemplate(
+        code=code, number=number, name=name, is_notice=True, is_text=True, **options
+    )  # type: ignore[arg-type]
 
 
-def form(number: int, code: str, name: str, **more: object) -> PaperTemplate:
-    return PaperTemplate(code=code, number=number, name=name, **more)  # type: ignore[arg-type]
+def form(number: int, code: str, name: str, **options: object) -> PaperTemplate:
+    return PaperTemplate(code=code, number=number, name=name, **options)  # type: ignore[arg-type]
 
 
 NOTICES = (

@@ -1,6 +1,6 @@
-"""A workbook of count sheets: a line for each box and candidate, or the candidates side by side.
+"""Import count sheets from a workbook: a row per box and candidate, or a column per candidate.
 
-It is one of the two entries that each signed sheet gets; the other one is typed from the paper.
+Each signed sheet is entered twice. The import is one entry; the other is typed from the paper.
 """
 
 from __future__ import annotations
@@ -38,15 +38,15 @@ LAYOUT = Layout(
     },
     must=("station",),
 )
-NUMBERS = ("in_person", "by_proxy", "returned", "void")
-MARKS = ("for", "against", "abstain")
-TOTALS = ("合计", "小计", "总计", "有效票", "序号")
+BALLOT_FIELDS = ("in_person", "by_proxy", "returned", "void")
+VOTE_FIELDS = ("for", "against", "abstain")
+NON_CANDIDATE_HEADINGS = ("合计", "小计", "总计", "有效票", "序号")
 WRITTEN_IN = "written_in"
 
 
 def read_counts(data: bytes, name: str, election: Election) -> list[Found]:
-    """One for each box. Raises UnreadableFile."""
-    here = ListContext(election)
+    """Return a preview entry for each ballot box. Raises UnreadableFile."""
+    context = ListContext(election)
     boxes: dict[tuple[Any, str], list[ListLine]] = defaultdict(list)
     for line in LAYOUT.lines(data, name):
         cells, _ = LAYOUT.values_of(line)
@@ -56,77 +56,83 @@ def read_counts(data: bytes, name: str, election: Election) -> list[Found]:
         for poll in Poll.objects.filter(contest__election=election, declared_on=None)
     }
     stations = Station.objects.filter(contest__election=election, standing="confirmed")
-    known = list(stations.select_related("contest"))
+    all_stations = list(stations.select_related("contest"))
     return [
-        _read_box(key, lines, _stations_of(key[0], here, known), open_polls)
+        _read_box(key, lines, _stations_of(key[0], context, all_stations), open_polls)
         for key, lines in boxes.items()
     ]
 
 
-def _stations_of(number: Any, here: ListContext, known: list[Station]) -> list[Station]:
-    contest = here.contest(number, None)
-    return [station for station in known if contest is None or station.contest_id == contest.pk]
+def _stations_of(number: Any, context: ListContext, stations: list[Station]) -> list[Station]:
+    contest = context.contest(number, None)
+    return [station for station in stations if contest is None or station.contest_id == contest.pk]
 
 
 def _read_box(
     key: tuple[Any, str], lines: list[ListLine], stations: list[Station], polls: Mapping[int, Poll]
 ) -> Found:
-    words, first = key[1], lines[0]
-    likely = [
+    box_name, first = key[1], lines[0]
+    matches = [
         station
         for station in stations
-        if plain(words) in {plain(station.place), plain(str(station))}
+        if plain(box_name) in {plain(station.place), plain(str(station))}
     ]
-    station = likely[0] if len(likely) == 1 else None
+    station = matches[0] if len(matches) == 1 else None
     values: dict[str, Any] = {"station": str(station.pk) if station else ""}
     notes: list[str] = []
     for line in lines:
-        cells, wrong = LAYOUT.values_of(line)
-        notes += [problem for _, problem in wrong]
-        for name in (*NUMBERS, "signed_by", "remark"):
+        cells, flaws = LAYOUT.values_of(line)
+        notes += [problem for _, problem in flaws]
+        for name in (*BALLOT_FIELDS, "signed_by", "remark"):
             if cells[name] not in (None, ""):
                 values[name] = cells[name]
-    values["votes"] = dict(_votes(lines))
+    values["votes"] = dict(_read_votes(lines))
     questions = []
     if station is None:
-        every = tuple((str(box.pk), f"{box.contest}{box}") for box in stations)
-        questions.append(ListQuestion("station", f"看不出“{words}”是哪个票箱", (*every, SKIP)))
+        choices = tuple((str(box.pk), f"{box.contest}{box}") for box in stations)
+        questions.append(ListQuestion("station", f"看不出“{box_name}”是哪个票箱", (*choices, SKIP)))
     else:
         poll = polls.get(station.contest_id)
         if poll is None:
             notes.append(f"{station.contest}还没有准备投票，不能录入")
         else:
-            questions += _strangers(values["votes"], poll)
-    title = f"{station.contest}{station}" if station else words
-    return Found(first.sheet, first.number, title, _in_words(values), values, questions, notes)
+            questions += _ask_about_unknown_names(values["votes"], poll)
+    title = f"{station.contest}{station}" if station else box_name
+    return Found(
+        first.sheet, first.number, title, _summarize_count(values), values, questions, notes
+    )
 
 
-def _in_words(values: Mapping[str, Any]) -> str:
-    heads = (LAYOUT.headings[name].words[0] for name in NUMBERS)
-    papers = [f"{head}{values.get(name, 0)}张" for head, name in zip(heads, NUMBERS, strict=True)]
+def _summarize_count(values: Mapping[str, Any]) -> str:
+    labels = (LAYOUT.headings[name].words[0] for name in BALLOT_FIELDS)
+    ballots = [
+        f"{label}{values.get(name, 0)}张" for label, name in zip(labels, BALLOT_FIELDS, strict=True)
+    ]
     votes = [f"{name}{marks[0]}票" for name, marks in values["votes"].items()]
-    return f"{'，'.join(papers)}；{'，'.join(votes)}"
+    return f"{'，'.join(ballots)}；{'，'.join(votes)}"
 
 
-def _votes(lines: list[ListLine]) -> Iterator[tuple[str, list[int]]]:
-    """By name: for, against, abstained. Headings that name nobody known are people too."""
+def _read_votes(lines: list[ListLine]) -> Iterator[tuple[str, list[int]]]:
+    """Yield (name, [for, against, abstained]). An unknown heading is taken as a name."""
     for line in lines:
         cells, _ = LAYOUT.values_of(line)
         if cells["name"]:
-            yield str(cells["name"]).strip(), [int(cells[mark] or 0) for mark in MARKS]
+            yield str(cells["name"]).strip(), [int(cells[mark] or 0) for mark in VOTE_FIELDS]
             continue
         for heading, raw in line.others.items():
             number = str(raw).split(".")[0].strip()
-            if number.isdecimal() and not any(word in heading for word in TOTALS):
+            if number.isdecimal() and not any(word in heading for word in NON_CANDIDATE_HEADINGS):
                 yield heading, [int(number), 0, 0]
 
 
-def _strangers(votes: Mapping[str, list[int]], poll: Poll) -> Iterator[ListQuestion]:
-    """A name that is not on the ballot: a slip of the pen, or somebody whom voters wrote in."""
-    standing = {str(candidate): str(candidate.pk) for candidate in poll.candidates.all()}
+def _ask_about_unknown_names(votes: Mapping[str, list[int]], poll: Poll) -> Iterator[ListQuestion]:
+    """Yield a question for each name not on the ballot, which is a typo or a write-in."""
+    on_ballot = {str(candidate): str(candidate.pk) for candidate in poll.candidates.all()}
     for name in votes:
-        if name not in standing:
-            people = tuple((pk, f"应为{known}") for known, pk in standing.items())
+        if name not in on_ballot:
+            people = tuple(
+                (pk, f"应为{candidate_name}") for candidate_name, pk in on_ballot.items()
+            )
             choices = ((WRITTEN_IN, "另选他人"), *people, SKIP)
             yield ListQuestion(f"name_{name}", f"“{name}”不是候选人", choices)
 
@@ -134,7 +140,7 @@ def _strangers(votes: Mapping[str, list[int]], poll: Poll) -> Iterator[ListQuest
 def write_count(
     *, election: Election, values: Mapping[str, Any], answers: Mapping[str, str], by: Author
 ) -> Tally:
-    """Raises ValidationError for what cannot be, and where a table was read for the box before."""
+    """Enter one box's count. Raises ValidationError if it is impossible or already imported."""
     station = Station.objects.select_related("contest").get(
         pk=answers.get("station") or values["station"], contest__election=election
     )
@@ -148,7 +154,7 @@ def write_count(
         key = answer if answer.isdecimal() else keys.get(name, name)
         votes[key] = [a + b for a, b in zip(votes.get(key, [0, 0, 0]), marks, strict=True)]
     sheet = CountSheet(
-        **{name: int(values.get(name) or 0) for name in NUMBERS},
+        **{name: int(values.get(name) or 0) for name in BALLOT_FIELDS},
         votes={key: marks[0] for key, marks in votes.items()},
         against={key: marks[1] for key, marks in votes.items() if marks[1]},
         abstained={key: marks[2] for key, marks in votes.items() if marks[2]},
@@ -163,16 +169,16 @@ def write_count(
 
 
 def blank(election: Election) -> SheetTable:
-    """A line for each box and candidate of the rounds that are to be counted."""
-    names = ("contest", "station", *NUMBERS, "name", *MARKS, "signed_by", "remark")
+    """Return an import template with a row per box and candidate of the undeclared rounds."""
+    names = ("contest", "station", *BALLOT_FIELDS, "name", *VOTE_FIELDS, "signed_by", "remark")
     columns = tuple(SheetColumn(heading=LAYOUT.headings[name].words[0]) for name in names)
     polls = Poll.objects.filter(contest__election=election, declared_on=None)
     rows = []
     for poll in polls.select_related("contest").prefetch_related("candidates"):
         for station in poll.contest.stations.filter(standing="confirmed").order_by("pk"):
-            for at, candidate in enumerate(poll.candidates.all()):
-                numbers = [None] * len(NUMBERS)
-                signed = station.scrutineers if at == 0 else None
+            for index, candidate in enumerate(poll.candidates.all()):
+                numbers = [None] * len(BALLOT_FIELDS)
+                signed = station.scrutineers if index == 0 else None
                 cells = [
                     str(poll.contest),
                     station.place,

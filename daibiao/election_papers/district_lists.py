@@ -1,4 +1,4 @@
-"""Workbooks of districts and of polling places: one line for each, known ones are brought up."""
+"""Import districts and polling places from workbooks, one per row, updating existing ones."""
 
 from __future__ import annotations
 
@@ -46,32 +46,34 @@ STATIONS = Layout(
     },
     must=("place",),
 )
-TEXTS = ("name", "units", "leader")
-COUNTS = ("population", "seats", "listed")
+TEXT_FIELDS = ("name", "units", "leader")
+COUNT_FIELDS = ("population", "seats", "listed")
 UNIT = "unit"
 
 
 def read_districts(data: bytes, name: str, election: Election) -> list[Found]:
-    """Raises UnreadableFile."""
-    here = ListContext(election)
+    """Return a preview entry for each district. Raises UnreadableFile."""
+    context = ListContext(election)
     lines = [line for line in DISTRICTS.lines(data, name) if DISTRICTS.values_of(line)[0]["number"]]
-    return [_district(line, here) for line in lines]
+    return [_read_district(line, context) for line in lines]
 
 
-def _district(line: ListLine, here: ListContext) -> Found:
-    cells, wrong = DISTRICTS.values_of(line)
+def _read_district(line: ListLine, context: ListContext) -> Found:
+    cells, flaws = DISTRICTS.values_of(line)
     number = int(cells["number"])
     names = names_in(str(cells["villages"] or ""))
-    values: dict[str, Any] = {name: str(cells[name] or "") for name in TEXTS}
-    values |= {name: int(cells[name]) for name in COUNTS if cells[name] is not None}
+    values: dict[str, Any] = {name: str(cells[name] or "") for name in TEXT_FIELDS}
+    values |= {name: int(cells[name]) for name in COUNT_FIELDS if cells[name] is not None}
     values |= {
         "number": number,
-        "villages": [village for village in names if village in here.villages],
+        "villages": [village for village in names if village in context.villages],
     }
-    questions = [_unknown(village, here) for village in names if village not in here.villages]
-    known = here.contests.get(number)
-    notes = [f"{words}，这一栏先空着" for _, words in wrong]
-    notes += [f"已经登记过{known}，按这一行更新"] if known else []
+    questions = [
+        _ask_about_village(village, context) for village in names if village not in context.villages
+    ]
+    existing = context.contests.get(number)
+    notes = [f"{words}，这一栏先空着" for _, words in flaws]
+    notes += [f"已经登记过{existing}，按这一行更新"] if existing else []
     facts = (
         "、".join([*values["villages"], values["units"]]).strip("、"),
         f"应选{values['seats']}名" if "seats" in values else "",
@@ -81,10 +83,10 @@ def _district(line: ListLine, here: ListContext) -> Found:
     return Found(line.sheet, line.number, f"第{number}选区", words, values, questions, notes)
 
 
-def _unknown(name: str, here: ListContext) -> ListQuestion:
+def _ask_about_village(name: str, context: ListContext) -> ListQuestion:
     choices = (
         (UNIT, "不是村，写进所含单位"),
-        *((village, f"应为{village}") for village in here.villages),
+        *((village, f"应为{village}") for village in context.villages),
         SKIP,
     )
     return ListQuestion(f"village_{name}", f"没有登记过“{name}”这个村", choices)
@@ -93,16 +95,19 @@ def _unknown(name: str, here: ListContext) -> ListQuestion:
 def write_district(
     *, election: Election, values: Mapping[str, Any], answers: Mapping[str, str], by: Author
 ) -> Contest:
-    """Raises ValidationError. What the workbook does not say stays as it was."""
-    known = election.contests.filter(standing="confirmed", number=values["number"]).first()
-    contest = known or Contest(election=election, number=values["number"])
-    for name in (*TEXTS, *COUNTS):
+    """Create or update a district; empty cells keep stored values. Raises ValidationError."""
+    existing = election.contests.filter(standing="confirmed", number=values["number"]).first()
+    contest = existing or Contest(election=election, number=values["number"])
+    for name in (*TEXT_FIELDS, *COUNT_FIELDS):
         if values.get(name) not in ("", None):
             setattr(contest, name, values[name])
-    asked = {name.removeprefix("village_"): answer for name, answer in answers.items()}
-    others = [name for name, answer in asked.items() if answer == UNIT]
-    contest.units = "、".join(dict.fromkeys(filter(None, (contest.units, *others))))
-    names = [*values["villages"], *(answer for answer in asked.values() if answer != UNIT)]
+    village_answers = {name.removeprefix("village_"): answer for name, answer in answers.items()}
+    units = [name for name, answer in village_answers.items() if answer == UNIT]
+    contest.units = "、".join(dict.fromkeys(filter(None, (contest.units, *units))))
+    names = [
+        *values["villages"],
+        *(answer for answer in village_answers.values() if answer != UNIT),
+    ]
     villages = Village.objects.filter(township=election.township, name__in=names)
     links: dict[str, Iterable[Model]] = {"villages": villages} if names else {}
     keep_row(row=contest, election=election, by=by, links=links)
@@ -117,62 +122,66 @@ def blank_districts(election: Election) -> SheetTable:
 
 
 def read_stations(data: bytes, name: str, election: Election) -> list[Found]:
-    """Raises UnreadableFile."""
-    here = ListContext(election)
+    """Return a preview entry for each polling place. Raises UnreadableFile."""
+    context = ListContext(election)
     rows = Station.objects.filter(contest__election=election, standing="confirmed")
-    known = {(station.contest_id, station.place): station for station in rows}
-    return [_station(line, here, known) for line in STATIONS.lines(data, name)]
+    existing = {(station.contest_id, station.place): station for station in rows}
+    return [_read_station(line, context, existing) for line in STATIONS.lines(data, name)]
 
 
-def _station(line: ListLine, here: ListContext, known: Mapping[tuple[int, str], Station]) -> Found:
-    cells, wrong = STATIONS.values_of(line)
+def _read_station(
+    line: ListLine, context: ListContext, existing: Mapping[tuple[int, str], Station]
+) -> Found:
+    cells, flaws = STATIONS.values_of(line)
     names = ("place", "hours", "presiding", "scrutineers", "tellers")
     values: dict[str, Any] = {name: str(cells[name] or "").strip() for name in names}
     values["expected"] = int(cells["expected"]) if cells["expected"] is not None else None
-    contest = here.contest(cells["contest"], None)
+    contest = context.contest(cells["contest"], None)
     values["contest"] = str(contest.pk) if contest else ""
-    kind = _kind_in(str(cells["kind"] or ""))
+    kind = _parse_station_kind(str(cells["kind"] or ""))
     values["kind"] = kind or ""
-    same = known.get((contest.pk, values["place"])) if contest else None
-    values["known"] = str(same.pk) if same else ""
-    notes = [f"{words}，这一栏先空着" for _, words in wrong]
-    notes += ["已经登记过，按这一行更新"] if same else []
-    questions = list(_asked(contest, kind, str(cells["kind"] or ""), here))
+    match = existing.get((contest.pk, values["place"])) if contest else None
+    values["known"] = str(match.pk) if match else ""
+    notes = [f"{words}，这一栏先空着" for _, words in flaws]
+    notes += ["已经登记过，按这一行更新"] if match else []
+    questions = list(_iter_station_questions(contest, kind, str(cells["kind"] or ""), context))
     label = kind.label if kind else ""
     words = "，".join(filter(None, (label, values["hours"], values["scrutineers"])))
     title = f"{contest or ''}{values['place']}"
     return Found(line.sheet, line.number, title, words, values, questions, notes)
 
 
-def _kind_in(words: str) -> StationKind | None:
-    """Empty where the line does not say it; a station is the usual form."""
-    if not words:
+def _parse_station_kind(text: str) -> StationKind | None:
+    """Return the kind named in the text: STATION if it is empty, None if it is unknown."""
+    if not text:
         return StationKind.STATION
-    signs = (
+    keywords = (
         ("流动", StationKind.MOBILE),
         ("大会", StationKind.MEETING),
         ("站", StationKind.STATION),
     )
-    return next((kind for sign, kind in signs if sign in words), None)
+    return next((kind for keyword, kind in keywords if keyword in text), None)
 
 
-def _asked(
-    contest: Contest | None, kind: StationKind | None, words: str, here: ListContext
+def _iter_station_questions(
+    contest: Contest | None, kind: StationKind | None, kind_text: str, context: ListContext
 ) -> Iterator[ListQuestion]:
     if contest is None:
-        every = tuple((str(district.pk), str(district)) for district in here.contests.values())
-        yield ListQuestion("contest", "看不出在哪个选区", (*every, SKIP))
+        districts = tuple(
+            (str(district.pk), str(district)) for district in context.contests.values()
+        )
+        yield ListQuestion("contest", "看不出在哪个选区", (*districts, SKIP))
     if kind is None:
         kinds = tuple((str(choice), str(choice.label)) for choice in StationKind)
-        yield ListQuestion("kind", f"“{words}”是哪一种形式", (*kinds, SKIP))
+        yield ListQuestion("kind", f"“{kind_text}”是哪一种形式", (*kinds, SKIP))
 
 
 def write_station(
     *, election: Election, values: Mapping[str, Any], answers: Mapping[str, str], by: Author
 ) -> Station:
-    """Raises ValidationError."""
-    own = Station.objects.filter(contest__election=election)
-    station = own.get(pk=values["known"]) if values["known"] else Station()
+    """Create or update a polling place. Raises ValidationError."""
+    stations = Station.objects.filter(contest__election=election)
+    station = stations.get(pk=values["known"]) if values["known"] else Station()
     station.contest = election.contests.get(pk=answers.get("contest") or values["contest"])
     station.kind = answers.get("kind") or values["kind"]
     for name in ("place", "hours", "presiding", "scrutineers", "tellers", "expected"):
@@ -183,11 +192,13 @@ def write_station(
 
 
 def blank_stations(election: Election) -> SheetTable:
-    """A line for each district that has no place yet."""
+    """Return an import template with a row for each district that has no polling place."""
     columns = tuple(SheetColumn(heading=heading.words[0]) for heading in STATIONS.headings.values())
     empty = election.contests.filter(standing="confirmed", stations=None).order_by("number")
-    more = [None] * (len(columns) - 2)
-    rows = [SheetRow(cells=[str(contest), StationKind.STATION.label, *more]) for contest in empty]
+    padding = [None] * (len(columns) - 2)
+    rows = [
+        SheetRow(cells=[str(contest), StationKind.STATION.label, *padding]) for contest in empty
+    ]
     return SheetTable(
         tab="投票安排", title=f"{election}投票安排", columns=columns, rows=rows, room=20
     )

@@ -1,4 +1,4 @@
-"""Papers after the vote: who was elected is told, examined, counted and reported."""
+"""Papers after the vote: letters, certificates, the credentials report, statistics and summary."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ from daibiao.elections.kinds.candidates import Opinion
 from daibiao.elections.numbers import Numbers, numbers_of, share, together
 from daibiao.elections.seating import confirmed
 
-COUNTED: tuple[tuple[str, str], ...] = (
+STATISTICS_COLUMNS: tuple[tuple[str, str], ...] = (
     ("选民", "voters"),
     ("新满18岁", "came_of_age"),
     ("参加投票", "took_part"),
@@ -45,7 +45,7 @@ COUNTED: tuple[tuple[str, str], ...] = (
 )
 
 
-def _bound(pages: Sequence[Paper]) -> Paper:
+def _join_papers(pages: Sequence[Paper]) -> Paper:
     return replace(pages[0], annexes=tuple(pages[1:]))
 
 
@@ -56,7 +56,7 @@ def letters(occasion: Occasion) -> Paper:
         for c in occasion.contests
         for candidate in occasion.book.elected(c)
     ]
-    return _bound([_letter(occasion, *pair) for pair in elected or [("第＿＿选区", BLANK)]])
+    return _join_papers([_letter(occasion, *pair) for pair in elected or [("第＿＿选区", BLANK)]])
 
 
 def _letter(occasion: Occasion, district: str, name: str) -> Paper:
@@ -85,7 +85,7 @@ def certificates(occasion: Occasion) -> Paper:
         for contest, candidate in confirmed(book)
         if contest in occasion.contests
     ]
-    return _bound(
+    return _join_papers(
         [
             Paper(
                 header=Header(f"{occasion.place}人民代表大会"),
@@ -146,40 +146,41 @@ def credentials(occasion: Occasion) -> Paper:
 
 
 def statistics(occasion: Occasion) -> Roll:
-    """Each district and the sum; every rate is made of the sums."""
+    """Return a table of each district and the total, whose rate is computed from the sums."""
     by_district = numbers_of(occasion.book)
-    rows = [_line(str(contest), by_district[contest.pk]) for contest in occasion.book.contests]
+    rows = [
+        _statistics_row(str(contest), by_district[contest.pk]) for contest in occasion.book.contests
+    ]
     total = together(by_district.values())
     columns = (
         BookColumn(heading="选区", is_key=True),
-        *(BookColumn(heading=words, is_number=True) for words, _ in COUNTED),
+        *(BookColumn(heading=label, is_number=True) for label, _ in STATISTICS_COLUMNS),
         BookColumn(heading="参选率", is_number=True),
     )
     return Roll(
         title="换届选举统计表",
         lines=(f"填报单位：{occasion.town}", f"选举日：{day(occasion.election.day)}"),
         columns=columns,
-        rows=(*rows, _line("合计", total)),
+        rows=(*rows, _statistics_row("合计", total)),
     )
 
 
-def _line(name: str, statistics: Numbers) -> tuple[str, ...]:
+def _statistics_row(name: str, statistics: Numbers) -> tuple[str, ...]:
     rate = f"{statistics.turnout}%" if statistics.turnout is not None else ""
-    numbers = [getattr(statistics, field) for _, field in COUNTED]
+    numbers = [getattr(statistics, field) for _, field in STATISTICS_COLUMNS]
     return (name, *("" if number is None else str(number) for number in numbers), rate)
 
 
 def summary(occasion: Occasion) -> Paper:
-    """The report on the election with its counted numbers; the lessons are left to be written by
-    hand."""
+    """Return the election's summary report, with gaps for methods and lessons."""
     book, numbers = occasion.book, together(numbers_of(occasion.book).values())
     rate = f"，参选率{numbers.turnout}%" if numbers.turnout is not None else ""
     further = (
         f"{numbers.further_elections}个选区进行了另行选举。" if numbers.further_elections else ""
     )
     if numbers.pre_elections:
-        came = numbers.pre_turnout
-        share_of_voters = f"，参加预选的选民占{came}%" if came is not None else ""
+        pre_turnout = numbers.pre_turnout
+        share_of_voters = f"，参加预选的选民占{pre_turnout}%" if pre_turnout is not None else ""
         further = f"{numbers.pre_elections}个选区进行了预选{share_of_voters}。{further}"
     vacant = f"，缺额{numbers.vacant}名" if numbers.vacant else ""
     if numbers.invalid:
@@ -196,10 +197,10 @@ def summary(occasion: Occasion) -> Paper:
             heading("一、基本情况"),
             body(
                 f"全{occasion.kind}划分{numbers.districts}个选区，登记选民{numbers.voters}人"
-                f"{_since(book, numbers)}{_came_of_age(numbers)}，"
+                f"{_describe_voter_change(book, numbers)}{_describe_new_adults(numbers)}，"
                 f"参加投票{numbers.took_part}人{rate}。"
-                f"委托投票{numbers.by_proxy}人{_by_proxy(numbers)}，流动票箱投票"
-                f"{numbers.in_mobile_boxes}人。{_objections(book)}"
+                f"委托投票{numbers.by_proxy}人{_describe_proxy_share(numbers)}，流动票箱投票"
+                f"{numbers.in_mobile_boxes}人。{_describe_objections(book)}"
             ),
             body(
                 f"共推荐初步候选人{numbers.first_candidates}名，其中政党推荐{numbers.by_parties}名、人民团体推荐"
@@ -208,7 +209,7 @@ def summary(occasion: Occasion) -> Paper:
             ),
             heading("二、代表结构"),
             body(
-                f"应选代表{numbers.seats}名，当选{numbers.elected}名{vacant}。其中：{_structure(numbers)}。"
+                f"应选代表{numbers.seats}名，当选{numbers.elected}名{vacant}。其中：{_describe_composition(numbers)}。"
             ),
             heading("三、主要做法"),
             body(given("", "由选举委员会填写")),
@@ -220,36 +221,35 @@ def summary(occasion: Occasion) -> Paper:
     )
 
 
-def _since(book: ElectionBook, numbers: Numbers) -> str:
-    """Beside the election before, where the old map says its voters."""
+def _describe_voter_change(book: ElectionBook, numbers: Numbers) -> str:
+    """Compare the voters with the previous election; "" if unknown or unchanged."""
     before = book.voters_before
     if before is None or before == numbers.voters:
         return ""
-    more = numbers.voters - before
-    return f"，比上届{'增加' if more > 0 else '减少'}{abs(more)}人"
+    change = numbers.voters - before
+    return f"，比上届{'增加' if change > 0 else '减少'}{abs(change)}人"
 
 
-def _came_of_age(numbers: Numbers) -> str:
+def _describe_new_adults(numbers: Numbers) -> str:
     return f"，其中新满18周岁{numbers.came_of_age}人" if numbers.came_of_age else ""
 
 
-def _by_proxy(numbers: Numbers) -> str:
+def _describe_proxy_share(numbers: Numbers) -> str:
     part = share(numbers.by_proxy, numbers.took_part) if numbers.by_proxy else None
     return f"，占参加投票的{part}%" if part is not None else ""
 
 
-def _objections(book: ElectionBook) -> str:
-    """How many there were, and how they were decided."""
+def _describe_objections(book: ElectionBook) -> str:
     if not book.objections:
         return "没有收到对选民名单的申诉。"
     decided = Counter(
         objection.get_decision_display() for objection in book.objections if objection.decision
     )
-    parts = "、".join(f"{words}{number}件" for words, number in decided.items())
+    parts = "、".join(f"{label}{number}件" for label, number in decided.items())
     return f"受理对选民名单的申诉{len(book.objections)}件{f'（{parts}）' if parts else ''}。"
 
 
-def _structure(numbers: Numbers) -> str:
+def _describe_composition(numbers: Numbers) -> str:
     parts = (
         ("连任", numbers.re_elected),
         ("妇女代表", numbers.women),
@@ -260,7 +260,7 @@ def _structure(numbers: Numbers) -> str:
         ("35岁以下代表", numbers.young),
     )
     return "，".join(
-        f"{words}{number}名（{share(number, numbers.elected)}%）"
-        for words, number in parts
+        f"{label}{number}名（{share(number, numbers.elected)}%）"
+        for label, number in parts
         if number
     )

@@ -23,9 +23,9 @@ from daibiao.election_papers.words import (
 from daibiao.elections.models import Contest, Proxy
 
 EMPTY_LINES = 25
-CARDS_A_PAGE = 8
+CARDS_PER_PAGE = 8
 CARD_LINES = 6
-SIGNED = ("登记员：", "登记人：", "　　年　　月　　日")
+REGISTRATION_SIGNATURES = ("登记员：", "登记人：", "　　年　　月　　日")
 
 
 def registration(occasion: Occasion) -> tuple[PrintedForm, ...]:
@@ -50,19 +50,19 @@ def _registration(occasion: Occasion, contest: Contest) -> PrintedForm:
             whole("登记意见", "□列入名单　□暂不登记　□不列入", 2),
             whole("备注", "", 3),
         ),
-        signs=SIGNED,
+        signs=REGISTRATION_SIGNATURES,
     )
 
 
 def roll(occasion: Occasion) -> Roll:
-    """The list by which ballots are given out: a signature for each."""
-    several = occasion.contest is None
-    own = ("选民号", "姓名", "性别", "村民小组", "领票人签名", "代投人签名", "备注")
-    heads = ("选区", *own) if several else own
+    """Return the voter roll, which voters sign when they collect a ballot."""
+    has_district_column = occasion.contest is None
+    voter_headings = ("选民号", "姓名", "性别", "村民小组", "领票人签名", "代投人签名", "备注")
+    heads = ("选区", *voter_headings) if has_district_column else voter_headings
     rows = [
-        (str(contest), *cells) if several else tuple(cells)
+        (str(contest), *cells) if has_district_column else tuple(cells)
         for contest in occasion.contests
-        for cells in _voters(occasion, contest)
+        for cells in _roll_rows(occasion, contest)
     ]
     return Roll(
         title="选民名册",
@@ -76,7 +76,7 @@ def roll(occasion: Occasion) -> Roll:
     )
 
 
-def _voters(occasion: Occasion, contest: Contest) -> Sequence[tuple[str, ...]]:
+def _roll_rows(occasion: Occasion, contest: Contest) -> Sequence[tuple[str, ...]]:
     empty = [("",) * 7 for _ in range(EMPTY_LINES)]
     if not occasion.book.has_names:
         return empty
@@ -89,33 +89,35 @@ def _voters(occasion: Occasion, contest: Contest) -> Sequence[tuple[str, ...]]:
 
 
 def cards(occasion: Occasion) -> tuple[PrintedForm, ...]:
-    """Eight on a page, to be cut; without names they are filled in by hand."""
-    texts = [words for contest in occasion.contests for words in _cards(occasion, contest)]
-    cut = range(0, len(texts), CARDS_A_PAGE)
-    return tuple(_page_of_cards(occasion, texts[at : at + CARDS_A_PAGE]) for at in cut)
+    """Return voter cards, eight per page for cutting; blank if no names are stored."""
+    texts = [text for contest in occasion.contests for text in _card_texts(occasion, contest)]
+    starts = range(0, len(texts), CARDS_PER_PAGE)
+    return tuple(
+        _page_of_cards(occasion, texts[start : start + CARDS_PER_PAGE]) for start in starts
+    )
 
 
-def _cards(occasion: Occasion, contest: Contest) -> list[str]:
+def _card_texts(occasion: Occasion, contest: Contest) -> list[str]:
     tail = f"投票日期：{days(*occasion.voting_days)}\n{occasion.committee}（盖章）"
     blank = f"{contest}　　　第　　　　号\n姓名：　　　　　　性别：\n{tail}"
     if not occasion.book.has_names:
-        return [blank] * CARDS_A_PAGE
+        return [blank] * CARDS_PER_PAGE
     listed = occasion.book.voters_of(contest)
     return [
         f"{contest}　　　第{voter.number or '　　'}号\n"
         f"姓名：{voter.name}　　性别：{voter.get_sex_display()}\n{tail}"
         for voter in listed
-    ] or [blank] * CARDS_A_PAGE
+    ] or [blank] * CARDS_PER_PAGE
 
 
 def _page_of_cards(occasion: Occasion, texts: list[str]) -> PrintedForm:
-    """Each card has its name over its facts."""
-    filled_up = [*texts, *[""] * (len(texts) % 2)]
+    """Lay out cards in pairs, each with a title row above its text."""
+    padded = [*texts, *[""] * (len(texts) % 2)]
     rows = []
-    for at in range(0, len(filled_up), 2):
-        pair = filled_up[at : at + 2]
+    for start in range(0, len(padded), 2):
+        pair = padded[start : start + 2]
         heads = (
-            FormCell("选　民　证" if words else "", 12, is_label=True, size=16.0) for words in pair
+            FormCell("选　民　证" if text else "", 12, is_label=True, size=16.0) for text in pair
         )
         rows += [
             FormRow(tuple(heads), 2),
@@ -129,7 +131,7 @@ def _page_of_cards(occasion: Occasion, texts: list[str]) -> PrintedForm:
 
 
 def proof(occasion: Occasion) -> Paper:
-    """For a voter who votes where he lives now."""
+    """Return the blank 选民资格证明, for a voter who votes where they now live."""
     return Paper(
         title=line("选民资格证明"),
         blocks=(
@@ -232,10 +234,12 @@ def mobile(occasion: Occasion) -> tuple[PrintedForm, ...]:
         for station in occasion.book.stations_of(contest)
         if station.kind == "mobile"
     ] or [(str(occasion.contest or ""), "", "")]
-    return tuple(stretch_to_page(_mobile(occasion, *cells)) for cells in boxes)
+    return tuple(stretch_to_page(_mobile_box_form(occasion, *cells)) for cells in boxes)
 
 
-def _mobile(occasion: Occasion, district: str, route: str, watching: str) -> PrintedForm:
+def _mobile_box_form(
+    occasion: Occasion, district: str, route: str, scrutineers: str
+) -> PrintedForm:
     heads = (
         ("序号", 2),
         ("选民号", 3),
@@ -247,7 +251,8 @@ def _mobile(occasion: Occasion, district: str, route: str, watching: str) -> Pri
     lines = tuple(
         FormRow(
             tuple(
-                FormCell(str(number) if at == 0 else "", wide) for at, (_, wide) in enumerate(heads)
+                FormCell(str(number) if index == 0 else "", width)
+                for index, (_, width) in enumerate(heads)
             )
         )
         for number in range(1, EMPTY_LINES + 1)
@@ -255,13 +260,13 @@ def _mobile(occasion: Occasion, district: str, route: str, watching: str) -> Pri
     return PrintedForm(
         title="流动票箱登记册",
         under=(f"{occasion.congress}代表选举", district),
-        rows=(whole("路线", route), whole("监票人", watching), headings(*heads), *lines),
+        rows=(whole("路线", route), whole("监票人", scrutineers), headings(*heads), *lines),
         signs=("监票人签名：", "领出选票　　张，收回　　张"),
     )
 
 
 def method(occasion: Occasion) -> Paper:
-    """How the vote is held: read out before it begins."""
+    """Return the 投票办法, which is read out before voting begins."""
     rules = (
         f"根据{LAW}，制定本办法。",
         "本次投票由选举委员会主持，采用无记名投票的方式，设有秘密写票处。",
@@ -278,7 +283,7 @@ def method(occasion: Occasion) -> Paper:
     )
     return Paper(
         title=line(f"{occasion.congress}代表选举投票办法"),
-        blocks=tuple(body(f"{number}.{words}") for number, words in enumerate(rules, start=1)),
+        blocks=tuple(body(f"{number}.{rule}") for number, rule in enumerate(rules, start=1)),
         issuer=line(occasion.committee),
         issued_on=line(day(occasion.on)),
     )

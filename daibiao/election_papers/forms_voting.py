@@ -32,19 +32,19 @@ from daibiao.elections.rules.counting import Round
 from daibiao.elections.rules.signers import Signer, read_signers
 from daibiao.elections.together import beside
 
-SIGNERS = 15
-NAME = 12
-MARK = 12
-BALLOT_SIZE = 18.0
+MIN_SIGNER_ROWS = 15
+NAME_WIDTH = 12
+MARK_WIDTH = 12
+BALLOT_FONT_SIZE = 18.0
 # each box takes one 正
 BOXES = "□" * 10 + " " + "□" * 10
-BOX = 16.0
+BOX_FONT_SIZE = 16.0
 PAGE_LINES = 32  # of a count sheet
 VOTES_PER_LINE = 100
 
 
 BOX_LINES = 1.72  # a line of boxes, in lines of text
-UNKNOWN_BOX = 1000  # ballots
+DEFAULT_BOX_SIZE = 1000  # ballots
 
 
 def recommendations(occasion: Occasion) -> tuple[PrintedForm, ...]:
@@ -66,7 +66,7 @@ def _recommendation(occasion: Occasion, district: str, candidate: Candidate) -> 
     heads = (("序号", 2), ("推荐人姓名", 6), ("选民号", 4), ("签名", 7), ("日期", 5))
     signers = read_signers(candidate.proposers)
     rows = []
-    for number in range(1, max(SIGNERS, len(signers)) + 1):
+    for number in range(1, max(MIN_SIGNER_ROWS, len(signers)) + 1):
         signer = signers[number - 1] if number <= len(signers) else Signer("")
         cells = (str(number), signer.name, str(signer.number or ""), "", "")
         rows.append(FormRow(tuple(FormCell(t, w) for t, (_, w) in zip(cells, heads, strict=True))))
@@ -74,7 +74,7 @@ def _recommendation(occasion: Occasion, district: str, candidate: Candidate) -> 
         title="代表候选人推荐表",
         under=(f"{occasion.congress}代表选举", district),
         rows=(
-            *_basics(candidate),
+            *_basics_rows(candidate),
             whole("推荐理由", "", 3),
             whole("说明", "选民十人以上联名；每人推荐的人数不得超过本选区应选名额。"),
             headings(*heads),
@@ -84,7 +84,7 @@ def _recommendation(occasion: Occasion, district: str, candidate: Candidate) -> 
     )
 
 
-def _basics(candidate: Candidate) -> tuple[FormRow, ...]:
+def _basics_rows(candidate: Candidate) -> tuple[FormRow, ...]:
     return (
         pairs(
             ("姓名", candidate.name),
@@ -102,10 +102,12 @@ def _basics(candidate: Candidate) -> tuple[FormRow, ...]:
 
 def facts(occasion: Occasion) -> tuple[PrintedForm, ...]:
     """A page for each candidate, with what the law asks them to declare."""
-    every = [
+    candidates = [
         (str(c), candidate) for c in occasion.contests for candidate in occasion.book.proposed(c)
     ]
-    return tuple(stretch_to_page(_facts(occasion, *pair)) for pair in every or [("", Candidate())])
+    return tuple(
+        stretch_to_page(_facts(occasion, *pair)) for pair in candidates or [("", Candidate())]
+    )
 
 
 def _facts(occasion: Occasion, district: str, candidate: Candidate) -> PrintedForm:
@@ -114,7 +116,7 @@ def _facts(occasion: Occasion, district: str, candidate: Candidate) -> PrintedFo
         title="代表候选人情况表",
         under=(f"{occasion.congress}代表选举", district),
         rows=(
-            *_basics(candidate),
+            *_basics_rows(candidate),
             whole("推荐者", by_whom(candidate) if candidate.pk else ""),
             whole("简历", "", 14),
             whole("在别处任代表", candidate.other_seat or "□没有　□有："),
@@ -154,23 +156,31 @@ def next_vote(occasion: Occasion, contest: Contest) -> Vote:
 
 
 def vote_of(occasion: Occasion, poll: Poll) -> Vote:
-    standing = sorted(
+    candidates = sorted(
         poll.candidates.all(), key=lambda candidate: (candidate.position or 999, candidate.pk)
     )
     first, last = occasion.voting_days
     when = days(first, last) if first <= poll.held_on <= last else day(poll.held_on)
-    return Vote(poll.contest, poll.seats, standing, when, ROUNDS[Round(poll.round)])
+    return Vote(poll.contest, poll.seats, candidates, when, ROUNDS[Round(poll.round)])
 
 
 def ballot(occasion: Occasion, vote: Vote) -> PrintedForm:
     seats, names = vote.seats, [str(candidate) for candidate in vote.candidates]
     rows = [
-        FormRow((FormCell(name, NAME, is_label=True, size=BALLOT_SIZE), FormCell("", MARK)), 3)
+        FormRow(
+            (
+                FormCell(name, NAME_WIDTH, is_label=True, size=BALLOT_FONT_SIZE),
+                FormCell("", MARK_WIDTH),
+            ),
+            3,
+        )
         for name in names
     ]
-    other = FormRow((FormCell("另选他人：", NAME, size=14.0), FormCell("", MARK)), 3)
-    rows += [other] * seats
-    how = (
+    write_in_row = FormRow(
+        (FormCell("另选他人：", NAME_WIDTH, size=14.0), FormCell("", MARK_WIDTH)), 3
+    )
+    rows += [write_in_row] * seats
+    instructions = (
         f"1.同意的在姓名右边的空格内画“○”，不同意的画“×”，弃权的不画。\n"
         f"2.另选他人的，写上姓名并画“○”；不写姓名的无效。\n"
         f"3.本选区应选{seats}名。所选的人等于或者少于{seats}名有效，多于{seats}名作废。"
@@ -179,16 +189,16 @@ def ballot(occasion: Occasion, vote: Vote) -> PrintedForm:
         title=f"{occasion.congress}代表选票",
         under=(f"{vote.contest}　{vote.kind}".strip(), f"应选{seats}名"),
         rows=(
-            headings(("候选人姓名", NAME), ("画票处", MARK)),
+            headings(("候选人姓名", NAME_WIDTH), ("画票处", MARK_WIDTH)),
             *rows,
-            FormRow((FormCell(how, COLUMNS),), 4),
+            FormRow((FormCell(instructions, COLUMNS),), 4),
         ),
         signs=(f"{occasion.committee}（盖章）", vote.when),
     )
 
 
 def digest_of(form: PrintedForm) -> str:
-    """Names what a ballot says: two people confirm exactly this."""
+    """Return a hash of the ballot's content, which is what the two proofreaders confirm."""
     content = json.dumps(asdict(form), ensure_ascii=False, sort_keys=True)
     return hashlib.sha256(content.encode()).hexdigest()
 
@@ -199,8 +209,8 @@ def count_sheets(occasion: Occasion) -> tuple[PrintedForm, ...]:
     for contest in occasion.contests:
         vote = next_vote(occasion, contest)
         for station in occasion.book.stations_of(contest) or [Station()]:
-            ballots = station.ballots or station.expected or contest.on_the_day or UNKNOWN_BOX
-            parts = _paged(list(_tally_rows(vote, ballots)))
+            ballots = station.ballots or station.expected or contest.on_the_day or DEFAULT_BOX_SIZE
+            parts = _paginate(list(_tally_rows(vote, ballots)))
             for number, rows in enumerate(parts, 1):
                 page = f"（第{number}页，共{len(parts)}页）" if parts[1:] else ""
                 pages.append(
@@ -211,11 +221,11 @@ def count_sheets(occasion: Occasion) -> tuple[PrintedForm, ...]:
 
 def _tally_rows(vote: Vote, ballots: int) -> Iterator[FormRow]:
     needed = [(str(candidate), ceil(ballots / VOTES_PER_LINE)) for candidate in vote.candidates]
-    most = int(PAGE_LINES / BOX_LINES)
+    max_lines = int(PAGE_LINES / BOX_LINES)
     for name, lines in [*needed, *[("另选：", 1)] * vote.seats]:
-        for start in range(0, lines, most):
-            count = min(most, lines - start)
-            boxes = FormCell("\n".join([BOXES] * count), 17, size=BOX)
+        for start in range(0, lines, max_lines):
+            count = min(max_lines, lines - start)
+            boxes = FormCell("\n".join([BOXES] * count), 17, size=BOX_FONT_SIZE)
             cells = (
                 FormCell(name + ("（续）" if start else ""), 3),
                 boxes,
@@ -224,7 +234,7 @@ def _tally_rows(vote: Vote, ballots: int) -> Iterator[FormRow]:
             yield FormRow(cells, max(4, ceil(count * BOX_LINES)))
 
 
-def _paged(rows: Sequence[FormRow]) -> list[list[FormRow]]:
+def _paginate(rows: Sequence[FormRow]) -> list[list[FormRow]]:
     pages: list[list[FormRow]] = [[]]
     for row in rows:
         if sum(other.lines for other in pages[-1]) + row.lines > PAGE_LINES:
@@ -255,14 +265,14 @@ def _count_sheet(
 
 def reports(occasion: Occasion) -> tuple[PrintedForm, ...]:
     """The record of a district's vote, a page for each round that was counted."""
-    every = [
+    results = [
         result
         for contest in occasion.contests
         for result in occasion.book.results[contest.pk]
         if result.total.issued
     ]
-    return tuple(stretch_to_page(_report(occasion, result)) for result in every) or (
-        _no_report(occasion),
+    return tuple(stretch_to_page(_report(occasion, result)) for result in results) or (
+        _empty_report(occasion),
     )
 
 
@@ -290,7 +300,7 @@ def _report(occasion: Occasion, result: PollResult) -> PrintedForm:
     )
 
 
-def _no_report(occasion: Occasion) -> PrintedForm:
+def _empty_report(occasion: Occasion) -> PrintedForm:
     return PrintedForm(
         title="选举结果报告单",
         under=(f"{occasion.congress}代表选举", ""),
@@ -299,12 +309,12 @@ def _no_report(occasion: Occasion) -> PrintedForm:
 
 
 def script(occasion: Occasion) -> Paper:
-    """What whoever presides over a meeting of voters says; one script where two levels vote."""
+    """Return the chair's script for voters' meetings; a joint one if two levels vote together."""
     meetings = list(_meetings(occasion))
     blocks: list[Block] = []
     for votes in meetings:
         blocks += [heading(str(votes[0][1].contest))] if meetings[1:] else []
-        blocks += _spoken(votes)
+        blocks += _script_paragraphs(votes)
     is_joint = any(votes[1:] for votes in meetings)
     name = f"{occasion.town}县、{occasion.kind}两级人大" if is_joint else occasion.congress
     return Paper(title=line(f"{name}代表选举大会主持词"), blocks=tuple(blocks))
@@ -331,7 +341,7 @@ def _meetings(occasion: Occasion) -> Iterator[list[tuple[str, Vote]]]:
         yield from joint or [[(occasion.congress, own)]]
 
 
-def _spoken(votes: Sequence[tuple[str, Vote]]) -> list[Block]:
+def _script_paragraphs(votes: Sequence[tuple[str, Vote]]) -> list[Block]:
     first, is_joint = votes[0][1], len(votes) > 1
     offices = "和".join(f"{congress}代表" for congress, _ in votes)
     lists = "".join(

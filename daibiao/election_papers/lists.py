@@ -1,6 +1,6 @@
-"""The tables of a workbook that belong to an election: where each begins, what its cells say.
+"""Find the election tables in a workbook and parse their cells.
 
-What a cell says the readers of every import say; a layout only names its columns.
+A layout only names the columns; cells go through the parsers that all imports share.
 """
 
 from __future__ import annotations
@@ -21,13 +21,13 @@ from daibiao.reading.schemas import Field
 from daibiao.reading.spelling import plain
 from daibiao.registers.columns import Kind
 
-FEWEST = 2  # headings that make a line the head of a table
+MIN_HEADINGS = 2  # known headings needed in a header row
 DISTRICT = ("选区", "选区号", "选区编号", "所在选区")
 
 
 @dataclass(frozen=True)
 class ListHeading:
-    """`choices` is the name of a list of choices that the readers know."""
+    """A column's kind and accepted headings. `choices` names a choice list of the cell parsers."""
 
     kind: Kind
     words: tuple[str, ...]
@@ -36,7 +36,7 @@ class ListHeading:
 
 @dataclass(frozen=True)
 class ListLine:
-    """`raw` are the cells by their columns, `others` those under headings that no column has."""
+    """One data row: `raw` holds cells by field, `others` those under unknown headings."""
 
     sheet: str
     number: int
@@ -46,11 +46,11 @@ class ListLine:
 
 @dataclass(frozen=True)
 class Layout:
-    """`must` are the columns without which a line is no head of such a table."""
+    """The columns of one kind of table. A header row needs all of `must`, and `fewest` in all."""
 
     headings: Mapping[str, ListHeading]
     must: tuple[str, ...]
-    fewest: int = FEWEST
+    fewest: int = MIN_HEADINGS
 
     @cached_property
     def readers(self) -> Mapping[str, Callable[[Any], cells.ParsedCell]]:
@@ -65,11 +65,13 @@ class Layout:
         }
 
     def columns(self, row: list[Any]) -> dict[str, int]:
-        words = {plain(str(cell)): at for at, cell in enumerate(row) if cell not in ("", None)}
+        indexes = {
+            plain(str(cell)): index for index, cell in enumerate(row) if cell not in ("", None)
+        }
         return {
-            name: next(words[plain(known)] for known in heading.words if plain(known) in words)
+            name: next(indexes[plain(alias)] for alias in heading.words if plain(alias) in indexes)
             for name, heading in self.headings.items()
-            if any(plain(known) in words for known in heading.words)
+            if any(plain(alias) in indexes for alias in heading.words)
         }
 
     def is_head(self, row: list[Any]) -> bool:
@@ -79,36 +81,42 @@ class Layout:
     def lines(self, data: bytes, name: str) -> Iterator[ListLine]:
         """Every line of every sheet that has such a table. Raises UnreadableFile."""
         for sheet in read_bytes(data, name=name):
-            places: dict[str, int] = {}
-            heads: dict[int, str] = {}
-            for at, row in enumerate(sheet.rows):
-                if self._begins(row) and self.is_head(row):
-                    places = self.columns(row)
-                    taken = set(places.values())
-                    heads = {
-                        place: str(cell).strip()
-                        for place, cell in enumerate(row)
-                        if place not in taken and str(cell or "").strip()
+            columns: dict[str, int] = {}
+            other_headings: dict[int, str] = {}
+            for index, row in enumerate(sheet.rows):
+                if self._may_be_header(row) and self.is_head(row):
+                    columns = self.columns(row)
+                    taken = set(columns.values())
+                    other_headings = {
+                        column: str(cell).strip()
+                        for column, cell in enumerate(row)
+                        if column not in taken and str(cell or "").strip()
                     }
-                elif places and _has(row, places[self.must[0]]):
-                    raw = {key: row[place] for key, place in places.items() if place < len(row)}
-                    others = {heads[place]: row[place] for place in heads if place < len(row)}
-                    yield ListLine(sheet.name, at + 1, raw, others)
+                elif columns and _is_filled(row, columns[self.must[0]]):
+                    raw = {key: row[column] for key, column in columns.items() if column < len(row)}
+                    others = {
+                        other_headings[column]: row[column]
+                        for column in other_headings
+                        if column < len(row)
+                    }
+                    yield ListLine(sheet.name, index + 1, raw, others)
 
-    def _begins(self, row: list[Any]) -> bool:
-        """A quick look at a line: most of tens of thousands are no heads."""
-        return any(type(cell) is str and "".join(cell.split()) in self._musts for cell in row)
+    def _may_be_header(self, row: list[Any]) -> bool:
+        """Filter cheaply, because a sheet may have tens of thousands of rows."""
+        return any(
+            type(cell) is str and "".join(cell.split()) in self._required_headings for cell in row
+        )
 
     @cached_property
-    def _musts(self) -> frozenset[str]:
+    def _required_headings(self) -> frozenset[str]:
         return frozenset(word for name in self.must for word in self.headings[name].words)
 
     def values_of(
         self, line: ListLine, only: Collection[str] = ()
     ) -> tuple[dict[str, Any], list[tuple[str, str]]]:
-        """Values by their columns; what is wrong, each with the flaw that the readers name."""
+        """Return the parsed values by field, and (flaw code, message) for each bad cell."""
         values: dict[str, Any] = {}
-        wrong = []
+        flaws = []
         for name, read in self.readers.items():
             if only and name not in only:
                 continue
@@ -121,41 +129,42 @@ class Layout:
             if value.flaw:
                 heading = self.headings[name].words[0]
                 note = "…" if self.headings[name].kind is Kind.ID_NUMBER else str(raw).strip()
-                wrong.append((value.flaw, MESSAGES[value.flaw].format(name=heading, note=note)))
-        return values, wrong
+                flaws.append((value.flaw, MESSAGES[value.flaw].format(name=heading, note=note)))
+        return values, flaws
 
 
-def _has(row: list[Any], place: int) -> bool:
-    return place < len(row) and str(row[place] or "").strip() != ""
+def _is_filled(row: list[Any], column: int) -> bool:
+    return column < len(row) and str(row[column] or "").strip() != ""
 
 
 def day_in(raw: Any) -> date | None:
+    """Return the full date in a cell, or None."""
     if isinstance(raw, datetime):
         return raw.date()
     if isinstance(raw, date):
         return raw
-    year, month, day = _parts(raw)
+    year, month, day = _parse_date_parts(raw)
     return date(year, month, day) if year and month and day else None
 
 
 def month_in(raw: Any) -> str:
-    """1971-03 of 1971.03, of 1971年3月 and of a whole day; empty where it says no month."""
+    """Return "1971-03" for 1971.03, 1971年3月 or a full date; "" if there is no month."""
     if isinstance(raw, date):
         return f"{raw:%Y-%m}"
     if isinstance(raw, float):  # 1971.1 is October: the table has dropped its nought
         raw = f"{raw:.2f}"
-    year, month, _ = _parts(raw)
+    year, month, _ = _parse_date_parts(raw)
     return f"{year}-{month:02d}" if year and month else ""
 
 
-def _parts(raw: Any) -> tuple[int, int, int]:
+def _parse_date_parts(raw: Any) -> tuple[int, int, int]:
     written = dates.read(raw)
     day = written.days[0] if len(written.days) == 1 and not written.impossible else None
     return (day.year or 0, day.month or 0, day.day or 0) if day else (0, 0, 0)
 
 
 class ListContext:
-    """The town's villages and the election's districts, by what a line may call them."""
+    """The town's villages by name and the election's districts by number."""
 
     def __init__(self, election: Election) -> None:
         self.election = election
@@ -169,7 +178,7 @@ class ListContext:
                 self.of_village.setdefault(village.pk, []).append(contest)
 
     def contest(self, number: Any, village: Village | None) -> Contest | None:
-        """The district is said, or follows from the village where that lies in one only."""
+        """Return the district with this number or, without one, the village's only district."""
         if number is not None:
             return self.contests.get(int(number))
         of_village = self.of_village.get(village.pk, []) if village else []

@@ -35,51 +35,56 @@ def result(occasion: Occasion) -> Paper:
         "关于代表选举结果的公告",
         (
             body(f"{occasion.congress}代表选举结果，依照{LAW}第四十六条的规定，现予公布："),
-            *(block for contest in occasion.contests for block in _of_district(occasion, contest)),
+            *(
+                block
+                for contest in occasion.contests
+                for block in _district_result_blocks(occasion, contest)
+            ),
         ),
     )
 
 
-def _of_district(occasion: Occasion, contest: Contest) -> Iterator[Block]:
+def _district_result_blocks(occasion: Occasion, contest: Contest) -> Iterator[Block]:
     results = [result for result in occasion.book.results[contest.pk] if result.poll.declared_on]
     yield heading(str(contest))
     if not results:
         yield body(still("（还没有宣布结果）"))
     for declared in results:
-        yield body(_numbers(declared))
+        yield body(_describe_count(declared))
         rows = [
-            (name, votes, "当选" if key in _won(declared) else "")
+            (name, votes, "当选" if key in _winner_keys(declared) else "")
             for key, name, votes, _, _ in declared.lines
         ]
         yield table(("姓名", "得票", "结果"), rows)
-    if results and (follows := what_follows(occasion, results[-1])):
+    if results and (follows := describe_vacancies(occasion, results[-1])):
         yield body(follows)
 
 
-def _won(result: PollResult) -> set[str]:
-    """The keys under which the elected were counted: their number, or the name that was written
-    in."""
+def _winner_keys(result: PollResult) -> set[str]:
+    """Return the winners' keys in a count: the primary key, or the name for a write-in."""
     elected = result.poll.elected.all()
     return {str(person.pk) for person in elected} | {person.name for person in elected}
 
 
-def _numbers(result: PollResult) -> str:
+def _describe_count(result: PollResult) -> str:
     poll, total = result.poll, result.total
     kind = ROUNDS[Round(poll.round)]
     first = f"{short_day(poll.held_on)}{kind}，" if kind else ""
-    valid = "选举有效" if poll.is_valid else f"选举无效，{_why(result)}"
+    valid = "选举有效" if poll.is_valid else f"选举无效，{_invalidity_reason(result)}"
     return (
         f"{first}选民{result.contest.on_the_day}人，参加投票{result.took_part}人；发出选票{total.issued}张，"
         f"收回{total.returned}张，其中有效票{total.valid}张，废票{total.void}张。{valid}。"
     )
 
 
-def _why(result: PollResult) -> str:
-    more = result.outcome is not None and result.outcome.verdict is Verdict.MORE_THAN_ISSUED
-    return "收回的选票多于发出的选票" if more else "参加投票的选民没有超过半数"
+def _invalidity_reason(result: PollResult) -> str:
+    has_excess_ballots = (
+        result.outcome is not None and result.outcome.verdict is Verdict.MORE_THAN_ISSUED
+    )
+    return "收回的选票多于发出的选票" if has_excess_ballots else "参加投票的选民没有超过半数"
 
 
-def what_follows(occasion: Occasion, last: PollResult) -> str:
+def describe_vacancies(occasion: Occasion, last: PollResult) -> str:
     """What happens to the seats that are still empty."""
     if last.is_over:
         return f"缺额{last.seats_left}名暂缺。" if last.seats_left else ""
@@ -138,7 +143,7 @@ def session(occasion: Occasion) -> Paper:
                 given(election.session_at, "会议地点"),
                 "召开。建议议程如下：",
             ),
-            *(body(f"{number}.{words}；") for number, words in enumerate(agenda[:-1], start=1)),
+            *(body(f"{number}.{item}；") for number, item in enumerate(agenda[:-1], start=1)),
             body(f"{len(agenda)}.{agenda[-1]}。"),
         ),
         occasion.presidium,
@@ -146,7 +151,7 @@ def session(occasion: Occasion) -> Paper:
 
 
 def congress(occasion: Occasion) -> Paper:
-    """Read from the book of sessions, where the first session stands on its day."""
+    """Return the notice of the first session's results, read from the sessions register."""
     event = first_session_of(occasion.election)
     held = Session.objects.filter(event=event).first() if event else None
     when = days(event.held_on, event.ended_on or event.held_on) if event and event.held_on else ""

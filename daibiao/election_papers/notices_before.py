@@ -21,12 +21,12 @@ from daibiao.election_papers.words import (
 from daibiao.elections.models import Contest, Objection
 from daibiao.elections.rules.days import latest_birth, objections_until
 
-NAMES_A_ROW = 5
+NAMES_PER_ROW = 5
 BRING = {
     "凭选民证": "请选民凭选民证领取选票。",
     "凭选民证或者身份证": "请选民凭选民证或者居民身份证领取选票。",
 }
-OUTSIDE = {
+OUTSIDE_STAFF_WORDING = {
     "参加": "参加",
     "可以不参加": "可以不参加",
     "不参加": "不参加",
@@ -68,7 +68,7 @@ def committee(occasion: Occasion) -> Paper:
 
 def districts(occasion: Occasion) -> Paper:
     contests = occasion.book.contests
-    rows = [(contest, area(contest), contest.seats) for contest in contests]
+    rows = [(contest, describe_area(contest), contest.seats) for contest in contests]
     total = sum(contest.seats for contest in contests)
     return notice(
         occasion,
@@ -83,7 +83,7 @@ def districts(occasion: Occasion) -> Paper:
     )
 
 
-def area(contest: Contest) -> str:
+def describe_area(contest: Contest) -> str:
     names = [village.name for village in contest.villages.all()]
     return "、".join([*names, *([contest.units] if contest.units else [])]) or contest.name
 
@@ -114,24 +114,26 @@ def election_day(occasion: Occasion) -> Paper:
             body(
                 "五、户籍在外地、现居住在本选区的，登记时请带居民身份证和户籍所在地选区开具的选民资格证明。"
             ),
-            *_outside(occasion),
+            *_outside_staff_clause(occasion),
         ),
     )
 
 
-def _outside(occasion: Occasion) -> Iterator[Block]:
-    """Where staff of units led from above the county vote, if the province has decided it; not in
-    elections of the county."""
-    decided = OUTSIDE.get(occasion.decided("election.outside_staff"))
+def _outside_staff_clause(occasion: Occasion) -> Iterator[Block]:
+    """Yield the province's rule, if any, for staff of units led from above the county.
+
+    It does not apply to county elections.
+    """
+    decided = OUTSIDE_STAFF_WORDING.get(occasion.decided("election.outside_staff"))
     if decided and not occasion.is_of_the_county:
-        here = occasion.kind
+        place_kind = occasion.kind
         yield body(
-            f"六、驻{here}单位中不属于县级以下人民政府领导的，其职工{decided}本{here}代表的选举。"
+            f"六、驻{place_kind}单位中不属于县级以下人民政府领导的，其职工{decided}本{place_kind}代表的选举。"
         )
 
 
 def voter_list(occasion: Occasion) -> Paper:
-    """Names only where the town keeps them; else each district's own list hangs beside it."""
+    """Return the voter list notice: names if the town stores them, otherwise counts."""
     until = objections_until(occasion.on)
     return notice(
         occasion,
@@ -141,30 +143,30 @@ def voter_list(occasion: Occasion) -> Paper:
                 f"{occasion.congress}代表选举的选民登记已经结束，依照{LAW}第二十八条的规定，"
                 "现将选民名单予以公布。"
             ),
-            *_lists(occasion),
+            *_voter_list_blocks(occasion),
             body(
                 f"对选民名单有不同意见的，请在{short_day(until)}以前向{occasion.committee}提出，"
                 "三日内答复。对处理决定不服的，可以在选举日的五日以前向人民法院起诉。"
             ),
-            *_added_late(occasion),
+            *_late_registration_clause(occasion),
             body(BRING.get(occasion.decided("election.card_needed"), "选民证由选区工作组发放。")),
         ),
     )
 
 
-def _added_late(occasion: Occasion) -> Iterator[Block]:
-    """Until when somebody who was left out may still be added, where the province says so."""
-    late = occasion.book.number("election.late_days")
-    if late is not None:
-        until = occasion.election.day - timedelta(days=late)
+def _late_registration_clause(occasion: Occasion) -> Iterator[Block]:
+    """Yield the deadline for adding omitted voters, if the province sets one."""
+    days_before = occasion.book.number("election.late_days")
+    if days_before is not None:
+        until = occasion.election.day - timedelta(days=days_before)
         yield body(f"漏登的选民，可以在{short_day(until)}以前申请补登。")
 
 
-def _lists(occasion: Occasion) -> Iterator[Block]:
-    """Numbers where the town keeps no names: each district's own list hangs beside the notice."""
+def _voter_list_blocks(occasion: Occasion) -> Iterator[Block]:
+    """Yield the names, or only counts if each district posts its own list beside the notice."""
     if occasion.book.has_names:
         for contest in occasion.contests:
-            yield from _listed(occasion, contest)
+            yield from _district_voter_blocks(occasion, contest)
         return
     yield body("各选区选民人数如下，名单张贴在选区内：")
     numbers = [contest.listed or 0 for contest in occasion.contests]
@@ -172,25 +174,28 @@ def _lists(occasion: Occasion) -> Iterator[Block]:
     yield table(("选区", "选民人数"), [*rows, *([("合计", sum(numbers))] if len(rows) > 1 else [])])
 
 
-def _listed(occasion: Occasion, contest: Contest) -> Iterator[Block]:
+def _district_voter_blocks(occasion: Occasion, contest: Contest) -> Iterator[Block]:
     rows = occasion.book.voters_of(contest)
     names = [f"{voter.name}（{voter.get_sex_display()}）" for voter in rows]
     yield body(f"{contest}选民{len(names)}人，名单如下：")
-    cut = range(0, len(names), NAMES_A_ROW)
-    yield table(("姓名（性别）",) * NAMES_A_ROW, [names[at : at + NAMES_A_ROW] for at in cut])
+    starts = range(0, len(names), NAMES_PER_ROW)
+    yield table(
+        ("姓名（性别）",) * NAMES_PER_ROW,
+        [names[start : start + NAMES_PER_ROW] for start in starts],
+    )
 
 
 def list_changes(occasion: Occasion) -> Paper:
-    """Who came to the list or was struck off, never why."""
+    """Return the notice of who was added, struck off or corrected; it never gives reasons."""
     decided = [
         objection
         for objection in occasion.book.objections
         if objection.decided_on and objection.about
     ]
     sentences = [
-        body(f"{words}：{'、'.join(names)}。")
-        for code, words in (("added", "补登"), ("struck", "除名"), ("corrected", "更正"))
-        if (names := _of_decision(decided, code))
+        body(f"{label}：{'、'.join(names)}。")
+        for code, label in (("added", "补登"), ("struck", "除名"), ("corrected", "更正"))
+        if (names := _names_by_decision(decided, code))
     ]
     rows = [
         (contest, contest.listed or "", contest.on_the_day or "")
@@ -208,5 +213,5 @@ def list_changes(occasion: Occasion) -> Paper:
     )
 
 
-def _of_decision(objections: list[Objection], code: str) -> list[str]:
+def _names_by_decision(objections: list[Objection], code: str) -> list[str]:
     return [objection.about for objection in objections if objection.decision == code]

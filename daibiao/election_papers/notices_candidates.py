@@ -50,43 +50,45 @@ def first_list(occasion: Occasion) -> Paper:
                 f"依照{LAW}第三十条、第三十二条的规定，现将各选区推荐的{occasion.congress}"
                 "代表候选人名单和基本情况公布如下，请选民小组讨论、协商。"
             ),
-            *_by_district(people, _proposers),
+            *_candidate_tables(people, _describe_proposers),
         ),
     )
 
 
-def _by_district(
+def _candidate_tables(
     people: Mapping[Contest, Sequence[Candidate]],
-    more: Callable[[Sequence[Candidate]], str] = lambda _: "",
+    build_note: Callable[[Sequence[Candidate]], str] = lambda _: "",
 ) -> Iterator[Block]:
-    """A table for each district, all with the same columns; `more` is said under it."""
+    """Yield a table per district, all with equal column widths, each followed by its note."""
     widths = common_widths(
         FACTS, [facts(candidate) for rows in people.values() for candidate in rows]
     )
     for contest, rows in people.items():
         yield heading(f"{contest}（应选{contest.seats}名）")
         yield table(FACTS, map(facts, rows), widths) if rows else body(still("（候选人）"))
-        if words := more(rows):
-            yield body(words)
+        if note := build_note(rows):
+            yield body(note)
 
 
-def _proposers(people: Sequence[Candidate]) -> str:
+def _describe_proposers(people: Sequence[Candidate]) -> str:
     """Who proposed whom, each party, organisation or group of voters once."""
     by_proposer: dict[str, list[str]] = {}
     for candidate in people:
         by_proposer.setdefault(by_whom(candidate), []).append(str(candidate))
-    parts = [f"{'、'.join(names)}由{who}推荐" for who, names in by_proposer.items() if who]
+    parts = [
+        f"{'、'.join(names)}由{proposer}推荐" for proposer, names in by_proposer.items() if proposer
+    ]
     return f"{'；'.join(parts)}。" if parts else ""
 
 
 def pre_election(occasion: Occasion) -> Paper:
-    """For the districts in which more were proposed than may stand."""
-    wanted = [
+    """Return the notice for districts with a pre-election date or too many nominees."""
+    contests = [
         contest
         for contest in occasion.contests
         if contest.pre_on or len(occasion.book.proposed(contest)) > on_the_ballot(contest.seats)[-1]
     ]
-    names = "、".join(map(str, wanted))
+    names = "、".join(map(str, contests))
     turnout = occasion.decided("election.pre_turnout")
     share = f"有{turnout}的选民参加，预选有效。" if turnout and turnout != "没有要求" else ""
     return notice(
@@ -99,13 +101,17 @@ def pre_election(occasion: Occasion) -> Paper:
                 f"依照{LAW}第三十二条的规定，举行预选，根据得票多少确定正式代表候选人。",
             ),
             body("预选的时间和地点："),
-            *(map(_pre_election_of, wanted) if wanted else [_pre_election_of(None)]),
+            *(
+                map(_pre_election_paragraph, contests)
+                if contests
+                else [_pre_election_paragraph(None)]
+            ),
             body(f"本选区选民都可以参加预选，采用无记名投票。{share}"),
         ),
     )
 
 
-def _pre_election_of(contest: Contest | None) -> Block:
+def _pre_election_paragraph(contest: Contest | None) -> Block:
     when = day(contest.pre_on) if contest and contest.pre_on else ""
     where = contest.pre_at if contest else ""
     name = f"{contest}：" if contest else ""
@@ -122,7 +128,7 @@ def final_list(occasion: Occasion) -> Paper:
                 f"依照{LAW}第三十一条、第三十二条的规定，现将{occasion.congress}正式代表候选人名单"
                 f"和基本情况公布如下（{order_of(occasion)}排列）："
             ),
-            *_by_district(people),
+            *_candidate_tables(people),
         ),
     )
 
@@ -130,14 +136,14 @@ def final_list(occasion: Occasion) -> Paper:
 def order_of(occasion: Occasion) -> str:
     """By strokes; where the province wants it, by votes in districts that had a pre-election."""
     by_votes = occasion.book.number("election.order") == BY_VOTES
-    held = [
+    has_pre_votes = [
         candidate.pre_votes is not None
         for contest in occasion.contests
         for candidate in occasion.book.final(contest)
     ]
-    if not by_votes or not any(held):
+    if not by_votes or not any(has_pre_votes):
         return "按姓名笔画"
-    return "按预选得票多少" if all(held) else "预选过的按得票多少，其他按姓名笔画"
+    return "按预选得票多少" if all(has_pre_votes) else "预选过的按得票多少，其他按姓名笔画"
 
 
 def places(occasion: Occasion) -> Paper:
@@ -155,13 +161,13 @@ def places(occasion: Occasion) -> Paper:
             table(("选区", "形式", "地点或路线", "时间"), rows),
             body(bring),
             body(
-                f"{who_is_away(occasion)}，经选举委员会同意，可以书面委托其他选民代为投票；"
+                f"{describe_proxy_eligibility(occasion)}，经选举委员会同意，可以书面委托其他选民代为投票；"
                 "每一选民接受的委托不得超过三人，并应当按照委托人的意愿投票。"
             ),
         ),
     )
 
 
-def who_is_away(occasion: Occasion) -> str:
+def describe_proxy_eligibility(occasion: Occasion) -> str:
     """Who may vote by proxy: the law names those who are away, some provinces the ill as well."""
     return AWAY_OR_ILL if occasion.book.number("election.proxy_reasons") == ALSO_ILL else AWAY

@@ -1,4 +1,4 @@
-"""What was read from a workbook of an election, and what has to be asked before it is written."""
+"""Preview entries of an election import, with the questions to answer before writing."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ SKIP = ("skip", "这一行不导入")
 
 @dataclass(frozen=True)
 class ListQuestion:
-    """`choices` are values with their words; `likely` is the one that stands there already."""
+    """A question about a row. `choices` are (value, label); `likely` is the preselected value."""
 
     name: str
     words: str
@@ -21,7 +21,7 @@ class ListQuestion:
 
 @dataclass(frozen=True)
 class Found:
-    """One line as it would be written, `words` say it for people. `notes` hold nothing back."""
+    """One row as it would be written. `words` summarises it; `notes` do not block the import."""
 
     sheet: str
     line: int
@@ -36,7 +36,7 @@ class Found:
 
 
 def found_in(stored: Mapping[str, Any]) -> Found:
-    """What `as_json` gave."""
+    """Rebuild an entry from the output of `Found.as_json`."""
     questions = [
         ListQuestion(
             question["name"],
@@ -50,7 +50,7 @@ def found_in(stored: Mapping[str, Any]) -> Found:
 
 
 def unanswered(entry: Found, answers: Mapping[str, str]) -> list[ListQuestion]:
-    """Questions without one of their own answers."""
+    """Return the entry's questions whose answer is missing or not among their choices."""
     return [
         question
         for question in entry.questions

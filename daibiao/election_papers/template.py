@@ -1,4 +1,4 @@
-"""What a notice or a form of an election is, and what it is made from."""
+"""The template of an election notice or form, and the context that it is built from."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ Made = Paper | Roll | tuple[PrintedForm, ...]
 
 @dataclass(frozen=True, kw_only=True)
 class Occasion:
-    """Which election, on which day, under which number; `contest` narrows it to one district."""
+    """A paper's election, issue date and number; `contest` narrows it to one district."""
 
     book: ElectionBook
     on: date
@@ -44,7 +44,7 @@ class Occasion:
 
     @property
     def kind(self) -> str:
-        """What the place calls itself in a sentence."""
+        """镇 or 乡."""
         return "镇" if self.election.township.kind == TownshipKind.TOWN else "乡"
 
     @property
@@ -53,7 +53,7 @@ class Occasion:
 
     @property
     def place(self) -> str:
-        """Whose deputies are elected."""
+        """The name of the county or town whose deputies are elected."""
         return self.county if self.is_of_the_county else self.town
 
     @property
@@ -84,13 +84,13 @@ class Occasion:
         return [self.contest] if self.contest else self.book.contests
 
     def decided(self, code: str) -> str:
-        """What the province decides, in its words; empty where nobody has set it."""
+        """Return the wording of a provincial setting, or "" if it is unset."""
         number = self.book.number(code)
         return "" if number is None else BY_CODE[code].in_words(number)
 
 
 class PaperScope(StrEnum):
-    """What one paper speaks of."""
+    """Whether a paper covers the whole election or a district."""
 
     ELECTION = "election"
     DISTRICT = "district"  # one after the other, or all in one file
@@ -98,8 +98,11 @@ class PaperScope(StrEnum):
 
 @dataclass(frozen=True, kw_only=True)
 class PaperTemplate:
-    """`number` is its place among the notices, or among the forms. A notice that does a step of
-    the calendar has the step's `code`. `is_text`: paragraphs that people may say otherwise."""
+    """A notice or form. `number` is its position among the notices, or among the forms.
+
+    A notice that completes a calendar step has that step's `code`. `is_text` means that users may
+    reword its paragraphs.
+    """
 
     code: str
     number: int

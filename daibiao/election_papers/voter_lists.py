@@ -1,4 +1,4 @@
-"""A workbook of voters, as villages and provincial systems give it, becomes lines of the list."""
+"""Read voters from the workbooks that villages and provincial systems supply."""
 
 from __future__ import annotations
 
@@ -41,15 +41,15 @@ LAYOUT = Layout(
     },
     must=("name",),
 )
-COMPARED = frozenset({"name", "contest", "id_number", "village"})
+COMPARED_FIELDS = frozenset({"name", "contest", "id_number", "village"})
 SEXES = {"男": "male", "女": "female"}
-HARMLESS = frozenset({"check_digit", "spoiled_phone"})
-NEW_NUMBER = 18  # signs of an identity number that says the birthday in full
+HARMLESS_FLAWS = frozenset({"check_digit", "spoiled_phone"})
+ID_NUMBER_LENGTH = 18  # the current format, which holds the full date of birth
 
 
 @dataclass(frozen=True)
 class Problem:
-    """`is_harmless`: the line is written all the same."""
+    """A fault in a row. If `is_harmless`, the row is still imported."""
 
     sheet: str
     line: int
@@ -65,63 +65,65 @@ class VoterList:
 
 
 def read_list(data: bytes, name: str, election: Election) -> VoterList:
-    """Every sheet that has a column of names. Raises UnreadableFile."""
-    here = ListContext(election)
+    """Read voters from every sheet with a name column. Raises UnreadableFile."""
+    context = ListContext(election)
     voter_list = VoterList()
     for line in LAYOUT.lines(data, name):
         voter_list.lines += 1
-        voter = Voter(election=here.election)
-        problems = [Problem(line.sheet, line.number, *flaw) for flaw in _fill(voter, line, here)]
+        voter = Voter(election=context.election)
+        problems = [
+            Problem(line.sheet, line.number, *flaw) for flaw in _fill_voter(voter, line, context)
+        ]
         voter_list.problems += problems
         if all(problem.is_harmless for problem in problems):
             voter_list.voters.append(voter)
     if not voter_list.lines:
         voter_list.problems.append(Problem("", 0, "没有找到“姓名”一栏，请核对是不是选民名单"))
-    _find_twice(voter_list)
+    _report_duplicate_ids(voter_list)
     return voter_list
 
 
 def read_earlier(data: bytes, name: str) -> list[ListedVoter]:
-    """An earlier list, only to be compared: nothing of it is kept. Raises UnreadableFile."""
-    return [_listed(line) for line in LAYOUT.lines(data, name)]
+    """Read an earlier list for comparison only; nothing is stored. Raises UnreadableFile."""
+    return [_read_listed_voter(line) for line in LAYOUT.lines(data, name)]
 
 
-def _listed(line: ListLine) -> ListedVoter:
-    cells, _ = LAYOUT.values_of(line, COMPARED)
+def _read_listed_voter(line: ListLine) -> ListedVoter:
+    cells, _ = LAYOUT.values_of(line, COMPARED_FIELDS)
     number = str(cells["id_number"] or "")
     return ListedVoter(
         name=str(cells["name"] or "").replace(" ", ""),
         id_number=number,
-        birth=day_in(line.raw.get("birth", "")) or _birth_in(number),
+        birth=day_in(line.raw.get("birth", "")) or _birth_from_id(number),
         district=int(cells["contest"]) if cells["contest"] else None,
         village=str(cells["village"] or ""),
     )
 
 
-def _fill(voter: Voter, line: ListLine, here: ListContext) -> Iterator[tuple[str, bool]]:
-    """Put the line's values on the voter; what is wrong with it, and whether that is harmless."""
-    cells, wrong = LAYOUT.values_of(line)
-    yield from ((words, flaw in HARMLESS) for flaw, words in wrong)
+def _fill_voter(voter: Voter, line: ListLine, context: ListContext) -> Iterator[tuple[str, bool]]:
+    """Set the row's values on the voter, yielding (message, is harmless) for each fault."""
+    cells, flaws = LAYOUT.values_of(line)
+    yield from ((message, flaw in HARMLESS_FLAWS) for flaw, message in flaws)
     voter.name = str(cells["name"] or "").replace(" ", "")
     for name in ("id_number", "group", "household_at", "living_at", "phone"):
         setattr(voter, name, str(cells[name] or ""))
     voter.number = int(cells["number"]) if cells["number"] else None
-    voter.sex = SEXES.get(str(cells["sex"] or ""), "") or _sex_in(voter.id_number)
-    yield from _birth(voter, line.raw.get("birth", ""))
-    yield from _place(voter, cells, here)
+    voter.sex = SEXES.get(str(cells["sex"] or ""), "") or _sex_from_id(voter.id_number)
+    yield from _fill_birth(voter, line.raw.get("birth", ""))
+    yield from _fill_village_and_district(voter, cells, context)
 
 
-def _birth(voter: Voter, raw: Any) -> Iterator[tuple[str, bool]]:
-    written, numbered = day_in(raw), _birth_in(voter.id_number)
-    voter.birth = written or numbered
-    if written and numbered and written != numbered:
+def _fill_birth(voter: Voter, raw: Any) -> Iterator[tuple[str, bool]]:
+    written, from_id = day_in(raw), _birth_from_id(voter.id_number)
+    voter.birth = written or from_id
+    if written and from_id and written != from_id:
         yield "出生日期与身份证号对不上", False
-    elif raw not in ("", None) and written is None and numbered is None:
+    elif raw not in ("", None) and written is None and from_id is None:
         yield "出生日期看不出是哪一天", False
 
 
-def _birth_in(number: str) -> date | None:
-    if len(number) != NEW_NUMBER:
+def _birth_from_id(number: str) -> date | None:
+    if len(number) != ID_NUMBER_LENGTH:
         return None
     try:
         return date(int(number[6:10]), int(number[10:12]), int(number[12:14]))
@@ -129,18 +131,20 @@ def _birth_in(number: str) -> date | None:
         return None
 
 
-def _sex_in(number: str) -> str:
-    if len(number) != NEW_NUMBER:
+def _sex_from_id(number: str) -> str:
+    if len(number) != ID_NUMBER_LENGTH:
         return ""
     return "male" if int(number[16]) % 2 else "female"
 
 
-def _place(voter: Voter, cells: Mapping[str, Any], here: ListContext) -> Iterator[tuple[str, bool]]:
-    words = str(cells["village"] or "")
-    voter.village = here.villages.get(words)
-    if words and voter.village is None:
-        yield f"没有登记过“{words}”这个村", False
-    contest = here.contest(cells["contest"], voter.village)
+def _fill_village_and_district(
+    voter: Voter, cells: Mapping[str, Any], context: ListContext
+) -> Iterator[tuple[str, bool]]:
+    village_name = str(cells["village"] or "")
+    voter.village = context.villages.get(village_name)
+    if village_name and voter.village is None:
+        yield f"没有登记过“{village_name}”这个村", False
+    contest = context.contest(cells["contest"], voter.village)
     if contest is not None:
         voter.contest = contest
     elif cells["contest"] is not None:
@@ -149,12 +153,12 @@ def _place(voter: Voter, cells: Mapping[str, Any], here: ListContext) -> Iterato
         yield "看不出属于哪个选区，请加一栏“选区号”", False
 
 
-def _find_twice(voter_list: VoterList) -> None:
-    """An identity number that stands twice in the file: both lines are named."""
-    first: dict[str, int] = {}
-    for place, voter in enumerate(voter_list.voters):
-        if voter.id_number and voter.id_number in first:
-            other = voter_list.voters[first[voter.id_number]]
-            words = f"{voter.name}与{other.name}的身份证号相同，请核对后再导入"
-            voter_list.problems.append(Problem("", 0, words))
-        first.setdefault(voter.id_number, place)
+def _report_duplicate_ids(voter_list: VoterList) -> None:
+    """Add a problem, naming both voters, for each repeated identity number."""
+    first_index: dict[str, int] = {}
+    for index, voter in enumerate(voter_list.voters):
+        if voter.id_number and voter.id_number in first_index:
+            other = voter_list.voters[first_index[voter.id_number]]
+            message = f"{voter.name}与{other.name}的身份证号相同，请核对后再导入"
+            voter_list.problems.append(Problem("", 0, message))
+        first_index.setdefault(voter.id_number, index)

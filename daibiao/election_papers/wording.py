@@ -1,4 +1,4 @@
-"""A paper as people want it said: their words in place of some of its paragraphs."""
+"""Apply users' rewordings to the paragraphs of a generated paper."""
 
 from __future__ import annotations
 
@@ -10,34 +10,35 @@ from daibiao.election_papers.template import Made, Occasion, PaperTemplate
 
 
 def made(template: PaperTemplate, occasion: Occasion) -> Made:
-    """Notice or form from the election as it stands, with the words that were changed."""
+    """Build a notice or form from the current records, with its rewordings applied."""
     paper = template.make(occasion)
     changed = occasion.book.rewritten.get(template.code)
-    return worded(paper, changed) if changed and isinstance(paper, Paper) else paper
+    return apply_rewordings(paper, changed) if changed and isinstance(paper, Paper) else paper
 
 
-def worded(paper: Paper, changed: Mapping[str, str]) -> Paper:
-    blocks = tuple(new_block for block in paper.blocks for new_block in _reworded(block, changed))
+def apply_rewordings(paper: Paper, changed: Mapping[str, str]) -> Paper:
+    blocks = tuple(
+        new_block for block in paper.blocks for new_block in _reword_block(block, changed)
+    )
     return replace(paper, blocks=blocks)
 
 
-def _reworded(block: Block, changed: Mapping[str, str]) -> Iterator[Block]:
-    """A line break begins a new paragraph; nothing leaves the paragraph out."""
+def _reword_block(block: Block, changed: Mapping[str, str]) -> Iterator[Block]:
+    """Yield a block per line of the replacement; an empty replacement drops the paragraph."""
     if block.kind is Kind.TABLE or block.text not in changed:
         yield block
         return
-    for words in changed[block.text].splitlines():
-        if words.strip():
-            yield replace(block, runs=line(words.strip()), tail=())
+    for text in changed[block.text].splitlines():
+        if text.strip():
+            yield replace(block, runs=line(text.strip()), tail=())
 
 
 def paragraphs(paper: Paper) -> list[str]:
-    """What can be said otherwise: tables follow from the registers."""
+    """Return the texts that can be reworded. Tables cannot: they come from the registers."""
     return list(dict.fromkeys(b.text for b in paper.blocks if b.kind is not Kind.TABLE and b.text))
 
 
 def lapsed(paper: Paper, changed: Mapping[str, str]) -> list[str]:
-    """Words of people for paragraphs that say something else by now: they hold no longer. `paper`
-    is the program's own."""
-    own = paragraphs(paper)
-    return [after or before for before, after in changed.items() if before not in own]
+    """Return the rewordings whose original paragraph is no longer in the generated `paper`."""
+    current = paragraphs(paper)
+    return [after or before for before, after in changed.items() if before not in current]

@@ -1,4 +1,4 @@
-"""Words that notices and forms share: days, candidates, tables, lines to fill in by hand."""
+"""Building blocks shared by notices and forms: dates, candidates, tables and blanks."""
 
 from __future__ import annotations
 
@@ -22,16 +22,16 @@ ROUNDS = {
     Round.AGAIN: "再次投票",
     Round.FURTHER: "另行选举",
 }
-LABEL = 4
+LABEL_WIDTH = 4
 BLANK = "＿＿＿＿"  # filled in by hand
-# characters: columns of longer words share what the others leave
-SHORT = 5
-LONG = 20
+# Columns with longer text share the width that the others leave.
+MAX_FIXED_CHARS = 5
+MAX_WEIGHT_CHARS = 20
 # mm
-CHARACTER = 4.3
-INSET = 4.3
-TABLE = 156.0
-NARROWEST = 12  # mm
+CHAR_WIDTH = 4.3
+CELL_PADDING = 4.3
+TABLE_WIDTH = 156.0
+MIN_COLUMN_WIDTH = 12  # mm
 
 
 def day(value: date | None) -> str:
@@ -39,11 +39,11 @@ def day(value: date | None) -> str:
 
 
 def days(first: date, last: date) -> str:
-    """One day, or several as they are said: 2027年1月20日至22日."""
+    """Format a day or a range of days: 2027年1月20日至22日."""
     if first == last:
         return day(first)
-    same = (first.year, first.month) == (last.year, last.month)
-    return f"{day(first)}至{f'{last.day}日' if same else day(last)}"
+    is_same_month = (first.year, first.month) == (last.year, last.month)
+    return f"{day(first)}至{f'{last.day}日' if is_same_month else day(last)}"
 
 
 def short_day(value: date) -> str:
@@ -59,47 +59,54 @@ def heading(words: str) -> Block:
 
 
 def still(words: str) -> Run:
-    """Something that nobody has entered yet: marked, so that it is not overlooked."""
+    """Return a placeholder for a missing value, highlighted so that it is not overlooked."""
     return Run(words, is_open=True)
 
 
 def given(words: str, missing: str) -> Run:
+    """Return `words` or, if empty, a highlighted placeholder that names what is `missing`."""
     return Run(words) if words else still(f"（{missing}）")
 
 
 def table(
     head: Sequence[str], rows: Iterable[Sequence[object]], widths: tuple[int, ...] = ()
 ) -> Block:
-    """Its columns are as wide as their words want, or as they are in a table beside it."""
-    cells = _texts(head, rows)
+    """Return a table block, with columns fitted to their text unless `widths` is given."""
+    cells = _cell_texts(head, rows)
     lines = tuple(tuple(line(cell) for cell in row) for row in cells)
-    return Block(Kind.TABLE, rows=lines, widths=widths or _fitting(cells))
+    return Block(Kind.TABLE, rows=lines, widths=widths or _fit_widths(cells))
 
 
 def common_widths(head: Sequence[str], rows: Iterable[Sequence[object]]) -> tuple[int, ...]:
-    """For tables under one another: `rows` are those of all of them."""
-    return _fitting(_texts(head, rows))
+    """Return column widths that fit several tables; `rows` holds the rows of all of them."""
+    return _fit_widths(_cell_texts(head, rows))
 
 
-def _texts(head: Sequence[str], rows: Iterable[Sequence[object]]) -> list[list[str]]:
+def _cell_texts(head: Sequence[str], rows: Iterable[Sequence[object]]) -> list[list[str]]:
     return [list(head), *([str(cell) for cell in row] for row in rows)]
 
 
-def _fitting(cells: Sequence[Sequence[str]]) -> tuple[int, ...]:
-    """In mm: no name, day or number is broken; columns of long words share what is left."""
-    longest = [max(map(_unbroken, column)) for column in zip_longest(*cells, fillvalue="")]
-    flexible = [at for at, long in enumerate(longest) if at and long > SHORT] or range(len(longest))
-    wide = [long * CHARACTER + INSET for long in longest]
-    left = TABLE - sum(width for at, width in enumerate(wide) if at not in flexible)
-    wanted = sum(min(longest[at], LONG) for at in flexible)
-    for at in flexible:
-        wide[at] = left * min(longest[at], LONG) / wanted
-    return tuple(max(NARROWEST, round(width)) for width in wide)
+def _fit_widths(cells: Sequence[Sequence[str]]) -> tuple[int, ...]:
+    """Return widths in mm that break no name, date or number; long columns share the rest."""
+    longest = [max(map(_unbreakable_width, column)) for column in zip_longest(*cells, fillvalue="")]
+    flexible = [
+        index for index, length in enumerate(longest) if index and length > MAX_FIXED_CHARS
+    ] or range(len(longest))
+    widths = [length * CHAR_WIDTH + CELL_PADDING for length in longest]
+    remaining = TABLE_WIDTH - sum(
+        width for index, width in enumerate(widths) if index not in flexible
+    )
+    total_weight = sum(min(longest[index], MAX_WEIGHT_CHARS) for index in flexible)
+    for index in flexible:
+        widths[index] = remaining * min(longest[index], MAX_WEIGHT_CHARS) / total_weight
+    return tuple(max(MIN_COLUMN_WIDTH, round(width)) for width in widths)
 
 
-def _unbroken(text: str) -> float:
-    """The longest part that must stand on one line: 阿不都热依木·买买提 may be broken at its dot,
-    维吾尔族 in the middle."""
+def _unbreakable_width(text: str) -> float:
+    """Return the width of the longest part that must stay on one line.
+
+    阿不都热依木·买买提 may break at its dot, 维吾尔族 in the middle.
+    """
     if text.endswith("族") and len(text) > len("东乡族"):
         return len(text) / 2
     parts = text.split("·")
@@ -121,7 +128,7 @@ def notice(occasion: Occasion, subject: str, blocks: Iterable[Block], issuer: st
 
 
 def facts(candidate: Candidate) -> tuple[str, ...]:
-    """Basic facts as they are published: no numbers of persons."""
+    """Return the candidate's published details, which include no identity or phone number."""
     return (
         str(candidate),
         candidate.get_sex_display(),
@@ -134,6 +141,7 @@ def facts(candidate: Candidate) -> tuple[str, ...]:
 
 
 def by_whom(candidate: Candidate) -> str:
+    """Return who nominated the candidate, such as 选民12人联名."""
     if candidate.proposed_by == ProposedBy.VOTERS:
         signers = {signer.key for signer in read_signers(candidate.proposers)}
         return f"选民{len(signers)}人联名" if signers else "选民联名"
@@ -141,21 +149,26 @@ def by_whom(candidate: Candidate) -> str:
 
 
 def pairs(*labelled: tuple[str, str], lines: int = 1) -> FormRow:
-    """Labels with what they name, over the whole width of a form."""
-    wide = COLUMNS // len(labelled) - LABEL
+    """Return a full-width form row of (label, value) pairs."""
+    width = COLUMNS // len(labelled) - LABEL_WIDTH
     cells = [
         cell
-        for label, words in labelled
-        for cell in (FormCell(label, LABEL, is_label=True), FormCell(words, wide))
+        for label, value in labelled
+        for cell in (FormCell(label, LABEL_WIDTH, is_label=True), FormCell(value, width))
     ]
     return FormRow(tuple(cells), lines)
 
 
 def whole(label: str, words: str, lines: int = 1, size: float = SIZE) -> FormRow:
+    """Return a full-width form row with one label and its value."""
     return FormRow(
-        (FormCell(label, LABEL, is_label=True), FormCell(words, COLUMNS - LABEL, size=size)), lines
+        (
+            FormCell(label, LABEL_WIDTH, is_label=True),
+            FormCell(words, COLUMNS - LABEL_WIDTH, size=size),
+        ),
+        lines,
     )
 
 
 def headings(*labels: tuple[str, int]) -> FormRow:
-    return FormRow(tuple(FormCell(words, wide, is_label=True) for words, wide in labels))
+    return FormRow(tuple(FormCell(label, width, is_label=True) for label, width in labels))

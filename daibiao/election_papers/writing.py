@@ -1,4 +1,4 @@
-"""A notice or form as a file, and the words of a notice as they are kept when it goes out."""
+"""Write a notice or form as a file, and store the text of a notice when it is published."""
 
 from __future__ import annotations
 
@@ -18,42 +18,42 @@ ENDINGS = (WORD, PDF)
 
 
 def write(made: Made, ending: str) -> bytes:
-    """Only what is one table can be a workbook. Raises NoChineseFont for a PDF."""
+    """Return the file's bytes. Only a `Roll` can be a workbook. Raises NoChineseFont for a PDF."""
     if isinstance(made, Paper):
         return docx.write(made) if ending == WORD else pdf.write(made)
     if isinstance(made, Roll) and ending == EXCEL:
-        return table.write(_sheet(made))
+        return table.write(_to_sheet(made))
     if isinstance(made, Roll):
         return word_book.write(made) if ending == WORD else pdf.write_book(made)
     return form_docx.write(*made) if ending == WORD else form_pdf.write(*made)
 
 
-def _sheet(made: Roll) -> SheetTable:
-    """The numbers of a table as numbers, so that the county can add them up."""
-    numbers = [column.is_number for column in made.columns]
+def _to_sheet(roll: Roll) -> SheetTable:
+    """Convert a roll, storing numbers as numbers so that the county can add them up."""
+    numbers = [column.is_number for column in roll.columns]
     rows = [
         SheetRow(
-            cells=[_cell(words, is_number) for words, is_number in zip(row, numbers, strict=True)]
+            cells=[_to_cell(text, is_number) for text, is_number in zip(row, numbers, strict=True)]
         )
-        for row in made.rows
+        for row in roll.rows
     ]
-    columns = tuple(SheetColumn(heading=column.heading) for column in made.columns)
+    columns = tuple(SheetColumn(heading=column.heading) for column in roll.columns)
     return SheetTable(
-        tab=made.title, title=made.title, lines=made.lines, columns=columns, rows=rows
+        tab=roll.title, title=roll.title, lines=roll.lines, columns=columns, rows=rows
     )
 
 
-def _cell(words: str, is_number: bool) -> Cell:  # noqa: FBT001 - one cell of a column
-    return int(words) if is_number and words.isdecimal() else words
+def _to_cell(text: str, is_number: bool) -> Cell:  # noqa: FBT001 - one cell of a column
+    return int(text) if is_number and text.isdecimal() else text
 
 
 def kept(paper: Paper) -> list[Any]:
-    """What the notice says, without its day and number: as JSON gives it back."""
+    """Serialise a notice's title and body, without date and number, as JSON-stable lists."""
     title: list[Any] = [["title", text_of(paper.title)]]
-    return title + [_kept(block) for block in paper.blocks]
+    return title + [_serialize_block(block) for block in paper.blocks]
 
 
-def _kept(block: Block) -> list[Any]:
+def _serialize_block(block: Block) -> list[Any]:
     if block.kind is Kind.TABLE:
         rows = [[text_of(cell) for cell in row] for row in block.rows]
         return [block.kind.value, rows, list(block.widths)]
@@ -61,19 +61,19 @@ def _kept(block: Block) -> list[Any]:
 
 
 def as_it_was(words: list[Any], issuer: str, number: int | None, day: str) -> Paper:
-    """The notice as it went out, to be printed once more."""
+    """Rebuild a published notice from its stored text, for reprinting."""
     (_, title), *blocks = words
     return Paper(
         title=line(title),
         subtitles=(line(f"（第{number}号）"),) if number else (),
-        blocks=tuple(map(_block, blocks)),
+        blocks=tuple(map(_deserialize_block, blocks)),
         issuer=line(issuer),
         issued_on=line(day),
         is_sealed=True,
     )
 
 
-def _block(stored: list[Any]) -> Block:
+def _deserialize_block(stored: list[Any]) -> Block:
     kind = Kind(stored[0])
     if kind is Kind.TABLE:
         rows = tuple(tuple(line(cell) for cell in row) for row in stored[1])
@@ -82,7 +82,7 @@ def _block(stored: list[Any]) -> Block:
 
 
 def differences(before: list[Any], now: list[Any]) -> list[str]:
-    """What the notice would say otherwise today: the new words, a few of them."""
+    """Return the text of each serialised block that is in `now` but not in `before`."""
     old = {str(part) for part in before}
     return [_text_of(part) for part in now if str(part) not in old]
 
