@@ -57,7 +57,7 @@ def issue_paper(*, facts: Facts, key: str, on: date, by: Author) -> IssuedPaper:
     draft = state.paper.build() if state and state.paper and state.paper.is_issuable else None
     if state is None or not isinstance(draft, Draft):
         raise Refused("没有这份可以印发的文件，请刷新页面。")
-    if problems := _obstacles(state):
+    if problems := _find_issue_blockers(state):
         raise Refused("".join(problems))
     if key == "minutes":
         facts.sitting.signed_on = on
@@ -73,14 +73,14 @@ def issue_paper(*, facts: Facts, key: str, on: date, by: Author) -> IssuedPaper:
         name=state.name,
         version=version,
         issued_on=on,
-        content=asdict(_stamped(draft, key, version, on)),
+        content=asdict(_stamp_version(draft, key, version, on)),
         texts=dict(facts.texts),
     )
     save(row=row, township=event.township_id, by=by, verb="publish")
     return row
 
 
-def _stamped(draft: Draft, key: str, version: int, on: date) -> Draft:
+def _stamp_version(draft: Draft, key: str, version: int, on: date) -> Draft:
     if version == 1:
         return draft
     draft = replace(draft, note=f"（第{version}版，{format_day(on)}更正，以此件为准）")
@@ -89,10 +89,10 @@ def _stamped(draft: Draft, key: str, version: int, on: date) -> Draft:
     return replace(draft, dated=format_day(on)) if key == "notice" else draft
 
 
-def _obstacles(state: PaperState) -> list[str]:
+def _find_issue_blockers(state: PaperState) -> list[str]:
     facts = state.facts
     if state.key == "minutes":
-        return [*_incomplete(facts), *contradictions(facts)]
+        return [*_find_missing_records(facts), *contradictions(facts)]
     if state.key == Topic.BUDGET_REVIEW:
         return [text for budget in budgets(facts) for text in budget.problems()]
     if state.section is not Section.MATERIALS and not facts.sitting.closed_at:
@@ -101,14 +101,14 @@ def _obstacles(state: PaperState) -> list[str]:
     return incompatible_winners(facts.results) if names_winners else []
 
 
-def _incomplete(facts: Facts) -> list[str]:
-    found = [
+def _find_missing_records(facts: Facts) -> list[str]:
+    problems = [
         f"“{result.item}”的票数还没有补录。"
         for result in facts.results
         if result.is_open and result.item.disposition == Disposition.PENDING
     ]
     if facts.roll and (names := facts.unexplained):
-        found.append(
+        problems.append(
             f"还有{len(names)}人没有说明是否到会：{'、'.join(names)}。请先登记请假、缺席，再登记签字。"
         )
-    return found
+    return problems

@@ -44,13 +44,13 @@ def _row(
     scale = size / SIZE
     needed = max(
         sum(
-            ceil(text_width(part) * scale / cell_capacity(wide, 1))
+            ceil(text_width(part) * scale / cell_capacity(width, 1))
             for part in str(text).split("\n")
         )
-        for text, wide in cells
+        for text, width in cells
     )
-    made = tuple(FormCell(str(text), wide, is_label, size) for text, wide in cells)
-    return FormRow(made, max(lines, round(needed * scale * 1.15)))
+    form_cells = tuple(FormCell(str(text), width, is_label, size) for text, width in cells)
+    return FormRow(form_cells, max(lines, round(needed * scale * 1.15)))
 
 
 def ballot_order(item: AgendaItem, candidates: Sequence[Candidate]) -> list[str]:

@@ -47,7 +47,7 @@ def when(facts: Facts) -> str:
 
 
 def notice(facts: Facts) -> Draft:
-    called = f"{facts.town}全体人大代表。" if facts.is_session else "主席团全体成员。"
+    invitees = f"{facts.town}全体人大代表。" if facts.is_session else "主席团全体成员。"
     guests = f"列席：{'、'.join(facts.guests)}。" if facts.guests else ""
     items = (result.item for result in facts.results)
     public = [
@@ -57,7 +57,7 @@ def notice(facts: Facts) -> Draft:
         "时间": when(facts),
         "地点": facts.event.place or BLANK,
         "议程": numbered(public),
-        "参加人员": called + guests,
+        "参加人员": invitees + guests,
     }
     today = timezone.localdate()
     return Draft(
@@ -145,7 +145,7 @@ def slate(facts: Facts, result: VoteResult) -> Draft:
     )
 
 
-def _nominated(item: AgendaItem) -> int:
+def _count_nominees(item: AgendaItem) -> int:
     return sum(not row.written_in for row in item.candidates.all())
 
 
@@ -159,7 +159,7 @@ def election_method(facts: Facts) -> Draft:
         places = item.places or 1
         allowed = may_stand(item.post, places, by_election=item.is_by_election)
         # The method states a lawful margin even while the nominations do not fit it.
-        count = min(max(_nominated(item), allowed[0]), allowed[-1])
+        count = min(max(_count_nominees(item), allowed[0]), allowed[-1])
         margin = f"差额{count - places}名" if count > places else "等额"
         rows.append(
             (
@@ -176,7 +176,7 @@ def election_method(facts: Facts) -> Draft:
 def project_method(facts: Facts) -> Draft:
     items = (r.item for r in facts.results if r.item.deciding == Deciding.PROJECTS)
     places = "；".join(
-        f"从{_nominated(item) or BLANK}个候选项目中选定{item.places}项" for item in items
+        f"从{_count_nominees(item) or BLANK}个候选项目中选定{item.places}项" for item in items
     )
     return Draft(
         title=facts.title("民生实事项目票决办法"),

@@ -24,7 +24,11 @@ from daibiao.session_papers.texts import DEFAULTS, fill, own_texts
 
 @dataclass(frozen=True, kw_only=True)
 class Facts:
-    """`names` tells namesakes apart, by person; `texts` are the office's own standing texts."""
+    """The records of one meeting.
+
+    `names` maps person keys to display names that distinguish namesakes. `texts` are the office's
+    own standing texts.
+    """
 
     event: Event
     sitting: Sitting

@@ -28,7 +28,7 @@ from daibiao.session_papers.drafts import (
 from daibiao.session_papers.facts import Facts
 from daibiao.session_papers.merging import Merged, merge
 
-VOTES = re.compile(r"\d+票")
+VOTE_COUNT = re.compile(r"\d+票")
 
 
 def generated_minutes(facts: Facts) -> str:
@@ -37,10 +37,10 @@ def generated_minutes(facts: Facts) -> str:
         "minutes",
         {"会议概况": "\n".join(_overview(facts)), "会议经过": "\n".join(_proceedings(facts))},
     )
-    return "\n".join([facts.name + _kind(facts), *filter(None, body.splitlines())])
+    return "\n".join([facts.name + _title_suffix(facts), *filter(None, body.splitlines())])
 
 
-def _kind(facts: Facts) -> str:
+def _title_suffix(facts: Facts) -> str:
     return "记录" if facts.name.endswith("会议") else "会议记录"
 
 
@@ -55,25 +55,25 @@ def contradictions(facts: Facts) -> list[str]:
     if not facts.sitting.minutes:
         return []
     text = current_minutes(facts).text
-    written, found = Counter(VOTES.findall(text)), []
+    written, problems = Counter(VOTE_COUNT.findall(text)), []
     for result in facts.results:
         counts = "".join(map(describe_vote, result.votes))
-        needed = Counter(VOTES.findall(counts))
+        needed = Counter(VOTE_COUNT.findall(counts))
         if needed - written or any(row.name not in text for row in result.elected):
-            found.append(f"会议记录与“{result.item}”的登记不符，登记的是：{counts}")
+            problems.append(f"会议记录与“{result.item}”的登记不符，登记的是：{counts}")
         written -= needed
     if facts.roll and f"{facts.present_at(None)}人" not in text:
-        found.append(f"会议记录与点名不符，点名是实到{facts.present_at(None)}人。")
-    return found
+        problems.append(f"会议记录与点名不符，点名是实到{facts.present_at(None)}人。")
+    return problems
 
 
 def minutes(facts: Facts) -> Draft:
     title, _, body = current_minutes(facts).text.partition("\n")
-    is_usual = facts.is_session and title == facts.name + _kind(facts)
-    return Draft(title=facts.title(_kind(facts)) if is_usual else title, body=body)
+    is_usual = facts.is_session and title == facts.name + _title_suffix(facts)
+    return Draft(title=facts.title(_title_suffix(facts)) if is_usual else title, body=body)
 
 
-def _when(facts: Facts) -> str:
+def _format_meeting_time(facts: Facts) -> str:
     """Clock times appear only if they were recorded on the day itself."""
     (first, last), sitting = facts.days, facts.sitting
     opened, closed = (
@@ -85,13 +85,15 @@ def _when(facts: Facts) -> str:
     return begin + opened + (f"至{end}{closed}" if end or closed else "")
 
 
-def _attendance(facts: Facts) -> str:
+def _describe_attendance(facts: Facts) -> str:
     kinds = {
         "请假": facts.marked(*ON_LEAVE),
         "未经批准缺席": facts.marked(Presence.ABSENT),
         "尚未说明": facts.unexplained if facts.roll else [],
     }
-    away = "".join(f"，{how}{len(who)}人（{'、'.join(who)}）" for how, who in kinds.items() if who)
+    away = "".join(
+        f"，{label}{len(names)}人（{'、'.join(names)}）" for label, names in kinds.items() if names
+    )
     present = facts.present_at(None) if facts.roll else BLANK
     return f"应到{facts.who}{facts.due}人，实到{present}人{away}。"
 
@@ -108,10 +110,10 @@ def _outings(facts: Facts) -> Iterator[str]:
 
 
 def _overview(facts: Facts) -> Iterator[str]:
-    yield f"时间：{_when(facts)}"
+    yield f"时间：{_format_meeting_time(facts)}"
     yield f"地点：{facts.event.place or BLANK}"
     yield f"主持人：{facts.host or BLANK}"
-    yield f"出席：{_attendance(facts)}"
+    yield f"出席：{_describe_attendance(facts)}"
     optional = {
         "中途离会": "；".join(_outings(facts)),
         "列席": "、".join(facts.guests),
@@ -130,10 +132,10 @@ def _proceedings(facts: Facts) -> Iterator[str]:
             yield ("（{}）" if is_divided else "{}、").format(
                 in_chinese(number)
             ) + result.item.title
-            yield from _item(result)
-    if facts.is_session and (asked := list(_inquiries(facts))):
+            yield from _item_lines(result)
+    if facts.is_session and (inquiries := list(_inquiries(facts))):
         yield f"{in_chinese(len(facts.parts if is_divided else facts.results) + 1)}、询问和答复"
-        yield from asked
+        yield from inquiries
 
 
 def _sitting_line(facts: Facts, sitting: SessionSitting) -> str:
@@ -147,7 +149,7 @@ def _sitting_line(facts: Facts, sitting: SessionSitting) -> str:
     return "，".join(filter(None, parts)) + "。"
 
 
-def _item(result: VoteResult) -> Iterator[str]:
+def _item_lines(result: VoteResult) -> Iterator[str]:
     item = result.item
     if item.speaker:
         yield f"报告人：{item.speaker}。"
@@ -172,16 +174,16 @@ def _inquiries(facts: Facts) -> Iterator[str]:
     )
     for row in rows.select_related("deputy"):
         asker = f"{row.deputy or ''}代表"
-        yield f"{asker}{row.get_kind_display()}{row.organ}：{_sentence(row.question)}"
+        yield f"{asker}{row.get_kind_display()}{row.organ}：{_end_sentence(row.question)}"
         is_answered = row.answer and (row.answered_on or facts.days[1]) <= facts.days[1]
         yield (
-            f"{row.answered_by or row.organ}答复：{_sentence(row.answer)}"
+            f"{row.answered_by or row.organ}答复：{_end_sentence(row.answer)}"
             if is_answered
             else "会上未答复。"
         )
 
 
-def _sentence(text: str) -> str:
+def _end_sentence(text: str) -> str:
     return text if text.endswith(tuple("。？！?")) else f"{text}。"
 
 
@@ -200,7 +202,7 @@ def attendance_list(facts: Facts) -> Draft:
     return Draft(
         title=facts.title("出席情况表"),
         subtitle=f"（{facts.span}）",
-        body=facts.text("attendance", {"出席情况": f"{_attendance(facts)}\n{listed}"}),
+        body=facts.text("attendance", {"出席情况": f"{_describe_attendance(facts)}\n{listed}"}),
     )
 
 

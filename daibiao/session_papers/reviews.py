@@ -82,7 +82,7 @@ def credentials(facts: Facts, result: VoteResult) -> Draft:
 
 def bills(facts: Facts, result: VoteResult) -> Draft:
     listed = [r.item.row for r in facts.results if r.item.book == "bills"]
-    found = Bill.objects.filter(
+    received = Bill.objects.filter(
         Q(received_on__range=(_since_last_session(facts), facts.days[1])) | Q(pk__in=listed),
         township=facts.event.township_id,
         kind=BillKind.BILL,
@@ -90,7 +90,7 @@ def bills(facts: Facts, result: VoteResult) -> Draft:
     )
     rows = [
         (bill.title, bill.lead or "", bill.get_decision_display() or "待主席团决定")
-        for bill in found.select_related("lead")
+        for bill in received.select_related("lead")
     ]
     text = "本次会议没有收到代表联名提出的议案。"
     if rows:
@@ -106,7 +106,9 @@ def budgets(facts: Facts) -> list[Budget]:
     """The registered budgets of the session's year and the year before."""
     year = facts.days[0].year
     return [
-        found for at in (year - 1, year) if (found := budget_of(facts.event.township_id, at)).lines
+        budget
+        for fiscal_year in (year - 1, year)
+        if (budget := budget_of(facts.event.township_id, fiscal_year)).lines
     ]
 
 
@@ -147,9 +149,9 @@ def suggestions(facts: Facts, result: VoteResult) -> Draft:
     figures = [BY_CODE[f"suggestions.{name}"] for name in SUGGESTION_FIGURES]
     counts = count(Township.objects.filter(pk=facts.event.township_id), Period(start, end), figures)
     values = [(figure.name, counts[figure.code].value) for figure in figures]
-    is_kept = any(value for _, value in values)  # an empty register does not mean none
+    has_records = any(value for _, value in values)  # an empty register does not mean none
     numbers = "，".join(
-        f"{name}{value if is_kept and value is not None else BLANK}件" for name, value in values
+        f"{name}{value if has_records and value is not None else BLANK}件" for name, value in values
     )
     return _report(
         facts,

@@ -28,7 +28,7 @@ def script(facts: Facts, sitting: SessionSitting | None, results: Sequence[VoteR
     plenaries = [
         part for part, _ in facts.parts if part is None or part.kind == SittingKind.PLENARY
     ]
-    lines = list(_attendance(facts, sitting))
+    lines = list(_attendance_lines(facts, sitting))
     if facts.is_session and plenaries[:1] == [sitting]:
         lines.append(facts.text("script_opening"))
     # Elections that follow each other are held with one walk to the ballot box.
@@ -36,7 +36,9 @@ def script(facts: Facts, sitting: SessionSitting | None, results: Sequence[VoteR
     for number, (_, grouped) in enumerate(steps, 1):
         group = list(grouped)
         lines.append(f"{in_chinese(number)}、{'大会选举' if group[1:] else group[0].item}")
-        lines += _choices(facts, group) if group[0].item.chooses else _item(facts, group[0])
+        lines += (
+            _election_lines(facts, group) if group[0].item.chooses else _item_lines(facts, group[0])
+        )
     is_last = facts.is_session and plenaries[-1:] == [sitting]
     lines.append(facts.text("script_closing") if is_last else f"{sitting or '会议'}到此结束。")
     when = format_day(sitting.held_on) + format_time(sitting.begins_at) if sitting else facts.span
@@ -48,7 +50,7 @@ def script(facts: Facts, sitting: SessionSitting | None, results: Sequence[VoteR
     )
 
 
-def _attendance(facts: Facts, sitting: SessionSitting | None) -> Iterator[str]:
+def _attendance_lines(facts: Facts, sitting: SessionSitting | None) -> Iterator[str]:
     if sitting and not sitting.may_vote:
         yield f"现在开始{sitting}。"
         return
@@ -67,7 +69,7 @@ def _attendance(facts: Facts, sitting: SessionSitting | None) -> Iterator[str]:
     )
 
 
-def _item(facts: Facts, result: VoteResult) -> Iterator[str]:
+def _item_lines(facts: Facts, result: VoteResult) -> Iterator[str]:
     item = result.item
     yield f"下面{'进行' if item.topic == Topic.OATH else ''}{item}。" + (
         f"请{item.speaker}作报告。" if item.speaker else ""
@@ -76,7 +78,7 @@ def _item(facts: Facts, result: VoteResult) -> Iterator[str]:
         names = "、".join(str(row) for r in facts.results if r.item.post for row in r.elected)
         yield facts.text("script_oath", {"当选人": names})
     elif item.deciding == Deciding.QUESTION:
-        yield from _question(facts, result)
+        yield from _motion_lines(facts, result)
     elif item.sitting and item.sitting.kind == SittingKind.GROUPS:
         yield facts.text("script_groups")
     elif not item.speaker:
@@ -89,7 +91,7 @@ def _balloting(facts: Facts, item: AgendaItem) -> str:
     return facts.text("script_ballot", {"监票人": facts.sitting.counters, "票": ballot_name(item)})
 
 
-def _question(facts: Facts, result: VoteResult) -> Iterator[str]:
+def _motion_lines(facts: Facts, result: VoteResult) -> Iterator[str]:
     item = result.item
     if names := "、".join(by_strokes(map(str, item.candidates.all()))):
         yield f"建议人选是：{names}。"
@@ -105,7 +107,7 @@ def _question(facts: Facts, result: VoteResult) -> Iterator[str]:
         yield f"（赞成达到{majority(facts.due)}票的，宣布通过。）"
 
 
-def _choices(facts: Facts, results: Sequence[VoteResult]) -> Iterator[str]:
+def _election_lines(facts: Facts, results: Sequence[VoteResult]) -> Iterator[str]:
     first = results[0].item
     unit, who, won = ("名", "候选人", "当选") if first.post else ("项", "候选项目", "入选")
     yield f"下面以无记名投票方式进行{'选举' if first.post else '票决'}。"

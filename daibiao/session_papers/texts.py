@@ -50,10 +50,10 @@ def validate(key: str, text: str) -> None:
         set(PLACEHOLDER.findall(each)) - ALWAYS_AVAILABLE for each in (DEFAULTS[key], text)
     )
     if unknown := used - offered:
-        raise ValidationError(f"{_listed(unknown)}无法自动填写，请改成文字。")
+        raise ValidationError(f"{_format_placeholders(unknown)}无法自动填写，请改成文字。")
     if missing := offered - used:
-        raise ValidationError(f"请保留{_listed(missing)}，这里按登记的内容填写。")
+        raise ValidationError(f"请保留{_format_placeholders(missing)}，这里按登记的内容填写。")
 
 
-def _listed(names: set[str]) -> str:
+def _format_placeholders(names: set[str]) -> str:
     return "、".join(f"{{{name}}}" for name in sorted(names))

@@ -1,4 +1,4 @@
-"""Each paper beside its issued versions: does the last one still say what the records say?"""
+"""Compare each paper's last issued version with the current records."""
 
 from __future__ import annotations
 
@@ -15,7 +15,10 @@ from daibiao.session_papers.facts import Facts
 
 @dataclass(frozen=True)
 class PaperState:
-    """`paper` is None where an issued paper has lost its ground, like a loser's certificate."""
+    """A paper with its issued versions.
+
+    `paper` is None if an issued paper no longer applies, like the certificate of a loser.
+    """
 
     facts: Facts
     key: str
