@@ -1,4 +1,4 @@
-"""Beside the figures: in whose dossier, at which home, for which plan a row is seen as well."""
+"""Where a row appears besides the figures: dossiers, homes, groups and plans."""
 
 from __future__ import annotations
 
@@ -18,69 +18,68 @@ from daibiao.registers.standing import Standing
 
 @dataclass(frozen=True)
 class SeenAt:
-    """Where the row is seen without being typed again, and what it is there."""
+    """A place where the row appears without being retyped, and what it adds there."""
 
     where: str
     what: str
 
 
 def places_seen(entry: BookRow) -> tuple[SeenAt, ...]:
-    """Of a row that is written, if only for a moment; a fixed number of queries."""
+    """Return where a saved row appears, even if uncommitted, in a fixed number of queries."""
     event = entry.shared if isinstance(entry.shared, Event) else None
     marks = presences(event) if event else {}
-    came = {person for person, presence in marks.items() if presence == Presence.PRESENT}
-    persons = came | _linked(entry, Person)
-    seen = [*_dossiers(persons), *_places(entry, event)]
+    present = {person for person, presence in marks.items() if presence == Presence.PRESENT}
+    persons = present | _linked_keys(entry, Person)
+    seen = [*_in_dossiers(persons), *_in_place_registers(entry, event)]
     if event is not None:
-        seen += [*_plans(event), *_session(event, marks, came)]
+        seen += [*_in_plans(event), *_attendance_effects(event, marks, present)]
     return tuple(seen)
 
 
-def _linked(entry: BookRow, table: type[Any]) -> set[int]:
-    """The rows of that table that the row names, one by one or several at once."""
+def _linked_keys(entry: BookRow, model: type[Any]) -> set[int]:
+    """Return the keys of `model` that the row links to, by foreign key or many-to-many."""
     keys: set[int] = set()
     for row in entry.tables:
         for field in row._meta.get_fields():
-            if field.related_model is table and field.many_to_one:
+            if field.related_model is model and field.many_to_one:
                 keys.add(getattr(row, field.attname))
-            elif field.related_model is table and field.many_to_many and not field.auto_created:
+            elif field.related_model is model and field.many_to_many and not field.auto_created:
                 keys |= set(getattr(row, field.name).values_list("pk", flat=True))
     return keys - {None}
 
 
-def _dossiers(persons: set[int]) -> Iterator[SeenAt]:
+def _in_dossiers(persons: set[int]) -> Iterator[SeenAt]:
     if len(persons) == 1:
         yield SeenAt("履职档案", str(Person.objects.get(pk=next(iter(persons)))))
     elif persons:
         yield SeenAt("履职档案", f"{len(persons)} 人各 1 次")
 
 
-def _places(entry: BookRow, event: Event | None) -> Iterator[SeenAt]:
-    for home in Home.objects.filter(pk__in=_linked(entry, Home)):
-        times = _times_at(home, event) if event else 0
+def _in_place_registers(entry: BookRow, event: Event | None) -> Iterator[SeenAt]:
+    for home in Home.objects.filter(pk__in=_linked_keys(entry, Home)):
+        times = _count_events_in_year(home, event) if event else 0
         yield SeenAt(f"{home}的台账", f"今年第 {times} 次" if times else "＋1 条")
-    for group in Group.objects.filter(pk__in=_linked(entry, Group)):
+    for group in Group.objects.filter(pk__in=_linked_keys(entry, Group)):
         yield SeenAt(f"{group}的台账", "＋1 条")
-    if _linked(entry, Household):
+    if _linked_keys(entry, Household):
         yield SeenAt("联系户的台账", "＋1 条")
 
 
-def _times_at(home: Home, event: Event) -> int:
+def _count_events_in_year(home: Home, event: Event) -> int:
     if event.held_on is None:
         return 0
     rows = Event.objects.filter(home=home, held_on__year=event.held_on.year)
     return rows.filter(standing=Standing.CONFIRMED).count()
 
 
-def _plans(event: Event) -> Iterator[SeenAt]:
+def _in_plans(event: Event) -> Iterator[SeenAt]:
     for item in PlanItem.objects.filter(event=event):
         yield SeenAt("年度计划", item.content)
 
 
-def _session(event: Event, marks: dict[int, str], came: set[int]) -> Iterator[SeenAt]:
-    """How many may be paid for lost work (代表法 41), and how many absences from sessions are
-    counted (62)."""
-    unpaid = Person.objects.filter(pk__in=came, has_fixed_wage=False).count() if came else 0
+def _attendance_effects(event: Event, marks: dict[int, str], present: set[int]) -> Iterator[SeenAt]:
+    """Yield how many may be paid for lost work (代表法 41) and how many missed a session (62)."""
+    unpaid = Person.objects.filter(pk__in=present, has_fixed_wage=False).count() if present else 0
     if unpaid:
         yield SeenAt("误工补贴", f"无固定工资收入 {unpaid} 人")
     absent = list(marks.values()).count(Presence.ABSENT)

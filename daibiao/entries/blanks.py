@@ -1,4 +1,4 @@
-"""Which blanks the form of a register has: derived from its columns, never declared again."""
+"""The fields ("blanks") of a register's form, derived from its columns."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from daibiao.registers.register import Register
 
 
 class How(StrEnum):
-    """How a blank is filled in."""
+    """The input type of a form field."""
 
     LINE = "line"
     TEXT = "text"
@@ -37,10 +37,10 @@ class How(StrEnum):
 
 @dataclass(frozen=True)
 class Blank:
-    """One blank of a form.
+    """One form field.
 
-    `together`: no single field of the row's tables holds its value. `settled`: a choice that
-    every row has made, if only by default.
+    `together`: its value is not stored in a single model field. `settled`: the model field is never
+    empty, if only because of its default.
     """
 
     column: Column
@@ -54,7 +54,7 @@ class Blank:
         return self.column.field
 
 
-HOWS: dict[Kind, How] = {
+INPUT_BY_KIND: dict[Kind, How] = {
     Kind.TEXT: How.LINE,
     Kind.NUMBER: How.NUMBER,
     Kind.MONEY: How.NUMBER,
@@ -74,9 +74,9 @@ HOWS: dict[Kind, How] = {
     Kind.PHONE: How.LINE,
     Kind.ID_NUMBER: How.LINE,
 }
-# words that rows of other tables hold are names of groups
-JOINED_HOWS = HOWS | {Kind.TEXT: How.GROUPS}
-THE_EVENT = Column(
+# A joined text column holds names of groups.
+JOINED_INPUT_BY_KIND = INPUT_BY_KIND | {Kind.TEXT: How.GROUPS}
+EVENT_COLUMN = Column(
     field="event", heading="会议或活动", required=True, help="从已登记的会议、培训、活动里选"
 )
 CAME = Column(
@@ -89,28 +89,30 @@ CAME = Column(
 
 @cache
 def blanks_of(slug: str) -> tuple[Blank, ...]:
-    """The blanks of the register's form in the order of its book."""
+    """Return the fields of the register's form, in column order."""
     register = BY_SLUG[slug]
     blanks = [
-        _blank(register, column) for column in register.columns if _is_typed(register, column)
+        _build_blank(register, column)
+        for column in register.columns
+        if _is_on_form(register, column)
     ]
     if register.is_roll:
-        blanks.insert(0, Blank(THE_EVENT, How.EVENT, required=True))
+        blanks.insert(0, Blank(EVENT_COLUMN, How.EVENT, required=True))
     if register.roll:
-        at = next((n for n, b in enumerate(blanks) if b.name.endswith("remark")), len(blanks))
-        blanks.insert(at, Blank(CAME, How.PERSONS, required=False, together=True))
+        index = next((n for n, b in enumerate(blanks) if b.name.endswith("remark")), len(blanks))
+        blanks.insert(index, Blank(CAME, How.PERSONS, required=False, together=True))
     return tuple(blanks)
 
 
 def blank_of(slug: str, name: str) -> Blank:
-    """Raises KeyError for a blank that the form has not."""
+    """Return the form field with this name. Raises KeyError if there is none."""
     for blank in blanks_of(slug):
         if blank.name == name:
             return blank
     raise KeyError(name)
 
 
-def _is_typed(register: Register, column: Column) -> bool:
+def _is_on_form(register: Register, column: Column) -> bool:
     if _is_joined(register, column):
         return True
     return not column.said_elsewhere and field_at(register.model, column.field) is not None
@@ -120,32 +122,32 @@ def _is_joined(register: Register, column: Column) -> bool:
     return register.joined is not None and column.field in register.joined.blanks
 
 
-def _blank(register: Register, column: Column) -> Blank:
+def _build_blank(register: Register, column: Column) -> Blank:
     if _is_joined(register, column):
-        return Blank(column, JOINED_HOWS[column.kind], required=False, together=True)
+        return Blank(column, JOINED_INPUT_BY_KIND[column.kind], required=False, together=True)
     field = field_at(register.model, column.field)
-    how = _how(column, field)
+    how = _input_type(column, field)
     return Blank(
         replace(column, kind=Kind.CHOICE) if column.one_of else column,
         how,
-        required=column.required or _must_stand(field),
+        required=column.required or _is_required_by_model(field),
         settled=not (getattr(field, "blank", True) or getattr(field, "null", True)),
     )
 
 
-def _how(column: Column, field: Any) -> How:
-    how = HOWS[column.kind]
+def _input_type(column: Column, field: Any) -> How:
+    how = INPUT_BY_KIND[column.kind]
     if isinstance(field, CharField | TextField) and not field.choices:
-        return How.DAY if how is How.DAY else _words(field)
+        return How.DAY if how is How.DAY else _text_input_type(field)
     return how
 
 
-def _words(field: Any) -> How:
+def _text_input_type(field: Any) -> How:
     return How.TEXT if isinstance(field, TextField) else How.LINE
 
 
-def _must_stand(field: Any) -> bool:
-    """Whether the table itself refuses an empty value and knows none of its own."""
+def _is_required_by_model(field: Any) -> bool:
+    """Return whether the model field refuses an empty value and has no default."""
     if not isinstance(field, Field) or isinstance(field, ForeignKey):
         return isinstance(field, ForeignKey) and not field.null
     return not field.blank and not field.has_default()
@@ -166,7 +168,7 @@ def field_at(model: type[Model], path: str) -> Any:
 
 @cache
 def links_of(slug: str) -> tuple[str, ...]:
-    """The paths to the rows that the form of a book names, to be read with its row."""
+    """Return the `select_related` paths that the register's form needs."""
     model = BY_SLUG[slug].model
     paths: dict[str, None] = {}
     for blank in blanks_of(slug):

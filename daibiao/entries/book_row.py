@@ -14,8 +14,8 @@ from daibiao.people.models import Person
 from daibiao.places.models import Township
 from daibiao.registers.register import Register
 
-# through which link the columns of a register reach the row that they share with other books
-LINKS = ("event", "person")
+# The foreign keys through which several registers share one row.
+SHARED_LINKS = ("event", "person")
 
 
 @dataclass(frozen=True)
@@ -34,12 +34,12 @@ class BookRow:
 
     @property
     def tables(self) -> tuple[Any, ...]:
-        """The rows of this fact in the order in which they are locked and written."""
+        """The model instances, in the order in which they are locked and written."""
         return tuple(row for row in (self.shared, self.row) if row is not None)
 
     @property
     def places(self) -> list[tuple[str, int]]:
-        """Under which tables and keys something is noted about this fact."""
+        """The (model label, key) of each instance, as the audit log refers to them."""
         return [(row._meta.label, row.pk) for row in self.tables]
 
     @property
@@ -62,7 +62,7 @@ def link_of(slug: str) -> str:
         return ""
     paths = (column.field for column in BY_SLUG[slug].columns)
     links = {path.partition("__")[0] for path in paths if "__" in path}
-    return next((link for link in LINKS if link in links), "")
+    return next((link for link in SHARED_LINKS if link in links), "")
 
 
 def book_row_of(slug: str, row: Model, township: Township, year: int) -> BookRow:
@@ -71,25 +71,28 @@ def book_row_of(slug: str, row: Model, township: Township, year: int) -> BookRow
 
 
 def fresh(slug: str, township: Township, year: int) -> BookRow:
-    """A row that is not written yet, with what every row of its book has."""
+    """Return an unsaved row with its township, year and shared row set."""
     register = BY_SLUG[slug]
     link = link_of(slug)
-    shared = SHARED[link](slug, township) if link else None
+    shared = SHARED_ROW_FACTORIES[link](slug, township) if link else None
     row: Any = register.model(**({link: shared} if link else {}))
-    own = {field.name for field in register.model._meta.concrete_fields}
-    if "township" in own:
+    field_names = {field.name for field in register.model._meta.concrete_fields}
+    if "township" in field_names:
         row.township = township
-    if "year" in own:
+    if "year" in field_names:
         row.year = year
     return BookRow(slug, row, shared, township, year)
 
 
-def _event(slug: str, township: Township) -> Event:
+def _new_event(slug: str, township: Township) -> Event:
     return Event(township=township, kind=EventKind(BY_SLUG[slug].happening))
 
 
-def _person(_: str, township: Township) -> Person:
+def _new_person(_: str, township: Township) -> Person:
     return Person(township=township)
 
 
-SHARED: dict[str, Callable[[str, Township], Model]] = {"event": _event, "person": _person}
+SHARED_ROW_FACTORIES: dict[str, Callable[[str, Township], Model]] = {
+    "event": _new_event,
+    "person": _new_person,
+}

@@ -1,4 +1,4 @@
-"""Who is meant in a pasted chain (接龙): sure ones are marked, all others are asked for."""
+"""Match the lines of a pasted sign-up chain (接龙) to deputies, asking about unclear ones."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ PRESENCES = {
     Says.STAYS_AWAY: Presence.LEAVE,
 }
 # words that people write around a name and that name nobody
-AROUND = (
+FILLER_WORDS = (
     "已到",
     "收到",
     "参加",
@@ -38,7 +38,7 @@ AROUND = (
 
 @dataclass(frozen=True)
 class Meant:
-    """A person whom a link names without doubt, and what it says of them."""
+    """A person matched to a line of the chain, with the attendance that it states."""
 
     person: Person
     presence: str
@@ -47,7 +47,7 @@ class Meant:
 
 @dataclass(frozen=True)
 class ChainQuestion:
-    """A link in which it is not sure who is meant; `may_be` are the answers on offer."""
+    """An unclear line of the chain; `may_be` holds the answers on offer."""
 
     line: str
     why: str
@@ -56,7 +56,7 @@ class ChainQuestion:
 
 @dataclass(frozen=True)
 class Recognised:
-    """`guests` are people whom deputies bring along (+2): they have no name and no place."""
+    """A parsed chain. `guests` counts unnamed companions (+2), who are not on the roll."""
 
     meant: tuple[Meant, ...]
     asked: tuple[ChainQuestion, ...]
@@ -64,86 +64,86 @@ class Recognised:
 
 
 def recognise(text: str, known: Known) -> Recognised:
-    """Every link of the chain: whom it means, or what has to be asked."""
-    meant: dict[int, Meant] = {}
-    asked: list[ChainQuestion] = []
+    """Return the deputies that the chain clearly names, and questions about the other lines."""
+    matches: dict[int, Meant] = {}
+    questions: list[ChainQuestion] = []
     links = read_chain(text)
     for link in links:
-        for reading in _read(link, known):
+        for reading in _read_link(link, known):
             if isinstance(reading, ChainQuestion):
-                asked.append(reading)
+                questions.append(reading)
                 continue
-            before = meant.setdefault(reading.person.pk, reading)
+            before = matches.setdefault(reading.person.pk, reading)
             if before.presence != reading.presence:
-                asked.append(_both(link, reading, known))
-    return Recognised(tuple(meant.values()), tuple(asked), sum(link.guests for link in links))
+                questions.append(_ask_about_conflict(link, reading, known))
+    return Recognised(tuple(matches.values()), tuple(questions), sum(link.guests for link in links))
 
 
-def _both(link: Link, meant: Meant, known: Known) -> ChainQuestion:
+def _ask_about_conflict(link: Link, match: Meant, known: Known) -> ChainQuestion:
     return ChainQuestion(
-        link.line, f"{known.called(meant.person)}写了两次，说法不一样，照哪一次？", (meant,)
+        link.line, f"{known.called(match.person)}写了两次，说法不一样，照哪一次？", (match,)
     )
 
 
-def _read(link: Link, known: Known) -> Iterator[Meant | ChainQuestion]:
-    persons, unknown = _named(link, known)
-    if _stands_in(link, persons):
+def _read_link(link: Link, known: Known) -> Iterator[Meant | ChainQuestion]:
+    persons, unknown = _resolve_names(link, known)
+    if _is_substitution(link, persons):
         why = "代表不能由别人代替到会，是哪位本人到了？"
-        yield ChainQuestion(link.line, why, _of(link, _perhaps(link, unknown, known)))
+        yield ChainQuestion(link.line, why, _matches(link, _guess_persons(link, unknown, known)))
     elif link.says is Says.STAYS_AWAY and persons:
-        yield ChainQuestion(link.line, f"写着“{link.words}”，是请假吗？", _of(link, persons))
+        yield ChainQuestion(link.line, f"写着“{link.words}”，是请假吗？", _matches(link, persons))
     elif persons:
-        yield from _of(link, persons)
+        yield from _matches(link, persons)
     else:
         why = unknown[0].message if unknown else "没有看出姓名"
-        yield ChainQuestion(link.line, why, _of(link, _perhaps(link, unknown, known)))
+        yield ChainQuestion(link.line, why, _matches(link, _guess_persons(link, unknown, known)))
 
 
-def _stands_in(link: Link, people: Sequence[Person]) -> bool:
-    """Whether one person comes for another (代, 替), and the sign is not part of somebody's
-    name."""
+def _is_substitution(link: Link, people: Sequence[Person]) -> bool:
+    """Return whether one person comes for another: 代 or 替, other than as part of a name."""
     return link.by_proxy and bool(people) and not any(set("代替") & set(p.name) for p in people)
 
 
-def _perhaps(link: Link, unknown: Sequence[Unknown], known: Known) -> list[Person]:
-    """Those with a name like it, and those whose name stands inside other words."""
+def _guess_persons(link: Link, unknown: Sequence[Unknown], known: Known) -> list[Person]:
+    """Return the persons with a similar name, or whose name occurs inside other words."""
     near = {name for error in unknown for name in error.near}
     return [p for p in known.persons if known.called(p) in near or p.name in link.names]
 
 
-def _of(link: Link, persons: Sequence[Person]) -> tuple[Meant, ...]:
+def _matches(link: Link, persons: Sequence[Person]) -> tuple[Meant, ...]:
     return tuple(Meant(person, PRESENCES[link.says], link.reason) for person in persons)
 
 
-def _named(link: Link, known: Known) -> tuple[list[Person], list[Unknown]]:
-    """The registered persons of the link, and the names that are unknown; where a name belongs to
-    several persons only that is returned, to be asked."""
+def _resolve_names(link: Link, known: Known) -> tuple[list[Person], list[Unknown]]:
+    """Return (persons, unknown names), or only the ambiguous names if there are any."""
     persons, unknown = [], []
     for name in read_names(link.names):
         try:
-            persons.append(known.person(_bare(name, known)))
+            persons.append(known.person(_extract_name(name, known)))
         except Unknown as error:
             unknown.append(error)
-    shared = [error for error in unknown if error.name in known.namesakes]
-    return ([], shared) if shared else (persons, unknown)
+    ambiguous = [error for error in unknown if error.name in known.namesakes]
+    return ([], ambiguous) if ambiguous else (persons, unknown)
 
 
-def _bare(name: Name, known: Known) -> Name:
-    """The registered name inside 果业组马占林 or 李玉梅到. 平安是福王建国 stays as it is and is
-    asked about."""
+def _extract_name(name: Name, known: Known) -> Name:
+    """Return the registered name inside 果业组马占林 or 李玉梅到.
+
+    平安是福王建国 is returned unchanged, so that it is asked about.
+    """
     names = {person.name for person in known.persons}
     if name.text in names:
         return name
     for inner in sorted((n for n in names if n in name.text), key=len, reverse=True):
-        left = name.text.replace(inner, "", 1)
-        if not _without_places(left, known):
-            return Name(inner, name.note or left)
+        rest = name.text.replace(inner, "", 1)
+        if not _strip_places_and_fillers(rest, known):
+            return Name(inner, name.note or rest)
     return name
 
 
-def _without_places(text: str, known: Known) -> str:
+def _strip_places_and_fillers(text: str, known: Known) -> str:
     places = [group.name for group in known.groups] + [village.name for village in known.villages]
     short = [place.removesuffix("村").removesuffix("组") for place in places]
-    for word in sorted((*places, *short, *AROUND), key=len, reverse=True):
+    for word in sorted((*places, *short, *FILLER_WORDS), key=len, reverse=True):
         text = text.replace(word, "") if word else text
     return text.strip("组村-—_·")

@@ -1,4 +1,4 @@
-"""What is typed into a blank becomes a value: the cells of an import are read the same way."""
+"""Parse a form's texts into values, with the parsers that imported cells use."""
 
 from __future__ import annotations
 
@@ -36,13 +36,13 @@ from daibiao.registers.columns import Kind
 from daibiao.registers.rules import Question
 
 _DIGITS = re.compile(r"\d+")
-NOTHING = frozenset({"", "—"})
+EMPTY_TEXTS = frozenset({"", "—"})
 MONTHS = range(1, 13)
 
 
 @dataclass(frozen=True)
 class Wrong:
-    """What is wrong with a blank; `instead`: what may be meant, and the text with it put in."""
+    """A field's error. `instead` holds (suggestion, the field's text with it applied)."""
 
     message: str
     instead: tuple[tuple[str, str], ...] = ()
@@ -50,9 +50,9 @@ class Wrong:
 
 @dataclass
 class Typed:
-    """What a clerk typed into one form, by blank: the texts as typed, the values, what is wrong.
+    """A parsed form: its raw texts, values and errors, each by field name.
 
-    `questions` are what must be confirmed before it is written.
+    `questions` must be confirmed before it is saved.
     """
 
     texts: dict[str, str]
@@ -66,8 +66,8 @@ class Typed:
 
 
 @dataclass(frozen=True)
-class FormReading:
-    """One reading of a form: `today` is what 昨天 is counted from."""
+class ParseContext:
+    """The state of parsing one form. Relative dates such as 昨天 count from `today`."""
 
     slug: str
     known: Known
@@ -84,32 +84,35 @@ def clean(
     `stored` is the record being changed: its dates tell the year of those typed without one.
     """
     typed = Typed(dict(texts))
-    reading = FormReading(slug, known, today, typed, stored)
+    reading = ParseContext(slug, known, today, typed, stored)
     day = BY_SLUG[slug].day
     # the row's own day is read first: the years of the others follow it
     for blank in sorted(blanks_of(slug), key=lambda blank: blank.name != day):
         if blank.name in texts:
-            _read(reading, blank, texts[blank.name])
+            _parse_field(reading, blank, texts[blank.name])
     return typed
 
 
-def _read(reading: FormReading, blank: Blank, text: str) -> None:
+def _parse_field(reading: ParseContext, blank: Blank, text: str) -> None:
     typed = reading.typed
     typed.values[blank.name] = None
-    bare = text.strip()
-    if bare in NOTHING:
+    stripped = text.strip()
+    if stripped in EMPTY_TEXTS:
         return
     try:
-        value = READERS[blank.how](reading, blank, bare)
-        _fits(reading, blank, value)
+        value = PARSERS[blank.how](reading, blank, stripped)
+        _check_length(reading, blank, value)
         typed.values[blank.name] = value
-        typed.questions += _shortened(blank, bare, value)
+        typed.questions += _ask_about_shortened_number(blank, stripped, value)
     except Unknown as error:
-        instead = ((near, _put_in(bare, error.name, near)) for near in error.near)
-        typed.wrong[blank.name] = Wrong(error.message, tuple(instead))
+        suggestions = (
+            (suggestion, _apply_suggestion(stripped, error.name, suggestion))
+            for suggestion in error.near
+        )
+        typed.wrong[blank.name] = Wrong(error.message, tuple(suggestions))
 
 
-def _shortened(blank: Blank, text: str, value: Any) -> tuple[Question, ...]:
+def _ask_about_shortened_number(blank: Blank, text: str, value: Any) -> tuple[Question, ...]:
     """Ask before 2025-05 is registered as number 5 of this year."""
     is_part = isinstance(value, str) and value.isdecimal() and _DIGITS.findall(text) != [text]
     if blank.name != "number" or not is_part or len(_DIGITS.findall(text)) == 1:
@@ -118,79 +121,83 @@ def _shortened(blank: Blank, text: str, value: Any) -> tuple[Question, ...]:
     return (Question("number_shortened", message, blank.name),)
 
 
-def _put_in(text: str, typed: str, near: str) -> str:
-    """Of several names only the wrong one is replaced."""
-    return text.replace(typed, near, 1) if typed and typed in text else near
+def _apply_suggestion(text: str, wrong_name: str, suggestion: str) -> str:
+    """Replace only the wrong name, so that the rest of a list survives."""
+    return (
+        text.replace(wrong_name, suggestion, 1) if wrong_name and wrong_name in text else suggestion
+    )
 
 
-def _fits(reading: FormReading, blank: Blank, value: Any) -> None:
+def _check_length(reading: ParseContext, blank: Blank, value: Any) -> None:
     """Raises Unknown for a text that is longer than its column."""
     if isinstance(value, str) and not blank.together:
-        stored = field_at(BY_SLUG[reading.slug].model, blank.name)
-        longest = getattr(stored, "max_length", None)
-        if longest and len(value) > longest:
-            raise Unknown(f"“{blank.column.heading}”最多{longest}个字，现在是{len(value)}个字")
+        model_field = field_at(BY_SLUG[reading.slug].model, blank.name)
+        max_length = getattr(model_field, "max_length", None)
+        if max_length and len(value) > max_length:
+            raise Unknown(f"“{blank.column.heading}”最多{max_length}个字，现在是{len(value)}个字")
 
 
-def _cell(reading: FormReading, blank: Blank, text: str) -> Any:
-    """As the cell of an imported sheet is read. Raises Unknown with what is wrong."""
-    column = _field(reading.slug, blank)
+def _parse_cell(reading: ParseContext, blank: Blank, text: str) -> Any:
+    """Parse the text as an imported cell. Raises Unknown with the error message."""
+    column = _schema_field(reading.slug, blank)
     cell = cells.cell_parser_for(column, blank.column.heading)(text)
     if cell.flaw and cell.flaw not in ACCEPTED_FLAW_NOTICES:
-        words = MESSAGES[cell.flaw].format(name=blank.column.heading, note=cell.note)
-        raise Unknown(words, _likely(blank, cell.value))
+        message = MESSAGES[cell.flaw].format(name=blank.column.heading, note=cell.note)
+        raise Unknown(message, _suggest_label(blank, cell.value))
     return cell.value
 
 
-def _field(slug: str, blank: Blank) -> Field:
+def _schema_field(slug: str, blank: Blank) -> Field:
     field = register_schema(BY_SLUG[slug].code).field(blank.name)
     if field is not None:
         return field
     return Field(blank.name, blank.column.heading, blank.column.kind, frozenset())
 
 
-def _likely(blank: Blank, value: Any) -> tuple[str, ...]:
+def _suggest_label(blank: Blank, value: Any) -> tuple[str, ...]:
     return () if value is None else (blank.column.label(value),)
 
 
-def _words(reading: FormReading, blank: Blank, text: str) -> Any:
-    """A text is tidied; the form of telephones and papers' numbers is the cell reader's."""
+def _parse_text(reading: ParseContext, blank: Blank, text: str) -> Any:
+    """Tidy free text; phone, identity and document numbers go through the cell parser."""
     if blank.column.kind in {Kind.PHONE, Kind.ID_NUMBER} or blank.name == "number":
-        return as_text(_cell(reading, blank, text))
+        return as_text(_parse_cell(reading, blank, text))
     if blank.column.kind is Kind.PERSON:
         name = read_name(text)
         return name.text if name else None
     return "\n".join(tidy(part) for part in text.splitlines()).strip()
 
 
-def _choice(reading: FormReading, blank: Blank, text: str) -> Any:
+def _parse_choice(reading: ParseContext, blank: Blank, text: str) -> Any:
     choices = blank.column.choices
     if choices is not None and text in choices.values:
         return text
-    return _cell(reading, blank, text)
+    return _parse_cell(reading, blank, text)
 
 
-def _yes_no(reading: FormReading, blank: Blank, text: str) -> Any:
+def _parse_yes_no(reading: ParseContext, blank: Blank, text: str) -> Any:
     return (
-        {"yes": True, "no": False}[text] if text in {"yes", "no"} else _cell(reading, blank, text)
+        {"yes": True, "no": False}[text]
+        if text in {"yes", "no"}
+        else _parse_cell(reading, blank, text)
     )
 
 
-def _items(_: FormReading, __: Blank, text: str) -> Any:
+def _parse_items(_: ParseContext, __: Blank, text: str) -> Any:
     return items.split(text)
 
 
-def _person(reading: FormReading, blank: Blank, text: str) -> Any:
+def _parse_person(reading: ParseContext, blank: Blank, text: str) -> Any:
     names = read_names(text)
     if len(names) > 1:
         others = blank.column.others_in and blank_of(reading.slug, blank.column.others_in)
-        where = f"写在“{others.column.heading}”" if others else "另记"
-        raise Unknown(f"“{blank.column.heading}”只写一位，其余的请{where}")
+        hint = f"写在“{others.column.heading}”" if others else "另记"
+        raise Unknown(f"“{blank.column.heading}”只写一位，其余的请{hint}")
     return reading.known.person(names[0] if names else Name(text))
 
 
-def _persons(reading: FormReading, _: Blank, text: str) -> Any:
-    """Names parted in any way; a pasted sign-in list is read as it is."""
+def _parse_persons(reading: ParseContext, _: Blank, text: str) -> Any:
+    """Accept any separator, so that a sign-in list can be pasted as it is."""
     persons = {}
     for name in read_names(text):
         person = reading.known.person(name)
@@ -198,17 +205,17 @@ def _persons(reading: FormReading, _: Blank, text: str) -> Any:
     return tuple(persons.values())
 
 
-def _village(reading: FormReading, _: Blank, text: str) -> Any:
+def _parse_village(reading: ParseContext, _: Blank, text: str) -> Any:
     return reading.known.village(text)
 
 
-def _villages(reading: FormReading, _: Blank, text: str) -> Any:
+def _parse_villages(reading: ParseContext, _: Blank, text: str) -> Any:
     """Villages by their names; other words (全镇) stay as they are typed."""
     parts = [part for part in re.split(r"[、,，;；/\s]+", text) if part]
-    return tuple(dict.fromkeys(_area(reading, part) for part in parts))
+    return tuple(dict.fromkeys(_parse_area(reading, part) for part in parts))
 
 
-def _area(reading: FormReading, text: str) -> Any:
+def _parse_area(reading: ParseContext, text: str) -> Any:
     try:
         return reading.known.village(text)
     except Unknown as error:
@@ -217,24 +224,24 @@ def _area(reading: FormReading, text: str) -> Any:
         return text
 
 
-def _home(reading: FormReading, _: Blank, text: str) -> Any:
+def _parse_home(reading: ParseContext, _: Blank, text: str) -> Any:
     return reading.known.home(squeezed(text))
 
 
-def _unit(reading: FormReading, _: Blank, text: str) -> Any:
+def _parse_unit(reading: ParseContext, _: Blank, text: str) -> Any:
     return reading.known.unit(squeezed(text))
 
 
-def _groups(reading: FormReading, _: Blank, text: str) -> Any:
+def _parse_groups(reading: ParseContext, _: Blank, text: str) -> Any:
     parts = [part for part in re.split(r"[、,，;；]+", text) if part.strip()]
     return tuple(dict.fromkeys(reading.known.group(part.strip()) for part in parts))
 
 
-def _event(reading: FormReading, _: Blank, text: str) -> Any:
+def _parse_event(reading: ParseContext, _: Blank, text: str) -> Any:
     return reading.known.event(text)
 
 
-def _day(reading: FormReading, blank: Blank, text: str) -> Any:
+def _parse_day(reading: ParseContext, blank: Blank, text: str) -> Any:
     """Return the day, month or span typed into a date column. Raises Unknown."""
     context = _date_context(reading, blank)
     try:
@@ -245,10 +252,10 @@ def _day(reading: FormReading, blank: Blank, text: str) -> Any:
             validate_day(value.first if context.timing is Timing.PAST else value.last, context)
     except InvalidDate as error:
         raise Unknown(str(error), error.choices) from error
-    return _as_kept(reading, blank, value)
+    return _to_storable_date(reading, blank, value)
 
 
-def _parse_date_cell(reading: FormReading, blank: Blank, text: str, context: DateContext) -> Any:
+def _parse_date_cell(reading: ParseContext, blank: Blank, text: str, context: DateContext) -> Any:
     """Read the text as an imported cell is read, but with the year of a typed date."""
     kind = register_schema(BY_SLUG[reading.slug].code)
     expanded = expand_shorthand(text, reading.today)
@@ -260,16 +267,16 @@ def _parse_date_cell(reading: FormReading, blank: Blank, text: str, context: Dat
         year, others = infer_year(text, written.days[0], context), {}
     line = Line(kind.code, 1, others, {})
     days = DateCellReader(kind.day, YearGuide.of(year, []))
-    flaw = days.read(line, _field(reading.slug, blank), expanded, {})
+    flaw = days.read(line, _schema_field(reading.slug, blank), expanded, {})
     value = line.values.get(blank.name)
     if flaw is not None and flaw.code == "impossible_date":
-        raise Unknown(_no_such_day(text), _last_of_the_month(expanded, year))
+        raise Unknown(_describe_impossible_date(text), _suggest_month_end(expanded, year))
     if flaw is not None or value is None:
         raise Unknown(f"“{text}”看不出是哪一天，可写 1118、11月18日、2025-11-18、昨天")
     return value
 
 
-def _date_context(reading: FormReading, blank: Blank) -> DateContext:
+def _date_context(reading: ParseContext, blank: Blank) -> DateContext:
     start, is_typed = max(_start_dates(reading, blank), default=(None, False))
     stored = reading.stored.value(blank.name) if reading.stored and not blank.together else None
     return DateContext(
@@ -282,7 +289,7 @@ def _date_context(reading: FormReading, blank: Blank) -> DateContext:
     )
 
 
-def _start_dates(reading: FormReading, blank: Blank) -> Iterator[tuple[dt.date, bool]]:
+def _start_dates(reading: ParseContext, blank: Blank) -> Iterator[tuple[dt.date, bool]]:
     """Yield the dates that this one follows, each with whether it was typed in the same form."""
     register = BY_SLUG[reading.slug]
     if register.is_roll:  # leave is approved before the event
@@ -299,49 +306,49 @@ def _start_dates(reading: FormReading, blank: Blank) -> Iterator[tuple[dt.date, 
             yield start, is_typed
 
 
-def _as_kept(reading: FormReading, blank: Blank, value: Any) -> Any:
+def _to_storable_date(reading: ParseContext, blank: Blank, value: Any) -> Any:
     if isinstance(value, tuple):
         raise Unknown("一条只写一个日期，其余的日期请再记一条")
     if blank.column.kind is Kind.MONTH:
         return cells.as_text(str(value))
-    own = blank.name == BY_SLUG[reading.slug].day
-    if isinstance(value, Span) and not (own and blank.name == "event__held_on"):
+    is_main_date = blank.name == BY_SLUG[reading.slug].day
+    if isinstance(value, Span) and not (is_main_date and blank.name == "event__held_on"):
         raise Unknown("这里只写一天")
-    if isinstance(value, Month) and not own:
+    if isinstance(value, Month) and not is_main_date:
         raise Unknown("请写明是哪一天")
     return value
 
 
-def _no_such_day(text: str) -> str:
+def _describe_impossible_date(text: str) -> str:
     day = dates.read_text(text).impossible
     if day is None or day.month not in MONTHS:
         return f"没有“{text}”这一天"
     return f"{day.month}月没有{day.day}日"
 
 
-def _last_of_the_month(text: str, year: int) -> tuple[str, ...]:
+def _suggest_month_end(text: str, year: int) -> tuple[str, ...]:
     day = dates.read_text(text).impossible
     if day is None or day.month is None or day.month not in MONTHS:
         return ()
     last = monthrange(day.year or year, day.month)[1]
-    spoken = f"{day.year}年" if day.year else ""
-    return (f"{spoken}{day.month}月{last}日",)
+    year_text = f"{day.year}年" if day.year else ""
+    return (f"{year_text}{day.month}月{last}日",)
 
 
-READERS: dict[How, Callable[[FormReading, Blank, str], Any]] = {
-    How.LINE: _words,
-    How.TEXT: _words,
-    How.NUMBER: _cell,
-    How.DAY: _day,
-    How.ONE: _choice,
-    How.YES_NO: _yes_no,
-    How.ITEMS: _items,
-    How.PERSON: _person,
-    How.PERSONS: _persons,
-    How.VILLAGE: _village,
-    How.VILLAGES: _villages,
-    How.HOME: _home,
-    How.UNIT: _unit,
-    How.GROUPS: _groups,
-    How.EVENT: _event,
+PARSERS: dict[How, Callable[[ParseContext, Blank, str], Any]] = {
+    How.LINE: _parse_text,
+    How.TEXT: _parse_text,
+    How.NUMBER: _parse_cell,
+    How.DAY: _parse_day,
+    How.ONE: _parse_choice,
+    How.YES_NO: _parse_yes_no,
+    How.ITEMS: _parse_items,
+    How.PERSON: _parse_person,
+    How.PERSONS: _parse_persons,
+    How.VILLAGE: _parse_village,
+    How.VILLAGES: _parse_villages,
+    How.HOME: _parse_home,
+    How.UNIT: _parse_unit,
+    How.GROUPS: _parse_groups,
+    How.EVENT: _parse_event,
 }

@@ -14,9 +14,9 @@ from daibiao.lib.refusal import Refused
 from daibiao.people.models import Person
 
 POST = re.compile(r"副?团长|召集人|副?组长")
-HEAD = re.compile(r"^([^：:、，,]{1,40})[：:]")
-GROUP = re.compile(r"(?:代表)?小?组$")
-NUMBERED = re.compile(r"^\s*(?:\d{1,2}[.、)）]|[一二三四五六七八九十]+、)\s*")
+DELEGATION_PREFIX = re.compile(r"^([^：:、，,]{1,40})[：:]")
+GROUP_SUFFIX = re.compile(r"(?:代表)?小?组$")
+LEADING_NUMBER = re.compile(r"^\s*(?:\d{1,2}[.、)）]|[一二三四五六七八九十]+、)\s*")
 MEMBERS = "主席团成员"
 
 
@@ -25,84 +25,86 @@ class Unclear(Refused):
 
 
 def first_division(event: Event, known: Known) -> dict[str, Posts]:
-    """To begin with: as last time, else by the groups of deputies, else by village."""
-    called = in_office_at(event)
+    """Propose delegations: the previous meeting's, else by deputy group, else by village."""
+    in_office = in_office_at(event)
     before = {
-        name: {person: post for person, post in who.items() if person in called}
-        for name, who in divided_before(event).items()
+        name: {person: post for person, post in members.items() if person in in_office}
+        for name, members in divided_before(event).items()
     }
     if before or event.kind != EventKind.SESSION:
-        return {name: who for name, who in before.items() if who}
-    teams = [team for team in known.teams_of(called) if team.name != NO_GROUP]
+        return {name: members for name, members in before.items() if members}
+    teams = [team for team in known.teams_of(in_office) if team.name != NO_GROUP]
     if teams:
         return {
-            GROUP.sub("代表团", team.name): dict.fromkeys(
+            GROUP_SUFFIX.sub("代表团", team.name): dict.fromkeys(
                 (person.pk for person in team.persons), ""
             )
             for team in teams
         }
-    return by_village([person for person in known.persons if person.pk in called])
+    return by_village([person for person in known.persons if person.pk in in_office])
 
 
 def as_text(parts: dict[str, Posts], known: Known) -> str:
-    """What `read` reads again."""
+    """Format delegations as the text that `read` parses."""
     names = {person.pk: known.called(person) for person in known.persons}
     return "\n".join(
         f"{part}："
-        + "、".join(names[pk] + (f"（{post}）" if post else "") for pk, post in who.items())
-        for part, who in parts.items()
+        + "、".join(names[pk] + (f"（{post}）" if post else "") for pk, post in members.items())
+        for part, members in parts.items()
     )
 
 
 def left_over(event: Event, known: Known) -> list[str]:
-    """Who is called to a session and stands in no delegation yet."""
+    """Return the names of a session's deputies who are in no delegation yet."""
     if event.kind != EventKind.SESSION:
         return []  # most deputies are no members of the presidium
-    placed = {person for who in divided(event).values() for person in who}
+    placed = {person for members in divided(event).values() for person in members}
     left = in_office_at(event) - placed
     return [known.called(person) for person in known.persons if person.pk in left]
 
 
 def read(text: str, event: Event, known: Known) -> dict[str, Posts]:
-    """Raises Unclear with everything that is wrong at once."""
+    """Parse the text into delegations. Raises Unclear, listing all errors at once."""
     parts: dict[str, dict[int, str]] = {}
-    wrong: list[str] = []
-    where: dict[int, str] = {}
-    may = in_office_at(event)
-    for name, names in _lines(text, MEMBERS if event.kind == EventKind.PRESIDIUM else ""):
+    errors: list[str] = []
+    delegation_by_person: dict[int, str] = {}
+    in_office = in_office_at(event)
+    for name, names in _split_lines(text, MEMBERS if event.kind == EventKind.PRESIDIUM else ""):
         if not name:
-            wrong.append(f"“{names[:12]}”前面要写代表团名称，例如：第一代表团：张三、李四")
+            errors.append(f"“{names[:12]}”前面要写代表团名称，例如：第一代表团：张三、李四")
             continue
         for member in read_names(names):
             try:
-                person, post = _person(member, known)
+                person, post = _parse_member(member, known)
             except Unknown as error:
-                near = f"，是不是{'或'.join(error.near)}" if error.near else ""
-                wrong.append(error.message + near)
+                hint = f"，是不是{'或'.join(error.near)}" if error.near else ""
+                errors.append(error.message + hint)
                 continue
-            if person.pk not in may:
-                wrong.append(f"{known.called(person)}不是在任代表")
-            elif person.pk in where:
-                wrong.append(f"{known.called(person)}写了两次，{where[person.pk]}里已经有了")
+            if person.pk not in in_office:
+                errors.append(f"{known.called(person)}不是在任代表")
+            elif person.pk in delegation_by_person:
+                errors.append(
+                    f"{known.called(person)}写了两次，{delegation_by_person[person.pk]}里已经有了"
+                )
             else:
-                where[person.pk] = name
+                delegation_by_person[person.pk] = name
                 parts.setdefault(name, {})[person.pk] = post
-    if wrong:
-        raise Unclear("；".join(dict.fromkeys(wrong)) + "。")
+    if errors:
+        raise Unclear("；".join(dict.fromkeys(errors)) + "。")
     return dict(parts)
 
 
-def _lines(text: str, name: str) -> Iterator[tuple[str, str]]:
-    """The delegation of each line, and its names; a line without one goes on with the last."""
+def _split_lines(text: str, name: str) -> Iterator[tuple[str, str]]:
+    """Yield (delegation, names). A line without a delegation continues the previous one."""
     for line in filter(str.strip, text.splitlines()):
-        bare = NUMBERED.sub("", line)
-        if head := HEAD.match(bare):
+        bare = LEADING_NUMBER.sub("", line)
+        if head := DELEGATION_PREFIX.match(bare):
             name, bare = head[1].strip(), bare[head.end() :]
         yield name, bare
 
 
-def _person(name: Name, known: Known) -> tuple[Person, str]:
-    """Raises Unknown."""
+def _parse_member(name: Name, known: Known) -> tuple[Person, str]:
+    """Return (person, post in the delegation). Raises Unknown."""
     post = POST.search(name.note)
     note = POST.sub("", name.note).strip("；，,; ")
     return known.person(Name(name.text, note)), post[0] if post else ""

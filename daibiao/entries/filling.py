@@ -1,4 +1,4 @@
-"""Cleaned values are put on a row, with what the book derives from them."""
+"""Set parsed form values on a row, with the values that its register derives from them."""
 
 from __future__ import annotations
 
@@ -37,34 +37,34 @@ def fill(entry: BookRow, values: dict[str, Any], known: Known) -> None:
         owner, name = entry.owner(blank.name)
         field = owner._meta.get_field(name)
         if isinstance(field, Field) and not field.many_to_many:
-            _put(entry, owner, field, values[blank.name])
+            _set_field(entry, owner, field, values[blank.name])
     for name in entry.register.joined.blanks if entry.register.joined else ():
         if name in values and name in {field.name for field in entry.row._meta.concrete_fields}:
             setattr(entry.row, name, "、".join(str(value) for value in values[name] or ()))
     if entry.register.connect:
         entry.register.connect(entry.row, known)
     if entry.register.numbered:
-        _number(entry)
+        _assign_number(entry)
     if isinstance(entry.shared, Event):
-        _happening(entry, values, known)
+        _fill_event(entry, values, known)
 
 
-def _put(entry: BookRow, owner: Any, field: Any, value: Any) -> None:
+def _set_field(entry: BookRow, owner: Any, field: Any, value: Any) -> None:
     if field.is_relation:
         setattr(owner, field.name, value)
         return
-    setattr(owner, field.name, _converted(field, value))
+    setattr(owner, field.name, _convert_value(field, value))
     if isinstance(field, DateField) and entry.register.day.endswith(field.name):
-        _day_also_says(entry, owner, value)
+        _set_date_extent(entry, owner, value)
 
 
-def _converted(field: Any, value: Any) -> Any:
+def _convert_value(field: Any, value: Any) -> Any:
     if value is None:
         return None if field.null else field.get_default()
     return converter(field)(value)
 
 
-def _day_also_says(entry: BookRow, owner: Any, value: Any) -> None:
+def _set_date_extent(entry: BookRow, owner: Any, value: Any) -> None:
     names = {field.name for field in owner._meta.concrete_fields}
     if "month_only" in names:
         owner.month_only = isinstance(value, Month)
@@ -73,33 +73,35 @@ def _day_also_says(entry: BookRow, owner: Any, value: Any) -> None:
 
 
 def write_parts(entry: BookRow, values: dict[str, Any], by: Author) -> None:
-    """What hangs on the row: links to persons, topics, resolutions, measures."""
+    """Save the row's related lists: linked persons, topics, resolutions, measures."""
     for blank in own_blanks(entry, values):
         owner, name = entry.owner(blank.name)
         field = owner._meta.get_field(name)
         if field.many_to_many:
             relink(owner, name, values[blank.name] or (), entry.township.pk, by)
         elif field.one_to_many:
-            _replace(entry, owner, name, values[blank.name] or (), by)
+            _replace_parts(entry, owner, name, values[blank.name] or (), by)
 
 
-def _replace(entry: BookRow, owner: Any, name: str, texts: Iterable[str], by: Author) -> None:
-    """The parts are one list: those from the first difference on are written anew."""
-    had = list(getattr(owner, name).order_by("pk"))
+def _replace_parts(entry: BookRow, owner: Any, name: str, texts: Iterable[str], by: Author) -> None:
+    """Rewrite the list from its first changed item on, to preserve the order."""
+    stored = list(getattr(owner, name).order_by("pk"))
     make, link = dict(entry.register.parts)[name], owner._meta.get_field(name).field.name
     wanted = [make(as_text(text)) for text in texts]
     for part in wanted:
         setattr(part, link, owner)
-        inherit_details(part, had)
-    same = 0
-    while same < min(len(had), len(wanted)) and str(had[same]) == str(wanted[same]):
-        same += 1
-    delete(rows=had[same:], township=entry.township.pk, by=by)
-    save_new(rows=wanted[same:], township=entry.township.pk, by=by)
+        inherit_details(part, stored)
+    unchanged = 0
+    while unchanged < min(len(stored), len(wanted)) and str(stored[unchanged]) == str(
+        wanted[unchanged]
+    ):
+        unchanged += 1
+    delete(rows=stored[unchanged:], township=entry.township.pk, by=by)
+    save_new(rows=wanted[unchanged:], township=entry.township.pk, by=by)
 
 
 def write_new_units(entry: BookRow, by: Author) -> None:
-    """A handling unit that was named for the first time is registered with the row."""
+    """Save any handling unit that the row names for the first time."""
     for field in entry.row._meta.concrete_fields:
         if field.related_model is HandlingUnit:
             unit = getattr(entry.row, field.name)
@@ -109,14 +111,14 @@ def write_new_units(entry: BookRow, by: Author) -> None:
 
 
 def write_own(entry: BookRow, by: Author) -> None:
-    """The shared row first, for the row itself points at it."""
+    """Save the shared row and then the row that points to it."""
     if entry.shared is not None:
         save_if_changed(entry.shared, entry.township.pk, by)
     save_if_changed(entry.row, entry.township.pk, by)
 
 
-def _happening(entry: BookRow, values: dict[str, Any], known: Known) -> None:
-    """What the event is called and where it was, as an import reads it."""
+def _fill_event(entry: BookRow, values: dict[str, Any], known: Known) -> None:
+    """Derive the event's title, kind and home, as an import does."""
     register, event = entry.register, entry.shared
     if register.entitled:
         event.title = register.entitled(lambda path: getattr(*entry.owner(path), None))
@@ -128,8 +130,8 @@ def _happening(entry: BookRow, values: dict[str, Any], known: Known) -> None:
         event.home = at_home or homes.as_place(event.place)
 
 
-def _number(entry: BookRow) -> None:
-    """A paper that comes in without a number is given the next one; a draft has none yet."""
+def _assign_number(entry: BookRow) -> None:
+    """Give a new, unnumbered document the next number, unless it is a draft."""
     row = entry.row
     if row.pk is None and not row.number and row.received_on and row.standing != Standing.PLANNED:
         row.number = next_number(type(row), entry.township, row.received_on)

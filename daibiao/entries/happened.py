@@ -1,4 +1,4 @@
-"""A happening is planned until its day has come; written up from that day on, it was held."""
+"""An event is planned until its day; saving it from that day on marks it as held."""
 
 from __future__ import annotations
 
@@ -15,20 +15,20 @@ def is_planned(entry: BookRow) -> bool:
 
 
 def has_come(entry: BookRow, today: date) -> bool:
-    """Whether the row tells of something planned whose day is here: to write it up is to say so."""
+    """Return whether the row is a planned event whose day has come, so that saving confirms it."""
     held_on = entry.shared.held_on if is_planned(entry) else None
     return held_on is not None and held_on <= today
 
 
 def follow_its_day(entry: BookRow, today: date) -> bool:
-    """Put on the happening how it stands on that day; one that was called off stays so.
+    """Set the event's standing for `today`; a cancelled event stays cancelled.
 
-    Whether a plan was held by that: nothing was asked of its row before.
+    Return whether this confirmed a stored plan, whose rules have not been enforced yet.
     """
     event = entry.shared
     if not isinstance(event, Event):
         return False
     held = has_come(entry, today)
-    now = Standing.CONFIRMED if held else Standing(event.standing)
-    event.standing = standing_on(today, now, event.held_on)
+    standing = Standing.CONFIRMED if held else Standing(event.standing)
+    event.standing = standing_on(today, standing, event.held_on)
     return held and entry.row.pk is not None

@@ -42,13 +42,13 @@ VERBS = {
     "slip": "给了本人一张回执",
     "part": "从同一件事里分出来",
 }
-STANDING = Column(field="standing", heading="状态", kind=Kind.CHOICE, choices=Standing)
-ONE_SAVE = timedelta(seconds=2)  # an event and its own columns are two entries of one save
+STANDING_COLUMN = Column(field="standing", heading="状态", kind=Kind.CHOICE, choices=Standing)
+MERGE_WINDOW = timedelta(seconds=2)  # an event and its own columns are two entries of one save
 
 
 @dataclass(frozen=True)
 class ColumnChange:
-    """One column from what to what; both are masked where the column is."""
+    """A column's old and new text, masked if the column is restricted."""
 
     heading: str
     before: str
@@ -72,107 +72,109 @@ class PastAct:
 
 
 def history_of(held: BookRow) -> list[PastAct]:
-    """Every act on the row and on the row it shares with other books."""
+    """Return the acts on the row and on its shared row, newest first."""
     acts: list[PastAct] = []
-    last: dict[tuple[str, str], Any] = {}
-    columns = _columns(held)
+    last_values: dict[tuple[str, str], Any] = {}
+    columns = _logged_columns(held)
     entries = audit.history_of(held.places)
-    named = _named(entries, columns)
+    row_names = _load_row_names(entries, columns)
     for entry in entries:
-        past = _past(entry, columns, last, named)
-        if acts and _belongs(acts[-1], past):
-            acts[-1] = _together(acts[-1], past)
+        act = _build_act(entry, columns, last_values, row_names)
+        if acts and _is_same_save(acts[-1], act):
+            acts[-1] = _merge_acts(acts[-1], act)
         else:
-            acts.append(past)
-    return _forgotten(acts)[::-1]
+            acts.append(act)
+    return _redact_erased(acts)[::-1]
 
 
-def _forgotten(acts: list[PastAct]) -> list[PastAct]:
-    """What was said about a person who asked to be forgotten is not shown any more."""
-    last = max((at for at, past in enumerate(acts) if past.verb == "forget"), default=-1)
+def _redact_erased(acts: list[PastAct]) -> list[PastAct]:
+    """Hide the details of all acts up to the last erasure of personal data."""
+    last = max((index for index, act in enumerate(acts) if act.verb == "forget"), default=-1)
     return [
-        replace(past, changes=(), why=past.why if at == last else "") if at <= last else past
-        for at, past in enumerate(acts)
+        replace(act, changes=(), why=act.why if index == last else "") if index <= last else act
+        for index, act in enumerate(acts)
     ]
 
 
-def _together(before: PastAct, past: PastAct) -> PastAct:
+def _merge_acts(before: PastAct, act: PastAct) -> PastAct:
     """Two acts of one moment as one, for instance when several files are added."""
-    why = "、".join(dict.fromkeys(filter(None, (before.why, past.why))))
-    return replace(before, changes=before.changes + past.changes, entry=past.entry, why=why)
+    why = "、".join(dict.fromkeys(filter(None, (before.why, act.why))))
+    return replace(before, changes=before.changes + act.changes, entry=act.entry, why=why)
 
 
-def _belongs(before: PastAct, past: PastAct) -> bool:
-    soon = past.at - before.at <= ONE_SAVE
-    return soon and before.verb == past.verb and before.who == past.who and past.verb != "show"
+def _is_same_save(before: PastAct, act: PastAct) -> bool:
+    soon = act.at - before.at <= MERGE_WINDOW
+    return soon and before.verb == act.verb and before.who == act.who and act.verb != "show"
 
 
 Columns = dict[tuple[str, str], tuple[Column, Any]]
-Named = dict[tuple[Any, str], str]
+RowNames = dict[tuple[Any, str], str]
 
 
-def _columns(held: BookRow) -> Columns:
-    """The column and the field behind each name in the log, by table.
+def _logged_columns(book_row: BookRow) -> Columns:
+    """Map each (table, name in the log) to its column and model field.
 
-    Of who asked for secrecy the history tells nothing, even of the time before.
+    If the person asked for secrecy, restricted columns are omitted, even for earlier acts.
     """
     columns: Columns = {}
-    is_secret = getattr(held.row, "secret", False)
-    for blank in (b for b in blanks_of(held.slug) if not (is_secret and b.column.restricted)):
-        table, field = _place(held, blank)
+    is_secret = getattr(book_row.row, "secret", False)
+    for blank in (b for b in blanks_of(book_row.slug) if not (is_secret and b.column.restricted)):
+        table, field = _locate_field(book_row, blank)
         columns[table, blank.name] = (blank.column, None)
         if field is not None:
             columns[table, field.attname] = (blank.column, field)
-    row = held.standing_row
-    columns[row._meta.label, "standing"] = (STANDING, row._meta.get_field("standing"))
+    row = book_row.standing_row
+    columns[row._meta.label, "standing"] = (STANDING_COLUMN, row._meta.get_field("standing"))
     return columns
 
 
-def _place(held: BookRow, blank: Blank) -> tuple[str, Any]:
+def _locate_field(book_row: BookRow, blank: Blank) -> tuple[str, Any]:
     if blank.together:
-        return held.row._meta.label, None
-    owner, name = held.owner(blank.name)
+        return book_row.row._meta.label, None
+    owner, name = book_row.owner(blank.name)
     field = owner._meta.get_field(name)
     if not isinstance(field, Field) or field.many_to_many:
-        return held.row._meta.label, None
+        return book_row.row._meta.label, None
     return owner._meta.label, field
 
 
-def _named(entries: Iterable[Entry], columns: Columns) -> Named:
-    """What the rows are called that the log names by their keys: one query for each table."""
-    wanted: dict[Any, set[Any]] = {}
+def _load_row_names(entries: Iterable[Entry], columns: Columns) -> RowNames:
+    """Return the display names of the rows that the log refers to; one query per table."""
+    keys_by_model: dict[Any, set[Any]] = {}
     for entry in entries:
         for name, value in entry.change.items():
             _, field = columns.get((entry.table, name), (None, None))
             if field is not None and field.is_relation:
-                wanted.setdefault(field.related_model, set()).update(_two(value, None))
-    named: Named = {}
-    for model, keys in wanted.items():
+                keys_by_model.setdefault(field.related_model, set()).update(
+                    _old_and_new(value, None)
+                )
+    row_names: RowNames = {}
+    for model, keys in keys_by_model.items():
         rows = model._default_manager.in_bulk([key for key in keys if key])
-        named |= {(model, str(key)): str(row) for key, row in rows.items()}
-    return named
+        row_names |= {(model, str(key)): str(row) for key, row in rows.items()}
+    return row_names
 
 
-def _past(
-    entry: Entry, columns: Columns, last: dict[tuple[str, str], Any], named: Named
+def _build_act(
+    entry: Entry, columns: Columns, last_values: dict[tuple[str, str], Any], row_names: RowNames
 ) -> PastAct:
     changes = []
-    for (table, name), (column, field) in columns.items():  # told in the order of the book
+    for (table, name), (column, field) in columns.items():  # in the register's column order
         if table != entry.table or name not in entry.change:
             continue
-        before, after = _two(entry.change[name], last.get((table, name)))
-        last[table, name] = after
+        before, after = _old_and_new(entry.change[name], last_values.get((table, name)))
+        last_values[table, name] = after
         if entry.verb != "add" or after not in (None, "", False):
-            changes.append(_change(column, field, (before, after), named))
+            changes.append(_build_change(column, field, (before, after), row_names))
     reasons = (entry.change.get(name) for name in ("why", "opened", "file"))
     why = str(next(filter(None, reasons), ""))
     who = entry.actor_name or "本机操作员"
-    seen = [
+    visible = [
         change
         for change in changes
         if change.before != change.after or column_is_masked(change, columns)
     ]
-    return PastAct(entry.at, who, entry.verb, tuple(seen), why, entry.pk)
+    return PastAct(entry.at, who, entry.verb, tuple(visible), why, entry.pk)
 
 
 def column_is_masked(change: ColumnChange, columns: Columns) -> bool:
@@ -180,21 +182,23 @@ def column_is_masked(change: ColumnChange, columns: Columns) -> bool:
     return any(c.restricted and c.heading == change.heading for c, _ in columns.values())
 
 
-def _two(value: Any, before: Any) -> tuple[Any, Any]:
+def _old_and_new(value: Any, before: Any) -> tuple[Any, Any]:
     if isinstance(value, dict) and value.keys() == {"from", "to"}:
         return value["from"], value["to"]
     return before, value
 
 
-def _change(column: Column, field: Any, two: tuple[Any, Any], named: Named) -> ColumnChange:
-    texts = [in_words(column, field, value, named) for value in two]
+def _build_change(
+    column: Column, field: Any, values: tuple[Any, Any], row_names: RowNames
+) -> ColumnChange:
+    texts = [in_words(column, field, value, row_names) for value in values]
     if column.restricted:
-        texts = [mask_value(words, column) for words in texts]
+        texts = [mask_value(text, column) for text in texts]
     return ColumnChange(column.heading, *texts)
 
 
-def in_words(column: Column, field: Any, value: Any, named: Named) -> str:
-    """A value of the log as people say it."""
+def in_words(column: Column, field: Any, value: Any, named: RowNames) -> str:
+    """Format a logged value for display."""
     if value in (None, ""):
         return ""
     if isinstance(value, bool):
@@ -204,18 +208,20 @@ def in_words(column: Column, field: Any, value: Any, named: Named) -> str:
     if field is not None and field.is_relation:
         return named.get((field.related_model, str(value)), f"编号{value}")
     if column.kind is Kind.DATE:
-        return _day(str(value))
-    return in_chinese(str(value)) if column.kind is Kind.MONTH else _number(column, str(value))
+        return _format_day(str(value))
+    return (
+        in_chinese(str(value)) if column.kind is Kind.MONTH else _format_number(column, str(value))
+    )
 
 
-def _day(text: str) -> str:
+def _format_day(text: str) -> str:
     try:
         return spelled(date.fromisoformat(text))
     except ValueError:
         return text
 
 
-def _number(column: Column, text: str) -> str:
+def _format_number(column: Column, text: str) -> str:
     if column.kind in {Kind.NUMBER, Kind.MONEY} and "." in text:
         return text.rstrip("0").rstrip(".")
     return text
@@ -223,4 +229,4 @@ def _number(column: Column, text: str) -> str:
 
 def since(acts: Iterable[PastAct], entry: int) -> list[PastAct]:
     """What was done after that entry of the log, newest first."""
-    return [past for past in acts if past.entry > entry and past.verb != "show"]
+    return [act for act in acts if act.entry > entry and act.verb != "show"]

@@ -1,4 +1,4 @@
-"""Blanks that rows of other tables hold: who came to a happening, and what a register joins."""
+"""Form fields stored in other tables: an event's attendance and a register's joined fields."""
 
 from __future__ import annotations
 
@@ -14,26 +14,26 @@ from daibiao.registers.author import Author
 from daibiao.registers.joined import WriteContext
 from daibiao.registers.standing import Standing
 
-ROLL = "attendances"
+ROLL_FIELD = "attendances"
 
 
 def joined_values(entry: BookRow) -> dict[str, Any]:
-    """The values of these blanks as they stand."""
+    """Return the stored values of the joined fields, by name."""
     joined = entry.register.joined
     values = joined.tell(entry.row, entry.year) if joined else {}
-    return values | ({ROLL: came(entry)} if entry.register.roll else {})
+    return values | ({ROLL_FIELD: attendees_of(entry)} if entry.register.roll else {})
 
 
 def write_joined(entry: BookRow, values: dict[str, Any], by: Author) -> None:
-    """Those that are among the values; the row itself has been written."""
+    """Save the joined fields that are in `values`. The row itself must be saved already."""
     joined = entry.register.joined
     if joined and not values.keys().isdisjoint(joined.blanks):
         joined.write(entry.row, values, WriteContext(entry.township.pk, entry.year, by))
-    if entry.register.roll and ROLL in values:
-        write_roll(entry, values[ROLL] or (), by)
+    if entry.register.roll and ROLL_FIELD in values:
+        write_roll(entry, values[ROLL_FIELD] or (), by)
 
 
-def came(entry: BookRow) -> list[Person]:
+def attendees_of(entry: BookRow) -> list[Person]:
     if entry.shared.pk is None:
         return []
     rows = Attendance.objects.filter(
@@ -43,11 +43,13 @@ def came(entry: BookRow) -> list[Person]:
 
 
 def write_roll(entry: BookRow, persons: Any, by: Author) -> None:
-    """Who is ticked was there; of the others only who was said to have been there changes."""
+    """Mark `persons` present and clear other present marks; others' leave and absence stay."""
     event = entry.shared
     before = tally_of(event)
     wanted = {person.pk for person in persons}
-    marks: dict[int, Mark | None] = dict.fromkeys((person.pk for person in came(entry)), None)
+    marks: dict[int, Mark | None] = dict.fromkeys(
+        (person.pk for person in attendees_of(entry)), None
+    )
     marks |= dict.fromkeys(wanted, Mark(presence=Presence.PRESENT))
     call_roll(event=event, marks=marks, by=by)
     follow(event=event, before=before, after=tally_of(event), by=by)

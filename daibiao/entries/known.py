@@ -26,8 +26,8 @@ from daibiao.reading.known.spelling import SimilarNames, plain
 from daibiao.reading.known.villages import Villages
 from daibiao.registers.standing import Standing
 
-MOST_NEAR = 4
-MOST_WRITTEN = 60
+MAX_SUGGESTIONS = 4
+MAX_RECALLED_VALUES = 60
 NO_GROUP = "未编组"
 
 
@@ -41,7 +41,7 @@ class Unknown(Exception):
         super().__init__(message)
         self.message = message
         self.name = text
-        self.near = tuple(dict.fromkeys(near))[:MOST_NEAR]
+        self.near = tuple(dict.fromkeys(near))[:MAX_SUGGESTIONS]
 
 
 @dataclass(frozen=True)
@@ -53,7 +53,7 @@ class Team:
 
 
 class Known:
-    """Each list is read once, and only when a form asks for it."""
+    """Lookups by name in one township. Each list is loaded lazily, once."""
 
     def __init__(self, township: Township, year: int) -> None:
         self.township = township
@@ -61,14 +61,14 @@ class Known:
 
     @cached_property
     def persons(self) -> tuple[Person, ...]:
-        mine = Person.objects.filter(township=self.township).select_related("village")
-        return tuple(mine.order_by("pk"))
+        rows = Person.objects.filter(township=self.township).select_related("village")
+        return tuple(rows.order_by("pk"))
 
     @cached_property
     def in_office(self) -> frozenset[int]:
         mandates = mandates_in_office(timezone.localdate())
-        mine = mandates.filter(person__township=self.township)
-        return frozenset(mine.values_list("person", flat=True))
+        rows = mandates.filter(person__township=self.township)
+        return frozenset(rows.values_list("person", flat=True))
 
     @cached_property
     def namesakes(self) -> frozenset[str]:
@@ -81,8 +81,8 @@ class Known:
 
     @cached_property
     def homes(self) -> tuple[Home, ...]:
-        mine = Home.objects.filter(township=self.township)
-        return tuple(mine.exclude(standing=Standing.VOID))
+        rows = Home.objects.filter(township=self.township)
+        return tuple(rows.exclude(standing=Standing.VOID))
 
     @cached_property
     def units(self) -> tuple[HandlingUnit, ...]:
@@ -90,13 +90,13 @@ class Known:
 
     @cached_property
     def groups(self) -> tuple[Group, ...]:
-        mine = Group.objects.filter(township=self.township, dissolved_on=None)
-        return tuple(mine.exclude(standing=Standing.VOID))
+        rows = Group.objects.filter(township=self.township, dissolved_on=None)
+        return tuple(rows.exclude(standing=Standing.VOID))
 
     @cached_property
     def events(self) -> tuple[Event, ...]:
-        mine = Event.objects.filter(township=self.township)
-        return tuple(mine.exclude(standing=Standing.VOID).order_by("-held_on", "-pk")[:300])
+        rows = Event.objects.filter(township=self.township)
+        return tuple(rows.exclude(standing=Standing.VOID).order_by("-held_on", "-pk")[:300])
 
     @cached_property
     def teams(self) -> tuple[Team, ...]:
@@ -105,20 +105,24 @@ class Known:
 
     def teams_of(self, persons: frozenset[int]) -> tuple[Team, ...]:
         """These persons by group; who is in none comes last."""
-        here = {p.pk: p for p in self.persons if p.pk in persons}
-        roles = GroupRole.objects.filter(group__in=self.groups, left=False, person__in=here)
+        persons_by_key = {p.pk: p for p in self.persons if p.pk in persons}
+        roles = GroupRole.objects.filter(
+            group__in=self.groups, left=False, person__in=persons_by_key
+        )
         by_group: dict[int, list[Person]] = {group.pk: [] for group in self.groups}
         placed = set()
         for group, person in roles.order_by("pk").values_list("group", "person"):
             if person not in placed:
                 placed.add(person)
-                by_group[group].append(here[person])
+                by_group[group].append(persons_by_key[person])
         teams = [Team(g.name, tuple(by_group[g.pk])) for g in self.groups if by_group[g.pk]]
-        rest = tuple(person for pk, person in here.items() if pk not in placed)
+        rest = tuple(person for pk, person in persons_by_key.items() if pk not in placed)
         return tuple([*teams, Team(NO_GROUP, rest)] if rest else teams)
 
     def written(self, name: str) -> list[str]:
-        """The town's own words of that list, from every column that belongs to it; one query."""
+        """Return the values that the town has used in columns with this `recalled` name; one
+        query.
+        """
         columns = (
             (register, column)
             for register in REGISTERS
@@ -132,35 +136,35 @@ class Known:
             .values_list(column.field)
             for register, column in columns
         )
-        return [word for (word,) in first.union(*others)[:MOST_WRITTEN]]
+        return [word for (word,) in first.union(*others)[:MAX_RECALLED_VALUES]]
 
     def called(self, person: Person) -> str:
-        """The name; the village, else the post, tells two of one name apart."""
+        """Return the person's display name, adding the village or post for namesakes."""
         if person.name not in self.namesakes:
             return person.name
-        mark = person.village.name if person.village else person.post or f"编号{person.pk}"
-        return f"{person.name}（{mark}）"
+        qualifier = person.village.name if person.village else person.post or f"编号{person.pk}"
+        return f"{person.name}（{qualifier}）"
 
     def person(self, name: Name) -> Person:
-        """Raises Unknown where no registered person, or more than one, is called like that."""
+        """Return the person with this name. Raises Unknown if there is none, or several."""
         named = [p for p in self.persons if p.name == name.text]
         if len(named) > 1:
-            matching = [p for p in named if name.note and self._is_told(p, name.note)]
+            matching = [p for p in named if name.note and self._matches_note(p, name.note)]
             if len(matching) != 1:
-                words = f"名册中有{len(named)}位“{name.text}”，请选是哪一位"
-                raise Unknown(words, map(self.called, named), name.text)
+                message = f"名册中有{len(named)}位“{name.text}”，请选是哪一位"
+                raise Unknown(message, map(self.called, named), name.text)
             named = matching
         if not named:
-            words = f"名册中没有“{name.text}”，请核对姓名，或先登记名册"
-            raise Unknown(words, self._near(name), name.text)
+            message = f"名册中没有“{name.text}”，请核对姓名，或先登记名册"
+            raise Unknown(message, self._suggest_persons(name), name.text)
         return named[0]
 
-    def _is_told(self, person: Person, note: str) -> bool:
+    def _matches_note(self, person: Person, note: str) -> bool:
         return f"（{note}）" in self.called(person) or (
             person.village is not None and plain(note) in plain(person.village.name)
         )
 
-    def _near(self, name: Name) -> list[str]:
+    def _suggest_persons(self, name: Name) -> list[str]:
         match = People(self.persons).find(name.text, PersonHints())
         persons = [match.person] if match.person else list(match.several)
         near = SimilarNames(person.name for person in self.persons).to(name.text)
@@ -168,7 +172,7 @@ class Known:
         return [self.called(person) for person in persons]
 
     def village(self, text: str) -> Village:
-        """Raises Unknown; a village committee or a group of it names the village too."""
+        """Return the village, which its committee or a group may also name. Raises Unknown."""
         match = Villages(self.villages, self.township.name).find(text)
         if match.village is not None and not match.repaired:
             return match.village
@@ -176,17 +180,17 @@ class Known:
         raise Unknown(f"没有登记过“{text}”这个村（社区）", (village.name for village in near), text)
 
     def home(self, text: str) -> Home:
-        """Raises Unknown; a home is known by its name or by what tells it apart."""
+        """Return the home by its full name or its distinctive part. Raises Unknown."""
         exact = [home for home in self.homes if home.name == text]
         match = exact[0] if exact else Homes(self.homes, self.township.name).named(text)
         if match is not None:
             return match
         near = Homes(self.homes, self.township.name).find(text)
-        words = f"没有登记过“{text}”这个代表之家"
-        raise Unknown(words, [near.name] if near else _within(text, self.homes))
+        message = f"没有登记过“{text}”这个代表之家"
+        raise Unknown(message, [near.name] if near else _overlapping_names(text, self.homes))
 
     def unit(self, text: str) -> HandlingUnit:
-        """The unit of that name, a new one where none is called like it (nor nearly so)."""
+        """Return the named unit or an unsaved new one. Raises Unknown if a similar name exists."""
         for unit in self.units:
             if plain(unit.name) == plain(text):
                 return unit
@@ -198,7 +202,10 @@ class Known:
     def household(
         self, head: str, village: Village | None, deputy: Person | None
     ) -> Household | None:
-        """The head's name is enough where one household of the town, or of the deputy, has it."""
+        """Return the household with this head in the village, or None.
+
+        Without a village the name suffices if it is unique in the town, or among the deputy's.
+        """
         named = Household.objects.filter(township=self.township, head=head).order_by("pk")
         if village is None and len(named) > 1 and deputy is not None:
             named = named.filter(pairings__deputy=deputy, pairings__until=None)
@@ -210,7 +217,7 @@ class Known:
         )
 
     def attended(self, day: date, occasion: str) -> Event | None:
-        """The happening of that day of which a payroll speaks."""
+        """Return the event of that day that a payroll's `occasion` refers to, or None."""
         same_day = Event.objects.filter(township=self.township, held_on=day)
         return EventLookup(same_day).attended(day, occasion)
 
@@ -219,8 +226,8 @@ class Known:
             if plain(group.name) == plain(text):
                 return group
         near = SimilarNames(group.name for group in self.groups).to(text)
-        words = f"没有登记过“{text}”这个小组"
-        raise Unknown(words, [*near, *_within(text, self.groups)])
+        message = f"没有登记过“{text}”这个小组"
+        raise Unknown(message, [*near, *_overlapping_names(text, self.groups)])
 
     def event(self, text: str) -> Event:
         events = [event for event in self.events if str(event.pk) == text]
@@ -229,7 +236,7 @@ class Known:
         return events[0]
 
 
-def _within(text: str, rows: Iterable[Any]) -> list[str]:
+def _overlapping_names(text: str, rows: Iterable[Any]) -> list[str]:
     """The names that hold the text or lie within it."""
     bare = plain(text)
     return [str(row) for row in rows if bare in plain(str(row)) or plain(str(row)) in bare]

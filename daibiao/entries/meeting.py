@@ -1,4 +1,4 @@
-"""The day of a meeting: who is in the room now, one tap at a time, and the base of its votes."""
+"""Live attendance at a meeting: who is in the room, and the headcount for its votes."""
 
 from __future__ import annotations
 
@@ -48,7 +48,7 @@ def moment(
     members: frozenset[int] | None = None,
     sitting: SessionSitting | None = None,
 ) -> Moment:
-    """Guests and deputies of other congresses are never counted."""
+    """Return the numbers of members and of those present, without guests or other deputies."""
     members = members_of(event) if members is None else members
     fixed = sitting_of(event).deputies
     return Moment(fixed or len(members), len(in_sitting(event, at, sitting) & members))
@@ -58,21 +58,20 @@ class Unknown(Refused):
     """这位代表不在名单上，请刷新页面再点。"""
 
 
-def _came(event: Event, person: int, at: datetime, by: Author) -> None:
+def _mark_arrived(event: Event, person: int, at: datetime, by: Author) -> None:
     mark = Mark(presence=Presence.PRESENT, way=Way.CALLED)
     with arriving(event, person, at, by):
         arrive(event=event, person=person, mark=mark, at=at, by=by)
 
 
-def _was_not_there(event: Event, person: int, at: datetime, by: Author) -> None:
-    """A tap on the wrong name is taken back."""
+def _undo_arrival(event: Event, person: int, at: datetime, by: Author) -> None:
     del at
     call_roll(event=event, marks={person: None}, by=by)
 
 
-TAPS: dict[str, Callable[[Event, int, datetime, Author], None]] = {
-    "come": _came,
-    "undo": _was_not_there,
+TAP_HANDLERS: dict[str, Callable[[Event, int, datetime, Author], None]] = {
+    "come": _mark_arrived,
+    "undo": _undo_arrival,
     "out": lambda event, person, at, by: go_out(event=event, person=person, at=at, by=by),
     "back": lambda event, person, at, by: come_back(event=event, person=person, at=at, by=by),
 }
@@ -80,14 +79,14 @@ TAPS: dict[str, Callable[[Event, int, datetime, Author], None]] = {
 
 @transaction.atomic
 def tap(*, event: Event, person: int, what: str, at: datetime, by: Author) -> None:
-    """One name is tapped; the numbers in the book of the meeting follow.
+    """Apply one tap (come, undo, out, back) to a person and update the register's counts.
 
-    Sent twice it is written once. Raises Unknown, NotHere, NotAllowed.
+    It is idempotent. Raises Unknown, NotHere, NotAllowed.
     """
     by.must_write(event.township_id)
-    if what not in TAPS:
+    if what not in TAP_HANDLERS:
         raise Unknown(Unknown.__doc__)
-    write = partial(TAPS[what], event, person, at, by)
+    write = partial(TAP_HANDLERS[what], event, person, at, by)
     if what in {"out", "back"}:
         write()
         return

@@ -1,4 +1,4 @@
-"""What a meeting decided goes into its own book and back into those it decided on."""
+"""Write a meeting's results to its own register and to the rows that it decided on."""
 
 from __future__ import annotations
 
@@ -36,13 +36,13 @@ from daibiao.registers.linking import save_if_changed
 from daibiao.registers.standing import Standing
 from daibiao.supervision.models import LivelihoodProject, SpecialReport
 
-NUMBER = re.compile(r"〔(\d{4})〕(\d+)号")
-BEFORE = re.compile(r"^(?:(?:研究|讨论|审议|审查|听取)和?)*(?:通过|批准)?")
-# of the guests: who is of the government
-GOVERNS = re.compile(
+DECISION_NUMBER = re.compile(r"〔(\d{4})〕(\d+)号")
+LEADING_VERBS = re.compile(r"^(?:(?:研究|讨论|审议|审查|听取)和?)*(?:通过|批准)?")
+# Matches the lines of a guest list that name a government official.
+GOVERNMENT_POST = re.compile(
     r"^(?!.*(?:人大|党委|纪委|法院|检察)).*(?:[镇乡所站局队]长|办(?:公室)?主任|中心主任)"
 )
-NO = "未通过"
+NOT_PASSED = "未通过"
 
 
 @transaction.atomic
@@ -53,12 +53,12 @@ def write_books(*, event: Event, by: Author) -> None:
     """
     by.must_write(event.township_id)
     results = results_of(event)
-    _number(event, results, by)
+    _number_decisions(event, results, by)
     for slug, row in books_of(event).items():
-        if slug in WRITTEN:
-            WRITTEN[slug](book_row_of(slug, row, event.township, _year(event)), results, by)
+        if slug in WRITERS:
+            WRITERS[slug](book_row_of(slug, row, event.township, _year(event)), results, by)
     for result in results:
-        _back(result, event.township_id, by)
+        _update_decided_rows(result, event.township_id, by)
     if event.kind == EventKind.SESSION:
         mark_in_session(event=event, by=by)
 
@@ -73,10 +73,10 @@ def updating_books(event: Event, by: Author) -> Iterator[None]:
             yield
             return
         Event.objects.select_for_update().get(pk=event.pk)
-        titles, names = _written(event)
+        titles, names = _decision_titles_and_winners(event)
         yield
         # Under an old spelling these lines would pass for ones that the clerk typed.
-        new_titles, new_names = _written(event)
+        new_titles, new_names = _decision_titles_and_winners(event)
         resolutions = Resolution.objects.filter(session__event=event, title__in=titles - new_titles)
         elected = ElectionResult.objects.filter(session__event=event, name__in=names - new_names)
         for rows in (resolutions, elected):
@@ -84,7 +84,7 @@ def updating_books(event: Event, by: Author) -> Iterator[None]:
         write_books(event=event, by=by)
 
 
-def _written(event: Event) -> tuple[set[str], set[str]]:
+def _decision_titles_and_winners(event: Event) -> tuple[set[str], set[str]]:
     results = results_of(event)
     names = {row.name for result in results if result.item.post for row in result.elected}
     return {result.item.decision for result in decisions(results)}, names
@@ -111,19 +111,21 @@ def _year(event: Event) -> int:
 
 
 def decisions(results: Iterable[VoteResult]) -> list[VoteResult]:
-    """What was adopted under a title of its own; procedure and elections have none."""
+    """Return the adopted items that have a decision title; procedure and elections have none."""
     return [result for result in results if result.passed and result.item.decision]
 
 
-def _number(event: Event, results: Sequence[VoteResult], by: Author) -> None:
-    """In the order of the agenda, through the whole year; a number once given stays."""
+def _number_decisions(event: Event, results: Sequence[VoteResult], by: Author) -> None:
+    """Number new decisions in agenda order, continuing through the year. Numbers never change."""
     Township.objects.select_for_update(no_key=True).get(pk=event.township_id)
-    of_town = AgendaItem.objects.filter(event__township=event.township_id)
-    given = (
-        NUMBER.fullmatch(number) for number in of_town.values_list("number", flat=True) if number
+    items = AgendaItem.objects.filter(event__township=event.township_id)
+    matches = (
+        DECISION_NUMBER.fullmatch(number)
+        for number in items.values_list("number", flat=True)
+        if number
     )
     year = _year(event)
-    last = max((int(match[2]) for match in given if match and int(match[1]) == year), default=0)
+    last = max((int(match[2]) for match in matches if match and int(match[1]) == year), default=0)
     for result in decisions(results):
         if not result.item.number:
             last += 1
@@ -131,78 +133,85 @@ def _number(event: Event, results: Sequence[VoteResult], by: Author) -> None:
             save_if_changed(result.item, event.township_id, by)
 
 
-def _session(entry: BookRow, results: Sequence[VoteResult], by: Author) -> None:
-    ours = {result.item.decision for result in results}
-    kept = [
-        str(resolution) for resolution in entry.row.resolutions.all() if str(resolution) not in ours
+def _write_session(entry: BookRow, results: Sequence[VoteResult], by: Author) -> None:
+    agenda_decisions = {result.item.decision for result in results}
+    manual_resolutions = [
+        str(resolution)
+        for resolution in entry.row.resolutions.all()
+        if str(resolution) not in agenda_decisions
     ]
-    mine = [result.item.decision for result in decisions(results)]
+    adopted = [result.item.decision for result in decisions(results)]
     elections = [result for result in results if result.item.post]
-    stood = {str(person) for election in elections for person in election.item.candidates.all()}
-    others = [str(row) for row in entry.row.elected.all() if row.name not in stood]
-    chosen = [
+    candidates = {
+        str(person) for election in elections for person in election.item.candidates.all()
+    }
+    manual_winners = [str(row) for row in entry.row.elected.all() if row.name not in candidates]
+    winners = [
         f"{person}（{election.item.post}）" for election in elections for person in election.elected
     ]
     parts = {
-        "resolutions": [*kept, *mine],
-        "elected": [*others, *chosen],
-        "officials": _officials(entry.row),
+        "resolutions": [*manual_resolutions, *adopted],
+        "elected": [*manual_winners, *winners],
+        "officials": _merge_officials(entry.row),
     }
     write_parts(entry, parts, by)
-    _agenda(entry, "agenda", results, by)
+    _write_agenda(entry, "agenda", results, by)
 
 
-def _officials(session: Any) -> list[str]:
-    """Those who stand in the book already, then the guests of the day who are of the government."""
-    there = list(session.officials.all())
+def _merge_officials(session: Any) -> list[str]:
+    """Return the stored officials, followed by the guests who belong to the government."""
+    stored = list(session.officials.all())
     sitting = Sitting.objects.filter(event=session.event).first()
     lines = sitting.guests.splitlines() if sitting else []
-    guests = [Official.from_text(line) for line in lines if GOVERNS.search(line)]
-    names = {official.name for official in there}
+    guests = [Official.from_text(line) for line in lines if GOVERNMENT_POST.search(line)]
+    names = {official.name for official in stored}
     return [
         str(official)
-        for official in (*there, *(guest for guest in guests if guest.name not in names))
+        for official in (*stored, *(guest for guest in guests if guest.name not in names))
     ]
 
 
-def _presidium(entry: BookRow, results: Sequence[VoteResult], by: Author) -> None:
+def _write_presidium_meeting(entry: BookRow, results: Sequence[VoteResult], by: Author) -> None:
     if not results:
-        return  # what the book says without an agenda was typed there
+        return  # without an agenda, keep what the clerk typed in the register
     write_parts(entry, {"topics": [result.item.title for result in results]}, by)
     adopted = [
-        result.item.text or f"通过{_plain(result.item)}" for result in results if result.passed
+        result.item.text or f"通过{_decision_subject(result.item)}"
+        for result in results
+        if result.passed
     ]
     if adopted:
         entry.row.decision = "；".join(adopted)
         save_if_changed(entry.row, entry.township.pk, by)
 
 
-def _plain(item: AgendaItem) -> str:
-    return item.decision or BEFORE.sub("", item.title)
+def _decision_subject(item: AgendaItem) -> str:
+    return item.decision or LEADING_VERBS.sub("", item.title)
 
 
-def _agenda(entry: BookRow, name: str, results: Sequence[VoteResult], by: Author) -> None:
+def _write_agenda(entry: BookRow, name: str, results: Sequence[VoteResult], by: Author) -> None:
     lines = [f"{number}、{result.item.title}" for number, result in enumerate(results, 1)]
     if lines:
         setattr(entry.row, name, "\n".join(lines))
         save_if_changed(entry.row, entry.township.pk, by)
 
 
-WRITTEN: dict[str, Callable[[BookRow, Sequence[VoteResult], Author], None]] = {
-    "sessions": _session,
-    "presidium-meetings": _presidium,
+WRITERS: dict[str, Callable[[BookRow, Sequence[VoteResult], Author], None]] = {
+    "sessions": _write_session,
+    "presidium-meetings": _write_presidium_meeting,
 }
 
 
-def _back(result: VoteResult, township: int, by: Author) -> None:
-    """The bill, the report, the suggestion to be followed by the presidium itself, and the projects
-    on which was voted; only rows of the same town."""
+def _update_decided_rows(result: VoteResult, township: int, by: Author) -> None:
+    """Write the outcome to the town's bill, report, key suggestion or projects that were voted
+    on.
+    """
     by = by.asked_already()
     item = result.item
     if result.passed is None and not Vote.objects.filter(item=item).exists():
         return  # never voted on: whatever its register says was typed there
-    if item.book in DECIDED and item.row:
-        table, field, yes, no = DECIDED[item.book]
+    if item.book in OUTCOME_FIELDS and item.row:
+        table, field, yes, no = OUTCOME_FIELDS[item.book]
         row = table._default_manager.filter(township=township, pk=item.row).first()
         if row is not None:
             undecided = table._meta.get_field(field).get_default()
@@ -210,12 +219,12 @@ def _back(result: VoteResult, township: int, by: Author) -> None:
             save_if_changed(row, township, by)
     if item.deciding == Deciding.PROJECTS:
         _register_projects(item, by)
-        _projects(result, township, by)
+        _write_project_results(result, township, by)
 
 
-DECIDED: dict[str, tuple[type[Any], str, object, object]] = {
+OUTCOME_FIELDS: dict[str, tuple[type[Any], str, object, object]] = {
     "bills": (Bill, "result", str(BillResult.ADOPTED), str(BillResult.REJECTED)),
-    "special-reports": (SpecialReport, "vote", "通过", NO),
+    "special-reports": (SpecialReport, "vote", "通过", NOT_PASSED),
     "suggestions": (Suggestion, "is_key", True, False),
 }
 
@@ -240,15 +249,15 @@ def _register_projects(item: AgendaItem, by: Author) -> None:
             save_if_changed(candidate, event.township_id, by)
 
 
-def _projects(result: VoteResult, township: int, by: Author) -> None:
-    """The votes of the first count, and whether the project was chosen in any."""
-    first: dict[int, int] = {}
+def _write_project_results(result: VoteResult, township: int, by: Author) -> None:
+    """Store each project's votes from its first count, and whether any round chose it."""
+    first_votes: dict[int, int] = {}
     for vote in result.votes:
         for row in () if vote.ballots.is_void else vote.voices.all():
-            first.setdefault(row.candidate_id, row.yes)
+            first_votes.setdefault(row.candidate_id, row.yes)
     rows = {candidate.row: candidate for candidate in result.item.candidates.all() if candidate.row}
     for project in LivelihoodProject.objects.filter(township=township, pk__in=rows):
         candidate = rows[project.pk]
         project.candidate, project.chosen = True, candidate in result.elected
-        project.votes = first.get(candidate.pk)
+        project.votes = first_votes.get(candidate.pk)
         save_if_changed(project, township, by)

@@ -1,4 +1,4 @@
-"""What keeps one press of a button from writing twice."""
+"""Idempotency keys, which stop a form that is submitted twice from writing twice."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from django.db import models
 
 
 class Ticket(models.Model):
-    """The number of one opened form, torn off when it is written: `row` is what it wrote."""
+    """The key of a submitted form, with the `row` that it created."""
 
     number = models.CharField("单号", max_length=40, unique=True)
     register = models.CharField("台账", max_length=40)

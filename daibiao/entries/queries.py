@@ -1,4 +1,4 @@
-"""Reads of one row: in words, where it came from."""
+"""Read one row for display: its values as text, and its import sources."""
 
 from __future__ import annotations
 
@@ -39,23 +39,24 @@ def _note_of(entry: BookRow, blank: Blank, text: str, opened: bool) -> RowNote: 
 
 
 def spoken(entry: BookRow, blank: Blank, text: str) -> str:
+    """Return the display form of a field's text: a label, 是/否, or a number with its unit."""
     if not text:
         return ""
     if blank.how is How.ONE:
         return blank.column.label(text)
     if blank.how is How.YES_NO:
-        return _yes_no(blank, text)
+        return _format_yes_no(blank, text)
     if blank.how is How.EVENT:
         return str(entry.row.event)
-    return _number(blank, text) if blank.how is How.NUMBER else text
+    return _format_number(blank, text) if blank.how is How.NUMBER else text
 
 
-def _yes_no(blank: Blank, text: str) -> str:
-    own = next((written for written, meaning in blank.column.words if meaning == text), "")
-    return own or ("是" if text == "yes" else "否")
+def _format_yes_no(blank: Blank, text: str) -> str:
+    label = next((written for written, meaning in blank.column.words if meaning == text), "")
+    return label or ("是" if text == "yes" else "否")
 
 
-def _number(blank: Blank, text: str) -> str:
+def _format_number(blank: Blank, text: str) -> str:
     try:
         return f"{Decimal(text):,f}{blank.column.unit}"
     except InvalidOperation:
@@ -67,9 +68,9 @@ def standing_of(entry: BookRow) -> Standing:
 
 
 def sources_of(entry: BookRow) -> list[ImportedRow]:
-    """The lines of imported books that speak of the row, newest first."""
-    spoken_of = reduce(or_, (Q(table=table, row=row) for table, row in entry.places))
-    imported = ImportedRow.objects.filter(spoken_of, batch__undone_at=None)
+    """Return the imported workbook lines that contributed to the row, newest first."""
+    about_row = reduce(or_, (Q(table=table, row=row) for table, row in entry.places))
+    imported = ImportedRow.objects.filter(about_row, batch__undone_at=None)
     lines = list(imported.select_related("batch").order_by("-pk"))
     unique = {(line.file, line.sheet, line.line): line for line in reversed(lines)}
     return list(unique.values())[::-1]

@@ -1,4 +1,4 @@
-"""Who may be called at a happening, group by group, and what its book says of them so far."""
+"""The roll of an event: who can be called, by group, and their attendance so far."""
 
 from __future__ import annotations
 
@@ -19,15 +19,15 @@ from daibiao.people.models import GroupRole, Person, Term
 from daibiao.people.queries import mandates_in_office
 from daibiao.registers.standing import Standing
 
-OTHERS = "另外有记录的"
+OTHERS_LABEL = "另外有记录的"
 NO_DELEGATION = "未编入代表团"
-PREPARED = timedelta(days=7)
-DIVIDED = (EventKind.SESSION, EventKind.PRESIDIUM)
+PREPARATORY_WINDOW = timedelta(days=7)
+KINDS_WITH_DELEGATIONS = (EventKind.SESSION, EventKind.PRESIDIUM)
 
 
 @dataclass(frozen=True)
 class RollPerson:
-    """One person; `missed`: sessions missed before without approval, `row`: their line."""
+    """One person on a roll. `missed` counts their other unapproved absences from sessions."""
 
     person: Person
     name: str
@@ -44,10 +44,7 @@ class RollGroup:
 
 @dataclass(frozen=True)
 class Roll:
-    """`expected` are those who had to come, None where nobody is known to have been asked.
-
-    `quorum` is 0 where the law asks for none.
-    """
+    """An event's roll. `expected` is None if unknown; `quorum` is 0 if the law sets none."""
 
     event: Event
     benches: tuple[RollGroup, ...]
@@ -61,7 +58,7 @@ class Roll:
 
 @dataclass(frozen=True)
 class RollTally:
-    """`silent`: expected, and nothing is said of them."""
+    """The counts of a roll. `silent` counts those expected who have no mark."""
 
     present: int
     leave: int
@@ -71,58 +68,58 @@ class RollTally:
 
 
 def roll_of(event: Event, known: Known) -> Roll:
-    """A fixed number of queries, whatever the size of the town."""
-    lines = {row.person_id: row for row in _lines(event)}
+    """Return the event's roll, in a fixed number of queries."""
+    attendances = {row.person_id: row for row in _attendances_of(event)}
     came = came_by_link(event)
-    called = in_office_at(event)
-    strangers = (lines.keys() | came) - called
-    asked = expected_of(event, called)
+    in_office = in_office_at(event)
+    not_in_office = (attendances.keys() | came) - in_office
+    expected = expected_of(event, in_office)
     missed = missed_before(event) if event.kind == EventKind.SESSION else {}
 
     def seat(person: Person) -> RollPerson:
-        row = lines.get(person.pk)
+        row = attendances.get(person.pk)
         presence = Presence.PRESENT if person.pk in came else row.presence if row else ""
         return RollPerson(person, known.called(person), presence, row, missed.get(person.pk, 0))
 
-    teams = _teams(event, known, called)
-    benches = [RollGroup(team.name, tuple(map(seat, team.persons))) for team in teams]
-    if strangers:
-        others = (person for person in known.persons if person.pk in strangers)
-        benches.append(RollGroup(OTHERS, tuple(map(seat, others))))
-    first = sorted(benches, key=lambda bench: not _has_any(bench, asked or ()))
-    needed = quorum(len(called)) if event.kind == EventKind.SESSION else 0
-    return Roll(event, tuple(first), asked, needed)
+    teams = _group_persons(event, known, in_office)
+    groups = [RollGroup(team.name, tuple(map(seat, team.persons))) for team in teams]
+    if not_in_office:
+        others = (person for person in known.persons if person.pk in not_in_office)
+        groups.append(RollGroup(OTHERS_LABEL, tuple(map(seat, others))))
+    ordered = sorted(groups, key=lambda bench: not _includes_any(bench, expected or ()))
+    needed = quorum(len(in_office)) if event.kind == EventKind.SESSION else 0
+    return Roll(event, tuple(ordered), expected, needed)
 
 
-def _teams(event: Event, known: Known, called: frozenset[int]) -> tuple[Team, ...]:
+def _group_persons(event: Event, known: Known, in_office: frozenset[int]) -> tuple[Team, ...]:
     """By delegation where the meeting is divided into some, else by group."""
-    here = {person.pk: person for person in known.persons if person.pk in called}
+    persons_by_key = {person.pk: person for person in known.persons if person.pk in in_office}
     parts = {
-        name: tuple(here[person] for person in who if person in here)
-        for name, who in _divided(event).items()
+        name: tuple(persons_by_key[person] for person in members if person in persons_by_key)
+        for name, members in _delegations_of(event).items()
     }
     teams = tuple(Team(name, persons) for name, persons in parts.items() if persons)
-    left = called - {person.pk for team in teams for person in team.persons}
+    unassigned = in_office - {person.pk for team in teams for person in team.persons}
     if teams and event.kind == EventKind.SESSION:
-        rest = tuple(person for pk, person in here.items() if pk in left)
+        rest = tuple(person for pk, person in persons_by_key.items() if pk in unassigned)
         return (*teams, Team(NO_DELEGATION, rest)) if rest else teams
-    return (*teams, *known.teams_of(left))
+    return (*teams, *known.teams_of(unassigned))
 
 
-def _divided(event: Event) -> dict[str, Posts]:
-    return divided(event) if event.kind in DIVIDED else {}
+def _delegations_of(event: Event) -> dict[str, Posts]:
+    return divided(event) if event.kind in KINDS_WITH_DELEGATIONS else {}
 
 
-def _has_any(bench: RollGroup, asked: Iterable[int]) -> bool:
-    return bool({seat.person.pk for seat in bench.seats} & set(asked))
+def _includes_any(group: RollGroup, persons: Iterable[int]) -> bool:
+    return bool({seat.person.pk for seat in group.seats} & set(persons))
 
 
-def _lines(event: Event) -> list[Attendance]:
+def _attendances_of(event: Event) -> list[Attendance]:
     return list(Attendance.objects.filter(event=event, standing=Standing.CONFIRMED))
 
 
 def came_by_link(event: Event) -> frozenset[int]:
-    """Who received voters stands in the reception itself, not in a line of the attendance book."""
+    """Return the deputies who held a reception; it stores them instead of attendance rows."""
     if event.kind != EventKind.RECEPTION:
         return frozenset()
     links = Reception.received_by.through.objects.filter(reception__event=event)
@@ -130,7 +127,7 @@ def came_by_link(event: Event) -> frozenset[int]:
 
 
 def in_office_at(event: Event) -> frozenset[int]:
-    """At a session the deputies of the town's own congress; elsewhere those of all levels."""
+    """Return the deputies in office: the town's own at a session, all levels otherwise."""
     day = event.held_on or timezone.localdate()
     if event.kind == EventKind.SESSION:
         day = _first_session_after(day, event.township_id) or day
@@ -141,35 +138,35 @@ def in_office_at(event: Event) -> frozenset[int]:
 
 
 def _first_session_after(day: date, township: int) -> date | None:
-    """The preparatory meeting before a first session calls those whose mandates begin with it."""
+    """Return the start of an imminent term, whose deputies attend its preparatory meeting."""
     terms = Term.objects.filter(township=township, level=Level.TOWNSHIP, began_on__gt=day)
-    soon = terms.filter(began_on__lte=day + PREPARED).order_by("began_on")
+    soon = terms.filter(began_on__lte=day + PREPARATORY_WINDOW).order_by("began_on")
     return soon.values_list("began_on", flat=True).first()
 
 
 def expected_of(event: Event, called: frozenset[int] | None = None) -> frozenset[int] | None:
-    """Who had to come, as far as a book knows it."""
+    """Return the keys of the persons expected at the event, or None if unknown."""
     if event.kind == EventKind.SESSION:
         return in_office_at(event) if called is None else called
     if event.kind == EventKind.RECEPTION:
         rota = Reception.on_duty.through.objects.filter(reception__event=event)
         return frozenset(rota.values_list("person", flat=True)) or None
     if event.kind == EventKind.PRESIDIUM:
-        return _presidium(event) or None
+        return _presidium_members(event) or None
     if event.group_id is None:
         return None
     roles = GroupRole.objects.filter(group=event.group_id, left=False)
     return frozenset(roles.values_list("person", flat=True)) or None
 
 
-def _presidium(event: Event) -> frozenset[int]:
-    """Who is listed for this meeting, else for the last one, else who was called at that."""
+def _presidium_members(event: Event) -> frozenset[int]:
+    """Return those listed for this meeting, else for an earlier one, else on the last roll."""
     listed = divided(event) or divided_before(event)
-    members = frozenset(person for who in listed.values() for person in who)
-    return members or _called_last(event)
+    members = frozenset(person for posts in listed.values() for person in posts)
+    return members or _last_presidium_roll(event)
 
 
-def _called_last(event: Event) -> frozenset[int]:
+def _last_presidium_roll(event: Event) -> frozenset[int]:
     before = Attendance.objects.filter(
         event__township=event.township_id,
         event__kind=EventKind.PRESIDIUM,
@@ -181,12 +178,14 @@ def _called_last(event: Event) -> frozenset[int]:
 
 
 def tally(marks: Mapping[int, str], event: Event, expected: frozenset[int] | None) -> RollTally:
-    """Counts presences by person; an empty one says nothing.
+    """Count `marks` (presence by person), ignoring empty ones.
 
-    At a session only its own deputies count; elsewhere whoever came was expected too.
+    At a session only its own deputies count; elsewhere anyone marked also counts as expected.
     """
-    own = expected if event.kind == EventKind.SESSION else None
-    counted = {p: presence for p, presence in marks.items() if presence and (not own or p in own)}
+    members = expected if event.kind == EventKind.SESSION else None
+    counted = {
+        p: presence for p, presence in marks.items() if presence and (not members or p in members)
+    }
     kinds = list(counted.values())
     return RollTally(
         present=kinds.count(Presence.PRESENT),
@@ -198,16 +197,16 @@ def tally(marks: Mapping[int, str], event: Event, expected: frozenset[int] | Non
 
 
 def tally_of(event: Event) -> RollTally:
-    """As the books stand."""
+    """Return the counts of the stored roll."""
     return tally(presences(event), event, expected_of(event))
 
 
 def silent_of(event: Event) -> frozenset[int]:
-    """Who had to come and of whom nothing is said: neither there, nor on leave, nor absent."""
+    """Return the expected persons who have no attendance mark."""
     return (expected_of(event) or frozenset()) - presences(event).keys()
 
 
 def presences(event: Event) -> dict[int, str]:
-    """What the books say of each person."""
-    marks = {row.who: row.presence for row in _lines(event)}
+    """Return the stored presence of each person, by key."""
+    marks = {row.who: row.presence for row in _attendances_of(event)}
     return marks | dict.fromkeys(came_by_link(event), str(Presence.PRESENT))

@@ -1,4 +1,4 @@
-"""A roll is called: one press writes who came, and every number that follows from it."""
+"""Save a roll call, a sign-in or a leave request, and update the counts that depend on it."""
 
 from __future__ import annotations
 
@@ -35,9 +35,9 @@ class CalledMeanwhile(Exception):
 
 @dataclass(frozen=True, kw_only=True)
 class Call:
-    """`marks` by person as they were called, `seen` what stood there when the page was opened.
+    """A submitted roll: the new `marks`, and the presences `seen` when the page was opened.
 
-    `everywhere`: numbers that were typed into the books give way to those of the roll.
+    With `everywhere`, the roll's counts also overwrite those typed into the registers.
     """
 
     marks: Mapping[int, Mark | None]
@@ -49,28 +49,30 @@ class Call:
 
 @transaction.atomic
 def call(*, event: Event, roll: Call, by: Author) -> RollTally:
-    """Write a roll with all that follows from it; nothing that another wrote meanwhile is lost.
+    """Save a roll and its derived counts without losing concurrent edits; return its tally.
 
-    Raises CalledMeanwhile where both changed the same person, NotAllowed; then nothing is written.
+    Raises CalledMeanwhile if both changed the same person, or NotAllowed; then nothing is written.
     """
     by.must_write(event.township_id)
     event = Event.objects.select_for_update().get(pk=event.pk)
-    now = presences(event)
-    mine = {p: mark for p, mark in roll.marks.items() if _is_mine(mark, roll.seen.get(p, ""))}
-    theirs = {
-        person: now.get(person, "")
-        for person, mark in mine.items()
-        if now.get(person, "") not in {roll.seen.get(person, ""), _presence(mark)}
+    stored = presences(event)
+    changes = {
+        p: mark for p, mark in roll.marks.items() if _may_be_changed(mark, roll.seen.get(p, ""))
     }
-    if theirs:
-        raise CalledMeanwhile(theirs)
+    conflicts = {
+        person: stored.get(person, "")
+        for person, mark in changes.items()
+        if stored.get(person, "") not in {roll.seen.get(person, ""), _presence(mark)}
+    }
+    if conflicts:
+        raise CalledMeanwhile(conflicts)
     before = tally_of(event)
     if is_closed(event):
         with updating_subsidies(event, by):
-            _write(event, mine, by)
-            _note_changes(event, now, roll.reason.strip() or "重新点名", by)
+            _save_marks(event, changes, by)
+            _note_changes(event, stored, roll.reason.strip() or "重新点名", by)
     else:
-        _write(event, mine, by)
+        _save_marks(event, changes, by)
     after = tally_of(event)
     follow(event=event, before=before, after=after, by=by, everywhere=roll.everywhere)
     if event.standing == Standing.PLANNED and after.present:
@@ -144,14 +146,13 @@ def _presence(mark: Mark | None) -> str:
     return mark.presence if mark else ""
 
 
-def _is_mine(mark: Mark | None, seen: str) -> bool:
-    """Whether this call says something new of the person: another presence, or words of a leave,
-    which may differ from those that stand there."""
+def _may_be_changed(mark: Mark | None, seen: str) -> bool:
+    """Return whether the presence changed, or is a leave or absence whose details may have."""
     presence = _presence(mark)
     return presence != seen or presence not in {"", Presence.PRESENT}
 
 
-def _write(event: Event, marks: Mapping[int, Mark | None], by: Author) -> None:
+def _save_marks(event: Event, marks: Mapping[int, Mark | None], by: Author) -> None:
     if event.kind != EventKind.RECEPTION:
         call_roll(event=event, marks=marks, by=by)
         return
@@ -166,7 +167,7 @@ def _write(event: Event, marks: Mapping[int, Mark | None], by: Author) -> None:
 
 @transaction.atomic
 def sign_in(*, event: Event, person: Person, at: datetime) -> Attendance:
-    """By the code on the sheet: counted once, in all that follows. Raises CheckInClosed."""
+    """Check a deputy in by QR code, once, and update the counts. Raises CheckInClosed."""
     before = tally_of(event)
     with arriving(event, person.pk, at, author_by_code(event)):
         row = check_in(event=event, person=person, at=at)
@@ -182,13 +183,18 @@ class NoLeaveNow(Refused):
 
 @transaction.atomic
 def ask_leave(*, event: Event, person: Person, leave: Mark | None, on: date, by: Author) -> None:
-    """A deputy's own word, before the happening is over; it waits until somebody approves.
+    """Record a deputy's own request for leave, pending approval, until the event is over.
 
-    None takes it back while nobody has. Raises NoLeaveNow, NotAllowed.
+    A `leave` of None withdraws an unapproved request. Raises NoLeaveNow, NotAllowed.
     """
     event = Event.objects.select_for_update().get(pk=event.pk)
     last = event.ended_on or event.held_on
-    if event.standing not in CALLED or last is None or last < on or not _may_ask(event, person):
+    if (
+        event.standing not in CALLED
+        or last is None
+        or last < on
+        or not _may_request_leave(event, person)
+    ):
         raise NoLeaveNow(NoLeaveNow.__doc__)
     before = tally_of(event)
     call_roll(event=event, marks={person.pk: leave}, by=by)
@@ -199,7 +205,7 @@ def ask_leave(*, event: Event, person: Person, leave: Mark | None, on: date, by:
 
 @transaction.atomic
 def approve_leave(*, line: Attendance, on: date, by: Author) -> None:
-    """The presidium's word. Raises NotAllowed."""
+    """Record the presidium's approval of a leave. Raises NotAllowed."""
     by.must_decide(line.event.township_id)
     mark = Mark(
         presence=line.presence, reason=line.reason, approver=by.name, approved_on=on, way=line.way
@@ -207,6 +213,6 @@ def approve_leave(*, line: Attendance, on: date, by: Author) -> None:
     call_roll(event=line.event, marks={line.who: mark}, by=by)
 
 
-def _may_ask(event: Event, person: Person) -> bool:
+def _may_request_leave(event: Event, person: Person) -> bool:
     row = Attendance.objects.filter(event=event, person=person, standing=Standing.CONFIRMED).first()
     return row is None or (row.presence in ON_LEAVE and not row.approver)

@@ -1,4 +1,4 @@
-"""A matter is moved on by one step: what it asks is filled in, what it says is written with it."""
+"""Apply a workflow step to a matter: save the fields that it asks for and those that it sets."""
 
 from __future__ import annotations
 
@@ -21,17 +21,17 @@ from daibiao.matters.steps.step import Step, StepGone
 from daibiao.registers.author import Author
 
 TO_A_UNIT = "to-unit"
-RESULTS = {("opinions", "close"), ("opinions", "explain"), ("disputes", "hear-back")}
+RESULT_STEPS = {("opinions", "close"), ("opinions", "explain"), ("disputes", "hear-back")}
 # the step by which the presidium lists a bill
 BILLS = "bills"
-LISTS = "list"
+LIST_VERB = "list"
 
 
 @transaction.atomic
 def take(
     *, entry: BookRow, step: Step, form: SentForm, known: Known, by: Author
 ) -> tuple[str, ...]:
-    """Write the step; gives the names of the blanks that changed.
+    """Apply the step and return the names of the changed fields.
 
     Raises StepGone, NotRight, ChangedMeanwhile, NotAllowed; then nothing is written.
     """
@@ -39,20 +39,20 @@ def take(
     stored = lock(entry)
     if WORKFLOWS[entry.slug].state_of(stored.row) not in step.after:
         raise StepGone(StepGone.__doc__)
-    if (entry.slug, step.verb) == (BILLS, LISTS) and (
+    if (entry.slug, step.verb) == (BILLS, LIST_VERB) and (
         why := too_few_signers(stored.row, form.today)
     ):
         raise NotRight(Typed(dict(form.texts), wrong={NON_FIELD: Wrong(why)}))
     empty = [name for name in step.asks if not form.texts.get(name, "").strip()]
     if empty:
         headings = {name: blank_of(entry.slug, name).column.heading for name in empty}
-        wrong = {name: Wrong(f"请填“{heading}”") for name, heading in headings.items()}
-        raise NotRight(Typed(dict(form.texts), wrong=wrong))
+        errors = {name: Wrong(f"请填“{heading}”") for name, heading in headings.items()}
+        raise NotRight(Typed(dict(form.texts), wrong=errors))
     texts = {name: text for name, text in form.texts.items() if name in step.blanks}
     form = replace(form, texts=texts | dict(step.says))
     changed = change_row(entry=stored, form=form, known=known, by=by, has_happened=True)
     row = type(stored.row).objects.get(pk=entry.row.pk)
-    if (entry.slug, step.verb) in RESULTS:
+    if (entry.slug, step.verb) in RESULT_STEPS:
         notify_of_result(row)
     if isinstance(row, Opinion):
         _pass_on(row, step, form, by)

@@ -1,4 +1,4 @@
-"""Numbers that a roll says and that its books write as well: 应到、实到、请假、缺席."""
+"""Keep the registers' counts (应到、实到、请假、缺席) in step with an event's roll."""
 
 from __future__ import annotations
 
@@ -19,39 +19,38 @@ from daibiao.registers.author import Author
 from daibiao.registers.rule_validation import enforce_hard_rules
 from daibiao.registers.standing import Standing
 
-MOST_NEAR = 12
+MAX_RECENT_EVENTS = 12
 NOT_HELD = (Standing.VOID, Standing.CANCELLED, Standing.POSTPONED)
 
 
-def _leave(tally: RollTally) -> int | None:
-    return tally.leave if tally.leave or _is_whole(tally) else None
+def _leave_count(tally: RollTally) -> int | None:
+    return tally.leave if tally.leave or _is_complete(tally) else None
 
 
-def _absent(tally: RollTally) -> int | None:
-    return tally.absent if tally.absent or _is_whole(tally) else None
+def _absent_count(tally: RollTally) -> int | None:
+    return tally.absent if tally.absent or _is_complete(tally) else None
 
 
-def _is_whole(tally: RollTally) -> bool:
-    """Whether something is said of everybody who had to come."""
+def _is_complete(tally: RollTally) -> bool:
+    """Return whether everyone expected has a mark."""
     return bool(tally.expected) and not tally.silent
 
 
-def _present(tally: RollTally) -> int | None:
+def _present_count(tally: RollTally) -> int | None:
     return tally.present or None
 
 
 Count = Callable[[RollTally], int | None]
-# what a roll says of each number that a book may name; None leaves the book as it is
+# How each count is read from a tally; None leaves the register's value unchanged.
 COUNTS: dict[str, Count] = {
     "expected": lambda tally: tally.expected or None,  # nobody: there is no roster yet
-    "present": _present,
-    "leave": _leave,
-    "absent": _absent,
+    "present": _present_count,
+    "leave": _leave_count,
+    "absent": _absent_count,
 }
 
 
-def _counts(slug: str) -> dict[str, Count]:
-    """The columns of the book that a roll fills in."""
+def _counts_by_column(slug: str) -> dict[str, Count]:
     return {column: COUNTS[number] for column, number in BY_SLUG[slug].roll}
 
 
@@ -66,48 +65,48 @@ class TallyDifference:
 
 
 def books_of(event: Event) -> dict[str, Any]:
-    """Every row that speaks of the happening, by the slug of its book; one query."""
+    """Return the event's row in each register that has one, by slug; one query."""
     links = {slug: BY_SLUG[slug].beside_event for slug in HAPPENINGS}
-    happening = Event.objects.select_related(*links.values()).get(pk=event.pk)
-    return {slug: row for slug, link in links.items() if (row := getattr(happening, link, None))}
+    loaded = Event.objects.select_related(*links.values()).get(pk=event.pk)
+    return {slug: row for slug, link in links.items() if (row := getattr(loaded, link, None))}
 
 
 def follow(
     *, event: Event, before: RollTally, after: RollTally, by: Author, everywhere: bool = False
 ) -> None:
-    """Blank numbers and those that were the roll's follow it; what was typed otherwise stays.
+    """Update the counts that are empty or matched the roll `before`; keep other typed ones.
 
-    `everywhere`: the roll is right and the typed numbers are not.
+    With `everywhere`, typed counts are overwritten too.
     """
     for slug, row in books_of(event).items():
         changes = {}
-        for name, count in _counts(slug).items():
-            written, new = getattr(row, name), count(after)
-            was_ours = written is None or written == count(before) or everywhere
-            if new is not None and was_ours and written != new:
+        for name, count in _counts_by_column(slug).items():
+            stored, new = getattr(row, name), count(after)
+            follows_roll = stored is None or stored == count(before) or everywhere
+            if new is not None and follows_roll and stored != new:
                 changes[name] = new
-        if changes and _apply(row, changes):
+        if changes and _apply_counts(row, changes):
             save(row=row, township=event.township_id, by=by, verb="follow")
 
 
-def _apply(row: Any, changes: dict[str, int]) -> bool:
+def _apply_counts(row: Any, changes: dict[str, int]) -> bool:
     """Set the counts; returns whether the row can be saved.
 
     Where a typed 应到 contradicts their sum, the last ones stay unknown, so that 实到 is kept.
     """
     for name, count in changes.items():
         setattr(row, name, count)
-    spare = [
+    clearable = [
         name for name in ("leave", "absent") if name in changes or getattr(row, name, None) == 0
     ]
-    while not _is_possible(row):
-        if not spare:
+    while not _is_consistent(row):
+        if not clearable:
             return False
-        setattr(row, spare.pop(), None)
+        setattr(row, clearable.pop(), None)
     return True
 
 
-def _is_possible(row: Any) -> bool:
+def _is_consistent(row: Any) -> bool:
     """Whether the row's numbers agree with each other, some typed and some from the roll."""
     try:
         enforce_hard_rules(row)
@@ -117,10 +116,10 @@ def _is_possible(row: Any) -> bool:
 
 
 def differences(event: Event, before: RollTally, tally: RollTally) -> list[TallyDifference]:
-    """Numbers that were typed otherwise than the roll says, and so do not follow by themselves."""
+    """Return the typed counts that disagree with the roll and that `follow` would keep."""
     differing = []
     for slug, row in books_of(event).items():
-        for name, count in _counts(slug).items():
+        for name, count in _counts_by_column(slug).items():
             written, called = getattr(row, name), count(tally)
             if None not in {written, called} and written not in {called, count(before)}:
                 heading = next(c.heading for c in BY_SLUG[slug].columns if c.field == name)
@@ -129,9 +128,9 @@ def differences(event: Event, before: RollTally, tally: RollTally) -> list[Tally
 
 
 def books_near(township: Township, first: date, last: date) -> list[tuple[Event, str, int]]:
-    """The happenings of those days, the newest first, each with its book and its row there.
+    """Return (event, register slug, row key) for the latest events in the range, newest first.
 
-    Receptions are left out: they go by their rota.
+    Receptions are left out, because they follow their rota.
     """
     links = {slug: BY_SLUG[slug].beside_event for slug in HAPPENINGS}
     rows = Event.objects.filter(township=township, held_on__range=(first, last))
@@ -139,12 +138,14 @@ def books_near(township: Township, first: date, last: date) -> list[tuple[Event,
     events = rows.select_related(*links.values())
     return [
         (event, slug, row.pk)
-        for event in events.order_by("-held_on", "-pk")[:MOST_NEAR]
+        for event in events.order_by("-held_on", "-pk")[:MAX_RECENT_EVENTS]
         for slug, link in links.items()
         if slug == own_book(event) and (row := getattr(event, link, None))
     ]
 
 
 def own_book(event: Event) -> str:
-    """The book in which a happening of that kind is registered first."""
-    return next((slug for slug, book in HAPPENINGS.items() if book.happening == event.kind), "")
+    """Return the slug of the main register for the event's kind, or ""."""
+    return next(
+        (slug for slug, register in HAPPENINGS.items() if register.happening == event.kind), ""
+    )

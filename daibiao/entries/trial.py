@@ -1,4 +1,4 @@
-"""A row written for a moment, so that what it would change can be counted; nothing stays."""
+"""Save a row in a transaction that is rolled back, to preview its effect on the figures."""
 
 from __future__ import annotations
 
@@ -15,31 +15,33 @@ from daibiao.entries.known import Known
 from daibiao.entries.newcomers import begun
 from daibiao.registers.author import Author
 
-UNSAID = "（未写）"
+PLACEHOLDER = "（未写）"
 
 
 @contextmanager
 def tried(
     *, form: SentForm, known: Known, by: Author, entry: BookRow | None = None
 ) -> Iterator[BookRow | None]:
-    """The row as typed, which stands inside the block; None where the form says too little.
+    """Yield the row as saved until the block ends, or None if the form cannot be saved yet.
 
-    What is wrong is left out. Raises NotAllowed.
+    Invalid fields are left out. Raises NotAllowed.
     """
     by.must_write(known.township.pk)
-    by = by.asked_already()  # what would be asked is asked when it is really written
+    by = by.asked_already()  # confirmations wait for the real save
     with transaction.atomic():
-        yield _write(form, known, by, entry)
+        yield _save_valid_fields(form, known, by, entry)
         transaction.set_rollback(True)
 
 
-def _write(form: SentForm, known: Known, by: Author, entry: BookRow | None) -> BookRow | None:
+def _save_valid_fields(
+    form: SentForm, known: Known, by: Author, entry: BookRow | None
+) -> BookRow | None:
     typed = clean(form.slug, form.texts, known, form.today, entry)
     for name in typed.wrong:
         typed.values.pop(name, None)
     typed.wrong.clear()
     stored = lock(entry) if entry is not None else None
-    _fill_up(form.slug, typed, stored)
+    _fill_placeholders(form.slug, typed, stored)
     try:
         row = stored or begun(form.slug, typed, known)
         write(row, typed, known, by, form.today)
@@ -48,13 +50,13 @@ def _write(form: SentForm, known: Known, by: Author, entry: BookRow | None) -> B
     return row
 
 
-def _fill_up(slug: str, typed: Typed, stored: BookRow | None) -> None:
-    """Words that a table demands and nobody has typed yet do not matter to a figure."""
+def _fill_placeholders(slug: str, typed: Typed, stored: BookRow | None) -> None:
+    """Fill required text fields that are still empty; no figure depends on them."""
     for blank in blanks_of(slug):
-        asked = stored is None or blank.name in typed.values
-        if asked and _may_be_unsaid(blank) and not typed.values.get(blank.name):
-            typed.values[blank.name] = UNSAID
+        is_submitted = stored is None or blank.name in typed.values
+        if is_submitted and _is_required_text(blank) and not typed.values.get(blank.name):
+            typed.values[blank.name] = PLACEHOLDER
 
 
-def _may_be_unsaid(blank: Blank) -> bool:
+def _is_required_text(blank: Blank) -> bool:
     return blank.required and blank.how in {How.LINE, How.TEXT}

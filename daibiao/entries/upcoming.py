@@ -1,4 +1,4 @@
-"""What lies ahead of one deputy, and leaves that were asked for and nobody has approved."""
+"""A deputy's upcoming events, and leave requests that await approval."""
 
 from __future__ import annotations
 
@@ -16,10 +16,10 @@ from daibiao.places.models import Township
 from daibiao.registers.due import MAX_ITEMS_PER_KIND, Due, format_month_day
 from daibiao.registers.standing import Standing
 
-SHOWN = 8
+MAX_EVENTS = 8
 LEAVE = "leave.approve"
-# to these the whole town is asked, unless they are a group's own
-FOR_ALL = (EventKind.TRAINING, EventKind.ACTIVITY, EventKind.INSPECTION, EventKind.OTHER)
+# All deputies are invited to these, unless the event belongs to one group.
+TOWN_WIDE_KINDS = (EventKind.TRAINING, EventKind.ACTIVITY, EventKind.INSPECTION, EventKind.OTHER)
 
 
 @dataclass(frozen=True)
@@ -38,10 +38,10 @@ class Upcoming:
 
 
 def upcoming_for(person: Person, today: date) -> list[Upcoming]:
-    """From today on, the nearest first; a fixed number of queries."""
+    """Return the deputy's next events, nearest first, in a fixed number of queries."""
     events = list(
         Event.objects.filter(
-            _asks(person, today),
+            _invited_filter(person, today),
             Q(held_on__gte=today) | Q(ended_on__gte=today),
             township=person.township_id,
             standing__in=CALLED,
@@ -52,28 +52,28 @@ def upcoming_for(person: Person, today: date) -> list[Upcoming]:
         .select_related("home", "reception")
         .prefetch_related("reception__on_duty")
         .order_by("held_on", "pk")
-        .distinct()[:SHOWN]
+        .distinct()[:MAX_EVENTS]
     )
     lines = Attendance.objects.filter(
         person=person, event__in=[event.pk for event in events], standing=Standing.CONFIRMED
     )
     leaves = {line.event_id: line for line in lines if line.presence in ON_LEAVE}
-    return [_ahead(event, leaves.get(event.pk), person) for event in events]
+    return [_build_upcoming(event, leaves.get(event.pk), person) for event in events]
 
 
-def _asks(person: Person, today: date) -> Q:
-    """Whom a happening asks to come, as far as a book knows it."""
+def _invited_filter(person: Person, today: date) -> Q:
+    """Return a filter for the events at which the deputy is known to be expected."""
     groups = GroupRole.objects.filter(person=person, left=False).values("group")
-    asked = (
+    invited = (
         Q(kind=EventKind.RECEPTION, reception__on_duty=person)
         | Q(group__in=groups)
-        | Q(kind__in=FOR_ALL, group=None)
+        | Q(kind__in=TOWN_WIDE_KINDS, group=None)
     )
     is_member = members_on(today, person.township).filter(pk=person.pk).exists()
-    return asked | Q(kind=EventKind.SESSION) if is_member else asked
+    return invited | Q(kind=EventKind.SESSION) if is_member else invited
 
 
-def _ahead(event: Event, leave: Attendance | None, person: Person) -> Upcoming:
+def _build_upcoming(event: Event, leave: Attendance | None, person: Person) -> Upcoming:
     if event.kind != EventKind.RECEPTION:
         return Upcoming(event, leave, event.hours)
     others = tuple(deputy for deputy in event.reception.on_duty.all() if deputy.pk != person.pk)
@@ -81,7 +81,7 @@ def _ahead(event: Event, leave: Attendance | None, person: Person) -> Upcoming:
 
 
 def leaves_to_approve(township: Township, today: date) -> list[Due]:
-    """Asked for by deputies themselves; one query."""
+    """Return a work item for each unapproved leave from an upcoming event; one query."""
     rows = Attendance.objects.filter(
         event__township=township,
         event__held_on__gte=today,

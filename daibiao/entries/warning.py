@@ -1,4 +1,4 @@
-"""What the law has to say of a row: shown beside it, never a refusal. Its register knows it."""
+"""Legal advice from a register's `Advice` rules: shown beside a row, never a refusal."""
 
 from __future__ import annotations
 
@@ -16,22 +16,22 @@ from daibiao.registers.rules import Advice, Proposed
 
 
 def warning_of_form(form: SentForm, known: Known) -> str:
-    """Of what is typed; nothing is read where no rule asks for it."""
+    """Return the first warning for a form, or "". Only the fields that rules need are parsed."""
     register = BY_SLUG[form.slug]
-    asked = {name for rule in register.rules if isinstance(rule, Advice) for name in rule.fields}
-    if not asked:
+    fields = {name for rule in register.rules if isinstance(rule, Advice) for name in rule.fields}
+    if not fields:
         return ""
-    texts = {name: form.texts.get(name, "") for name in asked}
+    texts = {name: form.texts.get(name, "") for name in fields}
     values = clean(form.slug, texts, known, form.today).values
     if register.day in values:
         values[register.day] = first_of(values[register.day])
-    return _advice(register, Proposed(values | {"township": known.township}), form.today)
+    return _first_warning(register, Proposed(values | {"township": known.township}), form.today)
 
 
 def warning_of_row(entry: BookRow, today: date) -> str:
-    return _advice(entry.register, entry.row, today)
+    return _first_warning(entry.register, entry.row, today)
 
 
-def _advice(register: Register, row: Any, today: date) -> str:
-    words = (rule.says(row, today) for rule in register.rules if isinstance(rule, Advice))
-    return next(filter(None, words), "")
+def _first_warning(register: Register, row: Any, today: date) -> str:
+    warnings = (rule.says(row, today) for rule in register.rules if isinstance(rule, Advice))
+    return next(filter(None, warnings), "")
