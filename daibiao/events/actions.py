@@ -1,4 +1,4 @@
-"""Named writes: who came to a happening, called by the office or signed in by the code."""
+"""Record attendance at an event, by roll call or QR code, and who was invited."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ from daibiao.registers.standing import Standing
 
 @dataclass(frozen=True, kw_only=True)
 class Mark:
-    """What the roll says of one person; the words of a leave are empty for who came."""
+    """One person's attendance. The leave fields are empty if they were present."""
 
     presence: str
     reason: str = ""
@@ -43,10 +43,7 @@ class Mark:
 
 @transaction.atomic
 def call_roll(*, event: Event, marks: Mapping[int, Mark | None], by: Author) -> None:
-    """Write down who came, was on leave, was absent, by person; None: there is nothing to say.
-
-    Who is not among the marks stays as they stand. Raises NotAllowed.
-    """
+    """Store each person's mark; None voids it. Others are unchanged. Raises NotAllowed."""
     by.must_write(event.township_id)
     Event.objects.select_for_update().get(pk=event.pk)
     stored = {row.who: row for row in Attendance.objects.filter(event=event)}
@@ -56,27 +53,26 @@ def call_roll(*, event: Event, marks: Mapping[int, Mark | None], by: Author) -> 
         if mark is not None and person not in stored
     ]
     for person, row in stored.items():
-        if person in marks and _marked(row, marks[person]):
+        if person in marks and _apply_mark(row, marks[person]):
             save(row=row, township=event.township_id, by=by)
     save_new(rows=new, township=event.township_id, by=by)
-    _no_longer_unnamed(event, [row.presence for row in new], by)
+    _reduce_unnamed_counts(event, [row.presence for row in new], by)
 
 
-def _no_longer_unnamed(event: Event, presences: Sequence[str], by: Author) -> None:
-    """Whoever is named now is taken out of the number of those who were not."""
+def _reduce_unnamed_counts(event: Event, presences: Sequence[str], by: Author) -> None:
+    """Subtract newly named persons from the rows that hold only a headcount."""
     counted = Counter(
         Presence.LEAVE if presence in ON_LEAVE else presence for presence in presences
     )
-    numbers = Attendance.everybody.filter(event=event, person=None, standing=Standing.CONFIRMED)
-    for row in numbers.filter(presence__in=counted) if counted else ():
+    unnamed = Attendance.everybody.filter(event=event, person=None, standing=Standing.CONFIRMED)
+    for row in unnamed.filter(presence__in=counted) if counted else ():
         row.heads = max(row.heads - counted[row.presence], 0)
         row.standing = Standing.CONFIRMED if row.heads else Standing.VOID
         save(row=row, township=event.township_id, by=by)
 
 
-def _marked(row: Attendance, mark: Mark | None) -> bool:
-    """Put the mark on the line; whether that changed it. Who signed in keeps the way they did
-    it."""
+def _apply_mark(row: Attendance, mark: Mark | None) -> bool:
+    """Set the mark and return whether the row changed. An unchanged presence keeps its `way`."""
     values = {"standing": Standing.VOID} if mark is None else asdict(mark)
     if mark is not None:
         values["standing"] = Standing.CONFIRMED
@@ -96,9 +92,9 @@ class CheckInClosed(Refused):
 
 @transaction.atomic
 def check_in(*, event: Event, person: Person, at: datetime) -> Attendance:
-    """A deputy signs in by the code of the happening; the second time gives the line of the first.
+    """Sign a deputy in by the event's code; repeating it returns the same row.
 
-    Whoever holds the code may; the hours are the limit. Raises CheckInClosed.
+    Anyone with the code may, but only during check-in hours. Raises CheckInClosed.
     """
     if not may_check_in(event, at):
         raise CheckInClosed(CheckInClosed.__doc__)
@@ -108,14 +104,14 @@ def check_in(*, event: Event, person: Person, at: datetime) -> Attendance:
 
 @transaction.atomic
 def arrive(*, event: Event, person: int, mark: Mark, at: datetime, by: Author) -> Attendance:
-    """Somebody comes in at that moment; whoever is there already stays as they are written."""
+    """Record an arrival at `at` and return the row; a person already present is unchanged."""
     by.must_write(event.township_id)
     event = Event.objects.select_for_update().get(pk=event.pk)
     row = Attendance.objects.filter(event=event, person=person).first()
     if row and row.presence == Presence.PRESENT and row.standing == Standing.CONFIRMED:
         return row
     row = row or Attendance(event=event, person_id=person)
-    _marked(row, mark)
+    _apply_mark(row, mark)
     row.came_at = at
     save(row=row, township=event.township_id, by=by, verb="check_in")
     return row
@@ -127,8 +123,8 @@ class NotHere(Refused):
 
 @transaction.atomic
 def go_out(*, event: Event, person: int, at: datetime, by: Author) -> None:
-    """中途离会; told twice it is written once. Raises NotHere, NotAllowed."""
-    row = _present(event, person, by)
+    """Record 中途离会, idempotently. Raises NotHere, NotAllowed."""
+    row = _lock_and_find_attendance(event, person, by)
     if row is None:
         raise NotHere(NotHere.__doc__)
     if not row.outings.filter(Q(back_at=None) | Q(left_at=at)).exists():
@@ -137,31 +133,31 @@ def go_out(*, event: Event, person: int, at: datetime, by: Author) -> None:
 
 @transaction.atomic
 def come_back(*, event: Event, person: int, at: datetime, by: Author) -> None:
-    """返回; who has not left is here already. Raises NotAllowed."""
-    row = _present(event, person, by)
-    out = row.outings.filter(back_at=None, left_at__lte=at).first() if row else None
-    if out is not None:
-        out.back_at = at
-        save(row=out, township=event.township_id, by=by)
+    """Record 返回; do nothing if the person has not left. Raises NotAllowed."""
+    row = _lock_and_find_attendance(event, person, by)
+    outing = row.outings.filter(back_at=None, left_at__lte=at).first() if row else None
+    if outing is not None:
+        outing.back_at = at
+        save(row=outing, township=event.township_id, by=by)
 
 
-def _present(event: Event, person: int, by: Author) -> Attendance | None:
+def _lock_and_find_attendance(event: Event, person: int, by: Author) -> Attendance | None:
     by.must_write(event.township_id)
     Event.objects.select_for_update().get(pk=event.pk)
-    came = Attendance.objects.filter(event=event, person=person, presence=Presence.PRESENT)
-    return came.filter(standing=Standing.CONFIRMED).first()
+    present = Attendance.objects.filter(event=event, person=person, presence=Presence.PRESENT)
+    return present.filter(standing=Standing.CONFIRMED).first()
 
 
 @transaction.atomic
 def tell_of(*, event: Event, persons: Iterable[int], way: str, at: datetime, by: Author) -> int:
-    """Write down who was told of a happening; who was told before stays. Returns how many more."""
+    """Record that `persons` were notified, skipping those already so. Return how many are new."""
     by.must_write(event.township_id)
     Event.objects.select_for_update().get(pk=event.pk)
-    known = set(event.invitations.values_list("person", flat=True))
+    invited = set(event.invitations.values_list("person", flat=True))
     new = [
         Invitation(event=event, person_id=person, way=way, told_at=at)
         for person in persons
-        if person not in known
+        if person not in invited
     ]
     save_new(rows=new, township=event.township_id, by=by)
     return len(new)
@@ -169,18 +165,18 @@ def tell_of(*, event: Event, persons: Iterable[int], way: str, at: datetime, by:
 
 @transaction.atomic
 def take_back_told(*, event: Event, person: int, by: Author) -> None:
-    """Somebody was not told after all."""
+    """Delete the record that a person was notified of the event."""
     rows = list(Invitation.objects.filter(event=event, person=person))
     delete(rows=rows, township=event.township_id, by=by, verb="untell")
 
 
 def author_by_code(event: Event) -> Author:
-    """Nobody logs in to sign in: the log says that it was done by the code."""
+    """Return the author that the log shows for check-ins, which need no login."""
     return Author(name="扫码签到", townships=frozenset({event.township_id}))
 
 
 def note_phones(*, event: Event, by: Author) -> None:
-    """The telephones of everybody who is called to a happening were opened. Raises NotAllowed."""
+    """Log that the invitees' phone numbers were revealed. Raises NotAllowed."""
     by.must_write(event.township_id)
     entry = Note(
         verb="show",

@@ -1,4 +1,4 @@
-"""Columns that the books of several happenings share."""
+"""Columns that several event registers share."""
 
 from __future__ import annotations
 

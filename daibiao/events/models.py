@@ -1,4 +1,4 @@
-"""One dated happening with who was there: entered once, seen in every book that speaks of it."""
+"""A dated event with its attendance, entered once and shared by several registers."""
 
 from __future__ import annotations
 
@@ -71,7 +71,7 @@ ON_LEAVE = (Presence.SICK, Presence.PRIVATE, Presence.LEAVE)
 
 
 class Way(TextChoices):
-    """How a presence came into the book; paper counts as much as a phone."""
+    """How attendance was recorded; paper counts as much as a phone."""
 
     CALLED = "called", "点名"
     PASTED = "pasted", "接龙"
@@ -83,16 +83,16 @@ UNNAMED = "未记名"
 
 
 class ByName(models.Manager["Attendance"]):
-    """The lines that name somebody."""
+    """Only the attendance rows that have a person."""
 
     def get_queryset(self) -> models.QuerySet[Attendance]:
         return super().get_queryset().filter(person__isnull=False)
 
 
 class Attendance(Row):
-    """G10: one deputy at one event; without a person so many of whom only the number is known.
+    """G10: one deputy at one event or, without a person, a count of unnamed `heads`.
 
-    `objects` are those by name, `everybody` all: figures and lists of the book ask the latter.
+    `objects` has only the named rows. Figures and register lists use `everybody`, which has all.
     """
 
     event = models.ForeignKey(
@@ -147,12 +147,12 @@ class Attendance(Row):
         return self.person_id
 
     def count_heads(self) -> None:
-        """Who is named is one."""
+        """Set `heads` to one if the row names a person."""
         if self.person_id is not None:
             self.heads = 1
 
     def unnamed(self) -> str:
-        """44人（未记名） stands where a name would."""
+        """Return the text shown instead of a name: 44人（未记名）."""
         return f"{self.heads}人（{UNNAMED}）"
 
 
@@ -193,7 +193,7 @@ class Told(TextChoices):
 
 
 class Invitation(models.Model):
-    """Somebody was told of a happening before it: by which way, and when."""
+    """How and when a person was notified of an event."""
 
     event = models.ForeignKey(
         Event, verbose_name="会议活动", on_delete=models.CASCADE, related_name="invitations"

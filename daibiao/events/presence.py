@@ -23,13 +23,14 @@ def who_came(event: Event) -> QuerySet[Attendance]:
 
 
 def comings(event: Event) -> list[Attendance]:
-    """Everybody who came, with when they went out; two queries, asked at as many moments as one
-    likes."""
+    """Return the present rows with their outings, for any number of `in_room` calls; two
+    queries.
+    """
     return list(who_came(event).prefetch_related("outings"))
 
 
 def in_room(came: Iterable[Attendance], at: datetime) -> frozenset[int]:
-    """Whoever had come by then and was not out."""
+    """Return the keys of the persons who had arrived by `at` and were not out."""
     return frozenset(
         row.who
         for row in came
@@ -49,16 +50,16 @@ def _is_out(row: Attendance, at: datetime) -> bool:
 
 
 def halves(span: Span) -> list[Half]:
-    """The half days that a stretch of time touches; what begins at noon is the afternoon's."""
+    """Return the half days that a span touches; one that begins at noon is in the afternoon."""
     first, last = (timezone.localtime(at) for at in span)
     days = ((last.date() - first.date()).days + 1) if last > first else 0
-    all_of_them = (
-        (first.date() + timedelta(days=number), later)
+    candidates = (
+        (first.date() + timedelta(days=number), is_afternoon)
         for number in range(days)
-        for later in (False, True)
+        for is_afternoon in (False, True)
     )
     begin, end = (first.date(), first.time() >= NOON), (last.date(), last.time() > NOON)
-    return [half for half in all_of_them if begin <= half <= end]
+    return [half for half in candidates if begin <= half <= end]
 
 
 def half_days(
@@ -74,15 +75,15 @@ def half_days(
 
 
 def _stays(row: Attendance, held: Span) -> Iterator[Span]:
-    """Between coming and leaving, as far as the meeting went on."""
+    """Yield the spans in which the person was in the room, clipped to the meeting."""
     begin, end = held
-    here = max(row.came_at or begin, begin)
+    arrived_at = max(row.came_at or begin, begin)
     for outing in _in_order(row.outings.all()):
-        yield here, min(outing.left_at, end)
+        yield arrived_at, min(outing.left_at, end)
         if outing.back_at is None:
             return
-        here = max(outing.back_at, begin)
-    yield here, end
+        arrived_at = max(outing.back_at, begin)
+    yield arrived_at, end
 
 
 def _in_order(outings: Iterable[Outing]) -> list[Outing]:

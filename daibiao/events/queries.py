@@ -1,4 +1,4 @@
-"""The code of a sign-in sheet; what was announced and is near, or past and not written up."""
+"""Check-in codes, and reminders for planned events that are near or were never written up."""
 
 from __future__ import annotations
 
@@ -15,39 +15,39 @@ from daibiao.registers.due import MAX_ITEMS_PER_KIND, SOON, Due, format_month_da
 from daibiao.registers.register import Register
 from daibiao.registers.standing import Standing
 
-CODE = "daibiao.events.check_in"
+CODE_SALT = "daibiao.events.check_in"
 CODE_LENGTH = 12
-HOURS = range(6, 22)
+CHECK_IN_HOURS = range(6, 22)
 CALLED = (Standing.CONFIRMED, Standing.PLANNED)
 PLANNED = "台账里登记为“计划”的"
-TO_WRITE = timedelta(days=3)  # a notice is spoken of so long before it must be out
+NOTICE_LEAD = timedelta(days=3)  # remind this long before a notice is due
 
 
 def code_of(event: Event) -> str:
-    """What stands behind the code on the happening's sign-in sheet; it moves with its day."""
-    return f"{event.pk}-{salted_hmac(CODE, str(event.pk)).hexdigest()[:CODE_LENGTH]}"
+    """Return the signed token for the event's sign-in sheet; it survives a change of date."""
+    return f"{event.pk}-{salted_hmac(CODE_SALT, str(event.pk)).hexdigest()[:CODE_LENGTH]}"
 
 
 def event_by_code(code: str) -> Event | None:
-    """None for a code that we did not make."""
+    """Return the event for a check-in token, or None if the token is not genuine."""
     key = code.partition("-")[0]
-    known = key.isascii() and key.isdecimal()
-    event = Event.objects.filter(pk=key).first() if known else None
+    is_number = key.isascii() and key.isdecimal()
+    event = Event.objects.filter(pk=key).first() if is_number else None
     return event if event and constant_time_compare(code_of(event), code) else None
 
 
 def may_check_in(event: Event, at: datetime) -> bool:
-    """On the happening's days, from early morning to late evening; a reception has its rota."""
+    """Return whether check-in is open: on the event's days, in daytime, and not for receptions."""
     at = timezone.localtime(at)
     first = None if event.month_only or event.kind == EventKind.RECEPTION else event.held_on
     if first is None or event.standing not in CALLED:
         return False
-    return first <= at.date() <= (event.ended_on or first) and at.hour in HOURS
+    return first <= at.date() <= (event.ended_on or first) and at.hour in CHECK_IN_HOURS
 
 
 @dataclass(frozen=True)
 class Announced:
-    """How the planned rows of one register are spoken of."""
+    """The wording and notice period of the reminders for one register's planned events."""
 
     register: Register
     what: str
@@ -57,39 +57,39 @@ class Announced:
 
 
 def announced(township: Township, today: date, books: Sequence[Announced]) -> list[Due]:
-    """One query a book."""
-    return [due for book in books for due in _of_book(book, township, today)]
+    """Return reminders for planned events that are near or past; one query per register."""
+    return [due for book in books for due in _find_planned_events(book, township, today)]
 
 
-def _of_book(book: Announced, township: Township, today: date) -> Iterator[Due]:
-    near = max(SOON, timedelta(days=book.notice_days) + TO_WRITE)
-    rows = book.register.model._default_manager.filter(
+def _find_planned_events(spec: Announced, township: Township, today: date) -> Iterator[Due]:
+    lookahead = max(SOON, timedelta(days=spec.notice_days) + NOTICE_LEAD)
+    rows = spec.register.model._default_manager.filter(
         event__township=township,
         event__standing=Standing.PLANNED,
-        event__held_on__lte=today + near,
+        event__held_on__lte=today + lookahead,
     )
     for row in rows.select_related("event__home").order_by("event__held_on", "pk")[
         :MAX_ITEMS_PER_KIND
     ]:
-        yield _due(book, row.pk, row.event.held_on, row.event.title, today)  # type: ignore[attr-defined]
+        yield _build_due(spec, row.pk, row.event.held_on, row.event.title, today)  # type: ignore[attr-defined]
 
 
-def _due(book: Announced, row: int, held_on: date, title: str, today: date) -> Due:
-    past = held_on < today
-    notice = held_on - timedelta(days=book.notice_days)
-    say = (
-        f"应在{format_month_day(notice)}前公告（提前{book.notice_days}天）"
-        if book.notice_days
+def _build_due(spec: Announced, row: int, held_on: date, title: str, today: date) -> Due:
+    is_past = held_on < today
+    notice_by = held_on - timedelta(days=spec.notice_days)
+    note = (
+        f"应在{format_month_day(notice_by)}前公告（提前{spec.notice_days}天）"
+        if spec.notice_days
         else "已安排"
     )
     return Due(
-        kind=f"announced.{book.register.slug}",
-        register=book.register.slug,
+        kind=f"announced.{spec.register.slug}",
+        register=spec.register.slug,
         row=row,
-        title=f"{title}，日子过了还没有登记" if past else title,
-        detail=f"{book.what} · {format_month_day(held_on)}" + ("" if past else f" · {say}"),
-        authority=PLANNED if past else book.notice_source or PLANNED,
-        verb=book.verb,
-        began=notice if book.notice_days else None,
+        title=f"{title}，日子过了还没有登记" if is_past else title,
+        detail=f"{spec.what} · {format_month_day(held_on)}" + ("" if is_past else f" · {note}"),
+        authority=PLANNED if is_past else spec.notice_source or PLANNED,
+        verb=spec.verb,
+        began=notice_by if spec.notice_days else None,
         ends=held_on,
     )

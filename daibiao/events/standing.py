@@ -1,4 +1,4 @@
-"""A happening is planned until its day has come."""
+"""An event is planned until its day has come."""
 
 from __future__ import annotations
 
@@ -8,12 +8,11 @@ from daibiao.registers.standing import Standing
 
 
 def standing_on(today: date, standing: Standing, held_on: date | None) -> Standing:
-    """What nobody called off stands as planned before its day."""
+    """Return PLANNED for a confirmed event in the future, and otherwise `standing`."""
     is_ahead = held_on is not None and held_on > today
     return Standing.PLANNED if is_ahead and standing == Standing.CONFIRMED else standing
 
 
 def is_the_same(known: str, given: str) -> bool:
-    """Whether rows with these standings may be one happening: a planned one may have been held
-    since."""
+    """Return whether the standings can be those of one event: equal, or planned and then held."""
     return known == given or (known == Standing.PLANNED and given == Standing.CONFIRMED)
