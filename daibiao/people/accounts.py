@@ -1,4 +1,4 @@
-"""Named writes on accounts and identities; `actions.py` gives them on."""
+"""Manage accounts and identities. `actions.py` re-exports these functions."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ def open_account(
     *, login: str, password: str, name: str, by: Author, township: Township | None = None
 ) -> User:
     """A new account without any identity yet. Raises ValidationError for a weak password."""
-    keeper = _must_keep(by)
+    keeper = _require_manager(by)
     user = User(username=login, name=name, township=township, password_at=timezone.now())
     if not keeper.keeps(user):
         raise NotAllowed(NOT_YOURS)
@@ -38,48 +38,48 @@ def open_account(
     user.set_password(password)
     user.full_clean()
     user.save()
-    _note(user, "open", {"login": login, "name": name}, by)
+    _log(user, "open", {"login": login, "name": name}, by)
     return user
 
 
 @transaction.atomic
 def demand_new_password(*, user: User, by: Author) -> User:
-    """The password was told by another: the holder chooses their own at the first login."""
-    _must_touch(user, by)
-    _set(user, must_change=True)
+    """Make the holder choose a password at the next login, since another person set this one."""
+    _require_account_access(user, by)
+    _update_user(user, must_change=True)
     return user
 
 
 @transaction.atomic
 def close_account(*, user: User, by: Author) -> User:
     """The account can no longer log in; what it did stays in the log under its name."""
-    _must_touch(user, by)
+    _require_account_access(user, by)
     if user.pk == by.user:
         raise ValidationError(YOURSELF)
     if not user.is_active:
         raise ValidationError("这个账号已经停用。")
-    _set(user, is_active=False)
+    _update_user(user, is_active=False)
     end_logins(user=user)
-    _note(user, "close", {"login": user.username}, by)
+    _log(user, "close", {"login": user.username}, by)
     return user
 
 
 @transaction.atomic
 def reopen_account(*, user: User, by: Author) -> User:
-    _must_touch(user, by)
+    _require_account_access(user, by)
     if user.is_active:
         raise ValidationError("这个账号没有停用。")
-    _set(user, is_active=True)
-    _note(user, "reopen", {"login": user.username}, by)
+    _update_user(user, is_active=True)
+    _log(user, "reopen", {"login": user.username}, by)
     return user
 
 
 @transaction.atomic
 def grant(*, identity: Identity, by: Author) -> Identity:
-    """As whom the holder of an account may act from now on."""
-    keeper = _must_keep(by)
+    """Save a new identity under which the account's holder may act."""
+    keeper = _require_manager(by)
     fill_foreign_keys([identity])
-    _must_be_theirs(keeper, identity.user, identity)
+    _require_identity_access(keeper, identity.user, identity)
     identity.full_clean()
     for linked in (identity.person, identity.unit):
         if linked is not None and linked.township_id != identity.township_id:
@@ -87,131 +87,134 @@ def grant(*, identity: Identity, by: Author) -> Identity:
     identity.save()
     if identity.role != Role.DEPUTY:
         end_devices(user=identity.user)
-    _note(identity.user, "grant", {"role": identity.role, "place": str(identity)}, by)
+    _log(identity.user, "grant", {"role": identity.role, "place": str(identity)}, by)
     return identity
 
 
 @transaction.atomic
 def revoke(*, identity: Identity, by: Author) -> None:
-    """Works at once: every request asks anew. Raises ValidationError for one's own last key."""
-    _must_be_theirs(_must_keep(by), identity.user, identity)
+    """Delete an identity, effective from the next request.
+
+    Raises ValidationError for the author's own last identity that manages accounts.
+    """
+    _require_identity_access(_require_manager(by), identity.user, identity)
     own = Identity.objects.filter(user=by.user, role__in=GIVES).exclude(pk=identity.pk)
     if identity.user_id == by.user and identity.role in GIVES and not own.exists():
         raise ValidationError(YOURSELF)
-    _note(identity.user, "revoke", {"role": identity.role, "place": str(identity)}, by)
+    _log(identity.user, "revoke", {"role": identity.role, "place": str(identity)}, by)
     identity.delete()
 
 
 @transaction.atomic
 def give_first_password(*, user: User, by: Author) -> str:
-    """A password for one login, told once; whoever uses it must choose their own."""
-    _must_touch(user, by)
+    """Set and return a temporary password, shown once, that must be changed at login."""
+    _require_account_access(user, by)
     password = first_password()
     _replace_password(user, password, must_change=True)
     lockout.unlock(user.username)
     end_logins(user=user)
-    _note(user, "reset", {"login": user.username}, by)
+    _log(user, "reset", {"login": user.username}, by)
     return password
 
 
 @transaction.atomic
 def replace_forgotten(*, user: User, password: str, by: Author) -> User:
-    """The holder's own choice, who sits at the machine. Raises ValidationError for a weak one."""
-    _must_touch(user, by)
+    """Set the password that the holder typed at the server. Raises ValidationError if weak."""
+    _require_account_access(user, by)
     validate_password(password, user)
     _replace_password(user, password, must_change=False)
     lockout.unlock(user.username)
     end_logins(user=user)
-    _note(user, "reset", {"login": user.username}, by)
+    _log(user, "reset", {"login": user.username}, by)
     return user
 
 
 @transaction.atomic
 def change_password(*, user: User, password: str) -> User:
-    """The holder's own choice; the caller has asked for the old one."""
+    """Set the holder's own new password. The caller must have checked the old one."""
     validate_password(password, user)
     _replace_password(user, password, must_change=False)
-    _note(user, "password", {"login": user.username}, Author(user=user.pk, name=str(user)))
+    _log(user, "password", {"login": user.username}, Author(user=user.pk, name=str(user)))
     return user
 
 
 @transaction.atomic
 def unlock_account(*, user: User, by: Author) -> None:
-    """After too many wrong passwords: they may try again at once."""
-    _must_touch(user, by)
+    """Lift a lockout caused by wrong passwords."""
+    _require_account_access(user, by)
     if not lockout.unlock(user.username):
         raise ValidationError("这个账号没有锁定。")
-    _note(user, "unlock", {"login": user.username}, by)
+    _log(user, "unlock", {"login": user.username}, by)
 
 
 @transaction.atomic
 def reset_second_factor(*, user: User, by: Author) -> None:
-    """The phone is lost: from now on the password alone opens, until a new phone is set up."""
-    _must_touch(user, by)
+    """Remove the second factor after a lost phone, so that the password alone logs in."""
+    _require_account_access(user, by)
     _drop_second_factor(user, by)
 
 
 @transaction.atomic
 def confirm_second_factor(*, user: User, code: str) -> list[str]:
-    """The recovery codes, told once; empty where the digits are wrong."""
+    """Enable the second factor and return recovery codes, shown once; [] if `code` is wrong."""
     codes = factors.confirm(user, code)
     if codes:
-        _note(user, "factor", {"on": "true"}, Author(user=user.pk, name=str(user)))
+        _log(user, "factor", {"on": "true"}, Author(user=user.pk, name=str(user)))
     return codes
 
 
 @transaction.atomic
 def new_recovery_codes(*, user: User) -> list[str]:
-    """Ten new codes, told once; those before are no longer good."""
+    """Replace the recovery codes and return the ten new ones, which are shown once."""
     if not factors.is_on(user):
         raise ValidationError("这个账号没有开动态口令。")
-    _note(user, "factor", {"codes": "new"}, Author(user=user.pk, name=str(user)))
+    _log(user, "factor", {"codes": "new"}, Author(user=user.pk, name=str(user)))
     return factors.new_codes(user)
 
 
 @transaction.atomic
 def stop_second_factor(*, user: User) -> None:
-    """The holder's own wish; the caller has asked for the password."""
+    """Remove the holder's own second factor. The caller must have checked the password."""
     _drop_second_factor(user, Author(user=user.pk, name=str(user)))
 
 
 def _drop_second_factor(user: User, by: Author) -> None:
     if not factors.drop(user):
         raise ValidationError("这个账号没有开动态口令。")
-    _note(user, "factor", {"on": "false"}, by)
+    _log(user, "factor", {"on": "false"}, by)
 
 
 def _replace_password(user: User, password: str, *, must_change: bool) -> None:
     if user.password:
         OldPassword.objects.create(user=user, digest=user.password)
     user.set_password(password)
-    _set(user, password=user.password, must_change=must_change, password_at=timezone.now())
+    _update_user(user, password=user.password, must_change=must_change, password_at=timezone.now())
 
 
-def _set(user: User, **values: object) -> None:
+def _update_user(user: User, **values: object) -> None:
     for name, value in values.items():
         setattr(user, name, value)
     user.save(update_fields=list(values))
 
 
-def _must_keep(by: Author) -> Keeper:
+def _require_manager(by: Author) -> Keeper:
     keeper = keeper_of(by)
     if keeper is None:
         raise NotAllowed(NO_KEEPER)
     return keeper
 
 
-def _must_touch(user: User, by: Author) -> None:
-    if not _must_keep(by).keeps(user):
+def _require_account_access(user: User, by: Author) -> None:
+    if not _require_manager(by).keeps(user):
         raise NotAllowed(NOT_YOURS)
 
 
-def _must_be_theirs(keeper: Keeper, user: User, identity: Identity) -> None:
+def _require_identity_access(keeper: Keeper, user: User, identity: Identity) -> None:
     if not (keeper.may_give(identity) and keeper.keeps(user)):
         raise NotAllowed(NOT_YOURS)
 
 
-def _note(user: User, verb: str, change: dict[str, str], by: Author) -> None:
+def _log(user: User, verb: str, change: dict[str, str], by: Author) -> None:
     # never the row's own values: they hold the digest of the password
     town = user.township_id
     entry = Note(verb=verb, table="people.User", row=user.pk, township=town, change=change)

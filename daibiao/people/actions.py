@@ -1,4 +1,4 @@
-"""Named writes: terms, handling units, accounts."""
+"""Write terms, handling units, deputies' QR codes and accounts."""
 
 from __future__ import annotations
 
@@ -60,25 +60,25 @@ __all__ = [
 
 @transaction.atomic
 def begin_term(*, term: Term, by: Author) -> Term:
-    """A new term of the congress; a mandate belongs to one."""
+    """Save a new term of the congress."""
     save(row=term, township=term.township_id, by=by)
     return term
 
 
 @transaction.atomic
 def keep_unit(*, unit: HandlingUnit, by: Author) -> HandlingUnit:
-    """A unit is added or renamed."""
+    """Add or rename a handling unit."""
     save(row=unit, township=unit.township_id, by=by)
     return unit
 
 
 @transaction.atomic
 def open_doors(*, persons: Sequence[Person], township: int, by: Author) -> list[DeputyDoor]:
-    """The code of each of these deputies; who has none gets one. Raises NotAllowed."""
+    """Return each deputy's active QR code, creating missing ones. Raises NotAllowed."""
     by.must_write(township)
     doors = DeputyDoor.objects.filter(person__in=persons, closed_on=None)
-    there = set(doors.values_list("person", flat=True))
-    lacking = [person for person in persons if person.pk not in there]
+    with_code = set(doors.values_list("person", flat=True))
+    lacking = [person for person in persons if person.pk not in with_code]
     new = [DeputyDoor(person=person, token=secrets.token_hex(8)) for person in lacking]
     save_new(rows=new, township=township, by=by)
     return list(doors.select_related("person__township").order_by("person", "pk"))

@@ -1,4 +1,4 @@
-"""Named writes on codes that let a deputy in once, without a password."""
+"""One-time codes with which a deputy logs in without a password."""
 
 from __future__ import annotations
 
@@ -28,11 +28,11 @@ WITH_FACTOR = "这个账号开了动态口令，请用密码登录。"
 
 @transaction.atomic
 def hand_out_code(*, user: User, by: Author) -> str:
-    """The digits, told once; a code given before is no longer good.
+    """Return a new code, shown once, and invalidate earlier ones.
 
-    Raises NotAllowed, and ValidationError for who is more than a deputy or has a second factor.
+    Raises NotAllowed, or ValidationError for the reasons in `why_no_code`.
     """
-    _must_keep(user, by)
+    _require_account_access(user, by)
     if why := why_no_code(user):
         raise ValidationError(why)
     code = "".join(secrets.choice("0123456789") for _ in range(CODE_DIGITS))
@@ -45,34 +45,34 @@ def hand_out_code(*, user: User, by: Author) -> str:
         made_at=now,
         ends_at=midnight + timedelta(days=CODE_DAYS + 1),
     )
-    _note(user, "entry_code", by)
+    _log(user, "entry_code", by)
     return code
 
 
 @transaction.atomic
 def hand_out_codes(*, persons: Iterable[Person], by: Author) -> list[tuple[Person, str]]:
-    """A code for each deputy; who has no account yet gets one that knows no password.
+    """Return (deputy, code) pairs, creating passwordless accounts where needed.
 
-    Who may not have a code is left out: `why_no_code` says why.
+    Deputies whom `why_no_code` rules out are skipped.
     """
-    given = []
+    codes = []
     for person in persons:
-        user = account_of(person) or _opened(person, by)
+        user = account_of(person) or _create_passwordless_account(person, by)
         if not why_no_code(user):
-            given.append((person, hand_out_code(user=user, by=by)))
-    return given
+            codes.append((person, hand_out_code(user=user, by=by)))
+    return codes
 
 
 def account_of(person: Person) -> User | None:
-    """The account under which the deputy acts, if it is in use."""
-    own = User.objects.filter(
+    """Return the deputy's active account, or None."""
+    accounts = User.objects.filter(
         is_active=True, identities__person=person, identities__role=Role.DEPUTY
     )
-    return own.order_by("pk").first()
+    return accounts.order_by("pk").first()
 
 
 def why_no_code(user: User) -> str:
-    """Empty for an account that a code may open."""
+    """Return why the account cannot log in by code, or "" if it can."""
     if not user.is_active:
         return "这个账号已经停用。"
     if set(user.identities.values_list("role", flat=True)) != {Role.DEPUTY}:
@@ -82,12 +82,12 @@ def why_no_code(user: User) -> str:
 
 @transaction.atomic
 def use_code(*, code: str, at: datetime) -> User | None:
-    """Whose code it is; from now on it is used. None for one that is wrong, used or too old."""
-    good = EntryCode.objects.filter(digest=_digest(code), used_at=None, ends_at__gt=at)
-    entry_code = good.select_related("user").first()
-    if entry_code is None or why_no_code(entry_code.user) or not good.update(used_at=at):
+    """Consume a code and return its user, or None if it is wrong, used or expired."""
+    valid = EntryCode.objects.filter(digest=_digest(code), used_at=None, ends_at__gt=at)
+    entry_code = valid.select_related("user").first()
+    if entry_code is None or why_no_code(entry_code.user) or not valid.update(used_at=at):
         return None
-    _note(
+    _log(
         entry_code.user, "enter_by_code", Author(user=entry_code.user_id, name=str(entry_code.user))
     )
     return entry_code.user
@@ -95,38 +95,35 @@ def use_code(*, code: str, at: datetime) -> User | None:
 
 @transaction.atomic
 def end_device(*, login: Login, by: Author) -> None:
-    """That telephone is no longer logged in: lost, sold, or given on. Raises NotAllowed."""
-    _must_keep(login.user, by)
+    """Log out one phone, for example a lost one. Raises NotAllowed."""
+    _require_account_access(login.user, by)
     if end_one(login.user, str(login.pk)):
-        _note(login.user, "end_device", by)
+        _log(login.user, "end_device", by)
 
 
-def _opened(person: Person, by: Author) -> User:
-    """A new account for the deputy, without a password; its login is made of the person's
-    number."""
+def _create_passwordless_account(person: Person, by: Author) -> User:
     user = User(username=f"daibiao-{person.pk}", name=person.name, township=person.township)
     user.set_unusable_password()
     user.full_clean()
     user.save()
-    _note(user, "open", by)
+    _log(user, "open", by)
     place = {"township": person.township, "person": person}
     grant(identity=Identity(user=user, role=Role.DEPUTY, **place), by=by)
     return user
 
 
-def _must_keep(user: User, by: Author) -> None:
+def _require_account_access(user: User, by: Author) -> None:
     keeper = keeper_of(by)
     if keeper is None or not keeper.keeps(user):
         raise NotAllowed(NOT_YOURS)
 
 
 def _digest(code: str) -> str:
-    """The digest under which a code is kept. It needs the secret key: twelve digits alone could be
-    tried out by whoever has the table."""
+    """Return a keyed digest: a plain hash of twelve digits could be brute-forced from the table."""
     return salted_hmac(__name__, code, algorithm="sha256").hexdigest()
 
 
-def _note(user: User, verb: str, by: Author) -> None:
+def _log(user: User, verb: str, by: Author) -> None:
     entry = Note(
         verb=verb,
         table="people.User",

@@ -1,6 +1,6 @@
 """The second factor of a login: six digits from a phone, or a recovery code from paper.
 
-The only room of django-otp. Recovery codes are kept as digests only.
+This is the only module that uses django-otp. Recovery codes are stored as digests only.
 """
 
 from __future__ import annotations
@@ -21,12 +21,12 @@ from daibiao.people.kinds.users import User
 from daibiao.people.rules import READABLE, RECOVERY_CODES
 
 DIGITS = 6
-SMALL = READABLE[0] + READABLE[2]
+RECOVERY_ALPHABET = READABLE[0] + READABLE[2]
 
 
 @dataclass(frozen=True, kw_only=True)
 class Key:
-    """What a phone is told: by the picture of an address, or typed by hand in fours."""
+    """A TOTP secret: `address` for a QR code, and `typed` in groups of four for manual entry."""
 
     address: str
     typed: str
@@ -41,7 +41,7 @@ def codes_left(user: User) -> int:
 
 
 def new_key(user: User) -> Key:
-    """The key to be set up; asked again it is the same until it is confirmed."""
+    """Return the secret to set up, which stays the same until it is confirmed."""
     device, _ = TOTPDevice.objects.get_or_create(
         user=user, confirmed=False, defaults={"name": "手机"}
     )
@@ -52,9 +52,9 @@ def new_key(user: User) -> Key:
 
 @transaction.atomic
 def confirm(user: User, code: str) -> list[str]:
-    """The recovery codes, shown once; empty where the six digits are not right."""
+    """Confirm the new device and return recovery codes, shown once; [] if `code` is wrong."""
     device = TOTPDevice.objects.select_for_update().filter(user=user, confirmed=False).first()
-    if device is None or not device.verify_token(_plain(code)):
+    if device is None or not device.verify_token(_normalize_code(code)):
         return []
     TOTPDevice.objects.filter(user=user, confirmed=True).delete()
     device.confirmed = True
@@ -64,10 +64,12 @@ def confirm(user: User, code: str) -> list[str]:
 
 @transaction.atomic
 def new_codes(user: User) -> list[str]:
-    """Ten codes, each good for one login; those before are no longer good."""
+    """Replace the recovery codes with ten single-use ones and return them."""
     StaticDevice.objects.filter(user=user).delete()
     device = StaticDevice.objects.create(user=user, name="纸上", confirmed=True)
-    codes = ["".join(secrets.choice(SMALL) for _ in range(8)) for _ in range(RECOVERY_CODES)]
+    codes = [
+        "".join(secrets.choice(RECOVERY_ALPHABET) for _ in range(8)) for _ in range(RECOVERY_CODES)
+    ]
     digests = [StaticToken(device=device, token=_digest(code)) for code in codes]
     StaticToken.objects.bulk_create(digests)
     return [f"{code[:4]}-{code[4:]}" for code in codes]
@@ -75,15 +77,15 @@ def new_codes(user: User) -> list[str]:
 
 @transaction.atomic
 def is_right(user: User, code: str) -> bool:
-    """Whether the code lets them in; a right one is used up. Wrong ones make the next one wait."""
-    plain = _plain(code)
+    """Verify and consume a code. Wrong codes delay the next attempt."""
+    plain = _normalize_code(code)
     if plain.isdecimal() and len(plain) == DIGITS:
-        return _tries(TOTPDevice, user, plain)
-    return _tries(StaticDevice, user, _digest(plain))
+        return _verify_token(TOTPDevice, user, plain)
+    return _verify_token(StaticDevice, user, _digest(plain))
 
 
 def wait(user: User) -> int:
-    """Seconds until the next code is looked at, after wrong ones."""
+    """Return the seconds until another code may be tried."""
     waits = [0]
     for table in (TOTPDevice, StaticDevice):
         for device in table.objects.filter(user=user, confirmed=True):
@@ -100,21 +102,21 @@ def drop(user: User) -> bool:
     return bool(TOTPDevice.objects.filter(user=user).delete()[0])
 
 
-def _tries(table: Any, user: User, token: str) -> bool:
-    device = table.objects.select_for_update().filter(user=user, confirmed=True).first()
+def _verify_token(device_model: Any, user: User, token: str) -> bool:
+    device = device_model.objects.select_for_update().filter(user=user, confirmed=True).first()
     return device is not None and bool(device.verify_token(token))
 
 
-def _plain(code: str) -> str:
+def _normalize_code(code: str) -> str:
     return "".join(code.split()).replace("-", "").lower()
 
 
 def _digest(code: str) -> str:
-    """Sixteen signs, as many as the table holds; without the secret key nobody can make them."""
+    """Return a keyed digest, cut to the 16 characters that `StaticToken` holds."""
     return salted_hmac("daibiao.people.factors", code).hexdigest()[:16]
 
 
 def on_among(users: Collection[int]) -> frozenset[int]:
-    """Which of these accounts have one; one query."""
+    """Return those of `users` who have a second factor; one query."""
     devices = TOTPDevice.objects.filter(user__in=users, confirmed=True)
     return frozenset(devices.values_list("user", flat=True))

@@ -1,4 +1,4 @@
-"""Whose accounts an author may make, change and revoke: asked anew at every write."""
+"""Which accounts an author may create, change and revoke; checked again at every write."""
 
 from __future__ import annotations
 
@@ -15,21 +15,22 @@ from daibiao.registers.author import Author
 
 @dataclass(frozen=True, kw_only=True)
 class Keeper:
-    """`place` None is the operator at the machine, who keeps everybody."""
+    """An account manager. `place` is None for the server's operator, who manages everyone."""
 
     user: int | None
     place: PlainIdentity | None
 
     def may_give(self, identity: Identity) -> bool:
         """Whether they may give or take that identity."""
-        return self._reaches(_place(identity), GIVES)
+        return self._reaches(_to_plain_identity(identity), GIVES)
 
     def keeps(self, user: User) -> bool:
-        """Whether the keeper may change the account: every one of its identities must be in their
-        reach."""
+        """Return whether they may change the account: all its identities must be in their reach."""
         identities = list(user.identities.all()) if user.pk else []
         if identities:
-            return all(self._reaches(_place(identity), TOUCHES) for identity in identities)
+            return all(
+                self._reaches(_to_plain_identity(identity), TOUCHES) for identity in identities
+            )
         if user.township_id is None:
             return self.place is None or self.place.role == Role.SYSTEM
         return self._reaches(PlainIdentity(role=Role.CLERK, township=user.township_id), GIVES)
@@ -51,21 +52,21 @@ class Keeper:
         return tuple(role for role in Role if role in GIVES[self.place.role])
 
 
-def _place(identity: Identity) -> PlainIdentity:
+def _to_plain_identity(identity: Identity) -> PlainIdentity:
     return PlainIdentity(
         role=identity.role, county=identity.county_id, township=identity.township_id
     )
 
 
 def keeper_of(by: Author) -> Keeper | None:
-    """None: the author keeps no accounts. The identity is read again, whatever the author says."""
+    """Return the author as an account manager, or None. The identity is reloaded, not trusted."""
     if by.user is None:
         return Keeper(user=None, place=None) if by.townships is None else None
-    alive = Identity.objects.filter(user=by.user, user__is_active=True, role__in=GIVES)
-    active = alive.filter(pk=by.identity).first() if by.identity is not None else None
+    identities = Identity.objects.filter(user=by.user, user__is_active=True, role__in=GIVES)
+    active = identities.filter(pk=by.identity).first() if by.identity is not None else None
     if active is None:
         return None
-    return Keeper(user=by.user, place=_place(active))
+    return Keeper(user=by.user, place=_to_plain_identity(active))
 
 
 def keeps_accounts(by: Author) -> bool:
@@ -80,18 +81,18 @@ def accounts_of(keeper: Keeper) -> QuerySet[User]:
         return users
     # subqueries, not a join: who has two identities is still one account
     held = Identity.objects.filter(user=OuterRef("pk"))
-    unplaced = Q(township__isnull=False) & _opened_inside(keeper.place) & ~Exists(held)
-    return users.filter(Exists(held.filter(_inside(keeper.place))) | unplaced)
+    unplaced = Q(township__isnull=False) & _account_filter(keeper.place) & ~Exists(held)
+    return users.filter(Exists(held.filter(_identity_filter(keeper.place))) | unplaced)
 
 
-def _inside(place: PlainIdentity) -> Q:
+def _identity_filter(place: PlainIdentity) -> Q:
     roles = Q(role__in=GIVES[place.role])
     if place.role == Role.COUNTY:
         return roles & Q(township__county=place.county)
     return roles & Q(township=place.township)
 
 
-def _opened_inside(place: PlainIdentity) -> Q:
+def _account_filter(place: PlainIdentity) -> Q:
     if place.role == Role.COUNTY:
         return Q(township__county=place.county)
     return Q(township=place.township)

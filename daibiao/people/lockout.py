@@ -1,6 +1,6 @@
-"""Repeated wrong passwords lock an account at an address, wrong entry codes the address alone.
+"""Repeated wrong passwords lock an account at an address; wrong entry codes lock the address.
 
-The only room of django-axes.
+This is the only module that uses django-axes.
 """
 
 from __future__ import annotations
@@ -25,16 +25,16 @@ from daibiao.people.rules import (
     WRONG_CODES,
 )
 
-BY_CODE = "登录码"  # stands where an account's name stands; no account may be called so
+ENTRY_CODE_USERNAME = "登录码"  # a reserved name under which wrong codes are counted
 
 
 def locked_until(request: HttpRequest, login: str) -> datetime | None:
-    """Until when this account is not let in from this address; None: it may try."""
+    """Return when the account's lock at this address ends, or None if it is not locked."""
     if AxesProxyHandler.is_allowed(request, get_credentials(login)):
         return None
-    here = get_client_ip_address(request)
-    tried = AccessAttempt.objects.filter(username=login, ip_address=here)
-    last = tried.aggregate(last=Max("attempt_time"))["last"] or timezone.now()
+    address = get_client_ip_address(request)
+    attempts = AccessAttempt.objects.filter(username=login, ip_address=address)
+    last = attempts.aggregate(last=Max("attempt_time"))["last"] or timezone.now()
     return last + LOCKED
 
 
@@ -44,14 +44,16 @@ def is_slowed(request: HttpRequest, login: str) -> bool:
     Where its holder has logged in before, nobody is slowed: a stranger cannot shut them out.
     """
     now = timezone.now()
-    tried = AccessAttempt.objects.filter(username=login, attempt_time__gte=now - GUESSED_WITHIN)
-    guesses = tried.aggregate(n=Sum("failures_since_start"), last=Max("attempt_time"))
+    attempts = AccessAttempt.objects.filter(username=login, attempt_time__gte=now - GUESSED_WITHIN)
+    guesses = attempts.aggregate(n=Sum("failures_since_start"), last=Max("attempt_time"))
     if (guesses["n"] or 0) < GUESSES or guesses["last"] < now - BETWEEN_GUESSES:
         return False
-    here = str(get_client_ip_address(request))
-    # of IPv6 it is the first half alone
-    there = Q(address__startswith=here[:-1]) if here.endswith("::") else Q(address=here)
-    return not Login.objects.filter(there, user__username=login).exists()
+    address = str(get_client_ip_address(request))
+    # An IPv6 address is known only by its /64 prefix.
+    same_address = (
+        Q(address__startswith=address[:-1]) if address.endswith("::") else Q(address=address)
+    )
+    return not Login.objects.filter(same_address, user__username=login).exists()
 
 
 def tries_left(request: HttpRequest, login: str) -> int:
@@ -62,31 +64,36 @@ def tries_left(request: HttpRequest, login: str) -> int:
 def locked_among(logins: Collection[str]) -> frozenset[str]:
     """Which of these accounts are locked at any address now; one query."""
     since = timezone.now() - LOCKED
-    tried = AccessAttempt.objects.filter(username__in=logins, attempt_time__gte=since)
-    sums = tried.values("username", "ip_address").annotate(n=Sum("failures_since_start"))
+    attempts = AccessAttempt.objects.filter(username__in=logins, attempt_time__gte=since)
+    sums = attempts.values("username", "ip_address").annotate(n=Sum("failures_since_start"))
     return frozenset(row["username"] for row in sums if row["n"] >= FAILURES)
 
 
 def unlock(login: str) -> bool:
-    """Whether there was anything to unlock."""
+    """Clear the account's failed attempts and return whether there were any."""
     return bool(AxesProxyHandler.reset_attempts(username=login))
 
 
 def may_try_codes(request: HttpRequest) -> bool:
     """Whether this address has not guessed too often within the last quarter of an hour."""
     since = timezone.now() - LOCKED
-    tried = AccessAttempt.objects.filter(
-        username=BY_CODE, ip_address=get_client_ip_address(request), attempt_time__gte=since
+    attempts = AccessAttempt.objects.filter(
+        username=ENTRY_CODE_USERNAME,
+        ip_address=get_client_ip_address(request),
+        attempt_time__gte=since,
     )
-    return (tried.aggregate(n=Sum("failures_since_start"))["n"] or 0) < WRONG_CODES
+    return (attempts.aggregate(n=Sum("failures_since_start"))["n"] or 0) < WRONG_CODES
 
 
 def note_wrong_code(request: HttpRequest) -> None:
     """Count a wrong entry code of this address; tries older than the lock are deleted."""
-    now, here = timezone.now(), get_client_ip_address(request)
-    mine = AccessAttempt.objects.filter(username=BY_CODE, ip_address=here)
-    mine.filter(attempt_time__lt=now - LOCKED).delete()
+    now, address = timezone.now(), get_client_ip_address(request)
+    attempts = AccessAttempt.objects.filter(username=ENTRY_CODE_USERNAME, ip_address=address)
+    attempts.filter(attempt_time__lt=now - LOCKED).delete()
     AccessAttempt.objects.get_or_create(
-        username=BY_CODE, ip_address=here, user_agent="", defaults={"failures_since_start": 0}
+        username=ENTRY_CODE_USERNAME,
+        ip_address=address,
+        user_agent="",
+        defaults={"failures_since_start": 0},
     )
-    mine.update(failures_since_start=F("failures_since_start") + 1, attempt_time=now)
+    attempts.update(failures_since_start=F("failures_since_start") + 1, attempt_time=now)

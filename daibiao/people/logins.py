@@ -1,4 +1,4 @@
-"""What is written at every login, and how logins end."""
+"""Record logins and failed attempts, and end sessions."""
 
 from __future__ import annotations
 
@@ -12,14 +12,14 @@ from django.utils import timezone
 from daibiao.people.kinds.logins import FailedLogin, Login
 from daibiao.people.kinds.users import User
 
-REMEMBERED = timedelta(days=184)  # 网络安全法 21(3): logs are kept for at least six months
+RETENTION = timedelta(days=184)  # 网络安全法 21(3): logs are kept for at least six months
 
 
 @transaction.atomic
 def note_login(
     *, user: User, session: str, address: str, agent: str, by_code: bool = False
 ) -> Login:
-    """Takes along how often the password was typed wrong since the login before."""
+    """Record a login with the number of failures since the last one, and reset that number."""
     now = timezone.now()
     login = Login.objects.create(
         user=user,
@@ -32,17 +32,17 @@ def note_login(
         by_code=by_code,
     )
     User.objects.filter(pk=user.pk).update(failures=0)
-    user.logins.filter(at__lt=now - REMEMBERED, ended_at__isnull=False).delete()
+    user.logins.filter(at__lt=now - RETENTION, ended_at__isnull=False).delete()
     return login
 
 
 @transaction.atomic
 def note_failure(*, login: str, address: str, agent: str) -> None:
-    """A wrong password or code, for an account or for a name that is none."""
+    """Record a wrong password or code, whether or not the account exists."""
     now = timezone.now()
     user = User.objects.filter(username=login).first()
     FailedLogin.objects.create(user=user, at=now, address=address[:45], agent=agent[:200])
-    FailedLogin.objects.filter(at__lt=now - REMEMBERED).delete()
+    FailedLogin.objects.filter(at__lt=now - RETENTION).delete()
     User.objects.filter(username=login).update(failures=F("failures") + 1)
 
 
@@ -61,19 +61,18 @@ def note_new_key(*, before: str, now: str) -> None:
 
 @transaction.atomic
 def end_logins(*, user: User, but: str = "") -> int:
-    """Log out everywhere, except in the session of that key; how many were open."""
-    return _end(open_logins(user).exclude(session=but))
+    """End all the user's sessions except `but`, and return how many."""
+    return _end_sessions(open_logins(user).exclude(session=but))
 
 
 def end_devices(*, user: User) -> int:
-    """End the logins that began with a code; only a deputy's telephone may stay logged in so
-    long."""
-    return _end(open_logins(user).filter(by_code=True))
+    """End the logins made by code: only a deputy's phone may stay logged in that long."""
+    return _end_sessions(open_logins(user).filter(by_code=True))
 
 
-def _end(ended: QuerySet[Login]) -> int:
-    Session.objects.filter(session_key__in=list(ended.values_list("session", flat=True))).delete()
-    return ended.update(ended_at=timezone.now())
+def _end_sessions(logins: QuerySet[Login]) -> int:
+    Session.objects.filter(session_key__in=list(logins.values_list("session", flat=True))).delete()
+    return logins.update(ended_at=timezone.now())
 
 
 def open_logins(user: User) -> QuerySet[Login]:
@@ -85,7 +84,7 @@ def login_before(login: Login) -> Login | None:
 
 
 def end_one(user: User, key: str) -> int:
-    """One of the user's own logins; 0 where it is not theirs or has ended."""
+    """End one of the user's logins. Return 1, or 0 if it is not theirs or has ended."""
     login = open_logins(user).filter(pk=key).first() if key.isdecimal() else None
     if login is None:
         return 0

@@ -1,4 +1,4 @@
-"""Named write: one term of a congress ends and the next begins; who stays and who goes."""
+"""End one term of a congress and begin the next."""
 
 from __future__ import annotations
 
@@ -28,9 +28,11 @@ class Elected:
 
 @dataclass(frozen=True, kw_only=True)
 class NextTerm:
-    """`again` holds the keys of mandates in office whose holders were elected again in the same
-    districts; `elected` are all who were elected, where the results say so, each with the district
-    of the new map."""
+    """The input for a change of term.
+
+    `elected` lists all winners with their new districts, if the results are known. Otherwise
+    `again` holds the keys of the mandates whose holders were re-elected in the same districts.
+    """
 
     township: Township
     number: int
@@ -42,7 +44,7 @@ class NextTerm:
 
 @dataclass(frozen=True)
 class Turned:
-    """What the change did: how many mandates ended, how many of their holders go on."""
+    """The result of a change of term: how many mandates ended, and how many holders continue."""
 
     term: Term
     ended: int
@@ -57,8 +59,10 @@ def last_term(township: Township, level: Level = Level.TOWNSHIP) -> Term | None:
 def terms_until(
     township: Township, day: date, level: Level = Level.TOWNSHIP
 ) -> list[tuple[Term, Period]]:
-    """The terms that had begun by then and whose days are known, the latest first, each up to the
-    day before the next one's first session, or to that day."""
+    """Return (term, period) for the dated terms begun by `day`, latest first.
+
+    A period ends on the eve of the next term's first session, or on `day`.
+    """
     begun = Term.objects.filter(township=township, level=level, began_on__lte=day)
     return [
         (term, Period(term.began_on, min(day, _last_day(term, day))))
@@ -72,7 +76,7 @@ def _last_day(term: Term, day: date) -> date:
 
 
 def mandates_before(township: Township, level: Level, day: date) -> list[Mandate]:
-    """In office on that day and elected before it, in the order of the roll."""
+    """Return the mandates in office on `day` that began before it, in roll order."""
     rows = Mandate.objects.filter(in_office(day), person__township=township, level=level)
     rows = rows.exclude(started_on=day).select_related("person__village", "district")
     return list(rows.order_by("district__number", "pk"))
@@ -85,44 +89,46 @@ def change_term(*, wanted: NextTerm, by: Author) -> Turned:
     Whoever was elected gets a new mandate; who was not leaves the groups.
     Raises ValidationError where the new term does not follow the old one, NotAllowed.
     """
-    here = wanted.township
-    old = last_term(here, wanted.level)
-    _must_follow(old, wanted)
-    term = Term(township=here, level=wanted.level, number=wanted.number, began_on=wanted.began_on)
-    save(row=term, township=here.pk, by=by, verb="begin")
+    township = wanted.township
+    old = last_term(township, wanted.level)
+    _require_later_term(old, wanted)
+    term = Term(
+        township=township, level=wanted.level, number=wanted.number, began_on=wanted.began_on
+    )
+    save(row=term, township=township.pk, by=by, verb="begin")
     if old is not None and old.ended_on is None:
         old.ended_on = wanted.began_on
-        save(row=old, township=here.pk, by=by, verb="close")
-    ended = mandates_before(here, wanted.level, wanted.began_on)
+        save(row=old, township=township.pk, by=by, verb="close")
+    ended = mandates_before(township, wanted.level, wanted.began_on)
     for mandate in ended:
         mandate.ended_on, mandate.end_reason = wanted.began_on, EndReason.TERM
         mandate.term = mandate.term or old
-        save(row=mandate, township=here.pk, by=by, verb="end")
+        save(row=mandate, township=township.pk, by=by, verb="end")
     again = [mandate for mandate in ended if mandate.pk in wanted.again]
-    same = [Elected(person=mandate.person, district=mandate.district) for mandate in again]
-    seated = wanted.elected or tuple(same)
-    _seat(seated, term, by)
+    re_elected = [Elected(person=mandate.person, district=mandate.district) for mandate in again]
+    seated = wanted.elected or tuple(re_elected)
+    _create_mandates(seated, term, by)
     _leave_groups(ended, term, by)
     before = {mandate.person_id for mandate in ended}
     stayed = sum(seat.person.pk in before for seat in seated)
     return Turned(term=term, ended=len(ended), again=stayed)
 
 
-def _must_follow(old: Term | None, wanted: NextTerm) -> None:
+def _require_later_term(old: Term | None, new: NextTerm) -> None:
     if old is None:
         return
-    if wanted.number <= old.number:
+    if new.number <= old.number:
         raise ValidationError({"number": f"{old}已经登记，新的一届应当是第{old.number + 1}届。"})
-    if old.began_on and wanted.began_on <= old.began_on:
+    if old.began_on and new.began_on <= old.began_on:
         raise ValidationError({"began_on": f"要晚于{old}的首次会议（{old.began_on:%Y-%m-%d}）。"})
 
 
-def _seat(elected: Iterable[Elected], term: Term, by: Author) -> None:
+def _create_mandates(elected: Iterable[Elected], term: Term, by: Author) -> None:
     """Write the new mandates; whoever has one already, for instance by an import, is left out."""
-    known = Mandate.objects.filter(
+    existing = Mandate.objects.filter(
         level=term.level, started_on=term.began_on, person__township=term.township
     )
-    there = set(known.values_list("person", flat=True))
+    seated = set(existing.values_list("person", flat=True))
     rows = [
         Mandate(
             person=seat.person,
@@ -132,20 +138,22 @@ def _seat(elected: Iterable[Elected], term: Term, by: Author) -> None:
             started_on=term.began_on,
         )
         for seat in elected
-        if seat.person.pk not in there
+        if seat.person.pk not in seated
     ]
     save_new(rows=rows, township=term.township_id, by=by)
 
 
 def _leave_groups(ended: Sequence[Mandate], term: Term, by: Author) -> None:
-    """Who holds no mandate of any level any more; the group keeps its history."""
+    """End the group memberships of those left without a mandate of any level."""
     day = term.began_on
     if day is None:
         return
-    still = Mandate.objects.filter(
+    in_force = Mandate.objects.filter(
         in_office(day), person__in=[mandate.person_id for mandate in ended]
     )
-    gone = {mandate.person_id for mandate in ended} - set(still.values_list("person", flat=True))
-    for role in GroupRole.objects.filter(person__in=gone, left=False, until__isnull=True):
+    departed = {mandate.person_id for mandate in ended} - set(
+        in_force.values_list("person", flat=True)
+    )
+    for role in GroupRole.objects.filter(person__in=departed, left=False, until__isnull=True):
         role.leave(day)
         save(row=role, township=term.township_id, by=by, verb="leave")

@@ -1,4 +1,4 @@
-"""What a password must be like; the settings name these among Django's own checks."""
+"""Password hashing, validators and generation. The settings refer to these classes by name."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ class LongEnough(MinimumLengthValidator):
 
 
 class KindsOfSigns:
-    """At least three of four kinds of signs (GB/T 22239-2019 7.1.4.1 a)."""
+    """Require three of the four character classes (GB/T 22239-2019 7.1.4.1 a)."""
 
     def validate(self, password: str, user: AbstractBaseUser | None = None) -> None:
         del user
@@ -50,7 +50,7 @@ class KindsOfSigns:
 
 
 class NotAgain:
-    """Neither the password of now nor one of the last few."""
+    """Refuse the current password and the last few."""
 
     def validate(self, password: str, user: AbstractBaseUser | None = None) -> None:
         if not isinstance(user, User) or user.pk is None:
@@ -64,11 +64,11 @@ class NotAgain:
 
 
 def first_password() -> str:
-    """Easy to read from paper and to type: Km7-qRt4-x2Wp; 62 bits."""
-    small, large, digits = READABLE
-    every = small + large + digits
+    """Return a random password that is easy to copy from paper: Km7-qRt4-x2Wp; 62 bits."""
+    lower, upper, digits = READABLE
+    alphabet = lower + upper + digits
     while True:
-        signs = [secrets.choice(every) for _ in range(12)]
-        password = "-".join("".join(signs[start : start + 4]) for start in (0, 4, 8))
-        if all(any(sign in kind for sign in signs) for kind in READABLE):
+        chars = [secrets.choice(alphabet) for _ in range(12)]
+        password = "-".join("".join(chars[start : start + 4]) for start in (0, 4, 8))
+        if all(any(char in kind for char in chars) for kind in READABLE):
             return password

@@ -21,7 +21,7 @@ WITH_BOOKS = (*WRITERS, Role.COUNTY, Role.SYSTEM)
 
 
 def in_office(day: date, prefix: str = "") -> Q:
-    """Mandates that have begun by that day and have not ended by it."""
+    """Return a filter for confirmed mandates that have begun and not ended by `day`."""
     return (
         Q(**{f"{prefix}standing": Standing.CONFIRMED})
         & (Q(**{f"{prefix}started_on__isnull": True}) | Q(**{f"{prefix}started_on__lte": day}))
@@ -30,7 +30,7 @@ def in_office(day: date, prefix: str = "") -> Q:
 
 
 def still_in_office(day: date, person: str = "person") -> Q:
-    """Whoever has a mandate on that day; before there is a roster, everybody known by name."""
+    """Return a filter for persons with a mandate on `day`; all pass if there is no roster yet."""
     mandates = Mandate.objects.filter(in_office(day), person=OuterRef(person))
     listed = Mandate.objects.filter(person__township=OuterRef(f"{person}__township"))
     return Q(Exists(mandates)) | ~Q(Exists(listed))
@@ -48,9 +48,9 @@ def members_on(day: date, township: Township) -> QuerySet[Person]:
 
 @dataclass(frozen=True, kw_only=True)
 class TownScope:
-    """The townships whose books a user may read now, and those in which they may write.
+    """The townships whose registers a user may read, and those they may write.
 
-    `identity` is the one that is active, `identities` are all the account has.
+    `identity` is the active one of the account's `identities`.
     """
 
     reads: frozenset[int] = frozenset()
@@ -67,21 +67,21 @@ NOTHING = TownScope()
 
 
 def scope_of(user: User | AnonymousUser) -> TownScope:
-    """Clerks and the presidium read and write their township, the county reads its townships,
-    the system's keeper reads all; deputies and units have no books here.
+    """Return the user's access to townships under their active identity.
 
-    One identity counts at a time: the chosen one while the account still has it, else the first
-    that has books.
+    Clerks and the presidium read and write their township, the county reads its townships, and the
+    system administrator reads all. Deputies and units get none. The active identity is the chosen
+    one if the account still has it, else the first with access to registers.
     """
     if not isinstance(user, User) or not user.is_active:
         return NOTHING
     identities = identities_of(user)
-    active = _active(identities, user.acting_as)
+    active = _active_identity(identities, user.acting_as)
     if active is None:
         return NOTHING
     writes = frozenset({active.township_id}) if active.role in WRITERS else frozenset()
     return TownScope(
-        reads=frozenset(filter(None, writes)) | _read_only(active),
+        reads=frozenset(filter(None, writes)) | _read_only_townships(active),
         writes=frozenset(filter(None, writes)),
         identity=active,
         identities=identities,
@@ -89,21 +89,21 @@ def scope_of(user: User | AnonymousUser) -> TownScope:
 
 
 def identities_of(user: User) -> tuple[Identity, ...]:
-    """One query, with the words for each place; none where a request has asked already."""
+    """Return the user's identities with their places: one query, or none if cached."""
     if user.asked_identities is not None:
         return user.asked_identities
     linked = user.identities.select_related("county", "township__county", "person", "unit")
     return tuple(linked.order_by("pk"))
 
 
-def _active(identities: tuple[Identity, ...], chosen: int | None) -> Identity | None:
+def _active_identity(identities: tuple[Identity, ...], chosen: int | None) -> Identity | None:
     by_key = {identity.pk: identity for identity in identities}
-    with_books = (identity for identity in identities if identity.role in WITH_BOOKS)
-    first = next(with_books, identities[0] if identities else None)
+    with_registers = (identity for identity in identities if identity.role in WITH_BOOKS)
+    first = next(with_registers, identities[0] if identities else None)
     return first if chosen is None else by_key.get(chosen, first)
 
 
-def _read_only(identity: Identity) -> frozenset[int]:
+def _read_only_townships(identity: Identity) -> frozenset[int]:
     if identity.role == Role.SYSTEM:
         return frozenset(Township.objects.values_list("pk", flat=True))
     if identity.role == Role.COUNTY and identity.county_id:
@@ -113,7 +113,7 @@ def _read_only(identity: Identity) -> frozenset[int]:
 
 
 def author_of(user: User | AnonymousUser) -> Author:
-    """On whose behalf a request writes, and where, under the identity that is active."""
+    """Return the author for the user's writes, under their active identity."""
     if not isinstance(user, User):
         return Author()
     return author_in(user, scope_of(user))
@@ -133,7 +133,7 @@ def author_in(user: User, scope: TownScope) -> Author:
 
 
 def must_change_password(user: User) -> bool:
-    """The password was given by somebody else, or is older than the setting allows."""
+    """Return whether the password was set by someone else or has expired."""
     days = settings.CONFIGURATION.password_days
     if user.must_change or not days:
         return user.must_change

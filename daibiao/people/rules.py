@@ -13,21 +13,21 @@ CLERK = "clerk"
 PRESIDIUM = "presidium"
 DEPUTY = "deputy"
 UNIT = "unit"
-OF_A_TOWN = frozenset({CLERK, PRESIDIUM, DEPUTY, UNIT})
+TOWN_ROLES = frozenset({CLERK, PRESIDIUM, DEPUTY, UNIT})
 
-# a keeper of accounts by role: the identities they may give and take, inside their own place
+# The roles that each manager may grant and revoke, within their own town or county.
 GIVES: Mapping[str, frozenset[str]] = {
-    # the machine's keeper: everybody, everywhere
-    SYSTEM: frozenset({SYSTEM, COUNTY}) | OF_A_TOWN,
-    # the county guides its towns' congresses (选举法 9(2)) and lets in those who keep their books
+    # the system administrator: every role, everywhere
+    SYSTEM: frozenset({SYSTEM, COUNTY}) | TOWN_ROLES,
+    # the county guides its towns' congresses (选举法 9(2)) and admits their staff
     COUNTY: frozenset({CLERK, PRESIDIUM}),
     # the clerk knows who is a deputy, on the presidium, in a handling unit of the own town
-    CLERK: OF_A_TOWN,
+    CLERK: TOWN_ROLES,
 }
 
-# the identities that an account may hold and still be theirs to unlock, reset or close: the clerk
-# of a town who is a deputy there too is the county's to help, whoever made them a deputy
-TOUCHES: Mapping[str, frozenset[str]] = {**GIVES, COUNTY: OF_A_TOWN}
+# The roles that an account may hold and still be unlocked, reset or closed by each manager. The
+# county can help a clerk who is also a deputy, whoever granted that role.
+TOUCHES: Mapping[str, frozenset[str]] = {**GIVES, COUNTY: TOWN_ROLES}
 
 # GB/T 22239-2019 7.1.4.1 a): complex, changed regularly; b) repeated failures are handled, a login
 # that is not used ends
@@ -41,19 +41,19 @@ GUESSES = 30
 GUESSED_WITHIN = timedelta(days=1)
 BETWEEN_GUESSES = timedelta(minutes=1)
 RECOVERY_CODES = 10
-# a code on a slip: typed on a telephone's digits, good for one login through the third day after
+# An entry code is typed on a phone's keypad, and allows one login until the third day after.
 CODE_DIGITS = 12
 CODE_DAYS = 3
 # a hall full of deputies shares one address, and may mistype
 WRONG_CODES = 30
-KINDS = (string.ascii_lowercase, string.ascii_uppercase, string.digits)
+CHARACTER_CLASSES = (string.ascii_lowercase, string.ascii_uppercase, string.digits)
 # no 0 O 1 l I: a first password is read from paper
 READABLE = ("abcdefghjkmnpqrstuvwxyz", "ABCDEFGHJKLMNPQRSTUVWXYZ", "23456789")
 
 
 @dataclass(frozen=True, kw_only=True)
 class PlainIdentity:
-    """As what somebody acts, and where: the plain values of an identity."""
+    """An identity's role and place, as plain values."""
 
     role: str
     county: int | None = None
@@ -66,8 +66,10 @@ def reaches(
     counties: Mapping[int, int | None],
     table: Mapping[str, frozenset[str]] = GIVES,
 ) -> bool:
-    """Whether the keeper's role may deal with the other one, in the keeper's own town or county.
-    `counties` is the county of each town."""
+    """Return whether `table` lets the keeper manage `other`, within their own town or county.
+
+    `counties` maps each town to its county.
+    """
     if other.role not in table.get(keeper.role, frozenset()):
         return False
     if keeper.role == SYSTEM:
@@ -82,7 +84,7 @@ def reaches(
 
 
 def classes(password: str) -> int:
-    """How many of: small letters, capitals, digits, other signs."""
-    count = sum(any(sign in kind for sign in password) for kind in KINDS)
-    known = "".join(KINDS)
-    return count + any(sign not in known for sign in password)
+    """Count the character classes used: lower case, upper case, digits, others."""
+    count = sum(any(char in kind for char in password) for kind in CHARACTER_CLASSES)
+    known = "".join(CHARACTER_CLASSES)
+    return count + any(char not in known for char in password)

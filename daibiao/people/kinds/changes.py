@@ -20,9 +20,9 @@ from daibiao.registers.register import Register, Stage
 from daibiao.registers.rules import Once
 from daibiao.registers.standing import Row, Standing
 
-AMENDED = date(2025, 3, 12)  # the deputies' law in its wording of 2025 is in force
+LAW_AMENDED_ON = date(2025, 3, 12)  # the deputies' law in its wording of 2025 is in force
 # the causes in the order in which the law names them
-BY_LAW = (
+STATUTORY_REASONS = (
     EndReason.MOVED,
     EndReason.RESIGNED,
     EndReason.ABSENT,
@@ -83,17 +83,17 @@ class MandateChange(Row):
             raise ValidationError({"happened_on": "终止时间不能早于任职时间"})
         if self.successor_id and self.elected_on is None:
             raise ValidationError({"elected_on": "请写补选时间，名册从这一天算起"})
-        if self.successor_id and self._sits_already(self.successor_id):
+        if self.successor_id and self._is_already_seated(self.successor_id):
             raise ValidationError({"successor": "这位已经是同级代表，请核对补选的是谁"})
 
     def dependents(self, *, holds: bool) -> Iterator[Mandate]:
         """The mandate that ended, and the one that the by-election began."""
         if self.happened_on is not None:
-            yield from self._ended(self.happened_on, holds=holds)
+            yield from self._end_mandate(self.happened_on, holds=holds)
         if self.successor_id is not None and self.elected_on is not None:
-            yield from self._begun(self.elected_on, holds=holds)
+            yield from self._begin_mandate(self.elected_on, holds=holds)
 
-    def _ended(self, day: date, *, holds: bool) -> Iterator[Mandate]:
+    def _end_mandate(self, day: date, *, holds: bool) -> Iterator[Mandate]:
         held = self._mandates(self.deputy_id).exclude(started_on__gt=day)
         mandate = held.order_by(F("started_on").asc(nulls_first=True)).last()
         if mandate is None or not (holds or self._is_only_one(deputy=self.deputy_id)):
@@ -103,7 +103,7 @@ class MandateChange(Row):
             mandate.ended_on, mandate.end_reason = end
             yield mandate
 
-    def _begun(self, day: date, *, holds: bool) -> Iterator[Mandate]:
+    def _begin_mandate(self, day: date, *, holds: bool) -> Iterator[Mandate]:
         """The successor's mandate, changed so that it begins that day; an existing one of that
         level is used. Where the change no longer holds, the mandate is made void."""
         held = Mandate.objects.filter(person=self.successor_id, level=self.level)
@@ -119,15 +119,15 @@ class MandateChange(Row):
             mandate.started_on, mandate.by_election, mandate.standing = start
             yield mandate
 
-    def _sits_already(self, person: int) -> bool:
-        open_ones = self._mandates(person).filter(ended_on=None, started_on__isnull=False)
-        return open_ones.exclude(started_on=self.elected_on).exists()
+    def _is_already_seated(self, person: int) -> bool:
+        open_mandates = self._mandates(person).filter(ended_on=None, started_on__isnull=False)
+        return open_mandates.exclude(started_on=self.elected_on).exists()
 
     def _mandates(self, person: int) -> models.QuerySet[Mandate]:
         return Mandate.objects.filter(person=person, level=self.level, standing=Standing.CONFIRMED)
 
     def _is_only_one(self, **conditions: int | None) -> bool:
-        """No other row that stands says the same."""
+        """Return whether no other confirmed change of this level matches the conditions."""
         same = MandateChange.objects.filter(
             level=self.level, standing=Standing.CONFIRMED, **conditions
         )
@@ -138,10 +138,10 @@ def ground_of(row: MandateChange) -> str:
     """The article under which a mandate ends, as it stood on that day."""
     if row.reason == EndReason.TERM:
         return "地方组织法第九条"
-    if row.reason not in BY_LAW:
+    if row.reason not in STATUTORY_REASONS:
         return ""
-    article = "六十二" if row.happened_on is None or row.happened_on >= AMENDED else "四十九"
-    return f"代表法第{article}条第{'一二三四五六七'[BY_LAW.index(row.reason)]}项"
+    article = "六十二" if row.happened_on is None or row.happened_on >= LAW_AMENDED_ON else "四十九"
+    return f"代表法第{article}条第{'一二三四五六七'[STATUTORY_REASONS.index(row.reason)]}项"
 
 
 REGISTER = Register(

@@ -1,4 +1,4 @@
-"""The code of one deputy: on a card, on a door, in a newspaper; it leads to the same person."""
+"""A deputy's permanent QR code, for printing on cards, on doors and in newspapers."""
 
 from __future__ import annotations
 
@@ -22,5 +22,5 @@ class DeputyDoor(models.Model):
 
     @property
     def path(self) -> str:
-        """Printed: it must lead to the same person for ever."""
+        """The URL path. It is printed, so it must always lead to the same person."""
         return f"/d/{self.token}/"

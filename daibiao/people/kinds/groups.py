@@ -78,24 +78,24 @@ class GroupRole(models.Model):
         return f"{self.group}{self.get_part_display()}{self.person}"
 
     def leave(self, day: date) -> None:
-        """It stays in the group's history and is no longer counted from that day."""
+        """End the membership on `day`, keeping it in the group's history."""
         self.left, self.until = True, max(day, self.since or day)
 
 
 PARTS = {"leader": GroupPart.LEADER, "vice": GroupPart.VICE, "members": GroupPart.MEMBER}
 
 
-def tell_roles(group: Group, _: int) -> dict[str, Any]:
-    """Who leads it and who is in it now, and where it is active."""
-    roles = _roles(group)
-    values: dict[str, Any] = {name: _of_part(roles, part) for name, part in PARTS.items()}
+def read_roles(group: Group, _: int) -> dict[str, Any]:
+    """Return the group's current leader, vice leaders, members and area, by form field."""
+    roles = _current_roles(group)
+    values: dict[str, Any] = {name: _persons_with_role(roles, part) for name, part in PARTS.items()}
     if len(values["leader"]) <= 1:
         values["leader"] = next(iter(values["leader"]), None)
     area = group.area if group.area or group.pk is None else list(group.villages.all())
     return values | {"area": area}
 
 
-def of_part(part: GroupPart) -> Callable[[Group], list[Any]]:
+def make_role_reader(part: GroupPart) -> Callable[[Group], list[Any]]:
     def people_of(group: Group) -> list[Any]:
         roles = [role for role in group.roles.all() if role.part == part]
         return [FormerMember(role.person) if role.left else role.person for role in roles]
@@ -103,7 +103,7 @@ def of_part(part: GroupPart) -> Callable[[Group], list[Any]]:
     return people_of
 
 
-def how_many(group: Group) -> int | None:
+def count_members(group: Group) -> int | None:
     return len({role.person_id for role in group.roles.all() if not role.left}) or None
 
 
@@ -112,23 +112,23 @@ def area_of(group: Group) -> Any:
 
 
 def write_roles(group: Group, values: dict[str, Any], writing: WriteContext) -> None:
-    """Each person has one part, the highest; who is no longer named has left."""
+    """Save area and roles. A person gets their highest role; one no longer named leaves."""
     if "area" in values:
         villages = [place for place in values["area"] or () if isinstance(place, Village)]
         relink(group, "villages", villages, writing.township, writing.by)
     if PARTS.keys().isdisjoint(values):
         return
-    roles = _roles(group)
+    roles = _current_roles(group)
     wanted: dict[int, tuple[Person, GroupPart]] = {}
     for name, part in PARTS.items():
-        for person in as_list(values[name]) if name in values else _of_part(roles, part):
+        for person in as_list(values[name]) if name in values else _persons_with_role(roles, part):
             wanted.setdefault(person.pk, (person, part))
     for role in roles:
-        kept = wanted.pop(role.person_id, None)
-        if kept is None:
+        assignment = wanted.pop(role.person_id, None)
+        if assignment is None:
             role.leave(timezone.localdate())
         else:
-            role.part = kept[1]
+            role.part = assignment[1]
         save_if_changed(role, writing.township, writing.by)
     for person, part in wanted.values():
         save_if_changed(
@@ -136,18 +136,18 @@ def write_roles(group: Group, values: dict[str, Any], writing: WriteContext) -> 
         )
 
 
-def _roles(group: Any) -> list[GroupRole]:
+def _current_roles(group: Any) -> list[GroupRole]:
     if group.pk is None:
         return []
     roles = GroupRole.objects.filter(group=group, left=False).order_by("pk")
     return list(roles.select_related("person__village"))
 
 
-def _of_part(roles: Iterable[GroupRole], part: GroupPart) -> list[Person]:
+def _persons_with_role(roles: Iterable[GroupRole], part: GroupPart) -> list[Person]:
     return [role.person for role in roles if role.part == part]
 
 
-ROLES = ("roles__person",)
+ROLE_LOOKUPS = ("roles__person",)
 REGISTER = Register(
     code="G06",
     over=("ended", "dissolved"),
@@ -158,7 +158,7 @@ REGISTER = Register(
     title="name",
     by_name=True,
     related=("roles",),
-    joined=JoinedFields((*PARTS, "area"), tell_roles, write_roles),
+    joined=JoinedFields((*PARTS, "area"), read_roles, write_roles),
     stage=Stage.WHO,
     columns=(
         Column(
@@ -183,23 +183,23 @@ REGISTER = Register(
             several=True,
             heading="组长",
             kind=Kind.PERSON,
-            reckon=of_part(GroupPart.LEADER),
-            reads=ROLES,
+            reckon=make_role_reader(GroupPart.LEADER),
+            reads=ROLE_LOOKUPS,
         ),
         Column(
             field="vice",
             heading="副组长",
             kind=Kind.PERSONS,
-            reckon=of_part(GroupPart.VICE),
-            reads=ROLES,
+            reckon=make_role_reader(GroupPart.VICE),
+            reads=ROLE_LOOKUPS,
         ),
         Column(
             field="members",
             heading="组员",
             kind=Kind.PERSONS,
             also=("成员",),
-            reckon=of_part(GroupPart.MEMBER),
-            reads=ROLES,
+            reckon=make_role_reader(GroupPart.MEMBER),
+            reads=ROLE_LOOKUPS,
         ),
         Column(
             field="member", heading="代表姓名", kind=Kind.PERSON, also=("姓名",), other_layout=True
@@ -256,8 +256,8 @@ REGISTER = Register(
             also=("代表人数",),
             counted=True,
             aside=True,
-            reckon=how_many,
-            reads=ROLES,
+            reckon=count_members,
+            reads=ROLE_LOOKUPS,
         ),
         Column(field="founded_on", heading="成立时间", kind=Kind.DATE),
         Column(

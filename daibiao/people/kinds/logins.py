@@ -1,4 +1,4 @@
-"""What is remembered of an account's logins, of its passwords, and of codes that let it in."""
+"""An account's logins, failed logins, old passwords and entry codes."""
 
 from __future__ import annotations
 
@@ -56,7 +56,7 @@ class FailedLogin(models.Model):
 
 
 class OldPassword(models.Model):
-    """The digest of a password that was replaced: it is not to be taken again soon."""
+    """The hash of a replaced password, stored to prevent its reuse."""
 
     user = models.ForeignKey(
         User, verbose_name="账号", on_delete=models.CASCADE, related_name="old_passwords"

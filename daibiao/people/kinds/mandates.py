@@ -69,7 +69,7 @@ class EndReason(TextChoices):
 
 
 class Person(models.Model):
-    """A deputy as a person. Two persons of one name are told apart by village."""
+    """A deputy as a person. Namesakes are distinguished by village."""
 
     NOT_LOGGED = frozenset({"id_number"})
 
@@ -181,7 +181,7 @@ class Mandate(Row):
         return f"{self.person}（{self.get_level_display()}）"
 
 
-def tell_groups(mandate: Mandate, _: int) -> dict[str, Any]:
+def read_groups(mandate: Mandate, _: int) -> dict[str, Any]:
     person: Any = mandate.person
     if person.pk is None:
         return {"group": []}
@@ -194,7 +194,7 @@ def groups_of(mandate: Mandate) -> list[Any]:
 
 
 def write_groups(mandate: Mandate, values: dict[str, Any], writing: WriteContext) -> None:
-    """The groups of a deputy; one that is no longer named has been left."""
+    """Save the deputy's groups; they leave any group that is no longer named."""
     person, wanted = mandate.person, by_key(values["group"])
     for role in person.group_roles.filter(left=False):
         if wanted.pop(role.group_id, None) is None:
@@ -217,7 +217,7 @@ REGISTER = Register(
     title="person__name",
     by_name=True,
     identity=("person", "level", "started_on"),
-    joined=JoinedFields(("group",), tell_groups, write_groups),
+    joined=JoinedFields(("group",), read_groups, write_groups),
     stage=Stage.WHO,
     columns=(
         Column(

@@ -21,10 +21,10 @@ class Role(TextChoices):
 
 
 class User(AbstractUser):
-    """`township` is the town whose clerk opened the account; it opens no door.
+    """An account. `township` is the town whose clerk opened it, and grants no access.
 
-    `acting_as` is no column: the number of the identity that was chosen in the session. Nor is
-    `asked_identities`: what a request has asked for once.
+    Two attributes are not stored: `acting_as` is the key of the identity chosen in the session, and
+    `asked_identities` caches the identities for one request.
     """
 
     acting_as: int | None = None
