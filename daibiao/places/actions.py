@@ -1,4 +1,4 @@
-"""Named writes: counties, townships, villages, districts, homes and the codes on their walls."""
+"""Create counties and townships, close homes, and manage the QR codes on their walls."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ class TownshipExists(Refused):
 
 @dataclass(frozen=True, kw_only=True)
 class TownshipPlan:
-    """What is known of a township when it is set up; only its name must be."""
+    """The input for creating a township; only `name` is required."""
 
     name: str
     kind: str = ""
@@ -41,22 +41,22 @@ class TownshipPlan:
     period: tuple[date, date] | None = None
 
 
-def _must_be_operator(by: Author) -> None:
+def _require_operator(by: Author) -> None:
     if by.townships is not None:
         raise NotAllowed(NotAllowed.__doc__)
 
 
 @transaction.atomic
 def found_county(*, county: County, by: Author) -> County:
-    _must_be_operator(by)
+    _require_operator(by)
     save(row=county, township=0, by=by)
     return county
 
 
 @transaction.atomic
 def found_township(*, township: Township, villages: Sequence[str], by: Author) -> Township:
-    """A township with its villages (communities)."""
-    _must_be_operator(by)
+    """Save a new township with its villages (communities)."""
+    _require_operator(by)
     save(row=township, township=township.pk or 0, by=by)
     rows = [Village(township=township, name=name) for name in villages]
     save_new(rows=rows, township=township.pk, by=by)
@@ -72,7 +72,7 @@ def set_report_year(*, report_year: ReportYear, by: Author) -> ReportYear:
 
 @transaction.atomic
 def close_home(*, home: Home, on: date | None = None, into: Home | None = None, by: Author) -> Home:
-    """A closed home keeps its rows and is no longer counted; `into` is the one that goes on."""
+    """Close a home, optionally merging it `into` another. It keeps its rows but is not counted."""
     if into is not None and (into.pk == home.pk or into.state == HomeState.CLOSED):
         raise ValidationError({"merged_into": "请选择其他正在使用的代表之家。"})
     home.state, home.closed_on, home.merged_into = HomeState.CLOSED, on, into
@@ -82,7 +82,7 @@ def close_home(*, home: Home, on: date | None = None, into: Home | None = None, 
 
 @transaction.atomic
 def hang_code(*, home: Home, token: str, by: Author) -> Door:
-    """A code for the wall of a home: whoever scans it stands at the public door."""
+    """Create a QR code for a home's wall, leading to its public page."""
     door = Door(home=home, token=token)
     save(row=door, township=home.township_id, by=by)
     return door
@@ -90,7 +90,7 @@ def hang_code(*, home: Home, token: str, by: Author) -> Door:
 
 @transaction.atomic
 def end_code(*, door: Door, on: date, by: Author) -> Door:
-    """From now on it leads to a page that says so; its slips are still followed."""
+    """Retire a QR code: its page says so from now on, but its receipts can still be followed."""
     door.closed_on = on
     save(row=door, township=door.home.township_id, by=by, verb="close")
     return door
@@ -98,35 +98,35 @@ def end_code(*, door: Door, on: date, by: Author) -> Door:
 
 @transaction.atomic
 def create_township(*, code: str, plan: TownshipPlan, by: Author) -> Township:
-    """A township with its villages and its usual period. Raises TownshipExists, NotAllowed."""
+    """Create a township with its villages and report period. Raises TownshipExists, NotAllowed."""
     if Township.objects.filter(code=code).exists():
         raise TownshipExists(f"代码“{code}”已经有乡镇在用，请换一个代码。")
-    here = Township(
+    township = Township(
         code=code,
         name=plan.name,
-        kind=_kind(plan),
-        county=_county(plan, by),
+        kind=_infer_kind(plan),
+        county=_get_or_create_county(plan, by),
         population=plan.population,
     )
     names = tuple(dict.fromkeys(name.strip() for name in plan.villages if name.strip()))
-    found_township(township=here, villages=names, by=by)
+    found_township(township=township, villages=names, by=by)
     if plan.period:
         first, cut_off = plan.period
-        year = ReportYear(township=here, year=cut_off.year, first=first, cut_off=cut_off)
+        year = ReportYear(township=township, year=cut_off.year, first=first, cut_off=cut_off)
         set_report_year(report_year=year, by=by)
-    return here
+    return township
 
 
-def _county(plan: TownshipPlan, by: Author) -> County | None:
+def _get_or_create_county(plan: TownshipPlan, by: Author) -> County | None:
     if not plan.county:
         return None
-    known = County.objects.filter(name=plan.county).first()
-    return known or found_county(county=County(name=plan.county, city=plan.city), by=by)
+    existing = County.objects.filter(name=plan.county).first()
+    return existing or found_county(county=County(name=plan.county, city=plan.city), by=by)
 
 
-def _kind(plan: TownshipPlan) -> TownshipKind:
-    """镇, 乡 or 民族乡: as said, else by the last word of the name."""
-    words = plan.kind or plan.name
-    if words.endswith("民族乡"):
+def _infer_kind(plan: TownshipPlan) -> TownshipKind:
+    """Return 镇, 乡 or 民族乡, from `plan.kind` or else the end of the name."""
+    text = plan.kind or plan.name
+    if text.endswith("民族乡"):
         return TownshipKind.ETHNIC_TOWNSHIP
-    return TownshipKind.TOWNSHIP if words.endswith("乡") else TownshipKind.TOWN
+    return TownshipKind.TOWNSHIP if text.endswith("乡") else TownshipKind.TOWN

@@ -1,4 +1,4 @@
-"""Named writes: the table of days off and days on duty, which all townships share."""
+"""Edit the table of holidays and make-up working days, which all townships share."""
 
 from __future__ import annotations
 
@@ -20,8 +20,8 @@ WEEKEND = (5, 6)
 
 @transaction.atomic
 def set_holiday(*, holiday: Holiday, by: Author) -> Holiday:
-    """A day is off, or on duty. Raises ValidationError where that says nothing new."""
-    _must_keep(by)
+    """Save a day off or a working weekend day. Raises ValidationError for a working weekday."""
+    _require_holiday_editor(by)
     if not holiday.is_off and holiday.day.weekday() not in WEEKEND:
         raise ValidationError({"day": "这一天本来就上班；“上班”只登记调休上班的周六、周日。"})
     save_shared(row=holiday, by=by)
@@ -30,21 +30,21 @@ def set_holiday(*, holiday: Holiday, by: Author) -> Holiday:
 
 @transaction.atomic
 def forget_holiday(*, holiday: Holiday, by: Author) -> None:
-    """The day is an ordinary one again: off at the weekend, else on duty."""
-    _must_keep(by)
+    """Delete the entry, so that the day follows the ordinary week again."""
+    _require_holiday_editor(by)
     delete(rows=[holiday], township=0, by=as_shared(by))
 
 
 @transaction.atomic
 def take_notice(*, days: Iterable[tuple[date, str, bool]], source: str, by: Author) -> int:
-    """Enter what a notice says; days that stand differently are set right. How many changed."""
-    _must_keep(by)
+    """Add or correct the (day, name, is off) entries of a holiday notice; return how many."""
+    _require_holiday_editor(by)
     if not source.strip():
         raise ValidationError({"source": "请写明是哪份通知，例如：国办发明电〔2025〕7号"})
-    known = {row.day: row for row in Holiday.objects.all()}
+    stored = {row.day: row for row in Holiday.objects.all()}
     new, changed = [], 0
     for day, name, is_off in days:
-        row = known.get(day)
+        row = stored.get(day)
         if row is None:
             new.append(Holiday(day=day, name=name, is_off=is_off, source=source))
         elif (row.name, row.is_off) != (name, is_off):
@@ -57,27 +57,27 @@ def take_notice(*, days: Iterable[tuple[date, str, bool]], source: str, by: Auth
 
 @transaction.atomic
 def fill_known_holidays(*, by: Author) -> int:
-    """The years that the calendar library knows and the table does not; how many days were added.
+    """Add the years that the calendar library has and the table lacks; return the days added.
 
-    Days that people entered stay as they are, and in a year that is there nothing is added.
+    Stored days are never changed, and a year that is already there gets nothing.
     """
-    _must_keep(by)
-    there = set(Holiday.objects.values_list("day", flat=True))
-    known = calendar()
+    _require_holiday_editor(by)
+    stored_days = set(Holiday.objects.values_list("day", flat=True))
+    stored_calendar = calendar()
     rows = [
         Holiday(day=day, name=name, is_off=is_off, source=SOURCE)
         for day, name, is_off in known_days()
-        if day not in there and not known.knows(day.year)
+        if day not in stored_days and not stored_calendar.knows(day.year)
     ]
     save_new(rows=rows, township=0, by=as_shared(by))
     return len(rows)
 
 
 def may_keep(by: Author) -> bool:
-    """The holidays are the whole country's: whoever writes anywhere may enter the notice."""
+    """Return whether the author may edit holidays. They are national, so any writer may."""
     return bool(by.townships is None or by.townships or by.counties)
 
 
-def _must_keep(by: Author) -> None:
+def _require_holiday_editor(by: Author) -> None:
     if not may_keep(by):
         raise NotAllowed("您的账号不能改节假日，请由干事或县人大的账号来改。")

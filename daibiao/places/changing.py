@@ -1,4 +1,4 @@
-"""Named writes: what a town says of itself, its villages, groups and districts, later on."""
+"""Edit an existing township, its county, villages, village groups and districts."""
 
 from __future__ import annotations
 
@@ -15,13 +15,13 @@ from daibiao.registers.author import Author
 
 @transaction.atomic
 def change_township(*, township: Township, by: Author) -> Township:
-    """Its full name, kind or population; the code stays."""
+    """Save a township's name, kind or population; its code does not change."""
     save(row=township, township=township.pk, by=by)
     return township
 
 
 def has_county_alone(township: Township) -> bool:
-    """No other township shares its county, so that the office itself may say how it is called."""
+    """Return whether no other township shares its county, so that it may rename the county."""
     others = Township.objects.exclude(pk=township.pk)
     return township.county_id is None or not others.filter(county=township.county_id).exists()
 
@@ -43,35 +43,35 @@ def name_county(*, township: Township, name: str, by: Author) -> None:
 
 @transaction.atomic
 def order_townships(*, county: County, towns: Sequence[Township], by: Author) -> int:
-    """The official order, in which every table of the county names them; how many moved.
+    """Store the official order that the county's tables use, and return how many moved.
 
-    Raises ValidationError where the list leaves one of the county's townships out.
+    Raises ValidationError unless `towns` are exactly the county's townships.
     """
     by.must_write_county(county.pk)
-    known = {town.pk: town for town in Township.objects.filter(county=county)}
-    if sorted(known) != sorted(town.pk for town in towns):
+    by_key = {town.pk: town for town in Township.objects.filter(county=county)}
+    if sorted(by_key) != sorted(town.pk for town in towns):
         raise ValidationError("这期间乡镇有增减，请按新的名单再排一次。")
     moved = 0
     for position, town in enumerate(towns, start=1):
-        here = known[town.pk]
-        if here.position != position:
-            here.position = position
-            # the place in the county is the county's to say; all else of a township is its own
-            save(row=here, township=here.pk, by=replace(by, townships=frozenset({here.pk})))
+        stored = by_key[town.pk]
+        if stored.position != position:
+            stored.position = position
+            # The position is the only field of a township that the county may write.
+            save(row=stored, township=stored.pk, by=replace(by, townships=frozenset({stored.pk})))
             moved += 1
     return moved
 
 
 @transaction.atomic
 def keep_village(*, village: Village, by: Author) -> Village:
-    """A village is added, renamed or, with its day, merged away; its rows keep it."""
+    """Add, rename or retire a village. Rows that refer to a retired one keep it."""
     save(row=village, township=village.township_id, by=by)
     return village
 
 
 @transaction.atomic
 def keep_villages(*, villages: Iterable[Village], by: Author) -> None:
-    """All of them, or none."""
+    """Save all the villages, or none."""
     for village in villages:
         keep_village(village=village, by=by)
 
@@ -84,7 +84,7 @@ def keep_village_group(*, group: VillageGroup, by: Author) -> VillageGroup:
 
 @transaction.atomic
 def keep_report_year(*, report_year: ReportYear, by: Author) -> ReportYear:
-    """The period of one year. Raises ValidationError where it lies outside that year."""
+    """Save a year's period. Raises ValidationError unless it ends in that year or the next."""
     if report_year.cut_off.year not in {report_year.year, report_year.year + 1}:
         raise ValidationError({"cut_off": "截至日要在这一年，或者次年开会之前。"})
     save(row=report_year, township=report_year.township_id, by=by)
@@ -93,7 +93,7 @@ def keep_report_year(*, report_year: ReportYear, by: Author) -> ReportYear:
 
 @transaction.atomic
 def keep_district(*, district: District, villages: Iterable[Village], by: Author) -> District:
-    """A district is added, or its villages, voters and seats are corrected."""
+    """Add a district, or correct its villages, voters and seats."""
     save(row=district, township=district.township_id, by=by)
     chosen = list(villages)
     if any(village.township_id != district.township_id for village in chosen):

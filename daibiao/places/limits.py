@@ -1,4 +1,4 @@
-"""The numbers of the place as the limits that the rooms ask for."""
+"""Local parameters in the form of `Limits`, which the other packages take."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from daibiao.registers.due import Limit, Limits
 
 
 def standard(codes: Iterable[str]) -> Limits:
-    """What holds where the office has set nothing of its own; unset ones are not there."""
+    """Return the default limits for `codes`, omitting those without a default."""
     declared = (BY_CODE[code] for code in codes)
     return {
         parameter.code: Limit(parameter.default, parameter.source)
@@ -22,7 +22,7 @@ def standard(codes: Iterable[str]) -> Limits:
 
 
 def limits_of(township: Township, on: date) -> Limits:
-    """What holds in a township on a day, in one query."""
+    """Return the limits in force in a township on a day, in one query."""
     settings = parameters(township, on)
     return {
         code: Limit(setting.value, setting.source)

@@ -1,4 +1,4 @@
-"""Named writes: what a township or its county sets a local number to, and by which paper."""
+"""Set and withdraw a township's or county's local parameters, each with its source document."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ NO_SOURCE = "请写明依据哪份文件，例如：云川县人大常委会云�
 
 @dataclass(frozen=True, kw_only=True)
 class Wanted:
-    """One number as somebody wants it set; `is_fixed`: no township may set another."""
+    """A parameter value to set. With `is_fixed`, no township may override it."""
 
     code: str
     value: int
@@ -32,16 +32,16 @@ class Wanted:
 
 @transaction.atomic
 def set_parameter(*, place: Township | County, wanted: Wanted, by: Author) -> LocalValue:
-    """From that day on the number holds; the same day again corrects what was set.
+    """Set a value from `wanted.since` on, replacing one set for the same day.
 
-    Raises ValidationError for an unknown number, one out of range, one without a source, or one
-    that the county has fixed.
+    Raises ValidationError for an unknown code, a value out of range, a missing source, or a
+    parameter that the county has fixed.
     """
-    _must_fit(wanted)
+    _validate_value(wanted)
     if isinstance(place, Township):
-        _must_be_open(place, wanted)
-    stored = _of(place).filter(code=wanted.code, since=wanted.since).first()
-    row = stored or LocalValue(code=wanted.code, since=wanted.since, **_where(place))
+        _require_not_fixed(place, wanted)
+    stored = _values_of(place).filter(code=wanted.code, since=wanted.since).first()
+    row = stored or LocalValue(code=wanted.code, since=wanted.since, **_place_filter(place))
     row.value, row.source, row.withdrawn = wanted.value, wanted.source.strip(), False
     row.is_fixed = wanted.is_fixed and isinstance(place, County)
     return _save(row, place, by, "set")
@@ -49,7 +49,7 @@ def set_parameter(*, place: Township | County, wanted: Wanted, by: Author) -> Lo
 
 @transaction.atomic
 def withdraw_parameter(*, row: LocalValue, by: Author) -> LocalValue:
-    """The number no longer holds, as if it had not been set; it stays in the history."""
+    """Withdraw a value as if it had never been set; it stays in the history."""
     place = row.township or row.county
     if row.withdrawn or place is None:
         raise ValidationError("这个数已经撤回。")
@@ -57,7 +57,7 @@ def withdraw_parameter(*, row: LocalValue, by: Author) -> LocalValue:
     return _save(row, place, by, "withdraw")
 
 
-def _must_fit(wanted: Wanted) -> None:
+def _validate_value(wanted: Wanted) -> None:
     declared = BY_CODE.get(wanted.code)
     if declared is None:
         raise ValidationError(f"没有“{wanted.code}”这个参数。")
@@ -69,17 +69,19 @@ def _must_fit(wanted: Wanted) -> None:
         )
 
 
-def _must_be_open(township: Township, wanted: Wanted) -> None:
-    now = parameter(wanted.code, township, wanted.since)
-    if now.is_fixed:
-        raise ValidationError(f"这一项由全县统一规定（{now.words}，{now.source}），乡镇不能改。")
+def _require_not_fixed(township: Township, wanted: Wanted) -> None:
+    current = parameter(wanted.code, township, wanted.since)
+    if current.is_fixed:
+        raise ValidationError(
+            f"这一项由全县统一规定（{current.words}，{current.source}），乡镇不能改。"
+        )
 
 
-def _of(place: Township | County) -> QuerySet[LocalValue]:
-    return LocalValue.objects.filter(**_where(place))
+def _values_of(place: Township | County) -> QuerySet[LocalValue]:
+    return LocalValue.objects.filter(**_place_filter(place))
 
 
-def _where(place: Township | County) -> dict[str, Township | County]:
+def _place_filter(place: Township | County) -> dict[str, Township | County]:
     return {"township": place} if isinstance(place, Township) else {"county": place}
 
 

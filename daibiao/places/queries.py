@@ -1,4 +1,4 @@
-"""Which stretch of days a township's year is, and which local numbers hold for it."""
+"""A township's report periods, local parameters and working-day calendar."""
 
 from __future__ import annotations
 
@@ -59,7 +59,7 @@ def year_so_far(township: Township, today: date) -> Period:
 
 
 def years_of(county: County) -> dict[int, Period]:
-    """The newest year first, each from and to the days that most of its townships report."""
+    """Return, by year and newest first, the period that most of the county's townships use."""
     by_year: dict[int, Counter[Period]] = {}
     for row in ReportYear.objects.filter(township__county=county).order_by("-year", "pk"):
         by_year.setdefault(row.year, Counter())[Period(row.first, row.cut_off)] += 1
@@ -87,7 +87,7 @@ def _shifted(model: ReportYear, township: Township, year: int) -> ReportYear:
 
 @dataclass(frozen=True, kw_only=True)
 class Setting:
-    """What holds for a township on a day. `value` None: nobody has set it and no law does."""
+    """A parameter's value for a township on a day; None if it is unset and has no default."""
 
     parameter: Parameter
     value: int | None
@@ -122,10 +122,12 @@ def parameters(
 
 
 def values_of_place(township: Township) -> QuerySet[LocalValue]:
-    """The county's values, then the township's own, each by day: the last one holds."""
-    mine = Q(township=township) | Q(county__isnull=False, county=township.county_id)
+    """Return the county's values and then the township's, each by date; later ones override."""
+    place_filter = Q(township=township) | Q(county__isnull=False, county=township.county_id)
     own_last = F("township").asc(nulls_first=True)
-    return LocalValue.objects.filter(mine, withdrawn=False).order_by(own_last, "since", "pk")
+    return LocalValue.objects.filter(place_filter, withdrawn=False).order_by(
+        own_last, "since", "pk"
+    )
 
 
 def _setting(parameter: Parameter, local: LocalValue | None) -> Setting:
@@ -143,23 +145,23 @@ def _setting(parameter: Parameter, local: LocalValue | None) -> Setting:
 
 
 def calendar() -> Calendar:
-    """The working days by the table that people keep, in one query."""
+    """Return the working-day calendar from the holiday table, in one query."""
     return Calendar.of(Holiday.objects.values_list("day", "is_off"))
 
 
 def year_without_holidays(today: date) -> int | None:
-    """The running year, and in December the next one, where its notice has not been entered."""
+    """Return this year, or in December also the next, if its holidays are missing; else None."""
     years = (today.year, today.year + 1) if today.month == DECEMBER else (today.year,)
-    there = set(
+    entered_years = set(
         Holiday.objects.filter(
             day__in=[date(year, 10, 1) for year in years], is_off=True
         ).values_list("day__year", flat=True)
     )
-    return next((year for year in years if year not in there), None)
+    return next((year for year in years if year not in entered_years), None)
 
 
 def districts_now(township: Township) -> QuerySet[District]:
-    """Those of the map that holds now; the maps of earlier terms stay beside it."""
+    """Return the current term's districts."""
     return District.objects.filter(township=township, term=newest_map(township.pk))
 
 
@@ -169,13 +171,15 @@ def day_of_books(township: Township, now: date) -> date:
 
 
 def set_by(county: County, on: date) -> dict[str, LocalValue]:
-    """By the code of each parameter what the county has set for all its townships."""
-    held = LocalValue.objects.filter(county=county, withdrawn=False, since__lte=on)
-    return {local.code: local for local in held.order_by("since", "pk")}
+    """Return the county-wide values in force on a day, by parameter code."""
+    values = LocalValue.objects.filter(county=county, withdrawn=False, since__lte=on)
+    return {local.code: local for local in values.order_by("since", "pk")}
 
 
 def held_in(county: County, code: str) -> QuerySet[LocalValue]:
-    """What the county and its townships have set one parameter to, the last first."""
-    mine = Q(county=county) | Q(township__county=county)
-    held = LocalValue.objects.filter(mine, code=code, withdrawn=False).select_related("township")
-    return held.order_by("-since", "-pk")
+    """Return the county's and its townships' values for one parameter, newest first."""
+    place_filter = Q(county=county) | Q(township__county=county)
+    values = LocalValue.objects.filter(place_filter, code=code, withdrawn=False).select_related(
+        "township"
+    )
+    return values.order_by("-since", "-pk")

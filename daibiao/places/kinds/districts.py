@@ -1,4 +1,4 @@
-"""G02 选区登记: districts with their seats; who was elected there stands in the roster."""
+"""G02 选区登记: districts with their seats. Their deputies are stored in the roster."""
 
 from __future__ import annotations
 
@@ -56,46 +56,45 @@ class District(Row):
 
 
 def newest_map(township: int) -> int | None:
-    """The term whose districts hold now; None where the town has had one map only."""
+    """Return the term of the current districts, or None if the town has had only one set."""
     mapped = District.objects.filter(township=township, term__isnull=False)
     return mapped.order_by("-term").values_list("term", flat=True).first()
 
 
-def belongs_to_the_newest_map(district: Any) -> None:
-    """A new district of which no term is said."""
+def set_default_term(district: Any) -> None:
+    """Give a new district without a term the term of the current districts."""
     if district.pk is None and district.term is None:
         district.term = newest_map(district.township_id)
 
 
-def _sitting(district: Any) -> list[Any]:
-    """The open mandates of the district."""
+def _query_open_mandates(district: Any) -> list[Any]:
     if district.pk is None:
         return []
     seats = district.mandate_set.filter(ended_on=None, standing=Standing.CONFIRMED)
     return list(seats.select_related("person__village").order_by("pk"))
 
 
-def tell_elected(district: District, _: int) -> dict[str, Any]:
-    return {"elected": [seat.person for seat in _sitting(district)]}
+def read_elected(district: District, _: int) -> dict[str, Any]:
+    return {"elected": [seat.person for seat in _query_open_mandates(district)]}
 
 
-def in_office(district: Any) -> list[Any]:
-    """Its open mandates, of rows for which all are read already."""
-    there = district.mandate_set.all()
+def open_mandates_of(district: Any) -> list[Any]:
+    """Return the district's open mandates, using prefetched rows."""
+    mandates = district.mandate_set.all()
     return [
         mandate
-        for mandate in there
+        for mandate in mandates
         if mandate.ended_on is None and mandate.standing == Standing.CONFIRMED
     ]
 
 
-def elected(district: Any) -> list[Any]:
-    return [mandate.person for mandate in in_office(district)]
+def deputies_of(district: Any) -> list[Any]:
+    return [mandate.person for mandate in open_mandates_of(district)]
 
 
-def vacant(district: Any) -> int:
-    """No seat of a district is open whose term is over."""
-    sitting = in_office(district)
+def count_vacancies(district: Any) -> int:
+    """Return the number of empty seats; none if the district's term is over."""
+    sitting = open_mandates_of(district)
     if not sitting and any(mandate.end_reason == "term" for mandate in district.mandate_set.all()):
         return 0
     seats: int = district.seats
@@ -103,15 +102,15 @@ def vacant(district: Any) -> int:
 
 
 def write_elected(district: District, values: dict[str, Any], writing: WriteContext) -> None:
-    """Raises ValidationError for somebody who has no seat in the township's congress."""
+    """Link the named deputies to the district. Raises ValidationError if one has no town seat."""
     wanted = by_key(values["elected"])
-    for seat in _sitting(district):
+    for seat in _query_open_mandates(district):
         if wanted.pop(seat.person_id, None) is None:
             seat.district = None
             save_if_changed(seat, writing.township, writing.by)
     for person in wanted.values():
-        open_ones = person.mandates.filter(ended_on=None, standing=Standing.CONFIRMED)
-        seat = open_ones.filter(level="township").last()
+        mandates = person.mandates.filter(ended_on=None, standing=Standing.CONFIRMED)
+        seat = mandates.filter(level="township").last()
         if seat is None:
             raise ValidationError({"elected": f"名册里{person}没有在任的本级代表资格"})
         seat.district = district
@@ -126,8 +125,8 @@ REGISTER = Register(
     model=District,
     title="number",
     identity=("term", "number"),
-    derive=belongs_to_the_newest_map,
-    joined=JoinedFields(("elected",), tell_elected, write_elected),
+    derive=set_default_term,
+    joined=JoinedFields(("elected",), read_elected, write_elected),
     stage=Stage.WHO,
     columns=(
         Column(
@@ -171,7 +170,7 @@ REGISTER = Register(
             kind=Kind.PERSONS,
             also=("选出代表",),
             help="名册里在任的本级代表",
-            reckon=elected,
+            reckon=deputies_of,
             reads=("mandate_set__person",),
         ),
         Column(
@@ -182,7 +181,7 @@ REGISTER = Register(
             unit="名",
             help="应选名额减去在任代表，不用填",
             counted=True,
-            reckon=vacant,
+            reckon=count_vacancies,
             reads=("mandate_set__person",),
         ),
         Column(field="remark", heading="备注", also=("说明",)),

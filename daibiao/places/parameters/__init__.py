@@ -1,4 +1,4 @@
-"""Every local number of the law's gaps, declared once; the list is written by hand."""
+"""The explicit list of all parameters that the law leaves to local rules."""
 
 from __future__ import annotations
 

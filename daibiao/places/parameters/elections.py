@@ -11,15 +11,15 @@ BEIJING = "北京市区、乡、民族乡、镇人大代表选举实施细则（
 SHANDONG = "山东省县乡两级人大选举实施细则（2015年）"
 
 
-def elsewhere(**words: str) -> tuple[Elsewhere, ...]:
-    """What each of the four provinces says whose rules were read."""
+def elsewhere(**rules: str) -> tuple[Elsewhere, ...]:
+    """Return the rules of up to four reference provinces, each with its source."""
     sources = {
         "zhejiang": ZHEJIANG,
         "shanghai": SHANGHAI,
         "beijing": BEIJING,
         "shandong": SHANDONG,
     }
-    return tuple(Elsewhere(words=text, source=sources[place]) for place, text in words.items())
+    return tuple(Elsewhere(words=text, source=sources[place]) for place, text in rules.items())
 
 
 PARAMETERS = (

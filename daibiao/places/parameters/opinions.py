@@ -1,4 +1,4 @@
-"""Clocks of what residents raise, of reception days and of disputes."""
+"""Time limits for residents' opinions, reception days and disputes."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""What a local number is: declared once, with the law or the document it comes from."""
+"""The declaration of a local parameter, with the law or document that it comes from."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ class Basis(StrEnum):
 
 @dataclass(frozen=True, kw_only=True)
 class Elsewhere:
-    """How another place has it, to be compared with; never used for counting."""
+    """Another place's rule, shown for comparison and never used in calculations."""
 
     words: str
     source: str
@@ -42,10 +42,9 @@ class Elsewhere:
 
 @dataclass(frozen=True, kw_only=True)
 class Parameter:
-    """`low` and `high` bound what may be set; `bound` says why where a law draws the line.
+    """A local parameter. `low` and `high` limit its value; `bound` gives a legal reason, if any.
 
-    `choices` are the ways a place may decide for, where it decides for no number: the value is the
-    place of one of them, from 1.
+    With `choices`, the value is the 1-based index of a choice.
     """
 
     code: str
@@ -83,8 +82,8 @@ class Parameter:
 
     @property
     def why_not(self) -> str:
-        """The sentence for a number outside the range."""
+        """The error message for a value out of range."""
         if self.choices:
             return f"{self.name}要从列出的{len(self.choices)}种里选。"
-        words = f"{self.name}要在 {self.low:,} 到 {self.high:,} {self.unit}之间"
-        return f"{words}：{self.bound}。" if self.bound else f"{words}，请核对。"
+        message = f"{self.name}要在 {self.low:,} 到 {self.high:,} {self.unit}之间"
+        return f"{message}：{self.bound}。" if self.bound else f"{message}，请核对。"

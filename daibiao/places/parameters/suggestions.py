@@ -1,4 +1,6 @@
-"""Clocks of a deputy's suggestion (代表建议); what the law leaves open has no default."""
+"""Time limits for a deputy's suggestion (代表建议); most that the law leaves open have no
+default.
+"""
 
 from __future__ import annotations
 
