@@ -1,4 +1,4 @@
-"""Named writes: a deputy objects to a row of the dossier, the office answers."""
+"""Record a deputy's objection to a dossier row, and the office's answer."""
 
 from __future__ import annotations
 
@@ -24,9 +24,9 @@ def is_themselves(person: Person, by: Author) -> bool:
 
 @transaction.atomic
 def object_to(*, objection: Objection, by: Author) -> Objection:
-    """The deputy themselves, or the township's clerk for them. Raises ValidationError, NotAllowed.
+    """Store an objection by the deputy or by their clerk. Raises ValidationError, NotAllowed.
 
-    A deputy's account writes nothing else in the township: the right is given for this row only.
+    A deputy's account has no write access to the township; it is granted for this row only.
     """
     if is_themselves(objection.deputy, by):
         by = replace(by, townships=frozenset({objection.deputy.township_id}))
@@ -38,7 +38,7 @@ def object_to(*, objection: Objection, by: Author) -> Objection:
 
 @transaction.atomic
 def answer(*, objection: Objection, outcome: str, words: str, on: date, by: Author) -> Objection:
-    """The answer stays beside the row; it is given once. Raises ValidationError, NotAllowed."""
+    """Store the office's answer, which can be given once. Raises ValidationError, NotAllowed."""
     by.must_write(objection.township_id)
     if not Objection.objects.select_for_update().get(pk=objection.pk).is_open:
         raise ValidationError("这条异议已经答复过了。")

@@ -1,4 +1,4 @@
-"""What each book says of one deputy, as rows of a dossier; one query a book, whatever they did."""
+"""Read one deputy's rows from each register as `Deed`s, with one query per register."""
 
 from __future__ import annotations
 
@@ -23,10 +23,11 @@ from daibiao.people.models import Award, Person
 from daibiao.registers.due import shorten
 from daibiao.registers.standing import Standing
 
-# the books of happenings by kind
-BOOKS = {EventKind(register.happening): register for register in HAPPENINGS.values()}
-OWN_ROWS = tuple(register.beside_event for register in BOOKS.values())
-SATISFIED = "满意{}票、基本满意{}票、不满意{}票"
+REGISTERS_BY_EVENT_KIND = {
+    EventKind(register.happening): register for register in HAPPENINGS.values()
+}
+OWN_ROWS = tuple(register.beside_event for register in REGISTERS_BY_EVENT_KIND.values())
+RATING_TEMPLATE = "满意{}票、基本满意{}票、不满意{}票"
 
 
 def within(period: Period, path: str) -> Q:
@@ -34,7 +35,7 @@ def within(period: Period, path: str) -> Q:
 
 
 def attended(person: Person, period: Period) -> list[tuple[EventKind, Deed]]:
-    """Happenings with a word about the deputy, by kind; their own reports stand in another book."""
+    """Return (event kind, deed) for each attendance row, except at the deputy's own 述职."""
     rows = Attendance.objects.filter(
         within(period, "event__held_on"),
         person=person,
@@ -42,14 +43,14 @@ def attended(person: Person, period: Period) -> list[tuple[EventKind, Deed]]:
         event__standing=Standing.CONFIRMED,
     )
     rows = rows.exclude(event__deputy_report__deputy=person)
-    beside = [f"event__{name}" for name in OWN_ROWS]
+    related = [f"event__{name}" for name in OWN_ROWS]
     return [
-        (EventKind(attendance.event.kind), _attended(attendance))
-        for attendance in rows.select_related(*beside)
+        (EventKind(attendance.event.kind), _attendance_deed(attendance))
+        for attendance in rows.select_related(*related)
     ]
 
 
-def _attended(attendance: Attendance) -> Deed:
+def _attendance_deed(attendance: Attendance) -> Deed:
     register, row = book_of(attendance.event) or ("attendance", attendance.pk)
     return Deed(
         day=attendance.event.held_on,
@@ -57,21 +58,21 @@ def _attended(attendance: Attendance) -> Deed:
         title=attendance.event.title,
         register=register,
         row=row,
-        note=_how(attendance),
+        note=_describe_absence(attendance),
         was_there=attendance.presence == Presence.PRESENT,
         is_absence=attendance.presence == Presence.ABSENT,
     )
 
 
 def book_of(event: Event) -> tuple[str, int] | None:
-    """The book in which a happening stands and its row there; read with OWN_ROWS beside it."""
-    book = BOOKS.get(EventKind(event.kind))
-    row: Any = getattr(event, book.beside_event, None) if book else None
-    return (book.slug, row.pk) if book and row else None
+    """Return the event's (register slug, row key), or None. Select `OWN_ROWS` with the event."""
+    register = REGISTERS_BY_EVENT_KIND.get(EventKind(event.kind))
+    row: Any = getattr(event, register.beside_event, None) if register else None
+    return (register.slug, row.pk) if register and row else None
 
 
-def _how(attendance: Attendance) -> str:
-    """Nothing for who was there; 病假（住院治疗，主席团批准）."""
+def _describe_absence(attendance: Attendance) -> str:
+    """Return a note such as 病假（住院治疗，主席团批准）, or "" if the deputy was present."""
     if attendance.presence == Presence.PRESENT:
         return ""
     approved = (
@@ -88,30 +89,30 @@ def _how(attendance: Attendance) -> str:
 
 
 def received(person: Person, period: Period) -> Iterator[Deed]:
-    """Days on which the deputy received voters."""
+    """Yield the receptions at which the deputy received voters."""
     rows = Reception.objects.filter(
         within(period, "event__held_on"), received_by=person, event__standing=Standing.CONFIRMED
     )
     for reception in rows.select_related("event__home"):
-        counted = f"接待{reception.visitors}人次" if reception.visitors else ""
+        note = f"接待{reception.visitors}人次" if reception.visitors else ""
         yield Deed(
             day=reception.event.held_on,
             kind="接待选民",
             title=str(reception.event.home or reception.event.title),
             register="receptions",
             row=reception.pk,
-            note=counted,
+            note=note,
         )
 
 
 def went(person: Person) -> Q:
-    """The visits that the deputy made, alone or with others."""
-    together = Visit.companions.through._default_manager.filter(person=person)
-    return Q(deputy=person) | Q(pk__in=together.values("visit"))
+    """Return a filter for the visits that the deputy made, alone or with others."""
+    accompanied = Visit.companions.through._default_manager.filter(person=person)
+    return Q(deputy=person) | Q(pk__in=accompanied.values("visit"))
 
 
 def visited(person: Person, period: Period) -> list[tuple[int | None, Deed]]:
-    """Visits with the household's number; neither name nor address go into a dossier."""
+    """Return (household key, deed) for each visit. Names and addresses stay out of dossiers."""
     rows = Visit.objects.filter(
         went(person), within(period, "visited_on"), standing=Standing.CONFIRMED
     )
@@ -140,7 +141,7 @@ class Signed:
 
 
 def suggested(person: Person, period: Period) -> Iterator[Signed]:
-    """What was withdrawn stays readable."""
+    """Yield the suggestions that the deputy led or co-signed, including withdrawn ones."""
     rows = Suggestion.objects.filter(
         Q(lead=person) | Q(cosponsors=person),
         within(period, "received_on"),
@@ -185,14 +186,14 @@ def mediated(person: Person, period: Period) -> Iterator[Deed]:
 
 
 def reported(person: Person, period: Period) -> Iterator[Deed]:
-    """Reports to voters with their ballots."""
+    """Yield the deputy's reports to voters, with their ratings."""
     rows = DeputyReport.objects.filter(
         within(period, "event__held_on"), deputy=person, event__standing=Standing.CONFIRMED
     )
     for report in rows.select_related("event"):
         voters = f"{report.voters}名选民参加" if report.voters else ""
         votes = (report.satisfied, report.basically, report.dissatisfied)
-        ballot = "" if None in votes else SATISFIED.format(*votes)
+        ballot = "" if None in votes else RATING_TEMPLATE.format(*votes)
         yield Deed(
             day=report.event.held_on,
             kind="述职",
@@ -204,6 +205,7 @@ def reported(person: Person, period: Period) -> Iterator[Deed]:
 
 
 def honoured(person: Person, period: Period) -> Iterator[Deed]:
+    """Yield the deputy's awards."""
     rows = Award.objects.filter(
         within(period, "awarded_on"), deputy=person, standing=Standing.CONFIRMED
     )
@@ -224,9 +226,9 @@ def sessions_held(person: Person, seats: list[tuple[date | None, date | None]]) 
         township=person.township_id, kind=EventKind.SESSION, standing=Standing.CONFIRMED
     )
     days = [day for day in held.values_list("held_on", flat=True) if day]
-    return sum(any(_in(day, seat) for seat in seats) for day in days)
+    return sum(any(_is_in_office(day, seat) for seat in seats) for day in days)
 
 
-def _in(day: date, seat: tuple[date | None, date | None]) -> bool:
+def _is_in_office(day: date, seat: tuple[date | None, date | None]) -> bool:
     since, until = seat
     return (since is None or since <= day) and (until is None or day < until)

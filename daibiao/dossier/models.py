@@ -1,4 +1,4 @@
-"""What stands beside a dossier: objections with answers, and rules for points where wanted."""
+"""Objections to dossier rows, optional scoring rules, and handouts and notices for deputies."""
 
 from __future__ import annotations
 
@@ -17,9 +17,9 @@ class Outcome(TextChoices):
 
 
 class Objection(models.Model):
-    """`register` and `row` name the row; `about` is what it said on that day.
+    """A deputy's objection to `row` of `register`; `about` is that row's text at the time.
 
-    `taken_by` is the clerk who wrote it down for the deputy; empty where the deputy did so.
+    `taken_by` is the clerk who entered it, or empty if the deputy did.
     """
 
     township = models.ForeignKey(Township, verbose_name="乡镇", on_delete=models.PROTECT)
@@ -64,7 +64,7 @@ class Objection(models.Model):
 
 
 class RuleSet(models.Model):
-    """By which rules a year is scored; it holds from the day on which the presidium adopted it."""
+    """A year's scoring rules, in force from the day the presidium adopted them."""
 
     township = models.ForeignKey(Township, verbose_name="乡镇", on_delete=models.PROTECT)
     year = models.PositiveSmallIntegerField("年度")
@@ -113,7 +113,7 @@ class Reason(TextChoices):
 
 
 class Allowance(models.Model):
-    """Of this deputy only `share` percent of the usual is asked in that year."""
+    """Reduces a deputy's targets for one year to `share` percent."""
 
     township = models.ForeignKey(Township, verbose_name="乡镇", on_delete=models.PROTECT)
     deputy = models.ForeignKey(Person, verbose_name="代表", on_delete=models.PROTECT)

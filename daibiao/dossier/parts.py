@@ -1,4 +1,4 @@
-"""The eight parts of a dossier (履职档案) as plain values; every row has its book."""
+"""The eight parts of a dossier (履职档案) as plain values, each row linked to its register."""
 
 from __future__ import annotations
 
@@ -11,9 +11,9 @@ from daibiao.lib.periods import Period
 
 @dataclass(frozen=True, kw_only=True)
 class Deed:
-    """One row of a book in which the deputy stands; `register` and `row` lead to it.
+    """One register row that involves the deputy, identified by `register` and `row`.
 
-    `note` says how they were there or what they did: 请假（病假，主席批准）, 附议, 满意35票.
+    `note` describes their attendance or role: 请假（病假，主席批准）, 附议, 满意35票.
     """
 
     day: date | None
@@ -69,7 +69,7 @@ class Basics:
 
 @dataclass(frozen=True, kw_only=True)
 class Meetings:
-    """二、会议. `sessions` are all of the term, `unknown` those that say nothing of them."""
+    """二、会议. `sessions` cover the term; `unknown` counts those with no attendance row."""
 
     deeds: Deeds
     sessions: Deeds
@@ -81,7 +81,7 @@ class Meetings:
 
     @property
     def absences(self) -> int:
-        """Without approval, over the term and not one after the other (代表法 62)."""
+        """Unapproved absences in the term, consecutive or not (代表法 62)."""
         return sum(session.is_absence for session in self.sessions)
 
     @property
@@ -105,7 +105,7 @@ class Trainings:
 
 @dataclass(frozen=True, kw_only=True)
 class Household:
-    """A contact household by number: neither name nor address stand in a dossier."""
+    """A contact household, by number: a dossier holds neither name nor address."""
 
     number: int
     village: str
@@ -195,7 +195,7 @@ class Dossier:
 
     @property
     def deeds(self) -> Deeds:
-        """Everything the deputy did in the period, the latest first; who was away did nothing."""
+        """The deeds of all parts, newest first."""
         return tuple(newest_first(deed for _, part in self.parts for deed in part.deeds))
 
 

@@ -1,4 +1,4 @@
-"""One deputy's dossier, gathered from the books; nothing in it is ever typed."""
+"""Assemble one deputy's dossier from the registers; nothing is entered in it directly."""
 
 from __future__ import annotations
 
@@ -43,7 +43,7 @@ NEEDED = (
     ("has_fixed_wage", "有无固定工资收入"),
     ("phone", "电话"),
 )
-AROUND = date(1954, 9, 15)  # before it there was no congress: the begin of what has no begin
+AROUND = date(1954, 9, 15)  # stands in for an unknown start: no congress is older
 Attended = Sequence[tuple[EventKind, Deed]]
 
 
@@ -56,50 +56,53 @@ class HeldMandates:
 
 
 def mandates_of(person: Person, today: date) -> HeldMandates:
-    """The newest first; one query."""
+    """Return the deputy's mandates, newest first, and their current term; one query."""
     rows = person.mandates.filter(standing=Standing.CONFIRMED).select_related("term", "district")
     mandates = tuple(sorted(rows, key=lambda mandate: mandate.started_on or AROUND, reverse=True))
-    return HeldMandates(mandates, _term(mandates, today))
+    return HeldMandates(mandates, _current_term(mandates, today))
 
 
-def _term(mandates: Iterable[Mandate], today: date) -> Period:
+def _current_term(mandates: Iterable[Mandate], today: date) -> Period:
     """From the first day of the newest township seat until it ended, or today."""
-    own = next((mandate for mandate in mandates if mandate.level == Level.TOWNSHIP), None)
-    if own is None:
+    seat = next((mandate for mandate in mandates if mandate.level == Level.TOWNSHIP), None)
+    if seat is None:
         return Period(date(today.year, 1, 1), today)
-    first = own.started_on or (own.term.began_on if own.term else None) or AROUND
-    return Period(min(first, today), max(first, min(own.ended_on or today, today)))
+    first = seat.started_on or (seat.term.began_on if seat.term else None) or AROUND
+    return Period(min(first, today), max(first, min(seat.ended_on or today, today)))
 
 
 def dossier_of(person: Person, period: Period, held: HeldMandates) -> Dossier:
-    """The eight parts of a period; a fixed number of queries, whatever the deputy did."""
-    whole = Period(min(period.first, held.term.first), max(period.last, held.term.last))
-    attended = books.attended(person, whole)
-    reports = tuple(newest_first(books.reported(person, whole)))
+    """Return the dossier for a period, in a fixed number of queries."""
+    span = Period(min(period.first, held.term.first), max(period.last, held.term.last))
+    attended = books.attended(person, span)
+    reports = tuple(newest_first(books.reported(person, span)))
     suggested = list(books.suggested(person, period))
     return Dossier(
         person=person.pk,
         period=period,
-        basics=_basics(person, held.mandates),
-        meetings=_meetings(person, period, held, attended),
-        inspections=Inspections(deeds=_of(attended, EventKind.INSPECTION, period)),
-        trainings=Trainings(deeds=_of(attended, EventKind.TRAINING, period)),
-        activities=_activities(person, period, attended),
+        basics=_build_basics(person, held.mandates),
+        meetings=_build_meetings(person, period, held, attended),
+        inspections=Inspections(deeds=_filter_by_kind(attended, EventKind.INSPECTION, period)),
+        trainings=Trainings(deeds=_filter_by_kind(attended, EventKind.TRAINING, period)),
+        activities=_build_activities(person, period, attended),
         suggestions=Suggestions(
             deeds=tuple(newest_first(suggestion.deed for suggestion in suggested)),
             led=sum(suggestion.leads for suggestion in suggested),
             cosponsored=sum(not suggestion.leads for suggestion in suggested),
             settled=sum(suggestion.is_settled for suggestion in suggested),
         ),
-        reports=Reports(deeds=_in(period, reports), in_term=len(_in(held.term, reports))),
+        reports=Reports(
+            deeds=_filter_by_period(period, reports),
+            in_term=len(_filter_by_period(held.term, reports)),
+        ),
         awards=Awards(deeds=tuple(newest_first(books.honoured(person, period)))),
     )
 
 
-def _basics(person: Person, mandates: Sequence[Mandate]) -> Basics:
+def _build_basics(person: Person, mandates: Sequence[Mandate]) -> Basics:
     roles = GroupRole.objects.filter(person=person, left=False, group__standing=Standing.CONFIRMED)
     groups = [role.group for role in roles.select_related("group__home")]
-    missing = [words for name, words in NEEDED if getattr(person, name) in {"", None}]
+    missing = [label for name, label in NEEDED if getattr(person, name) in {"", None}]
     return Basics(
         name=person.name,
         sex=person.get_sex_display(),
@@ -110,14 +113,14 @@ def _basics(person: Person, mandates: Sequence[Mandate]) -> Basics:
         party=person.get_party_display(),
         education=person.education,
         has_fixed_wage=person.has_fixed_wage,
-        seats=tuple(_seat(mandate) for mandate in mandates),
+        seats=tuple(_describe_seat(mandate) for mandate in mandates),
         groups=tuple(group.name for group in groups),
         homes=tuple(dict.fromkeys(group.home.name for group in groups if group.home)),
         missing=(*missing, *(() if groups else ("代表小组",))),
     )
 
 
-def _seat(mandate: Mandate) -> SeatInWords:
+def _describe_seat(mandate: Mandate) -> SeatInWords:
     return SeatInWords(
         level=mandate.get_level_display(),
         term=str(mandate.term or ""),
@@ -130,46 +133,55 @@ def _seat(mandate: Mandate) -> SeatInWords:
     )
 
 
-def _meetings(person: Person, period: Period, held: HeldMandates, attended: Attended) -> Meetings:
-    own = [mandate for mandate in held.mandates if mandate.level == Level.TOWNSHIP][:1]
-    sessions = _of(attended, EventKind.SESSION, held.term)
-    happened = books.sessions_held(
-        person, [(mandate.started_on, mandate.ended_on) for mandate in own]
+def _build_meetings(
+    person: Person, period: Period, held: HeldMandates, attended: Attended
+) -> Meetings:
+    seats = [mandate for mandate in held.mandates if mandate.level == Level.TOWNSHIP][:1]
+    sessions = _filter_by_kind(attended, EventKind.SESSION, held.term)
+    session_count = books.sessions_held(
+        person, [(mandate.started_on, mandate.ended_on) for mandate in seats]
     )
     return Meetings(
-        deeds=_of(attended, (EventKind.SESSION, EventKind.PRESIDIUM, EventKind.OTHER), period),
+        deeds=_filter_by_kind(
+            attended, (EventKind.SESSION, EventKind.PRESIDIUM, EventKind.OTHER), period
+        ),
         sessions=tuple(reversed(sessions)),
-        unknown=max(0, happened - len(sessions)),
+        unknown=max(0, session_count - len(sessions)),
     )
 
 
-def _activities(person: Person, period: Period, attended: Attended) -> Activities:
+def _build_activities(person: Person, period: Period, attended: Attended) -> Activities:
     receptions = list(books.received(person, period))
     on_duty = {deed.key for deed in receptions}
-    together = _of(attended, EventKind.ACTIVITY, period)
-    others = _of(attended, (EventKind.RECEPTION, EventKind.DEPUTY_REPORT), period)
+    activities = _filter_by_kind(attended, EventKind.ACTIVITY, period)
+    others = _filter_by_kind(attended, (EventKind.RECEPTION, EventKind.DEPUTY_REPORT), period)
     visits = books.visited(person, period)
     opinions = Opinion.objects.filter(
         books.within(period, "received_on"), deputy=person, standing=Standing.CONFIRMED
     )
-    deeds = [*together, *receptions, *(deed for _, deed in visits), *books.mediated(person, period)]
+    deeds = [
+        *activities,
+        *receptions,
+        *(deed for _, deed in visits),
+        *books.mediated(person, period),
+    ]
     deeds += [deed for deed in others if deed.key not in on_duty]
     return Activities(
         deeds=tuple(newest_first(deeds)),
-        together=sum(deed.was_there for deed in together),
+        together=sum(deed.was_there for deed in activities),
         receptions=len(receptions),
-        shared=tuple(newest_first(together)),
+        shared=tuple(newest_first(activities)),
         on_duty=tuple(newest_first(receptions)),
         visits=len(visits),
         opinions=opinions.count(),
-        households=_households(person, period, visits),
+        households=_build_households(person, period, visits),
     )
 
 
-def _households(
+def _build_households(
     person: Person, period: Period, visits: Sequence[tuple[int | None, Deed]]
 ) -> tuple[Household, ...]:
-    """Those paired with the deputy in the period, numbered in the order of the book."""
+    """Return the households paired with the deputy in the period, numbered in register order."""
     rows = Pairing.objects.filter(
         Q(since=None) | Q(since__lte=period.last),
         Q(until=None) | Q(until__gte=period.first),
@@ -185,17 +197,21 @@ def _households(
     return tuple(households)
 
 
-def _of(attended: Attended, kinds: EventKind | tuple[EventKind, ...], period: Period) -> Deeds:
+def _filter_by_kind(
+    attended: Attended, kinds: EventKind | tuple[EventKind, ...], period: Period
+) -> Deeds:
     wanted = kinds if isinstance(kinds, tuple) else (kinds,)
-    return _in(period, newest_first(deed for kind, deed in attended if kind in wanted))
+    return _filter_by_period(
+        period, newest_first(deed for kind, deed in attended if kind in wanted)
+    )
 
 
-def _in(period: Period, deeds: Iterable[Deed]) -> Deeds:
+def _filter_by_period(period: Period, deeds: Iterable[Deed]) -> Deeds:
     return tuple(deed for deed in deeds if deed.day and deed.day in period)
 
 
 def objections_of(person: Person) -> list[Objection]:
-    """The newest first; those without an answer stand before the others."""
+    """Return the deputy's objections, unanswered ones first, then newest first."""
     return sorted(
         Objection.objects.filter(deputy=person), key=lambda objection: not objection.is_open
     )

@@ -1,4 +1,4 @@
-"""Whom the year's activities reached, and which deputies, groups and villages they did not."""
+"""Coverage: which deputies, groups and villages the year's activities reached."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from daibiao.registers.standing import Standing
 
 
 class Way(TextChoices):
-    """By what somebody is reached."""
+    """The kinds of activity that count towards coverage."""
 
     ANY = "any", "活动、培训和走访"
     TRAINING = "training", "培训"
@@ -31,8 +31,8 @@ BETWEEN_SESSIONS = (
 
 
 @dataclass(frozen=True)
-class Whole:
-    """All of one kind, and those whom nothing reached."""
+class Coverage:
+    """The number of deputies, groups or villages, and those that were not reached."""
 
     name: str
     total: int
@@ -43,16 +43,22 @@ class Whole:
         return self.total - len(self.without)
 
 
-def reached(town: Township, period: Period, way: Way, campaign: str = "") -> list[Whole]:
-    """Deputies, groups, villages: as many queries whatever the year holds.
+def reached(town: Township, period: Period, way: Way, campaign: str = "") -> list[Coverage]:
+    """Return the coverage of deputies, groups and villages, in a fixed number of queries.
 
-    A group is reached where one of its members was; a village where something happened at its home
-    or at a place named for it, and by a visit to a household.
+    A group is reached if one of its members was. A village is reached by an event at its 代表之家
+    or at a place named for it, or by a household visit.
     """
     events = _events(town, period, way, campaign)
-    persons, groups, villages = _deputies(town, period), _groups(town, period), _villages(town)
-    came = Attendance.objects.filter(event__in=events, presence=Presence.PRESENT)
-    there = set(came.exclude(standing=Standing.VOID).values_list("person", flat=True))
+    persons, groups, villages = (
+        _deputies_in_office(town, period),
+        _active_groups(town, period),
+        _villages(town),
+    )
+    attendances = Attendance.objects.filter(event__in=events, presence=Presence.PRESENT)
+    reached_persons = set(
+        attendances.exclude(standing=Standing.VOID).values_list("person", flat=True)
+    )
     held = list(events.values_list("group", "home__village", "place"))
     visits = Visit.objects.none()
     if way is Way.ANY and not campaign:
@@ -61,21 +67,32 @@ def reached(town: Township, period: Period, way: Way, campaign: str = "") -> lis
             standing=Standing.CONFIRMED,
             visited_on__range=(period.first, period.last),
         )
-    seen = {*visits.values_list("deputy", "village"), *visits.values_list("companions", "village")}
-    there |= {deputy for deputy, _ in seen}
+    visit_pairs = {
+        *visits.values_list("deputy", "village"),
+        *visits.values_list("companions", "village"),
+    }
+    reached_persons |= {deputy for deputy, _ in visit_pairs}
     roles = GroupRole.objects.filter(group__in=groups, left=False)
-    called = {group for group, _, _ in held} | {
-        group for group, person in roles.values_list("group", "person") if person in there
+    reached_groups = {group for group, _, _ in held} | {
+        group for group, person in roles.values_list("group", "person") if person in reached_persons
     }
     places = [place for _, _, place in held if place]
-    homes = {village for _, village, _ in held} | {village for _, village in seen}
+    reached_villages = {village for _, village, _ in held} | {village for _, village in visit_pairs}
     return [
-        Whole("代表", len(persons), [person for person in persons if person.pk not in there]),
-        Whole("代表小组", len(groups), [group for group in groups if group.pk not in called]),
-        Whole(
+        Coverage(
+            "代表", len(persons), [person for person in persons if person.pk not in reached_persons]
+        ),
+        Coverage(
+            "代表小组", len(groups), [group for group in groups if group.pk not in reached_groups]
+        ),
+        Coverage(
             "村（社区）",
             len(villages),
-            [v for v in villages if v.pk not in homes and not any(v.name in p for p in places)],
+            [
+                v
+                for v in villages
+                if v.pk not in reached_villages and not any(v.name in p for p in places)
+            ],
         ),
     ]
 
@@ -91,17 +108,17 @@ def _events(town: Township, period: Period, way: Way, campaign: str) -> QuerySet
     return events.filter(campaign=campaign) if campaign else events
 
 
-def _deputies(town: Township, period: Period) -> list[Person]:
-    """In office on the last day of the period."""
+def _deputies_in_office(town: Township, period: Period) -> list[Person]:
+    """Return the deputies in office on the last day of the period."""
     mandates = mandates_in_office(period.last).filter(person__township=town)
-    mine = Person.objects.filter(pk__in=mandates.values("person"))
-    return list(mine.select_related("village").order_by("pk"))
+    persons = Person.objects.filter(pk__in=mandates.values("person"))
+    return list(persons.select_related("village").order_by("pk"))
 
 
-def _groups(town: Township, period: Period) -> list[Group]:
-    mine = Group.objects.filter(township=town, standing=Standing.CONFIRMED)
-    still = Q(dissolved_on=None) | Q(dissolved_on__gt=period.last)
-    return list(mine.filter(still).order_by("pk"))
+def _active_groups(town: Township, period: Period) -> list[Group]:
+    groups = Group.objects.filter(township=town, standing=Standing.CONFIRMED)
+    not_dissolved = Q(dissolved_on=None) | Q(dissolved_on__gt=period.last)
+    return list(groups.filter(not_dissolved).order_by("pk"))
 
 
 def _villages(town: Township) -> list[Village]:

@@ -29,7 +29,7 @@ from daibiao.registers.standing import Standing
 
 PARTS = ("会议", "视察调研", "学习培训", "活动和联系", "议案建议", "述职", "表彰奖励")
 MEETINGS, INSPECTIONS, TRAININGS, ACTIVITIES, SUGGESTIONS, REPORTS, AWARDS = range(len(PARTS))
-PART_OF = {
+PART_BY_EVENT_KIND = {
     EventKind.SESSION: MEETINGS,
     EventKind.PRESIDIUM: MEETINGS,
     EventKind.INSPECTION: INSPECTIONS,
@@ -38,11 +38,11 @@ PART_OF = {
     EventKind.RECEPTION: ACTIVITIES,
 }
 BETWEEN_SESSIONS = frozenset({INSPECTIONS, TRAININGS, ACTIVITIES, SUGGESTIONS, REPORTS})
-Last = dict[int, date]  # by part, the last day in the period
+LastDayByPart = dict[int, date]  # by part, the last day in the period
 
 
 class Lack(StrEnum):
-    """By what a list is narrowed: whom the office should look after."""
+    """A gap in a dossier, by which the office can filter the list."""
 
     IDLE = "idle"
     UNREPORTED = "unreported"
@@ -78,12 +78,12 @@ class RollLine:
 
 
 def roll(township: Township, period: Period) -> list[RollLine]:
-    """Who held a township seat in the period; a fixed number of queries, however many there are."""
+    """Return a line per holder of a township seat in the period, in a fixed number of queries."""
     seats = _seats(township, period)
     days = _last_days(township, period)
-    groups = _groups(township)
-    reported = _reported(township, seats)
-    return [_line(seat, days[seat.person_id], groups, reported) for seat in seats]
+    groups = _group_names_by_person(township)
+    reported = _find_deputies_who_reported(township, seats)
+    return [_build_line(seat, days[seat.person_id], groups, reported) for seat in seats]
 
 
 def _seats(township: Township, period: Period) -> list[Mandate]:
@@ -101,40 +101,40 @@ def _seats(township: Township, period: Period) -> list[Mandate]:
     return list({seat.person_id: seat for seat in ordered}.values())
 
 
-def _line(
-    seat: Mandate, last: Last, groups: dict[int, list[str]], reported: frozenset[int]
+def _build_line(
+    seat: Mandate, last: LastDayByPart, groups: dict[int, list[str]], reported: frozenset[int]
 ) -> RollLine:
     person = seat.person
-    mine = tuple(groups.get(person.pk, ()))
-    known = all(getattr(person, name) not in {"", None} for name, _ in NEEDED)
+    group_names = tuple(groups.get(person.pk, ()))
+    is_complete = all(getattr(person, name) not in {"", None} for name, _ in NEEDED)
     lacks = {
         Lack.IDLE: not BETWEEN_SESSIONS & last.keys(),
         Lack.UNREPORTED: person.pk not in reported,
-        Lack.INCOMPLETE: not (known and mine),
+        Lack.INCOMPLETE: not (is_complete and group_names),
     }
     return RollLine(
         person=person.pk,
         name=person.name,
         village=str(person.village or ""),
         district=str(seat.district or ""),
-        groups=mine,
+        groups=group_names,
         ended_on=seat.ended_on,
         has=tuple(part in last for part in range(len(PARTS))),
         last=max(last.values(), default=None),
-        lacks=tuple(lack for lack, is_so in lacks.items() if is_so),
+        lacks=tuple(lack for lack, applies in lacks.items() if applies),
     )
 
 
-def _last_days(township: Township, period: Period) -> defaultdict[int, Last]:
-    last_days: defaultdict[int, Last] = defaultdict(dict)
-    for person, part, day in _seen(township, period):
+def _last_days(township: Township, period: Period) -> defaultdict[int, LastDayByPart]:
+    last_days: defaultdict[int, LastDayByPart] = defaultdict(dict)
+    for person, part, day in _iter_last_days(township, period):
         if person and day:
             last_days[person][part] = max(day, last_days[person].get(part, day))
     return last_days
 
 
-def _seen(township: Township, period: Period) -> Iterator[tuple[Any, int, Any]]:
-    """Person, part and last day: one query a book."""
+def _iter_last_days(township: Township, period: Period) -> Iterator[tuple[Any, int, Any]]:
+    """Yield (person, part, last day), with one query per source."""
     present = Attendance.objects.filter(
         within(period, "event__held_on"),
         event__township=township,
@@ -144,29 +144,31 @@ def _seen(township: Township, period: Period) -> Iterator[tuple[Any, int, Any]]:
     )
     by_kind = present.order_by().values_list("person", "event__kind")
     for person, kind, day in by_kind.annotate(last=Max("event__held_on")):
-        if kind in PART_OF:
-            yield person, PART_OF[EventKind(kind)], day
-    for rows, who, when, part in _plain(township):
-        of_period = rows.filter(within(period, when)).order_by()
-        for person, day in of_period.values_list(who).annotate(last=Max(when)):
+        if kind in PART_BY_EVENT_KIND:
+            yield person, PART_BY_EVENT_KIND[EventKind(kind)], day
+    for rows, person_field, date_field, part in _sources_without_attendance(township):
+        of_period = rows.filter(within(period, date_field)).order_by()
+        for person, day in of_period.values_list(person_field).annotate(last=Max(date_field)):
             yield person, part, day
 
 
-def _plain(township: Township) -> Iterator[tuple[QuerySet[Any], str, str, int]]:
-    """Books without a roll: the rows, who stands in them, by which day, which part they fill."""
-    here = {"township": township, "standing": Standing.CONFIRMED}
-    held = {"event__township": township, "event__standing": Standing.CONFIRMED}
-    yield Visit.objects.filter(**here), "deputy", "visited_on", ACTIVITIES
-    yield Visit.objects.filter(**here), "companions", "visited_on", ACTIVITIES
-    yield Opinion.objects.filter(**here), "deputy", "received_on", ACTIVITIES
-    yield Reception.objects.filter(**held), "received_by", "event__held_on", ACTIVITIES
-    yield Suggestion.objects.filter(**here), "lead", "received_on", SUGGESTIONS
-    yield Suggestion.objects.filter(**here), "cosponsors", "received_on", SUGGESTIONS
-    yield DeputyReport.objects.filter(**held), "deputy", "event__held_on", REPORTS
-    yield Award.objects.filter(**here), "deputy", "awarded_on", AWARDS
+def _sources_without_attendance(
+    township: Township,
+) -> Iterator[tuple[QuerySet[Any], str, str, int]]:
+    """Yield (rows, person field, date field, part) for registers that keep no attendance."""
+    row_filter = {"township": township, "standing": Standing.CONFIRMED}
+    event_filter = {"event__township": township, "event__standing": Standing.CONFIRMED}
+    yield Visit.objects.filter(**row_filter), "deputy", "visited_on", ACTIVITIES
+    yield Visit.objects.filter(**row_filter), "companions", "visited_on", ACTIVITIES
+    yield Opinion.objects.filter(**row_filter), "deputy", "received_on", ACTIVITIES
+    yield Reception.objects.filter(**event_filter), "received_by", "event__held_on", ACTIVITIES
+    yield Suggestion.objects.filter(**row_filter), "lead", "received_on", SUGGESTIONS
+    yield Suggestion.objects.filter(**row_filter), "cosponsors", "received_on", SUGGESTIONS
+    yield DeputyReport.objects.filter(**event_filter), "deputy", "event__held_on", REPORTS
+    yield Award.objects.filter(**row_filter), "deputy", "awarded_on", AWARDS
 
 
-def _groups(township: Township) -> dict[int, list[str]]:
+def _group_names_by_person(township: Township) -> dict[int, list[str]]:
     groups: dict[int, list[str]] = defaultdict(list)
     rows = GroupRole.objects.filter(
         group__township=township, left=False, group__standing=Standing.CONFIRMED
@@ -176,11 +178,11 @@ def _groups(township: Township) -> dict[int, list[str]]:
     return groups
 
 
-def _reported(township: Township, seats: list[Mandate]) -> frozenset[int]:
+def _find_deputies_who_reported(township: Township, seats: list[Mandate]) -> frozenset[int]:
     """Who has reported to the voters since their seat began."""
     since = {seat.person_id: seat.started_on or AROUND for seat in seats}
     rows = DeputyReport.objects.filter(
         event__township=township, event__standing=Standing.CONFIRMED, event__held_on__isnull=False
     )
     last = rows.order_by().values_list("deputy").annotate(last=Max("event__held_on"))
-    return frozenset(who for who, day in last if who in since and day >= since[who])
+    return frozenset(person for person, day in last if person in since and day >= since[person])

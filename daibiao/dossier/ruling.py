@@ -1,4 +1,4 @@
-"""Scoring, written and read: the switch, a year's rules, allowances, one deputy's points."""
+"""Store and read scoring: the on/off setting, a year's rules, allowances and one deputy's score."""
 
 from __future__ import annotations
 
@@ -24,13 +24,13 @@ SWITCH = "deputy.score_total"
 
 
 def full_score(township: Township, on: date) -> int | None:
-    """None where scoring is off: nothing of it may be shown then."""
+    """Return the maximum score, or None if scoring is off and must not be shown at all."""
     return parameter(SWITCH, township, on).value
 
 
 @transaction.atomic
 def adopt_rules(*, rules: RuleSet, items: Sequence[Item], full: int, by: Author) -> RuleSet:
-    """The rules of one year, anew or mended. Raises ValidationError, NotAllowed."""
+    """Create or replace a year's rules. Raises ValidationError, NotAllowed."""
     by.must_write(rules.township_id)
     if not items or not {item.measure for item in items} <= BY_CODE.keys():
         raise ValidationError("至少要有一个评分项目。")
@@ -55,18 +55,18 @@ def adopt_rules(*, rules: RuleSet, items: Sequence[Item], full: int, by: Author)
 
 @transaction.atomic
 def allow(*, allowance: Allowance, by: Author) -> Allowance:
-    """For reasons of age, illness or distance less is asked; the same year again sets it anew."""
-    known = Allowance.objects.filter(deputy=allowance.deputy, year=allowance.year).first()
-    if known:
-        known.reason, known.share = allowance.reason, allowance.share
-        allowance = known
+    """Store a deputy's allowance for age, illness or distance, replacing that of the same year."""
+    existing = Allowance.objects.filter(deputy=allowance.deputy, year=allowance.year).first()
+    if existing:
+        existing.reason, existing.share = allowance.reason, allowance.share
+        allowance = existing
     save(row=allowance, township=allowance.township_id, by=by, verb="allow")
     return allowance
 
 
 @dataclass(frozen=True)
 class Score:
-    """One deputy's points of one year, for themselves and the clerk; never beside another's."""
+    """One deputy's score for a year. Shown to them and the clerk, never next to another's."""
 
     rules: RuleSet
     period: Period
@@ -76,7 +76,7 @@ class Score:
 
 
 def score_of(person: Person, year: int, today: date) -> Score | None:
-    """None where the year has no rules yet, or they hold only from a later day."""
+    """Return the deputy's score, or None if the year has no rules in force yet."""
     rules = RuleSet.objects.filter(township=person.township_id, year=year).first()
     first = max(date(year, 1, 1), rules.adopted_on) if rules else today
     last = min(date(year, 12, 31), today)

@@ -1,7 +1,7 @@
-"""Points by the presidium's own rules, where it wants them; pure, and every point has its rows.
+"""Pure, optional scoring by the presidium's own rules; every point traces to register rows.
 
-More of one thing than its cap gives nothing, leave that was approved costs nothing, and whoever is
-old, ill or far away reaches the same cap with less.
+Each measure is capped and approved leave costs nothing. A deputy with an allowance for age, illness
+or distance reaches the same cap with less.
 """
 
 from __future__ import annotations
@@ -18,7 +18,7 @@ WHOLE = 100  # percent
 
 @dataclass(frozen=True)
 class ScoreMeasure:
-    """What may be given points: `part` of the dossier proves it, `weight` is what we propose."""
+    """Something that earns points. `part` is its dossier part, `weight` the suggested weight."""
 
     code: str
     name: str
@@ -28,20 +28,24 @@ class ScoreMeasure:
     count: Callable[[Dossier], int]
 
 
-def _there(dossier: Dossier, part: int) -> int:
+def _count_attended(dossier: Dossier, part: int) -> int:
     return sum(deed.was_there for deed in dossier.parts[part - 1][1].deeds)
 
 
-def _at_sessions(dossier: Dossier) -> int:
-    """Who had leave is as good as there (代表法 13)."""
+def _count_sessions(dossier: Dossier) -> int:
+    """Count sessions attended; approved leave counts as attendance (代表法 13)."""
     sessions = [deed for deed in dossier.meetings.deeds if deed.register == "sessions"]
     return sum(not deed.is_absence for deed in sessions)
 
 
 MEASURES = (
-    ScoreMeasure("sessions", "出席人代会（请假获准的按出席算）", "次", 2, 100, _at_sessions),
-    ScoreMeasure("inspections", "参加视察调研", "次", 3, 100, lambda dossier: _there(dossier, 3)),
-    ScoreMeasure("trainings", "参加学习培训", "场次", 4, 80, lambda dossier: _there(dossier, 4)),
+    ScoreMeasure("sessions", "出席人代会（请假获准的按出席算）", "次", 2, 100, _count_sessions),
+    ScoreMeasure(
+        "inspections", "参加视察调研", "次", 3, 100, lambda dossier: _count_attended(dossier, 3)
+    ),
+    ScoreMeasure(
+        "trainings", "参加学习培训", "场次", 4, 80, lambda dossier: _count_attended(dossier, 4)
+    ),
     ScoreMeasure(
         "activities", "参加代表活动", "次", 5, 80, lambda dossier: dossier.activities.together
     ),
@@ -59,7 +63,7 @@ BY_CODE = {measure.code: measure for measure in MEASURES}
 
 @dataclass(frozen=True)
 class Item:
-    """So many points for each, `cap` at the most, all of it by `weight` percent."""
+    """A scoring rule: `points` per occurrence, up to `cap`, weighted by `weight` percent."""
 
     measure: str
     points: Decimal
@@ -80,13 +84,13 @@ class Scored:
 
 
 def scored(dossier: Dossier, items: Iterable[Item], share: int = WHOLE) -> list[Scored]:
-    """`share` is how much of the usual is asked of this deputy, in percent."""
+    """Return the points for each item. `share` is the deputy's target, in percent of the usual."""
     lines = []
     for item in items:
         measure = BY_CODE[item.measure]
         count = measure.count(dossier)
         earned = min(item.points * count * WHOLE / share, item.cap) * item.weight / WHOLE
-        lines.append(Scored(measure, item, count, _rounded(earned)))
+        lines.append(Scored(measure, item, count, _round_to_tenth(earned)))
     return lines
 
 
@@ -94,5 +98,5 @@ def total(lines: Sequence[Scored]) -> Decimal:
     return sum((line.points for line in lines), Decimal(0))
 
 
-def _rounded(points: Decimal) -> Decimal:
+def _round_to_tenth(points: Decimal) -> Decimal:
     return points.quantize(TENTH, ROUND_HALF_UP)

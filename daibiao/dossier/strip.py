@@ -1,4 +1,4 @@
-"""A year as squares, a square a day, a column a week: where something was done, and what."""
+"""A calendar heat map of a deputy's deeds: one square per day, one column per week."""
 
 from __future__ import annotations
 
@@ -10,10 +10,10 @@ from datetime import date, timedelta
 from daibiao.dossier.parts import Deed
 from daibiao.lib.periods import Period
 
-# of a square and from one to the next, in the units of the drawing
+# A square's side and the pitch of the grid, in drawing units.
 SIDE = 10
 STEP = 13
-MANY = 2  # deeds on a day that are drawn dark
+MAX_SHADE = 2  # deeds on a day that are drawn dark
 
 
 @dataclass(frozen=True)
@@ -25,7 +25,7 @@ class Square:
 
     @property
     def shade(self) -> int:
-        return min(len(self.deeds), MANY)
+        return min(len(self.deeds), MAX_SHADE)
 
     @property
     def words(self) -> str:
@@ -52,24 +52,26 @@ class Strip:
 
 
 def strips(deeds: Iterable[Deed], period: Period) -> list[Strip]:
-    """A strip for each year with something in it, the latest first; who was away did nothing."""
+    """Return a strip for each year with deeds, newest first. Absences are left out."""
     by_day: defaultdict[date, list[str]] = defaultdict(list)
     for deed in deeds:
         if deed.day and deed.was_there:
             by_day[deed.day].append(f"{deed.kind}：{deed.title}")
     years = sorted({day.year for day in by_day}, reverse=True) or [period.last.year]
-    return [_strip(year, by_day, period) for year in years]
+    return [_build_strip(year, by_day, period) for year in years]
 
 
-def _strip(year: int, spoken: dict[date, list[str]], period: Period) -> Strip:
+def _build_strip(year: int, deeds_by_day: dict[date, list[str]], period: Period) -> Strip:
     first, last = date(year, 1, 1), min(date(year, 12, 31), period.last)
-    before = first.weekday()
+    offset = first.weekday()
     squares = []
     for number in range((last - first).days + 1):
         day = first + timedelta(days=number)
-        week, weekday = divmod(number + before, 7)
-        deeds = tuple(spoken.get(day, ()))
+        week, weekday = divmod(number + offset, 7)
+        deeds = tuple(deeds_by_day.get(day, ()))
         squares.append(Square(day, week * STEP, weekday * STEP, deeds))
-    counted = Counter(day.month for day, deeds in spoken.items() for _ in deeds if day.year == year)
-    months = tuple((month, counted[month]) for month in range(1, last.month + 1))
+    per_month = Counter(
+        day.month for day, deeds in deeds_by_day.items() for _ in deeds if day.year == year
+    )
+    months = tuple((month, per_month[month]) for month in range(1, last.month + 1))
     return Strip(year, tuple(squares), months, squares[-1].x + SIDE)

@@ -17,13 +17,13 @@ TITLE_CHARACTERS_PER_LINE = 28
 
 def _row(day: str, title: str, hours: str, *, is_label: bool = False) -> FormRow:
     cells = (
-        FormCell(text, wide, is_label)
-        for text, wide in zip((day, title, hours), WIDTHS, strict=True)
+        FormCell(text, width, is_label)
+        for text, width in zip((day, title, hours), WIDTHS, strict=True)
     )
     return FormRow(tuple(cells), len(title) // TITLE_CHARACTERS_PER_LINE + 2)
 
 
-def _hours(value: Decimal | None) -> str:
+def _format_hours(value: Decimal | None) -> str:
     return "未登记" if value is None else f"{value.normalize():f}"
 
 
@@ -38,7 +38,9 @@ def training_certificate(person: Person, period: Period) -> PrintedForm:
     ).select_related("event")
     known = [row.credit_hours for row in trainings if row.credit_hours is not None]
     total = (
-        f"，其中{len(known)}场次认定学时，共{_hours(sum(known, Decimal()))}学时" if known else ""
+        f"，其中{len(known)}场次认定学时，共{_format_hours(sum(known, Decimal()))}学时"
+        if known
+        else ""
     )
     summary = f"{person}代表在此期间参加学习培训{len(trainings)}场次{total}。特此证明。"
     return PrintedForm(
@@ -47,7 +49,7 @@ def training_certificate(person: Person, period: Period) -> PrintedForm:
         rows=(
             _row("日期", "培训主题", "学时", is_label=True),
             *(
-                _row(str(row.event.held_on), row.event.title, _hours(row.credit_hours))
+                _row(str(row.event.held_on), row.event.title, _format_hours(row.credit_hours))
                 for row in trainings
             ),
             FormRow((FormCell(summary, COLUMNS),), 3),
