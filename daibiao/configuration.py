@@ -1,4 +1,4 @@
-"""What the environment decides, read once; a wrong setting stops the start with a sentence."""
+"""Read and validate the environment once. An invalid setting stops startup with a message."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ DATABASE_FILE = "daibiao.sqlite3"
 SHORTEST_KEY = 32
 HOST = re.compile(r"\*|\.?[a-z0-9_-]+(\.[a-z0-9_-]+)*|\[[0-9a-f:.]+\]")
 SCHEMA = re.compile(r"[a-z][a-z0-9_]{0,62}")
-SEARCH = "-c search_path="
+SEARCH_PATH_OPTION = "-c search_path="
 YES = ("1", "yes", "true", "on")
 NO = ("0", "no", "false", "off", "")
 POOL_SIZE = 5  # PostgreSQL connections of one server process, at most
@@ -54,9 +54,9 @@ class Configuration:
     allowed_hosts: tuple[str, ...]
     https: bool
     idle_minutes: int
-    password_days: int  # 0: a password does not grow old
+    password_days: int  # 0: passwords never expire
     backups: Path | None  # None: no nightly backups are wanted
-    address: str  # without a slash at its end; empty: nobody has said it
+    address: str  # no trailing slash; empty if unset
     inner_channels: tuple[IPv4Network | IPv6Network, ...]  # those that messages may be sent to
     collected: bool  # the server has laid out the static files in `static_root`
     id_key: Path | None = None  # None: the key of the identity numbers lies in the data folder
@@ -67,32 +67,32 @@ class Configuration:
     def from_environment(
         cls, environ: Mapping[str, str], home: Path, usual: str = "var"
     ) -> Configuration:
-        """Read the settings; unless DAIBIAO_DATA is said, the data lie in `usual` below `home`."""
-        data = _data(environ.get("DAIBIAO_DATA", ""), home / usual)
+        """Read the settings. DAIBIAO_DATA defaults to `home / usual`."""
+        data = _parse_data_folder(environ.get("DAIBIAO_DATA", ""), home / usual)
         url = environ.get("DATABASE_URL", "")
-        address = _address(environ.get("DAIBIAO_ADDRESS", ""))
+        address = _parse_address(environ.get("DAIBIAO_ADDRESS", ""))
         is_served = environ.get("DAIBIAO_COLLECTED", "") == "1"
-        workers = _number("DAIBIAO_WORKERS", environ, range(1, 33), 2 if url else 1)
+        workers = _parse_int("DAIBIAO_WORKERS", environ, range(1, 33), 2 if url else 1)
         return cls(
             data=data,
             database=postgresql(url, pooled=is_served) if url else sqlite(data / DATABASE_FILE),
-            secret_key=_secret_key(environ.get("DAIBIAO_SECRET_KEY", ""), data / KEY_FILE),
-            allowed_hosts=_hosts(environ.get("DAIBIAO_ALLOWED_HOSTS", ""), address),
-            https=_switch("DAIBIAO_HTTPS", environ.get("DAIBIAO_HTTPS", "")),
-            idle_minutes=_number("DAIBIAO_IDLE_MINUTES", environ, range(1, 721), 30),
-            password_days=_number("DAIBIAO_PASSWORD_DAYS", environ, range(3651), 0),
-            backups=_backups(environ.get("DAIBIAO_BACKUPS", ""), data),
+            secret_key=_load_secret_key(environ.get("DAIBIAO_SECRET_KEY", ""), data / KEY_FILE),
+            allowed_hosts=_parse_hosts(environ.get("DAIBIAO_ALLOWED_HOSTS", ""), address),
+            https=_parse_bool("DAIBIAO_HTTPS", environ.get("DAIBIAO_HTTPS", "")),
+            idle_minutes=_parse_int("DAIBIAO_IDLE_MINUTES", environ, range(1, 721), 30),
+            password_days=_parse_int("DAIBIAO_PASSWORD_DAYS", environ, range(3651), 0),
+            backups=_parse_backup_folder(environ.get("DAIBIAO_BACKUPS", ""), data),
             address=address,
-            inner_channels=_networks(environ.get("DAIBIAO_INNER_CHANNELS", "")),
+            inner_channels=_parse_networks(environ.get("DAIBIAO_INNER_CHANNELS", "")),
             collected=is_served,
-            id_key=_file("DAIBIAO_ID_KEY", environ.get("DAIBIAO_ID_KEY", "")),
-            polish=_polish(environ),
+            id_key=_parse_file_path("DAIBIAO_ID_KEY", environ.get("DAIBIAO_ID_KEY", "")),
+            polish=_parse_polish_service(environ),
             # on Windows several processes cannot listen at one port
             workers=1 if sys.platform == "win32" else workers,
         )
 
     def demand_secret_key(self) -> None:
-        """Refuse to go on with a key that no later start would know."""
+        """Raise WrongSetting unless a persistent secret key is configured."""
         if self.secret_key is None:
             raise WrongSetting(f"{self.data} 里还没有密钥。请先运行 daibiao init。")
 
@@ -103,9 +103,13 @@ class Configuration:
 
     @property
     def schema(self) -> str:
-        """The part of the PostgreSQL database that is this county's; empty: the usual one."""
+        """The county's PostgreSQL schema, or "" for the default one."""
         options = str(self.database.get("OPTIONS", {}).get("options", ""))
-        return options.removeprefix(SEARCH) if options.startswith(SEARCH) else ""
+        return (
+            options.removeprefix(SEARCH_PATH_OPTION)
+            if options.startswith(SEARCH_PATH_OPTION)
+            else ""
+        )
 
     @property
     def static_root(self) -> Path:
@@ -125,7 +129,7 @@ class Configuration:
 
 
 def sqlite(path: Path) -> dict[str, Any]:
-    """WAL and IMMEDIATE: 16 writers wait for each other and none is told "locked"."""
+    """Return Django's settings. WAL and IMMEDIATE let 16 writers queue without lock errors."""
     return {
         "ENGINE": "django.db.backends.sqlite3",
         "NAME": str(path),
@@ -154,7 +158,7 @@ def postgresql(url: str, *, pooled: bool = False) -> dict[str, Any]:
     if schema:
         if not SCHEMA.fullmatch(schema):
             raise WrongSetting(_DATABASE_HINT.format(why="schema 只能用小写字母、数字和 _"))
-        options["options"] = f"{SEARCH}{schema}"
+        options["options"] = f"{SEARCH_PATH_OPTION}{schema}"
     if pooled:
         options["pool"] = {"min_size": 1, "max_size": POOL_SIZE, "timeout": POOL_TIMEOUT_SECONDS}
     return {
@@ -176,14 +180,14 @@ _DATABASE_HINT = (
 )
 
 
-def _data(text: str, usual: Path) -> Path:
-    folder = Path(text).expanduser().absolute() if text else usual
+def _parse_data_folder(text: str, default: Path) -> Path:
+    folder = Path(text).expanduser().absolute() if text else default
     if folder.exists() and not folder.is_dir():
         raise WrongSetting(f"DAIBIAO_DATA 不能用：{folder} 不是文件夹。请改成一个文件夹的路径。")
     return folder
 
 
-def _backups(text: str, data: Path) -> Path | None:
+def _parse_backup_folder(text: str, data: Path) -> Path | None:
     if text == "0":
         return None
     folder = Path(text).expanduser().absolute() if text else data / "backups"
@@ -194,7 +198,7 @@ def _backups(text: str, data: Path) -> Path | None:
     return folder
 
 
-def _file(name: str, text: str) -> Path | None:
+def _parse_file_path(name: str, text: str) -> Path | None:
     file = Path(text).expanduser().absolute() if text else None
     if file and (file.is_dir() or not file.parent.is_dir()):
         raise WrongSetting(
@@ -203,21 +207,21 @@ def _file(name: str, text: str) -> Path | None:
     return file
 
 
-def _secret_key(text: str, file: Path) -> str | None:
-    key, where = text, "DAIBIAO_SECRET_KEY"
+def _load_secret_key(text: str, file: Path) -> str | None:
+    key, source = text, "DAIBIAO_SECRET_KEY"
     if not text:
         if not file.is_file():
             return None
-        key, where = _read(file), str(file)
+        key, source = _read_key_file(file), str(file)
     if len(key) < SHORTEST_KEY:
         raise WrongSetting(
-            f"密钥太短：{where} 至少要 {SHORTEST_KEY} 个字符。"
+            f"密钥太短：{source} 至少要 {SHORTEST_KEY} 个字符。"
             "请换一个长的随机串，或者不设它，让 daibiao init 生成。"
         )
     return key
 
 
-def _read(file: Path) -> str:
+def _read_key_file(file: Path) -> str:
     try:
         return file.read_text(encoding="utf-8").strip()
     except (OSError, UnicodeDecodeError) as error:
@@ -226,8 +230,8 @@ def _read(file: Path) -> str:
         ) from error
 
 
-def _hosts(text: str, address: str) -> tuple[str, ...]:
-    """Where telephones open the system it may be opened."""
+def _parse_hosts(text: str, address: str) -> tuple[str, ...]:
+    """Return the loopback names, the listed hosts and the host of the public address."""
     hosts = [host.strip().lower() for host in text.replace("，", ",").split(",")]
     named = tuple(host for host in hosts if host)
     for host in named:
@@ -238,11 +242,11 @@ def _hosts(text: str, address: str) -> tuple[str, ...]:
                 "例如 jia.example.cn,192.168.1.8。"
             )
     hostname = urlsplit(address).hostname or ""
-    more = (*named, hostname) if HOST.fullmatch(hostname) else named
-    return tuple(dict.fromkeys((*LOOPBACK, *more)))
+    allowed = (*named, hostname) if HOST.fullmatch(hostname) else named
+    return tuple(dict.fromkeys((*LOOPBACK, *allowed)))
 
 
-def _networks(text: str) -> tuple[IPv4Network | IPv6Network, ...]:
+def _parse_networks(text: str) -> tuple[IPv4Network | IPv6Network, ...]:
     named = [part.strip() for part in text.replace("，", ",").split(",")]
     try:
         return tuple(ip_network(network, strict=False) for network in named if network)
@@ -253,7 +257,7 @@ def _networks(text: str) -> tuple[IPv4Network | IPv6Network, ...]:
         ) from error
 
 
-def _address(text: str) -> str:
+def _parse_address(text: str) -> str:
     parts = urlsplit(text.strip())
     if text and (parts.scheme not in {"http", "https"} or not parts.netloc or parts.query):
         raise WrongSetting(
@@ -262,7 +266,7 @@ def _address(text: str) -> str:
     return text.strip().rstrip("/")
 
 
-def _polish(environ: Mapping[str, str]) -> PolishService | None:
+def _parse_polish_service(environ: Mapping[str, str]) -> PolishService | None:
     url = environ.get("DAIBIAO_POLISH_URL", "").strip().rstrip("/")
     model = environ.get("DAIBIAO_POLISH_MODEL", "").strip()
     if url and not (re.fullmatch(r"https?://[^\s?#]+", url) and model):
@@ -273,7 +277,7 @@ def _polish(environ: Mapping[str, str]) -> PolishService | None:
     return PolishService(url, model, environ.get("DAIBIAO_POLISH_KEY", "").strip()) if url else None
 
 
-def _switch(name: str, text: str) -> bool:
+def _parse_bool(name: str, text: str) -> bool:
     if text.lower() in YES:
         return True
     if text.lower() in NO:
@@ -281,10 +285,10 @@ def _switch(name: str, text: str) -> bool:
     raise WrongSetting(f"{name} 只能是 1 或 0，现在是“{text}”。请改正，或者不设它。")
 
 
-def _number(name: str, environ: Mapping[str, str], allowed: range, otherwise: int) -> int:
+def _parse_int(name: str, environ: Mapping[str, str], allowed: range, default: int) -> int:
     value = environ.get(name, "").strip()
     if not value:
-        return otherwise
+        return default
     if value.isascii() and value.isdecimal() and int(value) in allowed:
         return int(value)
     raise WrongSetting(

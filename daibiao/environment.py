@@ -1,4 +1,4 @@
-"""The names in the environment that a person may say, as the manual lists them."""
+"""The environment variables that an operator may set, as listed in the manual."""
 
 from __future__ import annotations
 
@@ -9,11 +9,11 @@ from daibiao.configuration import POOL_SIZE, SHORTEST_KEY
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Setting:
-    """A name in the environment, as the manual lists it."""
+    """The manual's entry for one environment variable."""
 
     name: str
     what: str
-    otherwise: str  # what holds where it is not said
+    otherwise: str  # the default
     example: str = ""
 
 
@@ -118,5 +118,5 @@ SETTINGS = (
         example="1",
     ),
 )
-# what one process of the program tells another; nobody sets it by hand
+# Passed between the program's own processes, never set by hand.
 INTERNAL = frozenset({"DAIBIAO_COLLECTED", "DJANGO_SETTINGS_MODULE"})

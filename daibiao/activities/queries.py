@@ -1,4 +1,4 @@
-"""What is due of activities and trainings: those planned for a day, and what deputies noted."""
+"""Work list items: planned activities and trainings, and deputies' notes to confirm."""
 
 from __future__ import annotations
 
@@ -18,18 +18,20 @@ BOOKS = (
 
 
 def due(township: Township, today: date) -> list[Due]:
-    """Three queries. A training that is an activity as well stands in the book of trainings."""
-    noted = _noted(township)
-    checked = {(due.register, due.row) for due in noted}
+    """Return the items in three queries. A training that is also an activity appears once."""
+    noted = _find_unconfirmed(township)
+    noted_keys = {(due.register, due.row) for due in noted}
     dues = [
-        due for due in announced(township, today, BOOKS) if (due.register, due.row) not in checked
+        due
+        for due in announced(township, today, BOOKS)
+        if (due.register, due.row) not in noted_keys
     ]
-    once = {(due.title, due.ends): due for due in reversed(dues)}
-    return [*noted, *reversed(once.values())]
+    unique = {(due.title, due.ends): due for due in reversed(dues)}
+    return [*noted, *reversed(unique.values())]
 
 
-def _noted(township: Township) -> list[Due]:
-    """Written down by deputies themselves: they count as soon as the office has checked them."""
+def _find_unconfirmed(township: Township) -> list[Due]:
+    """Return activities entered by deputies, which count only once the office confirms them."""
     rows = Activity.objects.filter(event__township=township, event__standing=Standing.PLANNED)
     return [
         Due(

@@ -1,4 +1,4 @@
-"""Named writes: somebody lets a thing be shown, the office has read it, it is taken back."""
+"""Record, approve and withdraw consent to publication."""
 
 from __future__ import annotations
 
@@ -13,24 +13,27 @@ from daibiao.registers.author import Author
 
 
 def let_show(*, consent: Consent, row: Model, by: Author) -> Consent:
-    """Raises ValidationError where it stands already or a guardian is missing, NotAllowed."""
+    """Record consent to publish a part of `row`.
+
+    Raises NotAllowed, or ValidationError for a duplicate or a missing guardian.
+    """
     consent.table, consent.row = row._meta.label, row.pk
     save(row=consent, township=consent.township_id, by=by, verb="consent")
     return consent
 
 
 def has_read(*, consent: Consent, on: date, by: Author) -> None:
-    """The office lets it out. Raises NotAllowed."""
+    """Record the office's review, which allows publication. Raises NotAllowed."""
     consent.read_on = on
     save(row=consent, township=consent.township_id, by=by, verb="publish")
 
 
 @transaction.atomic
 def take_back(*, row: Model, on: date, by: Author, part: Part | None = None) -> int:
-    """From now on nothing of that row is shown, or not this part of it. How many it was."""
+    """Withdraw the consents for `row`, or only for one `part`. Return how many were withdrawn."""
     live = Consent.objects.filter(table=row._meta.label, row=row.pk, withdrawn_on=None)
-    held = list(live.filter(part=part) if part else live)
-    for consent in held:
+    consents = list(live.filter(part=part) if part else live)
+    for consent in consents:
         consent.withdrawn_on = max(on, consent.given_on)
         save(row=consent, township=consent.township_id, by=by, verb="withdraw")
-    return len(held)
+    return len(consents)

@@ -1,4 +1,4 @@
-"""What people let be shown in public, until they take it back."""
+"""Revocable consent to publication."""
 
 from __future__ import annotations
 

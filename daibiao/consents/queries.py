@@ -13,7 +13,7 @@ from daibiao.places.models import Township
 
 @dataclass(frozen=True)
 class Consented:
-    """What people of a town let be shown: part, table and key."""
+    """A town's active consents, as (part, model label, primary key)."""
 
     places: frozenset[tuple[str, str, int]]
 
@@ -26,11 +26,11 @@ class Consented:
 
 
 def shown_in(township: Township) -> Consented:
-    """One query; it is asked anew for each page, so that what is taken back is gone at once."""
+    """Return the reviewed, active consents. Not cached, so a withdrawal applies at once."""
     live = Consent.objects.filter(township=township, withdrawn_on=None, read_on__isnull=False)
     return Consented(frozenset(live.order_by().values_list("part", "table", "row")))
 
 
 def consents_of(table: type[Model], rows: Collection[int]) -> list[Consent]:
-    """All that were given for these rows, the newest first; those taken back too."""
+    """Return all consents for these rows, including withdrawn ones, newest first."""
     return list(Consent.objects.filter(table=table._meta.label, row__in=rows))

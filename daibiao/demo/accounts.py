@@ -35,6 +35,7 @@ ACCOUNTS = (
 
 
 def tell_accounts(*, by: Author) -> None:
+    """Create the demo accounts and grant their roles."""
     towns = Township.objects.select_related("county").in_bulk(field_name="code")
     for account in ACCOUNTS:
         town = towns.get(account.town)
@@ -50,10 +51,10 @@ def tell_accounts(*, by: Author) -> None:
         if account.role == Role.UNIT:
             identity.unit = HandlingUnit.objects.get(township=town, name=account.name)
         grant(identity=identity, by=by)
-    _tell_second_identity(towns[words.STORY_CODE], by=by)
+    _grant_second_identity(towns[words.STORY_CODE], by=by)
 
 
-def _tell_second_identity(town: Township, *, by: Author) -> None:
+def _grant_second_identity(town: Township, *, by: Author) -> None:
     """苏文海 sits on the presidium and is a deputy: one account, two identities."""
     person = Person.objects.filter(township=town, name="苏文海").first()
     user = User.objects.get(username="zhuxi")

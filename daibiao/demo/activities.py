@@ -1,4 +1,4 @@
-"""Trainings, inspections and other activities: those of two books are one event."""
+"""Demo trainings, inspections and activities. Rows in two registers share one event."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ from daibiao.supervision.areas import Area
 from daibiao.supervision.kinds.inspections import InspectionKind
 from daibiao.supervision.models import Inspection
 
-OWN = {
+ACTIVITY_TITLES = {
     ActivityKind.VISIT: "走访慰问困难户",
     ActivityKind.FORUM: "选民代表座谈",
     ActivityKind.SERVICE: "人居环境整治志愿服务",
@@ -32,18 +32,20 @@ HALL = "镇中学礼堂"
 
 
 def tell_activities(tale: Tale, year: int, scale: Scale) -> None:
-    tell_trainings(tale, year, scale)
-    tell_inspections(tale, year, scale)
+    add_trainings(tale, year, scale)
+    add_inspections(tale, year, scale)
     counts = (scale.visit_activities, scale.forums, scale.services, scale.policy_talks)
-    own = zip(OWN, (*counts, scale.searches), strict=True)
+    own = zip(ACTIVITY_TITLES, (*counts, scale.searches), strict=True)
     for kind in (kind for kind, count in own for _ in range(count)):
-        event = _event(tale, EventKind.ACTIVITY, OWN[kind], tale.days(year, 1)[0])
-        activity = _activity(tale, event, kind)
+        event = _build_event(tale, EventKind.ACTIVITY, ACTIVITY_TITLES[kind], tale.days(year, 1)[0])
+        activity = _build_activity(tale, event, kind)
         roll = some_went(tale, event, activity.present or 0, activity.leave or 0)
         record(row=activity, attendances=roll, by=tale.by)
 
 
-def _event(tale: Tale, kind: EventKind, title: str, day: date, home: Home | None = None) -> Event:
+def _build_event(
+    tale: Tale, kind: EventKind, title: str, day: date, home: Home | None = None
+) -> Event:
     group = None if home else tale.pick(tale.groups)
     return Event(
         township=tale.town,
@@ -58,16 +60,16 @@ def _event(tale: Tale, kind: EventKind, title: str, day: date, home: Home | None
     )
 
 
-def _activity(tale: Tale, event: Event, kind: ActivityKind, present: int = 0) -> Activity:
+def _build_activity(tale: Tale, event: Event, kind: ActivityKind, present: int = 0) -> Activity:
     due = max(present, tale.number(8, 14))
-    there = present or due - tale.number(0, 3)
+    attended = present or due - tale.number(0, 3)
     return Activity(
         event=event,
         kind=kind,
         organiser=f"{event.group or '人大主席团'}",
         due=due,
-        present=there,
-        leave=due - there,
+        present=attended,
+        leave=due - attended,
         opinions=tale.number(0, 3),
         cost=tale.number(1, 8) * 50,
     )
@@ -86,7 +88,7 @@ def courses(scale: Scale) -> Iterable[tuple[TrainingCategory, str]]:
             yield category, titles[index % len(titles)]
 
 
-def tell_trainings(tale: Tale, year: int, scale: Scale) -> None:
+def add_trainings(tale: Tale, year: int, scale: Scale) -> None:
     """The homes take turns; the last course is held in a hall that is no home."""
     planned = list(courses(scale))
     hosts = tale.built_homes(on(year, 1, 1))[: scale.training_homes]
@@ -94,7 +96,7 @@ def tell_trainings(tale: Tale, year: int, scale: Scale) -> None:
         zip(tale.days(year, len(planned)), planned, strict=True)
     ):
         home = None if index == len(planned) - 1 else hosts[index % len(hosts)]
-        event = _event(tale, EventKind.TRAINING, title, day, home)
+        event = _build_event(tale, EventKind.TRAINING, title, day, home)
         event.place = home.name if home else HALL
         deputies = tale.number(8, 20)
         training = Training(
@@ -106,12 +108,12 @@ def tell_trainings(tale: Tale, year: int, scale: Scale) -> None:
             residents=tale.number(10, 40) if category == TrainingCategory.PRACTICAL else 3,
             materials=deputies * 2,
         )
-        activity = _activity(tale, event, ActivityKind.TRAINING, deputies)
+        activity = _build_activity(tale, event, ActivityKind.TRAINING, deputies)
         roll = some_went(tale, event, deputies)
         record(row=training, activity=activity, attendances=roll, by=tale.by)
 
 
-def tell_inspections(tale: Tale, year: int, scale: Scale) -> None:
+def add_inspections(tale: Tale, year: int, scale: Scale) -> None:
     planned: list[tuple[InspectionKind, tuple[str, ...], int]]
     planned = [(InspectionKind.TOUR, words.TOURS, n) for n in range(scale.tours)]
     planned += [(InspectionKind.STUDY, words.STUDIES, n) for n in range(scale.studies)]
@@ -119,7 +121,7 @@ def tell_inspections(tale: Tale, year: int, scale: Scale) -> None:
     for index, (day, (kind, titles, number)) in enumerate(
         zip(tale.days(year, len(planned)), planned, strict=True)
     ):
-        event = _event(tale, EventKind.INSPECTION, titles[number % len(titles)], day)
+        event = _build_event(tale, EventKind.INSPECTION, titles[number % len(titles)], day)
         # the first tour of a year is for all, with a roll; the others go in small parties
         roll = [] if index else roll_call(tale, event, (Presence.SICK, Presence.PRIVATE))
         deputies = len(roll) - 2 if roll else tale.number(6, 18)
@@ -136,5 +138,5 @@ def tell_inspections(tale: Tale, year: int, scale: Scale) -> None:
             fed_back_on=tale.later(day, 25, 60) if index % 3 != 2 else None,  # noqa: PLR2004
         )
         roll = roll or some_went(tale, event, deputies)
-        activity = _activity(tale, event, ActivityKind.INSPECTION, deputies)
+        activity = _build_activity(tale, event, ActivityKind.INSPECTION, deputies)
         record(row=inspection, activity=activity, attendances=roll, by=tale.by)

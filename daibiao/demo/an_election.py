@@ -49,7 +49,7 @@ def an_election(town: Township, day: date = DAY, term: int = 19) -> Election:
 
 
 def rest_of_an_election(election: Election) -> None:
-    """Whatever of it nobody has entered yet."""
+    """Add the missing committee members and contests, then candidates and stations."""
     known = set(election.committee.values_list("name", flat=True))
     for name, post in (("高志远", "chair"), ("何秀英", "vice"), ("罗永福", "member")):
         if name not in known:
@@ -69,7 +69,7 @@ def rest_of_an_election(election: Election) -> None:
             listed=VOTERS[number - 1],
         )
         keep_row(row=contest, election=election, by=OPERATOR, links={"villages": where})
-        _candidates(contest, [next(names) for _ in range(seats + 1)])
+        _add_candidates(contest, [next(names) for _ in range(seats + 1)])
         place = f"{where[0]}村委会" if where else "镇政府会议室"
         station = Station(
             contest=contest, place=place, hours="8:00至17:00", scrutineers="吴长贵、钱守义"
@@ -77,7 +77,7 @@ def rest_of_an_election(election: Election) -> None:
         keep_row(row=station, election=election, by=OPERATOR)
 
 
-def _candidates(contest: Contest, names: Sequence[str]) -> None:
+def _add_candidates(contest: Contest, names: Sequence[str]) -> None:
     day = contest.election.day
     for position, name in enumerate(names, start=1):
         candidate = Candidate(
@@ -111,7 +111,10 @@ def a_first_round(contest: Contest) -> Poll:
 
 
 def counted(poll: Poll, numbers: Sequence[int], votes: Mapping[str, int]) -> None:
-    """Issued in person, by proxy, returned, void; the sheet of the only box, entered twice."""
+    """Enter the only box's count sheet twice.
+
+    `numbers` are the ballots issued in person, issued by proxy, returned and void.
+    """
     in_person, by_proxy, returned, void = numbers
     keys = {candidate.name: str(candidate.pk) for candidate in poll.candidates.all()}
     sheet = CountSheet(
@@ -127,7 +130,7 @@ def counted(poll: Poll, numbers: Sequence[int], votes: Mapping[str, int]) -> Non
 
 
 def declared(poll: Poll, elected: Iterable[str] | None = None) -> Poll:
-    """As the numbers say, unless other names are given."""
+    """Declare the result as counted, or with the names in `elected` as the winners."""
     result = next(
         result
         for result in ElectionBook(poll.contest.election).results[poll.contest_id]

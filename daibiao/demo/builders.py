@@ -1,4 +1,4 @@
-"""Small pieces of the story for tests: always valid, made by the same actions as the demo."""
+"""Test factories that create valid rows through the same actions as the demo."""
 
 from __future__ import annotations
 
@@ -120,7 +120,7 @@ def a_training(town: Township, day: date = date(2025, 4, 1), title: str = "果�
 
 
 def a_session(town: Township, day: date = date(2026, 1, 20), deputies: int = 0) -> Session:
-    """Announced, with so many deputies in office beside those who are there."""
+    """Create a planned session and add `deputies` more deputies to the roster."""
     mandates = [
         Mandate(
             person=Person(
@@ -149,7 +149,7 @@ def a_session(town: Township, day: date = date(2026, 1, 20), deputies: int = 0) 
 def a_report(
     town: Township, words: str = "XXX镇XXXX年人大工作报告\n组织培训XX场次，编发简报XX期。"
 ) -> Report:
-    """A report of 2025 with one number, and one place that nobody can count."""
+    """Create a 2025 report with one computable placeholder and one that has no figure."""
     period = Period(date(2025, 1, 1), date(2025, 12, 31))
     start = Start(township=town, year=2025, period=period, words=words)
     return start_report(start=start, by=OPERATOR)

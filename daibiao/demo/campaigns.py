@@ -1,4 +1,4 @@
-"""Campaigns, what came from above, and what each home may spend: all of one year."""
+"""Demo campaigns, documents from higher bodies and the homes' budgets."""
 
 from __future__ import annotations
 
@@ -22,11 +22,11 @@ PAPERS = (
     (9, f"关于规范{HOMES}的指导意见", Above.CITY, "各代表之家", "联络员会议"),
     (11, "关于征集明年监督议题的通知", Above.COUNTY, "", ""),
 )
-FOR_A_HOME = 3_000
+BUDGET_PER_HOME = 3_000
 
 
 def tell_campaigns(tale: Tale, year: int) -> None:
-    """They run over several years: `year` is the first."""
+    """Create campaigns that start in `year` and run for several years."""
     rows = [
         Campaign(
             township=tale.town,
@@ -60,7 +60,7 @@ def tell_received(tale: Tale, year: int) -> None:
 
 
 def tell_budget(tale: Tale, year: int) -> None:
-    """A line for each home that stood when the session approved the budget."""
+    """Create a budget line for each home that existed when the budget was approved."""
     day = on(year, 1, 16)
     rows = [
         BudgetLine(
@@ -68,7 +68,7 @@ def tell_budget(tale: Tale, year: int) -> None:
             approved_on=day,
             home=home,
             purpose="代表之家活动经费",
-            amount=FOR_A_HOME,
+            amount=BUDGET_PER_HOME,
             basis="镇人代会批准的年度预算",
         )
         for home in tale.built_homes(day)

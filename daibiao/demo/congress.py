@@ -34,7 +34,7 @@ SESSIONS = (
     ((1, 16), ("关于政府工作报告的决议", "关于财政预算的决议", "关于主席团工作报告的决议"), ()),
     ((7, 22), ("关于批准财政决算的决议", "关于票决民生实事项目的决定"), ("副镇长", "人大副主席")),
 )
-NOT_THERE = (Presence.SICK, Presence.PRIVATE, Presence.PRIVATE, Presence.ABSENT)
+ABSENCES = (Presence.SICK, Presence.PRIVATE, Presence.PRIVATE, Presence.ABSENT)
 TOPICS = ("研究年度工作计划", "听取建议办理情况汇报", "研究视察评议方案", "审议小组活动安排")
 SUPPORT = (
     (SupportKind.SPECIAL, "镇党委会议", "专题研究人大工作", 2),
@@ -46,10 +46,10 @@ SUPPORT = (
 
 def tell_congress(tale: Tale, year: int, scale: Scale) -> None:
     for number, (day, resolutions, posts) in enumerate(SESSIONS, start=1):
-        tell_session(tale, on(year, *day), resolutions, posts, number + 2 * (year - 2022))
+        add_session(tale, on(year, *day), resolutions, posts, number + 2 * (year - 2022))
     add_budget(tale, on(year, 1, 16))
-    tell_presidium(tale, year, scale)
-    tell_reports_to_voters(tale, year, scale)
+    add_presidium_meetings(tale, year, scale)
+    add_reports_to_voters(tale, year, scale)
     rows = [
         PartySupport(township=tale.town, held_on=day, kind=kind, body=body, topic=topic)
         for kind, body, topic, times in SUPPORT
@@ -61,7 +61,7 @@ def tell_congress(tale: Tale, year: int, scale: Scale) -> None:
 OFFICIALS = ("何志强（镇长）", "罗文斌（副镇长，答复询问）", "曹玉梅（财政所所长，答复询问）")
 
 
-def tell_session(
+def add_session(
     tale: Tale, day: date, resolutions: tuple[str, ...], posts: tuple[str, ...], number: int
 ) -> None:
     event = Event(
@@ -71,7 +71,7 @@ def tell_session(
         held_on=day,
         place="镇政府会议室",
     )
-    roll = roll_call(tale, event, NOT_THERE if not posts else NOT_THERE[:3])
+    roll = roll_call(tale, event, ABSENCES if not posts else ABSENCES[:3])
     kinds = [row.presence for row in roll]
     session = Session(
         event=event,
@@ -90,10 +90,10 @@ def tell_session(
         attendances=roll,
         by=tale.by,
     )
-    before = tale.sessions.setdefault(written_year(day), [])
-    given = AgendaItem.objects.filter(event__in=before).count()
-    tell_votes(tale, session, resolutions, given)
-    before.append(event)
+    earlier_sessions = tale.sessions.setdefault(written_year(day), [])
+    earlier_items = AgendaItem.objects.filter(event__in=earlier_sessions).count()
+    tell_votes(tale, session, resolutions, earlier_items)
+    earlier_sessions.append(event)
 
     tenures = [
         Tenure(township=tale.town, name=row.name, post=row.post, started_on=day, basis=event.title)
@@ -149,7 +149,7 @@ def add_budget(tale: Tale, day: date) -> None:
     record_all(rows=rows, township=tale.town.pk, by=tale.by)
 
 
-def tell_presidium(tale: Tale, year: int, scale: Scale) -> None:
+def add_presidium_meetings(tale: Tale, year: int, scale: Scale) -> None:
     for number in range(scale.presidium_meetings):
         day = on(year, 2 + 3 * number % 10, 20)
         event = Event(
@@ -164,7 +164,7 @@ def tell_presidium(tale: Tale, year: int, scale: Scale) -> None:
         record(row=meeting, topics=topics, by=tale.by)
 
 
-def tell_reports_to_voters(tale: Tale, year: int, scale: Scale) -> None:
+def add_reports_to_voters(tale: Tale, year: int, scale: Scale) -> None:
     """Four meetings; one deputy reports a second time."""
     deputies = tale.some(tale.deputies_on(on(year, 1, 31)), scale.reporting_deputies)
     days = [on(year, 9, 5) + timedelta(days=14 * step) for step in range(4)]

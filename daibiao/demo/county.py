@@ -1,4 +1,4 @@
-"""The story county: 青山镇 in full, its neighbours smaller, the year before as well."""
+"""Generate the demo county: 青山镇 in full and its smaller neighbours, over several years."""
 
 from __future__ import annotations
 
@@ -49,12 +49,12 @@ from daibiao.registers.author import Author
 YEAR = WRITTEN.year
 MOST_TOWNS = 1 + len(words.TOWNS)
 MOST_YEARS = 4
-BEFORE = 0.85  # what happened in an earlier year, as a share of the last
+EARLIER_YEAR_FACTOR = 0.85  # a year's volume relative to the following year
 
 
 @dataclass(frozen=True, kw_only=True)
 class WishedCounty:
-    """How large a county is wanted."""
+    """The size, random seed and end date of the county to generate."""
 
     towns: int = 15
     years: int = 2
@@ -66,15 +66,15 @@ class WishedCounty:
 def tell(wish: WishedCounty, say: Callable[[str], object] = str) -> None:
     """Write the whole county, or nothing. `say` gets the name of each town that is done."""
     with told_on(wish.as_of):
-        _tell(wish, say)
+        _create_county(wish, say)
 
 
-def _tell(wish: WishedCounty, say: Callable[[str], object]) -> None:
+def _create_county(options: WishedCounty, on_progress: Callable[[str], object]) -> None:
     by = Author.operator()
     county = found_county(county=County(name=words.COUNTY, city=words.CITY), by=by)
-    names = ((words.STORY_TOWN, words.STORY_CODE), *words.TOWNS)[: wish.towns]
+    names = ((words.STORY_TOWN, words.STORY_CODE), *words.TOWNS)[: options.towns]
     for name, code in names:
-        random = Random(f"{wish.seed}-{code}")  # noqa: S311 - a story, not a secret
+        random = Random(f"{options.seed}-{code}")  # noqa: S311 - a story, not a secret
         is_story = code == words.STORY_CODE
         size = Size() if is_story else size_of(random)
         town = Township(
@@ -88,13 +88,13 @@ def _tell(wish: WishedCounty, say: Callable[[str], object]) -> None:
         habits = HABITS.get(code, USUAL)
         tale = Tale(town=town, size=size, random=random, by=by, is_punctual=habits.is_punctual)
         scale = Scale() if is_story else scale_of(random)
-        years = habits.years(range(YEAR - wish.years + 1, YEAR + 1))
-        tell_town(tale, years, scale, habits.unkept)
+        years = habits.years(range(YEAR - options.years + 1, YEAR + 1))
+        populate_town(tale, years, scale, habits.unkept)
         if is_story:
             _add_showcase(tale)
-        say(f"{name}（{code}）")
+        on_progress(f"{name}（{code}）")
     tell_accounts(by=by)
-    tell_between(county)
+    add_county_exchanges(county)
     tell_reminders(Township.objects.get(code=words.STORY_CODE), YEAR, by=by)
 
 
@@ -110,15 +110,15 @@ def _add_showcase(tale: Tale) -> None:
     tell_election(tale, YEAR)
 
 
-def tell_between(county: County) -> None:
-    """What came down from the county to its towns, and what went up on sticks."""
+def add_county_exchanges(county: County) -> None:
+    """Create the county's notices and rules, and the packages that towns sent by USB stick."""
     tell_notices(county)
     tell_rules(county, YEAR)
     tell_sticks(county, YEAR)
 
 
-def tell_town(tale: Tale, years: range, scale: Scale, unkept: Collection[str]) -> None:
-    """`unkept` are the books of which nothing is told in the last year."""
+def populate_town(tale: Tale, years: range, scale: Scale, unkept: Collection[str]) -> None:
+    """Create a town's records. The registers in `unkept` stay empty in the last year."""
     tell_places(tale, years)
     tell_deputies(tale, years)
     tell_equipment(tale)
@@ -127,8 +127,8 @@ def tell_town(tale: Tale, years: range, scale: Scale, unkept: Collection[str]) -
     pairings = tell_households(tale, scale)
     *earlier, last = years
     for year in earlier:
-        tell_year(tale, year, scale.times(BEFORE ** (last - year)), pairings)
-    tell_year(tale, last, scale, pairings, unkept)
+        populate_year(tale, year, scale.times(EARLIER_YEAR_FACTOR ** (last - year)), pairings)
+    populate_year(tale, last, scale, pairings, unkept)
     tell_village_plans(tale, last)
     tell_walls(tale, last)
     tell_what_was_left(tale, last)
@@ -136,7 +136,7 @@ def tell_town(tale: Tale, years: range, scale: Scale, unkept: Collection[str]) -
     tell_objections(tale, last)
 
 
-def tell_year(
+def populate_year(
     tale: Tale, year: int, scale: Scale, pairings: list[Pairing], unkept: Collection[str] = ()
 ) -> None:
     tell_congress(tale, year, scale)

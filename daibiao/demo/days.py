@@ -1,6 +1,6 @@
-"""The story is written as if today were one day; told on another, all its days move along.
+"""Shift the demo's dates, which are written relative to WRITTEN, to end on any day.
 
-`year` is everywhere the year of the written day; `book_year` says in whose books that lies.
+Throughout the demo `year` is the unshifted year; `book_year` returns the shifted one.
 """
 
 from __future__ import annotations
@@ -11,34 +11,35 @@ from contextvars import ContextVar
 from datetime import date, timedelta
 
 WRITTEN = date(2025, 11, 20)
-MIDDLE = (7, 1)  # the books of the year in which most of a written year comes to lie
-_moved: ContextVar[timedelta] = ContextVar("moved", default=timedelta())
+MID_YEAR = (7, 1)  # decides which calendar year holds most of a shifted year
+_offset: ContextVar[timedelta] = ContextVar("moved", default=timedelta())
 
 
 @contextmanager
 def told_on(today: date) -> Iterator[None]:
-    token = _moved.set(today - WRITTEN)
+    """Shift all demo dates inside the block so that WRITTEN falls on `today`."""
+    token = _offset.set(today - WRITTEN)
     try:
         yield
     finally:
-        _moved.reset(token)
+        _offset.reset(token)
 
 
 def on(year: int, month: int, day: int) -> date:
-    """The day that is written so, as it is told."""
+    """Return the shifted date."""
     return moved(date(year, month, day))
 
 
 def moved(written: date) -> date:
-    return written + _moved.get()
+    return written + _offset.get()
 
 
 def written_year(day: date) -> int:
-    return (day - _moved.get()).year
+    return (day - _offset.get()).year
 
 
 def book_year(year: int) -> int:
-    return on(year, *MIDDLE).year
+    return on(year, *MID_YEAR).year
 
 
 def month_of(year: int, month: int) -> str:

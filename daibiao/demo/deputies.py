@@ -29,12 +29,14 @@ CATEGORIES = (Category.FARMER,) * 6 + (
 
 
 def tell_deputies(tale: Tale, years: range) -> None:
-    tale.terms = {level: _term(tale, level) for level in TERMS}
+    tale.terms = {level: _add_term(tale, level) for level in TERMS}
     seats = [
         district for district in District.objects.filter(township=tale.town).order_by("number")
         for _ in range(district.seats)
     ]  # fmt: skip
-    tale.mandates = [_mandate(tale, _person(tale, index), seat) for index, seat in enumerate(seats)]
+    tale.mandates = [
+        _build_mandate(tale, _build_person(tale, index), seat) for index, seat in enumerate(seats)
+    ]
     first = tale.mandates[0].person  # every account of the story town leads to the same deputy
     first.name, first.sex = "王建国", Sex.MALE
     tale.names.add(first.name)
@@ -43,14 +45,14 @@ def tell_deputies(tale: Tale, years: range) -> None:
     )
     if chair := next(cadres, None):
         chair.post = f"{tale.town.name[-1]}人大主席"
-    tell_higher_seats(tale)
+    add_higher_seats(tale)
     record_all(rows=tale.mandates, township=tale.town.pk, by=tale.by)
-    tell_groups(tale)
+    add_groups(tale)
     for year in years:
-        tell_change(tale, year)
+        add_mandate_change(tale, year)
 
 
-def _person(tale: Tale, index: int) -> Person:
+def _build_person(tale: Tale, index: int) -> Person:
     category = CATEGORIES[index % len(CATEGORIES)]
     village = tale.villages[index % len(tale.villages)]
     birth = f"{tale.number(1962, 1994)}-{tale.number(1, 12):02d}"
@@ -79,29 +81,34 @@ def invented_id(digits: str) -> str:
     return number + "10X98765432"[(remainder + 1) % 11]
 
 
-def _mandate(tale: Tale, person: Person, seat: District | None, **more: object) -> Mandate:
-    values: dict[str, object] = {"level": Level.TOWNSHIP, "started_on": moved(TERM_BEGAN)} | more
+def _build_mandate(
+    tale: Tale, person: Person, seat: District | None, **overrides: object
+) -> Mandate:
+    values: dict[str, object] = {
+        "level": Level.TOWNSHIP,
+        "started_on": moved(TERM_BEGAN),
+    } | overrides
     term = tale.terms[Level(str(values["level"]))]
     return Mandate(person=person, district=seat, term=term, **values)
 
 
-def _term(tale: Tale, level: Level) -> Term:
+def _add_term(tale: Tale, level: Level) -> Term:
     term = Term(township=tale.town, level=level, number=TERMS[level], began_on=moved(TERM_BEGAN))
     return begin_term(term=term, by=tale.by)
 
 
-def tell_higher_seats(tale: Tale) -> None:
-    """County and city seats: some held by nobody of the township's own deputies."""
+def add_higher_seats(tale: Tale) -> None:
+    """Add county and city mandates; some holders are not township deputies."""
     size = tale.size
-    outside = [_person(tale, 900 + index) for index in range(size.outside)]
+    outside = [_build_person(tale, 900 + index) for index in range(size.outside)]
     own = [mandate.person for mandate in tale.mandates][1:]
     levels = [Level.CITY] * size.city_seats + [Level.COUNTY] * size.county_seats
     holders = [outside[0], *own[: size.city_seats - 1], *outside[1:], *own[size.city_seats :]]
     for level, holder in zip(levels, holders, strict=False):
-        tale.mandates.append(_mandate(tale, holder, None, level=level))
+        tale.mandates.append(_build_mandate(tale, holder, None, level=level))
 
 
-def tell_groups(tale: Tale) -> None:
+def add_groups(tale: Tale) -> None:
     """Every deputy in a group, but for the last two; the leaders come first."""
     persons = list({m.person.pk: m.person for m in tale.mandates}.values())[:-2]
     count, vices = tale.size.groups, tale.size.vice_leaders
@@ -123,14 +130,14 @@ def tell_groups(tale: Tale) -> None:
         tale.groups.append(record(row=group, roles=roles, villages=[village], by=tale.by))
 
 
-def tell_change(tale: Tale, year: int) -> None:
+def add_mandate_change(tale: Tale, year: int) -> None:
     """One deputy moves away in March, the district elects another in June."""
     gone = next(
         mandate for mandate in reversed(tale.mandates)
         if mandate.level == Level.TOWNSHIP and mandate.ended_on is None and not mandate.by_election
     )  # fmt: skip
-    person = _person(tale, 950 + year % 50)
-    new = _mandate(tale, person, gone.district, started_on=on(year, 6, 20), by_election=True)
+    person = _build_person(tale, 950 + year % 50)
+    new = _build_mandate(tale, person, gone.district, started_on=on(year, 6, 20), by_election=True)
     record_all(rows=[new], township=tale.town.pk, by=tale.by)
     change = MandateChange(
         township=tale.town,

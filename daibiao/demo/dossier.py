@@ -1,4 +1,4 @@
-"""What deputies were honoured for, and what two of them said against their dossiers."""
+"""Demo awards, and two deputies' objections to their dossiers."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ AWARDS = (
 
 
 def tell_awards(tale: Tale, year: int) -> None:
-    """Every year others: the roster is gone through in its order."""
+    """Create the year's awards, rotating through the roster."""
     deputies = tale.deputies_on(on(year, 1, 1))
     awards = [
         Award(

@@ -1,4 +1,4 @@
-"""What stands before the clerk on the cut-off day: the terms of the place, what is announced."""
+"""The clerk's work list on the cut-off day: local time limits and planned events."""
 
 from __future__ import annotations
 
@@ -23,19 +23,19 @@ from daibiao.supervision.kinds.findings import FindingState
 from daibiao.supervision.kinds.inspections import InspectionKind
 from daibiao.supervision.models import Finding, Inspection, SpecialReport
 
-TERMS = (
+LOCAL_PARAMETERS = (
     ("opinion.told_back_days", 7),
     ("opinion.screen_workdays", 5),
     ("presidium.meetings_per_year", 4),
 )
-STILL_TO_TELL = 4
-PAPER = "云川县人大常委会办公室云人办发〔2021〕12号（演示）"
+PENDING_FEEDBACK_COUNT = 4
+SOURCE_DOCUMENT = "云川县人大常委会办公室云人办发〔2021〕12号（演示）"
 
 
 def tell_terms(tale: Tale) -> None:
-    """The days that the law leaves open, set by the town with its paper."""
-    for code, value in TERMS:
-        wanted = Wanted(code=code, value=value, source=PAPER, since=on(2021, 12, 8))
+    """Set the limits that the law leaves to local rules, citing their source."""
+    for code, value in LOCAL_PARAMETERS:
+        wanted = Wanted(code=code, value=value, source=SOURCE_DOCUMENT, since=on(2021, 12, 8))
         set_parameter(place=tale.town, wanted=wanted, by=tale.by)
 
 
@@ -43,52 +43,54 @@ def tell_announced(tale: Tale, year: int) -> None:
     """A reception day tomorrow and a tour next week: planned, so that nothing counts them."""
     tomorrow = on(year, 11, 21)
     home = tale.built_homes(tomorrow)[1]
-    event = _planned(tale, EventKind.RECEPTION, f"{home}接待日{HOURS}", tomorrow)
+    event = _build_planned_event(tale, EventKind.RECEPTION, f"{home}接待日{HOURS}", tomorrow)
     event.home, event.place = home, home.address
     deputies = tale.deputies_on(tomorrow)[:2]
     reception = Reception(event=event, hours=HOURS)
     record(row=reception, on_duty=deputies, by=tale.by)
-    tour = _planned(tale, EventKind.INSPECTION, "全镇重点工作视察评议", on(year, 11, 24))
+    tour = _build_planned_event(
+        tale, EventKind.INSPECTION, "全镇重点工作视察评议", on(year, 11, 24)
+    )
     inspection = Inspection(event=tour, kind=InspectionKind.TOUR, leader="人大主席")
     record(row=inspection, by=tale.by)
 
 
 def tell_what_was_left(tale: Tale, year: int) -> None:
-    """A tidy office: only the latest results are still to be told, old papers are closed."""
+    """Close old matters, leaving only the latest results awaiting feedback."""
     first = on(year, 1, 1)
     resulted = Opinion.objects.filter(township=tale.town, told_on=None).exclude(resulted_on=None)
     rows = resulted.filter(result__in=("closed", "cannot")).order_by("-resulted_on", "pk")
-    for opinion in rows[STILL_TO_TELL:]:
+    for opinion in rows[PENDING_FEEDBACK_COUNT:]:
         day = opinion.resulted_on or first
         opinion.told_on = min(day + timedelta(days=5), on(written_year(day), *CLOSING))
-        _mend(tale, opinion)
+        _save_change(tale, opinion)
     for paper in Suggestion.objects.filter(
         township=tale.town, replied_on=None, received_on__lt=first, fate=Fate.ACCEPTED
     ):
         paper.handed_over_on = paper.handed_over_on or first + timedelta(days=20)
         paper.due_on = paper.due_on or months_after(paper.handed_over_on, 3)
         paper.replied_on = first + timedelta(days=60)
-        _mend(tale, paper)
+        _save_change(tale, paper)
     for report in SpecialReport.objects.filter(
         township=tale.town, followed_up_on=None, heard_on__lt=first
     ):
         report.followed_up_on = first + timedelta(days=45)
-        _mend(tale, report)
+        _save_change(tale, report)
     for case in Dispute.objects.filter(
         township=tale.town, followed_up_on=None, settled_on__lt=first
     ):
         case.followed_up_on, case.performed = first + timedelta(days=12), Performed.DONE
-        _mend(tale, case)
+        _save_change(tale, case)
     for finding in Finding.objects.filter(township=tale.town, closed_on=None, found_on__lt=first):
         finding.state, finding.closed_on = FindingState.DONE, first + timedelta(days=50)
-        _mend(tale, finding)
+        _save_change(tale, finding)
 
 
-def _mend(tale: Tale, row: Model) -> None:
+def _save_change(tale: Tale, row: Model) -> None:
     save(row=row, township=tale.town.pk, by=tale.by, verb="change")
 
 
-def _planned(tale: Tale, kind: EventKind, title: str, day: date) -> Event:
+def _build_planned_event(tale: Tale, kind: EventKind, title: str, day: date) -> Event:
     return Event(
         township=tale.town,
         kind=kind,

@@ -38,18 +38,18 @@ VOTED = (11, 18)
 PAPER = "云人常发〔2025〕31号（演示）"
 POSTS = ("chair", "vice", "vice", *("member",) * 6)
 # what went out before the vote, and how many days before it
-BEFORE = {"decided": 90, "committee": 75, "districts": 66, "day": 66, "list": 21}
-THEN = {"first": 16, "final": 8, "places": 4}
+EARLY_NOTICE_DAYS = {"decided": 90, "committee": 75, "districts": 66, "day": 66, "list": 21}
+LATE_NOTICE_DAYS = {"first": 16, "final": 8, "places": 4}
 PROPOSED = ("voters", "organisation", "party")
 PROPOSERS = {"voters": "", "organisation": "镇总工会", "party": "中共青山镇委员会"}
-PARTS = (0.62, 0.3)  # of the ballots: who is elected, who is not
-ONE_SHORT = 0.49
+VOTE_SHARES = (0.62, 0.3)  # of the ballots: who is elected, who is not
+NEAR_MISS_SHARE = 0.49
 
 
 def tell_election(tale: Tale, year: int) -> None:
-    election = _election(tale, year)
+    election = _add_election(tale, year)
     districts = list(District.objects.filter(township=tale.town).order_by("number"))
-    contests = [_contest(tale, election, district) for district in districts]
+    contests = [_build_contest(tale, election, district) for district in districts]
     _add(tale, contests)
     _link(
         tale,
@@ -60,9 +60,9 @@ def tell_election(tale: Tale, year: int) -> None:
             for village in district.villages.all()
         ],
     )
-    stations = [_station(tale, contest) for contest in contests]
+    stations = [_build_station(tale, contest) for contest in contests]
     _add(tale, stations)
-    people = _candidates(tale, contests)
+    people = _add_candidates(tale, contests)
     _publish(tale, election)
     _count(tale, stations, people)
 
@@ -75,7 +75,7 @@ def _link(tale: Tale, through: Any, pairs: Sequence[dict[str, Model]]) -> None:
     _add(tale, [through(**pair) for pair in pairs])
 
 
-def _election(tale: Tale, year: int) -> Election:
+def _add_election(tale: Tale, year: int) -> Election:
     day = on(year, *VOTED)
     election = Election(
         township=tale.town,
@@ -118,8 +118,8 @@ def _election(tale: Tale, year: int) -> Election:
     return election
 
 
-def _contest(tale: Tale, election: Election, district: District) -> Contest:
-    """The new map gives a district as many people as it has seats for."""
+def _build_contest(tale: Tale, election: Election, district: District) -> Contest:
+    """Build a contest whose population is proportional to its seats."""
     share = tale.size.population / tale.size.township_seats
     people = round(share * district.seats) + tale.number(-60, 60)
     voters = round(people * tale.number(74, 80) / 100)
@@ -134,7 +134,7 @@ def _contest(tale: Tale, election: Election, district: District) -> Contest:
     )
 
 
-def _station(tale: Tale, contest: Contest) -> Station:
+def _build_station(tale: Tale, contest: Contest) -> Station:
     village = tale.villages[(contest.number - 1) // 2]
     return Station(
         contest=contest,
@@ -147,15 +147,15 @@ def _station(tale: Tale, contest: Contest) -> Station:
     )
 
 
-def _candidates(tale: Tale, contests: Sequence[Contest]) -> dict[int, list[Candidate]]:
+def _add_candidates(tale: Tale, contests: Sequence[Contest]) -> dict[int, list[Candidate]]:
     """One more than seats; of each district's deputies one stands again."""
     sitting = iter(tale.deputies_on(contests[0].election.day))
     people = {}
     for contest in contests:
-        again = next(sitting)
+        incumbent = next(sitting)
         ways = cycle(PROPOSED)
-        rows = [_candidate(tale, contest, next(ways), again)]
-        rows += [_candidate(tale, contest, next(ways), None) for _ in range(contest.seats)]
+        rows = [_build_candidate(tale, contest, next(ways), incumbent)]
+        rows += [_build_candidate(tale, contest, next(ways), None) for _ in range(contest.seats)]
         rows.sort(key=lambda candidate: order_of(candidate.name))
         for position, candidate in enumerate(rows, start=1):
             candidate.position = position
@@ -164,20 +164,22 @@ def _candidates(tale: Tale, contests: Sequence[Contest]) -> dict[int, list[Candi
     return people
 
 
-def _candidate(tale: Tale, contest: Contest, way: str, known: Person | None) -> Candidate:
+def _build_candidate(tale: Tale, contest: Contest, way: str, incumbent: Person | None) -> Candidate:
     day = contest.election.day
     signers = [f"{tale.name()} {number}" for number in range(11, 22)] if way == "voters" else []
     female = tale.number(0, 2) == 0
     return Candidate(
         contest=contest,
-        name=known.name if known else tale.new_name(),
-        sex=known.sex if known else ("female" if female else "male"),
-        birth=known.birth if known else f"{tale.number(1966, 1998)}-{tale.number(1, 12):02d}",
-        ethnicity=known.ethnicity if known else "汉族",
-        education=known.education if known else tale.pick(("高中", "大专", "本科")),
-        party=known.party if known else tale.pick(("cpc", "mass", "mass")),
-        post=known.post if known else f"{tale.villages[(contest.number - 1) // 2]}村民",
-        category=known.category if known else "farmer",
+        name=incumbent.name if incumbent else tale.new_name(),
+        sex=incumbent.sex if incumbent else ("female" if female else "male"),
+        birth=incumbent.birth
+        if incumbent
+        else f"{tale.number(1966, 1998)}-{tale.number(1, 12):02d}",
+        ethnicity=incumbent.ethnicity if incumbent else "汉族",
+        education=incumbent.education if incumbent else tale.pick(("高中", "大专", "本科")),
+        party=incumbent.party if incumbent else tale.pick(("cpc", "mass", "mass")),
+        post=incumbent.post if incumbent else f"{tale.villages[(contest.number - 1) // 2]}村民",
+        category=incumbent.category if incumbent else "farmer",
         proposed_by=way,
         proposer=PROPOSERS[way],
         proposers="\n".join(signers),
@@ -195,7 +197,7 @@ def _publish(tale: Tale, election: Election) -> None:
     """The notices with their words and numbers, as they went out."""
     book = ElectionBook(election)
     rows: list[Done] = []
-    for what, days in (BEFORE | THEN).items():
+    for what, days in (EARLY_NOTICE_DAYS | LATE_NOTICE_DAYS).items():
         row = Done(election=election, what=what, on=election.day - timedelta(days=days))
         template = BY_CODE.get(what)
         paper = template.make(Occasion(book=book, on=row.on)) if template else None
@@ -217,7 +219,7 @@ def _count(tale: Tale, stations: Sequence[Station], people: dict[int, list[Candi
         polls.append(poll)
         seats = contest.seats - (station is stations[0])
         won.append(standing[:seats])
-        tallies += _sheets(tale, poll, station, standing, seats)
+        tallies += _build_tallies(tale, poll, station, standing, seats)
     _add(tale, polls)
     _add(tale, tallies)
     pairs = [(poll, candidate) for poll in polls for candidate in people[poll.contest_id]]
@@ -234,20 +236,22 @@ def _count(tale: Tale, stations: Sequence[Station], people: dict[int, list[Candi
         Poll.elected.through,
         [{"poll": p, "candidate": candidate} for p, candidate in elected],
     )
-    _further(tale, polls[0], people[polls[0].contest_id][-2:])
+    _add_further_round(tale, polls[0], people[polls[0].contest_id][-2:])
 
 
-def _sheets(
-    tale: Tale, poll: Poll, station: Station, standing: Sequence[Candidate], seats: int
+def _build_tallies(
+    tale: Tale, poll: Poll, station: Station, candidates: Sequence[Candidate], seats: int
 ) -> list[Tally]:
     """The signed sheet of a box, entered twice alike."""
     in_person = round((poll.contest.listed or 0) * tale.number(78, 90) / 100)
     by_proxy, returned = tale.number(8, 30), in_person
-    shares = [PARTS[0] + 0.02 * at for at in range(seats)][::-1]
-    shares += [ONE_SHORT if seats < poll.seats else PARTS[1], PARTS[1]][: len(standing) - seats]
+    shares = [VOTE_SHARES[0] + 0.02 * at for at in range(seats)][::-1]
+    shares += [NEAR_MISS_SHARE if seats < poll.seats else VOTE_SHARES[1], VOTE_SHARES[1]][
+        : len(candidates) - seats
+    ]
     votes = {
         str(candidate.pk): [round(returned * share), round(returned * 0.02), 0]
-        for candidate, share in zip(standing, shares, strict=True)
+        for candidate, share in zip(candidates, shares, strict=True)
     }
     return [
         Tally(
@@ -266,7 +270,7 @@ def _sheets(
     ]
 
 
-def _further(tale: Tale, first: Poll, standing: Sequence[Candidate]) -> None:
+def _add_further_round(tale: Tale, first: Poll, candidates: Sequence[Candidate]) -> None:
     poll = Poll(
         contest=first.contest,
         number=2,
@@ -278,5 +282,5 @@ def _further(tale: Tale, first: Poll, standing: Sequence[Candidate]) -> None:
     _link(
         tale,
         Poll.candidates.through,
-        [{"poll": poll, "candidate": candidate} for candidate in standing],
+        [{"poll": poll, "candidate": candidate} for candidate in candidates],
     )

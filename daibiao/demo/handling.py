@@ -1,4 +1,4 @@
-"""Where the newest suggestions of the story town stand: every turn that one may take."""
+"""Put the story town's newest suggestions into every handling state."""
 
 from __future__ import annotations
 
@@ -51,7 +51,7 @@ ANSWERS = {
 
 
 def tell_handling(tale: Tale, year: int) -> None:
-    """The cut-off day is the day on which all this is looked at."""
+    """Create the handling steps as they stand on the cut-off day."""
     mine = Suggestion.objects.filter(
         township=tale.town,
         received_on__range=(on(year, 1, 1), on(year, 12, 31)),
@@ -59,16 +59,17 @@ def tell_handling(tale: Tale, year: int) -> None:
         standing=Standing.CONFIRMED,
         handed_over_on__isnull=False,
     )
-    _in_hand(tale, list(mine.filter(replied_on=None).order_by("-handed_over_on", "pk")[:4]), year)
-    _answered(tale, list(mine.filter(replied_on__isnull=False, satisfaction="")[:1]), year)
-    _promised(tale, mine.filter(result_class__in=(ResultClass.B, ResultClass.C)), year)
-    _letters(tale)
-    _draft(tale, year)
-    _opinions(tale)
+    _assign_to_units(
+        tale, list(mine.filter(replied_on=None).order_by("-handed_over_on", "pk")[:4]), year
+    )
+    _add_rework(tale, list(mine.filter(replied_on__isnull=False, satisfaction="")[:1]), year)
+    _add_commitments(tale, mine.filter(result_class__in=(ResultClass.B, ResultClass.C)), year)
+    _add_reply_letters(tale)
+    _add_draft(tale, year)
+    _add_opinion_deadlines(tale)
 
 
-def _letters(tale: Tale) -> None:
-    """What the units wrote to the deputies."""
+def _add_reply_letters(tale: Tale) -> None:
     answered = Suggestion.objects.filter(township=tale.town, replied_on__isnull=False)
     rows = [
         Letter(
@@ -81,8 +82,8 @@ def _letters(tale: Tale) -> None:
     save_new(rows=rows, township=tale.town.pk, by=tale.by)
 
 
-def _opinions(tale: Tale) -> None:
-    """What residents said stands on the same unit's list."""
+def _add_opinion_deadlines(tale: Tale) -> None:
+    """Give two of the demo unit's opinions a deadline, and one an extension request."""
     unit = HandlingUnit.objects.get(township=tale.town, name=UNIT)
     waiting = Opinion.objects.filter(
         township=tale.town, route=Route.TOWNSHIP, result=Result.OPEN, merged_into=None, unit=unit
@@ -99,7 +100,7 @@ def _opinions(tale: Tale) -> None:
             submit_request(opinion=opinion, unit=unit, asked=asked, by=tale.by)
 
 
-def _in_hand(tale: Tale, papers: Sequence[Suggestion], year: int) -> None:
+def _assign_to_units(tale: Tale, papers: Sequence[Suggestion], year: int) -> None:
     """The unit that has an account of its own leads those of its trade and assists with others."""
     unit = HandlingUnit.objects.get(township=tale.town, name=UNIT)
     today = on(year, 11, 18)
@@ -118,7 +119,7 @@ def _in_hand(tale: Tale, papers: Sequence[Suggestion], year: int) -> None:
         submit_unit_request(paper=papers[0], asked=asked, by=tale.by)
 
 
-def _answered(tale: Tale, papers: Sequence[Suggestion], year: int) -> None:
+def _add_rework(tale: Tale, papers: Sequence[Suggestion], year: int) -> None:
     """One deputy is not satisfied: the unit begins anew."""
     for paper in papers:
         marks = ReplyRating(
@@ -130,14 +131,14 @@ def _answered(tale: Tale, papers: Sequence[Suggestion], year: int) -> None:
         handle_again(paper=paper, on=on(year, 11, 5), by=tale.by)
 
 
-def _promised(tale: Tale, papers: Iterable[Suggestion], year: int) -> None:
+def _add_commitments(tale: Tale, papers: Iterable[Suggestion], year: int) -> None:
     for at, paper in enumerate(islice(papers, 3)):
         due = on(year + at // 2, 12 if at < 2 else 6, 15)  # noqa: PLR2004
         commitment = Promise(content=f"完成{words.lookup(words.WORKS, paper.title)}", due_on=due)
         add_commitment(paper=paper, promised=commitment, by=tale.by)
 
 
-def _draft(tale: Tale, year: int) -> None:
+def _add_draft(tale: Tale, year: int) -> None:
     """Dictated to the clerk; two others have signed with the deputy."""
     day = on(year, 11, 17)
     _, lead, *others = tale.deputies_on(day)  # the first is still to be asked

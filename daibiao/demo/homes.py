@@ -1,4 +1,4 @@
-"""What stands and hangs in the homes, and their reception days."""
+"""Demo equipment, wall boards and reception days."""
 
 from __future__ import annotations
 
@@ -52,10 +52,10 @@ def tell_equipment(tale: Tale) -> None:
         for text in words.STANDARD
     ]
     set_standard(standard=standard, items=items, by=tale.by)
-    things = [_thing(home, item) for home in tale.homes for item in words.EQUIPMENT]
+    things = [_build_equipment(home, item) for home in tale.homes for item in words.EQUIPMENT]
     record_all(rows=things, township=tale.town.pk, by=tale.by)
     year = max(written_year(home.opened_on) for home in tale.homes if home.opened_on)
-    checks = [_check(home, item, on(year, 10, 28)) for home in tale.homes for item in items]
+    checks = [_build_check(home, item, on(year, 10, 28)) for home in tale.homes for item in items]
     check_home(checks=checks, township=tale.town.pk, by=tale.by)
 
 
@@ -63,7 +63,7 @@ def _is_newest(home: Home) -> bool:
     return home.state == "built"
 
 
-def _thing(home: Home, item: str) -> Equipment:
+def _build_equipment(home: Home, item: str) -> Equipment:
     condition = {"电脑": Condition.BROKEN, "书柜": Condition.ORDERED}.get(item, Condition.GOOD)
     return Equipment(
         home=home,
@@ -76,7 +76,7 @@ def _thing(home: Home, item: str) -> Equipment:
     )
 
 
-def _check(home: Home, item: StandardItem, day: date) -> HomeCheck:
+def _build_check(home: Home, item: StandardItem, day: date) -> HomeCheck:
     return HomeCheck(
         home=home,
         item=item,
@@ -106,26 +106,26 @@ def _put_up(tale: Tale, home: Home, names: Sequence[str], day: date) -> None:
     put_up_boards(boards=boards, township=tale.town.pk, by=tale.by)
 
 
-def _neighbours(tale: Tale, day: date, own: Sequence[Member]) -> list[Person]:
-    """Two of the home's own deputies, by lot among all who are in office."""
+def _draw_duty_deputies(tale: Tale, day: date, members: Sequence[Member]) -> list[Person]:
+    """Draw up to two of the home's deputies who are in office on `day`."""
     in_office = tale.deputies_on(day)
-    here = [member.person for member in own if member.person in in_office]
+    eligible = [member.person for member in members if member.person in in_office]
     lots = [in_office.index(drawn) for drawn in tale.some(in_office, 2)]
-    return list(dict.fromkeys(here[lot % len(here)] for lot in lots)) if here else []
+    return list(dict.fromkeys(eligible[lot % len(eligible)] for lot in lots)) if eligible else []
 
 
 def tell_receptions(tale: Tale, opinions: Sequence[Opinion]) -> None:
-    """Each item heard at a reception stands in that day's line of its home."""
-    heard = Counter(
+    """Create a reception for each home and day on which opinions were received."""
+    counts = Counter(
         (opinion.received_on or date.min, opinion.home)
         for opinion in opinions
         if opinion.channel == Channel.RECEPTION
     )
     days = []
-    year = max(written_year(day) for day, _ in heard) if heard else 1
-    own = members_of(tale.homes, on(year, 12, 31))
+    year = max(written_year(day) for day, _ in counts) if counts else 1
+    members = members_of(tale.homes, on(year, 12, 31))
     for (day, home), items in sorted(
-        heard.items(), key=lambda counted: (counted[0][0], str(counted[0][1]))
+        counts.items(), key=lambda counted: (counted[0][0], str(counted[0][1]))
     ):
         event = Event(
             township=tale.town,
@@ -141,7 +141,7 @@ def tell_receptions(tale: Tale, opinions: Sequence[Opinion]) -> None:
             visitors=items + tale.number(2, 6),
             items=items,
         )
-        on_duty = _neighbours(tale, day, own[home.pk] if home else [])
+        on_duty = _draw_duty_deputies(tale, day, members[home.pk] if home else [])
         came = on_duty if tale.number(0, 5) else on_duty[:1]
         days.append((reception, on_duty, came))
     record_receptions(days=days, township=tale.town.pk, by=tale.by)

@@ -32,8 +32,8 @@ NEEDS = (
 ALIGNED = ("第三章第二节 果品产业", "第三章第三节 畜牧产业", "第五章第一节 就业增收")
 TRADES = ("苹果", "肉牛养殖", "苹果", "设施蔬菜", "中药材", "务工")
 SKILLS = {"苹果": "果树修剪", "肉牛养殖": "养牛", "中药材": "黄芪种植", "务工": "电工"}
-EVERY = 6  # one household in six says what it wants to learn
-UNASKED = 27  # every 27th household has not yet told its transfers
+SKILL_INTERVAL = 6  # one household in six says what it wants to learn
+MISSING_TRANSFER_INTERVAL = 27  # every 27th survey lacks the transfer income
 
 
 def tell_households(tale: Tale, scale: Scale) -> list[Pairing]:
@@ -54,7 +54,7 @@ def tell_households(tale: Tale, scale: Scale) -> list[Pairing]:
             difficulty=tale.pick(("缺技术", "缺资金", "因病", "")),
             wish=tale.pick(("发展果园", "养牛", "务工", "")),
             industry=trade,
-            skill=SKILLS.get(trade, "") if number // len(TRADES) % EVERY == 0 else "",
+            skill=SKILLS.get(trade, "") if number // len(TRADES) % SKILL_INTERVAL == 0 else "",
         )
         pairings.append(Pairing(household=household, deputy=deputy, since=on(2022, 3, 1)))
     record_all(rows=pairings, township=tale.town.pk, by=tale.by)
@@ -62,21 +62,24 @@ def tell_households(tale: Tale, scale: Scale) -> list[Pairing]:
 
 
 def tell_household_year(tale: Tale, year: int, scale: Scale, pairings: list[Pairing]) -> None:
-    surveys = [_survey(tale, year, n, pairing) for n, pairing in enumerate(pairings)]
+    surveys = [_build_survey(tale, year, n, pairing) for n, pairing in enumerate(pairings)]
     record_all(rows=surveys, township=tale.town.pk, by=tale.by)
     forms = [VisitForm.HOME] * scale.visits + [VisitForm.PHONE] * scale.phone_calls
     forms += [VisitForm.FORUM] * scale.forum_contacts
     visits = [
-        _visit(tale, day, form, pairings[number * 7 % len(pairings)])
+        _build_visit(tale, day, form, pairings[number * 7 % len(pairings)])
         for number, (form, day) in enumerate(zip(forms, tale.days(year, len(forms)), strict=True))
     ]
     record_all(rows=visits, township=tale.town.pk, by=tale.by)
-    plans = [_plan(tale, year, n, pairing) for n, pairing in enumerate(pairings[: scale.plans])]
+    plans = [
+        _build_plan_measures(tale, year, n, pairing)
+        for n, pairing in enumerate(pairings[: scale.plans])
+    ]
     measures = [measure for plan in plans for measure in plan]
     record_all(rows=measures, township=tale.town.pk, by=tale.by)
 
 
-def _survey(tale: Tale, year: int, number: int, pairing: Pairing) -> IncomeSurvey:
+def _build_survey(tale: Tale, year: int, number: int, pairing: Pairing) -> IncomeSurvey:
     return IncomeSurvey(
         household=pairing.household,
         year=book_year(year),
@@ -85,11 +88,13 @@ def _survey(tale: Tale, year: int, number: int, pairing: Pairing) -> IncomeSurve
         property=tale.number(0, 3) * 500,
         consented_on=on(year, 3, 1 + number % 28),
         industry=pairing.household.industry,
-        transfer=None if number % UNASKED == UNASKED - 1 else tale.number(1, 9) * 300,
+        transfer=None
+        if number % MISSING_TRANSFER_INTERVAL == MISSING_TRANSFER_INTERVAL - 1
+        else tale.number(1, 9) * 300,
     )
 
 
-def _visit(tale: Tale, day: date, form: VisitForm, pairing: Pairing) -> Visit:
+def _build_visit(tale: Tale, day: date, form: VisitForm, pairing: Pairing) -> Visit:
     return Visit(
         township=tale.town,
         deputy=pairing.deputy,
@@ -104,7 +109,7 @@ def _visit(tale: Tale, day: date, form: VisitForm, pairing: Pairing) -> Visit:
     )
 
 
-def _plan(tale: Tale, year: int, number: int, pairing: Pairing) -> list[PlanMeasure]:
+def _build_plan_measures(tale: Tale, year: int, number: int, pairing: Pairing) -> list[PlanMeasure]:
     measures = tale.some(words.MEASURES, 2 + number % 2)
     plan = AssistancePlan(
         township=tale.town,
@@ -119,10 +124,10 @@ def _plan(tale: Tale, year: int, number: int, pairing: Pairing) -> list[PlanMeas
         aligned_with=ALIGNED[number % len(ALIGNED)] if number % 6 else "",
         measures_done=len(measures) - (number % 5 == 0),
     )
-    return [_measure(plan, year, place, text) for place, text in enumerate(measures)]
+    return [_build_measure(plan, year, place, text) for place, text in enumerate(measures)]
 
 
-def _measure(plan: AssistancePlan, year: int, place: int, text: str) -> PlanMeasure:
-    """One after the other through the summer; what is not done yet has no day."""
-    done = on(year, 5 + 2 * place, 12) if place < (plan.measures_done or 0) else None
+def _build_measure(plan: AssistancePlan, year: int, index: int, text: str) -> PlanMeasure:
+    """Build a measure. Completed ones are dated two months apart; open ones have no date."""
+    done = on(year, 5 + 2 * index, 12) if index < (plan.measures_done or 0) else None
     return PlanMeasure(plan=plan, text=text, due_on=on(year, 11, 30), done_on=done)

@@ -1,4 +1,4 @@
-"""What the villages want to become, and the deputies who go ahead in their trades."""
+"""Demo village plans and industry leaders."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ TRADES = (
     (Trade.HERBS, "黄芪60亩", 9),
     (Trade.TOURISM, "农家乐1处", 6),
 )
-EVERY = 7  # one deputy in seven leads a trade
+LEADER_INTERVAL = 7  # one deputy in seven leads a trade
 
 
 def tell_village_plans(tale: Tale, year: int) -> None:
@@ -45,7 +45,7 @@ def tell_village_plans(tale: Tale, year: int) -> None:
 
 def tell_leaders(tale: Tale, year: int) -> None:
     leaders = []
-    for number, deputy in enumerate(tale.deputies_on(on(year, 3, 1))[::EVERY]):
+    for number, deputy in enumerate(tale.deputies_on(on(year, 3, 1))[::LEADER_INTERVAL]):
         trade, scale, households = TRADES[number % len(TRADES)]
         leader = IndustryLeader(
             township=tale.town,

@@ -1,4 +1,4 @@
-"""What residents said, what deputies signed, what quarrels were settled."""
+"""Demo opinions, suggestions and disputes."""
 
 from __future__ import annotations
 
@@ -45,7 +45,7 @@ def tell_opinions(tale: Tale, year: int, scale: Scale) -> list[Opinion]:
     routes += [Route.PETITION] * scale.to_petition
     tale.random.shuffle(routes)
     days = reception_days(year, scale)
-    opinions = [_opinion(tale, n, route, days) for n, route in enumerate(routes)]
+    opinions = [_build_opinion(tale, n, route, days) for n, route in enumerate(routes)]
     record_all(rows=opinions, township=tale.town.pk, by=tale.by)
     return opinions
 
@@ -56,7 +56,7 @@ def reception_days(year: int, scale: Scale) -> list[date]:
     return [day.replace(day=15) for day in days if day.replace(day=15) <= on(year, *CLOSING)]
 
 
-def _opinion(tale: Tale, number: int, route: Route, days: Sequence[date]) -> Opinion:
+def _build_opinion(tale: Tale, number: int, route: Route, days: Sequence[date]) -> Opinion:
     channel = CHANNELS[number % len(CHANNELS)]
     day = tale.pick(days)
     village, topics = tale.pick(tale.villages), list(words.OPINIONS)
@@ -74,12 +74,11 @@ def _opinion(tale: Tale, number: int, route: Route, days: Sequence[date]) -> Opi
         content=f"{village.name}{tale.pick(words.OPINIONS[Topic(topic)])}",
         route=route,
     )
-    _follow(tale, opinion, number)
+    _set_opinion_outcome(tale, opinion, number)
     return opinion
 
 
-def _follow(tale: Tale, opinion: Opinion, number: int) -> None:
-    """What became of it: answered there and then, handed over, or sent elsewhere."""
+def _set_opinion_outcome(tale: Tale, opinion: Opinion, number: int) -> None:
     day = opinion.received_on or date.min
     if opinion.route == Route.ON_SPOT:
         opinion.result, opinion.resulted_on = Result.ANSWERED, day
@@ -87,7 +86,7 @@ def _follow(tale: Tale, opinion: Opinion, number: int) -> None:
     if opinion.route in {Route.SUGGESTION, Route.TOPIC, Route.PETITION}:
         opinion.result = Result.REFERRED
         return
-    opinion.unit = _unit(tale, opinion.topic) if opinion.route == Route.TOWNSHIP else None
+    opinion.unit = _pick_unit(tale, opinion.topic) if opinion.route == Route.TOWNSHIP else None
     opinion.handed_over_on = tale.later(day, 1, 5)
     opinion.result = ANSWERS[number % len(ANSWERS)]
     if opinion.result == Result.OPEN:
@@ -131,8 +130,8 @@ def _titles(tale: Tale) -> list[str]:
     return [need.format(village=village.name) for village in in_turn]
 
 
-def _unit(tale: Tale, about: str) -> HandlingUnit:
-    """The unit whose work it is; any other where no word tells."""
+def _pick_unit(tale: Tale, about: str) -> HandlingUnit:
+    """Return the unit that a keyword in `about` points to, or a random one."""
     other = tale.pick(tale.units)
     name = words.lookup(words.HANDLED_BY, about, other.name)
     return next((unit for unit in tale.units if unit.name == name), other)
@@ -149,7 +148,7 @@ def _handle(tale: Tale, paper: Suggestion, number: int) -> None:
     if number in stopped:
         return
     handed = tale.later(paper.received_on or date.min, 5, 20)
-    paper.lead_unit, paper.handed_over_on = _unit(tale, paper.title), handed
+    paper.lead_unit, paper.handed_over_on = _pick_unit(tale, paper.title), handed
     paper.is_key = number % 8 == 0
     paper.due_on = handed + timedelta(days=90)
     open_from = on(written_year(handed), 11, 21 if tale.is_punctual else 1)
@@ -176,17 +175,19 @@ def tell_disputes(tale: Tale, year: int, scale: Scale) -> None:
     for number, (outcome, day) in enumerate(zip(outcomes, days, strict=True)):
         carried = number < scale.carried_over
         day_found = on(year - 1, 11, 5 + number) if carried else day
-        cases.append(_case(tale, number, outcome, day_found))
+        cases.append(_build_dispute(tale, number, outcome, day_found))
         if carried:
             cases[-1][0].settled_on = on(year, 1, 20 + number)
-        _mediated(cases[-1][0], number)
+        _set_mediation(cases[-1][0], number)
     record_all(rows=[case for case, _ in cases], township=tale.town.pk, by=tale.by)
     part = Dispute.deputies.through
     took_part = [part(dispute=case, person=who) for case, deputies in cases for who in deputies]
     record_all(rows=took_part, township=tale.town.pk, by=tale.by)
 
 
-def _case(tale: Tale, number: int, outcome: Outcome, day: date) -> tuple[Dispute, Sequence[Person]]:
+def _build_dispute(
+    tale: Tale, number: int, outcome: Outcome, day: date
+) -> tuple[Dispute, Sequence[Person]]:
     kinds = tuple(DisputeKind)
     dispute = Dispute(
         township=tale.town,
@@ -206,8 +207,8 @@ def _case(tale: Tale, number: int, outcome: Outcome, day: date) -> tuple[Dispute
     return dispute, deputies
 
 
-def _mediated(dispute: Dispute, number: int) -> None:
-    """How it was mediated; every sixth agreement is to be confirmed by the court."""
+def _set_mediation(dispute: Dispute, number: int) -> None:
+    """Fill in the mediating body, the court's reply and the agreement."""
     if dispute.outcome == Outcome.OPEN and number % 2:
         return
     dispute.started_on = dispute.found_on
@@ -219,11 +220,11 @@ def _mediated(dispute: Dispute, number: int) -> None:
             dispute.returned_on, dispute.returned = heard_on, "法庭已组织双方调解，达成协议"
     if dispute.settled_on:
         dispute.agreement = words.AGREEMENTS[number % len(words.AGREEMENTS)]
-        _performed(dispute, dispute.settled_on, number)
+        _set_follow_up(dispute, dispute.settled_on, number)
 
 
-def _performed(dispute: Dispute, settled: date, number: int) -> None:
-    """Gone back to after three weeks; the latest agreements still wait for it."""
+def _set_follow_up(dispute: Dispute, settled: date, number: int) -> None:
+    """Record a follow-up visit after three weeks, unless that is past the closing date."""
     dispute.perform_by = settled + timedelta(days=15)
     visited = settled + timedelta(days=21)
     if visited <= on(written_year(settled), *CLOSING):

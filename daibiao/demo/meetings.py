@@ -11,25 +11,25 @@ from daibiao.congress.models import AgendaItem, Session, SessionSitting, Sitting
 from daibiao.demo.tale import Tale
 from daibiao.registers.recording import record_all
 
-BEGAN = time(8, 30)
-LASTED = timedelta(hours=3)
-EACH = timedelta(minutes=25)
+START_TIME = time(8, 30)
+SITTING_LENGTH = timedelta(hours=3)
+TIME_PER_ITEM = timedelta(minutes=25)
 
 
 def tell_votes(tale: Tale, session: Session, decisions: tuple[str, ...], given: int) -> None:
-    """By hands, all adopted; `given` decisions of that year have their numbers already."""
+    """Record `decisions` as adopted by show of hands, numbered from `given` + 1."""
     event, present = session.event, session.present or 0
     day = event.held_on or timezone.localdate()
-    opened = datetime.combine(day, BEGAN, timezone.get_current_timezone())
+    opened = datetime.combine(day, START_TIME, timezone.get_current_timezone())
     sitting = Sitting(
         event=event,
-        begins_at=BEGAN,
+        begins_at=START_TIME,
         deputies=session.due,
         opened_at=opened,
-        closed_at=opened + LASTED,
+        closed_at=opened + SITTING_LENGTH,
         signed_on=day,
     )
-    plenary = SessionSitting(event=event, name="全体会议", begins_at=BEGAN)
+    plenary = SessionSitting(event=event, name="全体会议", begins_at=START_TIME)
     items = [
         AgendaItem(
             event=event,
@@ -53,7 +53,7 @@ def tell_votes(tale: Tale, session: Session, decisions: tuple[str, ...], given: 
             yes=present - item.position,
             no=item.position - 1,
             abstain=1,
-            voted_at=opened + EACH * item.position,
+            voted_at=opened + TIME_PER_ITEM * item.position,
         )
         for item in items
     ]

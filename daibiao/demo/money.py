@@ -14,11 +14,11 @@ PURPOSES = ("活动用品", "培训资料印制", "展板制作", "会议茶水"
 
 
 def tell_money(tale: Tale, year: int) -> None:
-    tell_funds(tale, year)
-    tell_subsidies(tale, year)
+    add_funds(tale, year)
+    add_subsidies(tale, year)
 
 
-def tell_funds(tale: Tale, year: int) -> None:
+def add_funds(tale: Tale, year: int) -> None:
     homes = tale.built_homes(on(year, 9, 30))
     entries = [
         FundEntry(
@@ -51,7 +51,7 @@ def tell_funds(tale: Tale, year: int) -> None:
     record_all(rows=entries, township=tale.town.pk, by=tale.by)
 
 
-def tell_subsidies(tale: Tale, year: int) -> None:
+def add_subsidies(tale: Tale, year: int) -> None:
     """Every deputy without fixed wage who sat in a session; one transfer comes back."""
     payments = [
         Subsidy(

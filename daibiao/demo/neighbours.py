@@ -13,10 +13,10 @@ SHARE = (0.08, 0.3)  # what happens in a neighbouring town, as a share of the st
 
 @dataclass(frozen=True, kw_only=True)
 class Habits:
-    """How a town keeps its books.
+    """Gaps in a town's records.
 
-    `unkept` names what it writes nothing of in the last year; `is_new` where it began only then,
-    `is_behind` where nothing of that year is written yet.
+    `unkept` lists the registers that are empty in the last year. `is_new` means that only the last
+    year has records, and `is_behind` that the last year has none.
     """
 
     is_punctual: bool = False
@@ -25,7 +25,7 @@ class Habits:
     is_behind: bool = False
 
     def years(self, all_years: range) -> range:
-        """Those of which something is written: one at least."""
+        """Return the years with records; there is always at least one."""
         if len(all_years) == 1:
             return all_years
         return all_years[-1:] if self.is_new else all_years[:-1] if self.is_behind else all_years
@@ -45,7 +45,7 @@ HABITS = {
 
 
 def size_of(random: Random) -> Size:
-    """So many people that no district elects more than three deputies."""
+    """Return a random size at which no district elects more than three deputies."""
     villages = random.randint(9, 16)
     groups = random.randint(3, 7)
     return replace(

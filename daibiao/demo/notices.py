@@ -18,15 +18,15 @@ from daibiao.rollup.queries import can_read_here, receipts_of
 
 OFFICER = Author(name="高敏", townships=None)
 WITHOUT_NETWORK = ("shimen", "ankou")
-READ = 3  # of four towns that can
-KNOWN = "关于更换代表之家公示栏的通知"
-KNOWN_WORDS = """各乡镇人大：
+READ_PER_UNREAD = 3  # three in four connected towns have read the new notice
+OLD_TITLE = "关于更换代表之家公示栏的通知"
+OLD_TEXT = """各乡镇人大：
 
 请在本月内核对各代表之家公示栏上的代表姓名和接待日，有变动的重新印制。代表的手机号码、住址不要上墙。
 
 换好以后在“上墙展板”里记一笔。"""
-NEW = "关于核对统计数据的通知"
-NEW_WORDS = """各乡镇人大：
+NEW_TITLE = "关于核对统计数据的通知"
+NEW_TEXT = """各乡镇人大：
 
 县人大常委会下周汇总全年工作数字。请打开“统计数据”看一遍，重点核对培训场次、代表建议办结数和矛盾纠纷化解数。
 
@@ -34,24 +34,24 @@ NEW_WORDS = """各乡镇人大：
 
 
 def tell_notices(county: County) -> None:
-    """The story town has one to read."""
+    """Send both notices, leaving the newer one unread in the story town."""
     towns = list(Township.objects.filter(county=county))
-    _open_offices(towns)
+    _add_clerk_accounts(towns)
     today = timezone.now()
-    known = Circular(county=county, title=KNOWN, words=KNOWN_WORDS)
-    known.sent_at = today - timedelta(days=20)
-    send_circular(circular=known, towns=towns, by=OFFICER)
-    here = can_read_here(county)
-    for receipt in receipts_of(known).select_related("township", "circular"):
-        if receipt.township_id in here:
+    old = Circular(county=county, title=OLD_TITLE, words=OLD_TEXT)
+    old.sent_at = today - timedelta(days=20)
+    send_circular(circular=old, towns=towns, by=OFFICER)
+    connected = can_read_here(county)
+    for receipt in receipts_of(old).select_related("township", "circular"):
+        if receipt.township_id in connected:
             confirm_read(receipt=receipt, by=_clerk(receipt.township))
         else:
             note_told(receipt=receipt, heard="人大主席（电话）", by=OFFICER)
-    new = Circular(county=county, title=NEW, words=NEW_WORDS)
+    new = Circular(county=county, title=NEW_TITLE, words=NEW_TEXT)
     new.due_on = (timezone.localtime() + timedelta(days=7)).date()
     send_circular(circular=new, towns=towns, by=OFFICER)
-    for number, receipt in enumerate(receipts_of(new).filter(township__in=here)):
-        if number % (READ + 1):
+    for number, receipt in enumerate(receipts_of(new).filter(township__in=connected)):
+        if number % (READ_PER_UNREAD + 1):
             confirm_read(receipt=receipt, by=_clerk(receipt.township))
 
 
@@ -59,12 +59,12 @@ def without_network(towns: list[Township]) -> list[Township]:
     return [town for town in towns if town.code in WITHOUT_NETWORK]
 
 
-def _open_offices(towns: list[Township]) -> None:
-    """Somebody who can log in, in every town that has a network; nobody is told the passwords."""
-    known = can_read_here(towns[0].county) if towns[0].county else frozenset()
-    away = without_network(towns)
+def _add_clerk_accounts(towns: list[Township]) -> None:
+    """Give each connected town a clerk's account with a random, discarded password."""
+    connected = can_read_here(towns[0].county) if towns[0].county else frozenset()
+    offline = without_network(towns)
     for town in towns:
-        if town.pk not in known and town not in away:
+        if town.pk not in connected and town not in offline:
             name = _clerk(town).name
             user = open_account(login=town.code, password=token_urlsafe(), name=name, by=OFFICER)
             grant(identity=Identity(user=user, role=Role.CLERK, township=town), by=OFFICER)

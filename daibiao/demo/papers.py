@@ -1,4 +1,4 @@
-"""What was proposed, printed, written and looked after: bills, materials, bulletins, projects."""
+"""Demo bills, materials, bulletins and supervised projects."""
 
 from __future__ import annotations
 
@@ -50,13 +50,13 @@ PROJECTS = (
 
 
 def tell_papers(tale: Tale, year: int) -> None:
-    tell_bills(tale, year)
-    tell_materials(tale, year)
-    tell_bulletins(tale, year)
-    tell_supervised_projects(tale, year)
+    add_bills(tale, year)
+    add_materials(tale, year)
+    add_bulletins(tale, year)
+    add_supervised_projects(tale, year)
 
 
-def tell_bills(tale: Tale, year: int) -> None:
+def add_bills(tale: Tale, year: int) -> None:
     day = on(year, 1, 16)
     deputies = tale.deputies_on(day)
     for number, (title, grounds, proposal, decision, result) in enumerate(BILLS, start=1):
@@ -78,7 +78,7 @@ def tell_bills(tale: Tale, year: int) -> None:
         record(row=bill, cosponsors=others, by=tale.by)
 
 
-def tell_materials(tale: Tale, year: int) -> None:
+def add_materials(tale: Tale, year: int) -> None:
     rows = [
         Material(
             township=tale.town,
@@ -96,7 +96,7 @@ def tell_materials(tale: Tale, year: int) -> None:
     record_all(rows=rows, township=tale.town.pk, by=tale.by)
 
 
-def tell_bulletins(tale: Tale, year: int) -> None:
+def add_bulletins(tale: Tale, year: int) -> None:
     rows = [
         Bulletin(
             township=tale.town,
@@ -113,7 +113,7 @@ def tell_bulletins(tale: Tale, year: int) -> None:
     record_all(rows=rows, township=tale.town.pk, by=tale.by)
 
 
-def tell_supervised_projects(tale: Tale, year: int) -> None:
+def add_supervised_projects(tale: Tale, year: int) -> None:
     rows = [
         SupervisedProject(
             township=tale.town,

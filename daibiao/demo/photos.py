@@ -23,21 +23,22 @@ def tell_photos(tale: Tale, year: int) -> None:
         township=tale.town, held_on__range=whole, standing=Standing.CONFIRMED
     )
     opinions = Opinion.objects.filter(township=tale.town, received_on__range=whole)
-    _show(
+    _attach_to_latest(
         tale,
         events.filter(kind=EventKind.TRAINING, title__contains="果"),
         "orchard",
         "在果园里边看边学",
     )
-    _show(tale, events.filter(kind=EventKind.ACTIVITY), "meeting", "代表们在代表之家讨论")
-    _show(tale, opinions.filter(content__contains="路灯"), "lamps", "新装的路灯亮了")
+    _attach_to_latest(
+        tale, events.filter(kind=EventKind.ACTIVITY), "meeting", "代表们在代表之家讨论"
+    )
+    _attach_to_latest(tale, opinions.filter(content__contains="路灯"), "lamps", "新装的路灯亮了")
 
 
-def _show(tale: Tale, rows: QuerySet[Any], picture: str, words: str) -> None:
-    """On the latest of the rows, if there is any."""
+def _attach_to_latest(tale: Tale, rows: QuerySet[Any], picture: str, caption: str) -> None:
     row = rows.order_by("pk").last()
     if row is None:
         return
-    file = Brought(f"{words}.jpg", (PICTURES / f"{picture}.jpg").read_bytes())
+    file = Brought(f"{caption}.jpg", (PICTURES / f"{picture}.jpg").read_bytes())
     attachment = attach(row=row, township=tale.town.pk, file=file, by=tale.by)
-    describe(attachment=attachment, words=words, by=tale.by)
+    describe(attachment=attachment, words=caption, by=tale.by)

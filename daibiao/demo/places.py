@@ -29,12 +29,12 @@ def tell_places(tale: Tale, years: range) -> None:
     record_all(rows=units, township=tale.town.pk, by=tale.by)
     tale.units = units
     for year in years:
-        tell_period(tale, year, is_last=year == years[-1])
-    tell_districts(tale)
-    tell_homes(tale, years[-1])
+        add_report_year(tale, year, is_last=year == years[-1])
+    add_districts(tale)
+    add_homes(tale, years[-1])
 
 
-def tell_period(tale: Tale, year: int, *, is_last: bool) -> None:
+def add_report_year(tale: Tale, year: int, *, is_last: bool) -> None:
     """The last year is reported in late November, as the office does; earlier ones whole."""
     book = book_year(year)
     cut_off = on(year, 11, 20) if is_last else date(book, 12, 31)
@@ -42,7 +42,7 @@ def tell_period(tale: Tale, year: int, *, is_last: bool) -> None:
     set_report_year(report_year=period, by=tale.by)
 
 
-def tell_districts(tale: Tale) -> None:
+def add_districts(tale: Tale) -> None:
     """Two districts a village; the seats are dealt out one by one."""
     count = 2 * len(tale.villages)
     for index in range(count):
@@ -59,7 +59,7 @@ def tell_districts(tale: Tale) -> None:
         record(row=district, villages=[village], by=tale.by)
 
 
-def tell_homes(tale: Tale, year: int) -> None:
+def add_homes(tale: Tale, year: int) -> None:
     """The town's own home first, then village homes; the last one is of this year."""
     for index in range(tale.size.homes):
         village = tale.villages[index - 1] if index else None
@@ -80,10 +80,10 @@ def tell_homes(tale: Tale, year: int) -> None:
         )
         tale.homes.append(record(row=home, by=tale.by))
         hang_code(home=home, token=f"{tale.random.getrandbits(64):016x}", by=tale.by)
-    tell_planned_home(tale)
+    add_planned_home(tale)
 
 
-def tell_planned_home(tale: Tale) -> None:
+def add_planned_home(tale: Tale) -> None:
     """One more is being built: it must not be counted."""
     village = tale.villages[tale.size.homes]
     home = Home(

@@ -22,7 +22,7 @@ NEXT_YEAR = (
     (10, "组织代表向选民述职"),
 )
 SHARE_DONE = 28 / 36
-OF_A_GROUP = ("走访联系户", "排查矛盾纠纷")
+GROUP_TASKS = ("走访联系户", "排查矛盾纠纷")
 
 
 def tell_plan(tale: Tale, year: int, scale: Scale) -> None:
@@ -53,7 +53,7 @@ def tell_plan(tale: Tale, year: int, scale: Scale) -> None:
         remark="上级要求精简，取消",
     )
     plan_year(items=[*items, dropped], township=tale.town.pk, by=tale.by)
-    tell_what_was_done(tale, year)
+    link_completed_items(tale, year)
 
 
 def plan_next_year(tale: Tale, year: int) -> None:
@@ -73,12 +73,12 @@ def plan_next_year(tale: Tale, year: int) -> None:
 
 def _group(tale: Tale, number: int) -> Group | None:
     """The groups visit and search; everything else is the presidium's."""
-    own = words.PLAN[number % len(words.PLAN)] in OF_A_GROUP
+    own = words.PLAN[number % len(words.PLAN)] in GROUP_TASKS
     return tale.groups[number % len(tale.groups)] if own else None
 
 
-def tell_what_was_done(tale: Tale, year: int) -> None:
-    """The rows of the cut-off day at the latest, so that the figures count the same items."""
+def link_completed_items(tale: Tale, year: int) -> None:
+    """Link completed items to records dated up to the cut-off, so the figures still count them."""
     items = PlanItem.objects.filter(township=tale.town, year=book_year(year), state=PlanState.DONE)
     for item in items:
         slug = match_register(item.content)

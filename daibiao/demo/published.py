@@ -11,7 +11,7 @@ from daibiao.reports.signing.publishing import publish
 from daibiao.reports.signing.sign_off import SignOff, sign_off
 from daibiao.reports.starting import Start, start_report
 
-SHORT = """{town}人大{year}年上半年做了这些事
+REPORT_TEMPLATE = """{town}人大{year}年上半年做了这些事
 一、听大家说
 上半年，代表走访群众XX户次，收集群众意见建议XX条。
 二、学习
@@ -20,10 +20,10 @@ SHORT = """{town}人大{year}年上半年做了这些事
 
 
 def tell_published(tale: Tale, year: int) -> None:
-    """Half a year in a few lines, signed off and behind the codes of all homes."""
+    """Sign off a short half-year report and publish it on the homes' public pages."""
     book, today = book_year(year), on(year, *CLOSING)
     period = Period(date(book, 1, 1), min(date(book, 6, 30), today))
-    words = SHORT.format(town=tale.town, year=book)
+    words = REPORT_TEMPLATE.format(town=tale.town, year=book)
     start = Start(township=tale.town, year=book, period=period, words=words)
     report = start_report(start=start, by=tale.by)
     edition = sign_off(report=report, wish=SignOff(version=report.version), by=tale.by)

@@ -1,4 +1,4 @@
-"""What the office was told on the cut-off day, whom it urged, and a way out that is still off."""
+"""A demo digest, a reminder to a late unit, and a disabled message channel."""
 
 from __future__ import annotations
 
@@ -15,8 +15,8 @@ from daibiao.reminders.notifications import send_digest
 from daibiao.reminders.queries import dues_on
 
 REPLY = "suggestion.reply"
-# an address of nobody: what is tried there is not sent, and says why
-NOWHERE = "https://robot.example.invalid/send?key=demo"
+# Never resolves, so a test message fails and shows the reason.
+UNREACHABLE_URL = "https://robot.example.invalid/send?key=demo"
 
 
 def tell_reminders(town: Township, year: int, *, by: Author) -> None:
@@ -35,5 +35,7 @@ def tell_reminders(town: Township, year: int, *, by: Author) -> None:
             words="下周二以前答复",
         )
         urge(urging=urging, by=by)
-    channel = Channel(township=town, means=Means.WECOM, name="镇人大工作群", address=NOWHERE)
+    channel = Channel(
+        township=town, means=Means.WECOM, name="镇人大工作群", address=UNREACHABLE_URL
+    )
     keep_channel(channel=channel, by=by)

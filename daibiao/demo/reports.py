@@ -49,7 +49,7 @@ def tell_report(tale: Tale, written: int) -> None:
     after = next(n for n, p in enumerate(report.paragraphs) if "四、" in str(p["pieces"][0]))
     add_chart(report=report, version=report.version, slug="opinions", after=after, by=tale.by)
     decide(report=report, version=report.version, decision=Decision("accept_all"), by=tale.by)
-    # written on, so that the first to open it is not offered to take the chart back
+    # Save once more, so that the first visitor is not offered to undo the chart.
     draft = draft_of_report(report)
     save_text(report=report, version=report.version, draft=draft, by=tale.by)
     dress = Dress(

@@ -1,4 +1,4 @@
-"""Who was there: at a session everybody is called, to everything else some go in turn."""
+"""Demo attendance: full roll calls for sessions, a rotation for other events."""
 
 from __future__ import annotations
 
@@ -16,7 +16,10 @@ def roll_call(tale: Tale, event: Event, missing: tuple[Presence, ...]) -> list[A
     """Every township deputy in office on the day; a few of them are not there."""
     persons = tale.deputies_on(event.held_on or date.min)
     away = dict(zip((p.pk for p in tale.some(persons, len(missing))), missing, strict=False))
-    return [_line(event, person, away.get(person.pk, Presence.PRESENT)) for person in persons]
+    return [
+        _build_attendance(event, person, away.get(person.pk, Presence.PRESENT))
+        for person in persons
+    ]
 
 
 def some_went(tale: Tale, event: Event, present: int, leave: int = 0) -> list[Attendance]:
@@ -27,12 +30,12 @@ def some_went(tale: Tale, event: Event, present: int, leave: int = 0) -> list[At
     own = set(event.group.roles.values_list("person", flat=True)) if event.group else set()
     in_turn = sorted(persons[begin:] + persons[:begin], key=lambda person: person.pk not in own)
     return [
-        _line(event, person, Presence.PRESENT if number < present else Presence.PRIVATE)
+        _build_attendance(event, person, Presence.PRESENT if number < present else Presence.PRIVATE)
         for number, person in enumerate(in_turn[: present + leave])
     ]
 
 
-def _line(event: Event, person: Person, presence: Presence) -> Attendance:
+def _build_attendance(event: Event, person: Person, presence: Presence) -> Attendance:
     day = event.held_on or date.min
     return Attendance(
         event=event,

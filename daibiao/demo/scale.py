@@ -52,14 +52,14 @@ class Scale:
     reception_months: int = 10
 
     def times(self, share: float) -> Scale:
-        """Every number as a share of this one, but never nothing."""
+        """Return a copy with every count multiplied by `share`, and at least 1."""
         numbers = {field.name: getattr(self, field.name) for field in fields(self)}
         return replace(self, **{name: max(1, round(n * share)) for name, n in numbers.items()})
 
 
 @dataclass(frozen=True, kw_only=True)
 class Size:
-    """What stands in a town whatever the year."""
+    """The counts of a town that do not vary by year."""
 
     population: int = 30_000
     villages: int = 12

@@ -1,4 +1,4 @@
-"""While the line was down the story town sent its figures on a stick, twice; others always do."""
+"""Demo submissions by USB stick: two from the story town, one from each offline town."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ REMARKS = "上半年的培训和三月报的对不上，少了两场，请核对
 
 
 def tell_sealed(tale: Tale, year: int) -> None:
-    """The first came back with a remark, the second was taken."""
+    """Submit two packages. The county returns the first with a remark and keeps the second."""
     book = book_year(year)
     town, whole = tale.town, period_of(tale.town, book)
     if town.county is None:

@@ -1,4 +1,4 @@
-"""What villagers said by the code on the wall, and what the holders of slips see."""
+"""Demo submissions through a home's QR code, and their receipts."""
 
 from __future__ import annotations
 
@@ -24,19 +24,23 @@ def tell_slips(tale: Tale) -> None:
     """Nobody of the office has looked at them yet; the first two are one matter."""
     home = tale.homes[1]
     first, second, _ = (
-        say(home=home, word=_spoken(words, picture), sending=Sending(at=timezone.now(), form=words))
+        say(
+            home=home,
+            word=_build_submission(words, picture),
+            sending=Sending(at=timezone.now(), form=words),
+        )
         for words, picture in SUBMISSIONS
     )
     merge(opinion=second.opinion, into=first.opinion, by=tale.by)
-    _tell_back(tale)
+    _add_feedback(tale)
 
 
-def _spoken(words: str, picture: str) -> SpokenWord:
+def _build_submission(words: str, picture: str) -> SpokenWord:
     files = (Brought(picture, (PICTURES / picture).read_bytes()),) if picture else ()
     return SpokenWord(words=words, files=files)
 
 
-def _tell_back(tale: Tale) -> None:
+def _add_feedback(tale: Tale) -> None:
     """One has a result and may be rated; one was not satisfied, and it is handled anew."""
     resulted = Opinion.objects.filter(township=tale.town, result=Result.CLOSED, satisfaction="")
     unrated, *_, unhappy = resulted.exclude(resulted_on=None).order_by("-resulted_on", "pk")[:9]
@@ -44,5 +48,7 @@ def _tell_back(tale: Tale) -> None:
         issue(opinion=opinion, by=tale.by)
     day = unhappy.told_on or unhappy.resulted_on
     if day is not None:
-        word = Feedback(on=day, satisfaction="dissatisfied", why="问题只解决了一部分，请再来看看。")
-        record_feedback(opinion=unhappy, feedback=word, by=tale.by)
+        feedback = Feedback(
+            on=day, satisfaction="dissatisfied", why="问题只解决了一部分，请再来看看。"
+        )
+        record_feedback(opinion=unhappy, feedback=feedback, by=tale.by)

@@ -17,13 +17,13 @@ from daibiao.supervision.models import Appraisal, Finding, LivelihoodProject, Sp
 
 
 def tell_supervision(tale: Tale, year: int, scale: Scale) -> None:
-    tell_reports(tale, year, scale)
-    tell_appraisals(tale, year, scale)
-    tell_projects(tale, year, scale)
-    tell_findings(tale, year, scale)
+    add_special_reports(tale, year, scale)
+    add_appraisals(tale, year, scale)
+    add_projects(tale, year, scale)
+    add_findings(tale, year, scale)
 
 
-def tell_reports(tale: Tale, year: int, scale: Scale) -> None:
+def add_special_reports(tale: Tale, year: int, scale: Scale) -> None:
     for number in range(scale.special_reports):
         day = on(year, 4 + 2 * number, 18)
         report = SpecialReport(
@@ -41,7 +41,7 @@ def tell_reports(tale: Tale, year: int, scale: Scale) -> None:
         record(row=report, by=tale.by)
 
 
-def tell_appraisals(tale: Tale, year: int, scale: Scale) -> None:
+def add_appraisals(tale: Tale, year: int, scale: Scale) -> None:
     rows = []
     for unit in words.UNITS[: scale.appraised_units]:
         void, bad, fair = 1, tale.number(1, 3), tale.number(4, 9)
@@ -63,7 +63,7 @@ def tell_appraisals(tale: Tale, year: int, scale: Scale) -> None:
     record_all(rows=rows, township=tale.town.pk, by=tale.by)
 
 
-def tell_projects(tale: Tale, year: int, scale: Scale) -> None:
+def add_projects(tale: Tale, year: int, scale: Scale) -> None:
     """Of what was collected under a half becomes a candidate, under a third is chosen."""
     candidates, chosen = round(scale.projects * 0.45), max(1, round(scale.projects * 0.28))
     finished = max(1, round(chosen * 0.6))
@@ -98,7 +98,7 @@ def tell_projects(tale: Tale, year: int, scale: Scale) -> None:
         relink(row, "supervisors", [deputy], tale.town.pk, tale.by)
 
 
-def tell_findings(tale: Tale, year: int, scale: Scale) -> None:
+def add_findings(tale: Tale, year: int, scale: Scale) -> None:
     """Three of four are closed; of the open ones the first is overdue."""
     rows = []
     for number in range(scale.findings):

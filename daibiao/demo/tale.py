@@ -1,4 +1,4 @@
-"""What the story of one town knows while it is being told."""
+"""The state and random helpers used while one town's demo data is generated."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ class Tale:
     size: Size
     random: Random
     by: Author
-    is_punctual: bool = False  # nothing is past its day
+    is_punctual: bool = False  # nothing is overdue
     villages: list[Village] = field(default_factory=list)
     homes: list[Home] = field(default_factory=list)
     units: list[HandlingUnit] = field(default_factory=list)
@@ -83,7 +83,7 @@ class Tale:
 
 
 def first_free(options: Iterable[str], taken: set[str]) -> str:
-    """The first that nobody has yet; from now on it is taken."""
+    """Return the first option not in `taken`, and add it to `taken`."""
     free = next(option for option in options if option not in taken)
     taken.add(free)
     return free

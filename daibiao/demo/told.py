@@ -1,4 +1,4 @@
-"""What the demo tells about itself: its town, its accounts, its codes, where to look."""
+"""Describe the installed demo: its town, accounts, QR tokens and URLs."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ ADDRESSES = {
 
 
 def is_told() -> bool:
-    """Whether the story county stands already."""
+    """Whether the demo county has been created."""
     return User.objects.filter(username=ACCOUNTS[0].login).exists()
 
 
@@ -33,7 +33,7 @@ def is_taken() -> bool:
 
 def description() -> dict[str, Any]:
     """The document of `daibiao demo --json`."""
-    there = set(User.objects.values_list("username", flat=True))
+    logins = set(User.objects.values_list("username", flat=True))
     doors = Door.objects.filter(home__township__code=words.STORY_CODE).order_by("pk")
     newest = ReportYear.objects.filter(township__code=words.STORY_CODE).order_by("year").last()
     deputies = DeputyDoor.objects.filter(person__township__code=words.STORY_CODE).order_by("pk")
@@ -51,7 +51,7 @@ def description() -> dict[str, Any]:
                 "town": account.town or None,
             }
             for account in ACCOUNTS
-            if account.login in there
+            if account.login in logins
         ],
         "addresses": ADDRESSES,
     }

@@ -24,15 +24,15 @@ RECEPTION_DAY = 15
 
 
 def tell_walls(tale: Tale, year: int) -> None:
-    tell_rules(tale, year)
-    tell_rota(tale, year)
-    tell_merged_home(tale)
+    add_house_rules(tale, year)
+    add_rota(tale, year)
+    add_merged_home(tale)
     for home in tale.homes[1:3]:
         print_board(home=home, on=on(year, 3, 1), site="", by=tale.by)
 
 
-def tell_rules(tale: Tale, year: int) -> None:
-    """The first of them was made anew this spring; the old version stays in the book."""
+def add_house_rules(tale: Tale, year: int) -> None:
+    """Create the homes' rules, including the replaced version of the first one."""
     spring = on(year, 2, 20)
     rules = [
         HouseRule(
@@ -56,8 +56,8 @@ def tell_rules(tale: Tale, year: int) -> None:
     record_all(rows=[*rules, old], township=tale.town.pk, by=tale.by)
 
 
-def tell_rota(tale: Tale, year: int) -> None:
-    """Until the end of the winter, planned: nothing counts it."""
+def add_rota(tale: Tale, year: int) -> None:
+    """Plan reception days until the end of winter. Figures do not count planned days."""
     days = days_of_month(Period(on(year, 12, 1), on(year + 1, 2, 28)), RECEPTION_DAY)
     members = members_of(tale.homes, days[0])
     for home in tale.homes:
@@ -66,7 +66,7 @@ def tell_rota(tale: Tale, year: int) -> None:
         arrange_rota(home=home, days=rota, hours="9:00—11:30", by=tale.by)
 
 
-def tell_merged_home(tale: Tale) -> None:
+def add_merged_home(tale: Tale) -> None:
     """An older station went into the town's own home before the story begins."""
     home = Home(
         township=tale.town,

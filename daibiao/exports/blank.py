@@ -22,13 +22,13 @@ from daibiao.registers.columns import Column, Kind
 from daibiao.registers.register import Register
 from daibiao.registers.standing import Standing
 
-ROWS = 200  # ruled lines below the example
-MARK = "例"
-HOW = (
+BLANK_ROWS = 200  # ruled lines below the example
+EXAMPLE_MARK = "例"
+INSTRUCTIONS = (
     "填写说明：带底色的栏必填；鼠标停在表头上有提示，有小箭头的格可以从列表里选。"
     "“例”那一行不会导入，填完把整个文件导入即可。"
 )
-WRITE: dict[Kind, str] = {
+INPUT_HINTS: dict[Kind, str] = {
     Kind.NUMBER: "只写数字",
     Kind.MONEY: "写金额，单位元",
     Kind.DATE: "写年月日，例：2025年3月12日",
@@ -43,31 +43,31 @@ WRITE: dict[Kind, str] = {
 
 
 @dataclass(frozen=True)
-class Lists:
-    """What of a town may be picked; each list is read once, and only if a column asks for it."""
+class DropdownChoices:
+    """A town's dropdown lists, each queried at most once, on first use."""
 
     township: Township
 
     @cached_property
     def persons(self) -> tuple[str, ...]:
         showing = Showing(year=0, namesakes=namesakes(self.township))
-        mine = Person.objects.filter(township=self.township).select_related("village")
-        return tuple(showing.person(person) for person in mine.order_by("pk"))
+        rows = Person.objects.filter(township=self.township).select_related("village")
+        return tuple(showing.person(person) for person in rows.order_by("pk"))
 
     @cached_property
     def villages(self) -> tuple[str, ...]:
-        mine = Village.objects.filter(township=self.township, retired_on=None)
-        return tuple(mine.values_list("name", flat=True))
+        rows = Village.objects.filter(township=self.township, retired_on=None)
+        return tuple(rows.values_list("name", flat=True))
 
     @cached_property
     def homes(self) -> tuple[str, ...]:
-        mine = Home.objects.filter(township=self.township).exclude(standing=Standing.VOID)
-        return tuple(mine.values_list("name", flat=True))
+        rows = Home.objects.filter(township=self.township).exclude(standing=Standing.VOID)
+        return tuple(rows.values_list("name", flat=True))
 
     @cached_property
     def units(self) -> tuple[str, ...]:
-        mine = HandlingUnit.objects.filter(township=self.township)
-        return tuple(mine.values_list("name", flat=True))
+        rows = HandlingUnit.objects.filter(township=self.township)
+        return tuple(rows.values_list("name", flat=True))
 
     def of(self, register: Register, column: Column) -> tuple[str, ...]:
         if column.choices is not None and column.kind is Kind.CHOICE:
@@ -82,17 +82,17 @@ class Lists:
 
 def blank_of(register: Register, township: Township, year: int) -> SheetTable:
     """The register's sheet without its rows."""
-    lists = Lists(township)
+    lists = DropdownChoices(township)
     columns = [column for column in shown_columns(register) if not column.counted]
-    picked = {column.field: lists.of(register, column) for column in columns}
-    example = [_example(register, column, picked[column.field], year) for column in columns]
+    choices = {column.field: lists.of(register, column) for column in columns}
+    example = [_example(register, column, choices[column.field], year) for column in columns]
     return SheetTable(
         tab=register.name,
         title=f"{township.name}{year}年{register.name}",
-        lines=(f"填报单位：{township.name}    年度：{year}年", HOW),
-        columns=(NUMBERED, *(_column(column, picked[column.field]) for column in columns)),
-        rows=(SheetRow(cells=[MARK, *example], faint=True),),
-        room=ROWS,
+        lines=(f"填报单位：{township.name}    年度：{year}年", INSTRUCTIONS),
+        columns=(NUMBERED, *(_column(column, choices[column.field]) for column in columns)),
+        rows=(SheetRow(cells=[EXAMPLE_MARK, *example], faint=True),),
+        room=BLANK_ROWS,
     )
 
 
@@ -102,17 +102,17 @@ def export_blank(register: Register, township: Township, year: int, path: Path) 
     write_whole(path, write(blank_of(register, township, year)))
 
 
-def _column(column: Column, picked: tuple[str, ...]) -> SheetColumn:
-    words = [column.help or WRITE.get(column.kind, "")]
-    words += ["从列表里选"] if picked else []
+def _column(column: Column, choices: tuple[str, ...]) -> SheetColumn:
+    words = [column.help or INPUT_HINTS.get(column.kind, "")]
+    words += ["从列表里选"] if choices else []
     words += [f"单位：{column.unit}"] if column.unit else []
     note = "；".join(word for word in words if word)
-    return sheet_column(column, note=note, picked=picked, must=column.required)
+    return sheet_column(column, note=note, picked=choices, must=column.required)
 
 
-def _example(register: Register, column: Column, picked: tuple[str, ...], year: int) -> str:
+def _example(register: Register, column: Column, choices: tuple[str, ...], year: int) -> str:
     if column.example:
         return column.example
     if column.restricted or column.field.endswith("remark"):
         return ""
-    return picked[0] if picked else OF_A_KIND.get(column.kind, "").format(year=year)
+    return choices[0] if choices else OF_A_KIND.get(column.kind, "").format(year=year)

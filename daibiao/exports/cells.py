@@ -14,12 +14,12 @@ Reader = Callable[[Any], Cell]
 
 
 def shown_columns(register: Register) -> list[Column]:
-    """The columns of the book as it is written out."""
+    """Return the columns that an export includes."""
     return [c for c in register.columns if not c.other_layout]
 
 
 def reader(register: Register, column: Column, showing: Showing) -> Reader:
-    """How the cell of that column is read off a row."""
+    """Return a function that takes a row and returns its cell for `column`."""
     if column.is_reckoned:
         return lambda row: showing.cell(column, column.reckoned(row, showing.year))
     *path, name = column.field.split("__")
@@ -31,6 +31,7 @@ def reader(register: Register, column: Column, showing: Showing) -> Reader:
 
 
 def walk(row: Any, path: Sequence[str]) -> Any:
+    """Follow the attribute names in `path`; return None at the first empty link."""
     for name in path:
         if row is None:
             return None

@@ -1,4 +1,4 @@
-"""What stands in the example line of an empty sheet: invented, and never read by an import."""
+"""Values for the example row of a blank sheet, which imports skip."""
 
 from __future__ import annotations
 

@@ -1,7 +1,7 @@
-"""Marks on a line that its own cells do not say: void, cancelled, ended.
+"""Status marks for exported rows: void, cancelled, ended.
 
-A reader of the sheet takes them from the remark; where the remark is silent they stand as a
-comment beside the line's number, so that the remark itself stays as it was written.
+The importer reads them from the remark. A mark that the remark lacks is written as a comment on the
+row number, so the remark stays unchanged.
 """
 
 from __future__ import annotations
@@ -12,7 +12,7 @@ from daibiao.exports.showing import spelled
 from daibiao.people.models import Mandate
 from daibiao.registers.standing import Standing
 
-# the word that is added, and the signs that the clerk's own remark already says it
+# The mark to add, and keywords showing that the remark already has it.
 STANDINGS: dict[str, tuple[str, tuple[str, ...]]] = {
     Standing.PLANNED: ("计划", ("计划", "拟", "待", "尚未", "预", "准备", "即将", "草案")),
     Standing.POSTPONED: ("延期", ("延", "推", "改", "顺", "择期", "另行", "缓", "调整", "提前")),
@@ -31,12 +31,12 @@ ENDED = ("代表资格终止", ("终止", "离任", "免去", "不再担任", "�
 
 
 def marks(remark: str, standing: str, row: Any) -> list[str]:
-    """What the row's remark does not say of it."""
+    """Return the row's status marks that `remark` does not mention."""
     marks = []
     if standing in STANDINGS:
-        marks += _unless_said(remark, *STANDINGS[standing])
+        marks += _mark_if_missing(remark, *STANDINGS[standing])
     if isinstance(row, Mandate):
-        marks += _of_mandate(remark, row)
+        marks += _mandate_marks(remark, row)
     return marks
 
 
@@ -44,14 +44,14 @@ def is_struck(standing: str) -> bool:
     return standing in STRUCK
 
 
-def _unless_said(remark: str, words: str, signs: tuple[str, ...], day: str = "") -> list[str]:
-    return [] if any(sign in remark for sign in signs) else [f"{day}{words}"]
+def _mark_if_missing(remark: str, mark: str, keywords: tuple[str, ...], day: str = "") -> list[str]:
+    return [] if any(keyword in remark for keyword in keywords) else [f"{day}{mark}"]
 
 
-def _of_mandate(remark: str, mandate: Mandate) -> list[str]:
-    marks = _unless_said(remark, "补选", ("补选",)) if mandate.by_election else []
+def _mandate_marks(remark: str, mandate: Mandate) -> list[str]:
+    marks = _mark_if_missing(remark, "补选", ("补选",)) if mandate.by_election else []
     if mandate.ended_on or mandate.end_reason:
-        words, signs = ENDINGS.get(mandate.end_reason, ENDED)
+        mark, keywords = ENDINGS.get(mandate.end_reason, ENDED)
         day = spelled(mandate.ended_on) if mandate.ended_on else ""
-        marks += _unless_said(remark, words, signs, day)
+        marks += _mark_if_missing(remark, mark, keywords, day)
     return marks

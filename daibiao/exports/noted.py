@@ -1,4 +1,4 @@
-"""What has left the office unmasked is noted: who, which register, of which town and year."""
+"""Audit unmasked exports: who exported which register, town and year."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from daibiao.registers.register import Register
 def note_export(
     register: Register, township: Township, year: int | None, count: int, by: Author
 ) -> None:
-    """`year` None: every year."""
+    """Write the audit entry. A `year` of None means all years."""
     entry = Note(
         verb="export",
         table=register.model._meta.label,

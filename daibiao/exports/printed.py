@@ -1,4 +1,4 @@
-"""Rows of a book as words for paper: what would mislead a reader of the form is left out."""
+"""Format register rows for printing, without void or cancelled ones."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ from daibiao.registers.columns import Column
 from daibiao.registers.masking import mask_value
 from daibiao.registers.register import Register
 
-_ONLY_ONE = re.compile(r"^1、(?!(?s:.)*\n2、)")  # the number of the only thing says nothing
+_SINGLE_ITEM_NUMBER = re.compile(r"^1、(?!(?s:.)*\n2、)")  # a single item needs no number
 
 
 @dataclass(frozen=True)
@@ -30,9 +30,9 @@ class Printed:
 
 
 def printed(register: Register, township: Township, part: SheetPart, today: int) -> Printed:
-    """Those rows that stand, in the book's own order; personal data masked unless it is asked for.
+    """Return the selected valid rows in register order, masked unless `part.unmasked`.
 
-    All rows are walked through, for what is added up down the book goes over them all.
+    All rows are read, because running totals depend on them.
     """
     showing = Showing(year=part.year or today, namesakes=namesakes(township))
     columns = tuple(shown_columns(register))
@@ -40,18 +40,18 @@ def printed(register: Register, township: Township, part: SheetPart, today: int)
     standing = register.standing.split("__")
     rows = []
     for row in stream(register, rows_of(register, township, part.year)):
-        stands = walk(row, standing)
-        if row.pk not in part.keys or is_struck(stands):
+        row_standing = walk(row, standing)
+        if row.pk not in part.keys or is_struck(row_standing):
             continue
         cells = [in_words(read(row), part.year) for read in readers]
         if not part.unmasked:
             cells = _masked(columns, cells)
-        rows.append(tuple(_marked(columns, cells, marks(cells[-1], stands, row))))
+        rows.append(tuple(_append_marks(columns, cells, marks(cells[-1], row_standing, row))))
     return Printed(columns, tuple(rows))
 
 
 def in_words(value: Cell, year: int | None) -> str:
-    """Short, as in a column of a form: 3.12 in the book of that year, else 2025.3.12."""
+    """Format a cell briefly. Dates in `year` read 3.12, others 2025.3.12."""
     if value is None or value == NOBODY:
         return ""
     if isinstance(value, date):
@@ -59,7 +59,7 @@ def in_words(value: Cell, year: int | None) -> str:
         return day if value.year == year else f"{value.year}.{day}"
     if isinstance(value, Decimal):
         return f"{value.normalize():f}"
-    return _ONLY_ONE.sub("", str(value))
+    return _SINGLE_ITEM_NUMBER.sub("", str(value))
 
 
 def _masked(columns: Sequence[Column], cells: Sequence[str]) -> list[str]:
@@ -69,8 +69,8 @@ def _masked(columns: Sequence[Column], cells: Sequence[str]) -> list[str]:
     ]
 
 
-def _marked(columns: Sequence[Column], cells: list[str], texts: Sequence[str]) -> list[str]:
-    """What a row is beside its words (计划, 延期, 补选) stands in its remark."""
+def _append_marks(columns: Sequence[Column], cells: list[str], texts: Sequence[str]) -> list[str]:
+    """Append status marks (计划, 延期, 补选) to the remark."""
     for at, column in enumerate(columns):
         if column.field.endswith("remark") and texts:
             cells[at] = "；".join(filter(None, [cells[at], *texts]))

@@ -15,17 +15,17 @@ from daibiao.places.queries import period_of
 from daibiao.registers.columns import Kind
 from daibiao.registers.register import Register
 
-AT_ONCE = 2000
+CHUNK_SIZE = 2000
 
 
 def stream(register: Register, rows: QuerySet[Model]) -> Iterable[Model]:
-    """Row by row, unless what belongs to the rows is fetched for all of them at once."""
+    """Iterate in chunks, unless the register needs prefetching."""
     _, fetched = _joins(register)
-    return rows if fetched else rows.iterator(chunk_size=AT_ONCE)
+    return rows if fetched else rows.iterator(chunk_size=CHUNK_SIZE)
 
 
 def rows_of(register: Register, township: Township, year: int | None) -> QuerySet[Model]:
-    """The rows of the year's book in their order; a stock, or no year, is shown whole."""
+    """Return the year's rows in order, or all rows if `year` is None or the register is undated."""
     rows: QuerySet[Model] = register.model._default_manager.filter(**{register.township: township})
     if year is None:
         pass
@@ -44,15 +44,15 @@ def _in_year(register: Register, period: Period, year: int) -> Q:
     """A row whose own day or any later step falls into the year; undated rows are never lost."""
     first = min(period.first, date(year, 1, 1))
     last = max(period.last, date(year, 12, 31))
-    asked = Q(**{f"{register.day}__isnull": True})
+    condition = Q(**{f"{register.day}__isnull": True})
     for column in register.columns:
         if column.kind is Kind.DATE and not column.is_reckoned:
-            asked |= Q(**{f"{column.field}__range": (first, last)})
-    return asked
+            condition |= Q(**{f"{column.field}__range": (first, last)})
+    return condition
 
 
 def _joins(register: Register) -> tuple[set[str], set[str]]:
-    """What is joined to each row, and what is fetched for all rows at once."""
+    """Return the paths for `select_related` and `prefetch_related`."""
     joined: set[str] = set()
     reckoned = [column for column in register.columns if column.is_reckoned]
     fetched = {_to_village(register.model, path) for c in reckoned for path in c.reads}

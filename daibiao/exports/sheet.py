@@ -22,7 +22,7 @@ from daibiao.places.models import Township
 from daibiao.registers.columns import Column, Kind
 from daibiao.registers.register import Register
 
-LOOKS = {
+CELL_FORMATS = {
     Kind.NUMBER: CellFormat.NUMBER,
     Kind.MONEY: CellFormat.MONEY,
     Kind.DATE: CellFormat.DAY,
@@ -39,7 +39,7 @@ WIDTHS = {
     Kind.PHONE: 15,
     Kind.VILLAGES: 28,
 }
-USUAL_WIDTH = 13
+DEFAULT_WIDTH = 13
 NUMBERED = SheetColumn(heading="序号", look=CellFormat.NUMBER, width=6)
 
 
@@ -84,7 +84,7 @@ def must_be_workbook(path: Path) -> None:
 
 
 def sheet_of(register: Register, township: Township, year: int) -> Exported:
-    """The whole book of the year."""
+    """Return the register's full sheet for the year."""
     rows = rows_of(register, township, year)
     table = _table(register, township, year, stream(register, rows), shown_columns(register))
     return Exported(table=table, count=rows.count())
@@ -92,7 +92,7 @@ def sheet_of(register: Register, township: Township, year: int) -> Exported:
 
 @dataclass(frozen=True, kw_only=True)
 class SheetPart:
-    """Some rows of a book: of one year, or of every year; `unmasked` with its private columns."""
+    """Selected rows of one year or of all years; `unmasked` includes the restricted columns."""
 
     keys: frozenset[int]
     year: int | None
@@ -100,21 +100,21 @@ class SheetPart:
 
 
 def part_of(register: Register, township: Township, part: SheetPart, today: int) -> Exported:
-    """Those rows in the book's own order, as a sheet that can be imported again.
+    """Return the selected rows in register order, as a sheet that can be imported again.
 
-    All rows are walked through, for what is added up down the book goes over them all.
+    All rows are read, because running totals depend on them.
     """
     rows = stream(register, rows_of(register, township, part.year))
-    kept = (row for row in rows if row.pk in part.keys)
+    selected = (row for row in rows if row.pk in part.keys)
     columns = [c for c in shown_columns(register) if part.unmasked or not c.restricted]
-    table = _table(register, township, part.year or today, kept, columns)
+    table = _table(register, township, part.year or today, selected, columns)
     if not part.unmasked:
         table = replace(table, rows=map(without_phones, table.rows))
     return Exported(table=table, count=len(part.keys))
 
 
 def without_phones(row: SheetRow) -> SheetRow:
-    """Whoever may not read the private columns finds no number in the others either."""
+    """Mask phone numbers that were typed into unrestricted columns."""
     cells = [mask_phones(cell) if isinstance(cell, str) else cell for cell in row.cells]
     return replace(row, cells=cells, note=mask_phones(row.note))
 
@@ -133,30 +133,30 @@ def _table(
         title=f"{township.name}{year}年{register.name}",
         lines=(f"填报单位：{township.name}    年度：{year}年",),
         columns=(NUMBERED, *(sheet_column(column) for column in columns)),
-        rows=_lines(register, rows, readers),
+        rows=_sheet_rows(register, rows, readers),
     )
 
 
-def _lines(
+def _sheet_rows(
     register: Register, rows: Iterable[Model], readers: Sequence[Reader]
 ) -> Iterator[SheetRow]:
     remark = next(c.field for c in register.columns if c.field.endswith("remark")).split("__")
     standing = register.standing.split("__")
     for number, row in enumerate(rows, start=1):
-        stands = walk(row, standing)
+        row_standing = walk(row, standing)
         yield SheetRow(
             cells=[number, *(read(row) for read in readers)],
-            note="；".join(marks(walk(row, remark), stands, row)),
-            struck=is_struck(stands),
+            note="；".join(marks(walk(row, remark), row_standing, row)),
+            struck=is_struck(row_standing),
         )
 
 
 def sheet_column(column: Column, **more: Any) -> SheetColumn:
-    """How the column stands in a workbook; `more` is what an empty sheet says beside it."""
+    """Return the workbook column; `more` holds the hints and choices of a blank sheet."""
     unit = "（元）" if column.kind is Kind.MONEY else ""
     return SheetColumn(
         heading=column.heading + unit,
-        look=LOOKS.get(column.kind, CellFormat.TEXT),
-        width=WIDTHS.get(column.kind, USUAL_WIDTH),
+        look=CELL_FORMATS.get(column.kind, CellFormat.TEXT),
+        width=WIDTHS.get(column.kind, DEFAULT_WIDTH),
         **more,
     )

@@ -1,4 +1,4 @@
-"""How a stored value stands in a clerk's cell, so that reading the cell gives the value back."""
+"""Format stored values as cells that import back to the same values."""
 
 from __future__ import annotations
 
@@ -18,45 +18,45 @@ from daibiao.registers.joined import FormerMember
 
 NOBODY = "—"
 # in these columns an empty cell under a filled one may mean "as above" to a reader
-SPOKEN_EMPTY = frozenset({Kind.VILLAGE, Kind.HOME, Kind.PERSON})
+KINDS_WITH_PLACEHOLDER = frozenset({Kind.VILLAGE, Kind.HOME, Kind.PERSON})
 PARTS_OF_A_MONTH = {1: "", 11: "中旬", 16: "下半月", 21: "下旬"}
-WORDS_FOR = {"yes": True, "no": False}
+BOOLEANS = {"yes": True, "no": False}
 ISO = re.compile(r"(\d{4})-(\d{2})(?:-(\d{2}))?")
-PARTED = re.compile(r"[；;\n]|^\s*[\d（(①-⑳一二三四五六七八九十]")
+LOOKS_LIKE_LIST = re.compile(r"[；;\n]|^\s*[\d（(①-⑳一二三四五六七八九十]")
 
 
 @dataclass(frozen=True)
 class Showing:
-    """What one export knows beside its rows: names that several deputies of the town share."""
+    """Formats the cells of one export; `namesakes` are names shared by several deputies."""
 
     year: int
     namesakes: frozenset[str] = frozenset()
 
     def cell(self, column: Column, value: Any) -> Cell:
-        shown = self._shown(column, value)
-        if shown in (None, "") and column.kind in SPOKEN_EMPTY:
+        shown = self._format(column, value)
+        if shown in (None, "") and column.kind in KINDS_WITH_PLACEHOLDER:
             return NOBODY
         return shown
 
-    def _shown(self, column: Column, value: Any) -> Cell:
+    def _format(self, column: Column, value: Any) -> Cell:
         if isinstance(value, Manager):
             value = list(value.all())
         if value is None or value == "":
             return None
         if isinstance(value, list | tuple):
-            return self._several(column, value)
+            return self._format_list(column, value)
         if isinstance(value, Person):
             return self.person(value)
-        return _plain(column, value)
+        return _format_scalar(column, value)
 
-    def _several(self, column: Column, values: Iterable[Any]) -> Cell:
+    def _format_list(self, column: Column, values: Iterable[Any]) -> Cell:
         if column.kind is Kind.ITEMS:
             return numbered([str(value) for value in values])
-        return "、".join(map(self._named, values))
+        return "、".join(map(self._format_name, values))
 
-    def _named(self, value: Any) -> str:
+    def _format_name(self, value: Any) -> str:
         if isinstance(value, FormerMember):
-            return f"{self._named(value.who)}（已离任）"
+            return f"{self._format_name(value.who)}（已离任）"
         return self.person(value) if isinstance(value, Person) else str(value)
 
     def person(self, person: Person) -> str:
@@ -66,7 +66,7 @@ class Showing:
         return person.name
 
 
-def _plain(column: Column, value: Any) -> Cell:
+def _format_scalar(column: Column, value: Any) -> Cell:
     if column.choices is not None:
         return str(column.choices(value).label)
     if column.kind is Kind.YES_NO:
@@ -79,30 +79,30 @@ def _plain(column: Column, value: Any) -> Cell:
 def yes_or_no(column: Column, *, answer: bool) -> str:
     """The column's own words for it, else 是 and 否."""
     for written, meaning in column.words:
-        if WORDS_FOR.get(meaning) is answer:
+        if BOOLEANS.get(meaning) is answer:
             return written
     return "是" if answer else "否"
 
 
 def numbered(texts: list[str]) -> str:
-    """Several things in one cell, each with its number; one plain thing without."""
-    if len(texts) == 1 and not PARTED.search(texts[0]):
+    """Join texts as a numbered list. A single text is numbered only if it looks like a list."""
+    if len(texts) == 1 and not LOOKS_LIKE_LIST.search(texts[0]):
         return texts[0]
     return "\n".join(f"{number}、{text}" for number, text in enumerate(texts, start=1))
 
 
 def day(value: date | None, *, month_only: bool = False, until: date | None = None) -> Cell:
-    """A day; a month of which the day is not known; the first and the last day."""
+    """Return the cell for a date, a month without a day, or a date range."""
     if value is None:
         return None
     if month_only:
-        return f"{value.year}年{value.month}月{_part(value)}"
+        return f"{value.year}年{value.month}月{_part_of_month(value)}"
     if until is not None and until != value:
         return f"{spelled(value)}至{spelled(until)}"
     return value
 
 
-def _part(value: date) -> str:
+def _part_of_month(value: date) -> str:
     last = monthrange(value.year, value.month)[1]
     return "底" if value.day == last else PARTS_OF_A_MONTH.get(value.day, "")
 
@@ -110,11 +110,11 @@ def _part(value: date) -> str:
 def in_chinese(text: str) -> str:
     """2025-03 → 2025年3月, 2025-03-01/2025-03-09 → …至…; other words stay as they are."""
     parts = [ISO.fullmatch(part) for part in text.split("/")]
-    days = [_joined(part) for part in parts if part]
+    days = [_format_iso_match(part) for part in parts if part]
     return "至".join(days) if len(days) == len(parts) else text
 
 
-def _joined(match: re.Match[str]) -> str:
+def _format_iso_match(match: re.Match[str]) -> str:
     year, month, last = match.groups()
     return f"{int(year)}年{int(month)}月" + (f"{int(last)}日" if last else "")
 

@@ -1,4 +1,4 @@
-"""Named writes: a file is attached, described, taken off; what nobody needs any more is removed."""
+"""Attach, caption and detach files, and delete unused ones."""
 
 from __future__ import annotations
 
@@ -21,23 +21,23 @@ from daibiao.registers.actions import delete, save
 from daibiao.registers.author import Author
 from daibiao.registers.voiding import NeedsReason
 
-_SAME = ("brought", "digest", "size", "width", "height")
+_CONTENT_FIELDS = ("brought", "digest", "size", "width", "height")
 EMPTY = "是空的（0 字节），请重新选一份"
 FULL = f"没有加：一条最多 {MOST_IN_A_ROW} 个文件，请先移除不要的"
 
 
 @dataclass(frozen=True)
 class Brought:
-    """A file as somebody brings it."""
+    """An uploaded file."""
 
     name: str
     content: bytes
 
 
 def attach(*, row: Model, township: int, file: Brought, by: Author) -> Attachment:
-    """Keep the file with that row.
+    """Store the file and attach it to `row`.
 
-    Raises NotTaken with what follows the name of the file, NotAllowed; then nothing is kept.
+    Raises NotAllowed, or NotTaken with a message meant to follow the file name.
     """
     by.must_write(township)
     attachment = kept(file)
@@ -46,24 +46,26 @@ def attach(*, row: Model, township: int, file: Brought, by: Author) -> Attachmen
 
 
 def kept(file: Brought, side: int = SHORT_SIDE) -> Attachment:
-    """The bytes are in the store, and wait a day for a row to hang on. Raises NotTaken."""
+    """Store the bytes and return an unsaved Attachment. Raises NotTaken.
+
+    Cleanup spares unattached bytes for one day.
+    """
     if not file.content:
         raise NotTaken(EMPTY)
     if len(file.content) > LARGEST:
         raise NotTaken(f"超过 {LARGEST // 1_000_000} MB，请缩小或拆开再加")
-    return _stored(file, side)
+    return _store_upload(file, side)
 
 
 @transaction.atomic
 def hang(*, attachment: Attachment, row: Model, township: int | None, by: Author) -> None:
-    """Write that this row has a file that was kept. Raises NotTaken, NotAllowed.
+    """Link a stored attachment to `row`. Raises NotTaken, NotAllowed.
 
-    Without a township it is a row of the county, and whoever calls has asked whether `by` may
-    write it.
+    For a county row `township` is None and the caller must check permission.
     """
     attachment.table, attachment.row, attachment.township_id = row._meta.label, row.pk, township
     attachment.added_by = by.name
-    # whoever adds to the same row waits, so that the count stays true
+    # Lock the row, so that concurrent uploads cannot exceed the limit.
     type(row)._default_manager.select_for_update().get(pk=row.pk)
     if (
         Attachment.objects.filter(table=attachment.table, row=attachment.row).count()
@@ -78,15 +80,15 @@ def hang(*, attachment: Attachment, row: Model, township: int | None, by: Author
             save(row=attachment, township=township, by=by)
     except ValidationError as error:
         raise NotTaken("；".join(error.messages)) from error
-    _note(attachment, "attach", {"file": attachment.name}, by)
+    _audit(attachment, "attach", {"file": attachment.name}, by)
 
 
 def hang_picture(
     *, row: Model, township: int | None, brought: str, picture: Picture, by: Author
 ) -> Attachment:
-    """A picture that was made fit before; `brought` is the digest of what it was made from.
+    """Attach an already processed picture; `brought` is the digest of its original.
 
-    Raises NotTaken, NotAllowed; then nothing is kept.
+    Raises NotTaken, NotAllowed.
     """
     if township is not None:
         by.must_write(township)
@@ -106,21 +108,25 @@ def hang_picture(
 
 @transaction.atomic
 def hand_on(*, files: Iterable[Attachment], row: Model, township: int | None, by: Author) -> None:
-    """Another row has the same files, and keeps them when the first has lost them."""
+    """Attach the same files to `row`, independently of the row they came from."""
     for file in files:
         store.touch(file.digest)
-        values = {field: getattr(file, field) for field in (*_SAME, "kind", "name", "words")}
+        values = {
+            field: getattr(file, field) for field in (*_CONTENT_FIELDS, "kind", "name", "words")
+        }
         hang(attachment=Attachment(**values), row=row, township=township, by=by)
 
 
-def _stored(file: Brought, side: int) -> Attachment:
-    """The bytes lie in the store before any row speaks of them."""
-    brought = store.digest_of(file.content)
-    known = Attachment.objects.filter(brought=brought).first()
-    if known is not None and store.touch(known.digest):
-        return _like(known, file)
+def _store_upload(file: Brought, side: int) -> Attachment:
+    """Store the bytes before any database row refers to them."""
+    upload_digest = store.digest_of(file.content)
+    existing = Attachment.objects.filter(brought=upload_digest).first()
+    if existing is not None and store.touch(existing.digest):
+        return _reuse_stored(existing, file)
     kind = kind_of(file.content)
-    attachment = Attachment(kind=kind, name=named(file.name, kind, file.content), brought=brought)
+    attachment = Attachment(
+        kind=kind, name=named(file.name, kind, file.content), brought=upload_digest
+    )
     content = file.content
     if kind is FileKind.PICTURE:
         picture = made_fit(content, side)
@@ -132,32 +138,32 @@ def _stored(file: Brought, side: int) -> Attachment:
     return attachment
 
 
-def _like(known: Attachment, file: Brought) -> Attachment:
-    """The same bytes were brought before: they need not be worked on again."""
-    kind = FileKind(known.kind)
-    values = {field: getattr(known, field) for field in _SAME}
+def _reuse_stored(existing: Attachment, file: Brought) -> Attachment:
+    """Build an attachment from an identical earlier upload, without processing it again."""
+    kind = FileKind(existing.kind)
+    values = {field: getattr(existing, field) for field in _CONTENT_FIELDS}
     return Attachment(kind=kind, name=named(file.name, kind, file.content), **values)
 
 
 @transaction.atomic
 def describe(*, attachment: Attachment, words: str, by: Author) -> None:
-    """Say in a few words what is to be seen. Raises ValidationError, NotAllowed."""
+    """Set the caption. Raises ValidationError, NotAllowed."""
     attachment.words = " ".join(words.split())
     save(row=attachment, township=attachment.township_id or 0, by=by)
 
 
 @transaction.atomic
 def take_off(*, attachment: Attachment, reason: str, by: Author) -> None:
-    """The row no longer has the file; the log has the reason. Raises NeedsReason, NotAllowed."""
+    """Detach the file and log the reason. Raises NeedsReason, NotAllowed."""
     by.must_write(attachment.township_id or 0)
     if not reason.strip():
         raise NeedsReason(NeedsReason.__doc__)
-    _note(attachment, "detach", {"why": f"{attachment.name}，{reason.strip()}"}, by)
+    _audit(attachment, "detach", {"why": f"{attachment.name}，{reason.strip()}"}, by)
     delete(rows=[attachment], township=attachment.township_id or 0, by=by, verb="detach")
 
 
-def _note(attachment: Attachment, verb: str, change: dict[str, str], by: Author) -> None:
-    """What happens to a row's files stands in the history of the row."""
+def _audit(attachment: Attachment, verb: str, change: dict[str, str], by: Author) -> None:
+    """Log the change in the history of the row that owns the file."""
     entry = Note(
         verb=verb,
         table=attachment.table,
@@ -169,23 +175,23 @@ def _note(attachment: Attachment, verb: str, change: dict[str, str], by: Author)
 
 
 def clean(*, by: Author) -> int:
-    """Remove what hangs on rows that are gone, and bytes of which no row speaks."""
+    """Delete attachments of deleted rows, then unreferenced files; return how many files."""
     tables = Attachment.objects.order_by().values_list("table", flat=True).distinct()
     for label in list(tables):
         _clean_table(label, by)
     used = set(Attachment.objects.values_list("digest", flat=True))
-    gone = [path for path in store.old_ones() if path.name.removesuffix(store.SMALL) not in used]
-    for path in gone:
+    unused = [path for path in store.old_ones() if path.name.removesuffix(store.SMALL) not in used]
+    for path in unused:
         path.unlink(missing_ok=True)
-    return len({path.name.removesuffix(store.SMALL) for path in gone})
+    return len({path.name.removesuffix(store.SMALL) for path in unused})
 
 
 def _clean_table(label: str, by: Author) -> None:
-    mine = Attachment.objects.filter(table=label)
-    there = apps.get_model(label)._default_manager.values("pk")
-    lost: dict[int, list[Attachment]] = {}
-    mine.filter(township=None).exclude(row__in=there).delete()
-    for attachment in mine.exclude(row__in=there).exclude(township=None):
-        lost.setdefault(attachment.township_id or 0, []).append(attachment)
-    for township, rows in lost.items():
+    attachments = Attachment.objects.filter(table=label)
+    existing = apps.get_model(label)._default_manager.values("pk")
+    orphans: dict[int, list[Attachment]] = {}
+    attachments.filter(township=None).exclude(row__in=existing).delete()
+    for attachment in attachments.exclude(row__in=existing).exclude(township=None):
+        orphans.setdefault(attachment.township_id or 0, []).append(attachment)
+    for township, rows in orphans.items():
         delete(rows=rows, township=township, by=by, verb="detach")

@@ -1,4 +1,4 @@
-"""What is attached to a row: the row is known by the label of its table and its key alone."""
+"""Attachments, linked to their row by model label and primary key."""
 
 from __future__ import annotations
 
@@ -10,9 +10,7 @@ from daibiao.places.models import Township
 
 
 class Attachment(models.Model):
-    """`digest` names the bytes as they are kept, `brought` the bytes as they were brought. What
-    hangs on a row of the county itself has no township.
-    """
+    """`digest` hashes the stored bytes, `brought` the upload. County rows have no township."""
 
     SEARCHED = ("name", "words")  # the columns that the search index knows
 

@@ -1,4 +1,4 @@
-"""Pictures made fit to be kept: upright, small enough, without what a camera wrote into them."""
+"""Prepare pictures for storage: rotate upright, scale down and strip metadata."""
 
 from __future__ import annotations
 
@@ -21,13 +21,21 @@ SHORT_SIDE = 1920  # of an A4 page 230 dots an inch: small print stays readable
 PHONE_SIDE = (
     1500  # a photograph that is only looked at: unpacked at half its size, it costs a third
 )
-SMALL = 480
+THUMBNAIL_SIDE = 480
 QUALITY = 85
-SMALL_QUALITY = 78
-ALL_COLOURS = 0  # no colour is halved: red seals stay sharp
-_LARGE_ONES = Lock()
+THUMBNAIL_QUALITY = 78
+NO_SUBSAMPLING = 0  # keeps red seals sharp
+_LARGE_DECODE_LOCK = Lock()
 # what the decoders raise for bytes that are not what they seem
-BROKEN = (OSError, ValueError, SyntaxError, EOFError, ArithmeticError, LookupError, struct.error)
+DECODER_ERRORS = (
+    OSError,
+    ValueError,
+    SyntaxError,
+    EOFError,
+    ArithmeticError,
+    LookupError,
+    struct.error,
+)
 
 
 @dataclass(frozen=True)
@@ -38,77 +46,79 @@ class Picture:
 
 
 def kept(content: bytes, side: int = SHORT_SIDE) -> Picture:
-    """As JPEG, its short side no longer. Raises NotTaken for a damaged or a huge one."""
-    with _opened(content) as image:
-        _must_fit(image.size, MOST_BY_A_CAMERA if _is_read_in_parts(image) else MOST_PIXELS)
-        one_by_one = _LARGE_ONES if image.width * image.height > LARGE else nullcontext()
-        with one_by_one:
-            return _fitted(image, side)
+    """Return a JPEG whose short side is at most `side`. Raises NotTaken if damaged or too large."""
+    with _open_image(content) as image:
+        _check_pixel_count(
+            image.size, MOST_BY_A_CAMERA if _is_baseline_jpeg(image) else MOST_PIXELS
+        )
+        lock = _LARGE_DECODE_LOCK if image.width * image.height > LARGE else nullcontext()
+        with lock:
+            return _scale_to_jpeg(image, side)
 
 
-def _fitted(image: Image.Image, side: int) -> Picture:
+def _scale_to_jpeg(image: Image.Image, side: int) -> Picture:
     image.draft(None, fitting(image.size, side))  # unpacked at a part of its size where that does
-    _must_fit(image.size, MOST_PIXELS)
+    _check_pixel_count(image.size, MOST_PIXELS)
     try:
         upright = ImageOps.exif_transpose(image)
         upright.thumbnail(fitting(upright.size, side), Image.Resampling.LANCZOS)
         return _as_jpeg(_on_white(upright), QUALITY)
-    except BROKEN as error:
+    except DECODER_ERRORS as error:
         raise NotTaken(DAMAGED) from error
 
 
 def of_a_paper(content: bytes, cut: tuple[float, float, float, float]) -> Picture:
-    """A picture as a paper shows it: `cut` are shares taken off left, top, right and bottom.
+    """Convert a document's picture, cropped by the fractions `cut` (left, top, right, bottom).
 
-    Raises NotTaken, also for drawings that only Word can draw.
+    Raises NotTaken, also for drawings that only Word can render.
     """
-    with _opened(content, (*FORMATS, "GIF", "BMP", "TIFF")) as image:
-        _must_fit(image.size, MOST_PIXELS)
+    with _open_image(content, (*FORMATS, "GIF", "BMP", "TIFF")) as image:
+        _check_pixel_count(image.size, MOST_PIXELS)
         if not any(cut):
-            return _fitted(image, PHONE_SIDE)
+            return _scale_to_jpeg(image, PHONE_SIDE)
         left, top, right, bottom = cut
-        wide, high = image.size
-        box = round(left * wide), round(top * high), round((1 - right) * wide)
+        width, height = image.size
+        box = round(left * width), round(top * height), round((1 - right) * width)
         try:
-            shown = image.crop((*box, round((1 - bottom) * high)))
-        except BROKEN as error:
+            cropped = image.crop((*box, round((1 - bottom) * height)))
+        except DECODER_ERRORS as error:
             raise NotTaken(DAMAGED) from error
-        return _fitted(shown, PHONE_SIDE)
+        return _scale_to_jpeg(cropped, PHONE_SIDE)
 
 
-def _must_fit(size: tuple[int, int], most: int) -> None:
-    """By what the head of the file says, before anything is unpacked."""
-    if size[0] * size[1] > most:
+def _check_pixel_count(size: tuple[int, int], limit: int) -> None:
+    """Check the size in the file header, before decoding."""
+    if size[0] * size[1] > limit:
         raise NotTaken(f"有 {size[0]}×{size[1]} 点，太大了，请先缩小再加")
 
 
-def _is_read_in_parts(image: Image.Image) -> bool:
-    """A progressive JPEG has to be held whole, like every other kind."""
+def _is_baseline_jpeg(image: Image.Image) -> bool:
+    """Only these can be decoded at reduced size; all others are held whole in memory."""
     return image.format == "JPEG" and not image.info.get("progressive")
 
 
 def small(content: bytes) -> bytes:
     """A thumbnail of a picture that `kept` has made."""
-    with _opened(content) as image:
-        image.draft(None, (SMALL, SMALL))
-        image.thumbnail((SMALL, SMALL), Image.Resampling.LANCZOS)
-        return _as_jpeg(image, SMALL_QUALITY).content
+    with _open_image(content) as image:
+        image.draft(None, (THUMBNAIL_SIDE, THUMBNAIL_SIDE))
+        image.thumbnail((THUMBNAIL_SIDE, THUMBNAIL_SIDE), Image.Resampling.LANCZOS)
+        return _as_jpeg(image, THUMBNAIL_QUALITY).content
 
 
 DAMAGED = "已损坏，打不开，请重新拍一张或重新存一份"
 
 
 def fitting(size: tuple[int, int], side: int = SHORT_SIDE) -> tuple[int, int]:
-    """So small that the short side fits; a long screenshot stays as readable as it is."""
-    share = min(1, side / max(1, min(size)))
-    return round(size[0] * share), round(size[1] * share)
+    """Scale `size` down by its short side, so that a long screenshot stays readable."""
+    factor = min(1, side / max(1, min(size)))
+    return round(size[0] * factor), round(size[1] * factor)
 
 
-def _opened(content: bytes, formats: tuple[str, ...] = FORMATS) -> Image.Image:
+def _open_image(content: bytes, formats: tuple[str, ...] = FORMATS) -> Image.Image:
     Image.MAX_IMAGE_PIXELS = None  # only the head is read here; `kept` sets a limit of its own
     try:
         return Image.open(BytesIO(content), formats=formats)
-    except BROKEN as error:
+    except DECODER_ERRORS as error:
         raise NotTaken(DAMAGED) from error
 
 
@@ -128,5 +138,5 @@ def _as_jpeg(image: Image.Image, quality: int) -> Picture:
     profile = image.info.get("icc_profile") if image.mode == "RGB" else None
     image.info.clear()
     written = BytesIO()
-    image.save(written, "JPEG", quality=quality, subsampling=ALL_COLOURS, icc_profile=profile)
+    image.save(written, "JPEG", quality=quality, subsampling=NO_SUBSAMPLING, icc_profile=profile)
     return Picture(written.getvalue(), image.width, image.height)

@@ -1,4 +1,4 @@
-"""Reads of what is attached."""
+"""Attachment queries."""
 
 from __future__ import annotations
 
@@ -17,9 +17,9 @@ def files_of(row: Model) -> list[Attachment]:
 
 
 def how_many(table: type[Model], key: str = "pk") -> Coalesce:
-    """For `annotate`: how many files hang on the row of that table which `key` names."""
-    mine = Attachment.objects.filter(table=table._meta.label, row=OuterRef(key)).order_by()
-    counted = mine.values("row").annotate(files=Count("pk")).values("files")
+    """Return an annotation that counts the files of the `table` row identified by `key`."""
+    attachments = Attachment.objects.filter(table=table._meta.label, row=OuterRef(key)).order_by()
+    counted = attachments.values("row").annotate(files=Count("pk")).values("files")
     return Coalesce(Subquery(counted), 0)
 
 
@@ -29,7 +29,7 @@ def content_of(attachment: Attachment) -> bytes:
 
 
 def small_of(attachment: Attachment) -> bytes:
-    """The thumbnail; made again where it is lost."""
+    """Return the thumbnail, regenerating it if missing."""
     path = path_of(attachment.digest, small=True)
     if not path.is_file():
         put_small(attachment.digest, small(content_of(attachment)))

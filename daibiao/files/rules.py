@@ -1,4 +1,4 @@
-"""What may be attached: said by the content of a file, never by its name."""
+"""Which files may be attached, judged by content and never by name."""
 
 from __future__ import annotations
 
@@ -48,8 +48,8 @@ class NotTaken(Refused):
     """This file cannot be attached."""
 
 
-# what people bring by mistake, told by its first bytes: what to do instead
-KNOWN_OTHERS: tuple[tuple[Callable[[bytes], bool], str], ...] = (
+# Signatures of common wrong uploads, each with advice.
+UNSUPPORTED_FORMATS: tuple[tuple[Callable[[bytes], bool], str], ...] = (
     (
         lambda b: b[4:8] == b"ftyp" and b[8:12] in {b"heic", b"heix", b"mif1", b"msf1", b"hevc"},
         "是苹果手机的 HEIC 照片，请在手机“设置—相机—格式”里选“兼容性最佳”再拍，或先转成 JPG",
@@ -63,11 +63,11 @@ KNOWN_OTHERS: tuple[tuple[Callable[[bytes], bool], str], ...] = (
     ),
     (lambda b: b[:2] == b"MZ" or b[:4] == b"\x7fELF", "是程序，不是照片或文件，不能加进台账"),
 )
-OTHERWISE = "不是照片、扫描件或文件，请选 JPG、PNG、WebP、PDF、docx 或 xlsx"
+UNKNOWN_FORMAT_MESSAGE = "不是照片、扫描件或文件，请选 JPG、PNG、WebP、PDF、docx 或 xlsx"
 
 
 def kind_of(content: bytes) -> FileKind:
-    """Raises NotTaken with the sentence that follows the name of the file."""
+    """Detect the file type. Raises NotTaken with a message meant to follow the file name."""
     if content[:3] == b"\xff\xd8\xff" or content[:8] == b"\x89PNG\r\n\x1a\n":
         return FileKind.PICTURE
     if content[:4] == b"RIFF" and content[8:12] == b"WEBP":
@@ -75,13 +75,18 @@ def kind_of(content: bytes) -> FileKind:
     if content[:5] == b"%PDF-":
         return FileKind.PDF
     if content[:4] == b"PK\x03\x04":
-        return _office(content)
+        return _detect_office_kind(content)
     if sound_of(content):
         return FileKind.VOICE
-    raise NotTaken(next((words for is_it, words in KNOWN_OTHERS if is_it(content)), OTHERWISE))
+    raise NotTaken(
+        next(
+            (message for matches, message in UNSUPPORTED_FORMATS if matches(content)),
+            UNKNOWN_FORMAT_MESSAGE,
+        )
+    )
 
 
-def _office(content: bytes) -> FileKind:
+def _detect_office_kind(content: bytes) -> FileKind:
     try:
         with ZipFile(BytesIO(content)) as parts:
             names = parts.namelist()
@@ -96,7 +101,7 @@ def _office(content: bytes) -> FileKind:
 
 
 def named(name: str, kind: FileKind, content: bytes) -> str:
-    """The name without folders and control signs, with the ending of what the file really is."""
+    """Return the name without folders or control characters, and with its true extension."""
     bare = re.split(r"[/\\]", name)[-1]
     bare = re.sub(r"[\x00-\x1f\x7f\u202a-\u202e\u2066-\u2069]", "", bare).strip(" .")
     sound = sound_of(content) if kind is FileKind.VOICE else None
@@ -106,7 +111,7 @@ def named(name: str, kind: FileKind, content: bytes) -> str:
 
 
 def media_of(kind: str, name: str) -> str:
-    """What a browser is told that the file is."""
+    """Return the MIME type."""
     if kind == FileKind.VOICE:
         return OF_SOUNDS[name[name.rindex(".") :]]
     return MEDIA[FileKind(kind)]

@@ -1,4 +1,4 @@
-"""What a telephone records, told by its first bytes; a recording is kept as it is."""
+"""Detect phone audio formats by signature. Recordings are stored unchanged."""
 
 from __future__ import annotations
 
@@ -8,8 +8,8 @@ from dataclasses import dataclass
 from daibiao.files.webm import PICTURES, SPEECH, tracks_of
 
 # what a track of an MP4 file holds (ISO/IEC 14496-12, 8.4.3)
-_MOVING = re.compile(rb"hdlr.{8}vide", re.DOTALL)
-_SPOKEN = re.compile(rb"hdlr.{8}soun", re.DOTALL)
+_VIDEO_TRACK = re.compile(rb"hdlr.{8}vide", re.DOTALL)
+_AUDIO_TRACK = re.compile(rb"hdlr.{8}soun", re.DOTALL)
 
 
 @dataclass(frozen=True)
@@ -26,7 +26,7 @@ AMR = Sound(".amr", "audio/amr")
 WAV = Sound(".wav", "audio/wav")
 AAC = Sound(".aac", "audio/aac")
 MEDIA = {sound.ending: sound.media for sound in (M4A, WEBM, OGG, MP3, AMR, WAV, AAC)}
-BEGINNINGS = (
+SIGNATURES = (
     (b"OggS", OGG),
     (b"ID3", MP3),
     (b"\xff\xfb", MP3),
@@ -38,12 +38,12 @@ BEGINNINGS = (
 
 
 def sound_of(content: bytes) -> Sound | None:
-    """None for what is no recording, and for a film: that shows people who did not ask for it."""
+    """Return the audio format, or None. Video is refused: it may show people without consent."""
     if content[4:8] == b"ftyp":
-        return M4A if _SPOKEN.search(content) and not _MOVING.search(content) else None
+        return M4A if _AUDIO_TRACK.search(content) and not _VIDEO_TRACK.search(content) else None
     if content[:4] == b"\x1aE\xdf\xa3":
         tracks = tracks_of(content)
         return WEBM if SPEECH in tracks and PICTURES not in tracks else None
     if content[:4] == b"RIFF" and content[8:12] == b"WAVE":
         return WAV
-    return next((sound for begins, sound in BEGINNINGS if content.startswith(begins)), None)
+    return next((sound for signature, sound in SIGNATURES if content.startswith(signature)), None)

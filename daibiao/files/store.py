@@ -1,4 +1,4 @@
-"""The bytes of what is attached: each content once, under its digest, whole or not at all."""
+"""Content-addressed storage for attachments, with atomic writes."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from daibiao.lib.whole_file import in_the_making
 
 FOLDER = "attached"
 SMALL = ".small"
-YOUNG = 24 * 60 * 60  # seconds: a file whose row is not written yet is left alone
+GRACE_PERIOD = 24 * 60 * 60  # seconds: a file whose row is not written yet is left alone
 
 
 def digest_of(content: bytes) -> str:
@@ -30,14 +30,14 @@ def path_of(digest: str, *, small: bool = False) -> Path:
 
 
 def put(content: bytes) -> str:
-    """Keep the content; gives its digest."""
+    """Store the content and return its digest."""
     digest = digest_of(content)
     _write(path_of(digest), content)
     return digest
 
 
 def touch(digest: str) -> bool:
-    """Whether the bytes are there; nobody takes them away for a day."""
+    """Protect the file from cleanup for a day. Return whether it exists."""
     path = path_of(digest)
     if path.is_file():
         os.utime(path)
@@ -56,7 +56,7 @@ def _write(path: Path, content: bytes) -> None:
 
 
 def is_whole(digest: str) -> bool:
-    """Whether the bytes are there and are what they were."""
+    """Whether the file exists and matches its digest."""
     path = path_of(digest)
     if not path.is_file():
         return False
@@ -65,7 +65,7 @@ def is_whole(digest: str) -> bool:
 
 
 def old_ones() -> Iterator[Path]:
-    """Everything in the store that has lain there for a day."""
+    """Yield the stored files that have not been touched for a day."""
     for path in folder().glob("*/*"):
-        if path.is_file() and time.time() - path.stat().st_mtime > YOUNG:
+        if path.is_file() and time.time() - path.stat().st_mtime > GRACE_PERIOD:
             yield path

@@ -1,7 +1,7 @@
-"""Which tracks a WebM file has: by its own list of them, never by bytes that look like a name.
+"""Read the track types of a WebM file from its structure, not by searching its bytes.
 
-A file is a tree of elements, each with a number, a length and its content (RFC 8794). Chromium
-writes the tracks before the first sound.
+A file is a tree of elements, each with an ID, a length and content (RFC 8794). Chromium writes the
+tracks before the first audio data.
 """
 
 from __future__ import annotations
@@ -16,37 +16,37 @@ TRACKS = 0x1654AE6B
 TRACK = 0xAE
 TRACK_TYPE = 0x83
 CLUSTER = 0x1F43B675
-DOWN = frozenset({SEGMENT, TRACKS, TRACK})
-LONGEST_NUMBER = 8
-MOST = 10_000  # elements that are looked at
+CONTAINERS = frozenset({SEGMENT, TRACKS, TRACK})
+MAX_VINT_BYTES = 8
+MAX_ELEMENTS = 10_000  # elements that are looked at
 
 
 def tracks_of(content: bytes) -> set[int]:
-    """What each track holds; empty where the file has none or is no WebM."""
-    return {int.from_bytes(value, "big") for value in _types(content)}
+    """Return the TrackType values; empty if there are none or the file is not WebM."""
+    return {int.from_bytes(value, "big") for value in _iter_track_types(content)}
 
 
-def _types(content: bytes) -> Iterator[bytes]:
-    at = 0
-    for _ in range(MOST):
-        kind, start = _number(content, at, keep_mark=True)
-        length, start = _number(content, start, keep_mark=False)
+def _iter_track_types(content: bytes) -> Iterator[bytes]:
+    offset = 0
+    for _ in range(MAX_ELEMENTS):
+        kind, start = _read_vint(content, offset, keep_mark=True)
+        length, start = _read_vint(content, start, keep_mark=False)
         if start > len(content) or kind in {CLUSTER, 0}:
             return
         if kind == TRACK_TYPE:
             yield content[start : start + length]
-        at = start if kind in DOWN else start + length
+        offset = start if kind in CONTAINERS else start + length
 
 
-def _number(content: bytes, at: int, *, keep_mark: bool) -> tuple[int, int]:
-    """A number of 1 to 8 bytes, and where the next one begins.
+def _read_vint(content: bytes, offset: int, *, keep_mark: bool) -> tuple[int, int]:
+    """Return a variable-length integer of 1 to 8 bytes, and the offset after it.
 
-    As many zeros as its first byte begins with, so many bytes follow. All ones are a length that
-    was not known; only elements that are gone down into have it.
+    The first byte's leading zeros count the bytes that follow. All ones means an unknown length,
+    which only containers have.
     """
-    first = content[at] if at < len(content) else 0
-    size = LONGEST_NUMBER + 1 - first.bit_length()
-    if size > LONGEST_NUMBER:
+    first = content[offset] if offset < len(content) else 0
+    size = MAX_VINT_BYTES + 1 - first.bit_length()
+    if size > MAX_VINT_BYTES:
         return 0, len(content) + 1
-    value = int.from_bytes(content[at : at + size], "big")
-    return (value if keep_mark else value & ~(1 << (7 * size))), at + size
+    value = int.from_bytes(content[offset : offset + size], "big")
+    return (value if keep_mark else value & ~(1 << (7 * size))), offset + size

@@ -1,4 +1,4 @@
-"""Named writes: the standard of a home, what stands and hangs in it, and its end."""
+"""Write home standards, checks and wall boards, and close homes."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ from daibiao.registers.actions import delete, save, save_new
 from daibiao.registers.author import Author
 from daibiao.registers.standing import Standing
 
-STANDS = Standing.CONFIRMED
+CONFIRMED = Standing.CONFIRMED
 USABLE = (Condition.GOOD, "")
 CONDITIONS = {
     Result.HAS: Condition.GOOD,
@@ -39,14 +39,14 @@ def set_standard(
     *, standard: HomeStandard, items: Sequence[StandardItem], by: Author
 ) -> HomeStandard:
     """What a home of this township, or of every township of a county, must have, e.g. 十有."""
-    place, author = _whose(standard, by)
+    place, author = _write_scope(standard, by)
     save(row=standard, township=place, by=author)
     save_new(rows=items, township=place, by=author)
     return standard
 
 
-def _whose(standard: HomeStandard, by: Author) -> tuple[int, Author]:
-    """The township under which it is noted, and who may write there. Raises NotAllowed."""
+def _write_scope(standard: HomeStandard, by: Author) -> tuple[int, Author]:
+    """Return the township (0 for a county) and author to write with. Raises NotAllowed."""
     if standard.county_id is None:
         return standard.township_id or 0, by
     by.must_write_county(standard.county_id)
@@ -58,14 +58,14 @@ def keep_standard(
     *, standard: HomeStandard, wanted: Mapping[str, Evidence], by: Author
 ) -> HomeStandard:
     """New items are added; one that left the list is no longer required and keeps its checks."""
-    there = {item.text: item for item in standard.items.all()} if standard.pk else {}
+    existing = {item.text: item for item in standard.items.all()} if standard.pk else {}
     new = [
         StandardItem(standard=standard, text=text, evidence=evidence)
         for text, evidence in wanted.items()
-        if text not in there
+        if text not in existing
     ]
     set_standard(standard=standard, items=new, by=by)
-    for text, item in there.items():
+    for text, item in existing.items():
         require_item(item=item, required=text in wanted, by=by)
     return standard
 
@@ -73,17 +73,17 @@ def keep_standard(
 @transaction.atomic
 def drop_standard(*, standard: HomeStandard, by: Author) -> None:
     """Raises StillUsed where a home was checked by it, NotAllowed."""
-    place, author = _whose(standard, by)
+    place, author = _write_scope(standard, by)
     delete(rows=standard.items.all(), township=place, by=author, verb="withdraw")
     delete(rows=[standard], township=place, by=author, verb="withdraw")
 
 
 @transaction.atomic
 def require_item(*, item: StandardItem, required: bool, by: Author) -> StandardItem:
-    """An item of a standard is a must, or no longer; its checks stay."""
+    """Make the item required or optional, keeping its checks."""
     if item.required != required:
         item.required = required
-        place, author = _whose(item.standard, by)
+        place, author = _write_scope(item.standard, by)
         save(row=item, township=place, by=author)
     return item
 
@@ -99,17 +99,19 @@ def demand_equipment(*, township: Township, items: Sequence[str], by: Author) ->
 
 @transaction.atomic
 def check_home(*, checks: Sequence[HomeCheck], township: int, by: Author) -> None:
-    """What was found of equipment is written into its book as well: by it a home is complete."""
+    """Save the checks and update the equipment register, which decides if a home is complete."""
     save_new(rows=checks, township=township, by=by)
     for check in checks:
         if check.item.evidence == Evidence.EQUIPMENT:
-            _keep_equipment(check, township, by)
+            _sync_equipment(check, township, by)
 
 
-def _keep_equipment(check: HomeCheck, township: int, by: Author) -> None:
-    """Bring the book of equipment in line with the check, where it says something else."""
+def _sync_equipment(check: HomeCheck, township: int, by: Author) -> None:
+    """Update the equipment register where it disagrees with the check."""
     things = list(
-        Equipment.objects.filter(home=check.home, item__endswith=check.item.text, standing=STANDS)
+        Equipment.objects.filter(
+            home=check.home, item__endswith=check.item.text, standing=CONFIRMED
+        )
     )
     good = [thing for thing in things if thing.condition in USABLE and thing.quantity != 0]
     condition = CONDITIONS[Result(check.result)]
@@ -144,9 +146,9 @@ def hang_board(*, board: WallBoard, on: date, by: Author) -> WallBoard:
     before = WallBoard.objects.filter(
         home=board.home, board=board.board, taken_down_on=None, put_up_on__isnull=False
     )
-    for old in before.filter(put_up_on__lte=on, standing=STANDS):
+    for old in before.filter(put_up_on__lte=on, standing=CONFIRMED):
         take_board_down(board=old, on=on, by=by)
-    board.put_up_on, board.standing = on, STANDS
+    board.put_up_on, board.standing = on, CONFIRMED
     save(row=board, township=board.home.township_id, by=by, verb="put_up")
     return board
 

@@ -17,12 +17,12 @@ from daibiao.places.models import Home
 from daibiao.registers.standing import Standing
 
 LEVELS = (Level.PROVINCE, Level.CITY, Level.COUNTY, Level.TOWNSHIP)
-PARTS = {GroupPart.LEADER: 0, GroupPart.VICE: 1, GroupPart.MEMBER: 2}
+ROLE_ORDER = {GroupPart.LEADER: 0, GroupPart.VICE: 1, GroupPart.MEMBER: 2}
 
 
 @dataclass(frozen=True)
 class Member:
-    """A deputy of a home; `part` is what they are in its group, where they lead it."""
+    """A deputy of a home; `part` is their title if they help to lead its group."""
 
     person: Person
     levels: tuple[str, ...]
@@ -45,12 +45,14 @@ def members_of(homes: Sequence[Home], on: date) -> dict[int, list[Member]]:
     mandates: dict[int, list[Mandate]] = defaultdict(list)
     for mandate in mandates_in_office(on).filter(person__township__in=towns).order_by("pk"):
         mandates[mandate.person_id].append(mandate)
-    led = _roles(homes, on, mandates)
-    by_home = {home.pk: led.get(home.pk) or _villagers(home, mandates) for home in homes}
-    return {home: _once(members) for home, members in by_home.items()}
+    from_groups = _group_members(homes, on, mandates)
+    by_home = {
+        home.pk: from_groups.get(home.pk) or _village_members(home, mandates) for home in homes
+    }
+    return {home: _deduplicate(members) for home, members in by_home.items()}
 
 
-def _roles(
+def _group_members(
     homes: Sequence[Home], on: date, mandates: dict[int, list[Mandate]]
 ) -> dict[int, list[Member]]:
     by_home: dict[int, list[Member]] = defaultdict(list)
@@ -62,7 +64,7 @@ def _roles(
         group__standing=Standing.CONFIRMED,
         left=False,
     ).select_related("group")
-    for role in sorted(roles, key=lambda role: (PARTS[GroupPart(role.part)], role.pk)):
+    for role in sorted(roles, key=lambda role: (ROLE_ORDER[GroupPart(role.part)], role.pk)):
         if held := mandates.get(role.person_id):
             leads = role.part != GroupPart.MEMBER
             part = f"{role.group}{role.get_part_display()}" if leads else ""
@@ -70,7 +72,7 @@ def _roles(
     return by_home
 
 
-def _villagers(home: Home, mandates: dict[int, list[Mandate]]) -> list[Member]:
+def _village_members(home: Home, mandates: dict[int, list[Mandate]]) -> list[Member]:
     return [
         Member(held[0].person, _levels(held))
         for held in mandates.values()
@@ -83,6 +85,6 @@ def _levels(mandates: Iterable[Mandate]) -> tuple[str, ...]:
     return tuple(level for level in LEVELS if level in held)
 
 
-def _once(members: Iterable[Member]) -> list[Member]:
+def _deduplicate(members: Iterable[Member]) -> list[Member]:
     """The members without repetition: somebody may be in two groups of one home."""
     return list({member.person.pk: member for member in reversed(list(members))}.values())[::-1]

@@ -13,12 +13,12 @@ AN_ITEM = "每行一条，前面写依据：设施、簿册、上墙或其他，
 
 
 def read_items(text: str) -> dict[str, Evidence]:
-    """Each once, in their order. Raises ValidationError that names the line."""
+    """Parse the lines in order, dropping repeats. Raises ValidationError naming the bad line."""
     lines = (line.strip() for line in text.splitlines())
-    return dict(_item(line) for line in lines if line)
+    return dict(_parse_item(line) for line in lines if line)
 
 
-def _item(line: str) -> tuple[str, Evidence]:
+def _parse_item(line: str) -> tuple[str, Evidence]:
     label, colon, text = line.replace(":", "：").partition("：")
     if not colon or not text.strip():
         raise ValidationError(f"“{line}”前面没有写依据。{AN_ITEM}。")
@@ -32,6 +32,6 @@ def as_lines(items: Iterable[tuple[str, Evidence]]) -> str:
 
 
 def lines_of(standard: HomeStandard) -> str:
-    """What it requires now."""
-    kept = standard.items.filter(required=True)
-    return as_lines((item.text, Evidence(item.evidence)) for item in kept)
+    """Return the required items as editable text."""
+    required = standard.items.filter(required=True)
+    return as_lines((item.text, Evidence(item.evidence)) for item in required)

@@ -1,4 +1,4 @@
-"""What a home must have, as the office's own book of equipment says it: a proposal."""
+"""Propose an equipment standard from the town's equipment register."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ NEARLY_ALL = 0.9  # what fewer homes have is their own, and no standard
 
 
 def proposed_items(township: Township) -> list[str]:
-    """The things that nearly all homes have, where nobody has said yet what a home must have."""
+    """Return the items that nearly all homes have, or [] if a standard requires equipment."""
     demanded = StandardItem.objects.filter(
         standard__in=standards_for(township), evidence=Evidence.EQUIPMENT, required=True
     )

@@ -25,7 +25,7 @@ STANDARD = standard((NOTICE_DAYS,))
 
 
 def due(township: Township, today: date, limits: Limits = STANDARD) -> list[Due]:
-    """One query."""
+    """Return the work list items for planned reception days, in one query."""
     notice = limits.get(NOTICE_DAYS, Limit(0, ""))
     book = Announced(REGISTER, "接待日", "登记接待", notice.number, notice.source)
     return announced(township, today, [book])
@@ -44,14 +44,14 @@ def rules_on(township: Township, on: date) -> list[HouseRule]:
 
 
 def standards_for(township: Township) -> QuerySet[HomeStandard]:
-    """Those that hold in a township: what its county has fixed, then its own."""
+    """Return the standards in force: the county's mandatory ones, then the town's own."""
     fixed = Q(county__isnull=False, county=township.county_id, is_fixed=True)
     standards = HomeStandard.objects.filter(Q(township=township) | fixed)
     return standards.order_by(F("county").asc(nulls_last=True), "pk")
 
 
 def furniture_of(township: Township) -> tuple[str, ...]:
-    """What must stand in every home by the standards that hold here."""
+    """Return the equipment that the standards in force require."""
     items = StandardItem.objects.filter(
         standard__in=standards_for(township), evidence=Evidence.EQUIPMENT, required=True
     )
@@ -59,7 +59,7 @@ def furniture_of(township: Township) -> tuple[str, ...]:
 
 
 def offered_to(township: Township) -> QuerySet[HomeStandard]:
-    """What its county gives to be taken and changed; it holds nowhere by itself."""
+    """Return the county's optional standards, which apply only once a town copies them."""
     given = HomeStandard.objects.filter(county__isnull=False, county=township.county_id)
     return given.filter(is_fixed=False).order_by("pk")
 
@@ -70,7 +70,7 @@ def standards_given_by(county: County) -> QuerySet[HomeStandard]:
 
 @dataclass(frozen=True)
 class Checked:
-    """What was found last of each item, by the item's number."""
+    """A home's latest check of each item, by item ID."""
 
     by_item: dict[int, HomeCheck]
 
@@ -86,7 +86,7 @@ class Checked:
 
 
 def last_checks(homes: Sequence[Home], until: date) -> dict[int, Checked]:
-    """By home; those that were never checked are not there. One query."""
+    """Return the latest checks by home ID, omitting unchecked homes. One query."""
     by_home: dict[int, dict[int, HomeCheck]] = {}
     rows = HomeCheck.objects.filter(home__in=homes, checked_on__lte=until)
     for check in rows.select_related("item").order_by("checked_on", "pk"):

@@ -1,4 +1,4 @@
-"""Named writes: reception days, planned ahead and written up, and who exchanged a duty."""
+"""Plan and record reception days, and swap duties."""
 
 from __future__ import annotations
 
@@ -35,10 +35,10 @@ Day = tuple[Reception, Sequence[Person], Sequence[Person]]
 def record_receptions(*, days: Sequence[Day], township: int, by: Author) -> None:
     """Many new reception days, each with the deputies on the rota and those who came."""
     record_all(rows=[reception for reception, _, _ in days], township=township, by=by)
-    _name_deputies(days, township, by)
+    _link_deputies(days, township, by)
 
 
-def _name_deputies(days: Sequence[Day], township: int, by: Author) -> None:
+def _link_deputies(days: Sequence[Day], township: int, by: Author) -> None:
     rota, came = Reception.on_duty.through, Reception.received_by.through
     on_rota = [rota(reception=day, person=who) for day, on_duty, _ in days for who in on_duty]
     present = [came(reception=day, person=who) for day, _, received in days for who in received]
@@ -61,16 +61,16 @@ def arrange_rota(
         raise ValidationError(f"{in_short(taken.held_on)}已经排过接待日，请去掉这一天再排。")
     if len(set(wanted)) < len(wanted):
         raise ValidationError("有一天写了两次，请去掉一行。")
-    new = [(_planned(home, day, hours), persons, ()) for day, persons in days]
+    new = [(_build_planned_reception(home, day, hours), persons, ()) for day, persons in days]
     record_receptions(days=new, township=home.township_id, by=by)
     return [reception for reception, _, _ in new]
 
 
-def _planned(home: Home, day: date, hours: str) -> Reception:
+def _build_planned_reception(home: Home, day: date, hours: str) -> Reception:
     event = Event(
         township=home.township,
         kind=EventKind.RECEPTION,
-        title=f"{home}接待日{hours}",  # as the book of receptions is read
+        title=f"{home}接待日{hours}",  # the same title as an import gives
         held_on=day,
         home=home,
         place=home.address,
@@ -86,7 +86,7 @@ def swap_duty(*, first: ReceptionDuty, other: ReceptionDuty, by: Author) -> None
         raise ValidationError("请选两位代表的两个不同的接待日。")
     for duty, taker in ((first, other.person), (other, first.person)):
         _hand_over(duty, taker, by)
-    remark = f"{first.person}与{other.person}对调（{_day(first)}、{_day(other)}）"
+    remark = f"{first.person}与{other.person}对调（{_format_day(first)}、{_format_day(other)}）"
     for event in (first.reception.event, other.reception.event):
         event.remark = "；".join(part for part in (event.remark, remark) if part)
         save(row=event, township=event.township_id, by=by, verb="swap")
@@ -95,14 +95,14 @@ def swap_duty(*, first: ReceptionDuty, other: ReceptionDuty, by: Author) -> None
 def _hand_over(duty: ReceptionDuty, taker: Person, by: Author) -> None:
     event = duty.reception.event
     if event.standing != Standing.PLANNED:
-        raise ValidationError(f"{_day(duty)}已经登记过接待，不能再对调。")
+        raise ValidationError(f"{_format_day(duty)}已经登记过接待，不能再对调。")
     if taker in duty.reception.on_duty.all():
-        raise ValidationError(f"{taker}那天（{_day(duty)}）本来就值班，请另选一天。")
+        raise ValidationError(f"{taker}那天（{_format_day(duty)}）本来就值班，请另选一天。")
     link = Reception.on_duty.through.objects.get(reception=duty.reception, person=duty.person)
     link.person = taker
     save(row=link, township=event.township_id, by=by, verb="swap")
 
 
-def _day(duty: ReceptionDuty) -> str:
+def _format_day(duty: ReceptionDuty) -> str:
     held_on = duty.reception.event.held_on
     return in_short(held_on) if held_on else "未定日期"

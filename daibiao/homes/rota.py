@@ -1,4 +1,4 @@
-"""Reception days: which days, who comes, and how both are said. Plain values in, answers out."""
+"""Pure functions that choose reception days, assign deputies and describe the schedule."""
 
 from __future__ import annotations
 
@@ -15,8 +15,8 @@ T = TypeVar("T", bound=Hashable)
 WEEKDAYS = "一二三四五六日"
 ORDINALS = "一二三四五"
 DAYS_OF_A_WEEK = 7
-A_RULE = 3  # as many days make one, when three quarters of all keep to it
-MOST_NAMED = 4
+MIN_PATTERN_DAYS = 3  # a pattern must also cover three quarters of all days
+MAX_LISTED_DAYS = 4
 
 
 def days_of_month(period: Period, number: int) -> list[date]:
@@ -44,48 +44,51 @@ def _months(period: Period) -> Iterable[tuple[int, int]]:
 def share_out(
     days: Sequence[date], deputies: Sequence[T], served: Mapping[T, int], each: int
 ) -> list[tuple[date, list[T]]]:
-    """Who comes on which day: always those who had the fewest days so far, in their order."""
-    had = {deputy: served.get(deputy, 0) for deputy in deputies}
-    last = dict.fromkeys(deputies, -1)
+    """Assign `each` deputies to every day, preferring those with the fewest duties so far."""
+    duty_count = {deputy: served.get(deputy, 0) for deputy in deputies}
+    last_turn = dict.fromkeys(deputies, -1)
     rota = []
     for turn, day in enumerate(days):
-        order = sorted(deputies, key=lambda deputy: (had[deputy], last[deputy]))
+        order = sorted(deputies, key=lambda deputy: (duty_count[deputy], last_turn[deputy]))
         chosen = order[:each]
         for person in chosen:
-            had[person] += 1
-            last[person] = turn
+            duty_count[person] += 1
+            last_turn[person] = turn
         rota.append((day, chosen))
     return rota
 
 
 def rule_of(days: Iterable[date]) -> str:
-    """每月15日, 每月第三个星期五 or 每个星期五, where most days keep to it; else nothing."""
+    """Return the pattern of most days (每月15日, 每月第三个星期五, 每个星期五), or "" if none."""
     dates = sorted(set(days))
-    if len(dates) < A_RULE:
+    if len(dates) < MIN_PATTERN_DAYS:
         return ""
-    weekday, alike = Counter(day.weekday() for day in dates).most_common(1)[0]
-    if _most(alike, dates) and len(dates) > len({(day.year, day.month) for day in dates}) * 2:
+    weekday, matching = Counter(day.weekday() for day in dates).most_common(1)[0]
+    if (
+        _is_pattern(matching, dates)
+        and len(dates) > len({(day.year, day.month) for day in dates}) * 2
+    ):
         return f"每个星期{WEEKDAYS[weekday]}"
-    number, alike = Counter(day.day for day in dates).most_common(1)[0]
-    if _most(alike, dates):
+    number, matching = Counter(day.day for day in dates).most_common(1)[0]
+    if _is_pattern(matching, dates):
         return f"每月{number}日"
-    (nth, weekday), alike = Counter(_place(day) for day in dates).most_common(1)[0]
-    if _most(alike, dates) and nth < len(ORDINALS):
+    (nth, weekday), matching = Counter(_week_and_weekday(day) for day in dates).most_common(1)[0]
+    if _is_pattern(matching, dates) and nth < len(ORDINALS):
         return f"每月第{ORDINALS[nth]}个星期{WEEKDAYS[weekday]}"
     return ""
 
 
-def _most(alike: int, days: Sequence[date]) -> bool:
-    return alike >= A_RULE and alike * 4 >= len(days) * 3
+def _is_pattern(matching: int, days: Sequence[date]) -> bool:
+    return matching >= MIN_PATTERN_DAYS and matching * 4 >= len(days) * 3
 
 
-def _place(day: date) -> tuple[int, int]:
+def _week_and_weekday(day: date) -> tuple[int, int]:
     return (day.day - 1) // DAYS_OF_A_WEEK, day.weekday()
 
 
 def in_words(days: Iterable[date]) -> str:
-    """3月15日、7月20日; of many the rule by which they come."""
+    """List the days (3月15日、7月20日), or summarise them if there are many."""
     dates = sorted(set(days))
-    if len(dates) > MOST_NAMED:
-        return rule_of(dates) or f"{days_named(dates[:MOST_NAMED])}等{len(dates)}天"
+    if len(dates) > MAX_LISTED_DAYS:
+        return rule_of(dates) or f"{days_named(dates[:MAX_LISTED_DAYS])}等{len(dates)}天"
     return days_named(dates)

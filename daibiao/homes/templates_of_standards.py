@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from daibiao.homes.kinds.standards import Evidence
 
 Item = tuple[str, Evidence]
-THING = Evidence.EQUIPMENT
+EQUIPMENT = Evidence.EQUIPMENT
 BOOK = Evidence.BOOK
 BOARD = Evidence.BOARD
 OTHER = Evidence.OTHER
@@ -25,12 +25,12 @@ TEMPLATES = (
         "八有七簿八上墙",
         "咸安区2013年的标准",
         (
-            ("国徽", THING),
-            ("牌子", THING),
-            ("桌椅", THING),
-            ("橱柜", THING),
-            ("电脑", THING),
-            ("学习资料", THING),
+            ("国徽", EQUIPMENT),
+            ("牌子", EQUIPMENT),
+            ("桌椅", EQUIPMENT),
+            ("橱柜", EQUIPMENT),
+            ("电脑", EQUIPMENT),
+            ("学习资料", EQUIPMENT),
             ("制度", OTHER),
             ("经费", OTHER),
             ("学习培训登记簿", BOOK),
@@ -59,7 +59,7 @@ TEMPLATES = (
             ("有制度", BOARD),
             ("有活动", BOOK),
             ("有经费", OTHER),
-            ("有设备", THING),
+            ("有设备", EQUIPMENT),
         ),
     ),
 )

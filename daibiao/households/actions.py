@@ -1,4 +1,4 @@
-"""Named writes: contact households, visits to them, plans to help them."""
+"""Write pairings, income surveys and assistance measures."""
 
 from __future__ import annotations
 
@@ -40,21 +40,21 @@ def pass_on(
     where that deputy has it already or had begun later.
     """
     rows = Pairing.objects.select_for_update().filter(household=household, until=None)
-    now = in_charge(rows.order_by("pk"))
-    before = next((one for one in now if instead_of in {None, one.deputy}), None)
-    if before is not None:
-        if before.deputy_id == deputy.pk:
+    active = in_charge(rows.order_by("pk"))
+    previous = next((one for one in active if instead_of in {None, one.deputy}), None)
+    if previous is not None:
+        if previous.deputy_id == deputy.pk:
             raise ValidationError({"deputy": f"这一户现在就由{deputy}联系。"})
-        if before.since is not None and on < before.since:
+        if previous.since is not None and on < previous.since:
             raise ValidationError(
-                {"since": f"不能早于上一位代表开始联系的日子（{before.since}）。"}
+                {"since": f"不能早于上一位代表开始联系的日子（{previous.since}）。"}
             )
-        unlink_household(pairing=before, on=on, by=by)
-    elif now:
+        unlink_household(pairing=previous, on=on, by=by)
+    elif active:
         raise ValidationError({"instead_of": f"{instead_of}已不再联系这一户，请重新选择。"})
-    beside = before is not None and before.beside
-    same = next((one for one in now if one.deputy_id == deputy.pk), None)
-    pairing = same or Pairing(household=household, deputy=deputy, beside=beside, since=on)
+    beside = previous is not None and previous.beside
+    existing = next((one for one in active if one.deputy_id == deputy.pk), None)
+    pairing = existing or Pairing(household=household, deputy=deputy, beside=beside, since=on)
     pairing.beside = pairing.beside and beside
     save_if_changed(pairing, household.township_id, by)
     return pairing
@@ -71,7 +71,7 @@ def survey_income(*, survey: IncomeSurvey, by: Author) -> IncomeSurvey:
 
 @transaction.atomic
 def withdraw_incomes(*, household: Household, by: Author) -> int:
-    """The household no longer agrees: what it earned is deleted in every year. How many years."""
+    """Clear all of a household's incomes after it withdraws consent. Return the number of years."""
     surveys = list(IncomeSurvey.objects.select_for_update().filter(household=household))
     for survey in surveys:
         survey.wage = survey.business = survey.property = survey.transfer = None
@@ -82,7 +82,7 @@ def withdraw_incomes(*, household: Household, by: Author) -> int:
 
 @transaction.atomic
 def carry_out(*, measure: PlanMeasure, on: date, by: Author) -> PlanMeasure:
-    """A measure was carried out on a day. What an older book says was done is not counted twice."""
+    """Mark the measure done, without counting again what `measures_done` already includes."""
     plan = AssistancePlan.objects.select_for_update().get(pk=measure.plan_id)
     if plan.approved_on is not None and on < plan.approved_on:
         raise ValidationError(f"落实时间不能早于计划制定的日子（{plan.approved_on}）。")

@@ -1,4 +1,4 @@
-"""A household asks to be forgotten: its rows stay and are counted, the person goes."""
+"""Anonymise a household on request. Its rows remain and are still counted."""
 
 from __future__ import annotations
 
@@ -14,10 +14,10 @@ from daibiao.registers.author import Author
 from daibiao.registers.masking import ANONYMOUS
 from daibiao.registers.voiding import NeedsReason
 
-GONE = "（已删除）"
-# the words about the person in each table; numbers stay, for no name belongs to them any more
-About = Household | Visit | AssistancePlan
-WORDS: dict[type[About], tuple[str, ...]] = {
+DELETED_TEXT = "（已删除）"
+# Only free text is cleared; the numbers are no longer tied to a name.
+PersonalRow = Household | Visit | AssistancePlan
+PERSONAL_FIELDS: dict[type[PersonalRow], tuple[str, ...]] = {
     Household: ("difficulty", "wish", "remark"),
     Visit: ("matter", "needs", "next_step", "remark"),
     AssistancePlan: ("goal", "remark"),
@@ -33,18 +33,18 @@ def forget(*, household: Household, reason: str, by: Author) -> int:
     by.must_write(household.township_id)
     if not reason.strip():
         raise NeedsReason(NeedsReason.__doc__)
-    nobody = f"{ANONYMOUS}{household.pk}号"
+    pseudonym = f"{ANONYMOUS}{household.pk}号"
     visits = Visit.objects.filter(household=household)
     plans = AssistancePlan.objects.filter(household=household).prefetch_related("measures")
-    rows: list[About] = [*visits, *plans, household]
+    rows: list[PersonalRow] = [*visits, *plans, household]
     for row in rows:
         for file in files_of(row):
             take_off(attachment=file, reason=reason, by=by)
-        row.head = nobody
-        for name in WORDS[type(row)]:
+        row.head = pseudonym
+        for name in PERSONAL_FIELDS[type(row)]:
             setattr(row, name, "")
         save(row=row, township=row.township_id, by=by, verb="forget", why=reason.strip())
     for measure in chain.from_iterable(plan.measures.all() for plan in plans):
-        measure.text = GONE
+        measure.text = DELETED_TEXT
         save(row=measure, township=household.township_id, by=by, verb="forget")
     return len(rows)

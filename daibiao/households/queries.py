@@ -1,4 +1,4 @@
-"""Reads of one household with everything kept about it, and of households nobody looks after."""
+"""Query a household's history, and households whose deputy has left office."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ SHOWN_VISITS = 30
 
 @dataclass(frozen=True)
 class HouseholdHistory:
-    """All that the books hold about one household, the newest first."""
+    """All records of one household, newest first."""
 
     pairings: list[Pairing]
     surveys: list[IncomeSurvey]
@@ -48,7 +48,7 @@ class HouseholdHistory:
 
     @property
     def left(self) -> list[Pairing]:
-        """Those of them whose deputy is no deputy any more."""
+        """The active pairings whose deputy has left office."""
         return [pairing for pairing in self.now if pairing.deputy_id not in self.in_office]
 
     @property
@@ -62,24 +62,22 @@ class HouseholdHistory:
 
     @property
     def totals(self) -> list[tuple[int, Decimal]]:
-        """The income of each year that was asked whole, the oldest first."""
+        """(year, total income) for each complete survey, oldest first."""
         summed = ((survey.year, total_of(survey)) for survey in reversed(self.surveys))
         return [(year, total) for year, total in summed if total is not None]
 
 
 def total_of(survey: IncomeSurvey) -> Decimal | None:
-    """None as long as one of the four kinds has not been asked."""
+    """Return the total income, or None if any of the four kinds is missing."""
     kinds = [getattr(survey, kind) for kind in INCOMES]
     return None if None in kinds else sum(map(Decimal, kinds), Decimal())
 
 
 def kept_of(household: Household, today: date, most: int = SHOWN_VISITS) -> HouseholdHistory:
-    """Seven queries, whatever is kept."""
-    standing = {"household": household, "standing": Standing.CONFIRMED}
-    visits = (
-        Visit.objects.filter(**standing).select_related("deputy").prefetch_related("companions")
-    )
-    plans = AssistancePlan.objects.filter(**standing).prefetch_related("measures")
+    """Return the history with up to `most` visits, in seven queries."""
+    filters = {"household": household, "standing": Standing.CONFIRMED}
+    visits = Visit.objects.filter(**filters).select_related("deputy").prefetch_related("companions")
+    plans = AssistancePlan.objects.filter(**filters).prefetch_related("measures")
     pairings = list(
         Pairing.objects.filter(household=household).select_related("deputy").order_by("-pk")
     )
@@ -105,10 +103,12 @@ def due(township: Township, today: date) -> list[Due]:
         .values("deputy__name", "deputy")
         .annotate(number=Count("household", distinct=True), first=Min("household"))
     )
-    return [_to_pass_on(row) for row in left.order_by("-number", "deputy")[:MAX_ITEMS_PER_KIND]]
+    return [
+        _reassignment_due(row) for row in left.order_by("-number", "deputy")[:MAX_ITEMS_PER_KIND]
+    ]
 
 
-def _to_pass_on(row: Mapping[str, Any]) -> Due:
+def _reassignment_due(row: Mapping[str, Any]) -> Due:
     return Due(
         kind="households.left",
         register=REGISTER.slug,

@@ -19,13 +19,13 @@ from daibiao.lib.periods import Period
 from daibiao.places.models import Township
 from daibiao.registers.standing import Standing
 
-FEWEST = 3  # the mean of fewer households would tell what one of them earns
-MOST_YEARS = 5
+MIN_HOUSEHOLDS = 3  # the mean of fewer households would tell what one of them earns
+MAX_YEARS = 5
 ALL = "全部联系户"
 UNNAMED = "没有登记产业"
-FITS = 0.75  # of a skill's characters that a training's title has
-_ASKED = re.compile(r"想学(?:习|一?点)?([\u4e00-\u9fff]{2,10})")
-_IDLE = re.compile(r"技术|技能|培训|知识|种植|养殖|管理")
+MIN_OVERLAP = 0.75  # of a skill's characters that a training's title has
+_WANTED_SKILL = re.compile(r"想学(?:习|一?点)?([\u4e00-\u9fff]{2,10})")
+_GENERIC_WORDS = re.compile(r"技术|技能|培训|知识|种植|养殖|管理")
 
 
 @dataclass(frozen=True)
@@ -59,12 +59,12 @@ class WishedTraining:
 
 
 def earned(town: Township) -> tuple[tuple[int, ...], list[Trade]]:
-    """The last years with surveys, the oldest first, and the trades, the most common first."""
-    whole = Q(**{f"{kind}__isnull": False for kind in INCOMES})
+    """Return the latest survey years, oldest first, and income by trade, the commonest first."""
+    is_complete = Q(**{f"{kind}__isnull": False for kind in INCOMES})
     surveys = IncomeSurvey.objects.filter(
-        whole, household__township=town, household__standing=Standing.CONFIRMED
+        is_complete, household__township=town, household__standing=Standing.CONFIRMED
     )
-    # an older survey did not note the trade: what the household lives from now stands for it
+    # Older surveys have no trade; use the household's current one.
     trade = Case(When(industry="", then=F("household__industry")), default=F("industry"))
     rows = (
         surveys.annotate(trade=trade)
@@ -75,69 +75,75 @@ def earned(town: Township) -> tuple[tuple[int, ...], list[Trade]]:
     surveyed: dict[int, dict[str, tuple[int, Decimal]]] = defaultdict(dict)
     for year, name, number, total in rows:
         surveyed[year][name or UNNAMED] = number, total
-    years = tuple(sorted(surveyed)[-MOST_YEARS:])
-    shown = {year: _shown(surveyed[year]) for year in years}
+    years = tuple(sorted(surveyed)[-MAX_YEARS:])
+    shown = {year: _means_by_trade(surveyed[year]) for year in years}
     number_of = {name: surveyed[year][name][0] for year in years for name in surveyed[year]}
     names = sorted(number_of, key=lambda name: (name == UNNAMED, -number_of[name], name))
     trades = [Trade(name, tuple(shown[year].get(name) for year in years)) for name in names]
-    return years, [Trade(ALL, tuple(_all(surveyed[year]) for year in years)), *trades]
+    return years, [Trade(ALL, tuple(_overall_mean(surveyed[year]) for year in years)), *trades]
 
 
-def _all(trades: Mapping[str, tuple[int, Decimal]]) -> Earned:
+def _overall_mean(trades: Mapping[str, tuple[int, Decimal]]) -> Earned:
     number = sum(number for number, _ in trades.values())
     return _mean(number, sum((total for _, total in trades.values()), Decimal()))
 
 
 def _mean(number: int, total: Decimal) -> Earned:
-    return Earned(number, (total / number).quantize(Decimal(1)) if number >= FEWEST else None)
+    return Earned(
+        number, (total / number).quantize(Decimal(1)) if number >= MIN_HOUSEHOLDS else None
+    )
 
 
-def _shown(trades: Mapping[str, tuple[int, Decimal]]) -> dict[str, Earned]:
-    """The mean income by trade. Trades of few households are held back, always three households or
-    more together, so that the total does not tell what they earn."""
-    held, named = 0, {}
+def _means_by_trade(trades: Mapping[str, tuple[int, Decimal]]) -> dict[str, Earned]:
+    """Return the mean income by trade, suppressing small groups.
+
+    At least three households are suppressed together, so the total does not reveal their income.
+    """
+    suppressed, means = 0, {}
     for name, (number, total) in sorted(trades.items(), key=lambda trade: trade[1][0]):
-        is_held = number < FEWEST or 0 < held < FEWEST
-        held += number if is_held else 0
-        named[name] = Earned(number, None) if is_held else _mean(number, total)
-    return named
+        is_suppressed = number < MIN_HOUSEHOLDS or 0 < suppressed < MIN_HOUSEHOLDS
+        suppressed += number if is_suppressed else 0
+        means[name] = Earned(number, None) if is_suppressed else _mean(number, total)
+    return means
 
 
 def wishes(town: Township, period: Period) -> list[WishedTraining]:
-    """What most want first; also what visits of the year have noted as 想学…."""
-    asked: dict[str, dict[int, str]] = defaultdict(dict)
-    for skill, household, village in _asked(town, period):
-        asked[skill][household] = village or ""
+    """Return the wanted skills, most wanted first, including 想学… in the period's visit notes."""
+    by_skill: dict[str, dict[int, str]] = defaultdict(dict)
+    for skill, household, village in _wanted_skills(town, period):
+        by_skill[skill][household] = village or ""
     courses = Event.objects.filter(
         township=town,
         kind=EventKind.TRAINING,
         held_on__range=(period.first, period.last),
         standing__in=(Standing.CONFIRMED, Standing.PLANNED),
     )
-    known = list(courses.order_by("held_on"))
-    ordered = sorted(asked.items(), key=lambda item: (-len(item[1]), item[0]))
+    events = list(courses.order_by("held_on"))
+    ordered = sorted(by_skill.items(), key=lambda item: (-len(item[1]), item[0]))
     own = Household.objects.filter(township=town, standing=Standing.CONFIRMED)
     registered = Counter(own.values_list("skill", flat=True))
     return [
-        replace(_wish(skill, households, known), registered=registered[skill])
+        replace(_match_trainings(skill, households, events), registered=registered[skill])
         for skill, households in ordered
     ]
 
 
-def _asked(town: Township, period: Period) -> Iterator[tuple[str, int, str | None]]:
-    here = {"township": town, "standing": Standing.CONFIRMED}
-    wanting = Household.objects.filter(**here).exclude(skill="")
+def _wanted_skills(town: Township, period: Period) -> Iterator[tuple[str, int, str | None]]:
+    filters = {"township": town, "standing": Standing.CONFIRMED}
+    wanting = Household.objects.filter(**filters).exclude(skill="")
     yield from wanting.values_list("skill", "pk", "village__name")
     noted = Visit.objects.filter(
-        **here, needs__contains="想学", visited_on__range=(period.first, period.last)
+        **filters, needs__contains="想学", visited_on__range=(period.first, period.last)
     )
     for needs, household, village in noted.exclude(household=None).values_list(
         "needs", "household", "village__name"
     ):
-        yield from ((skill, household, village) for skill in _ASKED.findall(needs))
+        yield from ((skill, household, village) for skill in _WANTED_SKILL.findall(needs))
 
 
-def _wish(skill: str, households: Mapping[int, str], courses: Iterable[Event]) -> WishedTraining:
+def _match_trainings(
+    skill: str, households: Mapping[int, str], courses: Iterable[Event]
+) -> WishedTraining:
     fitting = [event for event in courses if fits(skill, f"{event.title}{event.industry}")]
     return WishedTraining(
         skill=skill,
@@ -149,6 +155,6 @@ def _wish(skill: str, households: Mapping[int, str], courses: Iterable[Event]) -
 
 
 def fits(skill: str, course: str) -> bool:
-    """养牛 is taught where the title says 肉牛养殖."""
-    signs = set(_IDLE.sub("", skill) or skill)
-    return len(signs & set(course)) >= FITS * len(signs)
+    """Whether the course teaches the skill, as 肉牛养殖 does 养牛."""
+    chars = set(_GENERIC_WORDS.sub("", skill) or skill)
+    return len(chars & set(course)) >= MIN_OVERLAP * len(chars)

@@ -1,4 +1,4 @@
-"""One process at a time, on every system; the lock ends with the process that holds it."""
+"""Portable inter-process file locks, released when the holder exits."""
 
 from __future__ import annotations
 
@@ -13,11 +13,11 @@ if sys.platform == "win32":
 else:
     import fcntl
 
-LOOK = 0.2  # seconds between two tries
+POLL_INTERVAL = 0.2  # seconds between two tries
 
 
 def hold(handle: int) -> bool:
-    """Whether no other living process holds the file; from now on this one does."""
+    """Try to lock the file without waiting; return whether it worked."""
     try:
         if sys.platform == "win32":
             msvcrt.locking(handle, msvcrt.LK_NBLCK, 1)
@@ -30,9 +30,9 @@ def hold(handle: int) -> bool:
 
 @contextmanager
 def alone(file: Path, patience: float) -> Iterator[bool]:
-    """Wait until no other process is in this block; False where it has lasted too long."""
-    until = time.monotonic() + patience
+    """Wait up to `patience` seconds for the lock and yield whether it was acquired."""
+    deadline = time.monotonic() + patience
     with file.open("ab") as stream:
-        while not (held := hold(stream.fileno())) and time.monotonic() < until:
-            time.sleep(LOOK)
+        while not (held := hold(stream.fileno())) and time.monotonic() < deadline:
+            time.sleep(POLL_INTERVAL)
         yield held

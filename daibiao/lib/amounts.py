@@ -14,9 +14,10 @@ from daibiao.lib.tidy import is_nothing, squeezed
 
 @dataclass(frozen=True, slots=True)
 class Amount:
-    """``value`` is None when no number stands there; 万 is counted, ``unit`` is what follows.
+    """A parsed number with its unit.
 
-    ``several``: more than one number stands there, ``value`` is the first.
+    `value` includes any 万, and is None if there is no number. With `several` numbers it is the
+    first.
     """
 
     value: int | Decimal | None
@@ -55,22 +56,22 @@ _NEIGHBOURS = "一二|三五|两三|二三|三四|四五|五六|六七|七八|�
 _ONE_OR_THE_NEXT = re.compile(
     rf"^([一二三四五六七八九]?十)?(?:(?={_NEIGHBOURS})(.)[一-龥])([十百千]?)(?=$|[^零〇一二两三四五六七八九十百千])"
 )
-_AND_SOME = re.compile(r"^(\d+)万(\d)(?=$|[元块])")
+_MYRIAD_AND_DIGIT = re.compile(r"^(\d+)万(\d)(?=$|[元块])")
 _AND_THOUSANDS = re.compile(r"^(\d+)万(\d)千(?:(\d)百)?")  # 2万4千元
 _FOUR_DIGITS = re.compile(r"\d{4}(?=$|[元块圆])")
 _SCALE = {"万": 10_000, "亿": 100_000_000, "千": 1000, "百": 100}
 _LABELLED = re.compile(
     r"([^\d、,，;；+/\s]*?)[:：]?\s*(\d+|[一二两三四五六七八九十百]+)\s*(?:人次|人|名|位|个)?"
 )
-_ITS_LABEL = re.compile(
+_NUMBER_THEN_LABEL = re.compile(
     r"(\d+|[一二两三四五六七八九十百]+(?=[名位个]))(?:余|多)?(?:人次|[名位个])?"
     r"([^\d、,，;；+/和及与人名位个余多][^\d、,，;；+/和及与]*?|人大代表)(?:[、,，;；+/和及与。]|以及|$|(?=\d))"
 )
-_NUMBER_FIRST = re.compile(rf"(?:共有?|有|约)?(?:{_ITS_LABEL.pattern})+")
+_NUMBER_FIRST = re.compile(rf"(?:共有?|有|约)?(?:{_NUMBER_THEN_LABEL.pattern})+")
 
 
 def read(value: Any) -> Amount:
-    """Any cell: a number, or a text that holds one."""
+    """Parse a cell value of any type."""
     if isinstance(value, bool) or value is None or value == "":
         return EMPTY
     if isinstance(value, int):
@@ -82,31 +83,31 @@ def read(value: Any) -> Amount:
 
 @lru_cache(maxsize=65536)
 def read_text(text: str) -> Amount:
-    """The number of a text with its unit; 约, 余, 多 make it ``about``."""
+    """Parse a number and its unit; 约, 余 and 多 set `about`."""
     bare = _COMMAS.sub("", squeezed(text)).replace("．", ".")
     if "万" in bare:
         bare = _AND_THOUSANDS.sub(lambda match: f"{match[1]}.{match[2]}{match[3] or ''}万", bare)
-        bare = _AND_SOME.sub(r"\1.\2万", bare)  # 8万5 is 8.5万
+        bare = _MYRIAD_AND_DIGIT.sub(r"\1.\2万", bare)  # 8万5 is 8.5万
     if not bare:
         return EMPTY
     if is_nothing(bare):
         return ZERO
     bare = format(Decimal(bare), "f") if _WITH_EXPONENT.fullmatch(bare) else bare
-    bare = _counted(_PREFIX.sub("", bare))
+    bare = _evaluate(_PREFIX.sub("", bare))
     bare = _ONE_OR_THE_NEXT.sub(r"约\1\2\3", bare)
     about = bool(_ABOUT_BEFORE.match(bare))
     bare = _ABOUT_BEFORE.sub("", bare)
     match = _ARABIC.match(bare) or _CHINESE.match(bare)
     if match is None:
         return Amount(Decimal("0.5"), "天") if bare in _HALF_A_DAY else Amount(None, rest=bare)
-    number = _number(match[0])
+    number = _parse_number(match[0])
     if number is None or _WORD_NOT_NUMBER.match(bare):
         return Amount(None, rest=bare)
-    return _with_tail(number, bare[match.end() :], about=about)
+    return _parse_suffix(number, bare[match.end() :], about=about)
 
 
-def _counted(bare: str) -> str:
-    """What somebody has reckoned in the cell: 2×100=200 is 200, 12+3 is 15, 1。5 is 1.5."""
+def _evaluate(bare: str) -> str:
+    """Reduce arithmetic and typing slips to a number: 2×100=200 to 200, 12+3 to 15, 1。5 to 1.5."""
     bare = re.sub(r"(?<=\d)(?:。|\.\.)(?=\d)", ".", _RESULT.sub("", bare))
     if match := _SUM.match(bare):
         total = sum(Decimal(part) for part in match[0].split("+"))
@@ -116,21 +117,21 @@ def _counted(bare: str) -> str:
     return bare
 
 
-def _number(text: str) -> Decimal | None:
+def _parse_number(text: str) -> Decimal | None:
     if _ARABIC.fullmatch(text):
         return Decimal(text)
     chinese = to_chinese(text)
     return None if chinese is None else Decimal(chinese)
 
 
-def _with_tail(number: Decimal, tail: str, *, about: bool) -> Amount:
+def _parse_suffix(number: Decimal, tail: str, *, about: bool) -> Amount:
     myriad = False
     while tail:
         if match := _ABOUT_AFTER.match(tail):
             about, tail = True, tail[match.end() :]
         elif tail[0] in _SCALE and not myriad:
             scale, myriad = _SCALE[tail[0]], True
-            below, tail = _below(tail[1:], scale)
+            below, tail = _parse_lower_digits(tail[1:], scale)
             number = number * scale + below
         else:
             break
@@ -148,8 +149,8 @@ def _with_tail(number: Decimal, tail: str, *, about: bool) -> Amount:
     )
 
 
-def _below(tail: str, scale: int) -> tuple[int, str]:
-    """What a number says below its 万, and what follows: 叁万贰仟贰佰元, 三万二, 3万2200元."""
+def _parse_lower_digits(tail: str, scale: int) -> tuple[int, str]:
+    """Return the value after 万 and the remaining text: 叁万贰仟贰佰元, 三万二, 3万2200元."""
     if match := _CHINESE.match(tail):
         number = to_chinese(match[0])
         if number is not None and number < scale:
@@ -170,7 +171,7 @@ def labelled(text: str) -> list[tuple[str, int]]:
     """The numbers of a text with their words: 代表18人、群众65人 → [("代表", 18), ("群众", 65)]."""
     pairs, bare = [], squeezed(text)
     if _NUMBER_FIRST.fullmatch(bare):  # 15名代表和26名群众
-        found = [(label, digits) for digits, label in _ITS_LABEL.findall(bare)]
+        found = [(label, digits) for digits, label in _NUMBER_THEN_LABEL.findall(bare)]
     else:
         found = _LABELLED.findall(bare)
     for label, digits in found:

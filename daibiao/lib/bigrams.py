@@ -1,7 +1,7 @@
-"""Text as pairs of neighbouring characters, so that a word of any length is found in Chinese.
+"""Bigram tokens for searching Chinese text for words of any length.
 
-Every text that contains a word has all tokens that `asked` names; the reverse need not hold for
-words of more than two characters, whose pairs may stand apart: the finder looks again.
+A text that contains a word has all tokens that `asked` returns. The converse can fail for words of
+over two characters, so callers must recheck the matches.
 """
 
 from __future__ import annotations
@@ -14,7 +14,7 @@ RUNS = re.compile(r"[^\W_]+")
 
 
 def runs(text: str) -> list[str]:
-    """Unbroken stretches of letters, digits and Chinese characters, in small letters."""
+    """Return the lowercased runs of letters, digits and Chinese characters."""
     # the Greek sigma alone is written otherwise at the end of a word
     return RUNS.findall(text.lower().replace("ς", "σ"))
 
@@ -29,11 +29,11 @@ def tokens(texts: Iterable[str]) -> dict[str, None]:
 
 
 def asked(word: str) -> tuple[tuple[str, ...], tuple[str, ...]]:
-    """What a text with that word must have: these tokens, and tokens that begin like those."""
-    whole: dict[str, None] = {}
-    begun: dict[str, None] = {}
+    """Return the exact tokens and token prefixes that any text containing `word` has."""
+    exact: dict[str, None] = {}
+    prefixes: dict[str, None] = {}
     for run in runs(word):
         if len(run) == 1:
-            begun[run] = None
-        whole.update(dict.fromkeys(map(add, run, run[1:])))
-    return tuple(whole), tuple(begun)
+            prefixes[run] = None
+        exact.update(dict.fromkeys(map(add, run, run[1:])))
+    return tuple(exact), tuple(prefixes)

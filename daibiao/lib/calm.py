@@ -1,4 +1,4 @@
-"""Python's collector of circles, asked to look more rarely while much is made that holds none."""
+"""Run the garbage collector less often while many acyclic objects are created."""
 
 from __future__ import annotations
 
@@ -9,10 +9,10 @@ from contextlib import contextmanager
 
 @contextmanager
 def calm_collector() -> Iterator[None]:
-    """Let Python look for circles less often: it takes a tenth of the time of a large import."""
-    before = gc.get_threshold()
+    """Raise the GC thresholds; collection otherwise takes a tenth of a large import's time."""
+    thresholds = gc.get_threshold()
     gc.set_threshold(1_000_000, 20, 100)
     try:
         yield
     finally:
-        gc.set_threshold(*before)
+        gc.set_threshold(*thresholds)

@@ -1,4 +1,4 @@
-"""A sign-up chain (接龙) as it is copied out of a chat: one link a line, and what it says."""
+"""Parse a sign-up chain (接龙) pasted from a chat."""
 
 from __future__ import annotations
 
@@ -23,10 +23,10 @@ class Says(StrEnum):
 
 @dataclass(frozen=True)
 class Link:
-    """`line` as it was written, `names` what is left of it when signs and words are taken away.
+    """One entry: the original `line`, and the `names` left after removing symbols and keywords.
 
-    `by_proxy`: a word for standing in for somebody, or a surname; `guests`: how many more come
-    along (+2, 带1人). A bare +1 says “me too” and brings nobody.
+    `by_proxy` means that it has 代 or 替, which may also be a surname. `guests` counts companions
+    (+2, 带1人); a bare +1 means “me too”.
     """
 
     line: str
@@ -60,17 +60,17 @@ COUNTS = {"一": 1, "两": 2, "二": 2, "三": 3}
 
 def read_chain(text: str) -> tuple[Link, ...]:
     """The links of a chain; a list without numbers gives one link a line."""
-    lines = _links(text)
-    return tuple(link for line in lines if (link := _link(line)) is not None)
+    lines = _split_entries(text)
+    return tuple(link for line in lines if (link := _parse_entry(line)) is not None)
 
 
 def is_chain(text: str) -> bool:
-    """Whether the words are numbered as a chat numbers them."""
+    """Whether the text has more than one numbered entry."""
     return len(_NUMBER.findall(half_width(text))) > 1
 
 
-def _links(text: str) -> list[str]:
-    """What stands before the first number is the call, not an answer (标题、例)."""
+def _split_entries(text: str) -> list[str]:
+    """Split into entries, dropping the title and example (标题、例) before the first number."""
     bare = half_width(text).strip()
     if is_chain(text):
         parts = _NUMBER.split(bare)[2::2]
@@ -80,7 +80,7 @@ def _links(text: str) -> list[str]:
 
 
 def _with_speakers(lines: list[str]) -> Iterator[str]:
-    """Messages copied out of a chat: who speaks stands in a line of its own above the words."""
+    """Join each chat message to the speaker's name on the line above it."""
     speakers = [_SPEAKER.match(line.strip()) for line in lines]
     is_chat, who = sum(map(bool, speakers)) > 1, ""
     for line, speaker in zip(lines, speakers, strict=True):
@@ -94,17 +94,17 @@ def _with_speakers(lines: list[str]) -> Iterator[str]:
     yield who
 
 
-def _link(line: str) -> Link | None:
-    seen = _without_pictures(line)
-    if not seen.strip(_EDGES):
+def _parse_entry(line: str) -> Link | None:
+    text = _strip_emoji(line)
+    if not text.strip(_EDGES):
         return None
-    seen = _ME_TOO.sub(" ", seen)
-    says, words = _presence_in(seen)
-    guests = _GUESTS.search(seen)
-    bare = _GUESTS.sub(" ", seen)
+    text = _ME_TOO.sub(" ", text)
+    presence, keyword = _presence_in(text)
+    guests = _GUESTS.search(text)
+    bare = _GUESTS.sub(" ", text)
     reason = ""
-    if words:
-        before, _, after = bare.partition(words)
+    if keyword:
+        before, _, after = bare.partition(keyword)
         # 请假：王建国 names the person behind the word
         bare, reason = (before, after.strip(_EDGES)) if before.strip(_EDGES) else (after, "")
     else:
@@ -112,8 +112,8 @@ def _link(line: str) -> Link | None:
     return Link(
         line=line,
         names=bare.strip(_EDGES),
-        says=says,
-        words=words,
+        says=presence,
+        words=keyword,
         reason=reason,
         by_proxy=bool(_PROXY.search(bare)),
         guests=_number(guests[1]) if guests else 0,
@@ -121,9 +121,9 @@ def _link(line: str) -> Link | None:
 
 
 def _presence_in(line: str) -> tuple[Says, str]:
-    for says, words in _LEAVE:
-        if words in line:
-            return says, words
+    for presence, keyword in _LEAVE:
+        if keyword in line:
+            return presence, keyword
     away = _AWAY.search(line)
     return (Says.STAYS_AWAY, away[0]) if away else (Says.COMES, "")
 
@@ -132,11 +132,11 @@ def _number(text: str) -> int:
     return COUNTS.get(text) or int(text)
 
 
-def _without_pictures(line: str) -> str:
-    """Emoji, their joiners and the smileys that a chat writes as [强]."""
-    kept = (
-        " " if unicodedata.category(sign) in {"So", "Sk", "Cs", "Co", "Cn"} else sign
-        for sign in _SMILEY.sub(" ", line)
-        if unicodedata.category(sign) not in {"Cf", "Mn", "Me"}
+def _strip_emoji(line: str) -> str:
+    """Remove emoji, their joiners and text smileys such as [强]."""
+    chars = (
+        " " if unicodedata.category(char) in {"So", "Sk", "Cs", "Co", "Cn"} else char
+        for char in _SMILEY.sub(" ", line)
+        if unicodedata.category(char) not in {"Cf", "Mn", "Me"}
     )
-    return "".join(kept)
+    return "".join(chars)

@@ -1,7 +1,7 @@
-"""Dates as people write them, before the year is known from the book.
+"""Parse dates as people write them.
 
-``read(value)`` gives a :class:`Written`: the days and months that stand in the cell, a year being
-None where none is written. Nothing is guessed here; see ``resolve`` of the caller for years.
+`read(value)` returns a `Written` with the days and months in a cell. A missing year stays None for
+the caller to resolve.
 """
 
 from __future__ import annotations
@@ -32,9 +32,9 @@ class Day(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class Written:
-    """``days`` in their order; ``span`` when two of them are the ends of one happening.
+    """The parsed `days`, in order; `span` means that they are the two ends of a range.
 
-    ``turned``: of 1/8/2021 the month is taken to stand first, and it could be the day.
+    `turned` marks an ambiguous date such as 1/8/2021, read with the month first.
     """
 
     days: tuple[Day, ...] = ()
@@ -73,7 +73,7 @@ _SHORT_YEAR = re.compile(
 )
 # as spreadsheets in English write it
 _YEAR_LAST = re.compile(r"(\d{1,2})([./\-])(\d{1,2})\2((?:19|20)\d{2})(?!\d)")
-_SOLID = re.compile(r"((?:19|20)\d{2})(0[1-9]|1[0-2])([0-3]\d)(?!\d)")
+_COMPACT_DATE = re.compile(r"((?:19|20)\d{2})(0[1-9]|1[0-2])([0-3]\d)(?!\d)")
 _YEAR_MONTH = re.compile(
     r"(\d{4})\s*[年./\-—·]\s*(\d{1,2})(?!\d)\s*月?份?\s*(上旬|中旬|下旬|底|末|初|上半月|下半月)?"
 )
@@ -81,7 +81,7 @@ _YEAR_MONTH = re.compile(
 _SHORT_YEAR_MONTH = re.compile(
     r"(?<!\d)([0-3]\d)\s*年\s*(\d{1,2})\s*月份?\s*(上旬|中旬|下旬|底|末|初|上半月|下半月)?"
 )
-_SOLID_MONTH = re.compile(r"((?:19|20)\d{2})(0[1-9]|1[0-2])(?!\d)")
+_COMPACT_MONTH = re.compile(r"((?:19|20)\d{2})(0[1-9]|1[0-2])(?!\d)")
 _MONTH_DAY = re.compile(r"(\d{1,2})\s*[月./\-·]\s*(\d{1,2})(?!\d)(?:\s*[日号])?(?!月)")
 _MONTH = re.compile(r"(\d{1,2})\s*月份?\s*(上旬|中旬|下旬|底|末|初|上半月|下半月)?")
 _DAY = re.compile(r"(\d{1,2})(?!\d|\s*[人名位户条个件份次元])(?:\s*[日号])?(?!月|年)")
@@ -103,49 +103,49 @@ _ENGLISH = re.compile(
 _ENGLISH_MONTHS = "janfebmaraprmayjunjulaugsepoctnovdec"
 
 
-# 2025.3.4, 2025-03-04, 2025年3月4日, 3月4日: nearly every day of a long book
-_USUAL = re.compile(
+# Fast path for nearly all dates: 2025.3.4, 2025-03-04, 2025年3月4日, 3月4日.
+_COMMON_FORMAT = re.compile(
     r"(?:(20[0-4][0-9])[年./-]|(?=[0-9]+月))(0?[1-9]|1[0-2])[月./-](0?[1-9]|[12][0-9]|3[01])日?"
 )
 
 
 def read(value: Any) -> Written:
-    """Any cell: a date, a serial number, a text."""
+    """Parse a cell value: a date, a serial number or text."""
     if isinstance(value, dt.date):
         return Written((Day(value.year, value.month, value.day),))
     if isinstance(value, bool) or value is None or value == "":
         return NOTHING
     if isinstance(value, int | float):
-        return _of_number(float(value))
+        return _parse_number(float(value))
     return read_text(str(value))
 
 
 @lru_cache(maxsize=16384)
 def read_text(text: str) -> Written:
-    """A text: every form of date, several dates, a range, a month, a serial number."""
-    if usual := _USUAL.fullmatch(text):
+    """Parse text holding one or more dates, a range, a month or a serial number."""
+    if usual := _COMMON_FORMAT.fullmatch(text):
         year, month, day = (int(part) if part else None for part in usual.groups())
         return Written((Day(year, month, day),))
     return _read_any(text)
 
 
 def _read_any(text: str) -> Written:
-    plain = _plain(text)
+    plain = _normalize(text)
     if not plain or is_nothing(plain):
         return NOTHING
     if plain.isdigit() and len(plain) == 5 and OLDEST_SERIAL < int(plain) < LATEST_SERIAL:
-        return _of_number(float(plain))
+        return _parse_number(float(plain))
     days, span, at = _scan(plain)
     if not days:
         when = _DONE_ON.fullmatch(text.strip())
         return replace(read_text(when[2]), rest=when[1]) if when else Written(rest=plain)
-    turned = any(_may_be_turned(match) for match in _YEAR_LAST.finditer(plain))
+    turned = any(_is_order_ambiguous(match) for match in _YEAR_LAST.finditer(plain))
     rest = plain[at:].strip(" 。，,;；、前起止的")
     return Written(tuple(days), span=span, turned=turned, rest=rest)
 
 
 def month_first(text: str) -> bool | None:
-    """Whether the month stands first in a day that ends with its year; None: it does not say."""
+    """Whether a date that ends in its year has the month first; None if that is unclear."""
     match = _YEAR_LAST.search(text)
     if match is None or max(int(match[1]), int(match[3])) <= MONTHS:
         return None
@@ -153,12 +153,12 @@ def month_first(text: str) -> bool | None:
 
 
 def day_first(written: Written) -> Written:
-    """What was read with the month first, read with the day first."""
+    """Return `written` with day and month swapped."""
     days = tuple(day._replace(month=day.day, day=day.month) for day in written.days)
     return replace(written, days=days, turned=False)
 
 
-def _may_be_turned(match: re.Match[str]) -> bool:
+def _is_order_ambiguous(match: re.Match[str]) -> bool:
     first, other = int(match[1]), int(match[3])
     return first != other and max(first, other) <= MONTHS
 
@@ -166,18 +166,20 @@ def _may_be_turned(match: re.Match[str]) -> bool:
 _YEAR_END = re.compile(r"年(?:底|末|内|终)(?:之?前|以前)?")
 
 
-def _plain(text: str) -> str:
+def _normalize(text: str) -> str:
     plain = _THIS_YEAR.sub("", half_width(text).strip().replace("元月", "1月").replace("○", "〇"))
     if _YEAR_END.fullmatch(plain):
         return "12月31日" if plain[-1] in "前内" else "12月底"
     if plain.isascii() and (match := _ENGLISH.fullmatch(plain)):
         return _from_english(match)
     if _LUNAR.search(_BRACKET.sub("", plain)):
-        return plain.replace("月", "")  # a day of the old calendar: a person says which it was
+        return plain.replace("月", "")  # leave lunar dates unparsed, for the user to convert
     if _ALL_NUMERALS.fullmatch(plain):
-        plain = _NUMERALS.sub(lambda match: str(to_chinese(_long(match[0])) or match[0]), plain)
+        plain = _NUMERALS.sub(
+            lambda match: str(to_chinese(_expand_twenty(match[0])) or match[0]), plain
+        )
     plain = _SPACED.sub(r".\1.", plain.replace("..", "."))
-    plain = _CHINESE.sub(lambda match: str(to_chinese(_long(match[0])) or match[0]), plain)
+    plain = _CHINESE.sub(lambda match: str(to_chinese(_expand_twenty(match[0])) or match[0]), plain)
     if not plain.isdigit():
         plain = _NOISE.sub(" ", _BRACKET.sub("", plain))
     return plain.strip(" \n\t。；;，,")
@@ -191,15 +193,15 @@ def _from_english(match: re.Match[str]) -> str:
     return ".".join(str(part) for part in (year, month, match["a"] or match["b"]) if part)
 
 
-def _long(numeral: str) -> str:
+def _expand_twenty(numeral: str) -> str:
     return numeral.replace("廿", "二十")
 
 
 @lru_cache(maxsize=4096)
-def _of_number(number: float) -> Written:
+def _parse_number(number: float) -> Written:
     whole = int(number)
     if number != whole:
-        return _of_fraction(number)
+        return _parse_fraction(number)
     text = str(whole)
     if len(text) in (6, 8):
         return read_text(text)
@@ -211,10 +213,10 @@ def _of_number(number: float) -> Written:
     return Written(rest=text)
 
 
-def _of_fraction(number: float) -> Written:
+def _parse_fraction(number: float) -> Written:
     """The day that was typed as a number: 7.3 is 3 July, or 30 July that lost its zero."""
     if OLDEST_SERIAL < number < LATEST_SERIAL:
-        return _of_number(float(int(number)))
+        return _parse_number(float(int(number)))
     text = f"{number:.2f}".rstrip("0")
     written = read_text(text)
     last = text.partition(".")[2]
@@ -223,7 +225,7 @@ def _of_fraction(number: float) -> Written:
 
 def _scan(text: str) -> tuple[list[Day], bool, int]:
     days: list[Day] = []
-    at, span = _skip_relative(text)
+    at, span = _skip_preposition(text)
     while at < len(text):
         next_day = _next_day(text, at, days)
         if next_day is None:
@@ -240,7 +242,7 @@ def _scan(text: str) -> tuple[list[Day], bool, int]:
     return days, span and len(days) == 2, at
 
 
-def _skip_relative(text: str) -> tuple[int, bool]:
+def _skip_preposition(text: str) -> tuple[int, bool]:
     match = re.match(r"[于自从在约截至定]+", text)
     return (match.end() if match else 0), False
 
@@ -251,13 +253,13 @@ def _next_day(text: str, at: int, before: list[Day]) -> tuple[Day, int] | None:
         if month > MONTHS:
             month, day = day, month
         return Day(int(match[4]), month, day), match.end()
-    if match := _FULL.match(text, at) or _SOLID.match(text, at):
+    if match := _FULL.match(text, at) or _COMPACT_DATE.match(text, at):
         return Day(int(match[1]), int(match[2]), int(match[3])), match.end()
     if match := _SHORT_YEAR.match(text, at):
         return Day(2000 + int(match[1]), int(match[3]), int(match[4])), match.end()
     if match := _SHORT_YEAR_MONTH.match(text, at):
         return Day(2000 + int(match[1]), int(match[2]), None, match[3] or ""), match.end()
-    if match := _YEAR_MONTH.match(text, at) or _SOLID_MONTH.match(text, at):
+    if match := _YEAR_MONTH.match(text, at) or _COMPACT_MONTH.match(text, at):
         part = match[3] if match.re is _YEAR_MONTH else ""
         return Day(int(match[1]), int(match[2]), None, part or ""), match.end()
     return _without_year(text, at, before[-1] if before else None)

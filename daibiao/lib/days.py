@@ -1,4 +1,4 @@
-"""Several days as a reader says them: each with its month, so that none is taken for another."""
+"""Format a list of dates in Chinese, grouped by month."""
 
 from __future__ import annotations
 

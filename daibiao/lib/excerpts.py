@@ -9,7 +9,7 @@ _NOT_TO_CUT = re.compile(r"\d[\d.,]*[万亿]?[^\s，。；、【]?|【[^【】]{
 
 
 def excerpt(words: str, longest: int) -> str:
-    """Neither a number nor a mark is cut in two."""
+    """Truncate to at most `longest` characters plus …, avoiding a cut inside a number or 【】."""
     if len(words) <= longest:
         return words
     cut = (m.start() for m in _NOT_TO_CUT.finditer(words) if 0 < m.start() < longest < m.end())

@@ -1,7 +1,6 @@
-"""What is behind an error of the disk or the database, where a person can do something.
+"""Classify the disk and database errors that a user can act on.
 
-SQLite says it by its result codes (https://www.sqlite.org/rescode.html), PostgreSQL by SQLSTATE,
-the system by errno.
+Uses SQLite result codes (https://www.sqlite.org/rescode.html), PostgreSQL's SQLSTATE and errno.
 """
 
 from __future__ import annotations
@@ -11,7 +10,7 @@ import sqlite3
 from collections.abc import Iterator
 from enum import Enum, auto
 
-PRIMARY = 0xFF  # of an extended result code of SQLite
+PRIMARY_CODE_MASK = 0xFF  # of an extended result code of SQLite
 
 
 class Fault(Enum):
@@ -40,7 +39,7 @@ BY_SQLSTATE = {
     "XX002": Fault.DAMAGED,
     "55P03": Fault.BUSY,
 }
-BY_SYSTEM = {
+BY_ERRNO = {
     errno.ENOSPC: Fault.FULL,
     errno.EDQUOT: Fault.FULL,
     errno.EROFS: Fault.UNWRITABLE,
@@ -49,8 +48,8 @@ BY_SYSTEM = {
 
 
 def fault_of(error: BaseException | None) -> Fault | None:
-    """None where the error has another reason."""
-    return next(filter(None, map(_said_by, _chain(error))), None)
+    """Return the first known fault in the error's chain of causes, or None."""
+    return next(filter(None, map(_classify, _chain(error))), None)
 
 
 def _chain(error: BaseException | None) -> Iterator[BaseException]:
@@ -59,9 +58,9 @@ def _chain(error: BaseException | None) -> Iterator[BaseException]:
         error = error.__cause__
 
 
-def _said_by(error: BaseException) -> Fault | None:
+def _classify(error: BaseException) -> Fault | None:
     if isinstance(error, sqlite3.Error):
-        return BY_SQLITE.get(getattr(error, "sqlite_errorcode", 0) & PRIMARY)
+        return BY_SQLITE.get(getattr(error, "sqlite_errorcode", 0) & PRIMARY_CODE_MASK)
     if isinstance(error, OSError):
-        return BY_SYSTEM.get(error.errno or 0)
+        return BY_ERRNO.get(error.errno or 0)
     return BY_SQLSTATE.get(getattr(error, "sqlstate", None) or "")

@@ -18,7 +18,7 @@ DAY = r"(?:(?:(\d{4})年)?(\d{1,2})月)?(\d{1,2})日(?:[（(]([^）)]*)[）)])?"
 WEEKDAY = re.compile(r"(?:周|星期)([一二三四五六日天])")
 SPAN = re.compile(rf"{DAY}(?:\s*(?:至|—|－|-|~|～)\s*{DAY})?")
 COUNT = re.compile(r"共\s*(\d{1,2})\s*天")
-LONGEST = 30
+MAX_HOLIDAY_DAYS = 30
 
 
 @dataclass(frozen=True, order=True)
@@ -30,7 +30,7 @@ class NoticeDay:
 
 @dataclass
 class Notice:
-    """`doubts` are sentences about what in the text does not agree with itself."""
+    """A parsed notice; `doubts` are messages about inconsistencies in it."""
 
     year: int
     days: list[NoticeDay] = field(default_factory=list)
@@ -38,11 +38,11 @@ class Notice:
 
 
 def read_notice(text: str, year: int) -> Notice:
-    """The year is the text's own, else the one given."""
+    """Parse the notice, using `year` only if the text names none."""
     match = YEAR.search(text)
     notice = Notice(int(match[1]) if match else year)
-    for name, words in PART.findall(f"{text}\n"):
-        _read_part(notice, name.strip(), words)
+    for name, section in PART.findall(f"{text}\n"):
+        _read_part(notice, name.strip(), section)
     notice.days.sort()
     if not notice.days:
         notice.doubts.append("没有读出放假的日子。请贴上通知里“一、元旦：1月1日……放假……”这几段。")
@@ -65,7 +65,7 @@ def _read_part(notice: Notice, name: str, words: str) -> None:
 
 
 def _read_sentence(notice: Notice, name: str, words: str, *, is_off: bool) -> None:
-    days = list(_days(notice, name, words))
+    days = list(_parse_days(notice, name, words))
     known = {entry.day for entry in notice.days}
     notice.days += [NoticeDay(day, name, is_off) for day in days if day not in known]
     count = COUNT.search(words)
@@ -75,22 +75,22 @@ def _read_sentence(notice: Notice, name: str, words: str, *, is_off: bool) -> No
         notice.doubts.append(f"{name}：与周末连休，周末本来就不上班，不另外登记。")
 
 
-def _days(notice: Notice, name: str, words: str) -> Iterator[date]:
+def _parse_days(notice: Notice, name: str, words: str) -> Iterator[date]:
     year, month = notice.year, 0
     for match in SPAN.finditer(words):
         ends = []
         for start in (1, 5):
-            said_year, said_month, said_day, weekday = match.groups()[start - 1 : start + 3]
-            if said_day is None:
+            year_text, month_text, day_text, weekday = match.groups()[start - 1 : start + 3]
+            if day_text is None:
                 continue
-            year = int(said_year) if said_year else year
-            month = int(said_month) if said_month else month
-            day = _date(notice, name, year, month, int(said_day))
+            year = int(year_text) if year_text else year
+            month = int(month_text) if month_text else month
+            day = _date(notice, name, year, month, int(day_text))
             if day is None:
                 return
             _check_weekday(notice, name, day, weekday)
             ends.append(day)
-        yield from _stretch(notice, name, ends[0], ends[-1])
+        yield from _expand_range(notice, name, ends[0], ends[-1])
 
 
 def _date(notice: Notice, name: str, year: int, month: int, day: int) -> date | None:
@@ -108,9 +108,9 @@ def _check_weekday(notice: Notice, name: str, day: date, aside: str | None) -> N
         notice.doubts.append(f"{name}：{words}是周{real}，通知写的是周{match[1]}，年份可能不对。")
 
 
-def _stretch(notice: Notice, name: str, first: date, last: date) -> Iterator[date]:
+def _expand_range(notice: Notice, name: str, first: date, last: date) -> Iterator[date]:
     length = (last - first).days
-    if not 0 <= length < LONGEST:
+    if not 0 <= length < MAX_HOLIDAY_DAYS:
         notice.doubts.append(f"{name}：{first}至{last}不像一次放假，没有登记。")
         return
     yield from (first + timedelta(days=n) for n in range(length + 1))

@@ -1,4 +1,4 @@
-"""Days as a calendar that telephones subscribe to (RFC 5545)."""
+"""Write iCalendar feeds for phones (RFC 5545)."""
 
 from __future__ import annotations
 
@@ -7,12 +7,12 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 
-NUMBERS = re.compile(r"[\dXx]{7,}")  # of telephones and persons; no day or count is so long
+LONG_NUMBER = re.compile(r"[\dXx]{7,}")  # phone and ID numbers; no date or count is so long
 
 
 @dataclass(frozen=True)
 class CalendarEntry:
-    """`last` belongs to it; `key` stays the same when the words change."""
+    """An event; `last` is inclusive and `key` is its stable UID."""
 
     key: str
     first: date
@@ -22,26 +22,26 @@ class CalendarEntry:
 
 
 def calendar(name: str, entries: Iterable[CalendarEntry], made: datetime) -> bytes:
-    """All entries last whole days. Long numbers are left out, whoever typed them."""
+    """Return a feed of all-day events, with long numbers masked."""
     from icalendar import Calendar, Event  # noqa: PLC0415 - a hundred files that few visitors need
 
-    book = Calendar()
+    feed = Calendar()
     for field, value in (
         ("prodid", "-//daibiao//calendar//ZH"),
         ("version", "2.0"),
         ("x-wr-calname", name),
         ("refresh-interval;value=duration", "PT6H"),
     ):
-        book.add(field, value)
+        feed.add(field, value)
     for entry in entries:
         event = Event()
         event.add("uid", entry.key)
         event.add("dtstamp", made)
         event.add("dtstart", entry.first)
         event.add("dtend", entry.last + timedelta(days=1))
-        event.add("summary", NUMBERS.sub("***", entry.words))
+        event.add("summary", LONG_NUMBER.sub("***", entry.words))
         if entry.place:
-            event.add("location", NUMBERS.sub("***", entry.place))
+            event.add("location", LONG_NUMBER.sub("***", entry.place))
         event.add("transp", "TRANSPARENT")
-        book.add_component(event)
-    return bytes(book.to_ical())
+        feed.add_component(event)
+    return bytes(feed.to_ical())

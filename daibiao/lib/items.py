@@ -22,7 +22,7 @@ _OTHER_CIRCLES = {
     )
     for at in range(count)
 }
-_IN_OTHERS = re.compile(f"[{''.join(map(chr, _OTHER_CIRCLES))}]")
+_OTHER_CIRCLE = re.compile(f"[{''.join(map(chr, _OTHER_CIRCLES))}]")
 _MARKS = (
     re.compile(r"[（(](\d{1,2})[)）]"),
     re.compile(rf"([{_CIRCLED}])"),
@@ -32,9 +32,9 @@ _MARKS = (
     re.compile(r"[第其]([一二三四五六七八九十]{1,3})[，,、：:]"),
     re.compile(r"(?:议题|议程|事项)([一二三四五六七八九十]{1,3}|\d{1,2})\s*[：:、.．]"),
 )
-# what the first item of any of them looks like: few texts have one
+# A cheap pre-check for the first marker of any style; few texts have one.
 _FIRST = re.compile(
-    # each begins with a sign of its own: so a text is searched in a third of the time
+    # Distinct first characters make the search three times as fast.
     r"①|（(?:0?[1１]|一)[)）]|\((?:0?[1１]|一)[)）]|0[1１]\s*[、．.)）]|1\s*[、．.)）]|１\s*[、．.)）]"
     r"|一[、是]|[第其]一[，,、：:]|议题[一1]|议程[一1]|事项[一1]"
 )
@@ -46,13 +46,13 @@ _EDGES = " \u3000\n\t；;。，,、"
 @lru_cache(maxsize=4096)
 def numbered(text: str) -> tuple[str, ...]:
     """The items when the text is numbered 1, 2, 3 … in order; otherwise nothing."""
-    if _IN_OTHERS.search(text):
+    if _OTHER_CIRCLE.search(text):
         text = text.translate(_OTHER_CIRCLES)
     if not _FIRST.search(text):
         return ()
     for mark in _MARKS:
         matches = list(mark.finditer(text))
-        run = _in_order(matches)
+        run = _consecutive_markers(matches)
         if run and not text[: run[0].start()].strip(_EDGES + "：:"):
             ends = [m.start() for m in run[1:]] + [len(text)]
             items = [text[m.end() : end].strip(_EDGES) for m, end in zip(run, ends, strict=True)]
@@ -63,10 +63,10 @@ def numbered(text: str) -> tuple[str, ...]:
 def listed(text: str) -> tuple[str, ...]:
     """The items of a list with one a line, as people paste it, without the numbers before them."""
     lines = (line.strip() for line in text.splitlines())
-    return tuple(item for line in lines if line for item in _several(line))
+    return tuple(item for line in lines if line for item in _split_line(line))
 
 
-def _several(line: str) -> tuple[str, ...]:
+def _split_line(line: str) -> tuple[str, ...]:
     items = numbered(line)
     if len(items) > 1:
         return items
@@ -74,7 +74,7 @@ def _several(line: str) -> tuple[str, ...]:
     return (next((line[match.end() :].strip() for match in matches if match), line),)
 
 
-def _in_order(matches: list[re.Match[str]]) -> list[re.Match[str]]:
+def _consecutive_markers(matches: list[re.Match[str]]) -> list[re.Match[str]]:
     run: list[re.Match[str]] = []
     for match in matches:
         if _ordinal(match[1]) == len(run) + 1:
@@ -93,8 +93,8 @@ def split(text: str) -> tuple[str, ...]:
     """Items of a cell that lists things: numbered, or parted by lines and semicolons."""
     if not text.strip() or is_nothing(text):
         return ()
-    if not (_SEVERAL.search(text) or _IN_OTHERS.search(text)):
-        item = text.strip(_EDGES)  # most cells tell one thing
+    if not (_SEVERAL.search(text) or _OTHER_CIRCLE.search(text)):
+        item = text.strip(_EDGES)  # most cells hold one item
         return (item,) if item else ()
     items = numbered(text) or tuple(part.strip(_EDGES) for part in _LINES.split(text))
     return tuple(item for item in items if item)

@@ -1,4 +1,4 @@
-"""What took time to make is kept by all that it was made of."""
+"""An in-memory cache for expensive results."""
 
 from __future__ import annotations
 
@@ -7,25 +7,25 @@ from collections.abc import Callable, Hashable
 from threading import Lock
 from typing import Generic, TypeVar
 
-Made = TypeVar("Made")
+Value = TypeVar("Value")
 
 
-class Kept(Generic[Made]):
-    """Of more than `most` things those asked for last; each process keeps its own."""
+class Kept(Generic[Value]):
+    """A thread-safe, per-process LRU cache of up to `most` entries."""
 
     def __init__(self, most: int) -> None:
         self._most = most
-        self._made: OrderedDict[Hashable, Made] = OrderedDict()
+        self._made: OrderedDict[Hashable, Value] = OrderedDict()
         self._lock = Lock()
 
-    def get(self, key: Hashable, make: Callable[[], Made]) -> Made:
+    def get(self, key: Hashable, make: Callable[[], Value]) -> Value:
         with self._lock:
             if key in self._made:
                 self._made.move_to_end(key)
                 return self._made[key]
-        made = make()
+        value = make()
         with self._lock:
-            self._made[key] = made
+            self._made[key] = value
             while len(self._made) > self._most:
                 self._made.popitem(last=False)
-        return made
+        return value

@@ -1,7 +1,7 @@
-"""The articles that the software cites, in its own words, each with the days its number holds.
+"""Paraphrases of the cited articles of law, with the dates on which each number is valid.
 
-The list is `laws.tsv` beside this file. An empty `since` means: since before the software's time.
-`once` is the number that an article had in the law before it was amended.
+The data is in `laws.tsv`. An empty `since` means no lower limit. `once` is the article's number
+before the law was amended.
 """
 
 from __future__ import annotations
@@ -43,15 +43,15 @@ class Article:
         return f"{self.law}第{in_chinese(int(match[1]))}条{paragraph}"
 
 
-def _read() -> tuple[Article, ...]:
+def _load_articles() -> tuple[Article, ...]:
     text = files("daibiao.lib").joinpath("laws.tsv").read_text(encoding="utf-8")
     rows = csv.DictReader(text.splitlines(), delimiter="\t")
     return tuple(
         Article(
             row["law"],
             row["article"],
-            _day(row["since"]),
-            _day(row["until"]),
+            _parse_date(row["since"]),
+            _parse_date(row["until"]),
             row["words"],
             row["once"] or "",
         )
@@ -59,11 +59,11 @@ def _read() -> tuple[Article, ...]:
     )
 
 
-def _day(text: str) -> date | None:
+def _parse_date(text: str) -> date | None:
     return date.fromisoformat(text) if text else None
 
 
-ARTICLES = _read()
+ARTICLES = _load_articles()
 
 
 def article(law: str, number: str, on: date) -> Article:
@@ -82,12 +82,14 @@ def cited(text: str, on: date) -> list[Article]:
     named = [article for article in ARTICLES if article.until is None and str(article) in text]
     names = [str(article) for article in named]
     whole = [
-        article for article in named if not any(_only_begins(str(article), name) for name in names)
+        article
+        for article in named
+        if not any(_is_proper_prefix(str(article), name) for name in names)
     ]
     return [version for article in whole if (version := _as_of(article, on))]
 
 
-def _only_begins(text: str, other: str) -> bool:
+def _is_proper_prefix(text: str, other: str) -> bool:
     """Whether one article is only the beginning of another: 第五十一条 of 第五十一条第二款."""
     return text != other and other.startswith(text)
 

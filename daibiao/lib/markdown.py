@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence
 
 
 def table(headings: Sequence[str], rows: Iterable[Sequence[str]]) -> Iterator[str]:
-    """The lines of the table; no cell breaks it."""
+    """Yield the table's lines, with pipes escaped and newlines removed in cells."""
     yield _line(headings)
     yield _line(["---"] * len(headings))
     for row in rows:
@@ -14,7 +14,7 @@ def table(headings: Sequence[str], rows: Iterable[Sequence[str]]) -> Iterator[st
 
 
 def code(text: str) -> str:
-    """The text as it stands, whatever signs it holds."""
+    """Wrap the text as inline code, allowing for backticks in it."""
     fence = "``" if "`" in text else "`"
     return f"{fence}{text}{fence}"
 

@@ -1,11 +1,11 @@
-"""Personal data as it may be seen by everybody who reads a list."""
+"""Mask personal data for display."""
 
 from __future__ import annotations
 
 import re
 
-SEEN_DIGITS = 7  # shorter numbers would be readable from what is left
-SHORTEST_PHONE = 10  # signs: most cells of a list are shorter, and need not be searched
+VISIBLE_DIGITS = 7  # shorter numbers would be readable from what is left
+MIN_PHONE_LENGTH = 10  # most cells are shorter and need no search
 _BETWEEN_NAMES = re.compile(r"([、，,;；\s]+)")
 
 
@@ -24,8 +24,8 @@ def mask_mobiles(text: str) -> str:
 
 
 def mask_phones(text: str) -> str:
-    """Telephone numbers inside a text; every other number stays."""
-    if len(text) < SHORTEST_PHONE:
+    """Mask mobile and landline numbers in the text."""
+    if len(text) < MIN_PHONE_LENGTH:
         return text
     return _PHONES.sub(lambda match: mask_number(match.group()), text)
 
@@ -41,11 +41,11 @@ def mask_name(text: str) -> str:
 
 def mask_number(text: str) -> str:
     """The number without its middle: 138****1234; a short one is hidden whole."""
-    if len(text) <= SEEN_DIGITS:
+    if len(text) <= VISIBLE_DIGITS:
         return "*" * len(text)
     return f"{text[:3]}****{text[-4:]}"
 
 
 def mask_words(text: str) -> str:
-    """A mark that something is written there, and nothing of it."""
+    """Return *** for any non-empty text."""
     return "***" if text else ""

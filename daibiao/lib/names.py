@@ -1,4 +1,4 @@
-"""Names of persons out of a cell: inner spaces, every separator, notes in brackets, titles."""
+"""Parse personal names from a cell, handling spaces, separators, notes and titles."""
 
 from __future__ import annotations
 
@@ -9,9 +9,9 @@ from typing import NamedTuple
 from daibiao.lib.surnames import SURNAMES
 from daibiao.lib.tidy import NOTHING, half_width, is_nothing
 
-# where those are named who were elected or came
+# Ways to write "nobody" in a column of people elected or present.
 _NOBODY = re.compile(r"(?:没有?|未)(?:选举?|人|来人)|无人?(?:当选|选举|参加|缺席)?")
-_HOW_MANY = re.compile(r"\s*(?:共|合?计)\d+[人名位]\s*")
+_HEADCOUNT = re.compile(r"\s*(?:共|合?计)\d+[人名位]\s*")
 
 
 class Name(NamedTuple):
@@ -21,8 +21,10 @@ class Name(NamedTuple):
     note: str = ""
 
 
-_WHICH = re.compile(r"^([㐀-鿿]{2,3})[·•・]([男女])$")  # 刘建华·男
-_HARD = re.compile(r"[、,，;；┋/|｜\n\r\t。]+|(?<=[一-鿿\x02])\s*\+\s*(?=[一-鿿])|(?<=.)(?=[①-⑳])")
+_SEX_SUFFIX = re.compile(r"^([㐀-鿿]{2,3})[·•・]([男女])$")  # 刘建华·男
+_SEPARATOR = re.compile(
+    r"[、,，;；┋/|｜\n\r\t。]+|(?<=[一-鿿\x02])\s*\+\s*(?=[一-鿿])|(?<=.)(?=[①-⑳])"
+)
 # 曹进德和包 义, 曹进德（乡代表）和王存贵: \x02 is where a bracket ended; 杨仁和 舒石保 are two
 _AND = re.compile(
     r"(?:(?<=[一-鿿㐀-䶿]{2})|(?<=[一-鿿㐀-䶿]\s[一-鿿㐀-䶿]))[和与及](?=[一-鿿㐀-䶿]\s*[一-鿿㐀-䶿])"
@@ -53,11 +55,11 @@ _AND_OTHERS = re.compile(
     r"等\s*(?:[\d一二两三四五六七八九十]+\s*(?:人|名|户|位))?(?:人大)?(?:代表)?(?:联名)?$"
 )
 # 谭美华、周细毛两户
-_ALL_TOLD = re.compile(
+_TRAILING_COUNT = re.compile(
     r"(?<=[一-鿿]{2})[共计]?(?:\d+|[两三四五六七八九十])[户人名位]$"
 )  # 周细毛两户
 _NUMBERED = re.compile(r"^\s*(?:\d{1,2}[.、)）]|[①-⑳]|[（(]\d{1,2}[)）])\s*")
-_HOUSEHOLD = re.compile(r"^(户主|代表|组长|副组长|姓名|联系人)[:：]\s*")
+_ROLE_LABEL = re.compile(r"^(户主|代表|组长|副组长|姓名|联系人)[:：]\s*")
 # 周国相病假, 何勇（麦地冲）外出务工: why somebody did not come, right behind the name
 _REASON = re.compile(
     r"(?<=^[一-鿿]{2})([一-鿿]{0,2}?)"
@@ -65,8 +67,8 @@ _REASON = re.compile(
     r"|照[顾看](?:病人|老人|小孩|孩子)|[病事产婚丧]假|请假|外出)+)$"
 )
 # 虎德山：出差 and 杨巧玲：外地打工 say the same with a colon between
-_TOLD_WHY = re.compile(r"(?<=^[一-鿿]{2})([一-鿿]?)[:：]([一-鿿，,]{2,12})$")
-# two or three characters and nothing about them: most names of a book
+_REASON_AFTER_COLON = re.compile(r"(?<=^[一-鿿]{2})([一-鿿]?)[:：]([一-鿿，,]{2,12})$")
+# Fast path: most names are just two or three characters.
 _PLAIN = re.compile(r"[一-鿿]{1,2}[一-鿿](?<![户等])")
 
 
@@ -74,15 +76,15 @@ _PLAIN = re.compile(r"[一-鿿]{1,2}[一-鿿](?<![户等])")
 def read_name(text: str) -> Name | None:
     """One name; None for an empty cell, a dash, 无."""
     text = text.lstrip(" @")  # as online sheets mention people
-    text = _WHICH.sub(r"\1（\2）", text) if text[-1:] in "男女" else text
+    text = _SEX_SUFFIX.sub(r"\1（\2）", text) if text[-1:] in "男女" else text
     if _PLAIN.fullmatch(text) and text not in NOTHING:
         return Name(text)
     if not text.strip() or is_nothing(text):
         return None
     notes = [note.strip() for note in _BRACKET.findall(text)]
     bare = _BRACKET.sub(" ", half_width(text))
-    bare = re.sub(r"\s+", "", _HOUSEHOLD.sub("", _NUMBERED.sub("", bare)))
-    if (reason := _TOLD_WHY.search(bare)) and reason[2][0] not in SURNAMES:
+    bare = re.sub(r"\s+", "", _ROLE_LABEL.sub("", _NUMBERED.sub("", bare)))
+    if (reason := _REASON_AFTER_COLON.search(bare)) and reason[2][0] not in SURNAMES:
         notes.append(reason[2])
         bare = bare[: reason.end(1)]
     if others := _AND_OTHERS.search(bare):
@@ -91,7 +93,7 @@ def read_name(text: str) -> Name | None:
     if why := _REASON.search(bare):
         notes.append(why[2])
         bare = bare[: why.start(2)]
-    bare = _TITLE.sub("", _ALL_TOLD.sub("", bare)).strip("·.：: ")
+    bare = _TITLE.sub("", _TRAILING_COUNT.sub("", bare)).strip("·.：: ")
     if office := _OFFICE.match(bare):
         notes.append(office[0].strip("：:"))
         bare = bare[office.end() :]
@@ -110,51 +112,51 @@ def read_names(text: str) -> tuple[Name, ...]:
         return ()
     names = []
     for piece in _split_outside_brackets(text):
-        for part in _by_spaces(piece):
-            name = None if _HOW_MANY.fullmatch(part) else read_name(part)
+        for part in _split_on_spaces(piece):
+            name = None if _HEADCOUNT.fullmatch(part) else read_name(part)
             if name:
                 names.append(name)
     return tuple(names)
 
 
 def _split_outside_brackets(text: str) -> list[str]:
-    kept: list[str] = []
+    brackets: list[str] = []
 
     def keep(match: re.Match[str]) -> str:
-        kept.append(match[0])
-        return f"\x01{len(kept) - 1}\x02"
+        brackets.append(match[0])
+        return f"\x01{len(brackets) - 1}\x02"
 
-    pieces = _HARD.split(_BRACKET.sub(keep, text))
+    pieces = _SEPARATOR.split(_BRACKET.sub(keep, text))
     parts = [part for piece in pieces for part in _AND.split(piece)]
-    return [re.sub(r"\x01(\d+)\x02", lambda m: kept[int(m[1])], part) for part in parts]
+    return [re.sub(r"\x01(\d+)\x02", lambda m: brackets[int(m[1])], part) for part in parts]
 
 
-def _by_spaces(piece: str) -> list[str]:
-    """Spaces part names of two characters and more, and stretch a name of two: 李 椿 is one."""
-    notes_kept = re.sub(r"\s+(?=[（(\[【〔])|(?<=[（(\[【〔])\s+|\s+(?=[）)\]】〕])", "", piece)
-    tokens = notes_kept.split()
+def _split_on_spaces(piece: str) -> list[str]:
+    """Split names at spaces, except where a space pads a two-character name (李 椿)."""
+    compact = re.sub(r"\s+(?=[（(\[【〔])|(?<=[（(\[【〔])\s+|\s+(?=[）)\]】〕])", "", piece)
+    tokens = compact.split()
     lengths = [len(_BRACKET.sub("", token)) for token in tokens]
     if len(tokens) < 2 or all(length == 0 for length in lengths):
         return [piece]
     joined: list[str] = []
-    waiting = ""
+    pending = ""
     for token, length in zip(tokens, lengths, strict=True):
-        if length <= 1 or waiting:
-            waiting += token
-            if len(_BRACKET.sub("", waiting)) >= 2:
-                joined.append(waiting)
-                waiting = ""
+        if length <= 1 or pending:
+            pending += token
+            if len(_BRACKET.sub("", pending)) >= 2:
+                joined.append(pending)
+                pending = ""
         else:
             joined.append(token)
-    if waiting:
-        joined[-1:] = [(joined[-1] if joined else "") + waiting]
+    if pending:
+        joined[-1:] = [(joined[-1] if joined else "") + pending]
     return joined
 
 
-_SO_MANY = re.compile(r"[^\d]{0,8}?(\d{1,3})户(?:次|人家)?")
+_HOUSEHOLD_COUNT = re.compile(r"[^\d]{0,8}?(\d{1,3})户(?:次|人家)?")
 
 
 def households_in(name: str) -> int:
     """How many households a name stands for: 沟底5户 is five, any other name one."""
-    match = _SO_MANY.fullmatch(name)
+    match = _HOUSEHOLD_COUNT.fullmatch(name)
     return int(match[1]) if match else 1

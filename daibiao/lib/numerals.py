@@ -51,9 +51,9 @@ def _by_value(text: str) -> int:
             last_step = MYRIADS[char]
             total = _at_myriad(total, section + digit, last_step)
             section = digit = 0
-    # 三千五 leaves its last step unsaid: the five are hundreds
-    unsaid = last_step // 10 if last_step >= STEPS["百"] else 1
-    return total + section + digit * unsaid
+    # 三千五 omits its last unit: the 五 means hundreds.
+    implied_step = last_step // 10 if last_step >= STEPS["百"] else 1
+    return total + section + digit * implied_step
 
 
 def _at_myriad(total: int, section: int, myriad: int) -> int:
@@ -63,12 +63,12 @@ def _at_myriad(total: int, section: int, myriad: int) -> int:
     return total + (section or 1) * myriad
 
 
-_LAST = 999
+_MAX_ARTICLE_NUMBER = 999
 
 
 def in_chinese(number: int) -> str:
     """The number as articles of laws have it, from 一 to 九百九十九. Raises ValueError."""
-    if not 1 <= number <= _LAST:
+    if not 1 <= number <= _MAX_ARTICLE_NUMBER:
         raise ValueError(f"{number} is no number of an article")
     digits = "零一二三四五六七八九"
     hundreds, tens, ones = number // 100, number // 10 % 10, number % 10

@@ -18,14 +18,14 @@ HEADING = re.compile(r"^(#{1,3}) (.+)$")
 NUMBERED = re.compile(r"^\d+\. ")
 Address = Callable[[str], str]
 Size = Callable[[str], tuple[int, int]]
-Words = Callable[[str], str]
+InlineRenderer = Callable[[str], str]
 
 
 def as_html(text: str, address: Address, size: Size) -> str:
-    """`address` says where a picture or another page is, `size` how wide and high a picture is."""
-    words = partial(_words, address=address, size=size)
+    """Render the page. `address` maps a link target to its URL, `size` an image to its size."""
+    inline = partial(_render_inline, address=address, size=size)
     blocks = re.split(r"\n[ \t]*\n", text.strip("\n"))
-    return "\n".join(html for block in blocks for html in _block(block.splitlines(), words))
+    return "\n".join(html for block in blocks for html in _render_block(block.splitlines(), inline))
 
 
 def title_of(text: str) -> str:
@@ -40,48 +40,48 @@ def lead_of(text: str) -> str:
     return BOLD.sub(r"\1", match[1]).rstrip("；。") if match else ""
 
 
-def _block(lines: list[str], words: Words) -> Iterator[str]:
+def _render_block(lines: list[str], inline: InlineRenderer) -> Iterator[str]:
     first = lines[0]
     heading = HEADING.match(first)
     if heading:
         level = len(heading[1])
-        yield f"<h{level}>{words(heading[2])}</h{level}>"
+        yield f"<h{level}>{inline(heading[2])}</h{level}>"
         if lines[1:]:
-            yield from _block(lines[1:], words)
+            yield from _render_block(lines[1:], inline)
     elif first.startswith("    "):
         code = "\n".join(escape(line[4:]) for line in lines)
         yield f'<pre tabindex="0"><code>{code}</code></pre>'
     elif first.startswith("- ") or NUMBERED.match(first):
-        yield from _list(lines, words)
+        yield from _render_list(lines, inline)
     elif first.startswith("|"):
-        yield from _table(lines, words)
+        yield from _render_table(lines, inline)
     else:
-        yield f"<p>{words(''.join(lines))}</p>"
+        yield f"<p>{inline(''.join(lines))}</p>"
 
 
-def _list(lines: list[str], words: Words) -> Iterator[str]:
+def _render_list(lines: list[str], inline: InlineRenderer) -> Iterator[str]:
     tag = "ul" if lines[0].startswith("- ") else "ol"
     yield f"<{tag}>"
     for line in lines:
-        yield f"<li>{words(re.sub(r'^(- |[0-9]+[.] )', '', line.strip()))}</li>"
+        yield f"<li>{inline(re.sub(r'^(- |[0-9]+[.] )', '', line.strip()))}</li>"
     yield f"</{tag}>"
 
 
-def _table(lines: list[str], words: Words) -> Iterator[str]:
+def _render_table(lines: list[str], inline: InlineRenderer) -> Iterator[str]:
     rows = [[cell.strip() for cell in line.strip("| ").split("|")] for line in lines]
     yield "<table><thead><tr>"
-    yield from (f'<th scope="col">{words(cell)}</th>' for cell in rows[0])
+    yield from (f'<th scope="col">{inline(cell)}</th>' for cell in rows[0])
     yield "</tr></thead><tbody>"
     for row in rows[2:]:
-        yield f"<tr>{''.join(f'<td>{words(cell)}</td>' for cell in row)}</tr>"
+        yield f"<tr>{''.join(f'<td>{inline(cell)}</td>' for cell in row)}</tr>"
     yield "</tbody></table>"
 
 
-def _words(text: str, *, address: Address, size: Size) -> str:
+def _render_inline(text: str, *, address: Address, size: Size) -> str:
     def picture(match: re.Match[str]) -> str:
         place = escape(address(match[2]))
         width, height = size(match[2])
-        shape = f'width="{width}" height="{height}"'  # its room is kept before it has come
+        shape = f'width="{width}" height="{height}"'  # reserves space while the image loads
         return f'<img src="{place}" alt="{match[1]}" {shape} loading="lazy">'
 
     def link(match: re.Match[str]) -> str:

@@ -76,15 +76,15 @@ Readings = tuple[tuple[str, ...], ...]
 @lru_cache(maxsize=20_000)
 def readings(words: str, *, is_person: bool = False) -> Readings:
     """The syllables that each character may be typed with; others stand for themselves."""
-    syllables = _spelled(words)
+    syllables = _lookup_syllables(words)
     if len(syllables) != len(words):  # letters and digits come as one piece
-        syllables = [_spelled(character)[0] for character in words]
+        syllables = [_lookup_syllables(character)[0] for character in words]
     if is_person:
-        syllables[: len(_surname(words))] = _of_surname(words)
+        syllables[: len(_surname(words))] = _surname_readings(words)
     return tuple(tuple(way.lower() for way in ways) for ways in syllables)
 
 
-def _spelled(words: str) -> list[tuple[str, ...]]:
+def _lookup_syllables(words: str) -> list[tuple[str, ...]]:
     from pypinyin import Style, pinyin  # noqa: PLC0415 - reads its tables when it is imported
 
     return [tuple(dict.fromkeys(ways)) for ways in pinyin(words, Style.NORMAL, heteronym=True)]
@@ -95,7 +95,7 @@ def _surname(name: str) -> str:
     return next((part for part in (name[:2], name[:1]) if part in SURNAMES), "")
 
 
-def _of_surname(name: str) -> list[tuple[str, ...]]:
+def _surname_readings(name: str) -> list[tuple[str, ...]]:
     surname = _surname(name)
     if not surname:
         return []
@@ -110,21 +110,21 @@ def initials(words: str, *, is_person: bool = False) -> str:
 
 def spells(letters: str, words: str, *, is_person: bool = False) -> bool:
     """Whether the letters spell the words or a part of them: wjg, wangjg, jianguo for 王建国."""
-    asked = letters.lower()
+    query = letters.lower()
     ways = readings(words, is_person=is_person)
-    return bool(asked) and any(_fits(asked, ways[at:]) for at in range(len(ways)))
+    return bool(query) and any(_matches_syllables(query, ways[at:]) for at in range(len(ways)))
 
 
-def _fits(asked: str, ways: Readings) -> bool:
+def _matches_syllables(query: str, ways: Readings) -> bool:
     """Whether the letters run through the next characters; the last syllable may be unfinished."""
-    if not asked:
+    if not query:
         return True
     if not ways:
         return False
     for way in ways[0]:
-        if way.startswith(asked):
+        if way.startswith(query):
             return True
         for taken in {way, way[:1]}:
-            if asked.startswith(taken) and _fits(asked[len(taken) :], ways[1:]):
+            if query.startswith(taken) and _matches_syllables(query[len(taken) :], ways[1:]):
                 return True
     return False

@@ -1,4 +1,4 @@
-"""QR codes as SVG: the only room of segno."""
+"""Render QR codes as SVG. No other module imports segno."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ def svg(text: str, title: str) -> str:
 
 
 def drawing(text: str) -> str:
-    """A whole SVG file for paper; a quarter of the code may be scratched."""
+    """Return an SVG file for printing, with 25% error correction."""
     drawn = io.BytesIO()
     segno.make(text, error="q", micro=False).save(
         drawn, kind="svg", xmldecl=False, dark="#000", light="#fff", border=4, omitsize=True

@@ -15,7 +15,7 @@ GROUPS = 8
 DIGITS = 6
 CHECK = 11
 PAIR = 2  # bytes in a group
-_NOT_A_DIGIT = re.compile(r"[\s\-—–_.,，、。·]+")
+_SEPARATORS = re.compile(r"[\s\-—–_.,，、。·]+")
 
 
 class Mistyped(Refused):
@@ -29,8 +29,8 @@ def written(secret: bytes) -> str:
 
 
 def read(typed: str) -> bytes:
-    """Raises Mistyped. Spaces, strokes and full-width digits are what people type."""
-    digits = _NOT_A_DIGIT.sub("", unicodedata.normalize("NFKC", typed))
+    """Decode a typed code, accepting separators and full-width digits. Raises Mistyped."""
+    digits = _SEPARATORS.sub("", unicodedata.normalize("NFKC", typed))
     if not digits.isascii() or not digits.isdecimal():
         raise Mistyped("恢复码只有数字，共8组，每组6位。请对照恢复码单再录一次。")
     if len(digits) != GROUPS * DIGITS:

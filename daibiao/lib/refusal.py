@@ -1,4 +1,4 @@
-"""How a room says no to the person in front of the screen."""
+"""The base class of errors that are shown to the user."""
 
 from __future__ import annotations
 

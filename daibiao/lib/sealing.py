@@ -1,7 +1,7 @@
-"""AES-SIV (RFC 5297) under a key that people can write down.
+"""AES-SIV (RFC 5297) with a key short enough to write down.
 
-The same content under the same key gives the same seal: its first sixteen bytes are a keyed digest
-of the content. So a sealed column can be unique and searched by whole values without being opened.
+Encryption is deterministic: the first sixteen bytes are a keyed digest of the content. An encrypted
+column can therefore be unique, and be searched for exact values without decryption.
 """
 
 from __future__ import annotations
@@ -15,7 +15,7 @@ from cryptography.hazmat.primitives.ciphers.aead import AESSIV
 from cryptography.hazmat.primitives.hashes import SHA256
 from cryptography.hazmat.primitives.kdf.hkdf import HKDF
 
-SECRET = 16  # bytes: 128 bits, all of them random
+SECRET = 16  # 128 random bits
 
 
 class CannotOpen(ValueError):
@@ -24,7 +24,7 @@ class CannotOpen(ValueError):
 
 @dataclass(frozen=True)
 class Key:
-    """`mark` names the key and tells nothing of it."""
+    """An encryption key; `mark` is a fingerprint that is safe to show."""
 
     secret: bytes
 
@@ -44,11 +44,11 @@ class Key:
         return HKDF(SHA256(), length=length, salt=None, info=purpose).derive(self.secret)
 
     def seal(self, content: bytes, context: bytes = b"") -> bytes:
-        """The content sealed; it must have at least one byte, and opens only in this `context`."""
+        """Encrypt non-empty content, with `context` as associated data."""
         return self._cipher.encrypt(content, [context] if context else None)
 
     def open(self, sealed: bytes, context: bytes = b"") -> bytes:
-        """Raises CannotOpen."""
+        """Decrypt. Raises CannotOpen for a wrong key or context, or altered data."""
         try:
             return self._cipher.decrypt(sealed, [context] if context else None)
         except (InvalidTag, ValueError) as error:

@@ -8,18 +8,18 @@ from cryptography.exceptions import InvalidSignature
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey, Ed25519PublicKey
 from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
 
-# 10^16: read out in ten seconds, and no second key is found for it
+# 10^16 values: quick to read aloud, and too many to search for a matching key.
 GROUPS = 4
 DIGITS = 4
 
 
 def new_key() -> bytes:
-    """The secret half, 32 bytes."""
+    """Return a new 32-byte private key."""
     return Ed25519PrivateKey.generate().private_bytes_raw()
 
 
 def public_of(secret: bytes) -> bytes:
-    """The half that everybody may know, 32 bytes."""
+    """Return the 32-byte public key."""
     return Ed25519PrivateKey.from_private_bytes(secret).public_key().public_bytes_raw()
 
 
@@ -37,7 +37,7 @@ def is_signed(public: bytes, signature: bytes, content: bytes) -> bool:
 
 
 def pem_of(public: bytes) -> bytes:
-    """As OpenSSL reads it."""
+    """Return the public key in PEM format, for OpenSSL."""
     key = Ed25519PublicKey.from_public_bytes(public)
     return key.public_bytes(Encoding.PEM, PublicFormat.SubjectPublicKeyInfo)
 

@@ -1,8 +1,8 @@
-"""Names in the order of their strokes, as official lists of names stand.
+"""Sort names by stroke order, as official lists do.
 
-`strokes.tsv` beside this file has the number of strokes of 27,584 characters as mainland China
-writes them (Unicode's Unihan 14, kTotalStrokes). Equal numbers go by stroke shapes, which
-`stroke_shapes.txt` has for the common characters; `equal_ones` names who is left to people.
+`strokes.tsv` has the mainland stroke counts of 27,584 characters (Unicode's Unihan 14,
+kTotalStrokes). Ties go by stroke shape, which `stroke_shapes.txt` has for common characters.
+`equal_ones` returns the ties that a person must resolve.
 """
 
 from __future__ import annotations
@@ -17,14 +17,14 @@ UNKNOWN = 99  # stands last, and is named among the equal ones
 
 
 @cache
-def _table() -> dict[str, int]:
+def _stroke_counts() -> dict[str, int]:
     text = files("daibiao.lib").joinpath("strokes.tsv").read_text(encoding="utf-8")
     lines = (line.split("\t") for line in text.splitlines()[1:])
-    return {sign: int(number) for number, signs in lines for sign in signs}
+    return {char: int(number) for number, chars in lines for char in chars}
 
 
 def strokes(sign: str) -> int:
-    return _table().get(sign, UNKNOWN)
+    return _stroke_counts().get(sign, UNKNOWN)
 
 
 @cache
@@ -40,9 +40,9 @@ def _shape_ranks() -> dict[str, int]:
 
 
 def order_of(name: str) -> tuple[tuple[int, int, str], ...]:
-    """People of one surname stand together; 王强 stands by its second character like 王建国."""
+    """Return a sort key that compares character by character, so 王强 and 王建国 by the second."""
     ranks = _shape_ranks()
-    return tuple((strokes(sign), ranks.get(sign, len(ranks)), sign) for sign in name)
+    return tuple((strokes(char), ranks.get(char, len(ranks)), char) for char in name)
 
 
 def by_strokes(names: Iterable[str]) -> list[str]:

@@ -15,7 +15,7 @@ SURNAMES = frozenset(
     "颜尤佘裘缪邝蒲荆岑晁湛谌庹蔺禹佟仝逄逯靖匡芮焦巫胥莘雍濮扈郏浦茹戈庾暨寇阙勾訾阚巢蒯荀桓嵇骆佴"
     "邢狄茅邴隗宓郗钭羿汲蓟邰鄂郦郤璩殳夔厍仉缑亢郈谯仵雒昝撖郇郄茆菅綦琚蹇眭於钮戎杭冶檀逄亓仝矫"
 )
-# the signs of many a word begin with them, too: they tell a name only among others
+# These also begin many ordinary words, so they count only among other names.
 RARE = frozenset(
     "及秘同税初修鹿栗撒母但豆兀呼拜问权南折拓把俄虎妥者闪铁脱鲜绽黑回么银区陀侬隆零刀俸字自杞罕线岩帕"
     "思原展卿战尧由衣玄门代候占官位玉凡朴漆敬才危宾信智渠奉户腾巨青旷操木未种宛侍过泮化续加宝历招资伦"
@@ -25,13 +25,13 @@ RARE = frozenset(
 )
 DOUBLE = re.compile(r"欧阳|上官|司马|诸葛|令狐|皇甫|尉迟|东方|慕容|司徒|夏侯|端木|公孙|轩辕")
 # what Tibetan and Mongolian names without a surname are made of: 扎西次仁, 乌云其其格
-_PARTS = re.compile(
+_MINORITY_NAME = re.compile(
     r"(?:扎西|次仁|卓玛|央金|普布|尼玛|边巴|达瓦|平措|桑珠|罗布|强巴|多吉|拉姆|德吉|格桑|洛桑|旺堆|曲珍|白玛|"
     r"次旦|索朗|旦增|丹增|仁青|顿珠|贡布|巴桑|米玛|拉巴|次央|曲扎|加措|嘉措|江村|江措|旺姆|旺久|益西|土登|群培|"
     r"巴特尔|其其格|高娃|格日勒|图雅|巴雅尔|朝克图|毕力格|乌云|乌兰|苏和|哈斯|那仁|萨仁|斯琴|娜仁|阿拉坦|宝音|"
     r"德力格尔|额尔德尼|吉日嘎拉|呼和|白音|朝鲁|塔娜|托娅|通拉嘎){2,3}"
 )
-_SIGNS = re.compile(r"[一-鿿㐀-䶿]{2,3}|[一-鿿·]{4,12}")
+_NAME_CHARACTERS = re.compile(r"[一-鿿㐀-䶿]{2,3}|[一-鿿·]{4,12}")
 # 陈述, 金额, 高中, 白天 and whoever else begins like a person
 _NO_PERSON = re.compile(
     r"(村|镇|乡|县|社|组|局|所|站|办|部|委|(?<![小喜春银金桂玉])会|校|院|厂|队|户|界|层|[人干社羊]群|们|员|长|任|记|席|导|众|等"
@@ -40,32 +40,32 @@ _NO_PERSON = re.compile(
 
 
 def sounds_like_a_name(text: str) -> bool:
-    """Whether somebody may be called so where a name is due: 沈志民, 魏爱社."""
-    if not _SIGNS.fullmatch(text):
+    """Whether `text` is plausible where a name is expected: 沈志民, 魏爱社."""
+    if not _NAME_CHARACTERS.fullmatch(text):
         return False
     if len(text) > 3:
-        return "·" in text or bool(DOUBLE.match(text) or _PARTS.fullmatch(text))
+        return "·" in text or bool(DOUBLE.match(text) or _MINORITY_NAME.fullmatch(text))
     return text[0] in SURNAMES or bool(DOUBLE.match(text))
 
 
 def may_be_names(texts: Sequence[str]) -> bool:
-    """Whether a list names people: a rare surname is no stranger among common ones."""
+    """Whether the list is of people; rare surnames are accepted among common ones."""
     sure = sum(map(may_be_a_name, texts))
     others = [text for text in texts if not may_be_a_name(text)]
     if sure * 2 >= len(texts) > 0:
-        return all(map(_could_be, others))
-    return len(texts) > 1 and all(_could_be(text) and text[0] in RARE for text in others)
+        return all(map(_has_name_shape, others))
+    return len(texts) > 1 and all(_has_name_shape(text) and text[0] in RARE for text in others)
 
 
 def is_named_like_them(text: str) -> bool:
-    """Whether somebody may be called so where all others are names: 及建旺, 秘秋丽."""
-    return may_be_a_name(text) or (_could_be(text) and text[0] in RARE)
+    """Like `may_be_a_name`, but accept rare surnames too (及建旺, 秘秋丽)."""
+    return may_be_a_name(text) or (_has_name_shape(text) and text[0] in RARE)
 
 
-def _could_be(text: str) -> bool:
-    return bool(_SIGNS.fullmatch(text)) and not _NO_PERSON.search(text)
+def _has_name_shape(text: str) -> bool:
+    return bool(_NAME_CHARACTERS.fullmatch(text)) and not _NO_PERSON.search(text)
 
 
 def may_be_a_name(text: str) -> bool:
-    """Whether somebody may be called so: a surname, then one or two signs; or names with a dot."""
+    """Whether `text` looks like a name and does not end like a place, body or title."""
     return sounds_like_a_name(text) and not _NO_PERSON.search(text)

@@ -1,4 +1,4 @@
-"""Texts of cells made plain: full-width digits, strange spaces, ditto marks, empties."""
+"""Normalise cell text: full-width characters, spaces, ditto marks and words for "none"."""
 
 from __future__ import annotations
 
@@ -9,10 +9,10 @@ _WIDE |= {0xFF21 + i: 0x41 + i for i in range(26)} | {0xFF41 + i: 0x61 + i for i
 _WIDE |= {ord("／"): "/", ord("．"): ".", ord("％"): "%", ord("＋"): "+", ord("－"): "-"}
 _WIDE |= {0x3000: " ", 0xA0: " ", 0x2002: " ", 0x2003: " ", 0x200B: None, 0xFEFF: None}
 _SPACE = re.compile(r"\s+")
-# most texts hold nothing of that: one look is cheaper than two rewritings
+# Most texts need no change, and one search is cheaper than two rewrites.
 _UNTIDY = re.compile(f"[\\s{''.join(map(chr, _WIDE))}]")
 
-# a sign of repetition, or words that say so; strokes and brackets around it are only drawn
+# A ditto mark or phrase, with optional dashes and brackets around it.
 _DITTO = re.compile(
     r"[-—–―_~～.·…=|（(\[「]*"
     r"(?:[〃″“”\"＂〞〟々]+|[↑⇑⇧⬆]|'{2,}|′{2,}|’{2,}|`{2,}|、、|,,"
@@ -80,15 +80,15 @@ def squeezed(text: str) -> str:
 
 
 def may_be_ditto(text: str) -> bool:
-    """A glance that tells most cells of a sheet: whether it is worth asking `is_ditto`."""
+    """A cheap pre-check for `is_ditto` that rules out most cells."""
     return len(text) < _LONGEST_DITTO and text.lstrip()[:1] in _DITTO_STARTS
 
 
 def is_ditto(text: str) -> bool:
-    """Whether the cell says that what stands above holds here, too: 〃, 同上."""
+    """Whether the cell means "same as above": 〃, 同上."""
     return may_be_ditto(text) and _DITTO.fullmatch(squeezed(text)) is not None
 
 
 def is_nothing(text: str) -> bool:
-    """A dash, a stroke, 无: the clerk says that there is none."""
+    """Whether the text means "none": a dash, a slash, 无."""
     return text in NOTHING or (len(text) < _LONGEST_DITTO and squeezed(text) in NOTHING)

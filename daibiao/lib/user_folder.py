@@ -6,7 +6,7 @@ import sys
 from collections.abc import Mapping
 from pathlib import Path
 
-OURS = ("daibiao.sqlite3", "secret_key")
+MARKER_FILES = ("daibiao.sqlite3", "secret_key")
 
 
 def folder_of_user(environ: Mapping[str, str], home: Path, system: str = sys.platform) -> Path:
@@ -20,10 +20,10 @@ def folder_of_user(environ: Mapping[str, str], home: Path, system: str = sys.pla
 
 
 def data_of_installed(environ: Mapping[str, str], here: Path, home: Path) -> Path:
-    """The same office from whatever folder the program is started; `var/` was its place before.
+    """Return the per-user data folder, or the legacy `here/var` if that holds our files.
 
-    Many a folder has a `var/` of something else, the root of the system first of all.
+    The check matters because many folders, such as the filesystem root, have an unrelated `var/`.
     """
-    before = here / "var"
-    is_ours = any((before / name).is_file() for name in OURS)
-    return before if is_ours else folder_of_user(environ, home)
+    legacy = here / "var"
+    is_ours = any((legacy / name).is_file() for name in MARKER_FILES)
+    return legacy if is_ours else folder_of_user(environ, home)

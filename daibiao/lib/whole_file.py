@@ -1,4 +1,4 @@
-"""A file is written as a whole or not at all, and is on the disk before it gets its name."""
+"""Atomic file writes: write a temporary file, fsync it, then rename it."""
 
 from __future__ import annotations
 
@@ -18,64 +18,64 @@ from daibiao.lib.patience import patiently
 NEEDS_LOCK = sys.platform != "win32"
 READABLE = 0o644  # the temporary file is private until it is whole
 ENDING = ".partial"
-OLDER = ".*.backup.????????"  # as the first version called a backup that it was writing
+LEGACY_PARTIAL_GLOB = ".*.backup.????????"  # unfinished backups of the first release
 
 
 def write_whole(path: Path, content: bytes) -> None:
-    """Raises OSError; then what stood there before still stands there."""
-    with in_the_making(path) as made:
-        made.write_bytes(content)
-        made.chmod(READABLE)
+    """Write atomically. On OSError the previous content is intact."""
+    with in_the_making(path) as temporary:
+        temporary.write_bytes(content)
+        temporary.chmod(READABLE)
 
 
 def copy_whole(source: IO[bytes], path: Path) -> None:
-    """The rest of a stream, in a file that only its owner reads."""
-    with in_the_making(path) as made, made.open("wb") as copy:
+    """Atomically copy the rest of a stream to a file that only its owner can read."""
+    with in_the_making(path) as temporary, temporary.open("wb") as copy:
         shutil.copyfileobj(source, copy)
 
 
 @contextmanager
 def in_the_making(path: Path) -> Iterator[Path]:
-    """A private file beside `path` that takes its place when the block ends well, else is gone."""
+    """Yield a private temporary file that replaces `path` on success and is deleted on error."""
     handle, name = tempfile.mkstemp(dir=path.parent, prefix=f".{path.name}.", suffix=ENDING)
-    made = Path(name)
+    temporary = Path(name)
     try:
         try:
             if NEEDS_LOCK:
                 hold(handle)  # for as long as this process lives
-            yield made
+            yield temporary
             os.fsync(handle)
         finally:
             os.close(handle)
-        patiently(lambda: made.replace(path))
+        patiently(lambda: temporary.replace(path))
         settle_names(path.parent)
     except BaseException as error:
-        made.unlink(missing_ok=True)
+        temporary.unlink(missing_ok=True)
         if isinstance(error, OSError) and error.filename is None:
-            error.filename = str(path)  # a full disk does not say which it is
+            error.filename = str(path)  # ENOSPC carries no file name
         raise
 
 
 def clear_unfinished(folder: Path) -> int:
-    """Remove what programs that were killed left behind; how many files it was."""
-    gone = 0
-    for left in (*folder.glob(f".*{ENDING}"), *folder.glob(OLDER)):
+    """Delete the temporary files of killed processes and return their number."""
+    removed = 0
+    for path in (*folder.glob(f".*{ENDING}"), *folder.glob(LEGACY_PARTIAL_GLOB)):
         with suppress(OSError):
-            if not _is_being_written(left):
-                left.unlink()
-                gone += 1
-    return gone
+            if not _is_being_written(path):
+                path.unlink()
+                removed += 1
+    return removed
 
 
 def _is_being_written(path: Path) -> bool:
     if not NEEDS_LOCK:
-        return False  # then it cannot be removed, and says so
+        return False  # on Windows, deleting an open file fails anyway
     with path.open("rb") as stream:
         return not hold(stream.fileno())
 
 
 def settle_names(folder: Path) -> None:
-    """After a power cut the new name is there too; some systems cannot flush a folder."""
+    """Fsync the folder, where supported, so that a rename survives a power cut."""
     with suppress(OSError):
         handle = os.open(folder, os.O_RDONLY)
         try:

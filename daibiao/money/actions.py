@@ -1,4 +1,4 @@
-"""Named writes of 误工补贴: a list is drawn up from who came, paid on a day, perhaps returned."""
+"""Write 误工补贴: draw up a list from attendance, pay it and handle returned payments."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ from daibiao.registers.sealed import ClosedNumber
 from daibiao.registers.standing import Standing
 from daibiao.registers.voiding import StandingChange, set_standing
 
-LAST = 4  # digits of a card that the book shows
+VISIBLE_DIGITS = 4  # the last digits of a card number
 
 
 class NothingToPay(Refused):
@@ -39,9 +39,9 @@ def draw_up(
     by: Author,
     deductions: Mapping[int, Decimal] | None = None,
 ) -> list[Subsidy]:
-    """Payments to come, one a person; whoever is on the list already is not put on it again.
+    """Create one planned payment per person who is not yet listed. Raises NotAllowed.
 
-    `deductions` are by person; whoever has nothing left is not listed. Raises NotAllowed.
+    `deductions` is keyed by person; anyone with nothing left after it is omitted.
     """
     by.must_write(event.township_id)
     Event.objects.select_for_update().get(pk=event.pk)
@@ -60,7 +60,7 @@ def draw_up(
             rate=rate,
             amount=amount_due(number, rate, deductions.get(person)),
             deducted=deductions.get(person),
-            bank_last4=cards.get(person, "")[-LAST:],
+            bank_last4=cards.get(person, "")[-VISIBLE_DIGITS:],
             standing=Standing.PLANNED,
         )
         for person, number in days.items()
@@ -73,7 +73,10 @@ def draw_up(
 
 @transaction.atomic
 def pay(*, event: Event, on: date, by: Author) -> int:
-    """The whole list was paid on that day. Raises NothingToPay, NotAllowed."""
+    """Mark all planned payments as paid and return their number.
+
+    Raises NothingToPay, NotAllowed.
+    """
     rows = list(Subsidy.objects.select_for_update().filter(event=event, standing=Standing.PLANNED))
     if not rows:
         raise NothingToPay(NothingToPay.__doc__)
@@ -120,14 +123,14 @@ def _describe(row: Subsidy) -> str:
 
 @transaction.atomic
 def take_off_list(*, row: Subsidy, by: Author) -> None:
-    """A payment that was not made yet is not to be made. Raises NotAllowed."""
+    """Void a planned payment. Raises NotAllowed."""
     move = StandingChange(Standing.VOID, "void", "不在本次发放")
     set_standing(row=row, move=move, township=row.township_id, by=by)
 
 
 @transaction.atomic
 def come_back(*, row: Subsidy, why: str, by: Author) -> Subsidy:
-    """The bank sent the money back: it counts no longer, and waits to be paid again.
+    """Cancel a payment that the bank returned, and return its planned replacement.
 
     Raises NeedsReason, NotAllowed.
     """
@@ -155,7 +158,7 @@ def come_back(*, row: Subsidy, why: str, by: Author) -> Subsidy:
 
 @transaction.atomic
 def keep_card(*, person: Person, number: str, by: Author) -> BankCard:
-    """The log says that it changed, never the number. Raises ValidationError, NotAllowed."""
+    """Save a card number, logging only its last digits. Raises ValidationError, NotAllowed."""
     by.must_write(person.township_id)
     card = BankCard.objects.filter(person=person).first() or BankCard(person=person)
     card.number = number
@@ -164,7 +167,7 @@ def keep_card(*, person: Person, number: str, by: Author) -> BankCard:
     except ValidationError as error:
         raise ValidationError(f"{person}：{'；'.join(error.messages)}") from error
     card.save()
-    _note(card, "change", person.township_id, by)
+    _audit_card(card, "change", person.township_id, by)
     return card
 
 
@@ -172,12 +175,12 @@ def keep_card(*, person: Person, number: str, by: Author) -> BankCard:
 def forget_card(*, card: BankCard, reason: str, by: Author) -> None:
     """Delete a card; payments keep its last digits. Raises NotAllowed."""
     by.must_write(card.person.township_id)
-    _note(card, "forget", card.person.township_id, by, why=reason)
+    _audit_card(card, "forget", card.person.township_id, by, why=reason)
     card.delete()
 
 
 def note_shown(*, event: Event, by: Author) -> None:
-    """The list with whole numbers was taken out for the bank. Raises NotAllowed."""
+    """Audit the export of full card numbers for the bank. Raises NotAllowed."""
     by.must_write(event.township_id)
     entry = Note(
         verb="show",
@@ -189,7 +192,7 @@ def note_shown(*, event: Event, by: Author) -> None:
     note(actor=by.user, actor_name=by.name, notes=[entry])
 
 
-def _note(card: BankCard, verb: str, township: int, by: Author, **more: str) -> None:
-    change = {**more, "person_id": card.person_id, "number": f"尾号{card.number[-LAST:]}"}
+def _audit_card(card: BankCard, verb: str, township: int, by: Author, **more: str) -> None:
+    change = {**more, "person_id": card.person_id, "number": f"尾号{card.number[-VISIBLE_DIGITS:]}"}
     entry = Note(verb=verb, table=card._meta.label, row=card.pk, township=township, change=change)
     note(actor=by.user, actor_name=by.name, notes=[entry])

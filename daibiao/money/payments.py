@@ -61,21 +61,21 @@ def payees(
         Payee(
             person,
             halves[person.pk] * HALF,
-            paid.get(person.pk, "") or _by_rule(person, everybody=everybody),
+            paid.get(person.pk, "") or _ineligibility_reason(person, everybody=everybody),
             tuple(dict.fromkeys(seats.get(person.pk, ()))),
         )
         for person in persons
     ]
 
 
-def _by_rule(person: Person, *, everybody: bool) -> str:
+def _ineligibility_reason(person: Person, *, everybody: bool) -> str:
     if everybody or person.has_fixed_wage is False:
         return ""
     return WITH_WAGE if person.has_fixed_wage else WAGE_UNKNOWN
 
 
 def _paid_already(event: Event) -> dict[int, str]:
-    """Nobody is paid twice for one meeting, nor for two on the same day."""
+    """Return, by person, why they count as paid: for this meeting or another on the same day."""
     first, last = event.held_on, event.ended_on or event.held_on
     same_days = Q(event__held_on__lte=last) & (
         Q(event__ended_on__gte=first) | Q(event__ended_on=None, event__held_on__gte=first)
@@ -86,8 +86,8 @@ def _paid_already(event: Event) -> dict[int, str]:
     for row in rows.select_related("event").exclude(deputy=None):
         is_here = row.event_id == event.pk
         if is_here or row.deputy_id not in paid:
-            where = "已列入本次发放" if is_here else f"同一天已按“{row.occasion}”发放"
-            paid[row.deputy_id or 0] = where
+            reason = "已列入本次发放" if is_here else f"同一天已按“{row.occasion}”发放"
+            paid[row.deputy_id or 0] = reason
     return paid
 
 
@@ -141,7 +141,7 @@ class ProposedPayment:
 
 
 def list_of(event: Event) -> list[Subsidy]:
-    """The payments of a meeting, those that came back too."""
+    """Return the meeting's payments, including returned ones."""
     rows = Subsidy.objects.filter(event=event).exclude(standing=Standing.VOID)
     return list(
         rows.select_related("deputy__village", "deputy__bank_card").order_by("deputy", "pk")
@@ -167,7 +167,7 @@ def spent(township: Township, year: int) -> Decimal:
 
 
 def budgeted(township: Township, year: int) -> Decimal | None:
-    """What the book of budgets has for subsidies in a year; None where it has no such line."""
+    """Return the year's subsidy budget, or None if there is no such line."""
     lines = BudgetLine.objects.filter(
         township=township,
         standing=Standing.CONFIRMED,
@@ -183,9 +183,9 @@ def total(rows: list[Subsidy]) -> Decimal:
 
 
 def cards_in(text: str, persons: Mapping[str, Person]) -> Iterator[tuple[str, Person | None, str]]:
-    """Each line of a pasted list: what was written, who is meant, the number."""
+    """Yield (line, matching person or None, digits) for each line of a pasted list."""
     for line in filter(None, (line.strip() for line in text.splitlines())):
-        digits = "".join(sign for sign in line if sign.isdecimal())
+        digits = "".join(char for char in line if char.isdecimal())
         names = [name for name in persons if name in line]
         # 王建 stands inside 王建国
         whole = [

@@ -1,4 +1,4 @@
-"""Columns that stand under each other, where a Chinese sign is as wide as two letters."""
+"""Align text columns, counting a Chinese character as two cells wide."""
 
 from __future__ import annotations
 
@@ -13,14 +13,14 @@ def aligned(rows: Sequence[Sequence[str]], *, right: frozenset[int] = frozenset(
     end."""
     widths = [max(map(width, column)) for column in zip(*rows, strict=True)]
     for row in rows:
-        cells = [_fill(cell, widths[n], n in right) for n, cell in enumerate(row)]
+        cells = [_pad(cell, widths[n], n in right) for n, cell in enumerate(row)]
         yield GAP.join(cells).rstrip()
 
 
 def width(text: str) -> int:
-    return sum(2 if unicodedata.east_asian_width(sign) in "WF" else 1 for sign in text)
+    return sum(2 if unicodedata.east_asian_width(char) in "WF" else 1 for char in text)
 
 
-def _fill(cell: str, room: int, ends: bool) -> str:  # noqa: FBT001 - a cell of one column
-    space = " " * (room - width(cell))
-    return space + cell if ends else cell + space
+def _pad(cell: str, size: int, right: bool) -> str:  # noqa: FBT001 - a cell of one column
+    space = " " * (size - width(cell))
+    return space + cell if right else cell + space

@@ -1,4 +1,4 @@
-"""An office's papers in one file that opens without this program: workbooks, reports, an index."""
+"""Export a town's workbooks, reports and an index as a zip that needs no installation."""
 
 from __future__ import annotations
 
@@ -33,10 +33,10 @@ from daibiao.reports.queries import draft_of_report, dress_of
 from daibiao.session_papers.facts import facts_of
 from daibiao.session_papers.folder import meetings_held, papers_of
 
-KEPT = "长期台账"
-ATTACHED = "照片和附件"
-_NOT_IN_A_NAME = re.compile(r'[\\/:*?"<>|\x00-\x1f]')
-Say = Callable[[str], None]
+PERMANENT_FOLDER = "长期台账"
+ATTACHMENT_FOLDER = "照片和附件"
+_UNSAFE_FILENAME_CHARS = re.compile(r'[\\/:*?"<>|\x00-\x1f]')
+Progress = Callable[[str], None]
 
 
 @dataclass(frozen=True)
@@ -58,19 +58,19 @@ def write_archive(
     years: Sequence[int],
     to: Path | IO[bytes],
     by: Author,
-    say: Say,
+    say: Progress,
     with_files: bool = False,
 ) -> int:
-    """Every register and report of those years, private columns among them; how many files.
+    """Write all registers and reports of `years`, unmasked, and return the number of files.
 
-    `with_files`: and whatever hangs on their rows, photographs above all.
-    Each workbook can be imported again. Who took it is noted, book by book.
+    `with_files` adds the attachments. Each workbook can be imported again, and its export is
+    audited.
     """
     listed: list[ArchivedFile] = []
     with ZipFile(to, "w", ZIP_DEFLATED) as archive:
-        attached = _attached(township) if with_files else ()
+        attached = _attachments(township) if with_files else ()
         for paper in chain(papers(township, years, by), attached):
-            is_packed = paper.name.startswith(ATTACHED)  # a photograph grows no smaller
+            is_packed = paper.name.startswith(ATTACHMENT_FOLDER)  # a photograph grows no smaller
             archive.writestr(paper.name, paper.content, ZIP_STORED if is_packed else ZIP_DEFLATED)
             listed.append(paper.listed)
             say(paper.name)
@@ -82,21 +82,21 @@ def write_archive(
 def archive_to_send(
     township: Township, years: Sequence[int], by: Author, *, with_files: bool
 ) -> IO[bytes]:
-    """As `write_archive`; whoever sends it closes it.
+    """Return the archive as a temporary file, which the caller must close.
 
-    Photographs of ten years do not fit into memory.
+    Ten years of photographs do not fit in memory.
     """
-    made = TemporaryFile()  # noqa: SIM115
+    file = TemporaryFile()  # noqa: SIM115
     write_archive(
         township=township,
         years=years,
-        to=made,
+        to=file,
         by=by,
         say=lambda _: None,
         with_files=with_files,
     )
-    made.seek(0)
-    return made
+    file.seek(0)
+    return file
 
 
 def years_of(township: Township) -> list[int]:
@@ -111,49 +111,46 @@ def years_of(township: Township) -> list[int]:
 
 
 def papers(township: Township, years: Sequence[int], by: Author) -> Iterator[Paper]:
-    """Books without rows are left out."""
+    """Yield the non-empty registers, the reports and the meeting papers."""
     for register in REGISTERS:
-        for year in years if _is_kept_by_year(register) else years[-1:]:
-            book = sheet_of(register, township, year)
-            if book.count:
-                folder = f"{year}年" if _is_kept_by_year(register) else KEPT
-                yield Paper(f"{folder}/{register.name}.xlsx", write(book.table), book.count)
-                note_export(register, township, year, book.count, by)
+        for year in years if _is_yearly(register) else years[-1:]:
+            sheet = sheet_of(register, township, year)
+            if sheet.count:
+                folder = f"{year}年" if _is_yearly(register) else PERMANENT_FOLDER
+                yield Paper(f"{folder}/{register.name}.xlsx", write(sheet.table), sheet.count)
+                note_export(register, township, year, sheet.count, by)
     for report in Report.objects.filter(township=township, year__in=years).order_by("year", "pk"):
-        name = _NOT_IN_A_NAME.sub("", report.name).strip(". ") or "报告"
+        name = _UNSAFE_FILENAME_CHARS.sub("", report.name).strip(". ") or "报告"
         draft = draft_of_report(report)
         paper = paper_of(draft, (), dress_of(report), pictures_of(report, draft))
         yield Paper(f"{report.year}年/报告/{report.pk}-{name}.docx", as_word(paper), None)
     for year in years:
-        yield from _of_meetings(township, year)
+        yield from _meeting_papers(township, year)
 
 
-def _of_meetings(township: Township, year: int) -> Iterator[Paper]:
+def _meeting_papers(township: Township, year: int) -> Iterator[Paper]:
     """A folder for each meeting that was held on its page."""
     for event in meetings_held(township, year):
-        folder = _NOT_IN_A_NAME.sub("", event.title).strip(". ")
+        folder = _UNSAFE_FILENAME_CHARS.sub("", event.title).strip(". ")
         for name, content in papers_of(facts_of(event)):
             yield Paper(f"{year}年/会议文件/{event.pk}-{folder}/{name}", content, None)
 
 
-def _attached(township: Township) -> Iterator[Paper]:
-    """Photographs, recordings and papers, in a folder for each book; the index names their rows.
-
-    They are of all years: a row may have them without a day.
-    """
-    books = {register.model._meta.label: register.name for register in REGISTERS}
-    books |= {Report._meta.label: "报告", Template._meta.label: "往年报告"}
+def _attachments(township: Township) -> Iterator[Paper]:
+    """Yield attachments in a folder per register. All years are included: rows may be undated."""
+    folders = {register.model._meta.label: register.name for register in REGISTERS}
+    folders |= {Report._meta.label: "报告", Template._meta.label: "往年报告"}
     for attachment in Attachment.objects.filter(township=township).order_by("table", "row", "pk"):
-        book = _NOT_IN_A_NAME.sub("", books.get(attachment.table, "其他"))
+        folder = _UNSAFE_FILENAME_CHARS.sub("", folders.get(attachment.table, "其他"))
         with suppress(FileNotFoundError):  # doctor names the lost ones
-            name = _NOT_IN_A_NAME.sub("", attachment.name)
+            name = _UNSAFE_FILENAME_CHARS.sub("", attachment.name)
             yield Paper(
-                f"{ATTACHED}/{book}/{attachment.row}-{attachment.pk}-{name}",
+                f"{ATTACHMENT_FOLDER}/{folder}/{attachment.row}-{attachment.pk}-{name}",
                 content_of(attachment),
                 None,
             )
 
 
-def _is_kept_by_year(register: Register) -> bool:
+def _is_yearly(register: Register) -> bool:
     fields = register.model._meta.concrete_fields
     return bool(register.day) or "year" in {field.name for field in fields}

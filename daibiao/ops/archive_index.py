@@ -12,12 +12,12 @@ from django.utils import timezone
 
 from daibiao.places.models import Township, Village
 
-HOW = (
+INSTRUCTIONS = (
     "Excel 台账可以原样导入另一套系统：新单位先登记乡镇和村，再在“导入台账”里选整个文件夹。",
     "报告是 Word 文件，照片和附件是原件；不用本系统也能打开。",
     "里面有电话、身份证号等个人信息，请像保管档案一样保管。",
 )
-LOOK = (
+STYLESHEET = (
     "body{font:16px/1.7 sans-serif;max-width:60em;margin:2em auto;padding:0 1em}"
     "table{border-collapse:collapse;width:100%}td,th{border:1px solid #bbb;padding:.3em .6em;"
     "text-align:left}td.n{text-align:right;white-space:nowrap}"
@@ -26,7 +26,7 @@ LOOK = (
 
 @dataclass(frozen=True)
 class ArchivedFile:
-    """A file of the archive; only a book has rows."""
+    """A file in the archive; `rows` is None unless it is a register."""
 
     name: str
     rows: int | None
@@ -45,20 +45,20 @@ def span_of(years: Sequence[int]) -> str:
 
 
 def page(township: Township, years: Sequence[int], files: Sequence[ArchivedFile]) -> str:
-    """It lies beside the folders: each name leads to its file."""
+    """Return the HTML index, with a relative link to each file."""
     title = f"{township.name}人大台账存档（{span_of(years)}）"
     folders: dict[str, list[ArchivedFile]] = defaultdict(list)
     for file in files:
         folders[file.name.rpartition("/")[0]].append(file)
     villages = "、".join(str(village) for village in Village.objects.filter(township=township))
-    words = (*HOW, f"登记村名时可以照抄：{villages}。") if villages else HOW
+    words = (*INSTRUCTIONS, f"登记村名时可以照抄：{villages}。") if villages else INSTRUCTIONS
     return "\n".join(
         (
             '<!doctype html><html lang="zh-CN"><meta charset="utf-8">',
-            f"<title>{escape(title)}</title><style>{LOOK}</style><h1>{escape(title)}</h1>",
-            f"<p>{_made()}，共{len(files)}个文件。</p>",
+            f"<title>{escape(title)}</title><style>{STYLESHEET}</style><h1>{escape(title)}</h1>",
+            f"<p>{_creation_line()}，共{len(files)}个文件。</p>",
             *(f"<p>{escape(sentence)}</p>" for sentence in words),
-            *(_folder(name, held) for name, held in folders.items()),
+            *(_folder(name, contents) for name, contents in folders.items()),
             "</html>",
         )
     )
@@ -77,7 +77,7 @@ def text(township: Township, years: Sequence[int], files: Sequence[ArchivedFile]
     return "\n".join(
         (
             f"{township.name}人大台账存档（{span_of(years)}）",
-            f"{_made()}，共{len(files)}个文件。双击“目录.html”可以逐个打开。",
+            f"{_creation_line()}，共{len(files)}个文件。双击“目录.html”可以逐个打开。",
             "里面有电话、身份证号等个人信息，请像保管档案一样保管。",
             "Excel 台账可以原样再导入；每行后面是文件的 SHA-256，用来核对有没有被改过。",
             "照片和附件的文件名以它所属的那一条在系统里的编号开头。",
@@ -88,6 +88,6 @@ def text(township: Township, years: Sequence[int], files: Sequence[ArchivedFile]
     )
 
 
-def _made() -> str:
+def _creation_line() -> str:
     today = timezone.localdate()
     return f"{today.year}年{today.month}月{today.day}日装成"

@@ -1,4 +1,4 @@
-"""The tables on their way through the migrations, as Django sees them."""
+"""A faster ProjectState for running migrations."""
 
 from __future__ import annotations
 
@@ -10,11 +10,10 @@ from django.db.migrations.utils import field_is_referenced
 
 
 class State(ProjectState):
-    """Of each change only the changed table is read anew.
+    """Re-render only the changed model after each operation.
 
-    Django reads all tables anew that are linked with it, and those linked with them: here that is
-    every one, and took five sixths of an upgrade. A table is changed without the others. Before a
-    migration changes rows Django reads them all, because `is_delayed` says that it has not.
+    Django re-renders all transitively related models. Here that is every model, and took five
+    sixths of an upgrade. Setting `is_delayed` makes Django reload them all before a data migration.
     """
 
     def alter_field(
@@ -22,11 +21,11 @@ class State(ProjectState):
     ) -> None:
         super().alter_field(app_label, model_name, name, field, preserve_default)
         if field_is_referenced(self, (app_label, model_name), (name, field)):
-            self._forget()  # the columns that point at it are of the same type
+            self._clear_apps()  # the columns that point at it are of the same type
 
     def rename_field(self, app_label: str, model_name: str, old_name: str, new_name: str) -> None:
         super().rename_field(app_label, model_name, old_name, new_name)
-        self._forget()
+        self._clear_apps()
 
     def _find_reload_model(
         self,
@@ -37,12 +36,12 @@ class State(ProjectState):
         self.is_delayed = True
         return {(app_label, model_name)}
 
-    def _forget(self) -> None:
-        """Drop the tables that were read, so that the next use reads them anew."""
+    def _clear_apps(self) -> None:
+        """Drop the rendered models, so that the next use rebuilds them."""
         vars(self).pop("apps", None)
 
 
 def reached(loader: MigrationLoader) -> State:
-    """The tables as the applied migrations left them."""
-    there = loader.project_state([s for s in loader.applied_migrations if s in loader.graph.nodes])
-    return State(there.models, there.real_apps)
+    """Return the state after the applied migrations."""
+    state = loader.project_state([s for s in loader.applied_migrations if s in loader.graph.nodes])
+    return State(state.models, state.real_apps)

@@ -19,8 +19,8 @@ from daibiao.ops.output import progress, say, use_utf8
 from daibiao.ops.parser import Parser, Usage
 from daibiao.ops.sentences import TRACE, sentence
 
-NOT_DONE = 2
-INTERRUPTED = 130
+EXIT_ERROR = 2
+EXIT_INTERRUPTED = 130
 
 
 class Module(Protocol):
@@ -35,22 +35,22 @@ def main(argv: Sequence[str]) -> int:
     try:
         return dispatch(list(argv))
     except KeyboardInterrupt:
-        return INTERRUPTED
+        return EXIT_INTERRUPTED
     except BrokenPipeError:
-        # the reader (`| head`) has gone: nothing is left to say, not even at exit
+        # The reader (`| head`) has exited; silence the final flush too.
         os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
-        return NOT_DONE
+        return EXIT_ERROR
     except Exception as error:  # noqa: BLE001 - the promise: a sentence, never a traceback
         if os.environ.get(TRACE):
             traceback.print_exc()
         progress(sentence(error))
-        return NOT_DONE
+        return EXIT_ERROR
 
 
 def dispatch(argv: list[str]) -> int:
     if not argv or argv[0] in {"-h", "--help", "help"}:
         say(overview())
-        return 0 if argv else NOT_DONE
+        return 0 if argv else EXIT_ERROR
     if argv[0] == "--version":
         say(f"daibiao {__version__}")
         return 0

@@ -18,7 +18,7 @@ class NoDatabase(Refused):
 
 
 def demand_database() -> None:
-    """Stop with a sentence where a command would meet missing tables."""
+    """Raise Refused unless the database exists and is up to date."""
     demand_finished(settings.CONFIGURATION)
     settings.CONFIGURATION.demand_secret_key()
     connection = connections[DEFAULT_DB_ALIAS]

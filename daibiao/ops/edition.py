@@ -1,4 +1,4 @@
-"""Which program wrote the tables, by the migrations that a database or a backup names."""
+"""Identify the version of a database or backup from its applied migrations."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from django.db.migrations.recorder import MigrationRecorder
 
 from daibiao.lib.refusal import Refused
 
-Step = tuple[str, str]  # a room and the name of a migration
+Step = tuple[str, str]  # (app label, migration name)
 
 
 class OtherProgram(Refused):
@@ -36,30 +36,32 @@ SENTENCES = {
 
 
 def is_todays(connection: BaseDatabaseWrapper) -> bool:
-    """Whether just the migrations of this program were applied: told by their names alone, for
-    reading a hundred files at each start costs more than many a command."""
+    """Whether exactly this version's migrations are applied.
+
+    Compares names only: loading a hundred files would take longer than many commands.
+    """
     applied = set(MigrationRecorder(connection).applied_migrations())
     return applied == set(_steps_on_disk())
 
 
 def _steps_on_disk() -> Iterator[Step]:
-    for room in apps.get_app_configs():
-        module, _ = MigrationLoader.migrations_module(room.label)
+    for app in apps.get_app_configs():
+        module, _ = MigrationLoader.migrations_module(app.label)
         folder = find_spec(module) if module else None
         if folder and folder.submodule_search_locations:
             files = iter_modules(folder.submodule_search_locations)
-            yield from ((room.label, name) for _, name, is_package in files if not is_package)
+            yield from ((app.label, name) for _, name, is_package in files if not is_package)
 
 
 def edition_of(applied: Collection[Step], loader: MigrationLoader) -> Edition:
-    """`applied` may name only the newest migration of each room, as a backup does."""
-    unknown = {room for room, _ in unknown_steps(applied, loader)}
-    lacks = [
+    """Classify the version. `applied` may list only each app's latest migration, as backups do."""
+    unknown = {app for app, _ in unknown_steps(applied, loader)}
+    missing = [
         leaf for leaf in loader.graph.leaf_nodes() if leaf not in applied and leaf[0] not in unknown
     ]
     if unknown:
-        return Edition.TRIAL if lacks else Edition.NEWER
-    return Edition.OLDER if lacks else Edition.NOW
+        return Edition.TRIAL if missing else Edition.NEWER
+    return Edition.OLDER if missing else Edition.NOW
 
 
 def unknown_steps(applied: Iterable[Step], loader: MigrationLoader) -> list[Step]:

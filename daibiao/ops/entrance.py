@@ -1,7 +1,7 @@
-"""One-time addresses for whoever started the program: they prove it, and need no password.
+"""One-time URLs that authenticate the person who started the program.
 
-The code lies in the data folder, which only the program's own user can read. Behind a proxy every
-visitor seems to sit at this machine, so that no network address could say who does.
+The code is in the data folder, which only the program's user can read. The client address proves
+nothing, because behind a proxy every visitor appears local.
 """
 
 from __future__ import annotations
@@ -17,11 +17,11 @@ from django.conf import settings
 
 from daibiao.people.models import User
 
-AN_HOUR = 60 * 60
+RESET_CODE_SECONDS = 60 * 60
 
 
 class Entrance(Enum):
-    """What a code opens: the first word of its address, the name of its page and of its file."""
+    """The page that a code unlocks. The value is its URL prefix, view name and file name."""
 
     BEGIN = "begin"  # the first page of an empty installation, until somebody has an account
     FORGOTTEN = "forgotten"  # a new password for an account, within the hour
@@ -33,8 +33,8 @@ def is_empty() -> bool:
 
 
 def open_entrance(entrance: Entrance) -> str:
-    """The path of the page with its code; the first page keeps the one that was printed before."""
-    code = _kept(entrance) if entrance is Entrance.BEGIN else ""
+    """Return the page's path with a new code; the setup page reuses an existing one."""
+    code = _read_code(entrance) if entrance is Entrance.BEGIN else ""
     if not code:
         code = secrets.token_urlsafe(16)
         file = _file(entrance)
@@ -42,23 +42,26 @@ def open_entrance(entrance: Entrance) -> str:
         handle = os.open(file, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600)
         with os.fdopen(handle, "w", encoding="ascii") as stream:
             stream.write(code)
-    return f"/{entrance.value}/{code}/"  # to ask for it would load every page, for seconds
+    return f"/{entrance.value}/{code}/"  # `reverse` would spend seconds importing views
 
 
 def opens(entrance: Entrance, code: str) -> bool:
-    kept = _kept(entrance)
-    return bool(kept) and compare_digest(kept.encode(), code.encode())
+    stored = _read_code(entrance)
+    return bool(stored) and compare_digest(stored.encode(), code.encode())
 
 
 def close_entrance(entrance: Entrance) -> None:
-    """The code was used: it opens nothing any more."""
+    """Invalidate the code."""
     _file(entrance).unlink(missing_ok=True)
 
 
-def _kept(entrance: Entrance) -> str:
+def _read_code(entrance: Entrance) -> str:
     file = _file(entrance)
     try:
-        if entrance is Entrance.FORGOTTEN and time.time() - file.stat().st_mtime > AN_HOUR:
+        if (
+            entrance is Entrance.FORGOTTEN
+            and time.time() - file.stat().st_mtime > RESET_CODE_SECONDS
+        ):
             return ""
         return file.read_text(encoding="ascii").strip()
     except (OSError, UnicodeDecodeError):

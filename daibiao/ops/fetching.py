@@ -1,4 +1,4 @@
-"""The language model is fetched behind the page that asks for it; the page says how far it is."""
+"""Download the language model in the background and report its state."""
 
 from __future__ import annotations
 
@@ -18,8 +18,8 @@ from daibiao.ops.language_model import COMING, fetch
 from daibiao.ops.sentences import sentence
 from daibiao.proofreading.language_model.proofreader import MODEL_FILE, ModelProofreader
 
-FAILED = "proofreading.failed"  # in the data folder: why the last time was not done
-SILENT = 900  # seconds without a new byte: the server was stopped
+FAILURE_FILE = "proofreading.failed"  # in the data folder: the last attempt's error
+STALL_SECONDS = 900  # seconds without a new byte: the server was stopped
 log = logging.getLogger(__name__)
 
 
@@ -33,8 +33,8 @@ class State:
 
 def state() -> State:
     data, failed = Path(settings.CONFIGURATION.data), ""
-    if (data / FAILED).is_file():
-        failed = (data / FAILED).read_text(encoding="utf-8")
+    if (data / FAILURE_FILE).is_file():
+        failed = (data / FAILURE_FILE).read_text(encoding="utf-8")
     file = data / MODEL_FILE
     return State(
         is_ready=ModelProofreader(data).is_ready,
@@ -47,7 +47,7 @@ def state() -> State:
 def begin() -> None:
     data = Path(settings.CONFIGURATION.data)
     if not state().is_coming:
-        (data / FAILED).unlink(missing_ok=True)
+        (data / FAILURE_FILE).unlink(missing_ok=True)
         (data / COMING).mkdir(exist_ok=True)
         (data / COMING).touch()
         # Not in the queue: imports would wait behind a download that can take hours.
@@ -56,17 +56,17 @@ def begin() -> None:
 
 @task()
 def fetch_model() -> None:
-    """All that goes wrong ends in a sentence on the page. Older queues may hold this task."""
+    """Download the model, saving any error for the page. Older queues may hold this task."""
     data = Path(settings.CONFIGURATION.data)
     try:
         with activity.busy():
             fetch(data, log.info)
     except (Refused, OSError) as error:
-        write_whole(data / FAILED, sentence(error).encode())
+        write_whole(data / FAILURE_FILE, sentence(error).encode())
 
 
 def _is_growing(folder: Path) -> bool:
     if not folder.is_dir():
         return False
     latest = max(path.stat().st_mtime for path in (folder, *folder.rglob("*")))
-    return time.time() - latest < SILENT
+    return time.time() - latest < STALL_SECONDS

@@ -1,4 +1,4 @@
-"""The first office of an empty installation: its place, its term and its clerk, all or nothing."""
+"""Atomically create the first township, term and clerk of an empty installation."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ class NotEmpty(Refused):
 
 @dataclass(frozen=True, kw_only=True)
 class NewOffice:
-    """`town` is one that was made at the machine before; else `plan` says what to make."""
+    """Either `town` is an existing township or `plan` describes a new one."""
 
     name: str
     password: str
@@ -36,20 +36,20 @@ class NewOffice:
 
 @transaction.atomic
 def found_office(office: NewOffice) -> User:
-    """The clerk's account. Raises NotEmpty, TownshipExists, ValidationError; then nothing is made.
+    """Create the office and return the clerk's account, whose login is simply her name.
 
-    She logs in with her name: there is no second word to remember.
+    Raises NotEmpty, TownshipExists or ValidationError, and then creates nothing.
     """
     by = Author.operator()
     if User.objects.select_for_update().exists():
         raise NotEmpty(NotEmpty.__doc__)
-    town = office.town or _made(office, by)
+    town = office.town or _create_town(office, by)
     user = open_account(login=office.name, password=office.password, name=office.name, by=by)
     grant(identity=Identity(user=user, role=Role.CLERK, township=town), by=by)
     return user
 
 
-def _made(office: NewOffice, by: Author) -> Township:
+def _create_town(office: NewOffice, by: Author) -> Township:
     if office.plan is None:
         raise ValidationError("没有写乡镇。")
     town = create_township(code=code_for(office.plan.name), plan=office.plan, by=by)
@@ -62,7 +62,7 @@ def code_for(name: str) -> str:
     """A free code, spelled like the name: 青山镇 is qingshan."""
     short = next((name.removesuffix(end) for end in ENDINGS if name.endswith(end)), name)
     spelled = "".join(ways[0] for ways in readings(short or name))
-    code = "".join(sign for sign in spelled if sign.isascii() and sign.isalnum())[:CODE_LENGTH]
+    code = "".join(char for char in spelled if char.isascii() and char.isalnum())[:CODE_LENGTH]
     wanted = code or "town"
     taken = set(Township.objects.filter(code__startswith=wanted).values_list("code", flat=True))
     return next(

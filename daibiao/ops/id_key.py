@@ -1,6 +1,7 @@
-"""The key of the identity numbers: which one this database wants, given again, printed, begun anew.
+"""Select, recover, print and replace the encryption key for ID numbers.
 
-The log remembers which key it is and when its sheet was printed; the key itself is in no backup.
+The audit log records which key is in use and when its sheet was printed. Backups never hold the
+key.
 """
 
 from __future__ import annotations
@@ -36,19 +37,19 @@ from daibiao.registers.id_keys import (
 from daibiao.registers.resealing import as_stored, find_unreadable_rows, seal, sealed_columns
 from daibiao.registers.sealed import SealedText
 
-TABLE = "registers.IdKey"  # as the log calls it: it is no table of ours
-NAMED = ("key", "new-key")
+TABLE = "registers.IdKey"  # a label for the audit log, not a real table
+KEY_CHANGE_VERBS = ("key", "new-key")
 PRINTED = "print"
 IMPORTS = "imports"  # in the folder of uploads: workbooks that wait to be read
 
 
 class OtherKey(Refused):
-    """The code is whole, but it opens nothing here."""
+    """The code is valid but belongs to another installation."""
 
 
 @dataclass(frozen=True)
 class KeyState:
-    """`find_unreadable_rows` counts the numbers that cannot be read here."""
+    """`closed` counts the numbers that cannot be decrypted here."""
 
     is_here: bool
     numbers: int
@@ -57,16 +58,16 @@ class KeyState:
 
 
 def settle() -> None:
-    """The key file names the key that the database wants; one is made where it wants none yet."""
-    wanted = _wanted()
+    """Point the key file at the key that the database uses, creating one if it has none."""
+    wanted = _database_key_mark()
     if not wanted:
-        _note("key", ensure_key().mark, Author.operator())
+        _audit("key", ensure_key().mark, Author.operator())
         return
-    there = reload_key_ring()
-    right = replace(there, named=wanted, is_printed=_printed(wanted) is not None)
-    if right != there:
-        save_key_ring(right)
-    if right.named != there.named and right.current is not None:
+    ring = reload_key_ring()
+    updated = replace(ring, named=wanted, is_printed=_last_printed_at(wanted) is not None)
+    if updated != ring:
+        save_key_ring(updated)
+    if updated.named != ring.named and updated.current is not None:
         _reseal()  # migrating an older backup sealed its numbers under the key in use before
 
 
@@ -75,36 +76,36 @@ def _reseal() -> None:
         seal(table, field)
 
 
-def _wanted() -> str:
-    rows = Entry.objects.filter(table=TABLE, verb__in=NAMED).order_by("-pk")
+def _database_key_mark() -> str:
+    rows = Entry.objects.filter(table=TABLE, verb__in=KEY_CHANGE_VERBS).order_by("-pk")
     change = rows.values_list("change", flat=True).first()
     return str(change["mark"]) if change else ""
 
 
-def _note(verb: str, mark: str, by: Author, **more: int) -> None:
+def _audit(verb: str, mark: str, by: Author, **more: int) -> None:
     note = Note(verb=verb, table=TABLE, row=None, change={"mark": mark, **more})
     note_in_audit(actor=by.user, actor_name=by.name, notes=[note])
 
 
 def state() -> KeyState:
-    marks = _marks()
-    here = get_key_ring()
+    marks = _count_by_key()
+    ring = get_key_ring()
     return KeyState(
-        is_here=here.current is not None,
+        is_here=ring.current is not None,
         numbers=marks.total(),
-        closed=sum(many for mark, many in marks.items() if mark and mark not in here.keys),
-        printed_at=_printed(here.named),
+        closed=sum(count for mark, count in marks.items() if mark and mark not in ring.keys),
+        printed_at=_last_printed_at(ring.named),
     )
 
 
-def _printed(mark: str) -> datetime | None:
+def _last_printed_at(mark: str) -> datetime | None:
     rows = Entry.objects.filter(table=TABLE, verb=PRINTED, change__mark=mark)
     at = rows.order_by("-pk").values_list("at", flat=True).first()
     return timezone.localtime(at) if at else None
 
 
 def must_be_printed() -> bool:
-    """There are numbers, and no sheet that would open them elsewhere; else it asks no query."""
+    """Whether numbers are stored but no recovery sheet was printed. No query once it was."""
     return not get_key_ring().is_printed and any(
         table._default_manager.exclude(**{field.name: ""}).exists()
         for table, field in sealed_columns()
@@ -112,8 +113,7 @@ def must_be_printed() -> bool:
     )
 
 
-def _marks() -> Counter[str]:
-    """How many numbers lie under which key."""
+def _count_by_key() -> Counter[str]:
     counts: Counter[str] = Counter()
     for table, field in sealed_columns():
         if type(field) is SealedText:
@@ -123,18 +123,18 @@ def _marks() -> Counter[str]:
 
 
 def take(*, code: str, by: Author) -> KeyState:
-    """A code as people copied it opens the numbers that lie under its key.
+    """Add the key from a typed recovery code and return the new state.
 
-    Raises Mistyped, OtherKey; then nothing has changed.
+    Raises Mistyped or OtherKey, and then changes nothing.
     """
-    key, wanted = Key(recovery_code.read(code)), _wanted()
-    if key.mark != wanted and key.mark not in _marks():
+    key, wanted = Key(recovery_code.read(code)), _database_key_mark()
+    if key.mark != wanted and key.mark not in _count_by_key():
         raise OtherKey(
             "这个恢复码没有录错，但它是另一套系统的，打不开这里的身份证号。请找这份数据自己的恢复码单。"
         )
     save_key_ring(replace(get_key_ring().with_key(key), named=wanted))
     with transaction.atomic():
-        _note("give", key.mark, by)
+        _audit("give", key.mark, by)
         if get_key_ring().current is not None:
             _reseal()
     open_uploads()
@@ -150,9 +150,9 @@ def try_code(code: str, by: Author) -> tuple[int, str]:
 
 
 def begin_anew(*, by: Author) -> int:
-    """The code is lost for good: what nobody can open goes, and a new key begins. How many went."""
+    """After the code is lost, erase unreadable numbers and start a new key. Return their count."""
     with transaction.atomic():
-        gone = 0
+        erased = 0
         for table, field in sealed_columns():
             if type(field) is SealedText:
                 keys = find_unreadable_rows(table, field)
@@ -161,26 +161,26 @@ def begin_anew(*, by: Author) -> int:
                     rows.update(**{field.name: ""})
                 else:  # a bank card is nothing without its number
                     rows.delete()
-                gone += len(keys)
+                erased += len(keys)
         key = Key.new()
-        _note("new-key", key.mark, by, gone=gone)
+        _audit("new-key", key.mark, by, gone=erased)
         save_key_ring(replace(get_key_ring().with_key(key), named=key.mark, is_printed=False))
         _reseal()  # the new sheet alone must open whatever is left
-    return gone
+    return erased
 
 
 def current(*, by: Author) -> Key:
-    """The key for its sheet: that it was printed is noted. Raises NoKey."""
+    """Return the key for the recovery sheet and record it as printed. Raises NoKey."""
     key = get_key_ring().current
     if key is None:
         raise NoKey(NoKey.__doc__)
-    _note(PRINTED, key.mark, by)
+    _audit(PRINTED, key.mark, by)
     save_key_ring(replace(get_key_ring(), is_printed=True))
     return key
 
 
 def sealed_upload(path: Path) -> bytes | None:
-    """A workbook that waits to be read, as a backup takes it; None for any other file."""
+    """Return a pending workbook encrypted for a backup; None for other files or without a key."""
     if path.parent.parent.name != IMPORTS or get_key_ring().current is None:
         return None
     content = path.read_bytes()
@@ -188,7 +188,7 @@ def sealed_upload(path: Path) -> bytes | None:
 
 
 def open_uploads() -> None:
-    """Workbooks that came with a backup can be read on where their key is here."""
+    """Decrypt restored pending workbooks whose key is available."""
     for path in (settings.CONFIGURATION.uploads / IMPORTS).glob("*/*"):
         with path.open("rb") as file:
             is_closed = bool(mark_of(file.read(16)))

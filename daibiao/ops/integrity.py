@@ -22,7 +22,7 @@ def demand_sound() -> None:
 
 
 def is_sound() -> bool:
-    """Every page can be read; whether the indexes fit the rows, only `doctor` asks."""
+    """Whether SQLite's quick check passes. Only `doctor` also checks the indexes."""
     if connection.vendor != "sqlite":
         return True  # PostgreSQL checks its pages as it reads them
     try:

@@ -18,15 +18,15 @@ import django
 from daibiao.exchange.importing.jobfiles import stop_is_overdue
 from daibiao.ops.output import use_utf8
 
-GRACE_SECONDS = 10  # of a worker that has been told to end; then it is cut, and resumed next time
-STOP_SECONDS = 2  # a job that does not hear the wish to stop, deep in a large file, is cut
-REST_SECONDS = 1  # before a worker that died is started again
+GRACE_SECONDS = 10  # for a graceful stop; a killed job resumes next time
+STOP_SECONDS = 2  # then a job that ignores a stop request is killed
+RESTART_DELAY = 1  # before a worker that died is started again
 POLL_SECONDS = 0.5
 EXIT_SECONDS = 30  # a worker may miss what is asked for this long before it has gone
 
 
 def begin(ending: Event) -> None:
-    """The first step of the new process: its tables can be imported only after Django is set up."""
+    """Run the worker process. Models can be imported only after Django is set up."""
     threading.Thread(target=_end_when_told, args=[ending], daemon=True).start()
     use_utf8()
     django.setup()
@@ -34,7 +34,7 @@ def begin(ending: Event) -> None:
 
 
 def _end_when_told(ending: Event) -> None:
-    """As if SIGTERM had come: Windows has none, and would cut the import that is being written."""
+    """Simulate SIGTERM; Windows has none and would kill an import in mid-write."""
     ending.wait()
     if signal.getsignal(signal.SIGTERM) == signal.SIG_DFL:
         os._exit(0)  # it has not begun: there is nothing to finish
@@ -48,7 +48,7 @@ class Keeper:
         self._is_needed = is_needed
         self._context = multiprocessing.get_context("spawn")
         self._ending = threading.Event()
-        self._watch = threading.Thread(target=self._keep, daemon=True)
+        self._watch = threading.Thread(target=self._supervise, daemon=True)
 
     def start(self) -> None:
         self._watch.start()
@@ -57,9 +57,9 @@ class Keeper:
         """Returns when the worker has ended, at the latest after its time of grace."""
         self._ending.set()
         if self._watch.is_alive():  # it begins when the first page answers
-            self._watch.join(GRACE_SECONDS + REST_SECONDS + 1)
+            self._watch.join(GRACE_SECONDS + RESTART_DELAY + 1)
 
-    def _keep(self) -> None:
+    def _supervise(self) -> None:
         done_until = 0.0
         while not self._ending.is_set():
             if not self._is_needed(done_until):
@@ -80,7 +80,7 @@ class Keeper:
                 self._finish(worker, stop)
             else:
                 done_until = time.time() - EXIT_SECONDS if worker.exitcode == 0 else 0.0
-                self._ending.wait(REST_SECONDS)
+                self._ending.wait(RESTART_DELAY)
 
     @staticmethod
     def _finish(worker: BaseProcess, stop: Event) -> None:

@@ -1,4 +1,4 @@
-"""The language model of the second look comes into the data folder: from the hub, or on a stick."""
+"""Install the proofreading language model from Hugging Face or from a local copy."""
 
 from __future__ import annotations
 
@@ -14,11 +14,11 @@ from daibiao.proofreading.language_model.proofreader import MODEL_FILE, ModelPro
 
 NAME = "FacebookAI/xlm-roberta-base"
 REVISION = "e73636d4f797dec63c3081bb6ed5c7b0bb3f2089"
-COMING = "proofreading.coming"  # the published files, until ours is made of them
+COMING = "proofreading.coming"  # holds the download until it is converted
 SIZE = "105 MB"
 DOWNLOAD = "1.1 GB"
-PARTS = "pip install huggingface-hub"
-NO_HUB = f"这台电脑还没有装下载组件。请先运行 {PARTS}，或者用别的电脑带来的模型文件安装。"
+INSTALL_COMMAND = "pip install huggingface-hub"
+NO_HUB = f"这台电脑还没有装下载组件。请先运行 {INSTALL_COMMAND}，或者用别的电脑带来的模型文件安装。"
 NOT_FETCHED = (
     "语言模型没有下载完，再试一次要从头下载。连不上 huggingface.co 的，"
     "可以用环境变量 HF_ENDPOINT 指定镜像网址，或者用别的电脑带来的模型文件安装。"
@@ -27,7 +27,7 @@ ProgressCallback = Callable[[str], None]
 
 
 def take(path: Path, data: Path) -> None:
-    """A folder with the published files, or the file that another office made. Raises Refused."""
+    """Install from a folder of published files or an already converted file. Raises Refused."""
     if path.is_dir() and (path / MODEL_FILE).is_file():
         path /= MODEL_FILE
     if not path.exists():
@@ -36,29 +36,29 @@ def take(path: Path, data: Path) -> None:
     if path.is_dir():
         convert_model(path, data / MODEL_FILE)
     else:
-        load_model(path)  # what is damaged does not take the place of what works
+        load_model(path)  # validate before replacing a working model
         with path.open("rb") as stream:
             copy_whole(stream, data / MODEL_FILE)
     ModelProofreader(data).memory.forget()
 
 
 def fetch(data: Path, on_progress: ProgressCallback) -> None:
-    """From the hub by its name; the published files go when ours is made. Raises Refused."""
+    """Download and convert the model, then delete the download. Raises Refused."""
     try:
         from huggingface_hub import hf_hub_download  # noqa: PLC0415 - few offices have it
     except ImportError as error:
         raise Refused(NO_HUB) from error
-    coming = data / COMING
-    coming.mkdir(parents=True, exist_ok=True)
+    downloads = data / COMING
+    downloads.mkdir(parents=True, exist_ok=True)
     on_progress(f"正在下载 {NAME}（约 {DOWNLOAD}），请稍等……")
     try:
         for name in SOURCE_FILES:
-            hf_hub_download(NAME, name, revision=REVISION, local_dir=coming)
+            hf_hub_download(NAME, name, revision=REVISION, local_dir=downloads)
     except Exception as error:  # each way of not reaching a hub has an error of its own
         raise Refused(NOT_FETCHED) from error
     on_progress("正在转换……")
-    take(coming, data)
-    shutil.rmtree(coming)
+    take(downloads, data)
+    shutil.rmtree(downloads)
 
 
 def remove(data: Path) -> None:

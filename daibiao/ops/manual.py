@@ -38,18 +38,18 @@ def _setting(setting: Setting) -> tuple[str, ...]:
 
 
 def _command(command: Command) -> Iterator[str]:
-    usually = _usually(command)
+    general = _general_entry(command)
     with_option = f" {command.only_with}" if command.only_with else ""
     yield from ("", f"### daibiao {command.name}{with_option}", "")
-    yield f"{(command.help or usually.help).rstrip('。')}。{NEEDS[command.needs]}"
+    yield f"{(command.help or general.help).rstrip('。')}。{NEEDS[command.needs]}"
     options = [action for action in _parser(command)._actions if action.dest != "help"]  # noqa: SLF001 - argparse lists them nowhere else
     if options:
         yield ""
         yield from table(("参数", "作用", "不写时"), map(_option, options))
 
 
-def _usually(command: Command) -> Command:
-    """The line of the same command that holds without the option."""
+def _general_entry(command: Command) -> Command:
+    """Return the command's entry that has no `only_with`."""
     return next(c for c in COMMANDS if c.name == command.name and not c.only_with)
 
 
@@ -63,10 +63,10 @@ def _option(action: argparse.Action) -> tuple[str, ...]:
     names = ", ".join(action.option_strings)
     shown = "" if action.nargs == 0 else str(action.metavar or action.dest.upper())
     option = code(" ".join(part for part in (names, shown) if part))
-    return (option, action.help or "", _otherwise(action))
+    return (option, action.help or "", _format_default(action))
 
 
-def _otherwise(action: argparse.Action) -> str:
+def _format_default(action: argparse.Action) -> str:
     if action.required:
         return "必须写"
     default = action.default if action.nargs != 0 else None

@@ -9,13 +9,13 @@ from datetime import time as hour
 from daibiao.ops.nightly import DUTIES
 from daibiao.ops.nightly.doing import do_all
 
-FROM = hour(1, 30)
+EARLIEST_TIME = hour(1, 30)
 log = logging.getLogger(__name__)
 
 
 def do_if_due(now: datetime) -> None:
-    """Whoever runs `daibiao tick` by a clock of their own has done it already."""
-    if now.time() < FROM:
+    """Run the duties, unless it is too early or they already ran today, for example from cron."""
+    if now.time() < EARLIEST_TIME:
         return
     for result in do_all(DUTIES, once=True):
         if result["failed"]:

@@ -1,4 +1,4 @@
-"""From which line of which book a row came, where an import wrote it."""
+"""Find the workbook line that an imported row came from."""
 
 from __future__ import annotations
 
@@ -8,29 +8,29 @@ from collections.abc import Iterable
 from daibiao.exchange.models import ImportedRow
 from daibiao.figures.rows import RowBehind
 
-CHUNK = 500  # keys in one question: a database takes only so many
-Noted = tuple[str, int]
+CHUNK = 500  # keys per query; databases limit the number of parameters
+RowKey = tuple[str, int]
 Origin = dict[str, str | int]
 
 
 def origins(rows: Iterable[RowBehind]) -> dict[int, Origin]:
     """File, sheet and line by the row's id; rows that no import wrote are left out."""
-    asked = list(rows)
-    lines = _lines({noted for row in asked for noted in row.noted_as})
+    row_list = list(rows)
+    lines = _first_import_lines({key for row in row_list for key in row.noted_as})
     by_row: dict[int, Origin] = {}
-    for row in asked:
-        line = next((lines[noted] for noted in row.noted_as if noted in lines), None)
+    for row in row_list:
+        line = next((lines[key] for key in row.noted_as if key in lines), None)
         if line is not None:
             by_row[row.id] = line
     return by_row
 
 
-def _lines(wanted: set[Noted]) -> dict[Noted, Origin]:
-    """The line that wrote each row first; what was taken back has written nothing."""
+def _first_import_lines(wanted: set[RowKey]) -> dict[RowKey, Origin]:
+    """Return the line that first wrote each row, ignoring undone imports."""
     keys: dict[str, list[int]] = defaultdict(list)
     for table, key in sorted(wanted):
         keys[table].append(key)
-    lines: dict[Noted, Origin] = {}
+    lines: dict[RowKey, Origin] = {}
     for table, of_table in keys.items():
         for start in range(0, len(of_table), CHUNK):
             notes = ImportedRow.objects.filter(

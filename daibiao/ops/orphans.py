@@ -1,4 +1,4 @@
-"""A process that serves beside another ends when that one was killed, and frees its port."""
+"""Make a child process exit, and free its port, when its parent is killed."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ import threading
 import time
 from multiprocessing.process import BaseProcess
 
-LOOK = 0.2  # seconds: whoever starts the server again at once finds the port free
+POLL_INTERVAL = 0.2  # seconds; short enough for an immediate restart
 
 
 def end_with_parent() -> None:
@@ -21,10 +21,10 @@ def _watch(parent: BaseProcess | None) -> None:
     if parent is None:
         _wait_for_another_parent(os.getppid())
     else:
-        parent.join()  # Windows never names another parent: a handle tells that it has gone
+        parent.join()  # Windows never reparents, so wait on the handle
     os._exit(0)
 
 
-def _wait_for_another_parent(number: int) -> None:
-    while os.getppid() == number:
-        time.sleep(LOOK)
+def _wait_for_another_parent(parent_pid: int) -> None:
+    while os.getppid() == parent_pid:
+        time.sleep(POLL_INTERVAL)

@@ -1,6 +1,6 @@
-"""A town's whole archive, made in the background: how far it is, stopped, fetched, taken away.
+"""Build a town's archive in the background, with progress and cancellation.
 
-Everything lies in one folder of the data folder, beside the uploads and in no backup.
+The files are in the data folder but outside the uploads, so backups omit them.
 """
 
 from __future__ import annotations
@@ -29,14 +29,14 @@ log = logging.getLogger(__name__)
 FILE = "archive.zip"
 FAILED = "failed"
 BEGUN = "begun"
-SILENT = 60  # seconds after which it is taken for dead
-KEPT = 24 * 3600  # seconds: personal data of everybody does not lie about
-BROKEN = "没有装成，请看看磁盘还有没有空间，再装一次。"
+STALL_SECONDS = 60  # seconds after which it is taken for dead
+RETENTION_SECONDS = 24 * 3600  # short, because archives hold personal data
+FAILURE_MESSAGE = "没有装成，请看看磁盘还有没有空间，再装一次。"
 
 
 @dataclass(frozen=True)
 class Packing:
-    """`made_at` None: it is not ready."""
+    """An archive's state; `made_at` is None until it is ready."""
 
     progress: Progress
     made_at: datetime | None = None
@@ -50,37 +50,40 @@ def folder(township: Township) -> Path:
 
 
 def packing_of(township: Township) -> Packing | None:
-    here = folder(township)
-    if not (here / BEGUN).is_file():
+    workdir = folder(township)
+    if not (workdir / BEGUN).is_file():
         return None
-    if (failed := here / FAILED).is_file():
+    if (failed := workdir / FAILED).is_file():
         return Packing(Progress(), failed=failed.read_text(encoding="utf-8"))
-    if (file := here / FILE).is_file():
+    if (file := workdir / FILE).is_file():
         status = file.stat()
         made = timezone.localtime(datetime.fromtimestamp(status.st_mtime, UTC))
         return Packing(Progress(), made, status.st_size)
-    silent = min(jobfiles.silent_for(str(here)), time.time() - (here / BEGUN).stat().st_mtime)
-    return Packing(jobfiles.progress_of(str(here)), is_silent=silent > SILENT)
+    silent = min(jobfiles.silent_for(str(workdir)), time.time() - (workdir / BEGUN).stat().st_mtime)
+    return Packing(jobfiles.progress_of(str(workdir)), is_silent=silent > STALL_SECONDS)
 
 
 def begin(*, township: Township, years: Sequence[int], with_files: bool, by: Author) -> None:
-    """One at a time; what was made before goes. Raises NotAllowed."""
+    """Queue an archive, replacing the previous one, unless one is in progress.
+
+    Raises NotAllowed.
+    """
     by.must_write(township.pk)
-    now = packing_of(township)
-    if now and not (now.made_at or now.failed or now.is_silent):
+    current = packing_of(township)
+    if current and not (current.made_at or current.failed or current.is_silent):
         return
     take_away(township=township, by=by)
-    here = folder(township)
-    here.mkdir(parents=True, mode=0o700)
-    write_whole(here / BEGUN, b"")
+    workdir = folder(township)
+    workdir.mkdir(parents=True, mode=0o700)
+    write_whole(workdir / BEGUN, b"")
     pack.enqueue(township.pk, list(years), with_files, by.user, by.name)
 
 
 def stop(*, township: Township, by: Author) -> None:
-    """What is being made goes, and what is ready. Raises NotAllowed."""
+    """Cancel a running archive or delete a finished one. Raises NotAllowed."""
     by.must_write(township.pk)
-    now = packing_of(township)
-    if now and not (now.made_at or now.failed or now.is_silent):
+    current = packing_of(township)
+    if current and not (current.made_at or current.failed or current.is_silent):
         jobfiles.ask_to_stop(str(folder(township)))
     else:
         take_away(township=township, by=by)
@@ -92,11 +95,11 @@ def take_away(*, township: Township, by: Author) -> None:
 
 
 def forget_old() -> int:
-    """Archives that nobody has taken away within a day; how many."""
+    """Delete archives older than a day and return their number."""
     old = [
         begun.parent
         for begun in (Path(settings.CONFIGURATION.data) / "archives").glob(f"*/{BEGUN}")
-        if begun.stat().st_mtime < time.time() - KEPT
+        if begun.stat().st_mtime < time.time() - RETENTION_SECONDS
     ]
     for place in old:
         jobfiles.remove(str(place))
@@ -105,43 +108,42 @@ def forget_old() -> int:
 
 @task()
 def pack(town: int, years: list[int], with_files: bool, user: int | None, name: str) -> None:  # noqa: FBT001 - the queue hands it on
-    """All that goes wrong ends in a sentence on the page."""
+    """Build the archive, saving a message for the page on failure."""
     township = Township.objects.get(pk=town)
-    here = folder(township)
-    if not here.is_dir():
+    workdir = folder(township)
+    if not workdir.is_dir():
         return  # taken back before it began
     try:
         _pack(township, years, Author(user=user, name=name), with_files=with_files)
     except Stopped:
-        jobfiles.remove(str(here))
+        jobfiles.remove(str(workdir))
     except Interrupted:
         raise
     except Exception:
         log.exception("archive of %s", town)
-        write_whole(here / FAILED, BROKEN.encode())
+        write_whole(workdir / FAILED, FAILURE_MESSAGE.encode())
 
 
 def _pack(township: Township, years: list[int], by: Author, *, with_files: bool) -> None:
     """Raises Stopped, Interrupted."""
-    here = folder(township)
-    reporter = Reporter(str(here))
-    reporter.total = _expected(township, years, with_files=with_files)
+    workdir = folder(township)
+    reporter = Reporter(str(workdir))
+    reporter.total = _estimate_file_count(township, years, with_files=with_files)
 
     def say(file: str) -> None:
         reporter.done += 1
         reporter.say(file)
 
-    with in_the_making(here / FILE) as made:
+    with in_the_making(workdir / FILE) as made:
         write_archive(
             township=township, years=years, to=made, by=by, say=say, with_files=with_files
         )
 
 
-def _expected(township: Township, years: Sequence[int], *, with_files: bool) -> int:
-    """About how many files it will be."""
-    books = sum(
+def _estimate_file_count(township: Township, years: Sequence[int], *, with_files: bool) -> int:
+    workbooks = sum(
         len(years) if register.day else 1
         for register in REGISTERS
         if register.model._default_manager.filter(**{register.township: township}).exists()
     )
-    return books + with_files * Attachment.objects.filter(township=township).count()
+    return workbooks + with_files * Attachment.objects.filter(township=township).count()

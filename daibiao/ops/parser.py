@@ -1,4 +1,4 @@
-"""The command line's own Chinese: argparse explains and complains in the office's language."""
+"""An argparse parser with Chinese help and error messages."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from typing import NoReturn
 from daibiao.lib.refusal import Refused
 
 HEADINGS = {"positional arguments": "参数", "options": "选项"}
-COMPLAINTS = (
+ERROR_TRANSLATIONS = (
     (re.compile(r"the following arguments are required: (.+)"), r"缺少参数：\1"),
     (re.compile(r"unrecognized arguments: (.+)"), r"没有这个参数：\1"),
     (re.compile(r"argument (.+): expected one argument"), r"\1 后面要写一个值"),
@@ -61,8 +61,8 @@ class Parser(argparse.ArgumentParser):
 
 
 def in_chinese(message: str) -> str:
-    """argparse's complaint, said in Chinese; one that is not known is passed on as it is."""
-    for pattern, chinese in COMPLAINTS:
+    """Translate an argparse error; quote an unknown one unchanged."""
+    for pattern, chinese in ERROR_TRANSLATIONS:
         if pattern.fullmatch(message):
             return pattern.sub(chinese, message)
     return f"命令写法不对（{message}）"

@@ -1,4 +1,4 @@
-"""The messages of an office without a nightly clock: told and sent while the program runs."""
+"""Send daily digests and queued messages from the running server, without cron."""
 
 from __future__ import annotations
 
@@ -12,26 +12,25 @@ from django.utils import timezone
 from daibiao.messages.tasks import send_waiting
 from daibiao.reminders.notifications import send_daily_digests
 
-FIRST_HOUR = 7  # of the day: what is due is told when the office opens
+FIRST_HOUR = 7  # digests go out when the office opens
 log = logging.getLogger(__name__)
 
 
 def post(last_day: date) -> date:
-    """The last day of which everybody has been told; whatever fails is tried again next time."""
+    """Send what is due and return the date of the latest digest. Failures are retried next time."""
     now = timezone.localtime()
     if (
         now.hour >= FIRST_HOUR
         and last_day < now.date()
-        and _is_done(lambda: send_daily_digests(now.date()))
+        and _try_logged(lambda: send_daily_digests(now.date()))
     ):
         last_day = now.date()
-    _is_done(send_waiting)
+    _try_logged(send_waiting)
     return last_day
 
 
-def _is_done(work: Callable[[], object]) -> bool:
-    """Whether the work ended well. A mistake is logged, so that it does not stop the other
-    messages."""
+def _try_logged(work: Callable[[], object]) -> bool:
+    """Run `work` and return whether it succeeded, logging errors so that other messages go on."""
     try:
         work()
     except Exception:

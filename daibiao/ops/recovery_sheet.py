@@ -9,8 +9,8 @@ from daibiao.lib.recovery_code import written
 from daibiao.ops.id_key import current
 from daibiao.registers.author import Author
 
-IN_A_LINE = 4  # groups
-USE = (
+GROUPS_PER_LINE = 4
+INSTRUCTIONS = (
     "上面8组数字用来打开U盘或共享文件夹里的第二份备份，以及台账里的身份证号、银行卡号。",
     "电脑坏了：在新电脑上安装代表之家，插上U盘，双击图标，在第一页点“从备份恢复”。",
     "选最近的备份，录入这8组数字。录错一位，系统会说是哪一组。",
@@ -27,7 +27,7 @@ def recovery_sheet(office: str, by: Author) -> Paper:
         subtitles=(line(f"（{office}，编号 {key.mark}）"),),
         blocks=(
             *(Block(Kind.HEADING_1, line(words)) for words in lines_of(key.secret)),
-            *(Block(Kind.BODY, line(words)) for words in (*USE, "保管人：", "存放处：")),
+            *(Block(Kind.BODY, line(words)) for words in (*INSTRUCTIONS, "保管人：", "存放处：")),
         ),
         issued_on=line(f"{today.year}年{today.month}月{today.day}日印"),
     )
@@ -37,6 +37,6 @@ def lines_of(secret: bytes) -> list[str]:
     """第1—4组　123456　234567 …"""
     groups = written(secret).split(" ")
     return [
-        "　".join([f"第{at + 1}—{at + IN_A_LINE}组", *groups[at : at + IN_A_LINE]])
-        for at in range(0, len(groups), IN_A_LINE)
+        "　".join([f"第{at + 1}—{at + GROUPS_PER_LINE}组", *groups[at : at + GROUPS_PER_LINE]])
+        for at in range(0, len(groups), GROUPS_PER_LINE)
     ]

@@ -1,4 +1,4 @@
-"""Where the server of this data folder answers: it says so in a file, `daibiao open` reads it."""
+"""Find and stop this data folder's server through files in the folder."""
 
 from __future__ import annotations
 
@@ -22,8 +22,8 @@ from daibiao.lib.whole_file import write_whole
 
 NOTE = "running.json"
 STOP = "stop"
-PATIENCE = 0.2  # seconds between two looks
-DIRECTLY = build_opener(ProxyHandler({}))  # an office's proxy knows nothing of this machine
+POLL_INTERVAL = 0.2  # seconds
+NO_PROXY_OPENER = build_opener(ProxyHandler({}))  # an office's proxy knows nothing of this machine
 
 
 @dataclass(frozen=True)
@@ -38,9 +38,9 @@ class Running:
 
 
 def answers(address: str) -> bool:
-    """Whether a server speaks there, whatever it says of itself."""
+    """Whether the server responds, with any HTTP status."""
     try:
-        with DIRECTLY.open(f"{address}/healthz", timeout=10):
+        with NO_PROXY_OPENER.open(f"{address}/healthz", timeout=10):
             return True
     except HTTPError as error:
         error.close()
@@ -54,7 +54,7 @@ def when_it_answers(address: str, then: Callable[[], object]) -> None:
 
     def wait() -> None:
         while not answers(address):
-            time.sleep(PATIENCE / 4)
+            time.sleep(POLL_INTERVAL / 4)
         try:
             then()
         finally:
@@ -64,7 +64,7 @@ def when_it_answers(address: str, then: Callable[[], object]) -> None:
 
 
 def ask_to_stop() -> None:
-    """Heard on every system; Windows has no signal that would let the server finish its work."""
+    """Request a graceful stop through a file, because Windows has no suitable signal."""
     _file(STOP).touch(mode=0o600)
 
 
@@ -73,7 +73,7 @@ def when_asked_to_stop(then: Callable[[], object]) -> None:
 
     def wait() -> None:
         while not _file(STOP).exists():
-            time.sleep(PATIENCE)
+            time.sleep(POLL_INTERVAL)
         _remove(STOP)
         then()
 
@@ -81,8 +81,8 @@ def when_asked_to_stop(then: Callable[[], object]) -> None:
 
 
 def note_running(address: str) -> None:
-    here = Running(address, os.getpid(), __version__)
-    write_whole(_file(), json.dumps(asdict(here)).encode())
+    running = Running(address, os.getpid(), __version__)
+    write_whole(_file(), json.dumps(asdict(running)).encode())
 
 
 def forget_running() -> None:
@@ -98,6 +98,7 @@ def forget_dead() -> None:
 
 
 def noted() -> Running | None:
+    """Return the recorded server, which may have died, or None."""
     try:
         return Running(**json.loads(_file().read_text(encoding="utf-8")))
     except (OSError, ValueError, TypeError):

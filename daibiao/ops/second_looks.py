@@ -1,4 +1,4 @@
-"""The paragraphs that pages ask about are read by the worker, while people go on writing."""
+"""Run the language model in the worker on paragraphs that the editor has queued."""
 
 from __future__ import annotations
 
@@ -11,31 +11,34 @@ from django.conf import settings
 from daibiao.ops.idle import activity
 from daibiao.proofreading.language_model.proofreader import MODEL_FILE, ModelProofreader
 
-SECONDS = 2.0  # between two looks for work
+POLL_SECONDS = 2.0
 IDLE_SECONDS = 600  # then the memory that the model takes is given back
-_AT_ONCE = 8
+_BATCH_SIZE = 8
 log = logging.getLogger(__name__)
 
 
 def look_now_and_then() -> None:
-    data, second, made, worked = Path(settings.CONFIGURATION.data), None, 0.0, 0.0
+    """Process the queue forever, unloading the model when idle."""
+    data, model, mtime, last_used = Path(settings.CONFIGURATION.data), None, 0.0, 0.0
     while True:
-        time.sleep(SECONDS)
+        time.sleep(POLL_SECONDS)
         try:
-            if second is None or made != _made(data):  # another model was installed meanwhile
-                second, made = ModelProofreader(data), _made(data)
-            while read_some(second):
-                worked = time.monotonic()
+            if model is None or mtime != _model_mtime(
+                data
+            ):  # another model was installed meanwhile
+                model, mtime = ModelProofreader(data), _model_mtime(data)
+            while read_some(model):
+                last_used = time.monotonic()
         except Exception:  # a mistake here must not end the worker's other duties
             log.exception("second look")
             time.sleep(IDLE_SECONDS)
-        if time.monotonic() - worked > IDLE_SECONDS:
-            second = None
+        if time.monotonic() - last_used > IDLE_SECONDS:
+            model = None
 
 
 def read_some(second: ModelProofreader) -> bool:
-    """Whether anything was waiting."""
-    waiting = second.memory.waiting(_AT_ONCE) if second.is_ready else []
+    """Proofread one batch and return whether there was one."""
+    waiting = second.memory.waiting(_BATCH_SIZE) if second.is_ready else []
     if waiting:
         with activity.busy():
             second.read(waiting)
@@ -43,6 +46,6 @@ def read_some(second: ModelProofreader) -> bool:
     return bool(waiting)
 
 
-def _made(data: Path) -> float:
+def _model_mtime(data: Path) -> float:
     file = data / MODEL_FILE
     return file.stat().st_mtime if file.is_file() else 0.0

@@ -1,4 +1,4 @@
-"""What a person is told of an error: never a class name alone, always what can be done."""
+"""Turn exceptions into messages that say what the user can do."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ def sentence(error: Exception) -> str:
     if isinstance(error, ValidationError):
         return "；".join(error.messages)
     if fault := fault_of(error):
-        place = _place(error)
+        place = _affected_folder(error)
         return FAULTS[fault].format(place=place, free=free_megabytes(place))
     if isinstance(error, DatabaseError | ImproperlyConfigured):
         return f"数据库用不了：{one_line(error)}。请检查 DATABASE_URL 和 DAIBIAO_DATA。"
@@ -43,7 +43,7 @@ def sentence(error: Exception) -> str:
     return f"程序出错，没有做完：{name}（{one_line(error)}）。设 {TRACE}=1 再运行可以看到出处。"
 
 
-def _place(error: Exception) -> Path:
+def _affected_folder(error: Exception) -> Path:
     """The folder that the error names, else that of the data."""
     if named := getattr(error, "filename", None):
         return Path(named).absolute().parent
@@ -51,9 +51,9 @@ def _place(error: Exception) -> Path:
 
 
 def free_megabytes(place: Path) -> int:
-    """Of the disk on which the folder lies, or will lie."""
-    there = next((folder for folder in (place, *place.parents) if folder.is_dir()), None)
-    return shutil.disk_usage(there).free // 1_000_000 if there else 0
+    """Return the free space on the disk of `place`, which need not exist yet."""
+    existing = next((folder for folder in (place, *place.parents) if folder.is_dir()), None)
+    return shutil.disk_usage(existing).free // 1_000_000 if existing else 0
 
 
 def reason(error: OSError) -> str:

@@ -14,19 +14,19 @@ from whitenoise.storage import CompressedManifestStaticFilesStorage
 
 def lay_out(static_root: Path, static_url: str) -> bool:
     """Fill `static_root` with what the pages use; return whether there was work."""
-    stamp, mark = static_root / ".sources", digest_of_sources()
-    if stamp.is_file() and stamp.read_text() == mark:
+    stamp, digest = static_root / ".sources", digest_of_sources()
+    if stamp.is_file() and stamp.read_text() == digest:
         return False
     shutil.rmtree(static_root, ignore_errors=True)
-    laid_out = CompressedManifestStaticFilesStorage(location=static_root, base_url=static_url)
+    storage = CompressedManifestStaticFilesStorage(location=static_root, base_url=static_url)
     for name, source in sources():
         with source.open(name) as file:
-            laid_out.save(name, file)
-    paths = {name: (laid_out, name) for name, _ in sources()}
-    for _, _, problem in laid_out.post_process(paths):
+            storage.save(name, file)
+    paths = {name: (storage, name) for name, _ in sources()}
+    for _, _, problem in storage.post_process(paths):
         if isinstance(problem, Exception):
             raise problem
-    stamp.write_text(mark)
+    stamp.write_text(digest)
     return True
 
 

@@ -1,4 +1,4 @@
-"""The tables: made at once in an empty database, changed by migrations in an older one."""
+"""Create the tables directly in an empty database, or migrate an older one."""
 
 from __future__ import annotations
 
@@ -16,22 +16,20 @@ from django.db.migrations.recorder import MigrationRecorder
 from daibiao.ops.changing import reached
 from daibiao.registers.wordtable import drop, make
 
-WORDS = "registers_words"
+SEARCH_TABLE = "registers_words"
 
 
 def make_schema() -> None:
-    """Of several counties in one PostgreSQL database each has a schema of its own."""
+    """Create the county's PostgreSQL schema, if one is configured."""
     if name := settings.CONFIGURATION.schema:
         with connection.cursor() as cursor:
             cursor.execute(f"CREATE SCHEMA IF NOT EXISTS {connection.ops.quote_name(name)}")
 
 
 def make_tables() -> bool:
-    """Give an empty database its tables; False where it has some.
+    """Create the current tables and fake the migrations. Return False if any are already applied.
 
-    Migrations walk through every state since the first, which takes a processor many seconds. A
-    database without any table has no such past: it is given the tables as they are now, and all
-    migrations are noted as done. That both ways end alike is a test.
+    Replaying migrations takes many seconds. A test checks that both ways give the same schema.
     """
     make_schema()
     recorder = MigrationRecorder(connection)
@@ -47,10 +45,9 @@ def make_tables() -> bool:
 
 
 def make_tables_of(steps: Iterable[tuple[str, str]]) -> Apps:
-    """Give an empty database the tables as these migrations left them.
+    """Create the tables as of these migrations in an empty database, and return their models.
 
-    Walking there takes a minute of a processor, for it remakes tables that no row stands in. What
-    migrations did to rows has no say either: there are none yet.
+    Replaying the migrations would take a minute, and data migrations have no rows to change.
     """
     make_schema()
     executor = MigrationExecutor(connection)
@@ -65,32 +62,32 @@ def make_tables_of(steps: Iterable[tuple[str, str]]) -> Apps:
     if any(step.app_label == "registers" for step in plan):
         make(connection)
     for step in plan:
-        for room, name in (*step.replaces, (step.app_label, step.name)):
-            executor.recorder.record_applied(room, name)
+        for app, name in (*step.replaces, (step.app_label, step.name)):
+            executor.recorder.record_applied(app, name)
     return tables
 
 
 def migrate(targets: Iterable[tuple[str, str]]) -> Apps:
-    """Returns the tables as these migrations left them."""
+    """Migrate to `targets` and return the resulting models."""
     make_schema()
     MigrationRecorder(connection).ensure_schema()
-    executor = MigrationExecutor(connection, _check_links)
+    executor = MigrationExecutor(connection, _flush_deferred_constraints)
     state = executor.migrate(list(targets), state=reached(executor.loader))
     state.clear_delayed_apps_cache()
     return state.apps
 
 
-def _check_links(action: str, *_: object) -> None:
-    """PostgreSQL changes no table of which it still has to check rows, loaded or migrated."""
+def _flush_deferred_constraints(action: str, *_: object) -> None:
+    """PostgreSQL refuses to alter a table that has pending constraint checks."""
     if action == "apply_start" and connection.vendor == "postgresql":
         connection.check_constraints()
 
 
 @contextmanager
 def all_or_nothing() -> Iterator[None]:
-    """Tables and rows change together or not at all, on both databases.
+    """Change schema and rows in one transaction, on either database.
 
-    SQLite cannot remake a table while it looks after links, nor stop looking in a transaction.
+    SQLite cannot rebuild a table with foreign keys on, nor turn them off inside a transaction.
     """
     connection.disable_constraint_checking()
     try:
@@ -102,12 +99,12 @@ def all_or_nothing() -> Iterator[None]:
 
 
 def drop_tables() -> None:
-    """Of a database without an office: a backup brings those of its own time."""
-    there = set(connection.introspection.table_names())
-    if WORDS in there:
+    """Drop all our tables, so that a restore can create those of the backup's version."""
+    existing = set(connection.introspection.table_names())
+    if SEARCH_TABLE in existing:
         drop(connection)
     ours = {model._meta.db_table for model in apps.get_models(include_auto_created=True)}
     cascade = " CASCADE" if connection.vendor == "postgresql" else ""
     with connection.cursor() as cursor:
-        for name in sorted((ours | {MigrationRecorder.Migration._meta.db_table}) & there):
+        for name in sorted((ours | {MigrationRecorder.Migration._meta.db_table}) & existing):
             cursor.execute(f"DROP TABLE {connection.ops.quote_name(name)}{cascade}")

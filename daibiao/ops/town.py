@@ -10,7 +10,7 @@ from daibiao.lib.refusal import Refused
 from daibiao.places.models import Township
 from daibiao.places.queries import period_of
 
-# the first people's congresses; a typing error
+# The first people's congresses met in 1954; years outside this range are typos.
 FIRST_YEAR = 1954
 LAST_YEAR = 2200
 
@@ -26,7 +26,7 @@ def add_town_year(parser: argparse.ArgumentParser) -> None:
 
 
 def town_of(code: str) -> Township:
-    """Raises UnknownTown with the towns that there are."""
+    """Return the town, or raise UnknownTown listing the existing codes."""
     town = Township.objects.filter(code=code).first()
     if town is None:
         codes = list(Township.objects.order_by("code").values_list("code", flat=True)[:8])

@@ -1,4 +1,4 @@
-"""An older database gets the tables of today: after a backup, and all or nothing."""
+"""Back up an older database, then migrate it atomically."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from daibiao.ops.sentences import sentence
 from daibiao.ops.tables import all_or_nothing, migrate
 from daibiao.registers import search
 
-BEFORE = "before-upgrade-{day:%Y-%m-%d}.backup"
+BACKUP_NAME = "before-upgrade-{day:%Y-%m-%d}.backup"
 FAILED = (
     "升级没有完成，数据和升级前一样。{why}升级前的备份在 {backup}。"
     "请继续使用原来的版本，并联系维护人员。"
@@ -28,7 +28,7 @@ Progress = Callable[[str], None]
 
 
 class NotUpgraded(Refused):
-    """The data is as it was."""
+    """The upgrade failed and the data is unchanged."""
 
 
 def upgrade(progress: Progress = lambda _: None) -> int:
@@ -45,18 +45,18 @@ def upgrade(progress: Progress = lambda _: None) -> int:
         with all_or_nothing():
             tables = migrate(loader.graph.leaf_nodes())
             emit_post_migrate_signal(0, interactive=False, db=connection.alias, apps=tables)
-            # of a row that migrations changed the index knows words which it no longer says
+            # Data migrations leave the search index stale.
             return search.build()
     except Exception as error:
         raise NotUpgraded(FAILED.format(why=sentence(error), backup=backup)) from error
 
 
 def _back_up(loader: MigrationLoader, progress: Progress) -> Path:
-    """The tables as the applied migrations left them: those of today cannot read them."""
+    """Back up with the historical models; the current ones cannot read the old tables."""
     configuration: Configuration = settings.CONFIGURATION
     folder = configuration.backups or configuration.data / "backups"
     folder.mkdir(parents=True, exist_ok=True, mode=0o700)
-    path = folder / BEFORE.format(day=timezone.localdate())
+    path = folder / BACKUP_NAME.format(day=timezone.localdate())
     progress(f"数据是旧版的，升级以前先备份到 {path}")
     make(path, state=loader.project_state(list(loader.applied_migrations)).apps)
     return path

@@ -1,4 +1,4 @@
-"""What a process does beside its first work, so that nobody waits for it later."""
+"""Preload fonts and word lists in the background."""
 
 from __future__ import annotations
 
@@ -10,20 +10,20 @@ from daibiao.documents.paper import Block, Kind, Paper, line
 from daibiao.documents.pdf import write
 from daibiao.lib.refusal import Refused
 
-# seconds: whoever waits for the first page has the processor
-SOON = 10
-LATER = 30
+# In seconds; delayed so as not to slow the first page.
+FONT_DELAY = 10
+PROOFREADING_DELAY = 30
 
 
 def warm() -> None:
-    """In the background one small paper is set, for its template and fonts."""
+    """Typeset a small document in the background, to load the template and fonts."""
     Thread(target=_set_one_paper, name="warm", daemon=True).start()
 
 
 def warm_later() -> None:
-    """The same in a moment; then the proofreading reads its word lists and patterns."""
-    _after(SOON, _set_one_paper)
-    _after(LATER, _get_proofreading_ready)
+    """Schedule the loading of fonts, then of the proofreader's word lists and patterns."""
+    _after(FONT_DELAY, _set_one_paper)
+    _after(PROOFREADING_DELAY, _get_proofreading_ready)
 
 
 def warm_proofreading() -> None:
@@ -51,7 +51,7 @@ def _get_proofreading_ready() -> None:
 
 
 def open_words() -> None:
-    """Leave the words opened beside them, for whoever may only read that folder."""
+    """Build the vocabulary caches ahead of time, for users who cannot write to their folder."""
     # the registers can be read only after Django is set up, and a server loads this file before
     from daibiao.reading.schemas import choice_words, register_schemas  # noqa: PLC0415
     from daibiao.reading.similarity import known_skeletons  # noqa: PLC0415

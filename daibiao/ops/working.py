@@ -33,7 +33,7 @@ PID_FILE = "worker.pid"
 
 
 class QuietWorker(Worker):
-    """Ends at once where it can: the job at hand is left off and taken up at the next start."""
+    """A worker that stops promptly; an interrupted job resumes at the next start."""
 
     def shutdown(self, signum: int, frame: FrameType | None) -> None:
         del signum, frame

@@ -1,4 +1,4 @@
-"""Named writes: the year's plan."""
+"""Write the items of the yearly plan."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ def complete(*, item: PlanItem, on: date, event: Event | None = None, by: Author
 
 @transaction.atomic
 def fulfil(*, item: PlanItem, deed: Deed, by: Author) -> PlanItem:
-    """An item is done by a row of a book, on the day of that row."""
+    """Complete the item with a register row, on that row's date."""
     item.register, item.row = deed.register, deed.row
     event = Event.objects.get(pk=deed.event) if deed.event else None
     return complete(item=item, on=deed.day, event=event, by=by)
@@ -50,6 +50,6 @@ def reopen(*, item: PlanItem, by: Author) -> PlanItem:
 
 @transaction.atomic
 def keep_item(*, item: PlanItem, by: Author) -> PlanItem:
-    """One item is added or said otherwise."""
+    """Create or update an item."""
     save(row=item, township=item.township_id, by=by)
     return item

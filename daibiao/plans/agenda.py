@@ -1,4 +1,4 @@
-"""What stands in the calendar of a township: happenings and the items of its plans."""
+"""A township's calendar: events and plan items."""
 
 from __future__ import annotations
 
@@ -12,13 +12,18 @@ from daibiao.plans.queries import Planned, Progress, year_plan
 from daibiao.registers.standing import Standing
 
 SHOWN = (Standing.CONFIRMED, Standing.PLANNED, Standing.POSTPONED)
-# what is typed as the title of these may name a villager
-TITLED = (EventKind.SESSION, EventKind.PRESIDIUM, EventKind.TRAINING, EventKind.INSPECTION)
+# The titles of other kinds may name a villager.
+PUBLIC_TITLE_KINDS = (
+    EventKind.SESSION,
+    EventKind.PRESIDIUM,
+    EventKind.TRAINING,
+    EventKind.INSPECTION,
+)
 
 
 @dataclass(frozen=True)
 class Dated:
-    """One happening. `public` are the words that may leave the office."""
+    """An event with its dates; `public` is a title that is safe to publish."""
 
     event: Event
     first: date
@@ -31,14 +36,14 @@ class Dated:
     @property
     def public(self) -> str:
         kind = EventKind(self.event.kind)
-        if kind in TITLED:
+        if kind in PUBLIC_TITLE_KINDS:
             return self.event.title
         where = self.event.home or self.event.group
         return f"{kind.label} · {where}" if where else kind.label
 
 
 def happenings(township: Township, period: Period, *beside: str) -> list[Dated]:
-    """Held or planned in the period; one query, with the rows that stand beside each event."""
+    """Return the period's held and planned events in one query, joining the relations `beside`."""
     rows = Event.objects.filter(
         township=township,
         standing__in=SHOWN,

@@ -1,4 +1,4 @@
-"""What the law and the place ask of every year, as items of a plan; each says where it stands."""
+"""The yearly duties under law and local rules, as plan items that cite their basis."""
 
 from __future__ import annotations
 
@@ -25,10 +25,10 @@ class Owner(StrEnum):
 
 @dataclass(frozen=True, kw_only=True)
 class LegalDuty:
-    """`law` is the article that asks for it.
+    """A duty and the article (`law`) that requires it.
 
-    `times` names the local number that says how often; where the place has set none, the duty
-    stands once, or not at all when it is `only_local`. From `least` times a year on it is there.
+    `times` names the local parameter for its frequency. If that is unset the duty appears once, or
+    never when `only_local`. If it is below `least` the duty is omitted.
     """
 
     content: str
@@ -80,7 +80,7 @@ DUTIES = (
 
 @dataclass(frozen=True)
 class PlannedFor:
-    """For whom a year is planned; only groups and homes that work now."""
+    """The township to plan for, with its active groups and homes."""
 
     township: Township
     limits: Limits
@@ -90,26 +90,26 @@ class PlannedFor:
 
 def statutory(place: PlannedFor, year: int) -> list[PlanItem]:
     """The items of one year, not yet written."""
-    return [item for duty in DUTIES for item in _items(duty, place, year)]
+    return [item for duty in DUTIES for item in _build_items(duty, place, year)]
 
 
-def _items(duty: LegalDuty, place: PlannedFor, year: int) -> Iterator[PlanItem]:
+def _build_items(duty: LegalDuty, place: PlannedFor, year: int) -> Iterator[PlanItem]:
     limit = place.limits.get(duty.times)
     if (limit is None and duty.only_local) or (limit and limit.number < duty.least):
         return
-    often = 1 if limit is None or duty.least else min(limit.number, MONTHS)
-    cited = _cited(duty, year)
+    frequency = 1 if limit is None or duty.least else min(limit.number, MONTHS)
+    cited = _citation(duty, year)
     local = f"一年{limit.number}次：{limit.source}" if limit and limit.source != cited else ""
     basis = "；".join(filter(None, (cited, local)))[:160]
-    for whose in _owners(duty.owner, place):
-        for due in [duty.due] if duty.due else spread(often):
+    for owner_fields in _owners(duty.owner, place):
+        for due in [duty.due] if duty.due else spread(frequency):
             yield PlanItem(
                 township=place.township,
                 year=year,
                 due=due,
                 content=duty.content,
                 basis=basis,
-                **whose,
+                **owner_fields,
             )
 
 
@@ -123,7 +123,7 @@ def _owners(owner: Owner, place: PlannedFor) -> list[dict[str, Any]]:
     return [{}]
 
 
-def _cited(duty: LegalDuty, year: int) -> str:
+def _citation(duty: LegalDuty, year: int) -> str:
     """The article as it is numbered at the end of that year."""
     if duty.law is None:
         return ""
@@ -134,7 +134,7 @@ def _cited(duty: LegalDuty, year: int) -> str:
 
 
 def spread(often: int) -> list[str]:
-    """So many times over the year, in words of a plan: 全年; 1月—6月, 7月—12月; 1月, 2月 …"""
+    """Divide the year into `often` periods: 全年; 1月—6月, 7月—12月; 1月, 2月 …"""
     if often == 1:
         return ["全年"]
     ends = [(MONTHS * n // often + 1, MONTHS * (n + 1) // often) for n in range(often)]

@@ -1,4 +1,4 @@
-"""Which row of which book fulfils an item of the plan: by kind, by time, by words in common."""
+"""Match plan items to the register rows that fulfil them, by kind, date and shared words."""
 
 from __future__ import annotations
 
@@ -17,12 +17,12 @@ from daibiao.registers.register import Register
 from daibiao.registers.standing import Standing
 
 GRACE = timedelta(days=31)  # done a month earlier or later it is still that item
-MOST = 8
+MAX_CANDIDATES = 8
 
 
 @dataclass(frozen=True)
 class Deed:
-    """A row that may fulfil an item. `event` is its happening, if it is one."""
+    """A row that may fulfil a plan item, with its event's key if it has one."""
 
     register: str
     row: int
@@ -34,12 +34,14 @@ class Deed:
 
 
 def deeds(item: PlanItem, registers: Iterable[Register]) -> list[Deed]:
-    """Rows of the books that may have fulfilled the item, the likeliest first; one query a book."""
-    deeds = [deed for register in registers for deed in _deeds(item, register)]
-    return sorted(deeds, key=lambda deed: (-likeness(item, deed), deed.day, deed.row))[:MOST]
+    """Return the candidate rows for an item, the likeliest first. One query per register."""
+    deeds = [deed for register in registers for deed in _find_candidates(item, register)]
+    return sorted(deeds, key=lambda deed: (-likeness(item, deed), deed.day, deed.row))[
+        :MAX_CANDIDATES
+    ]
 
 
-def _deeds(item: PlanItem, register: Register) -> list[Deed]:
+def _find_candidates(item: PlanItem, register: Register) -> list[Deed]:
     when = window(item.due, item.year) or Period.year(item.year)
     rows = register.model._default_manager.filter(
         **{
@@ -64,15 +66,15 @@ def deed_of(row: Any, register: Register) -> Deed:
     return Deed(
         register=register.slug,
         row=row.pk,
-        day=_at(row, register.day),
-        title=str(_at(row, register.title) or ""),
+        day=_follow_path(row, register.day),
+        title=str(_follow_path(row, register.title) or ""),
         event=event.pk if event else None,
         group=event.group_id if event else None,
         home=event.home_id if event else None,
     )
 
 
-def _at(row: Any, path: str) -> Any:
+def _follow_path(row: Any, path: str) -> Any:
     for name in path.split("__"):
         row = getattr(row, name)
     return row
@@ -80,14 +82,17 @@ def _at(row: Any, path: str) -> Any:
 
 @dataclass(frozen=True)
 class Beside:
-    """What the plan has to do with a row: the items it fulfilled, and open ones it may fulfil."""
+    """The plan items that a row has fulfilled, and open ones that it may fulfil."""
 
     fulfilled: tuple[PlanItem, ...] = ()
     may_fulfil: tuple[PlanItem, ...] = ()
 
 
 def beside(deed: Deed, township: int, book_of: Callable[[str], str]) -> Beside:
-    """One query; the likeliest first. `book_of` says which book the words of an item mean."""
+    """Return the row's plan items in one query.
+
+    `book_of` maps an item's text to a register slug.
+    """
     own = Q(register=deed.register, row=deed.row)
     same_owner = (Q(group=None) | Q(group=deed.group)) & (Q(home=None) | Q(home=deed.home))
     still_open = Q(year=deed.day.year, state=PlanState.OPEN) & same_owner
@@ -107,14 +112,14 @@ def _in_time(item: PlanItem, deed: Deed) -> bool:
 
 
 def likeness(item: PlanItem, deed: Deed) -> float:
-    """Its own group or home weighs most, then its time, then the words in common."""
+    """Score a match: the same group or home weighs most, then the date, then shared words."""
     owned = bool(item.group_id or item.home_id)
     own = owned and (item.group_id, item.home_id) in {(deed.group, None), (None, deed.home)}
     when = window(item.due, item.year)
-    return 4 * own + 2 * bool(when and deed.day in when) + _common(item.content, deed.title)
+    return 4 * own + 2 * bool(when and deed.day in when) + _bigram_overlap(item.content, deed.title)
 
 
-def _common(text: str, other: str) -> float:
+def _bigram_overlap(text: str, other: str) -> float:
     """The share of the shorter text's pairs of characters that the other has too."""
     mine, theirs = set(tokens([text])), set(tokens([other]))
     return len(mine & theirs) / (min(len(mine), len(theirs)) or 1)

@@ -1,4 +1,4 @@
-"""Named writes and the one read of calendar links: handed out, taken back, asked for."""
+"""Issue, revoke and resolve calendar links."""
 
 from __future__ import annotations
 
@@ -18,17 +18,17 @@ from daibiao.registers.author import Author
 
 @transaction.atomic
 def open_link(*, township: Township, user: User, today: date, by: Author) -> str:
-    """A new secret word for the address; the account's older one opens nothing any more."""
+    """Return a new URL token, revoking the account's previous one."""
     close_links(township=township, user=user, today=today, by=by)
-    word = secrets.token_urlsafe(32)
-    link = CalendarLink(township=township, user=user, digest=digest_of(word), made_on=today)
+    token = secrets.token_urlsafe(32)
+    link = CalendarLink(township=township, user=user, digest=digest_of(token), made_on=today)
     save(row=link, township=township.pk, by=by, verb="issue")
-    return word
+    return token
 
 
 @transaction.atomic
 def close_links(*, township: Township, user: User, today: date, by: Author) -> int:
-    """How many were still open."""
+    """Revoke the account's active links and return their number."""
     links = list(CalendarLink.objects.filter(township=township, user=user, revoked_on=None))
     for link in links:
         link.revoked_on = today
@@ -40,11 +40,11 @@ def township_of(word: str) -> Township | None:
     """The town whose calendar the address opens, as long as its account may read that town."""
     links = CalendarLink.objects.select_related("township", "user")
     link = links.filter(digest=digest_of(word), revoked_on=None).first()
-    return link.township if link and _reads(link.user, link.township_id) else None
+    return link.township if link and _can_read(link.user, link.township_id) else None
 
 
-def _reads(user: User, township: int) -> bool:
-    """Under any of the account's identities."""
+def _can_read(user: User, township: int) -> bool:
+    """Whether any of the account's identities may read the township."""
     for identity in identities_of(user) if user.is_active else ():
         user.acting_as = identity.pk
         if township in scope_of(user).reads:

@@ -52,7 +52,7 @@ def owners_of(township: Township) -> tuple[list[Group], list[Home]]:
 
 
 def again(township: Township, year: int) -> list[PlanItem]:
-    """The plan of the year before as a start: the same items, none of them done."""
+    """Return unsaved, open copies of the previous year's items."""
     return [
         PlanItem(
             township=township,
@@ -71,7 +71,7 @@ def again(township: Township, year: int) -> list[PlanItem]:
 
 
 def not_yet(items: Iterable[PlanItem], planned: Iterable[Planned]) -> list[PlanItem]:
-    """Those that the plan has not: the same words, time and owner are the same item."""
+    """Return the items missing from the plan, compared by text, time and owner."""
     known = {_text_and_owner(entry.item) for entry in planned}
     return [item for item in items if _text_and_owner(item) not in known]
 
@@ -82,7 +82,7 @@ def _text_and_owner(item: PlanItem) -> tuple[str, str, int | None, int | None]:
 
 def due_of(plan: Iterable[Planned], today: date) -> list[Due]:
     """Items that are overdue or end this week or next."""
-    dues = sorted(_open(plan), key=lambda due: (due.ends or today, due.row or 0))
+    dues = sorted(_open_dues(plan), key=lambda due: (due.ends or today, due.row or 0))
     return filter_due_by(dues, next_sunday(today))
 
 
@@ -110,12 +110,12 @@ def _progress(item: PlanItem, when: Period | None, today: date) -> Progress:
 
 
 def _is_done(item: PlanItem) -> bool:
-    """What a happening fulfilled is open again when that is cancelled or made void."""
-    stands = item.event is None or item.event.standing == Standing.CONFIRMED
-    return item.state == PlanState.DONE and stands
+    """An item counts as open again if its event was cancelled or voided."""
+    is_event_valid = item.event is None or item.event.standing == Standing.CONFIRMED
+    return item.state == PlanState.DONE and is_event_valid
 
 
-def _open(plan: Iterable[Planned]) -> Iterator[Due]:
+def _open_dues(plan: Iterable[Planned]) -> Iterator[Due]:
     for planned in plan:
         item, when = planned.item, planned.when
         if planned.progress is Progress.DONE or when is None:

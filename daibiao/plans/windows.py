@@ -15,7 +15,7 @@ SPANS = {"上半年": (1, 6), "下半年": (7, 12), "全年": (1, 12), "年底":
 
 
 def window(words: str, year: int) -> Period | None:
-    """From the first to the last day that the words allow; None where they name no time."""
+    """Return the period that the text describes, or None if it names no time in `year`."""
     quarter = _QUARTER.search(words)
     if quarter:
         last = QUARTERS[quarter[1]] * 3
@@ -23,25 +23,25 @@ def window(words: str, year: int) -> Period | None:
     for name, (first, last) in SPANS.items():
         if name in words:
             return _months(year, first, last)
-    return _dated(words, year)
+    return _parse_dates(words, year)
 
 
-def _dated(words: str, year: int) -> Period | None:
+def _parse_dates(words: str, year: int) -> Period | None:
     written = read_text(words)
     if not written.days or written.impossible:
         return None
-    periods = [_of_day(day, year) for day in written.days]
+    periods = [_to_period(day, year) for day in written.days]
     first, last = min(p.first for p in periods), max(p.last for p in periods)
     return Period(first, last) if first.year == last.year == year else None
 
 
-def _of_day(day: Day, year: int) -> Period:
-    here = day.year or year
+def _to_period(day: Day, year: int) -> Period:
+    actual_year = day.year or year
     if day.month is None:
-        return Period.year(here)
+        return Period.year(actual_year)
     if day.day is not None:
-        return Period(date(here, day.month, day.day), date(here, day.month, day.day))
-    month = Month(here, day.month, day.part)
+        return Period(date(actual_year, day.month, day.day), date(actual_year, day.month, day.day))
+    month = Month(actual_year, day.month, day.part)
     span = month.as_span()
     return Period(span.first, span.last) if span else Period(month.first, month.last)
 

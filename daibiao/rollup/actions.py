@@ -1,4 +1,4 @@
-"""Named writes: a town hands up a sealed file; the county compares keys, takes in, sends back."""
+"""Create a town's signed submission file; receive, verify and return it at the county."""
 
 from __future__ import annotations
 
@@ -21,8 +21,8 @@ from daibiao.rollup.gathering import books_of, figures_of
 from daibiao.rollup.models import HandedUp, Sender, TakenIn, TownKey
 from daibiao.rollup.sealed import FileHead, NotTaken
 
-OF_ANOTHER = "这是{county}{town}的文件，不是{mine}的，没有收。请送到{county}人大。"
-KNOWN = "{town}的这一份（{year}年第{number}份）{day}已经收过，没有重复收。"
+WRONG_COUNTY = "这是{county}{town}的文件，不是{mine}的，没有收。请送到{county}人大。"
+ALREADY_RECEIVED = "{town}的这一份（{year}年第{number}份）{day}已经收过，没有重复收。"
 OLDER = (
     "这是{town}{year}年第{number}份，已经收过更新的第{newest}份，没有收。"
     "如果这份才是新的，请镇里看看电脑的日期对不对，重新做一份。"
@@ -35,7 +35,7 @@ WRONG_KEY = (
 
 @dataclass(frozen=True, kw_only=True)
 class HandingUp:
-    """What the town wants to hand up: the year, its days, and whether its rows go along."""
+    """What to submit: the year, the period and whether to include rows."""
 
     year: int
     period: Period
@@ -44,22 +44,22 @@ class HandingUp:
 
 @transaction.atomic
 def key_of(*, township: Township, by: Author) -> TownKey:
-    """The town's key; made when it is first asked for. Raises NotAllowed."""
+    """Return the town's signing key, creating it on first use. Raises NotAllowed."""
     by.must_write(township.pk)
-    key, made = TownKey.objects.select_for_update().get_or_create(
+    key, created = TownKey.objects.select_for_update().get_or_create(
         township=township, defaults={"secret": new_key()}
     )
-    if made:
-        _note(key, "make_key", {"fingerprint": str(key)}, township.pk, by)
+    if created:
+        _audit(key, "make_key", {"fingerprint": str(key)}, township.pk, by)
     return key
 
 
 @transaction.atomic
 def hand_up(*, township: Township, wish: HandingUp, by: Author) -> HandedUp:
     """Count, pack and sign; the file is kept with the town. Raises NotAllowed."""
-    key = key_of(township=township, by=by)  # and nobody else numbers a file meanwhile
-    mine = HandedUp.objects.filter(township=township, year=wish.year)
-    last = mine.aggregate(last=Max("number"))["last"] or 0
+    key = key_of(township=township, by=by)  # its row lock also serialises the numbering
+    files = HandedUp.objects.filter(township=township, year=wish.year)
+    last = files.aggregate(last=Max("number"))["last"] or 0
     now = timezone.localtime()
     head = FileHead(
         town=township.name,
@@ -87,22 +87,22 @@ def hand_up(*, township: Township, wish: HandingUp, by: Author) -> HandedUp:
         made_by=by.name,
     )
     file.save()
-    _note(file, "hand_up", _logged(file), township.pk, by)
+    _audit(file, "hand_up", _audit_fields(file), township.pk, by)
     return file
 
 
 @transaction.atomic
 def take_in(*, county: County, data: bytes, by: Author) -> TakenIn:
-    """Keep a town's file; with a key that nobody has compared yet it does not count.
+    """Store a town's file. It counts only once its key has been verified.
 
-    Raises NotAllowed, and NotTaken with the reason; then nothing is written.
+    Raises NotAllowed or NotTaken, and then writes nothing.
     """
     by.must_write_county(county.pk)
     file = sealed.read(data)
     head = file.content.head
     if head.county and head.county != county.name:
-        raise NotTaken(OF_ANOTHER.format(county=head.county, town=head.town, mine=county.name))
-    sender = _sender(county, head.town, file.key)
+        raise NotTaken(WRONG_COUNTY.format(county=head.county, town=head.town, mine=county.name))
+    sender = _lock_sender(county, head.town, file.key)
     _must_be_new(sender, file)
     taken = TakenIn(
         sender=sender,
@@ -117,12 +117,12 @@ def take_in(*, county: County, data: bytes, by: Author) -> TakenIn:
         taken_by=by.name,
     )
     taken.save()
-    _note(taken, "take_in", _logged(taken), None, by)
+    _audit(taken, "take_in", _audit_fields(taken), None, by)
     return taken
 
 
-def _sender(county: County, name: str, key: bytes) -> Sender:
-    """The town by that name, its row locked. Raises NotTaken where its key is another one."""
+def _lock_sender(county: County, name: str, key: bytes) -> Sender:
+    """Return the sender, locked and created if new. Raises NotTaken if its key differs."""
     township = Township.objects.filter(county=county, name=name).first()
     sender, _ = Sender.objects.select_for_update().get_or_create(
         county=county, name=name, defaults={"township": township, "key": key.hex()}
@@ -140,23 +140,23 @@ def _must_be_new(sender: Sender, sealed_file: sealed.Sealed) -> None:
     Both are asked: a restored town counts its files anew, and a clock may be wrong."""
     head = sealed_file.content.head
     facts: dict[str, Any] = {"town": head.town, "year": head.year, "number": head.number}
-    mine = TakenIn.objects.filter(sender=sender)
-    if known := mine.filter(digest=sealed_file.digest).first():
+    files = TakenIn.objects.filter(sender=sender)
+    if known := files.filter(digest=sealed_file.digest).first():
         day = timezone.localtime(known.taken_at)
-        raise NotTaken(KNOWN.format(**facts, day=f"{day.month}月{day.day}日"))
-    newer = mine.filter(year=head.year, number__gte=head.number, made_at__gte=head.made_at)
+        raise NotTaken(ALREADY_RECEIVED.format(**facts, day=f"{day.month}月{day.day}日"))
+    newer = files.filter(year=head.year, number__gte=head.number, made_at__gte=head.made_at)
     if newest := newer.first():
         raise NotTaken(OLDER.format(**facts, newest=newest.number))
 
 
 @transaction.atomic
 def accept_key(*, sender: Sender, heard: str, by: Author) -> Sender:
-    """`heard` are the digits that the town read out. From now on its files count.
+    """Trust the sender's files if `heard`, the digits that the town read out, match its key.
 
-    Raises NotAllowed, ValidationError where they are not those of the key.
+    Raises NotAllowed, ValidationError.
     """
     by.must_write_county(sender.county_id)
-    digits = "".join(sign for sign in heard if sign.isdecimal())
+    digits = "".join(char for char in heard if char.isdecimal())
     if not sender.key or digits != sender.fingerprint.replace(" ", ""):
         raise ValidationError(
             "和文件里的核对码不一样。请镇里再念一遍；还是不一样，这份文件就不是那里做的，不要收。"
@@ -164,36 +164,36 @@ def accept_key(*, sender: Sender, heard: str, by: Author) -> Sender:
     sender.accepted_at, sender.accepted_by = timezone.now(), by.name
     sender.save(update_fields=["accepted_at", "accepted_by"])
     TakenIn.objects.filter(sender=sender).update(trusted=True)
-    _note(sender, "accept_key", {"town": sender.name, "key": sender.fingerprint}, None, by)
+    _audit(sender, "accept_key", {"town": sender.name, "key": sender.fingerprint}, None, by)
     return sender
 
 
 @transaction.atomic
 def forget_key(*, sender: Sender, by: Author) -> Sender:
-    """The town has a new key: the next file is compared anew. Files that never counted are gone."""
+    """Clear the sender's key so that a new one can be verified, and delete its untrusted files."""
     by.must_write_county(sender.county_id)
-    gone = {"town": sender.name, "key": sender.fingerprint}
+    change = {"town": sender.name, "key": sender.fingerprint}
     TakenIn.objects.filter(sender=sender, trusted=False).delete()
     sender.key, sender.accepted_at, sender.accepted_by = "", None, ""
     sender.save(update_fields=["key", "accepted_at", "accepted_by"])
-    _note(sender, "forget_key", gone, None, by)
+    _audit(sender, "forget_key", change, None, by)
     return sender
 
 
 @transaction.atomic
 def send_back(*, taken: TakenIn, remarks: str, by: Author) -> TakenIn:
-    """What the town is to look at again. Raises NotAllowed, ValidationError without a word."""
+    """Return a file to the town. Raises NotAllowed, or ValidationError for empty remarks."""
     by.must_write_county(taken.sender.county_id)
     if not remarks.strip():
         raise ValidationError({"remarks": "请写清楚哪里要改，镇里照着改。"})
     taken.remarks, taken.returned_by = remarks.strip(), by.name
     taken.returned_at = timezone.now()
     taken.save(update_fields=["remarks", "returned_by", "returned_at"])
-    _note(taken, "send_back", {**_logged(taken), "why": taken.remarks}, None, by)
+    _audit(taken, "send_back", {**_audit_fields(taken), "why": taken.remarks}, None, by)
     return taken
 
 
-def _logged(file: HandedUp | TakenIn) -> dict[str, Any]:
+def _audit_fields(file: HandedUp | TakenIn) -> dict[str, Any]:
     """What the log keeps of a file: never its content."""
     return {
         "file": str(file),
@@ -203,6 +203,6 @@ def _logged(file: HandedUp | TakenIn) -> dict[str, Any]:
     }
 
 
-def _note(row: Model, verb: str, change: dict[str, Any], township: int | None, by: Author) -> None:
+def _audit(row: Model, verb: str, change: dict[str, Any], township: int | None, by: Author) -> None:
     entry = Note(verb=verb, table=row._meta.label, row=row.pk, township=township, change=change)
     note(actor=by.user, actor_name=by.name, notes=[entry])

@@ -1,4 +1,4 @@
-"""A town without a network hears the county's answers by a sheet that comes back with the stick."""
+"""Carry the county's answers back to an offline town in a workbook."""
 
 from __future__ import annotations
 
@@ -26,13 +26,13 @@ from daibiao.rollup.queries import content_of
 NUMBER = "记录号"
 CONTENT_HEADING = "反映内容"
 RESULT = "办理结果"
-ON = "办结时间"
+RESULT_DATE = "办结时间"
 ANSWER = "答复内容"
-CARRIED = ("日期", "所在村", CONTENT_HEADING, "交办时间")  # as the town sent them
+COPIED_HEADINGS = ("日期", "所在村", CONTENT_HEADING, "交办时间")  # as the town sent them
 VERBS = {str(Result.CLOSED.label): "close", str(Result.CANNOT.label): "explain"}
-NOT_IT = "这不是县里的答复单。请选县人大交回的、有“记录号”和“办理结果”两栏的那一份。"
-ALIKE = 12  # so many first characters of what was said must be the same
-FIRST_ROWS = 10
+WRONG_FILE = "这不是县里的答复单。请选县人大交回的、有“记录号”和“办理结果”两栏的那一份。"
+MATCH_PREFIX_LENGTH = 12  # characters of the opinion that must match
+HEADER_SEARCH_ROWS = 10
 _MASKED = re.compile(r"[\d*＊\s]")
 
 
@@ -42,14 +42,14 @@ class NotAnAnswer(Refused):
 
 @dataclass(frozen=True)
 class Heard:
-    """`wrong` says of each line that was not written why."""
+    """The number of lines written, and a message for each rejected line."""
 
     written: int
     wrong: tuple[str, ...]
 
 
 def waiting_in(taken: TakenIn) -> list[Mapping[str, Any]]:
-    """What the file says is with the county and has no result, with the number of each row."""
+    """Return the file's opinions that await the county's answer, with their record numbers."""
     books = content_of(taken).books or []
     rows = (
         {NUMBER: key, **dict(zip(book.columns, cells, strict=True))}
@@ -65,15 +65,15 @@ def waiting_in(taken: TakenIn) -> list[Mapping[str, Any]]:
 
 
 def sheet_for(taken: TakenIn) -> bytes:
-    """To be filled in by the county and carried back."""
+    """Return the answer sheet for the county to fill in."""
     columns = (
         SheetColumn(heading=NUMBER, look=CellFormat.CODE, width=8),
         *(
             SheetColumn(heading=name, width=40 if name == CONTENT_HEADING else 14)
-            for name in CARRIED
+            for name in COPIED_HEADINGS
         ),
         SheetColumn(heading=RESULT, width=14, picked=tuple(VERBS), must=True),
-        SheetColumn(heading=ON, look=CellFormat.DAY, width=14, must=True),
+        SheetColumn(heading=RESULT_DATE, look=CellFormat.DAY, width=14, must=True),
         SheetColumn(heading=ANSWER, width=50, must=True),
         SheetColumn(heading=OBJECTION, width=30),
     )
@@ -81,7 +81,7 @@ def sheet_for(taken: TakenIn) -> bytes:
         SheetRow(
             cells=[
                 str(row[NUMBER]),
-                *(str(row.get(name) or "") for name in CARRIED),
+                *(str(row.get(name) or "") for name in COPIED_HEADINGS),
                 None,
                 None,
                 None,
@@ -95,7 +95,7 @@ def sheet_for(taken: TakenIn) -> bytes:
 
 
 def take_answers(*, town: Township, data: bytes, by: Author) -> Heard:
-    """Each line by itself: one that is wrong keeps no other back.
+    """Import the answers; an invalid line does not block the others.
 
     Raises NotAllowed, UnreadableFile, NotAnAnswer.
     """
@@ -103,7 +103,7 @@ def take_answers(*, town: Township, data: bytes, by: Author) -> Heard:
     written, wrong = 0, []
     for number, line in _lines(data):
         try:
-            opinion, reply = _understood(town, line)
+            opinion, reply = _parse_answer(town, line)
             write_answer(opinion=opinion, reply=reply, by=by)
         except NotRight as error:
             messages = [problem.message for problem in error.typed.wrong.values()]
@@ -118,32 +118,32 @@ def take_answers(*, town: Township, data: bytes, by: Author) -> Heard:
 def _lines(data: bytes) -> Iterator[tuple[int, dict[str, Any]]]:
     """The rows with an answer, each with its number in the sheet."""
     for sheet in read_bytes(data):
-        for at, row in enumerate(sheet.rows[:FIRST_ROWS]):
+        for at, row in enumerate(sheet.rows[:HEADER_SEARCH_ROWS]):
             heads = [str(cell).strip().rstrip("*") for cell in row]
-            if {NUMBER, RESULT, ON, ANSWER} <= set(heads):
+            if {NUMBER, RESULT, RESULT_DATE, ANSWER} <= set(heads):
                 for below, cells in enumerate(sheet.rows[at + 1 :], start=at + 2):
                     line = dict(zip(heads, cells, strict=False))
                     if str(line.get(RESULT) or "").strip():
                         yield below, line
                 return
-    raise NotAnAnswer(NOT_IT)
+    raise NotAnAnswer(WRONG_FILE)
 
 
-def _sign(value: object) -> str:
+def _match_key(value: object) -> str:
     """The beginning of a text without masked numbers, by which the matter is found again."""
-    return _MASKED.sub("", str(value or ""))[:ALIKE]
+    return _MASKED.sub("", str(value or ""))[:MATCH_PREFIX_LENGTH]
 
 
-def _understood(town: Township, line: Mapping[str, Any]) -> tuple[Opinion, Reply]:
-    """Raises NotAnAnswer where the line is not of this town, or says too little."""
+def _parse_answer(town: Township, line: Mapping[str, Any]) -> tuple[Opinion, Reply]:
+    """Return the opinion and reply. Raises NotAnAnswer for an unknown opinion or result."""
     number = str(line[NUMBER]).strip().removesuffix(".0")
     sent = Opinion.objects.filter(township=town, standing=Standing.CONFIRMED, route=Route.COUNTY)
     opinion = sent.filter(pk=int(number)).first() if number.isdecimal() else None
-    if opinion is None or _sign(opinion.content) != _sign(line.get(CONTENT_HEADING)):
+    if opinion is None or _match_key(opinion.content) != _match_key(line.get(CONTENT_HEADING)):
         raise NotAnAnswer(f"记录号{number}不是本镇上报的这条意见，请核对")
     verb = VERBS.get(str(line[RESULT]).strip())
     if verb is None:
         raise NotAnAnswer(f"办理结果请填“{'”或“'.join(VERBS)}”")
-    on = line.get(ON) or ""
+    on = line.get(RESULT_DATE) or ""
     day = spelled(on) if isinstance(on, date) else str(on)
     return opinion, Reply(verb=verb, on=day, words=str(line.get(ANSWER) or ""))

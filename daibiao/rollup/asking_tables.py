@@ -52,16 +52,16 @@ def form_from(title: str, items: Iterable[str]) -> Brought:
 
 
 def must_be_fit(files: Iterable[Brought], form: Brought | None) -> None:
-    """Raises NotSent, UnreadableFile."""
+    """Check the file sizes and that the form is an .xlsx. Raises NotSent, UnreadableFile."""
     for file in (*files, *([form] if form else [])):
         if len(file.content) > LARGEST:
             raise NotSent(f"“{file.name}”超过 {LARGEST // 1_000_000} MB，请缩小后再发。")
     if form is not None:
-        _table(form)
+        _read_xlsx(form)
 
 
 def enclose(circular: Circular, files: Iterable[Brought], form: Brought | None) -> None:
-    """With the notice, in one transaction of the caller."""
+    """Store a notice's files. Call this inside the transaction that saves the notice."""
     rows = [Enclosure(circular=circular, name=f.name, content=f.content) for f in files]
     if form is not None:
         row = Enclosure(circular=circular, name=form.name, content=form.content, is_form=True)
@@ -71,7 +71,7 @@ def enclose(circular: Circular, files: Iterable[Brought], form: Brought | None) 
 
 @transaction.atomic
 def send_back(*, receipt: Receipt, file: Brought, by: Author) -> Returned:
-    """Raises NotAllowed, NotSent, UnreadableFile."""
+    """Store or replace the town's completed form. Raises NotAllowed, NotSent, UnreadableFile."""
     by.must_write(receipt.township_id)
     must_be_fit([], file)
     values = {
@@ -81,18 +81,18 @@ def send_back(*, receipt: Receipt, file: Brought, by: Author) -> Returned:
         "returned_at": timezone.now(),
     }
     returned, _ = Returned.objects.update_or_create(receipt=receipt, defaults=values)
-    act = Note(
+    entry = Note(
         verb="send_back",
         table=Returned._meta.label,
         row=returned.pk,
         township=receipt.township_id,
         change={"name": file.name},
     )
-    note(actor=by.user, actor_name=by.name, notes=[act])
+    note(actor=by.user, actor_name=by.name, notes=[entry])
     return returned
 
 
-def _table(file: Brought) -> Workbook:
+def _read_xlsx(file: Brought) -> Workbook:
     book = read_bytes(file.content, name=file.name)
     if book.form != "xlsx":
         raise NotSent(f"“{file.name}”请用 Excel 或 WPS 另存为 .xlsx 再发。")
@@ -110,12 +110,12 @@ def added_up(circular: Circular) -> Added:
         for sheet in read_bytes(bytes(form.content), name=form.name)
         if sheet.rows and not sheet.hidden
     }
-    back = (
+    replies = (
         Returned.objects.filter(receipt__circular=circular)
         .select_related("receipt__township")
         .order_by("receipt__township")
     )
-    left_out = [problem for returned in back for problem in _add(returned, sheets)]
+    left_out = [problem for returned in replies for problem in _add(returned, sheets)]
     tables = [totals.table(name, f"{circular.title}汇总表") for name, totals in sheets.items()]
     left_out += [
         f"{name} {problem}" for name, totals in sheets.items() for problem in totals.left_out
@@ -135,7 +135,7 @@ def added_up(circular: Circular) -> Added:
         for name, totals in sheets.items()
     }
     in_form = fill_cells(bytes(form.content), sums) if all(sums.values()) else b""
-    return Added(f"汇总-{form.name}", write(*tables), len(back), tuple(left_out), in_form)
+    return Added(f"汇总-{form.name}", write(*tables), len(replies), tuple(left_out), in_form)
 
 
 def _add(returned: Returned, sheets: Mapping[str, Totals]) -> list[str]:

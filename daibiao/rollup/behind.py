@@ -1,4 +1,4 @@
-"""What each township of a county has not written down, and what is past its day there."""
+"""Each township's empty registers and overdue items, for the county."""
 
 from __future__ import annotations
 
@@ -29,9 +29,11 @@ COUNTED = tuple(r for r in REGISTERS if r in _SOURCES and r.slug not in _OPTIONA
 
 @dataclass(frozen=True)
 class Behind:
-    """`late` has a cell for each figure of LATE; `missing` are the books behind the figures
-    without a row in the period; `latest` is the day of the last thing written in any book, up to
-    the end of the period. `file` says all this of a township whose books are not here.
+    """A town's backlog.
+
+    `late` has a cell for each figure in LATE. `missing` lists the counted registers without rows in
+    the period. `latest` is the newest record's date up to the period's end. `file` is the source
+    for a town that is not in this database.
     """
 
     town: Township
@@ -44,24 +46,24 @@ class Behind:
 def behind(
     townships: QuerySet[Township], period: Period, files: Mapping[int, Reported] = NO_FILES
 ) -> tuple[list[Behind], Sequence[Total]]:
-    """In the official order, and what is late in the whole county; a fixed number of queries."""
+    """Return the towns in official order and the overdue totals, in a fixed number of queries."""
     table = table_of(townships, period, LATE, files)
-    kept = books_kept(townships, period)
+    counts = books_kept(townships, period)
     rows = [
-        _by_file(town, late, files[town.pk])
+        _from_file(town, late, files[town.pk])
         if town.pk in files
-        else _of_town(town, late, kept.get(town.pk, {}))
+        else _from_registers(town, late, counts.get(town.pk, {}))
         for town, late in table.rows
     ]
     return rows, table.totals
 
 
-def _by_file(town: Township, cells: Sequence[TownCell], reported: Reported) -> Behind:
+def _from_file(town: Township, cells: Sequence[TownCell], reported: Reported) -> Behind:
     missing = [register for register in COUNTED if register.slug not in reported.books]
     return Behind(town=town, late=cells, missing=missing, latest=None, file=reported.file)
 
 
-def _of_town(town: Township, cells: Sequence[TownCell], books: Books) -> Behind:
+def _from_registers(town: Township, cells: Sequence[TownCell], books: Books) -> Behind:
     days = [book.latest for book in books.values() if book.latest]
     return Behind(
         town=town,

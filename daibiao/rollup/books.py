@@ -1,4 +1,4 @@
-"""Which books each township of a county keeps: whether anything stands in them, and since when."""
+"""Count each township's rows in each register."""
 
 from __future__ import annotations
 
@@ -22,9 +22,9 @@ NO_DAY = Cast(Value(None), DateField())
 
 @dataclass(frozen=True)
 class BookCount:
-    """`rows` are those inside the period, `latest` the last day by which any row is kept.
+    """The number of rows in the period, and the latest date up to its end.
 
-    A book that is not kept by date has all its rows inside, and no latest day.
+    An undated register counts all rows and has no latest date.
     """
 
     rows: int
@@ -37,37 +37,39 @@ Books = dict[str, BookCount]
 def books_kept(
     townships: QuerySet[Township], period: Period, registers: Sequence[Register] = REGISTERS
 ) -> dict[int, Books]:
-    """By township and by the book's slug; one query. A book without any confirmed row is absent."""
+    """Return counts by township and slug in one query, omitting registers without confirmed
+    rows.
+    """
 
     def asked() -> Values:
-        first, *others = [_asked(register, townships, period) for register in registers]
+        first, *others = [_count_query(register, townships, period) for register in registers]
         together: Values = first.union(*others, all=True) if others else first
         return together
 
     by_town: dict[int, Books] = {}
     slugs = tuple(register.slug for register in registers)
     for row in read_prepared(("books", slugs), townships, [period], asked) if registers else ():
-        kept = BookCount(row["kept_rows"], row["kept_last"])
-        by_town.setdefault(row["kept_by"], {})[row["kept_book"]] = kept
+        summary = BookCount(row["kept_rows"], row["kept_last"])
+        by_town.setdefault(row["kept_by"], {})[row["kept_book"]] = summary
     return by_town
 
 
-def _asked(register: Register, townships: QuerySet[Township], period: Period) -> Values:
+def _count_query(register: Register, townships: QuerySet[Township], period: Period) -> Values:
     conditions: dict[str, Any] = {
         f"{register.township}__in": townships,
         register.standing: Standing.CONFIRMED,
     }
     if any(field.name == "year" for field in register.model._meta.concrete_fields):
         conditions["year"] = period.last.year
-    inside = Q()
+    in_period = Q()
     if register.day:
         conditions[f"{register.day}__lte"] = period.last
-        inside = Q(**{f"{register.day}__gte": period.first})
+        in_period = Q(**{f"{register.day}__gte": period.first})
     rows = register.model._default_manager.filter(**conditions).order_by()
-    kept: Values = rows.values(
+    query: Values = rows.values(
         kept_by=F(register.township), kept_book=Value(register.slug)
     ).annotate(
-        kept_rows=Count("pk", filter=inside),
+        kept_rows=Count("pk", filter=in_period),
         kept_last=Max(F(register.day)) if register.day else NO_DAY,
     )
-    return kept
+    return query

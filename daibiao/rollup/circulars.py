@@ -1,4 +1,4 @@
-"""Named writes: the county tells its towns, a town says that it has read, the county reminds."""
+"""Send county notices, record read receipts and send reminders."""
 
 from __future__ import annotations
 
@@ -21,10 +21,10 @@ from daibiao.rollup.models import Circular, Receipt
 from daibiao.rollup.queries import can_read_here
 
 LINK = "/above/notices/{circular}/"
-# what leaves the office says no more than that there is something to read
-OUTSIDE = "县人大发来一份通知，请登录“代表之家”看，阅后点“已阅”。"
-NEW = "县人大发来通知：{title}"
-AGAIN = "县人大提醒，这份通知还没有看：{title}"
+# External channels never carry the notice's content.
+EXTERNAL_MESSAGE = "县人大发来一份通知，请登录“代表之家”看，阅后点“已阅”。"
+NEW_MESSAGE = "县人大发来通知：{title}"
+REMINDER_MESSAGE = "县人大提醒，这份通知还没有看：{title}"
 
 
 def send_circular(
@@ -42,7 +42,7 @@ def send_circular(
     """
     by.must_write_county(circular.county_id)
     recipients = list(towns)
-    _must_fit(circular, recipients)
+    _validate(circular, recipients)
     must_be_fit(files, form)
     with transaction.atomic():
         circular.sent_by = by.name
@@ -53,12 +53,12 @@ def send_circular(
         )
         enclose(circular, files, form)
         change = {"title": circular.title, "towns": [town.name for town in recipients]}
-        _note(circular, "send_circular", change, None, by)
-    _tell(circular, recipients, NEW)
+        _audit(circular, "send_circular", change, None, by)
+    _notify(circular, recipients, NEW_MESSAGE)
     return circular
 
 
-def _must_fit(circular: Circular, towns: list[Township]) -> None:
+def _validate(circular: Circular, towns: list[Township]) -> None:
     if not towns:
         raise ValidationError({"towns": "请选要发给哪些乡镇。"})
     if any(town.county_id != circular.county_id for town in towns):
@@ -69,9 +69,9 @@ def _must_fit(circular: Circular, towns: list[Township]) -> None:
 
 @transaction.atomic
 def confirm_read(*, receipt: Receipt, by: Author) -> Receipt:
-    """The town has read it; who said so first stands there. Raises NotAllowed."""
+    """Mark the notice as read, keeping the first reader's name. Raises NotAllowed."""
     by.must_write(receipt.township_id)
-    return _read(receipt, {"reader": by.name}, by)
+    return _mark_read(receipt, {"reader": by.name}, by)
 
 
 @transaction.atomic
@@ -86,39 +86,39 @@ def note_told(*, receipt: Receipt, heard: str, by: Author) -> Receipt:
     longest = Receipt._meta.get_field("reader").max_length or 0
     if len(heard.strip()) > longest:
         raise ValidationError(f"告知对象请写在{longest}个字以内。")
-    return _read(receipt, {"reader": heard.strip(), "noted_by": by.name}, by)
+    return _mark_read(receipt, {"reader": heard.strip(), "noted_by": by.name}, by)
 
 
-def _read(receipt: Receipt, texts: dict[str, str], by: Author) -> Receipt:
-    open_still = Receipt.objects.filter(pk=receipt.pk, read_at=None)
-    if open_still.update(read_at=timezone.now(), **texts):
-        _note(receipt, "read_circular", texts, receipt.township_id, by)
+def _mark_read(receipt: Receipt, texts: dict[str, str], by: Author) -> Receipt:
+    unread = Receipt.objects.filter(pk=receipt.pk, read_at=None)
+    if unread.update(read_at=timezone.now(), **texts):
+        _audit(receipt, "read_circular", texts, receipt.township_id, by)
     receipt.refresh_from_db()
     return receipt
 
 
 def remind(*, circular: Circular, by: Author) -> list[Township]:
-    """Which towns were reminded: those that can read here and have not, once a day at most.
+    """Remind connected towns that have not read the notice, once a day at most, and return them.
 
     Raises NotAllowed.
     """
     by.must_write_county(circular.county_id)
-    now, here = timezone.localtime(), can_read_here(circular.county)
+    now, connected = timezone.localtime(), can_read_here(circular.county)
     today = now.replace(hour=0, minute=0, second=0, microsecond=0)
-    waiting = Receipt.objects.filter(circular=circular, read_at=None, township__in=here)
+    waiting = Receipt.objects.filter(circular=circular, read_at=None, township__in=connected)
     with transaction.atomic():
         late = waiting.exclude(reminded_at__gte=today).select_related("township")
         towns = [receipt.township for receipt in late]
         if towns:
             waiting.filter(township__in=towns).update(reminded_at=now)
             change = {"towns": [town.name for town in towns]}
-            _note(circular, "remind_circular", change, None, by)
-    _tell(circular, towns, AGAIN, f":{now:%Y-%m-%d}")
+            _audit(circular, "remind_circular", change, None, by)
+    _notify(circular, towns, REMINDER_MESSAGE, f":{now:%Y-%m-%d}")
     return towns
 
 
-def _tell(circular: Circular, towns: Iterable[Township], words: str, key: str = "") -> None:
-    """Into the inboxes of each office, and out through the channels that it has turned on."""
+def _notify(circular: Circular, towns: Iterable[Township], template: str, key: str = "") -> None:
+    """Notify each town's office in the inbox and through its enabled channels."""
     for town in towns:
         facts = {
             "township": town,
@@ -127,11 +127,11 @@ def _tell(circular: Circular, towns: Iterable[Township], words: str, key: str = 
         }
         tell(
             users=find_office_users(town),
-            notice=Notice(words=words.format(title=circular), **facts),
+            notice=Notice(words=template.format(title=circular), **facts),
         )
-        send_out(notice=Notice(words=OUTSIDE, **facts))
+        send_out(notice=Notice(words=EXTERNAL_MESSAGE, **facts))
 
 
-def _note(row: Model, verb: str, change: dict[str, Any], township: int | None, by: Author) -> None:
+def _audit(row: Model, verb: str, change: dict[str, Any], township: int | None, by: Author) -> None:
     entry = Note(verb=verb, table=row._meta.label, row=row.pk, township=township, change=change)
     note(actor=by.user, actor_name=by.name, notes=[entry])

@@ -45,7 +45,7 @@ class ChangedBook:
 
 
 def figures_beside(now: Content, before: Content | None) -> list[ChangedFigure]:
-    """Every figure of the newer file with what it was."""
+    """Pair each figure of the newer file with its previous value."""
     known = {figure.code: figure for figure in before.figures} if before else {}
     return [ChangedFigure(figure, known.get(figure.code)) for figure in now.figures]
 
@@ -56,24 +56,26 @@ def rows_since(now: Content, before: Content | None) -> list[ChangedBook] | None
         return None
     old = {book.slug: book for book in before.books}
     new = {book.slug: book for book in now.books}
-    changed = (_book(new.get(slug), old.get(slug)) for slug in dict.fromkeys([*new, *old]))
+    changed = (
+        _compare_register(new.get(slug), old.get(slug)) for slug in dict.fromkeys([*new, *old])
+    )
     return [book for book in changed if book.number]
 
 
-def _book(now: SentBook | None, before: SentBook | None) -> ChangedBook:
+def _compare_register(now: SentBook | None, before: SentBook | None) -> ChangedBook:
     rows = now.rows if now else {}
-    were = before.rows if before else {}
+    old_rows = before.rows if before else {}
     known = now or before
     return ChangedBook(
         slug=known.slug if known else "",
         name=known.name if known else "",
-        added=[(key, row_in_words(cells)) for key, cells in rows.items() if key not in were],
-        gone=[(key, row_in_words(cells)) for key, cells in were.items() if key not in rows],
-        changed=list(_changed(now, before)) if now and before else [],
+        added=[(key, row_in_words(cells)) for key, cells in rows.items() if key not in old_rows],
+        gone=[(key, row_in_words(cells)) for key, cells in old_rows.items() if key not in rows],
+        changed=list(_changed_rows(now, before)) if now and before else [],
     )
 
 
-def _changed(now: SentBook, before: SentBook) -> Iterator[ChangedRow]:
+def _changed_rows(now: SentBook, before: SentBook) -> Iterator[ChangedRow]:
     for key, cells in now.rows.items():
         if key not in before.rows or before.rows[key] == cells:
             continue
@@ -87,6 +89,6 @@ def _changed(now: SentBook, before: SentBook) -> Iterator[ChangedRow]:
 
 
 def row_in_words(cells: Sequence[Cell], most: int = 3) -> str:
-    """A row in a few words: its first cells that say something."""
+    """Summarise a row by its first `most` non-empty cells."""
     words = [str(cell).partition("\n")[0] for cell in cells if cell not in (None, "", "—")]
     return " ".join(words[:most])

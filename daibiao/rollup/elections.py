@@ -16,12 +16,12 @@ from daibiao.people.kinds.mandates import Level
 from daibiao.places.models import Township
 from daibiao.registers.standing import Standing
 
-SHOWN = timedelta(days=400)  # after the day of the vote: the summary of the year is still written
+SHOWN_AFTER_VOTE = timedelta(days=400)  # long enough to write the annual summary
 
 
 @dataclass(frozen=True)
 class ElectionProgress:
-    """`now` is the step to be done, empty where all are; `late` are those past their day."""
+    """`now` is the next open step, None if all are done; `late` lists the overdue steps."""
 
     town: Township
     election: Election | None = None
@@ -36,7 +36,7 @@ def elections_in(
     """A line for every township, also for one that has not begun. A fixed number of queries for
     each election that goes on."""
     rows = Election.objects.filter(
-        township__in=townships, level=level, day__gte=today - SHOWN, kind="general"
+        township__in=townships, level=level, day__gte=today - SHOWN_AFTER_VOTE, kind="general"
     ).exclude(standing=Standing.VOID)
     newest = {row.township_id: row for row in rows.select_related("township").order_by("day", "pk")}
     return [_progress(town, newest.get(town.pk), today) for town in townships]

@@ -1,4 +1,4 @@
-"""What towns sent up to the county of residents' words: the county answers, the town hears it."""
+"""Opinions that towns escalated to the county, and the county's answers."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ BOOK = "opinions"
 
 @dataclass(frozen=True, kw_only=True)
 class Reply:
-    """`verb` is the step: close where it was done, explain where it cannot be; `on` as written."""
+    """`verb` is "close" (resolved) or "explain" (not possible); `on` is the date as typed."""
 
     verb: str
     on: str
@@ -75,7 +75,7 @@ def held_by(county: County) -> QuerySet[Opinion]:
 
 @transaction.atomic
 def answer(*, opinion: Opinion, reply: Reply, by: Author) -> None:
-    """By the county itself, in the town's own book. Raises NotAllowed, NotRight, StepGone."""
+    """Record the county's answer in the town's register. Raises NotAllowed, NotRight, StepGone."""
     town, county = opinion.township, opinion.township.county
     if county is None:
         raise StepGone(StepGone.__doc__)
@@ -91,10 +91,10 @@ def write_answer(*, opinion: Opinion, reply: Reply, by: Author) -> None:
     town = opinion.township
     today = timezone.localdate()
     known = Known(town, today.year)
-    held = load(BOOK, opinion.pk, known)
+    entry = load(BOOK, opinion.pk, known)
     texts = {"resulted_on": reply.on, "answer": reply.words}
     if rework := opinion.reworks.filter(resulted_on=None).first():
-        on = first_of(clean(BOOK, texts, known, today, held).values.get("resulted_on"))
+        on = first_of(clean(BOOK, texts, known, today, entry).values.get("resulted_on"))
         if on is None:
             raise Refused("请核对办结时间。")
         rounds: list[Opinion | Rework] = [opinion, *opinion.reworks.all()]
@@ -102,5 +102,5 @@ def write_answer(*, opinion: Opinion, reply: Reply, by: Author) -> None:
             raise StepGone(StepGone.__doc__)  # an earlier answer, sent again
         finish_rework(rework=rework, result=step.says["result"], answer=reply.words, on=on, by=by)
         return
-    form = SentForm(slug=BOOK, texts=texts, today=today, seen=seal(texts_of(held, known)))
-    take(entry=held, step=step, form=form, known=known, by=by)
+    form = SentForm(slug=BOOK, texts=texts, today=today, seen=seal(texts_of(entry, known)))
+    take(entry=entry, step=step, form=form, known=known, by=by)

@@ -31,10 +31,10 @@ _PRIVATE = re.compile(r"(?<!\d)(?:1[3-9]\d{9}|\d{17}[\dXx])(?!\d)")
 def figures_of(township: Township, period: Period) -> list[SentFigure]:
     """Every figure of the catalogue."""
     counts = count(Township.objects.filter(pk=township.pk), period)
-    return [_sent(counted) for counted in counts.values()]
+    return [_to_sent_figure(counted) for counted in counts.values()]
 
 
-def _sent(counted: Counted) -> SentFigure:
+def _to_sent_figure(counted: Counted) -> SentFigure:
     figure = counted.figure
     register = figure.source.register
     return SentFigure(
@@ -42,17 +42,17 @@ def _sent(counted: Counted) -> SentFigure:
         name=figure.name,
         unit=figure.unit,
         kind=figure.kind.value,
-        value=_plain(counted.value),
-        numerator=_plain(counted.numerator),
-        denominator=_plain(counted.denominator),
+        value=_to_json_number(counted.value),
+        numerator=_to_json_number(counted.numerator),
+        denominator=_to_json_number(counted.denominator),
         rows=counted.rows,
         rule=figure.counts,
         book=register.slug if register else "",
     )
 
 
-def _plain(value: Any) -> Any:
-    """Whole numbers as integers, others as decimals of JSON."""
+def _to_json_number(value: Any) -> Any:
+    """Convert a Decimal to int or float; return other values unchanged."""
     if isinstance(value, Decimal):
         return int(value) if value == value.to_integral_value() else float(value)
     return value
@@ -61,17 +61,19 @@ def _plain(value: Any) -> Any:
 def books_of(township: Township, year: int, period: Period) -> list[SentBook]:
     """The confirmed rows inside the period, without the columns of personal data."""
     showing = Showing(year=year, namesakes=namesakes(township))
-    books = (_book(register, township, showing, period) for register in REGISTERS)
+    books = (_export_register(register, township, showing, period) for register in REGISTERS)
     return [book for book in books if book.rows]
 
 
-def _book(register: Register, town: Township, showing: Showing, period: Period) -> SentBook:
+def _export_register(
+    register: Register, town: Township, showing: Showing, period: Period
+) -> SentBook:
     columns = [column for column in shown_columns(register) if not column.restricted]
     readers = [reader(register, column, showing) for column in columns]
-    asked: dict[str, Any] = {register.standing: Standing.CONFIRMED}
+    filters: dict[str, Any] = {register.standing: Standing.CONFIRMED}
     if register.day:
-        asked[f"{register.day}__range"] = (period.first, period.last)
-    rows = stream(register, rows_of(register, town, showing.year).filter(**asked))
+        filters[f"{register.day}__range"] = (period.first, period.last)
+    rows = stream(register, rows_of(register, town, showing.year).filter(**filters))
     book = SentBook(
         slug=register.slug,
         name=register.name,
@@ -107,4 +109,4 @@ def _cells(values: Iterable[Any]) -> Iterator[Cell]:
         elif isinstance(value, str):
             yield _PRIVATE.sub(lambda match: mask_number(match[0]), value)
         else:
-            yield _plain(value)
+            yield _to_json_number(value)

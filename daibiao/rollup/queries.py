@@ -1,4 +1,4 @@
-"""Named reads: what a town sent up, what the county has of it, what came back."""
+"""Query submitted files, notices and receipts."""
 
 from __future__ import annotations
 
@@ -12,8 +12,8 @@ from daibiao.places.models import County, Township
 from daibiao.rollup import sealed
 from daibiao.rollup.models import Circular, HandedUp, Receipt, Sender, TakenIn
 
-LIGHT = ("content",)  # lists do without the bytes
-FIRST = 3  # so many unread notices stand on the first page of the desk
+DEFERRED_FIELDS = ("content",)  # lists do without the bytes
+MAX_UNREAD_SHOWN = 3  # on the clerk's home page
 
 
 @dataclass(frozen=True)
@@ -26,8 +26,8 @@ class Sent:
 
 def sent_by(township: Township) -> list[Sent]:
     """Every file of the town, the newest first."""
-    files = list(HandedUp.objects.filter(township=township).defer(*LIGHT))
-    taken = TakenIn.objects.filter(sender__township=township, trusted=True).defer(*LIGHT)
+    files = list(HandedUp.objects.filter(township=township).defer(*DEFERRED_FIELDS))
+    taken = TakenIn.objects.filter(sender__township=township, trusted=True).defer(*DEFERRED_FIELDS)
     answers = {answer.digest: answer for answer in taken}
     return [Sent(file, answers.get(file.digest)) for file in files]
 
@@ -37,9 +37,9 @@ def senders_of(county: County) -> QuerySet[Sender]:
 
 
 def taken_by(county: County) -> QuerySet[TakenIn]:
-    """Without their bytes; the newest first."""
+    """Return the county's received files, newest first, with their content deferred."""
     taken = TakenIn.objects.filter(sender__county=county).select_related("sender__township")
-    return taken.defer(*LIGHT)
+    return taken.defer(*DEFERRED_FIELDS)
 
 
 def newest_of(county: County, year: int) -> dict[str, TakenIn]:
@@ -88,6 +88,8 @@ def circulars_to(township: Township) -> QuerySet[Receipt]:
 
 
 def unread_by(township: Township) -> QuerySet[Receipt]:
-    """The first to be read, by the day that the county has set."""
+    """Return the first few unread notices, by due date."""
     waiting = circulars_to(township).filter(read_at=None)
-    return waiting.order_by(F("circular__due_on").asc(nulls_last=True), "circular")[:FIRST]
+    return waiting.order_by(F("circular__due_on").asc(nulls_last=True), "circular")[
+        :MAX_UNREAD_SHOWN
+    ]

@@ -1,4 +1,4 @@
-"""What the county knows of a township by a sealed file alone, where its books are not here."""
+"""Figures of offline townships, read from their submitted files."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from daibiao.rollup.sealed import SentFigure, figures_in
 
 @dataclass(frozen=True)
 class Reported:
-    """The figures as the township counted them; `books` are those in which something stands."""
+    """A township's own counts; `books` are the slugs of its non-empty registers."""
 
     file: TakenIn
     counts: Mapping[str, Counted]
@@ -26,12 +26,12 @@ class Reported:
 
 
 def reported(county: County, period: Period) -> dict[int, Reported]:
-    """By township: the newest trusted file over exactly these days, where nobody works here.
+    """Return each offline township's newest trusted file for exactly this period.
 
-    A file of other days says other numbers, so it says nothing to this question.
+    Figures for any other period are not comparable.
     """
-    away = Township.objects.filter(county=county).exclude(pk__in=can_read_here(county))
-    names = dict(away.values_list("name", "pk"))
+    offline = Township.objects.filter(county=county).exclude(pk__in=can_read_here(county))
+    names = dict(offline.values_list("name", "pk"))
     files = TakenIn.objects.filter(sender__county=county, sender__name__in=names, trusted=True)
     towns: dict[int, Reported] = {}
     for file in files.filter(cut_off=period.last).select_related("sender"):
@@ -43,7 +43,7 @@ def reported(county: County, period: Period) -> dict[int, Reported]:
 
 
 def counts_elsewhere(county: County, period: Period) -> dict[int, Mapping[str, Counted]]:
-    """By township the figures that its file tells."""
+    """Return the submitted counts by township ID."""
     return {town: report.counts for town, report in reported(county, period).items()}
 
 

@@ -38,13 +38,13 @@ FOREIGN = "这不是“上报文件”做出来的文件，没有收。请选镇
 HUGE = "这份文件解开后太大，不像是上报文件，没有收。"
 NEWER = "这份文件是用更新的版本做的，这里还读不了。请先把本系统升级，再收。"
 UNSIGNED = "这份文件的签名不对：做好以后被改过，没有收。请镇里重新做一份。"
-BROKEN = (
+ZIP_ERRORS = (
     zipfile.BadZipFile,
     zlib.error,
     OSError,
     EOFError,
     RuntimeError,  # a member with a password
-    NotImplementedError,  # a way of packing that nobody here uses
+    NotImplementedError,  # an unsupported compression method
     ValueError,
     LookupError,
 )
@@ -121,7 +121,7 @@ class Content:
 
 @dataclass(frozen=True, kw_only=True)
 class Sealed:
-    """A file that was read and is whole; `key` is the one that signed it, `digest` the file's."""
+    """A verified file, with the public key that signed it and its SHA-256."""
 
     content: Content
     key: bytes
@@ -152,12 +152,12 @@ def write(content: Content, secret: bytes) -> bytes:
 
 
 def read(data: bytes) -> Sealed:
-    """Raises NotTaken with one sentence where it is damaged, foreign, too large or not signed."""
-    members = _members(data)
+    """Verify and parse a file. Raises NotTaken if it is damaged, foreign, too large or unsigned."""
+    members = _read_members(data)
     if MANIFEST not in members:
         raise NotTaken(FOREIGN)
-    _must_be_ours(members[MANIFEST])
-    manifest = _checked(Manifest, members[MANIFEST])
+    _check_kind_and_version(members[MANIFEST])
+    manifest = _validate_json(Manifest, members[MANIFEST])
     signature = members.pop(SIGNATURE, b"")
     if not is_signed(bytes.fromhex(manifest.key), signature, members.pop(MANIFEST)):
         raise NotTaken(UNSIGNED)
@@ -165,18 +165,18 @@ def read(data: bytes) -> Sealed:
         raise NotTaken(DAMAGED)
     if manifest.first > manifest.cut_off or FIGURES not in members:
         raise NotTaken(DAMAGED)
-    books = _checked(list[SentBook], members[ROWS]) if ROWS in members else None
+    books = _validate_json(list[SentBook], members[ROWS]) if ROWS in members else None
     content = Content(
-        head=manifest, figures=_checked(list[SentFigure], members[FIGURES]), books=books
+        head=manifest, figures=_validate_json(list[SentFigure], members[FIGURES]), books=books
     )
     return Sealed(content=content, key=bytes.fromhex(manifest.key), digest=digest_of(data))
 
 
 def figures_in(data: bytes) -> tuple[FileHead, list[SentFigure]]:
-    """The head and the figures of a file that was found whole and signed before."""
+    """Return the header and figures of a previously verified file."""
     with zipfile.ZipFile(io.BytesIO(data)) as file:
-        head = _checked(Manifest, file.read(MANIFEST))
-        return head, _checked(list[SentFigure], file.read(FIGURES))
+        head = _validate_json(Manifest, file.read(MANIFEST))
+        return head, _validate_json(list[SentFigure], file.read(FIGURES))
 
 
 def digest_of(content: bytes) -> str:
@@ -189,8 +189,8 @@ def _json(value: Any) -> bytes:
     return json.dumps(value, ensure_ascii=False, indent=1, default=str).encode()
 
 
-def _members(data: bytes) -> dict[str, bytes]:
-    """Every member once and whole; what a member says of its own size is not believed."""
+def _read_members(data: bytes) -> dict[str, bytes]:
+    """Read the zip's members, rejecting duplicates and not trusting declared sizes."""
     if len(data) > LARGEST:
         raise NotTaken(HUGE)
     if not data.startswith(b"PK"):
@@ -202,24 +202,24 @@ def _members(data: bytes) -> dict[str, bytes]:
                 raise NotTaken(FOREIGN)
             if len(names) != len(set(names)):
                 raise NotTaken(DAMAGED)
-            return _unpacked(file, names)
-    except BROKEN as error:
+            return _unpack_limited(file, names)
+    except ZIP_ERRORS as error:
         raise NotTaken(DAMAGED) from error
 
 
-def _unpacked(file: zipfile.ZipFile, names: list[str]) -> dict[str, bytes]:
-    members, left = {}, UNPACKED
+def _unpack_limited(file: zipfile.ZipFile, names: list[str]) -> dict[str, bytes]:
+    members, remaining = {}, UNPACKED
     for name in names:
         with file.open(name) as member:
-            members[name] = member.read(left + 1)
-        left -= len(members[name])
-        if left < 0:
+            members[name] = member.read(remaining + 1)
+        remaining -= len(members[name])
+        if remaining < 0:
             raise NotTaken(HUGE)
     return members
 
 
-def _must_be_ours(manifest: bytes) -> None:
-    """Another kind of file and another version of this kind are told apart before all else."""
+def _check_kind_and_version(manifest: bytes) -> None:
+    """Reject a foreign or newer file before validating its content."""
     try:
         fields = json.loads(manifest)
     except (ValueError, RecursionError) as error:
@@ -230,7 +230,7 @@ def _must_be_ours(manifest: bytes) -> None:
         raise NotTaken(NEWER)
 
 
-def _checked(kind: type[T], member: bytes) -> T:
+def _validate_json(kind: type[T], member: bytes) -> T:
     """The JSON as values of that kind. Raises NotTaken where it is anything else."""
     try:
         return TypeAdapter(kind).validate_json(member)

@@ -24,9 +24,9 @@ NO_FILES: Mapping[int, Reported] = MappingProxyType({})
 
 @dataclass(frozen=True)
 class TownCell:
-    """`is_reported` is False where the book behind the figure has no row: that is not a zero.
+    """One town's figure. `is_reported` is False for an empty register, which differs from zero.
 
-    `file` is the sealed file that said it, where the township's books are not here.
+    `file` is the source for a town that is not in this database.
     """
 
     town: Township
@@ -64,7 +64,7 @@ class CountyTable:
         return [cells[at] for _, cells in self.rows]
 
     def split(self, most: int) -> list[CountyTable]:
-        """The same as tables of about as many figures each, none wider than `most`."""
+        """Split into tables of similar width, with at most `most` figures each."""
         number = max(1, -(-len(self.figures) // most))
         ends = [len(self.figures) * n // number for n in range(number + 1)]
         return [self._part(slice(*ends[n : n + 2])) for n in range(number)]
@@ -80,9 +80,9 @@ def table_of(
     figures: Iterable[Figure],
     files: Mapping[int, Reported] = NO_FILES,
 ) -> CountyTable:
-    """As many queries for a hundred townships as for one. Names are no figures of a table.
+    """Build the table in a fixed number of queries, omitting figures that are names.
 
-    A township in `files` is told by its own file, not by books that it does not keep here.
+    A township in `files` takes its values from its file.
     """
     shown = [figure for figure in figures if figure.kind is not Kind.NAME]
     counts = count_each(townships, period, shown)
@@ -90,7 +90,7 @@ def table_of(
     rows = [
         (
             town,
-            [_sent(town, figure, files[town.pk]) for figure in shown]
+            [_cell_from_file(town, figure, files[town.pk]) for figure in shown]
             if town.pk in files
             else [_cell(town, figure, counts[town.pk], books.get(town.pk, {})) for figure in shown],
         )
@@ -108,25 +108,27 @@ def _registers(figures: Iterable[Figure]) -> list[Register]:
 
 def _cell(town: Township, figure: Figure, counts: Counts, books: Books) -> TownCell:
     counted = counts[figure.code]
-    return TownCell(town, counted, bool(counted.value or counted.rows) or _is_kept(figure, books))
+    return TownCell(
+        town, counted, bool(counted.value or counted.rows) or _has_source_rows(figure, books)
+    )
 
 
-def _sent(town: Township, figure: Figure, reported: Reported) -> TownCell:
+def _cell_from_file(town: Township, figure: Figure, reported: Reported) -> TownCell:
     """The cell from a town's file; a figure that its older program does not know is not
     reported."""
     counted = reported.counts.get(figure.code, Counted(figure, None, 0))
     register = figure.source.register
-    kept = register.slug in reported.books if register else not counted.why_none
-    return TownCell(town, counted, figure.code in reported.counts and kept, reported.file)
+    has_rows = register.slug in reported.books if register else not counted.why_none
+    return TownCell(town, counted, figure.code in reported.counts and has_rows, reported.file)
 
 
-def _is_kept(figure: Figure, books: Books) -> bool:
-    """A stock stands on rows of whatever day, a flow on those of the period."""
+def _has_source_rows(figure: Figure, books: Books) -> bool:
+    """A stock figure needs rows of any date; a flow needs rows in the period."""
     register = figure.source.register
     if register is None:
         return not figure.without_rows
-    kept = books.get(register.slug)
-    return kept is not None and (figure.kind is Kind.STOCK or bool(kept.rows))
+    summary = books.get(register.slug)
+    return summary is not None and (figure.kind is Kind.STOCK or bool(summary.rows))
 
 
 def _total(figure: Figure, cells: Iterable[TownCell]) -> Total:
@@ -135,9 +137,9 @@ def _total(figure: Figure, cells: Iterable[TownCell]) -> Total:
         return Total(figure, None, 0)
     if figure.rolls_up is RollUp.SUM:
         return Total(figure, _sum(counted.value for counted in reported), len(reported))
-    above = _sum(counted.numerator for counted in reported)
-    below = _sum(counted.denominator for counted in reported)
-    return Total(figure, rate(above, below), len(reported), above, below)
+    numerator = _sum(counted.numerator for counted in reported)
+    denominator = _sum(counted.denominator for counted in reported)
+    return Total(figure, rate(numerator, denominator), len(reported), numerator, denominator)
 
 
 def _sum(values: Iterable[Value]) -> Number:

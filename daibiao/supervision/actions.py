@@ -1,4 +1,4 @@
-"""Named writes: what must follow a report or a meeting; the stops of an inspection."""
+"""Write follow-ups of reports and meetings, and the stops of inspections."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ from daibiao.registers.status import Holder, Party
 from daibiao.supervision.kinds.special_reports import REGISTER as REPORTS
 from daibiao.supervision.models import FollowUp, Inspection, SpecialReport, Stop
 
-Entry = tuple[Township, str, int]  # whose, which book, which row
+Entry = tuple[Township, str, int]  # (township, register slug, row key)
 
 
 def follow_ups(entry: Entry) -> list[FollowUp]:
@@ -30,7 +30,7 @@ def follow_ups(entry: Entry) -> list[FollowUp]:
 
 @transaction.atomic
 def list_follow_ups(*, entry: Entry, texts: Iterable[str], by: Author) -> int:
-    """One for each line; what is listed already stays. Returns how many are new."""
+    """Create a follow-up for each text that is not listed yet, and return their number."""
     township, book, row = entry
     known = {follow_up.text for follow_up in follow_ups(entry)}
     lines = dict.fromkeys(text.strip() for text in texts if text.strip())
@@ -40,7 +40,7 @@ def list_follow_ups(*, entry: Entry, texts: Iterable[str], by: Author) -> int:
         if text not in known
     ]
     save_new(rows=new, township=township.pk, by=by)
-    _tell_report(entry, by)
+    _update_report(entry, by)
     return len(new)
 
 
@@ -51,7 +51,7 @@ def hand_over(*, entry: Entry, unit: str, on: date, until: date | None, by: Auth
     for follow_up in waiting:
         follow_up.unit, follow_up.handed_over_on, follow_up.due_on = unit.strip()[:60], on, until
         save(row=follow_up, township=entry[0].pk, by=by, verb="hand_over")
-    _tell_report(entry, by)
+    _update_report(entry, by)
     if known := HandlingUnit.objects.filter(township=entry[0], name=unit.strip()).first():
         users = accounts_of(Holder(Party.UNIT, key=known.pk), entry[0])
         for row in waiting:
@@ -67,14 +67,14 @@ def hand_over(*, entry: Entry, unit: str, on: date, until: date | None, by: Auth
 
 @transaction.atomic
 def close(*, follow_up: FollowUp, outcome: str, on: date, by: Author) -> None:
-    """Done, with what came of it. Raises ValidationError, NotAllowed."""
+    """Close the follow-up with its outcome. Raises ValidationError, NotAllowed."""
     follow_up.outcome, follow_up.closed_on = outcome.strip()[:300], on
     save(row=follow_up, township=follow_up.township_id, by=by, verb="close")
-    _tell_report((follow_up.township, follow_up.book, follow_up.row), by)
+    _update_report((follow_up.township, follow_up.book, follow_up.row), by)
 
 
-def _tell_report(entry: Entry, by: Author) -> None:
-    """Write into the report's own row how many follow-ups there are, and from when until when."""
+def _update_report(entry: Entry, by: Author) -> None:
+    """Copy the follow-ups' count and dates to their special report."""
     township, book, row = entry
     report = SpecialReport.objects.filter(township=township, pk=row).first()
     listed = follow_ups(entry)
@@ -82,18 +82,18 @@ def _tell_report(entry: Entry, by: Author) -> None:
         return
     # Listing some of the opinions does not mean that fewer were raised.
     report.opinions = max(report.opinions or 0, len(listed))
-    out = [follow_up.handed_over_on for follow_up in listed if follow_up.handed_over_on]
-    until = [follow_up.due_on for follow_up in listed if follow_up.due_on]
-    closed = [follow_up.closed_on for follow_up in listed if follow_up.closed_on]
-    report.forwarded_on = min(out, default=report.forwarded_on)
-    report.due_on = max(until, default=report.due_on)
-    report.followed_up_on = max(closed) if len(closed) == len(listed) else None
+    handed_dates = [follow_up.handed_over_on for follow_up in listed if follow_up.handed_over_on]
+    due_dates = [follow_up.due_on for follow_up in listed if follow_up.due_on]
+    closed_dates = [follow_up.closed_on for follow_up in listed if follow_up.closed_on]
+    report.forwarded_on = min(handed_dates, default=report.forwarded_on)
+    report.due_on = max(due_dates, default=report.due_on)
+    report.followed_up_on = max(closed_dates) if len(closed_dates) == len(listed) else None
     save_if_changed(report, township.pk, by.asked_already())
 
 
 @transaction.atomic
 def set_route(*, inspection: Inspection, lines: Sequence[str], by: Author) -> None:
-    """The stops in order: 柳湾村水渠：看渠道畅通. One that has points stays when it is left out."""
+    """Set the stops from lines such as 柳湾村水渠：看渠道畅通. Scored stops are never deleted."""
     township = inspection.event.township_id
     known = {stop.name: stop for stop in inspection.stops.all()}
     for number, line in enumerate(filter(None, map(str.strip, lines)), 1):
@@ -103,11 +103,11 @@ def set_route(*, inspection: Inspection, lines: Sequence[str], by: Author) -> No
         )
         stop.position, stop.look_at = number, look_at.strip()[:200]
         save_if_changed(stop, township, by)
-    gone = [stop for stop in known.values() if stop.points is None]
-    delete(rows=gone, township=township, by=by, verb="drop")
+    removed = [stop for stop in known.values() if stop.points is None]
+    delete(rows=removed, township=township, by=by, verb="drop")
 
 
 def count_sheets(*, stop: Stop, sheets: int, points: int, by: Author) -> None:
-    """Raises ValidationError for points that so many sheets cannot give, NotAllowed."""
+    """Record a stop's score. Raises NotAllowed, or ValidationError for an impossible total."""
     stop.sheets, stop.points = sheets, points
     save(row=stop, township=stop.inspection.event.township_id, by=by, verb="score")

@@ -1,4 +1,4 @@
-"""What the presidium keeps an eye on, in the three fields of which reports speak."""
+"""The three areas of supervision that reports distinguish."""
 
 from __future__ import annotations
 

@@ -35,9 +35,13 @@ PLANNED = (Announced(inspections.REGISTER, "视察调研", "登记视察"),)
 
 
 def due(township: Township, today: date, limits: Limits = STANDARD) -> list[Due]:
-    """Five queries, whatever stands in the books."""
-    dues = [*_reports(township, today), *_findings(township, today), *_decided(township, today)]
-    dues += _inspections(township, today, limits)
+    """Return the work list items for supervision, in five queries."""
+    dues = [
+        *_find_reports_due(township, today),
+        *_find_findings_due(township, today),
+        *_find_decisions_due(township, today),
+    ]
+    dues += _find_feedback_due(township, today, limits)
     return filter_due_by(dues, today + SOON) + announced(township, today, PLANNED)
 
 
@@ -45,7 +49,7 @@ def _not_yet(path: str, today: date) -> Q:
     return Q(**{f"{path}__isnull": True}) | Q(**{f"{path}__gt": today})
 
 
-def _reports(township: Township, today: date) -> Iterator[Due]:
+def _find_reports_due(township: Township, today: date) -> Iterator[Due]:
     rows = SpecialReport.objects.filter(
         _not_yet("followed_up_on", today),
         township=township,
@@ -69,8 +73,8 @@ def _reports(township: Township, today: date) -> Iterator[Due]:
         )
 
 
-def _decided(township: Township, today: date) -> Iterator[Due]:
-    """What a meeting decided and nobody has closed; those of a report stand with the report."""
+def _find_decisions_due(township: Township, today: date) -> Iterator[Due]:
+    """Yield open meeting decisions. A report's follow-ups are listed with the report."""
     rows = FollowUp.objects.filter(
         township=township, closed_on=None, handed_over_on__lte=today, due_on__lte=today + SOON
     ).exclude(book=special_reports.REGISTER.slug)
@@ -89,7 +93,7 @@ def _decided(township: Township, today: date) -> Iterator[Due]:
         )
 
 
-def _findings(township: Township, today: date) -> Iterator[Due]:
+def _find_findings_due(township: Township, today: date) -> Iterator[Due]:
     rows = Finding.objects.filter(
         _not_yet("closed_on", today),
         township=township,
@@ -113,7 +117,7 @@ def _findings(township: Township, today: date) -> Iterator[Due]:
         )
 
 
-def _inspections(township: Township, today: date, limits: Limits) -> Iterator[Due]:
+def _find_feedback_due(township: Township, today: date, limits: Limits) -> Iterator[Due]:
     """What deputies saw was forwarded, and the unit has not answered."""
     limit = limits.get(FEEDBACK_DAYS)
     rows = Inspection.objects.filter(

@@ -1,4 +1,4 @@
-"""Named writes: a board is printed, and its printing stands in the book of wall boards."""
+"""Print wall boards and manage the homes' QR codes."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ def print_board(*, home: Home, on: date, site: str, by: Author) -> Printed:
     contents = contents_of(board)
     last = BoardPrint.objects.filter(board__home=home).order_by("pk").last()
     if last is None or last.digest != digest_of(contents) or last.board.taken_down_on:
-        last = _note(home, last.edition + 1 if last else 1, on, contents, by)
+        last = _record_printing(home, last.edition + 1 if last else 1, on, contents, by)
     return Printed(replace(with_photos(board), edition=imprint(last)), last)
 
 
@@ -65,7 +65,7 @@ def change_code(*, home: Home, old: str, on: date, by: Author) -> bool:
     return bool(ended)
 
 
-def _note(
+def _record_printing(
     home: Home, edition: int, on: date, contents: dict[str, object], by: Author
 ) -> BoardPrint:
     # planned: it counts from the day on which it hangs
@@ -83,6 +83,6 @@ def _note(
 
 
 def imprint(row: BoardPrint) -> str:
-    """The last line of the board: by it a board on a wall is found in the book."""
+    """Return the footer that identifies a printed board in the register."""
     when = f"{row.printed_on.year}年{row.printed_on.month}月印制"
     return f"{when}　第{row.edition}版　编号 {row.board.home_id}-{row.digest[:6]}"

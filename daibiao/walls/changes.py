@@ -1,4 +1,4 @@
-"""What a board said and says: as plain values, as a number that names them, as differences."""
+"""Serialise, hash and compare the contents of wall boards."""
 
 from __future__ import annotations
 
@@ -12,8 +12,8 @@ from typing import Any
 from daibiao.documents.boards import Board
 
 Contents = Mapping[str, Any]
-_DRAWN_TOGETHER = re.compile(r"((?:\d+、)+\d+)月(\d+)日")  # 3、7、11月15日, as boards once said it
-MOST_NAMED = 3
+_COMBINED_MONTHS = re.compile(r"((?:\d+、)+\d+)月(\d+)日")  # older boards wrote 3、7、11月15日
+MAX_NAMES = 3
 PARTS = (
     ("home", "名称"),
     ("ways", "接待时间或电话"),
@@ -23,7 +23,7 @@ PARTS = (
 
 
 def contents_of(board: Board) -> dict[str, Any]:
-    """What the reader of the board reads, as JSON gives it back."""
+    """Return the board's visible contents as JSON-compatible values."""
     contents = asdict(board)
     del contents["edition"]
     for deputy in contents["deputies"]:
@@ -41,22 +41,26 @@ def digest_of(contents: Contents) -> str:
 
 
 def changes(before: Contents, now: Contents) -> tuple[str, ...]:
-    """Each difference in a few words: who came and went, what else is no longer so."""
-    then = {deputy["name"]: deputy for deputy in before["deputies"]}
-    here = {deputy["name"]: deputy for deputy in now["deputies"]}
+    """Return a short message for each difference."""
+    printed = {deputy["name"]: deputy for deputy in before["deputies"]}
+    current = {deputy["name"]: deputy for deputy in now["deputies"]}
     differences = []
-    if gone := [name for name in then if name not in here]:
-        differences.append(f"{_named(gone)}已不在名单")
-    if new := [name for name in here if name not in then]:
-        differences.append(f"新增{_named(new)}")
-    if hidden := [n for n, deputy in then.items() if n in here and _hides(deputy, here[n])]:
-        differences.append(f"{_named(hidden)}不再公开照片或电话，请尽快换下")
-    if other := [
-        n for n, deputy in here.items() if n in then and _apart(then[n]) != _apart(deputy)
+    if removed := [name for name in printed if name not in current]:
+        differences.append(f"{_format_names(removed)}已不在名单")
+    if new := [name for name in current if name not in printed]:
+        differences.append(f"新增{_format_names(new)}")
+    if hidden := [
+        n for n, deputy in printed.items() if n in current and _hides(deputy, current[n])
     ]:
-        differences.append(f"{_named(other)}的职务、联系户或接待日有变")
-    differences += [f"{words}有变" for part, words in PARTS if before[part] != now[part]]
-    if not _leads_there(before["address"], now["address"]):
+        differences.append(f"{_format_names(hidden)}不再公开照片或电话，请尽快换下")
+    if changed := [
+        n
+        for n, deputy in current.items()
+        if n in printed and _expand_duty_dates(printed[n]) != _expand_duty_dates(deputy)
+    ]:
+        differences.append(f"{_format_names(changed)}的职务、联系户或接待日有变")
+    differences += [f"{label}有变" for part, label in PARTS if before[part] != now[part]]
+    if not _is_same_address(before["address"], now["address"]):
         differences.append("二维码的网址有变" if before["address"] else "现在可以加印二维码")
     return tuple(differences)
 
@@ -66,21 +70,21 @@ def _hides(then: Mapping[str, Any], now: Mapping[str, Any]) -> bool:
     return any(then.get(part) and not now.get(part) for part in ("photo", "phone"))
 
 
-def _apart(deputy: Mapping[str, Any]) -> dict[str, Any]:
+def _expand_duty_dates(deputy: Mapping[str, Any]) -> dict[str, Any]:
     """The deputy with 3、7、11月15日 written out, so that older boards compare equal."""
 
     def days(match: re.Match[str]) -> str:
         return "、".join(f"{month}月{match[2]}日" for month in match[1].split("、"))
 
-    return {**deputy, "duty": _DRAWN_TOGETHER.sub(days, deputy["duty"])}
+    return {**deputy, "duty": _COMBINED_MONTHS.sub(days, deputy["duty"])}
 
 
-def _leads_there(printed: str, now: str) -> bool:
+def _is_same_address(printed: str, now: str) -> bool:
     """Whether the printed code leads to `now`, which is only a path where no site is set."""
     return printed == now or (bool(now) and printed.endswith(now))
 
 
-def _named(names: list[str]) -> str:
-    if len(names) <= MOST_NAMED:
+def _format_names(names: list[str]) -> str:
+    if len(names) <= MAX_NAMES:
         return "、".join(names)
-    return f"{'、'.join(names[:MOST_NAMED])}等{len(names)}人"
+    return f"{'、'.join(names[:MAX_NAMES])}等{len(names)}人"

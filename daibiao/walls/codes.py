@@ -1,4 +1,4 @@
-"""The codes of the doors as labels, six to a sheet of A4."""
+"""QR code labels, six to an A4 sheet."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from daibiao.places.models import Door, Home
 
 
 def codes_of(homes: Iterable[Home], site: str) -> bytes | None:
-    """None where no home has an open door."""
+    """Return the labels, or None if no home has an active code."""
     doors = Door.objects.filter(home__in=homes, closed_on=None).select_related("home__township")
     codes = [
         Label(town=str(door.home.township), home=door.home.name, address=f"{site}{door.path}")

@@ -1,4 +1,4 @@
-"""What the board of a home says on a day, gathered from the books; and which boards are stale."""
+"""Build the homes' boards from the registers, and find outdated printings."""
 
 from __future__ import annotations
 
@@ -30,9 +30,9 @@ from daibiao.registers.standing import Standing
 from daibiao.walls.changes import changes, contents_of
 
 BOARD = "代表公示栏"
-MOST_RULES = 5
-MOST_A_MONTH = 3
-MOST_VILLAGES = 2
+MAX_RULES = 5
+MAX_ITEMS_PER_MONTH = 3
+MAX_VILLAGES = 2
 OPEN = (HomeState.BUILT, HomeState.ACCEPTED, "")
 _MOBILE = re.compile(r"1\d{10}")
 
@@ -43,7 +43,7 @@ class UnknownHome(Refused):
 
 @dataclass(frozen=True)
 class Stale:
-    """A printed board that no longer says what the books say."""
+    """A printed board that no longer matches the registers."""
 
     home: Home
     print: BoardPrint
@@ -51,7 +51,7 @@ class Stale:
 
 
 @dataclass(frozen=True)
-class _Books:
+class _BoardSources:
     """What several homes of one township need, read once for all."""
 
     members: dict[int, list[Member]]
@@ -65,7 +65,7 @@ class _Books:
 
 
 def first_door(township: Township) -> Door | None:
-    """The code of the first home that has one; what is behind it belongs to the whole town."""
+    """Return the first active QR code, or None. Any home's page serves the whole town."""
     homes = Home.objects.filter(township=township).exclude(state=HomeState.CLOSED)
     return Door.objects.filter(home__in=homes, closed_on=None).order_by("home", "pk").first()
 
@@ -73,60 +73,60 @@ def first_door(township: Township) -> Door | None:
 def boards_of(
     homes: Sequence[Home], on: date, site: str, days: Period | None = None
 ) -> dict[int, Board]:
-    """The contents by home, all of one township; as many queries for a hundred as for one.
+    """Return boards by home ID, for homes of one township, in a fixed number of queries.
 
-    `days`: whose receptions are told; a board on a wall tells those of its whole year.
+    `days` limits the receptions shown and defaults to the whole year.
     """
     if not homes:
         return {}
     town = homes[0].township
     members, public = members_of(homes, on), shown_in(town)
-    books = _Books(
+    sources = _BoardSources(
         members=members,
-        days=_days(homes, days or Period.year(on.year)),
-        paired=_paired(members.values(), on),
+        days=_receptions_by_home(homes, days or Period.year(on.year)),
+        paired=_household_counts(members.values(), on),
         plan=_plan(town, on),
         rules=rules_on(town, on),
         doors={door.home_id: door for door in Door.objects.filter(home__in=homes, closed_on=None)},
         public=public,
-        faces=_faces(public),
+        faces=_portrait_digests(public),
     )
-    return {home.pk: _board(home, on, site, books) for home in homes}
+    return {home.pk: _board(home, on, site, sources) for home in homes}
 
 
-def _board(home: Home, on: date, site: str, books: _Books) -> Board:
-    door, town = books.doors.get(home.pk), str(home.township)
-    days = books.days.get(home.pk, [])
-    rules = [rule for rule in books.rules if rule.home_id in (None, home.pk)]
+def _board(home: Home, on: date, site: str, sources: _BoardSources) -> Board:
+    door, town = sources.doors.get(home.pk), str(home.township)
+    days = sources.days.get(home.pk, [])
+    rules = [rule for rule in sources.rules if rule.home_id in (None, home.pk)]
     return Board(
         town=town,
         home=home.name,
         year=on.year,
-        deputies=tuple(_deputy(member, town, days, books) for member in books.members[home.pk]),
-        ways=tuple(_ways(home, days)),
-        plan=books.plan,
-        rules=tuple((str(rule), rule.gist) for rule in rules[:MOST_RULES]),
+        deputies=tuple(_deputy(member, town, days, sources) for member in sources.members[home.pk]),
+        ways=tuple(_contact_methods(home, days)),
+        plan=sources.plan,
+        rules=tuple((str(rule), rule.gist) for rule in rules[:MAX_RULES]),
         address=f"{site}{door.path}" if door and site else "",
         issuer=f"{town}人民代表大会主席团",
     )
 
 
-def _deputy(member: Member, town: str, days: Iterable[Reception], books: _Books) -> Deputy:
+def _deputy(member: Member, town: str, days: Iterable[Reception], sources: _BoardSources) -> Deputy:
     own = [day.event.held_on for day in days if member.person in day.on_duty.all()]
     return Deputy(
         name=member.person.name,
         mandate=member.mandate(town),
         post=member.part or member.person.post,
-        area=_area(books.paired.get(member.person.pk, Counter())),
+        area=_describe_households(sources.paired.get(member.person.pk, Counter())),
         duty=in_words(day for day in own if day),
         phone=member.person.phone
-        if books.public.may_show(Part.PHONE, Person, member.person.pk)
+        if sources.public.may_show(Part.PHONE, Person, member.person.pk)
         else "",
-        portrait=books.faces.get(member.person.pk, ""),
+        portrait=sources.faces.get(member.person.pk, ""),
     )
 
 
-def _faces(public: Consented) -> dict[int, str]:
+def _portrait_digests(public: Consented) -> dict[int, str]:
     """By person the digest of the newest photograph that they let be shown."""
     keys = public.keys(Part.PICTURE, Attachment)
     if not keys:
@@ -136,7 +136,7 @@ def _faces(public: Consented) -> dict[int, str]:
 
 
 def with_photos(board: Board) -> Board:
-    """The board as it is drawn: the bytes of the photographs with it."""
+    """Return the board with its photographs loaded."""
     deputies = (replace(deputy, photo=_photo(deputy.portrait)) for deputy in board.deputies)
     return replace(board, deputies=tuple(deputies))
 
@@ -148,16 +148,16 @@ def _photo(digest: str) -> bytes:
         return b""
 
 
-def _area(paired: Counter[str]) -> str:
+def _describe_households(paired: Counter[str]) -> str:
     """联系柳湾村3户、上堡村2户: never whose households they are."""
     if not paired:
         return ""
-    if len(paired) > MOST_VILLAGES:
+    if len(paired) > MAX_VILLAGES:
         return f"联系{len(paired)}个村{paired.total()}户"
     return "联系" + "、".join(f"{village}{number}户" for village, number in paired.most_common())
 
 
-def _ways(home: Home, days: Sequence[Reception]) -> Iterable[tuple[str, str]]:
+def _contact_methods(home: Home, days: Sequence[Reception]) -> Iterable[tuple[str, str]]:
     held = [day.event.held_on for day in days if day.event.held_on]
     when = rule_of(held) or in_words(held)
     hours = Counter(day.hours for day in days if day.hours).most_common(1)
@@ -169,11 +169,11 @@ def _ways(home: Home, days: Sequence[Reception]) -> Iterable[tuple[str, str]]:
 
 
 def is_private(phone: str) -> bool:
-    """A mobile is somebody's own and does not hang in public."""
+    """Whether this is a mobile number, which is personal and must not be displayed."""
     return bool(_MOBILE.search(re.sub(r"\D", "", phone)))
 
 
-def _days(homes: Sequence[Home], period: Period) -> dict[int, list[Reception]]:
+def _receptions_by_home(homes: Sequence[Home], period: Period) -> dict[int, list[Reception]]:
     by_home = defaultdict(list)
     rows = Reception.objects.filter(
         event__home__in=homes,
@@ -185,7 +185,7 @@ def _days(homes: Sequence[Home], period: Period) -> dict[int, list[Reception]]:
     return dict(by_home)
 
 
-def _paired(homes: Iterable[Sequence[Member]], on: date) -> dict[int, Counter[str]]:
+def _household_counts(homes: Iterable[Sequence[Member]], on: date) -> dict[int, Counter[str]]:
     persons = {member.person.pk for members in homes for member in members}
     by_deputy: dict[int, Counter[str]] = defaultdict(Counter)
     counted = (
@@ -210,16 +210,18 @@ def _plan(town: Township, on: date) -> tuple[tuple[str, str], ...]:
     for planned in year_plan(town, on):
         if planned.when is not None:
             months[planned.when.first.month][planned.item.content] = None
-    return tuple((f"{month}月", _some(list(things))) for month, things in sorted(months.items()))
+    return tuple(
+        (f"{month}月", _format_items(list(things))) for month, things in sorted(months.items())
+    )
 
 
-def _some(things: Sequence[str]) -> str:
-    rest = "等" if len(things) > MOST_A_MONTH else ""
-    return "、".join(things[:MOST_A_MONTH]) + rest
+def _format_items(items: Sequence[str]) -> str:
+    rest = "等" if len(items) > MAX_ITEMS_PER_MONTH else ""
+    return "、".join(items[:MAX_ITEMS_PER_MONTH]) + rest
 
 
 def stale_boards(town: Township, on: date, site: str) -> list[Stale]:
-    """The newest printing of each home that the books have left behind."""
+    """Return each home's newest printing if it is outdated."""
     prints = (
         BoardPrint.objects.filter(
             board__home__township=town,
@@ -231,20 +233,20 @@ def stale_boards(town: Township, on: date, site: str) -> list[Stale]:
         .order_by("pk")
     )
     newest = {printed.board.home_id: printed for printed in prints}
-    now = boards_of([printed.board.home for printed in newest.values()], on, site or "//unset")
+    current = boards_of([printed.board.home for printed in newest.values()], on, site or "//unset")
     if not site:  # a board without a code is right, and a printed code is judged by its door
-        for home, board in now.items():
+        for home, board in current.items():
             path = urlsplit(board.address).path if newest[home].contents["address"] else ""
-            now[home] = replace(board, address=path)
+            current[home] = replace(board, address=path)
     boards = [
-        Stale(printed.board.home, printed, changes(printed.contents, contents_of(now[home])))
+        Stale(printed.board.home, printed, changes(printed.contents, contents_of(current[home])))
         for home, printed in newest.items()
     ]
     return [stale for stale in boards if stale.changes]
 
 
 def home_named(town: Township, words: str) -> Home:
-    """By its name or a part of it that no other has. Raises UnknownHome."""
+    """Find a home by its name or a unique part of it. Raises UnknownHome."""
     rows = Home.objects.filter(township=town, standing=Standing.CONFIRMED)
     homes = list(rows.exclude(state=HomeState.CLOSED).select_related("township"))
     exact = [home for home in homes if home.name == words.strip()]

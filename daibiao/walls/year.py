@@ -1,4 +1,4 @@
-"""The year in village words: what the deputies did, from the books as they stand now."""
+"""The yearly poster: the deputies' work in everyday language, from the current figures."""
 
 from __future__ import annotations
 
@@ -13,13 +13,13 @@ from daibiao.lib.periods import Period
 from daibiao.places.models import Township
 from daibiao.walls.queries import first_door
 
-MOST_TILES = 8
+MAX_TILES = 8
 HOMES = "homes.built"
 
 
 @dataclass(frozen=True)
-class Say:
-    """How a figure is said; `more` may name a second one in braces and goes where that is 0."""
+class PosterFigure:
+    """A figure's caption. `more` is a template for the `second` figure, omitted if that is 0."""
 
     code: str
     words: str
@@ -28,31 +28,39 @@ class Say:
 
 
 POSTER_FIGURES = (
-    Say("opinions.received", "大家说的话，记下", "办成的、答复的 {} 条", "opinions.concluded"),
-    Say("visits.household_visits", "代表上门走访", "走到 {} 户人家", "visits.households"),
-    Say("reception.visitors", "在家门口接待", "开门接待 {} 次，不用预约", "reception.days"),
-    Say("disputes.settled", "化解的矛盾纠纷", "一共排查出 {} 起", "disputes.found"),
-    Say(
+    PosterFigure(
+        "opinions.received", "大家说的话，记下", "办成的、答复的 {} 条", "opinions.concluded"
+    ),
+    PosterFigure("visits.household_visits", "代表上门走访", "走到 {} 户人家", "visits.households"),
+    PosterFigure(
+        "reception.visitors", "在家门口接待", "开门接待 {} 次，不用预约", "reception.days"
+    ),
+    PosterFigure("disputes.settled", "化解的矛盾纠纷", "一共排查出 {} 起", "disputes.found"),
+    PosterFigure(
         "suggestions.replied", "代表提的建议，有了回音", "其中已经解决 {} 件", "suggestions.class_a"
     ),
-    Say(
+    PosterFigure(
         "livelihood.completed", "代表票决的民生实事，已完成", "一共选了 {} 项", "livelihood.chosen"
     ),
-    Say("training.sessions", "办班教技术、讲政策", "来了 {} 人次", "training.attendances"),
-    Say("inspections.tours", "代表到现场看工程、看办事", "提出意见 {} 条", "inspections.opinions"),
-    Say(
+    PosterFigure("training.sessions", "办班教技术、讲政策", "来了 {} 人次", "training.attendances"),
+    PosterFigure(
+        "inspections.tours", "代表到现场看工程、看办事", "提出意见 {} 条", "inspections.opinions"
+    ),
+    PosterFigure(
         "deputy_reports.deputies",
         "向选民述职的代表",
         "来听的有 {} 人次",
         "deputy_reports.voters",
     ),
-    Say("activities.held", "开展代表活动"),
+    PosterFigure("activities.held", "开展代表活动"),
 )
 
 
 def poster_of(township: Township, period: Period, site: str) -> Poster:
-    """What is nothing is not boasted of; eight things at most."""
-    codes = dict.fromkeys(code for say in POSTER_FIGURES for code in (say.code, say.second) if code)
+    """Return a poster with up to eight non-zero figures."""
+    codes = dict.fromkeys(
+        code for figure in POSTER_FIGURES for code in (figure.code, figure.second) if code
+    )
     codes[HOMES] = None
     counted = count(
         Township.objects.filter(pk=township.pk), period, [BY_CODE[code] for code in codes]
@@ -62,8 +70,8 @@ def poster_of(township: Township, period: Period, site: str) -> Poster:
         town=township.name,
         when=f"{period.last.year}年",
         stretch=f"从{_day(period, 0)}数到{_day(period, 1)}",
-        tiles=tuple(_tiles(counted))[:MOST_TILES],
-        ways=tuple(_ways(_number(counted, HOMES), has_code=door is not None)),
+        tiles=tuple(_tiles(counted))[:MAX_TILES],
+        ways=tuple(_contact_methods(_number(counted, HOMES), has_code=door is not None)),
         address=f"{site}{door.path}" if door else "",
         issuer=f"{township.name}人民代表大会主席团",
     )
@@ -75,13 +83,13 @@ def _day(period: Period, end: int) -> str:
 
 
 def _tiles(counted: Counts) -> Iterator[Tile]:
-    for say in POSTER_FIGURES:
-        number = _number(counted, say.code)
-        second = _number(counted, say.second)
+    for figure in POSTER_FIGURES:
+        number = _number(counted, figure.code)
+        second = _number(counted, figure.second)
         if number:
-            more = say.more.format(second) if second else ""
-            unit = BY_CODE[say.code].unit
-            yield Tile(words=say.words, number=str(number), unit=unit, more=more)
+            more = figure.more.format(second) if second else ""
+            unit = BY_CODE[figure.code].unit
+            yield Tile(words=figure.words, number=str(number), unit=unit, more=more)
 
 
 def _number(counted: Counts, code: str) -> int:
@@ -89,7 +97,7 @@ def _number(counted: Counts, code: str) -> int:
     return int(value) if isinstance(value, int | Decimal) else 0
 
 
-def _ways(homes: int, *, has_code: bool) -> Iterator[str]:
+def _contact_methods(homes: int, *, has_code: bool) -> Iterator[str]:
     if homes:
         yield f"全镇 {homes} 个代表之家，看门口的接待日，来了就说"
     if has_code:

@@ -1,4 +1,7 @@
-"""G15 代表活动登记簿: one row is one activity; trainings and inspections keep their books too."""
+"""G15 代表活动登记簿: one row per activity.
+
+Trainings and inspections also have registers of their own.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""G40 专项活动: a campaign by its official name, to which rows of other books belong."""
+"""G40 专项活动: campaigns, under their official names."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""G41 上级来文: papers from above, to whom they were passed on, on which day."""
+"""G41 上级来文: documents from higher bodies, and when and to whom they were passed on."""
 
 from __future__ import annotations
 

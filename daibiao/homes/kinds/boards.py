@@ -39,7 +39,7 @@ class WallBoard(Row):
 
 
 class BoardPrint(models.Model):
-    """What stood on a board when it was printed: by it a board out of date is found."""
+    """A board's content at printing time, used to detect outdated boards."""
 
     board = models.OneToOneField(
         WallBoard, verbose_name="展板", on_delete=models.CASCADE, related_name="printed"

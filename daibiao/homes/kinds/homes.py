@@ -1,4 +1,4 @@
-"""G04 代表之家登记. The table itself stands in places: a home is where things happen."""
+"""G04 代表之家登记. The model is in `places`, because a home is the location of events."""
 
 from __future__ import annotations
 
@@ -15,34 +15,34 @@ _PASSED = re.compile(
     r"[^：]*验收[^：]*：(?:已?(?:通过|合格|验收)|[是√]|20\d{2}[年./-]\d{1,2}(?:[月./-]|$))"
 )
 
-_OF_THE_TOWN = re.compile(r"[镇乡](?:人大)?(?:代表)?(?:中心|之家|联络站)")
-_OF_A_VILLAGE = re.compile(r"(?:村|社区|嘎查|居委会|居民区)(?:人大)?(?:代表)?(?:之家|联络站)")
+_TOWN_HOME_NAME = re.compile(r"[镇乡](?:人大)?(?:代表)?(?:中心|之家|联络站)")
+_VILLAGE_HOME_NAME = re.compile(r"(?:村|社区|嘎查|居委会|居民区)(?:人大)?(?:代表)?(?:之家|联络站)")
 
 
-def _by_its_village(line: ParsedLineView) -> str | None:
+def _infer_name(line: ParsedLineView) -> str | None:
     village = "" if line.has("name") else line.words("village")
     return f"{village}代表之家" if village else None
 
 
-def _by_its_name(line: ParsedLineView) -> str | None:
-    """沙松箐村代表之家 is that of a village, and so is one that stands in one."""
+def _infer_level(line: ParsedLineView) -> str | None:
+    """Infer the level from the name (沙松箐村代表之家) or from an address in a village."""
     name = line.words("name")
     if line.has("level"):
         return None
-    if _OF_THE_TOWN.search(name):
+    if _TOWN_HOME_NAME.search(name):
         return HomeLevel.TOWNSHIP
-    is_there = line.is_in_a_village("name") or line.is_in_a_village("address")
-    return HomeLevel.VILLAGE if is_there or _OF_A_VILLAGE.search(name) else None
+    is_in_village = line.is_in_a_village("name") or line.is_in_a_village("address")
+    return HomeLevel.VILLAGE if is_in_village or _VILLAGE_HOME_NAME.search(name) else None
 
 
-def _in_use(line: ParsedLineView) -> str | None:
+def _infer_state(line: ParsedLineView) -> str | None:
     if line.speaks_of(HomeState, "remark") == HomeState.CLOSED:  # 2024年3月撤销
         return HomeState.CLOSED
     opened = line.last_day("opened_on")
     return HomeState.BUILT if opened and opened <= line.until else None
 
 
-def _accepted(line: ParsedLineView) -> str | None:
+def _infer_acceptance(line: ParsedLineView) -> str | None:
     """县里验收：已通过 beside 正常使用."""
     in_use = line.value("state") == HomeState.BUILT
     passed = in_use and any(_PASSED.match(cell) for cell in line.beside)
@@ -61,11 +61,14 @@ REGISTER = Register(
     stage=Stage.WHO,
     needs=("opened_on", "state"),
     usual=(
-        ImportDefault("name", _by_its_village, "没有写名称的，按所属村叫作某某村代表之家"),
-        ImportDefault("level", _by_its_name, "没有写类型的，按名称和地址认定"),
-        ImportDefault("state", _in_use, "没有写建设情况的，按挂牌时间和备注认定"),
+        ImportDefault("name", _infer_name, "没有写名称的，按所属村叫作某某村代表之家"),
+        ImportDefault("level", _infer_level, "没有写类型的，按名称和地址认定"),
+        ImportDefault("state", _infer_state, "没有写建设情况的，按挂牌时间和备注认定"),
         ImportDefault(
-            "state", _accepted, "验收一栏写明通过的，按验收合格登记", instead=HomeState.BUILT
+            "state",
+            _infer_acceptance,
+            "验收一栏写明通过的，按验收合格登记",
+            instead=HomeState.BUILT,
         ),
     ),
     columns=(

@@ -33,15 +33,15 @@ class Reception(models.Model):
         return str(self.event)
 
 
-def entitled(read: Read) -> str:
+def build_title(read: Read) -> str:
     home = read("event__home")
     return f"{home.name if home else ''}接待日{read('hours') or ''}"
 
 
-def _who_was_there(line: ParsedLineView) -> object:
-    """Whose turn it was, where the book has no other column and somebody came."""
-    came = None if line.has("received_by") else line.value("visitors")
-    return None if came is None else line.value("on_duty")
+def _infer_receivers(line: ParsedLineView) -> object:
+    """Default to the deputies on duty, if the row has a visitor count but no 到岗代表."""
+    visitors = None if line.has("received_by") else line.value("visitors")
+    return None if visitors is None else line.value("on_duty")
 
 
 REGISTER = Register(
@@ -58,12 +58,14 @@ REGISTER = Register(
     at_home="event__home",
     by_name=True,
     happening="reception",
-    entitled=entitled,
+    entitled=build_title,
     followed_by=("opinions", "disputes"),
     leans_on="homes",
     planned=("接待",),
     usual=(
-        ImportDefault("received_by", _who_was_there, "没有写谁到岗、有来访人数的，按轮值代表登记"),
+        ImportDefault(
+            "received_by", _infer_receivers, "没有写谁到岗、有来访人数的，按轮值代表登记"
+        ),
     ),
     columns=(
         Column(

@@ -1,4 +1,4 @@
-"""The day on which a household agreed that its income is kept: a column of G24, and who asks."""
+"""G24's column for the date on which a household consented to the storing of its income."""
 
 from __future__ import annotations
 
@@ -14,11 +14,11 @@ NOT_ASKED = "收入是个人信息，要本人同意才能登记。请填“本�
 
 
 def income(kind: str) -> Callable[[Any, int | None], Any]:
-    """Of that year, or the last that was asked."""
+    """Return a getter for a survey field of the given year, or of the latest survey for None."""
 
     def value_of(household: Any, year: int | None) -> Any:
-        asked = [survey for survey in household.surveys.all() if year in {None, survey.year}]
-        return getattr(asked[-1], kind) if asked else None
+        surveys = [survey for survey in household.surveys.all() if year in {None, survey.year}]
+        return getattr(surveys[-1], kind) if surveys else None
 
     return value_of
 
@@ -36,7 +36,7 @@ CONSENTED = Column(
 
 
 def must_be_asked(by: Author) -> None:
-    """Raises Doubtful."""
+    """Raise Doubtful if the author has still to confirm saving an income without consent."""
     question = Question("income_consent", NOT_ASKED, CONSENT)
     if by.confirmed is not None and question.mark not in by.confirmed:
         raise Doubtful([question])

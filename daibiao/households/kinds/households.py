@@ -90,9 +90,9 @@ class IncomeSurvey(models.Model):
 INCOMES = ("wage", "business", "property", "transfer")
 
 
-def tell_household(household: Household, year: int) -> dict[str, Any]:
+def read_household(household: Household, year: int) -> dict[str, Any]:
     """Its income of that year, and the deputies who are in charge now."""
-    survey = _survey(household, year)
+    survey = _find_survey(household, year)
     values = {f"income__{kind}": getattr(survey, kind, None) for kind in INCOMES}
     values[CONSENT] = getattr(survey, "consented_on", None)
     return values | tell_pairings(household)
@@ -101,42 +101,42 @@ def tell_household(household: Household, year: int) -> dict[str, Any]:
 def write_household(household: Household, values: dict[str, Any], writing: WriteContext) -> None:
     incomes = {kind: values[f"income__{kind}"] for kind in INCOMES if f"income__{kind}" in values}
     if incomes or CONSENT in values:
-        survey = _survey(household, writing.year)
+        survey = _find_survey(household, writing.year)
         survey = survey or IncomeSurvey(household=household, year=writing.year)
         for kind, amount in incomes.items():
             setattr(survey, kind, None if amount is None else Decimal(str(amount)))
         survey.industry = household.industry or survey.industry
         survey.consented_on = values.get(CONSENT, survey.consented_on)
-        is_told = any(amount is not None for amount in incomes.values())
-        if is_told and survey.consented_on is None:
+        has_income = any(amount is not None for amount in incomes.values())
+        if has_income and survey.consented_on is None:
             must_be_asked(writing.by)
-        if survey.pk or is_told or survey.consented_on:
+        if survey.pk or has_income or survey.consented_on:
             save_if_changed(survey, writing.township, writing.by)
     write_pairings(household, values, writing)
 
 
-def _survey(household: Any, year: int) -> IncomeSurvey | None:
+def _find_survey(household: Any, year: int) -> IncomeSurvey | None:
     if household.pk is None:
         return None
     return IncomeSurvey.objects.filter(household=household, year=year).first()
 
 
-class Around(Protocol):
-    """Whoever writes a row knows the households of the town."""
+class HouseholdFinder(Protocol):
+    """Looks up the town's households while a row is written."""
 
     def household(
         self, head: str, village: Village | None, deputy: Person | None
     ) -> Household | None: ...
 
 
-def connect(row: Any, around: Around) -> None:
-    """A visit or a plan is of a household where the town has one of that head."""
+def connect(row: Any, around: HouseholdFinder) -> None:
+    """Link a visit or plan to the household with that head, if there is one."""
     row.household = around.household(row.head, row.village, getattr(row, "deputy", None))
     if row.household is not None and row.village is None:
         row.village = row.household.village
 
 
-def _income(kind: str, heading: str, *also: str) -> Column:
+def _income_column(kind: str, heading: str, *also: str) -> Column:
     return Column(
         field=f"income__{kind}",
         heading=heading,
@@ -160,7 +160,7 @@ REGISTER = Register(
     related=("pairings", "surveys"),
     joined=JoinedFields(
         (*(f"income__{kind}" for kind in INCOMES), CONSENT, *IN_CHARGE),
-        tell_household,
+        read_household,
         write_household,
     ),
     stage=Stage.WHO,
@@ -177,10 +177,10 @@ REGISTER = Register(
         Column(field="village", heading="所在村", kind=Kind.VILLAGE, also=("村别",)),
         Column(field="members", heading="人口数", kind=Kind.NUMBER, also=("家庭人口",), unit="人"),
         Column(field="labour", heading="劳力", kind=Kind.NUMBER, also=("劳动力",), unit="人"),
-        _income("wage", "工资性收入", "工资收入", "工资性"),
-        _income("business", "经营性收入", "经营收入", "经营性"),
-        _income("property", "财产性收入", "财产收入", "财产性"),
-        _income("transfer", "转移性收入", "转移收入", "转移性"),
+        _income_column("wage", "工资性收入", "工资收入", "工资性"),
+        _income_column("business", "经营性收入", "经营收入", "经营性"),
+        _income_column("property", "财产性收入", "财产收入", "财产性"),
+        _income_column("transfer", "转移性收入", "转移收入", "转移性"),
         CONSENTED,
         Column(
             field="difficulty",

@@ -48,13 +48,13 @@ class Pairing(models.Model):
 
 
 def in_charge(pairings: Iterable[Pairing]) -> list[Pairing]:
-    """Those that have not ended, of all in the order of their numbers; who is named first leads.
+    """Return the active pairings, the lead first. `pairings` must be in primary key order.
 
-    Of several who were noted one after the other that is the last.
+    If several could be the lead, the newest is.
     """
-    now = [pairing for pairing in pairings if pairing.until is None]
-    first = [pairing for pairing in now if not pairing.beside][-1:] or now[-1:]
-    return first + [pairing for pairing in now if pairing not in first]
+    active = [pairing for pairing in pairings if pairing.until is None]
+    first = [pairing for pairing in active if not pairing.beside][-1:] or active[-1:]
+    return first + [pairing for pairing in active if pairing not in first]
 
 
 def named(pairings: Iterable[Pairing]) -> str:
@@ -62,29 +62,29 @@ def named(pairings: Iterable[Pairing]) -> str:
 
 
 def tell_pairings(household: Any) -> dict[str, Any]:
-    now = _stored(household)
+    active = _load_active(household)
     return {
-        "deputy": now[0].deputy if now else None,
-        "since": now[0].since if now else None,
-        "other_deputies": [pairing.deputy for pairing in now[1:]],
+        "deputy": active[0].deputy if active else None,
+        "since": active[0].since if active else None,
+        "other_deputies": [pairing.deputy for pairing in active[1:]],
     }
 
 
 def write_pairings(household: Any, values: dict[str, Any], writing: WriteContext) -> None:
     if {"deputy", "since"} & values.keys():
-        _write_first(household, values, writing)
+        _write_lead(household, values, writing)
     if "other_deputies" in values:
         _write_others(household, values, writing)
 
 
-def _write_first(household: Any, values: dict[str, Any], writing: WriteContext) -> None:
-    """Another deputy begins a pairing of their own, and the one before ends."""
-    now, day = _stored(household), values.get("since")
-    deputy = values.get("deputy", now[0].deputy if now else None)
-    if now and now[0].deputy != deputy:
-        _end(now[0], day, writing)
+def _write_lead(household: Any, values: dict[str, Any], writing: WriteContext) -> None:
+    """Set the lead deputy. A change of deputy ends the previous pairing."""
+    active, day = _load_active(household), values.get("since")
+    deputy = values.get("deputy", active[0].deputy if active else None)
+    if active and active[0].deputy != deputy:
+        _end(active[0], day, writing)
     if deputy is not None:
-        same = (pairing for pairing in now if pairing.deputy == deputy)
+        same = (pairing for pairing in active if pairing.deputy == deputy)
         row = next(same, None) or Pairing(household=household, deputy=deputy)
         row.beside = False
         if "since" in values:
@@ -93,12 +93,12 @@ def _write_first(household: Any, values: dict[str, Any], writing: WriteContext) 
 
 
 def _write_others(household: Any, values: dict[str, Any], writing: WriteContext) -> None:
-    """Who is no longer named has ended; who is new began with the first, else today."""
-    now, wanted = _stored(household), as_list(values["other_deputies"])
-    for pairing in now[1:]:
+    """End the pairings no longer listed; start new ones on `since`, or today if it is absent."""
+    active, wanted = _load_active(household), as_list(values["other_deputies"])
+    for pairing in active[1:]:
         if pairing.deputy not in wanted:
             _end(pairing, None, writing)
-    known = [pairing.deputy for pairing in now]
+    known = [pairing.deputy for pairing in active]
     since = values["since"] if "since" in values else timezone.localdate()
     for person in wanted:
         if person not in known:
@@ -111,42 +111,42 @@ def _end(pairing: Pairing, day: date | None, writing: WriteContext) -> None:
     save_if_changed(pairing, writing.township, writing.by)
 
 
-def _stored(household: Any) -> list[Pairing]:
+def _load_active(household: Any) -> list[Pairing]:
     if household.pk is None:
         return []
     rows = Pairing.objects.filter(household=household, until=None)
     return in_charge(rows.select_related("deputy__village").order_by("pk"))
 
 
-def _first(name: str) -> Callable[[Any], Any]:
+def _lead_getter(name: str) -> Callable[[Any], Any]:
     def value_of(household: Any) -> Any:
         return next((getattr(one, name) for one in in_charge(household.pairings.all())), None)
 
     return value_of
 
 
-def _others(household: Any) -> list[Person]:
+def _other_deputies(household: Any) -> list[Person]:
     return [pairing.deputy for pairing in in_charge(household.pairings.all())[1:]]
 
 
-def _all(household: Any) -> str:
+def _all_deputy_names(household: Any) -> str:
     return named(in_charge(household.pairings.all()))
 
 
 IN_CHARGE = ("deputy", "since", "other_deputies")
-READ = ("pairings__deputy",)
+PREFETCH = ("pairings__deputy",)
 DEPUTY = Column(
     field="deputy",
     heading="联系代表",
     kind=Kind.PERSON,
     also=("帮联代表",),
     others_in="other_deputies",
-    reckon=_first("deputy"),
-    listed=_all,
-    reads=READ,
+    reckon=_lead_getter("deputy"),
+    listed=_all_deputy_names,
+    reads=PREFETCH,
 )
 SINCE = Column(
-    field="since", heading="联系时间", kind=Kind.DATE, reckon=_first("since"), reads=READ
+    field="since", heading="联系时间", kind=Kind.DATE, reckon=_lead_getter("since"), reads=PREFETCH
 )
 OTHERS = Column(
     field="other_deputies",
@@ -154,7 +154,7 @@ OTHERS = Column(
     kind=Kind.PERSONS,
     also=("其他联系代表",),
     aside=True,
-    reckon=_others,
-    reads=READ,
+    reckon=_other_deputies,
+    reads=PREFETCH,
     help="几位代表共同联系一户的，其他几位写在这里",
 )

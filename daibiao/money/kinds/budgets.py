@@ -1,4 +1,4 @@
-"""G42 经费预算: what a year allots to each home, beside which the spending of 活动经费 stands."""
+"""G42 经费预算: each home's yearly budget, against which 活动经费 spending is compared."""
 
 from __future__ import annotations
 

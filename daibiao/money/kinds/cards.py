@@ -1,4 +1,4 @@
-"""Where a deputy's money is sent: known to who pays, shown to nobody else, in no log."""
+"""Deputies' bank cards. Full numbers are shown only for payment and are never logged."""
 
 from __future__ import annotations
 

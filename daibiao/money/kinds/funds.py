@@ -22,7 +22,7 @@ _CARRIED_OVER = re.compile(
 
 
 def is_carried_over(text: str) -> bool:
-    """2024年剩下的, 上年结余: it was there before the year began."""
+    """Whether the text describes an opening balance: 2024年剩下的, 上年结余."""
     return bool(_CARRIED_OVER.search(text))
 
 
@@ -61,7 +61,7 @@ class FundEntry(Row):
         return f"{self.entered_on} {self.text}"
 
     def settle(self) -> None:
-        """What follows from its words; 0 on the side that a line does not use says nothing."""
+        """Clear a zero on the unused side, and derive `opening` from the text."""
         if self.income == 0 and self.expense is not None:
             self.income = None
         if self.expense == 0 and (self.income is not None or is_carried_over(self.text)):
@@ -71,7 +71,7 @@ class FundEntry(Row):
 
 YUAN: models.DecimalField[Any, Any] = models.DecimalField(max_digits=16, decimal_places=2)
 # a void line changes nothing
-COUNTED = Case(
+NET_AMOUNT = Case(
     When(
         standing=Standing.CONFIRMED,
         then=Coalesce(F("income"), Value(0), output_field=YUAN)
@@ -81,7 +81,7 @@ COUNTED = Case(
     output_field=YUAN,
 )
 BALANCE = Window(
-    Sum(COUNTED),
+    Sum(NET_AMOUNT),
     order_by=[F("entered_on").asc(nulls_first=True), F("pk").asc()],
     output_field=YUAN,
 )

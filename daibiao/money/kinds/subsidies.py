@@ -17,8 +17,8 @@ from daibiao.registers.rules import Check, Level, Once
 from daibiao.registers.standing import Row
 
 
-class Around(Protocol):
-    """Whoever writes a row knows the happenings of the town."""
+class EventFinder(Protocol):
+    """Looks up the town's events while a row is written."""
 
     def attended(self, day: date, occasion: str) -> Event | None: ...
 
@@ -68,7 +68,7 @@ class Subsidy(Row):
     def __str__(self) -> str:
         return f"{self.paid_on} {self.deputy} {self.amount}"
 
-    def find_event(self, around: Around) -> None:
+    def find_event(self, around: EventFinder) -> None:
         """Link the payment to the meeting of its day and occasion, where the town has registered
         one."""
         if self.paid_on and self.occasion:

@@ -1,8 +1,7 @@
-"""The file of a backup: a zip with one member per table and upload, and a list of them all.
+"""The backup format: a zip with one member per table and upload, and a manifest.
 
-`manifest.json` names each member with its SHA-256, each table with its number of rows, and the
-version of every room's tables, so that a damaged, cut or foreign file is known before anything
-is written.
+`manifest.json` has each member's SHA-256, each table's row count and each app's latest migration,
+so a damaged, truncated or foreign file is detected before anything is written.
 """
 
 from __future__ import annotations
@@ -26,9 +25,9 @@ KIND = "daibiao-backup"
 FORMAT = 1
 ENCRYPTED_MAGIC = b"daibiao-encrypted-backup 1\n"
 MANIFEST = "manifest.json"
-PIECE = 1 << 20
+CHUNK_BYTES = 1 << 20
 # what the zip library raises for bytes that are not as they were written
-BROKEN = (
+ZIP_ERRORS = (
     zipfile.BadZipFile,
     zlib.error,
     lzma.LZMAError,
@@ -49,7 +48,7 @@ class NotABackup(Refused):
 
 @dataclass(kw_only=True)
 class Manifest:
-    """`migrations` is the newest migration of each room; `rows` counts each table."""
+    """`migrations` has each app's latest migration, `rows` each table's row count."""
 
     kind: str = KIND
     format: int = FORMAT
@@ -73,7 +72,7 @@ class BackupWriter:
         return self.manifest.rows[name]
 
     def file(self, name: str, stream: IO[bytes]) -> None:
-        self._member(name, iter(lambda: stream.read(PIECE), b""))
+        self._member(name, iter(lambda: stream.read(CHUNK_BYTES), b""))
 
     def _member(self, name: str, pieces: Iterable[bytes]) -> int:
         digest, count = hashlib.sha256(), 0
@@ -88,20 +87,19 @@ class BackupWriter:
 
 @contextmanager
 def writing(path: Path, manifest: Manifest) -> Iterator[BackupWriter]:
-    """A file that is whole and checked under its name, or not there at all; private to its owner.
+    """Yield a writer; the private file gets its name only after it has been verified.
 
-    What a backup that was killed left in the folder is removed.
-    Raises NotABackup where another kind of file stands under that name.
+    Removes leftovers of interrupted backups. Raises NotABackup if `path` is some other file.
     """
     if path.exists():
         read_manifest(path)  # only an older backup may be replaced
     clear_unfinished(path.parent)
-    with in_the_making(path) as made:
-        with zipfile.ZipFile(made, "w", zipfile.ZIP_DEFLATED, compresslevel=6) as zipped:
+    with in_the_making(path) as temporary:
+        with zipfile.ZipFile(temporary, "w", zipfile.ZIP_DEFLATED, compresslevel=6) as zipped:
             yield BackupWriter(zipped, manifest)
             zipped.writestr(MANIFEST, json.dumps(asdict(manifest), ensure_ascii=False, indent=1))
-        with reading(made) as whole:
-            whole.check()
+        with reading(temporary) as written:
+            written.check()
 
 
 @dataclass(frozen=True)
@@ -113,8 +111,8 @@ class BackupReader:
 
     def check(self) -> None:
         """Raises NotABackup where a member is missing, added or not as it was written."""
-        there = set(self.zip.namelist()) - {MANIFEST}
-        if there != set(self.manifest.digests):
+        members = set(self.zip.namelist()) - {MANIFEST}
+        if members != set(self.manifest.digests):
             raise NotABackup(_DAMAGED)
         for name, digest in self.manifest.digests.items():
             if self._digest(name) != digest:
@@ -124,9 +122,9 @@ class BackupReader:
         digest = hashlib.sha256()
         try:
             with self.zip.open(name) as member:
-                while piece := member.read(PIECE):
+                while piece := member.read(CHUNK_BYTES):
                     digest.update(piece)
-        except BROKEN as error:
+        except ZIP_ERRORS as error:
             raise NotABackup(_DAMAGED) from error
         return digest.hexdigest()
 
@@ -141,9 +139,9 @@ class BackupReader:
 
 @contextmanager
 def reading(path: Path) -> Iterator[BackupReader]:
-    """Raises NotABackup for a file that is none, OSError for one that cannot be read."""
-    with path.open("rb") as stream, _opened(stream, path) as zipped:
-        yield BackupReader(zipped, _manifest(zipped, path))
+    """Yield a reader. Raises NotABackup for an invalid file, OSError for an unreadable one."""
+    with path.open("rb") as stream, _open_zip(stream, path) as zipped:
+        yield BackupReader(zipped, _parse_manifest(zipped, path))
 
 
 def read_manifest(path: Path) -> Manifest:
@@ -151,19 +149,19 @@ def read_manifest(path: Path) -> Manifest:
         return backup.manifest
 
 
-def _opened(stream: IO[bytes], path: Path) -> zipfile.ZipFile:
+def _open_zip(stream: IO[bytes], path: Path) -> zipfile.ZipFile:
     if stream.read(len(ENCRYPTED_MAGIC)) == ENCRYPTED_MAGIC:
         raise NotABackup(f"{path.name} 是加密的第二份备份，只能用来恢复。请另外下载一份备份。")
     try:
         return zipfile.ZipFile(stream)
-    except BROKEN as error:
+    except ZIP_ERRORS as error:
         raise NotABackup(f"{path} 不是本系统的备份，或者已经损坏。请换一份备份。") from error
 
 
-def _manifest(zipped: zipfile.ZipFile, path: Path) -> Manifest:
+def _parse_manifest(zipped: zipfile.ZipFile, path: Path) -> Manifest:
     try:
         manifest = Manifest(**json.loads(zipped.read(MANIFEST)))
-    except BROKEN as error:
+    except ZIP_ERRORS as error:
         raise NotABackup(f"{path} 不是本系统的备份，请核对文件。") from error
     if manifest.kind != KIND:
         raise NotABackup(f"{path} 不是本系统的备份，请核对文件。")

@@ -1,4 +1,4 @@
-"""Make a backup: all tables, all uploads, the kept key; read again before it gets its name."""
+"""Create a verified backup of all tables, the uploads and the secret key file."""
 
 from __future__ import annotations
 
@@ -23,14 +23,15 @@ from daibiao.ops.id_key import sealed_upload
 KEY = "key/secret_key"
 UPLOADS = "uploads"
 LAST = "last_backup"  # in the data folder: when the last good one was made, wherever it went
-MANY = 1000  # rows of a table that are worth a line
+MANY = 1000  # minimum row count for a progress line
 Progress = Callable[[str], None]
 
 
 def make(path: Path, progress: Progress = lambda _: None, *, state: Apps = apps) -> Manifest:
-    """`state`: the tables as older migrations left them, where they are not yet those of today.
+    """Write a backup to `path`. Pass historical models as `state` before an upgrade.
 
-    Raises NotABackup where another file stands under that name, OSError for a full disk."""
+    Raises NotABackup if `path` is some other file, OSError for a full disk.
+    """
     configuration: Configuration = settings.CONFIGURATION
     manifest = Manifest(
         version=__version__, made_at=timezone.now().isoformat(), migrations=newest_migrations()
@@ -41,7 +42,7 @@ def make(path: Path, progress: Progress = lambda _: None, *, state: Apps = apps)
                 rows = backup.table(table._meta.db_table, lines_of(table))
                 if rows >= MANY:
                     progress(f"{table._meta.verbose_name}：{rows} 行")
-        _uploads(backup, configuration.uploads)
+        _add_uploads(backup, configuration.uploads)
         if configuration.key_file.is_file():
             with configuration.key_file.open("rb") as key:
                 backup.file(KEY, key)
@@ -51,19 +52,19 @@ def make(path: Path, progress: Progress = lambda _: None, *, state: Apps = apps)
 
 
 def newest_migrations() -> dict[str, str]:
-    """The newest migration of each room that this database has."""
+    """Return each app's latest applied migration."""
     return dict(sorted(MigrationRecorder(connection).applied_migrations()))
 
 
-def _uploads(backup: BackupWriter, folder: Path) -> None:
+def _add_uploads(backup: BackupWriter, folder: Path) -> None:
     for path in sorted(folder.rglob("*")) if folder.is_dir() else []:
         if not path.is_file() or path.is_symlink():
             continue
         try:
             stream = path.open("rb")
         except FileNotFoundError:
-            continue  # taken away while we came along
+            continue  # deleted since the listing
         with stream:
             sealed = sealed_upload(path)
-            inside = f"{UPLOADS}/{path.relative_to(folder).as_posix()}"
-            backup.file(inside, stream if sealed is None else BytesIO(sealed))
+            member = f"{UPLOADS}/{path.relative_to(folder).as_posix()}"
+            backup.file(member, stream if sealed is None else BytesIO(sealed))

@@ -1,4 +1,4 @@
-"""Backups that somebody makes by hand, and a backup put in the place of what is there."""
+"""Manual backups, and restoring a backup over existing data."""
 
 from __future__ import annotations
 
@@ -22,8 +22,8 @@ from daibiao.ops.id_key import settle
 from daibiao.registers.author import Author
 
 FOLDER = "backups"
-BY_HAND = "daibiao-{now:%Y-%m-%d-%H%M%S}.backup"
-# while they are looked over
+MANUAL_NAME = "daibiao-{now:%Y-%m-%d-%H%M%S}.backup"
+# Names of uploaded backups that await confirmation.
 BROUGHT = "brought.backup"
 JOINING = "joining.backup"
 MOST = 20
@@ -38,26 +38,26 @@ class KeptAside:
 
 
 def folder() -> Path:
-    """Where the nightly ones lie, else in the data folder."""
-    where = shelf.folder() or settings.CONFIGURATION.data / FOLDER
-    where.mkdir(parents=True, exist_ok=True, mode=0o700)
-    return where
+    """Return the nightly backups' folder, or one in the data folder; create it if needed."""
+    path = shelf.folder() or settings.CONFIGURATION.data / FOLDER
+    path.mkdir(parents=True, exist_ok=True, mode=0o700)
+    return path
 
 
 def make_now() -> Path:
-    """Of those made by hand the newest stay; nights look after their own."""
+    """Make a manual backup and prune old manual ones. Nightly ones are pruned separately."""
     now = timezone.localtime()
-    while (path := folder() / BY_HAND.format(now=now)).exists():  # the last one stays as it is
+    while (path := folder() / MANUAL_NAME.format(now=now)).exists():  # never overwrite
         now += timedelta(seconds=1)
     make(path)
-    by_hand = sorted(p for p in _files() if shelf.day_of(p) is None)
-    for old in by_hand[:-MOST]:
+    manual = sorted(p for p in _files() if shelf.day_of(p) is None)
+    for old in manual[:-MOST]:
         old.unlink(missing_ok=True)
     return path
 
 
 def kept() -> list[KeptAside]:
-    """All that lie on the shelf, the newest first."""
+    """Return the local backups, newest first."""
     backups = [
         KeptAside(
             path.name,
@@ -70,7 +70,7 @@ def kept() -> list[KeptAside]:
 
 
 def named(name: str) -> Path | None:
-    """A file of the shelf by its name, and nothing else."""
+    """Return the local backup of that name, or None. No other path can be reached."""
     return next((path for path in _files() if path.name == name), None)
 
 
@@ -79,9 +79,9 @@ def _files() -> Iterator[Path]:
 
 
 def replace_with(path: Path) -> tuple[Manifest, Path]:
-    """Everything becomes what it was; gives the backup of what stood here until now.
+    """Restore over the current data; return the manifest and a backup of the replaced data.
 
-    Raises NotABackup, OSError; then nothing has changed. Photographs of today stay where they are.
+    Current uploads are kept. On NotABackup or OSError the data is unchanged.
     """
     with reading(path) as backup:
         backup.check()
@@ -96,7 +96,7 @@ def replace_with(path: Path) -> tuple[Manifest, Path]:
 
 
 def bring(chunks: Iterator[bytes], name: str = BROUGHT) -> Path:
-    """A backup that somebody brought along lies beside the others until it is taken in."""
+    """Save an uploaded backup in the backup folder and return its path."""
     path = folder() / name
     with path.open("wb") as file:
         for chunk in chunks:
@@ -105,7 +105,7 @@ def bring(chunks: Iterator[bytes], name: str = BROUGHT) -> Path:
 
 
 def room() -> int:
-    """Bytes that are free where backups lie."""
+    """Return the free bytes in the backup folder."""
     return shutil.disk_usage(folder()).free
 
 

@@ -50,7 +50,7 @@ class NotEmpty(Refused):
 
 
 def restore(path: Path, progress: Progress = lambda _: None) -> Manifest:
-    """Raises NotABackup, NotEmpty, OSError; then the data folder is as it was."""
+    """Restore the backup. On NotABackup, NotEmpty or OSError the data folder is unchanged."""
     configuration: Configuration = settings.CONFIGURATION
     with reading(path) as backup:
         progress("检查备份是否完整……")
@@ -58,16 +58,16 @@ def restore(path: Path, progress: Progress = lambda _: None) -> Manifest:
         steps = backup.manifest.migrations.items()
         demand_readable("这份备份", steps, MigrationLoader(None))
         if is_unfinished(configuration):
-            _clear_half(configuration)
+            _clear_interrupted(configuration)
         demand_empty(configuration)
-        was_there = _database_file(configuration).exists()
+        database_existed = _database_file(configuration).exists()
         begin(configuration)
         try:
             fill(backup, progress)
             put_files(backup, configuration)
             settle()
         except BaseException:
-            _clear(configuration, was_there=was_there)
+            _clear(configuration, was_there=database_existed)
             raise
         finally:
             end(configuration)
@@ -75,14 +75,14 @@ def restore(path: Path, progress: Progress = lambda _: None) -> Manifest:
 
 
 def demand_empty(configuration: Configuration) -> None:
-    """An initialised database without any township or account counts as empty."""
+    """Raise NotEmpty if there are uploads, townships or accounts."""
     if any(path.is_file() for path in configuration.uploads.rglob("*")):
         raise NotEmpty(f"{configuration.uploads} 里已经有文件。请恢复到一个空的 DAIBIAO_DATA。")
     if connection.vendor == "sqlite" and not _database_file(configuration).exists():
         return
-    there = set(connection.introspection.table_names())
+    table_names = set(connection.introspection.table_names())
     for table in (Township, User):
-        if table._meta.db_table in there and table._default_manager.exists():
+        if table._meta.db_table in table_names and table._default_manager.exists():
             raise NotEmpty(
                 f"{configuration.data} 的数据库里已经有内容。请恢复到一个空的 DAIBIAO_DATA，"
                 "或者先把原来的挪走。"
@@ -90,24 +90,24 @@ def demand_empty(configuration: Configuration) -> None:
 
 
 def fill(backup: BackupReader, progress: Progress = lambda _: None) -> None:
-    """Its tables in the place of those that are there: all of them, or nothing changes."""
+    """Atomically replace all tables with the backup's, then migrate them."""
     configuration: Configuration = settings.CONFIGURATION
     configuration.data.mkdir(parents=True, exist_ok=True, mode=0o700)
     with all_or_nothing():
         drop_tables()
-        state = _tables_of(backup.manifest)
+        state = _create_backup_schema(backup.manifest)
         if not any(sealed_columns(state)):
             ensure_key()  # the migrations that follow seal the numbers of an older backup
-        there = tables(state)
-        empty_all(there)
-        for table in there:
+        models = tables(state)
+        empty_all(models)
+        for table in models:
             if table._meta.db_table in backup.manifest.rows:
                 _load(backup, table, progress)
-        set_counters(there)
+        set_counters(models)
         if first_broken() is not None or not head_matches():
             raise NotABackup("备份里的操作记录接不上，可能被改动过，没有恢复任何内容。")
-        migrate(_newest())
-        search.build()  # the index is no table of rows: it follows from them
+        migrate(_leaf_migrations())
+        search.build()  # the index is derived, so backups omit it
 
 
 def _load(backup: BackupReader, table: Table, progress: Progress) -> None:
@@ -125,15 +125,15 @@ def _load(backup: BackupReader, table: Table, progress: Progress) -> None:
         progress(f"{table._meta.verbose_name}：{written} 行")
 
 
-def _tables_of(manifest: Manifest) -> Apps:
+def _create_backup_schema(manifest: Manifest) -> Apps:
     """Make the tables as they were when the backup was made: its rows fit no others."""
-    if manifest.migrations == dict(_newest()):
+    if manifest.migrations == dict(_leaf_migrations()):
         make_tables()
         return apps
     return make_tables_of(sorted(manifest.migrations.items()))
 
 
-def _newest() -> list[tuple[str, str]]:
+def _leaf_migrations() -> list[tuple[str, str]]:
     return list(MigrationLoader(None).graph.leaf_nodes())
 
 
@@ -158,7 +158,7 @@ def _database_file(configuration: Configuration) -> Path:
     return Path(str(configuration.database["NAME"]))
 
 
-def _clear_half(configuration: Configuration) -> None:
+def _clear_interrupted(configuration: Configuration) -> None:
     """Remove what a restore left behind that was killed; the folder was empty before it."""
     if connection.vendor != "sqlite" and connection.introspection.table_names():
         raise Unfinished(HALF_IN_POSTGRESQL)

@@ -18,11 +18,11 @@ NAME = "daibiao-{day:%Y-%m-%d}.backup"
 DAYS = 7
 WEEKS = 5
 MONTHS = 12
-OLDEST = timedelta(days=2)
+GRACE_PERIOD = timedelta(days=2)
 
 
 def folder() -> Path | None:
-    """None: the office has switched nightly backups off (DAIBIAO_BACKUPS=0)."""
+    """Return the folder, or None if nightly backups are off (DAIBIAO_BACKUPS=0)."""
     shelf: Path | None = settings.CONFIGURATION.backups
     return shelf
 
@@ -50,7 +50,7 @@ def newest() -> Path | None:
 
 
 def last_made() -> datetime | None:
-    """When the last good backup was written: by a night, by a person, before an upgrade."""
+    """Return the time of the last good backup of any kind, or None."""
     times = [datetime.fromtimestamp(path.stat().st_mtime, UTC) for path in shelved().values()]
     with suppress(OSError, ValueError):
         noted = (settings.CONFIGURATION.data / LAST).read_text(encoding="utf-8").strip()
@@ -67,7 +67,7 @@ def days_without() -> int:
         return 0
     since = last_made() or first_written()
     age = timezone.now() - since if since else timedelta()
-    return age.days if age > OLDEST else 0
+    return age.days if age > GRACE_PERIOD else 0
 
 
 def shelve(day: date) -> Path | None:
@@ -83,15 +83,15 @@ def shelve(day: date) -> Path | None:
 
 def thin_out() -> list[Path]:
     """Remove what is neither among the last days nor the first of a kept week or month."""
-    there = shelved()
-    gone = [path for day, path in there.items() if day not in kept(there)]
-    for path in gone:
+    backups = shelved()
+    expired = [path for day, path in backups.items() if day not in kept(backups)]
+    for path in expired:
         path.unlink(missing_ok=True)
-    return gone
+    return expired
 
 
 def kept(days: Iterable[date]) -> set[date]:
-    """Which of these days' backups stay. The newest always does."""
+    """Return the days whose backups are retained, always including the newest."""
     newest_first = sorted(days, reverse=True)
     weeks = _first_of_each(newest_first, lambda day: day.isocalendar()[:2])
     months = _first_of_each(newest_first, lambda day: (day.year, day.month))

@@ -1,4 +1,4 @@
-"""All rows of all tables, out of one database and into another, whatever its kind."""
+"""Dump and load all tables in a database-independent format."""
 
 from __future__ import annotations
 
@@ -20,31 +20,27 @@ from django.db.models import Field, Max, Model
 from daibiao.registers.resealing import as_stored
 from daibiao.registers.sealed import SEALED, SealedText
 
-# logins are not carried over: whoever is restored to logs in again; nor is the queue of the
-# background: an import that was on its way is queued anew when the server starts
-LEFT_OUT = frozenset({"django_session", "django_tasks_database_dbtaskresult"})
-AT_ONCE = 500
+# After a restore users log in again, and the server requeues unfinished imports when it starts.
+EXCLUDED_TABLES = frozenset({"django_session", "django_tasks_database_dbtaskresult"})
+BATCH_SIZE = 500
 
 Table = type[Model]
 
 
 def tables(state: Apps = apps) -> list[Table]:
-    """Every table of every room in the order of their names, link tables included.
-
-    `state` may be one of the past: the tables as the migrations of an older backup left them.
-    """
+    """Return all models, including link tables, sorted by table name. `state` may be historical."""
     known = {
         model._meta.db_table: model
         for model in state.get_models(include_auto_created=True)
         if model._meta.managed and not model._meta.proxy
     }
-    return [known[name] for name in sorted(known) if name not in LEFT_OUT]
+    return [known[name] for name in sorted(known) if name not in EXCLUDED_TABLES]
 
 
 @contextmanager
 def snapshot() -> Iterator[None]:
-    """What is read inside stands still, while others may go on writing."""
-    if connection.in_atomic_block:  # it stands still already
+    """Read from a consistent snapshot without blocking writers."""
+    if connection.in_atomic_block:  # already in a transaction
         yield
         return
     if connection.vendor == "sqlite":
@@ -69,14 +65,15 @@ def lines_of(table: Table) -> Iterator[bytes]:
     """One JSON list per row; the first line names the columns. What is sealed stays sealed."""
     fields = columns_of(table)
     yield _line([field.column for field in fields])
-    held = [as_stored(field) if isinstance(field, SEALED) else field.attname for field in fields]
-    rows = table._default_manager.order_by("pk").values_list(*held)
+    selected = [
+        as_stored(field) if isinstance(field, SEALED) else field.attname for field in fields
+    ]
+    rows = table._default_manager.order_by("pk").values_list(*selected)
     for row in rows.iterator(chunk_size=2000):
         yield _line(row)
 
 
-def _plain(value: Any) -> str:
-    """What JSON has no word for."""
+def _json_default(value: Any) -> str:
     if isinstance(value, datetime | date | time):
         return value.isoformat()
     if isinstance(value, Decimal | UUID):
@@ -86,11 +83,13 @@ def _plain(value: Any) -> str:
     raise TypeError(type(value).__name__)
 
 
-_in_json = json.JSONEncoder(ensure_ascii=False, separators=(",", ":"), default=_plain).encode
+_encode_json = json.JSONEncoder(
+    ensure_ascii=False, separators=(",", ":"), default=_json_default
+).encode
 
 
 def _line(values: Sequence[Any]) -> bytes:
-    return _in_json(values).encode() + b"\n"
+    return _encode_json(values).encode() + b"\n"
 
 
 def load(table: Table, lines: Iterable[bytes]) -> int:
@@ -103,9 +102,9 @@ def load(table: Table, lines: Iterable[bytes]) -> int:
     by_column = {field.column: field for field in columns_of(table)}
     fields = [by_column[name] for name in names]
     written = 0
-    while chunk := list(islice(stream, AT_ONCE)):
+    while chunk := list(islice(stream, BATCH_SIZE)):
         rows = [_row(table, fields, json.loads(line)) for line in chunk]
-        # raw: times of making are those of the backup, not of now
+        # `raw` keeps the backup's automatic timestamps.
         manager = cast(Any, table._default_manager)
         manager._insert(rows, fields=fields, raw=True)  # noqa: SLF001 - Django has no public way
         written += len(rows)
@@ -116,12 +115,13 @@ def _row(table: Table, fields: Sequence[Field[Any, Any]], values: Sequence[Any])
     if len(values) != len(fields):
         raise ValueError(table._meta.db_table)
     attributes = {
-        field.attname: _typed(field, value) for field, value in zip(fields, values, strict=True)
+        field.attname: _decode_value(field, value)
+        for field, value in zip(fields, values, strict=True)
     }
     return table(**attributes)
 
 
-def _typed(field: Field[Any, Any], value: Any) -> Any:
+def _decode_value(field: Field[Any, Any], value: Any) -> Any:
     if value is None or isinstance(field, SealedText) or field.get_internal_type() == "JSONField":
         return value
     if field.get_internal_type() == "BinaryField":
@@ -130,14 +130,14 @@ def _typed(field: Field[Any, Any], value: Any) -> Any:
 
 
 def empty_all(all_tables: Iterable[Table]) -> None:
-    """Take out what creating the tables put in: the backup holds its own."""
+    """Delete the rows that migrations seeded; the backup has its own."""
     with connection.cursor() as cursor:
         for table in all_tables:
             cursor.execute(f"DELETE FROM {connection.ops.quote_name(table._meta.db_table)}")  # noqa: S608 - a name of our own
 
 
 def set_counters(all_tables: Iterable[Table]) -> None:
-    """The next row of each table gets a number that no restored row has."""
+    """Advance each sequence past the restored primary keys."""
     if connection.vendor != "postgresql":
         return  # SQLite raises its counters with every insert
     with connection.cursor() as cursor:

@@ -1,4 +1,4 @@
-"""A restore that was killed half-way is known by a file in the data folder, and goes no further."""
+"""A marker file that blocks use of the data after an interrupted restore."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from daibiao.lib.refusal import Refused
 from daibiao.lib.whole_file import write_whole
 
 MARK = "restoring"
-HALF = (
+INTERRUPTED_MESSAGE = (
     "上一次恢复中途停了，台账不全，不能使用。请再运行一次 daibiao restore 备份文件；"
     "没有备份文件的，先清空 {data}。"
 )
@@ -19,7 +19,7 @@ HALF_IN_POSTGRESQL = (
 
 
 class Unfinished(Refused):
-    """The books are half restored: whoever used them would miss the other half."""
+    """The data is only partly restored."""
 
 
 def _mark(configuration: Configuration) -> Path:
@@ -42,4 +42,4 @@ def is_unfinished(configuration: Configuration) -> bool:
 def demand_finished(configuration: Configuration) -> None:
     """Raises Unfinished."""
     if is_unfinished(configuration):
-        raise Unfinished(HALF.format(data=configuration.data))
+        raise Unfinished(INTERRUPTED_MESSAGE.format(data=configuration.data))

@@ -1,4 +1,4 @@
-"""What `daibiao doctor` looks at, in this order; the list is written by hand."""
+"""The checks of `daibiao doctor`, in order."""
 
 from __future__ import annotations
 
@@ -27,9 +27,9 @@ Problems = Iterator[str]
 
 @dataclass(frozen=True)
 class Check:
-    """`problems` says each thing that is wrong in a sentence, with what to do; none: all is well.
+    """`problems` yields a sentence with a remedy for each fault.
 
-    A check that only `advises` never makes the whole unsound.
+    If `advises`, they are warnings.
     """
 
     code: str

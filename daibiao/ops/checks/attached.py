@@ -1,4 +1,4 @@
-"""Each photograph and paper is there and is what it was when it was brought."""
+"""Check that every attachment exists and matches its digest."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The audit log is whole: no entry was changed, taken out or put in."""
+"""Check that no audit log entry was changed, removed or inserted."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Channels that lead to a machine inside, as they could before the operator had to allow it."""
+"""Report message channels with internal addresses, which now need the operator's permission."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The database's own check of its pages, and of rows that point at rows."""
+"""Run the database's integrity and foreign key checks."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from daibiao.ops.sentences import DAMAGED, one_line
 
 
 def problems() -> Iterator[str]:
-    if damage := _damage():
+    if damage := _first_integrity_error():
         yield f"{DAMAGED}（{damage}）"
         return
     try:
@@ -20,8 +20,8 @@ def problems() -> Iterator[str]:
         yield f"有的行指着已经没有的行（{error}）。请从备份恢复。"
 
 
-def _damage() -> str:
-    """The first thing that the database finds wrong in itself, in its own words."""
+def _first_integrity_error() -> str:
+    """Return SQLite's first complaint, or ""."""
     if connection.vendor != "sqlite":
         return ""
     with connection.cursor() as cursor:

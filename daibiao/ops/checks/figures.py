@@ -1,4 +1,4 @@
-"""Each number of each town and year is measured again, row by row."""
+"""Recount every figure of every town and year from its rows."""
 
 from __future__ import annotations
 
@@ -11,21 +11,21 @@ from daibiao.figures.rows import recount_rows, rows_behind
 from daibiao.lib.periods import Period
 from daibiao.places.models import ReportYear, Township
 
-COUNTED = tuple(figure for figure in FIGURES if figure.kind is not Kind.NAME)
+NUMERIC_FIGURES = tuple(figure for figure in FIGURES if figure.kind is not Kind.NAME)
 
 
 def problems() -> Iterator[str]:
     for year in ReportYear.objects.select_related("township").order_by("township", "year"):
-        yield from _of(year)
+        yield from _check_year(year)
 
 
-def _of(year: ReportYear) -> Iterator[str]:
+def _check_year(year: ReportYear) -> Iterator[str]:
     town = Township.objects.filter(pk=year.township_id)
     period = Period(year.first, year.cut_off)
-    counts = count(town, period, COUNTED)
-    for figure in COUNTED:
+    counts = count(town, period, NUMERIC_FIGURES)
+    for figure in NUMERIC_FIGURES:
         counted = counts[figure.code]
-        by_hand = recount_rows(figure, rows_behind(figure, town, period))
+        recounted = recount_rows(figure, rows_behind(figure, town, period))
         number = counted.of_rows
-        if by_hand != number:
-            yield f"{year}“{figure.name}”是 {number}，逐行加起来是 {by_hand}。请告诉维护人员。"
+        if recounted != number:
+            yield f"{year}“{figure.name}”是 {number}，逐行加起来是 {recounted}。请告诉维护人员。"

@@ -1,4 +1,4 @@
-"""The folders are there, can be written, and are nobody else's to read; kept books are whole."""
+"""Check folder and key permissions, free space and the stored workbooks."""
 
 from __future__ import annotations
 
@@ -16,24 +16,24 @@ from daibiao.configuration import Configuration
 from daibiao.exchange.models import BookBytes
 
 LEAST_FREE = 500_000_000
-OTHERS = stat.S_IRWXG | stat.S_IRWXO
+GROUP_AND_OTHER_BITS = stat.S_IRWXG | stat.S_IRWXO
 HAS_MODES = os.name == "posix"  # elsewhere the bits say nothing of who may read
 
 
 def problems() -> Iterator[str]:
     configuration: Configuration = settings.CONFIGURATION
     for folder in (configuration.data, configuration.uploads):
-        yield from _folder(folder)
+        yield from _check_folder(folder)
     for key in (configuration.key_file, configuration.id_key_file):
         if key.is_file() and _is_open_to_others(key):
             yield f"密钥 {key} 别的用户也能读。请运行 chmod 600 {key}。"
     free = shutil.disk_usage(configuration.data).free if configuration.data.is_dir() else 0
     if free < LEAST_FREE:
         yield f"磁盘只剩 {free // 1_000_000} MB。请清理，否则会写不进去。"
-    yield from _books()
+    yield from _check_workbooks()
 
 
-def _folder(folder: Path) -> Iterator[str]:
+def _check_folder(folder: Path) -> Iterator[str]:
     if not folder.is_dir():
         yield f"没有 {folder} 这个文件夹。请运行 daibiao init。"
     elif not os.access(folder, os.R_OK | os.W_OK | os.X_OK):
@@ -43,13 +43,13 @@ def _folder(folder: Path) -> Iterator[str]:
 
 
 def _is_open_to_others(path: Path) -> bool:
-    return HAS_MODES and bool(path.stat().st_mode & OTHERS)
+    return HAS_MODES and bool(path.stat().st_mode & GROUP_AND_OTHER_BITS)
 
 
-def _books() -> Iterator[str]:
+def _check_workbooks() -> Iterator[str]:
     for book in BookBytes.objects.iterator(chunk_size=1):
         if not book.content:
-            continue  # its key is not here: `id_key` says so
+            continue  # the key is missing, which the `id_key` check reports
         try:
             content = zlib.decompress(bytes(book.content))
         except zlib.error:

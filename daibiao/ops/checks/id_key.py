@@ -1,4 +1,4 @@
-"""Identity numbers can be read here, and could be read elsewhere tomorrow."""
+"""Check that ID numbers can be decrypted and that the recovery code has been printed."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Chinese can be set as PDF on this machine."""
+"""Check that a Chinese font is available for PDFs."""
 
 from __future__ import annotations
 

@@ -11,10 +11,10 @@ from daibiao.ops.backup.tables import columns_of, tables
 
 def problems() -> Iterator[str]:
     with connection.cursor() as cursor:
-        there = set(connection.introspection.table_names(cursor))
+        table_names = set(connection.introspection.table_names(cursor))
         for table in tables():
             name = table._meta.db_table
-            if name not in there:
+            if name not in table_names:
                 yield f"缺少表 {name}。请从备份恢复。"
                 continue
             # Django's own description reads the SQL of each table again: seconds for all of them

@@ -1,4 +1,4 @@
-"""There is a backup that is not too old."""
+"""Check that backups are recent and readable."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from daibiao.ops.backup.archive import NotABackup, reading
 
 
 def unreadable() -> Iterator[str]:
-    """The newest of the nights is read from its first byte to its last."""
+    """Yield a message if the newest nightly backup fails verification."""
     path = shelf.newest()
     if path is None:
         return

@@ -1,4 +1,4 @@
-"""The search index says what the rows say."""
+"""Check that the search index matches the rows."""
 
 from __future__ import annotations
 

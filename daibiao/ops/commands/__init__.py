@@ -8,7 +8,7 @@ from enum import Enum, auto
 
 class Needs(Enum):
     NOTHING = auto()  # neither Django nor a database: reads a text, writes nothing
-    DJANGO = auto()  # the tables must be known, the database need not be there
+    DJANGO = auto()  # needs the models, but not a database
     DATABASE = auto()  # the database must be there and up to date
 
 
@@ -18,7 +18,7 @@ class Command:
     help: str
     needs: Needs
     module: str = ""  # the file in this folder, unless it is called like the command
-    only_with: str = ""  # this line holds only where the option is used; it stands before the other
+    only_with: str = ""  # applies only with this option; must precede the general entry
 
     @property
     def path(self) -> str:

@@ -17,7 +17,7 @@ from daibiao.registers.author import Author
 
 # deputies and units are bound to a person, a unit: their accounts are made in the browser
 ROLES = (Role.CLERK, Role.PRESIDIUM, Role.COUNTY, Role.SYSTEM)
-OF_A_TOWN = (Role.CLERK, Role.PRESIDIUM)
+TOWN_ROLES = (Role.CLERK, Role.PRESIDIUM)
 
 
 class NoAccount(Refused):
@@ -38,9 +38,9 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 @transaction.atomic
 def run(args: argparse.Namespace) -> int:
     role = Role(args.role)
-    identity = Identity(role=role, township=_town(args, role), county=_county(args, role))
+    identity = Identity(role=role, township=_find_town(args, role), county=_find_county(args, role))
     password = first_password()
-    identity.user = _opened(args.login, password, args.name)
+    identity.user = _create_user(args.login, password, args.name)
     grant(identity=identity, by=Author.operator())
     demand_new_password(user=identity.user, by=Author.operator())
     if args.json:
@@ -52,7 +52,7 @@ def run(args: argparse.Namespace) -> int:
     return 0
 
 
-def _opened(login: str, password: str, name: str) -> User:
+def _create_user(login: str, password: str, name: str) -> User:
     if User.objects.filter(username=login).exists():
         raise NoAccount(f"账号“{login}”已经有了，请换一个名字，或者在“设置 › 账号”里重设密码。")
     try:
@@ -62,8 +62,8 @@ def _opened(login: str, password: str, name: str) -> User:
     return demand_new_password(user=user, by=Author.operator())
 
 
-def _town(args: argparse.Namespace, role: Role) -> Township | None:
-    if role not in OF_A_TOWN:
+def _find_town(args: argparse.Namespace, role: Role) -> Township | None:
+    if role not in TOWN_ROLES:
         return None
     town = Township.objects.filter(code=args.town).first()
     if town is None:
@@ -74,7 +74,7 @@ def _town(args: argparse.Namespace, role: Role) -> Township | None:
     return town
 
 
-def _county(args: argparse.Namespace, role: Role) -> County | None:
+def _find_county(args: argparse.Namespace, role: Role) -> County | None:
     if role != Role.COUNTY:
         return None
     county = County.objects.filter(name=args.county).first()

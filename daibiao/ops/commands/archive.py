@@ -26,20 +26,20 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def run(args: argparse.Namespace) -> int:
-    here, out = town_of(args.town), args.out
+    town, out = town_of(args.town), args.out
     if out.suffix.lower() != ".zip":
         raise Refused(f"存档只能写成 .zip：{out.name}。请把文件名改成以 .zip 结尾。")
-    known = years_of(here)
+    known = years_of(town)
     years = [y for y in known if (args.first or y) <= y <= (args.last or y)]
     if not years:
-        held = "、".join(map(str, known)) or "没有"
-        raise Refused(f"这几年没有台账。{here.name}现有台账的年度：{held}。")
+        available = "、".join(map(str, known)) or "没有"
+        raise Refused(f"这几年没有台账。{town.name}现有台账的年度：{available}。")
     clear_unfinished(out.parent)
-    with in_the_making(out) as made:
+    with in_the_making(out) as temporary:
         count = write_archive(
-            township=here,
+            township=town,
             years=years,
-            to=made,
+            to=temporary,
             by=Author.operator(),
             say=progress,
             with_files=args.files,

@@ -37,7 +37,7 @@ def run(args: argparse.Namespace) -> int:
         raise Refused(f"没有 {args.out.parent} 这个文件夹，请先建好，或者换一个位置。")
     day = timezone.localdate()
     site = site_address()
-    with transaction.atomic():  # a board that was not written was not printed either
+    with transaction.atomic():  # roll back the print record if writing the file fails
         printed = print_board(home=home, on=day, site=site, by=Author.operator())
         write_whole(args.out, write(printed.board, SIZES[args.size]))
     if not site:

@@ -1,4 +1,4 @@
-"""`daibiao demo`: the story county; a second time it changes nothing and says where it is."""
+"""`daibiao demo`: load the demo county unless it exists, and print its accounts."""
 
 from __future__ import annotations
 
@@ -18,10 +18,10 @@ class Taken(Refused):
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
-    wish = WishedCounty()
-    parser.add_argument("--towns", type=int, default=wish.towns, metavar="N", help="几个乡镇")
-    parser.add_argument("--years", type=int, default=wish.years, metavar="Y", help="几年的台账")
-    parser.add_argument("--seed", type=int, default=wish.seed, metavar="S", help="随机数种子")
+    defaults = WishedCounty()
+    parser.add_argument("--towns", type=int, default=defaults.towns, metavar="N", help="几个乡镇")
+    parser.add_argument("--years", type=int, default=defaults.years, metavar="Y", help="几年的台账")
+    parser.add_argument("--seed", type=int, default=defaults.seed, metavar="S", help="随机数种子")
     parser.add_argument(
         "--as-of", type=day, metavar="DATE", help="故事讲到哪一天，默认今天；如 2025-11-20"
     )
@@ -29,8 +29,8 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def run(args: argparse.Namespace) -> int:
-    _demand("--towns", args.towns, MOST_TOWNS)
-    _demand("--years", args.years, MOST_YEARS)
+    _check_range("--towns", args.towns, MOST_TOWNS)
+    _check_range("--years", args.years, MOST_YEARS)
     if is_taken():
         raise Taken("代码 qingshan 已经是别的乡镇在用，演示县没有装入。请换一个 DAIBIAO_DATA。")
     if is_told():
@@ -44,9 +44,9 @@ def run(args: argparse.Namespace) -> int:
     return 0
 
 
-def _demand(option: str, number: int, most: int) -> None:
-    if not 1 <= number <= most:
-        raise Refused(f"{option} 要写 1 到 {most} 之间的整数，现在是 {number}。")
+def _check_range(option: str, number: int, maximum: int) -> None:
+    if not 1 <= number <= maximum:
+        raise Refused(f"{option} 要写 1 到 {maximum} 之间的整数，现在是 {number}。")
 
 
 def _show(*, as_json: bool) -> None:

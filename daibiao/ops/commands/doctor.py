@@ -73,7 +73,7 @@ def _review_overwrites(to_restore: list[int] | None, to_dismiss: list[int] | Non
 
 
 def problems_of(check: Check) -> Iterator[str]:
-    """What a damaged page keeps from being looked at is a problem too: the other checks go on."""
+    """Run a check, reporting a database or OS error as a problem so that the others still run."""
     try:
         yield from check.problems()
     except (DatabaseError, OSError) as error:

@@ -10,7 +10,7 @@ from daibiao.elections.rules.days import Due, calendar, latest_birth
 from daibiao.lib.refusal import Refused
 from daibiao.ops.output import answer, say
 
-MOST_AHEAD = 10
+MAX_MARGIN_DAYS = 10
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
@@ -26,8 +26,8 @@ def run(args: argparse.Namespace) -> int:
         day = date.fromisoformat(args.day)
     except ValueError as error:
         raise Refused(f"“{args.day}”不是日期，请写成 2027-01-20 这样。") from error
-    if not 0 <= args.margin <= MOST_AHEAD:
-        raise Refused(f"--margin 要在 0 到 {MOST_AHEAD} 之间。")
+    if not 0 <= args.margin <= MAX_MARGIN_DAYS:
+        raise Refused(f"--margin 要在 0 到 {MAX_MARGIN_DAYS} 之间。")
     days = calendar(day, args.margin)
     if args.json:
         answer({"born_until": str(latest_birth(day)), "steps": [_document(due) for due in days]})

@@ -30,12 +30,12 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 def run(args: argparse.Namespace) -> int:
     register = register_named(args.register)
-    here = town_of(args.town)
+    town = town_of(args.town)
     if args.blank:
-        export_blank(register, here, args.year, args.out)
+        export_blank(register, town, args.year, args.out)
         say(f"已写好：{args.out}，{register.name}空白表。")
         return 0
-    count = export(register, here, args.year, args.out)
-    note_export(register, here, args.year, count, Author.operator())
+    count = export(register, town, args.year, args.out)
+    note_export(register, town, args.year, count, Author.operator())
     say(f"已写好：{args.out}，{register.name}{count}行。")
     return 0

@@ -40,14 +40,14 @@ def run(args: argparse.Namespace) -> int:
     wanted = [figure_of(code) for code in args.code] or list(FIGURES)
     town = town_of(args.town)
     days = period(town, args)
-    here = Township.objects.filter(pk=town.pk)
-    counts = count(here, days, wanted).values()
-    empty = unfilled_warnings(counts, here, days)
+    towns = Township.objects.filter(pk=town.pk)
+    counts = count(towns, days, wanted).values()
+    empty = unfilled_warnings(counts, towns, days)
     unwritten = left_in(town, args.year)
     if args.json:
         answer(document(town, args.year, days, counts, empty) | {"unwritten": unwritten.as_json()})
     else:
-        tell(town, days, counts, empty)
+        print_figures(town, days, counts, empty)
         warn_of_unwritten(unwritten)
     # Unlike `report`, 0 even with unwritten rows: existing scripts take any other code as failure.
     return 0
@@ -60,11 +60,11 @@ def warn_of_unwritten(unwritten: Left) -> None:
 
 
 def figure_of(code: str) -> Figure:
-    """Raises UnknownFigure with figures of the same kind."""
+    """Return the figure, or raise UnknownFigure listing similar codes."""
     if code in BY_CODE:
         return BY_CODE[code]
-    alike = [known for known in BY_CODE if known.partition(".")[0] == code.partition(".")[0]]
-    hint = f"相近的有：{'、'.join(alike[:6])}" if alike else "全部代码见 daibiao figures"
+    similar = [known for known in BY_CODE if known.partition(".")[0] == code.partition(".")[0]]
+    hint = f"相近的有：{'、'.join(similar[:6])}" if similar else "全部代码见 daibiao figures"
     raise UnknownFigure(f"没有代码为“{code}”的指标。{hint}。")
 
 
@@ -97,7 +97,9 @@ def _entry(counted: Counted) -> dict[str, Any]:
     }
 
 
-def tell(town: Township, days: Period, counts: Iterable[Counted], empty: Mapping[str, str]) -> None:
+def print_figures(
+    town: Township, days: Period, counts: Iterable[Counted], empty: Mapping[str, str]
+) -> None:
     say(f"{town.name}  {days.first} 至 {days.last}")
     rows = [(c.figure.code, c.figure.name, *_cells(c), _rule(c, empty)) for c in counts]
     for line in aligned([HEADINGS, *rows], right=RIGHT):
@@ -121,7 +123,7 @@ def in_words(value: Value) -> str:
 
 
 def as_json(value: Value) -> Any:
-    """Whole numbers as integers, others as decimals of JSON."""
+    """Convert a Decimal to float; return other values unchanged."""
     if isinstance(value, Decimal):
         return float(value)
     return value

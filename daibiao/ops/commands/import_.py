@@ -1,4 +1,4 @@
-"""`daibiao import PATH...`: clerks' books in, previewed, and written only on request."""
+"""`daibiao import PATH...`: preview workbooks, and write them with `--commit`."""
 
 from __future__ import annotations
 
@@ -58,13 +58,13 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def run(args: argparse.Namespace) -> int:
-    wish = ImportRequest(
+    request = ImportRequest(
         township=town_of(args.town),
         year=args.year,
         files=files_in(args.paths),
         accept=args.accept_suggestions,
         answers=read_answers(args.answers) if args.answers else {},
-        progress=after_a_while(),
+        progress=throttled_progress(),
         plans=read_plan_file(args.plan) if args.plan else (),
         void_missing=args.void_missing,
     )
@@ -74,16 +74,16 @@ def run(args: argparse.Namespace) -> int:
             write_plan_file((plan for file in verdict.files for plan in file.plans), args.save_plan)
 
     if args.commit:  # inside the transaction: if the plan cannot be saved, nothing is written
-        verdict = confirm(wish=wish, by=Author.operator(), also=save_plan)
+        verdict = confirm(wish=request, by=Author.operator(), also=save_plan)
     else:
-        save_plan(verdict := preview(wish=wish))
+        save_plan(verdict := preview(wish=request))
     if args.problems:
         write_questions(verdict, args.problems)
     if args.json:
         questions = [question.as_json() for question in group_questions(verdict)]
         answer(verdict.as_json() | {"questions": questions})
     else:
-        tell(verdict)
+        print_verdict(verdict)
     return 1 if verdict.to_look_at else 0
 
 
@@ -97,7 +97,7 @@ def files_in(paths: list[Path]) -> list[tuple[str, Path]]:
     return files
 
 
-def after_a_while() -> Callable[[str], None]:
+def throttled_progress() -> Callable[[str], None]:
     """Progress lines, at most one a second, once the work has taken more than two seconds."""
     due = time.monotonic() + QUIET_SECONDS
 
@@ -110,7 +110,7 @@ def after_a_while() -> Callable[[str], None]:
     return say_progress
 
 
-def tell(verdict: Verdict) -> None:
+def print_verdict(verdict: Verdict) -> None:
     for file in (*verdict.files, *verdict.along):
         before = "（以前导入、还等着的行）" if file in verdict.along else ""
         for sheet in file.sheets:
@@ -119,7 +119,7 @@ def tell(verdict: Verdict) -> None:
             )
             what = "没有读入" if sheet.register is None else counts or "没有记录"
             say(f"{file.path} · {sheet.sheet}{before}：{sheet.why}；{what}")
-            _tell_more(file.path, sheet)
+            _print_sheet_details(file.path, sheet)
     total = verdict.counts
     say("合计：" + "，".join(f"{word}{total[state]}" for state, word in STATES))
     done = f"已写入，批号 {verdict.batch}。" if verdict.committed else "只是预览，没有写入。"
@@ -129,8 +129,8 @@ def tell(verdict: Verdict) -> None:
         say("用 --problems 疑问.xlsx 把疑问写成表，填好后用 --answers 交回。")
 
 
-def _tell_more(file: str, sheet: SheetVerdict) -> None:
-    """What was not read, what counts nowhere, and each question once."""
+def _print_sheet_details(file: str, sheet: SheetVerdict) -> None:
+    """Print unread columns, uncounted and missing rows, and each question once."""
     if sheet.unread:
         columns = "、".join(f"{heading}（{cells}格）" for heading, cells in sheet.unread)
         say(f"    没有读入的列：{columns}")
@@ -142,13 +142,13 @@ def _tell_more(file: str, sheet: SheetVerdict) -> None:
         say("    确认的办法：用 --problems 写出疑问表，答复后用 --answers 交回。")
         return
     questions = GroupedQuestions()
-    for asked in sheet.problems:
-        questions.add(file, sheet.sheet, asked)
+    for problem in sheet.problems:
+        questions.add(file, sheet.sheet, problem)
     for question in questions:
-        say(f"    {_line(question)}")
+        say(f"    {_format_question(question)}")
 
 
-def _line(question: GroupedQuestion) -> str:
+def _format_question(question: GroupedQuestion) -> str:
     problem = question.first.problem
     word = {Severity.DOUBTFUL: "存疑", Severity.WRONG: "有错"}.get(problem.kind, "已更正")
     word = "请核对" if problem.code == TOTAL_DIFFERS else word

@@ -51,13 +51,13 @@ def make_folders(configuration: Configuration) -> None:
 
 def write_key(file: Path) -> None:
     """Make the key in a file of its own first, so that two `init` at once agree on one key."""
-    mine = file.with_name(f".{file.name}.{os.getpid()}")
-    handle = os.open(mine, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600)
+    temporary = file.with_name(f".{file.name}.{os.getpid()}")
+    handle = os.open(temporary, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600)
     with os.fdopen(handle, "w", encoding="utf-8") as stream:
         stream.write(secrets.token_urlsafe(50))
     try:
-        os.link(mine, file)
+        os.link(temporary, file)
     except FileExistsError:
         pass
     finally:
-        mine.unlink()
+        temporary.unlink()

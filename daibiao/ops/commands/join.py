@@ -28,7 +28,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 def run(args: argparse.Namespace) -> int:
     if args.code:
-        recovery_code.read(args.code)  # a slip of the pen is told before the work
+        recovery_code.read(args.code)  # report a typo before starting
     meeting = (join if args.commit else preview)(args.file, args.county)
     if args.commit and args.code:
         take(code=args.code, by=Author.operator())

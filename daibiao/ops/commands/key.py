@@ -17,7 +17,7 @@ from daibiao.places.models import Township
 from daibiao.registers.author import Author
 
 WRITERS = {".docx": docx.write, ".pdf": pdf.write}
-ASKED = "恢复码（8组，每组6位数字）："
+PROMPT = "恢复码（8组，每组6位数字）："
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
@@ -36,19 +36,23 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 def run(args: argparse.Namespace) -> int:
     by = Author.operator()
-    now = state() if args.enter is None else take(code=args.enter or typed(), by=by)
+    key_state = state() if args.enter is None else take(code=args.enter or typed(), by=by)
     if args.out:
         if args.out.suffix.lower() not in WRITERS:
             raise Refused(f"恢复码单只能写成 .docx 或 .pdf：{args.out.name}。请换一个文件名。")
         content = WRITERS[args.out.suffix.lower()](_sheet(by))
-        with in_the_making(args.out) as made:
-            made.write_bytes(content)
-        now = state()
+        with in_the_making(args.out) as temporary:
+            temporary.write_bytes(content)
+        key_state = state()
     if args.json:
-        summary = {"numbers": now.numbers, "closed": now.closed, "has_key": now.is_here}
-        answer(summary | {"printed_at": now.printed_at and now.printed_at.isoformat()})
+        summary = {
+            "numbers": key_state.numbers,
+            "closed": key_state.closed,
+            "has_key": key_state.is_here,
+        }
+        answer(summary | {"printed_at": key_state.printed_at and key_state.printed_at.isoformat()})
     else:
-        say(words_of(now))
+        say(words_of(key_state))
         if args.out:
             say(f"恢复码单已写到 {args.out}。请印两份放进保险柜，再把这个文件删掉。")
     return 0
@@ -60,14 +64,15 @@ def _sheet(by: Author) -> Paper:
 
 
 def typed() -> str:
-    """From the keyboard, or from what another program hands over."""
+    """Read the code from stdin, with a prompt on a terminal."""
     if sys.stdin.isatty():
-        sys.stderr.write(ASKED)
+        sys.stderr.write(PROMPT)
         sys.stderr.flush()
     return sys.stdin.readline()
 
 
 def words_of(now: KeyState) -> str:
+    """Describe the key's state in one message."""
     if now.closed:
         return f"{now.numbers}个身份证号里有{now.closed}个打不开，录入恢复码以后才能显示。"
     if not now.is_here:

@@ -34,14 +34,15 @@ PORTS_TRIED = 20
 PORT_RELEASE_SECONDS = 2  # a server that has just stopped may still hold its port
 MAX_LOG_BYTES = 5_000_000
 NETWORK_PAGE = "/settings/network/"
-PATIENCE = 180  # seconds for the first start of a slow computer
+START_TIMEOUT = 180  # seconds for the first start of a slow computer
 LOG = "serve.log"
-STARTING = "starting"
+START_LOCK_FILE = "starting"
 # on Windows it would else end with the window in which it was started, or open one of its own
 NO_WINDOW: int = getattr(subprocess, "CREATE_NO_WINDOW", 0)
 # an installer's Python must not import what the user installed for another one
 ISOLATED = ["-I"] if sys.flags.isolated else []
-TROUBLE = """<!doctype html><html lang="zh-CN"><meta charset="utf-8"><title>代表之家没有打开</title>
+ERROR_PAGE = """<!doctype html><html lang="zh-CN"><meta charset="utf-8">\
+<title>代表之家没有打开</title>
 <h1>代表之家没有打开</h1><p>{said}</p><p>台账没有动。处理好以后，再双击一次图标。</p></html>"""
 
 
@@ -65,16 +66,16 @@ def run(args: argparse.Namespace) -> int:
     except (Refused, OSError, DatabaseError) as error:
         # There is no window in which to read a sentence; damage has had its own page.
         if args.icon and not isinstance(error, Damaged):
-            _show(sentence(error))
+            _show_error_page(sentence(error))
         raise
 
 
 def _open(args: argparse.Namespace) -> int:
-    here = _running()
-    is_moving = here is not None and args.port is None and _must_move()
-    if here and (args.stop or is_moving or here.version != __version__):
-        _stop(here)
-        here = None
+    running = _running()
+    is_moving = running is not None and args.port is None and _must_move()
+    if running and (args.stop or is_moving or running.version != __version__):
+        _stop(running)
+        running = None
     if args.stop:
         say("已停止。")
         return 0
@@ -85,11 +86,11 @@ def _open(args: argparse.Namespace) -> int:
         if args.icon and offer_restore(show, partial(_repair, args.port)):
             return 0
         raise Damaged(DAMAGED)
-    here = here or _start_once(args.port)
-    page = _page(forgotten=args.forgotten)
+    running = running or _start_once(args.port)
+    page = _first_page(forgotten=args.forgotten)
     if page == "/" and (is_moving or network.needs_restart()):
         page = NETWORK_PAGE
-    _browse(args, "正在运行", here.address + page)
+    _browse(args, "正在运行", running.address + page)
     return 0
 
 
@@ -114,18 +115,18 @@ def _is_damaged() -> bool:
 def _repair(wanted: int | None, replace_database: Callable[[], Path]) -> tuple[Path | None, str]:
     """Restore and start; return the folder with the damaged files and the URL to go on at."""
     aside = None
-    with alone(settings.CONFIGURATION.data / STARTING, PATIENCE):
+    with alone(settings.CONFIGURATION.data / START_LOCK_FILE, START_TIMEOUT):
         if _is_damaged():  # the offer of another click on the icon may have been accepted
-            if here := _running():
-                _stop(here)
+            if running := _running():
+                _stop(running)
             aside = replace_database()
     address = _start_once(wanted).address
     return aside, address + (f"{open_entrance(Entrance.BEGIN)}restore/" if is_empty() else "/")
 
 
-def _show(text: str) -> None:
+def _show_error_page(text: str) -> None:
     page = Path(tempfile.mkdtemp(prefix="daibiao-")) / "daibiao.html"
-    page.write_text(TROUBLE.format(said=escape(text)), encoding="utf-8")
+    page.write_text(ERROR_PAGE.format(said=escape(text)), encoding="utf-8")
     webbrowser.open(page.as_uri())
 
 
@@ -134,7 +135,7 @@ def _running() -> Running | None:
     return known if known and known.answers else None
 
 
-def _page(*, forgotten: bool) -> str:
+def _first_page(*, forgotten: bool) -> str:
     if is_empty():
         return open_entrance(Entrance.BEGIN)
     return open_entrance(Entrance.FORGOTTEN) if forgotten else "/"
@@ -143,12 +144,12 @@ def _page(*, forgotten: bool) -> str:
 def _start_once(wanted: int | None) -> Running:
     """The running server, or a new one; a second call waits for the start that is under way."""
     init.make_folders(settings.CONFIGURATION)
-    with alone(settings.CONFIGURATION.data / STARTING, PATIENCE):
+    with alone(settings.CONFIGURATION.data / START_LOCK_FILE, START_TIMEOUT):
         return _running() or _start(wanted)
 
 
 def _start(wanted: int | None) -> Running:
-    """Raises NotStarted with the last words of the server."""
+    """Start the server and wait for it. Raises NotStarted with its last log line."""
     init.run(argparse.Namespace())
     connections.close_all()
     forget_dead()
@@ -158,7 +159,7 @@ def _start(wanted: int | None) -> Running:
         if log.stat().st_size > MAX_LOG_BYTES:
             log.replace(log.with_name(f"{LOG}.1"))
     log.touch(mode=0o600)
-    earlier = log.stat().st_size
+    log_offset = log.stat().st_size
     options = ["--host", listener.host, "--port", str(listener.port)]
     with log.open("ab") as stream:
         server = subprocess.Popen(  # noqa: S603 - this very program
@@ -169,13 +170,13 @@ def _start(wanted: int | None) -> Running:
             start_new_session=True,
             creationflags=NO_WINDOW,
         )
-    until = time.monotonic() + PATIENCE
-    while time.monotonic() < until and server.poll() is None:
-        if here := _running():
-            return here
+    deadline = time.monotonic() + START_TIMEOUT
+    while time.monotonic() < deadline and server.poll() is None:
+        if running := _running():
+            return running
         time.sleep(0.2)
     server.terminate()
-    lines = log.read_bytes()[earlier:].decode(errors="replace").strip().splitlines()
+    lines = log.read_bytes()[log_offset:].decode(errors="replace").strip().splitlines()
     why = lines[-1] if lines else "它没有说原因。"
     raise NotStarted(f"没有启动起来：{why}（详见 {log}）")
 
@@ -188,9 +189,9 @@ def _listener(wanted: int | None) -> Listener:
     """
     saved = network.load().listener
     listener = Listener(saved.host, wanted or saved.port)
-    until = time.monotonic() + PORT_RELEASE_SECONDS
+    deadline = time.monotonic() + PORT_RELEASE_SECONDS
     while not network.can_bind(listener.host, listener.port):
-        if time.monotonic() > until:
+        if time.monotonic() > deadline:
             return Listener(LOOPBACK_HOST, _free_port(listener.port + 1))
         time.sleep(0.1)
     return listener
@@ -205,11 +206,11 @@ def _free_port(wanted: int) -> int:
     return free
 
 
-def _stop(here: Running) -> None:
-    """It finishes what it has accepted; raises NotStarted where it does not end."""
+def _stop(running: Running) -> None:
+    """Stop the server gracefully. Raises NotStarted on timeout."""
     ask_to_stop()
-    until = time.monotonic() + PATIENCE
-    while here.answers or noted() == here:
-        if time.monotonic() > until:
+    deadline = time.monotonic() + START_TIMEOUT
+    while running.answers or noted() == running:
+        if time.monotonic() > deadline:
             raise NotStarted("正在运行的程序停不下来。请重新启动电脑，再打开一次。")
         time.sleep(0.2)

@@ -83,29 +83,31 @@ def _with_options(style: HouseStyle, args: argparse.Namespace) -> HouseStyle:
 
 
 def with_second_look(text: str, first: tuple[Finding, ...]) -> tuple[Finding, ...]:
-    """The same, and what the language model finds, where one is installed."""
-    second = ModelProofreader(CONFIGURATION.data)
-    if not second.is_ready:
+    """Add the language model's findings to `first`, if a model is installed."""
+    model = ModelProofreader(CONFIGURATION.data)
+    if not model.is_ready:
         return first
     try:
-        return tuple(sorted([*first, *_second(text, second, first)]))
-    except Refused as refusal:  # a damaged model takes nothing away from the first look
+        return tuple(sorted([*first, *_model_findings(text, model, first)]))
+    except Refused as refusal:  # keep the rule findings if the model is damaged
         progress(str(refusal))
         return first
 
 
-def _second(text: str, second: ModelProofreader, first: tuple[Finding, ...]) -> tuple[Finding, ...]:
+def _model_findings(
+    text: str, model: ModelProofreader, rule_findings: tuple[Finding, ...]
+) -> tuple[Finding, ...]:
     paragraphs = paragraphs_of(text)
-    cached = second.memory.get_typos(paragraphs)
+    cached = model.memory.get_typos(paragraphs)
     unread = [paragraph for paragraph in paragraphs if paragraph not in cached]
-    second.read(unread, lambda done: _progress(done, len(unread)))
-    return findings(text, second.memory.get_typos(paragraphs), first)
+    model.read(unread, lambda done: _progress(done, len(unread)))
+    return findings(text, model.memory.get_typos(paragraphs), rule_findings)
 
 
-def _progress(done: int, whole: int) -> None:
-    """On a terminal only: whoever reads a file of messages needs none of it."""
+def _progress(done: int, total: int) -> None:
+    """Show progress on a terminal only, to keep logs clean."""
     if sys.stderr.isatty():
-        progress(f"语义校对：{done}/{whole} 段")
+        progress(f"语义校对：{done}/{total} 段")
 
 
 def _print(found: list[Finding], *, show_hints: bool) -> None:

@@ -1,4 +1,4 @@
-"""`daibiao proofread FILE --town CODE`: the same, and each number against the registers."""
+"""`daibiao proofread FILE --town CODE`: also check each number against the registers."""
 
 from __future__ import annotations
 
@@ -26,5 +26,5 @@ def run(args: argparse.Namespace) -> int:
     text = document.text
     town = town_of(args.town)
     args.year = args.year or parse(text).reported_year() or timezone.localdate().year
-    asked = wanted(town, args.year, period(town, args), text=text)
-    return without_town.check(document, facts_of(text, asked), args)
+    context = wanted(town, args.year, period(town, args), text=text)
+    return without_town.check(document, facts_of(text, context), args)

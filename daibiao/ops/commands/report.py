@@ -53,7 +53,7 @@ def run(args: argparse.Namespace) -> int:
         warm()  # reads the fonts while the figures are counted
     town = town_of(args.town)
     past = read_uploaded_report(args.file)
-    report, asked = renew_text(
+    report, context = renew_text(
         town, args.year, period(town, args), past.text, past.carried.pictures
     )
     export(paper(report, past), args.out)
@@ -61,9 +61,9 @@ def run(args: argparse.Namespace) -> int:
     left = left_in(town, args.year)
     if args.json:
         more = {"unwritten": left.as_json(), "left_out": past.left_out, "notices": notices}
-        answer(document(report, asked, args.out) | more)
+        answer(document(report, context, args.out) | more)
     else:
-        tell(report, asked, args.out)
+        print_summary(report, context, args.out)
         for thing in past.left_out:
             progress(f"没有带过来  {thing}")
         for notice in notices:
@@ -73,51 +73,51 @@ def run(args: argparse.Namespace) -> int:
 
 
 def paper(report: Composed, past: UploadedReport) -> Paper:
-    """As the browser writes it, with what the past report had beside its words."""
+    """Build the same document as the web page does, with the past report's pictures and layout."""
     draft = draft_of(report, past.carried)
     opens = [(place.start, place.end) for place in open_places(draft)]
     return paper_of(draft, opens, pictures=past.shown)
 
 
-def document(report: Composed, asked: ReportContext, out: Path) -> dict[str, Any]:
+def document(report: Composed, context: ReportContext, out: Path) -> dict[str, Any]:
     def given(start: int, end: int) -> dict[str, Any]:
         return dict(zip(("start", "end"), report.tidy.back(start, end), strict=True))
 
     return {
         "out": str(out),
-        "bound": [given(b.slot.start, b.slot.end) | _bound(b, asked) for b in report.bound],
+        "bound": [given(b.slot.start, b.slot.end) | _bound(b, context) for b in report.bound],
         "open": [
             given(o.start, o.end) | {"text": o.text, "why": o.why, "beside": list(o.beside)}
             for o in report.open
         ],
-        "effects": [_effect(effect, asked) for effect in find_effects(report.text)],
-        "sentences": [_sentence(sentence, asked) for sentence in proofs(report, asked)],
+        "effects": [_effect(effect, context) for effect in find_effects(report.text)],
+        "sentences": [_sentence(sentence, context) for sentence in proofs(report, context)],
         "findings": [asdict(f) | given(f.start, f.end) for f in report.findings],
         "tidied": report.tidy.done,
     }
 
 
-def _effect(effect: Effect, asked: ReportContext) -> dict[str, Any]:
-    values = asked.values
+def _effect(effect: Effect, context: ReportContext) -> dict[str, Any]:
+    values = context.values
     near = {code: as_json(values[code].value) for code in effect.near if code in values}
     return {"start": effect.start, "end": effect.end, "quote": effect.quote, "near": near}
 
 
-def proofs(report: Composed, asked: ReportContext) -> list[Sentence]:
+def proofs(report: Composed, context: ReportContext) -> list[Sentence]:
     """Each sentence of the new text with what the registers say of it."""
     placed = (
         (piece.start, piece.edit.figure)
         for piece in report.edited.pieces
         if piece.edit and piece.edit.figure and not piece.edit.is_open
     )
-    return list(assess_sentences(report.text, placed, asked.values, asked.names))
+    return list(assess_sentences(report.text, placed, context.values, context.names))
 
 
-def _sentence(sentence: Sentence, asked: ReportContext) -> dict[str, Any]:
+def _sentence(sentence: Sentence, context: ReportContext) -> dict[str, Any]:
     # Programs read a total by its code, also where a part of it is now given first.
     totals = (base_of(code) for code in sentence.figures if CAMPAIGN.field not in code)
-    codes = (code for code in (*sentence.figures, *totals) if code in asked.values)
-    figures = {code: as_json(asked.values[code].value) for code in codes}
+    codes = (code for code in (*sentence.figures, *totals) if code in context.values)
+    figures = {code: as_json(context.values[code].value) for code in codes}
     quoted = {
         "start": sentence.start,
         "end": sentence.end,
@@ -127,8 +127,8 @@ def _sentence(sentence: Sentence, asked: ReportContext) -> dict[str, Any]:
     return quoted | {"figures": figures, "claims": list(sentence.claims), "note": sentence.note}
 
 
-def _bound(binding: Binding, asked: ReportContext) -> dict[str, Any]:
-    counted = asked.values[str(binding.figure)]
+def _bound(binding: Binding, context: ReportContext) -> dict[str, Any]:
+    counted = context.values[str(binding.figure)]
     is_multiple = binding.slot.unit[:1] in {"万", "亿"}  # 5.6万元 is the value 56000 in 元
     return {
         "figure": binding.figure,
@@ -140,32 +140,32 @@ def _bound(binding: Binding, asked: ReportContext) -> dict[str, Any]:
             condition.column.field: condition.value for condition in filters_of(str(binding.figure))
         },
         "beside": [
-            {"figure": code, "value": as_json(asked.values[code].value)}
+            {"figure": code, "value": as_json(context.values[code].value)}
             for code in binding.beside
-            if code in asked.values
+            if code in context.values
         ],
     }
 
 
-def _offered(codes: tuple[str, ...], asked: ReportContext) -> str:
-    values = (asked.values[code] for code in codes[:3] if code in asked.values)
+def _format_candidates(codes: tuple[str, ...], context: ReportContext) -> str:
+    values = (context.values[code] for code in codes[:3] if code in context.values)
     offers = [f"{v.name}{format_number(v.value)}{v.unit}" for v in values if v.value is not None]
     return f"（可能是：{'、'.join(offers)}）" if offers else ""
 
 
-def tell(report: Composed, asked: ReportContext, out: Path) -> None:
+def print_summary(report: Composed, context: ReportContext, out: Path) -> None:
     say(f"已写好：{out}")
     say(f"取自台账的数字 {len(report.bound)} 处，还空着 {len(report.open)} 处")
     say(f"要看的 {len(report.findings)} 处")
     if report.tidy.done:
         say(f"原稿整理过：{'，'.join(report.tidy.done)}")
     for place in report.open:
-        progress(f"空着  {place.text}  {place.why}{_offered(place.beside, asked)}")
-    proved = proofs(report, asked)
+        progress(f"空着  {place.text}  {place.why}{_format_candidates(place.beside, context)}")
+    proved = proofs(report, context)
     tally = Counter(sentence.ground for sentence in proved)
     say("逐句对照：" + "，".join(f"{ground.label} {tally[ground]} 句" for ground in Ground))
     for sentence in proved:
-        numbers = (asked.values[code] for code in sentence.figures)
+        numbers = (context.values[code] for code in sentence.figures)
         figures = "，".join(
             f"{n.name}{format_number(n.value)}{n.unit}" for n in numbers if n.value is not None
         )

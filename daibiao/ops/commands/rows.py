@@ -20,7 +20,7 @@ from daibiao.places.models import Township
 
 HEADINGS = ("编号", "日期", "内容", "计入", "出处")
 RIGHT = frozenset({0, 3})
-LOOK = 1  # exit code: there is something to look at
+EXIT_MISMATCH = 1
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
@@ -33,29 +33,29 @@ def run(args: argparse.Namespace) -> int:
     figure = figure_of(args.figure)
     town = town_of(args.town)
     days = period(town, args)
-    alone = Township.objects.filter(pk=town.pk)
-    rows = list(rows_behind(figure, alone, days))
-    counted = count(alone, days, [figure])[figure.code]
+    towns = Township.objects.filter(pk=town.pk)
+    rows = list(rows_behind(figure, towns, days))
+    counted = count(towns, days, [figure])[figure.code]
     proven = proves(counted, rows)
-    came_from = origins(rows)
+    sources = origins(rows)
     if args.json:
-        answer(document(counted, rows, came_from, proven=proven))
+        answer(document(counted, rows, sources, proven=proven))
     else:
-        tell(counted, rows, came_from)
+        print_rows(counted, rows, sources)
     if not proven:
         progress(f"{figure.name}：台账行加起来不等于指标，请运行 daibiao doctor。")
-    return 0 if proven else LOOK
+    return 0 if proven else EXIT_MISMATCH
 
 
 def proves(counted: Counted, rows: Sequence[RowBehind]) -> bool:
-    """The figure measured again over its rows by hand is the figure."""
+    """Whether recounting the rows gives the figure's value."""
     if counted.figure.kind is Kind.NAME:
         return len(rows) == counted.rows
     return recount_rows(counted.figure, rows) == counted.of_rows
 
 
 def document(
-    counted: Counted, rows: Sequence[RowBehind], came_from: Mapping[int, Origin], *, proven: bool
+    counted: Counted, rows: Sequence[RowBehind], sources: Mapping[int, Origin], *, proven: bool
 ) -> dict[str, Any]:
     figure = counted.figure
     return {
@@ -63,7 +63,7 @@ def document(
         "name": figure.name,
         "value": as_json(counted.value),
         "adds_up": proven,
-        "rows": [_entry(row, figure, came_from.get(row.id)) for row in rows],
+        "rows": [_entry(row, figure, sources.get(row.id)) for row in rows],
     }
 
 
@@ -79,13 +79,13 @@ def _entry(row: RowBehind, figure: Figure, origin: Origin | None) -> dict[str, A
 
 
 def weight(row: RowBehind, figure: Figure) -> Any:
-    """What the row adds; of things counted once the thing it stands for."""
+    """Return the row's contribution, or for a distinct count the value that is counted."""
     if counted_by(figure).measure.how is Aggregation.COUNT:
         return 1
     return as_json(row.gives)
 
 
-def tell(counted: Counted, rows: Sequence[RowBehind], came_from: Mapping[int, Origin]) -> None:
+def print_rows(counted: Counted, rows: Sequence[RowBehind], sources: Mapping[int, Origin]) -> None:
     figure = counted.figure
     unit = "" if figure.kind is Kind.NAME else figure.unit
     say(f"{figure.name}：{counted.why_none or in_words(counted.value) + unit}（{figure.counts}）")
@@ -94,7 +94,7 @@ def tell(counted: Counted, rows: Sequence[RowBehind], came_from: Mapping[int, Or
         say(f"{counted_by(figure).name} {counted.numerator}，{base} {counted.denominator}")
     if counted_by(figure).measure.how is Aggregation.DISTINCT:
         say(f"共 {len(rows)} 行，“计入”相同的只算一次")
-    shown = [_line(row, figure, came_from.get(row.id)) for row in rows]
+    shown = [_line(row, figure, sources.get(row.id)) for row in rows]
     for line in aligned([HEADINGS, *shown], right=RIGHT):
         say(line)
 

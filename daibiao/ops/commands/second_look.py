@@ -1,4 +1,4 @@
-"""`daibiao second-look`: the language model that finds wrong words by what a sentence means."""
+"""`daibiao second-look`: install or remove the language model for contextual typos."""
 
 from __future__ import annotations
 
@@ -10,8 +10,10 @@ from daibiao.ops.output import answer, progress, say
 from daibiao.proofreading.language_model.proofreader import MODEL_FILE, ModelProofreader
 from daibiao.settings import CONFIGURATION
 
-WHAT = "语义校对按上下文找错别字，例如“听取财政所的回报”应为“汇报”。计算在本机完成，文稿不上网。"
-HOW = f"""尚未安装。安装后占用磁盘 {SIZE}，校对时占用内存约 700 MB。
+DESCRIPTION = (
+    "语义校对按上下文找错别字，例如“听取财政所的回报”应为“汇报”。计算在本机完成，文稿不上网。"
+)
+INSTALL_HELP = f"""尚未安装。安装后占用磁盘 {SIZE}，校对时占用内存约 700 MB。
   能上网的电脑：daibiao second-look --download（下载约 {DOWNLOAD}）
   不能上网的电脑：daibiao second-look --from U盘上的文件或文件夹"""
 
@@ -42,7 +44,7 @@ def run(args: argparse.Namespace) -> int:
     if args.json:
         answer({"ready": ready, "file": str(file) if file.is_file() else None})
     elif ready:
-        say(f"{WHAT}\n已安装。把 {file} 复制到别的电脑，用 --from 安装，不用再下载。")
+        say(f"{DESCRIPTION}\n已安装。把 {file} 复制到别的电脑，用 --from 安装，不用再下载。")
     else:
-        say(f"{WHAT}\n{HOW}")
+        say(f"{DESCRIPTION}\n{INSTALL_HELP}")
     return 0

@@ -34,8 +34,8 @@ OFFICE_PC_THREADS = 8
 HANDOVER_SECONDS = 15  # a page process serves on for this long while its successor loads
 LAST_PORT = 65535
 GRACE_SECONDS = 15  # what has been accepted may take this long after SIGTERM; then it is cut
-PATIENCE = 3  # seconds
-EVERYWHERE = ("0.0.0.0", "::")  # noqa: S104 - compared with, not bound to
+PORT_RELEASE_SECONDS = 3  # seconds
+WILDCARD_HOSTS = ("0.0.0.0", "::")  # noqa: S104 - compared with, not bound to
 
 # on Windows SO_REUSEADDR takes even a port that somebody serves at
 ALONE: int = getattr(socket, "SO_EXCLUSIVEADDRUSE", 0)
@@ -88,8 +88,8 @@ def run(args: argparse.Namespace) -> int:
     keeper = Keeper(has_pending_work if configuration.is_office_pc else lambda _: True)
 
     def begin() -> None:
-        keeper.start()  # not before: whoever waits for the first page has the processor
-        tell(where)
+        keeper.start()  # only now, so that it does not slow the first page
+        announce(where)
 
     server.on_startup(lambda: when_it_answers(where, begin))
     when_asked_to_stop(server.signal_handler_interrupt)
@@ -109,13 +109,13 @@ def prepare() -> None:
         lay_out(settings.STATIC_ROOT, settings.STATIC_URL)
 
 
-def tell(where: str) -> None:
-    """Said once it answers; in an empty installation also where its first page is."""
-    first = open_entrance(Entrance.BEGIN) if is_empty() else ""
-    note_running(where)  # whoever waits for it asks for the same code
-    say(f"正在运行：{where}（按 Ctrl-C 停止）")
-    if first:
-        say(f"第一次使用，请打开：{where}{first}")
+def announce(url: str) -> None:
+    """Record and print the address, and the setup link of an empty installation."""
+    setup_path = open_entrance(Entrance.BEGIN) if is_empty() else ""
+    note_running(url)  # after the code exists, because `daibiao open` then reads it
+    say(f"正在运行：{url}（按 Ctrl-C 停止）")
+    if setup_path:
+        say(f"第一次使用，请打开：{url}{setup_path}")
 
 
 def port(text: str) -> int:
@@ -125,12 +125,12 @@ def port(text: str) -> int:
 
 
 def demand_free(host: str, number: int) -> None:
-    """The server's own complaint would be a traceback of its workers.
+    """Raise PortTaken if binding fails, where the server would only print tracebacks.
 
-    Those of a server that was killed a moment ago hold the port for another moment.
+    Retries briefly, because the workers of a killed server hold the port for a moment.
     """
-    until = time.monotonic() + PATIENCE
-    while (error := why_not(host, number)) and time.monotonic() < until:
+    deadline = time.monotonic() + PORT_RELEASE_SECONDS
+    while (error := why_not(host, number)) and time.monotonic() < deadline:
         if error.errno != errno.EADDRINUSE:
             break
         time.sleep(0.1)
@@ -154,7 +154,7 @@ def allow(host: str) -> None:
     """The address that is served is an allowed host; the workers read it from the environment."""
     configuration: Configuration = settings.CONFIGURATION
     named = configuration.allowed_hosts
-    if host in EVERYWHERE:
+    if host in WILDCARD_HOSTS:
         if set(named) <= set(LOOPBACK) and not network.load().address:
             progress(
                 "提示：别的电脑和手机还打不开。请把它们用的网址写进 DAIBIAO_ADDRESS，如 http://192.168.1.8:8000。"
@@ -165,5 +165,5 @@ def allow(host: str) -> None:
 
 
 def address(host: str, number: int) -> str:
-    shown = "127.0.0.1" if host in EVERYWHERE else f"[{host}]" if ":" in host else host
+    shown = "127.0.0.1" if host in WILDCARD_HOSTS else f"[{host}]" if ":" in host else host
     return f"http://{shown}:{number}"

@@ -24,7 +24,7 @@ CODE = re.compile(r"^[A-Za-z0-9_-]{1,40}$")
 
 
 class BadPlan(Refused):
-    """What was said of the township cannot be used."""
+    """The township's description is invalid."""
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
@@ -41,26 +41,26 @@ def run(args: argparse.Namespace) -> int:
     if not CODE.match(args.code):
         raise BadPlan(f"代码“{args.code}”不能用：只能有字母、数字、- 和 _，最多40个。")
     plan = read_plan(args.plan) if args.plan else {}
-    here = create_township(code=args.code, plan=planned(plan, args), by=Author.operator())
+    town = create_township(code=args.code, plan=build_plan(plan, args), by=Author.operator())
     number = _number(plan.get("term"))
     if number:
-        begin_term(term=Term(township=here, number=number), by=Author.operator())
+        begin_term(term=Term(township=town, number=number), by=Author.operator())
     items = plan.get("required_equipment") or []
     if items:
-        demand_equipment(township=here, items=[str(i) for i in items], by=Author.operator())
-    tell(here, as_json=args.json)
+        demand_equipment(township=town, items=[str(i) for i in items], by=Author.operator())
+    print_result(town, as_json=args.json)
     return 0
 
 
-def tell(here: Township, *, as_json: bool) -> None:
+def print_result(town: Township, *, as_json: bool) -> None:
     if as_json:
-        answer({"town": here.code, "name": here.name})
+        answer({"town": town.code, "name": town.name})
     else:
-        say(f"已建立{here.name}，代码 {here.code}。")
+        say(f"已建立{town.name}，代码 {town.code}。")
 
 
-def planned(values: dict[str, Any], args: argparse.Namespace) -> TownshipPlan:
-    """The file's words; what is given on the command line goes before them."""
+def build_plan(values: dict[str, Any], args: argparse.Namespace) -> TownshipPlan:
+    """Merge the file's values with the command line, which takes precedence."""
     name = args.name or values.get("town") or values.get("name")
     if not name:
         raise BadPlan("没有写乡镇名称：请写成 daibiao town 青山镇 --code qingshan。")

@@ -1,4 +1,4 @@
-"""`daibiao words`: what a town's strange words were said to mean; its county may share them."""
+"""`daibiao words`: list the local wordings explained during imports, or share them."""
 
 from __future__ import annotations
 
@@ -18,12 +18,12 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def run(args: argparse.Namespace) -> int:
-    here = town_of(args.town)
-    words = list(meanings(here))
+    town = town_of(args.town)
+    words = list(meanings(town))
     if args.hand_down:
-        if here.county is None or not words:
+        if town.county is None or not words:
             raise Refused("这个乡镇还没有答复过写法，或者没有写明属于哪个县，没有可以共用的。")
-        hand_down(county=here.county, words=words, by=Author.operator())
+        hand_down(county=town.county, words=words, by=Author.operator())
     if args.json:
         answer({"words": [word.in_words() for word in words], "handed_down": args.hand_down})
         return 0
@@ -31,5 +31,5 @@ def run(args: argparse.Namespace) -> int:
         meaning = word.in_words()
         say(f"{meaning['register']} {meaning['column']}：“{word.written}”是{meaning['means']}")
     if args.hand_down:
-        say(f"已供{here.county}各乡镇共用，共{len(words)}个写法。")
+        say(f"已供{town.county}各乡镇共用，共{len(words)}个写法。")
     return 0

@@ -1,4 +1,4 @@
-"""A town's backup joins a database that has other towns: all of it, or nothing."""
+"""Atomically merge a town's backup into a database that has other towns."""
 
 from __future__ import annotations
 
@@ -30,16 +30,16 @@ from daibiao.registers.author import Author
 
 
 def preview(path: Path, county: str = "") -> Meeting:
-    """Raises CannotJoin, NotABackup, OSError."""
+    """Return what a merge would do. Raises CannotJoin, NotABackup, OSError."""
     with reading(path) as backup:
         backup.check()
         return meet(backup, county)
 
 
 def join(path: Path, county: str = "", by: Author | None = None) -> Meeting:
-    """Raises CannotJoin, NotABackup, OSError; then nothing was written.
+    """Merge the backup, logged as `by` or the operator.
 
-    The log says who did it: whoever sits at the machine, unless `by` is somebody.
+    Raises CannotJoin, NotABackup or OSError, and then writes nothing.
     """
     with reading(path) as backup:
         backup.check()
@@ -49,18 +49,18 @@ def join(path: Path, county: str = "", by: Author | None = None) -> Meeting:
                 new = found_county(county=County(name=meeting.county), by=Author.operator())
                 meeting = replace(meeting, move=replace(meeting.move, county=new.pk))
             try:
-                _bring_rows(backup, meeting)
-                _bring_log(backup, meeting, by or Author.operator())
+                _copy_rows(backup, meeting)
+                _copy_audit_log(backup, meeting, by or Author.operator())
             except (ValueError, KeyError, TypeError, StopIteration, DatabaseError) as error:
                 raise NotABackup("备份里有一张表读不懂或写不进去，没有并入任何内容。") from error
-            _bring_files(backup)
+            _copy_attachments(backup)
             search.build()
     return meeting
 
 
-def _bring_rows(backup: BackupReader, meeting: Meeting) -> None:
-    there = brought()
-    for table in there:
+def _copy_rows(backup: BackupReader, meeting: Meeting) -> None:
+    models = brought()
+    for table in models:
         if table._meta.db_table in backup.manifest.rows:
             with backup.table(table._meta.db_table) as lines:
                 load(table, moved_lines(table, lines, meeting.move))
@@ -70,18 +70,18 @@ def _bring_rows(backup: BackupReader, meeting: Meeting) -> None:
     if new:
         rows = ([book["id"] + meeting.move.by, *list(book.values())[1:]] for book in new)
         load(BookBytes, (json.dumps(row).encode() for row in chain([list(new[0])], rows)))
-    set_counters([*there, BookBytes])
+    set_counters([*models, BookBytes])
 
 
-def _bring_log(backup: BackupReader, meeting: Meeting, by: Author) -> None:
-    """It stays a chain of its own: every entry as it was written, under its own head."""
+def _copy_audit_log(backup: BackupReader, meeting: Meeting, by: Author) -> None:
+    """Keep the town's audit log unchanged, as a separate hash chain."""
     head = next(rows_of(backup, "audit_head"), None)
     if head is None:
         return
     log = OlderLog.objects.create(name=meeting.town, moved=meeting.move.by, digest=head["digest"])
     newest = OlderEntry.objects.order_by("pk").values_list("pk", flat=True).last() or 0
     with backup.table("audit_entry") as lines:
-        load(OlderEntry, _of_log(lines, log, newest))
+        load(OlderEntry, _renumber_entries(lines, log, newest))
     set_counters([OlderEntry])
     if not is_whole(log):
         raise NotABackup("备份里的操作记录接不上，可能被改动过，没有并入任何内容。")
@@ -96,18 +96,18 @@ def _bring_log(backup: BackupReader, meeting: Meeting, by: Author) -> None:
     note(actor=by.user, actor_name=by.name, notes=[joined])
 
 
-def _of_log(lines: Iterator[bytes], log: OlderLog, newest: int) -> Iterator[bytes]:
+def _renumber_entries(lines: Iterator[bytes], log: OlderLog, offset: int) -> Iterator[bytes]:
     names = json.loads(next(lines))
     yield json.dumps([*names, "log_id"]).encode()
-    at = names.index("id")
+    id_index = names.index("id")
     for line in lines:
         values = json.loads(line)
-        values[at] += newest
+        values[id_index] += offset
         yield json.dumps([*values, log.pk], ensure_ascii=False).encode()
 
 
-def _bring_files(backup: BackupReader) -> None:
-    """Each lies under the digest of its content: what is there already is the same."""
+def _copy_attachments(backup: BackupReader) -> None:
+    """Skip existing files: they are named by digest and so are identical."""
     uploads = Path(settings.MEDIA_ROOT)
     for name in backup.files(UPLOADS):
         inside = PurePosixPath(name).relative_to(UPLOADS)

@@ -1,4 +1,4 @@
-"""What meets when a town's backup joins this database; nothing is written."""
+"""Plan the merge of a town's backup and detect conflicts, without writing."""
 
 from __future__ import annotations
 
@@ -18,13 +18,13 @@ from daibiao.people.models import User
 from daibiao.places.models import County, Door, Township
 
 StoredRow = dict[str, Any]
-ROUND = 1_000_000
-# what is printed or copied out, and must go on meaning the same: one of each in a database
-ONCE = {"places_door": "token", "slips_slip": "code", "api_token": "digest"}
+OFFSET_STEP = 1_000_000
+# Codes that are printed or handed out, so they can neither change nor collide.
+UNIQUE_CODES = {"places_door": "token", "slips_slip": "code", "api_token": "digest"}
 
 
 class CannotJoin(Refused):
-    """Nothing was written."""
+    """The backup cannot be merged; nothing was written."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -34,7 +34,7 @@ class Meeting:
     is_new_county: bool
     rows: int
     codes_on_walls: int
-    left_behind: int  # accounts that kept a whole machine or a county
+    left_behind: int  # system and county accounts, which are deactivated
     imports_open: int
     move: TownMove
 
@@ -54,35 +54,35 @@ class Meeting:
 
 
 def meet(backup: BackupReader, county: str = "") -> Meeting:
-    """`county` is the one to join where the backup names another. Raises CannotJoin, Refused."""
+    """Return the merge plan. `county` overrides the backup's. Raises CannotJoin, Refused."""
     _demand_same_program(backup)
     town = _only_town(backup)
-    named = county or _county_of(backup, town)
-    known = County.objects.filter(name=named).first()
-    _demand_room(backup, town, known)
+    county_name = county or _county_of(backup, town)
+    known = County.objects.filter(name=county_name).first()
+    _check_no_conflicts(backup, town, known)
     users = list(rows_of(backup, "people_user"))
-    with_desk = frozenset(
+    town_users = frozenset(
         identity["user_id"]
         for identity in rows_of(backup, "people_identity")
         if identity["township_id"]
     )
-    by = (greatest_key() // ROUND + 1) * ROUND
-    code = _free(town["code"], set(Township.objects.values_list("code", flat=True)))
+    offset = (greatest_key() // OFFSET_STEP + 1) * OFFSET_STEP
+    code = _unique_name(town["code"], set(Township.objects.values_list("code", flat=True)))
     move = TownMove(
-        by=by,
+        by=offset,
         county=known.pk if known else None,
-        town=town["id"] + by,
+        town=town["id"] + offset,
         code=code,
-        names=_names(users, code),
-        with_desk=with_desk,
+        names=_rename_logins(users, code),
+        with_desk=town_users,
     )
     return Meeting(
         town=town["name"],
-        county=named,
+        county=county_name,
         is_new_county=known is None,
         rows=sum(backup.manifest.rows.get(table._meta.db_table, 0) for table in brought()),
         codes_on_walls=backup.manifest.rows.get("places_door", 0),
-        left_behind=sum(user["is_active"] and user["id"] not in with_desk for user in users),
+        left_behind=sum(user["is_active"] and user["id"] not in town_users for user in users),
         imports_open=_open_imports(backup),
         move=move,
     )
@@ -120,10 +120,10 @@ def _county_of(backup: BackupReader, town: StoredRow) -> str:
     return str(counties[town["county_id"]])
 
 
-def _demand_room(backup: BackupReader, town: StoredRow, county: County | None) -> None:
+def _check_no_conflicts(backup: BackupReader, town: StoredRow, county: County | None) -> None:
     if county and Township.objects.filter(county=county, name=town["name"]).exists():
         raise CannotJoin(f"{county}已经有{town['name']}了，不能再并入一个。")
-    for name, column in ONCE.items():
+    for name, column in UNIQUE_CODES.items():
         table = next(t for t in apps.get_models() if t._meta.db_table == name)
         theirs = [row[column] for row in rows_of(backup, name)]
         if table._default_manager.filter(**{f"{column}__in": theirs}).exists():
@@ -133,18 +133,18 @@ def _demand_room(backup: BackupReader, town: StoredRow, county: County | None) -
             )
 
 
-def _names(users: list[StoredRow], code: str) -> dict[str, str]:
+def _rename_logins(users: list[StoredRow], code: str) -> dict[str, str]:
     """New logins for accounts whose login is taken here: the town's code is added."""
-    here = set(User.objects.values_list("username", flat=True))
-    taken = here | {user["username"] for user in users}
+    existing = set(User.objects.values_list("username", flat=True))
+    taken = existing | {user["username"] for user in users}
     return {
-        user["username"]: _free(f"{user['username']}.{code}", taken)
+        user["username"]: _unique_name(f"{user['username']}.{code}", taken)
         for user in users
-        if user["username"] in here
+        if user["username"] in existing
     }
 
 
-def _free(wanted: str, taken: set[str]) -> str:
+def _unique_name(wanted: str, taken: set[str]) -> str:
     numbered = (f"{wanted}{number}" for number in range(2, len(taken) + 3))
     return next(free for free in (wanted, *numbered) if free not in taken)
 

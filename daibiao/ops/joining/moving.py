@@ -1,7 +1,7 @@
-"""How the rows of one office become rows of a database that has others.
+"""Rewrite one town's rows for a shared database.
 
-Their keys are moved by one number that is larger than any key here, and with them whatever points
-at them; so nothing has to be looked up, and the old log still tells which row it speaks of.
+All keys and references are shifted by one offset above any existing key. That needs no lookups, and
+the old audit log can still be matched to its rows.
 """
 
 from __future__ import annotations
@@ -16,8 +16,8 @@ from django.db import models
 from daibiao.ops.backup.tables import Table, columns_of, tables
 
 StoredRow = dict[str, Any]  # one row by its columns
-OTHERS = ("django_", "auth_", "axes_", "otp_static_")
-# of the machine, of the whole country, of the county, or of things that were half done
+THIRD_PARTY_PREFIXES = ("django_", "auth_", "axes_", "otp_static_")
+# Tables of the installation, the country or the county, and unfinished work.
 LEFT_OUT = frozenset(
     {
         "audit_entry",
@@ -45,49 +45,50 @@ LEFT_OUT = frozenset(
         "rollup_takenin",
     }
 )
-POINTERS = (
+GENERIC_KEY_COLUMNS = (
     "row",
     "maker",
-)  # keys of rows that are no foreign keys: `table` or `register` says whose
-JOINED = -1  # as the last entry of an import: what was changed after it stands in the older log
+)  # references without a foreign key; `table` or `register` names the target
+JOINED = -1  # `last_entry` of a merged import; later changes are in the older log
 
 
 @dataclass(frozen=True, kw_only=True)
 class TownMove:
-    """`names` are the accounts that are called otherwise from now on."""
+    """`by` is the key offset; `names` maps old logins to new ones."""
 
     by: int
     county: int | None
     town: int  # its key here
     code: str
     names: dict[str, str] = field(default_factory=dict)
-    with_desk: frozenset[int] = frozenset()  # the accounts, by their old keys, that open a door
+    with_desk: frozenset[int] = frozenset()  # old keys of accounts with a role in the town
 
 
 def brought() -> list[Table]:
-    """The tables whose rows come along."""
+    """Return the tables that a merge copies."""
     return [
         table
         for table in tables()
-        if table._meta.db_table not in LEFT_OUT and not table._meta.db_table.startswith(OTHERS)
+        if table._meta.db_table not in LEFT_OUT
+        and not table._meta.db_table.startswith(THIRD_PARTY_PREFIXES)
     ]
 
 
 def greatest_key() -> int:
-    """Of any row here."""
+    """Return the largest automatic primary key of any table."""
     numbered = [t for t in tables() if isinstance(t._meta.pk, models.AutoField)]
     keys = (t._default_manager.aggregate(most=models.Max("pk"))["most"] for t in numbered)
     return max((key for key in keys if key), default=0)
 
 
 def moved_lines(table: Table, lines: Iterable[bytes], move: TownMove) -> Iterator[bytes]:
-    """The lines of a backup's table as they are loaded here; some rows stay behind."""
+    """Yield a table's backup lines with shifted keys, omitting rows that are not merged."""
     stream = iter(lines)
     names = json.loads(next(stream))
     yield _line(names)
     by_column = {column.column: column for column in columns_of(table)}
     keys = [name for name in names if _is_key(by_column[name])]
-    change = CHANGES.get(table._meta.db_table)
+    change = ROW_ADAPTERS.get(table._meta.db_table)
     for line in stream:
         row = dict(zip(names, json.loads(line), strict=True))
         for name in keys:
@@ -100,36 +101,36 @@ def moved_lines(table: Table, lines: Iterable[bytes], move: TownMove) -> Iterato
 def _is_key(column: Any) -> bool:
     if column.is_relation:
         return bool(column.related_model._meta.db_table != "places_county")
-    return bool(column.primary_key or column.column in POINTERS)
+    return bool(column.primary_key or column.column in GENERIC_KEY_COLUMNS)
 
 
 def _line(values: list[Any]) -> bytes:
     return json.dumps(values, ensure_ascii=False).encode()
 
 
-def _town(row: StoredRow, move: TownMove) -> bool:
+def _adapt_town(row: StoredRow, move: TownMove) -> bool:
     row.update(code=move.code, county_id=move.county, position=None)
     return True
 
 
-def _user(row: StoredRow, move: TownMove) -> bool:
-    """The account without rights over the machine; it stays open only where it has a desk here."""
-    has_desk = row["id"] - move.by in move.with_desk
+def _adapt_user(row: StoredRow, move: TownMove) -> bool:
+    """Remove admin rights, and deactivate the account unless it has a role in the town."""
+    has_role = row["id"] - move.by in move.with_desk
     row.update(
         username=move.names.get(row["username"], row["username"]),
         is_superuser=False,
         is_staff=False,
-        is_active=row["is_active"] and has_desk,
+        is_active=row["is_active"] and has_role,
     )
     return True
 
 
-def _identity(row: StoredRow, move: TownMove) -> bool:
+def _is_town_identity(row: StoredRow, move: TownMove) -> bool:
     del move
     return row["township_id"] is not None
 
 
-def _own(row: StoredRow, move: TownMove) -> bool:
+def _reassign_to_town(row: StoredRow, move: TownMove) -> bool:
     """Settings of the old office's county become the town's own."""
     if row["county_id"] is not None:
         row.update(county_id=None, township_id=move.town)
@@ -138,25 +139,25 @@ def _own(row: StoredRow, move: TownMove) -> bool:
     return True
 
 
-def _batch(row: StoredRow, move: TownMove) -> bool:
+def _adapt_batch(row: StoredRow, move: TownMove) -> bool:
     del move
     row["last_entry"] = JOINED
     return True
 
 
-def _report(row: StoredRow, move: TownMove) -> bool:
+def _release_report(row: StoredRow, move: TownMove) -> bool:
     del move
     row["held_user"] = None
     return True
 
 
-CHANGES: dict[str, Callable[[StoredRow, TownMove], bool]] = {
-    "places_township": _town,
-    "people_user": _user,
-    "people_identity": _identity,
-    "homes_homestandard": _own,
-    "places_localvalue": _own,
-    "reports_template": _own,
-    "exchange_importbatch": _batch,
-    "reports_report": _report,
+ROW_ADAPTERS: dict[str, Callable[[StoredRow, TownMove], bool]] = {
+    "places_township": _adapt_town,
+    "people_user": _adapt_user,
+    "people_identity": _is_town_identity,
+    "homes_homestandard": _reassign_to_town,
+    "places_localvalue": _reassign_to_town,
+    "reports_template": _reassign_to_town,
+    "exchange_importbatch": _adapt_batch,
+    "reports_report": _release_report,
 }

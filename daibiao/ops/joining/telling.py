@@ -1,4 +1,4 @@
-"""What meets when a town joins, in sentences: for the command and for the page."""
+"""Describe a town's merge for the command line and the web page."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from daibiao.ops.joining.meeting import Meeting
 
 
 def lines_of(meeting: Meeting) -> list[str]:
-    """What meets, one sentence each."""
+    """Return one sentence per effect of the merge."""
     new = "（新建这个县）" if meeting.is_new_county else ""
     lines = [f"{meeting.town} → {meeting.county}{new}，{meeting.rows} 行"]
     if codes := meeting.codes_on_walls:

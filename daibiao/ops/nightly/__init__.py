@@ -1,7 +1,4 @@
-"""What `daibiao tick` does, in this order; the list is written by hand.
-
-Each duty may be done any number of times a day: what is done already is left alone.
-"""
+"""The duties of `daibiao tick`, in order. Each is safe to repeat on the same day."""
 
 from __future__ import annotations
 
@@ -14,7 +11,7 @@ from daibiao.ops.nightly import attached, backups, sessions, telling, years
 
 @dataclass(frozen=True)
 class NightlyDuty:
-    """`do` takes today and says in a sentence what it did; an empty one: there was nothing."""
+    """`do` takes today's date and returns a summary, or "" if there was nothing to do."""
 
     code: str
     name: str

@@ -1,4 +1,4 @@
-"""Bytes of photographs and papers of which no row speaks any more are removed."""
+"""Delete attachment files that no row refers to."""
 
 from __future__ import annotations
 
@@ -13,5 +13,5 @@ def do(today: date) -> str:
     del today
     if not Township.objects.exists():  # the files belong to a database that awaits its restore
         return ""
-    gone = clean(by=Author.operator())
-    return f"移走 {gone} 个没有人用的" if gone else ""
+    removed = clean(by=Author.operator())
+    return f"移走 {removed} 个没有人用的" if removed else ""

@@ -9,11 +9,11 @@ from daibiao.ops.backup.shelf import shelve, thin_out
 
 
 def do(today: date) -> str:
-    made = shelve(today)
-    gone = thin_out()
-    parts = [f"已写 {made.name}"] if made else []
-    if gone:
-        parts.append(f"移走旧备份 {len(gone)} 份")
+    backup = shelve(today)
+    removed = thin_out()
+    parts = [f"已写 {backup.name}"] if backup else []
+    if removed:
+        parts.append(f"移走旧备份 {len(removed)} 份")
     if problem := second_copy.synchronize().problem:
         parts.append(f"第二份没有存成：{problem}")
     return "，".join(parts)

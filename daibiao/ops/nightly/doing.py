@@ -1,4 +1,4 @@
-"""One duty after the other; one that fails keeps no other from being done."""
+"""Run the nightly duties; a failure does not stop the others."""
 
 from __future__ import annotations
 
@@ -15,30 +15,30 @@ from daibiao.lib.whole_file import write_whole
 from daibiao.ops.locks import exclusive
 from daibiao.ops.nightly import NightlyDuty
 
-LAST = "last_night"  # in the data folder: the day on which all this was last done
+LAST_RUN_FILE = "last_night"  # in the data folder: the day on which all this was last done
 log = logging.getLogger(__name__)
 
 
 def do_all(duties: Iterable[NightlyDuty], *, once: bool = False) -> list[dict[str, str]]:
-    """What each said, or why it failed. With `once`, nothing if any server did them today."""
+    """Return each duty's summary or error. With `once`, skip all if any server ran them today."""
     with exclusive("nightly"):
         today = timezone.localdate()
         if once and last_done() >= today:
             return []
-        results = [_done(duty) for duty in duties]
-        write_whole(settings.CONFIGURATION.data / LAST, today.isoformat().encode())
+        results = [_run_duty(duty) for duty in duties]
+        write_whole(settings.CONFIGURATION.data / LAST_RUN_FILE, today.isoformat().encode())
     return results
 
 
 def last_done() -> date:
     try:
-        text = (settings.CONFIGURATION.data / LAST).read_text(encoding="ascii")
+        text = (settings.CONFIGURATION.data / LAST_RUN_FILE).read_text(encoding="ascii")
         return date.fromisoformat(text.strip())
     except (OSError, ValueError):
         return date.min
 
 
-def _done(duty: NightlyDuty) -> dict[str, str]:
+def _run_duty(duty: NightlyDuty) -> dict[str, str]:
     message = failed = ""
     try:
         message = duty.do(timezone.localdate())

@@ -1,4 +1,4 @@
-"""Logins that have ended are taken out of the database, and archives that nobody fetched."""
+"""Delete expired login sessions and old archives."""
 
 from __future__ import annotations
 
@@ -12,7 +12,9 @@ from daibiao.ops.packing import forget_old
 
 def do(today: date) -> str:
     del today
-    gone, _ = Session.objects.filter(expire_date__lt=timezone.now()).delete()
-    packed = forget_old()
-    parts = [f"移走 {gone} 个"] * bool(gone) + [f"删掉过期的全部资料 {packed} 份"] * bool(packed)
+    sessions, _ = Session.objects.filter(expire_date__lt=timezone.now()).delete()
+    archives = forget_old()
+    parts = [f"移走 {sessions} 个"] * bool(sessions) + [f"删掉过期的全部资料 {archives} 份"] * bool(
+        archives
+    )
     return "，".join(parts)

@@ -1,4 +1,4 @@
-"""What is due today is told to each office; it leaves the office when the quiet hours end."""
+"""Create each office's daily digest. External delivery waits for the end of quiet hours."""
 
 from __future__ import annotations
 

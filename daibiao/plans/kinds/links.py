@@ -1,4 +1,4 @@
-"""The secret address under which one account's telephone reads the calendar of a township."""
+"""The secret URL of an account's subscription to a township's calendar."""
 
 from __future__ import annotations
 

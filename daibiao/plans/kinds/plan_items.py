@@ -27,9 +27,9 @@ class PlanState(TextChoices):
 
 
 class PlanItem(Row):
-    """`group` or `home` is whose plan it stands in; without either it is the presidium's.
+    """An item in the plan of a `group`, a `home` or, with neither, the presidium.
 
-    `register` and `row` name the row that fulfilled it, `event` the happening where it is one.
+    `register` and `row` identify the row that fulfilled it, and `event` that row's event.
     """
 
     township = models.ForeignKey(Township, verbose_name="乡镇", on_delete=models.PROTECT)
@@ -75,17 +75,17 @@ class PlanItem(Row):
 
     @property
     def when(self) -> str:
-        """`due` as it is said; a month is kept as 2025-03."""
+        """`due` for display: a month stored as 2025-03 reads 3月."""
         return re.sub(rf"^{self.year}-0?(\d+)$", r"\1月", self.due)
 
 
-def _done_when_planned(line: ParsedLineView) -> date | None:
+def _infer_done_on(line: ParsedLineView) -> date | None:
     if line.likely("state") != PlanState.DONE:
         return None
     return min(line.last_day("due") or line.until, line.until)
 
 
-def _done_by_its_day(line: ParsedLineView) -> PlanState | None:
+def _infer_state(line: ParsedLineView) -> PlanState | None:
     done = line.last_day("done_on")
     return PlanState.DONE if done and done <= line.until and not line.has("state") else None
 
@@ -101,10 +101,8 @@ REGISTER = Register(
     title="content",
     identity=("year", "due", "content", "place", "participants"),
     usual=(
-        ImportDefault(
-            "done_on", _done_when_planned, "写明已完成、没有写完成时间的，按计划时间登记"
-        ),
-        ImportDefault("state", _done_by_its_day, "写了完成时间的，按已完成登记"),
+        ImportDefault("done_on", _infer_done_on, "写明已完成、没有写完成时间的，按计划时间登记"),
+        ImportDefault("state", _infer_state, "写了完成时间的，按已完成登记"),
     ),
     columns=(
         Column(

@@ -1,4 +1,4 @@
-"""Notices of the county to its towns, and what each town said: it has read this."""
+"""County notices and the towns' read receipts."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from daibiao.places.models import County, Township
 
 
 class Circular(models.Model):
-    """It stays as it was sent: a correction is another one."""
+    """A notice. It is never edited; a correction is a new notice."""
 
     county = models.ForeignKey(County, verbose_name="县", on_delete=models.PROTECT)
     title = models.CharField("标题", max_length=100)

@@ -10,7 +10,7 @@ from daibiao.places.models import County, Township
 
 
 class TownKey(models.Model):
-    """The town signs with it. It never stands in the log; a backup carries it."""
+    """The town's signing key. It is included in backups but never logged."""
 
     township = models.OneToOneField(Township, verbose_name="乡镇", on_delete=models.CASCADE)
     secret = models.BinaryField("密钥")
@@ -50,10 +50,10 @@ class HandedUp(models.Model):
 
 
 class Sender(models.Model):
-    """A town as the county knows it by its key.
+    """A town that submits files.
 
-    `key` is the public half in hexadecimal; it holds from `accepted_at` on, when somebody had its
-    fingerprint read out. `township` is there where the town also works in this database.
+    `key` is its public key in hexadecimal, trusted since `accepted_at`, when its fingerprint was
+    verified. `township` is set if the town is also in this database.
     """
 
     county = models.ForeignKey(County, verbose_name="县", on_delete=models.PROTECT)

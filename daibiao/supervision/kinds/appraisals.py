@@ -53,7 +53,7 @@ class Appraisal(Row):
         return f"{self.held_on} {self.unit}"
 
 
-def _valid(line: ParsedLineView) -> int | None:
+def _infer_valid_ballots(line: ParsedLineView) -> int | None:
     returned, void = line.value("returned"), line.value("void_ballots")
     votes = sum(line.value(grade) or 0 for grade in _GRADES)
     if returned is None:
@@ -76,7 +76,9 @@ REGISTER = Register(
     identity=("held_on", "unit"),
     usual=(
         ImportDefault(
-            "valid", _valid, "没有写有效票的，按收回票减去无效票登记，也没有收回票的按各项票数之和"
+            "valid",
+            _infer_valid_ballots,
+            "没有写有效票的，按收回票减去无效票登记，也没有收回票的按各项票数之和",
         ),
     ),
     rules=(

@@ -45,8 +45,8 @@ class Finding(Row):
         return self.problem
 
 
-def _mended_in_time(line: ParsedLineView) -> date | None:
-    """改了 in a table without a column for the day."""
+def _infer_closed_on(line: ParsedLineView) -> date | None:
+    """Date a finished row (改了) without a closing date by its deadline, or an earlier cut-off."""
     if line.has("closed_on") or line.likely("state") != FindingState.DONE:
         return None
     return min(line.last_day("due_on") or line.until, line.until)
@@ -64,7 +64,7 @@ REGISTER = Register(
     identity=("found_on", "problem", "campaign"),
     usual=(
         ImportDefault(
-            "closed_on", _mended_in_time, "写明已整改、没有销号时间一栏的，按整改时限登记"
+            "closed_on", _infer_closed_on, "写明已整改、没有销号时间一栏的，按整改时限登记"
         ),
     ),
     columns=(

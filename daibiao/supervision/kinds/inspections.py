@@ -46,14 +46,14 @@ class Inspection(models.Model):
         return str(self.event)
 
 
-def _by_its_title(line: ParsedLineView) -> str:
-    """关于养老服务的调研 is a study, 调研山楂产业发展 too; else it is what the book is kept for."""
+def _infer_kind(line: ParsedLineView) -> str:
+    """Infer the kind from the title (关于养老服务的调研, 调研山楂产业发展); default to a tour."""
     named = line.names(InspectionKind, "event__title")
     return named or line.speaks_of(InspectionKind, "event__title") or InspectionKind.TOUR
 
 
-def _by_its_place(line: ParsedLineView) -> str | None:
-    """灌渠 under 视察点 is what they looked at, where no column says more."""
+def _infer_title(line: ParsedLineView) -> str | None:
+    """Use the place (灌渠 under 视察点) as the title if the table has none."""
     return None if line.has("event__title") else line.words("event__place") or None
 
 
@@ -89,8 +89,8 @@ REGISTER = Register(
     leans_on="homes",
     planned=("视察", "调研", "执法检查"),
     usual=(
-        ImportDefault("event__title", _by_its_place, "没有写视察内容的，按视察地点登记"),
-        ImportDefault("kind", _by_its_title, "没有写方式的，按内容认定，内容里没有的按视察登记"),
+        ImportDefault("event__title", _infer_title, "没有写视察内容的，按视察地点登记"),
+        ImportDefault("kind", _infer_kind, "没有写方式的，按内容认定，内容里没有的按视察登记"),
     ),
     columns=(
         Column(

@@ -17,7 +17,7 @@ from daibiao.registers.register import Register
 from daibiao.registers.rules import Check, Level
 from daibiao.registers.standing import Row
 
-_WHOLE = 100  # per cent
+_COMPLETE = 100  # per cent
 
 
 OPINION_MARK = "群众意见#"
@@ -86,52 +86,52 @@ class LivelihoodProject(Row):
         self.opinion = (opinions.filter(pk=cited[1]).first() or self.opinion) if cited else None
 
 
-def _finished_by_now(line: ParsedLineView) -> date | None:
+def _infer_completed_on(line: ParsedLineView) -> date | None:
     """已完成 in a table that has no column for the day."""
-    done = line.value("progress") == _WHOLE and not line.has("completed_on")
+    done = line.value("progress") == _COMPLETE and not line.has("completed_on")
     return line.until if done else None
 
 
-def _in_hand(line: ParsedLineView) -> bool | None:
-    """Of a table that only tells how the projects go on: they have been chosen before."""
+def _infer_from_progress(line: ParsedLineView) -> bool | None:
+    """Return True if the table tracks progress only, which implies that the project was chosen."""
     voted = line.has("candidate") or line.has("chosen")
-    goes_on = any(map(line.has, ("progress", "completed_on")))
+    is_under_way = any(map(line.has, ("progress", "completed_on")))
     if line.has("votes"):  # of those that were voted on only the chosen ones go on
-        goes_on = any(line.value(field) is not None for field in ("progress", "completed_on"))
-        goes_on |= any(_AT_WORK.search(cell) for cell in line.beside)
-    return True if goes_on and not voted else None
+        is_under_way = any(line.value(field) is not None for field in ("progress", "completed_on"))
+        is_under_way |= any(_UNDER_WAY.search(cell) for cell in line.beside)
+    return True if is_under_way and not voted else None
 
 
-_AT_WORK = re.compile(
+_UNDER_WAY = re.compile(
     r"还没(?:干|做|建|修|弄)[完好]|(?:施工|建设|推进|实施|进行)中|在建|正在|已开工"
 )
 _CHOSEN = re.compile(
     r"(?<!未)(?<!没)(?<!没有)(?:票决(?:通过|确定|产生|入选)|入选|选上|列入实施|确定实施)"
 )
-_STOOD = re.compile(r"候选|落选|[未没]有?(?:被)?(?:入选|票决|选上|通过票决)")
+_WAS_CANDIDATE = re.compile(r"候选|落选|[未没]有?(?:被)?(?:入选|票决|选上|通过票决)")
 _ONLY_COLLECTED = re.compile(
     r"(?:只是?|仅|仅仅|停留在)?征集(?:阶段|到|了)?$|(?:未|没有?|暂不)(?:列入|进入?|作为?)(?:候选)?"
 )
 
 
 def _stage(line: ParsedLineView) -> str:
-    """How far 到哪一步：候选，没票决上 says that a project came."""
+    """Return the stage in a note such as 到哪一步：候选，没票决上, or ""."""
     for text in (cell.partition("：")[2] for cell in line.beside):
         if _ONLY_COLLECTED.match(text):
             return "collected"
         if _CHOSEN.search(text):
             return "chosen"
-        if _STOOD.search(text):
+        if _WAS_CANDIDATE.search(text):
             return "stood"
     return ""
 
 
-def _said_to_stand(line: ParsedLineView) -> bool | None:
+def _candidate_from_stage(line: ParsedLineView) -> bool | None:
     stage = _stage(line)
     return stage != "collected" if stage else None
 
 
-def _said_to_be_chosen(line: ParsedLineView) -> bool | None:
+def _chosen_from_stage(line: ParsedLineView) -> bool | None:
     stage = _stage(line)
     return stage == "chosen" if stage else None
 
@@ -166,13 +166,15 @@ REGISTER = Register(
     ),
     of_its_year=True,
     usual=(
-        ImportDefault("chosen", _said_to_be_chosen, "是否票决确定，按写明的进展登记"),
-        ImportDefault("candidate", _said_to_stand, "是否候选，按写明的进展登记"),
+        ImportDefault("chosen", _chosen_from_stage, "是否票决确定，按写明的进展登记"),
+        ImportDefault("candidate", _candidate_from_stage, "是否候选，按写明的进展登记"),
         ImportDefault("candidate", _was_chosen, "票决确定的项目，按列为候选登记"),
         ImportDefault("candidate", _voted_on, "写了得票数的，按列为候选登记"),
-        ImportDefault("chosen", _in_hand, "实施进展表里的项目，按票决确定登记"),
-        ImportDefault("candidate", _in_hand, "实施进展表里的项目，按列为候选登记"),
-        ImportDefault("completed_on", _finished_by_now, "写明已完工、没有写哪一天的，按截止日登记"),
+        ImportDefault("chosen", _infer_from_progress, "实施进展表里的项目，按票决确定登记"),
+        ImportDefault("candidate", _infer_from_progress, "实施进展表里的项目，按列为候选登记"),
+        ImportDefault(
+            "completed_on", _infer_completed_on, "写明已完工、没有写哪一天的，按截止日登记"
+        ),
     ),
     columns=(
         Column(
@@ -205,7 +207,7 @@ REGISTER = Register(
         Column(field="unit", in_words=True, heading="实施单位", kind=Kind.UNIT, also=("责任单位",)),
         Column(
             field="progress",
-            proof=ChoiceEvidence(over=(_WHOLE,), ended_on="completed_on"),
+            proof=ChoiceEvidence(over=(_COMPLETE,), ended_on="completed_on"),
             heading="工程进度",
             kind=Kind.NUMBER,
             also=("进度",),

@@ -1,4 +1,4 @@
-"""The route of an inspection; how the score sheets of each stop add up, never one by one."""
+"""The stops of an inspection, with score totals. Individual score sheets are not stored."""
 
 from __future__ import annotations
 
