@@ -1,4 +1,4 @@
-"""Whose import it is: only who may write in its township sees it at all."""
+"""Access checks: an import is visible only to those who may write in its township."""
 
 from __future__ import annotations
 
@@ -22,7 +22,10 @@ def writing_desk(request: HttpRequest) -> tuple[Desk, Author]:
 
 
 def job_of(request: HttpRequest, pk: int) -> tuple[Desk, ImportJob, Author]:
-    """A job of another township is not there. Raises NotLoggedIn, PermissionDenied, Http404."""
+    """Return the desk, the job and the author.
+
+    Raises NotLoggedIn, PermissionDenied, or Http404 (also for another township's job).
+    """
     desk, by = writing_desk(request)
     job = ImportJob.objects.filter(pk=pk, township=desk.town).select_related("township").first()
     if job is None:

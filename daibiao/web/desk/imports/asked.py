@@ -1,4 +1,4 @@
-"""Sheets that were read as far as they were understood: a person says the rest."""
+"""Questions about the unrecognised columns of partly read sheets."""
 
 from __future__ import annotations
 
@@ -23,23 +23,25 @@ NONE_OF_THEM = "-"
 
 
 def asked_of(job: ImportJob, sheets: Iterable[JobSheet]) -> list[SheetQuestions]:
-    return _asked(job.folder, job.round) if any(sheet.unread for sheet in sheets) else []
+    return _cached_questions(job.folder, job.round) if any(sheet.unread for sheet in sheets) else []
 
 
 @lru_cache(maxsize=16)
-def _asked(folder: str, number: int) -> list[SheetQuestions]:
-    """The same as long as the files are not looked at again; every answer asks for the page."""
+def _cached_questions(folder: str, round_number: int) -> list[SheetQuestions]:
+    """Cache by preview round, because every answer reloads the page."""
     job = ImportJob.objects.select_related("township").get(folder=folder)
-    sheets = job.sheets.filter(round=number)
+    sheets = job.sheets.filter(round=round_number)
     return find_column_questions(sheets, hints_of(job.township), counted_by_figures())
 
 
 @require_POST
 def name_columns(request: HttpRequest, pk: int) -> HttpResponse:
-    """What was chosen for all of them, taken at once."""
+    """Save the column choices for all sheets at once."""
     _, job, by = job_of(request, pk)
-    sheets = _asked(job.folder, job.round)
-    mappings = [one for asked in sheets for one in _parse_mappings(asked, job, request.POST)]
+    sheets = _cached_questions(job.folder, job.round)
+    mappings = [
+        mapping for questions in sheets for mapping in _parse_mappings(questions, job, request.POST)
+    ]
     try:
         if not mappings:
             raise Refused("还没有选。请至少说明一列或一张表。")
@@ -52,24 +54,24 @@ def name_columns(request: HttpRequest, pk: int) -> HttpResponse:
 
 
 def _parse_mappings(
-    asked: SheetQuestions, job: ImportJob, given: QueryDict
+    questions: SheetQuestions, job: ImportJob, posted: QueryDict
 ) -> Iterator[jobs.SheetMapping]:
-    sheet = asked.sheet
+    sheet = questions.sheet
     sheet.job = job
     header = guess_header(sheet.top, sheet.header)
-    register = given.get(f"r{sheet.place}", "")
-    if register in {code for code, _ in asked.others}:
+    register = posted.get(f"r{sheet.place}", "")
+    if register in {code for code, _ in questions.others}:
         fields = suggest_fields(sheet, header, register)
         yield jobs.SheetMapping(register, {h: fields.get(h.column, "") for h in header.headings})
         return
     columns = {}
-    if register == NONE_OF_THEM:  # it is what it was read as: its other columns are not asked for
+    if register == NONE_OF_THEM:  # keep the detected register; ignore its unread columns
         unread = {words for words, _ in sheet.unread}
         columns = {h: "" for h in header.headings if h.text.strip() in unread}
-    for one in asked.columns:
-        chosen = given.get(f"c{sheet.place}-{one.heading.column}", "")
-        if chosen == NONE_OF_THEM or chosen in dict(one.fields + one.others):
-            columns[one.heading] = chosen.removeprefix(NONE_OF_THEM)
+    for column in questions.columns:
+        chosen = posted.get(f"c{sheet.place}-{column.heading.column}", "")
+        if chosen == NONE_OF_THEM or chosen in dict(column.fields + column.others):
+            columns[column.heading] = chosen.removeprefix(NONE_OF_THEM)
     if columns:
         others = [h for h in header.headings if h not in columns]
         yield jobs.SheetMapping(sheet.register, columns, others)

@@ -1,4 +1,4 @@
-"""A sheet that the machine was unsure of: a person says what it is and which column is which."""
+"""The page on which the user picks a sheet's register and maps its columns."""
 
 from __future__ import annotations
 
@@ -50,35 +50,35 @@ class ColumnChoice:
 @require_http_methods(["GET", "HEAD", "POST"])
 def sheet(request: HttpRequest, pk: int, sheet: int) -> HttpResponse:
     desk, job, _ = job_of(request, pk)
-    asked = newest_of(job, get_object_or_404(JobSheet, pk=sheet, job=job))
-    if asked is None:
+    job_sheet = _current_sheet(job, get_object_or_404(JobSheet, pk=sheet, job=job))
+    if job_sheet is None:
         messages.info(request, "这张表刚才重新核对过，请从这里再选。")
         return redirect("import-job", pk=pk)
-    header = _header(request, asked)
+    header = _chosen_header(request, job_sheet)
     if request.method == "POST":
         try:
-            return _taken(request, asked, header)
+            return _save_mapping(request, job_sheet, header)
         except Refused as error:  # what was chosen stays on the page
             messages.error(request, str(error))
     chosen_code = request.POST.get("register") or request.GET.get("register")
-    register = _register(chosen_code or asked.register)
+    register = _register(chosen_code or job_sheet.register)
     context = {
         "desk": desk,
         "job": job,
-        "sheet": asked,
+        "sheet": job_sheet,
         "steps": STEPS,
         "registers": REGISTERS,
         "register": register,
         "header": header,
-        "tops": list(enumerate(asked.top, start=1)),
+        "tops": list(enumerate(job_sheet.top, start=1)),
         "fields": choices_of(register.code) if register else [],
-        "columns": _choices(asked, header, register, request.POST),
+        "columns": _column_choices(job_sheet, header, register, request.POST),
     }
     return render(request, "desk/imports/columns.html", context)
 
 
-def newest_of(job: ImportJob, opened: JobSheet) -> JobSheet | None:
-    """The same sheet as it was last looked at: the page may have been opened before that."""
+def _current_sheet(job: ImportJob, opened: JobSheet) -> JobSheet | None:
+    """Return the sheet in the latest preview round, or None; the page may predate that round."""
     if opened.round == job.round:
         opened.job = job
         return opened
@@ -86,62 +86,62 @@ def newest_of(job: ImportJob, opened: JobSheet) -> JobSheet | None:
     return same.filter(register=opened.register).first() or same.first()
 
 
-def _header(request: HttpRequest, asked: JobSheet) -> Header:
+def _chosen_header(request: HttpRequest, job_sheet: JobSheet) -> Header:
     number = request.POST.get("header") or request.GET.get("header", "")
-    if number.isdecimal() and 1 <= int(number) <= len(asked.top):
-        return split_blocks(header_at(asked.top, int(number) - 1))[0]
-    return split_blocks(guess_header(asked.top, asked.header))[
+    if number.isdecimal() and 1 <= int(number) <= len(job_sheet.top):
+        return split_blocks(header_at(job_sheet.top, int(number) - 1))[0]
+    return split_blocks(guess_header(job_sheet.top, job_sheet.header))[
         0
-    ]  # of tables side by side one is asked
+    ]  # of side-by-side tables, only the first is mapped
 
 
 def _register(code: str) -> Register | None:
     return BY_CODE.get(code)
 
 
-def _choices(
-    asked: JobSheet, header: Header, register: Register | None, given: QueryDict
+def _column_choices(
+    job_sheet: JobSheet, header: Header, register: Register | None, posted: QueryDict
 ) -> list[ColumnChoice]:
-    """``given`` is what was chosen before and could not be taken."""
+    """Suggest a field for each column; the choices of a rejected post take precedence."""
     if register is None:
         return []
-    fields = suggest_fields(asked, header, register.code)
+    fields = suggest_fields(job_sheet, header, register.code)
     fields |= {
-        h.column: str(given[f"c{h.column}"]) for h in header.headings if f"c{h.column}" in given
+        h.column: str(posted[f"c{h.column}"]) for h in header.headings if f"c{h.column}" in posted
     }
-    body = asked.top[header.row + header.height :]
+    body = job_sheet.top[header.row + header.height :]
     return [
         ColumnChoice(h, fields.get(h.column, ""), [r[h.column] for r in body if h.column < len(r)])
         for h in header.headings
     ]
 
 
-def _taken(request: HttpRequest, asked: JobSheet, header: Header) -> HttpResponse:
-    _, job, by = job_of(request, asked.job_id)
+def _save_mapping(request: HttpRequest, job_sheet: JobSheet, header: Header) -> HttpResponse:
+    _, job, by = job_of(request, job_sheet.job_id)
     headings = list(header.headings)
     if "never" in request.POST:
-        jobs.skip_sheet_always(sheet=asked, headings=headings, by=by)
-        messages.info(request, f"“{asked.sheet}”不导入，以后同样的表也不再问。")
+        jobs.skip_sheet_always(sheet=job_sheet, headings=headings, by=by)
+        messages.info(request, f"“{job_sheet.sheet}”不导入，以后同样的表也不再问。")
     elif "skip" in request.POST:
-        jobs.skip_sheet(sheet=asked, by=by)
-        messages.info(request, f"“{asked.sheet}”这次不导入。")
+        jobs.skip_sheet(sheet=job_sheet, by=by)
+        messages.info(request, f"“{job_sheet.sheet}”这次不导入。")
     else:
         register = request.POST.get("register", "")
         columns = {h: request.POST.get(f"c{h.column}", "") for h in headings}
-        demand_sensible(register, columns)
-        jobs.name_columns(sheet=asked, register=register, columns=columns, by=by)
-        messages.success(request, f"“{asked.sheet}”的列名记下了，以后同样的列名不用再认。")
+        _validate_mapping(register, columns)
+        jobs.name_columns(sheet=job_sheet, register=register, columns=columns, by=by)
+        messages.success(request, f"“{job_sheet.sheet}”的列名记下了，以后同样的列名不用再认。")
     return redirect("import-job", pk=job.pk)
 
 
-def demand_sensible(register: str, columns: dict[Heading, str]) -> None:
-    """Raises Refused."""
+def _validate_mapping(register: str, columns: dict[Heading, str]) -> None:
+    """Raise Refused unless at least one column is mapped, each to a different known field."""
     if register not in BY_CODE:
         raise Refused("请先选这张表是哪一本台账。")
-    known = {column.field: column.heading for column in BY_CODE[register].columns}
+    headings = {column.field: column.heading for column in BY_CODE[register].columns}
     chosen = [field for field in columns.values() if field]
-    if not chosen or any(field not in known for field in chosen):
+    if not chosen or any(field not in headings for field in chosen):
         raise Refused("还没有指出一列。请至少说明一列是什么。")
-    twice = next((field for field in chosen if chosen.count(field) > 1), None)
-    if twice:
-        raise Refused(f"“{known[twice]}”选了两列，只能是一列。")
+    duplicate = next((field for field in chosen if chosen.count(field) > 1), None)
+    if duplicate:
+        raise Refused(f"“{headings[duplicate]}”选了两列，只能是一列。")

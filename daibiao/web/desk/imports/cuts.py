@@ -1,4 +1,4 @@
-"""The cell of the photograph beside the value that was read from it."""
+"""Crops of a photographed sheet, shown beside the values read from them."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from daibiao.files.pictures import kept
 from daibiao.web.desk.imports.access import job_of
 
 AN_HOUR = 3600
-EDGE = 4  # pixels around the cell, so that a sign on the line is seen whole
+CROP_MARGIN = 4  # pixels around the cell, so that a sign on the line is seen whole
 
 
 @dataclass(frozen=True)
@@ -28,15 +28,15 @@ class Cut:
 
 
 def cut_of(sheet: JobSheet, field: str, line: int) -> Cut | None:
-    """None for a sheet that was no photograph, and for what no cell of it said."""
+    """Return the crop of a field's cell, or None if there is no photograph or no such cell."""
     column, lines = sheet.places.get(field), sheet.cuts
     if not lines or column is None:
         return None
     across, down = lines["across"], lines["down"]
     if column + 1 >= len(across) or line >= len(down):
         return None
-    left, top = across[column] - EDGE, down[line - 1] - EDGE
-    box = left, top, across[column + 1] + EDGE - left, down[line] + EDGE - top
+    left, top = across[column] - CROP_MARGIN, down[line - 1] - CROP_MARGIN
+    box = left, top, across[column + 1] + CROP_MARGIN - left, down[line] + CROP_MARGIN - top
     return Cut(
         address=reverse("import-picture", args=[sheet.job_id, sheet.pk]),
         box=" ".join(map(str, box)),
@@ -47,17 +47,17 @@ def cut_of(sheet: JobSheet, field: str, line: int) -> Cut | None:
 
 @require_safe
 def picture(request: HttpRequest, pk: int, sheet: int) -> HttpResponse:
-    """As it was uploaded, upright and without what the camera wrote into it."""
+    """Serve the uploaded photograph, upright and without camera metadata."""
     _, job, _ = job_of(request, pk)
-    stored = _stored(job, job.sheets.filter(pk=sheet).exclude(cuts={}).first())
-    place = folder(job.folder) / stored
-    if not stored or not place.is_file():
+    stored = _stored_name(job, job.sheets.filter(pk=sheet).exclude(cuts={}).first())
+    path = folder(job.folder) / stored
+    if not stored or not path.is_file():
         raise Http404
-    response = HttpResponse(kept(place.read_bytes()).content, content_type="image/jpeg")
+    response = HttpResponse(kept(path.read_bytes()).content, content_type="image/jpeg")
     response.headers["Cache-Control"] = f"private, max-age={AN_HOUR}"
     return response
 
 
-def _stored(job: ImportJob, sheet: JobSheet | None) -> str:
+def _stored_name(job: ImportJob, sheet: JobSheet | None) -> str:
     names = {name: stored for name, stored, _ in job.files}
     return str(names.get(sheet.file, "")) if sheet else ""

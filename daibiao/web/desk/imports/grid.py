@@ -1,4 +1,4 @@
-"""The plan editor: a sheet as the clerk knows it, with the reading laid over it."""
+"""The plan editor: the original sheet, overlaid with how it is read."""
 
 from __future__ import annotations
 
@@ -37,8 +37,8 @@ def grid(request: HttpRequest, pk: int, sheet: int) -> HttpResponse:
     if not job.is_open:
         return redirect("import-job", pk=pk)
     opened = get_object_or_404(JobSheet, pk=sheet, job=job)
-    asked = request.GET.get("table", "")[:4]
-    table = int(asked) if asked.isdecimal() else opened.table
+    table_param = request.GET.get("table", "")[:4]
+    table = int(table_param) if table_param.isdecimal() else opened.table
     if "figures" in request.GET and job.is_stale:
         return HttpResponse(status=204)
     try:
@@ -112,8 +112,8 @@ def _add_results(
     cells = {cell.name: (row, cell) for row in rows for cell in row.cells}
     questions = {question.mark: question for question in open_questions(job)}
     add_words(questions.values())
-    judged = JobRow.objects.filter(sheet__in=results).order_by("line", "rank")
-    for line in judged.filter(line__in=by_number) if by_row else judged:
+    job_rows = JobRow.objects.filter(sheet__in=results).order_by("line", "rank")
+    for line in job_rows.filter(line__in=by_number) if by_row else job_rows:
         if by_row and not by_number[line.line].label:
             by_number[line.line].label = WORDS[line.state][0]
         for cell_name, value in _answered_cells(line, results):

@@ -1,4 +1,4 @@
-"""One import: how far it is, what it found, what a person does about it."""
+"""The pages of one import job: progress, preview, answers and writing."""
 
 from __future__ import annotations
 
@@ -55,7 +55,7 @@ from daibiao.web.desk.imports.wording import add_words
 WORKBOOK = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 SILENT_SECONDS = 60
 QUESTIONS_SHOWN = 40
-LARGEST_ANSWERS = 20 * 1024 * 1024
+MAX_ANSWER_FILE_BYTES = 20 * 1024 * 1024
 
 
 @never_cache
@@ -66,21 +66,23 @@ def job(request: HttpRequest, pk: int) -> HttpResponse:
     if job.is_running:
         return render(request, "desk/imports/running.html", context | _progress(job))
     if job.state == JobState.ASKING:
-        asked = jobs.open_sheets(job)
-        return render(request, "desk/imports/asking.html", context | {"sheets": asked})
+        open_sheets = jobs.open_sheets(job)
+        return render(request, "desk/imports/asking.html", context | {"sheets": open_sheets})
     if job.state == JobState.READY:
-        return render(request, "desk/imports/preview.html", context | _preview(request, job))
+        return render(
+            request, "desk/imports/preview.html", context | _preview_context(request, job)
+        )
     batch = ImportBatch.objects.filter(pk=job.batch or 0).first()
     context["done"] = done = written(batch) if batch else None
     if done is not None:
         slugs = {slug for slug, *_ in done.registers}
         context["uncountable"] = uncountable(job.township, job.year, slugs)
-    _show_its_year(request, batch)
+    _switch_to_imported_year(request, batch)
     context["desk"] = desk_of(request)  # the year may just have changed
     return render(request, "desk/imports/ended.html", context)
 
 
-def _show_its_year(request: HttpRequest, batch: ImportBatch | None) -> None:
+def _switch_to_imported_year(request: HttpRequest, batch: ImportBatch | None) -> None:
     """Switch the desk to the year of a new import, once."""
     if batch is not None and request.session.get("imported") != batch.pk:
         request.session["imported"] = batch.pk
@@ -105,15 +107,15 @@ def _old_versions(job: ImportJob) -> list[str]:
     return [name for name, path in paths.items() if path.exists() and digest_of(path) in superseded]
 
 
-def _preview(request: HttpRequest, job: ImportJob) -> dict[str, object]:
+def _preview_context(request: HttpRequest, job: ImportJob) -> dict[str, object]:
     sheets = {sheet.pk: sheet for sheet in job.sheets.filter(round=job.round)}
     is_picture = any(sheet.cuts for sheet in sheets.values())  # every value is compared
     rows, state, page = asked_rows(request, job, "all" if is_picture else "")
-    read = [sheet for sheet in sheets.values() if sheet.register]
-    asked = open_questions(job)
-    _add_cuts(asked, sheets.values())
-    add_words(asked)
-    backed = [question for question in asked if question.is_backed]
+    recognised = [sheet for sheet in sheets.values() if sheet.register]
+    pending = open_questions(job)
+    _add_cuts(pending, sheets.values())
+    add_words(pending)
+    backed = [question for question in pending if question.is_backed]
     return {
         "old_versions": _old_versions(job),
         "tally": tally(job),
@@ -121,16 +123,16 @@ def _preview(request: HttpRequest, job: ImportJob) -> dict[str, object]:
         "page": page,
         "tables": tables(rows[page.stretch], sheets, job),
         **_cards(sheets.values()),
-        "records": sum(sheet.records for sheet in read),
-        "uncounted": [sheet for sheet in read if sheet.uncounted],
+        "records": sum(sheet.records for sheet in recognised),
+        "uncounted": [sheet for sheet in recognised if sheet.uncounted],
         "unread": [
-            (sheet, _elsewhere(job, sheet))
+            (sheet, _election_import_url(job, sheet))
             for sheet in sheets.values()
             if not sheet.register and sheet.why not in (EMPTY, EXPLAINED, CONTENTS)
         ],
-        "unsure": asked_of(job, read),
-        "asked": asked[:QUESTIONS_SHOWN],
-        "more_asked": len(asked[QUESTIONS_SHOWN:]),
+        "unsure": asked_of(job, recognised),
+        "asked": pending[:QUESTIONS_SHOWN],
+        "more_asked": len(pending[QUESTIONS_SHOWN:]),
         "backed": len(backed),
         "backed_rows": sum(question.rows for question in backed),
         "narrowed": request.GET.get("question", ""),
@@ -144,32 +146,32 @@ def _cards(sheets: Collection[JobSheet]) -> dict[str, Any]:
     }
 
 
-def _add_cuts(asked: Iterable[Any], sheets: Iterable[JobSheet]) -> None:
+def _add_cuts(pending: Iterable[Any], sheets: Iterable[JobSheet]) -> None:
     """Put the cell of the photograph beside each question about a sheet that was photographed."""
     pictures = {(sheet.file, sheet.sheet): sheet for sheet in sheets if sheet.cuts}
-    for question in asked if pictures else ():
+    for question in pending if pictures else ():
         sheet = pictures.get((question.file, question.sheet))
         question.cut = sheet and cut_of(sheet, question.told["field"], question.line)
 
 
-def _elsewhere(job: ImportJob, sheet: JobSheet) -> str:
-    """Where a table of an election is read: the newest election takes the file over."""
-    what = election_table_kind(sheet.why)
-    if not what:
+def _election_import_url(job: ImportJob, sheet: JobSheet) -> str:
+    """Return the page of the newest election that imports this sheet; "" for other sheets."""
+    kind = election_table_kind(sheet.why)
+    if not kind:
         return ""
     election = elections_of(job.township).first()
     if election is None:
         return reverse("elections")
-    if what == "voters":
+    if kind == "voters":
         return reverse("election-voters" if election.by_name else "election", args=[election.pk])
     file = next((at for at, (name, *_) in enumerate(job.files) if name == sheet.file), 0)
-    return f"{reverse('election-import', args=[election.pk, what])}?job={job.pk}&file={file}"
+    return f"{reverse('election-import', args=[election.pk, kind])}?job={job.pk}&file={file}"
 
 
 @never_cache
 @require_safe
 def progress(request: HttpRequest, pk: int) -> HttpResponse:
-    """The part of the page that is asked for every two seconds."""
+    """Render the fragment that the page polls every two seconds."""
     desk, job, _ = job_of(request, pk)
     context = {"desk": desk, "job": job, "steps": STEPS}
     if job.is_running:
@@ -211,7 +213,7 @@ def write(request: HttpRequest, pk: int) -> HttpResponse:
 
 @require_POST
 def go_on(request: HttpRequest, pk: int) -> HttpResponse:
-    """Go on while some questions are open, or look at the books again as those of another year."""
+    """Continue with unknown sheets deferred, or preview the workbooks again for the likely year."""
     _, job, by = job_of(request, pk)
     if "year" in request.POST and job.likely_year:
         jobs.change_year(job=job, year=job.likely_year, by=by)
@@ -228,28 +230,30 @@ def aside(request: HttpRequest, pk: int) -> HttpResponse:
 
 @require_POST
 def reply(request: HttpRequest, pk: int, row: int) -> HttpResponse:
-    """An answer for one row, which may have been looked at again since the page was opened."""
+    """Save an answer for one row; the preview may have been redone since the page was opened."""
     _, job, by = job_of(request, pk)
-    asked = row_of(request, job, row)
-    if asked is None:
+    job_row = _find_current_row(request, job, row)
+    if job_row is None:
         messages.info(request, "这一行刚才重新核对过，已经没有疑问了。")
-        return redirect(_back(request, pk))
+        return redirect(_return_url(request, pk))
     skip = "skip" in request.POST
     cell = WHOLE_ROW if skip else request.POST.get("cell", "")
     reply = SKIPPED if skip else request.POST.get("pick") or request.POST.get("said", "")
     try:
-        many = answer(row=asked, cell=cell, reply=reply, alike="alike" in request.POST, by=by)
+        row_count = answer(
+            row=job_row, cell=cell, reply=reply, alike="alike" in request.POST, by=by
+        )
     except Refused as error:
-        messages.error(request, f"第{asked.line}行：{error}")
-        return redirect(_back(request, pk))
-    rows = f"{many} 行" if many > 1 else f"第{asked.line}行"
+        messages.error(request, f"第{job_row.line}行：{error}")
+        return redirect(_return_url(request, pk))
+    rows = f"{row_count} 行" if row_count > 1 else f"第{job_row.line}行"
     messages.success(request, f"{rows}{'不登记' if skip else f'记下“{reply}”'}。")
     jobs.refresh_preview(job=job, by=by)
-    return redirect(_back(request, pk))
+    return redirect(_return_url(request, pk))
 
 
-def row_of(request: HttpRequest, job: ImportJob, pk: int) -> JobRow | None:
-    """The row of the newest look that the page meant, by its own key or by where it stands."""
+def _find_current_row(request: HttpRequest, job: ImportJob, pk: int) -> JobRow | None:
+    """Return the row of the latest round by key, else by posted sheet and line, or None."""
     rows = JobRow.objects.select_related("sheet", "job").filter(job=job, round=job.round)
     if known := rows.filter(pk=pk).first():
         return known
@@ -265,36 +269,36 @@ def row_of(request: HttpRequest, job: ImportJob, pk: int) -> JobRow | None:
 
 @require_POST
 def reply_all(request: HttpRequest, pk: int) -> HttpResponse:
-    """One answer for every row that asks the same, or all suggestions that have evidence."""
+    """Answer a question for all its rows, accept backed suggestions, or settle missing records."""
     _, job, by = job_of(request, pk)
     reply = request.POST.get("pick") or request.POST.get("said", "")
     try:
         if "backed" in request.POST:
             questions, rows = take_suggestions(job=job, by=by)
-            words = f"{questions} 个疑问按建议答复，共 {rows} 行。"
+            message = f"{questions} 个疑问按建议答复，共 {rows} 行。"
         elif "missing" in request.POST:
             void = "void" in request.POST
             rows = answer_missing(
                 job=job, question=request.POST.get("missing", ""), void=void, by=by
             )
-            words = f"{rows} 条记录{'将在写入时作废' if void else '保留不动'}。"
+            message = f"{rows} 条记录{'将在写入时作废' if void else '保留不动'}。"
         else:
             mark = request.POST.get("question", "")
             rows = answer_everywhere(job=job, question=mark, reply=reply, by=by)
-            words = f"{rows} 行都记下“{reply}”。"
+            message = f"{rows} 行都记下“{reply}”。"
     except Refused as error:
         messages.error(request, str(error))
-        return redirect(_back(request, pk))
-    messages.success(request, words)
+        return redirect(_return_url(request, pk))
+    messages.success(request, message)
     jobs.refresh_preview(job=job, by=by)
-    return redirect(_back(request, pk))
+    return redirect(_return_url(request, pk))
 
 
-def _back(request: HttpRequest, pk: int) -> str:
-    kept = {
+def _return_url(request: HttpRequest, pk: int) -> str:
+    params = {
         name: request.POST[name] for name in ("state", "table", "page") if request.POST.get(name)
     }
-    query = "&".join(f"{name}={value}" for name, value in kept.items() if value.isalnum())
+    query = "&".join(f"{name}={value}" for name, value in params.items() if value.isalnum())
     if (sheet := request.POST.get("grid", "")).isdecimal():
         return f"/import/{pk}/sheets/{sheet}/grid/?{query}"
     return f"/import/{pk}/?{query}" if query else f"/import/{pk}/"
@@ -303,7 +307,7 @@ def _back(request: HttpRequest, pk: int) -> str:
 @never_cache
 @require_safe
 def questions(request: HttpRequest, pk: int) -> HttpResponse:
-    """The questions as a sheet that can be filled in and taken back."""
+    """Download the questions as a workbook to fill in and upload."""
     _, job, _ = job_of(request, pk)
     response = HttpResponse(workbook_of(job), content_type=WORKBOOK)
     response.headers["Content-Disposition"] = f'attachment; filename="daibiao-yiwen-{pk}.xlsx"'
@@ -313,21 +317,21 @@ def questions(request: HttpRequest, pk: int) -> HttpResponse:
 @require_POST
 def answers(request: HttpRequest, pk: int) -> HttpResponse:
     _, job, by = job_of(request, pk)
-    sent = request.FILES.get("answers")
-    if sent is None or sent.size is None or sent.size > LARGEST_ANSWERS:
+    upload = request.FILES.get("answers")
+    if upload is None or upload.size is None or upload.size > MAX_ANSWER_FILE_BYTES:
         messages.error(request, "请选填好“答复”一栏的疑问表（不超过 20 MB）。")
         return redirect("import-job", pk=pk)
-    place = new_name()
+    folder_name = new_name()
     try:
-        stored, _ = store_upload(place, sent.chunks())
-        given = read_answers(folder(place) / stored)
-        taken = [[*where, reply] for where, reply in given.items()]
-        jobs.save_answers(job=job, answers=taken, by=by)
+        stored, _ = store_upload(folder_name, upload.chunks())
+        replies = read_answers(folder(folder_name) / stored)
+        answer_rows = [[*where, reply] for where, reply in replies.items()]
+        jobs.save_answers(job=job, answers=answer_rows, by=by)
     except Refused as error:
-        messages.error(request, str(error).replace(stored, sent.name or ""))
+        messages.error(request, str(error).replace(stored, upload.name or ""))
         return redirect("import-job", pk=pk)
     finally:
-        remove(place)
-    messages.success(request, f"收下了 {len(given)} 条答复，正在重新核对。")
+        remove(folder_name)
+    messages.success(request, f"收下了 {len(replies)} 条答复，正在重新核对。")
     jobs.refresh_preview(job=job, by=by)
     return redirect("import-job", pk=pk)

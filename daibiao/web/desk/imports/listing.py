@@ -1,4 +1,4 @@
-"""Imports as the list tells of them: what is on its way, what was written, what may be undone."""
+"""Open, written and abandoned imports, as shown in the list."""
 
 from __future__ import annotations
 
@@ -49,6 +49,7 @@ class WrittenBatch:
 
 
 def written(batch: ImportBatch) -> WrittenBatch:
+    """Summarise a batch's files, counts per register and undo deadline."""
     summary: dict[str, Any] = batch.told or {}
     registers = [
         (slug, BY_SLUG[slug].name, counts.get("new", 0), counts.get("changed", 0))

@@ -59,7 +59,7 @@ def _column(data: QueryDict, name: str) -> int | None:
     return column_of(text) + 1 if text else None
 
 
-def _frame(editor: PlanEditor, data: QueryDict) -> None:
+def _set_frame(editor: PlanEditor, data: QueryDict) -> None:
     frame = Frame(
         layout=_one_of(data, "layout", LAYOUTS),
         first_row=_number(data, "first_row") or 1,
@@ -77,23 +77,23 @@ def _pairs(data: QueryDict, keys: str, values: str) -> dict[str, str]:
     return dict(zip(names, map(str.strip, data.getlist(values)), strict=False))
 
 
-def _words(editor: PlanEditor, data: QueryDict) -> None:
-    given = _pairs(data, "word", "meaning").items()
+def _set_words(editor: PlanEditor, data: QueryDict) -> None:
+    meanings = _pairs(data, "word", "meaning").items()
     editor.set_words(
         _text(data, "column"),
-        {word: "" if text == EMPTY_MEANING else text or None for word, text in given},
+        {word: "" if text == EMPTY_MEANING else text or None for word, text in meanings},
     )
 
 
-def _switches(editor: PlanEditor, data: QueryDict) -> None:
+def _set_switches(editor: PlanEditor, data: QueryDict) -> None:
     editor.set_switches(data.getlist("on"))
     editor.set_blocks(_one_of(data, "blocks", BLOCKS))
 
 
 _CHANGES: dict[str, Callable[[PlanEditor, QueryDict], None]] = {
-    "frame": _frame,
-    "words": _words,
-    "switches": _switches,
+    "frame": _set_frame,
+    "words": _set_words,
+    "switches": _set_switches,
     "alternative": lambda editor, data: editor.choose_alternative(
         _text(data, "register"), _one_of(data, "layout", LAYOUTS)
     ),

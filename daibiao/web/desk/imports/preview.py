@@ -1,4 +1,4 @@
-"""The rows of a job page by page, what needs a person first, in a fixed number of queries."""
+"""Paged preview rows, those needing attention first, in a fixed number of queries."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ from daibiao.web.paging import Page
 AnswerLabels = dict[tuple[Any, ...], str]
 ROWS_A_PAGE = 40
 COLUMNS_SHOWN = 7
-SHOWN_FIRST = ("changed",)  # what needs a person stands above the rows, as questions
+SHOWN_FIRST = ("changed",)  # problems are shown above the rows, as questions
 TILES = (
     ("wrong", "有错", "fail", "is-late", "这次先不写"),
     ("doubtful", "存疑", "help", "is-hand", "请您确认"),
@@ -37,7 +37,7 @@ WORDS = {state: (words, icon, cls) for state, words, icon, cls, _ in TILES} | {
 
 @dataclass
 class StateTally:
-    """How many rows of each state, counted as they are when they are written."""
+    """Row counts by the state that the rows will have when written."""
 
     counts: dict[str, int]
     voids: int = 0
@@ -75,7 +75,7 @@ class PreviewCell:
     was: str | None
     asked: dict[str, Any] | None = None
     cut: Cut | None = None
-    is_aside: bool = False  # nothing in its column is asked or changed: a telephone leaves it out
+    is_aside: bool = False  # its column has no question or change: hidden on phones
 
 
 @dataclass
@@ -91,7 +91,7 @@ class ShownRow:
 
     @property
     def is_answered(self) -> bool:
-        """All that this row asks has been answered since the files were looked at."""
+        """Whether all of the row's questions have been answered since the preview was made."""
         has_answers = any(question["said"] for question in self.questions)
         return has_answers and not any(question["open"] for question in self.questions)
 
@@ -100,7 +100,7 @@ class ShownRow:
 class PreviewTable:
     sheet: JobSheet
     name: str
-    headings: list[tuple[str, bool, bool]]  # words, whether of numbers, whether left aside
+    headings: list[tuple[str, bool, bool]]  # text, is numeric, is hidden on phones
     rows: list[ShownRow]
 
 
@@ -116,7 +116,7 @@ def tally(job: ImportJob) -> StateTally:
 def asked_rows(
     request: HttpRequest, job: ImportJob, usual: str = ""
 ) -> tuple[QuerySet[JobRow], str, Page]:
-    """The rows that the address asks for; unless said, those that change what is stored."""
+    """Return the rows, state filter and page that the URL selects; by default, changed rows."""
     state, question = request.GET.get("state", usual), request.GET.get("question", "")
     rows = JobRow.objects.filter(job=job, round=job.round)
     if question:
@@ -133,60 +133,65 @@ def tables(
 ) -> list[PreviewTable]:
     answers = collect_answers(job)
     return [
-        _table(sheets[sheet], list(group), answers)
+        _build_table(sheets[sheet], list(group), answers)
         for sheet, group in groupby(rows, key=lambda row: row.sheet_id)
     ]
 
 
-def _table(sheet: JobSheet, rows: list[JobRow], answers: AnswerLabels) -> PreviewTable:
-    wanted = _columns(sheet, rows)
-    needed = _needed(sheet, rows)
-    aside = {*wanted[1:]} - needed if needed else set()
-    headings = [(sheet.columns[i][1], sheet.columns[i][2], i in aside) for i in wanted]
+def _build_table(sheet: JobSheet, rows: list[JobRow], answers: AnswerLabels) -> PreviewTable:
+    column_indexes = _visible_columns(sheet, rows)
+    needed = _questioned_or_changed_columns(sheet, rows)
+    aside = {*column_indexes[1:]} - needed if needed else set()
+    headings = [(sheet.columns[i][1], sheet.columns[i][2], i in aside) for i in column_indexes]
     name = BY_CODE[sheet.register].name if sheet.register in BY_CODE else ""
-    shown = [_row(sheet, row, wanted, answers) for row in rows]
-    for at, i in enumerate(wanted):
+    shown = [_build_row(sheet, row, column_indexes, answers) for row in rows]
+    for at, i in enumerate(column_indexes):
         for row in shown if i in aside else ():
             row.cells[at].is_aside = True
     return PreviewTable(sheet, name, headings, shown)
 
 
-def _needed(sheet: JobSheet, rows: list[JobRow]) -> set[int]:
-    """The columns that are asked about or changed."""
-    asked = {problem["field"] for row in rows for problem in row.problems}
+def _questioned_or_changed_columns(sheet: JobSheet, rows: list[JobRow]) -> set[int]:
+    questioned = {problem["field"] for row in rows for problem in row.problems}
     changed = {i for row in rows for i, (_, was) in enumerate(row.cells) if was is not None}
-    return {i for i, (name, *_) in enumerate(sheet.columns) if name in asked} | changed
+    return {i for i, (name, *_) in enumerate(sheet.columns) if name in questioned} | changed
 
 
-def _columns(sheet: JobSheet, rows: list[JobRow]) -> list[int]:
-    """The first few, and every one that is asked about or changed."""
-    needed = _needed(sheet, rows)
+def _visible_columns(sheet: JobSheet, rows: list[JobRow]) -> list[int]:
+    """Return the questioned or changed columns, padded with the first others."""
+    needed = _questioned_or_changed_columns(sheet, rows)
     rest = [i for i in range(len(sheet.columns)) if i not in needed]
     return sorted({*needed, *rest[: max(0, COLUMNS_SHOWN - len(needed))]})
 
 
-def _row(sheet: JobSheet, row: JobRow, wanted: list[int], answers: AnswerLabels) -> ShownRow:
+def _build_row(
+    sheet: JobSheet, row: JobRow, column_indexes: list[int], answers: AnswerLabels
+) -> ShownRow:
     row.sheet = sheet
     questions = []
     for at, problem in enumerate(row.problems):
-        answer = _answer(answers, (sheet.file, sheet.sheet, row.line), problem)
+        answer = _pending_answer(answers, (sheet.file, sheet.sheet, row.line), problem)
         is_open = problem["kind"] != "repaired" and not problem["answered"] and not answer
         questions.append({**problem, "at": at, "said": answer, "open": is_open, "inside": False})
-    asked = {question["field"]: question for question in questions if question["open"]}
+    open_by_field = {question["field"]: question for question in questions if question["open"]}
     cells = []
-    for i in wanted:
+    for i in column_indexes:
         name, heading, number = sheet.columns[i]
-        words, was = row.cells[i]
+        text, old_text = row.cells[i]
         cut = cut_of(sheet, name, row.line)
-        cells.append(PreviewCell(heading, number, words, was, asked.pop(name, None), cut))
+        cells.append(
+            PreviewCell(heading, number, text, old_text, open_by_field.pop(name, None), cut)
+        )
     for cell in cells:
         if cell.asked:
             cell.asked["inside"] = True
     return ShownRow(row, cells, questions)
 
 
-def _answer(answers: AnswerLabels, row: tuple[str, str, int], problem: dict[str, Any]) -> str:
-    """What somebody has answered since the files were looked at; old answers are known already."""
+def _pending_answer(
+    answers: AnswerLabels, row: tuple[str, str, int], problem: dict[str, Any]
+) -> str:
+    """Return the answer given since the preview was made, or ""; older ones are applied."""
     if problem["answered"]:
         return ""
     places = ((*row, problem["cell"]), (*row, WHOLE_ROW), all_rows_place(problem["question"]))

@@ -1,4 +1,4 @@
-"""After an import: the figures of its books that are 0 only because a column is empty."""
+"""Figures of the imported registers that are 0 only because a column is empty."""
 
 from __future__ import annotations
 
@@ -15,12 +15,12 @@ from daibiao.places.queries import period_of
 def uncountable(
     town: Township, year: int, slugs: Collection[str]
 ) -> list[tuple[str, list[Figure]]]:
-    """Each reason once, with its figures."""
+    """Return (reason, figures) pairs, one per reason."""
     figures = [f for f in FIGURES if f.source.register and f.source.register.slug in slugs]
-    alone, period = Township.objects.filter(pk=town.pk), period_of(town, year)
+    towns, period = Township.objects.filter(pk=town.pk), period_of(town, year)
     by_reason: dict[str, list[Figure]] = {}
-    for code, why in unfilled_warnings(
-        count(alone, period, figures).values(), alone, period
+    for code, reason in unfilled_warnings(
+        count(towns, period, figures).values(), towns, period
     ).items():
-        by_reason.setdefault(why, []).append(BY_CODE[code])
+        by_reason.setdefault(reason, []).append(BY_CODE[code])
     return [*by_reason.items()]

@@ -1,4 +1,4 @@
-"""A whole import taken back, within seven days."""
+"""Undo a whole import within seven days."""
 
 from __future__ import annotations
 
@@ -22,8 +22,8 @@ def undo(request: HttpRequest, pk: int) -> HttpResponse:
     if request.method != "POST":
         return render(request, "desk/imports/undo.html", {"desk": desk, "outcome": outcome})
     if batch.undone_at is None and not outcome.may_undo:
-        words = f"{TOO_LATE}。确实要撤销，请系统管理员在本机运行 daibiao undo-import {pk}。"
-        messages.error(request, words)
+        message = f"{TOO_LATE}。确实要撤销，请系统管理员在本机运行 daibiao undo-import {pk}。"
+        messages.error(request, message)
         return redirect("import")
     try:
         take_back(batch=pk, by=by)

@@ -30,7 +30,7 @@ from daibiao.web.paging import Page
 BATCHES_A_PAGE = 20
 OVERWRITTEN_SHOWN = 20
 STEPS = ("选文件", "对列名", "核对", "写入")
-EARLIEST = 1980
+MIN_YEAR = 1980
 YEARS_AHEAD = 1
 
 
@@ -42,14 +42,14 @@ def imports(request: HttpRequest) -> HttpResponse:
         return _upload(request)
     batches = ImportBatch.objects.filter(township=desk.town, going_since=None)
     page = Page.asked(request, batches.count(), BATCHES_A_PAGE)
-    found = find_overwrites(desk.town.pk) if desk.may_write else ()
-    overwritten = list(islice(found, OVERWRITTEN_SHOWN + 1))
-    cut = incomplete_batches().filter(township=desk.town)
+    overwrites = find_overwrites(desk.town.pk) if desk.may_write else ()
+    overwritten = list(islice(overwrites, OVERWRITTEN_SHOWN + 1))
+    incomplete = incomplete_batches().filter(township=desk.town)
     context = {
         "overwritten": overwritten[:OVERWRITTEN_SHOWN],
         "more_overwritten": len(overwritten) > OVERWRITTEN_SHOWN,
         "desk": desk,
-        "interrupted": [*filter(None, map(describe_incomplete, cut))],
+        "interrupted": [*filter(None, map(describe_incomplete, incomplete))],
         "steps": STEPS,
         "ticket": secrets.token_urlsafe(24),
         "year": (typed_before(request) or QueryDict()).get("year") or desk.year,
@@ -65,16 +65,18 @@ def imports(request: HttpRequest) -> HttpResponse:
 
 @require_POST
 def go_on(request: HttpRequest) -> HttpResponse:
-    """Look again at the books of which rows were left, or say that these are not wanted."""
+    """Reimport the workbooks that have unwritten rows, or dismiss those rows."""
     desk, by = writing_desk(request)
-    year = _year(request.POST.get("year", "")) or desk.year
+    year = _parse_year(request.POST.get("year", "")) or desk.year
     left = left_in(desk.town, year)
     if "close" in request.POST:
         close(township=desk.town, year=year, by=by)
         messages.info(request, f"剩下的 {left.words}不再登记，不再提醒。")
         return redirect("import")
     try:
-        uploads = [Upload(name, len(book), _whole(book)) for name, book in files_of(left)]
+        uploads = [
+            Upload(name, len(content), _single_chunk(content)) for name, content in files_of(left)
+        ]
         ticket = secrets.token_urlsafe(24)
         job = jobs.start(township=desk.town, year=year, uploads=uploads, ticket=ticket, by=by)
     except Refused as error:
@@ -83,18 +85,18 @@ def go_on(request: HttpRequest) -> HttpResponse:
     return redirect("import-job", pk=job.pk)
 
 
-def _whole(book: bytes) -> Callable[[], list[bytes]]:
-    return lambda: [book]
+def _single_chunk(content: bytes) -> Callable[[], list[bytes]]:
+    return lambda: [content]
 
 
 def _upload(request: HttpRequest) -> HttpResponse:
     desk, by = writing_desk(request)
-    year = _year(request.POST.get("year", ""))
+    year = _parse_year(request.POST.get("year", ""))
     if year is None:
         messages.error(request, "年度要写四位数字，例如 2025。文件没有收下，请重新选。")
         return redirect("import")
-    sent = [*request.FILES.getlist("files"), *request.FILES.getlist("folder")]
-    uploads = [upload_of(file) for file in sent]
+    files = [*request.FILES.getlist("files"), *request.FILES.getlist("folder")]
+    uploads = [upload_of(file) for file in files]
     ticket = request.POST.get("ticket", "")[:64] or secrets.token_urlsafe(24)
     try:
         job = jobs.start(township=desk.town, year=year, uploads=uploads, ticket=ticket, by=by)
@@ -108,6 +110,6 @@ def upload_of(file: Any) -> Upload:
     return Upload(file.name or "没有名字的文件", file.size or 0, file.chunks)
 
 
-def _year(text: str) -> int | None:
+def _parse_year(text: str) -> int | None:
     year = int(text) if text.isdecimal() and len(text) == len("2025") else 0
-    return year if EARLIEST <= year <= timezone.localdate().year + YEARS_AHEAD else None
+    return year if MIN_YEAR <= year <= timezone.localdate().year + YEARS_AHEAD else None

@@ -1,4 +1,4 @@
-"""Questions in the words of the file that raised them."""
+"""Word import questions with the file's own column headings."""
 
 from __future__ import annotations
 
@@ -10,18 +10,20 @@ from daibiao.exchange.models import JobQuestion
 
 
 def in_their_words(question: JobQuestion) -> str:
-    """The question with its column as the file calls it, not as the register does."""
+    """Return the question's message with the file's heading in place of the register's."""
     heading, message = "".join(question.heading.split()), str(question.told["message"])
     if question.told.get("only_choices"):
         return message
     columns = BY_CODE[question.register].columns
-    ours = next((f"“{c.heading}”" for c in columns if c.field == question.told["field"]), "")
-    if heading and ours and ours in message:
-        return message.replace(ours, f"“{heading}”", 1)
+    register_heading = next(
+        (f"“{c.heading}”" for c in columns if c.field == question.told["field"]), ""
+    )
+    if heading and register_heading and register_heading in message:
+        return message.replace(register_heading, f"“{heading}”", 1)
     return f"{heading}：{message}" if heading else message
 
 
-def add_words(asked: Iterable[Any]) -> None:
-    """Put its words beside each question, for the page."""
-    for question in asked:
+def add_words(questions: Iterable[Any]) -> None:
+    """Set `words` on each question, for the template."""
+    for question in questions:
         question.words = in_their_words(question)

@@ -13,7 +13,10 @@ from daibiao.web.desk.report.of_county import of_county
 
 
 def desk_and_report(request: HttpRequest, key: int) -> tuple[Desk, Report]:
-    """The desk looks at the report's town. Raises NotLoggedIn, PermissionDenied, Http404."""
+    """Return the report and the desk, switched to the report's town.
+
+    Raises NotLoggedIn, PermissionDenied, Http404.
+    """
     desk = desk_of(request)
     report = Report.objects.select_related("township", "county").filter(pk=key).first()
     if report is None:
@@ -29,11 +32,11 @@ def desk_and_report(request: HttpRequest, key: int) -> tuple[Desk, Report]:
 
 
 def number(text: str) -> int:
-    """A place in the text as the page sent it; what is no number is nowhere."""
+    """Parse a non-negative integer of up to nine digits; return -1 for anything else."""
     return int(text) if text.isdecimal() and len(text) < 10 else -1  # noqa: PLR2004
 
 
 def span_of(desk: Desk, key: str) -> Span:
-    """The stretch of the desk's year that is called so; else the office's own."""
-    known = spans(desk.town, desk.year, desk.period)
-    return next((span for span in known if span.key == key), known[0])
+    """Return the span of the desk's year with this key, by default the office's own period."""
+    offered = spans(desk.town, desk.year, desk.period)
+    return next((span for span in offered if span.key == key), offered[0])

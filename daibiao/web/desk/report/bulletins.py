@@ -54,7 +54,7 @@ class EventForm(forms.Form):
         fix_year(self.fields.values(), desk.year)
 
     def confirm(self) -> bool:
-        """Register the event, or add the text to the one she says it is; False if she must act."""
+        """Register the event or add the text to an existing one; return False on form errors."""
         entry = self._entry() if self.is_valid() else None
         if entry is not None:
             note = note_of(entry)
@@ -67,11 +67,13 @@ class EventForm(forms.Form):
         return entry is not None
 
     def _entry(self) -> BookRow | None:
-        typed, known = self.cleaned_data, known_to(self.desk)
-        slug = EVENT_TYPES[typed["type"]].book
-        rows = confirmed(slug, Scope(self.desk.town, Period(typed["day"], typed["day"])))
+        cleaned, known = self.cleaned_data, known_to(self.desk)
+        slug = EVENT_TYPES[cleaned["type"]].book
+        rows = confirmed(slug, Scope(self.desk.town, Period(cleaned["day"], cleaned["day"])))
         recorded = {str(key): title for key, title in rows.values_list("pk", BY_SLUG[slug].title)}
-        same = next((k for k, title in recorded.items() if title == typed["title"]), typed["same"])
+        same = next(
+            (k for k, title in recorded.items() if title == cleaned["title"]), cleaned["same"]
+        )
         if same in recorded:
             return load(slug, int(same), known)
         if not recorded or same == NEW:
@@ -82,15 +84,15 @@ class EventForm(forms.Form):
         return None
 
     def _register(self) -> BookRow | None:
-        typed = self.cleaned_data
-        kind = EVENT_TYPES[typed["type"]]
+        cleaned = self.cleaned_data
+        kind = EVENT_TYPES[cleaned["type"]]
         texts = {
-            "event__title": typed["title"],
-            "event__held_on": typed["day"].isoformat(),
-            "event__place": typed["place"],
-            kind.deputies: str(typed["deputies"] or ""),
+            "event__title": cleaned["title"],
+            "event__held_on": cleaned["day"].isoformat(),
+            "event__place": cleaned["place"],
+            kind.deputies: str(cleaned["deputies"] or ""),
         } | ({"kind": kind.kind} if kind.kind else {})
-        marks = frozenset(typed["confirmed"].split())
+        marks = frozenset(cleaned["confirmed"].split())
         sent = SentForm(slug=kind.book, texts=texts, today=timezone.localdate(), confirmed=marks)
         try:
             return register_row(form=sent, known=known_to(self.desk), by=self.desk.author)
@@ -109,7 +111,7 @@ class EventForm(forms.Form):
 
 @require_POST
 def bulletins(request: HttpRequest) -> HttpResponse:
-    """Files give the proposals; the proposals, sent back, are saved. The unsaved come again."""
+    """Propose events from uploaded files, or save posted proposals and redisplay failed ones."""
     desk = desk_of(request)
     must_write(desk)
     if "event" in request.POST:
@@ -150,8 +152,8 @@ def _proposals(request: HttpRequest) -> Iterator[dict[str, str]]:
 @transaction.atomic
 def _save(request: HttpRequest, desk: Desk) -> list[EventForm]:
     prefixes = request.POST.getlist("event")[:MAX_FILES]
-    sent = (EventForm(request.POST, desk=desk, prefix=prefix) for prefix in prefixes)
-    wanted = [event for event in sent if event["is_wanted"].value()]
+    event_forms = (EventForm(request.POST, desk=desk, prefix=prefix) for prefix in prefixes)
+    wanted = [event for event in event_forms if event["is_wanted"].value()]
     unsaved = [event for event in wanted if not event.confirm()]
     if saved := len(wanted) - len(unsaved):
         messages.success(request, f"已登记{saved}件，并标为写进报告；简报原文已存为素材。")

@@ -27,14 +27,16 @@ def citation_context(citation: Citation, facts: Facts) -> dict[str, Any]:
         "stated": stated,
         "stated_figure": figure,
         "counted": facts.counted(figure.code) if figure else None,
-        "records": [] if stated else [_shown(r, facts) for r in records[:MAX_RECORDS_SHOWN]],
+        "records": []
+        if stated
+        else [_record_context(r, facts) for r in records[:MAX_RECORDS_SHOWN]],
         "total": len(records),
-        "lost_page": _page(kind.book, lost, facts) if lost and kind.parent == "pk" else "",
+        "lost_page": _record_url(kind.book, lost, facts) if lost and kind.parent == "pk" else "",
     }
 
 
-def _shown(record: Record, facts: Facts) -> dict[str, Any]:
-    """Only what a paper may quote is shown here; the record's own page decides on the rest."""
+def _record_context(record: Record, facts: Facts) -> dict[str, Any]:
+    """Return only what a paper may quote; the record's own page controls access to the rest."""
     slug, key = record.address
     register = BY_SLUG.get(slug)
     headings = {column.field: column.heading for column in register.columns} if register else {}
@@ -54,11 +56,11 @@ def _shown(record: Record, facts: Facts) -> dict[str, Any]:
         "name": register.name if register else str(record.row),
         "day": value_at(record.row, register.day) if register and is_own_row else None,
         "cells": cells,
-        "page": _page(slug, key, facts),
+        "page": _record_url(slug, key, facts),
     }
 
 
-def _page(slug: str, key: int, facts: Facts) -> str:
+def _record_url(slug: str, key: int, facts: Facts) -> str:
     if (register := BY_SLUG.get(slug)) is None:
         return ""
     rows = register.model._default_manager.filter(

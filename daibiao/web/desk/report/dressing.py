@@ -1,4 +1,4 @@
-"""What is put around and into a report before it leaves: red head, foot, charts."""
+"""Pages that add a red letterhead (版头), an imprint (版记), charts and photos to a report."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ from daibiao.web.desk.access import Desk
 from daibiao.web.desk.report.access import desk_and_report, number
 from daibiao.web.kept import typed_before
 
-LONGEST_WORDS = 60
+MAX_CAPTION_LENGTH = 60
 ONLY_READS = "您的账号只能看，不能改这份报告。"
 
 
@@ -47,12 +47,12 @@ class DressForm(forms.Form):
     )
 
     def clean(self) -> dict[str, Any]:
-        typed = super().clean() or self.cleaned_data
-        if typed.get("number") and not typed.get("mark"):
+        cleaned = super().clean() or self.cleaned_data
+        if cleaned.get("number") and not cleaned.get("mark"):
             self.add_error("mark", "有发文字号就要有发文机关标志，比如“青山镇人民代表大会文件”。")
-        if typed.get("copies_to") and not typed.get("printed_by"):
+        if cleaned.get("copies_to") and not cleaned.get("printed_by"):
             self.add_error("printed_by", "写了抄送，也要写印发机关。")
-        return typed
+        return cleaned
 
 
 @require_http_methods(["GET", "POST"])
@@ -62,8 +62,8 @@ def dress(request: HttpRequest, report: int) -> HttpResponse:
     if request.method == "POST":
         _must_write(desk, row)
         if form.is_valid():
-            typed = {field.name: form.cleaned_data[field.name].strip() for field in fields(Dress)}
-            dress_report(report=row, dress=Dress(**typed), by=desk.author)
+            cleaned = {field.name: form.cleaned_data[field.name].strip() for field in fields(Dress)}
+            dress_report(report=row, dress=Dress(**cleaned), by=desk.author)
             messages.success(request, "版头和版记已存，导出时就在纸上。")
             return redirect("report-page", row.pk)
     context = {"desk": desk, "report": row, "form": form}
@@ -72,16 +72,16 @@ def dress(request: HttpRequest, report: int) -> HttpResponse:
 
 
 def _initial(report: Report) -> dict[str, str]:
-    """What was said before; at first what the office's papers usually say."""
+    """Return the saved values, or the office's usual letterhead if there are none."""
     if report.dress:
         return asdict(dress_of(report))
-    whose = "人民代表大会" if report.township else "人民代表大会常务委员会"
-    return {"mark": f"{report.place.name}{whose}文件"}
+    body = "人民代表大会" if report.township else "人民代表大会常务委员会"
+    return {"mark": f"{report.place.name}{body}文件"}
 
 
 @require_http_methods(["GET", "POST"])
 def chart(request: HttpRequest, report: int) -> HttpResponse:
-    """Choose a chart and the section at whose end it stands."""
+    """Insert a chart or photo at the end of a chosen section."""
     desk, row = desk_and_report(request, report)
     if request.method == "POST":
         _must_write(desk, row)
@@ -89,29 +89,31 @@ def chart(request: HttpRequest, report: int) -> HttpResponse:
         slug = request.POST.get("chart", "")
         try:
             if "words" in request.POST:
-                photo = _photo(request, after)
+                photo = _uploaded_photo(request, after)
                 add_photo(report=row, version=version, photo=photo, by=desk.author)
             else:
                 add_chart(report=row, version=version, slug=slug, after=after, by=desk.author)
         except NotTaken as error:
-            return _choose(request, desk, row, f"这个文件{error}。")
+            return _render_chooser(request, desk, row, f"这个文件{error}。")
         except Refused as error:
-            return _choose(request, desk, row, str(error))
+            return _render_chooser(request, desk, row, str(error))
         return redirect("report-page", row.pk)
-    return _choose(request, desk, row)
+    return _render_chooser(request, desk, row)
 
 
-def _photo(request: HttpRequest, after: int) -> Photo:
-    """Raises Refused where none was chosen."""
+def _uploaded_photo(request: HttpRequest, after: int) -> Photo:
+    """Raise Refused if the photo is missing or too large."""
     file = request.FILES.get("photo")
     if file is None or file.size is None or file.size > LARGEST:
         raise Refused("请选一张照片（JPG 或 PNG，不超过 30 兆）。")
-    instead, words = (request.POST.get(name, "") for name in ("instead", "words"))
-    words = " ".join(words.splitlines()).strip()[:LONGEST_WORDS]
-    return Photo(content=file.read(), words=words, after=after, instead=instead)
+    instead, caption = (request.POST.get(name, "") for name in ("instead", "words"))
+    caption = " ".join(caption.splitlines()).strip()[:MAX_CAPTION_LENGTH]
+    return Photo(content=file.read(), words=caption, after=after, instead=instead)
 
 
-def _choose(request: HttpRequest, desk: Desk, report: Report, trouble: str = "") -> HttpResponse:
+def _render_chooser(
+    request: HttpRequest, desk: Desk, report: Report, error: str = ""
+) -> HttpResponse:
     counted = wanted_of(report)
     charts = [(chart, nonzero_bars(chart, counted)) for chart in CHARTS]
     paragraphs = enumerate(draft_of_report(report).paragraphs)
@@ -125,10 +127,10 @@ def _choose(request: HttpRequest, desk: Desk, report: Report, trouble: str = "")
         ],
         "sections": [(n, p.text.partition("。")[0]) for n, p in paragraphs if p.level],
         "may_write": report.is_written_by(desk.author),
-        "trouble": trouble,
+        "trouble": error,
         "instead": request.POST.get("instead") or request.GET.get("instead", ""),
     }
-    return render(request, "desk/report/chart.html", context, status=422 if trouble else 200)
+    return render(request, "desk/report/chart.html", context, status=422 if error else 200)
 
 
 def _must_write(desk: Desk, report: Report) -> None:

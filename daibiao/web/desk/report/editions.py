@@ -1,4 +1,4 @@
-"""An edition that was signed off: its paper, its frozen figures beside today's, what it changed."""
+"""A signed-off edition: its text, frozen and current figures, and changes from the last one."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ from daibiao.web.desk.report.exports import NAMES, TYPES, as_file
 from daibiao.web.desk.report.paragraphs import render_part
 from daibiao.web.desk.report.screen import ReportSheet, sheet_of
 
-MOST_ROWS = 200
+MAX_ROWS_SHOWN = 200
 
 
 def edition_at(request: HttpRequest, report: int, edition: int) -> tuple[Desk, Edition]:
@@ -82,7 +82,7 @@ def _changed_records(edition: Edition, draft: Draft) -> dict[str, str]:
 
 
 def _sheet(edition: Edition, draft: Draft, now: dict[str, str]) -> ReportSheet:
-    """The signed words; a chip leads to its frozen rows and is marked where the books changed."""
+    """Render the signed text; chips link to their frozen rows and are marked if outdated."""
     chips = [
         ShownChip(placed, now.get(placed.chip.code, placed.chip.text)) for placed in draft.chips
     ]
@@ -96,7 +96,7 @@ def _sheet(edition: Edition, draft: Draft, now: dict[str, str]) -> ReportSheet:
 
 @require_safe
 def figure(request: HttpRequest, report: int, edition: int, code: str) -> HttpResponse:
-    """The rows of one frozen figure: which came, went or were corrected since."""
+    """Show a frozen figure's rows, and those added, removed or corrected since."""
     desk, row = edition_at(request, report, edition)
     signed = {p.chip.code: p.chip.text for p in from_stored(row.paragraphs).chips}
     if code in signed and (citation := valid_citation(code)):
@@ -107,23 +107,23 @@ def figure(request: HttpRequest, report: int, edition: int, code: str) -> HttpRe
             cited | {"desk": desk, "report": row.report, "written": signed[code]},
         )
     frozen = next((figure for figure in frozen_figures_of(row) if figure.code == code), None)
-    known = figure_of(code)
-    if frozen is None or known is None:
+    definition = figure_of(code)
+    if frozen is None or definition is None:
         raise Http404
     since = rows_since(row, frozen)
-    source = known.source
+    source = definition.source
     register = source.register if source.register and source.name == source.register.slug else None
     context = {
         "desk": desk,
         "report": row.report,
         "edition": row,
         "figure": frozen,
-        "counts": known.counts,
+        "counts": definition.counts,
         "slug": register.slug if register else "",
         "since": since,
-        "come": sorted(since.come)[:MOST_ROWS],
-        "gone": sorted(since.gone)[:MOST_ROWS],
-        "keys": sorted(frozen.keys)[:MOST_ROWS],
+        "come": sorted(since.come)[:MAX_ROWS_SHOWN],
+        "gone": sorted(since.gone)[:MAX_ROWS_SHOWN],
+        "keys": sorted(frozen.keys)[:MAX_ROWS_SHOWN],
         "total": len(frozen.keys),
     }
     return render(request, "desk/report/edition_figure.html", context)
@@ -131,7 +131,7 @@ def figure(request: HttpRequest, report: int, edition: int, code: str) -> HttpRe
 
 @require_safe
 def export(request: HttpRequest, report: int, edition: int, ending: str) -> HttpResponse:
-    """The signed text as a file, whatever became of the draft."""
+    """Download the signed text, regardless of later changes to the draft."""
     _, row = edition_at(request, report, edition)
     if ending not in TYPES:
         raise Http404

@@ -1,4 +1,4 @@
-"""How a number of the report comes about: definition, rows, control sums, last year, others."""
+"""The evidence for a figure: definition, rows, recount, last year and alternatives."""
 
 from __future__ import annotations
 
@@ -47,8 +47,8 @@ from daibiao.web.desk.report.paragraphs import render_part
 from daibiao.web.desk.report.views import choices
 
 FIRST_ROWS = 5
-MOST_OFFERS = 5
-MOST_ADDED = 5_000
+MAX_ALTERNATIVES = 5
+MAX_ROWS_TO_RECOUNT = 5_000
 
 
 @dataclass(frozen=True)
@@ -61,42 +61,44 @@ class MonthBar:
 
 @require_safe
 def evidence(request: HttpRequest, code: str) -> HttpResponse:
-    """Within a report by its period; alone by the desk's. With htmx only the drawer."""
-    desk, report = _asked(request)
+    """Show the evidence for the report's period, else the desk's; htmx gets only the drawer."""
+    desk, report = _desk_and_optional_report(request)
     if report and (citation := valid_citation(code)):
-        return _cited(request, desk, report, citation)
+        return _render_citation(request, desk, report, citation)
     figure = figure_of(code)
     if figure is None:
         raise Http404
-    period = period_of(report) if report else _stretch(request, desk)
+    period = period_of(report) if report else _requested_period(request, desk)
     place = report.place if report else desk.town
     towns = towns_of(place)
     counted = counts_of(place, period, [figure])[code]
-    each = list(by_town(report, figure)) if report else []
+    town_values = list(by_town(report, figure)) if report else []
     context: dict[str, object] = {
         "desk": desk,
         "report": report,
         "period": period,
         "counted": counted,
         "only": filters_of(code),
-        "by_town": each,
-        "rows": [] if each else page_of_rows(figure, towns, period, slice(0, FIRST_ROWS)),
+        "by_town": town_values,
+        "rows": [] if town_values else page_of_rows(figure, towns, period, slice(0, FIRST_ROWS)),
         "more": max(0, counted.rows - FIRST_ROWS),
-        "sums": None if each else _sums(figure, counted, towns, period),
-        "bars": _bars(figure, counted, place, period),
+        "sums": None if town_values else _recount(figure, counted, towns, period),
+        "bars": _comparison_bars(figure, counted, place, period),
         "parts": [the_figure(part) for part in (figure.numerator, figure.denominator) if part],
         "sign": figure.from_two.sign if figure.from_two else "÷",
         "back": reverse("report-page", args=[report.pk]) if report else reverse("figures"),
     }
     if report:
-        context |= _of_report(request, desk, report, counted)
-    part = "HX-Request" in request.headers
-    name = "desk/report/evidence_part.html" if part else "desk/report/evidence.html"
+        context |= _chip_context(request, desk, report, counted)
+    is_htmx = "HX-Request" in request.headers
+    name = "desk/report/evidence_part.html" if is_htmx else "desk/report/evidence.html"
     return render(request, name, context)
 
 
-def _cited(request: HttpRequest, desk: Desk, report: Report, citation: Citation) -> HttpResponse:
-    placed = _pressed(request, draft_of_report(report), citation.code)
+def _render_citation(
+    request: HttpRequest, desk: Desk, report: Report, citation: Citation
+) -> HttpResponse:
+    placed = _clicked_chip(request, draft_of_report(report), citation.code)
     context = {
         "desk": desk,
         "report": report,
@@ -109,31 +111,33 @@ def _cited(request: HttpRequest, desk: Desk, report: Report, citation: Citation)
     )
 
 
-def _asked(request: HttpRequest) -> tuple[Desk, Report | None]:
+def _desk_and_optional_report(request: HttpRequest) -> tuple[Desk, Report | None]:
     key = number(request.GET.get("report", ""))
     return desk_and_report(request, key) if key >= 0 else (desk_of(request), None)
 
 
-def _stretch(request: HttpRequest, desk: Desk) -> Period:
-    """`?span=`: another stretch of the year than the office's own."""
-    asked = request.GET.get("span", "")
-    return span_of(desk, asked).period if asked else desk.period
+def _requested_period(request: HttpRequest, desk: Desk) -> Period:
+    """Return the period named by `?span=`, by default the desk's."""
+    span_key = request.GET.get("span", "")
+    return span_of(desk, span_key).period if span_key else desk.period
 
 
-def _sums(
+def _recount(
     figure: Figure, counted: Counted, towns: QuerySet[Township], period: Period
 ) -> tuple[bool, Number] | None:
-    """The rows added up once more by hand, and whether that gives the same."""
-    if figure.kind is Kind.NAME or counted.rows > MOST_ADDED:
+    """Return (matches, total) from adding up the rows; None for names or too many rows."""
+    if figure.kind is Kind.NAME or counted.rows > MAX_ROWS_TO_RECOUNT:
         return None
-    again = recount_rows(figure, rows_behind(figure, towns, period))
-    return again == counted.of_rows, again
+    total = recount_rows(figure, rows_behind(figure, towns, period))
+    return total == counted.of_rows, total
 
 
-def _bars(
+def _comparison_bars(
     figure: Figure, counted: Counted, place: Township | County, period: Period
 ) -> list[MonthBar]:
-    """This year so far, the same time last year, all of last year; empty where none is kept."""
+    """Return bars for this year, the same period last year and all of last year; [] without
+    data.
+    """
     if figure.kind is Kind.NAME or AGAINST in figure.code:
         return []
     year = period.first.year - 1
@@ -143,66 +147,69 @@ def _bars(
         return []
     shown = [("今年至今", counted), ("去年同期", same)]
     shown += [] if figure.kind is Kind.STOCK else [("去年全年", whole)]
-    most = max(float(_plain(c)) for _, c in shown) or 1.0
+    largest = max(float(_numeric_value(c)) for _, c in shown) or 1.0
     return [
-        MonthBar(name, c.value, round(100 * float(_plain(c)) / most), c is counted)
+        MonthBar(name, c.value, round(100 * float(_numeric_value(c)) / largest), c is counted)
         for name, c in shown
     ]
 
 
-def _plain(counted: Counted) -> Number:
+def _numeric_value(counted: Counted) -> Number:
     return 0 if counted.value is None or isinstance(counted.value, str | list) else counted.value
 
 
-def _of_report(
+def _chip_context(
     request: HttpRequest, desk: Desk, report: Report, counted: Counted
 ) -> dict[str, object]:
-    """The chip that was pressed, its parts, and the figures that might stand in its stead."""
+    """Return the clicked chip, its possible filters and the figures that could replace it."""
     draft, town = draft_of_report(report), report.township
     figure = counted.figure
-    placed, period = _pressed(request, draft, figure.code), period_of(report)
+    placed, period = _clicked_chip(request, draft, figure.code), period_of(report)
     may_write = report.is_written_by(desk.author)
-    asked: dict[str, object] = {"placed": placed, "may_write": may_write}
+    context: dict[str, object] = {"placed": placed, "may_write": may_write}
     if placed is None or figure.code in NAME_FIGURES:
-        return asked
+        return context
     names = load_town_names(town, period).plain if town else {}
     # A sentence written from the records was not read, so there is no reading to show.
     is_written = any(start <= placed.start < end for start, end in written_spans(draft))
     text = draft.text if town else to_town_wording(draft.text)
-    read = None if is_written else _read(text, placed.start, names)
-    claim = read.claim.in_words if read and read.claim else ""
-    asked["claim"] = claim if town else to_county_wording(claim)
-    asked["is_old"] = not placed.chip.per and placed.chip.text != listed(counted)
+    binding = None if is_written else _binding_at(text, placed.start, names)
+    claim = binding.claim.in_words if binding and binding.claim else ""
+    context["claim"] = claim if town else to_county_wording(claim)
+    context["is_old"] = not placed.chip.per and placed.chip.text != listed(counted)
     if not may_write:
-        return asked
-    asked["narrows"] = narrows_of(figure, report.towns, period)
+        return context
+    context["narrows"] = narrows_of(figure, report.towns, period)
     if figure.kind is Kind.NAME:
-        return asked
-    meant = remembered_figures(town).get(phrase_at(draft.text, placed.start), {}) if town else {}
-    counts = counts_of(report.place, period, _others(read, figure.code, meant))
-    return asked | {
-        "others": [(c, meant.get(code)) for code, c in counts.items() if c.value is not None],
+        return context
+    remembered = (
+        remembered_figures(town).get(phrase_at(draft.text, placed.start), {}) if town else {}
+    )
+    counts = counts_of(report.place, period, _alternative_figures(binding, figure.code, remembered))
+    return context | {
+        "others": [(c, remembered.get(code)) for code, c in counts.items() if c.value is not None],
         "choices": choices(),
     }
 
 
-def _read(text: str, start: int, names: Names) -> Binding | None:
-    """How the number of the chip was read."""
-    read = apply_classifier(text, bind_original(text, names))
-    return next((b for b in read if b.slot.start <= start < b.slot.end), None)
+def _binding_at(text: str, start: int, names: Names) -> Binding | None:
+    bindings = apply_classifier(text, bind_original(text, names))
+    return next((b for b in bindings if b.slot.start <= start < b.slot.end), None)
 
 
-def _pressed(request: HttpRequest, draft: Draft, code: str) -> Placed | None:
-    """By its place in the text, or by its number among the chips while the text is edited."""
+def _clicked_chip(request: HttpRequest, draft: Draft, code: str) -> Placed | None:
+    """Find the chip by text offset, or by its index while the text is being edited."""
     start, nth = number(request.GET.get("start", "")), number(request.GET.get("n", ""))
-    here = (p for n, p in enumerate(draft.chips) if p.start == start or n == nth)
-    return next((p for p in here if p.chip.code == code), None)
+    candidates = (p for n, p in enumerate(draft.chips) if p.start == start or n == nth)
+    return next((p for p in candidates if p.chip.code == code), None)
 
 
-def _others(read: Binding | None, code: str, meant: Iterable[str]) -> list[Figure]:
-    """The likeliest first; each is narrowed as the chip is, unless it names a part itself."""
-    offers = (*read.offers, *suggest_figures(read.claim)) if read and read.claim else ()
-    only = {part.column.field: part.value for part in filters_of(code)}
-    fitting = [*meant, *(c if filters_of(c) else filtered_code(c, only) for c in offers)]
-    figures = (the_figure(c) for c in dict.fromkeys(fitting) if c != code)
-    return [figure for figure in figures if figure.kind is not Kind.NAME][:MOST_OFFERS]
+def _alternative_figures(
+    binding: Binding | None, code: str, remembered: Iterable[str]
+) -> list[Figure]:
+    """Return the likeliest first; those without filters of their own take the chip's."""
+    offers = (*binding.offers, *suggest_figures(binding.claim)) if binding and binding.claim else ()
+    filters = {part.column.field: part.value for part in filters_of(code)}
+    codes = [*remembered, *(c if filters_of(c) else filtered_code(c, filters) for c in offers)]
+    figures = (the_figure(c) for c in dict.fromkeys(codes) if c != code)
+    return [figure for figure in figures if figure.kind is not Kind.NAME][:MAX_ALTERNATIVES]

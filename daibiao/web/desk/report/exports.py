@@ -1,4 +1,4 @@
-"""The report as a file. What is still open is listed first, and stays visible in the file."""
+"""Export a report. Unresolved places are listed first, and stay marked in the file."""
 
 from __future__ import annotations
 
@@ -34,7 +34,9 @@ _NOT_IN_A_NAME = re.compile(r'[\\/:*?"<>|\x00-\x1f]')
 
 @require_safe
 def export(request: HttpRequest, report: int, ending: str) -> HttpResponse:
-    """`?copy=public`: names and numbers as XX, without head and foot."""
+    """Download the report; `?copy=public` masks names and numbers and omits letterhead and
+    imprint.
+    """
     desk, row = desk_and_report(request, report)
     if ending not in TYPES:
         raise Http404
@@ -50,8 +52,8 @@ def export(request: HttpRequest, report: int, ending: str) -> HttpResponse:
             f"{row.year}年报告（公开稿）",
         )
     else:
-        opens = [(place.start, place.end) for place in places]
-        paper, name = paper_of(draft, opens, dress_of(row), pictures_of(row, draft)), row.name
+        open_spans = [(place.start, place.end) for place in places]
+        paper, name = paper_of(draft, open_spans, dress_of(row), pictures_of(row, draft)), row.name
     try:
         data = WRITERS[f".{ending}"](paper)
     except NoChineseFont as error:
@@ -65,11 +67,11 @@ def export(request: HttpRequest, report: int, ending: str) -> HttpResponse:
 
 
 def as_file(data: bytes, name: str, ending: str) -> HttpResponse:
-    """A download under the report's own name, without what no file may be called."""
-    plain = _NOT_IN_A_NAME.sub("", name).strip(". ") or "报告"
-    answer = HttpResponse(data, content_type=TYPES[ending])
+    """Return a download called `name`, without the characters that file names forbid."""
+    safe_name = _NOT_IN_A_NAME.sub("", name).strip(". ") or "报告"
+    response = HttpResponse(data, content_type=TYPES[ending])
     # the name in ASCII is for old programs that know no other
-    answer["Content-Disposition"] = (
-        f"attachment; filename=\"report.{ending}\"; filename*=UTF-8''{quote(f'{plain}.{ending}')}"
+    response["Content-Disposition"] = (
+        f"attachment; filename=\"report.{ending}\"; filename*=UTF-8''{quote(f'{safe_name}.{ending}')}"
     )
-    return answer
+    return response

@@ -1,4 +1,4 @@
-"""What a new report starts from, and which time it speaks of."""
+"""The form that chooses a new report's source and period."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ BLANK = "blank"
 OWN = "own"
 LENGTHS = ((Length.SHORT.value, "简短"), (Length.USUAL.value, "适中"), (Length.LONG.value, "详细"))
 REPORT = "report-"
-MOST_REPORTS = 3  # of each, this year's and earlier ones
+MAX_REPORTS_OFFERED = 3  # of each, this year's and earlier ones
 
 
 class NewReport(forms.Form):
@@ -53,10 +53,10 @@ class NewReport(forms.Form):
     )
 
     def __init__(
-        self, *given: Any, desk: Desk, templates: list[Template], asked: str = "", **named: Any
+        self, *args: Any, desk: Desk, templates: list[Template], asked: str = "", **kwargs: Any
     ) -> None:
-        super().__init__(*given, **named)
-        self.reports = {f"{REPORT}{report.pk}": report for report in _earlier(desk, asked)}
+        super().__init__(*args, **kwargs)
+        self.reports = {f"{REPORT}{report.pk}": report for report in _source_reports(desk, asked)}
         self.desk, self.past = desk, UploadedReport("")
         self.templates = {str(template.pk): template for template in templates}
         self.spans = {span.key: span for span in spans(desk.town, desk.year, desk.period)}
@@ -71,7 +71,9 @@ class NewReport(forms.Form):
         }
 
     def _likeliest(self, asked: str) -> Iterator[str]:
-        """What was asked for, last year's report on as long a time, the file that was kept last."""
+        """Yield default sources: the requested one, last year's of like length, the newest
+        template.
+        """
         yield from [asked] if asked in self.reports else []
         for key, report in self.reports.items():
             if report.year == self.desk.year - 1 and period_of(report).is_about_as_long_as(
@@ -91,15 +93,15 @@ class NewReport(forms.Form):
             field.choices = [(key, key) for key in keys]
 
     def clean(self) -> dict[str, Any]:
-        typed = super().clean() or self.cleaned_data
-        if typed.get("source") == FILE:
-            self._read(typed.get("file"))
+        cleaned = super().clean() or self.cleaned_data
+        if cleaned.get("source") == FILE:
+            self._read(cleaned.get("file"))
         if not self.errors:
-            typed["chosen"] = self._chosen(typed)
-        return typed
+            cleaned["chosen"] = self._chosen(cleaned)
+        return cleaned
 
     def _chosen(self, values: dict[str, Any]) -> Span | None:
-        """The stretch of time, cut at the day on which the numbers are taken."""
+        """Return the chosen span up to the cut-off day, or add an error and return None."""
         span = self.spans.get(values.get("span") or OWN)
         first, last, cut_off = values.get("first"), values.get("last"), values.get("cut_off")
         if span is None:
@@ -129,47 +131,49 @@ class NewReport(forms.Form):
             self.add_error("file", str(error))
 
     def start(self, by: Author) -> Start:
-        """What is asked for; a file is kept, to be written from again."""
-        typed, town = self.cleaned_data, self.desk.town
-        span: Span = typed["chosen"]
+        """Return the parameters of the new report; an uploaded file is saved as a template."""
+        cleaned, town = self.cleaned_data, self.desk.town
+        span: Span = cleaned["chosen"]
         start = Start(
             township=town,
             year=span.period.last.year,
             period=span.period,
             span=span,
-            name=typed["name"],
+            name=cleaned["name"],
         )
-        if typed["source"] in BY_SLUG:
-            book, _, key = typed["record"].partition(":")
+        if cleaned["source"] in BY_SLUG:
+            book, _, key = cleaned["record"].partition(":")
             return replace(
                 start,
-                form=typed["source"],
-                length=Length(int(typed["length"] or Length.USUAL)),
+                form=cleaned["source"],
+                length=Length(int(cleaned["length"] or Length.USUAL)),
                 book=book,
                 row=int(key) if key else None,
             )
-        if typed["source"] == BLANK:
+        if cleaned["source"] == BLANK:
             return start
-        if typed["source"] in self.reports:
-            return replace(start, earlier=self.reports[typed["source"]])
+        if cleaned["source"] in self.reports:
+            return replace(start, earlier=self.reports[cleaned["source"]])
         template = self._kept(by)
-        beside = load_structure(template.headings, template.beside)
-        pictures = files_of(template) if beside.pictures else ()
-        return replace(start, words=template.text, carried=beside, pictures=pictures)
+        structure = load_structure(template.headings, template.beside)
+        pictures = files_of(template) if structure.pictures else ()
+        return replace(start, words=template.text, carried=structure, pictures=pictures)
 
     def _kept(self, by: Author) -> Template:
-        typed, town = self.cleaned_data, self.desk.town
-        if typed["source"] != FILE:
-            return templates_of(town).defer(None).get(pk=typed["source"])
-        name = PurePath(typed["file"].name).stem[:100] or "往年报告"
+        cleaned, town = self.cleaned_data, self.desk.town
+        if cleaned["source"] != FILE:
+            return templates_of(town).defer(None).get(pk=cleaned["source"])
+        name = PurePath(cleaned["file"].name).stem[:100] or "往年报告"
         return save_town_template(township=town, name=name, past=self.past, by=by)
 
 
-def _earlier(desk: Desk, asked: str) -> list[Report]:
-    """The few that are offered, and the one that was asked for."""
+def _source_reports(desk: Desk, requested: str) -> list[Report]:
+    """Return the requested report, then a few from earlier years and from this year."""
     reports = reports_until(desk.town, desk.year).filter(book="")
     return [
-        *reports.filter(pk=number(asked.removeprefix(REPORT)) if asked.startswith(REPORT) else -1),
-        *reports.filter(year__lt=desk.year)[:MOST_REPORTS],
-        *reports.filter(year=desk.year)[:MOST_REPORTS],
+        *reports.filter(
+            pk=number(requested.removeprefix(REPORT)) if requested.startswith(REPORT) else -1
+        ),
+        *reports.filter(year__lt=desk.year)[:MAX_REPORTS_OFFERED],
+        *reports.filter(year=desk.year)[:MAX_REPORTS_OFFERED],
     ]

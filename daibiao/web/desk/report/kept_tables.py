@@ -1,4 +1,4 @@
-"""A table for above is called otherwise, or is kept no longer."""
+"""Rename or delete a saved county table (上级报表)."""
 
 from __future__ import annotations
 

@@ -98,20 +98,22 @@ class StatementsForm(forms.Form):
         group += [(heading, [self[code] for code in fields])] if fields else []
 
     def clean(self) -> dict[str, Any]:
-        typed = dict(self.cleaned_data)
+        cleaned = dict(self.cleaned_data)
         for part, whole in PARTS_OF:
-            limit = typed.get(whole)
-            if typed.get(part) and (part in _NEEDS_WHOLE if limit is None else typed[part] > limit):
+            limit = cleaned.get(whole)
+            if cleaned.get(part) and (
+                part in _NEEDS_WHOLE if limit is None else cleaned[part] > limit
+            ):
                 self.add_error(
                     part,
                     ("请同时填写“{}”。" if limit is None else "不能多于“{}”，请核对。").format(
                         BY_CODE[whole].name
                     ),
                 )
-        for code, value in typed.items():
+        for code, value in cleaned.items():
             if code.startswith("event.") and (name := self.facts.residents.find(value)):
                 self.add_error(code, str(NamesResident(name)))
-        session = typed.get("speech.session", "")
+        session = cleaned.get("speech.session", "")
         return self.cleaned_data | {
             "speech.session": full_session_name(*session_numbers(session)) or session
         }

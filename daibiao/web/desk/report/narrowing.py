@@ -1,4 +1,4 @@
-"""By what a figure can be narrowed: each column of its book, with what it holds in the period."""
+"""The filters offered for a figure: its register's columns with their values in the period."""
 
 from __future__ import annotations
 
@@ -28,9 +28,9 @@ from daibiao.places.models import Township
 from daibiao.registers.columns import Column
 from daibiao.registers.columns import Kind as Holds
 
-MOST_COLUMNS = 6
+MAX_COLUMNS = 6
 ALWAYS_OFFERED = frozenset({"topic", "area", "event__campaign", "event__industry"})
-FIRST = (Holds.VILLAGE, Holds.HOME, Holds.PERSON, Holds.PERSONS, Holds.UNIT, Holds.CHOICE)
+PREFERRED_KINDS = (Holds.VILLAGE, Holds.HOME, Holds.PERSON, Holds.PERSONS, Holds.UNIT, Holds.CHOICE)
 
 
 @dataclass(frozen=True)
@@ -44,30 +44,30 @@ class PartChoice:
 
 
 @dataclass(frozen=True)
-class Narrows:
+class ColumnFilter:
     field: str
     heading: str
     choices: Sequence[PartChoice]
 
 
-def narrows_of(figure: Figure, towns: QuerySet[Township], period: Period) -> list[Narrows]:
-    """Whose and when first. A column that does not tell the rows apart is left out."""
+def narrows_of(figure: Figure, towns: QuerySet[Township], period: Period) -> list[ColumnFilter]:
+    """Return the filters, time and owner first, without columns that have only one value."""
     if len(parts_of(figure.code)) > 1 or AGAINST in figure.code:
         return []  # each of its figures has columns of its own
     figure = the_figure(as_number(figure.code))
     whole = the_figure(base_of(figure.code))
-    kinds = [*FIRST, *Holds]
+    kinds = [*PREFERRED_KINDS, *Holds]
     columns = sorted(filter_columns(whole), key=lambda c: (c != TIME, kinds.index(c.kind)))
     chosen = [only.column for only in filters_of(figure.code)]
     shown = [
         c
         for n, c in enumerate(columns)
-        if n < MOST_COLUMNS or c in chosen or c.field in ALWAYS_OFFERED
+        if n < MAX_COLUMNS or c in chosen or c.field in ALWAYS_OFFERED
     ]
-    asked = ((c, list(_choices(figure, c, towns, period))) for c in shown)
+    candidates = ((c, list(_choices(figure, c, towns, period))) for c in shown)
     return [
-        Narrows(column.field, column.heading, choices)
-        for column, choices in asked
+        ColumnFilter(column.field, column.heading, choices)
+        for column, choices in candidates
         if len(choices) > 1 or any(choice.is_chosen for choice in choices)
     ]
 
@@ -75,14 +75,14 @@ def narrows_of(figure: Figure, towns: QuerySet[Township], period: Period) -> lis
 def _choices(
     figure: Figure, column: Column, towns: QuerySet[Township], period: Period
 ) -> Iterator[PartChoice]:
-    """Counted within what the other columns already ask for."""
-    asked = {only.column.field: only for only in filters_of(figure.code)}
-    chosen = asked.pop(column.field, None)
+    """Yield the column's values, counted under the filters on the other columns."""
+    filters = {only.column.field: only for only in filters_of(figure.code)}
+    chosen = filters.pop(column.field, None)
     within = the_figure(
-        filtered_code(figure.code, {name: only.value for name, only in asked.items()})
+        filtered_code(figure.code, {name: only.value for name, only in filters.items()})
     )
     if column == TIME:
-        yield from _stretches(within, chosen.value if chosen else "", towns, period)
+        yield from _time_choices(within, chosen.value if chosen else "", towns, period)
         return
     is_rate = within.kind is Kind.RATE
     sides = map(the_figure, (within.denominator, within.numerator)) if is_rate else [within]
@@ -96,13 +96,16 @@ def _choices(
         yield PartChoice(value, part.label, None if is_rate else part.value, is_chosen)
 
 
-def _stretches(
+def _time_choices(
     within: Figure, chosen: str, towns: QuerySet[Township], period: Period
 ) -> Iterator[PartChoice]:
-    """Those in which something was counted."""
-    asked = {value: filtered_code(within.code, _with(within, value)) for value in Stretch.values}
-    counted = count(towns, period, [the_figure(code) for code in asked.values()])
-    for value, code in asked.items():
+    """Yield the parts of the period that have rows, and the chosen one."""
+    codes = {
+        value: filtered_code(within.code, _filters_with_time(within, value))
+        for value in Stretch.values
+    }
+    counted = count(towns, period, [the_figure(code) for code in codes.values()])
+    for value, code in codes.items():
         part = counted[code]
         if part.rows or value == chosen:
             number = part.value if isinstance(part.value, int | Decimal) else None
@@ -110,7 +113,7 @@ def _stretches(
             yield PartChoice(value, str(Stretch(value).label), shown, value == chosen)
 
 
-def _with(within: Figure, stretch: str) -> dict[str, str]:
+def _filters_with_time(within: Figure, stretch: str) -> dict[str, str]:
     return {only.column.field: only.value for only in filters_of(within.code)} | {
         TIME.field: stretch
     }

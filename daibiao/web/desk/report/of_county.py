@@ -1,4 +1,4 @@
-"""The county's officer in the report room: the county's frame, over the books of all its towns."""
+"""County reports in the report editor, counted over the registers of all the county's towns."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ NOT_YOURS = "这是县人大的报告，请用县人大的账号查看。"
 
 @dataclass(frozen=True, kw_only=True)
 class CountyDesk(Desk):
-    """`town` is whichever the officer looked at last; the report speaks of all."""
+    """`town` is the one that the officer viewed last; the report covers all towns."""
 
     county: County
 
@@ -42,28 +42,32 @@ class CountyDesk(Desk):
 
 def of_county(desk: Desk, report: Report) -> CountyDesk:
     """Raises PermissionDenied for everybody but the county's own officer."""
-    mine = desk.identity
-    if mine.role != Role.COUNTY or mine.county is None or mine.county_id != report.county_id:
+    identity = desk.identity
+    if (
+        identity.role != Role.COUNTY
+        or identity.county is None
+        or identity.county_id != report.county_id
+    ):
         raise PermissionDenied(NOT_YOURS)
-    held = {field.name: getattr(desk, field.name) for field in fields(desk)}
-    return CountyDesk(**held, county=mine.county)
+    values = {field.name: getattr(desk, field.name) for field in fields(desk)}
+    return CountyDesk(**values, county=identity.county)
 
 
 @dataclass(frozen=True)
-class OfTown:
-    """`page` opens the figure in the town's own books."""
+class TownValue:
+    """`page` is the URL of the figure in that town."""
 
     name: str
     value: Value
     page: str
 
 
-def by_town(report: Report, figure: Figure) -> Iterator[OfTown]:
-    """What each township adds to a number of the county's report; names are no numbers."""
+def by_town(report: Report, figure: Figure) -> Iterator[TownValue]:
+    """Yield each township's share of a county figure; nothing for figures that are names."""
     if report.county is None or figure.kind is Kind.NAME:
         return
     period = period_of(report)
     days = {"year": report.year, "from": period.first, "until": period.last}
     for town, value in values_by_town(report.county, period, figure):
         page = f"{reverse('figure', args=[figure.code])}?{urlencode({'town': town.code, **days})}"
-        yield OfTown(town.name, value, page)
+        yield TownValue(town.name, value, page)

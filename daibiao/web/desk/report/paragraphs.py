@@ -50,7 +50,7 @@ def _names(keys: tuple[str, ...] | list[str]) -> str:
 
 
 def decisions_context(report: Report, review: Review, facts: Facts) -> dict[str, Any]:
-    """Return what the left list says of whole paragraphs and of what the draft lacks."""
+    """Return the sidebar context for paragraph decisions and missing subjects."""
     draft, scope = review.draft, facts.scope
     quotes = [MARKS.sub("", paragraph.text) for paragraph in draft.paragraphs]
     outdated = [
@@ -64,7 +64,7 @@ def decisions_context(report: Report, review: Review, facts: Facts) -> dict[str,
     ]
     # Any other report lacks nearly every subject; writing them all waits until she asks.
     is_built_in = report.form in BY_SLUG and follows_outline(draft, BY_SLUG[report.form])
-    asked = usual_subjects(report.form, scope) if is_built_in and scope.takes_statements else []
+    expected = usual_subjects(report.form, scope) if is_built_in and scope.takes_statements else []
     return {
         "outdated": outdated,
         "replaceable": sum(bool(card.replacement) for card in outdated),
@@ -72,7 +72,7 @@ def decisions_context(report: Report, review: Review, facts: Facts) -> dict[str,
         "subjects": offered_subjects() if scope.town else {},
         "is_built_in": is_built_in,
         "unused": _unused(report, draft, facts) if is_built_in else [],
-        "unknown": _names(unknown_subjects(asked, facts)),
+        "unknown": _names(unknown_subjects(expected, facts)),
         "takes_statements": scope.takes_statements,
         "missing_towns": missing_towns(draft, scope),
         "without_field": facts.rows("suggestion").filter(topic="").count()
@@ -148,9 +148,9 @@ def steer(request: HttpRequest, report: int) -> HttpResponse:
 
 
 def _steer(request: HttpRequest, report: Report, by: Author) -> str:
-    sent = request.POST
+    posted = request.POST
     decision = Decision(
-        sent.get("decision", ""), number(sent.get("index", "")), tuple(sent.getlist("value"))
+        posted.get("decision", ""), number(posted.get("index", "")), tuple(posted.getlist("value"))
     )
-    version = number(sent.get("version", ""))
+    version = number(posted.get("version", ""))
     return decide(report=report, version=version, decision=decision, by=by) + "。"

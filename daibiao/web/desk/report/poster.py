@@ -1,4 +1,4 @@
-"""The year of the town on one sheet, to be looked at and printed."""
+"""Preview and download the town's one-page poster of the year."""
 
 from __future__ import annotations
 
@@ -24,13 +24,13 @@ def poster(request: HttpRequest) -> HttpResponse:
 
 @require_safe
 def poster_picture(request: HttpRequest) -> HttpResponseBase:
-    """How the poster would look now."""
+    """Return a PNG preview."""
     desk = desk_of(request)
     try:
-        drawn = preview_poster(poster_of(desk.town, desk.period, site_of(request)))
+        png = preview_poster(poster_of(desk.town, desk.period, site_of(request)))
     except NoChineseFont as error:
         return HttpResponse(str(error), status=422, content_type="text/plain; charset=utf-8")
-    return FileResponse(BytesIO(drawn), content_type="image/png")
+    return FileResponse(BytesIO(png), content_type="image/png")
 
 
 @require_safe
@@ -39,9 +39,9 @@ def poster_file(request: HttpRequest, size: str) -> HttpResponseBase:
     desk = desk_of(request)
     if size not in POSTER_SIZES:
         raise Http404
-    made = poster_of(desk.town, desk.period, site_of(request))
+    content = poster_of(desk.town, desk.period, site_of(request))
     try:
-        data = write_poster(made, POSTER_SIZES[size])
+        data = write_poster(content, POSTER_SIZES[size])
     except NoChineseFont as error:
         return HttpResponse(str(error), status=422, content_type="text/plain; charset=utf-8")
     return pdf(data, f"{desk.town}{desk.year}年一页海报{size.upper()}")

@@ -1,4 +1,4 @@
-"""One press each: the text of the report is changed, or a finding is kept."""
+"""One-click actions that edit a report's text or dismiss a finding."""
 
 from __future__ import annotations
 
@@ -23,41 +23,41 @@ from daibiao.reports.renewing.last_years import KIND
 from daibiao.web.desk.report.access import desk_and_report, number
 from daibiao.web.desk.report.document import document_of, wants_json
 
-ONLY = "only."
-LONGEST = 60
-STAYS = {
+FILTER_PREFIX = "only."
+MAX_FILL_LENGTH = 60
+KEPT_MESSAGES = {
     "kept": "“{}”已保留，去掉了标记。",
 }
-GONE = "已删去“{}”，可以撤回。"
+DELETED_MESSAGE = "已删去“{}”，可以撤回。"
 Press = Callable[[HttpRequest, Report, Author], str]
 
 
 def handle_press(request: HttpRequest, key: int, press: Press) -> HttpResponse:
-    """Carry it out. The editor gets the new text as JSON; a plain form goes back to its place."""
+    """Run the action. Return the new text as JSON to the editor, or redirect a plain form back."""
     _, report = desk_and_report(request, key)
     by = author_of(request.user)
     try:
         report.must_be_written_by(by)
-        words, is_done = press(request, report, by), True
+        message, is_done = press(request, report, by), True
     except NotAllowed as error:
         raise PermissionDenied(str(error)) from error
     except ValidationError as error:
-        words, is_done = "；".join(error.messages), False
+        message, is_done = "；".join(error.messages), False
     except Refused as error:
-        words, is_done = str(error), False
+        message, is_done = str(error), False
     if wants_json(request):
         return (
-            _in_place(request, report, words)
+            _editor_response(request, report, message)
             if is_done
-            else JsonResponse({"why": words}, status=422)
+            else JsonResponse({"why": message}, status=422)
         )
-    messages.add_message(request, messages.SUCCESS if is_done else messages.ERROR, words)
+    messages.add_message(request, messages.SUCCESS if is_done else messages.ERROR, message)
     anchor = request.POST.get("at", "")
-    place = f"#{anchor}" if anchor[:1] in {"p", "f", "o", "l"} and anchor[1:].isdecimal() else ""
-    return redirect(reverse("report-page", args=[report.pk]) + place)
+    fragment = f"#{anchor}" if anchor[:1] in {"p", "f", "o", "l"} and anchor[1:].isdecimal() else ""
+    return redirect(reverse("report-page", args=[report.pk]) + fragment)
 
 
-def _in_place(request: HttpRequest, report: Report, words: str) -> HttpResponse:
+def _editor_response(request: HttpRequest, report: Report, words: str) -> HttpResponse:
     is_written = report.version != _version(request)
     context = {
         "report": report,
@@ -74,7 +74,7 @@ def _version(request: HttpRequest) -> int:
     return number(request.POST.get("version", ""))
 
 
-def _stretch(request: HttpRequest) -> actions.VersionedSpan:
+def _posted_span(request: HttpRequest) -> actions.VersionedSpan:
     start, end = number(request.POST.get("start", "")), number(request.POST.get("end", ""))
     return actions.VersionedSpan(_version(request), start, end)
 
@@ -92,8 +92,8 @@ def _mend(request: HttpRequest, report: Report, by: Author) -> str:
         report=report, version=_version(request), identity=identity, by=by, stays=bool(stays)
     )
     quote = MARKS.sub("", remark.finding.quote)[:20]
-    otherwise = GONE if remark.finding.kind == KIND else "“{}”已经改好，可以撤回。"
-    return STAYS.get(stays, otherwise).format(quote)
+    otherwise = DELETED_MESSAGE if remark.finding.kind == KIND else "“{}”已经改好，可以撤回。"
+    return KEPT_MESSAGES.get(stays, otherwise).format(quote)
 
 
 @require_POST
@@ -102,8 +102,8 @@ def bind(request: HttpRequest, report: int) -> HttpResponse:
 
 
 def _bind(request: HttpRequest, report: Report, by: Author) -> str:
-    code = _wanted_code(request.POST)
-    chip = actions.bind_place(report=report, place=_stretch(request), code=code, by=by)
+    code = _posted_figure_code(request.POST)
+    chip = actions.bind_place(report=report, place=_posted_span(request), code=code, by=by)
     return f"这里现在取自台账：{the_figure(code).name} {chip.text}。"
 
 
@@ -113,18 +113,20 @@ def fill(request: HttpRequest, report: int) -> HttpResponse:
 
 
 def _fill(request: HttpRequest, report: Report, by: Author) -> str:
-    typed = request.POST.get("said", "")[:LONGEST]
-    typed = actions.fill_place(report=report, place=_stretch(request), typed_text=typed, by=by)
+    typed = request.POST.get("said", "")[:MAX_FILL_LENGTH]
+    typed = actions.fill_place(report=report, place=_posted_span(request), typed_text=typed, by=by)
     return f"已填上“{typed}”，可以撤回。"
 
 
-def _wanted_code(query: QueryDict) -> str:
-    """The figure, or the part of it that the columns (`only.village`) ask for."""
+def _posted_figure_code(query: QueryDict) -> str:
+    """Return the figure code with the posted filters, such as `only.village`."""
     code = query.get("code", "")
     if "whole" in query:
         return filtered_code(code, {})
-    only = {name[5:]: str(value) for name, value in query.dict().items() if name[:5] == ONLY}
-    return filtered_code(code, only) if only else code
+    filters = {
+        name[5:]: str(value) for name, value in query.dict().items() if name[:5] == FILTER_PREFIX
+    }
+    return filtered_code(code, filters) if filters else code
 
 
 @require_POST
@@ -133,7 +135,7 @@ def unbind(request: HttpRequest, report: int) -> HttpResponse:
 
 
 def _unbind(request: HttpRequest, report: Report, by: Author) -> str:
-    actions.unbind(report=report, place=_stretch(request), by=by)
+    actions.unbind(report=report, place=_posted_span(request), by=by)
     return "这里不再取自台账，已标为待核。"
 
 

@@ -12,8 +12,8 @@ from daibiao.reports.evidence.proofs import Ground, Sentence, assess_sentences
 from daibiao.reports.renewing.report_context import ReportContext
 from daibiao.reports.values import format_number
 
-LONGEST = 60
-LOOKS = {
+MAX_QUOTE_LENGTH = 60
+CSS_BY_GROUND = {
     Ground.CLAIM: "is-hand",
     Ground.RELATED: "is-none",
     Ground.PROVED: "is-done",
@@ -33,14 +33,14 @@ class ProvedSentence:
 
 
 @dataclass(frozen=True)
-class Proved:
+class SentenceGroup:
     ground: Ground
     css: str
     lines: list[ProvedSentence]
 
 
-def proved_in(draft: Draft, wanted: ReportContext) -> list[Proved]:
-    """By their ground, the claims first: they are what somebody has to answer for."""
+def proved_in(draft: Draft, context: ReportContext) -> list[SentenceGroup]:
+    """Group sentences by their evidence; unsupported claims come first, as they need checking."""
     placed = ((place.start, place.chip.code) for place in draft.chips)
     # What was written from the records, or quotes one, needs no search for figures behind it.
     backed = [
@@ -49,29 +49,31 @@ def proved_in(draft: Draft, wanted: ReportContext) -> list[Proved]:
     ]
     grounded = [
         sentence
-        for sentence in assess_sentences(draft.text, placed, wanted.values, wanted.names)
+        for sentence in assess_sentences(draft.text, placed, context.values, context.names)
         if not any(sentence.start <= start < sentence.end for start in backed)
     ]
     tally = Counter(sentence.ground for sentence in grounded)
     return [
-        Proved(
+        SentenceGroup(
             ground,
             css,
-            [_line(sentence, draft, wanted) for sentence in grounded if sentence.ground is ground],
+            [_line(sentence, draft, context) for sentence in grounded if sentence.ground is ground],
         )
-        for ground, css in LOOKS.items()
+        for ground, css in CSS_BY_GROUND.items()
         if tally[ground]
     ]
 
 
-def _line(sentence: Sentence, draft: Draft, wanted: ReportContext) -> ProvedSentence:
-    counted = ((code, wanted.values[code]) for code in sentence.figures)
+def _line(sentence: Sentence, draft: Draft, context: ReportContext) -> ProvedSentence:
+    counted = ((code, context.values[code]) for code in sentence.figures)
     figures = tuple(
         (code, figure.name, f"{format_number(figure.value)}{figure.unit}")
         for code, figure in counted
         if figure.value is not None
     )
-    quote = excerpt(sentence.quote, LONGEST) + (f"（{sentence.note}）" if sentence.note else "")
+    quote = excerpt(sentence.quote, MAX_QUOTE_LENGTH) + (
+        f"（{sentence.note}）" if sentence.note else ""
+    )
     return ProvedSentence(
         sentence.start, sentence.end, draft.paragraph_at(sentence.start), quote, figures
     )

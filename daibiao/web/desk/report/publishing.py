@@ -1,4 +1,4 @@
-"""An edition is shown to everybody who scans the code on a home's wall, or no longer."""
+"""Publish an edition behind the QR code on a home's wall, or withdraw it."""
 
 from __future__ import annotations
 
@@ -17,16 +17,18 @@ from daibiao.web.desk.report.editions import edition_at
 @require_POST
 def show(request: HttpRequest, report: int, edition: int) -> HttpResponse:
     desk, row = edition_at(request, report, edition)
-    is_back = request.POST.get("do") == "back"
+    is_withdrawal = request.POST.get("do") == "back"
     try:
-        if is_back:
+        if is_withdrawal:
             unpublish(edition=row, by=desk.author)
         else:
             publish(edition=row, on=timezone.localdate(), by=desk.author)
     except NotAllowed as refused:
         raise PermissionDenied(str(refused)) from refused
     message = (
-        "不再公开，几分钟后群众就看不到了。" if is_back else "已公开：扫代表之家的码就能看到。"
+        "不再公开，几分钟后群众就看不到了。"
+        if is_withdrawal
+        else "已公开：扫代表之家的码就能看到。"
     )
     messages.success(request, message)
     return redirect("report-edition", report, edition)

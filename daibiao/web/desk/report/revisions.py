@@ -34,7 +34,7 @@ Context = dict[str, Any]
 MAX_PASTED_CHARACTERS = 3000
 
 
-def _show(
+def _run_step(
     request: HttpRequest, key: int, context: Context, step: Callable[[HttpRequest, Report], Context]
 ) -> HttpResponse:
     desk, report = desk_and_report(request, key)
@@ -59,10 +59,10 @@ def _preview(report: Report, comparison: Comparison) -> Context:
 
 @require_http_methods(["GET", "HEAD", "POST"])
 def word_file(request: HttpRequest, report: int) -> HttpResponse:
-    return _show(request, report, {"title": "上传修改稿", "takes_file": True}, _uploaded)
+    return _run_step(request, report, {"title": "上传修改稿", "takes_file": True}, _preview_upload)
 
 
-def _uploaded(request: HttpRequest, report: Report) -> Context:
+def _preview_upload(request: HttpRequest, report: Report) -> Context:
     if (file := request.FILES.get("file")) is None:
         raise Refused("请选择修改后的 Word 文件（.docx）。")
     return _preview(report, compare_returned(report, file.read(MAX_FILE_BYTES + 1)))
@@ -70,10 +70,10 @@ def _uploaded(request: HttpRequest, report: Report) -> Context:
 
 @require_POST
 def rewrite(request: HttpRequest, report: int) -> HttpResponse:
-    return _show(request, report, {"title": "核对改写稿"}, _pasted)
+    return _run_step(request, report, {"title": "核对改写稿"}, _preview_pasted)
 
 
-def _chosen(request: HttpRequest, report: Report) -> tuple[int, Paragraph]:
+def _chosen_paragraph(request: HttpRequest, report: Report) -> tuple[int, Paragraph]:
     index, paragraphs = number(request.POST.get("index", "")), draft_of_report(report).paragraphs
     if number(request.POST.get("version", "")) != report.version:
         raise Conflict(report)
@@ -82,11 +82,13 @@ def _chosen(request: HttpRequest, report: Report) -> tuple[int, Paragraph]:
     return index, paragraphs[index]
 
 
-def _pasted(request: HttpRequest, report: Report) -> Context:
-    return _rewritten(report, *_chosen(request, report), request.POST.get("text", ""))
+def _preview_pasted(request: HttpRequest, report: Report) -> Context:
+    return _preview_rewrite(
+        report, *_chosen_paragraph(request, report), request.POST.get("text", "")
+    )
 
 
-def _rewritten(report: Report, index: int, old: Paragraph, text: str) -> Context:
+def _preview_rewrite(report: Report, index: int, old: Paragraph, text: str) -> Context:
     if not text.strip() or len(text) > MAX_PASTED_CHARACTERS:
         raise Refused(f"请粘贴这一段改写后的文字，不超过{MAX_PASTED_CHARACTERS}字。")
     first, *more = lines_of("\n".join(text.splitlines()))
@@ -98,14 +100,14 @@ def _rewritten(report: Report, index: int, old: Paragraph, text: str) -> Context
 @require_POST
 def polish(request: HttpRequest, report: int) -> HttpResponse:
     """The first request shows what would be sent; only one that repeats that text sends it."""
-    return _show(request, report, {"title": "润色"}, _polished)
+    return _run_step(request, report, {"title": "润色"}, _preview_polish)
 
 
-def _polished(request: HttpRequest, report: Report) -> Context:
+def _preview_polish(request: HttpRequest, report: Report) -> Context:
     service = settings.CONFIGURATION.polish
     if service is None:
         raise Refused("管理员没有开通润色服务。可以把改写好的段落粘贴回来。")
-    index, old = _chosen(request, report)
+    index, old = _chosen_paragraph(request, report)
     masked = polishing.mask(old, [*names_of(report.place), *ResidentNames(report.towns).names])
     if request.POST.get("shown") != masked.text:
         return {
@@ -117,7 +119,7 @@ def _polished(request: HttpRequest, report: Report) -> Context:
     log_report_event(
         report, "export", author_of(request.user), {"file": f"第{index + 1}段（发送润色）"}
     )
-    return _rewritten(report, index, old, polishing.polish(masked, service))
+    return _preview_rewrite(report, index, old, polishing.polish(masked, service))
 
 
 @require_POST

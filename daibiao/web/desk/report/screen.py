@@ -41,8 +41,8 @@ Address = Callable[[Placed], str]
 
 
 @dataclass(frozen=True)
-class Under:
-    """A stretch that is marked on the sheet. `name` is what a list's link jumps to."""
+class Highlight:
+    """A marked span of the text. `name` is its HTML anchor."""
 
     start: int
     end: int
@@ -59,10 +59,10 @@ class ReportSheet:
 
 
 class _Writer:
-    """Writes the paragraphs of one report, from the first character to the last."""
+    """Renders one report's paragraphs as HTML, strictly in text order."""
 
     def __init__(
-        self, report: Report, address: Address, review: Review, under: Sequence[Under]
+        self, report: Report, address: Address, review: Review, under: Sequence[Highlight]
     ) -> None:
         self.report, self.address, self.draft, self.under = report, address, review.draft, under
         self.insets = deque(review.draft.insets)
@@ -86,7 +86,10 @@ class _Writer:
         at, length = self.draft.starts[number], len(paragraph.text)
         attributes = f'id="p{number}" data-kind="{paragraph.kind}"'
         if paragraph.level and (cut := heading_length(paragraph)) < length:
-            head, tail = self._stretch(at, at + cut), self._stretch(at + cut, at + length)
+            head, tail = (
+                self._render_highlights(at, at + cut),
+                self._render_highlights(at + cut, at + length),
+            )
             role = f'role="heading" aria-level="{paragraph.level + 1}"'
             return (
                 f"<p {attributes}>"
@@ -98,31 +101,31 @@ class _Writer:
         if paragraph.is_pictured or is_caption:
             css = "pictured"
         css = f' class="{css}"' if css else ""
-        return f"<{tag} {attributes}{css}>{self._stretch(at, at + length)}</{tag}>"
+        return f"<{tag} {attributes}{css}>{self._render_highlights(at, at + length)}</{tag}>"
 
     def _row(self, number: int) -> str:
-        """A line of a table: its cells are set apart by tabs."""
+        """Render a table row, whose cells are separated by tabs."""
         at, cells = self.draft.starts[number], []
         kind, parts = self.draft.paragraphs[number].kind, self.draft.paragraphs[number].text
         wide = ' colspan="2"' if kind == "bar" and "\t" not in parts else ""
         for cell in parts.split("\t"):
             joins = "" if cell else self.joins.get(at)
             css = f' class="joins-{joins}"' if joins else ""
-            cells.append(f"<td{wide}{css}>{self._stretch(at, at + len(cell))}</td>")
+            cells.append(f"<td{wide}{css}>{self._render_highlights(at, at + len(cell))}</td>")
             at += len(cell) + 1
         return f'<tr id="p{number}" data-kind="{kind}">{"".join(cells)}</tr>'
 
-    def _stretch(self, start: int, end: int) -> str:
+    def _render_highlights(self, start: int, end: int) -> str:
         parts = []
         for mark in (m for m in self.under if start <= m.start and m.end <= end):
-            parts.append(self._words(start, mark.start))
-            inner = self._words(mark.start, mark.end)
+            parts.append(self._render_chips(start, mark.start))
+            inner = self._render_chips(mark.start, mark.end)
             parts.append(f'<mark class="{mark.css}" id="{mark.name}">{inner}</mark>')
             self.marked.add(mark.name)
             start = mark.end
-        return "".join([*parts, self._words(start, end)])
+        return "".join([*parts, self._render_chips(start, end)])
 
-    def _words(self, start: int, end: int) -> str:
+    def _render_chips(self, start: int, end: int) -> str:
         parts, at = [], start
         for shown in self.chips.values():
             placed = shown.placed
@@ -140,14 +143,14 @@ class _Writer:
         return "".join([*parts, escape(self.draft.text[start:end])])
 
     def _inset(self, inset: Inset) -> str:
-        whole = f'data-inset="{inset.token}"'
+        attribute = f'data-inset="{inset.token}"'
         if inset.joins:
-            return f"<span {whole}></span>"
+            return f"<span {attribute}></span>"
         if not inset.key:
-            return f'<sup {whole} title="脚注"></sup>'
+            return f'<sup {attribute} title="脚注"></sup>'
         source = reverse("report-picture", args=[self.report.pk, inset.key])
-        wide = round(inset.width * _DOTS_PER_MILLIMETRE)
-        return f'<img {whole} src="{source}" width="{wide}" alt="图片">'
+        width = round(inset.width * _DOTS_PER_MILLIMETRE)
+        return f'<img {attribute} src="{source}" width="{width}" alt="图片">'
 
     def _chip(self, shown: ShownChip) -> str:
         chip, name = shown.placed.chip, name_of_fact(shown.placed.chip.code)
@@ -177,45 +180,44 @@ def _rows_of(paragraph: Paragraph) -> str:
 
 
 def evidence_in(report: Report) -> Address:
-    """Where the chips of a draft lead."""
+    """Return a function that gives a chip's evidence URL."""
 
     def address(placed: Placed) -> str:
-        asked = urlencode({"report": report.pk, "start": placed.start})
-        return f"{reverse('evidence', args=[placed.chip.code])}?{asked}"
+        query = urlencode({"report": report.pk, "start": placed.start})
+        return f"{reverse('evidence', args=[placed.chip.code])}?{query}"
 
     return address
 
 
 def sheet_of(report: Report, address: Address, review: Review) -> ReportSheet:
-    """`address` says where a chip leads."""
-    under = tuple(_apart(_under(review)))
-    writer = _Writer(report, address, review, under)
+    """Render the reviewed draft; `address` gives each chip's URL."""
+    highlights = tuple(_drop_overlaps(_highlights(review)))
+    writer = _Writer(report, address, review, highlights)
     html = writer.html()
     anchors = {}
-    for name, place in _places(review):
+    for name, place in _anchor_paragraphs(review):
         anchors[name] = name if name in writer.marked else f"p{place}"
     return ReportSheet(mark_safe(html), anchors)  # noqa: S308 - escaped word by word above
 
 
-def _places(review: Review) -> Iterator[tuple[str, int]]:
+def _anchor_paragraphs(review: Review) -> Iterator[tuple[str, int]]:
     yield from ((f"f{n}", remark.paragraph) for n, remark in enumerate(review.heeded))
     yield from ((f"o{n}", place.paragraph) for n, place in enumerate(review.open))
     yield from ((f"l{n}", place.paragraph) for n, place in enumerate(review.loose))
 
 
-def _under(review: Review) -> Iterator[Under]:
-    """The marks of the sheet. Open places come first: of two marks that overlap the first one
-    stays."""
-    yield from (Under(p.start, p.end, f"o{n}", "blank") for n, p in enumerate(review.open))
+def _highlights(review: Review) -> Iterator[Highlight]:
+    """Yield open places first, because the first of two overlapping highlights wins."""
+    yield from (Highlight(p.start, p.end, f"o{n}", "blank") for n, p in enumerate(review.open))
     for n, remark in enumerate(review.heeded):
         finding = remark.finding
-        start, end = _whole(review.draft, finding.start, finding.end)
-        yield Under(start, end, f"f{n}", _LEVELS[finding.level])
-    yield from (Under(p.start, p.end, f"l{n}", "is-loose") for n, p in enumerate(review.loose))
+        start, end = _widen_to_chips(review.draft, finding.start, finding.end)
+        yield Highlight(start, end, f"f{n}", _LEVELS[finding.level])
+    yield from (Highlight(p.start, p.end, f"l{n}", "is-loose") for n, p in enumerate(review.loose))
 
 
-def _whole(draft: Draft, start: int, end: int) -> tuple[int, int]:
-    """The stretch widened so that it cuts no chip, and shortened to its paragraph."""
+def _widen_to_chips(draft: Draft, start: int, end: int) -> tuple[int, int]:
+    """Widen the span so that it splits no chip, and clip it to its paragraph."""
     for placed in draft.chips:
         if placed.start < end and start < placed.end:
             start, end = min(start, placed.start), max(end, placed.end)
@@ -223,9 +225,11 @@ def _whole(draft: Draft, start: int, end: int) -> tuple[int, int]:
     return start, min(end, draft.starts[number] + len(draft.paragraphs[number].text))
 
 
-def _apart(marks: Iterator[Under]) -> list[Under]:
-    kept: list[Under] = []
+def _drop_overlaps(marks: Iterator[Highlight]) -> list[Highlight]:
+    disjoint: list[Highlight] = []
     for mark in marks:
-        if mark.start < mark.end and all(m.end <= mark.start or mark.end <= m.start for m in kept):
-            kept.append(mark)
-    return sorted(kept, key=lambda mark: mark.start)
+        if mark.start < mark.end and all(
+            m.end <= mark.start or mark.end <= m.start for m in disjoint
+        ):
+            disjoint.append(mark)
+    return sorted(disjoint, key=lambda mark: mark.start)

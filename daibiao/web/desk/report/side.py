@@ -1,4 +1,4 @@
-"""The lists beside the sheet: what to look at, what has no number, the outline."""
+"""The report editor's sidebar: findings, places without a figure, and the outline."""
 
 from __future__ import annotations
 
@@ -18,17 +18,17 @@ from daibiao.reports.renewing.last_years import MARK
 from daibiao.reports.renewing.report_context import ReportContext
 from daibiao.reports.values import format_number
 
-MATTERS = ("去年的事", "is-soon", "calendar", "标题、表格和图片，请逐项选择")
+LAST_YEAR_GROUP = ("去年的事", "is-soon", "calendar", "标题、表格和图片，请逐项选择")
 LEVELS = (
     ("error", "错误", "is-late", "fail", "改正后才能定稿"),
     ("warning", "提醒", "is-soon", "alert", "可保留原文，须写明理由"),
     ("hint", "提示", "", "eye", "仅供参考，不影响定稿"),
 )
-# what becomes of a sentence that only last year had; without a value it goes
-STAYS = (("kept", "保留"), ("changed", "换一张"), ("", "删除"))
-MOST_OFFERS = 3
-LONGEST_QUOTE = 40
-NEAR = 30
+# Choices for content that only last year had; the empty value deletes it.
+LAST_YEAR_CHOICES = (("kept", "保留"), ("changed", "换一张"), ("", "删除"))
+MAX_OFFERS = 3
+MAX_QUOTE_LENGTH = 40
+CONTEXT_LENGTH = 30
 _CUT_MARKS = re.compile("^[^【】]{0,9}】|【[^【】]{0,9}$")
 _BLANK = re.compile("[XxＸ×*＊_＿]|^【")
 
@@ -41,7 +41,7 @@ class Item:
     anchor: str
     quote: str
     press: str
-    picture: str = ""  # the key of last year's, which may be exchanged
+    picture: str = ""  # key of last year's picture, which may be replaced
 
 
 @dataclass(frozen=True)
@@ -60,7 +60,7 @@ class Offer:
     name: str
     value: str
     unit: str
-    chosen: str = ""  # who let it stand at such words before
+    chosen: str = ""  # who chose this figure for the same wording before
 
 
 @dataclass(frozen=True)
@@ -75,7 +75,7 @@ class Vacancy:
 
     @property
     def last_year(self) -> str:
-        """What last year's report says there; an empty blank says nothing."""
+        """Return last year's text at this place, or "" for a placeholder."""
         slot = self.place.slot
         is_blank = slot.is_placeholder if slot else bool(_BLANK.search(self.place.text))
         return "" if is_blank else self.place.text
@@ -99,12 +99,12 @@ class Side:
     total: int
     changed: int
     outdated: tuple[Finding, ...] = ()  # decided on with their paragraphs
-    stays: tuple[tuple[str, str], ...] = STAYS
+    stays: tuple[tuple[str, str], ...] = LAST_YEAR_CHOICES
     typo_notice: str = ""
 
 
 def side_of(
-    review: Review, anchors: dict[str, str], wanted: ReportContext, kept: dict[str, KeptFinding]
+    review: Review, anchors: dict[str, str], context: ReportContext, kept: dict[str, KeptFinding]
 ) -> Side:
     items = [_item(remark, anchors[f"f{n}"], review) for n, remark in enumerate(review.heeded)]
     paragraphs = review.draft.paragraphs
@@ -115,8 +115,8 @@ def side_of(
     return Side(
         outdated=tuple(item.remark.finding for item in by_paragraph),
         groups=tuple(_groups(items)),
-        open=_vacancies("o", review.open, review, anchors, wanted),
-        loose=_vacancies("l", review.loose, review, anchors, wanted),
+        open=_vacancies("o", review.open, review, anchors, context),
+        loose=_vacancies("l", review.loose, review, anchors, context),
         outline=tuple(_outline(review)),
         kept=tuple((r, kept[r.identity]) for r in review.kept),
         typo_notice=reduced_notice(),
@@ -129,9 +129,15 @@ def side_of(
 
 def _item(remark: Remark, anchor: str, review: Review) -> Item:
     quote = remark.finding.quote.replace("\n", " ").replace(MARK, "").strip() or "（空）"
-    short = excerpt(quote, LONGEST_QUOTE)
-    answer = remark.finding.replacement if remark.mended else None
-    press = "" if answer is None else f"改成“{answer[:LONGEST_QUOTE]}”" if answer else "删去这一处"
+    short = excerpt(quote, MAX_QUOTE_LENGTH)
+    replacement = remark.finding.replacement if remark.mended else None
+    press = (
+        ""
+        if replacement is None
+        else f"改成“{replacement[:MAX_QUOTE_LENGTH]}”"
+        if replacement
+        else "删去这一处"
+    )
     paragraph = review.draft.paragraphs[remark.paragraph]
     pictures = paragraph.pictures if remark.unmarked and paragraph.is_pictured else []
     return Item(remark, anchor, short, press, pictures[0] if len(pictures) == 1 else "")
@@ -140,7 +146,7 @@ def _item(remark: Remark, anchor: str, review: Review) -> Item:
 def _groups(items: Sequence[Item]) -> Iterator[FindingGroup]:
     matters = tuple(item for item in items if item.remark.unmarked)
     if matters:
-        yield FindingGroup(*MATTERS, matters)
+        yield FindingGroup(*LAST_YEAR_GROUP, matters)
     for level, name, css, icon, words in LEVELS:
         others = (item for item in items if not item.remark.unmarked)
         of_level = tuple(item for item in others if item.remark.finding.level == level)
@@ -153,30 +159,32 @@ def _vacancies(
     places: Sequence[OpenPlace],
     review: Review,
     anchors: dict[str, str],
-    wanted: ReportContext,
+    context: ReportContext,
 ) -> tuple[Vacancy, ...]:
     text = review.draft.text
     return tuple(
         Vacancy(
             place,
             anchors[f"{letter}{n}"],
-            _bare(text[max(0, place.start - NEAR) : place.start].rpartition("\n")[2])[-10:],
-            _bare(text[place.end : place.end + NEAR].partition("\n")[0])[:8],
-            tuple(offers(place, wanted))[:MOST_OFFERS],
+            _strip_marks(
+                text[max(0, place.start - CONTEXT_LENGTH) : place.start].rpartition("\n")[2]
+            )[-10:],
+            _strip_marks(text[place.end : place.end + CONTEXT_LENGTH].partition("\n")[0])[:8],
+            tuple(offers(place, context))[:MAX_OFFERS],
         )
         for n, place in enumerate(places)
     )
 
 
-def _bare(words: str) -> str:
-    """The words without the marks of chips, also where a mark was cut off."""
-    return _CUT_MARKS.sub("", MARKS.sub("", words))
+def _strip_marks(text: str) -> str:
+    """Remove marks, including those cut off at either end."""
+    return _CUT_MARKS.sub("", MARKS.sub("", text))
 
 
-def offers(place: OpenPlace, wanted: ReportContext) -> Iterator[Offer]:
-    """Those among them that have a number in this period."""
+def offers(place: OpenPlace, context: ReportContext) -> Iterator[Offer]:
+    """Yield the place's candidate figures that have a value in this period."""
     for code in place.offers:
-        counted = wanted.values.get(code)
+        counted = context.values.get(code)
         if counted and counted.value is not None:
             unit = "" if counted.unit == "—" else counted.unit
             chosen = place.meant.get(code, "")

@@ -1,4 +1,4 @@
-"""定稿: what must be settled, where typed numbers come from, and one press that freezes it all."""
+"""定稿: list the blockers, ask for the sources of typed numbers, and freeze an edition."""
 
 from __future__ import annotations
 
@@ -27,24 +27,24 @@ def sign(request: HttpRequest, report: int) -> HttpResponse:
     if not row.is_written_by(desk.author):
         raise PermissionDenied("您的账号只能看，不能定稿。")
     if request.method == "POST":
-        return _sent(request, desk, row)
+        return _handle_post(request, desk, row)
     return _page(request, desk, row)
 
 
-def _sent(request: HttpRequest, desk: Desk, report: Report) -> HttpResponse:
-    wish = SignOff(
+def _handle_post(request: HttpRequest, desk: Desk, report: Report) -> HttpResponse:
+    submission = SignOff(
         version=number(request.POST.get("version", "")),
         source=request.POST.get("source", ""),
         sources=request.POST.getlist("own"),
         why=request.POST.get("why", ""),
     )
     try:
-        edition = sign_off(report=report, wish=wish, by=author_of(request.user))
+        edition = sign_off(report=report, wish=submission, by=author_of(request.user))
     except AlreadySigned as error:
         messages.info(request, str(error))
         return redirect("report-page", report.pk)
     except Refused as error:
-        return _page(request, desk, report, wish, str(error))
+        return _page(request, desk, report, submission, str(error))
     messages.success(request, f"已定稿：第 {edition.number} 版。数字、依据和文字都封存了。")
     return redirect("report-edition", report.pk, edition.number)
 
@@ -53,11 +53,11 @@ def _page(
     request: HttpRequest,
     desk: Desk,
     report: Report,
-    wish: SignOff | None = None,
-    trouble: str = "",
+    submission: SignOff | None = None,
+    error: str = "",
 ) -> HttpResponse:
     reviewed = review_of(report)
-    own = list(wish.sources) if wish else []
+    sources = list(submission.sources) if submission else []
     context: dict[str, Any] = {
         "desk": desk,
         "report": report,
@@ -65,10 +65,10 @@ def _page(
         "reviewed": reviewed,
         "lacking": sign_off_blockers(reviewed),
         "typed": [
-            (p, own[n] if n < len(own) else "")
+            (p, sources[n] if n < len(sources) else "")
             for n, p in enumerate(numbers_needing_source(reviewed))
         ],
-        "wish": wish,
-        "trouble": trouble,
+        "wish": submission,
+        "trouble": error,
     }
-    return render(request, "desk/report/sign.html", context, status=422 if trouble else 200)
+    return render(request, "desk/report/sign.html", context, status=422 if error else 200)

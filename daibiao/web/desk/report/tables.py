@@ -1,4 +1,4 @@
-"""上级报表: a workbook of the county, its cells bound once, is filled ever after."""
+"""上级报表: bind the cells of a county workbook to figures once, and fill it for any period."""
 
 from __future__ import annotations
 
@@ -54,38 +54,38 @@ class ShownCell:
 
 @require_http_methods(["GET", "POST"])
 def tables(request: HttpRequest) -> HttpResponse:
-    """All of them, and a new one."""
-    desk, trouble = desk_of(request), ""
+    """List the tables, or upload a new one."""
+    desk, error_message = desk_of(request), ""
     if request.method == "POST":
         must_write(desk)
         try:
-            made = _kept(request, desk)
-            messages.success(request, f"收好了，已经自动连上 {len(made.cells)} 格，请核对。")
-            return redirect("report-table", made.pk)
+            created = _save_upload(request, desk)
+            messages.success(request, f"收好了，已经自动连上 {len(created.cells)} 格，请核对。")
+            return redirect("report-table", created.pk)
         except Refused as error:
-            trouble = str(error)
+            error_message = str(error)
         except ValidationError as error:
-            trouble = "；".join(error.messages)
-    context = {"desk": desk, "tables": tables_of(desk.town), "trouble": trouble}
-    return render(request, "desk/report/tables.html", context, status=422 if trouble else 200)
+            error_message = "；".join(error.messages)
+    context = {"desk": desk, "tables": tables_of(desk.town), "trouble": error_message}
+    return render(request, "desk/report/tables.html", context, status=422 if error_message else 200)
 
 
-def _kept(request: HttpRequest, desk: Desk) -> CountyTable:
+def _save_upload(request: HttpRequest, desk: Desk) -> CountyTable:
     """Raises Refused, ValidationError."""
-    brought = request.FILES.get("file")
-    if brought is None:
+    upload = request.FILES.get("file")
+    if upload is None:
         raise Refused("请先选择上级发来的表（.xlsx）。")
-    name = request.POST.get("name", "").strip() or PurePath(brought.name or "").stem
-    data = brought.read(MAX_WORKBOOK_BYTES + 1)
+    name = request.POST.get("name", "").strip() or PurePath(upload.name or "").stem
+    data = upload.read(MAX_WORKBOOK_BYTES + 1)
     return create_table(township=desk.town, name=name[:100], data=data, by=desk.author)
 
 
 @require_http_methods(["GET", "POST"])
 def table(request: HttpRequest, pk: int) -> HttpResponse:
-    """The table as it will be sent; a cell that is pressed can be bound."""
+    """Preview the filled table, or bind a cell to a figure."""
     desk, row = table_at(request, pk)
     span = span_of(desk, request.GET.get("span", ""))
-    at = request.GET.get("cell", "")
+    selected = request.GET.get("cell", "")
     if request.method == "POST":
         must_write(desk)
         sheet, _, place = request.POST.get("cell", "").rpartition("!")
@@ -99,7 +99,7 @@ def table(request: HttpRequest, pk: int) -> HttpResponse:
             messages.success(request, f"{place} 格{done}。")
         return redirect(f"{reverse('report-table', args=[row.pk])}?span={span.key}")
     counted = count_cells(row, span.period)
-    sheets = [(sheet.name, list(_shown(sheet.name, grid_of(sheet, desk.town.name), counted)))
+    sheets = [(sheet.name, list(_display_rows(sheet.name, grid_of(sheet, desk.town.name), counted)))
               for sheet in read_bytes(workbook_of(row)) if not sheet.hidden]  # fmt: skip
     cells = {cell.spot: cell for _, rows in sheets for line in rows for cell in line}
     context = {
@@ -108,14 +108,14 @@ def table(request: HttpRequest, pk: int) -> HttpResponse:
         "span": span,
         "spans": _spans(desk),
         "sheets": sheets,
-        "at": cells.get(at),
-        "choices": choices() if at in cells else [],
+        "at": cells.get(selected),
+        "choices": choices() if selected in cells else [],
         "total": len(counted),
     }
     return render(request, "desk/report/table.html", context)
 
 
-def _shown(
+def _display_rows(
     sheet: str, rows: list[list[TableCell]], counted: dict[CellAddress, FilledCell]
 ) -> Iterator[list[ShownCell]]:
     for line in rows:
@@ -136,7 +136,7 @@ def _spans(desk: Desk) -> list[Span]:
 
 @require_safe
 def file(request: HttpRequest, pk: int) -> FileResponse:
-    """The same workbook with its numbers."""
+    """Download the filled workbook."""
     desk, row = table_at(request, pk)
     span = span_of(desk, request.GET.get("span", ""))
     data = fill_workbook(row, span.period, desk.author)

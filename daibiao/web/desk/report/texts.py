@@ -1,4 +1,4 @@
-"""The text of a report: edited as plain lines where no script runs, saved either way."""
+"""Save a report's text, from the editor or from a plain text box without JavaScript."""
 
 from __future__ import annotations
 
@@ -44,7 +44,7 @@ def text(request: HttpRequest, report: int) -> HttpResponse:
 
 @require_POST
 def hold(request: HttpRequest, report: int) -> JsonResponse:
-    """The page says that somebody writes, or (`leave`) that they are gone; told who else does."""
+    """Take or release (`leave`) the edit lock; respond with the name of any other holder."""
     _, row = desk_and_report(request, report)
     by = author_of(request.user)
     try:
@@ -58,35 +58,37 @@ def hold(request: HttpRequest, report: int) -> JsonResponse:
 
 
 def _save(request: HttpRequest, desk: Desk, report: Report) -> HttpResponse:
-    version, known = number(request.POST.get("version", "")), draft_of_report(report)
-    by, mine = author_of(request.user), None
+    version, current = number(request.POST.get("version", "")), draft_of_report(report)
+    by, submitted = author_of(request.user), None
     try:
         report.must_be_written_by(by)
-        mine = _sent(request, known)
-        save_text(report=report, version=version, draft=mine, by=by)
+        submitted = _posted_draft(request, current)
+        save_text(report=report, version=version, draft=submitted, by=by)
     except NotAllowed as error:
         raise PermissionDenied(str(error)) from error
     except Conflict as error:
-        return _both(request, desk, error, mine or known)
+        return _conflict_response(request, desk, error, submitted or current)
     except Refused as error:
-        return _refused(request, desk, report, error)
-    return _saved(request, report, mine)
+        return _refusal_response(request, desk, report, error)
+    return _saved_response(request, report, submitted)
 
 
-def _sent(request: HttpRequest, known: Draft) -> Draft:
+def _posted_draft(request: HttpRequest, current: Draft) -> Draft:
     if "draft" in request.POST:
         return from_page(request.POST["draft"])
-    return from_lines(request.POST.get("text", ""), known)
+    return from_lines(request.POST.get("text", ""), current)
 
 
-def _saved(request: HttpRequest, report: Report, sent: Draft) -> HttpResponse:
+def _saved_response(request: HttpRequest, report: Report, sent: Draft) -> HttpResponse:
     if not wants_json(request):
         messages.success(request, "正文已存。")
         return redirect("report-page", report.pk)
     return JsonResponse(document_of(report) | {"corrected": draft_of_report(report) != sent})
 
 
-def _refused(request: HttpRequest, desk: Desk, report: Report, error: Refused) -> HttpResponse:
+def _refusal_response(
+    request: HttpRequest, desk: Desk, report: Report, error: Refused
+) -> HttpResponse:
     if wants_json(request):
         return JsonResponse({"why": str(error)}, status=422)
     context = {
@@ -100,8 +102,10 @@ def _refused(request: HttpRequest, desk: Desk, report: Report, error: Refused) -
     return render(request, "desk/report/text.html", context, status=422)
 
 
-def _both(request: HttpRequest, desk: Desk, error: Conflict, mine: Draft) -> HttpResponse:
-    """Both texts side by side, where they differ; the second decides."""
+def _conflict_response(
+    request: HttpRequest, desk: Desk, error: Conflict, submitted: Draft
+) -> HttpResponse:
+    """Show the differences side by side, so that the later writer can choose."""
     if wants_json(request):
         return JsonResponse({"why": str(error)}, status=409)
     theirs = draft_of_report(error.report)
@@ -109,7 +113,7 @@ def _both(request: HttpRequest, desk: Desk, error: Conflict, mine: Draft) -> Htt
         "desk": desk,
         "report": error.report,
         "why": str(error),
-        "pairs": diff_drafts(theirs, mine),
-        "lines": "\n".join(paragraph.tokens for paragraph in mine.paragraphs),
+        "pairs": diff_drafts(theirs, submitted),
+        "lines": "\n".join(paragraph.tokens for paragraph in submitted.paragraphs),
     }
     return render(request, "desk/report/both.html", context, status=409)

@@ -1,4 +1,4 @@
-"""The reports of the year, a new one, and one of them beside its registers."""
+"""The report list, the new-report form and the editor page."""
 
 from __future__ import annotations
 
@@ -52,7 +52,7 @@ from daibiao.web.kept import typed_before
 from daibiao.web.past_report import tell_of_the_past
 from daibiao.web.subjects import SUBJECTS, subject_of
 
-MOST_SHOWN = 100
+MAX_LISTED = 100
 
 
 @require_safe
@@ -60,9 +60,9 @@ def reports(request: HttpRequest) -> HttpResponse:
     desk = desk_of(request)
     context = {
         "desk": desk,
-        "reports": reports_of(desk.town, desk.year)[:MOST_SHOWN],
-        "others": reports_of_other_years(desk.town, desk.year)[:MOST_SHOWN],
-        "templates": templates_of(desk.town)[:MOST_SHOWN],
+        "reports": reports_of(desk.town, desk.year)[:MAX_LISTED],
+        "others": reports_of_other_years(desk.town, desk.year)[:MAX_LISTED],
+        "templates": templates_of(desk.town)[:MAX_LISTED],
     }
     return render(request, "desk/report/list.html", context)
 
@@ -70,10 +70,10 @@ def reports(request: HttpRequest) -> HttpResponse:
 @require_http_methods(["GET", "POST"])
 def new(request: HttpRequest) -> HttpResponse:
     desk = desk_of(request)
-    known = list(templates_of(desk.town)[:MOST_SHOWN])
-    typed = request.POST or typed_before(request)
-    asked = (typed or request.GET).get("source", "")
-    form = NewReport(typed, request.FILES or None, desk=desk, templates=known, asked=asked)
+    templates = list(templates_of(desk.town)[:MAX_LISTED])
+    posted = request.POST or typed_before(request)
+    source = (posted or request.GET).get("source", "")
+    form = NewReport(posted, request.FILES or None, desk=desk, templates=templates, asked=source)
     if request.method == "POST":
         if not desk.may_write:
             raise PermissionDenied("您的账号只能看，不能起草报告。")
@@ -82,7 +82,7 @@ def new(request: HttpRequest) -> HttpResponse:
     context = {
         "desk": desk,
         "form": form,
-        "templates": known,
+        "templates": templates,
         "kinds": [kind for kind in FORMS if kind.scope == "town" or kind.slug == "bulletin"],
     }
     return render(request, "desk/report/new.html", context, status=422 if form.errors else 200)
@@ -105,24 +105,24 @@ def _start(request: HttpRequest, form: NewReport) -> Report | None:
 def page(request: HttpRequest, report: int) -> HttpResponse:
     desk, row = desk_and_report(request, report)
     typed = typed_before(request, reverse("report-text", args=[row.pk]))
-    return render(request, "desk/report/page.html", _beside(desk, row) | {"typed": typed})
+    return render(request, "desk/report/page.html", _editor_context(desk, row) | {"typed": typed})
 
 
 @require_safe
 def side(request: HttpRequest, report: int) -> HttpResponse:
-    """The lists alone, after a save; without scripts the whole page."""
+    """Render the sidebar for htmx after a save, otherwise the whole page."""
     desk, row = desk_and_report(request, report)
-    whole = "HX-Request" not in request.headers
-    name = "desk/report/page.html" if whole else "desk/report/side.html"
-    return render(request, name, _beside(desk, row))
+    is_full_page = "HX-Request" not in request.headers
+    name = "desk/report/page.html" if is_full_page else "desk/report/side.html"
+    return render(request, name, _editor_context(desk, row))
 
 
-def _beside(desk: Desk, report: Report) -> dict[str, Any]:
+def _editor_context(desk: Desk, report: Report) -> dict[str, Any]:
     facts = Facts(Scope.of_report(report))
-    counted, kept = wanted_of(report, facts=facts), kept_of(report)
+    counted, kept_findings = wanted_of(report, facts=facts), kept_of(report)
     draft = from_stored(report.paragraphs)
-    unread = queue_model_check(draft.text)  # first: what is read meanwhile is shown the next time
-    reviewed = review(draft, counted, kept, cached_model_results(draft.text))
+    unread = queue_model_check(draft.text)  # first, so that late results show next time
+    reviewed = review(draft, counted, kept_findings, cached_model_results(draft.text))
     sheet = sheet_of(report, evidence_in(report), reviewed)
     pressed = report.pressed if report.pressed.get("version") == report.version else None
     return {
@@ -133,7 +133,7 @@ def _beside(desk: Desk, report: Report) -> dict[str, Any]:
         **decisions_context(report, reviewed, facts),
         "unread": unread,
         "sheet": sheet,
-        "side": side_of(reviewed, sheet.anchors, counted, kept),
+        "side": side_of(reviewed, sheet.anchors, counted, kept_findings),
         "proved": proved_in(reviewed.draft, counted),
         "parts": parts_in(report.form, BY_SLUG, reviewed.draft.text),
         "pressed": pressed,
@@ -145,35 +145,35 @@ def _beside(desk: Desk, report: Report) -> dict[str, Any]:
 
 @require_safe
 def place(request: HttpRequest, report: int) -> HttpResponse:
-    """A place without a figure: every figure that may stand there."""
+    """Offer figures for a place that has none."""
     desk, row = desk_and_report(request, report)
     counted = wanted_of(row)
     reviewed = review(from_stored(row.paragraphs), counted)
     start = number(request.GET.get("start", ""))
-    here = next((p for p in (*reviewed.open, *reviewed.loose) if p.start == start), None)
-    if here is None and start >= 0:
+    open_place = next((p for p in (*reviewed.open, *reviewed.loose) if p.start == start), None)
+    if open_place is None and start >= 0:
         raise Http404
     context = {
         "desk": desk,
         "report": row,
-        "place": here or OpenPlace(0, 0, "", "请从正文里点一处"),
-        "offers": list(offers(here, counted)) if here else [],
+        "place": open_place or OpenPlace(0, 0, "", "请从正文里点一处"),
+        "offers": list(offers(open_place, counted)) if open_place else [],
         "choices": choices(),
         "may_write": row.is_written_by(desk.author),
         "back": reverse("report-page", args=[row.pk]),
     }
-    part = "HX-Request" in request.headers
-    name = "desk/report/place_part.html" if part else "desk/report/place.html"
+    is_htmx = "HX-Request" in request.headers
+    name = "desk/report/place_part.html" if is_htmx else "desk/report/place.html"
     return render(request, name, context)
 
 
 @require_safe
 def find(request: HttpRequest, report: int) -> HttpResponse:
-    """What plain words ask for, each with what it says: for the box over the sheet."""
+    """Return as JSON the figures and sentences that match the editor's search box."""
     _, row = desk_and_report(request, report)
-    fitting = search_figures(request.GET.get("words", ""), places_of(row.place))
-    counted = counts_of(row.place, period_of(row), fitting)
-    values = {figure: format_value(counted[figure.code].value) for figure in fitting}
+    matches = search_figures(request.GET.get("words", ""), places_of(row.place))
+    counted = counts_of(row.place, period_of(row), matches)
+    values = {figure: format_value(counted[figure.code].value) for figure in matches}
     figures = [_offer(figure, words) for figure, words in values.items() if words]
     offered = sentences_for(
         request.GET.get("words", "").strip(), draft_of_report(row), Facts(Scope.of_report(row))
@@ -202,7 +202,7 @@ def unit_of(figure: Figure) -> str:
 
 
 def choices() -> list[tuple[str, list[tuple[str, str]]]]:
-    """Every figure by subject, for a list to choose from."""
+    """Return all figures as select options grouped by subject."""
     subjects: dict[str, list[tuple[str, str]]] = {name: [] for name, _, _ in SUBJECTS}
     for figure in FIGURES:
         unit = f"（{unit_of(figure)}）" if unit_of(figure) else ""
