@@ -1,4 +1,4 @@
-"""Somebody writes a great deal: whoever wants to save meanwhile is told so, and loses no word."""
+"""The retry page shown while a long write locks the database; it preserves the input."""
 
 from __future__ import annotations
 
@@ -13,31 +13,31 @@ RETRY_SECONDS = 15
 
 
 def is_busy(error: BaseException | None) -> bool:
-    """Whether the database's lock was not to be had within its time."""
+    """Return whether the error is a timeout on the database lock."""
     return isinstance(error, OperationalError) and "locked" in str(error)
 
 
 def busy(request: HttpRequest) -> HttpResponse:
-    """503: the form stands in the page and is sent once more with one press."""
+    """Respond 503 with a page that resubmits the form in one click."""
     if "HX-Request" in request.headers or request.headers.get("Sec-Fetch-Mode") == "cors":
-        answer = HttpResponse(f"{BUSY}。", status=503, content_type="text/plain; charset=utf-8")
+        response = HttpResponse(f"{BUSY}。", status=503, content_type="text/plain; charset=utf-8")
     else:
-        answer = render(request, "web/busy.html", form_again(request), status=503)
-    answer.headers["Retry-After"] = str(RETRY_SECONDS)
-    return answer
+        response = render(request, "web/busy.html", form_again(request), status=503)
+    response.headers["Retry-After"] = str(RETRY_SECONDS)
+    return response
 
 
 def form_again(request: HttpRequest) -> dict[str, object]:
-    """What was typed, to be sent once more; passwords and codes have to be typed again."""
+    """Return the context for resubmitting a form; passwords and codes must be retyped."""
     if request.method != "POST":
         return {"again": request.get_full_path()}
     if any("password" in name or name in {"otp", "secret"} for name in request.POST):
         return {"again": request.get_full_path(), "logs_in": True}
-    words = [
+    posted_fields = [
         (name, value)
         for name, values in request.POST.lists()
         if name not in NEVER - {"kept"}
         for value in values
     ]
     files = [file.name for name in request.FILES for file in request.FILES.getlist(name)]
-    return {"action": request.get_full_path(), "words": words, "files": files}
+    return {"action": request.get_full_path(), "words": posted_fields, "files": files}

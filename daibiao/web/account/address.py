@@ -1,4 +1,4 @@
-"""From where a request comes."""
+"""The IP address of a request's client."""
 
 from __future__ import annotations
 
@@ -7,31 +7,34 @@ from ipaddress import IPv4Address, IPv6Network, ip_address
 from django.conf import settings
 from django.http import HttpRequest
 
-HERE = "127.0.0.1"
-OF_A_LINE = 64  # bits
+LOOPBACK = "127.0.0.1"
+IPV6_PREFIX_LENGTH = 64  # bits
 
 
 def client_address(request: HttpRequest) -> str:
-    """Behind our own proxy (DAIBIAO_HTTPS) it is the last one that the proxy itself wrote down;
-    what stands before it was said by the visitor and is not believed."""
-    direct = _known(str(request.META.get("REMOTE_ADDR", "")), HERE)
+    """Return the client's IP address.
+
+    Behind our proxy (DAIBIAO_HTTPS) this is the last X-Forwarded-For entry, which the proxy wrote.
+    Earlier entries come from the client and are not trusted.
+    """
+    direct = _parse_address(str(request.META.get("REMOTE_ADDR", "")), LOOPBACK)
     if not settings.CONFIGURATION.https:
         return direct
     forwarded = request.headers.get("X-Forwarded-For", "").rpartition(",")[2].strip()
-    return _known(forwarded, direct)
+    return _parse_address(forwarded, direct)
 
 
 def counted_address(request: HttpRequest) -> str:
-    """What limits count by: one line of IPv6 has a whole /64, and may take another each time."""
+    """Return the rate-limit key. IPv6 is keyed by /64, as one subscriber can use all of it."""
     address = ip_address(client_address(request))
     if isinstance(address, IPv4Address):
         return str(address)
-    return str(address.ipv4_mapped or IPv6Network((address, OF_A_LINE), strict=False)[0])
+    return str(address.ipv4_mapped or IPv6Network((address, IPV6_PREFIX_LENGTH), strict=False)[0])
 
 
-def _known(text: str, otherwise: str) -> str:
-    """A socket on the same machine has no address."""
+def _parse_address(text: str, default: str) -> str:
+    """Return `default` for an invalid address; a Unix socket has none."""
     try:
         return str(ip_address(text))
     except ValueError:
-        return otherwise
+        return default

@@ -26,7 +26,7 @@ from daibiao.web.account.sessions import Device
 from daibiao.web.account.views import let_in
 
 GONE = 404
-HIGHEST_TERM = 99
+MAX_TERM = 99
 PASSWORD = f"至少{SHORTEST}个字符，大写字母、小写字母、数字、符号里要有三种"
 
 
@@ -43,13 +43,13 @@ class ClerkForm(forms.Form):
         return "".join(str(self.cleaned_data["name"]).split())
 
     def clean_password(self) -> str:
-        """Here already, so that she hears of everything at once."""
+        """Validate in the form, so that all errors are shown together."""
         validate_password(self.cleaned_data["password"])
         return str(self.cleaned_data["password"])
 
 
 class PlaceForm(ClerkForm):
-    """What the office says of its place; all of it can be corrected in the settings."""
+    """Describes the town; everything can be corrected later in the settings."""
 
     county = forms.CharField(
         label="县（市、区）",
@@ -72,13 +72,13 @@ class PlaceForm(ClerkForm):
     def clean_term(self) -> int:
         term = self.cleaned_data["term"].strip().removeprefix("第").removesuffix("届")
         number = to_number(term)
-        if not isinstance(number, int) or not 1 <= number <= HIGHEST_TERM:
+        if not isinstance(number, int) or not 1 <= number <= MAX_TERM:
             raise ValidationError("请填写数字，如：18。")
         return number
 
 
 class TownForm(ClerkForm):
-    """The towns were made at the machine before: she only says which is hers."""
+    """Picks one of the towns that were already created on the command line."""
 
     town = forms.ModelChoiceField(Township.objects.all(), label="乡镇", empty_label=None)
     field_order = ("town", "name", "password")
@@ -88,7 +88,7 @@ class TownForm(ClerkForm):
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 def begin(request: HttpRequest, code: str) -> HttpResponse:
-    """Found the office. The one-time code stays good until an office was founded."""
+    """Set up the first office. The one-time code stays valid until that succeeds."""
     if not is_empty():
         close_entrance(Entrance.BEGIN)
         return redirect("login")
@@ -103,7 +103,7 @@ def begin(request: HttpRequest, code: str) -> HttpResponse:
         except Refused as error:
             form.add_error(None, str(error))
         except ValidationError as error:
-            _say(form, error)
+            _add_errors(form, error)
         else:
             close_entrance(Entrance.BEGIN)
             return let_in(request, user, Knock(target="/import/"), Device.SHARED)
@@ -116,15 +116,19 @@ def _form(request: HttpRequest) -> ClerkForm:
 
 
 def _office(form: ClerkForm) -> NewOffice:
-    typed: dict[str, Any] = form.cleaned_data
+    cleaned: dict[str, Any] = form.cleaned_data
     if isinstance(form, TownForm):
-        return NewOffice(name=typed["name"], password=typed["password"], town=typed["town"])
-    plan = TownshipPlan(name=typed["town"], county=typed["county"], villages=typed["villages"])
-    return NewOffice(name=typed["name"], password=typed["password"], plan=plan, term=typed["term"])
+        return NewOffice(name=cleaned["name"], password=cleaned["password"], town=cleaned["town"])
+    plan = TownshipPlan(
+        name=cleaned["town"], county=cleaned["county"], villages=cleaned["villages"]
+    )
+    return NewOffice(
+        name=cleaned["name"], password=cleaned["password"], plan=plan, term=cleaned["term"]
+    )
 
 
-def _say(form: ClerkForm, error: ValidationError) -> None:
-    """Put the messages on the form: her name is also the login, so both stand at `name`."""
+def _add_errors(form: ClerkForm, error: ValidationError) -> None:
+    """The name is also the username, so errors of both go to the `name` field."""
     if not hasattr(error, "error_dict"):
         form.add_error("password", error)
         return

@@ -1,4 +1,4 @@
-"""The login page, and what a knock at the door carries from step to step."""
+"""The login page, and the state carried between the steps of a login."""
 
 from __future__ import annotations
 
@@ -12,12 +12,12 @@ from django.utils.http import url_has_allowed_host_and_scheme
 from daibiao.web import kept
 from daibiao.web.kept import Typed
 
-LONGEST_LOGIN = 150
+MAX_LOGIN_LENGTH = 150
 
 
 @dataclass(frozen=True, kw_only=True)
 class Knock:
-    """Where to go on after the login, with which words, and what is wrong so far."""
+    """A login attempt: its redirect target, signed unsaved input (`kept`) and error messages."""
 
     target: str = "/"
     kept: str = ""
@@ -29,10 +29,10 @@ class Knock:
 
     @classmethod
     def of(cls, request: HttpRequest) -> Knock:
-        asked = request.POST.get("next") or request.GET.get("next") or "/"
-        is_ours = url_has_allowed_host_and_scheme(asked, {request.get_host()})
+        next_url = request.POST.get("next") or request.GET.get("next") or "/"
+        is_safe = url_has_allowed_host_and_scheme(next_url, {request.get_host()})
         return cls(
-            target=asked if is_ours else "/",
+            target=next_url if is_safe else "/",
             kept=request.POST.get(kept.FIELD, ""),
             mine="keep" in request.POST,
             login=request.POST.get("username", "").strip(),
@@ -40,9 +40,8 @@ class Knock:
 
     @property
     def is_odd(self) -> bool:
-        """Whether no account can have this login: too long, or with signs that cannot be
-        printed."""
-        return len(self.login) > LONGEST_LOGIN or not self.login.isprintable()
+        """Whether the username is too long or has unprintable characters."""
+        return len(self.login) > MAX_LOGIN_LENGTH or not self.login.isprintable()
 
     @classmethod
     def with_typed(cls, typed: Typed) -> Knock:
@@ -55,6 +54,7 @@ class Knock:
 
 
 def show_door(request: HttpRequest, knock: Knock, status: int = 200) -> HttpResponse:
+    """Render the login page."""
     response = render(request, "web/login.html", {"knock": knock}, status=status)
     add_never_cache_headers(response)  # it may carry what somebody typed
     return response

@@ -1,4 +1,4 @@
-"""One's own second factor: set up, new recovery codes, stopped."""
+"""Set up or disable the user's second factor, and renew its recovery codes."""
 
 from __future__ import annotations
 
@@ -25,21 +25,21 @@ NOT_ON = "动态口令没有开，没有改动。"
 @never_cache
 @require_http_methods(["GET", "POST"])
 def set_up(request: HttpRequest) -> HttpResponse:
-    """The phone reads the picture, and proves it by its first six digits."""
+    """Show the key as a QR code, and enable it once the user enters a valid six-digit code."""
     scope_in(request)
-    around = surroundings(request)
-    holder, wrong = around["holder"], ""
-    if factors.is_on(holder):
+    base_context = surroundings(request)
+    user, error = base_context["holder"], ""
+    if factors.is_on(user):
         messages.info(request, "动态口令已经开了。换手机请先停用，再重新开。")
         return redirect("account")
     if request.method == "POST":
-        codes = confirm_second_factor(user=holder, code=request.POST.get("otp", ""))
+        codes = confirm_second_factor(user=user, code=request.POST.get("otp", ""))
         if codes:
             return _show_codes(request, codes)
-        wrong = WRONG_CODE
-    key = factors.new_key(holder)
+        error = WRONG_CODE
+    key = factors.new_key(user)
     picture = mark_safe(qr.svg(key.address, "动态口令的二维码"))  # noqa: S308 - our own drawing
-    context = {**around, "key": key, "picture": picture, "wrong": wrong}
+    context = {**base_context, "key": key, "picture": picture, "wrong": error}
     return render(request, "web/account/factor.html", context)
 
 
@@ -47,8 +47,8 @@ def set_up(request: HttpRequest) -> HttpResponse:
 @never_cache
 @require_POST
 def codes(request: HttpRequest) -> HttpResponse:
-    """Ten new codes; the old ones are no longer good."""
-    holder = _proven(request)
+    """Replace the recovery codes with ten new ones."""
+    holder = _reauthenticate(request)
     if holder is None:
         return redirect("account")
     return _show_codes(request, new_recovery_codes(user=holder))
@@ -58,23 +58,23 @@ def codes(request: HttpRequest) -> HttpResponse:
 @never_cache
 @require_POST
 def stop(request: HttpRequest) -> HttpResponse:
-    holder = _proven(request)
+    holder = _reauthenticate(request)
     if holder is not None:
         stop_second_factor(user=holder)
         messages.info(request, "动态口令已停用，以后登录只要密码。")
     return redirect("account")
 
 
-def _proven(request: HttpRequest) -> User | None:
-    """The holder with a second factor, when the password is right; else a message says why not."""
-    holder = holder_of(request)
-    if not holder.check_password(request.POST.get("password", "")):
+def _reauthenticate(request: HttpRequest) -> User | None:
+    """Return the user if the password is right and the factor is on; else report why not."""
+    user = holder_of(request)
+    if not user.check_password(request.POST.get("password", "")):
         messages.error(request, WRONG_PASSWORD)
         return None
-    if not factors.is_on(holder):
+    if not factors.is_on(user):
         messages.error(request, NOT_ON)
         return None
-    return holder
+    return user
 
 
 def _show_codes(request: HttpRequest, codes: list[str]) -> HttpResponse:

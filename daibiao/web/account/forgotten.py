@@ -1,4 +1,4 @@
-"""A new password for who started the program: opened by a one-time code, within the hour."""
+"""Password reset for whoever runs the program, by a one-time code valid for an hour."""
 
 from __future__ import annotations
 
@@ -16,12 +16,12 @@ from daibiao.people.models import Role, User
 from daibiao.registers.author import Author
 from daibiao.web.account.beginning import GONE, PASSWORD
 
-AT_A_DESK = (Role.CLERK, Role.PRESIDIUM, Role.SYSTEM, Role.COUNTY)
+DESK_ROLES = (Role.CLERK, Role.PRESIDIUM, Role.SYSTEM, Role.COUNTY)
 
 
 class NewPassword(forms.Form):
     account = forms.ModelChoiceField(
-        User.objects.filter(is_active=True, identities__role__in=AT_A_DESK)
+        User.objects.filter(is_active=True, identities__role__in=DESK_ROLES)
         .distinct()
         .order_by("pk"),
         label="谁的密码",

@@ -1,4 +1,4 @@
-"""The inbox of an account: what it was told, with a desk or without."""
+"""The notification inbox, for accounts of every role."""
 
 from __future__ import annotations
 

@@ -14,30 +14,33 @@ from django.http import HttpRequest, HttpResponse
 
 from daibiao.web.account.sessions import STAMP, Device, limits
 
-OLDER = "sessionid"
-Answer = Callable[[HttpRequest], HttpResponse]
+LEGACY_COOKIE_NAME = "sessionid"
+View = Callable[[HttpRequest], HttpResponse]
 
 
-def take_over(answer: Answer) -> Answer:
-    """Middleware: before any session is read."""
+def take_over(answer: View) -> View:
+    """Middleware that migrates the cookie; it must run before the session is read."""
 
     def with_cookie(request: HttpRequest) -> HttpResponse:
-        now, older = settings.SESSION_COOKIE_NAME, request.COOKIES.get(OLDER)
-        if now == OLDER or older is None:
+        cookie_name, legacy_key = (
+            settings.SESSION_COOKIE_NAME,
+            request.COOKIES.get(LEGACY_COOKIE_NAME),
+        )
+        if cookie_name == LEGACY_COOKIE_NAME or legacy_key is None:
             return answer(request)
-        stamp = None if now in request.COOKIES else SessionStore(older).get(STAMP)
+        stamp = None if cookie_name in request.COOKIES else SessionStore(legacy_key).get(STAMP)
         is_telephone = stamp is not None and stamp[2] == Device.TELEPHONE
         if is_telephone:
-            request.COOKIES[now] = older
+            request.COOKIES[cookie_name] = legacy_key
         response = answer(request)
-        response.delete_cookie(OLDER)
-        if is_telephone and now not in response.cookies:
-            _set(response, now, older)
+        response.delete_cookie(LEGACY_COOKIE_NAME)
+        if is_telephone and cookie_name not in response.cookies:
+            _set_session_cookie(response, cookie_name, legacy_key)
         return response
 
     return with_cookie
 
 
-def _set(response: HttpResponse, name: str, key: str) -> None:
-    longest = limits(Device.TELEPHONE).longest
-    response.set_cookie(name, key, max_age=longest, secure=True, httponly=True, samesite="Lax")
+def _set_session_cookie(response: HttpResponse, name: str, key: str) -> None:
+    max_age = limits(Device.TELEPHONE).longest
+    response.set_cookie(name, key, max_age=max_age, secure=True, httponly=True, samesite="Lax")

@@ -1,4 +1,4 @@
-"""One's own password."""
+"""Change the user's own password."""
 
 from __future__ import annotations
 
@@ -25,18 +25,20 @@ RULES = (
 )
 
 
-def _box(label: str, autocomplete: str, words: str = "") -> forms.CharField:
-    look = {"autocomplete": autocomplete, "class": "form-control"}
-    widget = forms.PasswordInput(attrs=look)
-    return forms.CharField(label=label, widget=widget, help_text=words, max_length=128, strip=False)
+def _password_field(label: str, autocomplete: str, help_text: str = "") -> forms.CharField:
+    attrs = {"autocomplete": autocomplete, "class": "form-control"}
+    widget = forms.PasswordInput(attrs=attrs)
+    return forms.CharField(
+        label=label, widget=widget, help_text=help_text, max_length=128, strip=False
+    )
 
 
 class PasswordForm(forms.Form):
-    """The old one is asked again: the computer may have been left open."""
+    """Asks for the old password too, in case the computer was left logged in."""
 
-    old_password = _box("现在的密码", "current-password")
-    new_password = _box("新密码", "new-password", RULES)
-    same_password = _box("再输一遍新密码", "new-password")
+    old_password = _password_field("现在的密码", "current-password")
+    new_password = _password_field("新密码", "new-password", RULES)
+    same_password = _password_field("再输一遍新密码", "new-password")
 
     def __init__(self, holder: User, data: object = None) -> None:
         super().__init__(data)  # type: ignore[arg-type]
@@ -59,29 +61,31 @@ class PasswordForm(forms.Form):
 @never_cache
 @require_http_methods(["GET", "POST"])
 def own_password(request: HttpRequest) -> HttpResponse:
-    around = surroundings(request)
-    holder = around["holder"]
+    base_context = surroundings(request)
+    holder = base_context["holder"]
     form = PasswordForm(holder, request.POST or None)
-    if request.method == "POST" and form.is_valid() and _changed(form):
-        _stay_only_here(request, holder)
+    if request.method == "POST" and form.is_valid() and _try_change_password(form):
+        _end_other_logins(request, holder)
         messages.info(request, "密码已改。别处的登录都已退出。")
-        return redirect("home" if around["scope"].reads else "account")
-    must = must_change_password(holder)
-    return render(request, "web/account/password.html", {**around, "form": form, "must": must})
+        return redirect("home" if base_context["scope"].reads else "account")
+    must_change = must_change_password(holder)
+    return render(
+        request, "web/account/password.html", {**base_context, "form": form, "must": must_change}
+    )
 
 
-def _changed(form: PasswordForm) -> bool:
+def _try_change_password(form: PasswordForm) -> bool:
     try:
         change_password(user=form.holder, password=form.cleaned_data["new_password"])
-    except ValidationError as wrong:
-        form.add_error("new_password", wrong)
+    except ValidationError as error:
+        form.add_error("new_password", error)
         return False
     return True
 
 
-def _stay_only_here(request: HttpRequest, holder: User) -> None:
-    before = request.session.session_key or ""
+def _end_other_logins(request: HttpRequest, holder: User) -> None:
+    old_key = request.session.session_key or ""
     update_session_auth_hash(request, holder)
-    now = request.session.session_key or ""
-    note_new_key(before=before, now=now)
-    end_logins(user=holder, but=now)
+    new_key = request.session.session_key or ""
+    note_new_key(before=old_key, now=new_key)
+    end_logins(user=holder, but=new_key)

@@ -67,17 +67,17 @@ def restore(request: HttpRequest, code: str) -> HttpResponse:
         return render(request, "web/closed_entrance.html", status=404)
     form = RestoreForm(request.POST, request.FILES) if request.method == "POST" else RestoreForm()
     if form.is_valid():
-        with alone(settings.CONFIGURATION.data / LOCK_FILE, LOCK_SECONDS) as is_mine:
-            if not is_mine or not is_empty():  # the button was pressed twice
+        with alone(settings.CONFIGURATION.data / LOCK_FILE, LOCK_SECONDS) as has_lock:
+            if not has_lock or not is_empty():  # the button was pressed twice
                 return redirect("login")
             try:
-                made = _restore(form.cleaned_data)
+                backup_time = _restore(form.cleaned_data)
             except (Refused, OSError) as error:
                 form.add_error(None, sentence(error))
             else:
                 close_entrance(Entrance.BEGIN)
                 closed, wrong = try_code(form.cleaned_data["code"], Author.operator())
-                context = {"made": made, "closed": closed, "wrong": wrong}
+                context = {"made": backup_time, "closed": closed, "wrong": wrong}
                 return render(request, "desk/settings/restored.html", context)
     if "file" in request.FILES and "file" not in form.errors:
         # Browsers empty a file field, so the next attempt would fall back on a found backup.

@@ -1,4 +1,4 @@
-"""How long a login lasts: until nobody used it for a while, and never longer than its limit."""
+"""Idle and absolute timeouts of a login."""
 
 from __future__ import annotations
 
@@ -14,15 +14,15 @@ from django.http import HttpRequest, HttpResponse
 
 from daibiao.people.logins import note_ended, note_seen
 
-Answer = Callable[[HttpRequest], HttpResponse]
-STAMP = "stamp"  # where the session holds: begun, last used, whether the computer is one's own
-NOTED_EVERY = 60  # seconds: not every request writes
+View = Callable[[HttpRequest], HttpResponse]
+STAMP = "stamp"  # session key of [start time, last use, device]
+TOUCH_INTERVAL = 60  # seconds: not every request writes
 HOUR = 60 * 60
 DAY = 24 * HOUR
 
 
 class Device(IntEnum):
-    """Whose the machine is, by how its user came in; the first two are what a tick box says."""
+    """The kind of device logged in from; a checkbox chooses between the first two."""
 
     SHARED = 0
     OWN = 1
@@ -31,7 +31,7 @@ class Device(IntEnum):
 
 @dataclass(frozen=True)
 class Limits:
-    """In seconds. GB/T 22239-2019 7.1.4.1 b) asks for an end of idle logins and names no number."""
+    """Timeouts in seconds. GB/T 22239-2019 7.1.4.1 b) requires an idle one but sets no value."""
 
     idle: int
     longest: int
@@ -55,25 +55,25 @@ def begin(request: HttpRequest, device: Device) -> None:
     request.session.set_expiry(limits(device).longest)
 
 
-def end_sessions(answer: Answer) -> Answer:
+def end_sessions(answer: View) -> View:
     """Middleware: ends a login that was idle too long, before any view runs."""
 
     def with_limits(request: HttpRequest) -> HttpResponse:
-        known = settings.SESSION_COOKIE_NAME in request.COOKIES
-        stamp = request.session.get(STAMP) if known else None
+        has_cookie = settings.SESSION_COOKIE_NAME in request.COOKIES
+        stamp = request.session.get(STAMP) if has_cookie else None
         if stamp is not None:
-            _look_at(request, *stamp)
+            _expire_or_touch(request, *stamp)
         return answer(request)
 
     return with_limits
 
 
-def _look_at(request: HttpRequest, begun: int, seen: int, device: int) -> None:
+def _expire_or_touch(request: HttpRequest, begun: int, seen: int, device: int) -> None:
     now, allowed = int(time()), limits(device)
     key = request.session.session_key or ""
     if now - seen >= allowed.idle or now - begun >= allowed.longest:
         note_ended(session=key)
         logout(request)
-    elif now - seen >= NOTED_EVERY:
+    elif now - seen >= TOUCH_INTERVAL:
         request.session[STAMP] = [begun, now, device]
         note_seen(session=key, at=datetime.fromtimestamp(now, UTC))

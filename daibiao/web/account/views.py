@@ -25,9 +25,9 @@ from daibiao.web.account.address import client_address
 from daibiao.web.account.door import Knock, show_door
 from daibiao.web.entering import BY_CODE, first_page
 
-PENDING = "pending"  # whose password was right, and when, until the second factor is
-PENDING_FOR = 5 * 60
-WRONG = (
+PENDING = "pending"  # session key of a login that awaits its second factor
+PENDING_SECONDS = 5 * 60
+WRONG_LOGIN = (
     "账号或密码不对，还可以再试{left}次。请检查大小写和输入法；"
     "忘了请找本乡镇人大干事或系统管理员重设。"
 )
@@ -36,7 +36,7 @@ LOCKED = (
     "急用请找本乡镇人大干事或系统管理员解锁、重设密码。"
 )
 SLOWED = "有人从许多地方反复试这个账号的密码。请过一分钟再试，或者换到平时用的那台电脑。"
-ODD = "账号太长，或者有看不见的字符。请重新输入。"
+MALFORMED_LOGIN = "账号太长，或者有看不见的字符。请重新输入。"
 WRONG_CODE = "口令不对。请核对手机时间，等下一组数字再试；手机不在身边，用一个恢复码。"
 WAIT = "刚才输错了，请等{seconds}秒再试。"
 
@@ -45,19 +45,19 @@ WAIT = "刚才输错了，请等{seconds}秒再试。"
 @never_cache
 @require_http_methods(["GET", "POST"])
 def log_in(request: HttpRequest) -> HttpResponse:
-    """Everybody may knock; who is in already goes on."""
+    """Check the password, subject to lockouts. A GET redirects users who are logged in."""
     knock = Knock.of(request)
     if request.method == "GET":
-        inside = request.user.is_authenticated
-        return redirect(knock.target) if inside else show_door(request, knock)
+        is_logged_in = request.user.is_authenticated
+        return redirect(knock.target) if is_logged_in else show_door(request, knock)
     if knock.is_odd:
-        return show_door(request, knock.refused(wrong=ODD), status=422)
+        return show_door(request, knock.refused(wrong=MALFORMED_LOGIN), status=422)
     until = locked_until(request, knock.login)
     if until is None and is_slowed(request, knock.login):
         return show_door(request, knock.refused(locked=SLOWED), status=429)
     if until is None:
-        words = {"username": knock.login, "password": request.POST.get("password", "")}
-        user = authenticate(request, **words)
+        credentials = {"username": knock.login, "password": request.POST.get("password", "")}
+        user = authenticate(request, **credentials)
         if isinstance(user, User):
             return _second_step(request, user, knock)
         _note_failure(request, knock.login)
@@ -65,7 +65,7 @@ def log_in(request: HttpRequest) -> HttpResponse:
     if until is not None:
         message = LOCKED.format(until=f"{timezone.localtime(until):%H:%M}")
         return show_door(request, knock.refused(locked=message), status=429)
-    wrong = WRONG.format(left=tries_left(request, knock.login))
+    wrong = WRONG_LOGIN.format(left=tries_left(request, knock.login))
     return show_door(request, knock.refused(wrong=wrong))
 
 
@@ -76,7 +76,7 @@ def _note_failure(request: HttpRequest, login: str) -> None:
 
 def _second_step(request: HttpRequest, user: User, knock: Knock) -> HttpResponse:
     if not factors.is_on(user):
-        return _enter(request, user, knock)
+        return _finish_login(request, user, knock)
     request.session.cycle_key()
     request.session[PENDING] = [user.pk, user.get_session_auth_hash(), int(time())]
     return _show_code_page(request, knock)
@@ -87,7 +87,7 @@ def _second_step(request: HttpRequest, user: User, knock: Knock) -> HttpResponse
 @require_http_methods(["GET", "POST"])
 def second_factor(request: HttpRequest) -> HttpResponse:
     """Six digits or a recovery code, within five minutes of the password."""
-    knock, user = Knock.of(request), _pending(request)
+    knock, user = Knock.of(request), _pending_user(request)
     if user is None:
         return show_door(request, knock) if request.method == "POST" else redirect("login")
     if request.method == "GET":
@@ -98,14 +98,13 @@ def second_factor(request: HttpRequest) -> HttpResponse:
     if not factors.is_right(user, request.POST.get("otp", "")):
         _note_failure(request, user.username)
         return _show_code_page(request, knock.refused(wrong=WRONG_CODE))
-    return _enter(request, user, knock)
+    return _finish_login(request, user, knock)
 
 
-def _pending(request: HttpRequest) -> User | None:
-    """Who has given the right password within five minutes; None if it or the account changed
-    since."""
+def _pending_user(request: HttpRequest) -> User | None:
+    """Return the user awaiting a second factor; None if expired or the account has changed."""
     key, digest, at = request.session.get(PENDING) or (0, "", 0)
-    if time() - at > PENDING_FOR:
+    if time() - at > PENDING_SECONDS:
         return None
     user = User.objects.filter(pk=key, is_active=True).first()
     same = user is not None and constant_time_compare(user.get_session_auth_hash(), digest)
@@ -118,39 +117,39 @@ def _show_code_page(request: HttpRequest, knock: Knock) -> HttpResponse:
     return response
 
 
-def _enter(request: HttpRequest, user: User, knock: Knock) -> HttpResponse:
+def _finish_login(request: HttpRequest, user: User, knock: Knock) -> HttpResponse:
     device = sessions.Device.OWN if knock.mine else sessions.Device.SHARED
     return let_in(request, user, knock, device)
 
 
 def let_in(request: HttpRequest, user: User, knock: Knock, device: sessions.Device) -> HttpResponse:
-    """Open the door; what was typed before the session ended goes along."""
+    """Log the user in and redirect, restoring any input from before the session expired."""
     request.session.pop(PENDING, None)
     login(request, user, backend="django.contrib.auth.backends.ModelBackend")
     sessions.begin(request, device)
     request.session.pop(BY_CODE, None)
     if device == sessions.Device.TELEPHONE:
         request.session[BY_CODE] = True
-    noted = note_login(
+    login_record = note_login(
         user=user,
         session=request.session.session_key or "",
         address=client_address(request),
         agent=request.headers.get("User-Agent", ""),
         by_code=device == sessions.Device.TELEPHONE,
     )
-    _tell_of_the_last(request, noted)
-    typed = kept.unsigned(knock.kept) if knock.kept else None
+    _report_previous_login(request, login_record)
+    unsaved = kept.unsigned(knock.kept) if knock.kept else None
     target = first_page(request) if knock.target == "/" else knock.target
-    response = redirect(kept.hold(request, typed) if typed else target)
+    response = redirect(kept.hold(request, unsaved) if unsaved else target)
     kept.remember_whose(request, response, user.pk)
     return response
 
 
-def _tell_of_the_last(request: HttpRequest, now: Login) -> None:
-    """When and from where the account was used before, and who knocked in vain since."""
-    before = login_before(now)
-    if before is not None:
-        at = timezone.localtime(before.at)
+def _report_previous_login(request: HttpRequest, now: Login) -> None:
+    """Show the time of the previous login and the number of failures since."""
+    previous = login_before(now)
+    if previous is not None:
+        at = timezone.localtime(previous.at)
         when = f"{at.year}年{at.month}月{at.day}日 {at:%H:%M}"
         messages.info(request, f"您上次登录：{when}。")
     if now.failures:
@@ -160,11 +159,11 @@ def _tell_of_the_last(request: HttpRequest, now: Login) -> None:
 
 @require_POST
 def take_back(request: HttpRequest) -> HttpResponse:
-    """A form that was opened before the last login: back to it, with the words in it."""
-    typed = kept.unsigned(request.POST.get(kept.FIELD, ""))
-    if not request.user.is_authenticated or typed is None:
+    """Return to a form that was opened before the last login, with its input restored."""
+    unsaved = kept.unsigned(request.POST.get(kept.FIELD, ""))
+    if not request.user.is_authenticated or unsaved is None:
         return redirect("/")
-    return redirect(kept.hold(request, typed))
+    return redirect(kept.hold(request, unsaved))
 
 
 @require_POST

@@ -1,4 +1,4 @@
-"""Who looks after their own account: everybody who is logged in, with a desk or without."""
+"""Helpers for the account pages, which any logged-in user may open."""
 
 from __future__ import annotations
 
@@ -14,14 +14,14 @@ from daibiao.web.entering import NotLoggedIn, act_as_chosen
 
 
 def holder_of(request: HttpRequest) -> User:
-    """Raises NotLoggedIn."""
+    """Return the logged-in user. Raises NotLoggedIn."""
     if not isinstance(request.user, User):
         raise NotLoggedIn
     return request.user
 
 
 def surroundings(request: HttpRequest) -> dict[str, Any]:
-    """The page stands on the desk where there is one, else by itself."""
+    """Return the base context: the desk layout if the user has a desk, else a bare one."""
     user = holder_of(request)
     act_as_chosen(request, user)
     desk = _desk_or_none(request)

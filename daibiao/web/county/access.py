@@ -1,4 +1,4 @@
-"""The first line of every view of the county's door: who asks, which county, which days."""
+"""The access check of every county view, and the year and period that it shows."""
 
 from __future__ import annotations
 
@@ -20,16 +20,16 @@ from daibiao.reports.season import most_reported_year
 from daibiao.web.entering import NoDesk, scope_in
 
 NO_COUNTY = "这里是县人大看各乡镇的地方，您现在的身份不是县人大。"
-OTHER_DAY = "截至日要在{first}到{last}之间，现在仍按{now}算。"
+CUT_OFF_OUT_OF_RANGE = "截至日要在{first}到{last}之间，现在仍按{now}算。"
 UNTIL = "county_until"  # where the session holds the chosen cut-off day
 
 
 @dataclass(frozen=True, kw_only=True)
 class CountyOffice:
-    """Where a county's officer works: `towns` are all townships of the county, in official order.
+    """The context of a county request. `towns` are all its townships, in official order.
 
-    All of them are counted over the same `period`, so that their numbers stand side by side;
-    `wrong` says why an asked cut-off day was not taken.
+    All are counted over the same `period`, so that they compare. `wrong` explains a rejected
+    cut-off day.
     """
 
     user: User
@@ -44,7 +44,7 @@ class CountyOffice:
 
     @property
     def author(self) -> Author:
-        """On whose behalf a view writes: what is the county's own, never a township's books."""
+        """The author for writes to the county's own data, never to a township's registers."""
         return author_in(self.user, self.scope)
 
     @property
@@ -55,54 +55,54 @@ class CountyOffice:
 def county_of(request: HttpRequest) -> CountyOffice:
     """Raises NotLoggedIn or another PermissionDenied. `?year=` and `?until=` are remembered."""
     user, scope = scope_in(request)
-    mine = scope.identity
-    if mine is None or mine.role != Role.COUNTY or mine.county is None:
+    identity = scope.identity
+    if identity is None or identity.role != Role.COUNTY or identity.county is None:
         raise (PermissionDenied if scope.reads else NoDesk)(NO_COUNTY)
     today = timezone.localdate()
-    years = {today.year: Period.year(today.year)} | years_of(mine.county)
-    year = _chosen_year(request, years) or most_reported_year(mine.county, today)
-    usual = years[year]
-    period, wrong = _period(request, usual)
+    years = {today.year: Period.year(today.year)} | years_of(identity.county)
+    year = _chosen_year(request, years) or most_reported_year(identity.county, today)
+    default_period = years[year]
+    period, error = _chosen_period(request, default_period)
     return CountyOffice(
         user=user,
         scope=scope,
-        identity=mine,
-        county=mine.county,
-        towns=tuple(Township.objects.filter(county=mine.county).select_related("county")),
+        identity=identity,
+        county=identity.county,
+        towns=tuple(Township.objects.filter(county=identity.county).select_related("county")),
         years=tuple(sorted(years, reverse=True)),
         year=year,
         period=period,
-        wrong=wrong,
+        wrong=error,
     )
 
 
-def _chosen_year(request: HttpRequest, known: dict[int, Period]) -> int | None:
+def _chosen_year(request: HttpRequest, periods: dict[int, Period]) -> int | None:
     """Return the year that the user chose, if any. A new choice resets the cut-off day."""
-    asked = request.GET.get("year", "")
+    requested = request.GET.get("year", "")
     chosen = request.session.get("year")
-    if asked.isdecimal() and int(asked) in known and int(asked) != chosen:
-        request.session["year"] = chosen = int(asked)
+    if requested.isdecimal() and int(requested) in periods and int(requested) != chosen:
+        request.session["year"] = chosen = int(requested)
         request.session.pop(UNTIL, None)
-    return chosen if chosen in known else None
+    return chosen if chosen in periods else None
 
 
-def _period(request: HttpRequest, usual: Period) -> tuple[Period, str]:
-    """From the usual first day to the chosen day of that year; what is wrong with that day."""
+def _chosen_period(request: HttpRequest, usual: Period) -> tuple[Period, str]:
+    """Return the period up to the chosen cut-off day, and an error message or ""."""
     end = date(usual.first.year, 12, 31)
-    asked = request.GET.get("until", "")
-    until = _day(asked or request.session.get(UNTIL, ""))
+    requested = request.GET.get("until", "")
+    until = _parse_day(requested or request.session.get(UNTIL, ""))
     if until is not None and usual.first <= until <= max(end, usual.last):
-        if asked:
-            request.session[UNTIL] = asked
+        if requested:
+            request.session[UNTIL] = requested
         return Period(usual.first, until), ""
-    if not asked:
+    if not requested:
         return usual, ""
     days = {"first": usual.first, "last": max(end, usual.last), "now": usual.last}
-    words = {name: f"{day.year}年{day.month}月{day.day}日" for name, day in days.items()}
-    return usual, OTHER_DAY.format(**words)
+    labels = {name: f"{day.year}年{day.month}月{day.day}日" for name, day in days.items()}
+    return usual, CUT_OFF_OUT_OF_RANGE.format(**labels)
 
 
-def _day(text: str) -> date | None:
+def _parse_day(text: str) -> date | None:
     try:
         return date.fromisoformat(text)
     except ValueError:

@@ -42,37 +42,39 @@ COUNTED = (
 @require_safe
 def page(request: HttpRequest) -> HttpResponse:
     """`?of=county` shows how the townships elect the county's deputies."""
-    here, today = county_of(request), timezone.localdate()
-    asked = request.GET.get("of", "")
-    level = LEVELS.get(asked, Level.TOWNSHIP)
-    rows = elections_in(here.townships, today, level)
+    office, today = county_of(request), timezone.localdate()
+    level_key = request.GET.get("of", "")
+    level = LEVELS.get(level_key, Level.TOWNSHIP)
+    rows = elections_in(office.townships, today, level)
     context = {
-        "here": here,
+        "here": office,
         "rows": rows,
         "total": total_of(rows),
         "begun": sum(row.election is not None for row in rows),
         "level": level,
-        "asked": asked if asked in LEVELS else "",
+        "asked": level_key if level_key in LEVELS else "",
     }
     return render(request, "county/elections.html", context)
 
 
 @require_safe
 def export(request: HttpRequest) -> FileResponse:
-    here = county_of(request)
+    office = county_of(request)
     level = LEVELS.get(request.GET.get("of", ""), Level.TOWNSHIP)
-    rows = elections_in(here.townships, timezone.localdate(), level)
-    heads = ("乡镇", "选举日", *(words for words, _ in COUNTED), "参选率（%）")
+    rows = elections_in(office.townships, timezone.localdate(), level)
+    headings = ("乡镇", "选举日", *(heading for heading, _ in COUNTED), "参选率（%）")
     lines = [*(_line(row) for row in rows), SheetRow(cells=["全县", "", *_cells(total_of(rows))])]
     table = SheetTable(
         tab="换届选举",
-        title=f"{here.county}各乡镇换届选举统计表",
-        columns=tuple(SheetColumn(heading=head) for head in heads),
+        title=f"{office.county}各乡镇换届选举统计表",
+        columns=tuple(SheetColumn(heading=head) for head in headings),
         rows=lines,
     )
-    name = f"{here.county}换届选举统计表.xlsx"
-    book = BytesIO(write(table))
-    return FileResponse(book, as_attachment=True, filename=name, content_type=MEDIA[FileKind.SHEET])
+    name = f"{office.county}换届选举统计表.xlsx"
+    workbook = BytesIO(write(table))
+    return FileResponse(
+        workbook, as_attachment=True, filename=name, content_type=MEDIA[FileKind.SHEET]
+    )
 
 
 def _line(row: ElectionProgress) -> SheetRow:

@@ -1,4 +1,4 @@
-"""Which figures are seen together: the main ones, then every subject of the catalogue."""
+"""The groups of figures shown together: the main ones, then one group per subject."""
 
 from __future__ import annotations
 
@@ -42,5 +42,5 @@ GROUPS = (
 
 
 def group_of(slug: str) -> FigureGroup:
-    """The main figures where there is no group of that name."""
+    """Return the group with this slug, by default the main figures."""
     return next((group for group in GROUPS if group.slug == slug), GROUPS[0])

@@ -1,4 +1,4 @@
-"""上报事项: what towns sent up of residents' words, and the county's answer to each."""
+"""上报事项: opinions that towns escalated, and the county's answer to each."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ from daibiao.web.days import DayField
 from daibiao.web.kept import sent_or_typed
 from daibiao.web.paging import Page
 
-A_PAGE = 30
+PAGE_SIZE = 30
 RESULTS = (("close", "已办结"), ("explain", "办不了，解释说明"))
 
 
@@ -37,26 +37,26 @@ class AnswerForm(forms.Form):
 
 @require_safe
 def matters(request: HttpRequest) -> HttpResponse:
-    here = county_of(request)
-    sent = escalated_to(here.county)
-    page = Page.asked(request, sent.count(), A_PAGE)
-    lines = with_status(sent[page.stretch])
-    context = {"here": here, "matters": lines, "page": page}
+    office = county_of(request)
+    escalated = escalated_to(office.county)
+    page = Page.asked(request, escalated.count(), PAGE_SIZE)
+    lines = with_status(escalated[page.stretch])
+    context = {"here": office, "matters": lines, "page": page}
     return render(request, "county/matters/list.html", context)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
 def matter(request: HttpRequest, pk: int) -> HttpResponse:
-    """Who spoke is not shown: the town tells them."""
-    here = county_of(request)
-    opinion = get_object_or_404(escalated_to(here.county), pk=pk)
+    """Show or answer an opinion. Its speaker is hidden; the town passes the answer on."""
+    office = county_of(request)
+    opinion = get_object_or_404(escalated_to(office.county), pk=pk)
     form = AnswerForm(sent_or_typed(request), initial={"result": "close"})
     if request.method == "POST" and form.is_valid():
-        typed = form.cleaned_data
-        day = spelled(typed["resulted_on"])
-        reply = Reply(verb=typed["result"], on=day, words=typed["answer"])
+        cleaned = form.cleaned_data
+        day = spelled(cleaned["resulted_on"])
+        reply = Reply(verb=cleaned["result"], on=day, words=cleaned["answer"])
         try:
-            answer(opinion=opinion, reply=reply, by=here.author)
+            answer(opinion=opinion, reply=reply, by=office.author)
         except NotRight as error:
             for name, wrong in error.typed.wrong.items():
                 form.add_error(name if name in form.fields else None, wrong.message)
@@ -69,7 +69,7 @@ def matter(request: HttpRequest, pk: int) -> HttpResponse:
             return redirect("county-matter", pk=pk)
     ((_, present),) = with_status([opinion])
     context = {
-        "here": here,
+        "here": office,
         "matter": opinion,
         "status": present,
         "is_held": present.is_with(Party.COUNTY),

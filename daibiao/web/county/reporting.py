@@ -1,4 +1,4 @@
-"""The county's reports: what was written, and a new one, which opens in the report room."""
+"""List the county's reports, and start a new one in the report editor."""
 
 from __future__ import annotations
 
@@ -25,8 +25,8 @@ from daibiao.web.days import DayField, fix_year
 from daibiao.web.past_report import tell_of_the_past
 
 TOO_LARGE = "文件太大，请删去图片后再上传。"
-SENT = 422
-MOST = 50
+HTTP_UNPROCESSABLE = 422
+MAX_LISTED = 50
 FILE = "file"
 USUAL = "usual"
 BLANK = "blank"
@@ -41,9 +41,9 @@ class NewReport(forms.Form):
     first = DayField(label="从")
     last = DayField(label="到", help_text="数字统计到这一天，可写 1120、昨天")
 
-    def __init__(self, *given: Any, here: CountyOffice, **more: Any) -> None:
-        more["initial"] = {"first": here.period.first, "last": here.period.last}
-        super().__init__(*given, **more)
+    def __init__(self, *args: Any, here: CountyOffice, **kwargs: Any) -> None:
+        kwargs["initial"] = {"first": here.period.first, "last": here.period.last}
+        super().__init__(*args, **kwargs)
         self.here, self.past = here, UploadedReport("")
         self.earlier: Report | None = None
         self.form = ""
@@ -51,18 +51,20 @@ class NewReport(forms.Form):
         fix_year(self.fields.values(), here.year)
 
     def clean(self) -> dict[str, Any]:
-        typed = super().clean() or self.cleaned_data
-        first, last = typed.get("first"), typed.get("last")
+        cleaned = super().clean() or self.cleaned_data
+        first, last = cleaned.get("first"), cleaned.get("last")
         if first and last and first > last:
             self.add_error("last", "截止日早于期初，请修改。")
         try:
-            typed["words"], typed["carried"] = self._begun(typed.get("source") or "", typed["file"])
+            cleaned["words"], cleaned["carried"] = self._begun(
+                cleaned.get("source") or "", cleaned["file"]
+            )
         except Refused as error:
             self.add_error("file", str(error))
-        return typed
+        return cleaned
 
     def _begun(self, source: str, file: Any) -> tuple[str, SourceStructure]:
-        """The words to begin with and what stood beside them. Raises Refused."""
+        """Return the starting text and its structure. Raises Refused."""
         if file:
             data = file.read(MAX_FILE_BYTES + 1)
             if len(data) > MAX_FILE_BYTES:
@@ -83,14 +85,14 @@ class NewReport(forms.Form):
         return "", SourceStructure()
 
     def start(self) -> Start:
-        typed = self.cleaned_data
+        cleaned = self.cleaned_data
         return Start(
             county=self.here.county,
-            year=typed["last"].year,
-            period=Period(typed["first"], typed["last"]),
-            words=typed["words"],
-            carried=typed["carried"],
-            name=typed["name"],
+            year=cleaned["last"].year,
+            period=Period(cleaned["first"], cleaned["last"]),
+            words=cleaned["words"],
+            carried=cleaned["carried"],
+            name=cleaned["name"],
             earlier=self.earlier,
             form=self.form,
             brought=self.brought,
@@ -99,21 +101,21 @@ class NewReport(forms.Form):
 
 @require_http_methods(["GET", "HEAD", "POST"])
 def report(request: HttpRequest) -> HttpResponse:
-    here = county_of(request)
-    form = NewReport(request.POST or None, request.FILES or None, here=here)
+    office = county_of(request)
+    form = NewReport(request.POST or None, request.FILES or None, here=office)
     if request.method == "POST" and form.is_valid():
         start = form.start()
-        made = start_report(start=start, by=here.author)
+        created = start_report(start=start, by=office.author)
         messages.success(
-            request, f"已起草《{made.name}》，数字为各乡镇合计；没有记录的乡镇列在左栏。"
+            request, f"已起草《{created.name}》，数字为各乡镇合计；没有记录的乡镇列在左栏。"
         )
         tell_of_the_past(request, start, form.past)
-        return redirect("report-page", made.pk)
+        return redirect("report-page", created.pk)
     context = {
-        "here": here,
+        "here": office,
         "form": form,
-        "reports": reports_of(here.county, here.year)[:MOST],
-        "others": reports_of_other_years(here.county, here.year)[:MOST],
+        "reports": reports_of(office.county, office.year)[:MAX_LISTED],
+        "others": reports_of_other_years(office.county, office.year)[:MAX_LISTED],
     }
-    status = SENT if request.method == "POST" else 200
+    status = HTTP_UNPROCESSABLE if request.method == "POST" else 200
     return render(request, "county/report.html", context, status=status)

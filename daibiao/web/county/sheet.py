@@ -12,16 +12,16 @@ from daibiao.rollup.table import CountyTable
 from daibiao.web.subjects import subject_of
 from daibiao.web.wording import chinese_day
 
-UNTOLD = "未报"
+NOT_REPORTED = "未报"
 
 
 def sheet_of(county: County, period: Period, table: CountyTable) -> SheetTable:
-    """Townships in official order; what a township has not told stays a word, never a number."""
+    """Build the sheet, townships in official order; unreported values read 未报, never 0."""
     days = f"{chinese_day(period.first)}—{chinese_day(period.last)}"
     return SheetTable(
         tab="各乡镇数字",
         title=f"{county}{period.last.year}年各乡镇人大工作数字",
-        lines=(f"{days}；由各乡镇台账逐条统计；{UNTOLD}：这本台账期内没有登记",),
+        lines=(f"{days}；由各乡镇台账逐条统计；{NOT_REPORTED}：这本台账期内没有登记",),
         columns=(
             SheetColumn(heading="内容", width=14),
             SheetColumn(heading="名称", width=24),
@@ -41,10 +41,11 @@ def sheet_of(county: County, period: Period, table: CountyTable) -> SheetTable:
 def _lines(table: CountyTable) -> Iterator[SheetRow]:
     for at, figure in enumerate(table.figures):
         town_cells = [
-            _cell(cells[at].value) if cells[at].is_reported else UNTOLD for _, cells in table.rows
+            _cell(cells[at].value) if cells[at].is_reported else NOT_REPORTED
+            for _, cells in table.rows
         ]
         total = table.totals[at]
-        whole = _cell(total.value) if total.towns else UNTOLD
+        whole = _cell(total.value) if total.towns else NOT_REPORTED
         names = (subject_of(figure), figure.name, figure.unit)
         yield SheetRow(cells=(*names, *town_cells, whole, total.towns, figure.counts))
 

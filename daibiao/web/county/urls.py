@@ -1,4 +1,4 @@
-"""The addresses of the county's door."""
+"""URLs of the county's pages."""
 
 from __future__ import annotations
 

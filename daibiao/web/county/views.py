@@ -23,52 +23,54 @@ from daibiao.web.county.groups import GROUPS, NUMBERS, group_of
 from daibiao.web.county.sheet import sheet_of
 from daibiao.web.subjects import KIND_WORDS, subject_of
 
-WIDEST = 12  # figures side by side: what a desk's window and a sheet of A4 hold
-YEAR = 12
+MAX_TABLE_COLUMNS = 12  # as many figures as fit a desktop window or an A4 sheet
+MONTHS_PER_YEAR = 12
 MAX_HELD = 3
 WORKBOOK = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 
 
 @require_safe
 def towns(request: HttpRequest) -> HttpResponse:
-    here = county_of(request)
+    office = county_of(request)
     group = group_of(request.GET.get("of", ""))
-    table = table_of(here.townships, here.period, group.figures, files_of(here))
+    table = table_of(office.townships, office.period, group.figures, _offline_reports(office))
     context = {
-        "here": here,
-        "held": with_status(held_by(here.county)[:MAX_HELD]),
-        "held_count": held_by(here.county).count(),
+        "here": office,
+        "held": with_status(held_by(office.county)[:MAX_HELD]),
+        "held_count": held_by(office.county).count(),
         "groups": GROUPS,
         "group": group,
-        "tables": table.split(WIDEST),
-        "days": days_of(here),
+        "tables": table.split(MAX_TABLE_COLUMNS),
+        "days": _period_query(office),
     }
     return render(request, "county/towns.html", context)
 
 
 @require_safe
 def export(request: HttpRequest) -> FileResponse:
-    """Every figure of the catalogue, whatever group is looked at."""
-    here = county_of(request)
-    table = table_of(here.townships, here.period, NUMBERS, files_of(here))
-    book = BytesIO(write(sheet_of(here.county, here.period, table)))
-    name = f"{here.county}{here.year}年各乡镇数字.xlsx"
-    return FileResponse(book, as_attachment=True, filename=name, content_type=WORKBOOK)
+    """Download all numeric figures, whichever group is on screen."""
+    office = county_of(request)
+    table = table_of(office.townships, office.period, NUMBERS, _offline_reports(office))
+    workbook = BytesIO(write(sheet_of(office.county, office.period, table)))
+    name = f"{office.county}{office.year}年各乡镇数字.xlsx"
+    return FileResponse(workbook, as_attachment=True, filename=name, content_type=WORKBOOK)
 
 
 @require_safe
 def figure(request: HttpRequest, code: str) -> HttpResponse:
     """What one figure counts, and every township's value beside that of a year before."""
-    here, shown = county_of(request), BY_CODE.get(code)
+    office, shown = county_of(request), BY_CODE.get(code)
     if shown is None or shown.kind is Kind.NAME:
         raise Http404
-    before = Period(*(months_after(day, -YEAR) for day in (here.period.first, here.period.last)))
+    before = Period(
+        *(months_after(day, -MONTHS_PER_YEAR) for day in (office.period.first, office.period.last))
+    )
     now, last = (
-        table_of(here.townships, days, [shown], reported(here.county, days))
-        for days in (here.period, before)
+        table_of(office.townships, days, [shown], reported(office.county, days))
+        for days in (office.period, before)
     )
     context = {
-        "here": here,
+        "here": office,
         "figure": shown,
         "kind": KIND_WORDS[shown.kind],
         "subject": subject_of(shown),
@@ -77,26 +79,28 @@ def figure(request: HttpRequest, code: str) -> HttpResponse:
         "total": now.totals[0],
         "total_before": last.totals[0],
         "before": before,
-        "days": days_of(here),
+        "days": _period_query(office),
     }
     return render(request, "county/figure.html", context)
 
 
 @require_safe
 def missing(request: HttpRequest) -> HttpResponse:
-    """What is past its day in each township, and which of its books are empty."""
-    here = county_of(request)
-    rows, late = behind(here.townships, here.period, files_of(here))
+    """Show each township's overdue items and empty registers."""
+    office = county_of(request)
+    rows, late = behind(office.townships, office.period, _offline_reports(office))
     heads = [(total, subject_of(total.figure)) for total in late]
-    context = {"here": here, "rows": rows, "late": heads, "days": days_of(here)}
+    context = {"here": office, "rows": rows, "late": heads, "days": _period_query(office)}
     return render(request, "county/missing.html", context)
 
 
-def files_of(here: CountyOffice) -> dict[int, Reported]:
-    """What townships without a network have said of these days."""
-    return reported(here.county, here.period)
+def _offline_reports(office: CountyOffice) -> dict[int, Reported]:
+    """Return what offline townships reported for the period."""
+    return reported(office.county, office.period)
 
 
-def days_of(here: CountyOffice) -> str:
-    """For the address of a township's own page, so that it counts the same days."""
-    return urlencode({"year": here.year, "from": here.period.first, "until": here.period.last})
+def _period_query(office: CountyOffice) -> str:
+    """Return the query string that makes a township's page count the same period."""
+    return urlencode(
+        {"year": office.year, "from": office.period.first, "until": office.period.last}
+    )

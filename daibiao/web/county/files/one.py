@@ -1,4 +1,4 @@
-"""One sealed file: its figures, what changed since the last one, and what the county says to it."""
+"""One signed file from a town: its figures, its changes, and the county's response."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ from daibiao.web.county.access import CountyOffice, county_of
 from daibiao.web.enclosed import saved
 from daibiao.web.kept import sent_or_typed
 
-ELSEWHERE = "其他"
+OTHER_REGISTER = "其他"
 
 
 class RemarksForm(forms.Form):
@@ -37,7 +37,7 @@ class RemarksForm(forms.Form):
     )
 
 
-FEW = 12  # so many changed figures are shown without opening their books
+MAX_CHANGES_EXPANDED = 12  # with more changed figures, the registers start collapsed
 
 
 @dataclass(frozen=True)
@@ -58,81 +58,81 @@ class Subject:
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 def file(request: HttpRequest, pk: int) -> HttpResponse:
-    here = county_of(request)
-    taken = get_object_or_404(taken_by(here.county), pk=pk)
-    form = RemarksForm(sent_or_typed(request), initial={"remarks": taken.remarks})
-    if request.method == "POST" and form.is_valid() and _sent_back(taken, form, here):
-        messages.success(request, f"{taken}已退回，意见写在这一页上。")
+    office = county_of(request)
+    received = get_object_or_404(taken_by(office.county), pk=pk)
+    form = RemarksForm(sent_or_typed(request), initial={"remarks": received.remarks})
+    if request.method == "POST" and form.is_valid() and _try_send_back(received, form, office):
+        messages.success(request, f"{received}已退回，意见写在这一页上。")
         return redirect("county-file", pk=pk)
-    context = {"here": here, "taken": taken, "form": form, **_read(taken)}
+    context = {"here": office, "taken": received, "form": form, **_content_context(received)}
     status = 422 if form.errors else 200
     return render(request, "county/files/one.html", context, status=status)
 
 
-def _sent_back(taken: TakenIn, form: RemarksForm, here: CountyOffice) -> bool:
+def _try_send_back(received: TakenIn, form: RemarksForm, office: CountyOffice) -> bool:
     try:
-        send_back(taken=taken, remarks=form.cleaned_data["remarks"], by=here.author)
+        send_back(taken=received, remarks=form.cleaned_data["remarks"], by=office.author)
     except ValidationError as error:
         form.add_error("remarks", error.messages[0])
         return False
     return True
 
 
-def _read(taken: TakenIn) -> dict[str, Any]:
-    """Nothing is shown of a file before it is known whose it is."""
-    if not taken.trusted:
+def _content_context(received: TakenIn) -> dict[str, Any]:
+    """Return {} until the file's sender is verified."""
+    if not received.trusted:
         return {}
-    old = before(taken)
-    now, then = content_of(taken), content_of(old) if old else None
-    rows = rows_since(now, then)
-    sent = {book.slug: len(book.rows) for book in now.books or []}
-    subjects = list(_by_book(figures_beside(now, then), rows or [], sent))
-    others = taken_by(taken.sender.county).filter(sender=taken.sender).exclude(pk=taken.pk)
+    old = before(received)
+    current, previous = content_of(received), content_of(old) if old else None
+    rows = rows_since(current, previous)
+    row_counts = {book.slug: len(book.rows) for book in current.books or []}
+    subjects = list(_group_by_register(figures_beside(current, previous), rows or [], row_counts))
+    others = taken_by(received.sender.county).filter(sender=received.sender).exclude(pk=received.pk)
     return {
         "old": old,
         "subjects": subjects,
         "changed": (changed := sum(subject.changed for subject in subjects)),
-        "is_open": changed <= FEW,
-        "waiting": len(waiting_in(taken)),
+        "is_open": changed <= MAX_CHANGES_EXPANDED,
+        "waiting": len(waiting_in(received)),
         "without_rows": rows is None,
         "others": others,
     }
 
 
-def _by_book(
-    lines: Iterable[ChangedFigure], rows: Iterable[ChangedBook], sent: Mapping[str, int]
+def _group_by_register(
+    lines: Iterable[ChangedFigure], rows: Iterable[ChangedBook], row_counts: Mapping[str, int]
 ) -> Iterator[Subject]:
-    """In the order of the catalogue; what only a newer version of the town knows stands last."""
+    """Yield in catalogue order; registers that only a newer version knows come last."""
     figures: dict[str, list[ChangedFigure]] = {slug: [] for slug in BY_SLUG}
     for line in lines:
         figures.setdefault(line.now.book, []).append(line)
     changed = {book.slug: book for book in rows}
-    for slug in (*changed, *sent):
+    for slug in (*changed, *row_counts):
         figures.setdefault(slug, [])
-    for slug, of_book in figures.items():
-        if of_book or slug in changed or slug in sent:
+    for slug, register_lines in figures.items():
+        if register_lines or slug in changed or slug in row_counts:
             name = _name(slug, changed.get(slug))
-            yield Subject(slug, name, of_book, changed.get(slug), sent.get(slug, 0))
+            yield Subject(slug, name, register_lines, changed.get(slug), row_counts.get(slug, 0))
 
 
 def _name(slug: str, changed: ChangedBook | None) -> str:
     if slug in BY_SLUG:
         return BY_SLUG[slug].name
-    return changed.name if changed else ELSEWHERE
+    return changed.name if changed else OTHER_REGISTER
 
 
 @require_safe
 def answers(request: HttpRequest, pk: int) -> HttpResponseBase:
-    """答复单: what the file says is with the county, to be answered and carried back."""
-    here = county_of(request)
-    taken = get_object_or_404(taken_by(here.county).filter(trusted=True), pk=pk)
-    return saved(f"{taken.sender.name}上报事项答复单.xlsx", sheet_for(taken))
+    """Download the 答复单: the file's escalated matters, to be answered and returned."""
+    office = county_of(request)
+    received = get_object_or_404(taken_by(office.county).filter(trusted=True), pk=pk)
+    return saved(f"{received.sender.name}上报事项答复单.xlsx", sheet_for(received))
 
 
 @require_safe
 def slip(request: HttpRequest, pk: int) -> HttpResponse:
-    """退回单: a sheet of paper that goes back with the stick."""
-    here = county_of(request)
-    sent_back = taken_by(here.county).filter(returned_at__isnull=False)
-    taken = get_object_or_404(sent_back, pk=pk)
-    return render(request, "county/files/slip.html", {"here": here, "taken": taken})
+    """Show the 退回单, a printed slip that goes back with the USB stick."""
+    office = county_of(request)
+    sent_back = taken_by(office.county).filter(returned_at__isnull=False)
+    received = get_object_or_404(sent_back, pk=pk)
+    return render(request, "county/files/slip.html", {"here": office, "taken": received})

@@ -15,16 +15,16 @@ ROWS_A_PAGE = 50
 
 @require_safe
 def rows(request: HttpRequest, pk: int, slug: str) -> HttpResponse:
-    here = county_of(request)
-    taken = get_object_or_404(taken_by(here.county).filter(trusted=True), pk=pk)
-    books = content_of(taken).books or []
+    office = county_of(request)
+    received = get_object_or_404(taken_by(office.county).filter(trusted=True), pk=pk)
+    books = content_of(received).books or []
     book = next((book for book in books if book.slug == slug), None)
     if book is None:
         raise Http404
     page = Page.asked(request, len(book.rows), ROWS_A_PAGE)
     context = {
-        "here": here,
-        "taken": taken,
+        "here": office,
+        "taken": received,
         "book": book,
         "rows": list(book.rows.values())[page.stretch],
         "page": page,

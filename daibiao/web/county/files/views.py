@@ -1,4 +1,4 @@
-"""接收上报文件: what towns without network have sent, and where the next one is taken in."""
+"""接收上报文件: list and upload the files of offline towns."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from daibiao.rollup.sealed import HUGE, LARGEST, NotTaken
 from daibiao.web.county.access import CountyOffice, county_of
 
 
-class TakingForm(forms.Form):
+class UploadForm(forms.Form):
     file = forms.FileField(
         label="选镇里送来的文件",
         widget=forms.FileInput(attrs={"accept": ".dbz,.zip"}),
@@ -28,7 +28,7 @@ class TakingForm(forms.Form):
 
 
 @dataclass(frozen=True)
-class Town:
+class TownFiles:
     """The newest file of a town, and how many came before it."""
 
     newest: TakenIn
@@ -38,31 +38,31 @@ class Town:
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 def files(request: HttpRequest) -> HttpResponse:
-    here = county_of(request)
-    form = TakingForm(request.POST or None, request.FILES or None)
-    if request.method == "POST" and form.is_valid() and (taken := _taken(here, form)):
-        if taken.trusted:
-            messages.success(request, f"{taken}收下了。")
-        return redirect("county-file", pk=taken.pk)
-    context = {"here": here, "form": form, "towns": _towns(here.county)}
+    office = county_of(request)
+    form = UploadForm(request.POST or None, request.FILES or None)
+    if request.method == "POST" and form.is_valid() and (received := _receive_file(office, form)):
+        if received.trusted:
+            messages.success(request, f"{received}收下了。")
+        return redirect("county-file", pk=received.pk)
+    context = {"here": office, "form": form, "towns": _towns(office.county)}
     status = 422 if form.errors else 200
     return render(request, "county/files/list.html", context, status=status)
 
 
-def _taken(here: CountyOffice, form: TakingForm) -> TakenIn | None:
-    """None where it was refused; the form says why."""
+def _receive_file(office: CountyOffice, form: UploadForm) -> TakenIn | None:
+    """Store the upload, or add a form error and return None."""
     file = form.cleaned_data["file"]
     try:
         if file.size > LARGEST:
             raise NotTaken(HUGE)
-        return take_in(county=here.county, data=file.read(), by=here.author)
+        return take_in(county=office.county, data=file.read(), by=office.author)
     except NotTaken as refused:
         form.add_error("file", str(refused))
         return None
 
 
-def _towns(county: County) -> list[Town]:
+def _towns(county: County) -> list[TownFiles]:
     of_town: dict[int, list[TakenIn]] = {}
-    for taken in taken_by(county):
-        of_town.setdefault(taken.sender_id, []).append(taken)
-    return [Town(files[0], len(files) - 1) for files in of_town.values()]
+    for received in taken_by(county):
+        of_town.setdefault(received.sender_id, []).append(received)
+    return [TownFiles(files[0], len(files) - 1) for files in of_town.values()]

@@ -1,4 +1,4 @@
-"""One notice: its words, which towns have read it, and what is done about those that have not."""
+"""One county notice: its text, read receipts and reminders."""
 
 from __future__ import annotations
 
@@ -16,14 +16,14 @@ from daibiao.web.county.access import county_of
 
 @require_safe
 def notice(request: HttpRequest, pk: int) -> HttpResponse:
-    here = county_of(request)
-    circular = get_object_or_404(circulars_of(here.county), pk=pk)
-    reached = can_read_here(here.county)
+    office = county_of(request)
+    circular = get_object_or_404(circulars_of(office.county), pk=pk)
+    reached = can_read_here(office.county)
     receipts = list(receipts_of(circular))
     waiting = [receipt for receipt in receipts if receipt.read_at is None]
     form = next((enclosure for enclosure in circular.enclosures.all() if enclosure.is_form), None)
     context = {
-        "here": here,
+        "here": office,
         "notice": circular,
         "kept_at": "county-notice-file",
         "form": form,
@@ -39,10 +39,10 @@ def notice(request: HttpRequest, pk: int) -> HttpResponse:
 
 @require_POST
 def press(request: HttpRequest, pk: int) -> HttpResponse:
-    """Those that have not read it are reminded."""
-    here = county_of(request)
-    circular = get_object_or_404(circulars_of(here.county), pk=pk)
-    if towns := remind(circular=circular, by=here.author):
+    """Remind the towns that have not read the notice."""
+    office = county_of(request)
+    circular = get_object_or_404(circulars_of(office.county), pk=pk)
+    if towns := remind(circular=circular, by=office.author):
         messages.success(request, f"已提醒{'、'.join(town.name for town in towns)}。")
     else:
         messages.info(request, "今天已提醒过，或者均已阅知，没有再发。急事请打电话。")
@@ -51,14 +51,14 @@ def press(request: HttpRequest, pk: int) -> HttpResponse:
 
 @require_POST
 def mark_told(request: HttpRequest, pk: int) -> HttpResponse:
-    """A town was told by telephone or on paper."""
-    here = county_of(request)
-    circular = get_object_or_404(circulars_of(here.county), pk=pk)
-    asked = request.POST.get("town", "")
-    mine = receipts_of(circular).select_related("township", "circular")
-    receipt = get_object_or_404(mine, township__code=asked)
+    """Record that a town was informed by telephone or on paper."""
+    office = county_of(request)
+    circular = get_object_or_404(circulars_of(office.county), pk=pk)
+    town_code = request.POST.get("town", "")
+    receipts = receipts_of(circular).select_related("township", "circular")
+    receipt = get_object_or_404(receipts, township__code=town_code)
     try:
-        note_told(receipt=receipt, heard=request.POST.get("heard", ""), by=here.author)
+        note_told(receipt=receipt, heard=request.POST.get("heard", ""), by=office.author)
     except ValidationError as error:
         messages.error(request, f"{receipt.township}：{error.messages[0]}")
     else:

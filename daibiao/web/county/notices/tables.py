@@ -1,4 +1,4 @@
-"""What went along with a notice, what the towns sent back, and all of it added up."""
+"""Download a notice's enclosures, the tables that towns returned, and their total."""
 
 from __future__ import annotations
 
@@ -18,17 +18,19 @@ from daibiao.web.enclosed import saved
 
 @require_safe
 def enclosure(request: HttpRequest, pk: int, file: int) -> HttpResponseBase:
-    here = county_of(request)
-    enclosure = get_object_or_404(Enclosure, pk=file, circular=pk, circular__county=here.county)
+    office = county_of(request)
+    enclosure = get_object_or_404(Enclosure, pk=file, circular=pk, circular__county=office.county)
     return saved(enclosure.name, enclosure.content)
 
 
 @require_safe
 def returned(request: HttpRequest, pk: int, town: str) -> HttpResponseBase:
-    here = county_of(request)
-    mine = Returned.objects.filter(receipt__circular=pk, receipt__circular__county=here.county)
+    office = county_of(request)
+    returned_tables = Returned.objects.filter(
+        receipt__circular=pk, receipt__circular__county=office.county
+    )
     table = get_object_or_404(
-        mine.select_related("receipt__township"), receipt__township__code=town
+        returned_tables.select_related("receipt__township"), receipt__township__code=town
     )
     return saved(f"{table.receipt.township}-{table.name}", table.content)
 
@@ -36,13 +38,14 @@ def returned(request: HttpRequest, pk: int, town: str) -> HttpResponseBase:
 @require_safe
 def total(request: HttpRequest, pk: int) -> HttpResponseBase:
     """A row for each town and a total; without `?towns`, a form of items keeps its own layout."""
-    here = county_of(request)
-    circular = get_object_or_404(circulars_of(here.county), pk=pk)
+    office = county_of(request)
+    circular = get_object_or_404(circulars_of(office.county), pk=pk)
     try:
-        made = added_up(circular)
+        summary = added_up(circular)
     except (NotSent, UnreadableFile) as error:
         messages.error(request, str(error))
         return redirect("county-notice", pk=pk)
     return saved(
-        made.name, made.content if "towns" in request.GET else made.in_form or made.content
+        summary.name,
+        summary.content if "towns" in request.GET else summary.in_form or summary.content,
     )

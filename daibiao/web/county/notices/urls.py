@@ -1,4 +1,4 @@
-"""The addresses of what the county tells its towns."""
+"""URLs of the county's notices to its towns."""
 
 from __future__ import annotations
 

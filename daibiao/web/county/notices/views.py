@@ -1,4 +1,4 @@
-"""通知: what the county told its towns and how many have read it; the place to write the next."""
+"""通知: list the county's notices with their read counts, and send a new one."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ class FilesInput(forms.FileInput):
 
 
 class FilesField(forms.FileField):
-    """Any number of files, each looked at when the notice is sent."""
+    """Any number of files; they are validated when the notice is sent."""
 
     widget = FilesInput
 
@@ -41,7 +41,7 @@ class FilesField(forms.FileField):
 
 
 class NoticeForm(forms.ModelForm[Circular]):
-    """All towns are chosen until somebody takes one out."""
+    """All towns are selected initially."""
 
     due_on = DayField(label="阅知期限", timing=Timing.FUTURE, required=False)
     enclosed = FilesField(
@@ -88,37 +88,41 @@ class NoticeForm(forms.ModelForm[Circular]):
 
 @require_safe
 def notices(request: HttpRequest) -> HttpResponse:
-    here = county_of(request)
-    sent = circulars_of(here.county)
-    page = Page.asked(request, sent.count(), NOTICES_A_PAGE)
-    context = {"here": here, "notices": sent[page.stretch], "page": page}
+    office = county_of(request)
+    circulars = circulars_of(office.county)
+    page = Page.asked(request, circulars.count(), NOTICES_A_PAGE)
+    context = {"here": office, "notices": circulars[page.stretch], "page": page}
     return render(request, "county/notices/list.html", context)
 
 
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 def write(request: HttpRequest) -> HttpResponse:
-    here = county_of(request)
-    form = NoticeForm(here, sent_or_typed(request), request.FILES or None)
-    if request.method == "POST" and form.is_valid() and _sent(request, form, here):
+    office = county_of(request)
+    form = NoticeForm(office, sent_or_typed(request), request.FILES or None)
+    if request.method == "POST" and form.is_valid() and _try_send(request, form, office):
         messages.success(request, f"《{form.instance}》已发出。各乡镇阅知情况见本页。")
         return redirect("county-notice", pk=form.instance.pk)
     for name in ("enclosed", "table"):
         if names := "、".join(file.name or "" for file in request.FILES.getlist(name)):
             form.add_error(name, f"通知未发出，文件没有保留，请重新选择：{names}")
-    reached = can_read_here(here.county)
-    away = [town for town in here.towns if town.pk not in reached]
+    reached = can_read_here(office.county)
+    unreachable = [town for town in office.towns if town.pk not in reached]
     status = 422 if form.errors else 200
-    context = {"here": here, "form": form, "away": away}
+    context = {"here": office, "form": form, "away": unreachable}
     return render(request, "county/notices/write.html", context, status=status)
 
 
-def _sent(request: HttpRequest, form: NoticeForm, here: CountyOffice) -> bool:
+def _try_send(request: HttpRequest, form: NoticeForm, office: CountyOffice) -> bool:
     towns = form.cleaned_data["towns"]
-    files = [_brought(file) for file in request.FILES.getlist("enclosed")[:MOST_FILES]]
+    files = [_read_upload(file) for file in request.FILES.getlist("enclosed")[:MOST_FILES]]
     try:
         send_circular(
-            circular=form.instance, towns=towns, files=files, form=_table(form), by=here.author
+            circular=form.instance,
+            towns=towns,
+            files=files,
+            form=_table_to_fill(form),
+            by=office.author,
         )
     except ValidationError as error:
         form.add_error(None, error)
@@ -129,13 +133,13 @@ def _sent(request: HttpRequest, form: NoticeForm, here: CountyOffice) -> bool:
     return True
 
 
-def _brought(file: Any) -> Brought:
+def _read_upload(file: Any) -> Brought:
     return Brought(file.name or "附件", file.read())
 
 
-def _table(form: NoticeForm) -> Brought | None:
-    """The county's own workbook, or one made of the things it asks for."""
+def _table_to_fill(form: NoticeForm) -> Brought | None:
+    """Return the uploaded workbook, one built from the listed items, or None."""
     if file := form.cleaned_data["table"]:
-        return _brought(file)
+        return _read_upload(file)
     items = [line.strip() for line in form.cleaned_data["items"].splitlines() if line.strip()]
     return form_from(form.instance.title, items) if items else None

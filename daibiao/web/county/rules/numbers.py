@@ -1,4 +1,4 @@
-"""One local number: what the county sets it to, and whether a town may set another."""
+"""Set one parameter for the county, and whether towns may override it."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ from daibiao.web.local_value import value_field
 
 OPEN = "open"
 FIXED = "fixed"
-MAY = ((FIXED, "都按这个数"), (OPEN, "乡镇可以另定"))
+OVERRIDE_CHOICES = ((FIXED, "都按这个数"), (OPEN, "乡镇可以另定"))
 
 
 class NumberForm(forms.Form):
@@ -34,59 +34,59 @@ class NumberForm(forms.Form):
     source = forms.CharField(
         label="依据文件", max_length=120, help_text="文件名和文号，如：云人发〔2025〕3号第五条"
     )
-    may = forms.ChoiceField(label="乡镇", choices=MAY, widget=forms.RadioSelect)
+    may = forms.ChoiceField(label="乡镇", choices=OVERRIDE_CHOICES, widget=forms.RadioSelect)
 
 
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 def number(request: HttpRequest, parameter: str) -> HttpResponse:
-    here, declared = county_of(request), BY_CODE.get(parameter)
+    office, declared = county_of(request), BY_CODE.get(parameter)
     if declared is None:
         raise Http404
-    held = list(held_in(here.county, declared.code))
+    local_values = list(held_in(office.county, declared.code))
     if request.method == "POST" and "withdraw" in request.POST:
-        mine = {str(row.pk): row for row in held if row.county_id}
-        return _withdrawn(request, here, declared, mine.get(request.POST["withdraw"]))
-    begin = {"since": timezone.localdate(), "may": FIXED}
-    form = NumberForm(sent_or_typed(request), initial=begin)
+        county_values = {str(row.pk): row for row in local_values if row.county_id}
+        return _withdraw(request, office, declared, county_values.get(request.POST["withdraw"]))
+    initial = {"since": timezone.localdate(), "may": FIXED}
+    form = NumberForm(sent_or_typed(request), initial=initial)
     form.fields["value"] = value_field(declared)
-    if request.method == "POST" and form.is_valid() and _set(here, declared, form):
+    if request.method == "POST" and form.is_valid() and _try_save(office, declared, form):
         messages.success(request, f"{declared.name}：各乡镇已看到。")
         return redirect("county-rules")
     context = {
-        "here": here,
+        "here": office,
         "parameter": declared,
         "form": form,
-        "held": [row for row in held if row.county_id],
-        "towns": [row for row in held if row.township_id],
+        "held": [row for row in local_values if row.county_id],
+        "towns": [row for row in local_values if row.township_id],
     }
     status = 422 if form.errors else 200
     return render(request, "county/rules/number.html", context, status=status)
 
 
-def _set(here: CountyOffice, declared: Parameter, form: NumberForm) -> bool:
-    typed = form.cleaned_data
+def _try_save(office: CountyOffice, declared: Parameter, form: NumberForm) -> bool:
+    cleaned = form.cleaned_data
     wanted = Wanted(
         code=declared.code,
-        value=typed["value"],
-        source=typed["source"],
-        since=typed["since"],
-        is_fixed=typed["may"] == FIXED,
+        value=cleaned["value"],
+        source=cleaned["source"],
+        since=cleaned["since"],
+        is_fixed=cleaned["may"] == FIXED,
     )
     try:
-        set_parameter(place=here.county, wanted=wanted, by=here.author)
+        set_parameter(place=office.county, wanted=wanted, by=office.author)
     except ValidationError as error:
         form.add_error(None, error)
         return False
     return True
 
 
-def _withdrawn(
-    request: HttpRequest, here: CountyOffice, declared: Parameter, row: LocalValue | None
+def _withdraw(
+    request: HttpRequest, office: CountyOffice, declared: Parameter, row: LocalValue | None
 ) -> HttpResponse:
     if row is None:
         messages.info(request, "这个数已经撤回。")
     else:
-        withdraw_parameter(row=row, by=here.author)
+        withdraw_parameter(row=row, by=office.author)
         messages.success(request, f"{declared.name}：{declared.in_words(row.value)}已撤回。")
     return redirect("county-number", declared.code)

@@ -1,4 +1,4 @@
-"""A standard of homes that the county sets for all its towns, or gives them to change."""
+"""A county standard for homes, either binding on towns or theirs to adapt."""
 
 from __future__ import annotations
 
@@ -18,8 +18,8 @@ from daibiao.registers.actions import StillUsed
 from daibiao.web.county.access import CountyOffice, county_of
 from daibiao.web.kept import sent_or_typed
 
-MAY = ((True, "统一执行"), (False, "参照执行"))
-CHECKED = "已经有代表之家按“{name}”检查过，不能删。改成“参照执行”，就不再算数。"
+BINDING_CHOICES = ((True, "统一执行"), (False, "参照执行"))
+STANDARD_IN_USE = "已经有代表之家按“{name}”检查过，不能删。改成“参照执行”，就不再算数。"
 
 
 class StandardForm(forms.ModelForm[HomeStandard]):
@@ -28,7 +28,7 @@ class StandardForm(forms.ModelForm[HomeStandard]):
     )
     is_fixed = forms.TypedChoiceField(
         label="乡镇",
-        choices=MAY,
+        choices=BINDING_CHOICES,
         coerce=lambda choice: choice == "True",
         widget=forms.RadioSelect,
         help_text="统一执行：各项达标才算“配齐”。参照执行：乡镇修改为本地标准后生效。",
@@ -46,23 +46,23 @@ class StandardForm(forms.ModelForm[HomeStandard]):
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 def standard(request: HttpRequest, pk: int | None = None) -> HttpResponse:
-    here = county_of(request)
-    mine = standards_given_by(here.county)
-    stored = get_object_or_404(mine, pk=pk) if pk else HomeStandard(county=here.county)
-    begin = {"items": lines_of(stored), "is_fixed": stored.is_fixed} if pk else {"is_fixed": True}
-    form = StandardForm(sent_or_typed(request), instance=stored, initial=begin)
-    if request.method == "POST" and form.is_valid() and _kept(here, form):
+    office = county_of(request)
+    standards = standards_given_by(office.county)
+    stored = get_object_or_404(standards, pk=pk) if pk else HomeStandard(county=office.county)
+    initial = {"items": lines_of(stored), "is_fixed": stored.is_fixed} if pk else {"is_fixed": True}
+    form = StandardForm(sent_or_typed(request), instance=stored, initial=initial)
+    if request.method == "POST" and form.is_valid() and _try_save(office, form):
         messages.success(request, f"“{form.instance}”已保存，各乡镇已看到。")
         return redirect("county-rules")
     status = 422 if form.errors else 200
-    context = {"here": here, "form": form, "pk": pk}
+    context = {"here": office, "form": form, "pk": pk}
     return render(request, "county/rules/standard.html", context, status=status)
 
 
-def _kept(here: CountyOffice, form: StandardForm) -> bool:
+def _try_save(office: CountyOffice, form: StandardForm) -> bool:
     form.instance.is_fixed = form.cleaned_data["is_fixed"]
     try:
-        keep_standard(standard=form.instance, wanted=form.cleaned_data["items"], by=here.author)
+        keep_standard(standard=form.instance, wanted=form.cleaned_data["items"], by=office.author)
     except ValidationError as error:
         form.add_error(None, error.messages)
         return False
@@ -71,13 +71,13 @@ def _kept(here: CountyOffice, form: StandardForm) -> bool:
 
 @require_POST
 def drop(request: HttpRequest, pk: int) -> HttpResponse:
-    here = county_of(request)
-    stored = get_object_or_404(standards_given_by(here.county), pk=pk)
+    office = county_of(request)
+    stored = get_object_or_404(standards_given_by(office.county), pk=pk)
     name = stored.name
     try:
-        drop_standard(standard=stored, by=here.author)
+        drop_standard(standard=stored, by=office.author)
     except StillUsed:
-        messages.error(request, CHECKED.format(name=name))
+        messages.error(request, STANDARD_IN_USE.format(name=name))
         return redirect("county-standard", pk)
     messages.success(request, f"“{name}”已删。")
     return redirect("county-rules")

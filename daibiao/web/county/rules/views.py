@@ -48,37 +48,43 @@ class TemplateForm(forms.Form):
 @require_http_methods(["GET", "HEAD", "POST"])
 def rules(request: HttpRequest) -> HttpResponse:
     """By POST a report template is added."""
-    here = county_of(request)
+    office = county_of(request)
     form = TemplateForm(request.POST or None, request.FILES or None)
     if request.method == "POST" and form.is_valid():
-        messages.success(request, f"《{_given(here, form)}》已给各乡镇，写报告时可以选它。")
+        messages.success(
+            request, f"《{_save_template(office, form)}》已给各乡镇，写报告时可以选它。"
+        )
         return redirect("county-rules")
-    held = set_by(here.county, timezone.localdate())
+    county_values = set_by(office.county, timezone.localdate())
     context = {
-        "here": here,
+        "here": office,
         "form": form,
         "numbers": [
-            (parameter, held[parameter.code]) for parameter in PARAMETERS if parameter.code in held
+            (parameter, county_values[parameter.code])
+            for parameter in PARAMETERS
+            if parameter.code in county_values
         ],
-        "others": [parameter for parameter in PARAMETERS if parameter.code not in held],
-        "standards": standards_given_by(here.county).prefetch_related("items"),
-        "templates": templates_given_by(here.county),
+        "others": [parameter for parameter in PARAMETERS if parameter.code not in county_values],
+        "standards": standards_given_by(office.county).prefetch_related("items"),
+        "templates": templates_given_by(office.county),
     }
     status = 422 if form.errors else 200
     return render(request, "county/rules/all.html", context, status=status)
 
 
-def _given(here: CountyOffice, form: TemplateForm) -> str:
+def _save_template(office: CountyOffice, form: TemplateForm) -> str:
     name = PurePath(form.cleaned_data["file"].name).stem[:100] or "报告模板"
-    template = save_county_template(county=here.county, name=name, past=form.past, by=here.author)
+    template = save_county_template(
+        county=office.county, name=name, past=form.past, by=office.author
+    )
     return template.name
 
 
 @require_POST
 def drop(request: HttpRequest, pk: int) -> HttpResponse:
-    here = county_of(request)
-    template = get_object_or_404(templates_given_by(here.county), pk=pk)
+    office = county_of(request)
+    template = get_object_or_404(templates_given_by(office.county), pk=pk)
     name = template.name
-    withdraw_template(template=template, by=here.author)
+    withdraw_template(template=template, by=office.author)
     messages.success(request, f"《{name}》已收回。已经用它写起的报告不受影响。")
     return redirect("county-rules")

@@ -25,8 +25,8 @@ from daibiao.web.desk.access import Desk, desk_of
 from daibiao.web.desk.settings.rows import must_write
 from daibiao.web.kept import sent_or_typed
 
-LARGEST_ANSWERS = 10_000_000
-MOST_SAID = 10
+MAX_ANSWER_FILE_BYTES = 10_000_000
+MAX_ERRORS_SHOWN = 10
 ROWS = (("no", "只报数字"), ("yes", "数字和台账"))
 
 
@@ -47,11 +47,11 @@ def files(request: HttpRequest) -> HttpResponse:
     if request.method == "POST":
         must_write(desk)
     latest = min(timezone.localdate(), desk.period.last)
-    given = {"cut_off": max(latest, desk.period.first), "rows": "no"}
-    form = SealingForm(sent_or_typed(request), initial=given)
+    initial = {"cut_off": max(latest, desk.period.first), "rows": "no"}
+    form = SealingForm(sent_or_typed(request), initial=initial)
     fix_year(form.fields.values(), desk.year)
-    if request.method == "POST" and form.is_valid() and _is_inside(form, desk.period):
-        file = _made(desk, form)
+    if request.method == "POST" and form.is_valid() and _validate_cut_off(form, desk.period):
+        file = _create_file(desk, form)
         messages.success(request, f"{file}做好了。点“下载”，存到 U 盘送到县里。")
         return redirect("sealed-files")
     context = {
@@ -64,7 +64,7 @@ def files(request: HttpRequest) -> HttpResponse:
     return render(request, "desk/above/files.html", context, status=status)
 
 
-def _is_inside(form: SealingForm, period: Period) -> bool:
+def _validate_cut_off(form: SealingForm, period: Period) -> bool:
     if period.first <= form.cleaned_data["cut_off"] <= period.last:
         return True
     first, last = (f"{day.year}年{day.month}月{day.day}日" for day in (period.first, period.last))
@@ -72,18 +72,18 @@ def _is_inside(form: SealingForm, period: Period) -> bool:
     return False
 
 
-def _made(desk: Desk, form: SealingForm) -> HandedUp:
-    wish = HandingUp(
+def _create_file(desk: Desk, form: SealingForm) -> HandedUp:
+    options = HandingUp(
         year=desk.year,
         period=Period(desk.period.first, form.cleaned_data["cut_off"]),
         with_rows=form.cleaned_data["rows"] == "yes",
     )
-    return hand_up(township=desk.town, wish=wish, by=desk.author)
+    return hand_up(township=desk.town, wish=options, by=desk.author)
 
 
 @require_safe
 def download(request: HttpRequest, pk: int) -> HttpResponseBase:
-    """The very bytes that were signed."""
+    """Download the exact bytes that were signed."""
     desk = desk_of(request)
     file = get_object_or_404(HandedUp, pk=pk, township=desk.town)
     return FileResponse(
@@ -96,22 +96,22 @@ def download(request: HttpRequest, pk: int) -> HttpResponseBase:
 
 @require_POST
 def answers(request: HttpRequest) -> HttpResponse:
-    """县里的答复单: what the county wrote beside each matter that was sent up."""
+    """Import the county's 答复单, its answers to the escalated matters."""
     desk = desk_of(request)
     must_write(desk)
-    brought = request.FILES.get("answers")
-    if brought is None or (brought.size or 0) > LARGEST_ANSWERS:
+    upload = request.FILES.get("answers")
+    if upload is None or (upload.size or 0) > MAX_ANSWER_FILE_BYTES:
         messages.error(request, "请选县人大交回的答复单（.xlsx，不超过10 MB）。")
         return redirect("sealed-files")
     try:
-        heard = take_answers(town=desk.town, data=brought.read(), by=desk.author)
+        result = take_answers(town=desk.town, data=upload.read(), by=desk.author)
     except Refused as error:
         messages.error(request, str(error))
         return redirect("sealed-files")
-    if heard.written:
-        messages.success(request, f"已登记县里的答复{heard.written}件，请反馈反映人。")
-    for line in heard.wrong[:MOST_SAID]:
+    if result.written:
+        messages.success(request, f"已登记县里的答复{result.written}件，请反馈反映人。")
+    for line in result.wrong[:MAX_ERRORS_SHOWN]:
         messages.error(request, line)
-    if not (heard.written or heard.wrong):
+    if not (result.written or result.wrong):
         messages.info(request, "答复单里还没有填办理结果。")
     return redirect("sealed-files")

@@ -1,4 +1,4 @@
-"""县里的通知: what the county told this town; the town says that it has read."""
+"""县里的通知: the county's notices to this town, and its read receipts."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ def notices(request: HttpRequest) -> HttpResponse:
 
 @require_http_methods(["GET", "HEAD", "POST"])
 def notice(request: HttpRequest, pk: int) -> HttpResponse:
-    """To open it is not yet to have read it: that is said by POST, by the town alone."""
+    """Show a notice. Only a POST by the town marks it as read."""
     desk = desk_of(request)
     receipt = get_object_or_404(circulars_to(desk.town), circular=pk)
     if request.method == "POST":
@@ -49,7 +49,7 @@ def notice(request: HttpRequest, pk: int) -> HttpResponse:
 
 @require_safe
 def file(request: HttpRequest, pk: int, file: int) -> HttpResponseBase:
-    """What went along with the notice."""
+    """Download an enclosure."""
     receipt = get_object_or_404(circulars_to(desk_of(request).town), circular=pk)
     enclosure = get_object_or_404(receipt.circular.enclosures, pk=file)
     return saved(enclosure.name, enclosure.content)
@@ -57,16 +57,16 @@ def file(request: HttpRequest, pk: int, file: int) -> HttpResponseBase:
 
 @require_POST
 def send(request: HttpRequest, pk: int) -> HttpResponse:
-    """The table, filled in; to send it again is to correct it."""
+    """Return the filled table to the county; a later upload replaces it."""
     desk = desk_of(request)
     must_write(desk)
     receipt = get_object_or_404(circulars_to(desk.town), circular=pk)
-    brought = request.FILES.get("table")
-    if brought is None:
+    upload = request.FILES.get("table")
+    if upload is None:
         messages.error(request, "请先选填好的表，再点“交回”。")
         return redirect("above-notice", pk=pk)
     try:
-        file = Brought(brought.name or "填报表.xlsx", brought.read())
+        file = Brought(upload.name or "填报表.xlsx", upload.read())
         send_back(receipt=receipt, file=file, by=desk.author)
         confirm_read(receipt=receipt, by=desk.author)
     except (NotSent, UnreadableFile) as error:

@@ -1,4 +1,4 @@
-"""What is asked of a list, read from its address; every link of the page is such an address."""
+"""The search, filters, order and page size of a register list, all held in its URL."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ UNSORTED = {Kind.PERSONS, Kind.VILLAGES, Kind.CHOICES, Kind.ITEMS}
 
 @dataclass(frozen=True, kw_only=True)
 class WantedRows:
-    """`year` None: every year, or a stock that knows none. `sort` is a column, with - downwards."""
+    """A list query. `picks` are (facet, value); `sort` is a field, with "-" for descending."""
 
     words: str = ""
     every_year: bool = False
@@ -32,14 +32,14 @@ class WantedRows:
 
     @classmethod
     def read(cls, register: Register, query: QueryDict) -> Self:
-        """Whatever the register does not know is left out."""
+        """Parse a query string, ignoring anything that does not apply to the register."""
         sort, size = query.get("sort", ""), query.get("size", "")
-        known = {column.field for column in sortable(register)}
+        sortable_fields = {column.field for column in sortable(register)}
         return cls(
             words=" ".join(query.get("q", "").replace("\0", "").split())[:LONGEST_SEARCH],
             every_year="all" in query,
             picks=_picks(register, query),
-            sort=sort if sort.removeprefix("-") in known else "",
+            sort=sort if sort.removeprefix("-") in sortable_fields else "",
             size=int(size) if size in map(str, SIZES) else SIZES[0],
         )
 
@@ -59,7 +59,7 @@ class WantedRows:
         return bool(self.words or self.picks)
 
     def pairs(self) -> list[tuple[str, str]]:
-        """The parameters of the address, in a fixed order; what is usual is left out."""
+        """Return the URL parameters in a fixed order, without defaults."""
         pairs = [("q", self.words)] if self.words else []
         pairs += [("all", "1")] if self.every_year else []
         pairs += self.picks
@@ -71,10 +71,11 @@ class WantedRows:
         return f"?{urlencode(self.pairs())}"
 
     def but(self, **changes: Any) -> str:
+        """Return the query string with these fields replaced."""
         return replace(self, **changes).address
 
     def toggled(self, name: str, value: str) -> str:
-        """The address with that option added, or taken off."""
+        """Return the query string with this option added or removed."""
         pick = (name, value)
         others = tuple(other for other in self.picks if other != pick)
         return self.but(picks=others if pick in self.picks else (*self.picks, pick))
@@ -95,7 +96,7 @@ def _picks(register: Register, query: QueryDict) -> tuple[tuple[str, str], ...]:
 
 
 def sortable(register: Register) -> list[Column]:
-    """Columns with one plain value a row that everybody may read."""
+    """Return the single-valued, unrestricted columns."""
     columns = []
     for column in register.columns:
         path = path_of(register.model, column.field)

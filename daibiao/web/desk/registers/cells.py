@@ -1,4 +1,4 @@
-"""What stands in a cell of a list: the column's declaration decides, personal data is masked."""
+"""Format the cells of a register list by their column declarations, masking personal data."""
 
 from __future__ import annotations
 
@@ -22,12 +22,12 @@ def joined(things: Iterable[object]) -> str:
 
 
 def is_shown(model: type[Model], column: Column) -> bool:
-    """Columns that only an import knows (how a sheet says the same thing) are not listed."""
+    """Return False for import-only columns, which are a sheet's other ways to give a value."""
     return column.is_reckoned or bool(path_of(model, column.field))
 
 
 def path_of(model: type[Model], field: str) -> list[Any]:
-    """The fields that a lookup path runs through; empty where the table has no such path."""
+    """Return the model fields along a lookup path, or [] if there is no such path."""
     fields: list[Any] = []
     table: Any = model
     for name in field.split("__"):
@@ -40,14 +40,14 @@ def path_of(model: type[Model], field: str) -> list[Any]:
 
 
 def cell(row: Model, column: Column, year: int | None = None) -> str:
-    """The words of one cell; days of that year are said without it."""
+    """Return the masked text of a cell; dates in `year` omit the year."""
     if column.listed is not None:
         return column.listed(row)
     value = column.reckoned(row, None) if column.is_reckoned else _follow(row, column.field)
     if value is None and column.instead is not None:
         return column.instead(row)
-    words = in_words(value, column, year)
-    return mask_value(words, column) if column.restricted else mask_phones(words)
+    text = in_words(value, column, year)
+    return mask_value(text, column) if column.restricted else mask_phones(text)
 
 
 def _follow(row: Any, field: str) -> object:
@@ -69,7 +69,7 @@ def in_words(value: object, column: Column, year: int | None) -> str:
         return ("" if value.year == year else f"{value.year}年") + f"{value.month}月{value.day}日"
     if isinstance(value, int | Decimal):
         return f"{value.normalize():,f}" if isinstance(value, Decimal) else f"{value:,}"
-    several: Any = value.all() if hasattr(value, "all") else value
-    several = several if hasattr(value, "all") or isinstance(value, list) else [value]
-    words = joined(part for part in several if not isinstance(part, FormerMember))
-    return in_chinese(words) if column.kind is Kind.MONTH else words
+    items: Any = value.all() if hasattr(value, "all") else value
+    items = items if hasattr(value, "all") or isinstance(value, list) else [value]
+    text = joined(part for part in items if not isinstance(part, FormerMember))
+    return in_chinese(text) if column.kind is Kind.MONTH else text

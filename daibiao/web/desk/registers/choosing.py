@@ -14,31 +14,37 @@ from daibiao.web.desk.registers.asked_book import book_of
 from daibiao.web.desk.registers.asking import WantedRows
 from daibiao.web.desk.registers.lines import shown_columns, usual_columns
 
-KEPT = 400 * 24 * 60 * 60  # seconds: the longest a browser keeps one
+COOKIE_MAX_AGE = 400 * 24 * 60 * 60  # seconds: the longest a browser keeps one
 
 
-def _cookie(register: Register) -> str:
+def _cookie_name(register: Register) -> str:
     return f"columns-{register.slug}"
 
 
 def chosen_columns(register: Register, request: HttpRequest) -> tuple[Column, ...]:
-    """In the order of the register; what is usual where nothing was chosen."""
-    asked = request.COOKIES.get(_cookie(register), "").split(".")
-    chosen = tuple(column for column in shown_columns(register) if column.field in asked)
+    """Return the chosen columns in register order, or the default ones."""
+    requested = request.COOKIES.get(_cookie_name(register), "").split(".")
+    chosen = tuple(column for column in shown_columns(register) if column.field in requested)
     return chosen or usual_columns(register)
 
 
 @require_http_methods(["GET", "POST"])
 def columns(request: HttpRequest, slug: str) -> HttpResponse:
     desk_of(request)
-    book = book_of(slug)
-    wanted = WantedRows.read(book, request.GET)
-    answer = redirect(f"{reverse('register', args=[slug])}{wanted.address}")
+    register = book_of(slug)
+    query = WantedRows.read(register, request.GET)
+    response = redirect(f"{reverse('register', args=[slug])}{query.address}")
     if request.method == "POST":
-        asked = request.POST.getlist("column")
-        known = [column.field for column in shown_columns(book) if column.field in asked]
-        if known and "usual" not in request.POST:
-            answer.set_cookie(_cookie(book), ".".join(known), KEPT, httponly=True, samesite="Lax")
+        requested = request.POST.getlist("column")
+        fields = [column.field for column in shown_columns(register) if column.field in requested]
+        if fields and "usual" not in request.POST:
+            response.set_cookie(
+                _cookie_name(register),
+                ".".join(fields),
+                COOKIE_MAX_AGE,
+                httponly=True,
+                samesite="Lax",
+            )
         else:
-            answer.delete_cookie(_cookie(book))
-    return answer
+            response.delete_cookie(_cookie_name(register))
+    return response

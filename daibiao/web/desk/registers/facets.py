@@ -1,4 +1,4 @@
-"""By what the rows of a register can be narrowed: derived from its columns, not listed by hand."""
+"""The filters of a register list, derived from its columns."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ from daibiao.registers.standing import Standing
 from daibiao.web.desk.registers.cells import path_of
 
 LINKED = {Kind.VILLAGE, Kind.HOME, Kind.UNIT}
-NOT_SAID = "-"  # how an empty cell is asked for in an address
+NOT_SAID = "-"  # the URL value that selects empty cells
 MONTHS = tuple((str(month), f"{month}月") for month in range(1, 13))
 STANDINGS = tuple((str(value), str(label)) for value, label in Standing.choices)
 
@@ -30,9 +30,9 @@ Names = Mapping[type[Model], Mapping[int, str]]
 
 @dataclass(frozen=True)
 class Facet:
-    """`path` is the lookup of a row's value; `option_of` turns it into the word of an address.
+    """One filter. `path` is the lookup of a row's value; `option_of` makes it a URL value.
 
-    `open_again` gives the keys of rows that stand under the first option, whatever their value.
+    `open_again` returns the keys of rows that count under the first option whatever their value.
     """
 
     name: str
@@ -44,22 +44,22 @@ class Facet:
 
     @property
     def value(self) -> Any:
-        """What is read of a row: its column, or the expression that stands for it."""
+        """The lookup or expression to select for each row."""
         if self.open_again is None:
             return self.path
-        again = When(pk__in=self.open_again(), then=Value(self.options[0][0]))
-        return Case(again, default=F(self.path), output_field=CharField())
+        reopened = When(pk__in=self.open_again(), then=Value(self.options[0][0]))
+        return Case(reopened, default=F(self.path), output_field=CharField())
 
     def option_of(self, value: Any) -> str:
         if value is None or value == "":
             return NOT_SAID
         if isinstance(value, bool):
             return "1" if value else "0"
-        # the database's own word for a day is read as it comes: 2025-03-05
+        # Dates arrive as raw database text: 2025-03-05.
         return str(int(str(value)[5:7])) if self.name == "month" else str(value)
 
     def words(self, names: Names) -> dict[str, str]:
-        """Every option by what stands in an address, in its order."""
+        """Return the option labels by URL value, in display order."""
         if self.linked is None:
             return {**dict(self.options), NOT_SAID: "未填"}
         known = names.get(self.linked, {})
@@ -94,8 +94,8 @@ def _facet(register: Register, column: Column) -> Facet | None:
         return Facet(column.field, column.heading, f"{column.field}_id", (), path[-1].related_model)
     if column.choices and path[-1].choices:
         options = tuple((str(value), str(label)) for value, label in column.choices.choices)
-        again = register.open_again if column.field == register.state else None
-        return Facet(column.field, column.heading, column.field, options, open_again=again)
+        reopened = register.open_again if column.field == register.state else None
+        return Facet(column.field, column.heading, column.field, options, open_again=reopened)
     if column.kind is Kind.YES_NO:
         return Facet(column.field, column.heading, column.field, _yes_no(column))
     return None
@@ -106,62 +106,66 @@ def _yes_no(column: Column) -> tuple[tuple[str, str], ...]:
 
 
 def condition(facet: Facet, values: Sequence[str], year: int | None) -> Q:
-    """The rows whose value is one of these."""
+    """Return the condition that a row's value is one of `values`."""
     if facet.name == "month":
         return _in_months(facet.path, sorted(map(int, values)), year)
-    asked = Q(**{f"{facet.path}__in": [value for value in values if value != NOT_SAID]})
+    matches = Q(**{f"{facet.path}__in": [value for value in values if value != NOT_SAID]})
     if NOT_SAID in values:
-        asked |= Q(**{f"{facet.path}__isnull": True})
-        asked |= Q() if facet.linked else Q(**{facet.path: ""})
+        matches |= Q(**{f"{facet.path}__isnull": True})
+        matches |= Q() if facet.linked else Q(**{facet.path: ""})
     if facet.open_again is None:
-        return asked
-    again = Q(pk__in=facet.open_again())
-    return asked | again if facet.options[0][0] in values else asked & ~again
+        return matches
+    reopened = Q(pk__in=facet.open_again())
+    return matches | reopened if facet.options[0][0] in values else matches & ~reopened
 
 
 def _in_months(path: str, months: list[int], year: int | None) -> Q:
-    """From the first to the last of these months; the months between them are left out."""
+    """Filter by a date range, and by month as well only if the months have gaps."""
     if year is None:
         return Q(**{f"{path}__month__in": months})
-    asked = Q(**{f"{path}__gte": date(year, months[0], 1)})
-    asked &= Q(**{f"{path}__lt": date(year + months[-1] // 12, months[-1] % 12 + 1, 1)})
+    matches = Q(**{f"{path}__gte": date(year, months[0], 1)})
+    matches &= Q(**{f"{path}__lt": date(year + months[-1] // 12, months[-1] % 12 + 1, 1)})
     if len(months) <= months[-1] - months[0]:
-        asked &= Q(**{f"{path}__month__in": months})
-    return asked
+        matches &= Q(**{f"{path}__month__in": months})
+    return matches
 
 
 def counts(
     facets: Sequence[Facet], rows: Sequence[tuple[Any, ...]], picks: Picks
 ) -> tuple[list[tuple[Any, ...]], dict[str, Counter[str]]]:
-    """The rows that hold all picks, and how many rows each option of each facet would leave.
+    """Return the rows that match all picks, and the row count of each facet's options.
 
-    A row is (key, value of the first facet, …). The options of a facet are counted among the rows
-    that hold the picks of the other facets, so that a second option can be added to a first.
+    A row is (key, value of the first facet, …). A facet is counted under the other facets' picks
+    only, so that a second option can be added to a first.
     """
     tests = {
-        f.name: _test(at, f, picks[f.name]) for at, f in enumerate(facets, 1) if f.name in picks
+        f.name: _make_predicate(at, f, picks[f.name])
+        for at, f in enumerate(facets, 1)
+        if f.name in picks
     }
-    left = _holding(rows, tests.values())
+    remaining = _filter_rows(rows, tests.values())
     counts = {}
     for at, facet in enumerate(facets, start=1):
         others = [test for name, test in tests.items() if name != facet.name]
-        among = _holding(rows, others) if facet.name in tests else left
-        counts[facet.name] = _counted(facet, map(itemgetter(at), among))
-    return left, counts
+        among = _filter_rows(rows, others) if facet.name in tests else remaining
+        counts[facet.name] = _count_options(facet, map(itemgetter(at), among))
+    return remaining, counts
 
 
-def _test(at: int, facet: Facet, values: Sequence[str]) -> Callable[[tuple[Any, ...]], bool]:
+def _make_predicate(
+    at: int, facet: Facet, values: Sequence[str]
+) -> Callable[[tuple[Any, ...]], bool]:
     return lambda row: facet.option_of(row[at]) in values
 
 
-def _holding(rows: Sequence[tuple[Any, ...]], tests: Iterable[Any]) -> list[tuple[Any, ...]]:
-    left = list(rows)
+def _filter_rows(rows: Sequence[tuple[Any, ...]], tests: Iterable[Any]) -> list[tuple[Any, ...]]:
+    remaining = list(rows)
     for test in tests:
-        left = [row for row in left if test(row)]
-    return left
+        remaining = [row for row in remaining if test(row)]
+    return remaining
 
 
-def _counted(facet: Facet, values: Iterable[Any]) -> Counter[str]:
+def _count_options(facet: Facet, values: Iterable[Any]) -> Counter[str]:
     counts: Counter[str] = Counter()
     for value, rows in Counter(values).items():
         counts[facet.option_of(value)] += rows
@@ -171,18 +175,18 @@ def _counted(facet: Facet, values: Iterable[Any]) -> Counter[str]:
 def names_of(
     township: Township, tables: Iterable[type[Model]]
 ) -> dict[type[Model], dict[int, str]]:
-    """The names of all rows of small tables of the town, with one query for all tables."""
-    wanted = {table._meta.label: table for table in tables}
-    names: dict[type[Model], dict[int, str]] = {table: {} for table in wanted.values()}
-    statements = [_named(label, table, township) for label, table in sorted(wanted.items())]
+    """Return {model: {key: name}} for the town's rows of small tables, in one query."""
+    by_label = {table._meta.label: table for table in tables}
+    names: dict[type[Model], dict[int, str]] = {table: {} for table in by_label.values()}
+    statements = [_name_query(label, table, township) for label, table in sorted(by_label.items())]
     if statements:
         first, *others = statements
         rows = first.union(*others, all=True) if others else first
         for label, key, name in rows:
-            names[wanted[label]][key] = name
+            names[by_label[label]][key] = name
     return names
 
 
-def _named(label: str, table: type[Model], township: Township) -> Any:
+def _name_query(label: str, table: type[Model], township: Township) -> Any:
     rows = table._default_manager.filter(township=township).order_by()
     return rows.annotate(label=Value(label)).values_list("label", "pk", "name")

@@ -1,8 +1,7 @@
-"""Which rows hold the words that are looked for: the index says which may, the database makes sure.
+"""Text search in a register: the index gives candidates and the database confirms them.
 
-A row holds a word in its own texts, in the texts of the row it hangs on (an event, a person), or
-in the name of a village, home, unit or deputy that it points at. Private columns are never asked,
-but for a whole identity number.
+A row matches by its own texts, those of its event or person, or the name of a linked village, home,
+unit or deputy. Private columns are not searched, except by a complete identity number.
 """
 
 from __future__ import annotations
@@ -23,16 +22,16 @@ from daibiao.registers.search_schema import indexed_fields, is_free_text, is_pri
 from daibiao.web.desk.registers.cells import path_of
 from daibiao.web.desk.registers.facets import Names
 
-HINTED = 3
+MAX_HINT_COLUMNS = 3
 MANY = 3_000  # rows of a year; from here on they are no longer counted one by one
 
 
 @dataclass(frozen=True)
-class Places:
-    """Where the words of a register stand, as lookup paths.
+class SearchPaths:
+    """The lookup paths searched in a register.
 
-    `texts` are columns of words; `tables` the tables in the index, by the path from the register's
-    own table (an empty path for that table itself); `links` lead to rows with a name.
+    `texts` are text columns; `tables` are indexed models by their path from the register's model
+    ("" for itself); `links` lead to rows with a name.
     """
 
     texts: tuple[str, ...]
@@ -42,14 +41,14 @@ class Places:
 
 @dataclass(frozen=True)
 class Found:
-    """`keys` None: too many rows may hold the words; `condition` says it exactly in either case."""
+    """A search result. `condition` is exact; `keys` are candidates, or None if too many."""
 
     condition: Q
     keys: frozenset[int] | None = None
 
 
 @cache
-def places_of(register: Register) -> Places:
+def places_of(register: Register) -> SearchPaths:
     texts: dict[str, None] = {}
     tables: dict[str, type[Model]] = {}
     links: dict[str, type[Model]] = {}
@@ -62,50 +61,50 @@ def places_of(register: Register) -> Places:
             tables[column.field.rpartition("__")[0]] = path[-1].model
         elif isinstance(path[-1], ForeignKey) and path_of(path[-1].related_model, "name"):
             links[column.field] = path[-1].related_model
-    return Places(tuple(texts), tuple(tables.items()), tuple(links.items()))
+    return SearchPaths(tuple(texts), tuple(tables.items()), tuple(links.items()))
 
 
 @cache
 def hint(register: Register) -> str:
     """The headings of a few columns that are searched, the title's first."""
     places = places_of(register)
-    asked = [
+    searched = [
         column
         for column in register.columns
         if column.field in {*places.texts, *dict(places.links)}
     ]
-    asked.sort(key=lambda column: column.field != register.title)
-    named = [column.heading for column in asked if not column.field.endswith("remark")]
-    return "、".join(named[:HINTED]) or "备注"
+    searched.sort(key=lambda column: column.field != register.title)
+    headings = [column.heading for column in searched if not column.field.endswith("remark")]
+    return "、".join(headings[:MAX_HINT_COLUMNS]) or "备注"
 
 
 def rows_with(register: Register, township: Township, words: Sequence[str], names: Names) -> Found:
-    """The rows that hold every word."""
+    """Search for the rows that contain every word."""
     places = places_of(register)
-    exact, known = Q(), None
-    if numbered := _numbered(register, words):
-        return Found(numbered)
+    exact, candidates = Q(), None
+    if by_id := _id_number_condition(register, words):
+        return Found(by_id)
     for word in words:
-        linked = _linked(places, word, names)
-        exact &= _exactly(places, word, linked)
-        keys = _keys(register, township, word, linked)
+        linked = _matching_links(places, word, names)
+        exact &= _word_condition(places, word, linked)
+        keys = _candidate_keys(register, township, word, linked)
         if keys is not None:
-            known = keys if known is None else known & keys
-    if known is None and len(words) > 1:
-        known = _together(register, township, words, names)
-    return Found(exact, known)
+            candidates = keys if candidates is None else candidates & keys
+    if candidates is None and len(words) > 1:
+        candidates = _candidates_for_all_words(register, township, words, names)
+    return Found(exact, candidates)
 
 
-def _numbered(register: Register, words: Sequence[str]) -> Q | None:
-    """An identity number is looked for as a whole, and finds whose it is."""
+def _id_number_condition(register: Register, words: Sequence[str]) -> Q | None:
+    """Return None unless the search is one complete identity number and the register has one."""
     columns = [column.field for column in register.columns if column.kind is Kind.ID_NUMBER]
     if len(words) != 1 or not columns or not is_id_number(words[0]):
         return None
     return Q(**{columns[0]: words[0].upper()})
 
 
-def _linked(places: Places, word: str, names: Names) -> dict[str, list[int]]:
-    """By link, the rows whose name holds the word."""
+def _matching_links(places: SearchPaths, word: str, names: Names) -> dict[str, list[int]]:
+    """Return, by link path, the keys of rows whose name contains the word."""
     low = word.lower()
     linked = {}
     for path, table in places.links:
@@ -115,19 +114,19 @@ def _linked(places: Places, word: str, names: Names) -> dict[str, list[int]]:
     return linked
 
 
-def _exactly(places: Places, word: str, linked: Mapping[str, list[int]]) -> Q:
-    asked = Q(pk__in=[])
+def _word_condition(places: SearchPaths, word: str, linked: Mapping[str, list[int]]) -> Q:
+    condition = Q(pk__in=[])
     for text in places.texts:
-        asked |= Q(**{f"{text}__icontains": word})
+        condition |= Q(**{f"{text}__icontains": word})
     for path, keys in linked.items():
-        asked |= Q(**{f"{path}__in": keys})
-    return asked
+        condition |= Q(**{f"{path}__in": keys})
+    return condition
 
 
-def _keys(
+def _candidate_keys(
     register: Register, township: Township, word: str, linked: Mapping[str, list[int]]
 ) -> frozenset[int] | None:
-    """The rows that may hold one word; None where they are many or the index does not know."""
+    """Return the rows that may contain the word; None if too many or the index cannot answer."""
     rows: set[int] = set()
     by_link = {path: keys for path, keys in linked.items() if keys}
     for path, table in places_of(register).tables:
@@ -138,29 +137,29 @@ def _keys(
             rows.update(keys)
         elif keys:
             by_link[path] = keys
-    return _with_links(register, rows, by_link)
+    return _add_linked_rows(register, rows, by_link)
 
 
-def _with_links(
+def _add_linked_rows(
     register: Register, row_keys: set[int], by_link: Mapping[str, list[int]]
 ) -> frozenset[int] | None:
     if by_link:
-        asked = Q(pk__in=[])
+        condition = Q(pk__in=[])
         for path, keys in by_link.items():
-            asked |= Q(**{f"{path}__in": keys})
-        rows: Any = register.model._default_manager.filter(asked).order_by()
+            condition |= Q(**{f"{path}__in": keys})
+        rows: Any = register.model._default_manager.filter(condition).order_by()
         row_keys.update(rows.values_list("pk", flat=True)[: MANY + 1])
     return frozenset(row_keys) if len(row_keys) <= MANY else None
 
 
-def _together(
+def _candidates_for_all_words(
     register: Register, township: Township, words: Sequence[str], names: Names
 ) -> frozenset[int] | None:
-    """The rows that hold all words, asked of the index at once; None where that cannot answer."""
+    """Query the index for all words at once; return None if it cannot answer."""
     places = places_of(register)
     if [path for path, _ in places.tables] != [""]:
         return None
-    if any(_linked(places, word, names) for word in words):
+    if any(_matching_links(places, word, names) for word in words):
         return None
     keys = find_candidates(register.model, township.pk, words, MANY + 1)
     return None if keys is None or len(keys) > MANY else frozenset(keys)

@@ -1,4 +1,4 @@
-"""Rows that leave a list: exported as a workbook, or made void together."""
+"""Bulk actions on a register list: export and void."""
 
 from __future__ import annotations
 
@@ -29,41 +29,41 @@ ONLY_WRITERS = "您的账号只能看这个乡镇的台账，不能作废。"
 
 @require_http_methods(["GET", "POST"])
 def export(request: HttpRequest, slug: str) -> HttpResponse | FileResponse:
-    """What would leave the office; by POST it does."""
-    desk, book = desk_of(request), book_of(slug)
-    wanted = WantedRows.read(book, request.GET)
-    keys = all_keys(book, desk.town, _year(desk, wanted), wanted)
+    """Confirm an export on GET; download it on POST."""
+    desk, register = desk_of(request), book_of(slug)
+    query = WantedRows.read(register, request.GET)
+    keys = all_keys(register, desk.town, _year(desk, query), query)
     if request.method == "POST" and keys:
-        return _workbook(desk, book, wanted, keys)
+        return _workbook(desk, register, query, keys)
     context = {
         "desk": desk,
-        "book": book,
-        "wanted": wanted,
+        "book": register,
+        "wanted": query,
         "rows": len(keys),
-        "by_year": bool(year_path(book)),
-        "may_open": may_open(desk, book.slug),
-        "private": "、".join(column.heading for column in book.columns if column.restricted),
+        "by_year": bool(year_path(register)),
+        "may_open": may_open(desk, register.slug),
+        "private": "、".join(column.heading for column in register.columns if column.restricted),
     }
     return render(request, "desk/registers/export.html", context)
 
 
 @require_http_methods(["GET", "POST"])
 def bulk(request: HttpRequest, slug: str) -> HttpResponse | FileResponse:
-    """What is done with the ticked rows, or with all that were found."""
-    desk, book = desk_of(request), book_of(slug)
-    wanted = WantedRows.read(book, request.GET)
-    keys = _ticked(request, desk, book, wanted)
+    """Export or void the selected rows, or all that match."""
+    desk, register = desk_of(request), book_of(slug)
+    query = WantedRows.read(register, request.GET)
+    keys = _selected_keys(request, desk, register, query)
     if request.POST.get("do") == "export" and keys:
-        return _workbook(desk, book, wanted, keys)
+        return _workbook(desk, register, query, keys)
     if request.method == "POST" and not desk.may_write:
         raise PermissionDenied(ONLY_WRITERS)
     reason = request.POST.get("reason", "").strip()
     if "sure" in request.POST and reason and 0 < len(keys) <= MOST_VOID:
-        return _void(request, desk, book, wanted, keys)
+        return _void(request, desk, register, query, keys)
     context = {
         "desk": desk,
-        "book": book,
-        "wanted": wanted,
+        "book": register,
+        "wanted": query,
         "keys": keys,
         "rows": len(keys),
         "most": MOST_VOID,
@@ -75,40 +75,42 @@ def bulk(request: HttpRequest, slug: str) -> HttpResponse | FileResponse:
 
 
 def _void(
-    request: HttpRequest, desk: Desk, book: Register, wanted: WantedRows, keys: list[int]
+    request: HttpRequest, desk: Desk, register: Register, query: WantedRows, keys: list[int]
 ) -> HttpResponse:
     done = void_all(
-        register=book,
+        register=register,
         keys=keys,
         reason=request.POST["reason"],
         township=desk.town.pk,
         by=author_of(desk.user),
     )
-    messages.success(request, f"{book.name}已作废 {done} 条，不再计入数字。")
-    return redirect(f"{reverse('register', args=[book.slug])}{wanted.address}")
+    messages.success(request, f"{register.name}已作废 {done} 条，不再计入数字。")
+    return redirect(f"{reverse('register', args=[register.slug])}{query.address}")
 
 
-def _year(desk: Desk, wanted: WantedRows) -> int | None:
-    return None if wanted.every_year else desk.year
+def _year(desk: Desk, query: WantedRows) -> int | None:
+    return None if query.every_year else desk.year
 
 
-def _ticked(request: HttpRequest, desk: Desk, book: Register, wanted: WantedRows) -> list[int]:
-    """Rows of this town only, whatever the form says."""
+def _selected_keys(
+    request: HttpRequest, desk: Desk, register: Register, query: WantedRows
+) -> list[int]:
+    """Return only keys of this town's rows, whatever was posted."""
     if request.method != "POST":
         return []
     if "everything" in request.POST:
-        return all_keys(book, desk.town, _year(desk, wanted), wanted)
+        return all_keys(register, desk.town, _year(desk, query), query)
     keys = request.POST.getlist("row")
-    asked = [int(key) for key in keys if key.isdecimal() and len(key) < len("1" * 18)]
-    rows = book.model._default_manager.filter(**{book.township: desk.town})
-    return list(rows.filter(pk__in=asked).order_by("pk").values_list("pk", flat=True))
+    requested = [int(key) for key in keys if key.isdecimal() and len(key) < len("1" * 18)]
+    rows = register.model._default_manager.filter(**{register.township: desk.town})
+    return list(rows.filter(pk__in=requested).order_by("pk").values_list("pk", flat=True))
 
 
-def _workbook(desk: Desk, book: Register, wanted: WantedRows, keys: list[int]) -> FileResponse:
-    year = _year(desk, wanted)
-    part = SheetPart(keys=frozenset(keys), year=year, unmasked=may_open(desk, book.slug))
-    exported = part_of(book, desk.town, part, desk.year)
+def _workbook(desk: Desk, register: Register, query: WantedRows, keys: list[int]) -> FileResponse:
+    year = _year(desk, query)
+    part = SheetPart(keys=frozenset(keys), year=year, unmasked=may_open(desk, register.slug))
+    exported = part_of(register, desk.town, part, desk.year)
     content = write(exported.table)
-    note_export(book, desk.town, year, exported.count, author_of(desk.user))
-    named = f"{desk.town}{f'{year}年' if year else ''}{book.name}.xlsx"
-    return FileResponse(io.BytesIO(content), as_attachment=True, filename=named)
+    note_export(register, desk.town, year, exported.count, author_of(desk.user))
+    filename = f"{desk.town}{f'{year}年' if year else ''}{register.name}.xlsx"
+    return FileResponse(io.BytesIO(content), as_attachment=True, filename=filename)

@@ -1,4 +1,4 @@
-"""The headings of a list: which of them sort it, and which one does now."""
+"""The column headings of a list, with their sort links."""
 
 from __future__ import annotations
 
@@ -27,22 +27,23 @@ class ColumnHead:
 def heads(
     register: Register, wanted: WantedRows, columns: Sequence[Column], *, sorts: bool
 ) -> list[ColumnHead]:
-    known = sortable(register) if sorts else []
-    less = spared(register, tuple(columns))
+    sortable_columns = sortable(register) if sorts else []
+    hidden_in_large_print = spared(register, tuple(columns))
     return [
         ColumnHead(
             column,
-            wanted.sorted_by(column) if column in known else "",
-            _sorted(register, wanted, column, sorts=sorts),
-            ("n " if column.kind in NUMBERS else "") + ("std-only" if column.field in less else ""),
+            wanted.sorted_by(column) if column in sortable_columns else "",
+            _aria_sort(register, wanted, column, sorts=sorts),
+            ("n " if column.kind in NUMBERS else "")
+            + ("std-only" if column.field in hidden_in_large_print else ""),
         )
         for column in columns
     ]
 
 
-def _sorted(register: Register, wanted: WantedRows, column: Column, *, sorts: bool) -> str:
-    """The value of aria-sort; a book kept by date shows the newest first unless asked otherwise."""
-    order = wanted.sort if sorts else ""
+def _aria_sort(register: Register, query: WantedRows, column: Column, *, sorts: bool) -> str:
+    """A dated register is sorted newest first by default."""
+    order = query.sort if sorts else ""
     order = order or (f"-{register.day}" if register.day else "")
     if order.removeprefix("-") != column.field:
         return ""

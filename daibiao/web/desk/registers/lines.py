@@ -23,25 +23,24 @@ from daibiao.web.states import WRITTEN
 
 NUMBERS = {Kind.NUMBER, Kind.MONEY}
 YES_OR_NO = {"是", "否", "有", "无"}
-LESS = {Kind.PHONE, Kind.ID_NUMBER}
-FITTING = 78  # characters that stand side by side on a screen of 1440 points
-FITTING_LARGE = 56  # and in 大字版
-BETWEEN = 1.4  # and the gap after a column
-SLACK = 17  # the least that is read of the column that takes what the others leave
-WIDE = {Kind.HOME: 8.0, Kind.UNIT: 6.0, Kind.DATE: 5.0, Kind.MONTH: 5.0, Kind.PERSON: 4.0}
-LONG = {Kind.TEXT, Kind.ITEMS, Kind.PERSONS, Kind.NAMES, Kind.VILLAGES, Kind.CHOICES}
+MINOR_KINDS = {Kind.PHONE, Kind.ID_NUMBER}
+LINE_WIDTH = 78  # characters that stand side by side on a screen of 1440 points
+LARGE_PRINT_LINE_WIDTH = 56  # 大字版
+COLUMN_GAP = 1.4
+MIN_FLEXIBLE_WIDTH = 17  # of the column that takes the remaining width
+WIDTH_BY_KIND = {Kind.HOME: 8.0, Kind.UNIT: 6.0, Kind.DATE: 5.0, Kind.MONTH: 5.0, Kind.PERSON: 4.0}
+LONG_KINDS = {Kind.TEXT, Kind.ITEMS, Kind.PERSONS, Kind.NAMES, Kind.VILLAGES, Kind.CHOICES}
 
 
-Look = tuple[Column, str]
+StyledColumn = tuple[Column, str]
 
 
 @dataclass(frozen=True)
-class BookLine:
-    """`before` and `after` are the cells on both sides of the title's, which leads to the row.
+class ListRow:
+    """One row of the list. `before` and `after` are the cells around the title link.
 
-    They are whole: a page has hundreds of them, and a template takes each one in hand.
-    `standing` is said only where the row is not counted as it stands, `heading` before a title
-    that is a number.
+    They are pre-rendered, because a template loop over hundreds of cells is slow. `standing` is set
+    only for unconfirmed rows, and `heading` only for a numeric title.
     """
 
     row: int
@@ -55,17 +54,17 @@ class BookLine:
     heading: str = ""
 
 
-def _written(words: str, column: Column, look: str) -> str:
-    """One cell that holds nothing but words, or says by them how far a thing is."""
-    state = WRITTEN.get(words, "") if column.choices else ""
-    inside = _state(state, words) if state else escape(words)
-    alone = column.kind in NUMBERS or words in YES_OR_NO  # says nothing without its heading
-    heading = f' data-h="{escape(column.heading)}"' if alone else ""
-    return f'<td class="{look}"{heading}>{inside}</td>'
+def _render_cell(text: str, column: Column, css: str) -> str:
+    """Render a cell as plain text or as a state badge."""
+    state = WRITTEN.get(text, "") if column.choices else ""
+    inside = _render_state(state, text) if state else escape(text)
+    needs_label = column.kind in NUMBERS or text in YES_OR_NO  # meaningless without a heading
+    heading = f' data-h="{escape(column.heading)}"' if needs_label else ""
+    return f'<td class="{css}"{heading}>{inside}</td>'
 
 
 @cache
-def _state(state: str, words: str) -> str:
+def _render_state(state: str, words: str) -> str:
     return render_to_string("parts/state.html", {"state": state, "words": words}).strip()
 
 
@@ -75,69 +74,69 @@ def shown_columns(register: Register) -> tuple[Column, ...]:
 
 @cache
 def usual_columns(register: Register) -> tuple[Column, ...]:
-    """What is shown to who has chosen nothing: as many as fit, those that say most first.
+    """Return the default columns: as many as fit, preferring date, state and title.
 
-    No masked columns, no numbers of persons, no later days, no remarks.
+    Masked columns, phone and identity numbers, secondary dates and remarks are left out.
     """
     shown = shown_columns(register)
-    columns = [column for column in shown if not _is_less(register, column)] or list(shown)
-    return _fitting(register, columns, FITTING)
+    columns = [column for column in shown if not _is_minor(register, column)] or list(shown)
+    return _fit_columns(register, columns, LINE_WIDTH)
 
 
 @cache
 def spared(register: Register, columns: tuple[Column, ...]) -> frozenset[str]:
-    """The fields that 大字版 leaves out of the usual list; who chose columns sees them all."""
+    """Return the default fields that 大字版 hides; none if the user chose the columns."""
     if columns != usual_columns(register):
         return frozenset()
-    kept = _fitting(register, columns, FITTING_LARGE)
-    return frozenset(column.field for column in columns if column not in kept)
+    fitting = _fit_columns(register, columns, LARGE_PRINT_LINE_WIDTH)
+    return frozenset(column.field for column in columns if column not in fitting)
 
 
-def _fitting(register: Register, columns: Sequence[Column], room: float) -> tuple[Column, ...]:
-    first = {register.day, register.state, title_column(register, columns)}
-    left = room - SLACK
-    kept = set()
+def _fit_columns(register: Register, columns: Sequence[Column], width: float) -> tuple[Column, ...]:
+    essential = {register.day, register.state, title_column(register, columns)}
+    remaining = width - MIN_FLEXIBLE_WIDTH
+    included = set()
     for column in sorted(
-        columns, key=lambda column: (column.field not in first, columns.index(column))
+        columns, key=lambda column: (column.field not in essential, columns.index(column))
     ):
         needed = _width(column)
-        if column.field in first or needed <= left:
-            kept.add(column.field)
-            left -= needed
-    return tuple(column for column in columns if column.field in kept)
+        if column.field in essential or needed <= remaining:
+            included.add(column.field)
+            remaining -= needed
+    return tuple(column for column in columns if column.field in included)
 
 
 def _width(column: Column) -> float:
-    """About how many characters wide a column becomes."""
-    words = column.heading
+    """Estimate a column's width in characters."""
+    longest = column.heading
     if column.choices:
-        words = max([words, *map(str, column.choices.labels)], key=len)
-    usual = WIDE.get(column.kind, 6.0 if column.kind in LONG else 2.0)
-    return max(len(words), usual) + BETWEEN
+        longest = max([longest, *map(str, column.choices.labels)], key=len)
+    usual = WIDTH_BY_KIND.get(column.kind, 6.0 if column.kind in LONG_KINDS else 2.0)
+    return max(len(longest), usual) + COLUMN_GAP
 
 
-def slack_column(register: Register, columns: Sequence[Column]) -> str:
-    """The statement, which takes the width that the others leave; empty where a book has none."""
+def _flexible_column(register: Register, columns: Sequence[Column]) -> str:
+    """Return the text field that takes the remaining width, or ""."""
     title = title_column(register, columns)
     long = [c.field for c in columns if c.kind is Kind.ITEMS]
-    titled = [c.field for c in columns if c.field == title and _is_statement(c)]
+    titled = [c.field for c in columns if c.field == title and _is_free_text(c)]
     return (titled + long + [""])[0]
 
 
-def _is_statement(column: Column) -> bool:
-    """Words of their own, no name of a person or place."""
+def _is_free_text(column: Column) -> bool:
+    """Names of persons and places do not count."""
     return column.kind in {Kind.TEXT, Kind.ITEMS} and not column.field.endswith("__name")
 
 
-def _is_less(register: Register, column: Column) -> bool:
+def _is_minor(register: Register, column: Column) -> bool:
     later = column.kind is Kind.DATE and column.field != register.day
     masked = column.restricted and column.field != register.title
-    less = column.aside or column.kind in LESS or column.field.endswith("remark")
-    return later or masked or less
+    aside = column.aside or column.kind in MINOR_KINDS or column.field.endswith("remark")
+    return later or masked or aside
 
 
 def title_column(register: Register, columns: Sequence[Column]) -> str:
-    """The column whose cell leads to the row: what names it, else the first that is shown."""
+    """Return the field that links to the row: the title if shown, else the first."""
     fields = [column.field for column in columns]
     named = (register.title, register.title.removesuffix("__name"))
     return next((name for name in named if name in fields), fields[0])
@@ -145,49 +144,51 @@ def title_column(register: Register, columns: Sequence[Column]) -> str:
 
 def lines(
     register: Register, columns: Sequence[Column], keys: Sequence[int], year: int | None
-) -> list[BookLine]:
-    known = {row.pk: row for row in _read(register, tuple(columns)).filter(pk__in=Keys(keys))}
-    looks = looks_of(register, columns)
+) -> list[ListRow]:
+    by_key = {
+        row.pk: row for row in _base_queryset(register, tuple(columns)).filter(pk__in=Keys(keys))
+    }
+    looks = _styled_columns(register, columns)
     title = [column.field for column in columns].index(title_column(register, columns))
-    return [_line(register, looks, title, known[key], year) for key in keys if key in known]
+    return [_line(register, looks, title, by_key[key], year) for key in keys if key in by_key]
 
 
 @cache
-def _read(register: Register, columns: tuple[Column, ...]) -> QuerySet[Any]:
-    """The query for all rows with what their cells need; kept, for building it takes long."""
+def _base_queryset(register: Register, columns: tuple[Column, ...]) -> QuerySet[Any]:
+    """Return all rows with the relations that the cells need; cached, as it is slow to build."""
     rows: QuerySet[Any] = register.model._default_manager.order_by()
-    rows = rows.annotate(files_there=how_many(*_owner(register)))
+    rows = rows.annotate(files_there=how_many(*_attachment_owner(register)))
     if register.open_again:
         again = Case(When(pk__in=register.open_again(), then=True), default=False)
         rows = rows.annotate(in_hand_again=again)
-    rows = rows.select_related(*(set(_joins(register, columns)) or [None]))
-    return rows.prefetch_related(*_many(register, columns))
+    rows = rows.select_related(*(set(_select_related_paths(register, columns)) or [None]))
+    return rows.prefetch_related(*_prefetch_paths(register, columns))
 
 
-def looks_of(register: Register, columns: Sequence[Column]) -> list[Look]:
-    """Each column with the class of its cells."""
-    slack, less = slack_column(register, columns), spared(register, tuple(columns))
-    looks = []
+def _styled_columns(register: Register, columns: Sequence[Column]) -> list[StyledColumn]:
+    """Pair each column with the CSS class of its cells."""
+    flexible, hidden = _flexible_column(register, columns), spared(register, tuple(columns))
+    styled = []
     for column in columns:
-        look = "n" if column.kind in NUMBERS else "d" if column.kind is Kind.DATE else "cut"
-        look = "clip" if column.field == slack else look
-        looks.append((column, f"{look} std-only" if column.field in less else look))
-    return looks
+        css = "n" if column.kind in NUMBERS else "d" if column.kind is Kind.DATE else "cut"
+        css = "clip" if column.field == flexible else css
+        styled.append((column, f"{css} std-only" if column.field in hidden else css))
+    return styled
 
 
 def _line(
-    register: Register, looks: Sequence[Look], title: int, row: Any, year: int | None
-) -> BookLine:
-    """`title` is the place of the column whose cell leads to the row."""
+    register: Register, looks: Sequence[StyledColumn], title: int, row: Any, year: int | None
+) -> ListRow:
+    """`title` is the index of the column that links to the row."""
     standing: object = row
     for name in register.standing.split("__"):
         standing = getattr(standing, name, Standing.CONFIRMED)
     label = "" if standing == Standing.CONFIRMED else register.called(Standing(str(standing)))
-    words = [cell(row, column, year) for column, _ in looks]
-    cells = [_written(text, *look) for text, look in zip(words, looks, strict=True)]
-    return BookLine(
+    texts = [cell(row, column, year) for column, _ in looks]
+    cells = [_render_cell(text, *look) for text, look in zip(texts, looks, strict=True)]
+    return ListRow(
         row=row.pk,
-        title=words[title],
+        title=texts[title],
         look=looks[title][1],
         before=SafeString("".join(cells[:title])),
         after=SafeString("".join(cells[title + 1 :])),
@@ -198,15 +199,14 @@ def _line(
     )
 
 
-def _owner(register: Register) -> tuple[type[Model], str]:
-    """The table on whose rows the files hang, and where the book's row names that row."""
+def _attachment_owner(register: Register) -> tuple[type[Model], str]:
+    """Return the model that owns the attachments, and the row's lookup of its key."""
     link = link_of(register.slug)
     field: Any = register.model._meta.get_field(link) if link else None
     return (field.related_model, f"{link}_id") if field else (register.model, "pk")
 
 
-def _joins(register: Register, columns: Iterable[Column]) -> Iterator[str]:
-    """Linked rows that are read with the row itself."""
+def _select_related_paths(register: Register, columns: Iterable[Column]) -> Iterator[str]:
     if "__" in register.standing:
         yield register.standing.rpartition("__")[0]
     for column in columns:
@@ -217,7 +217,7 @@ def _joins(register: Register, columns: Iterable[Column]) -> Iterator[str]:
                 yield "__".join(names[:depth])
 
 
-def _many(register: Register, columns: Iterable[Column]) -> Iterator[str]:
+def _prefetch_paths(register: Register, columns: Iterable[Column]) -> Iterator[str]:
     for column in columns:
         if column.is_reckoned:
             yield from column.reads

@@ -1,8 +1,7 @@
-"""One page of a register's rows, and by what they can be narrowed: a fixed number of queries.
+"""One page of a register's rows and its filter options, in a fixed number of queries.
 
-Up to MANY rows every row is looked at once: the counts beside the options, the order and the page
-follow from one query. Beyond that nothing is counted one by one, and only the book's own order
-is offered, which an index gives without reading the rows.
+Up to MANY rows, one query reads them all and gives the option counts, the order and the page.
+Beyond that, options are not counted and only the default order is offered, which an index serves.
 """
 
 from __future__ import annotations
@@ -51,8 +50,8 @@ from daibiao.web.paging import Page
 
 Rows = QuerySet[Model]
 Values = tuple[Any, ...]
-WALKED = 1_000  # rows with frequent words: each one is read until so many are found
-COUNTED = 200_000  # rows of a whole book: an index counts them, but not for nothing
+MAX_SCAN_MATCHES = 1_000  # a search for frequent words scans until it has this many
+COUNTED = 200_000  # even a count by index takes time
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -68,7 +67,7 @@ class ListedRows:
 
 
 def year_path(register: Register) -> str:
-    """The column by which a row belongs to a year; empty for a stock, which has none."""
+    """Return the field that gives a row's year, or "" if the register is not yearly."""
     return register.day or ("year" if path_of(register.model, "year") else "")
 
 
@@ -82,7 +81,7 @@ def in_year(register: Register, year: int | None) -> Q:
 
 
 def of_town(register: Register, town: Township, year: int | None) -> Rows:
-    """The town's rows; of a book kept by date those of one year, if a year is said."""
+    """Return the town's rows, limited to `year` if given and the register is yearly."""
     rows: Rows = register.model._default_manager.filter(**{register.township: town})
     return rows.filter(in_year(register, year)).order_by()
 
@@ -90,33 +89,33 @@ def of_town(register: Register, town: Township, year: int | None) -> Rows:
 def listed(
     register: Register, town: Township, year: int | None, wanted: WantedRows, request: HttpRequest
 ) -> ListedRows:
-    """What stands on the page that the request asks for."""
+    """Return the requested page of keys, with the total and the filter options."""
     names = names_of(town, _named_tables(register, wanted))
-    looked = rows_with(register, town, wanted.each_word, names) if wanted.words else None
-    book = of_town(register, town, year)
-    most = MANY if wanted.is_narrowed else _most_counted(register)
-    there = _up_to(most, book) if looked is None else 0
-    few = there <= MANY if looked is None else looked.keys is not None
+    search = rows_with(register, town, wanted.each_word, names) if wanted.words else None
+    town_rows = of_town(register, town, year)
+    limit = MANY if wanted.is_narrowed else _count_limit(register)
+    total = _count_up_to(limit, town_rows) if search is None else 0
+    few = total <= MANY if search is None else search.keys is not None
     if not few and not wanted.is_narrowed:
-        return _whole(register, book, there, wanted, names, request)
-    rows = _searched(register, town, year, wanted, looked, few=few)
-    most = WALKED if wanted.words and not few else MANY
-    with prefer_index_order() if most == WALKED else nullcontext():
-        values = _values(register, rows.order_by(*_order(register, wanted, few=few)), most)
-    if len(values) > most:
-        page = Page.asked(request, most, wanted.size)
+        return _unfiltered_listing(register, town_rows, total, wanted, names, request)
+    rows = _matching_rows(register, town, year, wanted, search, few=few)
+    limit = MAX_SCAN_MATCHES if wanted.words and not few else MANY
+    with prefer_index_order() if limit == MAX_SCAN_MATCHES else nullcontext():
+        values = _facet_values(register, rows.order_by(*_order(register, wanted, few=few)), limit)
+    if len(values) > limit:
+        page = Page.asked(request, limit, wanted.size)
         keys = [row[0] for row in values[page.stretch]]
-        return _uncounted(register, keys, page, wanted, names)
+        return _listing_without_counts(register, keys, page, wanted, names)
     if wanted.sort and not few:
-        values = _values(register, rows.order_by(*_order(register, wanted, few=True)), most)
-    return _counted(register, values, wanted, names, request)
+        values = _facet_values(register, rows.order_by(*_order(register, wanted, few=True)), limit)
+    return _listing_with_counts(register, values, wanted, names, request)
 
 
 def all_keys(register: Register, town: Township, year: int | None, wanted: WantedRows) -> list[int]:
-    """Every row that is asked for, however many there are."""
+    """Return the keys of all matching rows, without a limit."""
     names = names_of(town, _named_tables(register, wanted))
-    looked = rows_with(register, town, wanted.each_word, names) if wanted.words else None
-    rows = _searched(register, town, year, wanted, looked, few=False)
+    search = rows_with(register, town, wanted.each_word, names) if wanted.words else None
+    rows = _matching_rows(register, town, year, wanted, search, few=False)
     return list(rows.order_by("pk").values_list("pk", flat=True))
 
 
@@ -125,23 +124,23 @@ def _named_tables(register: Register, wanted: WantedRows) -> set[type[Model]]:
     return tables | {table for _, table in places_of(register).links} if wanted.words else tables
 
 
-def _searched(
+def _matching_rows(
     register: Register,
     town: Township,
     year: int | None,
     wanted: WantedRows,
-    looked: Found | None,
+    search: Found | None,
     *,
     few: bool,
 ) -> Rows:
-    """The rows with the words; what is picked is left to the caller where they are few."""
+    """Apply the search, and the facets too unless `few`, when the caller applies them."""
     months = wanted.picked.get("month", [])
-    if looked is None or looked.keys is None:
-        # one range of days: a database would take the year's and leave the month's
+    if search is None or search.keys is None:
+        # Use one date range: given two, the planner takes the year's, not the month's.
         rows = of_town(register, town, None if months and year and not few else year)
     else:
-        rows = _of_keys(register, town, year, looked.keys)
-    rows = rows.filter(looked.condition) if looked else rows
+        rows = _rows_by_key(register, town, year, search.keys)
+    rows = rows.filter(search.condition) if search else rows
     if few:
         return rows
     for facet in facets_of(register):
@@ -150,8 +149,10 @@ def _searched(
     return rows
 
 
-def _of_keys(register: Register, town: Township, year: int | None, keys: frozenset[int]) -> Rows:
-    """Rows that are known by their keys: town and year are asked so that no index is walked."""
+def _rows_by_key(
+    register: Register, town: Township, year: int | None, keys: frozenset[int]
+) -> Rows:
+    """Select by key. Coalesce keeps the planner from scanning the town or date index."""
     rows: Rows = register.model._default_manager.filter(pk__in=Keys(keys)).order_by()
     rows = rows.annotate(its_town=Coalesce(F(register.township), F(register.township)))
     rows = rows.filter(its_town=town.pk)
@@ -161,26 +162,26 @@ def _of_keys(register: Register, town: Township, year: int | None, keys: frozens
     return rows.filter(in_year(register, year))
 
 
-def _most_counted(register: Register) -> int:
-    """Up to how many rows are counted: fewer where no index of the town helps."""
+def _count_limit(register: Register) -> int:
+    """The limit is lower where the town is reached by a join and no index helps."""
     return MANY if "__" in register.township else COUNTED
 
 
-def _up_to(most: int, rows: Rows) -> int:
-    """How many there are; one more than `most` stands for all that are beyond."""
-    return rows.values("pk")[: most + 1].count()
+def _count_up_to(limit: int, rows: Rows) -> int:
+    """Count the rows, stopping at `limit` + 1."""
+    return rows.values("pk")[: limit + 1].count()
 
 
-def _values(register: Register, rows: Rows, most: int) -> list[Values]:
-    """The key and the value of each facet of up to `most` rows and one more.
+def _facet_values(register: Register, rows: Rows, limit: int) -> list[Values]:
+    """Return (key, facet values…) for up to `limit` + 1 rows.
 
-    As the database says them: ten thousand days need not become dates to be counted by month.
+    Values stay raw: counting by month does not need thousands of parsed dates.
     """
-    read = [
+    expressions = [
         Cast(facet.path, TextField()) if facet.name == "month" else facet.value
         for facet in facets_of(register)
     ]
-    query = rows.values_list("pk", *read)[: most + 1].query
+    query = rows.values_list("pk", *expressions)[: limit + 1].query
     try:
         statement, params = query.sql_with_params()
     except EmptyResultSet:
@@ -190,23 +191,23 @@ def _values(register: Register, rows: Rows, most: int) -> list[Values]:
         return list(cursor.fetchall())
 
 
-def _counted(
+def _listing_with_counts(
     register: Register, values: list[Values], wanted: WantedRows, names: Names, request: HttpRequest
 ) -> ListedRows:
     facets = facets_of(register)
-    left, counted = counts(facets, values, wanted.picked)
-    page = Page.asked(request, len(left), wanted.size)
+    matching, counted = counts(facets, values, wanted.picked)
+    page = Page.asked(request, len(matching), wanted.size)
     return ListedRows(
-        keys=[row[0] for row in left[page.stretch]],
+        keys=[row[0] for row in matching[page.stretch]],
         page=page,
-        total=len(left),
+        total=len(matching),
         is_many=False,
         options={f.name: _options(f, counted[f.name], wanted, names) for f in facets},
         facets=facets,
     )
 
 
-def _whole(
+def _unfiltered_listing(
     register: Register,
     rows: Rows,
     total: int,
@@ -214,14 +215,16 @@ def _whole(
     names: Names,
     request: HttpRequest,
 ) -> ListedRows:
-    """A page of the whole book in its own order, for lists too long to be counted by facet."""
-    most = _most_counted(register)
-    page = Page.asked(request, min(total, most), wanted.size)
-    keys = _stretch(register, rows, page, is_whole=total <= most)
-    return replace(_uncounted(register, keys, page, wanted, names), is_many=total > most)
+    """Return a page in default order, for a register too large to count by facet."""
+    limit = _count_limit(register)
+    page = Page.asked(request, min(total, limit), wanted.size)
+    keys = _page_keys(register, rows, page, is_total_exact=total <= limit)
+    return replace(
+        _listing_without_counts(register, keys, page, wanted, names), is_many=total > limit
+    )
 
 
-def _uncounted(
+def _listing_without_counts(
     register: Register, keys: list[int], page: Page, wanted: WantedRows, names: Names
 ) -> ListedRows:
     facets = facets_of(register)
@@ -235,33 +238,33 @@ def _uncounted(
     )
 
 
-def _stretch(register: Register, rows: Rows, page: Page, *, is_whole: bool) -> list[int]:
-    """The keys of one page; of a book counted to its end, a late page is found from there."""
+def _page_keys(register: Register, rows: Rows, page: Page, *, is_total_exact: bool) -> list[int]:
+    """Return a page's keys; if the total is exact, late pages are read from the end."""
     keys = rows.values_list("pk", flat=True)
-    if page.start <= page.total // 2 or not is_whole:
-        return list(keys.order_by(*_own_order(register))[page.stretch])
-    backwards = [_turned(name) for name in _own_order(register)]
+    if page.start <= page.total // 2 or not is_total_exact:
+        return list(keys.order_by(*_default_order(register))[page.stretch])
+    backwards = [_reverse_ordering(name) for name in _default_order(register)]
     before_end = page.total - page.last_row
     page_keys = keys.order_by(*backwards)[before_end : before_end + page.last_row - page.start]
     return list(reversed(page_keys))
 
 
-def _turned(name: str) -> str:
+def _reverse_ordering(name: str) -> str:
     return name[1:] if name.startswith("-") else f"-{name}"
 
 
-def _own_order(register: Register) -> list[str]:
+def _default_order(register: Register) -> list[str]:
     return [f"-{register.day}", "-pk"] if register.day else ["pk"]
 
 
 def _order(register: Register, wanted: WantedRows, *, few: bool) -> list[Any]:
     if not wanted.sort or not few:
-        return list(_own_order(register))
+        return list(_default_order(register))
     name = wanted.sort.removeprefix("-")
     by = _sort_key(register, name)
     is_down = wanted.sort.startswith("-")
     first = by.desc(nulls_last=True) if is_down else by.asc(nulls_last=True)
-    return [first, *_own_order(register)]
+    return [first, *_default_order(register)]
 
 
 def _sort_key(register: Register, name: str) -> Any:
@@ -276,7 +279,7 @@ def _sort_key(register: Register, name: str) -> Any:
 def _options(
     facet: Facet, counted: Counter[str] | None, wanted: WantedRows, names: Names
 ) -> list[Option]:
-    """Those that some row has or that are picked; all of them where nothing was counted."""
+    """Return the options that have rows or are selected; all of them if uncounted."""
     picked: Sequence[str] = wanted.picked.get(facet.name, ())
     options = []
     for value, label in facet.words(names).items():

@@ -1,4 +1,4 @@
-"""A book on paper, as the county's form wants it: found rows or all of them, as PDF or Word."""
+"""Print a register's matching rows in the county's format, as PDF or Word."""
 
 from __future__ import annotations
 
@@ -28,28 +28,28 @@ from daibiao.web.desk.registers.listing import all_keys, year_path
 
 MOST = 3000  # rows: about 150 sheets; nobody reads more on paper
 NUMBERED = BookColumn(heading="序号", is_number=True, is_key=True)
-FORMS = ("簿", "账", "登记", "表", "名册", "记录", "计划", "安排")
+FORM_SUFFIXES = ("簿", "账", "登记", "表", "名册", "记录", "计划", "安排")
 WRITERS = {"pdf": pdf.write_book, "docx": word_book.write}
 
 
 @require_http_methods(["GET", "POST"])
 def paper(request: HttpRequest, slug: str) -> HttpResponse | FileResponse:
-    """What will be printed; by POST it is."""
-    desk, book = desk_of(request), book_of(slug)
-    wanted = WantedRows.read(book, request.GET)
-    keys = all_keys(book, desk.town, _year(desk, book, wanted), wanted)
+    """Confirm the printout on GET; download it on POST."""
+    desk, register = desk_of(request), book_of(slug)
+    query = WantedRows.read(register, request.GET)
+    keys = all_keys(register, desk.town, _year(desk, register, query), query)
     ending = request.POST.get("as", "")
     if ending in WRITERS and 0 < len(keys) <= MOST:
-        return _file(request, desk, book, wanted, frozenset(keys))
+        return _file(request, desk, register, query, frozenset(keys))
     context = {
         "desk": desk,
-        "book": book,
-        "wanted": wanted,
+        "book": register,
+        "wanted": query,
         "rows": len(keys),
         "most": MOST,
         "too_many": len(keys) > MOST,
-        "by_year": bool(year_path(book)),
-        "private": "、".join(column.heading for column in book.columns if column.restricted),
+        "by_year": bool(year_path(register)),
+        "private": "、".join(column.heading for column in register.columns if column.restricted),
     }
     return render(request, "desk/registers/print.html", context)
 
@@ -57,31 +57,33 @@ def paper(request: HttpRequest, slug: str) -> HttpResponse | FileResponse:
 @require_safe
 def template(request: HttpRequest, slug: str) -> FileResponse:
     """The empty sheet to be filled in and imported."""
-    desk, book = desk_of(request), book_of(slug)
-    content = write(blank_of(book, desk.town, desk.year))
-    named = f"{desk.town}{desk.year}年{book.name}（空白表）.xlsx"
-    return FileResponse(io.BytesIO(content), as_attachment=True, filename=named)
+    desk, register = desk_of(request), book_of(slug)
+    content = write(blank_of(register, desk.town, desk.year))
+    filename = f"{desk.town}{desk.year}年{register.name}（空白表）.xlsx"
+    return FileResponse(io.BytesIO(content), as_attachment=True, filename=filename)
 
 
-def _year(desk: Desk, book: Register, wanted: WantedRows) -> int | None:
-    return None if wanted.every_year or not year_path(book) else desk.year
+def _year(desk: Desk, register: Register, query: WantedRows) -> int | None:
+    return None if query.every_year or not year_path(register) else desk.year
 
 
 def _file(
-    request: HttpRequest, desk: Desk, book: Register, wanted: WantedRows, keys: frozenset[int]
+    request: HttpRequest, desk: Desk, register: Register, query: WantedRows, keys: frozenset[int]
 ) -> FileResponse:
-    year, ending = _year(desk, book, wanted), request.POST["as"]
+    year, ending = _year(desk, register, query), request.POST["as"]
     unmasked = desk.may_write and "private" in request.POST
-    rows = printed(book, desk.town, SheetPart(keys=keys, year=year, unmasked=unmasked), desk.year)
-    content = WRITERS[ending](book_for(book, desk.town, year, rows))
+    rows = printed(
+        register, desk.town, SheetPart(keys=keys, year=year, unmasked=unmasked), desk.year
+    )
+    content = WRITERS[ending](book_for(register, desk.town, year, rows))
     if unmasked:
-        note_export(book, desk.town, year, len(rows.rows), author_of(desk.user))
-    named = f"{desk.town}{f'{year}年' if year else ''}{book.name}.{ending}"
-    return FileResponse(io.BytesIO(content), as_attachment=True, filename=named)
+        note_export(register, desk.town, year, len(rows.rows), author_of(desk.user))
+    filename = f"{desk.town}{f'{year}年' if year else ''}{register.name}.{ending}"
+    return FileResponse(io.BytesIO(content), as_attachment=True, filename=filename)
 
 
 def book_for(register: Register, town: Township, year: int | None, printed: Printed) -> PrintedBook:
-    """The printed rows with everything that the form has around them."""
+    """Add the title, header lines and row numbers to the printed rows."""
     when = f"年度：{year}年" if year else f"截至：{spelled(timezone.localdate())}"
     names = (register.day, register.title, register.title.rpartition("__")[0])
     return PrintedBook(
@@ -93,8 +95,8 @@ def book_for(register: Register, town: Township, year: int | None, printed: Prin
 
 
 def titled(name: str) -> str:
-    """人代会 is a meeting, its form is a 人代会登记表."""
-    return name if name.endswith(FORMS) else f"{name}登记表"
+    """Return the form's title: 人代会 becomes 人代会登记表."""
+    return name if name.endswith(FORM_SUFFIXES) else f"{name}登记表"
 
 
 def _column(column: Column, names: tuple[str, ...]) -> BookColumn:

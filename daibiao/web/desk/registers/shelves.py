@@ -1,4 +1,4 @@
-"""How the options stand on the page: some in menus, the rest folded away."""
+"""Lay out a list's filter options as chips and menus."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from daibiao.web.desk.registers.asking import WantedRows
 from daibiao.web.desk.registers.facets import Facet, Option
 from daibiao.web.desk.registers.listing import ListedRows
 
-MENUS = 3  # facets beside the search; the others are folded
+MAX_DIRECT_MENUS = 3  # facets beside the search; the others are folded
 
 
 @dataclass(frozen=True)
@@ -21,26 +21,26 @@ class Chip:
 
 
 @dataclass(frozen=True)
-class Shelf:
+class FilterMenu:
     heading: str
     chips: tuple[Chip, ...]
 
 
 @dataclass(frozen=True)
-class Shelves:
-    """`states` stand open as chips, `direct` are menus, `folded` lie in one menu together.
+class FilterBar:
+    """`states` are always visible, `direct` have a menu each, and `folded` share one.
 
-    `chosen` are the picks that no open chip shows, each with the address without it.
+    `chosen` are the other active filters, each with the URL that removes it.
     """
 
     states: list[Chip]
-    direct: list[Shelf]
-    folded: list[Shelf]
+    direct: list[FilterMenu]
+    folded: list[FilterMenu]
     chosen: list[Chip]
 
 
-def shelves(register: Register, wanted: WantedRows, listed: ListedRows) -> Shelves:
-    """How the options of a book are shown."""
+def shelves(register: Register, wanted: WantedRows, listed: ListedRows) -> FilterBar:
+    """Arrange the listing's options into a filter bar."""
     states: list[Chip] = []
     menus, chosen = [], []
     for facet in listed.facets:
@@ -50,13 +50,13 @@ def shelves(register: Register, wanted: WantedRows, listed: ListedRows) -> Shelv
             states = chips
             continue
         chosen += [chip for chip in chips if chip.is_on]
-        if len(chips) > 1 and not _says_nothing(register, facet, wanted):
-            menus.append(Shelf(facet.heading, tuple(chips)))
-    return Shelves(states, menus[:MENUS], menus[MENUS:], chosen)
+        if len(chips) > 1 and not _is_hidden(register, facet, wanted):
+            menus.append(FilterMenu(facet.heading, tuple(chips)))
+    return FilterBar(states, menus[:MAX_DIRECT_MENUS], menus[MAX_DIRECT_MENUS:], chosen)
 
 
-def _says_nothing(register: Register, facet: Facet, wanted: WantedRows) -> bool:
-    """Whether the facet is left out: months say little where all years are shown."""
+def _is_hidden(register: Register, facet: Facet, wanted: WantedRows) -> bool:
+    """The month filter is of little use when all years are shown."""
     return facet.name == "month" and wanted.every_year and bool(register.day)
 
 

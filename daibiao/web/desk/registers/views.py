@@ -21,10 +21,10 @@ from daibiao.web.desk.registers.lines import lines, shown_columns
 from daibiao.web.desk.registers.listing import ListedRows, listed, of_town, year_path
 from daibiao.web.desk.registers.shelves import shelves
 
-# two books of the office that nobody types: they are read from the others
-READ = (("G36", "履职档案", "dossiers"), ("G38", "报告版本库", "report"))
-# a book that has a page of its own beside its list
-BESIDE = {
+# Computed from the other registers, never entered.
+DERIVED_REGISTERS = (("G36", "履职档案", "dossiers"), ("G38", "报告版本库", "report"))
+# Registers that have another page besides their list.
+RELATED_PAGES = {
     "deputies": ("dossiers", "履职档案", "person"),
     "homes": ("homes", "一家一页", "house"),
     "wall-boards": ("homes", "印展板", "board"),
@@ -35,7 +35,7 @@ BESIDE = {
 @require_safe
 def registers(request: HttpRequest) -> HttpResponse:
     desk = desk_of(request)
-    counted = _counted(desk)
+    counted = _count_rows(desk)
     books: list[tuple[str, str, str, int | None]] = [
         (
             register.code,
@@ -45,12 +45,12 @@ def registers(request: HttpRequest) -> HttpResponse:
         )
         for register in REGISTERS
     ]
-    books += [(code, name, reverse(page), None) for code, name, page in READ]
+    books += [(code, name, reverse(page), None) for code, name, page in DERIVED_REGISTERS]
     return render(request, "desk/registers/all.html", {"desk": desk, "books": sorted(books)})
 
 
-def _counted(desk: Desk) -> dict[str, int]:
-    """How many rows each book of the year holds, with one statement for all books."""
+def _count_rows(desk: Desk) -> dict[str, int]:
+    """Return the year's row count by register slug, in one query."""
     statements = []
     for register in REGISTERS:
         rows = of_town(register, desk.town, desk.year).annotate(book=Value(register.slug))
@@ -63,37 +63,37 @@ def _counted(desk: Desk) -> dict[str, int]:
 @require_safe
 def register(request: HttpRequest, slug: str) -> HttpResponse:
     desk, book = desk_of(request), book_of(slug)
-    wanted = WantedRows.read(book, request.GET)
-    year = None if wanted.every_year else desk.year
-    listing = listed(book, desk.town, year, wanted, request)
+    query = WantedRows.read(book, request.GET)
+    year = None if query.every_year else desk.year
+    listing = listed(book, desk.town, year, query, request)
     return render(
-        request, "desk/registers/list.html", _context(request, desk, book, wanted, listing)
+        request, "desk/registers/list.html", _context(request, desk, book, query, listing)
     )
 
 
 def _context(
-    request: HttpRequest, desk: Desk, book: Register, wanted: WantedRows, listed: ListedRows
+    request: HttpRequest, desk: Desk, book: Register, query: WantedRows, listed: ListedRows
 ) -> dict[str, object]:
-    year = None if wanted.every_year or not year_path(book) else desk.year
+    year = None if query.every_year or not year_path(book) else desk.year
     columns = chosen_columns(book, request)
     return {
         "desk": desk,
         "book": book,
-        "wanted": wanted,
+        "wanted": query,
         "listed": listed,
         "page": listed.page,
-        "heads": heads(book, wanted, columns, sorts=not listed.is_many and listed.total <= MANY),
+        "heads": heads(book, query, columns, sorts=not listed.is_many and listed.total <= MANY),
         "lines": lines(book, columns, listed.keys, year),
-        "shelves": shelves(book, wanted, listed),
+        "shelves": shelves(book, query, listed),
         "hint": hint(book),
         "columns": [(column, column in columns) for column in shown_columns(book)],
         "carried_over": count_carried_over(desk.town, book.slug, year)
-        if year and not wanted.is_narrowed
+        if year and not query.is_narrowed
         else 0,
         "by_year": bool(year_path(book)),
-        "beside": BESIDE.get(book.slug),
-        "other_years": wanted.but(every_year=not wanted.every_year),
-        "sizes": [(size, wanted.but(size=size)) for size in SIZES],
-        "everything": WantedRows(every_year=wanted.every_year, size=wanted.size).address,
+        "beside": RELATED_PAGES.get(book.slug),
+        "other_years": query.but(every_year=not query.every_year),
+        "sizes": [(size, query.but(size=size)) for size in SIZES],
+        "everything": WantedRows(every_year=query.every_year, size=query.size).address,
         "has_masked": any(column.restricted for column in columns),
     }

@@ -135,9 +135,7 @@ def _recount(
 def _comparison_bars(
     figure: Figure, counted: Counted, place: Township | County, period: Period
 ) -> list[MonthBar]:
-    """Return bars for this year, the same period last year and all of last year; [] without
-    data.
-    """
+    """Return bars for this period, a year earlier and all of last year; [] without past rows."""
     if figure.kind is Kind.NAME or AGAINST in figure.code:
         return []
     year = period.first.year - 1

@@ -34,9 +34,7 @@ _NOT_IN_A_NAME = re.compile(r'[\\/:*?"<>|\x00-\x1f]')
 
 @require_safe
 def export(request: HttpRequest, report: int, ending: str) -> HttpResponse:
-    """Download the report; `?copy=public` masks names and numbers and omits letterhead and
-    imprint.
-    """
+    """Download the report; `?copy=public` masks names and numbers and omits 版头 and 版记."""
     desk, row = desk_and_report(request, report)
     if ending not in TYPES:
         raise Http404

@@ -1,4 +1,4 @@
-"""Which happening a page of the roll is about."""
+"""Find the event of a roll-call page."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from daibiao.web.desk.rows.asking import row_of
 
 
 def happening_of(desk: Desk, slug: str, pk: int) -> BookRow:
-    """Raises Http404 for a row that is not there, another town's, or no happening."""
+    """Return the row. Raises Http404 if it is missing, another town's, or not an event."""
     entry = row_of(desk, slug, pk)
     if not isinstance(entry.shared, Event):
         raise Http404
@@ -20,5 +20,5 @@ def happening_of(desk: Desk, slug: str, pk: int) -> BookRow:
 
 
 def known_at(desk: Desk, event: Event) -> Known:
-    """A day written without its year is one of the happening's year."""
+    """Return the town's lookups, with the event's year for dates typed without one."""
     return Known(desk.town, event.held_on.year if event.held_on else desk.year)

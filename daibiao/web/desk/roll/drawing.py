@@ -1,4 +1,4 @@
-"""What the page of a roll shows: seats to tick, words beside who is not there, the count."""
+"""Template context of a roll call: checkboxes, absence details and the tally."""
 
 from __future__ import annotations
 
@@ -12,8 +12,8 @@ from daibiao.entries.tallies import differences
 from daibiao.events.models import EventKind, Presence, Way
 from daibiao.web.desk.roll.sent import HERE, SentRoll, mark_of
 
-SHORT = {Way.SCANNED: "码", Way.PASTED: "龙", Way.PAPER: "笔"}
-CHOICES = tuple(choice for choice in Presence.choices if choice[0] != HERE)
+WAY_BADGES = {Way.SCANNED: "码", Way.PASTED: "龙", Way.PAPER: "笔"}
+ABSENCE_CHOICES = tuple(choice for choice in Presence.choices if choice[0] != HERE)
 
 
 @dataclass(frozen=True)
@@ -56,29 +56,29 @@ def rows_of(roll: Roll, sent_roll: SentRoll) -> list[RollRow]:
 
 def _tick(seat: RollPerson, roll: Roll, sent_roll: SentRoll, *, begun: bool) -> Tick:
     person = seat.person.pk
-    here = person in sent_roll.here
-    words = sent_roll.away.get(person, {})
+    is_present = person in sent_roll.here
+    absence = sent_roll.away.get(person, {})
     expected = roll.expected is not None and person in roll.expected
     return Tick(
         seat=seat,
-        here=here,
-        words=words,
-        sign=_sign(seat, sent_roll) if here else "",
+        here=is_present,
+        words=absence,
+        sign=_sign(seat, sent_roll) if is_present else "",
         wrong=sent_roll.wrong.get(person, ""),
         expected=expected,
-        shown=not here and ((begun and expected) or bool(words.get("presence"))),
+        shown=not is_present and ((begun and expected) or bool(absence.get("presence"))),
     )
 
 
 def _sign(seat: RollPerson, roll: SentRoll) -> str:
     row = seat.row
     way = row.way if row and row.presence == HERE else roll.ways.get(seat.person.pk, "")
-    return SHORT[Way(way)] if way in SHORT else ""
+    return WAY_BADGES[Way(way)] if way in WAY_BADGES else ""
 
 
 @dataclass(frozen=True)
-class Warned:
-    """A deputy who is marked absent without approval, and how often that is then."""
+class AbsenceWarning:
+    """A deputy absent without approval; `times` includes this absence."""
 
     name: str
     times: int
@@ -89,10 +89,10 @@ class Warned:
 
 
 def state_of(roll: Roll, sent_roll: SentRoll) -> dict[str, Any]:
-    """Live beside the roll: the count, the quorum, who may be paid, who was away too often."""
+    """Return the live sidebar context: tally, quorum, who may be paid, and absence warnings."""
     count = tally(sent_roll.presences, roll.event, roll.expected)
-    stood = {seat.person.pk: seat.presence for seat in roll.seats}
-    before = tally(stood, roll.event, roll.expected)
+    stored = {seat.person.pk: seat.presence for seat in roll.seats}
+    before = tally(stored, roll.event, roll.expected)
     present = [seat.person for seat in roll.seats if seat.person.pk in sent_roll.here]
     return {
         "roll": roll,
@@ -100,44 +100,44 @@ def state_of(roll: Roll, sent_roll: SentRoll) -> dict[str, Any]:
         "total": max(len(roll.seats) if roll.quorum else 0, 1),
         "parts": [("a", count.present), ("b", count.leave)],
         "marks": [(roll.quorum, f"法定人数 {roll.quorum}", "三分之二以上")],
-        "says": _in_words(roll, count),
+        "says": _describe_tally(roll, count),
         "reached": count.present >= roll.quorum,
         "short": max(roll.quorum - count.present, 0),
         "without_wage": [person for person in present if person.has_fixed_wage is False],
         "wage_unknown": [person for person in present if person.has_fixed_wage is None],
-        "warned": _warned(roll, sent_roll),
+        "warned": _absence_warnings(roll, sent_roll),
         "law": ABSENCE_LAW,
         "differences": differences(roll.event, before, count) if count.present else [],
         "guests": sent_roll.guests,
     }
 
 
-def _in_words(roll: Roll, count: RollTally) -> str:
+def _describe_tally(roll: Roll, count: RollTally) -> str:
     of = f"，应到{count.expected}人" if count.expected is not None else ""
     needs = f"，法定人数{roll.quorum}人" if roll.quorum else ""
     return f"实到{count.present}人{of}{needs}"
 
 
-def _warned(roll: Roll, sent_roll: SentRoll) -> list[Warned]:
-    """Only sessions count, over the whole term, not one after the other."""
+def _absence_warnings(roll: Roll, sent_roll: SentRoll) -> list[AbsenceWarning]:
+    """Only sessions count; absences add up over the term and need not be consecutive."""
     if roll.event.kind != EventKind.SESSION:
         return []
     absent = (s for s in roll.seats if sent_roll.presences.get(s.person.pk) == Presence.ABSENT)
-    return [Warned(seat.name, seat.missed + 1) for seat in absent]
+    return [AbsenceWarning(seat.name, seat.missed + 1) for seat in absent]
 
 
-def _asked(roll: Roll, asked: ChainQuestion) -> dict[str, Any]:
-    """The line, why it is asked for, and the answers as one would say them."""
-    called = {seat.person.pk: seat.name for seat in roll.seats}
-    may_be = [
+def _question_context(roll: Roll, question: ChainQuestion) -> dict[str, Any]:
+    """Return an unclear 接龙 line, the reason, and the people it may mean."""
+    names = {seat.person.pk: seat.name for seat in roll.seats}
+    candidates = [
         {
-            "who": str(meant.person.pk),
-            "name": called.get(meant.person.pk, meant.person.name),
-            "away": "" if meant.presence == HERE else Presence(meant.presence).label,
+            "who": str(match.person.pk),
+            "name": names.get(match.person.pk, match.person.name),
+            "away": "" if match.presence == HERE else Presence(match.presence).label,
         }
-        for meant in asked.may_be
+        for match in question.may_be
     ]
-    return {"line": asked.line, "why": asked.why, "may_be": may_be}
+    return {"line": question.line, "why": question.why, "may_be": candidates}
 
 
 def page_of(roll: Roll, sent_roll: SentRoll) -> dict[str, Any]:
@@ -146,12 +146,16 @@ def page_of(roll: Roll, sent_roll: SentRoll) -> dict[str, Any]:
         "rows": rows_of(roll, sent_roll),
         "sent_roll": sent_roll,
         "questions": [
-            {"number": n, "asked": _asked(roll, asked), "answer": sent_roll.answers.get(n)}
+            {
+                "number": n,
+                "asked": _question_context(roll, asked),
+                "answer": sent_roll.answers.get(n),
+            }
             for n, asked in enumerate(sent_roll.asked)
         ],
         "recognised": len(sent_roll.ways),
         "seen": ",".join(f"{pk}:{presence}" for pk, presence in sent_roll.seen.items()),
         "pasted": ",".join(str(pk) for pk in sent_roll.ways),
         "chain_read": mark_of(sent_roll.text) if sent_roll.text else "",
-        "choices": CHOICES,
+        "choices": ABSENCE_CHOICES,
     }

@@ -24,7 +24,7 @@ from daibiao.web.site import link_to
 
 
 def code_card(request: HttpRequest, entry: BookRow) -> dict[str, Any]:
-    """What the page shows of the code; no picture where the happening has none."""
+    """Return the context of the check-in QR code, which is "" if the event has none."""
     event: Event = entry.shared
     address = address_of(request, event)
     return {
@@ -36,7 +36,7 @@ def code_card(request: HttpRequest, entry: BookRow) -> dict[str, Any]:
 
 
 def _has_check_in(event: Event) -> bool:
-    """False for what has no day of its own, and for a reception, which has its rota."""
+    """Return False for an event without an exact day, and for a reception, which has a rota."""
     return not (event.kind == EventKind.RECEPTION or event.held_on is None or event.month_only)
 
 
@@ -49,22 +49,24 @@ def address_of(request: HttpRequest, event: Event) -> str:
 
 @require_safe
 def sheet(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
-    """A file to print; whoever reads the town's books may."""
+    """Serve the sign-in sheet to anyone who may read the town's registers."""
     desk = desk_of(request)
     entry = happening_of(desk, slug, pk)
     address = address_of(request, entry.shared)
     code = svg(address, "签到二维码") if address else ""
-    made = write(_sheet(desk, roll_of(entry.shared, known_at(desk, entry.shared)), code))
+    content = write(_build_sheet(desk, roll_of(entry.shared, known_at(desk, entry.shared)), code))
     name = f"签到表 {entry.shared.title}.pdf".replace("/", "、")
-    shown = content_disposition_header(as_attachment=False, filename=name) or "inline"
-    return HttpResponse(made, "application/pdf", headers={"Content-Disposition": shown})
+    disposition = content_disposition_header(as_attachment=False, filename=name) or "inline"
+    return HttpResponse(content, "application/pdf", headers={"Content-Disposition": disposition})
 
 
-def _sheet(desk: Desk, roll: Roll, code: str) -> SignInSheet:
-    """Who had to come where that is known, else everybody who may."""
-    asked = roll.expected
+def _build_sheet(desk: Desk, roll: Roll, code: str) -> SignInSheet:
+    """List the expected attendees if known, else everyone on the roll."""
+    expected = roll.expected
     parties = [
-        SignInGroup(b.name, [s.name for s in b.seats if asked is None or s.person.pk in asked])
+        SignInGroup(
+            b.name, [s.name for s in b.seats if expected is None or s.person.pk in expected]
+        )
         for b in roll.benches
     ]
     return SignInSheet(
@@ -73,7 +75,7 @@ def _sheet(desk: Desk, roll: Roll, code: str) -> SignInSheet:
         day=_day(roll.event),
         place=roll.event.place,
         parties=[party for party in parties if party.names],
-        expected=0 if asked is None else len(asked),
+        expected=0 if expected is None else len(expected),
         code=code,
     )
 

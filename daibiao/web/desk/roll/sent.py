@@ -1,4 +1,4 @@
-"""What a sent roll says: who is ticked, what is written beside the others, what was pasted."""
+"""Parse a posted roll call: who is present, absence details and a pasted 接龙."""
 
 from __future__ import annotations
 
@@ -18,14 +18,14 @@ from daibiao.events.models import Presence, Way
 from daibiao.exports.showing import spelled
 
 HERE = str(Presence.PRESENT)
-WORDS = ("presence", "reason", "approver", "approved_on")
+ABSENCE_FIELDS = ("presence", "reason", "approver", "approved_on")
 
 
 @dataclass
 class SentRoll:
-    """The page as it stands in front of the clerk, by person.
+    """The state of the roll-call form, keyed by person.
 
-    `away` holds the words beside who is not ticked, `wrong` what is wrong with them.
+    `away` holds the absence fields of those not ticked, and `wrong` their errors.
     """
 
     here: set[int]
@@ -43,8 +43,8 @@ class SentRoll:
 
     @property
     def presences(self) -> dict[int, str]:
-        """By person; an empty one says nothing."""
-        presences = {person: words.get("presence", "") for person, words in self.away.items()}
+        """Presence by person; "" means not recorded."""
+        presences = {person: absence.get("presence", "") for person, absence in self.away.items()}
         return presences | dict.fromkeys(self.here, HERE)
 
     @property
@@ -52,7 +52,7 @@ class SentRoll:
         return sum(self.answers.get(number) is None for number in range(len(self.asked)))
 
     def take(self, meant: Meant) -> None:
-        """A person whom the chain names."""
+        """Record the presence of a person named in the 接龙."""
         person = meant.person.pk
         self.ways[person] = self.way
         if meant.presence == HERE:
@@ -67,22 +67,22 @@ class SentRoll:
 
 
 def stored(roll: Roll) -> SentRoll:
-    """The roll as the books have it."""
+    """Return the form state of the saved roll."""
     seen = {seat.person.pk: seat.presence for seat in roll.seats if seat.presence}
-    away = {seat.person.pk: _words(seat) for seat in roll.seats if seat.presence != HERE}
+    away = {seat.person.pk: _absence_fields(seat) for seat in roll.seats if seat.presence != HERE}
     return SentRoll({person for person, presence in seen.items() if presence == HERE}, away, seen)
 
 
-def _words(seat: RollPerson) -> dict[str, str]:
+def _absence_fields(seat: RollPerson) -> dict[str, str]:
     row = seat.row
     if row is None:
         return {}
     day = spelled(row.approved_on) if row.approved_on else ""
-    return dict(zip(WORDS, (row.presence, row.reason, row.approver, day), strict=True))
+    return dict(zip(ABSENCE_FIELDS, (row.presence, row.reason, row.approver, day), strict=True))
 
 
 def pasted(text: str, roll: Roll, known: Known, way: str = Way.PASTED) -> SentRoll:
-    """The roll as the books have it, with a chain that comes from another page."""
+    """Return the saved roll with a 接龙 from another page applied."""
     form = stored(roll)
     form.text, form.way = text.strip(), way
     if form.text:
@@ -91,21 +91,25 @@ def pasted(text: str, roll: Roll, known: Known, way: str = Way.PASTED) -> SentRo
 
 
 def read(sent: QueryDict, roll: Roll, known: Known) -> SentRoll:
-    """The sent form; a chain that was not read yet is read, its answers are taken."""
+    """Parse the posted form; apply a new 接龙, or the answers about one already read."""
     if "seen" not in sent:
         return pasted(sent.get("chain", ""), roll, known)
     persons = {seat.person.pk for seat in roll.seats}
     here = {int(pk) for pk in sent.getlist("here") if pk.isdecimal()}
-    away = {p: {w: sent.get(f"{w}-{p}", "").strip() for w in WORDS} for p in persons - here}
-    form = SentRoll(here, away, _seen(sent.get("seen", "")), text=sent.get("chain", "").strip())
+    away = {
+        p: {w: sent.get(f"{w}-{p}", "").strip() for w in ABSENCE_FIELDS} for p in persons - here
+    }
+    form = SentRoll(
+        here, away, _parse_seen(sent.get("seen", "")), text=sent.get("chain", "").strip()
+    )
     ticked = (pk for pk in sent.get("pasted", "").split(",") if pk.isdecimal())
     form.way = way_of(sent)
     form.ways = {int(pk): form.way for pk in ticked}
     if form.text:
         _read_chain(form, sent, known)
     if (more := sent.get("more", "")).isdecimal() and int(more) in persons - form.here:
-        words = form.away[int(more)]
-        words["presence"] = words["presence"] or str(Presence.LEAVE)
+        absence = form.away[int(more)]
+        absence["presence"] = absence["presence"] or str(Presence.LEAVE)
     return form
 
 
@@ -122,45 +126,47 @@ def _read_chain(roll: SentRoll, sent: QueryDict, known: Known) -> None:
         for meant in chain.meant:
             roll.take(meant)
         return
-    for number, asked in enumerate(chain.asked):
+    for number, question in enumerate(chain.asked):
         answer = sent.get(f"ask-{number}")
         if answer is None:
             continue
         roll.answers[number] = answer
-        for meant in asked.may_be:
+        for meant in question.may_be:
             if str(meant.person.pk) == answer:
                 roll.take(meant)
 
 
 def mark_of(text: str) -> str:
-    """Tells whether a chain was read already; the browser changes its line ends."""
+    """Hash a 接龙 to recognise it later, ignoring whitespace: browsers change line ends."""
     return sha256("".join(text.split()).encode()).hexdigest()[:12]
 
 
-def _seen(text: str) -> dict[int, str]:
+def _parse_seen(text: str) -> dict[int, str]:
     pairs = (part.partition(":") for part in text.split(","))
     return {int(pk): presence for pk, _, presence in pairs if pk.isdecimal()}
 
 
 def marks_of(roll: SentRoll, known: Known, way: str) -> Mapping[int, Mark | None]:
-    """By person what shall be written; what is wrong with the words of a leave goes to `wrong`."""
-    usual = way if way in Way.values else str(Way.CALLED)
+    """Return the marks to save by person, and put absence errors in `roll.wrong`."""
+    default_way = way if way in Way.values else str(Way.CALLED)
     marks: dict[int, Mark | None] = {}
     for person in roll.here:
-        marks[person] = Mark(presence=HERE, way=roll.ways.get(person, usual))
-    for person, words in roll.away.items():
+        marks[person] = Mark(presence=HERE, way=roll.ways.get(person, default_way))
+    for person, absence in roll.away.items():
         if person not in roll.here:
-            marks[person] = _away(roll, person, words, known)
+            marks[person] = _absence_mark(roll, person, absence, known)
     return marks
 
 
-def _away(roll: SentRoll, person: int, words: Mapping[str, str], known: Known) -> Mark | None:
-    if not words.get("presence"):
+def _absence_mark(
+    roll: SentRoll, person: int, absence: Mapping[str, str], known: Known
+) -> Mark | None:
+    if not absence.get("presence"):
         return None
-    typed = clean("attendance", words, known, timezone.localdate())
-    if not typed.is_right:
-        roll.wrong[person] = "；".join(wrong.message for wrong in typed.wrong.values())
-    value = typed.values
+    cleaned = clean("attendance", absence, known, timezone.localdate())
+    if not cleaned.is_right:
+        roll.wrong[person] = "；".join(wrong.message for wrong in cleaned.wrong.values())
+    value = cleaned.values
     return Mark(
         presence=value.get("presence") or "",
         reason=value.get("reason") or "",

@@ -15,7 +15,7 @@ from daibiao.web.desk.access import desk_of
 from daibiao.web.desk.roll.asking import happening_of
 from daibiao.web.desk.rows.asking import CHAIN, must_write
 
-LARGEST = 20_000_000
+MAX_PHOTO_BYTES = 20_000_000
 CHOOSE = "请选签到表的照片（不超过20 MB）。"
 NOBODY = "照片里的签到表没有人签名。"
 READ = "照片上有{number}人签名，已勾选。请核对后按“登记到会”。"
@@ -26,12 +26,12 @@ def signed(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
     desk = desk_of(request)
     must_write(desk)
     happening_of(desk, slug, pk)
-    brought = request.FILES.get("signed")
-    if brought is None or (brought.size or 0) > LARGEST:
+    upload = request.FILES.get("signed")
+    if upload is None or (upload.size or 0) > MAX_PHOTO_BYTES:
         messages.error(request, CHOOSE)
         return redirect("roll", slug=slug, pk=pk)
     try:
-        names = read_signed_names(straightened(brought.read()))
+        names = read_signed_names(straightened(upload.read()))
     except UnreadableFile as error:
         messages.error(request, str(error))
         return redirect("roll", slug=slug, pk=pk)

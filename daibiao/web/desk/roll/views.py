@@ -1,4 +1,4 @@
-"""点名: one page calls the roll of any happening, one press writes it into every book."""
+"""点名: take the roll of any event and save it to all its registers at once."""
 
 from __future__ import annotations
 
@@ -26,8 +26,8 @@ from daibiao.web.desk.roll.sent import SentRoll, marks_of, pasted, read, way_of
 from daibiao.web.desk.rows.asking import CHAIN, chain_waiting, must_write, written
 from daibiao.web.kept import typed_before
 
-CLASH = 409
-SENT = 422
+HTTP_CONFLICT = 409
+HTTP_UNPROCESSABLE = 422
 READ = "read"  # the button that only reads the chain
 NOT_HELD = "这一条{standing}，不点名。先恢复，再点名。"
 
@@ -42,20 +42,20 @@ def roll(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
         messages.warning(request, NOT_HELD.format(standing=Standing(standing).label))
         return redirect("row", slug=slug, pk=pk)
     known = known_at(desk, entry.shared)
-    benches = roll_of(entry.shared, known)
+    event_roll = roll_of(entry.shared, known)
     if request.method == "GET":
-        before = typed_before(request)  # the session ended while the roll was being called
+        unsaved = typed_before(request)  # the session ended while the roll was being called
         chain = chain_waiting(request)
         form = (
-            read(before, benches, known)
-            if before
-            else pasted(chain, benches, known, way_of(request.GET))
+            read(unsaved, event_roll, known)
+            if unsaved
+            else pasted(chain, event_roll, known, way_of(request.GET))
         )
-        return _page(request, desk, entry, page_of(benches, form))
-    return _sent(request, desk, entry, benches, known)
+        return _page(request, desk, entry, page_of(event_roll, form))
+    return _handle_post(request, desk, entry, event_roll, known)
 
 
-def _sent(
+def _handle_post(
     request: HttpRequest, desk: Desk, entry: BookRow, roll: Roll, known: Known
 ) -> HttpResponse:
     form = read(request.POST, roll, known)
@@ -63,7 +63,7 @@ def _sent(
     if READ in request.POST or (form.just_read and form.asked):
         return _page(request, desk, entry, page_of(roll, form))
     if form.wrong:
-        return _page(request, desk, entry, page_of(roll, form), SENT)
+        return _page(request, desk, entry, page_of(roll, form), HTTP_UNPROCESSABLE)
     try:
         tally = call(
             event=entry.shared,
@@ -77,9 +77,9 @@ def _sent(
         )
     except CalledMeanwhile as error:
         form.seen = presences(entry.shared)
-        shown = page_of(roll, form) | {"theirs": _theirs(roll, error)}
-        return _page(request, desk, entry, shown, CLASH)
-    messages.success(request, _words(tally, form))
+        shown = page_of(roll, form) | {"theirs": _concurrent_changes(roll, error)}
+        return _page(request, desk, entry, shown, HTTP_CONFLICT)
+    messages.success(request, _success_message(tally, form))
     if form.text:
         written(request, CHAIN)
     conflicts = differences(entry.shared, tally, tally) if roll.quorum else []
@@ -93,7 +93,7 @@ def _sent(
     )
 
 
-def _theirs(roll: Roll, error: CalledMeanwhile) -> list[tuple[str, str]]:
+def _concurrent_changes(roll: Roll, error: CalledMeanwhile) -> list[tuple[str, str]]:
     names = {seat.person.pk: seat.name for seat in roll.seats}
     return [
         (names.get(pk, ""), str(Presence(now).label) if now else "没有记录")
@@ -101,7 +101,7 @@ def _theirs(roll: Roll, error: CalledMeanwhile) -> list[tuple[str, str]]:
     ]
 
 
-def _words(tally: RollTally, sent_roll: SentRoll) -> str:
+def _success_message(tally: RollTally, sent_roll: SentRoll) -> str:
     away = [f"请假{tally.leave}人"] if tally.leave else []
     away += [f"未经批准缺席{tally.absent}人"] if tally.absent else []
     away += [f"还有{tally.silent}人没有说明，在下面写"] if tally.silent else []
@@ -128,12 +128,12 @@ def _page(
 
 @require_POST
 def state(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
-    """The count of the roll as it is being called; nothing is written."""
+    """Render the live tally of the posted form without saving."""
     desk = desk_of(request)
     must_write(desk)
     event = happening_of(desk, slug, pk).shared
     known = known_at(desk, event)
-    benches = roll_of(event, known)
-    shown = state_of(benches, read(request.POST, benches, known))
+    event_roll = roll_of(event, known)
+    shown = state_of(event_roll, read(request.POST, event_roll, known))
     context = {"desk": desk, "follow": "follow" in request.POST, **shown}
     return render(request, "desk/roll/state.html", context)

@@ -1,4 +1,4 @@
-"""What every page of one row asks first: which book, which row, whose, may it be written."""
+"""Lookups, permission checks and session state shared by the pages of one row."""
 
 from __future__ import annotations
 
@@ -20,15 +20,15 @@ from daibiao.web.desk.access import Desk
 
 ONLY_READ = "您可以看这本台账，不能登记或修改。请用本乡镇人大干事或主席团的账号。"
 ONLY_THE_CLERK = "联系户的个人信息只有本乡镇人大干事和联系这一户的代表能看。"
-OF_HOMES = frozenset({"households", "visits", "assistance-plans"})
-OPEN_FOR = timedelta(minutes=10)
+HOUSEHOLD_REGISTERS = frozenset({"households", "visits", "assistance-plans"})
+UNMASK_DURATION = timedelta(minutes=10)
 OPENED = "opened_rows"
 WRITTEN = "written_draft"
-CHAIN = "chain"  # a pasted 接龙 that waits for its happening to be registered
+CHAIN = "chain"  # session key of a pasted 接龙 whose event is not registered yet
 
 
 def book_of(slug: str) -> Register:
-    """Raises Http404 for a book that there is not."""
+    """Return the register with this slug. Raises Http404."""
     if slug not in BY_SLUG:
         raise Http404
     return BY_SLUG[slug]
@@ -48,21 +48,21 @@ def row_of(desk: Desk, slug: str, pk: int) -> BookRow:
 
 
 def must_write(desk: Desk) -> None:
-    """Raises PermissionDenied for who only reads this town's books."""
+    """Raise PermissionDenied if the user may only read this town's registers."""
     if not desk.may_write:
         raise PermissionDenied(ONLY_READ)
 
 
 def may_open(desk: Desk, slug: str) -> bool:
-    """Who writes the book sees its personal data; that of people's homes the clerk alone.
+    """Return whether the user may unmask personal data: writers, but for households the clerk.
 
-    The deputy in charge of a household has no desk, but a door of their own.
+    The deputy in charge of a household has no desk and sees it through the phone pages.
     """
-    return desk.may_write and (slug not in OF_HOMES or desk.identity.role == Role.CLERK)
+    return desk.may_write and (slug not in HOUSEHOLD_REGISTERS or desk.identity.role == Role.CLERK)
 
 
 def remember_opened(request: HttpRequest, entry: BookRow) -> None:
-    """For ten minutes this session sees the row's personal data."""
+    """Unmask the row's personal data in this session for ten minutes."""
     opened: dict[str, Any] = request.session.get(OPENED, {})
     opened[_key(entry)] = timezone.now().isoformat()
     request.session[OPENED] = opened
@@ -70,7 +70,7 @@ def remember_opened(request: HttpRequest, entry: BookRow) -> None:
 
 def is_opened(request: HttpRequest, desk: Desk, entry: BookRow) -> bool:
     at = request.session.get(OPENED, {}).get(_key(entry))
-    fresh = bool(at) and timezone.now() - datetime.fromisoformat(at) <= OPEN_FOR
+    fresh = bool(at) and timezone.now() - datetime.fromisoformat(at) <= UNMASK_DURATION
     if getattr(entry.row, "secret", False) and desk.identity.role != Role.CLERK:
         return False
     return fresh and may_open(desk, entry.slug)
@@ -81,7 +81,7 @@ def _key(entry: BookRow) -> str:
 
 
 def title_of(entry: BookRow) -> str:
-    """What a reader calls the row; a masked title is not said."""
+    """Return the row's title, or its number if the title is restricted or empty."""
     if isinstance(entry.row, Dispute):
         return entry.row.called
     value: Any = entry.row
@@ -93,7 +93,7 @@ def title_of(entry: BookRow) -> str:
 
 
 def written(request: HttpRequest, draft: str) -> None:
-    """The next page tells the browser that this draft is no longer needed."""
+    """Have the next page tell the browser to discard this draft."""
     request.session[WRITTEN] = draft
 
 
@@ -106,5 +106,5 @@ def chain_waits(request: HttpRequest) -> bool:
 
 
 def chain_waiting(request: HttpRequest) -> str:
-    """The chain that was pasted before its happening was registered, once."""
+    """Pop the 接龙 that was pasted before its event was registered; "" if none."""
     return str(request.session.pop(CHAIN)) if CHAIN in request.session else ""

@@ -1,4 +1,4 @@
-"""Whose files these are, and who may see them: whoever may see that very row."""
+"""A row's attachments, visible to whoever may see that row."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from daibiao.web.desk.rows.asking import is_opened, row_of
 
 @dataclass(frozen=True)
 class Files:
-    """What hangs on a row. `covered`: they show somebody whose name the row masks."""
+    """A row's attachments; `covered` if hidden because they reveal a masked person."""
 
     all: list[Attachment]
     covered: bool
@@ -36,7 +36,7 @@ class Files:
 
 
 def owner_of(entry: BookRow) -> Any:
-    """A happening or a person has its photographs once, in whichever book it is seen."""
+    """Return the object that owns the attachments: the shared event or person, else the row."""
     return entry.row if entry.shared is None else entry.shared
 
 
@@ -45,9 +45,10 @@ def files_at(request: HttpRequest, desk: Desk, entry: BookRow) -> Files:
 
 
 def is_covered(request: HttpRequest, desk: Desk, entry: BookRow) -> bool:
-    """A book whose rows are called by a masked name is about that person's home.
+    """Return whether the attachments are hidden until the row is unmasked.
 
-    Who asked for secrecy is known by their voice.
+    Rows titled by a masked name show that person's home, and a recording would identify a speaker
+    who asked for secrecy.
     """
     title = entry.register.title
     private = any(c.restricted for c in entry.register.columns if c.field == title)
@@ -56,7 +57,7 @@ def is_covered(request: HttpRequest, desk: Desk, entry: BookRow) -> bool:
 
 
 def file_of(desk: Desk, slug: str, pk: int, file: int) -> tuple[BookRow, Attachment]:
-    """Raises Http404 for a file that hangs on another row."""
+    """Return the row and its attachment. Raises Http404 for another row's file."""
     entry = row_of(desk, slug, pk)
     for attachment in files_of(owner_of(entry)):
         if attachment.pk == file:

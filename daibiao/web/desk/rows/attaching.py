@@ -1,4 +1,4 @@
-"""Photographs and papers of one row: added, seen, described, taken off."""
+"""Add, view, caption and remove a row's attachments."""
 
 from __future__ import annotations
 
@@ -22,38 +22,38 @@ from daibiao.web.desk.rows.asking import must_write, row_of, title_of
 from daibiao.web.desk.rows.attached import file_of, files_at, is_covered, owner_of
 
 COVERED = "这一条的照片和附件已隐藏。请回到这一条，按“显示个人信息”再看，查看会留痕。"
-NOTHING = "还没有选文件。请先选照片或文件，再按“上传”。"
-SENT = 422
-MOST_SAID = 8
+NO_FILE_CHOSEN = "还没有选文件。请先选照片或文件，再按“上传”。"
+HTTP_UNPROCESSABLE = 422
+MAX_ERRORS_SHOWN = 8
 
 
 @require_POST
 def add(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
-    """Several at once: each good one is kept, each other one is told why not."""
+    """Attach the valid uploads, and report why the others were refused."""
     desk = desk_of(request)
     must_write(desk)
     entry = row_of(desk, slug, pk)
-    sent = request.FILES.getlist("files")
-    added, refused = _taken(desk, entry, sent)
+    uploads = request.FILES.getlist("files")
+    added, refused = _attach_all(desk, entry, uploads)
     if added:
         messages.success(request, f"已加 {added} 个文件。")
-    for sentence in refused[:MOST_SAID]:
+    for sentence in refused[:MAX_ERRORS_SHOWN]:
         messages.error(request, sentence)
-    if refused[MOST_SAID:]:
-        messages.error(request, f"另有 {len(refused) - MOST_SAID} 个也没有加。")
-    if not sent:
-        messages.error(request, NOTHING)
+    if refused[MAX_ERRORS_SHOWN:]:
+        messages.error(request, f"另有 {len(refused) - MAX_ERRORS_SHOWN} 个也没有加。")
+    if not uploads:
+        messages.error(request, NO_FILE_CHOSEN)
     return redirect(f"{reverse('row', args=[slug, pk])}#files")
 
 
-def _taken(desk: Desk, entry: BookRow, sent: Iterable[Any]) -> tuple[int, list[str]]:
+def _attach_all(desk: Desk, entry: BookRow, uploads: Iterable[Any]) -> tuple[int, list[str]]:
     added, refused = 0, []
-    for file in sent:
+    for file in uploads:
         name = file.name or "没有名字的文件"
         # one byte more than is taken is enough to refuse it
-        brought = Brought(name, file.read(LARGEST + 1))
+        upload = Brought(name, file.read(LARGEST + 1))
         try:
-            attach(row=owner_of(entry), township=desk.town.pk, file=brought, by=desk.author)
+            attach(row=owner_of(entry), township=desk.town.pk, file=upload, by=desk.author)
         except NotTaken as error:
             refused.append(f"“{name}”{error}。")
         else:
@@ -75,25 +75,27 @@ def _page(
     files = files_at(request, desk, entry)
     if files.covered:
         raise PermissionDenied(COVERED)
-    place = next(at for at, attachment in enumerate(files.all) if attachment.pk == file)
+    index = next(at for at, attachment in enumerate(files.all) if attachment.pk == file)
     context = {
         "desk": desk,
         "book": entry.register,
         "row": entry.row,
         "title": title_of(entry),
         "files": files,
-        "attachment": files.all[place],
-        "number": place + 1,
-        "before": files.all[place - 1] if place else None,
-        "after": files.all[place + 1] if place + 1 < len(files.all) else None,
+        "attachment": files.all[index],
+        "number": index + 1,
+        "before": files.all[index - 1] if index else None,
+        "after": files.all[index + 1] if index + 1 < len(files.all) else None,
         "wrong": wrong,
     }
-    return render(request, "desk/files/page.html", context, status=SENT if wrong else 200)
+    return render(
+        request, "desk/files/page.html", context, status=HTTP_UNPROCESSABLE if wrong else 200
+    )
 
 
 @require_safe
 def content(request: HttpRequest, slug: str, pk: int, file: int) -> HttpResponse:
-    """The bytes: a picture is shown, everything else is only handed over."""
+    """Serve a picture inline and any other file as a download."""
     desk = desk_of(request)
     entry, attachment = file_of(desk, slug, pk, file)
     if is_covered(request, desk, entry):

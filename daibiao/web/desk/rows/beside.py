@@ -1,4 +1,4 @@
-"""A step that asks more than the book has: the same page, with a form of its own."""
+"""Workflow steps that have their own form, because they need more than the register's columns."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ from daibiao.web.handling.steps import form_for, is_taken
 from daibiao.web.handling.units import PATTERNS
 from daibiao.web.kept import sent_or_typed
 
-SENT = 422
+HTTP_UNPROCESSABLE = 422
 
 
 def step_beside(request: HttpRequest, desk: Desk, entry: BookRow, chosen: Step) -> HttpResponse:
@@ -39,10 +39,10 @@ def step_beside(request: HttpRequest, desk: Desk, entry: BookRow, chosen: Step) 
         form = OF_OPINIONS[chosen.verb](sent_or_typed(request), here=held)
         requests = list[Request](open_opinion_requests(entry.row))
     else:
-        here = StepContext(
+        step_context = StepContext(
             paper=entry.row, known=known, today=today, like=request.GET.get("like", "")
         )
-        form = form_for(request, chosen.verb, here)
+        form = form_for(request, chosen.verb, step_context)
         requests = list(open_requests(entry.row))
     try:
         if is_taken(request, form, decided(request, desk, chosen)):
@@ -64,5 +64,5 @@ def step_beside(request: HttpRequest, desk: Desk, entry: BookRow, chosen: Step) 
         "patterns": PATTERNS if chosen.verb == "reply" else (),
         "others": [step for step in steps if step is not chosen and desk.takes(step)],
     }
-    status = SENT if request.method == "POST" else 200
+    status = HTTP_UNPROCESSABLE if request.method == "POST" else 200
     return render(request, "desk/rows/beside.html", context, status=status)

@@ -16,18 +16,18 @@ from daibiao.web.desk.access import desk_of
 from daibiao.web.desk.rows.asking import may_open, must_write, row_of
 from daibiao.web.desk.rows.case_papers import PAPERS, papers_of
 
-BOOK = "disputes"
+REGISTER_SLUG = "disputes"
 NOT_THEIRS = "当事人的情况只有办理纠纷的人能看。"
 
 
 @require_POST
 def paper(request: HttpRequest, pk: int, kind: str) -> FileResponse:
-    """Noted in the log like every look at the parties."""
+    """Download the paper; like any view of the parties, this is logged."""
     desk = desk_of(request)
     must_write(desk)
-    if not may_open(desk, BOOK):
+    if not may_open(desk, REGISTER_SLUG):
         raise PermissionDenied(NOT_THEIRS)
-    entry = row_of(desk, BOOK, pk)
+    entry = row_of(desk, REGISTER_SLUG, pk)
     if kind not in dict(papers_of(entry.row)):
         raise Http404
     name, make = PAPERS[kind]

@@ -1,4 +1,4 @@
-"""The papers of a dispute as its law wants them: what only the parties know is left open."""
+"""The statutory papers of a dispute, with placeholders for what only the parties know."""
 
 from __future__ import annotations
 
@@ -18,14 +18,14 @@ Write = Callable[[Dispute, date], Paper]
 
 @dataclass(frozen=True)
 class Case:
-    """What stands beside a dispute; `confirmation_deadline` only while it is not over."""
+    """The sidebar of a dispute; `confirm_by` is set only until that deadline passes."""
 
     papers: Sequence[tuple[str, str]]
     confirm_by: date | None
 
 
 def case_of(row: Any, today: date) -> Case | None:
-    """None for a row of another book, and where there is nothing to say."""
+    """Return None unless the row is a dispute with papers or a pending deadline."""
     if not isinstance(row, Dispute):
         return None
     until = None if row.confirmation else confirmation_deadline(row)
@@ -34,16 +34,16 @@ def case_of(row: Any, today: date) -> Case | None:
 
 
 def papers_of(case: Dispute) -> list[tuple[str, str]]:
-    """Code and name of each paper that the dispute needs where it stands now."""
-    return [(code, PAPERS[code][0]) for code in NEEDED.get(case.outcome, ())]
+    """Return (code, name) of each paper needed for the dispute's current outcome."""
+    return [(code, PAPERS[code][0]) for code in PAPERS_BY_OUTCOME.get(case.outcome, ())]
 
 
-def _open(words: str) -> Run:
-    return Run(f"【{words}】", is_open=True)
+def _placeholder(label: str) -> Run:
+    return Run(f"【{label}】", is_open=True)
 
 
-def _filled(words: str, otherwise: str) -> Run:
-    return Run(words) if words else _open(otherwise)
+def _text_or_placeholder(text: str, label: str) -> Run:
+    return Run(text) if text else _placeholder(label)
 
 
 def _body(*words: str | Run) -> Block:
@@ -55,7 +55,7 @@ def _heading(words: str) -> Block:
 
 
 def _parties(case: Dispute) -> Block:
-    """A row for each party; the law asks who they are, the book knows their names."""
+    """Return the table of parties; the register has only names, so other cells stay blank."""
     names = [name.strip() for name in case.parties.replace("，", "、").split("、") if name.strip()]
     headings = ("当事人", "性别", "年龄", "住址", "联系方式")
     rows = [headings, *((name, "", "", "", "") for name in names or ("", ""))]
@@ -64,7 +64,7 @@ def _parties(case: Dispute) -> Block:
 
 
 def _committee(case: Dispute) -> Line:
-    return line(case.get_body_display()) if case.body else (_open("人民调解委员会"),)
+    return line(case.get_body_display()) if case.body else (_placeholder("人民调解委员会"),)
 
 
 def _agreement(case: Dispute, today: date) -> Paper:
@@ -77,11 +77,11 @@ def _agreement(case: Dispute, today: date) -> Paper:
         blocks=(
             _parties(case),
             _heading("一、纠纷的主要事实和争议事项"),
-            _body(_filled(case.facts, "主要事实、争议事项、各方的责任")),
+            _body(_text_or_placeholder(case.facts, "主要事实、争议事项、各方的责任")),
             _heading("二、双方自愿达成的协议"),
-            _body(_filled(case.agreement, "协议内容")),
+            _body(_text_or_placeholder(case.agreement, "协议内容")),
             _heading("三、履行的方式和期限"),
-            _body(_open("履行方式"), _filled(by, "履行期限")),
+            _body(_placeholder("履行方式"), _text_or_placeholder(by, "履行期限")),
             _body("本协议一式三份，双方当事人各执一份，人民调解委员会留存一份。"),
             _body(
                 f"双方认为有必要的，可以在{chinese_day(until)}前（协议生效之日起{CONFIRM_DAYS}日内）"
@@ -103,9 +103,9 @@ def _oral(case: Dispute, today: date) -> Paper:
         blocks=(
             _parties(case),
             _heading("一、纠纷的主要事实"),
-            _body(_filled(case.facts, "主要事实")),
+            _body(_text_or_placeholder(case.facts, "主要事实")),
             _heading("二、口头协议的内容"),
-            _body(_filled(case.agreement, "协议内容、履行的方式和期限")),
+            _body(_text_or_placeholder(case.agreement, "协议内容、履行的方式和期限")),
             _body(f"达成协议的日期：{chinese_day(settled)}，自这一天起生效。"),
             _body("人民调解员（签名）：", case.mediators),
         ),
@@ -115,32 +115,32 @@ def _oral(case: Dispute, today: date) -> Paper:
 
 
 def _referral(case: Dispute, today: date) -> Paper:
-    """To another body, in words that do not judge."""
+    """Return the neutrally worded letter that refers the dispute to another body."""
     day = f"{chinese_day(case.found_on)}" if case.found_on else "近期"
     return Paper(
         title=line("关于移交矛盾纠纷的函"),
         addressee=(*_committee(case), Run("：")),
         blocks=(
             _body(f"我镇{day}登记的一起{case.called}，不宜由人民调解继续处理，现转请你单位办理。"),
-            _body("当事人：", _filled(case.parties, "姓名、联系方式")),
-            _body("主要事实：", _filled(case.facts, "主要事实")),
+            _body("当事人：", _text_or_placeholder(case.parties, "姓名、联系方式")),
+            _body("主要事实：", _text_or_placeholder(case.facts, "主要事实")),
             _body("已告知当事人到你单位办理。请将办理情况告知我镇。"),
-            _body("联系人：", _open("姓名、电话")),
+            _body("联系人：", _placeholder("姓名、电话")),
         ),
         issuer=line(f"{case.township}人民调解委员会"),
         issued_on=line(chinese_day(today)),
     )
 
 
-def _ended(case: Dispute, today: date) -> Paper:
+def _termination_notice(case: Dispute, today: date) -> Paper:
     return Paper(
         title=line("终止调解告知书"),
-        addressee=(_filled(case.parties, "当事人"), Run("：")),
+        addressee=(_text_or_placeholder(case.parties, "当事人"), Run("：")),
         blocks=(
             _body(f"你们之间的{case.get_kind_display()}纠纷，经调解没有达成协议，调解终止。"),
             _body(
                 "依照人民调解法第二十六条，你们可以通过仲裁、行政、司法等途径维护自己的权利：",
-                _open("具体到哪个部门、地址、电话"),
+                _placeholder("具体到哪个部门、地址、电话"),
                 "。",
             ),
             _body("收到人（签名）："),
@@ -155,9 +155,9 @@ PAPERS: dict[str, tuple[str, Write]] = {
     "agreement": ("人民调解协议书", _agreement),
     "oral": ("口头协议登记表", _oral),
     "referral": ("移交函", _referral),
-    "ended": ("终止调解告知书", _ended),
+    "ended": ("终止调解告知书", _termination_notice),
 }
-NEEDED: dict[str, tuple[str, ...]] = {
+PAPERS_BY_OUTCOME: dict[str, tuple[str, ...]] = {
     Outcome.OPEN: ("agreement", "referral"),
     Outcome.WRITTEN: ("agreement",),
     Outcome.ORAL: ("oral", "agreement"),

@@ -1,4 +1,4 @@
-"""Where a row counts: of a stored row its share in each figure, of a form what it would change."""
+"""Which figures count a stored row, and how saving a form would change them."""
 
 from __future__ import annotations
 
@@ -38,10 +38,10 @@ class FigureMove:
 
 @dataclass(frozen=True)
 class Moves:
-    """`year` is the year whose figures move; `numbers` are counts, `rates` what follows them.
+    """The effect of a form on the counts (`numbers`) and derived `rates` of `year`.
 
-    `reaches` are the other places in which the row is seen. `is_ahead`: its day has not come.
-    `lacks` are the headings whose empty columns keep the row out of every figure.
+    `reaches` are other places that show the row. `is_ahead` means it is only planned. `lacks` are
+    the empty columns that keep it out of every figure.
     """
 
     year: int
@@ -60,7 +60,7 @@ class Moves:
 def counted_of(entry: BookRow, desk: Desk) -> tuple[Period, list[Share]]:
     """The period of the row's own year, and the figures that count the row in it."""
     period = desk.period_of(year_of(entry))
-    # the books that speak of a happening are known: the others need not be asked
+    # An event's registers are known, so the others need no query.
     books = books_of(entry.shared) if isinstance(entry.shared, Event) else {entry.slug: entry.row}
     rows = [entry.row, *books.values(), entry.shared]
     places = [(row._meta.label, row.pk) for row in dict.fromkeys(rows) if row is not None]
@@ -74,7 +74,7 @@ def lacked_by(entry: BookRow) -> tuple[str, ...]:
 
 
 def year_of(entry: BookRow) -> int:
-    """The year by which the row is kept; the desk's year for a stock."""
+    """Return the row's year, or the desk's year if the row has none."""
     day: Any = entry.value(entry.register.day) if _has_own_day(entry) else None
     day = day or getattr(getattr(entry.row, "event", None), "held_on", None)
     own = getattr(entry.row, "year", None)
@@ -86,27 +86,27 @@ def _has_own_day(entry: BookRow) -> bool:
 
 
 def moves_of(*, form: SentForm, known: Known, by: Author, entry: BookRow | None = None) -> Moves:
-    """What writing the form would change. Raises NotAllowed."""
-    year = _year(form, known, entry)
-    here = Township.objects.filter(pk=known.township.pk)
+    """Return what saving the form would change, by a trial write. Raises NotAllowed."""
+    year = _year_of_form(form, known, entry)
+    towns = Township.objects.filter(pk=known.township.pk)
     period = period_of(known.township, year)
-    before = count(here, period)
+    before = count(towns, period)
     with tried(form=form, known=known, by=by, entry=entry) as row:
-        after = count(here, period) if row else before
+        after = count(towns, period) if row else before
         reaches = places_seen(row) if row else ()
         is_ahead = row is not None and is_planned(row)
         lacks = lacked_by(row) if row else ()
-    moves = _moves(year, before, after, is_known=row is not None)
+    moves = _compare_counts(year, before, after, is_known=row is not None)
     return replace(moves, reaches=reaches, is_ahead=is_ahead, lacks=lacks)
 
 
-def _year(form: SentForm, known: Known, entry: BookRow | None) -> int:
+def _year_of_form(form: SentForm, known: Known, entry: BookRow | None) -> int:
     if BY_SLUG[form.slug].is_roll:
         return _year_of_event(form, known)
-    book = entry.register.day if entry else _day_of(form.slug)
-    if book in form.texts:
-        typed = clean(form.slug, {book: form.texts[book]}, known, form.today)
-        day = first_of(typed.values.get(book))
+    day_field = entry.register.day if entry else _day_of(form.slug)
+    if day_field in form.texts:
+        cleaned = clean(form.slug, {day_field: form.texts[day_field]}, known, form.today)
+        day = first_of(cleaned.values.get(day_field))
         return day.year if day else known.year
     return year_of(entry) if entry else known.year
 
@@ -120,7 +120,7 @@ def _day_of(slug: str) -> str:
     return BY_SLUG[slug].day
 
 
-def _moves(year: int, before: Counts, after: Counts, *, is_known: bool) -> Moves:
+def _compare_counts(year: int, before: Counts, after: Counts, *, is_known: bool) -> Moves:
     moved = [
         FigureMove(counted.figure, before[code].value, counted.value)
         for code, counted in after.items()

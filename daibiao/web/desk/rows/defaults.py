@@ -1,4 +1,4 @@
-"""What a new form holds before anybody types: today, the last home, the last row if asked."""
+"""Initial values of a new row: today, the last home, or a copy of the last row."""
 
 from __future__ import annotations
 
@@ -14,24 +14,27 @@ from daibiao.exports.showing import spelled
 from daibiao.places.models import HomeState
 
 # which choices go on unchanged when many rows are entered one after the other
-GOES_ON = frozenset({"channel", "presence", "form", "event__place"})
-GOES_ON_HOWS = frozenset({How.HOME, How.EVENT})
-OF_ONE_DAY_ONLY = frozenset({How.NUMBER, How.ITEMS})
-HABITS: dict[str, dict[str, str]] = {"deputies": {"level": "township"}, "visits": {"form": "home"}}
+REPEATED_FIELDS = frozenset({"channel", "presence", "form", "event__place"})
+REPEATED_INPUTS = frozenset({How.HOME, How.EVENT})
+UNCOPIED_INPUTS = frozenset({How.NUMBER, How.ITEMS})
+DEFAULTS_BY_REGISTER: dict[str, dict[str, str]] = {
+    "deputies": {"level": "township"},
+    "visits": {"form": "home"},
+}
 
 
 def usual(slug: str, known: Known) -> dict[str, str]:
-    """Today, the home used last, the table's own defaults."""
-    return _usual(slug, known, _texts_of_last(newest(slug, known), known))
+    """Return the defaults: today, the home used last and the model's own."""
+    return _default_texts(slug, known, _texts_of_last(newest(slug, known), known))
 
 
 def _texts_of_last(last: BookRow | None, known: Known) -> dict[str, str]:
     return texts_of(last, known) if last is not None else {}
 
 
-def _usual(slug: str, known: Known, last_texts: dict[str, str]) -> dict[str, str]:
+def _default_texts(slug: str, known: Known, last_texts: dict[str, str]) -> dict[str, str]:
     entry = fresh(slug, known.township, known.year)
-    texts = texts_of(entry, known) | HABITS.get(slug, {}) | dict(_today(entry))
+    texts = texts_of(entry, known) | DEFAULTS_BY_REGISTER.get(slug, {}) | dict(_today(entry))
     if _follows_village(slug):
         return texts
     return texts | {
@@ -44,56 +47,58 @@ def _is_last_home(blank: Blank, last_texts: dict[str, str]) -> bool:
 
 
 def _follows_village(slug: str) -> bool:
-    """Whether the book names a village and a home: then the home follows from the village."""
+    """Return whether the register has both village and home; the village then sets the home."""
     return {"village", "home"} <= {blank.name for blank in blanks_of(slug)}
 
 
 def with_home(texts: Mapping[str, str], slug: str, known: Known) -> Mapping[str, str]:
-    """The home of the village that was typed, where nobody typed another."""
+    """Fill an empty home with the typed village's, if it has exactly one open home."""
     village = texts.get("village", "").strip()
     if not _follows_village(slug) or not village or texts.get("home", "").strip():
         return texts
     homes = [home for home in known.homes if str(home.village or "") == village]
-    open_ones = [home.name for home in homes if home.state != HomeState.CLOSED]
-    return {**texts, "home": open_ones[0]} if len(open_ones) == 1 else texts
+    open_homes = [home.name for home in homes if home.state != HomeState.CLOSED]
+    return {**texts, "home": open_homes[0]} if len(open_homes) == 1 else texts
 
 
 def _today(entry: BookRow) -> list[tuple[str, str]]:
     today = timezone.localdate()
     day = entry.register.day
-    mine = {blank.name for blank in blanks_of(entry.slug)}
-    return [(day, spelled(today))] if day in mine else []
+    field_names = {blank.name for blank in blanks_of(entry.slug)}
+    return [(day, spelled(today))] if day in field_names else []
 
 
 def newest(slug: str, known: Known) -> BookRow | None:
-    """The row of the book that was written last."""
-    book = fresh(slug, known.township, known.year).register
-    mine = book.model._default_manager.filter(**{book.township: known.township})
-    row = mine.select_related(*links_of(slug)).order_by("-pk").first()
+    """Return the register's last added row, or None."""
+    register = fresh(slug, known.township, known.year).register
+    rows = register.model._default_manager.filter(**{register.township: known.township})
+    row = rows.select_related(*links_of(slug)).order_by("-pk").first()
     return book_row_of(slug, row, known.township, known.year) if row else None
 
 
 def like(slug: str, known: Known) -> dict[str, str]:
     """照上一条填: the last row without its day, its numbers and its personal data."""
     last_texts = _texts_of_last(newest(slug, known), known)
-    kept = {b.name: last_texts[b.name] for b in blanks_of(slug) if last_texts and _stays(b)}
-    return _usual(slug, known, last_texts) | kept
+    copied = {b.name: last_texts[b.name] for b in blanks_of(slug) if last_texts and _is_copied(b)}
+    return _default_texts(slug, known, last_texts) | copied
 
 
-def _stays(blank: Blank) -> bool:
-    one_day = blank.how in OF_ONE_DAY_ONLY or blank.how is How.DAY
+def _is_copied(blank: Blank) -> bool:
+    one_day = blank.how in UNCOPIED_INPUTS or blank.how is How.DAY
     return not (one_day or blank.column.restricted or blank.name.endswith("remark"))
 
 
 def after(last: BookRow, known: Known) -> dict[str, str]:
-    """What a next row begins with: day, home, event and way of the last one, else the usual."""
+    """Return the defaults for the next row, repeating the last one's day, home, event and
+    channel.
+    """
     last_texts = texts_of(last, known)
     day = last.register.day
-    kept = {
+    copied = {
         b.name: last_texts[b.name]
         for b in blanks_of(last.slug)
-        if b.name == day or b.name in GOES_ON or b.how in GOES_ON_HOWS
+        if b.name == day or b.name in REPEATED_FIELDS or b.how in REPEATED_INPUTS
     }
     if _follows_village(last.slug):
-        kept.pop("home", None)
-    return _usual(last.slug, known, last_texts) | kept
+        copied.pop("home", None)
+    return _default_texts(last.slug, known, last_texts) | copied

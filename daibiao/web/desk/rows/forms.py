@@ -1,4 +1,4 @@
-"""The page of a form: its texts, what is wrong with them, what somebody else wrote meanwhile."""
+"""Render a row's form with its values, errors and concurrent edits."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ from daibiao.web.desk.rows.widgets import Clash, FormSheet, Widget, lists_of, se
 
 TICKET_LENGTH = 32
 USE = "use"  # the name of the buttons that take a proposed correction
-EMPTIED = "—"  # typed into a masked blank: nothing shall stand there
+CLEAR_MARK = "—"  # typed into a masked field to clear it
 
 
 @dataclass(frozen=True)
@@ -56,12 +56,12 @@ def new_ticket() -> str:
 
 
 def form_of(slug: str, sent: QueryDict, *, hidden: Mapping[str, str] | None = None) -> SentForm:
-    """The sent form; a masked blank that was left empty says nothing."""
+    """Parse the posted form; a masked field left empty keeps its stored value."""
     texts = sent_texts(slug, sent)
     for name in hidden or {}:
-        if texts.get(name, "").strip() in {"", EMPTIED}:
+        if texts.get(name, "").strip() in {"", CLEAR_MARK}:
             text = texts.pop(name, "").strip()
-            if text == EMPTIED:
+            if text == CLEAR_MARK:
                 texts[name] = ""
     return SentForm(
         slug=slug,
@@ -80,7 +80,7 @@ def with_proposal(form: SentForm, sent: QueryDict) -> dict[str, str]:
 
 
 def hidden_of(entry: BookRow, texts: Mapping[str, str], *, opened: bool) -> dict[str, str]:
-    """The masked words of the blanks that are not shown."""
+    """Return the masked text of each hidden field."""
     private = (b for b in blanks_of(entry.slug) if b.column.restricted and texts[b.name])
     closed = (b for b in private if not opened or texts[b.name].startswith(ENCRYPTED_LABEL))
     return {b.name: mask_value(texts[b.name], b.column) for b in closed}
@@ -102,7 +102,7 @@ def stored_form(entry: BookRow, known: Known, *, opened: bool) -> ShownForm:
 
 
 def came_back(shown: ShownForm, before: QueryDict) -> ShownForm:
-    """What was typed before the session ended, with what had been seen then."""
+    """Restore the input from an expired session, with the row version that it was based on."""
     texts = {**shown.texts, **sent_texts(shown.book.slug, before)}
     entry = before.get("entry", "")
     return replace(
@@ -115,16 +115,16 @@ def came_back(shown: ShownForm, before: QueryDict) -> ShownForm:
 
 
 def clashing(shown: ShownForm, form: SentForm, error: ChangedMeanwhile, known: Known) -> ShownForm:
-    """Both versions side by side: own words stay, blanks left alone take the other's words."""
+    """Merge a concurrent edit: untouched fields take the new value; edited ones show both."""
     entry = shown.book_row
     if entry is None:
         return shown
-    mine = differs(form.seen, form.texts)
+    edited = differs(form.seen, form.texts)
     meanwhile = since(history_of(entry), shown.entry)
     texts = dict(form.texts)
     clashes = {}
     for name in error.theirs:
-        if name in mine:
+        if name in edited:
             clashes[name] = _clash(entry, name, error.now[name], meanwhile)
         else:
             texts[name] = error.now[name]
@@ -141,16 +141,16 @@ def clashing(shown: ShownForm, form: SentForm, error: ChangedMeanwhile, known: K
 
 def _clash(entry: BookRow, name: str, text: str, meanwhile: list[PastAct]) -> Clash:
     blank = blank_of(entry.slug, name)
-    words = spoken(entry, blank, text) or "（空）"
+    label = spoken(entry, blank, text) or "（空）"
     if blank.column.restricted:
-        words = mask_value(words, blank.column)
+        label = mask_value(label, blank.column)
     heading = blank.column.heading
-    who = [p.who for p in meanwhile if any(c.heading == heading for c in p.changes)]
-    return Clash(words, "" if blank.column.restricted else text, who[0] if who else "别人")
+    editors = [p.who for p in meanwhile if any(c.heading == heading for c in p.changes)]
+    return Clash(label, "" if blank.column.restricted else text, editors[0] if editors else "别人")
 
 
 def asked_again(sheet: FormSheet, error: NotRight, form: SentForm) -> FormSheet:
-    """What is wrong, and what waits for a tick; ticks that were set stay."""
+    """Add the errors and questions to confirm, preserving earlier confirmations."""
     typed = error.typed
     return replace(sheet, wrong=typed.wrong, questions=typed.questions, confirmed=form.confirmed)
 
@@ -161,13 +161,13 @@ def page(
     widgets = widgets_of(shown.book.slug, shown.texts, known, shown.sheet)
     if not desk.decides:
         widgets = [w for w in widgets if w.wrong or not w.blank.column.decided]
-    first, rest = divided(shown, widgets)
-    wrong = [widget for widget in widgets if widget.wrong]
-    asked = request.GET.get("at", "")
+    first, rest = _split_widgets(shown, widgets)
+    invalid = [widget for widget in widgets if widget.wrong]
+    focus_field = request.GET.get("at", "")
     context: dict[str, Any] = {
         "desk": desk,
         "shown": shown,
-        # what was sent comes before what the device kept
+        # Posted input takes precedence over the browser's draft.
         "came_back": shown.came_back or request.method == "POST",
         "book": shown.book,
         "row": shown.book_row.row if shown.book_row else None,
@@ -175,12 +175,13 @@ def page(
         "has_come": shown.book_row is not None and has_come(shown.book_row, timezone.localdate()),
         "first": first,
         "rest": rest,
-        "is_folded": bool(shown.book.asked) and not any(is_told(w, shown, asked) for w in rest),
+        "is_folded": bool(shown.book.asked)
+        and not any(_must_be_visible(w, shown, focus_field) for w in rest),
         "arises_from": request.POST.get("from") or request.GET.get("from", ""),
         "lists": lists_of(shown.book.slug, known),
-        "wrong": wrong,
+        "wrong": invalid,
         "title": title_of(shown.book_row) if shown.book_row else "",
-        "focus": "" if shown.sheet.questions else focus([*first, *rest], asked),
+        "focus": "" if shown.sheet.questions else _focus_id([*first, *rest], focus_field),
         "questions": shown.sheet.questions,
         "confirmed": shown.sheet.confirmed,
         "whole": shown.sheet.wrong.get(NON_FIELD, Wrong("")).message,
@@ -191,32 +192,31 @@ def page(
     return render(request, "desk/rows/form.html", context, status=status)
 
 
-def divided(shown: ShownForm, widgets: list[Widget]) -> tuple[list[Widget], list[Widget]]:
-    """The blanks of a new row that come first, and those that are folded away; a stored row shows
-    all."""
+def _split_widgets(shown: ShownForm, widgets: list[Widget]) -> tuple[list[Widget], list[Widget]]:
+    """Return (visible, folded) widgets; nothing is folded for a stored row."""
     if shown.book_row is not None:
         return widgets, []
-    if asked := shown.book.asked:
-        first = [w for w in widgets if w.name in asked]
+    if main_fields := shown.book.asked:
+        first = [w for w in widgets if w.name in main_fields]
         return first, [w for w in widgets if w not in first]
     split = last_required(widgets) + 1
     return widgets[:split], widgets[split:]
 
 
-def is_told(widget: Widget, shown: ShownForm, asked: str) -> bool:
-    """Whether the blank has to be seen: it is wrong, was asked for, or holds words that came
-    back."""
-    return bool(widget.wrong) or widget.name == asked or (shown.came_back and bool(widget.text))
+def _must_be_visible(widget: Widget, shown: ShownForm, focus_field: str) -> bool:
+    """Return whether the field has an error, was linked to, or holds restored input."""
+    return (
+        bool(widget.wrong) or widget.name == focus_field or (shown.came_back and bool(widget.text))
+    )
 
 
 def last_required(widgets: list[Widget]) -> int:
     return max((n for n, w in enumerate(widgets) if w.blank.required), default=len(widgets) - 1)
 
 
-def focus(widgets: list[Widget], asked: str) -> str:
-    """The control in which typing begins: a wrong one, the one asked for, the first required empty
-    one."""
+def _focus_id(widgets: list[Widget], focus_field: str) -> str:
+    """Return the first invalid field, else the linked one, else the first empty required one."""
     order = [w for w in widgets if w.wrong]
-    order += [w for w in widgets if w.name == asked]
+    order += [w for w in widgets if w.name == focus_field]
     order += [w for w in widgets if w.blank.required and not w.text]
     return next((widget.id for widget in (*order, *widgets)), "")

@@ -24,45 +24,51 @@ MAX_EVENTS = 20
 
 
 @dataclass(frozen=True)
-class Kin:
+class RelatedLink:
     words: str
     title: str
     href: str
 
 
-def kin_of(entry: BookRow) -> list[Kin]:
+def kin_of(entry: BookRow) -> list[RelatedLink]:
+    """Return links to the records related to the row."""
     row = entry.row
     if isinstance(row, Suggestion) and row.opinion is not None:
-        there = reverse("row", args=["opinions", row.opinion.pk])
-        return [Kin("来自群众意见", str(row.opinion), there)]
+        url = reverse("row", args=["opinions", row.opinion.pk])
+        return [RelatedLink("来自群众意见", str(row.opinion), url)]
     if isinstance(row, Opinion):
         raised = row.suggestions.exclude(standing=Standing.VOID).order_by("pk")
         return [
-            Kin("写成了代表建议", s.title, reverse("row", args=["suggestions", s.pk]))
+            RelatedLink("写成了代表建议", s.title, reverse("row", args=["suggestions", s.pk]))
             for s in raised
         ]
     if isinstance(row, Bill):
         items = AgendaItem.objects.filter(event__township=row.township_id, book="bills", row=row.pk)
-        return [_decided(item) for item in items]
+        return [_decision_link(item) for item in items]
     if isinstance(row, LivelihoodProject):
         items = AgendaItem.objects.filter(
             event__township=row.township_id, deciding=Deciding.PROJECTS, candidates__row=row.pk
         )
         origin = (
-            [Kin("来自群众意见", row.origin, reverse("row", args=["opinions", row.opinion_id]))]
+            [
+                RelatedLink(
+                    "来自群众意见", row.origin, reverse("row", args=["opinions", row.opinion_id])
+                )
+            ]
             if row.opinion_id
             else []
         )
-        return [*origin, *map(_decided, items)]
+        return [*origin, *map(_decision_link, items)]
     if isinstance(row, Home):
         branches = row.branches.exclude(standing=Standing.VOID)
         return [
-            Kin("下设站点", home.name, reverse("row", args=["homes", home.pk])) for home in branches
+            RelatedLink("下设站点", home.name, reverse("row", args=["homes", home.pk]))
+            for home in branches
         ]
     return _campaign_records(row) if isinstance(row, Campaign) else []
 
 
-def _campaign_records(campaign: Campaign) -> list[Kin]:
+def _campaign_records(campaign: Campaign) -> list[RelatedLink]:
     """Link to the records of each register that name the campaign, and to who took part."""
     links = []
     for register in (activities.REGISTER, trainings.REGISTER, inspections.REGISTER):
@@ -75,18 +81,22 @@ def _campaign_records(campaign: Campaign) -> list[Kin]:
             "pk", "event__held_on", "event__title"
         )
         links += [
-            Kin(str(day or "日期未填"), title, reverse("row", args=[register.slug, pk]))
+            RelatedLink(str(day or "日期未填"), title, reverse("row", args=[register.slug, pk]))
             for pk, day, title in latest[:MAX_EVENTS]
         ]
     rate = filtered_code("attendance.participation", {CAMPAIGN.field: campaign.name})
     return (
-        [Kin("统计", "本专项的代表参与率", reverse("figure", args=[rate])), *links] if links else []
+        [RelatedLink("统计", "本专项的代表参与率", reverse("figure", args=[rate])), *links]
+        if links
+        else []
     )
 
 
-def _decided(item: AgendaItem) -> Kin:
+def _decision_link(item: AgendaItem) -> RelatedLink:
     """The resolution that an agenda item led to, or else its meeting."""
     if item.decision and result_of(item).passed:
         paper = reverse("meeting-paper", args=[item.event_id, f"decision-{item.pk}", "docx"])
-        return Kin("大会决议", f"{item.decision}{item.number}", paper)
-    return Kin("列入会议议程", item.event.title, reverse("meeting-agenda", args=[item.event_id]))
+        return RelatedLink("大会决议", f"{item.decision}{item.number}", paper)
+    return RelatedLink(
+        "列入会议议程", item.event.title, reverse("meeting-agenda", args=[item.event_id])
+    )

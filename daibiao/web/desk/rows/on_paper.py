@@ -13,9 +13,9 @@ from daibiao.registers.author import ONLY_THE_PRESIDIUM, Author
 from daibiao.web.desk.access import Desk
 
 FIELD = "decided_by"
-ASKED = "paper"
-NOBODY = "请写明批示人，例如：苏文海主席。"
-LONGEST = 30
+QUERY_FLAG = "paper"
+DECIDER_MISSING = "请写明批示人，例如：苏文海主席。"
+MAX_NAME_LENGTH = 30
 
 
 def is_on_paper(request: HttpRequest, desk: Desk, step: Step) -> bool:
@@ -25,7 +25,7 @@ def is_on_paper(request: HttpRequest, desk: Desk, step: Step) -> bool:
 
 def decided(request: HttpRequest, desk: Desk, step: Step) -> Author:
     """The author of the step, with whoever decided it on paper."""
-    who = request.POST.get(FIELD, "").strip()[:LONGEST]
+    who = request.POST.get(FIELD, "").strip()[:MAX_NAME_LENGTH]
     if is_on_paper(request, desk, step) and who:
         return desk.author.on_paper(desk.town.pk, who)
     return desk.author
@@ -34,15 +34,18 @@ def decided(request: HttpRequest, desk: Desk, step: Step) -> Author:
 def left_to_the_presidium(
     request: HttpRequest, desk: Desk, entry: BookRow, step: Step
 ) -> HttpResponse | None:
-    """None where the step may go on. Who comes by a link is told who decides; a form is refused."""
+    """Return None if the user may take the step, else a redirect with an explanation.
+
+    Raises PermissionDenied for a post that lacks the decider's field.
+    """
     if not is_on_paper(request, desk, step) or request.POST.get(FIELD, "").strip():
         return None
     if request.method != "POST":
-        if ASKED in request.GET:
+        if QUERY_FLAG in request.GET:
             return None
         messages.info(request, ONLY_THE_PRESIDIUM)
         return redirect("row", slug=entry.slug, pk=entry.row.pk)
     if FIELD not in request.POST:
         raise PermissionDenied(ONLY_THE_PRESIDIUM)
-    messages.error(request, NOBODY)
-    return redirect(f"{request.path}?{ASKED}=1")
+    messages.error(request, DECIDER_MISSING)
+    return redirect(f"{request.path}?{QUERY_FLAG}=1")

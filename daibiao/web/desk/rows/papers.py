@@ -1,4 +1,4 @@
-"""What the page of a suggestion tells beside its columns."""
+"""A suggestion's handlings, rounds and commitments, for its page."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ class RowPaper:
 
 
 def paper_of(entry: BookRow) -> RowPaper | None:
-    """None for a row of another book."""
+    """Return None unless the row is a suggestion."""
     row = entry.row
     if not isinstance(row, Suggestion):
         return None

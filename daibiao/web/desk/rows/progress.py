@@ -1,4 +1,4 @@
-"""How far a matter has come: the marks of its usual way, its clock, what may be done next."""
+"""A matter's progress: milestones, deadline and next steps."""
 
 from __future__ import annotations
 
@@ -43,29 +43,26 @@ class MatterProgress:
 def way_of(
     desk: Desk, entry: BookRow, texts: Mapping[str, str], today: date
 ) -> MatterProgress | None:
-    """None for a book whose rows take no steps, and for a row that does not count.
-
-    A draft does not count yet, but goes on.
-    """
-    course = WORKFLOWS.get(entry.slug)
-    stands = standing_of(entry)
-    is_draft = stands == Standing.PLANNED and bool(entry.register.draft)
-    if course is None or not (stands == Standing.CONFIRMED or is_draft):
+    """Return the progress of a confirmed or draft row; None for others or without a workflow."""
+    workflow = WORKFLOWS.get(entry.slug)
+    standing = standing_of(entry)
+    is_draft = standing == Standing.PLANNED and bool(entry.register.draft)
+    if workflow is None or not (standing == Standing.CONFIRMED or is_draft):
         return None
-    state = course.state_of(entry.row)
+    state = workflow.state_of(entry.row)
     row, terms = entry.row, Terms.load(entry.township, today)
     is_tracked = isinstance(row, Opinion | Suggestion | Dispute)
     status = status_of(row, terms) if is_tracked else Status(state, today)
     due = status.due
-    has_ended = state in course.ends and due is None
+    has_ended = state in workflow.ends and due is None
     is_reworked = isinstance(row, Opinion) and row.latest_round() is not row
-    steps = [] if is_reworked else course.next_steps(row)
+    steps = [] if is_reworked else workflow.next_steps(row)
     usual = [step for step in steps if state not in step.rare]
     return MatterProgress(
         status=status,
         is_reworked=is_reworked,
         has_ended=has_ended,
-        marks=_marks(entry.slug, texts, course.marks, has_ended=has_ended),
+        marks=_milestones(entry.slug, texts, workflow.marks, has_ended=has_ended),
         steps=[step for step in usual if desk.takes(step)],
         rare=[step for step in steps if state in step.rare and desk.takes(step)],
         decided=[step for step in usual if step.decides and not desk.decides],
@@ -73,23 +70,29 @@ def way_of(
     )
 
 
-def _marks(
+def _milestones(
     slug: str, texts: Mapping[str, str], names: Sequence[str], *, has_ended: bool
 ) -> list[ProgressMark]:
-    """It waits for what follows the last mark that is made; one that was left out is no more now.
+    """The milestone after the last one reached is current, even if earlier ones were skipped.
 
-    A matter that has ended waits for nothing: what it left out is not shown.
+    An ended matter shows only those that it reached.
     """
-    made = [at for at, name in enumerate(names) if texts[name]]
-    now = made[-1] + 1 if made else 0
+    reached = [at for at, name in enumerate(names) if texts[name]]
+    current = reached[-1] + 1 if reached else 0
     return [
-        ProgressMark(blank_of(slug, name).column.heading, *_step_words(texts[name], at, now))
+        ProgressMark(
+            blank_of(slug, name).column.heading, *_label_and_kind(texts[name], at, current)
+        )
         for at, name in enumerate(names)
         if texts[name] or not has_ended
     ]
 
 
-def _step_words(words: str, at: int, now: int) -> tuple[str, str]:
-    if words:
-        return words, "done"
-    return ("没有登记", "next") if at < now else ("还没有", "now" if at == now else "next")
+def _label_and_kind(text: str, index: int, current: int) -> tuple[str, str]:
+    if text:
+        return text, "done"
+    return (
+        ("没有登记", "next")
+        if index < current
+        else ("还没有", "now" if index == current else "next")
+    )

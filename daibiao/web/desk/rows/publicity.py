@@ -1,4 +1,4 @@
-"""What of a row everybody may see, because somebody agreed; given, read, taken back."""
+"""Record, review and withdraw consent to publish parts of a row."""
 
 from __future__ import annotations
 
@@ -32,12 +32,12 @@ from daibiao.web.desk.access import Desk, desk_of
 from daibiao.web.desk.rows.asking import ONLY_READ, may_open, row_of, title_of
 from daibiao.web.desk.rows.attached import owner_of
 
-SENT = 422
+HTTP_UNPROCESSABLE = 422
 
 
 @dataclass(frozen=True)
 class Showable:
-    """Something of the row, and the consent that holds for it."""
+    """A publishable part of a row, with its current consent."""
 
     part: Part
     row: Model
@@ -62,7 +62,7 @@ class ConsentForm(forms.Form):
 
 
 def has_public_side(entry: BookRow) -> bool:
-    """Deputies, homes and their happenings, and what people said."""
+    """Return whether the row is a person, an opinion, a home or a home's event."""
     owner = owner_of(entry)
     return isinstance(owner, Person | Opinion | Home) or (
         isinstance(owner, Event) and bool(owner.home_id)
@@ -71,7 +71,7 @@ def has_public_side(entry: BookRow) -> bool:
 
 def showables(entry: BookRow) -> list[Showable]:
     pieces = list(_parts(owner_of(entry)))
-    held = {
+    consents = {
         (consent.part, consent.row): consent
         for table in {type(piece.row) for piece in pieces}
         for consent in consents_of(
@@ -80,7 +80,7 @@ def showables(entry: BookRow) -> list[Showable]:
         if consent.withdrawn_on is None
     }
     return [
-        Showable(piece.part, piece.row, piece.title, held.get((piece.part.value, piece.row.pk)))
+        Showable(piece.part, piece.row, piece.title, consents.get((piece.part.value, piece.row.pk)))
         for piece in pieces
     ]
 
@@ -106,10 +106,13 @@ def publicity(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
         raise PermissionDenied(ONLY_READ)
     if not has_public_side(entry):
         raise Http404
-    form, wrong = ConsentForm(request.POST or None, initial={"given_on": timezone.localdate()}), ""
+    form, error_message = (
+        ConsentForm(request.POST or None, initial={"given_on": timezone.localdate()}),
+        "",
+    )
     if request.method == "POST":
-        wrong = _done(request, desk, entry, form)
-        if not wrong:
+        error_message = _handle_post(request, desk, entry, form)
+        if not error_message:
             return redirect("row-public", slug, pk)
     parts = showables(entry)
     context = {
@@ -120,15 +123,20 @@ def publicity(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
         "showables": parts,
         "may_add": any(showable.consent is None for showable in parts),
         "form": form,
-        "wrong": wrong,
+        "wrong": error_message,
         "is_opinion": isinstance(entry.row, Opinion),
         "is_nobody": getattr(entry.row, "speaker", "").startswith(ANONYMOUS),
     }
-    return render(request, "desk/rows/public.html", context, status=SENT if wrong else 200)
+    return render(
+        request,
+        "desk/rows/public.html",
+        context,
+        status=HTTP_UNPROCESSABLE if error_message else 200,
+    )
 
 
-def _done(request: HttpRequest, desk: Desk, entry: BookRow, form: ConsentForm) -> str:
-    """What is wrong; empty where it was written."""
+def _handle_post(request: HttpRequest, desk: Desk, entry: BookRow, form: ConsentForm) -> str:
+    """Return an error message, or "" on success."""
     if request.POST.get("act") == "forget" and isinstance(entry.row, Opinion):
         try:
             forget_speaker(opinion=entry.row, reason=request.POST.get("reason", ""), by=desk.author)
@@ -148,10 +156,10 @@ def _done(request: HttpRequest, desk: Desk, entry: BookRow, form: ConsentForm) -
         has_read(consent=showable.consent, on=today, by=desk.author)
         messages.success(request, "已公开。办结后显示在代表之家和接待代表的扫码页面上。")
         return ""
-    return _given(desk, showable, form)
+    return _record_consent(desk, showable, form)
 
 
-def _given(desk: Desk, showable: Showable, form: ConsentForm) -> str:
+def _record_consent(desk: Desk, showable: Showable, form: ConsentForm) -> str:
     if not form.is_valid():
         return "同意的日期看不懂，请改正。"
     cleaned = form.cleaned_data

@@ -1,4 +1,4 @@
-"""One row to read: every column in words, where it counts, where it came from, what happened."""
+"""The detail page of a row: its values, figures, sources and history."""
 
 from __future__ import annotations
 
@@ -91,7 +91,7 @@ def row(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
         "sources": sources_of(entry),
         "history": history_of(entry),
         "rolls": isinstance(entry.shared, Event) and standing_of(entry) in CALLED,
-        "roll": [(known.called(row.person), row) for row in _roll(entry)],
+        "roll": [(known.called(row.person), row) for row in _attendance(entry)],
         "next_books": next_books(slug) if desk.may_write else [],
         "files": files_at(request, desk, entry),
         "report_note": NoteForm(entry=entry) if desk.may_write else None,
@@ -138,8 +138,8 @@ def _letters(entry: BookRow) -> list[tuple[str, str]]:
     return list(letters_of(entry.row)) if isinstance(entry.row, Suggestion) else []
 
 
-def _roll(entry: BookRow) -> list[Attendance]:
-    """Who was there, on leave or absent, where the row is a happening."""
+def _attendance(entry: BookRow) -> list[Attendance]:
+    """Return the attendance records, or [] if the row is not an event."""
     if entry.shared is None or entry.shared._meta.label != "events.Event":
         return []
     rows = Attendance.objects.filter(event=entry.shared).exclude(standing=Standing.VOID)
@@ -148,7 +148,7 @@ def _roll(entry: BookRow) -> list[Attendance]:
 
 @require_POST
 def show(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
-    """Opens the masked columns; the log says who opened them."""
+    """Unmask the row's personal data, and log who did."""
     desk = desk_of(request)
     must_write(desk)
     entry = row_of(desk, slug, pk)

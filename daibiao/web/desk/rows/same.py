@@ -1,4 +1,4 @@
-"""Matters that may be one: beside a row, and over a whole book. A person says whether they are."""
+"""Possible duplicates of one matter or across a register, for a person to judge."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from daibiao.web.desk.rows.asking import book_of, row_of, title_of
 
 @require_safe
 def beside(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
-    """What may be the same as one row; the row's own page takes the list out of this one."""
+    """List matters similar to a row; the row's page embeds the list from this one."""
     desk = desk_of(request)
     entry = row_of(desk, slug, pk)
     if slug not in TABLES:

@@ -1,4 +1,4 @@
-"""What the page of an opinion tells beside its columns."""
+"""An opinion's speaker, reworks and merged opinions, for its page."""
 
 from __future__ import annotations
 
@@ -20,8 +20,8 @@ from daibiao.web.desk.rows.asking import is_opened
 
 
 @dataclass(frozen=True, kw_only=True)
-class Card:
-    """`speaker` is said only to a clerk who has opened it a moment ago."""
+class OpinionCard:
+    """`speaker` is set only for a clerk who has just unmasked the row."""
 
     opinion: Opinion
     others: Sequence[Opinion]
@@ -39,25 +39,27 @@ class Card:
 
 
 @dataclass(frozen=True)
-class Call:
-    """Who is told, and by which number; `phone` may be words where nobody else may know it."""
+class FeedbackCall:
+    """Whom to call with feedback; `phone` is a note if the user may not see the number."""
 
     opinion: Opinion
     who: str
     phone: str
 
 
-def call_of(desk: Desk, opinion: Opinion) -> Call:
-    """The number is said to the clerk alone where somebody asked for secrecy."""
+def call_of(desk: Desk, opinion: Opinion) -> FeedbackCall:
+    """Return the speaker's contact details; only the clerk sees those of a secret opinion."""
     if not opinion.secret:
-        return Call(opinion, opinion.speaker, opinion.phone)
+        return FeedbackCall(opinion, opinion.speaker, opinion.phone)
     if desk.identity.role != Role.CLERK:
-        return Call(opinion, opinion.speaker, "由人大干事打" if opinion.hidden_phone else "")
-    return Call(opinion, opinion.hidden_speaker, opinion.hidden_phone)
+        return FeedbackCall(
+            opinion, opinion.speaker, "由人大干事打" if opinion.hidden_phone else ""
+        )
+    return FeedbackCall(opinion, opinion.hidden_speaker, opinion.hidden_phone)
 
 
-def card_of(request: HttpRequest, desk: Desk, entry: BookRow) -> Card | None:
-    """None for a row of another book, and for one that does not count."""
+def card_of(request: HttpRequest, desk: Desk, entry: BookRow) -> OpinionCard | None:
+    """Return None unless the row is a confirmed opinion."""
     row = entry.row
     if not isinstance(row, Opinion) or row.standing != Standing.CONFIRMED:
         return None
@@ -65,7 +67,7 @@ def card_of(request: HttpRequest, desk: Desk, entry: BookRow) -> Card | None:
     main = row.merged_into_id or row.pk
     may_see = may_see_secret(desk, row)
     who = "，".join(filter(None, (row.hidden_speaker, row.hidden_phone))) or "没有留姓名和电话"
-    return Card(
+    return OpinionCard(
         opinion=row,
         others=list(Opinion.objects.filter(merged_into=main).exclude(pk=row.pk)),
         reworks=reworks,
@@ -79,5 +81,5 @@ def card_of(request: HttpRequest, desk: Desk, entry: BookRow) -> Card | None:
 
 
 def may_see_secret(desk: Desk, opinion: Opinion) -> bool:
-    """Who asked for secrecy is known to the clerk alone."""
+    """Return whether the opinion is secret and the user is the town's clerk."""
     return opinion.secret and desk.may_write and desk.identity.role == Role.CLERK

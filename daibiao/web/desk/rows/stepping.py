@@ -1,4 +1,4 @@
-"""A matter goes on by one step: a page that asks only what the step needs."""
+"""The page for one workflow step, with only the fields that the step needs."""
 
 from __future__ import annotations
 
@@ -36,10 +36,10 @@ from daibiao.web.desk.rows.spoken import call_of
 from daibiao.web.desk.rows.widgets import FormSheet, lists_of, sent_texts, widgets_for
 from daibiao.web.kept import typed_before
 
-CLASH = 409
-SENT = 422
+HTTP_CONFLICT = 409
+HTTP_UNPROCESSABLE = 422
 DUE = "due_on"
-MEANWHILE = "您填写的时候，这条记录已被别人改过。您写的都在，看过再按一次。"
+CHANGED_MEANWHILE = "您填写的时候，这条记录已被别人改过。您写的都在，看过再按一次。"
 
 
 @dataclass(frozen=True)
@@ -62,94 +62,104 @@ def step(request: HttpRequest, slug: str, pk: int, verb: str) -> HttpResponse:
     if step is None:
         raise Http404
     entry, known = row_of(desk, slug, pk), known_to(desk)
-    if left := left_to_the_presidium(request, desk, entry, step):
-        return left
+    if refusal := left_to_the_presidium(request, desk, entry, step):
+        return refusal
     if step.beside:
         return step_beside(request, desk, entry, step)
     texts = texts_of(entry, known)
     hidden = hidden_of(entry, texts, opened=is_opened(request, desk, entry))
     if request.method == "POST":
-        asked = ShownStep(entry, step, {}, request.POST.get("seen", ""), FormSheet(hidden=hidden))
-        return _sent(request, desk, asked, known)
+        shown_step = ShownStep(
+            entry, step, {}, request.POST.get("seen", ""), FormSheet(hidden=hidden)
+        )
+        return _handle_post(request, desk, shown_step, known)
     if step not in WORKFLOWS[slug].next_steps(entry.row):
         messages.info(request, StepGone.__doc__ or "")
         return redirect("row", slug=slug, pk=pk)
     shown = texts | dict.fromkeys(hidden, "")
-    begun = _begun(entry, step, shown, timezone.localdate())
-    if before := typed_before(request):
-        begun |= sent_texts(slug, before)
+    initial = _initial_texts(entry, step, shown, timezone.localdate())
+    if unsaved := typed_before(request):
+        initial |= sent_texts(slug, unsaved)
     return _page(
-        request, desk, ShownStep(entry, step, begun, seal(texts), FormSheet(hidden=hidden)), known
+        request, desk, ShownStep(entry, step, initial, seal(texts), FormSheet(hidden=hidden)), known
     )
 
 
-def _begun(entry: BookRow, step: Step, texts: dict[str, str], today: date) -> dict[str, str]:
-    """What stands there already; a day that must be said is today, a deadline what is usual."""
+def _initial_texts(
+    entry: BookRow, step: Step, texts: dict[str, str], today: date
+) -> dict[str, str]:
+    """Return the stored texts; required dates default to today and the deadline to the usual."""
     days: dict[str, date | None]
     days = {name: today for name in step.asks if blank_of(entry.slug, name).how is How.DAY}
     if DUE in step.may:
         limits = limits_of(entry.township, today)
         days |= {DUE: propose_deadline(step.says.get("route", ""), today, limits)}
-    begun = {name: spelled(day) for name, day in days.items() if day}
-    return {name: texts[name] or begun.get(name, "") for name in step.blanks}
+    initial = {name: spelled(day) for name, day in days.items() if day}
+    return {name: texts[name] or initial.get(name, "") for name in step.blanks}
 
 
-def _sent(request: HttpRequest, desk: Desk, asked: ShownStep, known: Known) -> HttpResponse:
+def _handle_post(
+    request: HttpRequest, desk: Desk, shown_step: ShownStep, known: Known
+) -> HttpResponse:
     entry, form = (
-        asked.book_row,
-        form_of(asked.book_row.slug, request.POST, hidden=asked.sheet.hidden),
+        shown_step.book_row,
+        form_of(shown_step.book_row.slug, request.POST, hidden=shown_step.sheet.hidden),
     )
     if USE in request.POST:
-        return _page(request, desk, replace(asked, texts=with_proposal(form, request.POST)), known)
-    form = _with_its_deadline(asked, form, known)
-    asked = replace(asked, texts=dict(form.texts))
+        return _page(
+            request, desk, replace(shown_step, texts=with_proposal(form, request.POST)), known
+        )
+    form = _adjust_deadline(shown_step, form, known)
+    shown_step = replace(shown_step, texts=dict(form.texts))
     try:
         take(
             entry=entry,
-            step=asked.step,
+            step=shown_step.step,
             form=form,
             known=known,
-            by=decided(request, desk, asked.step),
+            by=decided(request, desk, shown_step.step),
         )
     except StepGone as error:
         messages.error(request, str(error))
     except NotRight as error:
-        sheet, wrong = asked_again(asked.sheet, error, form), error.typed.wrong
-        asked = replace(
-            asked, sheet=sheet, whole=wrong[NON_FIELD].message if NON_FIELD in wrong else ""
+        sheet, wrong = asked_again(shown_step.sheet, error, form), error.typed.wrong
+        shown_step = replace(
+            shown_step, sheet=sheet, whole=wrong[NON_FIELD].message if NON_FIELD in wrong else ""
         )
-        return _page(request, desk, asked, known, SENT)
+        return _page(request, desk, shown_step, known, HTTP_UNPROCESSABLE)
     except ChangedMeanwhile as error:
-        asked = replace(asked, seen=seal(error.now), whole=MEANWHILE)
-        return _page(request, desk, asked, known, CLASH)
+        shown_step = replace(shown_step, seen=seal(error.now), whole=CHANGED_MEANWHILE)
+        return _page(request, desk, shown_step, known, HTTP_CONFLICT)
     else:
-        messages.success(request, asked.step.says_done)
+        messages.success(request, shown_step.step.says_done)
     return redirect("row", slug=entry.slug, pk=entry.row.pk)
 
 
-def _with_its_deadline(asked: ShownStep, form: SentForm, known: Known) -> SentForm:
-    """The usual deadline goes with the day on which the matter was really handed over."""
-    entry, step = asked.book_row, asked.step
-    when = next((name for name in step.asks if blank_of(entry.slug, name).how is How.DAY), "")
-    if DUE not in step.may or not when:
+def _adjust_deadline(shown_step: ShownStep, form: SentForm, known: Known) -> SentForm:
+    """Recompute an unedited default deadline from the day of the actual hand-over."""
+    entry, step = shown_step.book_row, shown_step.step
+    day_field = next((name for name in step.asks if blank_of(entry.slug, name).how is How.DAY), "")
+    if DUE not in step.may or not day_field:
         return form
     today, route = timezone.localdate(), step.says.get("route", "")
     day = first_of(
-        clean(entry.slug, {when: form.texts.get(when, "")}, known, today, entry).values.get(when)
+        clean(
+            entry.slug, {day_field: form.texts.get(day_field, "")}, known, today, entry
+        ).values.get(day_field)
     )
     usual = propose_deadline(route, today, limits_of(entry.township, today))
     if not day or day == today or not usual or form.texts.get(DUE) != spelled(usual):
         return form
-    then = propose_deadline(route, day, limits_of(entry.township, day))
-    return replace(form, texts={**form.texts, DUE: spelled(then) if then else ""})
+    adjusted = propose_deadline(route, day, limits_of(entry.township, day))
+    return replace(form, texts={**form.texts, DUE: spelled(adjusted) if adjusted else ""})
 
 
 def _page(
-    request: HttpRequest, desk: Desk, asked: ShownStep, known: Known, status: int = 200
+    request: HttpRequest, desk: Desk, shown_step: ShownStep, known: Known, status: int = 200
 ) -> HttpResponse:
-    entry, step = asked.book_row, asked.step
-    blanks = [_asked(entry.slug, name, step) for name in step.blanks]
-    widgets = widgets_for(blanks, asked.texts, known, asked.sheet)
+    entry, step = shown_step.book_row, shown_step.step
+    blanks = [_blank_for_step(entry.slug, name, step) for name in step.blanks]
+    widgets = widgets_for(blanks, shown_step.texts, known, shown_step.sheet)
     others = [
         s for s in WORKFLOWS[entry.slug].next_steps(entry.row) if s is not step and desk.takes(s)
     ]
@@ -158,7 +168,7 @@ def _page(
         "book": entry.register,
         "row": entry.row,
         "title": title_of(entry),
-        "asked": asked,
+        "asked": shown_step,
         "widgets": widgets,
         "lists": lists_of(entry.slug, known),
         "focus": next((w.id for w in widgets if w.wrong or not w.text), widgets[0].id),
@@ -171,5 +181,5 @@ def _page(
     return render(request, "desk/rows/step.html", context, status=status)
 
 
-def _asked(slug: str, name: str, step: Step) -> Blank:
+def _blank_for_step(slug: str, name: str, step: Step) -> Blank:
     return replace(blank_of(slug, name), required=name in step.asks)

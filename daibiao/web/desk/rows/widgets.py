@@ -1,4 +1,4 @@
-"""What a template needs to draw each blank of a form."""
+"""The data that templates need to render each field of a row's form."""
 
 from __future__ import annotations
 
@@ -13,9 +13,9 @@ from daibiao.lib.names import read_names
 from daibiao.registers.columns import Kind
 from daibiao.registers.rules import Question
 
-MOST_PICKS = 8  # more choices than these are a list to open
+MAX_RADIO_CHOICES = 8  # more become a drop-down
 TICKED = "__ticked"
-UNPICKED = ("", "不填")
+EMPTY_CHOICE = ("", "不填")
 HELPS = {
     How.DAY: "可写 1118、11月18日、2025-11-18、昨天",
     How.PERSON: "写姓名，从名册里选",
@@ -24,7 +24,9 @@ HELPS = {
     How.GROUPS: "几个小组用顿号隔开",
     How.UNIT: "没有登记过的单位会随这一条登记",
 }
-HALF = frozenset({How.DAY, How.PERSON, How.VILLAGE, How.HOME, How.UNIT, How.YES_NO, How.LINE})
+HALF_WIDTH_INPUTS = frozenset(
+    {How.DAY, How.PERSON, How.VILLAGE, How.HOME, How.UNIT, How.YES_NO, How.LINE}
+)
 
 
 @dataclass(frozen=True)
@@ -49,7 +51,7 @@ class Team:
 
 @dataclass(frozen=True)
 class Clash:
-    """What somebody else wrote into a blank meanwhile: in words, and as it would be typed."""
+    """Another user's concurrent value for a field: `words` to display, `text` as input."""
 
     words: str
     text: str
@@ -86,13 +88,13 @@ class Widget:
 
     @property
     def picks(self) -> bool:
-        return self.blank.how is How.YES_NO or len(self.options) <= MOST_PICKS + 1
+        return self.blank.how is How.YES_NO or len(self.options) <= MAX_RADIO_CHOICES + 1
 
     @property
     def width(self) -> str:
         if self.blank.how is How.NUMBER:
             return "c3"
-        if self.blank.how in HALF and not self.is_title:
+        if self.blank.how in HALF_WIDTH_INPUTS and not self.is_title:
             return "c6"
         return "c12"
 
@@ -103,7 +105,7 @@ class Widget:
 
     @property
     def described(self) -> str:
-        """Which sentences belong to the blank, for who does not see them."""
+        """The value of aria-describedby."""
         parts = [f"{self.id}-err"] if self.wrong else []
         return " ".join([*parts, f"{self.id}-help"]) if self.help or self.hidden else "".join(parts)
 
@@ -143,18 +145,18 @@ def _widget(blank: Blank, text: str, known: Known, sheet: FormSheet) -> Widget:
         sheet.hidden.get(blank.name, ""),
         sheet.clashes.get(blank.name),
         tuple(_options(blank, text, known)),
-        LISTS.get(blank.how, "") or _recalled(blank),
+        DATALIST_IDS.get(blank.how, "") or _history_list_id(blank),
         **more,
     )
 
 
 def _options(blank: Blank, text: str, known: Known) -> Iterable[tuple[str, str]]:
-    may = (UNPICKED,) if not (blank.required or blank.settled) else ()
+    empty = (EMPTY_CHOICE,) if not (blank.required or blank.settled) else ()
     if blank.how is How.YES_NO:
-        words = {meaning: word for word, meaning in reversed(blank.column.words)}
-        return (("yes", words.get("yes", "是")), ("no", words.get("no", "否")), *may)
+        labels = {meaning: word for word, meaning in reversed(blank.column.words)}
+        return (("yes", labels.get("yes", "是")), ("no", labels.get("no", "否")), *empty)
     if blank.how is How.ONE and blank.column.choices is not None:
-        return (*((str(v), str(w)) for v, w in blank.column.choices.choices), *may)
+        return (*((str(v), str(w)) for v, w in blank.column.choices.choices), *empty)
     if blank.how is How.HOME:
         return (("", "—"), *((home.name, home.name) for home in known.homes))
     if blank.how is How.EVENT:
@@ -163,7 +165,7 @@ def _options(blank: Blank, text: str, known: Known) -> Iterable[tuple[str, str]]
 
 
 RECALLED = "written-"
-LISTS = {
+DATALIST_IDS = {
     How.PERSON: "known-persons",
     How.VILLAGE: "known-villages",
     How.UNIT: "known-units",
@@ -172,32 +174,32 @@ LISTS = {
 
 
 def lists_of(slug: str, known: Known) -> dict[str, list[str]]:
-    """What the browser offers while a name is typed."""
+    """Return the autocomplete suggestions by datalist id."""
     hows = {blank.how for blank in blanks_of(slug)}
-    all_lists: dict[How, Any] = {
+    loaders: dict[How, Any] = {
         How.PERSON: lambda: [known.called(person) for person in known.persons],
         How.VILLAGE: lambda: [village.name for village in known.villages],
         How.UNIT: lambda: [unit.name for unit in known.units],
         How.GROUPS: lambda: [group.name for group in known.groups],
     }
-    lists = {LISTS[how]: tell() for how, tell in all_lists.items() if how in hows}
+    lists = {DATALIST_IDS[how]: load() for how, load in loaders.items() if how in hows}
     recalled = {blank.column.recalled for blank in blanks_of(slug)} - {""}
     return lists | {RECALLED + name: known.written(name) for name in sorted(recalled)}
 
 
-def _recalled(blank: Blank) -> str:
+def _history_list_id(blank: Blank) -> str:
     return RECALLED + blank.column.recalled if blank.column.recalled else ""
 
 
 def _teams(text: str, known: Known) -> tuple[tuple[Team, ...], str]:
-    """The groups with their ticks; names that nobody in office bears stay as they were typed."""
-    called = {known.called(person): person for team in known.teams for person in team.persons}
-    alone = {name: p for name, p in called.items() if p.name not in known.namesakes}
-    plain = {person.name: name for name, person in alone.items()}
+    """Return the groups with their checkboxes, and the typed names that match no deputy."""
+    by_label = {known.called(person): person for team in known.teams for person in team.persons}
+    unique = {name: p for name, p in by_label.items() if p.name not in known.namesakes}
+    plain = {person.name: name for name, person in unique.items()}
     ticked, others = set(), []
     for name in read_names(text):
         typed = f"{name.text}（{name.note}）" if name.note else name.text
-        deputy = typed if typed in called else plain.get(typed, "")
+        deputy = typed if typed in by_label else plain.get(typed, "")
         if deputy:
             ticked.add(deputy)
         else:
@@ -210,7 +212,7 @@ def _teams(text: str, known: Known) -> tuple[tuple[Team, ...], str]:
 
 
 def sent_texts(slug: str, sent: Any) -> dict[str, str]:
-    """The texts of a sent form by blank: ticked names and typed names are one list."""
+    """Return the posted texts by field, joining ticked and typed names into one list."""
     texts = {}
     for blank in blanks_of(slug):
         ticks = sent.getlist(blank.name + TICKED)

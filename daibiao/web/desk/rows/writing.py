@@ -1,4 +1,4 @@
-"""A row is registered, changed, made void: each page writes through one action and goes on."""
+"""Views that add, edit, void and restore a row."""
 
 from __future__ import annotations
 
@@ -69,13 +69,13 @@ from daibiao.web.desk.rows.forms import (
 from daibiao.web.desk.rows.widgets import FormSheet, sent_texts
 from daibiao.web.kept import typed_before
 
-CLASH = 409
+HTTP_CONFLICT = 409
 RESTORED = "已恢复，重新计入统计。"
 VOIDED = "已作废，不再计入统计。"
 NOT_YET = "日子还没到，先记为计划，办过以后再计入统计。"
-SENT = 422  # the form comes back with what is wrong, nothing was written
-LOOK = "look"
-AGAIN = "again"
+HTTP_UNPROCESSABLE = 422
+PREVIEW_BUTTON = "look"
+ADD_ANOTHER_BUTTON = "again"
 ROLL = "roll"
 DRAFT = "draft"
 
@@ -87,31 +87,33 @@ def new(request: HttpRequest, slug: str) -> HttpResponse:
     book = book_of(slug)
     known = known_to(desk)
     if request.method == "GET":
-        before = typed_before(request)
-        texts = sent_texts(slug, before) if before else _begun(request, desk, slug, known)
-        shown = ShownForm(book, texts, ticket=new_ticket(), came_back=before is not None)
+        unsaved = typed_before(request)
+        texts = sent_texts(slug, unsaved) if unsaved else _initial_texts(request, desk, slug, known)
+        shown = ShownForm(book, texts, ticket=new_ticket(), came_back=unsaved is not None)
         return page(request, desk, shown, known)
-    return _sent(request, desk, slug, known)
+    return _handle_new(request, desk, slug, known)
 
 
-def _begun(request: HttpRequest, desk: Desk, slug: str, known: Known) -> dict[str, str]:
-    """What the form holds when it is opened; words of the address are put in."""
+def _initial_texts(request: HttpRequest, desk: Desk, slug: str, known: Known) -> dict[str, str]:
+    """Return the form's defaults, overridden by values in the query string."""
     if "like" in request.GET:
         texts = defaults.like(slug, known)
     elif request.GET.get("after", "").isdecimal():
         texts = defaults.after(row_of(desk, slug, int(request.GET["after"])), known)
     else:
-        texts = defaults.usual(slug, known) | _carried(request, desk, slug, known)
+        texts = defaults.usual(slug, known) | _texts_from_source_row(request, desk, slug, known)
     return texts | sent_texts(slug, request.GET)
 
 
-def _carried(request: HttpRequest, desk: Desk, slug: str, known: Known) -> dict[str, str]:
-    """`?from=trainings:12`: what that row says already."""
+def _texts_from_source_row(
+    request: HttpRequest, desk: Desk, slug: str, known: Known
+) -> dict[str, str]:
+    """Return the values copied from the row named like `?from=trainings:12`."""
     book, _, pk = request.GET.get("from", "").partition(":")
     return carried(row_of(desk, book, int(pk)), slug, known) if pk.isdecimal() else {}
 
 
-def _sent(request: HttpRequest, desk: Desk, slug: str, known: Known) -> HttpResponse:
+def _handle_new(request: HttpRequest, desk: Desk, slug: str, known: Known) -> HttpResponse:
     by = author_of(request.user)
     is_draft = DRAFT in request.POST and bool(book_of(slug).draft)
     form = replace(form_of(slug, request.POST), is_draft=is_draft)
@@ -119,25 +121,25 @@ def _sent(request: HttpRequest, desk: Desk, slug: str, known: Known) -> HttpResp
     shown = ShownForm(book_of(slug), form.texts, ticket=form.ticket or new_ticket())
     if USE in request.POST:
         return page(request, desk, replace(shown, texts=with_proposal(form, request.POST)), known)
-    if LOOK in request.POST:
+    if PREVIEW_BUTTON in request.POST:
         moves = moves_of(form=form, known=known, by=by)
         return page(request, desk, replace(shown, moves=moves), known)
     try:
         entry = register_row(form=form, known=known, by=by)
     except NotRight as error:
         sheet = asked_again(FormSheet(), error, form)
-        return page(request, desk, replace(shown, sheet=sheet), known, SENT)
-    _tie(request, desk, entry)
-    messages.success(request, _done_words(entry, desk))
+        return page(request, desk, replace(shown, sheet=sheet), known, HTTP_UNPROCESSABLE)
+    _link_to_opinion(request, desk, entry)
+    messages.success(request, _success_message(entry, desk))
     written(request, f"{slug}:new")
     if book_of(slug).happening and (ROLL in request.POST or chain_waits(request)):
         return redirect("roll", slug=slug, pk=entry.row.pk)
-    if AGAIN in request.POST:
+    if ADD_ANOTHER_BUTTON in request.POST:
         return redirect(_address("row-new", slug, after=entry.row.pk))
     return redirect("row", slug=slug, pk=entry.row.pk)
 
 
-def _tie(request: HttpRequest, desk: Desk, entry: BookRow) -> None:
+def _link_to_opinion(request: HttpRequest, desk: Desk, entry: BookRow) -> None:
     """Tie the new suggestion to the opinion that it was made from."""
     book, _, pk = request.POST.get("from", "").partition(":")
     if not (book == "opinions" and pk.isdecimal() and isinstance(entry.row, Suggestion)):
@@ -148,7 +150,7 @@ def _tie(request: HttpRequest, desk: Desk, entry: BookRow) -> None:
         raise_to_suggestion(opinion=opinion, suggestion=entry.row, by=by)
 
 
-def _done_words(entry: BookRow, desk: Desk) -> str:
+def _success_message(entry: BookRow, desk: Desk) -> str:
     if is_planned(entry):
         return f"已登记“{title_of(entry)}”。{NOT_YET}"
     if isinstance(entry.row, MandateChange):
@@ -161,8 +163,8 @@ def _done_words(entry: BookRow, desk: Desk) -> str:
     return f"已登记“{title_of(entry)}”，暂不计入统计{why}。"
 
 
-def _address(name: str, slug: str, **asked: object) -> str:
-    return f"{reverse(name, args=[slug])}?{urlencode(asked)}"
+def _address(name: str, slug: str, **params: object) -> str:
+    return f"{reverse(name, args=[slug])}?{urlencode(params)}"
 
 
 @require_http_methods(["GET", "POST"])
@@ -173,12 +175,12 @@ def edit(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
     known = known_to(desk)
     shown = stored_form(entry, known, opened=is_opened(request, desk, entry))
     if request.method == "GET":
-        before = typed_before(request)
-        return page(request, desk, came_back(shown, before) if before else shown, known)
-    return _changed(request, desk, shown, known)
+        unsaved = typed_before(request)
+        return page(request, desk, came_back(shown, unsaved) if unsaved else shown, known)
+    return _handle_edit(request, desk, shown, known)
 
 
-def _changed(request: HttpRequest, desk: Desk, shown: ShownForm, known: Known) -> HttpResponse:
+def _handle_edit(request: HttpRequest, desk: Desk, shown: ShownForm, known: Known) -> HttpResponse:
     stored, by = shown.book_row, author_of(request.user)
     assert stored is not None  # noqa: S101 - the form of a stored row
     form = form_of(stored.slug, request.POST, hidden=shown.sheet.hidden)
@@ -190,7 +192,7 @@ def _changed(request: HttpRequest, desk: Desk, shown: ShownForm, known: Known) -
     if USE in request.POST:
         used = replace(shown, texts={**texts, **with_proposal(form, request.POST)})
         return page(request, desk, used, known)
-    if LOOK in request.POST:
+    if PREVIEW_BUTTON in request.POST:
         moves = moves_of(form=form, known=known, by=by, entry=stored)
         return page(request, desk, replace(shown, moves=moves), known)
     try:
@@ -198,15 +200,15 @@ def _changed(request: HttpRequest, desk: Desk, shown: ShownForm, known: Known) -
             changed = change_row(entry=stored, form=form, known=known, by=by)
     except NotRight as error:
         sheet = asked_again(shown.sheet, error, form)
-        return page(request, desk, replace(shown, sheet=sheet), known, SENT)
+        return page(request, desk, replace(shown, sheet=sheet), known, HTTP_UNPROCESSABLE)
     except ChangedMeanwhile as error:
-        return page(request, desk, clashing(shown, form, error, known), known, CLASH)
+        return page(request, desk, clashing(shown, form, error, known), known, HTTP_CONFLICT)
     columns = [b.column.heading for b in blanks_of(stored.slug) if b.name in changed]
-    words = f"已改：{'、'.join(columns)}。原来的写法在下面的历史里。" if columns else "没有改动。"
+    message = f"已改：{'、'.join(columns)}。原来的写法在下面的历史里。" if columns else "没有改动。"
     now = standing_of(row_of(desk, stored.slug, stored.row.pk))
     if now != standing_of(stored):
-        words += "办过了，计入统计。" if now == Standing.CONFIRMED else NOT_YET
-    messages.success(request, words)
+        message += "办过了，计入统计。" if now == Standing.CONFIRMED else NOT_YET
+    messages.success(request, message)
     written(request, f"{stored.slug}:{stored.row.pk}")
     return redirect("row", slug=stored.slug, pk=stored.row.pk)
 
@@ -244,23 +246,23 @@ def counts(request: HttpRequest, slug: str) -> HttpResponse:
 
 @require_http_methods(["GET", "POST"])
 def void(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
-    """A row is made void with a reason, and taken back with a reason."""
+    """Void or restore a row; both require a reason."""
     desk = desk_of(request)
     must_write(desk)
     entry = row_of(desk, slug, pk)
     is_void = standing_of(entry) == Standing.VOID
-    wrong = ""
+    error_message = ""
     if request.method == "POST":
-        back = request.POST.get("do") == "restore"
+        is_restore = request.POST.get("do") == "restore"
         try:
-            act = restore_row if back else void_row
+            act = restore_row if is_restore else void_row
             act(entry=entry, reason=request.POST.get("reason", ""), by=author_of(request.user))
         except NeedsReason as error:
-            wrong = str(error)
-        except ValidationError as error:  # it was written before its book refused it
-            wrong = "；".join(error.messages)
+            error_message = str(error)
+        except ValidationError as error:  # the row predates a rule that it breaks
+            error_message = "；".join(error.messages)
         else:
-            messages.success(request, RESTORED if back else VOIDED)
+            messages.success(request, RESTORED if is_restore else VOIDED)
             return redirect("row", slug=slug, pk=pk)
     _, shares = counted_of(entry, desk)
     context = {
@@ -269,8 +271,10 @@ def void(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
         "row": entry.row,
         "title": title_of(entry),
         "is_void": is_void,
-        "wrong": wrong,
+        "wrong": error_message,
         "shares": shares,
         "today": timezone.localdate(),
     }
-    return render(request, "desk/rows/void.html", context, status=SENT if wrong else 200)
+    return render(
+        request, "desk/rows/void.html", context, status=HTTP_UNPROCESSABLE if error_message else 200
+    )

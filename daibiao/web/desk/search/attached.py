@@ -1,4 +1,4 @@
-"""Photographs and papers that are called by the words; each leads to the row on which it hangs."""
+"""Search attachments; each hit links to the row that owns it."""
 
 from __future__ import annotations
 
@@ -12,42 +12,50 @@ from daibiao.people.models import Mandate, Person
 from daibiao.registers.register import Register
 from daibiao.web.desk.search.hits import SHOWN, Hit, holds, kinds_of_event
 
-Place = tuple[Register, int]  # a book and the key of a row in it
+Place = tuple[Register, int]  # a register and a row key
 
 
 def attached(keys: Sequence[int], words: Sequence[str]) -> list[Hit]:
-    """The newest first. What hangs on a row that is called by a masked name is not told."""
+    """Return hits, newest first, except on rows whose title is masked."""
     files = Attachment.objects.filter(pk__in=keys).order_by("-pk")
-    held = [file for file in files if file.table in _leading() and holds(file, words)][:SHOWN]
+    matching = [file for file in files if file.table in _row_resolvers() and holds(file, words)][
+        :SHOWN
+    ]
     places: dict[tuple[str, int], Place] = {}
-    for table in {file.table for file in held}:
-        rows = _leading()[table]({file.row for file in held if file.table == table})
+    for table in {file.table for file in matching}:
+        rows = _row_resolvers()[table]({file.row for file in matching if file.table == table})
         places |= {(table, row): place for row, place in rows.items()}
     placed = [
-        (file, *places[file.table, file.row]) for file in held if (file.table, file.row) in places
+        (file, *places[file.table, file.row])
+        for file in matching
+        if (file.table, file.row) in places
     ]
     return [
-        Hit(title=str(file), note=f"{file.name} · {book.name}", slug=book.slug, row=row)
-        for file, book, row in placed
+        Hit(title=str(file), note=f"{file.name} · {register.name}", slug=register.slug, row=row)
+        for file, register, row in placed
     ]
 
 
 @cache
-def _leading() -> dict[str, Callable[[Iterable[int]], dict[int, Place]]]:
-    """By table: from the keys of rows to the pages on which they are seen."""
-    by_table = {book.model._meta.label: _itself(book) for book in REGISTERS if not _masks(book)}
-    return by_table | {Event._meta.label: _of_events, Person._meta.label: _of_persons}
+def _row_resolvers() -> dict[str, Callable[[Iterable[int]], dict[int, Place]]]:
+    """Return, by model label, a function from owner keys to the register rows that show them."""
+    by_table = {
+        register.model._meta.label: _direct_resolver(register)
+        for register in REGISTERS
+        if not _has_masked_title(register)
+    }
+    return by_table | {Event._meta.label: _resolve_events, Person._meta.label: _resolve_persons}
 
 
-def _masks(book: Register) -> bool:
-    return any(column.restricted for column in book.columns if column.field == book.title)
+def _has_masked_title(register: Register) -> bool:
+    return any(column.restricted for column in register.columns if column.field == register.title)
 
 
-def _itself(book: Register) -> Callable[[Iterable[int]], dict[int, Place]]:
-    return lambda rows: {row: (book, row) for row in rows}
+def _direct_resolver(register: Register) -> Callable[[Iterable[int]], dict[int, Place]]:
+    return lambda rows: {row: (register, row) for row in rows}
 
 
-def _of_events(rows: Iterable[int]) -> dict[int, Place]:
+def _resolve_events(rows: Iterable[int]) -> dict[int, Place]:
     kinds = kinds_of_event()
     places = {}
     for event in Event.objects.filter(pk__in=rows).select_related(*kinds):
@@ -57,8 +65,8 @@ def _of_events(rows: Iterable[int]) -> dict[int, Place]:
     return places
 
 
-def _of_persons(rows: Iterable[int]) -> dict[int, Place]:
-    """The newest mandate of each."""
-    book = next(book for book in REGISTERS if book.model is Mandate)
+def _resolve_persons(rows: Iterable[int]) -> dict[int, Place]:
+    """Map each person to their newest mandate."""
+    register = next(register for register in REGISTERS if register.model is Mandate)
     mandates = Mandate.objects.filter(person__in=rows).order_by("pk")
-    return {mandate.person_id: (book, mandate.pk) for mandate in mandates}
+    return {mandate.person_id: (register, mandate.pk) for mandate in mandates}

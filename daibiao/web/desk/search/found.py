@@ -1,7 +1,7 @@
-"""What the one search box finds in a town: people, places, matters, happenings, files, books.
+"""Search a town's people, places, matters, events, files and registers.
 
-Words are looked for in texts that everybody who reads the town may read; people, villages and homes
-are found by the letters of their names too. A fixed number of queries, however much is found.
+Only texts open to every reader of the town are searched; people, villages and homes also match by
+pinyin. The number of queries is fixed.
 """
 
 from __future__ import annotations
@@ -29,43 +29,44 @@ from daibiao.web.desk.registers.facets import names_of
 from daibiao.web.desk.search.attached import attached
 from daibiao.web.desk.search.hits import SHOWN, Hit, HitGroup, holds, kinds_of_event
 
-LOOKED_AT = 40  # the newest rows that may hold the words; those that do are shown
+MAX_CANDIDATES = 40  # the newest rows that may hold the words; those that do are shown
 MATTERS = ("opinions", "suggestions", "bills", "disputes")
 
 
 def groups_with(town: Township, words: Sequence[str]) -> list[HitGroup]:
     """The groups that have a hit, in their order."""
-    rows = find_newest(_tables(), town.pk, words, LOOKED_AT)
+    rows = find_newest(_indexed_models(), town.pk, words, MAX_CANDIDATES)
     names = names_of(town, (Person, Home, Village))
-    persons = _numbered(town, words) or _named(names[Person], words, is_person=True)
+    persons = _match_id_number(town, words) or _match_names(names[Person], words, is_person=True)
     groups = [
         HitGroup("人", "person", _people(persons)),
         HitGroup("村和代表之家", "house", _places(names[Village], names[Home], words)),
         *(_matters(BY_SLUG[slug], rows[BY_SLUG[slug].model], words) for slug in MATTERS),
-        HitGroup("活动和会议", "calendar", _happenings(rows[Event], words)),
+        HitGroup("活动和会议", "calendar", _events(rows[Event], words)),
         HitGroup("照片和附件", "camera", attached(rows[Attachment], words)),
-        HitGroup("功能", "list", _pages(words)),
-        HitGroup("台账", "book", _books(words) + _other_books(rows, words)),
+        HitGroup("功能", "list", _menu_pages(words)),
+        HitGroup("台账", "book", _registers_by_name(words) + _registers_by_content(rows, words)),
     ]
     return [group for group in groups if group.hits]
 
 
 @cache
-def _tables() -> tuple[type[Model], ...]:
-    """People and homes are few and found by their names."""
+def _indexed_models() -> tuple[type[Model], ...]:
+    """People and homes are left out: they are few, and matched by name."""
     return tuple(table for table in indexed_fields() if table not in {Person, Home})
 
 
-def _numbered(town: Township, words: Sequence[str]) -> list[int]:
-    """Whose whole identity number was typed."""
+def _match_id_number(town: Township, words: Sequence[str]) -> list[int]:
     if len(words) != 1 or not is_id_number(words[0]):
         return []
     rows = Person.objects.filter(township=town, id_number=words[0].upper())
     return list(rows.values_list("pk", flat=True))
 
 
-def _named(names: dict[int, str], words: Sequence[str], *, is_person: bool = False) -> list[int]:
-    """Those whose name holds every word, or is spelled by it."""
+def _match_names(
+    names: dict[int, str], words: Sequence[str], *, is_person: bool = False
+) -> list[int]:
+    """Return the keys whose name matches every word, as a substring or by pinyin."""
     return [
         key
         for key, name in names.items()
@@ -94,9 +95,9 @@ def _people(keys: list[int]) -> list[Hit]:
 def _places(villages: dict[int, str], homes: dict[int, str], words: Sequence[str]) -> list[Hit]:
     hits = [
         Hit(title=villages[key], note="村 · 看群众意见", slug="opinions", other=f"?village={key}")
-        for key in _named(villages, words)[:SHOWN]
+        for key in _match_names(villages, words)[:SHOWN]
     ]
-    at_home = _named(homes, words)[:SHOWN]
+    at_home = _match_names(homes, words)[:SHOWN]
     return hits + [Hit(title=homes[k], note="代表之家", slug="homes", row=k) for k in at_home]
 
 
@@ -104,8 +105,8 @@ def _matters(register: Register, keys: Sequence[int], words: Sequence[str]) -> H
     rows = register.model._default_manager.filter(pk__in=keys).order_by("-pk")
     if "__" in register.title:
         rows = rows.select_related(register.title.rpartition("__")[0])
-    held = [row for row in rows if holds(row, words)]
-    hits = [_hit(register, row) for row in held[:SHOWN]]
+    matching = [row for row in rows if holds(row, words)]
+    hits = [_hit(register, row) for row in matching[:SHOWN]]
     return HitGroup(
         register.name,
         {"suggestions": "flow", "bills": "flow", "disputes": "scales"}.get(register.slug, "chat"),
@@ -122,7 +123,7 @@ def _hit(register: Register, row: Any) -> Hit:
     return Hit(title=heading, note=day, slug=register.slug, row=row.pk)
 
 
-def _happenings(keys: Sequence[int], words: Sequence[str]) -> list[Hit]:
+def _events(keys: Sequence[int], words: Sequence[str]) -> list[Hit]:
     kinds = kinds_of_event()
     rows = Event.objects.filter(pk__in=keys).select_related(*kinds).order_by("-held_on", "-pk")
     hits = []
@@ -136,8 +137,7 @@ def _happenings(keys: Sequence[int], words: Sequence[str]) -> list[Hit]:
     return hits[:SHOWN]
 
 
-def _books(words: Sequence[str]) -> list[Hit]:
-    """Books that are called so."""
+def _registers_by_name(words: Sequence[str]) -> list[Hit]:
     return [
         Hit(title=register.name, note=f"台账 {register.code}", slug=register.slug)
         for register in REGISTERS
@@ -145,8 +145,8 @@ def _books(words: Sequence[str]) -> list[Hit]:
     ][:SHOWN]
 
 
-def _pages(words: Sequence[str]) -> list[Hit]:
-    """Pages of the menu that are called so; books are found by their own names."""
+def _menu_pages(words: Sequence[str]) -> list[Hit]:
+    """Match menu entries other than registers, which are matched by their own names."""
     return [
         Hit(title=part.words, note=f"菜单：{entry.words}", other=part.address)
         for entry in MENU
@@ -155,18 +155,20 @@ def _pages(words: Sequence[str]) -> list[Hit]:
     ][:SHOWN]
 
 
-def _other_books(rows: dict[type[Model], list[int]], words: Sequence[str]) -> list[Hit]:
-    """Books beside those above in which some row holds the words, with one statement for all."""
+def _registers_by_content(rows: dict[type[Model], list[int]], words: Sequence[str]) -> list[Hit]:
+    """Return the remaining registers that have a matching row, in one query."""
     shown = {BY_SLUG[slug].model for slug in MATTERS}
     statements = []
     for register in REGISTERS:
         keys = rows.get(register.model, [])
         if keys and register.model not in shown:
-            held = register.model._default_manager.filter(pk__in=keys).filter(
-                _all_of(register, words)
+            matching = register.model._default_manager.filter(pk__in=keys).filter(
+                _all_words_condition(register, words)
             )
             books = (
-                held.order_by().annotate(book=Value(register.slug)).values_list("book", flat=True)
+                matching.order_by()
+                .annotate(book=Value(register.slug))
+                .values_list("book", flat=True)
             )
             statements.append(books.distinct())
     if not statements:
@@ -176,15 +178,15 @@ def _other_books(rows: dict[type[Model], list[int]], words: Sequence[str]) -> li
         if statements[1:]
         else list(statements[0])
     )
-    asked = Hit(title="", note="里面有这些字", other=" ".join(words))
-    return [replace(asked, title=BY_SLUG[slug].name, slug=slug) for slug in slugs]
+    base_hit = Hit(title="", note="里面有这些字", other=" ".join(words))
+    return [replace(base_hit, title=BY_SLUG[slug].name, slug=slug) for slug in slugs]
 
 
-def _all_of(register: Register, words: Sequence[str]) -> Q:
-    asked = Q()
+def _all_words_condition(register: Register, words: Sequence[str]) -> Q:
+    combined = Q()
     for word in words:
         condition = Q(pk__in=[])
         for name in indexed_fields()[register.model]:
             condition |= Q(**{f"{name}__icontains": word})
-        asked &= condition
-    return asked
+        combined &= condition
+    return combined

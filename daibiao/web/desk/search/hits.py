@@ -1,4 +1,4 @@
-"""One thing that was found, and what every kind of finding asks."""
+"""Search hits, and helpers shared by all kinds of search."""
 
 from __future__ import annotations
 
@@ -35,14 +35,14 @@ class HitGroup:
 
 
 def holds(row: Model, words: Iterable[str]) -> bool:
-    """Every word stands in some text of the row: the index lets a few more through."""
+    """Return whether every word is in one of the row's texts; the index gives false positives."""
     texts = [str(getattr(row, name)).lower() for name in indexed_fields()[type(row)]]
     return all(any(word.lower() in text for text in texts) for word in words)
 
 
 @cache
 def kinds_of_event() -> dict[str, Register]:
-    """The books whose row is an event with columns of its own, by how the event leads to it."""
+    """Return the registers that extend Event one-to-one, by reverse accessor name."""
     kinds = {}
     for register in REGISTERS:
         if register.township == "event__township":

@@ -23,7 +23,7 @@ def about(request: HttpRequest) -> HttpResponse:
         "desk": desk,
         "version": _version(),
         "database": "PostgreSQL" if connection.vendor == "postgresql" else "SQLite（本机文件）",
-        "bytes": _size(),
+        "bytes": _database_bytes(),
         "backup": shelf.last_made(),
         "backup_is_late": shelf.days_without() > 0,
         "entries": Entry.objects.count(),
@@ -38,8 +38,7 @@ def _version() -> str:
         return "未安装（从源代码运行）"
 
 
-def _size() -> int:
-    """Bytes of the database."""
+def _database_bytes() -> int:
     if connection.vendor == "postgresql":
         with connection.cursor() as cursor:
             cursor.execute("SELECT pg_database_size(current_database())")

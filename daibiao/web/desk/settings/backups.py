@@ -1,4 +1,4 @@
-"""Backups by a button: make one, take it along, put one back."""
+"""Create, download and restore backups."""
 
 from __future__ import annotations
 
@@ -26,6 +26,7 @@ EXAMPLE_PLACE = r"E:\ 或 \\192.168.1.5\共享" if os.name == "nt" else "/media/
 
 
 def keeper_at(request: HttpRequest) -> Desk:
+    """Return the desk, or raise PermissionDenied if the user may not manage backups."""
     desk = desk_of(request)
     if not keeps_backups(desk):
         raise PermissionDenied(NOT_YOURS)
@@ -92,16 +93,16 @@ def download(request: HttpRequest, name: str) -> FileResponse:
 
 @require_POST
 def restore(request: HttpRequest) -> HttpResponse:
-    """What was brought along, else what was chosen from the shelf; everybody logs in anew."""
+    """Restore the uploaded backup, else the chosen stored one; everyone must log in again."""
     by = Author(name=keeper_at(request).author.name)  # the account may be gone afterwards
     if request.POST.get("said", "").strip() != CONFIRMATION_WORD:
         messages.error(request, f"没有恢复：请在框里写上“{CONFIRMATION_WORD}”两个字。")
         return redirect("settings-backups")
     code = request.POST.get("code", "").strip()
-    brought = request.FILES.get("file")
+    upload = request.FILES.get("file")
     path = (
-        replacing.bring(brought.chunks())
-        if brought
+        replacing.bring(upload.chunks())
+        if upload
         else replacing.named(request.POST.get("name", ""))
     )
     if path is None:
@@ -114,7 +115,7 @@ def restore(request: HttpRequest) -> HttpResponse:
         messages.error(request, f"没有恢复，现在的台账没有变。{error}")
         return redirect("settings-backups")
     finally:
-        if brought:
+        if upload:
             path.unlink(missing_ok=True)
     replacing.log_use("restore", path, by)
     request.session.flush()  # its row is gone, and saving it would turn this page into a 400

@@ -1,4 +1,4 @@
-"""消息渠道: where the office's messages go out, a trial, what was sent and what was not."""
+"""消息渠道: configure and test outgoing channels, and list their deliveries."""
 
 from __future__ import annotations
 
@@ -22,12 +22,12 @@ from daibiao.web.desk.settings.rows import must_write
 from daibiao.web.desk.settings.writing import written
 
 SECRETS = ("address", "secret")
-KEPT = "已经填过，为了安全不显示；不改就空着"
+SECRET_HELP = "已经填过，为了安全不显示；不改就空着"
 NEEDS_RECEIVERS = (Means.MAIL, Means.SMS)
 
 
 class ChannelForm(RowForm):
-    """What opens the way out is never shown again: an empty blank keeps it."""
+    """Secrets are never redisplayed; an empty field keeps the stored value."""
 
     class Meta:
         model = Channel
@@ -63,26 +63,26 @@ class ChannelForm(RowForm):
             "monthly_cap": "到了就不再发，写明原因；短信一个号码算一条",
         }
 
-    def __init__(self, *given: Any, **named: Any) -> None:
-        super().__init__(*given, **named)
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
         self.kept = {name: getattr(self.instance, name) for name in SECRETS}
         for name in SECRETS:
             if self.kept[name]:
                 self.initial[name] = ""
                 self.fields[name].required = False
-                self.fields[name].help_text = KEPT
+                self.fields[name].help_text = SECRET_HELP
 
     def clean(self) -> dict[str, Any]:
-        typed = super().clean() or self.cleaned_data
+        cleaned = super().clean() or self.cleaned_data
         for name in SECRETS:
-            typed[name] = typed.get(name) or self.kept[name]
-        if typed.get("means") in NEEDS_RECEIVERS and not typed.get("receivers", "").strip():
+            cleaned[name] = cleaned.get(name) or self.kept[name]
+        if cleaned.get("means") in NEEDS_RECEIVERS and not cleaned.get("receivers", "").strip():
             self.add_error("receivers", "写上接收人，一行一个。")
-        if typed.get("means") == Means.SMS and not typed.get("good_answer"):
+        if cleaned.get("means") == Means.SMS and not cleaned.get("good_answer"):
             self.add_error("good_answer", "写上发送成功标识，否则无法知道短信是否发出。")
-        if typed.get("means") == Means.MAIL and not typed.get("sender"):
+        if cleaned.get("means") == Means.MAIL and not cleaned.get("sender"):
             self.add_error("sender", "写上发件邮箱。")
-        return typed
+        return cleaned
 
 
 @require_safe
@@ -105,15 +105,15 @@ def listing(request: HttpRequest) -> HttpResponse:
 def show_channel(request: HttpRequest, pk: int | None = None) -> HttpResponse:
     desk = desk_of(request)
     must_write(desk)
-    mine = Channel.objects.filter(township=desk.town)
-    here = get_object_or_404(mine, pk=pk) if pk else Channel(township=desk.town)
-    form = ChannelForm(request.POST or None, instance=here)
+    channels = Channel.objects.filter(township=desk.town)
+    channel = get_object_or_404(channels, pk=pk) if pk else Channel(township=desk.town)
+    form = ChannelForm(request.POST or None, instance=channel)
     if request.method == "POST":
         seen, by = request.POST.get("seen", ""), desk.author
         if written(form, seen, lambda: keep_channel(channel=form.instance, by=by)):
             messages.success(request, f"消息渠道“{form.instance}”已保存。请试发一条。")
             return redirect("settings-channels")
-    stored = mine.filter(pk=pk).first() if pk else None
+    stored = channels.filter(pk=pk).first() if pk else None
     context = {
         "desk": desk,
         "form": form,

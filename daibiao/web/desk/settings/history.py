@@ -16,7 +16,7 @@ from daibiao.lib.refusal import Refused
 VERBS = {"add": "登记", "change": "修改", "set": "设定", "withdraw": "撤回", "undo": "删去"}
 
 
-SHOWN = 20
+MAX_ENTRIES_SHOWN = 20
 
 
 class ChangedMeanwhile(Refused):
@@ -47,7 +47,7 @@ def must_be_unchanged(row: models.Model, seen: str) -> None:
 def history(row: models.Model) -> list[PastSetting]:
     if not row.pk:
         return []
-    entries = history_of([(row._meta.label, row.pk)])[: -SHOWN - 1 : -1]
+    entries = history_of([(row._meta.label, row.pk)])[: -MAX_ENTRIES_SHOWN - 1 : -1]
     return [
         PastSetting(
             entry.at,
@@ -71,10 +71,10 @@ def _values(table: type[models.Model], change: dict[str, Any]) -> Iterable[tuple
             continue
         if value in ("", None) or name in {"township_id", "county_id", "code", "standing"}:
             continue
-        yield str(getattr(field, "verbose_name", name)), _in_words(field, value)
+        yield str(getattr(field, "verbose_name", name)), _format_value(field, value)
 
 
-def _in_words(field: Any, value: Any) -> str:
+def _format_value(field: Any, value: Any) -> str:
     if isinstance(value, bool):
         return "是" if value else "否"
     if isinstance(field, models.ForeignKey):

@@ -1,4 +1,4 @@
-"""The days off and on duty of a year: a calendar, one day, a notice pasted."""
+"""Holidays and make-up working days: view a year, edit a day, or paste the official notice."""
 
 from __future__ import annotations
 
@@ -53,8 +53,8 @@ class HolidayForm(RowForm):
         fields = ("is_off", "name", "source")
         help_texts = {"name": "如：国庆节", "source": "如：国办发明电〔2025〕7号"}
 
-    def __init__(self, *given: Any, **more: Any) -> None:
-        super().__init__(*given, **more)
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
         self.initial["is_off"] = "1" if self.instance.is_off else "0"  # as the choices say it
 
 
@@ -73,18 +73,20 @@ class NoticeForm(forms.Form):
 @require_safe
 def year(request: HttpRequest) -> HttpResponse:
     desk = desk_of(request)
-    asked = request.GET.get("of", "")
+    requested = request.GET.get("of", "")
     today = timezone.localdate()
-    shown = int(asked) if asked.isdecimal() and len(asked) == len("2026") else today.year
-    shown = min(max(shown, FIRST_YEAR), LAST_YEAR)
+    shown_year = (
+        int(requested) if requested.isdecimal() and len(requested) == len("2026") else today.year
+    )
+    shown_year = min(max(shown_year, FIRST_YEAR), LAST_YEAR)
     known = calendar()
     context = {
         "desk": desk,
-        "year": shown,
-        "months": _months(shown),
-        "knows": known.knows(shown),
+        "year": shown_year,
+        "months": _months(shown_year),
+        "knows": known.knows(shown_year),
         "next_missing": today.year + 1 if not known.knows(today.year + 1) else None,
-        "sources": Holiday.objects.filter(day__year=shown)
+        "sources": Holiday.objects.filter(day__year=shown_year)
         .order_by("source")
         .values_list("source")
         .distinct(),
@@ -93,11 +95,11 @@ def year(request: HttpRequest) -> HttpResponse:
     return render(request, "desk/settings/holidays.html", context)
 
 
-def _months(shown: int) -> list[tuple[int, list[list[CalendarDay | None]]]]:
-    moved = {row.day: row for row in Holiday.objects.filter(day__year=shown)}
+def _months(shown_year: int) -> list[tuple[int, list[list[CalendarDay | None]]]]:
+    moved = {row.day: row for row in Holiday.objects.filter(day__year=shown_year)}
     weeks = months.Calendar().monthdatescalendar
     return [
-        (m, [[_day(d, moved) if d.month == m else None for d in w] for w in weeks(shown, m)])
+        (m, [[_day(d, moved) if d.month == m else None for d in w] for w in weeks(shown_year, m)])
         for m in range(1, 13)
     ]
 
@@ -112,9 +114,9 @@ def _day(day: date, moved: dict[date, Holiday]) -> CalendarDay:
 @require_http_methods(["GET", "HEAD", "POST"])
 def day(request: HttpRequest, day: str) -> HttpResponse:
     desk = desk_of(request)
-    here = _asked(day)
-    stored = Holiday.objects.filter(day=here).first()
-    blank = Holiday(day=here, is_off=here.weekday() < months.SATURDAY)
+    chosen_day = _parse_day_or_404(day)
+    stored = Holiday.objects.filter(day=chosen_day).first()
+    blank = Holiday(day=chosen_day, is_off=chosen_day.weekday() < months.SATURDAY)
     form = HolidayForm(sent_or_typed(request), instance=stored or blank)
     if request.method == "POST":
         by = author_of(request.user)
@@ -122,18 +124,20 @@ def day(request: HttpRequest, day: str) -> HttpResponse:
             raise PermissionDenied(READS_ONLY)
         if "forget" in request.POST and stored:
             forget_holiday(holiday=stored, by=by)
-            messages.success(request, f"{here.month}月{here.day}日改回平常的日子。")
-            return _back(here)
+            messages.success(request, f"{chosen_day.month}月{chosen_day.day}日改回平常的日子。")
+            return _redirect_to_year(chosen_day)
         seen = request.POST.get("seen", "")
         if written(form, seen, lambda: set_holiday(holiday=form.instance, by=by)):
             what = "放假" if form.instance.is_off else "上班"
-            messages.success(request, f"{here.year}年{here.month}月{here.day}日：{what}。")
-            return _back(here)
-    stored = Holiday.objects.filter(day=here).first()
+            messages.success(
+                request, f"{chosen_day.year}年{chosen_day.month}月{chosen_day.day}日：{what}。"
+            )
+            return _redirect_to_year(chosen_day)
+    stored = Holiday.objects.filter(day=chosen_day).first()
     context: dict[str, Any] = {
         "desk": desk,
-        "day": here,
-        "weekday": "一二三四五六日"[here.weekday()],
+        "day": chosen_day,
+        "weekday": "一二三四五六日"[chosen_day.weekday()],
         "form": form,
         "stored": stored,
         "seen": version_of(stored) if stored else 0,
@@ -143,59 +147,59 @@ def day(request: HttpRequest, day: str) -> HttpResponse:
     return render(request, "desk/settings/holiday.html", context)
 
 
-def _back(here: date) -> HttpResponse:
-    answer = redirect("settings-holidays")
-    answer["Location"] += f"?of={here.year}"
-    return answer
+def _redirect_to_year(chosen_day: date) -> HttpResponse:
+    response = redirect("settings-holidays")
+    response["Location"] += f"?of={chosen_day.year}"
+    return response
 
 
-def _asked(text: str) -> date:
+def _parse_day_or_404(text: str) -> date:
     try:
-        here = date.fromisoformat(text)
+        chosen_day = date.fromisoformat(text)
     except ValueError as error:
         raise Http404 from error
-    if not FIRST_YEAR <= here.year <= LAST_YEAR:
+    if not FIRST_YEAR <= chosen_day.year <= LAST_YEAR:
         raise Http404
-    return here
+    return chosen_day
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
 def notice(request: HttpRequest) -> HttpResponse:
-    """First the days that were read, then, confirmed, the table."""
+    """Preview the days parsed from a notice, and save them once confirmed."""
     desk = desk_of(request)
     by = author_of(request.user)
-    begin = {"year": timezone.localdate().year + 1}
-    form = NoticeForm(sent_or_typed(request), initial=begin)
-    read: Notice | None = None
+    initial = {"year": timezone.localdate().year + 1}
+    form = NoticeForm(sent_or_typed(request), initial=initial)
+    parsed: Notice | None = None
     if request.method == "POST":
         if not may_keep(by):
             raise PermissionDenied(READS_ONLY)
         if form.is_valid():
-            read = read_notice(form.cleaned_data["text"], form.cleaned_data["year"])
-            if "confirm" in request.POST and read.days:
-                days = [(day.day, day.name, day.is_off) for day in read.days]
+            parsed = read_notice(form.cleaned_data["text"], form.cleaned_data["year"])
+            if "confirm" in request.POST and parsed.days:
+                days = [(day.day, day.name, day.is_off) for day in parsed.days]
                 changed = take_notice(days=days, source=form.cleaned_data["source"], by=by)
-                messages.success(request, f"{read.year}年的放假安排已录入，改动 {changed} 天。")
-                return _back(date(read.year, 1, 1))
+                messages.success(request, f"{parsed.year}年的放假安排已录入，改动 {changed} 天。")
+                return _redirect_to_year(date(parsed.year, 1, 1))
     context = {
         "desk": desk,
         "form": form,
-        "read": read,
-        "lines": _stretches(read) if read else [],
+        "read": parsed,
+        "lines": _consecutive_runs(parsed) if parsed else [],
         "may": may_keep(by),
     }
     return render(request, "desk/settings/notice.html", context)
 
 
-def _stretches(read: Notice) -> list[tuple[str, str, date, date, int]]:
-    """Days in a row of one name as one line: name, what, first, last, how many."""
-    stretches: list[tuple[str, str, date, date, int]] = []
-    for day in read.days:
-        what = "放假" if day.is_off else "上班"
-        if stretches and stretches[-1][:2] == (day.name, what):
-            name, _, first, last, count = stretches[-1]
+def _consecutive_runs(parsed: Notice) -> list[tuple[str, str, date, date, int]]:
+    """Group consecutive days of one holiday as (name, kind, first, last, count)."""
+    runs: list[tuple[str, str, date, date, int]] = []
+    for day in parsed.days:
+        kind = "放假" if day.is_off else "上班"
+        if runs and runs[-1][:2] == (day.name, kind):
+            name, _, first, last, count = runs[-1]
             if day.day - last == timedelta(days=1):
-                stretches[-1] = (name, what, first, day.day, count + 1)
+                runs[-1] = (name, kind, first, day.day, count + 1)
                 continue
-        stretches.append((day.name, what, day.day, day.day, 1))
-    return stretches
+        runs.append((day.name, kind, day.day, day.day, 1))
+    return runs
