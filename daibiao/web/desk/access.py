@@ -1,4 +1,4 @@
-"""The first line of every view of the desk: who asks, which township, which year."""
+"""The access check of every desk view, and the township and year that it shows."""
 
 from __future__ import annotations
 
@@ -31,9 +31,9 @@ OTHER_TOWN = "您无权查看这个乡镇的台账。"
 
 @dataclass(frozen=True, kw_only=True)
 class Desk:
-    """`towns` are those the user may read; `town` and `year` are what they look at now.
+    """The context of a desk request: the readable `towns`, and the selected `town` and `year`.
 
-    `identity` is the one under which they act now, one of `scope.identities`.
+    `identity` is the active one of `scope.identities`.
     """
 
     user: User
@@ -61,7 +61,7 @@ class Desk:
 
     @property
     def decides(self) -> bool:
-        """Whether the user speaks for the town's presidium."""
+        """Whether the user may decide for the town's presidium."""
         return self.author.decides(self.town.pk)
 
     @property
@@ -75,17 +75,18 @@ class Desk:
 
     @property
     def period_last_year(self) -> Period | None:
-        """The year before up to the same day; None where the town kept no books of it."""
+        """The previous year up to the same day, or None if the town has no such report year."""
         before = next((row for row in self.years if row.pk and row.year == self.year - 1), None)
         last = same_days_last_year(self.period).last
         return Period(before.first, last) if before and before.first <= last else None
 
     def takes(self, step: Step) -> bool:
+        """Return whether the user may take this workflow step."""
         return self.may_write and (self.decides or not step.decides)
 
     @property
     def author(self) -> Author:
-        """On whose behalf a view of the desk writes."""
+        """The author of this request's writes."""
         return author_in(self.user, self.scope)
 
     def period_of(self, year: int) -> Period:
@@ -96,12 +97,12 @@ class Desk:
 def desk_of(request: HttpRequest) -> Desk:
     """Raises NotLoggedIn or another PermissionDenied. `?town=` and `?year=` are remembered."""
     user, scope = scope_in(request)
-    towns = _towns(scope)
+    towns = _readable_towns(scope)
     if not towns or scope.identity is None:
         raise NoDesk(NO_DESK if Township.objects.exists() else EMPTY_OFFICE)
-    town = _town(request, towns)
+    town = _selected_town(request, towns)
     years = report_years(town, timezone.localdate())
-    year = _year(request, years)
+    year = _selected_year(request, years)
     if town.pk not in scope.writes:
         only_reads(request)
     return Desk(
@@ -116,31 +117,31 @@ def desk_of(request: HttpRequest) -> Desk:
     )
 
 
-def _towns(scope: TownScope) -> tuple[Township, ...]:
-    """The towns that the user reads; a clerk's own was read with the identity."""
+def _readable_towns(scope: TownScope) -> tuple[Township, ...]:
+    """A clerk's own town was loaded with the identity and needs no query."""
     own = scope.identity.township if scope.identity else None
     if own and scope.reads == {own.pk}:
         return (own,)
     return tuple(Township.objects.filter(pk__in=scope.reads).select_related("county"))
 
 
-def _town(request: HttpRequest, towns: tuple[Township, ...]) -> Township:
+def _selected_town(request: HttpRequest, towns: tuple[Township, ...]) -> Township:
     by_code = {town.code: town for town in towns}
-    asked = request.GET.get("town")
-    if asked is not None:
-        if asked not in by_code:
+    requested = request.GET.get("town")
+    if requested is not None:
+        if requested not in by_code:
             raise PermissionDenied(OTHER_TOWN)
-        request.session["town"] = asked
+        request.session["town"] = requested
     return by_code.get(request.session.get("town", ""), towns[0])
 
 
-def _year(request: HttpRequest, years: tuple[ReportYear, ...]) -> int:
-    known = {row.year for row in years}
-    asked = request.GET.get("year", "")
-    if asked.isdecimal() and int(asked) in known:
-        request.session["year"] = int(asked)
+def _selected_year(request: HttpRequest, years: tuple[ReportYear, ...]) -> int:
+    offered = {row.year for row in years}
+    requested = request.GET.get("year", "")
+    if requested.isdecimal() and int(requested) in offered:
+        request.session["year"] = int(requested)
     chosen = request.session.get("year")
-    return chosen if chosen in known else timezone.localdate().year
+    return chosen if chosen in offered else timezone.localdate().year
 
 
 def _period(year: int, years: tuple[ReportYear, ...]) -> Period:
@@ -151,7 +152,10 @@ def _period(year: int, years: tuple[ReportYear, ...]) -> Period:
 
 
 def keeps_backups(desk: Desk) -> bool:
-    """A backup is the whole database: a clerk keeps it only where there is no other town."""
+    """Return whether the user may manage backups: an administrator, or the only town's clerk.
+
+    A backup contains the whole database.
+    """
     if desk.identity.role == Role.CLERK:
         return Township.objects.count() == 1
     return desk.identity.role == Role.SYSTEM

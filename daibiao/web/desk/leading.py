@@ -1,4 +1,4 @@
-"""Where a row is opened, changed or written."""
+"""URLs of the pages that show, edit or add a row."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from daibiao.registers.due import ActionPage, Due
 
 
 def address_of(due: Due) -> str:
-    """Where the thing is done: the step that does it, or the blank that waits in its form."""
+    """Return the URL that resolves a due item: its step, or its form at the empty field."""
     row = "" if due.row is None else str(due.row)
     if not due.has_book:
         return reverse(due.address_of.value, args=[due.project] if due.project else None)
@@ -18,7 +18,7 @@ def address_of(due: Due) -> str:
 
 
 def address(act: ActionPage, register: str, row: str) -> str:
-    """The page where it is done; the book itself where there is no such page."""
+    """Return the action's URL, falling back to the register's list."""
     try:
         return reverse(act.value, args=[register, row] if row else [register])
     except NoReverseMatch:

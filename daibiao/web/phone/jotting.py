@@ -20,7 +20,7 @@ from daibiao.web.phone.access import seat_of
 from daibiao.web.phone.jotting_forms import ActivityForm, HeardForm, VisitForm, WrittenForm
 
 MOST_PHOTOS = 3
-SENT = 422
+HTTP_UNPROCESSABLE = 422
 CUT = 400
 CUT_OFF = "没有收全，请再送一次。"
 OTHERS = "这一条是另一位代表在这部手机上记的，要他登录后才能送出。"
@@ -54,7 +54,11 @@ def _page(request: HttpRequest, form: WrittenForm, title: str) -> HttpResponse:
         try:
             wrong, status = _taken(request, form)
         except Doubtful as error:
-            wrong, status, questions = "；".join(error.messages), SENT, error.questions
+            wrong, status, questions = (
+                "；".join(error.messages),
+                HTTP_UNPROCESSABLE,
+                error.questions,
+            )
         if _is_script(request):
             confirm = {"confirm": [question.mark for question in questions]} if questions else {}
             return JsonResponse({"wrong": wrong, **confirm}, status=status)
@@ -87,7 +91,7 @@ def _taken(request: HttpRequest, form: WrittenForm) -> tuple[str, int]:
     if not form.is_valid():
         return "；".join(
             str(message) for messages in form.errors.values() for message in messages
-        ), SENT
+        ), HTTP_UNPROCESSABLE
     key = request.POST.get("key", "")[:64] or secrets.token_hex(16)
     noted = Noted(person=form.seat.person, key=key, files=tuple(_files(request)), **form.noted())
     try:
@@ -95,9 +99,9 @@ def _taken(request: HttpRequest, form: WrittenForm) -> tuple[str, int]:
     except Doubtful:
         raise
     except ValidationError as error:
-        return "；".join(error.messages), SENT
+        return "；".join(error.messages), HTTP_UNPROCESSABLE
     except Refused as error:
-        return f"照片或录音{error}", SENT
+        return f"照片或录音{error}", HTTP_UNPROCESSABLE
     return "", 200
 
 

@@ -28,7 +28,7 @@ from daibiao.web.kept import sent_or_typed
 from daibiao.web.phone.access import Seat, seat_of
 from daibiao.web.phone.words import word_of
 
-SENT = 422
+HTTP_UNPROCESSABLE = 422
 
 
 class ObjectionForm(forms.Form):
@@ -146,7 +146,7 @@ def objection(request: HttpRequest, slug: str, row: int) -> HttpResponse:
         messages.success(request, "已告诉镇人大干事。核实以后，答复写在那一条下面。")
         return redirect("my-facts")
     context = {"seat": seat, "deed": next(iter(_visits([deed])), deed), "form": form}
-    status = SENT if request.method == "POST" else 200
+    status = HTTP_UNPROCESSABLE if request.method == "POST" else 200
     return render(request, "phone/objection.html", context, status=status)
 
 

@@ -36,7 +36,7 @@ from daibiao.web.phone.access import Seat, seat_of
 from daibiao.web.phone.paper_forms import OWN_FORMS, DraftForm
 from daibiao.web.phone.words import word_of
 
-SENT = 422
+HTTP_UNPROCESSABLE = 422
 SHOWN = 10  # words of residents; the earlier ones are folded
 # what the first deputy does alone: the step, and at which states it is asked for
 OWN: Mapping[str, tuple[SuggestionState, ...]] = {
@@ -120,7 +120,7 @@ def write(request: HttpRequest, pk: int | None = None) -> HttpResponse:
         paper = save_draft(paper=form.instance, on=seat.today, by=seat.author)
         messages.success(request, "草稿已记下。看一遍，签名以后才算提出。")
         return redirect(f"{reverse('my-paper', args=[paper.pk])}?written={pk or 'new'}")
-    status = SENT if request.method == "POST" else 200
+    status = HTTP_UNPROCESSABLE if request.method == "POST" else 200
     context = {"seat": seat, "here": seat, "form": form, "draft": kept_as(seat, pk or "new")}
     return render(request, "phone/write.html", context, status=status)
 
@@ -217,5 +217,5 @@ def step(request: HttpRequest, pk: int, verb: str) -> HttpResponse:
         "button": BUTTONS[verb],
     }
     context["others_until"] = paper.cosign_until if may_be_signed(seat, paper) else None
-    status = SENT if request.method == "POST" else 200
+    status = HTTP_UNPROCESSABLE if request.method == "POST" else 200
     return render(request, "phone/step.html", context, status=status)

@@ -21,7 +21,7 @@ from daibiao.web.kept import sent_or_typed
 from daibiao.web.unit.access import Bench, bench_of
 from daibiao.web.unit.opinions import opinion_here
 
-SENT = 422
+HTTP_UNPROCESSABLE = 422
 NAME = "申请退回或延期"
 RETURN = "return"
 LONGER = "longer"
@@ -73,5 +73,5 @@ def ask(request: HttpRequest, pk: int) -> HttpResponse:
         "name": NAME,
         "form": form,
     }
-    status = SENT if request.method == "POST" else 200
+    status = HTTP_UNPROCESSABLE if request.method == "POST" else 200
     return render(request, "unit/opinion_step.html", context, status=status)

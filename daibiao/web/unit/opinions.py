@@ -39,7 +39,7 @@ from daibiao.web.kept import sent_or_typed
 from daibiao.web.unit.access import Bench, bench_of
 from daibiao.web.unit.photos import MOST_PHOTOS, add_photos
 
-SENT = 422
+HTTP_UNPROCESSABLE = 422
 OPINIONS = "opinions"
 LINES = forms.Textarea(attrs={"rows": 4})
 
@@ -182,7 +182,7 @@ def _answered(
             return redirect("unit-opinion", pk=opinion.pk)
     context = {"bench": bench, "here": bench, "opinion": opinion, "name": name, "form": form}
     context["most"] = MOST_PHOTOS
-    status = SENT if request.method == "POST" else 200
+    status = HTTP_UNPROCESSABLE if request.method == "POST" else 200
     return render(request, "unit/opinion_step.html", context, status=status)
 
 

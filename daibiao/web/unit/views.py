@@ -40,7 +40,7 @@ from daibiao.web.unit.access import Bench, bench_of
 from daibiao.web.unit.items import link_to
 from daibiao.web.unit.photos import MOST_PHOTOS, add_photos
 
-SENT = 422
+HTTP_UNPROCESSABLE = 422
 MAX_DONE = 100
 WITH_PHOTOS = frozenset({"reply", "assist"})
 OF_LEAD = frozenset({"accept", "consult", "reply", "ask-return", "ask-longer"})
@@ -170,7 +170,7 @@ def step(request: HttpRequest, pk: int, verb: str) -> HttpResponse:
         "patterns": patterns,
         "most": MOST_PHOTOS if verb in WITH_PHOTOS else 0,
     }
-    status = SENT if request.method == "POST" else 200
+    status = HTTP_UNPROCESSABLE if request.method == "POST" else 200
     return render(request, "unit/step.html", context, status=status)
 
 

@@ -1,4 +1,4 @@
-"""Slips with a code for deputies' telephones, and which telephones are logged in."""
+"""Login slips for deputies' phones, and the phones that are logged in."""
 
 from __future__ import annotations
 
@@ -28,9 +28,8 @@ from daibiao.web.desk.access import Desk
 from daibiao.web.desk.accounts.keepers import keeper_at, theirs
 from daibiao.web.site import origin_of, site_of
 
-# who is ticked when the page opens
-CHOICES = (("new", "还没用手机登录的"), ("all", "全部"), ("none", "都不勾，我自己选"))
-NOBODY = "还没有选人。先勾出要发小条的代表。"
+PRESELECTIONS = (("new", "还没用手机登录的"), ("all", "全部"), ("none", "都不勾，我自己选"))
+NOBODY_SELECTED = "还没有选人。先勾出要发小条的代表。"
 NO_CLERK = "登录小条由本乡镇人大干事发。"
 
 
@@ -44,9 +43,9 @@ class Slip:
 
 @dataclass(frozen=True)
 class CodeLine:
-    """A deputy in office; `phones` are logged in.
+    """A deputy in office; `phones` counts their logged-in phones.
 
-    `by_password`: who also keeps the books or has a second factor gets no slip.
+    `by_password` deputies have another role or a second factor, and get no slip.
     """
 
     person: Person
@@ -57,7 +56,7 @@ class CodeLine:
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 def codes(request: HttpRequest) -> HttpResponse:
-    """The sheet is the answer itself: the codes are nowhere kept to be shown again."""
+    """Issue slips. The POST renders them directly, because codes cannot be shown again."""
     desk, keeper = keeper_at(request)
     if Role.DEPUTY not in keeper.roles:
         raise PermissionDenied(NO_CLERK)
@@ -68,35 +67,39 @@ def codes(request: HttpRequest) -> HttpResponse:
             "desk": desk,
             "lines": lines,
             "who": who,
-            "choices": CHOICES,
+            "choices": PRESELECTIONS,
         }
         return render(request, "desk/accounts/codes.html", context)
-    wanted = set(request.POST.getlist("person"))
+    selected = set(request.POST.getlist("person"))
     chosen = [
-        line.person for line in lines if str(line.person.pk) in wanted and not line.by_password
+        line.person for line in lines if str(line.person.pk) in selected and not line.by_password
     ]
     if not chosen:
-        messages.error(request, NOBODY)
+        messages.error(request, NOBODY_SELECTED)
         return redirect("entry-codes")
-    return _sheet(request, desk, hand_out_codes(persons=chosen, by=desk.author))
+    return _render_slips(request, desk, hand_out_codes(persons=chosen, by=desk.author))
 
 
 def lines_of(desk: Desk) -> list[CodeLine]:
-    """A fixed number of queries, however many deputies there are."""
+    """Return the deputies in office, in a fixed number of queries."""
     in_office = mandates_in_office(timezone.localdate()).filter(person__township=desk.town)
     people = Person.objects.filter(pk__in=in_office.values("person")).select_related("village")
-    seats = Identity.objects.filter(role=Role.DEPUTY, person__in=people, user__is_active=True)
-    whose = dict(seats.order_by("-user").values_list("person", "user"))
-    users = set(whose.values())
+    identities = Identity.objects.filter(role=Role.DEPUTY, person__in=people, user__is_active=True)
+    user_by_person = dict(identities.order_by("-user").values_list("person", "user"))
+    users = set(user_by_person.values())
     others = Identity.objects.filter(user__in=users).exclude(role=Role.DEPUTY)
-    with_more = set(others.values_list("user", flat=True)) | factors.on_among(sorted(users))
+    password_users = set(others.values_list("user", flat=True)) | factors.on_among(sorted(users))
     phones = Counter(
         Login.objects.filter(user__in=users, by_code=True, ended_at=None).values_list(
             "user", flat=True
         )
     )
     return [
-        CodeLine(person, phones[whose.get(person.pk, 0)], whose.get(person.pk) in with_more)
+        CodeLine(
+            person,
+            phones[user_by_person.get(person.pk, 0)],
+            user_by_person.get(person.pk) in password_users,
+        )
         for person in people.order_by("village", "name")
     ]
 
@@ -104,23 +107,23 @@ def lines_of(desk: Desk) -> list[CodeLine]:
 @never_cache
 @require_POST
 def one_code(request: HttpRequest, account: int) -> HttpResponse:
-    """For one deputy who lost the slip or has a new telephone."""
+    """Issue a slip for a deputy who lost theirs or has a new phone."""
     desk, keeper = keeper_at(request)
     user = theirs(keeper, account)
     try:
         code = hand_out_code(user=user, by=desk.author)
     except NotAllowed as refused:
         raise PermissionDenied(str(refused)) from refused
-    except ValidationError as wrong:
-        messages.error(request, "".join(wrong.messages))
+    except ValidationError as error:
+        messages.error(request, "".join(error.messages))
         return redirect("one-account", account)
     person = user.identities.select_related("person__village").get().person
-    return _sheet(request, desk, [(person, code)] if person else [])
+    return _render_slips(request, desk, [(person, code)] if person else [])
 
 
 @require_POST
 def end(request: HttpRequest, account: int) -> HttpResponse:
-    """A telephone was lost: it is out at once."""
+    """Log out a lost phone immediately."""
     desk, keeper = keeper_at(request)
     user, key = theirs(keeper, account), request.POST.get("login", "")
     login = get_object_or_404(user.logins, pk=key if key.isdecimal() else 0)
@@ -132,7 +135,9 @@ def end(request: HttpRequest, account: int) -> HttpResponse:
     return redirect("one-account", account)
 
 
-def _sheet(request: HttpRequest, desk: Desk, given: Iterable[tuple[Person, str]]) -> HttpResponse:
+def _render_slips(
+    request: HttpRequest, desk: Desk, issued: Iterable[tuple[Person, str]]
+) -> HttpResponse:
     site = site_of(request)
     slips = [
         Slip(
@@ -143,7 +148,7 @@ def _sheet(request: HttpRequest, desk: Desk, given: Iterable[tuple[Person, str]]
             if site
             else "",
         )
-        for person, code in given
+        for person, code in issued
     ]
     context = {
         "desk": desk,

@@ -1,4 +1,4 @@
-"""What a keeper fills in: whose account, as whom they act."""
+"""Forms that create an account and grant an identity."""
 
 from __future__ import annotations
 
@@ -14,16 +14,16 @@ from daibiao.people.models import HandlingUnit, Identity, Person, Role, User
 from daibiao.people.queries import mandates_in_office
 from daibiao.places.models import Township
 
-LOGIN = RegexValidator(
+LOGIN_VALIDATOR = RegexValidator(
     r"^[a-z][a-z0-9_.-]{2,29}\Z",
     "账号用小写字母开头，3到30个小写字母、数字或 - _ .，如 maxiaoyun。",
 )
-LOOK = {"class": "form-control"}
-LIST = {"class": "form-select"}
+INPUT_ATTRS = {"class": "form-control"}
+SELECT_ATTRS = {"class": "form-select"}
 
 
 class IdentityForm(forms.Form):
-    """A role in the town that is looked at; deputies are chosen from those in office."""
+    """A role in the selected town; deputies are chosen from those in office."""
 
     role = forms.ChoiceField(label="身份", widget=forms.RadioSelect)
     person = forms.ModelChoiceField(
@@ -31,7 +31,7 @@ class IdentityForm(forms.Form):
         label="哪位代表",
         required=False,
         empty_label="身份是代表时选",
-        widget=forms.Select(attrs=LIST),
+        widget=forms.Select(attrs=SELECT_ATTRS),
         help_text="名单是现任代表；没有的先在代表名册里登记。",
     )
     unit = forms.ModelChoiceField(
@@ -39,7 +39,7 @@ class IdentityForm(forms.Form):
         label="所属单位",
         required=False,
         empty_label="身份是承办单位时选",
-        widget=forms.Select(attrs=LIST),
+        widget=forms.Select(attrs=SELECT_ATTRS),
         help_text="名单在设置的承办单位里。",
     )
 
@@ -58,23 +58,23 @@ class IdentityForm(forms.Form):
         return self.fields[name]
 
     def clean(self) -> dict[str, Any]:
-        typed = super().clean() or {}
-        if typed.get("role") == Role.DEPUTY and not typed.get("person"):
+        cleaned = super().clean() or {}
+        if cleaned.get("role") == Role.DEPUTY and not cleaned.get("person"):
             self.add_error("person", "身份是代表，要选出是哪位代表。")
-        if typed.get("role") == Role.UNIT and not typed.get("unit"):
+        if cleaned.get("role") == Role.UNIT and not cleaned.get("unit"):
             self.add_error("unit", "身份是承办单位，请选择所属单位。")
-        return typed
+        return cleaned
 
     def identity(self, user: User) -> Identity:
-        """Not yet written; only what belongs to the role is taken along."""
-        role, typed = Role(self.cleaned_data["role"]), self.cleaned_data
+        """Return an unsaved identity with only the fields that apply to its role."""
+        role, cleaned = Role(self.cleaned_data["role"]), self.cleaned_data
         identity = Identity(user=user, role=role)
         if role == Role.COUNTY:
             identity.county = self.town.county
         elif role != Role.SYSTEM:
             identity.township = self.town
-        identity.person = typed["person"] if role == Role.DEPUTY else None
-        identity.unit = typed["unit"] if role == Role.UNIT else None
+        identity.person = cleaned["person"] if role == Role.DEPUTY else None
+        identity.unit = cleaned["unit"] if role == Role.UNIT else None
         return identity
 
 
@@ -82,15 +82,17 @@ class AccountForm(IdentityForm):
     login = forms.CharField(
         label="账号",
         max_length=30,
-        validators=[LOGIN],
-        widget=forms.TextInput(attrs={**LOOK, "autocapitalize": "none", "autocomplete": "off"}),
+        validators=[LOGIN_VALIDATOR],
+        widget=forms.TextInput(
+            attrs={**INPUT_ATTRS, "autocapitalize": "none", "autocomplete": "off"}
+        ),
         help_text="登录时输的名字，一般用姓名的拼音，如 maxiaoyun。",
     )
     name = forms.CharField(
         label="姓名",
         max_length=40,
         required=False,
-        widget=forms.TextInput(attrs={**LOOK, "autocomplete": "off"}),
+        widget=forms.TextInput(attrs={**INPUT_ATTRS, "autocomplete": "off"}),
         help_text="代表和承办单位不填就用名单上的名字。",
     )
 
@@ -101,13 +103,13 @@ class AccountForm(IdentityForm):
         return login
 
     def clean(self) -> dict[str, Any]:
-        typed = super().clean()
-        listed = typed.get("person") or typed.get("unit")
-        if not typed.get("name") and "name" not in self.errors:
-            typed["name"] = str(listed) if listed else ""
+        cleaned = super().clean()
+        listed = cleaned.get("person") or cleaned.get("unit")
+        if not cleaned.get("name") and "name" not in self.errors:
+            cleaned["name"] = str(listed) if listed else ""
             if not listed:
                 self.add_error("name", "请填姓名：操作记录里写的是它。")
-        return typed
+        return cleaned
 
 
 def _with_village(person: Person) -> str:

@@ -1,4 +1,4 @@
-"""The first line of every view of accounts: who keeps them, and whose they may touch."""
+"""Access checks of the account management views."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ NO_KEEPER = "您现在的身份不能管理账号。开通、停用账号请找�
 
 
 def keeper_at(request: HttpRequest) -> tuple[Desk, Keeper]:
-    """Raises PermissionDenied for who keeps no accounts under the identity of now."""
+    """Return the desk and account manager. Raises PermissionDenied for other identities."""
     desk = desk_of(request)
     keeper = keeper_of(desk.author)
     if keeper is None:
@@ -22,7 +22,7 @@ def keeper_at(request: HttpRequest) -> tuple[Desk, Keeper]:
 
 
 def theirs(keeper: Keeper, account: int) -> User:
-    """An account that is not shown to the keeper looks like one that is not there."""
+    """Return the account, or raise Http404 if it is missing or hidden from this manager."""
     user = accounts_of(keeper).filter(pk=account).first()
     if user is None:
         raise Http404

@@ -25,6 +25,7 @@ class AccountLine:
 
 
 def narrowed(accounts: QuerySet[User], words: str, state: str) -> QuerySet[User]:
+    """Filter accounts by name or username, and by state."""
     if words:
         accounts = accounts.filter(Q(username__icontains=words) | Q(name__icontains=words))
     if state in {"open", "closed"}:
@@ -37,13 +38,13 @@ def narrowed(accounts: QuerySet[User], words: str, state: str) -> QuerySet[User]
 
 def lines(accounts: QuerySet[User], stretch: slice) -> list[AccountLine]:
     users = list(accounts.annotate(last=Max("logins__at"))[stretch])
-    whose = identities_by_user(users)
+    identities = identities_by_user(users)
     locked = locked_among([user.username for user in users])
     protected = factors.on_among([user.pk for user in users])
     return [
         AccountLine(
             user=user,
-            identities=tuple(whose.get(user.pk, ())),
+            identities=tuple(identities.get(user.pk, ())),
             last=getattr(user, "last", None),
             locked=user.username in locked,
             second_factor=user.pk in protected,

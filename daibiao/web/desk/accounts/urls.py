@@ -1,4 +1,4 @@
-"""The addresses under which a keeper makes and revokes accounts."""
+"""URLs of account management."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""A keeper makes accounts, gives and takes identities, helps who is locked out."""
+"""Create accounts, grant and revoke identities, and unlock users."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ from daibiao.web.kept import typed_before
 from daibiao.web.paging import Page
 
 ROWS_A_PAGE = 50
-# the verb in the address: what is done, and the sentence that says so
+# URL verb: (action, success message)
 VERBS: dict[str, tuple[Callable[..., object], str]] = {
     "close": (actions.close_account, "账号 {login} 已停用，正在用的登录已退出。"),
     "reopen": (actions.reopen_account, "账号 {login} 已恢复，用原来的密码登录。"),
@@ -62,7 +62,7 @@ def new(request: HttpRequest) -> HttpResponse:
     form = AccountForm(keeper, desk.town, request.POST or typed_before(request))
     if request.method == "POST" and form.is_valid():
         password = first_password()
-        user = _opened(desk, form, password)
+        user = _create_account(desk, form, password)
         if user is not None:
             return _slip(request, desk, user, password)
     return render(request, "desk/accounts/new.html", {"desk": desk, "form": form})
@@ -72,7 +72,12 @@ def new(request: HttpRequest) -> HttpResponse:
 def show_account(request: HttpRequest, account: int) -> HttpResponse:
     desk, keeper = keeper_at(request)
     user = theirs(keeper, account)
-    return _show(request, desk, user, IdentityForm(keeper, desk.town, _typed(request, account)))
+    return _render_account(
+        request,
+        desk,
+        user,
+        IdentityForm(keeper, desk.town, _unsaved_identity_input(request, account)),
+    )
 
 
 @require_POST
@@ -81,9 +86,9 @@ def add_identity(request: HttpRequest, account: int) -> HttpResponse:
     user = theirs(keeper, account)
     form = IdentityForm(keeper, desk.town, request.POST)
     if not form.is_valid():
-        return _show(request, desk, user, form)
+        return _render_account(request, desk, user, form)
     identity = form.identity(user)
-    if _tried(request, actions.grant, identity=identity, by=desk.author):
+    if _try_action(request, actions.grant, identity=identity, by=desk.author):
         messages.info(request, f"{user}多了一个身份：{identity}。")
     return redirect("one-account", account)
 
@@ -96,7 +101,7 @@ def take_identity(request: HttpRequest, account: int) -> HttpResponse:
     if identity is None:
         raise Http404
     words = str(identity)
-    if _tried(request, actions.revoke, identity=identity, by=desk.author):
+    if _try_action(request, actions.revoke, identity=identity, by=desk.author):
         messages.info(request, f"{user}的身份“{words}”已收回，马上生效。")
     if not accounts_of(keeper).filter(pk=account).exists():
         return redirect("accounts")
@@ -106,14 +111,14 @@ def take_identity(request: HttpRequest, account: int) -> HttpResponse:
 @never_cache
 @require_POST
 def password(request: HttpRequest, account: int) -> HttpResponse:
-    """The slip is the answer itself: the password is nowhere kept to be shown again."""
+    """Reset the password and render its slip directly, because it cannot be shown again."""
     desk, keeper = keeper_at(request)
     user = theirs(keeper, account)
     try:
-        given = actions.give_first_password(user=user, by=desk.author)
+        new_password = actions.give_first_password(user=user, by=desk.author)
     except NotAllowed as refused:
         raise PermissionDenied(str(refused)) from refused
-    return _slip(request, desk, user, given)
+    return _slip(request, desk, user, new_password)
 
 
 @require_POST
@@ -123,25 +128,25 @@ def act(request: HttpRequest, account: int, verb: str) -> HttpResponse:
     if verb not in VERBS:
         raise Http404
     action, message = VERBS[verb]
-    if _tried(request, action, user=user, by=desk.author):
+    if _try_action(request, action, user=user, by=desk.author):
         messages.info(request, message.format(login=user.username))
     return redirect("one-account", account)
 
 
-def _tried(request: HttpRequest, action: Callable[..., object], **values: Any) -> bool:
-    """Whether it was done; else the sentence of the refusal is shown."""
+def _try_action(request: HttpRequest, action: Callable[..., object], **values: Any) -> bool:
+    """Run the action; on a validation error, show it and return False."""
     try:
         action(**values)
     except NotAllowed as refused:
         raise PermissionDenied(str(refused)) from refused
-    except ValidationError as wrong:
-        messages.error(request, "".join(wrong.messages))
+    except ValidationError as error:
+        messages.error(request, "".join(error.messages))
         return False
     return True
 
 
-def _opened(desk: Desk, form: AccountForm, password: str) -> User | None:
-    """The account with its first identity, or neither; what is wrong stands in the form."""
+def _create_account(desk: Desk, form: AccountForm, password: str) -> User | None:
+    """Create the account and its first identity atomically; on error, add it to the form."""
     login, name = form.cleaned_data["login"], form.cleaned_data["name"]
     by, town = desk.author, desk.town
     try:
@@ -153,17 +158,19 @@ def _opened(desk: Desk, form: AccountForm, password: str) -> User | None:
             actions.grant(identity=form.identity(user), by=by)
     except NotAllowed as refused:
         raise PermissionDenied(str(refused)) from refused
-    except ValidationError as wrong:
-        form.add_error(None, wrong.messages)
+    except ValidationError as error:
+        form.add_error(None, error.messages)
         return None
     return user
 
 
-def _typed(request: HttpRequest, account: int) -> Any:
+def _unsaved_identity_input(request: HttpRequest, account: int) -> Any:
     return typed_before(request, f"/settings/accounts/{account}/identities/")
 
 
-def _show(request: HttpRequest, desk: Desk, user: User, form: IdentityForm) -> HttpResponse:
+def _render_account(
+    request: HttpRequest, desk: Desk, user: User, form: IdentityForm
+) -> HttpResponse:
     shown = lines(User.objects.filter(pk=user.pk), slice(0, 1))[0]
     keeper = keeper_of(desk.author)
     context = {

@@ -1,4 +1,4 @@
-"""The calendar under a secret address, for telephones: no login, and nothing private in it."""
+"""The calendar feed for phones: a secret URL without login or private data."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ AFTER = timedelta(days=400)
 @never_cache
 @require_POST
 def link(request: HttpRequest) -> HttpResponse:
-    """A new secret address, shown once; or the old one is taken back."""
+    """Create a secret URL and show it once, or revoke the old one."""
     desk = desk_of(request)
     must_write(desk)
     today = timezone.localdate()
@@ -38,16 +38,16 @@ def link(request: HttpRequest) -> HttpResponse:
         close_links(township=desk.town, user=desk.user, today=today, by=desk.author)
         messages.success(request, "日历链接已收回，手机上不会再更新。")
         return redirect("calendar")
-    word = open_link(township=desk.town, user=desk.user, today=today, by=desk.author)
+    token = open_link(township=desk.town, user=desk.user, today=today, by=desk.author)
     # Without an address for phones, a calendar program on this computer can still subscribe.
-    address = (site_of(request) or origin_of(request)) + reverse("calendar-feed", args=[word])
+    address = (site_of(request) or origin_of(request)) + reverse("calendar-feed", args=[token])
     return render(request, "desk/calendar/link.html", {"desk": desk, "address": address})
 
 
 @never_cache
 @require_safe
 def feed(request: HttpRequest, word: str) -> HttpResponse:
-    """Whoever has the address reads it; an unknown or revoked one is not there."""
+    """Serve the feed to anyone with the URL; an unknown or revoked token gives 404."""
     town = township_of(word)
     if town is None:
         raise Http404

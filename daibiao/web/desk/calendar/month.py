@@ -1,4 +1,4 @@
-"""One month as weeks of days, each with what stands on it."""
+"""The month grid, with each day's events and deadlines."""
 
 from __future__ import annotations
 
@@ -19,17 +19,21 @@ from daibiao.web.desk.leading import address
 
 DAY = timedelta(days=1)
 WEEK = 7
-LOOKS = {
+CSS_BY_KIND = {
     EventKind.SESSION: "meet",
     EventKind.PRESIDIUM: "meet",
     EventKind.RECEPTION: "duty",
 }
-SHORT = {EventKind.RECEPTION: "接待", EventKind.PRESIDIUM: "主席团", EventKind.ACTIVITY: "活动"}
+SHORT_LABELS = {
+    EventKind.RECEPTION: "接待",
+    EventKind.PRESIDIUM: "主席团",
+    EventKind.ACTIVITY: "活动",
+}
 
 
 @dataclass(frozen=True)
 class DayMark:
-    """One thing on one day: `look` is its colour, `kind` its word."""
+    """A calendar entry; `look` is its CSS class and `kind` its label."""
 
     look: str
     kind: str
@@ -69,11 +73,11 @@ def weeks(
 def marks_of(
     dated: Iterable[Dated], dues: Iterable[Due], month: Period
 ) -> dict[date, list[DayMark]]:
-    """By day; a happening of several days stands on each of them."""
+    """Return the entries by day; an event of several days appears on each."""
     marks: defaultdict[date, list[DayMark]] = defaultdict(list)
     for happening in dated:
         for day in _days(happening, month):
-            marks[day].append(_happening(happening))
+            marks[day].append(_event_mark(happening))
     for due in dues:
         if due.ends and due.ends in month:
             row = "" if due.row is None else str(due.row)
@@ -90,15 +94,15 @@ def _days(dated: Dated, month: Period) -> Iterator[date]:
         day += DAY
 
 
-def _happening(dated: Dated) -> DayMark:
+def _event_mark(dated: Dated) -> DayMark:
     kind = EventKind(dated.event.kind)
-    book = book_of(dated.event)
+    row_args = book_of(dated.event)
     return DayMark(
-        look=LOOKS.get(kind, "done"),
-        kind=SHORT.get(kind, kind.label),
+        look=CSS_BY_KIND.get(kind, "done"),
+        kind=SHORT_LABELS.get(kind, kind.label),
         title=str(dated.event.home or dated.event.title)
         if kind == EventKind.RECEPTION
         else dated.event.title,
-        href=reverse("row", args=book) if book else "",
+        href=reverse("row", args=row_args) if row_args else "",
         is_planned=dated.is_planned,
     )

@@ -26,7 +26,7 @@ from daibiao.web.desk.calendar.month import marks_of, month_of, weeks
 def calendar(request: HttpRequest) -> HttpResponse:
     desk = desk_of(request)
     today = timezone.localdate()
-    month = month_of(_asked(request, today))
+    month = month_of(_requested_month(request, today))
     marks = marks_of(happenings(desk.town, month, *OWN_ROWS), deadlines(desk, today), month)
     rests = Holiday.objects.filter(day__range=(month.first, month.last))
     grid = weeks(month, today, marks, {r.day: "休" if r.is_off else "班" for r in rests})
@@ -46,8 +46,8 @@ def calendar(request: HttpRequest) -> HttpResponse:
     return render(request, "desk/calendar/month.html", context)
 
 
-def _asked(request: HttpRequest, today: date) -> date:
-    """`?month=2025-11`; anything else is the present month."""
+def _requested_month(request: HttpRequest, today: date) -> date:
+    """Parse `?month=2025-11`; fall back to today."""
     try:
         return date.fromisoformat(f"{request.GET.get('month', '')}-01")
     except ValueError:
@@ -55,7 +55,7 @@ def _asked(request: HttpRequest, today: date) -> date:
 
 
 def deadlines(desk: Desk, today: date) -> list[Due]:
-    """What is due by law or promise; items of the plan and announced days stand there already."""
+    """Return legal and promised deadlines; plan items and announced days are shown already."""
     limits = limits_of(desk.town, today)
     period = Period(desk.period.first, max(desk.period.last, today))
     dues = dues_of(desk.town, today, (), period, limits)

@@ -1,4 +1,4 @@
-"""What the parts are shown with on `/design/`: invented, and never stored."""
+"""Invented sample data for the components on `/design/`; never stored."""
 
 from __future__ import annotations
 

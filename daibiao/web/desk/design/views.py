@@ -1,4 +1,4 @@
-"""All parts of the design on one page; only where the demo county stands."""
+"""The component gallery, available only with the demo county."""
 
 from __future__ import annotations
 

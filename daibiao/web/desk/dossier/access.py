@@ -1,4 +1,4 @@
-"""Whose dossier is asked for, and over which time."""
+"""Resolve the deputy and period of a dossier request."""
 
 from __future__ import annotations
 
@@ -39,15 +39,17 @@ class DossierAccess:
 
 
 def asked_for(request: HttpRequest, person: int) -> DossierAccess:
-    """A deputy of the desk's town; anybody else's dossier is not there."""
+    """Return the deputy and period. Raises Http404 for a person of another town."""
     desk = desk_of(request)
-    whose = get_object_or_404(
+    deputy = get_object_or_404(
         Person.objects.select_related("village"), pk=person, township=desk.town
     )
     today = timezone.localdate()
-    held = mandates_of(whose, today)
+    mandates = mandates_of(deputy, today)
     is_term = request.GET.get("span") == TERM
-    return DossierAccess(desk, whose, held, held.term if is_term else year_of(desk, today), is_term)
+    return DossierAccess(
+        desk, deputy, mandates, mandates.term if is_term else year_of(desk, today), is_term
+    )
 
 
 def year_of(desk: Desk, today: date) -> Period:

@@ -1,4 +1,4 @@
-"""The deputies' own codes as labels: of one deputy, or of all in office."""
+"""QR labels of one deputy, or of all in office."""
 
 from __future__ import annotations
 
@@ -23,11 +23,11 @@ from daibiao.web.desk.settings.rows import must_write
 
 @require_POST
 def codes(request: HttpRequest) -> HttpResponseBase:
-    """Whoever scans one stands before that deputy's page; who has no code yet gets one."""
+    """Print labels that link to the deputies' public pages, creating any missing codes."""
     desk = desk_of(request)
     must_write(desk)
-    held = mandates_in_office(timezone.localdate()).filter(person__township=desk.town)
-    persons = Person.objects.filter(pk__in=held.values("person"))
+    mandates = mandates_in_office(timezone.localdate()).filter(person__township=desk.town)
+    persons = Person.objects.filter(pk__in=mandates.values("person"))
     if key := request.POST.get("person", ""):
         number = int(key) if key.isdecimal() and len(key) < len("1" * 18) else 0
         persons = persons.filter(pk=get_object_or_404(persons, pk=number).pk)

@@ -28,22 +28,22 @@ WRITERS = {
 
 @require_safe
 def export(request: HttpRequest, person: int, ending: str) -> HttpResponse:
-    asked = asked_for(request, person)
+    access = asked_for(request, person)
     if ending not in WRITERS:
         raise Http404
-    write, kind, shown = WRITERS[ending]
+    write, content_type, disposition = WRITERS[ending]
     if "training" in request.GET:
-        title, form = "学时证明", training_certificate(asked.person, asked.period)
+        title, form = "学时证明", training_certificate(access.person, access.period)
     else:
-        title, form = "履职档案", form_of(asked.dossier(), str(asked.desk.town))
+        title, form = "履职档案", form_of(access.dossier(), str(access.desk.town))
     try:
         data = write(form)
     except NoChineseFont as error:
         messages.error(request, str(error))
         return redirect("dossier", person=person)
-    name = quote(f"{asked.person}{title}（{asked.words}）.{ending}")
-    answer = HttpResponse(data, content_type=kind)
-    answer["Content-Disposition"] = (
-        f"{shown}; filename=\"dossier.{ending}\"; filename*=UTF-8''{name}"
+    name = quote(f"{access.person}{title}（{access.words}）.{ending}")
+    response = HttpResponse(data, content_type=content_type)
+    response["Content-Disposition"] = (
+        f"{disposition}; filename=\"dossier.{ending}\"; filename*=UTF-8''{name}"
     )
-    return answer
+    return response

@@ -1,4 +1,4 @@
-"""A deputy's objection is written down and answered; both stay beside the row."""
+"""Record and answer a deputy's objection to a row of their dossier."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ from daibiao.web.desk.dossier.access import DossierAccess, asked_for
 from daibiao.web.desk.settings.rows import must_write
 from daibiao.web.kept import typed_before
 
-WRONG = 422
+HTTP_UNPROCESSABLE = 422
 
 
 class ObjectionForm(forms.Form):
@@ -48,15 +48,15 @@ class AnswerForm(forms.Form):
 
 @require_http_methods(["GET", "HEAD", "POST"])
 def new(request: HttpRequest, person: int, slug: str, row: int) -> HttpResponse:
-    """The clerk writes down what the deputy says against one row."""
-    asked = asked_for(request, person)
-    must_write(asked.desk)
-    deed = _deed(asked, slug, row)
+    """Record the deputy's objection to one row."""
+    access = asked_for(request, person)
+    must_write(access.desk)
+    deed = _deed(access, slug, row)
     form = ObjectionForm(request.POST or typed_before(request))
     if request.method == "POST" and form.is_valid():
         objection = Objection(
-            township=asked.desk.town,
-            deputy=asked.person,
+            township=access.desk.town,
+            deputy=access.person,
             register=slug,
             row=row,
             about=f"{deed.day or '未定日期'} {deed.kind}：{deed.title}"[:300],
@@ -64,21 +64,21 @@ def new(request: HttpRequest, person: int, slug: str, row: int) -> HttpResponse:
             said_on=timezone.localdate(),
         )
         try:
-            object_to(objection=objection, by=asked.desk.author)
+            object_to(objection=objection, by=access.desk.author)
         except ValidationError as error:
             form.add_error("said", error.messages)
         else:
-            messages.success(request, f"已记下{asked.person}代表的异议，核实后请答复。")
+            messages.success(request, f"已记下{access.person}代表的异议，核实后请答复。")
             return redirect(f"{reverse('dossier', args=[person])}#objections")
-    context: dict[str, Any] = {"desk": asked.desk, "asked": asked, "deed": deed, "form": form}
-    status = WRONG if request.method == "POST" else 200
+    context: dict[str, Any] = {"desk": access.desk, "asked": access, "deed": deed, "form": form}
+    status = HTTP_UNPROCESSABLE if request.method == "POST" else 200
     return render(request, "desk/dossier/object.html", context, status=status)
 
 
-def _deed(asked: DossierAccess, slug: str, row: int) -> Deed:
+def _deed(access: DossierAccess, slug: str, row: int) -> Deed:
     """The row as the dossier shows it, whatever its year. Raises Http404 where it is not theirs."""
-    whole = Period(min(asked.period.first, asked.held.term.first), timezone.localdate())
-    dossier = DossierAccess(asked.desk, asked.person, asked.held, whole, is_term=True).dossier()
+    whole = Period(min(access.period.first, access.held.term.first), timezone.localdate())
+    dossier = DossierAccess(access.desk, access.person, access.held, whole, is_term=True).dossier()
     chosen = next((deed for deed in dossier.deeds if deed.key == (slug, row)), None)
     if chosen is None:
         raise Http404("这位代表的履职档案里没有这一条。")
@@ -94,12 +94,12 @@ def reply(request: HttpRequest, pk: int) -> HttpResponse:
     )
     form = AnswerForm(request.POST or typed_before(request))
     if request.method == "POST" and form.is_valid():
-        cells = form.cleaned_data
+        cleaned = form.cleaned_data
         try:
             answer(
                 objection=objection,
-                outcome=cells["outcome"],
-                words=cells["answer"],
+                outcome=cleaned["outcome"],
+                words=cleaned["answer"],
                 on=timezone.localdate(),
                 by=desk.author,
             )
@@ -109,5 +109,5 @@ def reply(request: HttpRequest, pk: int) -> HttpResponse:
             messages.success(request, "已答复，答复留在这一条旁边。")
             return redirect(f"{reverse('dossier', args=[objection.deputy_id])}#objections")
     context = {"desk": desk, "objection": objection, "form": form}
-    status = WRONG if request.method == "POST" else 200
+    status = HTTP_UNPROCESSABLE if request.method == "POST" else 200
     return render(request, "desk/dossier/answer.html", context, status=status)

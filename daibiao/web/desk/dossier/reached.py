@@ -1,4 +1,4 @@
-"""Whom the year has not reached yet: for the office, never for a wall."""
+"""Who has not been reached this year; for the office only, never for display."""
 
 from __future__ import annotations
 
@@ -17,10 +17,10 @@ from daibiao.web.desk.dossier.access import year_of
 @require_safe
 def unreached(request: HttpRequest) -> HttpResponse:
     desk = desk_of(request)
-    asked = request.GET.get("by", "")
-    way = Way(asked) if asked in Way.values else Way.ANY
-    mine = Campaign.objects.filter(township=desk.town, standing=Standing.CONFIRMED)
-    campaigns = list(mine.values_list("name", flat=True))
+    requested = request.GET.get("by", "")
+    way = Way(requested) if requested in Way.values else Way.ANY
+    confirmed = Campaign.objects.filter(township=desk.town, standing=Standing.CONFIRMED)
+    campaigns = list(confirmed.values_list("name", flat=True))
     campaign = request.GET.get("campaign", "")
     if campaign not in campaigns:
         campaign = ""

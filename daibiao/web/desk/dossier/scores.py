@@ -1,4 +1,4 @@
-"""Points, where the presidium wants them: a year's rules and one deputy's own page. No list."""
+"""Optional scoring: a year's rules and each deputy's own page. There is no ranking."""
 
 from __future__ import annotations
 
@@ -23,22 +23,22 @@ from daibiao.web.desk.access import Desk, desk_of
 from daibiao.web.desk.dossier.access import DossierAccess, asked_for
 from daibiao.web.desk.settings.rows import must_write
 
-WRONG = 422
+HTTP_UNPROCESSABLE = 422
 COLUMNS = ("points", "cap", "weight")
 
 
-def _full(desk: Desk) -> int | None:
+def _full_score(desk: Desk) -> int | None:
     return full_score(desk.town, min(date(desk.year, 12, 31), timezone.localdate()))
 
 
 def is_scored(desk: Desk) -> bool:
     """Whether anything of scoring may be shown at all in the desk's year."""
-    return _full(desk) is not None
+    return _full_score(desk) is not None
 
 
 def full_of(desk: Desk) -> int:
     """The full score of the desk's year. Raises Http404 where scoring is off."""
-    full = _full(desk)
+    full = _full_score(desk)
     if full is None:
         raise Http404
     return full
@@ -78,21 +78,21 @@ class RulesForm(forms.Form):
     @property
     def rows(self) -> list[tuple[str, list[BoundField]]]:
         return [
-            (measure.name, [self[f"{what}-{measure.code}"] for what in COLUMNS])
+            (measure.name, [self[f"{column}-{measure.code}"] for column in COLUMNS])
             for measure in MEASURES
         ]
 
     def items(self) -> list[Item]:
-        cells = self.cleaned_data
+        cleaned = self.cleaned_data
         return [
             Item(
                 measure.code,
-                cells[f"points-{measure.code}"],
-                cells[f"cap-{measure.code}"] or cells[f"points-{measure.code}"],
-                cells[f"weight-{measure.code}"] or measure.weight,
+                cleaned[f"points-{measure.code}"],
+                cleaned[f"cap-{measure.code}"] or cleaned[f"points-{measure.code}"],
+                cleaned[f"weight-{measure.code}"] or measure.weight,
             )
             for measure in MEASURES
-            if cells[f"points-{measure.code}"]
+            if cleaned[f"points-{measure.code}"]
         ]
 
 
@@ -101,10 +101,10 @@ def rules(request: HttpRequest) -> HttpResponse:
     desk = desk_of(request)
     must_write(desk)
     full = full_of(desk)
-    known = RuleSet.objects.filter(township=desk.town, year=desk.year).first()
-    form = RulesForm(request.POST or None, initial=_initial(known))
+    stored = RuleSet.objects.filter(township=desk.town, year=desk.year).first()
+    form = RulesForm(request.POST or None, initial=_initial(stored))
     if request.method == "POST" and form.is_valid():
-        row = known or RuleSet(township=desk.town, year=desk.year)
+        row = stored or RuleSet(township=desk.town, year=desk.year)
         row.document, row.adopted_on = (form.cleaned_data[n] for n in ("document", "adopted_on"))
         try:
             adopt_rules(rules=row, items=form.items(), full=full, by=desk.author)
@@ -114,16 +114,21 @@ def rules(request: HttpRequest) -> HttpResponse:
             messages.success(request, f"{desk.year}年的评分规则已保存，请在年初告诉每位代表。")
             return redirect("dossiers")
     context = {"desk": desk, "form": form, "full": full}
-    return render(request, "desk/dossier/rules.html", context, status=WRONG if form.errors else 200)
+    return render(
+        request,
+        "desk/dossier/rules.html",
+        context,
+        status=HTTP_UNPROCESSABLE if form.errors else 200,
+    )
 
 
-def _initial(known: RuleSet | None) -> dict[str, Any]:
-    if known is None:
+def _initial(stored: RuleSet | None) -> dict[str, Any]:
+    if stored is None:
         return {}
-    initial: dict[str, Any] = {"document": known.document, "adopted_on": known.adopted_on}
-    for item in items_of(known):
-        for what in COLUMNS:
-            initial[f"{what}-{item.measure}"] = getattr(item, what)
+    initial: dict[str, Any] = {"document": stored.document, "adopted_on": stored.adopted_on}
+    for item in items_of(stored):
+        for column in COLUMNS:
+            initial[f"{column}-{item.measure}"] = getattr(item, column)
     return initial
 
 
@@ -136,29 +141,34 @@ class AllowanceForm(forms.ModelForm[Allowance]):
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 def score(request: HttpRequest, person: int) -> HttpResponse:
-    """One deputy's points, for the clerk to show them; every look at it is noted."""
-    asked = asked_for(request, person)
-    must_write(asked.desk)
-    full = full_of(asked.desk)
-    desk = asked.desk
-    fresh = Allowance(township=desk.town, deputy=asked.person, year=desk.year)
+    """Show one deputy's points; every view is logged."""
+    access = asked_for(request, person)
+    must_write(access.desk)
+    full = full_of(access.desk)
+    desk = access.desk
+    fresh = Allowance(township=desk.town, deputy=access.person, year=desk.year)
     form = AllowanceForm(request.POST or None, instance=fresh)
     if request.method == "POST" and form.is_valid():
         allow(allowance=form.instance, by=desk.author)
         messages.success(request, "已按情况调低要求。")
         return redirect("score", person=person)
-    _note(asked)
+    _log_view(access)
     context = {
         "desk": desk,
-        "asked": asked,
+        "asked": access,
         "full": full,
-        "score": score_of(asked.person, desk.year, timezone.localdate()),
+        "score": score_of(access.person, desk.year, timezone.localdate()),
         "form": form,
     }
-    return render(request, "desk/dossier/score.html", context, status=WRONG if form.errors else 200)
+    return render(
+        request,
+        "desk/dossier/score.html",
+        context,
+        status=HTTP_UNPROCESSABLE if form.errors else 200,
+    )
 
 
-def _note(asked: DossierAccess) -> None:
-    by, town = asked.desk.author, asked.desk.town
-    log_entry = Note(verb="show", table="dossier.RuleSet", row=asked.person.pk, township=town.pk)
+def _log_view(access: DossierAccess) -> None:
+    by, town = access.desk.author, access.desk.town
+    log_entry = Note(verb="show", table="dossier.RuleSet", row=access.person.pk, township=town.pk)
     note(actor=by.user, actor_name=by.name, notes=[log_entry])

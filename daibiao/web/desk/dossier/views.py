@@ -21,7 +21,7 @@ from daibiao.web.desk.access import desk_of
 from daibiao.web.desk.dossier.access import asked_for, year_of
 from daibiao.web.desk.dossier.scores import is_scored
 
-LATEST = 6
+MAX_RECENT = 6
 NUMBERS = "一二三四五六七八"
 ABSENCES_THAT_END = 2
 
@@ -31,16 +31,16 @@ def dossiers(request: HttpRequest) -> HttpResponse:
     desk = desk_of(request)
     today = timezone.localdate()
     lines = roll(desk.town, year_of(desk, today))
-    words = request.GET.get("q", "").strip()
+    search = request.GET.get("q", "").strip()
     chosen = request.GET.get("lack", "")
     context = {
         "desk": desk,
-        "lines": [line for line in lines if _is_asked(line, words, chosen)],
+        "lines": [line for line in lines if _matches_filters(line, search, chosen)],
         "total": len(lines),
         "composition": composition(desk.town, year_of(desk, today).last)
         if "composition" in request.GET
         else {},
-        "words": words,
+        "words": search,
         "is_scored": desk.may_write and is_scored(desk),
         "chosen": chosen,
         "chips": [
@@ -50,14 +50,14 @@ def dossiers(request: HttpRequest) -> HttpResponse:
     return render(request, "desk/dossier/list.html", context)
 
 
-def _is_asked(line: RollLine, words: str, lack: str) -> bool:
+def _matches_filters(line: RollLine, search: str, lack: str) -> bool:
     texts = (line.name, line.village, line.district, *line.groups)
-    return any(words in text for text in texts) and (lack not in set(Lack) or lack in line.lacks)
+    return any(search in text for text in texts) and (lack not in set(Lack) or lack in line.lacks)
 
 
 @dataclass(frozen=True)
 class DeedRow:
-    """A row of a part, with what the deputy said against it."""
+    """A dossier row with the deputy's objections to it."""
 
     deed: Deed
     objections: tuple[Objection, ...]
@@ -75,31 +75,31 @@ class Chapter:
 
 @require_safe
 def dossier(request: HttpRequest, person: int) -> HttpResponse:
-    asked = asked_for(request, person)
-    deputy_file = asked.dossier()
-    objections = objections_of(asked.person)
+    access = asked_for(request, person)
+    deputy_file = access.dossier()
+    objections = objections_of(access.person)
     context = {
-        "desk": asked.desk,
-        "asked": asked,
+        "desk": access.desk,
+        "asked": access,
         "record": deputy_file,
         "seat": next(iter(deputy_file.basics.seats), None),
         "figures": figures(deputy_file),
-        "strips": strips(deputy_file.deeds, asked.period),
+        "strips": strips(deputy_file.deeds, access.period),
         "chapters": chapters(deputy_file, objections),
-        "latest": [deed for deed in deputy_file.deeds if deed.was_there][:LATEST],
-        "papers": deputy_file.suggestions.deeds[:LATEST],
+        "latest": [deed for deed in deputy_file.deeds if deed.was_there][:MAX_RECENT],
+        "papers": deputy_file.suggestions.deeds[:MAX_RECENT],
         "absences": range(1, ABSENCES_THAT_END + 1),
         "missing": missing(deputy_file),
         "objections": objections,
         "books": len({deed.register for deed in deputy_file.deeds}),
-        "is_scored": asked.desk.may_write and is_scored(asked.desk),
-        "mandate": asked.held.mandates[0].pk if asked.held.mandates else None,
+        "is_scored": access.desk.may_write and is_scored(access.desk),
+        "mandate": access.held.mandates[0].pk if access.held.mandates else None,
     }
     return render(request, "desk/dossier/one.html", context)
 
 
 def figures(dossier: Dossier) -> list[tuple[str, str, str, int]]:
-    """The eight numbers under the name: words, number, unit, the part that proves it."""
+    """Return the eight headline figures as (label, value, unit, chapter number)."""
     done, papers = dossier.activities, dossier.suggestions
     sessions = [deed for deed in dossier.meetings.deeds if deed.register == "sessions"]
     return [
@@ -119,7 +119,7 @@ def attended(deeds: Iterable[Deed]) -> int:
 
 
 def chapters(dossier: Dossier, objections: Iterable[Objection]) -> list[Chapter]:
-    """Parts two to eight; the first stands at the head of the page."""
+    """Return parts two to eight; part one is the page header."""
     against: defaultdict[tuple[str, int], list[Objection]] = defaultdict(list)
     for objection in objections:
         against[objection.register, objection.row].append(objection)
@@ -136,7 +136,7 @@ def chapters(dossier: Dossier, objections: Iterable[Objection]) -> list[Chapter]
 
 
 def missing(dossier: Dossier) -> list[tuple[str, str]]:
-    """What the file has not: a word and a sentence each."""
+    """Return (label, sentence) for each gap in the dossier."""
     gaps = []
     if dossier.basics.missing:
         gaps.append(("基本情况", f"名册里还没有填：{'、'.join(dossier.basics.missing)}。"))

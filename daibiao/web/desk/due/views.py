@@ -1,4 +1,4 @@
-"""到期提醒: what is due over all books, whose it is, how the day was found, who urged."""
+"""到期提醒: deadlines across all registers, with their owners, derivation and reminders."""
 
 from __future__ import annotations
 
@@ -33,13 +33,13 @@ from daibiao.web.desk.home.dues import grouped
 from daibiao.web.desk.rows.asking import must_write, row_of
 
 HEADINGS = {"unit": "承办单位", "village": "村", "deputy": "代表"}
-NOBODY = "承办单位还没有能登录的账号，消息没有发出。请打电话，或者先给它开账号。"
+UNIT_HAS_NO_ACCOUNT = "承办单位还没有能登录的账号，消息没有发出。请打电话，或者先给它开账号。"
 PAUSES = (3, 7, 15, 30)  # days
 
 
 @dataclass(frozen=True)
 class FilterChoice:
-    """One select of the filter: the side, its heading, what may be chosen, what is."""
+    """One drop-down of the filter bar."""
 
     name: str
     heading: str
@@ -52,8 +52,8 @@ def dues(request: HttpRequest) -> HttpResponse:
     desk = desk_of(request)
     today = timezone.localdate()
     everything = _dues(desk)
-    named = index_parties(everything)
-    dues = [due for due in everything if _is_asked(request, due, named)]
+    parties = index_parties(everything)
+    dues = [due for due in everything if _matches_filters(request, due, parties)]
     days = calendar()
     groups = grouped(dues, today, urged_lately(desk.town, today), days)
     context = {
@@ -61,7 +61,7 @@ def dues(request: HttpRequest) -> HttpResponse:
         "today": today,
         "groups": groups,
         "number": sum(group.number for group in groups),
-        "choices": _choices(request, everything, named),
+        "choices": _choices(request, everything, parties),
         "is_narrowed": len(dues) < len(everything),
         "ways": Way.choices,
         "outcomes": DISPUTE_OUTCOMES,
@@ -76,35 +76,35 @@ def _dues(desk: Desk) -> list[Due]:
     return dues_of(desk.town, today, plan, desk.period, limits_of(desk.town, today), all_open=True)
 
 
-def _is_asked(request: HttpRequest, due: Due, named: PartyIndex) -> bool:
+def _matches_filters(request: HttpRequest, due: Due, parties: PartyIndex) -> bool:
     sides = [
         (side, int(key)) for side in PARTY_MODELS if (key := request.GET.get(side, "")).isdecimal()
     ]
-    return request.GET.get("book", due.register) in {"", due.register} and named.is_of(due, sides)
+    return request.GET.get("book", due.register) in {"", due.register} and parties.is_of(due, sides)
 
 
-def _choices(request: HttpRequest, dues: Sequence[Due], named: PartyIndex) -> list[FilterChoice]:
+def _choices(request: HttpRequest, dues: Sequence[Due], parties: PartyIndex) -> list[FilterChoice]:
     """Only what has something due can be chosen."""
     books = dict.fromkeys(due.register for due in dues)
     options = [("book", "台账", [(slug, BY_SLUG[slug].name) for slug in books])]
-    for side, names in named.names.items():
+    for side, names in parties.names.items():
         options.append((side, HEADINGS[side], [(str(key), name) for key, name in names.items()]))
     return [
-        FilterChoice(name, heading, given, request.GET.get(name, ""))
-        for name, heading, given in options
+        FilterChoice(name, heading, choices, request.GET.get(name, ""))
+        for name, heading, choices in options
     ]
 
 
 @require_POST
 def urged(request: HttpRequest) -> HttpResponse:
-    """Somebody has acted: the thing stays due, and is to be urged again on the day they chose."""
+    """Record a reminder and the day for the next one; the deadline is unchanged."""
     desk = desk_of(request)
     must_write(desk)
     slug, row = request.POST.get("book", ""), request.POST.get("row", "")
     pause = request.POST.get("pause", "")
     if slug not in BY_SLUG or not row.isdecimal() or pause not in map(str, PAUSES):
         raise Http404
-    row_of(desk, slug, int(row))  # of this town
+    row_of(desk, slug, int(row))  # 404 for another town's row
     today = timezone.localdate()
     urging = Urging(
         township=desk.town,
@@ -116,8 +116,8 @@ def urged(request: HttpRequest) -> HttpResponse:
         way=request.POST.get("way", ""),
         words=request.POST.get("words", "").strip(),
     )
-    if urging.way == Way.MESSAGE and not _told_unit(desk, urging):
-        messages.error(request, NOBODY)
+    if urging.way == Way.MESSAGE and not _notify_units(desk, urging):
+        messages.error(request, UNIT_HAS_NO_ACCOUNT)
         return redirect("dues")
     try:
         urge(urging=urging, by=desk.author)
@@ -129,12 +129,12 @@ def urged(request: HttpRequest) -> HttpResponse:
     return redirect("dues")
 
 
-def _told_unit(desk: Desk, urging: Urging) -> int:
-    """How many accounts of the unit whose matter it is were told."""
+def _notify_units(desk: Desk, urging: Urging) -> int:
+    """Message the responsible units, and return the number of accounts notified."""
     clock = (urging.register, urging.row, urging.kind)
     dues = [due for due in _dues(desk) if clock_of(due) == clock]
-    named = index_parties(dues).of.get((urging.register, urging.row), ())
-    units = [key for side, key in named if side == "unit"]
+    parties = index_parties(dues).of.get((urging.register, urging.row), ())
+    units = [key for side, key in parties if side == "unit"]
     today = urging.urged_on
     return sum(
         remind_unit(town=desk.town, unit=unit, due=due, today=today)

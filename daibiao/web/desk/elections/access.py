@@ -1,4 +1,4 @@
-"""The first line of every view of an election: who asks, and which election of the town."""
+"""Access checks of the election views."""
 
 from __future__ import annotations
 
@@ -25,14 +25,14 @@ class ElectionAccess:
 
 
 def here(request: HttpRequest, election: int) -> ElectionAccess:
-    """Raises Http404 for an election of another town."""
+    """Return the desk and the election's records. Raises Http404 for another town's."""
     desk = desk_of(request)
     rows = elections_of(desk.town).select_related("township__county")
     return ElectionAccess(desk, ElectionBook(get_object_or_404(rows, pk=election)))
 
 
 def here_to_write(request: HttpRequest, election: int) -> ElectionAccess:
-    """Raises PermissionDenied for who only reads."""
+    """Like `here`, but raise PermissionDenied for a read-only user."""
     access = here(request, election)
     must_write(access.desk)
     return access

@@ -1,4 +1,4 @@
-"""The lists that hang on an election: which columns are typed, and what the list shows."""
+"""Declarations of an election's lists: their form fields and list columns."""
 
 from __future__ import annotations
 
@@ -22,8 +22,11 @@ from daibiao.elections.models import (
 
 @dataclass(frozen=True, kw_only=True)
 class Rows:
-    """`wide` are the typed columns with their share of a line; `cells` what stands in the list
-    under `headings`, of which the first is the row's own name."""
+    """One list of an election.
+
+    `wide` maps form fields to their grid width. `cells` returns a row's values under `headings`;
+    the first names the row.
+    """
 
     slug: str
     name: str
@@ -54,12 +57,12 @@ def day_text(day: date | None) -> str:
     return f"{day.year}年{day.month}月{day.day}日" if day else ""
 
 
-def _contest(contest: Contest) -> tuple[object, ...]:
-    share = f"{contest.population / contest.seats:,.0f}" if contest.population else ""
+def _district_cells(contest: Contest) -> tuple[object, ...]:
+    per_seat = f"{contest.population / contest.seats:,.0f}" if contest.population else ""
     area = "、".join([*(village.name for village in contest.villages.all()), contest.units]).strip(
         "、"
     )
-    return (contest, area, contest.seats, contest.population, share, contest.on_the_day)
+    return (contest, area, contest.seats, contest.population, per_seat, contest.on_the_day)
 
 
 BOOKS = (
@@ -113,7 +116,7 @@ BOOKS = (
         },
         later=("came_of_age", "voters", "pre_on", "pre_at", "pre_took_part"),
         headings=("选区", "范围", "应选名额", "人口", "每名代表人口", "选民"),
-        cells=_contest,
+        cells=_district_cells,
         helps={
             "name": "有名称的才填，如：柳河社区选区",
             "units": "不属于哪个村的单位，如：镇中学、卫生院",

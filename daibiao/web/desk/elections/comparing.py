@@ -1,4 +1,4 @@
-"""The list of voters beside the last election's: only who is new, gone or moved."""
+"""Compare the voter list with an earlier one or the residents' register."""
 
 from __future__ import annotations
 
@@ -25,13 +25,13 @@ from daibiao.lib.refusal import Refused
 from daibiao.lib.sheets.table import SheetColumn, SheetRow, SheetTable, write
 from daibiao.web.desk.elections.access import here_to_write
 
-MOST = 100
-WRONG = 422
+MAX_ROWS_SHOWN = 100
+HTTP_UNPROCESSABLE = 422
 LAST_LIST = "last"
 RESIDENTS = "residents"
 
 
-class BeforeForm(forms.Form):
+class ComparisonForm(forms.Form):
     what = forms.ChoiceField(
         label="和哪种名单比对",
         choices=((LAST_LIST, "上次的选民名单"), (RESIDENTS, "户籍名册（找漏登的人）")),
@@ -43,25 +43,25 @@ class BeforeForm(forms.Form):
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 def page(request: HttpRequest, election: int) -> HttpResponse:
-    """Beside the last list that is still kept, or one that somebody brings."""
+    """Compare with the previous stored list, or with an uploaded one."""
     access = here_to_write(request, election)
     if not access.election.by_name:
         raise Http404
-    form = BeforeForm(request.POST or None, request.FILES or None)
+    form = ComparisonForm(request.POST or None, request.FILES or None)
     earlier = election_before(access.election)
     before: Sequence[ListedVoter] = ()
     if request.method == "POST" and form.is_valid():
-        before = _read(form)
+        before = _read_upload(form)
     elif earlier is not None and request.method != "POST":
         before = listed(earlier)
     of_residents = form.is_bound and form.data.get("what") == RESIDENTS
-    difference = _compared(access.election, before, of_residents=of_residents) if before else None
+    difference = _compare(access.election, before, of_residents=of_residents) if before else None
     if difference is not None and "xlsx" in request.POST:
-        answer = HttpResponse(
+        response = HttpResponse(
             write(_sheet(difference, of_residents)), content_type=MEDIA[FileKind.SHEET]
         )
-        answer["Content-Disposition"] = 'attachment; filename="voters.xlsx"'
-        return answer
+        response["Content-Disposition"] = 'attachment; filename="voters.xlsx"'
+        return response
     context = {
         "desk": access.desk,
         "election": access.election,
@@ -69,17 +69,16 @@ def page(request: HttpRequest, election: int) -> HttpResponse:
         "earlier": earlier,
         "difference": difference,
         "parts": _parts(difference, of_residents) if difference else [],
-        "most": MOST,
+        "most": MAX_ROWS_SHOWN,
     }
-    status = WRONG if form.errors else 200
+    status = HTTP_UNPROCESSABLE if form.errors else 200
     return render(request, "desk/elections/compare.html", context, status=status)
 
 
-def _compared(
+def _compare(
     election: Election, before: Sequence[ListedVoter], *, of_residents: bool
 ) -> ListDifference:
-    """Of a register of residents those count who are of age, and whoever was left out for a reason
-    is not missing."""
+    """Of residents, only adults count, and those excluded for a reason are not missing."""
     if not of_residents:
         return differences(before, listed(election))
     of_age = [
@@ -90,7 +89,7 @@ def _compared(
     return differences(of_age, listed(election, every_state=True))
 
 
-def _read(form: BeforeForm) -> list[ListedVoter]:
+def _read_upload(form: ComparisonForm) -> list[ListedVoter]:
     file = form.cleaned_data["file"]
     try:
         before = read_earlier(file.read(), file.name)
@@ -133,7 +132,7 @@ def _parts(
 
 
 def _sheet(difference: ListDifference, of_residents: bool) -> SheetTable:  # noqa: FBT001 - handed on
-    """Without identity numbers: it may lie on a desk."""
+    """Build the sheet without identity numbers, since a printout may be left lying around."""
     rows = [
         SheetRow(cells=(name, person.name, person.birth, where))
         for name, _, people in _parts(difference, of_residents)

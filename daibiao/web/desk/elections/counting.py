@@ -1,4 +1,4 @@
-"""The vote itself: a round begins, count sheets are typed, the committee declares."""
+"""Begin a round of voting, and declare or withdraw its result."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ from daibiao.registers.corrections import MissingReason
 from daibiao.web.days import DayField
 from daibiao.web.desk.elections.access import ElectionAccess, district, here_to_write
 
-WRONG = 422
+HTTP_UNPROCESSABLE = 422
 READINGS = (
     (TurnoutReading.RETURNED, "按收回的选票算"),
     (TurnoutReading.ISSUED, "按发出的选票算"),
@@ -52,10 +52,10 @@ class RoundForm(forms.Form):
         label="候选人", widget=forms.CheckboxSelectMultiple, required=False
     )
 
-    def __init__(self, wanted: NextRound, names: Mapping[str, str], *more: Any, **named: Any):
-        super().__init__(*more, **named)
-        every = [*wanted.slate.certain, *wanted.slate.doubtful]
-        self.fields["candidate"].choices = [(key, names.get(key, key)) for key in every]  # type: ignore[attr-defined]
+    def __init__(self, wanted: NextRound, names: Mapping[str, str], *args: Any, **kwargs: Any):
+        super().__init__(*args, **kwargs)
+        keys = [*wanted.slate.certain, *wanted.slate.doubtful]
+        self.fields["candidate"].choices = [(key, names.get(key, key)) for key in keys]  # type: ignore[attr-defined]
         self.initial["candidate"] = list(wanted.slate.certain)
 
 
@@ -80,16 +80,16 @@ class DeclareForm(forms.Form):
         help_text="宣布的与计算的不同、另行选举后名额暂缺的，写明理由",
     )
 
-    def __init__(self, result: PollResult, *more: Any, **named: Any) -> None:
-        super().__init__(*more, **named)
+    def __init__(self, result: PollResult, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
         self.fields["elected"].choices = [(key, name) for key, name, *_ in result.lines]  # type: ignore[attr-defined]
 
 
 def first_choice(result: PollResult) -> dict[str, Any]:
-    """What the law makes of the numbers stands in the form already."""
-    came_out = result.outcome
+    """Return the declaration form's initial values, with the computed winners."""
+    outcome = result.outcome
     return {
-        "elected": list(came_out.elected) if came_out else [],
+        "elected": list(outcome.elected) if outcome else [],
         "on": result.poll.first_declared_on or result.poll.held_on,
         "name": result.poll.declared_by,
     }
@@ -158,14 +158,14 @@ def announce(request: HttpRequest, election: int, poll: int) -> HttpResponse:
     if not form.is_valid():
         messages.error(request, "未宣布：请填宣布日期和宣布人。")
         return back
-    cells, came_out = form.cleaned_data, result.outcome
+    cleaned, outcome = form.cleaned_data, result.outcome
     declared = Declared(
-        on=cells["on"],
-        name=cells["name"],
-        elected=tuple(cells["elected"]),
-        is_valid=came_out is not None and came_out.verdict is Verdict.VALID,
-        why=cells["why"],
-        is_last=cells["is_last"],
+        on=cleaned["on"],
+        name=cleaned["name"],
+        elected=tuple(cleaned["elected"]),
+        is_valid=outcome is not None and outcome.verdict is Verdict.VALID,
+        why=cleaned["why"],
+        is_last=cleaned["is_last"],
     )
     try:
         declare(result=result, declared=declared, by=access.desk.author)

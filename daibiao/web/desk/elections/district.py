@@ -43,12 +43,12 @@ def page(request: HttpRequest, election: int, pk: int) -> HttpResponse:
         "allowed": (allowed[0], allowed[-1]),
         "equal": equal_ones([candidate.name for candidate in final]),
         "stations": book.stations_of(contest),
-        "rounds": [_round(access, result) for result in results],
+        "rounds": [_round_context(access, result) for result in results],
         "photos": district_photos([contest]) if results or corrections else [],
         "corrections": corrections,
         "parts": book.parts.get(contest.pk, []),
         "order": order_of(Occasion(book=book, on=access.election.day, contest=contest)),
-        "next": _next(contest, results, final, access),
+        "next": _next_round_form(contest, results, final, access),
         "elected": book.elected(contest),
         "following": _following(book.contests, contest),
     }
@@ -59,58 +59,59 @@ def _following(contests: list[Contest], contest: Contest) -> Contest | None:
     return next((other for other in contests if other.number > contest.number), None)
 
 
-def _round(place: ElectionAccess, result: PollResult) -> dict[str, Any]:
+def _round_context(access: ElectionAccess, result: PollResult) -> dict[str, Any]:
     is_open = result.poll.declared_on is None
     return {
         "result": result,
         "words": in_words(result),
-        "is_stale": is_open and not follows(result.poll, place.book.results[result.contest.pk]),
-        "proof": _proof(place, result.poll) if is_open and not result.total.issued else None,
+        "is_stale": is_open and not follows(result.poll, access.book.results[result.contest.pk]),
+        "proof": _proof(access, result.poll) if is_open and not result.total.issued else None,
         "reading": ReadingForm() if result.is_asked and not result.poll.reading else None,
         "declare": DeclareForm(result, initial=first_choice(result)) if is_open else None,
     }
 
 
-def _proof(place: ElectionAccess, poll: Poll) -> Proofed | None:
+def _proof(access: ElectionAccess, poll: Poll) -> Proofed | None:
     try:
-        return proofed(Occasion(book=place.book, on=place.election.day), poll)
+        return proofed(Occasion(book=access.book, on=access.election.day), poll)
     except NoChineseFont:
         return None
 
 
-def _next(
-    contest: Contest, results: list[PollResult], final: list[Any], place: ElectionAccess
+def _next_round_form(
+    contest: Contest, results: list[PollResult], final: list[Any], access: ElectionAccess
 ) -> tuple[NextRound, RoundForm] | None:
-    """The round that may be begun now: the first, or what follows from the last."""
+    """Return the round that can begin now and its form, or None."""
     if results:
-        wanted = next_round(results)
+        upcoming = next_round(results)
         day = timezone.localdate()
     else:
-        wanted = first_round(contest, final) if final else None
-        day = place.election.day
-    if wanted is None:
+        upcoming = first_round(contest, final) if final else None
+        day = access.election.day
+    if upcoming is None:
         return None
     names = {
-        str(candidate.pk): str(candidate) for candidate in place.book.candidates.get(contest.pk, [])
+        str(candidate.pk): str(candidate)
+        for candidate in access.book.candidates.get(contest.pk, [])
     }
-    return wanted, RoundForm(wanted, names, initial={"held_on": day})
+    return upcoming, RoundForm(upcoming, names, initial={"held_on": day})
 
 
 @require_POST
 def settle_final(request: HttpRequest, election: int, pk: int) -> HttpResponse:
-    """The ticked ones are the final candidates, in the order of strokes."""
+    """Make the ticked candidates final, in stroke order."""
     access = here_to_write(request, election)
     contest = district(access, pk)
     chosen = {int(key) for key in request.POST.getlist("candidate") if key.isdecimal()}
-    standing = settle(contest=contest, chosen=chosen, by=access.desk.author)
-    names = "、".join(str(candidate) for candidate in standing) or "没有"
+    finalists = settle(contest=contest, chosen=chosen, by=access.desk.author)
+    names = "、".join(str(candidate) for candidate in finalists) or "没有"
     messages.success(request, f"{contest}正式候选人：{names}。")
     return redirect("election-district", election, pk)
 
 
 @require_POST
 def candidate(request: HttpRequest, election: int, pk: int) -> HttpResponse:
-    """One candidate's name is checked, or stands one place higher on the ballot."""
+    """Mark a candidate's name as checked, or move them up the ballot."""
     access = here_to_write(request, election)
     rows = (candidate for every in access.book.candidates.values() for candidate in every)
     chosen = next((candidate for candidate in rows if candidate.pk == pk), None)

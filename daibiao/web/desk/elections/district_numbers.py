@@ -20,25 +20,25 @@ from daibiao.elections.together import draw_again
 from daibiao.web.desk.elections.access import here_to_write
 from daibiao.web.kept import sent_or_typed
 
-WRONG = 422
-TYPED = ("population", "seats", "listed", "came_of_age", "voters")
-MOST = 10_000_000
+HTTP_UNPROCESSABLE = 422
+NUMBER_FIELDS = ("population", "seats", "listed", "came_of_age", "voters")
+MAX_NUMBER = 10_000_000
 COLUMNS = {column.name: str(column.verbose_name) for column in Contest._meta.concrete_fields}
-HEADS = {name: COLUMNS[name] for name in TYPED}
+HEADS = {name: COLUMNS[name] for name in NUMBER_FIELDS}
 
 
 class NumbersForm(forms.Form):
     """A control for each district and number."""
 
-    def __init__(self, contests: Sequence[Contest], *more: Any, **named: Any) -> None:
-        super().__init__(*more, **named)
+    def __init__(self, contests: Sequence[Contest], *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
         self.contests = contests
         for contest in contests:
-            for name in TYPED:
+            for name in NUMBER_FIELDS:
                 self.fields[f"{name}_{contest.pk}"] = forms.IntegerField(
                     label=f"{contest}{HEADS[name]}",
                     min_value=0,
-                    max_value=MOST,
+                    max_value=MAX_NUMBER,
                     required=name == "seats",
                     initial=getattr(contest, name),
                 )
@@ -50,12 +50,12 @@ class NumbersForm(forms.Form):
         ]
 
     def changed(self) -> list[Contest]:
-        """The districts with what was typed for them, those of which something was changed."""
+        """Apply the input to the districts, and return those that changed."""
         rows = []
         for contest in self.contests:
-            typed = {name: self.cleaned_data[f"{name}_{contest.pk}"] for name in TYPED}
-            if any(getattr(contest, name) != number for name, number in typed.items()):
-                for name, number in typed.items():
+            entered = {name: self.cleaned_data[f"{name}_{contest.pk}"] for name in NUMBER_FIELDS}
+            if any(getattr(contest, name) != number for name, number in entered.items()):
+                for name, number in entered.items():
                     setattr(contest, name, number)
                 rows.append(contest)
         return rows
@@ -70,7 +70,7 @@ def page(request: HttpRequest, election: int) -> HttpResponse:
         try:
             with transaction.atomic():
                 for contest in rows:
-                    _keep(contest, access)
+                    _save_district(contest, access)
         except ValidationError as error:
             form.add_error(None, error)
         else:
@@ -83,12 +83,12 @@ def page(request: HttpRequest, election: int) -> HttpResponse:
         "heads": HEADS.items(),
         "lines": form.lines(),
     }
-    status = WRONG if form.errors else 200
+    status = HTTP_UNPROCESSABLE if form.errors else 200
     return render(request, "desk/elections/numbers.html", context, status=status)
 
 
-def _keep(contest: Contest, access: Any) -> None:
-    """Raises ValidationError with the district that cannot be so."""
+def _save_district(contest: Contest, access: Any) -> None:
+    """Raises ValidationError that names the district."""
     try:
         keep_row(row=contest, election=access.election, by=access.desk.author)
     except ValidationError as error:
@@ -97,7 +97,7 @@ def _keep(contest: Contest, access: Any) -> None:
 
 @require_POST
 def take_map(request: HttpRequest, election: int) -> HttpResponse:
-    """The districts of the term before are the beginning of the new map."""
+    """Copy the previous term's districts as a starting point."""
     access = here_to_write(request, election)
     try:
         number = draw_again(election=access.election, by=access.desk.author)

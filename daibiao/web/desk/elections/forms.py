@@ -1,4 +1,4 @@
-"""Forms of an election's rows, made from their tables: days as people type them, own lists only."""
+"""Model forms for election rows, with free-form dates and choices limited to the election."""
 
 from __future__ import annotations
 
@@ -32,15 +32,15 @@ class MonthField(forms.CharField):
 
     def clean(self, value: Any) -> str:
         """Raises ValidationError for words that name no month."""
-        typed = str(super().clean(value))
-        month = month_in(typed) if typed else ""
-        if typed and not month:
+        text = str(super().clean(value))
+        month = month_in(text) if text else ""
+        if text and not month:
             raise ValidationError("看不出是哪年哪月，请写成 1978年5月。")
         return month
 
 
-def typed(field: models.Field[Any, Any], **more: Any) -> forms.Field | None:
-    """The control for a column."""
+def _form_field(field: models.Field[Any, Any], **kwargs: Any) -> forms.Field | None:
+    """Return the form field for a model field."""
     if isinstance(field, models.DateField):
         timing = Timing.PAST if field.name in PAST_DATES else Timing.EITHER
         return DayField(
@@ -51,10 +51,10 @@ def typed(field: models.Field[Any, Any], **more: Any) -> forms.Field | None:
     if field.name == "birth":
         return MonthField(label=field.verbose_name, required=not field.blank)
     if isinstance(field, models.ManyToManyField):
-        more["widget"] = forms.CheckboxSelectMultiple
+        kwargs["widget"] = forms.CheckboxSelectMultiple
     if isinstance(field, models.TextField):
-        more["widget"] = forms.Textarea(attrs={"rows": 4})
-    return field.formfield(**more)
+        kwargs["widget"] = forms.Textarea(attrs={"rows": 4})
+    return field.formfield(**kwargs)
 
 
 def form_for(
@@ -64,18 +64,18 @@ def form_for(
     helps: Mapping[str, str] | None = None,
     initial: Mapping[str, Any] | None = None,
 ) -> forms.ModelForm[Any]:
-    """`wide` are the columns that are typed, each with its share of twelve."""
-    made = forms.modelform_factory(
-        type(row), fields=list(wide), formfield_callback=typed, help_texts=dict(helps or {})
+    """Build a model form; `wide` maps its fields to their width in the 12-column grid."""
+    form_class = forms.modelform_factory(
+        type(row), fields=list(wide), formfield_callback=_form_field, help_texts=dict(helps or {})
     )
-    form: forms.ModelForm[Any] = made(data, instance=row, initial=dict(initial or {}))
-    for name, words in (helps or {}).items():
-        form.fields[name].help_text = words
+    form: forms.ModelForm[Any] = form_class(data, instance=row, initial=dict(initial or {}))
+    for name, help_text in (helps or {}).items():
+        form.fields[name].help_text = help_text
     return form
 
 
 def only_of(form: forms.ModelForm[Any], election: Election) -> None:
-    """Districts of this election and villages of this town can be chosen, and no others."""
+    """Limit the choices to this election's districts and this town's villages."""
     own = {
         "contest": election.contests.filter(standing="confirmed"),
         "villages": Village.objects.filter(township=election.township, retired_on=None),

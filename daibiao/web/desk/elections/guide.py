@@ -1,4 +1,4 @@
-"""What somebody who does it for the first time has to do for a step, and where."""
+"""Instructions and buttons for each election step, for first-time users."""
 
 from __future__ import annotations
 
@@ -16,8 +16,8 @@ from daibiao.places.queries import districts_now
 
 
 @dataclass(frozen=True)
-class Act:
-    """A button: `to` is an address; `posts` where pressing it writes at once."""
+class GuideButton:
+    """`to` is a URL; `posts` means that a click writes immediately."""
 
     name: str
     to: str
@@ -27,61 +27,63 @@ class Act:
 @dataclass(frozen=True)
 class Guide:
     words: str = ""
-    acts: tuple[Act, ...] = ()
+    acts: tuple[GuideButton, ...] = ()
 
 
 def guide_of(book: ElectionBook, code: str) -> Guide:
-    """For a step or a notice; empty where there is nothing to be done by the office."""
-    made = GUIDES.get(code)
-    return made(book) if made else Guide()
+    """Return the guide of a step or notice; empty if the office has nothing to do."""
+    build = GUIDES.get(code)
+    return build(book) if build else Guide()
 
 
-def _to(book: ElectionBook, view: str, *more: object) -> str:
-    return reverse(view, args=(book.election.pk, *more))
+def _url(book: ElectionBook, view: str, *args: object) -> str:
+    return reverse(view, args=(book.election.pk, *args))
 
 
-def _facts(book: ElectionBook) -> Act:
-    return Act("填写基本情况", _to(book, "election-facts"))
+def _facts_button(book: ElectionBook) -> GuideButton:
+    return GuideButton("填写基本情况", _url(book, "election-facts"))
 
 
-def _new(book: ElectionBook, slug: str, name: str) -> Act:
-    return Act(name, _to(book, "election-row-new", slug))
+def _new_row_button(book: ElectionBook, slug: str, name: str) -> GuideButton:
+    return GuideButton(name, _url(book, "election-row-new", slug))
 
 
-def _first(book: ElectionBook, is_open: Callable[[Contest], bool]) -> tuple[Act, ...]:
-    """The first district in which something is left to do."""
+def _open_district_button(
+    book: ElectionBook, is_open: Callable[[Contest], bool]
+) -> tuple[GuideButton, ...]:
+    """Link to the first district with work left, if any."""
     waiting = next((contest for contest in book.contests if is_open(contest)), None)
     if waiting is None:
         return ()
-    return (Act(f"打开{waiting}", _to(book, "election-district", waiting.pk)),)
+    return (GuideButton(f"打开{waiting}", _url(book, "election-district", waiting.pk)),)
 
 
 def _decided(book: ElectionBook) -> Guide:
-    words = "收到县人大常委会的决定以后，填上文号、决定日期和代表名额。"
-    return Guide(words, (_facts(book),))
+    text = "收到县人大常委会的决定以后，填上文号、决定日期和代表名额。"
+    return Guide(text, (_facts_button(book),))
 
 
 def _committee(book: ElectionBook) -> Guide:
-    words = "成员由县人大常委会任命。逐名登记以后，再发布公告。"
-    return Guide(words, (_new(book, "committee", "登记成员"), _facts(book)))
+    text = "成员由县人大常委会任命。逐名登记以后，再发布公告。"
+    return Guide(text, (_new_row_button(book, "committee", "登记成员"), _facts_button(book)))
 
 
 def _districts(book: ElectionBook) -> Guide:
     seats = book.election.seats
     total = f"，名额合计应当是{seats}名" if seats else ""
-    words = f"每个选区选1至3名代表{total}。登记以后，再发布公告。"
-    acts = [_new(book, "districts", "登记选区")]
+    text = f"每个选区选1至3名代表{total}。登记以后，再发布公告。"
+    buttons = [_new_row_button(book, "districts", "登记选区")]
     if may_draw_again(book):
-        acts.insert(0, Act("沿用上届选区", _to(book, "election-map"), posts=True))
+        buttons.insert(0, GuideButton("沿用上届选区", _url(book, "election-map"), posts=True))
     if book.contests:
-        acts.append(Act("填各选区人数", _to(book, "election-numbers")))
+        buttons.append(GuideButton("填各选区人数", _url(book, "election-numbers")))
     else:
-        acts.append(Act("从 Excel 导入", _to(book, "election-import", "districts")))
-    return Guide(words, tuple(acts))
+        buttons.append(GuideButton("从 Excel 导入", _url(book, "election-import", "districts")))
+    return Guide(text, tuple(buttons))
 
 
 def may_draw_again(book: ElectionBook) -> bool:
-    """The map of the term before can be the beginning of the new one."""
+    """Return whether the previous term's districts can be copied."""
     is_general = book.election.kind == ElectionKind.GENERAL
     if book.contests or not is_general or book.election.level != Level.TOWNSHIP:
         return False
@@ -89,30 +91,30 @@ def may_draw_again(book: ElectionBook) -> bool:
 
 
 def _day(book: ElectionBook) -> Guide:
-    words = "先填选民登记从哪天到哪天、在哪里登记，再发布公告。"
-    return Guide(words, (_facts(book),))
+    text = "先填选民登记从哪天到哪天、在哪里登记，再发布公告。"
+    return Guide(text, (_facts_button(book),))
 
 
 def _list(book: ElectionBook) -> Guide:
     if book.election.by_name:
-        words = "选民登记结束以后导入选民名单，核对重复和漏登的，再发布公告。"
-        return Guide(words, (Act("打开选民名单", _to(book, "election-voters")),))
-    words = "选民登记结束以后填上各选区的选民人数，再发布公告。"
-    return Guide(words, (Act("填各选区人数", _to(book, "election-numbers")),))
+        text = "选民登记结束以后导入选民名单，核对重复和漏登的，再发布公告。"
+        return Guide(text, (GuideButton("打开选民名单", _url(book, "election-voters")),))
+    text = "选民登记结束以后填上各选区的选民人数，再发布公告。"
+    return Guide(text, (GuideButton("填各选区人数", _url(book, "election-numbers")),))
 
 
 def _nominate(book: ElectionBook) -> Guide:
-    words = "空白推荐表在“公告和表格”里打印。收到推荐表以后，推荐了谁就登记谁。"
-    acts = (
-        _new(book, "candidates", "登记候选人"),
-        Act("从 Excel 导入", _to(book, "election-import", "candidates")),
+    text = "空白推荐表在“公告和表格”里打印。收到推荐表以后，推荐了谁就登记谁。"
+    buttons = (
+        _new_row_button(book, "candidates", "登记候选人"),
+        GuideButton("从 Excel 导入", _url(book, "election-import", "candidates")),
     )
-    return Guide(words, acts)
+    return Guide(text, buttons)
 
 
 def _first_list(book: ElectionBook) -> Guide:
-    words = "推荐的人都登记齐了，核对基本情况以后发布公告，一个也不能少。"
-    return Guide(words, (Act("核对候选人", _to(book, "election-rows", "candidates")),))
+    text = "推荐的人都登记齐了，核对基本情况以后发布公告，一个也不能少。"
+    return Guide(text, (GuideButton("核对候选人", _url(book, "election-rows", "candidates")),))
 
 
 def _discuss(book: ElectionBook) -> Guide:
@@ -122,26 +124,26 @@ def _discuss(book: ElectionBook) -> Guide:
         allowed = on_the_ballot(contest.seats, by_election=by_election)
         return len(book.final(contest)) not in allowed
 
-    words = "选民小组讨论、协商以后，在每个选区勾选正式候选人。人太多、意见不一致的，举行预选。"
-    return Guide(words, _first(book, is_open))
+    text = "选民小组讨论、协商以后，在每个选区勾选正式候选人。人太多、意见不一致的，举行预选。"
+    return Guide(text, _open_district_button(book, is_open))
 
 
 def _final(book: ElectionBook) -> Guide:
     def is_open(contest: Contest) -> bool:
         return any(candidate.checked_on is None for candidate in book.final(contest))
 
-    words = "每名正式候选人的姓名都要对照身份证核对，再发布公告。"
-    return Guide(words, _first(book, is_open))
+    text = "每名正式候选人的姓名都要对照身份证核对，再发布公告。"
+    return Guide(text, _open_district_button(book, is_open))
 
 
 def _places(book: ElectionBook) -> Guide:
-    words = "先登记每个选区在哪里投票、几点投票、谁监票计票，再发布公告。"
-    return Guide(words, (_new(book, "stations", "登记投票点"),))
+    text = "先登记每个选区在哪里投票、几点投票、谁监票计票，再发布公告。"
+    return Guide(text, (_new_row_button(book, "stations", "登记投票点"),))
 
 
 def _ready(book: ElectionBook) -> Guide:
-    words = "在每个选区按“准备选票”。选票由两个人逐字校对，然后打印。"
-    return Guide(words, _first(book, lambda contest: not book.polls.get(contest.pk)))
+    text = "在每个选区按“准备选票”。选票由两个人逐字校对，然后打印。"
+    return Guide(text, _open_district_button(book, lambda contest: not book.polls.get(contest.pk)))
 
 
 def _vote(book: ElectionBook) -> Guide:
@@ -149,8 +151,8 @@ def _vote(book: ElectionBook) -> Guide:
         results = book.results[contest.pk]
         return not results or not results[-1].is_counted
 
-    words = "计票结束以后，照监票人签字的计票单录入，每张录两次。"
-    return Guide(words, _first(book, is_open))
+    text = "计票结束以后，照监票人签字的计票单录入，每张录两次。"
+    return Guide(text, _open_district_button(book, is_open))
 
 
 def _result(book: ElectionBook) -> Guide:
@@ -158,38 +160,38 @@ def _result(book: ElectionBook) -> Guide:
         results = book.results[contest.pk]
         return not results or not results[-1].is_over
 
-    words = "选举委员会在每个选区宣布结果以后，再发布公告。"
-    return Guide(words, _first(book, is_open))
+    text = "选举委员会在每个选区宣布结果以后，再发布公告。"
+    return Guide(text, _open_district_button(book, is_open))
 
 
 def _credentials(book: ElectionBook) -> Guide:
-    words = "上届代表资格审查委员会逐名审查，主席团确认以后，再发布代表名单。"
-    return Guide(words, (Act("审查代表资格", _to(book, "election-credentials")),))
+    text = "上届代表资格审查委员会逐名审查，主席团确认以后，再发布代表名单。"
+    return Guide(text, (GuideButton("审查代表资格", _url(book, "election-credentials")),))
 
 
 def _session(book: ElectionBook) -> Guide:
-    words = "填上会议日期和地点，发布召开会议的公告；再让新代表进入名册，任期从会议当天算起。"
-    acts = (
-        _facts(book),
-        Act("召开会议公告", _to(book, "election-notice", "convening")),
-        Act("代表进入名册", _to(book, "election-seats")),
+    text = "填上会议日期和地点，发布召开会议的公告；再让新代表进入名册，任期从会议当天算起。"
+    buttons = (
+        _facts_button(book),
+        GuideButton("召开会议公告", _url(book, "election-notice", "convening")),
+        GuideButton("代表进入名册", _url(book, "election-seats")),
     )
-    return Guide(words, acts)
+    return Guide(text, buttons)
 
 
 def _changes(book: ElectionBook) -> Guide:
-    words = "补登、除名、更正的人，从申诉的处理决定里取。"
-    return Guide(words, (_new(book, "objections", "登记申诉"),))
+    text = "补登、除名、更正的人，从申诉的处理决定里取。"
+    return Guide(text, (_new_row_button(book, "objections", "登记申诉"),))
 
 
 def _pre_election(book: ElectionBook) -> Guide:
-    words = "预选的日期和地点，填在选区里。"
-    return Guide(words, (Act("打开选区", _to(book, "election-rows", "districts")),))
+    text = "预选的日期和地点，填在选区里。"
+    return Guide(text, (GuideButton("打开选区", _url(book, "election-rows", "districts")),))
 
 
 def _congress(_: ElectionBook) -> Guide:
-    words = "当选人和通过的决议，从人代会台账里取。"
-    return Guide(words, (Act("打开人代会台账", reverse("register", args=("sessions",))),))
+    text = "当选人和通过的决议，从人代会台账里取。"
+    return Guide(text, (GuideButton("打开人代会台账", reverse("register", args=("sessions",))),))
 
 
 GUIDES: dict[str, Callable[[ElectionBook], Guide]] = {
@@ -208,7 +210,7 @@ GUIDES: dict[str, Callable[[ElectionBook], Guide]] = {
     "result": _result,
     "credentials": _credentials,
     "session": _session,
-    "convening": lambda book: Guide("会议日期和地点填在基本情况里。", (_facts(book),)),
+    "convening": lambda book: Guide("会议日期和地点填在基本情况里。", (_facts_button(book),)),
     "list_changes": _changes,
     "pre_election": _pre_election,
     "congress": _congress,

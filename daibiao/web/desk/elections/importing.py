@@ -1,4 +1,4 @@
-"""Candidates and count sheets from a workbook: read, asked about, written all or not at all."""
+"""Import an election's lists from a workbook: read, ask, then write all rows or none."""
 
 from __future__ import annotations
 
@@ -26,15 +26,15 @@ from daibiao.registers.author import NotAllowed
 from daibiao.web.desk.elections.access import ElectionAccess, here_to_write
 from daibiao.web.desk.imports.access import job_of
 
-WRONG = 422
+HTTP_UNPROCESSABLE = 422
 SALT = "daibiao.elections.import"
-LASTS = 24 * 60 * 60
+MAX_AGE_SECONDS = 24 * 60 * 60
 Answers = dict[str, str]
 
 
 @dataclass(frozen=True)
 class ListImport:
-    """What is imported, by whom it is read and written; `back` is the page that shows it then."""
+    """An importable list: its reader, writer and blank template."""
 
     name: str
     unit: str
@@ -44,7 +44,7 @@ class ListImport:
     blank: Callable[[Election], SheetTable]
 
 
-WAYS = {
+IMPORTERS = {
     "candidates": ListImport(
         "代表候选人",
         "名候选人",
@@ -87,9 +87,9 @@ class FileForm(forms.Form):
 @require_http_methods(["GET", "HEAD", "POST"])
 def page(request: HttpRequest, election: int, what: str) -> HttpResponse:
     access = here_to_write(request, election)
-    if what not in WAYS:
+    if what not in IMPORTERS:
         raise Http404
-    way, entries = WAYS[what], list[Found]()
+    way, entries = IMPORTERS[what], list[Found]()
     answers: dict[int, Answers] = {}
     form: forms.Form = FileForm()
     if "blank" in request.GET:
@@ -98,11 +98,11 @@ def page(request: HttpRequest, election: int, what: str) -> HttpResponse:
         entries = _read_before(request.POST["read"])
         answers = {at: _answers(request, at, entry) for at, entry in enumerate(entries)}
         form = forms.Form({})  # the file was read before: only answers come
-        if entries and form.is_valid() and _written(request, way, access, entries, answers, form):
+        if entries and form.is_valid() and _try_write(request, way, access, entries, answers, form):
             return _back(what, election)
     elif request.GET.get("job", "").isdecimal():
-        form = forms.Form({})  # the file came by the import of books
-        entries = _handed_over(request, way, access, form) if form.is_valid() else []
+        form = forms.Form({})  # the file comes from the register import
+        entries = _read_from_job(request, way, access, form) if form.is_valid() else []
     elif request.method == "POST":
         form = FileForm(request.POST, request.FILES)
         entries = _read(way, access, form) if form.is_valid() else []
@@ -113,17 +113,18 @@ def page(request: HttpRequest, election: int, what: str) -> HttpResponse:
         "form": form,
         "read": signing.dumps([entry.as_json() for entry in entries], salt=SALT, compress=True),
         "entries": [
-            (at, entry, _asked(entry, answers.get(at, {}))) for at, entry in enumerate(entries)
+            (at, entry, _questions_with_answers(entry, answers.get(at, {})))
+            for at, entry in enumerate(entries)
         ],
     }
-    status = WRONG if form.errors else 200
+    status = HTTP_UNPROCESSABLE if form.errors else 200
     return render(request, "desk/elections/import.html", context, status=status)
 
 
 def _blank(way: ListImport, access: ElectionAccess) -> HttpResponse:
-    answer = HttpResponse(write(way.blank(access.election)), content_type=MEDIA[FileKind.SHEET])
-    answer["Content-Disposition"] = 'attachment; filename="election.xlsx"'
-    return answer
+    response = HttpResponse(write(way.blank(access.election)), content_type=MEDIA[FileKind.SHEET])
+    response["Content-Disposition"] = 'attachment; filename="election.xlsx"'
+    return response
 
 
 def _back(what: str, election: int) -> HttpResponse:
@@ -139,15 +140,15 @@ def _read(way: ListImport, access: ElectionAccess, form: forms.Form) -> list[Fou
     return _entries_in(way, access, form, file.name, file.read())
 
 
-def _handed_over(
+def _read_from_job(
     request: HttpRequest, way: ListImport, access: ElectionAccess, form: forms.Form
 ) -> list[Found]:
-    """The file that was put into the import of books. Raises Http404 for another town's."""
+    """Read a file uploaded to the register import. Raises Http404 for another town's."""
     _, job, _ = job_of(request, int(request.GET["job"]))
-    place = request.GET.get("file", "")
-    if not place.isdecimal() or int(place) >= len(job.files):
+    index = request.GET.get("file", "")
+    if not index.isdecimal() or int(index) >= len(job.files):
         raise Http404
-    name, stored, _ = job.files[int(place)]
+    name, stored, _ = job.files[int(index)]
     try:
         data = (folder(job.folder) / stored).read_bytes()
     except FileNotFoundError:
@@ -170,9 +171,11 @@ def _entries_in(
 
 
 def _read_before(signed: str) -> list[Found]:
-    """What this page has read from the file, as it comes back with the answers."""
+    """Return the entries posted back with the answers; [] if tampered with or expired."""
     try:
-        return [found_in(entry) for entry in signing.loads(signed, salt=SALT, max_age=LASTS)]
+        return [
+            found_in(entry) for entry in signing.loads(signed, salt=SALT, max_age=MAX_AGE_SECONDS)
+        ]
     except signing.BadSignature:
         return []
 
@@ -184,11 +187,11 @@ def _answers(request: HttpRequest, at: int, entry: Found) -> Answers:
     }
 
 
-def _asked(entry: Found, answers: Answers) -> list[tuple[Any, str]]:
+def _questions_with_answers(entry: Found, answers: Answers) -> list[tuple[Any, str]]:
     return [(question, answers.get(question.name, question.likely)) for question in entry.questions]
 
 
-def _written(
+def _try_write(
     request: HttpRequest,
     way: ListImport,
     access: ElectionAccess,
@@ -196,23 +199,23 @@ def _written(
     answers: Mapping[int, Answers],
     form: forms.Form,
 ) -> bool:
-    """Nothing is written while a question is open, or one line cannot be."""
+    """Write all entries, or none if a question is open or a row fails."""
     waiting = sum(bool(unanswered(entry, answers[at])) for at, entry in enumerate(entries))
     if waiting:
         form.add_error(None, f"没有写入：还有{waiting}行的疑问没有答复。")
         return False
-    wanted = [
+    accepted = [
         (entry, answers[at]) for at, entry in enumerate(entries) if not is_skipped(answers[at])
     ]
     try:
         with transaction.atomic():
-            for entry, replies in wanted:
+            for entry, replies in accepted:
                 _write_entry(way, access, entry, replies)
     except (ValidationError, Refused, NotAllowed) as error:
-        words = "；".join(error.messages) if isinstance(error, ValidationError) else str(error)
-        form.add_error(None, f"没有写入：{words}")
+        message = "；".join(error.messages) if isinstance(error, ValidationError) else str(error)
+        form.add_error(None, f"没有写入：{message}")
         return False
-    messages.success(request, f"写入{len(wanted)}{way.unit}。")
+    messages.success(request, f"写入{len(accepted)}{way.unit}。")
     return True
 
 
@@ -223,5 +226,5 @@ def _write_entry(way: ListImport, access: ElectionAccess, entry: Found, answers:
             election=access.election, values=entry.values, answers=answers, by=access.desk.author
         )
     except ValidationError as error:
-        words = "；".join(error.messages)
-        raise ValidationError(f"第{entry.line}行{entry.title}：{words}") from error
+        message = "；".join(error.messages)
+        raise ValidationError(f"第{entry.line}行{entry.title}：{message}") from error

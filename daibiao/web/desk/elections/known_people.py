@@ -1,4 +1,4 @@
-"""Whom the books of the office name that live in the town: deputies, heads of households."""
+"""Residents known from the registers: deputies and heads of households."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from daibiao.registers.standing import Standing
 
 
 def known_people(town: Township) -> Iterator[KnownPerson]:
-    """Two queries. Who has no village in the books may live anywhere."""
+    """Yield them in two queries. Those without a village are skipped: they may live elsewhere."""
     sitting = mandates_in_office(timezone.localdate()).filter(
         person__township=town, person__village__isnull=False
     )

@@ -23,25 +23,27 @@ NO = "否"
 
 @require_safe
 def export(request: HttpRequest, election: int, slug: str) -> HttpResponse:
-    """All columns that are typed, without telephones and what else stays in the office."""
-    access, kept = here_to_write(request, election), rows_called(slug)
-    columns = columns_of(kept)
-    rows = kept.of(access.election).prefetch_related(*kept.linked)
+    """Download all form fields except restricted ones, such as phone numbers."""
+    access, definition = here_to_write(request, election), rows_called(slug)
+    columns = columns_of(definition)
+    rows = definition.of(access.election).prefetch_related(*definition.linked)
     table = SheetTable(
-        tab=kept.name,
-        title=f"{access.election.township}{access.election}{kept.name}",
+        tab=definition.name,
+        title=f"{access.election.township}{access.election}{definition.name}",
         columns=tuple(SheetColumn(heading=str(column.verbose_name)) for column in columns),
         rows=[SheetRow(cells=[_cell(row, column) for column in columns]) for row in rows],
     )
-    answer = HttpResponse(write(table), content_type=MEDIA[FileKind.SHEET])
-    name = quote(f"{access.election.township}{kept.name}.xlsx")
-    answer["Content-Disposition"] = f"attachment; filename=\"list.xlsx\"; filename*=UTF-8''{name}"
-    return answer
+    response = HttpResponse(write(table), content_type=MEDIA[FileKind.SHEET])
+    name = quote(f"{access.election.township}{definition.name}.xlsx")
+    response["Content-Disposition"] = f"attachment; filename=\"list.xlsx\"; filename*=UTF-8''{name}"
+    return response
 
 
-def columns_of(kept: Rows) -> list[Any]:
-    closed = closed_columns(kept.table)
-    return [kept.table._meta.get_field(name) for name in kept.wide if name not in closed]
+def columns_of(definition: Rows) -> list[Any]:
+    closed = closed_columns(definition.table)
+    return [
+        definition.table._meta.get_field(name) for name in definition.wide if name not in closed
+    ]
 
 
 def _cell(row: models.Model, column: Any) -> Cell:

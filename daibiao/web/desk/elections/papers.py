@@ -1,4 +1,4 @@
-"""Notices and forms: all of them, one notice before it goes out, any of them as a file."""
+"""List, publish and download an election's notices and forms."""
 
 from __future__ import annotations
 
@@ -37,8 +37,8 @@ from daibiao.web.desk.elections.steps import changed, day_text
 from daibiao.web.desk.settings.writing import say_in
 from daibiao.web.kept import sent_or_typed
 
-WRONG = 422
-KINDS = {WORD: MEDIA[FileKind.WORD], PDF: "application/pdf", EXCEL: MEDIA[FileKind.SHEET]}
+HTTP_UNPROCESSABLE = 422
+CONTENT_TYPES = {WORD: MEDIA[FileKind.WORD], PDF: "application/pdf", EXCEL: MEDIA[FileKind.SHEET]}
 
 
 class DoneForm(forms.Form):
@@ -62,7 +62,7 @@ def listing(request: HttpRequest, election: int) -> HttpResponse:
         "notices": notices,
         "forms": FORMS,
         "contests": access.book.contests,
-        "chosen": _asked_for(request, access),
+        "chosen": _requested_district(request, access),
         "each": PaperScope.DISTRICT,
     }
     return render(request, "desk/elections/papers.html", context)
@@ -70,67 +70,66 @@ def listing(request: HttpRequest, election: int) -> HttpResponse:
 
 @require_safe
 def file(request: HttpRequest, election: int, code: str, ending: str) -> HttpResponse:
-    """`?district=` narrows it to one district, `?issued=` is a notice as it went out."""
+    """Download a paper; `?district=` limits it to one district, `?issued=` gives it as issued."""
     access, template = here(request, election), template_called(code)
-    made = _made(request, access, template)
-    if ending not in ENDINGS and not (ending == EXCEL and isinstance(made, Roll)):
+    document = _build_document(request, access, template)
+    if ending not in ENDINGS and not (ending == EXCEL and isinstance(document, Roll)):
         raise Http404
     try:
-        if "poster" in request.GET and ending == PDF and isinstance(made, Paper):
-            data = wall_notice.write(made)
+        if "poster" in request.GET and ending == PDF and isinstance(document, Paper):
+            data = wall_notice.write(document)
         else:
-            data = write(made, ending)
+            data = write(document, ending)
     except NoChineseFont as error:
         messages.error(request, str(error))
         return redirect("election-papers", election)
-    kind = KINDS[ending]
+    content_type = CONTENT_TYPES[ending]
     name = quote(f"{access.election.township}{template.name}.{ending}")
-    answer = HttpResponse(data, content_type=kind)
-    way = "inline" if ending == PDF else "attachment"
-    answer["Content-Disposition"] = (
-        f"{way}; filename=\"election.{ending}\"; filename*=UTF-8''{name}"
+    response = HttpResponse(data, content_type=content_type)
+    disposition = "inline" if ending == PDF else "attachment"
+    response["Content-Disposition"] = (
+        f"{disposition}; filename=\"election.{ending}\"; filename*=UTF-8''{name}"
     )
-    return answer
+    return response
 
 
-def _made(request: HttpRequest, place: ElectionAccess, template: PaperTemplate) -> Made:
+def _build_document(request: HttpRequest, place: ElectionAccess, template: PaperTemplate) -> Made:
     issued = request.GET.get("issued", "")
     if issued.isdecimal():
         row = get_object_or_404(Done, pk=issued, election=place.election, what=template.code)
         if not row.words:
             raise Http404
         return as_it_was(row.words, issuer_of(place, template), row.number, day_text(row.on))
-    contest, (on, number) = _asked_for(request, place), _issue_of(place, template)
+    contest, (on, number) = _requested_district(request, place), _issue_of(place, template)
     occasion = Occasion(book=place.book, on=on, number=number, contest=contest)
     if template.code == "ballot":
         return ballots_to_print(occasion)
     return made(template, occasion)
 
 
-def _issue_of(place: ElectionAccess, template: PaperTemplate) -> tuple[date, int | None]:
-    """Day and number of the notice as it went out; without a number where it says something else
-    now."""
+def _issue_of(access: ElectionAccess, template: PaperTemplate) -> tuple[date, int | None]:
+    """Return the last issue's (day, number), or (today, None) if unissued or changed since."""
     today = timezone.localdate()
-    issued = [row for row in place.book.done.get(template.code, []) if row.words]
-    if not template.is_notice or not issued or changed(place.book, template, today):
+    issued = [row for row in access.book.done.get(template.code, []) if row.words]
+    if not template.is_notice or not issued or changed(access.book, template, today):
         return today, None
     return issued[-1].on, issued[-1].number
 
 
-def _asked_for(request: HttpRequest, place: ElectionAccess) -> Contest | None:
-    """One district, or all of them."""
-    asked = request.GET.get("district", "")
-    return district(place, int(asked)) if asked.isdecimal() else None
+def _requested_district(request: HttpRequest, place: ElectionAccess) -> Contest | None:
+    """None means all districts."""
+    key = request.GET.get("district", "")
+    return district(place, int(key)) if key.isdecimal() else None
 
 
-def issuer_of(place: ElectionAccess, template: PaperTemplate) -> str:
-    occasion = Occasion(book=place.book, on=place.election.day)
+def issuer_of(access: ElectionAccess, template: PaperTemplate) -> str:
+    occasion = Occasion(book=access.book, on=access.election.day)
     return occasion.committee if template.issuer == "committee" else occasion.presidium
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
 def notice(request: HttpRequest, election: int, code: str) -> HttpResponse:
-    """A notice as it would say today, what stands against it, and how often it went out."""
+    """Preview or publish a notice, with its blockers and earlier issues."""
     access, template = here(request, election), template_called(code)
     if not template.is_notice:
         raise Http404
@@ -165,35 +164,35 @@ def notice(request: HttpRequest, election: int, code: str) -> HttpResponse:
         "is_step": code in STEPS,
         "stale": changed(access.book, template, today),
         "on": on.isoformat(),
-        "lapsed": _lapsed(template, occasion),
+        "lapsed": _stale_edits(template, occasion),
         "guide": guide_of(access.book, code),
         "open": _blanks(paper),
     }
-    status = WRONG if form.errors else 200
+    status = HTTP_UNPROCESSABLE if form.errors else 200
     return render(request, "desk/elections/notice.html", context, status=status)
 
 
 def _blanks(paper: Made) -> list[str]:
-    """What nobody has entered yet, each once."""
+    """Return the distinct unfilled placeholders."""
     blanks = paper.open_blanks() if isinstance(paper, Paper) else []
     return list(dict.fromkeys(words.strip("（）") for words in blanks))
 
 
-def _lapsed(template: PaperTemplate, occasion: Occasion) -> list[str]:
-    """Words of people that no longer fit: the notice does not go out without them unseen."""
+def _stale_edits(template: PaperTemplate, occasion: Occasion) -> list[str]:
+    """Return manual edits that no longer match the text; they block publication."""
     rewritten = occasion.book.rewritten.get(template.code)
     own = template.make(occasion) if rewritten else None
     return lapsed(own, rewritten) if rewritten and isinstance(own, Paper) else []
 
 
-def _publish(place: ElectionAccess, template: PaperTemplate, form: DoneForm) -> Done | None:
+def _publish(access: ElectionAccess, template: PaperTemplate, form: DoneForm) -> Done | None:
     on = form.cleaned_data["on"]
-    occasion = Occasion(book=place.book, on=on)
+    occasion = Occasion(book=access.book, on=on)
     paper = made(template, occasion)
-    if _lapsed(template, occasion):
+    if _stale_edits(template, occasion):
         form.add_error(None, "改过的文字有的对不上现在的内容，请按“修改文字”核对后再发布。")
         return None
-    wanted = Published(
+    publication = Published(
         notice=template.code,
         on=on,
         words=kept(paper) if isinstance(paper, Paper) else [],
@@ -201,7 +200,7 @@ def _publish(place: ElectionAccess, template: PaperTemplate, form: DoneForm) -> 
         blanks=tuple(paper.open_blanks()) if isinstance(paper, Paper) else (),
     )
     try:
-        return publish(book=place.book, notice=wanted, by=place.desk.author)
+        return publish(book=access.book, notice=publication, by=access.desk.author)
     except ValidationError as error:
         say_in(form, error)
         return None
@@ -209,21 +208,21 @@ def _publish(place: ElectionAccess, template: PaperTemplate, form: DoneForm) -> 
 
 @require_http_methods(["GET", "HEAD", "POST"])
 def step(request: HttpRequest, election: int, code: str) -> HttpResponse:
-    """A step that no notice of this program does, or one that was published elsewhere."""
+    """Record a step that has no notice here, or whose notice was published elsewhere."""
     access = here_to_write(request, election)
     if code not in STEPS:
         raise Http404
     form = DoneForm(sent_or_typed(request), initial={"on": timezone.localdate()})
     if request.method == "POST" and form.is_valid():
-        cells = form.cleaned_data
+        cleaned = form.cleaned_data
         note_done(
             election=access.election,
             what=code,
-            on=cells["on"],
-            document=cells["document"],
+            on=cleaned["on"],
+            document=cleaned["document"],
             by=access.desk.author,
         )
-        messages.success(request, f"{STEPS[code].name}：{day_text(cells['on'])}已办。")
+        messages.success(request, f"{STEPS[code].name}：{day_text(cleaned['on'])}已办。")
         return redirect("election", election)
     context = {
         "desk": access.desk,
@@ -233,13 +232,16 @@ def step(request: HttpRequest, election: int, code: str) -> HttpResponse:
         "issued": access.book.done.get(code, []),
     }
     return render(
-        request, "desk/elections/step.html", context, status=WRONG if form.errors else 200
+        request,
+        "desk/elections/step.html",
+        context,
+        status=HTTP_UNPROCESSABLE if form.errors else 200,
     )
 
 
 @require_POST
 def undo(request: HttpRequest, election: int, pk: int) -> HttpResponse:
-    """What was noted by mistake is taken back; the log keeps it."""
+    """Withdraw a mistaken record; the audit log retains it."""
     access = here_to_write(request, election)
     row = get_object_or_404(Done, pk=pk, election=access.election)
     take_back(done=row, by=access.desk.author)

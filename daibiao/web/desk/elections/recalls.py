@@ -23,8 +23,8 @@ from daibiao.web.desk.settings.rows import must_write
 from daibiao.web.desk.settings.writing import written
 from daibiao.web.kept import sent_or_typed
 
-WRONG = 422
-WIDE = {
+HTTP_UNPROCESSABLE = 422
+FIELD_WIDTHS = {
     "mandate": "c6",
     "received_on": "c6",
     "lead": "c6",
@@ -53,8 +53,8 @@ def recall(request: HttpRequest, pk: int | None = None) -> HttpResponse:
     desk = desk_of(request)
     must_write(desk)
     row = _row(desk, pk) if pk else Recall(township=desk.town)
-    form = form_for(row, WIDE, sent_or_typed(request), HELPS)
-    _only_deputies(form, desk, row)
+    form = form_for(row, FIELD_WIDTHS, sent_or_typed(request), HELPS)
+    _limit_mandates(form, desk, row)
 
     def write() -> None:
         keep_recall(recall=form.instance, by=desk.author)
@@ -67,13 +67,13 @@ def recall(request: HttpRequest, pk: int | None = None) -> HttpResponse:
         "desk": desk,
         "row": stored,
         "form": form,
-        "fields": laid_out(form, WIDE),
+        "fields": laid_out(form, FIELD_WIDTHS),
         "stages": stages(stored) if stored else [],
         "may_end": stored is not None and is_carried(stored) and not stored.mandate.ended_on,
         "seen": version_of(stored) if stored else 0,
         "past": history(stored) if stored else [],
     }
-    status = WRONG if form.errors else 200
+    status = HTTP_UNPROCESSABLE if form.errors else 200
     return render(request, "desk/elections/recall.html", context, status=status)
 
 
@@ -82,8 +82,8 @@ def _row(desk: Desk, pk: int) -> Recall:
     return get_object_or_404(rows.select_related("mandate__person"), pk=pk)
 
 
-def _only_deputies(form: forms.BaseForm, desk: Desk, row: Recall) -> None:
-    """Who sits today for the township or the county, and whom the row names."""
+def _limit_mandates(form: forms.BaseForm, desk: Desk, row: Recall) -> None:
+    """Offer the sitting township and county deputies, and the one already chosen."""
     field = form.fields["mandate"]
     if isinstance(field, forms.ModelChoiceField):
         sitting = mandates_in_office(timezone.localdate()).filter(
@@ -95,7 +95,7 @@ def _only_deputies(form: forms.BaseForm, desk: Desk, row: Recall) -> None:
 
 @require_POST
 def end(request: HttpRequest, pk: int) -> HttpResponse:
-    """The recalled deputy's mandate ends; or the row itself was a mistake."""
+    """End the recalled deputy's mandate, or void a mistaken recall."""
     desk = desk_of(request)
     must_write(desk)
     row = _row(desk, pk)

@@ -23,7 +23,7 @@ from daibiao.web.desk.settings.history import history, version_of
 from daibiao.web.desk.settings.writing import written
 from daibiao.web.kept import sent_or_typed
 
-WRONG = 422
+HTTP_UNPROCESSABLE = 422
 
 
 def rows_called(slug: str) -> Rows:
@@ -34,62 +34,73 @@ def rows_called(slug: str) -> Rows:
 
 @require_safe
 def listing(request: HttpRequest, election: int, slug: str) -> HttpResponse:
-    access, kept = here(request, election), rows_called(slug)
-    heads = kept.headings[1:]
-    rows = kept.of(access.election).prefetch_related(*kept.linked)
+    access, definition = here(request, election), rows_called(slug)
+    heads = definition.headings[1:]
+    rows = definition.of(access.election).prefetch_related(*definition.linked)
     lines = [
         (row, first, list(zip(heads, cells, strict=True)))
         for row in rows
-        for first, *cells in [kept.cells(row)]
+        for first, *cells in [definition.cells(row)]
     ]
-    context = {"desk": access.desk, "election": access.election, "kept": kept, "lines": lines}
+    context = {"desk": access.desk, "election": access.election, "kept": definition, "lines": lines}
     return render(request, "desk/elections/rows.html", context)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
 def row(request: HttpRequest, election: int, slug: str, pk: int | None = None) -> HttpResponse:
-    access, kept = here_to_write(request, election), rows_called(slug)
-    row = get_object_or_404(kept.of(access.election), pk=pk) if pk else kept.fresh(access.election)
-    first = {"contest": request.GET.get("district")} if request.GET.get("district") else {}
-    wide = {name: share for name, share in kept.wide.items() if pk or name not in kept.later}
-    helps = {name: words for name, words in kept.helps.items() if name in wide}
-    form = form_for(row, wide, sent_or_typed(request), helps, first)
+    access, definition = here_to_write(request, election), rows_called(slug)
+    row = (
+        get_object_or_404(definition.of(access.election), pk=pk)
+        if pk
+        else definition.fresh(access.election)
+    )
+    initial = {"contest": request.GET.get("district")} if request.GET.get("district") else {}
+    widths = {
+        name: share for name, share in definition.wide.items() if pk or name not in definition.later
+    }
+    helps = {name: help_text for name, help_text in definition.helps.items() if name in widths}
+    form = form_for(row, widths, sent_or_typed(request), helps, initial)
     only_of(form, access.election)
     if isinstance(row, Candidate) and pk and row.polls.filter(tallies__isnull=False).exists():
         form.fields["correction"] = forms.CharField(
             label="更正原因", required=False, help_text="计票以后改姓名的，记入更正记录"
         )
-        wide["correction"] = "c12"
+        widths["correction"] = "c12"
     if request.method == "POST" and written(
-        form, request.POST.get("seen", ""), _write(form, access)
+        form, request.POST.get("seen", ""), _make_writer(form, access)
     ):
-        messages.success(request, f"{kept.name}：{form.instance}已保存。")
+        messages.success(request, f"{definition.name}：{form.instance}已保存。")
         if "more" in request.POST:
             again = reverse("election-row-new", args=(election, slug))
             contest = getattr(form.instance, "contest_id", "")
             return redirect(f"{again}?district={contest}" if contest else again)
         return redirect("election-rows", election, slug)
-    stored = kept.of(access.election).filter(pk=pk).first() if pk else None
+    stored = definition.of(access.election).filter(pk=pk).first() if pk else None
     context = {
         "desk": access.desk,
         "election": access.election,
-        "kept": kept,
+        "kept": definition,
         "form": form,
-        "fields": laid_out(form, wide),
+        "fields": laid_out(form, widths),
         "row": stored,
         "seen": version_of(stored) if stored else 0,
         "past": history(stored) if stored else [],
     }
-    return render(request, "desk/elections/row.html", context, status=WRONG if form.errors else 200)
+    return render(
+        request,
+        "desk/elections/row.html",
+        context,
+        status=HTTP_UNPROCESSABLE if form.errors else 200,
+    )
 
 
-def _write(form: Any, place: ElectionAccess) -> Any:
+def _make_writer(form: Any, access: ElectionAccess) -> Any:
     def write() -> None:
         links = {name: rows for name, rows in form.cleaned_data.items() if name == "villages"}
         keep_row(
             row=form.instance,
-            election=place.election,
-            by=place.desk.author,
+            election=access.election,
+            by=access.desk.author,
             links=links,
             reason=form.cleaned_data.get("correction", ""),
         )
@@ -99,9 +110,9 @@ def _write(form: Any, place: ElectionAccess) -> Any:
 
 @require_POST
 def void(request: HttpRequest, election: int, slug: str, pk: int) -> HttpResponse:
-    """It leaves the list and stays in the history, with the reason."""
-    access, kept = here_to_write(request, election), rows_called(slug)
-    row = get_object_or_404(kept.of(access.election), pk=pk)
+    """Void a row with a reason; it stays in the history."""
+    access, definition = here_to_write(request, election), rows_called(slug)
+    row = get_object_or_404(definition.of(access.election), pk=pk)
     move = StandingChange(Standing.VOID, "void", request.POST.get("reason", ""))
     try:
         set_standing(
@@ -113,5 +124,5 @@ def void(request: HttpRequest, election: int, slug: str, pk: int) -> HttpRespons
     except NeedsReason:
         messages.error(request, "未作废：请写明作废原因。")
         return redirect("election-row", election, slug, pk)
-    messages.success(request, f"{kept.name}：{row}已作废。")
+    messages.success(request, f"{definition.name}：{row}已作废。")
     return redirect("election-rows", election, slug)

@@ -32,8 +32,8 @@ from daibiao.web.desk.settings.writing import say_in, written
 from daibiao.web.kept import sent_or_typed
 from daibiao.web.site import site_of
 
-WRONG = 422
-WIDE = {
+HTTP_UNPROCESSABLE = 422
+FIELD_WIDTHS = {
     "is_qualified": "c4",
     "is_lawful": "c4",
     "is_clean": "c4",
@@ -43,11 +43,11 @@ WIDE = {
     "why": "c12",
 }
 NEW = "new"
-NOBODY = "名册里没有，是新代表"
+NEW_DEPUTY_LABEL = "名册里没有，是新代表"
 
 
 class AllValidForm(forms.Form):
-    """For everybody who was examined one by one and of whom nothing was found."""
+    """Marks all remaining winners valid, once each was examined without findings."""
 
     reported_on = DayField(label="报告日期", timing=Timing.EITHER)
     confirmed_on = DayField(label="主席团确认日期", timing=Timing.EITHER)
@@ -67,7 +67,10 @@ def listing(request: HttpRequest, election: int) -> HttpResponse:
         access = here_to_write(request, election)
         if form.is_valid():
             for candidate in waiting:
-                examine(credential=_valid(candidate, form.cleaned_data), by=access.desk.author)
+                examine(
+                    credential=_valid_credential(candidate, form.cleaned_data),
+                    by=access.desk.author,
+                )
             messages.success(request, f"{len(waiting)}名当选代表已登记为有效。")
             return redirect("election-credentials", election)
     context = {
@@ -86,11 +89,11 @@ def listing(request: HttpRequest, election: int) -> HttpResponse:
             number=access.election.term,
         ).first(),
     }
-    status = WRONG if form.errors else 200
+    status = HTTP_UNPROCESSABLE if form.errors else 200
     return render(request, "desk/elections/credentials.html", context, status=status)
 
 
-def _valid(candidate: Candidate, days: dict[str, Any]) -> Credential:
+def _valid_credential(candidate: Candidate, days: dict[str, Any]) -> Credential:
     return Credential(
         candidate=candidate,
         is_qualified=True,
@@ -111,7 +114,7 @@ def credential(request: HttpRequest, election: int, pk: int) -> HttpResponse:
     if candidate is None:
         raise Http404
     row = access.book.credentials.get(pk) or Credential(candidate=candidate)
-    form = form_for(row, WIDE, sent_or_typed(request))
+    form = form_for(row, FIELD_WIDTHS, sent_or_typed(request))
 
     def write() -> None:
         examine(credential=form.instance, by=access.desk.author)
@@ -124,10 +127,10 @@ def credential(request: HttpRequest, election: int, pk: int) -> HttpResponse:
         "election": access.election,
         "candidate": candidate,
         "form": form,
-        "fields": laid_out(form, WIDE),
+        "fields": laid_out(form, FIELD_WIDTHS),
         "seen": version_of(row),
     }
-    status = WRONG if form.errors else 200
+    status = HTTP_UNPROCESSABLE if form.errors else 200
     return render(request, "desk/elections/credential.html", context, status=status)
 
 
@@ -144,12 +147,12 @@ class SeatsForm(forms.Form):
     )
 
     def __init__(
-        self, elected: list[Candidate], known: dict[str, list[Person]], *more: Any, **named: Any
+        self, elected: list[Candidate], known: dict[str, list[Person]], *args: Any, **kwargs: Any
     ) -> None:
-        super().__init__(*more, **named)
+        super().__init__(*args, **kwargs)
         for candidate in elected:
-            same = known.get(candidate.name, [])
-            choices = [(str(person.pk), _who(person)) for person in same]
+            namesakes = known.get(candidate.name, [])
+            choices = [(str(person.pk), _person_label(person)) for person in namesakes]
             self.fields[f"wage_{candidate.pk}"] = forms.NullBooleanField(
                 label=f"{candidate}有固定工资收入", widget=YesNo(), required=False
             )
@@ -158,14 +161,18 @@ class SeatsForm(forms.Form):
             )
             self.fields[f"who_{candidate.pk}"] = forms.ChoiceField(
                 label=str(candidate),
-                choices=[*([("", "请选择")] if same else []), *choices, (NEW, NOBODY)],
-                initial="" if same else NEW,
+                choices=[
+                    *([("", "请选择")] if namesakes else []),
+                    *choices,
+                    (NEW, NEW_DEPUTY_LABEL),
+                ],
+                initial="" if namesakes else NEW,
             )
 
 
-def _who(person: Person) -> str:
-    more = "、".join(filter(None, (str(person.village or ""), person.birth, person.post)))
-    return f"名册里的{person.name}（{more}）" if more else f"名册里的{person.name}"
+def _person_label(person: Person) -> str:
+    details = "、".join(filter(None, (str(person.village or ""), person.birth, person.post)))
+    return f"名册里的{person.name}（{details}）" if details else f"名册里的{person.name}"
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -173,9 +180,9 @@ def seats(request: HttpRequest, election: int) -> HttpResponse:
     access = here_to_write(request, election)
     election_row, elected = access.election, [person for _, person in confirmed(access.book)]
     known = _same_names(access, elected)
-    first = {"began_on": election_row.session_on or timezone.localdate()}
-    form = SeatsForm(elected, known, sent_or_typed(request), initial=first)
-    if request.method == "POST" and form.is_valid() and _seat(access, form, elected, known):
+    initial = {"began_on": election_row.session_on or timezone.localdate()}
+    form = SeatsForm(elected, known, sent_or_typed(request), initial=initial)
+    if request.method == "POST" and form.is_valid() and _try_seat(access, form, elected, known):
         messages.success(request, f"{len(elected)}名代表已进入第{election_row.term}届名册。")
         return redirect("election-after", election)
     context = {
@@ -192,13 +199,13 @@ def seats(request: HttpRequest, election: int) -> HttpResponse:
         ],
         "is_general": election_row.kind != ElectionKind.BY_ELECTION,
     }
-    status = WRONG if form.errors else 200
+    status = HTTP_UNPROCESSABLE if form.errors else 200
     return render(request, "desk/elections/seats.html", context, status=status)
 
 
-def _same_names(place: ElectionAccess, elected: list[Candidate]) -> dict[str, list[Person]]:
+def _same_names(access: ElectionAccess, elected: list[Candidate]) -> dict[str, list[Person]]:
     rows = Person.objects.filter(
-        township=place.election.township, name__in=[candidate.name for candidate in elected]
+        township=access.election.township, name__in=[candidate.name for candidate in elected]
     )
     by_name: dict[str, list[Person]] = defaultdict(list)
     for person in rows.select_related("village").order_by("pk"):
@@ -206,10 +213,13 @@ def _same_names(place: ElectionAccess, elected: list[Candidate]) -> dict[str, li
     return by_name
 
 
-def _seat(
-    place: ElectionAccess, form: SeatsForm, elected: list[Candidate], known: dict[str, list[Person]]
+def _try_seat(
+    access: ElectionAccess,
+    form: SeatsForm,
+    elected: list[Candidate],
+    known: dict[str, list[Person]],
 ) -> bool:
-    people = {str(person.pk): person for same in known.values() for person in same}
+    people = {str(person.pk): person for namesakes in known.values() for person in namesakes}
     matches = {
         candidate.pk: people.get(form.cleaned_data[f"who_{candidate.pk}"]) for candidate in elected
     }
@@ -218,7 +228,7 @@ def _seat(
         form.add_error(None, "同一名代表不能对应两名当选人，请核对。")
         return False
     try:
-        _write_seats(place, form.cleaned_data, elected, chosen)
+        _write_seats(access, form.cleaned_data, elected, chosen)
     except ValidationError as error:
         say_in(form, error)
         return False
@@ -227,23 +237,26 @@ def _seat(
 
 @transaction.atomic
 def _write_seats(
-    place: ElectionAccess, cells: dict[str, Any], elected: list[Candidate], known: dict[int, Person]
+    access: ElectionAccess,
+    cleaned: dict[str, Any],
+    elected: list[Candidate],
+    known: dict[int, Person],
 ) -> None:
-    by, wages = place.desk.author, {row.pk: cells[f"wage_{row.pk}"] for row in elected}
-    seats = Seats(began_on=cells["began_on"], known=known, fixed_wage=wages)
-    if place.election.kind == ElectionKind.BY_ELECTION:
-        seat_after_by_election(book=place.book, seats=seats, by=by)
+    by, wages = access.desk.author, {row.pk: cleaned[f"wage_{row.pk}"] for row in elected}
+    seats = Seats(began_on=cleaned["began_on"], known=known, fixed_wage=wages)
+    if access.election.kind == ElectionKind.BY_ELECTION:
+        seat_after_by_election(book=access.book, seats=seats, by=by)
     else:
-        take_seats(book=place.book, seats=seats, by=by)
-        create_first_session(election=place.election, ended_on=cells["ended_on"], by=by)
+        take_seats(book=access.book, seats=seats, by=by)
+        create_first_session(election=access.election, ended_on=cleaned["ended_on"], by=by)
     for row in elected:
-        if row.person and (number := "".join(cells[f"card_{row.pk}"].split())):
+        if row.person and (number := "".join(cleaned[f"card_{row.pk}"].split())):
             keep_card(person=row.person, number=number, by=by)
 
 
 @require_POST
 def groups(request: HttpRequest, election: int) -> HttpResponse:
-    """Deputies without a group come into that of their villages."""
+    """Assign ungrouped deputies to their village's group."""
     access = here_to_write(request, election)
     number = join_groups(election=access.election, by=access.desk.author)
     messages.success(request, f"{number}名代表已按所辖村编入小组。")
@@ -252,7 +265,7 @@ def groups(request: HttpRequest, election: int) -> HttpResponse:
 
 @require_safe
 def after(request: HttpRequest, election: int) -> HttpResponse:
-    """What the new term brings to the office: groups, boards, slips, the hand-over."""
+    """List the tasks of a new term: groups, boards, login slips and hand-over."""
     access = here(request, election)
     election_row, today = access.election, timezone.localdate()
     context = {

@@ -29,8 +29,8 @@ from daibiao.web.desk.elections.counting import poll_of
 from daibiao.web.desk.settings.writing import say_in
 from daibiao.web.kept import sent_or_typed
 
-WRONG = 422
-LONGEST_WORDS = 100
+HTTP_UNPROCESSABLE = 422
+MAX_CAPTION_LENGTH = 100
 
 
 class SheetForm(forms.Form):
@@ -54,17 +54,17 @@ class SheetForm(forms.Form):
         label="说明", max_length=200, required=False, help_text="收回的比发出的多时必须写明原因"
     )
 
-    def __init__(self, result: PollResult, *more: Any, **named: Any) -> None:
-        super().__init__(*more, **named)
+    def __init__(self, result: PollResult, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
         self.names = dict(result.names)
         for key, name in self.names.items():
-            for kind, words in (("for", "赞成"), ("against", "反对"), ("abstain", "弃权")):
+            for kind, label in (("for", "赞成"), ("against", "反对"), ("abstain", "弃权")):
                 self.fields[f"{kind}_{key}"] = forms.IntegerField(
-                    label=f"{name}　{words}", min_value=0, required=kind == "for", initial=None
+                    label=f"{name}　{label}", min_value=0, required=kind == "for", initial=None
                 )
 
     def people(self) -> list[list[BoundField]]:
-        """Of each candidate the three controls."""
+        """Return each candidate's for, against and abstain fields."""
         kinds = ("for", "against", "abstain")
         return [[self[f"{kind}_{key}"] for kind in kinds] for key in self.names]
 
@@ -80,32 +80,32 @@ class SheetForm(forms.Form):
         return others
 
     def entered(self) -> Entered:
-        cells = self.cleaned_data
+        cleaned = self.cleaned_data
 
         def votes(kind: str) -> dict[str, int]:
-            return {key: cells[f"{kind}_{key}"] or 0 for key in self.names}
+            return {key: cleaned[f"{kind}_{key}"] or 0 for key in self.names}
 
         sheet = CountSheet(
-            in_person=cells["in_person"],
-            by_proxy=cells["by_proxy"],
-            returned=cells["returned"],
-            void=cells["void"],
-            votes={**votes("for"), **cells["others"]},
+            in_person=cleaned["in_person"],
+            by_proxy=cleaned["by_proxy"],
+            returned=cleaned["returned"],
+            void=cleaned["void"],
+            votes={**votes("for"), **cleaned["others"]},
             against=votes("against"),
             abstained=votes("abstain"),
         )
-        return Entered(sheet=sheet, remark=cells["remark"], signed_by=cells["signed_by"])
+        return Entered(sheet=sheet, remark=cleaned["remark"], signed_by=cleaned["signed_by"])
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
 def sheet(request: HttpRequest, election: int, poll: int, station: int) -> HttpResponse:
-    """The second entry does not show the first: two looks at one paper, not a copy."""
+    """Enter a count sheet. The first entry is hidden during the second, so they are independent."""
     access = here_to_write(request, election)
     result = poll_of(access, poll)
     box = get_object_or_404(Station, pk=station, contest=result.contest)
     entries = [tally for tally in access.book.tallies.get(poll, []) if tally.station_id == box.pk]
     if request.method == "POST" and "only_photo" in request.POST:
-        _keep_photo(request, access, entries[-1] if entries else None)
+        _attach_photo(request, access, entries[-1] if entries else None)
         return redirect("election-sheet", election, poll, station)
     if "reopen" in request.POST:
         _reopen(request, access, result, box)
@@ -119,10 +119,10 @@ def sheet(request: HttpRequest, election: int, poll: int, station: int) -> HttpR
         except ValidationError as error:
             say_in(form, error)
         else:
-            words = _after(result, box)
+            verdict = _comparison_message(result, box)
             if form.cleaned_data["photo"]:
-                _keep_photo(request, access, row)
-            messages.success(request, f"{box}：第{len(entries) + 1}次录入已保存。{words}")
+                _attach_photo(request, access, row)
+            messages.success(request, f"{box}：第{len(entries) + 1}次录入已保存。{verdict}")
             return redirect("election-district", election, result.contest.pk)
     context = {
         "desk": access.desk,
@@ -132,10 +132,10 @@ def sheet(request: HttpRequest, election: int, poll: int, station: int) -> HttpR
         "poll": result.poll,
         "form": form,
         "box": box_of(box, entries),
-        "differences": in_names(entries, result),
+        "differences": _named_differences(entries, result),
         "photos": photos_of(entries),
     }
-    status = WRONG if form.errors else 200
+    status = HTTP_UNPROCESSABLE if form.errors else 200
     return render(request, "desk/elections/sheet.html", context, status=status)
 
 
@@ -157,14 +157,14 @@ def _reopen(
         messages.success(request, "原来的数字已留在更正记录里，请照新的计票单录入两次。")
 
 
-def in_names(entries: Sequence[Tally], result: PollResult) -> list[tuple[str, int, int]]:
-    """Where the first two entries differ, with the names that stand on the paper."""
+def _named_differences(entries: Sequence[Tally], result: PollResult) -> list[tuple[str, int, int]]:
+    """Return the differences between exactly two entries, by candidate name."""
     if len(entries) != ENTRIES:
         return []
     return differences(*(named(sheet_of(tally), result.names) for tally in entries))
 
 
-def _after(result: PollResult, station: Station) -> str:
+def _comparison_message(result: PollResult, station: Station) -> str:
     entries = list(result.poll.tallies.filter(station=station, is_replaced=False).order_by("entry"))
     box = box_of(station, entries)
     if box.sheet is not None:
@@ -174,17 +174,17 @@ def _after(result: PollResult, station: Station) -> str:
     return "请再录一次，用来核对。"
 
 
-def _keep_photo(request: HttpRequest, place: ElectionAccess, row: Tally | None) -> None:
-    """The photograph hangs on the entry; what cannot be taken is said, the numbers stay."""
+def _attach_photo(request: HttpRequest, place: ElectionAccess, row: Tally | None) -> None:
+    """Attach the photo to the entry; a refused photo is reported and the numbers stay saved."""
     file = request.FILES.get("photo")
     if file is None or row is None:
         messages.error(request, "没有上传：请先录入计票单，再选照片。")
         return
-    brought = Brought(file.name or "照片", file.read(LARGEST + 1))
+    upload = Brought(file.name or "照片", file.read(LARGEST + 1))
     by = place.desk.author
     try:
-        kept = attach(row=row, township=place.election.township_id, file=brought, by=by)
-        describe(attachment=kept, words=str(row.station)[:LONGEST_WORDS], by=by)
+        attachment = attach(row=row, township=place.election.township_id, file=upload, by=by)
+        describe(attachment=attachment, words=str(row.station)[:MAX_CAPTION_LENGTH], by=by)
     except NotTaken as error:
         messages.error(request, f"照片没有保存：“{file.name}”{error}。")
     else:
@@ -192,13 +192,13 @@ def _keep_photo(request: HttpRequest, place: ElectionAccess, row: Tally | None) 
 
 
 def photos_of(entries: Sequence[Tally]) -> list[Attachment]:
-    """Of all entries of a box, in one query."""
+    """Return the photos of a box's entries, in one query."""
     keys = [tally.pk for tally in entries]
     return list(Attachment.objects.filter(table=Tally._meta.label, row__in=keys)) if keys else []
 
 
 def district_photos(contests: Sequence[Contest]) -> QuerySet[Attachment]:
-    """Of all sheets, with those that were replaced and those of cancelled rounds."""
+    """Return the photos of all count sheets, including replaced ones and cancelled rounds."""
     sheets = Tally.objects.filter(poll__contest__in=contests).values("pk")
     return Attachment.objects.filter(
         Q(table=Tally._meta.label, row__in=sheets)
@@ -208,7 +208,7 @@ def district_photos(contests: Sequence[Contest]) -> QuerySet[Attachment]:
 
 @require_safe
 def photo(request: HttpRequest, election: int, pk: int) -> HttpResponse:
-    """Raises Http404 for a file that hangs on something else."""
+    """Serve a photo. Raises Http404 if it is not of this election."""
     access = here(request, election)
     file = get_object_or_404(district_photos(list(access.election.contests.all())), pk=pk)
     return with_file(request, file)

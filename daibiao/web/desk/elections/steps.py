@@ -26,8 +26,7 @@ ICONS = {
 
 @dataclass(frozen=True)
 class ShownStep:
-    """One line of the page; `code` is empty where nothing is to be opened. The guide stands with
-    the first step that is not done."""
+    """One step in the list; `code` is "" without a link. Only the current step has a guide."""
 
     state: str
     icon: str
@@ -45,6 +44,7 @@ class ShownStep:
 def shown(
     book: ElectionBook, lines: list[ContestLine], stale: dict[str, tuple[str, ...]]
 ) -> list[ShownStep]:
+    """Build the display rows of the election's steps."""
     current = next((line for line in lines if line.state in OPEN), None)
     return [
         ShownStep(
@@ -103,17 +103,21 @@ def _lateness(line: ContestLine) -> str:
 
 
 def stale_notices(book: ElectionBook, today: date) -> dict[str, tuple[str, ...]]:
-    """By notice, what it would say otherwise today: then it is issued again."""
+    """Return the text changes of each issued notice that must be reissued."""
     stale = {}
     for code in book.done:
         template = BY_CODE.get(code)
-        if template is not None and template.is_notice and (more := changed(book, template, today)):
-            stale[code] = more
+        if (
+            template is not None
+            and template.is_notice
+            and (changes := changed(book, template, today))
+        ):
+            stale[code] = changes
     return stale
 
 
 def changed(book: ElectionBook, template: PaperTemplate, today: date) -> tuple[str, ...]:
-    """Empty for a notice whose words are not kept here."""
+    """Return how a notice differs from its last issue; () if that text is not stored."""
     issued = [row for row in book.done.get(template.code, []) if row.words]
     if not issued:
         return ()

@@ -1,4 +1,4 @@
-"""All elections of the town; one with its steps; a new one; its facts and its day changed."""
+"""List, create, show, edit and reschedule a town's elections."""
 
 from __future__ import annotations
 
@@ -37,8 +37,8 @@ from daibiao.web.desk.settings.rows import must_write
 from daibiao.web.desk.settings.writing import say_in, written
 from daibiao.web.kept import sent_or_typed
 
-WRONG = 422
-BEGIN = {
+HTTP_UNPROCESSABLE = 422
+INITIAL_FIELDS = {
     "day": "c4",
     "term": "c4",
     "seats": "c4",
@@ -48,8 +48,8 @@ BEGIN = {
     "level": "c4",
     "margin": "c4",
 }
-# what the notices say of it, under the headings of the page
-LATER = {
+# Details that the notices quote, by page section.
+DETAIL_SECTIONS = {
     "选举委员会办公室": {"office": "c8", "office_phone": "c4"},
     "选民登记": {
         "registered_from": "c4",
@@ -92,22 +92,24 @@ def new(request: HttpRequest) -> HttpResponse:
     old, election = last_term(desk.town), Election(township=desk.town)
     if old:
         election.term = old.number + 1
-    return _facts(request, desk, election)
+    return _edit_election(request, desk, election)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
 def facts(request: HttpRequest, election: int) -> HttpResponse:
     access = here_to_write(request, election)
-    return _facts(request, access.desk, access.election)
+    return _edit_election(request, access.desk, access.election)
 
 
-def _facts(request: HttpRequest, desk: Desk, election: Election) -> HttpResponse:
-    """The day of an election that has begun is moved on a page of its own."""
-    parts = {"选举": {name: share for name, share in BEGIN.items() if name != "day"}} | LATER
-    parts = parts if election.pk else {"": BEGIN}
-    wide = {name: share for part in parts.values() for name, share in part.items()}
-    helps = {name: words for name, words in HELPS.items() if name in wide}
-    form = form_for(election, wide, sent_or_typed(request), helps)
+def _edit_election(request: HttpRequest, desk: Desk, election: Election) -> HttpResponse:
+    """An existing election's day is changed on a separate page."""
+    parts = {
+        "选举": {name: share for name, share in INITIAL_FIELDS.items() if name != "day"}
+    } | DETAIL_SECTIONS
+    parts = parts if election.pk else {"": INITIAL_FIELDS}
+    widths = {name: share for part in parts.values() for name, share in part.items()}
+    helps = {name: words for name, words in HELPS.items() if name in widths}
+    form = form_for(election, widths, sent_or_typed(request), helps)
     level = form.fields["level"]
     if isinstance(level, forms.ChoiceField):
         level.choices = [(choice, choice.label) for choice in ELECTED_BY_VOTERS]
@@ -128,7 +130,10 @@ def _facts(request: HttpRequest, desk: Desk, election: Election) -> HttpResponse
         "past": history(stored) if stored else [],
     }
     return render(
-        request, "desk/elections/facts.html", context, status=WRONG if form.errors else 200
+        request,
+        "desk/elections/facts.html",
+        context,
+        status=HTTP_UNPROCESSABLE if form.errors else 200,
     )
 
 
@@ -137,7 +142,7 @@ def page(request: HttpRequest, election: int) -> HttpResponse:
     access, today = here(request, election), timezone.localdate()
     book = access.book
     lines = lines_of(book, today)
-    every = [*findings(book), *_unlisted(access.election)]
+    all_findings = [*findings(book), *_unlisted(access.election)]
     by_district = numbers_of(book)
     context = {
         "desk": access.desk,
@@ -145,8 +150,8 @@ def page(request: HttpRequest, election: int) -> HttpResponse:
         "today": today,
         "days_left": (access.election.day - today).days,
         "steps": shown(book, lines, stale_notices(book, today)),
-        "blocked": [finding for finding in every if finding.weight is Weight.BLOCK],
-        "asked": [finding for finding in every if finding.weight is Weight.ASK],
+        "blocked": [finding for finding in all_findings if finding.weight is Weight.BLOCK],
+        "asked": [finding for finding in all_findings if finding.weight is Weight.ASK],
         "districts": [
             (contest, by_district[contest.pk], book.results[contest.pk])
             for contest in book.contests
@@ -160,7 +165,7 @@ def page(request: HttpRequest, election: int) -> HttpResponse:
 
 
 def _unlisted(election: Election) -> Iterator[ElectionFinding]:
-    """Once there is a list by name: grown-ups of the office's own books who are not on it."""
+    """Warn of adults in the registers who are missing from a named voter list."""
     if not election.by_name or not election.voters.exists():
         return
     number = len(unlisted(election, known_people(election.township)))
@@ -172,8 +177,8 @@ def _unlisted(election: Election) -> Iterator[ElectionFinding]:
 class UnionForm(forms.Form):
     """For each township district, the number of the county district that it belongs to."""
 
-    def __init__(self, election: Election, *given: Any) -> None:
-        super().__init__(*given)
+    def __init__(self, election: Election, *args: Any) -> None:
+        super().__init__(*args)
         other = beside(election) if election.level == Level.COUNTY else None
         is_one = election.seats is not None and election.seats <= MAX_SEATS
         for contest in other.contests.filter(standing=Standing.CONFIRMED) if other else ():
@@ -188,7 +193,7 @@ class UnionForm(forms.Form):
 
 @require_POST
 def take_districts(request: HttpRequest, election: int) -> HttpResponse:
-    """The other level's election of the same day lends its districts and polling places."""
+    """Copy districts and polling places from the other level's election on the same day."""
     access = here_to_write(request, election)
     form = UnionForm(access.election, request.POST)
     if not form.is_valid():
@@ -209,7 +214,7 @@ class DayForm(forms.Form):
 
 @require_http_methods(["GET", "HEAD", "POST"])
 def move(request: HttpRequest, election: int) -> HttpResponse:
-    """First what would move, and which notices are out already; written only after that."""
+    """Preview the affected deadlines and issued notices, and move the day once confirmed."""
     access = here_to_write(request, election)
     form = DayForm(sent_or_typed(request), initial={"day": access.election.day})
     changes: list[Any] = []
@@ -232,5 +237,8 @@ def move(request: HttpRequest, election: int) -> HttpResponse:
         "again": [change for change in changes if change.published_on],
     }
     return render(
-        request, "desk/elections/move.html", context, status=WRONG if form.errors else 200
+        request,
+        "desk/elections/move.html",
+        context,
+        status=HTTP_UNPROCESSABLE if form.errors else 200,
     )

@@ -1,4 +1,4 @@
-"""One voter typed by hand: somebody who comes to the list late, or whose facts are corrected."""
+"""Add a late voter by hand, or correct one."""
 
 from __future__ import annotations
 
@@ -16,8 +16,8 @@ from daibiao.web.desk.settings.history import version_of
 from daibiao.web.desk.settings.writing import written
 from daibiao.web.kept import sent_or_typed
 
-WRONG = 422
-WIDE = {
+HTTP_UNPROCESSABLE = 422
+FIELD_WIDTHS = {
     "contest": "c4",
     "name": "c4",
     "number": "c4",
@@ -52,15 +52,15 @@ HELPS = {
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 def page(request: HttpRequest, election: int, pk: int | None = None) -> HttpResponse:
-    """`?name=` and `?village=` come from who is asked about on the page of the list."""
+    """`?name=` and `?village=` prefill a person whom the list page flagged as missing."""
     access = here_to_write(request, election)
     if not access.election.by_name:
         raise Http404
-    own = Voter.objects.filter(election=access.election)
-    row = get_object_or_404(own, pk=pk) if pk else Voter(election=access.election)
+    voters = Voter.objects.filter(election=access.election)
+    row = get_object_or_404(voters, pk=pk) if pk else Voter(election=access.election)
     villages = access.desk.town.village_set.filter(name=request.GET.get("village", ""))
-    first = {"name": request.GET.get("name", ""), "village": villages.first()} if not pk else {}
-    form = form_for(row, WIDE, sent_or_typed(request), HELPS, first)
+    initial = {"name": request.GET.get("name", ""), "village": villages.first()} if not pk else {}
+    form = form_for(row, FIELD_WIDTHS, sent_or_typed(request), HELPS, initial)
     only_of(form, access.election)
 
     def write() -> None:
@@ -73,9 +73,9 @@ def page(request: HttpRequest, election: int, pk: int | None = None) -> HttpResp
         "desk": access.desk,
         "election": access.election,
         "form": form,
-        "fields": laid_out(form, WIDE),
-        "row": own.filter(pk=pk).first() if pk else None,
+        "fields": laid_out(form, FIELD_WIDTHS),
+        "row": voters.filter(pk=pk).first() if pk else None,
         "seen": version_of(row) if pk else 0,
     }
-    status = WRONG if form.errors else 200
+    status = HTTP_UNPROCESSABLE if form.errors else 200
     return render(request, "desk/elections/voter.html", context, status=status)

@@ -1,4 +1,4 @@
-"""The list of voters by name: for those who write alone, numbers masked, never in any search."""
+"""The named voter list: for writers only, with masked numbers, and not in the global search."""
 
 from __future__ import annotations
 
@@ -33,11 +33,11 @@ from daibiao.web.desk.elections.access import ElectionAccess, here_to_write
 from daibiao.web.desk.elections.known_people import known_people
 from daibiao.web.paging import Page
 
-A_PAGE = 50
-MOST_PROBLEMS = 50
-WRONG = 422
+PAGE_SIZE = 50
+MAX_PROBLEMS_SHOWN = 50
+HTTP_UNPROCESSABLE = 422
 FROM_ELSEWHERE = ("resident", "permit", "work")
-ONLY: dict[str, tuple[str, Q]] = {
+FILTERS: dict[str, tuple[str, Q]] = {
     "away": ("外出，还没有联系上", Q(state="listed", is_away=True, is_reached=False)),
     "proof": ("缺选民资格证明", Q(state="listed", ground__in=FROM_ELSEWHERE, proof="")),
     "out": ("暂不登记、除名、不列入", ~Q(state="listed")),
@@ -58,16 +58,16 @@ def listing(request: HttpRequest, election: int) -> HttpResponse:
     form = ListForm(request.POST or None, request.FILES or None)
     problems: Any = []
     if request.method == "POST" and form.is_valid():
-        voter_list = _read(access, form)
-        if voter_list is not None and _written(request, access, voter_list, form):
+        voter_list = _read_upload(access, form)
+        if voter_list is not None and _try_add_voters(request, access, voter_list, form):
             return redirect("election-voters", election)
-        problems = voter_list.problems[:MOST_PROBLEMS] if voter_list else []
+        problems = voter_list.problems[:MAX_PROBLEMS_SHOWN] if voter_list else []
     rows = Voter.objects.filter(election=access.election)
     only = request.GET.get("only", "")
-    rows = rows.filter(ONLY[only][1]) if only in ONLY else rows
-    if words := request.GET.get("q", "").strip():
-        rows = rows.filter(Q(name__contains=words) | Q(id_number=words.upper()))
-    page = Page.asked(request, rows.count(), A_PAGE)
+    rows = rows.filter(FILTERS[only][1]) if only in FILTERS else rows
+    if search := request.GET.get("q", "").strip():
+        rows = rows.filter(Q(name__contains=search) | Q(id_number=search.upper()))
+    page = Page.asked(request, rows.count(), PAGE_SIZE)
     shown = rows.select_related("contest", "village").order_by("contest__number", "number", "pk")
     context = {
         "desk": access.desk,
@@ -76,31 +76,31 @@ def listing(request: HttpRequest, election: int) -> HttpResponse:
         "problems": problems,
         "voters": [(voter, mask_number(voter.id_number)) for voter in shown[page.stretch]],
         "page": page,
-        "q": words,
+        "q": search,
         "pairs": doubles(access.election),
         "young": too_young(access.election),
         "unlisted": unlisted(access.election, known_people(access.desk.town)),
         "only": only,
-        "ways": [(code, name) for code, (name, _) in ONLY.items()],
+        "ways": [(code, name) for code, (name, _) in FILTERS.items()],
         "reasons": Exclusion.choices,
     }
-    status = WRONG if form.errors or problems else 200
+    status = HTTP_UNPROCESSABLE if form.errors or problems else 200
     return render(request, "desk/elections/voters.html", context, status=status)
 
 
-def _read(here: ElectionAccess, form: ListForm) -> VoterList | None:
+def _read_upload(access: ElectionAccess, form: ListForm) -> VoterList | None:
     file = form.cleaned_data["file"]
     try:
-        return read_list(file.read(), file.name, here.election)
+        return read_list(file.read(), file.name, access.election)
     except Refused as error:
         form.add_error("file", str(error))
         return None
 
 
-def _written(
-    request: HttpRequest, here: ElectionAccess, voter_list: VoterList, form: ListForm
+def _try_add_voters(
+    request: HttpRequest, access: ElectionAccess, voter_list: VoterList, form: ListForm
 ) -> bool:
-    """Nothing is written while a line is in doubt, unless the rest is wanted without it."""
+    """Write nothing if any line is doubtful, unless the user chose to skip those."""
     held_back = voter_list.lines - len(voter_list.voters)
     if not voter_list.lines:
         form.add_error("file", "没有写入：文件里没有“姓名”一栏，请核对是不是选民名单。")
@@ -108,9 +108,11 @@ def _written(
     if not voter_list.voters or (held_back and not form.cleaned_data["rest"]):
         form.add_error("file", f"没有写入：{voter_list.lines}行里有{held_back}行要先核对。")
         return False
-    before = Voter.objects.filter(election=here.election).count()
+    before = Voter.objects.filter(election=access.election).count()
     try:
-        number = add_voters(election=here.election, voters=voter_list.voters, by=here.desk.author)
+        number = add_voters(
+            election=access.election, voters=voter_list.voters, by=access.desk.author
+        )
     except ValidationError as error:
         form.add_error("file", "；".join(error.messages))
         return False
@@ -123,7 +125,7 @@ def _written(
 
 @require_POST
 def pair(request: HttpRequest, election: int) -> HttpResponse:
-    """Two lines are two people, or one of them is struck off; both can be taken back."""
+    """Mark two possible duplicates as different people, or (`again`) list such pairs again."""
     access = here_to_write(request, election)
     if "again" in request.POST:
         number = ask_again(election=access.election, by=access.desk.author)
@@ -156,7 +158,7 @@ def change_voter(request: HttpRequest, election: int, pk: int) -> HttpResponse:
 
 @require_POST
 def forget(request: HttpRequest, election: int) -> HttpResponse:
-    """After the first session: the numbers stay, the names go."""
+    """Delete the voters' details after the first session, keeping the counts."""
     access = here_to_write(request, election)
     try:
         number = forget_voters(book=access.book, by=access.desk.author)

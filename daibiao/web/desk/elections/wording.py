@@ -1,4 +1,4 @@
-"""The words of a notice or a form, changed by people before it goes out."""
+"""Edit the text of a notice or form before it is issued."""
 
 from __future__ import annotations
 
@@ -19,23 +19,25 @@ from daibiao.web.desk.elections.access import here_to_write
 from daibiao.web.desk.elections.papers import template_called
 from daibiao.web.kept import sent_or_typed
 
-A_LINE = 46  # characters
+LINE_LENGTH = 46  # characters
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
 def words(request: HttpRequest, election: int, code: str) -> HttpResponse:
-    """`?on=` is the day on which the notice is to go out: some of its words follow from it."""
+    """`?on=` is the day of issue, on which some of the text depends."""
     access, template = here_to_write(request, election), template_called(code)
     paper = template.make(Occasion(book=access.book, on=_day(request)))
     if not isinstance(paper, Paper):
         raise Http404
-    own, changed = paragraphs(paper), access.book.rewritten.get(code, {})
+    originals, changed = paragraphs(paper), access.book.rewritten.get(code, {})
     if request.method == "POST":
-        typed = dict(
+        edits = dict(
             zip(request.POST.getlist("before"), request.POST.getlist("after"), strict=False)
         )
         rewritten = {
-            before: "\n".join(typed[before].split("\r\n")) for before in own if before in typed
+            before: "\n".join(edits[before].split("\r\n"))
+            for before in originals
+            if before in edits
         }
         number = reword(
             election=access.election, paper=code, texts=rewritten, by=access.desk.author
@@ -46,17 +48,22 @@ def words(request: HttpRequest, election: int, code: str) -> HttpResponse:
         return redirect(
             "election-notice" if template.is_notice else "election-words", election, code
         )
-    held = sent_or_typed(request)
+    posted = sent_or_typed(request)
     typed_before = (
-        dict(zip(held.getlist("before"), held.getlist("after"), strict=False)) if held else {}
+        dict(zip(posted.getlist("before"), posted.getlist("after"), strict=False)) if posted else {}
     )
     context = {
         "desk": access.desk,
         "election": access.election,
         "template": template,
         "lines": [
-            (before, wording, before in changed, len(wording) // A_LINE + wording.count("\n") + 1)
-            for before in own
+            (
+                before,
+                wording,
+                before in changed,
+                len(wording) // LINE_LENGTH + wording.count("\n") + 1,
+            )
+            for before in originals
             for wording in [typed_before.get(before, changed.get(before, before))]
         ],
         "lapsed": lapsed(paper, changed),

@@ -1,4 +1,4 @@
-"""How far a new office has come; everything is seen from the data, in one query."""
+"""A new office's onboarding progress, derived from its data in one query."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from daibiao.reports.models import Report
 
 @dataclass(frozen=True, kw_only=True)
 class FirstDayStep:
-    """`view` and `words_of_view` lead to where the step is done; `also` is a second way."""
+    """`view` and the label `act` link to the step's page; `also` is a second link."""
 
     code: str
     name: str
@@ -113,7 +113,7 @@ class FirstDayProgress:
 
 def progress_of(town: Township) -> FirstDayProgress:
     """One query, however far the office has come."""
-    facts = _facts(town).get(pk=town.pk)
+    facts = _with_progress_flags(town).get(pk=town.pk)
     states: list[FirstDayStage] = []
     for step in STEPS:
         is_done = bool(getattr(facts, f"has_{step.code}"))
@@ -123,22 +123,22 @@ def progress_of(town: Township) -> FirstDayProgress:
     return FirstDayProgress(tuple(states))
 
 
-def _facts(town: Township) -> QuerySet[Township]:
+def _with_progress_flags(town: Township) -> QuerySet[Township]:
     def of(rows: QuerySet[Any], path: str = "township") -> Exists:
         return Exists(rows.filter(**{path: OuterRef("pk")}))
 
-    stand = ~Q(standing=Standing.VOID)
+    not_void = ~Q(standing=Standing.VOID)
     return Township.objects.filter(pk=town.pk).annotate(
         has_town=of(Village.objects.all()) & of(Term.objects.all()),
-        has_deputies=of(Mandate.objects.filter(stand), "person__township"),
-        has_homes=of(Home.objects.filter(stand)),
-        has_import=of(Event.objects.filter(stand)) | of(Opinion.objects.filter(stand)),
+        has_deputies=of(Mandate.objects.filter(not_void), "person__township"),
+        has_homes=of(Home.objects.filter(not_void)),
+        has_import=of(Event.objects.filter(not_void)) | of(Opinion.objects.filter(not_void)),
         has_report=of(Report.objects.all()),
     )
 
 
 def address_of(view: tuple[str, ...]) -> str:
-    """Empty where that page of the desk is not there."""
+    """Return the view's URL, or "" if there is none."""
     if not view:
         return ""
     try:

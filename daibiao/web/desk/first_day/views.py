@@ -1,4 +1,4 @@
-"""The path of a new clerk from an empty office to the first report."""
+"""The onboarding page: from an empty office to the first report."""
 
 from __future__ import annotations
 
@@ -16,10 +16,10 @@ A_YEAR = 365 * 24 * 60 * 60
 
 @require_http_methods(["GET", "HEAD", "POST"])
 def first_day(request: HttpRequest) -> HttpResponse:
-    """POST puts the note on the first page of the desk away on this device, or brings it back."""
+    """Show the steps; a POST hides or restores the home-page hint on this device."""
     desk = desk_of(request)
     if request.method == "POST":
-        return _put(request, desk.town.code)
+        return _toggle_hint(request, desk.town.code)
     context = {
         "desk": desk,
         "progress": progress_of(desk.town),
@@ -28,12 +28,12 @@ def first_day(request: HttpRequest) -> HttpResponse:
     return render(request, "desk/first_day/page.html", context)
 
 
-def _put(request: HttpRequest, town: str) -> HttpResponse:
+def _toggle_hint(request: HttpRequest, town: str) -> HttpResponse:
     if "back" in request.POST:
-        answer = redirect("first-day")
-        answer.delete_cookie(AWAY)
-        return answer
+        response = redirect("first-day")
+        response.delete_cookie(AWAY)
+        return response
     messages.success(request, "起步的提示收起来了，随时可以从左边“起步”再打开。")
-    answer = redirect("home")
-    answer.set_cookie(AWAY, town, max_age=A_YEAR, httponly=True, samesite="Lax")
-    return answer
+    response = redirect("home")
+    response.set_cookie(AWAY, town, max_age=A_YEAR, httponly=True, samesite="Lax")
+    return response

@@ -1,4 +1,4 @@
-"""Everything of the town in one file, made in the background: begun, watched, stopped, fetched."""
+"""Start, watch, stop and download the background export of all of a town's data."""
 
 from __future__ import annotations
 
@@ -14,8 +14,8 @@ from daibiao.web.desk.access import Desk, desk_of
 from daibiao.web.desk.settings.rows import must_write
 
 
-def desk_that_packs(request: HttpRequest) -> Desk:
-    """Raises PermissionDenied for who only reads."""
+def _writing_desk(request: HttpRequest) -> Desk:
+    """Raises PermissionDenied for a read-only user."""
     desk = desk_of(request)
     must_write(desk)
     return desk
@@ -24,15 +24,15 @@ def desk_that_packs(request: HttpRequest) -> Desk:
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 def pack(request: HttpRequest) -> HttpResponse:
-    desk = desk_that_packs(request)
+    desk = _writing_desk(request)
     if request.method == "POST":
         first, last = (request.POST.get(name, "") for name in ("first", "last"))
         low = int(first) if first.isdecimal() else 0
         high = int(last) if last.isdecimal() else 9999
-        known = years_of(desk.town)
-        years = [year for year in known if low <= year <= high]
+        available = years_of(desk.town)
+        years = [year for year in available if low <= year <= high]
         if not years:
-            context = {"desk": desk, "years": known}
+            context = {"desk": desk, "years": available}
             return render(request, "desk/handover/none.html", context, status=422)
         with_files = "files" in request.POST
         begin(township=desk.town, years=years, with_files=with_files, by=desk.author)
@@ -46,8 +46,8 @@ def pack(request: HttpRequest) -> HttpResponse:
 @never_cache
 @require_safe
 def progress(request: HttpRequest) -> HttpResponse:
-    """The part of the page that is asked for every two seconds."""
-    desk = desk_that_packs(request)
+    """Render the fragment that the page polls every two seconds."""
+    desk = _writing_desk(request)
     packing = packing_of(desk.town)
     if packing and not packing.made_at and not packing.failed:
         return render(request, "desk/handover/progress.html", {"packing": packing})
@@ -56,8 +56,8 @@ def progress(request: HttpRequest) -> HttpResponse:
 
 @require_POST
 def end(request: HttpRequest) -> HttpResponse:
-    """Stop it, or take away what is ready."""
-    desk = desk_that_packs(request)
+    """Stop the export, or delete the finished file."""
+    desk = _writing_desk(request)
     packing = packing_of(desk.town)
     stop(township=desk.town, by=desk.author)
     ended = packing is None or packing.made_at or packing.failed
@@ -69,7 +69,7 @@ def end(request: HttpRequest) -> HttpResponse:
 @require_safe
 def file(request: HttpRequest) -> FileResponse:
     """Raises Http404 where none is ready."""
-    desk = desk_that_packs(request)
+    desk = _writing_desk(request)
     packing = packing_of(desk.town)
     if packing is None or packing.made_at is None:
         raise Http404

@@ -21,13 +21,13 @@ from daibiao.reminders.queries import dues_of
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.home.dues import line as due_line
 
-MOST_DUE = 200
-FIRST = (Urgency.LATE, Urgency.SOON, Urgency.NEXT, Urgency.GAP, Urgency.BACKLOG)
+MAX_DUES_LISTED = 200
+URGENCY_ORDER = (Urgency.LATE, Urgency.SOON, Urgency.NEXT, Urgency.GAP, Urgency.BACKLOG)
 
 
 @dataclass(frozen=True)
-class Cells:
-    """One line; its first cell leads to `href`, where the reader may go there."""
+class HandoverRow:
+    """A table row; its first cell links to `href` if the user may open it."""
 
     href: str
     texts: tuple[str, ...]
@@ -38,7 +38,7 @@ class HandoverSection:
     title: str
     words: str
     headings: tuple[str, ...]
-    rows: tuple[Cells, ...]
+    rows: tuple[HandoverRow, ...]
     empty: str
 
 
@@ -47,43 +47,48 @@ def day_text(day: date | None) -> str:
 
 
 def sections(desk: Desk, today: date) -> tuple[HandoverSection, ...]:
-    return (_due(desk, today), _books(desk), _accounts(desk), _numbers(desk, today))
+    return (
+        _dues_section(desk, today),
+        _registers_section(desk),
+        _accounts_section(desk),
+        _parameters_section(desk, today),
+    )
 
 
-def _due(desk: Desk, today: date) -> HandoverSection:
+def _dues_section(desk: Desk, today: date) -> HandoverSection:
     plan = year_plan(desk.town, today)
     dues = dues_of(desk.town, today, plan, desk.period, limits_of(desk.town, today), all_open=True)
     lines = sorted(
         (due_line(due, today) for due in dues),
-        key=lambda line: (FIRST.index(line.urgency), line.due.ends or date.max),
+        key=lambda line: (URGENCY_ORDER.index(line.urgency), line.due.ends or date.max),
     )
     rows = tuple(
-        Cells(
+        HandoverRow(
             line.page,
             (line.due.title, line.due.marked(line.words), line.due.detail, line.due.authority),
         )
-        for line in lines[:MOST_DUE]
+        for line in lines[:MAX_DUES_LISTED]
     )
-    more = f"；只列前 {MOST_DUE} 件" if len(lines) > MOST_DUE else ""
-    words = f"共 {len(lines)} 件，逾期的在前{more}。接手后先看这一张。"
+    more = f"；只列前 {MAX_DUES_LISTED} 件" if len(lines) > MAX_DUES_LISTED else ""
+    intro = f"共 {len(lines)} 件，逾期的在前{more}。接手后先看这一张。"
     return HandoverSection(
-        "未办结事项", words, ("事项", "期限", "办理进度", "依据"), rows, "没有到期的事。"
+        "未办结事项", intro, ("事项", "期限", "办理进度", "依据"), rows, "没有到期的事。"
     )
 
 
-def _books(desk: Desk) -> HandoverSection:
-    """Where everything stands: one query for each book, whatever it holds."""
-    rows = tuple(_held(desk))
-    words = "台账都在“全部台账”里，点名字就打开。纸质原件放在哪里，请在交接时写上。"
+def _registers_section(desk: Desk) -> HandoverSection:
+    """Takes one query per register."""
+    rows = tuple(_register_rows(desk))
+    intro = "台账都在“全部台账”里，点名字就打开。纸质原件放在哪里，请在交接时写上。"
     headings = ("台账", "记录数", "最近一条", "纸质原件在哪里")
-    return HandoverSection("台账和资料存放情况", words, headings, rows, "还没有登记过。")
+    return HandoverSection("台账和资料存放情况", intro, headings, rows, "还没有登记过。")
 
 
-def _held(desk: Desk) -> Iterator[Cells]:
+def _register_rows(desk: Desk) -> Iterator[HandoverRow]:
     for register in REGISTERS:
-        book = register.model._default_manager.filter(**{register.township: desk.town}).order_by()
+        rows = register.model._default_manager.filter(**{register.township: desk.town}).order_by()
         last = {"last": Max(register.day)} if register.day else {}
-        sums = book.aggregate(count=Count("pk"), **last)
+        sums = rows.aggregate(count=Count("pk"), **last)
         if sums["count"]:
             texts = (
                 register.name,
@@ -91,16 +96,16 @@ def _held(desk: Desk) -> Iterator[Cells]:
                 day_text(sums.get("last")),
                 "",
             )
-            yield Cells(reverse("register", args=[register.slug]), texts)
+            yield HandoverRow(reverse("register", args=[register.slug]), texts)
 
 
-def _accounts(desk: Desk) -> HandoverSection:
+def _accounts_section(desk: Desk) -> HandoverSection:
     linked = Identity.objects.filter(township=desk.town, user__is_active=True)
     linked = linked.select_related("user").annotate(last=Max("user__logins__at"))
-    leads = reverse("accounts") if keeps_accounts(desk.author) else ""
+    url = reverse("accounts") if keeps_accounts(desk.author) else ""
     rows = tuple(
-        Cells(
-            leads,
+        HandoverRow(
+            url,
             (
                 str(account.user),
                 account.user.username,
@@ -110,29 +115,29 @@ def _accounts(desk: Desk) -> HandoverSection:
         )
         for account in linked.order_by("role", "pk")
     )
-    words = "给接手的人开新账号，再停用离任的人的；不要共用一个账号和密码。"
+    intro = "给接手的人开新账号，再停用离任的人的；不要共用一个账号和密码。"
     return HandoverSection(
-        "系统账号", words, ("姓名", "账号", "身份", "上次登录"), rows, "还没有账号。"
+        "系统账号", intro, ("姓名", "账号", "身份", "上次登录"), rows, "还没有账号。"
     )
 
 
-def _numbers(desk: Desk, today: date) -> HandoverSection:
+def _parameters_section(desk: Desk, today: date) -> HandoverSection:
     values = parameters(desk.town, today).values()
     rows = tuple(
-        Cells(
+        HandoverRow(
             reverse("settings-parameter", args=[value.parameter.code]),
             (value.parameter.name, value.words, value.source),
         )
         for value in values
         if value.is_local
     )
-    still = sum(value.value is None for value in values)
-    words = f"本地定的数和依据文件。还有 {still} 项没有文件依据，空着，在“设置—本地参数”里填。"
-    return HandoverSection("本地参数", words, ("项目", "现在", "依据"), rows, words)
+    unset = sum(value.value is None for value in values)
+    intro = f"本地定的数和依据文件。还有 {unset} 项没有文件依据，空着，在“设置—本地参数”里填。"
+    return HandoverSection("本地参数", intro, ("项目", "现在", "依据"), rows, intro)
 
 
 def as_paper(desk: Desk, today: date, sections: Iterable[HandoverSection]) -> Paper:
-    """The list to be signed by who hands over, who takes over and who looks on."""
+    """Return the list for signature by the outgoing clerk, the successor and a witness."""
     blocks: list[Block] = []
     for number, section in zip("一二三四五六", sections, strict=False):
         blocks.append(Block(Kind.HEADING_1, line(f"{number}、{section.title}")))

@@ -1,4 +1,4 @@
-"""The clerk goes, another comes: what is open, due and where; the list on paper; the archive."""
+"""Hand-over to a new clerk: the overview, its printed list and the archive."""
 
 from __future__ import annotations
 
@@ -36,27 +36,31 @@ def paper(request: HttpRequest) -> FileResponse:
     must_write(desk)
     today = timezone.localdate()
     content = write(as_paper(desk, today, sections(desk, today)))
-    answer = FileResponse(
+    response = FileResponse(
         iter([content]), as_attachment=True, filename=f"{desk.town}人大工作交接清单.docx"
     )
-    answer["Content-Type"] = MEDIA[FileKind.WORD]
-    return answer
+    response["Content-Type"] = MEDIA[FileKind.WORD]
+    return response
 
 
 @require_POST
 def archive(request: HttpRequest) -> HttpResponse | FileResponse:
-    """Everything of the years asked for; all that there are where none is asked for."""
+    """Download the archive of the chosen years, by default all."""
     desk = desk_of(request)
     must_write(desk)
-    known = years_of(desk.town)
+    available = years_of(desk.town)
     first, last = (request.POST.get(name, "") for name in ("first", "last"))
     low = int(first) if first.isdecimal() else 0
     high = int(last) if last.isdecimal() else 9999
-    years = [year for year in known if low <= year <= high]
+    years = [year for year in available if low <= year <= high]
     if not years:
         return render(
-            request, "desk/handover/none.html", {"desk": desk, "years": known}, status=422
+            request, "desk/handover/none.html", {"desk": desk, "years": available}, status=422
         )
-    made = archive_to_send(desk.town, years, desk.author, with_files="files" in request.POST)
+    archive_file = archive_to_send(
+        desk.town, years, desk.author, with_files="files" in request.POST
+    )
     span = f"{years[0]}年" if len(years) == 1 else f"{years[0]}—{years[-1]}年"
-    return FileResponse(made, as_attachment=True, filename=f"{desk.town}人大台账存档{span}.zip")
+    return FileResponse(
+        archive_file, as_attachment=True, filename=f"{desk.town}人大台账存档{span}.zip"
+    )

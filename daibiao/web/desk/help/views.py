@@ -44,7 +44,7 @@ def help_page(request: HttpRequest, page: str = "") -> HttpResponse:
         "page": page,
         "title": title_of(text),
         # made by as_html, which escapes every sign of the text
-        "body": mark_safe(as_html(text, _address, _size)) if page else "",  # noqa: S308
+        "body": mark_safe(as_html(text, _resolve_link, _png_size)) if page else "",  # noqa: S308
     }
     return render(request, "desk/help/page.html", context)
 
@@ -55,8 +55,8 @@ def _text(page: str) -> str:
     return file.read_text(encoding="utf-8") if file.is_file() else ""
 
 
-def _address(target: str) -> str:
-    """A picture is a static file, another page of the manual is a page here."""
+def _resolve_link(target: str) -> str:
+    """Map pictures to static files, and manual pages to help pages."""
     name = Path(target).name
     if name.endswith(".png"):
         return static(f"guide/{name}")
@@ -64,8 +64,7 @@ def _address(target: str) -> str:
     return reverse("help-page", args=[stem]) if stem in PAGES else target
 
 
-def _size(target: str) -> tuple[int, int]:
-    """As the head of the PNG says it."""
+def _png_size(target: str) -> tuple[int, int]:
     with (PICTURES / Path(target).name).open("rb") as file:
         width, height = unpack(">II", file.read(24)[16:])
     return width, height

@@ -1,4 +1,4 @@
-"""等您决定: what waits for the presidium's own word, first on its page; a yes by one tap."""
+"""等您决定: items awaiting the presidium, with one-click approval."""
 
 from __future__ import annotations
 
@@ -29,15 +29,15 @@ from daibiao.reports.season import awaiting_session
 from daibiao.web.desk.access import Desk, desk_of
 from daibiao.web.desk.leading import address_of
 
-MOST_REPORTS = 2
+MAX_REPORTS_SHOWN = 2
 REQUESTS = frozenset({"suggestion.request", "opinion.request"})
 
 
 @dataclass(frozen=True)
 class DeskDecision:
-    """`by_post`: one tap decides it; else `href` leads to the form that asks what is needed.
+    """With `by_post` one click approves; otherwise `href` opens a form.
 
-    `refusal` leads to where it is refused, with a reason.
+    `refusal` is the URL for refusing with a reason.
     """
 
     title: str
@@ -52,14 +52,14 @@ class DeskDecision:
 
 def decisions(desk: Desk, dues: Iterable[Due], today: date) -> list[DeskDecision]:
     """New opinions first, then by deadline; what has no day comes last."""
-    mine = sorted(
-        (due for due in dues if _is_decided(due)),
+    pending = sorted(
+        (due for due in dues if _needs_decision(due)),
         key=lambda due: (not due.is_new, due.ends or date.max),
     )
-    return [*(_decision(due, today) for due in mine), *_reports(desk)]
+    return [*(_decision(due, today) for due in pending), *_unsigned_reports(desk)]
 
 
-def _is_decided(due: Due) -> bool:
+def _needs_decision(due: Due) -> bool:
     step = step_of(due.register, due.step)
     return (
         (due.is_new and not due.is_backlog)
@@ -76,7 +76,7 @@ def _decision(due: Due, today: date) -> DeskDecision:
         href = reverse("longer-grant", args=[due.register, due.row])
     else:
         by_post = False
-    is_asked = due.kind in REQUESTS
+    is_request = due.kind in REQUESTS
     return DeskDecision(
         title=due.title,
         detail=due.detail,
@@ -85,19 +85,18 @@ def _decision(due: Due, today: date) -> DeskDecision:
         words=due.marked(describe_days_left(due.ends, today)) if due.ends else "",
         is_late=bool(due.ends and due.ends < today),
         by_post=by_post,
-        refusal=reverse("row-step", args=[due.register, due.row, "refuse"]) if is_asked else "",
+        refusal=reverse("row-step", args=[due.register, due.row, "refuse"]) if is_request else "",
     )
 
 
-def _reports(desk: Desk) -> Iterator[DeskDecision]:
-    """Written and not signed off yet."""
+def _unsigned_reports(desk: Desk) -> Iterator[DeskDecision]:
     year = timezone.localdate().year
     years = {desk.year, year}
     if awaiting_session([desk.town.pk], timezone.localdate()):
         years.add(year - 1)
-    written = Report.objects.filter(township=desk.town, year__in=years, editions=None)
-    written = written.defer("paragraphs", "pressed")
-    for report in written.order_by("-edited_at")[:MOST_REPORTS]:
+    drafts = Report.objects.filter(township=desk.town, year__in=years, editions=None)
+    drafts = drafts.defer("paragraphs", "pressed")
+    for report in drafts.order_by("-edited_at")[:MAX_REPORTS_SHOWN]:
         by = report.edited_by or report.made_by
         yield DeskDecision(
             title=report.name,
@@ -107,7 +106,7 @@ def _reports(desk: Desk) -> Iterator[DeskDecision]:
         )
 
 
-def _presidium(request: HttpRequest) -> Desk:
+def _presidium_desk(request: HttpRequest) -> Desk:
     """Raises PermissionDenied for everybody else."""
     desk = desk_of(request)
     if not (desk.may_write and desk.decides):
@@ -117,8 +116,8 @@ def _presidium(request: HttpRequest) -> Desk:
 
 @require_POST
 def grant(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
-    """A unit gets the time that it asked for."""
-    desk = _presidium(request)
+    """Grant a unit's requested extension."""
+    desk = _presidium_desk(request)
     matter: Suggestion | Opinion
     if slug == "opinions":
         matter = get_object_or_404(Opinion, township=desk.town, pk=pk)
@@ -142,10 +141,10 @@ def grant(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
 
 @require_POST
 def approve(request: HttpRequest, pk: int) -> HttpResponse:
-    """The name of who taps it stands as the one who approved."""
-    desk = _presidium(request)
-    asked = Attendance.objects.filter(event__township=desk.town, presence__in=ON_LEAVE)
-    line = get_object_or_404(asked.select_related("event", "person"), pk=pk)
+    """Approve a leave request in the user's name."""
+    desk = _presidium_desk(request)
+    leaves = Attendance.objects.filter(event__township=desk.town, presence__in=ON_LEAVE)
+    line = get_object_or_404(leaves.select_related("event", "person"), pk=pk)
     approve_leave(line=line, on=timezone.localdate(), by=desk.author)
     messages.success(request, f"已批准：{line.person}请假，{line.event}。")
     return redirect("home")

@@ -1,4 +1,4 @@
-"""What is due in a town as it is drawn: sorted by clock, like with like."""
+"""Group a town's due items for display, by urgency and kind."""
 
 from __future__ import annotations
 
@@ -71,7 +71,7 @@ class DueLine:
 
 @dataclass(frozen=True)
 class AlikeDues:
-    """Things of one kind: the first are shown, the others wait behind a fold."""
+    """Due items of one kind: the first are shown and the rest collapsed."""
 
     shown: Sequence[DueLine]
     folded: Sequence[DueLine]
@@ -87,7 +87,7 @@ class DueGroup:
 
     @property
     def number(self) -> int:
-        """How many things are due; of those without a day how many kinds."""
+        """The number of items; for those without a deadline, the number of kinds."""
         if self.urgency is Urgency.GAP:
             return len(self.alike)
         return sum(len(kind.shown) + len(kind.folded) + kind.unlisted for kind in self.alike)
@@ -131,14 +131,17 @@ def grouped(
             urgency,
             title,
             words,
-            [fold(same, SHOWN_ALIKE[urgency]) for same in _alike(by_urgency[urgency], urgency)],
+            [
+                fold(same, SHOWN_ALIKE[urgency])
+                for same in _split_by_kind(by_urgency[urgency], urgency)
+            ],
         )
         for urgency, title, words in GROUPS
         if by_urgency[urgency]
     ]
 
 
-def _alike(dues: list[Due], urgency: Urgency) -> list[list[Due]]:
+def _split_by_kind(dues: list[Due], urgency: Urgency) -> list[list[Due]]:
     if urgency is Urgency.BACKLOG:
         return [dues]
     kinds: dict[str, list[Due]] = defaultdict(list)
@@ -150,7 +153,7 @@ def _alike(dues: list[Due], urgency: Urgency) -> list[list[Due]]:
 
 
 def line(due: Due, today: date, days: Calendar | None = None) -> DueLine:
-    """With a calendar it can also say how the last day was found."""
+    """Build an item's row; with a calendar it also explains the deadline."""
     urgency, step = due.urgency(today), step_of(due.register, due.step)
     row = "" if due.row is None else str(due.row)
     return DueLine(

@@ -1,4 +1,4 @@
-"""What is overdue in each book and new in the inbox, for the menu: asked for after the page."""
+"""The menu's overdue and unread badges, loaded after the page."""
 
 from __future__ import annotations
 
@@ -21,18 +21,18 @@ from daibiao.web.desk.access import Desk, desk_of
 
 @require_safe
 def late(request: HttpRequest) -> HttpResponse:
-    """Words by the address of the book; counted anew after every write."""
+    """Return badge texts by URL; overdue counts are cached until the next write."""
     desk = desk_of(request)
     key = f"late:{desk.town.pk}:{desk.year}:{timezone.localdate()}:{newest_entry()}"
-    late = cache.get_or_set(key, lambda: _late(desk)) or {}
+    late = cache.get_or_set(key, lambda: _overdue_badges(desk)) or {}
     new = unread(desk.user)
     return JsonResponse(late | ({reverse("notices"): f"{new} 新"} if new else {}))
 
 
-def _late(desk: Desk) -> dict[str, str]:
+def _overdue_badges(desk: Desk) -> dict[str, str]:
     today = timezone.localdate()
     plan = year_plan(desk.town, today)
     dues = dues_of(desk.town, today, plan, desk.period, limits_of(desk.town, today))
     counts = Counter(due.register for due in dues if due.urgency(today) is Urgency.LATE)
-    books = {reverse("register", args=[slug]): f"{n} 逾期" for slug, n in counts.items()}
-    return books | ({reverse("dues"): f"{counts.total()} 逾期"} if counts else {})
+    badges = {reverse("register", args=[slug]): f"{n} 逾期" for slug, n in counts.items()}
+    return badges | ({reverse("dues"): f"{counts.total()} 逾期"} if counts else {})

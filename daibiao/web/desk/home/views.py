@@ -1,4 +1,4 @@
-"""The first page of the desk: what is due, how the year stands, what to write down."""
+"""The desk's home page: due items, the year's figures and quick entry links."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ from daibiao.web.desk.home.year import plan_progress, year_lines
 from daibiao.web.desk.leading import address
 
 MAX_ALIKE = 20
-QUICK = (
+QUICK_ENTRY_LINKS = (
     ("opinions", "群众意见", "chat"),
     ("activities", "代表活动", "people"),
     ("trainings", "学习培训", "book"),
@@ -62,7 +62,10 @@ def home(request: HttpRequest) -> HttpResponse:
         "lines": year_lines(desk.town, desk.period.until(today), before),
         "before": before,
         "plan": plan_progress(plan),
-        "quick": [(address(ActionPage.NEW, slug, ""), words, icon) for slug, words, icon in QUICK],
+        "quick": [
+            (address(ActionPage.NEW, slug, ""), words, icon)
+            for slug, words, icon in QUICK_ENTRY_LINKS
+        ],
         "import_url": _import_url(),
         "last_login": datetime.fromisoformat(last) if last else None,
     }

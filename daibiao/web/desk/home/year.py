@@ -16,7 +16,7 @@ from daibiao.places.models import Township
 from daibiao.plans.queries import Planned, Progress
 
 # flows that add up by month, with the short words of a narrow table
-CHOSEN = (
+SHOWN_FIGURES = (
     ("opinions.received", "群众意见"),
     ("opinions.concluded", "已办结"),
     ("suggestions.received", "代表建议"),
@@ -38,7 +38,7 @@ QUARTERS = ("一季度", "二季度", "三季度", "四季度")
 
 @dataclass(frozen=True)
 class YearLine:
-    """`before` is None where the town has no books of the year before."""
+    """`before` is None if the town has no records of the previous year."""
 
     figure: Figure
     name: str
@@ -63,22 +63,25 @@ class YearLine:
 
 def year_lines(town: Township, period: Period, before: Period | None) -> list[YearLine]:
     """One query for each source: this year's months and last year's."""
-    figures = [BY_CODE[code] for code, _ in CHOSEN]
+    figures = [BY_CODE[code] for code, _ in SHOWN_FIGURES]
     towns = Township.objects.filter(pk=town.pk)
-    now, *last = by_months(figures, towns, [period, before] if before else [period])
-    then = last[0] if last else {}
-    return [_line(BY_CODE[code], name, now[code], then.get(code)) for code, name in CHOSEN]
+    current, *last = by_months(figures, towns, [period, before] if before else [period])
+    previous = last[0] if last else {}
+    return [
+        _line(BY_CODE[code], name, current[code], previous.get(code))
+        for code, name in SHOWN_FIGURES
+    ]
 
 
-def _line(figure: Figure, name: str, now: Points, then: Points | None) -> YearLine:
-    months = "，".join(f"{point.month.month}月{point.value}" for point in now)
+def _line(figure: Figure, name: str, current: Points, previous: Points | None) -> YearLine:
+    months = "，".join(f"{point.month.month}月{point.value}" for point in current)
     return YearLine(
         figure=figure,
         name=name,
-        value=_sum(now),
-        before=None if then is None else _sum(then),
-        now=[p.value for p in now],
-        then=[p.value for p in then or ()],
+        value=_sum(current),
+        before=None if previous is None else _sum(previous),
+        now=[p.value for p in current],
+        then=[p.value for p in previous or ()],
         months=months,
     )
 
@@ -102,13 +105,13 @@ class PlanProgress:
 
 def plan_progress(plan: Sequence[Planned]) -> PlanProgress:
     """Items by the quarter in which they end; those without a time have a column of their own."""
-    looks = {progress: (icon, look, words) for progress, words, icon, look in PROGRESS}
+    styles = {progress: (icon, css, label) for progress, label, icon, css in PROGRESS}
     columns: dict[str, list[tuple[str, str, str]]] = {name: [] for name in (*QUARTERS, "未写时间")}
     for planned in plan:
         name = QUARTERS[(planned.when.last.month - 1) // 3] if planned.when else "未写时间"
-        icon, look, words = looks[planned.progress]
-        columns[name].append((icon, look, f"{planned.item.content}：{words}"))
+        icon, css, label = styles[planned.progress]
+        columns[name].append((icon, css, f"{planned.item.content}：{label}"))
     counted = Counter(planned.progress for planned in plan)
     quarters = [Quarter(name, marks) for name, marks in columns.items() if marks]
-    legend = [(icon, look, words, counted[p]) for p, words, icon, look in PROGRESS if counted[p]]
+    legend = [(icon, css, label, counted[p]) for p, label, icon, css in PROGRESS if counted[p]]
     return PlanProgress(quarters, legend, len(plan))

@@ -1,4 +1,4 @@
-"""Which home of the township is meant."""
+"""Look up a home of the desk's township."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The wall board of a home: looked at, printed, hung; and the codes of all doors on one sheet."""
+"""Preview, print and hang a home's wall board, and print all door codes."""
 
 from __future__ import annotations
 
@@ -34,71 +34,73 @@ NO_CODE = "还没有门牌码，请人大干事在这一页点“印全部门牌
 
 @require_safe
 def board(request: HttpRequest, home: int) -> HttpResponse:
-    desk, here = desk_and_home(request, home)
+    desk, home_row = desk_and_home(request, home)
     today, site = timezone.localdate(), site_of(request)
-    prints = BoardPrint.objects.filter(board__home=here).exclude(board__standing=Standing.VOID)
+    prints = BoardPrint.objects.filter(board__home=home_row).exclude(board__standing=Standing.VOID)
     context = {
         "desk": desk,
-        "home": here,
+        "home": home_row,
         "prints": prints.select_related("board").order_by("-pk")[:5],
         "stale": next(
-            (s for s in stale_boards(desk.town, today, site_address()) if s.home == here), None
+            (s for s in stale_boards(desk.town, today, site_address()) if s.home == home_row), None
         ),
         "site": site,
-        "private_phone": is_private(here.phone),
+        "private_phone": is_private(home_row.phone),
     }
     return render(request, "desk/homes/board.html", context)
 
 
 @require_safe
 def picture(request: HttpRequest, home: int) -> HttpResponse:
-    """How the board would look now."""
-    _, here = desk_and_home(request, home)
-    shown = boards_of([here], timezone.localdate(), site_of(request))[here.pk]
+    """Return a PNG preview of the board."""
+    _, home_row = desk_and_home(request, home)
+    shown = boards_of([home_row], timezone.localdate(), site_of(request))[home_row.pk]
     try:
-        drawn = preview(with_photos(shown))
+        png = preview(with_photos(shown))
     except NoChineseFont as error:
         return HttpResponse(str(error), status=422, content_type="text/plain; charset=utf-8")
-    return HttpResponse(drawn, content_type="image/png")
+    return HttpResponse(png, content_type="image/png")
 
 
 @require_POST
 def print_it(request: HttpRequest, home: int) -> HttpResponseBase:
-    desk, here = desk_and_home(request, home)
+    desk, home_row = desk_and_home(request, home)
     must_write(desk)
     size = SIZES.get(request.POST.get("size", ""), Size.WALL)
     try:
         printed = print_board(
-            home=here, on=timezone.localdate(), site=site_of(request), by=desk.author
+            home=home_row, on=timezone.localdate(), site=site_of(request), by=desk.author
         )
         data = write(printed.board, size)
     except NoChineseFont as error:
         messages.error(request, str(error))
-        return redirect("home-board", home=here.pk)
-    return pdf(data, f"{here}展板第{printed.row.edition}版")
+        return redirect("home-board", home=home_row.pk)
+    return pdf(data, f"{home_row}展板第{printed.row.edition}版")
 
 
 @require_POST
 def hang(request: HttpRequest, home: int) -> HttpResponse:
-    desk, here = desk_and_home(request, home)
+    desk, home_row = desk_and_home(request, home)
     must_write(desk)
-    waiting = BoardPrint.objects.filter(board__home=here, board__standing=Standing.PLANNED)
-    printed = get_object_or_404(waiting.select_related("board__home"), pk=_number(request))
+    waiting = BoardPrint.objects.filter(board__home=home_row, board__standing=Standing.PLANNED)
+    printed = get_object_or_404(
+        waiting.select_related("board__home"), pk=_posted_print_key(request)
+    )
     hang_board(
         board=printed.board, on=max(timezone.localdate(), printed.printed_on), by=desk.author
     )
     messages.success(request, f"第{printed.edition}版已登记上墙，原来那块记为撤下。")
-    return redirect("home-board", home=here.pk)
+    return redirect("home-board", home=home_row.pk)
 
 
-def _number(request: HttpRequest) -> int:
+def _posted_print_key(request: HttpRequest) -> int:
     key = request.POST.get("print", "")
     return int(key) if key.isdecimal() and len(key) < len("1" * 18) else 0
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
 def codes(request: HttpRequest) -> HttpResponseBase:
-    """The codes of all open doors, to be cut out and put up; the form gives one to who has none."""
+    """Print the door codes of all open homes; a POST first creates the missing ones."""
     desk = desk_of(request)
     homes = Home.objects.filter(township=desk.town).exclude(state=HomeState.CLOSED)
     if request.method == "POST":

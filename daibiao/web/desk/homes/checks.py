@@ -1,4 +1,4 @@
-"""A walk through the checklist of a standard in one home, item by item."""
+"""Check a home against a standard, item by item."""
 
 from __future__ import annotations
 
@@ -45,8 +45,8 @@ class CheckForm(forms.Form):
     checked_on = DayField(label="检查日期", help_text="可写 1118、昨天")
     checked_by = forms.CharField(label="检查人", max_length=40)
 
-    def __init__(self, *given: Any, items: list[StandardItem], **more: Any) -> None:
-        super().__init__(*given, **more)
+    def __init__(self, *args: Any, items: list[StandardItem], **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
         self.items = items
         for item in items:
             self.fields[f"result-{item.pk}"] = forms.ChoiceField(
@@ -66,15 +66,15 @@ class CheckForm(forms.Form):
             yield ItemLine(item, *fields, checks.get(item.pk))
 
     def checks(self, home: Home) -> list[HomeCheck]:
-        cells = self.cleaned_data
+        cleaned = self.cleaned_data
         return [
             HomeCheck(
                 home=home,
                 item=item,
-                result=cells[f"result-{item.pk}"],
-                evidence=cells[f"note-{item.pk}"],
-                checked_by=cells["checked_by"],
-                checked_on=cells["checked_on"],
+                result=cleaned[f"result-{item.pk}"],
+                evidence=cleaned[f"note-{item.pk}"],
+                checked_by=cleaned["checked_by"],
+                checked_on=cleaned["checked_on"],
             )
             for item in self.items
         ]
@@ -82,24 +82,24 @@ class CheckForm(forms.Form):
 
 @require_http_methods(["GET", "HEAD", "POST"])
 def check(request: HttpRequest, home: int) -> HttpResponse:
-    desk, here = desk_and_home(request, home)
+    desk, home_row = desk_and_home(request, home)
     must_write(desk)
     standards = list(standards_for(desk.town))
     chosen = next((s for s in standards if str(s.pk) == request.GET.get("standard")), None)
     chosen = chosen or next(iter(standards), None)
     items = list(chosen.items.filter(required=True)) if chosen else []
-    before = last_checks([here], timezone.localdate()).get(here.pk)
+    before = last_checks([home_row], timezone.localdate()).get(home_row.pk)
     form = CheckForm(
-        request.POST or typed_before(request), items=items, initial=_begin(desk, before)
+        request.POST or typed_before(request), items=items, initial=_initial(desk, before)
     )
-    if request.method == "POST" and items and form.is_valid() and _written(form, here, desk):
-        missing = [check for check in form.checks(here) if check.result != Result.HAS]
+    if request.method == "POST" and items and form.is_valid() and _try_save(form, home_row, desk):
+        missing = [check for check in form.checks(home_row) if check.result != Result.HAS]
         outcome = f"还缺{len(missing)}样" if missing else "已配齐"
-        messages.success(request, f"{here}检查了{len(items)}条，{outcome}。")
-        return redirect("one-home", home=here.pk)
+        messages.success(request, f"{home_row}检查了{len(items)}条，{outcome}。")
+        return redirect("one-home", home=home_row.pk)
     context = {
         "desk": desk,
-        "home": here,
+        "home": home_row,
         "standards": standards,
         "standard": chosen,
         "form": form,
@@ -108,14 +108,14 @@ def check(request: HttpRequest, home: int) -> HttpResponse:
     return render(request, "desk/homes/check.html", context)
 
 
-def _begin(desk: Desk, before: Checked | None) -> dict[str, Any]:
+def _initial(desk: Desk, before: Checked | None) -> dict[str, Any]:
     """Initial values: today, the user, and the results of the last check."""
     checks = before.by_item if before else {}
     results = {f"result-{pk}": check.result for pk, check in checks.items()}
     return {"checked_on": timezone.localdate(), "checked_by": str(desk.user), **results}
 
 
-def _written(form: CheckForm, home: Home, desk: Desk) -> bool:
+def _try_save(form: CheckForm, home: Home, desk: Desk) -> bool:
     try:
         check_home(checks=form.checks(home), township=home.township_id, by=desk.author)
     except ValidationError as error:

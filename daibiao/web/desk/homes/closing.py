@@ -1,4 +1,4 @@
-"""A home that is no longer used is closed, or merged into another; what it did stays."""
+"""Close a home or merge it into another; its records remain."""
 
 from __future__ import annotations
 
@@ -32,8 +32,8 @@ class CloseForm(forms.Form):
         help_text="并入以后，原来在这里活动的代表小组改到那一家",
     )
 
-    def __init__(self, *given: Any, home: Home, **more: Any) -> None:
-        super().__init__(*given, **more)
+    def __init__(self, *args: Any, home: Home, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
         others = Home.objects.filter(township=home.township_id).exclude(pk=home.pk)
         chosen = self.fields["merged_into"]
         if isinstance(chosen, forms.ModelChoiceField):
@@ -42,18 +42,18 @@ class CloseForm(forms.Form):
 
 @require_http_methods(["GET", "HEAD", "POST"])
 def close(request: HttpRequest, home: int) -> HttpResponse:
-    desk, here = desk_and_home(request, home)
+    desk, home_row = desk_and_home(request, home)
     must_write(desk)
-    form = CloseForm(request.POST or None, home=here, initial={"on": timezone.localdate()})
+    form = CloseForm(request.POST or None, home=home_row, initial={"on": timezone.localdate()})
     if request.method == "POST" and form.is_valid():
         on, into = form.cleaned_data["on"], form.cleaned_data["merged_into"]
         try:
-            retire_home(home=here, on=on, into=into, by=desk.author)
+            retire_home(home=home_row, on=on, into=into, by=desk.author)
         except ValidationError as error:
             say_in(form, error)
         else:
             message = f"已并入{into}" if into else "已停用"
-            messages.success(request, f"{here}{message}，以前登记的都留着。")
-            return redirect("one-home", home=here.pk)
-    context = {"desk": desk, "home": here, "form": form}
+            messages.success(request, f"{home_row}{message}，以前登记的都留着。")
+            return redirect("one-home", home=home_row.pk)
+    context = {"desk": desk, "home": home_row, "form": form}
     return render(request, "desk/homes/close.html", context)

@@ -1,4 +1,4 @@
-"""The code on a home's wall: printed, and ended where somebody misuses it."""
+"""Print a home's QR code, or replace it after misuse."""
 
 from __future__ import annotations
 
@@ -25,18 +25,18 @@ HAD_ENDED = "这个码先前已经停用了，没有再换。"
 
 @require_http_methods(["GET", "HEAD", "POST"])
 def code(request: HttpRequest, home: int) -> HttpResponse:
-    """The form names the code that it ends, so that sent twice it ends no new one."""
-    desk, here = desk_and_home(request, home)
+    """Replace the code. The form names the old one, so a double post spares the new one."""
+    desk, home_row = desk_and_home(request, home)
     must_write(desk)
     if request.method == "POST":
         on, old = timezone.localdate(), request.POST.get("code", "")
-        changed = change_code(home=here, old=old, on=on, by=desk.author)
+        changed = change_code(home=home_row, old=old, on=on, by=desk.author)
         messages.success(request, CHANGED) if changed else messages.warning(request, HAD_ENDED)
-        return redirect("home-code", home=here.pk)
-    doors = Door.objects.filter(home=here)
+        return redirect("home-code", home=home_row.pk)
+    doors = Door.objects.filter(home=home_row)
     context = {
         "desk": desk,
-        "home": here,
+        "home": home_row,
         "door": doors.filter(closed_on=None).order_by("pk").first(),
         "ended": doors.exclude(closed_on=None).order_by("-closed_on", "-pk"),
     }
@@ -46,9 +46,9 @@ def code(request: HttpRequest, home: int) -> HttpResponse:
 @require_safe
 def print_code(request: HttpRequest, home: int) -> HttpResponseBase:
     """Raises Http404 where the home has no code yet."""
-    _, here = desk_and_home(request, home)
-    back = reverse("one-home", args=[here.pk])
-    response = labels_pdf(request, partial(codes_of, [here]), f"{here}门牌码", back)
+    _, home_row = desk_and_home(request, home)
+    back = reverse("one-home", args=[home_row.pk])
+    response = labels_pdf(request, partial(codes_of, [home_row]), f"{home_row}门牌码", back)
     if response is None:
         raise Http404
     return response

@@ -24,11 +24,11 @@ ORDINALS = [
     (BY_NUMBER, "每月几日"),
     *[(str(n), f"每月第{'一二三四'[n - 1]}个星期几") for n in range(1, 5)],
 ]
-MOST_TOGETHER = 4
+MAX_ON_DUTY = 4
 
 
 class WishForm(forms.Form):
-    """From the first day of a month on; this month and the eleven after it can be chosen."""
+    """The rule for reception days, starting in this month or one of the next eleven."""
 
     begin = forms.ChoiceField(label="起始月份")
     months = forms.ChoiceField(label="排多久", choices=SPANS, initial="3")
@@ -39,11 +39,11 @@ class WishForm(forms.Form):
         choices=[(str(n), f"星期{name}") for n, name in enumerate(WEEKDAYS)],
         initial="4",
     )
-    each = forms.IntegerField(label="每次几位代表", min_value=1, max_value=MOST_TOGETHER, initial=2)
+    each = forms.IntegerField(label="每次几位代表", min_value=1, max_value=MAX_ON_DUTY, initial=2)
     hours = forms.CharField(label="时段", max_length=40, initial="9:00—11:30", required=False)
 
-    def __init__(self, *given: Any, today: date, **more: Any) -> None:
-        super().__init__(*given, **more)
+    def __init__(self, *args: Any, today: date, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
         months = [months_after(today.replace(day=1), n) for n in range(12)]
         begin = self.fields["begin"]
         if isinstance(begin, forms.ChoiceField):
@@ -51,12 +51,12 @@ class WishForm(forms.Form):
         begin.initial = f"{months[1]:%Y-%m}"
 
     def days(self) -> list[date]:
-        typed = self.cleaned_data
-        first = date.fromisoformat(f"{typed['begin']}-01")
-        period = Period(first, months_after(first, int(typed["months"])) - timedelta(days=1))
-        if typed["rule"] == BY_NUMBER:
-            return days_of_month(period, typed["number"])
-        return weekdays_of_month(period, int(typed["rule"]), int(typed["weekday"]))
+        cleaned = self.cleaned_data
+        first = date.fromisoformat(f"{cleaned['begin']}-01")
+        period = Period(first, months_after(first, int(cleaned["months"])) - timedelta(days=1))
+        if cleaned["rule"] == BY_NUMBER:
+            return days_of_month(period, cleaned["number"])
+        return weekdays_of_month(period, int(cleaned["rule"]), int(cleaned["weekday"]))
 
 
 class RotaForm(forms.Form):
@@ -64,12 +64,12 @@ class RotaForm(forms.Form):
 
     def __init__(
         self,
-        *given: Any,
+        *args: Any,
         rota: Sequence[tuple[date, Sequence[Person]]],
         persons: Sequence[Person],
-        **more: Any,
+        **kwargs: Any,
     ) -> None:
-        super().__init__(*given, **more)
+        super().__init__(*args, **kwargs)
         self.rota = rota
         self.persons = {str(person.pk): person for person in persons}
         choices = [("", "不排"), *((pk, person.name) for pk, person in self.persons.items())]
@@ -94,29 +94,29 @@ class RotaForm(forms.Form):
             yield self[f"day-{row}"], [self[f"who-{row}-{n}"] for n in range(len(chosen))]
 
     def clean(self) -> dict[str, Any]:
-        typed = self.cleaned_data
+        cleaned = self.cleaned_data
         for row, (_, chosen) in enumerate(self.rota):
-            names = [typed.get(f"who-{row}-{n}") for n in range(len(chosen))]
+            names = [cleaned.get(f"who-{row}-{n}") for n in range(len(chosen))]
             named = [name for name in names if name]
-            if typed.get(f"day-{row}") and len(set(named)) < max(1, len(named)):
+            if cleaned.get(f"day-{row}") and len(set(named)) < max(1, len(named)):
                 self.add_error(f"who-{row}-0", "这一天要有代表值班，同一位不能选两次。")
-        return typed
+        return cleaned
 
     def days(self) -> list[tuple[date, list[Person]]]:
-        typed, problems = self.cleaned_data, []
+        cleaned, duties = self.cleaned_data, []
         for row, (_, chosen) in enumerate(self.rota):
-            names = [typed[f"who-{row}-{n}"] for n in range(len(chosen))]
-            if day := typed[f"day-{row}"]:
-                problems.append((day, [self.persons[name] for name in names if name]))
-        return problems
+            names = [cleaned[f"who-{row}-{n}"] for n in range(len(chosen))]
+            if day := cleaned[f"day-{row}"]:
+                duties.append((day, [self.persons[name] for name in names if name]))
+        return duties
 
 
 class SwapForm(forms.Form):
     one = forms.TypedChoiceField(label="谁的哪一天")
     other = forms.TypedChoiceField(label="和谁的哪一天对调")
 
-    def __init__(self, *given: Any, days: Sequence[Reception], **more: Any) -> None:
-        super().__init__(*given, **more)
+    def __init__(self, *args: Any, days: Sequence[Reception], **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
         duties = {
             f"{day.pk}-{who.pk}": ReceptionDuty(reception=day, person=who)
             for day in days

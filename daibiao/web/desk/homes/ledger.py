@@ -1,4 +1,4 @@
-"""The year of a home: the rows of every book that names it, and when something last happened."""
+"""A home's records of the year from every register, and its last activity."""
 
 from __future__ import annotations
 
@@ -18,9 +18,9 @@ from daibiao.places.queries import parameter
 from daibiao.registers.register import Register
 from daibiao.registers.standing import Standing
 
-SHOWN = 3
-FOLDED = 60
-IDLE = "home.idle_months"
+MAX_EXPANDED = 3
+MAX_LISTED = 60
+IDLE_MONTHS_PARAMETER = "home.idle_months"
 
 
 @dataclass(frozen=True)
@@ -31,7 +31,7 @@ class LedgerEntry:
 
 
 @dataclass(frozen=True)
-class HomeBook:
+class RegisterSummary:
     """What one register holds of a home in a period: all rows counted, the latest first."""
 
     name: str
@@ -40,12 +40,16 @@ class HomeBook:
     folded: Sequence[LedgerEntry]
 
 
-def ledger_of(home: Home, period: Period) -> list[HomeBook]:
-    """One query a book."""
-    return [_book(book, book.at_home, home, period) for book in REGISTERS if book.at_home]
+def ledger_of(home: Home, period: Period) -> list[RegisterSummary]:
+    """Summarise each register that names homes, with one query each."""
+    return [
+        _summarise(register, register.at_home, home, period)
+        for register in REGISTERS
+        if register.at_home
+    ]
 
 
-def _book(register: Register, path: str, home: Home, period: Period) -> HomeBook:
+def _summarise(register: Register, path: str, home: Home, period: Period) -> RegisterSummary:
     rows = register.model._default_manager.filter(
         **{
             path: home,
@@ -56,14 +60,16 @@ def _book(register: Register, path: str, home: Home, period: Period) -> HomeBook
     listed = list(rows.values_list("pk", register.day, register.title))
     entries = [
         LedgerEntry(day, title, reverse("row", args=[register.slug, pk]))
-        for pk, day, title in listed[:FOLDED]
+        for pk, day, title in listed[:MAX_LISTED]
     ]
-    return HomeBook(register.name, len(listed), entries[:SHOWN], entries[SHOWN:])
+    return RegisterSummary(
+        register.name, len(listed), entries[:MAX_EXPANDED], entries[MAX_EXPANDED:]
+    )
 
 
 @dataclass(frozen=True)
-class Quiet:
-    """How long a home may be without anything; `months` None: nobody has set it."""
+class IdleThreshold:
+    """A home without events from `since` on is idle; `months` is None if not configured."""
 
     since: date
     months: int | None
@@ -72,10 +78,10 @@ class Quiet:
         return last is None or last < self.since
 
 
-def quiet_of(town: Township, today: date, period: Period) -> Quiet:
-    """Without a number of its own the office is told which homes saw nothing this year."""
-    months = parameter(IDLE, town, today).value
-    return Quiet(months_after(today, -months) if months else period.first, months)
+def quiet_of(town: Township, today: date, period: Period) -> IdleThreshold:
+    """Return the configured idle threshold, by default the start of the period."""
+    months = parameter(IDLE_MONTHS_PARAMETER, town, today).value
+    return IdleThreshold(months_after(today, -months) if months else period.first, months)
 
 
 def last_days(town: Township, until: date) -> dict[int, date]:

@@ -29,58 +29,60 @@ NOTICE_DAYS = "reception.notice_days"
 
 @require_http_methods(["GET", "HEAD", "POST"])
 def arrange(request: HttpRequest, home: int) -> HttpResponse:
-    """First which days, then who comes: the address keeps the first answer."""
-    desk, here = desk_and_home(request, home)
+    """Choose the days, then the deputies; the first step's answers stay in the URL."""
+    desk, home_row = desk_and_home(request, home)
     must_write(desk)
     today = timezone.localdate()
-    persons = [member.person for member in members_of([here], today)[here.pk]]
-    wish = WishForm(request.GET if "months" in request.GET else None, today=today)
+    persons = [member.person for member in members_of([home_row], today)[home_row.pk]]
+    rule_form = WishForm(request.GET if "months" in request.GET else None, today=today)
     form = None
-    if wish.is_valid() and persons:
-        days = [day for day in wish.days() if day > today]
-        rota = share_out(days, persons, duties_of_year(here, today), wish.cleaned_data["each"])
+    if rule_form.is_valid() and persons:
+        days = [day for day in rule_form.days() if day > today]
+        rota = share_out(
+            days, persons, duties_of_year(home_row, today), rule_form.cleaned_data["each"]
+        )
         form = RotaForm(request.POST or None, rota=rota, persons=persons)
         if request.method == "POST" and form.is_valid():
             try:
-                hours = wish.cleaned_data["hours"]
-                new = arrange_rota(home=here, days=form.days(), hours=hours, by=desk.author)
+                hours = rule_form.cleaned_data["hours"]
+                new = arrange_rota(home=home_row, days=form.days(), hours=hours, by=desk.author)
             except ValidationError as error:
                 say_in(form, error)
             else:
                 messages.success(request, f"排好了{len(new)}个接待日，到时候会在工作台提醒。")
-                return redirect("one-home", home=here.pk)
-    context = {"desk": desk, "home": here, "wish": wish, "form": form, "persons": persons}
+                return redirect("one-home", home=home_row.pk)
+    context = {"desk": desk, "home": home_row, "wish": rule_form, "form": form, "persons": persons}
     return render(request, "desk/homes/rota.html", context)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
 def swap(request: HttpRequest, home: int) -> HttpResponse:
-    desk, here = desk_and_home(request, home)
+    desk, home_row = desk_and_home(request, home)
     must_write(desk)
-    form = SwapForm(request.POST or None, days=coming_days(here, timezone.localdate()))
+    form = SwapForm(request.POST or None, days=coming_days(home_row, timezone.localdate()))
     if request.method == "POST" and form.is_valid():
-        typed, other = form.cleaned_data["one"], form.cleaned_data["other"]
+        first, other = form.cleaned_data["one"], form.cleaned_data["other"]
         try:
-            swap_duty(first=typed, other=other, by=desk.author)
+            swap_duty(first=first, other=other, by=desk.author)
         except ValidationError as error:
             say_in(form, error)
         else:
-            messages.success(request, f"{typed.person}和{other.person}的接待日已对调。")
-            return redirect("one-home", home=here.pk)
-    context = {"desk": desk, "home": here, "form": form}
+            messages.success(request, f"{first.person}和{other.person}的接待日已对调。")
+            return redirect("one-home", home=home_row.pk)
+    context = {"desk": desk, "home": home_row, "form": form}
     return render(request, "desk/homes/swap.html", context)
 
 
 @require_safe
 def notice(request: HttpRequest, home: int) -> HttpResponseBase:
-    """公告 as a sheet to be put up so many days ahead."""
-    desk, here = desk_and_home(request, home)
-    days = coming_days(here, timezone.localdate())
+    """Download the 公告, to be posted the configured number of days ahead."""
+    desk, home_row = desk_and_home(request, home)
+    days = coming_days(home_row, timezone.localdate())
     if not days:
         messages.warning(request, "还没有排接待日，排好以后才能出公告。")
-        return redirect("one-home", home=here.pk)
+        return redirect("one-home", home=home_row.pk)
     ahead = parameter(NOTICE_DAYS, desk.town, _first(days[0].event.held_on)).value or 0
-    return pdf(reception_notice(here, days, ahead), f"{here}接待日公告")
+    return pdf(reception_notice(home_row, days, ahead), f"{home_row}接待日公告")
 
 
 def _first(day: date | None) -> date:

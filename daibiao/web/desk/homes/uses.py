@@ -35,8 +35,8 @@ class Use:
 
 
 def uses_of(home: Home, period: Period) -> list[Use]:
-    """Two queries."""
-    held = Event.objects.filter(
+    """Return the five uses with their evidence, in two queries."""
+    events = Event.objects.filter(
         home=home, standing=Standing.CONFIRMED, held_on__range=(period.first, period.last)
     ).aggregate(
         activities=Count("pk", filter=Q(kind=EventKind.ACTIVITY)),
@@ -45,15 +45,17 @@ def uses_of(home: Home, period: Period) -> list[Use]:
         debates=Count("pk", filter=DELIBERATION),
         receptions=Count("pk", filter=Q(kind=EventKind.RECEPTION)),
     )
-    heard = Opinion.objects.filter(
+    opinions = Opinion.objects.filter(
         home=home, standing=Standing.CONFIRMED, received_on__range=(period.first, period.last)
     ).count()
     return [
-        Use("活动有场所", _counts_in_words((held["activities"], "次活动"))),
-        Use("培训有基地", _counts_in_words((held["courses"], "场培训"))),
-        Use("学习有课堂", _counts_in_words((held["studies"], "场学习"))),
-        Use("议政有舞台", _counts_in_words((held["debates"], "次座谈视察"), (heard, "条意见"))),
-        Use("交流有平台", _counts_in_words((held["receptions"], "个接待日"))),
+        Use("活动有场所", _counts_in_words((events["activities"], "次活动"))),
+        Use("培训有基地", _counts_in_words((events["courses"], "场培训"))),
+        Use("学习有课堂", _counts_in_words((events["studies"], "场学习"))),
+        Use(
+            "议政有舞台", _counts_in_words((events["debates"], "次座谈视察"), (opinions, "条意见"))
+        ),
+        Use("交流有平台", _counts_in_words((events["receptions"], "个接待日"))),
     ]
 
 
@@ -62,8 +64,8 @@ def _counts_in_words(*counted: tuple[int, str]) -> str:
 
 
 @dataclass(frozen=True)
-class Purse:
-    """In yuan; `budget` None: nobody has given this home a line of its own."""
+class HomeBudget:
+    """Amounts in yuan; `budget` is None if the home has no budget line."""
 
     budget: Decimal | None
     spent: Decimal
@@ -73,8 +75,8 @@ class Purse:
         return self.budget is not None and self.spent > self.budget
 
 
-def purse_of(home: Home, period: Period) -> Purse:
-    """Two queries."""
+def purse_of(home: Home, period: Period) -> HomeBudget:
+    """Return the home's budget and spending, in two queries."""
     within = (period.first, period.last)
     lines = BudgetLine.objects.filter(
         home=home, standing=Standing.CONFIRMED, approved_on__range=within
@@ -83,4 +85,4 @@ def purse_of(home: Home, period: Period) -> Purse:
         home=home, standing=Standing.CONFIRMED, entered_on__range=within
     )
     spent = entries.aggregate(sum=Sum("expense"))["sum"]
-    return Purse(lines.aggregate(sum=Sum("amount"))["sum"], spent or Decimal(0))
+    return HomeBudget(lines.aggregate(sum=Sum("amount"))["sum"], spent or Decimal(0))

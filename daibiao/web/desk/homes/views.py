@@ -1,4 +1,4 @@
-"""All homes with what each of them needs, and one home with everything that belongs to it."""
+"""The list of homes with their open issues, and the page of one home."""
 
 from __future__ import annotations
 
@@ -43,61 +43,65 @@ def homes(request: HttpRequest) -> HttpResponse:
     desk = desk_of(request)
     today = timezone.localdate()
     rows = Home.objects.filter(township=desk.town).exclude(standing=Standing.VOID)
-    every = list(rows.select_related("township", "village", "merged_into"))
-    open_ones = [home for home in every if home.state != HomeState.CLOSED]
-    members = members_of(open_ones, today)
+    all_homes = list(rows.select_related("township", "village", "merged_into"))
+    open_homes = [home for home in all_homes if home.state != HomeState.CLOSED]
+    members = members_of(open_homes, today)
     last = last_days(desk.town, today)
-    quiet = quiet_of(desk.town, today, desk.period_of(today.year))
+    threshold = quiet_of(desk.town, today, desk.period_of(today.year))
     stale = {board.home.pk: board for board in stale_boards(desk.town, today, site_address())}
-    checks = last_checks(open_ones, today)
+    checks = last_checks(open_homes, today)
     lines = [
         HomeLine(
             home=home,
             deputies=len(members[home.pk]),
             last=last.get(home.pk),
-            is_idle=home.state != HomeState.PLANNED and quiet.is_idle(last.get(home.pk)),
+            is_idle=home.state != HomeState.PLANNED and threshold.is_idle(last.get(home.pk)),
             check=checks.get(home.pk),
             stale=stale.get(home.pk),
         )
-        for home in open_ones
+        for home in open_homes
     ]
     context = {
         "desk": desk,
         "lines": lines,
         "idle": [line for line in lines if line.is_idle],
         "stale": list(stale.values()),
-        "quiet": quiet,
-        "closed": [home for home in every if home.state == HomeState.CLOSED],
+        "quiet": threshold,
+        "closed": [home for home in all_homes if home.state == HomeState.CLOSED],
     }
     return render(request, "desk/homes/list.html", context)
 
 
 @require_safe
 def show_home(request: HttpRequest, home: int) -> HttpResponse:
-    desk, here = desk_and_home(request, home)
+    desk, home_row = desk_and_home(request, home)
     today = timezone.localdate()
-    last = last_days(desk.town, today).get(here.pk)
-    quiet = quiet_of(desk.town, today, desk.period_of(today.year))
-    hanging = WallBoard.objects.filter(home=here, taken_down_on=None, standing__in=WALL)
+    last = last_days(desk.town, today).get(home_row.pk)
+    threshold = quiet_of(desk.town, today, desk.period_of(today.year))
+    hanging = WallBoard.objects.filter(home=home_row, taken_down_on=None, standing__in=WALL)
     stale = stale_boards(desk.town, today, site_address())
     context = {
         "desk": desk,
-        "home": here,
-        "is_closed": here.state == HomeState.CLOSED,
-        "members": members_of([here], today)[here.pk],
-        "groups": Group.objects.filter(home=here, dissolved_on=None, standing=Standing.CONFIRMED),
-        "ledger": ledger_of(here, desk.period),
-        "uses": uses_of(here, desk.period),
-        "purse": purse_of(here, desk.period),
+        "home": home_row,
+        "is_closed": home_row.state == HomeState.CLOSED,
+        "members": members_of([home_row], today)[home_row.pk],
+        "groups": Group.objects.filter(
+            home=home_row, dissolved_on=None, standing=Standing.CONFIRMED
+        ),
+        "ledger": ledger_of(home_row, desk.period),
+        "uses": uses_of(home_row, desk.period),
+        "purse": purse_of(home_row, desk.period),
         "last": last,
-        "is_idle": here.state != HomeState.PLANNED and quiet.is_idle(last),
-        "quiet": quiet,
-        "days": coming_days(here, today),
-        "check": last_checks([here], today).get(here.pk),
-        "equipment": Equipment.objects.filter(home=here, standing=Standing.CONFIRMED),
+        "is_idle": home_row.state != HomeState.PLANNED and threshold.is_idle(last),
+        "quiet": threshold,
+        "days": coming_days(home_row, today),
+        "check": last_checks([home_row], today).get(home_row.pk),
+        "equipment": Equipment.objects.filter(home=home_row, standing=Standing.CONFIRMED),
         "boards": hanging.select_related("printed"),
-        "stale": next((board for board in stale if board.home == here), None),
-        "rules": [rule for rule in rules_on(desk.town, today) if rule.home_id in (None, here.pk)],
-        "merged": Home.objects.filter(merged_into=here),
+        "stale": next((board for board in stale if board.home == home_row), None),
+        "rules": [
+            rule for rule in rules_on(desk.town, today) if rule.home_id in (None, home_row.pk)
+        ],
+        "merged": Home.objects.filter(merged_into=home_row),
     }
     return render(request, "desk/homes/one.html", context)

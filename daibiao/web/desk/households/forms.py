@@ -26,11 +26,11 @@ YUAN = ("wage", "business", "property", "transfer")
 
 
 class DeputyField(PersonField):
-    """Deputies in office, namesakes told apart."""
+    """Deputies in office, with namesakes distinguished."""
 
     def __init__(self, known: Known, **options: Any) -> None:
-        here = Person.objects.filter(pk__in=known.in_office).select_related("village")
-        super().__init__(here.order_by("name"), empty_label="请选", **options)
+        in_office = Person.objects.filter(pk__in=known.in_office).select_related("village")
+        super().__init__(in_office.order_by("name"), empty_label="请选", **options)
         self.known = known
 
     def label_from_instance(self, obj: Person) -> str:
@@ -38,7 +38,7 @@ class DeputyField(PersonField):
 
 
 class DeputiesField(forms.CharField):
-    """Several deputies, their names parted in any way."""
+    """Several deputies' names, with any separator."""
 
     def __init__(self, known: Known, **options: Any) -> None:
         options.setdefault("widget", forms.TextInput({"autocomplete": "off"}))
@@ -58,12 +58,12 @@ class PairingForm(forms.Form):
     prefix = "pairing"
     since = DayField(label="起始日期", initial=timezone.localdate)
 
-    def __init__(self, known: Known, kept: HouseholdHistory, *args: Any, **options: Any) -> None:
+    def __init__(self, known: Known, history: HouseholdHistory, *args: Any, **options: Any) -> None:
         super().__init__(*args, **options)
         self.fields["deputy"] = DeputyField(known, label="改由谁联系")
-        if len(kept.now) > 1 or self.add_prefix("instead_of") in self.data:
-            now = Person.objects.filter(pk__in=[pairing.deputy_id for pairing in kept.now])
-            first = (kept.left or kept.now)[0].deputy if kept.now else None
+        if len(history.now) > 1 or self.add_prefix("instead_of") in self.data:
+            now = Person.objects.filter(pk__in=[pairing.deputy_id for pairing in history.now])
+            first = (history.left or history.now)[0].deputy if history.now else None
             self.fields["instead_of"] = forms.ModelChoiceField(
                 now,
                 label="接替谁",
@@ -75,7 +75,7 @@ class PairingForm(forms.Form):
 
 
 class IncomeForm(RowForm):
-    """One year; what was asked before stands in it."""
+    """One year's income, prefilled from an existing survey."""
 
     prefix = "income"
     consented_on = DayField(label="本人同意登记日期", help_text="口头同意也算，写那一天")
@@ -103,7 +103,7 @@ class VisitForm(RowForm):
 
     @property
     def others(self) -> list[Person]:
-        """Who came along: not the deputy again, who may have been named among them."""
+        """The companions, without the visiting deputy."""
         lead = self.cleaned_data["deputy"]
         return [person for person in self.cleaned_data["companions"] if person != lead]
 

@@ -1,4 +1,4 @@
-"""Everything kept about one household as a paper for the household itself."""
+"""A copy of all data held about a household, for the household itself."""
 
 from __future__ import annotations
 
@@ -15,8 +15,8 @@ from daibiao.entries.history import history_of
 from daibiao.households.queries import INCOMES, HouseholdHistory, kept_of, total_of
 from daibiao.web.wording import chinese_day, written
 
-EVERYTHING = 10_000
-WHY = (
+ROW_LIMIT = 10_000
+PREAMBLE = (
     "以下是本乡镇人大为代表联系群众而登记的您家的全部资料。您可以要求更正或删除"
     "（《中华人民共和国个人信息保护法》第四十五条至第四十七条）。"
 )
@@ -24,55 +24,55 @@ WHY = (
 
 def paper_of(entry: BookRow) -> Paper:
     today = timezone.localdate()
-    kept = kept_of(entry.row, today, EVERYTHING)
+    history = kept_of(entry.row, today, ROW_LIMIT)
     return Paper(
         title=line(f"{entry.township}代表联系户资料"),
-        blocks=(Block(Kind.BODY, line(WHY)), *_parts(entry, kept)),
+        blocks=(Block(Kind.BODY, line(PREAMBLE)), *_parts(entry, history)),
         addressee=line(f"{entry.row.head}："),
         issuer=line(f"{entry.township}人民代表大会"),
         issued_on=line(chinese_day(today)),
     )
 
 
-def _parts(entry: BookRow, kept: HouseholdHistory) -> Iterator[Block]:
+def _parts(entry: BookRow, history: HouseholdHistory) -> Iterator[Block]:
     row = entry.row
     own = [b for b in blanks_of(entry.slug) if not b.together and getattr(row, b.name, None)]
-    yield from _part(
+    yield from _section(
         "一、家庭情况",
         ("项目", "内容"),
         ((b.column.heading, b.column.label(getattr(row, b.name))) for b in own),
     )
-    yield from _part(
+    yield from _section(
         "二、联系代表",
         ("代表", "从", "到"),
-        ((pairing.deputy, pairing.since, pairing.until or "现在") for pairing in kept.in_order),
+        ((pairing.deputy, pairing.since, pairing.until or "现在") for pairing in history.in_order),
     )
-    yield from _part(
+    yield from _section(
         "三、收入（元）",
         ("年度", "工资性", "经营性", "财产性", "转移性", "合计"),
         (
             (f"{survey.year}年", *(getattr(survey, kind) for kind in INCOMES), total_of(survey))
-            for survey in kept.surveys
+            for survey in history.surveys
         ),
     )
-    yield from _part(
+    yield from _section(
         "四、走访",
         ("时间", "代表", "事项", "需要帮助的事", "下一步"),
         (
             (visit.visited_on, visit.went, visit.matter, visit.needs, visit.next_step)
-            for visit in kept.visits
+            for visit in history.visits
         ),
     )
-    yield from _part(
+    yield from _section(
         "五、帮扶计划",
         ("制定时间", "目标", "措施", "落实时间"),
         (
             (plan.approved_on, plan.goal, measure.text, measure.done_on)
-            for plan in kept.plans
+            for plan in history.plans
             for measure in plan.measures.all()
         ),
     )
-    yield from _part(
+    yield from _section(
         "六、谁看过这些资料",
         ("时间", "谁"),
         (
@@ -83,16 +83,18 @@ def _parts(entry: BookRow, kept: HouseholdHistory) -> Iterator[Block]:
     )
 
 
-def _part(heading: str, heads: tuple[str, ...], rows: Iterable[tuple[object, ...]]) -> list[Block]:
-    """A heading with its table, or with the word that nothing is kept."""
-    table = [tuple(line(_word(cell)) for cell in row) for row in rows]
+def _section(
+    heading: str, heads: tuple[str, ...], rows: Iterable[tuple[object, ...]]
+) -> list[Block]:
+    """Return a heading with its table, or with a note that there are no records."""
+    table = [tuple(line(_format_cell(cell)) for cell in row) for row in rows]
     head = Block(Kind.HEADING_1, line(heading))
     if not table:
         return [head, Block(Kind.BODY, line("没有登记。"))]
     return [head, Block(Kind.TABLE, rows=(tuple(map(line, heads)), *table))]
 
 
-def _word(value: Any) -> str:
+def _format_cell(value: Any) -> str:
     if value is None or value == "":
         return "—"
     if isinstance(value, date):

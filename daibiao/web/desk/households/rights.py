@@ -1,4 +1,4 @@
-"""What a household may ask for: a copy of everything kept about it, and to be forgotten."""
+"""A household's data rights: a copy of its data, and erasure."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ from daibiao.web.desk.households.views import BOOK, SENT, Home, home_of
 from daibiao.web.desk.rows.asking import ONLY_THE_CLERK, may_open
 
 
-def _home_of_the_clerk(request: HttpRequest, pk: int) -> Home:
+def _household_for_clerk(request: HttpRequest, pk: int) -> Home:
     home = home_of(request, pk)
     if not may_open(home.desk, BOOK):
         raise PermissionDenied(ONLY_THE_CLERK)
@@ -29,21 +29,21 @@ def _home_of_the_clerk(request: HttpRequest, pk: int) -> Home:
 
 @require_http_methods(["GET", "POST"])
 def copy(request: HttpRequest, pk: int) -> HttpResponse:
-    """By POST a Word file to hand over; that it was made is noted."""
-    home = _home_of_the_clerk(request, pk)
+    """On POST, download the Word file and log that it was made."""
+    home = _household_for_clerk(request, pk)
     if request.method == "GET":
         return render(request, "desk/households/copy.html", {"desk": home.desk, "home": home})
     content = docx.write(paper_of(home.entry))
     note_copy(entry=home.entry, by=home.desk.author)
-    answer = HttpResponse(content, content_type=MEDIA[FileKind.WORD])
+    response = HttpResponse(content, content_type=MEDIA[FileKind.WORD])
     name = f"联系户资料第{pk}号.docx"
-    answer.headers["Content-Disposition"] = content_disposition_header(True, name) or ""  # noqa: FBT003 - its own order
-    return answer
+    response.headers["Content-Disposition"] = content_disposition_header(True, name) or ""  # noqa: FBT003 - its own order
+    return response
 
 
 @require_POST
 def withdraw(request: HttpRequest, pk: int) -> HttpResponse:
-    home = _home_of_the_clerk(request, pk)
+    home = _household_for_clerk(request, pk)
     years = withdraw_incomes(household=home.row, by=home.desk.author)
     messages.success(request, f"已按本人要求删除{years}年的收入，页面和以后的导出里都没有了。")
     return redirect("household", pk=pk)
@@ -51,19 +51,19 @@ def withdraw(request: HttpRequest, pk: int) -> HttpResponse:
 
 @require_http_methods(["GET", "POST"])
 def forgetting(request: HttpRequest, pk: int) -> HttpResponse:
-    home = _home_of_the_clerk(request, pk)
-    wrong = ""
+    home = _household_for_clerk(request, pk)
+    error = ""
     if request.method == "POST":
         try:
             rows = forget(
                 household=home.row, reason=request.POST.get("reason", ""), by=home.desk.author
             )
         except NeedsReason:
-            wrong = "请写明提出人和日期，例如：户主本人11月18日来电要求。"
+            error = "请写明提出人和日期，例如：户主本人11月18日来电要求。"
         else:
             messages.success(
                 request, f"个人信息已从 {rows} 条登记里删除，户数、户次和收入的合计不变。"
             )
             return redirect("household", pk=pk)
-    context = {"desk": home.desk, "home": home, "wrong": wrong}
-    return render(request, "desk/households/forget.html", context, status=SENT if wrong else 200)
+    context = {"desk": home.desk, "home": home, "wrong": error}
+    return render(request, "desk/households/forget.html", context, status=SENT if error else 200)

@@ -12,7 +12,7 @@ from daibiao.web.desk.access import desk_of
 
 @require_safe
 def trends(request: HttpRequest) -> HttpResponse:
-    """Means and counts alone: no household can be told from them."""
+    """Show only means and counts, which identify no household."""
     desk = desk_of(request)
     years, trades = earned(desk.town)
     context = {

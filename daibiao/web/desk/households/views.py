@@ -1,4 +1,4 @@
-"""One household on one page: who looks after it, what it earns, who was there, what is planned."""
+"""The page of a household: its deputies, income, visits and plans."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ SENT = 422
 
 @dataclass(frozen=True)
 class Home:
-    """What a page of one household begins with."""
+    """The context of a household request; `opened` means that it is unmasked."""
 
     desk: Desk
     entry: BookRow
@@ -42,7 +42,7 @@ class Home:
 
     @property
     def called(self) -> str:
-        """Village and head, as whoever looks may see them."""
+        """The village and the head's name, masked unless opened."""
         head = self.row.head
         if not self.opened:
             head = mask_value(head, self.entry.register.column("head"))
@@ -63,9 +63,9 @@ def household(request: HttpRequest, pk: int) -> HttpResponse:
 
 
 def page(request: HttpRequest, home: Home, **sent: forms.BaseForm) -> HttpResponse:
-    """`sent` are forms that came back with something to mend, by their names."""
+    """Render the page; `sent` are invalid bound forms, by context name."""
     today = timezone.localdate()
-    kept = kept_of(home.row, today)
+    history = kept_of(home.row, today)
     context: dict[str, Any] = {
         "desk": home.desk,
         "home": home,
@@ -74,27 +74,27 @@ def page(request: HttpRequest, home: Home, **sent: forms.BaseForm) -> HttpRespon
         "may_open": may_open(home.desk, BOOK),
         "is_void": standing_of(home.entry) == Standing.VOID,
         "is_nobody": home.row.head.startswith(ANONYMOUS),
-        "kept": kept,
-        "incomes": [(survey, total_of(survey)) for survey in kept.surveys],
-        "trend": [float(total) for _, total in kept.totals],
+        "kept": history,
+        "incomes": [(survey, total_of(survey)) for survey in history.surveys],
+        "trend": [float(total) for _, total in history.totals],
         "today": today,
     }
     if home.desk.may_write:
-        context |= blank_forms(home, kept, known_to(home.desk), today) | sent
+        context |= blank_forms(home, history, known_to(home.desk), today) | sent
     return render(request, "desk/households/page.html", context, status=SENT if sent else 200)
 
 
-def blank_forms(home: Home, kept: HouseholdHistory, known: Known, today: date) -> dict[str, Any]:
+def blank_forms(home: Home, history: HouseholdHistory, known: Known, today: date) -> dict[str, Any]:
     year = home.desk.year
-    survey = next((survey for survey in kept.surveys if survey.year == year), None)
-    usual = {"deputy": kept.now[0].deputy if kept.now else None, "visited_on": today}
+    survey = next((survey for survey in history.surveys if survey.year == year), None)
+    initial = {"deputy": history.now[0].deputy if history.now else None, "visited_on": today}
     return {
-        "pairing_form": PairingForm(known, kept, initial={"since": today}),
+        "pairing_form": PairingForm(known, history, initial={"since": today}),
         "income_form": IncomeForm(
             instance=survey if home.opened else None,
             initial={"year": year, "consented_on": today, "industry": home.row.industry},
         ),
-        "visit_form": VisitForm(known, instance=new_visit(home.row), initial=usual),
+        "visit_form": VisitForm(known, instance=new_visit(home.row), initial=initial),
         "done_form": DoneForm(),
     }
 

@@ -1,4 +1,4 @@
-"""What is written on the page of a household: each short form through one action."""
+"""POST handlers of the forms on a household's page."""
 
 from __future__ import annotations
 
@@ -23,8 +23,8 @@ from daibiao.web.desk.rows.asking import known_to, must_write
 from daibiao.web.desk.settings.writing import say_in
 
 
-def _written(form: forms.BaseForm, write: Callable[[], object]) -> bool:
-    """Whether it was written; if not, the form says why."""
+def _try_save(form: forms.BaseForm, write: Callable[[], object]) -> bool:
+    """Validate and write atomically; return False with the errors on the form."""
     if not form.is_valid():
         return False
     try:
@@ -45,20 +45,20 @@ def _home_to_write(request: HttpRequest, pk: int) -> Home:
 @require_POST
 def pairing(request: HttpRequest, pk: int) -> HttpResponse:
     home = _home_to_write(request, pk)
-    kept = kept_of(home.row, timezone.localdate())
-    form = PairingForm(known_to(home.desk), kept, request.POST)
+    history = kept_of(home.row, timezone.localdate())
+    form = PairingForm(known_to(home.desk), history, request.POST)
 
     def write() -> None:
-        cells = form.cleaned_data
+        cleaned = form.cleaned_data
         pass_on(
             household=home.row,
-            deputy=cells["deputy"],
-            on=cells["since"],
-            instead_of=cells.get("instead_of"),
+            deputy=cleaned["deputy"],
+            on=cleaned["since"],
+            instead_of=cleaned.get("instead_of"),
             by=home.desk.author,
         )
 
-    if not _written(form, write):
+    if not _try_save(form, write):
         return page(request, home, pairing_form=form)
     messages.success(request, f"这一户改由{form.cleaned_data['deputy']}联系。")
 
@@ -70,7 +70,7 @@ def income(request: HttpRequest, pk: int) -> HttpResponse:
     home = _home_to_write(request, pk)
     survey = survey_of(home.row, request.POST.get("income-year", ""))
     form = IncomeForm(request.POST, instance=survey)
-    if not _written(form, lambda: survey_income(survey=form.instance, by=home.desk.author)):
+    if not _try_save(form, lambda: survey_income(survey=form.instance, by=home.desk.author)):
         return page(request, home, income_form=form)
     messages.success(request, f"{form.instance.year}年收入已登记，本人同意的日子也记下了。")
     return redirect("household", pk=pk)
@@ -84,7 +84,7 @@ def visit(request: HttpRequest, pk: int) -> HttpResponse:
     def write() -> None:
         record(row=form.instance, companions=form.others, by=home.desk.author)
 
-    if not _written(form, write):
+    if not _try_save(form, write):
         return page(request, home, visit_form=form)
     messages.success(request, "走访已登记，同时记入联系选民登记簿。")
     return redirect("household", pk=pk)
@@ -101,7 +101,7 @@ def measure(request: HttpRequest, pk: int, measure: int) -> HttpResponse:
     def write() -> None:
         carry_out(measure=row, on=form.cleaned_data["done_on"], by=home.desk.author)
 
-    if not _written(form, write):
+    if not _try_save(form, write):
         return page(request, home, done_form=form)
     messages.success(request, f"“{row}”已落实。")
     return redirect("household", pk=pk)

@@ -1,4 +1,4 @@
-"""会后整理: minutes, decisions with their numbers, the notice, clocks of the law, the folder."""
+"""会后整理: minutes, numbered decisions, publication deadlines and the archive."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ from daibiao.web.desk.access import desk_of
 from daibiao.web.desk.meeting.asking import in_book, meeting_of, message_of, writing
 from daibiao.web.desk.roll.asking import known_at
 
-LONGEST = 100_000
+MAX_MINUTES_LENGTH = 100_000
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -49,13 +49,13 @@ def page(request: HttpRequest, pk: int) -> HttpResponse:
     facts = facts_of(event, known)
     if request.method == "POST":
         writing(request, pk)
-        text = request.POST.get("minutes", "").replace("\r\n", "\n").strip()[:LONGEST]
+        text = request.POST.get("minutes", "").replace("\r\n", "\n").strip()[:MAX_MINUTES_LENGTH]
         save_minutes(facts=facts, text="" if "anew" in request.POST else text, by=desk.author)
         messages.success(request, "会议记录已保存。")
         return redirect("meeting-after", pk=pk)
     slug, row = in_book(event)
     first = event.held_on or timezone.localdate()
-    given = suggestions_of_session(event)
+    suggestions = suggestions_of_session(event)
     papers, minutes = paper_states(facts), current_minutes(facts)
     context = {
         "desk": desk,
@@ -80,9 +80,9 @@ def page(request: HttpRequest, pk: int) -> HttpResponse:
             event=event, presence=Presence.ABSENT, standing=Standing.CONFIRMED
         ).select_related("person"),
         "silent": facts.unexplained if facts.sitting.opened_at else [],
-        "suggestions": given.count(),
-        "open_suggestions": given.filter(handed_over_on=None, fate=Fate.ACCEPTED).count(),
-        "converted": _converted(event),
+        "suggestions": suggestions.count(),
+        "open_suggestions": suggestions.filter(handed_over_on=None, fate=Fate.ACCEPTED).count(),
+        "converted": _bills_awaiting_conversion(event),
         "files": files_of(event),
         "slug": slug,
         "row": row,
@@ -90,8 +90,8 @@ def page(request: HttpRequest, pk: int) -> HttpResponse:
     return render(request, "desk/meeting/after.html", context)
 
 
-def _converted(event: Event) -> list[Bill]:
-    """Bills of these days that the presidium made suggestions, and no suggestion says so yet."""
+def _bills_awaiting_conversion(event: Event) -> list[Bill]:
+    """Return the session's bills that became suggestions but are not yet registered as such."""
     first = event.held_on or timezone.localdate()
     bills = Bill.objects.filter(
         township=event.township_id,
@@ -99,20 +99,20 @@ def _converted(event: Event) -> list[Bill]:
         decision=BillDecision.CONVERTED,
         received_on__range=(first, event.ended_on or first),
     )
-    known = {
-        _bare(title) for title in suggestions_of_session(event).values_list("title", flat=True)
+    subjects = {
+        _subject(title) for title in suggestions_of_session(event).values_list("title", flat=True)
     }
-    return [bill for bill in bills if _bare(bill.title) not in known]
+    return [bill for bill in bills if _subject(bill.title) not in subjects]
 
 
-def _bare(title: str) -> str:
+def _subject(title: str) -> str:
     """The subject without 议案 or 建议, to compare a bill with the suggestion made of it."""
     return title.removesuffix("议案").removesuffix("建议")
 
 
 @require_POST
 def signed(request: HttpRequest, pk: int) -> HttpResponse:
-    """The minutes were signed on paper that day."""
+    """Record the day on which the minutes were signed."""
     desk, event = writing(request, pk)
     try:
         on = read_day(request.POST.get("on", "").strip())
@@ -134,7 +134,7 @@ def into_books(request: HttpRequest, pk: int) -> HttpResponse:
 
 @require_POST
 def published(request: HttpRequest, pk: int, item: int) -> HttpResponse:
-    """What had to be made public was, on that day."""
+    """Record the day on which an item was made public."""
     desk, event = writing(request, pk)
     agenda_item = get_object_or_404(AgendaItem, event=event, pk=item)
     try:
@@ -149,24 +149,24 @@ def published(request: HttpRequest, pk: int, item: int) -> HttpResponse:
 
 @require_safe
 def folder(request: HttpRequest, pk: int) -> HttpResponseBase:
-    """All papers of the day in one file, with a list of what lies in it, for the archive."""
+    """Download all of the meeting's papers as a ZIP with a table of contents."""
     desk = desk_of(request)
     event = meeting_of(desk, pk)
-    made = io.BytesIO()
-    with zipfile.ZipFile(made, "w", zipfile.ZIP_DEFLATED) as pack:
+    buffer = io.BytesIO()
+    with zipfile.ZipFile(buffer, "w", zipfile.ZIP_DEFLATED) as pack:
         listed = []
         for name, content in _papers(facts_of(event, known_at(desk, event))):
             listed.append(name)
             pack.writestr(name, content)
         head = f"{event.title}\n卷内目录\n\n"
         pack.writestr("00 卷内目录.txt", "\ufeff" + head + "\n".join(listed) + "\n")
-    made.seek(0)
+    buffer.seek(0)
     name = f"{event.title}会议文件.zip".replace("/", "、")
-    return FileResponse(made, as_attachment=True, filename=name)
+    return FileResponse(buffer, as_attachment=True, filename=name)
 
 
 def _papers(facts: Facts) -> Iterator[tuple[str, bytes]]:
-    """What follows from the entries, then what was added: reports, sheets that were signed."""
+    """Yield the generated papers, then attachments such as reports and signed sheets."""
     yield from papers_of(facts)
     for file in files_of(facts.event):
         yield f"附件 {file.pk} {file.name}".replace("/", "、"), content_of(file)

@@ -45,7 +45,7 @@ from daibiao.web.desk.meeting.forms import (
 from daibiao.web.desk.settings.writing import say_in
 from daibiao.web.kept import sent_or_typed
 
-SENT = 422
+HTTP_UNPROCESSABLE = 422
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -75,7 +75,7 @@ def page(request: HttpRequest, pk: int) -> HttpResponse:
         "row": row,
         "days": _days(event),
     }
-    status = SENT if form.is_bound and form.errors else 200
+    status = HTTP_UNPROCESSABLE if form.is_bound and form.errors else 200
     return render(request, "desk/meeting/agenda.html", context, status=status)
 
 
@@ -92,7 +92,7 @@ def _warn(request: HttpRequest, saved: AgendaItem) -> None:
 
 
 def _days(event: Event) -> list[SessionDay]:
-    """No rule names days before a meeting of the presidium."""
+    """Return the deadlines around a session; no rule sets any for a presidium meeting."""
     if event.kind != EventKind.SESSION:
         return []
     return days_around(event, limits_of(event.township, timezone.localdate()))
@@ -113,13 +113,13 @@ def start(request: HttpRequest, pk: int) -> HttpResponse:
         messages.success(request, f"已加上{count}项议程，请逐项补上报告人和表决方式。")
     elif form.is_valid():
         count = begin_agenda(event=event, template=form.cleaned_data["template"], by=desk.author)
-        _put_up_projects(desk, event)
+        _prefill_project_ballots(desk, event)
         messages.success(request, f"已加上{count}项议程，请逐项核对，不需要的删除。")
     return redirect("meeting-agenda", pk=pk)
 
 
-def _put_up_projects(desk: Desk, event: Event) -> None:
-    """The ballot begins with the projects that the book has as candidates."""
+def _prefill_project_ballots(desk: Desk, event: Event) -> None:
+    """Fill empty project ballots with the register's candidate projects."""
     rows = {project.name: project.pk for project in projects_on_offer(desk.town)}
     for agenda_item in event.agenda.filter(deciding=Deciding.PROJECTS, candidates=None):
         keep_item(item=agenda_item, names="\n".join(rows), rows=rows, by=desk.author)
@@ -127,7 +127,7 @@ def _put_up_projects(desk: Desk, event: Event) -> None:
 
 @require_http_methods(["GET", "HEAD", "POST"])
 def item(request: HttpRequest, pk: int, item: int | None = None) -> HttpResponse:
-    """A new item, or one that is there."""
+    """Add or edit an agenda item."""
     desk, event = writing(request, pk)
     agenda_item = (
         get_object_or_404(AgendaItem, event=event, pk=item) if item else AgendaItem(event=event)
@@ -156,23 +156,23 @@ def item(request: HttpRequest, pk: int, item: int | None = None) -> HttpResponse
         "projects": projects,
         "candidates": agenda_item.candidates.all() if item else [],
     }
-    status = SENT if form.is_bound and form.errors else 200
+    status = HTTP_UNPROCESSABLE if form.is_bound and form.errors else 200
     return render(request, "desk/meeting/item.html", context, status=status)
 
 
 @require_POST
 def change(request: HttpRequest, pk: int, item: int) -> HttpResponse:
-    """Up, down, or away."""
+    """Move an agenda item up or down, or delete it."""
     desk, event = writing(request, pk)
     agenda_item = get_object_or_404(AgendaItem, event=event, pk=item)
-    ways = {
+    operations = {
         "up": partial(move_item, item=agenda_item, by_places=-1, by=desk.author),
         "down": partial(move_item, item=agenda_item, by_places=1, by=desk.author),
         "drop": partial(drop_item, item=agenda_item, by=desk.author),
     }
     try:
         with updating_books(event, desk.author):
-            ways.get(request.POST.get("to", ""), lambda: None)()
+            operations.get(request.POST.get("to", ""), lambda: None)()
     except Refused as error:
         messages.error(request, str(error))
     return redirect("meeting-agenda", pk=pk)

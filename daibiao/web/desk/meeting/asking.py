@@ -1,4 +1,4 @@
-"""Which meeting a page is about, who may write it, and how a tap is answered."""
+"""Lookups, permission checks and responses shared by the meeting pages."""
 
 from __future__ import annotations
 
@@ -20,13 +20,13 @@ from daibiao.web.desk.access import Desk, desk_of
 from daibiao.web.desk.rows.asking import must_write
 
 MEETINGS = {EventKind.SESSION: "session", EventKind.PRESIDIUM: "presidium_meeting"}
-REFUSED = 422
-LONGEST_KEY = 18  # digits: what a database takes
-LATEST = timedelta(days=7)  # a tap that lay on a machine without a network
+HTTP_UNPROCESSABLE = 422
+MAX_KEY_DIGITS = 18  # fits a 64-bit integer
+MAX_OFFLINE_AGE = timedelta(days=7)  # of a tap queued on an offline device
 
 
 def meeting_of(desk: Desk, pk: int) -> Event:
-    """Raises Http404 for what is no meeting, or another town's."""
+    """Return the town's session or presidium meeting. Raises Http404."""
     rows = Event.objects.filter(township=desk.town, kind__in=MEETINGS)
     event = rows.select_related("township", *MEETINGS.values()).filter(pk=pk).first()
     if event is None:
@@ -35,14 +35,14 @@ def meeting_of(desk: Desk, pk: int) -> Event:
 
 
 def writing(request: HttpRequest, pk: int) -> tuple[Desk, Event]:
-    """For every form of a meeting. Raises PermissionDenied, Http404."""
+    """Return the desk and meeting for a write. Raises PermissionDenied, Http404."""
     desk = desk_of(request)
     must_write(desk)
     return desk, meeting_of(desk, pk)
 
 
 def in_book(event: Event) -> tuple[str, int]:
-    """The slug and the key of the meeting's entry in its own book."""
+    """Return the register slug and row key of the meeting."""
     row = getattr(event, MEETINGS[EventKind(event.kind)], None)
     if row is None:
         raise Http404
@@ -50,18 +50,18 @@ def in_book(event: Event) -> tuple[str, int]:
 
 
 def key_in(text: str) -> int:
-    """The key of a row as a form sends it; 0, which no row has, for anything else."""
-    return int(text) if text.isascii() and text.isdecimal() and len(text) <= LONGEST_KEY else 0
+    """Parse a posted row key; return 0, which no row has, if it is invalid."""
+    return int(text) if text.isascii() and text.isdecimal() and len(text) <= MAX_KEY_DIGITS else 0
 
 
 def said_at(request: HttpRequest) -> datetime:
-    """When something happened, as the browser noted it; else now."""
+    """Return the browser's timestamp if it is within the last seven days, else now."""
     now = timezone.now()
     try:
         at = datetime.fromisoformat(request.POST.get("at", ""))
     except ValueError:
         return now
-    return at if at.tzinfo and now - LATEST < at <= now else now
+    return at if at.tzinfo and now - MAX_OFFLINE_AGE < at <= now else now
 
 
 def message_of(error: Exception) -> str:
@@ -83,27 +83,27 @@ def render_page(
         request,
         f"desk/meeting/{template}.html",
         common | context,
-        status=REFUSED if is_wrong else 200,
+        status=HTTP_UNPROCESSABLE if is_wrong else 200,
     )
 
 
 def answered(
     request: HttpRequest, event: Event, write: Callable[[], object], words: str = "", pane: str = ""
 ) -> HttpResponse:
-    """Done or refused, in one sentence: for the outbox as JSON, else on the page."""
-    is_kept = request.headers.get("Accept") == "application/json"
+    """Run `write` and report the outcome: as JSON to the offline outbox, else by redirect."""
+    wants_json = request.headers.get("Accept") == "application/json"
     try:
         write()
     except (Refused, ValidationError) as error:
         message = message_of(error)
-        if is_kept:
-            return JsonResponse({"wrong": message}, status=REFUSED)
+        if wants_json:
+            return JsonResponse({"wrong": message}, status=HTTP_UNPROCESSABLE)
         messages.error(request, message)
     else:
-        if is_kept:
+        if wants_json:
             return JsonResponse({})
         if words:
             messages.success(request, words)
-    answer = redirect("meeting", pk=event.pk)
-    answer["Location"] += f"?pane={pane}" if pane else ""
-    return answer
+    response = redirect("meeting", pk=event.pk)
+    response["Location"] += f"?pane={pane}" if pane else ""
+    return response

@@ -14,25 +14,25 @@ from daibiao.web.desk.access import desk_of
 from daibiao.web.desk.meeting.asking import meeting_of, writing
 from daibiao.web.desk.roll.asking import known_at
 
-REFUSED = 422
-LONGEST = 20_000
+HTTP_UNPROCESSABLE = 422
+MAX_TEXT_LENGTH = 20_000
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
 def page(request: HttpRequest, pk: int) -> HttpResponse:
-    """Nothing is stored until somebody has looked at what is proposed."""
+    """Propose a division into delegations; it is stored only when the user saves it."""
     desk = desk_of(request)
     event = meeting_of(desk, pk)
-    known, wrong = known_at(desk, event), ""
+    known, error_message = known_at(desk, event), ""
     parts = divided(event)
     text = as_text(parts or first_division(event, known), known)
     if request.method == "POST":
         writing(request, pk)
-        text = request.POST.get("names", "")[:LONGEST]
+        text = request.POST.get("names", "")[:MAX_TEXT_LENGTH]
         try:
             divide(event=event, parts=read(text, event, known), by=desk.author)
         except Unclear as error:
-            wrong = str(error)
+            error_message = str(error)
         else:
             messages.success(request, "名单已保存。")
             return redirect("meeting-called", pk=pk)
@@ -44,6 +44,11 @@ def page(request: HttpRequest, pk: int) -> HttpResponse:
         "text": text,
         "parts": [(name, len(who)) for name, who in parts.items()],
         "left": left_over(event, known) if parts else [],
-        "wrong": wrong,
+        "wrong": error_message,
     }
-    return render(request, "desk/meeting/called.html", context, status=REFUSED if wrong else 200)
+    return render(
+        request,
+        "desk/meeting/called.html",
+        context,
+        status=HTTP_UNPROCESSABLE if error_message else 200,
+    )

@@ -32,19 +32,19 @@ def page(request: HttpRequest, pk: int, vote: int) -> HttpResponse:
     """A POST with `correct` replaces the numbers; any other voids the vote."""
     desk, event = writing(request, pk)
     row = get_object_or_404(Vote, item__event=event, pk=vote, standing=Standing.CONFIRMED)
-    by_roll, wrong = moment(event, row.voted_at, sitting=row.item.sitting).present, ""
+    by_roll, error_message = moment(event, row.voted_at, sitting=row.item.sitting).present, ""
     if request.method == "POST":
         try:
             with updating_books(event, desk.author):
                 done = _write(row, request.POST, by_roll, desk.author)
         except (NeedsReason, Refused, ValidationError) as error:
-            wrong = message_of(error)
+            error_message = message_of(error)
         else:
             messages.success(request, done)
             if event.issued_papers.exclude(kind="notice").exists():
                 messages.warning(request, "已签字、已印发的文件请到“会议文件”里核对。")
             return redirect(f"{reverse('meeting', args=[pk])}?pane=votes")
-    sent = sent_or_typed(request) or QueryDict()
+    posted = sent_or_typed(request) or QueryDict()
     context = {
         "here": "day",
         "vote": row,
@@ -52,20 +52,20 @@ def page(request: HttpRequest, pk: int, vote: int) -> HttpResponse:
         "old": describe_vote(row),
         "by_roll": by_roll,
         "later": split_rounds(row)[1],
-        "wrong": wrong,
-        "sent": sent,
-        **_inputs(row, sent),
+        "wrong": error_message,
+        "sent": posted,
+        **_inputs(row, posted),
     }
-    return render_page(request, event, "correct", context, is_wrong=bool(wrong))
+    return render_page(request, event, "correct", context, is_wrong=bool(error_message))
 
 
-def _write(vote: Vote, sent: QueryDict, by_roll: int, by: Author) -> str:
-    reason = sent.get("reason", "")
-    if "correct" not in sent:
+def _write(vote: Vote, posted: QueryDict, by_roll: int, by: Author) -> str:
+    reason = posted.get("reason", "")
+    if "correct" not in posted:
         withdraw_vote(vote=vote, reason=reason, by=by)
         return "已作废，可以重新登记票数。"
-    present = by_roll if "by_roll" in sent else vote.present
-    counted = parse_vote(vote.item, sent, vote.voted_at, present)
+    present = by_roll if "by_roll" in posted else vote.present
+    counted = parse_vote(vote.item, posted, vote.voted_at, present)
     if vote.issued is not None and None in {counted.issued, counted.returned}:
         raise Impossible("请填写发出和收回的张数。")
     correct_vote(
@@ -74,19 +74,19 @@ def _write(vote: Vote, sent: QueryDict, by_roll: int, by: Author) -> str:
         reason=reason,
         by=by,
         present=present,
-        void_later="void_later" in sent,
+        void_later="void_later" in posted,
     )
     return "已更正，原票数留在更正记录里。"
 
 
-def _inputs(vote: Vote, sent: QueryDict) -> dict[str, Any]:
+def _inputs(vote: Vote, posted: QueryDict) -> dict[str, Any]:
     """The form's boxes as (name, label, value), holding what was sent or else what is stored."""
 
     def boxes(
         labels: dict[str, str], row: object, suffix: str = ""
     ) -> list[tuple[str, str, object]]:
         return [
-            (name + suffix, label, sent.get(name + suffix, getattr(row, name, "")))
+            (name + suffix, label, posted.get(name + suffix, getattr(row, name, "")))
             for name, label in labels.items()
         ]
 
@@ -95,8 +95,8 @@ def _inputs(vote: Vote, sent: QueryDict) -> dict[str, Any]:
         round_of(vote).candidates,
     )
     written_in = [(who.name, str(row.yes)) for who, row in voices.items() if who not in candidates]
-    others = list(zip(sent.getlist("other"), sent.getlist("other_votes"), strict=False))
-    cast = vote.by_name | dict(zip(sent.getlist("voter"), sent.getlist("choice"), strict=False))
+    others = list(zip(posted.getlist("other"), posted.getlist("other_votes"), strict=False))
+    cast = vote.by_name | dict(zip(posted.getlist("voter"), posted.getlist("choice"), strict=False))
     return {
         "paper": boxes(PAPER_COUNTS, vote) if vote.issued is not None else [],
         "question": boxes(CHOICES, vote),

@@ -1,4 +1,4 @@
-"""会议日: one page for the clerk on the day, its parts asked for again, and the hall's view."""
+"""会议日: the clerk's live page, its refreshed fragments and the hall screen."""
 
 from __future__ import annotations
 
@@ -58,7 +58,7 @@ def part(request: HttpRequest, pk: int, which: str) -> HttpResponse:
 
 @require_safe
 def hall(request: HttpRequest, pk: int) -> HttpResponse:
-    """For the screen in the hall: it asks for itself again."""
+    """Render the self-refreshing view for the hall's screen."""
     desk = desk_of(request)
     event = meeting_of(desk, pk)
     context = {"desk": desk, "event": event, "at": timezone.localtime(), **votes_of(event)}

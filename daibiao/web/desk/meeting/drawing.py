@@ -1,4 +1,4 @@
-"""What the page of the day shows: seats to tap, who is here now, votes with what they need."""
+"""Template context of the meeting day: seats, attendance and votes."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ from daibiao.web.desk.roll.asking import known_at
 
 @dataclass(frozen=True)
 class HallSeat:
-    """One name: `state` is in, out, off or nothing; `tap` what the next tap says."""
+    """A seat; `state` is "in", "out", "off" or "", and `tap` is the next tap's action."""
 
     person: int
     name: str
@@ -48,7 +48,7 @@ class Bench:
 
 
 def benches_of(roll: Roll, sitting: Sitting) -> list[Bench]:
-    """Only who is asked to come, and whoever came all the same."""
+    """Return the seats of those expected, and of anyone else with an attendance record."""
     out = dict(
         Outing.objects.filter(attendance__event=roll.event, back_at=None).values_list(
             "attendance__person", "left_at"
@@ -67,7 +67,7 @@ def _seats(
         person = seat.person.pk
         if roll.expected is None or person in roll.expected or seat.presence:
             state, mark = _state(seat, out.get(person))
-            yield HallSeat(person, seat.name, state, mark, _tap(state, sitting))
+            yield HallSeat(person, seat.name, state, mark, _next_tap_action(state, sitting))
 
 
 def _state(seat: RollPerson, left: datetime | None) -> tuple[str, str]:
@@ -78,33 +78,32 @@ def _state(seat: RollPerson, left: datetime | None) -> tuple[str, str]:
     return ("off", str(Presence(seat.presence).label)) if seat.presence else ("", "")
 
 
-def _tap(state: str, sitting: Sitting) -> str:
-    """What the next tap on the name does. Before the opening a second tap takes back the first;
-    after it, it means that the deputy leaves the room."""
+def _next_tap_action(state: str, sitting: Sitting) -> str:
+    """A second tap undoes the first before the opening, and records leaving after it."""
     if state == "in":
         return "out" if sitting.opened_at else "undo"
     return "back" if state == "out" else "come"
 
 
-def numbers_of(event: Event, there: Moment) -> dict[str, Any]:
-    """All, needed to open, here now, needed to pass; one place for page and large view."""
+def numbers_of(event: Event, attendance: Moment) -> dict[str, Any]:
+    """Return the total, present, quorum and majority numbers for the page and the hall."""
     is_session = event.kind == EventKind.SESSION
-    needed = quorum(there.deputies) if is_session else 0
+    needed = quorum(attendance.deputies) if is_session else 0
     return {
-        "all": there.deputies,
-        "here": there.present,
+        "all": attendance.deputies,
+        "here": attendance.present,
         "to_open": needed,
-        "to_pass": majority(there.deputies),
-        "missing": max(needed - there.present, 0),
-        "parts": [("a", there.present)],
+        "to_pass": majority(attendance.deputies),
+        "missing": max(needed - attendance.present, 0),
+        "parts": [("a", attendance.present)],
         "marks": [(needed, f"开会 {needed}", "三分之二")] if needed else [],
-        "total": max(there.deputies, 1),
-        "says": f"现在在场{there.present}人，全体{there.deputies}人"
+        "total": max(attendance.deputies, 1),
+        "says": f"现在在场{attendance.present}人，全体{attendance.deputies}人"
         + (f"，开会要{needed}人" if needed else ""),
     }
 
 
-def _without(roll: Roll, away: frozenset[int]) -> Roll:
+def _unmark_absent(roll: Roll, away: frozenset[int]) -> Roll:
     """The session's roll with those unmarked who are not at the current sitting."""
     benches = (
         replace(
@@ -125,7 +124,7 @@ def seats_of(desk: Desk, event: Event) -> dict[str, Any]:
     timetable = Timetable(event)
     current = timetable.current(timezone.localdate())
     if current:
-        roll = _without(roll, timetable.came - timetable.rolls[current.pk])
+        roll = _unmark_absent(roll, timetable.came - timetable.rolls[current.pk])
     waiting = [
         seat
         for seat in roll.seats
@@ -209,7 +208,7 @@ def votes_of(event: Event) -> dict[str, Any]:
                 number,
                 result,
                 uuid4().hex,
-                differs=_differs(came, result.last, roll),
+                differs=_recounted_present(came, result.last, roll),
                 problems=problems.get(result.item.pk, ()),
                 present=len(here & roll),
                 is_live=is_live,
@@ -233,8 +232,10 @@ def _begun(shown: ShownItem) -> Any:
     return shown.result.item.begun_at
 
 
-def _differs(came: list[Attendance], vote: Vote | None, members: frozenset[int]) -> int | None:
-    """What the roll says today of the moment of a vote, where that is another number."""
+def _recounted_present(
+    came: list[Attendance], vote: Vote | None, members: frozenset[int]
+) -> int | None:
+    """Return the roll's count at the time of the vote if it differs from the recorded one."""
     if vote is None:
         return None
     now = len(in_room(came, vote.voted_at) & members)

@@ -17,8 +17,8 @@ from daibiao.registers.standing import Standing
 from daibiao.supervision.models import LivelihoodProject, SpecialReport
 from daibiao.web.wording import chinese_day
 
-MOST = 60  # of the newest papers on offer
-ABOUT = (
+MAX_CHOICES = 60  # of the newest papers on offer
+SUBJECT_REGISTERS = (
     ("bills", "议案", Bill, "received_on"),
     ("special-reports", "专项报告", SpecialReport, "heard_on"),
     ("suggestions", "列为重点督办的建议", Suggestion, "received_on"),
@@ -37,7 +37,7 @@ class SittingForm(forms.ModelForm[Sitting]):
 
 
 class ItemForm(forms.ModelForm[AgendaItem]):
-    """`about` is the entry of another book that the vote decides on."""
+    """`about` is the row of another register that the vote decides."""
 
     names = forms.CharField(
         label="候选人、候选项目或名单",
@@ -72,11 +72,11 @@ class ItemForm(forms.ModelForm[AgendaItem]):
             "text": "不填的，按常用写法生成，打印前可以改",
         }
 
-    def __init__(self, *given: Any, town: Township, **more: Any) -> None:
-        super().__init__(*given, **more)
+    def __init__(self, *args: Any, town: Township, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
         item = self.instance
         self.fields["sitting"].queryset = item.event.sittings.all()  # type: ignore[attr-defined]
-        self.fields["about"].choices = [("", "不写回"), *_papers(town)]  # type: ignore[attr-defined]
+        self.fields["about"].choices = [("", "不写回"), *_subject_choices(town)]  # type: ignore[attr-defined]
         self.initial["about"] = f"{item.book}:{item.row}" if item.book else ""
         if not item.pk:
             self.initial["way"] = VoteWay.HANDS
@@ -108,17 +108,19 @@ class ItemForm(forms.ModelForm[AgendaItem]):
         return cleaned
 
 
-def _papers(town: Township) -> list[tuple[str, str]]:
-    """The newest bills and reports of the town."""
+def _subject_choices(town: Township) -> list[tuple[str, str]]:
+    """Return the town's newest bills, special reports and suggestions."""
     return [
-        (f"{slug}:{row.pk}", f"{name}：{str(row)[:40]}{_year(getattr(row, day))}")
-        for slug, name, table, day in ABOUT
-        for row in table._default_manager.filter(township=town).order_by(f"-{day}", "-pk")[:MOST]
+        (f"{slug}:{row.pk}", f"{name}：{str(row)[:40]}{_year_suffix(getattr(row, day))}")
+        for slug, name, table, day in SUBJECT_REGISTERS
+        for row in table._default_manager.filter(township=town).order_by(f"-{day}", "-pk")[
+            :MAX_CHOICES
+        ]
     ]
 
 
-def _year(day: date | None) -> str:
-    """The same is asked for year after year."""
+def _year_suffix(day: date | None) -> str:
+    """Titles recur, so the year distinguishes them."""
     return f"（{day.year}年）" if day else ""
 
 
@@ -127,7 +129,7 @@ def projects_on_offer(town: Township) -> list[LivelihoodProject]:
     rows = LivelihoodProject.objects.filter(
         township=town, candidate=True, chosen=False, votes=None, standing=Standing.CONFIRMED
     )
-    return list(rows.order_by("-collected_on", "pk")[:MOST])
+    return list(rows.order_by("-collected_on", "pk")[:MAX_CHOICES])
 
 
 class TemplateForm(forms.Form):
@@ -151,8 +153,8 @@ class CandidateForm(forms.ModelForm[Candidate]):
             "nominators": "十人以上，姓名用顿号隔开",
         }
 
-    def __init__(self, *given: Any, **more: Any) -> None:
-        super().__init__(*given, **more)
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
         if not self.instance.item.post:
             self.fields = {name: self.fields[name] for name in ("name", "reason")}
 
@@ -163,8 +165,8 @@ class SessionSittingForm(forms.ModelForm[SessionSitting]):
         fields = ("name", "kind", "day", "begins_at", "place", "host")
         widgets = {"begins_at": forms.TimeInput(attrs={"placeholder": "8:30"}, format="%H:%M")}
 
-    def __init__(self, *given: Any, **more: Any) -> None:
-        super().__init__(*given, **more)
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
         first, last = self.instance.event.held_on, last_day(self.instance.event)
         # A preparatory meeting may be held on the eve.
         days = (

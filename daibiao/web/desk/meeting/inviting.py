@@ -1,4 +1,4 @@
-"""会议通知: by message, by telephone with a list to tick, on paper; who has been told so far."""
+"""会议通知: notify members by message, phone or paper, and track who was reached."""
 
 from __future__ import annotations
 
@@ -32,8 +32,8 @@ from daibiao.web.desk.roll.asking import known_at
 
 
 @dataclass(frozen=True)
-class Called:
-    """One who is to be told; the telephone is masked until somebody asks to see it."""
+class Invitee:
+    """A member to notify; the phone is masked unless the user unmasks it."""
 
     person: Person
     name: str
@@ -47,7 +47,7 @@ class InvitedParty:
 
     key: str
     name: str
-    persons: tuple[Called, ...]
+    persons: tuple[Invitee, ...]
 
     @property
     def told_count(self) -> int:
@@ -55,7 +55,7 @@ class InvitedParty:
 
 
 def parties(desk: Desk, event: Event, *, opened: bool) -> list[InvitedParty]:
-    """Who is in no delegation comes last."""
+    """Return the invitees by delegation, those without one last."""
     everybody = {deputy.person.pk: deputy for deputy in called(desk, event, opened=opened)}
     delegations = [
         InvitedParty(str(at), name, tuple(everybody.pop(pk) for pk in who if pk in everybody))
@@ -65,12 +65,12 @@ def parties(desk: Desk, event: Event, *, opened: bool) -> list[InvitedParty]:
     return [*delegations, InvitedParty("", rest, tuple(everybody.values()))]
 
 
-def called(desk: Desk, event: Event, *, opened: bool) -> list[Called]:
+def called(desk: Desk, event: Event, *, opened: bool) -> list[Invitee]:
     known = known_at(desk, event)
     invitations = {invitation.person_id: invitation for invitation in event.invitations.all()}
     persons = Person.objects.filter(pk__in=members_of(event)).order_by("village", "pk")
     return [
-        Called(
+        Invitee(
             person,
             known.called(person),
             person.phone if opened else mask_number(person.phone),
@@ -89,7 +89,7 @@ def page(request: HttpRequest, pk: int) -> HttpResponse:
 
 @require_POST
 def phones(request: HttpRequest, pk: int) -> HttpResponse:
-    """The whole numbers, on this page only; the log says who looked."""
+    """Unmask the phone numbers for this response only, and log who did."""
     desk, event = writing(request, pk)
     note_phones(event=event, by=desk.author)
     return _page(request, desk, event, opened=True)
@@ -122,19 +122,18 @@ def _accounts(event: Event, members: Iterable[int]) -> QuerySet[User]:
 
 @require_POST
 def mark_told(request: HttpRequest, pk: int) -> HttpResponse:
-    """One was reached by telephone, or was not after all; the head of a delegation told the rest of
-    it; or all the others got it on paper."""
+    """Record notice by phone to one member or a delegation, or on paper to all; or undo one."""
     desk, event = writing(request, pk)
     members, now = members_of(event), timezone.now()
-    what, _, person = request.POST.get("told", "").partition(":")
-    if what == "paper":
+    method, _, person = request.POST.get("told", "").partition(":")
+    if method == "paper":
         tell_of(event=event, persons=members, way=Told.PAPER, at=now, by=desk.author)
-    elif what == "party":
+    elif method == "party":
         party = [set(who) for who in divided(event).values()][key_in(person) :][:1]
         persons = members.intersection(*party) if party else ()
         tell_of(event=event, persons=persons, way=Told.PHONE, at=now, by=desk.author)
     elif key_in(person) in members:
-        if what == "phone":
+        if method == "phone":
             tell_of(event=event, persons=[key_in(person)], way=Told.PHONE, at=now, by=desk.author)
         else:
             take_back_told(event=event, person=key_in(person), by=desk.author)
@@ -145,15 +144,15 @@ def mark_told(request: HttpRequest, pk: int) -> HttpResponse:
 
 @require_POST
 def send(request: HttpRequest, pk: int) -> HttpResponse:
-    """To every deputy with an account, and out through the office's own channels; once."""
+    """Send the notice once to each deputy's account and through the office's channels."""
     desk, event = writing(request, pk)
     facts = facts_of(event, known_at(desk, event))
     accounts = _accounts(event, members_of(event))
     key = f"meeting-{pk}-{event.held_on}-{facts.sitting.begins_at}"
-    words = _short(facts)
-    inbox = Notice(township=event.township, key=key, words=words, link="/m/")
+    text = _message_text(facts)
+    inbox = Notice(township=event.township, key=key, words=text, link="/m/")
     tell(users=accounts, notice=inbox)
-    out = send_out(notice=Notice(township=event.township, key=key, words=words))
+    deliveries = send_out(notice=Notice(township=event.township, key=key, words=text))
     reached = Identity.objects.filter(user__in=accounts, role=Role.DEPUTY)
     at = timezone.now()
     count = tell_of(
@@ -164,13 +163,12 @@ def send(request: HttpRequest, pk: int) -> HttpResponse:
         by=desk.author,
     )
     issue_paper(facts=facts, key="notice", on=timezone.localdate(), by=desk.author)
-    also = f"，并发往{len(out)}个渠道" if out else ""
+    also = f"，并发往{len(deliveries)}个渠道" if deliveries else ""
     rest = "其余的请打电话或发书面通知。"
     messages.success(request, f"通知已发给{count}位有账号的代表{also}。{rest}")
     return redirect("meeting-notice", pk=pk)
 
 
-def _short(facts: Facts) -> str:
-    """The first words of the notice, as a message carries them."""
+def _message_text(facts: Facts) -> str:
     where = facts.event.place or BLANK
     return f"{facts.name}定于{when(facts)}在{where}召开。请准时参加，不能出席的请提前请假。"

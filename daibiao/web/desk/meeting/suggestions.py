@@ -24,7 +24,7 @@ from daibiao.web.desk.access import Desk, desk_of
 from daibiao.web.desk.meeting.asking import meeting_of, writing
 from daibiao.web.desk.roll.asking import known_at
 
-REFUSED = 422
+HTTP_UNPROCESSABLE = 422
 LONGEST = 60
 NO_UNIT = "先写主办单位，再交办。"
 NOBODY = "请写明批示人，例如：苏文海主席。"
@@ -77,7 +77,7 @@ def page(request: HttpRequest, pk: int) -> HttpResponse:
         "units": known.units,
         "wrong": wrong,
     }
-    status = REFUSED if wrong or any(row.wrong for row in rows) else 200
+    status = HTTP_UNPROCESSABLE if wrong or any(row.wrong for row in rows) else 200
     return render(request, "desk/meeting/suggestions.html", context, status=status)
 
 

@@ -32,7 +32,7 @@ from daibiao.web.desk.opinions.merging import BOOK, opinion_of
 from daibiao.web.desk.rows.asking import must_write
 from daibiao.web.desk.rows.spoken import call_of
 
-REFUSED = 422
+HTTP_UNPROCESSABLE = 422
 ROWS = {"rows": 3}
 
 
@@ -149,7 +149,7 @@ def page(request: HttpRequest, pk: int) -> HttpResponse:
             return redirect("row", slug=BOOK, pk=pk)
     context = {"desk": desk, "opinion": opinion, "form": form, "title": title, "last": last}
     context["call"] = call_of(desk, opinion) if isinstance(form, Tell) else None
-    status = REFUSED if form.errors else 200
+    status = HTTP_UNPROCESSABLE if form.errors else 200
     return render(request, "desk/opinions/anew.html", context, status=status)
 
 

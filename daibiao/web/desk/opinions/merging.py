@@ -20,7 +20,7 @@ from daibiao.web.desk.rows.asking import must_write
 
 BOOK = opinions.REGISTER.slug
 SHOWN = 30
-REFUSED = 422
+HTTP_UNPROCESSABLE = 422
 
 
 def opinion_of(desk: Desk, pk: int) -> Opinion:
@@ -55,7 +55,9 @@ def page(request: HttpRequest, pk: int) -> HttpResponse:
         "chosen": request.GET.get("into", ""),
         "wrong": wrong,
     }
-    return render(request, "desk/opinions/merge.html", context, status=REFUSED if wrong else 200)
+    return render(
+        request, "desk/opinions/merge.html", context, status=HTTP_UNPROCESSABLE if wrong else 200
+    )
 
 
 def _others(opinion: Opinion, asked: str) -> QuerySet[Opinion]:

@@ -26,7 +26,7 @@ from daibiao.web.desk.plans.views import year_asked
 from daibiao.web.desk.settings.rows import must_write
 from daibiao.web.kept import typed_before
 
-WRONG = 422
+HTTP_UNPROCESSABLE = 422
 
 
 class ItemForm(forms.ModelForm[PlanItem]):
@@ -92,7 +92,7 @@ def _form(request: HttpRequest, desk: Desk, item: PlanItem) -> HttpResponse:
         messages.success(request, f"{item.year}年计划：“{item}”已记下。")
         return redirect(f"{reverse('plans')}?of={item.year}")
     context = {"desk": desk, "form": form, "item": item}
-    status = WRONG if request.method == "POST" else 200
+    status = HTTP_UNPROCESSABLE if request.method == "POST" else 200
     return render(request, "desk/plans/form.html", context, status=status)
 
 
@@ -124,7 +124,7 @@ def done(request: HttpRequest, pk: int) -> HttpResponse:
         "books": books[:1] if len(books) == 1 else [],
         "form": form,
     }
-    status = WRONG if form.errors else 200
+    status = HTTP_UNPROCESSABLE if form.errors else 200
     return render(request, "desk/plans/done.html", context, status=status)
 
 

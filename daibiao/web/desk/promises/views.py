@@ -16,7 +16,7 @@ from daibiao.web.desk.access import desk_of
 from daibiao.web.desk.rows.asking import must_write
 from daibiao.web.kept import sent_or_typed
 
-SENT = 422
+HTTP_UNPROCESSABLE = 422
 
 
 class DoneForm(forms.Form):
@@ -49,5 +49,5 @@ def promise(request: HttpRequest, pk: int) -> HttpResponse:
         messages.success(request, f"已登记办成：{promise.content.rstrip('。')}。")
         return redirect("promises")
     context = {"desk": desk, "promise": promise, "form": form}
-    status = SENT if request.method == "POST" else 200
+    status = HTTP_UNPROCESSABLE if request.method == "POST" else 200
     return render(request, "desk/promises/done.html", context, status=status)

@@ -22,7 +22,7 @@ from daibiao.web.desk.settings.rows import must_write
 from daibiao.web.desk.settings.writing import written
 
 SECRETS = ("address", "secret")
-SECRET_HELP = "已经填过，为了安全不显示；不改就空着"
+ALREADY_SET_HELP = "已经填过，为了安全不显示；不改就空着"
 NEEDS_RECEIVERS = (Means.MAIL, Means.SMS)
 
 
@@ -70,7 +70,7 @@ class ChannelForm(RowForm):
             if self.kept[name]:
                 self.initial[name] = ""
                 self.fields[name].required = False
-                self.fields[name].help_text = SECRET_HELP
+                self.fields[name].help_text = ALREADY_SET_HELP
 
     def clean(self) -> dict[str, Any]:
         cleaned = super().clean() or self.cleaned_data

@@ -22,7 +22,7 @@ from daibiao.places.models import Township
 from daibiao.web.desk.access import Desk
 from daibiao.web.desk.settings.backups import keeper_at
 
-SENT = 422
+HTTP_UNPROCESSABLE = 422
 CONFIRMATION_WORD = "清空"
 WRITERS = {"docx": (docx.write, FileKind.WORD), "pdf": (pdf.write, FileKind.PDF)}
 
@@ -47,7 +47,9 @@ def id_key(request: HttpRequest) -> HttpResponse:
         "typed": request.POST.get("code", ""),
         "phrase": CONFIRMATION_WORD,
     }
-    return render(request, "desk/settings/id_key.html", context, status=SENT if wrong else 200)
+    return render(
+        request, "desk/settings/id_key.html", context, status=HTTP_UNPROCESSABLE if wrong else 200
+    )
 
 
 @never_cache
